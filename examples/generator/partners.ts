@@ -2,16 +2,10 @@
  * The three partners of the example. Companies, codes and keys are invented. The keys only work in a demo on your own
  * machine.
  */
+import type { PartnerSeed } from '../store/example-data.ts';
 import { type County, HENAN_ANHUI, JIANGSU, SHANDONG_HEBEI } from './places.ts';
 
-export interface ExamplePartner {
-  readonly partnerOrgId: string;
-  readonly orgCode: string;
-  readonly name: string;
-  readonly paymentFlow: 'ENABLED' | 'DISABLED';
-  readonly versioned: boolean;
-  readonly tolerance: string;
-  readonly demoKey: string;
+export interface ExamplePartner extends PartnerSeed {
   /** The beginning of the partner's station numbers. */
   readonly prefix: string;
   readonly counties: readonly County[];

@@ -3,6 +3,7 @@
  * be loaded twice, and later changes (a corrected mapping, a revoked key) are kept.
  */
 import { createHash } from 'node:crypto';
+import type { MappingFields } from '../../src/domain/station-mapping.ts';
 import {
   PartnerCredentialTable,
   PartnerTable,
@@ -29,16 +30,7 @@ export interface PlatformStationSeed {
   readonly name: string;
 }
 
-export interface StationMappingSeed {
-  readonly partnerOrgId: string;
-  readonly partnerStationNo: string;
-  readonly partnerStationId: string;
-  readonly platformStationId: string | null;
-  readonly projectCompanyId: string;
-  readonly projectCompanyName: string;
-  readonly activeFromMonth: string;
-  readonly activeToMonth: string | null;
-}
+export type StationMappingSeed = Omit<MappingFields, 'overlapReason'>;
 
 export async function insertPartners(sql: Sql, seeds: readonly PartnerSeed[]): Promise<void> {
   const properties = ['partnerOrgId', 'orgCode', 'name', 'paymentFlow', 'versioned', 'tolerance'] as const;
