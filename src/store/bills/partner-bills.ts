@@ -106,8 +106,6 @@ async function insertMissingBills(sql: Sql, ranges: readonly RowRange[]): Promis
 
 /** A pushed row, and the bill that now exists for its station and month. */
 export interface WrittenBill {
-  readonly pushId: string;
-  readonly rowNo: number;
   readonly billId: string;
   readonly customerAccountId: string;
   readonly partnerStationNo: string;
@@ -115,7 +113,7 @@ export interface WrittenBill {
   readonly won: boolean;
 }
 
-const WRITTEN_BILLS = `SELECT ${pick(r, 'pushId', 'rowNo')}, ${b.id} billId, ${a.id} customerAccountId,
+const WRITTEN_BILLS = `SELECT ${b.id} billId, ${a.id} customerAccountId,
     ${pick(r, 'partnerStationNo')}, (${b.pushId} = ${r.pushId} AND ${b.pushRowNo} = ${r.rowNo}) won
   FROM ${ACCEPTED_ROWS} JOIN ${ITS_ACCOUNT} JOIN ${ITS_BILL}`;
 
