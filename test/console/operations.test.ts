@@ -10,6 +10,7 @@ import { FULL_RUN, languagesOf } from '../support/full-run.ts';
 import { makeOpenWork } from '../support/open-work.ts';
 import { makeRoofs, type Roofs } from '../support/roofs.ts';
 import { askControlWell, coverageOf, push, until, untilDone } from '../support/rooftally.ts';
+import { countTasks } from '../support/tasks.ts';
 
 /** The first start on a machine may have to download a browser. */
 const START_TIMEOUT_MS = 10 * 60_000;
@@ -263,13 +264,6 @@ describe('console: operations', function () {
         partner: { name: 'Busy roofs' },
       });
       const { partnerOrgId, key } = roofs.partner;
-      const countTasks = async (status: number) => {
-        const { n } = await store.one<{ n: string }>(
-          'SELECT COUNT(*) n FROM fi_async_task WHERE partner_org_id = ? AND status = ?',
-          [partnerOrgId, status],
-        );
-        return Number(n);
-      };
       const { page, context, open } = await world.visit({ locale: 'en-GB' });
       await open('/operations');
       await page.getByRole('button', { name: 'Pause a partner' }).click();
@@ -279,7 +273,7 @@ describe('console: operations', function () {
       await dialog.getByRole('textbox', { name: /^Reason/ }).fill(REASON);
       const { pushId } = (await push(url, key, roofs.pushOf())).body;
       await until('tasks to run', 30_000, async () =>
-        (await countTasks(TaskStatus.RUNNING)) > 0 ? true : null,
+        (await countTasks(store, { partnerOrgId, status: TaskStatus.RUNNING })) > 0 ? true : null,
       );
 
       const fromMs = performance.now();
@@ -288,12 +282,12 @@ describe('console: operations', function () {
         dialog.getByRole('button', { name: 'Pause a partner' }).press('Enter'),
       ]);
       await until('no task to run', 30_000, async () =>
-        (await countTasks(TaskStatus.RUNNING)) === 0 ? true : null,
+        (await countTasks(store, { partnerOrgId, status: TaskStatus.RUNNING })) === 0 ? true : null,
       );
       const tookMs = performance.now() - fromMs;
-      const waiting = await countTasks(TaskStatus.PENDING);
+      const waiting = await countTasks(store, { partnerOrgId, status: TaskStatus.PENDING });
       await open(`/pushes/${pushId}`);
-      const waitingLater = await countTasks(TaskStatus.PENDING);
+      const waitingLater = await countTasks(store, { partnerOrgId, status: TaskStatus.PENDING });
       await context.close();
       await askControlWell(url, 'POST', `/partners/${partnerOrgId}/resume`);
       await untilDone(url, key, pushId, ERRAND_TIMEOUT_MS);

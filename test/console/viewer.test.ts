@@ -12,8 +12,8 @@ import { makeOpenWork, type OpenWork } from '../support/open-work.ts';
 const START_TIMEOUT_MS = 10 * 60_000;
 const ALL_PAGES_TIMEOUT_MS = 10 * 60_000;
 const CLICK_TIMEOUT_MS = 3_000;
-/** All rows of a table and all months have the same buttons, so the first three are enough. */
-const BUTTONS = 'main button:visible:enabled:not(:is(tbody tr, article):nth-child(n + 4) button)';
+/** All rows of a table have the same buttons, so the first three rows are enough. */
+const BUTTONS = 'main button:visible:enabled:not(tbody tr:nth-child(n + 4) button)';
 const LANGUAGES = [{ locale: 'zh-CN' }, { locale: 'en-GB' }];
 /** On these pages, a user with all roles must find more buttons. Otherwise there is nothing to hide from a viewer. */
 const WITH_WORK = [

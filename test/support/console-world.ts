@@ -17,6 +17,7 @@ import { findUserByName } from '../../src/store/people/users.ts';
 import type { Sql } from '../../src/store/sql.ts';
 import { FULL_RUN } from './full-run.ts';
 import { ADMIN_TOKEN, coverageOf, startTestSystem, type TestSystem, until } from './rooftally.ts';
+import { makeTasksDue } from './tasks.ts';
 import { addUser, PASSWORD } from './users.ts';
 import { startWorkerProcess } from './worker-process.ts';
 
@@ -118,8 +119,7 @@ async function makeAccountRetriesDue(sql: Sql): Promise<void> {
     `SELECT id FROM fi_async_task
       WHERE stage IN ('account-shard', 'account-full') AND error_code IS NOT NULL AND next_execute_time > NOW(3)`,
   );
-  for (const { id } of waiting)
-    await sql.change('UPDATE fi_async_task SET next_execute_time = NOW(3) WHERE id = ?', [id]);
+  for (const { id } of waiting) await makeTasksDue(sql, { id });
 }
 
 /** @param signIns the cookies of earlier visits; each user fills in the sign-in form only once for each address */
