@@ -4,6 +4,9 @@ import { expect } from 'chai';
 import type { AccountRefresh } from '../../src/domain/account-refresh.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { Failure, FencedOutError } from '../../src/errors.ts';
+import { Task } from '../../src/store/entities/engine.ts';
+import { AccountOutcome } from '../../src/store/entities/push.ts';
+import { alias } from '../../src/store/statement.ts';
 import { requestStop } from '../../src/store/tasks/stage-control.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { type Round, runRound, type Turn } from '../../src/tasks/run-round.ts';
@@ -21,8 +24,12 @@ import {
   unclaim,
   type World,
 } from '../support/stages.ts';
+import { Differences, PartnerBills, Slots } from '../support/tables.ts';
 import { changeTasks, getTask, listTasks } from '../support/tasks.ts';
 import { whileTurnWaits } from '../support/while-waiting.ts';
+
+const o = alias(AccountOutcome, 'o');
+const t = alias(Task, 't');
 
 const STAGE = 'account-shard';
 
@@ -45,7 +52,8 @@ describe('actors: claiming account tasks', () => {
     await pushBills(store, world, [bill('2026-01')]);
     await stages.turnsUpTo('income-diff', partnerOrgId);
     await store.change(
-      "UPDATE fi_customer_bill_partner SET partner_query_status = 'VERIFIED' WHERE partner_org_id = ?",
+      `UPDATE ${PartnerBills} SET ${PartnerBills.partnerQueryStatus} = 'VERIFIED'
+        WHERE ${PartnerBills.partnerOrgId} = ?`,
       [partnerOrgId],
     );
     const tasks = await listTasks(store, { partnerOrgId, stage: STAGE });
@@ -65,14 +73,15 @@ describe('actors: claiming account tasks', () => {
   const turn = (world: World) => stages.turn(STAGE, world.partnerOrgId);
   const outcomeCount = async (world: World) => {
     const row = await store.one<{ count: string }>(
-      `SELECT COUNT(*) count FROM account_refresh_outcome o JOIN fi_async_task t ON t.id = o.task_id WHERE t.partner_org_id = ?`,
+      `SELECT COUNT(*) count FROM ${o} JOIN ${t} ON ${t.id} = ${o.taskId} WHERE ${t.partnerOrgId} = ?`,
       [world.partnerOrgId],
     );
     return Number(row.count);
   };
   const statuses = async (world: World) => {
     const rows = await store.many<{ status: string }>(
-      'SELECT DISTINCT payment_status status FROM fi_monthly_income_difference WHERE partner_org_id = ?',
+      `SELECT DISTINCT ${Differences.paymentStatus} status FROM ${Differences}
+        WHERE ${Differences.partnerOrgId} = ?`,
       [world.partnerOrgId],
     );
     return rows.map((row) => row.status);
@@ -209,7 +218,10 @@ describe('actors: claiming account tasks', () => {
         const claimed = await claim(stages, STAGE, world.partnerOrgId);
         const key =
           table === 'stage_slot'
-            ? { sql: 'stage = ? AND partner_org_id = ? AND slot_no = 1', values: [STAGE, world.partnerOrgId] }
+            ? {
+                sql: `${Slots.stage} = ? AND ${Slots.partnerOrgId} = ? AND ${Slots.slotNo} = 1`,
+                values: [STAGE, world.partnerOrgId],
+              }
             : { sql: 'id = ?', values: [claimed.tasks[0]!.id] };
         await store.changeExactly(
           1,

@@ -3,7 +3,9 @@ import { accountActor } from '../../actors/account-shard.ts';
 import type { AccountRefresh, RefreshProgress } from '../../src/domain/account-refresh.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { FencedOutError } from '../../src/errors.ts';
-import { verbatim } from '../../src/store/statement.ts';
+import { Task } from '../../src/store/entities/engine.ts';
+import { AccountOutcome } from '../../src/store/entities/push.ts';
+import { alias, verbatim } from '../../src/store/statement.ts';
 import { requestStop } from '../../src/store/tasks/stage-control.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { takeTurn } from '../../src/tasks/take-turn.ts';
@@ -25,7 +27,20 @@ import {
   type World,
   workDirectly,
 } from '../support/stages.ts';
+import {
+  Differences,
+  Guards,
+  PartnerAccounts,
+  PartnerBills,
+  Partners,
+  Places,
+  PlatformAccounts,
+  Tasks,
+} from '../support/tables.ts';
 import { changeTasks, listTasks, makeTasksDue } from '../support/tasks.ts';
+
+const o = alias(AccountOutcome, 'o');
+const t = alias(Task, 't');
 
 const STAGE = 'account-shard';
 /** We have a bill of our own for the month that most tests use. */
@@ -50,10 +65,11 @@ describe('actors: account', () => {
   const turn = (world: World) => stages.turn(STAGE, world.partnerOrgId);
   const makeDue = (world: World) => makeTasksDue(store, { partnerOrgId: world.partnerOrgId, stage: STAGE });
   const verify = (world: World, status = 'VERIFIED') =>
-    store.change('UPDATE fi_customer_bill_partner SET partner_query_status = ? WHERE partner_org_id = ?', [
-      status,
-      world.partnerOrgId,
-    ]);
+    store.change(
+      `UPDATE ${PartnerBills} SET ${PartnerBills.partnerQueryStatus} = ?
+        WHERE ${PartnerBills.partnerOrgId} = ?`,
+      [status, world.partnerOrgId],
+    );
   async function taskOf(world: World) {
     const task = (await listTasks(store, { partnerOrgId: world.partnerOrgId, stage: STAGE })).at(-1)!;
     return { ...task, progress: task.result as RefreshProgress | null };
@@ -70,25 +86,31 @@ describe('actors: account', () => {
   };
   const outcomesOf = (world: World) =>
     store.many<{ station: string; outcome: string; code: string | null; attempt: number; scopes: number }>(
-      `SELECT o.platform_station_id station, o.outcome, o.error_code code, o.running_attempt attempt, o.scope_count scopes
-         FROM account_refresh_outcome o JOIN fi_async_task t ON t.id = o.task_id WHERE t.partner_org_id = ? ORDER BY o.id`,
+      `SELECT ${o.platformStationId} station, ${o.outcome}, ${o.errorCode} code, ${o.runningAttempt} attempt,
+              ${o.scopeCount} scopes
+         FROM ${o} JOIN ${t} ON ${t.id} = ${o.taskId} WHERE ${t.partnerOrgId} = ? ORDER BY ${o.id}`,
       [world.partnerOrgId],
     );
   const TABLES = ['fi_customer_bill', 'fi_customer_bill_partner', 'fi_monthly_income_difference'];
   const projectionsOf = (table: string, world: World) =>
     store.many<{ status: string; paid: string; payable: string }>(
-      `SELECT payment_status status, paid_amount paid, current_payable payable FROM ${table} WHERE partner_org_id = ? ORDER BY id`,
+      `SELECT ${PartnerBills.paymentStatus} status, ${PartnerBills.paidAmount} paid,
+              ${PartnerBills.currentPayable} payable FROM ${table}
+        WHERE ${PartnerBills.partnerOrgId} = ? ORDER BY ${PartnerBills.id}`,
       [world.partnerOrgId],
     );
   const ledgerOf = (world: World) =>
     store.many<{ id: string; station: string; result: string | null; reason: string | null }>(
-      `SELECT id, station_id station, pre_rent_check_result result, pre_rent_check_reason reason
-         FROM fi_monthly_income_difference WHERE partner_org_id = ? ORDER BY station_id, share_month`,
+      `SELECT ${Differences.id}, ${Differences.stationId} station, ${Differences.preRentCheckResult} result,
+              ${Differences.preRentCheckReason} reason
+         FROM ${Differences}
+        WHERE ${Differences.partnerOrgId} = ? ORDER BY ${Differences.stationId}, ${Differences.shareMonth}`,
       [world.partnerOrgId],
     );
   async function pay(world: World, amounts: readonly string[]): Promise<void> {
     const [row] = await store.many<{ id: string }>(
-      'SELECT id FROM fi_customer_bill_partner WHERE partner_org_id = ? ORDER BY id LIMIT 1',
+      `SELECT ${PartnerBills.id} FROM ${PartnerBills}
+        WHERE ${PartnerBills.partnerOrgId} = ? ORDER BY ${PartnerBills.id} LIMIT 1`,
       [world.partnerOrgId],
     );
     for (const [index, amount] of amounts.entries())
@@ -179,8 +201,10 @@ describe('actors: account', () => {
       await turn(world);
       const totals = (table: string) =>
         store.one(
-          `SELECT bill_count bills, total_rent rent, total_payable payable, total_paid paid, first_bill_month first, last_bill_month last
-             FROM ${table} WHERE partner_org_id = ?`,
+          `SELECT ${PartnerAccounts.billCount} bills, ${PartnerAccounts.totalRent} rent,
+                  ${PartnerAccounts.totalPayable} payable, ${PartnerAccounts.totalPaid} paid,
+                  ${PartnerAccounts.firstBillMonth} first, ${PartnerAccounts.lastBillMonth} last
+             FROM ${table} WHERE ${PartnerAccounts.partnerOrgId} = ?`,
           [world.partnerOrgId],
         );
       const expected = {
@@ -199,8 +223,10 @@ describe('actors: account', () => {
       const world = await makeWorld(store, { ourMonths: ['2026-01', '2026-02'] });
       const current = () =>
         store.many(
-          `SELECT current_month month, current_month_rent rent FROM fi_customer_account_partner WHERE partner_org_id = ?
-           UNION ALL SELECT current_month, current_month_rent FROM fi_customer_account WHERE partner_org_id = ?`,
+          `SELECT ${PartnerAccounts.currentMonth} month, ${PartnerAccounts.currentMonthRent} rent
+             FROM ${PartnerAccounts} WHERE ${PartnerAccounts.partnerOrgId} = ?
+           UNION ALL SELECT ${PlatformAccounts.currentMonth}, ${PlatformAccounts.currentMonthRent}
+             FROM ${PlatformAccounts} WHERE ${PlatformAccounts.partnerOrgId} = ?`,
           [world.partnerOrgId, world.partnerOrgId],
         );
       for (const [month, expected] of [
@@ -222,7 +248,7 @@ describe('actors: account', () => {
       await changeTasks(
         store,
         { id: claimed.tasks[0]!.id },
-        { runningAttempt: verbatim('running_attempt + 1') },
+        { runningAttempt: verbatim(`${Tasks.runningAttempt} + 1`) },
       );
       const outcome = await workDirectly(store, stages.handlerOf(STAGE), claimed).catch(
         (error: Error) => error,
@@ -307,7 +333,8 @@ describe('actors: account', () => {
       const world = await makeWorld(store, OURS);
       await compared(world, [bill('2026-01')]);
       await store.change(
-        "UPDATE fi_monthly_income_difference SET pre_rent_check_result = 'FAIL' WHERE partner_org_id = ?",
+        `UPDATE ${Differences} SET ${Differences.preRentCheckResult} = 'FAIL'
+          WHERE ${Differences.partnerOrgId} = ?`,
         [world.partnerOrgId],
       );
       await changeData(world, (refresh) => ({
@@ -343,7 +370,8 @@ describe('actors: account', () => {
         'the later push’s month is untouched',
       ).to.deep.equal([null, 'FAIL']);
       const { by } = await store.one<{ by: string }>(
-        'SELECT superseded_by_push_id `by` FROM pushed_row_place WHERE push_id = ? AND row_no = 1',
+        `SELECT ${Places.supersededByPushId} \`by\` FROM ${Places}
+          WHERE ${Places.pushId} = ? AND ${Places.rowNo} = 1`,
         [first.pushId],
       );
       expect(by).to.equal(second.pushId);
@@ -355,19 +383,24 @@ describe('actors: account', () => {
       [
         'a missing difference',
         'FACTS_MISSING',
-        (_world, id) => store.change('DELETE FROM fi_monthly_income_difference WHERE id = ?', [id]),
+        (_world, id) => store.change(`DELETE FROM ${Differences} WHERE ${Differences.id} = ?`, [id]),
       ],
       [
         'one of another partner',
         'FACTS_MISSING',
         (_world, id) =>
-          store.change('UPDATE fi_monthly_income_difference SET partner_org_id = 1 WHERE id = ?', [id]),
+          store.change(
+            `UPDATE ${Differences} SET ${Differences.partnerOrgId} = 1 WHERE ${Differences.id} = ?`,
+            [id],
+          ),
       ],
       [
         'one of another station',
         'FACTS_MISSING',
         (_world, id) =>
-          store.change('UPDATE fi_monthly_income_difference SET station_id = 1 WHERE id = ?', [id]),
+          store.change(`UPDATE ${Differences} SET ${Differences.stationId} = 1 WHERE ${Differences.id} = ?`, [
+            id,
+          ]),
       ],
       [
         'an empty list, which never means all',
@@ -387,7 +420,10 @@ describe('actors: account', () => {
         'an invalid month',
         'BAD_SHARE_MONTH',
         (_world, id) =>
-          store.change("UPDATE fi_monthly_income_difference SET share_month = '2026-13' WHERE id = ?", [id]),
+          store.change(
+            `UPDATE ${Differences} SET ${Differences.shareMonth} = '2026-13' WHERE ${Differences.id} = ?`,
+            [id],
+          ),
       ],
     ];
     for (const [what, code, breakIt] of broken) {
@@ -485,7 +521,7 @@ describe('actors: account', () => {
       await compared(world, [bill('2026-01')]);
       const held = await holdRows(
         await stages.testStore.openAnother(),
-        'SELECT fence FROM station_guard WHERE platform_station_id = ? FOR UPDATE',
+        `SELECT ${Guards.fence} FROM ${Guards} WHERE ${Guards.platformStationId} = ? FOR UPDATE`,
         [world.stations[0]!.platformStationId!],
       );
       await turn(world);
@@ -512,9 +548,11 @@ describe('actors: account', () => {
     it('ACC-4 a missing account fails', async () => {
       const world = await makeWorld(store, OURS);
       await compared(world, [bill('2026-01')]);
-      await store.change('UPDATE fi_customer_account SET del_flag = 1 WHERE partner_org_id = ?', [
-        world.partnerOrgId,
-      ]);
+      await store.change(
+        `UPDATE ${PlatformAccounts} SET ${PlatformAccounts.delFlag} = 1
+          WHERE ${PlatformAccounts.partnerOrgId} = ?`,
+        [world.partnerOrgId],
+      );
       await turn(world);
       expect((await outcomesOf(world)).map((row) => row.code)).to.deep.equal(['ACCOUNT_MISSING']);
     });
@@ -550,7 +588,8 @@ describe('actors: account', () => {
         source: 'BULK_STATUS_REFRESH_ACCOUNT',
       });
       const waiting = await store.many(
-        'SELECT DISTINCT snapshot_task_id taskId, snapshot_generation generation FROM pushed_row_place WHERE push_id = ?',
+        `SELECT DISTINCT ${Places.snapshotTaskId} taskId, ${Places.snapshotGeneration} generation
+           FROM ${Places} WHERE ${Places.pushId} = ?`,
         [made.pushId],
       );
       expect(waiting).to.deep.equal([{ taskId: snapshot!.id, generation: 1 }]);
@@ -594,7 +633,7 @@ describe('actors: account', () => {
           },
         }).catch((error: { code: string }) => error.code);
         expect(outcome).to.equal(code);
-        expect(writes).to.deep.equal(['INSERT INTO station_guard']);
+        expect(writes).to.deep.equal([`INSERT INTO ${Guards}`]);
         expect(await placesByRow(store, made.pushId)).to.deep.equal(['ACCOUNT_PENDING']);
         await unclaim(store, claimed);
       });
@@ -628,10 +667,10 @@ describe('actors: account', () => {
         ({ station }) => station === world.stations[index]!.platformStationId,
       )!;
       const give = (partnerOrgId: string) =>
-        store.change('UPDATE fi_monthly_income_difference SET partner_org_id = ? WHERE id = ?', [
-          partnerOrgId,
-          row.id,
-        ]);
+        store.change(
+          `UPDATE ${Differences} SET ${Differences.partnerOrgId} = ? WHERE ${Differences.id} = ?`,
+          [partnerOrgId, row.id],
+        );
       await give('1');
       return () => give(world.partnerOrgId);
     }
@@ -768,9 +807,10 @@ describe('actors: account', () => {
     it('ACC-10 ENG-13 an error of the task itself counts as a retry of the task, not as a failure of an account', async () => {
       const world = await makeWorld(store, OURS);
       await compared(world, [bill('2026-01')]);
-      await store.change('UPDATE partner SET payment_flow = NULL WHERE partner_org_id = ?', [
-        world.partnerOrgId,
-      ]);
+      await store.change(
+        `UPDATE ${Partners} SET ${Partners.paymentFlow} = NULL WHERE ${Partners.partnerOrgId} = ?`,
+        [world.partnerOrgId],
+      );
       await turn(world);
       expect(await taskOf(world)).to.include({
         status: TaskStatus.FAILED,

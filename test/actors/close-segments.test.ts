@@ -1,9 +1,11 @@
 import { expect } from 'chai';
 import { closeSegments } from '../../actors/diff/close-segments.ts';
+import { pick } from '../../src/store/statement.ts';
 import type { SlotRight } from '../../src/store/tasks/slots.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { insertNumberedRow, insertRow, makePartner } from '../support/factory.ts';
+import { Handovers, Pushes, Slots } from '../support/tables.ts';
 import { listTasks } from '../support/tasks.ts';
 
 const RIGHT = { stage: 'income-diff', slotNo: 1, holder: 'worker-a', fence: '5' } as const;
@@ -19,7 +21,8 @@ describe('actors: creating messages for the comparison', () => {
 
   async function heldSlot(partnerOrgId: string): Promise<SlotRight> {
     await store.change(
-      `INSERT INTO stage_slot (stage, partner_org_id, slot_no, holder, fence, lease_end)
+      `INSERT INTO ${Slots} (${Slots.stage}, ${Slots.partnerOrgId}, ${Slots.slotNo}, ${Slots.holder},
+              ${Slots.fence}, ${Slots.leaseEnd})
        VALUES ('income-diff', ?, 1, 'worker-a', 5, SYSDATE(3) + INTERVAL 60 SECOND)`,
       [partnerOrgId],
     );
@@ -51,14 +54,15 @@ describe('actors: creating messages for the comparison', () => {
     const { partnerOrgId } = await makePartner(store);
     const broken = await handedOver(partnerOrgId, 901, 1);
     const sound = await handedOver(partnerOrgId, 902, 2);
-    await store.change('DELETE FROM partner_push WHERE push_id = ?', [broken]);
+    await store.change(`DELETE FROM ${Pushes} WHERE ${Pushes.pushId} = ?`, [broken]);
     const right = await heldSlot(partnerOrgId);
     const outcome = await closeSegments(store, right).then(
       () => 'closed',
       (error: Error) => error.name,
     );
     const open = await store.many(
-      'SELECT push_id pushId FROM income_diff_handover WHERE partner_org_id = ? AND message_task_id = 0',
+      `SELECT ${pick(Handovers, 'pushId')} FROM ${Handovers}
+        WHERE ${Handovers.partnerOrgId} = ? AND ${Handovers.messageTaskId} = 0`,
       [partnerOrgId],
     );
     expect(open).to.deep.equal([{ pushId: broken }]);
@@ -78,7 +82,8 @@ describe('actors: creating messages for the comparison', () => {
     );
     expect(outcome).to.equal('FencedOutError');
     const closed = await store.many(
-      'SELECT push_id FROM income_diff_handover WHERE partner_org_id = ? AND message_task_id <> 0',
+      `SELECT ${Handovers.pushId} FROM ${Handovers}
+        WHERE ${Handovers.partnerOrgId} = ? AND ${Handovers.messageTaskId} <> 0`,
       [partnerOrgId],
     );
     expect(closed).to.deep.equal([]);

@@ -8,6 +8,8 @@ import type { AccountRefresh } from '../../src/domain/account-refresh.ts';
 import type { DifferenceMessage } from '../../src/domain/difference-message.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { Failure } from '../../src/errors.ts';
+import { PartnerAccount, PartnerBill } from '../../src/store/entities/income.ts';
+import { alias } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { type MadeMapping, makeMapping, makePlatformAccount } from '../support/factory.ts';
 import { listLedgerFaults } from '../support/platform-bills.ts';
@@ -23,8 +25,12 @@ import {
   type Stages,
   unclaim,
 } from '../support/stages.ts';
+import { Differences, Handovers, Mappings, Places } from '../support/tables.ts';
 import { changeTasks, getTask, listTasks, makeTasksDue } from '../support/tasks.ts';
 import { assertVerified } from '../support/verify.ts';
+
+const a = alias(PartnerAccount, 'a');
+const b = alias(PartnerBill, 'b');
 
 const STAGE = 'income-diff';
 const JANUARY = '2026-01';
@@ -67,8 +73,10 @@ describe('actors: difference, special cases', () => {
   const setData = (id: string, data: object) => changeTasks(store, { id }, { taskData: data });
   const ledger = () =>
     store.many<{ station: string; rent: string; version: number }>(
-      `SELECT station_id station, partner_rent rent, financial_version version
-         FROM fi_monthly_income_difference WHERE partner_org_id = ? ORDER BY station_id, share_month`,
+      `SELECT ${Differences.stationId} station, ${Differences.partnerRent} rent,
+              ${Differences.financialVersion} version
+         FROM ${Differences}
+        WHERE ${Differences.partnerOrgId} = ? ORDER BY ${Differences.stationId}, ${Differences.shareMonth}`,
       [partnerOrgId],
     );
   const monthsOfRefreshes = async () =>
@@ -134,7 +142,8 @@ describe('actors: difference, special cases', () => {
   describe('stations in separate messages', () => {
     const dropPlatformStation = (index: number) =>
       store.change(
-        'UPDATE station_mapping SET platform_station_id = NULL WHERE partner_org_id = ? AND partner_station_no = ?',
+        `UPDATE ${Mappings} SET ${Mappings.platformStationId} = NULL
+          WHERE ${Mappings.partnerOrgId} = ? AND ${Mappings.partnerStationNo} = ?`,
         [partnerOrgId, stations[index]!.partnerStationNo],
       );
     async function doubleAccount(index: number): Promise<void> {
@@ -145,7 +154,7 @@ describe('actors: difference, special cases', () => {
     const reasons = async (pushId: string) =>
       (
         await store.many<{ reason: string | null }>(
-          'SELECT reason FROM pushed_row_place WHERE push_id = ? ORDER BY row_no',
+          `SELECT ${Places.reason} FROM ${Places} WHERE ${Places.pushId} = ? ORDER BY ${Places.rowNo}`,
           [pushId],
         )
       ).map((row) => row.reason);
@@ -174,7 +183,8 @@ describe('actors: difference, special cases', () => {
         ['DUPLICATE_ACCOUNT', [no(2)]],
       ]);
       const handed = await store.many<{ task: string; message: string }>(
-        'SELECT station_task_id task, message_task_id message FROM income_diff_handover WHERE push_id = ? ORDER BY station_task_id',
+        `SELECT ${Handovers.stationTaskId} task, ${Handovers.messageTaskId} message FROM ${Handovers}
+          WHERE ${Handovers.pushId} = ? ORDER BY ${Handovers.stationTaskId}`,
         [made.pushId],
       );
       const messageOf = [parent, asides[0], asides[1], parent, asides[0], parent];
@@ -260,8 +270,9 @@ describe('actors: difference, special cases', () => {
     await commit([bill(JANUARY)]);
     const blank = (from: string, to: string) =>
       store.change(
-        `UPDATE fi_customer_bill_partner b JOIN fi_customer_account_partner a ON a.id = b.customer_account_id
-            SET b.bill_year_month = ? WHERE a.partner_org_id = ? AND a.partner_station_no = ? AND b.bill_year_month = ?`,
+        `UPDATE ${b} JOIN ${a} ON ${a.id} = ${b.customerAccountId}
+            SET ${b.billYearMonth} = ?
+          WHERE ${a.partnerOrgId} = ? AND ${a.partnerStationNo} = ? AND ${b.billYearMonth} = ?`,
         [to, partnerOrgId, stations[1]!.partnerStationNo, from],
       );
     await blank(JANUARY, '');

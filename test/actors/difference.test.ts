@@ -7,6 +7,7 @@ import {
 } from '../../src/domain/account-refresh.ts';
 import { type DifferenceMessage, requestIdOf } from '../../src/domain/difference-message.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
+import { pick } from '../../src/store/statement.ts';
 import { markManuallyDue } from '../../src/store/tasks/waiting-tasks.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { makeTask, statusOf } from '../support/engine.ts';
@@ -36,6 +37,18 @@ import {
   type World,
   workDirectly,
 } from '../support/stages.ts';
+import {
+  Differences,
+  Guards,
+  Handovers,
+  Mappings,
+  PartnerAccounts,
+  PartnerBills,
+  Partners,
+  Places,
+  PlatformAccounts,
+  ProjectDifferences,
+} from '../support/tables.ts';
 import { changeTasks, listTasks, makeTasksDue, removeTasks } from '../support/tasks.ts';
 
 const STAGE = 'income-diff';
@@ -77,9 +90,11 @@ describe('actors: difference', () => {
   }
   const ledgerOf = (world: World) =>
     store.many<Row>(
-      `SELECT id, station_id stationId, share_month month, status, diff_rent rent, both_sides_ready ready,
-              financial_version version, accept_no acceptNo
-         FROM fi_monthly_income_difference WHERE partner_org_id = ? ORDER BY station_id, share_month`,
+      `SELECT ${Differences.id}, ${pick(Differences, 'stationId')}, ${Differences.shareMonth} month,
+              ${Differences.status}, ${Differences.diffRent} rent, ${Differences.bothSidesReady} ready,
+              ${Differences.financialVersion} version, ${pick(Differences, 'acceptNo')}
+         FROM ${Differences}
+        WHERE ${Differences.partnerOrgId} = ? ORDER BY ${Differences.stationId}, ${Differences.shareMonth}`,
       [world.partnerOrgId],
     );
   const tasksOf = (world: World, stage: string) =>
@@ -119,15 +134,17 @@ describe('actors: difference', () => {
       );
       const made = await pushed(world, [bill('2026-01')]);
       const row = await store.one<Record<string, unknown>>(
-        'SELECT * FROM fi_monthly_income_difference WHERE partner_org_id = ?',
+        `SELECT * FROM ${Differences} WHERE ${Differences.partnerOrgId} = ?`,
         [world.partnerOrgId],
       );
       const { id: partnerBillId, accountId: partnerAccountId } = await store.one<{
         id: string;
         accountId: string;
-      }>('SELECT id, customer_account_id accountId FROM fi_customer_bill_partner WHERE partner_org_id = ?', [
-        world.partnerOrgId,
-      ]);
+      }>(
+        `SELECT ${PartnerBills.id}, ${PartnerBills.customerAccountId} accountId FROM ${PartnerBills}
+          WHERE ${PartnerBills.partnerOrgId} = ?`,
+        [world.partnerOrgId],
+      );
       expect(row).to.include({
         station_id: world.stations[0]!.platformStationId,
         share_month: '2026-01',
@@ -250,7 +267,8 @@ describe('actors: difference', () => {
       await turn(world);
       expect(await placesByRow(store, first.pushId)).to.deep.equal(['SUPERSEDED', 'ACCOUNT_PENDING']);
       const by = await store.many<{ by: string | null }>(
-        'SELECT superseded_by_push_id `by` FROM pushed_row_place WHERE push_id = ? ORDER BY row_no',
+        `SELECT ${Places.supersededByPushId} \`by\` FROM ${Places}
+          WHERE ${Places.pushId} = ? ORDER BY ${Places.rowNo}`,
         [first.pushId],
       );
       expect(by.map((row) => row.by)).to.deep.equal([second.pushId, null]);
@@ -267,9 +285,12 @@ describe('actors: difference', () => {
     const rows = await store.many<
       Record<'month' | 'n' | 'matched' | 'platformOnly' | 'rent' | 'diff', unknown>
     >(
-      `SELECT share_month month, difference_count n, matched_count matched, platform_only_count platformOnly,
-              partner_rent rent, diff_rent diff
-         FROM fi_project_income_difference WHERE project_company_id = ? ORDER BY share_month`,
+      `SELECT ${ProjectDifferences.shareMonth} month, ${ProjectDifferences.differenceCount} n,
+              ${ProjectDifferences.matchedCount} matched,
+              ${ProjectDifferences.platformOnlyCount} platformOnly,
+              ${ProjectDifferences.partnerRent} rent, ${ProjectDifferences.diffRent} diff
+         FROM ${ProjectDifferences}
+        WHERE ${ProjectDifferences.projectCompanyId} = ? ORDER BY ${ProjectDifferences.shareMonth}`,
       [company],
     );
     return rows.map((row) => ({ ...row }));
@@ -303,9 +324,10 @@ describe('actors: difference', () => {
     it('DIF-9 ENG-17 monthly summaries are written after the differences, in one statement sorted by company and month', async () => {
       const world = await makeWorld(store);
       const second = await makeMapping(store, world.partnerOrgId, { project_company_id: '30' });
-      await store.change('UPDATE station_mapping SET project_company_id = 200 WHERE partner_station_no = ?', [
-        world.stations[0]!.partnerStationNo,
-      ]);
+      await store.change(
+        `UPDATE ${Mappings} SET ${Mappings.projectCompanyId} = 200 WHERE ${Mappings.partnerStationNo} = ?`,
+        [world.stations[0]!.partnerStationNo],
+      );
       await push({ ...world, stations: [...world.stations, second] }, [bill('2026-02'), bill('2026-01')]);
       await commitStations(world);
       const claimed = await claimMessage(world);
@@ -359,11 +381,11 @@ describe('actors: difference', () => {
       const guards: string[] = [];
       await work(claimed, {
         before: async (statement) => {
-          if (!statement.startsWith('INSERT INTO station_guard')) return;
+          if (!statement.startsWith(`INSERT INTO ${Guards}`)) return;
           guards.push(statement);
           if (guards.length === 1)
             await other.change(
-              'UPDATE station_mapping SET platform_station_id = ? WHERE partner_org_id = ?',
+              `UPDATE ${Mappings} SET ${Mappings.platformStationId} = ? WHERE ${Mappings.partnerOrgId} = ?`,
               [moved, world.partnerOrgId],
             );
         },
@@ -381,11 +403,11 @@ describe('actors: difference', () => {
       const other = await stages.testStore.openAnother();
       const outcome = await work(claimed, {
         before: async (statement) => {
-          if (!statement.startsWith('INSERT INTO station_guard')) return;
-          await other.change('UPDATE station_mapping SET platform_station_id = ? WHERE partner_org_id = ?', [
-            await makePropStation(other),
-            world.partnerOrgId,
-          ]);
+          if (!statement.startsWith(`INSERT INTO ${Guards}`)) return;
+          await other.change(
+            `UPDATE ${Mappings} SET ${Mappings.platformStationId} = ? WHERE ${Mappings.partnerOrgId} = ?`,
+            [await makePropStation(other), world.partnerOrgId],
+          );
         },
       }).catch(codeOf);
       expect(outcome).to.equal('MAPPING_CHANGES');
@@ -395,12 +417,12 @@ describe('actors: difference', () => {
 
   describe('reading back', () => {
     const corruptions: [what: string, change: string][] = [
-      ['another partner bill', 'partner_bill_id = 1'],
-      ['no partner bill', 'partner_bill_id = NULL'],
-      ['another platform bill', 'platform_bill_id = 1'],
-      ['another partner account', 'partner_account_id = 1'],
-      ['another organisation', 'partner_org_id = 1'],
-      ['another month', "share_month = '2020-01'"],
+      ['another partner bill', `${Differences.partnerBillId} = 1`],
+      ['no partner bill', `${Differences.partnerBillId} = NULL`],
+      ['another platform bill', `${Differences.platformBillId} = 1`],
+      ['another partner account', `${Differences.partnerAccountId} = 1`],
+      ['another organisation', `${Differences.partnerOrgId} = 1`],
+      ['another month', `${Differences.shareMonth} = '2020-01'`],
     ];
     for (const [what, change] of corruptions) {
       it(`DIF-8 if a difference is read back with ${what}, the whole message fails, and nothing is written`, async () => {
@@ -411,11 +433,12 @@ describe('actors: difference', () => {
         let written = false;
         const outcome = await work(claimed, {
           before: async (statement, tx) => {
-            if (statement.startsWith('INSERT INTO fi_monthly_income_difference')) written = true;
+            if (statement.startsWith(`INSERT INTO ${Differences}`)) written = true;
             else if (written && /^SELECT id .* FROM fi_monthly_income_difference WHERE/.test(statement)) {
               written = false;
               await tx.change(
-                `UPDATE fi_monthly_income_difference SET ${change} WHERE partner_org_id = ? AND station_id = ?`,
+                `UPDATE ${Differences} SET ${change}
+                  WHERE ${Differences.partnerOrgId} = ? AND ${Differences.stationId} = ?`,
                 [world.partnerOrgId, world.stations[1]!.platformStationId!],
               );
             }
@@ -503,7 +526,8 @@ describe('actors: difference', () => {
       const accountId = await makePlatformAccount(store, whereIs(world, 0), { id: '700001' });
       await pushed(world, [bill('2026-01')]);
       const partnerAccounts = await store.many<{ id: string }>(
-        'SELECT id FROM fi_customer_account_partner WHERE partner_org_id = ? ORDER BY partner_station_no',
+        `SELECT ${PartnerAccounts.id} FROM ${PartnerAccounts}
+          WHERE ${PartnerAccounts.partnerOrgId} = ? ORDER BY ${PartnerAccounts.partnerStationNo}`,
         [world.partnerOrgId],
       );
       const [refresh] = await refreshesOf(world);
@@ -561,7 +585,7 @@ describe('actors: difference', () => {
       expect(await statusOf(store, message.taskCode)).to.equal('FAILED');
       expect((await messagesOf(world)).at(-1)!.errorCode).to.equal('TASK_IDENTITY_CONFLICT');
       const { rent } = await store.one<{ rent: string }>(
-        'SELECT rent FROM fi_customer_bill_partner WHERE partner_org_id = ?',
+        `SELECT ${PartnerBills.rent} FROM ${PartnerBills} WHERE ${PartnerBills.partnerOrgId} = ?`,
         [world.partnerOrgId],
       );
       expect(rent, 'the committed bill').to.equal('2.00');
@@ -588,7 +612,10 @@ describe('actors: difference', () => {
       ]);
       const aside = (await messagesOf(world)).find((task) => task.status === TaskStatus.FAILED)!;
       expect(aside).to.include({ errorCode: 'DUPLICATE_ACCOUNT', retryCount: aside.maxRetryCount });
-      await store.change('UPDATE fi_customer_account SET del_flag = 1 WHERE id = ?', [first]);
+      await store.change(
+        `UPDATE ${PlatformAccounts} SET ${PlatformAccounts.delFlag} = 1 WHERE ${PlatformAccounts.id} = ?`,
+        [first],
+      );
       await markManuallyDue(store, [aside.id]);
       await turn(world);
       expect(new Set(await placesByRow(store, made.pushId))).to.deep.equal(new Set(['ACCOUNT_PENDING']));
@@ -613,9 +640,10 @@ describe('actors: difference', () => {
       const world = await makeWorld(store, { stations: 2 });
       const made = await push(world, [bill('2026-01')]);
       await commitStations(world);
-      await store.change('UPDATE income_diff_handover SET batch_deduction = NULL WHERE station_task_id = ?', [
-        made.taskIds[1]!,
-      ]);
+      await store.change(
+        `UPDATE ${Handovers} SET ${Handovers.batchDeduction} = NULL WHERE ${Handovers.stationTaskId} = ?`,
+        [made.taskIds[1]!],
+      );
       await turn(world);
       expect(await placesByRow(store, made.pushId)).to.deep.equal(['ACCOUNT_PENDING', 'DIFF_FAILED']);
       const aside = (await messagesOf(world)).find((task) => task.status === TaskStatus.FAILED)!;
@@ -629,9 +657,10 @@ describe('actors: difference', () => {
       const world = await makeWorld(store, { stations: 2 });
       const made = await push(world, [bill('2026-01')]);
       await commitStations(world);
-      await store.change('UPDATE income_diff_handover SET batch_deduction = NULL WHERE push_id = ?', [
-        made.pushId,
-      ]);
+      await store.change(
+        `UPDATE ${Handovers} SET ${Handovers.batchDeduction} = NULL WHERE ${Handovers.pushId} = ?`,
+        [made.pushId],
+      );
       await turn(world);
       expect(new Set(await placesByRow(store, made.pushId))).to.deep.equal(new Set(['ACCOUNT_PENDING']));
     });
@@ -666,9 +695,10 @@ describe('actors: difference', () => {
       expect((await messagesOf(world))[0]).to.include({ status: TaskStatus.FAILED, retryCount: 1 });
       expect(await ledgerOf(world)).to.deep.equal([]);
       expect(await placesByRow(store, made.pushId)).to.deep.equal(['DIFF_PENDING', 'DIFF_PENDING']);
-      await store.change("UPDATE partner SET payment_flow = 'ENABLED' WHERE partner_org_id = ?", [
-        world.partnerOrgId,
-      ]);
+      await store.change(
+        `UPDATE ${Partners} SET ${Partners.paymentFlow} = 'ENABLED' WHERE ${Partners.partnerOrgId} = ?`,
+        [world.partnerOrgId],
+      );
       await makeDue(world);
       await turn(world);
       expect(await placesByRow(store, made.pushId)).to.deep.equal(['ACCOUNT_PENDING', 'ACCOUNT_PENDING']);
@@ -679,7 +709,8 @@ describe('actors: difference', () => {
       const made = await push(world, [bill('2026-01')]);
       await commitStations(world);
       await store.change(
-        'UPDATE fi_customer_account_partner SET del_flag = 1 WHERE partner_org_id = ? AND partner_station_no = ?',
+        `UPDATE ${PartnerAccounts} SET ${PartnerAccounts.delFlag} = 1
+          WHERE ${PartnerAccounts.partnerOrgId} = ? AND ${PartnerAccounts.partnerStationNo} = ?`,
         [world.partnerOrgId, world.stations[2]!.partnerStationNo],
       );
       await turn(world);
@@ -706,15 +737,17 @@ describe('actors: difference', () => {
       const culprit = messages.find((task) => task.errorCode === 'PARTNER_ACCOUNT_MISSING')!;
       expect(culprit).to.include({ status: TaskStatus.FAILED, retryCount: 1 });
       const handover = await store.one<{ messageTaskId: string }>(
-        'SELECT message_task_id messageTaskId FROM income_diff_handover WHERE station_task_id = ?',
+        `SELECT ${pick(Handovers, 'messageTaskId')} FROM ${Handovers} WHERE ${Handovers.stationTaskId} = ?`,
         [made.taskIds[2]!],
       );
       expect(handover.messageTaskId, 'the hand-over says which message has the station now').to.equal(
         culprit.id,
       );
-      await store.change('UPDATE fi_customer_account_partner SET del_flag = 0 WHERE partner_org_id = ?', [
-        world.partnerOrgId,
-      ]);
+      await store.change(
+        `UPDATE ${PartnerAccounts} SET ${PartnerAccounts.delFlag} = 0
+          WHERE ${PartnerAccounts.partnerOrgId} = ?`,
+        [world.partnerOrgId],
+      );
       await makeDue(world);
       await turn(world);
       expect(new Set(await placesByRow(store, made.pushId))).to.deep.equal(new Set(['ACCOUNT_PENDING']));
@@ -729,7 +762,7 @@ describe('actors: difference', () => {
       await makePlatformBill(store, { ...whereIs(world), accountId, month: '2026-01' });
       await pushed(world, [bill('2026-01')]);
       const { id: partnerBillId } = await store.one<{ id: string }>(
-        'SELECT id FROM fi_customer_bill_partner WHERE partner_org_id = ?',
+        `SELECT ${PartnerBills.id} FROM ${PartnerBills} WHERE ${PartnerBills.partnerOrgId} = ?`,
         [world.partnerOrgId],
       );
       for (const [eventId, amount] of [
@@ -745,21 +778,24 @@ describe('actors: difference', () => {
           amount,
           paid_time: '2026-01-31',
         });
-      await store.change("UPDATE partner SET payment_flow = 'DISABLED' WHERE partner_org_id = ?", [
-        world.partnerOrgId,
-      ]);
+      await store.change(
+        `UPDATE ${Partners} SET ${Partners.paymentFlow} = 'DISABLED' WHERE ${Partners.partnerOrgId} = ?`,
+        [world.partnerOrgId],
+      );
       const made = await pushed(world, [bill('2026-01')]);
       expect(await placesByRow(store, made.pushId)).to.deep.equal(['PAYMENT_DISABLED']);
       for (const table of ['fi_monthly_income_difference', 'fi_customer_bill_partner', 'fi_customer_bill']) {
         const rows = await store.many(
-          `SELECT payment_status status, paid_amount paid, current_payable payable FROM ${table} WHERE partner_org_id = ?`,
+          `SELECT ${PartnerBills.paymentStatus} status, ${PartnerBills.paidAmount} paid,
+                  ${PartnerBills.currentPayable} payable FROM ${table} WHERE ${PartnerBills.partnerOrgId} = ?`,
           [world.partnerOrgId],
         );
         expect(rows, table).to.deep.equal([{ status: 'NOT_APPLICABLE', paid: '25.00', payable: '0.00' }]);
       }
       for (const table of ['fi_customer_account_partner', 'fi_customer_account']) {
         const rows = await store.many(
-          `SELECT total_paid paid, total_payable payable FROM ${table} WHERE partner_org_id = ?`,
+          `SELECT ${PartnerAccounts.totalPaid} paid, ${PartnerAccounts.totalPayable} payable FROM ${table}
+            WHERE ${PartnerAccounts.partnerOrgId} = ?`,
           [world.partnerOrgId],
         );
         expect(rows, table).to.deep.equal([{ paid: '25.00', payable: '0.00' }]);
@@ -770,17 +806,21 @@ describe('actors: difference', () => {
       const world = await makeWorld(store);
       await pushed(world, [bill('2026-01')]);
       await store.change(
-        "UPDATE fi_monthly_income_difference SET pre_rent_check_result = 'FAIL', pre_rent_check_reason = 'too much' WHERE partner_org_id = ?",
+        `UPDATE ${Differences}
+            SET ${Differences.preRentCheckResult} = 'FAIL', ${Differences.preRentCheckReason} = 'too much'
+          WHERE ${Differences.partnerOrgId} = ?`,
         [world.partnerOrgId],
       );
-      await store.change("UPDATE partner SET payment_flow = 'DISABLED' WHERE partner_org_id = ?", [
-        world.partnerOrgId,
-      ]);
+      await store.change(
+        `UPDATE ${Partners} SET ${Partners.paymentFlow} = 'DISABLED' WHERE ${Partners.partnerOrgId} = ?`,
+        [world.partnerOrgId],
+      );
       const accountTasks = (await tasksOf(world, 'account-shard')).length;
       await pushed(world, [bill('2026-01')]);
       const rows = await store.many(
-        `SELECT partner_query_status verification, pre_rent_check_result result, pre_rent_check_reason reason
-           FROM fi_monthly_income_difference WHERE partner_org_id = ?`,
+        `SELECT ${Differences.partnerQueryStatus} verification, ${Differences.preRentCheckResult} result,
+                ${Differences.preRentCheckReason} reason
+           FROM ${Differences} WHERE ${Differences.partnerOrgId} = ?`,
         [world.partnerOrgId],
       );
       expect(rows).to.deep.equal([{ verification: null, result: null, reason: null }]);

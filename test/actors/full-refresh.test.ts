@@ -5,8 +5,12 @@ import type { RefreshProgress } from '../../src/domain/account-refresh.ts';
 import type { FullRefresh } from '../../src/domain/full-refresh.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { type AskedFullRefresh, requestFullRefresh } from '../../src/ledger/request-full-refresh.ts';
+import { IncomeDifference } from '../../src/store/entities/difference.ts';
+import { Task } from '../../src/store/entities/engine.ts';
+import { PartnerBill } from '../../src/store/entities/income.ts';
 import { Partner } from '../../src/store/entities/partner.ts';
-import { verbatim } from '../../src/store/statement.ts';
+import { AccountOutcome } from '../../src/store/entities/push.ts';
+import { alias, verbatim } from '../../src/store/statement.ts';
 import { requestStop } from '../../src/store/tasks/stage-control.ts';
 import { resumeIfStopped } from '../../src/store/tasks/waiting-tasks.ts';
 import type { Store } from '../../src/store/transaction.ts';
@@ -28,8 +32,22 @@ import {
   type World,
   workDirectly,
 } from '../support/stages.ts';
+import {
+  Differences,
+  Guards,
+  PartnerAccounts,
+  PartnerBills,
+  Partners,
+  PlatformAccounts,
+  Tasks,
+} from '../support/tables.ts';
 import { changeTasks, getTask, listTasks, makeTasksDue } from '../support/tasks.ts';
 import { whileTurnWaits } from '../support/while-waiting.ts';
+
+const b = alias(PartnerBill, 'b');
+const d = alias(IncomeDifference, 'd');
+const o = alias(AccountOutcome, 'o');
+const t = alias(Task, 't');
 
 const STAGE = 'account-full';
 const MONTHS = ['2026-01', '2026-02', '2026-03'];
@@ -71,8 +89,9 @@ describe('actors: full refresh', () => {
       const accountId = await makePlatformAccount(store, { partnerOrgId, platformStationId });
       if (months === 0) continue;
       await store.change(
-        `INSERT INTO fi_monthly_income_difference
-           (partner_org_id, station_id, share_month, project_company_id, platform_account_id, status)
+        `INSERT INTO ${Differences}
+           (${Differences.partnerOrgId}, ${Differences.stationId}, ${Differences.shareMonth},
+                ${Differences.projectCompanyId}, ${Differences.platformAccountId}, ${Differences.status})
          VALUES ${Array.from({ length: months }, () => "(?, ?, ?, 1, ?, 'PLATFORM_ONLY')").join(', ')}`,
         Array.from({ length: months }, (_, month) => [
           partnerOrgId,
@@ -96,36 +115,42 @@ describe('actors: full refresh', () => {
     return { ...task, progress: task.result as RefreshProgress };
   };
   const verify = (partnerOrgId: string) =>
-    store.change('UPDATE fi_customer_bill_partner SET partner_query_status = ? WHERE partner_org_id = ?', [
-      'VERIFIED',
+    store.change(
+      `UPDATE ${PartnerBills} SET ${PartnerBills.partnerQueryStatus} = ?
+        WHERE ${PartnerBills.partnerOrgId} = ?`,
+      ['VERIFIED', partnerOrgId],
+    );
+  const setFlow = (partnerOrgId: string, flow: string) =>
+    store.change(`UPDATE ${Partners} SET ${Partners.paymentFlow} = ? WHERE ${Partners.partnerOrgId} = ?`, [
+      flow,
       partnerOrgId,
     ]);
-  const setFlow = (partnerOrgId: string, flow: string) =>
-    store.change('UPDATE partner SET payment_flow = ? WHERE partner_org_id = ?', [flow, partnerOrgId]);
   const stationsOf = (world: World) => world.stations.map((station) => station.platformStationId!);
   const monthOf = (table: string) =>
-    table === 'fi_monthly_income_difference' ? 'share_month' : 'bill_year_month';
+    table === 'fi_monthly_income_difference' ? `${Differences.shareMonth}` : `${PartnerBills.billYearMonth}`;
   /** Status and payable by month, each once. */
   const projectionsOf = async (table: string, partnerOrgId: string) => {
     const rows = await store.many<{ text: string }>(
-      `SELECT DISTINCT CONCAT(${monthOf(table)}, ' ', payment_status, ' ', current_payable) text
-         FROM ${table} WHERE partner_org_id = ? ORDER BY 1`,
+      `SELECT DISTINCT CONCAT(${monthOf(table)}, ' ', ${PartnerBills.paymentStatus}, ' ',
+              ${PartnerBills.currentPayable}) text
+         FROM ${table} WHERE ${PartnerBills.partnerOrgId} = ? ORDER BY 1`,
       [partnerOrgId],
     );
     return rows.map((row) => row.text);
   };
   const verdictsOf = (partnerOrgId: string) =>
     store.many(
-      `SELECT d.id, d.partner_query_status verdict, d.pre_rent_check_result result, d.pre_rent_check_reason reason,
-              b.partner_query_status billVerdict, d.financial_version version
-         FROM fi_monthly_income_difference d LEFT JOIN fi_customer_bill_partner b ON b.id = d.partner_bill_id
-        WHERE d.partner_org_id = ? ORDER BY d.id`,
+      `SELECT ${d.id}, ${d.partnerQueryStatus} verdict, ${d.preRentCheckResult} result,
+              ${d.preRentCheckReason} reason,
+              ${b.partnerQueryStatus} billVerdict, ${d.financialVersion} version
+         FROM ${d} LEFT JOIN ${b} ON ${b.id} = ${d.partnerBillId}
+        WHERE ${d.partnerOrgId} = ? ORDER BY ${d.id}`,
       [partnerOrgId],
     );
   const outcomesOf = ({ taskCode }: AskedFullRefresh) =>
     store.many<{ station: string; outcome: string; code: string; scopes: number }>(
-      `SELECT o.platform_station_id station, o.outcome, o.error_code code, o.scope_count scopes
-         FROM account_refresh_outcome o JOIN fi_async_task t ON t.id = o.task_id WHERE t.task_code = ? ORDER BY o.id`,
+      `SELECT ${o.platformStationId} station, ${o.outcome}, ${o.errorCode} code, ${o.scopeCount} scopes
+         FROM ${o} JOIN ${t} ON ${t.id} = ${o.taskId} WHERE ${t.taskCode} = ? ORDER BY ${o.id}`,
       [taskCode],
     );
   const snapshotTasks = (partnerOrgId: string) =>
@@ -137,9 +162,11 @@ describe('actors: full refresh', () => {
       mode: string;
       source: string;
     }>(
-      `SELECT task_code code, request_generation generation, status, task_data->'$.months' months,
-              task_data->>'$.mode' mode, task_data->>'$.source' source
-         FROM fi_async_task WHERE partner_org_id = ? AND stage = 'bill-snapshot' ORDER BY task_code`,
+      `SELECT ${Tasks.taskCode} code, ${Tasks.requestGeneration} generation, ${Tasks.status},
+              ${Tasks.taskData}->'$.months' months,
+              ${Tasks.taskData}->>'$.mode' mode, ${Tasks.taskData}->>'$.source' source
+         FROM ${Tasks} WHERE ${Tasks.partnerOrgId} = ? AND ${Tasks.stage} = 'bill-snapshot'
+        ORDER BY ${Tasks.taskCode}`,
       [partnerOrgId],
     );
 
@@ -177,8 +204,10 @@ describe('actors: full refresh', () => {
       await ask(world.partnerOrgId);
       await turn(world.partnerOrgId);
       const totals = await store.many(
-        `SELECT total_payable payable FROM fi_customer_account_partner WHERE partner_org_id = ?
-         UNION ALL SELECT total_payable FROM fi_customer_account WHERE partner_org_id = ?`,
+        `SELECT ${PartnerAccounts.totalPayable} payable FROM ${PartnerAccounts}
+          WHERE ${PartnerAccounts.partnerOrgId} = ?
+         UNION ALL SELECT ${PlatformAccounts.totalPayable} FROM ${PlatformAccounts}
+          WHERE ${PlatformAccounts.partnerOrgId} = ?`,
         [world.partnerOrgId, world.partnerOrgId],
       );
       expect(totals).to.deep.equal([{ payable: '220.00' }, { payable: '220.00' }]);
@@ -333,9 +362,10 @@ describe('actors: full refresh', () => {
         const world = await makeRefreshedWorld({ stations: 1 });
         const { partnerOrgId } = world;
         await store.change(
-          `UPDATE fi_monthly_income_difference
-              SET partner_query_status = 'UNQUALIFIED', pre_rent_check_result = 'FAIL', pre_rent_check_reason = 'too much'
-            WHERE partner_org_id = ?`,
+          `UPDATE ${Differences}
+              SET ${Differences.partnerQueryStatus} = 'UNQUALIFIED',
+                  ${Differences.preRentCheckResult} = 'FAIL', ${Differences.preRentCheckReason} = 'too much'
+            WHERE ${Differences.partnerOrgId} = ?`,
           [partnerOrgId],
         );
         const before = await verdictsOf(partnerOrgId);
@@ -391,7 +421,10 @@ describe('actors: full refresh', () => {
       const world = await makeRefreshedWorld({ stations: 1 });
       const { partnerOrgId } = world;
       const asked = await ask(partnerOrgId);
-      await store.change('UPDATE partner SET payment_flow = NULL WHERE partner_org_id = ?', [partnerOrgId]);
+      await store.change(
+        `UPDATE ${Partners} SET ${Partners.paymentFlow} = NULL WHERE ${Partners.partnerOrgId} = ?`,
+        [partnerOrgId],
+      );
       await turn(partnerOrgId);
       expect(await taskOf(asked)).to.include({
         status: TaskStatus.FAILED,
@@ -414,7 +447,7 @@ describe('actors: full refresh', () => {
       await makeGuards(stations);
       const held = await holdRows(
         await stages.testStore.openAnother(),
-        'SELECT fence FROM station_guard WHERE platform_station_id = ? FOR UPDATE',
+        `SELECT ${Guards.fence} FROM ${Guards} WHERE ${Guards.platformStationId} = ? FOR UPDATE`,
         [stations[1]!],
       );
       const running = turn(partnerOrgId);
@@ -448,9 +481,14 @@ describe('actors: full refresh', () => {
       const { partnerOrgId } = world;
       await verify(partnerOrgId);
       const [first, second, third] = stationsOf(world);
-      await store.change('UPDATE fi_customer_account SET del_flag = 1 WHERE small_station_id = ?', [second!]);
       await store.change(
-        'UPDATE fi_customer_account_partner SET del_flag = 1 WHERE partner_org_id = ? AND partner_station_no = ?',
+        `UPDATE ${PlatformAccounts} SET ${PlatformAccounts.delFlag} = 1
+          WHERE ${PlatformAccounts.smallStationId} = ?`,
+        [second!],
+      );
+      await store.change(
+        `UPDATE ${PartnerAccounts} SET ${PartnerAccounts.delFlag} = 1
+          WHERE ${PartnerAccounts.partnerOrgId} = ? AND ${PartnerAccounts.partnerStationNo} = ?`,
         [partnerOrgId, world.stations[1]!.partnerStationNo],
       );
       const asked = await ask(partnerOrgId);
@@ -492,7 +530,8 @@ describe('actors: full refresh', () => {
         { station: second, outcome: 'SKIPPED', code: 'ACCOUNT_MISSING', scopes: 2 },
       ]);
       const payable = await store.many<{ station: string }>(
-        "SELECT DISTINCT station_id station FROM fi_monthly_income_difference WHERE partner_org_id = ? AND payment_status = 'PAYABLE' ORDER BY 1",
+        `SELECT DISTINCT ${Differences.stationId} station FROM ${Differences}
+          WHERE ${Differences.partnerOrgId} = ? AND ${Differences.paymentStatus} = 'PAYABLE' ORDER BY 1`,
         [partnerOrgId],
       );
       expect(payable.map((row) => row.station)).to.deep.equal([first, third]);
@@ -512,7 +551,8 @@ describe('actors: full refresh', () => {
     it('ACC-6 ACC-14 an invalid month fails its account', async () => {
       const world = await makeRefreshedWorld({ stations: 1 });
       await store.change(
-        "UPDATE fi_monthly_income_difference SET share_month = '2026-00' WHERE partner_org_id = ? AND share_month = '2026-01'",
+        `UPDATE ${Differences} SET ${Differences.shareMonth} = '2026-00'
+          WHERE ${Differences.partnerOrgId} = ? AND ${Differences.shareMonth} = '2026-01'`,
         [world.partnerOrgId],
       );
       const asked = await ask(world.partnerOrgId);
@@ -526,7 +566,7 @@ describe('actors: full refresh', () => {
       await changeTasks(
         store,
         { taskCode: asked.taskCode },
-        { taskData: verbatim("JSON_SET(task_data, '$.cutOffMonth', '2026-13')") },
+        { taskData: verbatim(`JSON_SET(${Tasks.taskData}, '$.cutOffMonth', '2026-13')`) },
       );
       await turn(world.partnerOrgId);
       expect(await taskOf(asked)).to.include({
@@ -539,7 +579,8 @@ describe('actors: full refresh', () => {
 
     async function makeGuards(stations: readonly string[]): Promise<void> {
       await store.change(
-        `INSERT INTO station_guard (kind, partner_org_id, platform_station_id, partner_station_no)
+        `INSERT INTO ${Guards} (${Guards.kind}, ${Guards.partnerOrgId}, ${Guards.platformStationId},
+                ${Guards.partnerStationNo})
          VALUES ${stations.map(() => "(2, 0, ?, '')").join(', ')}`,
         [...stations],
       );
@@ -548,15 +589,15 @@ describe('actors: full refresh', () => {
 
   describe('several refreshes of a partner', () => {
     const makeState = ({ taskCode }: AskedFullRefresh, columns: string) =>
-      store.change(`UPDATE fi_async_task SET ${columns} WHERE task_code = ?`, [taskCode]);
+      store.change(`UPDATE ${Tasks} SET ${columns} WHERE ${Tasks.taskCode} = ?`, [taskCode]);
 
     const waiting: [what: string, columns: string][] = [
       ['waits', `status = ${TaskStatus.PENDING}`],
       [
         'waits for its next try',
-        `status = ${TaskStatus.FAILED}, retry_count = 2, next_execute_time = '2090-01-01'`,
+        `${Tasks.status} = ${TaskStatus.FAILED}, ${Tasks.retryCount} = 2, ${Tasks.nextExecuteTime} = '2090-01-01'`,
       ],
-      ['has failed permanently', `status = ${TaskStatus.FAILED}, retry_count = 8`],
+      ['has failed permanently', `${Tasks.status} = ${TaskStatus.FAILED}, ${Tasks.retryCount} = 8`],
       ['was stopped', `activation = ${Activation.STOPPED}`],
     ];
     for (const [what, columns] of waiting) {
@@ -584,7 +625,7 @@ describe('actors: full refresh', () => {
       const [station] = stationsOf(world);
       const held = await holdRows(
         await stages.testStore.openAnother(),
-        'SELECT fence FROM station_guard WHERE platform_station_id = ? FOR UPDATE',
+        `SELECT ${Guards.fence} FROM ${Guards} WHERE ${Guards.platformStationId} = ? FOR UPDATE`,
         [station!],
       );
       const running = turn(partnerOrgId);

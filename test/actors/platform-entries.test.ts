@@ -16,6 +16,9 @@ import {
   requestIdOf,
 } from '../../src/domain/difference-message.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
+import { IncomeDifference } from '../../src/store/entities/difference.ts';
+import { PlatformAccount } from '../../src/store/entities/income.ts';
+import { alias, pick } from '../../src/store/statement.ts';
 import { markManuallyDue } from '../../src/store/tasks/waiting-tasks.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { makeTask, statusOf } from '../support/engine.ts';
@@ -34,8 +37,21 @@ import {
   type WorkOptions,
   workDirectly,
 } from '../support/stages.ts';
+import {
+  Differences,
+  Mappings,
+  PartnerAccounts,
+  Partners,
+  Places,
+  PlatformAccounts,
+  PlatformBills,
+  ProjectDifferences,
+} from '../support/tables.ts';
 import { changeTasks, listTasks, makeTasksDue, removeTasks } from '../support/tasks.ts';
 import { assertVerified } from '../support/verify.ts';
+
+const a = alias(PlatformAccount, 'a');
+const d = alias(IncomeDifference, 'd');
 
 const STAGE = 'income-diff';
 const JANUARY = '2026-01';
@@ -74,9 +90,13 @@ describe('actors: difference, platform bills', () => {
 
   const ledger = () =>
     store.many<Record<string, unknown>>(
-      `SELECT id, station_id station, share_month month, status, platform_rent ours, diff_rent diff, both_sides_ready ready,
-              financial_version version, accept_no acceptNo, payment_status payment, current_payable payable
-         FROM fi_monthly_income_difference WHERE partner_org_id = ? ORDER BY station_id, share_month`,
+      `SELECT ${Differences.id}, ${Differences.stationId} station, ${Differences.shareMonth} month,
+              ${Differences.status}, ${Differences.platformRent} ours, ${Differences.diffRent} diff,
+              ${Differences.bothSidesReady} ready,
+              ${Differences.financialVersion} version, ${pick(Differences, 'acceptNo')},
+              ${Differences.paymentStatus} payment, ${Differences.currentPayable} payable
+         FROM ${Differences}
+        WHERE ${Differences.partnerOrgId} = ? ORDER BY ${Differences.stationId}, ${Differences.shareMonth}`,
       [own.partnerOrgId],
     );
   const tasksOf = async (stage: string) =>
@@ -104,9 +124,13 @@ describe('actors: difference, platform bills', () => {
   const codeOf = (error: { code?: string; message: string }) => error.code ?? error.message;
   const summaries = (company: string) =>
     store.many(
-      `SELECT share_month month, difference_count n, matched_count matched, mismatched_count mismatched,
-              partner_only_count partnerOnly, platform_only_count platformOnly, platform_rent ours, diff_rent diff
-         FROM fi_project_income_difference WHERE project_company_id = ? ORDER BY share_month`,
+      `SELECT ${ProjectDifferences.shareMonth} month, ${ProjectDifferences.differenceCount} n,
+              ${ProjectDifferences.matchedCount} matched, ${ProjectDifferences.mismatchedCount} mismatched,
+              ${ProjectDifferences.partnerOnlyCount} partnerOnly,
+              ${ProjectDifferences.platformOnlyCount} platformOnly, ${ProjectDifferences.platformRent} ours,
+              ${ProjectDifferences.diffRent} diff
+         FROM ${ProjectDifferences}
+        WHERE ${ProjectDifferences.projectCompanyId} = ? ORDER BY ${ProjectDifferences.shareMonth}`,
       [company],
     );
 
@@ -208,7 +232,7 @@ describe('actors: difference, platform bills', () => {
       await own.send({ deletions: [own.deletion(0, JANUARY)] });
       await assertSettled();
       const rows = await store.many<Record<string, unknown>>(
-        'SELECT * FROM fi_monthly_income_difference WHERE partner_org_id = ?',
+        `SELECT * FROM ${Differences} WHERE ${Differences.partnerOrgId} = ?`,
         [own.partnerOrgId],
       );
       expect(rows).to.have.length(1);
@@ -231,10 +255,11 @@ describe('actors: difference, platform bills', () => {
       await own.send({ bills: [own.bill(0, FEBRUARY)] });
       await own.settle();
       const rows = await store.many(
-        `SELECT d.share_month month, d.partner_account_id IS NULL noPartner, d.platform_account_id = a.id ours
-           FROM fi_monthly_income_difference d
-           JOIN fi_customer_account a ON a.partner_org_id = d.partner_org_id
-          WHERE d.partner_org_id = ? ORDER BY d.share_month`,
+        `SELECT ${d.shareMonth} month, ${d.partnerAccountId} IS NULL noPartner,
+                ${d.platformAccountId} = ${a.id} ours
+           FROM ${d}
+           JOIN ${a} ON ${a.partnerOrgId} = ${d.partnerOrgId}
+          WHERE ${d.partnerOrgId} = ? ORDER BY ${d.shareMonth}`,
         [own.partnerOrgId],
       );
       expect(rows.map((row) => Object.values(row).map(String))).to.deep.equal([
@@ -326,13 +351,13 @@ describe('actors: difference, platform bills', () => {
 
   describe('reading back', () => {
     const corruptions: [what: string, change: string][] = [
-      ['another partner bill', 'partner_bill_id = 1'],
-      ['no platform bill', 'platform_bill_id = NULL'],
-      ['another platform bill', 'platform_bill_id = 1'],
-      ['another partner account', 'partner_account_id = 1'],
-      ['another organisation', 'partner_org_id = 1'],
-      ['another station', 'station_id = 1'],
-      ['another month', "share_month = '2020-01'"],
+      ['another partner bill', `${Differences.partnerBillId} = 1`],
+      ['no platform bill', `${Differences.platformBillId} = NULL`],
+      ['another platform bill', `${Differences.platformBillId} = 1`],
+      ['another partner account', `${Differences.partnerAccountId} = 1`],
+      ['another organisation', `${Differences.partnerOrgId} = 1`],
+      ['another station', `${Differences.stationId} = 1`],
+      ['another month', `${Differences.shareMonth} = '2020-01'`],
     ];
     for (const [what, change] of corruptions) {
       it(`DIF-8 if a difference is read back with ${what}, the whole message fails, and nothing is written`, async () => {
@@ -342,11 +367,12 @@ describe('actors: difference, platform bills', () => {
         let written = false;
         const outcome = await work(claimed, {
           before: async (statement, tx) => {
-            if (statement.startsWith('INSERT INTO fi_monthly_income_difference')) written = true;
+            if (statement.startsWith(`INSERT INTO ${Differences}`)) written = true;
             else if (written && /^SELECT id .* FROM fi_monthly_income_difference WHERE/.test(statement)) {
               written = false;
               await tx.change(
-                `UPDATE fi_monthly_income_difference SET ${change} WHERE partner_org_id = ? AND station_id = ?`,
+                `UPDATE ${Differences} SET ${change}
+                  WHERE ${Differences.partnerOrgId} = ? AND ${Differences.stationId} = ?`,
                 [own.partnerOrgId, own.stations[1]!.platformStationId!],
               );
             }
@@ -454,21 +480,25 @@ describe('actors: difference, platform bills', () => {
     it('DEC-20 account tasks do not change the pre-rent check, and no pushed row moves', async () => {
       const made = await pushed([JANUARY]);
       await store.change(
-        "UPDATE fi_monthly_income_difference SET pre_rent_check_result = 'FAIL', pre_rent_check_reason = 'too much' WHERE partner_org_id = ?",
+        `UPDATE ${Differences}
+            SET ${Differences.preRentCheckResult} = 'FAIL', ${Differences.preRentCheckReason} = 'too much'
+          WHERE ${Differences.partnerOrgId} = ?`,
         [own.partnerOrgId],
       );
-      const places = await store.many('SELECT * FROM pushed_row_place WHERE push_id = ?', [made.pushId]);
+      const places = await store.many(`SELECT * FROM ${Places} WHERE ${Places.pushId} = ?`, [made.pushId]);
       await own.send({ bills: [own.bill(0, JANUARY)] });
       await own.settle();
       await own.send({ deletions: [own.deletion(0, JANUARY)] });
       await own.settle();
       const rows = await store.many(
-        'SELECT status, pre_rent_check_result result, pre_rent_check_reason reason FROM fi_monthly_income_difference WHERE partner_org_id = ?',
+        `SELECT ${Differences.status}, ${Differences.preRentCheckResult} result,
+                ${Differences.preRentCheckReason} reason FROM ${Differences}
+          WHERE ${Differences.partnerOrgId} = ?`,
         [own.partnerOrgId],
       );
       expect(rows).to.deep.equal([{ status: 'PARTNER_ONLY', result: 'FAIL', reason: 'too much' }]);
       expect(
-        await store.many('SELECT * FROM pushed_row_place WHERE push_id = ?', [made.pushId]),
+        await store.many(`SELECT * FROM ${Places} WHERE ${Places.pushId} = ?`, [made.pushId]),
       ).to.deep.equal(places);
     });
 
@@ -501,7 +531,7 @@ describe('actors: difference, platform bills', () => {
         outcome: 'TASK_IDENTITY_CONFLICT',
       });
       const { rent } = await store.one<{ rent: string }>(
-        'SELECT rent FROM fi_customer_bill WHERE partner_org_id = ?',
+        `SELECT ${PlatformBills.rent} FROM ${PlatformBills} WHERE ${PlatformBills.partnerOrgId} = ?`,
         [own.partnerOrgId],
       );
       expect(rent, 'the bill that was written').to.equal('2.00');
@@ -537,7 +567,10 @@ describe('actors: difference, platform bills', () => {
       const original = parent!.taskData as Message;
       expect([startTime, parentTraceId]).to.deep.equal([original.startTime, original.parentTraceId]);
       expect(taskMainId).to.not.equal(original.taskMainId);
-      await store.change('UPDATE fi_customer_account SET del_flag = 1 WHERE id = ?', [second]);
+      await store.change(
+        `UPDATE ${PlatformAccounts} SET ${PlatformAccounts.delFlag} = 1 WHERE ${PlatformAccounts.id} = ?`,
+        [second],
+      );
       await runAgain(aside!);
       expect(await ledger()).to.have.length(3);
       await assertSettled();
@@ -547,9 +580,11 @@ describe('actors: difference, platform bills', () => {
       await make(2);
       await pushed([FEBRUARY], {}, own.stations.slice(1));
       await own.send({ bills: [own.bill(0, JANUARY), own.bill(1, JANUARY)] });
-      await store.change('UPDATE fi_customer_account SET del_flag = 1 WHERE partner_org_id = ?', [
-        own.partnerOrgId,
-      ]);
+      await store.change(
+        `UPDATE ${PlatformAccounts} SET ${PlatformAccounts.delFlag} = 1
+          WHERE ${PlatformAccounts.partnerOrgId} = ?`,
+        [own.partnerOrgId],
+      );
       await turn();
       expect((await outcomes()).slice(-2)).to.deep.equal(['FULL_SUCCESS', 'NO_ACCOUNT']);
       const scope = (await refreshes())
@@ -561,9 +596,11 @@ describe('actors: difference, platform bills', () => {
           one.canonicalAccountId === one.partnerAccountId,
         ]);
       expect(scope).to.deep.equal([[own.stations[1]!.platformStationId, 'PARTNER', null, true]]);
-      await store.change('UPDATE fi_customer_account SET del_flag = 0 WHERE partner_org_id = ?', [
-        own.partnerOrgId,
-      ]);
+      await store.change(
+        `UPDATE ${PlatformAccounts} SET ${PlatformAccounts.delFlag} = 0
+          WHERE ${PlatformAccounts.partnerOrgId} = ?`,
+        [own.partnerOrgId],
+      );
       await runAgain((await tasksOf(STAGE)).at(-1)!);
       const { stations } = ((await tasksOf(STAGE)).at(-1)!.taskData as Message).requestparams;
       expect(stations).to.have.length(1);
@@ -573,16 +610,17 @@ describe('actors: difference, platform bills', () => {
 
     it('DEC-3 a station without a mapping has no project company: NO_PLATFORM_STATION, until the mapping is corrected', async () => {
       await own.send({ bills: [own.bill(0, JANUARY)] });
-      await store.change('UPDATE station_mapping SET platform_station_id = NULL WHERE partner_org_id = ?', [
-        own.partnerOrgId,
-      ]);
+      await store.change(
+        `UPDATE ${Mappings} SET ${Mappings.platformStationId} = NULL WHERE ${Mappings.partnerOrgId} = ?`,
+        [own.partnerOrgId],
+      );
       await turn();
       expect(await outcomes()).to.deep.equal(['NO_PLATFORM_STATION']);
       expect(await ledger()).to.deep.equal([]);
-      await store.change('UPDATE station_mapping SET platform_station_id = ? WHERE partner_org_id = ?', [
-        own.stations[0]!.platformStationId,
-        own.partnerOrgId,
-      ]);
+      await store.change(
+        `UPDATE ${Mappings} SET ${Mappings.platformStationId} = ? WHERE ${Mappings.partnerOrgId} = ?`,
+        [own.stations[0]!.platformStationId, own.partnerOrgId],
+      );
       await runAgain((await tasksOf(STAGE))[0]!);
       expect(await ledger()).to.have.length(1);
       await assertSettled();
@@ -594,7 +632,8 @@ describe('actors: difference, platform bills', () => {
       await own.send({ bills: own.stations.map((_, index) => own.bill(index, JANUARY)) });
       const account = (deleted: number) =>
         store.change(
-          'UPDATE fi_customer_account_partner SET del_flag = ? WHERE partner_org_id = ? AND partner_station_no = ?',
+          `UPDATE ${PartnerAccounts} SET ${PartnerAccounts.delFlag} = ?
+            WHERE ${PartnerAccounts.partnerOrgId} = ? AND ${PartnerAccounts.partnerStationNo} = ?`,
           [deleted, own.partnerOrgId, own.stations[2]!.partnerStationNo],
         );
       await account(1);
@@ -646,9 +685,10 @@ describe('actors: difference, platform bills', () => {
       expect(await outcomes()).to.deep.equal(['PAYMENT_FLOW_UNRESOLVED']);
       expect((await tasksOf(STAGE))[0]).to.include({ status: TaskStatus.FAILED, retryCount: 1 });
       expect(await ledger()).to.deep.equal([]);
-      await store.change("UPDATE partner SET payment_flow = 'ENABLED' WHERE partner_org_id = ?", [
-        own.partnerOrgId,
-      ]);
+      await store.change(
+        `UPDATE ${Partners} SET ${Partners.paymentFlow} = 'ENABLED' WHERE ${Partners.partnerOrgId} = ?`,
+        [own.partnerOrgId],
+      );
       await turn();
       expect(await ledger(), 'not before it is due').to.deep.equal([]);
       await makeTasksDue(store, { partnerOrgId: own.partnerOrgId, stage: STAGE });
@@ -663,8 +703,10 @@ describe('actors: difference, platform bills', () => {
       await own.send({ bills: [own.bill(0, JANUARY), own.bill(1, JANUARY)] });
       await turn();
       const rows = await store.many(
-        `SELECT status, partner_query_status verdict, pre_rent_check_result result, payment_status payment, current_payable payable
-           FROM fi_monthly_income_difference WHERE partner_org_id = ? ORDER BY station_id`,
+        `SELECT ${Differences.status}, ${Differences.partnerQueryStatus} verdict,
+                ${Differences.preRentCheckResult} result, ${Differences.paymentStatus} payment,
+                ${Differences.currentPayable} payable
+           FROM ${Differences} WHERE ${Differences.partnerOrgId} = ? ORDER BY ${Differences.stationId}`,
         [own.partnerOrgId],
       );
       const none = { verdict: null, result: null, payment: 'NOT_APPLICABLE', payable: '0.00' };
@@ -673,7 +715,8 @@ describe('actors: difference, platform bills', () => {
         { status: 'MATCHED', ...none },
       ]);
       const ours = await store.many<{ payment: string }>(
-        'SELECT DISTINCT payment_status payment FROM fi_customer_bill WHERE partner_org_id = ?',
+        `SELECT DISTINCT ${PlatformBills.paymentStatus} payment FROM ${PlatformBills}
+          WHERE ${PlatformBills.partnerOrgId} = ?`,
         [own.partnerOrgId],
       );
       expect(ours.map((row) => row.payment)).to.deep.equal(['NOT_APPLICABLE']);
@@ -691,9 +734,10 @@ describe('actors: difference, platform bills', () => {
       await first.send({ bills: [first.bill(0, JANUARY)] });
       await first.settle();
       // One after the other: mappings that share months are a finding of their own (DEC-28).
-      await store.change("UPDATE station_mapping SET active_to_month = '2025-12' WHERE partner_org_id = ?", [
-        first.partnerOrgId,
-      ]);
+      await store.change(
+        `UPDATE ${Mappings} SET ${Mappings.activeToMonth} = '2025-12' WHERE ${Mappings.partnerOrgId} = ?`,
+        [first.partnerOrgId],
+      );
       await make(1, { mapping: { platform_station_id: platformStationId, active_from_month: JANUARY } });
       await own.send({ bills: [own.bill(0, JANUARY, { rent: '1.00' })] });
       await assertSettled();

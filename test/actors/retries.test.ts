@@ -25,6 +25,7 @@ import {
   unclaim,
   type World,
 } from '../support/stages.ts';
+import { Mappings, Partners, PlatformAccounts } from '../support/tables.ts';
 import { listTasks, makeTasksDue } from '../support/tasks.ts';
 import { assertVerified } from '../support/verify.ts';
 import { killWaiting, whileTurnWaits } from '../support/while-waiting.ts';
@@ -56,7 +57,7 @@ describe('actors: automatic retries', () => {
   }
   async function waitingBills({ partnerOrgId }: World) {
     const { id } = await store.one<{ id: string }>(
-      'SELECT id FROM station_mapping WHERE partner_org_id = ?',
+      `SELECT ${Mappings.id} FROM ${Mappings} WHERE ${Mappings.partnerOrgId} = ?`,
       [partnerOrgId],
     );
     return sumWaitingBills(await listRowsWaitingForMapping(store, id));
@@ -122,10 +123,10 @@ describe('actors: automatic retries', () => {
       const world = await makeWorld(store);
       const made = await push(world);
       const flow = (to: string | null) =>
-        store.change('UPDATE partner SET payment_flow = ? WHERE partner_org_id = ?', [
-          to,
-          world.partnerOrgId,
-        ]);
+        store.change(
+          `UPDATE ${Partners} SET ${Partners.paymentFlow} = ? WHERE ${Partners.partnerOrgId} = ?`,
+          [to, world.partnerOrgId],
+        );
       await stages.turn('bill-station', world.partnerOrgId);
       if (stage === 'account-shard') await stages.turn('income-diff', world.partnerOrgId);
       await flow(null);
@@ -186,10 +187,10 @@ describe('actors: automatic retries', () => {
     const none = { bills: 0, amount: '0.00' };
     const waiting = { toRetry: { bills: 1, amount: rent }, toPushAgain: none, taskCodes: [taskCode] };
     expect(await waitingBills(world)).to.deep.equal(waiting);
-    await store.change('UPDATE station_mapping SET platform_station_id = ? WHERE partner_org_id = ?', [
-      await makePropStation(store),
-      world.partnerOrgId,
-    ]);
+    await store.change(
+      `UPDATE ${Mappings} SET ${Mappings.platformStationId} = ? WHERE ${Mappings.partnerOrgId} = ?`,
+      [await makePropStation(store), world.partnerOrgId],
+    );
     await waitsForAPerson(world, 'income-diff', 'NO_PLATFORM_STATION');
     await runByHand(world, 'income-diff');
     expect(await placesByRow(store, made.pushId)).to.deep.equal(['NO_SNAPSHOT']);
@@ -251,7 +252,10 @@ describe('actors: automatic retries', () => {
     const made = await push(world);
     await goOn(world);
     await waitsForAPerson(world, 'income-diff', 'DUPLICATE_ACCOUNT');
-    await store.change('UPDATE fi_customer_account SET del_flag = 1 WHERE id = ?', [second]);
+    await store.change(
+      `UPDATE ${PlatformAccounts} SET ${PlatformAccounts.delFlag} = 1 WHERE ${PlatformAccounts.id} = ?`,
+      [second],
+    );
     await runByHand(world, 'income-diff');
     expect(await placesByRow(store, made.pushId)).to.deep.equal(['NO_SNAPSHOT']);
   });

@@ -5,6 +5,7 @@ import { Place } from '../../src/domain/place.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { FencedOutError } from '../../src/errors.ts';
 import { assignToMessage } from '../../src/store/bills/diff-handovers.ts';
+import { pick } from '../../src/store/statement.ts';
 import type { SlotRight } from '../../src/store/tasks/slots.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { holdRows, makeTask } from '../support/engine.ts';
@@ -17,6 +18,7 @@ import {
   type Stages,
   unclaim,
 } from '../support/stages.ts';
+import { Handovers, Places, Pushes } from '../support/tables.ts';
 import { changeTasks, listTasks } from '../support/tasks.ts';
 import { WatchedStore } from '../support/watched-store.ts';
 
@@ -84,7 +86,8 @@ describe('actors: messages from pushes to the comparison', () => {
     await insertRows(store, 'pushed_row_place', rows);
     await insertRows(store, 'income_diff_handover', handovers);
     await store.change(
-      'UPDATE income_diff_handover SET create_time = NOW(3) - INTERVAL ? SECOND WHERE push_id = ?',
+      `UPDATE ${Handovers} SET ${Handovers.createTime} = NOW(3) - INTERVAL ? SECOND
+        WHERE ${Handovers.pushId} = ?`,
       [waitedS, pushId],
     );
     return { partnerOrgId, pushId };
@@ -116,7 +119,8 @@ describe('actors: messages from pushes to the comparison', () => {
     Number(
       (
         await store.one<{ n: string }>(
-          'SELECT COUNT(*) n FROM income_diff_handover WHERE push_id = ? AND message_task_id = 0',
+          `SELECT COUNT(*) n FROM ${Handovers}
+            WHERE ${Handovers.pushId} = ? AND ${Handovers.messageTaskId} = 0`,
           [pushId],
         )
       ).n,
@@ -159,7 +163,7 @@ describe('actors: messages from pushes to the comparison', () => {
     const [message] = await messagesOf(handed);
     const { id, taskData: data } = message!;
     const { trace, acceptNo } = await store.one<{ trace: string; acceptNo: string }>(
-      'SELECT trace_id trace, accept_no acceptNo FROM partner_push WHERE push_id = ?',
+      `SELECT ${Pushes.traceId} trace, ${pick(Pushes, 'acceptNo')} FROM ${Pushes} WHERE ${Pushes.pushId} = ?`,
       [handed.pushId],
     );
     expect(data.parentTraceId).to.equal(trace);
@@ -174,7 +178,7 @@ describe('actors: messages from pushes to the comparison', () => {
       ['1.00', 1],
     ]);
     const handovers = await store.many<{ messageTaskId: string }>(
-      'SELECT DISTINCT message_task_id messageTaskId FROM income_diff_handover WHERE push_id = ?',
+      `SELECT DISTINCT ${pick(Handovers, 'messageTaskId')} FROM ${Handovers} WHERE ${Handovers.pushId} = ?`,
       [handed.pushId],
     );
     expect(handovers).to.deep.equal([{ messageTaskId: id }]);
@@ -183,7 +187,8 @@ describe('actors: messages from pushes to the comparison', () => {
   it('STA-12 STA-17 a row that lost against a later push is in no message, even if it is between other rows of its station', async () => {
     const handed = await handOver(await partner(), [3]);
     await store.change(
-      'UPDATE pushed_row_place SET place = ?, superseded_by_push_id = 1 WHERE push_id = ? AND row_no = 2',
+      `UPDATE ${Places} SET ${Places.place} = ?, ${Places.supersededByPushId} = 1
+        WHERE ${Places.pushId} = ? AND ${Places.rowNo} = 2`,
       [Place.STALE, handed.pushId],
     );
     await close(handed);
@@ -206,7 +211,8 @@ describe('actors: messages from pushes to the comparison', () => {
       .catch((error: Error) => error.name);
     expect(outcome).to.equal('RowCountError');
     const now = await store.many<{ messageTaskId: string }>(
-      'SELECT message_task_id messageTaskId FROM income_diff_handover WHERE push_id = ? ORDER BY station_task_id',
+      `SELECT ${pick(Handovers, 'messageTaskId')} FROM ${Handovers}
+        WHERE ${Handovers.pushId} = ? ORDER BY ${Handovers.stationTaskId}`,
       [handed.pushId],
     );
     expect(now.map((row) => row.messageTaskId)).to.deep.equal(['77', '0']);
@@ -271,7 +277,8 @@ describe('actors: messages from pushes to the comparison', () => {
       await close(young);
       expect(await sizesOf(young)).to.deep.equal([]);
       await store.change(
-        'UPDATE income_diff_handover SET create_time = NOW(3) - INTERVAL 10 SECOND WHERE push_id = ?',
+        `UPDATE ${Handovers} SET ${Handovers.createTime} = NOW(3) - INTERVAL 10 SECOND
+          WHERE ${Handovers.pushId} = ?`,
         [young.pushId],
       );
       await close(young);
@@ -283,7 +290,8 @@ describe('actors: messages from pushes to the comparison', () => {
     const handed = await handOver(await partner(), [1, 1]);
     await openStation(handed);
     await store.change(
-      'UPDATE income_diff_handover SET create_time = NOW(3) - INTERVAL 11 SECOND WHERE station_task_id = ?',
+      `UPDATE ${Handovers} SET ${Handovers.createTime} = NOW(3) - INTERVAL 11 SECOND
+        WHERE ${Handovers.stationTaskId} = ?`,
       [Number(handed.pushId) * 10_000 + 1],
     );
     await close(handed);
@@ -294,7 +302,8 @@ describe('actors: messages from pushes to the comparison', () => {
     const handed = await handOver(await partner(), [1]);
     await openStation(handed);
     await store.change(
-      'UPDATE income_diff_handover SET create_time = NOW(3) + INTERVAL 1 HOUR WHERE push_id = ?',
+      `UPDATE ${Handovers} SET ${Handovers.createTime} = NOW(3) + INTERVAL 1 HOUR
+        WHERE ${Handovers.pushId} = ?`,
       [handed.pushId],
     );
     await close(handed);
@@ -307,10 +316,10 @@ describe('actors: messages from pushes to the comparison', () => {
     const lastTask = await openStation(handed, { status: TaskStatus.RUNNING });
     // Other transactions cannot see the hand-over of a station before its commit.
     const show = (seen: boolean) =>
-      store.change('UPDATE income_diff_handover SET message_task_id = ? WHERE station_task_id = ?', [
-        seen ? 0 : 1,
-        last,
-      ]);
+      store.change(
+        `UPDATE ${Handovers} SET ${Handovers.messageTaskId} = ? WHERE ${Handovers.stationTaskId} = ?`,
+        [seen ? 0 : 1, last],
+      );
     await show(false);
     const held = await claim(stages, STAGE, handed.partnerOrgId);
     const watched = new WatchedStore((await stages.testStore.openAnother()).orm);
@@ -361,7 +370,7 @@ describe('actors: messages from pushes to the comparison', () => {
       for (const { id, taskData: data } of messages) {
         const named = data.requestparams.stations.map((station) => station.stationTaskId);
         const assigned = await store.many<{ id: string }>(
-          'SELECT station_task_id id FROM income_diff_handover WHERE message_task_id = ?',
+          `SELECT ${Handovers.stationTaskId} id FROM ${Handovers} WHERE ${Handovers.messageTaskId} = ?`,
           [id],
         );
         expect(assigned.map((row) => row.id)).to.have.members(named);
@@ -376,7 +385,7 @@ describe('actors: messages from pushes to the comparison', () => {
     const other = await stages.testStore.openAnother();
     const held = await holdRows(
       other,
-      'SELECT station_task_id FROM income_diff_handover WHERE station_task_id = ? FOR UPDATE',
+      `SELECT ${Handovers.stationTaskId} FROM ${Handovers} WHERE ${Handovers.stationTaskId} = ? FOR UPDATE`,
       [Number(handed.pushId) * 10_000 + 1],
     );
     await close(handed);

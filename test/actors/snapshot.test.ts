@@ -1,7 +1,9 @@
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { planSnapshotRequests, submitSnapshotRequests } from '../../src/ledger/request-snapshots.ts';
-import { verbatim } from '../../src/store/statement.ts';
+import { BillSnapshot, IncomeDifference } from '../../src/store/entities/difference.ts';
+import { Task } from '../../src/store/entities/engine.ts';
+import { alias, pick, verbatim } from '../../src/store/statement.ts';
 import type { Store, Transaction } from '../../src/store/transaction.ts';
 import { dueInMs, readTask } from '../support/engine.ts';
 import { type Columns, makeSnapshot } from '../support/factory.ts';
@@ -21,14 +23,19 @@ import {
   type World,
   workDirectly,
 } from '../support/stages.ts';
+import { Differences, Places, Slots, Snapshots, Tasks } from '../support/tables.ts';
 import { changeTasks } from '../support/tasks.ts';
 import { whileTurnWaits as whileWaiting } from '../support/while-waiting.ts';
+
+const d = alias(IncomeDifference, 'd');
+const s = alias(BillSnapshot, 's');
+const t = alias(Task, 't');
 
 const STAGE = 'bill-snapshot';
 
 /** Such a refusal is a failure like any other. */
 const UNKNOWN_REFUSAL = { errno: 1644, sqlState: '45000' };
-const IN_FIRST_RUN = '1 = (SELECT t.running_attempt FROM fi_async_task t WHERE t.id = NEW.snapshot_task_id)';
+const IN_FIRST_RUN = `1 = (SELECT ${t.runningAttempt} FROM ${t} WHERE ${t.id} = NEW.${Places.snapshotTaskId})`;
 
 describe('actors: snapshot', () => {
   let stages: Stages;
@@ -80,7 +87,7 @@ describe('actors: snapshot', () => {
     store.changeExactly(
       1,
       'a state for the task',
-      `UPDATE fi_async_task SET ${columns} WHERE task_code = ?`,
+      `UPDATE ${Tasks} SET ${columns} WHERE ${Tasks.taskCode} = ?`,
       [world.code],
     );
   interface Snapshot {
@@ -94,9 +101,10 @@ describe('actors: snapshot', () => {
   }
   const snapshotsOf = (world: SnapshotWorld) =>
     store.many<Snapshot>(
-      `SELECT bill_year_month month, partner_rent rent, financial_version version, request_generation generation,
-              task_id taskId, accept_no acceptNo, snapshot_time made
-         FROM fi_resident_income_payment_bill_dimension_snapshot WHERE partner_org_id = ? ORDER BY bill_year_month`,
+      `SELECT ${Snapshots.billYearMonth} month, ${Snapshots.partnerRent} rent,
+              ${Snapshots.financialVersion} version, ${Snapshots.requestGeneration} generation,
+              ${pick(Snapshots, 'taskId', 'acceptNo')}, ${Snapshots.snapshotTime} made
+         FROM ${Snapshots} WHERE ${Snapshots.partnerOrgId} = ? ORDER BY ${Snapshots.billYearMonth}`,
       [world.partnerOrgId],
     );
 
@@ -122,25 +130,25 @@ describe('actors: snapshot', () => {
       ],
       [
         'has failed, and waits for its next try',
-        `status = ${TaskStatus.FAILED}, retry_count = 3, crash_count = 1, error_code = 'X', error_message = 'x', next_execute_time = '2090-01-01'`,
+        `${Tasks.status} = ${TaskStatus.FAILED}, ${Tasks.retryCount} = 3, ${Tasks.crashCount} = 1, ${Tasks.errorCode} = 'X', ${Tasks.errorMessage} = 'x', ${Tasks.nextExecuteTime} = '2090-01-01'`,
         { status: TaskStatus.PENDING, retryCount: 0, crashCount: 0, errorCode: null, errorMessage: null },
         ['2026-01', '2026-02'],
       ],
       [
         'has failed permanently',
-        `status = ${TaskStatus.FAILED}, retry_count = 8, error_code = 'X', next_execute_time = '2090-01-01'`,
+        `${Tasks.status} = ${TaskStatus.FAILED}, ${Tasks.retryCount} = 8, ${Tasks.errorCode} = 'X', ${Tasks.nextExecuteTime} = '2090-01-01'`,
         { status: TaskStatus.PENDING, retryCount: 0, errorCode: null },
         ['2026-01', '2026-02'],
       ],
       [
         'has succeeded: the new months alone',
-        `status = ${TaskStatus.SUCCESS}, final_result = 'FULL_SUCCESS', next_execute_time = '2090-01-01'`,
+        `${Tasks.status} = ${TaskStatus.SUCCESS}, ${Tasks.finalResult} = 'FULL_SUCCESS', ${Tasks.nextExecuteTime} = '2090-01-01'`,
         { status: TaskStatus.PENDING, retryCount: 0 },
         ['2026-02'],
       ],
       [
         'runs: it is left running',
-        `status = ${TaskStatus.RUNNING}, retry_count = 2`,
+        `${Tasks.status} = ${TaskStatus.RUNNING}, ${Tasks.retryCount} = 2`,
         { status: TaskStatus.RUNNING, retryCount: 2 },
         ['2026-01', '2026-02'],
       ],
@@ -194,7 +202,7 @@ describe('actors: snapshot', () => {
       await changeTasks(
         store,
         { taskCode: world.code },
-        { taskData: verbatim("JSON_SET(task_data, '$.months', JSON_ARRAY('2026-01'))") },
+        { taskData: verbatim(`JSON_SET(${Tasks.taskData}, '$.months', JSON_ARRAY('2026-01'))`) },
       );
       await whileTurnWaits(world, (tx) => askIn(tx, world, ['2026-02']));
       expect(await taskOf(world)).to.include({
@@ -241,7 +249,7 @@ describe('actors: snapshot', () => {
       it(`SNP-2 if a run ${what} after a new request, this request is processed later with all its attempts`, async () => {
         const world = await makeSnapshotWorld(['2026-01']);
         const made = await refreshed(world, [bill('2026-01')]);
-        await set(world, `retry_count = ${retryCount}`);
+        await set(world, `${Tasks.retryCount} = ${retryCount}`);
         await whileTurnWaits(world, async (tx) => {
           await askIn(tx, world, ['2026-01']);
           await refuseWrites(store, 'pushed_row_place', { ...UNKNOWN_REFUSAL, when: IN_FIRST_RUN });
@@ -259,12 +267,13 @@ describe('actors: snapshot', () => {
     it('SNP-2 ENG-11 a third crash after a new request does not discard this request', async () => {
       const world = await makeSnapshotWorld(['2026-01']);
       const made = await refreshed(world, [bill('2026-01')]);
-      await set(world, 'crash_count = 2');
+      await set(world, `${Tasks.crashCount} = 2`);
       await claim(stages, STAGE, world.partnerOrgId);
       await ask(world, ['2026-01']);
       // The worker crashes: its slot expires, and the next worker returns its tasks.
       await store.change(
-        'UPDATE stage_slot SET lease_end = SYSDATE(3) WHERE stage = ? AND partner_org_id = ? AND slot_no = 1',
+        `UPDATE ${Slots} SET ${Slots.leaseEnd} = SYSDATE(3)
+          WHERE ${Slots.stage} = ? AND ${Slots.partnerOrgId} = ? AND ${Slots.slotNo} = 1`,
         [STAGE, world.partnerOrgId],
       );
       await turn(world);
@@ -309,19 +318,25 @@ describe('actors: snapshot', () => {
       await refreshed(world, [bill('2026-01')]);
       // All values differ, so that two exchanged columns cannot give the same snapshot.
       await store.change(
-        `UPDATE fi_monthly_income_difference
-            SET partner_rent = 1, platform_rent = 2, partner_deduction = 3, partner_freeze = 4, paid_amount = 5,
-                current_payable = 6, id = 9001, platform_bill_id = 9002, platform_account_id = 9003,
-                payment_status = 'PARTIALLY_PAID'
-          WHERE partner_org_id = ?`,
+        `UPDATE ${Differences}
+            SET ${Differences.partnerRent} = 1, ${Differences.platformRent} = 2,
+                ${Differences.partnerDeduction} = 3, ${Differences.partnerFreeze} = 4,
+                ${Differences.paidAmount} = 5,
+                ${Differences.currentPayable} = 6, ${Differences.id} = 9001,
+                ${Differences.platformBillId} = 9002, ${Differences.platformAccountId} = 9003,
+                ${Differences.paymentStatus} = 'PARTIALLY_PAID'
+          WHERE ${Differences.partnerOrgId} = ?`,
         [world.partnerOrgId],
       );
       await turn(world);
       const snapshot = await store.one(
-        `SELECT partner_rent theirs, platform_rent ours, deduction_amount deduction, freeze_amount frozen,
-                paid_amount paid, current_payable payable, diff_id diff, platform_bill_id ourBill,
-                canonical_account_id account, payment_status status, partner_query_status verification
-           FROM fi_resident_income_payment_bill_dimension_snapshot WHERE partner_org_id = ?`,
+        `SELECT ${Snapshots.partnerRent} theirs, ${Snapshots.platformRent} ours,
+                ${Snapshots.deductionAmount} deduction, ${Snapshots.freezeAmount} frozen,
+                ${Snapshots.paidAmount} paid, ${Snapshots.currentPayable} payable, ${Snapshots.diffId} diff,
+                ${Snapshots.platformBillId} ourBill,
+                ${Snapshots.canonicalAccountId} account, ${Snapshots.paymentStatus} status,
+                ${Snapshots.partnerQueryStatus} verification
+           FROM ${Snapshots} WHERE ${Snapshots.partnerOrgId} = ?`,
         [world.partnerOrgId],
       );
       expect(snapshot).to.deep.equal({
@@ -355,11 +370,13 @@ describe('actors: snapshot', () => {
       });
       expect(row!.made).to.be.a('string');
       const detail = await store.one(
-        `SELECT s.diff_id = d.id diff, s.partner_bill_id = d.partner_bill_id bill, s.canonical_account_id = d.partner_account_id account,
-                s.deduction_amount deduction, s.freeze_amount freeze, s.payment_status status, s.partner_query_status verification,
-                s.pre_rent_check_result preRent
-           FROM fi_resident_income_payment_bill_dimension_snapshot s
-           JOIN fi_monthly_income_difference d ON d.partner_org_id = s.partner_org_id WHERE s.partner_org_id = ?`,
+        `SELECT ${s.diffId} = ${d.id} diff, ${s.partnerBillId} = ${d.partnerBillId} bill,
+                ${s.canonicalAccountId} = ${d.partnerAccountId} account,
+                ${s.deductionAmount} deduction, ${s.freezeAmount} freeze, ${s.paymentStatus} status,
+                ${s.partnerQueryStatus} verification,
+                ${s.preRentCheckResult} preRent
+           FROM ${s}
+           JOIN ${d} ON ${d.partnerOrgId} = ${s.partnerOrgId} WHERE ${s.partnerOrgId} = ?`,
         [world.partnerOrgId],
       );
       expect({ ...detail, diff: undefined, bill: undefined, account: undefined }).to.deep.include({
@@ -382,7 +399,7 @@ describe('actors: snapshot', () => {
         const world = await makeSnapshotWorld(['2026-01']);
         await refreshed(world, [bill('2026-01', { rent: '77.00' })]);
         await store.change(
-          'UPDATE fi_resident_income_payment_bill_dimension_snapshot SET financial_version = ? WHERE partner_org_id = ?',
+          `UPDATE ${Snapshots} SET ${Snapshots.financialVersion} = ? WHERE ${Snapshots.partnerOrgId} = ?`,
           [version, world.partnerOrgId],
         );
         await turn(world);
@@ -399,7 +416,8 @@ describe('actors: snapshot', () => {
       await turn(world);
       expect(await placesByRow(store, first.pushId)).to.deep.equal(['SUPERSEDED', 'CURRENT']);
       const { by } = await store.one<{ by: string }>(
-        'SELECT superseded_by_push_id `by` FROM pushed_row_place WHERE push_id = ? AND row_no = 1',
+        `SELECT ${Places.supersededByPushId} \`by\` FROM ${Places}
+          WHERE ${Places.pushId} = ? AND ${Places.rowNo} = 1`,
         [first.pushId],
       );
       expect(by).to.equal(second.pushId);
@@ -410,7 +428,8 @@ describe('actors: snapshot', () => {
       await refreshed(world, [bill('2026-01')]);
       await whileTurnWaits(world, (tx) =>
         tx.change(
-          'UPDATE fi_monthly_income_difference SET partner_rent = 99.00, financial_version = 5 WHERE partner_org_id = ?',
+          `UPDATE ${Differences} SET ${Differences.partnerRent} = 99.00, ${Differences.financialVersion} = 5
+            WHERE ${Differences.partnerOrgId} = ?`,
           [world.partnerOrgId],
         ),
       );

@@ -5,6 +5,8 @@ import { isLater, type OrderNumber } from '../../src/domain/order-number.ts';
 import { funnelStageNumber, Place } from '../../src/domain/place.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { acquireLeases } from '../../src/leases/lease.ts';
+import { PartnerAccountLog } from '../../src/store/entities/income.ts';
+import { alias, pick } from '../../src/store/statement.ts';
 import {
   type GuardWithFence,
   kindOf,
@@ -43,7 +45,20 @@ import {
   type World,
   workDirectly,
 } from '../support/stages.ts';
+import {
+  Guards,
+  Handovers,
+  Mappings,
+  PartnerAccountLogs,
+  PartnerAccounts,
+  PartnerBills,
+  Partners,
+  Places,
+  Slots,
+} from '../support/tables.ts';
 import { changeTasks, getTask, makeTasksDue } from '../support/tasks.ts';
+
+const l = alias(PartnerAccountLog, 'l');
 
 const STAGE = 'bill-station';
 
@@ -86,8 +101,10 @@ describe('actors: station', () => {
   }
   const billsOf = (world: World) =>
     store.many<Bill>(
-      `SELECT id, bill_year_month month, rent, push_id pushId, partner_query_status status
-         FROM fi_customer_bill_partner WHERE partner_org_id = ? ORDER BY bill_year_month, id`,
+      `SELECT ${PartnerBills.id}, ${PartnerBills.billYearMonth} month, ${PartnerBills.rent},
+              ${pick(PartnerBills, 'pushId')}, ${PartnerBills.partnerQueryStatus} status
+         FROM ${PartnerBills}
+        WHERE ${PartnerBills.partnerOrgId} = ? ORDER BY ${PartnerBills.billYearMonth}, ${PartnerBills.id}`,
       [world.partnerOrgId],
     );
   const accountsOf = (world: World) =>
@@ -102,15 +119,18 @@ describe('actors: station', () => {
       rent: string;
       bills: number;
     }>(
-      `SELECT id, partner_station_no stationNo, household_name household, push_id pushId, accept_no acceptNo,
-              data_version dataVersion, cumulative_deduction cumulative, total_rent rent, bill_count bills
-         FROM fi_customer_account_partner WHERE partner_org_id = ? ORDER BY id`,
+      `SELECT ${PartnerAccounts.id}, ${PartnerAccounts.partnerStationNo} stationNo,
+              ${PartnerAccounts.householdName} household, ${pick(PartnerAccounts, 'pushId', 'acceptNo')},
+              ${pick(PartnerAccounts, 'dataVersion')}, ${PartnerAccounts.cumulativeDeduction} cumulative,
+              ${PartnerAccounts.totalRent} rent, ${PartnerAccounts.billCount} bills
+         FROM ${PartnerAccounts} WHERE ${PartnerAccounts.partnerOrgId} = ? ORDER BY ${PartnerAccounts.id}`,
       [world.partnerOrgId],
     );
   const handoversOf = (pushed: AcceptedPush) =>
     store.many<{ taskId: string; bills: number; deduction: string | null; messageTaskId: string }>(
-      `SELECT station_task_id taskId, bill_count bills, batch_deduction deduction, message_task_id messageTaskId
-         FROM income_diff_handover WHERE push_id = ? ORDER BY station_task_id`,
+      `SELECT ${Handovers.stationTaskId} taskId, ${Handovers.billCount} bills,
+              ${Handovers.batchDeduction} deduction, ${pick(Handovers, 'messageTaskId')}
+         FROM ${Handovers} WHERE ${Handovers.pushId} = ? ORDER BY ${Handovers.stationTaskId}`,
       [pushed.pushId],
     );
 
@@ -168,7 +188,8 @@ describe('actors: station', () => {
       let free: object[] = [];
       await workDirectly(store, stages.handlerOf(STAGE), claimed, {
         beforeCommit: async () => {
-          const row = 'SELECT partner_org_id FROM partner WHERE partner_org_id = ? FOR UPDATE SKIP LOCKED';
+          const row = `SELECT ${Partners.partnerOrgId} FROM ${Partners}
+              WHERE ${Partners.partnerOrgId} = ? FOR UPDATE SKIP LOCKED`;
           free = await store.many(row, [world.partnerOrgId]);
         },
       });
@@ -190,7 +211,7 @@ describe('actors: station', () => {
         before: async (statement, tx) => {
           if (!['upsert', 'read back'].includes(stepOf(statement) ?? '')) return;
           const { n } = await tx.one<{ n: string }>(
-            'SELECT COUNT(*) n FROM fi_customer_bill_partner WHERE partner_org_id = ?',
+            `SELECT COUNT(*) n FROM ${PartnerBills} WHERE ${PartnerBills.partnerOrgId} = ?`,
             [world.partnerOrgId],
           );
           written.push(Number(n));
@@ -242,7 +263,8 @@ describe('actors: station', () => {
         ]);
         await turn(world);
         const rows = await store.many<{ accountId: string; month: string }>(
-          'SELECT customer_account_id accountId, bill_year_month month FROM fi_customer_bill_partner WHERE partner_org_id = ? ORDER BY id',
+          `SELECT ${PartnerBills.customerAccountId} accountId, ${PartnerBills.billYearMonth} month
+             FROM ${PartnerBills} WHERE ${PartnerBills.partnerOrgId} = ? ORDER BY ${PartnerBills.id}`,
           [world.partnerOrgId],
         );
         const accounts = await accountsOf(world);
@@ -269,7 +291,9 @@ describe('actors: station', () => {
       expect(others).to.deep.equal([]);
       expect(kept).to.include({ id: made!.id, household: 'Wang', pushId: second.pushId, bills: 2 });
       const log = await store.many<{ pushId: string; operation: string }>(
-        'SELECT push_id pushId, operation FROM fi_customer_account_partner_log WHERE customer_account_id = ? ORDER BY id',
+        `SELECT ${pick(PartnerAccountLogs, 'pushId')}, ${PartnerAccountLogs.operation}
+           FROM ${PartnerAccountLogs}
+          WHERE ${PartnerAccountLogs.customerAccountId} = ? ORDER BY ${PartnerAccountLogs.id}`,
         [made!.id],
       );
       expect(log).to.deep.equal([
@@ -291,8 +315,9 @@ describe('actors: station', () => {
       await workOnly(world, await pushHeader('SID-3', { household_name: 'Wang', rent_pay_method: 'YEARLY' }));
       const header = () =>
         store.one(
-          `SELECT partner_station_id stationId, household_name household, rent_pay_method method
-             FROM fi_customer_account_partner WHERE partner_org_id = ?`,
+          `SELECT ${PartnerAccounts.partnerStationId} stationId, ${PartnerAccounts.householdName} household,
+                  ${PartnerAccounts.rentPayMethod} method
+             FROM ${PartnerAccounts} WHERE ${PartnerAccounts.partnerOrgId} = ?`,
           [world.partnerOrgId],
         );
       const newest = { stationId: 'SID-3', household: 'Wang', method: 'YEARLY' };
@@ -386,9 +411,10 @@ describe('actors: station', () => {
       Object.keys(full).map((name) => [name, name === 'rent' ? '0.00' : name === 'is_supplement' ? 0 : null]),
     );
     const columnsOf = async (world: World) =>
-      store.one<Record<string, unknown>>('SELECT * FROM fi_customer_bill_partner WHERE partner_org_id = ?', [
-        world.partnerOrgId,
-      ]);
+      store.one<Record<string, unknown>>(
+        `SELECT * FROM ${PartnerBills} WHERE ${PartnerBills.partnerOrgId} = ?`,
+        [world.partnerOrgId],
+      );
     const headerOf = { rent_pay_method: 'MONTHLY' };
 
     it('STA-6 a bill keeps the station id that the partner sent, not the platform station', async () => {
@@ -410,16 +436,18 @@ describe('actors: station', () => {
         expect(before).to.include({ ...full, rent_pay_method: 'MONTHLY', push_id: first.pushId });
         // A push must not change the columns that payment, verification and creation wrote.
         await store.change(
-          `UPDATE fi_customer_bill_partner
-              SET create_time = '2020-01-01', update_time = '2020-01-01', last_push_time = '2020-01-01', create_user_id = 77,
-                  update_user_id = 88, payment_status = 'PARTIALLY_PAID', paid_amount = 1.00, current_payable = 2.00
-            WHERE id = ?`,
+          `UPDATE ${PartnerBills}
+              SET ${PartnerBills.createTime} = '2020-01-01', ${PartnerBills.updateTime} = '2020-01-01',
+                  ${PartnerBills.lastPushTime} = '2020-01-01', ${PartnerBills.createUserId} = 77,
+                  ${PartnerBills.updateUserId} = 88, ${PartnerBills.paymentStatus} = 'PARTIALLY_PAID',
+                  ${PartnerBills.paidAmount} = 1.00, ${PartnerBills.currentPayable} = 2.00
+            WHERE ${PartnerBills.id} = ?`,
           [String(before.id)],
         );
-        await store.change('UPDATE station_mapping SET partner_station_id = ? WHERE partner_org_id = ?', [
-          'SID-NEW',
-          world.partnerOrgId,
-        ]);
+        await store.change(
+          `UPDATE ${Mappings} SET ${Mappings.partnerStationId} = ? WHERE ${Mappings.partnerOrgId} = ?`,
+          ['SID-NEW', world.partnerOrgId],
+        );
         const second = await acceptPush(store, world.partnerOrgId, [
           {
             mapping: { ...world.stations[0]!, partnerStationId: 'SID-NEW' },
@@ -461,7 +489,8 @@ describe('actors: station', () => {
       await turn(world);
       expect(await placesByRow(store, later.pushId)).to.deep.equal(['DIFF_PENDING', 'DIFF_PENDING']);
       const rows = await store.many<{ rowNo: number }>(
-        'SELECT push_row_no rowNo FROM fi_customer_bill_partner WHERE partner_org_id = ? ORDER BY bill_year_month',
+        `SELECT ${PartnerBills.pushRowNo} rowNo FROM ${PartnerBills}
+          WHERE ${PartnerBills.partnerOrgId} = ? ORDER BY ${PartnerBills.billYearMonth}`,
         [world.partnerOrgId],
       );
       expect(rows.map((row) => row.rowNo)).to.deep.equal([1, 2]);
@@ -473,7 +502,8 @@ describe('actors: station', () => {
       const early = await push(world, [{ bill_year_month: '2026-01', ...other }], headerOf);
       await workOnly(world, early);
       await store.change(
-        "UPDATE fi_customer_bill_partner SET update_time = '2020-01-01' WHERE partner_org_id = ?",
+        `UPDATE ${PartnerBills} SET ${PartnerBills.updateTime} = '2020-01-01'
+          WHERE ${PartnerBills.partnerOrgId} = ?`,
         [world.partnerOrgId],
       );
       const before = await columnsOf(world);
@@ -495,17 +525,19 @@ describe('actors: station', () => {
       const late = await push(world, [bill('2026-01'), bill('2026-02')]);
       const early = await push(world, [bill('2026-01')]);
       await workOnly(world, early);
-      const verdict = `partner_query_status = 'UNQUALIFIED', unqualified_flag = 1, unqualified_reason = 'roof gone',
-        last_unqualified_time = NOW(3), reverify_flag = 0`;
+      const verdict = `${PartnerBills.partnerQueryStatus} = 'UNQUALIFIED', ${PartnerBills.unqualifiedFlag} = 1, ${PartnerBills.unqualifiedReason} = 'roof gone',
+        ${PartnerBills.lastUnqualifiedTime} = NOW(3), ${PartnerBills.reverifyFlag} = 0`;
       const write = () =>
-        store.change(`UPDATE fi_customer_bill_partner SET ${verdict} WHERE partner_org_id = ?`, [
+        store.change(`UPDATE ${PartnerBills} SET ${verdict} WHERE ${PartnerBills.partnerOrgId} = ?`, [
           world.partnerOrgId,
         ]);
       const read = () =>
         store.many<Record<string, unknown>>(
-          `SELECT bill_year_month month, partner_query_status status, unqualified_flag flag, unqualified_reason reason,
-                  last_unqualified_time IS NULL cleared, reverify_flag reverify
-             FROM fi_customer_bill_partner WHERE partner_org_id = ? ORDER BY bill_year_month`,
+          `SELECT ${PartnerBills.billYearMonth} month, ${PartnerBills.partnerQueryStatus} status,
+                  ${PartnerBills.unqualifiedFlag} flag, ${PartnerBills.unqualifiedReason} reason,
+                  ${PartnerBills.lastUnqualifiedTime} IS NULL cleared, ${PartnerBills.reverifyFlag} reverify
+             FROM ${PartnerBills}
+            WHERE ${PartnerBills.partnerOrgId} = ? ORDER BY ${PartnerBills.billYearMonth}`,
           [world.partnerOrgId],
         );
       const unqualified = { status: 'UNQUALIFIED', flag: 1, reason: 'roof gone', reverify: 0 };
@@ -539,13 +571,15 @@ describe('actors: station', () => {
       const [made, ...others] = await billsOf(world);
       for (const [index, one] of [made!, ...others].entries()) {
         const [column, value] = verdicts[index]!;
-        await store.change(`UPDATE fi_customer_bill_partner SET ${column} = ${value} WHERE id = ?`, [one.id]);
+        await store.change(`UPDATE ${PartnerBills} SET ${column} = ${value} WHERE ${PartnerBills.id} = ?`, [
+          one.id,
+        ]);
       }
       await push(world, bills);
       await turn(world);
       const after = await store.many(
         `SELECT ${verdicts.map(([column]) => column).join(', ')}
-           FROM fi_customer_bill_partner WHERE partner_org_id = ? ORDER BY bill_year_month`,
+           FROM ${PartnerBills} WHERE ${PartnerBills.partnerOrgId} = ? ORDER BY ${PartnerBills.billYearMonth}`,
         [world.partnerOrgId],
       );
       const reset = {
@@ -599,7 +633,8 @@ describe('actors: station', () => {
             for (const month of won) winnerOf.set(month, order);
             if (header === null || isLater(order, header)) header = order;
             const rows = await store.many<{ place: number; by: string | null; billId: string | null }>(
-              'SELECT place, superseded_by_push_id `by`, bill_id billId FROM pushed_row_place WHERE push_id = ? ORDER BY row_no',
+              `SELECT ${Places.place}, ${Places.supersededByPushId} \`by\`, ${pick(Places, 'billId')}
+                 FROM ${Places} WHERE ${Places.pushId} = ? ORDER BY ${Places.rowNo}`,
               [pushed.pushId],
             );
             expect(await placesByRow(store, pushed.pushId)).to.deep.equal(
@@ -685,7 +720,10 @@ describe('actors: station', () => {
       ]);
       await turn(world);
       const [takenOut] = await billsOf(world);
-      await store.change('UPDATE fi_customer_bill_partner SET del_flag = 1 WHERE id = ?', [takenOut!.id]);
+      await store.change(
+        `UPDATE ${PartnerBills} SET ${PartnerBills.delFlag} = 1 WHERE ${PartnerBills.id} = ?`,
+        [takenOut!.id],
+      );
       const later = await push(world, [bill('2026-03', { deduction_amount: '4.00' })]);
       await turn(world);
       expect((await handoversOf(later)).map((row) => row.deduction)).to.deep.equal(['6.00']);
@@ -700,7 +738,9 @@ describe('actors: station', () => {
         before: async (statement) => {
           // A mapping is not the guards' to keep: it may go between the second look at it and the computation.
           if (!/^SELECT .*SUM\(.* FROM station_mapping/.test(statement)) return;
-          await other.change('DELETE FROM station_mapping WHERE partner_org_id = ?', [world.partnerOrgId]);
+          await other.change(`DELETE FROM ${Mappings} WHERE ${Mappings.partnerOrgId} = ?`, [
+            world.partnerOrgId,
+          ]);
         },
       });
       expect((await handoversOf(pushed)).map((row) => row.deduction)).to.deep.equal(['0.00']);
@@ -719,7 +759,8 @@ describe('actors: station', () => {
         expect(await billsOf(world)).to.have.length(1);
         expect((await handoversOf(pushed)).map((row) => row.deduction)).to.deep.equal([null]);
         const guards = await store.many(
-          `SELECT kind FROM station_guard WHERE kind = ${kindOf('PLATFORM_STATION')} AND platform_station_id = 0`,
+          `SELECT ${Guards.kind} FROM ${Guards}
+            WHERE ${Guards.kind} = ${kindOf('PLATFORM_STATION')} AND ${Guards.platformStationId} = 0`,
         );
         expect(guards).to.deep.equal([]);
       });
@@ -728,7 +769,7 @@ describe('actors: station', () => {
     it('DEC-3 if the mapping was removed after acceptance, the bills are still saved', async () => {
       const world = await makeWorld(store);
       const pushed = await push(world, [bill('2026-01')]);
-      await store.change('DELETE FROM station_mapping WHERE partner_org_id = ?', [world.partnerOrgId]);
+      await store.change(`DELETE FROM ${Mappings} WHERE ${Mappings.partnerOrgId} = ?`, [world.partnerOrgId]);
       await turn(world);
       expect(await billsOf(world)).to.have.length(1);
       expect((await handoversOf(pushed)).map((row) => row.deduction)).to.deep.equal([null]);
@@ -808,7 +849,7 @@ describe('actors: station', () => {
             return Number(
               (
                 await tx.one<{ n: string }>(
-                  'SELECT COUNT(*) n FROM fi_customer_bill_partner WHERE partner_org_id = ?',
+                  `SELECT COUNT(*) n FROM ${PartnerBills} WHERE ${PartnerBills.partnerOrgId} = ?`,
                   [world.partnerOrgId],
                 )
               ).n,
@@ -855,10 +896,10 @@ describe('actors: station', () => {
         month: '2026-01',
       });
       const pushed = await push(world, [bill('2026-01', { accepted: 0 }), bill('2026-02')]);
-      await store.change('UPDATE pushed_row_place SET place = ? WHERE push_id = ? AND row_no = 1', [
-        Place.LOCKED,
-        pushed.pushId,
-      ]);
+      await store.change(
+        `UPDATE ${Places} SET ${Places.place} = ? WHERE ${Places.pushId} = ? AND ${Places.rowNo} = 1`,
+        [Place.LOCKED, pushed.pushId],
+      );
       await turn(world);
       expect(await placesByRow(store, pushed.pushId)).to.deep.equal(['LOCKED', 'DIFF_PENDING']);
       expect((await billsOf(world)).map((one) => one.month)).to.deep.equal(['2026-02']);
@@ -875,7 +916,7 @@ describe('actors: station', () => {
       expect(await placesByRow(store, pushed.pushId)).to.deep.equal(['STATION_FAILED']);
       expect(stages.wake.woken).to.include(`income-diff/${world.partnerOrgId}`);
       const rows = await store.many<{ leftAt: number; reason: string | null }>(
-        'SELECT left_at leftAt, reason FROM pushed_row_place WHERE push_id = ?',
+        `SELECT ${pick(Places, 'leftAt')}, ${Places.reason} FROM ${Places} WHERE ${Places.pushId} = ?`,
         [pushed.pushId],
       );
       expect(rows).to.deep.equal([{ leftAt: funnelStageNumber('committed'), reason: 'PAYMENT_LOCKED' }]);
@@ -934,9 +975,11 @@ describe('actors: station', () => {
       const other = await stages.testStore.openAnother();
       const seen = (sql: Store) =>
         sql.one<{ bills: string; handovers: string; pending: string }>(
-          `SELECT (SELECT COUNT(*) FROM fi_customer_bill_partner WHERE push_id = ?) bills,
-                  (SELECT COALESCE(SUM(bill_count), 0) FROM income_diff_handover WHERE push_id = ?) handovers,
-                  (SELECT COUNT(*) FROM pushed_row_place WHERE push_id = ? AND place = ${Place.DIFF_PENDING}) pending`,
+          `SELECT (SELECT COUNT(*) FROM ${PartnerBills} WHERE ${PartnerBills.pushId} = ?) bills,
+                  (SELECT COALESCE(SUM(${Handovers.billCount}), 0) FROM ${Handovers}
+            WHERE ${Handovers.pushId} = ?) handovers,
+                  (SELECT COUNT(*) FROM ${Places}
+            WHERE ${Places.pushId} = ? AND ${Places.place} = ${Place.DIFF_PENDING}) pending`,
           [pushed.pushId, pushed.pushId, pushed.pushId],
         );
       const claimed = await claim(stages, STAGE, world.partnerOrgId);
@@ -972,7 +1015,7 @@ describe('actors: station', () => {
       expect(await handoversOf(late)).to.deep.equal([]);
       expect(await statusOf(store, late.taskCodes[0]!)).to.equal('SUCCESS');
       const rows = await store.many<{ leftAt: number; reason: string | null }>(
-        'SELECT left_at leftAt, reason FROM pushed_row_place WHERE push_id = ?',
+        `SELECT ${pick(Places, 'leftAt')}, ${Places.reason} FROM ${Places} WHERE ${Places.pushId} = ?`,
         [late.pushId],
       );
       expect(rows).to.deep.equal([{ leftAt: funnelStageNumber('committed'), reason: null }]);
@@ -983,17 +1026,19 @@ describe('actors: station', () => {
       const pushed = await push(world, [bill('2026-01')]);
       await turn(world);
       await store.change(
-        "UPDATE fi_customer_bill_partner SET partner_query_status = 'VERIFIED' WHERE partner_org_id = ?",
+        `UPDATE ${PartnerBills} SET ${PartnerBills.partnerQueryStatus} = 'VERIFIED'
+          WHERE ${PartnerBills.partnerOrgId} = ?`,
         [world.partnerOrgId],
       );
       const read = async () => [
-        await store.many('SELECT * FROM fi_customer_bill_partner WHERE partner_org_id = ?', [
+        await store.many(`SELECT * FROM ${PartnerBills} WHERE ${PartnerBills.partnerOrgId} = ?`, [
           world.partnerOrgId,
         ]),
-        await store.many('SELECT * FROM income_diff_handover WHERE push_id = ?', [pushed.pushId]),
-        await store.many('SELECT * FROM pushed_row_place WHERE push_id = ?', [pushed.pushId]),
+        await store.many(`SELECT * FROM ${Handovers} WHERE ${Handovers.pushId} = ?`, [pushed.pushId]),
+        await store.many(`SELECT * FROM ${Places} WHERE ${Places.pushId} = ?`, [pushed.pushId]),
         await store.many(
-          'SELECT l.* FROM fi_customer_account_partner_log l JOIN fi_customer_account_partner a ON a.id = l.customer_account_id WHERE a.partner_org_id = ?',
+          `SELECT l.* FROM ${l} JOIN ${PartnerAccounts} a ON a.${PartnerAccounts.id} = ${l.customerAccountId}
+            WHERE a.${PartnerAccounts.partnerOrgId} = ?`,
           [world.partnerOrgId],
         ),
       ];
@@ -1109,7 +1154,8 @@ describe('actors: station', () => {
       const world = await makeWorld(store);
       const fences = () =>
         store.many<{ kind: number; fence: string }>(
-          'SELECT kind, fence FROM station_guard WHERE partner_station_no = ? OR platform_station_id = ? ORDER BY kind',
+          `SELECT ${Guards.kind}, ${Guards.fence} FROM ${Guards}
+            WHERE ${Guards.partnerStationNo} = ? OR ${Guards.platformStationId} = ? ORDER BY ${Guards.kind}`,
           [world.stations[0]!.partnerStationNo, world.stations[0]!.platformStationId],
         );
       const seen: string[][] = [];
@@ -1176,12 +1222,12 @@ describe('actors: station', () => {
       let changed = false;
       const outcome = await workDirectly(store, stages.handlerOf(STAGE), claimed, {
         before: async (statement) => {
-          if (changed || !statement.startsWith('INSERT INTO station_guard')) return;
+          if (changed || !statement.startsWith(`INSERT INTO ${Guards}`)) return;
           changed = true;
-          await other.change('UPDATE station_mapping SET platform_station_id = ? WHERE partner_org_id = ?', [
-            moved,
-            world.partnerOrgId,
-          ]);
+          await other.change(
+            `UPDATE ${Mappings} SET ${Mappings.platformStationId} = ? WHERE ${Mappings.partnerOrgId} = ?`,
+            [moved, world.partnerOrgId],
+          );
         },
       }).catch((error: Error) => error.name);
       expect(outcome).to.equal('BusyError');
@@ -1264,8 +1310,9 @@ describe('actors: station', () => {
     }
     const endLeaseIfHeld = (slot: SlotKey) =>
       store.change(
-        `UPDATE stage_slot SET lease_end = SYSDATE(3) - INTERVAL 1 SECOND
-          WHERE stage = ? AND partner_org_id = ? AND slot_no = ? AND holder IS NOT NULL`,
+        `UPDATE ${Slots} SET ${Slots.leaseEnd} = SYSDATE(3) - INTERVAL 1 SECOND
+          WHERE ${Slots.stage} = ? AND ${Slots.partnerOrgId} = ? AND ${Slots.slotNo} = ?
+            AND ${Slots.holder} IS NOT NULL`,
         [slot.stage, slot.partnerOrgId, slot.slotNo],
       );
 

@@ -18,6 +18,7 @@ import {
   until,
   untilDone,
 } from '../support/rooftally.ts';
+import { Audits, PartnerBills } from '../support/tables.ts';
 import { assertVerified } from '../support/verify.ts';
 import { figuresOf, promised, type Waits, waitsOf } from '../support/waits.ts';
 import { killOneWhileRunning, startWorkerProcess, type WorkerProcess } from '../support/worker-process.ts';
@@ -109,12 +110,14 @@ describe('a bulk verification of many bills', function () {
     expect(done.done).to.deep.equal({ items: ITEMS, amount: `${ITEMS * 120}.00` });
     expect(done.leftOut.items).to.equal(0);
     const audited = await system.store.one<{ entries: string; bills: string }>(
-      "SELECT COUNT(*) entries, COUNT(DISTINCT target) bills FROM operation_audit WHERE action = 'BILL_VERIFICATION'",
+      `SELECT COUNT(*) entries, COUNT(DISTINCT ${Audits.target}) bills FROM ${Audits}
+        WHERE ${Audits.action} = 'BILL_VERIFICATION'`,
     );
     expect([Number(audited.entries), Number(audited.bills)]).to.deep.equal([ITEMS, ITEMS]);
     await until('all of them to be payable', DEADLINE_MS, async () => {
       const { payable } = await system.store.one<{ payable: string }>(
-        "SELECT COUNT(*) payable FROM fi_customer_bill_partner WHERE partner_org_id = ? AND payment_status = 'PAYABLE'",
+        `SELECT COUNT(*) payable FROM ${PartnerBills}
+          WHERE ${PartnerBills.partnerOrgId} = ? AND ${PartnerBills.paymentStatus} = 'PAYABLE'`,
         [chosen.partner.partnerOrgId],
       );
       return Number(payable) === ITEMS ? true : null;

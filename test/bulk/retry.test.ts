@@ -7,6 +7,7 @@ import { makeBillLock, makeMapping, makePropStation, releaseBillLock } from '../
 import { ask, JANUARY, openPayments, type Payments } from '../support/payments.ts';
 import { checkPlaces } from '../support/recompute-places.ts';
 import { acceptPush, bill, makeStagedPartner, placesByRow } from '../support/stages.ts';
+import { Differences, Mappings } from '../support/tables.ts';
 import { makeTasksDue, removeTasks } from '../support/tasks.ts';
 
 const NOBODY = '0';
@@ -48,7 +49,8 @@ describe('bulk: retry', () => {
     await chain();
     expect(await placesByRow(world.store, pushId)).to.deep.equal(['DIFF_FAILED', 'NO_SNAPSHOT']);
     const { id: stationId } = await world.store.one<{ id: string }>(
-      'SELECT id FROM station_mapping WHERE partner_org_id = ? AND partner_station_no = ?',
+      `SELECT ${Mappings.id} FROM ${Mappings}
+        WHERE ${Mappings.partnerOrgId} = ? AND ${Mappings.partnerStationNo} = ?`,
       [partnerOrgId, incomplete.partnerStationNo],
     );
     const { partnerStationNo } = incomplete;
@@ -100,10 +102,10 @@ describe('bulk: retry', () => {
     const { pushId } = await push([await makeMapping(world.store, partnerOrgId)]);
     for (const stage of ['bill-station', 'income-diff'] as const) await world.turn(stage, partnerOrgId);
     const setMonth = (month: string) =>
-      world.store.change('UPDATE fi_monthly_income_difference SET share_month = ? WHERE partner_org_id = ?', [
-        month,
-        partnerOrgId,
-      ]);
+      world.store.change(
+        `UPDATE ${Differences} SET ${Differences.shareMonth} = ? WHERE ${Differences.partnerOrgId} = ?`,
+        [month, partnerOrgId],
+      );
     await setMonth('2026-99');
     for (let tries = 0; tries < 3; tries++) {
       await makeTasksDue(world.store, { partnerOrgId, stage: 'account-shard' });

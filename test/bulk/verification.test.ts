@@ -6,7 +6,6 @@
 import { expect } from 'chai';
 import { createPreview } from '../../src/bulk/create-preview.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
-import { verbatim } from '../../src/store/statement.ts';
 import { listAudit } from '../support/control-plane.ts';
 import {
   FEBRUARY,
@@ -18,6 +17,7 @@ import {
   verify,
 } from '../support/payments.ts';
 import { acceptPush, bill } from '../support/stages.ts';
+import { Audits, BulkActionItems, BulkActions, Differences, PartnerBills, Tasks } from '../support/tables.ts';
 import { changeTasks } from '../support/tasks.ts';
 
 const NOBODY = '0';
@@ -32,7 +32,7 @@ describe('bulk: verification', () => {
   after(() => world.close());
   beforeEach(async () => {
     roofs = await makePaidRoofs(world, { verified: false, stations: 3 });
-    await world.store.change('DELETE FROM operation_audit');
+    await world.store.change(`DELETE FROM ${Audits}`);
   });
 
   /** Waits until all work of a test has ended, so that the next one is not affected. */
@@ -48,7 +48,8 @@ describe('bulk: verification', () => {
   const work = () => world.turn('bulk-action', NOBODY);
   const verdicts = async () => {
     const rows = await world.store.many<{ verdict: string }>(
-      'SELECT partner_query_status verdict FROM fi_customer_bill_partner WHERE partner_org_id = ? ORDER BY id',
+      `SELECT ${PartnerBills.partnerQueryStatus} verdict FROM ${PartnerBills}
+        WHERE ${PartnerBills.partnerOrgId} = ? ORDER BY ${PartnerBills.id}`,
       [roofs.partnerOrgId],
     );
     return rows.map((row) => row.verdict);
@@ -111,7 +112,8 @@ describe('bulk: verification', () => {
     const { id } = await preview();
     await verify(world, roofs.bills.slice(0, 1), 'UNQUALIFIED');
     await world.store.change(
-      'UPDATE fi_monthly_income_difference SET platform_rent = platform_rent + 1 WHERE partner_bill_id = ?',
+      `UPDATE ${Differences} SET ${Differences.platformRent} = ${Differences.platformRent} + 1
+        WHERE ${Differences.partnerBillId} = ?`,
       [roofs.bills[1]!.partnerBillId],
     );
     await start(id);
@@ -126,7 +128,7 @@ describe('bulk: verification', () => {
 
   it('BLK-1 bills that cannot be verified are shown in the preview, by the same rules as for single verifications', async () => {
     await verify(world, roofs.bills.slice(0, 1));
-    await world.store.change('DELETE FROM fi_monthly_income_difference WHERE partner_bill_id = ?', [
+    await world.store.change(`DELETE FROM ${Differences} WHERE ${Differences.partnerBillId} = ?`, [
       roofs.bills[1]!.partnerBillId,
     ]);
     const { pending, leftOutReasons } = await preview();
@@ -208,7 +210,11 @@ describe('bulk: verification', () => {
     await changeTasks(
       world.store,
       { taskCode: `BULK:${id}` },
-      { status: TaskStatus.FAILED, retryCount: verbatim('max_retry_count'), errorCode: 'INFRASTRUCTURE' },
+      {
+        status: TaskStatus.FAILED,
+        retryCount: Tasks.maxRetryCount,
+        errorCode: 'INFRASTRUCTURE',
+      },
     );
     await work();
     expect((await show(id)).state).to.equal('FAILED');
@@ -221,8 +227,9 @@ describe('bulk: verification', () => {
   it('BLK-2 if one bill causes a step to fail, only this bill is left out', async () => {
     const broken = roofs.bills[1]!.partnerBillId;
     await world.store.change(
-      `CREATE TRIGGER break_one BEFORE UPDATE ON fi_customer_bill_partner FOR EACH ROW
-         BEGIN IF NEW.id = ${broken} THEN SIGNAL SQLSTATE '22000' SET MYSQL_ERRNO = 1366, MESSAGE_TEXT = 'refused'; END IF; END`,
+      `CREATE TRIGGER break_one BEFORE UPDATE ON ${PartnerBills} FOR EACH ROW
+         BEGIN IF NEW.${PartnerBills.id} = ${broken} THEN SIGNAL SQLSTATE '22000'
+          SET MYSQL_ERRNO = 1366, MESSAGE_TEXT = 'refused'; END IF; END`,
     );
     try {
       const { id } = await preview();
@@ -253,7 +260,11 @@ describe('bulk: verification', () => {
     const request = { kind: 'VERIFY', chosenBy: {}, createdBy: 'test' } as const;
     const refusal = await createPreview(world.store, request, choose(1, 50_000)).catch((error) => error);
     expect(refusal).to.include({ code: 'TOO_MANY_ITEMS' });
-    expect(await world.store.many('SELECT id FROM bulk_action WHERE is_complete = 0')).to.deep.equal([]);
+    expect(
+      await world.store.many(
+        `SELECT ${BulkActions.id} FROM ${BulkActions} WHERE ${BulkActions.isComplete} = 0`,
+      ),
+    ).to.deep.equal([]);
   });
 
   it('BLK-1 bills can be selected by pasted station numbers and a month', async () => {
@@ -266,7 +277,11 @@ describe('bulk: verification', () => {
     expect((await post('', { stationSelection, billYearMonth: FEBRUARY })).body.code).to.equal(
       'NOTHING_CHOSEN',
     );
-    expect(await world.store.many('SELECT id FROM bulk_action WHERE is_complete = 0')).to.deep.equal([]);
+    expect(
+      await world.store.many(
+        `SELECT ${BulkActions.id} FROM ${BulkActions} WHERE ${BulkActions.isComplete} = 0`,
+      ),
+    ).to.deep.equal([]);
   });
 
   it('BLK-1 a selection of all bills, an unknown selection and an invalid filter are refused', async () => {
@@ -286,13 +301,15 @@ describe('bulk: verification', () => {
     const { id: young } = await preview();
     await start(started);
     await world.store.change(
-      'UPDATE bulk_action SET create_time = NOW(3) - INTERVAL IF(id = ?, 23, 25) HOUR',
+      `UPDATE ${BulkActions}
+          SET ${BulkActions.createTime} = NOW(3) - INTERVAL IF(${BulkActions.id} = ?, 23, 25) HOUR`,
       [young],
     );
     await preview();
     expect((await start(forgotten)).body.code).to.equal('NO_SUCH_BULK_ACTION');
     const kept = await world.store.many<{ id: string }>(
-      'SELECT DISTINCT action_id id FROM bulk_action_item WHERE action_id IN (?) ORDER BY id',
+      `SELECT DISTINCT ${BulkActionItems.actionId} id FROM ${BulkActionItems}
+        WHERE ${BulkActionItems.actionId} IN (?) ORDER BY id`,
       [[forgotten, started, young]],
     );
     expect(kept).to.deep.equal([{ id: started }, { id: young }]);

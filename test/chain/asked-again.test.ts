@@ -2,7 +2,6 @@
 import { expect } from 'chai';
 import { funnelStageNumber, Place } from '../../src/domain/place.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
-import { verbatim } from '../../src/store/statement.ts';
 import { makeRoofs, type Roofs } from '../support/roofs.ts';
 import {
   assertConserved,
@@ -15,6 +14,7 @@ import {
   untilDone,
 } from '../support/rooftally.ts';
 import { setStagePaused } from '../support/stage-pauses.ts';
+import { Places, Tasks } from '../support/tables.ts';
 import { changeTasks } from '../support/tasks.ts';
 
 const MONTHS = ['2026-01', '2026-02'];
@@ -50,7 +50,7 @@ describe('snapshots that are requested again', () => {
       { stage: 'bill-snapshot', partnerOrgId: roofs.partner.partnerOrgId },
       {
         status: TaskStatus.FAILED,
-        retryCount: verbatim('max_retry_count'),
+        retryCount: Tasks.maxRetryCount,
         errorCode: 'INFRASTRUCTURE',
       },
     );
@@ -58,7 +58,8 @@ describe('snapshots that are requested again', () => {
     await system.store.changeExactly(
       2,
       'failing their rows',
-      "UPDATE pushed_row_place SET place = ?, left_at = ?, reason = 'INFRASTRUCTURE' WHERE push_id = ?",
+      `UPDATE ${Places} SET ${Places.place} = ?, ${Places.leftAt} = ?, ${Places.reason} = 'INFRASTRUCTURE'
+        WHERE ${Places.pushId} = ?`,
       [Place.SNAPSHOT_FAILED, funnelStageNumber('snapshotCurrent'), pushId],
     );
   }

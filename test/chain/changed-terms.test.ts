@@ -13,6 +13,7 @@ import {
   untilDone,
 } from '../support/rooftally.ts';
 import { setStagePaused } from '../support/stage-pauses.ts';
+import { Differences, PartnerBills, Partners } from '../support/tables.ts';
 import { listTasks } from '../support/tasks.ts';
 
 const MONTHS = ['2026-01', '2026-02'];
@@ -28,10 +29,10 @@ describe('partner settings that change while bills are being processed', () => {
 
   const pause = (stage: StageName, paused: boolean) => setStagePaused(system.store, stage, paused, 'test');
   const setFlow = (roofs: Roofs, flow: string | null) =>
-    system.store.change('UPDATE partner SET payment_flow = ? WHERE partner_org_id = ?', [
-      flow,
-      roofs.partner.partnerOrgId,
-    ]);
+    system.store.change(
+      `UPDATE ${Partners} SET ${Partners.paymentFlow} = ? WHERE ${Partners.partnerOrgId} = ?`,
+      [flow, roofs.partner.partnerOrgId],
+    );
 
   /** All rows of a push stand before the account stage, which is paused. */
   async function comparedAndHeld(roofs: Roofs): Promise<string> {
@@ -48,7 +49,8 @@ describe('partner settings that change while bills are being processed', () => {
     const found: Record<string, readonly string[]> = {};
     for (const table of TABLES) {
       const rows = await system.store.many<{ status: string }>(
-        `SELECT DISTINCT payment_status status FROM ${table} WHERE partner_org_id = ?`,
+        `SELECT DISTINCT ${PartnerBills.paymentStatus} status FROM ${table}
+          WHERE ${PartnerBills.partnerOrgId} = ?`,
         [roofs.partner.partnerOrgId],
       );
       found[table] = rows.map((row) => row.status);
@@ -66,8 +68,9 @@ describe('partner settings that change while bills are being processed', () => {
     expect(await placesOf(system.store, pushId)).to.deep.equal({ CURRENT: 4 });
     expect(await statusesOf(roofs)).to.deep.equal(everywhere('NOT_APPLICABLE'));
     const concluded = await system.store.many(
-      `SELECT id FROM fi_monthly_income_difference WHERE partner_org_id = ?
-          AND (partner_query_status IS NOT NULL OR pre_rent_check_result IS NOT NULL OR pre_rent_check_reason IS NOT NULL)`,
+      `SELECT ${Differences.id} FROM ${Differences} WHERE ${Differences.partnerOrgId} = ?
+          AND (${Differences.partnerQueryStatus} IS NOT NULL OR ${Differences.preRentCheckResult} IS NOT NULL
+           OR ${Differences.preRentCheckReason} IS NOT NULL)`,
       [roofs.partner.partnerOrgId],
     );
     expect(concluded, 'conclusions of a payment that does not exist').to.deep.equal([]);

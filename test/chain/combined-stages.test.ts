@@ -23,6 +23,21 @@ import { assertProperty } from '../support/properties.ts';
 import { assertConserved } from '../support/rooftally.ts';
 import { setStagePaused } from '../support/stage-pauses.ts';
 import { acceptPush, bill, makeStagedPartner, openStages, type Stages } from '../support/stages.ts';
+import {
+  Differences,
+  Handovers,
+  Outcomes,
+  PartnerAccounts,
+  PartnerBills,
+  Places,
+  PlatformAccounts,
+  PlatformBills,
+  ProjectDifferences,
+  Slots,
+  Snapshots,
+  StageControls,
+  Tasks,
+} from '../support/tables.ts';
 import { changeTasks, makeTasksDue } from '../support/tasks.ts';
 
 const CHAIN: readonly StageName[] = ['bill-station', 'income-diff', 'account-shard', 'bill-snapshot'];
@@ -86,7 +101,7 @@ class World {
 
   async make(enabled: boolean): Promise<this> {
     const { store } = this.#stages;
-    await store.change('DELETE FROM stage_control');
+    await store.change(`DELETE FROM ${StageControls}`);
     const payment_flow = enabled ? 'ENABLED' : 'DISABLED';
     await makeStagedPartner(store, { partner_org_id: PARTNER, payment_flow });
     for (let at = 0; at < STATIONS; at++) this.#mappings.push(await this.#makeStation(at));
@@ -161,7 +176,7 @@ class World {
     const slot = { stage: at, partnerOrgId: PARTNER, slotNo: 1 };
     await takeTurn(engine, this.#stages.handlerOf(at), slot, { contended: false });
     await this.#stages.store.change(
-      "UPDATE stage_slot SET lease_end = SYSDATE(3) WHERE holder = 'worker-that-dies'",
+      `UPDATE ${Slots} SET ${Slots.leaseEnd} = SYSDATE(3) WHERE ${Slots.holder} = 'worker-that-dies'`,
     );
   }
 
@@ -173,8 +188,9 @@ class World {
       await makeTasksDue(store, { claimable: 1 });
       for (const one of CHAIN) await this.#stages.turn(one, PARTNER);
       const { open } = await store.one<{ open: string }>(
-        `SELECT (SELECT COUNT(*) FROM fi_async_task WHERE claimable = 1 OR status = ${TaskStatus.RUNNING})
-              + (SELECT COUNT(*) FROM income_diff_handover WHERE message_task_id = 0) open`,
+        `SELECT (SELECT COUNT(*) FROM ${Tasks}
+          WHERE ${Tasks.claimable} = 1 OR ${Tasks.status} = ${TaskStatus.RUNNING})
+              + (SELECT COUNT(*) FROM ${Handovers} WHERE ${Handovers.messageTaskId} = 0) open`,
       );
       if (Number(open) === 0) return;
     }
@@ -193,23 +209,24 @@ class World {
       );
     }
     found.tasks = await this.#stages.store.many(
-      `SELECT stage, status, final_result, retry_count, crash_count, error_code, COUNT(*) n
-         FROM fi_async_task GROUP BY 1, 2, 3, 4, 5, 6 ORDER BY 1, 2, 3, 4, 5, 6`,
+      `SELECT ${Tasks.stage}, ${Tasks.status}, ${Tasks.finalResult}, ${Tasks.retryCount}, ${Tasks.crashCount},
+              ${Tasks.errorCode}, COUNT(*) n
+         FROM ${Tasks} GROUP BY 1, 2, 3, 4, 5, 6 ORDER BY 1, 2, 3, 4, 5, 6`,
     );
     return found;
   }
 }
 
 const TABLES = {
-  fi_customer_bill_partner: 'station_id, bill_year_month',
-  fi_customer_account_partner: 'partner_station_no',
-  fi_customer_bill: 'small_station_id, bill_year_month',
-  fi_customer_account: 'small_station_id',
-  fi_monthly_income_difference: 'station_id, share_month',
-  fi_project_income_difference: 'project_company_id, share_month',
-  fi_resident_income_payment_bill_dimension_snapshot: 'platform_station_id, bill_year_month',
-  pushed_row_place: 'push_id, row_no',
-  account_refresh_outcome: 'platform_station_id, outcome, scope_count, id',
+  fi_customer_bill_partner: `${PartnerBills.stationId}, ${PartnerBills.billYearMonth}`,
+  fi_customer_account_partner: `${PartnerAccounts.partnerStationNo}`,
+  fi_customer_bill: `${PlatformBills.smallStationId}, ${PlatformBills.billYearMonth}`,
+  fi_customer_account: `${PlatformAccounts.smallStationId}`,
+  fi_monthly_income_difference: `${Differences.stationId}, ${Differences.shareMonth}`,
+  fi_project_income_difference: `${ProjectDifferences.projectCompanyId}, ${ProjectDifferences.shareMonth}`,
+  fi_resident_income_payment_bill_dimension_snapshot: `${Snapshots.platformStationId}, ${Snapshots.billYearMonth}`,
+  pushed_row_place: `${Places.pushId}, ${Places.rowNo}`,
+  account_refresh_outcome: `${Outcomes.platformStationId}, ${Outcomes.outcome}, ${Outcomes.scopeCount}, ${Outcomes.id}`,
 };
 /**
  * A snapshot may be made by one run for two requests, or by one for each. So the numbers of the requests can differ, and
@@ -282,8 +299,8 @@ describe('the chain: stages in one transaction have the same result as separate 
     const { store } = combined;
     await store.change('CREATE TABLE locked_summary (n SERIAL, month CHAR(7))');
     await store.change(
-      `CREATE TRIGGER note_summary BEFORE INSERT ON fi_project_income_difference
-         FOR EACH ROW INSERT INTO locked_summary (month) VALUES (NEW.share_month)`,
+      `CREATE TRIGGER note_summary BEFORE INSERT ON ${ProjectDifferences}
+         FOR EACH ROW INSERT INTO locked_summary (month) VALUES (NEW.${ProjectDifferences.shareMonth})`,
     );
     await world.happen({ kind: 'turn', stage: 'bill-station' });
     await store.change('DROP TRIGGER note_summary');

@@ -11,6 +11,7 @@ import {
   type TestSystem,
   untilDone,
 } from '../support/rooftally.ts';
+import { PartnerBills } from '../support/tables.ts';
 import { countTasks, UNFINISHED } from '../support/tasks.ts';
 
 const MONTHS = ['2026-01', '2026-02', '2026-03'];
@@ -46,8 +47,10 @@ describe('a full refresh', () => {
     const found: Record<string, string> = {};
     for (const table of TABLES) {
       const rows = await system.store.many<{ text: string }>(
-        `SELECT CONCAT(COUNT(*), ' ', payment_status, ' ', SUM(current_payable)) text FROM ${table}
-          WHERE partner_org_id = ? GROUP BY payment_status ORDER BY payment_status`,
+        `SELECT CONCAT(COUNT(*), ' ', ${PartnerBills.paymentStatus}, ' ',
+                SUM(${PartnerBills.currentPayable})) text FROM ${table}
+          WHERE ${PartnerBills.partnerOrgId} = ? GROUP BY ${PartnerBills.paymentStatus}
+          ORDER BY ${PartnerBills.paymentStatus}`,
         [roofs.partner.partnerOrgId],
       );
       found[table] = rows.map((row) => row.text).join(', ');
@@ -59,7 +62,8 @@ describe('a full refresh', () => {
   /** Without the refresh that follows a verdict. */
   const verifyAll = () =>
     system.store.change(
-      "UPDATE fi_customer_bill_partner SET partner_query_status = 'VERIFIED' WHERE partner_org_id = ?",
+      `UPDATE ${PartnerBills} SET ${PartnerBills.partnerQueryStatus} = 'VERIFIED'
+        WHERE ${PartnerBills.partnerOrgId} = ?`,
       [roofs.partner.partnerOrgId],
     );
 

@@ -10,6 +10,7 @@ import {
   type TestSystem,
   untilDone,
 } from '../support/rooftally.ts';
+import { Differences, ProjectDifferences } from '../support/tables.ts';
 
 /** The largest that DEC-17 lets a bill say. */
 const LARGEST = '9999999999999999.99';
@@ -49,7 +50,8 @@ describe('the largest possible amounts', () => {
     await assertConserved(system.store);
 
     const [company] = await system.store.many<{ rent: string }>(
-      "SELECT partner_rent rent FROM fi_project_income_difference WHERE project_company_id = 1 AND share_month = '2026-01'",
+      `SELECT ${ProjectDifferences.partnerRent} rent FROM ${ProjectDifferences}
+        WHERE ${ProjectDifferences.projectCompanyId} = 1 AND ${ProjectDifferences.shareMonth} = '2026-01'`,
     );
     expect(company!.rent).to.equal('30000000000000119.97');
   });
@@ -64,7 +66,8 @@ describe('the largest possible amounts', () => {
       expect(await done(roofs, [{ ...pushed!, bills }])).to.deep.equal({ CURRENT: 1 });
     }
     const [last] = await system.store.many<{ result: string }>(
-      "SELECT pre_rent_check_result result FROM fi_monthly_income_difference WHERE partner_org_id = ? AND share_month = '2025-12'",
+      `SELECT ${Differences.preRentCheckResult} result FROM ${Differences}
+        WHERE ${Differences.partnerOrgId} = ? AND ${Differences.shareMonth} = '2025-12'`,
       [roofs.partner.partnerOrgId],
     );
     expect(last!.result).to.equal('FAIL');

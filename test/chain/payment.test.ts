@@ -3,6 +3,7 @@
  * workers.
  */
 import { expect } from 'chai';
+import { pick } from '../../src/store/statement.ts';
 import { makeRoofs } from '../support/roofs.ts';
 import {
   askControlWell,
@@ -13,6 +14,7 @@ import {
   until,
   untilDone,
 } from '../support/rooftally.ts';
+import { PartnerBills } from '../support/tables.ts';
 
 const MONTH = '2026-01';
 const DEADLINE_MS = 30_000;
@@ -43,7 +45,8 @@ describe('a complete payment', () => {
     const { partnerOrgId, key } = roofs.partner;
     await untilDone(system.url, key, (await push(system.url, key, roofs.pushOf())).body.pushId);
     const bills = await system.store.many<{ partnerBillId: string; acceptNo: string }>(
-      'SELECT id partnerBillId, accept_no acceptNo FROM fi_customer_bill_partner WHERE partner_org_id = ?',
+      `SELECT ${PartnerBills.id} partnerBillId, ${pick(PartnerBills, 'acceptNo')} FROM ${PartnerBills}
+        WHERE ${PartnerBills.partnerOrgId} = ?`,
       [partnerOrgId],
     );
     const verifications = bills.map((bill) => ({ ...bill, partnerQueryStatus: 'VERIFIED' }));

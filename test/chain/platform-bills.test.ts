@@ -8,6 +8,8 @@ import { Redis } from 'ioredis';
 import { rules } from '../../src/invariants/all.ts';
 import { runRules } from '../../src/invariants/run-rules.ts';
 import { writePlatformBills } from '../../src/ledger/write-platform-bills.ts';
+import { BillSnapshot, IncomeDifference } from '../../src/store/entities/difference.ts';
+import { alias, pick } from '../../src/store/statement.ts';
 import { Store } from '../../src/store/transaction.ts';
 import { makeBillLock, makeSnapshot, releaseBillLock } from '../support/factory.ts';
 import { EQUAL, listLedgerFaults } from '../support/platform-bills.ts';
@@ -23,8 +25,12 @@ import {
   untilDone,
 } from '../support/rooftally.ts';
 import { setStagePaused } from '../support/stage-pauses.ts';
+import { PartnerBills, Partners } from '../support/tables.ts';
 import { countTasks, UNFINISHED } from '../support/tasks.ts';
 import { assertVerified } from '../support/verify.ts';
+
+const d = alias(IncomeDifference, 'd');
+const s = alias(BillSnapshot, 's');
 
 const MONTH = '2026-01';
 const NEW_MONTH = '2026-02';
@@ -65,12 +71,13 @@ describe('our own bills in the complete system', () => {
     const rows = await system.store.many<
       Record<'station' | 'month' | 'status' | 'payment' | 'shown', string>
     >(
-      `SELECT d.station_id station, d.share_month month, d.status, d.payment_status payment,
-              CONCAT(s.platform_rent, ' ', s.payment_status) shown
-         FROM fi_monthly_income_difference d
-         JOIN fi_resident_income_payment_bill_dimension_snapshot s
-           ON s.partner_org_id = d.partner_org_id AND s.platform_station_id = d.station_id AND s.bill_year_month = d.share_month
-        WHERE d.partner_org_id = ? ORDER BY d.station_id, d.share_month`,
+      `SELECT ${d.stationId} station, ${d.shareMonth} month, ${d.status}, ${d.paymentStatus} payment,
+              CONCAT(${s.platformRent}, ' ', ${s.paymentStatus}) shown
+         FROM ${d}
+         JOIN ${s}
+           ON ${s.partnerOrgId} = ${d.partnerOrgId} AND ${s.platformStationId} = ${d.stationId}
+          AND ${s.billYearMonth} = ${d.shareMonth}
+        WHERE ${d.partnerOrgId} = ? ORDER BY ${d.stationId}, ${d.shareMonth}`,
       [partnerOrgId],
     );
     return rows.map((row) => {
@@ -84,7 +91,8 @@ describe('our own bills in the complete system', () => {
     const { pushId } = (await push(system.url, roofs.partner.key, roofs.pushOf())).body;
     await untilDone(system.url, roofs.partner.key, pushId);
     const bills = await system.store.many(
-      'SELECT id partnerBillId, accept_no acceptNo FROM fi_customer_bill_partner WHERE partner_org_id = ?',
+      `SELECT ${PartnerBills.id} partnerBillId, ${pick(PartnerBills, 'acceptNo')} FROM ${PartnerBills}
+        WHERE ${PartnerBills.partnerOrgId} = ?`,
       [roofs.partner.partnerOrgId],
     );
     const verifications = bills.map((one) => ({ ...one, partnerQueryStatus: 'VERIFIED' }));
@@ -230,9 +238,10 @@ describe('our own bills in the complete system', () => {
     });
     await setStagePaused(system.store, 'income-diff', true, 'test');
     await emptyRedis();
-    await system.store.change("UPDATE partner SET payment_flow = 'ENABLED' WHERE partner_org_id = ?", [
-      partnerOrgId,
-    ]);
+    await system.store.change(
+      `UPDATE ${Partners} SET ${Partners.paymentFlow} = 'ENABLED' WHERE ${Partners.partnerOrgId} = ?`,
+      [partnerOrgId],
+    );
     await setStagePaused(system.store, 'income-diff', false, 'test');
     expect(await settled(roofs)).to.deep.equal([
       `0 ${MONTH} PLATFORM_ONLY NOT_VERIFIED, shown 2.00 NOT_VERIFIED`,

@@ -3,7 +3,7 @@
 import { expect } from 'chai';
 import type { StageName } from '../../src/domain/stage.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
-import { verbatim } from '../../src/store/statement.ts';
+import { pick, verbatim } from '../../src/store/statement.ts';
 import { makeBillLock, releaseBillLock } from '../support/factory.ts';
 import { makeRoofs } from '../support/roofs.ts';
 import {
@@ -17,6 +17,7 @@ import {
   untilDone,
 } from '../support/rooftally.ts';
 import { setStagePaused } from '../support/stage-pauses.ts';
+import { Differences, Handovers, PartnerBills, Tasks } from '../support/tables.ts';
 import { changeTasks, listTasks } from '../support/tasks.ts';
 import { startWorkerProcess } from '../support/worker-process.ts';
 
@@ -49,7 +50,7 @@ describe('several stages together', () => {
     expect(failed).to.include({ state: 'COMPLETE_WITH_EXCEPTIONS', stationOutcome: 'FAILED' });
     expect(await placesOf(system.store, first.body.pushId)).to.deep.equal({ STATION_FAILED: 6 });
     expect(await tasksOf(first.body.pushId, 'income-diff'), 'no success, no message').to.deep.equal([]);
-    const bills = 'SELECT push_id pushId FROM fi_customer_bill_partner WHERE partner_org_id = ?';
+    const bills = `SELECT ${pick(PartnerBills, 'pushId')} FROM ${PartnerBills} WHERE ${PartnerBills.partnerOrgId} = ?`;
     expect(await system.store.many(bills, [roofs.partner.partnerOrgId])).to.deep.equal([]);
 
     for (const lock of locks) await releaseBillLock(system.store, lock);
@@ -66,8 +67,8 @@ describe('several stages together', () => {
     const roofs = await makeRoofs(system.store, { stations: 2, months: MONTHS });
     const { partnerOrgId } = roofs.partner;
     await system.store.change(
-      `CREATE TRIGGER refuse_account_task BEFORE INSERT ON fi_async_task FOR EACH ROW
-       BEGIN IF NEW.stage = 'account-shard' AND NEW.partner_org_id = ${partnerOrgId} THEN
+      `CREATE TRIGGER refuse_account_task BEFORE INSERT ON ${Tasks} FOR EACH ROW
+       BEGIN IF NEW.${Tasks.stage} = 'account-shard' AND NEW.${Tasks.partnerOrgId} = ${partnerOrgId} THEN
          SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = 'no account task today'; END IF; END`,
       [],
     );
@@ -80,9 +81,10 @@ describe('several stages together', () => {
           ? true
           : null,
       );
-      const differences = 'SELECT id FROM fi_monthly_income_difference WHERE partner_org_id = ?';
+      const differences = `SELECT ${Differences.id} FROM ${Differences} WHERE ${Differences.partnerOrgId} = ?`;
       expect(await system.store.many(differences, [partnerOrgId])).to.deep.equal([]);
-      const bills = 'SELECT id FROM fi_customer_bill_partner WHERE partner_org_id = ? AND push_id = ?';
+      const bills = `SELECT ${PartnerBills.id} FROM ${PartnerBills}
+          WHERE ${PartnerBills.partnerOrgId} = ? AND ${PartnerBills.pushId} = ?`;
       expect(await system.store.many(bills, [partnerOrgId, pushId])).to.have.length(4);
       expect(Object.keys(await placesOf(system.store, pushId))).to.deep.equal(['DIFF_PENDING']);
     } finally {
@@ -108,13 +110,14 @@ describe('several stages together', () => {
     expect(await placesOf(system.store, second.body.pushId)).to.deep.equal({ CURRENT: 2 });
     for (const table of ['fi_customer_bill_partner', 'fi_monthly_income_difference']) {
       const verdict = await system.store.many(
-        `SELECT DISTINCT partner_query_status verdict FROM ${table} WHERE partner_org_id = ?`,
+        `SELECT DISTINCT ${PartnerBills.partnerQueryStatus} verdict FROM ${table}
+          WHERE ${PartnerBills.partnerOrgId} = ?`,
         [partnerOrgId],
       );
       expect(verdict, table).to.deep.equal([{ verdict: 'NOT_VERIFIED' }]);
     }
     const bills = await system.store.many(
-      'SELECT id FROM fi_customer_bill_partner WHERE partner_org_id = ?',
+      `SELECT ${PartnerBills.id} FROM ${PartnerBills} WHERE ${PartnerBills.partnerOrgId} = ?`,
       [partnerOrgId],
     );
     expect(bills, 'replaced, not added').to.have.length(2);
@@ -125,7 +128,8 @@ describe('several stages together', () => {
   /** DEC-8, over the control plane; returns how many bills took the verdict. */
   async function verifyAll(partnerOrgId: string): Promise<number> {
     const bills = await system.store.many<{ partnerBillId: string; acceptNo: string }>(
-      'SELECT id partnerBillId, accept_no acceptNo FROM fi_customer_bill_partner WHERE partner_org_id = ?',
+      `SELECT ${PartnerBills.id} partnerBillId, ${pick(PartnerBills, 'acceptNo')} FROM ${PartnerBills}
+        WHERE ${PartnerBills.partnerOrgId} = ?`,
       [partnerOrgId],
     );
     await askControlWell(system.url, 'POST', '/verifications', {
@@ -137,7 +141,8 @@ describe('several stages together', () => {
       })),
     });
     const rows = await system.store.many(
-      "SELECT id FROM fi_customer_bill_partner WHERE partner_org_id = ? AND partner_query_status = 'VERIFIED'",
+      `SELECT ${PartnerBills.id} FROM ${PartnerBills}
+        WHERE ${PartnerBills.partnerOrgId} = ? AND ${PartnerBills.partnerQueryStatus} = 'VERIFIED'`,
       [partnerOrgId],
     );
     return rows.length;
@@ -149,7 +154,8 @@ describe('several stages together', () => {
     await untilDone(system.url, roofs.partner.key, reply.body.pushId);
     const differences = () =>
       system.store.many(
-        'SELECT id, financial_version version FROM fi_monthly_income_difference WHERE partner_org_id = ?',
+        `SELECT ${Differences.id}, ${Differences.financialVersion} version FROM ${Differences}
+          WHERE ${Differences.partnerOrgId} = ?`,
         [roofs.partner.partnerOrgId],
       );
     const before = [await tasksOf(reply.body.pushId, 'account-shard'), await differences()];
@@ -189,7 +195,8 @@ describe('several stages together', () => {
     expect(done.state).to.equal('COMPLETE');
     expect(await placesOf(system.store, second.body.pushId)).to.deep.equal({ CURRENT: 1 });
     const verdicts = await system.store.many<{ verdict: string; n: string }>(
-      'SELECT partner_query_status verdict, COUNT(*) n FROM fi_customer_bill_partner WHERE partner_org_id = ? GROUP BY partner_query_status ORDER BY 1',
+      `SELECT ${PartnerBills.partnerQueryStatus} verdict, COUNT(*) n FROM ${PartnerBills}
+        WHERE ${PartnerBills.partnerOrgId} = ? GROUP BY ${PartnerBills.partnerQueryStatus} ORDER BY 1`,
       [roofs.partner.partnerOrgId],
     );
     expect(
@@ -218,7 +225,7 @@ describe('a process crashes after the bills are committed and before they are co
       doomed.kill('SIGKILL');
       await doomed.exited;
       const undispatched = await system.store.one<{ n: string }>(
-        'SELECT COUNT(*) n FROM income_diff_handover WHERE push_id = ? AND message_task_id = 0',
+        `SELECT COUNT(*) n FROM ${Handovers} WHERE ${Handovers.pushId} = ? AND ${Handovers.messageTaskId} = 0`,
         [reply.body.pushId],
       );
       expect(Number(undispatched.n), 'handed over, in no message yet').to.equal(5);

@@ -6,7 +6,9 @@
 import { expect } from 'chai';
 import type { StageName } from '../../src/domain/stage.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
-import { verbatim } from '../../src/store/statement.ts';
+import { Task } from '../../src/store/entities/engine.ts';
+import { AccountOutcome } from '../../src/store/entities/push.ts';
+import { alias, pick, verbatim } from '../../src/store/statement.ts';
 import { makeBillLock, makeMapping, makeSnapshot, releaseBillLock } from '../support/factory.ts';
 import { makeRoofs } from '../support/roofs.ts';
 import {
@@ -22,7 +24,19 @@ import {
   untilDone,
 } from '../support/rooftally.ts';
 import { setStagePaused } from '../support/stage-pauses.ts';
+import {
+  Differences,
+  Mappings,
+  PartnerAccounts,
+  PartnerBills,
+  Places,
+  Pushes,
+  Snapshots,
+} from '../support/tables.ts';
 import { changeTasks, listTasks } from '../support/tasks.ts';
+
+const o = alias(AccountOutcome, 'o');
+const t = alias(Task, 't');
 
 const MONTHS = ['2026-01', '2026-02', '2026-03'];
 
@@ -80,7 +94,7 @@ describe('exceptions in the chain', () => {
     expect(again.body.code).to.equal('IDEMPOTENCY');
     expect(again.body.receipts).to.deep.equal(first.body.receipts);
     const { n } = await system.store.one<{ n: string }>(
-      'SELECT COUNT(*) n FROM partner_push WHERE partner_org_id = ?',
+      `SELECT COUNT(*) n FROM ${Pushes} WHERE ${Pushes.partnerOrgId} = ?`,
       [roofs.partner.partnerOrgId],
     );
     expect(Number(n)).to.equal(1);
@@ -103,7 +117,7 @@ describe('exceptions in the chain', () => {
     )!;
     expect(failed.errorCode).to.equal('PAYMENT_LOCKED');
     const accounts = await system.store.many(
-      'SELECT id FROM fi_customer_account_partner WHERE partner_station_no = ?',
+      `SELECT ${PartnerAccounts.id} FROM ${PartnerAccounts} WHERE ${PartnerAccounts.partnerStationNo} = ?`,
       [roofs.stations[2]!.partnerStationNo],
     );
     expect(accounts, 'the account is rolled back too').to.deep.equal([]);
@@ -128,14 +142,16 @@ describe('exceptions in the chain', () => {
     expect(await taskOf(reply.body.pushId, 'account-shard')).to.deep.equal([]);
     for (const table of ['fi_monthly_income_difference', 'fi_customer_bill_partner', 'fi_customer_bill']) {
       const rows = await system.store.many<{ status: string; payable: string }>(
-        `SELECT DISTINCT payment_status status, current_payable payable FROM ${table} WHERE partner_org_id = ?`,
+        `SELECT DISTINCT ${PartnerBills.paymentStatus} status, ${PartnerBills.currentPayable} payable
+           FROM ${table} WHERE ${PartnerBills.partnerOrgId} = ?`,
         [roofs.partner.partnerOrgId],
       );
       expect(rows, table).to.deep.equal([{ status: 'NOT_APPLICABLE', payable: '0.00' }]);
     }
     await until('the read model to follow', 30_000, async () => {
       const rows = await system.store.many<{ status: string }>(
-        'SELECT DISTINCT payment_status status FROM fi_resident_income_payment_bill_dimension_snapshot WHERE partner_org_id = ?',
+        `SELECT DISTINCT ${Snapshots.paymentStatus} status FROM ${Snapshots}
+          WHERE ${Snapshots.partnerOrgId} = ?`,
         [roofs.partner.partnerOrgId],
       );
       return rows.length === 1 && rows[0]!.status === 'NOT_APPLICABLE' ? true : null;
@@ -165,12 +181,13 @@ describe('exceptions in the chain', () => {
     );
     const bad = roofs.stations[1]!.platformStationId!;
     const [gone] = await system.store.many<{ id: string }>(
-      'SELECT id FROM fi_monthly_income_difference WHERE station_id = ? LIMIT 1',
+      `SELECT ${Differences.id} FROM ${Differences} WHERE ${Differences.stationId} = ? LIMIT 1`,
       [bad],
     );
-    await system.store.change('UPDATE fi_monthly_income_difference SET partner_org_id = 1 WHERE id = ?', [
-      gone!.id,
-    ]);
+    await system.store.change(
+      `UPDATE ${Differences} SET ${Differences.partnerOrgId} = 1 WHERE ${Differences.id} = ?`,
+      [gone!.id],
+    );
     await pause('account-shard', false);
     const done = await untilDone(system.url, roofs.partner.key, reply.body.pushId, 40_000);
     expect(done.state).to.equal('COMPLETE_WITH_EXCEPTIONS');
@@ -185,16 +202,16 @@ describe('exceptions in the chain', () => {
       lastSkippedAccountId: bad,
     });
     const outcomes = await system.store.many<{ outcome: string; errorCode: string | null }>(
-      `SELECT o.outcome, o.error_code errorCode FROM account_refresh_outcome o JOIN fi_async_task t ON t.id = o.task_id
-        WHERE t.push_id = ? AND o.platform_station_id = ? ORDER BY o.id`,
+      `SELECT ${o.outcome}, ${pick(o, 'errorCode')} FROM ${o} JOIN ${t} ON ${t.id} = ${o.taskId}
+        WHERE ${t.pushId} = ? AND ${o.platformStationId} = ? ORDER BY ${o.id}`,
       [reply.body.pushId, bad],
     );
     expect(outcomes.map((row) => row.outcome)).to.deep.equal(['FAILED', 'FAILED', 'SKIPPED']);
     expect(outcomes[0]!.errorCode).to.equal('FACTS_MISSING');
-    await system.store.change('UPDATE fi_monthly_income_difference SET partner_org_id = ? WHERE id = ?', [
-      roofs.partner.partnerOrgId,
-      gone!.id,
-    ]);
+    await system.store.change(
+      `UPDATE ${Differences} SET ${Differences.partnerOrgId} = ? WHERE ${Differences.id} = ?`,
+      [roofs.partner.partnerOrgId, gone!.id],
+    );
   });
 
   it('ACC-12 a failure that succeeds after a retry does not change the result', async () => {
@@ -206,21 +223,22 @@ describe('exceptions in the chain', () => {
     );
     const { partnerOrgId } = roofs.partner;
     const [moved] = await system.store.many<{ id: string }>(
-      'SELECT id FROM fi_monthly_income_difference WHERE partner_org_id = ? LIMIT 1',
+      `SELECT ${Differences.id} FROM ${Differences} WHERE ${Differences.partnerOrgId} = ? LIMIT 1`,
       [partnerOrgId],
     );
-    await system.store.change('UPDATE fi_monthly_income_difference SET partner_org_id = 1 WHERE id = ?', [
-      moved!.id,
-    ]);
+    await system.store.change(
+      `UPDATE ${Differences} SET ${Differences.partnerOrgId} = 1 WHERE ${Differences.id} = ?`,
+      [moved!.id],
+    );
     await pause('account-shard', false);
     await until('the first failure', 30_000, async () => {
       const [task] = await taskOf(reply.body.pushId, 'account-shard');
       return task?.errorCode === 'FACTS_MISSING' ? true : null;
     });
-    await system.store.change('UPDATE fi_monthly_income_difference SET partner_org_id = ? WHERE id = ?', [
-      partnerOrgId,
-      moved!.id,
-    ]);
+    await system.store.change(
+      `UPDATE ${Differences} SET ${Differences.partnerOrgId} = ? WHERE ${Differences.id} = ?`,
+      [partnerOrgId, moved!.id],
+    );
     const done = await untilDone(system.url, roofs.partner.key, reply.body.pushId);
     expect(done.state).to.equal('COMPLETE');
     const [task] = await taskOf(reply.body.pushId, 'account-shard');
@@ -257,12 +275,13 @@ describe('exceptions in the chain', () => {
     expect(overtaken.state, 'STALE is a named end, no exception').to.equal('COMPLETE');
     expect(await placesOf(system.store, first.body.pushId)).to.deep.equal({ STALE: 6 });
     const rents = await system.store.many<{ rent: string; pushId: string }>(
-      'SELECT DISTINCT rent, push_id pushId FROM fi_customer_bill_partner WHERE partner_org_id = ?',
+      `SELECT DISTINCT ${PartnerBills.rent}, ${pick(PartnerBills, 'pushId')} FROM ${PartnerBills}
+        WHERE ${PartnerBills.partnerOrgId} = ?`,
       [roofs.partner.partnerOrgId],
     );
     expect(rents).to.deep.equal([{ rent: '200.00', pushId: second.body.pushId }]);
     const by = await system.store.many<{ by: string }>(
-      'SELECT DISTINCT superseded_by_push_id `by` FROM pushed_row_place WHERE push_id = ?',
+      `SELECT DISTINCT ${Places.supersededByPushId} \`by\` FROM ${Places} WHERE ${Places.pushId} = ?`,
       [first.body.pushId],
     );
     expect(by).to.deep.equal([{ by: second.body.pushId }]);
@@ -293,7 +312,8 @@ describe('exceptions in the chain', () => {
     expect(await placesOf(system.store, first.body.pushId)).to.deep.equal({ SUPERSEDED: 6 });
     expect(await placesOf(system.store, second.body.pushId)).to.deep.equal({ CURRENT: 6 });
     const rents = await system.store.many(
-      'SELECT DISTINCT partner_rent rent FROM fi_monthly_income_difference WHERE partner_org_id = ?',
+      `SELECT DISTINCT ${Differences.partnerRent} rent FROM ${Differences}
+        WHERE ${Differences.partnerOrgId} = ?`,
       [roofs.partner.partnerOrgId],
     );
     expect(rents).to.deep.equal([{ rent: '200.00' }]);
@@ -321,7 +341,8 @@ describe('exceptions in the chain', () => {
 
     const platformStationId = '77001';
     await system.store.change(
-      'UPDATE station_mapping SET platform_station_id = ? WHERE partner_org_id = ? AND partner_station_no = ?',
+      `UPDATE ${Mappings} SET ${Mappings.platformStationId} = ?
+        WHERE ${Mappings.partnerOrgId} = ? AND ${Mappings.partnerStationNo} = ?`,
       [platformStationId, roofs.partner.partnerOrgId, lone.partnerStationNo],
     );
     for (const month of MONTHS)

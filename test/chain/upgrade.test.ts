@@ -5,6 +5,7 @@ import { readConfig } from '../../config/config.ts';
 import { startRooftally } from '../../src/main.ts';
 import { makeRoofs } from '../support/roofs.ts';
 import { push, startTestSystem, type TestSystem, until, untilDone } from '../support/rooftally.ts';
+import { Differences } from '../support/tables.ts';
 import { listTasks } from '../support/tasks.ts';
 import { assertVerified } from '../support/verify.ts';
 
@@ -21,13 +22,13 @@ describe('the first start after an upgrade', () => {
     const roofs = await makeRoofs(system.store, { stations: 3, months: ['2026-01'] });
     const { pushId } = (await push(system.url, roofs.partner.key, roofs.pushOf())).body;
     await untilDone(system.url, roofs.partner.key, pushId);
-    await system.store.change('UPDATE fi_monthly_income_difference SET pre_rent_check_result = NULL');
+    await system.store.change(`UPDATE ${Differences} SET ${Differences.preRentCheckResult} = NULL`);
     const config = readConfig(system.environment);
     const started = await Promise.all([1, 2, 3].map(() => startRooftally({ config, roles: ['scheduler'] })));
     try {
       await until('all bills to have a result', DEADLINE_MS, async () => {
         const { missing } = await system.store.one<{ missing: string }>(
-          'SELECT COUNT(*) missing FROM fi_monthly_income_difference WHERE pre_rent_check_result IS NULL',
+          `SELECT COUNT(*) missing FROM ${Differences} WHERE ${Differences.preRentCheckResult} IS NULL`,
         );
         return missing === '0' ? true : null;
       });

@@ -2,6 +2,7 @@
 import { expect } from 'chai';
 import { makeRoofs } from '../support/roofs.ts';
 import { placesOf, push, startTestSystem, type TestSystem, untilDone } from '../support/rooftally.ts';
+import { Slots } from '../support/tables.ts';
 
 describe('a partner without slots', () => {
   let system: TestSystem;
@@ -12,7 +13,7 @@ describe('a partner without slots', () => {
 
   it('ENG-5 ENG-7 a push of this partner is processed completely', async () => {
     const roofs = await makeRoofs(system.store, { stations: 2, months: ['2026-01'] });
-    await system.store.change('DELETE FROM stage_slot WHERE partner_org_id = ?', [
+    await system.store.change(`DELETE FROM ${Slots} WHERE ${Slots.partnerOrgId} = ?`, [
       roofs.partner.partnerOrgId,
     ]);
     const reply = await push(system.url, roofs.partner.key, roofs.pushOf());

@@ -14,6 +14,7 @@ import {
 } from '../support/factory.ts';
 import { languagesOf } from '../support/full-run.ts';
 import { askControlWell, billOf, push, until, untilDone } from '../support/rooftally.ts';
+import { Mappings } from '../support/tables.ts';
 
 /** The first start on a machine may have to download a browser. */
 const START_TIMEOUT_MS = 10 * 60_000;
@@ -173,7 +174,7 @@ describe('console: bulk actions', () => {
           platformStationId,
         });
         const { id } = await store.one<{ id: string }>(
-          'SELECT id FROM station_mapping WHERE partner_org_id = ?',
+          `SELECT ${Mappings.id} FROM ${Mappings} WHERE ${Mappings.partnerOrgId} = ?`,
           [partnerOrgId],
         );
         await visit.open(`/stations/${id}#${speech.month}`);

@@ -10,6 +10,7 @@ import { FULL_RUN, languagesOf } from '../support/full-run.ts';
 import { makeOpenWork } from '../support/open-work.ts';
 import { makeRoofs, type Roofs } from '../support/roofs.ts';
 import { askControlWell, coverageOf, push, until, untilDone } from '../support/rooftally.ts';
+import { Mappings } from '../support/tables.ts';
 import { countTasks } from '../support/tasks.ts';
 
 /** The first start on a machine may have to download a browser. */
@@ -132,7 +133,7 @@ describe('console: operations', function () {
       const stationId = async ({ partner }: Roofs) =>
         (
           await world.system.store.one<{ id: string }>(
-            'SELECT MIN(id) id FROM station_mapping WHERE partner_org_id = ?',
+            `SELECT MIN(${Mappings.id}) id FROM ${Mappings} WHERE ${Mappings.partnerOrgId} = ?`,
             [partner.partnerOrgId],
           )
         ).id;
@@ -146,7 +147,7 @@ describe('console: operations', function () {
           store.changeExactly(
             1,
             'changing a mapping',
-            'UPDATE station_mapping SET platform_station_id = ? WHERE partner_org_id = ?',
+            `UPDATE ${Mappings} SET ${Mappings.platformStationId} = ? WHERE ${Mappings.partnerOrgId} = ?`,
             [id, partnerOrgId],
           );
         await setPlatformStation(null);

@@ -1,10 +1,12 @@
 /** Users, roles and the audit, in a real browser on the example's data. */
 import { expect } from 'chai';
 import { shanghaiTime } from '../../src/domain/month.ts';
+import { pick } from '../../src/store/statement.ts';
 import { barriersOf } from '../support/barriers.ts';
 import { type ConsoleWorld, settle, startConsoleWorld } from '../support/console-world.ts';
 import { endPublished, type MadeSubmit, makeBillWithLock, makeSubmit } from '../support/payment-factory.ts';
 import { ADMIN_TOKEN, askControlWell, until } from '../support/rooftally.ts';
+import { Locks, Mappings } from '../support/tables.ts';
 import { addUser, PASSWORD, signedInAs } from '../support/users.ts';
 
 /** The first start on a machine may have to download a browser. */
@@ -118,8 +120,9 @@ describe('console: people', () => {
       firstDay = todayInShanghai();
       const { store, url } = world.system;
       const station = await store.one<{ platformStationId: string; name: string }>(
-        `SELECT platform_station_id platformStationId, partner_station_no name FROM station_mapping
-          WHERE partner_org_id = ? AND platform_station_id IS NOT NULL ORDER BY id LIMIT 1`,
+        `SELECT ${pick(Mappings, 'platformStationId')}, ${Mappings.partnerStationNo} name FROM ${Mappings}
+          WHERE ${Mappings.partnerOrgId} = ? AND ${Mappings.platformStationId} IS NOT NULL
+          ORDER BY ${Mappings.id} LIMIT 1`,
         [PARTNER],
       );
       stationNo = station.name;
@@ -143,7 +146,8 @@ describe('console: people', () => {
       await askControlWell(url, 'POST', `/partners/${PARTNER}/credentials`, {});
       await until('the lock to be released', 30_000, async () => {
         const locks = await store.many(
-          `SELECT id FROM fi_resident_income_payment_bill_lock WHERE payment_order_id = ? AND lock_status = 'RELEASED'`,
+          `SELECT ${Locks.id} FROM ${Locks}
+            WHERE ${Locks.paymentOrderId} = ? AND ${Locks.lockStatus} = 'RELEASED'`,
           [submit.orderId],
         );
         return locks.length === 1 ? true : null;

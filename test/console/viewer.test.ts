@@ -7,6 +7,7 @@ import { rolesOfRoutes } from '../../src/control/openapi.ts';
 import { type ConsoleWorld, settle, startConsoleWorld } from '../support/console-world.ts';
 import { languagesOf } from '../support/full-run.ts';
 import { makeOpenWork, type OpenWork } from '../support/open-work.ts';
+import { Audits } from '../support/tables.ts';
 
 /** The first start on a machine may have to download a browser. */
 const START_TIMEOUT_MS = 10 * 60_000;
@@ -52,7 +53,8 @@ describe('console: a viewer', () => {
 
   const changesBy = (name: string) =>
     world.system.store.many(
-      `SELECT action, target FROM operation_audit WHERE actor = ? AND action <> 'SIGN_IN'`,
+      `SELECT ${Audits.action}, ${Audits.target} FROM ${Audits}
+        WHERE ${Audits.actor} = ? AND ${Audits.action} <> 'SIGN_IN'`,
       [name],
     );
 

@@ -10,6 +10,7 @@ import {
 } from '../support/control-plane.ts';
 import type { TestStore } from '../support/database.ts';
 import { makeEngine, openToyStore } from '../support/engine.ts';
+import { Audits } from '../support/tables.ts';
 
 const HOUR_MS = 3_600_000;
 const PAUSE = '/admin/api/v1/stages/bill-station/pause';
@@ -25,7 +26,7 @@ describe('control: authentication', () => {
   });
   after(() => testStore.drop());
   beforeEach(async () => {
-    await testStore.store.change('DELETE FROM operation_audit');
+    await testStore.store.change(`DELETE FROM ${Audits}`);
     // Each test has its own control plane, because the plane counts failed attempts to sign in.
     plane = await startControlPlane({ engine: makeEngine(testStore.store).engine, homePath: '/console' });
   });

@@ -14,6 +14,7 @@ import {
   readTask,
 } from '../support/engine.ts';
 import { makePartner } from '../support/factory.ts';
+import { Slots } from '../support/tables.ts';
 
 describe('control: Bull Board', () => {
   let testStore: TestStore;
@@ -99,7 +100,9 @@ describe('control: Bull Board', () => {
     await makeTask(testStore.store, 'stopped', { activation: Activation.STOPPED });
     const running = await makeTask(testStore.store, 'running', { status: TaskStatus.RUNNING });
     await testStore.store.change(
-      `UPDATE stage_slot SET holder = 'w', taken_at = NOW(3), lease_end = NOW(3) + INTERVAL 1 MINUTE, task_ids = ? WHERE slot_no = 1`,
+      `UPDATE ${Slots}
+          SET ${Slots.holder} = 'w', ${Slots.takenAt} = NOW(3),
+              ${Slots.leaseEnd} = NOW(3) + INTERVAL 1 MINUTE, ${Slots.taskIds} = ? WHERE ${Slots.slotNo} = 1`,
       [JSON.stringify([running])],
     );
     const { counts } = await queue('latest');

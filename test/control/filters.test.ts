@@ -6,6 +6,7 @@ import { type ControlPlane, startControlPlane } from '../support/control-plane.t
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { makeEngine } from '../support/engine.ts';
 import { makeRelatedRows, type RelatedRows } from '../support/related-rows.ts';
+import { Places, PlatformBills } from '../support/tables.ts';
 
 interface Parameter {
   readonly name: string;
@@ -47,10 +48,11 @@ describe('control: filters', () => {
     plane = await startControlPlane({ engine: makeEngine(test.store).engine });
     rows = await makeRelatedRows(test.store);
     const other = await makeRelatedRows(test.store);
-    await test.store.change('UPDATE fi_customer_bill SET del_flag = 1 WHERE partner_org_id = ?', [
-      other.partnerOrgId,
-    ]);
-    await test.store.change('UPDATE pushed_row_place SET place = ?, left_at = ?', [
+    await test.store.change(
+      `UPDATE ${PlatformBills} SET ${PlatformBills.delFlag} = 1 WHERE ${PlatformBills.partnerOrgId} = ?`,
+      [other.partnerOrgId],
+    );
+    await test.store.change(`UPDATE ${Places} SET ${Places.place} = ?, ${Places.leftAt} = ?`, [
       Place.STALE,
       funnelStageNumber('committed'),
     ]);

@@ -3,6 +3,7 @@ import { type ControlPlane, listAudit, startControlPlane } from '../support/cont
 import type { TestStore } from '../support/database.ts';
 import { makeEngine, openToyStore, readTask, statusOf, type TestEngine } from '../support/engine.ts';
 import { makePartner } from '../support/factory.ts';
+import { Tasks } from '../support/tables.ts';
 import { listTasks } from '../support/tasks.ts';
 
 describe('control: full refreshes', () => {
@@ -149,7 +150,8 @@ describe('control: full refreshes', () => {
     it('DIF-6 payment flow and task are written in one transaction: if the task cannot be created, the flow is not changed', async () => {
       const { store } = testStore;
       await store.change(
-        `CREATE TRIGGER no_task BEFORE INSERT ON fi_async_task FOR EACH ROW SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = 'full'`,
+        `CREATE TRIGGER no_task BEFORE INSERT ON ${Tasks} FOR EACH ROW SIGNAL SQLSTATE '45000'
+            SET MESSAGE_TEXT = 'full'`,
       );
       try {
         expect((await change({ paymentFlow: 'DISABLED' })).status).to.be.at.least(500);

@@ -14,6 +14,7 @@ import {
   verify,
 } from '../support/payments.ts';
 import { acceptPush, bill } from '../support/stages.ts';
+import { Mappings, Pushes, StationSelections } from '../support/tables.ts';
 
 const MONTHS = ['2026-08', '2026-09', '2026-10'];
 const OCTOBER = '2026-10';
@@ -48,9 +49,10 @@ describe('control: households', () => {
 
   const idOf = async (partnerStationNo: string) =>
     (
-      await world.store.one<{ id: string }>('SELECT id FROM station_mapping WHERE partner_station_no = ?', [
-        partnerStationNo,
-      ])
+      await world.store.one<{ id: string }>(
+        `SELECT ${Mappings.id} FROM ${Mappings} WHERE ${Mappings.partnerStationNo} = ?`,
+        [partnerStationNo],
+      )
     ).id;
   const get = async (path: string) => {
     const { status, body, text } = await world.plane.ask('GET', path);
@@ -87,14 +89,16 @@ describe('control: households', () => {
   it('CON-1 a refused correction shows what the partner must change; a newer accepted bill replaces it', async () => {
     const mapping = roofs.mappings[0]!;
     const push = await world.store.one<{ pushId: string }>(
-      'SELECT MAX(push_id) pushId FROM partner_push WHERE partner_org_id = ?',
+      `SELECT MAX(${Pushes.pushId}) pushId FROM ${Pushes} WHERE ${Pushes.partnerOrgId} = ?`,
       [roofs.partnerOrgId],
     );
     // Insert what a later, refused push of the same month would have left.
     const pushId = await world.store.insert(
-      `INSERT INTO partner_push (partner_org_id, idempotency_key, trace_id, accept_no, code, expires_at)
-       SELECT partner_org_id, 'refused', trace_id, accept_no + 1, 'PARTIALLY_ACCEPTED', expires_at FROM partner_push
-        WHERE push_id = ?`,
+      `INSERT INTO ${Pushes} (${Pushes.partnerOrgId}, ${Pushes.idempotencyKey}, ${Pushes.traceId},
+              ${Pushes.acceptNo}, ${Pushes.code}, ${Pushes.expiresAt})
+       SELECT ${Pushes.partnerOrgId}, 'refused', ${Pushes.traceId}, ${Pushes.acceptNo} + 1,
+              'PARTIALLY_ACCEPTED', ${Pushes.expiresAt} FROM ${Pushes}
+        WHERE ${Pushes.pushId} = ?`,
       [push.pushId],
     );
     const row = { push_id: pushId, row_no: 1 };
@@ -257,7 +261,8 @@ describe('control: households', () => {
     const old = await select();
     const statusOfOld = async () => (await world.plane.ask('GET', `/station-selections/${old}`)).status;
     await world.store.change(
-      'UPDATE station_selection SET create_time = NOW(3) - INTERVAL 91 DAY WHERE id = ?',
+      `UPDATE ${StationSelections} SET ${StationSelections.createTime} = NOW(3) - INTERVAL 91 DAY
+        WHERE ${StationSelections.id} = ?`,
       [old],
     );
     await withProcessClock(-6 * 60_000, select);
@@ -348,7 +353,7 @@ describe('control: the months that are shown of a household', () => {
   before(async () => {
     world = await openPayments();
     await makePaidRoofs(world, { stations: 1, months: ['2026-01'], verified: false });
-    stationId = (await world.store.one<{ id: string }>('SELECT id FROM station_mapping')).id;
+    stationId = (await world.store.one<{ id: string }>(`SELECT ${Mappings.id} FROM ${Mappings}`)).id;
   });
   after(() => world.close());
 

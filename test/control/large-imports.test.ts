@@ -22,6 +22,7 @@ import {
   untilDone,
 } from '../support/rooftally.ts';
 import { stopWrites } from '../support/standstill.ts';
+import { Audits, MappingImportRows, Mappings } from '../support/tables.ts';
 import { assertVerified } from '../support/verify.ts';
 import { figuresOf, promised, type Waits, waitsOf } from '../support/waits.ts';
 import { spawnServe, untilStarted } from '../support/worker-process.ts';
@@ -148,7 +149,8 @@ describe('imports of many station mappings', function () {
   };
   const changesOf = async (action: string) => {
     const { changes, stations } = await system.store.one<{ changes: string; stations: string }>(
-      'SELECT COUNT(*) changes, COUNT(DISTINCT target) stations FROM operation_audit WHERE action = ?',
+      `SELECT COUNT(*) changes, COUNT(DISTINCT ${Audits.target}) stations FROM ${Audits}
+        WHERE ${Audits.action} = ?`,
       [action],
     );
     return [Number(changes), Number(stations)];
@@ -177,10 +179,14 @@ describe('imports of many station mappings', function () {
     const alone = FULL_RUN ? await pushOthers() : null;
 
     // Kill the server while it checks the file. No import may remain.
-    const lastRow = await stopWrites(system.database, 'INSERT ON mapping_import_row', `NEW.row_no > ${ROWS}`);
+    const lastRow = await stopWrites(
+      system.database,
+      `INSERT ON ${MappingImportRows}`,
+      `NEW.${MappingImportRows.rowNo} > ${ROWS}`,
+    );
     const lost = upload(partnerOrgId, csv).catch(() => null);
     await until('the check to be under way', DEADLINE_MS, () =>
-      system.store.maybeOne('SELECT 1 FROM mapping_import_row LIMIT 1'),
+      system.store.maybeOne(`SELECT 1 FROM ${MappingImportRows} LIMIT 1`),
     );
     await restart();
     await lastRow.end();
@@ -208,8 +214,10 @@ describe('imports of many station mappings', function () {
     );
     expect(await changesOf('STATION_MAPPING_CHANGE')).to.deep.equal([ROWS, ROWS]);
     const made = await system.store.one<{ stations: string; platformStations: string }>(
-      `SELECT COUNT(*) stations, COUNT(DISTINCT platform_station_id) platformStations FROM station_mapping
-        WHERE partner_org_id = ? AND active_from_month = '2026-01' AND active_to_month = '2030-12'`,
+      `SELECT COUNT(*) stations, COUNT(DISTINCT ${Mappings.platformStationId}) platformStations
+         FROM ${Mappings}
+        WHERE ${Mappings.partnerOrgId} = ? AND ${Mappings.activeFromMonth} = '2026-01'
+          AND ${Mappings.activeToMonth} = '2030-12'`,
       [partnerOrgId],
     );
     expect([Number(made.stations), Number(made.platformStations)]).to.deep.equal([ROWS, ROWS]);

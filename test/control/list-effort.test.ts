@@ -3,12 +3,17 @@
  * read.
  */
 import { expect } from 'chai';
+import { IncomeDifference } from '../../src/store/entities/difference.ts';
+import { alias } from '../../src/store/statement.ts';
 import type { ControlPlane } from '../support/control-plane.ts';
 import { startControlPlane } from '../support/control-plane.ts';
 import type { TestStore } from '../support/database.ts';
 import { makeEngine, openToyStore } from '../support/engine.ts';
 import { type Columns, insertRows, makePartner } from '../support/factory.ts';
 import { countRowsRead } from '../support/rows-read.ts';
+import { Differences } from '../support/tables.ts';
+
+const d = alias(IncomeDifference, 'd');
 
 const ROWS = 6_000;
 const OLD_ROWS = 60;
@@ -78,10 +83,11 @@ describe('control: number of rows that lists read', () => {
 
   it('CON-2 a rare status is found with the index alone, and only the shown rows are read', async () => {
     const rare = await testStore.store.one<{ id: string }>(
-      'SELECT MIN(id) id FROM fi_monthly_income_difference',
+      `SELECT MIN(${Differences.id}) id FROM ${Differences}`,
     );
     await testStore.store.change(
-      "UPDATE fi_monthly_income_difference SET status = 'MISMATCHED', diff_rent = -150 WHERE id = ?",
+      `UPDATE ${Differences} SET ${Differences.status} = 'MISMATCHED', ${Differences.diffRent} = -150
+        WHERE ${Differences.id} = ?`,
       [rare.id],
     );
     for (const query of ['status=MISMATCHED', 'diffAtLeast=100', 'diffAtLeast=150.00']) {
@@ -93,8 +99,12 @@ describe('control: number of rows that lists read', () => {
     }
     expect((await readsOf('/differences?diffAtLeast=150.01')).body.items).to.deep.equal([]);
     const [plan] = await testStore.store.many<{ Extra: string }>(
-      `EXPLAIN FORMAT=TRADITIONAL SELECT share_month, partner_org_id, id FROM fi_monthly_income_difference d FORCE INDEX (idx_difference_list)
-        WHERE d.status = 'MISMATCHED' AND d.rent_difference >= 100 ORDER BY share_month DESC, partner_org_id DESC, id DESC LIMIT 51`,
+      `EXPLAIN FORMAT=TRADITIONAL
+       SELECT ${Differences.shareMonth}, ${Differences.partnerOrgId}, ${Differences.id}
+         FROM ${d} FORCE INDEX (idx_difference_list)
+        WHERE ${d.status} = 'MISMATCHED' AND ${d.rentDifference} >= 100
+        ORDER BY ${Differences.shareMonth} DESC, ${Differences.partnerOrgId} DESC,
+              ${Differences.id} DESC LIMIT 51`,
     );
     expect(plan!.Extra).to.contain('Using index').and.not.contain('filesort');
   });

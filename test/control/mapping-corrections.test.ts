@@ -13,6 +13,7 @@ import {
   verify,
 } from '../support/payments.ts';
 import { acceptPush, bill, placesByRow } from '../support/stages.ts';
+import { Credentials, Differences, Mappings } from '../support/tables.ts';
 import { assertVerified } from '../support/verify.ts';
 
 describe('control: corrections of station mappings', () => {
@@ -50,7 +51,8 @@ describe('control: corrections of station mappings', () => {
   const client = async () => {
     const key = `key-${roofs.partnerOrgId}`;
     await world.store.change(
-      "INSERT INTO partner_credential (partner_org_id, key_hash, label) VALUES (?, SHA2(?, 256), 'test')",
+      `INSERT INTO ${Credentials} (${Credentials.partnerOrgId}, ${Credentials.keyHash}, ${Credentials.label})
+       VALUES (?, SHA2(?, 256), 'test')`,
       [roofs.partnerOrgId, key],
     );
     return api.as({ key });
@@ -99,10 +101,10 @@ describe('control: corrections of station mappings', () => {
     const { months } = await refused({ activeToMonth: '2026-03' }, 409, 'MAPPING_HAS_OPEN_BILLS');
     expect(months).to.deep.equal(['2026-04']);
     // Simulate a push that was checked just before the mapping ended.
-    await world.store.change('UPDATE station_mapping SET active_to_month = ? WHERE partner_org_id = ?', [
-      '2026-03',
-      roofs.partnerOrgId,
-    ]);
+    await world.store.change(
+      `UPDATE ${Mappings} SET ${Mappings.activeToMonth} = ? WHERE ${Mappings.partnerOrgId} = ?`,
+      ['2026-03', roofs.partnerOrgId],
+    );
     await world.stages.turnsUpTo('bill-snapshot', roofs.partnerOrgId);
     expect(await placesByRow(world.store, push.pushId)).to.deep.equal(['NO_SNAPSHOT', 'NO_SNAPSHOT']);
   });
@@ -116,8 +118,8 @@ describe('control: corrections of station mappings', () => {
     };
     expect(await changed({ ...correction, reason: 'Typing error' })).to.include(correction);
     const companies = await world.store.many<{ company: string; months: string }>(
-      `SELECT project_company_id company, COUNT(*) months FROM fi_monthly_income_difference
-        WHERE partner_org_id = ? GROUP BY project_company_id`,
+      `SELECT ${Differences.projectCompanyId} company, COUNT(*) months FROM ${Differences}
+        WHERE ${Differences.partnerOrgId} = ? GROUP BY ${Differences.projectCompanyId}`,
       [roofs.partnerOrgId],
     );
     expect(companies).to.deep.equal([{ company: '77', months: '2' }]);

@@ -9,6 +9,7 @@ import type { TestStore } from '../support/database.ts';
 import { makeEngine, openToyStore, type TestEngine } from '../support/engine.ts';
 import { insertRows, makeMapping, makePartner, makePropStation } from '../support/factory.ts';
 import { sizeOf } from '../support/full-run.ts';
+import { Audits } from '../support/tables.ts';
 
 const HEADINGS = '合作方电站编码,合作方电站编号,我方电站编码,项目公司,项目公司编号,生效月份,失效月份';
 
@@ -28,7 +29,7 @@ describe('control: imports of station mappings', () => {
     await testStore.drop();
   });
   beforeEach(async () => {
-    await testStore.store.change('DELETE FROM operation_audit');
+    await testStore.store.change(`DELETE FROM ${Audits}`);
     ({ partnerOrgId } = await makePartner(testStore.store));
   });
 

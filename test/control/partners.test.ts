@@ -16,6 +16,7 @@ import {
   type TestEngine,
 } from '../support/engine.ts';
 import { insertNumberedRow, makeCredential, makeMapping, makePartner } from '../support/factory.ts';
+import { Audits, Credentials, Slots } from '../support/tables.ts';
 
 const NEW_PARTNER = { partnerOrgId: '70001', orgCode: 'GREEN', name: 'Green roofs' };
 
@@ -42,7 +43,8 @@ describe('control: partners', () => {
 
   const slotCount = async (stage: string, partnerOrgId: string) => {
     const row = await testStore.store.one<{ count: string }>(
-      'SELECT COUNT(*) count FROM stage_slot WHERE stage = ? AND partner_org_id = ? AND retired = 0',
+      `SELECT COUNT(*) count FROM ${Slots}
+        WHERE ${Slots.stage} = ? AND ${Slots.partnerOrgId} = ? AND ${Slots.retired} = 0`,
       [stage, partnerOrgId],
     );
     return Number(row.count);
@@ -168,8 +170,10 @@ describe('control: partners', () => {
       expect(await slotCount('bill-station', '7')).to.equal(6);
       expect(await slotCount('bill-snapshot', '7')).to.equal(1);
       await testStore.store.change(
-        `UPDATE stage_slot SET holder = 'worker-b', fence = 3, lease_end = SYSDATE(3) + INTERVAL 60 SECOND
-          WHERE stage = 'bill-station' AND slot_no = 6`,
+        `UPDATE ${Slots}
+            SET ${Slots.holder} = 'worker-b', ${Slots.fence} = 3,
+                ${Slots.leaseEnd} = SYSDATE(3) + INTERVAL 60 SECOND
+          WHERE ${Slots.stage} = 'bill-station' AND ${Slots.slotNo} = 6`,
       );
       expect((await change({ caps: { 'bill-station': 1 } })).body.caps).to.include({
         'bill-station': 1,
@@ -278,7 +282,7 @@ describe('control: partners', () => {
   describe('keys', () => {
     beforeEach(async () => {
       await plane.ask('POST', '/partners', NEW_PARTNER);
-      await testStore.store.change('DELETE FROM operation_audit');
+      await testStore.store.change(`DELETE FROM ${Audits}`);
     });
     const make = (label = 'first') => plane.ask('POST', '/partners/70001/credentials', { label });
     const owner = (key: string) =>
@@ -292,7 +296,7 @@ describe('control: partners', () => {
       const listed = await plane.ask('GET', '/partners/70001/credentials');
       expect(listed.body.items).to.have.length(1);
       expect(listed.body.items[0]).to.include({ id: body.id, label: 'first', live: true, revokedAt: null });
-      const kept = await testStore.store.many('SELECT * FROM partner_credential');
+      const kept = await testStore.store.many(`SELECT * FROM ${Credentials}`);
       const audited = await listAudit(testStore.store);
       expect(JSON.stringify([listed.body, kept, audited])).not.to.contain(body.key.slice(3));
       expect(audited.map(({ action, after }) => [action, after])).to.deep.equal([
@@ -317,7 +321,7 @@ describe('control: partners', () => {
 
     it('ING-1 a revoked key is refused immediately and permanently; revoking it twice has no further effect', async () => {
       const { body } = await make();
-      await testStore.store.change('DELETE FROM operation_audit');
+      await testStore.store.change(`DELETE FROM ${Audits}`);
       const first = await plane.ask('POST', `/partners/70001/credentials/${body.id}/revoke`, {
         reason: 'Lost',
       });
@@ -351,7 +355,7 @@ describe('control: partners', () => {
         'OPTIONAL',
       ]);
       const kept = await testStore.store.many<{ signing_secret: string | null }>(
-        'SELECT * FROM partner_credential ORDER BY id',
+        `SELECT * FROM ${Credentials} ORDER BY ${Credentials.id}`,
       );
       const audited = await listAudit(testStore.store);
       expect(JSON.stringify([listed.body, kept, audited])).not.to.contain(body.signingSecret.slice(0, 20));
@@ -363,7 +367,7 @@ describe('control: partners', () => {
         label: 'l',
         signing: 'OPTIONAL',
       });
-      await testStore.store.change('DELETE FROM operation_audit');
+      await testStore.store.change(`DELETE FROM ${Audits}`);
       const path = `/partners/70001/credentials/${body.id}/signing`;
       for (const signing of ['REQUIRED', 'REQUIRED', 'OPTIONAL'])
         expect((await plane.ask('POST', path, { signing })).body).to.include({ id: body.id, signing });
@@ -383,7 +387,7 @@ describe('control: partners', () => {
       const revoked = (await plane.ask('POST', '/partners/70001/credentials', { signing: 'REQUIRED' })).body;
       await plane.ask('POST', `/partners/70001/credentials/${revoked.id}/revoke`);
       await makePartner(testStore.store, { partner_org_id: '8' });
-      await testStore.store.change('DELETE FROM operation_audit');
+      await testStore.store.change(`DELETE FROM ${Audits}`);
       const ask = (partnerOrgId: string, id: string, signing = 'REQUIRED') =>
         plane.ask('POST', `/partners/${partnerOrgId}/credentials/${id}/signing`, { signing });
       await isRefused(await ask('70001', plain.id), 409, 'NO_SIGNING_SECRET');
@@ -408,7 +412,7 @@ describe('control: partners', () => {
     it('a key of another partner cannot be revoked, and a key for an unknown partner cannot be created', async () => {
       const { body } = await make();
       await makePartner(testStore.store, { partner_org_id: '8' });
-      await testStore.store.change('DELETE FROM operation_audit');
+      await testStore.store.change(`DELETE FROM ${Audits}`);
       const elsewhere = await plane.ask('POST', `/partners/8/credentials/${body.id}/revoke`);
       await isRefused(elsewhere, 404, 'NO_SUCH_CREDENTIAL');
       expect(await owner(body.key)).not.to.equal(null);

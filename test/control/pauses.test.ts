@@ -13,6 +13,7 @@ import {
   type TestEngine,
 } from '../support/engine.ts';
 import { makePartner } from '../support/factory.ts';
+import { Partners } from '../support/tables.ts';
 
 describe('control: pauses', () => {
   let testStore: TestStore;
@@ -103,7 +104,9 @@ describe('control: pauses', () => {
   });
 
   it('ENG-14 a pause by a process of an earlier version, which has no reason, is shown, too', async () => {
-    await testStore.store.change('UPDATE partner SET paused = 1 WHERE partner_org_id = 7');
+    await testStore.store.change(
+      `UPDATE ${Partners} SET ${Partners.paused} = 1 WHERE ${Partners.partnerOrgId} = 7`,
+    );
     const [pause] = await pauses();
     expect(pause).to.include({ partnerOrgId: '7', by: null, reason: null });
     expect(pause.since).to.match(/^\d{4}-/);

@@ -6,6 +6,9 @@
 import { expect } from 'chai';
 import type { StageName } from '../../src/domain/stage.ts';
 import { writePlatformBills } from '../../src/ledger/write-platform-bills.ts';
+import { IncomeDifference } from '../../src/store/entities/difference.ts';
+import { PartnerBill } from '../../src/store/entities/income.ts';
+import { alias } from '../../src/store/statement.ts';
 import { kindOf, lockGuards, platformStationGuard } from '../../src/store/tasks/guards.ts';
 import { holdRows, untilWaiting } from '../support/engine.ts';
 import { listPushedBills, openPayments, type Payments, verify } from '../support/payments.ts';
@@ -13,7 +16,11 @@ import { EQUAL, listLedgerFaults, makePlatformWorld, type PlatformWorld } from '
 import { checkPlaces } from '../support/recompute-places.ts';
 import { acceptPush, bill, claim, unclaim } from '../support/stages.ts';
 import { commitInOrder, type Stopped, stopCommand, stopStageWork } from '../support/stopped-transactions.ts';
+import { Guards, PlatformAccounts } from '../support/tables.ts';
 import { assertVerified } from '../support/verify.ts';
+
+const b = alias(PartnerBill, 'b');
+const d = alias(IncomeDifference, 'd');
 
 const JANUARY = '2026-01';
 
@@ -66,9 +73,9 @@ describe('control: platform bills, two changes at the same time', () => {
   async function assertEnds(expected: { ours: string; theirs: string; verdict: string }): Promise<void> {
     await settle();
     const row = await world.store.one(
-      `SELECT d.platform_rent ours, d.partner_rent theirs, b.partner_query_status verdict
-         FROM fi_monthly_income_difference d JOIN fi_customer_bill_partner b ON b.id = d.partner_bill_id
-        WHERE d.partner_org_id = ?`,
+      `SELECT ${d.platformRent} ours, ${d.partnerRent} theirs, ${b.partnerQueryStatus} verdict
+         FROM ${d} JOIN ${b} ON ${b.id} = ${d.partnerBillId}
+        WHERE ${d.partnerOrgId} = ?`,
       [own.partnerOrgId],
     );
     expect(row).to.deep.equal(expected);
@@ -138,16 +145,18 @@ describe('control: platform bills, two changes at the same time', () => {
     await lockGuards(world.store, [{ key: platformStationGuard(platformStationId!) }]);
     const guard = await holdRows(
       await world.stages.testStore.openAnother(),
-      `SELECT * FROM station_guard WHERE kind = ${kindOf('PLATFORM_STATION')} AND platform_station_id = ? FOR UPDATE`,
+      `SELECT * FROM ${Guards}
+        WHERE ${Guards.kind} = ${kindOf('PLATFORM_STATION')} AND ${Guards.platformStationId} = ? FOR UPDATE`,
       [platformStationId],
     );
     const both = [own.send({ bills: [own.bill(0, JANUARY)] }), own.send({ bills: [own.bill(0, '2026-02')] })];
     await untilWaiting(world.store, 2);
     await guard.release();
     expect((await Promise.all(both)).map((answer) => answer.status)).to.deep.equal([200, 200]);
-    const accounts = await world.store.many('SELECT id FROM fi_customer_account WHERE partner_org_id = ?', [
-      own.partnerOrgId,
-    ]);
+    const accounts = await world.store.many(
+      `SELECT ${PlatformAccounts.id} FROM ${PlatformAccounts} WHERE ${PlatformAccounts.partnerOrgId} = ?`,
+      [own.partnerOrgId],
+    );
     expect(accounts).to.have.length(1);
   });
 
@@ -165,7 +174,8 @@ describe('control: platform bills, two changes at the same time', () => {
     // one. The first to get it would then wait for the other's station: a deadlock.
     const middle = await holdRows(
       await world.stages.testStore.openAnother(),
-      `SELECT * FROM station_guard WHERE kind = ${kindOf('PLATFORM_STATION')} AND platform_station_id = ? FOR UPDATE`,
+      `SELECT * FROM ${Guards}
+        WHERE ${Guards.kind} = ${kindOf('PLATFORM_STATION')} AND ${Guards.platformStationId} = ? FOR UPDATE`,
       [own.stations[1]!.platformStationId!],
     );
     const both = [send([0, 1, 2], '1.00'), send([2, 1, 0], '2.00')];

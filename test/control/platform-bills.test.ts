@@ -5,6 +5,8 @@
 
 import { expect } from 'chai';
 import type { DifferenceMessage, PlatformEntry } from '../../src/domain/difference-message.ts';
+import { PlatformAccount, PlatformBill } from '../../src/store/entities/income.ts';
+import { alias, pick } from '../../src/store/statement.ts';
 import { kindOf } from '../../src/store/tasks/guards.ts';
 import { listAudit } from '../support/control-plane.ts';
 import { holdRows, untilWaiting } from '../support/engine.ts';
@@ -18,8 +20,21 @@ import {
 import { openPayments, type Payments, submitAll } from '../support/payments.ts';
 import { EQUAL, makePlatformWorld, type PlatformWorld } from '../support/platform-bills.ts';
 import { acceptPush, bill } from '../support/stages.ts';
+import {
+  Audits,
+  Differences,
+  Guards,
+  Locks,
+  OrderBills,
+  PartnerBills,
+  PlatformAccounts,
+  PlatformBills,
+} from '../support/tables.ts';
 import { listTasks } from '../support/tasks.ts';
 import { assertVerified } from '../support/verify.ts';
+
+const a = alias(PlatformAccount, 'a');
+const b = alias(PlatformBill, 'b');
 
 const JANUARY = '2026-01';
 const FEBRUARY = '2026-02';
@@ -33,15 +48,16 @@ describe('control: platform bills', () => {
   after(() => world.close());
   beforeEach(async () => {
     own = await makePlatformWorld(world, 2);
-    await world.store.change('DELETE FROM operation_audit');
+    await world.store.change(`DELETE FROM ${Audits}`);
   });
 
   const storedBills = () =>
     world.store.many<Record<string, unknown>>(
-      `SELECT b.id, b.small_station_id station, b.bill_year_month month, b.rent, b.pre_rent preRent, b.del_flag deleted,
-              a.bill_count billCount, a.total_rent totalRent
-         FROM fi_customer_bill b JOIN fi_customer_account a ON a.id = b.customer_account_id
-        WHERE b.partner_org_id = ? ORDER BY b.small_station_id, b.bill_year_month`,
+      `SELECT ${b.id}, ${b.smallStationId} station, ${b.billYearMonth} month, ${b.rent},
+              ${pick(b, 'preRent')}, ${b.delFlag} deleted,
+              ${pick(a, 'billCount', 'totalRent')}
+         FROM ${b} JOIN ${a} ON ${a.id} = ${b.customerAccountId}
+        WHERE ${b.partnerOrgId} = ? ORDER BY ${b.smallStationId}, ${b.billYearMonth}`,
       [own.partnerOrgId],
     );
   const messages = () =>
@@ -52,9 +68,12 @@ describe('control: platform bills', () => {
     });
   const ledger = () =>
     world.store.many<Record<string, unknown>>(
-      `SELECT status, platform_rent rent, financial_version version, partner_query_status verdict, payment_status payment,
-              current_payable payable, both_sides_ready ready
-         FROM fi_monthly_income_difference WHERE partner_org_id = ? ORDER BY station_id, share_month`,
+      `SELECT ${Differences.status}, ${Differences.platformRent} rent,
+              ${Differences.financialVersion} version, ${Differences.partnerQueryStatus} verdict,
+              ${Differences.paymentStatus} payment,
+              ${Differences.currentPayable} payable, ${Differences.bothSidesReady} ready
+         FROM ${Differences}
+        WHERE ${Differences.partnerOrgId} = ? ORDER BY ${Differences.stationId}, ${Differences.shareMonth}`,
       [own.partnerOrgId],
     );
   /** Pushes the partner's bill for every station and processes it at all stages. */
@@ -68,14 +87,16 @@ describe('control: platform bills', () => {
   }
   const verdicts = () =>
     world.store.many<Record<string, unknown>>(
-      `SELECT partner_query_status status, unqualified_flag flag, unqualified_reason reason,
-              last_unqualified_time time, reverify_flag reverify
-         FROM fi_customer_bill_partner WHERE partner_org_id = ? ORDER BY id`,
+      `SELECT ${PartnerBills.partnerQueryStatus} status, ${PartnerBills.unqualifiedFlag} flag,
+              ${PartnerBills.unqualifiedReason} reason,
+              ${PartnerBills.lastUnqualifiedTime} time, ${PartnerBills.reverifyFlag} reverify
+         FROM ${PartnerBills} WHERE ${PartnerBills.partnerOrgId} = ? ORDER BY ${PartnerBills.id}`,
       [own.partnerOrgId],
     );
   async function judge(partnerQueryStatus: 'VERIFIED' | 'UNQUALIFIED'): Promise<void> {
     const bills = await world.store.many<{ partnerBillId: string; acceptNo: string }>(
-      'SELECT id partnerBillId, accept_no acceptNo FROM fi_customer_bill_partner WHERE partner_org_id = ?',
+      `SELECT ${PartnerBills.id} partnerBillId, ${pick(PartnerBills, 'acceptNo')} FROM ${PartnerBills}
+        WHERE ${PartnerBills.partnerOrgId} = ?`,
       [own.partnerOrgId],
     );
     const verifications = bills.map((one) => ({ ...one, partnerQueryStatus, reason: 'seen on site' }));
@@ -92,8 +113,11 @@ describe('control: platform bills', () => {
       ]);
       await own.send({ bills: [own.bill(0, FEBRUARY)] });
       const accounts = await world.store.many(
-        `SELECT small_station_id station, small_station_no no, bill_count bills, total_rent rent, first_bill_month first,
-                last_bill_month last FROM fi_customer_account WHERE partner_org_id = ?`,
+        `SELECT ${PlatformAccounts.smallStationId} station, ${PlatformAccounts.smallStationNo} no,
+                ${PlatformAccounts.billCount} bills, ${PlatformAccounts.totalRent} rent,
+                ${PlatformAccounts.firstBillMonth} first,
+                ${PlatformAccounts.lastBillMonth} last FROM ${PlatformAccounts}
+          WHERE ${PlatformAccounts.partnerOrgId} = ?`,
         [own.partnerOrgId],
       );
       const station = own.stations[0]!.platformStationId;
@@ -128,7 +152,9 @@ describe('control: platform bills', () => {
       await own.send({ deletions: [own.deletion(0, JANUARY)] });
       expect((await storedBills())[0]).to.include({ deleted: 1, billCount: 0, totalRent: '0.00' });
       await world.store.change(
-        "UPDATE fi_customer_bill SET payment_status = 'PAYABLE', current_payable = 5 WHERE id = ?",
+        `UPDATE ${PlatformBills}
+            SET ${PlatformBills.paymentStatus} = 'PAYABLE', ${PlatformBills.currentPayable} = 5
+          WHERE ${PlatformBills.id} = ?`,
         [first!.id as string],
       );
       const { body } = await own.send({ bills: [own.bill(0, JANUARY, { rent: '7' })] });
@@ -137,7 +163,8 @@ describe('control: platform bills', () => {
         { ...first, rent: '7.00', preRent: null, billCount: 1, totalRent: '7.00' },
       ]);
       const anew = await world.store.one(
-        'SELECT payment_status status, current_payable payable FROM fi_customer_bill WHERE id = ?',
+        `SELECT ${PlatformBills.paymentStatus} status, ${PlatformBills.currentPayable} payable
+           FROM ${PlatformBills} WHERE ${PlatformBills.id} = ?`,
         [first!.id as string],
       );
       expect(anew, 'nothing of the deleted one').to.deep.equal({ status: 'NOT_VERIFIED', payable: '0.00' });
@@ -239,7 +266,9 @@ describe('control: platform bills', () => {
       await own.send(body);
       await own.settle();
       await judge('VERIFIED');
-      const times = () => world.store.many('SELECT id, update_time FROM fi_customer_bill ORDER BY id');
+      const times = () =>
+        world.store.many(`SELECT ${PlatformBills.id}, ${PlatformBills.updateTime}
+           FROM ${PlatformBills} ORDER BY ${PlatformBills.id}`);
       const before = [
         await storedBills(),
         await messages(),
@@ -329,7 +358,8 @@ describe('control: platform bills', () => {
       await world.stages.turnsUpTo('bill-snapshot', own.partnerOrgId);
       await own.send({ bills: [own.bill(0, JANUARY, { rent: '1.00' })] });
       const bills = await world.store.many<{ partnerBillId: string; acceptNo: string }>(
-        'SELECT id partnerBillId, accept_no acceptNo FROM fi_customer_bill_partner WHERE partner_org_id = ? ORDER BY id',
+        `SELECT ${PartnerBills.id} partnerBillId, ${pick(PartnerBills, 'acceptNo')} FROM ${PartnerBills}
+          WHERE ${PartnerBills.partnerOrgId} = ? ORDER BY ${PartnerBills.id}`,
         [own.partnerOrgId],
       );
       const verdictOn = (index: number) =>
@@ -353,7 +383,8 @@ describe('control: platform bills', () => {
       const submit = await submitAll(world, { partnerOrgId: own.partnerOrgId, months: [JANUARY] });
       await world.turn('payment-submit', own.partnerOrgId);
       const reserved = await world.store.many<{ station: string }>(
-        'SELECT platform_station_id station FROM fi_resident_income_payment_order_bill WHERE payment_order_id = ?',
+        `SELECT ${OrderBills.platformStationId} station FROM ${OrderBills}
+          WHERE ${OrderBills.paymentOrderId} = ?`,
         [submit.orderId],
       );
       expect(reserved.map((row) => row.station)).to.deep.equal([own.stations[1]!.platformStationId]);
@@ -382,14 +413,13 @@ describe('control: platform bills', () => {
         month: JANUARY,
         partnerOrgId: other.partnerOrgId,
       });
-      await world.store.change('DELETE FROM operation_audit');
+      await world.store.change(`DELETE FROM ${Audits}`);
       const changed = own.bill(0, JANUARY, { rent: '1.00' });
       await refused({ bills: [own.bill(1, FEBRUARY), changed] }, '409 PAYMENT_LOCKED', ['/bills/1']);
       await refused({ deletions: [own.deletion(0, JANUARY)] }, '409 PAYMENT_LOCKED', ['/deletions/0']);
-      await world.store.change(
-        "UPDATE fi_resident_income_payment_bill_lock SET lock_status = 'ACTIVE' WHERE id = ?",
-        [lock],
-      );
+      await world.store.change(`UPDATE ${Locks} SET ${Locks.lockStatus} = 'ACTIVE' WHERE ${Locks.id} = ?`, [
+        lock,
+      ]);
       await refused({ bills: [changed] }, '409 PAYMENT_LOCKED', ['/bills/0']);
       expect((await own.send({ bills: [own.bill(0, JANUARY)] })).body.unchanged, 'nothing to write').to.equal(
         1,
@@ -405,8 +435,8 @@ describe('control: platform bills', () => {
       const another = await world.stages.testStore.openAnother();
       const held = await holdRows(
         another,
-        `SELECT * FROM station_guard
-          WHERE kind = ${kindOf('PLATFORM_STATION')} AND platform_station_id = ? FOR UPDATE`,
+        `SELECT * FROM ${Guards}
+          WHERE ${Guards.kind} = ${kindOf('PLATFORM_STATION')} AND ${Guards.platformStationId} = ? FOR UPDATE`,
         [platformStationId],
       );
       const change = own.send({ bills: [own.bill(0, JANUARY, { rent: '1.00' })] });
@@ -414,7 +444,7 @@ describe('control: platform bills', () => {
       await makeBillLock(world.store, { platformStationId, month: JANUARY });
       await held.release();
       expect((await change).body.code).to.equal('PAYMENT_LOCKED');
-      await world.store.change('DELETE FROM fi_resident_income_payment_bill_lock');
+      await world.store.change(`DELETE FROM ${Locks}`);
     });
 
     it('DEC-3 DEC-7 DEC-15 each error has its pointer: unknown station, station of another partner, nothing to delete, two accounts', async () => {

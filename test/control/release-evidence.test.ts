@@ -14,6 +14,7 @@ import {
   makeSubmit,
 } from '../support/payment-factory.ts';
 import { forgetTasks, makeWorker } from '../support/release-world.ts';
+import { Audits } from '../support/tables.ts';
 import { listTasks } from '../support/tasks.ts';
 
 describe('control: conditions for releasing bills', () => {
@@ -36,7 +37,7 @@ describe('control: conditions for releasing bills', () => {
   beforeEach(async () => {
     const { store } = testStore;
     await forgetTasks(store);
-    await store.change('DELETE FROM operation_audit');
+    await store.change(`DELETE FROM ${Audits}`);
     wake.woken.length = 0;
     submit = await makeSubmit(store, { version: { version_build_status: 'PUBLISHED' } });
     const make = () => makeBillWithLock(store, submit, { lock: { lock_status: 'ACTIVE' } });

@@ -5,6 +5,7 @@ import { openTestStore, type TestStore } from '../support/database.ts';
 import { readTask, statusOf } from '../support/engine.ts';
 import { lockStatuses, makeLocks, makeSubmit } from '../support/payment-factory.ts';
 import { forgetTasks, makeRelease, makeReleaseSlots, makeWorker } from '../support/release-world.ts';
+import { Audits } from '../support/tables.ts';
 import { listTasks } from '../support/tasks.ts';
 
 describe('control: releasing locks', () => {
@@ -19,7 +20,7 @@ describe('control: releasing locks', () => {
   after(() => testStore.drop());
   beforeEach(async () => {
     await forgetTasks(testStore.store);
-    await testStore.store.change('DELETE FROM operation_audit');
+    await testStore.store.change(`DELETE FROM ${Audits}`);
     wake = new WorkingWake();
     const { engine } = makeWorker(testStore.store, { wake });
     wake.workWith(engine, engine.handlers.get('lock-release')!);

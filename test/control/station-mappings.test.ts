@@ -17,6 +17,7 @@ import {
   makePlatformBill,
   makePropStation,
 } from '../support/factory.ts';
+import { Audits, Guards } from '../support/tables.ts';
 
 describe('control: station mappings', () => {
   let testStore: TestStore;
@@ -80,7 +81,7 @@ describe('control: station mappings', () => {
   };
   const isRefused = async (body: unknown, status: number, code: string) => {
     const before = await mappings();
-    await testStore.store.change('DELETE FROM operation_audit');
+    await testStore.store.change(`DELETE FROM ${Audits}`);
     const answer = await put(body);
     expect(answer.status, JSON.stringify(answer.body)).to.equal(status);
     expect(answer.body.code).to.equal(code);
@@ -158,8 +159,8 @@ describe('control: station mappings', () => {
     await lockGuards(store, [{ key: platformStationGuard(platformStationId) }]);
     const held = await holdRows(
       another,
-      `SELECT fence FROM station_guard
-        WHERE kind = ${kindOf('PLATFORM_STATION')} AND platform_station_id = ? FOR UPDATE`,
+      `SELECT ${Guards.fence} FROM ${Guards}
+        WHERE ${Guards.kind} = ${kindOf('PLATFORM_STATION')} AND ${Guards.platformStationId} = ? FOR UPDATE`,
       [platformStationId],
     );
     const answer = put({ partnerOrgId, partnerStationNo: 'S-1', platformStationId: right });
@@ -191,7 +192,7 @@ describe('control: station mappings', () => {
     const another = await testStore.openAnother();
     const held = await holdRows(
       another,
-      "SELECT fence FROM station_guard WHERE partner_station_no = 'S-1' FOR UPDATE",
+      `SELECT ${Guards.fence} FROM ${Guards} WHERE ${Guards.partnerStationNo} = 'S-1' FOR UPDATE`,
     );
     const answer = put(requested);
     await untilWaiting(testStore.store);

@@ -2,6 +2,7 @@ import { expect } from 'chai';
 import { hashPassword } from '../../src/control/password.ts';
 import { USER_ROLES } from '../../src/domain/user-role.ts';
 import { ConsoleUser } from '../../src/store/entities/user.ts';
+import { pick } from '../../src/store/statement.ts';
 import {
   ADMIN_TOKEN,
   type Answer,
@@ -11,6 +12,7 @@ import {
 } from '../support/control-plane.ts';
 import type { TestStore } from '../support/database.ts';
 import { makeEngine, openToyStore, untilWaiting } from '../support/engine.ts';
+import { ConsoleSessions, Users, WrongPasswords } from '../support/tables.ts';
 import { addUser, PASSWORD, signedInAs } from '../support/users.ts';
 
 describe('control: users', () => {
@@ -56,7 +58,9 @@ describe('control: users', () => {
   it('USR-1 a wrong password, an unknown name and a disabled user are refused with the same response', async () => {
     await addUser(testStore.store, 'Li', ['admin']);
     await addUser(testStore.store, 'Wu', ['admin']);
-    await testStore.store.change("UPDATE console_user SET disabled_time = NOW(3) WHERE name = 'Wu'");
+    await testStore.store.change(
+      `UPDATE ${Users} SET ${Users.disabledTime} = NOW(3) WHERE ${Users.name} = 'Wu'`,
+    );
     const answers = [
       await signIn({ name: 'Li', password: 'wrong' }),
       await signIn({ name: 'Nobody', password: PASSWORD }),
@@ -93,12 +97,12 @@ describe('control: users', () => {
     const pause = () =>
       other.askBare('/admin/api/v1/stages/bill-station/resume', { method: 'POST', headers: browser });
     expect((await pause()).status).to.equal(200);
-    await testStore.store.change('UPDATE console_user SET roles = ?', [JSON.stringify(['viewer'])]);
+    await testStore.store.change(`UPDATE ${Users} SET ${Users.roles} = ?`, [JSON.stringify(['viewer'])]);
     expect((await pause()).body).to.include({ status: 403, code: 'ROLE_MISSING', role: 'operator' });
-    await testStore.store.change('UPDATE console_user SET sign_in_number = 2');
+    await testStore.store.change(`UPDATE ${Users} SET ${Users.signInNumber} = 2`);
     expect((await me(browser, other)).status).to.equal(401);
     expect((await me(signedInAs(ADMIN_TOKEN, userId, 2), other)).status).to.equal(200);
-    await testStore.store.change('UPDATE console_user SET disabled_time = NOW(3)');
+    await testStore.store.change(`UPDATE ${Users} SET ${Users.disabledTime} = NOW(3)`);
     expect((await me(signedInAs(ADMIN_TOKEN, userId, 2), other)).status).to.equal(401);
   });
 
@@ -141,7 +145,7 @@ describe('control: users', () => {
     const userId = await addUser(testStore.store, 'Li', ['clerk']);
     const own = signedInAs(ADMIN_TOKEN, userId);
     expect((await me(own)).status).to.equal(200);
-    await testStore.store.change('DELETE FROM console_session');
+    await testStore.store.change(`DELETE FROM ${ConsoleSessions}`);
     expect((await me(own)).status).to.equal(401);
   });
 
@@ -168,7 +172,7 @@ describe('control: users', () => {
           expect([refused.status, refused.headers.get('set-cookie')]).to.deep.equal([429, null]);
           expect(Number(refused.headers.get('retry-after'))).to.be.within(1, 10);
         }
-        await testStore.store.change('UPDATE wrong_password SET next_time = NOW(3)');
+        await testStore.store.change(`UPDATE ${WrongPasswords} SET ${WrongPasswords.nextTime} = NOW(3)`);
         expect(await statusOf({ name, password: PASSWORD })).to.equal(name === 'Li' ? 303 : 401);
       });
     }
@@ -186,10 +190,10 @@ describe('control: users', () => {
       await addUser(testStore.store, 'Li', ['admin']);
       for (const _ of FIVE.slice(1)) await attempt({ name: 'Li', password: 'wrong' });
       expect(await statusOf({ name: 'Li', password: PASSWORD })).to.equal(303);
-      expect(await testStore.store.many('SELECT * FROM wrong_password')).to.deep.equal([]);
+      expect(await testStore.store.many(`SELECT * FROM ${WrongPasswords}`)).to.deep.equal([]);
       await attempt({ name: 'Li', password: 'wrong' });
       const [row] = await testStore.store.many<{ attemptKey: string }>(
-        'SELECT attempt_key attemptKey FROM wrong_password',
+        `SELECT ${pick(WrongPasswords, 'attemptKey')} FROM ${WrongPasswords}`,
       );
       expect(row!.attemptKey).to.match(/^[0-9a-f]{64}$/);
     });

@@ -4,6 +4,7 @@ import { type ControlPlane, startControlPlane } from '../support/control-plane.t
 import type { TestStore } from '../support/database.ts';
 import { clearTasks, makeEngine, makeSlots, makeTask, makeTasks, openToyStore } from '../support/engine.ts';
 import { makePartner } from '../support/factory.ts';
+import { Slots } from '../support/tables.ts';
 
 describe('control: current work', () => {
   let testStore: TestStore;
@@ -32,8 +33,9 @@ describe('control: current work', () => {
     await makeTask(testStore.store, 'failed', { status: TaskStatus.FAILED, retry_count: 8 });
     const running = await makeTask(testStore.store, 'running', { status: TaskStatus.RUNNING });
     await testStore.store.change(
-      `UPDATE stage_slot SET holder = 'w', lease_end = NOW(3) + INTERVAL 1 MINUTE, task_ids = ?
-        WHERE partner_org_id = 7 AND slot_no = 1`,
+      `UPDATE ${Slots}
+          SET ${Slots.holder} = 'w', ${Slots.leaseEnd} = NOW(3) + INTERVAL 1 MINUTE, ${Slots.taskIds} = ?
+        WHERE ${Slots.partnerOrgId} = 7 AND ${Slots.slotNo} = 1`,
       [JSON.stringify([running])],
     );
     await plane.ask('POST', '/partners/8/pause', { reason: 'Wrong rents' });

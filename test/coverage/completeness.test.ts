@@ -10,6 +10,7 @@ import {
   makePartner,
 } from '../support/factory.ts';
 import { type PartnerApi, type PartnerClient, startPartnerApi, stationOf } from '../support/partner-api.ts';
+import { Places } from '../support/tables.ts';
 import { changeTasks } from '../support/tasks.ts';
 
 describe('GET /api/v1/completeness', () => {
@@ -81,7 +82,7 @@ describe('GET /api/v1/completeness', () => {
       [TaskStatus.CANCELLED, Place.CANCELLED],
     ]) {
       await changeTasks(database.store, { pushId }, { status: status! });
-      await database.store.change('UPDATE pushed_row_place SET place = ? WHERE push_id = ?', [
+      await database.store.change(`UPDATE ${Places} SET ${Places.place} = ? WHERE ${Places.pushId} = ?`, [
         place!,
         pushId,
       ]);
@@ -89,7 +90,7 @@ describe('GET /api/v1/completeness', () => {
     }
     await changeTasks(database.store, { pushId }, { status: TaskStatus.SUCCESS });
     await database.store.change(
-      `UPDATE pushed_row_place SET place = ${Place.DIFF_PENDING} WHERE push_id = ?`,
+      `UPDATE ${Places} SET ${Places.place} = ${Place.DIFF_PENDING} WHERE ${Places.pushId} = ?`,
       [pushId],
     );
     const account = await insertNumberedRow(database.store, 'fi_customer_account_partner', {

@@ -7,6 +7,7 @@ import { openTestStore, type TestStore } from '../support/database.ts';
 import { makeTask } from '../support/engine.ts';
 import { type MadePartner, makeMapping, makePartner } from '../support/factory.ts';
 import { type PartnerApi, type PartnerClient, startPartnerApi, stationOf } from '../support/partner-api.ts';
+import { Places, Tasks } from '../support/tables.ts';
 
 describe('GET /api/v1/pushes/{pushId}', () => {
   let database: TestStore;
@@ -46,13 +47,15 @@ describe('GET /api/v1/pushes/{pushId}', () => {
     database.store.changeExactly(
       1,
       'moving a row',
-      'UPDATE pushed_row_place SET place = ?, left_at = ?, reason = ? WHERE push_id = ? AND row_no = ?',
+      `UPDATE ${Places} SET ${Places.place} = ?, ${Places.leftAt} = ?, ${Places.reason} = ?
+        WHERE ${Places.pushId} = ? AND ${Places.rowNo} = ?`,
       [Place[place], leftAt === null ? null : FUNNEL_STAGES.indexOf(leftAt as never), reason, pushId, rowNo],
     );
   const setTask = (pushId: string, change: string) =>
-    database.store.change(`UPDATE fi_async_task SET ${change} WHERE push_id = ? AND stage = 'bill-station'`, [
-      pushId,
-    ]);
+    database.store.change(
+      `UPDATE ${Tasks} SET ${change} WHERE ${Tasks.pushId} = ? AND ${Tasks.stage} = 'bill-station'`,
+      [pushId],
+    );
 
   it('COV-4 a completed push without exceptions is read from one row, until it is in progress again', async () => {
     const pushId = await pushTo(MONTHS);
@@ -61,7 +64,9 @@ describe('GET /api/v1/pushes/{pushId}', () => {
     const { asOf: _then, completions: _none, ...counted } = await coverage(pushId);
     await database.store.transaction('test', (tx) => completePush(tx, pushId));
     // Nobody reads them any more.
-    await database.store.change('UPDATE pushed_row_place SET rent = 1 WHERE push_id = ?', [pushId]);
+    await database.store.change(`UPDATE ${Places} SET ${Places.rent} = 1 WHERE ${Places.pushId} = ?`, [
+      pushId,
+    ]);
     const { asOf: _now, completions, ...kept } = await coverage(pushId);
     expect(kept).to.deep.equal(counted);
     expect(completions).to.have.length(1);
@@ -260,20 +265,24 @@ describe('GET /api/v1/pushes/{pushId}', () => {
     // A task of a later stage does not count as a station.
     await makeTask(database.store, `message of ${pushId}`, { stage: 'income-diff', push_id: pushId });
     expect(await outcome()).to.equal('SUCCESS');
-    await setTask(pushId, `status = ${TaskStatus.FAILED}, retry_count = 1`);
+    await setTask(pushId, `${Tasks.status} = ${TaskStatus.FAILED}, ${Tasks.retryCount} = 1`);
     expect(await outcome()).to.equal('FAILED');
-    const one = `task_code = (SELECT code FROM (SELECT MIN(task_code) code FROM fi_async_task WHERE push_id = ${pushId}) held)`;
+    const one = `${Tasks.taskCode} = (SELECT code FROM (SELECT MIN(${Tasks.taskCode}) code FROM ${Tasks}
+        WHERE ${Tasks.pushId} = ${pushId}) held)`;
     await database.store.change(
-      `UPDATE fi_async_task SET status = ${TaskStatus.SUCCESS} WHERE push_id = ? AND ${one}`,
+      `UPDATE ${Tasks} SET ${Tasks.status} = ${TaskStatus.SUCCESS} WHERE ${Tasks.pushId} = ? AND ${one}`,
       [pushId],
     );
     expect(await outcome()).to.equal('PARTIAL_SUCCESS');
-    await setTask(pushId, `status = ${TaskStatus.PENDING}, retry_count = 0, crash_count = 0`);
+    await setTask(
+      pushId,
+      `${Tasks.status} = ${TaskStatus.PENDING}, ${Tasks.retryCount} = 0, ${Tasks.crashCount} = 0`,
+    );
     expect(await outcome()).to.equal(null);
     for (const change of [
-      'crash_count = 1',
-      'crash_count = 0, retry_count = 1',
-      `retry_count = 0, activation = ${Activation.STOPPED}`,
+      `${Tasks.crashCount} = 1`,
+      `${Tasks.crashCount} = 0, ${Tasks.retryCount} = 1`,
+      `${Tasks.retryCount} = 0, ${Tasks.activation} = ${Activation.STOPPED}`,
     ]) {
       await setTask(pushId, change);
       expect(await outcome(), change).to.equal('FAILED');

@@ -11,6 +11,7 @@ import {
   makePartner,
 } from '../support/factory.ts';
 import { type PartnerApi, type PartnerClient, startPartnerApi, stationOf } from '../support/partner-api.ts';
+import { Places } from '../support/tables.ts';
 import { changeTasks, getTask } from '../support/tasks.ts';
 
 describe('GET /api/v1/pushes/{pushId}/bills', () => {
@@ -46,7 +47,8 @@ describe('GET /api/v1/pushes/{pushId}/bills', () => {
     return database.store.changeExactly(
       1,
       'moving a row',
-      `UPDATE pushed_row_place SET place = ?${names.map((name) => `, ${name} = ?`).join('')} WHERE push_id = ? AND row_no = ?`,
+      `UPDATE ${Places} SET ${Places.place} = ?${names.map((name) => `, ${name} = ?`).join('')}
+        WHERE ${Places.pushId} = ? AND ${Places.rowNo} = ?`,
       [Place[place], ...Object.values(columns), pushId, rowNo],
     );
   };

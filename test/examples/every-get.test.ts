@@ -12,8 +12,9 @@ import { openTestStore, type TestStore } from '../support/database.ts';
 import { makeEngine } from '../support/engine.ts';
 import { insertRow } from '../support/factory.ts';
 import { askEveryGet, listHandlers, type Walked, walkRoutes } from '../support/routes.ts';
+import { Pushes } from '../support/tables.ts';
 
-const PUSHES = 'SELECT push_id id FROM partner_push';
+const PUSHES = `SELECT ${Pushes.pushId} id FROM ${Pushes}`;
 /** People quote the one when they ask for help, and have given the other themselves. */
 const STAY_CODES: readonly string[] = ['errorCode', 'orgCode'];
 /** `NOT_VERIFIED`, `PAYABLE`; numbers of stations and orders have digits. */

@@ -4,10 +4,24 @@ import { lockReleaseActor } from '../../actors/lock-release.ts';
 import { loadExample } from '../../examples/demo/load-example.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { cancelPaymentSession } from '../../src/payment/cancel-session.ts';
+import { PlatformAccount } from '../../src/store/entities/income.ts';
+import { alias, pick } from '../../src/store/statement.ts';
 import { takeTurn } from '../../src/tasks/take-turn.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { makeEngine } from '../support/engine.ts';
+import {
+  Credentials,
+  Locks,
+  Partners,
+  PlatformAccounts,
+  PlatformBills,
+  PropStations,
+  Sessions,
+  Slots,
+} from '../support/tables.ts';
 import { getTask, listTasks } from '../support/tasks.ts';
+
+const account = alias(PlatformAccount, 'account');
 
 const TABLES = [
   'partner',
@@ -49,22 +63,23 @@ describe('loading the example', () => {
 
   it('ING-1 only the SHA-256 hash of a key is stored', async () => {
     const { hash } = await test.store.one<{ hash: string }>(
-      'SELECT key_hash hash FROM partner_credential WHERE partner_org_id = 860101',
+      `SELECT ${Credentials.keyHash} hash FROM ${Credentials} WHERE ${Credentials.partnerOrgId} = 860101`,
     );
     expect(hash).to.equal(createHash('sha256').update('demo-key-qinggeng-7f2c').digest('hex'));
   });
 
   it('ENG-5 each partner gets its slots at every stage', async () => {
     const slots = await test.store.many<{ partnerOrgId: string }>(
-      "SELECT partner_org_id partnerOrgId FROM stage_slot WHERE stage = 'bill-station'",
+      `SELECT ${pick(Slots, 'partnerOrgId')} FROM ${Slots} WHERE ${Slots.stage} = 'bill-station'`,
     );
     expect(new Set(slots.map((slot) => slot.partnerOrgId))).to.have.all.keys('860101', '860102', '860103');
   });
 
   it('DEC-5 our own accounts have the totals of their bills', async () => {
     const { wrong } = await test.store.one<{ wrong: number }>(
-      `SELECT COUNT(*) wrong FROM fi_customer_account account
-        WHERE total_rent <> (SELECT SUM(rent) FROM fi_customer_bill WHERE customer_account_id = account.id)`,
+      `SELECT COUNT(*) wrong FROM ${account}
+        WHERE ${PlatformAccounts.totalRent} <> (SELECT SUM(${PlatformBills.rent}) FROM ${PlatformBills}
+        WHERE ${PlatformBills.customerAccountId} = ${account.id})`,
     );
     expect(Number(wrong)).to.equal(0);
   });
@@ -87,26 +102,29 @@ describe('loading the example', () => {
   });
 
   it('data that a person has changed since is not overwritten', async () => {
-    await test.store.change("UPDATE partner SET tolerance = '1.00' WHERE partner_org_id = 860101");
-    await test.store.change('DELETE FROM prop_station WHERE id = 31000005');
+    await test.store.change(
+      `UPDATE ${Partners} SET ${Partners.tolerance} = '1.00' WHERE ${Partners.partnerOrgId} = 860101`,
+    );
+    await test.store.change(`DELETE FROM ${PropStations} WHERE ${PropStations.id} = 31000005`);
     await loadExample(test.store);
     const { tolerance } = await test.store.one<{ tolerance: string }>(
-      'SELECT tolerance FROM partner WHERE partner_org_id = 860101',
+      `SELECT ${Partners.tolerance} FROM ${Partners} WHERE ${Partners.partnerOrgId} = 860101`,
     );
     expect(tolerance, 'kept').to.equal('1.00');
-    await test.store.one('SELECT id FROM prop_station WHERE id = 31000005');
+    await test.store.one(
+      `SELECT ${PropStations.id} FROM ${PropStations} WHERE ${PropStations.id} = 31000005`,
+    );
   });
 
   it('PAY-7 the payment submit can be cancelled, which releases its month', async () => {
     const { id, partnerOrgId } = await test.store.one<{ id: string; partnerOrgId: string }>(
-      "SELECT id, partner_org_id partnerOrgId FROM selection_session WHERE status = 'SUBMITTING'",
+      `SELECT ${Sessions.id}, ${pick(Sessions, 'partnerOrgId')} FROM ${Sessions}
+        WHERE ${Sessions.status} = 'SUBMITTING'`,
     );
     await cancelPaymentSession(test.store, id, { actor: 'test', reason: null });
     const slot = { stage: 'lock-release', partnerOrgId, slotNo: 1 } as const;
     await takeTurn(makeEngine(test.store).engine, lockReleaseActor(), slot, { contended: false });
-    const locks = await test.store.many(
-      'SELECT lock_status status FROM fi_resident_income_payment_bill_lock',
-    );
+    const locks = await test.store.many(`SELECT ${Locks.lockStatus} status FROM ${Locks}`);
     expect(locks).to.deep.equal([{ status: 'RELEASED' }]);
   });
 });

@@ -20,6 +20,7 @@ import {
   listLaneRecords,
   watchSlots,
 } from '../support/slot-watch.ts';
+import { Places, Slots } from '../support/tables.ts';
 import { figuresOf, promised, type Waits, waitsOf } from '../support/waits.ts';
 import { killOneWhileRunning, startWorkerProcess, type WorkerProcess } from '../support/worker-process.ts';
 
@@ -126,7 +127,7 @@ describe('a large push of one partner', function () {
 
   async function rowsUnderWay(pushIds: readonly string[], places: readonly number[]): Promise<number> {
     const { n } = await system.store.one<{ n: string }>(
-      'SELECT COUNT(*) n FROM pushed_row_place WHERE push_id IN (?) AND place IN (?)',
+      `SELECT COUNT(*) n FROM ${Places} WHERE ${Places.pushId} IN (?) AND ${Places.place} IN (?)`,
       [pushIds, places],
     );
     return Number(n);
@@ -195,7 +196,7 @@ describe('a large push of one partner', function () {
   });
 
   it('ENG-6 Redis never contains more jobs than there are slots, however much work is waiting', async () => {
-    const { slots } = await system.store.one<{ slots: string }>('SELECT COUNT(*) slots FROM stage_slot');
+    const { slots } = await system.store.one<{ slots: string }>(`SELECT COUNT(*) slots FROM ${Slots}`);
     noteFigure('most jobs in Redis, all queues and states', `${jobs.most()} of ${slots} slots`);
     expect(jobs.looks()).to.be.above(50);
     expect(jobs.most()).to.be.within(1, Number(slots));
@@ -206,12 +207,12 @@ describe('a large push of one partner', function () {
     expect(await countTakingsFromTheDead(system.store), 'slots taken over').to.be.at.least(1);
     await until('all slots to be free', 30_000, async () => {
       const held = await system.store.many(
-        'SELECT stage FROM stage_slot WHERE holder IS NOT NULL OR task_ids IS NOT NULL',
+        `SELECT ${Slots.stage} FROM ${Slots} WHERE ${Slots.holder} IS NOT NULL OR ${Slots.taskIds} IS NOT NULL`,
       );
       return held.length === 0 ? true : null;
     });
     const places = await system.store.many<{ place: number }>(
-      'SELECT DISTINCT place FROM pushed_row_place WHERE push_id IN (?)',
+      `SELECT DISTINCT ${Places.place} FROM ${Places} WHERE ${Places.pushId} IN (?)`,
       [story.pushIds],
     );
     expect(places.map((row) => row.place)).to.deep.equal([Place.CURRENT]);

@@ -19,6 +19,7 @@ import {
   untilDone,
 } from '../support/rooftally.ts';
 import { stopWorkOf } from '../support/standstill.ts';
+import { Places } from '../support/tables.ts';
 import { figuresOf, promised, type Waits, waitsOf } from '../support/waits.ts';
 import { startWorkerProcess, type WorkerProcess } from '../support/worker-process.ts';
 
@@ -117,7 +118,7 @@ describe('pushes with one station', function () {
   /** Rows whose station is done. */
   async function written(pushId: string): Promise<number> {
     const { n } = await system.store.one<{ n: string }>(
-      'SELECT COUNT(*) n FROM pushed_row_place WHERE push_id = ? AND place <> ?',
+      `SELECT COUNT(*) n FROM ${Places} WHERE ${Places.pushId} = ? AND ${Places.place} <> ?`,
       [pushId, Place.STATION_PENDING],
     );
     return Number(n);

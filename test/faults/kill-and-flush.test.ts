@@ -15,6 +15,7 @@ import {
   until,
   untilDone,
 } from '../support/rooftally.ts';
+import { Outcomes, Places, Snapshots } from '../support/tables.ts';
 import { killOneWhileRunning, startWorkerProcess, type WorkerProcess } from '../support/worker-process.ts';
 
 const ROUNDS = sizeOf({ short: 3, full: 30 });
@@ -45,7 +46,7 @@ describe('kill -9 and FLUSHALL during a push', function () {
 
   async function endedShare(pushId: string): Promise<number> {
     const { open } = await system.store.one<{ open: string }>(
-      'SELECT COUNT(*) open FROM pushed_row_place WHERE push_id = ? AND place IN (?)',
+      `SELECT COUNT(*) open FROM ${Places} WHERE ${Places.pushId} = ? AND ${Places.place} IN (?)`,
       [pushId, UNDER_WAY],
     );
     return 1 - Number(open) / ROWS;
@@ -59,8 +60,8 @@ describe('kill -9 and FLUSHALL during a push', function () {
     const last = stations.slice(-STATIONS / 4).map((station) => station.platformStationId);
     return holdRows(
       system.store,
-      `SELECT * FROM fi_resident_income_payment_bill_dimension_snapshot
-        WHERE partner_org_id = ? AND platform_station_id IN (?) FOR UPDATE`,
+      `SELECT * FROM ${Snapshots}
+        WHERE ${Snapshots.partnerOrgId} = ? AND ${Snapshots.platformStationId} IN (?) FOR UPDATE`,
       [partner.partnerOrgId, last],
     );
   }
@@ -102,8 +103,9 @@ describe('kill -9 and FLUSHALL during a push', function () {
     }
     noteFigure('rounds of kill -9 and FLUSHALL, each push complete', `${ROUNDS} of ${ROWS} rows`);
     const twice = await system.store.many(
-      `SELECT task_id, platform_station_id, COUNT(*) n FROM account_refresh_outcome WHERE outcome = 'REFRESHED'
-        GROUP BY task_id, platform_station_id HAVING n > 1`,
+      `SELECT ${Outcomes.taskId}, ${Outcomes.platformStationId}, COUNT(*) n FROM ${Outcomes}
+        WHERE ${Outcomes.outcome} = 'REFRESHED'
+        GROUP BY ${Outcomes.taskId}, ${Outcomes.platformStationId} HAVING n > 1`,
     );
     expect(twice, 'accounts refreshed twice for one task').to.deep.equal([]);
   });

@@ -20,6 +20,7 @@ import {
   until,
   untilDone,
 } from '../support/rooftally.ts';
+import { Partners, PushCompletions, Pushes } from '../support/tables.ts';
 import { spawnServe, startWorkerProcess } from '../support/worker-process.ts';
 
 const MONTHS = ['2026-01', '2026-02'];
@@ -69,7 +70,7 @@ async function setPaused(system: TestSystem, { roofs }: Pushed, paused: boolean)
   await system.store.changeExactly(
     1,
     'pausing a partner',
-    'UPDATE partner SET paused = ? WHERE partner_org_id = ?',
+    `UPDATE ${Partners} SET ${Partners.paused} = ? WHERE ${Partners.partnerOrgId} = ?`,
     [paused ? 1 : 0, roofs.partner.partnerOrgId],
   );
 }
@@ -171,7 +172,7 @@ describe('kill -9 between two commits', function () {
           const { pushId } = again.body;
           await untilDone(system.url, roofs.partner.key, pushId);
           await assertDoneOnce(system, { roofs, pushId });
-          const { n } = await system.store.one<{ n: string }>('SELECT COUNT(*) n FROM partner_push');
+          const { n } = await system.store.one<{ n: string }>(`SELECT COUNT(*) n FROM ${Pushes}`);
           expect(Number(n)).to.equal(1);
           await assertConserved(system.store);
         } finally {
@@ -209,7 +210,8 @@ describe('kill -9 between two commits', function () {
 
 async function completionsOf(system: TestSystem, pushId: string): Promise<number[]> {
   const rows = await system.store.many<{ no: number }>(
-    'SELECT completion_no no FROM push_completion WHERE push_id = ? ORDER BY completion_no',
+    `SELECT ${PushCompletions.completionNo} no FROM ${PushCompletions}
+      WHERE ${PushCompletions.pushId} = ? ORDER BY ${PushCompletions.completionNo}`,
     [pushId],
   );
   return rows.map(({ no }) => Number(no));

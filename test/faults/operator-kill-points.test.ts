@@ -3,6 +3,7 @@
  * If the request is repeated, its effect happens only once, and the scan finds the work.
  */
 import { expect } from 'chai';
+import { pick } from '../../src/store/statement.ts';
 import { countRows } from '../support/effects.ts';
 import { FULL_RUN } from '../support/full-run.ts';
 import { untilApiKilledAt } from '../support/killed-process.ts';
@@ -18,6 +19,7 @@ import {
   until,
   untilDone,
 } from '../support/rooftally.ts';
+import { Differences, Locks, PartnerBills, Versions } from '../support/tables.ts';
 import { countTasks, UNFINISHED } from '../support/tasks.ts';
 
 const MONTH = '2026-01';
@@ -84,8 +86,9 @@ describe('kill -9 of an API process after it executed a request', function () {
     await untilWorkEnds();
     expect(
       await count(
-        `fi_monthly_income_difference
-          WHERE partner_org_id = ? AND status = 'PLATFORM_ONLY' AND financial_version = 1`,
+        `${Differences}
+          WHERE ${Differences.partnerOrgId} = ? AND ${Differences.status} = 'PLATFORM_ONLY'
+            AND ${Differences.financialVersion} = 1`,
         [partnerOrgId],
       ),
     ).to.equal(STATIONS);
@@ -99,7 +102,8 @@ describe('kill -9 of an API process after it executed a request', function () {
 
   it('PAY-7 DEC-15 bills are verified once, and a repeated request writes nothing', async () => {
     const bills = await system.store.many<{ partnerBillId: string; acceptNo: string }>(
-      'SELECT id partnerBillId, accept_no acceptNo FROM fi_customer_bill_partner WHERE partner_org_id = ?',
+      `SELECT ${PartnerBills.id} partnerBillId, ${pick(PartnerBills, 'acceptNo')} FROM ${PartnerBills}
+        WHERE ${PartnerBills.partnerOrgId} = ?`,
       [partnerOrgId],
     );
     const verifications = bills.map((bill) => ({ ...bill, partnerQueryStatus: 'VERIFIED' }));
@@ -129,7 +133,8 @@ describe('kill -9 of an API process after it executed a request', function () {
       return body.status === 'PUBLISHED' ? body : null;
     });
     const versions = await system.store.many<{ id: string; orderId: string }>(
-      'SELECT id, payment_order_id orderId FROM fi_resident_income_payment_order_version WHERE session_id = ?',
+      `SELECT ${Versions.id}, ${Versions.paymentOrderId} orderId FROM ${Versions}
+        WHERE ${Versions.sessionId} = ?`,
       [session.id],
     );
     expect(versions).to.have.length(1);
@@ -158,8 +163,6 @@ describe('kill -9 of an API process after it executed a request', function () {
     expect(paid.status).to.equal(200);
     await untilWorkEnds();
     expect(await count('fi_resident_income_payment_fact')).to.equal(STATIONS);
-    expect(
-      await count("fi_resident_income_payment_bill_lock WHERE release_reason = 'PAYMENT_SUCCESS'"),
-    ).to.equal(STATIONS);
+    expect(await count(`${Locks} WHERE ${Locks.releaseReason} = 'PAYMENT_SUCCESS'`)).to.equal(STATIONS);
   });
 });

@@ -23,6 +23,7 @@ import {
 } from '../support/rooftally.ts';
 import { removeSmallStack, startSmallStack } from '../support/small-stack.ts';
 import { setStagePaused } from '../support/stage-pauses.ts';
+import { Mappings, PartnerBills } from '../support/tables.ts';
 import { countTasks } from '../support/tasks.ts';
 import { spawnServe, startWorkerProcess, type WorkerProcess } from '../support/worker-process.ts';
 
@@ -214,11 +215,12 @@ async function makeWorkersLoseDeadlock(system: TestSystem, partnerOrgId: string)
   await intruder.transaction('test', async (tx) => {
     await tx.change('DELETE FROM weight');
     await tx.change(`INSERT INTO weight VALUES ${values}`);
-    await tx.many('SELECT id FROM fi_customer_bill_partner WHERE partner_org_id = ? FOR UPDATE', [
-      partnerOrgId,
-    ]);
+    await tx.many(
+      `SELECT ${PartnerBills.id} FROM ${PartnerBills} WHERE ${PartnerBills.partnerOrgId} = ? FOR UPDATE`,
+      [partnerOrgId],
+    );
     const stations = await tx.many<{ id: string }>(
-      'SELECT platform_station_id id FROM station_mapping WHERE partner_org_id = ?',
+      `SELECT ${Mappings.platformStationId} id FROM ${Mappings} WHERE ${Mappings.partnerOrgId} = ?`,
       [partnerOrgId],
     );
     await setStagePaused(system.store, 'bill-station', false, 'test');

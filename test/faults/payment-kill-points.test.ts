@@ -4,6 +4,7 @@
  */
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/task-status.ts';
+import { pick } from '../../src/store/statement.ts';
 import { pointsOf } from '../support/full-run.ts';
 import { untilKilledAt } from '../support/killed-process.ts';
 import { makeRoofs } from '../support/roofs.ts';
@@ -16,6 +17,7 @@ import {
   until,
   untilDone,
 } from '../support/rooftally.ts';
+import { AuditPlans, Locks, OrderBills, PartnerBills, Partners, Versions } from '../support/tables.ts';
 import { countTasks, UNFINISHED } from '../support/tasks.ts';
 import { startWorkerProcess, type WorkerProcess } from '../support/worker-process.ts';
 
@@ -63,7 +65,8 @@ describe('kill -9 between two commits of a payment submit', function () {
     const { partnerOrgId, key } = roofs.partner;
     await untilDone(system.url, key, (await push(system.url, key, roofs.pushOf())).body.pushId, DEADLINE_MS);
     const bills = await system.store.many<{ partnerBillId: string; acceptNo: string }>(
-      'SELECT id partnerBillId, accept_no acceptNo FROM fi_customer_bill_partner WHERE partner_org_id = ?',
+      `SELECT ${PartnerBills.id} partnerBillId, ${pick(PartnerBills, 'acceptNo')} FROM ${PartnerBills}
+        WHERE ${PartnerBills.partnerOrgId} = ?`,
       [partnerOrgId],
     );
     const verifications = bills.map((bill) => ({ ...bill, partnerQueryStatus: 'VERIFIED' }));
@@ -88,19 +91,23 @@ describe('kill -9 between two commits of a payment submit', function () {
   }
 
   const setPaused = (partnerOrgId: string, paused: boolean) =>
-    system.store.changeExactly(1, 'pausing', 'UPDATE partner SET paused = ? WHERE partner_org_id = ?', [
-      paused ? 1 : 0,
-      partnerOrgId,
-    ]);
+    system.store.changeExactly(
+      1,
+      'pausing',
+      `UPDATE ${Partners} SET ${Partners.paused} = ? WHERE ${Partners.partnerOrgId} = ?`,
+      [paused ? 1 : 0, partnerOrgId],
+    );
 
   const factsOf = async ({ orderId, versionId }: Submit) => {
     const row = await system.store.one<Record<string, string>>(
-      `SELECT (SELECT version_build_status FROM fi_resident_income_payment_order_version WHERE id = ?) version,
-              (SELECT COUNT(*) FROM fi_resident_income_payment_order_bill WHERE payment_order_version_id = ?) bills,
-              (SELECT COUNT(*) FROM fi_resident_income_payment_audit_plan WHERE payment_order_version_id = ?) plans,
-              (SELECT COUNT(*) FROM fi_resident_income_payment_bill_lock WHERE payment_order_id = ?) locks,
-              (SELECT COUNT(*) FROM fi_resident_income_payment_bill_lock WHERE payment_order_id = ? AND lock_status = 'ACTIVE') active,
-              (SELECT COUNT(*) FROM fi_resident_income_payment_bill_lock WHERE payment_order_id = ? AND release_reason = 'ORDER_VOID') released`,
+      `SELECT (SELECT ${Versions.versionBuildStatus} FROM ${Versions} WHERE ${Versions.id} = ?) version,
+              (SELECT COUNT(*) FROM ${OrderBills} WHERE ${OrderBills.paymentOrderVersionId} = ?) bills,
+              (SELECT COUNT(*) FROM ${AuditPlans} WHERE ${AuditPlans.paymentOrderVersionId} = ?) plans,
+              (SELECT COUNT(*) FROM ${Locks} WHERE ${Locks.paymentOrderId} = ?) locks,
+              (SELECT COUNT(*) FROM ${Locks}
+        WHERE ${Locks.paymentOrderId} = ? AND ${Locks.lockStatus} = 'ACTIVE') active,
+              (SELECT COUNT(*) FROM ${Locks}
+        WHERE ${Locks.paymentOrderId} = ? AND ${Locks.releaseReason} = 'ORDER_VOID') released`,
       [versionId, versionId, versionId, orderId, orderId, orderId],
     );
     return Object.fromEntries(

@@ -4,6 +4,7 @@
  */
 import { expect } from 'chai';
 import type { Stack } from '../../src/stack/embedded-stack.ts';
+import { pick } from '../../src/store/statement.ts';
 import { type Backup, copyDataFolder, dumpDatabase, listIds } from '../support/backups.ts';
 import { makeRoofs, type Roofs } from '../support/roofs.ts';
 import {
@@ -16,6 +17,7 @@ import {
   untilDone,
 } from '../support/rooftally.ts';
 import { removeSmallStack, startSmallStack } from '../support/small-stack.ts';
+import { PartnerBills } from '../support/tables.ts';
 
 const INSTANCE = 'backups';
 const MONTH = '2026-01';
@@ -48,7 +50,8 @@ describe('ids after the database has lost data', function () {
     const { pushId } = (await push(system.url, key, stations)).body;
     await untilDone(system.url, key, pushId, DEADLINE_MS);
     const bill = await system.store.one<{ partnerBillId: string; acceptNo: string }>(
-      'SELECT id partnerBillId, accept_no acceptNo FROM fi_customer_bill_partner WHERE partner_org_id = ?',
+      `SELECT ${PartnerBills.id} partnerBillId, ${pick(PartnerBills, 'acceptNo')} FROM ${PartnerBills}
+        WHERE ${PartnerBills.partnerOrgId} = ?`,
       [partnerOrgId],
     );
     await ask('POST', '/verifications', { verifications: [{ ...bill, partnerQueryStatus: 'VERIFIED' }] });
@@ -104,7 +107,7 @@ describe('ids after the database has lost data', function () {
     const again = await push(system.url, lostRoofs.partner.key, lostRoofs.pushOf());
     await untilDone(system.url, lostRoofs.partner.key, again.body.pushId, DEADLINE_MS);
     const bill = await system.store.one<{ acceptNo: string }>(
-      'SELECT accept_no acceptNo FROM fi_customer_bill_partner WHERE partner_org_id = ?',
+      `SELECT ${pick(PartnerBills, 'acceptNo')} FROM ${PartnerBills} WHERE ${PartnerBills.partnerOrgId} = ?`,
       [lostRoofs.partner.partnerOrgId],
     );
     expect(BigInt(bill.acceptNo) > BigInt(lost.acceptNo), 'later in the order of its pushes').to.equal(true);

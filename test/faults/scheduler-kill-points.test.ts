@@ -14,7 +14,8 @@ import type { StageName } from '../../src/domain/stage.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { rules } from '../../src/invariants/all.ts';
 import { completePush } from '../../src/scheduler/number-completions.ts';
-import { verbatim } from '../../src/store/statement.ts';
+import { InspectionResult, InspectionRun } from '../../src/store/entities/inspection.ts';
+import { alias, verbatim } from '../../src/store/statement.ts';
 import { countRows } from '../support/effects.ts';
 import { insertNumberedRow, insertRows, makePartner } from '../support/factory.ts';
 import { FULL_RUN } from '../support/full-run.ts';
@@ -31,8 +32,29 @@ import {
   until,
   untilDone,
 } from '../support/rooftally.ts';
+import {
+  Handovers,
+  InspectionRuns,
+  Leaders,
+  OpenPushes,
+  PartnerBills,
+  Partners,
+  Places,
+  PushCompletions,
+  PushedRows,
+  Pushes,
+  PushIdentities,
+  PushMonths,
+  Sessions,
+  Slots,
+  StopRequests,
+  Tasks,
+} from '../support/tables.ts';
 import { changeTasks } from '../support/tasks.ts';
 import { spawnServe } from '../support/worker-process.ts';
+
+const r = alias(InspectionRun, 'r');
+const s = alias(InspectionResult, 's');
 
 const MONTHS = ['2026-01', '2026-02', '2026-03'];
 const STATIONS = 2;
@@ -60,10 +82,10 @@ const POINTS = [
   'create slots bill-station before commit',
   'create slots bill-station committed',
   'DELETE task_stop_request written',
-  'UPDATE fi_async_task written',
+  `UPDATE ${Tasks} written`,
   'INSERT push_month written',
   'INSERT open_push written',
-  'UPDATE open_push written',
+  `UPDATE ${OpenPushes} written`,
   'complete push before commit',
   'complete push committed',
   'request clean-up session-cleanup before commit',
@@ -71,7 +93,7 @@ const POINTS = [
   'DELETE request_nonce written',
   'DELETE wrong_password written',
   'INSERT inspection_run written',
-  'UPDATE inspection_run written',
+  `UPDATE ${InspectionRuns} written`,
   'save inspection before commit',
   'save inspection committed',
   'DELETE inspection_finding written',
@@ -83,7 +105,7 @@ const POINTS = [
   'remove old rows income-diff committed',
   'remove old rows account-shard before commit',
   'remove old rows account-shard committed',
-  'UPDATE scheduler_leader written',
+  `UPDATE ${Leaders} written`,
 ] as const;
 
 describe('kill -9 of a scheduler', function () {
@@ -97,9 +119,12 @@ describe('kill -9 of a scheduler', function () {
     system = await startTestSystem({ roles: ['api', 'worker'] });
     await makeReleaseSlots(system.store);
     idle = await makeRoofs(system.store, { stations: 1, months: MONTHS });
-    await system.store.changeExactly(1, 'pausing', 'UPDATE partner SET paused = 1 WHERE partner_org_id = ?', [
-      idle.partner.partnerOrgId,
-    ]);
+    await system.store.changeExactly(
+      1,
+      'pausing',
+      `UPDATE ${Partners} SET ${Partners.paused} = 1 WHERE ${Partners.partnerOrgId} = ?`,
+      [idle.partner.partnerOrgId],
+    );
   });
   after(() => system.stop());
 
@@ -109,7 +134,7 @@ describe('kill -9 of a scheduler', function () {
       role: 'scheduler',
       environment: { ...ENVIRONMENT, TEST_KILL_TIME: String(time) },
     });
-    await system.store.change('UPDATE scheduler_leader SET lease_end = SYSDATE(3)');
+    await system.store.change(`UPDATE ${Leaders} SET ${Leaders.leaseEnd} = SYSDATE(3)`);
     await assertConserved(system.store);
   }
 
@@ -131,8 +156,13 @@ describe('kill -9 of a scheduler', function () {
   /** By an older pod, while the database's clock was an hour ahead; it waits, since its partner is paused. */
   async function acceptForgotten(): Promise<string> {
     const pushId = await accept(idle);
-    await system.store.changeExactly(1, 'forgetting', 'DELETE FROM open_push WHERE push_id = ?', [pushId]);
-    await system.store.change('DELETE FROM push_month WHERE push_id = ?', [pushId]);
+    await system.store.changeExactly(
+      1,
+      'forgetting',
+      `DELETE FROM ${OpenPushes} WHERE ${OpenPushes.pushId} = ?`,
+      [pushId],
+    );
+    await system.store.change(`DELETE FROM ${PushMonths} WHERE ${PushMonths.pushId} = ?`, [pushId]);
     await changeTasks(system.store, { pushId }, { nextExecuteTime: verbatim('NOW(3) + INTERVAL 1 HOUR') });
     return pushId;
   }
@@ -143,14 +173,15 @@ describe('kill -9 of a scheduler', function () {
     return partnerOrgId;
   }
   const slotsOf = (partnerOrgId: string, stage: StageName) =>
-    count('stage_slot WHERE partner_org_id = ? AND stage = ?', [partnerOrgId, stage]);
+    count(`${Slots} WHERE ${Slots.partnerOrgId} = ? AND ${Slots.stage} = ?`, [partnerOrgId, stage]);
 
   async function makeStaleStopRequest(): Promise<void> {
     await system.store.changeExactly(
       1,
       'a request that came too late',
-      `INSERT INTO task_stop_request (task_id, requested_by) SELECT MIN(id), 'an-operator' FROM fi_async_task
-        WHERE status = ${TaskStatus.SUCCESS}`,
+      `INSERT INTO ${StopRequests} (${StopRequests.taskId}, ${StopRequests.requestedBy})
+       SELECT MIN(${Tasks.id}), 'an-operator' FROM ${Tasks}
+        WHERE ${Tasks.status} = ${TaskStatus.SUCCESS}`,
     );
   }
 
@@ -168,7 +199,7 @@ describe('kill -9 of a scheduler', function () {
     return sessionId;
   }
   const cleanUpsOf = (sessionId: string) =>
-    count('fi_async_task WHERE task_code = ?', [`RIPSC:${sessionId}`]);
+    count(`${Tasks} WHERE ${Tasks.taskCode} = ?`, [`RIPSC:${sessionId}`]);
 
   async function makeStaleNonces(): Promise<void> {
     const rows = Array.from({ length: NONCES }, (_, n) => ({
@@ -186,9 +217,9 @@ describe('kill -9 of a scheduler', function () {
   /** The last run, ended or not, and how many results it has. */
   async function lastInspection(): Promise<{ ended: boolean; results: number }> {
     const run = await system.store.one<{ ended: string; results: string }>(
-      `SELECT r.ended_time IS NOT NULL ended,
-              (SELECT COUNT(*) FROM inspection_result s WHERE s.run_id = r.id) results
-         FROM inspection_run r ORDER BY r.id DESC LIMIT 1`,
+      `SELECT ${r.endedTime} IS NOT NULL ended,
+              (SELECT COUNT(*) FROM ${s} WHERE ${s.runId} = ${r.id}) results
+         FROM ${r} ORDER BY ${r.id} DESC LIMIT 1`,
     );
     return { ended: Number(run.ended) === 1, results: Number(run.results) };
   }
@@ -199,23 +230,28 @@ describe('kill -9 of a scheduler', function () {
     await system.store.transaction('test', (tx) => completePush(tx, pushed.pushId));
     for (const table of ['partner_push', 'push_identity'])
       await system.store.change(
-        `UPDATE ${table} SET expires_at = NOW(3) - INTERVAL 31 DAY WHERE push_id = ?`,
+        `UPDATE ${table} SET ${Pushes.expiresAt} = NOW(3) - INTERVAL 31 DAY WHERE ${Pushes.pushId} = ?`,
         [pushed.pushId],
       );
     return pushed;
   }
   const rowsLeftOf = async (pushId: string) => [
-    await count('pushed_row WHERE push_id = ?', [pushId]),
-    await count('pushed_row_place WHERE push_id = ?', [pushId]),
-    await count('income_diff_handover WHERE push_id = ?', [pushId]),
-    await count('fi_async_task WHERE push_id = ?', [pushId]),
-    await count('push_identity WHERE push_id = ?', [pushId]),
+    await count(`${PushedRows} WHERE ${PushedRows.pushId} = ?`, [pushId]),
+    await count(`${Places} WHERE ${Places.pushId} = ?`, [pushId]),
+    await count(`${Handovers} WHERE ${Handovers.pushId} = ?`, [pushId]),
+    await count(`${Tasks} WHERE ${Tasks.pushId} = ?`, [pushId]),
+    await count(`${PushIdentities} WHERE ${PushIdentities.pushId} = ?`, [pushId]),
   ];
   const isRemoved = async (pushId: string) =>
-    (await count('partner_push WHERE push_id = ? AND rows_removed_at IS NOT NULL', [pushId])) === 1;
+    (await count(`${Pushes} WHERE ${Pushes.pushId} = ? AND ${Pushes.rowsRemovedAt} IS NOT NULL`, [
+      pushId,
+    ])) === 1;
   const completionsOf = (pushId: string) =>
     system.store
-      .many<{ no: number }>('SELECT completion_no no FROM push_completion WHERE push_id = ?', [pushId])
+      .many<{ no: number }>(
+        `SELECT ${PushCompletions.completionNo} no FROM ${PushCompletions} WHERE ${PushCompletions.pushId} = ?`,
+        [pushId],
+      )
       .then((rows) => rows.map(({ no }) => Number(no)));
 
   it('ENG-7 after its election: there is no scheduler until its lease has expired, then another one is elected', async () => {
@@ -224,8 +260,8 @@ describe('kill -9 of a scheduler', function () {
       environment: ENVIRONMENT,
     });
     const [leader] = await system.store.many<{ holder: string; msLeft: string }>(
-      `SELECT holder, TIMESTAMPDIFF(MICROSECOND, SYSDATE(3), lease_end) DIV 1000 msLeft
-         FROM scheduler_leader WHERE name = 'scheduler'`,
+      `SELECT ${Leaders.holder}, TIMESTAMPDIFF(MICROSECOND, SYSDATE(3), ${Leaders.leaseEnd}) DIV 1000 msLeft
+         FROM ${Leaders} WHERE ${Leaders.name} = 'scheduler'`,
     );
     expect(leader?.holder).to.include('killed at INSERT scheduler_leader written');
     const { pushId } = await pushAndWork();
@@ -260,27 +296,27 @@ describe('kill -9 of a scheduler', function () {
     it('ENG-19 COV-4 while it corrects the effects of a wrong clock or an older version', async () => {
       const pushId = await acceptForgotten();
       left.pushes.push({ roofs: idle, pushId });
-      await dieAt('UPDATE fi_async_task written');
+      await dieAt(`UPDATE ${Tasks} written`);
       expect(
-        await count('fi_async_task WHERE push_id = ? AND next_execute_time > NOW(3)', [pushId]),
+        await count(`${Tasks} WHERE ${Tasks.pushId} = ? AND ${Tasks.nextExecuteTime} > NOW(3)`, [pushId]),
       ).to.equal(0);
       await dieAt('INSERT push_month written');
-      expect(await count('push_month WHERE push_id = ?', [pushId])).to.equal(MONTHS.length);
+      expect(await count(`${PushMonths} WHERE ${PushMonths.pushId} = ?`, [pushId])).to.equal(MONTHS.length);
       await dieAt('INSERT open_push written');
-      expect(await count('open_push WHERE push_id = ?', [pushId])).to.equal(1);
+      expect(await count(`${OpenPushes} WHERE ${OpenPushes.pushId} = ?`, [pushId])).to.equal(1);
     });
   }
 
   it('COV-4 ENG-7 while it checks pushes: a completion is numbered completely or not at all, and never twice', async () => {
     left.pushes.push({ roofs: idle, pushId: await accept(idle) });
-    await dieAt('UPDATE open_push written');
+    await dieAt(`UPDATE ${OpenPushes} written`);
     const pushed = await pushAndWork();
     left.pushes.push(pushed);
     await dieAt('complete push before commit');
     expect(await completionsOf(pushed.pushId)).to.deep.equal([]);
     await dieAt('complete push committed');
     expect(await completionsOf(pushed.pushId)).to.deep.equal([1]);
-    expect(await count('open_push WHERE push_id = ?', [pushed.pushId])).to.equal(0);
+    expect(await count(`${OpenPushes} WHERE ${OpenPushes.pushId} = ?`, [pushed.pushId])).to.equal(0);
   });
 
   if (FULL_RUN) {
@@ -312,7 +348,7 @@ describe('kill -9 of a scheduler', function () {
     it('INV-1 during an inspection: an interrupted run has no end and no results', async () => {
       for (const point of [
         'INSERT inspection_run written',
-        'UPDATE inspection_run written',
+        `UPDATE ${InspectionRuns} written`,
         'save inspection before commit',
       ] as const) {
         await dieAt(point);
@@ -338,9 +374,11 @@ describe('kill -9 of a scheduler', function () {
         };
       };
       const before = await cameTo();
-      const bills = await count('fi_customer_bill_partner WHERE push_id = ?', [pushId]);
+      const bills = await count(`${PartnerBills} WHERE ${PartnerBills.pushId} = ?`, [pushId]);
       await dieAt('remove old rows before commit');
-      expect(await count('partner_push WHERE push_id = ? AND retired_at IS NULL', [pushId])).to.equal(1);
+      expect(
+        await count(`${Pushes} WHERE ${Pushes.pushId} = ? AND ${Pushes.retiredAt} IS NULL`, [pushId]),
+      ).to.equal(1);
       const seen: number[][] = [];
       // The next run begins with what is empty by then: retired, rows, rows, outcomes, hand-overs, tasks, tasks, the end.
       for (const piece of [1, 1, 1, 2, 3, 4, 4, 5]) {
@@ -353,11 +391,11 @@ describe('kill -9 of a scheduler', function () {
       expect(seen.every(([rows, places]) => rows === places)).to.equal(true);
       expect(seen.at(-1)).to.deep.equal([0, 0, 0, 0, 0]);
       expect(await isRemoved(pushId)).to.equal(true);
-      expect(await count('fi_customer_bill_partner WHERE push_id = ?', [pushId])).to.equal(bills);
+      expect(await count(`${PartnerBills} WHERE ${PartnerBills.pushId} = ?`, [pushId])).to.equal(bills);
       for (const stage of ['income-diff', 'account-shard'] as const)
         for (const moment of ['before commit', 'committed'] as const)
           await dieAt(`remove old rows ${stage} ${moment}`);
-      await dieAt('UPDATE scheduler_leader written');
+      await dieAt(`UPDATE ${Leaders} written`);
     });
   }
 
@@ -379,17 +417,21 @@ describe('kill -9 of a scheduler', function () {
         async () => {
           await until('all that was left to be done', DEADLINE_MS, async () => {
             const done = [
-              (await count('open_push WHERE push_id = ? AND waits_for_row > 0', [waiting])) === 1,
+              (await count(`${OpenPushes} WHERE ${OpenPushes.pushId} = ? AND ${OpenPushes.waitsForRow} > 0`, [
+                waiting,
+              ])) === 1,
               (await count('task_stop_request')) === 0,
               (await count('request_nonce')) === 0,
-              (await count("selection_session WHERE id = ? AND status = 'CANCELLED'", [again])) === 1,
+              (await count(`${Sessions} WHERE ${Sessions.id} = ? AND ${Sessions.status} = 'CANCELLED'`, [
+                again,
+              ])) === 1,
               (await lastInspection()).ended,
               await isRemoved(expired.pushId),
               (await completionsOf(left.pushes.at(-1)!.pushId)).length === 1,
             ];
             return done.every(Boolean) ? true : null;
           });
-          await system.store.change('UPDATE partner SET paused = 0');
+          await system.store.change(`UPDATE ${Partners} SET ${Partners.paused} = 0`);
           for (const { roofs, pushId } of left.pushes) {
             await untilDone(system.url, roofs.partner.key, pushId, DEADLINE_MS);
             await until(`push ${pushId} to be numbered`, DEADLINE_MS, async () =>

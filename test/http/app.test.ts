@@ -4,6 +4,7 @@ import { openTestStore, type TestStore } from '../support/database.ts';
 import { eventually, signal } from '../support/engine.ts';
 import { type MadePartner, makePartner } from '../support/factory.ts';
 import { type PartnerApi, startPartnerApi } from '../support/partner-api.ts';
+import { Credentials, Pushes } from '../support/tables.ts';
 
 describe('the HTTP server', () => {
   let database: TestStore;
@@ -68,7 +69,7 @@ describe('the HTTP server', () => {
       await store.changeExactly(
         1,
         'revoking a key',
-        'UPDATE partner_credential SET revoked_at = NOW(3) WHERE partner_org_id = ?',
+        `UPDATE ${Credentials} SET ${Credentials.revokedAt} = NOW(3) WHERE ${Credentials.partnerOrgId} = ?`,
         [leaked.partnerOrgId],
       );
       yield Buffer.from('[]}');
@@ -88,7 +89,7 @@ describe('the HTTP server', () => {
         store.many = find;
       });
     expect([answer.status, answer.body.code]).to.deep.equal([401, 'UNAUTHENTICATED']);
-    const kept = await store.many('SELECT push_id FROM partner_push WHERE partner_org_id = ?', [
+    const kept = await store.many(`SELECT ${Pushes.pushId} FROM ${Pushes} WHERE ${Pushes.partnerOrgId} = ?`, [
       leaked.partnerOrgId,
     ]);
     expect(kept).to.deep.equal([]);

@@ -2,6 +2,7 @@ import { expect } from 'chai';
 import { BusyError, Failure, FencedOutError, RefusedError } from '../../src/errors.ts';
 import { jsonIn } from '../../src/http/language.ts';
 import { Problem, problemHead, toProblem } from '../../src/http/problem.ts';
+import { Partners } from '../support/tables.ts';
 
 /** As the driver makes them: of a broken connection, and of the server's answer. */
 const connectionError = (code: string) => Object.assign(new Error(code), { code, fatal: true });
@@ -56,7 +57,7 @@ describe('errors as problem documents', () => {
   });
 
   it('ING-10 an internal error shows only its trace id', () => {
-    const problem = toProblem(new Error('SELECT secret FROM partner'));
+    const problem = toProblem(new Error(`SELECT secret FROM ${Partners}`));
     expect(JSON.stringify(problemHead(problem, 'abc')))
       .to.contain('"traceId":"abc"')
       .and.not.contain('secret');

@@ -19,6 +19,7 @@ import { makeEngine } from '../support/engine.ts';
 import { makeMapping, makePartner } from '../support/factory.ts';
 import { type Answer, type PartnerApi, startPartnerApi, stationOf } from '../support/partner-api.ts';
 import { COMPONENTS, type Deviation, digestOf, type SigningKey, signedHeaders } from '../support/signer.ts';
+import { Credentials, Nonces, Pushes } from '../support/tables.ts';
 
 const DAY_MS = 86_400_000;
 const WINDOW_MS = 300_000;
@@ -108,7 +109,7 @@ describe('signed requests', () => {
 
   const count = async (table: string, who: Signatory = partner): Promise<number> => {
     const { n } = await database.store.one<{ n: string }>(
-      `SELECT COUNT(*) n FROM ${table} WHERE partner_org_id = ?`,
+      `SELECT COUNT(*) n FROM ${table} WHERE ${Pushes.partnerOrgId} = ?`,
       [who.partnerOrgId],
     );
     return Number(n);
@@ -172,7 +173,7 @@ describe('signed requests', () => {
   it('ING-10 a signature for a key without a secret is refused', async () => {
     const { key, partnerOrgId } = await makePartner(database.store);
     const { id: keyId } = await database.store.one<{ id: string }>(
-      'SELECT id FROM partner_credential WHERE partner_org_id = ?',
+      `SELECT ${Credentials.id} FROM ${Credentials} WHERE ${Credentials.partnerOrgId} = ?`,
       [partnerOrgId],
     );
     const answer = await send({ ...partner, key, keyId, partnerOrgId });
@@ -526,9 +527,10 @@ describe('signed requests', () => {
     const revoked = await send(first);
     expect([revoked.status, revoked.body.code]).to.deep.equal([401, 'UNAUTHENTICATED']);
     expect((await send(second)).status).to.equal(202);
-    const kept = await database.store.one('SELECT signing_secret FROM partner_credential WHERE id = ?', [
-      first.keyId,
-    ]);
+    const kept = await database.store.one(
+      `SELECT ${Credentials.signingSecret} FROM ${Credentials} WHERE ${Credentials.id} = ?`,
+      [first.keyId],
+    );
     expect(kept).to.deep.equal({ signing_secret: null });
   });
 
@@ -543,14 +545,16 @@ describe('signed requests', () => {
     const { store } = database;
     const insert = (nonce: string, agoS: number) =>
       store.change(
-        'INSERT INTO request_nonce (credential_id, nonce, expires_at) VALUES (1, ?, NOW(3) - INTERVAL ? SECOND)',
+        `INSERT INTO ${Nonces} (${Nonces.credentialId}, ${Nonces.nonce}, ${Nonces.expiresAt})
+         VALUES (1, ?, NOW(3) - INTERVAL ? SECOND)`,
         [nonce, agoS],
       );
     for (let at = 0; at < 3; at++)
       await store.change(
-        `INSERT INTO request_nonce (credential_id, nonce, expires_at)
+        `INSERT INTO ${Nonces} (${Nonces.credentialId}, ${Nonces.nonce}, ${Nonces.expiresAt})
          SELECT 1, CONCAT('old-', ?, '-', s.seq), NOW(3) - INTERVAL 2 HOUR
-           FROM (WITH RECURSIVE n (seq) AS (SELECT 1 UNION ALL SELECT seq + 1 FROM n WHERE seq < 400) SELECT seq FROM n) s`,
+           FROM (WITH RECURSIVE n (seq) AS (SELECT 1 UNION ALL SELECT seq + 1 FROM n
+          WHERE seq < 400) SELECT seq FROM n) s`,
         [at],
       );
     await insert('just over', 60);
@@ -560,12 +564,12 @@ describe('signed requests', () => {
     await withProcessClock(-86_400_000, () => forgetNonces().runOnce(engine));
     expect(observed.of('removalSkipped')).to.deep.equal([['forget-nonces']]);
     const { kept } = await store.one<{ kept: string }>(
-      'SELECT COUNT(*) kept FROM request_nonce WHERE credential_id = 1',
+      `SELECT COUNT(*) kept FROM ${Nonces} WHERE ${Nonces.credentialId} = 1`,
     );
     expect(Number(kept)).to.be.above(2);
     await forgetNonces().runOnce(engine);
     const left = await store.many<{ nonce: string }>(
-      'SELECT nonce FROM request_nonce WHERE credential_id = 1 ORDER BY nonce',
+      `SELECT ${Nonces.nonce} FROM ${Nonces} WHERE ${Nonces.credentialId} = 1 ORDER BY ${Nonces.nonce}`,
     );
     expect(left.map(({ nonce }) => nonce)).to.deep.equal(['just over', 'to come']);
   });

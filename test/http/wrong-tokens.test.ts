@@ -10,6 +10,7 @@ import { openTestStore, type TestStore } from '../support/database.ts';
 import { signal } from '../support/engine.ts';
 import { type MadePartner, makeCredential, makePartner } from '../support/factory.ts';
 import { type PartnerApi, startPartnerApi } from '../support/partner-api.ts';
+import { Credentials } from '../support/tables.ts';
 
 const WRONG_MAX = 10;
 
@@ -82,7 +83,7 @@ describe('wrong API keys', () => {
     const hashOf = (at: number) => at.toString(16).padStart(64, '0');
     const known = (
       await store.one<{ hash: string }>(
-        'SELECT key_hash hash FROM partner_credential WHERE partner_org_id = ? LIMIT 1',
+        `SELECT ${Credentials.keyHash} hash FROM ${Credentials} WHERE ${Credentials.partnerOrgId} = ? LIMIT 1`,
         [partner.partnerOrgId],
       )
     ).hash;

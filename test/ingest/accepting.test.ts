@@ -1,10 +1,12 @@
 /** A push is accepted in one transaction, whichever statement fails, and the order number is written last (ING-6). */
 import { IsolationLevel } from '@mikro-orm/mysql';
 import { expect } from 'chai';
+import { pick } from '../../src/store/statement.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { holdRows, untilWaiting } from '../support/engine.ts';
 import { type MadePartner, makeMapping, makePartner } from '../support/factory.ts';
 import { type PartnerApi, type PartnerClient, startPartnerApi, stationOf } from '../support/partner-api.ts';
+import { Partners, PushedRows, Pushes } from '../support/tables.ts';
 
 /** The number of rows that a push of two stations with two bills each writes, by table. */
 const WRITTEN = {
@@ -61,7 +63,7 @@ describe('accepting a push', () => {
   it('ING-6 the order number is assigned last: a push that waits for it has written everything else, and no worker is woken yet', async () => {
     const held = await holdRows(
       database.store,
-      'SELECT accept_seq FROM partner WHERE partner_org_id = ? FOR UPDATE',
+      `SELECT ${Partners.acceptSeq} FROM ${Partners} WHERE ${Partners.partnerOrgId} = ? FOR UPDATE`,
       [partner.partnerOrgId],
     );
     const answering = client.push(body);
@@ -78,9 +80,10 @@ describe('accepting a push', () => {
     // As a large push does that is still writing its rows.
     await database.store.change('CREATE TABLE slow_rows (push_id BIGINT UNSIGNED PRIMARY KEY)');
     await database.store.change(
-      `CREATE TRIGGER slow_rows BEFORE INSERT ON pushed_row FOR EACH ROW
-         IF NEW.partner_station_no = '${first.partnerStationNo}' THEN
-           INSERT INTO slow_rows (push_id) VALUES (0) ON DUPLICATE KEY UPDATE push_id = 0;
+      `CREATE TRIGGER slow_rows BEFORE INSERT ON ${PushedRows} FOR EACH ROW
+         IF NEW.${PushedRows.partnerStationNo} = '${first.partnerStationNo}' THEN
+           INSERT INTO slow_rows (${PushedRows.pushId})
+       VALUES (0) ON DUPLICATE KEY UPDATE ${PushedRows.pushId} = 0;
          END IF`,
     );
     try {
@@ -99,7 +102,8 @@ describe('accepting a push', () => {
       await database.store.change('DROP TABLE slow_rows');
     }
     const numbers = await database.store.many(
-      'SELECT idempotency_key identity, accept_no acceptNo FROM partner_push ORDER BY accept_no',
+      `SELECT ${Pushes.idempotencyKey} identity, ${pick(Pushes, 'acceptNo')}
+         FROM ${Pushes} ORDER BY ${Pushes.acceptNo}`,
     );
     expect(numbers).to.deep.equal([
       { identity: 'begun-later', acceptNo: '1' },

@@ -14,6 +14,7 @@ import {
   startPartnerApi,
 } from '../support/partner-api.ts';
 import { bodyIn, FORMS, type Form, type StationToSend } from '../support/push-formats.ts';
+import { PushedRows } from '../support/tables.ts';
 import { listTasks } from '../support/tasks.ts';
 
 const [JSON_FORM, , NDJSON, , CSV] = FORMS as [Form, Form, Form, Form, Form, Form];
@@ -167,7 +168,9 @@ describe('the formats of a push', () => {
       'ACCEPTED',
     ]);
     const rows = await database.store.many(
-      `SELECT row_no, receipt_index, partner_station_no, household_name FROM pushed_row WHERE push_id = ? ORDER BY row_no`,
+      `SELECT ${PushedRows.rowNo}, ${PushedRows.receiptIndex}, ${PushedRows.partnerStationNo},
+              ${PushedRows.householdName} FROM ${PushedRows}
+        WHERE ${PushedRows.pushId} = ? ORDER BY ${PushedRows.rowNo}`,
       [answer.body.pushId],
     );
     const row = (

@@ -3,12 +3,18 @@
  * (ING-2).
  */
 import { expect } from 'chai';
+import { Push, PushIdentity } from '../../src/store/entities/push.ts';
 import { lockIdentity } from '../../src/store/pushes/push-identities.ts';
+import { alias, pick } from '../../src/store/statement.ts';
 import { withProcessClock } from '../support/clock.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { insertRow, type MadePartner, makeBillLock, makeMapping, makePartner } from '../support/factory.ts';
 import { openLink } from '../support/link.ts';
 import { type PartnerApi, type PartnerClient, startPartnerApi, stationOf } from '../support/partner-api.ts';
+import { Mappings, Pushes, PushIdentities } from '../support/tables.ts';
+
+const kept = alias(PushIdentity, 'kept');
+const push = alias(Push, 'push');
 
 describe('idempotency of pushes', () => {
   let database: TestStore;
@@ -41,9 +47,10 @@ describe('idempotency of pushes', () => {
   const countOf = async (table: string) =>
     Number(
       (
-        await database.store.one<{ n: string }>(`SELECT COUNT(*) n FROM ${table} WHERE partner_org_id = ?`, [
-          partner.partnerOrgId,
-        ])
+        await database.store.one<{ n: string }>(
+          `SELECT COUNT(*) n FROM ${table} WHERE ${Pushes.partnerOrgId} = ?`,
+          [partner.partnerOrgId],
+        )
       ).n,
     );
 
@@ -82,7 +89,7 @@ describe('idempotency of pushes', () => {
   it('ING-2 a repeated push gets the first response, even if the data has changed since then', async () => {
     const first = await client.push(body, { identity: 'one' });
     await makeBillLock(database.store, { platformStationId, month: '2026-05' });
-    await database.store.change('DELETE FROM station_mapping WHERE partner_org_id = ?', [
+    await database.store.change(`DELETE FROM ${Mappings} WHERE ${Mappings.partnerOrgId} = ?`, [
       partner.partnerOrgId,
     ]);
     const second = await client.push(body, { identity: 'one' });
@@ -205,12 +212,15 @@ describe('idempotency of pushes', () => {
   describe('expiry of keys', () => {
     const expiry = async () =>
       await database.store.one<{ at: string; days: number }>(
-        'SELECT expires_at at, TIMESTAMPDIFF(DAY, accepted_at, expires_at) days FROM push_identity WHERE partner_org_id = ?',
+        `SELECT ${PushIdentities.expiresAt} at,
+                TIMESTAMPDIFF(DAY, ${PushIdentities.acceptedAt}, ${PushIdentities.expiresAt}) days
+           FROM ${PushIdentities} WHERE ${PushIdentities.partnerOrgId} = ?`,
         [partner.partnerOrgId],
       );
     const expire = () =>
       database.store.change(
-        'UPDATE push_identity SET expires_at = NOW(3) - INTERVAL 1 SECOND WHERE partner_org_id = ?',
+        `UPDATE ${PushIdentities} SET ${PushIdentities.expiresAt} = NOW(3) - INTERVAL 1 SECOND
+          WHERE ${PushIdentities.partnerOrgId} = ?`,
         [partner.partnerOrgId],
       );
 
@@ -251,9 +261,9 @@ describe('idempotency of pushes', () => {
       expect(third.body.code).to.equal('PARTIALLY_ACCEPTED');
       expect([await countOf('push_identity'), await countOf('partner_push')]).to.deep.equal([1, 3]);
       const times = await database.store.one<Record<string, string>>(
-        `SELECT kept.accepted_at keptAt, push.accepted_at acceptedAt, kept.expires_at keptUntil
-           FROM push_identity kept JOIN partner_push push ON push.push_id = ?
-          WHERE kept.partner_org_id = ? AND kept.push_id = push.push_id`,
+        `SELECT ${kept.acceptedAt} keptAt, ${pick(push, 'acceptedAt')}, ${kept.expiresAt} keptUntil
+           FROM ${kept} JOIN ${push} ON ${push.pushId} = ?
+          WHERE ${kept.partnerOrgId} = ? AND ${kept.pushId} = ${push.pushId}`,
         [third.body.pushId, partner.partnerOrgId],
       );
       expect(times.keptAt, 'counted from the acceptance that replaced it').to.equal(times.acceptedAt);
@@ -282,7 +292,9 @@ describe('idempotency of pushes', () => {
         const answer = await client.push(body, { identity: 'one' });
         expect([answer.status, answer.body.code]).to.deep.equal([409, 'IDENTITY_RUNNING']);
         expect(Number(answer.headers.get('retry-after'))).to.be.greaterThan(0);
-        await tx.change('DELETE FROM push_identity WHERE partner_org_id = ?', [partner.partnerOrgId]);
+        await tx.change(`DELETE FROM ${PushIdentities} WHERE ${PushIdentities.partnerOrgId} = ?`, [
+          partner.partnerOrgId,
+        ]);
       });
       expect((await client.push(body, { identity: 'one' })).status).to.equal(202);
     });
@@ -313,7 +325,7 @@ describe('idempotency of pushes', () => {
         Array.from({ length: 8 }, (_, at) => client.push(body, { identity: `at-once-${at}` })),
       );
       const rows = await database.store.many<{ accept_no: string }>(
-        'SELECT accept_no FROM partner_push WHERE partner_org_id = ? ORDER BY accept_no',
+        `SELECT ${Pushes.acceptNo} FROM ${Pushes} WHERE ${Pushes.partnerOrgId} = ? ORDER BY ${Pushes.acceptNo}`,
         [partner.partnerOrgId],
       );
       expect(rows.map((row) => row.accept_no)).to.deep.equal(['1', '2', '3', '4', '5', '6', '7', '8']);

@@ -2,10 +2,15 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { expect } from 'chai';
+import { Task } from '../../src/store/entities/engine.ts';
 import type { SqlValue } from '../../src/store/sql.ts';
+import { alias } from '../../src/store/statement.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { type MadePartner, makeBillLock, makePartner } from '../support/factory.ts';
 import { bodyIn, FORMS, type Form, type StationToSend } from '../support/push-formats.ts';
+import { Mappings, PushedRows, Pushes, Tasks } from '../support/tables.ts';
+
+const task = alias(Task, 'task');
 
 const STATIONS = 8_334;
 const MONTHS = 12;
@@ -57,8 +62,10 @@ describe('a push of 100,000 rows', () => {
     for (let from = 0; from < rows.length; from += 1_000) {
       const chunk = rows.slice(from, from + 1_000);
       await database.store.change(
-        `INSERT INTO station_mapping (partner_org_id, partner_station_no, partner_station_id, platform_station_id,
-           project_company_id, project_company_name, active_from_month) VALUES ${chunk.map(() => '(?, ?, ?, ?, ?, ?, ?)').join(', ')}`,
+        `INSERT INTO ${Mappings} (${Mappings.partnerOrgId}, ${Mappings.partnerStationNo},
+                ${Mappings.partnerStationId}, ${Mappings.platformStationId},
+           ${Mappings.projectCompanyId}, ${Mappings.projectCompanyName}, ${Mappings.activeFromMonth})
+         VALUES ${chunk.map(() => '(?, ?, ?, ?, ?, ?, ?)').join(', ')}`,
         chunk.flat(),
       );
     }
@@ -185,19 +192,25 @@ describe('a push of 100,000 rows', () => {
     this.timeout(240_000);
     await firstPush();
     const push = await database.store.one<{ push_id: string }>(
-      'SELECT push_id FROM partner_push WHERE partner_org_id = ?',
+      `SELECT ${Pushes.pushId} FROM ${Pushes} WHERE ${Pushes.partnerOrgId} = ?`,
       [partner.partnerOrgId],
     );
     const tasks = await database.store.one<{ n: string; rows: string; gaps: string }>(
       `SELECT COUNT(*) n, SUM(last_no - first_no + 1) 'rows', SUM(first_no <> previous + 1) gaps FROM (
          SELECT first_no, last_no, COALESCE(LAG(last_no) OVER (ORDER BY first_no), 0) previous FROM (
-           SELECT JSON_EXTRACT(task_data, '$.firstRowNo') + 0 first_no, JSON_EXTRACT(task_data, '$.lastRowNo') + 0 last_no FROM fi_async_task WHERE push_id = ?) ranges) chained`,
+           SELECT JSON_EXTRACT(${Tasks.taskData}, '$.firstRowNo') + 0 first_no,
+              JSON_EXTRACT(${Tasks.taskData}, '$.lastRowNo') + 0 last_no FROM ${Tasks}
+        WHERE ${Tasks.pushId} = ?) ranges) chained`,
       [push.push_id],
     );
     expect([tasks.n, Number(tasks.rows), Number(tasks.gaps)]).to.deep.equal([String(STATIONS), ROWS, 0]);
     const strays = await database.store.one<{ n: string }>(
-      `SELECT COUNT(*) n FROM fi_async_task task JOIN pushed_row sent ON sent.push_id = task.push_id AND sent.row_no = JSON_EXTRACT(task.task_data, '$.firstRowNo') + 0
-        WHERE task.push_id = ? AND sent.partner_station_no <> JSON_UNQUOTE(JSON_EXTRACT(task.task_data, '$.partnerStationNo'))`,
+      `SELECT COUNT(*) n FROM ${task}
+         JOIN ${PushedRows} sent ON sent.${PushedRows.pushId} = ${task.pushId}
+          AND sent.${PushedRows.rowNo} = JSON_EXTRACT(${task.taskData}, '$.firstRowNo') + 0
+        WHERE ${task.pushId} = ?
+          AND sent.${PushedRows.partnerStationNo} <> JSON_UNQUOTE(JSON_EXTRACT(${task.taskData},
+              '$.partnerStationNo'))`,
       [push.push_id],
     );
     expect(strays.n).to.equal('0');

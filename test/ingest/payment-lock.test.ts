@@ -15,6 +15,7 @@ import {
   releaseBillLock,
 } from '../support/factory.ts';
 import { startPartnerApi, stationOf } from '../support/partner-api.ts';
+import { Places } from '../support/tables.ts';
 
 describe('the payment lock check when a push is accepted', () => {
   let database: TestStore;
@@ -53,7 +54,8 @@ describe('the payment lock check when a push is accepted', () => {
       expect(reasons).to.deep.equal([null, 'PAYMENT_LOCKED', null]);
       expect(answer.body.receipts[1].pointer).to.equal('/stations/0/bills/1');
       const [, locked] = await database.store.many(
-        'SELECT place, left_at, reason FROM pushed_row_place WHERE push_id = ? ORDER BY row_no',
+        `SELECT ${Places.place}, ${Places.leftAt}, ${Places.reason} FROM ${Places}
+          WHERE ${Places.pushId} = ? ORDER BY ${Places.rowNo}`,
         [answer.body.pushId],
       );
       expect(locked).to.deep.equal({
@@ -118,7 +120,8 @@ describe('the payment lock check when a push is accepted', () => {
       ]);
       expect(reasons).to.deep.equal(['PAYMENT_CHECK_UNAVAILABLE', null, 'UNKNOWN_STATION']);
       const places = await database.store.many(
-        'SELECT place, left_at FROM pushed_row_place WHERE push_id = ? AND reason = ?',
+        `SELECT ${Places.place}, ${Places.leftAt} FROM ${Places}
+          WHERE ${Places.pushId} = ? AND ${Places.reason} = ?`,
         [answer.body.pushId, 'PAYMENT_CHECK_UNAVAILABLE'],
       );
       expect(places).to.deep.equal([{ place: Place.LOCKED, left_at: funnelStageNumber('unlocked') }]);

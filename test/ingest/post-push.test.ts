@@ -3,10 +3,15 @@
 import { expect } from 'chai';
 import { Place } from '../../src/domain/place.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
+import { PushedRowPlace } from '../../src/store/entities/push.ts';
+import { alias } from '../../src/store/statement.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { type MadePartner, makeCredential, makeMapping, makePartner } from '../support/factory.ts';
 import { type PartnerApi, type PartnerClient, startPartnerApi, stationOf } from '../support/partner-api.ts';
+import { Partners, Places, PushedRows, Pushes } from '../support/tables.ts';
 import { listTasks } from '../support/tasks.ts';
+
+const held = alias(PushedRowPlace, 'held');
 
 describe('POST /api/v1/pushes', () => {
   let database: TestStore;
@@ -31,7 +36,9 @@ describe('POST /api/v1/pushes', () => {
   const station = async (columns = {}) =>
     (await makeMapping(database.store, partner.partnerOrgId, columns)).partnerStationNo;
   const pushes = () =>
-    database.store.many('SELECT push_id FROM partner_push WHERE partner_org_id = ?', [partner.partnerOrgId]);
+    database.store.many(`SELECT ${Pushes.pushId} FROM ${Pushes} WHERE ${Pushes.partnerOrgId} = ?`, [
+      partner.partnerOrgId,
+    ]);
 
   describe('authentication', () => {
     it('ING-1 without a key, or with an unknown or revoked one or another scheme, the response is 401 with instructions', async () => {
@@ -86,8 +93,11 @@ describe('POST /api/v1/pushes', () => {
       expect(answer.body.traceId).to.match(/^[0-9a-f]{32}$/);
       const { pushId } = answer.body;
       const rows = await database.store.many(
-        `SELECT row_no, receipt_index, partner_station_no, bill_year_month, accepted, place, left_at, held.reason, held.rent
-           FROM pushed_row JOIN pushed_row_place held USING (push_id, row_no) WHERE push_id = ? ORDER BY row_no`,
+        `SELECT ${PushedRows.rowNo}, ${PushedRows.receiptIndex}, ${PushedRows.partnerStationNo},
+                ${PushedRows.billYearMonth}, ${PushedRows.accepted}, ${Places.place}, ${Places.leftAt},
+                ${held.reason}, ${held.rent}
+           FROM ${PushedRows} JOIN ${held} USING (${PushedRows.pushId}, ${PushedRows.rowNo})
+          WHERE ${PushedRows.pushId} = ? ORDER BY ${PushedRows.rowNo}`,
         [pushId],
       );
       const row = (
@@ -172,7 +182,8 @@ describe('POST /api/v1/pushes', () => {
       ]);
       for (const receipt of answer.body.receipts) expect(receipt.contentHash).to.match(/^[0-9a-f]{64}$/);
       const places = await database.store.many(
-        'SELECT place, left_at, reason, rent FROM pushed_row_place WHERE push_id = ? ORDER BY row_no',
+        `SELECT ${Places.place}, ${Places.leftAt}, ${Places.reason}, ${Places.rent} FROM ${Places}
+          WHERE ${Places.pushId} = ? ORDER BY ${Places.rowNo}`,
         [answer.body.pushId],
       );
       expect(places.map((row) => Object.values(row))).to.deep.equal([
@@ -325,7 +336,7 @@ describe('POST /api/v1/pushes', () => {
                 freezeAmount: '2',
                 deductionAmount: '3.10',
                 remark: 're?mark',
-                reason: "\\'; DROP TABLE partner_push; --",
+                reason: `'; DROP TABLE ${Pushes}; --`,
                 settlementBatchNo: 'B-1',
                 isSupplement: true,
                 dataVersion: 9007199254740991,
@@ -336,7 +347,7 @@ describe('POST /api/v1/pushes', () => {
         ],
       });
       expect(answer.status).to.equal(202);
-      const row = await database.store.one('SELECT * FROM pushed_row WHERE push_id = ?', [
+      const row = await database.store.one(`SELECT * FROM ${PushedRows} WHERE ${PushedRows.pushId} = ?`, [
         answer.body.pushId,
       ]);
       expect(row).to.include({
@@ -356,7 +367,7 @@ describe('POST /api/v1/pushes', () => {
         freeze_amount: '2.00',
         deduction_amount: '3.10',
         remark: 're?mark',
-        reason: "\\'; DROP TABLE partner_push; --",
+        reason: `'; DROP TABLE ${Pushes}; --`,
         settlement_batch_no: 'B-1',
         is_supplement: 1,
         data_version: '9007199254740991',
@@ -370,7 +381,7 @@ describe('POST /api/v1/pushes', () => {
       for (let at = 0; at < 3; at++) {
         const { body } = await client.push({ stations: [stationOf(no, ['2026-05'])] });
         const row = await database.store.one<{ accept_no: string }>(
-          'SELECT accept_no FROM partner_push WHERE push_id = ?',
+          `SELECT ${Pushes.acceptNo} FROM ${Pushes} WHERE ${Pushes.pushId} = ?`,
           [body.pushId],
         );
         numbers.push(row.accept_no);
@@ -381,10 +392,10 @@ describe('POST /api/v1/pushes', () => {
     it('ING-6 if the last statement fails, nothing of the push is stored, and the response is not 202', async () => {
       const no = await station();
       const setSequence = (value: string) =>
-        database.store.change('UPDATE partner SET accept_seq = ? WHERE partner_org_id = ?', [
-          value,
-          partner.partnerOrgId,
-        ]);
+        database.store.change(
+          `UPDATE ${Partners} SET ${Partners.acceptSeq} = ? WHERE ${Partners.partnerOrgId} = ?`,
+          [value, partner.partnerOrgId],
+        );
       await setSequence('18446744073709551615');
       const answer = await client.push(
         { stations: [stationOf(no, ['2026-05'])] },

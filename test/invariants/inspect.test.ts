@@ -26,6 +26,7 @@ import { openTestStore, type TestStore } from '../support/database.ts';
 import { makeEngine, type TestEngine } from '../support/engine.ts';
 import { insertRow, makeBillLock } from '../support/factory.ts';
 import { until } from '../support/rooftally.ts';
+import { Guards, InspectionFindings, InspectionRuns } from '../support/tables.ts';
 
 const SAID = { en: 'said', zh: '说明' };
 
@@ -76,7 +77,9 @@ describe('inspection: a run', () => {
       ['FINDS', 'FINDINGS', 2],
     ]);
     const kept = await store.many(
-      'SELECT rule_code code, target_type type, target_id id, detail FROM inspection_finding WHERE run_id = ? ORDER BY id',
+      `SELECT ${InspectionFindings.ruleCode} code, ${InspectionFindings.targetType} type,
+              ${InspectionFindings.targetId} id, ${InspectionFindings.detail} FROM ${InspectionFindings}
+        WHERE ${InspectionFindings.runId} = ? ORDER BY id`,
       [runId],
     );
     expect(kept).to.deep.equal([
@@ -90,14 +93,17 @@ describe('inspection: a run', () => {
     await insertRow(store, 'partner', partner);
     const many = FINDINGS_SHOWN_MAX + 7;
     await store.change(
-      `INSERT INTO station_guard (kind, partner_org_id, platform_station_id, partner_station_no)
-       SELECT 2, 0, n.n + 900000, '' FROM (WITH RECURSIVE n (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM n WHERE n < ${many}) SELECT n FROM n) n`,
+      `INSERT INTO ${Guards} (${Guards.kind}, ${Guards.partnerOrgId}, ${Guards.platformStationId},
+              ${Guards.partnerStationNo})
+       SELECT 2, 0, n.n + 900000, ''
+         FROM (WITH RECURSIVE n (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM n WHERE n < ${many}) SELECT n
+         FROM n) n`,
     );
     const guards = rules.find((rule) => rule.code === 'GUARD_WITHOUT_STATION')!;
     const [result] = await runRules(store, [guards]);
     expect(result).to.include({ outcome: 'FINDINGS', findingCount: many });
     expect(result!.findings).to.have.length(FINDINGS_SHOWN_MAX);
-    await store.change('DELETE FROM station_guard');
+    await store.change(`DELETE FROM ${Guards}`);
   });
 
   it('INV-1 an inspection that is stopped has no end and no results', async () => {
@@ -117,9 +123,11 @@ describe('inspection: a run', () => {
   it('INV-1 old inspections are removed with their findings, and the latest are kept', async () => {
     for (const id of ['x', 'y', 'z']) await inspect(store, [finds('FINDS', id)], { trigger: 'SCHEDULE' });
     await removeOldInspections(store, 2);
-    const kept = await store.many<{ id: string }>('SELECT target_id id FROM inspection_finding ORDER BY id');
+    const kept = await store.many<{ id: string }>(
+      `SELECT ${InspectionFindings.targetId} id FROM ${InspectionFindings} ORDER BY id`,
+    );
     expect(kept.map(({ id }) => id)).to.deep.equal(['y', 'z']);
-    const runs = await store.many('SELECT id FROM inspection_run');
+    const runs = await store.many(`SELECT ${InspectionRuns.id} FROM ${InspectionRuns}`);
     expect(runs).to.have.length(2);
   });
 
@@ -139,13 +147,14 @@ describe('inspection: a run', () => {
       expect(run.everythingTime).to.be.a('string');
       return [scope, ...results.map(({ outcome }) => outcome)];
     };
-    await store.change('DELETE FROM inspection_run');
+    await store.change(`DELETE FROM ${InspectionRuns}`);
     expect(await inspectByClock()).to.deep.equal(['EVERYTHING', 'FINDINGS', 'OK']);
     expect(await inspectByClock()).to.deep.equal(['CHANGES', 'FINDINGS', 'OK']);
     faults = [];
     expect(await inspectByClock()).to.deep.equal(['CHANGES', 'OK', 'OK']);
     expect(await inspectByClock()).to.deep.equal(['CHANGES', 'OK', 'OK']);
-    await store.change('UPDATE inspection_run SET started_time = started_time - INTERVAL 1 DAY');
+    await store.change(`UPDATE ${InspectionRuns}
+          SET ${InspectionRuns.startedTime} = ${InspectionRuns.startedTime} - INTERVAL 1 DAY`);
     expect(await inspectByClock()).to.deep.equal(['EVERYTHING', 'OK', 'OK']);
     expect(looks).to.deep.equal(['everything', 'everything', 'everything', 'changes', 'everything']);
   });

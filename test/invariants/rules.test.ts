@@ -8,14 +8,34 @@ import { funnelStageNumber, Place } from '../../src/domain/place.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { rules } from '../../src/invariants/all.ts';
 import { runRules } from '../../src/invariants/run-rules.ts';
+import { BillSnapshot, IncomeDifference } from '../../src/store/entities/difference.ts';
+import { PartnerBill } from '../../src/store/entities/income.ts';
+import { PushedRowPlace } from '../../src/store/entities/push.ts';
 import { readChanges } from '../../src/store/invariants/changes.ts';
+import { alias, pick } from '../../src/store/statement.ts';
 import { kindOf } from '../../src/store/tasks/guards.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
 import { type Columns, insertNumberedRow, insertRow, makeBillLock } from '../support/factory.ts';
 import { makeRoofs, type Roofs } from '../support/roofs.ts';
 import { push, startTestSystem, type TestSystem, untilDone } from '../support/rooftally.ts';
+import {
+  Differences,
+  Guards,
+  Locks,
+  Places,
+  ProjectDifferences,
+  Pushes,
+  Slots,
+  Snapshots,
+  Tasks,
+} from '../support/tables.ts';
 import { changeTasks } from '../support/tasks.ts';
 import { assertVerified } from '../support/verify.ts';
+
+const b = alias(PartnerBill, 'b');
+const d = alias(IncomeDifference, 'd');
+const s = alias(BillSnapshot, 's');
+const w = alias(PushedRowPlace, 'w');
 
 const MONTHS = ['2026-01', '2026-02'];
 const LOCKS = 'fi_resident_income_payment_bill_lock';
@@ -66,15 +86,16 @@ describe('inspection: each rule', () => {
     await untilDone(system.url, roofs.partner.key, pushId);
     await untilDone(system.url, disabled.partner.key, replies[1]!.body.pushId);
     bill = await system.store.one<Travelled>(
-      `SELECT w.push_id pushId, w.row_no rowNo, w.bill_id billId, b.customer_account_id accountId, w.diff_id diffId,
-              d.platform_bill_id platformBillId, d.platform_account_id platformAccountId, s.id snapshotId,
-              d.partner_org_id partnerOrgId, d.station_id platformStationId, d.share_month month,
-              w.account_task_id accountTaskId
-         FROM pushed_row_place w JOIN fi_customer_bill_partner b ON b.id = w.bill_id
-         JOIN fi_monthly_income_difference d ON d.id = w.diff_id
-         JOIN fi_resident_income_payment_bill_dimension_snapshot s
-           ON s.partner_org_id = d.partner_org_id AND s.platform_station_id = d.station_id AND s.bill_year_month = d.share_month
-        WHERE w.push_id = ? ORDER BY w.row_no LIMIT 1`,
+      `SELECT ${pick(w, 'pushId', 'rowNo', 'billId')}, ${b.customerAccountId} accountId, ${pick(w, 'diffId')},
+              ${pick(d, 'platformBillId', 'platformAccountId')}, ${s.id} snapshotId,
+              ${pick(d, 'partnerOrgId')}, ${d.stationId} platformStationId, ${d.shareMonth} month,
+              ${pick(w, 'accountTaskId')}
+         FROM ${w} JOIN ${b} ON ${b.id} = ${w.billId}
+         JOIN ${d} ON ${d.id} = ${w.diffId}
+         JOIN ${s}
+           ON ${s.partnerOrgId} = ${d.partnerOrgId} AND ${s.platformStationId} = ${d.stationId}
+          AND ${s.billYearMonth} = ${d.shareMonth}
+        WHERE ${w.pushId} = ? ORDER BY ${w.rowNo} LIMIT 1`,
       [pushId],
     );
   });
@@ -123,9 +144,10 @@ describe('inspection: each rule', () => {
     tx.changeExactly(
       1,
       'moving a row',
-      `UPDATE pushed_row_place SET ${Object.keys(columns)
+      `UPDATE ${Places} SET ${Object.keys(columns)
         .map((name) => `${name} = ?`)
-        .join(', ')} WHERE push_id = ? AND row_no = ?`,
+        .join(', ')}
+        WHERE ${Places.pushId} = ? AND ${Places.rowNo} = ?`,
       [...Object.values(columns), bill.pushId, bill.rowNo],
     );
   const project = async (tx: Transaction, columns: Columns) => {
@@ -179,7 +201,8 @@ describe('inspection: each rule', () => {
     });
   const submitOf = (tx: Transaction, lockId: string) =>
     tx.one<{ versionId: string; orderId: string }>(
-      `SELECT payment_order_version_id versionId, payment_order_id orderId FROM ${LOCKS} WHERE id = ?`,
+      `SELECT ${Locks.paymentOrderVersionId} versionId, ${Locks.paymentOrderId} orderId FROM ${LOCKS}
+        WHERE ${Locks.id} = ?`,
       [lockId],
     );
   const releaseOf = (tx: Transaction, versionId: string, reason: string, columns: Columns = {}) =>
@@ -252,7 +275,7 @@ describe('inspection: each rule', () => {
           });
           const failed = { status: TaskStatus.FAILED, retry_count: 3, ...timeOf('release') };
           await releaseOf(tx, versionId, 'BUILD_FAILED', failed);
-          await tx.change('UPDATE station_guard SET last_period = 0');
+          await tx.change(`UPDATE ${Guards} SET ${Guards.lastPeriod} = 0`);
         });
         expect(found).to.deep.equal([`LOCK_WITHOUT_SUBMIT ${lockId}`]);
       });
@@ -341,7 +364,7 @@ describe('inspection: each rule', () => {
             const lockId = await lockIt(tx);
             versionId = (await submitOf(tx, lockId)).versionId;
             await change(tx, VERSIONS, versionId, { version_build_status: status });
-            await tx.change('DELETE FROM fi_async_task WHERE task_code LIKE ?', [`RIPPS:${versionId}:%`]);
+            await tx.change(`DELETE FROM ${Tasks} WHERE ${Tasks.taskCode} LIKE ?`, [`RIPPS:${versionId}:%`]);
             if (task !== null) await phaseTask(tx, versionId, phase, task);
           };
         const missed = () => [`SUBMIT_WITHOUT_TASK ${versionId}`];
@@ -671,13 +694,17 @@ describe('inspection: each rule', () => {
 
     it('INV-1 DIF-9 SUMMARY_TOTALS: a monthly summary is found if it is missing or not the sum of its differences', async () => {
       const off = await foundAfter((tx) =>
-        tx.change('UPDATE fi_project_income_difference SET diff_rent = 7 WHERE share_month = ?', [
-          bill.month,
-        ]),
+        tx.change(
+          `UPDATE ${ProjectDifferences} SET ${ProjectDifferences.diffRent} = 7
+            WHERE ${ProjectDifferences.shareMonth} = ?`,
+          [bill.month],
+        ),
       );
       expect(off).to.deep.equal([`SUMMARY_TOTALS 1/${bill.month}`]);
       const gone = await foundAfter((tx) =>
-        tx.change('DELETE FROM fi_project_income_difference WHERE share_month = ?', [bill.month]),
+        tx.change(`DELETE FROM ${ProjectDifferences} WHERE ${ProjectDifferences.shareMonth} = ?`, [
+          bill.month,
+        ]),
       );
       expect(gone).to.deep.equal([`SUMMARY_TOTALS 1/${bill.month}`]);
     });
@@ -818,7 +845,8 @@ describe('inspection: each rule', () => {
     it('INV-1 SNAPSHOT_BEHIND: a snapshot with an older version than its difference is found, unless its task is open', async () => {
       const older = (tx: Transaction) =>
         tx.change(
-          'UPDATE fi_monthly_income_difference SET financial_version = financial_version + 1 WHERE id = ?',
+          `UPDATE ${Differences} SET ${Differences.financialVersion} = ${Differences.financialVersion} + 1
+            WHERE ${Differences.id} = ?`,
           [bill.diffId],
         );
       expect(await foundAfter(older)).to.deep.equal([`SNAPSHOT_BEHIND ${bill.snapshotId}`]);
@@ -881,7 +909,10 @@ describe('inspection: each rule', () => {
     it('INV-1 TASK_STUCK: a task that has waited for a busy station for minutes is found, but not after seconds', async () => {
       const plant = (ago: string) => async (tx: Transaction) => {
         const id = await makeTask(tx, STUCK);
-        await tx.change(`UPDATE fi_async_task SET busy_since = NOW(3) - INTERVAL ${ago} WHERE id = ?`, [id]);
+        await tx.change(
+          `UPDATE ${Tasks} SET ${Tasks.busySince} = NOW(3) - INTERVAL ${ago} WHERE ${Tasks.id} = ?`,
+          [id],
+        );
       };
       expect(await foundAfter(plant('6 MINUTE'))).to.deep.equal(['TASK_STUCK TEST:session-cleanup:stuck']);
       expect(await foundAfter(plant('20 SECOND'))).to.deep.equal([]);
@@ -896,7 +927,9 @@ describe('inspection: each rule', () => {
           holder: 'gone',
           fence: '3',
         });
-        await tx.change(`UPDATE stage_slot SET lease_end = NOW(3) - INTERVAL ${ago} WHERE slot_no = 9`);
+        await tx.change(
+          `UPDATE ${Slots} SET ${Slots.leaseEnd} = NOW(3) - INTERVAL ${ago} WHERE ${Slots.slotNo} = 9`,
+        );
       };
       expect(await foundAfter(plant('2 MINUTE'))).to.deep.equal(['SLOT_WITHOUT_OWNER session-cleanup:0:9']);
       expect(await foundAfter(plant('5 SECOND'))).to.deep.equal([]);
@@ -986,16 +1019,17 @@ describe('inspection: each rule', () => {
 
     it('INV-1 PLACE_DOES_NOT_FIT: a row that is CURRENT without a snapshot is found', async () => {
       const found = await foundAfter((tx) =>
-        tx.change('DELETE FROM fi_resident_income_payment_bill_dimension_snapshot WHERE id = ?', [
-          bill.snapshotId,
-        ]),
+        tx.change(`DELETE FROM ${Snapshots} WHERE ${Snapshots.id} = ?`, [bill.snapshotId]),
       );
       expect(found).to.deep.equal([`PLACE_DOES_NOT_FIT ${bill.pushId}/${bill.rowNo}`]);
     });
 
     it('INV-1 COVERAGE_CONSERVED: a pushed row without a place is found, because the totals of its push do not match', async () => {
       const found = await foundAfter((tx) =>
-        tx.change('DELETE FROM pushed_row_place WHERE push_id = ? AND row_no = ?', [bill.pushId, bill.rowNo]),
+        tx.change(`DELETE FROM ${Places} WHERE ${Places.pushId} = ? AND ${Places.rowNo} = ?`, [
+          bill.pushId,
+          bill.rowNo,
+        ]),
       );
       expect(found).to.deep.equal([
         `COVERAGE_CONSERVED ${bill.pushId}/${bill.rowNo}`,
@@ -1017,7 +1051,7 @@ describe('inspection: each rule', () => {
           tx.changeExactly(
             1,
             'miscounting',
-            `UPDATE partner_push SET ${column} = ${column} + 1 WHERE push_id = ?`,
+            `UPDATE ${Pushes} SET ${column} = ${column} + 1 WHERE ${Pushes.pushId} = ?`,
             [pushId],
           ),
         );

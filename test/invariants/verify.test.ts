@@ -10,6 +10,7 @@ import type { RuleResult } from '../../src/domain/inspection.ts';
 import { rules } from '../../src/invariants/all.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { makeBillLock } from '../support/factory.ts';
+import { Guards, InspectionRuns, Locks } from '../support/tables.ts';
 
 const MAIN = fileURLToPath(new URL('../../src/cli/main.ts', import.meta.url));
 
@@ -39,7 +40,9 @@ describe('inspection: rooftally verify', () => {
     expect(output.trim().split('\n').at(-1)).to.equal(`VERIFIED: ${rules.length} rules, no findings`);
     for (const rule of rules) expect(output).to.match(new RegExp(`OK +${rule.code} `));
     expect(code).to.equal(0);
-    expect(await testStore.store.many('SELECT id FROM inspection_run')).to.deep.equal([]);
+    expect(await testStore.store.many(`SELECT ${InspectionRuns.id} FROM ${InspectionRuns}`)).to.deep.equal(
+      [],
+    );
   });
 
   it('INV-1 the exit code is 1 if a rule has findings; the output shows the finding, why it matters and what to do', async () => {
@@ -60,11 +63,11 @@ describe('inspection: rooftally verify', () => {
     expect(
       told.results.filter(({ outcome }) => outcome !== 'OK').map(({ code: rule }) => rule),
     ).to.deep.equal(['LOCK_WITHOUT_SUBMIT']);
-    await testStore.store.change('DELETE FROM fi_resident_income_payment_bill_lock');
+    await testStore.store.change(`DELETE FROM ${Locks}`);
   });
 
   it('INV-1 the exit code is 1 if a rule could not be checked, even without findings', async () => {
-    await testStore.store.change('RENAME TABLE station_guard TO station_guard_away');
+    await testStore.store.change(`RENAME TABLE ${Guards} TO station_guard_away`);
     const { code, output } = await verify(testStore.databaseUrl);
     await testStore.store.change('RENAME TABLE station_guard_away TO station_guard');
     expect(code).to.equal(1);

@@ -13,6 +13,7 @@ import {
   type SubmitParts,
 } from '../support/payment-factory.ts';
 import { accept, forgetTasks } from '../support/release-world.ts';
+import { OperationLogs, Orders, Sessions, Versions } from '../support/tables.ts';
 import { changeTasks, countTasks, getTask } from '../support/tasks.ts';
 
 describe('lock release: requests', () => {
@@ -23,13 +24,15 @@ describe('lock release: requests', () => {
   after(() => testStore.drop());
   beforeEach(async () => {
     await forgetTasks(testStore.store);
-    await testStore.store.change('DELETE FROM fi_resident_income_payment_async_operation_log');
+    await testStore.store.change(`DELETE FROM ${OperationLogs}`);
   });
 
   const audits = () =>
     testStore.store.many<{ detail: { reused: boolean; note: string | null } } & Record<string, unknown>>(
-      `SELECT operation, target_type targetType, target_id targetId, from_status fromStatus, to_status toStatus, detail
-         FROM fi_resident_income_payment_async_operation_log ORDER BY id`,
+      `SELECT ${OperationLogs.operation}, ${OperationLogs.targetType} targetType,
+              ${OperationLogs.targetId} targetId, ${OperationLogs.fromStatus} fromStatus,
+              ${OperationLogs.toStatus} toStatus, ${OperationLogs.detail}
+         FROM ${OperationLogs} ORDER BY ${OperationLogs.id}`,
     );
   const taskCount = () => countTasks(testStore.store);
 
@@ -91,10 +94,12 @@ describe('lock release: requests', () => {
     const request = { paymentOrderVersionId: versionId, lockReleaseReason: 'INVALID_REVISE_SESSION' };
     const code = await accept(store, request);
     await store.change(
-      "UPDATE fi_resident_income_payment_order_version SET version_build_status = 'CANCELLED' WHERE id = ?",
+      `UPDATE ${Versions} SET ${Versions.versionBuildStatus} = 'CANCELLED' WHERE ${Versions.id} = ?`,
       [versionId],
     );
-    await store.change('UPDATE selection_session SET active_submit_id = NULL WHERE id = ?', [sessionId]);
+    await store.change(`UPDATE ${Sessions} SET ${Sessions.activeSubmitId} = NULL WHERE ${Sessions.id} = ?`, [
+      sessionId,
+    ]);
     expect(await accept(store, request)).to.equal(code);
   });
 
@@ -266,8 +271,8 @@ describe('lock release: requests', () => {
       it(`LCK-3 ${reason} is refused for the later version, because its locks are in use`, async () => {
         const { orderId } = await makeOvertaken(testStore.store, 'DONE');
         const { versionId } = await testStore.store.one<{ versionId: string }>(
-          `SELECT id versionId FROM fi_resident_income_payment_order_version
-            WHERE payment_order_id = ? AND target_data_version = 2`,
+          `SELECT ${Versions.id} versionId FROM ${Versions}
+            WHERE ${Versions.paymentOrderId} = ? AND ${Versions.targetDataVersion} = 2`,
           [orderId],
         );
         expect(await refusal(accept(testStore.store, requestOf(reason, versionId)))).to.equal(
@@ -319,10 +324,9 @@ describe('lock release: requests', () => {
       const { store } = testStore;
       const first = await makeSubmit(store);
       expect(await refusal(accept(store, invalidRevise(first.versionId)))).to.equal('RELEASE_NOT_IMPLIED');
-      await store.change(
-        'UPDATE fi_resident_income_payment_order SET current_publish_version = 2 WHERE id = ?',
-        [first.orderId],
-      );
+      await store.change(`UPDATE ${Orders} SET ${Orders.currentPublishVersion} = 2 WHERE ${Orders.id} = ?`, [
+        first.orderId,
+      ]);
       expect(await refusal(accept(store, invalidRevise(first.versionId)))).to.equal('RELEASE_NOT_IMPLIED');
     });
   });

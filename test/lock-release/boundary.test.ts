@@ -24,6 +24,7 @@ import {
   readSession,
 } from '../support/payment-factory.ts';
 import { forgetTasks, makeRelease, makeReleaseSlots, makeWorker } from '../support/release-world.ts';
+import { Batches, Orders, Sessions, Versions } from '../support/tables.ts';
 import { changeTasks } from '../support/tasks.ts';
 
 const FAILURES: LockReleaseReason[] = [
@@ -91,14 +92,13 @@ describe('lock release: published versions', () => {
     const publishNow = async (tx: Transaction, submit: MadeSubmit, how: keyof typeof PUBLISHED) => {
       if (how === 'the version says PUBLISHED')
         await tx.change(
-          "UPDATE fi_resident_income_payment_order_version SET version_build_status = 'PUBLISHED' WHERE id = ?",
+          `UPDATE ${Versions} SET ${Versions.versionBuildStatus} = 'PUBLISHED' WHERE ${Versions.id} = ?`,
           [submit.versionId],
         );
       else
-        await tx.change(
-          'UPDATE fi_resident_income_payment_order SET current_publish_version = 1 WHERE id = ?',
-          [submit.orderId],
-        );
+        await tx.change(`UPDATE ${Orders} SET ${Orders.currentPublishVersion} = 1 WHERE ${Orders.id} = ?`, [
+          submit.orderId,
+        ]);
     };
 
     const contextOf = async (tx: Transaction, code: string) => {
@@ -121,8 +121,9 @@ describe('lock release: published versions', () => {
           running_attempt: 1,
         });
         await store.change(
-          `UPDATE selection_submit_batch SET batch_status = 'RUNNING', owner_task_id = ?, owner_attempt = 1
-            WHERE payment_order_version_id = ? AND batch_phase = 'LOCK_RELEASE'`,
+          `UPDATE ${Batches}
+              SET ${Batches.batchStatus} = 'RUNNING', ${Batches.ownerTaskId} = ?, ${Batches.ownerAttempt} = 1
+            WHERE ${Batches.paymentOrderVersionId} = ? AND ${Batches.batchPhase} = 'LOCK_RELEASE'`,
           [(await readTask(store, owner)).id, submit.versionId],
         );
         await store.transaction('test', (tx) => publishNow(tx, submit, how));
@@ -162,7 +163,7 @@ describe('lock release: published versions', () => {
     it('LCK-13 the UPDATE statement also requires that the order is not deleted', async () => {
       const { store } = testStore;
       const { submit, ids, code } = await readBeforePublishing();
-      await store.change('UPDATE fi_resident_income_payment_order SET deleted = 1 WHERE id = ?', [
+      await store.change(`UPDATE ${Orders} SET ${Orders.deleted} = 1 WHERE ${Orders.id} = ?`, [
         submit.orderId,
       ]);
       const released = await store.transaction('test', async (tx) => {
@@ -199,7 +200,7 @@ describe('lock release: published versions', () => {
     await makeWorker(store, { limits: { sliceMs: 0 } }).work();
     expect((await readTask(store, code)).result).to.deep.include({ releasedCount: 2 });
     await store.change(
-      "UPDATE fi_resident_income_payment_order_version SET version_build_status = 'PUBLISHED' WHERE id = ?",
+      `UPDATE ${Versions} SET ${Versions.versionBuildStatus} = 'PUBLISHED' WHERE ${Versions.id} = ?`,
       [submit.versionId],
     );
     await makeWorker(store).work();
@@ -215,13 +216,13 @@ describe('lock release: published versions', () => {
     const publishRevise = (submit: MadeSubmit, pointer: string, versionBuildStatus = 'PUBLISHED') =>
       testStore.store.transaction('test', async (tx) => {
         await tx.change(
-          'UPDATE fi_resident_income_payment_order_version SET version_build_status = ? WHERE id = ?',
+          `UPDATE ${Versions} SET ${Versions.versionBuildStatus} = ? WHERE ${Versions.id} = ?`,
           [versionBuildStatus, submit.versionId],
         );
-        await tx.change(
-          'UPDATE fi_resident_income_payment_order SET current_publish_version = ? WHERE id = ?',
-          [pointer, submit.orderId],
-        );
+        await tx.change(`UPDATE ${Orders} SET ${Orders.currentPublishVersion} = ? WHERE ${Orders.id} = ?`, [
+          pointer,
+          submit.orderId,
+        ]);
       });
 
     for (const reason of FAILURES) {
@@ -244,7 +245,7 @@ describe('lock release: published versions', () => {
             stateVersion: 8,
           });
           const { pointer } = await store.one<{ pointer: string }>(
-            'SELECT current_publish_version pointer FROM fi_resident_income_payment_order WHERE id = ?',
+            `SELECT ${Orders.currentPublishVersion} pointer FROM ${Orders} WHERE ${Orders.id} = ?`,
             [submit.orderId],
           );
           expect(pointer).to.equal('2');
@@ -273,12 +274,14 @@ describe('lock release: published versions', () => {
       const submit = await makeRevise(store);
       await publishRevise(submit, '2');
       await store.change(
-        "UPDATE selection_session SET heartbeat_time = '2026-01-01', update_time = '2026-01-01'",
+        `UPDATE ${Sessions}
+            SET ${Sessions.heartbeatTime} = '2026-01-01', ${Sessions.updateTime} = '2026-01-01'`,
       );
       await makeRelease(store, submit, 'BUILD_FAILED');
       await makeWorker(store).work();
       const now = await store.one(
-        `SELECT heartbeat_time > '2026-01-02' beats, update_time > '2026-01-02' touched FROM selection_session WHERE id = ?`,
+        `SELECT ${Sessions.heartbeatTime} > '2026-01-02' beats, ${Sessions.updateTime} > '2026-01-02' touched
+           FROM ${Sessions} WHERE ${Sessions.id} = ?`,
         [submit.sessionId],
       );
       expect(now).to.deep.equal({ beats: '1', touched: '1' });

@@ -13,6 +13,7 @@ import {
   versionStatus,
 } from '../support/payment-factory.ts';
 import { forgetTasks, makeRelease, makeReleaseSlots, makeWorker } from '../support/release-world.ts';
+import { Batches, Versions } from '../support/tables.ts';
 
 describe('lock release: cancelling an invalid revision', () => {
   let testStore: TestStore;
@@ -48,7 +49,8 @@ describe('lock release: cancelling an invalid revision', () => {
     const { store } = testStore;
     const { submit, ids, code } = await release({ session: { state_version: 4 } });
     await store.change(
-      "UPDATE selection_submit_batch SET batch_status = 'DONE' WHERE payment_order_version_id = ? AND batch_phase = 'BUILD'",
+      `UPDATE ${Batches} SET ${Batches.batchStatus} = 'DONE'
+        WHERE ${Batches.paymentOrderVersionId} = ? AND ${Batches.batchPhase} = 'BUILD'`,
       [submit.versionId],
     );
     const worker = makeWorker(store);
@@ -60,8 +62,9 @@ describe('lock release: cancelling an invalid revision', () => {
     for (const phase of phases) batches.push((await readBatch(store, submit.versionId, phase)).status);
     expect(batches).to.deep.equal(['DONE', 'CANCELLED', 'CANCELLED', 'CANCELLED', 'DONE']);
     const version = await store.one(
-      `SELECT version_build_status status, failure_code code, failure_phase phase
-         FROM fi_resident_income_payment_order_version WHERE id = ?`,
+      `SELECT ${Versions.versionBuildStatus} status, ${Versions.failureCode} code,
+              ${Versions.failurePhase} phase
+         FROM ${Versions} WHERE ${Versions.id} = ?`,
       [submit.versionId],
     );
     expect(version).to.deep.equal({

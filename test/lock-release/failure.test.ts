@@ -1,6 +1,13 @@
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/task-status.ts';
-import { verbatim } from '../../src/store/statement.ts';
+import { Task } from '../../src/store/entities/engine.ts';
+import {
+  PaymentOrderTable,
+  PaymentOrderVersionTable,
+  SelectionSessionTable,
+  SubmitBatchTable,
+} from '../../src/store/entities/payment.ts';
+import { alias, verbatim } from '../../src/store/statement.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { dueInMs, readTask, statusOf } from '../support/engine.ts';
 import { insertNumberedRow } from '../support/factory.ts';
@@ -20,7 +27,14 @@ import {
   makeWorker,
   type ReleaseWorker,
 } from '../support/release-world.ts';
+import { Batches, Locks, Sessions, Tasks, Versions } from '../support/tables.ts';
 import { changeTasks, makeTasksDue } from '../support/tasks.ts';
+
+const b = alias(SubmitBatchTable, 'b');
+const o = alias(PaymentOrderTable, 'o');
+const s = alias(SelectionSessionTable, 's');
+const t = alias(Task, 't');
+const v = alias(PaymentOrderVersionTable, 'v');
 
 const MINUTE_MS = 60_000;
 
@@ -38,7 +52,7 @@ describe('lock release: failures', () => {
     changeTasks(testStore.store, { taskCode: code }, { manuallyDue: 1, nextExecuteTime: verbatim('NOW(3)') });
   const cancelBatch = (versionId: string) =>
     testStore.store.change(
-      "UPDATE selection_submit_batch SET batch_status = 'CANCELLED' WHERE payment_order_version_id = ?",
+      `UPDATE ${Batches} SET ${Batches.batchStatus} = 'CANCELLED' WHERE ${Batches.paymentOrderVersionId} = ?`,
       [versionId],
     );
 
@@ -75,7 +89,7 @@ describe('lock release: failures', () => {
     expect(await dueInMs(store, code)).to.be.closeTo(25 * MINUTE_MS, 5_000);
 
     await store.change(
-      "UPDATE selection_submit_batch SET batch_status = 'INIT' WHERE payment_order_version_id = ?",
+      `UPDATE ${Batches} SET ${Batches.batchStatus} = 'INIT' WHERE ${Batches.paymentOrderVersionId} = ?`,
       [submit.versionId],
     );
     await byHand(code);
@@ -121,24 +135,25 @@ describe('lock release: failures', () => {
 
     const failing = await makeSubmit(store);
     await makeRelease(store, failing, 'BUILD_FAILED');
-    await store.change('DELETE FROM selection_session WHERE id = ?', [failing.sessionId]);
+    await store.change(`DELETE FROM ${Sessions} WHERE ${Sessions.id} = ?`, [failing.sessionId]);
     await makeWorker(store).work();
     const retry = await store.one(
-      `SELECT batch_status status, retry_count retries, next_retry_time next FROM selection_submit_batch
-        WHERE payment_order_version_id = ? AND batch_phase = 'LOCK_RELEASE'`,
+      `SELECT ${Batches.batchStatus} status, ${Batches.retryCount} retries, ${Batches.nextRetryTime} next
+         FROM ${Batches}
+        WHERE ${Batches.paymentOrderVersionId} = ? AND ${Batches.batchPhase} = 'LOCK_RELEASE'`,
       [failing.versionId],
     );
     expect(retry).to.deep.equal({ status: 'FAILED', retries: 1, next: null });
   });
 
   const missing: Record<string, string> = {
-    version: 'DELETE FROM fi_resident_income_payment_order_version WHERE id = ?',
-    order: `DELETE o FROM fi_resident_income_payment_order o
-              JOIN fi_resident_income_payment_order_version v ON v.payment_order_id = o.id WHERE v.id = ?`,
-    session: `DELETE s FROM selection_session s
-                JOIN fi_resident_income_payment_order_version v ON v.session_id = s.id WHERE v.id = ?`,
-    batch:
-      "DELETE FROM selection_submit_batch WHERE payment_order_version_id = ? AND batch_phase = 'LOCK_RELEASE'",
+    version: `DELETE FROM ${Versions} WHERE ${Versions.id} = ?`,
+    order: `DELETE o FROM ${o}
+              JOIN ${v} ON ${v.paymentOrderId} = ${o.id} WHERE ${v.id} = ?`,
+    session: `DELETE s FROM ${s}
+                JOIN ${v} ON ${v.sessionId} = ${s.id} WHERE ${v.id} = ?`,
+    batch: `DELETE FROM ${Batches}
+        WHERE ${Batches.paymentOrderVersionId} = ? AND ${Batches.batchPhase} = 'LOCK_RELEASE'`,
   };
   for (const [what, statement] of Object.entries(missing)) {
     it(`LCK-12 if the ${what} is missing, the release fails and creates nothing`, async () => {
@@ -170,8 +185,9 @@ describe('lock release: failures', () => {
     await makeRelease(store, submit, 'BUILD_FAILED');
     await makeWorker(store).work();
     const batches = await store.many(
-      `SELECT batch_no, batch_status, processed_count FROM selection_submit_batch
-        WHERE payment_order_version_id = ? AND batch_phase = 'LOCK_RELEASE' ORDER BY batch_no`,
+      `SELECT ${Batches.batchNo}, ${Batches.batchStatus}, ${Batches.processedCount} FROM ${Batches}
+        WHERE ${Batches.paymentOrderVersionId} = ? AND ${Batches.batchPhase} = 'LOCK_RELEASE'
+        ORDER BY ${Batches.batchNo}`,
       [submit.versionId],
     );
     expect(batches).to.deep.equal([
@@ -256,16 +272,12 @@ describe('lock release: failures', () => {
     const { store } = testStore;
     const submit = await makeSubmit(store, { batch: { batch_size: 2 } });
     const [behind, ...ids] = await makeLocks(store, submit, 3);
-    await store.change(
-      `UPDATE fi_resident_income_payment_bill_lock SET lock_status = 'ACTIVE' WHERE id = ?`,
-      [behind!],
-    );
+    await store.change(`UPDATE ${Locks} SET ${Locks.lockStatus} = 'ACTIVE' WHERE ${Locks.id} = ?`, [behind!]);
     const code = await makeRelease(store, submit, 'BUILD_FAILED');
     await makeWorker(store, { limits: { sliceMs: 0 } }).work();
-    await store.change(
-      `UPDATE fi_resident_income_payment_bill_lock SET lock_status = 'RESERVED' WHERE id = ?`,
-      [behind!],
-    );
+    await store.change(`UPDATE ${Locks} SET ${Locks.lockStatus} = 'RESERVED' WHERE ${Locks.id} = ?`, [
+      behind!,
+    ]);
     await makeWorker(store).work();
     expect(await readTask(store, code)).to.deep.include({
       status: TaskStatus.FAILED,
@@ -291,8 +303,9 @@ describe('lock release: failures', () => {
     const ids = await makeLocks(store, submit, 3);
     const code = await makeRelease(store, submit, 'BUILD_FAILED');
     await store.change(
-      `CREATE TRIGGER refuse_one BEFORE UPDATE ON fi_resident_income_payment_bill_lock FOR EACH ROW
-         BEGIN IF NEW.id = ${ids[1]} THEN SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = 'this one breaks'; END IF; END`,
+      `CREATE TRIGGER refuse_one BEFORE UPDATE ON ${Locks} FOR EACH ROW
+         BEGIN IF NEW.${Locks.id} = ${ids[1]} THEN SIGNAL SQLSTATE '45000'
+          SET MESSAGE_TEXT = 'this one breaks'; END IF; END`,
     );
     try {
       await makeWorker(store).work();
@@ -340,8 +353,8 @@ describe('lock release: failures', () => {
     const refusing = async (code: string, condition: string, work: () => Promise<unknown>) => {
       const { store } = testStore;
       await store.change(
-        `CREATE TRIGGER refuse_task BEFORE UPDATE ON fi_async_task FOR EACH ROW
-           BEGIN IF NEW.task_code = '${code}' AND ${condition} THEN
+        `CREATE TRIGGER refuse_task BEFORE UPDATE ON ${Tasks} FOR EACH ROW
+           BEGIN IF NEW.${Tasks.taskCode} = '${code}' AND ${condition} THEN
              SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = 'this task breaks'; END IF; END`,
       );
       try {
@@ -389,8 +402,8 @@ describe('lock release: failures', () => {
       const { store } = testStore;
       const [first, broken, last] = await makeThree();
       await store.change(
-        `DELETE b FROM selection_submit_batch b JOIN fi_async_task t
-           ON t.task_code = ? AND t.task_data->>'$.paymentOrderVersionId' = b.payment_order_version_id`,
+        `DELETE b FROM ${b} JOIN ${t}
+           ON ${t.taskCode} = ? AND ${t.taskData}->>'$.paymentOrderVersionId' = ${b.paymentOrderVersionId}`,
         [broken],
       );
       const worker = makeWorker(store);
@@ -442,8 +455,9 @@ describe('lock release: failures', () => {
       const { submit, ids } = await makeDone(2);
       const code = await makeRelease(store, submit, 'COMPENSATION_RELEASE');
       await store.change(
-        `CREATE TRIGGER refuse_one BEFORE UPDATE ON fi_resident_income_payment_bill_lock FOR EACH ROW
-           BEGIN IF NEW.id = ${ids[1]} THEN SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = 'this one breaks'; END IF; END`,
+        `CREATE TRIGGER refuse_one BEFORE UPDATE ON ${Locks} FOR EACH ROW
+           BEGIN IF NEW.${Locks.id} = ${ids[1]} THEN SIGNAL SQLSTATE '45000'
+            SET MESSAGE_TEXT = 'this one breaks'; END IF; END`,
       );
       try {
         await makeWorker(store).work();

@@ -29,6 +29,7 @@ import {
 } from '../support/payment-factory.ts';
 import { forgetTasks, makeRelease, makeReleaseSlots, makeWorker } from '../support/release-world.ts';
 import { ScriptedStore } from '../support/scripted-store.ts';
+import { Locks, Sessions, Tasks, Versions } from '../support/tables.ts';
 import { changeTasks, makeTasksDue } from '../support/tasks.ts';
 
 /** Long enough to begin work within it on a machine that is busy; the test waits for it to run out. */
@@ -106,17 +107,17 @@ describe('lock release: two transactions at the same time', () => {
       // The last lock is held elsewhere, so that the release stands still in its UPDATE, with the version row in hand.
       const held = await holdRows(
         await testStore.openAnother(),
-        'SELECT id FROM fi_resident_income_payment_bill_lock WHERE id = ? FOR UPDATE',
+        `SELECT ${Locks.id} FROM ${Locks} WHERE ${Locks.id} = ? FOR UPDATE`,
         [ids[2]!],
       );
       const turn = makeWorker(store).work();
       await untilWaiting(store);
       const publishing = other.transaction('test', async (tx) => {
-        await tx.one('SELECT id FROM fi_resident_income_payment_order_version WHERE id = ? FOR UPDATE', [
+        await tx.one(`SELECT ${Versions.id} FROM ${Versions} WHERE ${Versions.id} = ? FOR UPDATE`, [
           submit.versionId,
         ]);
         const { live } = await tx.one<{ live: string }>(
-          `SELECT COUNT(*) live FROM fi_resident_income_payment_bill_lock WHERE id IN (?) AND lock_status = 'RESERVED'`,
+          `SELECT COUNT(*) live FROM ${Locks} WHERE ${Locks.id} IN (?) AND ${Locks.lockStatus} = 'RESERVED'`,
           [ids],
         );
         return Number(live) === ids.length ? publish(tx, submit) : false;
@@ -167,9 +168,12 @@ describe('lock release: two transactions at the same time', () => {
 
   describe('a lock that changes after it was read', () => {
     for (const [what, change] of [
-      ['is released by another', "lock_status = 'RELEASED', release_reason = 'SUBMIT_CANCEL'"],
-      ['becomes ACTIVE', "lock_status = 'ACTIVE'"],
-      ['becomes another session’s', 'session_id = 900002'],
+      [
+        'is released by another',
+        `${Locks.lockStatus} = 'RELEASED', ${Locks.releaseReason} = 'SUBMIT_CANCEL'`,
+      ],
+      ['becomes ACTIVE', `${Locks.lockStatus} = 'ACTIVE'`],
+      ['becomes another session’s', `${Locks.sessionId} = 900002`],
     ] as const)
       it(`LCK-16 a lock that ${what} is not changed and not counted`, async () => {
         const { store } = testStore;
@@ -177,14 +181,12 @@ describe('lock release: two transactions at the same time', () => {
         const ids = await makeLocks(store, submit, 3);
         const code = await makeRelease(store, submit, 'BUILD_FAILED');
         // The page is read without locks and names it; the UPDATE waits for it, and looks again.
-        const changing = await holdRows(
-          other,
-          `UPDATE fi_resident_income_payment_bill_lock SET ${change} WHERE id = ?`,
-          [ids[1]!],
-        );
+        const changing = await holdRows(other, `UPDATE ${Locks} SET ${change} WHERE ${Locks.id} = ?`, [
+          ids[1]!,
+        ]);
         const turn = makeWorker(store).work();
         await untilWaiting(store);
-        const before = 'SELECT * FROM fi_resident_income_payment_bill_lock WHERE id = ?';
+        const before = `SELECT * FROM ${Locks} WHERE ${Locks.id} = ?`;
         await changing.release();
         const changed = await other.one(before, [ids[1]!]);
         await turn;
@@ -237,11 +239,11 @@ describe('lock release: two transactions at the same time', () => {
     });
 
     for (const [what, change] of [
-      ['under another attempt', 'running_attempt = running_attempt + 1'],
+      ['under another attempt', `${Tasks.runningAttempt} = ${Tasks.runningAttempt} + 1`],
       ['ended', `status = ${TaskStatus.SUCCESS}`],
       ['in the hands of another worker', "worker = 'heir'"],
-      ['in another slot', 'slot_no = slot_no + 1'],
-      ['under a later holder of the slot', 'slot_fence = slot_fence + 1'],
+      ['in another slot', `${Tasks.slotNo} = ${Tasks.slotNo} + 1`],
+      ['under a later holder of the slot', `${Tasks.slotFence} = ${Tasks.slotFence} + 1`],
     ] as const)
       it(`LCK-10 if a task is ${what} between two groups, the first worker writes nothing, although it holds the slot`, async () => {
         const { store } = testStore;
@@ -252,7 +254,7 @@ describe('lock release: two transactions at the same time', () => {
         const worker = makeWorker(scripted);
         scripted.beforeBegin = async (transaction) => {
           if (transaction === 3)
-            await store.change(`UPDATE fi_async_task SET ${change} WHERE task_code = ?`, [code]);
+            await store.change(`UPDATE ${Tasks} SET ${change} WHERE ${Tasks.taskCode} = ?`, [code]);
         };
         expect(await worker.work()).to.equal('FENCED');
         expect(worker.observed.of('fenced')).to.deep.equal([['lock-release']]);
@@ -274,9 +276,9 @@ describe('lock release: two transactions at the same time', () => {
       scripted.beforeBegin = async (transaction) => {
         // Its second batch breaks; what comes then is to write that down.
         if (transaction === 3)
-          await store.change('DELETE FROM selection_session WHERE id = ?', [submit.sessionId]);
+          await store.change(`DELETE FROM ${Sessions} WHERE ${Sessions.id} = ?`, [submit.sessionId]);
         if (transaction === 4)
-          await changeTasks(store, { taskCode: code }, { slotFence: verbatim('slot_fence + 1') });
+          await changeTasks(store, { taskCode: code }, { slotFence: verbatim(`${Tasks.slotFence} + 1`) });
       };
       expect(await worker.work()).to.equal('FENCED');
       expect(await readTask(store, code)).to.deep.include({
@@ -308,7 +310,7 @@ describe('lock release: two transactions at the same time', () => {
       };
       const held = await holdRows(
         other,
-        'SELECT id FROM fi_resident_income_payment_bill_lock WHERE id = ? FOR UPDATE',
+        `SELECT ${Locks.id} FROM ${Locks} WHERE ${Locks.id} = ? FOR UPDATE`,
         [ids[0]!],
       );
       const slowTurn = slow.work();

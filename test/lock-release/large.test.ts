@@ -6,6 +6,7 @@ import { noteFigure } from '../support/figures.ts';
 import { FULL_RUN, sizeOf } from '../support/full-run.ts';
 import { makeLocks, makeSubmit, PAYMENT_PARTNER, readBatch } from '../support/payment-factory.ts';
 import { makeRelease, makeReleaseSlots, makeWorker, type ReleaseWorker } from '../support/release-world.ts';
+import { Locks } from '../support/tables.ts';
 
 const BATCHES = 200;
 const BATCH_SIZE = sizeOf({ short: 100, full: 1_000 });
@@ -67,8 +68,9 @@ describe('lock release: many locks of one submit', function () {
     expect(Number(rowsRead) / LOCKS, 'how often each lock was read').to.be.within(1, READS_PER_LOCK_MAX);
     // Each batch is one statement, so its rows carry one time, and no time more rows than a batch has.
     const { most } = await store.one<{ most: string }>(
-      `SELECT MAX(locks) most FROM (SELECT COUNT(*) locks FROM fi_resident_income_payment_bill_lock
-         WHERE payment_order_id = ? AND lock_status = 'RELEASED' GROUP BY release_time) per_statement`,
+      `SELECT MAX(locks) most FROM (SELECT COUNT(*) locks FROM ${Locks}
+         WHERE ${Locks.paymentOrderId} = ? AND ${Locks.lockStatus} = 'RELEASED'
+        GROUP BY ${Locks.releaseTime}) per_statement`,
       [submit.orderId],
     );
     expect(Number(most)).to.equal(BATCH_SIZE);

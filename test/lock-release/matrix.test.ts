@@ -1,11 +1,18 @@
 import { expect } from 'chai';
 import { LOCK_RELEASE_REASONS, type LockReleaseReason } from '../../src/domain/lock-release.ts';
+import { Task } from '../../src/store/entities/engine.ts';
+import { SubmitBatchTable } from '../../src/store/entities/payment.ts';
+import { alias } from '../../src/store/statement.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { readTask, statusOf } from '../support/engine.ts';
 import { lockStatuses, makeLocks, makeSubmit, readBatch, readLocks } from '../support/payment-factory.ts';
 import { forgetTasks, makeRelease, makeReleaseSlots, makeWorker } from '../support/release-world.ts';
 import { ScriptedStore } from '../support/scripted-store.ts';
+import { Batches, Locks } from '../support/tables.ts';
 import { changeTasks } from '../support/tasks.ts';
+
+const b = alias(SubmitBatchTable, 'b');
+const t = alias(Task, 't');
 
 /** LCK-15 in full, written down once more: what each reason does to a lock of each status. */
 const FREED_BY: Record<LockReleaseReason, readonly string[]> = {
@@ -61,8 +68,9 @@ describe('lock release: which reason releases which locks', () => {
     const { store } = testStore;
     const submit = await makeSubmit(store);
     const [id] = await makeLocks(store, submit, 1);
-    const owners =
-      'SELECT payment_order_id, payment_order_version_id, session_id, submit_attempt, data_version, partner_org_id FROM fi_resident_income_payment_bill_lock WHERE id = ?';
+    const owners = `SELECT ${Locks.paymentOrderId}, ${Locks.paymentOrderVersionId}, ${Locks.sessionId},
+              ${Locks.submitAttempt}, ${Locks.dataVersion}, ${Locks.partnerOrgId} FROM ${Locks}
+        WHERE ${Locks.id} = ?`;
     const before = await store.one(owners, [id!]);
     await makeRelease(store, submit, 'BUILD_FAILED');
     await makeWorker(store).work();
@@ -123,9 +131,9 @@ describe('lock release: which reason releases which locks', () => {
       const { status, lastItemId, processedCount, ownerTaskId, ownerAttempt, workerId, leaseVersion } =
         await readBatch(store, submit.versionId);
       const fresh = await store.one(
-        `SELECT t.update_time > ? taskTouched, b.heartbeat_time > ? batchBeats FROM fi_async_task t
-           JOIN selection_submit_batch b ON b.payment_order_version_id = ? AND b.batch_phase = 'LOCK_RELEASE'
-          WHERE t.id = ?`,
+        `SELECT ${t.updateTime} > ? taskTouched, ${b.heartbeatTime} > ? batchBeats FROM ${t}
+           JOIN ${b} ON ${b.paymentOrderVersionId} = ? AND ${b.batchPhase} = 'LOCK_RELEASE'
+          WHERE ${t.id} = ?`,
         [long, long, submit.versionId, id],
       );
       const batch = { status, lastItemId, processedCount, ownerTaskId, ownerAttempt, workerId, leaseVersion };
@@ -133,7 +141,7 @@ describe('lock release: which reason releases which locks', () => {
     };
     const age = async () => {
       await changeTasks(store, {}, { updateTime: long });
-      await store.change('UPDATE selection_submit_batch SET heartbeat_time = ?', [long]);
+      await store.change(`UPDATE ${Batches} SET ${Batches.heartbeatTime} = ?`, [long]);
     };
     const scripted = new ScriptedStore(store.orm);
     scripted.beforeBegin = async (transaction) => {

@@ -13,6 +13,7 @@ import {
   type Payments,
   submitAll,
 } from '../support/payments.ts';
+import { Tasks } from '../support/tables.ts';
 
 /** The tables that a release may change: its locks, its phase and its slot. Tasks are compared without its own row. */
 const OF_A_RELEASE = ['fi_resident_income_payment_bill_lock', 'selection_submit_batch', 'stage_slot'];
@@ -104,7 +105,7 @@ describe('lock release: no other effects', () => {
       const { roofs, submit } = await arrange();
       const { store } = world;
       const { code } = await store.one<{ code: string }>(
-        'SELECT task_code code FROM fi_async_task WHERE business_key LIKE ?',
+        `SELECT ${Tasks.taskCode} code FROM ${Tasks} WHERE ${Tasks.businessKey} LIKE ?`,
         [`LOCK\\_RELEASE:${submit.versionId}:${reason}%`],
       );
       const held = (await locksOf(store, submit.orderId)).map((lock) => lock.id);
@@ -131,7 +132,7 @@ describe('lock release: no other effects', () => {
     const rows: Record<string, unknown[]> = {};
     for (const { name } of tables) {
       if (OF_A_RELEASE.includes(name)) continue;
-      const own = name === 'fi_async_task' ? 'WHERE task_code <> ?' : '';
+      const own = name === 'fi_async_task' ? `WHERE ${Tasks.taskCode} <> ?` : '';
       rows[name] = await world.store.many(
         `SELECT * FROM ${name} ${own} ORDER BY 1, 2`,
         own === '' ? [] : [taskCode],

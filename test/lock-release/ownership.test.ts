@@ -1,6 +1,9 @@
 import { expect } from 'chai';
 import type { LockReleaseReason } from '../../src/domain/lock-release.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
+import { Task } from '../../src/store/entities/engine.ts';
+import { SubmitBatchTable } from '../../src/store/entities/payment.ts';
+import { alias } from '../../src/store/statement.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { readTask, statusOf } from '../support/engine.ts';
 import {
@@ -14,7 +17,11 @@ import {
 } from '../support/payment-factory.ts';
 import { forgetTasks, makeRelease, makeReleaseSlots, makeWorker } from '../support/release-world.ts';
 import { ScriptedStore } from '../support/scripted-store.ts';
+import { Batches, Sessions } from '../support/tables.ts';
 import { changeTasks, makeTasksDue } from '../support/tasks.ts';
+
+const b = alias(SubmitBatchTable, 'b');
+const t = alias(Task, 't');
 
 describe('lock release: only the locks of its submit', () => {
   let testStore: TestStore;
@@ -123,10 +130,11 @@ describe('lock release: only the locks of its submit', () => {
     const scripted = new ScriptedStore((await testStore.openAnother()).orm);
     const recent = async () => {
       const row = await store.one<Record<string, string>>(
-        `SELECT b.heartbeat_time > NOW(3) - INTERVAL 1 HOUR beat, b.update_time > NOW(3) - INTERVAL 1 HOUR batch,
-                t.update_time > NOW(3) - INTERVAL 1 HOUR task
-           FROM selection_submit_batch b, fi_async_task t
-          WHERE b.payment_order_version_id = ? AND b.batch_phase = 'LOCK_RELEASE' AND t.task_code = ?`,
+        `SELECT ${b.heartbeatTime} > NOW(3) - INTERVAL 1 HOUR beat,
+                ${b.updateTime} > NOW(3) - INTERVAL 1 HOUR batch,
+                ${t.updateTime} > NOW(3) - INTERVAL 1 HOUR task
+           FROM ${b}, ${t}
+          WHERE ${b.paymentOrderVersionId} = ? AND ${b.batchPhase} = 'LOCK_RELEASE' AND ${t.taskCode} = ?`,
         [submit.versionId, code],
       );
       return Object.values(row).map(Number);
@@ -137,7 +145,8 @@ describe('lock release: only the locks of its submit', () => {
       if (transaction === 3) {
         const old = '2020-01-01 00:00:00';
         await store.change(
-          'UPDATE selection_submit_batch SET heartbeat_time = ?, update_time = ? WHERE payment_order_version_id = ?',
+          `UPDATE ${Batches} SET ${Batches.heartbeatTime} = ?, ${Batches.updateTime} = ?
+            WHERE ${Batches.paymentOrderVersionId} = ?`,
           [old, old, submit.versionId],
         );
         await changeTasks(store, { taskCode: code }, { updateTime: old });
@@ -247,8 +256,9 @@ describe('lock release: only the locks of its submit', () => {
       });
       const { id } = await readTask(store, owner);
       await store.change(
-        `UPDATE selection_submit_batch SET batch_status = 'RUNNING', owner_task_id = ?, owner_attempt = 4
-          WHERE payment_order_version_id = ? AND batch_phase = 'LOCK_RELEASE'`,
+        `UPDATE ${Batches}
+            SET ${Batches.batchStatus} = 'RUNNING', ${Batches.ownerTaskId} = ?, ${Batches.ownerAttempt} = 4
+          WHERE ${Batches.paymentOrderVersionId} = ? AND ${Batches.batchPhase} = 'LOCK_RELEASE'`,
         [id, submit.versionId],
       );
       const code = await makeRelease(store, submit, 'BUILD_FAILED');
@@ -275,8 +285,9 @@ describe('lock release: only the locks of its submit', () => {
         running_attempt: 5,
       });
       await store.change(
-        `UPDATE selection_submit_batch SET batch_status = 'RUNNING', owner_task_id = ?, owner_attempt = 4
-          WHERE payment_order_version_id = ? AND batch_phase = 'LOCK_RELEASE'`,
+        `UPDATE ${Batches}
+            SET ${Batches.batchStatus} = 'RUNNING', ${Batches.ownerTaskId} = ?, ${Batches.ownerAttempt} = 4
+          WHERE ${Batches.paymentOrderVersionId} = ? AND ${Batches.batchPhase} = 'LOCK_RELEASE'`,
         [(await readTask(store, owner)).id, submit.versionId],
       );
       const code = await makeRelease(store, submit, 'BUILD_FAILED');
@@ -293,11 +304,12 @@ describe('lock release: only the locks of its submit', () => {
         running_attempt: 4,
       });
       await store.change(
-        `UPDATE selection_submit_batch SET batch_status = 'RUNNING', owner_task_id = ?, owner_attempt = 4
-          WHERE payment_order_version_id = ? AND batch_phase = 'LOCK_RELEASE'`,
+        `UPDATE ${Batches}
+            SET ${Batches.batchStatus} = 'RUNNING', ${Batches.ownerTaskId} = ?, ${Batches.ownerAttempt} = 4
+          WHERE ${Batches.paymentOrderVersionId} = ? AND ${Batches.batchPhase} = 'LOCK_RELEASE'`,
         [(await readTask(store, owner)).id, submit.versionId],
       );
-      await store.change('DELETE FROM selection_session WHERE id = ?', [submit.sessionId]);
+      await store.change(`DELETE FROM ${Sessions} WHERE ${Sessions.id} = ?`, [submit.sessionId]);
       const before = await readBatch(store, submit.versionId);
       const code = await makeRelease(store, submit, 'BUILD_FAILED');
       await makeWorker(store).work();

@@ -13,6 +13,7 @@ import {
   readSession,
 } from '../support/payment-factory.ts';
 import { forgetTasks, makeRelease, makeReleaseSlots, makeWorker } from '../support/release-world.ts';
+import { Batches, Locks, OperationLogs, Sessions, Slots, Tasks, Versions } from '../support/tables.ts';
 import { changeTasks, makeTasksDue } from '../support/tasks.ts';
 import { WatchedStore } from '../support/watched-store.ts';
 
@@ -32,8 +33,8 @@ describe('session clean-up', () => {
   after(() => testStore.drop());
   beforeEach(async () => {
     await forgetTasks(testStore.store);
-    await testStore.store.change('DELETE FROM selection_session');
-    await testStore.store.change('DELETE FROM fi_resident_income_payment_async_operation_log');
+    await testStore.store.change(`DELETE FROM ${Sessions}`);
+    await testStore.store.change(`DELETE FROM ${OperationLogs}`);
   });
 
   const makeInvalid = (session: Record<string, string | number | null> = {}): Promise<MadeSubmit> =>
@@ -101,10 +102,11 @@ describe('session clean-up', () => {
     });
   }
 
-  const heldSlot = `UPDATE stage_slot SET holder = 'somebody', lease_end = NOW(3) + INTERVAL 1 HOUR,
-    task_ids = (SELECT JSON_ARRAY(CAST(id AS CHAR)) FROM fi_async_task WHERE task_code = ?)
-    WHERE stage = ? AND slot_no = 2`;
-  const freeSlot = 'UPDATE stage_slot SET holder = NULL, task_ids = NULL WHERE slot_no = 2';
+  const heldSlot = `UPDATE ${Slots} SET ${Slots.holder} = 'somebody', ${Slots.leaseEnd} = NOW(3) + INTERVAL 1 HOUR,
+    ${Slots.taskIds} = (SELECT JSON_ARRAY(CAST(${Tasks.id} AS CHAR)) FROM ${Tasks}
+      WHERE ${Tasks.taskCode} = ?)
+    WHERE ${Slots.stage} = ? AND ${Slots.slotNo} = 2`;
+  const freeSlot = `UPDATE ${Slots} SET ${Slots.holder} = NULL, ${Slots.taskIds} = NULL WHERE ${Slots.slotNo} = 2`;
 
   /** A release task of the session in this state, whose acceptance is over. */
   function release(columns: Record<string, string | number>) {
@@ -141,7 +143,7 @@ describe('session clean-up', () => {
     return async (submit: MadeSubmit) => {
       const set = (to: string) =>
         testStore.store.change(
-          'UPDATE fi_resident_income_payment_order_version SET version_build_status = ? WHERE id = ?',
+          `UPDATE ${Versions} SET ${Versions.versionBuildStatus} = ? WHERE ${Versions.id} = ?`,
           [to, submit.versionId],
         );
       await set(status);
@@ -152,10 +154,10 @@ describe('session clean-up', () => {
     return async (submit: MadeSubmit) => {
       const [id] = await makeLocks(testStore.store, submit, 1);
       const set = (to: string) =>
-        testStore.store.change(
-          'UPDATE fi_resident_income_payment_bill_lock SET lock_status = ? WHERE id = ?',
-          [to, id!],
-        );
+        testStore.store.change(`UPDATE ${Locks} SET ${Locks.lockStatus} = ? WHERE ${Locks.id} = ?`, [
+          to,
+          id!,
+        ]);
       await set(status);
       return () => set('RELEASED');
     };
@@ -196,12 +198,13 @@ describe('session clean-up', () => {
     },
     'operation whose task is not there': async (submit) => {
       await makeOperation(submit, 'RIPLR:never-made');
-      return () => testStore.store.change('DELETE FROM fi_resident_income_payment_async_operation_log');
+      return () => testStore.store.change(`DELETE FROM ${OperationLogs}`);
     },
     batch: async (submit) => {
       const set = (status: string) =>
         testStore.store.change(
-          "UPDATE selection_submit_batch SET batch_status = ? WHERE payment_order_version_id = ? AND batch_phase = 'BUILD'",
+          `UPDATE ${Batches} SET ${Batches.batchStatus} = ?
+            WHERE ${Batches.paymentOrderVersionId} = ? AND ${Batches.batchPhase} = 'BUILD'`,
           [status, submit.versionId],
         );
       await set('RUNNING');
@@ -262,7 +265,7 @@ describe('session clean-up', () => {
     // Changed by another, who has not committed: the clean-up reads the session as it was, and waits to write it.
     const changing = await holdRows(
       await testStore.openAnother(),
-      'UPDATE selection_session SET state_version = state_version + 1 WHERE id = ?',
+      `UPDATE ${Sessions} SET ${Sessions.stateVersion} = ${Sessions.stateVersion} + 1 WHERE ${Sessions.id} = ?`,
       [submit.sessionId],
     );
     const cleaned = worker.cleanUp();
@@ -295,7 +298,7 @@ describe('session clean-up', () => {
       const submit = await makeInvalid();
       const worker = await find();
       const [column, value] = Object.entries(columns)[0]!;
-      await store.change(`UPDATE selection_session SET ${column} = ? WHERE id = ?`, [
+      await store.change(`UPDATE ${Sessions} SET ${column} = ? WHERE ${Sessions.id} = ?`, [
         value,
         submit.sessionId,
       ]);

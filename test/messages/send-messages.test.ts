@@ -16,6 +16,7 @@ import { openTestStore, type TestStore } from '../support/database.ts';
 import { eventually, makeEngine, type TestEngine } from '../support/engine.ts';
 import { insertNumberedRow, insertRows, makePartner } from '../support/factory.ts';
 import { answering, type Receiver, startReceiver } from '../support/receivers.ts';
+import { Messages, OpenPushes, Places, WebhookTurns } from '../support/tables.ts';
 
 const WORDING = { language: 'en', publicUrl: 'https://rooftally.example.com' } as const;
 
@@ -50,7 +51,7 @@ describe('messages: sending', () => {
     await job.settled();
   }
   /** As if the pause of each webhook were over. */
-  const passTime = () => store.change('UPDATE webhook_turn SET next_time = NOW(3)');
+  const passTime = () => store.change(`UPDATE ${WebhookTurns} SET ${WebhookTurns.nextTime} = NOW(3)`);
   const waiting = async () =>
     (await listWaitingMessages(store)).map(({ webhook, waiting: n }) => [webhook, Number(n)]);
 
@@ -72,7 +73,8 @@ describe('messages: sending', () => {
     await reopen(pushId);
     return pushId;
   }
-  const reopen = (pushId: string) => store.change('INSERT INTO open_push (push_id) VALUES (?)', [pushId]);
+  const reopen = (pushId: string) =>
+    store.change(`INSERT INTO ${OpenPushes} (${OpenPushes.pushId}) VALUES (?)`, [pushId]);
   const complete = () =>
     numberCompletions({
       everyMs: 1_000,
@@ -116,11 +118,10 @@ describe('messages: sending', () => {
       ['operations', 1],
     ]);
     const place = (rowNo: number, to: number) =>
-      store.change('UPDATE pushed_row_place SET place = ? WHERE push_id = ? AND row_no = ?', [
-        to,
-        pushId,
-        rowNo,
-      ]);
+      store.change(
+        `UPDATE ${Places} SET ${Places.place} = ? WHERE ${Places.pushId} = ? AND ${Places.rowNo} = ?`,
+        [to, pushId, rowNo],
+      );
     await place(1, CURRENT);
     await reopen(pushId);
     await complete();
@@ -223,7 +224,9 @@ describe('messages: sending', () => {
     await passTime();
     await send();
     expect(finance.asked, 'not before its time').to.equal(5);
-    await store.change('UPDATE webhook_message SET again_time = NOW(3) WHERE sent_time IS NULL');
+    await store.change(
+      `UPDATE ${Messages} SET ${Messages.againTime} = NOW(3) WHERE ${Messages.sentTime} IS NULL`,
+    );
     await send();
     expect(finance.taken.at(-1)!.text).to.include('Push 11 ');
     expect(await waiting()).to.deep.equal([]);
@@ -241,7 +244,9 @@ describe('messages: sending', () => {
     await refuse(3);
     await insertNews(finance, '12');
     await refuse(4);
-    await store.change('UPDATE webhook_message SET again_time = NOW(3) WHERE again_time IS NOT NULL');
+    await store.change(
+      `UPDATE ${Messages} SET ${Messages.againTime} = NOW(3) WHERE ${Messages.againTime} IS NOT NULL`,
+    );
     finance.instead = null;
     await send();
     expect(finance.taken[0]!.text).to.include('Push 11 ');
@@ -285,7 +290,8 @@ describe('messages: sending', () => {
     }
     expect(finance.asked).to.equal(20);
     const turn = await store.one<{ attempts: number; answer: string }>(
-      "SELECT attempts, last_answer answer FROM webhook_turn WHERE webhook = 'finance'",
+      `SELECT ${WebhookTurns.attempts}, ${WebhookTurns.lastAnswer} answer FROM ${WebhookTurns}
+        WHERE ${WebhookTurns.webhook} = 'finance'`,
     );
     expect(turn).to.deep.equal({
       attempts: 20,
@@ -305,7 +311,8 @@ describe('messages: sending', () => {
     });
     await send();
     const { inS } = await store.one<{ inS: string }>(
-      "SELECT TIMESTAMPDIFF(SECOND, NOW(3), next_time) inS FROM webhook_turn WHERE webhook = 'finance'",
+      `SELECT TIMESTAMPDIFF(SECOND, NOW(3), ${WebhookTurns.nextTime}) inS FROM ${WebhookTurns}
+        WHERE ${WebhookTurns.webhook} = 'finance'`,
     );
     expect(Number(inS)).to.be.within(500, 600);
   });
@@ -361,7 +368,8 @@ describe('messages: sending', () => {
   it('MSG-1 ENG-19 a pause that was stored while the clock was ahead ends early', async () => {
     await insertNews(finance, '1');
     await store.change(
-      "INSERT INTO webhook_turn (webhook, next_time) VALUES ('finance', NOW(3) + INTERVAL 90 DAY)",
+      `INSERT INTO ${WebhookTurns} (${WebhookTurns.webhook}, ${WebhookTurns.nextTime})
+       VALUES ('finance', NOW(3) + INTERVAL 90 DAY)`,
     );
     await send();
     expect(finance.taken).to.have.length(1);
@@ -369,7 +377,9 @@ describe('messages: sending', () => {
 
   it('MSG-1 ENG-19 a message that was postponed while the clock was ahead is sent again', async () => {
     await insertNews(finance, '1');
-    await store.change('UPDATE webhook_message SET batch_no = 1, again_time = NOW(3) + INTERVAL 90 DAY');
+    await store.change(
+      `UPDATE ${Messages} SET ${Messages.batchNo} = 1, ${Messages.againTime} = NOW(3) + INTERVAL 90 DAY`,
+    );
     await send();
     expect(finance.taken).to.have.length(1);
   });

@@ -10,6 +10,7 @@ import { untilKilledAt } from '../support/killed-process.ts';
 import { type Receiver, startReceiver } from '../support/receivers.ts';
 import { makeRoofs } from '../support/roofs.ts';
 import { push, startTestSystem, type TestSystem, until, untilDone } from '../support/rooftally.ts';
+import { Leaders, WebhookTurns } from '../support/tables.ts';
 import { spawnServe } from '../support/worker-process.ts';
 
 const PROGRAM = join(import.meta.dirname, '../../src/cli/main.ts');
@@ -72,8 +73,8 @@ describe('messages: the complete system', function () {
   }
 
   const forgetLeases = async () => {
-    await system.store.change('UPDATE scheduler_leader SET lease_end = SYSDATE(3)');
-    await system.store.change('UPDATE webhook_turn SET next_time = NOW(3)');
+    await system.store.change(`UPDATE ${Leaders} SET ${Leaders.leaseEnd} = SYSDATE(3)`);
+    await system.store.change(`UPDATE ${WebhookTurns} SET ${WebhookTurns.nextTime} = NOW(3)`);
   };
 
   it('MSG-1 if a scheduler is killed before it records a delivery, the message is sent again with a note and the same id', async () => {

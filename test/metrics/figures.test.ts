@@ -13,6 +13,7 @@ import { openTestStore, type TestStore } from '../support/database.ts';
 import { makeSlots, makeTask, makeTasks } from '../support/engine.ts';
 import { insertRow, insertRows, makePartner } from '../support/factory.ts';
 import { setStagePaused } from '../support/stage-pauses.ts';
+import { Handovers, Partners, Slots, StageControls } from '../support/tables.ts';
 
 const HOUR_S = 3_600;
 
@@ -39,7 +40,9 @@ describe('metrics: queries', () => {
       await makeTask(store, 'failed', { partner_org_id: busy, status: TaskStatus.FAILED, retry_count: 8 });
       await makeTask(store, 'later', { partner_org_id: busy, stage: 'lock-release', due_in_s: HOUR_S });
       await makeSlots(store, 2, busy);
-      await store.change(`UPDATE stage_slot SET holder = 'w', task_ids = '["1", "2"]' WHERE slot_no = 2`);
+      await store.change(
+        `UPDATE ${Slots} SET ${Slots.holder} = 'w', ${Slots.taskIds} = '["1", "2"]' WHERE ${Slots.slotNo} = 2`,
+      );
     });
     after(async () => {
       for (const table of ['fi_async_task', 'stage_slot', 'stage_control', 'partner'])
@@ -59,7 +62,9 @@ describe('metrics: queries', () => {
 
     it('MON-1 a paused stage shows since when, and its tasks do not count as late', async () => {
       await setStagePaused(store, 'bill-station', true, 'a person');
-      await store.change('UPDATE stage_control SET update_time = NOW(3) - INTERVAL 2 HOUR');
+      await store.change(
+        `UPDATE ${StageControls} SET ${StageControls.updateTime} = NOW(3) - INTERVAL 2 HOUR`,
+      );
       const { oldestS, pausedS } = await stageOf('bill-station');
       expect(oldestS).to.equal(0);
       expect(pausedS).to.be.within(2 * HOUR_S, 3 * HOUR_S);
@@ -96,7 +101,7 @@ describe('metrics: queries', () => {
         create_time: '2026-01-01',
       });
       expect((await stageOf('income-diff')).oldestS).to.be.above(HOUR_S);
-      await store.change('UPDATE income_diff_handover SET message_task_id = 5');
+      await store.change(`UPDATE ${Handovers} SET ${Handovers.messageTaskId} = 5`);
       expect((await stageOf('income-diff')).oldestS).to.equal(0);
     });
   });
@@ -125,13 +130,13 @@ describe('metrics: queries', () => {
         ids.map((id) => ({ partner_org_id: id, org_code: `P${id}`, name: `P${id}` })),
       );
       await store.change(
-        `INSERT INTO stage_slot (stage, partner_org_id, slot_no)
-         SELECT stage, partner_org_id, slot_no FROM partner
+        `INSERT INTO ${Slots} (${Slots.stage}, ${Slots.partnerOrgId}, ${Slots.slotNo})
+         SELECT stage, ${Partners.partnerOrgId}, slot_no FROM ${Partners}
            JOIN JSON_TABLE(?, '$[*]' COLUMNS (stage VARCHAR(32) PATH '$')) stages
            JOIN (SELECT 1 slot_no UNION ALL SELECT 2 UNION ALL SELECT 3) numbers`,
         [JSON.stringify(STAGES)],
       );
-      await store.change('ANALYZE TABLE stage_slot, partner');
+      await store.change(`ANALYZE TABLE ${Slots}, partner`);
     });
 
     /** Counts only the rows that this session reads. */

@@ -6,6 +6,7 @@ import { stepDown } from '../../src/store/tasks/leaders.ts';
 import { makeRoofs } from '../support/roofs.ts';
 import { push, startTestSystem, type TestSystem, until, untilDone } from '../support/rooftally.ts';
 import { getStack } from '../support/stack.ts';
+import { Leaders } from '../support/tables.ts';
 
 const DEADLINE_MS = 30_000;
 
@@ -67,7 +68,8 @@ describe('metrics: several processes', () => {
   it('MON-1 a scheduler that is alive but has lost the lead stops exporting the waiting work', async () => {
     await untilOneExports();
     await system.store.change(
-      "UPDATE scheduler_leader SET holder = 'elsewhere', lease_end = SYSDATE(3) + INTERVAL 40 SECOND",
+      `UPDATE ${Leaders}
+          SET ${Leaders.holder} = 'elsewhere', ${Leaders.leaseEnd} = SYSDATE(3) + INTERVAL 40 SECOND`,
     );
     try {
       await until('no process to export tasks', DEADLINE_MS, async () =>

@@ -21,6 +21,7 @@ import { acceptWrites, refuseWrites } from '../support/refused-writes.ts';
 import { makeRoofs, type Roofs } from '../support/roofs.ts';
 import { ADMIN_TOKEN, push, until } from '../support/rooftally.ts';
 import { removeSmallStack, startSmallStack } from '../support/small-stack.ts';
+import { InspectionRuns, PartnerAccounts, PushIdentities, Slots, StationNotes } from '../support/tables.ts';
 import { removeTasks } from '../support/tasks.ts';
 import { type ServeOptions, spawnServe, untilStarted } from '../support/worker-process.ts';
 
@@ -249,7 +250,7 @@ if (FULL_RUN)
         what: 'pushes wait for a table that somebody has locked',
         finds: () => /metadata lock/,
         provoke: async () => {
-          const release = await hold((tx) => tx.change('LOCK TABLES push_identity WRITE'));
+          const release = await hold((tx) => tx.change(`LOCK TABLES ${PushIdentities} WRITE`));
           let isCrowded = true;
           const pushes = Array.from({ length: 24 }, async () => {
             while (isCrowded) await push(api.address, crowd.partner.key, crowd.pushOf()).catch(() => null);
@@ -295,7 +296,9 @@ if (FULL_RUN)
         what: 'somebody has locked the slots of a stage',
         finds: () => /"trx_rows_locked":"?[1-9]/,
         provoke: () =>
-          hold((tx) => tx.many("SELECT slot_no FROM stage_slot WHERE stage = 'income-diff' FOR UPDATE")),
+          hold((tx) =>
+            tx.many(`SELECT ${Slots.slotNo} FROM ${Slots} WHERE ${Slots.stage} = 'income-diff' FOR UPDATE`),
+          ),
       },
       {
         alert: 'RooftallyPauseForgotten',
@@ -333,12 +336,13 @@ if (FULL_RUN)
         provoke: async () => {
           const add = (yuan: number) =>
             store.change(
-              'UPDATE fi_customer_account_partner SET total_rent = total_rent + ? WHERE partner_org_id = ?',
+              `UPDATE ${PartnerAccounts} SET ${PartnerAccounts.totalRent} = ${PartnerAccounts.totalRent} + ?
+                WHERE ${PartnerAccounts.partnerOrgId} = ?`,
               [yuan, crowd.partner.partnerOrgId],
             );
           await add(1);
           // No work has changed it, so it is found when everything is looked at, as once a night.
-          await store.change("UPDATE inspection_run SET scope = 'CHANGES'");
+          await store.change(`UPDATE ${InspectionRuns} SET ${InspectionRuns.scope} = 'CHANGES'`);
           return () => add(-1).then(() => repair('totals-do-not-match.md'));
         },
       },
@@ -361,7 +365,7 @@ if (FULL_RUN)
         // The page leads to the log.
         finds: () => /"database":"ok"/,
         provoke: async () => {
-          await store.change('RENAME TABLE station_note TO station_note_away');
+          await store.change(`RENAME TABLE ${StationNotes} TO station_note_away`);
           const answer = await ask('/notes');
           const { traceId } = (await answer.json()) as { traceId: string };
           expect(answer.status).to.equal(500);

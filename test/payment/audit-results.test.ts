@@ -1,5 +1,8 @@
 /** Audit results, through HTTP (PAY-6, DEC-14). */
 import { expect } from 'chai';
+import { IncomeDifference } from '../../src/store/entities/difference.ts';
+import { PartnerBill } from '../../src/store/entities/income.ts';
+import { alias, pick } from '../../src/store/statement.ts';
 import { listAudit } from '../support/control-plane.ts';
 import {
   locksOf,
@@ -11,6 +14,10 @@ import {
   stateOf,
   submitAll,
 } from '../support/payments.ts';
+import { OperationLogs } from '../support/tables.ts';
+
+const b = alias(PartnerBill, 'b');
+const d = alias(IncomeDifference, 'd');
 
 describe('payment: results of audits', () => {
   let world: Payments;
@@ -54,10 +61,11 @@ describe('payment: results of audits', () => {
     expect(body.unqualified).to.equal(1);
     const read = () =>
       world.store.one<Record<string, unknown>>(
-        `SELECT b.partner_query_status bill, b.unqualified_flag flag, b.unqualified_reason reason,
-                b.last_unqualified_time IS NOT NULL timed, d.partner_query_status difference, b.payment_status status,
-                b.current_payable payable
-           FROM fi_customer_bill_partner b JOIN fi_monthly_income_difference d ON d.partner_bill_id = b.id WHERE b.id = ?`,
+        `SELECT ${b.partnerQueryStatus} bill, ${b.unqualifiedFlag} flag, ${b.unqualifiedReason} reason,
+                ${b.lastUnqualifiedTime} IS NOT NULL timed, ${d.partnerQueryStatus} difference,
+                ${b.paymentStatus} status,
+                ${b.currentPayable} payable
+           FROM ${b} JOIN ${d} ON ${d.partnerBillId} = ${b.id} WHERE ${b.id} = ?`,
         [roofs.bills[0]!.partnerBillId],
       );
     expect(await read()).to.include({
@@ -98,7 +106,8 @@ describe('payment: results of audits', () => {
   it('DEC-14 LCK-2 the audit of the release names the event that requested it', async () => {
     await send({ unqualifiedBills: [unqualified(0), unqualified(2)] }, 'audit-of-two');
     const audited = await world.store.many<{ eventId: string; detail: Record<string, unknown> }>(
-      'SELECT event_id eventId, detail FROM fi_resident_income_payment_async_operation_log WHERE target_id = ?',
+      `SELECT ${pick(OperationLogs, 'eventId')}, ${OperationLogs.detail} FROM ${OperationLogs}
+        WHERE ${OperationLogs.targetId} = ?`,
       [submit.versionId],
     );
     expect(audited.map((one) => one.eventId)).to.deep.equal([

@@ -6,7 +6,13 @@
 import { expect } from 'chai';
 import { Place } from '../../src/domain/place.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
-import { verbatim } from '../../src/store/statement.ts';
+import {
+  PaymentOrderVersionTable,
+  SelectionSessionTable,
+  SubmitBatchTable,
+} from '../../src/store/entities/payment.ts';
+import { Push, PushedRowPlace } from '../../src/store/entities/push.ts';
+import { alias, pick, verbatim } from '../../src/store/statement.ts';
 import { endLease, readTask } from '../support/engine.ts';
 import type { Columns } from '../support/factory.ts';
 import {
@@ -25,7 +31,24 @@ import {
   verify,
 } from '../support/payments.ts';
 import { acceptPush, bill, claim, unclaim, workDirectly } from '../support/stages.ts';
+import {
+  Batches,
+  Differences,
+  Locks,
+  PartnerBills,
+  Partners,
+  SessionBills,
+  Sessions,
+  Tasks,
+  Versions,
+} from '../support/tables.ts';
 import { changeTasks, makeTasksDue } from '../support/tasks.ts';
+
+const b = alias(SubmitBatchTable, 'b');
+const p = alias(Push, 'p');
+const s = alias(SelectionSessionTable, 's');
+const v = alias(PaymentOrderVersionTable, 'v');
+const w = alias(PushedRowPlace, 'w');
 
 describe('payment: build', () => {
   let world: Payments;
@@ -47,9 +70,10 @@ describe('payment: build', () => {
     world.store.changeExactly(
       1,
       'changing a bill',
-      `UPDATE fi_customer_bill_partner SET ${Object.keys(columns)
-        .map((name) => `${name} = ?`)
-        .join(', ')} WHERE id = ?`,
+      `UPDATE ${PartnerBills}
+          SET ${Object.keys(columns)
+            .map((name) => `${name} = ?`)
+            .join(', ')} WHERE ${PartnerBills.id} = ?`,
       [...Object.values(columns), partnerBillId],
     );
 
@@ -61,8 +85,8 @@ describe('payment: build', () => {
       const { version, phases, locks } = await stateOf(world.store, submit);
       expect([version, phases.BUILD, locks]).to.deep.equal(['PUBLISHED', 'DONE', { ACTIVE: 6 }]);
       const { processed, leases } = await world.store.one<{ processed: number; leases: number }>(
-        `SELECT processed_count processed, lease_version leases FROM selection_submit_batch
-          WHERE payment_order_version_id = ? AND batch_phase = 'BUILD'`,
+        `SELECT ${Batches.processedCount} processed, ${Batches.leaseVersion} leases FROM ${Batches}
+          WHERE ${Batches.paymentOrderVersionId} = ? AND ${Batches.batchPhase} = 'BUILD'`,
         [submit.versionId],
       );
       expect([processed, leases]).to.deep.equal([6, 4]);
@@ -108,7 +132,8 @@ describe('payment: build', () => {
         'with a failed pre-rent check',
         (roofs) =>
           world.store.change(
-            "UPDATE fi_monthly_income_difference SET pre_rent_check_result = 'FAIL' WHERE partner_bill_id = ?",
+            `UPDATE ${Differences} SET ${Differences.preRentCheckResult} = 'FAIL'
+              WHERE ${Differences.partnerBillId} = ?`,
             [roofs.bills[0]!.partnerBillId],
           ),
         'PRE_RENT_FAILED',
@@ -173,7 +198,7 @@ describe('payment: build', () => {
         await world.store.changeExactly(
           1,
           'switching the payment flow off',
-          "UPDATE partner SET payment_flow = 'DISABLED' WHERE partner_org_id = ?",
+          `UPDATE ${Partners} SET ${Partners.paymentFlow} = 'DISABLED' WHERE ${Partners.partnerOrgId} = ?`,
           [roofs.partnerOrgId],
         );
         await build(roofs);
@@ -210,8 +235,9 @@ describe('payment: build', () => {
       expect(again.paymentOrderId).to.equal(submit.orderId);
       await world.settle(roofs.partnerOrgId);
       const versions = await world.store.many<{ token: string }>(
-        `SELECT target_data_version number, submit_attempt attempt, version_build_status status, submit_token token
-           FROM fi_resident_income_payment_order_version WHERE payment_order_id = ? ORDER BY id`,
+        `SELECT ${Versions.targetDataVersion} number, ${Versions.submitAttempt} attempt,
+                ${Versions.versionBuildStatus} status, ${Versions.submitToken} token
+           FROM ${Versions} WHERE ${Versions.paymentOrderId} = ? ORDER BY ${Versions.id}`,
         [submit.orderId],
       );
       expect(versions.map(({ token, ...version }) => version)).to.deep.equal([
@@ -220,7 +246,8 @@ describe('payment: build', () => {
       ]);
       expect(versions[0]!.token, 'each submit has a token of its own').not.to.equal(versions[1]!.token);
       const session = await world.store.one(
-        'SELECT failure_phase phase, failure_reason reason FROM selection_session WHERE id = ?',
+        `SELECT ${Sessions.failurePhase} phase, ${Sessions.failureReason} reason FROM ${Sessions}
+          WHERE ${Sessions.id} = ?`,
         [submit.sessionId],
       );
       expect(session, 'the earlier failure is over').to.deep.equal({ phase: null, reason: null });
@@ -261,11 +288,11 @@ describe('payment: build', () => {
       // Simulate two mappings to the same platform station.
       const { platformStationId } = ours.bills[0]!;
       await world.store.change(
-        'UPDATE selection_session_bill SET platform_station_id = ? WHERE session_id = ?',
+        `UPDATE ${SessionBills} SET ${SessionBills.platformStationId} = ? WHERE ${SessionBills.sessionId} = ?`,
         [platformStationId, second.sessionId],
       );
       await world.store.change(
-        'UPDATE fi_monthly_income_difference SET station_id = ? WHERE partner_bill_id = ?',
+        `UPDATE ${Differences} SET ${Differences.stationId} = ? WHERE ${Differences.partnerBillId} = ?`,
         [platformStationId, theirs.bills[0]!.partnerBillId],
       );
       await build(ours);
@@ -333,14 +360,15 @@ describe('payment: build', () => {
         'bill-station',
         Place.DIFF_PENDING,
         Place.DIFF_FAILED,
-        `status = ${TaskStatus.FAILED}, retry_count = max_retry_count WHERE stage = 'income-diff'`,
+        `${Tasks.status} = ${TaskStatus.FAILED}, ${Tasks.retryCount} = ${Tasks.maxRetryCount}
+          WHERE ${Tasks.stage} = 'income-diff'`,
       ],
       [
         'the account task of a push, wherever its rows are',
         'income-diff',
         Place.ACCOUNT_PENDING,
         Place.CURRENT,
-        "update_time = NOW(3) WHERE stage = 'account-shard'",
+        `${Tasks.updateTime} = NOW(3) WHERE ${Tasks.stage} = 'account-shard'`,
       ],
     ] as const)
       it(`DEC-24 ${title} counts as being processed`, async () => {
@@ -354,12 +382,14 @@ describe('payment: build', () => {
         await world.store.changeExactly(
           1,
           'moving a row',
-          `UPDATE pushed_row_place w JOIN partner_push p ON p.push_id = w.push_id SET w.place = ?
-            WHERE p.partner_org_id = ? AND w.place = ?`,
+          `UPDATE ${w} JOIN ${p} ON ${p.pushId} = ${w.pushId} SET ${w.place} = ?
+            WHERE ${p.partnerOrgId} = ? AND ${w.place} = ?`,
           [to, roofs.partnerOrgId, from],
         );
         await world.store.change(
-          `UPDATE fi_async_task SET ${tasks} AND partner_org_id = ? AND status IN (${TaskStatus.PENDING}, ${TaskStatus.FAILED})`,
+          `UPDATE ${Tasks}
+              SET ${tasks} AND ${Tasks.partnerOrgId} = ?
+              AND ${Tasks.status} IN (${TaskStatus.PENDING}, ${TaskStatus.FAILED})`,
           [roofs.partnerOrgId],
         );
         await build(roofs);
@@ -396,7 +426,7 @@ describe('payment: build', () => {
       });
       await world.stages.turnsUpTo('bill-snapshot', roofs.partnerOrgId);
       const { acceptNo } = await world.store.one<{ acceptNo: string }>(
-        'SELECT accept_no acceptNo FROM fi_customer_bill_partner WHERE id = ?',
+        `SELECT ${pick(PartnerBills, 'acceptNo')} FROM ${PartnerBills} WHERE ${PartnerBills.id} = ?`,
         [roofs.bills[0]!.partnerBillId],
       );
       await verify(world, [{ ...roofs.bills[0]!, acceptNo }]);
@@ -450,10 +480,7 @@ describe('payment: build', () => {
       // The first batch reserves its bills. Then delete a lock, which no operation of the system does.
       const handler = world.engine.handlers.get('payment-submit')!;
       await workDirectly(world.store, handler, claimed);
-      await world.store.change(
-        'DELETE FROM fi_resident_income_payment_bill_lock WHERE payment_order_id = ?',
-        [submit.orderId],
-      );
+      await world.store.change(`DELETE FROM ${Locks} WHERE ${Locks.paymentOrderId} = ?`, [submit.orderId]);
       await unclaim(world.store, claimed);
       await build(roofs);
       const { errorCode, retryCount, maxRetryCount } = await buildTask(submit);
@@ -466,11 +493,11 @@ describe('payment: build', () => {
       });
       expect(phases.BUILD, 'the batch says what broke, and so do version and session').to.equal('FAILED');
       const told = await world.store.one<Record<string, string>>(
-        `SELECT b.last_error_message batch, v.failure_message version, s.failure_reason session
-           FROM selection_submit_batch b
-           JOIN fi_resident_income_payment_order_version v ON v.id = b.payment_order_version_id
-           JOIN selection_session s ON s.id = v.session_id
-          WHERE b.payment_order_version_id = ? AND b.batch_phase = 'BUILD'`,
+        `SELECT ${b.lastErrorMessage} batch, ${v.failureMessage} version, ${s.failureReason} session
+           FROM ${b}
+           JOIN ${v} ON ${v.id} = ${b.paymentOrderVersionId}
+           JOIN ${s} ON ${s.id} = ${v.sessionId}
+          WHERE ${b.paymentOrderVersionId} = ? AND ${b.batchPhase} = 'BUILD'`,
         [submit.versionId],
       );
       for (const [where, text] of Object.entries(told))

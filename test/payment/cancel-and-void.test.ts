@@ -15,6 +15,7 @@ import {
   stateOf,
   submitAll,
 } from '../support/payments.ts';
+import { Orders, PartnerBills, Tasks, Versions } from '../support/tables.ts';
 
 describe('payment: cancelling and voiding', () => {
   let world: Payments;
@@ -107,7 +108,8 @@ describe('payment: cancelling and voiding', () => {
     it('PAY-7 a failed submit can be cancelled while its release continues', async () => {
       const submit = await submitAll(world, roofs);
       await world.store.change(
-        "UPDATE fi_customer_bill_partner SET partner_query_status = 'UNQUALIFIED' WHERE partner_org_id = ?",
+        `UPDATE ${PartnerBills} SET ${PartnerBills.partnerQueryStatus} = 'UNQUALIFIED'
+          WHERE ${PartnerBills.partnerOrgId} = ?`,
         [roofs.partnerOrgId],
       );
       await step(2);
@@ -167,7 +169,7 @@ describe('payment: cancelling and voiding', () => {
       /** Cancels a release, as operators could in an older version of the software. Its locks stay. */
       const giveUpRelease = async (submit: OpenSubmit) => {
         const { id } = await world.store.one<{ id: string }>(
-          "SELECT id FROM fi_async_task WHERE business_key LIKE CONCAT('LOCK_RELEASE:', ?, ':%')",
+          `SELECT ${Tasks.id} FROM ${Tasks} WHERE ${Tasks.businessKey} LIKE CONCAT('LOCK_RELEASE:', ?, ':%')`,
           [submit.versionId],
         );
         expect(await cancelIfWaiting(world.store, id, 'by mistake')).to.equal(true);
@@ -239,8 +241,8 @@ describe('payment: cancelling and voiding', () => {
 
       it('ENG-17 PAY-7 voiding locks the versions in ascending order, and then the order', async () => {
         const { first, second } = await makeRevised();
-        const VERSION = 'SELECT id FROM fi_resident_income_payment_order_version WHERE id = ? FOR UPDATE';
-        const ORDER = 'SELECT id FROM fi_resident_income_payment_order WHERE id = ? FOR UPDATE';
+        const VERSION = `SELECT ${Versions.id} FROM ${Versions} WHERE ${Versions.id} = ? FOR UPDATE`;
+        const ORDER = `SELECT ${Orders.id} FROM ${Orders} WHERE ${Orders.id} = ? FOR UPDATE`;
         const isFree = async (statement: string, id: string) =>
           world.store
             .transaction('test', (tx) => tx.many(`${statement} NOWAIT`, [id]))
@@ -283,7 +285,7 @@ describe('payment: cancelling and voiding', () => {
           });
           const held = await holdRows(
             world.store,
-            'SELECT id FROM fi_resident_income_payment_order_version WHERE id = ? FOR UPDATE',
+            `SELECT ${Versions.id} FROM ${Versions} WHERE ${Versions.id} = ? FOR UPDATE`,
             [submit.versionId],
           );
           const voided = voiding(submit);

@@ -18,6 +18,7 @@ import {
   submitAll,
 } from '../support/payments.ts';
 import { type Claimed, claim } from '../support/stages.ts';
+import { AuditPlans, Audits, Batches, OrderBills, Sessions } from '../support/tables.ts';
 import { assertVerified } from '../support/verify.ts';
 
 /** Two batches and the end of the build, the publish, two batches and the end of the activation, and the audit plan. */
@@ -62,9 +63,10 @@ describe('payment: crashes', () => {
       releases: {},
     });
     const { bills, plans, processed } = await world.store.one<Record<string, string>>(
-      `SELECT (SELECT COUNT(*) FROM fi_resident_income_payment_order_bill WHERE payment_order_version_id = ?) bills,
-              (SELECT COUNT(*) FROM fi_resident_income_payment_audit_plan WHERE payment_order_version_id = ?) plans,
-              (SELECT SUM(processed_count) FROM selection_submit_batch WHERE payment_order_version_id = ?) processed`,
+      `SELECT (SELECT COUNT(*) FROM ${OrderBills} WHERE ${OrderBills.paymentOrderVersionId} = ?) bills,
+              (SELECT COUNT(*) FROM ${AuditPlans} WHERE ${AuditPlans.paymentOrderVersionId} = ?) plans,
+              (SELECT SUM(${Batches.processedCount}) FROM ${Batches}
+        WHERE ${Batches.paymentOrderVersionId} = ?) processed`,
       [submit.versionId, submit.versionId, submit.versionId],
     );
     expect([bills, plans, processed].map(Number)).to.deep.equal([2, 1, 8]);
@@ -83,11 +85,12 @@ describe('payment: crashes', () => {
       }
       return counts;
     };
-    const readSession = () => world.store.one('SELECT * FROM selection_session WHERE id = ?', [session.id]);
+    const readSession = () =>
+      world.store.one(`SELECT * FROM ${Sessions} WHERE ${Sessions.id} = ?`, [session.id]);
     const before = [await countAll(), await readSession()];
     await world.store.change(
-      `CREATE TRIGGER refuse_submit BEFORE INSERT ON operation_audit FOR EACH ROW
-       BEGIN IF NEW.action = 'PAYMENT_SESSION_SUBMIT' THEN
+      `CREATE TRIGGER refuse_submit BEFORE INSERT ON ${Audits} FOR EACH ROW
+       BEGIN IF NEW.${Audits.action} = 'PAYMENT_SESSION_SUBMIT' THEN
          SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = 'no audit today'; END IF; END`,
     );
     try {

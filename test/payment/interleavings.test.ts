@@ -12,6 +12,7 @@ import { cancelPaymentSession } from '../../src/payment/cancel-session.ts';
 import { handOverOrder } from '../../src/payment/hand-over-order.ts';
 import { submitSession } from '../../src/payment/start-submit.ts';
 import { voidOrder } from '../../src/payment/void-order.ts';
+import { pick } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { holdRows, readTask, untilWaiting } from '../support/engine.ts';
 import { versionStatus } from '../support/payment-factory.ts';
@@ -31,6 +32,7 @@ import {
 import { makeRelease } from '../support/release-world.ts';
 import { acceptPush, bill } from '../support/stages.ts';
 import { commitInOrder, type Stopped, stopCommand, stopStageWork } from '../support/stopped-transactions.ts';
+import { PartnerBills, Places, Sessions, Tasks, Versions } from '../support/tables.ts';
 import { makeTasksDue } from '../support/tasks.ts';
 
 describe('payment: two operations at the same time', () => {
@@ -59,14 +61,14 @@ describe('payment: two operations at the same time', () => {
   const inOrder = <T>(first: Stopped, second: () => Promise<T>) => commitInOrder(world.store, first, second);
 
   for (const [what, column] of [
-    ['token', "submit_token = 'another'"],
-    ['attempt', 'submit_attempt = submit_attempt + 1'],
+    ['token', `${Versions.submitToken} = 'another'`],
+    ['attempt', `${Versions.submitAttempt} = ${Versions.submitAttempt} + 1`],
   ] as const)
     it(`PAY-3 PAY-4 a build whose version has another ${what} reserves nothing`, async () => {
       await world.store.changeExactly(
         1,
         'another submit of the version',
-        `UPDATE fi_resident_income_payment_order_version SET ${column} WHERE id = ?`,
+        `UPDATE ${Versions} SET ${column} WHERE ${Versions.id} = ?`,
         [submit.versionId],
       );
       await world.settle(roofs.partnerOrgId);
@@ -108,7 +110,7 @@ describe('payment: two operations at the same time', () => {
     };
     const versionsOf = (sessionId: string) =>
       world.store.many<{ id: string }>(
-        'SELECT id FROM fi_resident_income_payment_order_version WHERE session_id = ?',
+        `SELECT ${Versions.id} FROM ${Versions} WHERE ${Versions.sessionId} = ?`,
         [sessionId],
       );
     const submitting = (sessionId: string) => (store: Store) =>
@@ -140,13 +142,15 @@ describe('payment: two operations at the same time', () => {
   it('ENG-17 PAY-7 a cancel locks the version before its selection, in the same order as a build', async () => {
     const held = await holdRows(
       await world.stages.testStore.openAnother(),
-      'SELECT id FROM fi_resident_income_payment_order_version WHERE id = ? FOR UPDATE',
+      `SELECT ${Versions.id} FROM ${Versions} WHERE ${Versions.id} = ? FOR UPDATE`,
       [submit.versionId],
     );
     const cancelled = cancel();
     await untilWaiting(world.store);
     await world.store.transaction('test', (tx) =>
-      tx.one('SELECT id FROM selection_session WHERE id = ? FOR UPDATE NOWAIT', [submit.sessionId]),
+      tx.one(`SELECT ${Sessions.id} FROM ${Sessions} WHERE ${Sessions.id} = ? FOR UPDATE NOWAIT`, [
+        submit.sessionId,
+      ]),
     );
     await held.release();
     await cancelled;
@@ -221,11 +225,13 @@ describe('payment: two operations at the same time', () => {
     /** Hides the unfinished push from the submit, which would otherwise drop the bill before it reserves a lock. */
     const hidePush = () =>
       world.store.change(
-        `UPDATE pushed_row_place SET place = ${Place.SUPERSEDED} WHERE place = ${Place.STATION_PENDING}`,
+        `UPDATE ${Places} SET ${Places.place} = ${Place.SUPERSEDED}
+          WHERE ${Places.place} = ${Place.STATION_PENDING}`,
       );
     const showPush = () =>
       world.store.change(
-        `UPDATE pushed_row_place SET place = ${Place.STATION_PENDING} WHERE place = ${Place.SUPERSEDED}`,
+        `UPDATE ${Places} SET ${Places.place} = ${Place.STATION_PENDING}
+          WHERE ${Places.place} = ${Place.SUPERSEDED}`,
       );
 
     it('STA-9 PAY-3 station before reservation: no reservation is possible between the station’s second check and its commit', async () => {
@@ -242,12 +248,14 @@ describe('payment: two operations at the same time', () => {
       await showPush();
       await inOrder(first, () => world.turn('bill-station', roofs.partnerOrgId));
       const rents = await world.store.many<{ rent: string }>(
-        'SELECT rent FROM fi_customer_bill_partner WHERE id = ?',
+        `SELECT ${PartnerBills.rent} FROM ${PartnerBills} WHERE ${PartnerBills.id} = ?`,
         [roofs.bills[0]!.partnerBillId],
       );
       expect(rents).to.deep.equal([{ rent: '120.00' }]);
       const task = await world.store.one<{ errorCode: string }>(
-        "SELECT error_code errorCode FROM fi_async_task WHERE stage = 'bill-station' AND partner_org_id = ? ORDER BY id DESC LIMIT 1",
+        `SELECT ${pick(Tasks, 'errorCode')} FROM ${Tasks}
+          WHERE ${Tasks.stage} = 'bill-station' AND ${Tasks.partnerOrgId} = ?
+          ORDER BY ${Tasks.id} DESC LIMIT 1`,
         [roofs.partnerOrgId],
       );
       expect(task.errorCode).to.equal('PAYMENT_LOCKED');

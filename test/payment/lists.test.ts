@@ -8,6 +8,7 @@ import {
   type Payments,
   submitAll,
 } from '../support/payments.ts';
+import { PartnerBills } from '../support/tables.ts';
 
 describe('payment: lists', () => {
   let world: Payments;
@@ -39,9 +40,10 @@ describe('payment: lists', () => {
 
   it('PAY-6 orders are listed with their versions; a failed version shows the reason', async () => {
     const submit = await submitAll(world, roofs);
-    await world.store.change('UPDATE fi_customer_bill_partner SET del_flag = 1 WHERE partner_org_id = ?', [
-      roofs.partnerOrgId,
-    ]);
+    await world.store.change(
+      `UPDATE ${PartnerBills} SET ${PartnerBills.delFlag} = 1 WHERE ${PartnerBills.partnerOrgId} = ?`,
+      [roofs.partnerOrgId],
+    );
     await world.settle(roofs.partnerOrgId);
     const { body } = await get(`/payment-orders?partnerOrgId=${roofs.partnerOrgId}&status=OPEN`);
     expect(idsOf(body)).to.deep.equal([submit.orderId]);

@@ -15,6 +15,7 @@ import {
   PAYMENT_PARTNER,
 } from '../support/payment-factory.ts';
 import { openPayments, type Payments, stateOf } from '../support/payments.ts';
+import { Locks } from '../support/tables.ts';
 
 describe('payment: counting the locks again', () => {
   let world: Payments;
@@ -35,24 +36,21 @@ describe('payment: counting the locks again', () => {
   };
   const refused = { status: 'BUILD_FAILED', failureCode: 'RESERVED_LOCK_INCOMPLETE' };
   const change = (lockId: string, columns: string) =>
-    world.store.changeExactly(
-      1,
-      'changing a lock',
-      `UPDATE fi_resident_income_payment_bill_lock SET ${columns} WHERE id = ?`,
-      [lockId],
-    );
+    world.store.changeExactly(1, 'changing a lock', `UPDATE ${Locks} SET ${columns} WHERE ${Locks.id} = ?`, [
+      lockId,
+    ]);
 
-  const RELEASED = "lock_status = 'RELEASED', lock_key = CONCAT(lock_key, ':RELEASED:', id)";
+  const RELEASED = `${Locks.lockStatus} = 'RELEASED', ${Locks.lockKey} = CONCAT(${Locks.lockKey}, ':RELEASED:', ${Locks.id})`;
   /** Changes to one of two locks, after which it no longer belongs to the submit. */
   const reserved: Record<string, string> = {
     released: RELEASED,
-    'released under its old key': "lock_status = 'RELEASED'",
-    'another order’s': 'payment_order_id = payment_order_id + 1000000',
-    'another session’s': 'session_id = session_id + 1000000',
-    'another attempt’s': 'submit_attempt = submit_attempt + 1',
-    'another version’s': 'data_version = data_version + 1',
-    'another order bill’s': 'order_bill_id = order_bill_id + 1000000',
-    'another month’s': "lock_key = CONCAT(platform_station_id, ':2026-06')",
+    'released under its old key': `${Locks.lockStatus} = 'RELEASED'`,
+    'another order’s': `${Locks.paymentOrderId} = ${Locks.paymentOrderId} + 1000000`,
+    'another session’s': `${Locks.sessionId} = ${Locks.sessionId} + 1000000`,
+    'another attempt’s': `${Locks.submitAttempt} = ${Locks.submitAttempt} + 1`,
+    'another version’s': `${Locks.dataVersion} = ${Locks.dataVersion} + 1`,
+    'another order bill’s': `${Locks.orderBillId} = ${Locks.orderBillId} + 1000000`,
+    'another month’s': `${Locks.lockKey} = CONCAT(${Locks.platformStationId}, ':2026-06')`,
   };
   for (const [what, columns] of Object.entries(reserved))
     it(`PAY-4 LCK-14 a version is not published if one of its locks is ${what}`, async () => {
@@ -80,10 +78,14 @@ describe('payment: counting the locks again', () => {
    * last value says whether the revision can still be published.
    */
   const kept: readonly [string, string, boolean][] = [
-    ['the published version’s', 'data_version = 1', true],
-    ['another version’s', 'data_version = 9', false],
-    ['another order’s', 'data_version = 1, payment_order_id = payment_order_id + 1000000', false],
-    ['released', `data_version = 1, ${RELEASED}`, false],
+    ['the published version’s', `${Locks.dataVersion} = 1`, true],
+    ['another version’s', `${Locks.dataVersion} = 9`, false],
+    [
+      'another order’s',
+      `${Locks.dataVersion} = 1, ${Locks.paymentOrderId} = ${Locks.paymentOrderId} + 1000000`,
+      false,
+    ],
+    ['released', `${Locks.dataVersion} = 1, ${RELEASED}`, false],
   ];
   for (const [what, columns, publishes] of kept)
     it(`PAY-4 a revision is ${publishes ? '' : 'not '}published if it keeps a bill whose lock is ${what}`, async () => {

@@ -10,6 +10,7 @@ import { makeMapping } from '../support/factory.ts';
 import { makePaidRoofs, openPayments, type Payments, stateOf, submitAll } from '../support/payments.ts';
 import { acceptWrites, type Refusal, refuseWrites } from '../support/refused-writes.ts';
 import { acceptPush, bill, makeStagedPartner, placesByRow } from '../support/stages.ts';
+import { Tasks } from '../support/tables.ts';
 import { countTasks } from '../support/tasks.ts';
 import { assertVerified } from '../support/verify.ts';
 
@@ -57,8 +58,10 @@ describe('payment: one table refuses writes for five minutes', () => {
   /** Lets time pass, and makes the waiting tasks due. */
   const pass = (partnerOrgId: string, seconds: number) =>
     world.store.change(
-      `UPDATE fi_async_task SET next_execute_time = NOW(3), outage_since = outage_since - INTERVAL ? SECOND
-        WHERE partner_org_id = ? AND status IN (${TaskStatus.PENDING}, ${TaskStatus.FAILED})`,
+      `UPDATE ${Tasks}
+          SET ${Tasks.nextExecuteTime} = NOW(3),
+              ${Tasks.outageSince} = ${Tasks.outageSince} - INTERVAL ? SECOND
+        WHERE ${Tasks.partnerOrgId} = ? AND ${Tasks.status} IN (${TaskStatus.PENDING}, ${TaskStatus.FAILED})`,
       [seconds, partnerOrgId],
     );
 

@@ -4,6 +4,8 @@
 import { expect } from 'chai';
 import { rules } from '../../src/invariants/all.ts';
 import { runRules } from '../../src/invariants/run-rules.ts';
+import { OrderBill, PaymentFact } from '../../src/store/entities/payment.ts';
+import { alias } from '../../src/store/statement.ts';
 import { listAudit } from '../support/control-plane.ts';
 import {
   ask,
@@ -19,6 +21,10 @@ import {
   stateOf,
   submitAll,
 } from '../support/payments.ts';
+import { DoublePaymentApprovals, Mappings, PartnerBills, Versions } from '../support/tables.ts';
+
+const f = alias(PaymentFact, 'f');
+const o = alias(OrderBill, 'o');
 
 const REASON = 'MONTH_PAID_TO_OTHER_PARTNER';
 
@@ -96,10 +102,10 @@ describe('payment: a month that was paid to another partner', () => {
 
     it('PAY-8 a payment counts after the mapping of the first partner has ended, but only for its month', async () => {
       await payAll(world, first);
-      await world.store.change('UPDATE station_mapping SET active_to_month = ? WHERE partner_org_id = ?', [
-        '2025-12',
-        first.partnerOrgId,
-      ]);
+      await world.store.change(
+        `UPDATE ${Mappings} SET ${Mappings.activeToMonth} = ? WHERE ${Mappings.partnerOrgId} = ?`,
+        ['2025-12', first.partnerOrgId],
+      );
       await isRefused(second);
       const { platformStationId } = first.bills[0]!;
       const later = await makePaidRoofs(world, {
@@ -122,7 +128,7 @@ describe('payment: a month that was paid to another partner', () => {
       world.store.changeExactly(
         1,
         'changing a bill',
-        'UPDATE fi_customer_bill_partner SET freeze_amount = ? WHERE id = ?',
+        `UPDATE ${PartnerBills} SET ${PartnerBills.freezeAmount} = ? WHERE ${PartnerBills.id} = ?`,
         [freeze, second.bills[0]!.partnerBillId],
       );
 
@@ -282,7 +288,7 @@ describe('payment: a month that was paid to another partner', () => {
       const state = await stateOf(world.store, submit);
       expect([state.version, state.failureCode]).to.deep.equal(['BUILD_FAILED', 'NAMED_BILL_NOT_PAYABLE']);
       const { message } = await world.store.one<{ message: string }>(
-        'SELECT failure_message message FROM fi_resident_income_payment_order_version WHERE id = ?',
+        `SELECT ${Versions.failureMessage} message FROM ${Versions} WHERE ${Versions.id} = ?`,
         [submit.versionId],
       );
       expect(message).to.contain(REASON);
@@ -303,9 +309,9 @@ describe('payment: a month that was paid to another partner', () => {
       await world.settle(second.partnerOrgId);
       expect((await selectionOf(theirs.sessionId)).dropped).to.deep.equal([{ reason: REASON, bills: 1 }]);
       const paid = await world.store.many(
-        `SELECT f.id FROM fi_resident_income_payment_fact f
-           JOIN fi_resident_income_payment_order_bill o ON o.id = f.order_bill_id
-          WHERE o.platform_station_id = ? AND o.bill_year_month = ?`,
+        `SELECT ${f.id} FROM ${f}
+           JOIN ${o} ON ${o.id} = ${f.orderBillId}
+          WHERE ${o.platformStationId} = ? AND ${o.billYearMonth} = ?`,
         [first.bills[0]!.platformStationId, JANUARY],
       );
       expect(paid).to.have.length(1);
@@ -345,7 +351,8 @@ describe('payment: a month that was paid to another partner', () => {
       }));
       expect(finding!.payments).to.have.deep.members(payments);
       await world.store.change(
-        "UPDATE double_payment_approval SET status = 'WITHDRAWN', live_bill_id = NULL",
+        `UPDATE ${DoublePaymentApprovals}
+            SET ${DoublePaymentApprovals.status} = 'WITHDRAWN', ${DoublePaymentApprovals.liveBillId} = NULL`,
       );
       expect((await found('MONTH_PAID_TWICE'))[0]).to.deep.include({ approved: false });
       await reverse(submit, eventIds[0]!);
@@ -355,7 +362,8 @@ describe('payment: a month that was paid to another partner', () => {
     it('INV-1 DEC-28 MAPPINGS_OVERLAP finds mappings of one roof by two partners that share months', async () => {
       const setMonths = (roofs: PaidRoofs, from: string, to: string | null) =>
         world.store.change(
-          'UPDATE station_mapping SET active_from_month = ?, active_to_month = ? WHERE partner_org_id = ?',
+          `UPDATE ${Mappings} SET ${Mappings.activeFromMonth} = ?, ${Mappings.activeToMonth} = ?
+            WHERE ${Mappings.partnerOrgId} = ?`,
           [from, to, roofs.partnerOrgId],
         );
       const shared = async () =>

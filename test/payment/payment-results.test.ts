@@ -5,6 +5,9 @@
 
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/task-status.ts';
+import { BillSnapshot, IncomeDifference } from '../../src/store/entities/difference.ts';
+import { PartnerAccount, PartnerBill, PlatformBill } from '../../src/store/entities/income.ts';
+import { alias, pick } from '../../src/store/statement.ts';
 import { listAudit } from '../support/control-plane.ts';
 import {
   ask,
@@ -17,7 +20,14 @@ import {
   stateOf,
   submitAll,
 } from '../support/payments.ts';
+import { Differences, Locks, OperationLogs, PaymentFacts, Places } from '../support/tables.ts';
 import { countTasks, getTask, makeTasksDue } from '../support/tasks.ts';
+
+const a = alias(PartnerAccount, 'a');
+const b = alias(PartnerBill, 'b');
+const d = alias(IncomeDifference, 'd');
+const o = alias(PlatformBill, 'o');
+const s = alias(BillSnapshot, 's');
 
 const PAID_TIME = '2026-02-01T08:00:00.000Z';
 
@@ -68,15 +78,18 @@ describe('payment: results of payments', () => {
   };
   const facts = () =>
     world.store.many<{ eventId: string; amount: string }>(
-      'SELECT event_id eventId, amount FROM fi_resident_income_payment_fact WHERE payment_order_id = ? ORDER BY id',
+      `SELECT ${pick(PaymentFacts, 'eventId')}, ${PaymentFacts.amount} FROM ${PaymentFacts}
+        WHERE ${PaymentFacts.paymentOrderId} = ? ORDER BY ${PaymentFacts.id}`,
       [submit.orderId],
     );
   /** Returns the payment facts with all columns that say what was paid, and when. */
   const wholeFacts = () =>
     world.store.many(
-      `SELECT event_id eventId, payment_order_version_id versionId, order_bill_id orderBillId,
-              partner_bill_id partnerBillId, amount, reversed_event_id reversedEventId, CAST(paid_time AS CHAR) paidTime
-         FROM fi_resident_income_payment_fact WHERE payment_order_id = ? ORDER BY id`,
+      `SELECT ${pick(PaymentFacts, 'eventId')}, ${PaymentFacts.paymentOrderVersionId} versionId,
+              ${pick(PaymentFacts, 'orderBillId')},
+              ${pick(PaymentFacts, 'partnerBillId')}, ${PaymentFacts.amount},
+              ${pick(PaymentFacts, 'reversedEventId')}, CAST(${PaymentFacts.paidTime} AS CHAR) paidTime
+         FROM ${PaymentFacts} WHERE ${PaymentFacts.paymentOrderId} = ? ORDER BY ${PaymentFacts.id}`,
       [submit.orderId],
     );
   const lockReasons = async () =>
@@ -88,14 +101,16 @@ describe('payment: results of payments', () => {
   const projection = async (index: number) => {
     const { partnerBillId } = roofs.bills[index]!;
     const rows = await world.store.many<{ status: string; paid: string; payable: string }>(
-      `SELECT b.payment_status status, b.paid_amount paid, b.current_payable payable FROM fi_customer_bill_partner b WHERE b.id = ?
-       UNION ALL SELECT d.payment_status, d.paid_amount, d.current_payable FROM fi_monthly_income_difference d WHERE d.partner_bill_id = ?
-       UNION ALL SELECT o.payment_status, o.paid_amount, o.current_payable FROM fi_customer_bill o
-         JOIN fi_monthly_income_difference d ON d.platform_bill_id = o.id WHERE d.partner_bill_id = ?
-       UNION ALL SELECT 'account', a.total_paid, a.total_payable FROM fi_customer_account_partner a
-         JOIN fi_customer_bill_partner b ON b.customer_account_id = a.id WHERE b.id = ?
-       UNION ALL SELECT s.payment_status, s.paid_amount, s.current_payable
-         FROM fi_resident_income_payment_bill_dimension_snapshot s WHERE s.partner_bill_id = ?`,
+      `SELECT ${b.paymentStatus} status, ${b.paidAmount} paid, ${b.currentPayable} payable FROM ${b}
+        WHERE ${b.id} = ?
+       UNION ALL SELECT ${d.paymentStatus}, ${d.paidAmount}, ${d.currentPayable} FROM ${d}
+        WHERE ${d.partnerBillId} = ?
+       UNION ALL SELECT ${o.paymentStatus}, ${o.paidAmount}, ${o.currentPayable} FROM ${o}
+         JOIN ${d} ON ${d.platformBillId} = ${o.id} WHERE ${d.partnerBillId} = ?
+       UNION ALL SELECT 'account', ${a.totalPaid}, ${a.totalPayable} FROM ${a}
+         JOIN ${b} ON ${b.customerAccountId} = ${a.id} WHERE ${b.id} = ?
+       UNION ALL SELECT ${s.paymentStatus}, ${s.paidAmount}, ${s.currentPayable}
+         FROM ${s} WHERE ${s.partnerBillId} = ?`,
       Array(5).fill(partnerBillId),
     );
     return rows.map(({ status, paid: sum, payable }) => `${status} ${sum} ${payable}`);
@@ -201,8 +216,9 @@ describe('payment: results of payments', () => {
     it('DEC-13 LCK-2 the audit of each release names the events that requested it', async () => {
       await send([paid(0, '110.00', 'one'), paid(1, '110.00', 'two'), failed(2, 'three')]);
       const audited = await world.store.many<{ event: string; reason: string }>(
-        `SELECT SUBSTRING_INDEX(event_id, ':', -1) event, detail->>'$.lockReleaseReason' reason
-           FROM fi_resident_income_payment_async_operation_log WHERE target_id = ? ORDER BY id`,
+        `SELECT SUBSTRING_INDEX(${OperationLogs.eventId}, ':', -1) event,
+                ${OperationLogs.detail}->>'$.lockReleaseReason' reason
+           FROM ${OperationLogs} WHERE ${OperationLogs.targetId} = ? ORDER BY ${OperationLogs.id}`,
         [submit.versionId],
       );
       expect(audited).to.deep.equal([
@@ -236,10 +252,12 @@ describe('payment: results of payments', () => {
     it('DEC-20 a refresh after a payment moves no pushed row and does not change the pre-rent check', async () => {
       const places = () =>
         world.store.many(
-          'SELECT push_id, row_no, place, reason FROM pushed_row_place ORDER BY push_id, row_no',
+          `SELECT ${Places.pushId}, ${Places.rowNo}, ${Places.place}, ${Places.reason}
+             FROM ${Places} ORDER BY ${Places.pushId}, ${Places.rowNo}`,
         );
       const check = () =>
-        world.store.many('SELECT id, pre_rent_check_result FROM fi_monthly_income_difference ORDER BY id');
+        world.store.many(`SELECT ${Differences.id}, ${Differences.preRentCheckResult}
+             FROM ${Differences} ORDER BY ${Differences.id}`);
       const before = [await places(), await check()];
       await send([paid(0, '110.00')]);
       await world.settle(roofs.partnerOrgId);
@@ -485,10 +503,10 @@ describe('payment: results of payments', () => {
         await refused(send([paid(0, '1.00')]), 409, 'BILL_NOT_LOCKED');
       });
 
-      for (const column of ['session_id', 'submit_attempt', 'data_version'])
+      for (const column of [`${Locks.sessionId}`, `${Locks.submitAttempt}`, `${Locks.dataVersion}`])
         it(`DEC-26 LCK-14 a bill whose lock belongs to another submit by its ${column} is refused`, async () => {
           await world.store.change(
-            `UPDATE fi_resident_income_payment_bill_lock SET ${column} = ${column} + 7 WHERE order_bill_id = ?`,
+            `UPDATE ${Locks} SET ${column} = ${column} + 7 WHERE ${Locks.orderBillId} = ?`,
             [orderBills[0]!],
           );
           await refused(send([paid(0, '1.00')]), 409, 'BILL_NOT_LOCKED');

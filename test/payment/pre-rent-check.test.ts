@@ -4,6 +4,8 @@
 
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/task-status.ts';
+import { IncomeDifference } from '../../src/store/entities/difference.ts';
+import { alias } from '../../src/store/statement.ts';
 import { markManuallyDue } from '../../src/store/tasks/waiting-tasks.ts';
 import { type Columns, makeMapping, makePropStation } from '../support/factory.ts';
 import {
@@ -20,8 +22,11 @@ import {
   verify,
 } from '../support/payments.ts';
 import { acceptPush, bill, makeStagedPartner, placesByRow } from '../support/stages.ts';
+import { Differences, Snapshots } from '../support/tables.ts';
 import { listTasks } from '../support/tasks.ts';
 import { assertVerified } from '../support/verify.ts';
+
+const d = alias(IncomeDifference, 'd');
 
 /** Each bill has a deduction of 10.00. */
 const ENOUGH = { pre_rent: '10.00' };
@@ -39,8 +44,8 @@ describe('payment: pre-rent check', () => {
 
   const checksOf = (partnerOrgId: string) =>
     world.store.many<{ result: string | null; status: string; payable: string }>(
-      `SELECT d.pre_rent_check_result result, d.payment_status status, d.current_payable payable
-         FROM fi_monthly_income_difference d WHERE d.partner_org_id = ? ORDER BY d.station_id, d.share_month`,
+      `SELECT ${d.preRentCheckResult} result, ${d.paymentStatus} status, ${d.currentPayable} payable
+         FROM ${d} WHERE ${d.partnerOrgId} = ? ORDER BY ${d.stationId}, ${d.shareMonth}`,
       [partnerOrgId],
     );
   /**
@@ -49,7 +54,8 @@ describe('payment: pre-rent check', () => {
    */
   const forgetChecks = (partnerOrgId: string) =>
     world.store.change(
-      'UPDATE fi_monthly_income_difference SET pre_rent_check_result = NULL WHERE partner_org_id = ?',
+      `UPDATE ${Differences} SET ${Differences.preRentCheckResult} = NULL
+        WHERE ${Differences.partnerOrgId} = ?`,
       [partnerOrgId],
     );
   const reasonsAgainst = async (roofs: Pick<PaidRoofs, 'partnerOrgId' | 'months'>) => {
@@ -133,8 +139,9 @@ describe('payment: pre-rent check', () => {
     it('ACC-16 after a verification, if the bill has no result yet; an existing result is kept', async () => {
       const roofs = await makePaidRoofs(world, { verified: false, bill: TOO_LITTLE });
       await world.store.change(
-        `UPDATE fi_monthly_income_difference SET pre_rent_check_result = IF(station_id = ?, 'PASS', NULL)
-          WHERE partner_org_id = ?`,
+        `UPDATE ${Differences}
+            SET ${Differences.preRentCheckResult} = IF(${Differences.stationId} = ?, 'PASS', NULL)
+          WHERE ${Differences.partnerOrgId} = ?`,
         [roofs.mappings[0]!.platformStationId!, roofs.partnerOrgId],
       );
       await verify(world, roofs.bills);
@@ -175,16 +182,16 @@ describe('payment: pre-rent check', () => {
       const roofs = await makePaidRoofs(world, { stations: 2 });
       const session = await openSession(world, roofs);
       await world.store.change(
-        `UPDATE fi_resident_income_payment_bill_dimension_snapshot SET pre_rent_check_result = NULL
-          WHERE platform_station_id = ?`,
+        `UPDATE ${Snapshots} SET ${Snapshots.preRentCheckResult} = NULL
+          WHERE ${Snapshots.platformStationId} = ?`,
         [roofs.mappings[0]!.platformStationId!],
       );
       const chosen = await ask(world, `/payment-sessions/${session.id}/bills`, {});
       expect(chosen.selection.chosen).to.equal(1);
       expect(await reasonsAgainst(roofs)).to.deep.equal(['PRE_RENT_NOT_CHECKED']);
       await world.store.change(
-        `UPDATE fi_resident_income_payment_bill_dimension_snapshot SET pre_rent_check_result = 'PASS'
-          WHERE platform_station_id = ?`,
+        `UPDATE ${Snapshots} SET ${Snapshots.preRentCheckResult} = 'PASS'
+          WHERE ${Snapshots.platformStationId} = ?`,
         [roofs.mappings[0]!.platformStationId!],
       );
     });
@@ -193,7 +200,7 @@ describe('payment: pre-rent check', () => {
       const roofs = await makePaidRoofs(world, { stations: 2 });
       const submit = await submitAll(world, roofs);
       await world.store.change(
-        'UPDATE fi_monthly_income_difference SET pre_rent_check_result = NULL WHERE station_id = ?',
+        `UPDATE ${Differences} SET ${Differences.preRentCheckResult} = NULL WHERE ${Differences.stationId} = ?`,
         [roofs.mappings[0]!.platformStationId!],
       );
       await world.settle(roofs.partnerOrgId);

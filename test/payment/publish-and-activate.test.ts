@@ -6,9 +6,10 @@
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { runPhase } from '../../src/payment/run-phase.ts';
-import { PaymentOrderVersion } from '../../src/store/entities/payment.ts';
+import { BillLock, OrderBill, PaymentOrderVersion } from '../../src/store/entities/payment.ts';
 import { relabelLocks } from '../../src/store/payments/lock-activation.ts';
 import { findVersion, lockOrder, type VersionRow } from '../../src/store/payments/payment-orders.ts';
+import { alias, pick } from '../../src/store/statement.ts';
 import type { ClaimedTask } from '../../src/tasks/stage-handler.ts';
 import { holdRows, readTask, untilWaiting } from '../support/engine.ts';
 import { makeBillWithLock, makeOrder, makeSubmit, versionStatus } from '../support/payment-factory.ts';
@@ -23,7 +24,11 @@ import {
   stateOf,
   submitAll,
 } from '../support/payments.ts';
+import { AuditPlans, Locks, Orders, Tasks, Versions } from '../support/tables.ts';
 import { makeTasksDue } from '../support/tasks.ts';
+
+const l = alias(BillLock, 'l');
+const o = alias(OrderBill, 'o');
 
 describe('payment: publishing and activating', () => {
   let world: Payments;
@@ -42,11 +47,12 @@ describe('payment: publishing and activating', () => {
   const auditStatus = async ({ orderId }: OpenSubmit) =>
     (await world.plane.ask('GET', `/payment-orders/${orderId}`)).body.auditStatus;
   /** With `NOWAIT` appended, this statement fails if another transaction has locked the row. */
-  const LOCK_VERSION = 'SELECT id FROM fi_resident_income_payment_order_version WHERE id = ? FOR UPDATE';
+  const LOCK_VERSION = `SELECT ${Versions.id} FROM ${Versions} WHERE ${Versions.id} = ? FOR UPDATE`;
   const plans = ({ orderId }: OpenSubmit) =>
     world.store.many(
-      `SELECT payment_order_version_id versionId, bill_count bills, amount, status
-         FROM fi_resident_income_payment_audit_plan WHERE payment_order_id = ? ORDER BY id`,
+      `SELECT ${AuditPlans.paymentOrderVersionId} versionId, ${AuditPlans.billCount} bills,
+              ${AuditPlans.amount}, ${AuditPlans.status}
+         FROM ${AuditPlans} WHERE ${AuditPlans.paymentOrderId} = ? ORDER BY ${AuditPlans.id}`,
       [orderId],
     );
 
@@ -105,7 +111,7 @@ describe('payment: publishing and activating', () => {
           );
         expect(moved).to.equal(moves);
         const { pointer } = await world.store.one<{ pointer: string | null }>(
-          'SELECT current_publish_version pointer FROM fi_resident_income_payment_order WHERE id = ?',
+          `SELECT ${Orders.currentPublishVersion} pointer FROM ${Orders} WHERE ${Orders.id} = ?`,
           [orderId],
         );
         expect(pointer).to.equal(moves ? '3' : (columns.current_publish_version ?? null));
@@ -118,10 +124,9 @@ describe('payment: publishing and activating', () => {
     await steps(2);
     expect((await stateOf(world.store, submit)).version).to.equal('BUILT');
     // Change the order directly in the database, because the API refuses this while a submit is under way.
-    await world.store.change(
-      "UPDATE fi_resident_income_payment_order SET order_status = 'VOID' WHERE id = ?",
-      [submit.orderId],
-    );
+    await world.store.change(`UPDATE ${Orders} SET ${Orders.orderStatus} = 'VOID' WHERE ${Orders.id} = ?`, [
+      submit.orderId,
+    ]);
     await turn();
     expect(await stateOf(world.store, submit)).to.deep.include({
       version: 'BUILD_FAILED',
@@ -174,8 +179,12 @@ describe('payment: publishing and activating', () => {
     const submit = await submitAll(world, roofs);
     await steps(3);
     const locks = await locksOf(world.store, submit.orderId);
-    const LOCK = 'UPDATE fi_resident_income_payment_bill_lock SET';
-    for (const [index, column] of ['session_id', 'submit_attempt', 'data_version'].entries())
+    const LOCK = `UPDATE ${Locks} SET`;
+    for (const [index, column] of [
+      `${Locks.sessionId}`,
+      `${Locks.submitAttempt}`,
+      `${Locks.dataVersion}`,
+    ].entries())
       await world.store.change(`${LOCK} ${column} = ${column} + 7 WHERE id = ?`, [locks[index]!.id]);
     await turn();
     expect((await locksOf(world.store, submit.orderId)).map((lock) => lock.lockStatus)).to.deep.equal([
@@ -205,12 +214,12 @@ describe('payment: publishing and activating', () => {
     /** Returns the columns that connect the live locks of these bills with a version, ordered by bill. */
     const labels = (indexes: readonly number[]) =>
       world.store.many(
-        `SELECT l.lock_status lockStatus, l.payment_order_version_id versionId, l.session_id sessionId,
-                l.submit_attempt submitAttempt, l.submit_token submitToken, l.data_version dataVersion,
-                o.payment_order_version_id billOf, o.partner_bill_id = l.partner_bill_id sameBill
-           FROM fi_resident_income_payment_bill_lock l
-           JOIN fi_resident_income_payment_order_bill o ON o.id = l.order_bill_id
-          WHERE l.partner_bill_id IN (?) AND l.lock_status <> 'RELEASED' ORDER BY l.partner_bill_id`,
+        `SELECT ${pick(l, 'lockStatus')}, ${l.paymentOrderVersionId} versionId, ${pick(l, 'sessionId')},
+                ${pick(l, 'submitAttempt', 'submitToken', 'dataVersion')},
+                ${o.paymentOrderVersionId} billOf, ${o.partnerBillId} = ${l.partnerBillId} sameBill
+           FROM ${l}
+           JOIN ${o} ON ${o.id} = ${l.orderBillId}
+          WHERE ${l.partnerBillId} IN (?) AND ${l.lockStatus} <> 'RELEASED' ORDER BY ${l.partnerBillId}`,
         [ids(indexes)],
       );
     const labelOf = async ({ versionId }: Pick<OpenSubmit, 'versionId'>) => {
@@ -267,21 +276,19 @@ describe('payment: publishing and activating', () => {
 
     /** Changes after which a kept lock no longer belongs to the earlier version. */
     const losses: Record<string, string> = {
-      'another version’s': 'data_version = 9',
-      'another order’s': 'payment_order_id = payment_order_id + 1000000',
-      released: "lock_status = 'RELEASED', lock_key = CONCAT(lock_key, ':RELEASED:', id)",
+      'another version’s': `${Locks.dataVersion} = 9`,
+      'another order’s': `${Locks.paymentOrderId} = ${Locks.paymentOrderId} + 1000000`,
+      released: `${Locks.lockStatus} = 'RELEASED', ${Locks.lockKey} = CONCAT(${Locks.lockKey}, ':RELEASED:', ${Locks.id})`,
     };
     for (const [what, change] of Object.entries(losses))
       it(`PAY-5 a kept lock that is ${what} is not taken over, and the activation reports it`, async () => {
         const submit = await revise([0, 1]);
         await steps(3);
         const [lost] = await locksOf(world.store, first.orderId);
-        await world.store.change(`UPDATE fi_resident_income_payment_bill_lock SET ${change} WHERE id = ?`, [
-          lost!.id,
-        ]);
+        await world.store.change(`UPDATE ${Locks} SET ${change} WHERE ${Locks.id} = ?`, [lost!.id]);
         const read = () =>
           world.store.many(
-            'SELECT * FROM fi_resident_income_payment_bill_lock WHERE partner_bill_id IN (?) ORDER BY id',
+            `SELECT * FROM ${Locks} WHERE ${Locks.partnerBillId} IN (?) ORDER BY ${Locks.id}`,
             [ids([0, 1])],
           );
         const before = await read();
@@ -308,7 +315,7 @@ describe('payment: publishing and activating', () => {
           () => false,
         );
       const set = (status: string) =>
-        world.store.change('UPDATE fi_resident_income_payment_bill_lock SET lock_status = ? WHERE id = ?', [
+        world.store.change(`UPDATE ${Locks} SET ${Locks.lockStatus} = ? WHERE ${Locks.id} = ?`, [
           status,
           lock!.id,
         ]);
@@ -334,14 +341,14 @@ describe('payment: publishing and activating', () => {
         world.store.changeExactly(
           1,
           'moving a release',
-          `UPDATE fi_async_task SET ${columns} WHERE task_code = ?`,
+          `UPDATE ${Tasks} SET ${columns} WHERE ${Tasks.taskCode} = ?`,
           [released.body.taskCode],
         );
       for (const columns of [
         `status = ${TaskStatus.PENDING}`,
         `status = ${TaskStatus.RUNNING}`,
         `status = ${TaskStatus.FAILED}`,
-        `status = ${TaskStatus.FAILED}, retry_count = 3`,
+        `${Tasks.status} = ${TaskStatus.FAILED}, ${Tasks.retryCount} = 3`,
       ]) {
         await set(columns);
         await makeDue(activationOf(submit));
@@ -414,7 +421,7 @@ describe('payment: publishing and activating', () => {
       world.store.changeExactly(
         1,
         'putting a task off',
-        'UPDATE fi_async_task SET next_execute_time = NOW(3) + INTERVAL 1 HOUR WHERE task_code = ?',
+        `UPDATE ${Tasks} SET ${Tasks.nextExecuteTime} = NOW(3) + INTERVAL 1 HOUR WHERE ${Tasks.taskCode} = ?`,
         [taskCode],
       );
     await later(plan);

@@ -18,6 +18,7 @@ import {
   stateOf,
   submitAll,
 } from '../support/payments.ts';
+import { PartnerBills } from '../support/tables.ts';
 import { getTask, makeTasksDue } from '../support/tasks.ts';
 
 const CREATOR = 'lin';
@@ -105,7 +106,10 @@ describe('payment: revising an order', () => {
   });
 
   it('PAY-3 the amount of a kept bill does not change', async () => {
-    await world.store.change('UPDATE fi_customer_bill_partner SET freeze_amount = 50 WHERE id = ?', ids([0]));
+    await world.store.change(
+      `UPDATE ${PartnerBills} SET ${PartnerBills.freezeAmount} = 50 WHERE ${PartnerBills.id} = ?`,
+      ids([0]),
+    );
     const submit = await revise({ partnerBillIds: ids([0, 2]) });
     await world.settle(roofs.partnerOrgId);
     const items: { partnerBillId: string; amount: string }[] = await bills(submit.versionId);

@@ -13,6 +13,7 @@ import {
   submitAll,
   verify,
 } from '../support/payments.ts';
+import { Snapshots } from '../support/tables.ts';
 import { addUser, signedInAs } from '../support/users.ts';
 
 describe('payment: selecting bills', () => {
@@ -40,7 +41,7 @@ describe('payment: selecting bills', () => {
     const roofs = await makePaidRoofs(world, { stations: 4 });
     const { id } = await openSession(world, roofs);
     await world.store.change(
-      'UPDATE fi_resident_income_payment_bill_dimension_snapshot SET partner_bill_id = NULL WHERE platform_station_id IN (?)',
+      `UPDATE ${Snapshots} SET ${Snapshots.partnerBillId} = NULL WHERE ${Snapshots.platformStationId} IN (?)`,
       [roofs.mappings.slice(0, 3).map((mapping) => mapping.platformStationId)],
     );
     const totals = `/payment-sessions/${id}/candidate-totals`;

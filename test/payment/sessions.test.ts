@@ -1,5 +1,6 @@
 /** Opening selection sessions and selecting bills, through HTTP (PAY-1, DEC-11). */
 import { expect } from 'chai';
+import { pick } from '../../src/store/statement.ts';
 import { listAudit } from '../support/control-plane.ts';
 import { makeBillLock } from '../support/factory.ts';
 import {
@@ -14,6 +15,7 @@ import {
   submitAll,
   verify,
 } from '../support/payments.ts';
+import { Audits, Locks, PartnerBills, Sessions, Snapshots, Versions } from '../support/tables.ts';
 
 describe('payment: sessions and their bills', () => {
   let world: Payments;
@@ -21,12 +23,12 @@ describe('payment: sessions and their bills', () => {
   before(async () => {
     world = await openPayments();
     roofs = await makePaidRoofs(world, { stations: 3, months: [JANUARY, FEBRUARY] });
-    await world.store.change('DELETE FROM operation_audit');
+    await world.store.change(`DELETE FROM ${Audits}`);
   });
   after(() => world.close());
   afterEach(async () => {
-    await world.store.change('DELETE FROM fi_resident_income_payment_bill_lock');
-    await world.store.change('DELETE FROM operation_audit');
+    await world.store.change(`DELETE FROM ${Locks}`);
+    await world.store.change(`DELETE FROM ${Audits}`);
   });
 
   const open = (body: object = {}) => openSession(world, roofs, body);
@@ -170,8 +172,8 @@ describe('payment: sessions and their bills', () => {
       await verify(world, paid.bills.slice(2));
       const session = await openSession(world, paid);
       await world.store.change(
-        `UPDATE fi_resident_income_payment_bill_dimension_snapshot SET pre_rent_check_result = 'FAIL'
-          WHERE partner_bill_id = ?`,
+        `UPDATE ${Snapshots} SET ${Snapshots.preRentCheckResult} = 'FAIL'
+          WHERE ${Snapshots.partnerBillId} = ?`,
         [paid.bills[2]!.partnerBillId],
       );
       expect((await select(session.id)).body.selection.chosen).to.equal(1);
@@ -190,24 +192,30 @@ describe('payment: sessions and their bills', () => {
      * null.
      */
     const rows: readonly [string, string, string | null][] = [
-      ['paid in part', "payment_status = 'PARTIALLY_PAID'", null],
-      ['paid', "payment_status = 'PAID'", 'PAID'],
-      ['settled', "payment_status = 'SETTLED'", 'SETTLED'],
-      ['not applicable', "payment_status = 'NOT_APPLICABLE'", 'NOT_APPLICABLE'],
-      ['not verified, though PAYABLE still', "partner_query_status = 'NOT_VERIFIED'", 'NOT_VERIFIED'],
-      ['unqualified, though PAYABLE still', "partner_query_status = 'UNQUALIFIED'", 'UNQUALIFIED'],
-      ['without a verdict', 'partner_query_status = NULL', 'NOT_VERIFIED'],
-      ['whose pre-rent check failed', "pre_rent_check_result = 'FAIL'", 'PRE_RENT_FAILED'],
-      ['whose pre-rent check passed', "pre_rent_check_result = 'PASS'", null],
-      ['whose pre-rent was not checked', 'pre_rent_check_result = NULL', 'PRE_RENT_NOT_CHECKED'],
-      ['without a partner bill', 'partner_bill_id = NULL', 'NO_SNAPSHOT'],
+      ['paid in part', `${Snapshots.paymentStatus} = 'PARTIALLY_PAID'`, null],
+      ['paid', `${Snapshots.paymentStatus} = 'PAID'`, 'PAID'],
+      ['settled', `${Snapshots.paymentStatus} = 'SETTLED'`, 'SETTLED'],
+      ['not applicable', `${Snapshots.paymentStatus} = 'NOT_APPLICABLE'`, 'NOT_APPLICABLE'],
+      [
+        'not verified, though PAYABLE still',
+        `${Snapshots.partnerQueryStatus} = 'NOT_VERIFIED'`,
+        'NOT_VERIFIED',
+      ],
+      ['unqualified, though PAYABLE still', `${Snapshots.partnerQueryStatus} = 'UNQUALIFIED'`, 'UNQUALIFIED'],
+      ['without a verdict', `${Snapshots.partnerQueryStatus} = NULL`, 'NOT_VERIFIED'],
+      ['whose pre-rent check failed', `${Snapshots.preRentCheckResult} = 'FAIL'`, 'PRE_RENT_FAILED'],
+      ['whose pre-rent check passed', `${Snapshots.preRentCheckResult} = 'PASS'`, null],
+      ['whose pre-rent was not checked', `${Snapshots.preRentCheckResult} = NULL`, 'PRE_RENT_NOT_CHECKED'],
+      ['without a partner bill', `${Snapshots.partnerBillId} = NULL`, 'NO_SNAPSHOT'],
     ];
     for (const [what, change, reason] of rows)
       it(`DEC-11 a bill ${what} ${reason === null ? 'can' : 'cannot'} be selected, by filter or by id`, async () => {
         const { partnerBillId } = roofs.bills[0]!;
         const SNAPSHOT = 'fi_resident_income_payment_bill_dimension_snapshot';
         const before = await world.store.one<Record<string, string | null>>(
-          `SELECT id, payment_status, partner_query_status, pre_rent_check_result, partner_bill_id FROM ${SNAPSHOT} WHERE partner_bill_id = ?`,
+          `SELECT ${Snapshots.id}, ${Snapshots.paymentStatus}, ${Snapshots.partnerQueryStatus},
+                  ${Snapshots.preRentCheckResult}, ${Snapshots.partnerBillId} FROM ${SNAPSHOT}
+            WHERE ${Snapshots.partnerBillId} = ?`,
           [partnerBillId],
         );
         const session = await open();
@@ -226,7 +234,9 @@ describe('payment: sessions and their bills', () => {
           );
         } finally {
           await world.store.change(
-            `UPDATE ${SNAPSHOT} SET payment_status = ?, partner_query_status = ?, pre_rent_check_result = ?, partner_bill_id = ? WHERE id = ?`,
+            `UPDATE ${SNAPSHOT} SET ${Snapshots.paymentStatus} = ?, ${Snapshots.partnerQueryStatus} = ?,
+                    ${Snapshots.preRentCheckResult} = ?, ${Snapshots.partnerBillId} = ?
+              WHERE ${Snapshots.id} = ?`,
             [
               before.payment_status!,
               before.partner_query_status!,
@@ -242,9 +252,10 @@ describe('payment: sessions and their bills', () => {
       const paid = await makePaidRoofs(world, { stations: 1 });
       const session = await openSession(world, paid);
       const { partnerBillId } = paid.bills[0]!;
-      await world.store.change('UPDATE fi_customer_bill_partner SET del_flag = 1 WHERE id = ?', [
-        partnerBillId,
-      ]);
+      await world.store.change(
+        `UPDATE ${PartnerBills} SET ${PartnerBills.delFlag} = 1 WHERE ${PartnerBills.id} = ?`,
+        [partnerBillId],
+      );
       const { body } = await select(session.id, { partnerBillIds: [partnerBillId] });
       expect(body.faults).to.deep.equal([{ partnerBillId, reason: 'NO_SNAPSHOT' }]);
     });
@@ -276,7 +287,7 @@ describe('payment: sessions and their bills', () => {
       await world.store.changeExactly(
         1,
         'relabelling a lock',
-        'UPDATE fi_resident_income_payment_bill_lock SET data_version = 2 WHERE partner_bill_id = ?',
+        `UPDATE ${Locks} SET ${Locks.dataVersion} = 2 WHERE ${Locks.partnerBillId} = ?`,
         [other],
       );
       expect((await select(session.id)).body.selection.chosen).to.equal(1);
@@ -309,7 +320,7 @@ describe('payment: sessions and their bills', () => {
       );
       expect(answers.map((answer) => answer.status).sort()).to.deep.equal([202, 409, 409]);
       const { n } = await world.store.one<{ n: string }>(
-        'SELECT COUNT(*) n FROM fi_resident_income_payment_order_version WHERE session_id = ?',
+        `SELECT COUNT(*) n FROM ${Versions} WHERE ${Versions.sessionId} = ?`,
         [session.id],
       );
       expect(Number(n)).to.equal(1);
@@ -324,8 +335,9 @@ describe('payment: sessions and their bills', () => {
         session: { mode: 'REVISE', paymentOrderId: first.orderId },
       });
       const versions = await world.store.many(
-        `SELECT target_data_version number, submit_attempt attempt, session_id sessionId
-           FROM fi_resident_income_payment_order_version WHERE payment_order_id = ? ORDER BY id`,
+        `SELECT ${Versions.targetDataVersion} number, ${Versions.submitAttempt} attempt,
+                ${pick(Versions, 'sessionId')}
+           FROM ${Versions} WHERE ${Versions.paymentOrderId} = ? ORDER BY ${Versions.id}`,
         [first.orderId],
       );
       expect(versions).to.deep.equal([
@@ -353,7 +365,9 @@ describe('payment: sessions and their bills', () => {
       await world.store.changeExactly(
         1,
         'invalidating a session',
-        "UPDATE selection_session SET invalidated_flag = 1, invalidated_reason = 'INVALID_REVISE_SESSION' WHERE id = ?",
+        `UPDATE ${Sessions}
+            SET ${Sessions.invalidatedFlag} = 1, ${Sessions.invalidatedReason} = 'INVALID_REVISE_SESSION'
+          WHERE ${Sessions.id} = ?`,
         [session.id],
       );
       const { status, body } = await world.plane.ask('POST', `/payment-sessions/${session.id}/submit`);

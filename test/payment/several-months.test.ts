@@ -2,10 +2,17 @@
  * One request changes several months of a station. Our own bills begin later than the partner's bills (DIF-11, DEC-5).
  */
 import { expect } from 'chai';
+import { BillSnapshot } from '../../src/store/entities/difference.ts';
+import { PlatformAccount } from '../../src/store/entities/income.ts';
+import { alias, pick } from '../../src/store/statement.ts';
 import { openPayments, type Payments } from '../support/payments.ts';
 import { EQUAL, makePlatformWorld, type PlatformWorld } from '../support/platform-bills.ts';
 import { acceptPush, bill } from '../support/stages.ts';
+import { Differences, PartnerAccounts, PartnerBills, Snapshots } from '../support/tables.ts';
 import { assertVerified } from '../support/verify.ts';
+
+const a = alias(PlatformAccount, 'a');
+const s = alias(BillSnapshot, 's');
 
 const EARLIER = '2024-01';
 const LATER = '2024-02';
@@ -36,12 +43,14 @@ describe('payment: several months of a station in one request', () => {
   }
   const totalsOf = (table: string) =>
     world.store.one<{ payable: string; paid: string }>(
-      `SELECT total_payable payable, total_paid paid FROM ${table} WHERE partner_org_id = ?`,
+      `SELECT ${PartnerAccounts.totalPayable} payable, ${PartnerAccounts.totalPaid} paid FROM ${table}
+        WHERE ${PartnerAccounts.partnerOrgId} = ?`,
       [ours.partnerOrgId],
     );
   const verifyAll = async () => {
     const bills = await world.store.many<{ partnerBillId: string; acceptNo: string }>(
-      'SELECT id partnerBillId, accept_no acceptNo FROM fi_customer_bill_partner WHERE partner_org_id = ? ORDER BY id',
+      `SELECT ${PartnerBills.id} partnerBillId, ${pick(PartnerBills, 'acceptNo')} FROM ${PartnerBills}
+        WHERE ${PartnerBills.partnerOrgId} = ? ORDER BY ${PartnerBills.id}`,
       [ours.partnerOrgId],
     );
     const verifications = bills.map((one) => ({
@@ -62,14 +71,16 @@ describe('payment: several months of a station in one request', () => {
 
   it('DIF-11 DEC-9 the snapshots of both months name the same account, ours', async () => {
     await world.store.change(
-      `INSERT INTO fi_resident_income_payment_bill_dimension_snapshot (partner_org_id, platform_station_id, bill_year_month)
-       SELECT partner_org_id, station_id, share_month FROM fi_monthly_income_difference WHERE partner_org_id = ?`,
+      `INSERT INTO ${Snapshots} (${Snapshots.partnerOrgId}, ${Snapshots.platformStationId},
+              ${Snapshots.billYearMonth})
+       SELECT ${Differences.partnerOrgId}, ${Differences.stationId}, ${Differences.shareMonth}
+         FROM ${Differences} WHERE ${Differences.partnerOrgId} = ?`,
       [ours.partnerOrgId],
     );
     await verifyAll();
     const accounts = await world.store.many(
-      `SELECT DISTINCT s.canonical_account_id = a.id ours FROM fi_resident_income_payment_bill_dimension_snapshot s
-         JOIN fi_customer_account a ON a.partner_org_id = s.partner_org_id WHERE s.partner_org_id = ?`,
+      `SELECT DISTINCT ${s.canonicalAccountId} = ${a.id} ours FROM ${s}
+         JOIN ${a} ON ${a.partnerOrgId} = ${s.partnerOrgId} WHERE ${s.partnerOrgId} = ?`,
       [ours.partnerOrgId],
     );
     expect(accounts).to.deep.equal([{ ours: 1 }]);

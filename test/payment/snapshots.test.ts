@@ -5,6 +5,10 @@
 
 import { expect } from 'chai';
 import { Place } from '../../src/domain/place.ts';
+import { BillSnapshot } from '../../src/store/entities/difference.ts';
+import { Task } from '../../src/store/entities/engine.ts';
+import { Push, PushedRowPlace } from '../../src/store/entities/push.ts';
+import { alias } from '../../src/store/statement.ts';
 import { insertRows, makePartner } from '../support/factory.ts';
 import {
   ask,
@@ -14,7 +18,13 @@ import {
   type PaidRoofs,
   type Payments,
 } from '../support/payments.ts';
+import { Snapshots } from '../support/tables.ts';
 import { getTask, listTasks } from '../support/tasks.ts';
+
+const p = alias(Push, 'p');
+const s = alias(BillSnapshot, 's');
+const t = alias(Task, 't');
+const w = alias(PushedRowPlace, 'w');
 
 describe('payment: missing snapshots', () => {
   let world: Payments;
@@ -29,9 +39,10 @@ describe('payment: missing snapshots', () => {
 
   const snapshots = () =>
     world.store.many<{ status: string; payable: string; billId: string; mode: string }>(
-      `SELECT s.payment_status status, s.current_payable payable, s.partner_bill_id billId, t.task_data->>'$.mode' mode
-         FROM fi_resident_income_payment_bill_dimension_snapshot s LEFT JOIN fi_async_task t ON t.id = s.task_id
-        WHERE s.partner_org_id = ? ORDER BY s.platform_station_id`,
+      `SELECT ${s.paymentStatus} status, ${s.currentPayable} payable, ${s.partnerBillId} billId,
+              ${t.taskData}->>'$.mode' mode
+         FROM ${s} LEFT JOIN ${t} ON ${t.id} = ${s.taskId}
+        WHERE ${s.partnerOrgId} = ? ORDER BY ${s.platformStationId}`,
       [roofs.partnerOrgId],
     );
 
@@ -113,10 +124,9 @@ describe('payment: missing snapshots', () => {
   it('SNP-3 after a task has created snapshots, it refreshes them', async () => {
     await ask(world, '/snapshots', { partnerOrgId: roofs.partnerOrgId, months: [JANUARY], mode: 'CREATE' });
     await world.turn('bill-snapshot', roofs.partnerOrgId);
-    await world.store.change(
-      'DELETE FROM fi_resident_income_payment_bill_dimension_snapshot WHERE partner_org_id = ?',
-      [roofs.partnerOrgId],
-    );
+    await world.store.change(`DELETE FROM ${Snapshots} WHERE ${Snapshots.partnerOrgId} = ?`, [
+      roofs.partnerOrgId,
+    ]);
     const { partnerBillId, acceptNo } = roofs.bills[0]!;
     await ask(world, '/verifications', {
       partnerBillId,
@@ -131,8 +141,8 @@ describe('payment: missing snapshots', () => {
   it('DEC-21 a row without a snapshot stays at NO_SNAPSHOT if a snapshot is created later', async () => {
     const places = () =>
       world.store.many<{ place: number }>(
-        `SELECT w.place FROM pushed_row_place w JOIN partner_push p ON p.push_id = w.push_id
-          WHERE p.partner_org_id = ? ORDER BY w.row_no`,
+        `SELECT ${w.place} FROM ${w} JOIN ${p} ON ${p.pushId} = ${w.pushId}
+          WHERE ${p.partnerOrgId} = ? ORDER BY ${w.rowNo}`,
         [roofs.partnerOrgId],
       );
     const stays = Array(3).fill({ place: Place.NO_SNAPSHOT });

@@ -18,6 +18,7 @@ import {
   type Payments,
   submitAll,
 } from '../support/payments.ts';
+import { Batches, Sessions, Versions } from '../support/tables.ts';
 
 /** The values of the decision. They are written down a second time, so that the code alone cannot change them. */
 const SESSION = [
@@ -34,8 +35,8 @@ const PHASES = ['BUILD', 'PUBLISH', 'LOCK_ACTIVATE', 'AUDIT_PLAN', 'LOCK_RELEASE
 
 const WATCHED = [
   ['selection_session', 'status'],
-  ['fi_resident_income_payment_order_version', 'version_build_status'],
-  ['selection_submit_batch', 'batch_phase'],
+  ['fi_resident_income_payment_order_version', `${Versions.versionBuildStatus}`],
+  ['selection_submit_batch', `${Batches.batchPhase}`],
 ] as const;
 
 describe('payment: states', () => {
@@ -118,7 +119,7 @@ describe('payment: states', () => {
     const alone = await openSession(world, roofs);
     await ask(world, `/payment-sessions/${alone.id}/cancel`);
     const ends = await store.many<{ status: string }>(
-      'SELECT status FROM selection_session WHERE id IN (?) ORDER BY id',
+      `SELECT ${Sessions.status} FROM ${Sessions} WHERE ${Sessions.id} IN (?) ORDER BY ${Sessions.id}`,
       [[first, failed, cancelled, revised, invalid].map((submit) => submit.sessionId)],
     );
     expect(ends.map((session) => session.status)).to.deep.equal([

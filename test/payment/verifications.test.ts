@@ -1,5 +1,8 @@
 /** Verifying bills, through HTTP: the verdicts, their effects, and every refusal (DEC-8, DEC-15, DEC-20, DEC-25). */
 import { expect } from 'chai';
+import { IncomeDifference } from '../../src/store/entities/difference.ts';
+import { PartnerBill } from '../../src/store/entities/income.ts';
+import { alias } from '../../src/store/statement.ts';
 import { kindOf } from '../../src/store/tasks/guards.ts';
 import { listAudit } from '../support/control-plane.ts';
 import { holdRows, untilWaiting } from '../support/engine.ts';
@@ -12,7 +15,11 @@ import {
   verify,
 } from '../support/payments.ts';
 import { acceptPush, bill } from '../support/stages.ts';
+import { Audits, Differences, Guards, PartnerBills, Partners, Places } from '../support/tables.ts';
 import { getTask } from '../support/tasks.ts';
+
+const b = alias(PartnerBill, 'b');
+const d = alias(IncomeDifference, 'd');
 
 describe('payment: verification', () => {
   let world: Payments;
@@ -23,7 +30,7 @@ describe('payment: verification', () => {
   after(() => world.close());
   beforeEach(async () => {
     roofs = await makePaidRoofs(world, { verified: false });
-    await world.store.change('DELETE FROM operation_audit');
+    await world.store.change(`DELETE FROM ${Audits}`);
   });
 
   const verdictOf = (index: number, change: object = {}) => {
@@ -33,10 +40,11 @@ describe('payment: verification', () => {
   const send = (...verifications: object[]) => world.plane.ask('POST', '/verifications', { verifications });
   const stored = (index: number) =>
     world.store.one<Record<string, unknown>>(
-      `SELECT b.partner_query_status bill, d.partner_query_status difference, d.financial_version version,
-              b.unqualified_flag flag, b.unqualified_reason reason,
-              b.last_unqualified_time > NOW(3) - INTERVAL 1 HOUR timed, b.reverify_flag reverify, d.payment_status status, d.current_payable payable
-         FROM fi_customer_bill_partner b JOIN fi_monthly_income_difference d ON d.partner_bill_id = b.id WHERE b.id = ?`,
+      `SELECT ${b.partnerQueryStatus} bill, ${d.partnerQueryStatus} difference, ${d.financialVersion} version,
+              ${b.unqualifiedFlag} flag, ${b.unqualifiedReason} reason,
+              ${b.lastUnqualifiedTime} > NOW(3) - INTERVAL 1 HOUR timed, ${b.reverifyFlag} reverify,
+              ${d.paymentStatus} status, ${d.currentPayable} payable
+         FROM ${b} JOIN ${d} ON ${d.partnerBillId} = ${b.id} WHERE ${b.id} = ?`,
       [roofs.bills[index]!.partnerBillId],
     );
   const refused = async (answer: ReturnType<typeof send>, status: number, code: string) => {
@@ -67,9 +75,11 @@ describe('payment: verification', () => {
 
   it('DEC-20 the account task of a verification belongs to no push: no row moves, and the pre-rent check does not change', async () => {
     const rows = () =>
-      world.store.many('SELECT push_id, row_no, place FROM pushed_row_place ORDER BY push_id, row_no');
+      world.store.many(`SELECT ${Places.pushId}, ${Places.rowNo}, ${Places.place}
+           FROM ${Places} ORDER BY ${Places.pushId}, ${Places.rowNo}`);
     const checks = () =>
-      world.store.many('SELECT id, pre_rent_check_result r FROM fi_monthly_income_difference ORDER BY id');
+      world.store.many(`SELECT ${Differences.id}, ${Differences.preRentCheckResult} r
+           FROM ${Differences} ORDER BY ${Differences.id}`);
     const before = [await rows(), await checks()];
     const { body } = await send(verdictOf(0), verdictOf(1));
     const task = await getTask<{ acceptNo: string }>(world.store, { taskCode: body.taskCodes });
@@ -137,9 +147,10 @@ describe('payment: verification', () => {
     });
 
     it('DEC-8 a deleted bill is refused', async () => {
-      await world.store.change('UPDATE fi_customer_bill_partner SET del_flag = 1 WHERE id = ?', [
-        roofs.bills[0]!.partnerBillId,
-      ]);
+      await world.store.change(
+        `UPDATE ${PartnerBills} SET ${PartnerBills.delFlag} = 1 WHERE ${PartnerBills.id} = ?`,
+        [roofs.bills[0]!.partnerBillId],
+      );
       await refused(send(verdictOf(0)), 404, 'NO_SUCH_BILL');
     });
 
@@ -153,7 +164,7 @@ describe('payment: verification', () => {
 
     it('DEC-25 a mismatch needs a reason', async () => {
       await world.store.change(
-        "UPDATE fi_monthly_income_difference SET status = 'MISMATCHED' WHERE partner_bill_id = ?",
+        `UPDATE ${Differences} SET ${Differences.status} = 'MISMATCHED' WHERE ${Differences.partnerBillId} = ?`,
         [roofs.bills[0]!.partnerBillId],
       );
       await refused(send(verdictOf(0)), 422, 'REASON_NEEDED');
@@ -161,16 +172,17 @@ describe('payment: verification', () => {
     });
 
     it('DEC-25 a bill without a difference is refused', async () => {
-      await world.store.change('DELETE FROM fi_monthly_income_difference WHERE partner_bill_id = ?', [
+      await world.store.change(`DELETE FROM ${Differences} WHERE ${Differences.partnerBillId} = ?`, [
         roofs.bills[0]!.partnerBillId,
       ]);
       await refused(send(verdictOf(0)), 409, 'NO_DIFFERENCE');
     });
 
     it('DEC-25 a bill of a partner without payment is refused', async () => {
-      await world.store.change("UPDATE partner SET payment_flow = 'DISABLED' WHERE partner_org_id = ?", [
-        roofs.partnerOrgId,
-      ]);
+      await world.store.change(
+        `UPDATE ${Partners} SET ${Partners.paymentFlow} = 'DISABLED' WHERE ${Partners.partnerOrgId} = ?`,
+        [roofs.partnerOrgId],
+      );
       await refused(send(verdictOf(0)), 409, 'PAYMENT_NOT_ENABLED');
     });
 
@@ -201,7 +213,8 @@ describe('payment: verification', () => {
     // Another transaction holds the station. The station stage and the verdict wait for it, in this order.
     const held = await holdRows(
       another,
-      `SELECT * FROM station_guard WHERE kind = ${kindOf('PLATFORM_STATION')} AND platform_station_id = ? FOR UPDATE`,
+      `SELECT * FROM ${Guards}
+        WHERE ${Guards.kind} = ${kindOf('PLATFORM_STATION')} AND ${Guards.platformStationId} = ? FOR UPDATE`,
       [platformStationId],
     );
     const station = world.turn('bill-station', roofs.partnerOrgId);

@@ -1,5 +1,6 @@
 /** Who released a bill lock, and why: the answer for each kind of release (USR-8). */
 import { expect } from 'chai';
+import { pick } from '../../src/store/statement.ts';
 import { ADMIN_TOKEN } from '../support/control-plane.ts';
 import {
   ask,
@@ -12,6 +13,7 @@ import {
   payAll,
   submitAll,
 } from '../support/payments.ts';
+import { Locks } from '../support/tables.ts';
 import { addUser, signedInAs } from '../support/users.ts';
 
 const CLERK = '林会计';
@@ -37,8 +39,8 @@ describe('payment: who released a bill lock', () => {
   };
   const releasesOf = async ({ orderId }: Pick<OpenSubmit, 'orderId'>) => {
     const [lock] = await world.store.many<{ orderBillId: string }>(
-      `SELECT order_bill_id orderBillId FROM fi_resident_income_payment_bill_lock
-        WHERE payment_order_id = ? AND lock_status = 'RELEASED' ORDER BY id LIMIT 1`,
+      `SELECT ${pick(Locks, 'orderBillId')} FROM ${Locks}
+        WHERE ${Locks.paymentOrderId} = ? AND ${Locks.lockStatus} = 'RELEASED' ORDER BY ${Locks.id} LIMIT 1`,
       [orderId],
     );
     const { body } = await world.plane.ask('GET', `/lock-releases?orderBillId=${lock!.orderBillId}`);

@@ -7,10 +7,16 @@ import { expect } from 'chai';
 import { funnelStageNumber, Place } from '../../src/domain/place.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { askPreRentChecks } from '../../src/scheduler/ask-pre-rent-checks.ts';
+import { Push, PushedRowPlace } from '../../src/store/entities/push.ts';
+import { alias } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { makeMapping } from '../support/factory.ts';
 import { acceptPush, bill, makeStagedPartner, openStages, type Stages } from '../support/stages.ts';
+import { Differences, PartnerBills } from '../support/tables.ts';
 import { changeTasks, listTasks } from '../support/tasks.ts';
+
+const p = alias(Push, 'p');
+const w = alias(PushedRowPlace, 'w');
 
 const MONTHS = ['2026-01', '2026-02', '2026-03'];
 
@@ -22,7 +28,7 @@ describe('scheduler: missing pre-rent checks', () => {
     store = stages.store;
   });
   after(() => stages.close());
-  beforeEach(() => store.change('DELETE FROM fi_monthly_income_difference'));
+  beforeEach(() => store.change(`DELETE FROM ${Differences}`));
 
   /** Bills that have gone the whole chain, or up to that stage, and have no result. */
   async function makeUnchecked(flow = 'ENABLED', upTo: 'bill-snapshot' | 'income-diff' = 'bill-snapshot') {
@@ -31,7 +37,8 @@ describe('scheduler: missing pre-rent checks', () => {
     await acceptPush(store, partnerOrgId, [{ mapping, bills: MONTHS.map((month) => bill(month)) }]);
     await stages.turnsUpTo(upTo, partnerOrgId);
     await store.change(
-      'UPDATE fi_monthly_income_difference SET pre_rent_check_result = NULL WHERE partner_org_id = ?',
+      `UPDATE ${Differences} SET ${Differences.preRentCheckResult} = NULL
+        WHERE ${Differences.partnerOrgId} = ?`,
       [partnerOrgId],
     );
     return partnerOrgId;
@@ -41,7 +48,8 @@ describe('scheduler: missing pre-rent checks', () => {
   const resultsOf = async (partnerOrgId: string) =>
     (
       await store.many<{ result: string | null }>(
-        'SELECT DISTINCT pre_rent_check_result result FROM fi_monthly_income_difference WHERE partner_org_id = ?',
+        `SELECT DISTINCT ${Differences.preRentCheckResult} result FROM ${Differences}
+          WHERE ${Differences.partnerOrgId} = ?`,
         [partnerOrgId],
       )
     ).map((row) => row.result);
@@ -94,12 +102,14 @@ describe('scheduler: missing pre-rent checks', () => {
     it(`ACC-16 a bill whose refresh was skipped and that has been ${verdict} since: ${refreshes} refresh`, async () => {
       const partner = await makeUnchecked();
       await store.change(
-        `UPDATE pushed_row_place w JOIN partner_push p ON p.push_id = w.push_id
-            SET w.place = ${Place.SKIPPED}, w.left_at = ${funnelStageNumber('valid')} WHERE p.partner_org_id = ?`,
+        `UPDATE ${w} JOIN ${p} ON ${p.pushId} = ${w.pushId}
+            SET ${w.place} = ${Place.SKIPPED}, ${w.leftAt} = ${funnelStageNumber('valid')}
+          WHERE ${p.partnerOrgId} = ?`,
         [partner],
       );
       await store.change(
-        'UPDATE fi_customer_bill_partner SET partner_query_status = ? WHERE partner_org_id = ?',
+        `UPDATE ${PartnerBills} SET ${PartnerBills.partnerQueryStatus} = ?
+          WHERE ${PartnerBills.partnerOrgId} = ?`,
         [verdict, partner],
       );
       await look();

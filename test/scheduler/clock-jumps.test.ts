@@ -25,6 +25,7 @@ import {
   slotOf,
   type TestEngine,
 } from '../support/engine.ts';
+import { Tasks } from '../support/tables.ts';
 import { effectKeys } from '../support/toy-handler.ts';
 
 const JUMP_S = 3_600;
@@ -149,7 +150,7 @@ describe('after the database’s clock was ahead', () => {
       await makeTasks(store, codes, { next_execute_time: '2090-01-01' });
       await mendDueTimes().runOnce(made.engine);
       const { late } = await store.one<{ late: string }>(
-        'SELECT COUNT(*) late FROM fi_async_task WHERE next_execute_time > NOW(3)',
+        `SELECT COUNT(*) late FROM ${Tasks} WHERE ${Tasks.nextExecuteTime} > NOW(3)`,
       );
       expect(Number(late)).to.equal(0);
     });

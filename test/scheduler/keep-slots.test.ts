@@ -5,6 +5,7 @@ import type { Store } from '../../src/store/transaction.ts';
 import type { TestStore } from '../support/database.ts';
 import { makeEngine, makeSlots, makeTask, openToyStore, STAGE } from '../support/engine.ts';
 import { makePartner } from '../support/factory.ts';
+import { Slots } from '../support/tables.ts';
 
 describe('scheduler: slots for all partners', () => {
   let testStore: TestStore;
@@ -22,7 +23,7 @@ describe('scheduler: slots for all partners', () => {
   const keep = () => keepSlots().runOnce(makeEngine(store).engine);
   async function slotsOf(partnerOrgId: string): Promise<Record<string, number>> {
     const rows = await store.many<{ stage: string; n: string }>(
-      'SELECT stage, COUNT(*) n FROM stage_slot WHERE partner_org_id = ? GROUP BY stage',
+      `SELECT ${Slots.stage}, COUNT(*) n FROM ${Slots} WHERE ${Slots.partnerOrgId} = ? GROUP BY ${Slots.stage}`,
       [partnerOrgId],
     );
     return Object.fromEntries(rows.map((row) => [row.stage, Number(row.n)]));
@@ -51,7 +52,7 @@ describe('scheduler: slots for all partners', () => {
     const { partnerOrgId } = await makePartner(store);
     await run();
     expect(await slotsOf(partnerOrgId)).to.deep.equal(defaults);
-    await store.change('DELETE FROM stage_slot');
+    await store.change(`DELETE FROM ${Slots}`);
     await makeTask(store, 'without a partner', { partner_org_id: '0' });
     await run();
     expect(await slotsOf('0')).to.deep.equal({ [STAGE]: defaults[STAGE]! });

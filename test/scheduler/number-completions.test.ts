@@ -14,7 +14,7 @@ import {
 import type { SchedulerJob } from '../../src/scheduler/scheduler.ts';
 import { openPushes } from '../../src/store/pushes/open-pushes.ts';
 import { moveRows } from '../../src/store/pushes/places.ts';
-import { verbatim } from '../../src/store/statement.ts';
+import { pick } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { runTasks } from '../../src/tasks/run-tasks.ts';
 import { cancelTask, resumeTask, stopTask } from '../../src/tasks/steer-task.ts';
@@ -36,6 +36,15 @@ import {
   openStages,
   type Stages,
 } from '../support/stages.ts';
+import {
+  Mappings,
+  OpenPushes,
+  Places,
+  PushCompletions,
+  Pushes,
+  PushMonths,
+  Tasks,
+} from '../support/tables.ts';
 import { changeTasks, getTask, listTasks } from '../support/tasks.ts';
 
 describe('scheduler: completed pushes', () => {
@@ -56,7 +65,7 @@ describe('scheduler: completed pushes', () => {
     await stages.close();
   });
   beforeEach(async () => {
-    await store.change('DELETE FROM open_push');
+    await store.change(`DELETE FROM ${OpenPushes}`);
     partner = await makeStagedPartner(store);
     told = [];
     job = jobOf(told);
@@ -92,7 +101,8 @@ describe('scheduler: completed pushes', () => {
     store.changeExactly(
       1,
       'placing a row',
-      'UPDATE pushed_row_place SET place = ?, left_at = ? WHERE push_id = ? AND row_no = ?',
+      `UPDATE ${Places} SET ${Places.place} = ?, ${Places.leftAt} = ?
+        WHERE ${Places.pushId} = ? AND ${Places.rowNo} = ?`,
       [Place[name], leftAt === null ? null : FUNNEL_STAGES.indexOf(leftAt), pushId, rowNo],
     );
 
@@ -127,10 +137,13 @@ describe('scheduler: completed pushes', () => {
 
   describe('pushes of a process with an older version', () => {
     /** Those of other tests, whose open pushes were deleted. */
-    beforeEach(() => store.change('UPDATE partner_push SET retired_at = NOW(3) WHERE retired_at IS NULL'));
+    beforeEach(() =>
+      store.change(`UPDATE ${Pushes} SET ${Pushes.retiredAt} = NOW(3) WHERE ${Pushes.retiredAt} IS NULL`),
+    );
     const find = () => findForgottenPushes().runOnce(stages.engine);
     /** An older pod writes all but this row. */
-    const forget = (pushId: string) => store.change('DELETE FROM open_push WHERE push_id = ?', [pushId]);
+    const forget = (pushId: string) =>
+      store.change(`DELETE FROM ${OpenPushes} WHERE ${OpenPushes.pushId} = ?`, [pushId]);
 
     it('COV-4 a push that the older version accepted is completed like any other', async () => {
       const { pushId } = await accept(['2026-01']);
@@ -152,12 +165,13 @@ describe('scheduler: completed pushes', () => {
       const { body } = await api.as(partner).push({ stations });
       const months = () =>
         store.many<{ month: string }>(
-          'SELECT bill_year_month month FROM push_month WHERE push_id = ? ORDER BY month',
+          `SELECT ${PushMonths.billYearMonth} month FROM ${PushMonths}
+            WHERE ${PushMonths.pushId} = ? ORDER BY month`,
           [body.pushId],
         );
       const before = await months();
       expect(before).to.have.length(2);
-      await store.change('DELETE FROM push_month WHERE push_id = ?', [body.pushId]);
+      await store.change(`DELETE FROM ${PushMonths} WHERE ${PushMonths.pushId} = ?`, [body.pushId]);
       await find();
       expect(await months()).to.deep.equal(before);
     });
@@ -236,10 +250,10 @@ describe('scheduler: completed pushes', () => {
     expect((await completions(pushId)).map((one: { state: string }) => one.state)).to.deep.equal([
       'COMPLETE_WITH_EXCEPTIONS',
     ]);
-    await store.change('UPDATE station_mapping SET platform_station_id = ? WHERE partner_station_no = ?', [
-      await makePropStation(store),
-      mapping.partnerStationNo,
-    ]);
+    await store.change(
+      `UPDATE ${Mappings} SET ${Mappings.platformStationId} = ? WHERE ${Mappings.partnerStationNo} = ?`,
+      [await makePropStation(store), mapping.partnerStationNo],
+    );
     const failed = await getTask(store, { pushId, stage: 'income-diff', status: TaskStatus.FAILED });
     await runTasks(
       stages.engine,
@@ -274,7 +288,7 @@ describe('scheduler: completed pushes', () => {
     await changeTasks(
       store,
       { id: snapshot.id },
-      { status: TaskStatus.FAILED, retryCount: verbatim('max_retry_count'), errorCode: 'X' },
+      { status: TaskStatus.FAILED, retryCount: Tasks.maxRetryCount, errorCode: 'X' },
     );
     await place(first.pushId, 1, 'SNAPSHOT_FAILED', 'snapshotCurrent');
     await look();
@@ -315,7 +329,8 @@ describe('scheduler: completed pushes', () => {
     await Promise.all([look(), jobOf(heard).runOnce({ ...stages.engine, store: other })]);
     expect([...told, ...heard].map((one) => one.number)).to.deep.equal([1, 1, 1]);
     const rows = await store.many<{ pushId: string; n: number }>(
-      'SELECT push_id pushId, MAX(completion_no) n FROM push_completion WHERE push_id IN (?) GROUP BY push_id',
+      `SELECT ${pick(PushCompletions, 'pushId')}, MAX(${PushCompletions.completionNo}) n
+         FROM ${PushCompletions} WHERE ${PushCompletions.pushId} IN (?) GROUP BY ${PushCompletions.pushId}`,
       [pushIds],
     );
     expect(rows.map((row) => row.n)).to.deep.equal(pushIds.map(() => 1));
@@ -352,11 +367,7 @@ describe('scheduler: completed pushes', () => {
 
   it('COV-4 if a failed station is run again, its push is in progress again', async () => {
     const { pushId, taskCodes } = await accept(['2026-01']);
-    await changeTasks(
-      store,
-      { pushId },
-      { status: TaskStatus.FAILED, retryCount: verbatim('max_retry_count') },
-    );
+    await changeTasks(store, { pushId }, { status: TaskStatus.FAILED, retryCount: Tasks.maxRetryCount });
     await place(pushId, 1, 'STATION_FAILED', 'committed');
     await look();
     await runTasks(stages.engine, { stage: 'bill-station', taskCodes, businessKeys: null }, 0);
@@ -396,9 +407,11 @@ describe('scheduler: completed pushes', () => {
 
   it('COV-4 a push that another transaction is changing is skipped', async () => {
     const [pushId] = (await acceptEmpty(1)) as [string];
-    const held = await holdRows(store, 'SELECT push_id FROM open_push WHERE push_id = ? FOR UPDATE', [
-      pushId,
-    ]);
+    const held = await holdRows(
+      store,
+      `SELECT ${OpenPushes.pushId} FROM ${OpenPushes} WHERE ${OpenPushes.pushId} = ? FOR UPDATE`,
+      [pushId],
+    );
     const other = await stages.testStore.openAnother();
     await job.runOnce({ ...stages.engine, store: other });
     expect(told).to.deep.equal([]);
@@ -423,7 +436,9 @@ describe('scheduler: completed pushes', () => {
     }
     await job.runOnce({ ...stages.engine, store: other });
     expect(statements).to.have.length(1);
-    const remembered = await store.many('SELECT push_id pushId, waits_for_row row_no FROM open_push');
+    const remembered = await store.many(
+      `SELECT ${pick(OpenPushes, 'pushId')}, ${OpenPushes.waitsForRow} row_no FROM ${OpenPushes}`,
+    );
     expect(remembered).to.deep.equal([{ pushId, row_no: 2 }]);
     await place(pushId, 3, 'CURRENT');
     await place(pushId, 2, 'CURRENT');
@@ -453,7 +468,7 @@ describe('scheduler: completed pushes', () => {
       .map((pushId) => ({ push_id: pushId, row_no: 1, place: Place.DIFF_PENDING }));
     await insertRows(store, 'pushed_row_place', rows);
     await look();
-    await store.change('UPDATE open_push SET waits_for_row = 0');
+    await store.change(`UPDATE ${OpenPushes} SET ${OpenPushes.waitsForRow} = 0`);
     await look();
     expect(told.map((one) => one.pushId)).to.deep.equal(pushIds.slice(50));
   });

@@ -20,7 +20,9 @@ import {
   removeOldRows,
   runRetention,
 } from '../../src/scheduler/remove-old-rows.ts';
-import { verbatim } from '../../src/store/statement.ts';
+import { Task } from '../../src/store/entities/engine.ts';
+import { AccountOutcome } from '../../src/store/entities/push.ts';
+import { alias } from '../../src/store/statement.ts';
 import { setJobPaused } from '../../src/store/tasks/job-control.ts';
 import { tryLead } from '../../src/store/tasks/leaders.ts';
 import type { Store } from '../../src/store/transaction.ts';
@@ -41,8 +43,29 @@ import {
 import { type PartnerApi, type PartnerClient, startPartnerApi, stationOf } from '../support/partner-api.ts';
 import { checkPlaces } from '../support/recompute-places.ts';
 import { makeStagedPartner, openStages, type Stages } from '../support/stages.ts';
+import {
+  Audits,
+  Differences,
+  Handovers,
+  JobControls,
+  Leaders,
+  Mappings,
+  Outcomes,
+  PartnerAccountLogs,
+  PartnerAccounts,
+  PartnerBills,
+  Places,
+  PushCompletions,
+  PushedRows,
+  Pushes,
+  PushIdentities,
+  Tasks,
+} from '../support/tables.ts';
 import { changeTasks, getTask, listTasks } from '../support/tasks.ts';
 import { assertVerified } from '../support/verify.ts';
+
+const o = alias(AccountOutcome, 'o');
+const t = alias(Task, 't');
 
 const OPTIONS: RetentionOptions = {
   everyMs: 1_000,
@@ -74,14 +97,16 @@ describe('scheduler: removing old rows', () => {
     await stages.close();
   });
   beforeEach(async () => {
-    await store.change('UPDATE partner_push SET rows_removed_at = NOW(3) WHERE rows_removed_at IS NULL');
+    await store.change(
+      `UPDATE ${Pushes} SET ${Pushes.rowsRemovedAt} = NOW(3) WHERE ${Pushes.rowsRemovedAt} IS NULL`,
+    );
     stages.observed.events.length = 0;
     partner = await makeStagedPartner(store);
     client = api.as(partner);
   });
   afterEach(async () => {
-    await store.change('DELETE FROM job_control');
-    await store.change('DELETE FROM scheduler_leader');
+    await store.change(`DELETE FROM ${JobControls}`);
+    await store.change(`DELETE FROM ${Leaders}`);
   });
   /** RET-1: what is left is as the rules of inspection say, and every row that is left is where it must be. */
   const verify = async () => {
@@ -102,10 +127,10 @@ describe('scheduler: removing old rows', () => {
   /** As long ago as this, seen from its expiry. */
   const age = async (pushId: string, days: number) => {
     for (const table of ['partner_push', 'push_identity'])
-      await store.change(`UPDATE ${table} SET expires_at = NOW(3) - INTERVAL ? SECOND WHERE push_id = ?`, [
-        Math.round(days * 86_400),
-        pushId,
-      ]);
+      await store.change(
+        `UPDATE ${table} SET ${Pushes.expiresAt} = NOW(3) - INTERVAL ? SECOND WHERE ${Pushes.pushId} = ?`,
+        [Math.round(days * 86_400), pushId],
+      );
   };
   /** A push that went the whole way, with its identity expired 31 days ago. */
   async function oldPush(mapping?: MadeMapping, months = MONTHS): Promise<string> {
@@ -117,11 +142,11 @@ describe('scheduler: removing old rows', () => {
   }
   const rowsOf = async (pushId: string) => {
     const tables: Record<string, string> = {
-      pushed_row: 'push_id = ?',
-      pushed_row_place: 'push_id = ?',
-      fi_async_task: 'push_id = ?',
-      income_diff_handover: 'push_id = ?',
-      push_identity: 'push_id = ?',
+      pushed_row: `${PushedRows.pushId} = ?`,
+      pushed_row_place: `${PushedRows.pushId} = ?`,
+      fi_async_task: `${PushedRows.pushId} = ?`,
+      income_diff_handover: `${PushedRows.pushId} = ?`,
+      push_identity: `${PushedRows.pushId} = ?`,
     };
     const counts: Record<string, number> = {};
     for (const [table, where] of Object.entries(tables))
@@ -136,7 +161,8 @@ describe('scheduler: removing old rows', () => {
     store.changeExactly(
       1,
       'placing a row',
-      'UPDATE pushed_row_place SET place = ?, left_at = ? WHERE push_id = ? AND row_no = ?',
+      `UPDATE ${Places} SET ${Places.place} = ?, ${Places.leftAt} = ?
+        WHERE ${Places.pushId} = ? AND ${Places.rowNo} = ?`,
       [Place[name], leftAt === null ? null : FUNNEL_STAGES.indexOf(leftAt), pushId, rowNo],
     );
 
@@ -145,10 +171,12 @@ describe('scheduler: removing old rows', () => {
 
     it('RET-1 rows, places, tasks, results, hand-overs and the key of an expired push are removed; bills and differences are kept', async () => {
       const pushId = await oldPush();
-      const bills = await store.many('SELECT * FROM fi_customer_bill_partner WHERE push_id = ?', [pushId]);
+      const bills = await store.many(`SELECT * FROM ${PartnerBills} WHERE ${PartnerBills.pushId} = ?`, [
+        pushId,
+      ]);
       const tasks = await listTasks(store, { pushId });
       const outcomes = () =>
-        store.many('SELECT id FROM account_refresh_outcome WHERE task_id IN (?)', [
+        store.many(`SELECT ${Outcomes.id} FROM ${Outcomes} WHERE ${Outcomes.taskId} IN (?)`, [
           tasks.map((task) => task.id),
         ]);
       expect([bills.length, (await outcomes()).length]).to.deep.equal([3, 1]);
@@ -162,9 +190,9 @@ describe('scheduler: removing old rows', () => {
       });
       expect(await outcomes()).to.deep.equal([]);
       expect(
-        await store.many('SELECT * FROM fi_customer_bill_partner WHERE push_id = ?', [pushId]),
+        await store.many(`SELECT * FROM ${PartnerBills} WHERE ${PartnerBills.pushId} = ?`, [pushId]),
       ).to.deep.equal(bills);
-      expect(await store.many('SELECT id FROM fi_monthly_income_difference')).to.have.length.greaterThan(0);
+      expect(await store.many(`SELECT ${Differences.id} FROM ${Differences}`)).to.have.length.greaterThan(0);
     });
 
     for (const [title, offsetMs] of [
@@ -213,11 +241,15 @@ describe('scheduler: removing old rows', () => {
       await place(pushId, 1, 'SUPERSEDED', 'refreshed');
       await place(pushId, 2, 'NO_SNAPSHOT', 'snapshotCurrent');
       // As an older version completed it: its rows are read for the answer.
-      await store.change('UPDATE push_completion SET coverage = NULL WHERE push_id = ?', [pushId]);
+      await store.change(
+        `UPDATE ${PushCompletions} SET ${PushCompletions.coverage} = NULL WHERE ${PushCompletions.pushId} = ?`,
+        [pushId],
+      );
       const { asOf: _before, retiredAt, ...before } = await coverage(pushId);
       expect(retiredAt).to.equal(null);
       await store.change(
-        'UPDATE pushed_row_place SET superseded_by_push_id = 1 WHERE push_id = ? AND row_no = 1',
+        `UPDATE ${Places} SET ${Places.supersededByPushId} = 1
+          WHERE ${Places.pushId} = ? AND ${Places.rowNo} = 1`,
         [pushId],
       );
       await run();
@@ -301,7 +333,8 @@ describe('scheduler: removing old rows', () => {
     it('RET-1 a push is kept while its key is valid, whatever is stored in the push itself', async () => {
       const pushId = await oldPush();
       await store.change(
-        'UPDATE push_identity SET expires_at = NOW(3) + INTERVAL 1 SECOND WHERE push_id = ?',
+        `UPDATE ${PushIdentities} SET ${PushIdentities.expiresAt} = NOW(3) + INTERVAL 1 SECOND
+          WHERE ${PushIdentities.pushId} = ?`,
         [pushId],
       );
       expect(await keptFor()).to.deep.equal([['IDENTITY_LIVE', 1]]);
@@ -324,10 +357,10 @@ describe('scheduler: removing old rows', () => {
         ['TASK_UNFINISHED', 1],
       ]);
       expect(await isWhole(pushId)).to.equal(true);
-      await store.change('UPDATE station_mapping SET platform_station_id = ? WHERE partner_station_no = ?', [
-        await makePropStation(store),
-        mapping.partnerStationNo,
-      ]);
+      await store.change(
+        `UPDATE ${Mappings} SET ${Mappings.platformStationId} = ? WHERE ${Mappings.partnerStationNo} = ?`,
+        [await makePropStation(store), mapping.partnerStationNo],
+      );
       const aside = await getTask(store, { pushId, status: TaskStatus.FAILED });
       const requested = { stage: 'income-diff', taskCodes: [aside.taskCode], businessKeys: null } as const;
       await runTasks(stages.engine, requested, 0);
@@ -339,17 +372,20 @@ describe('scheduler: removing old rows', () => {
 
     it('RET-1 ENG-14 a push is kept if one of its tasks is waiting, stopped, running or failed, although its rows are complete', async () => {
       const pushId = await oldPush();
-      const one = `id = (SELECT id FROM (SELECT MIN(id) id FROM fi_async_task WHERE push_id = ${pushId}) one)`;
+      const one = `${Tasks.id} = (SELECT ${Tasks.id} FROM (SELECT MIN(${Tasks.id}) id FROM ${Tasks}
+          WHERE ${Tasks.pushId} = ${pushId}) one)`;
       for (const change of [
         `status = ${TaskStatus.PENDING}, activation = ${Activation.STOPPED}`,
         `status = ${TaskStatus.RUNNING}`,
-        `status = ${TaskStatus.FAILED}, retry_count = max_retry_count`,
+        `${Tasks.status} = ${TaskStatus.FAILED}, ${Tasks.retryCount} = ${Tasks.maxRetryCount}`,
       ]) {
-        await store.change(`UPDATE fi_async_task SET ${change} WHERE ${one}`);
+        await store.change(`UPDATE ${Tasks} SET ${change} WHERE ${one}`);
         expect(await keptFor(), change).to.deep.equal([['TASK_UNFINISHED', 1]]);
       }
       await store.change(
-        `UPDATE fi_async_task SET status = ${TaskStatus.SUCCESS}, activation = ${Activation.ACTIVE} WHERE ${one}`,
+        `UPDATE ${Tasks}
+            SET ${Tasks.status} = ${TaskStatus.SUCCESS}, ${Tasks.activation} = ${Activation.ACTIVE}
+          WHERE ${one}`,
       );
     });
 
@@ -365,7 +401,7 @@ describe('scheduler: removing old rows', () => {
         bill_count: 1,
       });
       expect(await keptFor()).to.deep.equal([['HANDOVER_OPEN', 1]]);
-      await store.change('DELETE FROM income_diff_handover WHERE station_task_id = 999999');
+      await store.change(`DELETE FROM ${Handovers} WHERE ${Handovers.stationTaskId} = 999999`);
       expect(await keptFor()).to.deep.equal([]);
     });
 
@@ -375,17 +411,20 @@ describe('scheduler: removing old rows', () => {
       await changeTasks(
         store,
         { id: task!.id },
-        { status: TaskStatus.FAILED, retryCount: verbatim('max_retry_count') },
+        { status: TaskStatus.FAILED, retryCount: Tasks.maxRetryCount },
       );
       await store.change(
-        `UPDATE pushed_row_place SET place = ?, left_at = ${funnelStageNumber('snapshotCurrent')}, snapshot_task_id = ?
-          WHERE push_id = ? AND row_no = 2`,
+        `UPDATE ${Places}
+            SET ${Places.place} = ?, ${Places.leftAt} = ${funnelStageNumber('snapshotCurrent')},
+                ${Places.snapshotTaskId} = ?
+          WHERE ${Places.pushId} = ? AND ${Places.rowNo} = 2`,
         [Place.SNAPSHOT_FAILED, task!.id, pushId],
       );
       expect(await keptFor()).to.deep.equal([['ROW_MAY_GO_ON', 1]]);
       await changeTasks(store, { id: task!.id }, { status: TaskStatus.PENDING, retryCount: 0 });
       await store.change(
-        'UPDATE pushed_row_place SET place = ?, left_at = NULL WHERE push_id = ? AND row_no = 2',
+        `UPDATE ${Places} SET ${Places.place} = ?, ${Places.leftAt} = NULL
+          WHERE ${Places.pushId} = ? AND ${Places.rowNo} = 2`,
         [Place.SNAPSHOT_PENDING, pushId],
       );
       expect(await keptFor()).to.deep.equal([['ROW_MAY_GO_ON', 1]]);
@@ -425,7 +464,7 @@ describe('scheduler: removing old rows', () => {
       const pushId = await oldPush(mapping, ['2026-01']);
       await place(pushId, 1, 'SKIPPED', 'refreshed');
       await store.change(
-        "UPDATE account_refresh_outcome o JOIN fi_async_task t ON t.id = o.task_id SET o.outcome = 'SKIPPED' WHERE t.push_id = ?",
+        `UPDATE ${o} JOIN ${t} ON ${t.id} = ${o.taskId} SET ${o.outcome} = 'SKIPPED' WHERE ${t.pushId} = ?`,
         [pushId],
       );
       expect(await keptFor()).to.deep.equal([['ROW_EXPLAINS', 1]]);
@@ -552,11 +591,11 @@ describe('scheduler: removing old rows', () => {
       await tryLead(store, RETENTION_JOB, 'other', OPTIONS.leaseMs);
       expect((await run()).end).to.equal('LED_BY_ANOTHER');
       expect(await isWhole(pushId)).to.equal(true);
-      for (const lost of ["holder = 'other'", 'lease_end = SYSDATE(3)']) {
-        await store.change('DELETE FROM scheduler_leader');
+      for (const lost of ["holder = 'other'", `${Leaders.leaseEnd} = SYSDATE(3)`]) {
+        await store.change(`DELETE FROM ${Leaders}`);
         const left = (await rowsOf(pushId)).pushed_row!;
         const engine = await processThat({
-          before: async (piece) => piece === 3 && store.change(`UPDATE scheduler_leader SET ${lost}`),
+          before: async (piece) => piece === 3 && store.change(`UPDATE ${Leaders} SET ${lost}`),
         });
         const { end } = await runRetention(engine, { ...OPTIONS, pieceRows: 1 });
         expect(end, lost).to.equal('LED_BY_ANOTHER');
@@ -596,7 +635,7 @@ describe('scheduler: removing old rows', () => {
       store.one<{ at: string }>('SELECT NOW(3) - INTERVAL ? DAY at', [days]).then((row) => row.at);
 
     it('RET-1 entries of the audit are removed after the configured number of days, oldest first, and no newer ones', async () => {
-      await store.change('DELETE FROM operation_audit');
+      await store.change(`DELETE FROM ${Audits}`);
       for (const days of [400, 366, 364, 0])
         await insertRow(store, 'operation_audit', {
           actor: 'a',
@@ -605,12 +644,14 @@ describe('scheduler: removing old rows', () => {
           create_time: await ago(days),
         });
       await run({ pieceRows: 1 });
-      const left = await store.many<{ target: string }>('SELECT target FROM operation_audit ORDER BY id');
+      const left = await store.many<{ target: string }>(
+        `SELECT ${Audits.target} FROM ${Audits} ORDER BY ${Audits.id}`,
+      );
       expect(left.map((row) => row.target)).to.deep.equal(['364', '0']);
     });
 
     it('RET-1 ENG-19 an entry that was written while the database’s clock was behind is removed with its neighbours, not earlier', async () => {
-      await store.change('DELETE FROM operation_audit');
+      await store.change(`DELETE FROM ${Audits}`);
       for (const [target, days] of [
         ['old', 400],
         ['ahead', -4_000],
@@ -625,20 +666,30 @@ describe('scheduler: removing old rows', () => {
           create_time: await ago(days),
         });
       await run();
-      const left = await store.many<{ target: string }>('SELECT target FROM operation_audit ORDER BY id');
+      const left = await store.many<{ target: string }>(
+        `SELECT ${Audits.target} FROM ${Audits} ORDER BY ${Audits.id}`,
+      );
       expect(left.map((row) => row.target)).to.deep.equal(['ahead', 'young', 'behind']);
     });
 
     it('RET-1 the same applies to the log of accounts, and the account keeps its number', async () => {
       const pushId = await oldPush();
       // With all before it: keys and times grow alike.
-      await store.change('UPDATE fi_customer_account_partner_log SET create_time = ?', [await ago(366)]);
+      await store.change(`UPDATE ${PartnerAccountLogs} SET ${PartnerAccountLogs.createTime} = ?`, [
+        await ago(366),
+      ]);
       await run();
       expect(
-        await store.many('SELECT id FROM fi_customer_account_partner_log WHERE push_id = ?', [pushId]),
+        await store.many(
+          `SELECT ${PartnerAccountLogs.id} FROM ${PartnerAccountLogs} WHERE ${PartnerAccountLogs.pushId} = ?`,
+          [pushId],
+        ),
       ).to.deep.equal([]);
       expect(
-        await store.many('SELECT id FROM fi_customer_account_partner WHERE push_id = ?', [pushId]),
+        await store.many(
+          `SELECT ${PartnerAccounts.id} FROM ${PartnerAccounts} WHERE ${PartnerAccounts.pushId} = ?`,
+          [pushId],
+        ),
       ).to.have.length(1);
     });
 
@@ -676,7 +727,8 @@ describe('scheduler: removing old rows', () => {
       await make('full', { stage: 'account-full' });
       await run({ pieceRows: 3 });
       const left = await store.many<{ code: string; n: string }>(
-        "SELECT t.task_code code, COUNT(o.id) n FROM fi_async_task t LEFT JOIN account_refresh_outcome o ON o.task_id = t.id WHERE t.task_type = 'T' GROUP BY t.task_code ORDER BY t.task_code",
+        `SELECT ${t.taskCode} code, COUNT(${o.id}) n FROM ${t} LEFT JOIN ${o} ON ${o.taskId} = ${t.id}
+          WHERE ${t.taskType} = 'T' GROUP BY ${t.taskCode} ORDER BY ${t.taskCode}`,
       );
       expect(left.map((row) => row.code)).to.deep.equal([
         'failed',
@@ -688,7 +740,7 @@ describe('scheduler: removing old rows', () => {
       ]);
       expect(new Set(left.map((row) => Number(row.n)))).to.deep.equal(new Set([2]));
       await store.change(
-        "DELETE o, t FROM fi_async_task t JOIN account_refresh_outcome o ON o.task_id = t.id WHERE t.task_type = 'T'",
+        `DELETE o, t FROM ${t} JOIN ${o} ON ${o.taskId} = ${t.id} WHERE ${t.taskType} = 'T'`,
       );
     });
   });

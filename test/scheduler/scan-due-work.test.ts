@@ -19,6 +19,7 @@ import {
 } from '../support/engine.ts';
 import { insertRow, makePartner } from '../support/factory.ts';
 import { setStagePaused } from '../support/stage-pauses.ts';
+import { Handovers, Partners, StopRequests } from '../support/tables.ts';
 
 describe('scheduler: the scan for due work', () => {
   let testStore: TestStore;
@@ -110,7 +111,7 @@ describe('scheduler: the scan for due work', () => {
       bill_count: 1,
     });
     expect(await found()).to.deep.equal([`income-diff/${PARTNER}/1`]);
-    await store.change('UPDATE income_diff_handover SET message_task_id = 5');
+    await store.change(`UPDATE ${Handovers} SET ${Handovers.messageTaskId} = 5`);
     made.wake.slots.length = 0;
     expect(await found()).to.deep.equal([]);
   });
@@ -126,7 +127,7 @@ describe('scheduler: the scan for due work', () => {
     await takeSlot(made.engine, slotOf(1));
     await endLease(store, slotOf(1));
     expect(await found()).to.deep.equal([`${STAGE}/${PARTNER}/1@${await fenceOf()}`]);
-    await store.change('UPDATE partner SET paused = 0');
+    await store.change(`UPDATE ${Partners} SET ${Partners.paused} = 0`);
     expect(await found()).to.include('bill-snapshot/8/1');
   });
 
@@ -158,9 +159,14 @@ describe('scheduler: the scan for due work', () => {
     const ended = await makeTask(store, 'ended', { status: TaskStatus.SUCCESS });
     const running = await makeTask(store, 'running', { status: TaskStatus.RUNNING });
     for (const id of [ended, running])
-      await store.change("INSERT INTO task_stop_request (task_id, requested_by) VALUES (?, 'ops')", [id]);
+      await store.change(
+        `INSERT INTO ${StopRequests} (${StopRequests.taskId}, ${StopRequests.requestedBy}) VALUES (?, 'ops')`,
+        [id],
+      );
     await scanOnce(made.engine);
-    expect(await store.many('SELECT task_id id FROM task_stop_request')).to.deep.equal([{ id: running }]);
+    expect(await store.many(`SELECT ${StopRequests.taskId} id FROM ${StopRequests}`)).to.deep.equal([
+      { id: running },
+    ]);
   });
 
   describe('choosing the slots to wake', () => {

@@ -3,6 +3,7 @@ import { type RunningScheduler, type SchedulerJob, startScheduler } from '../../
 import type { Store } from '../../src/store/transaction.ts';
 import type { TestStore } from '../support/database.ts';
 import { eventually, makeEngine, openToyStore, type TestEngine } from '../support/engine.ts';
+import { Leaders } from '../support/tables.ts';
 
 const LEASE_MS = 1_000;
 /** Longer than the time limit of a test, so a test that waits for it fails. */
@@ -20,7 +21,7 @@ describe('scheduler: election', () => {
   });
   after(() => testStore.drop());
   beforeEach(async () => {
-    await store.change('DELETE FROM scheduler_leader');
+    await store.change(`DELETE FROM ${Leaders}`);
     running = [];
     ran = [];
   });
@@ -40,7 +41,8 @@ describe('scheduler: election', () => {
     return { ...made, scheduler };
   };
   const holder = async () =>
-    (await store.maybeOne<{ holder: string | null }>('SELECT holder FROM scheduler_leader'))?.holder ?? null;
+    (await store.maybeOne<{ holder: string | null }>(`SELECT ${Leaders.holder} FROM ${Leaders}`))?.holder ??
+    null;
   const runsBy = (worker: string) => ran.filter((run) => run.endsWith(worker)).length;
 
   it('ENG-7 of several schedulers one is elected, and only this one runs the jobs', async () => {
@@ -61,11 +63,12 @@ describe('scheduler: election', () => {
 
   it('ENG-7 the role of a crashed scheduler is free after its lease has expired, not earlier', async () => {
     await store.change(
-      "INSERT INTO scheduler_leader (name, holder, fence, lease_end) VALUES ('scheduler', 'dead', 7, SYSDATE(3) + INTERVAL 1 SECOND)",
+      `INSERT INTO ${Leaders} (${Leaders.name}, ${Leaders.holder}, ${Leaders.fence}, ${Leaders.leaseEnd})
+       VALUES ('scheduler', 'dead', 7, SYSDATE(3) + INTERVAL 1 SECOND)`,
     );
     start('b');
     await eventually('b leads', async () => (await holder()) === 'b');
-    const { fence } = await store.one<{ fence: string }>('SELECT fence FROM scheduler_leader');
+    const { fence } = await store.one<{ fence: string }>(`SELECT ${Leaders.fence} FROM ${Leaders}`);
     expect(fence).to.equal('8');
     await eventually('its jobs run', () => runsBy('b') > 0);
   });
@@ -82,7 +85,9 @@ describe('scheduler: election', () => {
     start('a', [job()], other, 200);
     await eventually('a leads', () => runsBy('a') > 0);
     await store.change(
-      "UPDATE scheduler_leader SET holder = 'other', fence = fence + 1, lease_end = SYSDATE(3) + INTERVAL 60 SECOND",
+      `UPDATE ${Leaders}
+          SET ${Leaders.holder} = 'other', ${Leaders.fence} = ${Leaders.fence} + 1,
+              ${Leaders.leaseEnd} = SYSDATE(3) + INTERVAL 60 SECOND`,
     );
     const before = asked;
     await eventually('a has asked again', () => asked > before + 1);

@@ -7,6 +7,7 @@ import { eventually } from '../support/engine.ts';
 import { makeRoofs } from '../support/roofs.ts';
 import { placesOf, push, startTestSystem, type TestSystem } from '../support/rooftally.ts';
 import { stopWorkOf } from '../support/standstill.ts';
+import { Leaders, Slots } from '../support/tables.ts';
 import { spawnServe, untilStarted } from '../support/worker-process.ts';
 
 const PROJECT_FOLDER = join(import.meta.dirname, '../..');
@@ -40,8 +41,8 @@ describe('stopping a server', () => {
     const [code] = await closed;
     // A server that is killed leaves them behind.
     const held = await system.store.many(
-      `SELECT name FROM scheduler_leader WHERE holder IS NOT NULL
-       UNION ALL SELECT stage FROM stage_slot WHERE holder IS NOT NULL`,
+      `SELECT ${Leaders.name} FROM ${Leaders} WHERE ${Leaders.holder} IS NOT NULL
+       UNION ALL SELECT ${Slots.stage} FROM ${Slots} WHERE ${Slots.holder} IS NOT NULL`,
     );
     expect(held).to.deep.equal([]);
     return code;

@@ -8,6 +8,7 @@ import { makeRoofs, type Roofs } from '../support/roofs.ts';
 import { push, until } from '../support/rooftally.ts';
 import { type Served, serve, untilStarted } from '../support/served.ts';
 import { removeSmallStack, startSmallStack } from '../support/small-stack.ts';
+import { PartnerAccounts, PushedRows, Tasks } from '../support/tables.ts';
 
 const UNCAUGHT_ERROR = new URL('../support/uncaught-error.ts', import.meta.url).href;
 const INSTANCE = 'secrets';
@@ -110,12 +111,16 @@ describe('no secrets in the log and in stored errors', function () {
     });
 
     it('RUN-1 if the database refuses a row while a push is accepted, neither name nor amount is logged', async () => {
-      await testStore.store.change('ALTER TABLE pushed_row RENAME COLUMN household_name TO gone');
+      await testStore.store.change(
+        `ALTER TABLE ${PushedRows} RENAME COLUMN ${PushedRows.householdName} TO gone`,
+      );
       try {
         expect((await pushHouseholds()).status).to.be.at.least(500);
         await untilSaid(served, /Unknown column/);
       } finally {
-        await testStore.store.change('ALTER TABLE pushed_row RENAME COLUMN gone TO household_name');
+        await testStore.store.change(
+          `ALTER TABLE ${PushedRows} RENAME COLUMN gone TO ${PushedRows.householdName}`,
+        );
       }
       expectNoSecret(served.output());
     });
@@ -123,17 +128,18 @@ describe('no secrets in the log and in stored errors', function () {
     it('RUN-1 if the database refuses a row while a station is written, neither is stored or logged', async () => {
       const { store } = testStore;
       const table = 'fi_customer_account_partner';
-      await store.change(`UPDATE ${table} SET household_name = NULL`);
-      await store.change(`ALTER TABLE ${table} MODIFY household_name INT NULL`);
+      await store.change(`UPDATE ${table} SET ${PartnerAccounts.householdName} = NULL`);
+      await store.change(`ALTER TABLE ${table} MODIFY ${PartnerAccounts.householdName} INT NULL`);
       const { body } = await pushHouseholds();
       const failed = await until('a task to fail', DEADLINE_MS, () =>
         store.maybeOne<{ message: string }>(
-          'SELECT error_message message FROM fi_async_task WHERE push_id = ? AND error_message IS NOT NULL LIMIT 1',
+          `SELECT ${Tasks.errorMessage} message FROM ${Tasks}
+            WHERE ${Tasks.pushId} = ? AND ${Tasks.errorMessage} IS NOT NULL LIMIT 1`,
           [body.pushId],
         ),
       );
       expect(failed.message).to.match(/^Incorrect integer value: .*household_name/);
-      await store.change(`ALTER TABLE ${table} MODIFY household_name varchar(64) NULL`);
+      await store.change(`ALTER TABLE ${table} MODIFY ${PartnerAccounts.householdName} varchar(64) NULL`);
       expectNoSecret(await storedErrors(testStore));
       expectNoSecret(served.output());
     });

@@ -14,6 +14,7 @@ import { eventually } from '../support/engine.ts';
 import { makeRoofs } from '../support/roofs.ts';
 import { push, untilDone } from '../support/rooftally.ts';
 import { removeSmallStack, startSmallStack } from '../support/small-stack.ts';
+import { Leaders, PartnerBills, Slots, Tasks } from '../support/tables.ts';
 
 const MAIN = fileURLToPath(new URL('../../src/cli/main.ts', import.meta.url));
 
@@ -88,7 +89,7 @@ describe('starting and stopping', () => {
     it('a database without a required unique key is refused with the statement that creates it, and no connection stays open', async () => {
       const broken = await openTestStore();
       try {
-        await broken.store.change('ALTER TABLE fi_customer_bill_partner DROP INDEX uk_partner_bill');
+        await broken.store.change(`ALTER TABLE ${PartnerBills} DROP INDEX uk_partner_bill`);
         const before = await connections(broken.databaseUrl);
         const refusal = await refusalOf(
           start(['api', 'worker', 'scheduler'], { DATABASE_URL: broken.databaseUrl }),
@@ -97,9 +98,7 @@ describe('starting and stopping', () => {
         expect(refusal.message).to.include(
           'unique key uk_partner_bill of table fi_customer_bill_partner is missing',
         );
-        expect(refusal.message).to.include(
-          'ALTER TABLE fi_customer_bill_partner ADD UNIQUE KEY uk_partner_bill',
-        );
+        expect(refusal.message).to.include(`ALTER TABLE ${PartnerBills} ADD UNIQUE KEY uk_partner_bill`);
         await eventually('its connections to be closed', async () =>
           (await connections(broken.databaseUrl)).every((count, index) => count <= before[index]!),
         );
@@ -323,10 +322,12 @@ describe('starting and stopping', () => {
     it('ENG-11 after it has stopped, no slot, role or connection is left, and a second stop has no effect', async () => {
       await running.stop();
       await running.stop();
-      const held = await testStore.store.many('SELECT stage FROM stage_slot WHERE holder IS NOT NULL');
+      const held = await testStore.store.many(
+        `SELECT ${Slots.stage} FROM ${Slots} WHERE ${Slots.holder} IS NOT NULL`,
+      );
       expect(held).to.deep.equal([]);
       const leaders = await testStore.store.many(
-        'SELECT name FROM scheduler_leader WHERE holder IS NOT NULL',
+        `SELECT ${Leaders.name} FROM ${Leaders} WHERE ${Leaders.holder} IS NOT NULL`,
       );
       expect(leaders).to.deep.equal([]);
       expect(await fetch(`${running.address}/healthz`).catch(() => 'refused')).to.equal('refused');
@@ -390,8 +391,8 @@ describe('starting and stopping', () => {
           served.child.kill('SIGKILL');
         }
         const running = await testStore.store.many(
-          `SELECT id FROM fi_async_task WHERE status = ${TaskStatus.RUNNING}
-            UNION ALL SELECT slot_no FROM stage_slot WHERE holder IS NOT NULL`,
+          `SELECT ${Tasks.id} FROM ${Tasks} WHERE ${Tasks.status} = ${TaskStatus.RUNNING}
+            UNION ALL SELECT ${Slots.slotNo} FROM ${Slots} WHERE ${Slots.holder} IS NOT NULL`,
         );
         expect(running).to.deep.equal([]);
         expect((await connections())[0]).to.be.at.most(before[0]);

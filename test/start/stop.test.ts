@@ -11,6 +11,7 @@ import { findFreePort } from '../../src/stack/ports.ts';
 import { eventually } from '../support/engine.ts';
 import { makeRoofs, type Roofs } from '../support/roofs.ts';
 import { push, startTestSystem, type TestSystem } from '../support/rooftally.ts';
+import { Pushes } from '../support/tables.ts';
 import { spawnServe } from '../support/worker-process.ts';
 
 const MONTH = '2026-01';
@@ -104,7 +105,9 @@ describe('stopping an API process', () => {
     );
     await running.stop();
     expect(await cut).to.equal('cut');
-    const kept = await system.store.many("SELECT 1 FROM partner_push WHERE idempotency_key = 'never-ends'");
+    const kept = await system.store.many(
+      `SELECT 1 FROM ${Pushes} WHERE ${Pushes.idempotencyKey} = 'never-ends'`,
+    );
     expect(kept).to.deep.equal([]);
   });
 });

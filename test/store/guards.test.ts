@@ -1,5 +1,6 @@
 import { expect } from 'chai';
 import { BusyError } from '../../src/errors.ts';
+import { pick } from '../../src/store/statement.ts';
 import {
   compareGuards,
   type GuardKey,
@@ -12,6 +13,7 @@ import {
 import type { Store, Transaction } from '../../src/store/transaction.ts';
 import type { TestStore } from '../support/database.ts';
 import { openToyStore, signal, untilWaiting } from '../support/engine.ts';
+import { Guards } from '../support/tables.ts';
 
 const bare = (...keys: GuardKey[]): GuardWithFence[] => keys.map((key) => ({ key }));
 
@@ -32,7 +34,7 @@ describe('store: guards', () => {
   after(() => testStore.drop());
   beforeEach(async () => {
     conflicts = 0;
-    await store.change('DELETE FROM station_guard');
+    await store.change(`DELETE FROM ${Guards}`);
   });
 
   const inTransaction = (on: Store, guards: readonly GuardWithFence[], then: () => Promise<void>) =>
@@ -56,8 +58,9 @@ describe('store: guards', () => {
     ];
     await inTransaction(store, bare(...keys), nothing);
     const stored = await store.many<GuardKey>(
-      `SELECT kind, partner_org_id partnerOrgId, platform_station_id platformStationId, partner_station_no partnerStationNo
-         FROM station_guard ORDER BY kind, partner_org_id, platform_station_id, partner_station_no`,
+      `SELECT ${Guards.kind}, ${pick(Guards, 'partnerOrgId', 'platformStationId', 'partnerStationNo')}
+         FROM ${Guards} ORDER BY ${Guards.kind}, ${Guards.partnerOrgId}, ${Guards.platformStationId},
+              ${Guards.partnerStationNo}`,
     );
     expect([...keys].sort(compareGuards)).to.deep.equal(stored);
   });
@@ -198,7 +201,7 @@ describe('store: guards', () => {
   it('ENG-17 if there are more guards than fit into one statement, they are locked in the same order', async () => {
     const many = Array.from({ length: 1_201 }, (_, index) => platformStationGuard(String(index + 1)));
     await inTransaction(store, bare(...many), nothing);
-    const row = await store.one<{ guards: string }>('SELECT COUNT(*) guards FROM station_guard');
+    const row = await store.one<{ guards: string }>(`SELECT COUNT(*) guards FROM ${Guards}`);
     expect(Number(row.guards)).to.equal(1_201);
   });
 });

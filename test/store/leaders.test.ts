@@ -3,6 +3,7 @@ import { stepDown, tryLead } from '../../src/store/tasks/leaders.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import type { TestStore } from '../support/database.ts';
 import { openToyStore } from '../support/engine.ts';
+import { Leaders } from '../support/tables.ts';
 
 const LEASE_MS = 30_000;
 
@@ -17,11 +18,13 @@ describe('store: electing the scheduler', () => {
     other = await testStore.openAnother();
   });
   after(() => testStore.drop());
-  beforeEach(() => store.change('DELETE FROM scheduler_leader'));
+  beforeEach(() => store.change(`DELETE FROM ${Leaders}`));
 
   const leader = () =>
-    store.one<{ holder: string | null; fence: string }>('SELECT holder, fence FROM scheduler_leader');
-  const endTerm = () => store.change('UPDATE scheduler_leader SET lease_end = SYSDATE(3)');
+    store.one<{ holder: string | null; fence: string }>(
+      `SELECT ${Leaders.holder}, ${Leaders.fence} FROM ${Leaders}`,
+    );
+  const endTerm = () => store.change(`UPDATE ${Leaders} SET ${Leaders.leaseEnd} = SYSDATE(3)`);
 
   it('ENG-7 the first process that asks is elected and stays elected, and no other is', async () => {
     expect(await tryLead(store, 'scan', 'a', LEASE_MS)).to.equal(true);

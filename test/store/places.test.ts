@@ -12,8 +12,10 @@ import {
   moveToSnapshot,
   type PlaceMove,
 } from '../../src/store/pushes/places.ts';
+import { pick } from '../../src/store/statement.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { type Columns, insertNumberedRow, insertRow, insertRows, makePartner } from '../support/factory.ts';
+import { OpenPushes, Places, PushedRows } from '../support/tables.ts';
 
 const PLACES = Object.keys(Place) as PlaceName[];
 const TASK = '70';
@@ -115,9 +117,11 @@ describe('store: places of pushed rows', () => {
 
   const rowsOf = async (id: string): Promise<Row[]> => {
     const rows = await database.store.many<Omit<Row, 'place'> & { place: number }>(
-      `SELECT row_no rowNo, place, left_at leftAt, reason, bill_id bill, diff_id diff, account_task_id task,
-              snapshot_task_id snapshotTask, snapshot_generation generation, superseded_by_push_id \`by\`
-         FROM pushed_row_place WHERE push_id = ? ORDER BY row_no`,
+      `SELECT ${pick(Places, 'rowNo')}, ${Places.place}, ${pick(Places, 'leftAt')}, ${Places.reason},
+              ${Places.billId} bill, ${Places.diffId} diff, ${Places.accountTaskId} task,
+              ${Places.snapshotTaskId} snapshotTask, ${Places.snapshotGeneration} generation,
+              ${Places.supersededByPushId} \`by\`
+         FROM ${Places} WHERE ${Places.pushId} = ? ORDER BY ${Places.rowNo}`,
       [id],
     );
     return rows.map((row) => ({ ...row, place: PLACES.find((name) => Place[name] === row.place)! }));
@@ -156,9 +160,9 @@ describe('store: places of pushed rows', () => {
   const allNumbers = PLACES.map((name) => Place[name] as number);
   const all = () => ({ pushId, firstRowNo: 1, lastRowNo: PLACES.length });
   const opened = async () =>
-    (await database.store.many<{ pushId: string }>('SELECT push_id pushId FROM open_push')).map(
-      (row) => row.pushId,
-    );
+    (
+      await database.store.many<{ pushId: string }>(`SELECT ${pick(OpenPushes, 'pushId')} FROM ${OpenPushes}`)
+    ).map((row) => row.pushId);
 
   describe('COV-2 saving a station', () => {
     it('COV-2 only accepted rows that waited for their station, or had failed there, are moved', async () => {
@@ -185,10 +189,11 @@ describe('store: places of pushed rows', () => {
 
     it('COV-2 refused rows, rows outside the range and rows without a bill are not moved', async () => {
       await makeBill(Place.STATION_PENDING);
-      await database.store.change('UPDATE pushed_row SET accepted = 0 WHERE push_id = ? AND row_no = ?', [
-        pushId,
-        Place.STATION_PENDING,
-      ]);
+      await database.store.change(
+        `UPDATE ${PushedRows} SET ${PushedRows.accepted} = 0
+          WHERE ${PushedRows.pushId} = ? AND ${PushedRows.rowNo} = ?`,
+        [pushId, Place.STATION_PENDING],
+      );
       await moveCommittedRows(database.store, [all()]);
       await expectMoved([]);
       await makeBill(Place.STATION_FAILED);
@@ -227,7 +232,7 @@ describe('store: places of pushed rows', () => {
         await run({ ...goOn, from: ['DIFF_FAILED'] });
         await expectMoved([{ rowNo: Place.DIFF_FAILED, place: 'DIFF_PENDING', leftAt: null, reason: null }]);
         expect(await opened()).to.deep.equal([pushId]);
-        await database.store.change('DELETE FROM open_push');
+        await database.store.change(`DELETE FROM ${OpenPushes}`);
         await run({ ...goOn, from: ['DIFF_FAILED'] });
         expect(await opened(), 'nothing was left to move').to.deep.equal([]);
       });
@@ -306,7 +311,8 @@ describe('store: places of pushed rows', () => {
             bill_year_month: monthOf(rowNo),
           });
         await database.store.change(
-          'UPDATE pushed_row_place SET bill_id = ?, diff_id = ? WHERE push_id = ? AND row_no = ?',
+          `UPDATE ${Places} SET ${Places.billId} = ?, ${Places.diffId} = ?
+            WHERE ${Places.pushId} = ? AND ${Places.rowNo} = ?`,
           [billId, diffId, pushId, rowNo],
         );
       }

@@ -9,9 +9,11 @@ import { mikroOrmOptions } from '../../config/mikro-orm.config.ts';
 import type { Stack } from '../../src/stack/embedded-stack.ts';
 import { closeStore, migrate, openStore } from '../../src/store/open-store.ts';
 import { checkDatabase } from '../../src/store/schema-check.ts';
+import { pick } from '../../src/store/statement.ts';
 import { makeRoofs } from '../support/roofs.ts';
 import { push, startTestSystem, type TestSystem, untilDone } from '../support/rooftally.ts';
 import { removeSmallStack, startSmallStack } from '../support/small-stack.ts';
+import { PushedRows } from '../support/tables.ts';
 
 const INSTANCE = 'sql-mode';
 /** As some administrators set it for all clients. */
@@ -92,7 +94,9 @@ describe('store: a server with another SQL mode and character set', function () 
       const { status, body } = await push(system.url, roofs.partner.key, [pushed]);
       expect(status, text).to.equal(202);
       const row = await system.store.one<Record<string, string>>(
-        `SELECT household_name householdName, rent_pay_method rentPayMethod, remark, reason, settlement_batch_no settlementBatchNo, row_id rowId FROM pushed_row WHERE push_id = ?`,
+        `SELECT ${pick(PushedRows, 'householdName', 'rentPayMethod')}, ${PushedRows.remark},
+                ${PushedRows.reason}, ${pick(PushedRows, 'settlementBatchNo', 'rowId')} FROM ${PushedRows}
+          WHERE ${PushedRows.pushId} = ?`,
         [body.pushId],
       );
       expect(row).to.deep.equal(texts([...STATION_FIELDS, ...BILL_FIELDS]));
@@ -108,7 +112,8 @@ describe('store: a server with another SQL mode and character set', function () 
       const { status, body } = await push(system.url, roofs.partner.key, [station!, unknown]);
       expect([status, body.counts.refused]).to.deep.equal([202, 1]);
       const row = await system.store.one(
-        `SELECT partner_station_no number, partner_station_id id FROM pushed_row WHERE push_id = ? AND accepted = 0`,
+        `SELECT ${PushedRows.partnerStationNo} number, ${PushedRows.partnerStationId} id FROM ${PushedRows}
+          WHERE ${PushedRows.pushId} = ? AND ${PushedRows.accepted} = 0`,
         [body.pushId],
       );
       expect(row).to.deep.equal({ number: text.trim(), id: text });

@@ -3,9 +3,10 @@ import { BusyError } from '../../src/errors.ts';
 import type { Store, Transaction } from '../../src/store/transaction.ts';
 import type { TestStore } from '../support/database.ts';
 import { holdRows, makeTask, openToyStore, readTask, signal, untilWaiting } from '../support/engine.ts';
+import { Tasks } from '../support/tables.ts';
 import { listTasks, removeTasks } from '../support/tasks.ts';
 
-const BUMP = 'UPDATE fi_async_task SET request_generation = request_generation + 1 WHERE task_code = ?';
+const BUMP = `UPDATE ${Tasks} SET ${Tasks.requestGeneration} = ${Tasks.requestGeneration} + 1 WHERE ${Tasks.taskCode} = ?`;
 
 describe('store: transactions', () => {
   let testStore: TestStore;
@@ -138,7 +139,11 @@ describe('store: transactions', () => {
   });
 
   it('ENG-13 after a lock timeout the transaction is repeated, and nothing of its first run is kept', async () => {
-    const held = await holdRows(other, 'SELECT id FROM fi_async_task WHERE task_code = ? FOR UPDATE', ['b']);
+    const held = await holdRows(
+      other,
+      `SELECT ${Tasks.id} FROM ${Tasks} WHERE ${Tasks.taskCode} = ? FOR UPDATE`,
+      ['b'],
+    );
     let runs = 0;
     await inTransaction(async (tx) => {
       runs += 1;

@@ -7,6 +7,7 @@ import type { Store } from '../../src/store/transaction.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { eventually } from '../support/engine.ts';
 import { insertNumberedRow } from '../support/factory.ts';
+import { Audits, Installations } from '../support/tables.ts';
 
 const TABLE = 'partner_credential';
 /** Far above all that a test inserts, far below what the time of day leads to. */
@@ -121,14 +122,16 @@ describe('store: unique ids', () => {
 
   it('IDS-1 if one table refuses rows, the others still get new ids', async () => {
     await create();
-    await store.change('ALTER TABLE operation_audit ADD CONSTRAINT refuses CHECK (LENGTH(actor) > 80)');
+    await store.change(`ALTER TABLE ${Audits} ADD CONSTRAINT refuses CHECK (LENGTH(${Audits.actor}) > 80)`);
     await store.change(`TRUNCATE ${TABLE}`);
     const audit = () =>
-      store.insert("INSERT INTO operation_audit (actor, action, target) VALUES ('a', 'b', 'c')");
+      store.insert(
+        `INSERT INTO ${Audits} (${Audits.actor}, ${Audits.action}, ${Audits.target}) VALUES ('a', 'b', 'c')`,
+      );
     expect((await create()) > RAISED).to.equal(true);
     expect(await audit().catch((error: Error) => error.message)).to.include('refuses');
     expect((await create()) > RAISED).to.equal(true);
-    await store.change('ALTER TABLE operation_audit DROP CONSTRAINT refuses');
+    await store.change(`ALTER TABLE ${Audits} DROP CONSTRAINT refuses`);
     expect(BigInt(await audit()) > RAISED).to.equal(true);
   });
 
@@ -145,7 +148,7 @@ describe('store: unique ids', () => {
   it('IDS-1 if all tables of a database were emptied, the ids do not begin again', async () => {
     await create();
     for (const { name } of listIdTables(store.orm)) await store.change(`TRUNCATE ${name}`);
-    await store.change('TRUNCATE installation');
+    await store.change(`TRUNCATE ${Installations}`);
     expect((await create()) > RAISED).to.equal(true);
   });
 

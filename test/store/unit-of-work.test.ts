@@ -5,10 +5,12 @@
 import { expect } from 'chai';
 import { PaymentOrder, SelectionSession } from '../../src/store/entities/payment.ts';
 import { lockOrder } from '../../src/store/payments/payment-orders.ts';
+import { pick } from '../../src/store/statement.ts';
 import type { Store, Transaction } from '../../src/store/transaction.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { signal, untilWaiting } from '../support/engine.ts';
 import { CREATOR, makeOrder } from '../support/payment-factory.ts';
+import { Orders, Sessions } from '../support/tables.ts';
 
 describe('store: unit of work', () => {
   let testStore: TestStore;
@@ -24,8 +26,8 @@ describe('store: unit of work', () => {
   const inTransaction = <T>(work: (tx: Transaction) => Promise<T>) => store.transaction('test', work);
   const read = (id: string) =>
     other.one<{ creator: string; audit: string | null; stateVersion: number }>(
-      `SELECT create_user_id creator, audit_status audit, state_version stateVersion
-         FROM fi_resident_income_payment_order WHERE id = ?`,
+      `SELECT ${Orders.createUserId} creator, ${Orders.auditStatus} audit, ${pick(Orders, 'stateVersion')}
+         FROM ${Orders} WHERE ${Orders.id} = ?`,
       [id],
     );
 
@@ -37,7 +39,8 @@ describe('store: unit of work', () => {
     });
     expect(await read(id)).to.deep.equal({ creator: 'another', audit: null, stateVersion: 1 });
     const dates = await store.one<{ now: number }>(
-      'SELECT ABS(TIMESTAMPDIFF(SECOND, update_time, NOW(3))) < 60 now FROM fi_resident_income_payment_order WHERE id = ?',
+      `SELECT ABS(TIMESTAMPDIFF(SECOND, ${Orders.updateTime}, NOW(3))) < 60 now FROM ${Orders}
+        WHERE ${Orders.id} = ?`,
       [id],
     );
     expect(Number(dates.now)).to.equal(1);
@@ -59,7 +62,8 @@ describe('store: unit of work', () => {
       const order = (await lockOrder(tx, id))!;
       order.createUserId = 'another';
       const hit = await tx.change(
-        "UPDATE fi_resident_income_payment_order SET audit_status = NULL WHERE create_user_id = 'another' AND id = ?",
+        `UPDATE ${Orders} SET ${Orders.auditStatus} = NULL
+          WHERE ${Orders.createUserId} = 'another' AND ${Orders.id} = ?`,
         [id],
       );
       expect(hit).to.equal(1);
@@ -102,7 +106,7 @@ describe('store: unit of work', () => {
       const order = (await lockOrder(tx, id))!;
       order.createUserId = 'another';
       // Past the transaction, which would have written the change first.
-      await tx.em.execute('UPDATE fi_resident_income_payment_order SET state_version = 5 WHERE id = ?', [id]);
+      await tx.em.execute(`UPDATE ${Orders} SET ${Orders.stateVersion} = 5 WHERE ${Orders.id} = ?`, [id]);
     }).catch((error: Error) => error);
     expect(failure).to.be.instanceOf(Error).with.property('name', 'RowCountError');
     expect((await read(id)).creator).to.equal(CREATOR);
@@ -155,7 +159,7 @@ describe('store: unit of work', () => {
     expect(made).to.deep.include({ ...session, stateVersion: 1, activeSubmitId: null, invalidatedFlag: 0 });
     expect(made.createTime).to.be.instanceOf(Date);
     const { months } = await other.one<{ months: string[] }>(
-      'SELECT months FROM selection_session WHERE id = ?',
+      `SELECT ${Sessions.months} FROM ${Sessions} WHERE ${Sessions.id} = ?`,
       [made.id],
     );
     expect(months).to.deep.equal(session.months);

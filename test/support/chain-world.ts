@@ -8,6 +8,10 @@ import type { StageName } from '../../src/domain/stage.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { RefusedError } from '../../src/errors.ts';
 import { verifyBills } from '../../src/ledger/verify-bills.ts';
+import { IncomeDifference } from '../../src/store/entities/difference.ts';
+import { PartnerAccount, PartnerBill } from '../../src/store/entities/income.ts';
+import { PushedRow, PushedRowPlace } from '../../src/store/entities/push.ts';
+import { alias, pick } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { giveBack } from '../../src/tasks/give-back.ts';
 import { runTasks } from '../../src/tasks/run-tasks.ts';
@@ -38,7 +42,14 @@ import {
 } from './factory.ts';
 import type { Answer, PartnerApi } from './partner-api.ts';
 import { makeStagedPartner, type Stages } from './stages.ts';
+import { Handovers, PartnerAccounts, Slots, Tasks } from './tables.ts';
 import { getTask } from './tasks.ts';
+
+const a = alias(PartnerAccount, 'a');
+const b = alias(PartnerBill, 'b');
+const d = alias(IncomeDifference, 'd');
+const r = alias(PushedRow, 'r');
+const w = alias(PushedRowPlace, 'w');
 
 export const CHAIN: readonly StageName[] = ['bill-station', 'income-diff', 'account-shard', 'bill-snapshot'];
 const ROUNDS_MAX = 40;
@@ -168,7 +179,9 @@ export class ChainWorld {
     const engine = { ...this.#stages.engine, store, worker: DYING };
     const slot = { stage, partnerOrgId: this.#orgId(partner), slotNo: 1 };
     await takeTurn(engine, this.#stages.handlerOf(stage), slot, { contended: false });
-    await this.#store.change('UPDATE stage_slot SET lease_end = SYSDATE(3) WHERE holder = ?', [DYING]);
+    await this.#store.change(`UPDATE ${Slots} SET ${Slots.leaseEnd} = SYSDATE(3) WHERE ${Slots.holder} = ?`, [
+      DYING,
+    ]);
     await this.#follow(due, 'some');
   }
 
@@ -182,9 +195,10 @@ export class ChainWorld {
     if (taken === null) throw new Error('the slot is held');
     await giveBack(this.#stages.engine, taken.right);
     const rows = await this.#store.many<{ pushId: string; stationNo: string }>(
-      `SELECT push_id pushId, task_data->>'$.partnerStationNo' stationNo FROM fi_async_task
-        WHERE claimable = 1 AND stage = 'bill-station' AND partner_org_id = ? AND next_execute_time <= NOW(3)
-        ORDER BY next_execute_time, retry_count, id`,
+      `SELECT ${pick(Tasks, 'pushId')}, ${Tasks.taskData}->>'$.partnerStationNo' stationNo FROM ${Tasks}
+        WHERE ${Tasks.claimable} = 1 AND ${Tasks.stage} = 'bill-station' AND ${Tasks.partnerOrgId} = ?
+          AND ${Tasks.nextExecuteTime} <= NOW(3)
+        ORDER BY ${Tasks.nextExecuteTime}, ${Tasks.retryCount}, ${Tasks.id}`,
       [this.#orgId(partner)],
     );
     return rows.map(({ pushId, stationNo }) => this.#unitOf(pushId, stationNo));
@@ -222,8 +236,9 @@ export class ChainWorld {
 
   async #codeOf({ partner, station, push }: Unit): Promise<string> {
     const { code } = await this.#store.one<{ code: string }>(
-      `SELECT task_code code FROM fi_async_task
-        WHERE stage = 'bill-station' AND push_id = ? AND task_data->>'$.partnerStationNo' = ?`,
+      `SELECT ${Tasks.taskCode} code FROM ${Tasks}
+        WHERE ${Tasks.stage} = 'bill-station' AND ${Tasks.pushId} = ?
+          AND ${Tasks.taskData}->>'$.partnerStationNo' = ?`,
       [this.#pushIds.get(push)!, this.#mappings[partner]![station]!.partnerStationNo],
     );
     return code;
@@ -262,15 +277,18 @@ export class ChainWorld {
   /** Changes the order of the partner's waiting work, and makes some of it due much later. */
   async shuffle(partner: number, salt: number): Promise<void> {
     await this.#store.change(
-      `UPDATE fi_async_task SET next_execute_time = NOW(3) + INTERVAL CAST(CRC32(CONCAT(id, '/', ?)) % 1000 AS SIGNED) - 700 MINUTE
-        WHERE claimable = 1 AND partner_org_id = ?`,
+      `UPDATE ${Tasks}
+          SET ${Tasks.nextExecuteTime} = NOW(3) + INTERVAL CAST(CRC32(CONCAT(${Tasks.id}, '/',
+              ?)) % 1000 AS SIGNED) - 700 MINUTE
+        WHERE ${Tasks.claimable} = 1 AND ${Tasks.partnerOrgId} = ?`,
       [salt, this.#orgId(partner)],
     );
   }
 
   async #timePasses(): Promise<void> {
     await this.#store.change(
-      'UPDATE fi_async_task SET next_execute_time = NOW(3) WHERE claimable = 1 AND next_execute_time > NOW(3)',
+      `UPDATE ${Tasks} SET ${Tasks.nextExecuteTime} = NOW(3)
+        WHERE ${Tasks.claimable} = 1 AND ${Tasks.nextExecuteTime} > NOW(3)`,
     );
   }
 
@@ -300,9 +318,9 @@ export class ChainWorld {
 
   #billOf(partner: number, station: number, month: number) {
     return this.#store.one<{ partnerBillId: string; acceptNo: string }>(
-      `SELECT b.id partnerBillId, b.accept_no acceptNo FROM fi_customer_bill_partner b
-         JOIN fi_customer_account_partner a ON a.id = b.customer_account_id
-        WHERE a.partner_org_id = ? AND a.partner_station_no = ? AND b.bill_year_month = ?`,
+      `SELECT ${b.id} partnerBillId, ${pick(b, 'acceptNo')} FROM ${b}
+         JOIN ${a} ON ${a.id} = ${b.customerAccountId}
+        WHERE ${a.partnerOrgId} = ? AND ${a.partnerStationNo} = ? AND ${b.billYearMonth} = ?`,
       [this.#orgId(partner), this.#mappings[partner]![station]!.partnerStationNo, MONTHS[month]!],
     );
   }
@@ -313,8 +331,9 @@ export class ChainWorld {
       await this.#timePasses();
       for (const partner of this.#partners.keys()) for (const stage of CHAIN) await this.turn(stage, partner);
       const { open } = await this.#store.one<{ open: string }>(
-        `SELECT (SELECT COUNT(*) FROM fi_async_task WHERE claimable = 1 OR status = ${TaskStatus.RUNNING})
-              + (SELECT COUNT(*) FROM income_diff_handover WHERE message_task_id = 0) open`,
+        `SELECT (SELECT COUNT(*) FROM ${Tasks}
+          WHERE ${Tasks.claimable} = 1 OR ${Tasks.status} = ${TaskStatus.RUNNING})
+              + (SELECT COUNT(*) FROM ${Handovers} WHERE ${Handovers.messageTaskId} = 0) open`,
       );
       if (Number(open) === 0) return;
     }
@@ -332,9 +351,9 @@ export class ChainWorld {
     for (const [push, pushId] of this.#pushIds) {
       const rows = this.model.rows.filter((row) => row.push === push);
       const found = await this.#store.many<{ at: number; place: number; rent: string }>(
-        `SELECT r.receipt_index at, w.place, w.rent FROM pushed_row r
-           JOIN pushed_row_place w ON w.push_id = r.push_id AND w.row_no = r.row_no
-          WHERE r.push_id = ? ORDER BY r.receipt_index`,
+        `SELECT ${r.receiptIndex} at, ${w.place}, ${w.rent} FROM ${r}
+           JOIN ${w} ON ${w.pushId} = ${r.pushId} AND ${w.rowNo} = ${r.rowNo}
+          WHERE ${r.pushId} = ? ORDER BY ${r.receiptIndex}`,
         [pushId],
       );
       expect(found.length, `rows of push ${push}`).to.equal(rows.length);
@@ -362,12 +381,15 @@ export class ChainWorld {
 
   async #readBills() {
     const rows = await this.#store.many<Record<string, string | null>>(
-      `SELECT b.partner_org_id partnerOrgId, a.partner_station_no stationNo, b.bill_year_month month, b.rent, b.push_id pushId,
-              b.deduction_amount deduction, b.freeze_amount freeze, COALESCE(b.partner_query_status, 'NOT_VERIFIED') verdict,
-              b.payment_status billStatus, b.current_payable billPayable, d.id diffId, d.status, d.partner_rent partnerRent,
-              d.diff_rent diffRent, d.diff_deduction diffDeduction, d.payment_status paymentStatus, d.current_payable payable
-         FROM fi_customer_bill_partner b JOIN fi_customer_account_partner a ON a.id = b.customer_account_id
-         LEFT JOIN fi_monthly_income_difference d ON d.partner_bill_id = b.id`,
+      `SELECT ${pick(b, 'partnerOrgId')}, ${a.partnerStationNo} stationNo, ${b.billYearMonth} month,
+              ${b.rent}, ${pick(b, 'pushId')},
+              ${b.deductionAmount} deduction, ${b.freezeAmount} freeze,
+              COALESCE(${b.partnerQueryStatus}, 'NOT_VERIFIED') verdict,
+              ${b.paymentStatus} billStatus, ${b.currentPayable} billPayable, ${d.id} diffId, ${d.status},
+              ${pick(d, 'partnerRent')},
+              ${pick(d, 'diffRent', 'diffDeduction', 'paymentStatus')}, ${d.currentPayable} payable
+         FROM ${b} JOIN ${a} ON ${a.id} = ${b.customerAccountId}
+         LEFT JOIN ${d} ON ${d.partnerBillId} = ${b.id}`,
     );
     const bills = rows.map((row) => {
       const ledger = {
@@ -411,8 +433,10 @@ export class ChainWorld {
 
   async #readAccounts() {
     const rows = await this.#store.many<Record<string, string>>(
-      `SELECT partner_org_id partnerOrgId, partner_station_no stationNo, bill_count bills, total_rent rent,
-              total_deduction deduction, total_payable payable FROM fi_customer_account_partner`,
+      `SELECT ${pick(PartnerAccounts, 'partnerOrgId')}, ${PartnerAccounts.partnerStationNo} stationNo,
+              ${PartnerAccounts.billCount} bills, ${PartnerAccounts.totalRent} rent,
+              ${PartnerAccounts.totalDeduction} deduction, ${PartnerAccounts.totalPayable} payable
+         FROM ${PartnerAccounts}`,
     );
     const accounts = rows.map((row) => ({
       key: this.#keyOf(row.partnerOrgId!, row.stationNo!),

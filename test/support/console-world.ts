@@ -17,6 +17,7 @@ import { findUserByName } from '../../src/store/people/users.ts';
 import type { Sql } from '../../src/store/sql.ts';
 import { FULL_RUN } from './full-run.ts';
 import { ADMIN_TOKEN, coverageOf, startTestSystem, type TestSystem, until } from './rooftally.ts';
+import { Tasks } from './tables.ts';
 import { makeTasksDue } from './tasks.ts';
 import { addUser, PASSWORD } from './users.ts';
 import { startWorkerProcess } from './worker-process.ts';
@@ -116,8 +117,9 @@ async function pushExample(system: TestSystem, withPushes: boolean): Promise<Map
 /** One account of the example fails three times, with pauses of 2 s and 10 s (ACC-10). */
 async function makeAccountRetriesDue(sql: Sql): Promise<void> {
   const waiting = await sql.many<{ id: string }>(
-    `SELECT id FROM fi_async_task
-      WHERE stage IN ('account-shard', 'account-full') AND error_code IS NOT NULL AND next_execute_time > NOW(3)`,
+    `SELECT ${Tasks.id} FROM ${Tasks}
+      WHERE ${Tasks.stage} IN ('account-shard', 'account-full') AND ${Tasks.errorCode} IS NOT NULL
+        AND ${Tasks.nextExecuteTime} > NOW(3)`,
   );
   for (const { id } of waiting) await makeTasksDue(sql, { id });
 }

@@ -14,6 +14,7 @@ import type { Engine } from '../../src/tasks/engine.ts';
 import type { StageHandler } from '../../src/tasks/stage-handler.ts';
 import { takeTurn } from '../../src/tasks/take-turn.ts';
 import type { Wake } from '../../src/tasks/wake.ts';
+import { Audits } from './tables.ts';
 
 export const ADMIN_TOKEN = 'test-admin-token-0123456789';
 
@@ -102,8 +103,9 @@ export interface AuditRow {
 /** Lists the audit in the order in which it was written. */
 export async function listAudit(sql: Sql): Promise<AuditRow[]> {
   return sql.many(
-    `SELECT actor, action, target, before_state \`before\`, after_state \`after\`, reason
-       FROM operation_audit ORDER BY id`,
+    `SELECT ${Audits.actor}, ${Audits.action}, ${Audits.target}, ${Audits.beforeState} \`before\`,
+            ${Audits.afterState} \`after\`, ${Audits.reason}
+       FROM ${Audits} ORDER BY ${Audits.id}`,
   );
 }
 

@@ -2,7 +2,14 @@
  * Counts what a push has created, from the stored facts. A number that is too high means that something was done twice.
  */
 import { TaskStatus } from '../../src/domain/task-status.ts';
+import { Task } from '../../src/store/entities/engine.ts';
+import { AccountOutcome } from '../../src/store/entities/push.ts';
 import type { Sql } from '../../src/store/sql.ts';
+import { alias } from '../../src/store/statement.ts';
+import { Differences, Handovers, PartnerAccountLogs, PartnerBills, Tasks } from './tables.ts';
+
+const o = alias(AccountOutcome, 'o');
+const t = alias(Task, 't');
 
 export interface PushedRoofs {
   readonly partnerOrgId: string;
@@ -31,18 +38,20 @@ export async function workOf(sql: Sql, { partnerOrgId, pushId }: PushedRoofs): P
     Number((await sql.one<{ n: string | null }>(statement, values)).n ?? 0);
   const count = (from: string, values: readonly string[]) => countRows(sql, from, values);
   const ofTasks = (what: string) =>
-    one(`SELECT SUM(${what}) n FROM fi_async_task WHERE partner_org_id = ?`, [partnerOrgId]);
+    one(`SELECT SUM(${what}) n FROM ${Tasks} WHERE ${Tasks.partnerOrgId} = ?`, [partnerOrgId]);
   return {
-    bills: await count('fi_customer_bill_partner WHERE partner_org_id = ?', [partnerOrgId]),
-    accountLogs: await count('fi_customer_account_partner_log WHERE push_id = ?', [pushId]),
-    handedOver: await count('income_diff_handover WHERE push_id = ? AND message_task_id > 0', [pushId]),
+    bills: await count(`${PartnerBills} WHERE ${PartnerBills.partnerOrgId} = ?`, [partnerOrgId]),
+    accountLogs: await count(`${PartnerAccountLogs} WHERE ${PartnerAccountLogs.pushId} = ?`, [pushId]),
+    handedOver: await count(`${Handovers} WHERE ${Handovers.pushId} = ? AND ${Handovers.messageTaskId} > 0`, [
+      pushId,
+    ]),
     refreshes: await count(
-      `account_refresh_outcome o JOIN fi_async_task t ON t.id = o.task_id
-        WHERE t.push_id = ? AND o.outcome = 'REFRESHED'`,
+      `${o} JOIN ${t} ON ${t.id} = ${o.taskId}
+        WHERE ${t.pushId} = ? AND ${o.outcome} = 'REFRESHED'`,
       [pushId],
     ),
-    attemptsSpent: await ofTasks('retry_count'),
-    crashes: await ofTasks('crash_count'),
+    attemptsSpent: await ofTasks(`${Tasks.retryCount}`),
+    crashes: await ofTasks(`${Tasks.crashCount}`),
     open: await ofTasks(`status <> ${TaskStatus.SUCCESS}`),
   };
 }
@@ -50,7 +59,8 @@ export async function workOf(sql: Sql, { partnerOrgId, pushId }: PushedRoofs): P
 /** Returns how often each difference of the partner was written, in the order of their ids. */
 export async function listDifferenceVersions(sql: Sql, partnerOrgId: string): Promise<number[]> {
   const rows = await sql.many<{ version: number }>(
-    'SELECT financial_version version FROM fi_monthly_income_difference WHERE partner_org_id = ? ORDER BY id',
+    `SELECT ${Differences.financialVersion} version FROM ${Differences}
+      WHERE ${Differences.partnerOrgId} = ? ORDER BY ${Differences.id}`,
     [partnerOrgId],
   );
   return rows.map(({ version }) => Number(version));

@@ -8,6 +8,7 @@ import type { StageName } from '../../src/domain/stage.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { type Observer, silentObserver } from '../../src/metrics/observer.ts';
 import type { Sql, SqlValue } from '../../src/store/sql.ts';
+import { pick } from '../../src/store/statement.ts';
 import type { SlotKey } from '../../src/store/tasks/slots.ts';
 import type { TaskRow, TaskSeed } from '../../src/store/tasks/tasks.ts';
 import type { Store } from '../../src/store/transaction.ts';
@@ -15,6 +16,7 @@ import type { Engine, EngineLimits } from '../../src/tasks/engine.ts';
 import type { Wake } from '../../src/tasks/wake.ts';
 import { openTestStore, type TestStore } from './database.ts';
 import type { Columns } from './factory.ts';
+import { Slots, Tasks } from './tables.ts';
 import { makeToyTables, ToyHandler } from './toy-handler.ts';
 
 /** The stage of the toy. It claims up to 50 tasks at a time. */
@@ -181,12 +183,13 @@ async function insertTasks(sql: Sql, tasks: readonly Columns[]): Promise<string[
     row.due_in_s,
   ]);
   await sql.change(
-    `INSERT INTO fi_async_task (${names.join(', ')}, next_execute_time) VALUES ${rows.map(() => tuple).join(', ')}`,
+    `INSERT INTO ${Tasks} (${names.join(', ')}, ${Tasks.nextExecuteTime})
+     VALUES ${rows.map(() => tuple).join(', ')}`,
     values,
   );
   const codes = rows.map((row) => String((row as Columns).task_code));
   const made = await sql.many<{ id: string; code: string }>(
-    'SELECT id, task_code code FROM fi_async_task WHERE task_code IN (?)',
+    `SELECT ${Tasks.id}, ${Tasks.taskCode} code FROM ${Tasks} WHERE ${Tasks.taskCode} IN (?)`,
     [codes],
   );
   const idOf = new Map(made.map((row) => [row.code, row.id]));
@@ -199,13 +202,16 @@ export async function readTask(
   taskCode: string,
 ): Promise<TaskRow & { readonly claimable: number | null }> {
   return sql.one(
-    `SELECT id, task_code taskCode, status, final_result finalResult, activation, retry_count retryCount,
-            max_retry_count maxRetryCount, next_execute_time nextExecuteTime, running_attempt runningAttempt,
-            request_generation requestGeneration, crash_count crashCount, stage, partner_org_id partnerOrgId,
-            slot_no slotNo, slot_fence slotFence, worker, manually_due manuallyDue, busy_since busySince,
-            error_code errorCode, error_message errorMessage, result, task_data taskData, claimable,
-            finished_time finishedTime
-       FROM fi_async_task WHERE task_code = ?`,
+    `SELECT ${Tasks.id}, ${pick(Tasks, 'taskCode')}, ${Tasks.status}, ${pick(Tasks, 'finalResult')},
+            ${Tasks.activation}, ${pick(Tasks, 'retryCount')},
+            ${pick(Tasks, 'maxRetryCount', 'nextExecuteTime', 'runningAttempt')},
+            ${pick(Tasks, 'requestGeneration', 'crashCount')}, ${Tasks.stage}, ${pick(Tasks, 'partnerOrgId')},
+            ${pick(Tasks, 'slotNo', 'slotFence')}, ${Tasks.worker},
+            ${pick(Tasks, 'manuallyDue', 'busySince')},
+            ${pick(Tasks, 'errorCode', 'errorMessage')}, ${Tasks.result}, ${pick(Tasks, 'taskData')},
+            ${Tasks.claimable},
+            ${pick(Tasks, 'finishedTime')}
+       FROM ${Tasks} WHERE ${Tasks.taskCode} = ?`,
     [taskCode],
   );
 }
@@ -218,7 +224,8 @@ export async function statusOf(sql: Sql, taskCode: string): Promise<keyof typeof
 /** Returns the time in ms from the last write of the task's row until it is due, whenever this is called. */
 export async function dueInMs(sql: Sql, taskCode: string): Promise<number> {
   const row = await sql.one<{ us: string }>(
-    'SELECT TIMESTAMPDIFF(MICROSECOND, update_time, next_execute_time) us FROM fi_async_task WHERE task_code = ?',
+    `SELECT TIMESTAMPDIFF(MICROSECOND, ${Tasks.updateTime}, ${Tasks.nextExecuteTime}) us FROM ${Tasks}
+      WHERE ${Tasks.taskCode} = ?`,
     [taskCode],
   );
   return Number(row.us) / 1000;
@@ -235,8 +242,9 @@ export interface SlotRow {
 
 export async function readSlot(sql: Sql, slot: SlotKey): Promise<SlotRow | null> {
   const row = await sql.maybeOne<Omit<SlotRow, 'leaseMs'> & { leaseUs: string | null }>(
-    `SELECT holder, fence, task_ids taskIds, retired, TIMESTAMPDIFF(MICROSECOND, SYSDATE(3), lease_end) leaseUs
-       FROM stage_slot WHERE stage = ? AND partner_org_id = ? AND slot_no = ?`,
+    `SELECT ${Slots.holder}, ${Slots.fence}, ${pick(Slots, 'taskIds')}, ${Slots.retired},
+            TIMESTAMPDIFF(MICROSECOND, SYSDATE(3), ${Slots.leaseEnd}) leaseUs
+       FROM ${Slots} WHERE ${Slots.stage} = ? AND ${Slots.partnerOrgId} = ? AND ${Slots.slotNo} = ?`,
     [slot.stage, slot.partnerOrgId, slot.slotNo],
   );
   if (row === null) return null;
@@ -252,11 +260,10 @@ export async function makeSlots(
   stage: StageName = STAGE,
 ): Promise<void> {
   for (let slotNo = 1; slotNo <= count; slotNo++)
-    await sql.change('INSERT INTO stage_slot (stage, partner_org_id, slot_no) VALUES (?, ?, ?)', [
-      stage,
-      partnerOrgId,
-      slotNo,
-    ]);
+    await sql.change(
+      `INSERT INTO ${Slots} (${Slots.stage}, ${Slots.partnerOrgId}, ${Slots.slotNo}) VALUES (?, ?, ?)`,
+      [stage, partnerOrgId, slotNo],
+    );
 }
 
 /** Ends the lease of a slot, as if its holder had died. With `now`, the lease ends at this very moment. */
@@ -264,8 +271,8 @@ export async function endLease(sql: Sql, slot: SlotKey, when: 'now' | 'past' = '
   await sql.changeExactly(
     1,
     'ending a lease',
-    `UPDATE stage_slot SET lease_end = SYSDATE(3) - INTERVAL ${when === 'now' ? 0 : 1} SECOND
-      WHERE stage = ? AND partner_org_id = ? AND slot_no = ?`,
+    `UPDATE ${Slots} SET ${Slots.leaseEnd} = SYSDATE(3) - INTERVAL ${when === 'now' ? 0 : 1} SECOND
+      WHERE ${Slots.stage} = ? AND ${Slots.partnerOrgId} = ? AND ${Slots.slotNo} = ?`,
     [slot.stage, slot.partnerOrgId, slot.slotNo],
   );
 }
@@ -302,7 +309,8 @@ export async function holdRows(
 export function holdSlot(store: Store, slot: SlotKey): Promise<HeldRows> {
   return holdRows(
     store,
-    'SELECT slot_no FROM stage_slot WHERE stage = ? AND partner_org_id = ? AND slot_no = ? FOR UPDATE',
+    `SELECT ${Slots.slotNo} FROM ${Slots}
+      WHERE ${Slots.stage} = ? AND ${Slots.partnerOrgId} = ? AND ${Slots.slotNo} = ? FOR UPDATE`,
     [slot.stage, slot.partnerOrgId, slot.slotNo],
   );
 }

@@ -6,6 +6,7 @@ import { createHash } from 'node:crypto';
 import { Activation } from '../../src/domain/task-status.ts';
 import { recalculateAccounts } from '../../src/store/bills/projections.ts';
 import type { Sql, SqlValue } from '../../src/store/sql.ts';
+import { Locks } from './tables.ts';
 
 let lastNumber = 1000;
 const nextNumber = (): string => String(++lastNumber);
@@ -275,8 +276,9 @@ export async function releaseBillLock(sql: Sql, lockId: string): Promise<void> {
   await sql.changeExactly(
     1,
     'releasing a test lock',
-    `UPDATE fi_resident_income_payment_bill_lock
-        SET lock_status = 'RELEASED', lock_key = CONCAT(lock_key, ':', id), release_time = NOW(3) WHERE id = ?`,
+    `UPDATE ${Locks}
+        SET ${Locks.lockStatus} = 'RELEASED', ${Locks.lockKey} = CONCAT(${Locks.lockKey}, ':', ${Locks.id}),
+            ${Locks.releaseTime} = NOW(3) WHERE ${Locks.id} = ?`,
     [lockId],
   );
 }

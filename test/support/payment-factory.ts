@@ -2,8 +2,14 @@
  * Creates rows of payment submits for tests: an order, a submit with its batches, order bills and locks. Each row is
  * valid; a test only gives the columns that matter to it.
  */
+
+import { SubmitBatchTable } from '../../src/store/entities/payment.ts';
 import type { Sql, SqlValue } from '../../src/store/sql.ts';
+import { alias, pick } from '../../src/store/statement.ts';
 import { type Columns, insertNumberedRow, insertRow } from './factory.ts';
+import { Batches, Locks, OrderBills, Orders, PaymentFacts, Sessions, Versions } from './tables.ts';
+
+const b = alias(SubmitBatchTable, 'b');
 
 const TABLE = {
   order: 'fi_resident_income_payment_order',
@@ -71,7 +77,7 @@ export async function makeSubmit(sql: Sql, parts: SubmitParts = {}): Promise<Mad
   };
   const versionId = await insertNumberedRow(sql, TABLE.version, version);
   if (parts.session?.active_submit_id === undefined)
-    await sql.change('UPDATE selection_session SET active_submit_id = ? WHERE id = ?', [
+    await sql.change(`UPDATE ${Sessions} SET ${Sessions.activeSubmitId} = ? WHERE ${Sessions.id} = ?`, [
       versionId,
       sessionId,
     ]);
@@ -123,9 +129,10 @@ export async function makeRevise(sql: Sql, parts: SubmitParts = {}): Promise<Mad
 /** Marks all batches of the order's published versions as done, except LOCK_RELEASE. */
 export async function endPublished(sql: Sql, orderId: string): Promise<void> {
   await sql.change(
-    `UPDATE selection_submit_batch b JOIN ${TABLE.version} v ON v.id = b.payment_order_version_id
-        SET b.batch_status = 'DONE'
-      WHERE v.payment_order_id = ? AND v.version_build_status = 'PUBLISHED' AND b.batch_phase <> 'LOCK_RELEASE'`,
+    `UPDATE ${b} JOIN ${TABLE.version} v ON v.${Versions.id} = ${b.paymentOrderVersionId}
+        SET ${b.batchStatus} = 'DONE'
+      WHERE v.${Versions.paymentOrderId} = ? AND v.${Versions.versionBuildStatus} = 'PUBLISHED'
+        AND ${b.batchPhase} <> 'LOCK_RELEASE'`,
     [orderId],
   );
 }
@@ -142,7 +149,8 @@ export async function makeOvertaken(sql: Sql, activation: string): Promise<MadeS
   await sql.changeExactly(
     1,
     'activating',
-    `UPDATE selection_submit_batch SET batch_status = ? WHERE payment_order_version_id = ? AND batch_phase = 'LOCK_ACTIVATE'`,
+    `UPDATE ${Batches} SET ${Batches.batchStatus} = ?
+      WHERE ${Batches.paymentOrderVersionId} = ? AND ${Batches.batchPhase} = 'LOCK_ACTIVATE'`,
     [activation, later.versionId],
   );
   return submit;
@@ -175,7 +183,7 @@ async function insertLocks(sql: Sql, submit: MadeSubmit, count: number, columns:
     rows.flatMap((row) => Object.values(row)),
   );
   const made = await sql.many<{ id: string }>(
-    `SELECT id FROM ${TABLE.lock} WHERE platform_station_id IN (?) ORDER BY id`,
+    `SELECT ${Locks.id} FROM ${TABLE.lock} WHERE ${Locks.platformStationId} IN (?) ORDER BY ${Locks.id}`,
     [rows.map((row) => row.platform_station_id!)],
   );
   return made.map((row) => row.id);
@@ -259,10 +267,13 @@ export async function makeFact(
   await sql.changeExactly(
     1,
     'making a payment fact',
-    `INSERT INTO fi_resident_income_payment_fact
-       (event_id, payment_order_id, payment_order_version_id, order_bill_id, partner_bill_id, amount, paid_time)
-     SELECT ?, payment_order_id, payment_order_version_id, id, partner_bill_id, ?, NOW(3)
-       FROM fi_resident_income_payment_order_bill WHERE id = ?`,
+    `INSERT INTO ${PaymentFacts}
+       (${PaymentFacts.eventId}, ${PaymentFacts.paymentOrderId}, ${PaymentFacts.paymentOrderVersionId},
+            ${PaymentFacts.orderBillId}, ${PaymentFacts.partnerBillId}, ${PaymentFacts.amount},
+            ${PaymentFacts.paidTime})
+     SELECT ?, ${OrderBills.paymentOrderId}, ${OrderBills.paymentOrderVersionId}, ${OrderBills.id},
+            ${OrderBills.partnerBillId}, ?, NOW(3)
+       FROM ${OrderBills} WHERE ${OrderBills.id} = ?`,
     [eventId, amount, orderBillId],
   );
 }
@@ -279,9 +290,9 @@ export interface LockRow {
 
 export async function readLocks(sql: Sql, ids: readonly string[]): Promise<LockRow[]> {
   return sql.many<LockRow>(
-    `SELECT id, lock_status lockStatus, lock_key lockKey, release_reason releaseReason, release_time releaseTime,
-            platform_station_id platformStationId, bill_year_month billYearMonth
-       FROM ${TABLE.lock} WHERE id IN (?) ORDER BY id`,
+    `SELECT ${Locks.id}, ${pick(Locks, 'lockStatus', 'lockKey', 'releaseReason', 'releaseTime')},
+            ${pick(Locks, 'platformStationId', 'billYearMonth')}
+       FROM ${TABLE.lock} WHERE ${Locks.id} IN (?) ORDER BY ${Locks.id}`,
     [ids],
   );
 }
@@ -305,17 +316,17 @@ export interface BatchRow {
 
 export async function readBatch(sql: Sql, versionId: string, phase = 'LOCK_RELEASE'): Promise<BatchRow> {
   return sql.one<BatchRow>(
-    `SELECT batch_status status, last_item_id lastItemId, processed_count processedCount, lease_version leaseVersion,
-            payable_count payableCount, unqualified_count unqualifiedCount, worker_id workerId,
-            owner_task_id ownerTaskId, owner_attempt ownerAttempt, last_error_code lastErrorCode
-       FROM selection_submit_batch WHERE payment_order_version_id = ? AND batch_phase = ?`,
+    `SELECT ${Batches.batchStatus} status, ${pick(Batches, 'lastItemId', 'processedCount', 'leaseVersion')},
+            ${pick(Batches, 'payableCount', 'unqualifiedCount', 'workerId')},
+            ${pick(Batches, 'ownerTaskId', 'ownerAttempt', 'lastErrorCode')}
+       FROM ${Batches} WHERE ${Batches.paymentOrderVersionId} = ? AND ${Batches.batchPhase} = ?`,
     [versionId, phase],
   );
 }
 
 export async function versionStatus(sql: Sql, versionId: string): Promise<string> {
   const row = await sql.one<{ status: string }>(
-    `SELECT version_build_status status FROM ${TABLE.version} WHERE id = ?`,
+    `SELECT ${Versions.versionBuildStatus} status FROM ${TABLE.version} WHERE ${Versions.id} = ?`,
     [versionId],
   );
   return row.status;
@@ -334,10 +345,10 @@ export interface SessionView {
 
 export async function readSession(sql: Sql, sessionId: string): Promise<SessionView> {
   return sql.one<SessionView>(
-    `SELECT status, active_submit_id activeSubmitId, active_revise_key activeReviseKey,
-            active_scope_key activeScopeKey, invalidated_flag invalidatedFlag, invalidated_reason invalidatedReason,
-            failure_phase failurePhase, state_version stateVersion
-       FROM selection_session WHERE id = ?`,
+    `SELECT ${Sessions.status}, ${pick(Sessions, 'activeSubmitId', 'activeReviseKey')},
+            ${pick(Sessions, 'activeScopeKey', 'invalidatedFlag', 'invalidatedReason')},
+            ${pick(Sessions, 'failurePhase', 'stateVersion')}
+       FROM ${Sessions} WHERE ${Sessions.id} = ?`,
     [sessionId],
   );
 }
@@ -349,14 +360,15 @@ export async function readSession(sql: Sql, sessionId: string): Promise<SessionV
 export async function publish(sql: Sql, submit: MadeSubmit): Promise<boolean> {
   await sql.one(`SELECT id FROM ${TABLE.version} WHERE id = ? FOR UPDATE`, [submit.versionId]);
   const hit = await sql.change(
-    `UPDATE ${TABLE.version} SET version_build_status = 'PUBLISHED' WHERE id = ? AND version_build_status = 'BUILT'`,
+    `UPDATE ${TABLE.version} SET ${Versions.versionBuildStatus} = 'PUBLISHED'
+      WHERE ${Versions.id} = ? AND ${Versions.versionBuildStatus} = 'BUILT'`,
     [submit.versionId],
   );
   if (hit === 0) return false;
   await sql.changeExactly(
     1,
     'publishing',
-    `UPDATE ${TABLE.order} SET current_publish_version = ? WHERE id = ?`,
+    `UPDATE ${TABLE.order} SET ${Orders.currentPublishVersion} = ? WHERE ${Orders.id} = ?`,
     [submit.dataVersion, submit.orderId],
   );
   return true;

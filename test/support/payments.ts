@@ -7,6 +7,14 @@ import { lockReleaseActor } from '../../actors/lock-release.ts';
 import { paymentSubmitActor } from '../../actors/payment-submit.ts';
 import { sessionCleanupActor } from '../../actors/session-cleanup.ts';
 import type { StageName } from '../../src/domain/stage.ts';
+import { PartnerAccount, PartnerBill } from '../../src/store/entities/income.ts';
+import { StationMappingTable } from '../../src/store/entities/partner.ts';
+import {
+  PaymentOrderTable,
+  PaymentOrderVersionTable,
+  SelectionSessionTable,
+} from '../../src/store/entities/payment.ts';
+import { alias, pick } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import type { Engine } from '../../src/tasks/engine.ts';
 import type { HandlerRegistry } from '../../src/tasks/stage-handler.ts';
@@ -22,6 +30,14 @@ import {
   makePlatformBill,
 } from './factory.ts';
 import { acceptPush, bill, CHAIN, makeStagedPartner, openStages, type Stages } from './stages.ts';
+import { Batches, Locks, PartnerBills, Tasks } from './tables.ts';
+
+const a = alias(PartnerAccount, 'a');
+const b = alias(PartnerBill, 'b');
+const m = alias(StationMappingTable, 'm');
+const o = alias(PaymentOrderTable, 'o');
+const s = alias(SelectionSessionTable, 's');
+const v = alias(PaymentOrderVersionTable, 'v');
 
 export interface Payments {
   readonly store: Store;
@@ -151,12 +167,12 @@ export async function makePaidRoofs(world: Payments, options: PaidRoofsOptions =
 
 export async function listPushedBills(store: Store, partnerOrgId: string): Promise<PushedBill[]> {
   return store.many<PushedBill>(
-    `SELECT b.id partnerBillId, a.partner_station_no partnerStationNo, m.platform_station_id platformStationId,
-            b.bill_year_month billYearMonth, b.accept_no acceptNo
-       FROM fi_customer_bill_partner b
-       JOIN fi_customer_account_partner a ON a.id = b.customer_account_id
-       JOIN station_mapping m ON m.partner_org_id = a.partner_org_id AND m.partner_station_no = a.partner_station_no
-      WHERE b.partner_org_id = ? ORDER BY m.platform_station_id, b.bill_year_month`,
+    `SELECT ${b.id} partnerBillId, ${pick(a, 'partnerStationNo')}, ${pick(m, 'platformStationId')},
+            ${pick(b, 'billYearMonth', 'acceptNo')}
+       FROM ${b}
+       JOIN ${a} ON ${a.id} = ${b.customerAccountId}
+       JOIN ${m} ON ${m.partnerOrgId} = ${a.partnerOrgId} AND ${m.partnerStationNo} = ${a.partnerStationNo}
+      WHERE ${b.partnerOrgId} = ? ORDER BY ${m.platformStationId}, ${b.billYearMonth}`,
     [partnerOrgId],
   );
 }
@@ -177,7 +193,7 @@ export async function verify(
   const { status, text } = await world.plane.ask('POST', '/verifications', { verifications });
   if (status !== 200) throw new Error(`verification: ${status} ${text}`);
   const { partnerOrgId } = await world.store.one<{ partnerOrgId: string }>(
-    'SELECT partner_org_id partnerOrgId FROM fi_customer_bill_partner WHERE id = ?',
+    `SELECT ${pick(PartnerBills, 'partnerOrgId')} FROM ${PartnerBills} WHERE ${PartnerBills.id} = ?`,
     [bills[0]!.partnerBillId],
   );
   await world.settle(partnerOrgId);
@@ -279,9 +295,10 @@ export interface LockView {
 
 export async function locksOf(store: Store, orderId: string): Promise<LockView[]> {
   return store.many<LockView>(
-    `SELECT id, lock_status lockStatus, lock_key lockKey, payment_order_version_id versionId, order_bill_id orderBillId,
-            data_version dataVersion, release_reason releaseReason
-       FROM fi_resident_income_payment_bill_lock WHERE payment_order_id = ? ORDER BY id`,
+    `SELECT ${Locks.id}, ${pick(Locks, 'lockStatus', 'lockKey')}, ${Locks.paymentOrderVersionId} versionId,
+            ${pick(Locks, 'orderBillId')},
+            ${pick(Locks, 'dataVersion', 'releaseReason')}
+       FROM ${Locks} WHERE ${Locks.paymentOrderId} = ? ORDER BY ${Locks.id}`,
     [orderId],
   );
 }
@@ -306,25 +323,26 @@ export async function stateOf(store: Store, submit: OpenSubmit): Promise<SubmitS
     failureCode: string | null;
     published: string | null;
   }>(
-    `SELECT s.status session, v.version_build_status version, v.failure_code failureCode, o.current_publish_version published
-       FROM fi_resident_income_payment_order_version v
-       JOIN fi_resident_income_payment_order o ON o.id = v.payment_order_id
-       JOIN selection_session s ON s.id = v.session_id WHERE v.id = ?`,
+    `SELECT ${s.status} session, ${v.versionBuildStatus} version, ${pick(v, 'failureCode')},
+            ${o.currentPublishVersion} published
+       FROM ${v}
+       JOIN ${o} ON ${o.id} = ${v.paymentOrderId}
+       JOIN ${s} ON ${s.id} = ${v.sessionId} WHERE ${v.id} = ?`,
     [submit.versionId],
   );
   const phases = await store.many<{ phase: string; status: string }>(
-    `SELECT batch_phase phase, batch_status status FROM selection_submit_batch
-      WHERE payment_order_version_id = ? ORDER BY id`,
+    `SELECT ${Batches.batchPhase} phase, ${Batches.batchStatus} status FROM ${Batches}
+      WHERE ${Batches.paymentOrderVersionId} = ? ORDER BY ${Batches.id}`,
     [submit.versionId],
   );
   const locks = await store.many<{ status: string; n: string }>(
-    `SELECT lock_status status, COUNT(*) n FROM fi_resident_income_payment_bill_lock
-      WHERE payment_order_id = ? GROUP BY lock_status`,
+    `SELECT ${Locks.lockStatus} status, COUNT(*) n FROM ${Locks}
+      WHERE ${Locks.paymentOrderId} = ? GROUP BY ${Locks.lockStatus}`,
     [submit.orderId],
   );
   const releases = await store.many<{ reason: string; status: number }>(
-    `SELECT task_data->>'$.lockReleaseReason' reason, status FROM fi_async_task
-      WHERE stage = 'lock-release' AND task_data->>'$.paymentOrderVersionId' = ?`,
+    `SELECT ${Tasks.taskData}->>'$.lockReleaseReason' reason, ${Tasks.status} FROM ${Tasks}
+      WHERE ${Tasks.stage} = 'lock-release' AND ${Tasks.taskData}->>'$.paymentOrderVersionId' = ?`,
     [submit.versionId],
   );
   return {

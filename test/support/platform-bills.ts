@@ -1,10 +1,28 @@
 /** Writes our own bills through the operators' API, and checks the difference ledger independently. */
+
+import { IncomeDifference } from '../../src/store/entities/difference.ts';
+import {
+  PartnerAccount,
+  PartnerBill,
+  PlatformAccount,
+  PlatformBill,
+} from '../../src/store/entities/income.ts';
+import { PartnerTable, StationMappingTable } from '../../src/store/entities/partner.ts';
 import type { Sql } from '../../src/store/sql.ts';
+import { alias } from '../../src/store/statement.ts';
 import type { Answer } from './control-plane.ts';
 import type { Columns } from './factory.ts';
 import { type MadeMapping, makeMapping } from './factory.ts';
 import type { Payments } from './payments.ts';
 import { makeStagedPartner } from './stages.ts';
+
+const a = alias(PartnerAccount, 'a');
+const b = alias(PartnerBill, 'b');
+const d = alias(IncomeDifference, 'd');
+const m = alias(StationMappingTable, 'm');
+const o = alias(PlatformBill, 'o');
+const oa = alias(PlatformAccount, 'oa');
+const p = alias(PartnerTable, 'p');
 
 /** The same amounts as those of `bill()` in `stages.ts` on the partner's side. */
 export const EQUAL = {
@@ -69,23 +87,24 @@ export async function listLedgerFaults(sql: Sql, partnerOrgId: string): Promise<
     .map((column) => `ABS(COALESCE(b.${column}, 0) - COALESCE(o.${column}, 0)) > p.tolerance`)
     .join(' OR ');
   return sql.many(
-    `SELECT d.id, d.station_id station, d.share_month month, d.status
-       FROM fi_monthly_income_difference d
-       JOIN partner p ON p.partner_org_id = d.partner_org_id
-       JOIN station_mapping m ON m.partner_org_id = d.partner_org_id AND m.platform_station_id = d.station_id
-       LEFT JOIN fi_customer_account_partner a
-         ON a.partner_org_id = m.partner_org_id AND a.partner_station_no = m.partner_station_no
-       LEFT JOIN fi_customer_bill_partner b ON b.customer_account_id = a.id AND b.bill_year_month = d.share_month
-       LEFT JOIN fi_customer_account oa
-         ON oa.partner_org_id = d.partner_org_id AND oa.small_station_id = d.station_id AND oa.del_flag = 0
-       LEFT JOIN fi_customer_bill o
-         ON o.customer_account_id = oa.id AND o.bill_year_month = d.share_month AND o.del_flag = 0
-      WHERE d.partner_org_id = ? AND (${wrong.join(' OR ')}
-         OR NOT (d.partner_bill_id <=> b.id) OR NOT (d.platform_bill_id <=> o.id)
-         OR d.both_sides_ready <> (b.id IS NOT NULL AND o.id IS NOT NULL)
-         OR d.accept_no <> COALESCE(b.accept_no, 0)
-         OR d.status <> CASE WHEN b.id IS NOT NULL AND o.id IS NULL THEN 'PARTNER_ONLY'
-                             WHEN b.id IS NULL AND o.id IS NOT NULL THEN 'PLATFORM_ONLY'
+    `SELECT ${d.id}, ${d.stationId} station, ${d.shareMonth} month, ${d.status}
+       FROM ${d}
+       JOIN ${p} ON ${p.partnerOrgId} = ${d.partnerOrgId}
+       JOIN ${m} ON ${m.partnerOrgId} = ${d.partnerOrgId} AND ${m.platformStationId} = ${d.stationId}
+       LEFT JOIN ${a}
+         ON ${a.partnerOrgId} = ${m.partnerOrgId} AND ${a.partnerStationNo} = ${m.partnerStationNo}
+       LEFT JOIN ${b} ON ${b.customerAccountId} = ${a.id} AND ${b.billYearMonth} = ${d.shareMonth}
+       LEFT JOIN ${oa}
+         ON ${oa.partnerOrgId} = ${d.partnerOrgId} AND ${oa.smallStationId} = ${d.stationId}
+        AND ${oa.delFlag} = 0
+       LEFT JOIN ${o}
+         ON ${o.customerAccountId} = ${oa.id} AND ${o.billYearMonth} = ${d.shareMonth} AND ${o.delFlag} = 0
+      WHERE ${d.partnerOrgId} = ? AND (${wrong.join(' OR ')}
+         OR NOT (${d.partnerBillId} <=> ${b.id}) OR NOT (${d.platformBillId} <=> ${o.id})
+         OR ${d.bothSidesReady} <> (${b.id} IS NOT NULL AND ${o.id} IS NOT NULL)
+         OR ${d.acceptNo} <> COALESCE(${b.acceptNo}, 0)
+         OR ${d.status} <> CASE WHEN ${b.id} IS NOT NULL AND ${o.id} IS NULL THEN 'PARTNER_ONLY'
+                             WHEN ${b.id} IS NULL AND ${o.id} IS NOT NULL THEN 'PLATFORM_ONLY'
                              WHEN ${far} THEN 'MISMATCHED' ELSE 'MATCHED' END)`,
     [partnerOrgId],
   );

@@ -7,8 +7,19 @@
 
 import { placeName } from '../../src/domain/place.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
+import { ProjectIncomeDifference } from '../../src/store/entities/difference.ts';
+import { PartnerTable } from '../../src/store/entities/partner.ts';
+import { Push, PushedRow, PushedRowPlace } from '../../src/store/entities/push.ts';
+import { alias, pick } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
+import { Differences, Outcomes, PartnerAccounts, PartnerBills, Places, Snapshots } from './tables.ts';
 import { listTasks } from './tasks.ts';
+
+const p = alias(Push, 'p');
+const pa = alias(PartnerTable, 'pa');
+const r = alias(PushedRow, 'r');
+const s = alias(ProjectIncomeDifference, 's');
+const w = alias(PushedRowPlace, 'w');
 
 interface Row {
   readonly pushId: string;
@@ -60,15 +71,17 @@ export async function checkPlaces(store: Store): Promise<string[]> {
 
 async function readPlatformBillState(store: Store) {
   const rows = await store.many<Row>(
-    `SELECT r.push_id pushId, r.row_no rowNo, r.accepted, r.refusal_reason refusalReason, r.partner_station_no partnerStationNo,
-            r.bill_year_month billYearMonth, p.partner_org_id partnerOrgId, pa.payment_flow paymentFlow, r.rent rowRent,
-            w.place, w.rent placeRent
-       FROM pushed_row r JOIN pushed_row_place w ON w.push_id = r.push_id AND w.row_no = r.row_no
-       JOIN partner_push p ON p.push_id = r.push_id JOIN partner pa ON pa.partner_org_id = p.partner_org_id`,
+    `SELECT ${pick(r, 'pushId', 'rowNo')}, ${r.accepted}, ${pick(r, 'refusalReason', 'partnerStationNo')},
+            ${pick(r, 'billYearMonth')}, ${pick(p, 'partnerOrgId')}, ${pick(pa, 'paymentFlow')},
+            ${r.rent} rowRent,
+            ${w.place}, ${w.rent} placeRent
+       FROM ${r} JOIN ${w} ON ${w.pushId} = ${r.pushId} AND ${w.rowNo} = ${r.rowNo}
+       JOIN ${p} ON ${p.pushId} = ${r.pushId} JOIN ${pa} ON ${pa.partnerOrgId} = ${p.partnerOrgId}`,
   );
   const tasks = await listTasks<Record<string, never>>(store);
   const outcomes = await store.many<{ taskId: string; station: string; outcome: string }>(
-    "SELECT task_id taskId, platform_station_id station, outcome FROM account_refresh_outcome WHERE outcome <> 'FAILED'",
+    `SELECT ${pick(Outcomes, 'taskId')}, ${Outcomes.platformStationId} station, ${Outcomes.outcome}
+       FROM ${Outcomes} WHERE ${Outcomes.outcome} <> 'FAILED'`,
   );
   const bills = await store.many<{
     partnerOrgId: string;
@@ -77,11 +90,15 @@ async function readPlatformBillState(store: Store) {
     pushId: string;
     rowNo: number;
   }>(
-    `SELECT a.partner_org_id partnerOrgId, a.partner_station_no stationNo, b.bill_year_month month, b.push_id pushId, b.push_row_no rowNo
-       FROM fi_customer_bill_partner b JOIN fi_customer_account_partner a ON a.id = b.customer_account_id`,
+    `SELECT a.${PartnerAccounts.partnerOrgId} partnerOrgId, a.${PartnerAccounts.partnerStationNo} stationNo,
+            b.${PartnerBills.billYearMonth} month, b.${PartnerBills.pushId} pushId,
+            b.${PartnerBills.pushRowNo} rowNo
+       FROM ${PartnerBills} b
+       JOIN ${PartnerAccounts} a ON a.${PartnerAccounts.id} = b.${PartnerBills.customerAccountId}`,
   );
   const snapshots = await store.many<{ partnerOrgId: string; station: string; month: string }>(
-    'SELECT partner_org_id partnerOrgId, platform_station_id station, bill_year_month month FROM fi_resident_income_payment_bill_dimension_snapshot',
+    `SELECT ${pick(Snapshots, 'partnerOrgId')}, ${Snapshots.platformStationId} station,
+            ${Snapshots.billYearMonth} month FROM ${Snapshots}`,
   );
   return {
     rows,
@@ -192,10 +209,11 @@ function waitingFor(snapshotTask: Task): string {
 /** The places of a push must have the same number of rows and the same amount as its receipts. */
 async function checkTotals(store: Store): Promise<string[]> {
   const wrong = await store.many<{ pushId: string }>(
-    `SELECT p.push_id pushId FROM partner_push p
-       LEFT JOIN (SELECT push_id, COUNT(*) n, SUM(rent) rent FROM pushed_row_place GROUP BY push_id) w ON w.push_id = p.push_id
-      WHERE p.retired_at IS NULL
-        AND (COALESCE(w.n, 0) <> p.requested_count OR COALESCE(w.rent, 0) <> p.requested_amount)`,
+    `SELECT ${pick(p, 'pushId')} FROM ${p}
+       LEFT JOIN (SELECT ${Places.pushId}, COUNT(*) n, SUM(${Places.rent}) rent
+       FROM ${Places} GROUP BY ${Places.pushId}) w ON w.push_id = ${p.pushId}
+      WHERE ${p.retiredAt} IS NULL
+        AND (COALESCE(w.n, 0) <> ${p.requestedCount} OR COALESCE(w.rent, 0) <> ${p.requestedAmount})`,
   );
   return wrong.map(({ pushId }) => `push ${pushId}: its places do not add up to what was requested`);
 }
@@ -203,15 +221,21 @@ async function checkTotals(store: Store): Promise<string[]> {
 /** Each bill must match the pushed row that it came from, and the totals of each account must match its bills. */
 async function checkBills(store: Store): Promise<string[]> {
   const wrong = await store.many<{ billId: string }>(
-    `SELECT b.id billId FROM fi_customer_bill_partner b
-       JOIN pushed_row r ON r.push_id = b.push_id AND r.row_no = b.push_row_no
-      WHERE b.rent <> r.rent OR NOT (b.deduction_amount <=> r.deduction_amount) OR b.content_hash <> r.content_hash`,
+    `SELECT b.${PartnerBills.id} billId FROM ${PartnerBills} b
+       JOIN ${r} ON ${r.pushId} = b.${PartnerBills.pushId} AND ${r.rowNo} = b.${PartnerBills.pushRowNo}
+      WHERE b.${PartnerBills.rent} <> ${r.rent}
+         OR NOT (b.${PartnerBills.deductionAmount} <=> ${r.deductionAmount})
+         OR b.${PartnerBills.contentHash} <> ${r.contentHash}`,
   );
   const totals = await store.many<{ id: string }>(
-    `SELECT a.id FROM fi_customer_account_partner a
-       JOIN (SELECT customer_account_id, COUNT(*) n, SUM(rent) rent, SUM(COALESCE(deduction_amount, 0)) deduction
-               FROM fi_customer_bill_partner GROUP BY customer_account_id) t ON t.customer_account_id = a.id
-      WHERE a.bill_count <> t.n OR a.total_rent <> t.rent OR a.total_deduction <> t.deduction OR a.cumulative_deduction <> t.deduction`,
+    `SELECT a.${PartnerAccounts.id} FROM ${PartnerAccounts} a
+       JOIN (SELECT ${PartnerBills.customerAccountId}, COUNT(*) n, SUM(${PartnerBills.rent}) rent,
+            SUM(COALESCE(${PartnerBills.deductionAmount}, 0)) deduction
+               FROM ${PartnerBills} GROUP BY ${PartnerBills.customerAccountId}) t
+         ON t.customer_account_id = a.${PartnerAccounts.id}
+      WHERE a.${PartnerAccounts.billCount} <> t.n OR a.${PartnerAccounts.totalRent} <> t.rent
+         OR a.${PartnerAccounts.totalDeduction} <> t.deduction
+         OR a.${PartnerAccounts.cumulativeDeduction} <> t.deduction`,
   );
   return [
     ...wrong.map(({ billId }) => `bill ${billId} is not what its row says`),
@@ -222,13 +246,15 @@ async function checkBills(store: Store): Promise<string[]> {
 /** The monthly summaries must be the sums of the differences. */
 async function checkLedger(store: Store): Promise<string[]> {
   const wrong = await store.many<{ company: string; month: string }>(
-    `SELECT s.project_company_id company, s.share_month month FROM fi_project_income_difference s
-       LEFT JOIN (SELECT project_company_id, share_month, COUNT(*) n, SUM(status = 'MATCHED') matched, SUM(partner_rent) partner_rent,
-                    SUM(platform_rent) platform_rent, SUM(diff_rent) diff_rent
-               FROM fi_monthly_income_difference GROUP BY project_company_id, share_month) d
-         ON d.project_company_id = s.project_company_id AND d.share_month = s.share_month
-      WHERE s.difference_count <> COALESCE(d.n, 0) OR s.matched_count <> COALESCE(d.matched, 0) OR s.partner_rent <> COALESCE(d.partner_rent, 0)
-         OR s.platform_rent <> COALESCE(d.platform_rent, 0) OR s.diff_rent <> COALESCE(d.diff_rent, 0)`,
+    `SELECT ${s.projectCompanyId} company, ${s.shareMonth} month FROM ${s}
+       LEFT JOIN (SELECT ${Differences.projectCompanyId}, ${Differences.shareMonth}, COUNT(*) n,
+            SUM(${Differences.status} = 'MATCHED') matched, SUM(${Differences.partnerRent}) partner_rent,
+                    SUM(${Differences.platformRent}) platform_rent, SUM(${Differences.diffRent}) diff_rent
+               FROM ${Differences} GROUP BY ${Differences.projectCompanyId}, ${Differences.shareMonth}) d
+         ON d.project_company_id = ${s.projectCompanyId} AND d.share_month = ${s.shareMonth}
+      WHERE ${s.differenceCount} <> COALESCE(d.n, 0) OR ${s.matchedCount} <> COALESCE(d.matched, 0)
+         OR ${s.partnerRent} <> COALESCE(d.partner_rent, 0)
+         OR ${s.platformRent} <> COALESCE(d.platform_rent, 0) OR ${s.diffRent} <> COALESCE(d.diff_rent, 0)`,
   );
   return wrong.map(
     ({ company, month }) => `summary of company ${company} in ${month} is not the sum of its differences`,

@@ -14,6 +14,7 @@ import {
   makePropStation,
   makeSnapshot,
 } from './factory.ts';
+import { Mappings } from './tables.ts';
 
 /** All partners use the same number for their station. */
 export const STATION_NO = 'ROOF-1';
@@ -140,9 +141,10 @@ export async function makeRelatedRows(store: Store) {
     status: 'MATCHED',
   });
   await insertRow(store, 'stage_slot', { stage: 'bill-station', partner_org_id: partnerOrgId, slot_no: 1 });
-  const mapping = await store.one<{ id: string }>('SELECT id FROM station_mapping WHERE partner_org_id = ?', [
-    partnerOrgId,
-  ]);
+  const mapping = await store.one<{ id: string }>(
+    `SELECT ${Mappings.id} FROM ${Mappings} WHERE ${Mappings.partnerOrgId} = ?`,
+    [partnerOrgId],
+  );
   await insertRow(store, 'station_note', {
     station_mapping_id: mapping.id,
     bill_year_month: MONTH,

@@ -12,6 +12,7 @@ import { type TurnOutcome, takeTurn } from '../../src/tasks/take-turn.ts';
 import { type EngineParts, makeEngine, makeSlots, makeTask, slotOf, type TestEngine } from './engine.ts';
 import type { Columns } from './factory.ts';
 import { type MadeSubmit, PAYMENT_PARTNER } from './payment-factory.ts';
+import { Slots } from './tables.ts';
 import { removeTasks } from './tasks.ts';
 
 export interface ReleaseWorker extends TestEngine {
@@ -90,5 +91,7 @@ export async function makeRelease(
 /** Removes all tasks and frees all slots. Call it between the tests of a file. */
 export async function forgetTasks(sql: Sql): Promise<void> {
   await removeTasks(sql);
-  await sql.change('UPDATE stage_slot SET holder = NULL, lease_end = NULL, task_ids = NULL');
+  await sql.change(
+    `UPDATE ${Slots} SET ${Slots.holder} = NULL, ${Slots.leaseEnd} = NULL, ${Slots.taskIds} = NULL`,
+  );
 }

@@ -1,9 +1,14 @@
 /** A partner with roofs on our platform: mappings, our own bills and snapshots, as many as a chain test needs. */
 import { recalculateAccounts } from '../../src/store/bills/projections.ts';
+import { PlatformAccount } from '../../src/store/entities/income.ts';
+import { alias } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { ensureSlots } from '../../src/tasks/ensure-slots.ts';
 import { type Columns, type MadeMapping, type MadePartner, makeMappings, makePartner } from './factory.ts';
 import { billOf, type PushedStation } from './rooftally.ts';
+import { Mappings, PlatformAccounts, PlatformBills, Snapshots } from './tables.ts';
+
+const a = alias(PlatformAccount, 'a');
 
 export interface Roofs {
   readonly partner: MadePartner;
@@ -48,20 +53,24 @@ async function makeOurSide(
   const months = JSON.stringify(options.months);
   const eachMonth = "JSON_TABLE(?, '$[*]' COLUMNS (month CHAR(7) CHARACTER SET utf8mb4 PATH '$')) m";
   await store.change(
-    `INSERT INTO fi_customer_account (partner_org_id, small_station_id, small_station_no)
-     SELECT partner_org_id, platform_station_id, CONCAT('P', platform_station_id) FROM station_mapping
-      WHERE partner_org_id = ? ORDER BY platform_station_id`,
+    `INSERT INTO ${PlatformAccounts} (${PlatformAccounts.partnerOrgId}, ${PlatformAccounts.smallStationId},
+            ${PlatformAccounts.smallStationNo})
+     SELECT ${Mappings.partnerOrgId}, ${Mappings.platformStationId},
+            CONCAT('P', ${Mappings.platformStationId}) FROM ${Mappings}
+      WHERE ${Mappings.partnerOrgId} = ? ORDER BY ${Mappings.platformStationId}`,
     [partnerOrgId],
   );
   await store.change(
-    `INSERT INTO fi_customer_bill (customer_account_id, partner_org_id, small_station_id, bill_year_month,
-                                   settlement_amount, rent, pre_rent, deduction_amount)
-     SELECT a.id, a.partner_org_id, a.small_station_id, m.month, 180, 120, 100, 10
-       FROM fi_customer_account a JOIN ${eachMonth} WHERE a.partner_org_id = ?`,
+    `INSERT INTO ${PlatformBills} (${PlatformBills.customerAccountId}, ${PlatformBills.partnerOrgId},
+            ${PlatformBills.smallStationId}, ${PlatformBills.billYearMonth},
+                                   ${PlatformBills.settlementAmount}, ${PlatformBills.rent},
+            ${PlatformBills.preRent}, ${PlatformBills.deductionAmount})
+     SELECT ${a.id}, ${a.partnerOrgId}, ${a.smallStationId}, m.month, 180, 120, 100, 10
+       FROM ${a} JOIN ${eachMonth} WHERE ${a.partnerOrgId} = ?`,
     [months, partnerOrgId],
   );
   const accounts = await store.many<{ id: string }>(
-    'SELECT id FROM fi_customer_account WHERE partner_org_id = ?',
+    `SELECT ${PlatformAccounts.id} FROM ${PlatformAccounts} WHERE ${PlatformAccounts.partnerOrgId} = ?`,
     [partnerOrgId],
   );
   await recalculateAccounts(
@@ -72,9 +81,10 @@ async function makeOurSide(
   );
   if (options.snapshots === false) return;
   await store.change(
-    `INSERT INTO fi_resident_income_payment_bill_dimension_snapshot (partner_org_id, platform_station_id, bill_year_month)
-     SELECT a.partner_org_id, a.small_station_id, m.month FROM fi_customer_account a JOIN ${eachMonth}
-      WHERE a.partner_org_id = ?`,
+    `INSERT INTO ${Snapshots} (${Snapshots.partnerOrgId}, ${Snapshots.platformStationId},
+            ${Snapshots.billYearMonth})
+     SELECT ${a.partnerOrgId}, ${a.smallStationId}, m.month FROM ${a} JOIN ${eachMonth}
+      WHERE ${a.partnerOrgId} = ?`,
     [months, partnerOrgId],
   );
 }

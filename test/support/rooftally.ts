@@ -8,6 +8,7 @@ import { type Role, type Running, startRooftally } from '../../src/main.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { openTestStore, type TestStore } from './database.ts';
 import { checkPlaces } from './recompute-places.ts';
+import { Places } from './tables.ts';
 import { assertVerified } from './verify.ts';
 
 export const ADMIN_TOKEN = 'test-admin-token-0001';
@@ -215,7 +216,8 @@ export async function until<T>(
 export async function placesOf(store: Store, pushId: string): Promise<Record<string, number>> {
   const { placeName } = await import('../../src/domain/place.ts');
   const rows = await store.many<{ place: number; n: string }>(
-    'SELECT place, COUNT(*) n FROM pushed_row_place WHERE push_id = ? GROUP BY place ORDER BY place',
+    `SELECT ${Places.place}, COUNT(*) n FROM ${Places}
+      WHERE ${Places.pushId} = ? GROUP BY ${Places.place} ORDER BY ${Places.place}`,
     [pushId],
   );
   return Object.fromEntries(rows.map((row) => [placeName(row.place), Number(row.n)]));

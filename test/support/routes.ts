@@ -1,5 +1,17 @@
 /** Lists the routes of a router, and sends a request to every GET route with ids that the database contains. */
 import type { Store } from '../../src/store/transaction.ts';
+import {
+  BulkActions,
+  InspectionRuns,
+  MappingImports,
+  Mappings,
+  Orders,
+  Partners,
+  Pushes,
+  Sessions,
+  StationSelections,
+  Tasks,
+} from './tables.ts';
 
 interface Listed {
   readonly path: string;
@@ -38,17 +50,20 @@ export function listHandlers(router: object, under = ''): [path: string, handler
 
 /** SQL statements that return the possible ids for a part of a path. */
 const VALUES: readonly (readonly [route: RegExp, statement: string])[] = [
-  [/\/tasks\/\{code\}/, 'SELECT task_code value FROM fi_async_task ORDER BY stage, id LIMIT 200'],
-  [/\{partnerOrgId\}/, 'SELECT partner_org_id value FROM partner'],
-  [/\/payment-sessions\/\{id\}/, 'SELECT id value FROM selection_session'],
-  [/\/payment-orders\/\{id\}/, 'SELECT id value FROM fi_resident_income_payment_order'],
-  [/\/bulk-actions\/\{id\}/, 'SELECT id value FROM bulk_action'],
-  [/\/inspections\/\{runId\}/, 'SELECT id value FROM inspection_run'],
-  [/\/stations\/\{stationId\}/, 'SELECT id value FROM station_mapping LIMIT 30'],
-  [/\/station-mappings\/\{id\}/, 'SELECT id value FROM station_mapping LIMIT 30'],
-  [/\/station-mapping-imports\/\{id\}/, 'SELECT id value FROM mapping_import'],
-  [/\/station-selections\/\{id\}/, 'SELECT id value FROM station_selection'],
-  [/\/pushes\/\{pushId\}/, 'SELECT push_id value FROM partner_push'],
+  [
+    /\/tasks\/\{code\}/,
+    `SELECT ${Tasks.taskCode} value FROM ${Tasks} ORDER BY ${Tasks.stage}, ${Tasks.id} LIMIT 200`,
+  ],
+  [/\{partnerOrgId\}/, `SELECT ${Partners.partnerOrgId} value FROM ${Partners}`],
+  [/\/payment-sessions\/\{id\}/, `SELECT ${Sessions.id} value FROM ${Sessions}`],
+  [/\/payment-orders\/\{id\}/, `SELECT ${Orders.id} value FROM ${Orders}`],
+  [/\/bulk-actions\/\{id\}/, `SELECT ${BulkActions.id} value FROM ${BulkActions}`],
+  [/\/inspections\/\{runId\}/, `SELECT ${InspectionRuns.id} value FROM ${InspectionRuns}`],
+  [/\/stations\/\{stationId\}/, `SELECT ${Mappings.id} value FROM ${Mappings} LIMIT 30`],
+  [/\/station-mappings\/\{id\}/, `SELECT ${Mappings.id} value FROM ${Mappings} LIMIT 30`],
+  [/\/station-mapping-imports\/\{id\}/, `SELECT ${MappingImports.id} value FROM ${MappingImports}`],
+  [/\/station-selections\/\{id\}/, `SELECT ${StationSelections.id} value FROM ${StationSelections}`],
+  [/\/pushes\/\{pushId\}/, `SELECT ${Pushes.pushId} value FROM ${Pushes}`],
 ];
 /** Ids that do not exist or are not valid. */
 const STRANGE = ['0', '1', '18446744073709551615', '99999999999999999999999', 'x', '%00'];

@@ -4,13 +4,14 @@
  */
 import type { StageName } from '../../src/domain/stage.ts';
 import type { Sql } from '../../src/store/sql.ts';
+import { Slots } from './tables.ts';
 
 const LINE = (kind: 'given' | 'taken', row: 'OLD' | 'NEW', leaseLeft: string) =>
   `INSERT INTO test_slot_line (stage, partner_org_id, slot_no, kind, at, lease_left_us)
    VALUES (${row}.stage, ${row}.partner_org_id, ${row}.slot_no, '${kind}', SYSDATE(6), ${leaseLeft});`;
 
 /** How much of the lease was left when another worker took the slot. Null if its holder gave it back. */
-const LEASE_LEFT = 'IF(NEW.holder IS NULL, NULL, TIMESTAMPDIFF(MICROSECOND, SYSDATE(3), OLD.lease_end))';
+const LEASE_LEFT = `IF(NEW.${Slots.holder} IS NULL, NULL, TIMESTAMPDIFF(MICROSECOND, SYSDATE(3), OLD.${Slots.leaseEnd}))`;
 
 /** Starts the recording. The database user needs the right to create triggers (SUPER on a given server). */
 export async function watchSlots(sql: Sql): Promise<void> {
@@ -22,15 +23,15 @@ export async function watchSlots(sql: Sql): Promise<void> {
      ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin`,
   );
   await sql.change(
-    `CREATE TRIGGER test_slot_changed AFTER UPDATE ON stage_slot FOR EACH ROW
-     IF NOT (OLD.holder <=> NEW.holder AND OLD.fence = NEW.fence) THEN
-       IF OLD.holder IS NOT NULL THEN ${LINE('given', 'OLD', LEASE_LEFT)} END IF;
-       IF NEW.holder IS NOT NULL THEN ${LINE('taken', 'NEW', 'NULL')} END IF;
+    `CREATE TRIGGER test_slot_changed AFTER UPDATE ON ${Slots} FOR EACH ROW
+     IF NOT (OLD.${Slots.holder} <=> NEW.${Slots.holder} AND OLD.${Slots.fence} = NEW.${Slots.fence}) THEN
+       IF OLD.${Slots.holder} IS NOT NULL THEN ${LINE('given', 'OLD', LEASE_LEFT)} END IF;
+       IF NEW.${Slots.holder} IS NOT NULL THEN ${LINE('taken', 'NEW', 'NULL')} END IF;
      END IF`,
   );
   await sql.change(
-    `CREATE TRIGGER test_slot_removed AFTER DELETE ON stage_slot FOR EACH ROW
-     IF OLD.holder IS NOT NULL THEN ${LINE('given', 'OLD', 'NULL')} END IF`,
+    `CREATE TRIGGER test_slot_removed AFTER DELETE ON ${Slots} FOR EACH ROW
+     IF OLD.${Slots.holder} IS NOT NULL THEN ${LINE('given', 'OLD', 'NULL')} END IF`,
   );
 }
 

@@ -14,9 +14,11 @@ import { Place, placeName } from '../../src/domain/place.ts';
 import type { StageName } from '../../src/domain/stage.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import type { LeaseOptions } from '../../src/leases/lease.ts';
+import { Push, PushedRowPlace } from '../../src/store/entities/push.ts';
 import { openPushes } from '../../src/store/pushes/open-pushes.ts';
 import { takeAcceptNo } from '../../src/store/pushes/pushes.ts';
 import type { Sql, SqlValue } from '../../src/store/sql.ts';
+import { alias, pick } from '../../src/store/statement.ts';
 import type { SlotRight } from '../../src/store/tasks/slots.ts';
 import { type Store, Transaction } from '../../src/store/transaction.ts';
 import { acceptTasks } from '../../src/tasks/accept-tasks.ts';
@@ -38,7 +40,11 @@ import {
   makePlatformAccount,
   makePlatformBill,
 } from './factory.ts';
+import { Places, Pushes, Slots, Tasks } from './tables.ts';
 import { changeTasks } from './tasks.ts';
+
+const p = alias(Push, 'p');
+const w = alias(PushedRowPlace, 'w');
 
 const LEASE_MS = 20_000;
 /** Long enough that no time limit is reached in a test. */
@@ -242,15 +248,15 @@ export async function acceptPush(
     );
     await takeAcceptNo(tx, partnerOrgId, pushId);
     const { acceptNo, amount } = await tx.one<{ acceptNo: string; amount: string }>(
-      `SELECT p.accept_no acceptNo, SUM(w.rent) amount FROM partner_push p JOIN pushed_row_place w ON w.push_id = p.push_id
-        WHERE p.push_id = ? GROUP BY p.accept_no`,
+      `SELECT ${pick(p, 'acceptNo')}, SUM(${w.rent}) amount FROM ${p} JOIN ${w} ON ${w.pushId} = ${p.pushId}
+        WHERE ${p.pushId} = ? GROUP BY ${p.acceptNo}`,
       [pushId],
     );
-    await tx.change('UPDATE partner_push SET requested_amount = ?, accepted_amount = ? WHERE push_id = ?', [
-      amount,
-      amount,
-      pushId,
-    ]);
+    await tx.change(
+      `UPDATE ${Pushes} SET ${Pushes.requestedAmount} = ?, ${Pushes.acceptedAmount} = ?
+        WHERE ${Pushes.pushId} = ?`,
+      [amount, amount, pushId],
+    );
     const taskIds = tasks.map((task) => task.id);
     const taskCodes = tasks.map((task) => task.taskCode);
     return { pushId, acceptNo, traceId, taskIds, taskCodes };
@@ -339,7 +345,8 @@ export async function unclaim(store: Store, { right, tasks }: Claimed): Promise<
       { status: TaskStatus.PENDING },
     );
   await store.change(
-    'UPDATE stage_slot SET holder = NULL, lease_end = NULL, task_ids = NULL WHERE stage = ? AND partner_org_id = ? AND slot_no = ?',
+    `UPDATE ${Slots} SET ${Slots.holder} = NULL, ${Slots.leaseEnd} = NULL, ${Slots.taskIds} = NULL
+      WHERE ${Slots.stage} = ? AND ${Slots.partnerOrgId} = ? AND ${Slots.slotNo} = ?`,
     [right.stage, right.partnerOrgId, right.slotNo],
   );
 }
@@ -349,8 +356,8 @@ export async function endClaimed(store: Store, claimed: Claimed): Promise<void> 
   await store.changeExactly(
     claimed.tasks.length,
     'ending tasks',
-    `UPDATE fi_async_task SET status = ${TaskStatus.SUCCESS}, final_result = 'FULL_SUCCESS'
-      WHERE status = ${TaskStatus.RUNNING} AND id IN (?)`,
+    `UPDATE ${Tasks} SET ${Tasks.status} = ${TaskStatus.SUCCESS}, ${Tasks.finalResult} = 'FULL_SUCCESS'
+      WHERE ${Tasks.status} = ${TaskStatus.RUNNING} AND ${Tasks.id} IN (?)`,
     [claimed.tasks.map((task) => task.id)],
   );
   await unclaim(store, claimed);
@@ -391,7 +398,7 @@ export function workDirectly(
 /** Returns the names of the places of a push's rows, in the order of the rows. */
 export async function placesByRow(sql: Sql, pushId: string): Promise<string[]> {
   const rows = await sql.many<{ place: number }>(
-    'SELECT place FROM pushed_row_place WHERE push_id = ? ORDER BY row_no',
+    `SELECT ${Places.place} FROM ${Places} WHERE ${Places.pushId} = ? ORDER BY ${Places.rowNo}`,
     [pushId],
   );
   return rows.map((row) => placeName(row.place));

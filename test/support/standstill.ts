@@ -6,6 +6,7 @@ import type { StageName } from '../../src/domain/stage.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import type { TestStore } from './database.ts';
 import { eventually, signal } from './engine.ts';
+import { Tasks } from './tables.ts';
 
 const WAIT_MAX_S = 3_600;
 
@@ -19,8 +20,8 @@ export function stopWorkOf(
   database: TestStore,
   { stage, partnerOrgId }: { readonly stage: StageName; readonly partnerOrgId: string },
 ): Promise<Standstill> {
-  const isOwn = `OLD.stage = '${stage}' AND OLD.partner_org_id = ${Number(partnerOrgId)}`;
-  return stopWrites(database, 'UPDATE ON fi_async_task', `OLD.status = ${TaskStatus.RUNNING} AND ${isOwn}`);
+  const isOwn = `OLD.${Tasks.stage} = '${stage}' AND OLD.${Tasks.partnerOrgId} = ${Number(partnerOrgId)}`;
+  return stopWrites(database, `UPDATE ON ${Tasks}`, `OLD.status = ${TaskStatus.RUNNING} AND ${isOwn}`);
 }
 
 /** Stops the writes that meet a trigger's condition. The database user needs the right to create triggers. */

@@ -4,6 +4,8 @@ import { expect } from 'chai';
 import fc from 'fast-check';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { BusyError, Failure, FencedOutError } from '../../src/errors.ts';
+import { Task, TaskStopRequest } from '../../src/store/entities/engine.ts';
+import { alias, pick } from '../../src/store/statement.ts';
 import type { SlotRight } from '../../src/store/tasks/slots.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { acceptTasks } from '../../src/tasks/accept-tasks.ts';
@@ -17,9 +19,13 @@ import { cancelTask, resumeTask, stopTask } from '../../src/tasks/steer-task.ts'
 import { takeSlot } from '../../src/tasks/take-slot.ts';
 import { endLease, PARTNER, STAGE, seedOf, slotOf, type TestEngine } from './engine.ts';
 import { setStagePaused } from './stage-pauses.ts';
+import { Slots, Tasks } from './tables.ts';
 import { type Fate, type ModelTask, RETRIES_MAX, type TaskModel } from './task-model.ts';
 import { listTasks } from './tasks.ts';
 import { effectKeys } from './toy-handler.ts';
+
+const r = alias(TaskStopRequest, 'r');
+const t = alias(Task, 't');
 
 /** The slot and the tasks that a worker believes to have. */
 interface Hand {
@@ -339,10 +345,11 @@ async function compare(model: TaskModel, { store, made }: RealTasks): Promise<vo
 
 async function readTasks(store: Store): Promise<(Omit<ModelTask, 'due'> & { due: 'now' | 'later' })[]> {
   const rows = await store.many<Record<string, never>>(
-    `SELECT task_code code, status, activation, retry_count retries, crash_count crashes, running_attempt attempt,
-            manually_due manual, busy_since IS NOT NULL busy, error_code error,
-            next_execute_time > update_time later, r.task_id IS NOT NULL stopRequested
-       FROM fi_async_task t LEFT JOIN task_stop_request r ON r.task_id = t.id ORDER BY t.id`,
+    `SELECT ${Tasks.taskCode} code, ${Tasks.status}, ${Tasks.activation}, ${Tasks.retryCount} retries,
+            ${Tasks.crashCount} crashes, ${Tasks.runningAttempt} attempt,
+            ${Tasks.manuallyDue} manual, ${Tasks.busySince} IS NOT NULL busy, ${Tasks.errorCode} error,
+            ${Tasks.nextExecuteTime} > ${Tasks.updateTime} later, ${r.taskId} IS NOT NULL stopRequested
+       FROM ${t} LEFT JOIN ${r} ON ${r.taskId} = ${t.id} ORDER BY ${t.id}`,
   );
   const nameOf = (status: number) => Object.entries(TaskStatus).find(([, value]) => value === status)![0];
   return rows.map((row) => ({
@@ -367,8 +374,9 @@ async function readSlots(store: Store) {
     fence: string;
     taskIds: string[] | null;
   }>(
-    `SELECT holder, COALESCE(lease_end <= SYSDATE(3), 0) leaseOver, fence, task_ids taskIds FROM stage_slot
-      WHERE stage = ? AND partner_org_id = ? ORDER BY slot_no`,
+    `SELECT ${Slots.holder}, COALESCE(${Slots.leaseEnd} <= SYSDATE(3), 0) leaseOver, ${Slots.fence},
+            ${pick(Slots, 'taskIds')} FROM ${Slots}
+      WHERE ${Slots.stage} = ? AND ${Slots.partnerOrgId} = ? ORDER BY ${Slots.slotNo}`,
     [STAGE, PARTNER],
   );
   const codes = await listTasks(store);
@@ -384,8 +392,10 @@ async function readSlots(store: Store) {
 async function fixDueTimes(store: Store, model: TaskModel): Promise<void> {
   for (const task of model.tasks)
     await store.change(
-      `UPDATE fi_async_task SET next_execute_time = IF(? IS NULL, update_time + INTERVAL 1 YEAR, '2001-01-01' + INTERVAL ? SECOND)
-        WHERE task_code = ?`,
+      `UPDATE ${Tasks}
+          SET ${Tasks.nextExecuteTime} = IF(? IS NULL, ${Tasks.updateTime} + INTERVAL 1 YEAR,
+              '2001-01-01' + INTERVAL ? SECOND)
+        WHERE ${Tasks.taskCode} = ?`,
       [task.due, task.due, task.code],
     );
 }

@@ -5,8 +5,17 @@
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { Task } from '../../src/store/entities/engine.ts';
 import type { Sql, SqlValue } from '../../src/store/sql.ts';
-import { columnNames, joined, type Statement, sql, verbatim, where } from '../../src/store/statement.ts';
+import {
+  columnNames,
+  joined,
+  pick,
+  type Statement,
+  sql,
+  verbatim,
+  where,
+} from '../../src/store/statement.ts';
 import { TASK_COLUMNS, type TaskRow } from '../../src/store/tasks/tasks.ts';
+import { Tasks } from './tables.ts';
 
 type Property = keyof (typeof Task)['~entity'] & string;
 /** A list means any of these values. */
@@ -28,8 +37,8 @@ export const UNFINISHED = [TaskStatus.PENDING, TaskStatus.RUNNING, TaskStatus.FA
 /** In the order in which they were created. */
 export async function listTasks<Data = unknown>(db: Sql, which: Which = {}): Promise<StoredTask<Data>[]> {
   return db.many<StoredTask<Data>>(
-    `SELECT ${TASK_COLUMNS}, claimable, claims_without_progress claimsWithoutProgress, outage_since outageSince
-       FROM fi_async_task ${textOf(which)} ORDER BY id`,
+    `SELECT ${TASK_COLUMNS}, ${Tasks.claimable}, ${pick(Tasks, 'claimsWithoutProgress', 'outageSince')}
+       FROM ${Tasks} ${textOf(which)} ORDER BY ${Tasks.id}`,
     valuesOf(which),
   );
 }
@@ -44,7 +53,7 @@ export async function getTask<Data = unknown>(db: Sql, which: Which): Promise<St
 
 export async function countTasks(db: Sql, which: Which = {}): Promise<number> {
   const { tasks } = await db.one<{ tasks: string }>(
-    `SELECT COUNT(*) tasks FROM fi_async_task ${textOf(which)}`,
+    `SELECT COUNT(*) tasks FROM ${Tasks} ${textOf(which)}`,
     valuesOf(which),
   );
   return Number(tasks);
@@ -56,10 +65,7 @@ export async function changeTasks(db: Sql, which: Which, changes: TaskChanges): 
     Object.entries(changes).map(([name, value]) => sql`${column(name)} = ${storable(value)}`),
     ', ',
   );
-  return db.change(`UPDATE fi_async_task SET ${set.text} ${textOf(which)}`, [
-    ...set.values,
-    ...valuesOf(which),
-  ]);
+  return db.change(`UPDATE ${Tasks} SET ${set.text} ${textOf(which)}`, [...set.values, ...valuesOf(which)]);
 }
 
 /** As if the time had come. */
@@ -69,7 +75,7 @@ export function makeTasksDue(db: Sql, which: Which = {}): Promise<number> {
 
 /** @returns how many there were */
 export function removeTasks(db: Sql, which: Which = {}): Promise<number> {
-  return db.change(`DELETE FROM fi_async_task ${textOf(which)}`, valuesOf(which));
+  return db.change(`DELETE FROM ${Tasks} ${textOf(which)}`, valuesOf(which));
 }
 
 function conditionsOf(which: Which): Statement {

@@ -3,6 +3,7 @@
  * another partner sends a very large push.
  */
 import type { Store } from '../../src/store/transaction.ts';
+import { Tasks } from './tables.ts';
 
 /** Allowed is twice the waiting time without the large push, or half a second more, whichever is longer. */
 const FACTOR_MAX = 2;
@@ -17,8 +18,8 @@ export interface Waits {
 
 export async function waitsOf(store: Store, pushIds: readonly string[]): Promise<Waits> {
   const rows = await store.many<{ us: string }>(
-    `SELECT TIMESTAMPDIFF(MICROSECOND, create_time, finished_time) us FROM fi_async_task
-      WHERE stage = 'bill-station' AND push_id IN (?)`,
+    `SELECT TIMESTAMPDIFF(MICROSECOND, ${Tasks.createTime}, ${Tasks.finishedTime}) us FROM ${Tasks}
+      WHERE ${Tasks.stage} = 'bill-station' AND ${Tasks.pushId} IN (?)`,
     [pushIds],
   );
   const sorted = rows.map((row) => Number(row.us) / 1_000).sort((a, b) => a - b);

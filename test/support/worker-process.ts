@@ -7,6 +7,7 @@ import type { StageName } from '../../src/domain/stage.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import type { TestSystem } from './rooftally.ts';
 import { until } from './rooftally.ts';
+import { Tasks } from './tables.ts';
 
 const MAIN = fileURLToPath(new URL('../../src/cli/main.ts', import.meta.url));
 const DOCKERFILE = readFileSync(new URL('../../Dockerfile', import.meta.url), 'utf8');
@@ -118,8 +119,9 @@ export async function killOneWhileRunning(
 
 function runningTasks(system: TestSystem, workers: readonly string[], stage: StageName | null) {
   return system.store.many<{ id: string; worker: string }>(
-    `SELECT id, worker FROM fi_async_task
-      WHERE status = ${TaskStatus.RUNNING} AND worker IN (?) AND stage = COALESCE(?, stage) LIMIT 50`,
+    `SELECT ${Tasks.id}, ${Tasks.worker} FROM ${Tasks}
+      WHERE ${Tasks.status} = ${TaskStatus.RUNNING} AND ${Tasks.worker} IN (?)
+        AND ${Tasks.stage} = COALESCE(?, ${Tasks.stage}) LIMIT 50`,
     [workers, stage],
   );
 }

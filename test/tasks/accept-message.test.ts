@@ -7,6 +7,7 @@ import {
 import { acceptMessage } from '../../src/ledger/accept-message.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
+import { Tasks } from '../support/tables.ts';
 
 describe('actors: a new difference message', () => {
   let testStore: TestStore;
@@ -39,9 +40,10 @@ describe('actors: a new difference message', () => {
     expect(first.taskCode).to.equal(messageTaskCode(messageFor(taskMainId, '11')));
     expect(second.taskCode).to.not.equal(first.taskCode);
     const rows = await store.many<{ id: string; code: string; station: string; own: string }>(
-      `SELECT id, task_code code, business_key own,
-              JSON_UNQUOTE(JSON_EXTRACT(task_data, '$.requestparams.stations[0].stationTaskId')) station
-         FROM fi_async_task ORDER BY id`,
+      `SELECT ${Tasks.id}, ${Tasks.taskCode} code, ${Tasks.businessKey} own,
+              JSON_UNQUOTE(JSON_EXTRACT(${Tasks.taskData},
+              '$.requestparams.stations[0].stationTaskId')) station
+         FROM ${Tasks} ORDER BY ${Tasks.id}`,
     );
     expect(rows).to.deep.equal([
       { id: first.id, code: first.taskCode, own: first.taskCode, station: '11' },

@@ -21,6 +21,7 @@ import {
   slotOf,
   type TestEngine,
 } from '../support/engine.ts';
+import { StopRequests } from '../support/tables.ts';
 import { countTasks } from '../support/tasks.ts';
 import { effectKeys } from '../support/toy-handler.ts';
 
@@ -367,13 +368,16 @@ describe('tasks: batches', () => {
     it('ENG-14 a busy task stops when it is asked to', async () => {
       const [id] = await makeTasks(store, ['b']);
       busy.add('b');
-      await store.change("INSERT INTO task_stop_request (task_id, requested_by) VALUES (?, 'ops')", [id!]);
+      await store.change(
+        `INSERT INTO ${StopRequests} (${StopRequests.taskId}, ${StopRequests.requestedBy}) VALUES (?, 'ops')`,
+        [id!],
+      );
       await turn();
       expect(await readTask(store, 'b')).to.include({
         status: TaskStatus.PENDING,
         activation: Activation.STOPPED,
       });
-      expect(await store.many('SELECT * FROM task_stop_request')).to.deep.equal([]);
+      expect(await store.many(`SELECT * FROM ${StopRequests}`)).to.deep.equal([]);
     });
 
     it('ENG-13 a guard that is busy while the leases are held also counts as busy', async () => {

@@ -25,6 +25,7 @@ import {
 import { makePartner } from '../support/factory.ts';
 import { ScriptedStore } from '../support/scripted-store.ts';
 import { setStagePaused } from '../support/stage-pauses.ts';
+import { Partners, Slots, Tasks } from '../support/tables.ts';
 import { changeTasks, countTasks } from '../support/tasks.ts';
 
 describe('tasks: claiming', () => {
@@ -83,11 +84,11 @@ describe('tasks: claiming', () => {
       worker: 'worker-before',
       busy_since: '2026-01-01',
     });
-    await store.change('UPDATE stage_slot SET lease_end = lease_end - INTERVAL 20 SECOND');
+    await store.change(`UPDATE ${Slots} SET ${Slots.leaseEnd} = ${Slots.leaseEnd} - INTERVAL 20 SECOND`);
     await changeTasks(store, {}, { updateTime: '2026-01-01' });
     const { tasks } = await claim();
     const { fresh } = await store.one<{ fresh: number }>(
-      'SELECT update_time > NOW(3) - INTERVAL 1 MINUTE fresh FROM fi_async_task',
+      `SELECT ${Tasks.updateTime} > NOW(3) - INTERVAL 1 MINUTE fresh FROM ${Tasks}`,
     );
     expect(Number(fresh), 'update_time').to.equal(1);
     expect(tasks[0]).to.include({
@@ -128,7 +129,7 @@ describe('tasks: claiming', () => {
     /** @param condition of the row as it would become */
     const refuse = (condition: string) =>
       store.change(
-        `CREATE TRIGGER refuse_claim BEFORE UPDATE ON fi_async_task FOR EACH ROW
+        `CREATE TRIGGER refuse_claim BEFORE UPDATE ON ${Tasks} FOR EACH ROW
            BEGIN IF ${condition} THEN SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = 'not this one'; END IF; END`,
       );
     afterEach(() => store.change('DROP TRIGGER IF EXISTS refuse_claim'));
@@ -136,7 +137,7 @@ describe('tasks: claiming', () => {
 
     it('LCK-25 ENG-8 such tasks are postponed and reported, and the rest of the batch is claimed without them', async () => {
       await makeTasks(store, ['a', 'b', 'c', 'd']);
-      await refuse(`NEW.status = ${TaskStatus.RUNNING} AND NEW.task_code IN ('a', 'c')`);
+      await refuse(`NEW.${Tasks.status} = ${TaskStatus.RUNNING} AND NEW.${Tasks.taskCode} IN ('a', 'c')`);
       expect(codes(await claim())).to.deep.equal(['b', 'd']);
       expect(told()).to.deep.equal(['claiming a', 'claiming c']);
       for (const code of ['a', 'c'])
@@ -153,7 +154,7 @@ describe('tasks: claiming', () => {
 
     it('LCK-25 ENG-8 if they cannot even be postponed, they are skipped, and the tasks after them are still claimed', async () => {
       await makeTasks(store, ['a', 'b', 'c']);
-      await refuse("NEW.task_code IN ('a', 'b')");
+      await refuse(`NEW.${Tasks.taskCode} IN ('a', 'b')`);
       expect(codes(await claim(1))).to.deep.equal(['c']);
       expect(await readTask(store, 'a')).to.include({ status: TaskStatus.PENDING, errorCode: null });
     });
@@ -175,7 +176,11 @@ describe('tasks: claiming', () => {
 
   it('ENG-8 rows that another session has locked are skipped without waiting', async () => {
     await makeTasks(store, ['a', 'b', 'c']);
-    const held = await holdRows(other, 'SELECT id FROM fi_async_task WHERE task_code = ? FOR UPDATE', ['b']);
+    const held = await holdRows(
+      other,
+      `SELECT ${Tasks.id} FROM ${Tasks} WHERE ${Tasks.taskCode} = ? FOR UPDATE`,
+      ['b'],
+    );
     expect(codes(await claim())).to.deep.equal(['a', 'c']);
     await held.release();
   });
@@ -274,7 +279,9 @@ describe('tasks: claiming', () => {
     await makeTask(store, 'of the other', { partner_org_id: '8' });
     expect(codes(await claim())).to.deep.equal([]);
     expect(codes((await takeSlot(made.engine, slotOf(1, '8')))!.claim)).to.deep.equal(['of the other']);
-    await store.change('UPDATE partner SET paused = 0 WHERE partner_org_id = ?', [PARTNER]);
+    await store.change(`UPDATE ${Partners} SET ${Partners.paused} = 0 WHERE ${Partners.partnerOrgId} = ?`, [
+      PARTNER,
+    ]);
     expect(codes(await claim())).to.deep.equal(['of the paused one']);
   });
 
@@ -297,7 +304,9 @@ describe('tasks: claiming', () => {
     await makeTask(store, 'behind it');
     const { engine, toy } = makeEngine(other, { worker: 'worker-b' });
     toy.script('steps', async () => {
-      await store.change('UPDATE partner SET paused = 1 WHERE partner_org_id = ?', [PARTNER]);
+      await store.change(`UPDATE ${Partners} SET ${Partners.paused} = 1 WHERE ${Partners.partnerOrgId} = ?`, [
+        PARTNER,
+      ]);
       return { kind: 'continues' };
     });
     expect(await takeTurn(engine, toy, slotOf(2), { contended: false })).to.equal('IDLE');

@@ -25,6 +25,7 @@ import {
   untilWaiting,
 } from '../support/engine.ts';
 import { ScriptedStore } from '../support/scripted-store.ts';
+import { Guards } from '../support/tables.ts';
 import { changeTasks, makeTasksDue } from '../support/tasks.ts';
 import { effectKeys } from '../support/toy-handler.ts';
 
@@ -222,9 +223,10 @@ describe('tasks: failures', () => {
     await makeTasks(store, ['waits', 'a', 'b', 'c']);
     const held = await holdRows(
       other,
-      `INSERT INTO station_guard (kind, partner_org_id, platform_station_id, partner_station_no)
+      `INSERT INTO ${Guards} (${Guards.kind}, ${Guards.partnerOrgId}, ${Guards.platformStationId},
+              ${Guards.partnerStationNo})
        VALUES (${kindOf('PLATFORM_STATION')}, 0, 5, '')
-       ON DUPLICATE KEY UPDATE fence = fence`,
+       ON DUPLICATE KEY UPDATE ${Guards.fence} = ${Guards.fence}`,
     );
     // Halved twice before anything commits, each time after a wait of a second: three in all.
     made.toy.script('waits', async (tx) => {

@@ -29,6 +29,7 @@ import {
   type TestEngine,
 } from '../support/engine.ts';
 import { setStagePaused } from '../support/stage-pauses.ts';
+import { Slots, Tasks } from '../support/tables.ts';
 import { changeTasks } from '../support/tasks.ts';
 import { effectKeys, type Script, ToyHandler } from '../support/toy-handler.ts';
 
@@ -150,7 +151,10 @@ describe('tasks: continuing at the next stages', () => {
 
   it('ENG-13 ENG-20 if another transaction locks a row for too long, the task is left to its own stage', async () => {
     await makeTask(store, 'other');
-    const held = await holdRows(store, "SELECT id FROM fi_async_task WHERE task_code = 'other' FOR UPDATE");
+    const held = await holdRows(
+      store,
+      `SELECT ${Tasks.id} FROM ${Tasks} WHERE ${Tasks.taskCode} = 'other' FOR UPDATE`,
+    );
     second.script('second', async (tx) => {
       await changeTasks(tx, { taskCode: 'other' }, { crashCount: 0 });
     });
@@ -185,7 +189,8 @@ describe('tasks: continuing at the next stages', () => {
   it('ENG-9 ENG-20 the slot of a crashed worker is only recovered by its own stage', async () => {
     const lost = slotOf(1, PARTNER, SECOND);
     await store.change(
-      "UPDATE stage_slot SET holder = 'gone', fence = 7, lease_end = SYSDATE(3) WHERE stage = ? AND partner_org_id = ?",
+      `UPDATE ${Slots} SET ${Slots.holder} = 'gone', ${Slots.fence} = 7, ${Slots.leaseEnd} = SYSDATE(3)
+        WHERE ${Slots.stage} = ? AND ${Slots.partnerOrgId} = ?`,
       [SECOND, PARTNER],
     );
     await endLease(store, lost);

@@ -18,6 +18,7 @@ import {
   readTask,
   slotOf,
 } from '../support/engine.ts';
+import { Slots, Tasks } from '../support/tables.ts';
 import { effectKeys, listEffects } from '../support/toy-handler.ts';
 
 describe('tasks: killed and frozen processes', () => {
@@ -64,8 +65,9 @@ describe('tasks: killed and frozen processes', () => {
       expect(await readSlot(store, slotOf()), 'held by the dead').to.include({ holder: `child-${child}` });
       await eventually('the database has noticed the death', async () => {
         const lost = await store.maybeOne(
-          `SELECT id FROM fi_async_task
-            WHERE task_code = 'killer' AND status = ${TaskStatus.RUNNING} FOR UPDATE SKIP LOCKED`,
+          `SELECT ${Tasks.id} FROM ${Tasks}
+            WHERE ${Tasks.taskCode} = 'killer'
+              AND ${Tasks.status} = ${TaskStatus.RUNNING} FOR UPDATE SKIP LOCKED`,
         );
         return lost !== null;
       });
@@ -140,7 +142,7 @@ describe('tasks: killed and frozen processes', () => {
     );
     for (const { id } of sessions) await store.change(`KILL ${id}`);
     await eventually('its rows are free', async () => {
-      return (await store.maybeOne('SELECT slot_no FROM stage_slot FOR UPDATE SKIP LOCKED')) !== null;
+      return (await store.maybeOne(`SELECT ${Slots.slotNo} FROM ${Slots} FOR UPDATE SKIP LOCKED`)) !== null;
     });
     await endLease(store, slotOf());
     const taker = makeEngine(store, { worker: 'taker' });

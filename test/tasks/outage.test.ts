@@ -21,6 +21,7 @@ import {
   type TestEngine,
 } from '../support/engine.ts';
 import { acceptWrites, type Refusal, refuseWrites } from '../support/refused-writes.ts';
+import { StageControls, Tasks } from '../support/tables.ts';
 import { getTask, makeTasksDue } from '../support/tasks.ts';
 import { effectKeys } from '../support/toy-handler.ts';
 
@@ -44,7 +45,7 @@ describe('tasks: outages', () => {
   const turn = () => takeTurn(made.engine, made.toy, slotOf(), { contended: false });
   const makeAllDue = () => makeTasksDue(store, { claimable: 1 });
   const hasWaited = (seconds: number) =>
-    store.change('UPDATE fi_async_task SET outage_since = NOW(3) - INTERVAL ? SECOND', [seconds]);
+    store.change(`UPDATE ${Tasks} SET ${Tasks.outageSince} = NOW(3) - INTERVAL ? SECOND`, [seconds]);
 
   const outages: [string, Refusal][] = [
     ['a table that is full', { errno: 1114 }],
@@ -165,7 +166,7 @@ describe('tasks: outages', () => {
       throw new Error('bad');
     });
     made.toy.changeWith = async (tx) => {
-      await tx.change("INSERT INTO stage_control (stage) VALUES ('changed')");
+      await tx.change(`INSERT INTO ${StageControls} (${StageControls.stage}) VALUES ('changed')`);
     };
     await refuseWrites(store, 'stage_control');
     await turn();
@@ -178,7 +179,9 @@ describe('tasks: outages', () => {
     await makeAllDue();
     await turn();
     expect(await readTask(store, 'bad')).to.include({ status: TaskStatus.FAILED, retryCount: 1 });
-    expect(await store.change("DELETE FROM stage_control WHERE stage = 'changed'")).to.equal(1);
+    expect(
+      await store.change(`DELETE FROM ${StageControls} WHERE ${StageControls.stage} = 'changed'`),
+    ).to.equal(1);
   });
 
   it('ENG-11 ENG-13 while the task table itself refuses writes, nothing is lost, and nothing is counted afterwards', async () => {

@@ -21,6 +21,7 @@ import {
   slotOf,
   type TestEngine,
 } from '../support/engine.ts';
+import { Slots, Tasks } from '../support/tables.ts';
 import { changeTasks } from '../support/tasks.ts';
 import { effectKeys } from '../support/toy-handler.ts';
 
@@ -114,10 +115,10 @@ describe('tasks: recovery after a crash', () => {
       ['before', -1],
       ['after', 1],
     ] as const)
-      await store.change('UPDATE fi_async_task SET slot_fence = slot_fence + ? WHERE task_code = ?', [
-        step,
-        code,
-      ]);
+      await store.change(
+        `UPDATE ${Tasks} SET ${Tasks.slotFence} = ${Tasks.slotFence} + ? WHERE ${Tasks.taskCode} = ?`,
+        [step, code],
+      );
     await takeSlot(next.engine, slotOf());
     expect(await readTask(store, 'finished')).to.include({ status: TaskStatus.SUCCESS, crashCount: 0 });
     expect(await readTask(store, 'elsewhere')).to.include({
@@ -209,7 +210,7 @@ describe('tasks: recovery after a crash', () => {
 
   it('the slot of a crashed worker without tasks is simply taken', async () => {
     await dieInTurn();
-    await store.change('UPDATE stage_slot SET task_ids = NULL');
+    await store.change(`UPDATE ${Slots} SET ${Slots.taskIds} = NULL`);
     expect(await turn()).to.equal('IDLE');
     expect(next.observed.of('rescued')).to.deep.equal([]);
   });

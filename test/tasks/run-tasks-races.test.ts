@@ -13,6 +13,7 @@ import {
   type TestEngine,
   untilWaiting,
 } from '../support/engine.ts';
+import { Tasks } from '../support/tables.ts';
 
 describe('tasks: a manual run while another person changes the task', () => {
   let testStore: TestStore;
@@ -36,10 +37,10 @@ describe('tasks: a manual run while another person changes the task', () => {
   async function runWhile(taskCode: string, change: string) {
     let running: ReturnType<typeof runTasks> | null = null;
     await other.transaction('test', async (tx) => {
-      await tx.many('SELECT id FROM fi_async_task WHERE task_code = ? FOR UPDATE', [taskCode]);
+      await tx.many(`SELECT ${Tasks.id} FROM ${Tasks} WHERE ${Tasks.taskCode} = ? FOR UPDATE`, [taskCode]);
       running = runTasks(made.engine, { stage: STAGE, taskCodes: [taskCode], businessKeys: null }, 300);
       await untilWaiting(store);
-      await tx.changeExactly(1, 'changing it', `UPDATE fi_async_task SET ${change} WHERE task_code = ?`, [
+      await tx.changeExactly(1, 'changing it', `UPDATE ${Tasks} SET ${change} WHERE ${Tasks.taskCode} = ?`, [
         taskCode,
       ]);
     });
@@ -56,7 +57,7 @@ describe('tasks: a manual run while another person changes the task', () => {
 
   it('ENG-4 COV-4 for a permanently failed task, the work that ended with it is reopened', async () => {
     await makeTask(store, 'used up', { status: TaskStatus.FAILED, retry_count: 7 });
-    await runWhile('used up', 'retry_count = 8');
+    await runWhile('used up', `${Tasks.retryCount} = 8`);
     expect(made.toy.statusChanges).to.deep.equal(['used up REOPENED MANUAL_RUN']);
     expect(await readTask(store, 'used up')).to.include({ manuallyDue: 1, claimable: 1 });
   });

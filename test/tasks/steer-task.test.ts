@@ -21,6 +21,7 @@ import {
   type TestEngine,
 } from '../support/engine.ts';
 import { ScriptedStore } from '../support/scripted-store.ts';
+import { Audits, StopRequests, Tasks } from '../support/tables.ts';
 import { changeTasks } from '../support/tasks.ts';
 import { effectKeys } from '../support/toy-handler.ts';
 
@@ -51,9 +52,10 @@ describe('tasks: stop, resume, cancel', () => {
     cancelTask(made.engine, { taskCode, actor, reason });
   const operations = () =>
     store.many<{ actor: string; action: string; target: string; reason: string | null }>(
-      'SELECT actor, action, target, reason FROM operation_audit ORDER BY id',
+      `SELECT ${Audits.actor}, ${Audits.action}, ${Audits.target}, ${Audits.reason}
+         FROM ${Audits} ORDER BY ${Audits.id}`,
     );
-  const requests = () => store.many('SELECT * FROM task_stop_request');
+  const requests = () => store.many(`SELECT * FROM ${StopRequests}`);
 
   for (const [what, columns] of [
     ['a waiting task', {}],
@@ -82,7 +84,7 @@ describe('tasks: stop, resume, cancel', () => {
     made.toy.effectKey = () => `step ${++step}`;
     made.toy.script('steps', async (tx) => {
       // The account stage locks its task row early.
-      await tx.many("SELECT id FROM fi_async_task WHERE task_code = 'steps' FOR UPDATE");
+      await tx.many(`SELECT ${Tasks.id} FROM ${Tasks} WHERE ${Tasks.taskCode} = 'steps' FOR UPDATE`);
       if (step === 1) {
         atWork.give();
         await mayGoOn.given;
@@ -109,7 +111,10 @@ describe('tasks: stop, resume, cancel', () => {
 
   it('ENG-14 a task of a batch that was asked to stop before the transaction is left out, and the others are processed', async () => {
     const [id] = await makeTasks(store, ['a', 'b']);
-    await store.change('INSERT INTO task_stop_request (task_id, requested_by) VALUES (?, ?)', [id!, actor]);
+    await store.change(
+      `INSERT INTO ${StopRequests} (${StopRequests.taskId}, ${StopRequests.requestedBy}) VALUES (?, ?)`,
+      [id!, actor],
+    );
     await turn();
     expect(await effectKeys(store)).to.deep.equal(['b']);
     expect(await readTask(store, 'a')).to.include({
@@ -129,7 +134,10 @@ describe('tasks: stop, resume, cancel', () => {
   it('ENG-14 if a task fails after it was asked to stop, the failure is recorded and the task is not retried', async () => {
     const id = await makeTask(store, 'a');
     made.toy.script('a', async () => {
-      await other.change('INSERT INTO task_stop_request (task_id, requested_by) VALUES (?, ?)', [id, actor]);
+      await other.change(
+        `INSERT INTO ${StopRequests} (${StopRequests.taskId}, ${StopRequests.requestedBy}) VALUES (?, ?)`,
+        [id, actor],
+      );
       throw new Error('breaks');
     });
     await turn();
@@ -190,7 +198,10 @@ describe('tasks: stop, resume, cancel', () => {
 
   it('ENG-14 a running task cannot be cancelled, and the response does not wait for its row lock', async () => {
     await makeTask(store, 'a', { status: TaskStatus.RUNNING, running_attempt: 1 });
-    const held = await holdRows(other, "SELECT id FROM fi_async_task WHERE task_code = 'a' FOR UPDATE");
+    const held = await holdRows(
+      other,
+      `SELECT ${Tasks.id} FROM ${Tasks} WHERE ${Tasks.taskCode} = 'a' FOR UPDATE`,
+    );
     expect(await cancel('a')).to.deep.equal({
       kind: 'refused',
       reason: { en: 'The task is running. Stop it first.', zh: '该任务正在运行，请先停止。' },

@@ -4,6 +4,7 @@ import { textOf } from '../../src/error-text.ts';
 import { startTracing } from '../../src/tracing/opentelemetry.ts';
 import { traceparentFor, traceStatement, traceTasks } from '../../src/tracing/spans.ts';
 import { type Collector, startCollector } from '../support/collector.ts';
+import { PushedRows } from '../support/tables.ts';
 
 const [A, B] = ['a'.repeat(32), 'b'.repeat(32)];
 const taskOf = (traceId: string, spanId: string | null) => ({
@@ -61,7 +62,7 @@ describe('spans', () => {
   it('RUN-10 failed work is marked, without the values in its error', async () => {
     const fail = () =>
       traceTasks('bill-station', [taskOf(A, null)], () =>
-        traceStatement('INSERT INTO pushed_row (a, b) VALUES (?, ?), (?, ?), (?, ?)', async () => {
+        traceStatement(`INSERT INTO ${PushedRows} (a, b) VALUES (?, ?), (?, ?), (?, ?)`, async () => {
           throw new Error("Duplicate entry '4711.47' for key 'uk'");
         }),
       );
