@@ -213,7 +213,7 @@ describe('actors: claiming account tasks', () => {
       ...ofSlot.map(([what, columns]) => ({ what: `the slot ${what}`, table: 'stage_slot', columns })),
     ];
     for (const { what, table, columns } of cases) {
-      it(`ACC-2 ENG-9 nothing is written if ${what}: neither the result of the work nor its failure`, async () => {
+      it(`ACC-2 ENG-9 ACC-11 nothing is written if ${what}: neither the result of the work nor its failure`, async () => {
         const world = await makeComparedWorld();
         const claimed = await claim(stages, STAGE, world.partnerOrgId);
         const key =

@@ -150,7 +150,7 @@ describe('actors: account', () => {
       expect(statements[firstWrite], 'the first write is the guards').to.match(/^INSERT INTO station_guard/);
     });
 
-    it('ACC-7 platform bill, partner bill and difference get the same values', async () => {
+    it('ACC-7 ACC-15 platform bill, partner bill and difference get the same values', async () => {
       // The ids of the two sides must differ, also when this test runs alone.
       await makeWorld(store, OURS);
       const world = await makeWorld(store, { ourMonths: ['2026-01', '2026-02'] });
@@ -348,7 +348,7 @@ describe('actors: account', () => {
       expect((await ledgerOf(world))[0]!.result).to.equal('FAIL');
     });
 
-    it('ACC-8 a difference of a later push does not take the result of an earlier one; the row is SUPERSEDED, which is no failure', async () => {
+    it('ACC-8 COV-2 a difference of a later push does not take the result of an earlier one; the row is SUPERSEDED, which is no failure', async () => {
       const world = await makeWorld(store, { ourMonths: ['2026-01', '2026-02'] });
       const first = await compared(world, [
         bill('2026-01', { pre_rent: '0.00' }),
@@ -464,7 +464,7 @@ describe('actors: account', () => {
   });
 
   describe('accounts', () => {
-    it('ACC-4 an account that only the partner has is refreshed without writing a bill of ours', async () => {
+    it('ACC-4 ACC-7 an account that only the partner has is refreshed without writing a bill of ours', async () => {
       const world = await makeWorld(store);
       const made = await compared(world, [bill('2026-01')]);
       await verify(world);
@@ -675,7 +675,7 @@ describe('actors: account', () => {
       return () => give(world.partnerOrgId);
     }
 
-    it('ACC-10 ACC-12 ACC-13 an account that fails three times is skipped; the other accounts are refreshed, and the task is a partial success', async () => {
+    it('ACC-10 ACC-12 ACC-13 COV-2 an account that fails three times is skipped; the other accounts are refreshed, and the task is a partial success', async () => {
       const world = await makeWorld(store, { stations: 3, ourMonths: ['2026-01', '2026-02'] });
       const made = await compared(world, [bill('2026-01'), bill('2026-02')]);
       const [first, second, third] = world.stations.map((station) => station.platformStationId!);
@@ -765,7 +765,7 @@ describe('actors: account', () => {
       await mend();
     });
 
-    it('ACC-10 ENG-15 a single failing account is found within one run, wherever it is in the group; no other account fails', async () => {
+    it('ACC-10 ENG-15 ACC-1 ACC-12 a single failing account is found within one run, wherever it is in the group; no other account fails', async () => {
       const world = await makeWorld(store, { stations: 9, ...OURS });
       await compared(world, [bill('2026-01')]);
       const mend = await spoil(world, 6);
@@ -787,7 +787,7 @@ describe('actors: account', () => {
       });
     });
 
-    it('ACC-10 a failed account is retried alone; the other accounts are processed together', async () => {
+    it('ACC-10 ACC-1 a failed account is retried alone; the other accounts are processed together', async () => {
       const world = await makeWorld(store, { stations: 4, ...OURS });
       await compared(world, [bill('2026-01')]);
       const mend = await spoil(world, 0);

@@ -159,7 +159,7 @@ describe('actors: difference, special cases', () => {
         )
       ).map((row) => row.reason);
 
-    it('DIF-16 there is one message for each reason, with its stations and hand-overs; the other stations continue', async () => {
+    it('DIF-16 COV-2 there is one message for each reason, with its stations and hand-overs; the other stations continue', async () => {
       await makeStations(6);
       const made = await commit([bill(JANUARY)]);
       await dropPlatformStation(1);

@@ -257,7 +257,7 @@ describe('actors: difference', () => {
       expect(row).to.include({ id: first!.id, version: 2, rent: '2.00', acceptNo: second.acceptNo });
     });
 
-    it('DIF-5 a bill that a later push has replaced is removed from the message, and its row names that push', async () => {
+    it('DIF-5 COV-2 COV-3 a bill that a later push has replaced is removed from the message, and its row names that push', async () => {
       const world = await makeWorld(store);
       const first = await push(world, [bill('2026-01', { rent: '1.00' }), bill('2026-02', { rent: '1.00' })]);
       await commitStations(world);
@@ -486,7 +486,7 @@ describe('actors: difference', () => {
   });
 
   describe('the account tasks', () => {
-    it('DIF-12 DIF-13 account tasks contain accounts with differences, batch deduction and rows; the month is that of the message', async () => {
+    it('DIF-12 DIF-13 DIF-4 DIF-10 account tasks contain accounts with differences, batch deduction and rows; the month is that of the message', async () => {
       const world = await makeWorld(store, { stations: 2 });
       const made = await pushed(world, [bill('2026-01'), bill('2026-02')]);
       const [refresh, ...others] = await refreshesOf(world);
@@ -557,7 +557,7 @@ describe('actors: difference', () => {
       expect(await tasksOf(world, 'account-shard')).to.have.length(2);
     });
 
-    it('DIF-15 if the account tasks cannot be created, all differences are rolled back, and the committed bills are kept', async () => {
+    it('DIF-15 DIF-9 DIF-17 if the account tasks cannot be created, all differences are rolled back, and the committed bills are kept', async () => {
       const world = await makeWorld(store, { mapping: { project_company_id: '700' } });
       await pushed(world, [bill('2026-01', { rent: '1.00' })]);
       const before = { ledger: await ledgerOf(world), summaries: await summariesOf('700') };
@@ -600,7 +600,7 @@ describe('actors: difference', () => {
   });
 
   describe('what cannot be compared', () => {
-    it('DIF-11 a station with two platform accounts gets a message with this reason; neither account is chosen, and other stations continue', async () => {
+    it('DIF-11 DIF-16 a station with two platform accounts gets a message with this reason; neither account is chosen, and other stations continue', async () => {
       const world = await makeWorld(store, { stations: 3 });
       const first = await makePlatformAccount(store, whereIs(world, 1));
       await makePlatformAccount(store, whereIs(world, 1));
@@ -636,7 +636,7 @@ describe('actors: difference', () => {
       expect(await placesByRow(store, second.pushId)).to.deep.equal(['ACCOUNT_PENDING', 'DIFF_FAILED']);
     });
 
-    it('DIF-10 if only one difference of a message has no batch deduction, only this one fails; in a message without any, it does not fail', async () => {
+    it('DIF-10 DIF-16 if only one difference of a message has no batch deduction, only this one fails; in a message without any, it does not fail', async () => {
       const world = await makeWorld(store, { stations: 2 });
       const made = await push(world, [bill('2026-01')]);
       await commitStations(world);
@@ -688,7 +688,7 @@ describe('actors: difference', () => {
       expect(await placesByRow(store, made.pushId)).to.deep.equal(['DIFF_FAILED', 'DIFF_FAILED']);
     });
 
-    it('DIF-6 if the payment flow is not decided, the message fails as a whole, is never split, and is retried', async () => {
+    it('DIF-6 DIF-16 DIF-17 COV-2 if the payment flow is not decided, the message fails as a whole, is never split, and is retried', async () => {
       const world = await makeWorld(store, { stations: 2, partner: { payment_flow: null } });
       const made = await pushed(world, [bill('2026-01')]);
       expect(await outcomesOf(world)).to.deep.equal(['PAYMENT_FLOW_UNRESOLVED']);
@@ -756,7 +756,7 @@ describe('actors: difference', () => {
   });
 
   describe('a partner without payment', () => {
-    it('DIF-6 DEC-13 paid amounts are kept on all three tables, and nothing is payable any more', async () => {
+    it('DIF-6 DEC-13 ACC-7 ACC-15 paid amounts are kept on all three tables, and nothing is payable any more', async () => {
       const world = await makeWorld(store);
       const accountId = await makePlatformAccount(store, whereIs(world));
       await makePlatformBill(store, { ...whereIs(world), accountId, month: '2026-01' });

@@ -213,7 +213,7 @@ describe('actors: full refresh', () => {
       expect(totals).to.deep.equal([{ payable: '220.00' }, { payable: '220.00' }]);
     });
 
-    it('ACC-14 snapshots are requested only for the refreshed months, and only for accounts that have any', async () => {
+    it('ACC-14 ACC-6 ACC-9 snapshots are requested only for the refreshed months, and only for accounts that have any', async () => {
       const world = await makeRefreshedWorld({ stations: 2, ours: 1 });
       const { partnerOrgId } = world;
       await makeOwnStations(partnerOrgId, 1, 0);
@@ -251,7 +251,7 @@ describe('actors: full refresh', () => {
       );
     });
 
-    it('ACC-14 DIF-6 the task contains no list of accounts; they are read page by page', async () => {
+    it('ACC-14 DIF-6 ACC-1 the task contains no list of accounts; they are read page by page', async () => {
       const { partnerOrgId } = await makeStagedPartner(store);
       const stations = await makeOwnStations(partnerOrgId, 27, 1);
       const asked = await ask(partnerOrgId);
@@ -277,7 +277,7 @@ describe('actors: full refresh', () => {
       await unclaim(store, claimed);
     });
 
-    it('ACC-14 ENG-15 a step processes at most 500 differences; an account with more is processed alone', async () => {
+    it('ACC-14 ENG-15 ACC-1 a step processes at most 500 differences; an account with more is processed alone', async () => {
       const { partnerOrgId } = await makeStagedPartner(store);
       for (const months of [200, 240, 120, 600]) await makeOwnStations(partnerOrgId, 1, months);
       const asked = await ask(partnerOrgId, '2099-12');
@@ -476,7 +476,7 @@ describe('actors: full refresh', () => {
       expect((await taskOf(asked)).progress).to.include({ cursor: stations[2], processedAccountCount: 3 });
     });
 
-    it('ACC-10 ACC-12 ACC-14 an account that fails three times is skipped and listed; the other accounts are refreshed', async () => {
+    it('ACC-10 ACC-12 ACC-14 ACC-13 an account that fails three times is skipped and listed; the other accounts are refreshed', async () => {
       const world = await makeRefreshedWorld({ stations: 3 });
       const { partnerOrgId } = world;
       await verify(partnerOrgId);

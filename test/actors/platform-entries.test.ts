@@ -403,7 +403,7 @@ describe('actors: difference, platform bills', () => {
   });
 
   describe('the account tasks', () => {
-    it('DIF-10 DIF-12 DIF-13 DEC-20 account tasks name exact differences, with the identity and month of the message, without push and batch deduction', async () => {
+    it('DIF-10 DIF-12 DIF-13 DEC-20 DIF-4 account tasks name exact differences, with the identity and month of the message, without push and batch deduction', async () => {
       await make(2);
       await own.send({ bills: [own.bill(0, JANUARY), own.bill(0, FEBRUARY), own.bill(1, JANUARY)] });
       const [message] = await tasksOf(STAGE);
@@ -576,7 +576,7 @@ describe('actors: difference, platform bills', () => {
       await assertSettled();
     });
 
-    it('DIF-11 a station without any account fails with this reason; if only the partner has an account, it is used', async () => {
+    it('DIF-11 DIF-16 a station without any account fails with this reason; if only the partner has an account, it is used', async () => {
       await make(2);
       await pushed([FEBRUARY], {}, own.stations.slice(1));
       await own.send({ bills: [own.bill(0, JANUARY), own.bill(1, JANUARY)] });
@@ -608,7 +608,7 @@ describe('actors: difference, platform bills', () => {
       await assertSettled();
     });
 
-    it('DEC-3 a station without a mapping has no project company: NO_PLATFORM_STATION, until the mapping is corrected', async () => {
+    it('DEC-3 DIF-16 a station without a mapping has no project company: NO_PLATFORM_STATION, until the mapping is corrected', async () => {
       await own.send({ bills: [own.bill(0, JANUARY)] });
       await store.change(
         `UPDATE ${Mappings} SET ${Mappings.platformStationId} = NULL WHERE ${Mappings.partnerOrgId} = ?`,
@@ -697,7 +697,7 @@ describe('actors: difference, platform bills', () => {
       await assertSettled();
     });
 
-    it('DIF-6 DEC-20 for a partner without payment, the status is NOT_APPLICABLE and 0 is payable, whichever sides exist; snapshots are updated', async () => {
+    it('DIF-6 DEC-20 ACC-15 for a partner without payment, the status is NOT_APPLICABLE and 0 is payable, whichever sides exist; snapshots are updated', async () => {
       await make(2, { partner: { payment_flow: 'DISABLED' } });
       const made = await pushed([JANUARY], {}, own.stations.slice(1));
       await own.send({ bills: [own.bill(0, JANUARY), own.bill(1, JANUARY)] });

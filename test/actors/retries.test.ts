@@ -157,7 +157,7 @@ describe('actors: automatic retries', () => {
       return { world, made, lockId };
     }
 
-    it('DEC-18 a station with PAYMENT_LOCKED waits for a person', async () => {
+    it('DEC-18 STA-9 a station with PAYMENT_LOCKED waits for a person', async () => {
       const { world, made, lockId } = await lockedWorld();
       await waitsForAPerson(world, 'bill-station', 'PAYMENT_LOCKED');
       await releaseBillLock(store, lockId);
@@ -166,7 +166,7 @@ describe('actors: automatic retries', () => {
       expect(await placesByRow(store, made.pushId)).to.deep.equal(['NO_SNAPSHOT']);
     });
 
-    it('DEC-18 after a new push, the old PAYMENT_LOCKED task does not continue', async () => {
+    it('DEC-18 STA-9 after a new push, the old PAYMENT_LOCKED task does not continue', async () => {
       const { world, made, lockId } = await lockedWorld();
       await releaseBillLock(store, lockId);
       const again = await push(world);
@@ -176,7 +176,7 @@ describe('actors: automatic retries', () => {
     });
   });
 
-  it('DEC-18 DEC-3 CON-43 NO_PLATFORM_STATION waits for a person, who completes the mapping and sees which bills are waiting', async () => {
+  it('DEC-18 DEC-3 CON-43 DIF-16 DIF-17 NO_PLATFORM_STATION waits for a person, who completes the mapping and sees which bills are waiting', async () => {
     const world = await makeWorld(store, { mapping: { platform_station_id: null } });
     const made = await push(world);
     await goOn(world);
@@ -241,7 +241,7 @@ describe('actors: automatic retries', () => {
     });
   });
 
-  it('DEC-18 DIF-11 DUPLICATE_ACCOUNT waits for a person, who removes one account', async () => {
+  it('DEC-18 DIF-11 DIF-16 DUPLICATE_ACCOUNT waits for a person, who removes one account', async () => {
     const world = await makeWorld(store);
     const where = {
       partnerOrgId: world.partnerOrgId,
@@ -261,7 +261,7 @@ describe('actors: automatic retries', () => {
   });
 
   for (const [index, [stage]] of CHAIN.entries()) {
-    it(`DEC-18 ENG-11 CRASHED at ${stage} waits for a person`, async () => {
+    it(`DEC-18 ENG-11 COV-2 CRASHED at ${stage} waits for a person`, async () => {
       const world = await makeWorld(store);
       const made = await push(world);
       for (const [name] of CHAIN.slice(0, index)) await stages.turn(name, world.partnerOrgId);

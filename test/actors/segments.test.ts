@@ -142,7 +142,7 @@ describe('actors: messages from pushes to the comparison', () => {
     }
   });
 
-  it('STA-17 the bills of a push are sent in messages of up to 500, as complete stations, in order and without omission', async () => {
+  it('STA-17 STA-16 the bills of a push are sent in messages of up to 500, as complete stations, in order and without omission', async () => {
     const handed = await handOver(
       await partner(),
       Array.from({ length: 90 }, () => 12),
@@ -157,7 +157,7 @@ describe('actors: messages from pushes to the comparison', () => {
     expect(await openOf(handed)).to.equal(0);
   });
 
-  it('DIF-1 a message has its own id, the trace and order number of its push, and its creation time', async () => {
+  it('DIF-1 DIF-3 a message has its own id, the trace and order number of its push, and its creation time', async () => {
     const handed = await handOver(await partner(), [2, 1]);
     await close(handed);
     const [message] = await messagesOf(handed);
@@ -184,7 +184,7 @@ describe('actors: messages from pushes to the comparison', () => {
     expect(handovers).to.deep.equal([{ messageTaskId: id }]);
   });
 
-  it('STA-12 STA-17 a row that lost against a later push is in no message, even if it is between other rows of its station', async () => {
+  it('STA-12 STA-17 STA-16 a row that lost against a later push is in no message, even if it is between other rows of its station', async () => {
     const handed = await handOver(await partner(), [3]);
     await store.change(
       `UPDATE ${Places} SET ${Places.place} = ?, ${Places.supersededByPushId} = 1

@@ -154,7 +154,7 @@ describe('actors: snapshot', () => {
       ],
     ];
     for (const [what, state, after, months] of states) {
-      it(`SNP-1 a new request increases the generation of a task that ${what}`, async () => {
+      it(`SNP-1 SNP-2 a new request increases the generation of a task that ${what}`, async () => {
         const world = await makeSnapshotWorld();
         await ask(world, ['2026-01']);
         await set(world, state);
@@ -313,7 +313,7 @@ describe('actors: snapshot', () => {
       ).to.deep.equal([]);
     });
 
-    it('DEC-9 each amount and id of a snapshot comes from its own column of the difference', async () => {
+    it('DEC-9 SNP-3 SNP-4 each amount and id of a snapshot comes from its own column of the difference', async () => {
       const world = await makeSnapshotWorld(['2026-01']);
       await refreshed(world, [bill('2026-01')]);
       // All values differ, so that two exchanged columns cannot give the same snapshot.

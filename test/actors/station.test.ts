@@ -152,7 +152,7 @@ describe('actors: station', () => {
     const stepOf = (statement: string) => steps.find(([, pattern]) => pattern.test(statement))?.[0];
     const stepsOf = (statements: readonly string[]) => statements.flatMap((text) => stepOf(text) ?? []);
 
-    it('STA-5 STA-9 ENG-17 the steps have a fixed order, and all guards are locked before the first write', async () => {
+    it('STA-5 STA-9 ENG-17 STA-13 STA-15 the steps have a fixed order, and all guards are locked before the first write', async () => {
       const world = await makeWorld(store, { stations: 2 });
       await push(world, [bill('2026-01'), bill('2026-02')]);
       const claimed = await claim(stages, STAGE, world.partnerOrgId);
@@ -250,7 +250,7 @@ describe('actors: station', () => {
       ['whatever the order of the rows', ['2026-03', '2026-01', '2026-02']],
       ['across chunks too', many],
     ] as const) {
-      it(`STA-7 bills are written by account and month, ${what}`, async () => {
+      it(`STA-7 STA-8 bills are written by account and month, ${what}`, async () => {
         const world = await makeWorld(store, { stations: 2 });
         const [first, second] = world.stations as [MadeMapping, MadeMapping];
         // The account of the second station is the older one.
@@ -302,7 +302,7 @@ describe('actors: station', () => {
       ]);
     });
 
-    it('STA-5 a later push replaces all fields of the account; a push that arrives too late replaces none', async () => {
+    it('STA-5 STA-11 a later push replaces all fields of the account; a push that arrives too late replaces none', async () => {
       const world = await makeWorld(store);
       const [mapping] = world.stations as [MadeMapping];
       const pushHeader = (partnerStationId: string, header: Columns) =>
@@ -428,7 +428,7 @@ describe('actors: station', () => {
       ['every value', other, 'YEARLY'],
       ['nothing but nulls', empty, null],
     ] as const) {
-      it(`STA-10 a later push with ${what} replaces all pushed values; it neither adds to them nor keeps old ones`, async () => {
+      it(`STA-10 STA-6 a later push with ${what} replaces all pushed values; it neither adds to them nor keeps old ones`, async () => {
         const world = await makeWorld(store);
         const first = await push(world, [{ bill_year_month: '2026-01', ...full }], headerOf);
         await turn(world);
@@ -481,7 +481,7 @@ describe('actors: station', () => {
       });
     }
 
-    it('STA-10 STA-12 a bill names the row that wrote it, also if this row has another position in the later push', async () => {
+    it('STA-10 STA-12 STA-8 a bill names the row that wrote it, also if this row has another position in the later push', async () => {
       const world = await makeWorld(store);
       await push(world, [bill('2026-02')]);
       await turn(world);
@@ -511,7 +511,7 @@ describe('actors: station', () => {
       expect(await columnsOf(world)).to.deep.equal(before);
     });
 
-    it('DEC-2 a supplement replaces the bill of its month and is not added to it', async () => {
+    it('DEC-2 STA-10 a supplement replaces the bill of its month and is not added to it', async () => {
       const world = await makeWorld(store);
       await push(world, [bill('2026-01', { rent: '100.00' })]);
       await turn(world);
@@ -520,7 +520,7 @@ describe('actors: station', () => {
       expect((await billsOf(world)).map((one) => one.rent)).to.deep.equal(['20.00']);
     });
 
-    it('STA-14 the push that wins resets the verification, even with equal amounts; a push that loses does not', async () => {
+    it('STA-14 STA-11 the push that wins resets the verification, even with equal amounts; a push that loses does not', async () => {
       const world = await makeWorld(store);
       const late = await push(world, [bill('2026-01'), bill('2026-02')]);
       const early = await push(world, [bill('2026-01')]);
@@ -663,7 +663,7 @@ describe('actors: station', () => {
       });
     }
 
-    it('STA-11 two pushes of a station in one claim are processed one after the other', async () => {
+    it('STA-11 STA-3 two pushes of a station in one claim are processed one after the other', async () => {
       const world = await makeWorld(store);
       const first = await push(world, [bill('2026-01', { rent: '1.00' })]);
       const second = await push(world, [bill('2026-01', { rent: '2.00' })]);
@@ -779,7 +779,7 @@ describe('actors: station', () => {
   describe('payment locks', () => {
     const failed = (code: string) => readTask(store, code);
 
-    it('STA-2 STA-9 one locked month rolls back its whole station, including the account; other stations continue, and this one waits for a person', async () => {
+    it('STA-2 STA-9 STA-1 one locked month rolls back its whole station, including the account; other stations continue, and this one waits for a person', async () => {
       const world = await makeWorld(store, { stations: 3 });
       const pushed = await push(world, [bill('2026-01'), bill('2026-02')]);
       await makeBillLock(store, {
@@ -809,7 +809,7 @@ describe('actors: station', () => {
       ['between the two checks', /^INSERT INTO fi_customer_bill_partner/],
     ];
     for (const [when, step] of between) {
-      it(`STA-9 a lock that appears ${when} is detected, and nothing of the station is saved`, async () => {
+      it(`STA-9 STA-1 STA-5 a lock that appears ${when} is detected, and nothing of the station is saved`, async () => {
         const world = await makeWorld(store);
         const pushed = await push(world, [bill('2026-01')]);
         const claimed = await claim(stages, STAGE, world.partnerOrgId);
@@ -834,7 +834,7 @@ describe('actors: station', () => {
       });
     }
 
-    it('STA-9 ENG-16 no lock can be added between the second check and the commit, because a reservation waits for the guard', async () => {
+    it('STA-9 ENG-16 STA-4 no lock can be added between the second check and the commit, because a reservation waits for the guard', async () => {
       const world = await makeWorld(store);
       await push(world, [bill('2026-01')]);
       const platformStationId = world.stations[0]!.platformStationId!;
@@ -875,7 +875,7 @@ describe('actors: station', () => {
       expect(await placesByRow(store, pushed.pushId)).to.deep.equal(['DIFF_PENDING']);
     });
 
-    it('DEC-19 a row that will lose against a later push does not block its station if its month is locked; the other month is written', async () => {
+    it('DEC-19 STA-9 a row that will lose against a later push does not block its station if its month is locked; the other month is written', async () => {
       const world = await makeWorld(store);
       const late = await push(world, [bill('2026-01', { rent: '1.00' }), bill('2026-02', { rent: '1.00' })]);
       const early = await push(world, [bill('2026-01', { rent: '2.00' })]);
@@ -905,7 +905,7 @@ describe('actors: station', () => {
       expect((await billsOf(world)).map((one) => one.month)).to.deep.equal(['2026-02']);
     });
 
-    it('STA-17 COV-2 a station that fails permanently shows the stage and the reason, and wakes the comparison, which may be waiting for it', async () => {
+    it('STA-17 COV-2 STA-2 a station that fails permanently shows the stage and the reason, and wakes the comparison, which may be waiting for it', async () => {
       const world = await makeWorld(store);
       const pushed = await push(world, [bill('2026-01')]);
       await makeBillLock(store, {
@@ -993,7 +993,7 @@ describe('actors: station', () => {
       await unclaim(store, claimed);
     });
 
-    it('STA-17 the comparison is woken after the commit, not before', async () => {
+    it('STA-17 STA-16 the comparison is woken after the commit, not before', async () => {
       const world = await makeWorld(store);
       await push(world, [bill('2026-01')]);
       const claimed = await claim(stages, STAGE, world.partnerOrgId);
@@ -1007,7 +1007,7 @@ describe('actors: station', () => {
       await unclaim(store, claimed);
     });
 
-    it('STA-16 a station whose rows have all lost is complete and passes nothing on', async () => {
+    it('STA-16 STA-12 a station whose rows have all lost is complete and passes nothing on', async () => {
       const world = await makeWorld(store);
       const late = await push(world, [bill('2026-01')]);
       await workOnly(world, await push(world, [bill('2026-01')]));
@@ -1112,7 +1112,7 @@ describe('actors: station', () => {
       ['commit', false],
       ['rollback', true],
     ] as const) {
-      it(`STA-4 the leases are held during the transaction and released after the ${what}`, async () => {
+      it(`STA-4 STA-3 the leases are held during the transaction and released after the ${what}`, async () => {
         const world = await makeWorld(store);
         await push(world, [bill('2026-01')]);
         const names = [
@@ -1150,7 +1150,7 @@ describe('actors: station', () => {
       });
     }
 
-    it('ENG-18 the guards store the fences of the leases; after Redis was emptied, it issues higher ones, and the work continues', async () => {
+    it('ENG-18 STA-3 STA-4 the guards store the fences of the leases; after Redis was emptied, it issues higher ones, and the work continues', async () => {
       const world = await makeWorld(store);
       const fences = () =>
         store.many<{ kind: number; fence: string }>(
@@ -1213,7 +1213,7 @@ describe('actors: station', () => {
       expect(task.busySince).to.be.a('string');
     });
 
-    it('STA-1 ENG-17 if the mapping changes before the guards are locked, the station waits and writes nothing', async () => {
+    it('STA-1 ENG-17 STA-4 if the mapping changes before the guards are locked, the station waits and writes nothing', async () => {
       const world = await makeWorld(store);
       const pushed = await push(world, [bill('2026-01')]);
       const moved = await makePropStation(store);

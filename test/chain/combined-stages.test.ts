@@ -276,7 +276,7 @@ describe('the chain: stages in one transaction have the same result as separate 
     return worlds as [World, World];
   };
 
-  it('ENG-20 a push without errors is complete after the turn of the station stage', async () => {
+  it('ENG-20 STA-17 ACC-1 a push without errors is complete after the turn of the station stage', async () => {
     const [one, other] = await makeWorlds(true);
     const pushed: Row[] = [0, 1, 2].map((at) => ({ station: at, month: 0, rent: 120, deduction: 10 }));
     for (const world of [one, other]) {

@@ -94,7 +94,7 @@ describe('control: full refreshes', () => {
       });
     }
 
-    it('DIF-6 for a partner whose payment flow is not decided, the request is refused with instructions', async () => {
+    it('DIF-6 ACC-14 for a partner whose payment flow is not decided, the request is refused with instructions', async () => {
       await makePartner(testStore.store, { partner_org_id: '9', payment_flow: null });
       const { status, body } = await ask({ ...REQUEST, partnerOrgId: '9' });
       expect([status, body.code]).to.deep.equal([409, 'PAYMENT_FLOW_UNRESOLVED']);
@@ -112,7 +112,7 @@ describe('control: full refreshes', () => {
       return row.month;
     };
 
-    it('DIF-6 each change of the payment flow requests a refresh up to the current month, and replaces the one before', async () => {
+    it('DIF-6 ACC-14 each change of the payment flow requests a refresh up to the current month, and replaces the one before', async () => {
       for (const paymentFlow of ['DISABLED', 'ENABLED']) await change({ paymentFlow });
       const [first, second] = await tasks();
       expect(await statusOf(testStore.store, first!.taskCode)).to.equal('CANCELLED');
@@ -125,7 +125,7 @@ describe('control: full refreshes', () => {
       ]);
     });
 
-    it('DIF-6 the first decision also requests a refresh; undoing a decision does not, and keeps the waiting refresh', async () => {
+    it('DIF-6 ACC-14 the first decision also requests a refresh; undoing a decision does not, and keeps the waiting refresh', async () => {
       await change({ paymentFlow: 'DISABLED' });
       await change({ paymentFlow: null });
       const [only, ...others] = await tasks();

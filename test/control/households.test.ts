@@ -127,7 +127,7 @@ describe('control: households', () => {
     expect((await monthOf('2026-09')).outcome.code).to.equal('WAITS_FOR_VERIFICATION');
   });
 
-  it('CON-6 expected is received plus missing, and received is the sum of its parts, also for each partner', async () => {
+  it('CON-6 COV-5 COV-6 expected is received plus missing, and received is the sum of its parts, also for each partner', async () => {
     const today = await get(`/today?month=${OCTOBER}`);
     const cents = (share: { amount: string }) => Math.round(Number(share.amount) * 100);
     expect(today.expected.bills).to.equal(4);
@@ -286,7 +286,7 @@ describe('control: households', () => {
     expect((await world.plane.ask('GET', '/pushes/999999')).status).to.equal(404);
   });
 
-  it('CON-1 for a bill in an order, the page shows the order, the time, and that the bill cannot be pushed again', async () => {
+  it('CON-1 ACC-8 for a bill in an order, the page shows the order, the time, and that the bill cannot be pushed again', async () => {
     const submit = await submitAll(world, { partnerOrgId: roofs.partnerOrgId, months: [OCTOBER] });
     await world.settle(roofs.partnerOrgId);
     const { outcome, lock } = await monthOf(OCTOBER);

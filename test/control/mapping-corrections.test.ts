@@ -109,7 +109,7 @@ describe('control: corrections of station mappings', () => {
     expect(await placesByRow(world.store, push.pushId)).to.deep.equal(['NO_SNAPSHOT', 'NO_SNAPSHOT']);
   });
 
-  it('DEC-23 station id and project company can be corrected with a reason, and the totals are updated', async () => {
+  it('DEC-23 DIF-9 station id and project company can be corrected with a reason, and the totals are updated', async () => {
     await refused({ partnerStationId: 'SID-NEW' }, 422, 'REASON_NEEDED');
     const correction = {
       partnerStationId: 'SID-NEW',

@@ -133,7 +133,7 @@ describe('control: partners', () => {
     });
     const change = (body: unknown) => plane.ask('PUT', '/partners/7', body);
 
-    it('only the given fields change; the values before and after are audited', async () => {
+    it('CON-41 only the given fields change; the values before and after are audited', async () => {
       const { status, body } = await change({ tolerance: '1.5', paymentFlow: 'DISABLED' });
       expect(status).to.equal(200);
       expect(body).to.include({ tolerance: '1.50', paymentFlow: 'DISABLED', paused: false });
@@ -153,7 +153,7 @@ describe('control: partners', () => {
       expect((await change({ paymentFlow: null })).body).to.include({ paymentFlow: null, tolerance: '1.50' });
     });
 
-    it('the reason of a change is stored; a request with only a reason changes nothing', async () => {
+    it('CON-41 the reason of a change is stored; a request with only a reason changes nothing', async () => {
       expect((await change({ reason: 'Agreed by phone' })).body.code).to.equal('MALFORMED_BODY');
       await change({ tolerance: '2', reason: 'Agreed by phone' });
       const audited = await listAudit(testStore.store);
@@ -162,7 +162,7 @@ describe('control: partners', () => {
       ]);
     });
 
-    it('ENG-5 more slots are created at once; if the number is lowered, free slots are removed at once and held ones after their work', async () => {
+    it('ENG-5 CON-41 more slots are created at once; if the number is lowered, free slots are removed at once and held ones after their work', async () => {
       expect((await change({ caps: { 'bill-station': 6, 'bill-snapshot': 1 } })).body.caps).to.include({
         'bill-station': 6,
         'bill-snapshot': 1,
@@ -288,7 +288,7 @@ describe('control: partners', () => {
     const owner = (key: string) =>
       findCredentialOwner(testStore.store, createHash('sha256').update(key).digest('hex'));
 
-    it('ING-1 a key is shown once and stored as a hash: database, list and audit do not contain it', async () => {
+    it('ING-1 CON-41 a key is shown once and stored as a hash: database, list and audit do not contain it', async () => {
       const { status, body } = await make();
       expect(status).to.equal(201);
       expect(body.key).to.match(/^rt_[A-Za-z0-9_-]{43}$/);
@@ -304,7 +304,7 @@ describe('control: partners', () => {
       ]);
     });
 
-    it('ING-1 a partner can have two valid keys at most, so that one can replace the other', async () => {
+    it('ING-1 CON-41 a partner can have two valid keys at most, so that one can replace the other', async () => {
       const first = await make('first');
       expect((await make('second')).status).to.equal(201);
       const third = await make('third');
@@ -314,12 +314,12 @@ describe('control: partners', () => {
       expect((await make('third')).status).to.equal(201);
     });
 
-    it('ING-1 there are two valid keys at most, even if several are requested at the same time', async () => {
+    it('ING-1 CON-41 there are two valid keys at most, even if several are requested at the same time', async () => {
       const answers = await Promise.all(['a', 'b', 'c', 'd', 'e'].map(make));
       expect(answers.map(({ status }) => status).sort()).to.deep.equal([201, 201, 409, 409, 409]);
     });
 
-    it('ING-1 a revoked key is refused immediately and permanently; revoking it twice has no further effect', async () => {
+    it('ING-1 CON-41 a revoked key is refused immediately and permanently; revoking it twice has no further effect', async () => {
       const { body } = await make();
       await testStore.store.change(`DELETE FROM ${Audits}`);
       const first = await plane.ask('POST', `/partners/70001/credentials/${body.id}/revoke`, {
@@ -409,7 +409,7 @@ describe('control: partners', () => {
       expect((await plane.ask('GET', '/partners/70001/credentials')).body.items).to.deep.equal([]);
     });
 
-    it('a key of another partner cannot be revoked, and a key for an unknown partner cannot be created', async () => {
+    it('CON-41 a key of another partner cannot be revoked, and a key for an unknown partner cannot be created', async () => {
       const { body } = await make();
       await makePartner(testStore.store, { partner_org_id: '8' });
       await testStore.store.change(`DELETE FROM ${Audits}`);

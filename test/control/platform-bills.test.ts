@@ -139,7 +139,7 @@ describe('control: platform bills', () => {
     });
 
     for (const name of ['rent', 'preRent', 'deductionAmount', 'freezeAmount']) {
-      it(`DEC-15 a bill in which only ${name} differs is not the same content`, async () => {
+      it(`DEC-15 DIF-4 a bill in which only ${name} differs is not the same content`, async () => {
         await own.send({ bills: [own.bill(0, JANUARY, EQUAL)] });
         const { body } = await own.send({ bills: [own.bill(0, JANUARY, { ...EQUAL, [name]: '7.77' })] });
         expect(body).to.include({ changed: 1, unchanged: 0 });

@@ -148,7 +148,7 @@ describe('GET /api/v1/completeness', () => {
     expect(await ask()).to.deep.include({ received: { stations: 1, amount: '0.00' }, items: [] });
   });
 
-  it('COV-6 the received amount is the sum of the rents in its list', async () => {
+  it('COV-6 COV-0 the received amount is the sum of the rents in its list', async () => {
     for (const no of ['A', 'B', 'C', 'D']) await map(no);
     const rents = { A: '1.01', B: '20.20', D: '1.01' };
     await client.push({
@@ -159,7 +159,7 @@ describe('GET /api/v1/completeness', () => {
     expect(received).to.deep.equal({ stations: 3, amount: '22.22' });
   });
 
-  it('COV-6 the counts match their lists, over all pages', async () => {
+  it('COV-6 COV-5 the counts match their lists, over all pages', async () => {
     for (let at = 0; at < 9; at++) await map(`N${at}`);
     await client.push({ stations: ['N1', 'N4', 'N7'].map((no) => stationOf(no, ['2026-05'])) });
     const sums = await ask();

@@ -216,7 +216,7 @@ describe('GET /api/v1/pushes/{pushId}', () => {
       });
     });
 
-    it('COV-0 COV-2 rows with different reasons are listed separately, and the rents of one reason are added up', async () => {
+    it('COV-0 COV-2 COV-1 rows with different reasons are listed separately, and the rents of one reason are added up', async () => {
       const { partnerStationNo } = await makeMapping(database.store, partner.partnerOrgId);
       const bills = ['1.00', '20.05', '0.30'].map((rent, at) => ({ billYearMonth: MONTHS[at], rent }));
       const mixed = (await client.push({ stations: [{ partnerStationNo, bills }] })).body.pushId;

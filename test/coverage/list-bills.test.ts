@@ -91,7 +91,7 @@ describe('GET /api/v1/pushes/{pushId}/bills', () => {
     expect(nextCursor).to.equal(null);
   });
 
-  it('COV-3 rows are listed in pages, and can be filtered by place', async () => {
+  it('COV-3 COV-6 rows are listed in pages, and can be filtered by place', async () => {
     const seen: number[] = [];
     for (let cursor: string | null = '0'; cursor !== null; ) {
       const page: { items: { rowNo: number }[]; nextCursor: string | null } = await traces(

@@ -82,7 +82,7 @@ describe('a difference message', () => {
     );
   });
 
-  it('DIF-16 a part of a message has its own identity and stations; all other values come from the original', () => {
+  it('DIF-16 DIF-1 DIF-3 ING-8 a part of a message has its own identity and stations; all other values come from the original', () => {
     const parent = message();
     const [first, second] = parent.requestparams.stations as [MessageStation, MessageStation];
     const parts = [first, second].map((one) => withStations(parent, [one], Date.UTC(2026, 2, 1)));

@@ -107,7 +107,7 @@ describe('the HTTP server', () => {
     });
   }
 
-  it('each response has a trace id, taken from the request if it has a valid one', async () => {
+  it('ING-8 each response has a trace id, taken from the request if it has a valid one', async () => {
     const traceId = '4bf92f3577b34da6a3ce929d0e0e4736';
     const sent = await api.ask('/healthz', { headers: { traceparent: `00-${traceId}-00f067aa0ba902b7-01` } });
     expect(sent.headers.get('x-trace-id')).to.equal(traceId);

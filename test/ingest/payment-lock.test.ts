@@ -77,7 +77,7 @@ describe('the payment lock check when a push is accepted', () => {
     expect(reasons).to.deep.equal([null]);
   });
 
-  it('DEC-12 a lock of another partner’s payment also blocks a shared platform station', async () => {
+  it('DEC-12 ING-4 a lock of another partner’s payment also blocks a shared platform station', async () => {
     const other = await makePartner(database.store);
     const theirs = await makeMapping(database.store, other.partnerOrgId);
     const ours = await makeMapping(database.store, partner.partnerOrgId, {
@@ -92,7 +92,7 @@ describe('the payment lock check when a push is accepted', () => {
     expect(reasons).to.deep.equal(['PAYMENT_LOCKED']);
   });
 
-  it('DEC-1 DEC-16 two rows of a locked month are both refused as locked, and none as a duplicate, because neither was accepted', async () => {
+  it('DEC-1 DEC-16 ING-4 two rows of a locked month are both refused as locked, and none as a duplicate, because neither was accepted', async () => {
     const mapped = await makeMapping(database.store, partner.partnerOrgId);
     await makeBillLock(database.store, { platformStationId: mapped.platformStationId!, month: '2026-05' });
     const { reasons } = await reasonsWith(undefined, [

@@ -81,7 +81,7 @@ describe('POST /api/v1/pushes', () => {
   });
 
   describe('accepted pushes', () => {
-    it('ING-5 ING-6 ING-8 all rows accepted: 202 ACCEPTED, rows and station tasks are stored, and the station stage is woken', async () => {
+    it('ING-5 ING-6 ING-8 STA-7 all rows accepted: 202 ACCEPTED, rows and station tasks are stored, and the station stage is woken', async () => {
       const [a, b] = [await station(), await station()];
       const answer = await client.push({
         stations: [stationOf(b, ['2026-06', '2026-05']), stationOf(a, ['2026-05'])],
@@ -141,7 +141,7 @@ describe('POST /api/v1/pushes', () => {
       expect(api.woken).to.deep.equal([['bill-station', partner.partnerOrgId]]);
     });
 
-    it('ING-3 ING-5 some rows accepted: 202 PARTIALLY_ACCEPTED, receipts for all rows in order, other rows not affected', async () => {
+    it('ING-3 ING-5 ING-6 COV-1 COV-2 some rows accepted: 202 PARTIALLY_ACCEPTED, receipts for all rows in order, other rows not affected', async () => {
       const no = await station();
       const answer = await client.push({
         stations: [
@@ -244,7 +244,7 @@ describe('POST /api/v1/pushes', () => {
       expect(tasks[0]!.taskData).to.include({ firstRowNo: 1, lastRowNo: 3 });
     });
 
-    it('DEC-1 a row is a duplicate only of an accepted row', async () => {
+    it('DEC-1 ING-3 a row is a duplicate only of an accepted row', async () => {
       const no = await station();
       const bills = [
         { billYearMonth: '2026-05', rent: 'x' },
@@ -259,7 +259,7 @@ describe('POST /api/v1/pushes', () => {
       ]);
     });
 
-    it('STA-11 DEC-3 versions, months and ids are checked against the data of the partner and the mapping', async () => {
+    it('STA-11 DEC-3 ING-3 versions, months and ids are checked against the data of the partner and the mapping', async () => {
       const versioned = await makePartner(database.store, { versioned: 1 });
       const mapped = await makeMapping(database.store, versioned.partnerOrgId, {
         active_from_month: '2026-05',
@@ -314,7 +314,7 @@ describe('POST /api/v1/pushes', () => {
       ]);
     });
 
-    it('ING-6 every field of the request is stored in its normalised form', async () => {
+    it('ING-6 STA-6 every field of the request is stored in its normalised form', async () => {
       const mapped = await makeMapping(database.store, partner.partnerOrgId);
       const answer = await client.push({
         stations: [
@@ -389,7 +389,7 @@ describe('POST /api/v1/pushes', () => {
       expect(numbers).to.deep.equal(['1', '2', '3']);
     });
 
-    it('ING-6 if the last statement fails, nothing of the push is stored, and the response is not 202', async () => {
+    it('ING-6 ING-5 if the last statement fails, nothing of the push is stored, and the response is not 202', async () => {
       const no = await station();
       const setSequence = (value: string) =>
         database.store.change(
@@ -488,7 +488,7 @@ describe('POST /api/v1/pushes', () => {
       expect(other.status, 'it does not even look the identity up').to.equal(200);
     });
 
-    it('DEC-16 a dry run answers 200 even if rows are refused, but needs a key and matching totals', async () => {
+    it('DEC-16 ING-9 a dry run answers 200 even if rows are refused, but needs a key and matching totals', async () => {
       const stations = [stationOf('nowhere', ['2026-05'])];
       const rejected = await client.push({ stations }, { query: '?dryRun=true' });
       expect([rejected.status, rejected.body.code]).to.deep.equal([200, 'REJECTED']);

@@ -55,7 +55,7 @@ describe('scheduler: missing pre-rent checks', () => {
     ).map((row) => row.result);
   const look = (options = {}) => askPreRentChecks({ restMs: 0, ...options }).runOnce(stages.engine);
 
-  it('ACC-16 one refresh is requested for their partner, even if several processes look at the same time; afterwards nothing is left to request', async () => {
+  it('ACC-16 ACC-14 one refresh is requested for their partner, even if several processes look at the same time; afterwards nothing is left to request', async () => {
     const partners = [await makeUnchecked(), await makeUnchecked()];
     await Promise.all([look(), look(), look(), look()]);
     for (const partner of partners) {

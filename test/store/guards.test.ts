@@ -143,7 +143,7 @@ describe('store: guards', () => {
     expect(await readFences(store, [key])).to.deep.equal(new Map([['platform:5', '3']]));
   });
 
-  it('ENG-13 if a guard is locked for too long, the result is "busy", and the transaction is not repeated', async () => {
+  it('ENG-13 STA-3 ACC-4 if a guard is locked for too long, the result is "busy", and the transaction is not repeated', async () => {
     const key = platformStationGuard('6');
     const held = signal();
     const mayGo = signal();
@@ -161,7 +161,7 @@ describe('store: guards', () => {
     expect(conflicts).to.equal(0);
   });
 
-  it('ENG-18 a guard keeps the highest fence; a lower one shows that a later lease exists', async () => {
+  it('ENG-18 STA-3 a guard keeps the highest fence; a lower one shows that a later lease exists', async () => {
     const key = partnerStationGuard('9', 'S1');
     await inTransaction(store, [{ key, fence: '7' }], nothing);
     await inTransaction(store, [{ key, fence: '7' }], nothing);

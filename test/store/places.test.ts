@@ -165,7 +165,7 @@ describe('store: places of pushed rows', () => {
     ).map((row) => row.pushId);
 
   describe('COV-2 saving a station', () => {
-    it('COV-2 only accepted rows that waited for their station, or had failed there, are moved', async () => {
+    it('COV-2 STA-16 only accepted rows that waited for their station, or had failed there, are moved', async () => {
       const bills = new Map<number, string>();
       for (const rowNo of allNumbers) bills.set(rowNo, await makeBill(rowNo));
       await moveCommittedRows(database.store, [all()]);
@@ -176,7 +176,7 @@ describe('store: places of pushed rows', () => {
       ]);
     });
 
-    it('COV-2 a row whose bill another push or row has written becomes STALE and names that push', async () => {
+    it('COV-2 STA-11 STA-12 a row whose bill another push or row has written becomes STALE and names that push', async () => {
       const byOther = await makeBill(Place.STATION_PENDING, { push_id: otherPushId });
       const byNeighbour = await makeBill(Place.STATION_FAILED, { push_row_no: 99 });
       await moveCommittedRows(database.store, [all()]);
@@ -340,7 +340,7 @@ describe('store: places of pushed rows', () => {
       await expectEnded({ place: 'CURRENT', leftAt: null, by: null });
     });
 
-    it('COV-2 a row is NO_SNAPSHOT if its month has no snapshot', async () => {
+    it('COV-2 SNP-3 a row is NO_SNAPSHOT if its month has no snapshot', async () => {
       await giveBills({ snapshot: false });
       await end();
       await expectEnded({ place: 'NO_SNAPSHOT', leftAt: left, by: null });

@@ -56,7 +56,7 @@ describe('tasks: batches', () => {
     expect(await effectKeys(store)).to.deep.equal(fifty);
   });
 
-  it('ENG-15 one failing task is found by halving the batch: only it fails, and the other 49 succeed once', async () => {
+  it('ENG-15 STA-1 STA-2 one failing task is found by halving the batch: only it fails, and the other 49 succeed once', async () => {
     await makeTasks(store, fifty);
     breaks('t37');
     await turn();
@@ -71,7 +71,7 @@ describe('tasks: batches', () => {
     expect(await readSlot(store, slotOf())).to.include({ holder: null });
   });
 
-  it('ENG-15 two failing tasks, the first and the last, are both found', async () => {
+  it('ENG-15 STA-2 two failing tasks, the first and the last, are both found', async () => {
     await makeTasks(store, fifty);
     breaks('t00');
     breaks('t49');
@@ -238,7 +238,7 @@ describe('tasks: batches', () => {
     expect(made.observed.of('trouble')).to.have.length(2);
   });
 
-  it('ENG-2 tasks that the work creates are committed or rolled back with it', async () => {
+  it('ENG-2 DIF-15 tasks that the work creates are committed or rolled back with it', async () => {
     await makeTasks(store, ['good', 'bad']);
     for (const code of ['good', 'bad'])
       made.toy.script(code, async (tx) => {
@@ -287,7 +287,7 @@ describe('tasks: batches', () => {
       };
     });
 
-    it('ENG-18 tasks whose leases are held by others are returned in the same commit; the others are processed', async () => {
+    it('ENG-18 STA-3 tasks whose leases are held by others are returned in the same commit; the others are processed', async () => {
       await makeTasks(store, ['a', 'b', 'c']);
       busy.add('b');
       expect(await turn()).to.equal('IDLE');
@@ -306,7 +306,7 @@ describe('tasks: batches', () => {
       ]);
     });
 
-    it('ENG-18 if all are busy, nothing is processed, and the slot is released', async () => {
+    it('ENG-18 STA-3 if all are busy, nothing is processed, and the slot is released', async () => {
       await makeTasks(store, ['a', 'b']);
       for (const code of ['a', 'b']) busy.add(code);
       expect(await turn()).to.equal('IDLE');
@@ -316,7 +316,7 @@ describe('tasks: batches', () => {
       expect(await readSlot(store, slotOf())).to.include({ holder: null });
     });
 
-    it('ENG-18 leases are released after commit and rollback, and each half of a batch acquires its own', async () => {
+    it('ENG-18 STA-4 leases are released after commit and rollback, and each half of a batch acquires its own', async () => {
       await makeTasks(store, ['a', 'b']);
       breaks('b');
       await turn();

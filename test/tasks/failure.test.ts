@@ -59,7 +59,7 @@ describe('tasks: failures', () => {
       throw error;
     });
 
-  it('ENG-13 the work is rolled back, and another transaction of the same attempt records the failure, the error and the next due time', async () => {
+  it('ENG-13 STA-2 DIF-17 the work is rolled back, and another transaction of the same attempt records the failure, the error and the next due time', async () => {
     await makeTask(store, 'bad', { running_attempt: 3 });
     fails('bad', new Failure('SOME_CODE', 'what went wrong'));
     expect(await turn()).to.equal('IDLE');
@@ -116,7 +116,7 @@ describe('tasks: failures', () => {
     expect(made.toy.statusChanges).to.deep.equal(['bad FAILED PAYMENT_LOCKED']);
   });
 
-  it('ENG-13 only the last failed attempt is final', async () => {
+  it('ENG-13 COV-2 only the last failed attempt is final', async () => {
     await makeTask(store, 'bad', { max_retry_count: 2 });
     fails('bad', new Error('again'));
     await turn();
@@ -196,7 +196,7 @@ describe('tasks: failures', () => {
     });
   });
 
-  it('ENG-13 a busy guard is not a failure: the task is due again in half a second, and the beginning of the waiting time is stored', async () => {
+  it('ENG-13 STA-3 ACC-4 a busy guard is not a failure: the task is due again in half a second, and the beginning of the waiting time is stored', async () => {
     await makeTask(store, 'waits', { retry_count: 2, status: TaskStatus.FAILED });
     fails('waits', new BusyError('a guard'));
     expect(await turn()).to.equal('IDLE');

@@ -127,7 +127,7 @@ describe('tasks: the fence', () => {
     expect(await readTask(store, 'long')).to.include({ status: TaskStatus.SUCCESS, worker: 'worker-old' });
   });
 
-  it('ENG-9 a handler whose slot was lost writes nothing, and its tasks are returned without counting an attempt', async () => {
+  it('ENG-9 STA-2 ACC-11 a handler whose slot was lost writes nothing, and its tasks are returned without counting an attempt', async () => {
     await makeTasks(store, ['first', 'second']);
     old.toy.serialKey = () => 'same';
     old.toy.script('second', async () => {
@@ -165,7 +165,7 @@ describe('tasks: the fence', () => {
     };
 
     for (const [name, write] of Object.entries(WRITES)) {
-      it(`ENG-10 ${name} of another attempt, another state or no task changes no row, and everything is rolled back`, async () => {
+      it(`ENG-10 ACC-2 ${name} of another attempt, another state or no task changes no row, and everything is rolled back`, async () => {
         await makeTask(store, 'mine', { status: TaskStatus.RUNNING, running_attempt: 4 });
         await makeTask(store, 'ended', { status: TaskStatus.SUCCESS, running_attempt: 4 });
         const mine = await run('mine');

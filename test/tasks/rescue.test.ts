@@ -51,7 +51,7 @@ describe('tasks: recovery after a crash', () => {
   };
   const turn = () => takeTurn(next.engine, next.toy, slotOf(), { contended: false });
 
-  it('ENG-11 tasks of a lost slot are PENDING again with one more crash; attempts and failures do not change', async () => {
+  it('ENG-11 STA-2 ACC-11 tasks of a lost slot are PENDING again with one more crash; attempts and failures do not change', async () => {
     await makeTask(store, 'a', {
       status: TaskStatus.FAILED,
       retry_count: 2,
@@ -169,7 +169,7 @@ describe('tasks: recovery after a crash', () => {
     expect(await readTask(store, 'renewed')).to.include({ status: TaskStatus.PENDING, crashCount: 0 });
   });
 
-  it('ENG-11 returning tasks at the end of a turn or process is not a crash', async () => {
+  it('ENG-11 STA-2 returning tasks at the end of a turn or process is not a crash', async () => {
     await makeTasks(store, ['a', 'b', 'c']);
     next.toy.serialKey = () => 'same';
     next.toy.script('a', async () => next.stopping.abort());

@@ -76,7 +76,7 @@ describe('tasks: stop, resume, cancel', () => {
     });
   }
 
-  it('ENG-14 a running task is asked to stop without waiting for its row lock; the worker sees the request after its current work', async () => {
+  it('ENG-14 ACC-11 a running task is asked to stop without waiting for its row lock; the worker sees the request after its current work', async () => {
     await makeTask(store, 'steps');
     let step = 0;
     const atWork = signal();
