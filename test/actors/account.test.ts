@@ -316,7 +316,7 @@ describe('actors: account', () => {
       ['does not exceed', '100.00', 'PASS'],
       ['exceeds', '9.99', 'FAIL'],
     ] as const) {
-      it(`ACC-8 a batch deduction that ${what} the cumulative pre-rent: ${result}, and the payment status does not change`, async () => {
+      it(`ACC-8 DEC-20 a batch deduction that ${what} the cumulative pre-rent: ${result}, and the payment status does not change`, async () => {
         const world = await makeWorld(store, OURS);
         await compared(world, [bill('2026-01', { pre_rent: preRent })]);
         await verify(world);

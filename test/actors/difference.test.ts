@@ -636,7 +636,7 @@ describe('actors: difference', () => {
       expect(await placesByRow(store, second.pushId)).to.deep.equal(['ACCOUNT_PENDING', 'DIFF_FAILED']);
     });
 
-    it('DIF-10 DIF-16 if only one difference of a message has no batch deduction, only this one fails; in a message without any, it does not fail', async () => {
+    it('DIF-10 DIF-16 DEC-18 if only one difference of a message has no batch deduction, only this one fails; in a message without any, it does not fail', async () => {
       const world = await makeWorld(store, { stations: 2 });
       const made = await push(world, [bill('2026-01')]);
       await commitStations(world);

@@ -157,7 +157,7 @@ describe('actors: automatic retries', () => {
       return { world, made, lockId };
     }
 
-    it('DEC-18 STA-9 a station with PAYMENT_LOCKED waits for a person', async () => {
+    it('DEC-18 STA-9 DEC-21 a station with PAYMENT_LOCKED waits for a person', async () => {
       const { world, made, lockId } = await lockedWorld();
       await waitsForAPerson(world, 'bill-station', 'PAYMENT_LOCKED');
       await releaseBillLock(store, lockId);
@@ -212,7 +212,7 @@ describe('actors: automatic retries', () => {
       return oldest!.taskCode;
     }
 
-    it('DIF-5 DEC-3 without a platform station: the row is SUPERSEDED by the newer push, and nothing needs a retry', async () => {
+    it('DIF-5 DEC-3 DEC-21 without a platform station: the row is SUPERSEDED by the newer push, and nothing needs a retry', async () => {
       const world = await makeWorld(store, { mapping: { platform_station_id: null } });
       const old = await pushMonths(world, '2026-01');
       await goOn(world);
@@ -261,7 +261,7 @@ describe('actors: automatic retries', () => {
   });
 
   for (const [index, [stage]] of CHAIN.entries()) {
-    it(`DEC-18 ENG-11 COV-2 CRASHED at ${stage} waits for a person`, async () => {
+    it(`DEC-18 ENG-11 COV-2 DEC-21 CRASHED at ${stage} waits for a person`, async () => {
       const world = await makeWorld(store);
       const made = await push(world);
       for (const [name] of CHAIN.slice(0, index)) await stages.turn(name, world.partnerOrgId);

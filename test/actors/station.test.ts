@@ -359,7 +359,7 @@ describe('actors: station', () => {
       expect((await billsOf(world))[0]).to.include({ rent: '2.00' });
     });
 
-    it('STA-13 STA-15 the cumulative deduction of the account differs from that of the platform station', async () => {
+    it('STA-13 STA-15 DEC-5 the cumulative deduction of the account differs from that of the platform station', async () => {
       const platformStationId = await makePropStation(store);
       const [one, other] = [await makeNeighbour(platformStationId), await makeNeighbour(platformStationId)];
       await push(one, [bill('2026-01', { deduction_amount: '10.00' })]);
@@ -520,7 +520,7 @@ describe('actors: station', () => {
       expect((await billsOf(world)).map((one) => one.rent)).to.deep.equal(['20.00']);
     });
 
-    it('STA-14 STA-11 the push that wins resets the verification, even with equal amounts; a push that loses does not', async () => {
+    it('STA-14 STA-11 DEC-25 the push that wins resets the verification, even with equal amounts; a push that loses does not', async () => {
       const world = await makeWorld(store);
       const late = await push(world, [bill('2026-01'), bill('2026-02')]);
       const early = await push(world, [bill('2026-01')]);
@@ -563,7 +563,7 @@ describe('actors: station', () => {
       ['last_unqualified_time', 'NOW(3)'],
       ['reverify_flag', '0'],
     ];
-    it('STA-14 every part of a verification is reset', async () => {
+    it('STA-14 DEC-25 every part of a verification is reset', async () => {
       const world = await makeWorld(store);
       const bills = verdicts.map((_, index) => bill(`2026-0${index + 1}`));
       await push(world, bills);
@@ -675,7 +675,7 @@ describe('actors: station', () => {
   });
 
   describe('the batch deduction', () => {
-    it('STA-13 the batch deduction covers all partners and months of the platform station at this moment', async () => {
+    it('STA-13 DEC-5 the batch deduction covers all partners and months of the platform station at this moment', async () => {
       const platformStationId = await makePropStation(store);
       const [one, other] = [await makeNeighbour(platformStationId), await makeNeighbour(platformStationId)];
       const pushes: AcceptedPush[] = [];
@@ -712,7 +712,7 @@ describe('actors: station', () => {
       ]);
     });
 
-    it('STA-13 deleted bills are not included', async () => {
+    it('STA-13 DEC-5 deleted bills are not included', async () => {
       const world = await makeWorld(store);
       await push(world, [
         bill('2026-01', { deduction_amount: '1.00' }),
@@ -862,7 +862,7 @@ describe('actors: station', () => {
       await unclaim(store, claimed);
     });
 
-    it('STA-9 DEC-4 a released lock does not block a station, nor does a lock on another month or station', async () => {
+    it('STA-9 DEC-4 DEC-19 a released lock does not block a station, nor does a lock on another month or station', async () => {
       const world = await makeWorld(store, { stations: 2 });
       const [first, second] = world.stations.map((station) => station.platformStationId!) as [string, string];
       await releaseBillLock(store, await makeBillLock(store, { platformStationId: first, month: '2026-01' }));
@@ -926,7 +926,7 @@ describe('actors: station', () => {
       ['a submit is about to use', 'RESERVED'],
       ['a submit uses', 'ACTIVE'],
     ] as const) {
-      it(`STA-9 DEC-4 a month that ${what} (${status}) blocks its station`, async () => {
+      it(`STA-9 DEC-4 DEC-19 a month that ${what} (${status}) blocks its station`, async () => {
         const world = await makeWorld(store);
         const pushed = await push(world, [bill('2026-01')]);
         const platformStationId = world.stations[0]!.platformStationId!;
@@ -937,7 +937,7 @@ describe('actors: station', () => {
       });
     }
 
-    it('STA-9 STA-11 DEC-19 for partners that send versions, the version decides whether a row in a locked month will win', async () => {
+    it('STA-9 STA-11 DEC-19 DEC-4 for partners that send versions, the version decides whether a row in a locked month will win', async () => {
       const world = await makeWorld(store, { partner: { versioned: 1 } });
       await push(world, [bill('2026-01', { data_version: '2', rent: '2.00' })]);
       await turn(world);
@@ -953,7 +953,7 @@ describe('actors: station', () => {
       expect((await billsOf(world)).map((one) => one.rent)).to.deep.equal(['2.00']);
     });
 
-    it('STA-9 DEC-19 a row that will win is blocked if its month is locked', async () => {
+    it('STA-9 DEC-19 DEC-4 a row that will win is blocked if its month is locked', async () => {
       const world = await makeWorld(store);
       await push(world, [bill('2026-01', { rent: '1.00' })]);
       await turn(world);

@@ -33,7 +33,7 @@ describe('the command rooftally users', () => {
     return { code, ...texts };
   }
 
-  it('USR-5 the first user is an admin, and the password comes from standard input', async () => {
+  it('USR-5 USR-6 the first user is an admin, and the password comes from standard input', async () => {
     const refused = await users('add', '林会计', '--roles', 'clerk');
     expect([refused.code, refused.err]).to.deep.equal([
       1,

@@ -45,7 +45,7 @@ describe('control: authentication', () => {
   const nothingChanged = async () => expect(await listAudit(testStore.store)).to.deep.equal([]);
 
   describe('by bearer token', () => {
-    it('a request with the admin token is accepted', async () => {
+    it('USR-2 a request with the admin token is accepted', async () => {
       expect((await pauseAs({ authorization: `Bearer ${ADMIN_TOKEN}` })).status).to.equal(200);
     });
 
@@ -57,7 +57,7 @@ describe('control: authentication', () => {
       'another scheme': `Basic ${Buffer.from(`admin:${ADMIN_TOKEN}`).toString('base64')}`,
       'the token alone': ADMIN_TOKEN,
     })) {
-      it(`the bearer token is refused if it is wrong: ${what}`, async () => {
+      it(`USR-2 the bearer token is refused if it is wrong: ${what}`, async () => {
         const answer = await pauseAs({ authorization });
         isProblem(answer, 401, 'UNAUTHENTICATED');
         expect(answer.headers.get('www-authenticate')).to.equal('Bearer');
@@ -148,7 +148,7 @@ describe('control: authentication', () => {
       ]);
     });
 
-    it('after a wrong token, the page is shown again, without a cookie', async () => {
+    it('USR-2 after a wrong token, the page is shown again, without a cookie', async () => {
       const answer = await signIn({ token: 'wrong', next: '/admin/board' });
       expect(answer.status).to.equal(401);
       expect(answer.headers.get('set-cookie')).to.equal(null);
@@ -205,7 +205,7 @@ describe('control: authentication', () => {
       expect(answer.headers.get('location')).to.equal('/console');
     });
 
-    it('signing out ends the session', async () => {
+    it('USR-10 signing out ends the session', async () => {
       const cookie = cookieOf(await signIn({ token: ADMIN_TOKEN, name: 'Li' }));
       expect((await plane.askBare('/admin/logout', { headers: { cookie } })).text).to.contain('console:Li');
       const answer = await plane.askBare('/admin/logout', { method: 'POST', headers: { cookie } });
@@ -219,7 +219,7 @@ describe('control: authentication', () => {
   describe('by session', () => {
     const reads = (cookie: string) => plane.askBare('/admin/api/v1/stages', { headers: { cookie } });
 
-    it('a valid session that has not expired is accepted', async () => {
+    it('USR-1 a valid session that has not expired is accepted', async () => {
       expect((await reads(`other=1; ${sealed('Li', Date.now() + HOUR_MS)}; more=2`)).status).to.equal(200);
     });
 
@@ -237,7 +237,7 @@ describe('control: authentication', () => {
       'that is empty': 'rooftally_session=',
       'without end': sealed('', Number.NaN),
     })) {
-      it(`a session is refused if it is invalid: one ${what}`, async () => {
+      it(`USR-1 a session is refused if it is invalid: one ${what}`, async () => {
         isProblem(await reads(cookie), 401, 'UNAUTHENTICATED');
       });
     }

@@ -244,7 +244,7 @@ describe('control: lists', () => {
       expect((await items(`/pushes?${query}`)).map((push) => push.pushId)).to.deep.equal([second]);
   });
 
-  it('/operations shows who changed what, and finds entries by user, action and target', async () => {
+  it('USR-8 /operations shows who changed what, and finds entries by user, action and target', async () => {
     const before = JSON.stringify({ paused: false });
     const id = await makeOperation({
       actor: 'console:Li',

@@ -133,7 +133,7 @@ describe('control: partners', () => {
     });
     const change = (body: unknown) => plane.ask('PUT', '/partners/7', body);
 
-    it('CON-41 only the given fields change; the values before and after are audited', async () => {
+    it('CON-41 DEC-6 only the given fields change; the values before and after are audited', async () => {
       const { status, body } = await change({ tolerance: '1.5', paymentFlow: 'DISABLED' });
       expect(status).to.equal(200);
       expect(body).to.include({ tolerance: '1.50', paymentFlow: 'DISABLED', paused: false });
@@ -208,13 +208,14 @@ describe('control: partners', () => {
       'to paused by a text': { paused: 'true' },
       'to a fraction of a slot': { caps: { 'bill-station': 1.5 } },
       'to no caps': { caps: null },
+      'of whether it sends versions': { versioned: true, tolerance: '1.00' },
       'to an invalid tolerance': { tolerance: '1e3' },
       'to a tolerance with an exponent (DEC-17)': '{"tolerance": 1e3}',
       'to a tolerance finer than the fen, though the number is not (DEC-17)':
         '{"tolerance": 0.1000000000000000055}',
       'as a whole if one of its fields is invalid': { paused: true, caps: { nowhere: 1 } },
     })) {
-      it(`a change is refused: ${what}`, async () => {
+      it(`DEC-23 a change is refused: ${what}`, async () => {
         const answer = await change(body);
         expect(answer.status).to.equal(400);
         expect(await listAudit(testStore.store)).to.deep.equal([]);

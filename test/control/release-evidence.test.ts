@@ -80,13 +80,13 @@ describe('control: conditions for releasing bills', () => {
   for (const [found, happen] of Object.entries(RESULTS)) {
     for (const reason of Object.keys(RESULTS)) {
       const fits = found === reason;
-      it(`LCK-3 ${reason} is ${fits ? 'accepted' : 'refused'} if the result was ${found}`, async () => {
+      it(`LCK-3 LCK-27 ${reason} is ${fits ? 'accepted' : 'refused'} if the result was ${found}`, async () => {
         await happen(bills[0]);
         await (fits ? expectAccepted : expectRefused)(reason, [bills[0]]);
       });
     }
 
-    it(`LCK-3 ${found} is refused while one of its bills has no such result`, async () => {
+    it(`LCK-3 LCK-27 DEC-27 ${found} is refused while one of its bills has no such result`, async () => {
       await expectRefused(found, bills);
       await happen(bills[0]);
       await expectRefused(found, bills);
@@ -97,7 +97,7 @@ describe('control: conditions for releasing bills', () => {
       await expectAccepted(found, 'WHOLE_SUBMISSION');
     });
 
-    it(`LCK-3 ${found} for an order bill of another version does not count`, async () => {
+    it(`LCK-3 LCK-27 ${found} for an order bill of another version does not count`, async () => {
       const { store } = testStore;
       const earlier = await makeSubmit(store, {
         orderId: submit.orderId,
@@ -108,7 +108,7 @@ describe('control: conditions for releasing bills', () => {
     });
   }
 
-  it('LCK-3 a reversed payment is neither a failed payment nor a payment', async () => {
+  it('LCK-3 LCK-27 a reversed payment is neither a failed payment nor a payment', async () => {
     await RESULTS.PAYMENT_SUCCESS(bills[0]);
     await result(bills[0], 'REVERSED', '-100.00');
     await RESULTS.PARTIAL_PAYMENT(bills[1]);
@@ -116,7 +116,7 @@ describe('control: conditions for releasing bills', () => {
     for (const reason of Object.keys(RESULTS)) for (const bill of bills) await expectRefused(reason, [bill]);
   });
 
-  it('LCK-3 if a bill has several results, the last one decides the reason', async () => {
+  it('LCK-3 LCK-27 if a bill has several results, the last one decides the reason', async () => {
     await RESULTS.PAYMENT_FAIL(bills[0]);
     await RESULTS.PARTIAL_PAYMENT(bills[0]);
     await expectRefused('PAYMENT_FAIL', [bills[0]]);
@@ -127,7 +127,7 @@ describe('control: conditions for releasing bills', () => {
     await expectAccepted('PAYMENT_FAIL', [bills[1]]);
   });
 
-  it('LCK-3 a bill that is paid in full cannot be released as failed', async () => {
+  it('LCK-3 LCK-27 a bill that is paid in full cannot be released as failed', async () => {
     await RESULTS.PAYMENT_SUCCESS(bills[0]);
     await RESULTS.PAYMENT_FAIL(bills[0]);
     await expectRefused('PAYMENT_FAIL', [bills[0]]);
@@ -143,7 +143,7 @@ describe('control: conditions for releasing bills', () => {
         ...answer,
       });
 
-    it('LCK-3 DEC-14 if the audit approved the order and excluded these bills, each of them can be released, and no other', async () => {
+    it('LCK-3 DEC-14 LCK-27 if the audit approved the order and excluded these bills, each of them can be released, and no other', async () => {
       await expectRefused(UNQUALIFIED, [bills[0]]);
       await audit({ unqualifiedOrderBillIds: [bills[0]] });
       await expectAccepted(UNQUALIFIED, [bills[0]]);
@@ -164,7 +164,7 @@ describe('control: conditions for releasing bills', () => {
       'was of another version': () => ({ paymentOrderVersionId: '424242', unqualifiedOrderBillIds: bills }),
     };
     for (const [what, answer] of Object.entries(others))
-      it(`LCK-3 DEC-14 the release is refused if the audit result ${what}`, async () => {
+      it(`LCK-3 DEC-14 LCK-27 the release is refused if the audit result ${what}`, async () => {
         await audit(answer());
         await expectRefused(UNQUALIFIED, [bills[0]]);
         await expectRefused(UNQUALIFIED, 'WHOLE_SUBMISSION');

@@ -131,7 +131,7 @@ describe('control: running tasks manually', () => {
     'nothing JSON': 'stage=bill-station',
   };
   for (const [what, body] of Object.entries(unreadable)) {
-    it(`ENG-4 a manual run is refused, and nothing runs: ${what}`, async () => {
+    it(`ENG-4 LCK-7 a manual run is refused, and nothing runs: ${what}`, async () => {
       await makeTask(testStore.store, 'due');
       const answer = await run(body);
       expect(answer.status).to.equal(400);

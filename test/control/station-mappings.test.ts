@@ -106,7 +106,7 @@ describe('control: station mappings', () => {
     expect(audited!.after).to.deep.include({ platformStationId, activeToMonth: '2030-12' });
   });
 
-  it('DEC-3 a missing platform station can be added, whether there are bills or not', async () => {
+  it('DEC-3 DEC-23 a missing platform station can be added, whether there are bills or not', async () => {
     await put({ ...requested, platformStationId: null });
     await makeBill('S-1');
     const { status, body } = await put({ partnerOrgId, partnerStationNo: 'S-1', platformStationId });
@@ -225,7 +225,7 @@ describe('control: station mappings', () => {
     );
   });
 
-  it('two stations of one partner cannot have the same platform station', async () => {
+  it('DEC-23 two stations of one partner cannot have the same platform station', async () => {
     await put(requested);
     await isRefused({ ...requested, partnerStationNo: 'S-2' }, 409, 'PLATFORM_STATION_TAKEN');
     await put({ ...requested, partnerStationNo: 'S-3', platformStationId: null });

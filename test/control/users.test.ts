@@ -44,7 +44,7 @@ describe('control: users', () => {
   const cookieOf = (answer: Answer) => ({ cookie: answer.headers.get('set-cookie')!.split(';', 1)[0]! });
   const me = (headers: Record<string, string>, at = plane) => at.askBare('/admin/api/v1/me', { headers });
 
-  it('USR-1 a user signs in with name and password, and every process recognises the session', async () => {
+  it('USR-1 USR-4 a user signs in with name and password, and every process recognises the session', async () => {
     const userId = await addUser(testStore.store, 'Li Wei', ['clerk']);
     const answer = await signIn({ name: ' li  WEI ', password: PASSWORD, next: '/console/bills' });
     expect([answer.status, answer.headers.get('location')]).to.deep.equal([303, '/console/bills']);
@@ -74,7 +74,7 @@ describe('control: users', () => {
     }
   });
 
-  it('USR-2 the admin token can be used to sign in to the console only while there are no users', async () => {
+  it('USR-2 USR-4 the admin token can be used to sign in to the console only while there are no users', async () => {
     const early = cookieOf(await signIn({ token: ADMIN_TOKEN, name: 'Li' }));
     expect((await me(early)).body.roles).to.deep.equal(USER_ROLES);
     await addUser(testStore.store, 'Li', ['admin']);
@@ -211,7 +211,7 @@ describe('control: users', () => {
     const ask = (method: string, path: string, body: object, headers = browser) =>
       plane.askBare(`/admin/api/v1${path}`, { method, headers, body: JSON.stringify(body) });
 
-    it('USR-5 an admin can add users, change their roles and passwords, and disable and enable them, with reasons', async () => {
+    it('USR-5 USR-8 an admin can add users, change their roles and passwords, and disable and enable them, with reasons', async () => {
       const made = await ask('POST', '/users', { name: '林会计', password: PASSWORD, roles: ['clerk'] });
       expect(made.status).to.equal(201);
       expect(made.body).to.include({ name: '林会计', disabledTime: null, lastSignInTime: null });
@@ -268,7 +268,7 @@ describe('control: users', () => {
       );
     });
 
-    it('USR-5 after changing the password, the person stays signed in here and is signed out everywhere else', async () => {
+    it('USR-5 USR-3 after changing the password, the person stays signed in here and is signed out everywhere else', async () => {
       const wrong = await ask('POST', '/me/password', { currentPassword: 'x', password: 'eight blue roofs' });
       expect(wrong.body.code).to.equal('WRONG_PASSWORD');
       const change = { currentPassword: PASSWORD, password: 'eight blue roofs' };

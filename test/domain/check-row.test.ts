@@ -108,7 +108,7 @@ describe('checking a pushed bill', () => {
     ['the next month', 'billYearMonth', '2026-12'],
   ];
   for (const [why, field, value] of wrong) {
-    it(`ING-3 DEC-1 DEC-2 ${field}, ${why}: refused, with a pointer to the field and instructions`, () => {
+    it(`ING-3 DEC-1 DEC-2 DEC-17 ${field}, ${why}: refused, with a pointer to the field and instructions`, () => {
       const { refusal } = bill({ [field]: value });
       expect(refusal).to.include({ reason: 'INVALID_FIELD', pointer: `${BILL}/${field}` });
       expect(refusal?.message.en).to.match(new RegExp(`^(Send|Add) ${field}\\b`));
@@ -167,7 +167,7 @@ describe('checking a pushed bill', () => {
     expect(checkBill(raw, BILL, RULES).refusal?.pointer).to.equal(`${BILL}/constructor`);
   });
 
-  it('STA-11 dataVersion is required for partners that send versions, and optional for others', () => {
+  it('STA-11 DEC-1 dataVersion is required for partners that send versions, and optional for others', () => {
     const missing = bill({}, { versioned: true });
     expect(missing.refusal).to.include({ reason: 'INVALID_FIELD', pointer: `${BILL}/dataVersion` });
     expect(bill({ dataVersion: number('7') }, { versioned: true }).refusal).to.equal(null);
@@ -273,7 +273,7 @@ describe('checking a pushed station', () => {
     }
   });
 
-  it('DEC-17 an unknown field of a station refuses all its rows', () => {
+  it('DEC-17 DEC-1 an unknown field of a station refuses all its rows', () => {
     expect(station({ partnerStationNo: 'S', owner: 'x' }).refusal?.pointer).to.equal('/stations/4/owner');
     expect(station({ partnerStationNo: 'S', owner: 'x' }, { strict: false })).to.include({
       refusal: null,

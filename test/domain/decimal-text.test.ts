@@ -43,7 +43,7 @@ describe('decimals as written', () => {
     ['٣', null],
   ];
   for (const [text, normalised] of amounts) {
-    it(`DEC-17 amount ${JSON.stringify(text)} is ${normalised ?? 'refused'}`, () => {
+    it(`DEC-17 DEC-1 amount ${JSON.stringify(text)} is ${normalised ?? 'refused'}`, () => {
       expect(AMOUNT_PATTERN.test(text) ? toDecimals(text, 2) : null).to.equal(normalised);
     });
   }

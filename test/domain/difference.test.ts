@@ -72,7 +72,7 @@ describe('the difference of both sides', () => {
     ['no side left', null, null, 'MATCHED', false],
   ];
   for (const [what, partner, platform, status, ready] of sides) {
-    it(`DIF-7 DIF-9 DEC-7 ${what}: ${status}, ${ready ? 'ready' : 'not ready'}; a missing side counts as 0`, () => {
+    it(`DIF-7 DIF-9 DEC-7 DEC-6 ${what}: ${status}, ${ready ? 'ready' : 'not ready'}; a missing side counts as 0`, () => {
       const compared = compareSides(partner, platform, '0.00');
       expect([compared.status, compared.bothSidesReady]).to.deep.equal([status, ready]);
       if (partner === null) expect(compared.partner).to.deep.equal(ZERO);

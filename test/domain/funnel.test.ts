@@ -93,7 +93,7 @@ describe('the funnel', () => {
     ]);
   });
 
-  it('COV-1 a row that is processed again counts by its current place', () => {
+  it('COV-1 DEC-22 a row that is processed again counts by its current place', () => {
     const funnel = funnelOf([group('SNAPSHOT_PENDING', { leftAt: funnelStageNumber('committed') })]);
     expect(funnel.map((step) => step.rows)).to.deep.equal([1, 1, 1, 1, 1, 1, 1, 0]);
     expect(funnel[7]?.pending.rows).to.equal(1);
@@ -109,7 +109,7 @@ describe('the funnel', () => {
       }),
     );
 
-  it('COV-1 COV-2 the rows that reached a step are those that reached the next one, were lost there, or are pending there', () => {
+  it('COV-1 COV-2 DEC-22 the rows that reached a step are those that reached the next one, were lost there, or are pending there', () => {
     fc.assert(
       fc.property(fc.array(anyGroup), (groups) => {
         const funnel = funnelOf(groups);
@@ -136,7 +136,7 @@ describe('the state of a push', () => {
     });
   }
 
-  it('COV-4 STALE, SUPERSEDED, PAYMENT_DISABLED and NO_SNAPSHOT are normal results', () => {
+  it('COV-4 DEC-21 STALE, SUPERSEDED, PAYMENT_DISABLED and NO_SNAPSHOT are normal results', () => {
     const ends = (['STALE', 'SUPERSEDED', 'PAYMENT_DISABLED', 'NO_SNAPSHOT'] as const).map((end) =>
       group(end),
     );

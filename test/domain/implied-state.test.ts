@@ -38,7 +38,7 @@ describe('domain: conditions for the reason of a release', () => {
     ['10', '10', false],
     ['99', '100', true],
   ] as const)
-    it(`LCK-3 version ${own} and the published version ${current} are compared as numbers, not as text`, () => {
+    it(`LCK-3 LCK-27 version ${own} and the published version ${current} are compared as numbers, not as text`, () => {
       const isFault = (reason: Parameters<typeof faultOfState>[0]) =>
         faultOfState(reason, subject(own, current)) !== null;
       expect([isFault('REVISE_REMOVED'), isFault('RESUBMIT_REFRESH')]).to.deep.equal([

@@ -65,7 +65,7 @@ describe('checking a row against stored data', () => {
     ['PAYMENT_CHECK_UNAVAILABLE', '/stations/0/bills/3', {}, { lock: 'UNKNOWN' }],
   ];
   for (const [reason, pointer, row, around] of precedence) {
-    it(`DEC-16 ${reason} at ${pointer}, even if there are other errors`, () => {
+    it(`DEC-16 DEC-3 ${reason} at ${pointer}, even if there are other errors`, () => {
       expect(judge(row, around)).to.include({ reason, pointer });
     });
   }
@@ -91,7 +91,7 @@ describe('checking a row against stored data', () => {
     );
   });
 
-  it('DEC-16 COV-1 rows refused by the lock check are lost at "unlocked", all others at "valid"', () => {
+  it('DEC-16 COV-1 DEC-22 rows refused by the lock check are lost at "unlocked", all others at "valid"', () => {
     const left = REFUSAL_REASONS.map((reason) => placeOfRefusal(reason).leftAt);
     expect(left).to.deep.equal(['valid', 'valid', 'valid', 'unlocked', 'unlocked']);
   });

@@ -96,7 +96,7 @@ describe('domain: lock release', () => {
     'a negative id': ['-1'],
   };
   for (const [what, orderBillIds] of Object.entries(badSelections)) {
-    it(`DEC-27 a selection with ${what} is refused`, () => {
+    it(`DEC-27 LCK-4 a selection with ${what} is refused`, () => {
       const asked = {
         paymentOrderVersionId: '1',
         lockReleaseReason: 'PAYMENT_FAIL',

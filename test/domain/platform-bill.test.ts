@@ -109,9 +109,14 @@ describe('domain: requests about platform bills', () => {
       null,
       'CREATED stands',
     ],
-    ['DEC-25 a deleted bill can be created again', write, { ...same, deleted: true }, 'CREATED resets'],
+    ['DEC-25 DEC-7 a deleted bill can be created again', write, { ...same, deleted: true }, 'CREATED resets'],
     ['DEC-15 the same content is not a change', write, same, 'UNCHANGED stands'],
-    ['DEC-15 deleting a deleted bill has no effect', remove, { ...same, deleted: true }, 'UNCHANGED stands'],
+    [
+      'DEC-15 DEC-7 deleting a deleted bill has no effect',
+      remove,
+      { ...same, deleted: true },
+      'UNCHANGED stands',
+    ],
     ['DEC-25 a deletion always ends the verification', remove, same, 'DELETED resets'],
     [
       'DEC-25 a deletion ends the verification, even of a bill with amounts of 0',

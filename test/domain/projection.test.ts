@@ -110,7 +110,7 @@ const rows: readonly Row[] = [
 
 describe('calculating what is payable', () => {
   for (const { when, given, enabled = true, expected } of rows) {
-    it(`ACC-8 ${expected[0]}, ${expected[2]} payable, ${expected[1]} paid: ${when}`, () => {
+    it(`ACC-8 DEC-20 ${expected[0]}, ${expected[2]} payable, ${expected[1]} paid: ${when}`, () => {
       const { paymentStatus, paidAmount, currentPayable } = project(given, enabled);
       expect([paymentStatus, paidAmount, currentPayable]).to.deep.equal(expected);
     });
@@ -137,7 +137,7 @@ describe('calculating what is payable', () => {
     expect(project(null, false).paymentStatus).to.equal('NOT_APPLICABLE');
   });
 
-  it('ACC-8 the payable amount is never negative or more than is owed; payable and paid amount of a verified bill add up to the total', () => {
+  it('ACC-8 DEC-20 the payable amount is never negative or more than is owed; payable and paid amount of a verified bill add up to the total', () => {
     const cents = fc.integer({ min: 0, max: 10 ** 15 });
     const text = (value: number) => `${Math.floor(value / 100)}.${String(value % 100).padStart(2, '0')}`;
     fc.assert(
@@ -165,7 +165,7 @@ describe('the pre-rent check', () => {
     ['too large for a binary float', '9007199254740993.01', '9007199254740993.00', 'FAIL'],
   ];
   for (const [what, deduction, preRent, result] of table) {
-    it(`ACC-8 ${what}: ${result}`, () => {
+    it(`ACC-8 DEC-20 ${what}: ${result}`, () => {
       expect(checkPreRent(deduction, preRent).result).to.equal(result);
     });
   }

@@ -45,7 +45,7 @@ describe('domain: which bills can be reserved for payment', () => {
       { kind: 'reserve', amount: '80.00' },
     ],
     [
-      'PAY-8 a bill is refused if its month was paid to another partner',
+      'PAY-8 DEC-11 a bill is refused if its month was paid to another partner',
       { ...payable, paidToOther: true },
       refused('MONTH_PAID_TO_OTHER_PARTNER'),
     ],
@@ -68,7 +68,7 @@ describe('domain: which bills can be reserved for payment', () => {
       refused('NOT_APPLICABLE'),
     ],
     [
-      'DEC-11 a bill is refused if its pre-rent check failed',
+      'DEC-11 DEC-20 a bill is refused if its pre-rent check failed',
       based({ preRentCheckResult: 'FAIL' }),
       refused('PRE_RENT_FAILED'),
     ],
@@ -83,12 +83,12 @@ describe('domain: which bills can be reserved for payment', () => {
       { kind: 'reserve', amount: '110.00' },
     ],
     [
-      'DEC-24 a bill that is being processed is refused',
+      'DEC-24 DEC-11 a bill that is being processed is refused',
       { ...payable, underWay: true },
       refused('WORK_UNDER_WAY'),
     ],
     [
-      'PAY-3 a bill of another order is refused, and the reason names the order',
+      'PAY-3 DEC-11 DEC-12 a bill of another order is refused, and the reason names the order',
       lockedAs('6', '2'),
       refused('LOCKED_BY_ORDER:6'),
     ],

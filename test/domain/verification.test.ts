@@ -19,7 +19,7 @@ const unqualified = { ...requested, partnerQueryStatus: 'UNQUALIFIED' as const }
 
 describe('domain: verifications of bills, with the reasons for refusing them in order', () => {
   const cases: readonly [string, VerdictRequest, BillToVerify | null, string | null][] = [
-    ['DEC-8 matching sides need no reason', requested, bill, null],
+    ['DEC-8 DEC-25 matching sides need no reason', requested, bill, null],
     ['DEC-8 an unknown bill is refused', requested, null, 'not-found NO_SUCH_BILL'],
     [
       'DEC-8 a bill that was pushed again is refused with this reason first',
@@ -46,7 +46,7 @@ describe('domain: verifications of bills, with the reasons for refusing them in 
       'conflict PAYMENT_NOT_ENABLED',
     ],
     [
-      'DEC-8 a difference of an earlier push is refused',
+      'DEC-8 DEC-25 a difference of an earlier push is refused',
       requested,
       { ...bill, difference: { ...bill.difference!, acceptNo: '6' } },
       'conflict DIFFERENCE_BEHIND',
@@ -82,8 +82,13 @@ describe('domain: verifications of bills, with the reasons for refusing them in 
       { ...bill, difference: { ...bill.difference!, bothSidesReady: false } },
       'invalid REASON_NEEDED',
     ],
-    ['DEC-8 UNQUALIFIED without a reason is refused', unqualified, bill, 'invalid REASON_NEEDED'],
-    ['DEC-8 UNQUALIFIED with a reason is accepted', { ...unqualified, reason: 'wrong roof' }, bill, null],
+    ['DEC-8 DEC-25 UNQUALIFIED without a reason is refused', unqualified, bill, 'invalid REASON_NEEDED'],
+    [
+      'DEC-8 DEC-25 UNQUALIFIED with a reason is accepted',
+      { ...unqualified, reason: 'wrong roof' },
+      bill,
+      null,
+    ],
   ];
   for (const [title, asked, seen, expected] of cases)
     it(title, () => {

@@ -77,7 +77,7 @@ describe('the payment lock check when a push is accepted', () => {
     expect(reasons).to.deep.equal([null]);
   });
 
-  it('DEC-12 ING-4 a lock of another partner’s payment also blocks a shared platform station', async () => {
+  it('DEC-12 ING-4 DEC-4 a lock of another partner’s payment also blocks a shared platform station', async () => {
     const other = await makePartner(database.store);
     const theirs = await makeMapping(database.store, other.partnerOrgId);
     const ours = await makeMapping(database.store, partner.partnerOrgId, {
@@ -110,7 +110,7 @@ describe('the payment lock check when a push is accepted', () => {
     ],
   ];
   for (const [what, check] of silent) {
-    it(`ING-4 ${what}: exactly the rows that need it are refused`, async () => {
+    it(`ING-4 DEC-16 ${what}: exactly the rows that need it are refused`, async () => {
       const mapped = await makeMapping(database.store, partner.partnerOrgId);
       const unplaced = await makeMapping(database.store, partner.partnerOrgId, { platform_station_id: null });
       const { answer, reasons } = await reasonsWith(check, [

@@ -41,7 +41,7 @@ describe('POST /api/v1/pushes', () => {
     ]);
 
   describe('authentication', () => {
-    it('ING-1 without a key, or with an unknown or revoked one or another scheme, the response is 401 with instructions', async () => {
+    it('ING-1 DEC-16 without a key, or with an unknown or revoked one or another scheme, the response is 401 with instructions', async () => {
       const revoked = await makeCredential(database.store, partner.partnerOrgId, {
         revoked_at: '2020-01-01 00:00:00.000',
       });
@@ -70,7 +70,7 @@ describe('POST /api/v1/pushes', () => {
       expect((await api.as({ key: second }).push(body)).status).to.equal(202);
     });
 
-    it('ING-1 a station belongs to its partner: stations of others are unknown, and the body cannot name another partner', async () => {
+    it('ING-1 DEC-3 a station belongs to its partner: stations of others are unknown, and the body cannot name another partner', async () => {
       const other = await makePartner(database.store);
       const { partnerStationNo } = await makeMapping(database.store, other.partnerOrgId);
       const answer = await client.push({ stations: [stationOf(partnerStationNo, ['2026-05'])] });
@@ -244,7 +244,7 @@ describe('POST /api/v1/pushes', () => {
       expect(tasks[0]!.taskData).to.include({ firstRowNo: 1, lastRowNo: 3 });
     });
 
-    it('DEC-1 ING-3 a row is a duplicate only of an accepted row', async () => {
+    it('DEC-1 ING-3 DEC-16 a row is a duplicate only of an accepted row', async () => {
       const no = await station();
       const bills = [
         { billYearMonth: '2026-05', rent: 'x' },
@@ -314,7 +314,7 @@ describe('POST /api/v1/pushes', () => {
       ]);
     });
 
-    it('ING-6 STA-6 every field of the request is stored in its normalised form', async () => {
+    it('ING-6 STA-6 DEC-1 every field of the request is stored in its normalised form', async () => {
       const mapped = await makeMapping(database.store, partner.partnerOrgId);
       const answer = await client.push({
         stations: [
@@ -429,7 +429,7 @@ describe('POST /api/v1/pushes', () => {
       );
     });
 
-    it('ING-9 DEC-16 totals that do not match refuse the whole push with both numbers, before any row is checked', async () => {
+    it('ING-9 DEC-16 DEC-17 totals that do not match refuse the whole push with both numbers, before any row is checked', async () => {
       const stations = [stationOf('nowhere', ['2026-05']), stationOf('nowhere', ['2026-06'], { rent: '-5' })];
       const answer = await client.push({ stations, totalCount: 3, totalAmount: '95.00' });
       expect([answer.status, answer.body.code]).to.deep.equal([422, 'TOTALS_MISMATCH']);
@@ -441,7 +441,7 @@ describe('POST /api/v1/pushes', () => {
       expect(await pushes()).to.deep.equal([]);
     });
 
-    it('ING-9 the totals include refused rows', async () => {
+    it('ING-9 DEC-17 the totals include refused rows', async () => {
       const stations = [stationOf(await station(), ['2026-05', '2026-05'])];
       const answer = await client.push({ stations, totalCount: 2, totalAmount: '200' });
       expect(answer.body.code).to.equal('PARTIALLY_ACCEPTED');

@@ -36,7 +36,7 @@ describe('lock release: requests', () => {
     );
   const taskCount = () => countTasks(testStore.store);
 
-  it('LCK-1 a new task has key, code, type and data, is PENDING and due now with three attempts, and belongs to the order’s partner', async () => {
+  it('LCK-1 LCK-22 a new task has key, code, type and data, is PENDING and due now with three attempts, and belongs to the order’s partner', async () => {
     const { store } = testStore;
     const { versionId } = await makeSubmit(store, { order: { partner_org_id: '44' } });
     const code = await accept(store, { paymentOrderVersionId: versionId, lockReleaseReason: 'BUILD_FAILED' });
@@ -61,7 +61,7 @@ describe('lock release: requests', () => {
     });
   });
 
-  it('LCK-2 an existing task is not changed, but the request is audited and wakes a worker', async () => {
+  it('LCK-2 LCK-1 an existing task is not changed, but the request is audited and wakes a worker', async () => {
     const { store } = testStore;
     const { versionId } = await makeSubmit(store);
     const request = { paymentOrderVersionId: versionId, lockReleaseReason: 'BUILD_FAILED' };
@@ -117,7 +117,7 @@ describe('lock release: requests', () => {
     expect(await audits()).to.have.length(2);
   });
 
-  it('LCK-26 if the requesting transaction is rolled back, there is no task and no audit, and no worker is woken', async () => {
+  it('LCK-26 LCK-2 if the requesting transaction is rolled back, there is no task and no audit, and no worker is woken', async () => {
     const { store } = testStore;
     const { versionId } = await makeSubmit(store);
     const wake = new RecordingWake();
@@ -155,7 +155,7 @@ describe('lock release: requests', () => {
       'a compensation without a note': { lockReleaseReason: 'COMPENSATION_RELEASE' },
     };
     for (const [what, request] of Object.entries(bad)) {
-      it(`LCK-2, DEC-27 the request is refused with ${what}`, async () => {
+      it(`LCK-2 DEC-27 LCK-27 the request is refused with ${what}`, async () => {
         const { versionId } = await makeSubmit(testStore.store);
         expect(
           await refusal(accept(testStore.store, { paymentOrderVersionId: versionId, ...request })),
@@ -163,7 +163,7 @@ describe('lock release: requests', () => {
       });
     }
 
-    it('LCK-4 an order bill of another version is refused', async () => {
+    it('LCK-4 DEC-27 an order bill of another version is refused', async () => {
       const { store } = testStore;
       const submit = await makeSubmit(store);
       const other = await makeBillWithLock(store, await makeSubmit(store));
@@ -175,7 +175,7 @@ describe('lock release: requests', () => {
       expect(await refusal(accept(store, request))).to.equal('BAD_RELEASE_IDENTITY');
     });
 
-    it('LCK-4 a selection is part of the identity, in any order of its ids, and the ids are stored in the data', async () => {
+    it('LCK-4 LCK-1 a selection is part of the identity, in any order of its ids, and the ids are stored in the data', async () => {
       const { store } = testStore;
       const submit = await makeSubmit(store, { version: { version_build_status: 'PUBLISHED' } });
       const ids = [];
@@ -238,14 +238,14 @@ describe('lock release: requests', () => {
     });
     for (const [reason, fitting, others] of states) {
       for (const [state, parts] of Object.entries(fitting)) {
-        it(`LCK-3 ${reason} is accepted in this state: ${state}`, async () => {
+        it(`LCK-3 LCK-27 ${reason} is accepted in this state: ${state}`, async () => {
           const { versionId } = await makeSubmit(testStore.store, parts);
           await accept(testStore.store, requestOf(reason, versionId));
           expect(await taskCount()).to.equal(1);
         });
       }
       for (const [state, parts] of Object.entries(others)) {
-        it(`LCK-3 ${reason} is refused in this state: ${state}`, async () => {
+        it(`LCK-3 LCK-27 DEC-27 ${reason} is refused in this state: ${state}`, async () => {
           const { versionId } = await makeSubmit(testStore.store, parts);
           expect(await refusal(accept(testStore.store, requestOf(reason, versionId)))).to.equal(
             'RELEASE_NOT_IMPLIED',
@@ -255,20 +255,20 @@ describe('lock release: requests', () => {
     }
 
     for (const reason of ['RESUBMIT_REFRESH', 'REVISE_REMOVED'] as const) {
-      it(`LCK-3 ${reason} is accepted if a later version is published and its locks are active`, async () => {
+      it(`LCK-3 LCK-27 ${reason} is accepted if a later version is published and its locks are active`, async () => {
         const { versionId } = await makeOvertaken(testStore.store, 'DONE');
         await accept(testStore.store, requestOf(reason, versionId));
         expect(await taskCount()).to.equal(1);
       });
       // Until then the later version's kept locks still bear this one's label, and would go with it.
       for (const activation of ['INIT', 'RUNNING', 'FAILED'])
-        it(`LCK-3 ${reason} is refused while the activation of the later version is ${activation}`, async () => {
+        it(`LCK-3 LCK-27 DEC-27 ${reason} is refused while the activation of the later version is ${activation}`, async () => {
           const { versionId } = await makeOvertaken(testStore.store, activation);
           expect(await refusal(accept(testStore.store, requestOf(reason, versionId)))).to.equal(
             'RELEASE_NOT_IMPLIED',
           );
         });
-      it(`LCK-3 ${reason} is refused for the later version, because its locks are in use`, async () => {
+      it(`LCK-3 LCK-27 DEC-27 ${reason} is refused for the later version, because its locks are in use`, async () => {
         const { orderId } = await makeOvertaken(testStore.store, 'DONE');
         const { versionId } = await testStore.store.one<{ versionId: string }>(
           `SELECT ${Versions.id} versionId FROM ${Versions}
@@ -294,7 +294,7 @@ describe('lock release: requests', () => {
       },
     };
     for (const [what, parts] of Object.entries(invalid))
-      it(`LCK-3, LCK-29, DEC-27 INVALID_REVISE_SESSION is accepted if the failed selection of a published order ${what}`, async () => {
+      it(`LCK-3 LCK-29 DEC-27 LCK-27 INVALID_REVISE_SESSION is accepted if the failed selection of a published order ${what}`, async () => {
         const { versionId } = await makeRevise(testStore.store, parts);
         await accept(testStore.store, invalidRevise(versionId));
         expect(await taskCount()).to.equal(1);
@@ -312,7 +312,7 @@ describe('lock release: requests', () => {
       'a session without a submit': { session: { active_submit_id: null } },
     };
     for (const [what, parts] of Object.entries(notInvalid)) {
-      it(`LCK-3, LCK-19, DEC-27 INVALID_REVISE_SESSION is refused for ${what}`, async () => {
+      it(`LCK-3 LCK-19 DEC-27 LCK-27 LCK-29 INVALID_REVISE_SESSION is refused for ${what}`, async () => {
         const { versionId } = await makeRevise(testStore.store, parts);
         expect(await refusal(accept(testStore.store, invalidRevise(versionId)))).to.equal(
           'RELEASE_NOT_IMPLIED',

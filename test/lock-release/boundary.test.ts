@@ -51,7 +51,7 @@ describe('lock release: published versions', () => {
 
   for (const [how, parts] of Object.entries(PUBLISHED)) {
     for (const reason of FAILURES) {
-      it(`LCK-13 ${reason} is cancelled permanently if ${how}, and nothing is changed`, async () => {
+      it(`LCK-13 LCK-23 ${reason} is cancelled permanently if ${how}, and nothing is changed`, async () => {
         const { store } = testStore;
         const submit = await makeSubmit(store, parts);
         const ids = await makeLocks(store, submit, 2);
@@ -132,7 +132,7 @@ describe('lock release: published versions', () => {
         expect(await lockStatuses(store, ids)).to.deep.equal(['RESERVED', 'RESERVED', 'RESERVED']);
       });
 
-      it(`LCK-13 when a group of locks is released, the state is read again: nothing is released if ${how}`, async () => {
+      it(`LCK-13 LCK-16 when a group of locks is released, the state is read again: nothing is released if ${how}`, async () => {
         const { store } = testStore;
         const { submit, ids, code } = await readBeforePublishing();
         const outcome = await store.transaction('test', async (tx) => {

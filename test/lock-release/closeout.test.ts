@@ -137,7 +137,7 @@ describe('lock release: cancelling an invalid revision', () => {
     'another creator': { order: { create_user_id: 'user-2' } },
   };
   for (const [what, parts] of Object.entries(invalid)) {
-    it(`LCK-29 ${what} makes a revision invalid`, async () => {
+    it(`LCK-29 LCK-19 ${what} makes a revision invalid`, async () => {
       const { code } = await release(parts);
       await makeWorker(testStore.store).work();
       expect(await statusOf(testStore.store, code)).to.equal('SUCCESS');

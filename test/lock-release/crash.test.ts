@@ -65,7 +65,7 @@ describe('lock release: a crash between every two commits', () => {
   });
 
   for (let commits = 1; commits < COMMITS; commits++) {
-    it(`LCK-16, ENG-11 after a crash following commit ${commits} of ${COMMITS}, the next worker continues, and everything is done once`, async () => {
+    it(`LCK-16 ENG-11 LCK-22 after a crash following commit ${commits} of ${COMMITS}, the next worker continues, and everything is done once`, async () => {
       const { store } = testStore;
       const work = await makeWork();
       await makeWorker(new DyingStore(store.orm).dieAfter(commits), { worker: 'dying' }).work();

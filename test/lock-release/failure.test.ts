@@ -297,7 +297,7 @@ describe('lock release: failures', () => {
     expect(await lockStatuses(store, [behind!])).to.deep.equal(['RELEASED']);
   });
 
-  it('LCK-22 committed groups stay released, and the failure is recorded for the phase and for its task', async () => {
+  it('LCK-22 LCK-28 committed groups stay released, and the failure is recorded for the phase and for its task', async () => {
     const { store } = testStore;
     const submit = await makeSubmit(store, { batch: { batch_size: 1 } });
     const ids = await makeLocks(store, submit, 3);

@@ -175,7 +175,7 @@ describe('lock release: two transactions at the same time', () => {
       ['becomes ACTIVE', `${Locks.lockStatus} = 'ACTIVE'`],
       ['becomes another session’s', `${Locks.sessionId} = 900002`],
     ] as const)
-      it(`LCK-16 a lock that ${what} is not changed and not counted`, async () => {
+      it(`LCK-16 LCK-17 a lock that ${what} is not changed and not counted`, async () => {
         const { store } = testStore;
         const submit = await makeSubmit(store);
         const ids = await makeLocks(store, submit, 3);

@@ -47,7 +47,7 @@ describe('lock release: which reason releases which locks', () => {
   for (const reason of LOCK_RELEASE_REASONS) {
     for (const status of ['RESERVED', 'ACTIVE', 'RELEASED']) {
       const freed = FREED_BY[reason].includes(status);
-      it(`LCK-15 ${reason} ${freed ? 'releases' : 'does not release'} a lock that is ${status}`, async () => {
+      it(`LCK-15 LCK-27 ${reason} ${freed ? 'releases' : 'does not release'} a lock that is ${status}`, async () => {
         const { store } = testStore;
         const submit = await makeSubmit(store);
         const ids = await makeLocks(store, submit, 2, { lock_status: status });

@@ -212,7 +212,7 @@ describe('payment: build', () => {
           expect((await selectionOf(submit)).dropped).to.deep.equal([{ reason: 'NOT_APPLICABLE', bills: 2 }]);
       });
 
-    it('DEC-11 a build without any remaining bill fails', async () => {
+    it('DEC-11 DEC-10 a build without any remaining bill fails', async () => {
       const roofs = await makePaidRoofs(world, { stations: 1 });
       const submit = await submitAll(world, roofs);
       await setBill(roofs.bills[0]!.partnerBillId, { partner_query_status: 'UNQUALIFIED' });
@@ -224,7 +224,7 @@ describe('payment: build', () => {
       });
     });
 
-    it('PAY-2 a failed selection can be submitted again: with the next version and attempt, and with the bills that were left out', async () => {
+    it('PAY-2 DEC-10 a failed selection can be submitted again: with the next version and attempt, and with the bills that were left out', async () => {
       const roofs = await makePaidRoofs(world, { stations: 1 });
       const submit = await submitAll(world, roofs);
       const { partnerBillId } = roofs.bills[0]!;
@@ -255,7 +255,7 @@ describe('payment: build', () => {
   });
 
   describe('conflicts', () => {
-    it('PAY-3 DEC-12 a bill that another order has already locked is left out, and the reason names that order', async () => {
+    it('PAY-3 DEC-12 DEC-11 a bill that another order has already locked is left out, and the reason names that order', async () => {
       const roofs = await makePaidRoofs(world);
       const first = await submitAll(world, roofs, byName(roofs, [0]));
       const second = await submitAll(world, roofs);
@@ -269,7 +269,7 @@ describe('payment: build', () => {
       });
     });
 
-    it('PAY-3 if it was selected by its id, the build fails at once and names that order', async () => {
+    it('PAY-3 DEC-11 if it was selected by its id, the build fails at once and names that order', async () => {
       const roofs = await makePaidRoofs(world);
       const first = await submitAll(world, roofs, byName(roofs, [0]));
       const second = await submitAll(world, roofs, byName(roofs, [0, 1]));
@@ -305,7 +305,7 @@ describe('payment: build', () => {
   });
 
   describe('bills that are being processed', () => {
-    it('DEC-24 a bill cannot be reserved while a push of it is being processed', async () => {
+    it('DEC-24 DEC-11 a bill cannot be reserved while a push of it is being processed', async () => {
       const roofs = await makePaidRoofs(world);
       const submit = await submitAll(world, roofs);
       await acceptPush(world.store, roofs.partnerOrgId, [

@@ -42,7 +42,7 @@ describe('payment: cancelling and voiding', () => {
   };
 
   describe('cancelled', () => {
-    it('PAY-7 a selection that was never submitted is just cancelled', async () => {
+    it('PAY-7 DEC-10 a selection that was never submitted is just cancelled', async () => {
       const session = await openSession(world, roofs);
       const { status, body } = await cancel({ sessionId: session.id });
       expect([status, body.status]).to.deep.equal([200, 'CANCELLED']);
@@ -62,7 +62,7 @@ describe('payment: cancelling and voiding', () => {
       ['after the last batch', 2, 2],
       ['when it is built', 3, 2],
     ] as const)
-      it(`PAY-7 ${title}: the version is CANCELLED, its locks are released, nothing is published`, async () => {
+      it(`PAY-7 DEC-10 ${title}: the version is CANCELLED, its locks are released, nothing is published`, async () => {
         const submit = await submitAll(world, roofs, { batchSize: 1 });
         await step(steps);
         expect((await cancel(submit)).status).to.equal(200);
@@ -95,7 +95,7 @@ describe('payment: cancelling and voiding', () => {
         expect((await stateOf(world.store, next)).version).to.equal('PUBLISHED');
       });
 
-    it('PAY-4 PAY-7 a published submit cannot be cancelled any more', async () => {
+    it('PAY-4 PAY-7 DEC-10 a published submit cannot be cancelled any more', async () => {
       const submit = await submitAll(world, roofs);
       await step(3);
       expect((await stateOf(world.store, submit)).session).to.equal('PUBLISHED_LOCK_SYNCING');
@@ -299,7 +299,7 @@ describe('payment: cancelling and voiding', () => {
         });
     });
 
-    it('DEC-13 an order with a payment cannot be voided, even if the payment was reversed', async () => {
+    it('DEC-13 PAY-7 an order with a payment cannot be voided, even if the payment was reversed', async () => {
       const submit = await published();
       const [lock] = await locksOf(world.store, submit.orderId);
       const results = `/payment-orders/${submit.orderId}/payment-results`;
@@ -324,7 +324,7 @@ describe('payment: cancelling and voiding', () => {
       expect((await voiding(submit)).body.code).to.equal('ORDER_PAID');
     });
 
-    it('DEC-26 an order with only a failed payment can be voided', async () => {
+    it('DEC-26 PAY-7 an order with only a failed payment can be voided', async () => {
       const submit = await published();
       const [lock] = await locksOf(world.store, submit.orderId);
       await ask(world, `/payment-orders/${submit.orderId}/payment-results`, {
@@ -343,7 +343,7 @@ describe('payment: cancelling and voiding', () => {
       expect((await voiding(submit)).status).to.equal(200);
     });
 
-    it('PAY-7 a voided order accepts no results, no revision and no other creator', async () => {
+    it('PAY-7 DEC-26 PAY-1 a voided order accepts no results, no revision and no other creator', async () => {
       const submit = await published();
       const [lock] = await locksOf(world.store, submit.orderId);
       await voiding(submit);

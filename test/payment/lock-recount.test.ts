@@ -53,7 +53,7 @@ describe('payment: counting the locks again', () => {
     'another month’s': `${Locks.lockKey} = CONCAT(${Locks.platformStationId}, ':2026-06')`,
   };
   for (const [what, columns] of Object.entries(reserved))
-    it(`PAY-4 LCK-14 a version is not published if one of its locks is ${what}`, async () => {
+    it(`PAY-4 LCK-14 PAY-3 a version is not published if one of its locks is ${what}`, async () => {
       const submit = await makeSubmit(world.store, BUILT);
       await makeBillWithLock(world.store, submit);
       const { lockId } = await makeBillWithLock(world.store, submit);
@@ -88,7 +88,7 @@ describe('payment: counting the locks again', () => {
     ['released', `${Locks.dataVersion} = 1, ${RELEASED}`, false],
   ];
   for (const [what, columns, publishes] of kept)
-    it(`PAY-4 a revision is ${publishes ? '' : 'not '}published if it keeps a bill whose lock is ${what}`, async () => {
+    it(`PAY-4 PAY-3 a revision is ${publishes ? '' : 'not '}published if it keeps a bill whose lock is ${what}`, async () => {
       const submit = await makeRevise(world.store, { ...BUILT, order: { create_user_id: CREATOR } });
       await makeBillWithLock(world.store, submit);
       const { lockId } = await makeBillWithLock(world.store, submit, { bill: { kept: 1 } });

@@ -79,7 +79,7 @@ describe('payment: a month that was paid to another partner', () => {
     });
 
   describe('selection', () => {
-    it('PAY-8 the same month of another partner is refused, with a filter and by id', async () => {
+    it('PAY-8 DEC-11 the same month of another partner is refused, with a filter and by id', async () => {
       await isSelectable(second);
       await payAll(world, first);
       await isRefused(second);
@@ -273,7 +273,7 @@ describe('payment: a month that was paid to another partner', () => {
       return submit;
     };
 
-    it('PAY-8 if the other partner was paid after a filter selected the bill, the bill is left out', async () => {
+    it('PAY-8 DEC-11 if the other partner was paid after a filter selected the bill, the bill is left out', async () => {
       const submit = await paidInBetween({});
       expect((await selectionOf(submit.sessionId)).dropped).to.deep.equal([{ reason: REASON, bills: 1 }]);
       expect(await stateOf(world.store, submit)).to.deep.include({

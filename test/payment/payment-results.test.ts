@@ -268,7 +268,7 @@ describe('payment: results of payments', () => {
   describe('repeats', () => {
     beforeEach(arrange);
 
-    it('DEC-26 a repeated event gets the first response and has no further effect', async () => {
+    it('DEC-26 PAY-6 a repeated event gets the first response and has no further effect', async () => {
       const result = paid(0, '30.00');
       const first = await send([result]);
       await world.settle(roofs.partnerOrgId);
@@ -277,7 +277,7 @@ describe('payment: results of payments', () => {
       expect(await facts()).to.have.length(1);
     });
 
-    it('DEC-17 DEC-26 in a repeated event, the amount can have another form, such as text or a number', async () => {
+    it('DEC-17 DEC-26 PAY-6 in a repeated event, the amount can have another form, such as text or a number', async () => {
       const result = paid(0, '30.00');
       const first = await send([result]);
       for (const text of ['"30"', '"030.0"', '30', '30.0', '30.00']) {
@@ -292,7 +292,7 @@ describe('payment: results of payments', () => {
       expect(await facts()).to.have.length(1);
     });
 
-    it('DEC-26 if a request contains repeated and new events, only the new ones are recorded', async () => {
+    it('DEC-26 PAY-6 if a request contains repeated and new events, only the new ones are recorded', async () => {
       const result = paid(0, '30.00');
       const first = await send([result]);
       const both = await send([result, paid(1, '110.00')]);
@@ -300,14 +300,14 @@ describe('payment: results of payments', () => {
       expect((await facts()).map((fact) => fact.amount)).to.deep.equal(['30.00', '110.00']);
     });
 
-    it('DEC-26 the same event id with other content is refused', async () => {
+    it('DEC-26 PAY-6 the same event id with other content is refused', async () => {
       const result = paid(0, '30.00');
       await send([result]);
       await refused(send([{ ...result, amount: '31.00' }]), 409, 'EVENT_CONFLICT');
       await refused(send([{ ...result, orderBillId: orderBills[1] }]), 409, 'EVENT_CONFLICT');
     });
 
-    it('DEC-26 the same event id for another order is refused', async () => {
+    it('DEC-26 PAY-6 the same event id for another order is refused', async () => {
       const result = paid(0, '30.00');
       await send([result]);
       const other = await otherOrder();
@@ -315,7 +315,7 @@ describe('payment: results of payments', () => {
       await refused(send([elsewhere], other.versionId, other.orderId), 409, 'EVENT_CONFLICT');
     });
 
-    it('DEC-26 the same event sent ten times at the same time is one payment', async () => {
+    it('DEC-26 PAY-6 the same event sent ten times at the same time is one payment', async () => {
       const result = paid(0, '30.00');
       const answers = await Promise.all(Array.from({ length: 10 }, () => send([result])));
       expect(answers.map((answer) => answer.status)).to.deep.equal(Array(10).fill(200));
@@ -335,7 +335,7 @@ describe('payment: results of payments', () => {
   describe('reversals', () => {
     beforeEach(arrange);
 
-    it('DEC-13 a reversal is recorded with a negative amount, needs no lock, and makes the bill payable again', async () => {
+    it('DEC-13 DEC-26 a reversal is recorded with a negative amount, needs no lock, and makes the bill payable again', async () => {
       const payment = paid(0, '110.00');
       await send([payment]);
       await world.settle(roofs.partnerOrgId);
@@ -468,7 +468,7 @@ describe('payment: results of payments', () => {
     it('DEC-13 a negative amount is refused', () => refused(send([paid(0, '-1.00')]), 400, 'MALFORMED_BODY'));
     it('DEC-26 the same order bill twice in one request is refused', () =>
       refused(send([paid(0, '1.00'), failed(0)]), 422, 'ORDER_BILL_TWICE'));
-    it('DEC-26 the same event twice in one request is refused', () =>
+    it('DEC-26 PAY-6 the same event twice in one request is refused', () =>
       refused(send([paid(0, '1.00', 'twice'), paid(1, '1.00', 'twice')]), 400, 'MALFORMED_BODY'));
     it('DEC-26 an order bill of another order is refused', () =>
       refused(send([{ ...paid(0, '1.00'), orderBillId: '999999' }]), 409, 'OTHER_ORDER_BILL'));
@@ -485,7 +485,7 @@ describe('payment: results of payments', () => {
     it('PAY-6 an unknown order is refused', () =>
       refused(send([paid(0, '1.00')], submit.versionId, '999999'), 404, 'NO_SUCH_ORDER'));
 
-    it('DEC-13 a version that is not published yet is refused', async () => {
+    it('DEC-13 DEC-26 a version that is not published yet is refused', async () => {
       const other = await makePaidRoofs(world, { stations: 1 });
       const open = await submitAll(world, other);
       await world.step('payment-submit', other.partnerOrgId);
@@ -523,7 +523,7 @@ describe('payment: results of payments', () => {
     });
   });
 
-  it('PAY-5 DEC-13 a payment between build and publish of a revision leaves no lock that is counted twice', async () => {
+  it('PAY-5 DEC-13 PAY-4 a payment between build and publish of a revision leaves no lock that is counted twice', async () => {
     await arrange();
     const again = await submitAll(world, roofs, {
       session: { mode: 'REVISE', paymentOrderId: submit.orderId },

@@ -92,7 +92,7 @@ describe('payment: pre-rent check', () => {
       ['too little pre-rent', TOO_LITTLE, 'FAIL', ['PRE_RENT_FAILED']],
     ];
     for (const [what, amounts, result, reasons] of table) {
-      it(`ACC-16 DIF-6 after the payment flow is enabled: ${what}, ${result}`, async () => {
+      it(`ACC-16 DIF-6 DEC-20 after the payment flow is enabled: ${what}, ${result}`, async () => {
         const options = {
           stations: 1,
           partner: { payment_flow: 'DISABLED' },

@@ -196,7 +196,7 @@ describe('payment: revising an order', () => {
       ['between two batches of its build', 1],
       ['between build and publish', 3],
     ] as const)
-      it(`LCK-3 LCK-29 a revision that becomes invalid ${title} fails, its bills are released, and its selection is cancelled`, async () => {
+      it(`LCK-3 LCK-29 PAY-1 a revision that becomes invalid ${title} fails, its bills are released, and its selection is cancelled`, async () => {
         const submit = await revise({ partnerBillIds: ids([0, 2]) }, 1);
         for (let step = 0; step < steps; step++) await world.step('payment-submit', roofs.partnerOrgId);
         await handOver();

@@ -139,7 +139,7 @@ describe('payment: selecting bills', () => {
     expect((await get(path)).items).to.deep.equal([]);
   });
 
-  it('PAY-9 a submit that left out bills lists them with the reason', async () => {
+  it('PAY-9 PAY-11 a submit that left out bills lists them with the reason', async () => {
     const roofs = await makePaidRoofs(world, { stations: 2 });
     const submit = await submitAll(world, roofs);
     await verify(world, roofs.bills.slice(0, 1), 'UNQUALIFIED');
@@ -151,7 +151,7 @@ describe('payment: selecting bills', () => {
     expect(locks).to.deep.equal({ held: 1, released: 0 });
   });
 
-  it('PAY-1 PAY-9 a revision begins with the bills that its order holds', async () => {
+  it('PAY-1 PAY-9 PAY-11 a revision begins with the bills that its order holds', async () => {
     const roofs = await makePaidRoofs(world, { stations: 3 });
     const first = await submitAll(world, roofs, {
       selection: { partnerBillIds: roofs.bills.slice(0, 2).map((bill) => bill.partnerBillId) },

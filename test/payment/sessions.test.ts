@@ -148,7 +148,7 @@ describe('payment: sessions and their bills', () => {
       expect(body.selection).to.deep.equal({ chosen: 2, amount: '220.00', named: 2, dropped: [] });
     });
 
-    it('DEC-11 months that do not belong to the selection are refused', async () => {
+    it('DEC-11 PAY-1 months that do not belong to the selection are refused', async () => {
       const session = await open({ months: [JANUARY] });
       const { status, body } = await select(session.id, { months: [FEBRUARY] });
       expect([status, body.code]).to.deep.equal([422, 'OTHER_MONTHS']);
@@ -166,7 +166,7 @@ describe('payment: sessions and their bills', () => {
       expect(after.selection.chosen, 'a refused choice leaves the one before').to.equal(5);
     });
 
-    it('DEC-11 unverified, unqualified, failed and unknown bills cannot be selected', async () => {
+    it('DEC-11 DEC-20 unverified, unqualified, failed and unknown bills cannot be selected', async () => {
       const paid = await makePaidRoofs(world, { stations: 4, verified: false });
       await verify(world, paid.bills.slice(1, 2), 'UNQUALIFIED');
       await verify(world, paid.bills.slice(2));
@@ -209,7 +209,7 @@ describe('payment: sessions and their bills', () => {
       ['without a partner bill', `${Snapshots.partnerBillId} = NULL`, 'NO_SNAPSHOT'],
     ];
     for (const [what, change, reason] of rows)
-      it(`DEC-11 a bill ${what} ${reason === null ? 'can' : 'cannot'} be selected, by filter or by id`, async () => {
+      it(`DEC-11 PAY-9 a bill ${what} ${reason === null ? 'can' : 'cannot'} be selected, by filter or by id`, async () => {
         const { partnerBillId } = roofs.bills[0]!;
         const SNAPSHOT = 'fi_resident_income_payment_bill_dimension_snapshot';
         const before = await world.store.one<Record<string, string | null>>(
@@ -265,7 +265,7 @@ describe('payment: sessions and their bills', () => {
       ['ACTIVE', 5],
       ['RELEASED', 6],
     ] as const)
-      it(`DEC-11 a lock that is ${lockStatus} ${chosen === 6 ? 'does not affect the selection' : 'prevents the selection of its bill'}`, async () => {
+      it(`DEC-11 DEC-12 a lock that is ${lockStatus} ${chosen === 6 ? 'does not affect the selection' : 'prevents the selection of its bill'}`, async () => {
         const { platformStationId, partnerBillId } = roofs.bills[0]!;
         await makeBillLock(
           world.store,
@@ -346,7 +346,7 @@ describe('payment: sessions and their bills', () => {
       ]);
     });
 
-    it('PAY-2 a selection that is being submitted, published or cancelled cannot be submitted again', async () => {
+    it('PAY-2 DEC-10 a selection that is being submitted, published or cancelled cannot be submitted again', async () => {
       const paid = await makePaidRoofs(world, { stations: 1 });
       const again = async (sessionId: string) =>
         (await world.plane.ask('POST', `/payment-sessions/${sessionId}/submit`)).body.code;

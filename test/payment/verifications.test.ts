@@ -154,7 +154,7 @@ describe('payment: verification', () => {
       await refused(send(verdictOf(0)), 404, 'NO_SUCH_BILL');
     });
 
-    it('DEC-8 a bill whose difference belongs to an earlier push is refused', async () => {
+    it('DEC-8 DEC-25 a bill whose difference belongs to an earlier push is refused', async () => {
       const push = await acceptPush(world.store, roofs.partnerOrgId, [
         { mapping: roofs.mappings[0]!, bills: [bill(JANUARY)] },
       ]);

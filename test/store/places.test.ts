@@ -165,7 +165,7 @@ describe('store: places of pushed rows', () => {
     ).map((row) => row.pushId);
 
   describe('COV-2 saving a station', () => {
-    it('COV-2 STA-16 only accepted rows that waited for their station, or had failed there, are moved', async () => {
+    it('COV-2 STA-16 DEC-21 only accepted rows that waited for their station, or had failed there, are moved', async () => {
       const bills = new Map<number, string>();
       for (const rowNo of allNumbers) bills.set(rowNo, await makeBill(rowNo));
       await moveCommittedRows(database.store, [all()]);
@@ -176,7 +176,7 @@ describe('store: places of pushed rows', () => {
       ]);
     });
 
-    it('COV-2 STA-11 STA-12 a row whose bill another push or row has written becomes STALE and names that push', async () => {
+    it('COV-2 STA-11 STA-12 DEC-21 DEC-22 a row whose bill another push or row has written becomes STALE and names that push', async () => {
       const byOther = await makeBill(Place.STATION_PENDING, { push_id: otherPushId });
       const byNeighbour = await makeBill(Place.STATION_FAILED, { push_row_no: 99 });
       await moveCommittedRows(database.store, [all()]);
@@ -187,7 +187,7 @@ describe('store: places of pushed rows', () => {
       ]);
     });
 
-    it('COV-2 refused rows, rows outside the range and rows without a bill are not moved', async () => {
+    it('COV-2 DEC-21 refused rows, rows outside the range and rows without a bill are not moved', async () => {
       await makeBill(Place.STATION_PENDING);
       await database.store.change(
         `UPDATE ${PushedRows} SET ${PushedRows.accepted} = 0
@@ -221,7 +221,7 @@ describe('store: places of pushed rows', () => {
       ['of who waits for a snapshot task', (made) => moveSnapshotWaiters(database.store, TASK, made)],
     ];
     for (const [what, run] of forms) {
-      it(`COV-2 a move ${what} only takes rows from the named places, and records where and why they were lost`, async () => {
+      it(`COV-2 DEC-22 a move ${what} only takes rows from the named places, and records where and why they were lost`, async () => {
         await run(move);
         await expectMoved([cancelled(Place.DIFF_PENDING), cancelled(Place.ACCOUNT_FAILED)]);
         expect(await opened()).to.deep.equal([]);
@@ -265,7 +265,7 @@ describe('store: places of pushed rows', () => {
     ]);
   });
 
-  it('COV-2 replaced rows become SUPERSEDED and name the push that has their bill; completed rows do not change', async () => {
+  it('COV-2 DEC-21 DEC-22 replaced rows become SUPERSEDED and name the push that has their bill; completed rows do not change', async () => {
     const rows = allNumbers.map((rowNo) => ({ rowNo, byPushId: String(300 + rowNo) }));
     await markSuperseded(database.store, pushId, rows, ['DIFF_PENDING', 'DIFF_FAILED'], 'inDifference');
     const moved = { place: 'SUPERSEDED', leftAt: funnelStageNumber('inDifference'), reason: null } as const;
@@ -275,7 +275,7 @@ describe('store: places of pushed rows', () => {
     ]);
   });
 
-  it('COV-2 rows whose account was refreshed wait for their snapshot, even if the account had failed before', async () => {
+  it('COV-2 DEC-21 rows whose account was refreshed wait for their snapshot, even if the account had failed before', async () => {
     const rows = allNumbers.map((rowNo) => ({
       rowNo,
       snapshotTaskId: String(400 + rowNo),
@@ -340,7 +340,7 @@ describe('store: places of pushed rows', () => {
       await expectEnded({ place: 'CURRENT', leftAt: null, by: null });
     });
 
-    it('COV-2 SNP-3 a row is NO_SNAPSHOT if its month has no snapshot', async () => {
+    it('COV-2 SNP-3 DEC-22 a row is NO_SNAPSHOT if its month has no snapshot', async () => {
       await giveBills({ snapshot: false });
       await end();
       await expectEnded({ place: 'NO_SNAPSHOT', leftAt: left, by: null });
@@ -351,7 +351,7 @@ describe('store: places of pushed rows', () => {
       ['another row of the push', () => ({ push_row_no: 99 }), () => pushId],
     ] as const) {
       for (const snapshot of [true, false]) {
-        it(`COV-2 a row is SUPERSEDED if ${what} has the bill now, ${snapshot ? 'with' : 'without'} a snapshot`, async () => {
+        it(`COV-2 DEC-22 a row is SUPERSEDED if ${what} has the bill now, ${snapshot ? 'with' : 'without'} a snapshot`, async () => {
           await giveBills({ snapshot, bill: bill() });
           await end();
           await expectEnded({ place: 'SUPERSEDED', leftAt: left, by: by() });

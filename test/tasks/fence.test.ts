@@ -67,7 +67,7 @@ describe('tasks: the fence', () => {
     return turnOf(old);
   };
 
-  it('ENG-9 a worker whose slot was taken over commits nothing, and the rescued task is processed once', async () => {
+  it('ENG-9 LCK-10 a worker whose slot was taken over commits nothing, and the rescued task is processed once', async () => {
     await makeTasks(store, ['first', 'second']);
     const outcome = await overtakenBetweenRounds(async () => {
       await endLease(other, slotOf());
@@ -89,7 +89,7 @@ describe('tasks: the fence', () => {
     expect(old.toy.calls).to.deep.equal([['first']]);
   });
 
-  it('ENG-9 a lease that expires at this moment is lost, even if no other worker has taken the slot', async () => {
+  it('ENG-9 LCK-10 a lease that expires at this moment is lost, even if no other worker has taken the slot', async () => {
     await makeTasks(store, ['first', 'second']);
     const outcome = await overtakenBetweenRounds(() => endLease(other, slotOf(), 'now'));
     expect(outcome).to.equal('FENCED');
@@ -97,7 +97,7 @@ describe('tasks: the fence', () => {
     expect(await readTask(store, 'second')).to.include({ status: TaskStatus.PENDING, crashCount: 0 });
   });
 
-  it('ENG-9 the same process with a later fence counts as another holder', async () => {
+  it('ENG-9 LCK-10 the same process with a later fence counts as another holder', async () => {
     const first = (await takeSlot(old.engine, slotOf()))!.right;
     await endLease(store, slotOf());
     const second = (await takeSlot(old.engine, slotOf()))!.right;
@@ -107,7 +107,7 @@ describe('tasks: the fence', () => {
     expect(await holds({ ...second, slotNo: 2 })).to.equal(false);
   });
 
-  it('ENG-9 a worker that has locked the slot row keeps the slot; others skip it without waiting', async () => {
+  it('ENG-9 LCK-10 a worker that has locked the slot row keeps the slot; others skip it without waiting', async () => {
     await makeTask(store, 'long');
     const atWork = signal();
     const mayEnd = signal();

@@ -105,7 +105,7 @@ describe('tasks: recovery after a crash', () => {
     expect(await effectKeys(store)).to.deep.equal([]);
   });
 
-  it('ENG-11 tasks that were finished, returned or claimed again are not changed by the recovery', async () => {
+  it('ENG-11 LCK-8 tasks that were finished, returned or claimed again are not changed by the recovery', async () => {
     await makeTasks(store, ['finished', 'elsewhere', 'before', 'after', 'stuck']);
     await makeSlots(store, 2).catch(() => undefined);
     await dieInTurn();

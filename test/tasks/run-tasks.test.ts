@@ -49,7 +49,7 @@ describe('tasks: a manual run', () => {
     made.wake.wakeStage = () => {};
   };
 
-  it('ENG-4 codes and business keys are combined, trimmed, without duplicates, and sorted by id', async () => {
+  it('ENG-4 LCK-6 codes and business keys are combined, trimmed, without duplicates, and sorted by id', async () => {
     await makeTasks(store, ['c', 'a', 'b', 'other']);
     const result = await run({ taskCodes: [' b ', 'a', 'a', ''], businessKeys: ['key of c', ' key of a'] });
     expect(result.items.map((item) => [item.taskCode, item.outcome])).to.deep.equal([
@@ -60,7 +60,7 @@ describe('tasks: a manual run', () => {
     expect(result).to.include({ selected: 3, succeeded: 3, failed: 0, skipped: 0, cancelled: 0 });
   });
 
-  it('ENG-4 due time and retry limit are ignored, and the retry count is not reset', async () => {
+  it('ENG-4 LCK-6 due time and retry limit are ignored, and the retry count is not reset', async () => {
     await makeTask(store, 'due tomorrow', { due_in_s: 86_400 });
     await makeTask(store, 'used up', { status: TaskStatus.FAILED, retry_count: 8 });
     await makeTask(store, 'fails again', { status: TaskStatus.FAILED, retry_count: 8 });
@@ -91,7 +91,7 @@ describe('tasks: a manual run', () => {
     ]);
   });
 
-  it('ENG-4 ended tasks, stopped tasks and tasks of an active worker are skipped, each with its reason', async () => {
+  it('ENG-4 LCK-8 LCK-23 LCK-25 ended tasks, stopped tasks and tasks of an active worker are skipped, each with its reason', async () => {
     asleep();
     await makeTask(store, 'succeeded', { status: TaskStatus.SUCCESS });
     await makeTask(store, 'cancelled', { status: TaskStatus.CANCELLED });
@@ -110,7 +110,7 @@ describe('tasks: a manual run', () => {
     expect(await readTask(store, 'at work')).to.include({ manuallyDue: 0, status: TaskStatus.RUNNING });
   });
 
-  it('ENG-4 tasks of a crashed worker are not skipped: the slot is woken, and the task runs', async () => {
+  it('ENG-4 LCK-8 tasks of a crashed worker are not skipped: the slot is woken, and the task runs', async () => {
     await makeTask(store, 'orphan');
     await takeSlot(makeEngine(store, { worker: 'worker-dead' }).engine, slotOf());
     await endLease(store, slotOf());
@@ -121,7 +121,7 @@ describe('tasks: a manual run', () => {
     expect(result.items).to.deep.equal([{ taskCode: 'orphan', outcome: 'SUCCEEDED', reason: null }]);
   });
 
-  it('ENG-4 tasks that have not ended in time are reported as still waiting, not as failed', async () => {
+  it('ENG-4 LCK-25 tasks that have not ended in time are reported as still waiting, not as failed', async () => {
     asleep();
     await makeTask(store, 'slow', { status: TaskStatus.FAILED, retry_count: 8 });
     const result = await run({ taskCodes: ['slow'] }, 50);
@@ -152,7 +152,7 @@ describe('tasks: a manual run', () => {
     expect(await readTask(store, 'waits')).to.include({ status: TaskStatus.SUCCESS, manuallyDue: 0 });
   });
 
-  it('ENG-4 a task that is cancelled during the run is reported as cancelled', async () => {
+  it('ENG-4 LCK-25 a task that is cancelled during the run is reported as cancelled', async () => {
     await makeTask(store, 'a');
     made.toy.script('a', async () => ({ kind: 'cancelled', code: 'X', message: 'superseded' }));
     const result = await run({ taskCodes: ['a'] });
@@ -174,7 +174,7 @@ describe('tasks: a manual run', () => {
     expect(await readTask(store, 'c')).to.include({ status: TaskStatus.PENDING, manuallyDue: 0 });
   });
 
-  it('ENG-4 a stage only runs its own tasks, even if others are named', async () => {
+  it('ENG-4 LCK-6 a stage only runs its own tasks, even if others are named', async () => {
     await makeTask(store, 'of another stage', { stage: 'bill-snapshot' });
     expect(await run({ taskCodes: ['of another stage'] })).to.include({ selected: 0 });
   });
@@ -185,7 +185,7 @@ describe('tasks: a manual run', () => {
     ['keys', { businessKeys: [] }],
     ['blank keys together with codes', { taskCodes: ['a'], businessKeys: ['\t'] }],
   ] as const) {
-    it(`ENG-4 empty selectors are refused, and nothing runs: ${what}`, async () => {
+    it(`ENG-4 LCK-7 empty selectors are refused, and nothing runs: ${what}`, async () => {
       await makeTask(store, 'a');
       const outcome = await run(selectors).catch((error) => error);
       expect(outcome).to.be.instanceOf(Failure).with.property('code', 'BLANK_SELECTOR');
@@ -209,7 +209,7 @@ describe('tasks: a manual run', () => {
   }
 
   for (const asked of [Number.NaN, 1.5, Number.POSITIVE_INFINITY]) {
-    it(`ENG-4 an invalid limit (${asked}) is refused, and nothing runs`, async () => {
+    it(`ENG-4 LCK-7 an invalid limit (${asked}) is refused, and nothing runs`, async () => {
       await makeTask(store, 'a');
       const outcome = await run({ maxTaskCount: asked }).catch((error) => error);
       expect(outcome).to.be.instanceOf(Failure).with.property('code', 'BAD_LIMIT');
