@@ -3,12 +3,13 @@
 import { BillSnapshot } from '../../src/store/entities/difference.ts';
 import { PlatformAccount, PlatformBill } from '../../src/store/entities/income.ts';
 import type { Sql } from '../../src/store/sql.ts';
-import { alias, pick } from '../../src/store/statement.ts';
+import { alias, pick, picked, typed } from '../../src/store/statement.ts';
 import { insertMissing } from './insert-missing.ts';
 
 const account = alias(PlatformAccount, 'account');
 const platformAccounts = alias(PlatformAccount);
 const platformBills = alias(PlatformBill);
+const summed = picked(PlatformBill, 'bills');
 
 export interface PlatformAccountSeed {
   readonly partnerOrgId: string;
@@ -91,7 +92,7 @@ export async function insertPlatformBills(sql: Sql, seeds: readonly PlatformBill
 export async function totalUntouchedAccounts(sql: Sql, partnerOrgIds: readonly string[]): Promise<void> {
   await sql.change(
     `UPDATE ${account}
-       JOIN (SELECT ${platformBills.customerAccountId} customerAccountId, COUNT(*) billCount,
+       JOIN (SELECT ${pick(platformBills, 'customerAccountId')}, COUNT(*) billCount,
                     SUM(${platformBills.rent}) rent, SUM(${platformBills.preRent}) preRent,
                     SUM(${platformBills.freezeAmount}) freeze,
                     SUM(${platformBills.deductionAmount}) deduction,
@@ -99,7 +100,7 @@ export async function totalUntouchedAccounts(sql: Sql, partnerOrgIds: readonly s
                     MAX(${platformBills.billYearMonth}) lastMonth
                FROM ${platformBills} WHERE ${platformBills.partnerOrgId} IN (?)
                 AND ${platformBills.delFlag} = 0
-              GROUP BY ${platformBills.customerAccountId}) bills ON bills.customerAccountId = ${account.id}
+              GROUP BY ${platformBills.customerAccountId}) bills ON ${summed.customerAccountId} = ${account.id}
         SET ${account.billCount} = bills.billCount, ${account.totalRent} = bills.rent,
             ${account.totalPreRent} = bills.preRent, ${account.totalFreeze} = bills.freeze,
             ${account.totalDeduction} = bills.deduction, ${account.firstBillMonth} = bills.firstMonth,
@@ -127,9 +128,9 @@ interface StationOfPartner {
 
 async function platformAccountIds(sql: Sql, partnerOrgIds: readonly string[]): Promise<Map<string, string>> {
   if (partnerOrgIds.length === 0) return new Map();
-  const rows = await sql.many<StationOfPartner & { id: string }>(
-    `SELECT ${pick(platformAccounts, 'id', 'partnerOrgId')},
-            ${platformAccounts.smallStationId} platformStationId
+  const rows = await sql.many(
+    typed`SELECT ${pick(platformAccounts, 'id', 'partnerOrgId')},
+            ${platformAccounts.smallStationId.as('platformStationId')}
        FROM ${platformAccounts} WHERE ${platformAccounts.partnerOrgId} IN (?)
         AND ${platformAccounts.delFlag} = 0`,
     [partnerOrgIds],

@@ -19,7 +19,7 @@ import {
 import { NEW_VERSION } from '../../src/store/payments/payment-orders.ts';
 import { insertSubmitBatches, listBatches } from '../../src/store/payments/submit-batches.ts';
 import type { Sql } from '../../src/store/sql.ts';
-import { alias, columnNames } from '../../src/store/statement.ts';
+import { alias, columnNames, pick, tableName, typed } from '../../src/store/statement.ts';
 import { lockGuards, platformStationGuard } from '../../src/store/tasks/guards.ts';
 import { findTaskByCode, insertTasksIfAbsent } from '../../src/store/tasks/tasks.ts';
 import { stopIfWaiting } from '../../src/store/tasks/waiting-tasks.ts';
@@ -60,7 +60,7 @@ export async function reserveExampleLock(tx: Transaction, seed: BillLockSeed): P
   await lockGuards(tx, [{ key: platformStationGuard(seed.platformStationId) }]);
   const submit = await ensureExampleSubmit(tx, seed);
   await tx.change(
-    `INSERT INTO fi_resident_income_payment_bill_lock
+    `INSERT INTO ${tableName(BillLock)}
        (${columnNames(BillLock, 'lockKey', 'lockStatus', 'platformStationId', 'billYearMonth')},
         ${columnNames(BillLock, 'partnerOrgId', 'paymentOrderId', 'paymentOrderVersionId')},
         ${columnNames(BillLock, 'sessionId', 'submitAttempt', 'dataVersion')})
@@ -88,25 +88,26 @@ interface ExampleSubmit {
 async function ensureExampleSubmit(tx: Transaction, seed: BillLockSeed): Promise<ExampleSubmit> {
   const name = exampleName(seed);
   await tx.change(
-    `INSERT INTO fi_resident_income_payment_order (${columnNames(PaymentOrderTable, 'orderNo', 'partnerOrgId', 'createUserId')})
+    `INSERT INTO ${tableName(PaymentOrderTable)}
+       (${columnNames(PaymentOrderTable, 'orderNo', 'partnerOrgId', 'createUserId')})
      VALUES (?, ?, 'example') ON DUPLICATE KEY UPDATE ${orders.orderNo} = ${orders.orderNo}`,
     [name, seed.partnerOrgId],
   );
   await tx.change(
-    `INSERT INTO selection_session (${NEW_SESSION})
+    `INSERT INTO ${tableName(SelectionSessionTable)} (${NEW_SESSION})
      VALUES (?, 'NEW', 'SUBMITTING', 'example', '[]', ?)
      ON DUPLICATE KEY UPDATE ${sessions.activeScopeKey} = ${sessions.activeScopeKey}`,
     [seed.partnerOrgId, name],
   );
   await tx.change(
-    `INSERT INTO fi_resident_income_payment_order_version (${NEW_VERSION})
+    `INSERT INTO ${tableName(PaymentOrderVersionTable)} (${NEW_VERSION})
      SELECT ${o.id}, ${s.id}, 1, 1, ?, 'BUILDING' FROM ${o} JOIN ${s} ON ${s.activeScopeKey} = ?
       WHERE ${o.orderNo} = ?
      ON DUPLICATE KEY UPDATE ${versions.submitToken} = VALUES(${versions.submitToken})`,
     [name, name, name],
   );
-  const submit = await tx.one<ExampleSubmit>(
-    `SELECT ${v.paymentOrderId} orderId, ${v.id} versionId, ${v.sessionId} sessionId
+  const submit = await tx.one(
+    typed`SELECT ${v.paymentOrderId.as('orderId')}, ${v.id.as('versionId')}, ${pick(v, 'sessionId')}
        FROM ${o} JOIN ${v} ON ${v.paymentOrderId} = ${o.id} AND ${v.targetDataVersion} = 1
       WHERE ${o.orderNo} = ?`,
     [name],

@@ -45,8 +45,7 @@ export function listAccountsOff<Total extends string>(
   const summed = Object.entries({ ...sums, ...months }).map(([name, sum]) => `${sum} ${name}`);
   const off = [
     ...totals.map((name) => `${a[name]} <> COALESCE(t.${name}, 0)`),
-    `NOT (${a.firstBillMonth} <=> t.firstBillMonth)`,
-    `NOT (${a.lastBillMonth} <=> t.lastBillMonth)`,
+    ...(['firstBillMonth', 'lastBillMonth'] as const).map((name) => `NOT (${a[name]} <=> t.${name})`),
   ];
   const shown = totals.map((name) => `${a[name]} ${name}, COALESCE(t.${name}, 0) ${name}OfBills`);
   return reader.many<FoundRow>(

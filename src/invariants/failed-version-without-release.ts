@@ -54,7 +54,7 @@ function listFailedVersionsWithoutRelease(reader: Reader, range: KeyRange): Prom
       WHERE ${where.sql} AND ${v.versionBuildStatus} IN ('BUILD_FAILED', 'CANCELLED')
         AND NOT EXISTS (
               SELECT 1 FROM JSON_TABLE(?, '$[*]' COLUMNS (reason VARCHAR(40) CHARACTER SET utf8mb4 PATH '$')) why
-                JOIN ${t} ON ${t.businessKey} = ${textInSql(wholeReleaseKey, 'v.id', 'why.reason')} COLLATE utf8mb4_bin)
+                JOIN ${t} ON ${t.businessKey} = ${textInSql(wholeReleaseKey, v.id.text, 'why.reason')} COLLATE utf8mb4_bin)
       ORDER BY ${v.id} ${SHOWN}`,
     [...where.values, JSON.stringify(LOCK_RELEASE_REASONS)],
   );

@@ -3,13 +3,15 @@ import { type FoundRow, type Reader, SHOWN, TOTAL } from '../store/invariants/fo
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { walk } from '../store/invariants/walk.ts';
 import { ORDER_BILLS_BY_STATION } from '../store/invariants/walked-keys.ts';
-import { alias, pick } from '../store/statement.ts';
+import { alias, pick, picked } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
 
 const a = alias(DoublePaymentApproval, 'a');
 const b = alias(OrderBill, 'b');
 const f = alias(PaymentFact, 'f');
 const orderBills = alias(OrderBill);
+const paid = picked(OrderBill, 'paid');
+const shared = picked(OrderBill, 'shared');
 
 export const monthPaidTwice: InvariantRule = {
   code: 'MONTH_PAID_TWICE',
@@ -35,11 +37,11 @@ export const monthPaidTwice: InvariantRule = {
  */
 async function listMonthsPaidTwice(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([orderBills.platformStationId], range);
-  const rows = await reader.many<FoundRow & { readonly approved: string | number }>(
-    `SELECT paid.platformStationId targetId, ${TOTAL}, paid.platformStationId,
-            paid.billYearMonth, SUM(paid.approved) >= COUNT(*) - 1 approved,
-            JSON_ARRAYAGG(JSON_OBJECT('partnerOrgId', CAST(paid.partnerOrgId AS CHAR), 'partnerBillId',
-              CAST(paid.partnerBillId AS CHAR), 'amount', CAST(paid.amount AS CHAR), 'approvalId',
+  const rows = await reader.many<FoundRow>(
+    `SELECT ${paid.platformStationId} targetId, ${TOTAL}, ${paid.platformStationId},
+            ${paid.billYearMonth}, SUM(paid.approved) >= COUNT(*) - 1 approved,
+            JSON_ARRAYAGG(JSON_OBJECT('partnerOrgId', CAST(${paid.partnerOrgId} AS CHAR), 'partnerBillId',
+              CAST(${paid.partnerBillId} AS CHAR), 'amount', CAST(paid.amount AS CHAR), 'approvalId',
               CAST(paid.approval_id AS CHAR))) payments
        FROM (SELECT ${pick(b, 'platformStationId', 'billYearMonth', 'partnerOrgId', 'partnerBillId')},
                     SUM(${f.amount}) amount, MAX(${a.id}) approval_id, MAX(${a.id}) IS NOT NULL approved
@@ -48,16 +50,16 @@ async function listMonthsPaidTwice(reader: Reader, range: KeyRange): Promise<Fou
                       WHERE ${where.sql} GROUP BY ${orderBills.platformStationId}, ${orderBills.billYearMonth}
                      HAVING MIN(${orderBills.partnerOrgId}) <> MAX(${orderBills.partnerOrgId})) shared
                STRAIGHT_JOIN ${b} FORCE INDEX (idx_order_bill_station)
-                 ON ${b.platformStationId} = shared.platformStationId
-                AND ${b.billYearMonth} = shared.billYearMonth
+                 ON ${b.platformStationId} = ${shared.platformStationId}
+                AND ${b.billYearMonth} = ${shared.billYearMonth}
                STRAIGHT_JOIN ${f} FORCE INDEX (idx_payment_partner_bill)
                  ON ${f.partnerBillId} = ${b.partnerBillId} AND ${f.orderBillId} = ${b.id}
                LEFT JOIN ${a} ON ${a.liveBillId} = ${b.partnerBillId} AND ${a.status} = 'USED'
               GROUP BY ${b.platformStationId}, ${b.billYearMonth}, ${b.partnerOrgId}, ${b.partnerBillId}
              HAVING SUM(${f.amount}) > 0) paid
-      GROUP BY paid.platformStationId, paid.billYearMonth
-     HAVING COUNT(DISTINCT paid.partnerOrgId) > 1
-      ORDER BY paid.platformStationId, paid.billYearMonth ${SHOWN}`,
+      GROUP BY ${paid.platformStationId}, ${paid.billYearMonth}
+     HAVING COUNT(DISTINCT ${paid.partnerOrgId}) > 1
+      ORDER BY ${paid.platformStationId}, ${paid.billYearMonth} ${SHOWN}`,
     where.values,
   );
   return rows.map((row) => ({ ...row, approved: Number(row.approved) === 1 }));

@@ -5,11 +5,12 @@ import { type FoundRow, type Reader, SHOWN, TOTAL } from '../store/invariants/fo
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { walk } from '../store/invariants/walk.ts';
 import { PAID_BILLS } from '../store/invariants/walked-keys.ts';
-import { alias, pick } from '../store/statement.ts';
+import { alias, pick, picked } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
 
 const b = alias(PartnerBill, 'b');
 const payments = alias(PaymentFact);
+const f = picked(PaymentFact, 'f');
 
 export const overpaid: InvariantRule = {
   code: 'OVERPAID',
@@ -38,9 +39,9 @@ function listOverpaidBills(reader: Reader, range: KeyRange): Promise<FoundRow[]>
   return reader.many<FoundRow>(
     `SELECT ${b.id} targetId, ${TOTAL}, ${pick(b, 'partnerOrgId', 'customerAccountId', 'billYearMonth')},
             ${pick(b, 'pushId')}, f.paid, ${worth} payableInAll, f.paid - ${worth} overpaid
-       FROM (SELECT ${payments.partnerBillId} partnerBillId, SUM(${payments.amount}) paid FROM ${payments}
+       FROM (SELECT ${pick(payments, 'partnerBillId')}, SUM(${payments.amount}) paid FROM ${payments}
               WHERE ${where.sql} GROUP BY ${payments.partnerBillId}) f
-       JOIN ${b} ON ${b.id} = f.partnerBillId
+       JOIN ${b} ON ${b.id} = ${f.partnerBillId}
       WHERE f.paid > ${worth}
       ORDER BY ${b.id} ${SHOWN}`,
     where.values,

@@ -10,7 +10,7 @@ import { walk } from '../store/invariants/walk.ts';
 import { PLACES } from '../store/invariants/walked-keys.ts';
 import { isOpen, isUnfinished } from '../store/invariants/work-under-way.ts';
 import { placesNamed } from '../store/pushes/place-lists.ts';
-import { alias, pick } from '../store/statement.ts';
+import { alias, pick, picked } from '../store/statement.ts';
 import { textInSql } from '../store/text-in-sql.ts';
 import type { InvariantRule } from './rule.ts';
 
@@ -24,6 +24,7 @@ const s = alias(BillSnapshot, 's');
 const sn = alias(Task, 'sn');
 const st = alias(Task, 'st');
 const w = alias(PushedRowPlace, 'w');
+const j = picked(PushedRowPlace, 'j');
 
 export const placeDoesNotFit: InvariantRule = {
   code: 'PLACE_DOES_NOT_FIT',
@@ -148,10 +149,10 @@ function listMisplacedRows(reader: Reader, range: KeyRange): Promise<FoundRow[]>
         AND ${s.billYearMonth} = ${d.shareMonth}
       WHERE ${where.sql}`;
   return reader.many<FoundRow>(
-    `SELECT CONCAT(j.pushId, '/', j.rowNo) targetId, ${TOTAL}, j.fault, j.place, j.leftAt, j.billId,
-            j.diffId, j.accountTaskId, j.snapshotTaskId, j.snapshotGeneration, j.supersededByPushId
+    `SELECT CONCAT(${j.pushId}, '/', ${j.rowNo}) targetId, ${TOTAL}, j.fault, ${j.place}, ${j.leftAt}, ${j.billId},
+            ${j.diffId}, ${j.accountTaskId}, ${j.snapshotTaskId}, ${j.snapshotGeneration}, ${j.supersededByPushId}
        FROM (${judged}) j WHERE j.fault IS NOT NULL
-      ORDER BY j.pushId, j.rowNo ${SHOWN}`,
+      ORDER BY ${j.pushId}, ${j.rowNo} ${SHOWN}`,
     where.values,
   );
 }

@@ -7,11 +7,12 @@ import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { walk } from '../store/invariants/walk.ts';
 import { ORDER_VERSIONS } from '../store/invariants/walked-keys.ts';
 import { isOpen } from '../store/invariants/work-under-way.ts';
-import { alias, pick } from '../store/statement.ts';
+import { alias, pick, picked } from '../store/statement.ts';
 import { textInSql } from '../store/text-in-sql.ts';
 import type { InvariantRule } from './rule.ts';
 
 const t = alias(Task, 't');
+const d = picked(PaymentOrderVersionTable, 'd');
 
 export const submitWithoutTask: InvariantRule = {
   code: 'SUBMIT_WITHOUT_TASK',
@@ -55,18 +56,18 @@ const PHASE_DUE = `CASE ${v.versionBuildStatus} WHEN 'BUILDING' THEN 'BUILD' WHE
  */
 function listSubmitsWithoutTask(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([v.id], range);
-  const due = `SELECT ${v.id}, ${pick(v, 'paymentOrderId', 'sessionId', 'submitAttempt')},
+  const due = `SELECT ${pick(v, 'id', 'paymentOrderId', 'sessionId', 'submitAttempt')},
             ${v.versionBuildStatus} versionStatus, ${PHASE_DUE} phase
        FROM ${v}
       WHERE ${where.sql} AND ${v.versionBuildStatus} IN ('BUILDING', 'BUILT', 'PUBLISHED')`;
   return reader.many<FoundRow>(
-    `SELECT d.id targetId, ${TOTAL}, d.paymentOrderId, d.sessionId, d.submitAttempt,
+    `SELECT ${d.id} targetId, ${TOTAL}, ${d.paymentOrderId}, ${d.sessionId}, ${d.submitAttempt},
             d.versionStatus, d.phase, ${t.taskCode} taskCode, ${t.status} taskStatus
        FROM (${due}) d
-       LEFT JOIN ${t} ON ${t.taskCode} = ${textInSql(submitTaskCode, 'd.id', 'd.phase')} COLLATE utf8mb4_bin
+       LEFT JOIN ${t} ON ${t.taskCode} = ${textInSql(submitTaskCode, d.id.text, 'd.phase')} COLLATE utf8mb4_bin
       WHERE d.phase IS NOT NULL AND NOT COALESCE(${isOpen(t)}, 0)
         AND NOT (d.versionStatus = 'PUBLISHED' AND COALESCE(${t.status}, -1) = ${TaskStatus.FAILED})
-      ORDER BY d.id ${SHOWN}`,
+      ORDER BY ${d.id} ${SHOWN}`,
     where.values,
   );
 }

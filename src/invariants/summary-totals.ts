@@ -3,11 +3,13 @@ import { type FoundRow, type Reader, SHOWN, TOTAL } from '../store/invariants/fo
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { walk } from '../store/invariants/walk.ts';
 import { PROJECT_COMPANIES } from '../store/invariants/walked-keys.ts';
-import { alias, type Column, pick } from '../store/statement.ts';
+import { alias, type Column, pick, picked } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
 
 const differences = alias(IncomeDifference);
 const summaries = alias(ProjectIncomeDifference);
+const t = picked(IncomeDifference, 't');
+const u = picked(IncomeDifference, 'u');
 
 export const summaryTotals: InvariantRule = {
   code: 'SUMMARY_TOTALS',
@@ -54,17 +56,17 @@ function listSummariesOff(reader: Reader, range: KeyRange): Promise<FoundRow[]> 
   const kept = COLUMNS.map((column) => `-${column}`).join(', ');
   const off = COLUMNS.map((column) => `SUM(u.${column}) ${column}`).join(', ');
   return reader.many<FoundRow>(
-    `SELECT CONCAT(t.projectCompanyId, '/', t.shareMonth) targetId, ${TOTAL}, t.projectCompanyId,
-            t.shareMonth billYearMonth, ${COLUMNS.map((column) => `t.${column} ${column}_missing`).join(', ')}
-       FROM (SELECT u.projectCompanyId, u.shareMonth, ${off} FROM (
+    `SELECT CONCAT(${t.projectCompanyId}, '/', ${t.shareMonth}) targetId, ${TOTAL}, ${t.projectCompanyId},
+            ${t.shareMonth} billYearMonth, ${COLUMNS.map((column) => `t.${column} ${column}_missing`).join(', ')}
+       FROM (SELECT ${u.projectCompanyId}, ${u.shareMonth}, ${off} FROM (
                SELECT ${pick(differences, 'projectCompanyId', 'shareMonth')}, ${ledger} FROM ${differences}
                 WHERE ${where.sql} GROUP BY ${differences.projectCompanyId}, ${differences.shareMonth}
                 UNION ALL
                SELECT ${summaries.projectCompanyId}, ${summaries.shareMonth},
                       ${kept} FROM ${summaries} WHERE ${where.sql}) u
-              GROUP BY u.projectCompanyId, u.shareMonth) t
+              GROUP BY ${u.projectCompanyId}, ${u.shareMonth}) t
       WHERE ${COLUMNS.map((column) => `t.${column} <> 0`).join(' OR ')}
-      ORDER BY t.projectCompanyId, t.shareMonth ${SHOWN}`,
+      ORDER BY ${t.projectCompanyId}, ${t.shareMonth} ${SHOWN}`,
     [...where.values, ...where.values],
   );
 }

@@ -1,11 +1,12 @@
 import { StageSlot, Task } from '../store/entities/engine.ts';
 import { type FoundRow, foundOf, type Reader, SHOWN, TOTAL } from '../store/invariants/found.ts';
 import { isOpen } from '../store/invariants/work-under-way.ts';
-import { alias, pick } from '../store/statement.ts';
+import { alias, pick, picked } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
 
 const s = alias(StageSlot, 's');
 const t = alias(Task, 't');
+const u = picked(Task, 'u');
 
 export const taskStuck: InvariantRule = {
   code: 'TASK_STUCK',
@@ -42,15 +43,15 @@ function listStuckTasks(reader: Reader): Promise<FoundRow[]> {
   const stuck = `(${t.claimsWithoutProgress} >= ${CLAIMS_WITHOUT_PROGRESS_MAX}
           OR ${t.busySince} < NOW(3) - INTERVAL ${BUSY_MINUTES_MAX} MINUTE)`;
   return reader.many<FoundRow>(
-    `SELECT u.taskCode targetId, ${TOTAL}, u.stage, u.partnerOrgId, u.status,
-            u.claimsWithoutProgress, u.runningAttempt, u.retryCount,
-            u.crashCount, u.busySince, u.errorCode, u.errorMessage
+    `SELECT ${u.taskCode} targetId, ${TOTAL}, ${u.stage}, ${u.partnerOrgId}, ${u.status},
+            ${u.claimsWithoutProgress}, ${u.runningAttempt}, ${u.retryCount},
+            ${u.crashCount}, ${u.busySince}, ${u.errorCode}, ${u.errorMessage}
        FROM (SELECT ${columns} FROM ${t} FORCE INDEX (idx_task_claim) WHERE ${t.claimable} = 1 AND ${stuck}
              UNION
              SELECT ${columns} FROM ${s}
                JOIN JSON_TABLE(COALESCE(${s.taskIds}, '[]'), '$[*]' COLUMNS (id BIGINT UNSIGNED PATH '$')) held
                JOIN ${t} ON ${t.id} = held.id AND ${isOpen(t)}
               WHERE ${s.holder} IS NOT NULL AND ${stuck}) u
-      ORDER BY u.id ${SHOWN}`,
+      ORDER BY ${u.id} ${SHOWN}`,
   );
 }

@@ -7,6 +7,7 @@ import { Failure } from '../errors.ts';
 import { tlsFaultOf } from '../tls-fault.ts';
 import { isDatabaseUnavailable } from './database-unavailable.ts';
 import { unsuitableProduct } from './row-locks.ts';
+import { AS, typed } from './statement.ts';
 import { Store, type StoreHooks } from './transaction.ts';
 
 export interface OpenOptions {
@@ -109,8 +110,8 @@ export async function migrate(store: Store, options: MigrateOptions = {}): Promi
     throw new Failure('DATABASE_NOT_READY', unsuitable, { retryable: false, reach: 'platform' });
   return store.transaction('migrate', async (tx) => {
     await tx.change(`SET SESSION wait_timeout = ${MIGRATION_SESSION_S}`);
-    const { locked } = await tx.one<{ locked: string | number | null }>(
-      `SELECT GET_LOCK(?, ${MIGRATION_LOCK_WAIT_S}) locked`,
+    const { locked } = await tx.one(
+      typed`SELECT GET_LOCK(?, ${MIGRATION_LOCK_WAIT_S}) ${AS.numericOrNull('locked')}`,
       [MIGRATION_LOCK],
     );
     if (Number(locked) !== 1) {

@@ -4,12 +4,15 @@
  * work could be done twice without anybody noticing.
  */
 import { Failure } from '../errors.ts';
+import { StageControlTable } from './entities/engine.ts';
 import { PROBED_TABLE as LOCKED_TABLE, wrongRowLocks } from './row-locks.ts';
 import type { Sql } from './sql.ts';
+import { alias } from './statement.ts';
 import type { Store } from './transaction.ts';
 
 const PROBE = 'schema-check';
-const PROBED_TABLE = 'stage_control';
+const probed = alias(StageControlTable);
+const PROBED_TABLE = probed.text;
 
 /** @throws Failure `DATABASE_NOT_READY`, whose text names all faults together */
 export async function checkDatabase(store: Store): Promise<void> {
@@ -121,10 +124,14 @@ async function wrongRowCount(store: Store): Promise<string[]> {
   await store
     .transaction('check row count', async (tx) => {
       await tx.change(
-        `INSERT INTO ${PROBED_TABLE} (stage) VALUES (?) ON DUPLICATE KEY UPDATE stage = stage`,
+        `INSERT INTO ${PROBED_TABLE} (${probed.stage}) VALUES (?)
+            ON DUPLICATE KEY UPDATE ${probed.stage} = ${probed.stage}`,
         [PROBE],
       );
-      matched = await tx.change(`UPDATE ${PROBED_TABLE} SET stage = stage WHERE stage = ?`, [PROBE]);
+      matched = await tx.change(
+        `UPDATE ${PROBED_TABLE} SET ${probed.stage} = ${probed.stage} WHERE ${probed.stage} = ?`,
+        [PROBE],
+      );
       throw new Undo();
     })
     .catch((error) => {

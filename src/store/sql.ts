@@ -2,21 +2,28 @@
 import type { EntityManager } from '@mikro-orm/mysql';
 import { RowCountError } from '../errors.ts';
 import { traceStatement } from '../tracing/spans.ts';
-import type { SqlValue, Statement } from './statement.ts';
+import type { SqlText, SqlValue, Statement, WithColumnsOf } from './statement.ts';
 
 export type { SqlValue };
 
-/** The database access that functions in `store/` take: it works the same inside and outside a transaction. */
+type TextFor<Row extends object> = SqlText<Row | NoInfer<WithColumnsOf<Row>>>;
+
+/**
+ * The database access that functions in `store/` take: it works the same inside and outside a transaction.
+ *
+ * A row's type follows from the statement. A type argument may be more exact, as for JSON or an outer join, but a
+ * typed statement must select all its columns.
+ */
 export interface Sql {
   /** Any number of rows. */
   many<Row extends object>(statement: Statement<Row>): Promise<Row[]>;
-  many<Row extends object>(statement: string, values?: readonly SqlValue[]): Promise<Row[]>;
+  many<Row extends object>(statement: TextFor<Row>, values?: readonly SqlValue[]): Promise<Row[]>;
   /** One row or null. @throws RowCountError if there are more */
   maybeOne<Row extends object>(statement: Statement<Row>): Promise<Row | null>;
-  maybeOne<Row extends object>(statement: string, values?: readonly SqlValue[]): Promise<Row | null>;
+  maybeOne<Row extends object>(statement: TextFor<Row>, values?: readonly SqlValue[]): Promise<Row | null>;
   /** Exactly one row. @throws RowCountError */
   one<Row extends object>(statement: Statement<Row>): Promise<Row>;
-  one<Row extends object>(statement: string, values?: readonly SqlValue[]): Promise<Row>;
+  one<Row extends object>(statement: TextFor<Row>, values?: readonly SqlValue[]): Promise<Row>;
   /** The number of rows that an UPDATE or DELETE matched. INSERT … ON DUPLICATE KEY UPDATE counts differently. */
   change(statement: string, values?: readonly SqlValue[]): Promise<number>;
   /** Must change exactly `expected` rows. @throws RowCountError (ENG-10) */
@@ -52,7 +59,7 @@ export class SqlRunner implements Sql {
   }
 
   async many<Row extends object>(
-    statement: string | Statement<Row>,
+    statement: TextFor<Row> | Statement<Row>,
     values: readonly SqlValue[] = [],
   ): Promise<Row[]> {
     if (typeof statement !== 'string') return this.many<Row>(statement.text, statement.values);
@@ -60,7 +67,7 @@ export class SqlRunner implements Sql {
   }
 
   async maybeOne<Row extends object>(
-    statement: string | Statement<Row>,
+    statement: TextFor<Row> | Statement<Row>,
     values: readonly SqlValue[] = [],
   ): Promise<Row | null> {
     if (typeof statement !== 'string') return this.maybeOne<Row>(statement.text, statement.values);
@@ -70,7 +77,7 @@ export class SqlRunner implements Sql {
   }
 
   async one<Row extends object>(
-    statement: string | Statement<Row>,
+    statement: TextFor<Row> | Statement<Row>,
     values: readonly SqlValue[] = [],
   ): Promise<Row> {
     if (typeof statement !== 'string') return this.one<Row>(statement.text, statement.values);

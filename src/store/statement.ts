@@ -5,6 +5,9 @@
  *     await store.many(sql`SELECT ${pick(o, 'id', 'amount')} FROM ${o} WHERE ${o.paymentOrderId} = ${orderId}`);
  */
 
+/** Names in rows that SQL accepts only in quotes. */
+const RESERVED_WORDS = new Set(['after', 'before', 'trigger']);
+
 export type SqlValue = string | number | bigint | boolean | null | Date | readonly SqlValue[];
 
 export interface Statement<Row extends object = object> {
@@ -13,6 +16,15 @@ export interface Statement<Row extends object = object> {
   /** The row's type. Exists for the compiler only, never at run time. */
   readonly '~row'?: Row;
 }
+
+/** The text of a statement whose values are passed separately, with the type of its row. See `typed`. */
+export type SqlText<Row extends object> = string & Pick<Statement<Row>, '~row'>;
+
+/** The row that a statement, or a part of its select list, returns. */
+export type RowOf<Selecting extends Pick<Statement, '~row'>> = NonNullable<Selecting['~row']>;
+
+/** Any row that has all columns of `Row`. */
+export type WithColumnsOf<Row> = { readonly [Name in keyof Row]: unknown };
 
 /** The part of a MikroORM entity definition that is used here. */
 export interface Table<Entity> {
@@ -47,6 +59,11 @@ export function alias<Entity>(table: Table<Entity>, name?: string): Alias<Entity
   return { ...Object.fromEntries(columns), text, values: [], toString: () => text };
 }
 
+/** For INSERT, where the table has no alias. */
+export function tableName(table: Table<unknown>): Statement {
+  return verbatim(table.meta.tableName);
+}
+
 /** For INSERT, where columns have no alias: `payment_order_id, session_id` */
 export function columnNames<Entity>(
   table: Table<Entity>,
@@ -65,19 +82,52 @@ export function outerAlias<Entity>(
 
 type ValueOf<Part> = Part extends Column<infer Value> ? Value : never;
 
-/** `o.order_no orderNo, …` It can also be used in plain, untyped text. */
+/** The row of `pick(source, …names)`. */
+export type Picked<Source, Name extends keyof Source> = { readonly [Key in Name]: ValueOf<Source[Key]> };
+
+/** `o.order_no orderNo, …` */
 export function pick<Source extends object, Name extends Exclude<keyof Source, keyof Statement> & string>(
   source: Source,
   ...names: readonly Name[]
-): Statement<{ readonly [Key in Name]: ValueOf<Source[Key]> }> {
+): Statement<Picked<Source, Name>> {
   const columns = names.map((name) => (source[name] as Column<unknown>).as(name).text);
   return row(verbatim(columns.join(', ')));
 }
 
+/**
+ * The names that `pick` gives to a table's columns. An outer query reads a subquery by them (`j.orderNo`), and so do
+ * ORDER BY and HAVING (`orderNo`).
+ */
+export function picked<Entity>(table: Table<Entity>, subquery?: string): ColumnsOf<Entity> {
+  const prefix = subquery === undefined ? '' : `${subquery}.`;
+  const columns = Object.keys(table.meta.properties).map((name) => [name, column(`${prefix}${name}`)]);
+  return Object.fromEntries(columns);
+}
+
+function naming<Value>() {
+  return <Name extends string>(name: Name) => row<{ readonly [Key in Name]: Value }>(verbatim(name));
+}
+
+/** Gives an expression its name and type in the row: `SUM(${o.amount}) ${AS.text('total')}` */
+export const AS = {
+  /** The driver also returns ids, decimals, counts and times as text. */
+  text: naming<string>(),
+  textOrNull: naming<string | null>(),
+  number: naming<number>(),
+  numberOrNull: naming<number | null>(),
+  /** A number that may arrive as text, such as the result of a comparison. */
+  numeric: naming<string | number>(),
+  numericOrNull: naming<string | number | null>(),
+  /** The reader of the row declares the type. */
+  unknown: naming<unknown>(),
+};
+
 type Part = SqlValue | Statement;
 /** The row type that all columns in a statement form together. */
-type RowOf<Parts extends readonly unknown[]> = {
-  [Index in keyof Parts]: Parts[Index] extends Statement<infer Row> ? (row: Row) => void : never;
+type RowOfParts<Parts extends readonly unknown[]> = {
+  [Index in keyof Parts]: '~row' extends keyof Parts[Index]
+    ? (row: NonNullable<Parts[Index][keyof Parts[Index] & '~row']>) => void
+    : never;
 }[number] extends (row: infer All extends object) => void
   ? All
   : object;
@@ -85,7 +135,7 @@ type RowOf<Parts extends readonly unknown[]> = {
 export function sql<const Parts extends readonly Part[]>(
   texts: TemplateStringsArray,
   ...parts: Parts
-): Statement<RowOf<Parts>> {
+): Statement<RowOfParts<Parts>> {
   let text = texts[0]!;
   const values: SqlValue[] = [];
   for (const [index, part] of parts.entries()) {
@@ -101,13 +151,29 @@ export function sql<const Parts extends readonly Part[]>(
   return { text, values };
 }
 
-/** Sets the row type of expressions, which the compiler cannot know: `` row<{ total: string }>(sql`SUM(…) total`) `` */
+/**
+ * Gives the same text as a template without a tag, and keeps the type of its row. Unlike in `sql`, every part becomes
+ * text: write `?` for a value. For statements that are put together once and sent many times.
+ */
+export function typed<const Parts extends readonly (Statement | string | number)[]>(
+  texts: TemplateStringsArray,
+  ...parts: Parts
+): SqlText<RowOfParts<Parts>> {
+  return String.raw({ raw: texts }, ...parts);
+}
+
+/** Declares more exact types than the columns have, as for JSON. The statement must select every column of `Row`. */
+export function narrowed<Row extends object>(statement: Statement<WithColumnsOf<Row>>): Statement<Row> {
+  return row(statement);
+}
+
+/** Sets the row type without any check. Prefer `AS` and `narrowed`. */
 export function row<Row extends object>(statement: Statement): Statement<Row> {
   return statement as Statement<Row>;
 }
 
 /** Puts a number or name into the text itself, such as a LIMIT. Never use it for input from outside. */
-export function verbatim(text: string | number): Statement {
+export function verbatim<Row extends object = object>(text: SqlText<Row> | number): Statement<NoInfer<Row>> {
   const statement = { text: String(text), values: [], toString: () => statement.text };
   return statement;
 }
@@ -138,7 +204,11 @@ export function matches<Source extends object>(
 }
 
 function column(text: string): Column<unknown> {
-  return { text, values: [], as: (name) => ({ text: `${text} ${name}`, values: [] }), toString: () => text };
+  return { text, values: [], as: (name) => row(verbatim(`${text} ${quoted(name)}`)), toString: () => text };
+}
+
+function quoted(name: string): string {
+  return RESERVED_WORDS.has(name) ? `\`${name}\`` : name;
 }
 
 function columnName({ meta }: Table<unknown>, property: string): string {

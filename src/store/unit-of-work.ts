@@ -64,7 +64,10 @@ export function lockingSelect(
 ): Statement<{ lockedTime: string }> {
   const given = typeof key === 'string' ? { [meta.primaryKeys[0]!]: key } : key;
   const conditions = Object.keys(given).map((name) => `${columnOf(meta, name)} = ?`);
-  const order = firstBy === undefined ? '' : ` ORDER BY ${columnOf(meta, firstBy)}, id LIMIT 1`;
+  const order =
+    firstBy === undefined
+      ? ''
+      : ` ORDER BY ${columnOf(meta, firstBy)}, ${columnOf(meta, meta.primaryKeys[0]!)} LIMIT 1`;
   return {
     text: `${selectOf(meta)} WHERE ${conditions.join(' AND ')}${order} FOR UPDATE`,
     values: Object.values(given) as SqlValue[],

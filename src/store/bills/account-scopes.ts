@@ -3,7 +3,7 @@ import { IncomeDifference } from '../entities/difference.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount } from '../entities/income.ts';
 import { AccountOutcome } from '../entities/push.ts';
 import type { Sql } from '../sql.ts';
-import { alias, columnNames, pick } from '../statement.ts';
+import { alias, columnNames, type Picked, pick, tableName, typed } from '../statement.ts';
 
 const b = alias(PartnerBill, 'b');
 const d = alias(IncomeDifference, 'd');
@@ -11,34 +11,39 @@ const partnerAccounts = alias(PartnerAccount);
 const platformAccounts = alias(PlatformAccount);
 
 /** A difference used in the refresh of an account, with the current amounts of its partner bill. */
-export interface ScopeFact {
+export interface ScopeFact
+  extends Picked<
+    typeof d,
+    | 'partnerOrgId'
+    | 'stationId'
+    | 'shareMonth'
+    | 'acceptNo'
+    | 'partnerBillId'
+    | 'platformBillId'
+    | 'partnerAccountId'
+    | 'platformAccountId'
+    | 'preRentCheckResult'
+  > {
   readonly diffId: string;
-  readonly partnerOrgId: string;
-  readonly stationId: string;
-  readonly shareMonth: string;
-  readonly acceptNo: string;
-  readonly partnerBillId: string | null;
-  readonly platformBillId: string | null;
-  readonly partnerAccountId: string | null;
-  readonly platformAccountId: string | null;
   readonly rent: string | null;
   readonly deduction: string | null;
   readonly freeze: string | null;
   readonly partnerQueryStatus: string | null;
   readonly billPushId: string | null;
-  readonly preRentCheckResult: string | null;
 }
 
-const SCOPE_FACTS = `SELECT ${d.id} diffId, ${pick(d, 'partnerOrgId', 'stationId', 'shareMonth', 'acceptNo')},
+const SCOPE_FACTS = typed`SELECT ${d.id.as('diffId')},
+    ${pick(d, 'partnerOrgId', 'stationId', 'shareMonth', 'acceptNo')},
     ${pick(d, 'partnerBillId', 'platformBillId', 'partnerAccountId', 'platformAccountId')},
-    ${pick(b, 'rent')}, ${b.deductionAmount} deduction, ${b.freezeAmount} freeze, ${pick(b, 'partnerQueryStatus')},
-    ${b.pushId} billPushId, ${pick(d, 'preRentCheckResult')}
+    ${pick(b, 'rent')}, ${b.deductionAmount.as('deduction')}, ${b.freezeAmount.as('freeze')},
+    ${pick(b, 'partnerQueryStatus')},
+    ${b.pushId.as('billPushId')}, ${pick(d, 'preRentCheckResult')}
   FROM ${d}
   LEFT JOIN ${b} ON ${b.id} = ${d.partnerBillId}`;
-const NAMED_FACTS = `${SCOPE_FACTS}
+const NAMED_FACTS = typed`${SCOPE_FACTS}
   WHERE ${d.id} IN (?) AND ${d.stationId} IN (?) AND ${d.partnerOrgId} = ?
   ORDER BY ${d.shareMonth}, ${d.id}`;
-const FACTS_UP_TO = `${SCOPE_FACTS}
+const FACTS_UP_TO = typed`${SCOPE_FACTS}
   WHERE ${d.partnerOrgId} = ? AND ${d.stationId} IN (?) AND ${d.shareMonth} <= ?
   ORDER BY ${d.shareMonth}, ${d.id}`;
 
@@ -68,9 +73,9 @@ export async function listFactsUpTo(
 }
 
 const EXISTING_ACCOUNTS = {
-  PLATFORM: `SELECT ${platformAccounts.id} id FROM ${platformAccounts}
+  PLATFORM: typed`SELECT ${pick(platformAccounts, 'id')} FROM ${platformAccounts}
     WHERE ${platformAccounts.id} IN (?) AND ${platformAccounts.delFlag} = 0`,
-  PARTNER: `SELECT ${partnerAccounts.id} id FROM ${partnerAccounts}
+  PARTNER: typed`SELECT ${pick(partnerAccounts, 'id')} FROM ${partnerAccounts}
     WHERE ${partnerAccounts.id} IN (?) AND ${partnerAccounts.delFlag} = 0`,
 };
 
@@ -81,7 +86,7 @@ export async function listExistingAccounts(
   ids: readonly string[],
 ): Promise<Set<string>> {
   if (ids.length === 0) return new Set();
-  const rows = await sql.many<{ id: string }>(EXISTING_ACCOUNTS[side], [ids]);
+  const rows = await sql.many(EXISTING_ACCOUNTS[side], [ids]);
   return new Set(rows.map((row) => row.id));
 }
 
@@ -95,7 +100,7 @@ export interface AccountOutcomeRow {
   readonly errorMessage: string | null;
 }
 
-const INSERT_OUTCOMES = `INSERT INTO account_refresh_outcome
+const INSERT_OUTCOMES = `INSERT INTO ${tableName(AccountOutcome)}
   (${columnNames(AccountOutcome, 'taskId', 'platformStationId', 'runningAttempt', 'outcome', 'scopeCount')},
    ${columnNames(AccountOutcome, 'errorCode', 'errorMessage')})`;
 

@@ -11,7 +11,7 @@ import { DiffHandover, Push, PushedRow, PushedRowPlace } from '../entities/push.
 import { ROW_VERSION } from '../pushes/station-units.ts';
 import { inRanges, type RowRange } from '../row-ranges.ts';
 import type { Sql } from '../sql.ts';
-import { alias, columnNames, pick } from '../statement.ts';
+import { AS, alias, columnNames, pick, type RowOf, tableName, typed } from '../statement.ts';
 
 const h = alias(DiffHandover);
 const p = alias(Push, 'p');
@@ -20,19 +20,9 @@ const r = alias(PushedRow, 'r');
 const tasks = alias(Task);
 const w = alias(PushedRowPlace, 'w');
 
-export interface Handover {
-  readonly stationTaskId: string;
-  readonly partnerOrgId: string;
-  readonly pushId: string;
-  readonly partnerStationNo: string;
-  readonly platformStationId: string | null;
-  readonly firstRowNo: number;
-  readonly lastRowNo: number;
-  readonly billCount: number;
-  readonly batchDeduction: string | null;
-}
+export type Handover = RowOf<typeof LOCK_OF_TASKS>;
 
-const INSERT = `INSERT INTO income_diff_handover
+const INSERT = `INSERT INTO ${tableName(DiffHandover)}
   (${columnNames(DiffHandover, 'stationTaskId', 'partnerOrgId', 'pushId', 'partnerStationNo')},
    ${columnNames(DiffHandover, 'platformStationId', 'firstRowNo', 'lastRowNo', 'billCount', 'batchDeduction')})`;
 
@@ -56,12 +46,12 @@ export async function insertHandovers(sql: Sql, handovers: readonly Handover[]):
   );
 }
 
-const PUSHES_TO_SEGMENT = `SELECT DISTINCT ${pick(h, 'pushId')} FROM ${h} FORCE INDEX (idx_handover_open)
+const PUSHES_TO_SEGMENT = typed`SELECT DISTINCT ${pick(h, 'pushId')} FROM ${h} FORCE INDEX (idx_handover_open)
   WHERE ${h.partnerOrgId} = ? AND ${h.messageTaskId} = 0 ORDER BY ${h.pushId}`;
 
 /** The partner's pushes with hand-overs that are in no message yet, oldest first. */
 export async function listPushesToSegment(sql: Sql, partnerOrgId: string): Promise<string[]> {
-  const rows = await sql.many<{ pushId: string }>(PUSHES_TO_SEGMENT, [partnerOrgId]);
+  const rows = await sql.many(PUSHES_TO_SEGMENT, [partnerOrgId]);
   return rows.map((row) => row.pushId);
 }
 
@@ -76,21 +66,21 @@ export async function isAnyStationInFirstAttempt(sql: Sql, pushId: string): Prom
   return row !== null;
 }
 
-const HANDOVER = `${pick(h, 'stationTaskId', 'partnerOrgId', 'pushId', 'partnerStationNo', 'platformStationId')},
+const HANDOVER = typed`${pick(h, 'stationTaskId', 'partnerOrgId', 'pushId', 'partnerStationNo', 'platformStationId')},
     ${pick(h, 'firstRowNo', 'lastRowNo', 'billCount', 'batchDeduction')}`;
-const LOCK_OF_TASKS = `SELECT ${HANDOVER} FROM ${h} FORCE INDEX (PRIMARY)
+const LOCK_OF_TASKS = typed`SELECT ${HANDOVER} FROM ${h} FORCE INDEX (PRIMARY)
   WHERE ${h.stationTaskId} IN (?) AND ${h.messageTaskId} = 0 ORDER BY ${h.stationTaskId} FOR UPDATE`;
 
 /** Locks the open hand-overs of these stations' tasks, in the order of the tasks. */
 export async function lockHandoversOf(sql: Sql, stationTaskIds: readonly string[]): Promise<Handover[]> {
-  return sql.many<Handover>(LOCK_OF_TASKS, [stationTaskIds]);
+  return sql.many(LOCK_OF_TASKS, [stationTaskIds]);
 }
 
 /** `waitedMs` is never negative: a hand-over dated by a clock that was ahead does not wait longer than others. */
 export type OpenHandover = Handover & { readonly waitedMs: number };
 
-const OPEN = `SELECT ${HANDOVER},
-    CAST(ABS(TIMESTAMPDIFF(MICROSECOND, ${h.createTime}, NOW(3))) / 1000 AS DOUBLE) waitedMs
+const OPEN = typed`SELECT ${HANDOVER},
+    CAST(ABS(TIMESTAMPDIFF(MICROSECOND, ${h.createTime}, NOW(3))) / 1000 AS DOUBLE) ${AS.number('waitedMs')}
   FROM ${h} FORCE INDEX (idx_handover_open)
   WHERE ${h.partnerOrgId} = ? AND ${h.messageTaskId} = 0 AND ${h.pushId} = ?
   ORDER BY ${h.stationTaskId}`;
@@ -100,7 +90,7 @@ export async function lockOpenHandovers(
   sql: Sql,
   where: { partnerOrgId: string; pushId: string; limit: number },
 ): Promise<OpenHandover[]> {
-  return sql.many<OpenHandover>(`${OPEN} LIMIT ${where.limit} FOR UPDATE SKIP LOCKED`, [
+  return sql.many(typed`${OPEN} LIMIT ${where.limit} FOR UPDATE SKIP LOCKED`, [
     where.partnerOrgId,
     where.pushId,
   ]);
@@ -121,7 +111,7 @@ export async function assignToMessage(
   ]);
 }
 
-const RANGES_OF_MESSAGE = `SELECT ${pick(h, 'pushId', 'firstRowNo', 'lastRowNo')} FROM ${h}
+const RANGES_OF_MESSAGE = typed`SELECT ${pick(h, 'pushId', 'firstRowNo', 'lastRowNo')} FROM ${h}
   WHERE ${h.partnerOrgId} = ? AND ${h.messageTaskId} = ?`;
 
 /** The pushed rows of a message's stations. For messages whose own data does not list them. */
@@ -129,7 +119,7 @@ export async function listRangesOfMessage(
   sql: Sql,
   message: { readonly id: string; readonly partnerOrgId: string },
 ): Promise<RowRange[]> {
-  return sql.many<RowRange>(RANGES_OF_MESSAGE, [message.partnerOrgId, message.id]);
+  return sql.many(RANGES_OF_MESSAGE, [message.partnerOrgId, message.id]);
 }
 
 /** A handed-over bill, with its order number at the time of the hand-over. */
@@ -140,7 +130,7 @@ export interface HandedOverBill {
   readonly dataVersion: string;
 }
 
-const HANDED_BILLS = `SELECT ${pick(w, 'rowNo', 'billId')}, ${ROW_VERSION} dataVersion
+const HANDED_BILLS = typed`SELECT ${pick(w, 'rowNo', 'billId')}, ${ROW_VERSION} ${AS.text('dataVersion')}
   FROM ${w}
   JOIN ${r} ON ${r.pushId} = ${w.pushId} AND ${r.rowNo} = ${w.rowNo}
   JOIN ${p} ON ${p.pushId} = ${w.pushId}
@@ -150,7 +140,7 @@ const HANDED_BILLS = `SELECT ${pick(w, 'rowNo', 'billId')}, ${ROW_VERSION} dataV
 export async function listHandedBills(sql: Sql, handovers: readonly Handover[]): Promise<HandedOverBill[]> {
   const where = inRanges(w, handovers);
   const rows = await sql.many<Omit<HandedOverBill, 'stationTaskId'>>(
-    `${HANDED_BILLS}
+    typed`${HANDED_BILLS}
       WHERE ${where.condition} AND ${w.place} = ${Place.DIFF_PENDING}
       ORDER BY ${w.pushId}, ${w.rowNo}`,
     where.values,

@@ -2,7 +2,7 @@
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
 import { PartnerTable } from '../entities/partner.ts';
 import type { Sql } from '../sql.ts';
-import { alias, pick } from '../statement.ts';
+import { AS, alias, type Picked, pick, type RowOf, typed } from '../statement.ts';
 
 const a = alias(PartnerAccount, 'a');
 const b = alias(PartnerBill, 'b');
@@ -12,46 +12,44 @@ const partnerAccounts = alias(PartnerAccount);
 const platformAccounts = alias(PlatformAccount);
 const platformBills = alias(PlatformBill);
 
-export interface PartnerTerms {
-  readonly partnerOrgId: string;
+export interface PartnerTerms extends Picked<typeof partners, 'partnerOrgId' | 'tolerance'> {
   /** Null: not known. This must never be treated as DISABLED (DIF-6). */
   readonly paymentFlow: 'ENABLED' | 'DISABLED' | null;
-  readonly tolerance: string;
 }
 
-const PARTNER_TERMS = `SELECT ${pick(partners, 'partnerOrgId', 'paymentFlow', 'tolerance')} FROM ${partners}
+const PARTNER_TERMS = typed`SELECT ${pick(partners, 'partnerOrgId', 'paymentFlow', 'tolerance')} FROM ${partners}
   WHERE ${partners.partnerOrgId} = ?`;
 
 export async function findPartnerTerms(sql: Sql, partnerOrgId: string): Promise<PartnerTerms | null> {
-  return sql.maybeOne<PartnerTerms>(PARTNER_TERMS, [partnerOrgId]);
+  return sql.maybeOne(PARTNER_TERMS, [partnerOrgId]);
 }
 
-export interface PartnerBillSide {
+export interface PartnerBillSide
+  extends Picked<
+    typeof b,
+    'billYearMonth' | 'rent' | 'partnerQueryStatus' | 'pushId' | 'acceptNo' | 'dataVersion'
+  > {
   readonly billId: string;
   /** Null if the account is missing; then the comparison fails (DIF-5). */
   readonly accountId: string | null;
-  readonly billYearMonth: string;
   readonly settlement: string;
-  readonly rent: string;
   readonly preRent: string;
   readonly freeze: string;
   readonly deduction: string;
-  readonly partnerQueryStatus: string | null;
-  readonly pushId: string;
-  readonly acceptNo: string;
-  readonly dataVersion: string;
 }
 
 /** The current amounts. A missing amount counts as 0 (DEC-6). */
-const PARTNER_BILL_SIDE = `${b.id} billId, ${a.id} accountId, ${pick(b, 'billYearMonth')},
-    COALESCE(${b.settlementAmount}, 0.00) settlement, ${pick(b, 'rent')}, COALESCE(${b.preRent}, 0.00) preRent,
-    COALESCE(${b.freezeAmount}, 0.00) freeze, COALESCE(${b.deductionAmount}, 0.00) deduction,
+const PARTNER_BILL_SIDE = typed`${b.id.as('billId')}, ${a.id.as('accountId')}, ${pick(b, 'billYearMonth')},
+    COALESCE(${b.settlementAmount}, 0.00) ${AS.text('settlement')}, ${pick(b, 'rent')},
+    COALESCE(${b.preRent}, 0.00) ${AS.text('preRent')},
+    COALESCE(${b.freezeAmount}, 0.00) ${AS.text('freeze')},
+    COALESCE(${b.deductionAmount}, 0.00) ${AS.text('deduction')},
     ${pick(b, 'partnerQueryStatus', 'pushId', 'acceptNo', 'dataVersion')}`;
-const PARTNER_BILLS = `SELECT ${PARTNER_BILL_SIDE}
+const PARTNER_BILLS = typed`SELECT ${PARTNER_BILL_SIDE}
   FROM ${b}
   LEFT JOIN ${a} ON ${a.id} = ${b.customerAccountId} AND ${a.delFlag} = 0
   WHERE ${b.id} IN (?)`;
-const PARTNER_BILLS_OF_MONTHS = `SELECT ${PARTNER_BILL_SIDE}, ${pick(owner, 'partnerStationNo')}
+const PARTNER_BILLS_OF_MONTHS = typed`SELECT ${PARTNER_BILL_SIDE}, ${pick(owner, 'partnerStationNo')}
   FROM ${owner}
   JOIN ${b} ON ${b.customerAccountId} = ${owner.id} AND ${b.delFlag} = 0
   LEFT JOIN ${a} ON ${a.id} = ${owner.id} AND ${a.delFlag} = 0
@@ -72,7 +70,7 @@ export async function listPartnerBillSidesOfMonths(
   return sql.many(PARTNER_BILLS_OF_MONTHS, [partnerOrgId, partnerStationNos, months]);
 }
 
-const PARTNER_ACCOUNT_IDS = `SELECT ${pick(partnerAccounts, 'id', 'partnerStationNo')} FROM ${partnerAccounts}
+const PARTNER_ACCOUNT_IDS = typed`SELECT ${pick(partnerAccounts, 'id', 'partnerStationNo')} FROM ${partnerAccounts}
   WHERE ${partnerAccounts.partnerOrgId} = ? AND ${partnerAccounts.partnerStationNo} IN (?)
     AND ${partnerAccounts.delFlag} = 0`;
 
@@ -83,19 +81,14 @@ export async function listPartnerAccountIds(
   partnerStationNos: readonly string[],
 ): Promise<Map<string, string>> {
   if (partnerStationNos.length === 0) return new Map();
-  const rows = await sql.many<{ id: string; partnerStationNo: string }>(PARTNER_ACCOUNT_IDS, [
-    partnerOrgId,
-    partnerStationNos,
-  ]);
+  const rows = await sql.many(PARTNER_ACCOUNT_IDS, [partnerOrgId, partnerStationNos]);
   return new Map(rows.map((row) => [row.partnerStationNo, row.id]));
 }
 
-export interface PlatformAccountId {
-  readonly accountId: string;
-  readonly platformStationId: string;
-}
+export type PlatformAccountId = RowOf<typeof PLATFORM_ACCOUNTS>;
 
-const PLATFORM_ACCOUNTS = `SELECT ${platformAccounts.id} accountId, ${platformAccounts.smallStationId} platformStationId
+const PLATFORM_ACCOUNTS = typed`SELECT ${platformAccounts.id.as('accountId')},
+    ${platformAccounts.smallStationId.as('platformStationId')}
   FROM ${platformAccounts}
   WHERE ${platformAccounts.partnerOrgId} = ? AND ${platformAccounts.smallStationId} IN (?)
     AND ${platformAccounts.delFlag} = 0 ORDER BY ${platformAccounts.id}`;
@@ -107,26 +100,18 @@ export async function listPlatformAccounts(
   platformStationIds: readonly string[],
 ): Promise<PlatformAccountId[]> {
   if (platformStationIds.length === 0) return [];
-  return sql.many<PlatformAccountId>(PLATFORM_ACCOUNTS, [partnerOrgId, platformStationIds]);
+  return sql.many(PLATFORM_ACCOUNTS, [partnerOrgId, platformStationIds]);
 }
 
-export interface PlatformBillSide {
-  readonly billId: string;
-  readonly accountId: string;
-  readonly platformStationId: string;
-  readonly billYearMonth: string;
-  readonly settlement: string;
-  readonly rent: string;
-  readonly preRent: string;
-  readonly freeze: string;
-  readonly deduction: string;
-}
+export type PlatformBillSide = RowOf<typeof PLATFORM_BILLS>;
 
-const PLATFORM_BILLS = `SELECT ${platformBills.id} billId, ${platformBills.customerAccountId} accountId,
-    ${platformBills.smallStationId} platformStationId, ${pick(platformBills, 'billYearMonth')},
-    COALESCE(${platformBills.settlementAmount}, 0.00) settlement, ${pick(platformBills, 'rent')},
-    COALESCE(${platformBills.preRent}, 0.00) preRent, COALESCE(${platformBills.freezeAmount}, 0.00) freeze,
-    COALESCE(${platformBills.deductionAmount}, 0.00) deduction
+const PLATFORM_BILLS = typed`SELECT ${platformBills.id.as('billId')},
+    ${platformBills.customerAccountId.as('accountId')},
+    ${platformBills.smallStationId.as('platformStationId')}, ${pick(platformBills, 'billYearMonth')},
+    COALESCE(${platformBills.settlementAmount}, 0.00) ${AS.text('settlement')}, ${pick(platformBills, 'rent')},
+    COALESCE(${platformBills.preRent}, 0.00) ${AS.text('preRent')},
+    COALESCE(${platformBills.freezeAmount}, 0.00) ${AS.text('freeze')},
+    COALESCE(${platformBills.deductionAmount}, 0.00) ${AS.text('deduction')}
   FROM ${platformBills}
   WHERE ${platformBills.customerAccountId} IN (?) AND ${platformBills.billYearMonth} IN (?)
     AND ${platformBills.delFlag} = 0`;
@@ -137,5 +122,5 @@ export async function listPlatformBillSides(
   months: readonly string[],
 ): Promise<PlatformBillSide[]> {
   if (accountIds.length === 0 || months.length === 0) return [];
-  return sql.many<PlatformBillSide>(PLATFORM_BILLS, [accountIds, months]);
+  return sql.many(PLATFORM_BILLS, [accountIds, months]);
 }

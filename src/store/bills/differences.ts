@@ -2,7 +2,7 @@
 import type { DifferenceStatus, SideAmounts } from '../../domain/difference.ts';
 import { IncomeDifference, ProjectIncomeDifference } from '../entities/difference.ts';
 import type { Sql, SqlValue } from '../sql.ts';
-import { alias, pick } from '../statement.ts';
+import { alias, type Picked, pick, tableName, typed } from '../statement.ts';
 
 const d = alias(IncomeDifference);
 const summary = alias(ProjectIncomeDifference);
@@ -85,7 +85,7 @@ const CLEAR_OLD_CHECK = [d.preRentCheckResult, d.preRentCheckReason].map(
   (column) => `${column} = IF(${d.acceptNo} = VALUES(${d.acceptNo}), ${column}, NULL)`,
 );
 const SET_VALUES = VALUE_COLUMNS.map((column) => `${column} = VALUES(${column})`);
-const INSERT = `INSERT INTO fi_monthly_income_difference (${COLUMNS.join(', ')})`;
+const INSERT = `INSERT INTO ${tableName(IncomeDifference)} (${COLUMNS.join(', ')})`;
 const OR_UPDATE = `ON DUPLICATE KEY UPDATE
   ${d.financialVersion} = ${d.financialVersion} + IF(${UNCHANGED}, 0, 1),
   ${CLEAR_OLD_CHECK.join(', ')}, ${SET_VALUES.join(', ')}, ${d.updateTime} = NOW(3)`;
@@ -112,28 +112,31 @@ export async function upsertDifferences(
 }
 
 /** A difference as it is stored. */
-export interface StoredDifference {
-  readonly id: string;
-  readonly partnerOrgId: string;
-  readonly stationId: string;
-  readonly shareMonth: string;
-  readonly projectCompanyId: string;
-  readonly partnerBillId: string | null;
-  readonly platformBillId: string | null;
-  readonly partnerAccountId: string | null;
-  readonly platformAccountId: string | null;
-  readonly partnerRent: string;
-  readonly platformRent: string;
-  readonly diffRent: string;
+export interface StoredDifference
+  extends Picked<
+    typeof d,
+    | 'id'
+    | 'partnerOrgId'
+    | 'stationId'
+    | 'shareMonth'
+    | 'projectCompanyId'
+    | 'partnerBillId'
+    | 'platformBillId'
+    | 'partnerAccountId'
+    | 'platformAccountId'
+    | 'partnerRent'
+    | 'platformRent'
+    | 'diffRent'
+  > {
   readonly status: DifferenceStatus;
 }
 
-const STORED = `SELECT ${pick(d, 'id', 'partnerOrgId', 'stationId', 'shareMonth', 'projectCompanyId')},
+const STORED = typed`SELECT ${pick(d, 'id', 'partnerOrgId', 'stationId', 'shareMonth', 'projectCompanyId')},
     ${pick(d, 'partnerBillId', 'platformBillId', 'partnerAccountId', 'platformAccountId')},
     ${pick(d, 'partnerRent', 'platformRent', 'diffRent', 'status')}
   FROM ${d}`;
-const OF_MONTHS = `${STORED} WHERE ${d.partnerOrgId} = ? AND ${d.stationId} IN (?) AND ${d.shareMonth} IN (?)`;
-const OF_STATION = `${STORED} WHERE ${d.partnerOrgId} = ? AND ${d.stationId} = ?`;
+const OF_MONTHS = typed`${STORED} WHERE ${d.partnerOrgId} = ? AND ${d.stationId} IN (?) AND ${d.shareMonth} IN (?)`;
+const OF_STATION = typed`${STORED} WHERE ${d.partnerOrgId} = ? AND ${d.stationId} = ?`;
 
 export async function listDifferences(
   sql: Sql,
@@ -201,7 +204,7 @@ const SUMMED = [
   summary.diffRent,
 ];
 
-const INSERT_SUMMARIES = `INSERT INTO fi_project_income_difference
+const INSERT_SUMMARIES = `INSERT INTO ${tableName(ProjectIncomeDifference)}
   (${summary.projectCompanyId}, ${summary.shareMonth}, ${SUMMED.join(', ')})`;
 const OR_ADD = `ON DUPLICATE KEY UPDATE
   ${SUMMED.map((column) => `${column} = ${column} + VALUES(${column})`).join(', ')},

@@ -5,11 +5,12 @@ import { Push, PushedRow } from '../entities/push.ts';
 import { ACCEPTED_ROWS, ROW_VERSION } from '../pushes/station-units.ts';
 import { inRanges, type RowRange } from '../row-ranges.ts';
 import type { Sql } from '../sql.ts';
-import { alias, type Column, columnNames, pick } from '../statement.ts';
+import { alias, type Column, columnNames, pick, picked, type RowOf, tableName, typed } from '../statement.ts';
 
 const accounts = alias(PartnerAccount);
 const p = alias(Push, 'p');
 const r = alias(PushedRow, 'r');
+const h = picked(PushedRow, 'h');
 
 const stored = (column: Column<unknown>) => `${accounts}.${column}`;
 /** True if the row to be written is the later one (STA-11). Both MySQL and MariaDB support VALUES(). */
@@ -22,7 +23,7 @@ const taken = (column: Column<unknown>) =>
 const HEADERS = `SELECT ${pick(r, 'pushId', 'partnerStationNo')}, MIN(${r.receiptIndex}) firstIndex,
     MAX(${ROW_VERSION}) dataVersion
   FROM ${ACCEPTED_ROWS}`;
-const INSERT = `INSERT INTO fi_customer_account_partner
+const INSERT = `INSERT INTO ${tableName(PartnerAccount)}
   (${columnNames(PartnerAccount, 'partnerOrgId', 'partnerStationNo', 'partnerStationId', 'householdName')},
    ${columnNames(PartnerAccount, 'rentPayMethod', 'pushId', 'acceptNo', 'dataVersion')})
   SELECT ${p.partnerOrgId}, ${r.partnerStationNo}, ${r.partnerStationId}, ${r.householdName}, ${r.rentPayMethod},
@@ -46,7 +47,7 @@ export async function upsertPartnerAccounts(sql: Sql, ranges: readonly RowRange[
   await sql.change(
     `${INSERT}
        FROM (${headers}) h
-       JOIN ${r} ON ${r.pushId} = h.pushId AND ${r.receiptIndex} = h.firstIndex
+       JOIN ${r} ON ${r.pushId} = ${h.pushId} AND ${r.receiptIndex} = h.firstIndex
        JOIN ${p} ON ${p.pushId} = ${r.pushId}
       ORDER BY ${r.partnerStationNo}
      ${OR_UPDATE}`,
@@ -54,12 +55,9 @@ export async function upsertPartnerAccounts(sql: Sql, ranges: readonly RowRange[
   );
 }
 
-export interface AccountId {
-  readonly id: string;
-  readonly partnerStationNo: string;
-}
+export type AccountId = RowOf<typeof ACCOUNT_IDS>;
 
-const ACCOUNT_IDS = `SELECT ${pick(accounts, 'id', 'partnerStationNo')} FROM ${accounts}
+const ACCOUNT_IDS = typed`SELECT ${pick(accounts, 'id', 'partnerStationNo')} FROM ${accounts}
   WHERE ${accounts.partnerOrgId} = ? AND ${accounts.partnerStationNo} IN (?)`;
 
 export async function listAccountIds(
@@ -67,10 +65,10 @@ export async function listAccountIds(
   partnerOrgId: string,
   stationNos: readonly string[],
 ): Promise<AccountId[]> {
-  return sql.many<AccountId>(ACCOUNT_IDS, [partnerOrgId, stationNos]);
+  return sql.many(ACCOUNT_IDS, [partnerOrgId, stationNos]);
 }
 
-const INSERT_LOG = `INSERT INTO fi_customer_account_partner_log
+const INSERT_LOG = `INSERT INTO ${tableName(PartnerAccountLog)}
   (${columnNames(PartnerAccountLog, 'customerAccountId', 'pushId', 'operation')})`;
 
 /** Records in the account's log which push changed it. */

@@ -6,7 +6,7 @@ import { Push, PushedRow } from '../entities/push.ts';
 import { ACCEPTED_ROWS, ITS_ACCOUNT, ITS_BILL, ROW_VERSION } from '../pushes/station-units.ts';
 import { inRanges, type RowRange } from '../row-ranges.ts';
 import type { Sql } from '../sql.ts';
-import { alias, type Column, columnNames, pick } from '../statement.ts';
+import { AS, alias, type Column, columnNames, pick, tableName, typed } from '../statement.ts';
 
 const a = alias(PartnerAccount, 'a');
 const b = alias(PartnerBill, 'b');
@@ -60,7 +60,7 @@ export async function upsertPartnerBills(sql: Sql, ranges: readonly RowRange[]):
   if (updated < rows) await insertMissingBills(sql, ranges);
 }
 
-const VERSIONED = `SELECT DISTINCT ${pick(pa, 'versioned')} FROM ${p}
+const VERSIONED = typed`SELECT DISTINCT ${pick(pa, 'versioned')} FROM ${p}
   JOIN ${pa} ON ${pa.partnerOrgId} = ${p.partnerOrgId}
   WHERE ${p.pushId} IN (?)`;
 const UPDATE = `UPDATE ${p}
@@ -77,7 +77,7 @@ const UPDATE = `UPDATE ${p}
 async function updateExistingBills(sql: Sql, ranges: readonly RowRange[]): Promise<number> {
   const where = inRanges(r, ranges);
   const pushIds = [...new Set(ranges.map((range) => range.pushId))];
-  const { versioned } = await sql.one<{ versioned: number }>(VERSIONED, [pushIds]);
+  const { versioned } = await sql.one(VERSIONED, [pushIds]);
   const version = versioned === 1 ? `COALESCE(${r.dataVersion}, 0)` : '0';
   return sql.change(
     `${UPDATE}, ${b.dataVersion} = ${version}
@@ -87,7 +87,7 @@ async function updateExistingBills(sql: Sql, ranges: readonly RowRange[]): Promi
   );
 }
 
-const INSERT = `INSERT INTO fi_customer_bill_partner
+const INSERT = `INSERT INTO ${tableName(PartnerBill)}
   (${columnNames(PartnerBill, 'customerAccountId', 'partnerOrgId', 'billYearMonth', 'acceptNo', 'dataVersion')},
    ${columnNames(PartnerBill, ...WRITTEN.map(([name]) => name))})
   SELECT ${a.id}, ${p.partnerOrgId}, ${r.billYearMonth}, ${p.acceptNo}, ${ROW_VERSION},
@@ -113,8 +113,8 @@ export interface WrittenBill {
   readonly won: boolean;
 }
 
-const WRITTEN_BILLS = `SELECT ${b.id} billId, ${a.id} customerAccountId,
-    ${pick(r, 'partnerStationNo')}, (${b.pushId} = ${r.pushId} AND ${b.pushRowNo} = ${r.rowNo}) won
+const WRITTEN_BILLS = typed`SELECT ${b.id.as('billId')}, ${a.id.as('customerAccountId')},
+    ${pick(r, 'partnerStationNo')}, (${b.pushId} = ${r.pushId} AND ${b.pushRowNo} = ${r.rowNo}) ${AS.numeric('won')}
   FROM ${ACCEPTED_ROWS} JOIN ${ITS_ACCOUNT} JOIN ${ITS_BILL}`;
 
 /** Reads the bills' ids from the database; ids in the input are never used (STA-12). */
@@ -122,14 +122,15 @@ export async function readBackBills(sql: Sql, ranges: readonly RowRange[]): Prom
   const where = inRanges(r, ranges);
   // To MySQL a comparison is a BIGINT, which the driver returns as text.
   const rows = await sql.many<Omit<WrittenBill, 'won'> & { won: string | number }>(
-    `${WRITTEN_BILLS} WHERE ${where.condition} AND ${r.accepted} = 1 ORDER BY ${r.pushId}, ${r.rowNo}`,
+    typed`${WRITTEN_BILLS} WHERE ${where.condition} AND ${r.accepted} = 1 ORDER BY ${r.pushId}, ${r.rowNo}`,
     where.values,
   );
   return rows.map((row) => ({ ...row, won: Number(row.won) === 1 }));
 }
 
-const STATION_AMOUNTS = `SELECT ${pick(m, 'platformStationId')}, SUM(COALESCE(${b.deductionAmount}, 0)) deduction,
-    SUM(COALESCE(${b.preRent}, 0)) preRent
+const STATION_AMOUNTS = typed`SELECT ${pick(m, 'platformStationId')},
+    SUM(COALESCE(${b.deductionAmount}, 0)) ${AS.text('deduction')},
+    SUM(COALESCE(${b.preRent}, 0)) ${AS.text('preRent')}
   FROM ${m} FORCE INDEX (idx_mapping_platform)
   STRAIGHT_JOIN ${a} FORCE INDEX (uk_partner_account)
      ON ${a.partnerOrgId} = ${m.partnerOrgId} AND ${a.partnerStationNo} = ${m.partnerStationNo}

@@ -3,7 +3,7 @@ import { IncomeDifference } from '../entities/difference.ts';
 import { PartnerAccount, PlatformAccount } from '../entities/income.ts';
 import { StationMappingTable } from '../entities/partner.ts';
 import type { Sql } from '../sql.ts';
-import { alias, pick } from '../statement.ts';
+import { AS, alias, pick, type RowOf, typed } from '../statement.ts';
 
 const a = alias(PartnerAccount, 'a');
 const d = alias(IncomeDifference, 'd');
@@ -33,10 +33,11 @@ export interface AccountWalk {
 export async function listAccountStations(sql: Sql, walk: AccountWalk): Promise<AccountStation[]> {
   const { partnerOrgId, afterStationId, cutOffMonth, limit } = walk;
   const behind = [partnerOrgId, afterStationId];
-  const rows = await sql.many<{ platformStationId: string; scopeCount: string }>(
-    `SELECT s.stationId platformStationId,
+  const rows = await sql.many(
+    typed`SELECT s.stationId ${AS.text('platformStationId')},
             (SELECT COUNT(*) FROM ${d}
-              WHERE ${d.partnerOrgId} = ? AND ${d.stationId} = s.stationId AND ${d.shareMonth} <= ?) scopeCount
+              WHERE ${d.partnerOrgId} = ? AND ${d.stationId} = s.stationId AND ${d.shareMonth} <= ?)
+                  ${AS.text('scopeCount')}
        FROM ((SELECT DISTINCT ${platformAccounts.smallStationId} stationId FROM ${platformAccounts}
                WHERE ${platformAccounts.partnerOrgId} = ? AND ${platformAccounts.smallStationId} > ?
                  AND ${platformAccounts.delFlag} = 0
@@ -58,16 +59,18 @@ export async function listAccountStations(sql: Sql, walk: AccountWalk): Promise<
   return rows.map((row) => ({ ...row, scopeCount: Number(row.scopeCount) }));
 }
 
-const ACCOUNTS_OF_STATIONS = `SELECT ${a.id} accountId, ${pick(m, 'platformStationId')} FROM ${m}
+const ACCOUNTS_OF_STATIONS = typed`SELECT ${a.id.as('accountId')}, ${pick(m, 'platformStationId')} FROM ${m}
   JOIN ${a} ON ${a.partnerOrgId} = ${m.partnerOrgId} AND ${a.partnerStationNo} = ${m.partnerStationNo}
   WHERE ${m.partnerOrgId} = ? AND ${m.platformStationId} IN (?) AND ${a.delFlag} = 0 ORDER BY ${a.id}`;
+
+type MappedAccount = RowOf<typeof ACCOUNTS_OF_STATIONS> & { readonly platformStationId: string };
 
 /** The partner's own accounts of these stations, found by the station mapping. */
 export async function listPartnerAccountsOfStations(
   sql: Sql,
   partnerOrgId: string,
   platformStationIds: readonly string[],
-): Promise<{ accountId: string; platformStationId: string }[]> {
+): Promise<MappedAccount[]> {
   if (platformStationIds.length === 0) return [];
-  return sql.many(ACCOUNTS_OF_STATIONS, [partnerOrgId, platformStationIds]);
+  return sql.many<MappedAccount>(ACCOUNTS_OF_STATIONS, [partnerOrgId, platformStationIds]);
 }

@@ -4,7 +4,7 @@ import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../e
 import { PropStation, StationMappingTable } from '../entities/partner.ts';
 import type { StationMonth } from '../payments/bill-locks.ts';
 import type { Sql } from '../sql.ts';
-import { alias, type Column, columnNames, pick } from '../statement.ts';
+import { alias, type Column, columnNames, pick, tableName, typed } from '../statement.ts';
 
 const a = alias(PartnerAccount, 'a');
 const b = alias(PartnerBill, 'b');
@@ -20,7 +20,7 @@ export interface NamedStation {
   readonly partnerStationNo: string | null;
 }
 
-const NAMED_STATIONS = `SELECT ${s.id} platformStationId, ${s.stationNo} platformStationNo,
+const NAMED_STATIONS = typed`SELECT ${s.id.as('platformStationId')}, ${s.stationNo.as('platformStationNo')},
     ${pick(m, 'partnerStationNo')}
   FROM ${s}
   LEFT JOIN ${m} ON ${m.platformStationId} = ${s.id} AND ${m.partnerOrgId} = ?
@@ -36,7 +36,7 @@ export async function listNamedStations(
   return new Map(rows.map((row) => [row.platformStationId, row]));
 }
 
-const INSERT_ACCOUNTS = `INSERT INTO fi_customer_account
+const INSERT_ACCOUNTS = `INSERT INTO ${tableName(PlatformAccount)}
   (${columnNames(PlatformAccount, 'partnerOrgId', 'smallStationId', 'smallStationNo')})`;
 
 /**
@@ -64,8 +64,8 @@ export type StoredPlatformBill = PlatformBillAmounts & {
   readonly deleted: number;
 };
 
-const STORED_BILLS = `SELECT ${bills.id} billId, ${pick(bills, 'customerAccountId', 'billYearMonth')},
-    ${bills.delFlag} deleted,
+const STORED_BILLS = typed`SELECT ${bills.id.as('billId')}, ${pick(bills, 'customerAccountId', 'billYearMonth')},
+    ${bills.delFlag.as('deleted')},
     ${pick(bills, 'settlementAmount', 'rent', 'preRent', 'freezeAmount', 'deductionAmount')}
   FROM ${bills} WHERE ${bills.customerAccountId} IN (?) AND ${bills.billYearMonth} IN (?)`;
 
@@ -76,7 +76,7 @@ export async function listStoredPlatformBills(
   months: readonly string[],
 ): Promise<StoredPlatformBill[]> {
   if (accountIds.length === 0 || months.length === 0) return [];
-  return sql.many<StoredPlatformBill>(STORED_BILLS, [accountIds, months]);
+  return sql.many(STORED_BILLS, [accountIds, months]);
 }
 
 export interface PlatformBillToWrite extends StationMonth {
@@ -84,7 +84,7 @@ export interface PlatformBillToWrite extends StationMonth {
   readonly amounts: PlatformBillAmounts;
 }
 
-const INSERT = `INSERT INTO fi_customer_bill
+const INSERT = `INSERT INTO ${tableName(PlatformBill)}
   (${columnNames(PlatformBill, 'customerAccountId', 'partnerOrgId', 'smallStationId', 'billYearMonth')},
    ${columnNames(PlatformBill, 'settlementAmount', 'rent', 'preRent', 'freezeAmount', 'deductionAmount')})`;
 const taken = (column: Column<unknown>) => `${column} = VALUES(${column})`;
@@ -139,7 +139,7 @@ export interface JudgedBill {
   readonly partnerQueryStatus: string;
 }
 
-const JUDGED_BILLS = `SELECT ${b.id} partnerBillId, ${pick(m, 'platformStationId')},
+const JUDGED_BILLS = typed`SELECT ${b.id.as('partnerBillId')}, ${pick(m, 'platformStationId')},
     ${pick(b, 'billYearMonth', 'partnerQueryStatus')}
   FROM JSON_TABLE(?, '$[*]' COLUMNS (stationId BIGINT UNSIGNED PATH '$[0]',
          billYearMonth CHAR(7) CHARACTER SET utf8mb4 PATH '$[1]')) v

@@ -3,7 +3,7 @@ import { TaskStatus } from '../../domain/task-status.ts';
 import { Task } from '../entities/engine.ts';
 import type { StationMonth } from '../payments/bill-locks.ts';
 import type { Sql } from '../sql.ts';
-import { alias } from '../statement.ts';
+import { AS, alias, typed } from '../statement.ts';
 
 const changed = alias(Task, 'changed');
 
@@ -29,7 +29,7 @@ export function isPlatformChange(of: KeyColumns, statuses: readonly number[]): s
         AND JSON_CONTAINS(${changed.taskData}, ${named}, '$.requestparams.stations'))`;
 }
 
-const CHANGES_DUE = `SELECT v.stationId platformStationId, v.billYearMonth month
+const CHANGES_DUE = typed`SELECT v.stationId ${AS.text('platformStationId')}, v.billYearMonth ${AS.text('month')}
   FROM JSON_TABLE(?, '$[*]' COLUMNS (partnerOrgId BIGINT UNSIGNED PATH '$[0]', stationId BIGINT UNSIGNED PATH '$[1]',
          billYearMonth CHAR(7) CHARACTER SET utf8mb4 PATH '$[2]')) v
   WHERE ${isPlatformChangeDue({ partner: 'v.partnerOrgId', station: 'v.stationId', month: 'v.billYearMonth' })}`;
@@ -41,7 +41,7 @@ export async function listPlatformChangesDue(
   asked: readonly StationMonth[],
 ): Promise<Set<string>> {
   if (asked.length === 0) return new Set();
-  const rows = await sql.many<{ platformStationId: string; month: string }>(CHANGES_DUE, [
+  const rows = await sql.many(CHANGES_DUE, [
     JSON.stringify(asked.map((one) => [partnerOrgId, one.platformStationId, one.month])),
   ]);
   return new Set(rows.map((row) => `${row.platformStationId}/${row.month}`));

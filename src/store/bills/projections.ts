@@ -3,7 +3,7 @@ import { IncomeDifference } from '../entities/difference.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
 import { PaymentFact } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
-import { alias, type Column, type Statement } from '../statement.ts';
+import { AS, alias, type Column, pick, type Statement, typed } from '../statement.ts';
 
 const partnerAccount = alias(PartnerAccount, 'a');
 const partnerBill = alias(PartnerBill);
@@ -75,7 +75,8 @@ function byId<Row extends readonly unknown[]>(rows: readonly Row[]): Row[] {
   return rows.toSorted((left, right) => (BigInt(left[0] as string) < BigInt(right[0] as string) ? -1 : 1));
 }
 
-const SUM_PAID = `SELECT ${payments.partnerBillId} partnerBillId, SUM(${payments.amount}) paid FROM ${payments}
+const SUM_PAID = typed`SELECT ${pick(payments, 'partnerBillId')}, SUM(${payments.amount}) ${AS.text('paid')}
+    FROM ${payments}
   WHERE ${payments.partnerBillId} IN (?) GROUP BY ${payments.partnerBillId}`;
 
 /**
@@ -87,7 +88,7 @@ export async function sumPaidByBill(
   partnerBillIds: readonly string[],
 ): Promise<Map<string, string>> {
   if (partnerBillIds.length === 0) return new Map();
-  const rows = await sql.many<{ partnerBillId: string; paid: string }>(SUM_PAID, [partnerBillIds]);
+  const rows = await sql.many(SUM_PAID, [partnerBillIds]);
   return new Map(rows.map((row) => [row.partnerBillId, row.paid]));
 }
 
@@ -104,7 +105,6 @@ const SUMS = [
   'lastMonth',
   'monthRent',
 ] as const;
-type AccountSums = Readonly<Record<'accountId' | (typeof SUMS)[number], string | null>>;
 
 const ACCOUNTS = {
   partner: {
@@ -132,19 +132,21 @@ export async function recalculateAccounts(
 ): Promise<void> {
   if (accountIds.length === 0) return;
   const { sum, write } = ACCOUNTS[side];
-  const found = await sql.many<AccountSums>(sum, [currentMonth ?? '', accountIds]);
+  const found = await sql.many(sum, [currentMonth ?? '', accountIds]);
   const byAccount = new Map(found.map((sums) => [sums.accountId, sums]));
   const rows = accountIds.map((id) => [id, ...SUMS.map((name) => byAccount.get(id)?.[name] ?? null)]);
   await sql.change(write, [JSON.stringify(byId(rows)), currentMonth, currentMonth, currentMonth]);
 }
 
-function sumsOf(bills: typeof partnerBill | typeof platformBill): string {
-  return `SELECT ${bills.customerAccountId} accountId, COUNT(*) billCount, SUM(${bills.rent}) rent,
-       SUM(COALESCE(${bills.preRent}, 0)) preRent, SUM(COALESCE(${bills.freezeAmount}, 0)) freeze,
-       SUM(COALESCE(${bills.deductionAmount}, 0)) deduction,
-       SUM(${bills.currentPayable}) payable, SUM(${bills.paidAmount}) paid,
-       MIN(${bills.billYearMonth}) firstMonth, MAX(${bills.billYearMonth}) lastMonth,
-       SUM(IF(${bills.billYearMonth} = ?, ${bills.rent}, 0)) monthRent
+function sumsOf(bills: typeof partnerBill | typeof platformBill) {
+  return typed`SELECT ${bills.customerAccountId.as('accountId')}, COUNT(*) ${AS.text('billCount')},
+                      SUM(${bills.rent}) ${AS.text('rent')},
+       SUM(COALESCE(${bills.preRent}, 0)) ${AS.text('preRent')},
+       SUM(COALESCE(${bills.freezeAmount}, 0)) ${AS.text('freeze')},
+       SUM(COALESCE(${bills.deductionAmount}, 0)) ${AS.text('deduction')},
+       SUM(${bills.currentPayable}) ${AS.text('payable')}, SUM(${bills.paidAmount}) ${AS.text('paid')},
+       MIN(${bills.billYearMonth}) ${AS.text('firstMonth')}, MAX(${bills.billYearMonth}) ${AS.text('lastMonth')},
+       SUM(IF(${bills.billYearMonth} = ?, ${bills.rent}, 0)) ${AS.text('monthRent')}
   FROM ${bills} WHERE ${bills.customerAccountId} IN (?) AND ${bills.delFlag} = 0
  GROUP BY ${bills.customerAccountId}`;
 }

@@ -7,16 +7,13 @@ import { TaskStatus } from '../../domain/task-status.ts';
 import { traceparentFor } from '../../tracing/spans.ts';
 import { Task } from '../entities/engine.ts';
 import type { Sql } from '../sql.ts';
-import { alias, pick } from '../statement.ts';
+import { alias, type Picked, pick, typed } from '../statement.ts';
 
 const t = alias(Task, 't');
 const tasks = alias(Task);
 
-export interface SnapshotTaskRow {
-  readonly id: string;
-  readonly taskCode: string;
-  readonly status: number;
-  readonly requestGeneration: number;
+export interface SnapshotTaskRow
+  extends Picked<typeof tasks, 'id' | 'taskCode' | 'status' | 'requestGeneration'> {
   readonly taskData: SnapshotTaskData;
 }
 
@@ -31,7 +28,7 @@ export interface SnapshotTaskData extends Traced {
   readonly source: string;
 }
 
-const LOCK_TASKS = `SELECT ${pick(tasks, 'id', 'taskCode', 'status', 'requestGeneration', 'taskData')}
+const LOCK_TASKS = typed`SELECT ${pick(tasks, 'id', 'taskCode', 'status', 'requestGeneration', 'taskData')}
   FROM ${tasks} FORCE INDEX (uk_task_code_business) WHERE ${tasks.taskCode} IN (?) ORDER BY ${tasks.id} FOR UPDATE`;
 
 /**

@@ -2,7 +2,7 @@
 import { BillSnapshot, IncomeDifference } from '../entities/difference.ts';
 import { PartnerBill, PlatformAccount } from '../entities/income.ts';
 import type { Sql } from '../sql.ts';
-import { alias, columnNames } from '../statement.ts';
+import { alias, columnNames, tableName } from '../statement.ts';
 
 const a = alias(PlatformAccount, 'a');
 const b = alias(PartnerBill, 'b');
@@ -18,7 +18,7 @@ export interface SnapshotRefresh {
   readonly months: readonly string[];
 }
 
-const INSERT_MISSING = `INSERT INTO fi_resident_income_payment_bill_dimension_snapshot
+const INSERT_MISSING = `INSERT INTO ${tableName(BillSnapshot)}
   (${columnNames(BillSnapshot, 'partnerOrgId', 'platformStationId', 'billYearMonth')})
   SELECT ${d.partnerOrgId}, ${d.stationId}, ${d.shareMonth}
     FROM JSON_TABLE(?, '$[*]' COLUMNS (partnerOrgId BIGINT UNSIGNED PATH '$[0]', stationId BIGINT UNSIGNED PATH '$[1]',

@@ -7,7 +7,7 @@ import { inRange, type KeyRange } from '../invariants/key-ranges.ts';
 import { NOT_REFRESHED, placeOfBill } from '../invariants/work-under-way.ts';
 import { placesNamed } from '../pushes/place-lists.ts';
 import type { Sql } from '../sql.ts';
-import { alias } from '../statement.ts';
+import { alias, pick, typed } from '../statement.ts';
 
 const b = alias(PartnerBill, 'b');
 const d = alias(IncomeDifference, 'd');
@@ -25,8 +25,8 @@ export const OWN_REFRESH_OVER = `(${w.place} IS NULL OR ${w.place} NOT IN (${NOT
 /** The partners with payments enabled that have such bills among these differences. */
 export async function listPartnersWithUncheckedBills(sql: Sql, range: KeyRange): Promise<string[]> {
   const where = inRange([d.id], range);
-  const rows = await sql.many<{ partnerOrgId: string }>(
-    `SELECT DISTINCT ${d.partnerOrgId} partnerOrgId
+  const rows = await sql.many(
+    typed`SELECT DISTINCT ${pick(d, 'partnerOrgId')}
        FROM ${d} FORCE INDEX (PRIMARY)
        STRAIGHT_JOIN ${p} ON ${p.partnerOrgId} = ${d.partnerOrgId} AND ${p.paymentFlow} = 'ENABLED'
        JOIN ${b} ON ${b.id} = ${d.partnerBillId}

@@ -4,7 +4,7 @@ import { IncomeDifference } from '../entities/difference.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
 import type { Sql } from '../sql.ts';
-import { alias, pick } from '../statement.ts';
+import { AS, alias, type Picked, pick, typed } from '../statement.ts';
 import { isPlatformChangeDue } from './platform-changes.ts';
 
 const a = alias(PartnerAccount, 'a');
@@ -13,19 +13,17 @@ const d = alias(IncomeDifference, 'd');
 const m = alias(StationMappingTable, 'm');
 const p = alias(PartnerTable, 'p');
 
-export interface VerifiableBill {
+export interface VerifiableBill
+  extends Picked<
+    typeof b,
+    'partnerOrgId' | 'billYearMonth' | 'acceptNo' | 'dataVersion' | 'partnerQueryStatus' | 'unqualifiedReason'
+  > {
   readonly partnerBillId: string;
-  readonly partnerOrgId: string;
   readonly partnerStationNo: string;
   /** Null if the partner's station is not mapped to a platform station. */
   readonly platformStationId: string | null;
-  readonly billYearMonth: string;
   /** CNY. */
   readonly rent: string;
-  readonly acceptNo: string;
-  readonly dataVersion: string;
-  readonly partnerQueryStatus: string | null;
-  readonly unqualifiedReason: string | null;
   readonly paymentFlow: 'ENABLED' | 'DISABLED' | null;
   readonly diffId: string | null;
   readonly diffAcceptNo: string | null;
@@ -49,12 +47,13 @@ const PLATFORM_CHANGE_DUE = isPlatformChangeDue({
 const SHOWN = `SHA2(CONCAT_WS('/', COALESCE(${b.partnerQueryStatus}, ''), ${d.status}, ${d.platformSettlement},
     ${d.platformRent}, ${d.platformPreRent}, ${d.platformFreeze}, ${d.platformDeduction}), 256)`;
 
-const VERIFIABLE_BILLS = `SELECT ${b.id} partnerBillId, ${pick(b, 'partnerOrgId')}, ${pick(a, 'partnerStationNo')},
+const VERIFIABLE_BILLS = typed`SELECT ${b.id.as('partnerBillId')}, ${pick(b, 'partnerOrgId')},
+    ${pick(a, 'partnerStationNo')},
     ${pick(m, 'platformStationId')}, ${pick(b, 'billYearMonth', 'rent', 'acceptNo', 'dataVersion')},
-    ${pick(b, 'partnerQueryStatus', 'unqualifiedReason')}, ${pick(p, 'paymentFlow')}, ${d.id} diffId,
-    ${d.acceptNo} diffAcceptNo, ${d.status} diffStatus, ${pick(d, 'bothSidesReady')},
-    ${SHOWN} shown,
-    ${PLATFORM_CHANGE_DUE} platformChangeDue
+    ${pick(b, 'partnerQueryStatus', 'unqualifiedReason')}, ${pick(p, 'paymentFlow')}, ${d.id.as('diffId')},
+    ${d.acceptNo.as('diffAcceptNo')}, ${d.status.as('diffStatus')}, ${pick(d, 'bothSidesReady')},
+    ${SHOWN} ${AS.text('shown')},
+    ${PLATFORM_CHANGE_DUE} ${AS.numeric('platformChangeDue')}
   FROM ${b}
   JOIN ${a} ON ${a.id} = ${b.customerAccountId}
   JOIN ${p} ON ${p.partnerOrgId} = ${b.partnerOrgId}

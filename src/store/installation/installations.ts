@@ -1,7 +1,7 @@
 /** Statements on the row `installation`, and on what identifies an incarnation of the database (IDS-1, IDS-2). */
 import { Installation } from '../entities/installation.ts';
 import type { Sql } from '../sql.ts';
-import { alias, columnNames, pick } from '../statement.ts';
+import { AS, alias, columnNames, pick, tableName, typed } from '../statement.ts';
 import type { IdTable } from './id-tables.ts';
 
 const i = alias(Installation);
@@ -14,22 +14,23 @@ export interface InstallationRow {
   readonly idsAbove: bigint;
 }
 
-const ROW = `SELECT ${pick(i, 'number', 'incarnation', 'idsAbove')} FROM ${i} WHERE ${i.id} = 1`;
+const ROW = typed`SELECT ${pick(i, 'number', 'incarnation', 'idsAbove')} FROM ${i} WHERE ${i.id} = 1`;
 
 /** Null if the table was emptied. */
 export async function findInstallation(sql: Sql): Promise<InstallationRow | null> {
-  const row = await sql.maybeOne<FlatRow>(ROW);
+  const row = await sql.maybeOne(ROW);
   return row === null ? null : toRow(row);
 }
 
 /** @param number used if the row is missing; such a database is not new, so its incarnation is empty and not null */
 export async function lockInstallation(sql: Sql, number: number): Promise<InstallationRow> {
   await sql.change(
-    `INSERT INTO installation (${columnNames(Installation, 'id', 'number', 'incarnation')}) VALUES (1, ?, '')
+    `INSERT INTO ${tableName(Installation)} (${columnNames(Installation, 'id', 'number', 'incarnation')}) VALUES (1,
+        ?, '')
      ON DUPLICATE KEY UPDATE ${i.id} = ${i.id}`,
     [number],
   );
-  return toRow(await sql.one<FlatRow>(`${ROW} FOR UPDATE`));
+  return toRow(await sql.one(typed`${ROW} FOR UPDATE`));
 }
 
 interface FlatRow extends Omit<InstallationRow, 'idsAbove'> {
@@ -77,8 +78,8 @@ const STARTED = "MAX(IF(variable_name = 'Uptime', UNIX_TIMESTAMP() - CAST(variab
  * SQL creates the tables again or empties them with TRUNCATE. A replica is another server.
  */
 export async function readIncarnation(sql: Sql, tables: readonly IdTable[]): Promise<string> {
-  const { server } = await sql.one<{ server: string }>(
-    `SELECT CONCAT_WS('/', ${SERVER_ID}, ${STARTED}) server FROM ${GLOBAL_STATUS}
+  const { server } = await sql.one(
+    typed`SELECT CONCAT_WS('/', ${SERVER_ID}, ${STARTED}) ${AS.text('server')} FROM ${GLOBAL_STATUS}
       WHERE variable_name = 'Uptime'`,
   );
   const { created } = await sql.one<{ created: string }>(
@@ -95,10 +96,10 @@ export async function readIncarnation(sql: Sql, tables: readonly IdTable[]): Pro
  * This is because a table that was created or emptied must be opened again before a row can be written.
  */
 export async function readMark(sql: Sql): Promise<string> {
-  const { mark } = await sql.one<{ mark: string }>(
-    `SELECT CONCAT_WS('/', ${SERVER_ID}, ${STARTED},
+  const { mark } = await sql.one(
+    typed`SELECT CONCAT_WS('/', ${SERVER_ID}, ${STARTED},
               MAX(IF(variable_name = 'Opened_table_definitions', variable_value, NULL)),
-              (SELECT ${i.incarnation} FROM ${i} WHERE ${i.id} = 1)) mark
+              (SELECT ${i.incarnation} FROM ${i} WHERE ${i.id} = 1)) ${AS.text('mark')}
        FROM ${GLOBAL_STATUS} WHERE variable_name IN ('Uptime', 'Opened_table_definitions')`,
   );
   return mark;
@@ -109,7 +110,7 @@ export async function findHighestId(sql: Sql, tables: readonly IdTable[]): Promi
   let highest = 0n;
   for (const { name, idColumn } of tables) {
     const row = await sql
-      .maybeOne<{ id: string | null }>(`SELECT MAX(${idColumn}) id FROM ${name}`)
+      .maybeOne(typed`SELECT MAX(${idColumn}) ${AS.textOrNull('id')} FROM ${name}`)
       .catch(() => null);
     const id = BigInt(row?.id ?? 0);
     if (id > highest) highest = id;

@@ -21,7 +21,7 @@ import {
 } from '../entities/payment.ts';
 import { OpenPush, PushCompletion } from '../entities/push.ts';
 import type { Sql, SqlValue } from '../sql.ts';
-import { alias } from '../statement.ts';
+import { alias, pick, typed } from '../statement.ts';
 import { periodOf } from '../tasks/guards.ts';
 import { memberText } from '../text-in-sql.ts';
 import type { Changes, PushSpan, Reader } from './found.ts';
@@ -81,8 +81,8 @@ const CHANGED_ORDERS = `
 /** @param since when the previous inspection began, in the format of the database */
 export async function readChanges(sql: Sql, since: string): Promise<Changes> {
   const period = periodOf(`? - ${LONGEST_TRANSACTION}`);
-  const stations = await sql.many<{ id: string }>(
-    `SELECT ${m.id} FROM ${g} FORCE INDEX (idx_guard_period)
+  const stations = await sql.many(
+    typed`SELECT ${pick(m, 'id')} FROM ${g} FORCE INDEX (idx_guard_period)
        JOIN ${m} ON ${m.platformStationId} = ${g.platformStationId}
       WHERE ${g.lastPeriod} >= ${period} AND ${g.kind} = 2
       UNION
@@ -91,15 +91,15 @@ export async function readChanges(sql: Sql, since: string): Promise<Changes> {
       WHERE ${g.lastPeriod} >= ${period} AND ${g.kind} = 1`,
     [since, since],
   );
-  const ofOrders = await sql.many<{ id: string }>(
-    `SELECT DISTINCT ${m.id} FROM (${CHANGED_ORDERS}) changed_order
+  const ofOrders = await sql.many(
+    typed`SELECT DISTINCT ${pick(m, 'id')} FROM (${CHANGED_ORDERS}) changed_order
        JOIN ${l} FORCE INDEX (idx_bill_lock_submit)
          ON ${l.paymentOrderId} = changed_order.orderId
        JOIN ${m} ON ${m.platformStationId} = ${l.platformStationId}`,
     [since, since, since, since],
   );
-  const pushes = await sql.many<{ id: string }>(
-    `SELECT ${opened.pushId} id FROM ${opened} UNION SELECT ${completions.pushId} FROM ${completions}
+  const pushes = await sql.many(
+    typed`SELECT ${opened.pushId.as('id')} FROM ${opened} UNION SELECT ${completions.pushId} FROM ${completions}
       WHERE ${completions.completedAt} >= ? - ${LONGEST_TRANSACTION}`,
     [since],
   );

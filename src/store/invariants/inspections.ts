@@ -7,12 +7,25 @@ import type {
   RuleResult,
 } from '../../domain/inspection.ts';
 import { InspectionFinding, InspectionResult, InspectionRun } from '../entities/inspection.ts';
+import { wanted } from '../lists/bill-page.ts';
 import { findIdPage, type IdPageRequest } from '../lists/id-page.ts';
 import { loadRows } from '../lists/load-rows.ts';
 import { stationsOfSelection } from '../lists/of-stations.ts';
 import type { Page } from '../lists/page.ts';
 import type { Sql } from '../sql.ts';
-import { alias, columnNames, pick, row, type Statement, sql, verbatim } from '../statement.ts';
+import {
+  AS,
+  alias,
+  columnNames,
+  narrowed,
+  type Picked,
+  pick,
+  type Statement,
+  sql,
+  tableName,
+  typed,
+  verbatim,
+} from '../statement.ts';
 
 const earlier = alias(InspectionRun, 'earlier');
 const findings = alias(InspectionFinding);
@@ -32,7 +45,7 @@ export async function beginInspection(
   scope: InspectionScope,
 ): Promise<string> {
   return sql.insert(
-    `INSERT INTO inspection_run
+    `INSERT INTO ${tableName(InspectionRun)}
        (${columnNames(InspectionRun, 'trigger', 'scope')},
         ${columnNames(InspectionRun, 'startedTime')}) VALUES (?, ?, NOW(3))`,
     [trigger, scope],
@@ -47,7 +60,7 @@ export async function setCheckedRules(sql: Sql, runId: string, count: number): P
 export async function keepResults(sql: Sql, runId: string, results: readonly RuleResult[]): Promise<void> {
   for (const result of results) {
     await sql.change(
-      `INSERT INTO inspection_result
+      `INSERT INTO ${tableName(InspectionResult)}
          (${columnNames(InspectionResult, 'runId', 'ruleCode', 'outcome')},
           ${columnNames(InspectionResult, 'findingCount', 'tookMs', 'errorMessage')})
        VALUES (?, ?, ?, ?, ?, ?)`,
@@ -67,7 +80,7 @@ async function insertFindings(sql: Sql, runId: string, { code, findings }: RuleR
   for (let from = 0; from < findings.length; from += FINDINGS_PER_INSERT) {
     const chunk = findings.slice(from, from + FINDINGS_PER_INSERT);
     await sql.change(
-      `INSERT INTO inspection_finding
+      `INSERT INTO ${tableName(InspectionFinding)}
          (${columnNames(InspectionFinding, 'runId', 'ruleCode')},
           ${columnNames(InspectionFinding, 'targetType', 'targetId', 'detail')})
        VALUES ${chunk.map(() => '(?, ?, ?, ?, ?)').join(', ')}`,
@@ -84,8 +97,8 @@ async function insertFindings(sql: Sql, runId: string, { code, findings }: RuleR
 
 /** Removes inspections older than the latest `kept` runs, a limited number of rows at a time. */
 export async function removeOldInspections(sql: Sql, kept: number): Promise<void> {
-  const oldest = await sql.maybeOne<{ id: string }>(
-    `SELECT ${runs.id} FROM ${runs} ORDER BY ${runs.id} DESC LIMIT 1 OFFSET ${kept - 1}`,
+  const oldest = await sql.maybeOne(
+    typed`SELECT ${pick(runs, 'id')} FROM ${runs} ORDER BY ${runs.id} DESC LIMIT 1 OFFSET ${kept - 1}`,
   );
   if (oldest === null) return;
   const removed = await sql.change(
@@ -98,50 +111,44 @@ export async function removeOldInspections(sql: Sql, kept: number): Promise<void
   await sql.change(`DELETE FROM ${runs} WHERE ${runs.id} < ?`, [oldest.id]);
 }
 
-export interface InspectionRunRow {
-  readonly id: string;
-  readonly trigger: string;
-  readonly startedTime: string;
-  readonly endedTime: string | null;
-  readonly checkedRules: number;
+export interface InspectionRunRow
+  extends Picked<typeof itsRun, 'id' | 'trigger' | 'startedTime' | 'endedTime' | 'checkedRules'> {
   readonly scope: InspectionScope;
   /** When the latest finished inspection of everything began, up to and including this run; null if there was none. */
   readonly everythingTime: string | null;
 }
 
-const RUN_COLUMNS = `
-  ${itsRun.trigger} \`trigger\`, ${pick(itsRun, 'id', 'startedTime', 'endedTime', 'checkedRules', 'scope')},
+const RUN_COLUMNS = typed`
+  ${pick(itsRun, 'trigger', 'id', 'startedTime', 'endedTime', 'checkedRules', 'scope')},
   (SELECT ${earlier.startedTime} startedTime FROM ${earlier}
     WHERE ${earlier.id} <= ${itsRun.id} AND ${earlier.scope} = 'EVERYTHING'
       AND ${earlier.endedTime} IS NOT NULL
-    ORDER BY ${earlier.id} DESC LIMIT 1) everythingTime`;
+    ORDER BY ${earlier.id} DESC LIMIT 1) ${AS.textOrNull('everythingTime')}`;
 
 /** The latest run that has ended; null if there is none. */
 export async function findLatestInspection(sql: Sql): Promise<InspectionRunRow | null> {
   return sql.maybeOne<InspectionRunRow>(
-    `SELECT ${RUN_COLUMNS} FROM ${itsRun} WHERE ${itsRun.endedTime} IS NOT NULL ORDER BY ${itsRun.id} DESC
+    typed`SELECT ${RUN_COLUMNS} FROM ${itsRun} WHERE ${itsRun.endedTime} IS NOT NULL ORDER BY ${itsRun.id} DESC
       LIMIT 1`,
   );
 }
 
 export async function findInspection(sql: Sql, runId: string): Promise<InspectionRunRow | null> {
-  return sql.maybeOne<InspectionRunRow>(`SELECT ${RUN_COLUMNS} FROM ${itsRun} WHERE ${itsRun.id} = ?`, [
+  return sql.maybeOne<InspectionRunRow>(typed`SELECT ${RUN_COLUMNS} FROM ${itsRun} WHERE ${itsRun.id} = ?`, [
     runId,
   ]);
 }
 
-export interface InspectionResultRow {
+export interface InspectionResultRow extends Picked<typeof results, 'findingCount' | 'tookMs'> {
   readonly code: string;
   readonly outcome: RuleOutcome;
-  readonly findingCount: number;
-  readonly tookMs: number;
   readonly error: string | null;
 }
 
 export async function listInspectionResults(sql: Sql, runId: string): Promise<InspectionResultRow[]> {
   return sql.many<InspectionResultRow>(
-    `SELECT ${results.ruleCode} code, ${pick(results, 'outcome', 'findingCount', 'tookMs')},
-            ${results.errorMessage} error
+    typed`SELECT ${results.ruleCode.as('code')}, ${pick(results, 'outcome', 'findingCount', 'tookMs')},
+            ${results.errorMessage.as('error')}
        FROM ${results} WHERE ${results.runId} = ? ORDER BY ${results.ruleCode}`,
     [runId],
   );
@@ -152,20 +159,15 @@ export async function listOutcomesSince(
   sql: Sql,
   run: Pick<InspectionRunRow, 'id' | 'startedTime'>,
 ): Promise<Pick<InspectionResultRow, 'code' | 'outcome'>[]> {
-  return sql.many(
-    `SELECT ${itsResult.ruleCode} code, ${itsResult.outcome} outcome FROM ${itsRun}
+  return sql.many<Pick<InspectionResultRow, 'code' | 'outcome'>>(
+    typed`SELECT ${itsResult.ruleCode.as('code')}, ${pick(itsResult, 'outcome')} FROM ${itsRun}
        JOIN ${itsResult} ON ${itsResult.runId} = ${itsRun.id}
       WHERE ${itsRun.id} = ? OR ${itsRun.endedTime} > ?`,
     [run.id, run.startedTime],
   );
 }
 
-export interface ListedFinding extends Finding {
-  readonly id: string;
-  readonly runId: string;
-  readonly ruleCode: string;
-  readonly createTime: string;
-}
+export type ListedFinding = Finding & Picked<typeof f, 'id' | 'runId' | 'ruleCode' | 'createTime'>;
 
 const f = alias(InspectionFinding, 'f');
 
@@ -189,7 +191,7 @@ export async function listFindings(
   const items = await loadRows(
     db,
     ids,
-    row<ListedFinding>(
+    narrowed<ListedFinding>(
       sql`SELECT ${pick(f, 'id', 'runId', 'ruleCode', 'targetType', 'targetId', 'detail', 'createTime')}
             FROM ${f} WHERE ${f.id} IN (${ids})`,
     ),
@@ -200,11 +202,12 @@ export async function listFindings(
 /** The details of a finding name a platform station by its id, and a partner's station by its number. */
 function namesStations(selection: string): Statement {
   const named = (member: string) =>
-    verbatim(`CAST(JSON_VALUE(f.detail, '$.${member}') AS CHAR) COLLATE utf8mb4_bin`);
+    verbatim(`CAST(JSON_VALUE(${f.detail}, '$.${member}') AS CHAR) COLLATE utf8mb4_bin`);
   return sql`(${named('platformStationId')} IN
-      (SELECT CAST(platformStationId AS CHAR) COLLATE utf8mb4_bin FROM ${stationsOfSelection(selection)})
+      (SELECT CAST(${wanted.platformStationId} AS CHAR) COLLATE utf8mb4_bin FROM ${stationsOfSelection(selection)})
     OR (${named('partnerOrgId')}, ${named('partnerStationNo')}) IN
-      (SELECT CAST(partnerOrgId AS CHAR) COLLATE utf8mb4_bin, partnerStationNo FROM ${stationsOfSelection(selection)}))`;
+      (SELECT CAST(${wanted.partnerOrgId} AS CHAR) COLLATE utf8mb4_bin, ${wanted.partnerStationNo}
+         FROM ${stationsOfSelection(selection)}))`;
 }
 
 /** Results of the latest run that has ended; empty if there is none. */

@@ -1,8 +1,8 @@
 /** The list of accounts with their totals, either the partners' accounts or our own. */
 import { PartnerAccount, PlatformAccount } from '../entities/income.ts';
 import type { Sql } from '../sql.ts';
-import { alias, pick, row, type Statement, sql, verbatim } from '../statement.ts';
-import { wantedStations } from './bill-page.ts';
+import { AS, alias, narrowed, pick, type Statement, sql, verbatim } from '../statement.ts';
+import { wanted, wantedStations } from './bill-page.ts';
 import { findIdPage, type IdPageRequest, type IdSource } from './id-page.ts';
 import { loadRows } from './load-rows.ts';
 import { itsPlatformStation, joinByPlatformStation, joinByStationNo, stationNames } from './names.ts';
@@ -47,7 +47,7 @@ async function partnerSide(db: Sql, filter: AccountFilter, page: IdPageRequest) 
     a,
     'uk_partner_account',
     filter,
-    sql`${a.partnerOrgId} = wanted.partnerOrgId AND ${a.partnerStationNo} = wanted.partnerStationNo`,
+    sql`${a.partnerOrgId} = ${wanted.partnerOrgId} AND ${a.partnerStationNo} = ${wanted.partnerStationNo}`,
   );
   const filters = [
     partnerOrgId === null || stationSelection !== null ? null : sql`${a.partnerOrgId} = ${partnerOrgId}`,
@@ -69,7 +69,7 @@ async function partnerSide(db: Sql, filter: AccountFilter, page: IdPageRequest) 
       'acceptNo',
       'dataVersion',
       ...TOTALS,
-    )}, ${row<{ side: 'PARTNER' }>(sql`'PARTNER' side`)}, ${itsPlatformStation}, ${stationNames},
+    )}, ${narrowed<{ side: 'PARTNER' }>(sql`'PARTNER' ${AS.unknown('side')}`)}, ${itsPlatformStation}, ${stationNames},
         ${a.partnerStationNo.as('partnerStationNo')}
       FROM ${a} ${joinByStationNo(a.partnerOrgId, a.partnerStationNo)} WHERE ${a.id} IN (${ids})`,
   );
@@ -82,7 +82,7 @@ async function platformSide(db: Sql, filter: AccountFilter, page: IdPageRequest)
     ca,
     'idx_platform_account',
     filter,
-    sql`${ca.partnerOrgId} = wanted.partnerOrgId AND ${ca.smallStationId} = wanted.platformStationId`,
+    sql`${ca.partnerOrgId} = ${wanted.partnerOrgId} AND ${ca.smallStationId} = ${wanted.platformStationId}`,
   );
   const filters = [
     partnerOrgId === null || stationSelection !== null ? null : sql`${ca.partnerOrgId} = ${partnerOrgId}`,
@@ -94,7 +94,7 @@ async function platformSide(db: Sql, filter: AccountFilter, page: IdPageRequest)
     db,
     ids,
     sql`SELECT ${pick(ca, 'id', 'partnerOrgId', ...TOTALS)},
-               ${row<{ side: 'PLATFORM' }>(sql`'PLATFORM' side`)},
+               ${narrowed<{ side: 'PLATFORM' }>(sql`'PLATFORM' ${AS.unknown('side')}`)},
         ${ca.smallStationId.as('platformStationId')}, ${stationNames}
       FROM ${ca} ${joinByPlatformStation(ca.partnerOrgId, ca.smallStationId)} WHERE ${ca.id} IN (${ids})`,
   );

@@ -7,7 +7,7 @@ import {
   PaymentOrderVersionTable,
 } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
-import { alias, pick } from '../statement.ts';
+import { AS, alias, type Picked, pick, typed } from '../statement.ts';
 import { memberText } from '../text-in-sql.ts';
 
 const a = alias(AsyncOperationLog, 'a');
@@ -24,15 +24,14 @@ export interface LockReleaseFilter {
   readonly billYearMonth: string | null;
 }
 
-interface ReleasedLock {
+interface ReleasedLock
+  extends Picked<
+    typeof l,
+    'orderBillId' | 'paymentOrderId' | 'billYearMonth' | 'releaseReason' | 'releaseTime'
+  > {
   readonly lockId: string;
-  readonly orderBillId: string | null;
-  readonly paymentOrderId: string;
   readonly versionId: string | null;
   readonly orderNo: string | null;
-  readonly billYearMonth: string;
-  readonly releaseReason: string | null;
-  readonly releaseTime: string | null;
 }
 
 export interface ListedRelease extends Omit<ReleasedLock, 'versionId'> {
@@ -60,8 +59,8 @@ function listReleasedLocks(db: Sql, filter: LockReleaseFilter): Promise<Released
     { column: l.billYearMonth, value: filter.billYearMonth },
   ].filter(({ value }) => value !== null);
   return db.many<ReleasedLock>(
-    `SELECT ${l.id} lockId, ${pick(l, 'orderBillId', 'paymentOrderId')}, ${v.id} versionId,
-            ${o.orderNo} orderNo, ${pick(l, 'billYearMonth', 'releaseReason', 'releaseTime')}
+    typed`SELECT ${l.id.as('lockId')}, ${pick(l, 'orderBillId', 'paymentOrderId')}, ${v.id.as('versionId')},
+            ${pick(o, 'orderNo')}, ${pick(l, 'billYearMonth', 'releaseReason', 'releaseTime')}
        FROM ${l}
        LEFT JOIN ${o} ON ${o.id} = ${l.paymentOrderId}
        LEFT JOIN ${v}
@@ -84,9 +83,9 @@ function findRequest(
   versionId: string,
   { releaseReason, orderBillId }: Pick<ReleasedLock, 'releaseReason' | 'orderBillId'>,
 ): Promise<Request | null> {
-  return db.maybeOne<Request>(
-    `SELECT ${memberText(a.detail.text, 'actor')} actor,
-            NULLIF(${memberText(a.detail.text, 'note')}, 'null') note
+  return db.maybeOne(
+    typed`SELECT ${memberText(a.detail.text, 'actor')} ${AS.text('actor')},
+            NULLIF(${memberText(a.detail.text, 'note')}, 'null') ${AS.textOrNull('note')}
        FROM ${a}
        LEFT JOIN ${t} ON ${t.id} = ${memberText(a.detail.text, 'taskId')}
       WHERE ${a.targetType} = 'PAYMENT_ORDER_VERSION' AND ${a.targetId} = ? AND ${a.operation} = 'COMPENSATE'
@@ -104,14 +103,14 @@ async function findPerson(
   asked: Request | null,
 ): Promise<{ readonly releasedBy: string | null; readonly automatic: boolean }> {
   if (asked === null) return { releasedBy: null, automatic: false };
-  const task = await db.maybeOne<{ sessionId: string | null }>(
-    `SELECT ${memberText(tasks.taskData.text, 'sessionId')} sessionId FROM ${tasks}
+  const task = await db.maybeOne(
+    typed`SELECT ${memberText(tasks.taskData.text, 'sessionId')} ${AS.textOrNull('sessionId')} FROM ${tasks}
       WHERE ${tasks.taskCode} = ?`,
     [asked.actor],
   );
   if (task === null) return { releasedBy: asked.actor, automatic: false };
-  const submit = await db.maybeOne<{ actor: string }>(
-    `SELECT ${oa.actor} actor FROM ${oa} WHERE ${oa.target} = ? AND ${oa.action} = 'PAYMENT_SESSION_SUBMIT'
+  const submit = await db.maybeOne(
+    typed`SELECT ${pick(oa, 'actor')} FROM ${oa} WHERE ${oa.target} = ? AND ${oa.action} = 'PAYMENT_SESSION_SUBMIT'
       ORDER BY ${oa.id} DESC LIMIT 1`,
     [task.sessionId],
   );

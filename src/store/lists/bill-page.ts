@@ -10,11 +10,13 @@ import { StationSelectionItem } from '../entities/console.ts';
 import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
 import type { Sql } from '../sql.ts';
 import {
+  AS,
   alias,
   type Column,
   columnNames,
   joined,
   pick,
+  picked,
   row,
   type Statement,
   sql,
@@ -138,9 +140,7 @@ async function listMonths(
     sql`(SELECT ${month} FROM ${table} FORCE INDEX (${verbatim(listIndex)})
           ORDER BY ${month} ${verbatim(order)} LIMIT 1)`;
   const known = await db.one(
-    row<{ oldest: string | null; newest: string | null }>(
-      sql`SELECT ${end('ASC')} oldest, ${end('DESC')} newest`,
-    ),
+    sql`SELECT ${end('ASC')} ${AS.textOrNull('oldest')}, ${end('DESC')} ${AS.textOrNull('newest')}`,
   );
   const given = (texts: readonly (string | null | undefined)[]) =>
     texts.filter((text) => text !== null && text !== undefined).sort();
@@ -209,6 +209,10 @@ function fewStations(
 const m = alias(StationMappingTable, 'm');
 const i = alias(StationSelectionItem, 'i');
 const p = alias(PartnerTable, 'p');
+const named = picked(StationMappingTable);
+
+/** The columns of `wantedStations`, as the subquery `wanted`. */
+export const wanted = picked(StationMappingTable, 'wanted');
 
 /** Selects the stations of the filter as (partnerOrgId, partnerStationNo, platformStationId). */
 export function wantedStations(
@@ -228,8 +232,8 @@ export function wantedStations(
   const partners =
     partnerOrgId === null ? p : sql`(SELECT ${partnerOrgId} ${columnNames(PartnerTable, 'partnerOrgId')}) p`;
   return sql`
-    SELECT ${pick(p, 'partnerOrgId')}, ${pick(m, 'partnerStationNo')},
-           CAST(${platformStationId} AS UNSIGNED) platformStationId
+    SELECT ${p.partnerOrgId} ${named.partnerOrgId}, ${pick(m, 'partnerStationNo')},
+           CAST(${platformStationId} AS UNSIGNED) ${named.platformStationId}
       FROM ${partners} LEFT JOIN ${m} ON ${m.partnerOrgId} = ${p.partnerOrgId}
        AND ${m.platformStationId} = ${platformStationId}`;
 }

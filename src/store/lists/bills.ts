@@ -5,7 +5,7 @@ import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../e
 import { BillLock, PaymentOrderTable } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
 import { alias, outerAlias, pick, type Statement, sql } from '../statement.ts';
-import { type BillFilter, type BillPageRequest, readBillIds, readBillPage } from './bill-page.ts';
+import { type BillFilter, type BillPageRequest, readBillIds, readBillPage, wanted } from './bill-page.ts';
 import { hasFailedPayment, isHeld } from './bills-apart.ts';
 import { holderColumns, joinHolder } from './holders.ts';
 import {
@@ -30,7 +30,7 @@ const DIFFERENCES = {
   id: d.id,
   listIndex: 'idx_difference_list',
   ofWanted: sql`STRAIGHT_JOIN ${d} FORCE INDEX (uk_income_difference)
-    ON ${d.partnerOrgId} = wanted.partnerOrgId AND ${d.stationId} = wanted.platformStationId`,
+    ON ${d.partnerOrgId} = ${wanted.partnerOrgId} AND ${d.stationId} = ${wanted.platformStationId}`,
   rowsOf: (ids: readonly string[]) => sql`
     SELECT ${pick(d, 'id', 'partnerOrgId', 'projectCompanyId', 'partnerBillId', 'platformBillId')},
            ${pick(d, 'partnerAccountId', 'platformAccountId', 'status', 'bothSidesReady')},
@@ -71,8 +71,8 @@ const PARTNER_BILLS = {
   id: b.id,
   listIndex: 'idx_partner_bill_list',
   ofWanted: sql`
-    STRAIGHT_JOIN ${a} ON ${a.partnerOrgId} = wanted.partnerOrgId
-       AND ${a.partnerStationNo} = wanted.partnerStationNo
+    STRAIGHT_JOIN ${a} ON ${a.partnerOrgId} = ${wanted.partnerOrgId}
+       AND ${a.partnerStationNo} = ${wanted.partnerStationNo}
     STRAIGHT_JOIN ${b} FORCE INDEX (uk_partner_bill) ON ${b.customerAccountId} = ${a.id}`,
   rowsOf: (ids: readonly string[]) => sql`
     SELECT ${pick(b, 'id', 'partnerOrgId', 'billYearMonth', ...AMOUNTS, ...PAYMENT, 'partnerQueryStatus')},
@@ -132,8 +132,8 @@ const PLATFORM_BILLS = {
   id: c.id,
   listIndex: 'idx_platform_bill_list',
   ofWanted: sql`
-    STRAIGHT_JOIN ${ca} ON ${ca.partnerOrgId} = wanted.partnerOrgId
-       AND ${ca.smallStationId} = wanted.platformStationId
+    STRAIGHT_JOIN ${ca} ON ${ca.partnerOrgId} = ${wanted.partnerOrgId}
+       AND ${ca.smallStationId} = ${wanted.platformStationId}
     STRAIGHT_JOIN ${c} FORCE INDEX (uk_platform_bill) ON ${c.customerAccountId} = ${ca.id}`,
   rowsOf: (ids: readonly string[]) => sql`
     SELECT ${pick(c, 'id', 'partnerOrgId', 'billYearMonth', ...AMOUNTS, ...PAYMENT, ...TIMES)},
@@ -161,7 +161,7 @@ export const SNAPSHOT_KEYS = {
   id: s.id,
   listIndex: 'idx_snapshot_list',
   ofWanted: sql`STRAIGHT_JOIN ${s} FORCE INDEX (uk_bill_snapshot)
-    ON ${s.partnerOrgId} = wanted.partnerOrgId AND ${s.platformStationId} = wanted.platformStationId`,
+    ON ${s.partnerOrgId} = ${wanted.partnerOrgId} AND ${s.platformStationId} = ${wanted.platformStationId}`,
 };
 const SNAPSHOTS = {
   ...SNAPSHOT_KEYS,
@@ -195,7 +195,7 @@ const LOCKS = {
   id: l.id,
   listIndex: 'idx_bill_lock_list',
   ofWanted: sql`STRAIGHT_JOIN ${l} FORCE INDEX (idx_bill_lock_station)
-    ON ${l.platformStationId} = wanted.platformStationId AND ${l.partnerOrgId} = wanted.partnerOrgId`,
+    ON ${l.platformStationId} = ${wanted.platformStationId} AND ${l.partnerOrgId} = ${wanted.partnerOrgId}`,
   ofPlatformStation: { index: 'idx_bill_lock_station', column: l.platformStationId },
   rowsOf: (ids: readonly string[]) => sql`
     SELECT ${pick(l, 'id', 'lockKey', 'lockStatus', 'platformStationId', 'billYearMonth', 'partnerOrgId')},

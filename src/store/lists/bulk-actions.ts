@@ -14,8 +14,9 @@ import { BulkAction, BulkActionItem } from '../entities/bulk.ts';
 import { Task, TaskStopRequest } from '../entities/engine.ts';
 import { PushedRowPlace } from '../entities/push.ts';
 import type { Sql } from '../sql.ts';
-import { alias, outerAlias, pick, row, sql, verbatim, where } from '../statement.ts';
+import { AS, alias, narrowed, outerAlias, pick, sql, verbatim, where } from '../statement.ts';
 import { textInSql } from '../text-in-sql.ts';
+import { wanted } from './bill-page.ts';
 import { findIdPage, type IdPageRequest } from './id-page.ts';
 import { loadRows } from './load-rows.ts';
 import { itsPlatformStation, joinByStationNo, stationNames } from './names.ts';
@@ -48,20 +49,11 @@ export async function sumItems(db: Sql, actionId: string): Promise<ItemSums> {
 async function listSums(db: Sql, actionIds: readonly string[]): Promise<ReasonSum[]> {
   if (actionIds.length === 0) return [];
   const rows = await db.many(
-    row<{
-      actionId: string;
-      state: number;
-      reason: string | null;
-      differs: number | string;
-      items: string;
-      amount: string;
-    }>(
-      sql`SELECT ${pick(i, 'actionId', 'state', 'reason')},
-                 COALESCE(${i.differenceStatus} <> 'MATCHED', 0) differs, COUNT(*) items,
-                        SUM(${i.amount}) amount
+    sql`SELECT ${pick(i, 'actionId', 'state', 'reason')},
+                 COALESCE(${i.differenceStatus} <> 'MATCHED', 0) ${AS.numeric('differs')}, COUNT(*) ${AS.text('items')},
+                        SUM(${i.amount}) ${AS.text('amount')}
             FROM ${i} FORCE INDEX (PRIMARY) WHERE ${i.actionId} IN (${actionIds})
            GROUP BY ${i.actionId}, ${i.state}, ${i.reason}, differs`,
-    ),
   );
   return rows.map((one) => ({
     ...one,
@@ -92,13 +84,11 @@ export async function sumRetriedPlaces(
   actionId: string,
 ): Promise<(ItemSum & { readonly place: PlaceName })[]> {
   const rows = await db.many(
-    row<{ place: number; items: string; amount: string }>(
-      sql`SELECT ${w.place} place, COUNT(*) items, SUM(${i.amount}) amount
+    sql`SELECT ${pick(w, 'place')}, COUNT(*) ${AS.text('items')}, SUM(${i.amount}) ${AS.text('amount')}
             FROM ${i} FORCE INDEX (idx_bulk_item_state)
             JOIN ${w} ON ${w.pushId} = ${i.pushId} AND ${w.rowNo} = ${i.pushRowNo}
            WHERE ${i.actionId} = ${actionId} AND ${i.state} = ${ItemState.DONE} GROUP BY ${w.place}
            ORDER BY ${w.place}`,
-    ),
   );
   return rows.map(({ place, items, amount }) => ({ place: placeName(place), items: Number(items), amount }));
 }
@@ -111,10 +101,10 @@ async function loadActions(db: Sql, ids: readonly string[]) {
     db,
     ids,
     sql`SELECT ${pick(a, 'id', 'kind', 'createdBy', 'createTime', 'startedBy', 'startTime', 'reason')},
-               ${row<{ chosenBy: Record<string, string> }>(sql`${a.chosenBy} chosenBy`)},
+               ${narrowed<{ chosenBy: Record<string, string> }>(sql`${pick(a, 'chosenBy')}`)},
                ${pick(t, 'status', 'activation', 'claimable', 'errorCode', 'errorMessage', 'finishedTime')},
-               ${row<{ stopRequested: string; result: ItemSums | null }>(
-                 sql`${STOP_REQUESTED} stopRequested, ${t.result} result`,
+               ${narrowed<{ stopRequested: string; result: ItemSums | null }>(
+                 sql`${STOP_REQUESTED} ${AS.text('stopRequested')}, ${pick(t, 'result')}`,
                )}
           FROM ${a} LEFT JOIN ${t} ON ${t.taskCode} = ${verbatim(textInSql(bulkActionTaskCode, a.id.text))}
          WHERE ${a.id} IN (${ids}) AND ${a.isComplete} = 1`,
@@ -173,7 +163,7 @@ export async function listItems(db: Sql, actionId: string, filter: ItemFilter, p
     filter.stationSelection === null
       ? null
       : sql`(${i.partnerOrgId}, ${i.partnerStationNo}) IN
-          (SELECT wanted.partnerOrgId, wanted.partnerStationNo
+          (SELECT ${wanted.partnerOrgId}, ${wanted.partnerStationNo}
              FROM ${stationsOfSelection(filter.stationSelection)})`,
   ];
   const rows = await db.many(

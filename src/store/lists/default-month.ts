@@ -3,7 +3,7 @@ import { addMonths, shanghaiMonth } from '../../domain/month.ts';
 import { readMonthTimeMs } from '../clock.ts';
 import { PartnerBill } from '../entities/income.ts';
 import type { Sql } from '../sql.ts';
-import { alias, row, sql } from '../statement.ts';
+import { AS, alias, sql } from '../statement.ts';
 
 const b = alias(PartnerBill, 'b');
 
@@ -16,10 +16,8 @@ export async function findDefaultMonth(db: Sql): Promise<string> {
 /** The latest month, not after `upTo`, for which any partner has sent bills. */
 export async function findLatestBillMonth(db: Sql, upTo: string): Promise<string | null> {
   const { month } = await db.one(
-    row<{ month: string | null }>(
-      sql`SELECT MAX(${b.billYearMonth}) month FROM ${b} FORCE INDEX (idx_partner_bill_list)
+    sql`SELECT MAX(${b.billYearMonth}) ${AS.textOrNull('month')} FROM ${b} FORCE INDEX (idx_partner_bill_list)
            WHERE ${b.billYearMonth} <= ${upTo}`,
-    ),
   );
   return month;
 }

@@ -6,7 +6,7 @@ import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { PartnerTable, PropStation, StationMappingTable } from '../entities/partner.ts';
 import { isPaidToOther, paidToOthers } from '../payments/double-payments.ts';
 import type { Sql } from '../sql.ts';
-import { alias } from '../statement.ts';
+import { AS, alias, type Picked, pick, picked, typed } from '../statement.ts';
 import type { StationNames } from './names.ts';
 
 const a = alias(PartnerAccount, 'a');
@@ -16,12 +16,11 @@ const m = alias(StationMappingTable, 'm');
 const mappings = alias(StationMappingTable);
 const p = alias(PartnerTable, 'p');
 const s = alias(PropStation, 's');
+const shared = picked(StationMappingTable, 'shared');
 
-export interface HeldBackBill extends StationNames {
+export interface HeldBackBill extends StationNames, Picked<typeof b, 'partnerOrgId' | 'billYearMonth'> {
   readonly partnerBillId: string;
-  readonly partnerOrgId: string;
   readonly platformStationId: string;
-  readonly billYearMonth: string;
   readonly amount: string;
   readonly paidToOthers: string;
 }
@@ -44,18 +43,20 @@ export function listHeldBackBills(
 ): Promise<HeldBackBill[]> {
   const { partnerOrgId, stationSelection } = filter;
   return db.many<HeldBackBill>(
-    `WITH shared AS (
-       SELECT ${mappings.platformStationId} platformStationId
+    typed`WITH shared AS (
+       SELECT ${pick(mappings, 'platformStationId')}
          FROM ${mappings} FORCE INDEX (idx_mapping_platform)
         WHERE ${mappings.platformStationId} IS NOT NULL GROUP BY ${mappings.platformStationId}
        HAVING COUNT(*) > 1)
-     SELECT ${b.id} partnerBillId, ${b.partnerOrgId} partnerOrgId, ${m.platformStationId} platformStationId,
-            ${b.billYearMonth} billYearMonth, ${payableValueOf(b)} amount, ${paidToOthers(of)} paidToOthers,
-            ${p.name} partnerName, ${m.id} stationId, ${m.partnerStationNo} partnerStationNo,
-            COALESCE(${m.householdName}, ${a.householdName}) householdName, ${s.stationNo} platformStationNo,
-            ${s.name} platformStationName
+     SELECT ${b.id.as('partnerBillId')}, ${pick(b, 'partnerOrgId')}, ${pick(m, 'platformStationId')},
+            ${pick(b, 'billYearMonth')}, ${payableValueOf(b)} ${AS.text('amount')},
+            ${paidToOthers(of)} ${AS.text('paidToOthers')},
+            ${p.name.as('partnerName')}, ${m.id.as('stationId')}, ${pick(m, 'partnerStationNo')},
+            COALESCE(${m.householdName}, ${a.householdName}) ${AS.textOrNull('householdName')},
+            ${s.stationNo.as('platformStationNo')},
+            ${s.name.as('platformStationName')}
        FROM shared
-       JOIN ${m} ON ${m.platformStationId} = shared.platformStationId
+       JOIN ${m} ON ${m.platformStationId} = ${shared.platformStationId}
        JOIN ${p} ON ${p.partnerOrgId} = ${m.partnerOrgId}
        JOIN ${a} ON ${a.partnerOrgId} = ${m.partnerOrgId} AND ${a.partnerStationNo} = ${m.partnerStationNo}
        JOIN ${b} ON ${b.customerAccountId} = ${a.id}

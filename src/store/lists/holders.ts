@@ -3,7 +3,7 @@ import { StationMappingTable } from '../entities/partner.ts';
 import { BillLock, PaymentOrderTable } from '../entities/payment.ts';
 import { isoInstant } from '../instant.ts';
 import type { Sql } from '../sql.ts';
-import { alias, outerAlias, pick, row, type Statement, sql } from '../statement.ts';
+import { alias, outerAlias, pick, type Statement, sql } from '../statement.ts';
 
 const lock = outerAlias(BillLock, 'holding_lock');
 const order = outerAlias(PaymentOrderTable, 'holding_order');
@@ -24,9 +24,9 @@ export interface Holder {
   readonly since: string;
 }
 
-export const holderColumns: Statement<HolderColumns> = row<HolderColumns>(sql`
+export const holderColumns: Statement<HolderColumns> = sql`
   ${lock.paymentOrderId.as('holderId')}, ${order.orderNo.as('holderNo')}, ${order.createUserId.as('holderUserId')},
-  ${lock.createTime.as('heldSince')}`);
+  ${lock.createTime.as('heldSince')}`;
 
 export function joinHolder(platformStationId: Statement, month: Statement): Statement {
   return sql`

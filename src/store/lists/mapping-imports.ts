@@ -9,8 +9,9 @@ import {
 import { Task } from '../entities/engine.ts';
 import { MappingImport, MappingImportRow } from '../entities/mapping-import.ts';
 import type { Sql } from '../sql.ts';
-import { alias, pick, row, type Statement, sql, verbatim, where } from '../statement.ts';
+import { AS, alias, narrowed, pick, type Statement, sql, verbatim, where } from '../statement.ts';
 import { textInSql } from '../text-in-sql.ts';
+import { wanted } from './bill-page.ts';
 import { findIdPage, type IdPageRequest } from './id-page.ts';
 import { joinPartner, partnerName } from './names.ts';
 import { stationsOfSelection } from './of-stations.ts';
@@ -19,8 +20,9 @@ const task = alias(Task, 'task');
 const i = alias(MappingImport, 'i');
 const r = alias(MappingImportRow, 'r');
 
-const TASK = row<{ status: number | null; activation: number | null; hasGivenUp: number | null }>(
-  sql`${pick(task, 'status', 'activation')}, ${task.retryCount} >= ${task.maxRetryCount} hasGivenUp`,
+const TASK = narrowed<{ status: number | null; activation: number | null; hasGivenUp: number | null }>(
+  sql`${pick(task, 'status', 'activation')},
+      ${task.retryCount} >= ${task.maxRetryCount} ${AS.numberOrNull('hasGivenUp')}`,
 );
 
 /** Newest first. */
@@ -41,7 +43,7 @@ async function readImports(db: Sql, ids: readonly string[]) {
   if (ids.length === 0) return [];
   const rows = await db.many(
     sql`SELECT ${pick(i, 'id', 'partnerOrgId', 'createdBy', 'createTime', 'startedBy', 'startTime', 'reason')},
-               ${row<{ ignoredHeadings: string[] }>(i.ignoredHeadings.as('ignoredHeadings'))}, ${partnerName},
+               ${narrowed<{ ignoredHeadings: string[] }>(i.ignoredHeadings.as('ignoredHeadings'))}, ${partnerName},
                ${TASK}
           FROM ${i} ${joinPartner(i.partnerOrgId)}
           LEFT
@@ -50,8 +52,8 @@ async function readImports(db: Sql, ids: readonly string[]) {
          WHERE ${i.id} IN (${ids}) AND ${i.isComplete} = 1 ORDER BY ${i.id} DESC`,
   );
   const counted = await db.many(
-    row<{ importId: string; outcome: RowOutcome; isDone: number; count: string }>(
-      sql`SELECT ${pick(r, 'importId', 'outcome', 'isDone')}, COUNT(*) count
+    narrowed<{ importId: string; outcome: RowOutcome; isDone: number; count: string }>(
+      sql`SELECT ${pick(r, 'importId', 'outcome', 'isDone')}, COUNT(*) ${AS.text('count')}
             FROM ${r} FORCE INDEX (idx_import_row_outcome)
            WHERE ${r.importId} IN (${ids}) GROUP BY ${r.importId}, ${r.outcome}, ${r.isDone}`,
     ),
@@ -89,13 +91,13 @@ export async function listImportRows(
     filter.outcome === null ? null : sql`${r.outcome} = ${filter.outcome}`,
     filter.stationSelection === null
       ? null
-      : sql`${r.partnerStationNo} IN (SELECT wanted.partnerStationNo
+      : sql`${r.partnerStationNo} IN (SELECT ${wanted.partnerStationNo}
                                         FROM ${stationsOfSelection(filter.stationSelection)}
-          JOIN ${i} ON ${i.id} = ${filter.importId} AND ${i.partnerOrgId} = wanted.partnerOrgId)`,
+          JOIN ${i} ON ${i.id} = ${filter.importId} AND ${i.partnerOrgId} = ${wanted.partnerOrgId})`,
   ];
   return db.many(
     sql`SELECT ${pick(r, 'rowNo', 'partnerStationNo', 'outcome', 'isDone', 'code', 'message', 'messageZh')},
-               ${row<{ changes: ShownChanges | null }>(r.changes.as('changes'))}
+               ${narrowed<{ changes: ShownChanges | null }>(r.changes.as('changes'))}
           FROM ${r} ${where(conditions)} ORDER BY ${r.rowNo} LIMIT ${verbatim(page.limit)}`,
   );
 }

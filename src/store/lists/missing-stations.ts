@@ -4,9 +4,9 @@ import { StationSelectionItem } from '../entities/console.ts';
 import { PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
 import { StationMappingTable } from '../entities/partner.ts';
 import { Push, PushedRow } from '../entities/push.ts';
-import { expectedStations } from '../pushes/completeness.ts';
+import { EXPECTED, expectedStations } from '../pushes/completeness.ts';
 import type { Sql } from '../sql.ts';
-import { alias, outerAlias, pick, row, type Statement, sql, verbatim, where } from '../statement.ts';
+import { AS, alias, outerAlias, pick, type Statement, sql, verbatim, where } from '../statement.ts';
 import { loadRows } from './load-rows.ts';
 import { ITS_ACCOUNT, itsLastMonth, joinByStationNo, notesOf, stationNames } from './names.ts';
 
@@ -51,19 +51,17 @@ export async function listMissingStations(
 ) {
   const { month, partnerOrgId, stationSelection } = filter;
   const found = await db.many(
-    row<{ id: string }>(
-      sql`${expectedStations(partnerOrgId, month)}
-          SELECT stationId id FROM expected
+    sql`${expectedStations(partnerOrgId, month)}
+          SELECT ${EXPECTED.stationId} ${AS.text('id')} FROM expected
           ${where([
-            verbatim('expected.rent IS NULL'),
+            sql`${EXPECTED.rent} IS NULL`,
             await afterStation(db, page.afterStationId),
             stationSelection === null
               ? null
-              : sql`stationId IN (SELECT ${i.stationMappingId} FROM ${i}
+              : sql`${EXPECTED.stationId} IN (SELECT ${i.stationMappingId} FROM ${i}
                                    WHERE ${i.selectionId} = ${stationSelection})`,
           ])}
-          ORDER BY expected.partnerOrgId, expected.partnerStationNo LIMIT ${verbatim(page.limit + 1)}`,
-    ),
+          ORDER BY ${EXPECTED.partnerOrgId}, ${EXPECTED.partnerStationNo} LIMIT ${verbatim(page.limit + 1)}`,
   );
   const shown = found.slice(0, page.limit);
   const ids = shown.map((one) => one.id);
@@ -73,7 +71,7 @@ export async function listMissingStations(
     ids,
     sql`SELECT ${pick(m, 'id', 'partnerOrgId', 'partnerStationId', 'platformStationId', 'projectCompanyName')},
                ${itsLastMonth},
-               ${row<{ expectedAmount: string | null }>(sql`${EXPECTED_RENT} expectedAmount`)},
+               ${EXPECTED_RENT} ${AS.textOrNull('expectedAmount')},
                ${stationNames}, ${notes.columns}
           FROM ${m} ${joinByStationNo(m.partnerOrgId, m.partnerStationNo)} ${notes.join}
           ${joinExpectedRent(month, { ...ITS_ACCOUNT, partnerOrgId: m.partnerOrgId, platformStationId: m.platformStationId })}
@@ -114,6 +112,6 @@ async function afterStation(db: Sql, stationId: string | null): Promise<Statemen
   );
   if (station === null) return verbatim('FALSE');
   const { partnerOrgId, partnerStationNo } = station;
-  return sql`(expected.partnerOrgId > ${partnerOrgId}
-    OR (expected.partnerOrgId = ${partnerOrgId} AND expected.partnerStationNo > ${partnerStationNo}))`;
+  return sql`(${EXPECTED.partnerOrgId} > ${partnerOrgId}
+    OR (${EXPECTED.partnerOrgId} = ${partnerOrgId} AND ${EXPECTED.partnerStationNo} > ${partnerStationNo}))`;
 }

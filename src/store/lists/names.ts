@@ -3,7 +3,7 @@ import { StationNote } from '../entities/console.ts';
 import { PartnerAccount } from '../entities/income.ts';
 import { PartnerTable, PropStation, StationMappingTable } from '../entities/partner.ts';
 import { isoInstant } from '../instant.ts';
-import { outerAlias, row, type Statement, sql } from '../statement.ts';
+import { AS, outerAlias, type Statement, sql } from '../statement.ts';
 
 export interface StationNames {
   readonly partnerName: string | null;
@@ -23,10 +23,10 @@ const aNote = outerAlias(StationNote, 'a_note');
 
 export const partnerName = partner.name.as('partnerName');
 
-export const stationNames: Statement<StationNames> = row<StationNames>(sql`
+export const stationNames: Statement<StationNames> = sql`
   ${partner.name.as('partnerName')}, ${mapping.id.as('stationId')}, ${mapping.partnerStationNo.as('partnerStationNo')},
-  COALESCE(${mapping.householdName}, ${account.householdName}) householdName,
-  ${station.stationNo.as('platformStationNo')}, ${station.name.as('platformStationName')}`);
+  COALESCE(${mapping.householdName}, ${account.householdName}) ${AS.textOrNull('householdName')},
+  ${station.stationNo.as('platformStationNo')}, ${station.name.as('platformStationName')}`;
 
 export function joinPartner(partnerOrgId: Statement): Statement {
   return sql`LEFT JOIN ${partner} ON ${partner.partnerOrgId} = ${partnerOrgId}`;
@@ -75,10 +75,10 @@ export function notesOf(month: Statement): {
 } {
   const ofMonth = sql`${aNote.stationMappingId} = ${mapping.id} AND ${aNote.billYearMonth} = ${month}`;
   return {
-    columns: row<NoteColumns>(sql`
-      (SELECT COUNT(*) FROM ${aNote} WHERE ${ofMonth}) noteCount, ${lastNote.id.as('noteId')},
+    columns: sql`
+      (SELECT COUNT(*) FROM ${aNote} WHERE ${ofMonth}) ${AS.text('noteCount')}, ${lastNote.id.as('noteId')},
       ${lastNote.noteText.as('noteText')}, ${lastNote.author.as('noteAuthor')},
-      ${lastNote.createTime.as('noteTime')}`),
+      ${lastNote.createTime.as('noteTime')}`,
     join: sql`LEFT JOIN ${lastNote} ON ${lastNote.id} = (SELECT MAX(${aNote.id}) FROM ${aNote}
                                                           WHERE ${ofMonth})`,
   };

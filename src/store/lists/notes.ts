@@ -3,7 +3,7 @@ import { StationNote, StationSelectionItem } from '../entities/console.ts';
 import { IncomeDifference } from '../entities/difference.ts';
 import { StationMappingTable } from '../entities/partner.ts';
 import type { Sql } from '../sql.ts';
-import { alias, columnNames, pick, sql } from '../statement.ts';
+import { alias, columnNames, pick, sql, tableName } from '../statement.ts';
 import { findIdPage, type IdPageRequest } from './id-page.ts';
 import { loadRows } from './load-rows.ts';
 import { joinByStationNo, stationNames } from './names.ts';
@@ -38,7 +38,8 @@ export function insertNote(
   note: { readonly text: string; readonly author: string },
 ): Promise<string> {
   return db.insert(
-    `INSERT INTO station_note (${columnNames(StationNote, 'stationMappingId', 'billYearMonth', 'noteText', 'author')})
+    `INSERT INTO ${tableName(StationNote)}
+       (${columnNames(StationNote, 'stationMappingId', 'billYearMonth', 'noteText', 'author')})
      VALUES (?, ?, ?, ?)`,
     [stationId, billYearMonth, note.text, note.author],
   );

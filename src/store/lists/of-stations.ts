@@ -6,12 +6,13 @@
 import { snapshotTaskCode, stationTaskCode } from '../../domain/task-codes.ts';
 import { Task } from '../entities/engine.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
+import { StationMappingTable } from '../entities/partner.ts';
 import { OrderBill, SelectionSessionBill } from '../entities/payment.ts';
 import { DiffHandover, PushedRow, PushedRowPlace } from '../entities/push.ts';
-import { alias, pick, type Statement, sql, verbatim } from '../statement.ts';
+import { alias, pick, picked, type Statement, sql, verbatim } from '../statement.ts';
 import { kindOf } from '../tasks/guards.ts';
 import { textInSql } from '../text-in-sql.ts';
-import { wantedStations } from './bill-page.ts';
+import { wanted, wantedStations } from './bill-page.ts';
 
 const r = alias(PushedRow, 'r');
 const w = alias(PushedRowPlace, 'w');
@@ -24,6 +25,15 @@ const a = alias(PartnerAccount, 'a');
 const b = alias(PartnerBill, 'b');
 const ca = alias(PlatformAccount, 'ca');
 const c = alias(PlatformBill, 'c');
+const sent = picked(PushedRow, 'sent');
+const sender = picked(StationMappingTable, 'sent');
+
+/** The columns of the statements below, as the subquery `of_stations`. */
+export const OF_STATIONS = {
+  id: verbatim('of_stations.id'),
+  partnerOrgId: picked(StationMappingTable, 'of_stations').partnerOrgId,
+  target: verbatim('of_stations.target'),
+};
 
 /** The stations as a table `wanted` (partnerOrgId, partnerStationNo, platformStationId). */
 export const stationsOfSelection = (stationSelection: string): Statement =>
@@ -31,67 +41,68 @@ export const stationsOfSelection = (stationSelection: string): Statement =>
 
 /** The pushed rows of these stations. Old rows may have been removed (RET-1). */
 const withRows = (selection: string): Statement =>
-  sql`${stationsOfSelection(selection)} STRAIGHT_JOIN ${r} FORCE INDEX (idx_pushed_row_station) ON ${r.partnerStationNo} = wanted.partnerStationNo`;
+  sql`${stationsOfSelection(selection)} STRAIGHT_JOIN ${r} FORCE INDEX (idx_pushed_row_station)
+      ON ${r.partnerStationNo} = ${wanted.partnerStationNo}`;
 
 /** Selects (id, partnerOrgId). */
 export function pushesOfStations(selection: string): Statement {
-  return sql`SELECT DISTINCT ${r.pushId.as('id')}, wanted.partnerOrgId FROM ${withRows(selection)}`;
+  return sql`SELECT DISTINCT ${r.pushId.as('id')}, ${wanted.partnerOrgId} FROM ${withRows(selection)}`;
 }
 
 /** Selects (id, partnerOrgId) of the tasks that processed the stations' pushed bills, and of their snapshot tasks. */
 export function tasksOfStations(selection: string): Statement {
-  const ofPushes = sql`(SELECT DISTINCT ${pick(r, 'pushId', 'partnerStationNo')}, wanted.partnerOrgId
+  const ofPushes = sql`(SELECT DISTINCT ${pick(r, 'pushId', 'partnerStationNo')}, ${wanted.partnerOrgId}
                           FROM ${withRows(selection)}) sent
     STRAIGHT_JOIN ${station} FORCE INDEX (uk_task_code_business)
-               ON ${station.taskCode} = ${verbatim(textInSql(stationTaskCode, 'sent.pushId', 'sent.partnerStationNo'))}`;
+               ON ${station.taskCode} = ${verbatim(textInSql(stationTaskCode, sent.pushId.text, sent.partnerStationNo.text))}`;
   return sql`
-    SELECT ${station.id.as('id')}, sent.partnerOrgId FROM ${ofPushes}
-    UNION SELECT ${h.messageTaskId}, sent.partnerOrgId FROM ${ofPushes}
+    SELECT ${station.id.as('id')}, ${sender.partnerOrgId} FROM ${ofPushes}
+    UNION SELECT ${h.messageTaskId}, ${sender.partnerOrgId} FROM ${ofPushes}
     STRAIGHT_JOIN ${h} ON ${h.stationTaskId} = ${station.id}
-    UNION SELECT ${w.accountTaskId}, wanted.partnerOrgId FROM ${withRows(selection)}
+    UNION SELECT ${w.accountTaskId}, ${wanted.partnerOrgId} FROM ${withRows(selection)}
           STRAIGHT_JOIN ${w} ON ${w.pushId} = ${r.pushId} AND ${w.rowNo} = ${r.rowNo}
-    UNION SELECT ${snapshot.id}, wanted.partnerOrgId FROM ${stationsOfSelection(selection)}
+    UNION SELECT ${snapshot.id}, ${wanted.partnerOrgId} FROM ${stationsOfSelection(selection)}
           STRAIGHT_JOIN ${snapshot} FORCE INDEX (uk_task_code_business)
-                     ON ${snapshot.taskCode} = ${verbatim(textInSql(snapshotTaskCode, 'wanted.partnerOrgId', 'wanted.platformStationId'))}`;
+                     ON ${snapshot.taskCode} = ${verbatim(textInSql(snapshotTaskCode, wanted.partnerOrgId.text, wanted.platformStationId.text))}`;
 }
 
 /** Selects (id). */
 export function ordersOfStations(selection: string): Statement {
   return sql`SELECT DISTINCT ${ob.paymentOrderId.as('id')} FROM ${stationsOfSelection(selection)}
     STRAIGHT_JOIN ${ob} FORCE INDEX (idx_order_bill_station)
-               ON ${ob.platformStationId} = wanted.platformStationId
-              AND ${ob.partnerOrgId} = wanted.partnerOrgId`;
+               ON ${ob.platformStationId} = ${wanted.platformStationId}
+              AND ${ob.partnerOrgId} = ${wanted.partnerOrgId}`;
 }
 
 /** Selects (id, partnerOrgId). */
 export function sessionsOfStations(selection: string): Statement {
-  return sql`SELECT DISTINCT ${sb.sessionId.as('id')}, wanted.partnerOrgId
+  return sql`SELECT DISTINCT ${sb.sessionId.as('id')}, ${wanted.partnerOrgId}
                FROM ${stationsOfSelection(selection)}
     STRAIGHT_JOIN ${sb} FORCE INDEX (idx_session_bill_station)
-        ON ${sb.platformStationId} = wanted.platformStationId`;
+        ON ${sb.platformStationId} = ${wanted.platformStationId}`;
 }
 
 /** Selects (target, is_bill): how the audit names the stations' mappings and the bills of both sides. */
 export function targetsOfStations(selection: string): Statement {
   return sql`
-    SELECT CONCAT(wanted.partnerOrgId, ':', wanted.partnerStationNo) target, 0 is_bill
+    SELECT CONCAT(${wanted.partnerOrgId}, ':', ${wanted.partnerStationNo}) target, 0 is_bill
       FROM ${stationsOfSelection(selection)}
-    UNION ALL SELECT CONCAT(wanted.partnerOrgId, ':', wanted.platformStationId, ':', ${c.billYearMonth}), 0
+    UNION ALL SELECT CONCAT(${wanted.partnerOrgId}, ':', ${wanted.platformStationId}, ':', ${c.billYearMonth}), 0
       FROM ${stationsOfSelection(selection)}
-          STRAIGHT_JOIN ${ca} ON ${ca.partnerOrgId} = wanted.partnerOrgId
-             AND ${ca.smallStationId} = wanted.platformStationId
+          STRAIGHT_JOIN ${ca} ON ${ca.partnerOrgId} = ${wanted.partnerOrgId}
+             AND ${ca.smallStationId} = ${wanted.platformStationId}
           STRAIGHT_JOIN ${c} ON ${c.customerAccountId} = ${ca.id}
     UNION ALL SELECT CONCAT(${b.id}), 1 FROM ${stationsOfSelection(selection)}
-          STRAIGHT_JOIN ${a} ON ${a.partnerOrgId} = wanted.partnerOrgId
-             AND ${a.partnerStationNo} = wanted.partnerStationNo
+          STRAIGHT_JOIN ${a} ON ${a.partnerOrgId} = ${wanted.partnerOrgId}
+             AND ${a.partnerStationNo} = ${wanted.partnerStationNo}
           STRAIGHT_JOIN ${b} ON ${b.customerAccountId} = ${a.id}`;
 }
 
 /** Selects the stations' guards as (kind, partnerOrgId, platformStationId, partnerStationNo). */
 export function guardsOfStations(selection: string): Statement {
   return sql`
-    SELECT ${kindOf('PARTNER_STATION')}, partnerOrgId, 0, partnerStationNo
+    SELECT ${kindOf('PARTNER_STATION')}, ${wanted.partnerOrgId}, 0, ${wanted.partnerStationNo}
       FROM ${stationsOfSelection(selection)}
-    UNION SELECT ${kindOf('PLATFORM_STATION')}, 0, platformStationId, ''
+    UNION SELECT ${kindOf('PLATFORM_STATION')}, 0, ${wanted.platformStationId}, ''
       FROM ${stationsOfSelection(selection)}`;
 }

@@ -3,7 +3,7 @@ import { PartnerCredentialTable, PartnerTable, StationMappingTable } from '../en
 import { Push } from '../entities/push.ts';
 import { type PartnerRow, type StoredPartner, toPartner } from '../partners/partners.ts';
 import type { Sql } from '../sql.ts';
-import { alias, joined, pick, row, type Statement, sql, verbatim, where } from '../statement.ts';
+import { AS, alias, joined, pick, type Statement, sql, verbatim, where } from '../statement.ts';
 import { pauseColumns } from '../tasks/pauses.ts';
 
 /** Properties that are null do not filter. */
@@ -27,20 +27,15 @@ const m = alias(StationMappingTable, 'm');
 const c = alias(PartnerCredentialTable, 'c');
 const push = alias(Push, 'push');
 
-const FIGURES = row<{
-  readonly stationCount: string;
-  readonly incompleteStationCount: string;
-  readonly liveKeyCount: string;
-  readonly lastPushAt: string | null;
-}>(sql`
-  (SELECT COUNT(*) FROM ${m} WHERE ${m.partnerOrgId} = ${p.partnerOrgId}) stationCount,
+const FIGURES = sql`
+  (SELECT COUNT(*) FROM ${m} WHERE ${m.partnerOrgId} = ${p.partnerOrgId}) ${AS.text('stationCount')},
   (SELECT COUNT(*) FROM ${m} WHERE ${m.partnerOrgId} = ${p.partnerOrgId}
-      AND ${m.platformStationId} IS NULL) incompleteStationCount,
+      AND ${m.platformStationId} IS NULL) ${AS.text('incompleteStationCount')},
   (SELECT COUNT(*) FROM ${c} WHERE ${c.partnerOrgId} = ${p.partnerOrgId}
-      AND ${c.revokedAt} IS NULL) liveKeyCount,
+      AND ${c.revokedAt} IS NULL) ${AS.text('liveKeyCount')},
   (SELECT ${push.acceptedAt} FROM ${push} FORCE INDEX (idx_push_partner)
     WHERE ${push.partnerOrgId} = ${p.partnerOrgId}
-    ORDER BY ${push.acceptNo} DESC LIMIT 1) lastPushAt`);
+    ORDER BY ${push.acceptNo} DESC LIMIT 1) ${AS.textOrNull('lastPushAt')}`;
 
 /** By id, ascending. */
 export function listPartners(

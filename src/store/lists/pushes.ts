@@ -4,11 +4,11 @@ import { Place } from '../../domain/place.ts';
 import { PartnerTable } from '../entities/partner.ts';
 import { OpenPush, Push, PushCompletion, PushedRow, PushedRowPlace, PushMonth } from '../entities/push.ts';
 import type { Sql } from '../sql.ts';
-import { alias, outerAlias, pick, row, type Statement, sql, verbatim, where } from '../statement.ts';
+import { AS, alias, narrowed, outerAlias, pick, type Statement, sql, verbatim, where } from '../statement.ts';
 import { findIdPage, type IdPageRequest } from './id-page.ts';
 import { loadRows } from './load-rows.ts';
 import { joinPartner, partnerName } from './names.ts';
-import { pushesOfStations } from './of-stations.ts';
+import { OF_STATIONS, pushesOfStations } from './of-stations.ts';
 
 /** Properties that are null do not filter. */
 export interface AnyPushFilter {
@@ -34,19 +34,20 @@ const PROGRESS = sql`
   LEFT JOIN ${open} ON ${open.pushId} = ${p.pushId}
   LEFT JOIN ${done} ON ${done.pushId} = ${p.pushId} AND ${done.completionNo} =
     (SELECT MAX(${later.completionNo}) FROM ${later} WHERE ${later.pushId} = ${p.pushId})`;
-const STATE = row<{ state: PushState }>(
-  sql`IF(${open.pushId} IS NOT NULL OR ${done.state} IS NULL, 'IN_PROGRESS', ${done.state}) state`,
+const STATE = narrowed<{ state: PushState }>(
+  sql`IF(${open.pushId} IS NOT NULL OR ${done.state} IS NULL, 'IN_PROGRESS', ${done.state}) ${AS.unknown('state')}`,
 );
 /** Whether all bills of the push are `STALE`. If the first one is not, MySQL does not read the others. */
-const IS_STALE = row<{ isStale: number | null }>(sql`
+const IS_STALE = sql`
   (SELECT ${held.place} FROM ${held} WHERE ${held.pushId} = ${p.pushId} ORDER BY ${held.rowNo}
     LIMIT 1) = ${Place.STALE}
   AND NOT EXISTS (SELECT 1 FROM ${held}
-                   WHERE ${held.pushId} = ${p.pushId} AND ${held.place} <> ${Place.STALE}) isStale`);
+                   WHERE ${held.pushId} = ${p.pushId} AND ${held.place} <> ${Place.STALE})
+                       ${AS.numberOrNull('isStale')}`;
 /** The exceptions of a completion include the refused rows. */
-const ATTENTION = row<{ attentionRows: string; attentionAmount: string }>(sql`
-  GREATEST(${p.refusedCount}, COALESCE(${done.exceptionCount}, 0)) attentionRows,
-  GREATEST(${p.refusedAmount}, COALESCE(${done.exceptionAmount}, 0)) attentionAmount`);
+const ATTENTION = sql`
+  GREATEST(${p.refusedCount}, COALESCE(${done.exceptionCount}, 0)) ${AS.text('attentionRows')},
+  GREATEST(${p.refusedAmount}, COALESCE(${done.exceptionAmount}, 0)) ${AS.text('attentionAmount')}`;
 
 export async function listAnyPushes(db: Sql, filter: AnyPushFilter, page: IdPageRequest) {
   const { ids, nextCursor } = await findIdPage(
@@ -61,11 +62,9 @@ export async function listAnyPushes(db: Sql, filter: AnyPushFilter, page: IdPage
 /** The number of pushes of each partner. */
 export async function countPushes(db: Sql, filter: AnyPushFilter): Promise<ReadonlyMap<string, number>> {
   const rows = await db.many(
-    row<{ partnerOrgId: string; pushes: string }>(
-      sql`SELECT ${pick(p, 'partnerOrgId')}, COUNT(*) pushes
+    sql`SELECT ${pick(p, 'partnerOrgId')}, COUNT(*) ${AS.text('pushes')}
             FROM ${fromOf(filter)} ${where(filtersOf(filter))}
            GROUP BY ${p.partnerOrgId}`,
-    ),
   );
   return new Map(rows.map(({ partnerOrgId, pushes }) => [partnerOrgId, Number(pushes)]));
 }
@@ -104,8 +103,8 @@ function fromOf({ partnerOrgId, needsAttention, stationSelection }: AnyPushFilte
     stationSelection === null
       ? sql`${p} FORCE INDEX (${index})`
       : sql`(${pushesOfStations(stationSelection)}) of_stations
-            STRAIGHT_JOIN ${p} ON ${p.pushId} = of_stations.id
-               AND ${p.partnerOrgId} = of_stations.partnerOrgId`;
+            STRAIGHT_JOIN ${p} ON ${p.pushId} = ${OF_STATIONS.id}
+               AND ${p.partnerOrgId} = ${OF_STATIONS.partnerOrgId}`;
   return needsAttention === null ? table : sql`${table} ${PROGRESS}`;
 }
 

@@ -14,7 +14,7 @@ import {
   s,
 } from '../payments/selectable-bills.ts';
 import type { Sql } from '../sql.ts';
-import { alias, outerAlias, pick, row, sql, verbatim, where } from '../statement.ts';
+import { AS, alias, outerAlias, pick, sql, verbatim, where } from '../statement.ts';
 import { type BillPageRequest, readBillPage } from './bill-page.ts';
 import { SNAPSHOT_KEYS } from './bills.ts';
 import { holderColumns, joinHolder } from './holders.ts';
@@ -48,9 +48,9 @@ export function listCandidates(
       SELECT ${pick(s, 'id', 'partnerOrgId', 'platformStationId', 'billYearMonth', 'partnerBillId', 'partnerRent')},
              ${pick(s, 'paymentStatus', 'paidAmount', 'currentPayable', 'partnerQueryStatus', 'preRentCheckResult')},
              ${s.deductionAmount.as('deduction')}, ${stationNames}, ${holderColumns},
-             ${row<{ held: string; paidToOther: string; isChosen: string }>(sql`
-               ${heldByOther(session.ownLocks)} held, ${paidToOther} paidToOther,
-               ${chosen.sessionId} IS NOT NULL isChosen`)}
+             
+               ${heldByOther(session.ownLocks)} ${AS.text('held')}, ${paidToOther} ${AS.text('paidToOther')},
+               ${chosen.sessionId} IS NOT NULL ${AS.text('isChosen')}
         FROM ${s} ${joinByPlatformStation(s.partnerOrgId, s.platformStationId)} ${joinHolder(s.platformStationId, s.billYearMonth)}
         LEFT JOIN ${chosen} ON ${chosen.sessionId} = ${session.sessionId}
          AND ${chosen.platformStationId} = ${s.platformStationId}
@@ -88,10 +88,11 @@ export function sumCandidates(
 ) {
   return db.many(
     sql`SELECT ${pick(s, 'paymentStatus', 'partnerQueryStatus', 'preRentCheckResult')},
-               ${row<{ deduction: string; held: string; paidToOther: string; bills: string }>(sql`
-                 IF(${s.deductionAmount} > 0, 1, 0) deduction, ${heldByOther(session.ownLocks)} held,
-                 ${paidToOther} paidToOther, COUNT(*) bills`)},
-               ${row<{ payable: string; rent: string }>(sql`SUM(${s.currentPayable}) payable, SUM(${s.partnerRent}) rent`)}
+               
+                 IF(${s.deductionAmount} > 0, 1, 0) ${AS.text('deduction')},
+                 ${heldByOther(session.ownLocks)} ${AS.text('held')},
+                 ${paidToOther} ${AS.text('paidToOther')}, COUNT(*) ${AS.text('bills')},
+               SUM(${s.currentPayable}) ${AS.text('payable')}, SUM(${s.partnerRent}) ${AS.text('rent')}
           FROM ${s}
         ${where([
           sql`${s.partnerOrgId} = ${session.partnerOrgId}`,
@@ -113,7 +114,7 @@ export async function countPartnerBills(
     JOIN ${a} ON ${a.partnerOrgId} = ${m.partnerOrgId} AND ${a.partnerStationNo} = ${m.partnerStationNo}
    WHERE ${item.selectionId} = ${stationSelection}`;
   const { bills } = await db.one(
-    sql`SELECT ${row<{ bills: string }>(sql`COUNT(*) bills`)} FROM ${b}
+    sql`SELECT COUNT(*) ${AS.text('bills')} FROM ${b}
         ${where([
           sql`${b.partnerOrgId} = ${partnerOrgId}`,
           sql`${b.billYearMonth} IN (${months})`,
@@ -163,8 +164,9 @@ export function listChosen(
 export function sumChosen(db: Sql, sessionId: string, partnerOrgId: string) {
   return db.many(
     sql`SELECT ${c.dropReason.as('reason')},
-               ${row<{ bills: string; named: string; amount: string }>(sql`
-                 COUNT(*) bills, SUM(${c.named}) named, COALESCE(SUM(${its.currentPayable}), 0.00) amount`)}
+               
+                 COUNT(*) ${AS.text('bills')}, SUM(${c.named}) ${AS.text('named')},
+                 COALESCE(SUM(${its.currentPayable}), 0.00) ${AS.text('amount')}
           FROM ${c}
           LEFT JOIN ${its} ON ${its.partnerOrgId} = ${partnerOrgId}
            AND ${its.platformStationId} = ${c.platformStationId}
@@ -180,7 +182,7 @@ export async function countSessionLocks(
   sessionId: string,
 ): Promise<{ readonly held: number; readonly released: number }> {
   const rows = await db.many(
-    sql`SELECT ${l.lockStatus.as('status')}, ${row<{ bills: string }>(sql`COUNT(*) bills`)} FROM ${l}
+    sql`SELECT ${l.lockStatus.as('status')}, COUNT(*) ${AS.text('bills')} FROM ${l}
          WHERE ${l.paymentOrderId} = ${paymentOrderId} AND ${l.sessionId} = ${sessionId}
          GROUP BY ${l.lockStatus}`,
   );

@@ -7,7 +7,7 @@ import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
 import { BillLock, PaymentFact, PaymentFailure, PaymentOrderTable } from '../entities/payment.ts';
 import { Push, PushedRow, PushedRowPlace } from '../entities/push.ts';
 import type { Sql } from '../sql.ts';
-import { alias, outerAlias, pick, row, sql, verbatim } from '../statement.ts';
+import { AS, alias, outerAlias, pick, sql, verbatim } from '../statement.ts';
 import { AMOUNTS } from './bills.ts';
 import { joinByStationNo, stationNames } from './names.ts';
 
@@ -127,27 +127,14 @@ async function listPayments(db: Sql, partnerBillIds: readonly string[]) {
 async function listFailedPayments(db: Sql, partnerBillIds: readonly string[]) {
   if (partnerBillIds.length === 0) return [];
   return db.many(
-    row<FailedPayment>(
-      sql`SELECT ${pick(x, 'partnerBillId', 'eventId', 'orderBillId', 'reason', 'failedTime', 'paymentOrderId')},
+    sql`SELECT ${pick(x, 'partnerBillId', 'eventId', 'orderBillId', 'reason', 'failedTime', 'paymentOrderId')},
                  ${pick(o, 'orderNo')},
                  NOT EXISTS (SELECT 1 FROM ${f}
                               WHERE ${f.partnerBillId} = ${x.partnerBillId} AND ${f.amount} > 0
-                                AND ${f.createTime} > ${x.createTime}) isLast
+                                AND ${f.createTime} > ${x.createTime}) ${AS.number('isLast')}
             FROM ${x} LEFT JOIN ${o} ON ${o.id} = ${x.paymentOrderId}
            WHERE ${x.partnerBillId} IN (${partnerBillIds}) ORDER BY ${x.createTime} DESC, ${x.eventId}`,
-    ),
   );
-}
-
-interface FailedPayment {
-  readonly partnerBillId: string;
-  readonly eventId: string;
-  readonly orderBillId: string;
-  readonly reason: string | null;
-  readonly failedTime: string;
-  readonly paymentOrderId: string;
-  readonly orderNo: string | null;
-  readonly isLast: number;
 }
 
 /** The newest push comes first, and within a push the accepted row. */
@@ -168,11 +155,9 @@ async function listPushesOf(db: Sql, station: ShownStation, months: readonly str
 
 async function findLastMonth(db: Sql, station: ShownStation): Promise<string | null> {
   const { month } = await db.one(
-    row<{ month: string | null }>(
-      sql`SELECT MAX(${b.billYearMonth}) month FROM ${a} JOIN ${b} ON ${b.customerAccountId} = ${a.id}
+    sql`SELECT MAX(${b.billYearMonth}) ${AS.textOrNull('month')} FROM ${a} JOIN ${b} ON ${b.customerAccountId} = ${a.id}
            WHERE ${a.partnerOrgId} = ${station.partnerOrgId}
              AND ${a.partnerStationNo} = ${station.partnerStationNo}`,
-    ),
   );
   return month;
 }

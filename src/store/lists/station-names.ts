@@ -2,7 +2,7 @@
 import { PartnerAccount } from '../entities/income.ts';
 import { StationMappingTable } from '../entities/partner.ts';
 import type { Sql } from '../sql.ts';
-import { alias, outerAlias, pick, row, sql } from '../statement.ts';
+import { AS, alias, outerAlias, pick, sql } from '../statement.ts';
 
 const m = alias(StationMappingTable, 'm');
 const a = outerAlias(PartnerAccount, 'a');
@@ -21,7 +21,7 @@ export async function listNamesOfStations(
   if (partnerStationNos.length === 0) return new Map();
   const rows = await db.many(
     sql`SELECT ${pick(m, 'partnerStationNo')}, ${m.id.as('stationId')},
-               ${row<{ householdName: string | null }>(sql`COALESCE(${m.householdName}, ${a.householdName}) householdName`)}
+               COALESCE(${m.householdName}, ${a.householdName}) ${AS.textOrNull('householdName')}
           FROM ${m} LEFT JOIN ${a} ON ${a.partnerOrgId} = ${m.partnerOrgId}
            AND ${a.partnerStationNo} = ${m.partnerStationNo}
          WHERE ${m.partnerOrgId} = ${partnerOrgId} AND ${m.partnerStationNo} IN (${partnerStationNos})`,

@@ -4,7 +4,17 @@ import { readClock } from '../clock.ts';
 import { StationSelection, StationSelectionItem } from '../entities/console.ts';
 import { PropStation, StationMappingTable } from '../entities/partner.ts';
 import type { Sql } from '../sql.ts';
-import { alias, type Column, columnNames, pick, row, type Statement, sql } from '../statement.ts';
+import {
+  AS,
+  alias,
+  type Column,
+  columnNames,
+  narrowed,
+  pick,
+  type Statement,
+  sql,
+  tableName,
+} from '../statement.ts';
 
 const i = alias(StationSelectionItem);
 const selections = alias(StationSelection);
@@ -47,7 +57,7 @@ export async function findStationsByNumber(db: Sql, numbers: readonly string[]):
     for (let from = 0; from < asked.length; from += AT_ONCE_MAX) {
       const chunk = asked.slice(from, from + AT_ONCE_MAX);
       const rows = await db.many(
-        row<{ id: string; number: string }>(
+        narrowed<{ id: string; number: string }>(
           sql`SELECT ${m.id.as('id')}, ${way.number.as('number')} FROM ${way.from}
                WHERE ${way.number} IN (${chunk})`,
         ),
@@ -69,7 +79,8 @@ export async function insertSelection(
 ): Promise<string> {
   const { numberCount, unknown, createdBy, stationIds } = selection;
   const id = await db.insert(
-    `INSERT INTO station_selection (${columnNames(StationSelection, 'numberCount', 'unknownNumbers', 'createdBy')})
+    `INSERT INTO ${tableName(StationSelection)}
+       (${columnNames(StationSelection, 'numberCount', 'unknownNumbers', 'createdBy')})
      VALUES (?, ?, ?)`,
     [numberCount, JSON.stringify(unknown), createdBy],
   );
@@ -78,7 +89,8 @@ export async function insertSelection(
     await db.changeExactly(
       chunk.length,
       'keeping a selection of stations',
-      `INSERT INTO station_selection_item (${columnNames(StationSelectionItem, 'selectionId', 'stationMappingId')})
+      `INSERT INTO ${tableName(StationSelectionItem)}
+         (${columnNames(StationSelectionItem, 'selectionId', 'stationMappingId')})
        VALUES ${chunk.map(() => '(?, ?)').join(', ')}`,
       chunk.flatMap((stationId) => [id, stationId]),
     );
@@ -92,12 +104,12 @@ export async function hasSelection(db: Sql, id: string): Promise<boolean> {
 
 export async function findSelection(db: Sql, id: string) {
   return db.maybeOne(
-    sql`SELECT ${pick(kept, 'numberCount', 'createTime')}, ${row<{
+    sql`SELECT ${pick(kept, 'numberCount', 'createTime')}, ${narrowed<{
       unknownNumbers: string[];
       stations: string;
     }>(sql`
                ${kept.unknownNumbers.as('unknownNumbers')},
-               (SELECT COUNT(*) FROM ${i} WHERE ${i.selectionId} = ${kept.id}) stations`)}
+               (SELECT COUNT(*) FROM ${i} WHERE ${i.selectionId} = ${kept.id}) ${AS.text('stations')}`)}
           FROM ${kept} WHERE ${kept.id} = ${id}`,
   );
 }

@@ -5,7 +5,7 @@ import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
 import { PaymentOrderTable, PaymentOrderVersionTable, SelectionSessionTable } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
-import { alias } from '../statement.ts';
+import { AS, alias, pick, type SqlText, typed } from '../statement.ts';
 
 const a = alias(PartnerAccount, 'a');
 const b = alias(PartnerBill, 'b');
@@ -35,17 +35,18 @@ interface Found {
 }
 
 /** One statement for each kind. `IN (?)` gets the targets of that kind. */
-const STATEMENTS: Partial<Record<SubjectKind, string>> = {
-  PARTNER: `SELECT ${p.partnerOrgId} target, ${p.partnerOrgId} id, ${p.name} name FROM ${p}
+const STATEMENTS: Partial<Record<SubjectKind, SqlText<Found>>> = {
+  PARTNER: typed`SELECT ${p.partnerOrgId.as('target')}, ${p.partnerOrgId.as('id')}, ${p.name.as('name')} FROM ${p}
              WHERE ${p.partnerOrgId} IN (?)`,
-  ORDER: `SELECT ${o.id} target, ${o.id}, ${o.orderNo} name FROM ${o} WHERE ${o.id} IN (?)`,
-  SESSION: `SELECT ${s.id} target, ${s.targetPaymentOrderId} id, COALESCE(${o.orderNo}, ${p.name}) name
+  ORDER: typed`SELECT ${o.id.as('target')}, ${o.id.as('id')}, ${o.orderNo.as('name')} FROM ${o} WHERE ${o.id} IN (?)`,
+  SESSION: typed`SELECT ${s.id.as('target')}, ${s.targetPaymentOrderId.as('id')},
+                        COALESCE(${o.orderNo}, ${p.name}) ${AS.text('name')}
               FROM ${s} JOIN ${p} ON ${p.partnerOrgId} = ${s.partnerOrgId}
               LEFT JOIN ${o} ON ${o.id} = ${s.targetPaymentOrderId}
              WHERE ${s.id} IN (?)`,
-  BILL: `SELECT ${b.id} target, ${m.id},
+  BILL: typed`SELECT ${b.id.as('target')}, ${m.id.as('id')},
                 CONCAT(COALESCE(${m.householdName}, ${a.householdName}, ${a.partnerStationNo}), ' ',
-                       ${b.billYearMonth}) name
+                       ${b.billYearMonth}) ${AS.text('name')}
            FROM ${b}
            JOIN ${a} ON ${a.id} = ${b.customerAccountId}
            LEFT JOIN ${m}
@@ -80,7 +81,7 @@ function listFound(db: Sql, kind: SubjectKind, targets: readonly string[]): Prom
   if (kind === 'RELEASE') return listReleases(db, targets);
   const statement = STATEMENTS[kind];
   const ids = targets.filter((target) => /^\d{1,20}$/.test(target));
-  return statement === undefined || ids.length === 0 ? Promise.resolve([]) : db.many<Found>(statement, [ids]);
+  return statement === undefined || ids.length === 0 ? Promise.resolve([]) : db.many(statement, [ids]);
 }
 
 /** Each target is `partner:station number`. */
@@ -91,8 +92,9 @@ function listStations(db: Sql, targets: readonly string[]): Promise<Found[]> {
   });
   if (pairs.length === 0) return Promise.resolve([]);
   return db.many<Found>(
-    `SELECT CONCAT(${mappings.partnerOrgId}, ':', ${mappings.partnerStationNo}) target, ${mappings.id},
-            COALESCE(${mappings.householdName}, ${mappings.partnerStationNo}) name
+    typed`SELECT CONCAT(${mappings.partnerOrgId}, ':', ${mappings.partnerStationNo}) ${AS.text('target')},
+                 ${pick(mappings, 'id')},
+            COALESCE(${mappings.householdName}, ${mappings.partnerStationNo}) ${AS.textOrNull('name')}
        FROM ${mappings}
       WHERE ${pairs.map(() => `(${mappings.partnerOrgId} = ? AND ${mappings.partnerStationNo} = ?)`).join(' OR ')}`,
     pairs.flat(),
@@ -104,8 +106,8 @@ async function listReleases(db: Sql, targets: readonly string[]): Promise<Found[
   const versionOf = new Map(targets.map((target) => [target, versionOfReleaseKey(target)]));
   const versions = [...versionOf.values()].filter((version) => version !== undefined);
   if (versions.length === 0) return [];
-  const orders = await db.many<{ versionId: string; id: string; name: string }>(
-    `SELECT ${v.id} versionId, ${o.id}, ${o.orderNo} name
+  const orders = await db.many(
+    typed`SELECT ${v.id.as('versionId')}, ${pick(o, 'id')}, ${o.orderNo.as('name')}
        FROM ${v}
        JOIN ${o} ON ${o.id} = ${v.paymentOrderId}
       WHERE ${v.id} IN (?)`,

@@ -7,9 +7,9 @@ import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
 import { BillLock, PaymentFailure, SelectionSessionTable } from '../entities/payment.ts';
 import { OpenPush, Push, PushCompletion, PushedRow, PushedRowPlace, PushMonth } from '../entities/push.ts';
-import { expectedStations } from '../pushes/completeness.ts';
+import { EXPECTED, expectedStations } from '../pushes/completeness.ts';
 import type { Sql } from '../sql.ts';
-import { alias, pick, row, sql, verbatim } from '../statement.ts';
+import { AS, alias, narrowed, pick, picked, sql, verbatim } from '../statement.ts';
 import { hasFailedPayment, isHeld } from './bills-apart.ts';
 import { EXPECTED_RENT, joinExpectedRent } from './missing-stations.ts';
 
@@ -29,6 +29,9 @@ const m = alias(StationMappingTable, 'm');
 const p = alias(PartnerTable, 'p');
 const s = alias(SelectionSessionTable, 's');
 const x = alias(PaymentFailure, 'x');
+const unbilled = picked(StationMappingTable, 'unbilled');
+const once = picked(PaymentFailure, 'once');
+const troubled = picked(Push);
 
 interface Counted {
   readonly partnerOrgId: string;
@@ -56,8 +59,8 @@ const ALL_ROWS = '18446744073709551615';
 const UNBILLED = {
   accountId: verbatim('unbilled.accountId'),
   lastMonth: verbatim('unbilled.lastMonth'),
-  partnerOrgId: verbatim('unbilled.partnerOrgId'),
-  platformStationId: verbatim('unbilled.platformStationId'),
+  partnerOrgId: unbilled.partnerOrgId,
+  platformStationId: unbilled.platformStationId,
 };
 
 /** Stations that have not sent a bill, and accepted bills that are not written yet. */
@@ -66,15 +69,15 @@ export async function readExpected(
   month: string,
 ): Promise<{ readonly missing: BillsOfPartners; readonly processing: BillsOfPartners }> {
   const rows = await db.many(
-    row<Counted & { isMissing: number | string }>(
-      sql`${expectedStations(null, month)}
-          SELECT unbilled.partnerOrgId, unbilled.unwrittenRent IS NULL isMissing, COUNT(*) bills,
-                 SUM(COALESCE(unbilled.unwrittenRent, ${EXPECTED_RENT})) amount
-            FROM (SELECT partnerOrgId, platformStationId, accountId, lastMonth, unwrittenRent FROM expected
-                   WHERE billId IS NULL LIMIT ${verbatim(ALL_ROWS)}) unbilled
+    sql`${expectedStations(null, month)}
+          SELECT ${pick(unbilled, 'partnerOrgId')}, unbilled.unwrittenRent IS NULL ${AS.numeric('isMissing')},
+                 COUNT(*) ${AS.text('bills')},
+                 SUM(COALESCE(unbilled.unwrittenRent, ${EXPECTED_RENT})) ${AS.textOrNull('amount')}
+            FROM (SELECT ${EXPECTED.partnerOrgId}, ${EXPECTED.platformStationId}, accountId, lastMonth, unwrittenRent
+                    FROM expected
+                   WHERE ${EXPECTED.billId} IS NULL LIMIT ${verbatim(ALL_ROWS)}) unbilled
             ${joinExpectedRent(month, UNBILLED)}
-           GROUP BY unbilled.partnerOrgId, isMissing`,
-    ),
+           GROUP BY ${unbilled.partnerOrgId}, isMissing`,
   );
   return {
     missing: byPartner(rows.filter((one) => Number(one.isMissing) === 1)),
@@ -87,9 +90,10 @@ export async function listBillGroups(
   month: string,
 ): Promise<(BillGroup & { readonly partnerOrgId: string })[]> {
   const rows = await db.many(
-    row<Omit<BillGroup, 'bills'> & { bills: string; partnerOrgId: string }>(
-      sql`SELECT ${pick(b, 'partnerOrgId', 'paymentStatus')}, COUNT(*) bills, SUM(${b.rent}) rent,
-                 SUM(${b.paidAmount}) paid, SUM(${b.currentPayable}) payable
+    narrowed<Omit<BillGroup, 'bills'> & { bills: string; partnerOrgId: string }>(
+      sql`SELECT ${pick(b, 'partnerOrgId', 'paymentStatus')}, COUNT(*) ${AS.text('bills')},
+                 SUM(${b.rent}) ${AS.text('rent')},
+                 SUM(${b.paidAmount}) ${AS.text('paid')}, SUM(${b.currentPayable}) ${AS.text('payable')}
             FROM ${b} WHERE ${b.billYearMonth} = ${month} GROUP BY ${b.partnerOrgId}, ${b.paymentStatus}`,
     ),
   );
@@ -102,24 +106,20 @@ export async function readPayableApart(db: Sql, month: string): Promise<LockedOr
 
 async function readFailedPayments(db: Sql, month: string): Promise<Bills> {
   const { bills, amount } = await db.one(
-    row<{ bills: string; amount: string | null }>(
-      sql`SELECT COUNT(*) bills, SUM(${b.currentPayable}) amount
+    sql`SELECT COUNT(*) ${AS.text('bills')}, SUM(${b.currentPayable}) ${AS.textOrNull('amount')}
             FROM (SELECT DISTINCT ${pick(x, 'partnerBillId')} FROM ${x} WHERE ${x.billYearMonth} = ${month}) once
-            JOIN ${b} ON ${b.id} = once.partnerBillId
+            JOIN ${b} ON ${b.id} = ${once.partnerBillId}
            WHERE ${b.currentPayable} > 0 AND ${hasFailedPayment(b.id)} AND NOT ${isHeld(b.id)}`,
-    ),
   );
   return { bills: Number(bills), amount: amount ?? '0.00' };
 }
 
 async function readInPayment(db: Sql, month: string): Promise<Bills> {
   const { bills, amount } = await db.one(
-    row<{ bills: string; amount: string | null }>(
-      sql`SELECT COUNT(*) bills, SUM(${b.currentPayable}) amount
+    sql`SELECT COUNT(*) ${AS.text('bills')}, SUM(${b.currentPayable}) ${AS.textOrNull('amount')}
             FROM ${l} FORCE INDEX (idx_bill_lock_list) JOIN ${b} ON ${b.id} = ${l.partnerBillId}
            WHERE ${l.billYearMonth} = ${month} AND ${l.lockStatus} IN ('RESERVED', 'ACTIVE')
              AND ${b.currentPayable} > 0`,
-    ),
   );
   return { bills: Number(bills), amount: amount ?? '0.00' };
 }
@@ -137,9 +137,9 @@ export async function readTroubled(
   month: string,
 ): Promise<{ readonly underWay: BillsOfPartners; readonly failed: BillsOfPartners }> {
   const rows = await db.many(
-    row<Counted & { isUnderWay: number | string }>(
-      sql`SELECT partnerOrgId, isUnderWay, COUNT(*) bills, SUM(rent) amount FROM (
-            SELECT ${push.partnerOrgId} partnerOrgId, ${sent.partnerStationNo} stationNo,
+    sql`SELECT ${pick(troubled, 'partnerOrgId')}, stations.isUnderWay ${AS.numeric('isUnderWay')},
+               COUNT(*) ${AS.text('bills')}, SUM(rent) ${AS.textOrNull('amount')} FROM (
+            SELECT ${pick(push, 'partnerOrgId')}, ${sent.partnerStationNo} stationNo,
                    MAX(${held.place} IN (${UNDER_WAY})) isUnderWay, MAX(${held.rent}) rent
               FROM ${itsMonth}
               JOIN ${push} ON ${push.pushId} = ${itsMonth.pushId}
@@ -161,8 +161,7 @@ export async function readTroubled(
                                 OR (${bill.acceptNo} = ${push.acceptNo} AND ${held.place} IN (${REFUSED})),
                                    FALSE)
              GROUP BY ${push.partnerOrgId}, ${sent.partnerStationNo}) stations
-           GROUP BY partnerOrgId, isUnderWay`,
-    ),
+           GROUP BY ${troubled.partnerOrgId}, isUnderWay`,
   );
   return {
     underWay: byPartner(rows.filter((one) => Number(one.isUnderWay) === 1)),
@@ -181,25 +180,19 @@ export interface OpenMatters {
 
 export async function readOpenMatters(db: Sql, month: string): Promise<OpenMatters> {
   const counted = await db.one(
-    row<
-      Record<'mismatched' | 'incompleteMappings' | 'failedSubmits' | 'failedTasks', string> & {
-        amount: string | null;
-      }
-    >(
-      sql`SELECT COUNT(*) mismatched, SUM(${d.rentDifference}) amount,
-                 (SELECT COUNT(*) FROM ${m} WHERE ${m.platformStationId} IS NULL) incompleteMappings,
-                 (SELECT COUNT(*) FROM ${s} WHERE ${s.status} = 'SUBMIT_FAILED') failedSubmits,
-                 (SELECT COUNT(*) FROM ${t} FORCE INDEX (idx_task_failed) WHERE ${t.failed} = 1) failedTasks
+    sql`SELECT COUNT(*) ${AS.text('mismatched')}, SUM(${d.rentDifference}) ${AS.textOrNull('amount')},
+                 (SELECT COUNT(*) FROM ${m} WHERE ${m.platformStationId} IS NULL) ${AS.text('incompleteMappings')},
+                 (SELECT COUNT(*) FROM ${s} WHERE ${s.status} = 'SUBMIT_FAILED') ${AS.text('failedSubmits')},
+                 (SELECT COUNT(*) FROM ${t} FORCE INDEX (idx_task_failed) WHERE ${t.failed} = 1)
+                         ${AS.text('failedTasks')}
             FROM ${d} FORCE INDEX (idx_difference_list)
            WHERE ${d.shareMonth} = ${month} AND ${d.status} = 'MISMATCHED'`,
-    ),
   );
   const pushedAgain = await db.one(
-    row<{ bills: string; amount: string | null }>(
-      sql`SELECT COUNT(*) bills, SUM(${b.rent}) amount FROM ${b} FORCE INDEX (idx_partner_bill_list)
+    sql`SELECT COUNT(*) ${AS.text('bills')}, SUM(${b.rent}) ${AS.textOrNull('amount')}
+          FROM ${b} FORCE INDEX (idx_partner_bill_list)
            WHERE ${b.billYearMonth} = ${month} AND ${b.partnerQueryStatus} = 'NOT_VERIFIED'
              AND ${b.lostVerification} = 'PUSHED_AGAIN'`,
-    ),
   );
   return {
     pushedAgain: { bills: Number(pushedAgain.bills), amount: pushedAgain.amount ?? '0.00' },

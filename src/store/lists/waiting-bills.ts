@@ -7,7 +7,7 @@ import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { StationMappingTable } from '../entities/partner.ts';
 import { DiffHandover, Push, PushedRow, PushedRowPlace } from '../entities/push.ts';
 import type { Sql } from '../sql.ts';
-import { alias } from '../statement.ts';
+import { alias, pick, typed } from '../statement.ts';
 import { textInSql } from '../text-in-sql.ts';
 
 const account = alias(PartnerAccount, 'account');
@@ -23,9 +23,9 @@ const station = alias(Task, 'station');
 /** @param stationId the id of the station mapping */
 export async function listRowsWaitingForMapping(db: Sql, stationId: string): Promise<WaitingRow[]> {
   const rows = await db.many<Omit<WaitingRow, 'accepted'> & { readonly accepted: number }>(
-    `SELECT ${sent.billYearMonth} billYearMonth, ${held.rent} rent, ${push.acceptNo} acceptNo,
-            ${sent.accepted} accepted,
-            ${bill.acceptNo} billAcceptNo, ${message.taskCode} taskCode
+    typed`SELECT ${pick(sent, 'billYearMonth')}, ${pick(held, 'rent')}, ${pick(push, 'acceptNo')},
+            ${pick(sent, 'accepted')},
+            ${bill.acceptNo.as('billAcceptNo')}, ${pick(message, 'taskCode')}
        FROM ${mapping}
        JOIN ${sent} FORCE INDEX (idx_pushed_row_station)
          ON ${sent.partnerStationNo} = ${mapping.partnerStationNo}

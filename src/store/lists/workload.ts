@@ -2,7 +2,7 @@
 import type { StageName } from '../../domain/stage.ts';
 import { StageSlot, Task } from '../entities/engine.ts';
 import type { Sql } from '../sql.ts';
-import { alias, pick } from '../statement.ts';
+import { AS, alias, pick, typed } from '../statement.ts';
 
 const s = alias(StageSlot, 's');
 const t = alias(Task, 't');
@@ -26,11 +26,12 @@ type StoredLane = Record<'slots' | 'heldSlots' | 'running', string> & {
 
 export async function listLaneLoads(sql: Sql): Promise<LaneLoad[]> {
   const rows = await sql.many<StoredLane>(
-    `SELECT ${pick(s, 'stage', 'partnerOrgId')}, COUNT(*) slots, SUM(${s.holder} IS NOT NULL) heldSlots,
-            SUM(IF(${s.holder} IS NULL, 0, COALESCE(JSON_LENGTH(${s.taskIds}), 0))) running,
+    typed`SELECT ${pick(s, 'stage', 'partnerOrgId')}, COUNT(*) ${AS.text('slots')},
+                 SUM(${s.holder} IS NOT NULL) ${AS.text('heldSlots')},
+            SUM(IF(${s.holder} IS NULL, 0, COALESCE(JSON_LENGTH(${s.taskIds}), 0))) ${AS.text('running')},
             (SELECT TIMESTAMPDIFF(SECOND, ${t.nextExecuteTime}, NOW(3)) FROM ${t} FORCE INDEX (idx_task_claim)
               WHERE ${t.claimable} = 1 AND ${t.stage} = ${s.stage} AND ${t.partnerOrgId} = ${s.partnerOrgId}
-              ORDER BY ${t.nextExecuteTime} LIMIT 1) waitingS
+              ORDER BY ${t.nextExecuteTime} LIMIT 1) ${AS.textOrNull('waitingS')}
        FROM ${s} GROUP BY ${s.stage}, ${s.partnerOrgId}`,
   );
   return rows.map((row) => ({

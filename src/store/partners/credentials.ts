@@ -1,21 +1,17 @@
-/** Statements on partners' API keys. Keys are stored as hashes. Several can be valid at once, for rotation (ING-1). */
-import type { Signing } from '../entities/partner.ts';
 import { PartnerCredentialTable, PartnerTable } from '../entities/partner.ts';
 import type { Sql } from '../sql.ts';
-import { alias, pick } from '../statement.ts';
+import { AS, alias, type Picked, pick, typed } from '../statement.ts';
 
 const c = alias(PartnerCredentialTable, 'c');
 const p = alias(PartnerTable, 'p');
 
 /** The partner that a key belongs to, and the database's time of the lookup. */
-export interface CredentialOwner {
+export interface CredentialOwner
+  extends Picked<typeof c, 'keyHash' | 'signing'>,
+    Picked<typeof p, 'partnerOrgId' | 'orgCode'> {
   readonly credentialId: string;
-  readonly keyHash: string;
-  readonly signing: Signing;
   /** Encrypted, as it is stored. */
   readonly signingSecret: string | null;
-  readonly partnerOrgId: string;
-  readonly orgCode: string;
   readonly versioned: boolean;
   /** Milliseconds since 1970 by the database's clock. */
   readonly nowMs: number;
@@ -31,12 +27,10 @@ export async function listCredentialOwners(
   sql: Sql,
   keyHashes: readonly string[],
 ): Promise<CredentialOwner[]> {
-  const rows = await sql.many<
-    Omit<CredentialOwner, 'versioned' | 'nowMs'> & { versioned: number; nowMs: string }
-  >(
-    `SELECT ${c.id} credentialId, ${pick(c, 'keyHash', 'signing', 'signingSecret')},
+  const rows = await sql.many(
+    typed`SELECT ${c.id.as('credentialId')}, ${pick(c, 'keyHash', 'signing', 'signingSecret')},
             ${pick(p, 'partnerOrgId', 'orgCode', 'versioned')},
-            CAST(UNIX_TIMESTAMP(NOW(3)) * 1000 AS SIGNED) nowMs
+            CAST(UNIX_TIMESTAMP(NOW(3)) * 1000 AS SIGNED) ${AS.text('nowMs')}
        FROM ${c} JOIN ${p} ON ${p.partnerOrgId} = ${c.partnerOrgId}
       WHERE ${c.keyHash} IN (?) AND ${c.revokedAt} IS NULL`,
     [keyHashes],

@@ -5,12 +5,13 @@ import { readClock } from '../clock.ts';
 import { MappingImport, MappingImportRow } from '../entities/mapping-import.ts';
 import { PropStation, StationMappingTable } from '../entities/partner.ts';
 import type { Sql } from '../sql.ts';
-import { alias, columnNames, pick } from '../statement.ts';
+import { alias, columnNames, type Picked, pick, picked, tableName, typed } from '../statement.ts';
 
 const i = alias(MappingImport);
 const m = alias(StationMappingTable);
 const r = alias(MappingImportRow);
 const s = alias(PropStation);
+const selected = picked(MappingImportRow);
 
 export interface NewImport {
   readonly partnerOrgId: string;
@@ -21,7 +22,8 @@ export interface NewImport {
 /** The import stays invisible until `completeImport`. @returns its id */
 export function insertImport(sql: Sql, one: NewImport): Promise<string> {
   return sql.insert(
-    `INSERT INTO mapping_import (${columnNames(MappingImport, 'partnerOrgId', 'ignoredHeadings', 'createdBy')})
+    `INSERT INTO ${tableName(MappingImport)}
+       (${columnNames(MappingImport, 'partnerOrgId', 'ignoredHeadings', 'createdBy')})
      VALUES (?, ?, ?)`,
     [one.partnerOrgId, JSON.stringify(one.ignoredHeadings), one.createdBy],
   );
@@ -36,7 +38,7 @@ export async function insertImportRows(
   await sql.changeExactly(
     rows.length,
     'keeping the rows of an import',
-    `INSERT INTO mapping_import_row
+    `INSERT INTO ${tableName(MappingImportRow)}
        (${columnNames(MappingImportRow, 'importId', 'rowNo', 'partnerStationNo', 'requested')},
         ${columnNames(MappingImportRow, 'outcome', 'code', 'message', 'messageZh', 'changes')})
      VALUES ${rows.map(() => '(?, ?, ?, ?, ?, ?, ?, ?, ?)').join(', ')}`,
@@ -61,25 +63,18 @@ export async function completeImport(sql: Sql, importId: string): Promise<void> 
   );
 }
 
-export interface StoredImport {
-  readonly id: string;
-  readonly partnerOrgId: string;
-  readonly startedBy: string | null;
-  readonly reason: string | null;
-}
+export type StoredImport = Picked<typeof i, 'id' | 'partnerOrgId' | 'startedBy' | 'reason'>;
 
-const COLUMNS = `${pick(i, 'id', 'partnerOrgId', 'startedBy', 'reason')}`;
+const COLUMNS = typed`${pick(i, 'id', 'partnerOrgId', 'startedBy', 'reason')}`;
 
 export function findImport(sql: Sql, id: string): Promise<StoredImport | null> {
-  return sql.maybeOne<StoredImport>(`SELECT ${COLUMNS} FROM ${i} WHERE ${i.id} = ? AND ${i.isComplete} = 1`, [
-    id,
-  ]);
+  return sql.maybeOne(typed`SELECT ${COLUMNS} FROM ${i} WHERE ${i.id} = ? AND ${i.isComplete} = 1`, [id]);
 }
 
 /** Locks the import until the transaction ends. */
 export function lockImport(sql: Sql, id: string): Promise<StoredImport | null> {
-  return sql.maybeOne<StoredImport>(
-    `SELECT ${COLUMNS} FROM ${i} WHERE ${i.id} = ? AND ${i.isComplete} = 1 FOR UPDATE`,
+  return sql.maybeOne(
+    typed`SELECT ${COLUMNS} FROM ${i} WHERE ${i.id} = ? AND ${i.isComplete} = 1 FOR UPDATE`,
     [id],
   );
 }
@@ -109,11 +104,11 @@ export interface PendingRow {
 /** Reads each outcome from its own part of the index, so that finished rows are not read again at each step. */
 export function listPendingRows(sql: Sql, importId: string, limit: number): Promise<PendingRow[]> {
   const pending = (outcome: RowOutcome) =>
-    `(SELECT ${r.rowNo} rowNo, ${r.requested} FROM ${r} FORCE INDEX (idx_import_row_outcome)
+    typed`(SELECT ${pick(r, 'rowNo', 'requested')} FROM ${r} FORCE INDEX (idx_import_row_outcome)
        WHERE ${r.importId} = ? AND ${r.outcome} = '${outcome}' AND ${r.isDone} = 0 ORDER BY ${r.rowNo}
        LIMIT ${limit})`;
   return sql.many<PendingRow>(
-    `${pending('CREATED')} UNION ALL ${pending('CHANGED')} ORDER BY rowNo LIMIT ${limit}`,
+    typed`${pending('CREATED')} UNION ALL ${pending('CHANGED')} ORDER BY ${selected.rowNo} LIMIT ${limit}`,
     [importId, importId],
   );
 }
@@ -167,21 +162,24 @@ export async function listPlatformStationsByNo(
   stationNos: readonly string[],
 ): Promise<{ readonly id: string; readonly stationNo: string }[]> {
   if (stationNos.length === 0) return [];
-  return sql.many(`SELECT ${pick(s, 'id', 'stationNo')} FROM ${s} WHERE ${s.stationNo} IN (?)`, [stationNos]);
+  return sql.many(typed`SELECT ${pick(s, 'id', 'stationNo')} FROM ${s} WHERE ${s.stationNo} IN (?)`, [
+    stationNos,
+  ]);
 }
 
 export async function listPlatformStationNos(sql: Sql, ids: readonly string[]): Promise<Map<string, string>> {
   if (ids.length === 0) return new Map();
-  const rows = await sql.many<{ id: string; stationNo: string }>(
-    `SELECT ${pick(s, 'id', 'stationNo')} FROM ${s} WHERE ${s.id} IN (?)`,
-    [ids],
-  );
+  const rows = await sql.many(typed`SELECT ${pick(s, 'id', 'stationNo')} FROM ${s} WHERE ${s.id} IN (?)`, [
+    ids,
+  ]);
   return new Map(rows.map((row) => [row.id, row.stationNo]));
 }
 
 /** The project companies named in station mappings. There is no other list of them. */
 export function listProjectCompanies(sql: Sql): Promise<{ readonly id: string; readonly name: string }[]> {
-  return sql.many(`SELECT DISTINCT ${m.projectCompanyId} id, ${m.projectCompanyName} name FROM ${m}`);
+  return sql.many(
+    typed`SELECT DISTINCT ${m.projectCompanyId.as('id')}, ${m.projectCompanyName.as('name')} FROM ${m}`,
+  );
 }
 
 const KEPT_DAYS = 90;
@@ -195,8 +193,9 @@ const REMOVALS_MAX = 10;
 export async function removeOldImports(sql: Sql): Promise<void> {
   if (!(await readClock(sql)).agrees) return;
   for (let removals = 0; removals < REMOVALS_MAX; removals++) {
-    const old = await sql.maybeOne<{ id: string }>(
-      `SELECT ${i.id} FROM ${i} WHERE ${i.createTime} < NOW(3) - INTERVAL ${KEPT_DAYS} DAY ORDER BY ${i.id}
+    const old = await sql.maybeOne(
+      typed`SELECT ${pick(i, 'id')} FROM ${i} WHERE ${i.createTime} < NOW(3) - INTERVAL ${KEPT_DAYS} DAY
+                   ORDER BY ${i.id}
         LIMIT 1`,
     );
     if (old === null) return;

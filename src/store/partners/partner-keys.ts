@@ -1,18 +1,12 @@
-/** Reads partners' API keys for operators. The key itself is never stored. */
-import type { Signing } from '../entities/partner.ts';
 import { PartnerCredentialTable } from '../entities/partner.ts';
 import type { Sql } from '../sql.ts';
-import { alias, pick } from '../statement.ts';
+import { AS, alias, type Picked, pick, typed } from '../statement.ts';
 
 const c = alias(PartnerCredentialTable);
 
-export interface PartnerKeyRow {
-  readonly id: string;
-  readonly label: string;
-  readonly createTime: string;
-  readonly revokedAt: string | null;
+export interface PartnerKeyRow
+  extends Picked<typeof c, 'id' | 'label' | 'createTime' | 'revokedAt' | 'signing'> {
   readonly live: boolean;
-  readonly signing: Signing;
 }
 
 type StoredKey = Omit<PartnerKeyRow, 'live'> & { readonly live: string };
@@ -20,8 +14,8 @@ type StoredKey = Omit<PartnerKeyRow, 'live'> & { readonly live: string };
 /** To MySQL a comparison is a 64-bit number, which the driver returns as text. */
 const toKey = (row: StoredKey): PartnerKeyRow => ({ ...row, live: Number(row.live) === 1 });
 
-const COLUMNS = `${pick(c, 'id', 'label', 'createTime', 'revokedAt')},
-  (${c.revokedAt} IS NULL) live, ${c.signing} signing`;
+const COLUMNS = typed`${pick(c, 'id', 'label', 'createTime', 'revokedAt')},
+  (${c.revokedAt} IS NULL) ${AS.text('live')}, ${pick(c, 'signing')}`;
 
 /** Newest first. */
 export async function listPartnerKeys(
@@ -29,16 +23,16 @@ export async function listPartnerKeys(
   partnerOrgId: string,
   limit: number,
 ): Promise<PartnerKeyRow[]> {
-  const rows = await sql.many<StoredKey>(
-    `SELECT ${COLUMNS} FROM ${c} WHERE ${c.partnerOrgId} = ? ORDER BY ${c.id} DESC LIMIT ${limit}`,
+  const rows = await sql.many(
+    typed`SELECT ${COLUMNS} FROM ${c} WHERE ${c.partnerOrgId} = ? ORDER BY ${c.id} DESC LIMIT ${limit}`,
     [partnerOrgId],
   );
   return rows.map(toKey);
 }
 
 export async function countLivePartnerKeys(sql: Sql, partnerOrgId: string): Promise<number> {
-  const row = await sql.one<{ live: string | number }>(
-    `SELECT COUNT(*) live FROM ${c}
+  const row = await sql.one(
+    typed`SELECT COUNT(*) ${AS.numeric('live')} FROM ${c}
       WHERE ${c.partnerOrgId} = ? AND ${c.revokedAt} IS NULL`,
     [partnerOrgId],
   );
@@ -46,9 +40,9 @@ export async function countLivePartnerKeys(sql: Sql, partnerOrgId: string): Prom
 }
 
 export async function getPartnerKey(sql: Sql, partnerOrgId: string, id: string): Promise<PartnerKeyRow> {
-  const row = await sql.one<StoredKey>(
-    `SELECT ${COLUMNS} FROM ${c} WHERE ${c.id} = ? AND ${c.partnerOrgId} = ?`,
-    [id, partnerOrgId],
-  );
+  const row = await sql.one(typed`SELECT ${COLUMNS} FROM ${c} WHERE ${c.id} = ? AND ${c.partnerOrgId} = ?`, [
+    id,
+    partnerOrgId,
+  ]);
   return toKey(row);
 }

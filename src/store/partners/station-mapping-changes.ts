@@ -5,7 +5,7 @@ import { assert } from '../../errors.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
 import { PartnerTable, PropStation, StationMapping, StationMappingTable } from '../entities/partner.ts';
 import type { Sql } from '../sql.ts';
-import { alias, columnNames, pick } from '../statement.ts';
+import { alias, columnNames, type Picked, pick, tableName, typed } from '../statement.ts';
 import type { Transaction } from '../transaction.ts';
 
 const a = alias(PartnerAccount, 'a');
@@ -16,14 +16,12 @@ const platformAccount = alias(PlatformAccount, 'a');
 const platformBill = alias(PlatformBill, 'b');
 const s = alias(PropStation);
 
-export interface MappingRow extends MappingFields {
-  readonly id: string;
+export interface MappingRow extends MappingFields, Picked<typeof m, 'id' | 'updateTime'> {
   /** Null: the name from the last push is used. */
   readonly householdName: string | null;
-  readonly updateTime: string;
 }
 
-const COLUMNS = `${pick(m, 'id', 'partnerOrgId', 'partnerStationNo', 'partnerStationId')},
+const COLUMNS = typed`${pick(m, 'id', 'partnerOrgId', 'partnerStationNo', 'partnerStationId')},
                  ${pick(m, 'platformStationId', 'projectCompanyId', 'projectCompanyName')},
                  ${pick(m, 'activeFromMonth', 'activeToMonth', 'overlapReason')},
                  ${pick(m, 'householdName', 'updateTime')}`;
@@ -35,8 +33,8 @@ export async function listMappingsOfStations(
   stationNos: readonly string[],
 ): Promise<MappingRow[]> {
   if (stationNos.length === 0) return [];
-  return sql.many<MappingRow>(
-    `SELECT ${COLUMNS} FROM ${m}
+  return sql.many(
+    typed`SELECT ${COLUMNS} FROM ${m}
       WHERE ${m.partnerOrgId} = ? AND ${m.partnerStationNo} IN (?)`,
     [partnerOrgId, stationNos],
   );
@@ -60,7 +58,7 @@ export async function insertMappings(sql: Sql, mappings: readonly MappingFields[
   await sql.changeExactly(
     mappings.length,
     'making station mappings',
-    `INSERT INTO station_mapping (${columnNames(StationMappingTable, ...WRITTEN)})
+    `INSERT INTO ${tableName(StationMappingTable)} (${columnNames(StationMappingTable, ...WRITTEN)})
      VALUES ${mappings.map(() => `(${WRITTEN.map(() => '?').join(', ')})`).join(', ')}`,
     mappings.flatMap((mapping) => WRITTEN.map((field) => mapping[field])),
   );
@@ -83,8 +81,8 @@ export async function listMappingsOfPlatformStations(
   platformStationIds: readonly string[],
 ): Promise<(OtherMapping & { readonly platformStationId: string })[]> {
   if (platformStationIds.length === 0) return [];
-  return sql.many(
-    `SELECT ${m.partnerOrgId} partnerOrgId, ${p.name} partnerName,
+  return sql.many<OtherMapping & { readonly platformStationId: string }>(
+    typed`SELECT ${pick(m, 'partnerOrgId')}, ${p.name.as('partnerName')},
             ${pick(m, 'partnerStationNo', 'platformStationId', 'activeFromMonth', 'activeToMonth')}
        FROM ${m} JOIN ${p} ON ${p.partnerOrgId} = ${m.partnerOrgId}
       WHERE ${m.platformStationId} IN (?) ORDER BY ${m.id}`,
@@ -95,7 +93,7 @@ export async function listMappingsOfPlatformStations(
 /** Returns those of these ids that exist. */
 export async function listPlatformStationIds(sql: Sql, ids: readonly string[]): Promise<string[]> {
   if (ids.length === 0) return [];
-  const rows = await sql.many<{ id: string }>(`SELECT ${s.id} FROM ${s} WHERE ${s.id} IN (?)`, [ids]);
+  const rows = await sql.many(typed`SELECT ${pick(s, 'id')} FROM ${s} WHERE ${s.id} IN (?)`, [ids]);
   return rows.map((row) => row.id);
 }
 
@@ -107,7 +105,7 @@ export async function listBillsOfStations(
 ): Promise<(StationBill & { readonly partnerStationNo: string })[]> {
   if (stationNos.length === 0) return [];
   return sql.many(
-    `SELECT ${a.partnerStationNo} partnerStationNo, ${pick(b, 'billYearMonth', 'paymentStatus')}
+    typed`SELECT ${pick(a, 'partnerStationNo')}, ${pick(b, 'billYearMonth', 'paymentStatus')}
        FROM ${a}
        JOIN ${b} ON ${b.customerAccountId} = ${a.id}
       WHERE ${a.partnerOrgId} = ? AND ${a.partnerStationNo} IN (?) ORDER BY ${b.billYearMonth}`,

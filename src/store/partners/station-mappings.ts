@@ -1,17 +1,14 @@
 /** Reads which platform station a partner's station is mapped to (DEC-3). */
 import { StationMappingTable } from '../entities/partner.ts';
 import type { Sql } from '../sql.ts';
-import { alias, pick } from '../statement.ts';
+import { alias, type Picked, pick, typed } from '../statement.ts';
 
 const m = alias(StationMappingTable);
 
-export interface StationMappingRow {
-  readonly partnerStationNo: string;
-  readonly partnerStationId: string;
-  readonly platformStationId: string | null;
-  readonly activeFromMonth: string;
-  readonly activeToMonth: string | null;
-}
+export type StationMappingRow = Picked<
+  typeof m,
+  'partnerStationNo' | 'partnerStationId' | 'platformStationId' | 'activeFromMonth' | 'activeToMonth'
+>;
 
 /** Pass at most a few hundred `stationNos` at a time. */
 export async function listStationMappings(
@@ -20,8 +17,8 @@ export async function listStationMappings(
   stationNos: readonly string[],
 ): Promise<StationMappingRow[]> {
   if (stationNos.length === 0) return [];
-  return sql.many<StationMappingRow>(
-    `SELECT ${pick(m, 'partnerStationNo', 'partnerStationId', 'platformStationId')},
+  return sql.many(
+    typed`SELECT ${pick(m, 'partnerStationNo', 'partnerStationId', 'platformStationId')},
             ${pick(m, 'activeFromMonth', 'activeToMonth')}
        FROM ${m} WHERE ${m.partnerOrgId} = ? AND ${m.partnerStationNo} IN (?)`,
     [partnerOrgId, stationNos],

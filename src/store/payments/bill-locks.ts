@@ -1,7 +1,7 @@
 /** Reads the bill locks that payments hold on the months of stations (DEC-4). */
 import { BillLock } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
-import { alias } from '../statement.ts';
+import { AS, alias, typed } from '../statement.ts';
 
 const held = alias(BillLock, 'held');
 
@@ -20,12 +20,12 @@ export interface StationMonthLock extends StationMonth {
  */
 export async function listLocksOf(sql: Sql, asked: readonly StationMonth[]): Promise<StationMonthLock[]> {
   if (asked.length === 0) return [];
-  const rows = await sql.many<{ platformStationId: string; month: string; locked: number }>(
-    `SELECT asked.platformStationId, asked.billYearMonth month,
+  const rows = await sql.many(
+    typed`SELECT asked.platformStationId ${AS.text('platformStationId')}, asked.billYearMonth ${AS.text('month')},
             EXISTS (SELECT 1 FROM ${held}
                      WHERE ${held.platformStationId} = asked.platformStationId
                        AND ${held.billYearMonth} = asked.billYearMonth
-                       AND ${held.lockStatus} IN ('RESERVED', 'ACTIVE')) locked
+                       AND ${held.lockStatus} IN ('RESERVED', 'ACTIVE')) ${AS.number('locked')}
        FROM JSON_TABLE(?, '$[*]' COLUMNS (
               platformStationId BIGINT UNSIGNED PATH '$[0]',
               billYearMonth CHAR(7) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin PATH '$[1]')) asked`,

@@ -6,12 +6,13 @@ import { payableValueOf } from '../bills/partner-bills.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { StationMappingTable } from '../entities/partner.ts';
 import { BillLock, DoublePaymentApproval, OrderBill, PaymentFact } from '../entities/payment.ts';
+import { wanted } from '../lists/bill-page.ts';
 import { findIdPage, type IdPageRequest } from '../lists/id-page.ts';
 import { loadRows } from '../lists/load-rows.ts';
 import { joinByPlatformStation, stationNames } from '../lists/names.ts';
 import { stationsOfSelection } from '../lists/of-stations.ts';
 import type { Sql } from '../sql.ts';
-import { alias, columnNames, pick, row, sql } from '../statement.ts';
+import { AS, alias, columnNames, narrowed, type Picked, pick, sql, tableName, typed } from '../statement.ts';
 
 const a = alias(PartnerAccount, 'a');
 const approval = alias(DoublePaymentApproval, 'approval');
@@ -52,12 +53,10 @@ export function isPaidToOther(of: BillColumns): string {
            0)`;
 }
 
-export interface BillToApprove {
+export interface BillToApprove extends Picked<typeof b, 'partnerOrgId' | 'billYearMonth'> {
   readonly partnerBillId: string;
-  readonly partnerOrgId: string;
   /** Null if the partner's station is not mapped to a platform station. */
   readonly platformStationId: string | null;
-  readonly billYearMonth: string;
   /** CNY. */
   readonly amount: string;
   readonly paidToOthers: string | null;
@@ -65,9 +64,10 @@ export interface BillToApprove {
 
 export function findBillToApprove(sql: Sql, partnerBillId: string): Promise<BillToApprove | null> {
   const of = { partner: b.partnerOrgId.text, station: m.platformStationId.text, month: b.billYearMonth.text };
-  return sql.maybeOne<BillToApprove>(
-    `SELECT ${b.id} partnerBillId, ${b.partnerOrgId} partnerOrgId, ${m.platformStationId} platformStationId,
-            ${b.billYearMonth} billYearMonth, ${payableValueOf(b)} amount, ${paidToOthers(of)} paidToOthers
+  return sql.maybeOne(
+    typed`SELECT ${b.id.as('partnerBillId')}, ${pick(b, 'partnerOrgId')}, ${pick(m, 'platformStationId')},
+            ${pick(b, 'billYearMonth')}, ${payableValueOf(b)} ${AS.text('amount')},
+            ${paidToOthers(of)} ${AS.textOrNull('paidToOthers')}
        FROM ${b}
        JOIN ${a} ON ${a.id} = ${b.customerAccountId}
        LEFT JOIN ${m} ON ${m.partnerOrgId} = ${a.partnerOrgId}
@@ -79,26 +79,29 @@ export function findBillToApprove(sql: Sql, partnerBillId: string): Promise<Bill
 
 export type ApprovalStatus = 'OPEN' | 'USED' | 'WITHDRAWN';
 
-export interface ApprovalRow {
-  readonly id: string;
-  readonly partnerOrgId: string;
-  readonly platformStationId: string;
-  readonly billYearMonth: string;
-  readonly partnerBillId: string;
-  readonly amount: string;
-  readonly paidToOthers: string;
-  readonly reason: string;
+export interface ApprovalRow
+  extends Picked<
+    typeof approvals,
+    | 'id'
+    | 'partnerOrgId'
+    | 'platformStationId'
+    | 'billYearMonth'
+    | 'partnerBillId'
+    | 'amount'
+    | 'paidToOthers'
+    | 'reason'
+    | 'createdBy'
+    | 'createTime'
+    | 'paymentOrderId'
+    | 'usedTime'
+    | 'withdrawnBy'
+    | 'withdrawnTime'
+    | 'withdrawalReason'
+  > {
   readonly status: ApprovalStatus;
-  readonly createdBy: string;
-  readonly createTime: string;
-  readonly paymentOrderId: string | null;
-  readonly usedTime: string | null;
-  readonly withdrawnBy: string | null;
-  readonly withdrawnTime: string | null;
-  readonly withdrawalReason: string | null;
 }
 
-const COLUMNS = `${pick(approvals, 'id', 'partnerOrgId', 'platformStationId', 'billYearMonth')},
+const COLUMNS = typed`${pick(approvals, 'id', 'partnerOrgId', 'platformStationId', 'billYearMonth')},
                  ${pick(approvals, 'partnerBillId', 'amount', 'paidToOthers', 'reason', 'status')},
                  ${pick(approvals, 'createdBy', 'createTime', 'paymentOrderId', 'usedTime')},
                  ${pick(approvals, 'withdrawnBy', 'withdrawnTime', 'withdrawalReason')}`;
@@ -126,7 +129,7 @@ export async function listApprovals(db: Sql, filter: ApprovalFilter, page: IdPag
     stationSelection === null
       ? null
       : sql`(${v.partnerOrgId}, ${v.platformStationId}) IN
-            (SELECT partnerOrgId, platformStationId FROM ${stationsOfSelection(stationSelection)})`,
+            (SELECT ${wanted.partnerOrgId}, ${wanted.platformStationId} FROM ${stationsOfSelection(stationSelection)})`,
   ];
   const { ids, nextCursor } = await findIdPage(db, { from: v, id: v.id }, filters, page);
   const items = await loadRows(
@@ -149,21 +152,24 @@ export async function listApprovals(db: Sql, filter: ApprovalFilter, page: IdPag
       'withdrawnBy',
       'withdrawnTime',
       'withdrawalReason',
-    )}, ${row<{ status: ApprovalStatus }>(v.status.as('status'))}, ${stationNames}
+    )}, ${narrowed<{ status: ApprovalStatus }>(v.status.as('status'))}, ${stationNames}
           FROM ${v} ${joinByPlatformStation(v.partnerOrgId, v.platformStationId)} WHERE ${v.id} IN (${ids})`,
   );
   return { items, nextCursor };
 }
 
 export function findApproval(sql: Sql, id: string): Promise<ApprovalRow | null> {
-  return sql.maybeOne<ApprovalRow>(`SELECT ${COLUMNS} FROM ${approvals} WHERE ${approvals.id} = ?`, [id]);
+  return sql.maybeOne<ApprovalRow>(typed`SELECT ${COLUMNS} FROM ${approvals} WHERE ${approvals.id} = ?`, [
+    id,
+  ]);
 }
 
 /** The approval that is currently valid for a bill. */
 export function findLiveApproval(sql: Sql, partnerBillId: string): Promise<ApprovalRow | null> {
-  return sql.maybeOne<ApprovalRow>(`SELECT ${COLUMNS} FROM ${approvals} WHERE ${approvals.liveBillId} = ?`, [
-    partnerBillId,
-  ]);
+  return sql.maybeOne<ApprovalRow>(
+    typed`SELECT ${COLUMNS} FROM ${approvals} WHERE ${approvals.liveBillId} = ?`,
+    [partnerBillId],
+  );
 }
 
 /** The caller must hold the guard of the platform station. This is true for all writes in this file. */
@@ -173,7 +179,7 @@ export function insertApproval(
   { reason, actor }: { readonly reason: string; readonly actor: string },
 ): Promise<string> {
   return sql.insert(
-    `INSERT INTO double_payment_approval
+    `INSERT INTO ${tableName(DoublePaymentApproval)}
        (${columnNames(DoublePaymentApproval, 'partnerOrgId', 'platformStationId', 'billYearMonth')},
         ${columnNames(DoublePaymentApproval, 'partnerBillId', 'liveBillId', 'amount', 'paidToOthers')},
         ${columnNames(DoublePaymentApproval, 'reason', 'createdBy')})
@@ -227,13 +233,13 @@ export async function isHeldOrPaid(
   sql: Sql,
   bill: Pick<ApprovalRow, 'partnerBillId' | 'platformStationId' | 'billYearMonth'>,
 ): Promise<boolean> {
-  const { held } = await sql.one<{ held: string | number }>(
-    `SELECT EXISTS (SELECT 1 FROM ${l}
+  const { held } = await sql.one(
+    typed`SELECT EXISTS (SELECT 1 FROM ${l}
                      WHERE ${l.platformStationId} = ? AND ${l.billYearMonth} = ?
                        AND ${l.lockStatus} IN ('RESERVED', 'ACTIVE')
                        AND ${l.partnerBillId} = ?)
          OR COALESCE((SELECT SUM(${payment.amount}) FROM ${payment} WHERE ${payment.partnerBillId} = ?),
-                     0) > 0 held`,
+                     0) > 0 ${AS.numeric('held')}`,
     [bill.platformStationId, bill.billYearMonth, bill.partnerBillId, bill.partnerBillId],
   );
   return Number(held) === 1;

@@ -4,18 +4,20 @@
  */
 import { BillLock, OrderBill } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
-import { alias, pick } from '../statement.ts';
+import { alias, type Picked, pick, picked, typed } from '../statement.ts';
 import type { VersionRow } from './payment-orders.ts';
 import { LIVE_KEY, OF_SUBMIT, submitOf } from './reservations.ts';
 
 const bills = alias(OrderBill);
 const l = alias(BillLock, 'l');
 const o = alias(OrderBill, 'o');
+const page = picked(OrderBill);
+const station = picked(OrderBill, 'station');
 
 /** Activates the next RESERVED locks of the submit. The caller has locked the version. @returns how many */
 export async function activateReserved(sql: Sql, version: VersionRow, locksMax: number): Promise<number> {
-  const rows = await sql.many<{ id: string }>(
-    `SELECT ${l.id} FROM ${l} FORCE INDEX (idx_bill_lock_version)
+  const rows = await sql.many(
+    typed`SELECT ${pick(l, 'id')} FROM ${l} FORCE INDEX (idx_bill_lock_version)
       WHERE ${l.paymentOrderVersionId} = ? AND ${l.lockStatus} = 'RESERVED' AND ${OF_SUBMIT}
       ORDER BY ${l.id} LIMIT ${locksMax}`,
     [version.id, ...submitOf(version)],
@@ -32,10 +34,8 @@ export async function activateReserved(sql: Sql, version: VersionRow, locksMax: 
 }
 
 /** A bill that a version took over from the previously published one, with the live lock of its station and month. */
-export interface KeptBill {
+export interface KeptBill extends Picked<typeof o, 'platformStationId' | 'billYearMonth'> {
   readonly orderBillId: string;
-  readonly platformStationId: string;
-  readonly billYearMonth: string;
   readonly lockId: string | null;
   readonly lockOrderId: string | null;
   readonly lockDataVersion: string | null;
@@ -49,16 +49,16 @@ export async function listKeptBills(
   billsMax: number,
 ): Promise<KeptBill[]> {
   return sql.many<KeptBill>(
-    `SELECT ${o.id} orderBillId, ${pick(o, 'platformStationId', 'billYearMonth')}, ${l.id} lockId,
-            ${l.paymentOrderId} lockOrderId, ${l.dataVersion} lockDataVersion
-       FROM (SELECT DISTINCT platformStationId
-               FROM (SELECT ${bills.platformStationId} platformStationId FROM ${bills}
+    typed`SELECT ${o.id.as('orderBillId')}, ${pick(o, 'platformStationId', 'billYearMonth')}, ${l.id.as('lockId')},
+            ${l.paymentOrderId.as('lockOrderId')}, ${l.dataVersion.as('lockDataVersion')}
+       FROM (SELECT DISTINCT ${page.platformStationId}
+               FROM (SELECT ${pick(bills, 'platformStationId')} FROM ${bills}
                       WHERE ${bills.paymentOrderVersionId} = ? AND ${bills.platformStationId} > ?
                         AND ${bills.kept} = 1
                       ORDER BY ${bills.platformStationId}, ${bills.billYearMonth}
                       LIMIT ${billsMax}) page) station
        JOIN ${o}
-         ON ${o.paymentOrderVersionId} = ? AND ${o.platformStationId} = station.platformStationId
+         ON ${o.paymentOrderVersionId} = ? AND ${o.platformStationId} = ${station.platformStationId}
         AND ${o.kept} = 1
        LEFT JOIN ${l} ON ${l.lockKey} = ${LIVE_KEY}
       ORDER BY ${o.platformStationId}, ${o.billYearMonth}`,
@@ -100,7 +100,7 @@ export async function relabelLocks(
 /** Order bills for which the submit still holds live locks. */
 export async function listHeldOrderBills(sql: Sql, version: VersionRow): Promise<string[]> {
   const rows = await sql.many<{ orderBillId: string }>(
-    `SELECT ${l.orderBillId} orderBillId FROM ${l}
+    typed`SELECT ${pick(l, 'orderBillId')} FROM ${l}
       WHERE ${OF_SUBMIT} AND ${l.lockStatus} IN ('RESERVED', 'ACTIVE') AND ${l.orderBillId} IS NOT NULL
       ORDER BY ${l.id}`,
     submitOf(version),

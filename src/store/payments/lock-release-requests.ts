@@ -8,7 +8,7 @@ import {
   SubmitBatchTable,
 } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
-import { alias, columnNames } from '../statement.ts';
+import { AS, alias, columnNames, type Picked, pick, tableName, typed } from '../statement.ts';
 
 const l = alias(AsyncOperationLog);
 const ob = alias(OrderBill);
@@ -18,14 +18,12 @@ const s = alias(SelectionSessionTable, 's');
 const b = alias(SubmitBatchTable, 'b');
 const c = alias(PaymentOrderVersionTable, 'c');
 
-export interface ReleaseSubjectRow {
+export interface ReleaseSubjectRow
+  extends Picked<typeof o, 'partnerOrgId' | 'currentPublishVersion'>,
+    Picked<typeof v, 'failureCode' | 'targetDataVersion'> {
   readonly versionId: string;
-  readonly partnerOrgId: string;
   readonly versionStatus: string;
-  readonly failureCode: string | null;
-  readonly targetDataVersion: string;
   readonly paymentOrderId: string;
-  readonly currentPublishVersion: string | null;
   readonly currentActivation: string | null;
   readonly orderStatus: string;
   readonly orderCreateUserId: string;
@@ -42,19 +40,19 @@ export interface ReleaseSubjectRow {
  */
 export async function findReleaseSubject(sql: Sql, versionId: string): Promise<ReleaseSubjectRow | null> {
   return sql.maybeOne<ReleaseSubjectRow>(
-    `SELECT ${v.id} versionId, ${o.partnerOrgId} partnerOrgId, ${v.versionBuildStatus} versionStatus,
-            ${v.failureCode} failureCode,
-            ${v.targetDataVersion} targetDataVersion, ${o.id} paymentOrderId,
-            ${o.currentPublishVersion} currentPublishVersion, ${o.orderStatus} orderStatus,
-            ${o.createUserId} orderCreateUserId, ${s.mode} sessionMode,
-            ${s.targetPaymentOrderId} sessionTargetOrderId,
-            ${s.creatorUserId} sessionCreatorUserId, ${s.status} sessionStatus,
-            ${s.activeSubmitId} sessionSubmitId,
+    typed`SELECT ${v.id.as('versionId')}, ${pick(o, 'partnerOrgId')}, ${v.versionBuildStatus.as('versionStatus')},
+            ${pick(v, 'failureCode')},
+            ${pick(v, 'targetDataVersion')}, ${o.id.as('paymentOrderId')},
+            ${pick(o, 'currentPublishVersion', 'orderStatus')},
+            ${o.createUserId.as('orderCreateUserId')}, ${s.mode.as('sessionMode')},
+            ${s.targetPaymentOrderId.as('sessionTargetOrderId')},
+            ${s.creatorUserId.as('sessionCreatorUserId')}, ${s.status.as('sessionStatus')},
+            ${s.activeSubmitId.as('sessionSubmitId')},
             (SELECT ${b.batchStatus}
                FROM ${c}
                JOIN ${b} ON ${b.paymentOrderVersionId} = ${c.id} AND ${b.batchPhase} = 'LOCK_ACTIVATE'
               WHERE ${c.paymentOrderId} = ${o.id} AND ${c.targetDataVersion} = ${o.currentPublishVersion}
-              ORDER BY ${b.batchNo}, ${b.id} LIMIT 1) currentActivation
+              ORDER BY ${b.batchNo}, ${b.id} LIMIT 1) ${AS.textOrNull('currentActivation')}
        FROM ${v}
        JOIN ${o} ON ${o.id} = ${v.paymentOrderId}
        LEFT JOIN ${s} ON ${s.id} = ${v.sessionId}
@@ -65,8 +63,8 @@ export async function findReleaseSubject(sql: Sql, versionId: string): Promise<R
 
 /** Counts how many of these ids are order bills of the version. */
 export async function countOrderBills(sql: Sql, versionId: string, ids: readonly string[]): Promise<number> {
-  const row = await sql.one<{ found: string }>(
-    `SELECT COUNT(*) found FROM ${ob}
+  const row = await sql.one(
+    typed`SELECT COUNT(*) ${AS.text('found')} FROM ${ob}
       WHERE ${ob.paymentOrderVersionId} = ? AND ${ob.id} IN (?)`,
     [versionId, ids],
   );
@@ -82,7 +80,7 @@ export interface AcceptanceAudit {
 /** Records each event id once. `from_status` and `to_status` are descriptions, not states of a row. */
 export async function recordAcceptance(sql: Sql, audit: AcceptanceAudit): Promise<void> {
   await sql.change(
-    `INSERT INTO fi_resident_income_payment_async_operation_log
+    `INSERT INTO ${tableName(AsyncOperationLog)}
        (${columnNames(AsyncOperationLog, 'eventId', 'operation', 'targetType', 'targetId')},
         ${columnNames(AsyncOperationLog, 'fromStatus', 'toStatus', 'detail')})
      VALUES (?, 'COMPENSATE', 'PAYMENT_ORDER_VERSION', ?, 'RELEASE_REQUIRED', 'LOCK_RELEASE_PENDING', ?)

@@ -8,7 +8,7 @@ import { TaskStatus } from '../../domain/task-status.ts';
 import { Task } from '../entities/engine.ts';
 import { BillLock, PaymentOrderTable, PaymentOrderVersionTable } from '../entities/payment.ts';
 import type { Sql, SqlValue } from '../sql.ts';
-import { alias } from '../statement.ts';
+import { AS, alias, pick, typed } from '../statement.ts';
 import { textInSql } from '../text-in-sql.ts';
 import type { SubmitIdentity } from './payment-orders.ts';
 import { OF_SUBMIT, submitOf } from './reservations.ts';
@@ -20,8 +20,8 @@ const v = alias(PaymentOrderVersionTable, 'v');
 
 /** Whether the version is published: its order points at it, or its own status says so (LCK-13). */
 export async function isPublished(sql: Sql, versionId: string): Promise<boolean> {
-  const row = await sql.one<{ published: string }>(
-    `SELECT COUNT(*) published
+  const row = await sql.one(
+    typed`SELECT COUNT(*) ${AS.text('published')}
        FROM ${v}
        JOIN ${o} ON ${o.id} = ${v.paymentOrderId}
       WHERE ${v.id} = ? AND (${v.versionBuildStatus} = 'PUBLISHED'
@@ -33,8 +33,8 @@ export async function isPublished(sql: Sql, versionId: string): Promise<boolean>
 
 /** Whether exactly this run of the task is still running. */
 export async function isRunUnderWay(sql: Sql, taskId: string, attempt: number): Promise<boolean> {
-  const row = await sql.one<{ running: string }>(
-    `SELECT COUNT(*) running FROM ${t}
+  const row = await sql.one(
+    typed`SELECT COUNT(*) ${AS.text('running')} FROM ${t}
       WHERE ${t.id} = ? AND ${t.status} = ${TaskStatus.RUNNING} AND ${t.runningAttempt} = ?`,
     [taskId, attempt],
   );
@@ -73,8 +73,8 @@ export async function listNextLockIds(
   limit: number,
 ): Promise<string[]> {
   const { condition, values } = locksOf(scope);
-  const rows = await sql.many<{ id: string }>(
-    `SELECT ${l.id} FROM ${l} ${indexOf(scope)}
+  const rows = await sql.many(
+    typed`SELECT ${pick(l, 'id')} FROM ${l} ${indexOf(scope)}
       WHERE ${condition} AND ${l.id} > ? ORDER BY ${l.id} LIMIT ${limit}`,
     [...values, cursor],
   );
@@ -114,10 +114,10 @@ export async function releaseRange(
 /** Counts the locks that are left, without a cursor (LCK-18). */
 export async function countLocks(sql: Sql, scope: ReleaseScope): Promise<number> {
   const { condition, values } = locksOf(scope);
-  const row = await sql.one<{ left: string }>(
-    `SELECT COUNT(*) \`left\` FROM ${l} ${indexOf(scope)}
+  const row = await sql.one(
+    typed`SELECT COUNT(*) ${AS.text('locks')} FROM ${l} ${indexOf(scope)}
       WHERE ${condition}`,
     values,
   );
-  return Number(row.left);
+  return Number(row.locks);
 }

@@ -3,7 +3,7 @@ import { PartnerAccount } from '../entities/income.ts';
 import { StationMappingTable } from '../entities/partner.ts';
 import { BillLock, OrderBill, PaymentFact } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
-import { alias, type Statement, sql } from '../statement.ts';
+import { AS, alias, type Picked, pick, type Statement, sql, typed } from '../statement.ts';
 
 const a = alias(PartnerAccount, 'a');
 const f = alias(PaymentFact, 'f');
@@ -11,12 +11,10 @@ const l = alias(BillLock, 'l');
 const lastLock = alias(BillLock, 'last_lock');
 const m = alias(StationMappingTable, 'm');
 
-export interface FoundOrderBill {
+export interface FoundOrderBill extends Picked<typeof o, 'billYearMonth' | 'amount'> {
   readonly orderBillId: string;
   readonly partnerStationNo: string | null;
-  readonly billYearMonth: string;
   readonly householdName: string | null;
-  readonly amount: string;
   readonly paid: string;
   readonly lockStatus: string | null;
   readonly releaseReason: string | null;
@@ -25,12 +23,12 @@ export interface FoundOrderBill {
 const o = alias(OrderBill, 'o');
 
 /** The lock is the last one that the version created or took over for the bill. */
-const COLUMNS = `${o.id} orderBillId, ${m.partnerStationNo} partnerStationNo,
-                 ${o.billYearMonth} billYearMonth,
-  COALESCE(${m.householdName}, ${a.householdName}) householdName, ${o.amount} amount,
+const COLUMNS = typed`${o.id.as('orderBillId')}, ${pick(m, 'partnerStationNo')},
+                 ${pick(o, 'billYearMonth')},
+  COALESCE(${m.householdName}, ${a.householdName}) ${AS.textOrNull('householdName')}, ${pick(o, 'amount')},
   COALESCE((SELECT SUM(${f.amount}) FROM ${f}
-             WHERE ${f.partnerBillId} = ${o.partnerBillId} AND ${f.orderBillId} = ${o.id}), 0.00) paid,
-  ${l.lockStatus} lockStatus, ${l.releaseReason} releaseReason`;
+             WHERE ${f.partnerBillId} = ${o.partnerBillId} AND ${f.orderBillId} = ${o.id}), 0.00) ${AS.text('paid')},
+  ${pick(l, 'lockStatus', 'releaseReason')}`;
 const JOINS = `LEFT JOIN ${a}
     ON ${a.partnerOrgId} = ${m.partnerOrgId} AND ${a.partnerStationNo} = ${m.partnerStationNo}
   LEFT JOIN ${l} ON ${l.id} = (
@@ -64,7 +62,7 @@ export function listOrderBillsByStation(
 
 function read(db: Sql, from: Statement, condition: Statement): Promise<FoundOrderBill[]> {
   return db.many<FoundOrderBill>(
-    `SELECT ${COLUMNS} FROM ${from.text} ${JOINS} WHERE ${condition.text} ORDER BY ${o.id}`,
+    typed`SELECT ${COLUMNS} FROM ${from.text} ${JOINS} WHERE ${condition.text} ORDER BY ${o.id}`,
     [...from.values, ...condition.values],
   );
 }

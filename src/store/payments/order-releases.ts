@@ -3,7 +3,7 @@ import { wholeReleaseKey } from '../../domain/lock-release.ts';
 import { TaskStatus } from '../../domain/task-status.ts';
 import { Task } from '../entities/engine.ts';
 import type { Sql } from '../sql.ts';
-import { alias } from '../statement.ts';
+import { AS, alias, typed } from '../statement.ts';
 import { beginningWith } from '../text-in-sql.ts';
 
 const t = alias(Task);
@@ -11,8 +11,8 @@ const t = alias(Task);
 /** Counts releases that wait, run, or have failed and wait for a person. Reads one index range for each version. */
 export async function countUnfinishedReleases(sql: Sql, versionIds: readonly string[]): Promise<number> {
   if (versionIds.length === 0) return 0;
-  const row = await sql.one<{ releases: string }>(
-    `SELECT COUNT(*) releases FROM ${t}
+  const row = await sql.one(
+    typed`SELECT COUNT(*) ${AS.text('releases')} FROM ${t}
       WHERE (${versionIds.map(() => `${t.businessKey} LIKE ?`).join(' OR ')})
         AND ${t.stage} = 'lock-release'
         AND ${t.status} IN (${TaskStatus.PENDING}, ${TaskStatus.RUNNING}, ${TaskStatus.FAILED})`,

@@ -3,7 +3,7 @@ import { hitsUniqueKey } from '../duplicate-key.ts';
 import { IncomeDifference } from '../entities/difference.ts';
 import { BillLock, OrderBill, PaymentEvent, PaymentFact, PaymentFailure } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
-import { alias, columnNames, pick } from '../statement.ts';
+import { AS, alias, columnNames, type Picked, pick, type RowOf, tableName, typed } from '../statement.ts';
 import type { VersionRow } from './payment-orders.ts';
 import { LIVE_KEY, OF_SUBMIT, submitOf } from './reservations.ts';
 
@@ -13,15 +13,9 @@ const f = alias(PaymentFact);
 const l = alias(BillLock, 'l');
 const o = alias(OrderBill, 'o');
 
-export interface PayableOrderBill {
-  readonly orderBillId: string;
-  readonly partnerBillId: string;
-  readonly platformStationId: string;
-  readonly billYearMonth: string;
-  readonly amount: string;
-}
+export type PayableOrderBill = RowOf<typeof ORDER_BILL>;
 
-const ORDER_BILL = `SELECT ${o.id} orderBillId,
+const ORDER_BILL = typed`SELECT ${o.id.as('orderBillId')},
                            ${pick(o, 'partnerBillId', 'platformStationId', 'billYearMonth', 'amount')}
   FROM ${o} WHERE ${o.paymentOrderId} = ? AND ${o.id} IN (?) ORDER BY ${o.id}`;
 
@@ -31,7 +25,7 @@ export async function listPayableBills(
   orderId: string,
   ids: readonly string[],
 ): Promise<PayableOrderBill[]> {
-  return ids.length === 0 ? [] : sql.many<PayableOrderBill>(ORDER_BILL, [orderId, ids]);
+  return ids.length === 0 ? [] : sql.many(ORDER_BILL, [orderId, ids]);
 }
 
 /** Locks the order bills, so that results for the same bill are processed one after the other (DEC-13). */
@@ -40,7 +34,7 @@ export async function lockPayableBills(
   orderId: string,
   ids: readonly string[],
 ): Promise<PayableOrderBill[]> {
-  return ids.length === 0 ? [] : sql.many<PayableOrderBill>(`${ORDER_BILL} FOR UPDATE`, [orderId, ids]);
+  return ids.length === 0 ? [] : sql.many(typed`${ORDER_BILL} FOR UPDATE`, [orderId, ids]);
 }
 
 /** Returns those of these order bills that have a live lock of this version (DEC-26). */
@@ -51,7 +45,7 @@ export async function listLockedOrderBills(
 ): Promise<Set<string>> {
   if (ids.length === 0) return new Set();
   const rows = await sql.many<{ orderBillId: string }>(
-    `SELECT ${l.orderBillId} orderBillId
+    typed`SELECT ${pick(l, 'orderBillId')}
        FROM ${o}
        JOIN ${l}
          ON ${l.lockKey} = ${LIVE_KEY} AND ${l.orderBillId} = ${o.id}
@@ -69,8 +63,8 @@ export async function listExcludedOrderBills(
   ids: readonly string[],
 ): Promise<string[]> {
   if (ids.length === 0) return [];
-  const rows = await sql.many<{ orderBillId: string }>(
-    `SELECT excluded.id orderBillId
+  const rows = await sql.many(
+    typed`SELECT excluded.id ${AS.text('orderBillId')}
        FROM ${e}
        JOIN JSON_TABLE(${e.answer},
                        '$.unqualifiedOrderBillIds[*]' COLUMNS (id BIGINT UNSIGNED PATH '$')) excluded
@@ -80,16 +74,12 @@ export async function listExcludedOrderBills(
   return rows.map((row) => row.orderBillId);
 }
 
-export interface FactRow {
-  readonly eventId: string;
-  readonly orderBillId: string;
-  readonly partnerBillId: string;
-  readonly paymentOrderVersionId: string;
-  readonly amount: string;
-  readonly reversedEventId: string | null;
-}
+export type FactRow = Picked<
+  typeof f,
+  'eventId' | 'orderBillId' | 'partnerBillId' | 'paymentOrderVersionId' | 'amount' | 'reversedEventId'
+>;
 
-const FACT = `SELECT ${pick(f, 'eventId', 'orderBillId', 'partnerBillId', 'paymentOrderVersionId')},
+const FACT = typed`SELECT ${pick(f, 'eventId', 'orderBillId', 'partnerBillId', 'paymentOrderVersionId')},
                      ${pick(f, 'amount', 'reversedEventId')}
   FROM ${f} WHERE ${f.paymentOrderId} = ?`;
 
@@ -100,7 +90,7 @@ export async function listFactsOf(
   eventIds: readonly string[],
 ): Promise<FactRow[]> {
   if (eventIds.length === 0) return [];
-  return sql.many<FactRow>(`${FACT} AND (${f.eventId} IN (?) OR ${f.reversedEventId} IN (?)) ORDER BY id`, [
+  return sql.many(typed`${FACT} AND (${f.eventId} IN (?) OR ${f.reversedEventId} IN (?)) ORDER BY ${f.id}`, [
     orderId,
     eventIds,
     eventIds,
@@ -113,8 +103,8 @@ export async function sumPaidByOrderBill(
   orderBillIds: readonly string[],
 ): Promise<Map<string, string>> {
   if (orderBillIds.length === 0) return new Map();
-  const rows = await sql.many<{ orderBillId: string; paid: string }>(
-    `SELECT ${f.orderBillId} orderBillId, SUM(${f.amount}) paid FROM ${f}
+  const rows = await sql.many(
+    typed`SELECT ${pick(f, 'orderBillId')}, SUM(${f.amount}) ${AS.text('paid')} FROM ${f}
       WHERE ${f.paymentOrderId} = ? AND ${f.orderBillId} IN (?) GROUP BY ${f.orderBillId}`,
     [orderId, orderBillIds],
   );
@@ -144,7 +134,7 @@ export async function insertFacts(sql: Sql, orderId: string, facts: readonly New
   await sql.changeExactly(
     facts.length,
     'writing payment facts',
-    `INSERT INTO fi_resident_income_payment_fact
+    `INSERT INTO ${tableName(PaymentFact)}
        (${columnNames(PaymentFact, 'eventId', 'paymentOrderId', 'paymentOrderVersionId')},
         ${columnNames(PaymentFact, 'orderBillId', 'partnerBillId', 'amount', 'reversedEventId')},
         ${columnNames(PaymentFact, 'paidTime')})
@@ -181,7 +171,7 @@ export async function insertFailures(
   await sql.changeExactly(
     failures.length,
     'writing failed payments',
-    `INSERT INTO fi_resident_income_payment_failure
+    `INSERT INTO ${tableName(PaymentFailure)}
        (${columnNames(PaymentFailure, 'eventId', 'paymentOrderId', 'orderBillId', 'partnerBillId')},
         ${columnNames(PaymentFailure, 'billYearMonth', 'reason', 'failedTime')})
      VALUES ${failures.map(() => '(?, ?, ?, ?, ?, ?, COALESCE(?, CURRENT_TIMESTAMP(3)))').join(', ')}`,
@@ -197,18 +187,15 @@ export async function insertFailures(
   );
 }
 
-export interface EventRow {
-  readonly eventId: string;
+export interface EventRow extends Picked<typeof e, 'eventId' | 'paymentOrderId' | 'contentDigest'> {
   readonly kind: 'AUDIT_RESULT' | 'PAYMENT_RESULT';
-  readonly paymentOrderId: string;
-  readonly contentDigest: string;
   readonly answer: Record<string, unknown>;
 }
 
 export async function listEvents(sql: Sql, ids: readonly string[]): Promise<Map<string, EventRow>> {
   if (ids.length === 0) return new Map();
   const rows = await sql.many<EventRow>(
-    `SELECT ${pick(e, 'eventId', 'kind', 'paymentOrderId', 'contentDigest', 'answer')}
+    typed`SELECT ${pick(e, 'eventId', 'kind', 'paymentOrderId', 'contentDigest', 'answer')}
        FROM ${e} WHERE ${e.eventId} IN (?)`,
     [ids],
   );
@@ -220,7 +207,8 @@ export async function insertEventsIfNew(sql: Sql, events: readonly EventRow[]): 
   if (events.length === 0) return true;
   const taken = await hitsUniqueKey(() =>
     sql.change(
-      `INSERT INTO fi_resident_income_payment_event (${columnNames(PaymentEvent, 'eventId', 'kind', 'paymentOrderId', 'contentDigest', 'answer')})
+      `INSERT INTO ${tableName(PaymentEvent)}
+         (${columnNames(PaymentEvent, 'eventId', 'kind', 'paymentOrderId', 'contentDigest', 'answer')})
        VALUES ${events.map(() => '(?, ?, ?, ?, ?)').join(', ')}`,
       events.flatMap((event) => [
         event.eventId,
@@ -235,10 +223,8 @@ export async function insertEventsIfNew(sql: Sql, events: readonly EventRow[]): 
 }
 
 /** The difference of a partner's station and month, which must be refreshed after a payment. */
-export interface DifferenceOfBill {
+export interface DifferenceOfBill extends Picked<typeof d, 'stationId' | 'shareMonth'> {
   readonly diffId: string;
-  readonly stationId: string;
-  readonly shareMonth: string;
 }
 
 export async function listDifferencesOfBills(
@@ -247,8 +233,8 @@ export async function listDifferencesOfBills(
   bills: readonly Pick<PayableOrderBill, 'platformStationId' | 'billYearMonth'>[],
 ): Promise<DifferenceOfBill[]> {
   if (bills.length === 0) return [];
-  return sql.many<DifferenceOfBill>(
-    `SELECT ${d.id} diffId, ${pick(d, 'stationId', 'shareMonth')}
+  return sql.many(
+    typed`SELECT ${d.id.as('diffId')}, ${pick(d, 'stationId', 'shareMonth')}
        FROM JSON_TABLE(?, '$[*]' COLUMNS (stationId BIGINT UNSIGNED PATH '$[0]',
               shareMonth CHAR(7) CHARACTER SET utf8mb4 PATH '$[1]')) v
        STRAIGHT_JOIN ${d}

@@ -10,6 +10,7 @@ import {
   PaymentOrderVersionTable,
   SelectionSessionTable,
 } from '../entities/payment.ts';
+import { wanted } from '../lists/bill-page.ts';
 import { findIdPage, type IdPageRequest } from '../lists/id-page.ts';
 import { loadRows } from '../lists/load-rows.ts';
 import {
@@ -19,9 +20,25 @@ import {
   type StationNames,
   stationNames,
 } from '../lists/names.ts';
-import { ordersOfStations, sessionsOfStations, stationsOfSelection } from '../lists/of-stations.ts';
+import {
+  OF_STATIONS,
+  ordersOfStations,
+  sessionsOfStations,
+  stationsOfSelection,
+} from '../lists/of-stations.ts';
 import type { Sql } from '../sql.ts';
-import { alias, outerAlias, pick, row, type Statement, sql, verbatim } from '../statement.ts';
+import {
+  AS,
+  alias,
+  narrowed,
+  outerAlias,
+  type Picked,
+  pick,
+  type Statement,
+  sql,
+  typed,
+  verbatim,
+} from '../statement.ts';
 
 const b = alias(OrderBill, 'b');
 const f = alias(PaymentFact, 'f');
@@ -56,7 +73,7 @@ export async function listSessions(db: Sql, filter: PaymentFilter, page: IdPageR
     stationSelection === null
       ? sql`${s} FORCE INDEX (${verbatim(index)})`
       : sql`(${sessionsOfStations(stationSelection)}) of_stations
-            STRAIGHT_JOIN ${s} ON ${s.id} = of_stations.id AND ${s.partnerOrgId} = of_stations.partnerOrgId`;
+            STRAIGHT_JOIN ${s} ON ${s.id} = ${OF_STATIONS.id} AND ${s.partnerOrgId} = ${OF_STATIONS.partnerOrgId}`;
   const { ids, nextCursor } = await findIdPage(db, { from, id: s.id }, filters, page);
   return { items: await loadSessions(db, ids), nextCursor };
 }
@@ -83,7 +100,7 @@ function loadSessions(db: Sql, ids: readonly string[]) {
       'stateVersion',
       'createTime',
       'updateTime',
-    )}, ${row<{ months: string[] }>(s.months.as('months'))}, ${s.targetPaymentOrderId.as('paymentOrderId')},
+    )}, ${narrowed<{ months: string[] }>(s.months.as('months'))}, ${s.targetPaymentOrderId.as('paymentOrderId')},
         ${s.activeSubmitId.as('paymentOrderVersionId')}, ${partnerName}, ${pick(target, 'orderNo')}
       FROM ${s} ${joinPartner(s.partnerOrgId)} LEFT JOIN ${target} ON ${target.id} = ${s.targetPaymentOrderId}
      WHERE ${s.id} IN (${ids})`,
@@ -104,15 +121,15 @@ export async function listOrders(db: Sql, filter: PaymentFilter, page: IdPageReq
   const from =
     stationSelection === null
       ? sql`${o} FORCE INDEX (${verbatim(keyOf(partnerOrgId, 'idx_payment_order_partner'))})`
-      : sql`(${ordersOfStations(stationSelection)}) of_stations STRAIGHT_JOIN ${o} ON ${o.id} = of_stations.id`;
+      : sql`(${ordersOfStations(stationSelection)}) of_stations STRAIGHT_JOIN ${o} ON ${o.id} = ${OF_STATIONS.id}`;
   const { ids, nextCursor } = await findIdPage(db, { from, id: o.id }, filters, page);
   return { items: await loadOrders(db, ids), nextCursor };
 }
 
 const newest = alias(PaymentOrderVersionTable, 'newest');
-const LAST_VERSION_STATUS = row<{ lastVersionStatus: VersionStatus | null }>(
+const LAST_VERSION_STATUS = narrowed<{ lastVersionStatus: VersionStatus | null }>(
   sql`(SELECT ${newest.versionBuildStatus} FROM ${newest} WHERE ${newest.paymentOrderId} = ${o.id}
-        ORDER BY ${newest.targetDataVersion} DESC LIMIT 1) lastVersionStatus`,
+        ORDER BY ${newest.targetDataVersion} DESC LIMIT 1) ${AS.unknown('lastVersionStatus')}`,
 );
 
 function loadOrders(db: Sql, ids: readonly string[]) {
@@ -136,26 +153,22 @@ export async function findListedOrder(db: Sql, id: string): Promise<ListedOrder 
 
 /** Totals of an order over all its bills, locks and payments. */
 export async function readOrderFigures(db: Sql, orderId: string) {
-  const { openSessionId, ...figures } = await db.one<{
-    paidAmount: string;
-    held: string;
-    released: string;
-    openSessionId: string | null;
-  }>(
-    `SELECT COALESCE((SELECT SUM(${facts.amount}) FROM ${facts} WHERE ${facts.paymentOrderId} = ${o.id}),
-                     0.00) paidAmount,
-            COALESCE(SUM(${l.lockStatus} IN ('RESERVED', 'ACTIVE')), 0) held,
-                   COALESCE(SUM(${l.lockStatus} = 'RELEASED'), 0) released,
+  const { openSessionId, ...figures } = await db.one(
+    typed`SELECT COALESCE((SELECT SUM(${facts.amount}) FROM ${facts} WHERE ${facts.paymentOrderId} = ${o.id}),
+                     0.00) ${AS.text('paidAmount')},
+            COALESCE(SUM(${l.lockStatus} IN ('RESERVED', 'ACTIVE')), 0) ${AS.text('held')},
+                   COALESCE(SUM(${l.lockStatus} = 'RELEASED'), 0) ${AS.text('released')},
             (SELECT MAX(${s.id}) FROM ${s} FORCE INDEX (idx_session_partner)
               WHERE ${s.partnerOrgId} = ${o.partnerOrgId} AND ${s.targetPaymentOrderId} = ${o.id}
-                AND ${s.status} NOT IN ('PUBLISHED', 'CANCELLED') AND ${s.invalidatedFlag} = 0) openSessionId
+                AND ${s.status} NOT IN ('PUBLISHED', 'CANCELLED') AND ${s.invalidatedFlag} = 0)
+                ${AS.textOrNull('openSessionId')}
        FROM ${o}
        LEFT JOIN ${l} ON ${l.paymentOrderId} = ${o.id}
       WHERE ${o.id} = ? GROUP BY ${o.id}`,
     [orderId],
   );
-  const months = await db.many<{ month: string }>(
-    `SELECT DISTINCT ${b.billYearMonth} month
+  const months = await db.many(
+    typed`SELECT DISTINCT ${b.billYearMonth.as('month')}
        FROM ${o}
        JOIN ${v}
          ON ${v.paymentOrderId} = ${o.id} AND ${v.targetDataVersion} = ${o.currentPublishVersion}
@@ -184,14 +197,13 @@ export async function listOrderVersions(db: Sql, orderId: string) {
   );
 }
 
-export interface ListedOrderBill extends StationNames {
-  readonly partnerOrgId: string;
+export interface ListedOrderBill
+  extends StationNames,
+    Picked<
+      typeof bill,
+      'partnerOrgId' | 'partnerBillId' | 'platformStationId' | 'billYearMonth' | 'amount' | 'kept'
+    > {
   readonly orderBillId: string;
-  readonly partnerBillId: string;
-  readonly platformStationId: string;
-  readonly billYearMonth: string;
-  readonly amount: string;
-  readonly kept: number;
   /** The lock of this version on the bill, live or released; null while another version holds it. */
   readonly lockStatus: string | null;
   readonly releaseReason: string | null;
@@ -217,26 +229,26 @@ export async function listOrderBills(
     stationSelection === null
       ? verbatim('')
       : sql`AND (${bill.partnerOrgId}, ${bill.platformStationId}) IN
-            (SELECT partnerOrgId, platformStationId FROM ${stationsOfSelection(stationSelection)})`;
+            (SELECT ${wanted.partnerOrgId}, ${wanted.platformStationId} FROM ${stationsOfSelection(stationSelection)})`;
   return db.many(
-    row<ListedOrderBill>(
-      sql`SELECT ${bill.id} orderBillId, ${bill.partnerOrgId} partnerOrgId,
-                 ${bill.partnerBillId} partnerBillId,
-            ${bill.platformStationId} platformStationId, ${bill.billYearMonth} billYearMonth, ${bill.amount},
-            ${bill.kept},
+    narrowed<ListedOrderBill>(
+      sql`SELECT ${bill.id.as('orderBillId')}, ${pick(bill, 'partnerOrgId')},
+                 ${pick(bill, 'partnerBillId')},
+            ${pick(bill, 'platformStationId', 'billYearMonth', 'amount')},
+            ${pick(bill, 'kept')},
             ${pick(l, 'lockStatus', 'releaseReason')}, ${stationNames},
             (SELECT ${failure.reason} FROM ${failure}
               WHERE ${failure.partnerBillId} = ${bill.partnerBillId} AND ${failure.orderBillId} = ${bill.id}
-              ORDER BY ${failure.createTime} DESC LIMIT 1) failureReason,
+              ORDER BY ${failure.createTime} DESC LIMIT 1) ${AS.textOrNull('failureReason')},
             EXISTS (SELECT 1 FROM ${failure}
                      WHERE ${failure.partnerBillId} = ${bill.partnerBillId}
-                       AND ${failure.orderBillId} = ${bill.id}) hasFailed,
+                       AND ${failure.orderBillId} = ${bill.id}) ${AS.numeric('hasFailed')},
             (SELECT MAX(${f.paidTime}) FROM ${f}
               WHERE ${f.partnerBillId} = ${bill.partnerBillId} AND ${f.orderBillId} = ${bill.id}
-                AND ${f.amount} > 0) paidTime,
+                AND ${f.amount} > 0) ${AS.textOrNull('paidTime')},
             COALESCE((SELECT SUM(${f.amount}) FROM ${f}
                        WHERE ${f.partnerBillId} = ${bill.partnerBillId} AND ${f.orderBillId} = ${bill.id}),
-                             0.00) paidAmount
+                             0.00) ${AS.text('paidAmount')}
        FROM ${bill}
        LEFT JOIN ${l}
          ON ${l.platformStationId} = ${bill.platformStationId} AND ${l.billYearMonth} = ${bill.billYearMonth}

@@ -9,7 +9,7 @@ import {
   SelectionSessionTable,
 } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
-import { alias, columnNames, pick, sql } from '../statement.ts';
+import { AS, alias, columnNames, pick, sql, tableName, typed } from '../statement.ts';
 import type { Transaction } from '../transaction.ts';
 
 const b = alias(OrderBill);
@@ -105,7 +105,7 @@ export const NEW_VERSION = columnNames(
 /** Creates the order's next version, with the session's next attempt (PAY-2). The caller has locked both rows. */
 export async function addNextVersion(tx: Transaction, version: NewVersion): Promise<PaymentOrderVersion> {
   const id = await tx.insert(
-    `INSERT INTO fi_resident_income_payment_order_version (${NEW_VERSION})
+    `INSERT INTO ${tableName(PaymentOrderVersionTable)} (${NEW_VERSION})
      SELECT ?, ?,
             (SELECT COALESCE(MAX(${ofOrder.targetDataVersion}), 0) + 1
                FROM ${ofOrder} WHERE ${ofOrder.paymentOrderId} = ?),
@@ -127,8 +127,8 @@ export async function addNextVersion(tx: Transaction, version: NewVersion): Prom
 
 /** The number of bills in a version, and their sum. */
 export async function sumOrderBills(sql: Sql, versionId: string): Promise<{ bills: number; amount: string }> {
-  const row = await sql.one<{ bills: string; amount: string }>(
-    `SELECT COUNT(*) bills, COALESCE(SUM(${b.amount}), 0.00) amount FROM ${b}
+  const row = await sql.one(
+    typed`SELECT COUNT(*) ${AS.text('bills')}, COALESCE(SUM(${b.amount}), 0.00) ${AS.text('amount')} FROM ${b}
       WHERE ${b.paymentOrderVersionId} = ?`,
     [versionId],
   );

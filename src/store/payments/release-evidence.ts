@@ -1,7 +1,7 @@
 /** Reads payment results and audits of a version's bills, to check the reason given for a lock release (LCK-3). */
 import { OrderBill, PaymentEvent, PaymentFact, PaymentOrderVersionTable } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
-import { alias } from '../statement.ts';
+import { AS, alias, typed } from '../statement.ts';
 import { memberText } from '../text-in-sql.ts';
 
 const e = alias(PaymentEvent, 'e');
@@ -36,8 +36,8 @@ export async function readPaymentEvidence(
   reason: PaymentReason,
 ): Promise<BillEvidence> {
   const { condition, values } = billsOf(versionId, orderBillIds);
-  const row = await sql.one<{ bills: string; backed: string | null }>(
-    `SELECT COUNT(*) bills, SUM(reason = ? AND ${PAID_AS[reason]}) backed
+  const row = await sql.one(
+    typed`SELECT COUNT(*) ${AS.text('bills')}, SUM(reason = ? AND ${PAID_AS[reason]}) ${AS.textOrNull('backed')}
        FROM (SELECT ${ob.amount} amount, last_result.reason,
                     (SELECT COALESCE(SUM(${f.amount}), 0) FROM ${f}
                       WHERE ${f.partnerBillId} = ${ob.partnerBillId} AND ${f.orderBillId} = ${ob.id}) paid
@@ -67,8 +67,8 @@ export async function readAuditEvidence(
   orderBillIds: readonly string[] | null,
 ): Promise<BillEvidence> {
   const { condition, values } = billsOf(versionId, orderBillIds);
-  const row = await sql.one<{ bills: string; backed: string | null }>(
-    `SELECT COUNT(*) bills, COUNT(found.id) backed
+  const row = await sql.one(
+    typed`SELECT COUNT(*) ${AS.text('bills')}, COUNT(found.id) ${AS.textOrNull('backed')}
        FROM ${ob}
        LEFT JOIN (SELECT DISTINCT named.id
                     FROM ${v}

@@ -5,7 +5,7 @@ import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { PartnerTable } from '../entities/partner.ts';
 import { BillLock, OrderBill, SelectionSessionBill } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
-import { alias, columnNames, pick } from '../statement.ts';
+import { AS, alias, columnNames, type Picked, pick, picked, tableName, typed } from '../statement.ts';
 import { textInSql } from '../text-in-sql.ts';
 import { isPaidToOther } from './double-payments.ts';
 import type { SubmitIdentity, VersionRow } from './payment-orders.ts';
@@ -18,13 +18,11 @@ const d = alias(IncomeDifference, 'd');
 const l = alias(BillLock, 'l');
 const o = alias(OrderBill, 'o');
 const p = alias(PartnerTable, 'p');
+const nextBills = picked(SelectionSessionBill);
 
 /** A selected bill, read while its guard is held. The values come from bills and payments, not from the snapshots. */
-export interface ReservableBill {
-  readonly platformStationId: string;
-  readonly billYearMonth: string;
-  readonly partnerBillId: string;
-  readonly named: number;
+export interface ReservableBill
+  extends Picked<typeof c, 'platformStationId' | 'billYearMonth' | 'partnerBillId' | 'named'> {
   readonly partnerStationNo: string | null;
   /** Null if the bill no longer exists, or has no difference any more. */
   readonly diffId: string | null;
@@ -58,13 +56,13 @@ export async function listStationsToReserve(
   afterStationId: string,
   billsMax: number,
 ): Promise<string[]> {
-  const rows = await sql.many<{ platformStationId: string }>(
-    `SELECT DISTINCT platformStationId
-       FROM (SELECT ${billTable.platformStationId} platformStationId FROM ${billTable}
+  const rows = await sql.many(
+    typed`SELECT DISTINCT ${pick(nextBills, 'platformStationId')}
+       FROM (SELECT ${pick(billTable, 'platformStationId')} FROM ${billTable}
               WHERE ${billTable.sessionId} = ? AND ${billTable.platformStationId} > ?
               ORDER BY ${billTable.platformStationId}, ${billTable.billYearMonth}
               LIMIT ${billsMax}) next_bills
-      ORDER BY platformStationId`,
+      ORDER BY ${nextBills.platformStationId}`,
     [sessionId, afterStationId],
   );
   return rows.map((row) => row.platformStationId);
@@ -77,13 +75,13 @@ export async function listReservableBills(
 ): Promise<ReservableBill[]> {
   if (stationIds.length === 0) return [];
   return sql.many<ReservableBill>(
-    `SELECT ${pick(c, 'platformStationId', 'billYearMonth', 'partnerBillId', 'named')},
-            ${a.partnerStationNo} partnerStationNo, ${d.id} diffId, ${b.rent} rent,
-            ${b.deductionAmount} deduction,
-            ${b.freezeAmount} freeze, ${b.partnerQueryStatus} partnerQueryStatus,
-            ${d.preRentCheckResult} preRentCheckResult, ${p.paymentFlow} paymentFlow, ${l.id} lockId,
-            ${l.paymentOrderId} lockOrderId, ${l.dataVersion} lockDataVersion,
-            ${PAID_TO_OTHER} paidToOther
+    typed`SELECT ${pick(c, 'platformStationId', 'billYearMonth', 'partnerBillId', 'named')},
+            ${pick(a, 'partnerStationNo')}, ${d.id.as('diffId')}, ${pick(b, 'rent')},
+            ${b.deductionAmount.as('deduction')},
+            ${b.freezeAmount.as('freeze')}, ${pick(b, 'partnerQueryStatus')},
+            ${pick(d, 'preRentCheckResult')}, ${pick(p, 'paymentFlow')}, ${l.id.as('lockId')},
+            ${l.paymentOrderId.as('lockOrderId')}, ${l.dataVersion.as('lockDataVersion')},
+            ${PAID_TO_OTHER} ${AS.numeric('paidToOther')}
        FROM ${c}
        LEFT JOIN ${b} ON ${b.id} = ${c.partnerBillId} AND ${b.delFlag} = 0
        LEFT JOIN ${a} ON ${a.id} = ${b.customerAccountId}
@@ -118,7 +116,7 @@ export async function insertReservedBills(
   await sql.changeExactly(
     bills.length,
     'writing order bills',
-    `INSERT INTO fi_resident_income_payment_order_bill
+    `INSERT INTO ${tableName(OrderBill)}
        (${columnNames(OrderBill, 'paymentOrderId', 'paymentOrderVersionId', 'dataVersion')},
         ${columnNames(OrderBill, 'partnerOrgId', 'partnerBillId', 'platformStationId')},
         ${columnNames(OrderBill, 'billYearMonth', 'amount')})
@@ -149,7 +147,7 @@ export async function insertReservedLocks(
   await sql.changeExactly(
     bills.length,
     'reserving bill locks',
-    `INSERT INTO fi_resident_income_payment_bill_lock
+    `INSERT INTO ${tableName(BillLock)}
        (${columnNames(BillLock, 'lockKey', 'lockStatus', 'platformStationId', 'billYearMonth')},
         ${columnNames(BillLock, 'partnerOrgId', 'partnerBillId', 'paymentOrderId')},
         ${columnNames(BillLock, 'paymentOrderVersionId', 'orderBillId', 'sessionId', 'submitAttempt')},
@@ -180,7 +178,7 @@ export async function insertKeptBills(
   await sql.changeExactly(
     lockIds.length,
     'taking order bills over',
-    `INSERT INTO fi_resident_income_payment_order_bill
+    `INSERT INTO ${tableName(OrderBill)}
        (${columnNames(OrderBill, 'paymentOrderId', 'paymentOrderVersionId', 'dataVersion')},
         ${columnNames(OrderBill, 'partnerOrgId', 'partnerBillId', 'platformStationId')},
         ${columnNames(OrderBill, 'billYearMonth', 'amount', 'kept')})
@@ -231,11 +229,12 @@ export async function countHeldBills(
   version: VersionRow,
   publishedVersion: string | null,
 ): Promise<HeldBills> {
-  const row = await sql.one<Record<keyof HeldBills, string>>(
-    `SELECT COUNT(*) bills, COALESCE(SUM(${o.kept} = 0 AND ${l.orderBillId} = ${o.id} AND ${OF_SUBMIT}),
-                                     0) reserved,
+  const row = await sql.one(
+    typed`SELECT COUNT(*) ${AS.text('bills')},
+                 COALESCE(SUM(${o.kept} = 0 AND ${l.orderBillId} = ${o.id} AND ${OF_SUBMIT}),
+                                     0) ${AS.text('reserved')},
             COALESCE(SUM(${o.kept} = 1 AND ${l.paymentOrderId} = ${o.paymentOrderId}
-                         AND ${l.dataVersion} = ?), 0) kept
+                         AND ${l.dataVersion} = ?), 0) ${AS.text('kept')}
        FROM ${o}
        LEFT JOIN ${l}
          ON ${l.lockKey} = ${LIVE_KEY} AND ${l.lockStatus} IN ('RESERVED', 'ACTIVE')

@@ -8,7 +8,7 @@ import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { StationMappingTable } from '../entities/partner.ts';
 import { BillLock, SelectionSessionBill } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
-import { alias, columnNames, pick, sql, where } from '../statement.ts';
+import { AS, alias, columnNames, type Picked, pick, sql, tableName, typed, where } from '../statement.ts';
 import { textInSql } from '../text-in-sql.ts';
 import {
   isInSelection,
@@ -53,7 +53,7 @@ export async function selectFiltered(
   { months, stationSelection }: BillsOfFilter,
 ): Promise<void> {
   const selected = sql`
-    INSERT INTO selection_session_bill
+    INSERT INTO ${tableName(SelectionSessionBill)}
       (${columnNames(SelectionSessionBill, 'sessionId', 'platformStationId', 'billYearMonth')},
        ${columnNames(SelectionSessionBill, 'partnerBillId', 'named')})
     SELECT ${sessionId}, ${snapshot.platformStationId}, ${snapshot.billYearMonth}, ${snapshot.partnerBillId},
@@ -72,7 +72,7 @@ export async function selectFiltered(
 /** Selects the bills that the order's published version holds. */
 export async function selectHeld(db: Sql, sessionId: string, own: OwnLocks): Promise<void> {
   await db.change(
-    `INSERT INTO selection_session_bill
+    `INSERT INTO ${tableName(SelectionSessionBill)}
        (${columnNames(SelectionSessionBill, 'sessionId', 'platformStationId', 'billYearMonth')},
         ${columnNames(SelectionSessionBill, 'partnerBillId', 'named')})
      SELECT ?, ${locks.platformStationId}, ${locks.billYearMonth}, ${locks.partnerBillId}, 0 FROM ${locks}
@@ -121,10 +121,8 @@ export async function deselectNamed(
 }
 
 /** A bill named in a request, with its snapshot and the order that has locked its station and month. */
-export interface NamedBill extends BillToSelect {
+export interface NamedBill extends BillToSelect, Picked<typeof s, 'platformStationId' | 'billYearMonth'> {
   readonly partnerBillId: string;
-  readonly platformStationId: string;
-  readonly billYearMonth: string;
 }
 
 export async function listNamedBills(
@@ -134,11 +132,12 @@ export async function listNamedBills(
 ): Promise<NamedBill[]> {
   if (partnerBillIds.length === 0) return [];
   return sql.many<NamedBill>(
-    `SELECT ${b.id} partnerBillId,
+    typed`SELECT ${b.id.as('partnerBillId')},
             ${pick(s, 'platformStationId', 'billYearMonth', 'paymentStatus', 'partnerQueryStatus')},
-            ${pick(s, 'preRentCheckResult')}, ${s.deductionAmount} deduction, ${l.paymentOrderId} lockOrderId,
-            ${l.dataVersion} lockDataVersion,
-            ${paidToOther.text} paidToOther
+            ${pick(s, 'preRentCheckResult')}, ${s.deductionAmount.as('deduction')},
+            ${l.paymentOrderId.as('lockOrderId')},
+            ${l.dataVersion.as('lockDataVersion')},
+            ${paidToOther.text} ${AS.numeric('paidToOther')}
        FROM ${b}
        JOIN ${a} ON ${a.id} = ${b.customerAccountId}
        JOIN ${m} ON ${m.partnerOrgId} = ${a.partnerOrgId} AND ${m.partnerStationNo} = ${a.partnerStationNo}
@@ -167,7 +166,7 @@ export async function selectNamed(
   for (let from = 0; from < bills.length; from += CHUNK_SIZE_MAX) {
     const chunk = bills.slice(from, from + CHUNK_SIZE_MAX);
     await sql.change(
-      `INSERT INTO selection_session_bill
+      `INSERT INTO ${tableName(SelectionSessionBill)}
          (${columnNames(SelectionSessionBill, 'sessionId', 'platformStationId', 'billYearMonth')},
           ${columnNames(SelectionSessionBill, 'partnerBillId', 'named')})
        VALUES ${chunk.map(() => '(?, ?, ?, ?, 1)').join(', ')}
@@ -212,8 +211,9 @@ export interface SelectionCounts {
 }
 
 export async function countSelection(sql: Sql, sessionId: string): Promise<SelectionCounts> {
-  const rows = await sql.many<{ reason: string | null; bills: string; named: string }>(
-    `SELECT ${c.dropReason} reason, COUNT(*) bills, SUM(${c.named}) named FROM ${c}
+  const rows = await sql.many(
+    typed`SELECT ${c.dropReason.as('reason')}, COUNT(*) ${AS.text('bills')}, SUM(${c.named}) ${AS.text('named')}
+            FROM ${c}
       WHERE ${c.sessionId} = ? GROUP BY ${c.dropReason} ORDER BY ${c.dropReason}`,
     [sessionId],
   );
@@ -231,7 +231,7 @@ export async function countMissingSnapshots(
   partnerOrgId: string,
   months: readonly string[],
 ): Promise<number> {
-  const row = await sql.one<{ missing: string }>(`SELECT COUNT(*) missing ${MISSING_SNAPSHOTS}`, [
+  const row = await sql.one(typed`SELECT COUNT(*) ${AS.text('missing')} ${MISSING_SNAPSHOTS}`, [
     partnerOrgId,
     months,
   ]);
@@ -256,7 +256,7 @@ export async function listMissingSnapshots(
   page: { afterStationId: string; limit: number },
 ): Promise<{ platformStationId: string; month: string }[]> {
   return sql.many(
-    `SELECT ${d.stationId} platformStationId, ${d.shareMonth} month ${MISSING_SNAPSHOTS}
+    typed`SELECT ${d.stationId.as('platformStationId')}, ${d.shareMonth.as('month')} ${MISSING_SNAPSHOTS}
         AND ${d.stationId} > ?
       ORDER BY ${d.stationId}, ${d.shareMonth} LIMIT ${page.limit}`,
     [partnerOrgId, months, page.afterStationId],

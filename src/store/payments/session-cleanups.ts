@@ -12,7 +12,7 @@ import {
   SubmitBatchTable,
 } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
-import { alias, matches, pick, sql, verbatim } from '../statement.ts';
+import { alias, matches, pick, sql, typed, verbatim } from '../statement.ts';
 import { beginningWith, textInSql } from '../text-in-sql.ts';
 
 const l = alias(BillLock, 'l');
@@ -45,8 +45,8 @@ export async function listSessionObstacles(
   sql: Sql,
   session: { readonly id: string; readonly partnerOrgId: string },
 ): Promise<SessionObstacle[]> {
-  const versions = await sql.many<{ id: string }>(
-    `SELECT ${v.id} FROM ${v} WHERE ${v.sessionId} = ? ORDER BY ${v.id}`,
+  const versions = await sql.many(
+    typed`SELECT ${pick(v, 'id')} FROM ${v} WHERE ${v.sessionId} = ? ORDER BY ${v.id}`,
     [session.id],
   );
   const versionIds = versions.map((version) => version.id);

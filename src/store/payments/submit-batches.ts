@@ -2,7 +2,7 @@
 import { BATCH_PHASES, type BatchPhase } from '../../domain/payment-submit.ts';
 import { SubmitBatch, SubmitBatchTable } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
-import { alias, columnNames, pick, sql } from '../statement.ts';
+import { alias, columnNames, pick, sql, tableName } from '../statement.ts';
 import type { Transaction } from '../transaction.ts';
 
 const b = alias(SubmitBatchTable, 'b');
@@ -20,7 +20,7 @@ export async function insertSubmitBatches(
   submit: { versionId: string; sessionId: string; batchSize: number | null },
 ): Promise<void> {
   await sql.change(
-    `INSERT INTO selection_submit_batch (${NEW_BATCH})
+    `INSERT INTO ${tableName(SubmitBatchTable)} (${NEW_BATCH})
      VALUES ${BATCH_PHASES.map(() => '(?, ?, ?, ?)').join(', ')}`,
     BATCH_PHASES.flatMap((phase) => [submit.versionId, submit.sessionId, phase, submit.batchSize]),
   );

@@ -3,7 +3,7 @@ import { type BulkActionKind, ItemState } from '../../domain/bulk-action.ts';
 import { readClock } from '../clock.ts';
 import { BulkAction, BulkActionItem } from '../entities/bulk.ts';
 import type { Sql, SqlValue } from '../sql.ts';
-import { alias, columnNames, pick, sql, verbatim } from '../statement.ts';
+import { alias, columnNames, pick, sql, tableName, verbatim } from '../statement.ts';
 
 const actions = alias(BulkAction);
 const itemTable = alias(BulkActionItem);
@@ -16,7 +16,8 @@ export async function insertPreview(
   preview: { readonly kind: BulkActionKind; readonly chosenBy: object; readonly createdBy: string },
 ): Promise<string> {
   return db.insert(
-    `INSERT INTO bulk_action (${columnNames(BulkAction, 'kind', 'chosenBy', 'createdBy')}) VALUES (?, ?, ?)`,
+    `INSERT INTO ${tableName(BulkAction)} (${columnNames(BulkAction, 'kind', 'chosenBy', 'createdBy')}) VALUES (?, ?,
+        ?)`,
     [preview.kind, JSON.stringify(preview.chosenBy), preview.createdBy],
   );
 }
@@ -113,7 +114,7 @@ export async function insertItems(
   await db.changeExactly(
     items.length,
     'keeping the items of a preview',
-    `INSERT INTO bulk_action_item
+    `INSERT INTO ${tableName(BulkActionItem)}
        (${columnNames(BulkActionItem, 'actionId', 'itemNo', 'state', 'reason', 'partnerOrgId')},
         ${columnNames(BulkActionItem, 'partnerStationNo', 'billYearMonth', 'amount', 'partnerBillId')},
         ${columnNames(BulkActionItem, 'acceptNo', 'dataVersion', 'shown', 'differenceStatus')},

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { ConsoleSession } from '../entities/user.ts';
 import type { Sql } from '../sql.ts';
-import { alias, columnNames } from '../statement.ts';
+import { alias, columnNames, pick, tableName, typed } from '../statement.ts';
 import { findActiveUser, type UserRights } from './users.ts';
 
 const s = alias(ConsoleSession);
@@ -17,7 +17,7 @@ export async function insertSession(
   await sql.changeExactly(
     1,
     'beginning a session',
-    `INSERT INTO console_session (${columnNames(ConsoleSession, 'sessionDigest', 'userId', 'expiresTime')})
+    `INSERT INTO ${tableName(ConsoleSession)} (${columnNames(ConsoleSession, 'sessionDigest', 'userId', 'expiresTime')})
      VALUES (?, ?, NOW(3) + INTERVAL ? MICROSECOND)`,
     [digestOf(secret), userId, lastsMs * 1000],
   );
@@ -25,8 +25,8 @@ export async function insertSession(
 
 /** Null if the session has expired or was ended, or if its user is disabled. */
 export async function findSessionUser(sql: Sql, secret: string): Promise<UserRights | null> {
-  const found = await sql.maybeOne<{ userId: string }>(
-    `SELECT ${s.userId} userId FROM ${s} WHERE ${s.sessionDigest} = ? AND ${s.expiresTime} > NOW(3)`,
+  const found = await sql.maybeOne(
+    typed`SELECT ${pick(s, 'userId')} FROM ${s} WHERE ${s.sessionDigest} = ? AND ${s.expiresTime} > NOW(3)`,
     [digestOf(secret)],
   );
   return found === null ? null : findActiveUser(sql, found.userId);

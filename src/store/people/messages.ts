@@ -8,7 +8,7 @@
  */
 import { WebhookMessage, WebhookTurn } from '../entities/message.ts';
 import type { Sql } from '../sql.ts';
-import { alias, columnNames, pick } from '../statement.ts';
+import { AS, alias, columnNames, type Picked, pick, tableName, typed } from '../statement.ts';
 import type { Transaction } from '../transaction.ts';
 
 const m = alias(WebhookMessage);
@@ -29,7 +29,7 @@ export interface NewMessage {
 export async function insertMessages(sql: Sql, messages: readonly NewMessage[]): Promise<void> {
   for (const { webhook, kind, news } of messages)
     await sql.insert(
-      `INSERT INTO webhook_message (${columnNames(WebhookMessage, 'webhook', 'kind', 'news')})
+      `INSERT INTO ${tableName(WebhookMessage)} (${columnNames(WebhookMessage, 'webhook', 'kind', 'news')})
        VALUES (?, ?, ?)`,
       [webhook, kind, JSON.stringify(news)],
     );
@@ -74,11 +74,7 @@ export interface Batch extends Turn {
   readonly news: readonly unknown[];
 }
 
-interface TurnRow {
-  readonly batchNo: string;
-  readonly attempts: number;
-  readonly inDoubt: number;
-}
+type TurnRow = Picked<typeof t, 'batchNo' | 'attempts' | 'inDoubt'>;
 
 /**
  * Begins an attempt to send to the webhook, if one is due. No other process can begin one within `leaseMs`. If no
@@ -87,12 +83,12 @@ interface TurnRow {
  */
 export async function takeTurn(tx: Transaction, webhook: string, leaseMs: number): Promise<Batch | null> {
   await tx.change(
-    `INSERT INTO webhook_turn (${columnNames(WebhookTurn, 'webhook')}) VALUES (?)
+    `INSERT INTO ${tableName(WebhookTurn)} (${columnNames(WebhookTurn, 'webhook')}) VALUES (?)
      ON DUPLICATE KEY UPDATE ${t.webhook} = VALUES(${t.webhook})`,
     [webhook],
   );
-  const row = await tx.maybeOne<TurnRow>(
-    `SELECT ${pick(t, 'batchNo', 'attempts', 'inDoubt')} FROM ${t}
+  const row = await tx.maybeOne(
+    typed`SELECT ${pick(t, 'batchNo', 'attempts', 'inDoubt')} FROM ${t}
       WHERE ${t.webhook} = ? AND (${t.nextTime} <= NOW(3)
                                   OR ${t.nextTime} > NOW(3) + INTERVAL ${PAUSE_MAX_MS * 1_000} MICROSECOND)
       FOR UPDATE`,
@@ -111,8 +107,8 @@ export async function takeTurn(tx: Transaction, webhook: string, leaseMs: number
       WHERE ${t.webhook} = ?`,
     [batchNo, attempt, leaseMs * 1_000, webhook],
   );
-  const rows = await tx.many<{ id: string; news: unknown; refusals: number }>(
-    `SELECT ${pick(m, 'id', 'news', 'refusals')} FROM ${m} WHERE ${m.webhook} = ? AND ${m.batchNo} = ?
+  const rows = await tx.many(
+    typed`SELECT ${pick(m, 'id', 'news', 'refusals')} FROM ${m} WHERE ${m.webhook} = ? AND ${m.batchNo} = ?
       ORDER BY ${m.id}`,
     [webhook, batchNo],
   );
@@ -135,7 +131,7 @@ type BegunBatch = Pick<TurnRow, 'batchNo' | 'inDoubt'>;
  */
 async function beginBatch(tx: Transaction, webhook: string, lastBatchNo: string): Promise<BegunBatch | null> {
   const again = await tx.maybeOne<BegunBatch>(
-    `SELECT ${pick(m, 'batchNo', 'inDoubt')} FROM ${m}
+    typed`SELECT ${pick(m, 'batchNo', 'inDoubt')} FROM ${m}
       WHERE ${m.sentTime} IS NULL AND ${m.webhook} = ?
         AND (${m.againTime} <= NOW(3)
              OR ${m.againTime} > NOW(3) + INTERVAL ${PAUSE_MAX_MS * 1_000} MICROSECOND)
@@ -143,13 +139,13 @@ async function beginBatch(tx: Transaction, webhook: string, lastBatchNo: string)
     [webhook],
   );
   if (again !== null) return again;
-  const oldest = await tx.maybeOne<{ kind: string }>(
-    `SELECT ${m.kind} kind FROM ${m} WHERE ${m.webhook} = ? AND ${m.batchNo} IS NULL ORDER BY ${m.id} LIMIT 1`,
+  const oldest = await tx.maybeOne(
+    typed`SELECT ${pick(m, 'kind')} FROM ${m} WHERE ${m.webhook} = ? AND ${m.batchNo} IS NULL ORDER BY ${m.id} LIMIT 1`,
     [webhook],
   );
   if (oldest === null) return null;
-  const { highest } = await tx.one<{ highest: string | null }>(
-    `SELECT MAX(${m.batchNo}) highest FROM ${m} WHERE ${m.webhook} = ?`,
+  const { highest } = await tx.one(
+    typed`SELECT MAX(${m.batchNo}) ${AS.textOrNull('highest')} FROM ${m} WHERE ${m.webhook} = ?`,
     [webhook],
   );
   const [one, other] = [BigInt(lastBatchNo), BigInt(highest ?? 0)];
@@ -227,9 +223,9 @@ export interface WaitingMessages {
 
 /** Only webhooks with waiting messages. */
 export async function listWaitingMessages(sql: Sql): Promise<WaitingMessages[]> {
-  return sql.many<WaitingMessages>(
-    `SELECT ${m.webhook} webhook, COUNT(*) waiting,
-            TIMESTAMPDIFF(SECOND, MIN(${m.createTime}), NOW(3)) oldestS
+  return sql.many(
+    typed`SELECT ${pick(m, 'webhook')}, COUNT(*) ${AS.text('waiting')},
+            TIMESTAMPDIFF(SECOND, MIN(${m.createTime}), NOW(3)) ${AS.text('oldestS')}
        FROM ${m} WHERE ${m.sentTime} IS NULL GROUP BY ${m.webhook}`,
   );
 }

@@ -2,7 +2,7 @@
 import type { OperationAction } from '../../domain/words/operations.ts';
 import { OperationAudit } from '../entities/engine.ts';
 import type { Sql } from '../sql.ts';
-import { alias, columnNames, pick } from '../statement.ts';
+import { alias, columnNames, pick, tableName, typed } from '../statement.ts';
 
 const a = alias(OperationAudit);
 
@@ -28,7 +28,7 @@ export async function recordOperations(sql: Sql, operations: readonly Operation[
   await sql.changeExactly(
     operations.length,
     'recording operations',
-    `INSERT INTO operation_audit
+    `INSERT INTO ${tableName(OperationAudit)}
        (${columnNames(OperationAudit, 'actor', 'action', 'target', 'beforeState', 'afterState')},
         ${columnNames(OperationAudit, 'reason')})
      VALUES ${operations.map(() => '(?, ?, ?, ?, ?, ?)').join(', ')}`,
@@ -49,7 +49,7 @@ export function findLastOperation(
   { action, target }: Pick<Operation, 'action' | 'target'>,
 ): Promise<{ actor: string; reason: string | null; time: string } | null> {
   return sql.maybeOne(
-    `SELECT ${pick(a, 'actor', 'reason')}, ${a.createTime} time FROM ${a} FORCE INDEX (idx_audit_target)
+    typed`SELECT ${pick(a, 'actor', 'reason')}, ${a.createTime.as('time')} FROM ${a} FORCE INDEX (idx_audit_target)
       WHERE ${a.target} = ? AND ${a.action} = ? ORDER BY ${a.id} DESC LIMIT 1`,
     [target, action],
   );

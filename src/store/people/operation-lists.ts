@@ -7,10 +7,10 @@ import { OperationAudit } from '../entities/engine.ts';
 import { PaymentOrderVersionTable } from '../entities/payment.ts';
 import { findIdPage, type IdPageRequest } from '../lists/id-page.ts';
 import { loadRows } from '../lists/load-rows.ts';
-import { targetsOfStations } from '../lists/of-stations.ts';
+import { OF_STATIONS, targetsOfStations } from '../lists/of-stations.ts';
 import { findSubjects } from '../lists/subject-names.ts';
 import type { Sql } from '../sql.ts';
-import { alias, joined, pick, row, type Statement, sql, verbatim } from '../statement.ts';
+import { alias, joined, narrowed, pick, type Statement, sql, verbatim } from '../statement.ts';
 import { beginningWith } from '../text-in-sql.ts';
 
 const a = alias(OperationAudit, 'a');
@@ -54,15 +54,15 @@ export async function listOperations(db: Sql, filter: OperationFilter, page: IdP
       ? sql`${a} FORCE INDEX (${verbatim(isAny ? 'PRIMARY' : index)})`
       : sql`(${targetsOfStations(stationSelection)}) of_stations
             STRAIGHT_JOIN ${a} FORCE INDEX (idx_audit_target)
-                       ON ${a.target} = of_stations.target
+                       ON ${a.target} = ${OF_STATIONS.target}
                       AND (is_bill = 0 OR ${a.action} IN (${CHANGES_OF_BILLS}))`;
   const { ids, nextCursor } = await findIdPage(db, { from, id: a.id }, filters, page);
   const rows = await loadRows(
     db,
     ids,
     sql`SELECT ${pick(a, 'id', 'actor', 'action', 'target', 'reason', 'createTime')},
-               ${row<{ before: object | null; after: object | null }>(
-                 sql`${a.beforeState} \`before\`, ${a.afterState} \`after\``,
+               ${narrowed<{ before: object | null; after: object | null }>(
+                 sql`${a.beforeState.as('before')}, ${a.afterState.as('after')}`,
                )}
           FROM ${a} WHERE ${a.id} IN (${ids})`,
   );

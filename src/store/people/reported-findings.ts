@@ -1,7 +1,7 @@
 /** Remembers which findings of the inspection were reported to people, so that each is reported once. */
 import { ReportedFinding } from '../entities/message.ts';
 import type { Sql } from '../sql.ts';
-import { alias, columnNames } from '../statement.ts';
+import { alias, columnNames, pick, tableName, typed } from '../statement.ts';
 
 const f = alias(ReportedFinding);
 
@@ -14,12 +14,12 @@ export async function rememberReportedFindings(
   ruleCode: string,
   targetIds: readonly string[],
 ): Promise<number> {
-  const known = await sql.many<{ targetId: string }>(
-    `SELECT ${f.targetId} targetId FROM ${f} WHERE ${f.ruleCode} = ? AND ${f.targetId} IN (?) FOR UPDATE`,
+  const known = await sql.many(
+    typed`SELECT ${pick(f, 'targetId')} FROM ${f} WHERE ${f.ruleCode} = ? AND ${f.targetId} IN (?) FOR UPDATE`,
     [ruleCode, targetIds],
   );
   await sql.change(
-    `INSERT INTO told_finding (${columnNames(ReportedFinding, 'ruleCode', 'targetId')})
+    `INSERT INTO ${tableName(ReportedFinding)} (${columnNames(ReportedFinding, 'ruleCode', 'targetId')})
      VALUES ${targetIds.map(() => '(?, ?)').join(', ')}
      ON DUPLICATE KEY UPDATE ${f.lastFoundTime} = NOW(3)`,
     targetIds.flatMap((targetId) => [ruleCode, targetId]),

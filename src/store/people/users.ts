@@ -2,7 +2,7 @@
 import type { UserRole } from '../../domain/user-role.ts';
 import { ConsoleUserTable } from '../entities/user.ts';
 import type { Sql } from '../sql.ts';
-import { alias, columnNames, pick, row, sql, verbatim } from '../statement.ts';
+import { alias, columnNames, narrowed, pick, sql, tableName, verbatim } from '../statement.ts';
 
 const u = alias(ConsoleUserTable, 'u');
 
@@ -30,7 +30,7 @@ export interface ListedUser {
 }
 
 const RIGHTS = sql`${pick(u, 'id', 'name', 'signInNumber')},
-                   ${row<{ roles: UserRole[] }>(sql`${u.roles} roles`)}`;
+                   ${narrowed<{ roles: UserRole[] }>(sql`${pick(u, 'roles')}`)}`;
 
 /** If there are no users, the admin token is used to sign in to the console. */
 export async function hasUsers(db: Sql): Promise<boolean> {
@@ -67,7 +67,8 @@ export async function findUserPassword(
 /** @throws the database's error if the name is taken */
 export function insertUser(db: Sql, user: NewUser): Promise<string> {
   return db.insert(
-    `INSERT INTO console_user (${columnNames(ConsoleUserTable, 'name', 'nameKey', 'passwordHash', 'roles')})
+    `INSERT INTO ${tableName(ConsoleUserTable)}
+       (${columnNames(ConsoleUserTable, 'name', 'nameKey', 'passwordHash', 'roles')})
      VALUES (?, ?, ?, ?)`,
     [user.name, user.nameKey, user.passwordHash, JSON.stringify(user.roles)],
   );
@@ -83,7 +84,7 @@ export async function keepSignInTime(db: Sql, id: string): Promise<void> {
 }
 
 const LISTED = sql`${pick(u, 'id', 'name', 'disabledTime', 'lastSignInTime', 'createTime')},
-                   ${row<{ roles: UserRole[] }>(sql`${u.roles} roles`)}`;
+                   ${narrowed<{ roles: UserRole[] }>(sql`${pick(u, 'roles')}`)}`;
 
 /** By name. */
 export async function listUsers(

@@ -2,7 +2,7 @@
 import { delayAfter } from '../../domain/sign-in-delay.ts';
 import { WrongPassword } from '../entities/user.ts';
 import type { Sql } from '../sql.ts';
-import { alias, columnNames } from '../statement.ts';
+import { AS, alias, columnNames, tableName, typed } from '../statement.ts';
 import type { Store } from '../transaction.ts';
 
 const p = alias(WrongPassword);
@@ -18,14 +18,14 @@ const FORGOTTEN_AFTER_S = 3_600;
 export function beginAttempt(store: Store, key: string): Promise<number | null> {
   return store.transaction('count sign-in attempt', async (tx) => {
     await tx.change(
-      `INSERT INTO wrong_password (${columnNames(WrongPassword, 'attemptKey')}) VALUES (?)
+      `INSERT INTO ${tableName(WrongPassword)} (${columnNames(WrongPassword, 'attemptKey')}) VALUES (?)
        ON DUPLICATE KEY UPDATE ${p.attemptKey} = ${p.attemptKey}`,
       [key],
     );
-    const { wrongCount, waitMs } = await tx.one<{ wrongCount: string; waitMs: string }>(
-      `SELECT IF(${p.updateTime} < NOW(3) - INTERVAL ${FORGOTTEN_AFTER_S} SECOND, 0,
-                 ${p.wrongCount}) wrongCount,
-              TIMESTAMPDIFF(MICROSECOND, NOW(3), ${p.nextTime}) / 1000 waitMs
+    const { wrongCount, waitMs } = await tx.one(
+      typed`SELECT IF(${p.updateTime} < NOW(3) - INTERVAL ${FORGOTTEN_AFTER_S} SECOND, 0,
+                 ${p.wrongCount}) ${AS.text('wrongCount')},
+              TIMESTAMPDIFF(MICROSECOND, NOW(3), ${p.nextTime}) / 1000 ${AS.text('waitMs')}
          FROM ${p} WHERE ${p.attemptKey} = ? FOR UPDATE`,
       [key],
     );

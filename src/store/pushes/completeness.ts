@@ -10,7 +10,7 @@ import { StationMappingTable } from '../entities/partner.ts';
 import { OpenPush, Push, PushCompletion, PushedRow, PushedRowPlace, PushMonth } from '../entities/push.ts';
 import { isoInstant } from '../instant.ts';
 import type { Sql } from '../sql.ts';
-import { alias, pick, row, type Statement, sql, verbatim } from '../statement.ts';
+import { AS, alias, type Picked, pick, picked, type Statement, sql, verbatim } from '../statement.ts';
 
 const account = alias(PartnerAccount, 'account');
 const bill = alias(PartnerBill, 'bill');
@@ -22,6 +22,17 @@ const opened = alias(OpenPush);
 const push = alias(Push, 'push');
 const sent = alias(PushedRow, 'sent');
 const task = alias(Task, 'task');
+const unwrittenPush = picked(Push, 'unwritten_push');
+const unwrittenOwner = picked(Push, 'unwritten');
+const unwritten = picked(PushedRow, 'unwritten');
+
+/** The columns of `expectedStations`: those picked from the mapping, and its own. */
+export const EXPECTED = {
+  ...picked(StationMappingTable, 'expected'),
+  stationId: verbatim('expected.stationId'),
+  billId: verbatim('expected.billId'),
+  rent: verbatim('expected.rent'),
+};
 
 export interface Completeness {
   readonly asOf: string;
@@ -31,10 +42,8 @@ export interface Completeness {
   readonly receivedAmount: string;
 }
 
-export interface ExpectedStation {
-  readonly partnerStationNo: string;
-  readonly partnerStationId: string;
-  readonly platformStationId: string | null;
+export interface ExpectedStation
+  extends Picked<typeof EXPECTED, 'partnerStationNo' | 'partnerStationId' | 'platformStationId'> {
   readonly received: boolean;
   /** The received rent; null if nothing was received. */
   readonly rent: string | null;
@@ -52,18 +61,18 @@ export function expectedStations(partnerOrgId: string | null, month: string): St
     partnerOrgId === null ? verbatim('TRUE') : sql`${column} = ${partnerOrgId}`;
   return sql`
     WITH unwritten AS (
-      SELECT unwritten_push.partnerOrgId, ${sent.partnerStationNo} partnerStationNo, MAX(${held.rent}) rent
+      SELECT ${unwrittenPush.partnerOrgId}, ${pick(sent, 'partnerStationNo')}, MAX(${held.rent}) rent
         FROM (SELECT ${pick(push, 'pushId', 'partnerOrgId')}
                 FROM (${mayBeUnwritten(month)}) its
                 JOIN ${push} ON ${push.pushId} = its.pushId AND ${ofPartner(push.partnerOrgId)}
                WHERE EXISTS (SELECT 1 FROM ${task} FORCE INDEX (idx_task_push)
                               WHERE ${task.pushId} = ${push.pushId} AND ${task.stage} = 'bill-station'
                                 AND ${task.status} IN (${OPEN_STATUSES}))) unwritten_push
-        STRAIGHT_JOIN ${held} ON ${held.pushId} = unwritten_push.pushId
+        STRAIGHT_JOIN ${held} ON ${held.pushId} = ${unwrittenPush.pushId}
          AND ${held.place} IN (${UNWRITTEN_PLACES})
         STRAIGHT_JOIN ${sent} ON ${sent.pushId} = ${held.pushId} AND ${sent.rowNo} = ${held.rowNo}
           AND ${sent.billYearMonth} = ${month}
-       GROUP BY unwritten_push.partnerOrgId, ${sent.partnerStationNo}),
+       GROUP BY ${unwrittenPush.partnerOrgId}, ${sent.partnerStationNo}),
     expected AS (
       SELECT ${mapping.id} stationId, ${pick(mapping, 'partnerOrgId', 'partnerStationNo')},
              ${pick(mapping, 'partnerStationId', 'platformStationId')},
@@ -74,8 +83,8 @@ export function expectedStations(partnerOrgId: string | null, month: string): St
                ON ${account.partnerOrgId} = ${mapping.partnerOrgId}
               AND ${account.partnerStationNo} = ${mapping.partnerStationNo}
         LEFT JOIN ${bill} ON ${bill.customerAccountId} = ${account.id} AND ${bill.billYearMonth} = ${month}
-        LEFT JOIN unwritten ON unwritten.partnerOrgId = ${mapping.partnerOrgId}
-              AND unwritten.partnerStationNo = ${mapping.partnerStationNo}
+        LEFT JOIN unwritten ON ${unwrittenOwner.partnerOrgId} = ${mapping.partnerOrgId}
+              AND ${unwritten.partnerStationNo} = ${mapping.partnerStationNo}
        WHERE ${ofPartner(mapping.partnerOrgId)} AND ${mapping.activeFromMonth} <= ${month}
          AND (${mapping.activeToMonth} IS NULL OR ${mapping.activeToMonth} >= ${month}))`;
 }
@@ -93,10 +102,9 @@ const UNWRITTEN_PLACES = [Place.STATION_PENDING, Place.STATION_FAILED, Place.CAN
 
 export async function readCompleteness(db: Sql, partnerOrgId: string, month: string): Promise<Completeness> {
   const counted = await db.one(
-    row<{ asOf: string; expected: string; received: string; amount: string | null }>(
-      sql`${expectedStations(partnerOrgId, month)}
-          SELECT NOW(3) asOf, COUNT(*) expected, COUNT(rent) received, SUM(rent) amount FROM expected`,
-    ),
+    sql`${expectedStations(partnerOrgId, month)}
+          SELECT NOW(3) ${AS.text('asOf')}, COUNT(*) ${AS.text('expected')}, COUNT(rent) ${AS.text('received')},
+                 SUM(rent) ${AS.textOrNull('amount')} FROM expected`,
   );
   return {
     asOf: isoInstant(counted.asOf),
@@ -122,12 +130,12 @@ export async function listExpectedStations(
 ): Promise<ExpectedStation[]> {
   const received = filter.received === null ? 'TRUE' : filter.received ? 'rent IS NOT NULL' : 'rent IS NULL';
   const rows = await db.many(
-    row<Omit<ExpectedStation, 'received'>>(
-      sql`${expectedStations(partnerOrgId, month)}
-          SELECT partnerStationNo, partnerStationId, platformStationId, rent FROM expected
-           WHERE partnerStationNo > ${filter.afterStationNo} AND ${verbatim(received)}
-           ORDER BY partnerStationNo LIMIT ${verbatim(filter.limit)}`,
-    ),
+    sql`${expectedStations(partnerOrgId, month)}
+          SELECT ${pick(EXPECTED, 'partnerStationNo', 'partnerStationId', 'platformStationId')},
+                 ${EXPECTED.rent} ${AS.textOrNull('rent')}
+            FROM expected
+           WHERE ${EXPECTED.partnerStationNo} > ${filter.afterStationNo} AND ${verbatim(received)}
+           ORDER BY ${EXPECTED.partnerStationNo} LIMIT ${verbatim(filter.limit)}`,
   );
   return rows.map((one) => ({ ...one, received: one.rent !== null }));
 }

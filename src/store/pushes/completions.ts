@@ -5,7 +5,7 @@ import type { StationTaskCounts } from '../../domain/station-outcome.ts';
 import { OpenPush, Push, PushCompletion } from '../entities/push.ts';
 import { isoInstant } from '../instant.ts';
 import type { Sql } from '../sql.ts';
-import { alias, columnNames, pick } from '../statement.ts';
+import { AS, alias, columnNames, type Picked, pick, tableName, typed } from '../statement.ts';
 
 const completions = alias(PushCompletion);
 const done = alias(PushCompletion, 'done');
@@ -33,8 +33,8 @@ export async function insertCompletion(
   completion: Completion,
   coverage: Coverage,
 ): Promise<number> {
-  const { number } = await sql.one<{ number: string | number }>(
-    `SELECT COALESCE(MAX(${completions.completionNo}), 0) + 1 number FROM ${completions}
+  const { number } = await sql.one(
+    typed`SELECT COALESCE(MAX(${completions.completionNo}), 0) + 1 ${AS.numeric('number')} FROM ${completions}
       WHERE ${completions.pushId} = ?`,
     [pushId],
   );
@@ -42,7 +42,7 @@ export async function insertCompletion(
   await sql.changeExactly(
     1,
     'numbering a completion',
-    `INSERT INTO push_completion
+    `INSERT INTO ${tableName(PushCompletion)}
        (${columnNames(PushCompletion, 'pushId', 'completionNo', 'state', 'rowCount', 'amount')},
         ${columnNames(PushCompletion, 'exceptionCount', 'exceptionAmount', 'completedAt')},
         ${columnNames(PushCompletion, 'coverage')})
@@ -61,7 +61,7 @@ export async function findFinalCoverage(
   pushId: string,
 ): Promise<(Coverage & { readonly asOf: string }) | null> {
   const row = await sql.maybeOne<{ asOf: string; coverage: Coverage }>(
-    `SELECT NOW(3) asOf, ${done.coverage} coverage FROM ${done}
+    typed`SELECT NOW(3) ${AS.text('asOf')}, ${pick(done, 'coverage')} FROM ${done}
        JOIN ${push} ON ${push.pushId} = ${done.pushId} AND ${push.retiredAt} IS NULL
       WHERE ${done.pushId} = ? AND ${done.state} = 'COMPLETE' AND ${done.coverage} IS NOT NULL
         AND NOT EXISTS (SELECT 1 FROM ${opened} WHERE ${opened.pushId} = ${done.pushId})
@@ -79,7 +79,7 @@ export async function findFinalCoverage(
 /** Oldest first. */
 export async function listCompletions(sql: Sql, pushId: string): Promise<NumberedCompletion[]> {
   const rows = await sql.many<FlatCompletion>(
-    `SELECT ${completions.completionNo} number, ${pick(completions, 'state', 'rowCount', 'amount')},
+    typed`SELECT ${completions.completionNo.as('number')}, ${pick(completions, 'state', 'rowCount', 'amount')},
             ${pick(completions, 'exceptionCount', 'exceptionAmount', 'completedAt')}
        FROM ${completions} WHERE ${completions.pushId} = ? ORDER BY ${completions.completionNo}`,
     [pushId],
@@ -94,20 +94,19 @@ export async function listCompletions(sql: Sql, pushId: string): Promise<Numbere
   }));
 }
 
-interface FlatCompletion {
+interface FlatCompletion
+  extends Picked<
+    typeof completions,
+    'rowCount' | 'amount' | 'exceptionCount' | 'exceptionAmount' | 'completedAt'
+  > {
   readonly number: number;
   readonly state: Completion['state'];
-  readonly rowCount: number;
-  readonly amount: string;
-  readonly exceptionCount: number;
-  readonly exceptionAmount: string;
-  readonly completedAt: string;
 }
 
 /** The highest number of exceptions in an earlier completion of the push; 0 if there is none. */
 export async function findMostExceptions(sql: Sql, pushId: string, beforeNumber: number): Promise<number> {
-  const { most } = await sql.one<{ most: string | number }>(
-    `SELECT COALESCE(MAX(${completions.exceptionCount}), 0) most FROM ${completions}
+  const { most } = await sql.one(
+    typed`SELECT COALESCE(MAX(${completions.exceptionCount}), 0) ${AS.numeric('most')} FROM ${completions}
       WHERE ${completions.pushId} = ? AND ${completions.completionNo} < ?`,
     [pushId, beforeNumber],
   );

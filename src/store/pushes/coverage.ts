@@ -6,7 +6,7 @@ import { Task } from '../entities/engine.ts';
 import { PushedRowPlace } from '../entities/push.ts';
 import { isoInstant } from '../instant.ts';
 import type { Sql } from '../sql.ts';
-import { alias, pick } from '../statement.ts';
+import { AS, alias, pick, typed } from '../statement.ts';
 
 const places = alias(PushedRowPlace);
 const tasks = alias(Task);
@@ -20,9 +20,9 @@ export interface PlaceReading {
 /** Uses a single statement, so that all figures are from the same moment (COV-2). */
 export async function readPlaces(sql: Sql, pushId: string): Promise<PlaceReading> {
   const rows = await sql.many<FlatGroup>(
-    `SELECT NOW(3) asOf, held.* FROM (SELECT 1 one) always
-       LEFT JOIN (SELECT ${pick(places, 'place', 'leftAt', 'reason')}, COUNT(*) rowCount,
-                         SUM(${places.rent}) amount
+    typed`SELECT NOW(3) ${AS.text('asOf')}, held.* FROM (SELECT 1 one) always
+       LEFT JOIN (SELECT ${pick(places, 'place', 'leftAt', 'reason')}, COUNT(*) ${AS.text('rowCount')},
+                         SUM(${places.rent}) ${AS.text('amount')}
                     FROM ${places} WHERE ${places.pushId} = ?
                    GROUP BY ${places.place}, ${places.leftAt}, ${places.reason}) held ON TRUE`,
     [pushId],
@@ -51,12 +51,12 @@ interface FlatGroup {
 
 /** Counts the push's station tasks by their progress (STA-18). */
 export async function countStationTasks(sql: Sql, pushId: string): Promise<StationTaskCounts> {
-  const row = await sql.one<{ total: string; inFirstAttempt: string | null; succeeded: string | null }>(
-    `SELECT COUNT(*) total,
+  const row = await sql.one(
+    typed`SELECT COUNT(*) ${AS.text('total')},
             SUM(${tasks.status} IN (${TaskStatus.PENDING}, ${TaskStatus.RUNNING}) AND ${tasks.retryCount} = 0
                 AND ${tasks.crashCount} = 0
-                AND ${tasks.activation} = ${Activation.ACTIVE}) inFirstAttempt,
-            SUM(${tasks.status} = ${TaskStatus.SUCCESS}) succeeded
+                AND ${tasks.activation} = ${Activation.ACTIVE}) ${AS.textOrNull('inFirstAttempt')},
+            SUM(${tasks.status} = ${TaskStatus.SUCCESS}) ${AS.textOrNull('succeeded')}
        FROM ${tasks} WHERE ${tasks.pushId} = ? AND ${tasks.stage} = 'bill-station'`,
     [pushId],
   );

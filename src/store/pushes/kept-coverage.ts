@@ -3,7 +3,7 @@
 import { Push } from '../entities/push.ts';
 import { isoInstant } from '../instant.ts';
 import type { Sql } from '../sql.ts';
-import { alias } from '../statement.ts';
+import { alias, pick, typed } from '../statement.ts';
 import type { Coverage } from './completions.ts';
 
 const pushes = alias(Push);
@@ -20,7 +20,7 @@ export interface KeptCoverage extends Coverage {
  */
 export async function findKeptCoverage(sql: Sql, pushId: string): Promise<KeptCoverage | null> {
   const row = await sql.maybeOne<{ kept: Omit<KeptCoverage, 'retiredAt'>; retiredAt: string }>(
-    `SELECT ${pushes.keptCoverage} kept, ${pushes.retiredAt} retiredAt FROM ${pushes}
+    typed`SELECT ${pushes.keptCoverage.as('kept')}, ${pick(pushes, 'retiredAt')} FROM ${pushes}
       WHERE ${pushes.pushId} = ? AND ${pushes.retiredAt} IS NOT NULL`,
     [pushId],
   );

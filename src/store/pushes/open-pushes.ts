@@ -6,7 +6,7 @@
 import { placesOf } from '../../domain/place.ts';
 import { OpenPush as OpenPushTable, Push, PushCompletion, PushedRowPlace } from '../entities/push.ts';
 import type { Sql } from '../sql.ts';
-import { alias, columnNames, pick } from '../statement.ts';
+import { AS, alias, columnNames, pick, picked, tableName, typed } from '../statement.ts';
 import { placesNamed } from './place-lists.ts';
 
 const c = alias(PushCompletion, 'c');
@@ -16,6 +16,8 @@ const opened = alias(OpenPushTable);
 const places = alias(PushedRowPlace);
 const pushes = alias(Push);
 const rowOf = alias(PushedRowPlace, 'row_of');
+const p = picked(Push, 'p');
+const open = picked(OpenPushTable, 'open');
 
 const UNDER_WAY = placesNamed(placesOf('under way'));
 
@@ -24,7 +26,7 @@ export async function openPushes(sql: Sql, pushIds: readonly string[]): Promise<
   const ascending = [...new Set(pushIds)].sort((a, b) => (BigInt(a) < BigInt(b) ? -1 : 1));
   if (ascending.length === 0) return;
   await sql.change(
-    `INSERT INTO open_push (${columnNames(OpenPushTable, 'pushId')})
+    `INSERT INTO ${tableName(OpenPushTable)} (${columnNames(OpenPushTable, 'pushId')})
      VALUES ${ascending.map(() => '(?)').join(', ')}
      ON DUPLICATE KEY UPDATE ${opened.pushId} = VALUES(${opened.pushId})`,
     ascending,
@@ -33,8 +35,8 @@ export async function openPushes(sql: Sql, pushIds: readonly string[]): Promise<
 
 /** Opens the pushes with rows that wait for this snapshot task. */
 export async function openPushesThatWaitFor(sql: Sql, snapshotTaskId: string): Promise<void> {
-  const rows = await sql.many<{ pushId: string }>(
-    `SELECT DISTINCT ${places.pushId} pushId FROM ${places} WHERE ${places.snapshotTaskId} = ?`,
+  const rows = await sql.many(
+    typed`SELECT DISTINCT ${pick(places, 'pushId')} FROM ${places} WHERE ${places.snapshotTaskId} = ?`,
     [snapshotTaskId],
   );
   await openPushes(
@@ -66,16 +68,16 @@ export async function listUnopenedPushes(
   limit: number,
 ): Promise<UnopenedPushes> {
   const rows = await sql.many<{ pushId: string; state: string | null; done: number | string }>(
-    `SELECT p.pushId, ${c.state} state,
-            (p.retiredAt IS NOT NULL OR ${o.pushId} IS NOT NULL
-             OR COALESCE(${c.state} = 'COMPLETE', FALSE)) done
+    typed`SELECT ${pick(p, 'pushId')}, ${pick(c, 'state')},
+            (${p.retiredAt} IS NOT NULL OR ${o.pushId} IS NOT NULL
+             OR COALESCE(${c.state} = 'COMPLETE', FALSE)) ${AS.numeric('done')}
        FROM (SELECT ${pick(pushes, 'pushId', 'retiredAt')}
                FROM ${pushes} ${beforePushId === null ? '' : `WHERE ${pushes.pushId} < ?`}
               ORDER BY ${pushes.pushId} DESC LIMIT ${limit}) p
-       LEFT JOIN ${o} ON ${o.pushId} = p.pushId
-       LEFT JOIN ${c} ON ${c.pushId} = p.pushId
-        AND ${c.completionNo} = (SELECT MAX(${l.completionNo}) FROM ${l} WHERE ${l.pushId} = p.pushId)
-      ORDER BY p.pushId DESC`,
+       LEFT JOIN ${o} ON ${o.pushId} = ${p.pushId}
+       LEFT JOIN ${c} ON ${c.pushId} = ${p.pushId}
+        AND ${c.completionNo} = (SELECT MAX(${l.completionNo}) FROM ${l} WHERE ${l.pushId} = ${p.pushId})
+      ORDER BY ${p.pushId} DESC`,
     beforePushId === null ? [] : [beforePushId],
   );
   const unopened = rows
@@ -94,13 +96,13 @@ export interface OpenPush {
 
 /** In ascending order, after the given push. */
 export async function listOpenPushes(sql: Sql, afterPushId: string, limit: number): Promise<OpenPush[]> {
-  const rows = await sql.many<Omit<OpenPush, 'waits'> & { waits: number | string }>(
-    `SELECT open.pushId, open.waitsForRow, ${rowOf.pushId} IS NOT NULL waits
+  const rows = await sql.many(
+    typed`SELECT ${pick(open, 'pushId', 'waitsForRow')}, ${rowOf.pushId} IS NOT NULL ${AS.numeric('waits')}
        FROM (SELECT ${pick(opened, 'pushId', 'waitsForRow')} FROM ${opened} WHERE ${opened.pushId} > ?
               ORDER BY ${opened.pushId} LIMIT ${limit}) open
-       LEFT JOIN ${rowOf} ON ${rowOf.pushId} = open.pushId AND ${rowOf.rowNo} = open.waitsForRow
+       LEFT JOIN ${rowOf} ON ${rowOf.pushId} = ${open.pushId} AND ${rowOf.rowNo} = ${open.waitsForRow}
         AND ${rowOf.place} IN (${UNDER_WAY})
-      ORDER BY open.pushId`,
+      ORDER BY ${open.pushId}`,
     [afterPushId],
   );
   return rows.map((row) => ({ ...row, waits: Number(row.waits) === 1 }));
@@ -108,8 +110,8 @@ export async function listOpenPushes(sql: Sql, afterPushId: string, limit: numbe
 
 /** The first row in progress, from the given row on. Rows are read in order, so each is read about once in total. */
 export async function findWaitingRow(sql: Sql, pushId: string, fromRow: number): Promise<number | null> {
-  const row = await sql.maybeOne<{ rowNo: number }>(
-    `SELECT ${places.rowNo} rowNo FROM ${places} WHERE ${places.pushId} = ? AND ${places.rowNo} >= ?
+  const row = await sql.maybeOne(
+    typed`SELECT ${pick(places, 'rowNo')} FROM ${places} WHERE ${places.pushId} = ? AND ${places.rowNo} >= ?
         AND ${places.place} IN (${UNDER_WAY})
       ORDER BY ${places.rowNo} LIMIT 1`,
     [pushId, fromRow],
@@ -126,8 +128,8 @@ export async function rememberWaitingRow(sql: Sql, pushId: string, rowNo: number
 
 /** @returns whether the push is open; false if another process has locked it, since that one is checking it */
 export async function lockOpenPush(sql: Sql, pushId: string): Promise<boolean> {
-  const row = await sql.maybeOne<{ pushId: string }>(
-    `SELECT ${opened.pushId} pushId FROM ${opened} WHERE ${opened.pushId} = ? FOR UPDATE SKIP LOCKED`,
+  const row = await sql.maybeOne(
+    typed`SELECT ${pick(opened, 'pushId')} FROM ${opened} WHERE ${opened.pushId} = ? FOR UPDATE SKIP LOCKED`,
     [pushId],
   );
   return row !== null;

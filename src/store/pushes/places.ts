@@ -15,7 +15,7 @@ import { PartnerBill } from '../entities/income.ts';
 import { PushedRow, PushedRowPlace } from '../entities/push.ts';
 import { inRanges, type RowRange } from '../row-ranges.ts';
 import type { Sql } from '../sql.ts';
-import { alias, pick } from '../statement.ts';
+import { alias, pick, typed } from '../statement.ts';
 import { openPushes, openPushesThatWaitFor } from './open-pushes.ts';
 import { ITS_ACCOUNT, ITS_BILL, ROWS_WITH_PUSH } from './station-units.ts';
 
@@ -49,8 +49,8 @@ export async function moveCommittedRows(sql: Sql, ranges: readonly RowRange[]): 
 /** Returns those ranges in which a row still waits for its station to be written (STA-19). */
 export async function listUncommitted(sql: Sql, ranges: readonly RowRange[]): Promise<readonly RowRange[]> {
   const where = inRanges(w, ranges);
-  const waiting = await sql.many<{ pushId: string; rowNo: number }>(
-    `SELECT ${pick(w, 'pushId', 'rowNo')} FROM ${w}
+  const waiting = await sql.many(
+    typed`SELECT ${pick(w, 'pushId', 'rowNo')} FROM ${w}
       WHERE ${where.condition} AND ${w.place} IN (${Place.STATION_PENDING}, ${Place.STATION_FAILED})`,
     where.values,
   );
@@ -127,8 +127,8 @@ export async function listRowsOfAccountTask(
   rowNos: readonly number[],
   where: { readonly place: PlaceName; readonly accountTaskId: string },
 ): Promise<number[]> {
-  const rows = await sql.many<{ rowNo: number }>(
-    `SELECT ${places.rowNo} rowNo FROM ${places} WHERE ${places.pushId} = ? AND ${places.rowNo} IN (?)
+  const rows = await sql.many(
+    typed`SELECT ${pick(places, 'rowNo')} FROM ${places} WHERE ${places.pushId} = ? AND ${places.rowNo} IN (?)
         AND ${places.place} = ? AND ${places.accountTaskId} = ?`,
     [pushId, rowNos, Place[where.place], where.accountTaskId],
   );
@@ -188,7 +188,7 @@ export async function listOvertakenRows(
 ): Promise<{ rowNo: number; byPushId: string }[]> {
   if (rowNos.length === 0) return [];
   return sql.many(
-    `SELECT ${w.rowNo} rowNo, ${b.pushId} byPushId FROM ${w}
+    typed`SELECT ${pick(w, 'rowNo')}, ${b.pushId.as('byPushId')} FROM ${w}
        JOIN ${b} ON ${b.id} = ${w.billId}
       WHERE ${w.pushId} = ? AND ${w.rowNo} IN (?) AND ${b.pushId} <> ${w.pushId}`,
     [pushId, rowNos],

@@ -8,7 +8,7 @@ import { CLOCKS_AGREE } from '../clock.ts';
 import { Push, PushIdentity } from '../entities/push.ts';
 import { isLockedElsewhere } from '../locked-elsewhere.ts';
 import type { Sql } from '../sql.ts';
-import { alias, columnNames, pick } from '../statement.ts';
+import { AS, alias, columnNames, pick, tableName, typed } from '../statement.ts';
 
 const identities = alias(PushIdentity);
 const kept = alias(PushIdentity, 'kept');
@@ -36,9 +36,9 @@ export async function lockIdentity(
   key: string,
 ): Promise<PushIdentityRow | null> {
   try {
-    const row = await sql.maybeOne<{ pushId: string; contentDigest: string; expired: number }>(
-      `SELECT ${pick(identities, 'pushId', 'contentDigest')}, ${identities.expiresAt} <= NOW(3)
-          AND ${CLOCKS_AGREE} expired
+    const row = await sql.maybeOne(
+      typed`SELECT ${pick(identities, 'pushId', 'contentDigest')}, ${identities.expiresAt} <= NOW(3)
+          AND ${CLOCKS_AGREE} ${AS.number('expired')}
          FROM ${identities} WHERE ${identities.partnerOrgId} = ? AND ${identities.idempotencyKey} = ?
           FOR UPDATE NOWAIT`,
       [Date.now(), partnerOrgId, key],
@@ -66,7 +66,7 @@ export async function insertIdentity(sql: Sql, identity: NewIdentity): Promise<b
     await sql.changeExactly(
       1,
       'keeping a push identity',
-      `INSERT INTO push_identity
+      `INSERT INTO ${tableName(PushIdentity)}
          (${columnNames(PushIdentity, 'partnerOrgId', 'idempotencyKey', 'pushId')},
           ${columnNames(PushIdentity, 'contentDigest', 'acceptedAt', 'expiresAt')})
        SELECT ${pushes.partnerOrgId}, ?, ${pushes.pushId}, ?, ${pushes.acceptedAt}, ${pushes.expiresAt}

@@ -1,19 +1,20 @@
 /** The months for which a push contains bills. They are kept when the push's rows are removed. */
 import { Push, PushedRow, PushMonth } from '../entities/push.ts';
 import type { Sql } from '../sql.ts';
-import { alias, columnNames, pick } from '../statement.ts';
+import { alias, columnNames, pick, picked, tableName, typed } from '../statement.ts';
 
 const m = alias(PushMonth, 'm');
 const pushMonths = alias(PushMonth);
 const pushesTable = alias(Push);
 const sentRows = alias(PushedRow);
+const p = picked(Push, 'p');
 
 export async function insertPushMonths(db: Sql, pushId: string, months: readonly string[]): Promise<void> {
   if (months.length === 0) return;
   await db.changeExactly(
     months.length,
     'keeping the months of a push',
-    `INSERT INTO push_month (${columnNames(PushMonth, 'pushId', 'billYearMonth')})
+    `INSERT INTO ${tableName(PushMonth)} (${columnNames(PushMonth, 'pushId', 'billYearMonth')})
      VALUES ${months.map(() => '(?, ?)').join(', ')}`,
     months.flatMap((month) => [pushId, month]),
   );
@@ -31,19 +32,19 @@ export async function addMissingPushMonths(
   beforePushId: string | null,
   limit: number,
 ): Promise<void> {
-  const pushes = await db.many<{ pushId: string }>(
-    `SELECT p.pushId
+  const pushes = await db.many(
+    typed`SELECT ${pick(p, 'pushId')}
        FROM (SELECT ${pick(pushesTable, 'pushId', 'acceptedCount', 'retiredAt')} FROM ${pushesTable}
               ${beforePushId === null ? '' : `WHERE ${pushesTable.pushId} < ?`}
               ORDER BY ${pushesTable.pushId} DESC LIMIT ${limit}) p
-      WHERE p.acceptedCount > 0 AND p.retiredAt IS NULL
-        AND NOT EXISTS (SELECT 1 FROM ${m} WHERE ${m.pushId} = p.pushId)
+      WHERE ${p.acceptedCount} > 0 AND ${p.retiredAt} IS NULL
+        AND NOT EXISTS (SELECT 1 FROM ${m} WHERE ${m.pushId} = ${p.pushId})
       LIMIT ${PUSHES_AT_ONCE_MAX}`,
     beforePushId === null ? [] : [beforePushId],
   );
   if (pushes.length === 0) return;
   await db.change(
-    `INSERT INTO push_month (${columnNames(PushMonth, 'pushId', 'billYearMonth')})
+    `INSERT INTO ${tableName(PushMonth)} (${columnNames(PushMonth, 'pushId', 'billYearMonth')})
      SELECT DISTINCT ${sentRows.pushId}, ${sentRows.billYearMonth} FROM ${sentRows}
       WHERE ${sentRows.pushId} IN (?) AND ${sentRows.billYearMonth} REGEXP '^[0-9]{4}-(0[1-9]|1[0-2])$'
      ON DUPLICATE KEY UPDATE ${pushMonths.pushId} = VALUES(${pushMonths.pushId})`,

@@ -2,14 +2,11 @@
 import { monthTimeMs } from '../../domain/clocks.ts';
 import { Push } from '../entities/push.ts';
 import type { Sql } from '../sql.ts';
-import { alias, pick } from '../statement.ts';
+import { AS, alias, type Picked, pick, typed } from '../statement.ts';
 
 const pushes = alias(Push);
 
-export interface PushOrder {
-  readonly pushId: string;
-  readonly partnerOrgId: string;
-  readonly traceId: string;
+export interface PushOrder extends Picked<typeof pushes, 'pushId' | 'partnerOrgId' | 'traceId'> {
   readonly acceptNo: string;
   /** The current time for working out months, in ms since 1970. If the two clocks do not agree, the earlier time. */
   readonly nowMs: string;
@@ -17,8 +14,8 @@ export interface PushOrder {
 
 export async function readPushOrder(sql: Sql, pushId: string): Promise<PushOrder> {
   const row = await sql.one<PushOrder>(
-    `SELECT ${pick(pushes, 'pushId', 'partnerOrgId', 'traceId', 'acceptNo')},
-            CAST(FLOOR(UNIX_TIMESTAMP(NOW(3)) * 1000) AS CHAR) nowMs
+    typed`SELECT ${pick(pushes, 'pushId', 'partnerOrgId', 'traceId', 'acceptNo')},
+            CAST(FLOOR(UNIX_TIMESTAMP(NOW(3)) * 1000) AS CHAR) ${AS.text('nowMs')}
        FROM ${pushes} WHERE ${pushes.pushId} = ?`,
     [pushId],
   );

@@ -7,7 +7,7 @@ import { messageIn, placeOfRefusal, type Refusal, type StoredMessage } from '../
 import type { Language } from '../../domain/text.ts';
 import { PushedRow, PushedRowPlace } from '../entities/push.ts';
 import type { Sql, SqlValue } from '../sql.ts';
-import { alias, columnNames, pick } from '../statement.ts';
+import { alias, columnNames, type Picked, pick, tableName, typed } from '../statement.ts';
 
 const sentRows = alias(PushedRow);
 
@@ -33,7 +33,7 @@ export async function insertPushedRows(
   await sql.changeExactly(
     rows.length,
     'writing pushed rows',
-    `INSERT INTO pushed_row
+    `INSERT INTO ${tableName(PushedRow)}
        (${columnNames(PushedRow, 'pushId', 'rowNo', 'receiptIndex', 'accepted', 'refusalReason')},
         ${columnNames(PushedRow, 'pointer', 'message', 'messageZh', 'rowId', 'contentHash')},
         ${columnNames(PushedRow, 'partnerStationNo', 'partnerStationId', 'householdName')},
@@ -47,7 +47,7 @@ export async function insertPushedRows(
   await sql.changeExactly(
     rows.length,
     'placing pushed rows',
-    `INSERT INTO pushed_row_place
+    `INSERT INTO ${tableName(PushedRowPlace)}
        (${columnNames(PushedRowPlace, 'pushId', 'rowNo', 'rent', 'place')},
         ${columnNames(PushedRowPlace, 'leftAt', 'reason')})
                                    VALUES ${tuples(rows.length, 6)}`,
@@ -109,7 +109,7 @@ export async function listReceipts(
   page: { readonly after: number; readonly limit: number; readonly language: Language },
 ): Promise<Receipt[]> {
   const rows = await sql.many<FlatReceipt>(
-    `SELECT ${pick(sentRows, 'receiptIndex', 'accepted')}, ${sentRows.refusalReason} reason,
+    typed`SELECT ${pick(sentRows, 'receiptIndex', 'accepted')}, ${sentRows.refusalReason.as('reason')},
             ${pick(sentRows, 'pointer', 'message')},
             ${pick(sentRows, 'messageZh', 'rowId', 'contentHash', 'partnerStationNo')},
             ${pick(sentRows, 'billYearMonth')}
@@ -130,7 +130,6 @@ export async function listReceipts(
   }));
 }
 
-interface FlatReceipt extends Omit<Receipt, 'index' | 'receipt' | 'message'>, StoredMessage {
-  readonly receiptIndex: number;
-  readonly accepted: number;
-}
+type FlatReceipt = Omit<Receipt, 'index' | 'receipt' | 'message'> &
+  StoredMessage &
+  Picked<typeof sentRows, 'receiptIndex' | 'accepted'>;

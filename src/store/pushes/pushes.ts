@@ -6,7 +6,7 @@ import { PartnerTable } from '../entities/partner.ts';
 import { Push } from '../entities/push.ts';
 import { isoInstant } from '../instant.ts';
 import type { Sql } from '../sql.ts';
-import { alias, columnNames, pick } from '../statement.ts';
+import { AS, alias, columnNames, type Picked, pick, tableName, typed } from '../statement.ts';
 
 const installation = alias(Installation);
 const o = alias(PartnerTable, 'o');
@@ -29,7 +29,7 @@ export interface NewPush {
 /** If the database's clock is behind, the idempotency key still does not expire too early (RET-1). */
 export async function insertPush(sql: Sql, push: NewPush): Promise<string> {
   return sql.insert(
-    `INSERT INTO partner_push
+    `INSERT INTO ${tableName(Push)}
        (${columnNames(Push, 'partnerOrgId', 'idempotencyKey', 'traceId', 'code', 'stationCount')},
         ${columnNames(Push, 'requestedCount', 'acceptedCount', 'refusedCount', 'requestedAmount')},
         ${columnNames(Push, 'acceptedAmount', 'refusedAmount', 'ignoredFieldCount', 'acceptedAt')},
@@ -81,24 +81,27 @@ export async function takeAcceptNo(sql: Sql, partnerOrgId: string, pushId: strin
 }
 
 /** A push as it was accepted. Times are ISO 8601 in UTC. */
-export interface PushRow {
-  readonly pushId: string;
-  readonly idempotencyKey: string;
-  readonly traceId: string;
-  readonly acceptNo: string | null;
+export interface PushRow
+  extends Picked<
+    typeof pushes,
+    | 'pushId'
+    | 'idempotencyKey'
+    | 'traceId'
+    | 'acceptNo'
+    | 'stationCount'
+    | 'ignoredFieldCount'
+    | 'acceptedAt'
+    | 'expiresAt'
+  > {
   readonly code: PushCode;
-  readonly stationCount: number;
   readonly counts: PushCounts;
   readonly amounts: PushAmounts;
-  readonly ignoredFieldCount: number;
-  readonly acceptedAt: string;
-  readonly expiresAt: string;
 }
 
 /** Finds a push of this partner. A push of another partner counts as not found (ING-1). */
 export async function findPush(sql: Sql, partnerOrgId: string, pushId: string): Promise<PushRow | null> {
   const row = await sql.maybeOne<FlatPush>(
-    `SELECT ${PUSH_COLUMNS} FROM ${pushes} WHERE ${pushes.pushId} = ? AND ${pushes.partnerOrgId} = ?`,
+    typed`SELECT ${PUSH_COLUMNS} FROM ${pushes} WHERE ${pushes.pushId} = ? AND ${pushes.partnerOrgId} = ?`,
     [pushId, partnerOrgId],
   );
   return row === null ? null : toPushRow(row);
@@ -110,7 +113,7 @@ export async function findPartnerOfPush(
   pushId: string,
 ): Promise<{ readonly partnerOrgId: string; readonly name: string }> {
   return sql.one(
-    `SELECT ${p.partnerOrgId} partnerOrgId, COALESCE(${o.name}, ${p.partnerOrgId}) name
+    typed`SELECT ${pick(p, 'partnerOrgId')}, COALESCE(${o.name}, ${p.partnerOrgId}) ${AS.text('name')}
        FROM ${p} LEFT JOIN ${o} ON ${o.partnerOrgId} = ${p.partnerOrgId} WHERE ${p.pushId} = ?`,
     [pushId],
   );
@@ -137,26 +140,28 @@ export async function listPushes(sql: Sql, partnerOrgId: string, filter: PushFil
     values.push(filter.beforePushId);
   }
   const rows = await sql.many<FlatPush>(
-    `SELECT ${PUSH_COLUMNS} FROM ${pushes} WHERE ${conditions.join(' AND ')} ORDER BY ${pushes.pushId} DESC
+    typed`SELECT ${PUSH_COLUMNS} FROM ${pushes} WHERE ${conditions.join(' AND ')} ORDER BY ${pushes.pushId} DESC
       LIMIT ${filter.limit}`,
     values,
   );
   return rows.map(toPushRow);
 }
 
-const PUSH_COLUMNS = `${pick(pushes, 'pushId', 'idempotencyKey', 'traceId', 'acceptNo')}, ${pushes.code},
+const PUSH_COLUMNS = typed`${pick(pushes, 'pushId', 'idempotencyKey', 'traceId', 'acceptNo', 'code')},
   ${pick(pushes, 'stationCount', 'requestedCount', 'acceptedCount', 'refusedCount', 'requestedAmount')},
   ${pick(pushes, 'acceptedAmount', 'refusedAmount', 'ignoredFieldCount', 'acceptedAt')},
   ${pick(pushes, 'expiresAt')}`;
 
-interface FlatPush extends Omit<PushRow, 'counts' | 'amounts'> {
-  readonly requestedCount: number;
-  readonly acceptedCount: number;
-  readonly refusedCount: number;
-  readonly requestedAmount: string;
-  readonly acceptedAmount: string;
-  readonly refusedAmount: string;
-}
+type FlatPush = Omit<PushRow, 'counts' | 'amounts'> &
+  Picked<
+    typeof pushes,
+    | 'requestedCount'
+    | 'acceptedCount'
+    | 'refusedCount'
+    | 'requestedAmount'
+    | 'acceptedAmount'
+    | 'refusedAmount'
+  >;
 
 function toPushRow(row: FlatPush): PushRow {
   return {

@@ -5,7 +5,7 @@
 import { hitsUniqueKey } from '../duplicate-key.ts';
 import { RequestNonce } from '../entities/partner.ts';
 import type { Sql } from '../sql.ts';
-import { alias, columnNames } from '../statement.ts';
+import { alias, columnNames, pick, tableName, typed } from '../statement.ts';
 
 const nonces = alias(RequestNonce);
 
@@ -26,7 +26,7 @@ export async function spendNonce(
   let inserted = 0;
   const used = await hitsUniqueKey(async () => {
     inserted = await sql.change(
-      `INSERT INTO request_nonce (${columnNames(RequestNonce, 'credentialId', 'nonce', 'expiresAt')})
+      `INSERT INTO ${tableName(RequestNonce)} (${columnNames(RequestNonce, 'credentialId', 'nonce', 'expiresAt')})
        SELECT ?, ?, u.until FROM (SELECT FROM_UNIXTIME(? / 1000) until) u WHERE u.until >= NOW(3)`,
       [nonce.credentialId, nonce.nonce, nonce.untilMs],
     );
@@ -40,8 +40,8 @@ export async function spendNonce(
  * @returns how many were deleted; if fewer than `limit`, there are no more for now
  */
 export async function forgetStaleNonces(sql: Sql, now: string, limit: number): Promise<number> {
-  const stale = await sql.many<{ id: string }>(
-    `SELECT ${nonces.id} FROM ${nonces}
+  const stale = await sql.many(
+    typed`SELECT ${pick(nonces, 'id')} FROM ${nonces}
       WHERE ${nonces.expiresAt} < CAST(? AS DATETIME(3)) - INTERVAL ${KEPT_BEYOND_S} SECOND
       ORDER BY ${nonces.expiresAt} LIMIT ${limit}`,
     [now],

@@ -16,7 +16,7 @@ import {
   PushIdentity,
 } from '../entities/push.ts';
 import type { Sql } from '../sql.ts';
-import { alias, type Column, pick, type Statement } from '../statement.ts';
+import { AS, alias, type Column, type Picked, pick, type Statement, typed } from '../statement.ts';
 import { countStationTasks, readPlaces } from './coverage.ts';
 import { placesNamed } from './place-lists.ts';
 
@@ -40,11 +40,8 @@ const tasks = alias(Task);
 const w = alias(PushedRowPlace, 'w');
 
 /** A push whose identity expired long enough ago, and whose rows still exist. */
-export interface ExpiredPush {
-  readonly pushId: string;
-  readonly partnerOrgId: string;
-  readonly idempotencyKey: string;
-  readonly expiresAt: string;
+export interface ExpiredPush
+  extends Picked<typeof pushes, 'pushId' | 'partnerOrgId' | 'idempotencyKey' | 'expiresAt'> {
   /** The removal of its rows has begun. */
   readonly retired: boolean;
 }
@@ -62,9 +59,9 @@ export async function listExpiredPushes(
   },
 ): Promise<ExpiredPush[]> {
   const { expiresAt, pushId } = where.after;
-  const rows = await sql.many<Omit<ExpiredPush, 'retired'> & { retired: number | string }>(
-    `SELECT ${pick(pushes, 'pushId', 'partnerOrgId', 'idempotencyKey', 'expiresAt')},
-            ${pushes.retiredAt} IS NOT NULL retired
+  const rows = await sql.many(
+    typed`SELECT ${pick(pushes, 'pushId', 'partnerOrgId', 'idempotencyKey', 'expiresAt')},
+            ${pushes.retiredAt} IS NOT NULL ${AS.numeric('retired')}
        FROM ${pushes} FORCE INDEX (idx_push_retention)
       WHERE ${pushes.rowsRemovedAt} IS NULL AND ${pushes.expiresAt} >= ?
         AND ${pushes.expiresAt} <= CAST(? AS DATETIME(3)) - INTERVAL ? DAY
@@ -145,8 +142,8 @@ export const PUSH_REMOVALS: readonly PushRemoval[] = [
 
 /** A row and its place are deleted together, because every row must have a place (COV-2). */
 async function removeRows(sql: Sql, pushId: string, limit: number): Promise<Removal> {
-  const last = await sql.maybeOne<{ rowNo: number }>(
-    `SELECT ${sentRows.rowNo} rowNo FROM ${sentRows} WHERE ${sentRows.pushId} = ? ORDER BY ${sentRows.rowNo}
+  const last = await sql.maybeOne(
+    typed`SELECT ${pick(sentRows, 'rowNo')} FROM ${sentRows} WHERE ${sentRows.pushId} = ? ORDER BY ${sentRows.rowNo}
       LIMIT 1 OFFSET ${limit - 1}`,
     [pushId],
   );
@@ -161,8 +158,8 @@ async function removeRows(sql: Sql, pushId: string, limit: number): Promise<Remo
 }
 
 async function removeOutcomes(sql: Sql, pushId: string, limit: number): Promise<Removal> {
-  const found = await sql.many<{ id: string }>(
-    `SELECT ${o.id} FROM ${t} JOIN ${o} ON ${o.taskId} = ${t.id}
+  const found = await sql.many(
+    typed`SELECT ${pick(o, 'id')} FROM ${t} JOIN ${o} ON ${o.taskId} = ${t.id}
       WHERE ${t.pushId} = ? AND ${t.stage} = 'account-shard' LIMIT ${limit}`,
     [pushId],
   );
@@ -170,8 +167,8 @@ async function removeOutcomes(sql: Sql, pushId: string, limit: number): Promise<
 }
 
 async function removeHandovers(sql: Sql, pushId: string, limit: number): Promise<Removal> {
-  const found = await sql.many<{ id: string }>(
-    `SELECT ${h.stationTaskId} id FROM ${t} JOIN ${h} ON ${h.stationTaskId} = ${t.id}
+  const found = await sql.many(
+    typed`SELECT ${h.stationTaskId.as('id')} FROM ${t} JOIN ${h} ON ${h.stationTaskId} = ${t.id}
       WHERE ${t.pushId} = ? AND ${t.stage} = 'bill-station' LIMIT ${limit}`,
     [pushId],
   );
@@ -179,8 +176,8 @@ async function removeHandovers(sql: Sql, pushId: string, limit: number): Promise
 }
 
 async function removeTasks(sql: Sql, pushId: string, limit: number): Promise<Removal> {
-  const found = await sql.many<{ id: string }>(
-    `SELECT ${tasks.id} FROM ${tasks} WHERE ${tasks.pushId} = ? LIMIT ${limit}`,
+  const found = await sql.many(
+    typed`SELECT ${pick(tasks, 'id')} FROM ${tasks} WHERE ${tasks.pushId} = ? LIMIT ${limit}`,
     [pushId],
   );
   return removeEndedTasks(sql, found, limit);
@@ -256,8 +253,9 @@ export async function removeAged(
   { now, days }: AgeLimit,
   limit: number,
 ): Promise<Removal> {
-  const oldest = await sql.many<{ id: string; aged: number | string }>(
-    `SELECT ${table.id}, ${table.createTime} < CAST(? AS DATETIME(3)) - INTERVAL ? DAY aged FROM ${table}
+  const oldest = await sql.many(
+    typed`SELECT ${pick(table, 'id')}, ${table.createTime} < CAST(? AS DATETIME(3)) - INTERVAL ? DAY
+                 ${AS.numeric('aged')} FROM ${table}
       WHERE ${table.createTime} <= ? ORDER BY ${table.id} LIMIT ${limit}`,
     [now, days, now],
   );
@@ -281,10 +279,10 @@ export async function removeAgedTasks(
   { now, days }: AgeLimit,
   limit: number,
 ): Promise<Removal> {
-  const oldest = await sql.many<{ id: string; aged: number | string }>(
-    `SELECT ${tasks.id} id,
+  const oldest = await sql.many(
+    typed`SELECT ${pick(tasks, 'id')},
             COALESCE(${tasks.finishedTime}, ${tasks.updateTime})
-              < CAST(? AS DATETIME(3)) - INTERVAL ? DAY aged
+              < CAST(? AS DATETIME(3)) - INTERVAL ? DAY ${AS.numeric('aged')}
        FROM ${tasks} FORCE INDEX (idx_task_push)
       WHERE ${tasks.pushId} = 0 AND ${tasks.stage} = ? AND ${tasks.status} = ${TaskStatus.SUCCESS}
       ORDER BY ${tasks.id} LIMIT ${limit}`,
@@ -292,8 +290,9 @@ export async function removeAgedTasks(
   );
   const aged = agedOf(oldest);
   if (aged.length === 0) return { removed: {}, more: false };
-  const outcomes = await sql.many<{ id: string }>(
-    `SELECT ${outcomesTable.id} FROM ${outcomesTable} WHERE ${outcomesTable.taskId} IN (?) LIMIT ${limit}`,
+  const outcomes = await sql.many(
+    typed`SELECT ${pick(outcomesTable, 'id')}
+            FROM ${outcomesTable} WHERE ${outcomesTable.taskId} IN (?) LIMIT ${limit}`,
     [aged.map((row) => row.id)],
   );
   if (outcomes.length === 0) return removeEndedTasks(sql, aged, limit);

@@ -9,7 +9,7 @@ import { PartnerBill } from '../entities/income.ts';
 import { StationMappingTable } from '../entities/partner.ts';
 import { AccountOutcome, DiffHandover, Push, PushedRow, PushedRowPlace } from '../entities/push.ts';
 import type { Sql, SqlValue } from '../sql.ts';
-import { alias, pick } from '../statement.ts';
+import { alias, pick, typed } from '../statement.ts';
 import { textInSql } from '../text-in-sql.ts';
 
 const account = alias(Task, 'account');
@@ -68,22 +68,22 @@ export async function listTracedRows(sql: Sql, pushId: string, page: TracePage):
     ...(page.stationSelection === null ? [] : [pushId, page.stationSelection]),
   ];
   const rows = await sql.many<FlatTrace>(
-    `SELECT ${pick(held, 'pushId', 'rowNo')}, ${pick(sent, 'receiptIndex', 'accepted')},
+    typed`SELECT ${pick(held, 'pushId', 'rowNo')}, ${pick(sent, 'receiptIndex', 'accepted')},
             ${pick(sent, 'partnerStationNo', 'billYearMonth', 'rowId')},
-            ${held.rent} rent, ${pick(sent, 'pointer', 'message', 'messageZh')},
+            ${pick(held, 'rent')}, ${pick(sent, 'pointer', 'message', 'messageZh')},
             ${pick(held, 'place', 'leftAt', 'reason')},
             ${pick(held, 'billId', 'diffId', 'snapshotGeneration', 'supersededByPushId')},
-            ${bill.pushId} billPushId,
-            ${station.taskCode} stationCode, ${station.errorCode} stationErrorCode,
-            ${station.errorMessage} stationError,
-            ${message.taskCode} differenceCode, ${message.errorCode} differenceErrorCode,
-            ${message.errorMessage} differenceError,
-            ${account.taskCode} accountCode, ${account.errorCode} accountErrorCode,
-            ${account.errorMessage} accountError,
-            ${outcome.outcome} outcome, ${outcome.errorCode} outcomeErrorCode,
-            ${outcome.errorMessage} outcomeError,
-            ${snapshot.taskCode} snapshotCode, ${snapshot.errorCode} snapshotErrorCode,
-            ${snapshot.errorMessage} snapshotError
+            ${bill.pushId.as('billPushId')},
+            ${station.taskCode.as('stationCode')}, ${station.errorCode.as('stationErrorCode')},
+            ${station.errorMessage.as('stationError')},
+            ${message.taskCode.as('differenceCode')}, ${message.errorCode.as('differenceErrorCode')},
+            ${message.errorMessage.as('differenceError')},
+            ${account.taskCode.as('accountCode')}, ${account.errorCode.as('accountErrorCode')},
+            ${account.errorMessage.as('accountError')},
+            ${pick(outcome, 'outcome')}, ${outcome.errorCode.as('outcomeErrorCode')},
+            ${outcome.errorMessage.as('outcomeError')},
+            ${snapshot.taskCode.as('snapshotCode')}, ${snapshot.errorCode.as('snapshotErrorCode')},
+            ${snapshot.errorMessage.as('snapshotError')}
        FROM (SELECT * FROM ${places} WHERE ${places.pushId} = ?
                 AND ${places.rowNo} > ? ${placed} ${because} ${reached} ${ofStations} ORDER BY ${places.rowNo}
               LIMIT ${page.limit}) held

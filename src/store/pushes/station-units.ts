@@ -5,7 +5,7 @@ import { BillLock } from '../entities/payment.ts';
 import { Push, PushedRow } from '../entities/push.ts';
 import { inRanges, type RowRange } from '../row-ranges.ts';
 import type { Sql } from '../sql.ts';
-import { alias, pick } from '../statement.ts';
+import { AS, alias, type Picked, pick, typed } from '../statement.ts';
 
 const a = alias(PartnerAccount, 'a');
 const b = alias(PartnerBill, 'b');
@@ -16,12 +16,10 @@ const p = alias(Push, 'p');
 const pa = alias(PartnerTable, 'pa');
 const r = alias(PushedRow, 'r');
 
-export interface MappedStation {
-  readonly partnerStationNo: string;
-  readonly partnerStationId: string;
+export interface MappedStation
+  extends Picked<typeof mappings, 'partnerStationNo' | 'partnerStationId' | 'projectCompanyId'> {
   /** Null if the partner's station has no platform station yet (DEC-3). An id of 0 counts as none (STA-4). */
   readonly platformStationId: string | null;
-  readonly projectCompanyId: string;
 }
 
 /** The index is forced, because for a large batch the database would read all of the partner's mappings. */
@@ -31,10 +29,10 @@ export async function listMappedStations(
   partnerStationNos: readonly string[],
 ): Promise<Map<string, MappedStation>> {
   if (partnerStationNos.length === 0) return new Map();
-  const rows = await sql.many<MappedStation>(
-    `SELECT ${pick(mappings, 'partnerStationNo', 'partnerStationId')},
-            NULLIF(${mappings.platformStationId}, 0) platformStationId,
-            ${mappings.projectCompanyId} projectCompanyId
+  const rows = await sql.many(
+    typed`SELECT ${pick(mappings, 'partnerStationNo', 'partnerStationId')},
+            NULLIF(${mappings.platformStationId}, 0) ${AS.textOrNull('platformStationId')},
+            ${pick(mappings, 'projectCompanyId')}
        FROM ${mappings} FORCE INDEX (uk_mapping_partner_station)
       WHERE ${mappings.partnerOrgId} = ? AND ${mappings.partnerStationNo} IN (?)`,
     [partnerOrgId, partnerStationNos],
@@ -50,7 +48,7 @@ export async function listStationsMappedTo(
 ): Promise<Map<string, MappedStation & { readonly platformStationId: string }>> {
   if (platformStationIds.length === 0) return new Map();
   const rows = await sql.many<MappedStation & { readonly platformStationId: string }>(
-    `SELECT ${pick(mappings, 'partnerStationNo', 'partnerStationId', 'platformStationId')},
+    typed`SELECT ${pick(mappings, 'partnerStationNo', 'partnerStationId', 'platformStationId')},
             ${pick(mappings, 'projectCompanyId')}
        FROM ${mappings} WHERE ${mappings.partnerOrgId} = ? AND ${mappings.platformStationId} IN (?)
         AND ${mappings.platformStationId} > 0`,
@@ -87,7 +85,7 @@ export interface LockedMonth {
 export async function listLockedMonths(sql: Sql, ranges: readonly RowRange[]): Promise<LockedMonth[]> {
   const where = inRanges(r, ranges);
   return sql.many<LockedMonth>(
-    `SELECT DISTINCT ${pick(r, 'partnerStationNo', 'billYearMonth')}
+    typed`SELECT DISTINCT ${pick(r, 'partnerStationNo', 'billYearMonth')}
        FROM ${ACCEPTED_ROWS}
        JOIN ${m} ON ${m.partnerOrgId} = ${p.partnerOrgId} AND ${m.partnerStationNo} = ${r.partnerStationNo}
        JOIN ${l}

@@ -7,7 +7,7 @@ import { Task } from '../entities/engine.ts';
 import { DiffHandover, Push, PushedRow, PushedRowPlace } from '../entities/push.ts';
 import { inRanges, type RowRange } from '../row-ranges.ts';
 import type { Sql } from '../sql.ts';
-import { alias, pick } from '../statement.ts';
+import { AS, alias, pick, typed } from '../statement.ts';
 
 const h = alias(DiffHandover, 'h');
 const p = alias(Push, 'p');
@@ -22,8 +22,8 @@ const ON_THE_WAY = [Place.STATION_PENDING, Place.DIFF_PENDING, Place.DIFF_FAILED
 
 /** The partner's pushes with unfinished work. Needs one index lookup for each push that is not retired (RET-1). */
 export async function listUnfinishedPushes(sql: Sql, partnerOrgId: string): Promise<string[]> {
-  const rows = await sql.many<{ pushId: string }>(
-    `SELECT ${p.pushId} pushId FROM ${p}
+  const rows = await sql.many(
+    typed`SELECT ${pick(p, 'pushId')} FROM ${p}
       WHERE ${p.partnerOrgId} = ? AND ${p.retiredAt} IS NULL AND EXISTS (
             SELECT 1 FROM ${t} FORCE INDEX (idx_task_push)
              WHERE ${t.pushId} = ${p.pushId}
@@ -48,7 +48,7 @@ export async function listRowsOnTheWay(
   if (ranges.length === 0) return new Set();
   const where = inRanges(w, ranges);
   const rows = await sql.many<{ partnerStationNo: string; billYearMonth: string }>(
-    `SELECT DISTINCT ${pick(r, 'partnerStationNo', 'billYearMonth')}
+    typed`SELECT DISTINCT ${pick(r, 'partnerStationNo', 'billYearMonth')}
        FROM ${w} JOIN ${r} ON ${r.pushId} = ${w.pushId} AND ${r.rowNo} = ${w.rowNo}
       WHERE ${where.condition} AND ${w.place} IN (${places.join(', ')})`,
     where.values,
@@ -66,7 +66,7 @@ async function listStationRanges(
   const ranges: RowRange[] = [];
   for (let from = 0; from < codes.length; from += CODES_PER_STATEMENT_MAX) {
     const rows = await sql.many<{ taskData: RowRange }>(
-      `SELECT ${tasks.taskData} taskData FROM ${tasks} WHERE ${tasks.taskCode} IN (?)`,
+      typed`SELECT ${pick(tasks, 'taskData')} FROM ${tasks} WHERE ${tasks.taskCode} IN (?)`,
       [codes.slice(from, from + CODES_PER_STATEMENT_MAX)],
     );
     ranges.push(...rows.map((row) => row.taskData));
@@ -82,7 +82,7 @@ export async function listDifferencesAwaitingSnapshot(
 ): Promise<string[]> {
   if (snapshotCodes.length === 0 || diffIds.length === 0) return [];
   const rows = await sql.many<{ diffId: string }>(
-    `SELECT DISTINCT ${w.diffId} diffId FROM ${t}
+    typed`SELECT DISTINCT ${pick(w, 'diffId')} FROM ${t}
        JOIN ${w} FORCE INDEX (idx_place_snapshot_task) ON ${w.snapshotTaskId} = ${t.id}
       WHERE ${t.taskCode} IN (?) AND ${w.place} = ${Place.SNAPSHOT_PENDING} AND ${w.diffId} IN (?)`,
     [snapshotCodes, diffIds],
@@ -101,8 +101,8 @@ export async function listDifferencesToRefresh(
   diffIds: readonly string[],
 ): Promise<string[]> {
   if (diffIds.length === 0) return [];
-  const rows = await sql.many<{ diffId: string }>(
-    `SELECT DISTINCT f.diffId
+  const rows = await sql.many(
+    typed`SELECT DISTINCT f.diffId ${AS.text('diffId')}
        FROM ${t} FORCE INDEX (idx_task_push)
        JOIN JSON_TABLE(${t.taskData}, '$.differenceFactIds[*]' COLUMNS (diffId BIGINT UNSIGNED PATH '$')) f
       WHERE ${t.pushId} IN (?) AND ${t.stage} = 'account-shard' AND ${UNFINISHED} AND ${t.partnerOrgId} = ?

@@ -7,9 +7,10 @@ import type { StageName } from '../../domain/stage.ts';
 import { TaskStatus } from '../../domain/task-status.ts';
 import { Task } from '../entities/engine.ts';
 import type { Sql } from '../sql.ts';
-import { alias, pick } from '../statement.ts';
+import { alias, pick, picked, typed } from '../statement.ts';
 
 const t = alias(Task);
+const selected = picked(Task);
 
 /** A task without a reason to wait is due within half a second (ENG-13). The rest allows for clocks set back. */
 const WITHOUT_REASON_MAX_S = 5;
@@ -22,7 +23,7 @@ export interface LateLane {
 /** Partners and stages with a task that is due later than this limit. Needs one index lookup for each of them. */
 export async function listLateLanes(sql: Sql): Promise<LateLane[]> {
   return sql.many<LateLane>(
-    `SELECT stage, partnerOrgId
+    typed`SELECT ${pick(selected, 'stage', 'partnerOrgId')}
        FROM (SELECT ${pick(t, 'stage', 'partnerOrgId')}, MAX(${t.nextExecuteTime}) latest
                FROM ${t} FORCE INDEX (idx_task_claim) WHERE ${t.claimable} = 1
               GROUP BY ${t.claimable}, ${t.stage}, ${t.partnerOrgId}) lanes
@@ -40,15 +41,15 @@ export async function bringForward(
   lane: LateLane,
   { longestWaitMs, limit }: { readonly longestWaitMs: number; readonly limit: number },
 ): Promise<number> {
-  const late = await sql.many<{ id: string }>(
-    `SELECT id FROM (
+  const late = await sql.many(
+    typed`SELECT ${pick(selected, 'id')} FROM (
        SELECT ${pick(t, 'id', 'status', 'errorCode', 'nextExecuteTime')}
          FROM ${t} FORCE INDEX (idx_task_claim)
         WHERE ${t.claimable} = 1 AND ${t.stage} = ? AND ${t.partnerOrgId} = ?
           AND ${t.nextExecuteTime} > NOW(3) + INTERVAL ${WITHOUT_REASON_MAX_S} SECOND
         ORDER BY ${t.nextExecuteTime} DESC LIMIT ${limit}) latest
-      WHERE nextExecuteTime > NOW(3) + INTERVAL ? MICROSECOND
-         OR (status = ${TaskStatus.PENDING} AND errorCode IS NULL)`,
+      WHERE ${selected.nextExecuteTime} > NOW(3) + INTERVAL ? MICROSECOND
+         OR (${selected.status} = ${TaskStatus.PENDING} AND ${selected.errorCode} IS NULL)`,
     [lane.stage, lane.partnerOrgId, longestWaitMs * 1000],
   );
   if (late.length === 0) return 0;

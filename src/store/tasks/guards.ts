@@ -5,7 +5,7 @@
 import { BusyError } from '../../errors.ts';
 import { StationGuard } from '../entities/engine.ts';
 import type { Sql } from '../sql.ts';
-import { alias, columnNames, pick } from '../statement.ts';
+import { alias, columnNames, type Picked, pick, tableName, typed } from '../statement.ts';
 import { isLockWait, Transaction } from '../transaction.ts';
 
 const g = alias(StationGuard);
@@ -14,12 +14,7 @@ const g = alias(StationGuard);
 const PARTNER_STATION = 1;
 const PLATFORM_STATION = 2;
 
-export interface GuardKey {
-  readonly kind: number;
-  readonly partnerOrgId: string;
-  readonly platformStationId: string;
-  readonly partnerStationNo: string;
-}
+export type GuardKey = Picked<typeof g, 'kind' | 'partnerOrgId' | 'platformStationId' | 'partnerStationNo'>;
 
 export function partnerStationGuard(partnerOrgId: string, partnerStationNo: string): GuardKey {
   return { kind: PARTNER_STATION, partnerOrgId, platformStationId: '0', partnerStationNo };
@@ -93,7 +88,7 @@ export async function lockGuards(sql: Sql, guards: readonly GuardWithFence[]): P
 async function lockChunk(sql: Sql, chunk: readonly GuardWithFence[]): Promise<void> {
   try {
     await sql.change(
-      `INSERT INTO station_guard
+      `INSERT INTO ${tableName(StationGuard)}
          (${columnNames(StationGuard, 'kind', 'partnerOrgId', 'platformStationId', 'partnerStationNo')},
           ${columnNames(StationGuard, 'fence', 'lastPeriod')})
        VALUES ${chunk.map(() => `(?, ?, ?, ?, ?, ${periodOf('NOW()')})`).join(', ')}
@@ -134,8 +129,8 @@ export async function readFences(sql: Sql, keys: readonly GuardKey[]): Promise<M
   const fences = new Map<string, string>();
   for (let from = 0; from < keys.length; from += CHUNK_SIZE_MAX) {
     const chunk = keys.slice(from, from + CHUNK_SIZE_MAX);
-    const rows = await sql.many<GuardKey & { fence: string }>(
-      `SELECT ${pick(g, 'kind', 'partnerOrgId', 'platformStationId', 'partnerStationNo', 'fence')}
+    const rows = await sql.many(
+      typed`SELECT ${pick(g, 'kind', 'partnerOrgId', 'platformStationId', 'partnerStationNo', 'fence')}
          FROM ${g} FORCE INDEX (PRIMARY)
         WHERE (${g.kind}, ${g.partnerOrgId}, ${g.platformStationId}, ${g.partnerStationNo})
            IN (${chunk.map(() => '(?, ?, ?, ?)').join(', ')})`,

@@ -4,7 +4,7 @@ import { TaskStatus } from '../../domain/task-status.ts';
 import { hasLeaseExpired } from '../clock.ts';
 import { StageSlot, Task } from '../entities/engine.ts';
 import type { Sql } from '../sql.ts';
-import { alias, pick } from '../statement.ts';
+import { alias, type Picked, pick, typed } from '../statement.ts';
 import { TASK_COLUMNS, type TaskRow } from './tasks.ts';
 
 const s = alias(StageSlot, 's');
@@ -24,7 +24,7 @@ const IN_SLOT = `${tasks.id} IN (?) AND ${tasks.status} = ${TaskStatus.RUNNING} 
 /** In the order in which the slot names them. */
 export async function listHeldTasks(sql: Sql, held: SlotTasks): Promise<TaskRow[]> {
   if (held.ids.length === 0) return [];
-  const rows = await sql.many<TaskRow>(`SELECT ${TASK_COLUMNS} FROM ${tasks} WHERE ${IN_SLOT}`, [
+  const rows = await sql.many<TaskRow>(typed`SELECT ${TASK_COLUMNS} FROM ${tasks} WHERE ${IN_SLOT}`, [
     held.ids,
     held.slotNo,
     held.fence,
@@ -102,10 +102,8 @@ export async function reviveCrashed(
 }
 
 /** A running task whose slot has expired. The next process that takes the slot rescues the task (ENG-11). */
-export interface LostTask {
-  readonly id: string;
+export interface LostTask extends Picked<typeof t, 'id' | 'partnerOrgId'> {
   readonly stage: StageName;
-  readonly partnerOrgId: string;
   readonly slotNo: number;
   /** The slot's current fence. */
   readonly fence: string;
@@ -114,7 +112,7 @@ export interface LostTask {
 export async function listLostTasks(sql: Sql, ids: readonly string[]): Promise<Map<string, LostTask>> {
   if (ids.length === 0) return new Map();
   const rows = await sql.many<LostTask>(
-    `SELECT ${pick(t, 'id', 'stage', 'partnerOrgId', 'slotNo')}, ${s.fence} fence
+    typed`SELECT ${pick(t, 'id', 'stage', 'partnerOrgId', 'slotNo')}, ${pick(s, 'fence')}
        FROM ${t}
        JOIN ${s} ON ${s.stage} = ${t.stage} AND ${s.partnerOrgId} = ${t.partnerOrgId}
         AND ${s.slotNo} = ${t.slotNo}

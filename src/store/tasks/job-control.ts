@@ -1,23 +1,16 @@
 /** Pauses of the scheduler's jobs. They are rows in MySQL, like the pauses of stages (ENG-14, RET-1). */
 import { JobControl, JobControlTable } from '../entities/engine.ts';
 import type { Sql } from '../sql.ts';
-import { alias, columnNames, pick } from '../statement.ts';
+import { alias, columnNames, type Picked, pick, tableName, typed } from '../statement.ts';
 import type { Transaction } from '../transaction.ts';
-import {
-  changeControl,
-  type Pause,
-  type PauseChange,
-  pauseColumns,
-  type StoredPause,
-  toPause,
-} from './pauses.ts';
+import { changeControl, type Pause, type PauseChange, pauseColumns, toPause } from './pauses.ts';
 
 const c = alias(JobControlTable);
 
 /** Creates the job's row if it is missing. @returns whether the job was already paused */
 export async function setJobPaused(tx: Transaction, name: string, change: PauseChange): Promise<boolean> {
   await tx.change(
-    `INSERT INTO job_control (${columnNames(JobControlTable, 'name')}) VALUES (?)
+    `INSERT INTO ${tableName(JobControlTable)} (${columnNames(JobControlTable, 'name')}) VALUES (?)
      ON DUPLICATE KEY UPDATE ${c.name} = VALUES(${c.name})`,
     [name],
   );
@@ -31,16 +24,14 @@ export async function isJobPaused(sql: Sql, name: string): Promise<boolean> {
   return row !== null;
 }
 
-export interface JobState {
-  readonly updatedBy: string | null;
-  readonly updateTime: string;
+export interface JobState extends Picked<typeof c, 'updatedBy' | 'updateTime'> {
   readonly pause: Pause | null;
 }
 
 /** Null if the job was never paused. */
 export async function findJobState(sql: Sql, name: string): Promise<JobState | null> {
-  const row = await sql.maybeOne<Omit<JobState, 'pause'> & StoredPause>(
-    `SELECT ${pick(c, 'updatedBy', 'updateTime')}, ${pauseColumns(c)} FROM ${c} WHERE ${c.name} = ?`,
+  const row = await sql.maybeOne(
+    typed`SELECT ${pick(c, 'updatedBy', 'updateTime')}, ${pauseColumns(c)} FROM ${c} WHERE ${c.name} = ?`,
     [name],
   );
   if (row === null) return null;

@@ -5,7 +5,7 @@
 import { hasLeaseExpired } from '../clock.ts';
 import { SchedulerLeader } from '../entities/engine.ts';
 import type { Sql } from '../sql.ts';
-import { alias, columnNames } from '../statement.ts';
+import { alias, columnNames, pick, tableName, typed } from '../statement.ts';
 
 const l = alias(SchedulerLeader);
 
@@ -16,7 +16,7 @@ const l = alias(SchedulerLeader);
  */
 export async function tryLead(sql: Sql, name: string, holder: string, leaseMs: number): Promise<boolean> {
   await sql.change(
-    `INSERT INTO scheduler_leader (${columnNames(SchedulerLeader, 'name', 'holder', 'fence', 'leaseEnd')})
+    `INSERT INTO ${tableName(SchedulerLeader)} (${columnNames(SchedulerLeader, 'name', 'holder', 'fence', 'leaseEnd')})
      VALUES (?, ?, 1, SYSDATE(3) + INTERVAL ? MICROSECOND)
      ON DUPLICATE KEY UPDATE
        ${l.fence} = IF(${l.holder} <=> VALUES(${l.holder}), ${l.fence},
@@ -26,8 +26,8 @@ export async function tryLead(sql: Sql, name: string, holder: string, leaseMs: n
        ${l.leaseEnd} = IF(${l.holder} <=> VALUES(${l.holder}), VALUES(${l.leaseEnd}), ${l.leaseEnd})`,
     [name, holder, leaseMs * 1000],
   );
-  const place = await sql.maybeOne<{ name: string }>(
-    `SELECT ${l.name} name FROM ${l} WHERE ${l.name} = ? AND ${l.holder} = ? AND ${l.leaseEnd} > SYSDATE(3)`,
+  const place = await sql.maybeOne(
+    typed`SELECT ${pick(l, 'name')} FROM ${l} WHERE ${l.name} = ? AND ${l.holder} = ? AND ${l.leaseEnd} > SYSDATE(3)`,
     [name, holder],
   );
   return place !== null;
@@ -58,7 +58,7 @@ export async function keepLead(sql: Sql, name: string, holder: string, leaseMs: 
 /** The leader whose lease is valid; null if there is none. */
 export async function findLeader(sql: Sql, name: string): Promise<string | null> {
   const row = await sql.maybeOne<{ holder: string }>(
-    `SELECT ${l.holder} holder FROM ${l}
+    typed`SELECT ${pick(l, 'holder')} FROM ${l}
       WHERE ${l.name} = ? AND ${l.holder} IS NOT NULL AND NOT ${hasLeaseExpired(l.leaseEnd)}`,
     [name],
   );

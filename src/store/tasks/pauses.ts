@@ -8,7 +8,7 @@ import { StageControlTable } from '../entities/engine.ts';
 import { PartnerTable } from '../entities/partner.ts';
 import { isoInstant } from '../instant.ts';
 import type { Sql } from '../sql.ts';
-import { alias, type Column, pick, row, type Statement, verbatim } from '../statement.ts';
+import { alias, type Column, type Picked, pick, row, type Statement, typed, verbatim } from '../statement.ts';
 
 const c = alias(StageControlTable);
 const p = alias(PartnerTable);
@@ -81,17 +81,15 @@ export function toPause({ pausedSince, pausedBy, pauseReason }: StoredPause): Pa
   return pausedSince === null ? null : { since: isoInstant(pausedSince), by: pausedBy, reason: pauseReason };
 }
 
-export interface StageState {
+export interface StageState extends Picked<typeof c, 'updatedBy' | 'updateTime'> {
   readonly stage: StageName;
-  readonly updatedBy: string | null;
-  readonly updateTime: string;
   readonly pause: Pause | null;
 }
 
 /** Only stages that were paused at least once. */
 export async function listStageStates(sql: Sql): Promise<StageState[]> {
   const rows = await sql.many<Omit<StageState, 'pause'> & StoredPause>(
-    `SELECT ${pick(c, 'stage', 'updatedBy', 'updateTime')}, ${pauseColumns(c)} FROM ${c}`,
+    typed`SELECT ${pick(c, 'stage', 'updatedBy', 'updateTime')}, ${pauseColumns(c)} FROM ${c}`,
   );
   return rows.map(({ stage, updatedBy, updateTime, ...pause }) => ({
     stage,
@@ -116,8 +114,8 @@ export async function listPauses(sql: Sql, partnerOrgId: string | null): Promise
       ? []
       : [{ kind: 'STAGE' as const, stage, partnerOrgId: null, partnerName: null, ...pause }],
   );
-  const partners = await sql.many<{ partnerOrgId: string; partnerName: string } & StoredPause>(
-    `SELECT ${p.partnerOrgId} partnerOrgId, ${p.name} partnerName, ${pauseColumns(p)} FROM ${p}
+  const partners = await sql.many(
+    typed`SELECT ${pick(p, 'partnerOrgId')}, ${p.name.as('partnerName')}, ${pauseColumns(p)} FROM ${p}
       WHERE ${p.paused} = 1 ${partnerOrgId === null ? '' : `AND ${p.partnerOrgId} = ?`}
       ORDER BY ${p.partnerOrgId}`,
     partnerOrgId === null ? [] : [partnerOrgId],

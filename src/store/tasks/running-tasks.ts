@@ -6,7 +6,7 @@ import { FencedOutError } from '../../errors.ts';
 import { StageControlTable, Task } from '../entities/engine.ts';
 import { PartnerTable } from '../entities/partner.ts';
 import type { Sql, SqlValue } from '../sql.ts';
-import { alias } from '../statement.ts';
+import { AS, alias, typed } from '../statement.ts';
 import { TASK_COLUMNS, type TaskRow } from './tasks.ts';
 
 const c = alias(StageControlTable, 'c');
@@ -35,7 +35,7 @@ export async function lockDueTasks(
   const except = where.except ?? [];
   const { among } = where;
   return sql.many<DueTask>(
-    `SELECT ${TASK_COLUMNS}, TIMESTAMPDIFF(MICROSECOND, ${t.nextExecuteTime}, NOW(3)) waitedUs
+    typed`SELECT ${TASK_COLUMNS}, TIMESTAMPDIFF(MICROSECOND, ${t.nextExecuteTime}, NOW(3)) ${AS.text('waitedUs')}
        FROM ${t} FORCE INDEX (${among === undefined ? 'idx_task_claim' : 'PRIMARY'})
       WHERE ${among === undefined ? '' : `${t.id} IN (?) AND `}${t.claimable} = 1 AND ${t.stage} = ?
         AND ${t.partnerOrgId} = ?
@@ -124,7 +124,7 @@ function runningAs(runs: readonly TaskRun[]): { condition: string; values: SqlVa
 export async function lockRunningTasks(sql: Sql, runs: readonly TaskRun[]): Promise<TaskRow[]> {
   const { condition, values } = runningAs(runs);
   return sql.many<TaskRow>(
-    `SELECT ${TASK_COLUMNS} FROM ${t} WHERE ${condition} ORDER BY ${t.id} FOR UPDATE`,
+    typed`SELECT ${TASK_COLUMNS} FROM ${t} WHERE ${condition} ORDER BY ${t.id} FOR UPDATE`,
     values,
   );
 }
@@ -135,7 +135,7 @@ export async function lockRunningTasks(sql: Sql, runs: readonly TaskRun[]): Prom
  */
 export async function lockTaskInHand(sql: Sql, task: TaskRow): Promise<TaskRow> {
   const locked = await sql.maybeOne<TaskRow>(
-    `SELECT ${TASK_COLUMNS} FROM ${t}
+    typed`SELECT ${TASK_COLUMNS} FROM ${t}
       WHERE ${t.id} = ? AND ${t.delFlag} = 0 AND ${t.taskType} = ? AND ${t.taskCode} = ?
         AND ${t.status} = ${TaskStatus.RUNNING} AND ${t.worker} = ?
         AND ${t.runningAttempt} = ? AND ${t.stage} = ? AND ${t.partnerOrgId} = ? AND ${t.slotNo} = ?

@@ -3,7 +3,7 @@ import type { StageName } from '../../domain/stage.ts';
 import { hasLeaseExpired } from '../clock.ts';
 import { StageSlot } from '../entities/engine.ts';
 import type { Sql } from '../sql.ts';
-import { alias, joined, pick, row, sql, verbatim, where } from '../statement.ts';
+import { AS, alias, joined, narrowed, pick, sql, typed, verbatim, where } from '../statement.ts';
 import type { SlotKey, SlotView } from './slots.ts';
 
 const s = alias(StageSlot);
@@ -24,9 +24,9 @@ export async function listSlotsAfter(
 ): Promise<SlotView[]> {
   const { after } = page;
   const key = joined([s.stage, s.partnerOrgId, s.slotNo], ', ');
-  const expired = `(${s.holder} IS NOT NULL AND ${hasLeaseExpired(s.leaseEnd)}) expired`;
+  const expired = typed`(${s.holder} IS NOT NULL AND ${hasLeaseExpired(s.leaseEnd)}) ${AS.numeric('expired')}`;
   const rows = await db.many(
-    row<Omit<SlotView, 'expired'> & { readonly expired: string | number }>(
+    narrowed<Omit<SlotView, 'expired'> & { readonly expired: string | number }>(
       sql`SELECT ${pick(s, 'stage', 'partnerOrgId', 'slotNo', 'holder', 'fence', 'leaseEnd')},
                  ${verbatim(expired)}, ${pick(s, 'taskIds', 'takenAt', 'retired')}
             FROM ${s} ${where([

@@ -5,7 +5,7 @@ import { StageControlTable, StageSlot, Task } from '../entities/engine.ts';
 import { PartnerTable } from '../entities/partner.ts';
 import { DiffHandover } from '../entities/push.ts';
 import type { Sql } from '../sql.ts';
-import { alias, columnNames, pick } from '../statement.ts';
+import { AS, alias, columnNames, type Picked, pick, picked, tableName, typed } from '../statement.ts';
 
 const c = alias(StageControlTable, 'c');
 const h = alias(DiffHandover, 'h');
@@ -15,11 +15,14 @@ const s = alias(StageSlot, 's');
 const slots = alias(StageSlot);
 const t = alias(Task, 't');
 const tasks = alias(Task);
+const waiting = picked(Task);
+const selected = picked(StageSlot);
+const diffLane = picked(StageSlot, 'lane');
+const due = picked(Task, 'due');
+const owner = picked(PartnerTable, 'p');
 
-export interface SlotKey {
+export interface SlotKey extends Picked<typeof s, 'partnerOrgId' | 'slotNo'> {
   readonly stage: StageName;
-  readonly partnerOrgId: string;
-  readonly slotNo: number;
 }
 
 /** A slot with its current holder and fence. Only the process that has both may work, until the lease expires. */
@@ -28,11 +31,8 @@ export interface SlotRight extends SlotKey {
   readonly fence: string;
 }
 
-export interface FreeSlot {
-  readonly holder: string | null;
-  readonly fence: string;
+export interface FreeSlot extends Picked<typeof slots, 'holder' | 'fence' | 'retired'> {
   readonly taskIds: readonly string[] | null;
-  readonly retired: number;
   /** The lease was written by a clock that was ahead, so it does not show whether the holder is alive. */
   readonly tooLong: boolean;
 }
@@ -46,7 +46,8 @@ const keyOf = (slot: SlotKey) => [slot.stage, slot.partnerOrgId, slot.slotNo];
  */
 export async function lockSlotIfFree(sql: Sql, slot: SlotKey): Promise<FreeSlot | null> {
   const row = await sql.maybeOne<Omit<FreeSlot, 'tooLong'> & { tooLong: string | number | null }>(
-    `SELECT ${pick(slots, 'holder', 'fence', 'taskIds', 'retired')}, ${isLeaseTooLong(slots.leaseEnd)} tooLong FROM ${slots}
+    typed`SELECT ${pick(slots, 'holder', 'fence', 'taskIds', 'retired')},
+                 ${isLeaseTooLong(slots.leaseEnd)} ${AS.numericOrNull('tooLong')} FROM ${slots}
       WHERE ${BY_KEY} AND (${slots.holder} IS NULL OR ${hasLeaseExpired(slots.leaseEnd)}) FOR UPDATE SKIP LOCKED`,
     keyOf(slot),
   );
@@ -54,7 +55,7 @@ export async function lockSlotIfFree(sql: Sql, slot: SlotKey): Promise<FreeSlot 
 }
 
 /** Each round of work sends these statements. As constants, their text is put together only once. */
-const LOCK_ANY_FREE = `SELECT ${pick(s, 'slotNo', 'fence')} FROM ${s}
+const LOCK_ANY_FREE = typed`SELECT ${pick(s, 'slotNo', 'fence')} FROM ${s}
   WHERE ${s.stage} = ? AND ${s.partnerOrgId} = ? AND ${s.holder} IS NULL AND ${s.retired} = 0
     AND NOT EXISTS (SELECT 1 FROM ${c} WHERE ${c.stage} = ? AND ${c.paused} = 1)
   ORDER BY ${s.slotNo} DESC LIMIT 1 FOR UPDATE SKIP LOCKED`;
@@ -94,15 +95,15 @@ export interface SlotInHand {
   readonly paused: boolean;
 }
 
-const IS_PAUSED = `(
+const IS_PAUSED = typed`(
   EXISTS (SELECT 1 FROM ${c} WHERE ${c.stage} = ${slots}.${slots.stage} AND ${c.paused} = 1)
   OR EXISTS (SELECT 1 FROM ${p} WHERE ${p.partnerOrgId} = ${slots}.${slots.partnerOrgId} AND ${p.paused} = 1)
-) paused`;
+) ${AS.numeric('paused')}`;
 
 const BY_HOLDER = `${BY_KEY} AND ${slots.holder} = ? AND ${slots.fence} = ?`;
 const holderOf = (right: SlotRight) => [...keyOf(right), right.holder, right.fence];
 
-const LOCK_IN_HAND = `SELECT ${pick(slots, 'taskIds', 'leaseEnd')}, ${IS_PAUSED} FROM ${slots}
+const LOCK_IN_HAND = typed`SELECT ${pick(slots, 'taskIds', 'leaseEnd')}, ${IS_PAUSED} FROM ${slots}
   WHERE ${BY_HOLDER} AND ${slots.leaseEnd} > SYSDATE(3) FOR UPDATE`;
 
 /**
@@ -139,7 +140,7 @@ export async function lockSlotIfHeld(sql: Sql, right: SlotRight): Promise<boolea
 export async function lockOwnSlot(sql: Sql, right: SlotRight): Promise<SlotInHand | null> {
   return inHand(
     await sql.maybeOne<StoredInHand>(
-      `SELECT ${pick(slots, 'taskIds', 'leaseEnd')}, ${IS_PAUSED} FROM ${slots} WHERE ${BY_HOLDER} FOR UPDATE`,
+      typed`SELECT ${pick(slots, 'taskIds', 'leaseEnd')}, ${IS_PAUSED} FROM ${slots} WHERE ${BY_HOLDER} FOR UPDATE`,
       holderOf(right),
     ),
   );
@@ -211,8 +212,8 @@ export async function setSlotCount(
   partnerOrgId: string,
   cap: number,
 ): Promise<void> {
-  const there = await sql.many<{ slotNo: number; retired: number }>(
-    `SELECT ${pick(s, 'slotNo', 'retired')} FROM ${s} WHERE ${s.stage} = ? AND ${s.partnerOrgId} = ?`,
+  const there = await sql.many(
+    typed`SELECT ${pick(s, 'slotNo', 'retired')} FROM ${s} WHERE ${s.stage} = ? AND ${s.partnerOrgId} = ?`,
     [stage, partnerOrgId],
   );
   const inUse = new Set(there.filter((slot) => slot.retired === 0).map((slot) => slot.slotNo));
@@ -220,7 +221,7 @@ export async function setSlotCount(
   const surplus = there.map((slot) => slot.slotNo).filter((slotNo) => slotNo > cap);
   if (wanted.length > 0) {
     await sql.change(
-      `INSERT INTO stage_slot (${columnNames(StageSlot, 'stage', 'partnerOrgId', 'slotNo', 'fence')})
+      `INSERT INTO ${tableName(StageSlot)} (${columnNames(StageSlot, 'stage', 'partnerOrgId', 'slotNo', 'fence')})
        VALUES ${wanted.map(() => `(?, ?, ?, ${FIRST_FENCE})`).join(', ')}
        ON DUPLICATE KEY UPDATE ${slots.retired} = 0`,
       wanted.flatMap((slotNo) => [stage, partnerOrgId, slotNo]),
@@ -270,35 +271,35 @@ export interface WakeCandidate extends SlotKey {
  */
 export async function listWakeCandidates(sql: Sql): Promise<WakeCandidate[]> {
   const rows = await sql.many<SlotKey & { fence: string; dead: number | string }>(
-    `WITH due AS (
-       SELECT stage, partnerOrgId FROM (
+    typed`WITH due AS (
+       SELECT ${waiting.stage}, ${waiting.partnerOrgId} FROM (
          SELECT ${pick(tasks, 'stage', 'partnerOrgId')}, MIN(${tasks.nextExecuteTime}) first_due
            FROM ${tasks} FORCE INDEX (idx_task_claim)
           WHERE ${tasks.claimable} = 1 GROUP BY ${tasks.claimable}, ${tasks.stage},
                 ${tasks.partnerOrgId}) waiting
         WHERE first_due <= NOW(3)
        UNION
-       SELECT lane.stage, lane.partnerOrgId FROM (
+       SELECT ${diffLane.stage}, ${diffLane.partnerOrgId} FROM (
          SELECT ${pick(slots, 'stage', 'partnerOrgId')} FROM ${slots} WHERE ${slots.stage} = 'income-diff'
           GROUP BY ${slots.stage}, ${slots.partnerOrgId}) lane
         WHERE EXISTS (SELECT 1 FROM ${h} FORCE INDEX (idx_handover_open)
-                       WHERE ${h.partnerOrgId} = lane.partnerOrgId AND ${h.messageTaskId} = 0))
-     SELECT ${pick(s, 'stage', 'partnerOrgId', 'slotNo', 'fence')}, 1 dead
+                       WHERE ${h.partnerOrgId} = ${diffLane.partnerOrgId} AND ${h.messageTaskId} = 0))
+     SELECT ${pick(s, 'stage', 'partnerOrgId', 'slotNo', 'fence')}, 1 ${AS.numeric('dead')}
        FROM ${s} FORCE INDEX (idx_slot_holder)
       WHERE ${s.holder} IS NOT NULL AND ${hasLeaseExpired(s.leaseEnd)}
       UNION ALL
      SELECT ${s.stage}, ${s.partnerOrgId}, ${s.slotNo}, ${s.fence}, 0
-       FROM due STRAIGHT_JOIN ${s} ON ${s.stage} = due.stage AND ${s.partnerOrgId} = due.partnerOrgId
+       FROM due STRAIGHT_JOIN ${s} ON ${s.stage} = ${due.stage} AND ${s.partnerOrgId} = ${due.partnerOrgId}
       WHERE ${s.holder} IS NULL
         AND NOT EXISTS (SELECT 1 FROM ${c} WHERE ${c.stage} = ${s.stage} AND ${c.paused} = 1)
         AND NOT EXISTS (SELECT 1 FROM ${p} WHERE ${p.partnerOrgId} = ${s.partnerOrgId} AND ${p.paused} = 1)
-      ORDER BY stage, partnerOrgId, slotNo`,
+      ORDER BY ${selected.stage}, ${selected.partnerOrgId}, ${selected.slotNo}`,
   );
   return rows.map(({ dead, ...slot }) => ({ ...slot, dead: Number(dead) === 1 }));
 }
 
 export async function countAllPartners(sql: Sql): Promise<number> {
-  const { count } = await sql.one<{ count: string }>(`SELECT COUNT(*) count FROM ${partners}`);
+  const { count } = await sql.one(typed`SELECT COUNT(*) ${AS.text('count')} FROM ${partners}`);
   return Number(count);
 }
 
@@ -314,13 +315,13 @@ export async function listLanesWithoutSlots(
 ): Promise<Lane[]> {
   const stages = JSON.stringify(where.stages);
   return sql.many<Lane>(
-    `SELECT v.stage, p.partnerOrgId
-       FROM (SELECT ${partners.partnerOrgId} partnerOrgId FROM ${partners} WHERE ? UNION ALL SELECT 0) p
+    typed`SELECT v.stage ${AS.unknown('stage')}, ${pick(owner, 'partnerOrgId')}
+       FROM (SELECT ${pick(partners, 'partnerOrgId')} FROM ${partners} WHERE ? UNION ALL SELECT 0) p
        JOIN JSON_TABLE(?, '$[*]' COLUMNS (stage VARCHAR(32) CHARACTER SET utf8mb4 PATH '$')) v
       WHERE NOT EXISTS (SELECT 1 FROM ${s}
                          WHERE ${s.stage} = v.stage COLLATE utf8mb4_bin
-                           AND ${s.partnerOrgId} = p.partnerOrgId)
-        AND (p.partnerOrgId > 0
+                           AND ${s.partnerOrgId} = ${owner.partnerOrgId})
+        AND (${owner.partnerOrgId} > 0
              OR EXISTS (SELECT 1 FROM ${t} FORCE INDEX (idx_task_claim)
                          WHERE ${t.claimable} = 1 AND ${t.stage} = v.stage COLLATE utf8mb4_bin
                            AND ${t.partnerOrgId} = 0))

@@ -3,7 +3,7 @@ import type { StageName } from '../../domain/stage.ts';
 import { TaskStatus } from '../../domain/task-status.ts';
 import { StageControl, StageControlTable, Task, TaskStopRequest } from '../entities/engine.ts';
 import type { Sql } from '../sql.ts';
-import { alias, columnNames } from '../statement.ts';
+import { alias, columnNames, pick, tableName, typed } from '../statement.ts';
 import type { Transaction } from '../transaction.ts';
 import { changeControl, type PauseChange } from './pauses.ts';
 
@@ -19,7 +19,7 @@ export async function setStagePaused(
   change: PauseChange,
 ): Promise<boolean> {
   await tx.change(
-    `INSERT INTO stage_control (${columnNames(StageControlTable, 'stage')}) VALUES (?)
+    `INSERT INTO ${tableName(StageControlTable)} (${columnNames(StageControlTable, 'stage')}) VALUES (?)
      ON DUPLICATE KEY UPDATE ${c.stage} = VALUES(${c.stage})`,
     [stage],
   );
@@ -29,7 +29,7 @@ export async function setStagePaused(
 /** A second request for the same task has no effect. */
 export async function requestStop(sql: Sql, taskId: string, actor: string): Promise<void> {
   await sql.change(
-    `INSERT INTO task_stop_request (${columnNames(TaskStopRequest, 'taskId', 'requestedBy')}) VALUES (?, ?)
+    `INSERT INTO ${tableName(TaskStopRequest)} (${columnNames(TaskStopRequest, 'taskId', 'requestedBy')}) VALUES (?, ?)
      ON DUPLICATE KEY UPDATE ${requests.taskId} = ${requests.taskId}`,
     [taskId, actor],
   );
@@ -37,10 +37,9 @@ export async function requestStop(sql: Sql, taskId: string, actor: string): Prom
 
 export async function listStopRequests(sql: Sql, taskIds: readonly string[]): Promise<Set<string>> {
   if (taskIds.length === 0) return new Set();
-  const rows = await sql.many<{ taskId: string }>(
-    `SELECT ${r.taskId} taskId FROM ${r} WHERE ${r.taskId} IN (?)`,
-    [taskIds],
-  );
+  const rows = await sql.many(typed`SELECT ${pick(r, 'taskId')} FROM ${r} WHERE ${r.taskId} IN (?)`, [
+    taskIds,
+  ]);
   return new Set(rows.map((row) => row.taskId));
 }
 
@@ -54,8 +53,8 @@ const STALE_REQUESTS_MAX = 100;
 
 /** Removes requests that came too late, because their task had already ended. The scheduler's scan calls this. */
 export async function removeStaleStopRequests(sql: Sql): Promise<number> {
-  const stale = await sql.many<{ taskId: string }>(
-    `SELECT ${r.taskId} taskId FROM ${r} JOIN ${t} ON ${t.id} = ${r.taskId}
+  const stale = await sql.many(
+    typed`SELECT ${pick(r, 'taskId')} FROM ${r} JOIN ${t} ON ${t.id} = ${r.taskId}
       WHERE ${t.status} IN (${TaskStatus.SUCCESS}, ${TaskStatus.CANCELLED}) LIMIT ${STALE_REQUESTS_MAX}`,
   );
   return removeStopRequests(

@@ -6,7 +6,7 @@ import { StageControlTable, StageSlot, Task } from '../entities/engine.ts';
 import { PartnerTable } from '../entities/partner.ts';
 import { DiffHandover, OpenPush, Push } from '../entities/push.ts';
 import type { Sql } from '../sql.ts';
-import { alias, type Column, pick } from '../statement.ts';
+import { AS, alias, type Column, pick, picked, typed } from '../statement.ts';
 
 const c = alias(StageControlTable);
 const handover = alias(DiffHandover, 'handover');
@@ -15,6 +15,7 @@ const partners = alias(PartnerTable);
 const push = alias(Push, 'push');
 const s = alias(StageSlot);
 const t = alias(Task);
+const pushes = picked(Push);
 
 /** A time in the future counts as 0, because the task is planned for later and is not late. */
 const secondsSince = (time: string | Column<string>) =>
@@ -30,8 +31,8 @@ interface FlatWork {
 /** Waiting tasks by stage and partner. */
 export async function listWaitingWork(sql: Sql): Promise<WaitingWork[]> {
   const rows = await sql.many<FlatWork>(
-    `SELECT ${pick(t, 'stage', 'partnerOrgId')}, COUNT(*) tasks,
-            ${secondsSince(`MIN(${t.nextExecuteTime})`)} oldestS
+    typed`SELECT ${pick(t, 'stage', 'partnerOrgId')}, COUNT(*) ${AS.text('tasks')},
+            ${secondsSince(`MIN(${t.nextExecuteTime})`)} ${AS.text('oldestS')}
        FROM ${t} FORCE INDEX (idx_task_claim) WHERE ${t.claimable} = 1 GROUP BY ${t.stage}, ${t.partnerOrgId}`,
   );
   return rows.map(toWork);
@@ -43,13 +44,14 @@ export async function listWaitingWork(sql: Sql): Promise<WaitingWork[]> {
  */
 export async function listWaitingHandovers(sql: Sql): Promise<WaitingWork[]> {
   const rows = await sql.many<FlatWork>(
-    `SELECT 'income-diff' stage, partnerOrgId, 0 tasks, ${secondsSince('MIN(since)')} oldestS FROM (
-       SELECT ${push.partnerOrgId} partnerOrgId,
+    typed`SELECT 'income-diff' ${AS.unknown('stage')}, ${pick(pushes, 'partnerOrgId')}, 0 ${AS.text('tasks')},
+                 ${secondsSince('MIN(since)')} ${AS.text('oldestS')} FROM (
+       SELECT ${pick(push, 'partnerOrgId')},
               (SELECT ${handover.createTime} FROM ${handover} FORCE INDEX (idx_handover_open)
                 WHERE ${handover.partnerOrgId} = ${push.partnerOrgId} AND ${handover.messageTaskId} = 0
                   AND ${handover.pushId} = ${push.pushId} ORDER BY ${handover.stationTaskId} LIMIT 1) since
          FROM ${open} JOIN ${push} ON ${push.pushId} = ${open.pushId}) pushes
-      WHERE since IS NOT NULL GROUP BY partnerOrgId`,
+      WHERE since IS NOT NULL GROUP BY ${pushes.partnerOrgId}`,
   );
   return rows.map(toWork);
 }
@@ -64,7 +66,7 @@ export type TasksByStage = ReadonlyMap<StageName, number>;
 export async function countRunningTasks(sql: Sql): Promise<TasksByStage> {
   return byStage(
     await sql.many<Counted>(
-      `SELECT ${s.stage} stage, SUM(JSON_LENGTH(COALESCE(${s.taskIds}, JSON_ARRAY()))) tasks
+      typed`SELECT ${pick(s, 'stage')}, SUM(JSON_LENGTH(COALESCE(${s.taskIds}, JSON_ARRAY()))) ${AS.text('tasks')}
          FROM ${s} FORCE INDEX (idx_slot_holder) WHERE ${s.holder} IS NOT NULL GROUP BY ${s.stage}`,
     ),
   );
@@ -74,7 +76,8 @@ export async function countRunningTasks(sql: Sql): Promise<TasksByStage> {
 export async function countFailedTasks(sql: Sql): Promise<TasksByStage> {
   return byStage(
     await sql.many<Counted>(
-      `SELECT ${t.stage} stage, COUNT(*) tasks FROM ${t} FORCE INDEX (idx_task_failed) WHERE ${t.failed} = 1
+      typed`SELECT ${pick(t, 'stage')}, COUNT(*) ${AS.text('tasks')}
+              FROM ${t} FORCE INDEX (idx_task_failed) WHERE ${t.failed} = 1
         GROUP BY ${t.stage}`,
     ),
   );
@@ -98,8 +101,8 @@ export interface OutageFigures {
 /** Tasks that an outage keeps from their work, by stage (ENG-13). Stages without such tasks are left out. */
 export async function listOutageFigures(sql: Sql): Promise<OutageFigures[]> {
   return sql.many<OutageFigures>(
-    `SELECT ${t.stage} stage, COUNT(*) tasks,
-            GREATEST(0, MAX(TIMESTAMPDIFF(SECOND, ${t.outageSince}, NOW(3)))) oldestS
+    typed`SELECT ${pick(t, 'stage')}, COUNT(*) ${AS.text('tasks')},
+            GREATEST(0, MAX(TIMESTAMPDIFF(SECOND, ${t.outageSince}, NOW(3)))) ${AS.text('oldestS')}
        FROM ${t} FORCE INDEX (idx_task_outage)
       WHERE ${t.outageSince} IS NOT NULL AND (${t.claimable} = 1 OR ${t.status} = ${TaskStatus.RUNNING})
       GROUP BY ${t.stage}`,
@@ -113,13 +116,14 @@ export interface StagePauseFigures {
 
 export async function listPausedStages(sql: Sql): Promise<StagePauseFigures[]> {
   return sql.many<StagePauseFigures>(
-    `SELECT ${c.stage} stage, ${secondsSince(c.updateTime)} pausedS FROM ${c} WHERE ${c.paused} = 1`,
+    typed`SELECT ${pick(c, 'stage')}, ${secondsSince(c.updateTime)} ${AS.text('pausedS')}
+            FROM ${c} WHERE ${c.paused} = 1`,
   );
 }
 
 export async function listPausedPartners(sql: Sql): Promise<string[]> {
-  const rows = await sql.many<{ partnerOrgId: string }>(
-    `SELECT ${partners.partnerOrgId} partnerOrgId FROM ${partners} FORCE INDEX (idx_partner_paused)
+  const rows = await sql.many(
+    typed`SELECT ${pick(partners, 'partnerOrgId')} FROM ${partners} FORCE INDEX (idx_partner_paused)
       WHERE ${partners.paused} = 1`,
   );
   return rows.map(({ partnerOrgId }) => partnerOrgId);
@@ -130,8 +134,8 @@ export async function readPartnerCodes(
   sql: Sql,
   partnerOrgIds: readonly string[],
 ): Promise<ReadonlyMap<string, string>> {
-  const rows = await sql.many<{ partnerOrgId: string; orgCode: string }>(
-    `SELECT ${pick(partners, 'partnerOrgId', 'orgCode')} FROM ${partners}
+  const rows = await sql.many(
+    typed`SELECT ${pick(partners, 'partnerOrgId', 'orgCode')} FROM ${partners}
       WHERE ${partners.partnerOrgId} IN (?)`,
     [partnerOrgIds],
   );

@@ -9,9 +9,9 @@ import { AccountOutcome } from '../entities/push.ts';
 import { findIdPage, type IdPageRequest } from '../lists/id-page.ts';
 import { loadRows } from '../lists/load-rows.ts';
 import { joinPartner, partnerName } from '../lists/names.ts';
-import { tasksOfStations } from '../lists/of-stations.ts';
+import { OF_STATIONS, tasksOfStations } from '../lists/of-stations.ts';
 import type { Sql } from '../sql.ts';
-import { alias, pick, type Statement, sql, verbatim } from '../statement.ts';
+import { alias, type Picked, pick, type Statement, sql, typed, verbatim } from '../statement.ts';
 import type { TaskRow } from './tasks.ts';
 
 const o = alias(AccountOutcome);
@@ -55,7 +55,7 @@ export async function listTasks(
     filter.stationSelection === null
       ? sql`${t} FORCE INDEX (${verbatim(index)})`
       : sql`(${tasksOfStations(filter.stationSelection)}) of_stations
-            STRAIGHT_JOIN ${t} ON ${t.id} = of_stations.id AND ${t.partnerOrgId} = of_stations.partnerOrgId`;
+            STRAIGHT_JOIN ${t} ON ${t.id} = ${OF_STATIONS.id} AND ${t.partnerOrgId} = ${OF_STATIONS.partnerOrgId}`;
   const { ids, nextCursor } = await findIdPage(db, { from, id: t.id }, filters, page);
   const items = await loadRows(
     db,
@@ -133,27 +133,28 @@ function filtersOf(filter: TaskFilter): (Statement | null)[] {
 /** The slots name the running tasks (ENG-5), so no index on the status is needed. */
 async function listInHand(db: Sql, { stages, partnerOrgId }: TaskFilter): Promise<string[]> {
   const slots = await db.many<{ taskIds: readonly string[] | null }>(
-    `SELECT ${s.taskIds} taskIds FROM ${s} WHERE ${s.holder} IS NOT NULL
+    typed`SELECT ${pick(s, 'taskIds')} FROM ${s} WHERE ${s.holder} IS NOT NULL
        ${stages === null ? '' : `AND ${s.stage} IN (?)`} ${partnerOrgId === null ? '' : `AND ${s.partnerOrgId} = ?`}`,
     [...(stages === null ? [] : [stages]), ...(partnerOrgId === null ? [] : [partnerOrgId])],
   );
   return slots.flatMap((slot) => slot.taskIds ?? []);
 }
 
-export interface ListedOutcome {
-  readonly platformStationId: string;
-  readonly runningAttempt: number;
-  readonly outcome: string;
-  readonly scopeCount: number;
-  readonly errorCode: string | null;
-  readonly errorMessage: string | null;
-  readonly createTime: string;
-}
+export type ListedOutcome = Picked<
+  typeof o,
+  | 'platformStationId'
+  | 'runningAttempt'
+  | 'outcome'
+  | 'scopeCount'
+  | 'errorCode'
+  | 'errorMessage'
+  | 'createTime'
+>;
 
 /** The outcome of each account in a refresh (ACC-13). */
 export async function listAccountOutcomes(sql: Sql, taskId: string, limit: number): Promise<ListedOutcome[]> {
-  return sql.many<ListedOutcome>(
-    `SELECT ${pick(o, 'platformStationId', 'runningAttempt', 'outcome', 'scopeCount', 'errorCode')},
+  return sql.many(
+    typed`SELECT ${pick(o, 'platformStationId', 'runningAttempt', 'outcome', 'scopeCount', 'errorCode')},
             ${pick(o, 'errorMessage', 'createTime')}
        FROM ${o} WHERE ${o.taskId} = ? ORDER BY ${o.platformStationId}, ${o.id} LIMIT ${limit}`,
     [taskId],

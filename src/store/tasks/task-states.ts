@@ -7,13 +7,15 @@ import { TaskStatus } from '../../domain/task-status.ts';
 import { StageSlot, Task } from '../entities/engine.ts';
 import { PartnerTable } from '../entities/partner.ts';
 import type { Sql, SqlValue } from '../sql.ts';
-import { alias } from '../statement.ts';
+import { AS, alias, type Picked, pick, picked, type SqlText, typed } from '../statement.ts';
 import { TASK_COLUMNS, type TaskRow } from './tasks.ts';
 
 const p = alias(PartnerTable);
 const s = alias(StageSlot);
 const t = alias(Task, 't');
 const tasks = alias(Task);
+const waiting = picked(Task);
+const newest = picked(Task, 'latest');
 
 /** `later`: due later, after a failure or by plan. `failed`: no automatic attempt is left. */
 export type TaskState = 'running' | 'due' | 'later' | 'failed' | 'succeeded';
@@ -26,20 +28,21 @@ export const SUCCEEDED_MAX = 100;
 const PARTNERS_MAX = 10;
 
 /** The parameter is the stage. */
-const WAITING = `SELECT ${t.id}, ${t.nextExecuteTime} <= NOW(3) isDue FROM ${t} FORCE INDEX (idx_task_claim)
+const WAITING = typed`SELECT ${pick(t, 'id')}, ${t.nextExecuteTime} <= NOW(3) isDue
+    FROM ${t} FORCE INDEX (idx_task_claim)
   WHERE ${t.claimable} = 1 AND ${t.stage} = ? LIMIT ${WAITING_MAX}`;
 /** Stops reading as soon as the page is full. */
-const DUE = `SELECT ${t.id} FROM ${t} FORCE INDEX (idx_task_claim)
+const DUE = typed`SELECT ${pick(t, 'id')} FROM ${t} FORCE INDEX (idx_task_claim)
   WHERE ${t.claimable} = 1 AND ${t.stage} = ? AND ${t.nextExecuteTime} <= NOW(3)`;
-const FAILED = `SELECT ${t.id} FROM ${t} FORCE INDEX (idx_task_failed)
+const FAILED = typed`SELECT ${pick(t, 'id')} FROM ${t} FORCE INDEX (idx_task_failed)
   WHERE ${t.failed} = 1 AND ${t.stage} = ? AND ${t.claimable} IS NULL ORDER BY ${t.id} DESC`;
 
 export async function countTaskStates(sql: Sql, stage: StageName): Promise<TaskStateCounts> {
-  const row = await sql.one<Record<'running' | 'due' | 'later' | 'failed', string>>(
-    `SELECT (SELECT COALESCE(SUM(JSON_LENGTH(${s.taskIds})), 0) FROM ${s}
-              WHERE ${s.stage} = ? AND ${s.holder} IS NOT NULL) running,
-            COALESCE(SUM(waiting.isDue), 0) due, COALESCE(SUM(1 - waiting.isDue), 0) later,
-            (SELECT COUNT(*) FROM (${FAILED} LIMIT ${FAILED_MAX}) failed) failed
+  const row = await sql.one(
+    typed`SELECT (SELECT COALESCE(SUM(JSON_LENGTH(${s.taskIds})), 0) FROM ${s}
+              WHERE ${s.stage} = ? AND ${s.holder} IS NOT NULL) ${AS.text('running')},
+            COALESCE(SUM(waiting.isDue), 0) ${AS.text('due')}, COALESCE(SUM(1 - waiting.isDue), 0) ${AS.text('later')},
+            (SELECT COUNT(*) FROM (${FAILED} LIMIT ${FAILED_MAX}) failed) ${AS.text('failed')}
        FROM (${WAITING}) waiting`,
     [stage, stage, stage],
   );
@@ -64,36 +67,36 @@ export async function listTaskIdsInState(
   const range = `LIMIT ${limit} OFFSET ${skip}`;
   const statement =
     state === 'failed'
-      ? `${FAILED} ${range}`
+      ? typed`${FAILED} ${range}`
       : state === 'due'
-        ? `${DUE} ${range}`
-        : `SELECT id FROM (${WAITING}) waiting WHERE isDue = 0 ${range}`;
+        ? typed`${DUE} ${range}`
+        : typed`SELECT ${pick(waiting, 'id')} FROM (${WAITING}) waiting WHERE isDue = 0 ${range}`;
   return ids(sql, statement, [stage]);
 }
 
 /** The slots name the running tasks (ENG-5). */
 async function listRunning(sql: Sql, stage: StageName): Promise<string[]> {
   const slots = await sql.many<{ taskIds: readonly string[] | null }>(
-    `SELECT ${s.taskIds} taskIds FROM ${s} WHERE ${s.stage} = ? AND ${s.holder} IS NOT NULL`,
+    typed`SELECT ${pick(s, 'taskIds')} FROM ${s} WHERE ${s.stage} = ? AND ${s.holder} IS NOT NULL`,
     [stage],
   );
   return slots.flatMap((slot) => slot.taskIds ?? []);
 }
 
 export async function listSucceeded(sql: Sql, stage: StageName): Promise<string[]> {
-  const partners = await sql.many<{ partnerOrgId: string }>(
-    `SELECT ${s.partnerOrgId} partnerOrgId FROM ${s} WHERE ${s.stage} = ? AND ${s.takenAt} IS NOT NULL
+  const partners = await sql.many(
+    typed`SELECT ${pick(s, 'partnerOrgId')} FROM ${s} WHERE ${s.stage} = ? AND ${s.takenAt} IS NOT NULL
       GROUP BY ${s.partnerOrgId} ORDER BY MAX(${s.takenAt}) DESC LIMIT ${PARTNERS_MAX}`,
     [stage],
   );
   if (partners.length === 0) return [];
-  const latest = `(SELECT ${t.id}, ${t.nextExecuteTime} dueTime FROM ${t} FORCE INDEX (idx_task_claim)
+  const latest = typed`(SELECT ${pick(t, 'id')}, ${t.nextExecuteTime} dueTime FROM ${t} FORCE INDEX (idx_task_claim)
     WHERE ${t.claimable} IS NULL AND ${t.stage} = ? AND ${t.partnerOrgId} = ?
     ORDER BY ${t.nextExecuteTime} DESC LIMIT ${SUCCEEDED_MAX})`;
   return ids(
     sql,
-    `SELECT ${t.id} FROM (${partners.map(() => latest).join(' UNION ALL ')}) latest
-       JOIN ${t} ON ${t.id} = latest.id
+    typed`SELECT ${pick(t, 'id')} FROM (${partners.map(() => latest).join(' UNION ALL ')}) latest
+       JOIN ${t} ON ${t.id} = ${newest.id}
       WHERE ${t.status} = ${TaskStatus.SUCCESS} ORDER BY latest.dueTime DESC, ${t.id} DESC
       LIMIT ${SUCCEEDED_MAX}`,
     partners.flatMap(({ partnerOrgId }) => [stage, partnerOrgId]),
@@ -114,12 +117,13 @@ const { RUNNING, SUCCESS, FAILED: FAILED_STATUS, CANCELLED } = TaskStatus;
 export async function listTasksInState(sql: Sql, wanted: readonly string[]): Promise<TaskInState[]> {
   if (wanted.length === 0) return [];
   const rows = await sql.many<TaskInState>(
-    `SELECT ${TASK_COLUMNS},
+    typed`SELECT ${TASK_COLUMNS},
             CASE WHEN ${tasks.status} = ${RUNNING} THEN 'running' WHEN ${tasks.status} = ${SUCCESS} THEN 'succeeded'
                  WHEN ${tasks.status} = ${CANCELLED} THEN 'cancelled'
                  WHEN ${tasks.claimable} = 1 THEN IF(${tasks.nextExecuteTime} <= NOW(3), 'due', 'later')
-                 WHEN ${tasks.status} = ${FAILED_STATUS} THEN 'failed' ELSE 'stopped' END state,
-            (SELECT ${p.name} FROM ${p} WHERE ${p.partnerOrgId} = ${tasks}.${tasks.partnerOrgId}) partnerName
+                 WHEN ${tasks.status} = ${FAILED_STATUS} THEN 'failed' ELSE 'stopped' END ${AS.unknown('state')},
+            (SELECT ${p.name} FROM ${p} WHERE ${p.partnerOrgId} = ${tasks}.${tasks.partnerOrgId})
+                    ${AS.textOrNull('partnerName')}
        FROM ${tasks} WHERE ${tasks.id} IN (?)`,
     [wanted],
   );
@@ -127,6 +131,10 @@ export async function listTasksInState(sql: Sql, wanted: readonly string[]): Pro
   return wanted.flatMap((id) => byId.get(id) ?? []);
 }
 
-async function ids(sql: Sql, statement: string, values: readonly SqlValue[]): Promise<string[]> {
-  return (await sql.many<{ id: string }>(statement, values)).map(({ id }) => id);
+async function ids(
+  sql: Sql,
+  statement: SqlText<Picked<typeof t, 'id'>>,
+  values: readonly SqlValue[],
+): Promise<string[]> {
+  return (await sql.many(statement, values)).map(({ id }) => id);
 }

@@ -5,7 +5,7 @@ import { isTracing, traceparentFor } from '../../tracing/spans.ts';
 import { hitsUniqueKey } from '../duplicate-key.ts';
 import { Task } from '../entities/engine.ts';
 import type { Sql, SqlValue } from '../sql.ts';
-import { alias, columnNames, pick } from '../statement.ts';
+import { AS, alias, columnNames, type Picked, pick, type RowOf, tableName, typed } from '../statement.ts';
 
 const t = alias(Task);
 
@@ -25,48 +25,20 @@ export interface TaskSeed {
 }
 
 /** A task as stored. Times are text in UTC, by the database's clock. */
-export interface TaskRow {
-  readonly id: string;
-  readonly taskType: string;
-  readonly taskCode: string;
-  readonly businessKey: string;
-  readonly taskData: unknown;
-  readonly status: number;
-  readonly finalResult: string | null;
-  readonly activation: number;
-  readonly retryCount: number;
-  readonly maxRetryCount: number;
-  readonly nextExecuteTime: string;
-  readonly runningAttempt: number;
-  readonly requestGeneration: number;
-  readonly crashCount: number;
+export interface TaskRow extends RowOf<typeof TASK_COLUMNS> {
   readonly stage: StageName;
-  readonly partnerOrgId: string;
-  readonly pushId: string;
-  readonly slotNo: number | null;
-  readonly slotFence: string | null;
-  readonly worker: string | null;
-  readonly manuallyDue: number;
-  readonly busySince: string | null;
   /** The trace context of the span that created the task; null if it was created without OpenTelemetry. */
   readonly traceparent: string | null;
   /** For how many seconds an outage has kept the task from its work; null if there is none (ENG-13). */
   readonly outageS: string | null;
-  readonly errorCode: string | null;
-  readonly errorMessage: string | null;
-  readonly result: unknown;
-  readonly startedTime: string | null;
-  readonly finishedTime: string | null;
-  readonly createTime: string;
-  readonly updateTime: string;
 }
 
-export const TASK_COLUMNS = `${pick(t, 'id', 'taskType', 'taskCode', 'businessKey', 'taskData', 'status')},
+export const TASK_COLUMNS = typed`${pick(t, 'id', 'taskType', 'taskCode', 'businessKey', 'taskData', 'status')},
                              ${pick(t, 'finalResult', 'activation', 'retryCount', 'maxRetryCount')},
                              ${pick(t, 'nextExecuteTime', 'runningAttempt', 'requestGeneration', 'crashCount')},
                              ${pick(t, 'stage', 'partnerOrgId', 'pushId', 'slotNo', 'slotFence', 'worker')},
                              ${pick(t, 'manuallyDue', 'busySince', 'traceparent')},
-  TIMESTAMPDIFF(SECOND, ${t.outageSince}, NOW(3)) outageS,
+  TIMESTAMPDIFF(SECOND, ${t.outageSince}, NOW(3)) ${AS.textOrNull('outageS')},
          ${pick(t, 'errorCode', 'errorMessage', 'result', 'startedTime', 'finishedTime')},
          ${pick(t, 'createTime', 'updateTime')}`;
 
@@ -92,7 +64,7 @@ export async function insertTasksIfAbsent(sql: Sql, seeds: readonly TaskSeed[]):
   ]);
   const tuple = '(?, ?, ?, ?, ?, ?, ?, ?, ?, NOW(3))';
   await sql.change(
-    `INSERT INTO fi_async_task
+    `INSERT INTO ${tableName(Task)}
        (${columnNames(Task, 'taskType', 'taskCode', 'businessKey', 'taskData', 'maxRetryCount')},
         ${columnNames(Task, 'stage', 'partnerOrgId', 'pushId', 'traceparent', 'nextExecuteTime')})
      VALUES ${rows.map(() => tuple).join(', ')}
@@ -107,7 +79,7 @@ export async function insertTaskIfNew(sql: Sql, seed: TaskSeed): Promise<string 
   let id: string | null = null;
   await hitsUniqueKey(async () => {
     id = await sql.insert(
-      `INSERT INTO fi_async_task
+      `INSERT INTO ${tableName(Task)}
          (${columnNames(Task, 'taskType', 'taskCode', 'businessKey', 'taskData', 'maxRetryCount')},
           ${columnNames(Task, 'stage', 'partnerOrgId', 'pushId', 'traceparent', 'nextExecuteTime')})
        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, NOW(3))`,
@@ -133,40 +105,38 @@ async function traceparentOf(sql: Sql, { data, pushId }: TaskSeed): Promise<stri
   if (!isTracing() || traceId === null) return null;
   const known = traceparentFor(traceId);
   if (known !== null) return known;
-  const first = await sql.maybeOne<{ traceparent: string | null }>(
-    `SELECT ${t.traceparent} traceparent FROM ${t} WHERE ${t.pushId} = ? AND ${t.stage} = 'bill-station'
+  const first = await sql.maybeOne(
+    typed`SELECT ${pick(t, 'traceparent')} FROM ${t} WHERE ${t.pushId} = ? AND ${t.stage} = 'bill-station'
       LIMIT 1`,
     [pushId],
   );
   return first?.traceparent ?? null;
 }
 
-export interface TaskIdentity {
-  readonly id: string;
-  readonly taskCode: string;
-  readonly taskType: string;
-  readonly businessKey: string;
-  readonly status: number;
-}
+export type TaskIdentity = Picked<typeof t, 'id' | 'taskCode' | 'taskType' | 'businessKey' | 'status'>;
 
 export async function listTaskIdentities(sql: Sql, codes: readonly string[]): Promise<TaskIdentity[]> {
   if (codes.length === 0) return [];
-  return sql.many<TaskIdentity>(
-    `SELECT ${pick(t, 'id', 'taskCode', 'taskType', 'businessKey', 'status')}
+  return sql.many(
+    typed`SELECT ${pick(t, 'id', 'taskCode', 'taskType', 'businessKey', 'status')}
        FROM ${t} WHERE ${t.taskCode} IN (?)`,
     [codes],
   );
 }
 
 export async function findTaskByCode(sql: Sql, code: string): Promise<TaskRow | null> {
-  return sql.maybeOne<TaskRow>(`SELECT ${TASK_COLUMNS} FROM ${t} WHERE ${t.taskCode} = ?`, [code]);
+  return sql.maybeOne<TaskRow>(typed`SELECT ${TASK_COLUMNS} FROM ${t} WHERE ${t.taskCode} = ?`, [code]);
 }
 
 export async function listTasksById(sql: Sql, ids: readonly string[]): Promise<TaskRow[]> {
   if (ids.length === 0) return [];
-  return sql.many<TaskRow>(`SELECT ${TASK_COLUMNS} FROM ${t} WHERE ${t.id} IN (?) ORDER BY ${t.id}`, [ids]);
+  return sql.many<TaskRow>(typed`SELECT ${TASK_COLUMNS} FROM ${t} WHERE ${t.id} IN (?) ORDER BY ${t.id}`, [
+    ids,
+  ]);
 }
 
 export async function lockTaskByCode(sql: Sql, code: string): Promise<TaskRow | null> {
-  return sql.maybeOne<TaskRow>(`SELECT ${TASK_COLUMNS} FROM ${t} WHERE ${t.taskCode} = ? FOR UPDATE`, [code]);
+  return sql.maybeOne<TaskRow>(typed`SELECT ${TASK_COLUMNS} FROM ${t} WHERE ${t.taskCode} = ? FOR UPDATE`, [
+    code,
+  ]);
 }

@@ -3,7 +3,7 @@ import type { StageName } from '../../domain/stage.ts';
 import { Activation, TaskStatus } from '../../domain/task-status.ts';
 import { Task } from '../entities/engine.ts';
 import type { Sql, SqlValue } from '../sql.ts';
-import { alias } from '../statement.ts';
+import { alias, pick, typed } from '../statement.ts';
 import { TASK_COLUMNS, type TaskRow } from './tasks.ts';
 
 const t = alias(Task);
@@ -12,7 +12,7 @@ const t = alias(Task);
 export async function lockTasksToRun(sql: Sql, ids: readonly string[]): Promise<TaskRow[]> {
   if (ids.length === 0) return [];
   return sql.many<TaskRow>(
-    `SELECT ${TASK_COLUMNS} FROM ${t}
+    typed`SELECT ${TASK_COLUMNS} FROM ${t}
       WHERE ${t.id} IN (?) AND ${t.status} IN (${TaskStatus.PENDING}, ${TaskStatus.FAILED})
         AND ${t.activation} = ${Activation.ACTIVE}
       ORDER BY ${t.id} FOR UPDATE`,
@@ -97,7 +97,7 @@ export async function listTasksBySelectors(
   }
   if (arms.length === 0) return [];
   return sql.many<TaskRow>(
-    `SELECT ${TASK_COLUMNS} FROM ${t} WHERE (${arms.join(' OR ')}) AND ${t.stage} = ? ORDER BY ${t.id}
+    typed`SELECT ${TASK_COLUMNS} FROM ${t} WHERE (${arms.join(' OR ')}) AND ${t.stage} = ? ORDER BY ${t.id}
       LIMIT ${selectors.limit}`,
     [...values, selectors.stage],
   );
@@ -106,7 +106,7 @@ export async function listTasksBySelectors(
 /** The tasks that an automatic run would take now. For a manual run without selectors (ENG-4, LCK-5). */
 export async function listDueTasks(sql: Sql, stage: StageName, limit: number): Promise<TaskRow[]> {
   return sql.many<TaskRow>(
-    `SELECT ${TASK_COLUMNS} FROM ${t} FORCE INDEX (idx_task_claim)
+    typed`SELECT ${TASK_COLUMNS} FROM ${t} FORCE INDEX (idx_task_claim)
       WHERE ${t.claimable} = 1 AND ${t.stage} = ? AND ${t.nextExecuteTime} <= NOW(3)
       ORDER BY ${t.nextExecuteTime}, ${t.retryCount}, ${t.id} LIMIT ${limit}`,
     [stage],
@@ -131,15 +131,15 @@ export async function lockWaitingTasks(
   sql: Sql,
   where: { stage: StageName; partnerOrgId: string },
 ): Promise<TaskRow[]> {
-  const waiting = `status IN (${TaskStatus.PENDING}, ${TaskStatus.FAILED})`;
-  const seen = await sql.many<{ id: string }>(
-    `SELECT ${t.id} FROM ${t} FORCE INDEX (idx_task_push)
+  const waiting = `${t.status} IN (${TaskStatus.PENDING}, ${TaskStatus.FAILED})`;
+  const seen = await sql.many(
+    typed`SELECT ${pick(t, 'id')} FROM ${t} FORCE INDEX (idx_task_push)
       WHERE ${t.pushId} = 0 AND ${t.stage} = ? AND ${waiting} AND ${t.partnerOrgId} = ?`,
     [where.stage, where.partnerOrgId],
   );
   if (seen.length === 0) return [];
   return sql.many<TaskRow>(
-    `SELECT ${TASK_COLUMNS} FROM ${t} WHERE ${t.id} IN (?) AND ${waiting} ORDER BY ${t.id}
+    typed`SELECT ${TASK_COLUMNS} FROM ${t} WHERE ${t.id} IN (?) AND ${waiting} ORDER BY ${t.id}
         FOR UPDATE SKIP LOCKED`,
     [seen.map((task) => task.id)],
   );
