@@ -28,7 +28,8 @@ export const LOCK_RELEASE_REASONS = [
 ] as const;
 
 export type LockReleaseReason = (typeof LOCK_RELEASE_REASONS)[number];
-export type LiveLockStatus = 'RESERVED' | 'ACTIVE';
+export const LIVE_LOCK_STATUSES = ['RESERVED', 'ACTIVE'] as const;
+export type LiveLockStatus = (typeof LIVE_LOCK_STATUSES)[number];
 
 /** A submit failed or was cancelled. These reasons never release locks of a published version (LCK-13). */
 const FAILURE_REASONS: ReadonlySet<LockReleaseReason> = new Set([
@@ -62,7 +63,7 @@ export function needsSelection(reason: LockReleaseReason): boolean {
 /** The statuses of the locks that a reason releases (LCK-15). */
 export function releasedStatuses(reason: LockReleaseReason): readonly LiveLockStatus[] {
   if (reason === 'REVIEW_REJECTED') return [];
-  return stopsAtPublishBoundary(reason) ? ['RESERVED'] : ['RESERVED', 'ACTIVE'];
+  return stopsAtPublishBoundary(reason) ? ['RESERVED'] : LIVE_LOCK_STATUSES;
 }
 
 export type LockReleaseSelection = 'WHOLE_SUBMISSION' | { readonly orderBillIds: readonly string[] };

@@ -5,6 +5,7 @@ import { type FoundRow, type Reader, SHOWN, TOTAL } from '../store/invariants/fo
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { walk } from '../store/invariants/walk.ts';
 import { ORDER_VERSIONS } from '../store/invariants/walked-keys.ts';
+import { isLive } from '../store/payments/bill-locks.ts';
 import { alias, pick } from '../store/statement.ts';
 import { textInSql } from '../store/text-in-sql.ts';
 import type { InvariantRule } from './rule.ts';
@@ -49,7 +50,7 @@ function listFailedVersionsWithoutRelease(reader: Reader, range: KeyRange): Prom
             (SELECT COUNT(*) FROM ${l}
               WHERE ${l.paymentOrderId} = ${v.paymentOrderId} AND ${l.sessionId} = ${v.sessionId}
                 AND ${l.submitAttempt} = ${v.submitAttempt} AND ${l.dataVersion} = ${v.targetDataVersion}
-                AND ${l.lockStatus} IN ('RESERVED', 'ACTIVE')) liveLocks
+                AND ${isLive(l)}) liveLocks
        FROM ${v}
       WHERE ${where.sql} AND ${v.versionBuildStatus} IN ('BUILD_FAILED', 'CANCELLED')
         AND NOT EXISTS (

@@ -9,8 +9,9 @@ import { type FoundRow, type Reader, SHOWN, TOTAL } from '../store/invariants/fo
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { walk } from '../store/invariants/walk.ts';
 import { BILL_LOCKS } from '../store/invariants/walked-keys.ts';
-import { isOpen } from '../store/invariants/work-under-way.ts';
+import { isLive } from '../store/payments/bill-locks.ts';
 import { alias, pick } from '../store/statement.ts';
+import { isOpen } from '../store/tasks/task-conditions.ts';
 import type { InvariantRule } from './rule.ts';
 
 const l = alias(BillLock, 'l');
@@ -75,7 +76,7 @@ function listLocksWithoutSubmit(reader: Reader, range: KeyRange): Promise<FoundR
          AND ${v.targetDataVersion} = ${l.dataVersion} AND ${v.sessionId} = ${l.sessionId}
          AND ${v.submitAttempt} = ${l.submitAttempt}
        LEFT JOIN (${RELEASED_SOON}) soon ON soon.versionId = ${v.id}
-      WHERE ${where.sql} AND ${l.lockStatus} IN ('RESERVED', 'ACTIVE') AND soon.versionId IS NULL
+      WHERE ${where.sql} AND ${isLive(l)} AND soon.versionId IS NULL
         AND NOT COALESCE(${IS_LIVE}, 0)
       ORDER BY ${l.id} ${SHOWN}`,
     where.values,

@@ -8,9 +8,9 @@ import { type FoundRow, type Reader, SHOWN, TOTAL } from '../store/invariants/fo
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { walk } from '../store/invariants/walk.ts';
 import { PLACES } from '../store/invariants/walked-keys.ts';
-import { isOpen, isUnfinished } from '../store/invariants/work-under-way.ts';
 import { placesNamed } from '../store/pushes/place-lists.ts';
 import { alias, pick, picked } from '../store/statement.ts';
+import { isOpen, isUnfinished } from '../store/tasks/task-conditions.ts';
 import { textInSql } from '../store/text-in-sql.ts';
 import type { InvariantRule } from './rule.ts';
 

@@ -4,8 +4,8 @@ import type { FoundRow, Reader } from '../store/invariants/found.ts';
 import type { KeyRange } from '../store/invariants/key-ranges.ts';
 import { walk } from '../store/invariants/walk.ts';
 import { PLATFORM_ACCOUNTS } from '../store/invariants/walked-keys.ts';
-import { isUnfinished } from '../store/invariants/work-under-way.ts';
 import { alias } from '../store/statement.ts';
+import { isUnfinished } from '../store/tasks/task-conditions.ts';
 import { listAccountsOff, sumsOf } from './account-totals.ts';
 import type { InvariantRule } from './rule.ts';
 

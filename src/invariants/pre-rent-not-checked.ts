@@ -9,6 +9,7 @@ import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { walk } from '../store/invariants/walk.ts';
 import { DIFFERENCES } from '../store/invariants/walked-keys.ts';
 import { isRefreshDue, placeOfBill } from '../store/invariants/work-under-way.ts';
+import { isLive } from '../store/payments/bill-locks.ts';
 import { alias } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
 
@@ -58,7 +59,7 @@ function listUncheckedBills(reader: Reader, range: KeyRange): Promise<FoundRow[]
        LEFT JOIN ${placeOfBill(b, w)}
        LEFT JOIN ${l}
          ON ${l.platformStationId} = ${d.stationId} AND ${l.billYearMonth} = ${d.shareMonth}
-        AND ${l.lockStatus} IN ('RESERVED', 'ACTIVE') AND ${l.partnerBillId} = ${b.id}
+        AND ${isLive(l)} AND ${l.partnerBillId} = ${b.id}
       WHERE ${where.sql} AND NOT (${d.preRentCheckResult} <=> 'PASS')
         AND (${l.id} IS NOT NULL
              OR (${d.preRentCheckResult} IS NULL AND GREATEST(${b.currentPayable}, ${d.currentPayable}) > 0

@@ -7,13 +7,9 @@ import { type FoundRow, type Reader, SHOWN, TOTAL } from '../store/invariants/fo
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { walk } from '../store/invariants/walk.ts';
 import { SNAPSHOTS } from '../store/invariants/walked-keys.ts';
-import {
-  isRefreshDue,
-  isUnfinished,
-  NOT_IN_SNAPSHOT,
-  placeOfBill,
-} from '../store/invariants/work-under-way.ts';
+import { isRefreshDue, NOT_IN_SNAPSHOT, placeOfBill } from '../store/invariants/work-under-way.ts';
 import { alias, pick } from '../store/statement.ts';
+import { isUnfinished } from '../store/tasks/task-conditions.ts';
 import { textInSql } from '../store/text-in-sql.ts';
 import type { InvariantRule } from './rule.ts';
 

@@ -6,8 +6,8 @@ import { type FoundRow, type Reader, SHOWN, TOTAL } from '../store/invariants/fo
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { walk } from '../store/invariants/walk.ts';
 import { ORDER_VERSIONS } from '../store/invariants/walked-keys.ts';
-import { isOpen } from '../store/invariants/work-under-way.ts';
 import { alias, pick, picked } from '../store/statement.ts';
+import { isOpen } from '../store/tasks/task-conditions.ts';
 import { textInSql } from '../store/text-in-sql.ts';
 import type { InvariantRule } from './rule.ts';
 

@@ -1,7 +1,7 @@
 import { StageSlot, Task } from '../store/entities/engine.ts';
 import { type FoundRow, foundOf, type Reader, SHOWN, TOTAL } from '../store/invariants/found.ts';
-import { isOpen } from '../store/invariants/work-under-way.ts';
 import { alias, pick, picked } from '../store/statement.ts';
+import { isOpen } from '../store/tasks/task-conditions.ts';
 import type { InvariantRule } from './rule.ts';
 
 const s = alias(StageSlot, 's');

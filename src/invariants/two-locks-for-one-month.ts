@@ -3,6 +3,7 @@ import { type FoundRow, type Reader, SHOWN, TOTAL } from '../store/invariants/fo
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { walk } from '../store/invariants/walk.ts';
 import { BILL_LOCKS } from '../store/invariants/walked-keys.ts';
+import { isLive } from '../store/payments/bill-locks.ts';
 import { alias, pick } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
 
@@ -39,8 +40,8 @@ function listDoubleLocks(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
        JOIN ${other}
          ON ${other.platformStationId} = ${l.platformStationId}
         AND ${other.billYearMonth} = ${l.billYearMonth}
-        AND ${other.lockStatus} IN ('RESERVED', 'ACTIVE') AND ${other.id} < ${l.id}
-      WHERE ${where.sql} AND ${l.lockStatus} IN ('RESERVED', 'ACTIVE')
+        AND ${isLive(other)} AND ${other.id} < ${l.id}
+      WHERE ${where.sql} AND ${isLive(l)}
       ORDER BY ${l.id}, ${other.id} ${SHOWN}`,
     where.values,
   );

@@ -42,6 +42,9 @@ export interface Column<Value> extends Statement {
   toString(): string;
 }
 
+/** Any table that has these columns. */
+export type Columns<Name extends string> = Readonly<Record<Name, Column<unknown>>>;
+
 type ColumnsOf<Entity> = {
   readonly [Name in keyof Entity & string]-?: Column<Stored<Exclude<Entity[Name], undefined>>>;
 };

@@ -3,7 +3,6 @@
  * message is a task of the comparison stage, for several of these stations.
  */
 import { Place } from '../../domain/place.ts';
-import { TaskStatus } from '../../domain/task-status.ts';
 import { assert } from '../../errors.ts';
 import { Task } from '../entities/engine.ts';
 import { PartnerTable } from '../entities/partner.ts';
@@ -12,6 +11,7 @@ import { ROW_VERSION } from '../pushes/station-units.ts';
 import { inRanges, type RowRange } from '../row-ranges.ts';
 import type { Sql } from '../sql.ts';
 import { AS, alias, columnNames, pick, type RowOf, tableName, typed } from '../statement.ts';
+import { isInFirstAttempt } from '../tasks/task-conditions.ts';
 
 const h = alias(DiffHandover);
 const p = alias(Push, 'p');
@@ -57,8 +57,7 @@ export async function listPushesToSegment(sql: Sql, partnerOrgId: string): Promi
 
 const IN_FIRST_ATTEMPT = `SELECT ${tasks.id} id FROM ${tasks}
   WHERE ${tasks.pushId} = ? AND ${tasks.stage} = 'bill-station'
-    AND ${tasks.status} IN (${TaskStatus.PENDING}, ${TaskStatus.RUNNING}) AND ${tasks.retryCount} = 0
-    AND ${tasks.crashCount} = 0 AND ${tasks.activation} = 1 LIMIT 1`;
+    AND ${isInFirstAttempt(tasks)} LIMIT 1`;
 
 /** Whether a station task of the push is in its first attempt: no end, retry, crash or stop yet (STA-17, STA-18). */
 export async function isAnyStationInFirstAttempt(sql: Sql, pushId: string): Promise<boolean> {

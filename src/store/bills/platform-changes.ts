@@ -1,9 +1,8 @@
-/** Finds our own bills whose change is not in the ledger yet, because its comparison is unfinished (DEC-24). */
-import { TaskStatus } from '../../domain/task-status.ts';
 import { Task } from '../entities/engine.ts';
 import type { StationMonth } from '../payments/bill-locks.ts';
 import type { Sql } from '../sql.ts';
 import { AS, alias, typed } from '../statement.ts';
+import { UNFINISHED_STATUSES } from '../tasks/task-conditions.ts';
 
 const changed = alias(Task, 'changed');
 
@@ -15,7 +14,7 @@ interface KeyColumns {
 
 /** The SQL condition. The argument has the names of the columns for partner, platform station and month. */
 export function isPlatformChangeDue(of: KeyColumns): string {
-  return isPlatformChange(of, [TaskStatus.PENDING, TaskStatus.RUNNING, TaskStatus.FAILED]);
+  return isPlatformChange(of, UNFINISHED_STATUSES);
 }
 
 /** True if a comparison task for our own bills, with one of these statuses, names the station and month. */

@@ -1,25 +1,11 @@
-/** SQL conditions that recognise work in progress, so that the rules do not report it. */
-import { TaskStatus } from '../../domain/task-status.ts';
 import { isPlatformChangeDue } from '../bills/platform-changes.ts';
 import { Task } from '../entities/engine.ts';
 import { placesNamed } from '../pushes/place-lists.ts';
-import { alias, type Column, type Statement } from '../statement.ts';
+import { alias, type Columns, type Statement } from '../statement.ts';
+import { isUnfinished } from '../tasks/task-conditions.ts';
 
 const everything = alias(Task, 'everything');
 const named = alias(Task, 'named');
-
-type Columns<Name extends string> = Readonly<Record<Name, Column<unknown>>>;
-
-/** True if the task can still run: by itself, after it is resumed, or because a person has started it. */
-export function isOpen(task: Columns<'status' | 'retryCount' | 'maxRetryCount' | 'manuallyDue'>): string {
-  return `(${task.status} IN (${TaskStatus.PENDING}, ${TaskStatus.RUNNING}) OR (${task.status} = ${TaskStatus.FAILED}
-    AND (${task.retryCount} < ${task.maxRetryCount} OR ${task.manuallyDue} = 1)))`;
-}
-
-/** Like `isOpen`, but also true for a task that has no attempts left and waits for a person. */
-export function isUnfinished(task: Columns<'status'>): string {
-  return `${task.status} IN (${TaskStatus.PENDING}, ${TaskStatus.RUNNING}, ${TaskStatus.FAILED})`;
-}
 
 /** Places of a written bill that has no difference yet: it is still being processed, has failed or was cancelled. */
 export const NOT_COMPARED = placesNamed(['DIFF_PENDING', 'DIFF_FAILED', 'CANCELLED']);

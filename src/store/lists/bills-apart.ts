@@ -3,6 +3,7 @@
  * payment failed. Each condition is checked bill by bill through an index, so a list stops as soon as its page is full.
  */
 import { BillLock, PaymentFact, PaymentFailure } from '../entities/payment.ts';
+import { isLive } from '../payments/bill-locks.ts';
 import { alias, type Statement, sql } from '../statement.ts';
 
 const l = alias(BillLock, 'live_lock');
@@ -12,7 +13,7 @@ const f = alias(PaymentFact, 'later_payment');
 /** @param billId a column of the surrounding statement */
 export function isHeld(billId: Statement): Statement {
   return sql`EXISTS (SELECT /*+ SUBQUERY(INTOEXISTS) */ 1 FROM ${l} FORCE INDEX (idx_bill_lock_bill)
-    WHERE ${l.partnerBillId} = ${billId} AND ${l.lockStatus} IN ('RESERVED', 'ACTIVE'))`;
+    WHERE ${l.partnerBillId} = ${billId} AND ${isLive(l)})`;
 }
 
 /** A failure does not count after a later payment of the bill. @param billId a column of the surrounding statement */

@@ -2,6 +2,7 @@
 import { StationMappingTable } from '../entities/partner.ts';
 import { BillLock, PaymentOrderTable } from '../entities/payment.ts';
 import { isoInstant } from '../instant.ts';
+import { isLive } from '../payments/bill-locks.ts';
 import type { Sql } from '../sql.ts';
 import { alias, outerAlias, pick, type Statement, sql } from '../statement.ts';
 
@@ -31,7 +32,7 @@ export const holderColumns: Statement<HolderColumns> = sql`
 export function joinHolder(platformStationId: Statement, month: Statement): Statement {
   return sql`
     LEFT JOIN ${lock} ON ${lock.lockKey} = CONCAT(${platformStationId}, ':', ${month})
-     AND ${lock.lockStatus} IN ('RESERVED', 'ACTIVE')
+     AND ${isLive(lock)}
     LEFT JOIN ${order} ON ${order.id} = ${lock.paymentOrderId}`;
 }
 
@@ -65,7 +66,7 @@ export async function listHoldersOfStations(
   const rows = await db.many(
     sql`SELECT ${pick(m, 'partnerStationNo')}, ${lock.billYearMonth.as('month')}, ${holderColumns}
           FROM ${m} JOIN ${lock} ON ${lock.platformStationId} = ${m.platformStationId}
-           AND ${lock.lockStatus} IN ('RESERVED', 'ACTIVE')
+           AND ${isLive(lock)}
           LEFT JOIN ${order} ON ${order.id} = ${lock.paymentOrderId}
          WHERE ${m.partnerOrgId} = ${partnerOrgId} AND ${m.partnerStationNo} IN (${partnerStationNos})`,
   );

@@ -6,6 +6,7 @@ import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../e
 import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
 import { BillLock, PaymentFact, PaymentFailure, PaymentOrderTable } from '../entities/payment.ts';
 import { Push, PushedRow, PushedRowPlace } from '../entities/push.ts';
+import { isLive } from '../payments/bill-locks.ts';
 import type { Sql } from '../sql.ts';
 import { AS, alias, outerAlias, pick, sql, verbatim } from '../statement.ts';
 import { AMOUNTS } from './bills.ts';
@@ -108,7 +109,7 @@ async function readOurSide(
                ${pick(o, 'orderNo')}, ${o.createUserId.as('orderCreatorUserId')}
           FROM ${l} LEFT JOIN ${o} ON ${o.id} = ${l.paymentOrderId}
          WHERE ${l.platformStationId} = ${platformStationId} AND ${l.billYearMonth} IN (${months})
-           AND ${l.lockStatus} IN ('RESERVED', 'ACTIVE')`,
+           AND ${isLive(l)}`,
   );
   return { platformBills, differences, locks };
 }

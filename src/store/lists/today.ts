@@ -7,6 +7,7 @@ import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
 import { BillLock, PaymentFailure, SelectionSessionTable } from '../entities/payment.ts';
 import { OpenPush, Push, PushCompletion, PushedRow, PushedRowPlace, PushMonth } from '../entities/push.ts';
+import { isLive } from '../payments/bill-locks.ts';
 import { EXPECTED, expectedStations } from '../pushes/completeness.ts';
 import type { Sql } from '../sql.ts';
 import { AS, alias, narrowed, pick, picked, sql, verbatim } from '../statement.ts';
@@ -118,7 +119,7 @@ async function readInPayment(db: Sql, month: string): Promise<Bills> {
   const { bills, amount } = await db.one(
     sql`SELECT COUNT(*) ${AS.text('bills')}, SUM(${b.currentPayable}) ${AS.textOrNull('amount')}
             FROM ${l} FORCE INDEX (idx_bill_lock_list) JOIN ${b} ON ${b.id} = ${l.partnerBillId}
-           WHERE ${l.billYearMonth} = ${month} AND ${l.lockStatus} IN ('RESERVED', 'ACTIVE')
+           WHERE ${l.billYearMonth} = ${month} AND ${isLive(l)}
              AND ${b.currentPayable} > 0`,
   );
   return { bills: Number(bills), amount: amount ?? '0.00' };

@@ -1,9 +1,18 @@
 /** Reads the bill locks that payments hold on the months of stations (DEC-4). */
+
+import { LIVE_LOCK_STATUSES } from '../../domain/lock-release.ts';
 import { BillLock } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
-import { AS, alias, typed } from '../statement.ts';
+import { AS, alias, type Columns, type Statement, typed, verbatim } from '../statement.ts';
 
 const held = alias(BillLock, 'held');
+
+const LIVE = LIVE_LOCK_STATUSES.map((status) => `'${status}'`).join(', ');
+
+/** The SQL condition that a lock holds its month. */
+export function isLive(lock: Columns<'lockStatus'>): Statement {
+  return verbatim(`${lock.lockStatus} IN (${LIVE})`);
+}
 
 export interface StationMonth {
   readonly platformStationId: string;
@@ -25,7 +34,7 @@ export async function listLocksOf(sql: Sql, asked: readonly StationMonth[]): Pro
             EXISTS (SELECT 1 FROM ${held}
                      WHERE ${held.platformStationId} = asked.platformStationId
                        AND ${held.billYearMonth} = asked.billYearMonth
-                       AND ${held.lockStatus} IN ('RESERVED', 'ACTIVE')) ${AS.number('locked')}
+                       AND ${isLive(held)}) ${AS.number('locked')}
        FROM JSON_TABLE(?, '$[*]' COLUMNS (
               platformStationId BIGINT UNSIGNED PATH '$[0]',
               billYearMonth CHAR(7) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin PATH '$[1]')) asked`,

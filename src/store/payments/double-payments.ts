@@ -13,6 +13,7 @@ import { joinByPlatformStation, stationNames } from '../lists/names.ts';
 import { stationsOfSelection } from '../lists/of-stations.ts';
 import type { Sql } from '../sql.ts';
 import { AS, alias, columnNames, narrowed, type Picked, pick, sql, tableName, typed } from '../statement.ts';
+import { isLive } from './bill-locks.ts';
 
 const a = alias(PartnerAccount, 'a');
 const approval = alias(DoublePaymentApproval, 'approval');
@@ -236,7 +237,7 @@ export async function isHeldOrPaid(
   const { held } = await sql.one(
     typed`SELECT EXISTS (SELECT 1 FROM ${l}
                      WHERE ${l.platformStationId} = ? AND ${l.billYearMonth} = ?
-                       AND ${l.lockStatus} IN ('RESERVED', 'ACTIVE')
+                       AND ${isLive(l)}
                        AND ${l.partnerBillId} = ?)
          OR COALESCE((SELECT SUM(${payment.amount}) FROM ${payment} WHERE ${payment.partnerBillId} = ?),
                      0) > 0 ${AS.numeric('held')}`,

@@ -5,6 +5,7 @@
 import { BillLock, OrderBill } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
 import { alias, type Picked, pick, picked, typed } from '../statement.ts';
+import { isLive } from './bill-locks.ts';
 import type { VersionRow } from './payment-orders.ts';
 import { LIVE_KEY, OF_SUBMIT, submitOf } from './reservations.ts';
 
@@ -83,7 +84,7 @@ export async function relabelLocks(
         SET ${l.paymentOrderVersionId} = ?, ${l.orderBillId} = v.orderBillId, ${l.sessionId} = ?,
             ${l.submitAttempt} = ?,
             ${l.submitToken} = ?, ${l.dataVersion} = ?, ${l.lockStatus} = 'ACTIVE', ${l.updateTime} = NOW(3)
-      WHERE ${l.lockStatus} IN ('RESERVED', 'ACTIVE') AND ${l.paymentOrderId} = ? AND ${l.dataVersion} = ?`,
+      WHERE ${isLive(l)} AND ${l.paymentOrderId} = ? AND ${l.dataVersion} = ?`,
     [
       JSON.stringify(locks.map((lock) => [lock.lockId, lock.orderBillId])),
       version.id,
@@ -101,7 +102,7 @@ export async function relabelLocks(
 export async function listHeldOrderBills(sql: Sql, version: VersionRow): Promise<string[]> {
   const rows = await sql.many<{ orderBillId: string }>(
     typed`SELECT ${pick(l, 'orderBillId')} FROM ${l}
-      WHERE ${OF_SUBMIT} AND ${l.lockStatus} IN ('RESERVED', 'ACTIVE') AND ${l.orderBillId} IS NOT NULL
+      WHERE ${OF_SUBMIT} AND ${isLive(l)} AND ${l.orderBillId} IS NOT NULL
       ORDER BY ${l.id}`,
     submitOf(version),
   );

@@ -1,9 +1,9 @@
 /** Lock releases of an order's versions. The business key of a release begins with the id of its version (LCK-1). */
 import { wholeReleaseKey } from '../../domain/lock-release.ts';
-import { TaskStatus } from '../../domain/task-status.ts';
 import { Task } from '../entities/engine.ts';
 import type { Sql } from '../sql.ts';
 import { AS, alias, typed } from '../statement.ts';
+import { isUnfinished } from '../tasks/task-conditions.ts';
 import { beginningWith } from '../text-in-sql.ts';
 
 const t = alias(Task);
@@ -15,7 +15,7 @@ export async function countUnfinishedReleases(sql: Sql, versionIds: readonly str
     typed`SELECT COUNT(*) ${AS.text('releases')} FROM ${t}
       WHERE (${versionIds.map(() => `${t.businessKey} LIKE ?`).join(' OR ')})
         AND ${t.stage} = 'lock-release'
-        AND ${t.status} IN (${TaskStatus.PENDING}, ${TaskStatus.RUNNING}, ${TaskStatus.FAILED})`,
+        AND ${isUnfinished(t)}`,
     versionIds.map((id) => beginningWith(wholeReleaseKey(id, ''))),
   );
   return Number(row.releases);

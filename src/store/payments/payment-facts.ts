@@ -4,6 +4,7 @@ import { IncomeDifference } from '../entities/difference.ts';
 import { BillLock, OrderBill, PaymentEvent, PaymentFact, PaymentFailure } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
 import { AS, alias, columnNames, type Picked, pick, type RowOf, tableName, typed } from '../statement.ts';
+import { isLive } from './bill-locks.ts';
 import type { VersionRow } from './payment-orders.ts';
 import { LIVE_KEY, OF_SUBMIT, submitOf } from './reservations.ts';
 
@@ -49,7 +50,7 @@ export async function listLockedOrderBills(
        FROM ${o}
        JOIN ${l}
          ON ${l.lockKey} = ${LIVE_KEY} AND ${l.orderBillId} = ${o.id}
-        AND ${l.lockStatus} IN ('RESERVED', 'ACTIVE') AND ${OF_SUBMIT}
+        AND ${isLive(l)} AND ${OF_SUBMIT}
       WHERE ${o.id} IN (?) AND ${o.paymentOrderVersionId} = ?`,
     [...submitOf(version), ids, version.id],
   );

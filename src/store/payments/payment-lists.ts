@@ -39,6 +39,7 @@ import {
   typed,
   verbatim,
 } from '../statement.ts';
+import { isLive } from './bill-locks.ts';
 
 const b = alias(OrderBill, 'b');
 const f = alias(PaymentFact, 'f');
@@ -156,7 +157,7 @@ export async function readOrderFigures(db: Sql, orderId: string) {
   const { openSessionId, ...figures } = await db.one(
     typed`SELECT COALESCE((SELECT SUM(${facts.amount}) FROM ${facts} WHERE ${facts.paymentOrderId} = ${o.id}),
                      0.00) ${AS.text('paidAmount')},
-            COALESCE(SUM(${l.lockStatus} IN ('RESERVED', 'ACTIVE')), 0) ${AS.text('held')},
+            COALESCE(SUM(${isLive(l)}), 0) ${AS.text('held')},
                    COALESCE(SUM(${l.lockStatus} = 'RELEASED'), 0) ${AS.text('released')},
             (SELECT MAX(${s.id}) FROM ${s} FORCE INDEX (idx_session_partner)
               WHERE ${s.partnerOrgId} = ${o.partnerOrgId} AND ${s.targetPaymentOrderId} = ${o.id}

@@ -7,6 +7,7 @@ import { BillLock, OrderBill, SelectionSessionBill } from '../entities/payment.t
 import type { Sql } from '../sql.ts';
 import { AS, alias, columnNames, type Picked, pick, picked, tableName, typed } from '../statement.ts';
 import { textInSql } from '../text-in-sql.ts';
+import { isLive } from './bill-locks.ts';
 import { isPaidToOther } from './double-payments.ts';
 import type { SubmitIdentity, VersionRow } from './payment-orders.ts';
 
@@ -91,7 +92,7 @@ export async function listReservableBills(
         AND ${d.shareMonth} = ${c.billYearMonth} AND ${d.partnerBillId} = ${b.id}
        LEFT JOIN ${l}
          ON ${l.platformStationId} = ${c.platformStationId} AND ${l.billYearMonth} = ${c.billYearMonth}
-        AND ${l.lockStatus} IN ('RESERVED', 'ACTIVE')
+        AND ${isLive(l)}
       WHERE ${c.sessionId} = ? AND ${c.platformStationId} IN (?)
       ORDER BY ${c.platformStationId}, ${c.billYearMonth}`,
     [sessionId, stationIds],
@@ -208,7 +209,7 @@ export const submitOf = (version: SubmitIdentity) => [
 export async function holdsLiveLocks(sql: Sql, version: VersionRow): Promise<boolean> {
   const lock = await sql.maybeOne(
     `SELECT ${l.id} FROM ${l}
-      WHERE ${OF_SUBMIT} AND ${l.lockStatus} IN ('RESERVED', 'ACTIVE') LIMIT 1`,
+      WHERE ${OF_SUBMIT} AND ${isLive(l)} LIMIT 1`,
     submitOf(version),
   );
   return lock !== null;
@@ -237,7 +238,7 @@ export async function countHeldBills(
                          AND ${l.dataVersion} = ?), 0) ${AS.text('kept')}
        FROM ${o}
        LEFT JOIN ${l}
-         ON ${l.lockKey} = ${LIVE_KEY} AND ${l.lockStatus} IN ('RESERVED', 'ACTIVE')
+         ON ${l.lockKey} = ${LIVE_KEY} AND ${isLive(l)}
       WHERE ${o.paymentOrderVersionId} = ?`,
     [...submitOf(version), publishedVersion, version.id],
   );

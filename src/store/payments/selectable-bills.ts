@@ -5,6 +5,7 @@ import { BillSnapshot } from '../entities/difference.ts';
 import { StationMappingTable } from '../entities/partner.ts';
 import { BillLock } from '../entities/payment.ts';
 import { alias, type Statement, sql, verbatim } from '../statement.ts';
+import { isLive } from './bill-locks.ts';
 import { isPaidToOther } from './double-payments.ts';
 
 /** The session that selects bills. REVISE may also select what the order's published version holds (PAY-3). */
@@ -44,7 +45,7 @@ export function heldByOther(own: OwnLocks | null): Statement {
                      AND ${held.dataVersion} = ${own.dataVersion})`;
   return sql`(SELECT COUNT(*) > 0 FROM ${held}
     WHERE ${held.platformStationId} = ${s.platformStationId} AND ${held.billYearMonth} = ${s.billYearMonth}
-      AND ${held.lockStatus} IN ('RESERVED', 'ACTIVE') ${notOwn})`;
+      AND ${isLive(held)} ${notOwn})`;
 }
 
 /** True or false, never null. */

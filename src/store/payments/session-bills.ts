@@ -10,6 +10,7 @@ import { BillLock, SelectionSessionBill } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
 import { AS, alias, columnNames, type Picked, pick, sql, tableName, typed, where } from '../statement.ts';
 import { textInSql } from '../text-in-sql.ts';
+import { isLive } from './bill-locks.ts';
 import {
   isInSelection,
   isSelectable,
@@ -31,7 +32,7 @@ const t = alias(Task, 't');
 
 const LIVE_LOCK = `${l}
   ON ${l.platformStationId} = ${s.platformStationId} AND ${l.billYearMonth} = ${s.billYearMonth}
- AND ${l.lockStatus} IN ('RESERVED', 'ACTIVE')`;
+ AND ${isLive(l)}`;
 
 const c = alias(SelectionSessionBill, 'c');
 
@@ -77,7 +78,7 @@ export async function selectHeld(db: Sql, sessionId: string, own: OwnLocks): Pro
         ${columnNames(SelectionSessionBill, 'partnerBillId', 'named')})
      SELECT ?, ${locks.platformStationId}, ${locks.billYearMonth}, ${locks.partnerBillId}, 0 FROM ${locks}
       WHERE ${locks.paymentOrderId} = ? AND ${locks.dataVersion} = ?
-        AND ${locks.lockStatus} IN ('RESERVED', 'ACTIVE')
+        AND ${isLive(locks)}
          ON DUPLICATE KEY UPDATE ${billTable.dropReason} = NULL`,
     [sessionId, own.paymentOrderId, own.dataVersion],
   );

@@ -13,7 +13,9 @@ import {
 } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
 import { alias, matches, pick, sql, typed, verbatim } from '../statement.ts';
+import { isOpen } from '../tasks/task-conditions.ts';
 import { beginningWith, textInSql } from '../text-in-sql.ts';
+import { isLive } from './bill-locks.ts';
 
 const l = alias(BillLock, 'l');
 const o = alias(AsyncOperationLog, 'o');
@@ -92,9 +94,7 @@ async function findOpenTask(sql: Sql, versionIds: readonly string[]): Found {
     'task',
     `SELECT ${t.taskCode} what FROM ${t}
       WHERE ${ofVersions(versionIds)}
-        AND (${t.status} IN (${TaskStatus.PENDING}, ${TaskStatus.RUNNING})
-             OR (${t.status} = ${TaskStatus.FAILED}
-                 AND (${t.retryCount} < ${t.maxRetryCount} OR ${t.manuallyDue} = 1)))
+        AND ${isOpen(t)}
       ORDER BY ${t.id}`,
     keyPatterns(versionIds),
   );
@@ -166,7 +166,7 @@ async function findLiveLock(sql: Sql, sessionId: string): Found {
     `SELECT CONCAT(${l.id}, ' ', ${l.lockStatus}) what FROM ${s}
        JOIN ${l}
          ON ${l.paymentOrderId} = ${s.targetPaymentOrderId} AND ${l.sessionId} = ${s.id}
-      WHERE ${s.id} = ? AND ${l.lockStatus} IN ('RESERVED', 'ACTIVE') ORDER BY ${l.id}`,
+      WHERE ${s.id} = ? AND ${isLive(l)} ORDER BY ${l.id}`,
     [sessionId],
   );
 }

@@ -1,12 +1,13 @@
 /** Counts the rows of a push by place, and its station tasks by progress, for the push's coverage. */
 import type { PlaceGroup } from '../../domain/funnel.ts';
 import type { StationTaskCounts } from '../../domain/station-outcome.ts';
-import { Activation, TaskStatus } from '../../domain/task-status.ts';
+import { TaskStatus } from '../../domain/task-status.ts';
 import { Task } from '../entities/engine.ts';
 import { PushedRowPlace } from '../entities/push.ts';
 import { isoInstant } from '../instant.ts';
 import type { Sql } from '../sql.ts';
 import { AS, alias, pick, typed } from '../statement.ts';
+import { isInFirstAttempt } from '../tasks/task-conditions.ts';
 
 const places = alias(PushedRowPlace);
 const tasks = alias(Task);
@@ -53,9 +54,7 @@ interface FlatGroup {
 export async function countStationTasks(sql: Sql, pushId: string): Promise<StationTaskCounts> {
   const row = await sql.one(
     typed`SELECT COUNT(*) ${AS.text('total')},
-            SUM(${tasks.status} IN (${TaskStatus.PENDING}, ${TaskStatus.RUNNING}) AND ${tasks.retryCount} = 0
-                AND ${tasks.crashCount} = 0
-                AND ${tasks.activation} = ${Activation.ACTIVE}) ${AS.textOrNull('inFirstAttempt')},
+            SUM(${isInFirstAttempt(tasks)}) ${AS.textOrNull('inFirstAttempt')},
             SUM(${tasks.status} = ${TaskStatus.SUCCESS}) ${AS.textOrNull('succeeded')}
        FROM ${tasks} WHERE ${tasks.pushId} = ? AND ${tasks.stage} = 'bill-station'`,
     [pushId],

@@ -3,6 +3,7 @@ import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
 import { BillLock } from '../entities/payment.ts';
 import { Push, PushedRow } from '../entities/push.ts';
+import { isLive } from '../payments/bill-locks.ts';
 import { inRanges, type RowRange } from '../row-ranges.ts';
 import type { Sql } from '../sql.ts';
 import { AS, alias, type Picked, pick, typed } from '../statement.ts';
@@ -90,7 +91,7 @@ export async function listLockedMonths(sql: Sql, ranges: readonly RowRange[]): P
        JOIN ${m} ON ${m.partnerOrgId} = ${p.partnerOrgId} AND ${m.partnerStationNo} = ${r.partnerStationNo}
        JOIN ${l}
          ON ${l.platformStationId} = ${m.platformStationId} AND ${l.billYearMonth} = ${r.billYearMonth}
-        AND ${l.lockStatus} IN ('RESERVED', 'ACTIVE')
+        AND ${isLive(l)}
        LEFT JOIN ${ITS_ACCOUNT}
        LEFT JOIN ${ITS_BILL}
       WHERE ${where.condition} AND ${r.accepted} = 1

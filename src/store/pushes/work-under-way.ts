@@ -2,12 +2,12 @@
 
 import { Place } from '../../domain/place.ts';
 import { stationTaskCode } from '../../domain/task-codes.ts';
-import { TaskStatus } from '../../domain/task-status.ts';
 import { Task } from '../entities/engine.ts';
 import { DiffHandover, Push, PushedRow, PushedRowPlace } from '../entities/push.ts';
 import { inRanges, type RowRange } from '../row-ranges.ts';
 import type { Sql } from '../sql.ts';
 import { AS, alias, pick, typed } from '../statement.ts';
+import { isUnfinished } from '../tasks/task-conditions.ts';
 
 const h = alias(DiffHandover, 'h');
 const p = alias(Push, 'p');
@@ -16,7 +16,7 @@ const t = alias(Task, 't');
 const tasks = alias(Task);
 const w = alias(PushedRowPlace, 'w');
 
-const UNFINISHED = `${t.status} IN (${TaskStatus.PENDING}, ${TaskStatus.RUNNING}, ${TaskStatus.FAILED})`;
+const UNFINISHED = isUnfinished(t);
 /** A row whose comparison has failed counts too: its task is unfinished and may still change the difference. */
 const ON_THE_WAY = [Place.STATION_PENDING, Place.DIFF_PENDING, Place.DIFF_FAILED, Place.ACCOUNT_PENDING];
 

@@ -8,7 +8,7 @@ import { StageControlTable } from '../entities/engine.ts';
 import { PartnerTable } from '../entities/partner.ts';
 import { isoInstant } from '../instant.ts';
 import type { Sql } from '../sql.ts';
-import { alias, type Column, type Picked, pick, row, type Statement, typed, verbatim } from '../statement.ts';
+import { AS, alias, type Picked, pick, type Statement, typed, verbatim } from '../statement.ts';
 
 const c = alias(StageControlTable);
 const p = alias(PartnerTable);
@@ -62,19 +62,13 @@ export function changeControl(row: (Pausable & { updatedBy: string | null }) | n
 
 /** Earlier versions of this program stored no time and author. Then the time of the row's last change is used. */
 export function pauseColumns(of: PausableColumns): Statement<StoredPause> {
-  const since = `IF(${of.paused} = 1, COALESCE(${of.pausedSince}, ${of.updateTime}), NULL) pausedSince`;
-  return row(verbatim(`${since}, ${pick(of, 'pausedBy', 'pauseReason')}`));
+  const since = `IF(${of.paused} = 1, COALESCE(${of.pausedSince}, ${of.updateTime}), NULL)`;
+  return verbatim(typed`${since} ${AS.textOrNull('pausedSince')}, ${pick(of, 'pausedBy', 'pauseReason')}`);
 }
 
-type PausableColumns = Readonly<
-  Record<'paused' | 'pausedSince' | 'updateTime' | 'pausedBy' | 'pauseReason', Column<unknown>>
->;
+type PausableColumns = Pick<typeof c, 'paused' | 'updateTime' | keyof StoredPause>;
 
-export interface StoredPause {
-  readonly pausedSince: string | null;
-  readonly pausedBy: string | null;
-  readonly pauseReason: string | null;
-}
+export type StoredPause = Picked<typeof c, 'pausedSince' | 'pausedBy' | 'pauseReason'>;
 
 /** Null if not paused. */
 export function toPause({ pausedSince, pausedBy, pauseReason }: StoredPause): Pause | null {

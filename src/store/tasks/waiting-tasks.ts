@@ -4,6 +4,7 @@ import { Activation, TaskStatus } from '../../domain/task-status.ts';
 import { Task } from '../entities/engine.ts';
 import type { Sql, SqlValue } from '../sql.ts';
 import { alias, pick, typed } from '../statement.ts';
+import { isUnfinished } from './task-conditions.ts';
 import { TASK_COLUMNS, type TaskRow } from './tasks.ts';
 
 const t = alias(Task);
@@ -118,7 +119,7 @@ export async function hasUnfinishedRefresh(sql: Sql, partnerOrgId: string): Prom
   const task = await sql.maybeOne(
     `SELECT ${t.id} FROM ${t} FORCE INDEX (idx_task_push)
       WHERE ${t.pushId} = 0 AND ${t.stage} = 'account-full' AND ${t.partnerOrgId} = ?
-        AND ${t.status} IN (${TaskStatus.PENDING}, ${TaskStatus.RUNNING}, ${TaskStatus.FAILED}) LIMIT 1`,
+        AND ${isUnfinished(t)} LIMIT 1`,
     [partnerOrgId],
   );
   return task !== null;

@@ -1,0 +1,24 @@
+/** SQL conditions on the state of a task. */
+import { Activation, TaskStatus } from '../../domain/task-status.ts';
+import type { Columns } from '../statement.ts';
+
+export const UNFINISHED_STATUSES = [TaskStatus.PENDING, TaskStatus.RUNNING, TaskStatus.FAILED] as const;
+
+/** True if the task can still run: by itself, after it is resumed, or because a person has started it. */
+export function isOpen(task: Columns<'status' | 'retryCount' | 'maxRetryCount' | 'manuallyDue'>): string {
+  return `(${task.status} IN (${TaskStatus.PENDING}, ${TaskStatus.RUNNING}) OR (${task.status} = ${TaskStatus.FAILED}
+    AND (${task.retryCount} < ${task.maxRetryCount} OR ${task.manuallyDue} = 1)))`;
+}
+
+/** Like `isOpen`, but also true for a task that has no attempts left and waits for a person. */
+export function isUnfinished(task: Columns<'status'>): string {
+  return `${task.status} IN (${UNFINISHED_STATUSES.join(', ')})`;
+}
+
+/** True if the task has had no end, retry, crash or stop yet (STA-17, STA-18). */
+export function isInFirstAttempt(
+  task: Columns<'status' | 'retryCount' | 'crashCount' | 'activation'>,
+): string {
+  return `${task.status} IN (${TaskStatus.PENDING}, ${TaskStatus.RUNNING}) AND ${task.retryCount} = 0
+    AND ${task.crashCount} = 0 AND ${task.activation} = ${Activation.ACTIVE}`;
+}
