@@ -3,6 +3,7 @@
  * (LCK-1, LCK-4, LCK-9, LCK-13, LCK-15, LCK-27).
  */
 import { createHash } from 'node:crypto';
+import { compareIds } from './compare-ids.ts';
 import type { Text } from './text.ts';
 
 export const LOCK_RELEASE_TASK_TYPE = 'RESIDENT_INCOME_PAYMENT_LOCK_RELEASE';
@@ -233,7 +234,7 @@ function isPositiveId(text: unknown): text is string {
 }
 
 function ascending(ids: readonly string[]): string[] {
-  return [...ids].sort((left, right) => (BigInt(left) < BigInt(right) ? -1 : 1));
+  return [...ids].sort(compareIds);
 }
 
 function sha256Hex(text: string): string {

@@ -2,6 +2,8 @@
  * Selects pushed rows by ranges. The rows of a station are next to each other, so a batch needs only a few literal
  * ranges. A join with BETWEEN would read too many rows.
  */
+
+import { compareIds } from '../domain/compare-ids.ts';
 import type { SqlValue } from './sql.ts';
 import type { Column } from './statement.ts';
 
@@ -39,8 +41,7 @@ export function mergeAdjacent(ranges: readonly RowRange[]): RowRange[] {
 }
 
 export function compareRanges(left: RowRange, right: RowRange): number {
-  const byPush = BigInt(left.pushId) - BigInt(right.pushId);
-  return byPush === 0n ? left.firstRowNo - right.firstRowNo : byPush < 0n ? -1 : 1;
+  return compareIds(left.pushId, right.pushId) || left.firstRowNo - right.firstRowNo;
 }
 
 /** Splits the ranges into chunks of at most `rowsMax` rows. A longer range is cut. */

@@ -1,4 +1,6 @@
 /** Writes what is payable to our bill, the partner's bill and their difference (ACC-7), and the accounts' totals. */
+
+import { compareIds } from '../../domain/compare-ids.ts';
 import { IncomeDifference } from '../entities/difference.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
 import { PaymentFact } from '../entities/payment.ts';
@@ -72,7 +74,7 @@ function valuesOf(id: string | null, scope: ProjectedScope): (string | null)[][]
 }
 
 function byId<Row extends readonly unknown[]>(rows: readonly Row[]): Row[] {
-  return rows.toSorted((left, right) => (BigInt(left[0] as string) < BigInt(right[0] as string) ? -1 : 1));
+  return rows.toSorted((left, right) => compareIds(left[0] as string, right[0] as string));
 }
 
 const SUM_PAID = typed`SELECT ${pick(payments, 'partnerBillId')}, SUM(${payments.amount}) ${AS.text('paid')}

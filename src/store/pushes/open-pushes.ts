@@ -3,6 +3,8 @@
  * in the same transaction, and numbering its completion removes it. So the search for completed pushes never reads the
  * others.
  */
+
+import { compareIds } from '../../domain/compare-ids.ts';
 import { placesOf } from '../../domain/place.ts';
 import { OpenPush as OpenPushTable, Push, PushCompletion, PushedRowPlace } from '../entities/push.ts';
 import type { Sql } from '../sql.ts';
@@ -23,7 +25,7 @@ const UNDER_WAY = placesNamed(placesOf('under way'));
 
 /** Adds pushes that were accepted, or whose rows continue. A push that is already open stays as it is. */
 export async function openPushes(sql: Sql, pushIds: readonly string[]): Promise<void> {
-  const ascending = [...new Set(pushIds)].sort((a, b) => (BigInt(a) < BigInt(b) ? -1 : 1));
+  const ascending = [...new Set(pushIds)].sort(compareIds);
   if (ascending.length === 0) return;
   await sql.change(
     `INSERT INTO ${tableName(OpenPushTable)} (${columnNames(OpenPushTable, 'pushId')})

@@ -2,6 +2,8 @@
  * Statements that remove old rows (RET-1). `findKeepReason` alone decides which pushes may be removed. Each removal has
  * a limit, finds its rows with an index and deletes them by primary key.
  */
+
+import { compareIds } from '../../domain/compare-ids.ts';
 import { type KeepReason, PLACES_THAT_EXPLAIN, PLACES_THAT_MAY_GO_ON } from '../../domain/retention.ts';
 import { TaskStatus } from '../../domain/task-status.ts';
 import { OperationAudit, Task, TaskStopRequest } from '../entities/engine.ts';
@@ -221,7 +223,7 @@ async function removeByKey(
 }
 
 function ascending(found: readonly { readonly id: string }[]): string[] {
-  return found.map((row) => row.id).sort((a, b) => (BigInt(a) < BigInt(b) ? -1 : 1));
+  return found.map((row) => row.id).sort(compareIds);
 }
 
 export async function endPushRemoval(sql: Sql, pushId: string): Promise<void> {

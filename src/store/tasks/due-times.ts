@@ -3,6 +3,8 @@
  * database's clock was ahead. The correction is made here, because the statement that claims tasks must stay a simple
  * index lookup.
  */
+
+import { compareIds } from '../../domain/compare-ids.ts';
 import type { StageName } from '../../domain/stage.ts';
 import { TaskStatus } from '../../domain/task-status.ts';
 import { Task } from '../entities/engine.ts';
@@ -57,6 +59,6 @@ export async function bringForward(
     `UPDATE ${t} SET ${t.nextExecuteTime} = NOW(3), ${t.updateTime} = NOW(3)
       WHERE ${t.id} IN (?) AND ${t.status} IN (${TaskStatus.PENDING}, ${TaskStatus.FAILED})
         AND ${t.nextExecuteTime} > NOW(3)`,
-    [late.map(({ id }) => id).sort((a, b) => (BigInt(a) < BigInt(b) ? -1 : 1))],
+    [late.map(({ id }) => id).sort(compareIds)],
   );
 }

@@ -2,6 +2,8 @@
  * Statements on `station_guard`. It has one row for each platform station, and one for each partner's station number.
  * Locking the row makes all writes about the station sequential, whichever stage makes them (ENG-16).
  */
+
+import { compareIds } from '../../domain/compare-ids.ts';
 import { BusyError } from '../../errors.ts';
 import { StationGuard } from '../entities/engine.ts';
 import type { Sql } from '../sql.ts';
@@ -151,9 +153,4 @@ function distinct(guards: readonly GuardWithFence[]): GuardWithFence[] {
       byText.set(text, guard);
   }
   return [...byText.values()].sort((left, right) => compareGuards(left.key, right.key));
-}
-
-function compareIds(left: string, right: string): number {
-  const difference = BigInt(left) - BigInt(right);
-  return difference === 0n ? 0 : difference < 0n ? -1 : 1;
 }

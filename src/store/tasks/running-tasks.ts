@@ -1,5 +1,6 @@
 /** Statements on tasks from claim to result. Each write checks that its run still owns the task (ENG-8, ENG-10). */
 import { OUTAGE_PAUSE_MAX_MS, OUTAGE_PAUSE_MIN_MS, OUTAGE_PAUSE_SPREAD } from '../../domain/back-off.ts';
+import { compareIds } from '../../domain/compare-ids.ts';
 import type { StageName } from '../../domain/stage.ts';
 import { Activation, TaskStatus } from '../../domain/task-status.ts';
 import { FencedOutError } from '../../errors.ts';
@@ -103,7 +104,7 @@ export interface TaskRun {
 
 /** The condition of every write that ends a run: the task is still RUNNING, with the same run number. */
 function runningAs(runs: readonly TaskRun[]): { condition: string; values: SqlValue[] } {
-  const sorted = [...runs].sort((a, b) => (BigInt(a.id) < BigInt(b.id) ? -1 : 1));
+  const sorted = [...runs].sort((a, b) => compareIds(a.id, b.id));
   const attempts = new Set(sorted.map((run) => run.runningAttempt));
   const ids = sorted.map((run) => run.id);
   if (attempts.size === 1) {
