@@ -30,6 +30,7 @@ import { eventMonth } from '../src/domain/month.ts';
 import { project } from '../src/domain/projection.ts';
 import type { StageName } from '../src/domain/stage.ts';
 import { assert, Failure } from '../src/errors.ts';
+import { moveSummariesAtEnd } from '../src/ledger/move-summaries.ts';
 import { planSnapshotRequests, submitSnapshotRequests } from '../src/ledger/request-snapshots.ts';
 import { listRangesOfMessage } from '../src/store/bills/diff-handovers.ts';
 import { clearPaymentConclusions } from '../src/store/bills/differences.ts';
@@ -65,12 +66,7 @@ import {
   withBrokenFacts,
   withoutPlatform,
 } from './diff/set-aside.ts';
-import {
-  type Fact,
-  moveSummariesAtEnd,
-  type WrittenDifferences,
-  writeDifferences,
-} from './diff/write-differences.ts';
+import { type Fact, type WrittenDifferences, writeDifferences } from './diff/write-differences.ts';
 import { requireTerms } from './partner-terms.ts';
 
 export interface DiffActorNeeds {

@@ -1,13 +1,11 @@
 /** Compares both sides, and writes the differences and the monthly summaries (DIF-7 to DIF-9). */
 import { compareSides } from '../../src/domain/difference.ts';
 import { differenceKey, faultOfReadBack } from '../../src/domain/read-back.ts';
-import { summaryMoves } from '../../src/domain/summary-moves.ts';
 import { assert, Failure } from '../../src/errors.ts';
 import type { PartnerBillSide, PartnerTerms } from '../../src/store/bills/difference-inputs.ts';
 import {
   type DifferenceRow,
   listDifferences,
-  moveSummaries,
   type StoredDifference,
   upsertDifferences,
 } from '../../src/store/bills/differences.ts';
@@ -25,15 +23,6 @@ export interface Fact {
 export interface WrittenDifferences {
   readonly before: StoredDifference[];
   readonly after: StoredDifference[];
-}
-
-/**
- * Changes the summaries for all messages of a transaction in one sorted statement (DIF-9, ENG-17). All messages of a
- * project company change the same few rows, so these are locked last.
- */
-export function moveSummariesAtEnd(tx: Transaction, { before, after }: WrittenDifferences): void {
-  const moves = summaryMoves(before, after);
-  tx.atEnd((last) => moveSummaries(last, moves));
 }
 
 /** Compares, writes, reads back and checks the differences (DIF-7, DIF-8), and adds them to `written`. */

@@ -1,13 +1,12 @@
 /** Moves the differences of stations, and their monthly sums, to the new project companies of their mappings (DIF-9). */
 import type { MappingFields } from '../domain/station-mapping.ts';
-import { summaryMoves } from '../domain/summary-moves.ts';
 import {
   listDifferencesOfStation,
-  moveSummaries,
   type StoredDifference,
   setProjectCompany,
 } from '../store/bills/differences.ts';
 import type { Transaction } from '../store/transaction.ts';
+import { moveSummariesAtEnd } from './move-summaries.ts';
 
 /** The caller holds the guards of the platform stations. Summaries are locked last (ENG-17). */
 export async function moveToCompanies(
@@ -24,5 +23,5 @@ export async function moveToCompanies(
     differences.push(...own);
     moved.push(...own.map((difference) => ({ ...difference, projectCompanyId })));
   }
-  tx.atEnd((last) => moveSummaries(last, summaryMoves(differences, moved)));
+  moveSummariesAtEnd(tx, { before: differences, after: moved });
 }

@@ -1,0 +1,16 @@
+/** Keeps the monthly summaries of project companies equal to the sums of their differences (DIF-9). */
+import { summaryMoves } from '../domain/summary-moves.ts';
+import { moveSummaries, type StoredDifference } from '../store/bills/differences.ts';
+import type { Transaction } from '../store/transaction.ts';
+
+/**
+ * Changes the summaries for all differences of a transaction in one sorted statement. All work for a project company
+ * changes the same few rows, so these are locked last (ENG-17).
+ */
+export function moveSummariesAtEnd(
+  tx: Transaction,
+  { before, after }: Readonly<Record<'before' | 'after', readonly StoredDifference[]>>,
+): void {
+  const moves = summaryMoves(before, after);
+  tx.atEnd((last) => moveSummaries(last, moves));
+}
