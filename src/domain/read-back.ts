@@ -8,6 +8,7 @@ export interface WrittenDifference {
   readonly partnerBillId: string | null;
   readonly platformBillId: string | null;
   readonly partnerAccountId: string | null;
+  readonly platformAccountId: string | null;
 }
 
 export type ReadDifference = WrittenDifference & { readonly id: string };
@@ -59,7 +60,8 @@ function speaksOfTheSame(row: WrittenDifference, stored: WrittenDifference): boo
     stored.partnerOrgId === row.partnerOrgId &&
     stored.partnerBillId === row.partnerBillId &&
     stored.platformBillId === row.platformBillId &&
-    stored.partnerAccountId === row.partnerAccountId
+    stored.partnerAccountId === row.partnerAccountId &&
+    stored.platformAccountId === row.platformAccountId
   );
 }
 

@@ -32,6 +32,7 @@ import {
   placesByRow,
   pushBills,
   type Stages,
+  separateIds,
   unclaim,
   type WorkOptions,
   type World,
@@ -59,6 +60,7 @@ describe('actors: difference', () => {
   before(async () => {
     stages = await openStages();
     store = stages.store;
+    await separateIds(store);
   });
   after(() => stages.close());
 
@@ -421,6 +423,7 @@ describe('actors: difference', () => {
       ['no partner bill', `${Differences.partnerBillId} = NULL`],
       ['another platform bill', `${Differences.platformBillId} = 1`],
       ['another partner account', `${Differences.partnerAccountId} = 1`],
+      ['another platform account', `${Differences.platformAccountId} = 1`],
       ['another organisation', `${Differences.partnerOrgId} = 1`],
       ['another month', `${Differences.shareMonth} = '2020-01'`],
     ];
@@ -702,6 +705,27 @@ describe('actors: difference', () => {
       await makeDue(world);
       await turn(world);
       expect(await placesByRow(store, made.pushId)).to.deep.equal(['ACCOUNT_PENDING', 'ACCOUNT_PENDING']);
+    });
+
+    it('DIF-17 COV-2 a message is tried eight times; only then its bills have failed, until a person retries it', async () => {
+      const world = await makeWorld(store, { partner: { payment_flow: null } });
+      const made = await pushed(world, [bill('2026-01')]);
+      const places: string[] = [];
+      for (let attempt = 1; attempt <= 8; attempt++) {
+        places.push(...(await placesByRow(store, made.pushId)));
+        await makeDue(world);
+        await turn(world);
+      }
+      expect(places).to.deep.equal([...Array(7).fill('DIFF_PENDING'), 'DIFF_FAILED']);
+      const [message] = await messagesOf(world);
+      expect(message).to.include({ runningAttempt: 8 });
+      await store.change(
+        `UPDATE ${Partners} SET ${Partners.paymentFlow} = 'ENABLED' WHERE ${Partners.partnerOrgId} = ?`,
+        [world.partnerOrgId],
+      );
+      await markManuallyDue(store, [message!.id]);
+      await turn(world);
+      expect(await placesByRow(store, made.pushId)).to.deep.equal(['ACCOUNT_PENDING']);
     });
 
     it('DIF-5 DIF-16 after an unexpected error the message is split until the failing station is alone', async () => {

@@ -8,6 +8,7 @@ const january: WrittenDifference = {
   partnerBillId: '11',
   platformBillId: '21',
   partnerAccountId: '31',
+  platformAccountId: '41',
 };
 const february: WrittenDifference = { ...january, shareMonth: '2026-02', platformBillId: null };
 const stored = (row: WrittenDifference, change: Partial<ReadDifference> = {}): ReadDifference => ({

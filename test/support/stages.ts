@@ -40,7 +40,17 @@ import {
   makePlatformAccount,
   makePlatformBill,
 } from './factory.ts';
-import { Places, Pushes, Slots, Tasks } from './tables.ts';
+import {
+  Differences,
+  PartnerAccounts,
+  PartnerBills,
+  Places,
+  PlatformAccounts,
+  PlatformBills,
+  Pushes,
+  Slots,
+  Tasks,
+} from './tables.ts';
 import { changeTasks } from './tasks.ts';
 
 const p = alias(Push, 'p');
@@ -118,6 +128,21 @@ export async function openStages(options: StagesOptions = {}): Promise<Stages> {
       await testStore.drop();
     },
   };
+}
+
+/**
+ * Lets the ids of each table of the chain begin at another number. In a new database all begin with 1, as order numbers
+ * do, so that a test would not notice if two of them were exchanged.
+ */
+export async function separateIds(store: Store): Promise<void> {
+  const tables = [Pushes, PartnerAccounts, PartnerBills, PlatformAccounts, PlatformBills, Differences];
+  for (const [index, table] of tables.entries()) {
+    // ALTER TABLE would count as a restored database, and make all counters equal again (IDS-1).
+    await store.change(`INSERT IGNORE INTO ${table} SET ${'id' in table ? table.id : table.pushId} = ?`, [
+      (index + 1) * 10_000,
+    ]);
+    await store.change(`DELETE FROM ${table}`);
+  }
 }
 
 /** Creates a partner with slots at every stage. */
@@ -403,3 +428,13 @@ export async function placesByRow(sql: Sql, pushId: string): Promise<string[]> {
   );
   return rows.map((row) => placeName(row.place));
 }
+
+/** The page of `listTracedRows` that has all rows of a small push. */
+export const ALL_ROWS = {
+  places: null,
+  reason: null,
+  reached: null,
+  stationSelection: null,
+  afterRowNo: 0,
+  limit: 100,
+};
