@@ -4,19 +4,33 @@
  */
 
 import { expect } from 'chai';
+import { funnelOf } from '../../src/domain/funnel.ts';
 import type { PlaceName } from '../../src/domain/place.ts';
 import type { StageName } from '../../src/domain/stage.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { sumWaitingBills } from '../../src/domain/waiting-bills.ts';
 import { listRowsWaitingForMapping } from '../../src/store/lists/waiting-bills.ts';
+import { readPlaces } from '../../src/store/pushes/coverage.ts';
+import { listTracedRows } from '../../src/store/pushes/row-traces.ts';
 import { markManuallyDue } from '../../src/store/tasks/waiting-tasks.ts';
 import type { Store } from '../../src/store/transaction.ts';
+import { cancelTask } from '../../src/tasks/steer-task.ts';
 import { endLease, readTask } from '../support/engine.ts';
-import { makeBillLock, makePlatformAccount, makePropStation, releaseBillLock } from '../support/factory.ts';
+import {
+  type MadePartner,
+  makeBillLock,
+  makeMapping,
+  makePlatformAccount,
+  makePropStation,
+  releaseBillLock,
+} from '../support/factory.ts';
+import { startPartnerApi, stationOf } from '../support/partner-api.ts';
 import { checkPlaces } from '../support/recompute-places.ts';
 import {
+  ALL_ROWS,
   bill,
   claim,
+  makeStagedPartner,
   makeWorld,
   openStages,
   placesByRow,
@@ -176,7 +190,7 @@ describe('actors: automatic retries', () => {
     });
   });
 
-  it('DEC-18 DEC-3 CON-43 DIF-16 DIF-17 NO_PLATFORM_STATION waits for a person, who completes the mapping and sees which bills are waiting', async () => {
+  it('DEC-18 DEC-3 CON-43 DIF-16 DIF-17 COV-3 NO_PLATFORM_STATION waits for a person, who completes the mapping and sees which bills are waiting', async () => {
     const world = await makeWorld(store, { mapping: { platform_station_id: null } });
     const made = await push(world);
     await goOn(world);
@@ -195,6 +209,45 @@ describe('actors: automatic retries', () => {
     await runByHand(world, 'income-diff');
     expect(await placesByRow(store, made.pushId)).to.deep.equal(['NO_SNAPSHOT']);
     expect((await waitingBills(world)).toRetry).to.deep.equal(none);
+    const [traced] = await listTracedRows(store, made.pushId, ALL_ROWS);
+    expect(traced!.accountOutcome.outcome).to.equal('REFRESHED');
+  });
+
+  it('CON-43 only bills of this partner and station are counted, and only if the mapping was the reason', async () => {
+    const api = await startPartnerApi(await stages.testStore.openAnother());
+    const [partner, other] = [await makeStagedPartner(store), await makeStagedPartner(store)];
+    const send = async (sender: MadePartner, ...stations: object[]) => {
+      // A push is stored only if one of its bills is accepted.
+      const { partnerStationNo } = await makeMapping(store, sender.partnerOrgId);
+      await api.as(sender).push({ stations: [stationOf(partnerStationNo, ['2026-01']), ...stations] });
+      await stages.turn('bill-station', sender.partnerOrgId);
+    };
+    const late = (rent: string, ...months: string[]) => stationOf('LATE', months, { rent });
+    try {
+      await send(partner, late('1.00', '2026-01', '2026-02', '2026-03'), stationOf('UNKNOWN', ['2026-04']));
+      await send(partner, late('2.00', '2026-01'), late('-1', '2026-05'));
+      await send(other, late('4.00', '2026-06'));
+      for (const { partnerOrgId } of [partner, other])
+        await makeMapping(store, partnerOrgId, { partner_station_no: 'LATE', platform_station_id: null });
+      await send(partner, late('8.00', '2026-02'));
+      await send(other, late('16.00', '2026-02', '2026-03'));
+    } finally {
+      await api.close();
+    }
+    const { id } = await store.one<{ id: string }>(
+      `SELECT ${Mappings.id} FROM ${Mappings} WHERE ${Mappings.partnerOrgId} = ? AND ${Mappings.partnerStationNo} = 'LATE'`,
+      [partner.partnerOrgId],
+    );
+    // Completed between writing and comparing, so the bill waits with NO_BATCH_DEDUCTION.
+    await store.change(`UPDATE ${Mappings} SET ${Mappings.platformStationId} = ? WHERE ${Mappings.id} = ?`, [
+      await makePropStation(store),
+      id,
+    ]);
+    await stages.turn('income-diff', partner.partnerOrgId);
+    expect(sumWaitingBills(await listRowsWaitingForMapping(store, id))).to.deep.include({
+      toRetry: { bills: 1, amount: '8.00' },
+      toPushAgain: { bills: 2, amount: '3.00' },
+    });
   });
 
   describe('rows that a newer push has replaced before the problem was solved', () => {
@@ -276,6 +329,38 @@ describe('actors: automatic retries', () => {
       expect((await placesByRow(store, made.pushId))[0]).to.match(/_FAILED$/);
       await runByHand(world, stage);
       expect(await placesByRow(store, made.pushId)).to.deep.equal(['NO_SNAPSHOT']);
+    });
+
+    it(`COV-1 COV-2 at ${stage}, a bill follows its task when the task fails, is retried and is cancelled`, async () => {
+      const [, pending] = CHAIN[index]!;
+      const step = ['committed', 'inDifference', 'refreshed', 'snapshotCurrent'][index];
+      const expected = {
+        FAILED: [pending.replace('PENDING', 'FAILED'), `${step} FAILED`],
+        REOPENED: [pending],
+        CANCELLED: ['CANCELLED', `${step} CANCELLED`],
+      };
+      for (const changes of [
+        ['FAILED', 'REOPENED', 'CANCELLED'],
+        ['FAILED', 'CANCELLED'],
+      ] as const) {
+        const world = await makeWorld(store);
+        const { pushId } = await push(world);
+        for (const [name] of CHAIN.slice(0, index)) await stages.turn(name, world.partnerOrgId);
+        await prepare(world, stage);
+        const task = await taskOf(world, stage);
+        for (const change of changes) {
+          if (change === 'CANCELLED')
+            await cancelTask(stages.engine, { taskCode: task.taskCode, actor: 'test', reason: 'not needed' });
+          else
+            await store.transaction('test', (tx) =>
+              stages.handlerOf(stage).onStatusChange!(tx, task, change, change),
+            );
+          const losses = funnelOf((await readPlaces(store, pushId)).groups).flatMap((one) =>
+            one.dropped.map(({ reason }) => `${one.stage} ${reason}`),
+          );
+          expect([...(await placesByRow(store, pushId)), ...losses]).to.deep.equal(expected[change]);
+        }
+      }
     });
   }
 });

@@ -4,6 +4,7 @@ import { type FunnelStage, funnelStageNumber, Place, placesThatReached } from '.
 import type { TracedRow } from '../../domain/row-trace.ts';
 import { stationTaskCode } from '../../domain/task-codes.ts';
 import { StationSelectionItem } from '../entities/console.ts';
+import { IncomeDifference } from '../entities/difference.ts';
 import { Task } from '../entities/engine.ts';
 import { PartnerBill } from '../entities/income.ts';
 import { StationMappingTable } from '../entities/partner.ts';
@@ -14,6 +15,7 @@ import { textInSql } from '../text-in-sql.ts';
 
 const account = alias(Task, 'account');
 const bill = alias(PartnerBill, 'bill');
+const difference = alias(IncomeDifference, 'difference');
 const handover = alias(DiffHandover, 'handover');
 const held = alias(PushedRowPlace, 'held');
 const latest = alias(AccountOutcome, 'latest');
@@ -92,13 +94,15 @@ export async function listTracedRows(sql: Sql, pushId: string, page: TracePage):
        LEFT JOIN ${station}
               ON ${station.taskCode} = ${textInSql(stationTaskCode, held.pushId.text, sent.partnerStationNo.text)}
              AND ${sent.accepted} = 1
+       LEFT JOIN ${difference} ON ${difference.id} = ${held.diffId}
        LEFT JOIN ${handover} ON ${handover.stationTaskId} = ${station.id}
        LEFT JOIN ${message} ON ${message.id} = ${handover.messageTaskId}
        LEFT JOIN ${account} ON ${account.id} = ${held.accountTaskId}
        LEFT JOIN ${outcome}
               ON ${outcome.id} = (SELECT MAX(${latest.id}) FROM ${latest}
                                 WHERE ${latest.taskId} = ${held.accountTaskId}
-                                  AND ${latest.platformStationId} = ${handover.platformStationId})
+                                  AND ${latest.platformStationId} =
+                                      COALESCE(${difference.stationId}, ${handover.platformStationId}))
        LEFT JOIN ${snapshot} ON ${snapshot.id} = ${held.snapshotTaskId}
       ORDER BY ${held.rowNo}`,
     values,
