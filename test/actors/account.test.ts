@@ -1,12 +1,15 @@
 import { expect } from 'chai';
 import { accountActor } from '../../actors/account-shard.ts';
 import type { AccountRefresh, RefreshProgress } from '../../src/domain/account-refresh.ts';
+import { funnelOf } from '../../src/domain/funnel.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
-import { FencedOutError } from '../../src/errors.ts';
+import { Failure, FencedOutError } from '../../src/errors.ts';
 import { Task } from '../../src/store/entities/engine.ts';
 import { AccountOutcome } from '../../src/store/entities/push.ts';
+import { readPlaces } from '../../src/store/pushes/coverage.ts';
 import { alias, verbatim } from '../../src/store/statement.ts';
 import { requestStop } from '../../src/store/tasks/stage-control.ts';
+import { listAccountOutcomes } from '../../src/store/tasks/task-lists.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { takeTurn } from '../../src/tasks/take-turn.ts';
 import { dueInMs, holdRows, makeTask } from '../support/engine.ts';
@@ -15,6 +18,7 @@ import { checkPlaces } from '../support/recompute-places.ts';
 import {
   type AcceptedPush,
   bill,
+  type Claimed,
   claim,
   endClaimed,
   makeWorld,
@@ -22,6 +26,7 @@ import {
   placesByRow,
   pushBills,
   type Stages,
+  separateIds,
   unclaim,
   type WorkOptions,
   type World,
@@ -52,6 +57,7 @@ describe('actors: account', () => {
   before(async () => {
     stages = await openStages();
     store = stages.store;
+    await separateIds(store);
   });
   after(() => stages.close());
 
@@ -151,8 +157,6 @@ describe('actors: account', () => {
     });
 
     it('ACC-7 ACC-15 platform bill, partner bill and difference get the same values', async () => {
-      // The ids of the two sides must differ, also when this test runs alone.
-      await makeWorld(store, OURS);
       const world = await makeWorld(store, { ourMonths: ['2026-01', '2026-02'] });
       await compared(world, [
         bill('2026-01'),
@@ -166,6 +170,29 @@ describe('actors: account', () => {
           { status: 'PARTIALLY_PAID', paid: '30.00', payable: '80.00' },
           { status: 'PAYABLE', paid: '0.00', payable: '175.00' },
         ]);
+    });
+
+    it('ACC-15 the comparison does not change what is payable; the refresh that follows does', async () => {
+      const world = await makeWorld(store, OURS);
+      const expectEverywhere = async (status: string, payable: string) => {
+        for (const table of TABLES)
+          expect(await projectionsOf(table, world), String(table)).to.deep.equal([
+            { status, paid: '0.00', payable },
+          ]);
+      };
+      const compareVerified = async (rent: string) => {
+        await push(world, [bill('2026-01', { rent, deduction_amount: null })]);
+        await stages.turn('bill-station', world.partnerOrgId);
+        await verify(world);
+        await stages.turn('income-diff', world.partnerOrgId);
+      };
+      await compareVerified('120.00');
+      await expectEverywhere('NOT_VERIFIED', '0.00');
+      await turn(world);
+      await compareVerified('70.00');
+      await expectEverywhere('PAYABLE', '120.00');
+      await turn(world);
+      await expectEverywhere('PAYABLE', '70.00');
     });
 
     const projections: [
@@ -346,6 +373,14 @@ describe('actors: account', () => {
       }));
       await turn(world);
       expect((await ledgerOf(world))[0]!.result).to.equal('FAIL');
+    });
+
+    it('STA-13 DIF-10 ACC-8 the check uses the deduction of its own push, although a later push has added to it', async () => {
+      const world = await makeWorld(store);
+      await push(world, [bill('2026-01')]);
+      await push(world, [bill('2026-02', { deduction_amount: '190.01' })]);
+      await stages.turnsUpTo(STAGE, world.partnerOrgId);
+      expect((await ledgerOf(world)).map((row) => row.result)).to.deep.equal(['PASS', 'FAIL']);
     });
 
     it('ACC-8 COV-2 a difference of a later push does not take the result of an earlier one; the row is SUPERSEDED, which is no failure', async () => {
@@ -751,7 +786,7 @@ describe('actors: account', () => {
       expect(faults).to.deep.equal([]);
     });
 
-    it('ACC-10 DIF-5 if a later push has replaced a bill, its row is SUPERSEDED when the account is skipped', async () => {
+    it('ACC-10 DIF-5 COV-1 if a later push has replaced a bill, its row is SUPERSEDED when the account is skipped', async () => {
       const world = await makeWorld(store, { ourMonths: ['2026-01', '2026-02'] });
       const old = await compared(world, [bill('2026-01'), bill('2026-02')]);
       await push(world, [bill('2026-02')]);
@@ -763,6 +798,10 @@ describe('actors: account', () => {
       }
       expect(await placesByRow(store, old.pushId)).to.deep.equal(['SKIPPED', 'SUPERSEDED']);
       await mend();
+      const step = funnelOf((await readPlaces(store, old.pushId)).groups).find(
+        ({ stage }) => stage === 'refreshed',
+      );
+      expect(step!.dropped.map(({ reason }) => reason)).to.deep.equal(['FACTS_MISSING', 'SUPERSEDED']);
     });
 
     it('ACC-10 ENG-15 ACC-1 ACC-12 a single failing account is found within one run, wherever it is in the group; no other account fails', async () => {
@@ -801,6 +840,33 @@ describe('actors: account', () => {
         processed.push((await taskOf(world)).progress!.processedAccountCount);
       }
       expect(processed).to.deep.equal([1, 4]);
+      await unclaim(store, claimed);
+    });
+
+    /** Reports a failure of the claimed task to the stage, as the engine does after the rollback. */
+    const fail = ({ tasks }: Claimed, failure: Failure) =>
+      store.transaction('test', (tx) => stages.handlerOf(STAGE).onFailure!(tx, tasks[0]!, failure));
+
+    it('ACC-1 a group that fails is halved, and no account is marked as failed', async () => {
+      const world = await makeWorld(store, { stations: 7 });
+      await compared(world, [bill('2026-01')]);
+      const claimed = await claim(stages, STAGE, world.partnerOrgId);
+      await fail(claimed, new Failure('BROKEN', 'for the test'));
+      await workDirectly(store, stages.handlerOf(STAGE), claimed);
+      expect((await outcomesOf(world)).map((row) => row.outcome)).to.deep.equal(Array(4).fill('REFRESHED'));
+      await unclaim(store, claimed);
+    });
+
+    it('ACC-10 ACC-13 a failure of an account is kept with its reason; an outage is not counted', async () => {
+      const world = await makeWorld(store);
+      await compared(world, [bill('2026-01')]);
+      const claimed = await claim(stages, STAGE, world.partnerOrgId);
+      await fail(claimed, new Failure('OUTAGE', 'no database', { reach: 'platform' }));
+      expect(await fail(claimed, new Failure('BROKEN', 'the reason'))).to.include({ dueInMs: 2_000 });
+      const outcomes = await listAccountOutcomes(store, claimed.tasks[0]!.id, 10);
+      expect(outcomes.map((row) => [row.errorCode, row.errorMessage])).to.deep.equal([
+        ['BROKEN', 'the reason'],
+      ]);
       await unclaim(store, claimed);
     });
 

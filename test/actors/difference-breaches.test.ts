@@ -119,7 +119,11 @@ describe('actors: difference, special cases', () => {
     const JANUARY_MS = String(Date.UTC(2026, 0, 10));
     const MAY_MS = String(Date.UTC(2025, 4, 10));
     const table: [what: string, fields: object, month: string][] = [
-      ['startTime before all else', { startTime: MAY_MS, recordTimestamp: JANUARY_MS }, '2025-05'],
+      [
+        'startTime before all else',
+        { startTime: MAY_MS, taskMainId: JANUARY_MS, recordTimestamp: JANUARY_MS },
+        '2025-05',
+      ],
       [
         'an invalid startTime: taskMainId',
         { startTime: '', taskMainId: MAY_MS, recordTimestamp: JANUARY_MS },

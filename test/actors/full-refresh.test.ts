@@ -279,7 +279,7 @@ describe('actors: full refresh', () => {
 
     it('ACC-14 ENG-15 ACC-1 a step processes at most 500 differences; an account with more is processed alone', async () => {
       const { partnerOrgId } = await makeStagedPartner(store);
-      for (const months of [200, 240, 120, 600]) await makeOwnStations(partnerOrgId, 1, months);
+      for (const months of [200, 240, 60, 1, 600]) await makeOwnStations(partnerOrgId, 1, months);
       const asked = await ask(partnerOrgId, '2099-12');
       const claimed = await claim(stages, STAGE, partnerOrgId);
       const processed: number[] = [];
@@ -287,7 +287,7 @@ describe('actors: full refresh', () => {
         await workDirectly(store, stages.handlerOf(STAGE), claimed);
         processed.push((await taskOf(asked)).progress.processedAccountCount);
       }
-      expect(processed).to.deep.equal([2, 3]);
+      expect(processed).to.deep.equal([3, 4]);
       const outcome = await workDirectly(store, stages.handlerOf(STAGE), claimed).catch(
         (error: { code: string }) => error.code,
       );
@@ -689,6 +689,18 @@ describe('actors: full refresh', () => {
       expect((await ask(partnerOrgId, '2026-08')).cutOffMonth).to.equal('2026-08');
       await turn(partnerOrgId);
       expect((await ask(partnerOrgId, '2026-02')).cutOffMonth, 'done is done').to.equal('2026-02');
+    });
+
+    it('DIF-14 a full refresh replaces all waiting ones, and stores the latest of their months', async () => {
+      const { partnerOrgId } = await makeStagedPartner(store);
+      const first = await ask(partnerOrgId, '2026-03');
+      const claimed = await claim(stages, STAGE, partnerOrgId);
+      const second = await ask(partnerOrgId, '2026-05');
+      await unclaim(store, claimed);
+      const third = await ask(partnerOrgId, '2026-01');
+      for (const { taskCode } of [first, second])
+        expect(await statusOf(store, taskCode)).to.equal('CANCELLED');
+      expect((await taskOf(third)).taskData).to.include({ cutOffMonth: '2026-05' });
     });
 
     it('DIF-14 of two full refreshes requested at the same time, one replaces the other', async () => {

@@ -224,6 +224,13 @@ describe('actors: messages from pushes to the comparison', () => {
     expect(await messagesOf(handed)).to.deep.equal([]);
   });
 
+  it('STA-17 a waiting task of a later stage does not delay a group', async () => {
+    const handed = await handOver(await partner(), [1]);
+    await openStation(handed, { stage: 'account-shard' });
+    await close(handed);
+    expect(await sizesOf(handed)).to.deep.equal([1]);
+  });
+
   it('STA-17 an incomplete group waits while a station of its push is in its first attempt; a full one does not', async () => {
     const handed = await handOver(
       await partner(),

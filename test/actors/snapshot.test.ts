@@ -1,10 +1,12 @@
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/task-status.ts';
+import { createSnapshots } from '../../src/ledger/create-snapshots.ts';
 import { planSnapshotRequests, submitSnapshotRequests } from '../../src/ledger/request-snapshots.ts';
 import { BillSnapshot, IncomeDifference } from '../../src/store/entities/difference.ts';
 import { Task } from '../../src/store/entities/engine.ts';
 import { alias, pick, verbatim } from '../../src/store/statement.ts';
 import type { Store, Transaction } from '../../src/store/transaction.ts';
+import { cancelTask, resumeTask } from '../../src/tasks/steer-task.ts';
 import { dueInMs, readTask } from '../support/engine.ts';
 import { type Columns, makeSnapshot } from '../support/factory.ts';
 import { checkPlaces } from '../support/recompute-places.ts';
@@ -19,6 +21,7 @@ import {
   placesByRow,
   pushBills,
   type Stages,
+  separateIds,
   unclaim,
   type World,
   workDirectly,
@@ -43,6 +46,7 @@ describe('actors: snapshot', () => {
   before(async () => {
     stages = await openStages({ lockWaitTimeoutS: 30 });
     store = stages.store;
+    await separateIds(store);
   });
   after(() => stages.close());
 
@@ -166,16 +170,22 @@ describe('actors: snapshot', () => {
       });
     }
 
-    it('SNP-1 a request fails if the task was cancelled, and leaves the task unchanged', async () => {
+    it('SNP-1 a request fails if the task was cancelled, and leaves the task unchanged until it is resumed', async () => {
       const world = await makeSnapshotWorld();
       await ask(world, ['2026-01']);
-      await set(world, `status = ${TaskStatus.CANCELLED}`);
+      await cancelTask(stages.engine, { taskCode: world.code, actor: 'test', reason: 'not needed' });
       const code = await ask(world, ['2026-02']).then(
         () => 'asked',
         (error: { code: string }) => error.code,
       );
       expect(code).to.equal('SNAPSHOT_TASK_CANCELLED');
       expect(await taskOf(world)).to.include({ status: TaskStatus.CANCELLED, requestGeneration: 1 });
+      await resumeTask(stages.engine, { taskCode: world.code, actor: 'test' });
+      await ask(world, ['2026-03']);
+      expect(await taskOf(world)).to.deep.include({
+        status: TaskStatus.PENDING,
+        months: ['2026-01', '2026-03'],
+      });
     });
 
     it('SNP-1 a request for more than 240 months fails and leaves the task unchanged', async () => {
@@ -311,6 +321,17 @@ describe('actors: snapshot', () => {
       expect(
         (await checkPlaces(store)).filter((fault) => fault.startsWith(`push ${made.pushId} `)),
       ).to.deep.equal([]);
+    });
+
+    it('SNP-1 SNP-3 a creation between two refreshes of the same task creates exactly its own months', async () => {
+      const world = await makeSnapshotWorld();
+      await refreshed(world, [bill('2026-01'), bill('2026-02'), bill('2026-03')]);
+      await createSnapshots(store, { partnerOrgId: world.partnerOrgId, months: ['2026-02'], source: 'TEST' });
+      await ask(world, ['2026-03']);
+      await turn(world);
+      expect((await snapshotsOf(world)).map(({ month, rent }) => [month, rent])).to.deep.equal([
+        ['2026-02', '120.00'],
+      ]);
     });
 
     it('DEC-9 SNP-3 SNP-4 each amount and id of a snapshot comes from its own column of the difference', async () => {

@@ -41,6 +41,7 @@ import {
   placesByRow,
   pushBills,
   type Stages,
+  separateIds,
   unclaim,
   type World,
   workDirectly,
@@ -68,6 +69,7 @@ describe('actors: station', () => {
   before(async () => {
     stages = await openStages();
     store = stages.store;
+    await separateIds(store);
   });
   after(() => stages.close());
 
@@ -424,6 +426,13 @@ describe('actors: station', () => {
       expect((await columnsOf(world)).station_id).to.equal(world.stations[0]!.partnerStationId);
     });
 
+    it('STA-6 a bill for which the partner sent no station id has none', async () => {
+      const world = await makeWorld(store);
+      await push(world, [bill('2026-01')], { partner_station_id: null });
+      await turn(world);
+      expect((await columnsOf(world)).station_id).to.equal(null);
+    });
+
     for (const [what, values, method] of [
       ['every value', other, 'YEARLY'],
       ['nothing but nulls', empty, null],
@@ -672,6 +681,26 @@ describe('actors: station', () => {
       expect(await placesByRow(store, first.pushId)).to.deep.equal(['DIFF_PENDING']);
       expect(await placesByRow(store, second.pushId)).to.deep.equal(['DIFF_PENDING']);
     });
+
+    it('STA-10 STA-11 for bill and account, the version decides first, and the order number among equal versions', async () => {
+      const world = await makeWorld(store, { partner: { versioned: 1 } });
+      const pushes: AcceptedPush[] = [];
+      for (const version of [10, 10, 10, 9, 8, 9])
+        pushes.push(await push(world, [bill('2026-01', { data_version: version })]));
+      for (const [processed, winner] of [
+        [3, 3],
+        [4, 3],
+        [0, 0],
+        [5, 0],
+        [2, 2],
+        [1, 2],
+      ] as const) {
+        await workOnly(world, pushes[processed]!);
+        const { pushId, acceptNo } = pushes[winner]!;
+        expect((await billsOf(world))[0], `after push ${processed}`).to.include({ pushId });
+        expect((await accountsOf(world))[0], `after push ${processed}`).to.include({ pushId, acceptNo });
+      }
+    });
   });
 
   describe('the batch deduction', () => {
@@ -712,7 +741,7 @@ describe('actors: station', () => {
       ]);
     });
 
-    it('STA-13 DEC-5 deleted bills are not included', async () => {
+    it('STA-13 DEC-5 STA-15 deleted bills are not included', async () => {
       const world = await makeWorld(store);
       await push(world, [
         bill('2026-01', { deduction_amount: '1.00' }),
@@ -727,6 +756,7 @@ describe('actors: station', () => {
       const later = await push(world, [bill('2026-03', { deduction_amount: '4.00' })]);
       await turn(world);
       expect((await handoversOf(later)).map((row) => row.deduction)).to.deep.equal(['6.00']);
+      expect((await accountsOf(world))[0]).to.include({ cumulative: '6.00' });
     });
 
     it('STA-13 it is 0 if the calculation has no entry for the station', async () => {
@@ -871,6 +901,18 @@ describe('actors: station', () => {
         { mapping: world.stations[0]!, bills: [bill('2026-01')] },
       ]);
       await makeBillLock(store, { platformStationId: second, month: '2026-01' });
+      await turn(world);
+      expect(await placesByRow(store, pushed.pushId)).to.deep.equal(['DIFF_PENDING']);
+    });
+
+    it('STA-9 a locked station of another partner with the same number does not block a station', async () => {
+      const mapping = { partner_station_no: 'SAME' };
+      const [world, other] = [await makeWorld(store, { mapping }), await makeWorld(store, { mapping })];
+      await makeBillLock(store, {
+        platformStationId: other.stations[0]!.platformStationId!,
+        month: '2026-01',
+      });
+      const pushed = await push(world, [bill('2026-01')]);
       await turn(world);
       expect(await placesByRow(store, pushed.pushId)).to.deep.equal(['DIFF_PENDING']);
     });
@@ -1055,6 +1097,23 @@ describe('actors: station', () => {
         errorMessage: null,
       });
     });
+
+    it('STA-19 of several stations that run again together, exactly those that were not committed are written', async () => {
+      const world = await makeWorld(store, { stations: 4 });
+      const first = await push({ ...world, stations: world.stations.slice(0, 3) }, [bill('2026-01')]);
+      // The second row of this push has the same number as the row that is committed.
+      const second = await push({ ...world, stations: world.stations.slice(3) }, [
+        bill('2026-01'),
+        bill('2026-02'),
+      ]);
+      await workOnly(world, { ...first, taskIds: [first.taskIds[1]!] });
+      await changeTasks(store, { id: first.taskIds }, { status: TaskStatus.PENDING });
+      await turn(world);
+      for (const code of [...first.taskCodes, ...second.taskCodes])
+        expect(await readTask(store, code)).to.include({ status: TaskStatus.SUCCESS, runningAttempt: 2 });
+      expect(await billsOf(world)).to.have.length(5);
+      expect((await handoversOf(first)).map((row) => row.bills)).to.deep.equal([1, 1, 1]);
+    });
   });
 
   describe('leases', () => {
@@ -1077,7 +1136,7 @@ describe('actors: station', () => {
       for (const index of [0, 2]) {
         const task = await readTask(store, pushed.taskCodes[index]!);
         expect(task).to.include({ status: TaskStatus.PENDING, retryCount: 0, crashCount: 0 });
-        expect(task.busySince).to.be.a('string');
+        expect(Date.parse(task.nextExecuteTime) - Date.parse(task.busySince!)).to.equal(500);
       }
       await Promise.all(held.map((leases) => leases.release()));
       await makeTasksDue(store, { pushId: pushed.pushId });

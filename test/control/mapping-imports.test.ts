@@ -3,6 +3,7 @@
  */
 import { expect } from 'chai';
 import { mappingImportActor } from '../../actors/mapping-import.ts';
+import { readTableFile } from '../../src/control/read-table-file.ts';
 import { takeTurn } from '../../src/tasks/take-turn.ts';
 import { type ControlPlane, listAudit, startControlPlane } from '../support/control-plane.ts';
 import type { TestStore } from '../support/database.ts';
@@ -173,6 +174,46 @@ describe('control: imports of station mappings', () => {
     expect((await mappings())[0]).to.include({ platformStationId: null, activeFromMonth: '2026-02' });
   });
 
+  it('CON-42 a changed row is imported as shown; refused rows, other imports and mappings created since the check are left out', async () => {
+    const { store } = testStore;
+    const roof = await makePropStation(store);
+    await makeMapping(store, partnerOrgId, { partner_station_no: 'OLD', platform_station_id: null });
+    const notStarted = await check(['OTHER,SID-1,,Sunny project,77,2026-01,']);
+    const { body } = await check([
+      `OLD,,P${roof},,,2026-02,2026-09`,
+      `TWICE,SID-2,P${roof},Sunny project,77,2026-01,`,
+      'NEW,SID-3,,Sunny project,77,2026-01,',
+    ]);
+    expect((await rowsOf(body.id))[0].changes).to.deep.equal({
+      platformStationId: [null, `P${roof}`],
+      activeFromMonth: ['2010-01', '2026-02'],
+      activeToMonth: [null, '2026-09'],
+    });
+    const created = await makeMapping(store, partnerOrgId, { partner_station_no: 'NEW' });
+    await carryOut(body.id);
+    expect(await outcomesOf(body.id)).to.deep.equal(['CHANGED', 'REPEATED_IN_FILE', 'CHANGED_MEANWHILE']);
+    const [kept, changed, ...others] = await mappings();
+    expect(kept).to.include(created);
+    expect(changed).to.include({
+      platformStationId: roof,
+      activeFromMonth: '2026-02',
+      activeToMonth: '2026-09',
+    });
+    expect(others).to.deep.equal([]);
+    expect((await rowsOf(notStarted.body.id))[0]).to.include({ outcome: 'CREATED', isDone: false });
+  });
+
+  it('CON-42 a file with more than 25,000 rows is refused; a file may have exactly as many rows as the limit', async () => {
+    const { status, body } = await check(Array(25_001).fill('S'), 'partnerStationNo');
+    expect([status, body.code]).to.deep.equal([413, 'TOO_MANY_ROWS']);
+    expect(body.detail).to.contain('at most 25000 ');
+    const file = await readTableFile(Buffer.from('partnerStationNo\nA\nB'), {
+      columns: { partnerStationNo: { kind: 'text', required: true } },
+      rowsMax: 2,
+    });
+    expect(file.rows).to.have.length(2);
+  });
+
   it('CON-42 an exported list can be imported without changes', async () => {
     const { store } = testStore;
     await makeMapping(store, partnerOrgId);
@@ -185,8 +226,12 @@ describe('control: imports of station mappings', () => {
     expect(body.rows).to.deep.equal({ CREATED: 0, CHANGED: 0, UNCHANGED: 2, REFUSED: 0 });
   });
 
-  it('CON-42 an import is started only once, even if it is requested twice', async () => {
+  it('CON-42 an import is started only with a reason, and only once, even if it is requested twice', async () => {
     const { body } = await check([`S-1,SID-1,,Sunny project,77,2026-01,`]);
+    for (const without of [{}, { reason: ' ' }])
+      expect((await plane.ask('POST', `/station-mapping-imports/${body.id}/start`, without)).status).to.equal(
+        400,
+      );
     expect([(await start(body.id)).status, (await start(body.id)).status]).to.deep.equal([202, 202]);
     const other = await plane.ask('POST', `/station-mapping-imports/${body.id}/start`, {
       reason: 'Another',

@@ -15,7 +15,13 @@ import {
   statusOf,
   type TestEngine,
 } from '../support/engine.ts';
-import { insertNumberedRow, makeCredential, makeMapping, makePartner } from '../support/factory.ts';
+import {
+  insertNumberedRow,
+  makeCredential,
+  makeMapping,
+  makeMappings,
+  makePartner,
+} from '../support/factory.ts';
 import { Audits, Credentials, Slots } from '../support/tables.ts';
 
 const NEW_PARTNER = { partnerOrgId: '70001', orgCode: 'GREEN', name: 'Green roofs' };
@@ -249,7 +255,8 @@ describe('control: partners', () => {
     await makePartner(store, { partner_org_id: '81', org_code: 'SUNNY', name: '晴耕 100% 阳光', paused: 1 });
     await makePartner(store, { partner_org_id: '82', org_code: 'RAINY', name: 'Other' });
     await makeCredential(store, '81', { revoked_at: '2026-01-01' });
-    await makeMapping(store, '81');
+    await makeCredential(store, '81');
+    await makeMappings(store, '81', 2);
     await makeMapping(store, '81', { platform_station_id: null });
     for (const [index, accepted_at] of ['2026-03-02 08:00:00', '2026-03-01 09:00:00'].entries())
       await insertNumberedRow(store, 'partner_push', {
@@ -262,12 +269,20 @@ describe('control: partners', () => {
         expires_at: '2026-06-01',
       });
     const figures = {
-      stationCount: 2,
+      stationCount: 3,
       incompleteStationCount: 1,
-      liveKeyCount: 1,
+      liveKeyCount: 2,
       lastPushAt: '2026-03-02T08:00:00.000Z',
     };
     expect((await plane.ask('GET', '/partners/81')).body).to.deep.include(figures);
+    const { items } = (await plane.ask('GET', '/partners')).body;
+    expect(items[0]).to.include(figures);
+    expect(items[1]).to.include({
+      stationCount: 0,
+      incompleteStationCount: 0,
+      liveKeyCount: 1,
+      lastPushAt: null,
+    });
     const found = async (query: string) =>
       (await plane.ask('GET', `/partners?${query}`)).body.items.map(
         (partner: { partnerOrgId: string }) => partner.partnerOrgId,
@@ -282,6 +297,8 @@ describe('control: partners', () => {
 
   describe('keys', () => {
     beforeEach(async () => {
+      // The key of another partner is neither listed nor counted.
+      await makePartner(testStore.store);
       await plane.ask('POST', '/partners', NEW_PARTNER);
       await testStore.store.change(`DELETE FROM ${Audits}`);
     });
@@ -360,7 +377,11 @@ describe('control: partners', () => {
       );
       const audited = await listAudit(testStore.store);
       expect(JSON.stringify([listed.body, kept, audited])).not.to.contain(body.signingSecret.slice(0, 20));
-      expect(kept.map((row) => row.signing_secret?.split(':', 2))).to.deep.equal([['v1', 'a'], undefined]);
+      expect(kept.map((row) => row.signing_secret?.split(':', 2))).to.deep.equal([
+        undefined,
+        ['v1', 'a'],
+        undefined,
+      ]);
     });
 
     it('ING-10 signatures can be made required and optional again; each change is audited', async () => {

@@ -1,6 +1,7 @@
 import { expect } from 'chai';
 import { Place } from '../../src/domain/place.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
+import { completePush } from '../../src/scheduler/number-completions.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import {
   insertNumberedRow,
@@ -86,6 +87,7 @@ describe('GET /api/v1/completeness', () => {
         place!,
         pushId,
       ]);
+      await database.store.transaction('test', (tx) => completePush(tx, pushId));
       expect((await ask()).received.stations).to.equal(1);
     }
     await changeTasks(database.store, { pushId }, { status: TaskStatus.SUCCESS });
@@ -111,6 +113,12 @@ describe('GET /api/v1/completeness', () => {
       last_push_time: '2026-01-01',
     });
     expect((await ask()).received).to.deep.equal({ stations: 1, amount: '123.45' });
+    for (const month of ['2026-04', '2026-06'])
+      expect(numbers((await client.get(`/api/v1/completeness?month=${month}`)).body), month).to.deep.equal([
+        'A',
+      ]);
+    await map('B');
+    expect(numbers(await ask())).to.deep.equal(['B']);
   });
 
   it('COV-5 ING-1 a bill of another partner for the same station number only counts for that partner', async () => {
@@ -142,10 +150,11 @@ describe('GET /api/v1/completeness', () => {
     expect(theirs.body.received).to.deep.equal({ stations: 2, amount: '223.45' });
   });
 
-  it('COV-5 a bill of 0.00 counts as sent', async () => {
+  it('COV-5 COV-6 a bill of 0.00 counts as sent', async () => {
     await map('A');
     await client.push({ stations: [stationOf('A', ['2026-05'], { rent: '0.00' })] });
     expect(await ask()).to.deep.include({ received: { stations: 1, amount: '0.00' }, items: [] });
+    expect((await ask('&show=received')).items[0]).to.include({ partnerStationNo: 'A', received: true });
   });
 
   it('COV-6 COV-0 the received amount is the sum of the rents in its list', async () => {
@@ -154,7 +163,9 @@ describe('GET /api/v1/completeness', () => {
     await client.push({
       stations: Object.entries(rents).map(([no, rent]) => stationOf(no, ['2026-05'], { rent })),
     });
-    const { received, items } = await ask('&show=received');
+    const askedMs = Date.now();
+    const { received, items, asOf } = await ask('&show=received');
+    expect(Date.parse(asOf)).to.be.within(askedMs, Date.now());
     expect(items.map((item: { rent: string }) => item.rent)).to.deep.equal(Object.values(rents));
     expect(received).to.deep.equal({ stations: 3, amount: '22.22' });
   });

@@ -1,12 +1,17 @@
+import { mock } from 'node:test';
 import { expect } from 'chai';
-import { FUNNEL_STAGES, Place, type PlaceName } from '../../src/domain/place.ts';
+import { countRows } from '../../src/coverage/count-rows.ts';
+import { FUNNEL_STAGES, Place, type PlaceName, placeName } from '../../src/domain/place.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { completePush } from '../../src/scheduler/number-completions.ts';
 import { openPushes } from '../../src/store/pushes/open-pushes.ts';
+import { findPush } from '../../src/store/pushes/pushes.ts';
+import { listTracedRows } from '../../src/store/pushes/row-traces.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { makeTask } from '../support/engine.ts';
 import { type MadePartner, makeMapping, makePartner } from '../support/factory.ts';
 import { type PartnerApi, type PartnerClient, startPartnerApi, stationOf } from '../support/partner-api.ts';
+import { ALL_ROWS } from '../support/stages.ts';
 import { Places, Tasks } from '../support/tables.ts';
 
 describe('GET /api/v1/pushes/{pushId}', () => {
@@ -57,7 +62,7 @@ describe('GET /api/v1/pushes/{pushId}', () => {
       [pushId],
     );
 
-  it('COV-4 a completed push without exceptions is read from one row, until it is in progress again', async () => {
+  it('COV-4 COV-0 a completed push without exceptions is read from one row, until it is in progress again', async () => {
     const pushId = await pushTo(MONTHS);
     for (const [at] of MONTHS.entries()) await move(pushId, at + 1, 'CURRENT');
     await setTask(pushId, `status = ${TaskStatus.SUCCESS}`);
@@ -67,11 +72,36 @@ describe('GET /api/v1/pushes/{pushId}', () => {
     await database.store.change(`UPDATE ${Places} SET ${Places.rent} = 1 WHERE ${Places.pushId} = ?`, [
       pushId,
     ]);
-    const { asOf: _now, completions, ...kept } = await coverage(pushId);
+    const askedMs = Date.now();
+    const { asOf, completions, ...kept } = await coverage(pushId);
     expect(kept).to.deep.equal(counted);
+    expect(Date.parse(asOf)).to.be.within(askedMs, Date.now());
     expect(completions).to.have.length(1);
     await database.store.transaction('test', (tx) => openPushes(tx, [pushId]));
     expect((await coverage(pushId)).funnel[0].amount).to.equal('6.00');
+  });
+
+  it('COV-0 COV-4 from 20,000 bills on, the figures of a push and their time are kept for five seconds', async () => {
+    const { store } = database;
+    const [one, other] = [await pushTo(['2026-01']), await pushTo(MONTHS)];
+    const count = async (pushId: string, accepted: number) => {
+      const push = (await findPush(store, partner.partnerOrgId, pushId))!;
+      return countRows(store, { ...push, counts: { requested: accepted, accepted, refused: 0 } });
+    };
+    let nowMs = Math.round(performance.now());
+    const clock = mock.method(performance, 'now', () => nowMs);
+    try {
+      const first = await count(one, 20_000);
+      await move(one, 1, 'CURRENT');
+      nowMs += 5_000;
+      expect(await count(one, 20_000)).to.deep.equal(first);
+      expect((await count(one, 19_999)).groups[0]).to.include({ place: Place.CURRENT });
+      expect((await count(other, 20_000)).groups[0]).to.include({ rows: 6 });
+      nowMs += 1;
+      expect((await count(one, 20_000)).groups[0]).to.include({ place: Place.CURRENT });
+    } finally {
+      clock.mock.restore();
+    }
   });
 
   it('COV-0 COV-1 COV-4 rows and amounts are given for every step, with the database time of the figures', async () => {
@@ -203,6 +233,13 @@ describe('GET /api/v1/pushes/{pushId}', () => {
       }
     });
 
+    it('COV-6 each step of the funnel has the count and the amount of the list of bills that reached it', async () => {
+      for (const step of (await coverage(pushId)).funnel) {
+        const listed = await listTracedRows(database.store, pushId, { ...ALL_ROWS, reached: step.stage });
+        expect(step).to.include(shareOf(listed.map((row) => placeName(row.place))));
+      }
+    });
+
     it('COV-6 a place with several rows has the count and the amount of its list, without the rows of other pushes', async () => {
       const { partnerStationNo } = await makeMapping(database.store, partner.partnerOrgId);
       const bills = ['1.00', '20.05', '1.00'].map((rent, at) => ({ billYearMonth: MONTHS[at], rent }));
@@ -216,7 +253,7 @@ describe('GET /api/v1/pushes/{pushId}', () => {
       });
     });
 
-    it('COV-0 COV-2 COV-1 rows with different reasons are listed separately, and the rents of one reason are added up', async () => {
+    it('COV-0 COV-2 COV-1 COV-6 rows with different reasons are listed separately, and the rents of one reason are added up', async () => {
       const { partnerStationNo } = await makeMapping(database.store, partner.partnerOrgId);
       const bills = ['1.00', '20.05', '0.30'].map((rent, at) => ({ billYearMonth: MONTHS[at], rent }));
       const mixed = (await client.push({ stations: [{ partnerStationNo, bills }] })).body.pushId;
@@ -227,6 +264,8 @@ describe('GET /api/v1/pushes/{pushId}', () => {
         { reason: 'CRASHED', rows: 2, amount: '20.35' },
         { reason: 'PAYMENT_LOCKED', rows: 1, amount: '1.00' },
       ]);
+      const crashed = await listTracedRows(database.store, mixed, { ...ALL_ROWS, reason: 'CRASHED' });
+      expect(crashed.map((row) => row.rent)).to.deep.equal(['20.05', '0.30']);
     });
   });
 
@@ -256,6 +295,7 @@ describe('GET /api/v1/pushes/{pushId}', () => {
   });
 
   it('STA-18 ENG-14 the station result is empty until every station had its first attempt, and changes after later retries', async () => {
+    await pushTo(['2026-05']);
     const pushId = await pushTo(['2026-05'], 3);
     const outcome = async () => (await coverage(pushId)).stationOutcome;
     expect(await outcome()).to.equal(null);

@@ -53,6 +53,8 @@ describe('a difference message', () => {
       const other = message({ taskMainId });
       const changed = { ...other, requestparams: { ...other.requestparams, acceptNo: '13' } };
       expect(requestIdOf(changed)).to.not.equal(id);
+      const stations = [station(1, [1, 2]), station(2, [4])];
+      expect(requestIdOf({ ...other, requestparams: { ...other.requestparams, stations } })).to.not.equal(id);
     });
   }
 

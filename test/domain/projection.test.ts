@@ -137,6 +137,18 @@ describe('calculating what is payable', () => {
     expect(project(null, false).paymentStatus).to.equal('NOT_APPLICABLE');
   });
 
+  it('ACC-16 only a bill with a deduction waits for its pre-rent check, and any result ends the waiting', () => {
+    const verified = { rent: '9.00', freeze: '1.00', paid: '2.00', partnerQueryStatus: 'VERIFIED' };
+    for (const [deduction, preRentCheckResult, currentPayable] of [
+      ['0.01', null, '0.00'],
+      ['0.01', 'PASS', '5.99'],
+      ['0.01', 'FAIL', '5.99'],
+      ['0.00', null, '6.00'],
+      [null, null, '6.00'],
+    ] as const)
+      expect(project({ ...verified, deduction, preRentCheckResult }, true)).to.include({ currentPayable });
+  });
+
   it('ACC-8 DEC-20 the payable amount is never negative or more than is owed; payable and paid amount of a verified bill add up to the total', () => {
     const cents = fc.integer({ min: 0, max: 10 ** 15 });
     const text = (value: number) => `${Math.floor(value / 100)}.${String(value % 100).padStart(2, '0')}`;

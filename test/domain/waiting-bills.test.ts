@@ -31,6 +31,7 @@ describe('domain: bills that wait for a station mapping', () => {
     const rows = [
       refused({ acceptNo: '9', rent: '1.00' }),
       refused({ acceptNo: '10', rent: '2.00' }),
+      refused({ acceptNo: '8', rent: '7.00' }),
       refused({ billYearMonth: '2026-02', billAcceptNo: '11' }),
       refused({ billYearMonth: '2026-03', billAcceptNo: '4', rent: '3.00' }),
     ];

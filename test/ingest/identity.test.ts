@@ -130,6 +130,8 @@ describe('idempotency of pushes', () => {
     for (const other of [
       { ...body, totalCount: 3 },
       { stations: [] },
+      { stations: body.stations.map((station) => ({ ...station, householdName: 'Li' })) },
+      { stations: [body.stations[0], stationOf('no', ['2026-05'], { rent: '100.01' })] },
       { stations: [...body.stations].reverse() },
     ]) {
       const answer = await client.push(other, { identity: 'one' });
@@ -275,6 +277,24 @@ describe('idempotency of pushes', () => {
         'IDEMPOTENCY',
         third.body.pushId,
       ]);
+    });
+
+    it('ING-2 a key that is used again gets the configured lifetime; other expired keys stay expired', async () => {
+      const other = api.as(await makePartner(database.store));
+      const empty = { stations: [] };
+      const others = [
+        [other, 'one'],
+        [client, 'two'],
+      ] as const;
+      for (const [sender, identity] of [...others, [client, 'one'] as const])
+        await sender.push(empty, { identity });
+      await database.store.change(`UPDATE ${PushIdentities} SET ${PushIdentities.expiresAt} = '2020-01-01'`);
+      const short = await startPartnerApi(await database.openAnother(), { limits: { identityDays: 7 } });
+      const { expiresAt } = (await short.as(partner).push(empty, { identity: 'one' })).body;
+      await short.close();
+      expect((Date.parse(expiresAt) - Date.now()) / 86_400_000).to.be.closeTo(7, 0.1);
+      for (const [sender, identity] of others)
+        expect((await sender.push(empty, { identity })).body.code).to.equal('SKIPPED');
     });
   });
 

@@ -192,11 +192,12 @@ describe('POST /api/v1/pushes', () => {
         [1, 1, 'DUPLICATE_IN_PUSH', '7.00'],
         [1, 1, 'UNKNOWN_STATION', '3.00'],
       ]);
-      const [task] = await listTasks(database.store, { pushId: answer.body.pushId });
+      const [task, ...others] = await listTasks(database.store, { pushId: answer.body.pushId });
       expect(task?.taskData, 'the range may contain refused rows').to.include({
         firstRowNo: 1,
         lastRowNo: 3,
       });
+      expect(others, 'a station without an accepted bill has no task').to.deep.equal([]);
     });
 
     it('ING-3 DEC-16 errors in the fields of a station are reported before errors in its bills', async () => {
@@ -242,6 +243,14 @@ describe('POST /api/v1/pushes', () => {
       const tasks = await listTasks(database.store, { pushId: answer.body.pushId });
       expect(tasks.map((task) => task.taskData)).to.have.length(1);
       expect(tasks[0]!.taskData).to.include({ firstRowNo: 1, lastRowNo: 3 });
+    });
+
+    it('ING-3 the same month of two stations, and of two years, is no duplicate', async () => {
+      const stations = [
+        stationOf(await station(), ['2025-05', '2026-05']),
+        stationOf(await station(), ['2026-05']),
+      ];
+      expect((await client.push({ stations })).body.code).to.equal('ACCEPTED');
     });
 
     it('DEC-1 ING-3 DEC-16 a row is a duplicate only of an accepted row', async () => {
@@ -445,6 +454,18 @@ describe('POST /api/v1/pushes', () => {
       const stations = [stationOf(await station(), ['2026-05', '2026-05'])];
       const answer = await client.push({ stations, totalCount: 2, totalAmount: '200' });
       expect(answer.body.code).to.equal('PARTIALLY_ACCEPTED');
+    });
+
+    it('ING-9 the rent of a bill with an invalid field counts; a total that is too low, too high or 0 is refused', async () => {
+      const stations = [stationOf(await station(), ['2026-05', '2026-13'], { settlementAmount: '7.00' })];
+      expect((await client.push({ stations, totalCount: 2, totalAmount: '200.00' })).status).to.equal(202);
+      for (const totals of [
+        ...[0, 1, 3].map((totalCount) => ({ totalCount })),
+        ...['0', '199.99', '200.01'].map((totalAmount) => ({ totalAmount })),
+      ])
+        expect((await client.push({ stations, ...totals })).body.code, JSON.stringify(totals)).to.equal(
+          'TOTALS_MISMATCH',
+        );
     });
 
     for (const [field, value] of [

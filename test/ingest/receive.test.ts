@@ -4,7 +4,7 @@ import { connect, type Socket } from 'node:net';
 import { gzipSync } from 'node:zlib';
 import { expect } from 'chai';
 import { openTestStore, type TestStore } from '../support/database.ts';
-import { type MadePartner, makeMapping, makePartner } from '../support/factory.ts';
+import { type MadePartner, makeCredential, makeMapping, makePartner } from '../support/factory.ts';
 import { type PartnerApi, startPartnerApi, stationOf } from '../support/partner-api.ts';
 
 describe('receiving a push', () => {
@@ -67,6 +67,19 @@ describe('receiving a push', () => {
     expect(answer)
       .to.contain('"code":"BODY_TOO_LARGE"')
       .and.contain('"limit":{"name":"bytesMax","value":100000}');
+  });
+
+  it('ING-7 a push that reaches every limit exactly is accepted, compressed or not; one more byte is refused', async () => {
+    const stations = [
+      stationOf(no, ['2026-01', '2026-02']),
+      ...['X', 'Y', no].map((one) => stationOf(one, ['2026-03'])),
+    ];
+    const body = JSON.stringify({ stations }).padEnd(100_000);
+    const compressed = (text: string) =>
+      api.as(partner).push(gzipSync(text), { headers: { 'content-encoding': 'gzip' } });
+    expect((await api.as(partner).push(body)).status).to.equal(202);
+    expect((await compressed(body)).status).to.equal(202);
+    expect((await compressed(`${body} `)).status).to.equal(413);
   });
 
   it('ING-7 if a body becomes too large while it is read, the response is 413, and the sender can read it', async () => {
@@ -302,10 +315,31 @@ describe('receiving a push', () => {
     for (let at = 0; at < 3; at++) statuses.push(await few.as(partner).push({ stations: [] }));
     expect(statuses.map((answer) => answer.status)).to.deep.equal([202, 202, 429]);
     expect(statuses[2]!.body).to.include({ status: 429, code: 'RATE_LIMITED' });
+    expect(statuses[2]!.headers.get('ratelimit-policy')).to.match(/\bw=60\b/);
+    const secondKey = { key: await makeCredential(database.store, partner.partnerOrgId) };
+    expect((await few.as(secondKey).push({ stations: [] })).status).to.equal(429);
     expect(Number(statuses[2]!.headers.get('retry-after'))).to.be.within(1, 60);
     expect((await few.as(other).push({ stations: [] })).status).to.equal(202);
     expect((await few.as(partner).get('/api/v1/pushes')).status).to.equal(200);
     await few.close();
+  });
+
+  it('ING-10 of 33 pushes of a partner at the same time, exactly one is refused', async () => {
+    const allArrived = Promise.withResolvers<void>();
+    let arrived = 0;
+    const arrive = () => {
+      if (++arrived === 33) allArrived.resolve();
+      return allArrived.promise;
+    };
+    // A push has arrived when it waits in the lock check, or when it was refused.
+    const waiting = await startPartnerApi(database.store, { lockCheck: () => arrive().then(() => []) });
+    const answers = await Promise.all(
+      Array.from({ length: 33 }, () => waiting.as(partner).push(good()).finally(arrive)),
+    );
+    await waiting.close();
+    expect(answers.filter(({ status }) => status === 429).map(({ body }) => body.code)).to.deep.equal([
+      'TOO_MANY_AT_ONCE',
+    ]);
   });
 
   const garbage: [what: string, bytes: string][] = [

@@ -121,4 +121,16 @@ describe('scheduler: missing pre-rent checks', () => {
     await look();
     for (const partner of partners) expect(await refreshesOf(partner)).to.deep.equal([]);
   });
+
+  it('ACC-16 bills without a deduction need no refresh; a deduction of one fen does', async () => {
+    const partner = await makeUnchecked();
+    for (const [deduction, refreshes] of [
+      ['0.00', 0],
+      ['0.01', 1],
+    ] as const) {
+      await store.change(`UPDATE ${Differences} SET ${Differences.partnerDeduction} = ?`, [deduction]);
+      await look();
+      expect(await refreshesOf(partner), deduction).to.have.length(refreshes);
+    }
+  });
 });

@@ -113,6 +113,22 @@ describe('settings', () => {
     }
   });
 
+  it('ING-2 ING-7 ING-10 ACC-3 the limits of pushes have the documented defaults, and each follows its setting', () => {
+    const defaults = {
+      'ingest.identityDays': 90,
+      'ingest.rowsMax': 100_000,
+      'ingest.stationsMax': 20_000,
+      'ingest.bytesMax': 64 * 2 ** 20,
+      'ingest.receiveTimeoutMs': 120_000,
+      'ingest.ratePerMinute': 600,
+      'accounts.timeLimitMs': 300_000,
+    };
+    for (const [place, name, text] of SETTINGS.filter(([one]) => one in defaults)) {
+      const config = Object.fromEntries(placesOf(readConfig({ ...SERVERS, [name]: text })));
+      expect(config).to.include({ ...defaults, [place]: Number(text) });
+    }
+  });
+
   it('RUN-3 an installation has a number from 0 to 999', () => {
     expect(() => readConfig({ ...SERVERS, ROOFTALLY_INSTALLATION: '1000' })).to.throw(
       'ROOFTALLY_INSTALLATION',
