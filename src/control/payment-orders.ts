@@ -268,12 +268,12 @@ function paymentRoute({ store }: Engine): OrderRoute {
   };
 }
 
-export const voidOrderBody = z.strictObject({ reason: fields.reason });
+export const voidOrderBody = z.strictObject({ reason: fields.reason.optional() });
 
 function voidRoute({ store }: Engine): OrderRoute {
   return async (request, response) => {
     const id = readPathId(request.params.id, noSuchOrder);
-    const { reason } = readBody(request, voidOrderBody);
+    const { reason = null } = readBody(request, voidOrderBody);
     await voidOrder(store, id, { actor: operatorName(request), reason });
     response.json(await showOrder(store, id, setLanguage(response)));
   };

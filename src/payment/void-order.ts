@@ -24,7 +24,7 @@ import { noSuchOrder, orderNotOpen, refuse } from './refusals.ts';
 
 interface VoidCommand {
   readonly actor: string;
-  readonly reason: string;
+  readonly reason: string | null;
 }
 
 /** @throws RefusedError `ORDER_NOT_OPEN`, `ORDER_PAID`, `SUBMIT_UNDER_WAY` */
@@ -110,7 +110,7 @@ async function releaseAll(
       paymentOrderVersionId: version.id,
       lockReleaseReason: 'ORDER_VOID',
       actor,
-      note: reason,
+      ...(reason === null ? {} : { note: reason }),
     };
     await acceptLockRelease(tx, release);
   }

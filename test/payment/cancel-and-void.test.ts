@@ -159,6 +159,11 @@ describe('payment: cancelling and voiding', () => {
       expect((await voiding(submit)).body.code).to.equal('ORDER_NOT_OPEN');
     });
 
+    it('PAY-7 USR-9 a program can void an order without a reason', async () => {
+      const submit = await published();
+      expect((await ask(world, `/payment-orders/${submit.orderId}/void`)).orderStatus).to.equal('VOID');
+    });
+
     describe('with locks that another version still holds', () => {
       const revise = (first: OpenSubmit, partnerBillId: string) =>
         submitAll(world, roofs, {
@@ -337,7 +342,9 @@ describe('payment: cancelling and voiding', () => {
     it('PAY-7 an order cannot be voided while a submit is running or its locks are being activated', async () => {
       const submit = await submitAll(world, roofs);
       expect((await voiding(submit)).body.code).to.equal('SUBMIT_UNDER_WAY');
-      await step(3);
+      await step(2);
+      expect((await voiding(submit)).body.code, 'built').to.equal('SUBMIT_UNDER_WAY');
+      await step(1);
       expect((await voiding(submit)).body.code).to.equal('SUBMIT_UNDER_WAY');
       await world.settle(roofs.partnerOrgId);
       expect((await voiding(submit)).status).to.equal(200);
