@@ -50,7 +50,7 @@ import {
   PlatformAccounts,
   ProjectDifferences,
 } from '../support/tables.ts';
-import { changeTasks, listTasks, makeTasksDue, removeTasks } from '../support/tasks.ts';
+import { changeTasks, getTask, listTasks, makeTasksDue, removeTasks } from '../support/tasks.ts';
 
 const STAGE = 'income-diff';
 
@@ -651,6 +651,7 @@ describe('actors: difference', () => {
       expect(await placesByRow(store, made.pushId)).to.deep.equal(['ACCOUNT_PENDING', 'DIFF_FAILED']);
       const aside = (await messagesOf(world)).find((task) => task.status === TaskStatus.FAILED)!;
       expect(aside.errorCode).to.equal('NO_BATCH_DEDUCTION');
+      expect((await getTask(store, { id: aside.id })).claimable, 'waits for a person').to.equal(null);
       await markManuallyDue(store, [aside.id]);
       await turn(world);
       expect(await placesByRow(store, made.pushId)).to.deep.equal(['ACCOUNT_PENDING', 'ACCOUNT_PENDING']);

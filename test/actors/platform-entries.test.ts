@@ -47,7 +47,7 @@ import {
   PlatformBills,
   ProjectDifferences,
 } from '../support/tables.ts';
-import { changeTasks, listTasks, makeTasksDue, removeTasks } from '../support/tasks.ts';
+import { changeTasks, getTask, listTasks, makeTasksDue, removeTasks } from '../support/tasks.ts';
 import { assertVerified } from '../support/verify.ts';
 
 const a = alias(PlatformAccount, 'a');
@@ -576,7 +576,7 @@ describe('actors: difference, platform bills', () => {
       await assertSettled();
     });
 
-    it('DIF-11 DIF-16 a station without any account fails with this reason; if only the partner has an account, it is used', async () => {
+    it('DIF-11 DIF-16 DEC-18 a station without any account fails with this reason; if only the partner has an account, it is used', async () => {
       await make(2);
       await pushed([FEBRUARY], {}, own.stations.slice(1));
       await own.send({ bills: [own.bill(0, JANUARY), own.bill(1, JANUARY)] });
@@ -587,6 +587,8 @@ describe('actors: difference, platform bills', () => {
       );
       await turn();
       expect((await outcomes()).slice(-2)).to.deep.equal(['FULL_SUCCESS', 'NO_ACCOUNT']);
+      const failed = await getTask(store, { partnerOrgId: own.partnerOrgId, errorCode: 'NO_ACCOUNT' });
+      expect(failed.claimable, 'waits for a person').to.equal(null);
       const scope = (await refreshes())
         .at(-1)!
         .platformAccountScopes.map((one) => [

@@ -260,6 +260,15 @@ describe('control: lists', () => {
     expect(shown!.createTime).to.match(INSTANT);
   });
 
+  it('USR-8 /operations finds entries from one time up to, but not including, another', async () => {
+    const ids = [];
+    for (const day of [1, 2, 3])
+      ids.push(await makeOperation({ actor: 'Timed', create_time: `2036-01-0${day} 00:00:00` }));
+    const path = '/operations?actor=Timed';
+    expect(await idsOf(`${path}&from=2036-01-02T00:00:00Z&to=2036-01-03T00:00:00Z`)).to.deep.equal([ids[1]]);
+    expect(await idsOf(`${path}&from=2036-01-04T00:00:00Z`)).to.deep.equal([]);
+  });
+
   it('USR-8 /operations shows the whole history of a payment order, and nothing else with the same number', async () => {
     const { store } = testStore;
     const order = {

@@ -1,4 +1,5 @@
 /** A mapping can be ended or corrected after bills were pushed, as long as no open bill loses its mapping (DEC-23). */
+
 import { expect } from 'chai';
 import { listAudit } from '../support/control-plane.ts';
 import { type PartnerApi, startPartnerApi, stationOf } from '../support/partner-api.ts';
@@ -13,7 +14,7 @@ import {
   verify,
 } from '../support/payments.ts';
 import { acceptPush, bill, placesByRow } from '../support/stages.ts';
-import { Credentials, Differences, Mappings } from '../support/tables.ts';
+import { Credentials, Differences, Mappings, PartnerBills } from '../support/tables.ts';
 import { assertVerified } from '../support/verify.ts';
 
 describe('control: corrections of station mappings', () => {
@@ -94,6 +95,24 @@ describe('control: corrections of station mappings', () => {
     ]);
   });
 
+  it('DEC-23 the payment status decides whether a bill is open', async () => {
+    const statuses = {
+      MAPPING_HAS_OPEN_BILLS: ['NOT_VERIFIED', 'PRE_RENT_NOT_CHECKED', 'PARTIALLY_PAID'],
+      REASON_NEEDED: ['PAID', 'SETTLED', 'UNQUALIFIED', 'NOT_APPLICABLE'],
+    };
+    const setStatus = (status: string) =>
+      world.store.change(
+        `UPDATE ${PartnerBills} SET ${PartnerBills.paymentStatus} = ? WHERE ${PartnerBills.id} = ?`,
+        [status, roofs.bills[1]!.partnerBillId],
+      );
+    for (const [code, some] of Object.entries(statuses))
+      for (const status of some) {
+        await setStatus(status);
+        expect((await put({ activeToMonth: JANUARY })).body.code, status).to.equal(code);
+      }
+    await setStatus('PAYABLE');
+  });
+
   it('DEC-23 a mapping cannot be ended before a month that is being processed; a bill accepted in the meantime is processed completely', async () => {
     const push = await acceptPush(world.store, roofs.partnerOrgId, [
       { mapping: roofs.mappings[0]!, bills: [bill('2026-03'), bill('2026-04')] },
@@ -110,12 +129,13 @@ describe('control: corrections of station mappings', () => {
   });
 
   it('DEC-23 DIF-9 station id and project company can be corrected with a reason, and the totals are updated', async () => {
-    await refused({ partnerStationId: 'SID-NEW' }, 422, 'REASON_NEEDED');
     const correction = {
       partnerStationId: 'SID-NEW',
       projectCompanyId: '77',
       projectCompanyName: 'The right one',
     };
+    for (const [field, value] of Object.entries(correction))
+      await refused({ [field]: value }, 422, 'REASON_NEEDED');
     expect(await changed({ ...correction, reason: 'Typing error' })).to.include(correction);
     const companies = await world.store.many<{ company: string; months: string }>(
       `SELECT ${Differences.projectCompanyId} company, COUNT(*) months FROM ${Differences}

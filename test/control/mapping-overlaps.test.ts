@@ -109,6 +109,20 @@ describe('control: overlapping station mappings', () => {
     expect((await put(second, { activeFromMonth: '2024-07' })).status).to.equal(200);
   });
 
+  it('DEC-28 a reason alone allows no overlap, and moving a mapping to another platform station adds all its months', async () => {
+    await make(first);
+    await make(second, { platformStationId: await makePropStation(testStore.store) });
+    await isRefused(second, { platformStationId, reason: 'Wrong roof' });
+    await isRefused(second, { platformStationId, reason: 'Wrong roof', allowOverlap: false });
+  });
+
+  it('DEC-28 the reason of an overlap is kept as long as a month is shared', async () => {
+    await make(first, { activeToMonth: '2024-06' });
+    await make(second, { allowOverlap: true, reason: 'Agreed' });
+    expect((await put(second, { activeFromMonth: '2024-06' })).body.overlapReason).to.equal('Agreed');
+    expect((await put(second, { activeFromMonth: '2024-07' })).body.overlapReason).to.equal(null);
+  });
+
   it('DEC-28 ENG-16 of two overlapping requests at the same time, one is refused', async () => {
     for (let round = 0; round < 5; round++) {
       const roof = await makePropStation(testStore.store);

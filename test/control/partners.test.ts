@@ -95,6 +95,13 @@ describe('control: partners', () => {
       expect((await plane.ask('POST', '/partners', NEW_PARTNER)).body.paymentFlow).to.equal(null);
     });
 
+    it('DEC-6 DEC-23 by default, a new partner has a tolerance of 0.00 and sends no versions', async () => {
+      expect((await plane.ask('POST', '/partners', NEW_PARTNER)).body).to.include({
+        tolerance: '0.00',
+        versioned: false,
+      });
+    });
+
     it('a partner’s id and organisation code must be unique', async () => {
       await makePartner(testStore.store, { partner_org_id: '70001', org_code: 'OTHER' });
       await makePartner(testStore.store, { partner_org_id: '70002', org_code: 'GREEN' });

@@ -163,6 +163,12 @@ describe('control: releasing locks', () => {
         );
         expect(status).to.equal(200);
         expect(body).to.deep.include({ selected: 4, succeeded: 1, cancelled: 1, failed: 1, skipped: 1 });
+        expect(body.items.map((item: { outcome: string }) => item.outcome)).to.deep.equal([
+          'SUCCEEDED',
+          'CANCELLED',
+          'FAILED',
+          'SKIPPED',
+        ]);
         expect(body.items[0].reason).to.contain('1 locks released');
         expect((await readTask(store, codes[0]!)).retryCount).to.equal(3);
         expect(await statusOf(store, other)).to.equal('PENDING');

@@ -49,6 +49,19 @@ describe('control: roles', () => {
     expect(new Set(table.values())).to.deep.equal(new Set(USER_ROLES));
   });
 
+  it('USR-4 each operation needs the role that is responsible for its subject', () => {
+    // The first line that fits decides.
+    const subjects: readonly [RegExp, UserRole][] = [
+      [/^GET | \/(me|search|station-selections)\b/, 'viewer'],
+      [/ \/(notes|platform-bills|snapshots|(bulk-)?verifications|(double-)?payment-)/, 'clerk'],
+      [/ \/(tasks|stages|inspections|retention|lock-releases|full-refreshes|bulk-retries)/, 'operator'],
+      [/station-mapping| \/partners\/.*\/(pause|resume)$/, 'operator'],
+      [/ \/(users|partners)/, 'admin'],
+    ];
+    for (const [route, role] of rolesOfRoutes())
+      expect(role, route).to.equal(subjects.find(([pattern]) => pattern.test(route))?.[1]);
+  });
+
   it('USR-4 each operation is refused without its role and allowed with it', async () => {
     for (const [route, needed] of rolesOfRoutes()) {
       const [method, template] = route.split(' ') as [string, string];

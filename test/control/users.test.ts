@@ -1,8 +1,12 @@
+import { createHook } from 'node:async_hooks';
 import { expect } from 'chai';
 import { hashPassword } from '../../src/control/password.ts';
+import { createUser } from '../../src/control/user-accounts.ts';
 import { USER_ROLES } from '../../src/domain/user-role.ts';
 import { ConsoleUser } from '../../src/store/entities/user.ts';
+import { beginAttempt, forgetOldAttempts } from '../../src/store/people/wrong-passwords.ts';
 import { pick } from '../../src/store/statement.ts';
+import { withProcessClock } from '../support/clock.ts';
 import {
   ADMIN_TOKEN,
   type Answer,
@@ -11,7 +15,7 @@ import {
   startControlPlane,
 } from '../support/control-plane.ts';
 import type { TestStore } from '../support/database.ts';
-import { makeEngine, openToyStore, untilWaiting } from '../support/engine.ts';
+import { holdRows, makeEngine, openToyStore, untilWaiting } from '../support/engine.ts';
 import { ConsoleSessions, Users, WrongPasswords } from '../support/tables.ts';
 import { addUser, PASSWORD, signedInAs } from '../support/users.ts';
 
@@ -74,6 +78,56 @@ describe('control: users', () => {
     }
   });
 
+  it('USR-1 an unknown name costs one password hash, like a wrong password, so that the time does not show the difference', async () => {
+    await addUser(testStore.store, 'Li', ['admin']);
+    for (const name of ['Li', 'Nobody']) {
+      const started: string[] = [];
+      const hook = createHook({ init: (_id, type) => void started.push(type) }).enable();
+      await signIn({ name, password: 'wrong' }).finally(() => hook.disable());
+      expect(
+        started.filter((type) => type === 'SCRYPTREQUEST'),
+        name,
+      ).to.have.length(1);
+    }
+  });
+
+  it('USR-1 a password has 10 to 200 characters, with and without the API', async () => {
+    const accountOf = (length: number) => ({
+      name: `Li ${length}`,
+      password: 'x'.repeat(length),
+      roles: ['admin' as const],
+    });
+    for (const account of [9, 201].map(accountOf)) {
+      expect((await plane.ask('POST', '/users', account)).body.code).to.equal('MALFORMED_BODY');
+      const created = createUser(testStore.store, account, { actor: 'test', reason: null });
+      expect(await created.catch((error) => error.code)).to.equal('BAD_PASSWORD');
+    }
+    for (const account of [10, 200].map(accountOf))
+      expect((await plane.ask('POST', '/users', account)).status).to.equal(201);
+    expect((await signIn({ name: 'Li 200', password: 'x'.repeat(200) })).status).to.equal(303);
+  });
+
+  it('USR-1 a session ends after 12 hours: in the browser, in its cookie and in the database', async () => {
+    const { store } = testStore;
+    await addUser(store, 'Li', ['admin']);
+    await store.change(`DELETE FROM ${ConsoleSessions}`);
+    const answer = await signIn({ name: 'Li', password: PASSWORD });
+    expect(answer.headers.get('set-cookie')).to.contain('Max-Age=43200;');
+    const statusAfter = async (minutes: number) =>
+      (await withProcessClock(minutes * 60_000, () => me(cookieOf(answer)))).status;
+    expect([await statusAfter(719), await statusAfter(720)]).to.deep.equal([200, 401]);
+    for (const [minutes, status] of [
+      [719, 200],
+      [1, 401],
+    ] as const) {
+      await store.change(
+        `UPDATE ${ConsoleSessions} SET ${ConsoleSessions.expiresTime} = ${ConsoleSessions.expiresTime} - INTERVAL ? MINUTE`,
+        [minutes],
+      );
+      expect((await me(cookieOf(answer))).status).to.equal(status);
+    }
+  });
+
   it('USR-2 USR-4 the admin token can be used to sign in to the console only while there are no users', async () => {
     const early = cookieOf(await signIn({ token: ADMIN_TOKEN, name: 'Li' }));
     expect((await me(early)).body.roles).to.deep.equal(USER_ROLES);
@@ -89,6 +143,15 @@ describe('control: users', () => {
       roles: USER_ROLES,
       userId: null,
     });
+  });
+
+  it('USR-2 PAY-12 USR-9 a person who signed in with the admin token is not a program; a disabled user ends the session, too', async () => {
+    const headers = { ...cookieOf(await signIn({ token: ADMIN_TOKEN })), 'sec-fetch-site': 'same-origin' };
+    const paused = await plane.askBare('/admin/api/v1/partners/99/pause', { method: 'POST', headers });
+    expect(paused.body.code).to.equal('REASON_REQUIRED');
+    await addUser(testStore.store, 'Li', ['clerk']);
+    await testStore.store.change(`UPDATE ${Users} SET ${Users.disabledTime} = NOW(3)`);
+    expect((await me(headers)).status).to.equal(401);
   });
 
   it('USR-3 new roles, a new password and disabling a user are effective immediately in every process', async () => {
@@ -197,6 +260,26 @@ describe('control: users', () => {
       );
       expect(row!.attemptKey).to.match(/^[0-9a-f]{64}$/);
     });
+
+    it('USR-7 the delay is 10 seconds after the fifth wrong password, and doubles up to 15 minutes; attempts during it do not count', async () => {
+      const { store } = testStore;
+      const key = 'a'.repeat(64);
+      for (const delayS of [0, 0, 0, 0, 10, 20, 40, 80, 160, 320, 640, 900, 900]) {
+        expect(await beginAttempt(store, key)).to.equal(null);
+        const { storedS } = await store.one<{ storedS: string }>(
+          `SELECT TIMESTAMPDIFF(SECOND, ${WrongPasswords.updateTime}, ${WrongPasswords.nextTime}) storedS
+             FROM ${WrongPasswords}`,
+        );
+        expect(Number(storedS)).to.equal(delayS);
+        if (delayS > 0) expect(await beginAttempt(store, key)).to.be.within(delayS - 9, delayS);
+        await store.change(
+          `UPDATE ${WrongPasswords} SET ${WrongPasswords.nextTime} = NOW(3),
+                  ${WrongPasswords.updateTime} = NOW(3) - INTERVAL ? SECOND`,
+          [delayS],
+        );
+        expect(await forgetOldAttempts(store, 10)).to.equal(0);
+      }
+    });
   });
 
   describe('as an admin', () => {
@@ -233,6 +316,13 @@ describe('control: users', () => {
         ['Zhao', 'USER_DISABLE', { disabled: true }, 'has left'],
         ['Zhao', 'USER_ENABLE', { disabled: false }, null],
       ]);
+      expect(audit.map(({ before }) => before)).to.deep.equal([
+        null,
+        { roles: ['viewer', 'clerk'] },
+        null,
+        { disabled: false },
+        { disabled: true },
+      ]);
       const listed = await plane.ask('GET', '/users');
       expect(listed.body.items.map(({ name }: { name: string }) => name)).to.deep.equal(['Zhao', '林会计']);
       expect(listed.text).not.to.contain('scrypt');
@@ -248,6 +338,36 @@ describe('control: users', () => {
         ask('PUT', `/users/${other}`, { disabled: true }),
       ]);
       expect(both.map(({ status }) => status).filter((status) => status === 200)).to.have.length(1);
+    });
+
+    it('USR-6 a disabled admin and users with other roles do not count as another admin', async () => {
+      await addUser(testStore.store, 'Li', ['clerk', 'operator']);
+      const second = await addUser(testStore.store, 'Qian', ['admin']);
+      expect((await ask('PUT', `/users/${second}`, { disabled: true })).status).to.equal(200);
+      expect((await ask('PUT', `/users/${admin}`, { roles: [] })).body.code).to.equal('NO_ADMIN_LEFT');
+    });
+
+    it('USR-6 a change of an admin waits for a change of the other admin, and then finds that none would be left', async () => {
+      const second = await addUser(testStore.store, 'Qian', ['admin']);
+      const disabling = await holdRows(
+        testStore.store,
+        `UPDATE ${Users} SET ${Users.disabledTime} = NOW(3) WHERE ${Users.id} = ?`,
+        [second],
+      );
+      const answer = ask('PUT', `/users/${admin}`, { disabled: true });
+      await untilWaiting(testStore.store).finally(() => disabling.release());
+      expect((await answer).body.code).to.equal('NO_ADMIN_LEFT');
+    });
+
+    it('USR-3 USR-5 an open session gets the new roles; disabling ends it, also if the user is enabled again', async () => {
+      const userId = await addUser(testStore.store, 'Li', ['operator']);
+      const session = signedInAs(ADMIN_TOKEN, userId);
+      await ask('PUT', `/users/${userId}`, { roles: ['clerk'], disabled: false });
+      expect((await me(session, other)).body.roles).to.deep.equal(['viewer', 'clerk']);
+      for (const disabled of [true, false]) {
+        expect((await ask('PUT', `/users/${userId}`, { disabled })).status).to.equal(200);
+        expect((await me(session, other)).status).to.equal(401);
+      }
     });
 
     it('USR-5 invalid names and passwords are refused with the reason', async () => {
@@ -299,6 +419,7 @@ describe('control: users', () => {
       ['/payment-sessions/1/cancel', {}, { reason: 'not this month' }],
       ['/stages/no-such-stage/pause', {}, { reason: 'the bank is closed' }],
       ['/partners/99/pause', {}, { reason: 'wrong amounts' }],
+      ['/payment-orders/1/void', {}, { reason: 'wrong account' }],
       ['/lock-releases', release, { note: 'agreed' }],
     ] as const) {
       const codeOf = async (headers: Record<string, string>, given: object) => {
@@ -310,10 +431,21 @@ describe('control: users', () => {
       for (const code of [await codeOf(people, { ...body, ...why }), await codeOf(program, body)])
         expect(code, path).to.be.oneOf([
           'NO_SUCH_SESSION',
+          'NO_SUCH_ORDER',
           'BAD_RELEASE_IDENTITY',
           'NO_SUCH_STAGE',
           'NO_SUCH_PARTNER',
         ]);
     }
+  });
+
+  it('USR-9 people must also give a reason for cancelling a task, pausing the retention, and pausing a partner with its terms', async () => {
+    const headers = signedInAs(ADMIN_TOKEN, await addUser(testStore.store, 'Li', ['operator', 'admin']));
+    for (const [method, path, body] of [
+      ['POST', '/tasks/a/cancel', {}],
+      ['POST', '/retention/pause', {}],
+      ['PUT', '/partners/99', { paused: true }],
+    ] as const)
+      expect((await plane.ask(method, path, body, { headers })).body.code, path).to.equal('REASON_REQUIRED');
   });
 });

@@ -82,6 +82,7 @@ describe('checking a pushed bill', () => {
     ['negative', 'preRent', '-0.01'],
     ['blanks', 'freezeAmount', ' 1'],
     ['a sign', 'deductionAmount', '+1'],
+    ['seven decimals', 'shareRatio', '0.1234567'],
     ['above one', 'shareRatio', '1.1'],
     ['seven decimals', 'unitPrice', '0.1234567'],
     ['a fraction', 'period', number('1.0')],
@@ -118,6 +119,17 @@ describe('checking a pushed bill', () => {
   it('DEC-1 lengths are counted in characters, not in code units', () => {
     expect(bill({ remark: '😀'.repeat(255) }).refusal).to.equal(null);
     expect(bill({ remark: '😀'.repeat(256) }).refusal).to.not.equal(null);
+  });
+
+  it('DEC-1 values at the limits of their fields are accepted', () => {
+    const texts = { reason: 'x'.repeat(255), settlementBatchNo: 'x'.repeat(64), rowId: 'x'.repeat(64) };
+    const numbers = {
+      period: number('0'),
+      dataVersion: number('1'),
+      shareRatio: '0.999999',
+      unitPrice: '12.999999',
+    };
+    expect(bill({ ...texts, ...numbers }).refusal).to.equal(null);
   });
 
   it('DEC-2 the first possible month and the current month are accepted', () => {

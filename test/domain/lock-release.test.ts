@@ -75,6 +75,42 @@ describe('domain: lock release', () => {
     ]);
   });
 
+  it('LCK-4 a selection has at most 20,000 bills', () => {
+    const judge = (length: number) =>
+      judgeIdentity({
+        paymentOrderVersionId: '1',
+        lockReleaseReason: 'PAYMENT_FAIL',
+        selection: { orderBillIds: Array.from({ length }, (_, at) => String(at + 1)) },
+      });
+    expect(judge(20_000)).to.have.property('identity');
+    expect(judge(20_001)).to.have.property('fault');
+  });
+
+  it('LCK-9 a task is read only if version, reason and selection are those of its key', () => {
+    const identity = {
+      paymentOrderVersionId: '1',
+      lockReleaseReason: 'PAYMENT_FAIL',
+      orderBillIds: ['2', '3'],
+    } as const;
+    const businessKey = lockReleaseKey(identity);
+    const read = (change: object) =>
+      readIdentity({
+        taskData: { ...identity, taskScene: LOCK_RELEASE_SCENE, ...change },
+        businessKey,
+        taskCode: lockReleaseCode(businessKey),
+      });
+    expect(read({})).to.deep.equal({ identity });
+    const selections = [['2'], ['2', '4'], [], ['2', 'x'], undefined].map((orderBillIds) => ({
+      orderBillIds,
+    }));
+    for (const change of [
+      { paymentOrderVersionId: '2' },
+      { lockReleaseReason: 'PAYMENT_SUCCESS' },
+      ...selections,
+    ])
+      expect(read(change), JSON.stringify(change)).to.have.property('fault');
+  });
+
   for (const reason of LOCK_RELEASE_REASONS) {
     const asked = { paymentOrderVersionId: '1', lockReleaseReason: reason, note: 'because' };
     const isRefused = (selection: Parameters<typeof judgeIdentity>[0]['selection']) =>

@@ -20,6 +20,12 @@ const unqualified = { ...requested, partnerQueryStatus: 'UNQUALIFIED' as const }
 describe('domain: verifications of bills, with the reasons for refusing them in order', () => {
   const cases: readonly [string, VerdictRequest, BillToVerify | null, string | null][] = [
     ['DEC-8 DEC-25 matching sides need no reason', requested, bill, null],
+    [
+      'DEC-8 a later push than that of the bill is refused',
+      { ...requested, acceptNo: '8' },
+      bill,
+      'conflict PUSHED_AGAIN',
+    ],
     ['DEC-8 an unknown bill is refused', requested, null, 'not-found NO_SUCH_BILL'],
     [
       'DEC-8 a bill that was pushed again is refused with this reason first',

@@ -457,7 +457,7 @@ describe('inspection: each rule', () => {
       expect(await foundAfter(plant({ platform_station_id: '77' }))).to.deep.equal([]);
     });
 
-    it('INV-1 PUBLISHED_LOCK_RELEASED: locks of a failed version that were released as failed cause no finding', async () => {
+    it('INV-1 LCK-13 PUBLISHED_LOCK_RELEASED: locks of a failed version that were released as failed cause no finding', async () => {
       const found = await foundAfter(async (tx) => {
         const lockId = await lockIt(tx, { lock_status: 'RELEASED', release_reason: 'BUILD_FAILED' });
         const { versionId } = await submitOf(tx, lockId);
@@ -467,7 +467,7 @@ describe('inspection: each rule', () => {
       expect(found).to.deep.equal([]);
     });
 
-    it('INV-1 PUBLISHED_LOCK_RELEASED: a lock of a published version that was released as failed is found, but not if its order was voided', async () => {
+    it('INV-1 LCK-13 PUBLISHED_LOCK_RELEASED: a lock of a published version that was released as failed is found, but not if its order was voided', async () => {
       let lockId = '';
       const plant = (reason: string) => async (tx: Transaction) => {
         lockId = await lockIt(tx, { lock_status: 'RELEASED', release_reason: reason });

@@ -170,7 +170,7 @@ describe('lock release: requests', () => {
       const request = {
         paymentOrderVersionId: submit.versionId,
         lockReleaseReason: 'PAYMENT_SUCCESS',
-        selection: { orderBillIds: [other.orderBillId] },
+        selection: { orderBillIds: [(await makeBillWithLock(store, submit)).orderBillId, other.orderBillId] },
       };
       expect(await refusal(accept(store, request))).to.equal('BAD_RELEASE_IDENTITY');
     });
@@ -210,6 +210,7 @@ describe('lock release: requests', () => {
         { 'CANCELLED by a cancel': version('CANCELLED') },
         {
           BUILDING: version('BUILDING'),
+          BUILD_FAILED: version('BUILD_FAILED'),
           'closed out': version('CANCELLED', { failure_code: 'INVALID_REVISE_SESSION' }),
         },
       ],

@@ -1,12 +1,15 @@
 import { expect } from 'chai';
 import type { LockReleaseReason } from '../../src/domain/lock-release.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
+import { scanOnce } from '../../src/scheduler/scan-due-work.ts';
+import { markManuallyDue } from '../../src/store/tasks/waiting-tasks.ts';
 import { clampLimit, runTasks } from '../../src/tasks/run-tasks.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
-import { statusOf } from '../support/engine.ts';
+import { DyingStore } from '../support/dying-store.ts';
+import { readTask, statusOf } from '../support/engine.ts';
 import { makeSubmit } from '../support/payment-factory.ts';
 import { forgetTasks, makeRelease, makeReleaseSlots, makeWorker } from '../support/release-world.ts';
-import { listTasks } from '../support/tasks.ts';
+import { getTask, listTasks } from '../support/tasks.ts';
 
 const EARLY = '2026-01-01 00:00:00.000';
 const LATER = '2026-01-02 00:00:00.000';
@@ -99,5 +102,74 @@ describe('lock release: claiming tasks', () => {
     const { engine } = makeWorker(store);
     const run = { stage: 'lock-release', maxTaskCount: 1, taskCodes: null, businessKeys: null } as const;
     expect((await runTasks(engine, run, 0)).selected).to.equal(1);
+  });
+
+  it('LCK-6 a manual run makes the named task due and keeps it; an unknown key creates no task', async () => {
+    const { store } = testStore;
+    const submit = await makeSubmit(store);
+    const code = await makeRelease(store, submit, 'BUILD_FAILED', {
+      status: TaskStatus.FAILED,
+      retry_count: 3,
+      running_attempt: 4,
+    });
+    const { id, taskData, businessKey } = await getTask(store, { taskCode: code });
+    const businessKeys = [businessKey, `LOCK_RELEASE:${submit.versionId}:ORDER_VOID`];
+    await runTasks(makeWorker(store).engine, { stage: 'lock-release', taskCodes: null, businessKeys }, 0);
+    expect(await getTask(store, {})).to.deep.include({
+      id,
+      taskData,
+      retryCount: 3,
+      maxRetryCount: 3,
+      runningAttempt: 4,
+      manuallyDue: 1,
+    });
+  });
+
+  it('LCK-8 LCK-23 a release that succeeded or was cancelled is not claimed, and a manual run skips it', async () => {
+    const { store } = testStore;
+    const taskCodes = [];
+    for (const status of [TaskStatus.SUCCESS, TaskStatus.CANCELLED])
+      taskCodes.push(
+        await makeRelease(store, await makeSubmit(store), 'BUILD_FAILED', {
+          status,
+          next_execute_time: EARLY,
+        }),
+      );
+    const before = await listTasks(store);
+    const worker = makeWorker(store);
+    expect(
+      await runTasks(worker.engine, { stage: 'lock-release', taskCodes, businessKeys: null }, 0),
+    ).to.include({ selected: 2, skipped: 2, succeeded: 0, cancelled: 0 });
+    expect(await listTasks(store)).to.deep.equal(before);
+    await markManuallyDue(
+      store,
+      before.map((task) => task.id),
+    );
+    await worker.work();
+    expect(
+      (await listTasks(store)).map((task) => task.runningAttempt),
+      'even if they are marked as due',
+    ).to.deep.equal([0, 0]);
+  });
+
+  it('LCK-8 a running release is not taken over while the lease of its slot lasts', async () => {
+    const { store } = testStore;
+    const code = await makeRelease(store, await makeSubmit(store), 'BUILD_FAILED');
+    await makeWorker(new DyingStore(store.orm).dieAfter(1), { worker: 'first' }).work();
+    const second = makeWorker(store, { worker: 'second' });
+    for (const slotNo of [1, 2]) await second.work(slotNo);
+    expect(await readTask(store, code)).to.include({
+      status: TaskStatus.RUNNING,
+      worker: 'first',
+      runningAttempt: 1,
+    });
+  });
+
+  it('LCK-26 the scan wakes the stage for a release whose request woke no worker', async () => {
+    const { store } = testStore;
+    await makeRelease(store, await makeSubmit(store), 'BUILD_FAILED');
+    const { engine, wake } = makeWorker(store);
+    await scanOnce(engine);
+    expect([...wake.slots, ...wake.atFence].join()).to.contain('lock-release/7/');
   });
 });

@@ -7,6 +7,7 @@ import {
   type MadeSubmit,
   makeLocks,
   makeRevise,
+  makeSubmit,
   readBatch,
   readSession,
   type SubmitParts,
@@ -53,6 +54,7 @@ describe('lock release: cancelling an invalid revision', () => {
         WHERE ${Batches.paymentOrderVersionId} = ? AND ${Batches.batchPhase} = 'BUILD'`,
       [submit.versionId],
     );
+    const other = await makeSubmit(store);
     const worker = makeWorker(store);
     await worker.work();
     expect(await statusOf(store, code)).to.equal('SUCCESS');
@@ -82,6 +84,7 @@ describe('lock release: cancelling an invalid revision', () => {
       failurePhase: 'AUTH_REVISE_INVARIANT_RESERVED_RELEASED',
       stateVersion: 5,
     });
+    expect((await readBatch(store, other.versionId, 'PUBLISH')).status, 'another version').to.equal('INIT');
     expect(worker.wake.woken).to.include('session-cleanup/7');
     expect(await statusOf(store, `RIPSC:${submit.sessionId}`)).to.equal('PENDING');
   });

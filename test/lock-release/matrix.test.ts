@@ -5,7 +5,14 @@ import { SubmitBatchTable } from '../../src/store/entities/payment.ts';
 import { alias } from '../../src/store/statement.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { readTask, statusOf } from '../support/engine.ts';
-import { lockStatuses, makeLocks, makeSubmit, readBatch, readLocks } from '../support/payment-factory.ts';
+import {
+  lockStatuses,
+  makeBillWithLock,
+  makeLocks,
+  makeSubmit,
+  readBatch,
+  readLocks,
+} from '../support/payment-factory.ts';
 import { forgetTasks, makeRelease, makeReleaseSlots, makeWorker } from '../support/release-world.ts';
 import { ScriptedStore } from '../support/scripted-store.ts';
 import { Batches, Locks } from '../support/tables.ts';
@@ -67,24 +74,33 @@ describe('lock release: which reason releases which locks', () => {
   it('LCK-17 a released lock has no key any more, but keeps its owner, and has the time and reason of the release', async () => {
     const { store } = testStore;
     const submit = await makeSubmit(store);
-    const [id] = await makeLocks(store, submit, 1);
+    const { lockId: id } = await makeBillWithLock(store, submit, { lock: { partner_bill_id: '5' } });
     const owners = `SELECT ${Locks.paymentOrderId}, ${Locks.paymentOrderVersionId}, ${Locks.sessionId},
-              ${Locks.submitAttempt}, ${Locks.dataVersion}, ${Locks.partnerOrgId} FROM ${Locks}
+              ${Locks.submitAttempt}, ${Locks.dataVersion}, ${Locks.partnerOrgId},
+              ${Locks.partnerBillId}, ${Locks.orderBillId}, ${Locks.createTime} FROM ${Locks}
         WHERE ${Locks.id} = ?`;
-    const before = await store.one(owners, [id!]);
-    await makeRelease(store, submit, 'BUILD_FAILED');
+    const before = await store.one(owners, [id]);
+    const code = await makeRelease(store, submit, 'BUILD_FAILED');
     await makeWorker(store).work();
-    const [lock] = await readLocks(store, [id!]);
+    const [lock] = await readLocks(store, [id]);
     expect(lock!.lockKey).to.equal(`${lock!.platformStationId}:2026-05:RELEASED:${id}`);
-    expect(lock!.releaseTime).to.not.equal(null);
-    expect(await store.one(owners, [id!])).to.deep.equal(before);
+    expect(lock).to.include({ lockStatus: 'RELEASED', releaseReason: 'BUILD_FAILED' });
+    expect(
+      lock!.releaseTime! >= (await readTask(store, code)).nextExecuteTime!,
+      'released after the request',
+    ).to.equal(true);
+    expect(await store.one(owners, [id])).to.deep.equal(before);
   });
 
   it('LCK-18, LCK-24, LCK-28 at the end the phase is DONE and the task SUCCESS with its summary; due time and retries do not change', async () => {
     const { store } = testStore;
     const submit = await makeSubmit(store, { batch: { batch_size: 2 } });
     const ids = await makeLocks(store, submit, 5);
-    const code = await makeRelease(store, submit, 'BUILD_FAILED', { retry_count: 1 });
+    const code = await makeRelease(store, submit, 'BUILD_FAILED', {
+      retry_count: 1,
+      error_code: 'LOCKS_LEFT',
+      error_message: 'of the first attempt',
+    });
     const before = await readTask(store, code);
     await makeWorker(store).work();
     const task = await readTask(store, code);

@@ -180,6 +180,7 @@ describe('session clean-up', () => {
       return () => changeTasks(store, { taskCode: code }, { status: TaskStatus.CANCELLED });
     },
     version: liveVersion('BUILDING'),
+    'version that is PUBLISHED': liveVersion('PUBLISHED'),
     'version that is BUILT': liveVersion('BUILT'),
     'task that is RUNNING': release({ status: TaskStatus.RUNNING }),
     'task that failed and has attempts left': release({
@@ -244,7 +245,7 @@ describe('session clean-up', () => {
         .split('; ')
         .map((one) => one.split(' ')[0]);
       expect(named, 'the first word is the kind').to.deep.equal([kind.split(' ')[0]]);
-      expect(await dueInMs(store, code)).to.be.within(1_000, 60_000);
+      expect(await dueInMs(store, code)).to.be.within(25_000, 30_000);
       expect(await readSession(store, submit.sessionId)).to.deep.include({
         status: 'SUBMIT_FAILED',
         activeReviseKey: `REVISE:${submit.orderId}`,
@@ -278,7 +279,7 @@ describe('session clean-up', () => {
       retryCount: 0,
       errorCode: 'SESSION_CHANGED',
     });
-    expect(await dueInMs(store, code)).to.be.within(1_000, 60_000);
+    expect(await dueInMs(store, code)).to.be.within(25_000, 30_000);
     expect(await readSession(store, submit.sessionId)).to.deep.include({
       status: 'SUBMIT_FAILED',
       activeReviseKey: `REVISE:${submit.orderId}`,
@@ -310,7 +311,7 @@ describe('session clean-up', () => {
         retryCount: 0,
         errorCode: 'SESSION_NOT_INVALIDATED',
       });
-      expect(await dueInMs(store, code)).to.be.within(1_000, 60_000);
+      expect(await dueInMs(store, code)).to.be.within(25_000, 30_000);
       expect(await readSession(store, submit.sessionId)).to.deep.equal(before);
     });
 
@@ -337,6 +338,22 @@ describe('session clean-up', () => {
     await worker.cleanUp();
     expect((await readSession(store, submit.sessionId)).status).to.equal('CANCELLED');
     expect((await readSession(store, other.sessionId)).status).to.equal('SUBMIT_FAILED');
+  });
+
+  it('SES-1 a failed version, a task without attempts and the active locks of the published version do not prevent the clean-up', async () => {
+    const { store } = testStore;
+    const submit = await makeRevise(store, { session: INVALIDATED, batch: { batch_status: 'FAILED' } });
+    await makeSubmitTask(submit, { status: TaskStatus.FAILED, retry_count: 8 });
+    await makeOperation(
+      submit,
+      await makeRelease(store, submit, 'BUILD_FAILED', { status: TaskStatus.SUCCESS }),
+    );
+    await makeLocks(store, submit, 1, { lock_status: 'ACTIVE', session_id: '900002', data_version: '1' });
+    const other = await makeRevise(store, { batch: { batch_status: 'RUNNING' } });
+    await makeOperation(other, 'RIPLR:of-another');
+    await store.change(heldSlot, [(await makeSubmitTask(other)).code, 'payment-submit']);
+    await (await find()).cleanUp();
+    expect((await readSession(store, submit.sessionId)).status).to.equal('CANCELLED');
   });
 
   it('SES-1 the complete process: an invalid revision is released, cancelled and cleaned up', async () => {

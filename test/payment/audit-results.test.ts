@@ -83,6 +83,27 @@ describe('payment: results of audits', () => {
     ]);
   });
 
+  it('DEC-14 each excluded bill needs a reason and keeps its own, also among the months of one station', async () => {
+    roofs = await makePaidRoofs(world, { stations: 1, months: ['2026-01', '2026-02', '2026-03'] });
+    submit = await submitAll(world, roofs);
+    await world.turn('payment-submit', roofs.partnerOrgId);
+    orderBills = (await locksOf(world.store, submit.orderId)).map((lock) => lock.orderBillId);
+    for (const reason of [undefined, ' '])
+      expect((await send({ unqualifiedBills: [{ ...unqualified(1), reason }] })).status).to.equal(400);
+    await send({ unqualifiedBills: [{ ...unqualified(2), reason: 'wrong month' }, unqualified(1)] });
+    const bills = await world.store.many(
+      `SELECT ${b.unqualifiedReason} reason, ${d.partnerQueryStatus} difference
+         FROM ${b} JOIN ${d} ON ${d.partnerBillId} = ${b.id}
+        WHERE ${b.partnerOrgId} = ? ORDER BY ${b.billYearMonth}`,
+      [roofs.partnerOrgId],
+    );
+    expect(bills).to.deep.equal([
+      { reason: null, difference: 'VERIFIED' },
+      { reason: 'wrong roof', difference: 'UNQUALIFIED' },
+      { reason: 'wrong month', difference: 'UNQUALIFIED' },
+    ]);
+  });
+
   it('DEC-26 DEC-14 a payment result for an excluded bill is refused, even if its lock is not released yet', async () => {
     await send({ unqualifiedBills: [unqualified(0)] });
     const pay = async (index: number) => {
@@ -150,7 +171,15 @@ describe('payment: results of audits', () => {
     expect((await send({ unqualifiedBills: [unqualified(0)] }, 'audit-again')).body).to.deep.equal(
       first.body,
     );
-    expect((await send({}, 'audit-again')).body.code).to.equal('EVENT_CONFLICT');
+    for (const change of [
+      { unqualifiedBills: [] },
+      { unqualifiedBills: [unqualified(1)] },
+      { result: 'REJECTED' },
+      { reason: 'looked again' },
+    ]) {
+      const { status, body } = await send({ unqualifiedBills: [unqualified(0)], ...change }, 'audit-again');
+      expect([status, body.code], JSON.stringify(change)).to.deep.equal([409, 'EVENT_CONFLICT']);
+    }
     expect((await send({ result: 'REJECTED' })).body.code).to.equal('NO_OPEN_AUDIT');
   });
 

@@ -6,15 +6,18 @@
 import { expect } from 'chai';
 import { Place } from '../../src/domain/place.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
+import { findWorkUnderWay } from '../../src/payment/find-work-under-way.ts';
 import {
   PaymentOrderVersionTable,
   SelectionSessionTable,
   SubmitBatchTable,
 } from '../../src/store/entities/payment.ts';
 import { Push, PushedRowPlace } from '../../src/store/entities/push.ts';
+import { listReservableBills } from '../../src/store/payments/reservations.ts';
 import { alias, pick, verbatim } from '../../src/store/statement.ts';
 import { endLease, readTask } from '../support/engine.ts';
 import type { Columns } from '../support/factory.ts';
+import { insertRows, makeBillLock, releaseBillLock } from '../support/factory.ts';
 import {
   ask,
   FEBRUARY,
@@ -42,7 +45,7 @@ import {
   Tasks,
   Versions,
 } from '../support/tables.ts';
-import { changeTasks, makeTasksDue } from '../support/tasks.ts';
+import { changeTasks, getTask, makeTasksDue } from '../support/tasks.ts';
 
 const b = alias(SubmitBatchTable, 'b');
 const p = alias(Push, 'p');
@@ -90,6 +93,43 @@ describe('payment: build', () => {
         [submit.versionId],
       );
       expect([processed, leases]).to.deep.equal([6, 4]);
+    });
+
+    it('PAY-3 a group has 200 bills, unless the submit was given another size', async () => {
+      const roofs = await makePaidRoofs(world, { stations: 1 });
+      const submit = await submitAll(world, roofs);
+      const gone = Array.from({ length: 200 }, (_, at) => ({
+        session_id: submit.sessionId,
+        platform_station_id: 900_000 + at,
+        bill_year_month: JANUARY,
+        partner_bill_id: 900_000 + at,
+      }));
+      await insertRows(world.store, 'selection_session_bill', gone);
+      await world.step('payment-submit', roofs.partnerOrgId);
+      expect((await selectionOf(submit)).dropped).to.deep.equal([{ reason: 'BILL_GONE', bills: 199 }]);
+    });
+
+    it('PAY-3 DEC-11 DEC-12 an active lock leaves out only its own month, and a released lock none', async () => {
+      const roofs = await makePaidRoofs(world, { stations: 1, months: [JANUARY, FEBRUARY] });
+      const submit = await submitAll(world, roofs);
+      const { platformStationId } = roofs.bills[0]!;
+      await makeBillLock(
+        world.store,
+        { platformStationId, month: JANUARY },
+        { payment_order_id: '4711', lock_status: 'ACTIVE' },
+      );
+      await releaseBillLock(
+        world.store,
+        await makeBillLock(world.store, { platformStationId, month: FEBRUARY }),
+      );
+      await build(roofs);
+      expect(await selectionOf(submit)).to.deep.include({
+        chosen: 1,
+        dropped: [{ reason: 'LOCKED_BY_ORDER:4711', bills: 1 }],
+      });
+      expect((await locksOf(world.store, submit.orderId)).map((lock) => lock.lockKey)).to.deep.equal([
+        `${platformStationId}:${FEBRUARY}`,
+      ]);
     });
 
     it('DEC-11 the amount is calculated from the bill, not taken from the stored column, and is fixed', async () => {
@@ -407,6 +447,40 @@ describe('payment: build', () => {
       expect((await selectionOf(submit)).dropped).to.deep.equal([{ reason: 'WORK_UNDER_WAY', bills: 1 }]);
     });
 
+    it('DEC-24 a push, a change of our bill and a refresh count while their task waits, runs or has failed, and only for their month', async () => {
+      const { store } = world;
+      const roofs = await makePaidRoofs(world, { stations: 1, months: [JANUARY, FEBRUARY] });
+      const { partnerOrgId } = roofs;
+      const { sessionId } = await submitAll(world, roofs);
+      const { platformStationId, partnerBillId, acceptNo } = roofs.bills[0]!;
+      const bills = await listReservableBills(store, sessionId, [platformStationId]);
+      const causes = {
+        'account-shard': () =>
+          ask(world, '/verifications', {
+            partnerBillId,
+            acceptNo,
+            partnerQueryStatus: 'UNQUALIFIED',
+            reason: 'wrong roof',
+          }),
+        'income-diff': () =>
+          ask(world, '/platform-bills', {
+            partnerOrgId,
+            bills: [{ platformStationId, billYearMonth: JANUARY, rent: '7.00' }],
+          }),
+        'bill-station': () =>
+          acceptPush(store, partnerOrgId, [{ mapping: roofs.mappings[0]!, bills: [bill(JANUARY)] }]),
+      };
+      for (const [stage, cause] of Object.entries(causes)) {
+        await cause();
+        const { id } = await getTask(store, { partnerOrgId, stage, status: TaskStatus.PENDING });
+        for (const status of ['PENDING', 'RUNNING', 'FAILED', 'SUCCESS'] as const) {
+          await changeTasks(store, { id }, { status: TaskStatus[status] });
+          const found = await store.transaction('test', (tx) => findWorkUnderWay(tx, partnerOrgId, bills));
+          expect([...found], `${stage} ${status}`).to.deep.equal(status === 'SUCCESS' ? [] : [partnerBillId]);
+        }
+      }
+    });
+
     it('DEC-11 DEC-24 if a bill that was selected by its id is being processed, the build fails and succeeds after a retry', async () => {
       const roofs = await makePaidRoofs(world, { stations: 1 });
       const submit = await submitAll(world, roofs, byName(roofs, [0]));
@@ -437,7 +511,7 @@ describe('payment: build', () => {
   });
 
   describe('failed builds', () => {
-    it('LCK-3 a build releases nothing while it can be retried; after the last attempt it releases its bills', async () => {
+    it('LCK-3 LCK-27 a build releases nothing while it can be retried; after the last attempt it releases its bills', async () => {
       const roofs = await makePaidRoofs(world, { stations: 2 });
       const submit = await submitAll(world, roofs, { ...byName(roofs, [0, 1]), batchSize: 1 });
       await acceptPush(world.store, roofs.partnerOrgId, [

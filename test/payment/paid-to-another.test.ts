@@ -196,6 +196,9 @@ describe('payment: a month that was paid to another partner', () => {
       await isSelectable(second);
       await payAll(world, first, '80.00');
       await isRefused(second);
+      const { status, body } = await approve(second);
+      expect([status, body.paidToOthers]).to.deep.equal([201, '110.00']);
+      await isSelectable(second);
     });
 
     it('PAY-8 a repeated approval changes nothing; a bill that needs no approval cannot be approved', async () => {
@@ -231,6 +234,8 @@ describe('payment: a month that was paid to another partner', () => {
       await payAll(world, first);
       const { body } = await approve(second);
       const submit = await submitAll(world, second);
+      await world.step('payment-submit', second.partnerOrgId);
+      expect((await withdraw(body.id)).status, 'reserved').to.equal(409);
       await world.settle(second.partnerOrgId);
       const held = await withdraw(body.id);
       expect([held.status, held.body.code, held.body.paymentOrderId]).to.deep.equal([

@@ -20,7 +20,14 @@ import {
   stateOf,
   submitAll,
 } from '../support/payments.ts';
-import { Differences, Locks, OperationLogs, PaymentFacts, Places } from '../support/tables.ts';
+import {
+  Differences,
+  Locks,
+  OperationLogs,
+  PaymentFacts,
+  PaymentFailures,
+  Places,
+} from '../support/tables.ts';
 import { countTasks, getTask, makeTasksDue } from '../support/tasks.ts';
 
 const a = alias(PartnerAccount, 'a');
@@ -170,6 +177,28 @@ describe('payment: results of payments', () => {
       expect((await send([failed(0)])).status).to.equal(200);
     });
 
+    it('DEC-13 a failed payment keeps the bank’s reason and time; a bill that was paid in part cannot fail', async () => {
+      await send([
+        paid(0, '0.01'),
+        { ...failed(1), reason: 'account closed', failedTime: '2026-02-03T08:00:00+08:00' },
+      ]);
+      await refused(send([failed(0)]), 409, 'ALREADY_PAID');
+      await refused(send([paid(0, '109.99')]), 409, 'ALREADY_PAID_IN_PART');
+      await refused(send([{ ...paid(2, '1.00'), paidTime: undefined }]), 400, 'MALFORMED_BODY');
+      const failure = await world.store.one(
+        `SELECT ${PaymentFailures.orderBillId} orderBillId, ${PaymentFailures.partnerBillId} partnerBillId,
+                ${PaymentFailures.reason}, ${PaymentFailures.failedTime} time
+           FROM ${PaymentFailures} WHERE ${PaymentFailures.paymentOrderId} = ?`,
+        [submit.orderId],
+      );
+      expect(failure).to.deep.equal({
+        orderBillId: orderBills[1],
+        partnerBillId: roofs.bills[1]!.partnerBillId,
+        reason: 'account closed',
+        time: '2026-02-03 00:00:00.000',
+      });
+    });
+
     it('DEC-13 each release names its order bills', async () => {
       await send([paid(0, '110.00'), paid(1, '110.00')]);
       const { taskData } = await getTask<{ orderBillIds: string[] }>(world.store, {
@@ -181,7 +210,7 @@ describe('payment: results of payments', () => {
       expect(await lockReasons()).to.deep.equal(['PAYMENT_SUCCESS', 'PAYMENT_SUCCESS', 'ACTIVE']);
     });
 
-    it('DEC-13 after a partial payment, the remainder can be selected and paid', async () => {
+    it('DEC-13 DEC-11 after a partial payment, the remainder can be selected and paid', async () => {
       await send([paid(0, '30.00')]);
       await world.settle(roofs.partnerOrgId);
       const next = await submitAll(world, roofs, {
@@ -303,6 +332,7 @@ describe('payment: results of payments', () => {
     it('DEC-26 PAY-6 the same event id with other content is refused', async () => {
       const result = paid(0, '30.00');
       await send([result]);
+      await refused(send([{ ...result, paidTime: '2026-02-02T08:00:00.000Z' }]), 409, 'EVENT_CONFLICT');
       await refused(send([{ ...result, amount: '31.00' }]), 409, 'EVENT_CONFLICT');
       await refused(send([{ ...result, orderBillId: orderBills[1] }]), 409, 'EVENT_CONFLICT');
     });
@@ -500,7 +530,8 @@ describe('payment: results of payments', () => {
       it('DEC-26 a bill without a lock of this version is refused', async () => {
         await send([failed(0)]);
         await world.settle(roofs.partnerOrgId);
-        await refused(send([paid(0, '1.00')]), 409, 'BILL_NOT_LOCKED');
+        for (const result of [paid(0, '1.00'), failed(0)])
+          await refused(send([paid(1, '1.00'), result]), 409, 'BILL_NOT_LOCKED');
       });
 
       for (const column of [`${Locks.sessionId}`, `${Locks.submitAttempt}`, `${Locks.dataVersion}`])

@@ -210,7 +210,7 @@ describe('payment: pre-rent check', () => {
       await verify(world, [roofs.bills[0]!], 'UNQUALIFIED');
     });
 
-    it('ACC-16 a bill without a deduction needs no check', async () => {
+    it('ACC-16 DEC-11 a bill without a deduction needs no check', async () => {
       const roofs = await makePaidRoofs(world, { stations: 1, bill: { deduction_amount: '0.00' } });
       await forgetChecks(roofs.partnerOrgId);
       const submit = await submitAll(world, roofs);

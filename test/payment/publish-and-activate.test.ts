@@ -4,12 +4,14 @@
  */
 
 import { expect } from 'chai';
+import { submitTaskCode } from '../../src/domain/payment-submit.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { runPhase } from '../../src/payment/run-phase.ts';
 import { BillLock, OrderBill, PaymentOrderVersion } from '../../src/store/entities/payment.ts';
 import { relabelLocks } from '../../src/store/payments/lock-activation.ts';
 import { findVersion, lockOrder, type VersionRow } from '../../src/store/payments/payment-orders.ts';
 import { alias, pick } from '../../src/store/statement.ts';
+import { markManuallyDue } from '../../src/store/tasks/waiting-tasks.ts';
 import type { ClaimedTask } from '../../src/tasks/stage-handler.ts';
 import { holdRows, readTask, untilWaiting } from '../support/engine.ts';
 import { makeBillWithLock, makeOrder, makeSubmit, versionStatus } from '../support/payment-factory.ts';
@@ -24,8 +26,9 @@ import {
   stateOf,
   submitAll,
 } from '../support/payments.ts';
+import { makeRelease } from '../support/release-world.ts';
 import { AuditPlans, Locks, Orders, Tasks, Versions } from '../support/tables.ts';
-import { makeTasksDue } from '../support/tasks.ts';
+import { changeTasks, makeTasksDue } from '../support/tasks.ts';
 
 const l = alias(BillLock, 'l');
 const o = alias(OrderBill, 'o');
@@ -260,6 +263,48 @@ describe('payment: publishing and activating', () => {
       const label = await labelOf({ versionId: again.paymentOrderVersionId });
       expect(label).to.include({ sessionId: third.sessionId, submitAttempt: 2, dataVersion: '4' });
       expect(await labels([0, 1, 2])).to.deep.equal([label, label, label]);
+    });
+
+    it('PAY-5 after eight failed activations the version stays published, and the task waits until a person runs it', async () => {
+      const submit = await revise([0, 1]);
+      await steps(3);
+      const setVersion = (number: number) =>
+        world.store.change(`UPDATE ${Locks} SET ${Locks.dataVersion} = ? WHERE ${Locks.paymentOrderId} = ?`, [
+          number,
+          first.orderId,
+        ]);
+      await setVersion(9);
+      for (let round = 0; round < 9; round++) {
+        await makeDue(activationOf(submit));
+        await turn();
+      }
+      const task = await readTask(world.store, activationOf(submit));
+      expect(task).to.include({ status: TaskStatus.FAILED, retryCount: 8, claimable: null });
+      expect(await stateOf(world.store, submit)).to.deep.include({
+        session: 'PUBLISHED_LOCK_SYNCING',
+        version: 'PUBLISHED',
+        releases: {},
+      });
+      await setVersion(1);
+      await markManuallyDue(world.store, [task.id]);
+      await turn();
+      expect((await stateOf(world.store, submit)).session).to.equal('PUBLISHED');
+    });
+
+    it('PAY-4 publishing waits while a release of the earlier version is waiting, running or failed', async () => {
+      const submit = await revise([0, 1]);
+      await steps(2);
+      const taskCode = await makeRelease(world.store, first, 'COMPENSATION_RELEASE');
+      for (const status of ['PENDING', 'RUNNING', 'FAILED', 'SUCCESS'] as const) {
+        await changeTasks(world.store, { taskCode }, { status: TaskStatus[status] });
+        await makeDue(submitTaskCode(submit.versionId, 'PUBLISH'));
+        await turn();
+        expect((await stateOf(world.store, submit)).version, status).to.equal(
+          status === 'SUCCESS' ? 'PUBLISHED' : 'BUILT',
+        );
+      }
+      const { versions } = (await world.plane.ask('GET', `/payment-orders/${first.orderId}`)).body;
+      expect(versions[0].publishedTime).to.be.a('string');
     });
 
     it('PAY-5 a batch takes over only as many locks as it has remaining bills', async () => {

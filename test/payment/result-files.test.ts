@@ -1,7 +1,9 @@
 /** Imports payment results from a file: each row gets a receipt, and no result is recorded twice. */
+
 import { expect } from 'chai';
 import { ADMIN_TOKEN } from '../support/control-plane.ts';
 import {
+  locksOf,
   makePaidRoofs,
   type OpenSubmit,
   openPayments,
@@ -127,6 +129,38 @@ describe('payment: results from a file', () => {
       null,
       null,
     ]);
+  });
+
+  it('PAY-10 a file has at most 10,000 rows', async () => {
+    const path = `/payment-orders/${submit.orderId}/payment-results/imports`;
+    const { status, body } = await world.plane.ask('POST', path, `amount\n${'1\n'.repeat(10_001)}`);
+    expect(status).to.equal(413);
+    expect(body.detail).to.contain('10001 rows; at most 10000 are');
+  });
+
+  it('PAY-10 a row pays the bill of its station and month, with its amount and time; a bill of another order is not found', async () => {
+    const [foreign] = await locksOf(world.store, submit.orderId);
+    roofs = await makePaidRoofs(world, { stations: 1, months: ['2026-01', '2026-02'] });
+    submit = await submitAll(world, roofs);
+    await world.turn('payment-submit', roofs.partnerOrgId);
+    const rows = [
+      line(0, '40.00', 'PAID', '2026-02-03 09:30:00'),
+      `,,1.00,,,${foreign!.orderBillId}`,
+      line(0, '', 'paid').replace('2026-01', '2026-02'),
+    ];
+    const { receipts } = await upload('imports', [`${HEADINGS},orderBillId`, ...rows].join('\n'));
+    expect(receipts.map(({ message }: { message: string }) => message)).to.deep.equal([
+      null,
+      'This payment order has no such bill.',
+      'The amount is missing.',
+    ]);
+    const { items } = (await world.plane.ask('GET', `/payment-orders/${submit.orderId}/bills`)).body;
+    expect(items[0]).to.include({
+      billYearMonth: '2026-01',
+      paidAmount: '40.00',
+      paidTime: '2026-02-03T01:30:00.000Z',
+    });
+    expect(items[1]).to.include({ paidAmount: '0.00', paymentResult: null });
   });
 
   it('PAY-10 a row without a clear result counts neither as paid nor as failed', async () => {

@@ -191,6 +191,14 @@ describe('payment: revising an order', () => {
       expect([status, body.code]).to.deep.equal([409, 'NOT_THE_CREATOR']);
     });
 
+    it('LCK-29 a revision that is already published is completed, although its order is handed over', async () => {
+      const submit = await revise({ partnerBillIds: ids([0, 2]) });
+      await publishOnly();
+      await handOver();
+      await world.turn('payment-submit', roofs.partnerOrgId);
+      expect(await stateOf(world.store, submit)).to.include({ session: 'PUBLISHED', published: '2' });
+    });
+
     for (const [title, steps] of [
       ['before its build', 0],
       ['between two batches of its build', 1],

@@ -1,6 +1,8 @@
 /** A payment needs two people (PAY-12). Clerks try to get around this, with a session and with direct requests. */
+
 import { expect } from 'chai';
 import { ADMIN_TOKEN, type Answer, listAudit } from '../support/control-plane.ts';
+import { makeSubmit } from '../support/payment-factory.ts';
 import {
   JANUARY,
   locksOf,
@@ -9,6 +11,7 @@ import {
   openPayments,
   type PaidRoofs,
   type Payments,
+  payPublished,
   submitAll,
 } from '../support/payments.ts';
 import { addUser, signedInAs } from '../support/users.ts';
@@ -102,6 +105,15 @@ describe('payment: a second person', () => {
     expect(await codeOf(audit('Wang'))).to.equal(200);
   });
 
+  it('PAY-12 a person whose version was never published can audit the order', async () => {
+    await makeSubmit(world.store, {
+      orderId: submit.orderId,
+      session: { creator_user_id: 'Wang' },
+      version: { target_data_version: '2' },
+    });
+    expect(await codeOf(audit('Wang'))).to.equal(200);
+  });
+
   it('PAY-12 people can record payments only after the audit has approved the order', async () => {
     expect(await codeOf(pay('Lin'))).to.equal('409 AUDIT_NOT_APPROVED');
     expect(await codeOf(pay('Wang'))).to.equal('409 AUDIT_NOT_APPROVED');
@@ -121,6 +133,7 @@ describe('payment: a second person', () => {
     const reason = 'the bank account is closed';
     expect(await codeOf(audit('Wang', { result: 'REJECTED', reason }))).to.equal(200);
     expect((await showOrder()).audited).to.include({ actor: 'Wang', reason });
+    expect(await codeOf(pay('Lin')), 'rejected').to.equal('409 AUDIT_NOT_APPROVED');
     const kept = (await listAudit(world.store)).filter(({ action }) => action === 'PAYMENT_AUDIT_RESULT');
     expect(kept.at(-1)).to.include({ actor: 'Wang', target: submit.orderId, reason });
   });
@@ -135,6 +148,7 @@ describe('payment: a second person', () => {
       result: 'REJECTED',
     });
     expect(answer.status).to.equal(200);
+    expect(await payPublished(world, own)).to.have.length(1);
   });
 
   it('PAY-1 only the person who opened a selection can change and submit it; others can cancel it', async () => {

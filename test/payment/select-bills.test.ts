@@ -1,6 +1,9 @@
 /** How a clerk selects bills for a payment order: candidates with reasons, sums, and one action for many bills. */
+
 import { expect } from 'chai';
 import { ADMIN_TOKEN } from '../support/control-plane.ts';
+import { makePartner } from '../support/factory.ts';
+import { makeBillWithLock, makeSubmit } from '../support/payment-factory.ts';
 import {
   ask,
   FEBRUARY,
@@ -124,6 +127,65 @@ describe('payment: selecting bills', () => {
     ]);
     const { items: candidates } = await get(`/payment-sessions/${id}/candidates?billYearMonth=${JANUARY}`);
     expect(candidates.map((item: { chosen: boolean }) => item.chosen)).to.deep.equal([false, false, false]);
+  });
+
+  it('PAY-9 totals, lists and removals concern only their own selection, partner, months and stations', async () => {
+    const roofs = await makePaidRoofs(world, { months: [JANUARY, FEBRUARY] });
+    const platformStationIds = [roofs.bills[0]!.platformStationId];
+    await openSession(world, await makePaidRoofs(world, { platformStationIds }));
+    const [own, other] = [await openSession(world, roofs), await openSession(world, roofs)];
+    for (const { id } of [other, own]) await select(id, {});
+    const path = `/payment-sessions/${own.id}`;
+    expect(await get(`${path}/candidate-totals?billYearMonth=${JANUARY}`)).to.deep.equal({
+      selectable: { bills: 2, amount: '220.00' },
+      notSelectable: [],
+      unfinishedBills: 0,
+    });
+    await select(own.id, { change: 'REMOVE', stationSelection: await stations(roofs, [1]) });
+    const { selection } = await select(own.id, {
+      change: 'REMOVE',
+      partnerBillIds: [roofs.bills[1]!.partnerBillId],
+    });
+    expect(selection).to.include({ chosen: 1, amount: '110.00' });
+    for (const list of ['bills', 'candidates?chosen=true']) {
+      const { items } = await get(`${path}/${list}`);
+      expect(items, list).to.have.length(1);
+      expect(items[0]).to.include({
+        partnerBillId: roofs.bills[0]!.partnerBillId,
+        rent: '120.00',
+        currentPayable: '110.00',
+      });
+    }
+    const { items } = await get(`${path}/candidates`);
+    expect(items.map((item: { chosen: boolean }) => item.chosen)).to.have.members([
+      true,
+      false,
+      false,
+      false,
+    ]);
+    await verify(world, roofs.bills.slice(0, 1), 'UNQUALIFIED');
+    expect((await select(own.id, { change: 'REMOVE', unpayable: true })).selection.chosen).to.equal(0);
+    expect((await get(`/payment-sessions/${other.id}`)).selection.chosen).to.equal(4);
+  });
+
+  it('PAY-11 an order and its selection count their held and released bills, and the order lists each lock', async () => {
+    const submit = await makeSubmit(world.store, { order: { current_publish_version: '1' } });
+    const statuses = ['RESERVED', 'ACTIVE', 'RELEASED'];
+    for (const lock_status of statuses)
+      await makeBillWithLock(world.store, submit, { lock: { lock_status } });
+    const later = await makeSubmit(world.store, {
+      orderId: submit.orderId,
+      version: { target_data_version: '2' },
+    });
+    await makeBillWithLock(world.store, later);
+    await makePartner(world.store, { partner_org_id: submit.partnerOrgId });
+    expect((await get(`/payment-sessions/${submit.sessionId}`)).locks).to.deep.equal({
+      held: 2,
+      released: 1,
+    });
+    expect((await get(`/payment-orders/${submit.orderId}`)).locks).to.deep.equal({ held: 3, released: 1 });
+    const { items } = await get(`/payment-orders/${submit.orderId}/bills`);
+    expect(items.map((item: { lockStatus: string }) => item.lockStatus)).to.deep.equal(statuses);
   });
 
   it('PAY-9 selected bills that cannot be paid any more are shown, and can be removed together', async () => {

@@ -148,6 +148,16 @@ describe('payment: sessions and their bills', () => {
       expect(body.selection).to.deep.equal({ chosen: 2, amount: '220.00', named: 2, dropped: [] });
     });
 
+    it('DEC-11 a bill of the filter that is also added by its id counts as selected individually', async () => {
+      const session = await open();
+      await select(session.id);
+      const { body } = await select(session.id, {
+        change: 'ADD',
+        partnerBillIds: [roofs.bills[0]!.partnerBillId],
+      });
+      expect(body.selection).to.include({ chosen: 6, named: 1 });
+    });
+
     it('DEC-11 PAY-1 months that do not belong to the selection are refused', async () => {
       const session = await open({ months: [JANUARY] });
       const { status, body } = await select(session.id, { months: [FEBRUARY] });

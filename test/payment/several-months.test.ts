@@ -1,14 +1,23 @@
 /**
  * One request changes several months of a station. Our own bills begin later than the partner's bills (DIF-11, DEC-5).
  */
+
 import { expect } from 'chai';
+import { sumStationAmounts } from '../../src/store/bills/partner-bills.ts';
 import { BillSnapshot } from '../../src/store/entities/difference.ts';
 import { PlatformAccount } from '../../src/store/entities/income.ts';
 import { alias, pick } from '../../src/store/statement.ts';
-import { openPayments, type Payments } from '../support/payments.ts';
+import { makePaidRoofs, openPayments, type Payments, verify } from '../support/payments.ts';
 import { EQUAL, makePlatformWorld, type PlatformWorld } from '../support/platform-bills.ts';
 import { acceptPush, bill } from '../support/stages.ts';
-import { Differences, PartnerAccounts, PartnerBills, Snapshots } from '../support/tables.ts';
+import {
+  Differences,
+  PartnerAccounts,
+  PartnerBills,
+  PlatformAccounts,
+  PlatformBills,
+  Snapshots,
+} from '../support/tables.ts';
 import { assertVerified } from '../support/verify.ts';
 
 const a = alias(PlatformAccount, 'a');
@@ -84,5 +93,71 @@ describe('payment: several months of a station in one request', () => {
       [ours.partnerOrgId],
     );
     expect(accounts).to.deep.equal([{ ours: 1 }]);
+  });
+
+  it('DEC-5 DEC-7 each total of our account is the sum of its own amount, without deleted bills', async () => {
+    const totals = async () =>
+      Object.values(
+        await world.store.one<object>(
+          `SELECT ${PlatformAccounts.billCount}, ${PlatformAccounts.totalRent}, ${PlatformAccounts.totalPreRent},
+                  ${PlatformAccounts.totalFreeze}, ${PlatformAccounts.totalDeduction}, ${PlatformAccounts.lastBillMonth}
+             FROM ${PlatformAccounts} WHERE ${PlatformAccounts.partnerOrgId} = ?`,
+          [ours.partnerOrgId],
+        ),
+      );
+    const later = ours.bill(0, LATER, {
+      rent: '40.00',
+      preRent: '30.00',
+      freezeAmount: '20.00',
+      deductionAmount: '10.00',
+    });
+    const both = [2, '44.00', '33.00', '22.00', '11.00', LATER];
+    await ours.send({
+      bills: [
+        later,
+        ours.bill(0, EARLIER, {
+          rent: '4.00',
+          preRent: '3.00',
+          freezeAmount: '2.00',
+          deductionAmount: '1.00',
+        }),
+      ],
+    });
+    expect(await totals()).to.deep.equal(both);
+    await ours.send({ deletions: [ours.deletion(0, LATER)] });
+    expect(await totals()).to.deep.equal([1, '4.00', '3.00', '2.00', '1.00', EARLIER]);
+    const marked = await world.store.one(
+      `SELECT ${PlatformBills.rent} FROM ${PlatformBills}
+        WHERE ${PlatformBills.partnerOrgId} = ? AND ${PlatformBills.delFlag} = 1`,
+      [ours.partnerOrgId],
+    );
+    expect(marked).to.deep.equal({ rent: '40.00' });
+    await ours.send({ bills: [later] });
+    expect(await totals()).to.deep.equal(both);
+    await ours.settle();
+  });
+
+  it('DEC-5 DEC-20 the totals of a station for the pre-rent check cover all months and partners', async () => {
+    const platformStationIds = [ours.stations[0]!.platformStationId!];
+    await makePaidRoofs(world, {
+      platformStationIds,
+      months: [EARLIER, LATER],
+      bill: { pre_rent: '3.00', deduction_amount: '2.00' },
+      verified: false,
+    });
+    const totals = await sumStationAmounts(world.store, platformStationIds);
+    expect([...totals.values()]).to.deep.equal([{ deduction: '4.00', preRent: '206.00' }]);
+  });
+
+  it('DEC-15 DEC-25 a change of our bill concerns neither another month nor another partner of the station', async () => {
+    await verifyAll();
+    const other = await makePaidRoofs(world, {
+      platformStationIds: [ours.stations[0]!.platformStationId!],
+      months: [LATER],
+    });
+    const { body } = await ours.send({ bills: [ours.bill(0, LATER, { rent: '1.00' })] });
+    expect(body).to.include({ changed: 1, verdictsReset: 1 });
+    await verify(world, other.bills, 'UNQUALIFIED');
+    await ours.settle();
   });
 });

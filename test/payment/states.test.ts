@@ -1,10 +1,12 @@
 /** DEC-10: the closed sets of states and phases, in the code, and in the database during complete submits. */
+
 import { expect } from 'chai';
 import {
   BATCH_PHASES,
   SESSION_STATUSES,
   type SessionStatus,
   type SubmitPhase,
+  takesSelection,
   VERSION_STATUSES,
   type VersionStatus,
 } from '../../src/domain/payment-submit.ts';
@@ -16,6 +18,7 @@ import {
   openSession,
   type PaidRoofs,
   type Payments,
+  stateOf,
   submitAll,
 } from '../support/payments.ts';
 import { Batches, Sessions, Versions } from '../support/tables.ts';
@@ -100,6 +103,22 @@ describe('payment: states', () => {
     for (const status of SESSION)
       expect((await world.plane.ask('GET', `/payment-sessions?status=${status}`)).status).to.equal(200);
     expect((await world.plane.ask('GET', '/payment-sessions?status=FAILED')).status).to.equal(400);
+  });
+
+  it('DEC-10 selection and version change their states together, step by step', async () => {
+    const own = await makePaidRoofs(world, { stations: 1 });
+    const submit = await submitAll(world, own);
+    for (const [session, version] of [
+      ['SUBMITTING', 'BUILDING'],
+      ['PUBLISHING', 'BUILT'],
+      ['PUBLISHED_LOCK_SYNCING', 'PUBLISHED'],
+      ['PUBLISHED_LOCK_SYNCING', 'PUBLISHED'],
+      ['PUBLISHED', 'PUBLISHED'],
+    ]) {
+      await world.step('payment-submit', own.partnerOrgId);
+      expect(await stateOf(world.store, submit)).to.include({ session, version });
+    }
+    expect(SESSION_STATUSES.filter(takesSelection)).to.deep.equal(['SELECTING', 'SUBMIT_FAILED']);
   });
 
   it('DEC-10 complete submits go through all of these states, and no others', async () => {

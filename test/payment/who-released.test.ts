@@ -1,9 +1,12 @@
 /** Who released a bill lock, and why: the answer for each kind of release (USR-8). */
+
 import { expect } from 'chai';
+import { TaskStatus } from '../../src/domain/task-status.ts';
 import { pick } from '../../src/store/statement.ts';
 import { ADMIN_TOKEN } from '../support/control-plane.ts';
 import {
   ask,
+  locksOf,
   makePaidRoofs,
   type OpenSubmit,
   openPayments,
@@ -13,7 +16,9 @@ import {
   payAll,
   submitAll,
 } from '../support/payments.ts';
+import { accept } from '../support/release-world.ts';
 import { Locks } from '../support/tables.ts';
+import { changeTasks } from '../support/tasks.ts';
 import { addUser, signedInAs } from '../support/users.ts';
 
 const CLERK = '林会计';
@@ -87,6 +92,31 @@ describe('payment: who released a bill lock', () => {
     });
   });
 
+  it('USR-8 of several requests, a lock shows the first one that has its reason and includes its bill', async () => {
+    const submit = await submitAll(world, roofs);
+    await world.settle(roofs.partnerOrgId);
+    const bills = (await locksOf(world.store, submit.orderId)).map((lock) => lock.orderBillId);
+    const request = (actor: string, lockReleaseReason: string, orderBillId: string) =>
+      accept(world.store, {
+        paymentOrderVersionId: submit.versionId,
+        lockReleaseReason,
+        selection: { orderBillIds: [orderBillId] },
+        actor,
+      });
+    const shown = async (orderBillId: string) =>
+      (await world.plane.ask('GET', `/lock-releases?orderBillId=${orderBillId}`)).body.items.map(
+        (item: { releasedBy: string }) => item.releasedBy,
+      );
+    const taskCode = await request('Zhao', 'PARTIAL_PAYMENT', bills[0]!);
+    await changeTasks(world.store, { taskCode }, { status: TaskStatus.CANCELLED });
+    await request('Li', 'PAYMENT_FAIL', bills[0]!);
+    await request('Wu', 'PAYMENT_FAIL', bills[1]!);
+    await request('Qian', 'PAYMENT_FAIL', bills[1]!);
+    expect(await shown(bills[0]!), 'still held').to.deep.equal([]);
+    await world.turn('lock-release', roofs.partnerOrgId);
+    expect(await Promise.all(bills.map(shown))).to.deep.equal([['Li'], ['Wu']]);
+  });
+
   it('USR-8 after a failed submit, the lock shows the person who submitted', async () => {
     const [first, second] = roofs.bills.map(({ partnerBillId }) => partnerBillId);
     const session = await openSession(world, roofs, { creatorUserId: CLERK });
@@ -97,6 +127,7 @@ describe('payment: who released a bill lock', () => {
     await world.settle(roofs.partnerOrgId);
     const { body } = await world.plane.ask('GET', `/payment-sessions/${session.id}`);
     expect(body.status).to.equal('SUBMIT_FAILED');
+    await ask(world, `/payment-sessions/${session.id}/cancel`);
     const [release] = await releasesOf({ orderId: body.paymentOrderId });
     expect(release).to.include({ releasedBy: CLERK, automatic: true, releaseReason: 'BUILD_FAILED' });
   });

@@ -46,6 +46,7 @@ import {
   DoublePaymentApproval,
   OrderBill,
   PaymentFact,
+  PaymentFailure,
   PaymentOrderTable,
   PaymentOrderVersionTable,
   SelectionSessionBill,
@@ -98,6 +99,7 @@ export const PartnerAccounts = alias(PartnerAccount);
 export const PartnerBills = alias(PartnerBill);
 export const Partners = alias(PartnerTable);
 export const PaymentFacts = alias(PaymentFact);
+export const PaymentFailures = alias(PaymentFailure);
 export const Places = alias(PushedRowPlace);
 export const PlatformAccounts = alias(PlatformAccount);
 export const PlatformBills = alias(PlatformBill);

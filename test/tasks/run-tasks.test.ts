@@ -60,7 +60,7 @@ describe('tasks: a manual run', () => {
     expect(result).to.include({ selected: 3, succeeded: 3, failed: 0, skipped: 0, cancelled: 0 });
   });
 
-  it('ENG-4 LCK-6 due time and retry limit are ignored, and the retry count is not reset', async () => {
+  it('ENG-4 LCK-6 LCK-25 due time and retry limit are ignored, and the retry count is not reset', async () => {
     await makeTask(store, 'due tomorrow', { due_in_s: 86_400 });
     await makeTask(store, 'used up', { status: TaskStatus.FAILED, retry_count: 8 });
     await makeTask(store, 'fails again', { status: TaskStatus.FAILED, retry_count: 8 });
