@@ -4,7 +4,6 @@ import { expect } from 'chai';
 import type { AccountRefresh } from '../../src/domain/account-refresh.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { Failure, FencedOutError } from '../../src/errors.ts';
-import { Task } from '../../src/store/entities/engine.ts';
 import { AccountOutcome } from '../../src/store/entities/push.ts';
 import { alias } from '../../src/store/statement.ts';
 import { requestStop } from '../../src/store/tasks/stage-control.ts';
@@ -25,11 +24,10 @@ import {
   type World,
 } from '../support/stages.ts';
 import { Differences, PartnerBills, Slots } from '../support/tables.ts';
-import { changeTasks, getTask, listTasks } from '../support/tasks.ts';
+import { changeTasks, getTask, listTaskIds, listTasks } from '../support/tasks.ts';
 import { whileTurnWaits } from '../support/while-waiting.ts';
 
 const o = alias(AccountOutcome, 'o');
-const t = alias(Task, 't');
 
 const STAGE = 'account-shard';
 
@@ -73,8 +71,8 @@ describe('actors: claiming account tasks', () => {
   const turn = (world: World) => stages.turn(STAGE, world.partnerOrgId);
   const outcomeCount = async (world: World) => {
     const row = await store.one<{ count: string }>(
-      `SELECT COUNT(*) count FROM ${o} JOIN ${t} ON ${t.id} = ${o.taskId} WHERE ${t.partnerOrgId} = ?`,
-      [world.partnerOrgId],
+      `SELECT COUNT(*) count FROM ${o} WHERE ${o.taskId} IN (?)`,
+      [await listTaskIds(store, { partnerOrgId: world.partnerOrgId })],
     );
     return Number(row.count);
   };

@@ -4,7 +4,6 @@ import type { AccountRefresh, RefreshProgress } from '../../src/domain/account-r
 import { funnelOf } from '../../src/domain/funnel.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { Failure, FencedOutError } from '../../src/errors.ts';
-import { Task } from '../../src/store/entities/engine.ts';
 import { AccountOutcome } from '../../src/store/entities/push.ts';
 import { readPlaces } from '../../src/store/pushes/coverage.ts';
 import { alias, verbatim } from '../../src/store/statement.ts';
@@ -42,10 +41,9 @@ import {
   PlatformAccounts,
   Tasks,
 } from '../support/tables.ts';
-import { changeTasks, listTasks, makeTasksDue } from '../support/tasks.ts';
+import { changeTasks, listTaskIds, listTasks, makeTasksDue } from '../support/tasks.ts';
 
 const o = alias(AccountOutcome, 'o');
-const t = alias(Task, 't');
 
 const STAGE = 'account-shard';
 /** We have a bill of our own for the month that most tests use. */
@@ -90,12 +88,12 @@ describe('actors: account', () => {
     await endClaimed(store, claimed);
     return done;
   };
-  const outcomesOf = (world: World) =>
+  const outcomesOf = async (world: World) =>
     store.many<{ station: string; outcome: string; code: string | null; attempt: number; scopes: number }>(
       `SELECT ${o.platformStationId} station, ${o.outcome}, ${o.errorCode} code, ${o.runningAttempt} attempt,
               ${o.scopeCount} scopes
-         FROM ${o} JOIN ${t} ON ${t.id} = ${o.taskId} WHERE ${t.partnerOrgId} = ? ORDER BY ${o.id}`,
-      [world.partnerOrgId],
+         FROM ${o} WHERE ${o.taskId} IN (?) ORDER BY ${o.id}`,
+      [await listTaskIds(store, { partnerOrgId: world.partnerOrgId })],
     );
   const TABLES = ['fi_customer_bill', 'fi_customer_bill_partner', 'fi_monthly_income_difference'];
   const projectionsOf = (table: string, world: World) =>

@@ -6,7 +6,6 @@ import type { FullRefresh } from '../../src/domain/full-refresh.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { type AskedFullRefresh, requestFullRefresh } from '../../src/ledger/request-full-refresh.ts';
 import { IncomeDifference } from '../../src/store/entities/difference.ts';
-import { Task } from '../../src/store/entities/engine.ts';
 import { PartnerBill } from '../../src/store/entities/income.ts';
 import { Partner } from '../../src/store/entities/partner.ts';
 import { AccountOutcome } from '../../src/store/entities/push.ts';
@@ -41,13 +40,19 @@ import {
   PlatformAccounts,
   Tasks,
 } from '../support/tables.ts';
-import { changeTasks, getTask, listTasks, makeTasksDue } from '../support/tasks.ts';
+import {
+  changeTasks,
+  getTask,
+  listTaskIds,
+  listTasks,
+  makeTasksDue,
+  type TaskChanges,
+} from '../support/tasks.ts';
 import { whileTurnWaits } from '../support/while-waiting.ts';
 
 const b = alias(PartnerBill, 'b');
 const d = alias(IncomeDifference, 'd');
 const o = alias(AccountOutcome, 'o');
-const t = alias(Task, 't');
 
 const STAGE = 'account-full';
 const MONTHS = ['2026-01', '2026-02', '2026-03'];
@@ -147,28 +152,28 @@ describe('actors: full refresh', () => {
         WHERE ${d.partnerOrgId} = ? ORDER BY ${d.id}`,
       [partnerOrgId],
     );
-  const outcomesOf = ({ taskCode }: AskedFullRefresh) =>
+  const outcomesOf = async ({ taskCode }: AskedFullRefresh) =>
     store.many<{ station: string; outcome: string; code: string; scopes: number }>(
       `SELECT ${o.platformStationId} station, ${o.outcome}, ${o.errorCode} code, ${o.scopeCount} scopes
-         FROM ${o} JOIN ${t} ON ${t.id} = ${o.taskId} WHERE ${t.taskCode} = ? ORDER BY ${o.id}`,
-      [taskCode],
+         FROM ${o} WHERE ${o.taskId} IN (?) ORDER BY ${o.id}`,
+      [await listTaskIds(store, { taskCode })],
     );
-  const snapshotTasks = (partnerOrgId: string) =>
-    store.many<{
-      code: string;
-      generation: number;
-      status: number;
-      months: string[];
-      mode: string;
-      source: string;
-    }>(
-      `SELECT ${Tasks.taskCode} code, ${Tasks.requestGeneration} generation, ${Tasks.status},
-              ${Tasks.taskData}->'$.months' months,
-              ${Tasks.taskData}->>'$.mode' mode, ${Tasks.taskData}->>'$.source' source
-         FROM ${Tasks} WHERE ${Tasks.partnerOrgId} = ? AND ${Tasks.stage} = 'bill-snapshot'
-        ORDER BY ${Tasks.taskCode}`,
-      [partnerOrgId],
-    );
+  const snapshotTasks = async (partnerOrgId: string) => {
+    const tasks = await listTasks<{ months: string[]; mode: string; source: string }>(store, {
+      partnerOrgId,
+      stage: 'bill-snapshot',
+    });
+    return tasks
+      .map(({ taskCode, requestGeneration, status, taskData: { months, mode, source } }) => ({
+        code: taskCode,
+        generation: requestGeneration,
+        status,
+        months,
+        mode,
+        source,
+      }))
+      .sort((one, other) => (one.code < other.code ? -1 : 1));
+  };
 
   describe('accounts and months of a refresh', () => {
     it('ACC-14 all accounts of the partner, on one or both sides, are refreshed up to the given month on all three tables', async () => {
@@ -588,23 +593,17 @@ describe('actors: full refresh', () => {
   });
 
   describe('several refreshes of a partner', () => {
-    const makeState = ({ taskCode }: AskedFullRefresh, columns: string) =>
-      store.change(`UPDATE ${Tasks} SET ${columns} WHERE ${Tasks.taskCode} = ?`, [taskCode]);
-
-    const waiting: [what: string, columns: string][] = [
-      ['waits', `status = ${TaskStatus.PENDING}`],
-      [
-        'waits for its next try',
-        `${Tasks.status} = ${TaskStatus.FAILED}, ${Tasks.retryCount} = 2, ${Tasks.nextExecuteTime} = '2090-01-01'`,
-      ],
-      ['has failed permanently', `${Tasks.status} = ${TaskStatus.FAILED}, ${Tasks.retryCount} = 8`],
-      ['was stopped', `activation = ${Activation.STOPPED}`],
+    const waiting: [what: string, columns: TaskChanges][] = [
+      ['waits', { status: TaskStatus.PENDING }],
+      ['waits for its next try', { status: TaskStatus.FAILED, retryCount: 2, nextExecuteTime: '2090-01-01' }],
+      ['has failed permanently', { status: TaskStatus.FAILED, retryCount: 8 }],
+      ['was stopped', { activation: Activation.STOPPED }],
     ];
     for (const [what, columns] of waiting) {
       it(`DIF-14 a full refresh cancels an older one of the same partner that ${what}, and records this`, async () => {
         const { partnerOrgId } = await makeStagedPartner(store);
         const older = await ask(partnerOrgId);
-        await makeState(older, columns);
+        await changeTasks(store, { taskCode: older.taskCode }, columns);
         const newer = await ask(partnerOrgId);
         expect(newer.replaced).to.deep.equal([older.taskCode]);
         const cancelled = await taskOf(older);

@@ -3,14 +3,13 @@ import { TaskStatus } from '../../src/domain/task-status.ts';
 import { createSnapshots } from '../../src/ledger/create-snapshots.ts';
 import { planSnapshotRequests, submitSnapshotRequests } from '../../src/ledger/request-snapshots.ts';
 import { BillSnapshot, IncomeDifference } from '../../src/store/entities/difference.ts';
-import { Task } from '../../src/store/entities/engine.ts';
 import { alias, pick, verbatim } from '../../src/store/statement.ts';
 import type { Store, Transaction } from '../../src/store/transaction.ts';
 import { cancelTask, resumeTask } from '../../src/tasks/steer-task.ts';
 import { dueInMs, readTask } from '../support/engine.ts';
 import { type Columns, makeSnapshot } from '../support/factory.ts';
 import { checkPlaces } from '../support/recompute-places.ts';
-import { acceptWrites, refuseWrites } from '../support/refused-writes.ts';
+import { acceptWrites, refuseWrites, UNKNOWN_REFUSAL } from '../support/refused-writes.ts';
 import {
   type AcceptedPush,
   bill,
@@ -27,18 +26,15 @@ import {
   workDirectly,
 } from '../support/stages.ts';
 import { Differences, Places, Slots, Snapshots, Tasks } from '../support/tables.ts';
-import { changeTasks } from '../support/tasks.ts';
+import { changeTasks, inFirstRun, type TaskChanges } from '../support/tasks.ts';
 import { whileTurnWaits as whileWaiting } from '../support/while-waiting.ts';
 
 const d = alias(IncomeDifference, 'd');
 const s = alias(BillSnapshot, 's');
-const t = alias(Task, 't');
 
 const STAGE = 'bill-snapshot';
 
-/** Such a refusal is a failure like any other. */
-const UNKNOWN_REFUSAL = { errno: 1644, sqlState: '45000' };
-const IN_FIRST_RUN = `1 = (SELECT ${t.runningAttempt} FROM ${t} WHERE ${t.id} = NEW.${Places.snapshotTaskId})`;
+const IN_FIRST_RUN = inFirstRun(`NEW.${Places.snapshotTaskId}`);
 
 describe('actors: snapshot', () => {
   let stages: Stages;
@@ -87,13 +83,8 @@ describe('actors: snapshot', () => {
     const task = await readTask(store, world.code);
     return { ...task, months: (task.taskData as { months: string[] }).months };
   };
-  const set = (world: SnapshotWorld, columns: string) =>
-    store.changeExactly(
-      1,
-      'a state for the task',
-      `UPDATE ${Tasks} SET ${columns} WHERE ${Tasks.taskCode} = ?`,
-      [world.code],
-    );
+  const set = async (world: SnapshotWorld, changes: TaskChanges) =>
+    expect(await changeTasks(store, { taskCode: world.code }, changes)).to.equal(1);
   interface Snapshot {
     readonly month: string;
     readonly rent: string;
@@ -125,34 +116,41 @@ describe('actors: snapshot', () => {
       expect(second).to.include({ taskId: task.id, generation: 2 });
     });
 
-    const states: [what: string, state: string, after: object, months: string[]][] = [
+    const states: [what: string, state: TaskChanges, after: object, months: string[]][] = [
       [
         'waits',
-        `status = ${TaskStatus.PENDING}`,
+        { status: TaskStatus.PENDING },
         { status: TaskStatus.PENDING, retryCount: 0 },
         ['2026-01', '2026-02'],
       ],
       [
         'has failed, and waits for its next try',
-        `${Tasks.status} = ${TaskStatus.FAILED}, ${Tasks.retryCount} = 3, ${Tasks.crashCount} = 1, ${Tasks.errorCode} = 'X', ${Tasks.errorMessage} = 'x', ${Tasks.nextExecuteTime} = '2090-01-01'`,
+        {
+          status: TaskStatus.FAILED,
+          retryCount: 3,
+          crashCount: 1,
+          errorCode: 'X',
+          errorMessage: 'x',
+          nextExecuteTime: '2090-01-01',
+        },
         { status: TaskStatus.PENDING, retryCount: 0, crashCount: 0, errorCode: null, errorMessage: null },
         ['2026-01', '2026-02'],
       ],
       [
         'has failed permanently',
-        `${Tasks.status} = ${TaskStatus.FAILED}, ${Tasks.retryCount} = 8, ${Tasks.errorCode} = 'X', ${Tasks.nextExecuteTime} = '2090-01-01'`,
+        { status: TaskStatus.FAILED, retryCount: 8, errorCode: 'X', nextExecuteTime: '2090-01-01' },
         { status: TaskStatus.PENDING, retryCount: 0, errorCode: null },
         ['2026-01', '2026-02'],
       ],
       [
         'has succeeded: the new months alone',
-        `${Tasks.status} = ${TaskStatus.SUCCESS}, ${Tasks.finalResult} = 'FULL_SUCCESS', ${Tasks.nextExecuteTime} = '2090-01-01'`,
+        { status: TaskStatus.SUCCESS, finalResult: 'FULL_SUCCESS', nextExecuteTime: '2090-01-01' },
         { status: TaskStatus.PENDING, retryCount: 0 },
         ['2026-02'],
       ],
       [
         'runs: it is left running',
-        `${Tasks.status} = ${TaskStatus.RUNNING}, ${Tasks.retryCount} = 2`,
+        { status: TaskStatus.RUNNING, retryCount: 2 },
         { status: TaskStatus.RUNNING, retryCount: 2 },
         ['2026-01', '2026-02'],
       ],
@@ -259,7 +257,7 @@ describe('actors: snapshot', () => {
       it(`SNP-2 if a run ${what} after a new request, this request is processed later with all its attempts`, async () => {
         const world = await makeSnapshotWorld(['2026-01']);
         const made = await refreshed(world, [bill('2026-01')]);
-        await set(world, `${Tasks.retryCount} = ${retryCount}`);
+        await set(world, { retryCount });
         await whileTurnWaits(world, async (tx) => {
           await askIn(tx, world, ['2026-01']);
           await refuseWrites(store, 'pushed_row_place', { ...UNKNOWN_REFUSAL, when: IN_FIRST_RUN });
@@ -277,7 +275,7 @@ describe('actors: snapshot', () => {
     it('SNP-2 ENG-11 a third crash after a new request does not discard this request', async () => {
       const world = await makeSnapshotWorld(['2026-01']);
       const made = await refreshed(world, [bill('2026-01')]);
-      await set(world, `${Tasks.crashCount} = 2`);
+      await set(world, { crashCount: 2 });
       await claim(stages, STAGE, world.partnerOrgId);
       await ask(world, ['2026-01']);
       // The worker crashes: its slot expires, and the next worker returns its tasks.

@@ -25,7 +25,6 @@ import { setStagePaused } from '../support/stage-pauses.ts';
 import { acceptPush, bill, makeStagedPartner, openStages, type Stages } from '../support/stages.ts';
 import {
   Differences,
-  Handovers,
   Outcomes,
   PartnerAccounts,
   PartnerBills,
@@ -36,9 +35,8 @@ import {
   Slots,
   Snapshots,
   StageControls,
-  Tasks,
 } from '../support/tables.ts';
-import { changeTasks, makeTasksDue } from '../support/tasks.ts';
+import { changeTasks, countOpenWork, listTasks, makeTasksDue } from '../support/tasks.ts';
 
 const CHAIN: readonly StageName[] = ['bill-station', 'income-diff', 'account-shard', 'bill-snapshot'];
 const PARTNER = '77';
@@ -187,12 +185,7 @@ class World {
     for (let round = 0; round < ROUNDS_MAX; round++) {
       await makeTasksDue(store, { claimable: 1 });
       for (const one of CHAIN) await this.#stages.turn(one, PARTNER);
-      const { open } = await store.one<{ open: string }>(
-        `SELECT (SELECT COUNT(*) FROM ${Tasks}
-          WHERE ${Tasks.claimable} = 1 OR ${Tasks.status} = ${TaskStatus.RUNNING})
-              + (SELECT COUNT(*) FROM ${Handovers} WHERE ${Handovers.messageTaskId} = 0) open`,
-      );
-      if (Number(open) === 0) return;
+      if ((await countOpenWork(store)) === 0) return;
     }
     throw new Error(`the chain does not come to rest in ${ROUNDS_MAX} rounds`);
   }
@@ -208,11 +201,16 @@ class World {
         Object.fromEntries(Object.entries(row).filter(([name]) => !VOLATILE.test(name))),
       );
     }
-    found.tasks = await this.#stages.store.many(
-      `SELECT ${Tasks.stage}, ${Tasks.status}, ${Tasks.finalResult}, ${Tasks.retryCount}, ${Tasks.crashCount},
-              ${Tasks.errorCode}, COUNT(*) n
-         FROM ${Tasks} GROUP BY 1, 2, 3, 4, 5, 6 ORDER BY 1, 2, 3, 4, 5, 6`,
-    );
+    found.tasks = (await listTasks(this.#stages.store))
+      .map(({ stage, status, finalResult, retryCount, crashCount, errorCode }) => [
+        stage,
+        status,
+        finalResult,
+        retryCount,
+        crashCount,
+        errorCode,
+      ])
+      .sort();
     return found;
   }
 }

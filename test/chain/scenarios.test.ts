@@ -5,6 +5,7 @@ import type { StageName } from '../../src/domain/stage.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { pick, verbatim } from '../../src/store/statement.ts';
 import { makeBillLock, releaseBillLock } from '../support/factory.ts';
+import { acceptWrites, refuseWrites, UNKNOWN_REFUSAL } from '../support/refused-writes.ts';
 import { makeRoofs } from '../support/roofs.ts';
 import {
   askControlWell,
@@ -66,12 +67,12 @@ describe('several stages together', () => {
   it('DIF-15 STA-16 if an account task cannot be created, the differences are rolled back and the bills are kept; the work continues automatically', async () => {
     const roofs = await makeRoofs(system.store, { stations: 2, months: MONTHS });
     const { partnerOrgId } = roofs.partner;
-    await system.store.change(
-      `CREATE TRIGGER refuse_account_task BEFORE INSERT ON ${Tasks} FOR EACH ROW
-       BEGIN IF NEW.${Tasks.stage} = 'account-shard' AND NEW.${Tasks.partnerOrgId} = ${partnerOrgId} THEN
-         SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = 'no account task today'; END IF; END`,
-      [],
-    );
+    await refuseWrites(system.store, Tasks, {
+      ...UNKNOWN_REFUSAL,
+      events: ['INSERT'],
+      when: `NEW.${Tasks.stage} = 'account-shard' AND NEW.${Tasks.partnerOrgId} = ${partnerOrgId}`,
+      message: 'no account task today',
+    });
     let pushId: string;
     try {
       const reply = await push(system.url, roofs.partner.key, roofs.pushOf());
@@ -88,7 +89,7 @@ describe('several stages together', () => {
       expect(await system.store.many(bills, [partnerOrgId, pushId])).to.have.length(4);
       expect(Object.keys(await placesOf(system.store, pushId))).to.deep.equal(['DIFF_PENDING']);
     } finally {
-      await system.store.change('DROP TRIGGER refuse_account_task', []);
+      await acceptWrites(system.store);
     }
     const done = await untilDone(system.url, roofs.partner.key, pushId);
     expect(done.state).to.equal('COMPLETE');

@@ -6,7 +6,6 @@
 import { expect } from 'chai';
 import type { StageName } from '../../src/domain/stage.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
-import { Task } from '../../src/store/entities/engine.ts';
 import { AccountOutcome } from '../../src/store/entities/push.ts';
 import { alias, pick, verbatim } from '../../src/store/statement.ts';
 import { makeBillLock, makeMapping, makeSnapshot, releaseBillLock } from '../support/factory.ts';
@@ -33,10 +32,9 @@ import {
   Pushes,
   Snapshots,
 } from '../support/tables.ts';
-import { changeTasks, listTasks } from '../support/tasks.ts';
+import { changeTasks, listTaskIds, listTasks } from '../support/tasks.ts';
 
 const o = alias(AccountOutcome, 'o');
-const t = alias(Task, 't');
 
 const MONTHS = ['2026-01', '2026-02', '2026-03'];
 
@@ -202,9 +200,9 @@ describe('exceptions in the chain', () => {
       lastSkippedAccountId: bad,
     });
     const outcomes = await system.store.many<{ outcome: string; errorCode: string | null }>(
-      `SELECT ${o.outcome}, ${pick(o, 'errorCode')} FROM ${o} JOIN ${t} ON ${t.id} = ${o.taskId}
-        WHERE ${t.pushId} = ? AND ${o.platformStationId} = ? ORDER BY ${o.id}`,
-      [reply.body.pushId, bad],
+      `SELECT ${o.outcome}, ${pick(o, 'errorCode')} FROM ${o}
+        WHERE ${o.taskId} IN (?) AND ${o.platformStationId} = ? ORDER BY ${o.id}`,
+      [await listTaskIds(system.store, { pushId: reply.body.pushId }), bad],
     );
     expect(outcomes.map((row) => row.outcome)).to.deep.equal(['FAILED', 'FAILED', 'SKIPPED']);
     expect(outcomes[0]!.errorCode).to.equal('FACTS_MISSING');

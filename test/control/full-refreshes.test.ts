@@ -3,6 +3,7 @@ import { type ControlPlane, listAudit, startControlPlane } from '../support/cont
 import type { TestStore } from '../support/database.ts';
 import { makeEngine, openToyStore, readTask, statusOf, type TestEngine } from '../support/engine.ts';
 import { makePartner } from '../support/factory.ts';
+import { acceptWrites, refuseWrites, UNKNOWN_REFUSAL } from '../support/refused-writes.ts';
 import { Tasks } from '../support/tables.ts';
 import { listTasks } from '../support/tasks.ts';
 
@@ -149,14 +150,11 @@ describe('control: full refreshes', () => {
 
     it('DIF-6 payment flow and task are written in one transaction: if the task cannot be created, the flow is not changed', async () => {
       const { store } = testStore;
-      await store.change(
-        `CREATE TRIGGER no_task BEFORE INSERT ON ${Tasks} FOR EACH ROW SIGNAL SQLSTATE '45000'
-            SET MESSAGE_TEXT = 'full'`,
-      );
+      await refuseWrites(store, Tasks, { ...UNKNOWN_REFUSAL, events: ['INSERT'] });
       try {
         expect((await change({ paymentFlow: 'DISABLED' })).status).to.be.at.least(500);
       } finally {
-        await store.change('DROP TRIGGER no_task');
+        await acceptWrites(store);
       }
       expect((await plane.ask('GET', '/partners/7')).body.paymentFlow).to.equal('ENABLED');
       expect(await listAudit(store)).to.deep.equal([]);

@@ -13,7 +13,7 @@ import {
   statusOf,
   type TestEngine,
 } from '../support/engine.ts';
-import { Tasks } from '../support/tables.ts';
+import { lockStatement } from '../support/tasks.ts';
 
 describe('control: stopping, resuming and cancelling tasks', () => {
   let testStore: TestStore;
@@ -87,7 +87,7 @@ describe('control: stopping, resuming and cancelling tasks', () => {
     const another = await testStore.openAnother();
     await makeTask(store, 'runs', { status: TaskStatus.RUNNING, running_attempt: 1 });
     await another.transaction('test', async (tx) => {
-      await tx.many(`SELECT ${Tasks.id} FROM ${Tasks} WHERE ${Tasks.taskCode} = 'runs' FOR UPDATE`);
+      await tx.many(lockStatement({ taskCode: 'runs' }));
       const { status, body } = await steer('stop', 'runs');
       expect(status).to.equal(202);
       expect(body.outcome).to.equal('STOP_REQUESTED');

@@ -12,7 +12,8 @@ import { makeTask } from '../support/engine.ts';
 import { type MadePartner, makeMapping, makePartner } from '../support/factory.ts';
 import { type PartnerApi, type PartnerClient, startPartnerApi, stationOf } from '../support/partner-api.ts';
 import { ALL_ROWS } from '../support/stages.ts';
-import { Places, Tasks } from '../support/tables.ts';
+import { Places } from '../support/tables.ts';
+import { changeTasks, listTaskIds, type TaskChanges } from '../support/tasks.ts';
 
 describe('GET /api/v1/pushes/{pushId}', () => {
   let database: TestStore;
@@ -56,16 +57,13 @@ describe('GET /api/v1/pushes/{pushId}', () => {
         WHERE ${Places.pushId} = ? AND ${Places.rowNo} = ?`,
       [Place[place], leftAt === null ? null : FUNNEL_STAGES.indexOf(leftAt as never), reason, pushId, rowNo],
     );
-  const setTask = (pushId: string, change: string) =>
-    database.store.change(
-      `UPDATE ${Tasks} SET ${change} WHERE ${Tasks.pushId} = ? AND ${Tasks.stage} = 'bill-station'`,
-      [pushId],
-    );
+  const setTask = (pushId: string, change: TaskChanges) =>
+    changeTasks(database.store, { pushId, stage: 'bill-station' }, change);
 
   it('COV-4 COV-0 a completed push without exceptions is read from one row, until it is in progress again', async () => {
     const pushId = await pushTo(MONTHS);
     for (const [at] of MONTHS.entries()) await move(pushId, at + 1, 'CURRENT');
-    await setTask(pushId, `status = ${TaskStatus.SUCCESS}`);
+    await setTask(pushId, { status: TaskStatus.SUCCESS });
     const { asOf: _then, completions: _none, ...counted } = await coverage(pushId);
     await database.store.transaction('test', (tx) => completePush(tx, pushId));
     // Nobody reads them any more.
@@ -299,33 +297,26 @@ describe('GET /api/v1/pushes/{pushId}', () => {
     const pushId = await pushTo(['2026-05'], 3);
     const outcome = async () => (await coverage(pushId)).stationOutcome;
     expect(await outcome()).to.equal(null);
-    await setTask(pushId, `status = ${TaskStatus.RUNNING}`);
+    await setTask(pushId, { status: TaskStatus.RUNNING });
     expect(await outcome(), 'running').to.equal(null);
-    await setTask(pushId, `status = ${TaskStatus.SUCCESS}`);
+    await setTask(pushId, { status: TaskStatus.SUCCESS });
     // A task of a later stage does not count as a station.
     await makeTask(database.store, `message of ${pushId}`, { stage: 'income-diff', push_id: pushId });
     expect(await outcome()).to.equal('SUCCESS');
-    await setTask(pushId, `${Tasks.status} = ${TaskStatus.FAILED}, ${Tasks.retryCount} = 1`);
+    await setTask(pushId, { status: TaskStatus.FAILED, retryCount: 1 });
     expect(await outcome()).to.equal('FAILED');
-    const one = `${Tasks.taskCode} = (SELECT code FROM (SELECT MIN(${Tasks.taskCode}) code FROM ${Tasks}
-        WHERE ${Tasks.pushId} = ${pushId}) held)`;
-    await database.store.change(
-      `UPDATE ${Tasks} SET ${Tasks.status} = ${TaskStatus.SUCCESS} WHERE ${Tasks.pushId} = ? AND ${one}`,
-      [pushId],
-    );
+    const [id] = await listTaskIds(database.store, { pushId });
+    await changeTasks(database.store, { id: id! }, { status: TaskStatus.SUCCESS });
     expect(await outcome()).to.equal('PARTIAL_SUCCESS');
-    await setTask(
-      pushId,
-      `${Tasks.status} = ${TaskStatus.PENDING}, ${Tasks.retryCount} = 0, ${Tasks.crashCount} = 0`,
-    );
+    await setTask(pushId, { status: TaskStatus.PENDING, retryCount: 0, crashCount: 0 });
     expect(await outcome()).to.equal(null);
     for (const change of [
-      `${Tasks.crashCount} = 1`,
-      `${Tasks.crashCount} = 0, ${Tasks.retryCount} = 1`,
-      `${Tasks.retryCount} = 0, ${Tasks.activation} = ${Activation.STOPPED}`,
+      { crashCount: 1 },
+      { crashCount: 0, retryCount: 1 },
+      { retryCount: 0, activation: Activation.STOPPED },
     ]) {
       await setTask(pushId, change);
-      expect(await outcome(), change).to.equal('FAILED');
+      expect(await outcome(), JSON.stringify(change)).to.equal('FAILED');
     }
   });
 

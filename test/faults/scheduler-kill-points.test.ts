@@ -15,7 +15,7 @@ import { TaskStatus } from '../../src/domain/task-status.ts';
 import { rules } from '../../src/invariants/all.ts';
 import { completePush } from '../../src/scheduler/number-completions.ts';
 import { InspectionResult, InspectionRun } from '../../src/store/entities/inspection.ts';
-import { alias, verbatim } from '../../src/store/statement.ts';
+import { alias, sql, verbatim } from '../../src/store/statement.ts';
 import { countRows } from '../support/effects.ts';
 import { insertNumberedRow, insertRows, makePartner } from '../support/factory.ts';
 import { FULL_RUN } from '../support/full-run.ts';
@@ -50,7 +50,7 @@ import {
   StopRequests,
   Tasks,
 } from '../support/tables.ts';
-import { changeTasks } from '../support/tasks.ts';
+import { changeTasks, countTasks, listTaskIds } from '../support/tasks.ts';
 import { spawnServe } from '../support/worker-process.ts';
 
 const r = alias(InspectionRun, 'r');
@@ -180,8 +180,8 @@ describe('kill -9 of a scheduler', function () {
       1,
       'a request that came too late',
       `INSERT INTO ${StopRequests} (${StopRequests.taskId}, ${StopRequests.requestedBy})
-       SELECT MIN(${Tasks.id}), 'an-operator' FROM ${Tasks}
-        WHERE ${Tasks.status} = ${TaskStatus.SUCCESS}`,
+       VALUES (?, 'an-operator')`,
+      [(await listTaskIds(system.store, { status: TaskStatus.SUCCESS }))[0]!],
     );
   }
 
@@ -198,8 +198,7 @@ describe('kill -9 of a scheduler', function () {
     left.sessions.push(sessionId);
     return sessionId;
   }
-  const cleanUpsOf = (sessionId: string) =>
-    count(`${Tasks} WHERE ${Tasks.taskCode} = ?`, [`RIPSC:${sessionId}`]);
+  const cleanUpsOf = (sessionId: string) => countTasks(system.store, { taskCode: `RIPSC:${sessionId}` });
 
   async function makeStaleNonces(): Promise<void> {
     const rows = Array.from({ length: NONCES }, (_, n) => ({
@@ -239,7 +238,7 @@ describe('kill -9 of a scheduler', function () {
     await count(`${PushedRows} WHERE ${PushedRows.pushId} = ?`, [pushId]),
     await count(`${Places} WHERE ${Places.pushId} = ?`, [pushId]),
     await count(`${Handovers} WHERE ${Handovers.pushId} = ?`, [pushId]),
-    await count(`${Tasks} WHERE ${Tasks.pushId} = ?`, [pushId]),
+    await countTasks(system.store, { pushId }),
     await count(`${PushIdentities} WHERE ${PushIdentities.pushId} = ?`, [pushId]),
   ];
   const isRemoved = async (pushId: string) =>
@@ -297,9 +296,7 @@ describe('kill -9 of a scheduler', function () {
       const pushId = await acceptForgotten();
       left.pushes.push({ roofs: idle, pushId });
       await dieAt(`UPDATE ${Tasks} written`);
-      expect(
-        await count(`${Tasks} WHERE ${Tasks.pushId} = ? AND ${Tasks.nextExecuteTime} > NOW(3)`, [pushId]),
-      ).to.equal(0);
+      expect(await countTasks(system.store, { pushId, nextExecuteTime: sql`> NOW(3)` })).to.equal(0);
       await dieAt('INSERT push_month written');
       expect(await count(`${PushMonths} WHERE ${PushMonths.pushId} = ?`, [pushId])).to.equal(MONTHS.length);
       await dieAt('INSERT open_push written');

@@ -2,15 +2,13 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { expect } from 'chai';
-import { Task } from '../../src/store/entities/engine.ts';
 import type { SqlValue } from '../../src/store/sql.ts';
-import { alias } from '../../src/store/statement.ts';
+import { pick, sql } from '../../src/store/statement.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { type MadePartner, makeBillLock, makePartner } from '../support/factory.ts';
 import { bodyIn, FORMS, type Form, type StationToSend } from '../support/push-formats.ts';
-import { Mappings, PushedRows, Pushes, Tasks } from '../support/tables.ts';
-
-const task = alias(Task, 'task');
+import { Mappings, PushedRows, Pushes } from '../support/tables.ts';
+import { listTasks } from '../support/tasks.ts';
 
 const STATIONS = 8_334;
 const MONTHS = 12;
@@ -195,24 +193,19 @@ describe('a push of 100,000 rows', () => {
       `SELECT ${Pushes.pushId} FROM ${Pushes} WHERE ${Pushes.partnerOrgId} = ?`,
       [partner.partnerOrgId],
     );
-    const tasks = await database.store.one<{ n: string; rows: string; gaps: string }>(
-      `SELECT COUNT(*) n, SUM(last_no - first_no + 1) 'rows', SUM(first_no <> previous + 1) gaps FROM (
-         SELECT first_no, last_no, COALESCE(LAG(last_no) OVER (ORDER BY first_no), 0) previous FROM (
-           SELECT JSON_EXTRACT(${Tasks.taskData}, '$.firstRowNo') + 0 first_no,
-              JSON_EXTRACT(${Tasks.taskData}, '$.lastRowNo') + 0 last_no FROM ${Tasks}
-        WHERE ${Tasks.pushId} = ?) ranges) chained`,
-      [push.push_id],
+    const tasks = await listTasks<{ firstRowNo: number; lastRowNo: number; partnerStationNo: string }>(
+      database.store,
+      { pushId: push.push_id },
     );
-    expect([tasks.n, Number(tasks.rows), Number(tasks.gaps)]).to.deep.equal([String(STATIONS), ROWS, 0]);
-    const strays = await database.store.one<{ n: string }>(
-      `SELECT COUNT(*) n FROM ${task}
-         JOIN ${PushedRows} sent ON sent.${PushedRows.pushId} = ${task.pushId}
-          AND sent.${PushedRows.rowNo} = JSON_EXTRACT(${task.taskData}, '$.firstRowNo') + 0
-        WHERE ${task.pushId} = ?
-          AND sent.${PushedRows.partnerStationNo} <> JSON_UNQUOTE(JSON_EXTRACT(${task.taskData},
-              '$.partnerStationNo'))`,
-      [push.push_id],
-    );
-    expect(strays.n).to.equal('0');
+    const ranges = tasks.map((task) => task.taskData).sort((one, other) => one.firstRowNo - other.firstRowNo);
+    const gaps = ranges.filter(({ firstRowNo }, at) => firstRowNo !== (ranges[at - 1]?.lastRowNo ?? 0) + 1);
+    expect([ranges.length, ranges.at(-1)?.lastRowNo, gaps.length]).to.deep.equal([STATIONS, ROWS, 0]);
+    const firstRows =
+      await database.store.many(sql`SELECT ${pick(PushedRows, 'partnerStationNo')} FROM ${PushedRows}
+           WHERE ${PushedRows.pushId} = ${push.push_id}
+             AND ${PushedRows.rowNo} IN (${ranges.map((range) => range.firstRowNo)})
+           ORDER BY ${PushedRows.rowNo}`);
+    const strays = ranges.filter((range, at) => range.partnerStationNo !== firstRows[at]?.partnerStationNo);
+    expect(strays).to.deep.equal([]);
   });
 });

@@ -12,7 +12,7 @@ import { BillSnapshot, IncomeDifference } from '../../src/store/entities/differe
 import { PartnerBill } from '../../src/store/entities/income.ts';
 import { PushedRowPlace } from '../../src/store/entities/push.ts';
 import { readChanges } from '../../src/store/invariants/changes.ts';
-import { alias, pick } from '../../src/store/statement.ts';
+import { alias, pick, sql, verbatim } from '../../src/store/statement.ts';
 import { kindOf } from '../../src/store/tasks/guards.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
 import { type Columns, insertNumberedRow, insertRow, makeBillLock } from '../support/factory.ts';
@@ -27,9 +27,8 @@ import {
   Pushes,
   Slots,
   Snapshots,
-  Tasks,
 } from '../support/tables.ts';
-import { changeTasks } from '../support/tasks.ts';
+import { changeTasks, removeTasks } from '../support/tasks.ts';
 import { assertVerified } from '../support/verify.ts';
 
 const b = alias(PartnerBill, 'b');
@@ -364,7 +363,7 @@ describe('inspection: each rule', () => {
             const lockId = await lockIt(tx);
             versionId = (await submitOf(tx, lockId)).versionId;
             await change(tx, VERSIONS, versionId, { version_build_status: status });
-            await tx.change(`DELETE FROM ${Tasks} WHERE ${Tasks.taskCode} LIKE ?`, [`RIPPS:${versionId}:%`]);
+            await removeTasks(tx, { taskCode: sql`LIKE CONCAT('RIPPS:', ${versionId}, ':%')` });
             if (task !== null) await phaseTask(tx, versionId, phase, task);
           };
         const missed = () => [`SUBMIT_WITHOUT_TASK ${versionId}`];
@@ -909,10 +908,7 @@ describe('inspection: each rule', () => {
     it('INV-1 TASK_STUCK: a task that has waited for a busy station for minutes is found, but not after seconds', async () => {
       const plant = (ago: string) => async (tx: Transaction) => {
         const id = await makeTask(tx, STUCK);
-        await tx.change(
-          `UPDATE ${Tasks} SET ${Tasks.busySince} = NOW(3) - INTERVAL ${ago} WHERE ${Tasks.id} = ?`,
-          [id],
-        );
+        await changeTasks(tx, { id }, { busySince: verbatim(`NOW(3) - INTERVAL ${ago}`) });
       };
       expect(await foundAfter(plant('6 MINUTE'))).to.deep.equal(['TASK_STUCK TEST:session-cleanup:stuck']);
       expect(await foundAfter(plant('20 SECOND'))).to.deep.equal([]);

@@ -1,11 +1,9 @@
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/task-status.ts';
-import { Task } from '../../src/store/entities/engine.ts';
 import {
   PaymentOrderTable,
   PaymentOrderVersionTable,
   SelectionSessionTable,
-  SubmitBatchTable,
 } from '../../src/store/entities/payment.ts';
 import { alias, verbatim } from '../../src/store/statement.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
@@ -19,7 +17,7 @@ import {
   makeSubmit,
   readBatch,
 } from '../support/payment-factory.ts';
-import { acceptWrites, refuseWrites } from '../support/refused-writes.ts';
+import { acceptWrites, refuseWrites, UNKNOWN_REFUSAL } from '../support/refused-writes.ts';
 import {
   forgetTasks,
   makeRelease,
@@ -28,12 +26,10 @@ import {
   type ReleaseWorker,
 } from '../support/release-world.ts';
 import { Batches, Locks, Sessions, Tasks, Versions } from '../support/tables.ts';
-import { changeTasks, makeTasksDue } from '../support/tasks.ts';
+import { changeTasks, getTask, makeTasksDue } from '../support/tasks.ts';
 
-const b = alias(SubmitBatchTable, 'b');
 const o = alias(PaymentOrderTable, 'o');
 const s = alias(SelectionSessionTable, 's');
-const t = alias(Task, 't');
 const v = alias(PaymentOrderVersionTable, 'v');
 
 const MINUTE_MS = 60_000;
@@ -352,15 +348,16 @@ describe('lock release: failures', () => {
     /** The database refuses what the condition says of a row of this task. */
     const refusing = async (code: string, condition: string, work: () => Promise<unknown>) => {
       const { store } = testStore;
-      await store.change(
-        `CREATE TRIGGER refuse_task BEFORE UPDATE ON ${Tasks} FOR EACH ROW
-           BEGIN IF NEW.${Tasks.taskCode} = '${code}' AND ${condition} THEN
-             SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = 'this task breaks'; END IF; END`,
-      );
+      await refuseWrites(store, Tasks, {
+        ...UNKNOWN_REFUSAL,
+        events: ['UPDATE'],
+        when: `NEW.${Tasks.taskCode} = '${code}' AND ${condition}`,
+        message: 'this task breaks',
+      });
       try {
         await work();
       } finally {
-        await store.change('DROP TRIGGER refuse_task');
+        await acceptWrites(store);
       }
     };
     /** The middle one of three, in the order in which they are claimed. */
@@ -380,7 +377,7 @@ describe('lock release: failures', () => {
       const { store } = testStore;
       const [first, broken, last] = await makeThree();
       const worker = makeWorker(store);
-      await refusing(broken, `NEW.status = ${TaskStatus.RUNNING}`, async () =>
+      await refusing(broken, `NEW.${Tasks.status} = ${TaskStatus.RUNNING}`, async () =>
         expect(await worker.work()).to.equal('IDLE'),
       );
       for (const code of [first, last]) expect(await statusOf(store, code)).to.equal('SUCCESS');
@@ -401,13 +398,12 @@ describe('lock release: failures', () => {
     it('LCK-25 an error while recording a failure is reported, and the run continues with the others', async () => {
       const { store } = testStore;
       const [first, broken, last] = await makeThree();
-      await store.change(
-        `DELETE b FROM ${b} JOIN ${t}
-           ON ${t.taskCode} = ? AND ${t.taskData}->>'$.paymentOrderVersionId' = ${b.paymentOrderVersionId}`,
-        [broken],
-      );
+      const { taskData } = await getTask<{ paymentOrderVersionId: string }>(store, { taskCode: broken });
+      await store.change(`DELETE FROM ${Batches} WHERE ${Batches.paymentOrderVersionId} = ?`, [
+        taskData.paymentOrderVersionId,
+      ]);
       const worker = makeWorker(store);
-      await refusing(broken, `NEW.status = ${TaskStatus.FAILED}`, async () =>
+      await refusing(broken, `NEW.${Tasks.status} = ${TaskStatus.FAILED}`, async () =>
         expect(await worker.work()).to.equal('IDLE'),
       );
       for (const code of [first, last]) expect(await statusOf(store, code)).to.equal('SUCCESS');

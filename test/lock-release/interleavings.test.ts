@@ -3,7 +3,7 @@ import { lockContext } from '../../actors/lock-release/context.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { releaseRange } from '../../src/store/payments/lock-releases.ts';
 import { findVersion } from '../../src/store/payments/payment-orders.ts';
-import { verbatim } from '../../src/store/statement.ts';
+import { sql, verbatim } from '../../src/store/statement.ts';
 import type { Store, Transaction } from '../../src/store/transaction.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import {
@@ -239,11 +239,11 @@ describe('lock release: two transactions at the same time', () => {
     });
 
     for (const [what, change] of [
-      ['under another attempt', `${Tasks.runningAttempt} = ${Tasks.runningAttempt} + 1`],
-      ['ended', `status = ${TaskStatus.SUCCESS}`],
-      ['in the hands of another worker', "worker = 'heir'"],
-      ['in another slot', `${Tasks.slotNo} = ${Tasks.slotNo} + 1`],
-      ['under a later holder of the slot', `${Tasks.slotFence} = ${Tasks.slotFence} + 1`],
+      ['under another attempt', { runningAttempt: sql`${Tasks.runningAttempt} + 1` }],
+      ['ended', { status: TaskStatus.SUCCESS }],
+      ['in the hands of another worker', { worker: 'heir' }],
+      ['in another slot', { slotNo: sql`${Tasks.slotNo} + 1` }],
+      ['under a later holder of the slot', { slotFence: sql`${Tasks.slotFence} + 1` }],
     ] as const)
       it(`LCK-10 if a task is ${what} between two groups, the first worker writes nothing, although it holds the slot`, async () => {
         const { store } = testStore;
@@ -253,8 +253,7 @@ describe('lock release: two transactions at the same time', () => {
         const scripted = new ScriptedStore((await testStore.openAnother()).orm);
         const worker = makeWorker(scripted);
         scripted.beforeBegin = async (transaction) => {
-          if (transaction === 3)
-            await store.change(`UPDATE ${Tasks} SET ${change} WHERE ${Tasks.taskCode} = ?`, [code]);
+          if (transaction === 3) await changeTasks(store, { taskCode: code }, change);
         };
         expect(await worker.work()).to.equal('FENCED');
         expect(worker.observed.of('fenced')).to.deep.equal([['lock-release']]);

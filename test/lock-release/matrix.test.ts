@@ -1,8 +1,7 @@
 import { expect } from 'chai';
 import { LOCK_RELEASE_REASONS, type LockReleaseReason } from '../../src/domain/lock-release.ts';
-import { Task } from '../../src/store/entities/engine.ts';
 import { SubmitBatchTable } from '../../src/store/entities/payment.ts';
-import { alias } from '../../src/store/statement.ts';
+import { alias, sql } from '../../src/store/statement.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { readTask, statusOf } from '../support/engine.ts';
 import {
@@ -16,10 +15,9 @@ import {
 import { forgetTasks, makeRelease, makeReleaseSlots, makeWorker } from '../support/release-world.ts';
 import { ScriptedStore } from '../support/scripted-store.ts';
 import { Batches, Locks } from '../support/tables.ts';
-import { changeTasks } from '../support/tasks.ts';
+import { changeTasks, countTasks } from '../support/tasks.ts';
 
 const b = alias(SubmitBatchTable, 'b');
-const t = alias(Task, 't');
 
 /** LCK-15 in full, written down once more: what each reason does to a lock of each status. */
 const FREED_BY: Record<LockReleaseReason, readonly string[]> = {
@@ -146,12 +144,12 @@ describe('lock release: which reason releases which locks', () => {
       const { result } = await readTask(store, code);
       const { status, lastItemId, processedCount, ownerTaskId, ownerAttempt, workerId, leaseVersion } =
         await readBatch(store, submit.versionId);
-      const fresh = await store.one(
-        `SELECT ${t.updateTime} > ? taskTouched, ${b.heartbeatTime} > ? batchBeats FROM ${t}
-           JOIN ${b} ON ${b.paymentOrderVersionId} = ? AND ${b.batchPhase} = 'LOCK_RELEASE'
-          WHERE ${t.id} = ?`,
-        [long, long, submit.versionId, id],
+      const { batchBeats } = await store.one<{ batchBeats: string }>(
+        `SELECT ${b.heartbeatTime} > ? batchBeats FROM ${b}
+          WHERE ${b.paymentOrderVersionId} = ? AND ${b.batchPhase} = 'LOCK_RELEASE'`,
+        [long, submit.versionId],
       );
+      const fresh = { taskTouched: await countTasks(store, { id, updateTime: sql`> ${long}` }), batchBeats };
       const batch = { status, lastItemId, processedCount, ownerTaskId, ownerAttempt, workerId, leaseVersion };
       seen.push({ result, batch, fresh });
     };
@@ -177,7 +175,7 @@ describe('lock release: which reason releases which locks', () => {
         workerId: 'worker-a',
         leaseVersion: 1,
       },
-      fresh: { taskTouched: '1', batchBeats: '1' },
+      fresh: { taskTouched: 1, batchBeats: '1' },
     });
     expect(seen).to.deep.equal([stateAfter(1), stateAfter(2)]);
   });

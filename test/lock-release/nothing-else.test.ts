@@ -1,6 +1,7 @@
 /** A release changes only locks, in a database with real bills, payments and snapshots (LCK-21). */
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/task-status.ts';
+import { sql } from '../../src/store/statement.ts';
 import { readTask } from '../support/engine.ts';
 import { lockStatuses } from '../support/payment-factory.ts';
 import {
@@ -14,6 +15,7 @@ import {
   submitAll,
 } from '../support/payments.ts';
 import { Tasks } from '../support/tables.ts';
+import { getTask } from '../support/tasks.ts';
 
 /** The tables that a release may change: its locks, its phase and its slot. Tasks are compared without its own row. */
 const OF_A_RELEASE = ['fi_resident_income_payment_bill_lock', 'selection_submit_batch', 'stage_slot'];
@@ -104,10 +106,8 @@ describe('lock release: no other effects', () => {
     it(`LCK-21 ${reason} changes no bill, difference, amount, payment, audit, account or snapshot, and requests no such change`, async () => {
       const { roofs, submit } = await arrange();
       const { store } = world;
-      const { code } = await store.one<{ code: string }>(
-        `SELECT ${Tasks.taskCode} code FROM ${Tasks} WHERE ${Tasks.businessKey} LIKE ?`,
-        [`LOCK\\_RELEASE:${submit.versionId}:${reason}%`],
-      );
+      const key = `LOCK\\_RELEASE:${submit.versionId}:${reason}%`;
+      const { taskCode: code } = await getTask(store, { businessKey: sql`LIKE ${key}` });
       const held = (await locksOf(store, submit.orderId)).map((lock) => lock.id);
       const before = await everythingBut(code);
       for (const table of FILLED) expect(before[table], table).to.not.deep.equal([]);

@@ -1,9 +1,8 @@
 import { expect } from 'chai';
 import type { LockReleaseReason } from '../../src/domain/lock-release.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
-import { Task } from '../../src/store/entities/engine.ts';
 import { SubmitBatchTable } from '../../src/store/entities/payment.ts';
-import { alias } from '../../src/store/statement.ts';
+import { alias, sql } from '../../src/store/statement.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { readTask, statusOf } from '../support/engine.ts';
 import {
@@ -18,10 +17,9 @@ import {
 import { forgetTasks, makeRelease, makeReleaseSlots, makeWorker } from '../support/release-world.ts';
 import { ScriptedStore } from '../support/scripted-store.ts';
 import { Batches, Sessions } from '../support/tables.ts';
-import { changeTasks, makeTasksDue } from '../support/tasks.ts';
+import { changeTasks, countTasks, makeTasksDue } from '../support/tasks.ts';
 
 const b = alias(SubmitBatchTable, 'b');
-const t = alias(Task, 't');
 
 describe('lock release: only the locks of its submit', () => {
   let testStore: TestStore;
@@ -131,13 +129,12 @@ describe('lock release: only the locks of its submit', () => {
     const recent = async () => {
       const row = await store.one<Record<string, string>>(
         `SELECT ${b.heartbeatTime} > NOW(3) - INTERVAL 1 HOUR beat,
-                ${b.updateTime} > NOW(3) - INTERVAL 1 HOUR batch,
-                ${t.updateTime} > NOW(3) - INTERVAL 1 HOUR task
-           FROM ${b}, ${t}
-          WHERE ${b.paymentOrderVersionId} = ? AND ${b.batchPhase} = 'LOCK_RELEASE' AND ${t.taskCode} = ?`,
-        [submit.versionId, code],
+                ${b.updateTime} > NOW(3) - INTERVAL 1 HOUR batch
+           FROM ${b} WHERE ${b.paymentOrderVersionId} = ? AND ${b.batchPhase} = 'LOCK_RELEASE'`,
+        [submit.versionId],
       );
-      return Object.values(row).map(Number);
+      const task = await countTasks(store, { taskCode: code, updateTime: sql`> NOW(3) - INTERVAL 1 HOUR` });
+      return [Number(row.beat), Number(row.batch), task];
     };
     const seen: number[][] = [];
     scripted.beforeBegin = async (transaction) => {

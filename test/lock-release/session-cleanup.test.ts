@@ -13,8 +13,8 @@ import {
   readSession,
 } from '../support/payment-factory.ts';
 import { forgetTasks, makeRelease, makeReleaseSlots, makeWorker } from '../support/release-world.ts';
-import { Batches, Locks, OperationLogs, Sessions, Slots, Tasks, Versions } from '../support/tables.ts';
-import { changeTasks, makeTasksDue } from '../support/tasks.ts';
+import { Batches, Locks, OperationLogs, Sessions, Slots, Versions } from '../support/tables.ts';
+import { changeTasks, listTaskIds, makeTasksDue } from '../support/tasks.ts';
 import { WatchedStore } from '../support/watched-store.ts';
 
 const INVALIDATED = {
@@ -103,8 +103,7 @@ describe('session clean-up', () => {
   }
 
   const heldSlot = `UPDATE ${Slots} SET ${Slots.holder} = 'somebody', ${Slots.leaseEnd} = NOW(3) + INTERVAL 1 HOUR,
-    ${Slots.taskIds} = (SELECT JSON_ARRAY(CAST(${Tasks.id} AS CHAR)) FROM ${Tasks}
-      WHERE ${Tasks.taskCode} = ?)
+    ${Slots.taskIds} = JSON_ARRAY(?)
     WHERE ${Slots.stage} = ? AND ${Slots.slotNo} = 2`;
   const freeSlot = `UPDATE ${Slots} SET ${Slots.holder} = NULL, ${Slots.taskIds} = NULL WHERE ${Slots.slotNo} = 2`;
 
@@ -214,13 +213,13 @@ describe('session clean-up', () => {
     lease: async (submit) => {
       const { store } = testStore;
       const code = await makeRelease(store, submit, 'SUBMIT_CANCEL', { status: TaskStatus.SUCCESS });
-      await store.change(heldSlot, [code, 'lock-release']);
+      await store.change(heldSlot, [await listTaskIds(store, { taskCode: code }), 'lock-release']);
       return () => store.change(freeSlot);
     },
     'lease of the submit itself': async (submit) => {
       const { store } = testStore;
       const { code } = await makeSubmitTask(submit, { status: TaskStatus.SUCCESS });
-      await store.change(heldSlot, [code, 'payment-submit']);
+      await store.change(heldSlot, [await listTaskIds(store, { taskCode: code }), 'payment-submit']);
       return () => store.change(freeSlot);
     },
     lock: liveLock('RESERVED'),

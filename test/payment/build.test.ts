@@ -14,10 +14,9 @@ import {
 } from '../../src/store/entities/payment.ts';
 import { Push, PushedRowPlace } from '../../src/store/entities/push.ts';
 import { listReservableBills } from '../../src/store/payments/reservations.ts';
-import { alias, pick, verbatim } from '../../src/store/statement.ts';
+import { alias, pick, sql, verbatim } from '../../src/store/statement.ts';
 import { endLease, readTask } from '../support/engine.ts';
-import type { Columns } from '../support/factory.ts';
-import { insertRows, makeBillLock, releaseBillLock } from '../support/factory.ts';
+import { type Columns, insertRows, makeBillLock, releaseBillLock } from '../support/factory.ts';
 import {
   ask,
   FEBRUARY,
@@ -394,21 +393,22 @@ describe('payment: build', () => {
      * After a new push, the row's place and the unfinished task each keep the bill from being paid, even without the
      * other.
      */
-    for (const [title, upTo, from, to, tasks] of [
+    for (const [title, upTo, from, to, stage, changes] of [
       [
         'a row whose difference has failed',
         'bill-station',
         Place.DIFF_PENDING,
         Place.DIFF_FAILED,
-        `${Tasks.status} = ${TaskStatus.FAILED}, ${Tasks.retryCount} = ${Tasks.maxRetryCount}
-          WHERE ${Tasks.stage} = 'income-diff'`,
+        'income-diff',
+        { status: TaskStatus.FAILED, retryCount: Tasks.maxRetryCount },
       ],
       [
         'the account task of a push, wherever its rows are',
         'income-diff',
         Place.ACCOUNT_PENDING,
         Place.CURRENT,
-        `${Tasks.updateTime} = NOW(3) WHERE ${Tasks.stage} = 'account-shard'`,
+        'account-shard',
+        { updateTime: sql`NOW(3)` },
       ],
     ] as const)
       it(`DEC-24 ${title} counts as being processed`, async () => {
@@ -426,11 +426,10 @@ describe('payment: build', () => {
             WHERE ${p.partnerOrgId} = ? AND ${w.place} = ?`,
           [to, roofs.partnerOrgId, from],
         );
-        await world.store.change(
-          `UPDATE ${Tasks}
-              SET ${tasks} AND ${Tasks.partnerOrgId} = ?
-              AND ${Tasks.status} IN (${TaskStatus.PENDING}, ${TaskStatus.FAILED})`,
-          [roofs.partnerOrgId],
+        await changeTasks(
+          world.store,
+          { stage, partnerOrgId: roofs.partnerOrgId, status: [TaskStatus.PENDING, TaskStatus.FAILED] },
+          changes,
         );
         await build(roofs);
         expect((await selectionOf(submit)).dropped).to.deep.equal([{ reason: 'WORK_UNDER_WAY', bills: 1 }]);

@@ -1,5 +1,6 @@
 /** Cancelling a submit and voiding an order (PAY-7, DEC-13): the state changes first, then the locks are released. */
 import { expect } from 'chai';
+import { sql } from '../../src/store/statement.ts';
 import { cancelIfWaiting } from '../../src/store/tasks/waiting-tasks.ts';
 import { listAudit } from '../support/control-plane.ts';
 import { eventually, holdRows, untilWaiting } from '../support/engine.ts';
@@ -15,7 +16,8 @@ import {
   stateOf,
   submitAll,
 } from '../support/payments.ts';
-import { Orders, PartnerBills, Tasks, Versions } from '../support/tables.ts';
+import { Orders, PartnerBills, Versions } from '../support/tables.ts';
+import { getTask } from '../support/tasks.ts';
 
 describe('payment: cancelling and voiding', () => {
   let world: Payments;
@@ -173,10 +175,9 @@ describe('payment: cancelling and voiding', () => {
       const giveUp = (code: string) => ask(world, `/tasks/${code}/cancel`, { reason: 'by mistake' });
       /** Cancels a release, as operators could in an older version of the software. Its locks stay. */
       const giveUpRelease = async (submit: OpenSubmit) => {
-        const { id } = await world.store.one<{ id: string }>(
-          `SELECT ${Tasks.id} FROM ${Tasks} WHERE ${Tasks.businessKey} LIKE CONCAT('LOCK_RELEASE:', ?, ':%')`,
-          [submit.versionId],
-        );
+        const { id } = await getTask(world.store, {
+          businessKey: sql`LIKE CONCAT('LOCK_RELEASE:', ${submit.versionId}, ':%')`,
+        });
         expect(await cancelIfWaiting(world.store, id, 'by mistake')).to.equal(true);
       };
       /** Creates an order whose version 1 still holds the lock of a bill that version 2 has removed. */

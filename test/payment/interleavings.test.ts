@@ -12,7 +12,6 @@ import { cancelPaymentSession } from '../../src/payment/cancel-session.ts';
 import { handOverOrder } from '../../src/payment/hand-over-order.ts';
 import { submitSession } from '../../src/payment/start-submit.ts';
 import { voidOrder } from '../../src/payment/void-order.ts';
-import { pick } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { holdRows, readTask, untilWaiting } from '../support/engine.ts';
 import { versionStatus } from '../support/payment-factory.ts';
@@ -32,8 +31,8 @@ import {
 import { makeRelease } from '../support/release-world.ts';
 import { acceptPush, bill } from '../support/stages.ts';
 import { commitInOrder, type Stopped, stopCommand, stopStageWork } from '../support/stopped-transactions.ts';
-import { PartnerBills, Places, Sessions, Tasks, Versions } from '../support/tables.ts';
-import { makeTasksDue } from '../support/tasks.ts';
+import { PartnerBills, Places, Sessions, Versions } from '../support/tables.ts';
+import { listTasks, makeTasksDue } from '../support/tasks.ts';
 
 describe('payment: two operations at the same time', () => {
   let world: Payments;
@@ -252,13 +251,8 @@ describe('payment: two operations at the same time', () => {
         [roofs.bills[0]!.partnerBillId],
       );
       expect(rents).to.deep.equal([{ rent: '120.00' }]);
-      const task = await world.store.one<{ errorCode: string }>(
-        `SELECT ${pick(Tasks, 'errorCode')} FROM ${Tasks}
-          WHERE ${Tasks.stage} = 'bill-station' AND ${Tasks.partnerOrgId} = ?
-          ORDER BY ${Tasks.id} DESC LIMIT 1`,
-        [roofs.partnerOrgId],
-      );
-      expect(task.errorCode).to.equal('PAYMENT_LOCKED');
+      const tasks = await listTasks(world.store, { stage: 'bill-station', partnerOrgId: roofs.partnerOrgId });
+      expect(tasks.at(-1)?.errorCode).to.equal('PAYMENT_LOCKED');
       expect((await stateOf(world.store, submit)).locks).to.deep.equal({ RESERVED: 2 });
     });
   });

@@ -6,12 +6,13 @@
 import { expect } from 'chai';
 import type { StageName } from '../../src/domain/stage.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
+import { sql } from '../../src/store/statement.ts';
 import { makeMapping } from '../support/factory.ts';
 import { makePaidRoofs, openPayments, type Payments, stateOf, submitAll } from '../support/payments.ts';
-import { acceptWrites, type Refusal, refuseWrites } from '../support/refused-writes.ts';
+import { acceptWrites, type Refusal, refuseWrites, UNKNOWN_REFUSAL } from '../support/refused-writes.ts';
 import { acceptPush, bill, makeStagedPartner, placesByRow } from '../support/stages.ts';
 import { Tasks } from '../support/tables.ts';
-import { countTasks } from '../support/tasks.ts';
+import { changeTasks, countTasks } from '../support/tasks.ts';
 import { assertVerified } from '../support/verify.ts';
 
 const OUTAGE_S = 300;
@@ -22,7 +23,7 @@ const ROUNDS = 12;
 
 const REFUSALS: [string, Refusal][] = [
   ['is full', { errno: 1114 }],
-  ['refuses writes without a known reason', { errno: 1644, sqlState: '45000' }],
+  ['refuses writes without a known reason', UNKNOWN_REFUSAL],
 ];
 
 describe('payment: one table refuses writes for five minutes', () => {
@@ -57,12 +58,10 @@ describe('payment: one table refuses writes for five minutes', () => {
 
   /** Lets time pass, and makes the waiting tasks due. */
   const pass = (partnerOrgId: string, seconds: number) =>
-    world.store.change(
-      `UPDATE ${Tasks}
-          SET ${Tasks.nextExecuteTime} = NOW(3),
-              ${Tasks.outageSince} = ${Tasks.outageSince} - INTERVAL ? SECOND
-        WHERE ${Tasks.partnerOrgId} = ? AND ${Tasks.status} IN (${TaskStatus.PENDING}, ${TaskStatus.FAILED})`,
-      [seconds, partnerOrgId],
+    changeTasks(
+      world.store,
+      { partnerOrgId, status: [TaskStatus.PENDING, TaskStatus.FAILED] },
+      { nextExecuteTime: sql`NOW(3)`, outageSince: sql`${Tasks.outageSince} - INTERVAL ${seconds} SECOND` },
     );
 
   const CHAIN: readonly [StageName, string][] = [

@@ -10,7 +10,7 @@ import { runPhase } from '../../src/payment/run-phase.ts';
 import { BillLock, OrderBill, PaymentOrderVersion } from '../../src/store/entities/payment.ts';
 import { relabelLocks } from '../../src/store/payments/lock-activation.ts';
 import { findVersion, lockOrder, type VersionRow } from '../../src/store/payments/payment-orders.ts';
-import { alias, pick } from '../../src/store/statement.ts';
+import { alias, pick, sql } from '../../src/store/statement.ts';
 import { markManuallyDue } from '../../src/store/tasks/waiting-tasks.ts';
 import type { ClaimedTask } from '../../src/tasks/stage-handler.ts';
 import { holdRows, readTask, untilWaiting } from '../support/engine.ts';
@@ -27,8 +27,8 @@ import {
   submitAll,
 } from '../support/payments.ts';
 import { makeRelease } from '../support/release-world.ts';
-import { AuditPlans, Locks, Orders, Tasks, Versions } from '../support/tables.ts';
-import { changeTasks, makeTasksDue } from '../support/tasks.ts';
+import { AuditPlans, Locks, Orders, Versions } from '../support/tables.ts';
+import { changeTasks, makeTasksDue, type TaskChanges } from '../support/tasks.ts';
 
 const l = alias(BillLock, 'l');
 const o = alias(OrderBill, 'o');
@@ -382,31 +382,23 @@ describe('payment: publishing and activating', () => {
         note: 'to be sure',
       });
       expect(released.status).to.equal(202);
-      const set = (columns: string) =>
-        world.store.changeExactly(
-          1,
-          'moving a release',
-          `UPDATE ${Tasks} SET ${columns} WHERE ${Tasks.taskCode} = ?`,
-          [released.body.taskCode],
-        );
+      const set = async (changes: TaskChanges) =>
+        expect(await changeTasks(world.store, { taskCode: released.body.taskCode }, changes)).to.equal(1);
       for (const columns of [
-        `status = ${TaskStatus.PENDING}`,
-        `status = ${TaskStatus.RUNNING}`,
-        `status = ${TaskStatus.FAILED}`,
-        `${Tasks.status} = ${TaskStatus.FAILED}, ${Tasks.retryCount} = 3`,
+        { status: TaskStatus.PENDING },
+        { status: TaskStatus.RUNNING },
+        { status: TaskStatus.FAILED },
+        { status: TaskStatus.FAILED, retryCount: 3 },
       ]) {
+        const state = JSON.stringify(columns);
         await set(columns);
         await makeDue(activationOf(submit));
         await turn();
         const { status, retryCount, busySince } = await readTask(world.store, activationOf(submit));
-        expect([status, retryCount, busySince !== null], columns).to.deep.equal([
-          TaskStatus.PENDING,
-          0,
-          true,
-        ]);
-        expect(await labels([0, 1]), columns).to.deep.equal(Array(2).fill(await labelOf(first)));
+        expect([status, retryCount, busySince !== null], state).to.deep.equal([TaskStatus.PENDING, 0, true]);
+        expect(await labels([0, 1]), state).to.deep.equal(Array(2).fill(await labelOf(first)));
       }
-      await set(`status = ${TaskStatus.CANCELLED}`);
+      await set({ status: TaskStatus.CANCELLED });
       await makeDue(activationOf(submit));
       await turn();
       expect(await labels([0, 1])).to.deep.equal(Array(2).fill(await labelOf(submit)));
@@ -462,13 +454,9 @@ describe('payment: publishing and activating', () => {
     const first = await submitAll(world, roofs);
     await steps(5);
     const plan = `RIPPS:${first.versionId}:AUDIT_PLAN`;
-    const later = (taskCode: string) =>
-      world.store.changeExactly(
-        1,
-        'putting a task off',
-        `UPDATE ${Tasks} SET ${Tasks.nextExecuteTime} = NOW(3) + INTERVAL 1 HOUR WHERE ${Tasks.taskCode} = ?`,
-        [taskCode],
-      );
+    const inAnHour = { nextExecuteTime: sql`NOW(3) + INTERVAL 1 HOUR` };
+    const later = async (taskCode: string) =>
+      expect(await changeTasks(world.store, { taskCode }, inAnHour)).to.equal(1);
     await later(plan);
     const second = await submitAll(world, roofs, {
       session: { mode: 'REVISE', paymentOrderId: first.orderId },

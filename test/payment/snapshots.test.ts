@@ -6,7 +6,6 @@
 import { expect } from 'chai';
 import { Place } from '../../src/domain/place.ts';
 import { BillSnapshot } from '../../src/store/entities/difference.ts';
-import { Task } from '../../src/store/entities/engine.ts';
 import { Push, PushedRowPlace } from '../../src/store/entities/push.ts';
 import { alias } from '../../src/store/statement.ts';
 import { insertRows, makePartner } from '../support/factory.ts';
@@ -23,7 +22,6 @@ import { getTask, listTasks } from '../support/tasks.ts';
 
 const p = alias(Push, 'p');
 const s = alias(BillSnapshot, 's');
-const t = alias(Task, 't');
 const w = alias(PushedRowPlace, 'w');
 
 describe('payment: missing snapshots', () => {
@@ -37,14 +35,18 @@ describe('payment: missing snapshots', () => {
     roofs = await makePaidRoofs(world, { stations: 3 });
   });
 
-  const snapshots = () =>
-    world.store.many<{ status: string; payable: string; billId: string; mode: string }>(
-      `SELECT ${s.paymentStatus} status, ${s.currentPayable} payable, ${s.partnerBillId} billId,
-              ${t.taskData}->>'$.mode' mode
-         FROM ${s} LEFT JOIN ${t} ON ${t.id} = ${s.taskId}
-        WHERE ${s.partnerOrgId} = ? ORDER BY ${s.platformStationId}`,
+  const snapshots = async () => {
+    const rows = await world.store.many<{ status: string; payable: string; billId: string; taskId: string }>(
+      `SELECT ${s.paymentStatus} status, ${s.currentPayable} payable, ${s.partnerBillId} billId, ${s.taskId} taskId
+         FROM ${s} WHERE ${s.partnerOrgId} = ? ORDER BY ${s.platformStationId}`,
       [roofs.partnerOrgId],
     );
+    const tasks = await listTasks<{ mode: string }>(world.store, { id: rows.map(({ taskId }) => taskId) });
+    return rows.map(({ taskId, ...row }) => ({
+      ...row,
+      mode: tasks.find(({ id }) => id === taskId)?.taskData.mode ?? null,
+    }));
+  };
 
   it('SNP-3 a refresh creates no snapshots', async () => {
     expect(await snapshots()).to.deep.equal([]);

@@ -6,6 +6,7 @@ import { expect } from 'chai';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { mendDueTimes } from '../../src/scheduler/mend-due-times.ts';
 import { scanOnce } from '../../src/scheduler/scan-due-work.ts';
+import { sql } from '../../src/store/statement.ts';
 import { listLostTasks } from '../../src/store/tasks/held-tasks.ts';
 import { tryLead } from '../../src/store/tasks/leaders.ts';
 import type { Store } from '../../src/store/transaction.ts';
@@ -25,7 +26,7 @@ import {
   slotOf,
   type TestEngine,
 } from '../support/engine.ts';
-import { Tasks } from '../support/tables.ts';
+import { countTasks } from '../support/tasks.ts';
 import { effectKeys } from '../support/toy-handler.ts';
 
 const JUMP_S = 3_600;
@@ -149,10 +150,7 @@ describe('after the database’s clock was ahead', () => {
       const codes = Array.from({ length: 2_500 }, (_, index) => `t${index}`);
       await makeTasks(store, codes, { next_execute_time: '2090-01-01' });
       await mendDueTimes().runOnce(made.engine);
-      const { late } = await store.one<{ late: string }>(
-        `SELECT COUNT(*) late FROM ${Tasks} WHERE ${Tasks.nextExecuteTime} > NOW(3)`,
-      );
-      expect(Number(late)).to.equal(0);
+      expect(await countTasks(store, { nextExecuteTime: sql`> NOW(3)` })).to.equal(0);
     });
   });
 });

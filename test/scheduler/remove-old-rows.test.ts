@@ -20,9 +20,6 @@ import {
   removeOldRows,
   runRetention,
 } from '../../src/scheduler/remove-old-rows.ts';
-import { Task } from '../../src/store/entities/engine.ts';
-import { AccountOutcome } from '../../src/store/entities/push.ts';
-import { alias } from '../../src/store/statement.ts';
 import { setJobPaused } from '../../src/store/tasks/job-control.ts';
 import { tryLead } from '../../src/store/tasks/leaders.ts';
 import type { Store } from '../../src/store/transaction.ts';
@@ -61,11 +58,8 @@ import {
   PushIdentities,
   Tasks,
 } from '../support/tables.ts';
-import { changeTasks, getTask, listTasks } from '../support/tasks.ts';
+import { changeTasks, getTask, listTaskIds, listTasks, removeTasks } from '../support/tasks.ts';
 import { assertVerified } from '../support/verify.ts';
-
-const o = alias(AccountOutcome, 'o');
-const t = alias(Task, 't');
 
 const OPTIONS: RetentionOptions = {
   everyMs: 1_000,
@@ -372,21 +366,16 @@ describe('scheduler: removing old rows', () => {
 
     it('RET-1 ENG-14 a push is kept if one of its tasks is waiting, stopped, running or failed, although its rows are complete', async () => {
       const pushId = await oldPush();
-      const one = `${Tasks.id} = (SELECT ${Tasks.id} FROM (SELECT MIN(${Tasks.id}) id FROM ${Tasks}
-          WHERE ${Tasks.pushId} = ${pushId}) one)`;
+      const one = { id: (await listTaskIds(store, { pushId }))[0]! };
       for (const change of [
-        `status = ${TaskStatus.PENDING}, activation = ${Activation.STOPPED}`,
-        `status = ${TaskStatus.RUNNING}`,
-        `${Tasks.status} = ${TaskStatus.FAILED}, ${Tasks.retryCount} = ${Tasks.maxRetryCount}`,
+        { status: TaskStatus.PENDING, activation: Activation.STOPPED },
+        { status: TaskStatus.RUNNING },
+        { status: TaskStatus.FAILED, retryCount: Tasks.maxRetryCount },
       ]) {
-        await store.change(`UPDATE ${Tasks} SET ${change} WHERE ${one}`);
-        expect(await keptFor(), change).to.deep.equal([['TASK_UNFINISHED', 1]]);
+        await changeTasks(store, one, change);
+        expect(await keptFor(), JSON.stringify(change)).to.deep.equal([['TASK_UNFINISHED', 1]]);
       }
-      await store.change(
-        `UPDATE ${Tasks}
-            SET ${Tasks.status} = ${TaskStatus.SUCCESS}, ${Tasks.activation} = ${Activation.ACTIVE}
-          WHERE ${one}`,
-      );
+      await changeTasks(store, one, { status: TaskStatus.SUCCESS, activation: Activation.ACTIVE });
     });
 
     it('RET-1 STA-16 a push is kept while one of its committed stations is in no message yet', async () => {
@@ -464,8 +453,8 @@ describe('scheduler: removing old rows', () => {
       const pushId = await oldPush(mapping, ['2026-01']);
       await place(pushId, 1, 'SKIPPED', 'refreshed');
       await store.change(
-        `UPDATE ${o} JOIN ${t} ON ${t.id} = ${o.taskId} SET ${o.outcome} = 'SKIPPED' WHERE ${t.pushId} = ?`,
-        [pushId],
+        `UPDATE ${Outcomes} SET ${Outcomes.outcome} = 'SKIPPED' WHERE ${Outcomes.taskId} IN (?)`,
+        [await listTaskIds(store, { pushId })],
       );
       expect(await keptFor()).to.deep.equal([['ROW_EXPLAINS', 1]]);
       await pushOf(mapping, ['2026-01'], 'later');
@@ -726,11 +715,8 @@ describe('scheduler: removing old rows', () => {
       await make('submit', { stage: 'payment-submit' });
       await make('full', { stage: 'account-full' });
       await run({ pieceRows: 3 });
-      const left = await store.many<{ code: string; n: string }>(
-        `SELECT ${t.taskCode} code, COUNT(${o.id}) n FROM ${t} LEFT JOIN ${o} ON ${o.taskId} = ${t.id}
-          WHERE ${t.taskType} = 'T' GROUP BY ${t.taskCode} ORDER BY ${t.taskCode}`,
-      );
-      expect(left.map((row) => row.code)).to.deep.equal([
+      const left = await listTasks(store, { taskType: 'T' });
+      expect(left.map((task) => task.taskCode).sort()).to.deep.equal([
         'failed',
         'full',
         'release',
@@ -738,10 +724,11 @@ describe('scheduler: removing old rows', () => {
         'young',
         'young message',
       ]);
-      expect(new Set(left.map((row) => Number(row.n)))).to.deep.equal(new Set([2]));
-      await store.change(
-        `DELETE o, t FROM ${t} JOIN ${o} ON ${o.taskId} = ${t.id} WHERE ${t.taskType} = 'T'`,
-      );
+      for (const { id, taskCode } of left) {
+        const outcomes = await store.change(`DELETE FROM ${Outcomes} WHERE ${Outcomes.taskId} = ?`, [id]);
+        expect(outcomes, `outcomes of ${taskCode}`).to.equal(2);
+      }
+      await removeTasks(store, { taskType: 'T' });
     });
   });
 

@@ -3,12 +3,14 @@ import { randomBytes } from 'node:crypto';
 import { expect } from 'chai';
 import { Redis } from 'ioredis';
 import type { Stack } from '../../src/stack/embedded-stack.ts';
+import { sql } from '../../src/store/statement.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { makeRoofs, type Roofs } from '../support/roofs.ts';
 import { push, until } from '../support/rooftally.ts';
 import { type Served, serve, untilStarted } from '../support/served.ts';
 import { removeSmallStack, startSmallStack } from '../support/small-stack.ts';
-import { PartnerAccounts, PushedRows, Tasks } from '../support/tables.ts';
+import { PartnerAccounts, PushedRows } from '../support/tables.ts';
+import { listTasks } from '../support/tasks.ts';
 
 const UNCAUGHT_ERROR = new URL('../support/uncaught-error.ts', import.meta.url).href;
 const INSTANCE = 'secrets';
@@ -131,14 +133,11 @@ describe('no secrets in the log and in stored errors', function () {
       await store.change(`UPDATE ${table} SET ${PartnerAccounts.householdName} = NULL`);
       await store.change(`ALTER TABLE ${table} MODIFY ${PartnerAccounts.householdName} INT NULL`);
       const { body } = await pushHouseholds();
-      const failed = await until('a task to fail', DEADLINE_MS, () =>
-        store.maybeOne<{ message: string }>(
-          `SELECT ${Tasks.errorMessage} message FROM ${Tasks}
-            WHERE ${Tasks.pushId} = ? AND ${Tasks.errorMessage} IS NOT NULL LIMIT 1`,
-          [body.pushId],
-        ),
-      );
-      expect(failed.message).to.match(/^Incorrect integer value: .*household_name/);
+      const failed = await until('a task to fail', DEADLINE_MS, async () => {
+        const [task] = await listTasks(store, { pushId: body.pushId, errorMessage: sql`IS NOT NULL` });
+        return task ?? null;
+      });
+      expect(failed.errorMessage).to.match(/^Incorrect integer value: .*household_name/);
       await store.change(`ALTER TABLE ${table} MODIFY ${PartnerAccounts.householdName} varchar(64) NULL`);
       expectNoSecret(await storedErrors(testStore));
       expectNoSecret(served.output());

@@ -14,7 +14,8 @@ import { eventually } from '../support/engine.ts';
 import { makeRoofs } from '../support/roofs.ts';
 import { push, untilDone } from '../support/rooftally.ts';
 import { removeSmallStack, startSmallStack } from '../support/small-stack.ts';
-import { Leaders, PartnerBills, Slots, Tasks } from '../support/tables.ts';
+import { Leaders, PartnerBills, Slots } from '../support/tables.ts';
+import { listTasks } from '../support/tasks.ts';
 
 const MAIN = fileURLToPath(new URL('../../src/cli/main.ts', import.meta.url));
 
@@ -390,11 +391,11 @@ describe('starting and stopping', () => {
         } finally {
           served.child.kill('SIGKILL');
         }
-        const running = await testStore.store.many(
-          `SELECT ${Tasks.id} FROM ${Tasks} WHERE ${Tasks.status} = ${TaskStatus.RUNNING}
-            UNION ALL SELECT ${Slots.slotNo} FROM ${Slots} WHERE ${Slots.holder} IS NOT NULL`,
+        expect(await listTasks(testStore.store, { status: TaskStatus.RUNNING })).to.deep.equal([]);
+        const heldSlots = await testStore.store.many(
+          `SELECT ${Slots.slotNo} FROM ${Slots} WHERE ${Slots.holder} IS NOT NULL`,
         );
-        expect(running).to.deep.equal([]);
+        expect(heldSlots).to.deep.equal([]);
         expect((await connections())[0]).to.be.at.most(before[0]);
       });
     }

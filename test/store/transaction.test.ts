@@ -1,12 +1,14 @@
 import { expect } from 'chai';
 import { BusyError } from '../../src/errors.ts';
+import { sql } from '../../src/store/statement.ts';
 import type { Store, Transaction } from '../../src/store/transaction.ts';
 import type { TestStore } from '../support/database.ts';
 import { holdRows, makeTask, openToyStore, readTask, signal, untilWaiting } from '../support/engine.ts';
 import { Tasks } from '../support/tables.ts';
-import { listTasks, removeTasks } from '../support/tasks.ts';
+import { changeTasks, listTasks, lockStatement, removeTasks } from '../support/tasks.ts';
 
-const BUMP = `UPDATE ${Tasks} SET ${Tasks.requestGeneration} = ${Tasks.requestGeneration} + 1 WHERE ${Tasks.taskCode} = ?`;
+const bump = (tx: Transaction, taskCode: string) =>
+  changeTasks(tx, { taskCode }, { requestGeneration: sql`${Tasks.requestGeneration} + 1` });
 
 describe('store: transactions', () => {
   let testStore: TestStore;
@@ -41,7 +43,7 @@ describe('store: transactions', () => {
     const seen: (readonly [string, number])[] = [];
     await inTransaction(async (tx) => {
       await tx.nested(async (inner) => {
-        await inner.change(BUMP, ['a']);
+        await bump(inner, 'a');
         inner.afterCommit(async () => {
           seen.push(['after', await generation('a')]);
         });
@@ -60,7 +62,7 @@ describe('store: transactions', () => {
       tx.afterCommit(() => void done.push('outer'));
       await tx
         .nested(async (inner) => {
-          await inner.change(BUMP, ['a']);
+          await bump(inner, 'a');
           inner.afterCommit(() => void done.push('rolled back'));
           await inner.nested(async (innermost) => innermost.afterCommit(() => void done.push('inside it')));
           throw new Error('this savepoint fails');
@@ -111,24 +113,24 @@ describe('store: transactions', () => {
     const done: string[] = [];
     let runs = 0;
     const opponent = other.transaction('test', async (tx) => {
-      await tx.change(BUMP, ['b']);
+      await bump(tx, 'b');
       otherHoldsB.give();
       await bothHoldOne.given;
       // Heavier than its opponent, so that the database picks the other one.
       for (const weight of [1, 2, 3]) await makeTask(tx, `weight-${weight}-${Math.random()}`);
-      await tx.change(BUMP, ['a']);
+      await bump(tx, 'a');
     });
     await otherHoldsB.given;
     await inTransaction(async (tx) => {
       runs += 1;
       tx.afterCommit(() => void done.push(`run ${runs}`));
       await tx.nested(async (inner) => {
-        await inner.change(BUMP, ['a']);
+        await bump(inner, 'a');
         if (runs === 1) {
           bothHoldOne.give();
           await untilWaiting(other);
         }
-        await inner.change(BUMP, ['b']);
+        await bump(inner, 'b');
       });
     });
     await opponent;
@@ -139,17 +141,13 @@ describe('store: transactions', () => {
   });
 
   it('ENG-13 after a lock timeout the transaction is repeated, and nothing of its first run is kept', async () => {
-    const held = await holdRows(
-      other,
-      `SELECT ${Tasks.id} FROM ${Tasks} WHERE ${Tasks.taskCode} = ? FOR UPDATE`,
-      ['b'],
-    );
+    const held = await holdRows(other, lockStatement({ taskCode: 'b' }));
     let runs = 0;
     await inTransaction(async (tx) => {
       runs += 1;
       if (runs === 2) await held.release();
-      await tx.change(BUMP, ['a']);
-      await tx.change(BUMP, ['b']);
+      await bump(tx, 'a');
+      await bump(tx, 'b');
     });
     expect(runs).to.equal(2);
     expect(await generation('a')).to.equal(2);
@@ -159,7 +157,7 @@ describe('store: transactions', () => {
     let runs = 0;
     const failure = await inTransaction(async (tx) => {
       runs += 1;
-      await tx.change(BUMP, ['a']);
+      await bump(tx, 'a');
       await tx.change("SIGNAL SQLSTATE '40001' SET MYSQL_ERRNO = 1213, MESSAGE_TEXT = 'Deadlock found'");
     }).catch((error: Error) => error.name);
     expect(failure).to.equal('DeadlockException');
@@ -172,7 +170,7 @@ describe('store: transactions', () => {
     const wentOn: number[] = [];
     await inTransaction(async (tx) => {
       runs += 1;
-      await tx.change(BUMP, ['a']);
+      await bump(tx, 'a');
       const deadlock = "SIGNAL SQLSTATE '40001' SET MYSQL_ERRNO = 1213, MESSAGE_TEXT = 'Deadlock found'";
       if (runs === 1) await tx.nested((inner) => inner.change(deadlock)).catch(() => undefined);
       if (runs === 2) await tx.change(deadlock).catch(() => undefined);
@@ -181,7 +179,7 @@ describe('store: transactions', () => {
         await tx.change(deadlock).catch((cause) => {
           throw new Error('told in other words', { cause });
         });
-      await tx.change(BUMP, ['b']);
+      await bump(tx, 'b');
       wentOn.push(runs);
     });
     expect(wentOn, 'no statement after a deadlock').to.deep.equal([4]);
@@ -202,10 +200,10 @@ describe('store: transactions', () => {
     // Twice as many as the pool has connections: one that is lost each time would leave none.
     for (let round = 0; round < 24; round++) {
       const failure = await inTransaction(async (tx) => {
-        await tx.change(BUMP, ['a']);
+        await bump(tx, 'a');
         const { id } = await tx.one<{ id: string }>('SELECT CONNECTION_ID() id');
         await other.change(`KILL ${id}`);
-        await tx.change(BUMP, ['b']);
+        await bump(tx, 'b');
       }).then(
         () => 'committed',
         () => 'failed',

@@ -42,8 +42,8 @@ import {
 } from './factory.ts';
 import type { Answer, PartnerApi } from './partner-api.ts';
 import { makeStagedPartner, type Stages } from './stages.ts';
-import { Handovers, PartnerAccounts, Slots, Tasks } from './tables.ts';
-import { getTask } from './tasks.ts';
+import { PartnerAccounts, Slots, Tasks } from './tables.ts';
+import { countOpenWork, getTask } from './tasks.ts';
 
 const a = alias(PartnerAccount, 'a');
 const b = alias(PartnerBill, 'b');
@@ -330,12 +330,7 @@ export class ChainWorld {
     for (let round = 0; round < ROUNDS_MAX; round++) {
       await this.#timePasses();
       for (const partner of this.#partners.keys()) for (const stage of CHAIN) await this.turn(stage, partner);
-      const { open } = await this.#store.one<{ open: string }>(
-        `SELECT (SELECT COUNT(*) FROM ${Tasks}
-          WHERE ${Tasks.claimable} = 1 OR ${Tasks.status} = ${TaskStatus.RUNNING})
-              + (SELECT COUNT(*) FROM ${Handovers} WHERE ${Handovers.messageTaskId} = 0) open`,
-      );
-      if (Number(open) === 0) return;
+      if ((await countOpenWork(this.#store)) === 0) return;
     }
     throw new Error(`the chain does not come to rest in ${ROUNDS_MAX} rounds`);
   }

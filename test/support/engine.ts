@@ -8,15 +8,16 @@ import type { StageName } from '../../src/domain/stage.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { type Observer, silentObserver } from '../../src/metrics/observer.ts';
 import type { Sql, SqlValue } from '../../src/store/sql.ts';
-import { pick } from '../../src/store/statement.ts';
+import { pick, type Statement } from '../../src/store/statement.ts';
 import type { SlotKey } from '../../src/store/tasks/slots.ts';
-import type { TaskRow, TaskSeed } from '../../src/store/tasks/tasks.ts';
+import type { TaskSeed } from '../../src/store/tasks/tasks.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import type { Engine, EngineLimits } from '../../src/tasks/engine.ts';
 import type { Wake } from '../../src/tasks/wake.ts';
 import { openTestStore, type TestStore } from './database.ts';
 import type { Columns } from './factory.ts';
 import { Slots, Tasks } from './tables.ts';
+import { getTask, type StoredTask } from './tasks.ts';
 import { makeToyTables, ToyHandler } from './toy-handler.ts';
 
 /** The stage of the toy. It claims up to 50 tasks at a time. */
@@ -197,23 +198,8 @@ async function insertTasks(sql: Sql, tasks: readonly Columns[]): Promise<string[
 }
 
 /** @throws Error if there is no such task */
-export async function readTask(
-  sql: Sql,
-  taskCode: string,
-): Promise<TaskRow & { readonly claimable: number | null }> {
-  return sql.one(
-    `SELECT ${Tasks.id}, ${pick(Tasks, 'taskCode')}, ${Tasks.status}, ${pick(Tasks, 'finalResult')},
-            ${Tasks.activation}, ${pick(Tasks, 'retryCount')},
-            ${pick(Tasks, 'maxRetryCount', 'nextExecuteTime', 'runningAttempt')},
-            ${pick(Tasks, 'requestGeneration', 'crashCount')}, ${Tasks.stage}, ${pick(Tasks, 'partnerOrgId')},
-            ${pick(Tasks, 'slotNo', 'slotFence')}, ${Tasks.worker},
-            ${pick(Tasks, 'manuallyDue', 'busySince')},
-            ${pick(Tasks, 'errorCode', 'errorMessage')}, ${Tasks.result}, ${pick(Tasks, 'taskData')},
-            ${Tasks.claimable},
-            ${pick(Tasks, 'finishedTime')}
-       FROM ${Tasks} WHERE ${Tasks.taskCode} = ?`,
-    [taskCode],
-  );
+export function readTask(sql: Sql, taskCode: string): Promise<StoredTask> {
+  return getTask(sql, { taskCode });
 }
 
 export async function statusOf(sql: Sql, taskCode: string): Promise<keyof typeof TaskStatus> {
@@ -286,13 +272,13 @@ export interface HeldRows {
  */
 export async function holdRows(
   store: Store,
-  statement: string,
+  statement: string | Statement,
   values: readonly SqlValue[] = [],
 ): Promise<HeldRows> {
   const held = signal();
   const wanted = signal();
   const done = store.transaction('test', async (tx) => {
-    await tx.many(statement, values);
+    await tx.many(typeof statement === 'string' ? { text: statement, values } : statement);
     held.give();
     await wanted.given;
   });

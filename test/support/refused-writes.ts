@@ -2,6 +2,7 @@
  * Makes a table refuse writes while all others accept them. A trigger answers with the same error as the server would.
  */
 import type { Sql } from '../../src/store/sql.ts';
+import type { AnyTable } from './tables.ts';
 
 export interface Refusal {
   /** The server's error number. Default: 1114 ("The table is full"). */
@@ -9,17 +10,24 @@ export interface Refusal {
   readonly sqlState?: string;
   /** An SQL condition on the new row. Default: all rows. */
   readonly when?: string;
+  /** Default: both. */
+  readonly events?: readonly (typeof EVENTS)[number][];
+  readonly message?: string;
 }
+
+/** Not an outage: such a refusal is a failure like any other. */
+export const UNKNOWN_REFUSAL = { errno: 1644, sqlState: '45000' };
 
 const EVENTS = ['INSERT', 'UPDATE'] as const;
 
-export async function refuseWrites(sql: Sql, table: string, refusal: Refusal = {}): Promise<void> {
+export async function refuseWrites(sql: Sql, table: AnyTable | string, refusal: Refusal = {}): Promise<void> {
   const { errno = 1114, sqlState = 'HY000', when = 'TRUE' } = refusal;
-  for (const event of EVENTS)
+  const { events = EVENTS, message = 'writes are refused' } = refusal;
+  for (const event of events)
     await sql.change(
       `CREATE TRIGGER refused_${event.toLowerCase()}_${table} BEFORE ${event} ON ${table} FOR EACH ROW
          BEGIN IF ${when} THEN
-           SIGNAL SQLSTATE '${sqlState}' SET MYSQL_ERRNO = ${errno}, MESSAGE_TEXT = 'writes are refused'; END IF; END`,
+           SIGNAL SQLSTATE '${sqlState}' SET MYSQL_ERRNO = ${errno}, MESSAGE_TEXT = '${message}'; END IF; END`,
     );
 }
 

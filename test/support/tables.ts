@@ -65,7 +65,9 @@ import {
   PushMonth,
 } from '../../src/store/entities/push.ts';
 import { ConsoleSession, ConsoleUserTable, WrongPassword } from '../../src/store/entities/user.ts';
-import { alias } from '../../src/store/statement.ts';
+import { alias, type Statement } from '../../src/store/statement.ts';
+
+export type AnyTable = Statement;
 
 export const AuditPlans = alias(AuditPlanTable);
 export const Audits = alias(OperationAudit);

@@ -2,7 +2,7 @@
 
 import { expect } from 'chai';
 import fc from 'fast-check';
-import { TaskStatus } from '../../src/domain/task-status.ts';
+import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { BusyError, Failure, FencedOutError } from '../../src/errors.ts';
 import { Task, TaskStopRequest } from '../../src/store/entities/engine.ts';
 import { alias, pick } from '../../src/store/statement.ts';
@@ -355,7 +355,7 @@ async function readTasks(store: Store): Promise<(Omit<ModelTask, 'due'> & { due:
   return rows.map((row) => ({
     code: row.code!,
     status: nameOf(Number(row.status)) as ModelTask['status'],
-    stopped: Number(row.activation) === 0,
+    stopped: Number(row.activation) === Activation.STOPPED,
     retries: Number(row.retries),
     crashes: Number(row.crashes),
     attempt: Number(row.attempt),

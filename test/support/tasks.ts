@@ -15,12 +15,12 @@ import {
   where,
 } from '../../src/store/statement.ts';
 import { TASK_COLUMNS, type TaskRow } from '../../src/store/tasks/tasks.ts';
-import { Tasks } from './tables.ts';
+import { Handovers, Tasks } from './tables.ts';
 
 type Property = keyof (typeof Task)['~entity'] & string;
-/** A list means any of these values. */
-export type Which = { readonly [Name in Property]?: SqlValue };
-/** An expression is given by `verbatim`. Objects are stored as JSON. */
+/** A list means any of these values. A statement is the rest of a condition: `` sql`> NOW(3)` `` */
+export type Which = { readonly [Name in Property]?: SqlValue | Statement };
+/** An expression is given as a statement. Objects are stored as JSON. */
 export type TaskChanges = { readonly [Name in Property]?: SqlValue | Statement | object };
 
 /** A task as a test sees it; `claimable` is 1 if a worker may take it as soon as it is due. */
@@ -51,12 +51,35 @@ export async function getTask<Data = unknown>(db: Sql, which: Which): Promise<St
   return task;
 }
 
+/** For statements on the rows that refer to tasks. */
+export async function listTaskIds(db: Sql, which: Which): Promise<string[]> {
+  return (await listTasks(db, which)).map(({ id }) => id);
+}
+
 export async function countTasks(db: Sql, which: Which = {}): Promise<number> {
   const { tasks } = await db.one<{ tasks: string }>(
     `SELECT COUNT(*) tasks FROM ${Tasks} ${textOf(which)}`,
     valuesOf(which),
   );
   return Number(tasks);
+}
+
+/** Counts the tasks that run or can be claimed, and the handovers that have no task yet. */
+export async function countOpenWork(db: Sql): Promise<number> {
+  const { open } = await db.one<{ open: string }>(`SELECT (SELECT COUNT(*) FROM ${Tasks}
+              WHERE ${Tasks.claimable} = 1 OR ${Tasks.status} = ${TaskStatus.RUNNING})
+          + (SELECT COUNT(*) FROM ${Handovers} WHERE ${Handovers.messageTaskId} = 0) open`);
+  return Number(open);
+}
+
+/** The statement that locks the rows of these tasks, for a transaction or for `holdRows`. */
+export function lockStatement(which: Which): Statement {
+  return sql`SELECT ${Tasks.id} FROM ${Tasks} ${conditionsOf(which)} FOR UPDATE`;
+}
+
+/** A condition for triggers: the task with this id has been claimed exactly once. */
+export function inFirstRun(taskId: string): string {
+  return `1 = (SELECT ${Tasks.runningAttempt} FROM ${Tasks} WHERE ${Tasks.id} = ${taskId})`;
 }
 
 /** @returns how many tasks there are of this kind */
@@ -82,6 +105,7 @@ function conditionsOf(which: Which): Statement {
   return where(
     Object.entries(which).map(([name, value]) => {
       if (value === null) return sql`${column(name)} IS NULL`;
+      if (typeof value === 'object' && 'text' in value) return sql`${column(name)} ${value}`;
       return Array.isArray(value) ? sql`${column(name)} IN (${value})` : sql`${column(name)} = ${value}`;
     }),
   );

@@ -7,7 +7,7 @@ import {
 import { acceptMessage } from '../../src/ledger/accept-message.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
-import { Tasks } from '../support/tables.ts';
+import { listTasks } from '../support/tasks.ts';
 
 describe('actors: a new difference message', () => {
   let testStore: TestStore;
@@ -39,12 +39,13 @@ describe('actors: a new difference message', () => {
     const second = await accept(messageFor(taskMainId, '12'));
     expect(first.taskCode).to.equal(messageTaskCode(messageFor(taskMainId, '11')));
     expect(second.taskCode).to.not.equal(first.taskCode);
-    const rows = await store.many<{ id: string; code: string; station: string; own: string }>(
-      `SELECT ${Tasks.id}, ${Tasks.taskCode} code, ${Tasks.businessKey} own,
-              JSON_UNQUOTE(JSON_EXTRACT(${Tasks.taskData},
-              '$.requestparams.stations[0].stationTaskId')) station
-         FROM ${Tasks} ORDER BY ${Tasks.id}`,
-    );
+    const tasks = await listTasks<{ requestparams: { stations: { stationTaskId: string }[] } }>(store);
+    const rows = tasks.map(({ id, taskCode, businessKey, taskData }) => ({
+      id,
+      code: taskCode,
+      own: businessKey,
+      station: taskData.requestparams.stations[0]?.stationTaskId,
+    }));
     expect(rows).to.deep.equal([
       { id: first.id, code: first.taskCode, own: first.taskCode, station: '11' },
       { id: second.id, code: second.taskCode, own: second.taskCode, station: '12' },

@@ -1,5 +1,6 @@
 import { expect } from 'chai';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
+import { sql } from '../../src/store/statement.ts';
 import type { SlotRight } from '../../src/store/tasks/slots.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { type Claim, claimTasks } from '../../src/tasks/claim-tasks.ts';
@@ -23,10 +24,11 @@ import {
   type TestEngine,
 } from '../support/engine.ts';
 import { makePartner } from '../support/factory.ts';
+import { acceptWrites, refuseWrites, UNKNOWN_REFUSAL } from '../support/refused-writes.ts';
 import { ScriptedStore } from '../support/scripted-store.ts';
 import { setStagePaused } from '../support/stage-pauses.ts';
 import { Partners, Slots, Tasks } from '../support/tables.ts';
-import { changeTasks, countTasks } from '../support/tasks.ts';
+import { changeTasks, countTasks, lockStatement } from '../support/tasks.ts';
 
 describe('tasks: claiming', () => {
   let testStore: TestStore;
@@ -87,10 +89,7 @@ describe('tasks: claiming', () => {
     await store.change(`UPDATE ${Slots} SET ${Slots.leaseEnd} = ${Slots.leaseEnd} - INTERVAL 20 SECOND`);
     await changeTasks(store, {}, { updateTime: '2026-01-01' });
     const { tasks } = await claim();
-    const { fresh } = await store.one<{ fresh: number }>(
-      `SELECT ${Tasks.updateTime} > NOW(3) - INTERVAL 1 MINUTE fresh FROM ${Tasks}`,
-    );
-    expect(Number(fresh), 'update_time').to.equal(1);
+    expect(await countTasks(store, { updateTime: sql`> NOW(3) - INTERVAL 1 MINUTE` }), 'touched').to.equal(1);
     expect(tasks[0]).to.include({
       id,
       status: TaskStatus.RUNNING,
@@ -128,11 +127,13 @@ describe('tasks: claiming', () => {
   describe('rows that the database refuses to update', () => {
     /** @param condition of the row as it would become */
     const refuse = (condition: string) =>
-      store.change(
-        `CREATE TRIGGER refuse_claim BEFORE UPDATE ON ${Tasks} FOR EACH ROW
-           BEGIN IF ${condition} THEN SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = 'not this one'; END IF; END`,
-      );
-    afterEach(() => store.change('DROP TRIGGER IF EXISTS refuse_claim'));
+      refuseWrites(store, Tasks, {
+        ...UNKNOWN_REFUSAL,
+        events: ['UPDATE'],
+        when: condition,
+        message: 'not this one',
+      });
+    afterEach(() => acceptWrites(store));
     const told = () => made.observed.of('trouble').map(([where]) => where);
 
     it('LCK-25 ENG-8 such tasks are postponed and reported, and the rest of the batch is claimed without them', async () => {
@@ -176,11 +177,7 @@ describe('tasks: claiming', () => {
 
   it('ENG-8 rows that another session has locked are skipped without waiting', async () => {
     await makeTasks(store, ['a', 'b', 'c']);
-    const held = await holdRows(
-      other,
-      `SELECT ${Tasks.id} FROM ${Tasks} WHERE ${Tasks.taskCode} = ? FOR UPDATE`,
-      ['b'],
-    );
+    const held = await holdRows(other, lockStatement({ taskCode: 'b' }));
     expect(codes(await claim())).to.deep.equal(['a', 'c']);
     await held.release();
   });

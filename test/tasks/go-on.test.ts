@@ -29,8 +29,8 @@ import {
   type TestEngine,
 } from '../support/engine.ts';
 import { setStagePaused } from '../support/stage-pauses.ts';
-import { Slots, Tasks } from '../support/tables.ts';
-import { changeTasks } from '../support/tasks.ts';
+import { Slots } from '../support/tables.ts';
+import { changeTasks, lockStatement } from '../support/tasks.ts';
 import { effectKeys, type Script, ToyHandler } from '../support/toy-handler.ts';
 
 const [FIRST, SECOND, THIRD]: readonly [StageName, StageName, StageName] = [
@@ -151,10 +151,7 @@ describe('tasks: continuing at the next stages', () => {
 
   it('ENG-13 ENG-20 if another transaction locks a row for too long, the task is left to its own stage', async () => {
     await makeTask(store, 'other');
-    const held = await holdRows(
-      store,
-      `SELECT ${Tasks.id} FROM ${Tasks} WHERE ${Tasks.taskCode} = 'other' FOR UPDATE`,
-    );
+    const held = await holdRows(store, lockStatement({ taskCode: 'other' }));
     second.script('second', async (tx) => {
       await changeTasks(tx, { taskCode: 'other' }, { crashCount: 0 });
     });

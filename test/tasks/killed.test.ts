@@ -1,5 +1,6 @@
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/task-status.ts';
+import { sql } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { takeSlot } from '../../src/tasks/take-slot.ts';
 import { takeTurn } from '../../src/tasks/take-turn.ts';
@@ -18,7 +19,8 @@ import {
   readTask,
   slotOf,
 } from '../support/engine.ts';
-import { Slots, Tasks } from '../support/tables.ts';
+import { Slots } from '../support/tables.ts';
+import { lockStatement } from '../support/tasks.ts';
 import { effectKeys, listEffects } from '../support/toy-handler.ts';
 
 describe('tasks: killed and frozen processes', () => {
@@ -65,9 +67,7 @@ describe('tasks: killed and frozen processes', () => {
       expect(await readSlot(store, slotOf()), 'held by the dead').to.include({ holder: `child-${child}` });
       await eventually('the database has noticed the death', async () => {
         const lost = await store.maybeOne(
-          `SELECT ${Tasks.id} FROM ${Tasks}
-            WHERE ${Tasks.taskCode} = 'killer'
-              AND ${Tasks.status} = ${TaskStatus.RUNNING} FOR UPDATE SKIP LOCKED`,
+          sql`${lockStatement({ taskCode: 'killer', status: TaskStatus.RUNNING })} SKIP LOCKED`,
         );
         return lost !== null;
       });

@@ -2,6 +2,7 @@
 
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/task-status.ts';
+import { sql } from '../../src/store/statement.ts';
 import { listOutageFigures } from '../../src/store/tasks/task-figures.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { takeTurn } from '../../src/tasks/take-turn.ts';
@@ -20,9 +21,9 @@ import {
   slotOf,
   type TestEngine,
 } from '../support/engine.ts';
-import { acceptWrites, type Refusal, refuseWrites } from '../support/refused-writes.ts';
-import { StageControls, Tasks } from '../support/tables.ts';
-import { getTask, makeTasksDue } from '../support/tasks.ts';
+import { acceptWrites, type Refusal, refuseWrites, UNKNOWN_REFUSAL } from '../support/refused-writes.ts';
+import { StageControls } from '../support/tables.ts';
+import { changeTasks, getTask, makeTasksDue } from '../support/tasks.ts';
 import { effectKeys } from '../support/toy-handler.ts';
 
 describe('tasks: outages', () => {
@@ -45,7 +46,7 @@ describe('tasks: outages', () => {
   const turn = () => takeTurn(made.engine, made.toy, slotOf(), { contended: false });
   const makeAllDue = () => makeTasksDue(store, { claimable: 1 });
   const hasWaited = (seconds: number) =>
-    store.change(`UPDATE ${Tasks} SET ${Tasks.outageSince} = NOW(3) - INTERVAL ? SECOND`, [seconds]);
+    changeTasks(store, {}, { outageSince: sql`NOW(3) - INTERVAL ${seconds} SECOND` });
 
   const outages: [string, Refusal][] = [
     ['a table that is full', { errno: 1114 }],
@@ -107,7 +108,7 @@ describe('tasks: outages', () => {
   }
 
   describe('an unknown refusal of the database', () => {
-    const unknown: Refusal = { errno: 1644, sqlState: '45000' };
+    const unknown: Refusal = UNKNOWN_REFUSAL;
 
     it('ENG-13 it counts as an attempt, but no task fails permanently during the first hour', async () => {
       await makeTask(store, 'refused', { max_retry_count: 2 });

@@ -1,6 +1,7 @@
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { Failure } from '../../src/errors.ts';
+import { sql } from '../../src/store/statement.ts';
 import { recordProgressIfRunning } from '../../src/store/tasks/running-tasks.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { takeSlot } from '../../src/tasks/take-slot.ts';
@@ -115,10 +116,7 @@ describe('tasks: recovery after a crash', () => {
       ['before', -1],
       ['after', 1],
     ] as const)
-      await store.change(
-        `UPDATE ${Tasks} SET ${Tasks.slotFence} = ${Tasks.slotFence} + ? WHERE ${Tasks.taskCode} = ?`,
-        [step, code],
-      );
+      await changeTasks(store, { taskCode: code }, { slotFence: sql`${Tasks.slotFence} + ${step}` });
     await takeSlot(next.engine, slotOf());
     expect(await readTask(store, 'finished')).to.include({ status: TaskStatus.SUCCESS, crashCount: 0 });
     expect(await readTask(store, 'elsewhere')).to.include({

@@ -13,7 +13,7 @@ import {
   type TestEngine,
   untilWaiting,
 } from '../support/engine.ts';
-import { Tasks } from '../support/tables.ts';
+import { changeTasks, lockStatement, type TaskChanges } from '../support/tasks.ts';
 
 describe('tasks: a manual run while another person changes the task', () => {
   let testStore: TestStore;
@@ -34,22 +34,20 @@ describe('tasks: a manual run while another person changes the task', () => {
   });
 
   /** The run has chosen the task and waits for its row, which meanwhile becomes something else. */
-  async function runWhile(taskCode: string, change: string) {
+  async function runWhile(taskCode: string, change: TaskChanges) {
     let running: ReturnType<typeof runTasks> | null = null;
     await other.transaction('test', async (tx) => {
-      await tx.many(`SELECT ${Tasks.id} FROM ${Tasks} WHERE ${Tasks.taskCode} = ? FOR UPDATE`, [taskCode]);
+      await tx.many(lockStatement({ taskCode }));
       running = runTasks(made.engine, { stage: STAGE, taskCodes: [taskCode], businessKeys: null }, 300);
       await untilWaiting(store);
-      await tx.changeExactly(1, 'changing it', `UPDATE ${Tasks} SET ${change} WHERE ${Tasks.taskCode} = ?`, [
-        taskCode,
-      ]);
+      expect(await changeTasks(tx, { taskCode }, change)).to.equal(1);
     });
     return running!;
   }
 
   it('ENG-4 ENG-14 a stopped task keeps its result, because its reopened work would never run', async () => {
     await makeTask(store, 'stopped', { status: TaskStatus.FAILED, retry_count: 8 });
-    const result = await runWhile('stopped', `activation = ${Activation.STOPPED}`);
+    const result = await runWhile('stopped', { activation: Activation.STOPPED });
     expect(made.toy.statusChanges).to.deep.equal([]);
     expect(await readTask(store, 'stopped')).to.include({ activation: Activation.STOPPED, manuallyDue: 0 });
     expect(result.items[0]).to.include({ outcome: 'STILL_WAITING' });
@@ -57,7 +55,7 @@ describe('tasks: a manual run while another person changes the task', () => {
 
   it('ENG-4 COV-4 for a permanently failed task, the work that ended with it is reopened', async () => {
     await makeTask(store, 'used up', { status: TaskStatus.FAILED, retry_count: 7 });
-    await runWhile('used up', `${Tasks.retryCount} = 8`);
+    await runWhile('used up', { retryCount: 8 });
     expect(made.toy.statusChanges).to.deep.equal(['used up REOPENED MANUAL_RUN']);
     expect(await readTask(store, 'used up')).to.include({ manuallyDue: 1, claimable: 1 });
   });

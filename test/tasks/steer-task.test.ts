@@ -21,8 +21,8 @@ import {
   type TestEngine,
 } from '../support/engine.ts';
 import { ScriptedStore } from '../support/scripted-store.ts';
-import { Audits, StopRequests, Tasks } from '../support/tables.ts';
-import { changeTasks } from '../support/tasks.ts';
+import { Audits, StopRequests } from '../support/tables.ts';
+import { changeTasks, lockStatement } from '../support/tasks.ts';
 import { effectKeys } from '../support/toy-handler.ts';
 
 const actor = 'operator-1';
@@ -84,7 +84,7 @@ describe('tasks: stop, resume, cancel', () => {
     made.toy.effectKey = () => `step ${++step}`;
     made.toy.script('steps', async (tx) => {
       // The account stage locks its task row early.
-      await tx.many(`SELECT ${Tasks.id} FROM ${Tasks} WHERE ${Tasks.taskCode} = 'steps' FOR UPDATE`);
+      await tx.many(lockStatement({ taskCode: 'steps' }));
       if (step === 1) {
         atWork.give();
         await mayGoOn.given;
@@ -198,10 +198,7 @@ describe('tasks: stop, resume, cancel', () => {
 
   it('ENG-14 a running task cannot be cancelled, and the response does not wait for its row lock', async () => {
     await makeTask(store, 'a', { status: TaskStatus.RUNNING, running_attempt: 1 });
-    const held = await holdRows(
-      other,
-      `SELECT ${Tasks.id} FROM ${Tasks} WHERE ${Tasks.taskCode} = 'a' FOR UPDATE`,
-    );
+    const held = await holdRows(other, lockStatement({ taskCode: 'a' }));
     expect(await cancel('a')).to.deep.equal({
       kind: 'refused',
       reason: { en: 'The task is running. Stop it first.', zh: '该任务正在运行，请先停止。' },
