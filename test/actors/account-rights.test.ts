@@ -23,7 +23,7 @@ import {
   unclaim,
   type World,
 } from '../support/stages.ts';
-import { Differences, PartnerBills, Slots } from '../support/tables.ts';
+import { Differences, PartnerBills, Partners, Slots, Tasks } from '../support/tables.ts';
 import { changeTasks, getTask, listTaskIds, listTasks } from '../support/tasks.ts';
 import { whileTurnWaits } from '../support/while-waiting.ts';
 
@@ -253,6 +253,28 @@ describe('actors: claiming account tasks', () => {
       expect(await statusOf(store, world.codes[0]!)).to.equal('SUCCESS');
       expect(await statuses(world)).to.deep.equal(['PAYABLE']);
       expect(await outcomeCount(world)).to.equal(1);
+    });
+
+    it('ACC-2 ACC-3 while a refresh waits for a guard, its slot and its task are locked; the partner’s terms are read afterwards', async () => {
+      const world = await makeComparedWorld();
+      const { id } = await readTask(store, world.codes[0]!);
+      await whileTurnWaits(
+        stages,
+        world.stations[0]!.platformStationId!,
+        () => turn(world),
+        async (tx) => {
+          const task = `SELECT * FROM ${Tasks} WHERE ${Tasks.id} = ? FOR UPDATE SKIP LOCKED`;
+          expect(await store.many(task, [id])).to.deep.equal([]);
+          const slot = `SELECT * FROM ${Slots} WHERE ${Slots.stage} = ? AND ${Slots.partnerOrgId} = ?
+                           AND ${Slots.slotNo} = 1 FOR UPDATE SKIP LOCKED`;
+          expect(await store.many(slot, [STAGE, world.partnerOrgId])).to.deep.equal([]);
+          await tx.change(
+            `UPDATE ${Partners} SET ${Partners.paymentFlow} = 'DISABLED' WHERE ${Partners.partnerOrgId} = ?`,
+            [world.partnerOrgId],
+          );
+        },
+      );
+      expect(await statuses(world)).to.deep.equal(['NOT_APPLICABLE']);
     });
   });
 });

@@ -307,6 +307,21 @@ describe('actors: full refresh', () => {
       expect(await taskOf(asked)).to.include({ status: TaskStatus.SUCCESS, finalResult: 'FULL_SUCCESS' });
     });
 
+    it('ACC-6 ACC-14 the refresh leaves out another partner with the same platform station and station number', async () => {
+      const world = await makeRefreshedWorld({ stations: 1 });
+      const { partnerStationNo, platformStationId } = world.stations[0]!;
+      const other = await makeWorld(store, {
+        mapping: { partner_station_no: partnerStationNo, platform_station_id: platformStationId },
+      });
+      await pushBills(store, other, [bill('2025-12')]);
+      await stages.turnsUpTo('bill-snapshot', other.partnerOrgId);
+      await verify(other.partnerOrgId);
+      const asked = await ask(world.partnerOrgId);
+      await turn(world.partnerOrgId);
+      expect(await statusOf(store, asked.taskCode)).to.equal('SUCCESS');
+      expect(await projectionsOf(TABLES[2], other.partnerOrgId)).to.deep.equal(['2025-12 NOT_VERIFIED 0.00']);
+    });
+
     it('ACC-14 ENG-16 a difference that is created while the refresh waits for the account’s guard is refreshed, too', async () => {
       const world = await makeRefreshedWorld({ stations: 1 });
       const { partnerOrgId } = world;

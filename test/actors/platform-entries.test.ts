@@ -32,7 +32,9 @@ import {
   type Claimed,
   claim,
   endClaimed,
+  makeWorld,
   placesByRow,
+  pushBills,
   unclaim,
   type WorkOptions,
   workDirectly,
@@ -185,6 +187,18 @@ describe('actors: difference, platform bills', () => {
         },
       ]);
       await assertSettled();
+    });
+
+    it('DIF-4 DIF-5 DIF-11 our bill is not compared with the bill or account of another partner with the same station number', async () => {
+      const other = await makeWorld(store, {
+        mapping: { partner_station_no: own.stations[0]!.partnerStationNo },
+      });
+      await pushBills(store, other, [bill(JANUARY)]);
+      await world.stages.turnsUpTo('bill-snapshot', other.partnerOrgId);
+      await own.send({ bills: [own.bill(0, JANUARY)] });
+      await own.settle();
+      expect((await ledger())[0]).to.include({ status: 'PLATFORM_ONLY' });
+      expect((await refreshes())[0]!.platformAccountScopes[0]).to.include({ partnerAccountId: null });
     });
 
     it('DIF-4 DIF-7 DIF-9 DEC-7 if our bill is created, changed, deleted and created again, status and monthly summary are updated each time', async () => {

@@ -5,7 +5,8 @@
  */
 import { expect } from 'chai';
 import type { AccountRefresh } from '../../src/domain/account-refresh.ts';
-import type { DifferenceMessage } from '../../src/domain/difference-message.ts';
+import { type DifferenceMessage, rowsOfMessage } from '../../src/domain/difference-message.ts';
+import { addMonths } from '../../src/domain/month.ts';
 import { traceOf } from '../../src/domain/row-trace.ts';
 import { listTracedRows } from '../../src/store/pushes/row-traces.ts';
 import { pick, type Statement } from '../../src/store/statement.ts';
@@ -23,7 +24,9 @@ import {
   ALL_ROWS,
   acceptPush,
   makeStagedPartner,
+  makeWorld,
   openStages,
+  pushBills,
   type Stages,
   separateIds,
 } from '../support/stages.ts';
@@ -362,6 +365,28 @@ for (const combineStages of [false, true])
         null,
         second.pushId,
         null,
+      ]);
+    });
+
+    it('STA-16 STA-17 stations that are written together share a message only within their push, and up to 500 bills', async () => {
+      const world = await makeWorld(store, { stations: 7, mapping: { platform_station_id: null } });
+      const bills = Array.from({ length: 100 }, (_, index) => ({
+        ...A_JANUARY,
+        bill_year_month: addMonths('2010-01', index),
+      }));
+      const large = await pushBills(store, { ...world, stations: world.stations.slice(1) }, bills);
+      const small = await pushBills(store, { ...world, stations: world.stations.slice(0, 1) }, [A_JANUARY]);
+      await stages.turnsUpTo('income-diff', world.partnerOrgId);
+      const messages = await listTasks<DifferenceMessage>(store, {
+        stage: 'income-diff',
+        partnerOrgId: world.partnerOrgId,
+      });
+      expect(
+        messages.map(({ pushId, taskData }) => [pushId, rowsOfMessage(taskData).length]),
+      ).to.have.deep.members([
+        [large.pushId, 500],
+        [large.pushId, 100],
+        [small.pushId, 1],
       ]);
     });
   });

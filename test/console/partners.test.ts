@@ -3,6 +3,7 @@ import { expect } from 'chai';
 import type { Locator, Page } from 'playwright-core';
 import { barriersOf } from '../support/barriers.ts';
 import { type ConsoleWorld, settle, startConsoleWorld, type Visit } from '../support/console-world.ts';
+import { listAudit } from '../support/control-plane.ts';
 import { makeMapping, makePartner, makePropStation } from '../support/factory.ts';
 import { languagesOf } from '../support/full-run.ts';
 import { askControlWell, billOf, push, untilDone } from '../support/rooftally.ts';
@@ -141,6 +142,7 @@ describe('console: partners', () => {
         expect((await push(world.system.url, key, [])).status).to.equal(202);
 
         await button(speech.revoke).click();
+        expect(await dialog().getByLabel(speech.reason).getAttribute('required')).to.equal('');
         await dialog().getByLabel(speech.reason).fill('Handed to the wrong person');
         await confirm(speech.revoke);
         expect((await push(world.system.url, key, [])).status).to.equal(401);
@@ -157,10 +159,15 @@ describe('console: partners', () => {
         await visit.open(`/partners/${partnerOrgId}`);
         await button(speech.tolerance).click();
         await dialog().getByLabel(speech.toleranceField).fill('0.5');
+        expect(await dialog().getByLabel(speech.reason).getAttribute('required')).to.equal('');
         await dialog().getByLabel(speech.reason).fill('Agreed in the contract');
         await isUsable();
         await confirm(speech.tolerance);
         await page.getByText('¥0.50').waitFor();
+        expect((await listAudit(world.system.store)).at(-1)).to.include({
+          target: partnerOrgId,
+          reason: 'Agreed in the contract',
+        });
       });
 
       it('CON-43 "Complete this station’s mapping and retry its bills"', async () => {

@@ -2,6 +2,7 @@ import { expect } from 'chai';
 import { Place } from '../../src/domain/place.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { completePush } from '../../src/scheduler/number-completions.ts';
+import { listMissingStations } from '../../src/store/lists/missing-stations.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import {
   insertNumberedRow,
@@ -9,6 +10,8 @@ import {
   type MadePartner,
   makeMapping,
   makePartner,
+  makePlatformAccount,
+  makePlatformBill,
 } from '../support/factory.ts';
 import { type PartnerApi, type PartnerClient, startPartnerApi, stationOf } from '../support/partner-api.ts';
 import { Places } from '../support/tables.ts';
@@ -155,6 +158,38 @@ describe('GET /api/v1/completeness', () => {
     await client.push({ stations: [stationOf('A', ['2026-05'], { rent: '0.00' })] });
     expect(await ask()).to.deep.include({ received: { stations: 1, amount: '0.00' }, items: [] });
     expect((await ask('&show=received')).items[0]).to.include({ partnerStationNo: 'A', received: true });
+  });
+
+  it('COV-5 a missing station is listed with the rent of our own bill and its last refusal for the month', async () => {
+    const { store } = database;
+    const { partnerOrgId } = partner;
+    const where = { partnerOrgId, platformStationId: (await map('A')).platformStationId! };
+    const accountId = await makePlatformAccount(store, where);
+    for (const [month, rent] of [
+      ['2026-04', 4],
+      ['2026-05', 5],
+      ['2026-06', 6],
+    ] as const)
+      await makePlatformBill(store, { ...where, accountId, month }, { rent });
+    await map('B');
+    const pushIds: string[] = [];
+    for (const month of ['2026-05', '2026-05', '2026-06'])
+      pushIds.push(
+        (await client.push({ stations: [stationOf('A', [month], { rent: '-1' }), stationOf('B', [month])] }))
+          .body.pushId,
+      );
+    const { items } = await listMissingStations(
+      store,
+      { month: '2026-05', partnerOrgId, stationSelection: null },
+      { afterStationId: null, limit: 10 },
+    );
+    expect(
+      items.map((one) => [one.partnerStationNo, one.expectedAmount, one.refusedPush?.pushId]),
+    ).to.deep.equal([['A', '5.00', pushIds[1]]]);
+    expect(await ask()).to.deep.include({
+      expected: { stations: 2 },
+      received: { stations: 1, amount: '100.00' },
+    });
   });
 
   it('COV-6 COV-0 the received amount is the sum of the rents in its list', async () => {

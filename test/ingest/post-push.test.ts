@@ -388,6 +388,7 @@ describe('POST /api/v1/pushes', () => {
       const no = await station();
       const numbers = [];
       for (let at = 0; at < 3; at++) {
+        await api.as(await makePartner(database.store)).push({ stations: [] });
         const { body } = await client.push({ stations: [stationOf(no, ['2026-05'])] });
         const row = await database.store.one<{ accept_no: string }>(
           `SELECT ${Pushes.acceptNo} FROM ${Pushes} WHERE ${Pushes.pushId} = ?`,

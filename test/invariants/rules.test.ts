@@ -692,14 +692,25 @@ describe('inspection: each rule', () => {
     });
 
     it('INV-1 DIF-9 SUMMARY_TOTALS: a monthly summary is found if it is missing or not the sum of its differences', async () => {
-      const off = await foundAfter((tx) =>
-        tx.change(
-          `UPDATE ${ProjectDifferences} SET ${ProjectDifferences.diffRent} = 7
+      for (const name of [
+        'differenceCount',
+        'matchedCount',
+        'mismatchedCount',
+        'partnerOnlyCount',
+        'platformOnlyCount',
+        'partnerRent',
+        'platformRent',
+        'diffRent',
+      ] as const) {
+        const off = await foundAfter((tx) =>
+          tx.change(
+            `UPDATE ${ProjectDifferences} SET ${ProjectDifferences[name]} = 77
             WHERE ${ProjectDifferences.shareMonth} = ?`,
-          [bill.month],
-        ),
-      );
-      expect(off).to.deep.equal([`SUMMARY_TOTALS 1/${bill.month}`]);
+            [bill.month],
+          ),
+        );
+        expect(off, name).to.deep.equal([`SUMMARY_TOTALS 1/${bill.month}`]);
+      }
       const gone = await foundAfter((tx) =>
         tx.change(`DELETE FROM ${ProjectDifferences} WHERE ${ProjectDifferences.shareMonth} = ?`, [
           bill.month,

@@ -104,14 +104,14 @@ describe('leases', () => {
     await none.release();
   });
 
-  it('ENG-18 if many processes request the same leases at the same time, exactly one gets each', async () => {
+  it('ENG-18 STA-3 if many processes request the same leases at the same time, exactly one gets each', async () => {
     const names = ['a', 'b', 'c', 'd', 'e'];
     const all = await Promise.all(Array.from({ length: 20 }, () => acquire(names)));
     for (const name of names)
       expect(all.filter((leases) => leases.fenceOf(name) !== undefined).length, name).to.equal(1);
   });
 
-  it('ENG-18 each holder’s fence is higher than the one before, however the lease ended', async () => {
+  it('ENG-18 STA-3 each holder’s fence is higher than the one before, however the lease ended', async () => {
     const fences: number[] = [];
     for (let round = 0; round < 3; round++) {
       const leases = await acquire(['a']);
@@ -142,7 +142,7 @@ describe('leases', () => {
     expect(fencesOf(await acquire(['a', 'b']), ['a', 'b'])).to.deep.equal(['2', '2']);
   });
 
-  it('ENG-18 only the owner can release a lease, so a former holder cannot release that of the next one', async () => {
+  it('ENG-18 STA-3 only the owner can release a lease, so a former holder cannot release that of the next one', async () => {
     const first = await acquire(['a', 'b']);
     await redis.del(keyOf('a'));
     const second = await acquire(['a']);

@@ -227,7 +227,7 @@ describe('payment: verification', () => {
     expect((await stored(0)).bill).to.equal('NOT_VERIFIED');
   });
 
-  it('DEC-8 after UNQUALIFIED, a bill is not payable any more', async () => {
+  it('DEC-8 ACC-15 after UNQUALIFIED, a bill is not payable any more', async () => {
     await verify(world, roofs.bills);
     await verify(world, roofs.bills.slice(0, 1), 'UNQUALIFIED');
     expect(await stored(0)).to.include({ status: 'UNQUALIFIED', payable: '0.00' });
