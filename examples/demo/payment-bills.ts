@@ -1,5 +1,6 @@
 /** Chooses and verifies the bills for the payment scenes: six roofs of one month, neither paid nor locked. */
 import type { ApiClient } from '../../src/cli/api-client.ts';
+import { compareIds } from '../../src/domain/compare-ids.ts';
 import { listAll, PLANE, waitFor } from './payment-plane.ts';
 
 export interface SceneBill {
@@ -67,7 +68,7 @@ async function listFreeBills(admin: ApiClient, partnerOrgId: string, month: stri
       acceptNo,
       paymentStatus: current.get(id)!.paymentStatus,
     }))
-    .sort((left, right) => Number(BigInt(left.platformStationId) - BigInt(right.platformStationId)));
+    .sort((left, right) => compareIds(left.platformStationId, right.platformStationId));
 }
 
 /** Verifies all bills with the same result. */

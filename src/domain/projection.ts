@@ -3,23 +3,7 @@
  * (ACC-8).
  */
 import { type Amount, amount, maxOfZeroAnd, moneyText } from './money.ts';
-
-export type PaymentStatus =
-  | 'NOT_APPLICABLE'
-  | 'UNQUALIFIED'
-  | 'NOT_VERIFIED'
-  | 'PAID'
-  | 'PRE_RENT_NOT_CHECKED'
-  | 'PARTIALLY_PAID'
-  | 'SETTLED'
-  | 'PAYABLE';
-
-/** Only a bill with one of these statuses can be paid (DEC-11). */
-export const PAYABLE_STATUSES: readonly PaymentStatus[] = ['PAYABLE', 'PARTIALLY_PAID'];
-
-export function isPayableStatus(status: string): boolean {
-  return PAYABLE_STATUSES.some((payable) => payable === status);
-}
+import type { PaymentStatus } from './payment-status.ts';
 
 /** The data of the partner's bill from which the payment status is computed. */
 export interface ProjectionBasis {

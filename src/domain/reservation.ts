@@ -2,7 +2,9 @@
  * Decides whether a bill can be selected and reserved for payment, and which amount. For a reservation, the bill is
  * read under its guard (DEC-11, DEC-24, PAY-3).
  */
-import { isPayableStatus, lacksPreRentCheck, type ProjectionBasis, project } from './projection.ts';
+
+import { isPayableStatus } from './payment-status.ts';
+import { lacksPreRentCheck, type ProjectionBasis, project } from './projection.ts';
 
 /** The order that has an unreleased lock on the bill. */
 export interface LiveLockOwner {

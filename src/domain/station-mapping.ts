@@ -69,7 +69,7 @@ export function requestedMapping(
 
 export type MappingField = Exclude<keyof MappingFields, 'partnerOrgId' | 'partnerStationNo'>;
 
-const FIELDS: readonly MappingField[] = [
+export const MAPPING_FIELDS: readonly MappingField[] = [
   'partnerStationId',
   'platformStationId',
   'projectCompanyId',
@@ -80,5 +80,5 @@ const FIELDS: readonly MappingField[] = [
 ];
 
 export function changedFields(before: MappingFields | null, after: MappingFields): MappingField[] {
-  return FIELDS.filter((field) => (before?.[field] ?? null) !== after[field]);
+  return MAPPING_FIELDS.filter((field) => (before?.[field] ?? null) !== after[field]);
 }

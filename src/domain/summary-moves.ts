@@ -1,4 +1,6 @@
 /** Computes how new differences change the monthly summaries: new values minus old ones (DIF-9). */
+
+import { compareIds } from './compare-ids.ts';
 import type { DifferenceStatus } from './difference.ts';
 import { type Amount, amount, moneyText } from './money.ts';
 
@@ -76,7 +78,7 @@ function emptySums(row: Summarised): Sums {
 }
 
 function byCompanyAndMonth(left: Sums, right: Sums): number {
-  const byCompany = BigInt(left.projectCompanyId) - BigInt(right.projectCompanyId);
-  if (byCompany !== 0n) return byCompany < 0n ? -1 : 1;
+  const byCompany = compareIds(left.projectCompanyId, right.projectCompanyId);
+  if (byCompany !== 0) return byCompany;
   return left.shareMonth < right.shareMonth ? -1 : left.shareMonth > right.shareMonth ? 1 : 0;
 }

@@ -1,6 +1,6 @@
 /** The numbers of the page "Today": where the money of a month is, and what needs attention. */
 import { type Amount, amount, moneyText, sumOf } from './money.ts';
-import type { PaymentStatus } from './projection.ts';
+import type { PaymentStatus } from './payment-status.ts';
 
 /** The parts of a month's rent that consist of stored bills. */
 export const BILL_PARTS = [

@@ -1,4 +1,4 @@
-import { PAYABLE_STATUSES } from '../domain/projection.ts';
+import { PAYABLE_STATUSES } from '../domain/payment-status.ts';
 import { IncomeDifference } from '../store/entities/difference.ts';
 import { PartnerBill } from '../store/entities/income.ts';
 import { PartnerTable } from '../store/entities/partner.ts';

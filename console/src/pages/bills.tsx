@@ -1,6 +1,7 @@
 /** The partners' bills, with their verification and payment status. */
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { Button, Tag, Tooltip } from 'antd';
+import { PAYABLE_STATUSES } from '../../../src/domain/payment-status.ts';
 import { listPartnerBillsInfiniteOptions, type PartnerBill } from '../api/client.ts';
 import { PAGED } from '../api/paged.ts';
 import { useFilters } from '../filters.ts';
@@ -120,7 +121,7 @@ export function BillsPage() {
 /** The filter values with which this list can contain payable bills. Filters that are not named here do not matter. */
 const PAYABLE_FILTERS = {
   part: ['PAYABLE', 'PAYMENT_FAILED'],
-  paymentStatus: ['PAYABLE', 'PARTIALLY_PAID'],
+  paymentStatus: PAYABLE_STATUSES,
   verification: ['VERIFIED'],
   lostVerification: [],
 } as const satisfies Record<string, readonly string[]>;

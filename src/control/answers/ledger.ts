@@ -1,7 +1,7 @@
 /** Answers about the bills of both sides, their differences, accounts, snapshots and locks. */
 import { z } from 'zod';
 import type { DifferenceStatus } from '../../domain/difference.ts';
-import type { PaymentStatus } from '../../domain/projection.ts';
+import { PAYMENT_STATUSES } from '../../domain/payment-status.ts';
 import { LOST_VERIFICATIONS } from '../../domain/verification.ts';
 import {
   count,
@@ -24,16 +24,6 @@ export const DIFFERENCE_STATUSES = [
   'PARTNER_ONLY',
   'PLATFORM_ONLY',
 ] as const satisfies readonly DifferenceStatus[];
-export const PAYMENT_STATUSES = [
-  'NOT_APPLICABLE',
-  'UNQUALIFIED',
-  'NOT_VERIFIED',
-  'PAID',
-  'PARTIALLY_PAID',
-  'SETTLED',
-  'PAYABLE',
-  'PRE_RENT_NOT_CHECKED',
-] as const satisfies readonly PaymentStatus[];
 export const VERIFICATIONS = ['NOT_VERIFIED', 'VERIFIED', 'UNQUALIFIED'] as const;
 export const LOCK_STATUSES = ['RESERVED', 'ACTIVE', 'RELEASED'] as const;
 

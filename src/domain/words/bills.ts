@@ -1,7 +1,7 @@
 /** Words for the states of a bill: comparison, verification, payment and lock, and how far its rent has come. */
 import type { DifferenceStatus } from '../difference.ts';
 import type { LockReleaseReason } from '../lock-release.ts';
-import type { PaymentStatus } from '../projection.ts';
+import type { PaymentStatus } from '../payment-status.ts';
 import type { ReceivedPart } from '../today.ts';
 import type { Words } from './words.ts';
 

@@ -1,5 +1,5 @@
 /** Bills whose month was already paid to another partner. People decide whether these bills are paid, too (PAY-8). */
-import { PAYABLE_STATUSES } from '../../domain/projection.ts';
+import { PAYABLE_STATUSES } from '../../domain/payment-status.ts';
 import { payableValueOf } from '../bills/partner-bills.ts';
 import { StationSelectionItem } from '../entities/console.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';

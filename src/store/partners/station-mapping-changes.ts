@@ -1,6 +1,7 @@
 /** Statements on station mappings for operators, who read and change them (DEC-3, DEC-23). */
 import type { OtherMapping, StationBill } from '../../domain/judge-mapping.ts';
 import type { MappingFields } from '../../domain/station-mapping.ts';
+import { MAPPING_FIELDS } from '../../domain/station-mapping.ts';
 import { assert } from '../../errors.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
 import { PartnerTable, PropStation, StationMapping, StationMappingTable } from '../entities/partner.ts';
@@ -40,17 +41,7 @@ export async function listMappingsOfStations(
   );
 }
 
-const WRITTEN = [
-  'partnerOrgId',
-  'partnerStationNo',
-  'partnerStationId',
-  'platformStationId',
-  'projectCompanyId',
-  'projectCompanyName',
-  'activeFromMonth',
-  'activeToMonth',
-  'overlapReason',
-] as const;
+const WRITTEN = ['partnerOrgId', 'partnerStationNo', ...MAPPING_FIELDS] as const;
 
 /** The caller must hold the guards of the partner's and of the platform stations, as for every change of a mapping. */
 export async function insertMappings(sql: Sql, mappings: readonly MappingFields[]): Promise<void> {

@@ -1,5 +1,5 @@
 /** Defines which bills a session may select. Selecting, listing and adding up use the same rule (DEC-11, PAY-8). */
-import { PAYABLE_STATUSES } from '../../domain/projection.ts';
+import { PAYABLE_STATUSES } from '../../domain/payment-status.ts';
 import { StationSelectionItem } from '../entities/console.ts';
 import { BillSnapshot } from '../entities/difference.ts';
 import { StationMappingTable } from '../entities/partner.ts';

@@ -1,0 +1,19 @@
+/** The payment statuses of a bill. `projection.ts` decides which one it has. */
+export const PAYMENT_STATUSES = [
+  'NOT_APPLICABLE',
+  'UNQUALIFIED',
+  'NOT_VERIFIED',
+  'PAID',
+  'PARTIALLY_PAID',
+  'SETTLED',
+  'PAYABLE',
+  'PRE_RENT_NOT_CHECKED',
+] as const;
+export type PaymentStatus = (typeof PAYMENT_STATUSES)[number];
+
+/** Only a bill with one of these statuses can be paid (DEC-11). */
+export const PAYABLE_STATUSES: readonly PaymentStatus[] = ['PAYABLE', 'PARTIALLY_PAID'];
+
+export function isPayableStatus(status: string): boolean {
+  return PAYABLE_STATUSES.some((payable) => payable === status);
+}
