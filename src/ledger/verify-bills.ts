@@ -8,12 +8,12 @@ import { Place } from '../domain/place.ts';
 import { andOthers, type Text } from '../domain/text.ts';
 import { faultOfVerdict, type VerdictFault, type VerdictRequest } from '../domain/verification.ts';
 import { RefusedError } from '../errors.ts';
-import { listVerifiableBills, type VerifiableBill, writeVerdicts } from '../store/bills/verifications.ts';
+import { listVerifiableBills, type VerifiableBill } from '../store/bills/verifications.ts';
 import { recordOperations } from '../store/people/operation-audit.ts';
 import { listRowsOnTheWay, listUnfinishedPushes } from '../store/pushes/work-under-way.ts';
 import { lockGuards, platformStationGuard } from '../store/tasks/guards.ts';
 import type { Store, Transaction } from '../store/transaction.ts';
-import { refreshAccounts } from './refresh-accounts.ts';
+import { recordVerdicts } from './record-verdicts.ts';
 
 export interface Verified {
   readonly verified: number;
@@ -195,21 +195,17 @@ async function writeVerifications(
   requests: readonly VerdictRequest[],
   bills: BillsById,
 ): Promise<string[]> {
-  const changed = requests.map((requested) => ({ ...requested, bill: bills.get(requested.partnerBillId)! }));
-  await writeVerdicts(
-    tx,
-    changed.map(({ bill, ...requested }) => ({ ...requested, diffId: bill.diffId! })),
-  );
-  const taskCodes: string[] = [];
-  for (const [partnerOrgId, own] of Map.groupBy(changed, ({ bill }) => bill.partnerOrgId)) {
-    const differences = own.map(({ bill }) => ({
+  const verdicts = requests.map((requested) => {
+    const bill = bills.get(requested.partnerBillId)!;
+    return {
+      ...requested,
+      partnerOrgId: bill.partnerOrgId,
       diffId: bill.diffId!,
       stationId: bill.platformStationId!,
       shareMonth: bill.billYearMonth,
-    }));
-    taskCodes.push(...(await refreshAccounts(tx, 'VERIFICATION', partnerOrgId, differences)));
-  }
-  return taskCodes;
+    };
+  });
+  return recordVerdicts(tx, 'VERIFICATION', verdicts);
 }
 
 function operationOf(

@@ -3,10 +3,10 @@
  * verification, and are released. A rejection releases nothing; the order is then revised or voided.
  */
 import { RefusedError } from '../errors.ts';
-import { refreshAccounts } from '../ledger/refresh-accounts.ts';
-import { writeVerdicts } from '../store/bills/verifications.ts';
+import { recordVerdicts } from '../ledger/record-verdicts.ts';
 import { AuditPlan } from '../store/entities/payment.ts';
 import {
+  type DifferenceOfBill,
   listDifferencesOfBills,
   listPayableBills,
   lockPayableBills,
@@ -112,11 +112,13 @@ async function disqualify(
   if (bills.length === 0) return;
   const differences = await listDifferencesOfBills(tx, order.partnerOrgId, bills);
   const reasons = new Map(audit.unqualifiedBills.map((bill) => [bill.orderBillId, bill.reason]));
-  await writeVerdicts(
+  await recordVerdicts(
     tx,
+    'AUDIT',
     bills.map((bill) => ({
       partnerBillId: bill.partnerBillId,
-      diffId: requireDifference(bill, differences),
+      partnerOrgId: order.partnerOrgId,
+      ...requireDifference(bill, differences),
       partnerQueryStatus: 'UNQUALIFIED',
       reason: reasons.get(bill.orderBillId)!,
     })),
@@ -128,17 +130,16 @@ async function disqualify(
     actor,
     eventId: audit.eventId,
   });
-  await refreshAccounts(tx, 'AUDIT', order.partnerOrgId, differences);
 }
 
 function requireDifference(
   bill: PayableOrderBill,
-  differences: readonly { diffId: string; stationId: string; shareMonth: string }[],
-): string {
+  differences: readonly DifferenceOfBill[],
+): DifferenceOfBill {
   const own = differences.find(
     (one) => one.stationId === bill.platformStationId && one.shareMonth === bill.billYearMonth,
   );
-  if (own !== undefined) return own.diffId;
+  if (own !== undefined) return own;
   throw refuse('NO_DIFFERENCE', {
     en: `Order bill ${bill.orderBillId} has no difference in the ledger.`,
     zh: `明细 ${bill.orderBillId} 在差异台账中没有记录。`,
