@@ -3,8 +3,14 @@
  * All names are invented.
  */
 import { createHash } from 'node:crypto';
+import { BillSnapshot } from '../src/store/entities/difference.ts';
+import { PlatformAccount, PlatformBill } from '../src/store/entities/income.ts';
+import { PartnerCredentialTable, PartnerTable, StationMappingTable } from '../src/store/entities/partner.ts';
+import { alias, columnNames, tableName } from '../src/store/statement.ts';
 import type { Store } from '../src/store/transaction.ts';
 import { ensureSlots } from '../src/tasks/ensure-slots.ts';
+
+const a = alias(PlatformAccount, 'a');
 
 /**
  * The bills that a push contains for each station: one new bill at month-end, or corrections of twelve existing bills.
@@ -54,14 +60,18 @@ async function makePartner(store: Store, index: number, stations: number): Promi
   );
   await store.transaction('prepare data', async (tx) => {
     await tx.change(
-      "INSERT INTO partner (partner_org_id, org_code, name, payment_flow) VALUES (?, ?, ?, 'ENABLED')",
+      `INSERT INTO ${tableName(PartnerTable)}
+         (${columnNames(PartnerTable, 'partnerOrgId', 'orgCode', 'name')},
+          ${columnNames(PartnerTable, 'paymentFlow')})
+       VALUES (?, ?, ?, 'ENABLED')`,
       [partnerOrgId, orgCode, `Benchmark partner ${index}`],
     );
-    await tx.change('INSERT INTO partner_credential (partner_org_id, key_hash, label) VALUES (?, ?, ?)', [
-      partnerOrgId,
-      createHash('sha256').update(key).digest('hex'),
-      'bench',
-    ]);
+    await tx.change(
+      `INSERT INTO ${tableName(PartnerCredentialTable)}
+         (${columnNames(PartnerCredentialTable, 'partnerOrgId', 'keyHash', 'label')})
+       VALUES (?, ?, ?)`,
+      [partnerOrgId, createHash('sha256').update(key).digest('hex'), 'bench'],
+    );
     await ensureSlots(tx, partnerOrgId, {});
   });
   for (let from = 0; from < stations; from += CHUNK) {
@@ -80,8 +90,11 @@ async function makeStations(
   const idOf = (at: number) => String((PARTNER_ID_BASE + index) * STATION_ID_STRIDE + from + at + 1);
   await store.transaction('prepare data', async (tx) => {
     await tx.change(
-      `INSERT INTO station_mapping (partner_org_id, partner_station_no, partner_station_id, platform_station_id,
-         project_company_id, project_company_name, active_from_month) VALUES ${numbers.map(() => "(?, ?, ?, ?, ?, 'Bench', '2010-01')").join(', ')}`,
+      `INSERT INTO ${tableName(StationMappingTable)}
+         (${columnNames(StationMappingTable, 'partnerOrgId', 'partnerStationNo', 'partnerStationId')},
+          ${columnNames(StationMappingTable, 'platformStationId', 'projectCompanyId', 'projectCompanyName')},
+          ${columnNames(StationMappingTable, 'activeFromMonth')})
+       VALUES ${numbers.map(() => "(?, ?, ?, ?, ?, 'Bench', '2010-01')").join(', ')}`,
       numbers.flatMap((number, at) => [
         partnerOrgId,
         number,
@@ -91,22 +104,29 @@ async function makeStations(
       ]),
     );
     await tx.change(
-      `INSERT INTO fi_customer_account (partner_org_id, small_station_id) VALUES ${numbers.map(() => '(?, ?)').join(', ')}`,
+      `INSERT INTO ${tableName(PlatformAccount)}
+         (${columnNames(PlatformAccount, 'partnerOrgId', 'smallStationId')})
+       VALUES ${numbers.map(() => '(?, ?)').join(', ')}`,
       numbers.flatMap((_, at) => [partnerOrgId, idOf(at)]),
     );
     const months = [...NEW_MONTHS, ...CORRECTED_MONTHS]
-      .map((month) => `SELECT '${month}' share_month`)
+      .map((month) => `SELECT '${month}' month`)
       .join(' UNION ALL ');
-    const own = 'a.partner_org_id = ? AND a.small_station_id BETWEEN ? AND ?';
+    const own = `${a.partnerOrgId} = ? AND ${a.smallStationId} BETWEEN ? AND ?`;
     const range = [partnerOrgId, idOf(0), idOf(numbers.length - 1)];
     await tx.change(
-      `INSERT INTO fi_customer_bill (customer_account_id, partner_org_id, small_station_id, bill_year_month, settlement_amount, rent, deduction_amount)
-       SELECT a.id, a.partner_org_id, a.small_station_id, m.share_month, 180, 120, 10 FROM fi_customer_account a JOIN (${months}) m WHERE ${own}`,
+      `INSERT INTO ${tableName(PlatformBill)}
+         (${columnNames(PlatformBill, 'customerAccountId', 'partnerOrgId', 'smallStationId')},
+          ${columnNames(PlatformBill, 'billYearMonth', 'settlementAmount', 'rent')},
+          ${columnNames(PlatformBill, 'deductionAmount')})
+       SELECT ${a.id}, ${a.partnerOrgId}, ${a.smallStationId}, m.month, 180, 120, 10
+         FROM ${a} JOIN (${months}) m WHERE ${own}`,
       range,
     );
     await tx.change(
-      `INSERT INTO fi_resident_income_payment_bill_dimension_snapshot (partner_org_id, platform_station_id, bill_year_month)
-       SELECT a.partner_org_id, a.small_station_id, m.share_month FROM fi_customer_account a JOIN (${months}) m WHERE ${own}`,
+      `INSERT INTO ${tableName(BillSnapshot)}
+         (${columnNames(BillSnapshot, 'partnerOrgId', 'platformStationId', 'billYearMonth')})
+       SELECT ${a.partnerOrgId}, ${a.smallStationId}, m.month FROM ${a} JOIN (${months}) m WHERE ${own}`,
       range,
     );
   });

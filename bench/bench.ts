@@ -11,7 +11,10 @@ import { mikroOrmOptions } from '../config/mikro-orm.config.ts';
 import type { StageName } from '../src/domain/stage.ts';
 import { openRedis } from '../src/leases/redis.ts';
 import { startRooftally } from '../src/main.ts';
+import { Task } from '../src/store/entities/engine.ts';
+import { PartnerTable } from '../src/store/entities/partner.ts';
 import { closeStore, openStore } from '../src/store/open-store.ts';
+import { AS, alias, columnNames, tableName, typed } from '../src/store/statement.ts';
 import { setStagePaused } from '../src/store/tasks/stage-control.ts';
 import type { Store } from '../src/store/transaction.ts';
 import { ensureSlots } from '../src/tasks/ensure-slots.ts';
@@ -27,6 +30,8 @@ import { measureBullMq, measureEngine } from './empty-tasks.ts';
 import { makeHistory } from './history.ts';
 import { writeBillsOnly } from './references.ts';
 import { untilPlaces, untilStationsDone } from './wait.ts';
+
+const t = alias(Task);
 
 export interface BenchOptions {
   readonly databaseUrl: string;
@@ -308,9 +313,9 @@ class Bench {
  * must not count.
  */
 async function stationStageMs(store: Store, pushIds: readonly string[]): Promise<number> {
-  const { us } = await store.one<{ us: string }>(
-    `SELECT TIMESTAMPDIFF(MICROSECOND, MIN(started_time), MAX(finished_time)) us
-       FROM fi_async_task WHERE push_id IN (?) AND stage = 'bill-station'`,
+  const { us } = await store.one(
+    typed`SELECT TIMESTAMPDIFF(MICROSECOND, MIN(${t.startedTime}), MAX(${t.finishedTime})) ${AS.text('us')}
+       FROM ${t} WHERE ${t.pushId} IN (?) AND ${t.stage} = 'bill-station'`,
     [pushIds],
   );
   return Number(us) / 1000;
@@ -366,7 +371,10 @@ async function measureIdle(store: Store, partners: number, ms: number): Promise<
     const partnerOrgId = String(IDLE_PARTNER_ID_BASE + index);
     await store.transaction('prepare data', async (tx) => {
       await tx.change(
-        "INSERT INTO partner (partner_org_id, org_code, name, payment_flow) VALUES (?, ?, 'Idle', 'ENABLED')",
+        `INSERT INTO ${tableName(PartnerTable)}
+         (${columnNames(PartnerTable, 'partnerOrgId', 'orgCode', 'name')},
+          ${columnNames(PartnerTable, 'paymentFlow')})
+       VALUES (?, ?, 'Idle', 'ENABLED')`,
         [partnerOrgId, `IDLE${index}`],
       );
       await ensureSlots(tx, partnerOrgId, {});

@@ -7,12 +7,17 @@ import type { Redis } from 'ioredis';
 import { runActors } from '../actors/run.ts';
 import { Waker } from '../queues/wake.ts';
 import type { StageName } from '../src/domain/stage.ts';
+import { TaskStatus } from '../src/domain/task-status.ts';
 import { silentObserver } from '../src/metrics/observer.ts';
+import { Task } from '../src/store/entities/engine.ts';
+import { alias } from '../src/store/statement.ts';
 import type { Store } from '../src/store/transaction.ts';
 import { acceptTasks } from '../src/tasks/accept-tasks.ts';
 import type { Engine } from '../src/tasks/engine.ts';
 import type { StageHandler, TaskResult } from '../src/tasks/stage-handler.ts';
 import { until } from './wait.ts';
+
+const t = alias(Task);
 
 const CONCURRENCY = 6;
 const JOB_LOCK_MS = 5_000;
@@ -69,7 +74,8 @@ export async function measureEngine(stage: StageName, work: EmptyWork): Promise<
     for (const partnerOrgId of partnerOrgIds) wake.wakeStage(stage, partnerOrgId);
     await until(async () => {
       const open = await store.maybeOne(
-        "SELECT id FROM fi_async_task WHERE stage = ? AND task_type = 'EMPTY' AND status <> 2 LIMIT 1",
+        `SELECT ${t.id} FROM ${t} WHERE ${t.stage} = ? AND ${t.taskType} = 'EMPTY'
+                AND ${t.status} <> ${TaskStatus.SUCCESS} LIMIT 1`,
         [stage],
       );
       return open === null;

@@ -2,6 +2,15 @@
  * Creates years of existing bills, with statements that run entirely in the database. The bills belong to the same
  * partners as the measured stations and fill all tables that a push reads or writes. Each station has twelve bills.
  */
+
+import { Place } from '../src/domain/place.ts';
+import { TaskStatus } from '../src/domain/task-status.ts';
+import { BillSnapshot, IncomeDifference } from '../src/store/entities/difference.ts';
+import { Task } from '../src/store/entities/engine.ts';
+import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../src/store/entities/income.ts';
+import { StationMappingTable } from '../src/store/entities/partner.ts';
+import { Push, PushedRow, PushedRowPlace } from '../src/store/entities/push.ts';
+import { columnNames, type Statement, type Table, tableName } from '../src/store/statement.ts';
 import type { Store } from '../src/store/transaction.ts';
 
 const MONTHS = 12;
@@ -23,20 +32,18 @@ export async function makeHistory(
      SELECT a.n * 1000 + b.n FROM d a JOIN d b WHERE a.n < ${(STATIONS_AT_ONCE * MONTHS) / 1000}`,
   );
   const stations = Math.ceil(bills / MONTHS);
-  const tables = Object.entries(tablesOf(partnerOrgIds));
+  const tables = tablesOf(partnerOrgIds);
   for (let from = 0; from < stations; from += STATIONS_AT_ONCE) {
     const count = Math.min(STATIONS_AT_ONCE, stations - from);
-    for (const [table, { each, columns }] of tables) await fill(store, table, each, columns, { from, count });
+    for (const table of tables) await fill(store, table, { from, count });
   }
-  for (const [table] of tables) await store.many(`ANALYZE TABLE ${table}`);
+  for (const { table } of tables) await store.many(`ANALYZE TABLE ${table}`);
   await store.change('DROP TABLE bench_number');
 }
 
 async function fill(
   store: Store,
-  table: string,
-  each: Filled['each'],
-  columns: Filled['columns'],
+  { table, each, columns, values }: Filled,
   { from, count }: { readonly from: number; readonly count: number },
 ): Promise<void> {
   const [rows, station, month] = {
@@ -45,135 +52,126 @@ async function fill(
     bill: [count * MONTHS, `(${from} + n DIV ${MONTHS})`, `(n MOD ${MONTHS})`],
   }[each] as [number, string, string];
   await store.change(
-    `INSERT INTO ${table} (${Object.keys(columns).join(', ')})
-     SELECT ${Object.values(columns).join(', ')} FROM (SELECT ${station} s, ${month} m FROM bench_number WHERE n < ${rows}) h
+    `INSERT INTO ${table} (${columns})
+     SELECT ${values} FROM (SELECT ${station} s, ${month} m FROM bench_number WHERE n < ${rows}) h
       ORDER BY s, m`,
   );
 }
 
 interface Filled {
   readonly each: 'push' | 'station' | 'bill';
-  /** SQL expressions with the station `s` and its month `m`, which are both counted from 0. */
-  readonly columns: Readonly<Record<string, string>>;
+  readonly table: Statement;
+  readonly columns: Statement;
+  readonly values: string;
 }
 
-function tablesOf(partnerOrgIds: readonly string[]): Record<string, Filled> {
-  const partner_org_id = `ELT(1 + s DIV ${STATIONS_OF_PUSH} % ${partnerOrgIds.length}, ${partnerOrgIds.join(', ')})`;
+/** @param values SQL expressions with the station `s` and its month `m`, which are both counted from 0 */
+function filled<Entity>(
+  table: Table<Entity>,
+  each: Filled['each'],
+  values: NoInfer<{ readonly [Name in keyof Entity & string]?: string }>,
+): Filled {
+  const columns = columnNames(table, ...(Object.keys(values) as (keyof Entity & string)[]));
+  return { each, table: tableName(table), columns, values: Object.values(values).join(', ') };
+}
+
+function tablesOf(partnerOrgIds: readonly string[]): Filled[] {
+  const partnerOrgId = `ELT(1 + s DIV ${STATIONS_OF_PUSH} % ${partnerOrgIds.length}, ${partnerOrgIds.join(', ')})`;
   const account = `${FIRST_ID} + s`;
   const bill = `${FIRST_ID} + s * ${MONTHS} + m`;
   const platformStation = `${FIRST_STATION} + s`;
   const number = "CONCAT('H', s)";
   const month = "CONCAT('2025-', LPAD(m + 1, 2, '0'))";
-  const push_id = `${FIRST_ID} + s DIV ${STATIONS_OF_PUSH}`;
-  const row_no = `s % ${STATIONS_OF_PUSH} * ${MONTHS} + m + 1`;
-  const content_hash = "REPEAT('0', 64)";
-  return {
-    partner_push: {
-      each: 'push',
-      columns: {
-        push_id,
-        partner_org_id,
-        idempotency_key: `CONCAT('history-', s)`,
-        trace_id: "LPAD(HEX(s), 32, '0')",
-        accept_no: '1',
-        code: "'ACCEPTED'",
-        expires_at: 'NOW() + INTERVAL 90 DAY',
-      },
-    },
-    station_mapping: {
-      each: 'station',
-      columns: {
-        partner_org_id,
-        partner_station_no: number,
-        partner_station_id: "CONCAT('ID-H', s)",
-        platform_station_id: platformStation,
-        project_company_id: '1 + s % 10',
-        project_company_name: "'Bench'",
-        active_from_month: "'2010-01'",
-      },
-    },
-    fi_customer_account: {
-      each: 'station',
-      columns: { id: account, partner_org_id, small_station_id: platformStation },
-    },
-    fi_customer_account_partner: {
-      each: 'station',
-      columns: { id: account, partner_org_id, partner_station_no: number, push_id, accept_no: '1' },
-    },
-    fi_customer_bill: {
-      each: 'bill',
-      columns: {
-        id: bill,
-        customer_account_id: account,
-        partner_org_id,
-        small_station_id: platformStation,
-        bill_year_month: month,
-        rent: '120',
-      },
-    },
-    fi_customer_bill_partner: {
-      each: 'bill',
-      columns: {
-        id: bill,
-        customer_account_id: account,
-        partner_org_id,
-        bill_year_month: month,
-        rent: '120',
-        push_id,
-        push_row_no: row_no,
-        accept_no: '1',
-        content_hash,
-        last_push_time: 'NOW(3)',
-      },
-    },
-    fi_monthly_income_difference: {
-      each: 'bill',
-      columns: {
-        id: bill,
-        partner_org_id,
-        station_id: platformStation,
-        share_month: month,
-        project_company_id: '1 + s % 10',
-        status: "'MATCHED'",
-        partner_bill_id: bill,
-        platform_bill_id: bill,
-      },
-    },
-    fi_resident_income_payment_bill_dimension_snapshot: {
-      each: 'bill',
-      columns: { partner_org_id, platform_station_id: platformStation, bill_year_month: month },
-    },
-    pushed_row: {
-      each: 'bill',
-      columns: {
-        push_id,
-        row_no,
-        receipt_index: row_no,
-        accepted: '1',
-        content_hash,
-        partner_station_no: number,
-        bill_year_month: month,
-        rent: '120',
-      },
-    },
-    pushed_row_place: {
-      each: 'bill',
-      columns: { push_id, row_no, rent: '120', place: '16', bill_id: bill, diff_id: bill },
-    },
-    fi_async_task: {
-      each: 'station',
-      columns: {
-        task_type: "'PARTNER_STATION_BILL'",
-        task_code: "CONCAT('HISTORY:', s)",
-        business_key: "CONCAT('HISTORY:', s)",
-        task_data: "'{}'",
-        status: '2',
-        max_retry_count: '8',
-        next_execute_time: 'NOW(3)',
-        stage: "'bill-station'",
-        partner_org_id,
-        push_id,
-      },
-    },
-  };
+  const pushId = `${FIRST_ID} + s DIV ${STATIONS_OF_PUSH}`;
+  const rowNo = `s % ${STATIONS_OF_PUSH} * ${MONTHS} + m + 1`;
+  const contentHash = "REPEAT('0', 64)";
+  return [
+    filled(Push, 'push', {
+      pushId,
+      partnerOrgId,
+      idempotencyKey: `CONCAT('history-', s)`,
+      traceId: "LPAD(HEX(s), 32, '0')",
+      acceptNo: '1',
+      code: "'ACCEPTED'",
+      expiresAt: 'NOW() + INTERVAL 90 DAY',
+    }),
+    filled(StationMappingTable, 'station', {
+      partnerOrgId,
+      partnerStationNo: number,
+      partnerStationId: "CONCAT('ID-H', s)",
+      platformStationId: platformStation,
+      projectCompanyId: '1 + s % 10',
+      projectCompanyName: "'Bench'",
+      activeFromMonth: "'2010-01'",
+    }),
+    filled(PlatformAccount, 'station', { id: account, partnerOrgId, smallStationId: platformStation }),
+    filled(PartnerAccount, 'station', {
+      id: account,
+      partnerOrgId,
+      partnerStationNo: number,
+      pushId,
+      acceptNo: '1',
+    }),
+    filled(PlatformBill, 'bill', {
+      id: bill,
+      customerAccountId: account,
+      partnerOrgId,
+      smallStationId: platformStation,
+      billYearMonth: month,
+      rent: '120',
+    }),
+    filled(PartnerBill, 'bill', {
+      id: bill,
+      customerAccountId: account,
+      partnerOrgId,
+      billYearMonth: month,
+      rent: '120',
+      pushId,
+      pushRowNo: rowNo,
+      acceptNo: '1',
+      contentHash,
+      lastPushTime: 'NOW(3)',
+    }),
+    filled(IncomeDifference, 'bill', {
+      id: bill,
+      partnerOrgId,
+      stationId: platformStation,
+      shareMonth: month,
+      projectCompanyId: '1 + s % 10',
+      status: "'MATCHED'",
+      partnerBillId: bill,
+      platformBillId: bill,
+    }),
+    filled(BillSnapshot, 'bill', { partnerOrgId, platformStationId: platformStation, billYearMonth: month }),
+    filled(PushedRow, 'bill', {
+      pushId,
+      rowNo,
+      receiptIndex: rowNo,
+      accepted: '1',
+      contentHash,
+      partnerStationNo: number,
+      billYearMonth: month,
+      rent: '120',
+    }),
+    filled(PushedRowPlace, 'bill', {
+      pushId,
+      rowNo,
+      rent: '120',
+      place: String(Place.CURRENT),
+      billId: bill,
+      diffId: bill,
+    }),
+    filled(Task, 'station', {
+      taskType: "'PARTNER_STATION_BILL'",
+      taskCode: "CONCAT('HISTORY:', s)",
+      businessKey: "CONCAT('HISTORY:', s)",
+      taskData: "'{}'",
+      status: String(TaskStatus.SUCCESS),
+      maxRetryCount: '8',
+      nextExecuteTime: 'NOW(3)',
+      stage: "'bill-station'",
+      partnerOrgId,
+      pushId,
+    }),
+  ];
 }

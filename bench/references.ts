@@ -2,10 +2,52 @@
  * Reference values: how fast the database is if a transaction writes only bills, with one multi-row upsert for one or
  * for fifty stations. The first value is not the maximum of the database, but a measure that is easy to understand.
  */
+
+import { PartnerBill } from '../src/store/entities/income.ts';
+import { alias, columnNames } from '../src/store/statement.ts';
 import type { Store } from '../src/store/transaction.ts';
 
 const CONNECTIONS = 16;
 const TABLE = 'bench_bill';
+
+const b = alias(PartnerBill);
+const INSERTED = columnNames(
+  PartnerBill,
+  'customerAccountId',
+  'partnerOrgId',
+  'billYearMonth',
+  'stationId',
+  'rentPayMethod',
+  'settlementAmount',
+  'shareRatio',
+  'period',
+  'sharingBlockCount',
+  'unitPrice',
+  'rent',
+  'preRent',
+  'freezeAmount',
+  'deductionAmount',
+  'settlementBatchNo',
+  'contentHash',
+  'pushId',
+  'pushRowNo',
+  'acceptNo',
+  'lastPushTime',
+);
+const UPDATED = [
+  b.settlementAmount,
+  b.rent,
+  b.preRent,
+  b.freezeAmount,
+  b.deductionAmount,
+  b.contentHash,
+  b.pushId,
+  b.pushRowNo,
+  b.acceptNo,
+  b.lastPushTime,
+]
+  .map((column) => `${column} = VALUES(${column})`)
+  .join(', ');
 
 export interface Reference {
   readonly stations: number;
@@ -17,7 +59,7 @@ export interface Reference {
 export async function writeBillsOnly(store: Store, reference: Reference): Promise<number> {
   const { stations, stationsPerTransaction } = reference;
   await store.change(`DROP TABLE IF EXISTS ${TABLE}`);
-  await store.change(`CREATE TABLE ${TABLE} LIKE fi_customer_bill_partner`);
+  await store.change(`CREATE TABLE ${TABLE} LIKE ${b}`);
   try {
     let next = 0;
     const startedMs = performance.now();
@@ -42,12 +84,8 @@ async function writeStations(store: Store, first: number, end: number, bills: nu
   const tuple = `(${rows[0]!.map(() => '?').join(', ')}, NOW(3))`;
   await store.transaction('prepare data', (tx) =>
     tx.change(
-      `INSERT INTO ${TABLE} (customer_account_id, partner_org_id, bill_year_month, station_id, rent_pay_method, settlement_amount,
-         share_ratio, period, sharing_block_count, unit_price, rent, pre_rent, freeze_amount, deduction_amount, settlement_batch_no,
-         content_hash, push_id, push_row_no, accept_no, last_push_time) VALUES ${rows.map(() => tuple).join(', ')}
-       ON DUPLICATE KEY UPDATE settlement_amount = VALUES(settlement_amount), rent = VALUES(rent), pre_rent = VALUES(pre_rent),
-         freeze_amount = VALUES(freeze_amount), deduction_amount = VALUES(deduction_amount), content_hash = VALUES(content_hash),
-         push_id = VALUES(push_id), push_row_no = VALUES(push_row_no), accept_no = VALUES(accept_no), last_push_time = VALUES(last_push_time)`,
+      `INSERT INTO ${TABLE} (${INSERTED}) VALUES ${rows.map(() => tuple).join(', ')}
+       ON DUPLICATE KEY UPDATE ${UPDATED}`,
       rows.flat(),
     ),
   );

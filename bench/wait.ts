@@ -1,7 +1,14 @@
 /** Functions that wait for a state. They check so rarely that the measured system is hardly affected. */
 import { setTimeout as pause } from 'node:timers/promises';
 import { Place, type PlaceName, placeName } from '../src/domain/place.ts';
+import { TaskStatus } from '../src/domain/task-status.ts';
+import { Task } from '../src/store/entities/engine.ts';
+import { PushedRowPlace } from '../src/store/entities/push.ts';
+import { AS, alias, pick, typed } from '../src/store/statement.ts';
 import type { Store } from '../src/store/transaction.ts';
+
+const t = alias(Task);
+const w = alias(PushedRowPlace);
 
 const LOOK_EVERY_MS = 50;
 const DEADLINE_MS = 20 * 60_000;
@@ -9,7 +16,8 @@ const DEADLINE_MS = 20 * 60_000;
 export async function untilStationsDone(store: Store, pushIds: readonly string[]): Promise<void> {
   await until(async () => {
     const open = await store.maybeOne(
-      "SELECT id FROM fi_async_task WHERE push_id IN (?) AND stage = 'bill-station' AND status <> 2 LIMIT 1",
+      `SELECT ${t.id} FROM ${t} WHERE ${t.pushId} IN (?) AND ${t.stage} = 'bill-station'
+              AND ${t.status} <> ${TaskStatus.SUCCESS} LIMIT 1`,
       [pushIds],
     );
     return open === null;
@@ -24,8 +32,8 @@ export async function untilPlaces(
   lookEveryMs = LOOK_EVERY_MS,
 ): Promise<void> {
   for (const pushId of pushIds) await untilNothingUnderWay(store, pushId, lookEveryMs);
-  const places = await store.many<{ place: number; n: string }>(
-    'SELECT place, COUNT(*) n FROM pushed_row_place WHERE push_id IN (?) GROUP BY place',
+  const places = await store.many(
+    typed`SELECT ${pick(w, 'place')}, COUNT(*) ${AS.text('n')} FROM ${w} WHERE ${w.pushId} IN (?) GROUP BY ${w.place}`,
     [pushIds],
   );
   const elsewhere = places.filter((row) => row.place !== Place[goal]);
@@ -40,8 +48,9 @@ async function untilNothingUnderWay(store: Store, pushId: string, lookEveryMs: n
   const underWay = [Place.STATION_PENDING, Place.DIFF_PENDING, Place.ACCOUNT_PENDING, Place.SNAPSHOT_PENDING];
   let from = 0;
   await until(async () => {
-    const open = await store.maybeOne<{ rowNo: number }>(
-      'SELECT row_no rowNo FROM pushed_row_place WHERE push_id = ? AND row_no >= ? AND place IN (?) ORDER BY row_no LIMIT 1',
+    const open = await store.maybeOne(
+      typed`SELECT ${pick(w, 'rowNo')} FROM ${w}
+        WHERE ${w.pushId} = ? AND ${w.rowNo} >= ? AND ${w.place} IN (?) ORDER BY ${w.rowNo} LIMIT 1`,
       [pushId, from, underWay],
     );
     from = open?.rowNo ?? from;
