@@ -1,5 +1,6 @@
 /** Account refresh tasks: their accounts and differences, identity and progress (DIF-12, DIF-13, ACC-10). */
 import { createHash } from 'node:crypto';
+import { compareIds } from './compare-ids.ts';
 import { type Traced, tracedBy } from './parent-trace.ts';
 
 /** The limit counts accounts, not differences (DIF-12). */
@@ -106,7 +107,7 @@ export const NOT_STARTED: RefreshProgress = {
 /** Splits the accounts into groups for one task each: sorted by platform station, at most 25 accounts (DIF-12). */
 export function shardScopes(scopes: readonly AccountScope[]): AccountScope[][] {
   const sorted = [...scopes].sort((left, right) =>
-    compareStations(left.platformStationId, right.platformStationId),
+    compareIds(left.platformStationId, right.platformStationId),
   );
   const shards: AccountScope[][] = [];
   for (let from = 0; from < sorted.length; from += ACCOUNTS_PER_TASK_MAX) {
@@ -162,16 +163,11 @@ export function refreshTaskCode(businessKey: string): string {
   return `RIPSBR:${createHash('sha256').update(businessKey).digest('hex').slice(0, 32)}`;
 }
 
-export function compareStations(left: string, right: string): number {
-  const difference = BigInt(left) - BigInt(right);
-  return difference < 0n ? -1 : difference > 0n ? 1 : 0;
-}
-
 /** The accounts that are not finished yet. */
 export function remainingScopes(refresh: AccountRefresh, progress: RefreshProgress): AccountScope[] {
   return refresh.platformAccountScopes
-    .filter((scope) => compareStations(scope.platformStationId, progress.cursor) > 0)
-    .sort((left, right) => compareStations(left.platformStationId, right.platformStationId));
+    .filter((scope) => compareIds(scope.platformStationId, progress.cursor) > 0)
+    .sort((left, right) => compareIds(left.platformStationId, right.platformStationId));
 }
 
 /** Moves the cursor past the finished accounts and clears the failures of the current account. */
