@@ -181,7 +181,10 @@ export function verbatim<Row extends object = object>(text: SqlText<Row> | numbe
   return statement;
 }
 
-export function joined(parts: readonly Statement[], separator: string): Statement {
+export function joined<Row extends object = object>(
+  parts: readonly Statement<Row>[],
+  separator: string,
+): Statement<NoInfer<Row>> {
   return {
     text: parts.map((part) => part.text).join(separator),
     values: parts.flatMap((part) => [...part.values]),

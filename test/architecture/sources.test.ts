@@ -35,8 +35,10 @@ describe('architecture: source files', () => {
     const columns = all
       .flatMap((table) => columnNames(table, ...Object.keys(table.meta.properties)).text.split(', '))
       .filter((name) => name.includes('_'));
-    const plain = new RegExp(`\\b(FROM|JOIN|UPDATE)\\s+(${tables})\\b|\\b(${columns.join('|')})\\b`);
-    const files = list(['src/**/*.ts', 'examples/store/*.ts']).filter(
+    const plain = new RegExp(
+      `\\b(FROM|JOIN|UPDATE|INTO|TABLE|LIKE)\\s+(${tables})\\b|\\b(${columns.join('|')})\\b`,
+    );
+    const files = list(['{src,actors,examples,bench}/**/*.ts']).filter(
       (file) => !UNTYPED_SQL.some((folder) => file.startsWith(folder)),
     );
     expect(files.filter((file) => plain.test(withoutComments(file)))).to.deep.equal([]);

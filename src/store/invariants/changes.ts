@@ -21,7 +21,7 @@ import {
 } from '../entities/payment.ts';
 import { OpenPush, PushCompletion } from '../entities/push.ts';
 import type { Sql, SqlValue } from '../sql.ts';
-import { alias, pick, typed } from '../statement.ts';
+import { alias, pick, type SqlText, typed } from '../statement.ts';
 import { periodOf } from '../tasks/guards.ts';
 import { memberText } from '../text-in-sql.ts';
 import type { Changes, PushSpan, Reader } from './found.ts';
@@ -129,37 +129,37 @@ const ITS_PARTNER_ACCOUNT = `JOIN ${a}
 const ITS_PLATFORM_ACCOUNT = `JOIN ${ownAccount}
   ON ${ownAccount.partnerOrgId} = ${m.partnerOrgId}
  AND ${ownAccount.smallStationId} = ${m.platformStationId}`;
-const ITS_PARTNER_BILLS = `SELECT ${b.id} keyValue FROM ${m} ${ITS_PARTNER_ACCOUNT}
+const ITS_PARTNER_BILLS = typed`SELECT ${b.id.as('keyValue')} FROM ${m} ${ITS_PARTNER_ACCOUNT}
   JOIN ${b} ON ${b.customerAccountId} = ${a.id}`;
 
 /** For each table with data of stations, the statement that finds its rows from the station mappings `m`. */
-const OF_STATIONS = new Map<WalkedKey, string>([
-  [STATION_MAPPINGS, `SELECT ${m.id} keyValue FROM ${m}`],
-  [PARTNER_ACCOUNTS, `SELECT ${a.id} keyValue FROM ${m} ${ITS_PARTNER_ACCOUNT}`],
+const OF_STATIONS = new Map<WalkedKey, SqlText<{ keyValue: SqlValue }>>([
+  [STATION_MAPPINGS, typed`SELECT ${m.id.as('keyValue')} FROM ${m}`],
+  [PARTNER_ACCOUNTS, typed`SELECT ${a.id.as('keyValue')} FROM ${m} ${ITS_PARTNER_ACCOUNT}`],
   [PARTNER_BILLS, ITS_PARTNER_BILLS],
   [PAID_BILLS, ITS_PARTNER_BILLS],
-  [PLATFORM_ACCOUNTS, `SELECT ${ownAccount.id} keyValue FROM ${m} ${ITS_PLATFORM_ACCOUNT}`],
+  [PLATFORM_ACCOUNTS, typed`SELECT ${ownAccount.id.as('keyValue')} FROM ${m} ${ITS_PLATFORM_ACCOUNT}`],
   [
     PLATFORM_BILLS,
-    `SELECT ${ownBill.id} keyValue FROM ${m} ${ITS_PLATFORM_ACCOUNT}
+    typed`SELECT ${ownBill.id.as('keyValue')} FROM ${m} ${ITS_PLATFORM_ACCOUNT}
        JOIN ${ownBill} ON ${ownBill.customerAccountId} = ${ownAccount.id}`,
   ],
   [
     DIFFERENCES,
-    `SELECT ${d.id} keyValue FROM ${m}
+    typed`SELECT ${d.id.as('keyValue')} FROM ${m}
        JOIN ${d} ON ${d.partnerOrgId} = ${m.partnerOrgId} AND ${d.stationId} = ${m.platformStationId}`,
   ],
   [
     SNAPSHOTS,
-    `SELECT ${s.id} keyValue FROM ${m} JOIN ${s}
+    typed`SELECT ${s.id.as('keyValue')} FROM ${m} JOIN ${s}
          ON ${s.partnerOrgId} = ${m.partnerOrgId} AND ${s.platformStationId} = ${m.platformStationId}`,
   ],
   [
     BILL_LOCKS,
-    `SELECT ${l.id} keyValue FROM ${m}
+    typed`SELECT ${l.id.as('keyValue')} FROM ${m}
        JOIN ${l} ON ${l.platformStationId} = ${m.platformStationId}`,
   ],
-  [ORDER_BILLS_BY_STATION, `SELECT ${m.platformStationId} keyValue FROM ${m}`],
+  [ORDER_BILLS_BY_STATION, typed`SELECT ${m.platformStationId.as('keyValue')} FROM ${m}`],
 ]);
 const OF_PUSHES: readonly WalkedKey[] = [PUSHED_ROWS, PLACES, PUSHES_BY_ROWS, TASKS_BY_PUSH];
 
@@ -173,7 +173,7 @@ export async function* listChangedRanges(reader: Reader, key: WalkedKey): AsyncG
   const ofStations = OF_STATIONS.get(key);
   if (ofStations !== undefined) {
     for (let from = 0; from < ids.length; from += STATIONS_AT_ONCE) {
-      const rows = await reader.many<{ keyValue: SqlValue }>(`${ofStations} WHERE ${m.id} IN (?)`, [
+      const rows = await reader.many(typed`${ofStations} WHERE ${m.id} IN (?)`, [
         ids.slice(from, from + STATIONS_AT_ONCE),
       ]);
       const keys = [...new Set(rows.flatMap(({ keyValue }) => keyValue ?? []))];

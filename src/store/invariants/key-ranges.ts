@@ -50,12 +50,12 @@ export async function findRangeEnd(
 ): Promise<SqlValue[] | null> {
   const columns = key.columns.join(', ');
   const from = inRange(key.columns, span);
-  const row = await reader.maybeOne<Record<string, SqlValue>>(
+  const row = await reader.maybeOne(
     `SELECT ${columns} FROM ${key.table.text} FORCE INDEX (${key.index}) WHERE ${from.sql}
       ORDER BY ${columns} LIMIT 1 OFFSET ${key.step - 1}`,
     from.values,
   );
-  return row === null ? null : key.columns.map((column) => row[column.text]!);
+  return row === null ? null : Object.values(row);
 }
 
 export interface RangeCondition {

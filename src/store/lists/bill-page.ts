@@ -17,7 +17,6 @@ import {
   joined,
   pick,
   picked,
-  row,
   type Statement,
   sql,
   verbatim,
@@ -175,10 +174,8 @@ async function ofPartner(
         ${where(conditions)} ORDER BY ${id} DESC LIMIT ${verbatim(limit + 1)})`;
     });
     const rows = await db.many(
-      row<BillCursor>(
-        sql`SELECT * FROM (${joined(ofMonths, ' UNION ALL ')}) all_of_them
+      sql`SELECT * FROM (${joined(ofMonths, ' UNION ALL ')}) all_of_them
              ORDER BY month DESC, id DESC LIMIT ${verbatim(limit + 1 - found.length)}`,
-      ),
     );
     found.push(...rows);
   }

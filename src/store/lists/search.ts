@@ -6,12 +6,12 @@ import { PaymentOrderTable } from '../entities/payment.ts';
 import { Push } from '../entities/push.ts';
 import type { Sql } from '../sql.ts';
 import {
+  AS,
   alias,
   type Column,
   joined,
   outerAlias,
   pick,
-  row,
   type Statement,
   sql,
   verbatim,
@@ -79,15 +79,13 @@ function beginsWith(column: Statement, texts: readonly string[]): Statement {
 export async function searchStations(db: Sql, terms: SearchTerms, limit: number) {
   const ways = waysTo(terms);
   const found = await db.many(
-    row<{ id: string; way: string }>(
-      joined(
-        ways.map(
-          ({ from, where }, way) =>
-            sql`(SELECT ${m.id.as('id')}, ${verbatim(way)} way FROM ${from} WHERE ${where}
+    joined(
+      ways.map(
+        ({ from, where }, way) =>
+          sql`(SELECT ${m.id.as('id')}, ${verbatim(way)} ${AS.text('way')} FROM ${from} WHERE ${where}
                   LIMIT ${verbatim(limit + 1)})`,
-        ),
-        ' UNION ALL ',
       ),
+      ' UNION ALL ',
     ),
   );
   const best = new Map<string, number>();

@@ -12,7 +12,7 @@ import {
   SubmitBatchTable,
 } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
-import { alias, matches, pick, sql, typed, verbatim } from '../statement.ts';
+import { AS, alias, matches, pick, type SqlText, sql, typed, verbatim } from '../statement.ts';
 import { isOpen } from '../tasks/task-conditions.ts';
 import { beginningWith, textInSql } from '../text-in-sql.ts';
 import { isLive } from './bill-locks.ts';
@@ -68,10 +68,10 @@ type Found = Promise<SessionObstacle | null>;
 async function first(
   sql: Sql,
   kind: SessionObstacle['kind'],
-  statement: string,
+  statement: SqlText<{ what: unknown }>,
   values: readonly (string | readonly string[])[],
 ): Found {
-  const row = await sql.maybeOne<{ what: string }>(`${statement} LIMIT 1`, values);
+  const row = await sql.maybeOne(typed`${statement} LIMIT 1`, values);
   return row === null ? null : { kind, what: String(row.what) };
 }
 
@@ -92,7 +92,7 @@ async function findOpenTask(sql: Sql, versionIds: readonly string[]): Found {
   return first(
     sql,
     'task',
-    `SELECT ${t.taskCode} what FROM ${t}
+    typed`SELECT ${t.taskCode.as('what')} FROM ${t}
       WHERE ${ofVersions(versionIds)}
         AND ${isOpen(t)}
       ORDER BY ${t.id}`,
@@ -109,7 +109,7 @@ async function findOpenOperation(sql: Sql, versionIds: readonly string[]): Found
   return first(
     sql,
     'operation',
-    `SELECT ${o.eventId} what FROM ${o}
+    typed`SELECT ${o.eventId.as('what')} FROM ${o}
        LEFT JOIN ${t} ON ${t.taskCode} = JSON_UNQUOTE(JSON_EXTRACT(${o.detail}, '$.taskCode'))
       WHERE ${o.targetType} = 'PAYMENT_ORDER_VERSION' AND ${o.targetId} IN (?)
         AND (${t.id} IS NULL OR ${t.status} NOT IN (${TaskStatus.SUCCESS}, ${TaskStatus.CANCELLED}))
@@ -123,7 +123,7 @@ async function findLiveVersion(sql: Sql, sessionId: string): Found {
   return first(
     sql,
     'version',
-    `SELECT CONCAT(${v.id}, ' ', ${v.versionBuildStatus}) what FROM ${v}
+    typed`SELECT CONCAT(${v.id}, ' ', ${v.versionBuildStatus}) ${AS.text('what')} FROM ${v}
       WHERE ${v.sessionId} = ? AND ${v.versionBuildStatus} NOT IN ('BUILD_FAILED', 'CANCELLED')
       ORDER BY ${v.id}`,
     [sessionId],
@@ -135,7 +135,7 @@ async function findRunningBatch(sql: Sql, versionIds: readonly string[]): Found 
   return first(
     sql,
     'batch',
-    `SELECT CONCAT(${b.id}, ' ', ${b.batchPhase}) what FROM ${b}
+    typed`SELECT CONCAT(${b.id}, ' ', ${b.batchPhase}) ${AS.text('what')} FROM ${b}
       WHERE ${b.paymentOrderVersionId} IN (?) AND ${b.batchStatus} = 'RUNNING' ORDER BY ${b.id}`,
     [versionIds],
   );
@@ -147,7 +147,7 @@ async function findHeldSlot(sql: Sql, partnerOrgId: string, versionIds: readonly
   return first(
     sql,
     'lease',
-    `SELECT CONCAT(${stageSlot.stage}, ' ', ${stageSlot.slotNo}, ' ', ${stageSlot.holder}) what
+    typed`SELECT CONCAT(${stageSlot.stage}, ' ', ${stageSlot.slotNo}, ' ', ${stageSlot.holder}) ${AS.text('what')}
        FROM ${stageSlot}
        JOIN ${t} ON ${ofVersions(versionIds)}
       WHERE ${stageSlot.partnerOrgId} = ? AND ${stageSlot.stage} IN ('payment-submit', 'lock-release')
@@ -163,7 +163,7 @@ async function findLiveLock(sql: Sql, sessionId: string): Found {
   return first(
     sql,
     'lock',
-    `SELECT CONCAT(${l.id}, ' ', ${l.lockStatus}) what FROM ${s}
+    typed`SELECT CONCAT(${l.id}, ' ', ${l.lockStatus}) ${AS.text('what')} FROM ${s}
        JOIN ${l}
          ON ${l.paymentOrderId} = ${s.targetPaymentOrderId} AND ${l.sessionId} = ${s.id}
       WHERE ${s.id} = ? AND ${isLive(l)} ORDER BY ${l.id}`,
