@@ -69,6 +69,10 @@ describe('texts of errors', () => {
     [new AggregateError([new Error('connect ECONNREFUSED ::1:3306')]), 'connect ECONNREFUSED ::1:3306'],
     [new Failure('X', 'set "maxmemory-policy noeviction"'), 'set "maxmemory-policy noeviction"'],
     ['thrown text', 'thrown text'],
+    [new Error('[DecimalError] Invalid argument: 12,50'), '[DecimalError] Invalid argument: …'],
+    [new Error('no value `Zhang`'), "no value '…'"],
+    [new Error('first line\nZhang'), 'first line'],
+    [new Failure('X', 'mysql://a:Zhang@one, redis://:Zhang@two'), 'mysql://…@one, redis://…@two'],
   ];
   for (const [thrown, says] of messages) {
     it(`RUN-1 "${says}"`, () => {
@@ -109,5 +113,9 @@ describe('texts of errors', () => {
     expect(hideCredentials('redis://host/0?db=1&password=pass&family=6 failed')).to.equal(
       'redis://host/0?db=1&password=…&family=6 failed',
     );
+    for (const name of ['pass', 'passwd', 'pwd', 'auth', 'secret', 'access_token', 'KEY'])
+      expect(hideCredentials(`https://host/?${name}=a&${name}=b`)).to.equal(
+        `https://host/?${name}=…&${name}=…`,
+      );
   });
 });

@@ -118,7 +118,7 @@ describe('control: authentication', () => {
       expect(page.text).not.to.contain('<script');
     });
 
-    it('the cookie cannot be read by scripts or sent by other sites, and the browser returns to the requested page', async () => {
+    it('CON-10 the cookie cannot be read by scripts or sent by other sites, and the browser returns to the requested page', async () => {
       const answer = await signIn({ token: ADMIN_TOKEN, name: 'Li Wei', next: '/admin/board' });
       expect(answer.status).to.equal(303);
       expect(answer.headers.get('location')).to.equal('/admin/board');
@@ -133,7 +133,7 @@ describe('control: authentication', () => {
       expect(tasks.status).to.equal(200);
     });
 
-    it('if the console uses HTTPS, the cookie is not sent over plain HTTP', async () => {
+    it('RUN-8 if the console uses HTTPS, the cookie is not sent over plain HTTP', async () => {
       const answer = await signIn({ token: ADMIN_TOKEN }, { 'x-forwarded-proto': 'https' });
       expect(answer.headers.get('set-cookie')).to.match(/; Secure/);
     });
@@ -170,7 +170,7 @@ describe('control: authentication', () => {
       expect((await pauseAs({ authorization: `Bearer ${ADMIN_TOKEN}` })).status).to.equal(200);
     });
 
-    it('a form from another site is refused, even with the correct token', async () => {
+    it('RUN-8 a form from another site is refused, even with the correct token', async () => {
       for (const headers of [{ 'sec-fetch-site': 'cross-site' }, { origin: 'https://evil.example' }]) {
         const answer = await signIn({ token: ADMIN_TOKEN }, headers);
         expect(answer.status).to.equal(403);
@@ -190,7 +190,7 @@ describe('control: authentication', () => {
       `/admin/${'a'.repeat(600)}`,
       '/admin/login?next=/admin/login',
     ]) {
-      it(`after signing in, the browser goes to the start page instead of ${next.slice(0, 40)}`, async () => {
+      it(`CON-10 after signing in, the browser goes to the start page instead of ${next.slice(0, 40)}`, async () => {
         const answer = await signIn({ token: ADMIN_TOKEN, next });
         expect(answer.headers.get('location')).to.equal('/console');
         const page = await plane.askBare(`/admin/login?next=${encodeURIComponent(next)}`);
@@ -198,7 +198,7 @@ describe('control: authentication', () => {
       });
     }
 
-    it('a person who is already signed in is redirected at once', async () => {
+    it('CON-10 a person who is already signed in is redirected at once', async () => {
       const cookie = cookieOf(await signIn({ token: ADMIN_TOKEN }));
       const answer = await plane.askBare('/admin/login', { headers: { cookie } });
       expect(answer.status).to.equal(303);
@@ -245,7 +245,7 @@ describe('control: authentication', () => {
     describe('changes', () => {
       const cookie = sealed('Li', Date.now() + HOUR_MS);
 
-      it('changes from our own pages are accepted', async () => {
+      it('RUN-8 changes from our own pages are accepted', async () => {
         expect((await pauseAs({ cookie, 'sec-fetch-site': 'same-origin' })).status).to.equal(200);
         expect((await pauseAs({ cookie, origin: plane.url })).status).to.equal(200);
       });
@@ -258,7 +258,7 @@ describe('control: authentication', () => {
         'no origin that has a name': { origin: 'null' },
         nowhere: {},
       })) {
-        it(`changes are refused from ${what}`, async () => {
+        it(`RUN-8 changes are refused from ${what}`, async () => {
           const given: Record<string, string> = { ...headers };
           if (given.origin === 'ours') given.origin = plane.url;
           isProblem(await pauseAs({ cookie, ...given }), 403, 'FOREIGN_ORIGIN');

@@ -58,7 +58,7 @@ describe('control: Bull Board', () => {
     error_message: 'No station',
   };
 
-  it('a browser without a session is sent to the sign-in page, and then back to the requested page', async () => {
+  it('CON-10 a browser without a session is sent to the sign-in page, and then back to the requested page', async () => {
     const answer = await plane.askBare('/admin/board/queue/bill-station', {
       headers: { accept: 'text/html,*/*' },
     });
@@ -195,7 +195,7 @@ describe('control: Bull Board', () => {
     expect(own.jobs).to.have.length(200);
   });
 
-  it('an error message contains no SQL statement and no values', async () => {
+  it('RUN-1 an error message contains no SQL statement and no values', async () => {
     const answer = await plane.askBare(
       '/admin/board/api/queues?activeQueue=bill-station&status=failed&page=1e300',
       { headers: bearer },

@@ -42,7 +42,7 @@ describe('control: pauses', () => {
     takeTurn(worker.engine, worker.toy, slotOf(1, partnerOrgId), { contended: false });
   const pauses = async () => (await plane.ask('GET', '/pauses')).body.items;
 
-  it('ENG-14 the work of a paused partner waits, while others continue; when it is resumed, its slots are woken', async () => {
+  it('ENG-14 ENG-7 the work of a paused partner waits, while others continue; when it is resumed, its slots are woken', async () => {
     await makeTask(testStore.store, 'mine');
     await makeTask(testStore.store, 'of another', { partner_org_id: '8' });
     const paused = await plane.ask('POST', '/partners/7/pause', { reason: 'Wrong rents' });
@@ -112,7 +112,7 @@ describe('control: pauses', () => {
     expect(pause.since).to.match(/^\d{4}-/);
   });
 
-  it('the audit has the users who paused and resumed, and the reasons', async () => {
+  it('ENG-14 the audit has the users who paused and resumed, and the reasons', async () => {
     await plane.ask('POST', '/partners/7/pause', { reason: 'Wrong rents' });
     await plane.ask('POST', '/partners/7/resume', { reason: 'Corrected' });
     await plane.ask('POST', '/stages/income-diff/pause', { reason: 'New rules' });
@@ -132,7 +132,7 @@ describe('control: pauses', () => {
     ]);
   });
 
-  it('an unknown partner and a blank reason are refused', async () => {
+  it('ENG-14 an unknown partner and a blank reason are refused', async () => {
     const absent = await plane.ask('POST', '/partners/99/pause', { reason: 'x' });
     expect([absent.status, absent.body.code]).to.deep.equal([404, 'NO_SUCH_PARTNER']);
     const blank = await plane.ask('POST', '/partners/7/pause', { reason: '  ' });

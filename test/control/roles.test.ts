@@ -79,7 +79,7 @@ describe('control: roles', () => {
     expect(await listAudit(testStore.store)).to.deep.equal([]);
   });
 
-  it('USR-4 without the role operator, nothing can be changed in Bull Board, by any route', async () => {
+  it('USR-4 CON-61 without the role operator, nothing can be changed in Bull Board, by any route', async () => {
     const adapter = new ExpressAdapter();
     createBullBoard({ queues: [], serverAdapter: adapter });
     const changes = walkRoutes(adapter.getRouter().router as Walked).filter(

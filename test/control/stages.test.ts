@@ -59,7 +59,7 @@ describe('control: pausing stages', () => {
     expect(worker.wake.woken).to.deep.equal(['bill-station/7']);
   });
 
-  it('the list shows which stages are paused, and by whom', async () => {
+  it('ENG-14 the list shows which stages are paused, and by whom', async () => {
     await plane.ask('POST', '/stages/income-diff/pause');
     const { body } = await plane.ask('GET', '/stages');
     const held = body.items.filter((stage: { paused: boolean }) => stage.paused);

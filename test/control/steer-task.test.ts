@@ -131,7 +131,7 @@ describe('control: stopping, resuming and cancelling tasks', () => {
     ['resuming a task that is not stopped', 'resume', {}],
   ];
   for (const [what, verb, columns, body] of refusals) {
-    it(`the API refuses ${what}`, async () => {
+    it(`ENG-14 the API refuses ${what}`, async () => {
       await makeTask(testStore.store, 'one', { ...columns });
       const before = await readTask(testStore.store, 'one');
       const answer = await steer(verb, 'one', body);
@@ -152,7 +152,7 @@ describe('control: stopping, resuming and cancelling tasks', () => {
     ['an incomplete body', 'resume', '{"a'],
   ];
   for (const [what, verb, body] of unreadable) {
-    it(`the API refuses ${what}, and nothing changes`, async () => {
+    it(`ENG-14 the API refuses ${what}, and nothing changes`, async () => {
       await makeTask(testStore.store, 'one');
       const answer = await steer(verb, 'one', body);
       expect(answer.status).to.equal(400);

@@ -1,5 +1,10 @@
 import { expect } from 'chai';
-import { exponentialBackOff, lockReleaseBackOff } from '../../src/domain/back-off.ts';
+import {
+  exponentialBackOff,
+  lockReleaseBackOff,
+  OUTAGE_PAUSE_MAX_MS,
+  OUTAGE_PAUSE_MIN_MS,
+} from '../../src/domain/back-off.ts';
 
 const SECOND = 1_000;
 const MINUTE = 60_000;
@@ -20,6 +25,10 @@ describe('back-off', () => {
       const waitMs = exponentialBackOff(failures, 0.5);
       expect(waitMs).to.be.within(2 * SECOND, 10 * MINUTE);
     }
+  });
+
+  it('ENG-13 the pause during an outage is between 2 and 60 s, before its random variation', () => {
+    expect([OUTAGE_PAUSE_MIN_MS, OUTAGE_PAUSE_MAX_MS]).to.deep.equal([2 * SECOND, MINUTE]);
   });
 
   it('LCK-22 a lock release waits 10 min after the first failure, then 15 and 20, at most 60, without random variation', () => {

@@ -109,7 +109,7 @@ describe('temporary states of the platform', () => {
     ];
   };
 
-  it('RUN-5 read-only: reads are answered; pushes, commands and signing in get 503, and nothing is written', async () => {
+  it('RUN-5 RUN-7 read-only: reads are answered; pushes, commands and signing in get 503, and nothing is written', async () => {
     const before = await countAll();
     await whileSet(system.store, 'super_read_only', 'ON', async () => {
       await expectUnavailable(await pushAs('read-only'), 'a push');
@@ -186,7 +186,7 @@ describe('temporary states of the platform', () => {
       .map(([path]) => path.replaceAll(/\{\w+\}/g, '1'));
   }
 
-  it('RUN-5 a missing spool folder: 503 and not ready, and nothing is written', async () => {
+  it('RUN-5 RUN-7 a missing spool folder: 503 and not ready, and nothing is written', async () => {
     const other = await startTestSystem({
       roles: ['api'],
       stack,

@@ -119,6 +119,24 @@ describe('the HTTP server', () => {
     expect(problem.body.traceId).to.equal(traceId);
   });
 
+  it('a trace id of zeros is replaced', async () => {
+    const { headers } = await api.ask('/healthz', {
+      headers: { traceparent: `00-${'0'.repeat(32)}-00f067aa0ba902b7-01` },
+    });
+    expect(headers.get('x-trace-id')).to.match(/[1-9a-f]/);
+  });
+
+  it('requests are logged with their status and duration, but probes are not', async () => {
+    await api.ask('/healthz');
+    await api.ask('/logged');
+    const line = JSON.parse(
+      await eventually('the request to be logged', () => lines.find((text) => text.includes('/logged'))),
+    );
+    expect(line).to.include({ method: 'GET', status: 404, complete: true });
+    expect(line.durationMs).to.be.within(0, 30_000);
+    expect(lines.join()).to.not.contain('/healthz');
+  });
+
   it('ING-8 a push is logged with its trace id, without its content or its key', async () => {
     const traceId = '5bf92f3577b34da6a3ce929d0e0e4737';
     const { body } = await asPartner('/api/v1/pushes?strict=true', {

@@ -1,3 +1,4 @@
+import { DeadlockException } from '@mikro-orm/core';
 import { expect } from 'chai';
 import { BusyError, Failure, FencedOutError, RefusedError } from '../../src/errors.ts';
 import { jsonIn } from '../../src/http/language.ts';
@@ -51,12 +52,27 @@ describe('errors as problem documents', () => {
     });
   }
 
-  it('ING-10 an error that may pass is answered with 503 and Retry-After', () => {
+  it('ING-10 RUN-5 an error that may pass is answered with 503 and Retry-After', () => {
     expect(Number(toProblem(connectionError('ECONNREFUSED')).headers['Retry-After'])).to.be.greaterThan(0);
     expect(Number(toProblem(new BusyError('x')).headers['Retry-After'])).to.be.greaterThan(0);
   });
 
-  it('ING-10 an internal error shows only its trace id', () => {
+  it('RUN-5 a client is asked to wait five seconds for the database, and one second after a conflict', () => {
+    const answers = [
+      connectionError('ECONNREFUSED'),
+      new BusyError('x'),
+      new DeadlockException(new Error('x')),
+    ]
+      .map(toProblem)
+      .map(({ status, headers }) => [status, headers['Retry-After']]);
+    expect(answers).to.deep.equal([
+      [503, '5'],
+      [503, '1'],
+      [503, '1'],
+    ]);
+  });
+
+  it('ING-10 RUN-1 an internal error shows only its trace id', () => {
     const problem = toProblem(new Error(`SELECT secret FROM ${Partners}`));
     expect(JSON.stringify(problemHead(problem, 'abc')))
       .to.contain('"traceId":"abc"')

@@ -117,4 +117,14 @@ describe('a client that stops reading a response', () => {
     expect(await (await fetch(server.url)).text()).to.equal('late');
     await server.close(GRACE_MS);
   });
+
+  it('RUN-9 the time limit is one minute', async () => {
+    const { server, close } = await listen(() => {}, {
+      host: '127.0.0.1',
+      port: 0,
+      requestTimeoutMs: GRACE_MS,
+    });
+    await close();
+    expect(server).to.include({ timeout: 60_000, requestTimeout: GRACE_MS, headersTimeout: 20_000 });
+  });
 });

@@ -6,6 +6,7 @@ import { expect } from 'chai';
 import type { Request } from 'express';
 import { CredentialLookup } from '../../src/http/credential-lookup.ts';
 import { WrongTokens } from '../../src/http/wrong-tokens.ts';
+import { withStoppedClock } from '../support/clock.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { signal } from '../support/engine.ts';
 import { type MadePartner, makeCredential, makePartner } from '../support/factory.ts';
@@ -54,6 +55,18 @@ describe('wrong API keys', () => {
   it('RUN-6 requests without a key are not counted', async () => {
     for (let at = 0; at <= WRONG_MAX; at++) expect((await api.ask('/api/v1/pushes')).status).to.equal(401);
   });
+
+  it('RUN-6 wrong tokens count for 15 minutes from the first one, and the remaining time is given in seconds', () =>
+    withStoppedClock((setMs) => {
+      const wrong = new WrongTokens();
+      const count = () => wrong.count({ ip: '192.0.2.1' } as Request);
+      for (let at = 0; at < WRONG_MAX; at++) count();
+      expect(count()).to.equal(900);
+      setMs(899_999);
+      expect(count()).to.equal(1);
+      setMs(900_000);
+      expect(count()).to.equal(null);
+    }));
 
   it('RUN-6 the number of stored addresses is limited, and the oldest is removed for a new one', () => {
     const wrong = new WrongTokens();

@@ -137,7 +137,7 @@ describe('leases', () => {
     expect((await acquire(['a'], {}, '2')).fenceOf('a')).to.equal('12');
   });
 
-  it('STA-4 released leases can be acquired immediately', async () => {
+  it('STA-4 ENG-18 released leases can be acquired immediately', async () => {
     await (await acquire(['a', 'b'])).release();
     expect(fencesOf(await acquire(['a', 'b']), ['a', 'b'])).to.deep.equal(['2', '2']);
   });
@@ -153,7 +153,7 @@ describe('leases', () => {
     expect(await redis.exists(keyOf('a'))).to.equal(0);
   });
 
-  it('STA-3 leases are renewed together while the work is running, and not after they were released', async () => {
+  it('STA-3 ENG-18 leases are renewed together while the work is running, and not after they were released', async () => {
     const leases = await acquire(['a', 'b'], { leaseMs: 1_500 });
     for (let renewals = 0; renewals < 2; renewals++) {
       let lowest = await leftMs('a');

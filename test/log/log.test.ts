@@ -1,5 +1,7 @@
+import { mock } from 'node:test';
 import { expect } from 'chai';
 import { createLog, type Log } from '../../src/log/log.ts';
+import { withStoppedClock } from '../support/clock.ts';
 
 interface Line {
   readonly level: number;
@@ -76,6 +78,42 @@ describe('the log', () => {
     for (let time = 0; time < 3; time++) log.logger.warn({ err: away(6379) }, 'recoverable error');
     log.close();
     expect(log.lines.map(({ times }) => times)).to.deep.equal([undefined, 2]);
+  });
+
+  it('RUN-2 the counts are logged once a minute, with the time since the counts before', () =>
+    withStoppedClock((setMs) => {
+      log.close();
+      mock.timers.enable({ apis: ['setInterval'] });
+      try {
+        log = openLog();
+        for (const minute of [1, 2]) {
+          for (let time = 0; time < 3; time++) log.logger.warn({ err: away(6379) }, 'away');
+          mock.timers.tick(59_999);
+          expect(log.lines).to.have.length(minute);
+          setMs(minute * 60_000);
+          mock.timers.tick(1);
+        }
+      } finally {
+        mock.timers.reset();
+      }
+      expect(log.lines.map(({ msg }) => msg)).to.deep.equal([
+        'away',
+        'away: 2 more times in the last 60 s',
+        'away: 3 more times in the last 60 s',
+      ]);
+    }));
+
+  it('RUN-2 warnings are different if one part differs, but not if only their ids do', () => {
+    const warn = (error: object, fields = {}, message = 'warning') =>
+      log.logger.warn({ err: Object.assign(new Error('task 1'), error), ...fields }, message);
+    warn({});
+    warn({ message: 'task 2' });
+    expect(log.lines).to.have.length(1);
+    for (const error of [{ message: 'other' }, { name: 'Other' }, { code: 'OTHER' }, { errno: 5 }])
+      warn(error);
+    warn({}, { code: 'OTHER' });
+    warn({}, {}, 'other');
+    expect(log.lines).to.have.length(7);
   });
 
   it('RUN-1 only the safe fields of an error are logged, even if the line contains nothing else', () => {

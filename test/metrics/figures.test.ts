@@ -4,7 +4,9 @@ import { TaskStatus } from '../../src/domain/task-status.ts';
 import { rules } from '../../src/invariants/all.ts';
 import { inspect } from '../../src/invariants/inspect.ts';
 import { readInspection, readWork } from '../../src/monitoring/figures.ts';
+import { createMonitoring } from '../../src/monitoring/monitoring.ts';
 import { readHistoryLength } from '../../src/store/history-length.ts';
+import { readPoolFigures } from '../../src/store/pool-figures.ts';
 import type { Sql } from '../../src/store/sql.ts';
 import { findLeader } from '../../src/store/tasks/leaders.ts';
 import type { Store } from '../../src/store/transaction.ts';
@@ -60,7 +62,7 @@ describe('metrics: queries', () => {
       expect((await stageOf('lock-release')).oldestS, 'not due yet').to.equal(0);
     });
 
-    it('MON-1 a paused stage shows since when, and its tasks do not count as late', async () => {
+    it('MON-1 a paused stage shows the time since its first pause, and its tasks do not count as late', async () => {
       await setStagePaused(store, 'bill-station', true, 'a person');
       await store.change(
         `UPDATE ${StageControls} SET ${StageControls.updateTime} = NOW(3) - INTERVAL 2 HOUR`,
@@ -117,6 +119,48 @@ describe('metrics: queries', () => {
 
   it('RET-1 the history length is that of InnoDB', async () => {
     expect(await readHistoryLength(store)).to.be.at.least(0);
+  });
+
+  it('MON-1 tasks that wait for the end of an outage are counted, with the longest wait', async () => {
+    for (const [code, status, hours] of [
+      ['waits', TaskStatus.PENDING, 1],
+      ['runs', TaskStatus.RUNNING, 2],
+      ['ended', TaskStatus.CANCELLED, 5],
+    ] as const)
+      await makeTask(store, code, { status, outage_since: new Date(Date.now() - hours * HOUR_S * 1_000) });
+    await makeTask(store, 'without an outage');
+    const { outageTasks, outageS } = await stageOf('bill-station');
+    expect(outageTasks).to.equal(2);
+    expect(outageS).to.be.closeTo(2 * HOUR_S, 60);
+  });
+
+  it('a connection counts as used during its transaction, and as free afterwards', async () => {
+    const own = await testStore.openAnother();
+    expect(await own.transaction('test', () => readPoolFigures(own))).to.deep.equal({
+      used: 1,
+      free: 0,
+      max: 12,
+      waiting: 0,
+    });
+    expect(await readPoolFigures(own)).to.include({ used: 0, free: 1 });
+  });
+
+  it('MON-2 a scrape is answered even if neither MySQL nor Redis answers', async () => {
+    const silent = new Proxy({}, { get: () => () => new Promise(() => {}) }) as never;
+    const { registry } = createMonitoring({
+      store,
+      own: silent,
+      redis: silent,
+      redisPrefix: 'test',
+      worker: 'test',
+      webhooks: [],
+      figuresEveryMs: 5_000,
+      onWarning: () => {},
+    });
+    expect((await registry.metrics()).split('\n')).to.include.members([
+      'rooftally_database_up 0',
+      'rooftally_redis_up 0',
+    ]);
   });
 
   describe('with 2,000 partners', () => {

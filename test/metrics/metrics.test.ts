@@ -6,6 +6,9 @@ import type { Lead } from '../../src/metrics/cluster-figures.ts';
 import type { StageFigures } from '../../src/metrics/cluster-gauges.ts';
 import { createRequestCounter } from '../../src/metrics/http.ts';
 import { createMetrics, type Metrics } from '../../src/metrics/metrics.ts';
+import { registerPlatform } from '../../src/metrics/platform.ts';
+import { type CountedPush, countPushes } from '../../src/metrics/pushes.ts';
+import { withStoppedClock } from '../support/clock.ts';
 
 const linesOf = async (metrics: Metrics, name: string) =>
   (await metrics.registry.metrics())
@@ -49,7 +52,7 @@ describe('metrics: figures of the whole installation', () => {
     ]);
   });
 
-  it('MON-1 only the elected scheduler exports them; other processes do not export them as 0', async () => {
+  it('MON-1 MON-6 only the elected scheduler exports them; other processes do not export them as 0', async () => {
     metrics.figures.update({ historyLength: 7, pausedPartners: 1 });
     expect(await linesOf(metrics, 'innodb_history_length')).to.deep.equal([
       'rooftally_innodb_history_length 7',
@@ -68,6 +71,53 @@ describe('metrics: figures of the whole installation', () => {
     expect(await linesOf(metrics, 'tasks')).to.have.length(3);
   });
 
+  it('MON-1 each figure is exported under its own name', async () => {
+    metrics.figures.update({
+      stages: [{ ...stage, pausedOldestS: 11, pausedS: 12 }],
+      pausedPartners: 13,
+      largestBacklogs: [{ partner: 'P', tasks: 14 }],
+    });
+    metrics.figures.update({
+      messages: [{ webhook: 'w', waiting: 15, oldestS: 16 }],
+      redisMemory: { usedBytes: 17, maxBytes: 18 },
+      month: {
+        month: '2026-05',
+        received: [{ code: 'PAID', bills: 19, rent: 20.5 }],
+        stuck: [{ code: 'MISSING', bills: 21, rent: 22.5 }],
+      },
+    });
+    expect(await linesOf(metrics, '(paused|stage|partner|webhook|redis|month)')).to.have.members([
+      'rooftally_paused_partner_oldest_waiting_seconds{stage="bill-station"} 11',
+      'rooftally_stage_paused_seconds{stage="bill-station"} 12',
+      'rooftally_partners_paused 13',
+      'rooftally_partner_waiting_tasks{partner="P"} 14',
+      'rooftally_webhook_waiting_messages{webhook="w"} 15',
+      'rooftally_webhook_waiting_seconds{webhook="w"} 16',
+      'rooftally_redis_memory_used_bytes 17',
+      'rooftally_redis_memory_max_bytes 18',
+      'rooftally_month_received_bills{month="2026-05",part="PAID"} 19',
+      'rooftally_month_received_rent_yuan{month="2026-05",part="PAID"} 20.5',
+      'rooftally_month_stuck_bills{month="2026-05",reason="MISSING"} 21',
+      'rooftally_month_stuck_rent_yuan{month="2026-05",reason="MISSING"} 22.5',
+    ]);
+  });
+
+  for (const [later, keptMs] of [
+    ['of nobody', 30_000],
+    ['unknown', 600_000],
+    ['own', 600_000],
+  ] as const)
+    it(`MON-1 MON-2 figures that are not read again end after ${keptMs} ms if the lead is ${later}`, () =>
+      withStoppedClock(async (setMs) => {
+        metrics.figures.update({ stages: [stage] });
+        await metrics.figures.read();
+        lead = later;
+        setMs(keptMs - 1);
+        expect(await metrics.figures.read()).to.have.keys('stages');
+        setMs(keptMs);
+        expect(await metrics.figures.read()).to.deep.equal({});
+      }));
+
   it('MON-2 while MySQL does not answer, the last figures are exported for ten minutes', async () => {
     await metrics.registry.metrics();
     lead = 'unknown';
@@ -80,7 +130,7 @@ describe('metrics: figures of the whole installation', () => {
     expect(await linesAfter(10.1)).to.deep.equal([]);
   });
 
-  it('MON-2 while the election cannot be read, the last scheduler exports its last figures, and no other process does', async () => {
+  it('MON-2 MON-1 while the election cannot be read, the last scheduler exports its last figures, and no other process does', async () => {
     await metrics.registry.metrics();
     for (lead of ['unknown', 'of nobody'] as const)
       expect(await linesOf(metrics, 'tasks'), lead).to.have.length(3);
@@ -89,7 +139,7 @@ describe('metrics: figures of the whole installation', () => {
     expect(await linesOf(other, 'tasks')).to.deep.equal([]);
   });
 
-  it('INV-1 each rule of the latest inspection has its number of findings, or is marked as broken', async () => {
+  it('INV-1 MON-1 each rule of the latest inspection has its number of findings, or is marked as broken', async () => {
     const rules = [
       { rule: 'FINDS', findings: 3, broken: false },
       { rule: 'BREAKS', findings: 0, broken: true },
@@ -153,6 +203,85 @@ describe('metrics: retention', () => {
     expect(await linesOf(metrics, 'push_completions')).to.deep.equal([
       'rooftally_push_completions_total{state="COMPLETE"} 1',
       'rooftally_push_completions_total{state="COMPLETE_WITH_EXCEPTIONS"} 0',
+    ]);
+  });
+});
+
+describe('metrics: figures of one process', () => {
+  let metrics: Metrics;
+  beforeEach(() => {
+    metrics = createMetrics({ askLead: async () => 'own', onWarning: () => {} });
+  });
+  const counted = async (name: string) =>
+    (await linesOf(metrics, name)).filter((line) => !line.endsWith(' 0'));
+
+  it('each event of the engine is added to its own counter', async () => {
+    const { observer } = metrics;
+    observer.claimed('bill-station', 2, [1, 1]);
+    observer.ended('bill-station', 'failed', 3, 1);
+    observer.rescued('bill-station', 4);
+    observer.scanned(5, 6, 1);
+    observer.claimLost('income-diff');
+    observer.fenced('account-shard');
+    observer.batchHalved('bill-snapshot');
+    observer.conflict();
+    observer.woken('lock-release', 'off');
+    observer.messageSent('finance', 'refused');
+    observer.removalSkipped('nonces');
+    expect(await counted('.*_total')).to.have.members([
+      'rooftally_task_claims_total{stage="bill-station"} 2',
+      'rooftally_task_ends_total{stage="bill-station",end="failed"} 3',
+      'rooftally_task_rescues_total{stage="bill-station"} 4',
+      'rooftally_scan_finds_total 5',
+      'rooftally_scan_dead_slots_total 6',
+      'rooftally_slot_claims_lost_total{stage="income-diff"} 1',
+      'rooftally_fenced_writes_total{stage="account-shard"} 1',
+      'rooftally_batches_halved_total{stage="bill-snapshot"} 1',
+      'rooftally_transaction_conflicts_total 1',
+      'rooftally_wakes_total{stage="lock-release",outcome="off"} 1',
+      'rooftally_webhook_sends_total{webhook="finance",outcome="refused"} 1',
+      'rooftally_removals_held_back_total{job="nonces"} 1',
+    ]);
+  });
+
+  it('MON-2 the state of each server and the connections of the pool have their own series', async () => {
+    registerPlatform(metrics.registry, {
+      isDatabaseUp: async () => true,
+      isRedisUp: async () => false,
+      readPool: async () => ({ used: 2, free: 3, max: 9, waiting: 4 }),
+    });
+    expect(await linesOf(metrics, '(database|redis)')).to.have.members([
+      'rooftally_database_up 1',
+      'rooftally_redis_up 0',
+      'rooftally_database_connections{state="used"} 2',
+      'rooftally_database_connections{state="free"} 3',
+      'rooftally_database_connections_max 9',
+      'rooftally_database_connection_waits 4',
+    ]);
+  });
+
+  it('MON-4 routes after the first 300 and unusual methods count as "other"; an unfinished response counts as "aborted"', async () => {
+    const begin = createRequestCounter(metrics.registry);
+    const count = (method: string, baseUrl: string, writableFinished = true) =>
+      begin({ method, baseUrl } as Request)({ writableFinished, statusCode: 200 } as Response, 1);
+    for (let route = 0; route < 302; route++) count('GET', `/${route}`);
+    count('PROPFIND', '/0', false);
+    expect((await counted('http_requests')).slice(300)).to.deep.equal([
+      'rooftally_http_requests_total{route="other",method="GET",status="200"} 2',
+      'rooftally_http_requests_total{route="/0",method="other",status="aborted"} 1',
+    ]);
+  });
+
+  it('MON-4 the rent of pushes is added up exactly, however often it is scraped', async () => {
+    const count = countPushes(metrics.registry);
+    for (const accepted of ['0.10', '0.20']) {
+      const judged = { counts: { accepted: 1, refused: 2 }, amounts: { accepted, refused: '5.00' } };
+      count({ result: 'PARTIALLY_ACCEPTED', judged } as CountedPush);
+      await metrics.registry.metrics();
+    }
+    expect(await counted('push_rent')).to.deep.equal([
+      'rooftally_push_rent_yuan_total{receipt="accepted"} 0.3',
+      'rooftally_push_rent_yuan_total{receipt="refused"} 10',
     ]);
   });
 });

@@ -2,6 +2,7 @@ import { stat } from 'node:fs/promises';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { expect } from 'chai';
 import { withTimeout } from '../../src/metrics/patience.ts';
+import { delaysOf } from '../support/clock.ts';
 
 describe('metrics: waiting for a server', () => {
   it('MON-2 a response that arrived while the process was busy counts, even after the time limit', async () => {
@@ -12,6 +13,13 @@ describe('metrics: waiting for a server', () => {
 
   it('MON-2 a server that does not answer is not waited for', async () => {
     expect(await withTimeout(() => new Promise(() => {}))()).to.equal(null);
+  });
+
+  it('MON-2 the time limit is one second, and callers at the same time share one query', () => {
+    let queries = 0;
+    const ask = withTimeout(async () => ++queries);
+    expect(delaysOf('setTimeout', () => [ask(), ask()])).to.deep.equal([1_000, 1_000]);
+    expect(queries).to.equal(1);
   });
 
   it('MON-2 a slow server does not count as unavailable: its response is used at the next scrape, until a query fails', async () => {

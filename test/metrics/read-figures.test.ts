@@ -4,6 +4,7 @@ import { ClusterFigures } from '../../src/metrics/cluster-figures.ts';
 import type { FigureParts } from '../../src/metrics/cluster-gauges.ts';
 import { readRegularly } from '../../src/monitoring/read-figures.ts';
 import type { Engine } from '../../src/tasks/engine.ts';
+import { withStoppedClock } from '../support/clock.ts';
 
 describe('metrics: reading figures', () => {
   const troubles: string[] = [];
@@ -37,5 +38,48 @@ describe('metrics: reading figures', () => {
     }
     expect(await figures.read()).to.deep.equal({ pausedPartners: 3 });
     expect(troubles).to.deep.equal(['metrics: reading partners']);
+  });
+
+  for (const [tookMs, nextMs] of [
+    [100, 5_000],
+    [1_000, 11_000],
+    [10_000, 40_000],
+  ] as const)
+    it(`MON-3 if reading takes ${tookMs} ms, it begins again ${nextMs} ms after its start`, () =>
+      withStoppedClock(async (setMs) => {
+        let reads = 0;
+        const read = async () => {
+          reads += 1;
+          setMs(tookMs);
+          return {};
+        };
+        const job = readRegularly('read', new ClusterFigures(async () => 'own'), [
+          { name: 'slow', everyMs: 5_000, read },
+        ]);
+        const readsAt = async (ms: number) => {
+          setMs(ms);
+          await job.runOnce(engine);
+          await job.settled();
+          return reads;
+        };
+        expect([await readsAt(0), await readsAt(nextMs - 1), await readsAt(nextMs)]).to.deep.equal([1, 1, 2]);
+      }));
+
+  it('MON-3 figures are read in the background, once at a time, and the shortest interval is that of the job', async () => {
+    const answer = Promise.withResolvers<object>();
+    let reads = 0;
+    const read = () => {
+      reads += 1;
+      return answer.promise;
+    };
+    const job = readRegularly('read', new ClusterFigures(async () => 'own'), [
+      { name: 'seldom', everyMs: 9_000, read },
+      { name: 'often', everyMs: 3_000, read },
+    ]);
+    await job.runOnce(engine);
+    await job.runOnce(engine);
+    expect([reads, job.everyMs]).to.deep.equal([1, 3_000]);
+    answer.resolve({});
+    await job.settled();
   });
 });

@@ -134,6 +134,18 @@ describe('after the database’s clock was ahead', () => {
       expect(await dueInMs(store, 'late')).to.be.at.most(0);
     });
 
+    it('ENG-19 the longest possible pause is that of the task’s own stage', async () => {
+      const failed = { status: TaskStatus.FAILED, retry_count: 1, error_code: 'X' };
+      await makeTask(store, 'longest', { ...failed, due_in_s: 305 });
+      await makeTask(store, 'too long', { ...failed, due_in_s: 360 });
+      await makeTask(store, 'release', { ...failed, due_in_s: 900, stage: 'lock-release' });
+      await mendDueTimes().runOnce(made.engine);
+      const waitsMs = await Promise.all(
+        ['longest', 'too long', 'release'].map((code) => dueInMs(store, code)),
+      );
+      expect(waitsMs).to.deep.equal([305_000, 0, 900_000]);
+    });
+
     it('ENG-13 ENG-19 tasks that wait for a regular retry, or that do not wait, are not changed', async () => {
       const left = {
         failed: { status: TaskStatus.FAILED, retry_count: 7, error_code: 'X', due_in_s: 250 },

@@ -55,6 +55,8 @@ describe('scheduler: the scan for due work', () => {
     await makeSlots(store, 4, '8');
     await makeTask(store, 'a');
     await makeTask(store, 'b');
+    await makeTask(store, 'later', { due_in_s: 600 });
+    await makeSlots(store, 1, PARTNER, 'bill-snapshot');
     expect(await found()).to.deep.equal([`${STAGE}/${PARTNER}/1`]);
     expect(made.observed.of('scanned')[0]?.slice(0, 2)).to.deep.equal([1, 0]);
   });

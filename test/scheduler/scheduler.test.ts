@@ -97,7 +97,7 @@ describe('scheduler: election', () => {
     expect(await holder()).to.equal('other');
   });
 
-  it('a failed job is reported and tried again, and the others continue', async () => {
+  it('ENG-7 a failed job is reported and tried again, and the others continue', async () => {
     const bad: SchedulerJob = {
       name: 'bad',
       everyMs: 20,
@@ -110,13 +110,13 @@ describe('scheduler: election', () => {
     expect(observed.of('trouble')[0]?.[0]).to.equal('scheduler: bad');
   });
 
-  it('each job runs at its own interval', async () => {
+  it('ENG-7 each job runs at its own interval', async () => {
     start('a', [job('often', 20), job('seldom', 60_000)]);
     await eventually('the one ran often', () => ran.filter((run) => run.startsWith('often')).length >= 10);
     expect(ran.filter((run) => run.startsWith('seldom'))).to.have.length(1);
   });
 
-  it('if the database is unavailable for a while, another scheduler may be elected, but this one keeps trying', async () => {
+  it('ENG-7 if the database is unavailable for a while, another scheduler may be elected, but this one keeps trying', async () => {
     const other = await testStore.openAnother();
     let away = true;
     const change = other.change.bind(other);

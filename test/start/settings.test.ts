@@ -129,10 +129,77 @@ describe('settings', () => {
     }
   });
 
-  it('RUN-3 an installation has a number from 0 to 999', () => {
+  it('RUN-3 IDS-2 an installation has a number from 0 to 999', () => {
     expect(() => readConfig({ ...SERVERS, ROOFTALLY_INSTALLATION: '1000' })).to.throw(
       'ROOFTALLY_INSTALLATION',
     );
+    expect(() => readConfig({ ...SERVERS, ROOFTALLY_INSTALLATION: '-1' })).to.throw('ROOFTALLY_INSTALLATION');
+    for (const number of [0, 999])
+      expect(readConfig({ ...SERVERS, ROOFTALLY_INSTALLATION: String(number) }).installation).to.equal(
+        number,
+      );
+  });
+
+  it('ENG-12 the lease of a slot cannot be shorter than five seconds', () => {
+    const withLease = (ms: string) => () => readConfig({ ...SERVERS, ROOFTALLY_SLOT_LEASE_MS: ms });
+    expect(withLease('4999')).to.throw('must be at least 5000');
+    expect(withLease('5000')).to.not.throw();
+  });
+
+  describe('without other settings', () => {
+    /** Checks the default at each place, and that the setting of this place changes it. */
+    function expectDefaults(defaults: Readonly<Record<string, unknown>>): void {
+      expect(readConfig(SERVERS)).to.nested.include(defaults);
+      for (const [place, name, text, value = Number(text)] of SETTINGS)
+        if (place in defaults)
+          expect(readConfig({ ...SERVERS, [name]: text })).to.nested.include({ [place]: value });
+    }
+
+    it('ENG-5 the lease of a slot lasts 30 seconds', () => {
+      expectDefaults({ 'tasks.slotLeaseMs': 30_000 });
+    });
+
+    it('ENG-6 a turn lasts 200 ms, or 60 while others wait', () => {
+      expectDefaults({ 'tasks.sliceMs': 200, 'tasks.sliceContendedMs': 60 });
+    });
+
+    it('ENG-7 new work wakes its stage, and the scan runs every second', () => {
+      expectDefaults({ 'tasks.wakeEnabled': true, 'tasks.wakeShare': 1, 'scheduler.scanIntervalMs': 1_000 });
+    });
+
+    it('ENG-18 the lease of a station lasts 20 seconds', () => {
+      expectDefaults({ 'leases.stationLeaseMs': 20_000 });
+    });
+
+    it('ENG-20 stages are combined', () => {
+      expectDefaults({ 'tasks.combineStages': true });
+    });
+
+    it('INV-1 the inspection runs every ten minutes', () => {
+      expectDefaults({ 'scheduler.inspectIntervalMs': 600_000 });
+    });
+
+    it('RET-1 pushes are kept for 90 and 30 more days, and the audit for three years', () => {
+      expectDefaults({
+        'retention.enabled': true,
+        'ingest.identityDays': 90,
+        'retention.graceDays': 30,
+        'retention.auditDays': 1_095,
+        'retention.pieceRows': 500,
+      });
+    });
+
+    it('RUN-7 a process that stops keeps serving for five seconds', () => {
+      expectDefaults({ drainMs: 5_000, shutdownTimeoutMs: 20_000 });
+    });
+
+    it('MSG-2 a receiver gets one message a minute', () => {
+      expectDefaults({ 'messages.intervalMs': 60_000 });
+    });
+
+    it('MON-3 figures are read every five seconds', () => {
+      expectDefaults({ 'scheduler.figuresIntervalMs': 5_000 });
+    });
   });
 
   it('RUN-3 a program that starts and processes a push reads every value of its configuration', async () => {

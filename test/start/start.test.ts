@@ -73,7 +73,7 @@ describe('starting and stopping', () => {
 
   describe('refused configurations', () => {
     for (const policy of ['allkeys-lru', 'volatile-ttl']) {
-      it(`a Redis that may evict keys (${policy}) is refused with instructions`, async () => {
+      it(`RUN-3 a Redis that may evict keys (${policy}) is refused with instructions`, async () => {
         await redis.config('SET', 'maxmemory-policy', policy);
         try {
           const refusal = await refusalOf(start(['worker']));
@@ -87,7 +87,7 @@ describe('starting and stopping', () => {
       });
     }
 
-    it('a database without a required unique key is refused with the statement that creates it, and no connection stays open', async () => {
+    it('RUN-3 a database without a required unique key is refused with the statement that creates it, and no connection stays open', async () => {
       const broken = await openTestStore();
       try {
         await broken.store.change(`ALTER TABLE ${PartnerBills} DROP INDEX uk_partner_bill`);
@@ -119,7 +119,7 @@ describe('starting and stopping', () => {
       await first.stop();
     });
 
-    it('all errors in a configuration are reported together, each by name', () => {
+    it('RUN-3 all errors in a configuration are reported together, each by name', () => {
       const wrong = {
         REDIS_URL: 'http://example.com',
         ROOFTALLY_PORT: '99999',
@@ -148,7 +148,7 @@ describe('starting and stopping', () => {
       }
     });
 
-    it('an unknown setting is refused with a suggestion; empty settings and those of Kubernetes are ignored', () => {
+    it('RUN-3 an unknown setting is refused with a suggestion; empty settings and those of Kubernetes are ignored', () => {
       const faultsOf = (names: Readonly<Record<string, string>>) => {
         try {
           readConfig({ ...environment(), ...names });
@@ -400,7 +400,7 @@ describe('starting and stopping', () => {
       });
     }
 
-    it('with a wrong configuration it exits with 1 and explains the error without a stack trace', async () => {
+    it('RUN-3 with a wrong configuration it exits with 1 and explains the error without a stack trace', async () => {
       const served = serve({ ...environment(), ROOFTALLY_PORT: 'none', REDIS_URL: 'redis' });
       expect(await served.exited).to.deep.equal([1, null]);
       expect(served.output()).to.include('ROOFTALLY_PORT').and.to.include('REDIS_URL');

@@ -57,6 +57,13 @@ describe('settings of webhooks', () => {
     ['finance=json:http://169.254.169.254/latest/secret-7', /at which no receiver can be/],
     ['finance=json:http://0.0.0.0/secret-8', /at which no receiver can be/],
     ['finance=json:http://[fe80::1]/secret-9', /at which no receiver can be/],
+    ['finance=json:http://224.0.0.1/', /at which no receiver can be/],
+    ['finance=json:http://[::]/', /at which no receiver can be/],
+    ['finance=json:http://[ff02::1]/', /at which no receiver can be/],
+    ['finance=json:ftp://hooks.example.com/', /has no address/],
+    ['finance=json:https://user@hooks.example.com/', /has a user name/],
+    ['finance=json:https://:secret-5@hooks.example.com/', /has a user name/],
+    [`finance=json:${WECOM}`, /has an address of WeCom/],
     [`a=dingtalk:${DINGTALK} a=wecom:${WECOM}`, /the name "a" occurs twice/],
   ];
   for (const [webhooks, fault] of refused) {
@@ -76,5 +83,7 @@ describe('settings of webhooks', () => {
       /ROOFTALLY_PUBLIC_URL: must be the address of the server alone/,
     );
     expect(faultsOf({ ROOFTALLY_WEBHOOK_INTERVAL_MS: '100' })).to.match(/at least 5000: DingTalk and WeCom/);
+    expect(secrets(`own:${SIGNING.slice(0, -1)}`), 'too short').to.match(/"own" must be whsec_/);
+    expect(() => readMessageConfig({ ROOFTALLY_WEBHOOK_SECRETS: 'other:x' })).to.throw('has no webhook');
   });
 });

@@ -143,6 +143,39 @@ describe('store: guards', () => {
     expect(await readFences(store, [key])).to.deep.equal(new Map([['platform:5', '3']]));
   });
 
+  it('ENG-16 each platform station, and each station number of each partner, has its own row', async () => {
+    const keys = [
+      partnerStationGuard('1', 'A'),
+      partnerStationGuard('1', 'B'),
+      partnerStationGuard('2', 'A'),
+      platformStationGuard('1'),
+      platformStationGuard('2'),
+    ];
+    await inTransaction(store, bare(...keys), nothing);
+    expect([...(await readFences(store, keys)).keys()]).to.have.members([
+      'partner:1:A',
+      'partner:1:B',
+      'partner:2:A',
+      'platform:1',
+      'platform:2',
+    ]);
+  });
+
+  it('ENG-16 ENG-17 while a transaction waits for an existing guard, it holds the lower ones and no higher one', async () => {
+    const guards = bare(...['3', '2', '1'].map(platformStationGuard), partnerStationGuard('9', 'A'));
+    await inTransaction(store, guards, nothing);
+    let waiting: Promise<void> | undefined;
+    await inTransaction(store, bare(platformStationGuard('2')), async () => {
+      waiting = inTransaction(other, guards, nothing);
+      await untilWaiting(store);
+      const free = await store.many(
+        'SELECT platform_station_id id FROM station_guard FOR UPDATE SKIP LOCKED',
+      );
+      expect(free).to.deep.equal([{ id: '3' }]);
+    });
+    await waiting;
+  });
+
   it('ENG-13 STA-3 ACC-4 if a guard is locked for too long, the result is "busy", and the transaction is not repeated', async () => {
     const key = platformStationGuard('6');
     const held = signal();

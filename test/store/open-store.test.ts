@@ -18,7 +18,7 @@ describe('store: connecting', () => {
   let link: Link | null = null;
   after(() => link?.close());
 
-  it('if the database does not answer, the error explains what to do, and no connection stays open', async () => {
+  it('RUN-3 if the database does not answer, the error explains what to do, and no connection stays open', async () => {
     const url = given();
     url.port = String(await findFreePort());
     const refusal = await refusalOf(url);
@@ -28,7 +28,7 @@ describe('store: connecting', () => {
     expect(refusal.message).to.not.contain(url.password);
   });
 
-  it('if the database refuses the user, the error says so', async () => {
+  it('RUN-3 if the database refuses the user, the error says so', async () => {
     const stranger = given();
     stranger.password = 'not-the-password';
     const refusal = await refusalOf(stranger);

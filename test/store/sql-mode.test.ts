@@ -55,6 +55,12 @@ describe('store: a server with another SQL mode and character set', function () 
           .to.include('STRICT_TRANS_TABLES')
           .and.to.not.match(/BACKSLASH|QUOTES|PIPES/);
         expect(session.charset).to.equal('utf8mb4');
+        expect(session.mode.split(',')).to.include.members([
+          'ERROR_FOR_DIVISION_BY_ZERO',
+          'NO_ZERO_IN_DATE',
+          'NO_ZERO_DATE',
+          'NO_ENGINE_SUBSTITUTION',
+        ]);
       }
     } finally {
       await closeStore(migrating);

@@ -1,12 +1,21 @@
 import { expect } from 'chai';
-import { TaskStatus } from '../../src/domain/task-status.ts';
+import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { Failure } from '../../src/errors.ts';
 import type { TaskSeed } from '../../src/store/tasks/tasks.ts';
+import { insertTaskIfNew } from '../../src/store/tasks/tasks.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { acceptTasks } from '../../src/tasks/accept-tasks.ts';
 import type { TestStore } from '../support/database.ts';
-import { makeTask, openToyStore, readTask, seedOf, signal, untilWaiting } from '../support/engine.ts';
-import { countTasks, removeTasks } from '../support/tasks.ts';
+import {
+  dueInMs,
+  makeTask,
+  openToyStore,
+  readTask,
+  seedOf,
+  signal,
+  untilWaiting,
+} from '../support/engine.ts';
+import { countTasks, getTask, listTasks, removeTasks } from '../support/tasks.ts';
 
 describe('tasks: accepting', () => {
   let testStore: TestStore;
@@ -42,6 +51,46 @@ describe('tasks: accepting', () => {
       maxRetryCount: 3,
       claimable: 1,
     });
+  });
+
+  it('ENG-1 each value of a new task is stored in its own column', async () => {
+    const parts = {
+      stage: 'income-diff',
+      partnerOrgId: '11',
+      pushId: '12',
+      maxRetryCount: 3,
+      data: { a: 1 },
+    } as const;
+    await accept([seedOf('a', parts)]);
+    await insertTaskIfNew(store, seedOf('b', parts));
+    for (const taskCode of ['a', 'b']) {
+      const { data, ...columns } = seedOf(taskCode, parts);
+      expect(await getTask(store, { taskCode })).to.deep.include({
+        ...columns,
+        taskData: data,
+        status: TaskStatus.PENDING,
+        activation: Activation.ACTIVE,
+        retryCount: 0,
+        runningAttempt: 0,
+        crashCount: 0,
+      });
+      expect(await dueInMs(store, taskCode)).to.equal(0);
+    }
+  });
+
+  it('ENG-3 a task that has ended is neither opened again nor changed', async () => {
+    for (const status of [TaskStatus.SUCCESS, TaskStatus.CANCELLED])
+      await makeTask(store, `ended ${status}`, { status });
+    const before = await listTasks(store);
+    await accept(
+      before.map(({ taskCode }) => seedOf(taskCode, { pushId: '5', partnerOrgId: '6', maxRetryCount: 2 })),
+    );
+    expect(await listTasks(store)).to.deep.equal(before);
+  });
+
+  it('ENG-17 new tasks are written in the order of their codes', async () => {
+    await accept(['b', 'c', 'a'].map((code) => seedOf(code)));
+    expect((await listTasks(store)).map(({ taskCode }) => taskCode)).to.deep.equal(['a', 'b', 'c']);
   });
 
   it('ENG-7 each stage and partner with new tasks is woken once, after the commit', async () => {

@@ -8,6 +8,7 @@ import type { TestStore } from '../support/database.ts';
 import {
   clearTasks,
   dueInMs,
+  endLease,
   makeEngine,
   makeSlots,
   makeTask,
@@ -139,7 +140,7 @@ describe('tasks: batches', () => {
     expect(await effectKeys(store)).to.deep.equal(['a1', 'b1', 'a3']);
   });
 
-  it('ENG-15 the tasks of one batch can have different results', async () => {
+  it('ENG-15 ENG-1 ENG-2 the tasks of one batch can have different results', async () => {
     const codes = ['succeeds', 'fails', 'waits', 'is busy', 'is cancelled', 'goes on'];
     await makeTasks(store, codes);
     made.toy.effectKey = (task) => `${task.taskCode} ${made.toy.calls.length}`;
@@ -221,13 +222,33 @@ describe('tasks: batches', () => {
     expect(made.toy.calls).to.have.length(1);
   });
 
+  it('ENG-6 if no other partner is waiting, the turn has its full length', async () => {
+    made = makeEngine(store, { limits: { sliceContendedMs: 0 } });
+    await makeTasks(store, [...fifty, 'one more']);
+    expect(await turn()).to.equal('IDLE');
+    expect(made.toy.calls).to.have.length(2);
+  });
+
+  it('ENG-5 each transaction extends the lease, whether or not it claims further tasks', async () => {
+    await makeTasks(store, ['first', 'last']);
+    made.toy.serialKey = () => 'same';
+    const leasesMs: unknown[] = [];
+    made.toy.always(async (tx) => {
+      await endLease(tx, slotOf());
+      tx.afterCommit(async () => void leasesMs.push((await readSlot(store, slotOf()))?.leaseMs));
+    });
+    await turn();
+    expect(leasesMs).to.have.length(2);
+    for (const leaseMs of leasesMs) expect(leaseMs).to.be.within(20_000, 30_000);
+  });
+
   it('ENG-6 if the first claim was not full, no other slot is woken', async () => {
     await makeTasks(store, ['a', 'b']);
     await turn();
     expect(made.wake.slots).to.deep.equal([]);
   });
 
-  it('ENG-6 a failed wake-up has no effect: the slot is released, and the scan finds the remaining work', async () => {
+  it('ENG-6 ENG-7 a failed wake-up has no effect: the slot is released, and the scan finds the remaining work', async () => {
     made = makeEngine(store, { limits: { sliceMs: 0 } });
     await makeTasks(store, [...fifty, 'one more']);
     made.wake.wakeSlot = async () => {
@@ -238,7 +259,7 @@ describe('tasks: batches', () => {
     expect(made.observed.of('trouble')).to.have.length(2);
   });
 
-  it('ENG-2 DIF-15 tasks that the work creates are committed or rolled back with it', async () => {
+  it('ENG-2 DIF-15 ENG-7 tasks that the work creates are committed or rolled back with it', async () => {
     await makeTasks(store, ['good', 'bad']);
     for (const code of ['good', 'bad'])
       made.toy.script(code, async (tx) => {
@@ -287,7 +308,7 @@ describe('tasks: batches', () => {
       };
     });
 
-    it('ENG-18 STA-3 tasks whose leases are held by others are returned in the same commit; the others are processed', async () => {
+    it('ENG-18 STA-3 ENG-13 tasks whose leases are held by others are returned in the same commit; the others are processed', async () => {
       await makeTasks(store, ['a', 'b', 'c']);
       busy.add('b');
       expect(await turn()).to.equal('IDLE');
@@ -298,7 +319,7 @@ describe('tasks: batches', () => {
         crashCount: 0,
       });
       expect((await readTask(store, 'b')).busySince).to.be.a('string');
-      expect(await dueInMs(store, 'b')).to.be.within(-5_000, 500);
+      expect(await dueInMs(store, 'b')).to.equal(500);
       expect(log).to.deep.equal(['asked a b c', 'released']);
       expect(made.observed.of('ended').map(([, label, tasks]) => [label, tasks])).to.deep.equal([
         ['postponed', 1],
@@ -327,7 +348,7 @@ describe('tasks: batches', () => {
       ]);
     });
 
-    it('if leases cannot be released after the commit, the work is not undone', async () => {
+    it('ENG-18 if leases cannot be released after the commit, the work is not undone', async () => {
       await makeTasks(store, ['a', 'b']);
       made.toy.withLeases = async (tasks, run) => {
         await run(tasks);
@@ -340,7 +361,7 @@ describe('tasks: batches', () => {
       expect(made.observed.of('trouble')).to.have.length(1);
     });
 
-    it('if the leases of one task fail, only this task fails', async () => {
+    it('ENG-15 if the leases of one task fail, only this task fails', async () => {
       await makeTasks(store, ['a', 'b', 'c']);
       made.toy.withLeases = async (tasks, run) => {
         if (tasks.some((task) => task.taskCode === 'b')) throw new Error('no lease can be named after it');

@@ -74,7 +74,7 @@ describe('tasks: claiming', () => {
     ]);
   });
 
-  it('ENG-8 a claim writes attempt, slot, fence and worker, clears the error, names the batch and extends the lease', async () => {
+  it('ENG-8 ENG-1 a claim writes attempt, slot, fence and worker, clears the error, names the batch and extends the lease', async () => {
     const id = await makeTask(store, 'a', {
       status: TaskStatus.FAILED,
       retry_count: 1,
@@ -222,6 +222,19 @@ describe('tasks: claiming', () => {
     ]);
   });
 
+  it('ENG-8 a larger batch has no more than 600 bills', async () => {
+    const bills = (count: number) => JSON.stringify({ firstRowNo: 11, lastRowNo: 10 + count });
+    await makeTasks(
+      store,
+      Array.from({ length: 50 }, (_, at) => `small ${at}`),
+      { task_data: bills(1) },
+    );
+    await makeTask(store, 'fills the batch', { task_data: bills(550) });
+    await makeTask(store, 'one too many', { task_data: bills(1) });
+    const claimed = await claim();
+    expect([codes(claimed).slice(50), claimed.full]).to.deep.equal([['fills the batch'], true]);
+  });
+
   it('ENG-8 one commit finishes a batch and claims the next one', async () => {
     await makeTasks(
       store,
@@ -254,7 +267,7 @@ describe('tasks: claiming', () => {
     });
   });
 
-  it('ENG-14 no task of a paused stage is claimed; the pause is stored in the database', async () => {
+  it('ENG-14 ENG-8 no task of a paused stage is claimed; the pause is stored in the database', async () => {
     await makeTask(store, 'a');
     await setStagePaused(other, STAGE, true, 'ops');
     expect(codes(await claim())).to.deep.equal([]);
@@ -262,13 +275,13 @@ describe('tasks: claiming', () => {
     expect(codes(await claim())).to.deep.equal(['a']);
   });
 
-  it('ENG-14 a pause of another stage has no effect', async () => {
+  it('ENG-14 ENG-8 a pause of another stage has no effect', async () => {
     await makeTask(store, 'a');
     await setStagePaused(other, 'income-diff', true, 'ops');
     expect(codes(await claim())).to.deep.equal(['a']);
   });
 
-  it('ENG-14 no task of a paused partner is claimed, and the work of other partners continues', async () => {
+  it('ENG-14 ENG-8 no task of a paused partner is claimed, and the work of other partners continues', async () => {
     await makePartner(store, { partner_org_id: PARTNER, paused: 1 });
     await makePartner(store, { partner_org_id: '8' });
     await makeSlots(store, 1, '8');

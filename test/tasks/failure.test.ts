@@ -59,7 +59,7 @@ describe('tasks: failures', () => {
       throw error;
     });
 
-  it('ENG-13 STA-2 DIF-17 the work is rolled back, and another transaction of the same attempt records the failure, the error and the next due time', async () => {
+  it('ENG-13 STA-2 DIF-17 ENG-1 ENG-2 the work is rolled back, and another transaction of the same attempt records the failure, the error and the next due time', async () => {
     await makeTask(store, 'bad', { running_attempt: 3 });
     fails('bad', new Failure('SOME_CODE', 'what went wrong'));
     expect(await turn()).to.equal('IDLE');
@@ -90,11 +90,11 @@ describe('tasks: failures', () => {
       });
       fails('bad', new Error('again'));
       await turn();
-      expect(await dueInMs(store, 'bad')).to.be.within(earliestMs - 5_000, latestMs);
+      expect(await dueInMs(store, 'bad')).to.be.within(earliestMs, latestMs);
     });
   }
 
-  it('ENG-13 an error is stored with at most 1,000 characters of any kind', async () => {
+  it('ENG-13 ENG-1 an error is stored with at most 1,000 characters of any kind', async () => {
     await makeTask(store, 'long');
     fails('long', new Failure('X'.repeat(60), '台🌞'.repeat(700)));
     await turn();
@@ -102,6 +102,10 @@ describe('tasks: failures', () => {
     expect(task.errorCode).to.equal('X'.repeat(40));
     expect([...task.errorMessage!].length).to.be.at.most(1_000);
     expect(task.errorMessage!.startsWith('台🌞台🌞')).to.equal(true);
+    await makeTask(store, 'plain');
+    fails('plain', new Failure('X', 'x'.repeat(1_001)));
+    await turn();
+    expect((await readTask(store, 'plain')).errorMessage).to.have.length(1_000);
   });
 
   it('ENG-13 an error that must not be retried uses up all attempts, and the handler is informed', async () => {
@@ -203,7 +207,7 @@ describe('tasks: failures', () => {
     const first = await readTask(store, 'waits');
     expect(first).to.include({ status: TaskStatus.PENDING, retryCount: 2, errorCode: null });
     expect(first.busySince).to.be.a('string');
-    expect(await dueInMs(store, 'waits')).to.be.within(-5_000, 500);
+    expect(await dueInMs(store, 'waits')).to.equal(500);
     await makeTasksDue(store);
     await turn();
     expect((await readTask(store, 'waits')).busySince).to.equal(first.busySince);
@@ -261,7 +265,7 @@ describe('tasks: failures', () => {
       retryCount: 0,
       errorMessage: 'one account failed',
     });
-    expect(await dueInMs(store, 'account')).to.be.within(3_000, 10_000);
+    expect(await dueInMs(store, 'account')).to.equal(10_000);
   });
 
   it('ENG-13 a task with many steps continues after a failure with a smaller step, even if the time of the turn is over', async () => {
@@ -280,7 +284,7 @@ describe('tasks: failures', () => {
     expect(await readTask(store, 'steps')).to.include({ status: TaskStatus.SUCCESS, retryCount: 0 });
   });
 
-  it('a failure that cannot be recorded does not delay other tasks: the task waits without a counted failure, and shows it', async () => {
+  it('ENG-13 a failure that cannot be recorded does not delay other tasks: the task waits without a counted failure, and shows it', async () => {
     await makeTasks(store, ['before', 'bad', 'after']);
     fails('bad', new Failure('BAD', 'bad', { retryable: false }));
     made.toy.changeWith = async () => {
@@ -305,7 +309,7 @@ describe('tasks: failures', () => {
     });
   });
 
-  it('if a handler returns no result for a task, only this task fails, and the error names it', async () => {
+  it('ENG-2 if a handler returns no result for a task, only this task fails, and the error names it', async () => {
     await makeTasks(store, ['good', 'forgotten']);
     const work = made.toy.work.bind(made.toy);
     made.toy.work = async (tx, tasks, right) => {
@@ -360,7 +364,7 @@ describe('tasks: failures', () => {
     expect(made.wake.slots).to.deep.equal(['account-shard/7/2']);
   });
 
-  it('if the database is unavailable for a moment during a turn, neither an attempt nor a crash is counted', async () => {
+  it('ENG-13 if the database is unavailable for a moment during a turn, neither an attempt nor a crash is counted', async () => {
     const lossy = new ScriptedStore(store.orm);
     made = makeEngine(lossy);
     await makeTasks(store, ['a', 'b', 'c']);
@@ -379,7 +383,7 @@ describe('tasks: failures', () => {
       });
   });
 
-  it('an error before the slot was read is not counted: the turn ends, and the task is returned', async () => {
+  it('ENG-13 an error before the slot was read is not counted: the turn ends, and the task is returned', async () => {
     const flickering = new ScriptedStore(store.orm);
     made = makeEngine(flickering);
     await makeTask(store, 'a');
@@ -395,7 +399,7 @@ describe('tasks: failures', () => {
     expect(await readSlot(store, slotOf())).to.include({ holder: null });
   });
 
-  it('if a connection is lost during a batch, the batch is still processed, and nothing happens twice', async () => {
+  it('ENG-2 if a connection is lost during a batch, the batch is still processed, and nothing happens twice', async () => {
     const codes = ['a', 'b', 'c', 'd'];
     await makeTasks(store, codes);
     let killed = false;
@@ -415,7 +419,7 @@ describe('tasks: failures', () => {
       expect(await readTask(store, code)).to.include({ status: TaskStatus.SUCCESS, retryCount: 0 });
   });
 
-  it('if the lease of a slot has expired but no other worker took the slot, it is released without counting a crash', async () => {
+  it('ENG-9 ENG-11 if the lease of a slot has expired but no other worker took the slot, it is released without counting a crash', async () => {
     await makeTasks(store, ['first', 'second']);
     made.toy.serialKey = () => 'same';
     made.toy.script('first', async (tx) => {

@@ -11,6 +11,7 @@ import {
   recordProgressIfRunning,
   stopIfRunning,
   type TaskRun,
+  waitOutIfRunning,
 } from '../../src/store/tasks/running-tasks.ts';
 import { lockSlotIfHeld } from '../../src/store/tasks/slots.ts';
 import type { Store, Transaction } from '../../src/store/transaction.ts';
@@ -159,6 +160,7 @@ describe('tasks: the fence', () => {
       failIfRunning: (tx, [first]) =>
         failIfRunning(tx, first!, { code: 'X', message: 'x', retryable: true, dueInMs: 0 }),
       handBackIfRunning: (tx, runs) => handBackIfRunning(tx, runs, { dueInMs: 0 }),
+      waitOutIfRunning: (tx, runs) => waitOutIfRunning(tx, runs, { code: 'X', message: 'x' }),
       stopIfRunning: (tx, runs) => stopIfRunning(tx, runs),
       cancelIfRunning: (tx, [first]) => cancelIfRunning(tx, first!, { code: 'X', message: 'x' }),
       recordProgressIfRunning: (tx, [first]) => recordProgressIfRunning(tx, first!, {}),
@@ -211,6 +213,24 @@ describe('tasks: the fence', () => {
       runs[1] = await run('b');
       await store.transaction('test', (tx) => finishIfRunning(tx, runs, end));
       expect((await readTask(store, 'b')).status).to.equal(TaskStatus.SUCCESS);
+    });
+
+    it('ENG-10 an ended task in a batch with different attempts prevents all writes', async () => {
+      await makeTask(store, 'a', { status: TaskStatus.RUNNING, running_attempt: 1 });
+      await makeTask(store, 'b', { status: TaskStatus.CANCELLED, running_attempt: 2 });
+      const runs = [await run('a'), await run('b')];
+      const outcome = await store
+        .transaction('test', (tx) => finishIfRunning(tx, runs, end))
+        .catch((error) => error);
+      expect(outcome).to.be.instanceOf(RowCountError);
+    });
+
+    it('ENG-10 a write that changes more rows than expected fails, too', async () => {
+      await makeSlots(store, 1, '8');
+      const outcome = await store
+        .changeExactly(1, 'a test', 'UPDATE stage_slot SET fence = 5')
+        .catch((error) => error);
+      expect(outcome).to.be.instanceOf(RowCountError);
     });
 
     it('ENG-10 a write counts the row even if the row already has the new values', async () => {

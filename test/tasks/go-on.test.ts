@@ -5,6 +5,7 @@
 
 import { expect } from 'chai';
 import type { StageName } from '../../src/domain/stage.ts';
+import { TaskStatus } from '../../src/domain/task-status.ts';
 import { Failure } from '../../src/errors.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { acceptTasks } from '../../src/tasks/accept-tasks.ts';
@@ -147,6 +148,32 @@ describe('tasks: continuing at the next stages', () => {
     await changeTasks(store, { taskCode: 'first' }, { crashCount: 1 });
     await turn();
     expect(await states()).to.deep.equal({ first: 'SUCCESS', second: 'PENDING', third: 'NOT_THERE' });
+  });
+
+  it('ENG-20 a task that has failed before is processed only at its own stage', async () => {
+    await changeTasks(store, { taskCode: 'first' }, { status: TaskStatus.FAILED, retryCount: 1 });
+    await turn();
+    expect(await states()).to.deep.equal({ first: 'SUCCESS', second: 'PENDING', third: 'NOT_THERE' });
+  });
+
+  it('ENG-5 ENG-20 neither a retired slot nor a slot of another partner is used', async () => {
+    await store.change('UPDATE stage_slot SET retired = 1 WHERE stage = ?', [SECOND]);
+    await makeSlots(store, 1, '8', SECOND);
+    await turn();
+    expect(await states()).to.deep.equal({ first: 'SUCCESS', second: 'PENDING', third: 'NOT_THERE' });
+  });
+
+  it('ENG-20 older tasks of a later stage are left to this stage', async () => {
+    await makeTask(store, 'older', { stage: SECOND });
+    await turn();
+    expect(second.calls).to.deep.equal([['second']]);
+  });
+
+  it('ENG-20 if a later stage returns a failure, its work is rolled back and no attempt is counted', async () => {
+    second.script('second', async () => ({ kind: 'failed', failure: new Failure('BROKEN', 'it breaks') }));
+    await turn();
+    expect(await effectKeys(store)).to.deep.equal(['first']);
+    expect(await readTask(store, 'second')).to.include({ status: TaskStatus.PENDING, retryCount: 0 });
   });
 
   it('ENG-13 ENG-20 if another transaction locks a row for too long, the task is left to its own stage', async () => {

@@ -57,7 +57,7 @@ describe('tasks: a commit whose response is lost', () => {
     [3, 'of the second batch, which claimed the third'],
     [4, 'of the last batch, which found nothing more'],
   ] as const) {
-    it(`the response ${what}: nothing is done twice, no claimed batch is forgotten, and no failure is counted`, async () => {
+    it(`ENG-2 the response ${what}: nothing is done twice, no claimed batch is forgotten, and no failure is counted`, async () => {
       const codes = codesUpTo(120);
       await makeTasks(store, codes);
       lossy.losesAnswerOf = (transaction) => transaction === number;
@@ -68,7 +68,7 @@ describe('tasks: a commit whose response is lost', () => {
     });
   }
 
-  it('the response for a batch of one task, with the next batch claimed', async () => {
+  it('ENG-2 the response for a batch of one task, with the next batch claimed', async () => {
     made = makeEngine(lossy, { stage: 'account-shard' });
     await makeSlots(store, 1, '7', 'account-shard');
     await makeTasks(store, ['a', 'b', 'c'], { stage: 'account-shard' });
@@ -80,7 +80,7 @@ describe('tasks: a commit whose response is lost', () => {
     expect(made.toy.calls).to.deep.equal([['a'], ['b'], ['c']]);
   });
 
-  it('the response of every transaction with work', async () => {
+  it('ENG-2 the response of every transaction with work', async () => {
     const codes = codesUpTo(120);
     await makeTasks(store, codes);
     // 1 takes; 2, 4 and 6 work; 3, 5 and 7 ask what became of them; 8 gives back.
@@ -90,7 +90,7 @@ describe('tasks: a commit whose response is lost', () => {
     expect(lossy.transactions).to.equal(8);
   });
 
-  it('the response of a round that is followed by others: the others are not lost', async () => {
+  it('ENG-2 the response of a round that is followed by others: the others are not lost', async () => {
     await makeTasks(store, ['a1', 'b1', 'a2', 'a3']);
     made.toy.serialKey = (task) => task.taskCode.slice(0, 1);
     lossy.losesAnswerOf = (transaction) => transaction === 2;
@@ -99,7 +99,7 @@ describe('tasks: a commit whose response is lost', () => {
     await allSucceededOnce(['a1', 'b1', 'a2', 'a3']);
   });
 
-  it('the response for a step of a task: the step is not repeated, and the task continues', async () => {
+  it('ENG-2 the response for a step of a task: the step is not repeated, and the task continues', async () => {
     await makeTask(store, 'steps');
     let step = 0;
     made.toy.effectKey = () => `step ${++step}`;
@@ -110,7 +110,7 @@ describe('tasks: a commit whose response is lost', () => {
     expect(await readTask(store, 'steps')).to.include({ status: TaskStatus.SUCCESS, retryCount: 0 });
   });
 
-  it('the response for a recorded failure: one failure is counted, and the next batch is not lost', async () => {
+  it('ENG-2 the response for a recorded failure: one failure is counted, and the next batch is not lost', async () => {
     const codes = codesUpTo(60);
     await makeTasks(store, codes);
     await makeTask(store, 'bad', { due_in_s: -9_000 });
@@ -131,7 +131,7 @@ describe('tasks: a commit whose response is lost', () => {
       expect(await readTask(store, code)).to.include({ status: TaskStatus.SUCCESS, crashCount: 0 });
   });
 
-  it('the response for taking a slot: the slot is released with its claimed tasks, and no crash is counted', async () => {
+  it('ENG-2 the response for taking a slot: the slot is released with its claimed tasks, and no crash is counted', async () => {
     await makeTasks(store, ['a', 'b']);
     lossy.losesAnswerOf = (transaction) => transaction === 1;
     await turn().catch(() => undefined);
@@ -141,7 +141,7 @@ describe('tasks: a commit whose response is lost', () => {
     await allSucceededOnce(['a', 'b']);
   });
 
-  it('the response for releasing a slot: the slot is still released', async () => {
+  it('ENG-2 the response for releasing a slot: the slot is still released', async () => {
     await makeTasks(store, ['a']);
     lossy.losesAnswerOf = (transaction) => transaction === 3;
     await turn().catch(() => undefined);

@@ -75,7 +75,7 @@ describe('tasks: outages', () => {
           claimable: 1,
         });
         expect(task.errorMessage).to.include('refused');
-        expect(await dueInMs(store, code)).to.be.within(-5_000, 3_000);
+        expect(await dueInMs(store, code)).to.be.within(1_000, 3_000);
       }
       await acceptWrites(store);
       await makeAllDue();
@@ -102,7 +102,7 @@ describe('tasks: outages', () => {
       const since = await outageSince('waits');
       await makeAllDue();
       await turn();
-      expect(await dueInMs(store, 'waits')).to.be.within(earliestMs - 5_000, latestMs);
+      expect(await dueInMs(store, 'waits')).to.be.within(earliestMs, latestMs);
       expect(await outageSince('waits'), 'since when is kept').to.equal(since);
     });
   }
@@ -123,6 +123,10 @@ describe('tasks: outages', () => {
         await makeAllDue();
       }
       expect(made.toy.statusChanges).to.deep.equal([]);
+      await hasWaited(3_540);
+      await turn();
+      expect(await readTask(store, 'refused'), 'after 59 minutes').to.include({ claimable: 1 });
+      await makeAllDue();
       await hasWaited(3_601);
       await turn();
       expect(await readTask(store, 'refused')).to.include({

@@ -187,7 +187,7 @@ describe('tasks: recovery after a crash', () => {
     expect(next.wake.slots, 'another process goes on').to.deep.equal([`${STAGE}/7/1`]);
   });
 
-  it('if the handler cannot be informed about a crash, the slot is not blocked: the task waits, and the handler is informed again', async () => {
+  it('ENG-11 if the handler cannot be informed about a crash, the slot is not blocked: the task waits, and the handler is informed again', async () => {
     await makeTask(store, 'killer', { crash_count: 2, due_in_s: -600 });
     await makeTask(store, 'neighbour');
     await dieInTurn();
@@ -206,7 +206,7 @@ describe('tasks: recovery after a crash', () => {
     expect(next.observed.of('trouble')).to.have.length.above(0);
   });
 
-  it('the slot of a crashed worker without tasks is simply taken', async () => {
+  it('ENG-11 the slot of a crashed worker without tasks is simply taken', async () => {
     await dieInTurn();
     await store.change(`UPDATE ${Slots} SET ${Slots.taskIds} = NULL`);
     expect(await turn()).to.equal('IDLE');

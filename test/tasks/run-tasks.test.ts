@@ -1,3 +1,4 @@
+import { mock } from 'node:test';
 import { expect } from 'chai';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { Failure } from '../../src/errors.ts';
@@ -5,6 +6,7 @@ import type { Store } from '../../src/store/transaction.ts';
 import { clampLimit, type ManualRun, runTasks } from '../../src/tasks/run-tasks.ts';
 import { takeSlot } from '../../src/tasks/take-slot.ts';
 import { takeTurn } from '../../src/tasks/take-turn.ts';
+import { withStoppedClock } from '../support/clock.ts';
 import type { TestStore } from '../support/database.ts';
 import {
   clearTasks,
@@ -89,6 +91,7 @@ describe('tasks: a manual run', () => {
       'fails again REOPENED MANUAL_RUN',
       'fails again FAILED AGAIN',
     ]);
+    expect(result).to.include({ selected: 3, succeeded: 2, failed: 1, skipped: 0, cancelled: 0 });
   });
 
   it('ENG-4 LCK-8 LCK-23 LCK-25 ended tasks, stopped tasks and tasks of an active worker are skipped, each with its reason', async () => {
@@ -157,6 +160,7 @@ describe('tasks: a manual run', () => {
     made.toy.script('a', async () => ({ kind: 'cancelled', code: 'X', message: 'superseded' }));
     const result = await run({ taskCodes: ['a'] });
     expect(result.items).to.deep.equal([{ taskCode: 'a', outcome: 'CANCELLED', reason: 'superseded' }]);
+    expect(result).to.include({ failed: 0, cancelled: 1 });
   });
 
   it('ENG-4 without selectors, the due tasks of the stage run, up to the limit', async () => {
@@ -165,6 +169,38 @@ describe('tasks: a manual run', () => {
     await makeTask(store, 'of another stage', { stage: 'bill-snapshot' });
     const result = await run({ maxTaskCount: 2 });
     expect(result.items.map((item) => item.taskCode)).to.deep.equal(['a', 'b']);
+  });
+
+  it('ENG-4 without selectors, no other task is selected, and the longest due comes first', async () => {
+    asleep();
+    await makeTask(store, 'due');
+    await makeTask(store, 'due longer', { due_in_s: -600 });
+    await makeTask(store, 'later', { due_in_s: 600 });
+    await makeTask(store, 'used up', { status: TaskStatus.FAILED, retry_count: 8 });
+    await makeTask(store, 'of another stage', { stage: 'bill-snapshot' });
+    expect((await run({}, 0)).items.map((item) => item.taskCode)).to.deep.equal(['due longer', 'due']);
+  });
+
+  it('ENG-4 a business key alone selects only its task', async () => {
+    asleep();
+    await makeTasks(store, ['a', 'b']);
+    const { items } = await run({ businessKeys: ['key of b'] }, 0);
+    expect(items.map((item) => item.taskCode)).to.deep.equal(['b']);
+  });
+
+  it('ENG-4 the request waits for 30 seconds', async () => {
+    await makeTask(store, 'slow');
+    const timesMs = [29_999, 30_000, 3_600_000];
+    await withStoppedClock(async (setMs) => {
+      // After the wake-up, each statement is a look at the task.
+      made.wake.wakeStage = () =>
+        void mock.method(store, 'many', async () => {
+          setMs(timesMs.shift()!);
+          return [];
+        });
+      await run({ taskCodes: ['slow'] }).finally(() => mock.restoreAll());
+    });
+    expect(timesMs).to.deep.equal([3_600_000]);
   });
 
   it('ENG-4 of the named tasks, only as many as the limit allows run, lowest ids first', async () => {
@@ -217,7 +253,7 @@ describe('tasks: a manual run', () => {
     });
   }
 
-  it('ENG-4 each partner with named tasks is woken once', async () => {
+  it('ENG-4 ENG-7 each partner with named tasks is woken once', async () => {
     await makeSlots(store, 1, '8');
     await makeTask(store, 'a');
     await makeTask(store, 'b', { partner_org_id: '8' });

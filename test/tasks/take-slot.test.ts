@@ -2,6 +2,7 @@ import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { lockSlotIfHeld, setSlotCount } from '../../src/store/tasks/slots.ts';
 import type { Store } from '../../src/store/transaction.ts';
+import { giveBack } from '../../src/tasks/give-back.ts';
 import { takeSlot } from '../../src/tasks/take-slot.ts';
 import { takeTurn } from '../../src/tasks/take-turn.ts';
 import type { TestStore } from '../support/database.ts';
@@ -146,6 +147,32 @@ describe('tasks: taking a slot', () => {
     await setCap(2);
     expect((await readSlot(store, slotOf(2)))?.retired).to.equal(0);
     expect(await readSlot(store, slotOf(3))).to.equal(null);
+  });
+
+  it('ENG-5 a lower number changes no slot of another partner or stage', async () => {
+    await makeSlots(store, 2, '8');
+    await makeSlots(store, 2, PARTNER, 'income-diff');
+    await setCap(2);
+    await setCap(1);
+    for (const slot of [slotOf(1), slotOf(2, '8'), slotOf(2, PARTNER, 'income-diff')])
+      expect(await readSlot(store, slot)).to.include({ retired: 0 });
+  });
+
+  it('ENG-5 a retired slot is removed when its holder returns it', async () => {
+    await setCap(2);
+    const { engine } = makeEngine(store);
+    const taken = await takeSlot(engine, slotOf(2));
+    await setCap(1);
+    await giveBack(engine, taken!.right);
+    expect(await readSlot(store, slotOf(2))).to.equal(null);
+  });
+
+  it('ENG-19 a lease of 60 seconds is valid, and a clearly longer one counts as over', async () => {
+    const { engine } = makeEngine(store, { limits: { slotLeaseMs: 60_000 } });
+    await takeSlot(engine, slotOf());
+    expect(await takeSlot(engine, slotOf())).to.equal(null);
+    await store.change('UPDATE stage_slot SET lease_end = SYSDATE(3) + INTERVAL 75 SECOND');
+    expect(await takeSlot(engine, slotOf())).to.not.equal(null);
   });
 
   it('ENG-5 if the holder of a retired slot crashed, the next worker recovers its tasks, removes the slot and holds nothing', async () => {
