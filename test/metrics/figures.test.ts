@@ -3,19 +3,19 @@ import { STAGES } from '../../src/domain/stage.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { rules } from '../../src/invariants/all.ts';
 import { inspect } from '../../src/invariants/inspect.ts';
+import { readRedisMemory } from '../../src/leases/redis.ts';
 import { readInspection, readWork } from '../../src/monitoring/figures.ts';
-import { createMonitoring } from '../../src/monitoring/monitoring.ts';
+import { createMonitoring, type MonitoringNeeds } from '../../src/monitoring/monitoring.ts';
 import { readHistoryLength } from '../../src/store/history-length.ts';
 import { readPoolFigures } from '../../src/store/pool-figures.ts';
 import type { Sql } from '../../src/store/sql.ts';
-import { findLeader } from '../../src/store/tasks/leaders.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import { isWritable } from '../../src/store/writable.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { makeSlots, makeTask, makeTasks } from '../support/engine.ts';
 import { insertRow, insertRows, makePartner } from '../support/factory.ts';
 import { setStagePaused } from '../support/stage-pauses.ts';
 import { Handovers, Partners, Slots, StageControls } from '../support/tables.ts';
+import { removeTasks } from '../support/tasks.ts';
 
 const HOUR_S = 3_600;
 
@@ -28,6 +28,17 @@ describe('metrics: queries', () => {
   });
   after(() => testStore.drop());
 
+  const scrape = (own: Sql, redis: MonitoringNeeds['redis']) =>
+    createMonitoring({
+      store,
+      own,
+      redis,
+      redisPrefix: 'test',
+      worker: 'test',
+      webhooks: [],
+      figuresEveryMs: 5_000,
+      onWarning: () => {},
+    }).registry.metrics();
   const stageOf = async (stage: string) =>
     (await readWork(store)).stages.find((figures) => figures.stage === stage)!;
 
@@ -35,6 +46,7 @@ describe('metrics: queries', () => {
     let busy: string;
     let paused: string;
     before(async () => {
+      await removeTasks(store);
       busy = (await makePartner(store, { org_code: 'BUSY' })).partnerOrgId;
       paused = (await makePartner(store, { org_code: 'PAUSED', paused: 1 })).partnerOrgId;
       await makeTasks(store, ['a', 'b', 'c'], { partner_org_id: busy });
@@ -65,8 +77,9 @@ describe('metrics: queries', () => {
     it('MON-1 a paused stage shows the time since its first pause, and its tasks do not count as late', async () => {
       await setStagePaused(store, 'bill-station', true, 'a person');
       await store.change(
-        `UPDATE ${StageControls} SET ${StageControls.updateTime} = NOW(3) - INTERVAL 2 HOUR`,
+        `UPDATE ${StageControls} SET ${StageControls.pausedSince} = NOW(3) - INTERVAL 2 HOUR`,
       );
+      await setStagePaused(store, 'bill-station', true, 'another person');
       const { oldestS, pausedS } = await stageOf('bill-station');
       expect(oldestS).to.equal(0);
       expect(pausedS).to.be.within(2 * HOUR_S, 3 * HOUR_S);
@@ -134,6 +147,18 @@ describe('metrics: queries', () => {
     expect(outageS).to.be.closeTo(2 * HOUR_S, 60);
   });
 
+  it('MON-1 MON-5 a failed task that will be tried again counts as waiting, not as failed', async () => {
+    await makeTask(store, 'again', { stage: 'account-shard', status: TaskStatus.FAILED, retry_count: 1 });
+    expect(await stageOf('account-shard')).to.include({ waiting: 1, failed: 0 });
+  });
+
+  it('MON-1 the twenty partners with the most waiting tasks are exported, but no work without a partner', async () => {
+    for (let partner = 0; partner < 22; partner++)
+      await makeTask(store, `of ${partner}`, { partner_org_id: partner });
+    const partners = (await readWork(store)).largestBacklogs.map(({ partner }) => partner);
+    expect(partners).to.have.length(20).and.to.not.include('0');
+  });
+
   it('a connection counts as used during its transaction, and as free afterwards', async () => {
     const own = await testStore.openAnother();
     expect(await own.transaction('test', () => readPoolFigures(own))).to.deep.equal({
@@ -145,19 +170,20 @@ describe('metrics: queries', () => {
     expect(await readPoolFigures(own)).to.include({ used: 0, free: 1 });
   });
 
+  it('MON-1 the memory limit of Redis is its own, or else that of its machine', async () => {
+    const read = (limit: number) =>
+      readRedisMemory({
+        info: async () => `used_memory_rss:1\nused_memory:2\ntotal_system_memory:9\nmaxmemory:${limit}`,
+      } as never);
+    expect([await read(5), await read(0)]).to.deep.equal([
+      { usedBytes: 2, maxBytes: 5 },
+      { usedBytes: 2, maxBytes: 9 },
+    ]);
+  });
+
   it('MON-2 a scrape is answered even if neither MySQL nor Redis answers', async () => {
     const silent = new Proxy({}, { get: () => () => new Promise(() => {}) }) as never;
-    const { registry } = createMonitoring({
-      store,
-      own: silent,
-      redis: silent,
-      redisPrefix: 'test',
-      worker: 'test',
-      webhooks: [],
-      figuresEveryMs: 5_000,
-      onWarning: () => {},
-    });
-    expect((await registry.metrics()).split('\n')).to.include.members([
+    expect((await scrape(silent, silent)).split('\n')).to.include.members([
       'rooftally_database_up 0',
       'rooftally_redis_up 0',
     ]);
@@ -200,7 +226,7 @@ describe('metrics: queries', () => {
     }
 
     it('MON-3 a scrape reads only a few rows', async () => {
-      const read = async (sql: Sql) => [await isWritable(sql), await findLeader(sql, 'scheduler')];
+      const read = (own: Sql) => scrape(own, new Proxy({}, { get: () => async () => 'OK' }) as never);
       expect(await rowsReadBy(read)).to.be.below(10);
     });
 

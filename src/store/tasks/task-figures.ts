@@ -77,7 +77,7 @@ export async function countFailedTasks(sql: Sql): Promise<TasksByStage> {
   return byStage(
     await sql.many<Counted>(
       typed`SELECT ${pick(t, 'stage')}, COUNT(*) ${AS.text('tasks')}
-              FROM ${t} FORCE INDEX (idx_task_failed) WHERE ${t.failed} = 1
+              FROM ${t} FORCE INDEX (idx_task_failed) WHERE ${t.failed} = 1 AND ${t.claimable} IS NULL
         GROUP BY ${t.stage}`,
     ),
   );
@@ -115,8 +115,9 @@ export interface StagePauseFigures {
 }
 
 export async function listPausedStages(sql: Sql): Promise<StagePauseFigures[]> {
+  const since = `COALESCE(${c.pausedSince}, ${c.updateTime})`;
   return sql.many<StagePauseFigures>(
-    typed`SELECT ${pick(c, 'stage')}, ${secondsSince(c.updateTime)} ${AS.text('pausedS')}
+    typed`SELECT ${pick(c, 'stage')}, ${secondsSince(since)} ${AS.text('pausedS')}
             FROM ${c} WHERE ${c.paused} = 1`,
   );
 }
