@@ -165,5 +165,15 @@ describe('store: unique ids', () => {
     expect(await renumberInstallation(store, 5)).to.equal(0);
     expect((await create()) / 10n ** 15n).to.equal(5n);
     await claimInstallation(store, 5);
+    expect(await claimInstallation(store, 0).catch((error) => error), 'the former number').to.include({
+      code: 'OTHER_INSTALLATION',
+    });
+  });
+
+  it('ENG-12 the session that has raised the counters keeps its short wait for locked tables', async () => {
+    const own = await testStore.openAnother();
+    await renumberInstallation(own, 5);
+    const { waitS } = await own.one<{ waitS: string }>('SELECT @@session.lock_wait_timeout waitS');
+    expect(Number(waitS)).to.equal(2);
   });
 });

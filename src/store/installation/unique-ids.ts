@@ -177,6 +177,7 @@ async function raiseCounters(
   id: string,
 ): Promise<ReadonlySet<string>> {
   const raised = new Set<string>();
+  const { waitS } = await tx.one<{ waitS: string }>('SELECT @@session.lock_wait_timeout waitS');
   await tx.change(`SET SESSION lock_wait_timeout = ${LOCKED_TABLE_WAIT_S}`);
   const inserting = tx.nested(async (inner) => {
     for (const table of tables) if (await insertsAnyRow(inner, table, id)) raised.add(table.name);
@@ -185,7 +186,7 @@ async function raiseCounters(
   await inserting.catch((error) => {
     if (!(error instanceof Undo)) throw error;
   });
-  await tx.change('SET SESSION lock_wait_timeout = DEFAULT');
+  await tx.change(`SET SESSION lock_wait_timeout = ${waitS}`);
   return raised;
 }
 
