@@ -38,7 +38,7 @@ export function searchRoute(db: Sql): RequestHandler {
   return async (request, response) => {
     const terms = searchTerms(readBody(request, searchBody).text);
     const stations = await searchStations(db, terms, STATIONS_MAX);
-    const partnerTexts = terms.words.filter((word) => word.length >= PARTNER_TEXT_LENGTH_MIN);
+    const partnerTexts = terms.numbers.filter((word) => word.length >= PARTNER_TEXT_LENGTH_MIN);
     const partners = await searchPartners(db, partnerTexts, PARTNERS_MAX);
     const pushes = await loadPushes(db, await searchPushIds(db, terms));
     const paymentOrders = await searchOrders(db, terms);

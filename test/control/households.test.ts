@@ -71,7 +71,7 @@ describe('control: households', () => {
     return months.find((one: { month: string }) => one.month === month);
   };
 
-  it('CON-1 twelve months of a roof are shown, each with its outcome and the steps that led to it', async () => {
+  it('CON-1 CON-4 twelve months of a roof are shown, each with its outcome and the steps that led to it', async () => {
     const { station, months } = await get(`/stations/${stationId}/months?to=${OCTOBER}`);
     expect(station).to.include({ stationId, householdName: '杨桂英', partnerName: '晴耕阳光' });
     expect(months).to.have.length(12);
@@ -165,7 +165,7 @@ describe('control: households', () => {
     expect(all.items[0]).to.include({ lastMonth: OCTOBER, expectedAmount: '120.00' });
   });
 
-  it('CON-5 households are found by name, by part of it or in a sentence; stations, pushes and orders by number', async () => {
+  it('CON-5 CON-4 households are found by name, by part of it or in a sentence; stations, pushes and orders by number', async () => {
     const numbers = roofs.mappings[0]!;
     const found = async (text: string) => (await post('/search', { text })).stations;
     for (const text of ['杨桂英', '杨桂', '桂英', '请问杨桂英9月的租金', ' 杨桂英 9月']) {
@@ -199,7 +199,14 @@ describe('control: households', () => {
   it('CON-5 a partner is found by a part of its name, by its code or by its id', async () => {
     const { partnerOrgId } = roofs;
     const { orgCode } = await get(`/partners/${partnerOrgId}`);
-    for (const text of ['晴耕', '晴耕阳光 10月', orgCode.toLowerCase(), partnerOrgId]) {
+    for (const text of [
+      '晴耕',
+      '晴耕阳光 10月',
+      orgCode.toLowerCase(),
+      orgCode.replace('ORG', 'ＯＲＧ'),
+      '耕阳',
+      partnerOrgId,
+    ]) {
       const { partners } = await post('/search', { text });
       expect(partners, text).to.deep.include({ partnerOrgId, orgCode, name: '晴耕阳光' });
     }
@@ -208,7 +215,7 @@ describe('control: households', () => {
     expect((await post('/search', { text: '%%' })).partners).to.deep.equal([]);
   });
 
-  it('a note on a month of a station, or on its difference, is shown in every list', async () => {
+  it('CON-4 a note on a month of a station, or on its difference, is shown in every list', async () => {
     const text = 'called on 3 November, correction follows';
     const [difference] = (await get(`/differences?billYearMonth=${OCTOBER}`)).items;
     await post('/notes', { differenceId: difference.id, text });
@@ -225,9 +232,14 @@ describe('control: households', () => {
     ).to.deep.equal(['and again', text]);
     expect((await get(`/notes?differenceId=${difference.id}`)).items).to.have.length(2);
     expect((await world.plane.ask('POST', '/notes', { differenceId: '999999', text })).status).to.equal(404);
+    const { items: all } = await get('/differences');
+    expect(
+      all.filter((one: { noteCount: number }) => one.noteCount > 0),
+      'no other month or station',
+    ).to.have.length(1);
   });
 
-  it('pasted station numbers filter every list of bills, and unknown numbers are named', async () => {
+  it('CON-11 CON-4 pasted station numbers filter every list of bills, and unknown numbers are named', async () => {
     const [first, second] = roofs.mappings;
     // People type numbers in small letters, too.
     const text = `${first!.partnerStationNo.toLowerCase()}\r\nP${second!.platformStationId}\r\nNOBODY-7`;
@@ -259,6 +271,10 @@ describe('control: households', () => {
     const select = async () =>
       (await post('/station-selections', { text: 'NOBODY-8' })).stationSelection as string;
     const old = await select();
+    await world.store.change(
+      `UPDATE ${StationSelections} SET ${StationSelections.createTime} = NOW(3) - INTERVAL 89 DAY`,
+    );
+    await select();
     const statusOfOld = async () => (await world.plane.ask('GET', `/station-selections/${old}`)).status;
     await world.store.change(
       `UPDATE ${StationSelections} SET ${StationSelections.createTime} = NOW(3) - INTERVAL 91 DAY
@@ -271,7 +287,7 @@ describe('control: households', () => {
     expect(await statusOfOld()).to.equal(404);
   });
 
-  it('a push is shown as its partner sees it, with names and instructions for its rows', async () => {
+  it('CON-4 a push is shown as its partner sees it, with names and instructions for its rows', async () => {
     const [push] = (await get(`/pushes?partnerOrgId=${roofs.partnerOrgId}&month=2026-08`)).items;
     const shown = await get(`/pushes/${push.pushId}`);
     expect(shown).to.include({ partnerName: '晴耕阳光', state: 'COMPLETE', pushId: push.pushId });
