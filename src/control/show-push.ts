@@ -79,9 +79,10 @@ export function listPushRowsRoute(db: Sql): RequestHandler {
         reached,
         stationSelection,
         afterRowNo: readRowCursor(cursor),
-        limit,
+        limit: limit + 1,
       };
-      const rows = await listTracedRows(db, push.pushId, requested);
+      const found = await listTracedRows(db, push.pushId, requested);
+      const rows = found.slice(0, limit);
       // This check comes after the rows were read: if some were removed in between, the page would be incomplete.
       await refuseIfRetired(db, push.pushId);
       const numbers = new Set(rows.flatMap((row) => row.partnerStationNo ?? []));
@@ -101,7 +102,7 @@ export function listPushRowsRoute(db: Sql): RequestHandler {
             heldBy: holders.get(`${row.partnerStationNo}/${row.billYearMonth}`) ?? null,
           };
         }),
-        nextCursor: rows.length === limit ? String(rows.at(-1)!.rowNo) : null,
+        nextCursor: found.length > limit ? String(rows.at(-1)!.rowNo) : null,
       };
     },
   });

@@ -1,12 +1,15 @@
 /** Tries each filter in the API's description, so that a filter cannot be accepted and then ignored. */
 import { expect } from 'chai';
 import { adminOpenApiDocument } from '../../src/control/openapi.ts';
+import { ItemState } from '../../src/domain/bulk-action.ts';
 import { funnelStageNumber, Place } from '../../src/domain/place.ts';
-import { type ControlPlane, startControlPlane } from '../support/control-plane.ts';
+import type { Store } from '../../src/store/transaction.ts';
+import { type ControlPlane, expectSameInPages, startControlPlane } from '../support/control-plane.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { makeEngine } from '../support/engine.ts';
-import { makeRelatedRows, type RelatedRows } from '../support/related-rows.ts';
-import { Places, PlatformBills } from '../support/tables.ts';
+import { insertNumberedRow, insertRow, insertRows, makeMapping } from '../support/factory.ts';
+import { makeRelatedRows, type RelatedRows, STATION_NO } from '../support/related-rows.ts';
+import { PartnerBills, Places, PlatformBills, Sessions, Snapshots } from '../support/tables.ts';
 
 interface Parameter {
   readonly name: string;
@@ -26,18 +29,7 @@ const NOWHERE = [
   'nothing',
 ];
 /** The test data has no rows for these lists, so their filters are not tried here. */
-const WITHOUT_ROWS = [
-  '/users',
-  '/missing-stations',
-  '/leases',
-  '/findings',
-  '/station-mapping-imports',
-  '/station-mapping-imports/{id}/rows',
-  '/bulk-actions',
-  '/bulk-actions/{id}/items',
-  '/payment-sessions/{id}/candidates',
-  '/held-back-bills',
-];
+const WITHOUT_ROWS = ['/users', '/leases', '/findings'];
 
 describe('control: filters', () => {
   let test: TestStore;
@@ -56,13 +48,17 @@ describe('control: filters', () => {
       Place.STALE,
       funnelStageNumber('committed'),
     ]);
+    for (const [at, made] of [rows, other].entries()) await makeActionAndImport(test.store, at + 1, made);
+    await makeMapping(test.store, rows.partnerOrgId);
+    await makeMapping(test.store, other.partnerOrgId, { platform_station_id: rows.platformStationId });
+    await makePaidToOther(test.store, rows, other);
   });
   after(async () => {
     await plane.close();
     await test.drop();
   });
 
-  it('CON-2 every filter of a list with rows is applied', async () => {
+  it('CON-2 CON-4 CON-11 every list with rows applies each filter, and has the same rows in pages', async () => {
     const { paths } = adminOpenApiDocument() as unknown as {
       paths: Record<string, { get?: { parameters?: readonly Parameter[] } }>;
     };
@@ -80,7 +76,8 @@ describe('control: filters', () => {
         .replace(API, '')
         .replace('{pushId}', rows.pushId)
         .replace('/payment-orders/{id}', `/payment-orders/${rows.orderId}`)
-        .replace('/payment-sessions/{id}', `/payment-sessions/${rows.sessionId}`);
+        .replace('/payment-sessions/{id}', `/payment-sessions/${rows.sessionId}`)
+        .replace('{id}', '1');
       const { status, body } = await plane.ask('GET', list);
       if (status !== 200 || body.items.length === 0) {
         empty.push(path.replace(API, ''));
@@ -89,11 +86,24 @@ describe('control: filters', () => {
       for (const { name, schema } of filters.filter((one) => !PAGING.includes(one.name))) {
         const values = existing[name] ?? schema?.enum ?? NOWHERE;
         if (!(await changes(list, name, values))) ignored.push(`${list}?${name}`);
+        await expectRowsWithValue(list, name, body.items);
       }
+      await expectSameInPages(plane, `${list}?`);
     }
     expect(ignored).to.deep.equal([]);
     expect(empty).to.have.members(WITHOUT_ROWS);
   });
+
+  /** A filter that has the name of a field returns exactly the rows with this value. */
+  async function expectRowsWithValue(list: string, name: string, all: readonly Record<string, unknown>[]) {
+    const value = all.at(-1)![name] ?? null;
+    // This filter belongs to the other side of the accounts.
+    if (value === null || `${list}?${name}` === '/accounts?platformStationId') return;
+    const path = `${list}?${name}=${encodeURIComponent(String(value))}`;
+    expect((await plane.ask('GET', path)).body.items, path).to.deep.equal(
+      all.filter((row) => row[name] === value),
+    );
+  }
 
   /** Whether the list is another one with at least one of these values. */
   async function changes(list: string, name: string, values: readonly string[]): Promise<boolean> {
@@ -114,3 +124,67 @@ describe('control: filters', () => {
     return false;
   }
 });
+
+/** Creates a started bulk action and a checked import, each with two different rows. */
+async function makeActionAndImport(store: Store, id: number, { partnerOrgId }: RelatedRows): Promise<void> {
+  const head = { id, is_complete: 1, created_by: 'Lin' };
+  await insertRow(store, 'bulk_action', {
+    ...head,
+    kind: id === 1 ? 'VERIFY' : 'RETRY',
+    chosen_by: '{}',
+    started_by: `clerk ${id}`,
+    start_time: '2026-11-01',
+  });
+  const item = {
+    action_id: id,
+    partner_org_id: partnerOrgId,
+    partner_station_no: STATION_NO,
+    amount: '1.00',
+  };
+  await insertRows(store, 'bulk_action_item', [
+    { ...item, item_no: 1, state: ItemState.DONE },
+    { ...item, item_no: 2, state: ItemState.LEFT_OUT, reason: 'PUSHED_AGAIN' },
+  ]);
+  await insertRow(store, 'mapping_import', { ...head, partner_org_id: partnerOrgId, ignored_headings: '[]' });
+  await insertRows(
+    store,
+    'mapping_import_row',
+    ['CREATED', 'CHANGED'].map((outcome, at) => ({
+      import_id: id,
+      row_no: at + 2,
+      partner_station_no: STATION_NO,
+      outcome,
+    })),
+  );
+}
+
+/** Makes the bill a candidate of its selection, and pays its month to the other partner. */
+async function makePaidToOther(store: Store, rows: RelatedRows, other: RelatedRows): Promise<void> {
+  await store.change(`UPDATE ${Sessions} SET ${Sessions.months} = '["2026-09", "2026-10"]'`);
+  await store.change(
+    `UPDATE ${Snapshots} SET ${Snapshots.partnerBillId} = ? WHERE ${Snapshots.partnerOrgId} = ?`,
+    [rows.billId, rows.partnerOrgId],
+  );
+  await store.change(
+    `UPDATE ${PartnerBills} SET ${PartnerBills.paymentStatus} = 'PAYABLE', ${PartnerBills.currentPayable} = 1`,
+  );
+  const paid = {
+    payment_order_id: other.orderId,
+    payment_order_version_id: 0,
+    partner_bill_id: other.billId,
+    amount: '2.00',
+  };
+  const orderBillId = await insertNumberedRow(store, 'fi_resident_income_payment_order_bill', {
+    ...paid,
+    partner_org_id: other.partnerOrgId,
+    platform_station_id: rows.platformStationId,
+    bill_year_month: '2026-10',
+    data_version: 2,
+  });
+  await insertRow(store, 'fi_resident_income_payment_fact', {
+    ...paid,
+    event_id: 'paid',
+    order_bill_id: orderBillId,
+    paid_time: '2026-11-01',
+  });
+}

@@ -2,6 +2,7 @@
 import { once } from 'node:events';
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { expect } from 'chai';
 import express from 'express';
 import { pino } from 'pino';
 import { findAnswer } from '../../src/control/openapi.ts';
@@ -134,4 +135,16 @@ export class WorkingWake implements Wake {
   async settle(): Promise<void> {
     await Promise.all(this.#turns.splice(0));
   }
+}
+
+/** Checks that pages of one row give the same rows as one large page. The path must contain a `?`. */
+export async function expectSameInPages(plane: ControlPlane, path: string): Promise<void> {
+  const { items } = (await plane.ask('GET', path)).body;
+  let cursor = '';
+  for (const item of items) {
+    const { body } = await plane.ask('GET', `${path}&limit=1&cursor=${encodeURIComponent(cursor)}`);
+    expect(body.items, path).to.deep.equal([item]);
+    cursor = body.nextCursor;
+  }
+  expect(cursor, path).to.equal(null);
 }
