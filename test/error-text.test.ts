@@ -1,4 +1,6 @@
 import { expect } from 'chai';
+import { ConfigError } from '../config/config.ts';
+import { errorLine, errorText } from '../src/cli/error-line.ts';
 import { hideCredentials, reportError, textOf } from '../src/error-text.ts';
 import { Failure, toFailure } from '../src/errors.ts';
 
@@ -117,5 +119,16 @@ describe('texts of errors', () => {
       expect(hideCredentials(`https://host/?${name}=a&${name}=b`)).to.equal(
         `https://host/?${name}=…&${name}=…`,
       );
+  });
+
+  it('RUN-1 the command line shows neither passwords nor quoted values', () => {
+    const address = 'mysql://user:Zhang@host';
+    for (const error of [
+      new Failure('X', address),
+      new ConfigError([address]),
+      new Error(`${address} has no 'Zhang'`),
+    ])
+      for (const show of [errorLine, errorText])
+        expect(show(error)).to.include('mysql://…@host').and.to.not.include('Zhang');
   });
 });

@@ -130,7 +130,7 @@ describe('actors: account', () => {
   }
 
   describe('refreshing one account', () => {
-    it('ACC-3 ACC-9 ENG-17 writes follow a fixed order: task row, guards, differences, snapshot capacity, three tables, snapshot task, totals, rows, progress', async () => {
+    it('ACC-3 ACC-9 ENG-17 ENG-16 writes follow a fixed order: task row, guards, differences, snapshot capacity, three tables, snapshot task, totals, rows, progress', async () => {
       const world = await makeWorld(store, { stations: 2, ...OURS });
       await compared(world, [bill('2026-01')]);
       const { statements } = await work(world);
@@ -549,7 +549,7 @@ describe('actors: account', () => {
       });
     }
 
-    it('ACC-4 ENG-13 if another transaction holds the guard of an account, the task waits half a second, and no failure is counted', async () => {
+    it('ACC-4 ENG-13 ENG-16 if another transaction holds the guard of an account, the task waits half a second, and no failure is counted', async () => {
       const world = await makeWorld(store, OURS);
       await compared(world, [bill('2026-01')]);
       const held = await holdRows(

@@ -344,7 +344,7 @@ describe('actors: difference', () => {
   });
 
   describe('order of reading and locking', () => {
-    it('DIF-5 ENG-17 the guards are locked before either side is read, and the mapping is read again after that', async () => {
+    it('DIF-5 ENG-17 ENG-16 the guards are locked before either side is read, and the mapping is read again after that', async () => {
       const world = await makeWorld(store, { stations: 2 });
       await push(world, [bill('2026-01')]);
       await commitStations(world);
@@ -373,7 +373,7 @@ describe('actors: difference', () => {
       await endClaimed(store, claimed);
     });
 
-    it('DIF-5 if the mapping changes before the guards are locked, the new mapping is used', async () => {
+    it('DIF-5 ENG-16 if the mapping changes before the guards are locked, the new mapping is used', async () => {
       const world = await makeWorld(store);
       await push(world, [bill('2026-01')]);
       await commitStations(world);

@@ -333,7 +333,7 @@ describe('actors: difference, platform bills', () => {
       expect(await placesByRow(store, made.pushId)).to.deep.equal(['NO_SNAPSHOT']);
     });
 
-    it('DIF-5 ENG-16 the guards are locked before mapping, terms and both sides are read, and before differences and tasks are written', async () => {
+    it('DIF-5 ENG-16 ENG-17 the guards are locked before mapping, terms and both sides are read, and before differences and tasks are written', async () => {
       await make(2);
       await own.send({ bills: [own.bill(1, JANUARY), own.bill(0, JANUARY)] });
       const claimed = await claimOne();

@@ -455,7 +455,7 @@ describe('actors: snapshot', () => {
       expect((await snapshotsOf(world))[0]).to.include({ rent: '99.00', version: 5 });
     });
 
-    it('SNP-4 ENG-15 the tasks of one batch lock all their guards first', async () => {
+    it('SNP-4 ENG-15 ENG-16 ENG-17 the tasks of one batch lock all their guards first', async () => {
       const world = await makeSnapshotWorld(['2026-01']);
       await refreshed(world, [bill('2026-01')]);
       const claimed = await claim(stages, STAGE, world.partnerOrgId);

@@ -154,7 +154,7 @@ describe('actors: station', () => {
     const stepOf = (statement: string) => steps.find(([, pattern]) => pattern.test(statement))?.[0];
     const stepsOf = (statements: readonly string[]) => statements.flatMap((text) => stepOf(text) ?? []);
 
-    it('STA-5 STA-9 ENG-17 STA-13 STA-15 the steps have a fixed order, and all guards are locked before the first write', async () => {
+    it('STA-5 STA-9 ENG-17 STA-13 STA-15 ENG-16 the steps have a fixed order, and all guards are locked before the first write', async () => {
       const world = await makeWorld(store, { stations: 2 });
       await push(world, [bill('2026-01'), bill('2026-02')]);
       const claimed = await claim(stages, STAGE, world.partnerOrgId);

@@ -2,13 +2,14 @@
 
 import { expect } from 'chai';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
-import { makeTask, readTask, statusOf } from '../support/engine.ts';
+import { takeSlot } from '../../src/tasks/take-slot.ts';
+import { endLease, makeTask, readTask, slotOf, statusOf } from '../support/engine.ts';
 import { makeBillLock, makeMapping, makePropStation, releaseBillLock } from '../support/factory.ts';
 import { ask, JANUARY, openPayments, type Payments } from '../support/payments.ts';
 import { checkPlaces } from '../support/recompute-places.ts';
 import { acceptPush, bill, makeStagedPartner, placesByRow } from '../support/stages.ts';
 import { Differences, Mappings } from '../support/tables.ts';
-import { makeTasksDue, removeTasks } from '../support/tasks.ts';
+import { changeTasks, makeTasksDue, removeTasks } from '../support/tasks.ts';
 
 const NOBODY = '0';
 
@@ -149,4 +150,56 @@ describe('bulk: retry', () => {
       ]).to.deep.equal(['FAILED', 0]);
     await removeTasks(world.store, { taskType: 'TOY' });
   });
+
+  it('BLK-4 each filter selects only its own failed work', async () => {
+    const unmapped = await makeMapping(world.store, partnerOrgId, { platform_station_id: null });
+    const locked = await makeMapping(world.store, partnerOrgId);
+    await makeBillLock(world.store, { platformStationId: locked.platformStationId!, month: JANUARY });
+    const { pushId } = await push([unmapped, locked]);
+    await chain();
+    const failed = {
+      status: TaskStatus.FAILED,
+      retry_count: 8,
+      error_code: 'X',
+      stage: 'account-full',
+      partner_org_id: partnerOrgId,
+    };
+    await makeTask(world.store, 'without a push', failed);
+    await makeTask(world.store, 'of another partner', { ...failed, partner_org_id: '1' });
+    await makeTask(world.store, 'with attempts left', { ...failed, retry_count: 7 });
+    await makeTask(world.store, 'a bulk action', { ...failed, stage: 'bulk-action' });
+    const { body } = await world.plane.ask(
+      'GET',
+      `/station-mappings?partnerStationNo=${locked.partnerStationNo}`,
+    );
+    for (const [choice, items] of [
+      [{ partnerOrgId }, 3],
+      [{ pushId }, 2],
+      [{ stationId: body.items[0].id }, 1],
+      [{ partnerOrgId, reason: 'PAYMENT_LOCKED' }, 1],
+      [{ partnerOrgId, stage: 'income-diff' }, 1],
+      [{ pushId, partnerOrgId: '1' }, undefined],
+    ] as const)
+      expect((await preview(choice)).total?.items, JSON.stringify(choice)).to.equal(items);
+    await removeTasks(world.store, { taskType: 'TOY' });
+  });
+
+  for (const stage of ['account-shard', 'bill-snapshot'] as const)
+    it(`BLK-4 bills that failed at ${stage} are retried, unless their task has run again since the preview`, async () => {
+      const { pushId } = await push([await makeMapping(world.store, partnerOrgId)]);
+      await world.stages.turnsUpTo(stage === 'account-shard' ? 'income-diff' : 'account-shard', partnerOrgId);
+      const which = { partnerOrgId, stage };
+      await changeTasks(world.store, which, { crashCount: 2 });
+      const slot = slotOf(1, partnerOrgId, stage);
+      await takeSlot(world.stages.engine, slot);
+      await endLease(world.store, slot);
+      await chain();
+      const { id } = await preview({ pushId });
+      await changeTasks(world.store, which, { runningAttempt: 9 });
+      await ask(world, `/bulk-retries/${id}/start`, { reason: 'too late' });
+      await work();
+      expect((await retry({ pushId })).done).to.deep.equal({ items: 1, amount: '120.00' });
+      await chain();
+      expect(await placesByRow(world.store, pushId)).to.deep.equal(['NO_SNAPSHOT']);
+    });
 });

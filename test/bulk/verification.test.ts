@@ -5,6 +5,7 @@
 
 import { expect } from 'chai';
 import { createPreview } from '../../src/bulk/create-preview.ts';
+import { startBulkAction } from '../../src/bulk/start-action.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { listAudit } from '../support/control-plane.ts';
 import {
@@ -158,6 +159,46 @@ describe('bulk: verification', () => {
     expect((await post('', choice)).body.code).to.equal('NOTHING_CHOSEN');
   });
 
+  it('BLK-3 only a verified bill can lose its verification; the first reason is kept until the next verdict', async () => {
+    const { partnerOrgId } = roofs;
+    const reasons = async (query = '') => {
+      const { body } = await world.plane.ask('GET', `/partner-bills?partnerOrgId=${partnerOrgId}${query}`);
+      return body.items.map((item: { lostVerification: unknown }) => item.lostVerification).reverse();
+    };
+    await verify(world, roofs.bills.slice(0, 2));
+    await verify(world, roofs.bills.slice(2), 'UNQUALIFIED');
+    const changed = {
+      platformStationId: roofs.mappings[0]!.platformStationId,
+      billYearMonth: JANUARY,
+      rent: '77.00',
+    };
+    await world.plane.ask('POST', '/platform-bills', { partnerOrgId, bills: [changed] });
+    for (const index of [0, 1, 2]) await pushAgain(index);
+    await world.stages.turnsUpTo('bill-snapshot', partnerOrgId);
+    expect(await reasons()).to.deep.equal(['PLATFORM_BILL_CHANGED', 'PUSHED_AGAIN', null]);
+    expect(await reasons('&lostVerification=PUSHED_AGAIN')).to.deep.equal(['PUSHED_AGAIN']);
+    const { id, total, differing } = await preview({
+      partnerOrgId,
+      lostVerification: 'PLATFORM_BILL_CHANGED',
+    });
+    expect([total, differing]).to.deep.equal(Array(2).fill({ items: 1, amount: '90.00' }));
+    await start(id);
+    await work();
+    expect(await reasons()).to.deep.equal([null, 'PUSHED_AGAIN', null]);
+  });
+
+  it('BLK-2 an action starts only with a reason and as its own kind; bills are verified in the name of who started it', async () => {
+    const { id } = await preview();
+    for (const body of [{}, { reason: ' ' }]) expect((await post(`/${id}/start`, body)).status).to.equal(400);
+    expect((await world.plane.ask('POST', `/bulk-retries/${id}/start`, { reason: REASON })).status).to.equal(
+      404,
+    );
+    await startBulkAction(world.store, { actionId: id, kind: 'VERIFY', actor: 'Lin', reason: REASON });
+    expect((await start(id)).body.code).to.equal('STARTED_ALREADY');
+    await work();
+    expect((await listAudit(world.store)).map(({ actor }) => actor)).to.deep.equal(Array(4).fill('Lin'));
+  });
+
   it('BLK-2 the audit has one entry for the action with user, reason and counts, and one for each bill', async () => {
     const { id } = await preview();
     await start(id);
@@ -265,6 +306,7 @@ describe('bulk: verification', () => {
         `SELECT ${BulkActions.id} FROM ${BulkActions} WHERE ${BulkActions.isComplete} = 0`,
       ),
     ).to.deep.equal([]);
+    expect(refusal.message).to.include('at most 50000 bills');
   });
 
   it('BLK-1 bills can be selected by pasted station numbers and a month', async () => {
@@ -315,7 +357,7 @@ describe('bulk: verification', () => {
     expect(kept).to.deep.equal([{ id: started }, { id: young }]);
   });
 
-  it('BLK-2 started actions are listed with user and reason, and previews are not', async () => {
+  it('BLK-2 CON-4 started actions are listed with user and reason, and previews are not', async () => {
     const { id } = await preview();
     await preview();
     await start(id);

@@ -123,13 +123,18 @@ describe('control: Bull Board', () => {
   it('CON-61 the reason of a failed task is shown, and the task can be retried', async () => {
     const id = await makeTask(testStore.store, 'failed', { ...FAILED, push_id: '12' });
     const [job] = (await queue('failed')).jobs;
-    expect(job).to.include({ id, name: 'TOY · Green roofs · push 12', isFailed: true });
+    expect(job).to.include({ id, name: 'TOY · Green roofs · push 12', isFailed: true, attempts: 8 });
     expect(job.failedReason).to.equal('NO_PLATFORM_STATION: No station');
     expect((await change(`/queues/bill-station/${id}/retry`)).status).to.equal(204);
     expect(await readTask(testStore.store, 'failed')).to.include({ manuallyDue: 1, claimable: 1 });
     expect((await queue('failed')).jobs).to.deep.equal([]);
     const [audited] = await listAudit(testStore.store);
-    expect(audited).to.include({ actor: 'admin-token', action: 'TASK_RUN', target: 'bill-station failed' });
+    expect(audited).to.include({
+      actor: 'admin-token',
+      action: 'TASK_RUN',
+      target: 'bill-station failed',
+      reason: 'Bull Board',
+    });
   });
 
   it('CON-61 all failed tasks of a stage can be retried together', async () => {
@@ -139,6 +144,7 @@ describe('control: Bull Board', () => {
     expect(answer.body).to.deep.equal({ retried: 3, skipped: 1 });
     expect(codesOf((await queue('waiting')).jobs)).to.have.members(['a', 'b', 'c']);
     expect(await listAudit(testStore.store)).to.have.length(1);
+    expect((await listAudit(testStore.store))[0]).to.include({ actor: 'admin-token', reason: 'Bull Board' });
   });
 
   it('CON-61 a task that is due later can be promoted', async () => {
@@ -164,6 +170,7 @@ describe('control: Bull Board', () => {
     expect((await plane.ask('GET', '/pauses')).body.items).to.deep.equal([]);
     await plane.ask('POST', '/stages/bill-station/pause', { reason: 'the bank is closed' });
     expect((await queue('latest')).isPaused).to.equal(true);
+    expect((await queue('latest', 1, 'income-diff')).isPaused).to.equal(false);
     expect((await change('/queues/bill-station/resume')).status).to.equal(405);
     expect((await plane.ask('GET', '/pauses')).body.items).to.have.length(1);
   });

@@ -1,6 +1,15 @@
 /** Exports lists as files and reads them with a spreadsheet library. */
+
+import { PassThrough } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
+import { setImmediate } from 'node:timers/promises';
 import { expect } from 'chai';
 import readXlsx from 'read-excel-file/node';
+import { readCell } from '../../src/control/export/cells.ts';
+import { fieldOf } from '../../src/control/export/csv.ts';
+import { ReaderGone, write } from '../../src/control/export/write.ts';
+import { writeXlsx } from '../../src/control/export/xlsx.ts';
+import { serveList } from '../../src/control/serve-list.ts';
 import { type ControlPlane, startControlPlane } from '../support/control-plane.ts';
 import type { TestStore } from '../support/database.ts';
 import { makeEngine, openToyStore } from '../support/engine.ts';
@@ -90,6 +99,19 @@ describe('control: exports', () => {
     });
   });
 
+  it('CON-3 an XLSX file has the rows of all pages, any number of columns, and any text', async () => {
+    const headings = Array.from({ length: 28 }, (_, at) => `column ${at}`);
+    async function* pages() {
+      yield [['<a> &amp; b'], ['\u0001']];
+      yield [[7], ['99999999999999.99']];
+    }
+    const output = new PassThrough();
+    const [file] = await Promise.all([buffer(output), writeXlsx(output, headings, pages())]);
+    const [first, ...rows] = (await readXlsx(file))[0]!.data;
+    expect(first).to.deep.equal(headings);
+    expect(rows.map(([cell]) => cell)).to.deep.equal(['<a> &amp; b', '\ufffd', 7, '99999999999999.99']);
+  });
+
   it('CON-3 the exported audit describes changes in words, like the console', async () => {
     await insertRow(testStore.store, 'operation_audit', {
       actor: 'lin',
@@ -110,6 +132,70 @@ describe('control: exports', () => {
     expect(empty.split('\r\n')).to.have.length(2);
     const nothing = await download('/differences?billYearMonth=2020-01&format=xlsx');
     expect((await readXlsx(Buffer.from(await nothing.arrayBuffer())))[0]!.data).to.have.length(1);
+  });
+
+  it('CON-3 every beginning of a formula is disarmed, and so is a number that would be rounded', () => {
+    for (const text of [
+      '=A1',
+      '+A1',
+      '-A1',
+      '@A1',
+      '＝A1',
+      '＋A1',
+      '－A1',
+      '＠A1',
+      ' =A1',
+      '\0=A1',
+      '\tA',
+      '\rA',
+      '-1.5+A1',
+      '123456789012',
+    ])
+      expect(fieldOf(text)).to.equal(`"\t${text}"`);
+    expect(['12345678901', 'a,b', 'a\nb', 'a"b', null, -3].map(fieldOf)).to.deep.equal([
+      '12345678901',
+      '"a,b"',
+      '"a\nb"',
+      '"a""b"',
+      '',
+      '-3',
+    ]);
+  });
+
+  it('CON-3 CON-12 cells have times of Shanghai, and words for yes and no', () => {
+    expect(readCell({ createTime: '2026-12-31T16:30:00.000Z' }, 'createTime', 'en')).to.match(
+      /^2027-01-01 00:30/,
+    );
+    expect([true, false].map((deleted) => readCell({ deleted }, 'deleted', 'zh'))).to.deep.equal([
+      '是',
+      '否',
+    ]);
+  });
+
+  it('CON-3 four files are written at the same time, and each that ends or fails makes room', async () => {
+    const reads: PromiseWithResolvers<never>[] = [];
+    const read = () => {
+      reads.push(Promise.withResolvers());
+      return reads.at(-1)!.promise;
+    };
+    const route = serveList(testStore.store, { name: 'notes', filters: {}, columns: [], read });
+    const response = { set: () => response, vary: () => response };
+    const begin = async () =>
+      route({ query: { format: 'csv', lang: 'en' } } as never, response as never, () => {});
+    const ends = Array.from({ length: 5 }, () => begin().catch((error) => error.code ?? error.message));
+    await setImmediate();
+    for (const { reject } of reads) reject(new Error('away'));
+    expect(await Promise.all(ends)).to.deep.equal(['away', 'away', 'away', 'away', 'TOO_MANY_EXPORTS']);
+    const next = await download('/differences?billYearMonth=2020-01&format=csv');
+    expect(next.headers.get('content-disposition')).to.contain('differences-2020-01.csv');
+    await next.text();
+  });
+
+  it('CON-3 writing waits for a slow reader, and ends when the reader is gone', async () => {
+    const output = new PassThrough({ highWaterMark: 1 });
+    const written = write(output, 'not read').catch((error) => error);
+    output.destroy();
+    expect(await written).to.be.instanceOf(ReaderGone);
   });
 
   it(`CON-3 ${ROWS} rows are written with a fixed amount of memory, in each format`, async function () {

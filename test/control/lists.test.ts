@@ -1,5 +1,6 @@
 import { expect } from 'chai';
 import { Redis } from 'ioredis';
+import { Place } from '../../src/domain/place.ts';
 import { acquireLeases } from '../../src/leases/lease.ts';
 import { lockGuards, partnerStationGuard, platformStationGuard } from '../../src/store/tasks/guards.ts';
 import { requireRedisUrl } from '../support/bull.ts';
@@ -135,7 +136,7 @@ describe('control: lists', () => {
   });
 
   for (const [path, make] of Object.entries(tables)) {
-    it(`${path} returns pages from the newest to the oldest row, without gaps or repetitions`, async () => {
+    it(`CON-2 ${path} returns pages from the newest to the oldest row, without gaps or repetitions`, async () => {
       const made: string[] = [];
       for (let count = 0; count < 7; count++) made.push(await make());
       const seen = await walk(path, 3);
@@ -149,7 +150,7 @@ describe('control: lists', () => {
     });
   }
 
-  it('/differences shows both sides with amounts as text, by partner, station, month and status', async () => {
+  it('CON-2 /differences shows both sides with amounts as text, by partner, station, month and status', async () => {
     const id = await makeDifference({
       station_id: BIG_ID,
       partner_rent: '9999999999999999.99',
@@ -178,7 +179,7 @@ describe('control: lists', () => {
       await isMalformed(`/differences?${query}`);
   });
 
-  it('/accounts shows the partner’s side, or the platform’s side on request', async () => {
+  it('CON-2 /accounts shows the partner’s side, or the platform’s side on request', async () => {
     const own = await makePartnerAccount({ partner_station_no: 'S-own', total_rent: '1.20' });
     await makePartnerAccount({ del_flag: 1 });
     const platform = await makePlatformAccount(testStore.store, {
@@ -198,7 +199,7 @@ describe('control: lists', () => {
     await isMalformed('/accounts?platformStationId=55');
   });
 
-  it('/snapshots can be filtered by payment status', async () => {
+  it('CON-2 /snapshots can be filtered by payment status', async () => {
     const payable = await makeAnySnapshot({ payment_status: 'PAYABLE', current_payable: '12.30' });
     await makeAnySnapshot({});
     const [shown] = await items('/snapshots?paymentStatus=PAYABLE');
@@ -218,7 +219,7 @@ describe('control: lists', () => {
     await isMalformed('/locks?lockStatus=HELD');
   });
 
-  it('/pushes shows the pushes of all partners, and finds them by partner, code and idempotency key', async () => {
+  it('CON-2 /pushes shows the pushes of all partners, and finds them by partner, code and idempotency key', async () => {
     const first = await makePush({
       accept_no: '5',
       accepted_amount: '7.00',
@@ -242,6 +243,53 @@ describe('control: lists', () => {
     expect(shown.acceptedAt).to.match(INSTANT);
     for (const query of ['partnerOrgId=8', 'code=PARTIALLY_ACCEPTED', 'idempotencyKey=mine'])
       expect((await items(`/pushes?${query}`)).map((push) => push.pushId)).to.deep.equal([second]);
+  });
+
+  it('CON-7 CON-9 /pushes shows the latest completion of a push, unless it is in progress again', async () => {
+    const ids = [
+      await makePush({}),
+      await makePush({ refused_count: 1, refused_amount: 5 }),
+      await makePush({}),
+    ];
+    const completion = (at: number, number: number, exceptions: number) => ({
+      push_id: ids[at]!,
+      completion_no: number,
+      state: exceptions > 0 ? 'COMPLETE_WITH_EXCEPTIONS' : 'COMPLETE',
+      row_count: 9,
+      amount: 90,
+      exception_count: exceptions,
+      exception_amount: 10 * exceptions,
+      completed_at: '2026-01-01',
+    });
+    await insertRows(testStore.store, 'push_completion', [
+      completion(0, 1, 2),
+      completion(0, 2, 0),
+      completion(1, 1, 3),
+      completion(2, 1, 1),
+    ]);
+    await insertRow(testStore.store, 'open_push', { push_id: ids[2]! });
+    const shown = async (needsAttention: boolean) =>
+      (await items(`/pushes?needsAttention=${needsAttention}`)).map(({ state, attention }) => [
+        state,
+        attention,
+      ]);
+    expect(await shown(false)).to.deep.equal([['COMPLETE', { rows: 0, amount: '0.00' }]]);
+    expect(await shown(true)).to.deep.equal([
+      ['IN_PROGRESS', { rows: 1, amount: '10.00' }],
+      ['COMPLETE_WITH_EXCEPTIONS', { rows: 3, amount: '30.00' }],
+    ]);
+  });
+
+  it('CON-7 /pushes shows a push as stale only if all its rows are', async () => {
+    for (const last of [Place.STALE, Place.CURRENT]) {
+      const pushId = await makePush({});
+      await insertRows(
+        testStore.store,
+        'pushed_row_place',
+        [Place.STALE, last].map((place, at) => ({ push_id: pushId, row_no: at + 1, place })),
+      );
+    }
+    expect((await items('/pushes')).map(({ isStale }) => isStale)).to.deep.equal([false, true]);
   });
 
   it('USR-8 /operations shows who changed what, and finds entries by user, action and target', async () => {

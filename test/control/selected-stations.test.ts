@@ -117,4 +117,58 @@ describe('control: lists by pasted station numbers', () => {
       expect(ofOther.body.items, list(other)).to.deep.equal([]);
     }
   });
+
+  it('CON-11 a column can have 10,000 different numbers, with any usual separator', async () => {
+    const unknown = Array.from({ length: 9_999 }, (_, at) => `#${at}`);
+    const text =
+      unknown.map((number, at) => number + '\n\t ,;，；、'[at % 8]).join('') + wanted.platformStationId;
+    const { body } = await plane.ask('POST', '/station-selections', { text: `${text} #0` });
+    expect(body).to.deep.include({ numbers: 10_000, stations: 1, unknown });
+    expect((await plane.ask('POST', '/station-selections', { text: `${text} more` })).body.code).to.equal(
+      'TOO_MANY_NUMBERS',
+    );
+  });
+
+  it('CON-11 a number that two partners use finds the rows of both, until a partner is selected', async () => {
+    const { stationSelection } = (await plane.ask('POST', '/station-selections', { text: 'ｒｏｏｆ–1' }))
+      .body;
+    for (const list of [
+      'differences',
+      'partner-bills',
+      'platform-bills',
+      'snapshots',
+      'locks',
+      'accounts',
+      'station-mappings',
+    ]) {
+      const partners = async (query: string) =>
+        (await plane.ask('GET', `/${list}?stationSelection=${query}`)).body.items.map(
+          (item: RelatedRows) => item.partnerOrgId,
+        );
+      expect(await partners(stationSelection), list).to.deep.equal([other.partnerOrgId, wanted.partnerOrgId]);
+      expect(await partners(`${stationSelection}&partnerOrgId=${other.partnerOrgId}`), list).to.deep.equal([
+        other.partnerOrgId,
+      ]);
+      expect(await partners(selection), list).to.deep.equal([wanted.partnerOrgId]);
+    }
+  });
+
+  it('the audit names the station, bill, partner or order of each entry', async () => {
+    const { partnerOrgId, orderId, sessionId, billId } = other;
+    const [{ id: stationId }] = (await plane.ask('GET', `/station-mappings?partnerOrgId=${partnerOrgId}`))
+      .body.items;
+    for (const [action, target, id, name] of [
+      ['STATION_MAPPING_CREATE', `${partnerOrgId}:${STATION_NO}`, stationId, STATION_NO],
+      ['BILL_VERIFICATION', billId, stationId, `${STATION_NO} 2026-10`],
+      ['PARTNER_CHANGE', partnerOrgId, partnerOrgId, `Partner ${partnerOrgId}`],
+      ['PAYMENT_AUDIT_RESULT', orderId, orderId, `RIPO-${partnerOrgId}`],
+      ['PAYMENT_SESSION_SUBMIT', sessionId, null, `Partner ${partnerOrgId}`],
+    ]) {
+      await insertRow(test.store, 'operation_audit', { actor: 'Lin', action, target });
+      expect((await plane.ask('GET', '/operations?limit=1')).body.items[0].subject, action).to.include({
+        id,
+        name,
+      });
+    }
+  });
 });

@@ -2,10 +2,13 @@
 
 import { PassThrough } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
+import { mock } from 'node:test';
 import { expect } from 'chai';
 import { ZipFile } from 'yazl';
 import { writeXlsx } from '../../src/control/export/xlsx.ts';
-import { readTableFile } from '../../src/control/read-table-file.ts';
+import { type ColumnKind, valueOfCell } from '../../src/control/import/column-kinds.ts';
+import type { FileCell } from '../../src/control/import/file-cells.ts';
+import { readTableFile, TABLE_FILE_BYTES_MAX } from '../../src/control/read-table-file.ts';
 import { Problem } from '../../src/http/problem.ts';
 
 const COLUMNS = {
@@ -160,6 +163,52 @@ describe('control: table files', () => {
     expect(rows[2]!.cells.updateTime).to.equal('2026-10-30T16:00:00.000Z');
     const csv = await read('Order bill,Changed at\n7,0000-01-01\n7,2206-02-01\n');
     expect(csv.rows.map((row) => row.faults[0]?.cell)).to.deep.equal(['B2', 'B3']);
+  });
+
+  it('CON-21 each form in which a spreadsheet program writes a value is read or refused', () => {
+    const cases: [ColumnKind, NonNullable<FileCell>, string | null][] = [
+      ['text', { number: '999999999999999' }, '999999999999999'],
+      ['text', { number: '1E+15' }, null],
+      ['text', '1e+17', null],
+      ['text', '007', '007'],
+      ['text', { date: '2026-10-01T00:00:00' }, '2026-10-01'],
+      ['amount', '1,234,567.8', '1234567.80'],
+      ['amount', '12,50', null],
+      ['amount', { number: '1.2E+3' }, '1200.00'],
+      ['amount', { date: '2026-10-01T00:00:00' }, null],
+      ['month', '2026/3', '2026-03'],
+      ['month', '2026.03', '2026-03'],
+      ['month', { number: '202603' }, '2026-03'],
+      ['month', { date: '2026-03-01T00:00:00' }, '2026-03'],
+      ['month', '2026-13', null],
+      ['time', '2026/3/4 9:05:06', '2026-03-04T01:05:06.000Z'],
+      ['time', '2026年3月4日', '2026-03-03T16:00:00.000Z'],
+      ['time', '2026-03-04T09:05:00+01:00', '2026-03-04T08:05:00.000Z'],
+    ];
+    for (const error of [
+      '#N/A',
+      '#REF!',
+      '#VALUE!',
+      '#DIV/0!',
+      '#NAME?',
+      '#NUM!',
+      '#NULL!',
+      '#SPILL!',
+      '#CALC!',
+    ])
+      cases.push(['text', error, null]);
+    for (const [kind, cell, value] of cases) {
+      const found = valueOfCell(cell, kind);
+      expect('value' in found ? found.value : null, JSON.stringify(cell)).to.equal(value);
+    }
+  });
+
+  it('CON-21 a file can have 5 MiB and as many rows as allowed, and is read for at most 30 seconds', async () => {
+    expect(TABLE_FILE_BYTES_MAX).to.equal(5 * 1_024 * 1_024);
+    const timers = mock.method(globalThis, 'setTimeout');
+    const { rows } = await read('*Order bill\n7\n\n8\n', 2).finally(() => timers.mock.restore());
+    expect(rows).to.have.length(2);
+    expect(timers.mock.calls.map((call) => call.arguments[1])).to.include(30_000);
   });
 
   it('CON-21 a file that is unreadable or has no headings or rows is refused with instructions', async () => {

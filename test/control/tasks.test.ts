@@ -1,9 +1,10 @@
 import { expect } from 'chai';
-import { TaskStatus } from '../../src/domain/task-status.ts';
+import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { type ControlPlane, startControlPlane } from '../support/control-plane.ts';
 import type { TestStore } from '../support/database.ts';
 import { makeEngine, makeTask, makeTasks, openToyStore } from '../support/engine.ts';
 import { insertRow } from '../support/factory.ts';
+import { changeTasks } from '../support/tasks.ts';
 
 describe('control: finding tasks', () => {
   let testStore: TestStore;
@@ -28,7 +29,7 @@ describe('control: finding tasks', () => {
     return body.items.map((task: { taskCode: string }) => task.taskCode);
   };
 
-  it('ids are strings, states are names, and times are in ISO 8601', async () => {
+  it('CON-4 ENG-1 ids are strings, states are names, and times are in ISO 8601', async () => {
     const id = await makeTask(testStore.store, 'one', {
       status: TaskStatus.FAILED,
       push_id: '18446744073709551615',
@@ -52,7 +53,48 @@ describe('control: finding tasks', () => {
     expect(body.items[0]).not.to.have.any.keys('taskData', 'result');
   });
 
-  it('tasks are found by each filter, and by several filters together', async () => {
+  it('ENG-1 each column of a task is shown as its own field, in the list and alone', async () => {
+    const values = {
+      retryCount: 1,
+      maxRetryCount: 2,
+      crashCount: 3,
+      runningAttempt: 4,
+      requestGeneration: 5,
+      slotNo: 6,
+      slotFence: '9',
+      worker: 'w',
+      errorCode: 'X',
+      errorMessage: 'y',
+      finalResult: 'RUNNING',
+      businessKey: 'key',
+    };
+    const names = ['nextExecuteTime', 'busySince', 'startedTime', 'finishedTime', 'createTime', 'updateTime'];
+    const days = (time: string) =>
+      Object.fromEntries(names.map((name, at) => [name, `2026-01-0${at + 1}${time}`]));
+    const id = await makeTask(testStore.store, 'one', { activation: Activation.STOPPED, manually_due: 1 });
+    await changeTasks(testStore.store, { id }, { ...values, ...days('') });
+    const expected = {
+      ...values,
+      ...days('T00:00:00.000Z'),
+      activation: 'STOPPED',
+      manuallyDue: true,
+      canResume: true,
+      cannotCancel: null,
+    };
+    expect((await plane.ask('GET', '/tasks')).body.items[0]).to.include(expected);
+    expect((await plane.ask('GET', '/tasks/one')).body).to.include({ ...expected, stopRequested: false });
+  });
+
+  it('CON-2 a page has 50 rows, and at most 200 on request', async () => {
+    await makeTasks(
+      testStore.store,
+      Array.from({ length: 201 }, (_, at) => `t${at}`),
+    );
+    expect(await codesOf('')).to.have.length(50);
+    expect(await codesOf('limit=201')).to.have.length(200);
+  });
+
+  it('CON-2 tasks are found by each filter, and by several filters together', async () => {
     const { store } = testStore;
     await makeTask(store, 'plain');
     await makeTask(store, 'typed', { task_type: 'OTHER' });
@@ -90,7 +132,7 @@ describe('control: finding tasks', () => {
 
   const pagings = ['', 'partnerOrgId=7', 'status=FAILED', 'status=FAILED&stage=bill-station', 'pushId=5'];
   for (const query of pagings) {
-    it(`pages have no gaps or repetitions, ${query === '' ? 'unfiltered' : `with ${query}`}`, async () => {
+    it(`CON-2 pages have no gaps or repetitions, ${query === '' ? 'unfiltered' : `with ${query}`}`, async () => {
       const { store } = testStore;
       const codes = Array.from({ length: 7 }, (_, index) => `task-${index}`);
       for (const [index, code] of codes.entries())
@@ -139,7 +181,7 @@ describe('control: finding tasks', () => {
     });
   }
 
-  it('ACC-13 a task is shown with its data, its result and the results of its accounts', async () => {
+  it('ACC-13 CON-4 ENG-1 a task is shown with its data, its result and the results of its accounts', async () => {
     const { store } = testStore;
     const id = await makeTask(store, 'ARF/1 α', {
       stage: 'account-shard',

@@ -1,8 +1,17 @@
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/task-status.ts';
+import { takeSlot } from '../../src/tasks/take-slot.ts';
 import { type ControlPlane, startControlPlane } from '../support/control-plane.ts';
 import type { TestStore } from '../support/database.ts';
-import { clearTasks, makeEngine, makeSlots, makeTask, makeTasks, openToyStore } from '../support/engine.ts';
+import {
+  clearTasks,
+  makeEngine,
+  makeSlots,
+  makeTask,
+  makeTasks,
+  openToyStore,
+  slotOf,
+} from '../support/engine.ts';
 import { makePartner } from '../support/factory.ts';
 import { Slots } from '../support/tables.ts';
 
@@ -25,7 +34,7 @@ describe('control: current work', () => {
     await testStore.drop();
   });
 
-  it('CON-62 running, waiting and failed work is shown for each stage, and the partners that have waited longest come first', async () => {
+  it('CON-62 CON-4 running, waiting and failed work is shown for each stage, and the partners that have waited longest come first', async () => {
     await makeTasks(testStore.store, ['a', 'b'], { due_in_s: -60 });
     await makeTask(testStore.store, 'long', { partner_org_id: '8', due_in_s: -7_200 });
     await makeTask(testStore.store, 'next stage', { partner_org_id: '8', stage: 'income-diff' });
@@ -65,5 +74,28 @@ describe('control: current work', () => {
       ['Green roofs', 2, 1],
     ]);
     expect(body.pauses.map(({ reason }: { reason: string }) => reason)).to.deep.equal(['Wrong rents']);
+  });
+
+  it('CON-62 later work is not waiting, a retry is not a failure, and a partner whose work is all running comes last', async () => {
+    const { store } = testStore;
+    await clearTasks(store);
+    for (const partner of ['0', '7', '8']) await makeSlots(store, 1, partner);
+    await makeTasks(store, ['a', 'b', 'c']);
+    await takeSlot(makeEngine(store).engine, slotOf());
+    await makeTask(store, 'retry', {
+      partner_org_id: '8',
+      status: TaskStatus.FAILED,
+      retry_count: 1,
+      due_in_s: 600,
+    });
+    await makeTask(store, 'ended', { partner_org_id: '0', status: TaskStatus.SUCCESS, due_in_s: -9_000 });
+    await makeTask(store, 'outage', { partner_org_id: '0', outage_since: '2026-01-01', due_in_s: -300 });
+    const { stages, partners } = (await plane.ask('GET', '/workload')).body;
+    expect(stages[0]).to.include({ due: 1, later: 1, failed: 0, running: 3, heldSlots: 1, inOutage: 1 });
+    expect(stages[0].waitingS).to.be.within(300, 360);
+    expect(stages[1]).to.include({ waitingS: null, inOutage: 0 });
+    expect(partners).to.have.length(2);
+    expect(partners[0]).to.include({ partnerOrgId: null, due: 1, dueIsMore: false });
+    expect(partners[1]).to.include({ partnerOrgId: '7', running: 3, waitingS: null });
   });
 });

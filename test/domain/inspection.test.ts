@@ -9,6 +9,7 @@ describe('when a complete inspection runs', () => {
     expect(isEverythingDue(at('12T02:05'), at('12T02:15'))).to.equal(false);
     expect(isEverythingDue(at('12T02:05'), at('13T01:55'))).to.equal(false);
     expect(isEverythingDue(at('12T02:05'), at('13T02:05'))).to.equal(true);
+    expect(isEverythingDue(at('12T02:00'), at('13T01:59'))).to.equal(false);
   });
 
   it('INV-1 if there was no inspection at night, the next one is complete', () => {

@@ -221,6 +221,33 @@ const CASES: Readonly<Record<string, readonly [Partial<MonthFacts>, Expected]>> 
     },
     ['PROCESSING_PAUSED', 'OPERATOR', { at: PUSHED_AT, pushId: '5', stage: 'income-diff' }],
   ],
+  'a push while another stage is paused': [
+    { bill: null, pausedStages: ['income-diff'], pushes: [push({ place: 'STATION_PENDING' })] },
+    ['PROCESSING', 'NOBODY', { at: PUSHED_AT, pushId: '5' }],
+  ],
+  'an unqualified bill whose correction is being processed': [
+    { bill: bill({ paymentStatus: 'UNQUALIFIED' }), pushes: [push({ place: 'STATION_PENDING' })] },
+    ['PROCESSING', 'NOBODY', { at: PUSHED_AT, pushId: '5' }],
+  ],
+  'a bill without a platform station whose push was removed': [
+    { mapped: false, pushes: [] },
+    ['MAPPING_INCOMPLETE', 'OPERATOR', { partnerName: '晴耕阳光' }],
+  ],
+  'a bill with deductions, of which an order holds the rest': [
+    { lock, bill: bill({ deduction: '10.00', freeze: '5.00', paidAmount: '1.00' }) },
+    ['IN_PAYMENT', 'NOBODY', { ...holder, amount: '104.00' }],
+  ],
+  'a paid bill that is still held, after a second payment was reversed': [
+    {
+      lock,
+      bill: bill({ paymentStatus: 'PAID', deduction: '20.00', paidAmount: '100.00' }),
+      payments: [
+        { amount: '-1.00', paidTime: LOCKED_AT },
+        { amount: '100.00', paidTime: PAID_AT },
+      ],
+    },
+    ['PAID', 'NOBODY', { amount: '100.00', at: PAID_AT }],
+  ],
   'a push whose work failed': [
     { bill: null, pushes: [push({ place: 'STATION_FAILED', reason: 'BROKEN' })] },
     ['PROCESSING_FAILED', 'OPERATOR', { at: PUSHED_AT, pushId: '5', reason: 'BROKEN' }],

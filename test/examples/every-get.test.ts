@@ -55,7 +55,7 @@ describe('the operators’ API on the example data', () => {
     await test.drop();
   });
 
-  it('ING-10 no GET request causes a server error, with any combination of parameters', async () => {
+  it('ING-10 CON-4 no GET request causes a server error, with any combination of parameters', async () => {
     const api = '/api/v1';
     const routes = walkRoutes(createControlRouter(needs) as unknown as Walked)
       .filter((route) => route.includes(api))

@@ -7,13 +7,17 @@ import { rules } from '../../src/invariants/all.ts';
 import { inspect, scopeByClock } from '../../src/invariants/inspect.ts';
 import type { InvariantRule } from '../../src/invariants/rule.ts';
 import { runRules } from '../../src/invariants/run-rules.ts';
+import { readInspection } from '../../src/monitoring/figures.ts';
 import { inspectRegularly } from '../../src/scheduler/inspect.ts';
+import { readClock } from '../../src/store/clock.ts';
+import { readChanges } from '../../src/store/invariants/changes.ts';
 import { FINDINGS_SHOWN_MAX } from '../../src/store/invariants/found.ts';
 import {
   findInspection,
   listLatestResults,
   removeOldInspections,
 } from '../../src/store/invariants/inspections.ts';
+import { lockGuards, partnerStationGuard, platformStationGuard } from '../../src/store/tasks/guards.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import {
   ADMIN_TOKEN,
@@ -24,9 +28,15 @@ import {
 } from '../support/control-plane.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { makeEngine, type TestEngine } from '../support/engine.ts';
-import { insertRow, makeBillLock } from '../support/factory.ts';
+import { insertRow, makeBillLock, makeMappings } from '../support/factory.ts';
 import { until } from '../support/rooftally.ts';
-import { Guards, InspectionFindings, InspectionRuns } from '../support/tables.ts';
+import {
+  Guards,
+  InspectionFindings,
+  InspectionRuns,
+  OpenPushes,
+  PushCompletions,
+} from '../support/tables.ts';
 
 const SAID = { en: 'said', zh: '说明' };
 
@@ -66,11 +76,15 @@ describe('inspection: a run', () => {
     expect(results[0]!.error).to.match(/nowhere/);
   });
 
-  it('INV-1 a run stores its trigger, its end, a result for each rule, and each finding with details', async () => {
+  it('INV-1 MON-1 a run stores its trigger, its end, a result for each rule, and each finding with details', async () => {
     const { runId } = await inspect(store, [finds('FINDS', 'a', 'b'), breaks], { trigger: 'HAND' });
     const run = await findInspection(store, runId);
     expect(run).to.include({ trigger: 'HAND' });
     expect(run!.endedTime).to.be.a('string');
+    expect((await readInspection(store)).inspection.rules).to.deep.equal([
+      { rule: 'BREAKS', findings: 0, broken: true },
+      { rule: 'FINDS', findings: 2, broken: false },
+    ]);
     const results = await listLatestResults(store);
     expect(results.map(({ code, outcome, findingCount }) => [code, outcome, findingCount])).to.deep.equal([
       ['BREAKS', 'BROKEN', 0],
@@ -157,6 +171,56 @@ describe('inspection: a run', () => {
           SET ${InspectionRuns.startedTime} = ${InspectionRuns.startedTime} - INTERVAL 1 DAY`);
     expect(await inspectByClock()).to.deep.equal(['EVERYTHING', 'OK', 'OK']);
     expect(looks).to.deep.equal(['everything', 'everything', 'everything', 'changes', 'everything']);
+  });
+
+  it('INV-1 during the day, a rule that needs all data runs only if its last result was not OK', async () => {
+    const nightly = ['OK', 'FINDINGS', 'BROKEN', 'NEW'].map((code) => ({
+      ...finds(code, 'a'),
+      onlyAtNight: true,
+    }));
+    await inspect(store, [finds('OK'), finds('FINDINGS', 'a'), { ...breaks, code: 'BROKEN' }], {
+      trigger: 'HAND',
+    });
+    const { results } = await inspect(store, nightly, { trigger: 'SCHEDULE', scope: 'CHANGES' });
+    expect(results.map(({ findingCount }) => findingCount)).to.deep.equal([0, 1, 1, 1]);
+    expect(rules.filter((rule) => rule.onlyAtNight).map(({ code }) => code)).to.have.members([
+      'GUARD_WITHOUT_STATION',
+      'SUMMARY_TOTALS',
+    ]);
+  });
+
+  it('INV-1 stations and pushes count as changed from a few minutes before the last run on', async () => {
+    const own = await makeMappings(store, '70', 3);
+    const guards = [
+      { key: partnerStationGuard('70', own[0]!.partnerStationNo) },
+      ...own.slice(1).map(({ platformStationId }) => ({ key: platformStationGuard(platformStationId!) })),
+    ];
+    await lockGuards(store, guards);
+    await store.change(`UPDATE ${Guards} SET ${Guards.lastPeriod} = 0`);
+    await lockGuards(store, guards.slice(0, 2));
+    const { now } = await readClock(store);
+    await insertRow(store, 'open_push', { push_id: 100 });
+    await insertRow(store, 'push_completion', {
+      push_id: 200,
+      completion_no: 1,
+      state: 'COMPLETE',
+      row_count: 0,
+      amount: 0,
+      exception_count: 0,
+      exception_amount: 0,
+      completed_at: now,
+    });
+    const changedAfter = async (minutes: number) => {
+      const { since } = await store.one<{ since: string }>('SELECT ? + INTERVAL ? MINUTE since', [
+        now,
+        minutes,
+      ]);
+      const { stationIds, pushes } = await readChanges(store, since);
+      return [stationIds.length, pushes.map(({ from }) => from)];
+    };
+    expect(await changedAfter(4)).to.deep.equal([2, [100n, 200n]]);
+    expect(await changedAfter(11)).to.deep.equal([0, [100n]]);
+    for (const table of [Guards, OpenPushes, PushCompletions]) await store.change(`DELETE FROM ${table}`);
   });
 
   it('INV-1 findings of a long inspection are kept if a shorter one runs in the meantime', async () => {

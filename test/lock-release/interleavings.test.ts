@@ -57,7 +57,7 @@ describe('lock release: two transactions at the same time', () => {
   }
 
   describe('publishing and releasing', () => {
-    it('LCK-16 if publishing locks the version first, the release waits, finds the published version and releases nothing', async () => {
+    it('LCK-16 ENG-17 if publishing locks the version first, the release waits, finds the published version and releases nothing', async () => {
       const { store } = testStore;
       const submit = await makeSubmit(store, { version: { version_build_status: 'BUILT' } });
       const ids = await makeLocks(store, submit, 3);
@@ -99,7 +99,7 @@ describe('lock release: two transactions at the same time', () => {
       expect(await expectConsistent(submit, ids)).to.equal(false);
     });
 
-    it('LCK-16 if the release locks the version first, publishing waits and then counts the remaining locks', async () => {
+    it('LCK-16 ENG-17 if the release locks the version first, publishing waits and then counts the remaining locks', async () => {
       const { store } = testStore;
       const submit = await makeSubmit(store, { version: { version_build_status: 'BUILT' } });
       const ids = await makeLocks(store, submit, 3);

@@ -5,8 +5,10 @@
 import { expect } from 'chai';
 import { rules } from '../../src/invariants/all.ts';
 import { composeMessage, type Wording } from '../../src/messages/compose.ts';
+import { contentOf } from '../../src/messages/data.ts';
 import { deliver, deliverTest } from '../../src/messages/deliver.ts';
 import type { WebhookKind } from '../../src/messages/formats.ts';
+import { FORMATS } from '../../src/messages/formats.ts';
 import type { News, PushNews } from '../../src/messages/news.ts';
 import { answering, type Receiver, startReceiver } from '../support/receivers.ts';
 
@@ -54,7 +56,7 @@ describe('messages: formats', () => {
         if (kind !== 'json') expect(zh).to.include('https://rooftally.example.com/console/pushes/1002');
       });
 
-      it('MSG-2 the test message is accepted, and one with a wrong signature is refused', async () => {
+      it('MSG-2 MSG-4 the test message is accepted, and one with a wrong signature is refused', async () => {
         const { webhook, taken } = await start(kind);
         expect((await deliverTest(webhook, ZH)).outcome).to.equal('delivered');
         expect(taken[0]!.text).to.include('Rooftally');
@@ -82,7 +84,7 @@ describe('messages: formats', () => {
     });
   }
 
-  it('MSG-2 refusals in a response with status 200, rate limits and unclear responses are distinguished', async () => {
+  it('MSG-2 MSG-1 refusals in a response with status 200, rate limits and unclear responses are distinguished', async () => {
     const cases: [WebhookKind, number, object | string, string][] = [
       ['dingtalk', 200, { errcode: 310000, errmsg: 'keywords not in content' }, 'refused'],
       ['dingtalk', 200, { errcode: -1, errmsg: 'busy' }, 'refused'],
@@ -93,6 +95,9 @@ describe('messages: formats', () => {
       ['feishu', 200, { code: 19024, msg: 'Key Words Not Found' }, 'refused'],
       ['wecom', 200, '<html>Sign in to this network</html>', 'unclear'],
       ['wecom', 502, 'Bad Gateway', 'unclear'],
+      ['feishu', 200, { code: 11233, msg: 'frequency limited' }, 'limited'],
+      ['wecom', 500, { errcode: 0 }, 'refused'],
+      ['json', 300, '', 'refused'],
       ['json', 204, '', 'delivered'],
       ['json', 302, '', 'refused'],
       ['json', 429, '', 'limited'],
@@ -106,14 +111,14 @@ describe('messages: formats', () => {
     }
   });
 
-  it('MSG-2 if a response repeats the key of the address, it is stored without the key', async () => {
+  it('MSG-2 RUN-1 if a response repeats the key of the address, it is stored without the key', async () => {
     const { webhook } = await start('dingtalk');
     const url = webhook.url.replace(/access_token=.*/, 'access_token=another-key-1');
     const { outcome, answer } = await deliver({ ...webhook, url }, parcelOf(pushNews()), ZH);
     expect([outcome, answer]).to.deep.equal(['refused', 'HTTP 200, errcode 300005: token is not exist: …']);
   });
 
-  it('MSG-2 if a receiver does not exist, nothing counts as sent', async () => {
+  it('MSG-2 MSG-1 if a receiver does not exist, nothing counts as sent', async () => {
     const receiver = await startReceiver('wecom');
     await receiver.close();
     const verdict = await deliver(receiver.webhook, parcelOf(pushNews()), ZH);
@@ -153,6 +158,39 @@ describe('messages: formats', () => {
     const checks = rules.map(({ code }) => ({ code, found: 1, fresh: 1, broken: false }));
     const ofChecks = composeMessage([{ kind: 'FINDINGS', rules: checks }], EN, 3).lines;
     expect(ofChecks[3]!.text).to.equal(`and ${rules.length - 3} more checks`);
+  });
+
+  it('MSG-2 a message names the ten pushes with the most exceptions, or fewer if its bytes would exceed the limit', async () => {
+    const pushes = Array.from({ length: 12 }, (_, at) =>
+      pushNews({ pushId: String(at), exceptions: at + 2, partnerName: '名'.repeat(41) }),
+    );
+    const { lines } = composeMessage(pushes, EN);
+    expect(lines[1]!.text).to.equal(`${'名'.repeat(39)}…, push 11: 13 of 1,200 bills`);
+    expect(lines.at(-1)!.text).to.equal('and 2 more pushes');
+    const { webhook, taken } = await start('wecom');
+    await deliver(webhook, parcelOf(...pushes), { ...ZH, publicUrl: `https://${'a'.repeat(200)}.example` });
+    expect(Buffer.byteLength(JSON.stringify(taken[0]!.body))).to.be.within(3_600, 4_096);
+    expect([FORMATS.dingtalk.bytesMax, FORMATS.feishu.bytesMax]).to.deep.equal([20_000, 20_000]);
+  });
+
+  it('MSG-2 MSG-3 the data for programs has the counts, and nothing else that the event contains', () => {
+    const { kind: _kind, ...push } = pushNews({ exceptions: 2 });
+    expect(contentOf([Object.assign(pushNews(push), { householdName: '杨桂英' })])).to.deep.equal({
+      type: 'push.exceptions',
+      data: { pushes: [push] },
+    });
+    expect(
+      contentOf([{ kind: 'FINDINGS', rules: [{ code: 'OVERPAID', found: 3, fresh: 1, broken: false }] }]),
+    ).to.deep.equal({
+      type: 'inspection.findings',
+      data: { rules: [{ code: 'OVERPAID', findings: 3, newFindings: 1, broken: false }] },
+    });
+  });
+
+  it('MSG-3 the English text leaves out the rent of a single bill, too', () => {
+    const single = pushNews({ pushId: '1', exceptions: 1, amount: '135.95' });
+    for (const news of [[single], [pushNews({ amount: '1000.00' }), single]])
+      expect(JSON.stringify(composeMessage(news, EN))).to.not.include('135.95');
   });
 
   it('MSG-1 findings of several inspections give one line for each rule, with a text for every rule', async () => {

@@ -8,10 +8,16 @@ import { Place } from '../../src/domain/place.ts';
 import { inspect } from '../../src/invariants/inspect.ts';
 import type { InvariantRule } from '../../src/invariants/rule.ts';
 import { announceFindings, announcePush } from '../../src/messages/announce.ts';
+import { readMessages } from '../../src/monitoring/figures.ts';
+import { forgetMessages } from '../../src/scheduler/forget-messages.ts';
 import { numberCompletions } from '../../src/scheduler/number-completions.ts';
 import { type MessageJob, sendMessages } from '../../src/scheduler/send-messages.ts';
+import { ReportedFinding } from '../../src/store/entities/message.ts';
 import { insertMessages, listWaitingMessages } from '../../src/store/people/messages.ts';
+import { rememberReportedFindings } from '../../src/store/people/reported-findings.ts';
+import { alias } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
+import { withProcessClock } from '../support/clock.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { eventually, makeEngine, type TestEngine } from '../support/engine.ts';
 import { insertNumberedRow, insertRows, makePartner } from '../support/factory.ts';
@@ -160,7 +166,7 @@ describe('messages: sending', () => {
     expect(finance.taken[0]!.text).to.include(`Push ${pushId}`);
   });
 
-  it('MSG-1 INV-1 a finding is reported when it is new, and a check that cannot run counts as one', async () => {
+  it('MSG-1 INV-1 MSG-3 a finding is reported when it is new, and a check that cannot run counts as one', async () => {
     const rule = (code: string, ...ids: string[]): InvariantRule => ({
       code,
       targetType: 'THING',
@@ -195,7 +201,7 @@ describe('messages: sending', () => {
     expect(await told(), 'came and went').to.deep.equal([]);
   });
 
-  it('MSG-1 events within the interval are combined into one message', async () => {
+  it('MSG-1 MSG-2 events within the interval are combined into one message', async () => {
     await insertNews(finance, '1');
     await send();
     await insertNews(finance, '2', '3', '4');
@@ -205,6 +211,81 @@ describe('messages: sending', () => {
     await send();
     expect(finance.taken).to.have.length(2);
     expect(finance.taken[1]!.text).to.include('3 pushes have exceptions').and.to.include('6 bills');
+  });
+
+  it('MSG-2 a receiver gets nothing for a minute, whether it has accepted or refused a message', async () => {
+    operations.instead = answering(200, { code: 19024, msg: 'Key Words Not Found' });
+    for (const receiver of [finance, operations]) await insertNews(receiver, '1');
+    await send();
+    const turns = await store.many<{ inS: string }>(
+      `SELECT TIMESTAMPDIFF(SECOND, NOW(3), ${WebhookTurns.nextTime}) inS FROM ${WebhookTurns}`,
+    );
+    expect(turns).to.have.length(2);
+    for (const { inS } of turns) expect(Number(inS)).to.be.within(45, 60);
+    expect(await waiting()).to.deep.equal([['operations', 1]]);
+  });
+
+  it('MSG-1 other messages go first after the third refusal, and findings are not lost among pushes', async () => {
+    await insertNews(finance, '11');
+    const news = { kind: 'FINDINGS', rules: [{ code: 'OVERPAID', found: 1, fresh: 1, broken: false }] };
+    await insertMessages(store, [{ webhook: 'finance', kind: 'FINDINGS', news }]);
+    finance.instead = answering(200, { errcode: 310000, errmsg: 'keywords not in content' });
+    const setAside: number[] = [];
+    for (let attempt = 0; attempt < 3; attempt++) {
+      await send();
+      await passTime();
+      setAside.push(
+        (
+          await store.many(
+            `SELECT 1 FROM ${Messages} WHERE ${Messages.againTime} > NOW(3) + INTERVAL 9 MINUTE`,
+          )
+        ).length,
+      );
+    }
+    expect(setAside).to.deep.equal([0, 0, 1]);
+    finance.instead = null;
+    await send();
+    expect(finance.taken[0]!.text).to.include('Overpaid bills');
+  });
+
+  it('MSG-1 a finding is new for another rule, and after it was gone for a day', async () => {
+    const told = alias(ReportedFinding);
+    const newAfter = async (hours: number, rule = 'OVERPAID') => {
+      await store.change(
+        `UPDATE ${told} SET ${told.lastFoundTime} = ${told.lastFoundTime} - INTERVAL ? HOUR`,
+        [hours],
+      );
+      await announceFindings(store, [], []);
+      return rememberReportedFindings(store, rule, ['a']);
+    };
+    expect([
+      await newAfter(0),
+      await newAfter(23),
+      await newAfter(23),
+      await newAfter(25),
+      await newAfter(0, 'TASK_STUCK'),
+    ]).to.deep.equal([1, 0, 0, 1, 1]);
+  });
+
+  it('RET-1 MON-1 sent messages are removed after 30 days; waiting ones are kept, and counted with their age', async () => {
+    const daysAgo = (days: number) => new Date(Date.now() - days * 86_400_000);
+    const message = { webhook: 'finance', kind: 'PUSH', news: '{}', create_time: daysAgo(50) };
+    await insertRows(store, 'webhook_message', [
+      { ...message, sent_time: daysAgo(30.1) },
+      { ...message, sent_time: daysAgo(29.9) },
+      { ...message, create_time: daysAgo(40) },
+      { ...message, create_time: daysAgo(1) },
+    ]);
+    const forget = async () => {
+      await forgetMessages().runOnce(test.engine);
+      return store.many(`SELECT 1 FROM ${Messages}`);
+    };
+    expect(await withProcessClock(-6 * 60_000, forget), 'while the clocks differ').to.have.length(4);
+    expect(await forget()).to.have.length(3);
+    const [none, some] = (await readMessages(store, ['operations', 'finance'])).messages;
+    expect(none).to.deep.equal({ webhook: 'operations', waiting: 0, oldestS: 0 });
+    expect(some!.waiting).to.equal(2);
+    expect(some!.oldestS).to.be.closeTo(40 * 86_400, 60);
   });
 
   it('MSG-1 a message that the receiver always refuses does not delay later ones, and is sent again', async () => {
@@ -303,7 +384,7 @@ describe('messages: sending', () => {
     expect(await waiting()).to.deep.equal([]);
   });
 
-  it('MSG-1 if a receiver reports too many messages, it gets none for the time in its documentation', async () => {
+  it('MSG-1 MSG-2 if a receiver reports too many messages, it gets none for the time in its documentation', async () => {
     await insertNews(finance, '1');
     finance.instead = answering(200, {
       errcode: 130101,

@@ -97,16 +97,25 @@ const CASES: Readonly<Record<string, AlertCases>> = {
       {
         what: 'a process restarts within a minute',
         series: { [Object.keys(ofPods('up', ''))[1]!]: `1x10 0x2 ${always(1)}` },
-        atMinute: 7,
+        atMinute: 6,
       },
     ],
   },
   RooftallyDatabaseDown: {
     fires: [
       {
+        what: 'one process of three cannot reach MySQL',
+        series: { [leader('database_up')]: always(0), [BROKEN]: always(1) },
+        atMinute: 16,
+      },
+      {
         what: 'MySQL is unavailable, and work has been due for a long time',
         series: {
           ...ofPods('rooftally_database_up', always(0)),
+          [OUTAGE_S]: always(900),
+          [BROKEN]: always(1),
+          [WAITING]: '',
+          [FAILED]: '',
           [OLDEST]: always(5_000),
           [ENDS]: always(7),
           ...ofPods('rooftally_database_connection_waits', always(40)),
@@ -117,7 +126,7 @@ const CASES: Readonly<Record<string, AlertCases>> = {
     silent: [
       {
         what: 'one scrape in four is too late',
-        series: ofPods('rooftally_database_up', Array(60).fill('1 1 1 0').join(' ')),
+        series: ofPods('rooftally_database_up', Array(60).fill('0 1 1 1').join(' ')),
         atMinute: 20,
       },
     ],
@@ -162,13 +171,20 @@ const CASES: Readonly<Record<string, AlertCases>> = {
   RooftallyRedisDown: {
     fires: [
       {
+        what: 'one process of three cannot reach Redis',
+        series: { [leader('redis_up')]: always(0) },
+        atMinute: 1,
+      },
+      {
         what: 'Redis is unavailable, and no work is done',
         series: { ...ofPods('rooftally_redis_up', always(0)), [OLDEST]: always(5_000), [ENDS]: always(7) },
         atMinute: 20,
       },
       { what: 'its memory is nearly full', series: { [REDIS_USED]: always(950) }, atMinute: 2 },
     ],
-    silent: [{ what: 'half of its memory is used', series: { [REDIS_USED]: always(500) }, atMinute: 20 }],
+    silent: [
+      { what: 'nine tenths of its memory are used', series: { [REDIS_USED]: always(900) }, atMinute: 20 },
+    ],
   },
   RooftallySchedulerMissing: {
     fires: [
@@ -209,6 +225,11 @@ const CASES: Readonly<Record<string, AlertCases>> = {
       },
     ],
     silent: [
+      {
+        what: 'work has been due for only ten minutes',
+        series: { [OLDEST]: always(600), [ENDS]: always(7) },
+        atMinute: 15,
+      },
       { what: 'a long queue is worked off', series: { [OLDEST]: always(5_000) }, atMinute: 30 },
       {
         what: 'the stage is paused',
@@ -232,8 +253,8 @@ const CASES: Readonly<Record<string, AlertCases>> = {
     ],
     silent: [
       {
-        what: 'a stage is paused for half an hour, a partner for a day',
-        series: { [PAUSED]: `0+30x60 ${always(0)}`, [PAUSED_PARTNER]: always(80_000) },
+        what: 'a stage is paused for an hour, a partner for a day',
+        series: { [PAUSED]: always(3_600), [PAUSED_PARTNER]: always(86_400) },
         atMinute: 31,
       },
     ],
@@ -258,10 +279,11 @@ const CASES: Readonly<Record<string, AlertCases>> = {
         series: { [FAILED]: `1x20 ${always(0)}` },
         atMinute: 17,
       },
+      { what: 'a task failed less than 15 minutes ago', series: { [FAILED]: always(1) }, atMinute: 14 },
     ],
   },
   RooftallyTotalsDoNotMatch: {
-    fires: [{ what: 'the inspection found something', series: { [FINDINGS]: always(2) }, atMinute: 2 }],
+    fires: [{ what: 'the inspection found something', series: { [FINDINGS]: always(1) }, atMinute: 2 }],
     silent: [{ what: 'the inspection found nothing', series: {}, atMinute: 60 }],
   },
   RooftallyInspectionMissing: {
@@ -348,7 +370,12 @@ describe('alerts', () => {
   it('MON-5 each alert has cases in which it fires and in which it does not, and a page with instructions', () => {
     expect(Object.keys(CASES).toSorted()).to.deep.equal(names.toSorted());
     const pages = [...rules.matchAll(/runbook: (\S+)/g)].map(([, page]) => page!);
-    expect(pages).to.have.length(names.length);
+    const pageOf = (name: string) =>
+      name
+        .replace('Rooftally', '')
+        .replaceAll(/\B(?=[A-Z])/g, '-')
+        .toLowerCase();
+    expect(pages).to.deep.equal(names.map((name) => `docs/runbooks/${pageOf(name)}.md`));
     expect(pages.filter((page) => !existsSync(join(PROJECT_FOLDER, page)))).to.deep.equal([]);
   });
 

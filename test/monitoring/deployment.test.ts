@@ -18,6 +18,8 @@ const readYaml = (path: string): unknown =>
   parse(readFileSync(join(PROJECT_FOLDER, path), 'utf8'), { merge: true });
 
 interface Service {
+  readonly command?: readonly string[];
+  readonly depends_on?: object;
   readonly environment?: Readonly<Record<string, string>>;
   readonly volumes?: readonly string[];
   readonly ports?: readonly string[];
@@ -27,6 +29,7 @@ const OURS = ['api', 'worker', 'scheduler'];
 
 const prometheus = readYaml('deploy/prometheus/prometheus.yml') as {
   global: { scrape_interval: string };
+  rule_files: string[];
   scrape_configs: { job_name: string; dns_sd_configs: { names: string[]; port: number }[] }[];
 };
 
@@ -68,6 +71,8 @@ describe('deployment of the monitoring', () => {
   it('MON-7 Prometheus accepts its configuration and the rules', async () => {
     await promtool('check', 'config', join(PROJECT_FOLDER, 'deploy/prometheus/prometheus.yml'));
     expect(mountOf('prometheus', 'deploy/prometheus')).to.equal('/etc/prometheus');
+    expect(prometheus.rule_files).to.deep.equal(['alerts.yml']);
+    expect(services.prometheus!.command).to.include('--config.file=/etc/prometheus/prometheus.yml');
   });
 
   it('MON-7 Prometheus scrapes each of our services, on a port that partners cannot reach', () => {
@@ -81,6 +86,22 @@ describe('deployment of the monitoring', () => {
         (services[name]!.ports ?? []).filter((published) => published.endsWith(`:${port}`)),
       ).to.deep.equal([]);
     }
+  });
+
+  it('MON-7 each of our services has its role, finds MySQL and Redis, and starts after the migration', () => {
+    const { MYSQL_USER, MYSQL_PASSWORD, MYSQL_DATABASE } = services.mysql!.environment!;
+    for (const name of OURS) {
+      const { command, environment, depends_on } = services[name]!;
+      expect(command).to.deep.equal(['serve', '--role', name]);
+      expect(environment).to.include({
+        DATABASE_URL: `mysql://${MYSQL_USER}:${MYSQL_PASSWORD}@mysql:3306/${MYSQL_DATABASE}`,
+        REDIS_URL: 'redis://redis:6379/0',
+      });
+      expect(depends_on).to.nested.include({ 'migrate.condition': 'service_completed_successfully' });
+    }
+    expect(services.redis!.command).to.include('noeviction');
+    for (const port of Object.values(services).flatMap(({ ports = [] }) => ports))
+      expect(port).to.match(/^127\.0\.0\.1:(\d+):\1$/);
   });
 
   it('MON-7 Grafana finds its data source and its dashboards', () => {
@@ -133,6 +154,50 @@ describe('deployment of the monitoring', () => {
     )!;
     expect(read.length).to.be.above(50);
     expect([...new Set(read)].filter((name) => !exported.includes(name))).to.deep.equal([]);
+  });
+
+  describe('the queries of the panels', () => {
+    const queries = Object.values(dashboards)
+      .flatMap(({ panels = [] }) => panels)
+      .flatMap((panel) => ('targets' in panel ? (panel.targets as unknown as { expr: string }[]) : []))
+      .map(({ expr }) => expr);
+
+    it('MON-6 the files that Grafana reads contain these queries', () => {
+      const files = Object.keys(dashboards).map((name) =>
+        readFileSync(join(PROJECT_FOLDER, `deploy/grafana/dashboards/${name}.json`), 'utf8'),
+      );
+      expect(
+        [...files.join().matchAll(/"expr": (".*")/g)].map(([, text]) => JSON.parse(text!)),
+      ).to.deep.equal(queries);
+    });
+
+    it('MON-6 counters are summed over the processes; other figures are not, because two processes may export the same', () => {
+      for (const query of queries)
+        for (const { 0: name, index } of query.matchAll(/rooftally_\w+/g)) {
+          const before = query.slice(0, index).replaceAll(/ by \(.*?\) /g, '');
+          if (/_(total|bucket|sum|count)$/.test(name))
+            expect(before, query).to.match(/sum\((rate|increase)\($/);
+          else if (name.endsWith('_up')) expect(before, query).to.equal('min(');
+          else if (!/event_loop|database_connection/.test(name)) expect(before, query).to.match(/max\($/);
+        }
+    });
+
+    it('MON-6 queries group and select only by labels that their metric has', () => {
+      const { registry } = createMonitoring({
+        figuresEveryMs: 1,
+        webhooks: [],
+      } as unknown as MonitoringNeeds);
+      for (const query of queries) {
+        const name = /rooftally_\w+/.exec(query)?.[0].replace(/_(bucket|sum|count)$/, '');
+        if (name === undefined) continue;
+        const { labelNames } = registry.getSingleMetric(name) as unknown as { labelNames: string[] };
+        const used = [...query.matchAll(/by \((.*?)\)|(\w+)=/g)].flatMap(([, groups, one]) =>
+          (groups ?? one!).split(', '),
+        );
+        expect([...labelNames, 'le'], query).to.include.members(used);
+        expect(used.includes('le'), query).to.equal(query.includes('_bucket'));
+      }
+    });
   });
 
   if (FULL_RUN)

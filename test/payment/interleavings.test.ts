@@ -258,7 +258,7 @@ describe('payment: two operations at the same time', () => {
   });
 
   describe('two submits for the same bills', () => {
-    it('PAY-3 DEC-12 the second submit waits for the guards, and its reason names the first order', async () => {
+    it('PAY-3 DEC-12 ENG-16 the second submit waits for the guards, and its reason names the first order', async () => {
       const other = await submitAll(world, roofs);
       const first = await stopWork('payment-submit');
       await inOrder(first, () => world.turn('payment-submit', roofs.partnerOrgId, 2));

@@ -169,7 +169,7 @@ describe('store: guards', () => {
       waiting = inTransaction(other, guards, nothing);
       await untilWaiting(store);
       const free = await store.many(
-        'SELECT platform_station_id id FROM station_guard FOR UPDATE SKIP LOCKED',
+        `SELECT ${Guards.platformStationId} id FROM ${Guards} FOR UPDATE SKIP LOCKED`,
       );
       expect(free).to.deep.equal([{ id: '3' }]);
     });

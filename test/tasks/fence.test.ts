@@ -34,6 +34,7 @@ import {
   type TestEngine,
   untilWaiting,
 } from '../support/engine.ts';
+import { Slots } from '../support/tables.ts';
 import { countTasks } from '../support/tasks.ts';
 import { effectKeys, listEffects } from '../support/toy-handler.ts';
 
@@ -228,7 +229,7 @@ describe('tasks: the fence', () => {
     it('ENG-10 a write that changes more rows than expected fails, too', async () => {
       await makeSlots(store, 1, '8');
       const outcome = await store
-        .changeExactly(1, 'a test', 'UPDATE stage_slot SET fence = 5')
+        .changeExactly(1, 'a test', `UPDATE ${Slots} SET ${Slots.fence} = 5`)
         .catch((error) => error);
       expect(outcome).to.be.instanceOf(RowCountError);
     });

@@ -157,7 +157,7 @@ describe('tasks: continuing at the next stages', () => {
   });
 
   it('ENG-5 ENG-20 neither a retired slot nor a slot of another partner is used', async () => {
-    await store.change('UPDATE stage_slot SET retired = 1 WHERE stage = ?', [SECOND]);
+    await store.change(`UPDATE ${Slots} SET ${Slots.retired} = 1 WHERE ${Slots.stage} = ?`, [SECOND]);
     await makeSlots(store, 1, '8', SECOND);
     await turn();
     expect(await states()).to.deep.equal({ first: 'SUCCESS', second: 'PENDING', third: 'NOT_THERE' });

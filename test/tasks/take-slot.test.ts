@@ -22,6 +22,7 @@ import {
   signal,
   slotOf,
 } from '../support/engine.ts';
+import { Slots } from '../support/tables.ts';
 
 describe('tasks: taking a slot', () => {
   let testStore: TestStore;
@@ -171,7 +172,7 @@ describe('tasks: taking a slot', () => {
     const { engine } = makeEngine(store, { limits: { slotLeaseMs: 60_000 } });
     await takeSlot(engine, slotOf());
     expect(await takeSlot(engine, slotOf())).to.equal(null);
-    await store.change('UPDATE stage_slot SET lease_end = SYSDATE(3) + INTERVAL 75 SECOND');
+    await store.change(`UPDATE ${Slots} SET ${Slots.leaseEnd} = SYSDATE(3) + INTERVAL 75 SECOND`);
     expect(await takeSlot(engine, slotOf())).to.not.equal(null);
   });
 

@@ -2,7 +2,13 @@
 import { expect } from 'chai';
 import { textOf } from '../../src/error-text.ts';
 import { startTracing } from '../../src/tracing/opentelemetry.ts';
-import { traceparentFor, traceStatement, traceTasks } from '../../src/tracing/spans.ts';
+import {
+  traceparentFor,
+  traceRequest,
+  traceStatement,
+  traceTasks,
+  traceTransaction,
+} from '../../src/tracing/spans.ts';
 import { type Collector, startCollector } from '../support/collector.ts';
 import { PushedRows } from '../support/tables.ts';
 
@@ -73,5 +79,30 @@ describe('spans', () => {
       ['bill-station', 2],
     ]);
     expect(collector.bodies.join()).to.include('VALUES (?, ?), …').and.to.not.include('4711');
+  });
+
+  it('RUN-10 a request without a parent keeps its trace id, contains its transactions and their statements, and fails from status 500 on', async () => {
+    for (const status of [499, 500]) {
+      let work: Promise<void> | undefined;
+      const end = traceRequest({ method: 'GET', traceId: A, traceparent: '' }, () => {
+        work = traceTransaction('read', () => traceStatement('SELECT 1', async () => {}));
+      });
+      await work;
+      end({ route: '/page', status });
+    }
+    await stopTracing();
+    const [statement, transaction, request] = collector.spans;
+    expect(statement).to.include({ traceId: A, parentSpanId: transaction!.spanId });
+    expect(transaction).to.include({ name: 'TRANSACTION read', parentSpanId: request!.spanId });
+    expect(
+      collector.spans.filter(({ name }) => name === 'GET /page').map(({ status }) => status.code),
+    ).to.deep.equal([undefined, 2]);
+  });
+
+  it('RUN-10 a trace that its sender does not record is not recorded, at later stages either', async () => {
+    const task = { ...taskOf(A, null), traceparent: `00-${A}-${'1'.repeat(16)}-00` };
+    expect(await traceTasks('bill-station', [task], async () => traceparentFor(A))).to.match(/-00$/);
+    await stopTracing();
+    expect(collector.spans).to.deep.equal([]);
   });
 });

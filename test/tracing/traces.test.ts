@@ -143,5 +143,16 @@ describe('traces for OpenTelemetry', function () {
     );
     expect(refused({ OTEL_TRACES_EXPORTER: 'zipkin' })).to.throw(ConfigError, /must be otlp or none/);
     expect(refused({ OTEL_TRACES_SAMPLER: 'jaeger_remote' })).to.throw(ConfigError, /always_on/);
+    expect(refused({ OTEL_TRACES_SAMPLER: 'traceidratio', OTEL_TRACES_SAMPLER_ARG: '1.1' })).to.throw(
+      ConfigError,
+    );
+    expect(
+      read({
+        OTEL_EXPORTER_OTLP_TRACES_ENDPOINT: 'http://127.0.0.1:4318',
+        OTEL_EXPORTER_OTLP_PROTOCOL: 'grpc',
+        OTEL_EXPORTER_OTLP_TRACES_PROTOCOL: 'http/json',
+        OTEL_TRACES_SAMPLER: 'always_off',
+      }),
+    ).to.deep.equal({ protocol: 'http/json', share: 0 });
   });
 });

@@ -1,0 +1,32 @@
+import { expect } from 'chai';
+import { afterBrokenStep, afterGoodStep, stateOfBulkAction } from '../../src/domain/bulk-action.ts';
+import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
+
+describe('domain: bulk actions', () => {
+  it('BLK-2 a step is halved after a failure, down to one item, and doubled after a success, up to fifty', () => {
+    const steps = [1, 2, 25, 50].map((stepSize) => ({ stepSize }));
+    expect(steps.map((step) => afterBrokenStep(step)?.stepSize)).to.deep.equal([undefined, 1, 13, 25]);
+    expect(steps.map((step) => afterGoodStep(step).stepSize)).to.deep.equal([2, 4, 50, 50]);
+  });
+
+  it('BLK-2 an action is still running while its task waits for a retry, and shows when it is stopping or cancelled', () => {
+    const task = {
+      status: TaskStatus.RUNNING,
+      activation: Activation.ACTIVE,
+      stopRequested: false,
+      hasGivenUp: false,
+    };
+    const changes = [
+      { status: TaskStatus.FAILED },
+      { hasGivenUp: true },
+      { stopRequested: true },
+      { status: TaskStatus.CANCELLED },
+    ];
+    expect(changes.map((change) => stateOfBulkAction({ ...task, ...change }))).to.deep.equal([
+      'RUNNING',
+      'RUNNING',
+      'STOPPING',
+      'CANCELLED',
+    ]);
+  });
+});
