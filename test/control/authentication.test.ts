@@ -1,5 +1,6 @@
 import { expect } from 'chai';
 import { AdminToken } from '../../src/control/admin-token.ts';
+import { loginAddress } from '../../src/control/next-page.ts';
 import { sealSession } from '../../src/control/session.ts';
 import {
   ADMIN_TOKEN,
@@ -131,6 +132,13 @@ describe('control: authentication', () => {
       expect(cookie).not.to.contain(ADMIN_TOKEN);
       const tasks = await plane.askBare('/admin/api/v1/tasks', { headers: { cookie: cookieOf(answer) } });
       expect(tasks.status).to.equal(200);
+    });
+
+    it('CON-10 the requested page keeps its filters, also after a wrong token', async () => {
+      const next = '/console/bills?billYearMonth=2026-10&part=NOT_VERIFIED';
+      for (const page of [await plane.askBare(loginAddress(next)), await signIn({ token: 'wrong', next })])
+        expect(page.text).to.contain(`name="next" value="${next.replace('&', '&amp;')}"`);
+      expect((await signIn({ token: ADMIN_TOKEN, next })).headers.get('location')).to.equal(next);
     });
 
     it('RUN-8 if the console uses HTTPS, the cookie is not sent over plain HTTP', async () => {

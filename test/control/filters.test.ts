@@ -31,6 +31,9 @@ const NOWHERE = [
 /** The test data has no rows for these lists, so their filters are not tried here. */
 const WITHOUT_ROWS = ['/users', '/leases', '/findings'];
 
+/** The first needs the other side of the accounts; the second adds rows. */
+const UNLIKE_THEIR_FIELDS = ['/accounts?platformStationId', '/platform-bills?deleted'];
+
 describe('control: filters', () => {
   let test: TestStore;
   let plane: ControlPlane;
@@ -97,8 +100,7 @@ describe('control: filters', () => {
   /** A filter that has the name of a field returns exactly the rows with this value. */
   async function expectRowsWithValue(list: string, name: string, all: readonly Record<string, unknown>[]) {
     const value = all.at(-1)![name] ?? null;
-    // This filter belongs to the other side of the accounts.
-    if (value === null || `${list}?${name}` === '/accounts?platformStationId') return;
+    if (value === null || UNLIKE_THEIR_FIELDS.includes(`${list}?${name}`)) return;
     const path = `${list}?${name}=${encodeURIComponent(String(value))}`;
     expect((await plane.ask('GET', path)).body.items, path).to.deep.equal(
       all.filter((row) => row[name] === value),

@@ -5,6 +5,7 @@ import { PartnerBill } from '../../src/store/entities/income.ts';
 import { alias, pick } from '../../src/store/statement.ts';
 import { listAudit } from '../support/control-plane.ts';
 import {
+  ask,
   locksOf,
   makePaidRoofs,
   type OpenSubmit,
@@ -14,7 +15,7 @@ import {
   stateOf,
   submitAll,
 } from '../support/payments.ts';
-import { OperationLogs } from '../support/tables.ts';
+import { Guards, OperationLogs, Snapshots } from '../support/tables.ts';
 
 const b = alias(PartnerBill, 'b');
 const d = alias(IncomeDifference, 'd');
@@ -54,6 +55,28 @@ describe('payment: results of audits', () => {
     expect(kept.at(-1)).to.deep.include({ target: submit.orderId });
     expect(kept.at(-1)!.before.auditStatus).to.equal('PENDING');
     expect(await stateOf(world.store, submit)).to.deep.include({ locks: { ACTIVE: 3 }, releases: {} });
+  });
+
+  it('ENG-16 audit results, payment results and new snapshots lock the guards of their stations', async () => {
+    /** Locking a guard creates its row. */
+    const lockedBy = async (work: () => Promise<unknown>) => {
+      await world.store.change(`DELETE FROM ${Guards}`);
+      await work();
+      return world.store.many(`SELECT ${Guards.platformStationId} id FROM ${Guards}`);
+    };
+    const stations = roofs.mappings.map(({ platformStationId: id }) => ({ id }));
+    expect(await lockedBy(() => send({ unqualifiedBills: [unqualified(0)] }))).to.deep.equal([stations[0]]);
+    const results = [{ eventId: 'guarded', outcome: 'FAILED', orderBillId: orderBills[1] }];
+    const pay = () =>
+      ask(world, `/payment-orders/${submit.orderId}/payment-results`, {
+        paymentOrderVersionId: submit.versionId,
+        results,
+      });
+    expect(await lockedBy(pay)).to.deep.equal([stations[1]]);
+    await world.store.change(`DELETE FROM ${Snapshots}`);
+    const create = () =>
+      ask(world, '/snapshots', { partnerOrgId: roofs.partnerOrgId, months: roofs.months, mode: 'CREATE' });
+    expect(await lockedBy(create)).to.have.deep.members(stations);
   });
 
   it('DEC-14 DEC-15 excluded bills become UNQUALIFIED on bill and difference, are released, and are not payable any more', async () => {

@@ -11,6 +11,7 @@ import { type Role, type Running, startRooftally } from '../../src/main.ts';
 import type { Stack } from '../../src/stack/embedded-stack.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { eventually } from '../support/engine.ts';
+import { insertRow } from '../support/factory.ts';
 import { makeRoofs } from '../support/roofs.ts';
 import { push, untilDone } from '../support/rooftally.ts';
 import { removeSmallStack, startSmallStack } from '../support/small-stack.ts';
@@ -117,6 +118,17 @@ describe('starting and stopping', () => {
       expect((outcome as { code?: string }).code).to.equal('EADDRINUSE');
       await eventually('its connections to be closed', async () => (await connections())[0] <= before[0]);
       await first.stop();
+    });
+
+    it('IDS-2 a database that another installation has used is refused', async () => {
+      await insertRow(testStore.store, 'operation_audit', {
+        actor: 'Lin',
+        action: 'SIGN_IN',
+        target: 'console',
+      });
+      expect(await refusalOf(start(['worker'], { ROOFTALLY_INSTALLATION: '3' }))).to.include({
+        code: 'OTHER_INSTALLATION',
+      });
     });
 
     it('RUN-3 all errors in a configuration are reported together, each by name', () => {
