@@ -11,7 +11,7 @@ import type { Store } from '../../src/store/transaction.ts';
 import { type Round, runRound, type Turn } from '../../src/tasks/run-round.ts';
 import { cancelTask, stopTask } from '../../src/tasks/steer-task.ts';
 import { readSlot, readTask, statusOf } from '../support/engine.ts';
-import type { Columns } from '../support/factory.ts';
+import { type Columns, changeRow } from '../support/factory.ts';
 import {
   bill,
   type Claimed,
@@ -183,7 +183,7 @@ describe('actors: claiming account tasks', () => {
   });
 
   describe('a write', () => {
-    const ofTask: [what: string, columns: Columns][] = [
+    const ofTask: [what: string, columns: Columns<typeof Tasks>][] = [
       ['is deleted', { del_flag: 1 }],
       ['is of another type', { task_type: 'ANOTHER' }],
       ['has another code', { task_code: 'RIPSBR:another' }],
@@ -195,7 +195,7 @@ describe('actors: claiming account tasks', () => {
       ['runs in another slot', { slot_no: 2 }],
       ['runs under another fence', { slot_fence: '99' }],
     ];
-    const ofSlot: [what: string, columns: Columns][] = [
+    const ofSlot: [what: string, columns: Columns<typeof Slots>][] = [
       ['is another partner’s', { partner_org_id: '1' }],
       ['is at another stage', { stage: 'account-full', slot_no: 9 }],
       ['names another task', { task_ids: '["1"]' }],
@@ -207,28 +207,16 @@ describe('actors: claiming account tasks', () => {
       ['has no lease', { lease_end: null }],
     ];
     const cases = [
-      ...ofTask.map(([what, columns]) => ({ what: `the task ${what}`, table: 'fi_async_task', columns })),
-      ...ofSlot.map(([what, columns]) => ({ what: `the slot ${what}`, table: 'stage_slot', columns })),
+      ...ofTask.map(([what, columns]) => ({ what: `the task ${what}`, isSlot: false as const, columns })),
+      ...ofSlot.map(([what, columns]) => ({ what: `the slot ${what}`, isSlot: true as const, columns })),
     ];
-    for (const { what, table, columns } of cases) {
+    for (const { what, isSlot, columns } of cases) {
       it(`ACC-2 ENG-9 ACC-11 nothing is written if ${what}: neither the result of the work nor its failure`, async () => {
         const world = await makeComparedWorld();
         const claimed = await claim(stages, STAGE, world.partnerOrgId);
-        const key =
-          table === 'stage_slot'
-            ? {
-                sql: `${Slots.stage} = ? AND ${Slots.partnerOrgId} = ? AND ${Slots.slotNo} = 1`,
-                values: [STAGE, world.partnerOrgId],
-              }
-            : { sql: 'id = ?', values: [claimed.tasks[0]!.id] };
-        await store.changeExactly(
-          1,
-          'another state',
-          `UPDATE ${table} SET ${Object.keys(columns)
-            .map((name) => `${name} = ?`)
-            .join(', ')} WHERE ${key.sql}`,
-          [...Object.values(columns), ...key.values],
-        );
+        const slot = { stage: STAGE, partner_org_id: world.partnerOrgId, slot_no: 1 };
+        if (isSlot) await changeRow(store, Slots, slot, columns);
+        else await changeRow(store, Tasks, { id: claimed.tasks[0]!.id }, columns);
         const failure = new Failure('FACTS_MISSING', 'a failure of the account');
         for (const broken of [null, { thrown: failure, notRecorded: null }]) {
           const round = { tasks: claimed.tasks, broken, mayGoOn: false };

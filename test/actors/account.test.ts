@@ -37,8 +37,10 @@ import {
   PartnerAccounts,
   PartnerBills,
   Partners,
+  PaymentFacts,
   Places,
   PlatformAccounts,
+  type PushedRows,
   Tasks,
 } from '../support/tables.ts';
 import { changeTasks, listTaskIds, listTasks, makeTasksDue } from '../support/tasks.ts';
@@ -59,9 +61,9 @@ describe('actors: account', () => {
   });
   after(() => stages.close());
 
-  const push = (world: World, bills: readonly Columns[]) => pushBills(store, world, bills);
+  const push = (world: World, bills: readonly Columns<typeof PushedRows>[]) => pushBills(store, world, bills);
   /** Pushed and compared: the account task waits. */
-  async function compared(world: World, bills: readonly Columns[]): Promise<AcceptedPush> {
+  async function compared(world: World, bills: readonly Columns<typeof PushedRows>[]): Promise<AcceptedPush> {
     const made = await push(world, bills);
     await stages.turnsUpTo('income-diff', world.partnerOrgId);
     return made;
@@ -118,7 +120,7 @@ describe('actors: account', () => {
       [world.partnerOrgId],
     );
     for (const [index, amount] of amounts.entries())
-      await insertNumberedRow(store, 'fi_resident_income_payment_fact', {
+      await insertNumberedRow(store, PaymentFacts, {
         event_id: `event-${row!.id}-${index}`,
         payment_order_id: '1',
         payment_order_version_id: '1',
@@ -135,16 +137,16 @@ describe('actors: account', () => {
       await compared(world, [bill('2026-01')]);
       const { statements } = await work(world);
       const steps: [string, RegExp][] = [
-        ['task row', /^SELECT .* FROM fi_async_task WHERE id .*FOR UPDATE$/],
+        ['task row', new RegExp(`^SELECT .* FROM ${Tasks} WHERE ${Tasks.id} .*FOR UPDATE$`)],
         ['guards', /^INSERT INTO station_guard/],
         ['facts', /FROM fi_monthly_income_difference d LEFT JOIN/],
-        ['snapshot capacity', /FROM fi_async_task .*WHERE task_code IN .*FOR UPDATE$/],
-        ['three tables', /^UPDATE JSON_TABLE.* SET t\.payment_status/],
-        ['snapshot task', /^INSERT INTO fi_async_task/],
+        ['snapshot capacity', new RegExp(`FROM ${Tasks} .*WHERE ${Tasks.taskCode} IN .*FOR UPDATE$`)],
+        ['three tables', new RegExp(`^UPDATE JSON_TABLE.* SET t\\.${PartnerBills.paymentStatus}`)],
+        ['snapshot task', new RegExp(`^INSERT INTO ${Tasks}`)],
         ['totals', /^UPDATE JSON_TABLE.*JOIN fi_customer_account/],
         ['rows', /^UPDATE JSON_TABLE.*pushed_row_place/],
         ['outcomes', /^INSERT INTO account_refresh_outcome/],
-        ['progress', /^UPDATE fi_async_task SET result/],
+        ['progress', new RegExp(`^UPDATE ${Tasks} SET ${Tasks.result}`)],
       ];
       const seen = statements.flatMap((text) => steps.find(([, pattern]) => pattern.test(text))?.[0] ?? []);
       expect(seen.filter((step, index) => step !== seen[index - 1])).to.deep.equal(
@@ -628,7 +630,7 @@ describe('actors: account', () => {
       expect(waiting).to.deep.equal([{ taskId: snapshot!.id, generation: 1 }]);
     });
 
-    const refused: [what: string, columns: Columns, code: string][] = [
+    const refused: [what: string, columns: Columns<typeof Tasks>, code: string][] = [
       [
         'whose capacity of 240 months is used up',
         {

@@ -30,7 +30,7 @@ describe('actors: creating messages for the comparison', () => {
   }
 
   async function handedOver(partnerOrgId: string, stationTaskId: number, acceptNo: number | null) {
-    const pushId = await insertNumberedRow(store, 'partner_push', {
+    const pushId = await insertNumberedRow(store, Pushes, {
       partner_org_id: partnerOrgId,
       idempotency_key: `key-${stationTaskId}`,
       trace_id: 'trace',
@@ -38,7 +38,7 @@ describe('actors: creating messages for the comparison', () => {
       code: 'ACCEPTED',
       expires_at: '2036-01-01 00:00:00.000',
     });
-    await insertRow(store, 'income_diff_handover', {
+    await insertRow(store, Handovers, {
       station_task_id: stationTaskId,
       partner_org_id: partnerOrgId,
       push_id: pushId,

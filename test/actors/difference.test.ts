@@ -46,9 +46,13 @@ import {
   PartnerAccounts,
   PartnerBills,
   Partners,
+  PaymentFacts,
   Places,
   PlatformAccounts,
+  type PlatformBills,
   ProjectDifferences,
+  type PushedRows,
+  Tasks,
 } from '../support/tables.ts';
 import { changeTasks, getTask, listTasks, makeTasksDue, removeTasks } from '../support/tasks.ts';
 
@@ -68,12 +72,12 @@ describe('actors: difference', () => {
     partnerOrgId,
     platformStationId: stations[index]!.platformStationId!,
   });
-  const push = (world: World, bills: readonly Columns[]) => pushBills(store, world, bills);
+  const push = (world: World, bills: readonly Columns<typeof PushedRows>[]) => pushBills(store, world, bills);
   const commitStations = (world: World) => stages.turn('bill-station', world.partnerOrgId);
   const turn = (world: World) => stages.turn(STAGE, world.partnerOrgId);
   const makeDue = (world: World) =>
     makeTasksDue(store, { partnerOrgId: world.partnerOrgId, stage: 'income-diff' });
-  async function pushed(world: World, bills: readonly Columns[]): Promise<AcceptedPush> {
+  async function pushed(world: World, bills: readonly Columns<typeof PushedRows>[]): Promise<AcceptedPush> {
     const made = await push(world, bills);
     await commitStations(world);
     await turn(world);
@@ -170,13 +174,19 @@ describe('actors: difference', () => {
       });
     });
 
-    const equal: Columns = {
+    const equal: Columns<typeof PlatformBills> = {
       settlement_amount: '180.00',
       rent: '120.00',
       pre_rent: '100.00',
       deduction_amount: '10.00',
     };
-    const table: [what: string, tolerance: string, ours: Columns | null, status: string, ready: number][] = [
+    const table: [
+      what: string,
+      tolerance: string,
+      ours: Columns<typeof PlatformBills> | null,
+      status: string,
+      ready: number,
+    ][] = [
       ['equal sides', '0.00', equal, 'MATCHED', 1],
       ['a cent too much', '0.00', { ...equal, rent: '119.99' }, 'MISMATCHED', 1],
       [
@@ -217,7 +227,7 @@ describe('actors: difference', () => {
         { partnerOrgId, platformStationId, accountId, month: '2026-01' },
         equal,
       );
-      const id = await insertNumberedRow(store, 'fi_monthly_income_difference', {
+      const id = await insertNumberedRow(store, Differences, {
         partner_org_id: partnerOrgId,
         station_id: platformStationId,
         share_month: '2026-01',
@@ -228,7 +238,7 @@ describe('actors: difference', () => {
         status: 'PLATFORM_ONLY',
         financial_version: 4,
       });
-      await insertRow(store, 'fi_project_income_difference', {
+      await insertRow(store, ProjectDifferences, {
         project_company_id: '501',
         share_month: '2026-01',
         difference_count: 1,
@@ -357,7 +367,7 @@ describe('actors: difference', () => {
         ['partner side', /FROM fi_customer_bill_partner b/],
         ['platform side', /FROM fi_customer_(account|bill) WHERE/],
         ['ledger', /^INSERT INTO fi_monthly_income_difference/],
-        ['account tasks', /^INSERT INTO fi_async_task/],
+        ['account tasks', new RegExp(`^INSERT INTO ${Tasks}`)],
       ];
       const seen = statements.flatMap((text) => steps.find(([, pattern]) => pattern.test(text))?.[0] ?? []);
       expect(seen.filter((step, index) => step !== seen[index - 1])).to.deep.equal([
@@ -794,7 +804,7 @@ describe('actors: difference', () => {
         ['paid', '30.00'],
         ['reversed', '-5.00'],
       ] as const)
-        await insertNumberedRow(store, 'fi_resident_income_payment_fact', {
+        await insertNumberedRow(store, PaymentFacts, {
           event_id: `${eventId}-${partnerBillId}`,
           payment_order_id: '1',
           payment_order_version_id: '1',

@@ -332,7 +332,7 @@ describe('actors: full refresh', () => {
         station!,
         () => turn(partnerOrgId),
         (tx) =>
-          insertNumberedRow(tx, 'fi_monthly_income_difference', {
+          insertNumberedRow(tx, Differences, {
             partner_org_id: partnerOrgId,
             station_id: station!,
             share_month: '2026-04',
@@ -361,7 +361,7 @@ describe('actors: full refresh', () => {
       () => turn(partnerOrgId),
       // A message that read the partner's terms before they changed.
       (tx) =>
-        insertNumberedRow(tx, 'fi_monthly_income_difference', {
+        insertNumberedRow(tx, Differences, {
           partner_org_id: partnerOrgId,
           station_id: station,
           share_month: '2026-01',

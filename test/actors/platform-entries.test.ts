@@ -48,6 +48,7 @@ import {
   PlatformAccounts,
   PlatformBills,
   ProjectDifferences,
+  Tasks,
 } from '../support/tables.ts';
 import { changeTasks, getTask, listTasks, makeTasksDue, removeTasks } from '../support/tasks.ts';
 import { assertVerified } from '../support/verify.ts';
@@ -346,7 +347,7 @@ describe('actors: difference, platform bills', () => {
         ['platform side', /FROM fi_customer_(account|bill) WHERE/],
         ['ledger', /^INSERT INTO fi_monthly_income_difference/],
         ['summaries', /^INSERT INTO fi_project_income_difference/],
-        ['account tasks', /^INSERT INTO fi_async_task/],
+        ['account tasks', new RegExp(`^INSERT INTO ${Tasks}`)],
       ];
       const seen = statements.flatMap((text) => steps.find(([, pattern]) => pattern.test(text))?.[0] ?? []);
       expect(seen.filter((step, index) => step !== seen[index - 1])).to.deep.equal([

@@ -18,7 +18,7 @@ import {
   type Stages,
   unclaim,
 } from '../support/stages.ts';
-import { Handovers, Places, Pushes } from '../support/tables.ts';
+import { Handovers, Places, PushedRows, Pushes, Tasks } from '../support/tables.ts';
 import { changeTasks, listTasks } from '../support/tasks.ts';
 import { WatchedStore } from '../support/watched-store.ts';
 
@@ -41,7 +41,7 @@ describe('actors: messages from pushes to the comparison', () => {
   /** Creates a push with committed stations: one hand-over for each, with the given numbers of bills. */
   async function handOver(partnerOrgId: string, billCounts: readonly number[], waitedS = 0): Promise<Handed> {
     const acceptNo = ++lastPush;
-    const pushId = await insertNumberedRow(store, 'partner_push', {
+    const pushId = await insertNumberedRow(store, Pushes, {
       partner_org_id: partnerOrgId,
       idempotency_key: `push-${acceptNo}`,
       trace_id: `trace-${acceptNo}`,
@@ -49,8 +49,8 @@ describe('actors: messages from pushes to the comparison', () => {
       code: 'ACCEPTED',
       expires_at: '2099-01-01',
     });
-    const handovers: Columns[] = [];
-    const rows: Columns[] = [];
+    const handovers: Columns<typeof Handovers>[] = [];
+    const rows: Columns<typeof Places>[] = [];
     for (const [index, billCount] of billCounts.entries()) {
       const first = rows.length + 1;
       for (let count = 0; count < billCount; count++)
@@ -74,7 +74,7 @@ describe('actors: messages from pushes to the comparison', () => {
     }
     await insertRows(
       store,
-      'pushed_row',
+      PushedRows,
       rows.map(({ push_id, row_no }) => ({
         push_id: push_id!,
         row_no: row_no!,
@@ -83,8 +83,8 @@ describe('actors: messages from pushes to the comparison', () => {
         content_hash: '0'.repeat(64),
       })),
     );
-    await insertRows(store, 'pushed_row_place', rows);
-    await insertRows(store, 'income_diff_handover', handovers);
+    await insertRows(store, Places, rows);
+    await insertRows(store, Handovers, handovers);
     await store.change(
       `UPDATE ${Handovers} SET ${Handovers.createTime} = NOW(3) - INTERVAL ? SECOND
         WHERE ${Handovers.pushId} = ?`,
@@ -93,7 +93,7 @@ describe('actors: messages from pushes to the comparison', () => {
     return { partnerOrgId, pushId };
   }
   /** A station of the push that has not handed anything over. */
-  const openStation = ({ pushId, partnerOrgId }: Handed, columns: Columns = {}) =>
+  const openStation = ({ pushId, partnerOrgId }: Handed, columns: Columns<typeof Tasks> = {}) =>
     makeTask(store, `open-${pushId}-${Math.random()}`, {
       stage: 'bill-station',
       push_id: pushId,
@@ -258,7 +258,7 @@ describe('actors: messages from pushes to the comparison', () => {
     });
   }
 
-  const notFirst: [what: string, columns: Columns][] = [
+  const notFirst: [what: string, columns: Columns<typeof Tasks>][] = [
     ['has failed once', { status: TaskStatus.FAILED, retry_count: 1 }],
     ['failed and runs again', { status: TaskStatus.RUNNING, retry_count: 1 }],
     ['was rescued after a crash', { crash_count: 1 }],
@@ -332,7 +332,8 @@ describe('actors: messages from pushes to the comparison', () => {
     const watched = new WatchedStore((await stages.testStore.openAnother()).orm);
     let reads = 0;
     watched.before = async (statement) => {
-      if (!/FROM (income_diff_handover|fi_async_task) .*(SKIP LOCKED|'bill-station')/.test(statement)) return;
+      if (!new RegExp(`FROM (income_diff_handover|${Tasks}) .*(SKIP LOCKED|'bill-station')`).test(statement))
+        return;
       reads += 1;
       if (reads !== 2) return;
       await show(true);

@@ -25,7 +25,7 @@ import {
   type World,
   workDirectly,
 } from '../support/stages.ts';
-import { Differences, Places, Slots, Snapshots, Tasks } from '../support/tables.ts';
+import { Differences, Places, type PushedRows, Slots, Snapshots, Tasks } from '../support/tables.ts';
 import { changeTasks, inFirstRun, type TaskChanges } from '../support/tasks.ts';
 import { whileTurnWaits as whileWaiting } from '../support/while-waiting.ts';
 
@@ -59,9 +59,13 @@ describe('actors: snapshot', () => {
     for (const month of months) await makeSnapshot(store, { partnerOrgId, platformStationId, month });
     return { ...world, platformStationId, code: `BDS:${partnerOrgId}:${platformStationId}` };
   }
-  const push = (world: SnapshotWorld, bills: readonly Columns[]) => pushBills(store, world, bills);
+  const push = (world: SnapshotWorld, bills: readonly Columns<typeof PushedRows>[]) =>
+    pushBills(store, world, bills);
   /** Pushed and refreshed: the snapshot task waits. */
-  async function refreshed(world: SnapshotWorld, bills: readonly Columns[]): Promise<AcceptedPush> {
+  async function refreshed(
+    world: SnapshotWorld,
+    bills: readonly Columns<typeof PushedRows>[],
+  ): Promise<AcceptedPush> {
     const made = await push(world, bills);
     await stages.turnsUpTo('account-shard', world.partnerOrgId);
     return made;
@@ -260,7 +264,7 @@ describe('actors: snapshot', () => {
         await set(world, { retryCount });
         await whileTurnWaits(world, async (tx) => {
           await askIn(tx, world, ['2026-01']);
-          await refuseWrites(store, 'pushed_row_place', { ...UNKNOWN_REFUSAL, when: IN_FIRST_RUN });
+          await refuseWrites(store, Places, { ...UNKNOWN_REFUSAL, when: IN_FIRST_RUN });
         }).finally(() => acceptWrites(store));
         expect(await taskOf(world)).to.include({
           status: TaskStatus.SUCCESS,
@@ -296,7 +300,7 @@ describe('actors: snapshot', () => {
     it('SNP-2 ENG-13 a run that fails without a new request is an ordinary failure', async () => {
       const world = await makeSnapshotWorld(['2026-01']);
       const made = await refreshed(world, [bill('2026-01')]);
-      await refuseWrites(store, 'pushed_row_place', UNKNOWN_REFUSAL);
+      await refuseWrites(store, Places, UNKNOWN_REFUSAL);
       try {
         await turn(world);
       } finally {

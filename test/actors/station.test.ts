@@ -21,6 +21,7 @@ import { takeSlot } from '../../src/tasks/take-slot.ts';
 import { takeTurn } from '../../src/tasks/take-turn.ts';
 import { endLease, readTask, statusOf, untilWaiting } from '../support/engine.ts';
 import {
+  type ColumnName,
   type Columns,
   type MadeMapping,
   makeBillLock,
@@ -55,6 +56,8 @@ import {
   PartnerBills,
   Partners,
   Places,
+  type PushedRows,
+  Pushes,
   Slots,
 } from '../support/tables.ts';
 import { changeTasks, getTask, makeTasksDue } from '../support/tasks.ts';
@@ -82,8 +85,11 @@ describe('actors: station', () => {
     };
   }
   /** All stations of the world with these bills each. */
-  const push = (world: World, bills: readonly Columns[], header: Columns = {}) =>
-    pushBills(store, world, bills, header);
+  const push = (
+    world: World,
+    bills: readonly Columns<typeof PushedRows>[],
+    header: Columns<typeof PushedRows> = {},
+  ) => pushBills(store, world, bills, header);
   const turn = (world: World) => stages.turn(STAGE, world.partnerOrgId);
   /** Claims all that is due, does this push's work alone and commits it; the task ends as the engine would end it. */
   async function workOnly(world: World, pushed: AcceptedPush) {
@@ -142,11 +148,14 @@ describe('actors: station', () => {
       ['account', /^INSERT INTO fi_customer_account_partner \(/],
       ['account log', /^INSERT INTO fi_customer_account_partner_log/],
       ['payment check', /^SELECT DISTINCT .* JOIN fi_resident_income_payment_bill_lock/],
-      ['bills that exist', /^UPDATE partner_push p .* fi_customer_bill_partner b .* SET b\.station_id/],
+      [
+        'bills that exist',
+        new RegExp(`^UPDATE ${Pushes} p .* ${PartnerBills} b .* SET b\\.${PartnerBills.stationId}`),
+      ],
       ['upsert', /^INSERT INTO fi_customer_bill_partner/],
       ['read back', /^SELECT .* won FROM pushed_row/],
       ['batch deduction', /^SELECT .*SUM\(.* FROM station_mapping/],
-      ['reset verification', /^UPDATE fi_customer_bill_partner SET .*partner_query_status/],
+      ['reset verification', new RegExp(`^UPDATE ${PartnerBills} SET .*${PartnerBills.partnerQueryStatus}`)],
       ['account’s deduction', /^UPDATE JSON_TABLE.*JOIN fi_customer_account_partner a/],
       ['hand over', /^INSERT INTO income_diff_handover/],
       ['places', /^UPDATE pushed_row r/],
@@ -307,7 +316,7 @@ describe('actors: station', () => {
     it('STA-5 STA-11 a later push replaces all fields of the account; a push that arrives too late replaces none', async () => {
       const world = await makeWorld(store);
       const [mapping] = world.stations as [MadeMapping];
-      const pushHeader = (partnerStationId: string, header: Columns) =>
+      const pushHeader = (partnerStationId: string, header: Columns<typeof PushedRows>) =>
         acceptPush(store, world.partnerOrgId, [
           { mapping: { ...mapping, partnerStationId }, header, bills: [bill('2026-01')] },
         ]);
@@ -379,7 +388,7 @@ describe('actors: station', () => {
   });
 
   describe('the bills', () => {
-    const full: Columns = {
+    const full: Columns<typeof PushedRows> = {
       settlement_amount: '181.00',
       share_ratio: '0.500000',
       period: 3,
@@ -394,7 +403,7 @@ describe('actors: station', () => {
       settlement_batch_no: 'B1',
       is_supplement: 1,
     };
-    const other: Columns = {
+    const other: Columns<typeof PushedRows> = {
       settlement_amount: '182.00',
       share_ratio: '0.750000',
       period: 5,
@@ -409,7 +418,7 @@ describe('actors: station', () => {
       settlement_batch_no: 'B2',
       is_supplement: 0,
     };
-    const empty: Columns = Object.fromEntries(
+    const empty: Columns<typeof PushedRows> = Object.fromEntries(
       Object.keys(full).map((name) => [name, name === 'rent' ? '0.00' : name === 'is_supplement' ? 0 : null]),
     );
     const columnsOf = async (world: World) =>
@@ -476,9 +485,15 @@ describe('actors: station', () => {
           update_user_id: '0',
         });
         expect(after.content_hash).to.not.equal(before.content_hash);
-        for (const name of ['last_push_time', 'update_time'])
+        for (const name of ['last_push_time', 'update_time'] satisfies ColumnName<typeof PartnerBills>[])
           expect(String(after[name]) > '2026', name).to.equal(true);
-        const kept = ['id', 'customer_account_id', 'partner_org_id', 'bill_year_month', 'del_flag'];
+        const kept: ColumnName<typeof PartnerBills>[] = [
+          'id',
+          'customer_account_id',
+          'partner_org_id',
+          'bill_year_month',
+          'del_flag',
+        ];
         for (const name of kept) expect(after[name], name).to.equal(before[name]);
         expect(after).to.include({
           create_user_id: '77',
@@ -565,12 +580,12 @@ describe('actors: station', () => {
       expect(Number(again!.cleared)).to.equal(1);
     });
 
-    const verdicts: [column: string, value: string][] = [
-      ['partner_query_status', "'VERIFIED'"],
-      ['unqualified_flag', '1'],
-      ['unqualified_reason', "'roof gone'"],
-      ['last_unqualified_time', 'NOW(3)'],
-      ['reverify_flag', '0'],
+    const verdicts = [
+      [PartnerBills.partnerQueryStatus, "'VERIFIED'"],
+      [PartnerBills.unqualifiedFlag, '1'],
+      [PartnerBills.unqualifiedReason, "'roof gone'"],
+      [PartnerBills.lastUnqualifiedTime, 'NOW(3)'],
+      [PartnerBills.reverifyFlag, '0'],
     ];
     it('STA-14 DEC-25 every part of a verification is reset', async () => {
       const world = await makeWorld(store);

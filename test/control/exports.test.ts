@@ -15,6 +15,7 @@ import type { TestStore } from '../support/database.ts';
 import { makeEngine, openToyStore } from '../support/engine.ts';
 import { insertRow, insertRows, makeMapping, makePartner } from '../support/factory.ts';
 import { sizeOf } from '../support/full-run.ts';
+import { Audits, Differences } from '../support/tables.ts';
 
 const FORMULA = '=HYPERLINK("http://x","杨")';
 const LONG_NO = '123456789012345678';
@@ -35,7 +36,7 @@ describe('control: exports', () => {
       partner_station_no: LONG_NO,
       household_name: 'Li, "Ming"',
     });
-    await insertRow(testStore.store, 'fi_monthly_income_difference', {
+    await insertRow(testStore.store, Differences, {
       partner_org_id: partnerOrgId,
       station_id: platformStationId,
       share_month: '2026-10',
@@ -113,7 +114,7 @@ describe('control: exports', () => {
   });
 
   it('CON-3 the exported audit describes changes in words, like the console', async () => {
-    await insertRow(testStore.store, 'operation_audit', {
+    await insertRow(testStore.store, Audits, {
       actor: 'lin',
       action: 'PAYMENT_AUDIT_RESULT',
       target: '3',
@@ -208,7 +209,7 @@ describe('control: exports', () => {
         project_company_id: 1,
         status: 'MATCHED',
       }));
-      await insertRows(testStore.store, 'fi_monthly_income_difference', rows);
+      await insertRows(testStore.store, Differences, rows);
     }
     for (const format of ['csv', 'xlsx']) {
       const before = process.memoryUsage().rss;

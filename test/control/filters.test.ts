@@ -9,7 +9,19 @@ import { openTestStore, type TestStore } from '../support/database.ts';
 import { makeEngine } from '../support/engine.ts';
 import { insertNumberedRow, insertRow, insertRows, makeMapping } from '../support/factory.ts';
 import { makeRelatedRows, type RelatedRows, STATION_NO } from '../support/related-rows.ts';
-import { PartnerBills, Places, PlatformBills, Sessions, Snapshots } from '../support/tables.ts';
+import {
+  BulkActionItems,
+  BulkActions,
+  MappingImportRows,
+  MappingImports,
+  OrderBills,
+  PartnerBills,
+  PaymentFacts,
+  Places,
+  PlatformBills,
+  Sessions,
+  Snapshots,
+} from '../support/tables.ts';
 
 interface Parameter {
   readonly name: string;
@@ -130,7 +142,7 @@ describe('control: filters', () => {
 /** Creates a started bulk action and a checked import, each with two different rows. */
 async function makeActionAndImport(store: Store, id: number, { partnerOrgId }: RelatedRows): Promise<void> {
   const head = { id, is_complete: 1, created_by: 'Lin' };
-  await insertRow(store, 'bulk_action', {
+  await insertRow(store, BulkActions, {
     ...head,
     kind: id === 1 ? 'VERIFY' : 'RETRY',
     chosen_by: '{}',
@@ -143,14 +155,14 @@ async function makeActionAndImport(store: Store, id: number, { partnerOrgId }: R
     partner_station_no: STATION_NO,
     amount: '1.00',
   };
-  await insertRows(store, 'bulk_action_item', [
+  await insertRows(store, BulkActionItems, [
     { ...item, item_no: 1, state: ItemState.DONE },
     { ...item, item_no: 2, state: ItemState.LEFT_OUT, reason: 'PUSHED_AGAIN' },
   ]);
-  await insertRow(store, 'mapping_import', { ...head, partner_org_id: partnerOrgId, ignored_headings: '[]' });
+  await insertRow(store, MappingImports, { ...head, partner_org_id: partnerOrgId, ignored_headings: '[]' });
   await insertRows(
     store,
-    'mapping_import_row',
+    MappingImportRows,
     ['CREATED', 'CHANGED'].map((outcome, at) => ({
       import_id: id,
       row_no: at + 2,
@@ -176,14 +188,14 @@ async function makePaidToOther(store: Store, rows: RelatedRows, other: RelatedRo
     partner_bill_id: other.billId,
     amount: '2.00',
   };
-  const orderBillId = await insertNumberedRow(store, 'fi_resident_income_payment_order_bill', {
+  const orderBillId = await insertNumberedRow(store, OrderBills, {
     ...paid,
     partner_org_id: other.partnerOrgId,
     platform_station_id: rows.platformStationId,
     bill_year_month: '2026-10',
     data_version: 2,
   });
-  await insertRow(store, 'fi_resident_income_payment_fact', {
+  await insertRow(store, PaymentFacts, {
     ...paid,
     event_id: 'paid',
     order_bill_id: orderBillId,

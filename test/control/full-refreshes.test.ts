@@ -4,7 +4,7 @@ import type { TestStore } from '../support/database.ts';
 import { makeEngine, openToyStore, readTask, statusOf, type TestEngine } from '../support/engine.ts';
 import { makePartner } from '../support/factory.ts';
 import { acceptWrites, refuseWrites, UNKNOWN_REFUSAL } from '../support/refused-writes.ts';
-import { Tasks } from '../support/tables.ts';
+import { Audits, Partners, Tasks } from '../support/tables.ts';
 import { listTasks } from '../support/tasks.ts';
 
 describe('control: full refreshes', () => {
@@ -21,8 +21,7 @@ describe('control: full refreshes', () => {
     await testStore.drop();
   });
   beforeEach(async () => {
-    for (const table of ['partner', 'fi_async_task', 'operation_audit'])
-      await testStore.store.change(`DELETE FROM ${table}`);
+    for (const table of [Partners, Tasks, Audits]) await testStore.store.change(`DELETE FROM ${table}`);
     await makePartner(testStore.store, { partner_org_id: '7' });
     worker.wake.woken.length = 0;
   });

@@ -14,7 +14,7 @@ import {
   verify,
 } from '../support/payments.ts';
 import { acceptPush, bill } from '../support/stages.ts';
-import { Mappings, Pushes, StationSelections } from '../support/tables.ts';
+import { Mappings, Places, PushedRows, Pushes, StationSelections } from '../support/tables.ts';
 
 const MONTHS = ['2026-08', '2026-09', '2026-10'];
 const OCTOBER = '2026-10';
@@ -102,7 +102,7 @@ describe('control: households', () => {
       [push.pushId],
     );
     const row = { push_id: pushId, row_no: 1 };
-    await insertRow(world.store, 'pushed_row', {
+    await insertRow(world.store, PushedRows, {
       ...row,
       receipt_index: 0,
       accepted: 0,
@@ -113,7 +113,7 @@ describe('control: households', () => {
       bill_year_month: '2026-09',
       partner_station_no: mapping.partnerStationNo,
     });
-    await insertRow(world.store, 'pushed_row_place', {
+    await insertRow(world.store, Places, {
       ...row,
       place: Place.INVALID,
       left_at: funnelStageNumber('valid'),

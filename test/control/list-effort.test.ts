@@ -9,9 +9,17 @@ import type { ControlPlane } from '../support/control-plane.ts';
 import { startControlPlane } from '../support/control-plane.ts';
 import type { TestStore } from '../support/database.ts';
 import { makeEngine, openToyStore } from '../support/engine.ts';
-import { type Columns, insertRows, makePartner } from '../support/factory.ts';
+import { type AnyColumns, insertRows, makePartner, type OnlyColumns } from '../support/factory.ts';
 import { countRowsRead } from '../support/rows-read.ts';
-import { Differences } from '../support/tables.ts';
+import {
+  type AnyTable,
+  Differences,
+  Locks,
+  PartnerAccounts,
+  PartnerBills,
+  PlatformBills,
+  Snapshots,
+} from '../support/tables.ts';
 
 const d = alias(IncomeDifference, 'd');
 
@@ -32,7 +40,7 @@ describe('control: number of rows that lists read', () => {
     plane = await startControlPlane({ engine: makeEngine(testStore.store).engine });
     oldest = (await makePartner(testStore.store)).partnerOrgId;
     other = (await makePartner(testStore.store)).partnerOrgId;
-    for (const [table, columns] of Object.entries(TABLES)) await fill(table, columns);
+    await fillTables(fill);
   });
   after(async () => {
     await plane.close();
@@ -40,7 +48,7 @@ describe('control: number of rows that lists read', () => {
   });
 
   /** Inserts a few rows of one partner, in old months, and then many rows of another partner. */
-  const fill = async (table: string, columns: (row: Row) => Columns) => {
+  const fill: Fill = async (table, columns) => {
     const rows = Array.from({ length: ROWS }, (_, index) => {
       const isOld = index < OLD_ROWS;
       const month = isOld ? `2020-0${1 + (index % 6)}` : `202${1 + (index % 5)}-0${1 + (index % 9)}`;
@@ -116,22 +124,27 @@ interface Row {
   readonly month: string;
 }
 
-const TABLES: Readonly<Record<string, (row: Row) => Columns>> = {
-  fi_monthly_income_difference: ({ index, partner, month }) => ({
+type Fill = <Table extends AnyTable, Made extends AnyColumns>(
+  table: Table,
+  columns: (row: Row) => OnlyColumns<Table, Made>,
+) => Promise<void>;
+
+async function fillTables(fill: Fill): Promise<void> {
+  await fill(Differences, ({ index, partner, month }) => ({
     partner_org_id: partner,
     station_id: index + 1,
     share_month: month,
     project_company_id: 1,
     status: 'MATCHED',
-  }),
-  fi_customer_account_partner: ({ index, partner }) => ({
+  }));
+  await fill(PartnerAccounts, ({ index, partner }) => ({
     id: index + 1,
     partner_org_id: partner,
     partner_station_no: `S${index}`,
     push_id: 1,
     accept_no: 1,
-  }),
-  fi_customer_bill_partner: ({ index, partner, month }) => ({
+  }));
+  await fill(PartnerBills, ({ index, partner, month }) => ({
     customer_account_id: index + 1,
     partner_org_id: partner,
     bill_year_month: month,
@@ -142,20 +155,20 @@ const TABLES: Readonly<Record<string, (row: Row) => Columns>> = {
     content_hash: '0'.repeat(64),
     last_push_time: '2026-01-01',
     partner_query_status: 'NOT_VERIFIED',
-  }),
-  fi_customer_bill: ({ index, partner, month }) => ({
+  }));
+  await fill(PlatformBills, ({ index, partner, month }) => ({
     customer_account_id: index + 1,
     partner_org_id: partner,
     small_station_id: index + 1,
     bill_year_month: month,
     rent: '1.00',
-  }),
-  fi_resident_income_payment_bill_dimension_snapshot: ({ index, partner, month }) => ({
+  }));
+  await fill(Snapshots, ({ index, partner, month }) => ({
     partner_org_id: partner,
     platform_station_id: index + 1,
     bill_year_month: month,
-  }),
-  fi_resident_income_payment_bill_lock: ({ index, partner, month }) => ({
+  }));
+  await fill(Locks, ({ index, partner, month }) => ({
     lock_key: `k${index}`,
     lock_status: 'RELEASED',
     platform_station_id: index + 1,
@@ -165,5 +178,5 @@ const TABLES: Readonly<Record<string, (row: Row) => Columns>> = {
     session_id: 1,
     submit_attempt: 1,
     data_version: 1,
-  }),
-};
+  }));
+}

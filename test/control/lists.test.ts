@@ -17,6 +17,18 @@ import {
   makeSnapshot,
   releaseBillLock,
 } from '../support/factory.ts';
+import {
+  Audits,
+  Differences,
+  OpenPushes,
+  PartnerAccounts,
+  Places,
+  PushCompletions,
+  Pushes,
+  Slots,
+  type Snapshots,
+  Versions,
+} from '../support/tables.ts';
 
 const INSTANT = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/;
 const BIG_ID = '18446744073709551610';
@@ -81,8 +93,8 @@ describe('control: lists', () => {
 
   let station = 0;
   const nextStation = () => String(++station);
-  const makeDifference = (columns: Columns) =>
-    insertNumberedRow(testStore.store, 'fi_monthly_income_difference', {
+  const makeDifference = (columns: Columns<typeof Differences>) =>
+    insertNumberedRow(testStore.store, Differences, {
       partner_org_id: '7',
       station_id: nextStation(),
       share_month: '2024-01',
@@ -90,22 +102,22 @@ describe('control: lists', () => {
       status: 'MATCHED',
       ...columns,
     });
-  const makePartnerAccount = (columns: Columns) =>
-    insertNumberedRow(testStore.store, 'fi_customer_account_partner', {
+  const makePartnerAccount = (columns: Columns<typeof PartnerAccounts>) =>
+    insertNumberedRow(testStore.store, PartnerAccounts, {
       partner_org_id: '7',
       partner_station_no: `S${nextStation()}`,
       push_id: '1',
       accept_no: '1',
       ...columns,
     });
-  const makeAnySnapshot = (columns: Columns) =>
+  const makeAnySnapshot = (columns: Columns<typeof Snapshots>) =>
     makeSnapshot(
       testStore.store,
       { partnerOrgId: '7', platformStationId: nextStation(), month: '2024-01' },
       columns,
     );
-  const makePush = (columns: Columns) =>
-    insertNumberedRow(testStore.store, 'partner_push', {
+  const makePush = (columns: Columns<typeof Pushes>) =>
+    insertNumberedRow(testStore.store, Pushes, {
       partner_org_id: '7',
       idempotency_key: `key-${nextStation()}`,
       trace_id: '0'.repeat(32),
@@ -113,8 +125,8 @@ describe('control: lists', () => {
       expires_at: '2030-01-01',
       ...columns,
     });
-  const makeOperation = (columns: Columns) =>
-    insertNumberedRow(testStore.store, 'operation_audit', {
+  const makeOperation = (columns: Columns<typeof Audits>) =>
+    insertNumberedRow(testStore.store, Audits, {
       actor: 'admin-token',
       action: 'TASK_STOP',
       target: 'one',
@@ -261,13 +273,13 @@ describe('control: lists', () => {
       exception_amount: 10 * exceptions,
       completed_at: '2026-01-01',
     });
-    await insertRows(testStore.store, 'push_completion', [
+    await insertRows(testStore.store, PushCompletions, [
       completion(0, 1, 2),
       completion(0, 2, 0),
       completion(1, 1, 3),
       completion(2, 1, 1),
     ]);
-    await insertRow(testStore.store, 'open_push', { push_id: ids[2]! });
+    await insertRow(testStore.store, OpenPushes, { push_id: ids[2]! });
     const shown = async (needsAttention: boolean) =>
       (await items(`/pushes?needsAttention=${needsAttention}`)).map(({ state, attention }) => [
         state,
@@ -285,7 +297,7 @@ describe('control: lists', () => {
       const pushId = await makePush({});
       await insertRows(
         testStore.store,
-        'pushed_row_place',
+        Places,
         [Place.STALE, last].map((place, at) => ({ push_id: pushId, row_no: at + 1, place })),
       );
     }
@@ -325,7 +337,7 @@ describe('control: lists', () => {
       submit_token: 't',
       version_build_status: 'PUBLISHED',
     };
-    await insertRows(store, 'fi_resident_income_payment_order_version', [
+    await insertRows(store, Versions, [
       { id: '9007', session_id: '9004', target_data_version: '1', ...order },
       { id: '9008', session_id: '9005', target_data_version: '2', ...order },
     ]);
@@ -365,8 +377,8 @@ describe('control: lists', () => {
     const { leaseEnd } = await store.one<{ leaseEnd: string }>(
       `SELECT DATE_FORMAT(NOW() + INTERVAL 55 SECOND, '%Y-%m-%d %H:%i:%s') leaseEnd`,
     );
-    await insertRow(store, 'stage_slot', { ...hold, slot_no: 1, lease_end: leaseEnd });
-    await insertRow(store, 'stage_slot', { ...hold, slot_no: 2, lease_end: '2020-01-01', retired: 1 });
+    await insertRow(store, Slots, { ...hold, slot_no: 1, lease_end: leaseEnd });
+    await insertRow(store, Slots, { ...hold, slot_no: 2, lease_end: '2020-01-01', retired: 1 });
     const seen = await walk('/slots', 2);
     expect(seen.map((slot) => `${slot.stage}:${slot.partnerOrgId}:${slot.slotNo}`)).to.deep.equal([
       'bill-snapshot:7:1',

@@ -10,7 +10,7 @@ import type { TestStore } from '../support/database.ts';
 import { makeEngine, openToyStore, type TestEngine } from '../support/engine.ts';
 import { insertRows, makeMapping, makePartner, makePropStation } from '../support/factory.ts';
 import { sizeOf } from '../support/full-run.ts';
-import { Audits } from '../support/tables.ts';
+import { Audits, PropStations } from '../support/tables.ts';
 
 const HEADINGS = '合作方电站编码,合作方电站编号,我方电站编码,项目公司,项目公司编号,生效月份,失效月份';
 
@@ -129,7 +129,7 @@ describe('control: imports of station mappings', () => {
     const count = sizeOf({ short: 230, full: 20_000 });
     await insertRows(
       store,
-      'prop_station',
+      PropStations,
       Array.from({ length: count }, (_, at) => ({
         id: `${partnerOrgId}${100_000 + at}`,
         station_no: `F-${partnerOrgId}-${at + 1}`,

@@ -22,7 +22,7 @@ import {
   makeMappings,
   makePartner,
 } from '../support/factory.ts';
-import { Audits, Credentials, Slots } from '../support/tables.ts';
+import { Audits, Credentials, Partners, Pushes, Slots, Tasks } from '../support/tables.ts';
 
 const NEW_PARTNER = { partnerOrgId: '70001', orgCode: 'GREEN', name: 'Green roofs' };
 
@@ -42,7 +42,7 @@ describe('control: partners', () => {
     await testStore.drop();
   });
   beforeEach(async () => {
-    for (const table of ['partner', 'partner_credential', 'stage_slot', 'fi_async_task', 'operation_audit'])
+    for (const table of [Partners, Credentials, Slots, Tasks, Audits])
       await testStore.store.change(`DELETE FROM ${table}`);
     worker.wake.woken.length = 0;
   });
@@ -266,7 +266,7 @@ describe('control: partners', () => {
     await makeMappings(store, '81', 2);
     await makeMapping(store, '81', { platform_station_id: null });
     for (const [index, accepted_at] of ['2026-03-02 08:00:00', '2026-03-01 09:00:00'].entries())
-      await insertNumberedRow(store, 'partner_push', {
+      await insertNumberedRow(store, Pushes, {
         partner_org_id: '81',
         idempotency_key: `k${index}`,
         trace_id: 't',

@@ -4,6 +4,7 @@ import { Failure } from '../../src/errors.ts';
 import { type ControlPlane, listAudit, startControlPlane, WorkingWake } from '../support/control-plane.ts';
 import type { TestStore } from '../support/database.ts';
 import { makeEngine, makeSlots, makeTask, openToyStore, readTask, statusOf } from '../support/engine.ts';
+import { Audits, Tasks } from '../support/tables.ts';
 import { effectKeys } from '../support/toy-handler.ts';
 
 describe('control: running tasks manually', () => {
@@ -19,8 +20,7 @@ describe('control: running tasks manually', () => {
 
   beforeEach(async () => {
     const { store } = testStore;
-    for (const table of ['fi_async_task', 'toy_effect', 'operation_audit'])
-      await store.change(`DELETE FROM ${table}`);
+    for (const table of [Tasks, 'toy_effect', Audits]) await store.change(`DELETE FROM ${table}`);
     wake = new WorkingWake();
     const { engine, toy } = makeEngine(store, { wake });
     wake.workWith(engine, toy);

@@ -7,6 +7,7 @@ import { openTestStore, type TestStore } from '../support/database.ts';
 import { makeEngine } from '../support/engine.ts';
 import { insertRow } from '../support/factory.ts';
 import { makeRelatedRows, type RelatedRows, STATION_NO } from '../support/related-rows.ts';
+import { Audits, InspectionFindings } from '../support/tables.ts';
 
 /**
  * These lists cannot be filtered by station. They show users, processes, or whole partners; or bulk actions and
@@ -93,7 +94,7 @@ describe('control: lists by pasted station numbers', () => {
     const theirs = ({ partnerOrgId }: RelatedRows) => ({ partnerOrgId, partnerStationNo: STATION_NO });
     for (const made of [wanted, other])
       for (const detail of [ours(made), theirs(made), {}])
-        await insertRow(test.store, 'inspection_finding', {
+        await insertRow(test.store, InspectionFindings, {
           run_id: run.body.runId,
           rule_code: 'TASK_STUCK',
           target_type: 'THING',
@@ -164,7 +165,7 @@ describe('control: lists by pasted station numbers', () => {
       ['PAYMENT_AUDIT_RESULT', orderId, orderId, `RIPO-${partnerOrgId}`],
       ['PAYMENT_SESSION_SUBMIT', sessionId, null, `Partner ${partnerOrgId}`],
     ]) {
-      await insertRow(test.store, 'operation_audit', { actor: 'Lin', action, target });
+      await insertRow(test.store, Audits, { actor: 'Lin', action, target });
       expect((await plane.ask('GET', '/operations?limit=1')).body.items[0].subject, action).to.include({
         id,
         name,

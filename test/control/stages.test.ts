@@ -11,6 +11,7 @@ import {
   statusOf,
   type TestEngine,
 } from '../support/engine.ts';
+import { Audits, StageControls, Tasks } from '../support/tables.ts';
 
 describe('control: pausing stages', () => {
   let testStore: TestStore;
@@ -30,7 +31,7 @@ describe('control: pausing stages', () => {
     await testStore.drop();
   });
   beforeEach(async () => {
-    for (const table of ['fi_async_task', 'stage_control', 'operation_audit', 'toy_effect'])
+    for (const table of [Tasks, StageControls, Audits, 'toy_effect'])
       await testStore.store.change(`DELETE FROM ${table}`);
     worker.wake.woken.length = 0;
   });

@@ -17,7 +17,7 @@ import {
   makePlatformBill,
   makePropStation,
 } from '../support/factory.ts';
-import { Audits, Guards } from '../support/tables.ts';
+import { Audits, Guards, PartnerAccounts, PartnerBills } from '../support/tables.ts';
 
 describe('control: station mappings', () => {
   let testStore: TestStore;
@@ -61,13 +61,13 @@ describe('control: station mappings', () => {
   const mappings = async (query = '') => (await plane.ask('GET', `/station-mappings?${query}`)).body.items;
   const makeBill = async (partnerStationNo: string) => {
     const { store } = testStore;
-    const accountId = await insertNumberedRow(store, 'fi_customer_account_partner', {
+    const accountId = await insertNumberedRow(store, PartnerAccounts, {
       partner_org_id: partnerOrgId,
       partner_station_no: partnerStationNo,
       push_id: '1',
       accept_no: '1',
     });
-    await insertRow(store, 'fi_customer_bill_partner', {
+    await insertRow(store, PartnerBills, {
       customer_account_id: accountId,
       partner_org_id: partnerOrgId,
       bill_year_month: '2024-02',
@@ -183,7 +183,7 @@ describe('control: station mappings', () => {
 
   it('ENG-16 the platform station can be changed when no worker is processing the station', async () => {
     const guard = partnerStationGuard(partnerOrgId, 'S-1');
-    await insertRow(testStore.store, 'station_guard', {
+    await insertRow(testStore.store, Guards, {
       kind: guard.kind,
       partner_org_id: guard.partnerOrgId,
       platform_station_id: guard.platformStationId,

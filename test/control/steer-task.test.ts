@@ -13,6 +13,7 @@ import {
   statusOf,
   type TestEngine,
 } from '../support/engine.ts';
+import { Audits, StopRequests, Tasks } from '../support/tables.ts';
 import { lockStatement } from '../support/tasks.ts';
 
 describe('control: stopping, resuming and cancelling tasks', () => {
@@ -31,7 +32,7 @@ describe('control: stopping, resuming and cancelling tasks', () => {
     await testStore.drop();
   });
   beforeEach(async () => {
-    for (const table of ['fi_async_task', 'toy_effect', 'operation_audit', 'task_stop_request'])
+    for (const table of [Tasks, 'toy_effect', Audits, StopRequests])
       await testStore.store.change(`DELETE FROM ${table}`);
     worker.wake.woken.length = 0;
     worker.toy.statusChanges.length = 0;

@@ -4,6 +4,7 @@ import { type ControlPlane, startControlPlane } from '../support/control-plane.t
 import type { TestStore } from '../support/database.ts';
 import { makeEngine, makeTask, makeTasks, openToyStore } from '../support/engine.ts';
 import { insertRow } from '../support/factory.ts';
+import { Outcomes, Slots, StopRequests, Tasks } from '../support/tables.ts';
 import { changeTasks } from '../support/tasks.ts';
 
 describe('control: finding tasks', () => {
@@ -19,7 +20,7 @@ describe('control: finding tasks', () => {
     await testStore.drop();
   });
   beforeEach(async () => {
-    for (const table of ['fi_async_task', 'stage_slot', 'account_refresh_outcome', 'task_stop_request'])
+    for (const table of [Tasks, Slots, Outcomes, StopRequests])
       await testStore.store.change(`DELETE FROM ${table}`);
   });
 
@@ -123,8 +124,8 @@ describe('control: finding tasks', () => {
     const other = await makeTask(store, 'of-another', { status: TaskStatus.RUNNING, partner_org_id: '8' });
     await makeTask(store, 'waiting');
     const slot = { stage: 'bill-station', holder: 'worker-a', slot_no: 1 };
-    await insertRow(store, 'stage_slot', { ...slot, partner_org_id: '7', task_ids: JSON.stringify([id]) });
-    await insertRow(store, 'stage_slot', { ...slot, partner_org_id: '8', task_ids: JSON.stringify([other]) });
+    await insertRow(store, Slots, { ...slot, partner_org_id: '7', task_ids: JSON.stringify([id]) });
+    await insertRow(store, Slots, { ...slot, partner_org_id: '8', task_ids: JSON.stringify([other]) });
     expect(await codesOf('status=RUNNING')).to.deep.equal(['of-another', 'in-hand']);
     expect(await codesOf('status=RUNNING&partnerOrgId=7')).to.deep.equal(['in-hand']);
     expect(await codesOf('status=RUNNING&stage=bill-snapshot')).to.deep.equal([]);
@@ -188,7 +189,7 @@ describe('control: finding tasks', () => {
       task_data: '{"accounts":["1"]}',
       result: '{"cursor":"1"}',
     });
-    await insertRow(store, 'account_refresh_outcome', {
+    await insertRow(store, Outcomes, {
       task_id: id,
       platform_station_id: '77',
       running_attempt: 2,
@@ -197,7 +198,7 @@ describe('control: finding tasks', () => {
       error_code: 'SNAPSHOT_TASK_CANCELLED',
       error_message: 'a person must decide',
     });
-    await insertRow(store, 'task_stop_request', { task_id: id, requested_by: 'someone' });
+    await insertRow(store, StopRequests, { task_id: id, requested_by: 'someone' });
     const { status, body } = await plane.ask('GET', `/tasks/${encodeURIComponent('ARF/1 α')}`);
     expect(status).to.equal(200);
     expect(body).to.deep.include({

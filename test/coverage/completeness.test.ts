@@ -14,7 +14,7 @@ import {
   makePlatformBill,
 } from '../support/factory.ts';
 import { type PartnerApi, type PartnerClient, startPartnerApi, stationOf } from '../support/partner-api.ts';
-import { Places } from '../support/tables.ts';
+import { PartnerAccounts, PartnerBills, Places } from '../support/tables.ts';
 import { changeTasks } from '../support/tasks.ts';
 
 describe('GET /api/v1/completeness', () => {
@@ -98,13 +98,13 @@ describe('GET /api/v1/completeness', () => {
       `UPDATE ${Places} SET ${Places.place} = ${Place.DIFF_PENDING} WHERE ${Places.pushId} = ?`,
       [pushId],
     );
-    const account = await insertNumberedRow(database.store, 'fi_customer_account_partner', {
+    const account = await insertNumberedRow(database.store, PartnerAccounts, {
       partner_org_id: partner.partnerOrgId,
       partner_station_no: 'A',
       push_id: pushId,
       accept_no: 1,
     });
-    await insertRow(database.store, 'fi_customer_bill_partner', {
+    await insertRow(database.store, PartnerBills, {
       customer_account_id: account,
       partner_org_id: partner.partnerOrgId,
       bill_year_month: '2026-05',
@@ -131,13 +131,13 @@ describe('GET /api/v1/completeness', () => {
       await makeMapping(database.store, other.partnerOrgId, { partner_station_no: no });
     }
     await api.as(other).push({ stations: [stationOf('A', ['2026-05'])] });
-    const account = await insertNumberedRow(database.store, 'fi_customer_account_partner', {
+    const account = await insertNumberedRow(database.store, PartnerAccounts, {
       partner_org_id: other.partnerOrgId,
       partner_station_no: 'B',
       push_id: '1',
       accept_no: 1,
     });
-    await insertRow(database.store, 'fi_customer_bill_partner', {
+    await insertRow(database.store, PartnerBills, {
       customer_account_id: account,
       partner_org_id: other.partnerOrgId,
       bill_year_month: '2026-05',

@@ -11,7 +11,7 @@ import {
   makePartner,
 } from '../support/factory.ts';
 import { type PartnerApi, type PartnerClient, startPartnerApi, stationOf } from '../support/partner-api.ts';
-import { Places } from '../support/tables.ts';
+import { Handovers, Outcomes, PartnerBills, Places, Tasks } from '../support/tables.ts';
 import { changeTasks, getTask } from '../support/tasks.ts';
 
 describe('GET /api/v1/pushes/{pushId}/bills', () => {
@@ -53,7 +53,7 @@ describe('GET /api/v1/pushes/{pushId}/bills', () => {
     );
   };
   const makeTask = (stage: string, code: string, columns = {}) =>
-    insertNumberedRow(database.store, 'fi_async_task', {
+    insertNumberedRow(database.store, Tasks, {
       task_type: 'T',
       task_code: code,
       business_key: code,
@@ -152,7 +152,7 @@ describe('GET /api/v1/pushes/{pushId}/bills', () => {
       error_code: 'INFRASTRUCTURE',
       error_message: 'gone',
     });
-    await insertRow(database.store, 'income_diff_handover', {
+    await insertRow(database.store, Handovers, {
       station_task_id: station.id,
       partner_org_id: partner.partnerOrgId,
       push_id: pushId,
@@ -164,7 +164,7 @@ describe('GET /api/v1/pushes/{pushId}/bills', () => {
       message_task_id: message,
     });
     for (const outcome of ['FAILED', 'SKIPPED']) {
-      await insertRow(database.store, 'account_refresh_outcome', {
+      await insertRow(database.store, Outcomes, {
         task_id: account,
         platform_station_id: mapped.platformStationId,
         running_attempt: 1,
@@ -174,13 +174,13 @@ describe('GET /api/v1/pushes/{pushId}/bills', () => {
       });
     }
     // The task continues with its next account, which is not that of this row.
-    await insertRow(database.store, 'account_refresh_outcome', {
+    await insertRow(database.store, Outcomes, {
       task_id: account,
       platform_station_id: (await makeMapping(database.store, partner.partnerOrgId)).platformStationId,
       running_attempt: 1,
       outcome: 'REFRESHED',
     });
-    const bill = await insertNumberedRow(database.store, 'fi_customer_bill_partner', {
+    const bill = await insertNumberedRow(database.store, PartnerBills, {
       customer_account_id: 1,
       partner_org_id: partner.partnerOrgId,
       bill_year_month: '2026-04',

@@ -12,7 +12,7 @@ import { openTestStore, type TestStore } from '../support/database.ts';
 import { makeEngine } from '../support/engine.ts';
 import { insertRow } from '../support/factory.ts';
 import { askEveryGet, listHandlers, type Walked, walkRoutes } from '../support/routes.ts';
-import { Pushes } from '../support/tables.ts';
+import { BulkActionItems, BulkActions, Pushes } from '../support/tables.ts';
 
 const PUSHES = `SELECT ${Pushes.pushId} id FROM ${Pushes}`;
 /** People quote the one when they ask for help, and have given the other themselves. */
@@ -39,7 +39,7 @@ describe('the operators’ API on the example data', () => {
     };
     plane = await startControlPlane(needs);
     const action = { id: 1, kind: 'VERIFY', chosen_by: '{}', is_complete: 1, created_by: 'lin' };
-    await insertRow(test.store, 'bulk_action', action);
+    await insertRow(test.store, BulkActions, action);
     const item = {
       action_id: 1,
       item_no: 1,
@@ -47,7 +47,7 @@ describe('the operators’ API on the example data', () => {
       reason: 'PUSHED_AGAIN',
       difference_status: 'MISMATCHED',
     };
-    await insertRow(test.store, 'bulk_action_item', { ...item, partner_org_id: 860101, amount: '1.00' });
+    await insertRow(test.store, BulkActionItems, { ...item, partner_org_id: 860101, amount: '1.00' });
   });
   after(async () => {
     await plane.close();

@@ -18,6 +18,7 @@ import {
   PropStations,
   Sessions,
   Slots,
+  Tasks,
 } from '../support/tables.ts';
 import { getTask, listTasks } from '../support/tasks.ts';
 
@@ -33,7 +34,7 @@ const TABLES = [
   'fi_customer_bill',
   'fi_resident_income_payment_bill_dimension_snapshot',
   'fi_resident_income_payment_bill_lock',
-  'fi_async_task',
+  Tasks.text,
 ];
 
 describe('loading the example', () => {

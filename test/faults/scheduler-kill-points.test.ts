@@ -36,6 +36,7 @@ import {
   Handovers,
   InspectionRuns,
   Leaders,
+  Nonces,
   OpenPushes,
   PartnerBills,
   Partners,
@@ -49,6 +50,7 @@ import {
   Slots,
   StopRequests,
   Tasks,
+  WrongPasswords,
 } from '../support/tables.ts';
 import { changeTasks, countTasks, listTaskIds } from '../support/tasks.ts';
 import { spawnServe } from '../support/worker-process.ts';
@@ -186,7 +188,7 @@ describe('kill -9 of a scheduler', function () {
   }
 
   async function makeInvalidSession(): Promise<string> {
-    const sessionId = await insertNumberedRow(system.store, 'selection_session', {
+    const sessionId = await insertNumberedRow(system.store, Sessions, {
       partner_org_id: PAYMENT_PARTNER,
       mode: 'REVISE',
       status: 'SUBMIT_FAILED',
@@ -206,12 +208,12 @@ describe('kill -9 of a scheduler', function () {
       nonce: `stale-${n}`,
       expires_at: '2026-01-01 00:00:00.000',
     }));
-    await insertRows(system.store, 'request_nonce', rows);
+    await insertRows(system.store, Nonces, rows);
   }
 
   async function makeOldInspections(): Promise<void> {
     const started = { run_trigger: 'SCHEDULE', started_time: '2026-01-01 00:00:00.000' };
-    await insertRows(system.store, 'inspection_run', Array(INSPECTIONS_KEPT).fill(started));
+    await insertRows(system.store, InspectionRuns, Array(INSPECTIONS_KEPT).fill(started));
   }
   /** The last run, ended or not, and how many results it has. */
   async function lastInspection(): Promise<{ ended: boolean; results: number }> {
@@ -335,7 +337,7 @@ describe('kill -9 of a scheduler', function () {
 
     it('USR-7 after it deleted old records of wrong passwords', async () => {
       const old = '2026-01-01 00:00:00.000';
-      await insertRows(system.store, 'wrong_password', [
+      await insertRows(system.store, WrongPasswords, [
         { attempt_key: 'a'.repeat(64), wrong_count: 9, next_time: old, update_time: old },
       ]);
       await dieAt('DELETE wrong_password written');

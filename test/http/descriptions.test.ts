@@ -14,6 +14,7 @@ import { makeEngine } from '../support/engine.ts';
 import { type MadePartner, makePartner } from '../support/factory.ts';
 import { LIMITS } from '../support/partner-api.ts';
 import { type Walked, walkRoutes } from '../support/routes.ts';
+import { Audits, Pushes, Tasks } from '../support/tables.ts';
 
 /** Pages for people, and the descriptions themselves. */
 const NOT_API = /^\w+ (\/docs.*|\/openapi\.json|\/admin|\/admin\/(login|logout|board|openapi\.json).*)$/;
@@ -128,8 +129,8 @@ describe('the OpenAPI descriptions', () => {
       }
     }
     expect(compared).to.be.greaterThan(45);
-    for (const table of ['partner_push', 'operation_audit', 'fi_async_task'])
-      expect(await database.store.many(`SELECT 1 FROM ${table}`), table).to.deep.equal([]);
+    for (const table of [Pushes, Audits, Tasks])
+      expect(await database.store.many(`SELECT 1 FROM ${table}`), table.text).to.deep.equal([]);
   });
 
   it('ING-10 every command refuses invalid Unicode anywhere in its body, without any effect', async () => {
@@ -157,8 +158,8 @@ describe('the OpenAPI descriptions', () => {
       }
     }
     expect(asked).to.be.greaterThan(20);
-    for (const table of ['operation_audit', 'fi_async_task'])
-      expect(await database.store.many(`SELECT 1 FROM ${table}`), table).to.deep.equal([]);
+    for (const table of [Audits, Tasks])
+      expect(await database.store.many(`SELECT 1 FROM ${table}`), table.text).to.deep.equal([]);
   });
 
   it('ING-10 the described bodies of commands are the schemas that validate them', async () => {

@@ -6,7 +6,7 @@ import { openTestStore, type TestStore } from '../support/database.ts';
 import { holdRows, untilWaiting } from '../support/engine.ts';
 import { type MadePartner, makeMapping, makePartner } from '../support/factory.ts';
 import { type PartnerApi, type PartnerClient, startPartnerApi, stationOf } from '../support/partner-api.ts';
-import { Partners, PushedRows, Pushes } from '../support/tables.ts';
+import { Partners, PushedRows, Pushes, Tasks } from '../support/tables.ts';
 
 /** The number of rows that a push of two stations with two bills each writes, by table. */
 const WRITTEN = {
@@ -15,7 +15,7 @@ const WRITTEN = {
   push_identity: 1,
   pushed_row: 4,
   pushed_row_place: 4,
-  fi_async_task: 2,
+  [Tasks.text]: 2,
 };
 const NOTHING = Object.fromEntries(Object.keys(WRITTEN).map((table) => [table, 0]));
 const MONTHS = ['2026-04', '2026-05'];
@@ -78,17 +78,16 @@ describe('accepting a push', () => {
   it('ING-6 so order numbers follow the commits: a push that takes long to write its rows does not delay a later one', async () => {
     const first = await makeMapping(database.store, partner.partnerOrgId);
     // As a large push does that is still writing its rows.
-    await database.store.change('CREATE TABLE slow_rows (push_id BIGINT UNSIGNED PRIMARY KEY)');
+    await database.store.change('CREATE TABLE slow_rows (id BIGINT UNSIGNED PRIMARY KEY)');
     await database.store.change(
       `CREATE TRIGGER slow_rows BEFORE INSERT ON ${PushedRows} FOR EACH ROW
          IF NEW.${PushedRows.partnerStationNo} = '${first.partnerStationNo}' THEN
-           INSERT INTO slow_rows (${PushedRows.pushId})
-       VALUES (0) ON DUPLICATE KEY UPDATE ${PushedRows.pushId} = 0;
+           INSERT INTO slow_rows (id) VALUES (0) ON DUPLICATE KEY UPDATE id = 0;
          END IF`,
     );
     try {
-      await database.store.change('INSERT INTO slow_rows (push_id) VALUES (0)');
-      const slow = await holdRows(database.store, 'SELECT push_id FROM slow_rows FOR UPDATE');
+      await database.store.change('INSERT INTO slow_rows (id) VALUES (0)');
+      const slow = await holdRows(database.store, 'SELECT id FROM slow_rows FOR UPDATE');
       const begun = client.push(
         { stations: [stationOf(first.partnerStationNo, MONTHS)] },
         { identity: 'begun-first' },

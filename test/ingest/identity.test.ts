@@ -11,7 +11,7 @@ import { openTestStore, type TestStore } from '../support/database.ts';
 import { insertRow, type MadePartner, makeBillLock, makeMapping, makePartner } from '../support/factory.ts';
 import { openLink } from '../support/link.ts';
 import { type PartnerApi, type PartnerClient, startPartnerApi, stationOf } from '../support/partner-api.ts';
-import { Mappings, Pushes, PushIdentities } from '../support/tables.ts';
+import { type AnyTable, Mappings, Pushes, PushIdentities, Tasks } from '../support/tables.ts';
 
 const kept = alias(PushIdentity, 'kept');
 const push = alias(Push, 'push');
@@ -44,7 +44,7 @@ describe('idempotency of pushes', () => {
     api.woken.length = 0;
   });
 
-  const countOf = async (table: string) =>
+  const countOf = async (table: AnyTable) =>
     Number(
       (
         await database.store.one<{ n: string }>(
@@ -61,7 +61,7 @@ describe('idempotency of pushes', () => {
     expect(second.headers.get('idempotency-replayed')).to.equal('true');
     expect(first.headers.get('idempotency-replayed')).to.equal(null);
     expect(second.body).to.deep.equal({ ...first.body, code: 'IDEMPOTENCY' });
-    expect([await countOf('partner_push'), await countOf('fi_async_task')]).to.deep.equal([1, 1]);
+    expect([await countOf(Pushes), await countOf(Tasks)]).to.deep.equal([1, 1]);
     expect(api.woken).to.have.length(1);
   });
 
@@ -141,7 +141,7 @@ describe('idempotency of pushes', () => {
         first.body.pushId,
       ]);
     }
-    expect(await countOf('partner_push')).to.equal(1);
+    expect(await countOf(Pushes)).to.equal(1);
   });
 
   it('ING-2 DEC-16 the key is checked before totals and rows', async () => {
@@ -243,7 +243,7 @@ describe('idempotency of pushes', () => {
         expect([again.status, again.body.pushId]).to.deep.equal([old.status, old.body.pushId]);
         expect(again.headers.get('idempotency-replayed')).to.equal('true');
       });
-      expect(await countOf('partner_push')).to.equal(1);
+      expect(await countOf(Pushes)).to.equal(1);
     });
 
     it('RET-1 ENG-19 a key that was stored while the database’s clock was behind is still valid for 90 days', async () => {
@@ -261,7 +261,7 @@ describe('idempotency of pushes', () => {
       await expire();
       const third = await client.push({ ...body, totalCount: 3 }, { identity: 'one' });
       expect(third.body.code).to.equal('PARTIALLY_ACCEPTED');
-      expect([await countOf('push_identity'), await countOf('partner_push')]).to.deep.equal([1, 3]);
+      expect([await countOf(PushIdentities), await countOf(Pushes)]).to.deep.equal([1, 3]);
       const times = await database.store.one<Record<string, string>>(
         `SELECT ${kept.acceptedAt} keptAt, ${pick(push, 'acceptedAt')}, ${kept.expiresAt} keptUntil
            FROM ${kept} JOIN ${push} ON ${push.pushId} = ?
@@ -301,7 +301,7 @@ describe('idempotency of pushes', () => {
   describe('requests at the same time', () => {
     it('ING-2 while the first push is being accepted, a repetition is answered immediately with 409 and Retry-After', async () => {
       await database.store.transaction('test', async (tx) => {
-        await insertRow(tx, 'push_identity', {
+        await insertRow(tx, PushIdentities, {
           partner_org_id: partner.partnerOrgId,
           idempotency_key: 'one',
           push_id: '1',
@@ -337,7 +337,7 @@ describe('idempotency of pushes', () => {
         expect(new Set(accepted.map((answer) => answer.body.pushId)).size).to.equal(1);
         expect(accepted.filter((answer) => answer.body.code !== 'IDEMPOTENCY')).to.have.length(1);
       }
-      expect([await countOf('partner_push'), await countOf('fi_async_task')]).to.deep.equal([10, 10]);
+      expect([await countOf(Pushes), await countOf(Tasks)]).to.deep.equal([10, 10]);
     });
 
     it('ING-6 pushes at the same time get order numbers without gaps', async () => {

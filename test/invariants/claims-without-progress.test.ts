@@ -13,6 +13,7 @@ import {
 import type { Store } from '../../src/store/transaction.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { insertNumberedRow } from '../support/factory.ts';
+import { Tasks } from '../support/tables.ts';
 import { getTask } from '../support/tasks.ts';
 
 describe('inspection: tasks that are claimed without progress', () => {
@@ -26,7 +27,7 @@ describe('inspection: tasks that are claimed without progress', () => {
   });
   after(() => testStore.drop());
   beforeEach(async () => {
-    id = await insertNumberedRow(store, 'fi_async_task', {
+    id = await insertNumberedRow(store, Tasks, {
       task_type: 'TEST',
       task_code: `TEST:${process.hrtime.bigint()}`,
       business_key: 'key',

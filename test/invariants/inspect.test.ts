@@ -35,6 +35,7 @@ import {
   InspectionFindings,
   InspectionRuns,
   OpenPushes,
+  Partners,
   PushCompletions,
 } from '../support/tables.ts';
 
@@ -104,7 +105,7 @@ describe('inspection: a run', () => {
 
   it('INV-1 if there are many findings, a limited number is stored, and all are counted', async () => {
     const partner = { org_code: 'MANY', name: 'Many', payment_flow: 'ENABLED', partner_org_id: '77' };
-    await insertRow(store, 'partner', partner);
+    await insertRow(store, Partners, partner);
     const many = FINDINGS_SHOWN_MAX + 7;
     await store.change(
       `INSERT INTO ${Guards} (${Guards.kind}, ${Guards.partnerOrgId}, ${Guards.platformStationId},
@@ -199,8 +200,8 @@ describe('inspection: a run', () => {
     await store.change(`UPDATE ${Guards} SET ${Guards.lastPeriod} = 0`);
     await lockGuards(store, guards.slice(0, 2));
     const { now } = await readClock(store);
-    await insertRow(store, 'open_push', { push_id: 100 });
-    await insertRow(store, 'push_completion', {
+    await insertRow(store, OpenPushes, { push_id: 100 });
+    await insertRow(store, PushCompletions, {
       push_id: 200,
       completion_no: 1,
       state: 'COMPLETE',

@@ -15,18 +15,35 @@ import { readChanges } from '../../src/store/invariants/changes.ts';
 import { alias, pick, sql, verbatim } from '../../src/store/statement.ts';
 import { kindOf } from '../../src/store/tasks/guards.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
-import { type Columns, insertNumberedRow, insertRow, makeBillLock } from '../support/factory.ts';
+import {
+  type ColumnName,
+  type Columns,
+  changeRow,
+  insertNumberedRow,
+  insertRow,
+  makeBillLock,
+} from '../support/factory.ts';
 import { makeRoofs, type Roofs } from '../support/roofs.ts';
 import { push, startTestSystem, type TestSystem, untilDone } from '../support/rooftally.ts';
 import {
+  type AnyTable,
+  Batches,
   Differences,
   Guards,
   Locks,
+  Orders,
+  PartnerAccounts,
+  PartnerBills,
+  PaymentFacts,
   Places,
+  PlatformAccounts,
+  PlatformBills,
   ProjectDifferences,
   Pushes,
   Slots,
   Snapshots,
+  Tasks,
+  Versions,
 } from '../support/tables.ts';
 import { changeTasks, removeTasks } from '../support/tasks.ts';
 import { assertVerified } from '../support/verify.ts';
@@ -37,10 +54,7 @@ const s = alias(BillSnapshot, 's');
 const w = alias(PushedRowPlace, 'w');
 
 const MONTHS = ['2026-01', '2026-02'];
-const LOCKS = 'fi_resident_income_payment_bill_lock';
-const VERSIONS = 'fi_resident_income_payment_order_version';
-const ORDERS = 'fi_resident_income_payment_order';
-const PROJECTED = ['fi_customer_bill_partner', 'fi_customer_bill', 'fi_monthly_income_difference'];
+const PROJECTED = [PartnerBills, PlatformBills, Differences];
 
 const AT_NIGHT = new Set(rules.flatMap(({ code, onlyAtNight }) => (onlyAtNight ? [code] : [])));
 
@@ -130,40 +144,29 @@ describe('inspection: each rule', () => {
       error === null ? findings.map(({ targetId }) => `${code} ${targetId}`) : [`${code} BROKEN: ${error}`],
     );
 
-  const change = (tx: Transaction, table: string, id: string, columns: Columns) =>
-    tx.changeExactly(
-      1,
-      `changing ${table}`,
-      `UPDATE ${table} SET ${Object.keys(columns)
-        .map((name) => `${name} = ?`)
-        .join(', ')} WHERE id = ?`,
-      [...Object.values(columns), id],
-    );
-  const changePlace = (tx: Transaction, columns: Columns) =>
-    tx.changeExactly(
-      1,
-      'moving a row',
-      `UPDATE ${Places} SET ${Object.keys(columns)
-        .map((name) => `${name} = ?`)
-        .join(', ')}
-        WHERE ${Places.pushId} = ? AND ${Places.rowNo} = ?`,
-      [...Object.values(columns), bill.pushId, bill.rowNo],
-    );
-  const project = async (tx: Transaction, columns: Columns) => {
+  const change = <Table extends AnyTable>(
+    tx: Transaction,
+    table: Table,
+    id: string,
+    columns: Columns<NoInfer<Table>>,
+  ) => changeRow(tx, table, { id } as Columns<Table>, columns);
+  const changePlace = (tx: Transaction, columns: Columns<typeof Places>) =>
+    changeRow(tx, Places, { push_id: bill.pushId, row_no: bill.rowNo }, columns);
+  const project = async (tx: Transaction, columns: Columns<typeof PartnerBills | typeof Snapshots>) => {
     const ids = [bill.billId, bill.platformBillId, bill.diffId];
     for (const [index, table] of PROJECTED.entries()) await change(tx, table, ids[index]!, columns);
-    await change(tx, 'fi_resident_income_payment_bill_dimension_snapshot', bill.snapshotId, columns);
+    await change(tx, Snapshots, bill.snapshotId, columns);
     const totals = {
       total_paid: columns.paid_amount ?? '0.00',
       total_payable: columns.current_payable ?? '0.00',
     };
-    await change(tx, 'fi_customer_account_partner', bill.accountId, totals);
-    await change(tx, 'fi_customer_account', bill.platformAccountId, totals);
+    await change(tx, PartnerAccounts, bill.accountId, totals);
+    await change(tx, PlatformAccounts, bill.platformAccountId, totals);
   };
   const verify = (tx: Transaction) =>
-    change(tx, 'fi_customer_bill_partner', bill.billId, { partner_query_status: 'VERIFIED' });
+    change(tx, PartnerBills, bill.billId, { partner_query_status: 'VERIFIED' });
   const pay = (tx: Transaction, amount: string, eventId = `event-${amount}`) =>
-    insertNumberedRow(tx, 'fi_resident_income_payment_fact', {
+    insertNumberedRow(tx, PaymentFacts, {
       event_id: eventId,
       payment_order_id: '1',
       payment_order_version_id: '1',
@@ -172,8 +175,8 @@ describe('inspection: each rule', () => {
       amount,
       paid_time: '2026-05-01 00:00:00.000',
     });
-  const makeTask = (tx: Transaction, columns: Columns) =>
-    insertNumberedRow(tx, 'fi_async_task', {
+  const makeTask = (tx: Transaction, columns: Columns<typeof Tasks>) =>
+    insertNumberedRow(tx, Tasks, {
       task_type: 'TEST',
       task_code: `TEST:${columns.stage}:${columns.business_key}`,
       business_key: 'key',
@@ -184,13 +187,18 @@ describe('inspection: each rule', () => {
       ...columns,
     });
   /** With the submit that holds it, which is being built. */
-  const lockIt = (tx: Transaction, columns: Columns = {}) =>
+  const lockIt = (tx: Transaction, columns: Columns<typeof Locks> = {}) =>
     makeBillLock(
       tx,
       { platformStationId: bill.platformStationId, month: bill.month, partnerOrgId: bill.partnerOrgId },
       columns,
     );
-  const phaseTask = (tx: Transaction, versionId: string, phase: string, columns: Columns = {}) =>
+  const phaseTask = (
+    tx: Transaction,
+    versionId: string,
+    phase: string,
+    columns: Columns<typeof Tasks> = {},
+  ) =>
     makeTask(tx, {
       stage: 'payment-submit',
       task_code: `RIPPS:${versionId}:${phase}`,
@@ -200,11 +208,16 @@ describe('inspection: each rule', () => {
     });
   const submitOf = (tx: Transaction, lockId: string) =>
     tx.one<{ versionId: string; orderId: string }>(
-      `SELECT ${Locks.paymentOrderVersionId} versionId, ${Locks.paymentOrderId} orderId FROM ${LOCKS}
+      `SELECT ${Locks.paymentOrderVersionId} versionId, ${Locks.paymentOrderId} orderId FROM ${Locks}
         WHERE ${Locks.id} = ?`,
       [lockId],
     );
-  const releaseOf = (tx: Transaction, versionId: string, reason: string, columns: Columns = {}) =>
+  const releaseOf = (
+    tx: Transaction,
+    versionId: string,
+    reason: string,
+    columns: Columns<typeof Tasks> = {},
+  ) =>
     makeTask(tx, {
       stage: 'lock-release',
       business_key: `LOCK_RELEASE:${versionId}:${reason}`,
@@ -220,12 +233,17 @@ describe('inspection: each rule', () => {
       expect(await foundAfter((tx) => lockIt(tx))).to.deep.equal([]);
     });
 
-    for (const column of ['payment_order_id', 'session_id', 'submit_attempt', 'data_version']) {
+    for (const column of [
+      'payment_order_id',
+      'session_id',
+      'submit_attempt',
+      'data_version',
+    ] satisfies ColumnName<typeof Locks>[]) {
       it(`INV-1 LOCK_WITHOUT_SUBMIT: a lock whose ${column} matches no submit is found`, async () => {
         let lockId = '';
         const found = await foundAfter(async (tx) => {
           lockId = await lockIt(tx);
-          await change(tx, LOCKS, lockId, { [column]: 77 });
+          await change(tx, Locks, lockId, { [column]: 77 });
         });
         expect(found).to.deep.equal([`LOCK_WITHOUT_SUBMIT ${lockId}`]);
       });
@@ -233,10 +251,10 @@ describe('inspection: each rule', () => {
 
     it('INV-1 LOCK_WITHOUT_SUBMIT: a lock of a failed submit is found if no release is waiting or running', async () => {
       let lockId = '';
-      const plant = (release: Columns) => async (tx: Transaction) => {
+      const plant = (release: Columns<typeof Tasks>) => async (tx: Transaction) => {
         lockId = await lockIt(tx);
         const { versionId } = await submitOf(tx, lockId);
-        await change(tx, VERSIONS, versionId, { version_build_status: 'BUILD_FAILED' });
+        await change(tx, Versions, versionId, { version_build_status: 'BUILD_FAILED' });
         await releaseOf(tx, versionId, 'BUILD_FAILED', release);
       };
       expect(await foundAfter(plant({ status: TaskStatus.PENDING })), 'waiting').to.deep.equal([]);
@@ -260,12 +278,12 @@ describe('inspection: each rule', () => {
             part === changed ? {} : { update_time: '2020-01-01 00:00:00.000' };
           lockId = await lockIt(tx);
           const { versionId, orderId } = await submitOf(tx, lockId);
-          await change(tx, ORDERS, orderId, { order_status: 'OPEN', ...timeOf('order') });
-          await change(tx, VERSIONS, versionId, {
+          await change(tx, Orders, orderId, { order_status: 'OPEN', ...timeOf('order') });
+          await change(tx, Versions, versionId, {
             version_build_status: 'BUILD_FAILED',
             ...timeOf('version'),
           });
-          await insertRow(tx, 'selection_submit_batch', {
+          await insertRow(tx, Batches, {
             payment_order_version_id: versionId,
             session_id: '999',
             batch_phase: 'LOCK_RELEASE',
@@ -285,8 +303,8 @@ describe('inspection: each rule', () => {
       const plant = (batchStatus: string) => async (tx: Transaction) => {
         lockId = await lockIt(tx, { lock_status: 'ACTIVE' });
         const { versionId, orderId } = await submitOf(tx, lockId);
-        await change(tx, VERSIONS, versionId, { version_build_status: 'PUBLISHED' });
-        const later = await insertNumberedRow(tx, VERSIONS, {
+        await change(tx, Versions, versionId, { version_build_status: 'PUBLISHED' });
+        const later = await insertNumberedRow(tx, Versions, {
           payment_order_id: orderId,
           session_id: '999',
           target_data_version: '2',
@@ -294,8 +312,8 @@ describe('inspection: each rule', () => {
           submit_token: 'later',
           version_build_status: 'PUBLISHED',
         });
-        await change(tx, ORDERS, orderId, { current_publish_version: '2' });
-        await insertRow(tx, 'selection_submit_batch', {
+        await change(tx, Orders, orderId, { current_publish_version: '2' });
+        await insertRow(tx, Batches, {
           payment_order_version_id: later,
           session_id: '999',
           batch_phase: 'LOCK_ACTIVATE',
@@ -312,8 +330,8 @@ describe('inspection: each rule', () => {
       const found = await foundAfter(async (tx) => {
         lockId = await lockIt(tx, { lock_status: 'ACTIVE' });
         const { versionId, orderId } = await submitOf(tx, lockId);
-        await change(tx, VERSIONS, versionId, { version_build_status: 'PUBLISHED' });
-        await change(tx, ORDERS, orderId, { current_publish_version: '1', order_status: 'VOID' });
+        await change(tx, Versions, versionId, { version_build_status: 'PUBLISHED' });
+        await change(tx, Orders, orderId, { current_publish_version: '1', order_status: 'VOID' });
       });
       expect(found).to.deep.equal([`LOCK_WITHOUT_SUBMIT ${lockId}`]);
     });
@@ -322,7 +340,7 @@ describe('inspection: each rule', () => {
       let lockId = '';
       const found = await foundAfter(async (tx) => {
         lockId = await lockIt(tx);
-        await change(tx, ORDERS, (await submitOf(tx, lockId)).orderId, { deleted: 1 });
+        await change(tx, Orders, (await submitOf(tx, lockId)).orderId, { deleted: 1 });
       });
       expect(found).to.deep.equal([`LOCK_WITHOUT_SUBMIT ${lockId}`]);
     });
@@ -330,7 +348,7 @@ describe('inspection: each rule', () => {
     it('INV-1 LOCK_WITHOUT_SUBMIT: a lock of a version that is BUILT and not yet published is valid', async () => {
       const found = await foundAfter(async (tx) => {
         const { versionId } = await submitOf(tx, await lockIt(tx));
-        await change(tx, VERSIONS, versionId, { version_build_status: 'BUILT' });
+        await change(tx, Versions, versionId, { version_build_status: 'BUILT' });
         await phaseTask(tx, versionId, 'PUBLISH');
       });
       expect(found).to.deep.equal([]);
@@ -342,8 +360,8 @@ describe('inspection: each rule', () => {
         const plant = (withRelease: boolean) => async (tx: Transaction) => {
           const lockId = await lockIt(tx);
           version = (await submitOf(tx, lockId)).versionId;
-          await change(tx, LOCKS, lockId, { lock_status: 'RELEASED' });
-          await change(tx, VERSIONS, version, { version_build_status: status });
+          await change(tx, Locks, lockId, { lock_status: 'RELEASED' });
+          await change(tx, Versions, version, { version_build_status: status });
           if (withRelease) await releaseOf(tx, version, 'SUBMIT_CANCEL', { status: TaskStatus.SUCCESS });
         };
         expect(await foundAfter(plant(false))).to.deep.equal([`FAILED_VERSION_WITHOUT_RELEASE ${version}`]);
@@ -358,11 +376,11 @@ describe('inspection: each rule', () => {
       it(`INV-1 SUBMIT_WITHOUT_TASK: a version that is ${versionStatus} is found if it has no open task for ${phase}`, async () => {
         let versionId = '';
         const plant =
-          (task: Columns | null, status: string = versionStatus) =>
+          (task: Columns<typeof Tasks> | null, status: string = versionStatus) =>
           async (tx: Transaction) => {
             const lockId = await lockIt(tx);
             versionId = (await submitOf(tx, lockId)).versionId;
-            await change(tx, VERSIONS, versionId, { version_build_status: status });
+            await change(tx, Versions, versionId, { version_build_status: status });
             await removeTasks(tx, { taskCode: sql`LIKE CONCAT('RIPPS:', ${versionId}, ':%')` });
             if (task !== null) await phaseTask(tx, versionId, phase, task);
           };
@@ -398,14 +416,15 @@ describe('inspection: each rule', () => {
     it('INV-1 SUBMIT_WITHOUT_TASK: a published version with locks to activate or an audit to plan is found if it has no open task; a failed task waits for a person', async () => {
       let versionId = '';
       const plant =
-        (batches: Record<string, string>, tasks: Record<string, Columns>) => async (tx: Transaction) => {
+        (batches: Record<string, string>, tasks: Record<string, Columns<typeof Tasks>>) =>
+        async (tx: Transaction) => {
           const lockId = await lockIt(tx, { lock_status: 'ACTIVE' });
           const submit = await submitOf(tx, lockId);
           versionId = submit.versionId;
-          await change(tx, VERSIONS, versionId, { version_build_status: 'PUBLISHED' });
-          await change(tx, ORDERS, submit.orderId, { current_publish_version: '1' });
+          await change(tx, Versions, versionId, { version_build_status: 'PUBLISHED' });
+          await change(tx, Orders, submit.orderId, { current_publish_version: '1' });
           for (const [batch_phase, batch_status] of Object.entries(batches)) {
-            await insertRow(tx, 'selection_submit_batch', {
+            await insertRow(tx, Batches, {
               payment_order_version_id: versionId,
               session_id: '999',
               batch_phase,
@@ -448,7 +467,7 @@ describe('inspection: each rule', () => {
     });
 
     it('INV-1 TWO_LOCKS_FOR_ONE_MONTH: locks of different months or stations cause no finding', async () => {
-      const plant = (columns: Columns) => async (tx: Transaction) => {
+      const plant = (columns: Columns<typeof Locks>) => async (tx: Transaction) => {
         await lockIt(tx);
         await lockIt(tx, { lock_key: 'another', ...columns });
       };
@@ -460,7 +479,7 @@ describe('inspection: each rule', () => {
       const found = await foundAfter(async (tx) => {
         const lockId = await lockIt(tx, { lock_status: 'RELEASED', release_reason: 'BUILD_FAILED' });
         const { versionId } = await submitOf(tx, lockId);
-        await change(tx, VERSIONS, versionId, { version_build_status: 'BUILD_FAILED' });
+        await change(tx, Versions, versionId, { version_build_status: 'BUILD_FAILED' });
         await releaseOf(tx, versionId, 'BUILD_FAILED', { status: TaskStatus.SUCCESS });
       });
       expect(found).to.deep.equal([]);
@@ -471,8 +490,8 @@ describe('inspection: each rule', () => {
       const plant = (reason: string) => async (tx: Transaction) => {
         lockId = await lockIt(tx, { lock_status: 'RELEASED', release_reason: reason });
         const { versionId, orderId } = await submitOf(tx, lockId);
-        await change(tx, VERSIONS, versionId, { version_build_status: 'PUBLISHED' });
-        await change(tx, ORDERS, orderId, { current_publish_version: '1' });
+        await change(tx, Versions, versionId, { version_build_status: 'PUBLISHED' });
+        await change(tx, Orders, orderId, { current_publish_version: '1' });
       };
       const never = [
         'BUILD_FAILED',
@@ -490,9 +509,7 @@ describe('inspection: each rule', () => {
 
   describe('differences and accounts', () => {
     it('INV-1 BILL_WITHOUT_DIFFERENCE: a committed bill without a difference is found', async () => {
-      const found = await foundAfter((tx) =>
-        change(tx, 'fi_monthly_income_difference', bill.diffId, { partner_bill_id: null }),
-      );
+      const found = await foundAfter((tx) => change(tx, Differences, bill.diffId, { partner_bill_id: null }));
       expect(found).to.deep.equal([
         `BILL_WITHOUT_DIFFERENCE ${bill.billId}`,
         `LEDGER_SIDES ${bill.diffId}`,
@@ -501,7 +518,7 @@ describe('inspection: each rule', () => {
     });
 
     /** A message of our bill of this station-month; `status` as a task has it. */
-    const platformMessage = (tx: Transaction, columns: Columns, month = bill.month) =>
+    const platformMessage = (tx: Transaction, columns: Columns<typeof Tasks>, month = bill.month) =>
       makeTask(tx, {
         stage: 'income-diff',
         business_key: 'platform-entry',
@@ -516,20 +533,20 @@ describe('inspection: each rule', () => {
         ...columns,
       });
     const AMOUNTS = [
-      ['settlement', 'settlement_amount'],
-      ['rent', 'rent'],
-      ['pre_rent', 'pre_rent'],
-      ['freeze', 'freeze_amount'],
-      ['deduction', 'deduction_amount'],
-    ] as const;
-    const LEDGER = 'fi_monthly_income_difference';
+      ['Settlement', 'settlement_amount'],
+      ['Rent', 'rent'],
+      ['PreRent', 'pre_rent'],
+      ['Freeze', 'freeze_amount'],
+      ['Deduction', 'deduction_amount'],
+    ] as const satisfies [string, ColumnName<typeof PartnerBills | typeof PlatformBills>][];
 
     for (const [side, table] of [
-      ['partner', 'fi_customer_bill_partner'],
-      ['platform', 'fi_customer_bill'],
+      ['partner', PartnerBills],
+      ['platform', PlatformBills],
     ] as const) {
       const billId = () => (side === 'partner' ? bill.billId : bill.platformBillId);
       for (const [ledger, column] of AMOUNTS) {
+        const amountOf = (part: 'partner' | 'platform' | 'diff') => Differences[`${part}${ledger}`];
         it(`INV-1 LEDGER_SIDES: a ${side} bill is found if its ${column} is not that of its difference`, async () => {
           const found = await foundAfter((tx) => change(tx, table, billId(), { [column]: '7.77' }));
           expect(found).to.include(`LEDGER_SIDES ${bill.diffId}`);
@@ -537,7 +554,9 @@ describe('inspection: each rule', () => {
             tx.changeExactly(
               1,
               'changing the ledger',
-              `UPDATE ${LEDGER} SET ${side}_${ledger} = 7.77, diff_${ledger} = partner_${ledger} - platform_${ledger} WHERE id = ?`,
+              `UPDATE ${Differences} SET ${amountOf(side)} = 7.77,
+                      ${amountOf('diff')} = ${amountOf('partner')} - ${amountOf('platform')}
+                WHERE ${Differences.id} = ?`,
               [bill.diffId],
             ),
           );
@@ -555,23 +574,21 @@ describe('inspection: each rule', () => {
       { platform_bill_id: '999999' },
       { platform_bill_id: null },
       { accept_no: '0' },
-    ] as Columns[]) {
+    ] satisfies Columns<typeof Differences>[]) {
       it(`INV-1 LEDGER_SIDES: a difference with ${JSON.stringify(columns)} is found if its bills have other values`, async () => {
-        const found = await foundAfter((tx) => change(tx, LEDGER, bill.diffId, columns));
+        const found = await foundAfter((tx) => change(tx, Differences, bill.diffId, columns));
         expect(found).to.include(`LEDGER_SIDES ${bill.diffId}`);
       });
     }
 
     it('INV-1 LEDGER_SIDES: a deleted bill of ours is found while the difference still contains it', async () => {
-      const found = await foundAfter((tx) =>
-        change(tx, 'fi_customer_bill', bill.platformBillId, { del_flag: 1 }),
-      );
+      const found = await foundAfter((tx) => change(tx, PlatformBills, bill.platformBillId, { del_flag: 1 }));
       expect(found).to.include(`LEDGER_SIDES ${bill.diffId}`);
     });
 
     it('INV-1 LEDGER_SIDES: an outdated difference is found if the message about our bill was cancelled, but not while it is open', async () => {
-      const plant = (columns: Columns, month?: string) => async (tx: Transaction) => {
-        await change(tx, 'fi_customer_bill', bill.platformBillId, { settlement_amount: '7.77' });
+      const plant = (columns: Columns<typeof Tasks>, month?: string) => async (tx: Transaction) => {
+        await change(tx, PlatformBills, bill.platformBillId, { settlement_amount: '7.77' });
         await platformMessage(tx, columns, month);
       };
       const behind = [`LEDGER_SIDES ${bill.diffId}`];
@@ -588,8 +605,8 @@ describe('inspection: each rule', () => {
     });
 
     it('INV-1 LEDGER_SIDES: a partner’s bill is not found while its row waits for the comparison, or if its message was cancelled', async () => {
-      const plant = (place: Columns) => async (tx: Transaction) => {
-        await change(tx, 'fi_customer_bill_partner', bill.billId, { settlement_amount: '7.77' });
+      const plant = (place: Columns<typeof Places>) => async (tx: Transaction) => {
+        await change(tx, PartnerBills, bill.billId, { settlement_amount: '7.77' });
         await changePlace(tx, place);
       };
       for (const place of [Place.DIFF_PENDING, Place.DIFF_FAILED, Place.CANCELLED])
@@ -604,9 +621,9 @@ describe('inspection: each rule', () => {
     it('INV-1 PLATFORM_BILL_GIVEN_UP: a bill of ours without a difference is found if its message was cancelled, but not while it is waiting', async () => {
       let billId = '';
       const plant =
-        (...messages: Columns[]) =>
+        (...messages: Columns<typeof Tasks>[]) =>
         async (tx: Transaction) => {
-          billId = await insertNumberedRow(tx, 'fi_customer_bill', {
+          billId = await insertNumberedRow(tx, PlatformBills, {
             customer_account_id: bill.platformAccountId,
             partner_org_id: bill.partnerOrgId,
             small_station_id: bill.platformStationId,
@@ -627,7 +644,7 @@ describe('inspection: each rule', () => {
       expect(ofIt(await foundAfter(plant()))).to.deep.equal([]);
       const deleted = async (tx: Transaction) => {
         await plant({ status: TaskStatus.CANCELLED })(tx);
-        await change(tx, 'fi_customer_bill', billId, { del_flag: 1 });
+        await change(tx, PlatformBills, billId, { del_flag: 1 });
       };
       expect(ofIt(await foundAfter(deleted))).to.deep.equal([]);
     });
@@ -657,14 +674,20 @@ describe('inspection: each rule', () => {
       expect(found).to.deep.equal([`PLACE_DOES_NOT_FIT ${bill.pushId}/${bill.rowNo}`]);
     });
 
-    for (const column of ['bill_count', 'total_rent', 'total_deduction', 'total_payable', 'total_paid']) {
+    for (const column of [
+      'bill_count',
+      'total_rent',
+      'total_deduction',
+      'total_payable',
+      'total_paid',
+    ] satisfies ColumnName<typeof PartnerAccounts>[]) {
       it(`INV-1 …_ACCOUNT_TOTALS: an account of either side is found if its ${column} does not match its bills`, async () => {
         const partner = await foundAfter((tx) =>
-          change(tx, 'fi_customer_account_partner', bill.accountId, { [column]: 7 }),
+          change(tx, PartnerAccounts, bill.accountId, { [column]: 7 }),
         );
         expect(partner).to.deep.equal([`PARTNER_ACCOUNT_TOTALS ${bill.accountId}`]);
         const ours = await foundAfter((tx) =>
-          change(tx, 'fi_customer_account', bill.platformAccountId, { [column]: 7 }),
+          change(tx, PlatformAccounts, bill.platformAccountId, { [column]: 7 }),
         );
         expect(ours).to.deep.equal([`PLATFORM_ACCOUNT_TOTALS ${bill.platformAccountId}`]);
       });
@@ -672,14 +695,14 @@ describe('inspection: each rule', () => {
 
     it('INV-1 PARTNER_ACCOUNT_TOTALS: the partner account’s own total deduction is checked, too', async () => {
       const found = await foundAfter((tx) =>
-        change(tx, 'fi_customer_account_partner', bill.accountId, { cumulative_deduction: '7.00' }),
+        change(tx, PartnerAccounts, bill.accountId, { cumulative_deduction: '7.00' }),
       );
       expect(found).to.deep.equal([`PARTNER_ACCOUNT_TOTALS ${bill.accountId}`]);
     });
 
     it('INV-1 PLATFORM_ACCOUNT_TOTALS: our account can be outdated while its refresh is waiting or running', async () => {
       const found = await foundAfter(async (tx) => {
-        await change(tx, 'fi_customer_account', bill.platformAccountId, { total_rent: '7.00' });
+        await change(tx, PlatformAccounts, bill.platformAccountId, { total_rent: '7.00' });
         await makeTask(tx, {
           stage: 'account-shard',
           business_key: 'platform-bill',
@@ -726,11 +749,12 @@ describe('inspection: each rule', () => {
     const ALL = { payment_status: 'PAID', paid_amount: '110.00', current_payable: '0.00' };
 
     it('INV-1 PROJECTION_NOT_FACTS: paid and payable amounts that match bill and payments cause no finding', async () => {
-      const plant = (columns: Columns, paid: readonly string[]) => async (tx: Transaction) => {
-        await verify(tx);
-        for (const amount of paid) await pay(tx, amount);
-        await project(tx, columns);
-      };
+      const plant =
+        (columns: Columns<typeof PartnerBills>, paid: readonly string[]) => async (tx: Transaction) => {
+          await verify(tx);
+          for (const amount of paid) await pay(tx, amount);
+          await project(tx, columns);
+        };
       expect(await foundAfter(plant(PAYABLE, []))).to.deep.equal([]);
       expect(await foundAfter(plant(IN_PART, ['50.00']))).to.deep.equal([]);
       expect(await foundAfter(plant(ALL, ['100.00', '10.00']))).to.deep.equal([]);
@@ -738,7 +762,7 @@ describe('inspection: each rule', () => {
     });
 
     it('INV-1 PROJECTION_NOT_FACTS: a payment that is not included in the paid amount is found', async () => {
-      const plant = (columns: Columns) => async (tx: Transaction) => {
+      const plant = (columns: Columns<typeof PartnerBills>) => async (tx: Transaction) => {
         await verify(tx);
         await pay(tx, '50.00');
         await project(tx, columns);
@@ -759,7 +783,7 @@ describe('inspection: each rule', () => {
     });
 
     it('INV-1 PROJECTION_NOT_FACTS: amounts can be outdated while a refresh of the difference or of the partner is open', async () => {
-      const plant = (task: Columns) => async (tx: Transaction) => {
+      const plant = (task: Columns<typeof Tasks>) => async (tx: Transaction) => {
         await verify(tx);
         await makeTask(tx, { business_key: 'refresh', ...task });
       };
@@ -785,8 +809,8 @@ describe('inspection: each rule', () => {
     });
 
     for (const [side, table] of [
-      ['partner bill', 'fi_customer_bill_partner'],
-      ['platform bill', 'fi_customer_bill'],
+      ['partner bill', PartnerBills],
+      ['platform bill', PlatformBills],
     ] as const) {
       for (const columns of [
         { payment_status: 'PAYABLE' },
@@ -795,7 +819,7 @@ describe('inspection: each rule', () => {
       ]) {
         const [column] = Object.keys(columns);
         it(`INV-1 PROJECTION_TABLES_DIFFER: a ${side} is found if its ${column} is not that of its difference`, async () => {
-          const id = table === 'fi_customer_bill' ? bill.platformBillId : bill.billId;
+          const id = table === PlatformBills ? bill.platformBillId : bill.billId;
           const found = await foundAfter((tx) => change(tx, table, id, columns));
           expect(found).to.include(`PROJECTION_TABLES_DIFFER ${bill.diffId}`);
           expect(found.filter((one) => !/^PROJECTION_TABLES|ACCOUNT_TOTALS/.test(one))).to.deep.equal([]);
@@ -805,7 +829,7 @@ describe('inspection: each rule', () => {
 
     it('INV-1 ACC-16 PRE_RENT_NOT_CHECKED: a bill that is payable or reserved without its pre-rent check is found', async () => {
       const checked = (tx: Transaction, result: string | null) =>
-        change(tx, 'fi_monthly_income_difference', bill.diffId, { pre_rent_check_result: result });
+        change(tx, Differences, bill.diffId, { pre_rent_check_result: result });
       const found = async (plant: Plant) =>
         (await foundAfter(plant)).filter((one) => one.startsWith('PRE_RENT_NOT_CHECKED'));
       const payable = (result: string | null) => async (tx: Transaction) => {
@@ -842,7 +866,7 @@ describe('inspection: each rule', () => {
 
     it('INV-1 DEC-4 OVERPAID: frozen amounts are not payable, and reversed payments do not count as paid', async () => {
       const plant = (payments: readonly string[]) => async (tx: Transaction) => {
-        await change(tx, 'fi_customer_bill_partner', bill.billId, { freeze_amount: '10.00' });
+        await change(tx, PartnerBills, bill.billId, { freeze_amount: '10.00' });
         for (const [index, amount] of payments.entries()) await pay(tx, amount, `event-${index}`);
       };
       const overpaid = async (payments: readonly string[]) =>
@@ -870,7 +894,7 @@ describe('inspection: each rule', () => {
 
     it('INV-1 SNAPSHOT_BEHIND: a snapshot with the same version but other payment values is found', async () => {
       const found = await foundAfter((tx) =>
-        change(tx, 'fi_resident_income_payment_bill_dimension_snapshot', bill.snapshotId, {
+        change(tx, Snapshots, bill.snapshotId, {
           current_payable: '7.00',
         }),
       );
@@ -882,7 +906,8 @@ describe('inspection: each rule', () => {
     const STUCK = { stage: 'session-cleanup', business_key: 'stuck', partner_org_id: '0' };
 
     it('INV-1 TASK_STUCK: a task is found after five claims without progress, but not after four, and not after its end', async () => {
-      const plant = (columns: Columns) => (tx: Transaction) => makeTask(tx, { ...STUCK, ...columns });
+      const plant = (columns: Columns<typeof Tasks>) => (tx: Transaction) =>
+        makeTask(tx, { ...STUCK, ...columns });
       expect(await foundAfter(plant({ claims_without_progress: 5 }))).to.deep.equal([
         'TASK_STUCK TEST:session-cleanup:stuck',
       ]);
@@ -904,7 +929,7 @@ describe('inspection: each rule', () => {
           claims_without_progress: 6,
         };
         const id = await makeTask(tx, { ...STUCK, ...running });
-        await insertRow(tx, 'stage_slot', {
+        await insertRow(tx, Slots, {
           stage: 'session-cleanup',
           partner_org_id: '0',
           slot_no: 9,
@@ -927,7 +952,7 @@ describe('inspection: each rule', () => {
 
     it('INV-1 SLOT_WITHOUT_OWNER: the slot of a crashed worker is found if no other worker has taken it for a while', async () => {
       const plant = (ago: string) => async (tx: Transaction) => {
-        await insertRow(tx, 'stage_slot', {
+        await insertRow(tx, Slots, {
           stage: 'session-cleanup',
           partner_org_id: '0',
           slot_no: 9,
@@ -959,13 +984,13 @@ describe('inspection: each rule', () => {
 
     it('INV-1 GUARD_WITHOUT_STATION: guards of unknown stations are found, of both types', async () => {
       const found = await foundAfter(async (tx) => {
-        await insertRow(tx, 'station_guard', {
+        await insertRow(tx, Guards, {
           kind: kindOf('PARTNER_STATION'),
           partner_org_id: bill.partnerOrgId,
           platform_station_id: '0',
           partner_station_no: 'nobody',
         });
-        await insertRow(tx, 'station_guard', {
+        await insertRow(tx, Guards, {
           kind: kindOf('PLATFORM_STATION'),
           partner_org_id: '0',
           platform_station_id: '424242',
@@ -980,7 +1005,7 @@ describe('inspection: each rule', () => {
   });
 
   describe('coverage', () => {
-    const misfits: readonly [what: string, columns: Columns][] = [
+    const misfits: readonly [what: string, columns: Columns<typeof Places>][] = [
       ['INVALID though it was accepted', { place: Place.INVALID, left_at: funnelStageNumber('valid') }],
       ['CURRENT and marked as lost', { left_at: funnelStageNumber('committed') }],
       ['STATION_PENDING with a bill', { place: Place.STATION_PENDING }],
@@ -1052,7 +1077,9 @@ describe('inspection: each rule', () => {
       ]);
     });
 
-    for (const column of ['requested_count', 'accepted_amount', 'refused_count']) {
+    for (const column of ['requested_count', 'accepted_amount', 'refused_count'] satisfies ColumnName<
+      typeof Pushes
+    >[]) {
       it(`INV-1 PUSH_TOTALS: a push is found if its ${column} does not match its rows`, async () => {
         const found = await foundAfter((tx) =>
           tx.changeExactly(

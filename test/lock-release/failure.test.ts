@@ -171,7 +171,7 @@ describe('lock release: failures', () => {
   it('LCK-12 if the phase has several rows, the one with the lowest number is used', async () => {
     const { store } = testStore;
     const submit = await makeSubmit(store, { batch: { batch_no: 2 } });
-    await insertNumberedRow(store, 'selection_submit_batch', {
+    await insertNumberedRow(store, Batches, {
       payment_order_version_id: submit.versionId,
       session_id: submit.sessionId,
       batch_phase: 'LOCK_RELEASE',
@@ -329,7 +329,7 @@ describe('lock release: failures', () => {
     const submit = await makeSubmit(store, { batch: { batch_size: 1 } });
     const ids = await makeLocks(store, submit, 2);
     const code = await makeRelease(store, submit, 'BUILD_FAILED');
-    await refuseWrites(store, 'fi_resident_income_payment_bill_lock');
+    await refuseWrites(store, Locks);
     try {
       for (let round = 0; round < 5; round++) {
         await makeWorker(store).work();

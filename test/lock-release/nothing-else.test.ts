@@ -37,7 +37,7 @@ const FILLED = [
   'fi_resident_income_payment_order_version',
   'fi_resident_income_payment_async_operation_log',
   'selection_session',
-  'fi_async_task',
+  Tasks.text,
 ];
 
 describe('lock release: no other effects', () => {
@@ -132,7 +132,7 @@ describe('lock release: no other effects', () => {
     const rows: Record<string, unknown[]> = {};
     for (const { name } of tables) {
       if (OF_A_RELEASE.includes(name)) continue;
-      const own = name === 'fi_async_task' ? `WHERE ${Tasks.taskCode} <> ?` : '';
+      const own = name === Tasks.text ? `WHERE ${Tasks.taskCode} <> ?` : '';
       rows[name] = await world.store.many(
         `SELECT * FROM ${name} ${own} ORDER BY 1, 2`,
         own === '' ? [] : [taskCode],

@@ -5,6 +5,7 @@ import { SubmitBatchTable } from '../../src/store/entities/payment.ts';
 import { alias, sql } from '../../src/store/statement.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { readTask, statusOf } from '../support/engine.ts';
+import type { ColumnName } from '../support/factory.ts';
 import {
   lockStatuses,
   makeBillWithLock,
@@ -16,7 +17,7 @@ import {
 } from '../support/payment-factory.ts';
 import { forgetTasks, makeRelease, makeReleaseSlots, makeWorker } from '../support/release-world.ts';
 import { ScriptedStore } from '../support/scripted-store.ts';
-import { Batches, Sessions } from '../support/tables.ts';
+import { Batches, type Locks, Sessions } from '../support/tables.ts';
 import { changeTasks, countTasks, makeTasksDue } from '../support/tasks.ts';
 
 const b = alias(SubmitBatchTable, 'b');
@@ -74,7 +75,7 @@ describe('lock release: only the locks of its submit', () => {
     expect(await lockStatuses(store, foreign)).to.deep.equal(['RESERVED', 'RESERVED']);
   });
 
-  for (const column of ['payment_order_version_id', 'submit_token'] as const) {
+  for (const column of ['payment_order_version_id', 'submit_token'] satisfies ColumnName<typeof Locks>[]) {
     it(`LCK-14 ${column} is not part of the condition: a lock of the submit is released with any value`, async () => {
       const { store } = testStore;
       const submit = await makeSubmit(store);

@@ -13,7 +13,7 @@ import {
   readSession,
 } from '../support/payment-factory.ts';
 import { forgetTasks, makeRelease, makeReleaseSlots, makeWorker } from '../support/release-world.ts';
-import { Batches, Locks, OperationLogs, Sessions, Slots, Versions } from '../support/tables.ts';
+import { Batches, Locks, OperationLogs, Sessions, Slots, Tasks, Versions } from '../support/tables.ts';
 import { changeTasks, listTaskIds, makeTasksDue } from '../support/tasks.ts';
 import { WatchedStore } from '../support/watched-store.ts';
 
@@ -115,7 +115,7 @@ describe('session clean-up', () => {
     };
   }
   const makeOperation = (submit: MadeSubmit, taskCode: string) =>
-    insertNumberedRow(testStore.store, 'fi_resident_income_payment_async_operation_log', {
+    insertNumberedRow(testStore.store, OperationLogs, {
       event_id: `event of ${taskCode}`,
       operation: 'COMPENSATE',
       target_type: 'PAYMENT_ORDER_VERSION',
@@ -124,7 +124,7 @@ describe('session clean-up', () => {
     });
   const makeSubmitTask = async (submit: MadeSubmit, columns: Record<string, string | number> = {}) => {
     const code = `RIPPS:${submit.versionId}:AUDIT_PLAN`;
-    const id = await insertNumberedRow(testStore.store, 'fi_async_task', {
+    const id = await insertNumberedRow(testStore.store, Tasks, {
       task_type: 'RESIDENT_INCOME_PAYMENT_SUBMIT',
       task_code: code,
       business_key: `PAYMENT_SUBMIT:${submit.versionId}:AUDIT_PLAN`,

@@ -22,7 +22,7 @@ import { openTestStore, type TestStore } from '../support/database.ts';
 import { eventually, makeEngine, type TestEngine } from '../support/engine.ts';
 import { insertNumberedRow, insertRows, makePartner } from '../support/factory.ts';
 import { answering, type Receiver, startReceiver } from '../support/receivers.ts';
-import { Messages, OpenPushes, Places, WebhookTurns } from '../support/tables.ts';
+import { Messages, OpenPushes, Places, Pushes, WebhookTurns } from '../support/tables.ts';
 
 const WORDING = { language: 'en', publicUrl: 'https://rooftally.example.com' } as const;
 
@@ -64,7 +64,7 @@ describe('messages: sending', () => {
   /** A push whose rows are in these places, as the stages leave it. */
   async function makeEndedPush(places: readonly number[]): Promise<string> {
     const { partnerOrgId } = await makePartner(store, { name: 'Qinggeng' });
-    const pushId = await insertNumberedRow(store, 'partner_push', {
+    const pushId = await insertNumberedRow(store, Pushes, {
       partner_org_id: partnerOrgId,
       idempotency_key: 'key',
       trace_id: 't',
@@ -73,7 +73,7 @@ describe('messages: sending', () => {
     });
     await insertRows(
       store,
-      'pushed_row_place',
+      Places,
       places.map((place, at) => ({ push_id: pushId, row_no: at + 1, place, rent: '100.00' })),
     );
     await reopen(pushId);
@@ -270,7 +270,7 @@ describe('messages: sending', () => {
   it('RET-1 MON-1 sent messages are removed after 30 days; waiting ones are kept, and counted with their age', async () => {
     const daysAgo = (days: number) => new Date(Date.now() - days * 86_400_000);
     const message = { webhook: 'finance', kind: 'PUSH', news: '{}', create_time: daysAgo(50) };
-    await insertRows(store, 'webhook_message', [
+    await insertRows(store, Messages, [
       { ...message, sent_time: daysAgo(30.1) },
       { ...message, sent_time: daysAgo(29.9) },
       { ...message, create_time: daysAgo(40) },

@@ -14,7 +14,7 @@ import { openTestStore, type TestStore } from '../support/database.ts';
 import { makeSlots, makeTask, makeTasks } from '../support/engine.ts';
 import { insertRow, insertRows, makePartner } from '../support/factory.ts';
 import { setStagePaused } from '../support/stage-pauses.ts';
-import { Handovers, Partners, Slots, StageControls } from '../support/tables.ts';
+import { Handovers, OpenPushes, Partners, Pushes, Slots, StageControls, Tasks } from '../support/tables.ts';
 import { removeTasks } from '../support/tasks.ts';
 
 const HOUR_S = 3_600;
@@ -59,8 +59,7 @@ describe('metrics: queries', () => {
       );
     });
     after(async () => {
-      for (const table of ['fi_async_task', 'stage_slot', 'stage_control', 'partner'])
-        await store.change(`DELETE FROM ${table}`);
+      for (const table of [Tasks, Slots, StageControls, Partners]) await store.change(`DELETE FROM ${table}`);
     });
 
     it('MON-1 the tasks of every stage are counted by status; work of a paused partner does not count as late', async () => {
@@ -96,7 +95,7 @@ describe('metrics: queries', () => {
 
     it('MON-1 a committed station that is in no message yet counts as waiting for the comparison', async () => {
       const pushId = '77';
-      await insertRow(store, 'partner_push', {
+      await insertRow(store, Pushes, {
         push_id: pushId,
         partner_org_id: busy,
         idempotency_key: 'k',
@@ -104,8 +103,8 @@ describe('metrics: queries', () => {
         code: 'ACCEPTED',
         expires_at: '2030-01-01',
       });
-      await insertRow(store, 'open_push', { push_id: pushId });
-      await insertRow(store, 'income_diff_handover', {
+      await insertRow(store, OpenPushes, { push_id: pushId });
+      await insertRow(store, Handovers, {
         station_task_id: 1,
         partner_org_id: busy,
         push_id: pushId,
@@ -196,14 +195,14 @@ describe('metrics: queries', () => {
       const ids = Array.from({ length: PARTNERS }, (_, index) => index + 1);
       await insertRows(
         store,
-        'partner',
+        Partners,
         ids.map((id) => ({ partner_org_id: id, org_code: `P${id}`, name: `P${id}` })),
       );
       await store.change(
         `INSERT INTO ${Slots} (${Slots.stage}, ${Slots.partnerOrgId}, ${Slots.slotNo})
-         SELECT stage, ${Partners.partnerOrgId}, slot_no FROM ${Partners}
+         SELECT stage, ${Partners.partnerOrgId}, slotNo FROM ${Partners}
            JOIN JSON_TABLE(?, '$[*]' COLUMNS (stage VARCHAR(32) PATH '$')) stages
-           JOIN (SELECT 1 slot_no UNION ALL SELECT 2 UNION ALL SELECT 3) numbers`,
+           JOIN (SELECT 1 slotNo UNION ALL SELECT 2 UNION ALL SELECT 3) numbers`,
         [JSON.stringify(STAGES)],
       );
       await store.change(`ANALYZE TABLE ${Slots}, partner`);

@@ -21,7 +21,15 @@ import { acceptWrites, refuseWrites } from '../support/refused-writes.ts';
 import { makeRoofs, type Roofs } from '../support/roofs.ts';
 import { ADMIN_TOKEN, push, until } from '../support/rooftally.ts';
 import { removeSmallStack, startSmallStack } from '../support/small-stack.ts';
-import { InspectionRuns, PartnerAccounts, PushIdentities, Slots, StationNotes } from '../support/tables.ts';
+import {
+  InspectionResults,
+  InspectionRuns,
+  PartnerAccounts,
+  PartnerBills,
+  PushIdentities,
+  Slots,
+  StationNotes,
+} from '../support/tables.ts';
 import { removeTasks } from '../support/tasks.ts';
 import { type ServeOptions, spawnServe, untilStarted } from '../support/worker-process.ts';
 
@@ -239,7 +247,7 @@ if (FULL_RUN)
         what: 'a table is full',
         finds: () => /"errorMessage":"[^"]+/,
         provoke: async () => {
-          await refuseWrites(store, 'fi_customer_bill_partner');
+          await refuseWrites(store, PartnerBills);
           return () => acceptWrites(store);
         },
       },
@@ -353,7 +361,7 @@ if (FULL_RUN)
         what: 'results of the inspection cannot be written',
         finds: () => /"ended_time":null/,
         provoke: async () => {
-          await refuseWrites(store, 'inspection_result');
+          await refuseWrites(store, InspectionResults);
           return () => acceptWrites(store).then(() => repair('inspection-missing.md'));
         },
       },

@@ -68,7 +68,7 @@ describe('payment: build', () => {
   const buildTask = (submit: OpenSubmit) => readTask(world.store, `RIPPS:${submit.versionId}:BUILD`);
   const makeDue = (submit: OpenSubmit) =>
     makeTasksDue(world.store, { taskCode: `RIPPS:${submit.versionId}:BUILD` });
-  const setBill = (partnerBillId: string, columns: Columns) =>
+  const setBill = (partnerBillId: string, columns: Columns<typeof PartnerBills>) =>
     world.store.changeExactly(
       1,
       'changing a bill',
@@ -103,7 +103,7 @@ describe('payment: build', () => {
         bill_year_month: JANUARY,
         partner_bill_id: 900_000 + at,
       }));
-      await insertRows(world.store, 'selection_session_bill', gone);
+      await insertRows(world.store, SessionBills, gone);
       await world.step('payment-submit', roofs.partnerOrgId);
       expect((await selectionOf(submit)).dropped).to.deep.equal([{ reason: 'BILL_GONE', bills: 199 }]);
     });

@@ -18,7 +18,7 @@ import {
   submitAll,
 } from '../support/payments.ts';
 import { type Claimed, claim } from '../support/stages.ts';
-import { AuditPlans, Audits, Batches, OrderBills, Sessions } from '../support/tables.ts';
+import { AuditPlans, Audits, Batches, OrderBills, Sessions, Tasks } from '../support/tables.ts';
 import { assertVerified } from '../support/verify.ts';
 
 /** Two batches and the end of the build, the publish, two batches and the end of the activation, and the audit plan. */
@@ -79,9 +79,9 @@ describe('payment: crashes', () => {
     const tables = ['order', 'order_version'].map((name) => `fi_resident_income_payment_${name}`);
     const countAll = async () => {
       const counts: Record<string, number> = {};
-      for (const table of [...tables, 'selection_submit_batch', 'fi_async_task']) {
+      for (const table of [...tables, Batches, Tasks]) {
         const { n } = await world.store.one<{ n: string }>(`SELECT COUNT(*) n FROM ${table}`);
-        counts[table] = Number(n);
+        counts[`${table}`] = Number(n);
       }
       return counts;
     };

@@ -22,7 +22,7 @@ import {
   verify,
 } from '../support/payments.ts';
 import { acceptPush, bill, makeStagedPartner, placesByRow } from '../support/stages.ts';
-import { Differences, Snapshots } from '../support/tables.ts';
+import { Differences, type PushedRows, Snapshots } from '../support/tables.ts';
 import { listTasks } from '../support/tasks.ts';
 import { assertVerified } from '../support/verify.ts';
 
@@ -87,7 +87,7 @@ describe('payment: pre-rent check', () => {
   };
 
   describe('after which changes a refresh makes the check', () => {
-    const table: [what: string, amounts: Columns, result: string, reasons: string[]][] = [
+    const table: [what: string, amounts: Columns<typeof PushedRows>, result: string, reasons: string[]][] = [
       ['enough pre-rent', ENOUGH, 'PASS', []],
       ['too little pre-rent', TOO_LITTLE, 'FAIL', ['PRE_RENT_FAILED']],
     ];

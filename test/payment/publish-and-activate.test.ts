@@ -188,7 +188,7 @@ describe('payment: publishing and activating', () => {
       `${Locks.submitAttempt}`,
       `${Locks.dataVersion}`,
     ].entries())
-      await world.store.change(`${LOCK} ${column} = ${column} + 7 WHERE id = ?`, [locks[index]!.id]);
+      await world.store.change(`${LOCK} ${column} = ${column} + 7 WHERE ${Locks.id} = ?`, [locks[index]!.id]);
     await turn();
     expect((await locksOf(world.store, submit.orderId)).map((lock) => lock.lockStatus)).to.deep.equal([
       'RESERVED',

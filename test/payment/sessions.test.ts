@@ -221,10 +221,10 @@ describe('payment: sessions and their bills', () => {
     for (const [what, change, reason] of rows)
       it(`DEC-11 PAY-9 a bill ${what} ${reason === null ? 'can' : 'cannot'} be selected, by filter or by id`, async () => {
         const { partnerBillId } = roofs.bills[0]!;
-        const SNAPSHOT = 'fi_resident_income_payment_bill_dimension_snapshot';
+
         const before = await world.store.one<Record<string, string | null>>(
           `SELECT ${Snapshots.id}, ${Snapshots.paymentStatus}, ${Snapshots.partnerQueryStatus},
-                  ${Snapshots.preRentCheckResult}, ${Snapshots.partnerBillId} FROM ${SNAPSHOT}
+                  ${Snapshots.preRentCheckResult}, ${Snapshots.partnerBillId} FROM ${Snapshots}
             WHERE ${Snapshots.partnerBillId} = ?`,
           [partnerBillId],
         );
@@ -232,7 +232,7 @@ describe('payment: sessions and their bills', () => {
         await world.store.changeExactly(
           1,
           'changing a snapshot',
-          `UPDATE ${SNAPSHOT} SET ${change} WHERE id = ?`,
+          `UPDATE ${Snapshots} SET ${change} WHERE ${Snapshots.id} = ?`,
           [before.id!],
         );
         try {
@@ -244,7 +244,7 @@ describe('payment: sessions and their bills', () => {
           );
         } finally {
           await world.store.change(
-            `UPDATE ${SNAPSHOT} SET ${Snapshots.paymentStatus} = ?, ${Snapshots.partnerQueryStatus} = ?,
+            `UPDATE ${Snapshots} SET ${Snapshots.paymentStatus} = ?, ${Snapshots.partnerQueryStatus} = ?,
                     ${Snapshots.preRentCheckResult} = ?, ${Snapshots.partnerBillId} = ?
               WHERE ${Snapshots.id} = ?`,
             [

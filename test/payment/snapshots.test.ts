@@ -17,7 +17,7 @@ import {
   type PaidRoofs,
   type Payments,
 } from '../support/payments.ts';
-import { Snapshots } from '../support/tables.ts';
+import { Differences, Snapshots } from '../support/tables.ts';
 import { getTask, listTasks } from '../support/tasks.ts';
 
 const p = alias(Push, 'p');
@@ -105,7 +105,7 @@ describe('payment: missing snapshots', () => {
         status: 'PARTNER_ONLY',
       })),
     );
-    await insertRows(world.store, 'fi_monthly_income_difference', rows);
+    await insertRows(world.store, Differences, rows);
     expect((await ask(world, '/snapshots', { partnerOrgId, months, mode: 'CREATE' })).stations).to.equal(100);
     const asked = await listTasks<{ months: string[] }>(world.store, {
       partnerOrgId,

@@ -209,8 +209,8 @@ describe('queues: waking workers', () => {
 
   it('ENG-5 ENG-6 with more workers than slots, the limit is never exceeded, as measured in the database', async () => {
     await store.change(
-      `CREATE TABLE IF NOT EXISTS toy_interval (slot_no int NOT NULL, fence bigint unsigned NOT NULL, began datetime(6) NOT NULL,
-         ended datetime(6) NULL, PRIMARY KEY (slot_no, fence)) ENGINE = InnoDB`,
+      `CREATE TABLE IF NOT EXISTS toy_interval (slot int NOT NULL, fence bigint unsigned NOT NULL, began datetime(6) NOT NULL,
+         ended datetime(6) NULL, PRIMARY KEY (slot, fence)) ENGINE = InnoDB`,
     );
     await makeSlots(store, 3);
     await makeTasks(
@@ -223,7 +223,7 @@ describe('queues: waking workers', () => {
     for (const engine of engines) {
       // From when the slot is held to when its turn's work has been done, by the database's clock.
       engine.toy.prepare = async (right) => {
-        await store.change('INSERT INTO toy_interval (slot_no, fence, began) VALUES (?, ?, SYSDATE(6))', [
+        await store.change('INSERT INTO toy_interval (slot, fence, began) VALUES (?, ?, SYSDATE(6))', [
           right.slotNo,
           right.fence,
         ]);
@@ -231,7 +231,7 @@ describe('queues: waking workers', () => {
       const work = engine.toy.work.bind(engine.toy);
       engine.toy.work = async (tx, tasks, right) => {
         const results = await work(tx, tasks, right);
-        await tx.change('UPDATE toy_interval SET ended = SYSDATE(6) WHERE slot_no = ? AND fence = ?', [
+        await tx.change('UPDATE toy_interval SET ended = SYSDATE(6) WHERE slot = ? AND fence = ?', [
           right.slotNo,
           right.fence,
         ]);
@@ -243,16 +243,15 @@ describe('queues: waking workers', () => {
       await bull.waker.wakeSlotAtFence(slotOf(1 + (wake % 3)), String(wake));
     await eventually('all are done', async () => (await succeeded()) === 300);
     await untilIdle();
-    const overlap =
-      'a.began < b.ended AND b.began < a.ended AND (a.slot_no, a.fence) <> (b.slot_no, b.fence)';
+    const overlap = 'a.began < b.ended AND b.began < a.ended AND (a.slot, a.fence) <> (b.slot, b.fence)';
     const twice = await store.many(
-      `SELECT a.slot_no FROM toy_interval a JOIN toy_interval b ON a.slot_no = b.slot_no AND ${overlap}`,
+      `SELECT a.slot FROM toy_interval a JOIN toy_interval b ON a.slot = b.slot AND ${overlap}`,
     );
     expect(twice, 'one slot, one holder at a time').to.deep.equal([]);
     const { most } = await store.one<{ most: string }>(
       `SELECT MAX(at_once) most FROM (
          SELECT COUNT(*) at_once FROM toy_interval a JOIN toy_interval b ON b.began <= a.began AND a.began < b.ended
-          GROUP BY a.slot_no, a.fence) counted`,
+          GROUP BY a.slot, a.fence) counted`,
     );
     expect(Number(most)).to.be.at.most(3);
     expect(await effectKeys(store)).to.have.length(300);

@@ -26,6 +26,7 @@ import {
   slotOf,
   type TestEngine,
 } from '../support/engine.ts';
+import { Leaders, Slots } from '../support/tables.ts';
 import { countTasks } from '../support/tasks.ts';
 import { effectKeys } from '../support/toy-handler.ts';
 
@@ -48,8 +49,8 @@ describe('after the database’s clock was ahead', () => {
   });
 
   /** As it was written during the jump. */
-  const jump = (table: string, column: string) =>
-    store.change(`UPDATE ${table} SET ${column} = ${column} + INTERVAL ${JUMP_S} SECOND`);
+  const jump = (table: typeof Slots | typeof Leaders) =>
+    store.change(`UPDATE ${table} SET ${table.leaseEnd} = ${table.leaseEnd} + INTERVAL ${JUMP_S} SECOND`);
   const turn = () => takeTurn(made.engine, made.toy, slotOf(), { contended: false });
 
   describe('a slot', () => {
@@ -57,7 +58,7 @@ describe('after the database’s clock was ahead', () => {
       await makeTask(store, 'a');
       const dead = makeEngine(store, { worker: 'dead' });
       await takeSlot(dead.engine, slotOf());
-      await jump('stage_slot', 'lease_end');
+      await jump(Slots);
       await scanOnce(made.engine);
       expect(made.wake.atFence).to.have.length(1);
       const { id } = await readTask(store, 'a');
@@ -76,7 +77,7 @@ describe('after the database’s clock was ahead', () => {
       const other = makeEngine(store, { worker: 'worker-b' });
       made.toy.script('a', async (tx) => {
         tx.afterCommit(async () => {
-          await jump('stage_slot', 'lease_end');
+          await jump(Slots);
           await takeTurn(other.engine, other.toy, slotOf(), { contended: false });
         });
       });
@@ -91,7 +92,7 @@ describe('after the database’s clock was ahead', () => {
       made.toy.serialKey = () => 'one after the other';
       let leaseMs: number | null = null;
       made.toy.script('a', async (tx) => {
-        tx.afterCommit(() => jump('stage_slot', 'lease_end').then(() => undefined));
+        tx.afterCommit(() => jump(Slots).then(() => undefined));
       });
       made.toy.script('b', async (tx) => {
         tx.afterCommit(async () => {
@@ -107,7 +108,7 @@ describe('after the database’s clock was ahead', () => {
   it('ENG-7 ENG-19 another scheduler is elected, even if the lease of the last one ends in an hour', async () => {
     await tryLead(store, 'scan', 'a', 30_000);
     expect(await tryLead(store, 'scan', 'b', 30_000)).to.equal(false);
-    await jump('scheduler_leader', 'lease_end');
+    await jump(Leaders);
     expect(await tryLead(store, 'scan', 'b', 30_000)).to.equal(true);
     expect(await tryLead(store, 'scan', 'a', 30_000)).to.equal(false);
   });

@@ -5,7 +5,7 @@ import type { Store } from '../../src/store/transaction.ts';
 import type { TestStore } from '../support/database.ts';
 import { makeEngine, makeSlots, makeTask, openToyStore, STAGE } from '../support/engine.ts';
 import { makePartner } from '../support/factory.ts';
-import { Slots } from '../support/tables.ts';
+import { Partners, Slots, Tasks } from '../support/tables.ts';
 
 describe('scheduler: slots for all partners', () => {
   let testStore: TestStore;
@@ -16,8 +16,7 @@ describe('scheduler: slots for all partners', () => {
   });
   after(() => testStore.drop());
   beforeEach(async () => {
-    for (const table of ['stage_slot', 'fi_async_task', 'partner'])
-      await store.change(`DELETE FROM ${table}`);
+    for (const table of [Slots, Tasks, Partners]) await store.change(`DELETE FROM ${table}`);
   });
 
   const keep = () => keepSlots().runOnce(makeEngine(store).engine);

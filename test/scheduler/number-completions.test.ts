@@ -85,7 +85,7 @@ describe('scheduler: completed pushes', () => {
     const ids: string[] = [];
     for (let at = 0; at < count; at++)
       ids.push(
-        await insertNumberedRow(store, 'partner_push', {
+        await insertNumberedRow(store, Pushes, {
           partner_org_id: partner.partnerOrgId,
           idempotency_key: `empty-${at}`,
           trace_id: 't',
@@ -437,9 +437,9 @@ describe('scheduler: completed pushes', () => {
     await job.runOnce({ ...stages.engine, store: other });
     expect(statements).to.have.length(1);
     const remembered = await store.many(
-      `SELECT ${pick(OpenPushes, 'pushId')}, ${OpenPushes.waitsForRow} row_no FROM ${OpenPushes}`,
+      `SELECT ${pick(OpenPushes, 'pushId')}, ${OpenPushes.waitsForRow} rowNo FROM ${OpenPushes}`,
     );
-    expect(remembered).to.deep.equal([{ pushId, row_no: 2 }]);
+    expect(remembered).to.deep.equal([{ pushId, rowNo: 2 }]);
     await place(pushId, 3, 'CURRENT');
     await place(pushId, 2, 'CURRENT');
     await place(pushId, 1, 'STATION_PENDING');
@@ -466,7 +466,7 @@ describe('scheduler: completed pushes', () => {
     const rows = pushIds
       .slice(0, 50)
       .map((pushId) => ({ push_id: pushId, row_no: 1, place: Place.DIFF_PENDING }));
-    await insertRows(store, 'pushed_row_place', rows);
+    await insertRows(store, Places, rows);
     await look();
     await store.change(`UPDATE ${OpenPushes} SET ${OpenPushes.waitsForRow} = 0`);
     await look();

@@ -135,17 +135,14 @@ describe('scheduler: removing old rows', () => {
     return pushId;
   }
   const rowsOf = async (pushId: string) => {
-    const tables: Record<string, string> = {
-      pushed_row: `${PushedRows.pushId} = ?`,
-      pushed_row_place: `${PushedRows.pushId} = ?`,
-      fi_async_task: `${PushedRows.pushId} = ?`,
-      income_diff_handover: `${PushedRows.pushId} = ?`,
-      push_identity: `${PushedRows.pushId} = ?`,
-    };
     const counts: Record<string, number> = {};
-    for (const [table, where] of Object.entries(tables))
-      counts[table] = Number(
-        (await store.one<{ n: string }>(`SELECT COUNT(*) n FROM ${table} WHERE ${where}`, [pushId])).n,
+    for (const table of [PushedRows, Places, Tasks, Handovers, PushIdentities])
+      counts[table.text] = Number(
+        (
+          await store.one<{ n: string }>(`SELECT COUNT(*) n FROM ${table} WHERE ${table.pushId} = ?`, [
+            pushId,
+          ])
+        ).n,
       );
     return counts;
   };
@@ -178,7 +175,7 @@ describe('scheduler: removing old rows', () => {
       expect(await rowsOf(pushId)).to.deep.equal({
         pushed_row: 0,
         pushed_row_place: 0,
-        fi_async_task: 0,
+        [Tasks.text]: 0,
         income_diff_handover: 0,
         push_identity: 0,
       });
@@ -380,7 +377,7 @@ describe('scheduler: removing old rows', () => {
 
     it('RET-1 STA-16 a push is kept while one of its committed stations is in no message yet', async () => {
       const pushId = await oldPush();
-      await insertRow(store, 'income_diff_handover', {
+      await insertRow(store, Handovers, {
         station_task_id: '999999',
         partner_org_id: partner.partnerOrgId,
         push_id: pushId,
@@ -572,7 +569,7 @@ describe('scheduler: removing old rows', () => {
         await assertVerified(store);
       }
       expect(deaths).to.be.greaterThan(5);
-      expect(await rowsOf(pushId)).to.include({ pushed_row: 0, fi_async_task: 0, income_diff_handover: 0 });
+      expect(await rowsOf(pushId)).to.include({ pushed_row: 0, [Tasks.text]: 0, income_diff_handover: 0 });
     });
 
     it('RET-1 ENG-7 only one process removes data; if another one has taken over, the first writes nothing more', async () => {
@@ -580,7 +577,7 @@ describe('scheduler: removing old rows', () => {
       await tryLead(store, RETENTION_JOB, 'other', OPTIONS.leaseMs);
       expect((await run()).end).to.equal('LED_BY_ANOTHER');
       expect(await isWhole(pushId)).to.equal(true);
-      for (const lost of ["holder = 'other'", `${Leaders.leaseEnd} = SYSDATE(3)`]) {
+      for (const lost of [`${Leaders.holder} = 'other'`, `${Leaders.leaseEnd} = SYSDATE(3)`]) {
         await store.change(`DELETE FROM ${Leaders}`);
         const left = (await rowsOf(pushId)).pushed_row!;
         const engine = await processThat({
@@ -626,7 +623,7 @@ describe('scheduler: removing old rows', () => {
     it('RET-1 entries of the audit are removed after the configured number of days, oldest first, and no newer ones', async () => {
       await store.change(`DELETE FROM ${Audits}`);
       for (const days of [400, 366, 364, 0])
-        await insertRow(store, 'operation_audit', {
+        await insertRow(store, Audits, {
           actor: 'a',
           action: 'A',
           target: `${days}`,
@@ -648,7 +645,7 @@ describe('scheduler: removing old rows', () => {
         ['young', 10],
         ['behind', 4_000],
       ] as const)
-        await insertRow(store, 'operation_audit', {
+        await insertRow(store, Audits, {
           actor: 'a',
           action: 'A',
           target,
@@ -684,7 +681,7 @@ describe('scheduler: removing old rows', () => {
 
     it('RET-1 refreshes after verifications and payments are removed with their results; unfinished ones and tasks of other stages are kept', async () => {
       const make = async (code: string, columns: Record<string, string | number>) => {
-        const id = await insertNumberedRow(store, 'fi_async_task', {
+        const id = await insertNumberedRow(store, Tasks, {
           task_type: 'T',
           task_code: code,
           business_key: code,
@@ -698,7 +695,7 @@ describe('scheduler: removing old rows', () => {
           ...columns,
         });
         for (const station of ['1', '2'])
-          await insertRow(store, 'account_refresh_outcome', {
+          await insertRow(store, Outcomes, {
             task_id: id,
             platform_station_id: station,
             running_attempt: 1,

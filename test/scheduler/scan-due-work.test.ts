@@ -19,7 +19,7 @@ import {
 } from '../support/engine.ts';
 import { insertRow, makePartner } from '../support/factory.ts';
 import { setStagePaused } from '../support/stage-pauses.ts';
-import { Handovers, Partners, StopRequests } from '../support/tables.ts';
+import { Handovers, Partners, Slots, StageControls, StopRequests, Tasks } from '../support/tables.ts';
 
 describe('scheduler: the scan for due work', () => {
   let testStore: TestStore;
@@ -32,14 +32,7 @@ describe('scheduler: the scan for due work', () => {
   });
   after(() => testStore.drop());
   beforeEach(async () => {
-    for (const table of [
-      'stage_slot',
-      'fi_async_task',
-      'stage_control',
-      'partner',
-      'income_diff_handover',
-      'task_stop_request',
-    ])
+    for (const table of [Slots, Tasks, StageControls, Partners, Handovers, StopRequests])
       await store.change(`DELETE FROM ${table}`);
     made = makeEngine(store);
   });
@@ -103,7 +96,7 @@ describe('scheduler: the scan for due work', () => {
   it('ENG-7 STA-17 hand-overs that are in no message yet are due work of the comparison', async () => {
     await makeSlots(store, 2, PARTNER, 'income-diff');
     await makeSlots(store, 2);
-    await insertRow(store, 'income_diff_handover', {
+    await insertRow(store, Handovers, {
       station_task_id: '1',
       partner_org_id: PARTNER,
       push_id: '1',

@@ -15,7 +15,7 @@ import { insertRow } from '../support/factory.ts';
 import { makeRoofs } from '../support/roofs.ts';
 import { push, untilDone } from '../support/rooftally.ts';
 import { removeSmallStack, startSmallStack } from '../support/small-stack.ts';
-import { Leaders, PartnerBills, Slots } from '../support/tables.ts';
+import { Audits, Leaders, PartnerBills, Slots } from '../support/tables.ts';
 import { listTasks } from '../support/tasks.ts';
 
 const MAIN = fileURLToPath(new URL('../../src/cli/main.ts', import.meta.url));
@@ -121,7 +121,7 @@ describe('starting and stopping', () => {
     });
 
     it('IDS-2 a database that another installation has used is refused', async () => {
-      await insertRow(testStore.store, 'operation_audit', {
+      await insertRow(testStore.store, Audits, {
         actor: 'Lin',
         action: 'SIGN_IN',
         target: 'console',

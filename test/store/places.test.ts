@@ -15,7 +15,16 @@ import {
 import { pick } from '../../src/store/statement.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { type Columns, insertNumberedRow, insertRow, insertRows, makePartner } from '../support/factory.ts';
-import { OpenPushes, Places, PushedRows } from '../support/tables.ts';
+import {
+  Differences,
+  OpenPushes,
+  PartnerAccounts,
+  PartnerBills,
+  Places,
+  PushedRows,
+  Pushes,
+  Snapshots,
+} from '../support/tables.ts';
 
 const PLACES = Object.keys(Place) as PlaceName[];
 const TASK = '70';
@@ -61,7 +70,7 @@ describe('store: places of pushed rows', () => {
     for (const table of TABLES) await database.store.change(`DELETE FROM ${table}`);
     pushId = await makePush('A');
     otherPushId = await makePush('B');
-    accountId = await insertNumberedRow(database.store, 'fi_customer_account_partner', {
+    accountId = await insertNumberedRow(database.store, PartnerAccounts, {
       partner_org_id: partnerOrgId,
       partner_station_no: 'A',
       push_id: pushId,
@@ -72,7 +81,7 @@ describe('store: places of pushed rows', () => {
   const monthOf = (rowNo: number) => `2020-${String(rowNo).padStart(2, '0')}`;
   async function makePush(station: string): Promise<string> {
     const { store } = database;
-    const id = await insertNumberedRow(store, 'partner_push', {
+    const id = await insertNumberedRow(store, Pushes, {
       partner_org_id: partnerOrgId,
       idempotency_key: station,
       trace_id: station,
@@ -83,7 +92,7 @@ describe('store: places of pushed rows', () => {
     const rows = PLACES.map((name) => Place[name]);
     await insertRows(
       store,
-      'pushed_row',
+      PushedRows,
       rows.map((rowNo) => ({
         push_id: id,
         row_no: rowNo,
@@ -97,7 +106,7 @@ describe('store: places of pushed rows', () => {
     );
     await insertRows(
       store,
-      'pushed_row_place',
+      Places,
       rows.map((place) => ({
         push_id: id,
         row_no: place,
@@ -144,8 +153,8 @@ describe('store: places of pushed rows', () => {
   }
 
   /** The bill of the row's station-month, as which push and row wrote it. */
-  const makeBill = (rowNo: number, columns: Columns = {}) =>
-    insertNumberedRow(database.store, 'fi_customer_bill_partner', {
+  const makeBill = (rowNo: number, columns: Columns<typeof PartnerBills> = {}) =>
+    insertNumberedRow(database.store, PartnerBills, {
       customer_account_id: accountId,
       partner_org_id: partnerOrgId,
       bill_year_month: monthOf(rowNo),
@@ -293,11 +302,17 @@ describe('store: places of pushed rows', () => {
     const waiting = [Place.SNAPSHOT_PENDING, Place.SNAPSHOT_FAILED] as const;
 
     /** Gives each row a bill and a difference; `bill` is for the rows that wait. */
-    async function giveBills({ snapshot, bill = {} }: { snapshot: boolean; bill?: Columns }): Promise<void> {
+    async function giveBills({
+      snapshot,
+      bill = {},
+    }: {
+      snapshot: boolean;
+      bill?: Columns<typeof PartnerBills>;
+    }): Promise<void> {
       for (const rowNo of allNumbers) {
         const isWaiting = (waiting as readonly number[]).includes(rowNo);
         const billId = await makeBill(rowNo, isWaiting ? bill : {});
-        const diffId = await insertNumberedRow(database.store, 'fi_monthly_income_difference', {
+        const diffId = await insertNumberedRow(database.store, Differences, {
           partner_org_id: partnerOrgId,
           station_id: '1',
           share_month: monthOf(rowNo),
@@ -305,7 +320,7 @@ describe('store: places of pushed rows', () => {
           status: 'MATCHED',
         });
         if (snapshot)
-          await insertRow(database.store, 'fi_resident_income_payment_bill_dimension_snapshot', {
+          await insertRow(database.store, Snapshots, {
             partner_org_id: partnerOrgId,
             platform_station_id: '1',
             bill_year_month: monthOf(rowNo),

@@ -10,6 +10,7 @@ import type { Store } from '../../src/store/transaction.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { eventually, holdRows } from '../support/engine.ts';
 import { insertRow } from '../support/factory.ts';
+import { PushedRows } from '../support/tables.ts';
 
 describe('store: schema', () => {
   let testStore: TestStore;
@@ -157,7 +158,7 @@ describe('store: schema', () => {
 
     it('if a migration crashed before it had copied the months of earlier pushes, the next start copies them', async () => {
       const broken = await open(await sharedDatabase());
-      await insertRow(broken, 'pushed_row', {
+      await insertRow(broken, PushedRows, {
         push_id: '1',
         row_no: 1,
         receipt_index: 0,

@@ -7,9 +7,9 @@ import type { Store } from '../../src/store/transaction.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { eventually } from '../support/engine.ts';
 import { insertNumberedRow } from '../support/factory.ts';
-import { Audits, Installations } from '../support/tables.ts';
+import { Audits, Credentials, Installations } from '../support/tables.ts';
 
-const TABLE = 'partner_credential';
+const TABLE = Credentials;
 /** Far above all that a test inserts, far below what the time of day leads to. */
 const RAISED = 1_000_000_000n;
 
@@ -67,7 +67,7 @@ describe('store: unique ids', () => {
       for (const statement of statements) await store.change(statement);
       const id = await create();
       expect(id > RAISED).to.equal(true);
-      expect(await store.many(`SELECT id FROM ${TABLE}`)).to.deep.equal([{ id: String(id) }]);
+      expect(await store.many(`SELECT ${TABLE.id} FROM ${TABLE}`)).to.deep.equal([{ id: String(id) }]);
       for (const { name, idColumn } of listIdTables(store.orm)) {
         expect(await nextId(name), name).to.satisfy((next: bigint) => next > RAISED);
         expect(await store.many(`SELECT ${idColumn} FROM ${name} WHERE ${idColumn} <> ?`, [String(id)]), name)
@@ -80,9 +80,9 @@ describe('store: unique ids', () => {
   const untilLaterThanCreated = () =>
     eventually('the second after the table was created', async () => {
       const { later } = await store.one<{ later: string }>(
-        `SELECT create_time < NOW() later FROM information_schema.tables
+        `SELECT CREATE_TIME < NOW() later FROM information_schema.tables
           WHERE table_schema = DATABASE() AND table_name = ?`,
-        [TABLE],
+        [TABLE.text],
       );
       return Number(later) === 1;
     });

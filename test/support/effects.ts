@@ -52,7 +52,7 @@ export async function workOf(sql: Sql, { partnerOrgId, pushId }: PushedRoofs): P
     ),
     attemptsSpent: await ofTasks(`${Tasks.retryCount}`),
     crashes: await ofTasks(`${Tasks.crashCount}`),
-    open: await ofTasks(`status <> ${TaskStatus.SUCCESS}`),
+    open: await ofTasks(`${Tasks.status} <> ${TaskStatus.SUCCESS}`),
   };
 }
 

@@ -15,7 +15,7 @@ import type { Store } from '../../src/store/transaction.ts';
 import type { Engine, EngineLimits } from '../../src/tasks/engine.ts';
 import type { Wake } from '../../src/tasks/wake.ts';
 import { openTestStore, type TestStore } from './database.ts';
-import type { Columns } from './factory.ts';
+import type { AnyColumns, Columns } from './factory.ts';
 import { Slots, Tasks } from './tables.ts';
 import { getTask, type StoredTask } from './tasks.ts';
 import { makeToyTables, ToyHandler } from './toy-handler.ts';
@@ -119,8 +119,7 @@ export async function openToyStore(): Promise<TestStore> {
  * Removes all slots, tasks and effects of the toy, and all rows of the other given tables. Call it before each test.
  */
 export async function clearTasks(store: Store, ...others: readonly string[]): Promise<void> {
-  for (const table of ['stage_slot', 'fi_async_task', 'toy_effect', ...others])
-    await store.change(`DELETE FROM ${table}`);
+  for (const table of [Slots, Tasks, 'toy_effect', ...others]) await store.change(`DELETE FROM ${table}`);
 }
 
 /** Creates the input for `acceptTasks`, for a task of the toy. */
@@ -138,11 +137,13 @@ export function seedOf(taskCode: string, parts: Partial<TaskSeed> = {}): TaskSee
   };
 }
 
+export type TaskColumns = Columns<typeof Tasks> & { readonly due_in_s?: number };
+
 /**
  * Creates a task in any state. It became due a minute ago, unless `due_in_s` or `next_execute_time` is given.
  * @returns its id
  */
-export async function makeTask(sql: Sql, taskCode: string, columns: Columns = {}): Promise<string> {
+export async function makeTask(sql: Sql, taskCode: string, columns: TaskColumns = {}): Promise<string> {
   const [id] = await insertTasks(sql, [{ task_code: taskCode, due_in_s: -60, ...columns }]);
   return id!;
 }
@@ -154,7 +155,7 @@ export async function makeTask(sql: Sql, taskCode: string, columns: Columns = {}
 export async function makeTasks(
   sql: Sql,
   codes: readonly string[],
-  columns: Columns = {},
+  columns: TaskColumns = {},
 ): Promise<string[]> {
   return insertTasks(
     sql,
@@ -162,7 +163,7 @@ export async function makeTasks(
   );
 }
 
-async function insertTasks(sql: Sql, tasks: readonly Columns[]): Promise<string[]> {
+async function insertTasks(sql: Sql, tasks: readonly TaskColumns[]): Promise<string[]> {
   const rows = tasks.map(({ due_in_s, ...columns }) => ({
     task_type: 'TOY',
     business_key: `key of ${columns.task_code}`,
@@ -175,11 +176,11 @@ async function insertTasks(sql: Sql, tasks: readonly Columns[]): Promise<string[
     due_in_s: due_in_s ?? 0,
   }));
   const names = Object.keys(rows[0] ?? {}).filter(
-    (name) => !['next_execute_time', 'due_in_s'].includes(name),
+    (name) => ![Tasks.nextExecuteTime.text, 'due_in_s'].includes(name),
   );
   const tuple = `(${names.map(() => '?').join(', ')}, COALESCE(?, NOW(3) + INTERVAL ? SECOND))`;
   const values = rows.flatMap((row) => [
-    ...names.map((name) => (row as Columns)[name]!),
+    ...names.map((name) => (row as AnyColumns)[name]!),
     row.next_execute_time,
     row.due_in_s,
   ]);
@@ -188,7 +189,7 @@ async function insertTasks(sql: Sql, tasks: readonly Columns[]): Promise<string[
      VALUES ${rows.map(() => tuple).join(', ')}`,
     values,
   );
-  const codes = rows.map((row) => String((row as Columns).task_code));
+  const codes = rows.map((row) => String(row.task_code));
   const made = await sql.many<{ id: string; code: string }>(
     `SELECT ${Tasks.id}, ${Tasks.taskCode} code FROM ${Tasks} WHERE ${Tasks.taskCode} IN (?)`,
     [codes],

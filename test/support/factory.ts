@@ -6,16 +6,45 @@ import { createHash } from 'node:crypto';
 import { Activation } from '../../src/domain/task-status.ts';
 import { recalculateAccounts } from '../../src/store/bills/projections.ts';
 import type { Sql, SqlValue } from '../../src/store/sql.ts';
-import { Locks } from './tables.ts';
+import {
+  type AnyTable,
+  Credentials,
+  Locks,
+  Mappings,
+  Orders,
+  Partners,
+  PlatformAccounts,
+  PlatformBills,
+  PropStations,
+  Sessions,
+  Snapshots,
+  Tasks,
+  Versions,
+} from './tables.ts';
 
 let lastNumber = 1000;
 const nextNumber = (): string => String(++lastNumber);
 
-/** Values by column name. */
-export type Columns = Readonly<Record<string, SqlValue>>;
+type SnakeCase<Name> = Name extends `${infer First}${infer Rest}`
+  ? `${First extends Lowercase<First> ? First : `_${Lowercase<First>}`}${SnakeCase<Rest>}`
+  : '';
+
+/** The names are derived from the entity's properties, so that the compiler finds a column that is renamed. */
+export type ColumnName<Table> = SnakeCase<Exclude<keyof Table, keyof AnyTable>>;
+/** Values by column name: `Columns<typeof Partners>` */
+export type Columns<Table, Value = SqlValue> = { readonly [Name in ColumnName<Table>]?: Value };
+/** Refuses unknown columns also where the compiler would allow them: in spread objects and results of callbacks. */
+export type OnlyColumns<Table, Row> = Row & {
+  readonly [Name in Exclude<keyof Row, ColumnName<Table>>]: never;
+};
+export type AnyColumns = Readonly<Record<string, SqlValue>>;
 
 /** Inserts a row into any table. */
-export async function insertRow(sql: Sql, table: string, columns: Columns): Promise<void> {
+export async function insertRow<Table extends AnyTable, Row extends AnyColumns>(
+  sql: Sql,
+  table: Table,
+  columns: OnlyColumns<Table, Row>,
+): Promise<void> {
   await sql.changeExactly(1, `making a row of ${table}`, ...insertStatement(table, columns));
 }
 
@@ -23,14 +52,22 @@ export async function insertRow(sql: Sql, table: string, columns: Columns): Prom
  * Inserts a row into a table that generates its own ids.
  * @returns the generated id
  */
-export async function insertNumberedRow(sql: Sql, table: string, columns: Columns): Promise<string> {
+export async function insertNumberedRow<Table extends AnyTable, Row extends AnyColumns>(
+  sql: Sql,
+  table: Table,
+  columns: OnlyColumns<Table, Row>,
+): Promise<string> {
   return sql.insert(...insertStatement(table, columns));
 }
 
 const ROWS_PER_STATEMENT = 1_000;
 
 /** Inserts many rows with few statements. A column that a row does not have becomes null. */
-export async function insertRows(sql: Sql, table: string, rows: readonly Columns[]): Promise<void> {
+export async function insertRows<Table extends AnyTable, Row extends AnyColumns>(
+  sql: Sql,
+  table: Table,
+  rows: readonly OnlyColumns<Table, Row>[],
+): Promise<void> {
   const names = [...new Set(rows.flatMap((row) => Object.keys(row)))];
   const tuple = `(${names.map(() => '?').join(', ')})`;
   for (let from = 0; from < rows.length; from += ROWS_PER_STATEMENT) {
@@ -44,7 +81,23 @@ export async function insertRows(sql: Sql, table: string, rows: readonly Columns
   }
 }
 
-function insertStatement(table: string, columns: Columns): [string, SqlValue[]] {
+/** Changes the one row that has the values of `key`. */
+export async function changeRow<Table extends AnyTable>(
+  sql: Sql,
+  table: Table,
+  key: Columns<Table>,
+  columns: Columns<Table>,
+): Promise<void> {
+  const equations = (values: object) => Object.keys(values).map((name) => `${name} = ?`);
+  await sql.changeExactly(
+    1,
+    `changing a row of ${table}`,
+    `UPDATE ${table} SET ${equations(columns).join(', ')} WHERE ${equations(key).join(' AND ')}`,
+    [...Object.values(columns), ...Object.values(key)] as SqlValue[],
+  );
+}
+
+function insertStatement(table: AnyTable, columns: AnyColumns): [string, SqlValue[]] {
   const names = Object.keys(columns);
   return [
     `INSERT INTO ${table} (${names.join(', ')}) VALUES (${names.map(() => '?').join(', ')})`,
@@ -60,10 +113,10 @@ export interface MadePartner {
 }
 
 /** Creates a partner with one valid key. Payment is enabled, and the partner's bills have no data versions. */
-export async function makePartner(sql: Sql, columns: Columns = {}): Promise<MadePartner> {
+export async function makePartner(sql: Sql, columns: Columns<typeof Partners> = {}): Promise<MadePartner> {
   const partnerOrgId = String(columns.partner_org_id ?? nextNumber());
   const orgCode = String(columns.org_code ?? `ORG${partnerOrgId}`);
-  await insertRow(sql, 'partner', {
+  await insertRow(sql, Partners, {
     partner_org_id: partnerOrgId,
     org_code: orgCode,
     name: `Partner ${partnerOrgId}`,
@@ -75,9 +128,13 @@ export async function makePartner(sql: Sql, columns: Columns = {}): Promise<Made
 }
 
 /** @returns the key. The table only contains its hash */
-export async function makeCredential(sql: Sql, partnerOrgId: string, columns: Columns = {}): Promise<string> {
+export async function makeCredential(
+  sql: Sql,
+  partnerOrgId: string,
+  columns: Columns<typeof Credentials> = {},
+): Promise<string> {
   const key = `rt_test_${partnerOrgId}_${nextNumber()}`;
-  await insertRow(sql, 'partner_credential', {
+  await insertRow(sql, Credentials, {
     partner_org_id: partnerOrgId,
     key_hash: createHash('sha256').update(key).digest('hex'),
     label: 'test',
@@ -87,9 +144,9 @@ export async function makeCredential(sql: Sql, partnerOrgId: string, columns: Co
 }
 
 /** @returns the platform station's id */
-export async function makePropStation(sql: Sql, columns: Columns = {}): Promise<string> {
+export async function makePropStation(sql: Sql, columns: Columns<typeof PropStations> = {}): Promise<string> {
   const id = String(columns.id ?? nextNumber());
-  await insertRow(sql, 'prop_station', { id, station_no: `P${id}`, name: `Roof ${id}`, ...columns });
+  await insertRow(sql, PropStations, { id, station_no: `P${id}`, name: `Roof ${id}`, ...columns });
   return id;
 }
 
@@ -98,7 +155,7 @@ export async function makePropStations(sql: Sql, count: number) {
   const stations = Array.from({ length: count }, nextNumber).map((id) => ({ id, stationNo: `P${id}` }));
   await insertRows(
     sql,
-    'prop_station',
+    PropStations,
     stations.map(({ id, stationNo }) => ({ id, station_no: stationNo, name: `Roof ${id}` })),
   );
   return stations;
@@ -114,12 +171,12 @@ export interface MadeMapping {
 export async function makeMapping(
   sql: Sql,
   partnerOrgId: string,
-  columns: Columns = {},
+  columns: Columns<typeof Mappings> = {},
 ): Promise<MadeMapping> {
   const platformStationId =
     columns.platform_station_id === undefined ? await makePropStation(sql) : columns.platform_station_id;
   const row = mappingRow(partnerOrgId, { ...columns, platform_station_id: platformStationId });
-  await insertRow(sql, 'station_mapping', row);
+  await insertRow(sql, Mappings, row);
   return madeMapping(row);
 }
 
@@ -127,11 +184,11 @@ export async function makeMapping(
 export async function makeMappings(sql: Sql, partnerOrgId: string, count: number): Promise<MadeMapping[]> {
   const stations = await makePropStations(sql, count);
   const rows = stations.map(({ id }) => mappingRow(partnerOrgId, { platform_station_id: id }));
-  await insertRows(sql, 'station_mapping', rows);
+  await insertRows(sql, Mappings, rows);
   return rows.map(madeMapping);
 }
 
-function mappingRow(partnerOrgId: string, columns: Columns) {
+function mappingRow(partnerOrgId: string, columns: Columns<typeof Mappings>) {
   const number = nextNumber();
   return {
     partner_org_id: partnerOrgId,
@@ -146,10 +203,10 @@ function mappingRow(partnerOrgId: string, columns: Columns) {
 }
 
 function madeMapping(row: ReturnType<typeof mappingRow>): MadeMapping {
-  const { platform_station_id: id } = row as Columns;
+  const id = row.platform_station_id;
   return {
-    partnerStationNo: row.partner_station_no,
-    partnerStationId: row.partner_station_id,
+    partnerStationNo: String(row.partner_station_no),
+    partnerStationId: String(row.partner_station_id),
     platformStationId: id === null ? null : String(id),
   };
 }
@@ -158,9 +215,9 @@ function madeMapping(row: ReturnType<typeof mappingRow>): MadeMapping {
 export async function makePlatformAccount(
   sql: Sql,
   where: { partnerOrgId: string; platformStationId: string },
-  columns: Columns = {},
+  columns: Columns<typeof PlatformAccounts> = {},
 ): Promise<string> {
-  return insertNumberedRow(sql, 'fi_customer_account', {
+  return insertNumberedRow(sql, PlatformAccounts, {
     partner_org_id: where.partnerOrgId,
     small_station_id: where.platformStationId,
     small_station_no: `P${where.platformStationId}`,
@@ -175,9 +232,9 @@ export async function makePlatformAccount(
 export async function makePlatformBill(
   sql: Sql,
   where: { partnerOrgId: string; platformStationId: string; accountId: string; month: string },
-  columns: Columns = {},
+  columns: Columns<typeof PlatformBills> = {},
 ): Promise<string> {
-  const billId = await insertNumberedRow(sql, 'fi_customer_bill', {
+  const billId = await insertNumberedRow(sql, PlatformBills, {
     customer_account_id: where.accountId,
     partner_org_id: where.partnerOrgId,
     small_station_id: where.platformStationId,
@@ -196,9 +253,9 @@ export async function makePlatformBill(
 export async function makeSnapshot(
   sql: Sql,
   where: { partnerOrgId: string; platformStationId: string; month: string },
-  columns: Columns = {},
+  columns: Columns<typeof Snapshots> = {},
 ): Promise<string> {
-  return insertNumberedRow(sql, 'fi_resident_income_payment_bill_dimension_snapshot', {
+  return insertNumberedRow(sql, Snapshots, {
     partner_org_id: where.partnerOrgId,
     platform_station_id: where.platformStationId,
     bill_year_month: where.month,
@@ -213,11 +270,11 @@ export async function makeSnapshot(
 export async function makeBillLock(
   sql: Sql,
   where: { platformStationId: string; month: string; partnerOrgId?: string },
-  columns: Columns = {},
+  columns: Columns<typeof Locks> = {},
 ): Promise<string> {
   const partnerOrgId = where.partnerOrgId ?? '0';
   const submit = columns.payment_order_id === undefined ? await makeSubmit(sql, partnerOrgId) : {};
-  return insertNumberedRow(sql, 'fi_resident_income_payment_bill_lock', {
+  return insertNumberedRow(sql, Locks, {
     lock_key: `${where.platformStationId}:${where.month}`,
     lock_status: 'RESERVED',
     platform_station_id: where.platformStationId,
@@ -235,20 +292,20 @@ export async function makeBillLock(
  * Creates an order whose first version is BUILDING, as at the start of a submit.
  * @returns the columns with which locks refer to it
  */
-async function makeSubmit(sql: Sql, partnerOrgId: string): Promise<Columns> {
-  const orderId = await insertNumberedRow(sql, 'fi_resident_income_payment_order', {
+async function makeSubmit(sql: Sql, partnerOrgId: string): Promise<Columns<typeof Locks>> {
+  const orderId = await insertNumberedRow(sql, Orders, {
     order_no: `PO${nextNumber()}`,
     partner_org_id: partnerOrgId,
     create_user_id: 'test',
   });
-  const sessionId = await insertNumberedRow(sql, 'selection_session', {
+  const sessionId = await insertNumberedRow(sql, Sessions, {
     partner_org_id: partnerOrgId,
     mode: 'NEW',
     status: 'SUBMITTING',
     creator_user_id: 'test',
     months: '[]',
   });
-  const versionId = await insertNumberedRow(sql, 'fi_resident_income_payment_order_version', {
+  const versionId = await insertNumberedRow(sql, Versions, {
     payment_order_id: orderId,
     session_id: sessionId,
     target_data_version: '1',
@@ -257,7 +314,7 @@ async function makeSubmit(sql: Sql, partnerOrgId: string): Promise<Columns> {
     version_build_status: 'BUILDING',
   });
   // The task is stopped, so that no worker continues with it and the locks remain.
-  await insertNumberedRow(sql, 'fi_async_task', {
+  await insertNumberedRow(sql, Tasks, {
     stage: 'payment-submit',
     task_type: 'TEST',
     task_code: `RIPPS:${versionId}:BUILD`,

@@ -7,6 +7,35 @@ import { ItemState } from '../../src/domain/bulk-action.ts';
 import { Place } from '../../src/domain/place.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import type { Store } from '../../src/store/transaction.ts';
+import type { OnlyColumns } from './factory.ts';
+import {
+  type AnyTable,
+  Audits,
+  BulkActionItems,
+  BulkActions,
+  Differences,
+  Locks,
+  Mappings,
+  OrderBills,
+  Orders,
+  PartnerAccounts,
+  PartnerBills,
+  Partners,
+  Places,
+  PlatformAccounts,
+  PlatformBills,
+  PropStations,
+  PushCompletions,
+  PushedRows,
+  Pushes,
+  PushMonths,
+  SessionBills,
+  Sessions,
+  Snapshots,
+  StationNotes,
+  Tasks,
+  Versions,
+} from './tables.ts';
 
 const MONTHS = 12;
 const STATIONS_OF_PUSH = 500;
@@ -24,7 +53,7 @@ export interface LargeWorld {
 export async function makeLargeWorld(store: Store, bills: number): Promise<LargeWorld> {
   const stations = Math.ceil(bills / MONTHS);
   await numberUpTo(store, Math.max(bills, 1_000));
-  for (const [table, { count, columns }] of Object.entries(tablesOf(bills, stations))) {
+  for (const { table, count, columns } of tablesOf(bills, stations)) {
     const names = Object.keys(columns).join(', ');
     const values = Object.values(columns).join(', ');
     for (let from = 0; from < count; from += ROWS_AT_ONCE)
@@ -45,10 +74,13 @@ async function numberUpTo(store: Store, count: number): Promise<void> {
     await store.change(`INSERT INTO a_number SELECT n + ${have} FROM a_number WHERE n + ${have} < ${count}`);
 }
 
-interface Filled {
-  readonly count: number;
-  /** SQL expressions on `n`, by column name. */
-  readonly columns: Readonly<Record<string, string>>;
+/** @param columns SQL expressions on `n`, by column name */
+function filled<Table extends AnyTable, Row extends Record<string, string>>(
+  table: Table,
+  count: number,
+  columns: OnlyColumns<Table, Row>,
+) {
+  return { table, count, columns };
 }
 
 /** Bill `n` belongs to station `n DIV 12`, for its month `n MOD 12`. */
@@ -72,289 +104,222 @@ const PAYMENT = {
   partner_query_status: mostly('VERIFIED', 'NOT_VERIFIED', 'UNQUALIFIED'),
 };
 
-function tablesOf(bills: number, stations: number): Record<string, Filled> {
+function tablesOf(bills: number, stations: number) {
   const pushes = Math.ceil(bills / STATIONS_OF_PUSH);
   const orders = Math.max(20, Math.ceil(bills / 1_000));
-  return {
-    partner: {
-      count: PARTNERS,
-      columns: {
-        partner_org_id: 'n + 1',
-        org_code: "CONCAT('P', n)",
-        name: "CONCAT('Partner ', n)",
-        payment_flow: "'ENABLED'",
-      },
-    },
-    prop_station: {
-      count: stations,
-      columns: { id: 'n + 1', station_no: "CONCAT('PS', n)", name: "CONCAT('Roof ', n)" },
-    },
-    station_mapping: {
-      count: stations,
-      columns: {
-        id: 'n + 1',
-        partner_org_id: partnerOf('n'),
-        partner_station_no: "CONCAT('S', n)",
-        partner_station_id: "CONCAT('SID', n)",
-        platform_station_id: 'IF(n = 5, NULL, n + 1)',
-        household_name: "CONCAT('Household ', n)",
-        project_company_id: '1',
-        project_company_name: "'Company'",
-        active_from_month: "'2020-01'",
-      },
-    },
-    fi_customer_account_partner: {
-      count: stations,
-      columns: {
-        id: 'n + 1',
-        partner_org_id: partnerOf('n'),
-        partner_station_no: "CONCAT('S', n)",
-        last_bill_month: monthOf('n', '11'),
-        push_id: '1',
-        accept_no: '1',
-      },
-    },
-    fi_customer_account: {
-      count: stations,
-      columns: { id: 'n + 1', partner_org_id: partnerOf('n'), small_station_id: 'n + 1' },
-    },
-    fi_customer_bill_partner: {
-      count: bills,
-      columns: {
-        customer_account_id: `${STATION} + 1`,
-        partner_org_id: partnerOf(STATION),
-        bill_year_month: MONTH,
-        rent: '100.00',
-        push_id: `n DIV ${STATIONS_OF_PUSH} + 1`,
-        push_row_no: `n % ${STATIONS_OF_PUSH}`,
-        accept_no: '1',
-        content_hash: "REPEAT('0', 64)",
-        last_push_time: "'2026-11-01'",
-        ...PAYMENT,
-      },
-    },
-    fi_customer_bill: {
-      count: bills,
-      columns: {
-        customer_account_id: `${STATION} + 1`,
-        partner_org_id: partnerOf(STATION),
-        small_station_id: `${STATION} + 1`,
-        bill_year_month: MONTH,
-        rent: '100.00',
-        del_flag: 'n % 997 = 0',
-      },
-    },
-    fi_monthly_income_difference: {
-      count: bills,
-      columns: {
-        partner_org_id: partnerOf(STATION),
-        station_id: `${STATION} + 1`,
-        share_month: MONTH,
-        project_company_id: '1',
-        status: mostly('MATCHED', 'MISMATCHED', 'PARTNER_ONLY', 'PLATFORM_ONLY'),
-        diff_rent: 'IF(n % 997 = 0, 150, 0)',
-        ...PAYMENT,
-      },
-    },
-    fi_resident_income_payment_bill_dimension_snapshot: {
-      count: bills,
-      columns: {
-        partner_org_id: partnerOf(STATION),
-        platform_station_id: `${STATION} + 1`,
-        bill_year_month: MONTH,
-        ...PAYMENT,
-      },
-    },
-    fi_resident_income_payment_bill_lock: {
-      count: bills,
-      columns: {
-        lock_key: "CONCAT('k', n)",
-        lock_status: mostly('RELEASED', 'ACTIVE', 'RESERVED'),
-        release_reason: "'PAYMENT_SUCCESS'",
-        platform_station_id: `${STATION} + 1`,
-        bill_year_month: MONTH,
-        partner_org_id: partnerOf(STATION),
-        payment_order_id: `n % ${orders} + 1`,
-        payment_order_version_id: `n % ${orders} + 1`,
-        order_bill_id: 'n + 1',
-        session_id: `n % ${orders} + 1`,
-        submit_attempt: '1',
-        data_version: '1',
-      },
-    },
-    fi_resident_income_payment_order: {
-      count: orders,
-      columns: {
-        id: 'n + 1',
-        order_no: "CONCAT('RIPO-', n)",
-        partner_org_id: `IF(n < 10, 1, n % ${PARTNERS} + 1)`,
-        create_user_id: "'Lin'",
-        current_publish_version: '1',
-        order_status: "IF(n = 3, 'VOID', 'OPEN')",
-      },
-    },
-    fi_resident_income_payment_order_version: {
-      count: orders,
-      columns: {
-        id: 'n + 1',
-        payment_order_id: 'n + 1',
-        session_id: 'n + 1',
-        target_data_version: '1',
-        submit_attempt: '1',
-        submit_token: "CONCAT('t', n)",
-        version_build_status: "'PUBLISHED'",
-      },
-    },
-    fi_resident_income_payment_order_bill: {
-      count: bills,
-      columns: {
-        id: 'n + 1',
-        payment_order_id: `n % ${orders} + 1`,
-        payment_order_version_id: `n % ${orders} + 1`,
-        data_version: '1',
-        partner_org_id: partnerOf(STATION),
-        partner_bill_id: 'n + 1',
-        platform_station_id: `${STATION} + 1`,
-        bill_year_month: MONTH,
-        amount: '100.00',
-      },
-    },
-    selection_session: {
-      count: orders,
-      columns: {
-        id: 'n + 1',
-        partner_org_id: `IF(n < 10, 1, n % ${PARTNERS} + 1)`,
-        mode: "'NEW'",
-        status: "IF(n = 3, 'SUBMIT_FAILED', 'PUBLISHED')",
-        target_payment_order_id: 'n + 1',
-        creator_user_id: "'Lin'",
-        months: "'[]'",
-      },
-    },
-    selection_session_bill: {
-      count: bills,
-      columns: {
-        session_id: `n % ${orders} + 1`,
-        platform_station_id: `${STATION} + 1`,
-        bill_year_month: MONTH,
-        partner_bill_id: 'n + 1',
-      },
-    },
-    partner_push: {
-      count: pushes,
-      columns: {
-        push_id: 'n + 1',
-        partner_org_id: `IF(n < 20, 1, n % ${PARTNERS - 1} + 2)`,
-        idempotency_key: "CONCAT('key-', n)",
-        trace_id: "LPAD(HEX(n), 32, '0')",
-        accept_no: 'n + 1',
-        code: "IF(n = 7, 'PARTIALLY_ACCEPTED', 'ACCEPTED')",
-        requested_count: String(STATIONS_OF_PUSH),
-        accepted_count: String(STATIONS_OF_PUSH),
-        refused_count: 'n = 7',
-        expires_at: "'2030-01-01'",
-      },
-    },
-    push_month: {
-      count: pushes,
-      columns: { push_id: 'n + 1', bill_year_month: "IF(n < 20, '2020-01', '2026-10')" },
-    },
-    push_completion: {
-      count: pushes,
-      columns: {
-        push_id: 'n + 1',
-        completion_no: '1',
-        state: "IF(n = 7, 'COMPLETE_WITH_EXCEPTIONS', 'COMPLETE')",
-        row_count: String(STATIONS_OF_PUSH),
-        amount: '1',
-        exception_count: 'n = 7',
-        exception_amount: '0',
-        completed_at: "'2026-11-01'",
-      },
-    },
-    pushed_row: {
-      count: bills,
-      columns: {
-        push_id: `n DIV ${STATIONS_OF_PUSH} + 1`,
-        row_no: `n % ${STATIONS_OF_PUSH} + 1`,
-        receipt_index: `n % ${STATIONS_OF_PUSH}`,
-        accepted: '1',
-        content_hash: "REPEAT('0', 64)",
-        partner_station_no: `CONCAT('S', ${STATION})`,
-        bill_year_month: MONTH,
-        rent: '100.00',
-      },
-    },
-    pushed_row_place: {
-      count: bills,
-      columns: {
-        push_id: `n DIV ${STATIONS_OF_PUSH} + 1`,
-        row_no: `n % ${STATIONS_OF_PUSH} + 1`,
-        rent: '100.00',
-        place: `IF(n % 997 = 0, ${Place.DIFF_FAILED}, ${Place.CURRENT})`,
-        reason: "IF(n % 997 = 0, 'NO_PLATFORM_STATION', NULL)",
-      },
-    },
-    fi_async_task: {
-      count: bills,
-      columns: {
-        id: 'n + 1',
-        task_type: "'PARTNER_STATION_BILL'",
-        task_code: `CONCAT('PSB:', n DIV ${STATIONS_OF_PUSH} + 1, ':S', ${STATION}, IF(n % 12 = 0, '', CONCAT('/', n)))`,
-        business_key: "CONCAT('key-', n)",
-        task_data: "'{}'",
-        status: `IF(n = 11, ${TaskStatus.FAILED}, IF(n = 12, ${TaskStatus.CANCELLED}, ${TaskStatus.SUCCESS}))`,
-        max_retry_count: '8',
-        retry_count: '8',
-        next_execute_time: "'2026-11-01'",
-        stage: "ELT(n % 4 + 1, 'bill-station', 'income-diff', 'account-shard', 'bill-snapshot')",
-        partner_org_id: partnerOf(STATION),
-        push_id: `n DIV ${STATIONS_OF_PUSH} + 1`,
-      },
-    },
-    station_note: {
-      count: stations,
-      columns: {
-        station_mapping_id: 'n + 1',
-        bill_year_month: "IF(n < 60, '2020-01', '2026-10')",
-        note_text: "'called'",
-        author: "'Lin'",
-      },
-    },
-    bulk_action: {
-      count: 20,
-      columns: {
-        id: 'n + 1',
-        kind: "IF(n = 7, 'RETRY', 'VERIFY')",
-        chosen_by: "'{}'",
-        is_complete: '1',
-        created_by: "'Lin'",
-        started_by: "'Lin'",
-        start_time: "'2026-11-01'",
-        reason: "'checked'",
-      },
-    },
-    bulk_action_item: {
-      count: Math.min(bills / 2, 20_000),
-      columns: {
-        action_id: '1',
-        item_no: 'n + 1',
-        state: `IF(n = 7, ${ItemState.LEFT_OUT}, ${ItemState.DONE})`,
-        reason: "IF(n = 7, 'PUSHED_AGAIN', NULL)",
-        partner_org_id: partnerOf(STATION),
-        partner_station_no: `CONCAT('S', ${STATION})`,
-        bill_year_month: MONTH,
-        amount: '100.00',
-        partner_bill_id: 'n + 1',
-      },
-    },
-    operation_audit: {
-      count: bills,
-      columns: {
-        actor: "IF(n < 60, 'Chen', 'Lin')",
-        action: "IF(n < 60, 'PARTNER_CREATE', 'BILL_VERIFICATION')",
-        target: 'n',
-      },
-    },
-  };
+  return [
+    filled(Partners, PARTNERS, {
+      partner_org_id: 'n + 1',
+      org_code: "CONCAT('P', n)",
+      name: "CONCAT('Partner ', n)",
+      payment_flow: "'ENABLED'",
+    }),
+    filled(PropStations, stations, {
+      id: 'n + 1',
+      station_no: "CONCAT('PS', n)",
+      name: "CONCAT('Roof ', n)",
+    }),
+    filled(Mappings, stations, {
+      id: 'n + 1',
+      partner_org_id: partnerOf('n'),
+      partner_station_no: "CONCAT('S', n)",
+      partner_station_id: "CONCAT('SID', n)",
+      platform_station_id: 'IF(n = 5, NULL, n + 1)',
+      household_name: "CONCAT('Household ', n)",
+      project_company_id: '1',
+      project_company_name: "'Company'",
+      active_from_month: "'2020-01'",
+    }),
+    filled(PartnerAccounts, stations, {
+      id: 'n + 1',
+      partner_org_id: partnerOf('n'),
+      partner_station_no: "CONCAT('S', n)",
+      last_bill_month: monthOf('n', '11'),
+      push_id: '1',
+      accept_no: '1',
+    }),
+    filled(PlatformAccounts, stations, {
+      id: 'n + 1',
+      partner_org_id: partnerOf('n'),
+      small_station_id: 'n + 1',
+    }),
+    filled(PartnerBills, bills, {
+      customer_account_id: `${STATION} + 1`,
+      partner_org_id: partnerOf(STATION),
+      bill_year_month: MONTH,
+      rent: '100.00',
+      push_id: `n DIV ${STATIONS_OF_PUSH} + 1`,
+      push_row_no: `n % ${STATIONS_OF_PUSH}`,
+      accept_no: '1',
+      content_hash: "REPEAT('0', 64)",
+      last_push_time: "'2026-11-01'",
+      ...PAYMENT,
+    }),
+    filled(PlatformBills, bills, {
+      customer_account_id: `${STATION} + 1`,
+      partner_org_id: partnerOf(STATION),
+      small_station_id: `${STATION} + 1`,
+      bill_year_month: MONTH,
+      rent: '100.00',
+      del_flag: 'n % 997 = 0',
+    }),
+    filled(Differences, bills, {
+      partner_org_id: partnerOf(STATION),
+      station_id: `${STATION} + 1`,
+      share_month: MONTH,
+      project_company_id: '1',
+      status: mostly('MATCHED', 'MISMATCHED', 'PARTNER_ONLY', 'PLATFORM_ONLY'),
+      diff_rent: 'IF(n % 997 = 0, 150, 0)',
+      ...PAYMENT,
+    }),
+    filled(Snapshots, bills, {
+      partner_org_id: partnerOf(STATION),
+      platform_station_id: `${STATION} + 1`,
+      bill_year_month: MONTH,
+      ...PAYMENT,
+    }),
+    filled(Locks, bills, {
+      lock_key: "CONCAT('k', n)",
+      lock_status: mostly('RELEASED', 'ACTIVE', 'RESERVED'),
+      release_reason: "'PAYMENT_SUCCESS'",
+      platform_station_id: `${STATION} + 1`,
+      bill_year_month: MONTH,
+      partner_org_id: partnerOf(STATION),
+      payment_order_id: `n % ${orders} + 1`,
+      payment_order_version_id: `n % ${orders} + 1`,
+      order_bill_id: 'n + 1',
+      session_id: `n % ${orders} + 1`,
+      submit_attempt: '1',
+      data_version: '1',
+    }),
+    filled(Orders, orders, {
+      id: 'n + 1',
+      order_no: "CONCAT('RIPO-', n)",
+      partner_org_id: `IF(n < 10, 1, n % ${PARTNERS} + 1)`,
+      create_user_id: "'Lin'",
+      current_publish_version: '1',
+      order_status: "IF(n = 3, 'VOID', 'OPEN')",
+    }),
+    filled(Versions, orders, {
+      id: 'n + 1',
+      payment_order_id: 'n + 1',
+      session_id: 'n + 1',
+      target_data_version: '1',
+      submit_attempt: '1',
+      submit_token: "CONCAT('t', n)",
+      version_build_status: "'PUBLISHED'",
+    }),
+    filled(OrderBills, bills, {
+      id: 'n + 1',
+      payment_order_id: `n % ${orders} + 1`,
+      payment_order_version_id: `n % ${orders} + 1`,
+      data_version: '1',
+      partner_org_id: partnerOf(STATION),
+      partner_bill_id: 'n + 1',
+      platform_station_id: `${STATION} + 1`,
+      bill_year_month: MONTH,
+      amount: '100.00',
+    }),
+    filled(Sessions, orders, {
+      id: 'n + 1',
+      partner_org_id: `IF(n < 10, 1, n % ${PARTNERS} + 1)`,
+      mode: "'NEW'",
+      status: "IF(n = 3, 'SUBMIT_FAILED', 'PUBLISHED')",
+      target_payment_order_id: 'n + 1',
+      creator_user_id: "'Lin'",
+      months: "'[]'",
+    }),
+    filled(SessionBills, bills, {
+      session_id: `n % ${orders} + 1`,
+      platform_station_id: `${STATION} + 1`,
+      bill_year_month: MONTH,
+      partner_bill_id: 'n + 1',
+    }),
+    filled(Pushes, pushes, {
+      push_id: 'n + 1',
+      partner_org_id: `IF(n < 20, 1, n % ${PARTNERS - 1} + 2)`,
+      idempotency_key: "CONCAT('key-', n)",
+      trace_id: "LPAD(HEX(n), 32, '0')",
+      accept_no: 'n + 1',
+      code: "IF(n = 7, 'PARTIALLY_ACCEPTED', 'ACCEPTED')",
+      requested_count: String(STATIONS_OF_PUSH),
+      accepted_count: String(STATIONS_OF_PUSH),
+      refused_count: 'n = 7',
+      expires_at: "'2030-01-01'",
+    }),
+    filled(PushMonths, pushes, { push_id: 'n + 1', bill_year_month: "IF(n < 20, '2020-01', '2026-10')" }),
+    filled(PushCompletions, pushes, {
+      push_id: 'n + 1',
+      completion_no: '1',
+      state: "IF(n = 7, 'COMPLETE_WITH_EXCEPTIONS', 'COMPLETE')",
+      row_count: String(STATIONS_OF_PUSH),
+      amount: '1',
+      exception_count: 'n = 7',
+      exception_amount: '0',
+      completed_at: "'2026-11-01'",
+    }),
+    filled(PushedRows, bills, {
+      push_id: `n DIV ${STATIONS_OF_PUSH} + 1`,
+      row_no: `n % ${STATIONS_OF_PUSH} + 1`,
+      receipt_index: `n % ${STATIONS_OF_PUSH}`,
+      accepted: '1',
+      content_hash: "REPEAT('0', 64)",
+      partner_station_no: `CONCAT('S', ${STATION})`,
+      bill_year_month: MONTH,
+      rent: '100.00',
+    }),
+    filled(Places, bills, {
+      push_id: `n DIV ${STATIONS_OF_PUSH} + 1`,
+      row_no: `n % ${STATIONS_OF_PUSH} + 1`,
+      rent: '100.00',
+      place: `IF(n % 997 = 0, ${Place.DIFF_FAILED}, ${Place.CURRENT})`,
+      reason: "IF(n % 997 = 0, 'NO_PLATFORM_STATION', NULL)",
+    }),
+    filled(Tasks, bills, {
+      id: 'n + 1',
+      task_type: "'PARTNER_STATION_BILL'",
+      task_code: `CONCAT('PSB:', n DIV ${STATIONS_OF_PUSH} + 1, ':S', ${STATION}, IF(n % 12 = 0, '', CONCAT('/', n)))`,
+      business_key: "CONCAT('key-', n)",
+      task_data: "'{}'",
+      status: `IF(n = 11, ${TaskStatus.FAILED}, IF(n = 12, ${TaskStatus.CANCELLED}, ${TaskStatus.SUCCESS}))`,
+      max_retry_count: '8',
+      retry_count: '8',
+      next_execute_time: "'2026-11-01'",
+      stage: "ELT(n % 4 + 1, 'bill-station', 'income-diff', 'account-shard', 'bill-snapshot')",
+      partner_org_id: partnerOf(STATION),
+      push_id: `n DIV ${STATIONS_OF_PUSH} + 1`,
+    }),
+    filled(StationNotes, stations, {
+      station_mapping_id: 'n + 1',
+      bill_year_month: "IF(n < 60, '2020-01', '2026-10')",
+      note_text: "'called'",
+      author: "'Lin'",
+    }),
+    filled(BulkActions, 20, {
+      id: 'n + 1',
+      kind: "IF(n = 7, 'RETRY', 'VERIFY')",
+      chosen_by: "'{}'",
+      is_complete: '1',
+      created_by: "'Lin'",
+      started_by: "'Lin'",
+      start_time: "'2026-11-01'",
+      reason: "'checked'",
+    }),
+    filled(BulkActionItems, Math.min(bills / 2, 20_000), {
+      action_id: '1',
+      item_no: 'n + 1',
+      state: `IF(n = 7, ${ItemState.LEFT_OUT}, ${ItemState.DONE})`,
+      reason: "IF(n = 7, 'PUSHED_AGAIN', NULL)",
+      partner_org_id: partnerOf(STATION),
+      partner_station_no: `CONCAT('S', ${STATION})`,
+      bill_year_month: MONTH,
+      amount: '100.00',
+      partner_bill_id: 'n + 1',
+    }),
+    filled(Audits, bills, {
+      actor: "IF(n < 60, 'Chen', 'Lin')",
+      action: "IF(n < 60, 'PARTNER_CREATE', 'BILL_VERIFICATION')",
+      target: 'n',
+    }),
+  ];
 }

@@ -4,19 +4,21 @@
  */
 
 import { SubmitBatchTable } from '../../src/store/entities/payment.ts';
-import type { Sql, SqlValue } from '../../src/store/sql.ts';
+import type { Sql } from '../../src/store/sql.ts';
 import { alias, pick } from '../../src/store/statement.ts';
 import { type Columns, insertNumberedRow, insertRow } from './factory.ts';
-import { Batches, Locks, OrderBills, Orders, PaymentFacts, Sessions, Versions } from './tables.ts';
+import {
+  Batches,
+  Locks,
+  OrderBills,
+  Orders,
+  PaymentEvents,
+  PaymentFacts,
+  Sessions,
+  Versions,
+} from './tables.ts';
 
 const b = alias(SubmitBatchTable, 'b');
-
-const TABLE = {
-  order: 'fi_resident_income_payment_order',
-  version: 'fi_resident_income_payment_order_version',
-  lock: 'fi_resident_income_payment_bill_lock',
-  orderBill: 'fi_resident_income_payment_order_bill',
-} as const;
 
 export const PAYMENT_PARTNER = '7';
 export const CREATOR = 'user-1';
@@ -36,17 +38,17 @@ export interface MadeSubmit {
 }
 
 export interface SubmitParts {
-  readonly order?: Columns;
-  readonly session?: Columns;
-  readonly version?: Columns;
+  readonly order?: Columns<typeof Orders>;
+  readonly session?: Columns<typeof Sessions>;
+  readonly version?: Columns<typeof Versions>;
   /** Columns of the batch LOCK_RELEASE. */
-  readonly batch?: Columns;
+  readonly batch?: Columns<typeof Batches>;
   /** An existing order for the submit. */
   readonly orderId?: string;
 }
 
-export async function makeOrder(sql: Sql, columns: Columns = {}): Promise<string> {
-  return insertNumberedRow(sql, TABLE.order, {
+export async function makeOrder(sql: Sql, columns: Columns<typeof Orders> = {}): Promise<string> {
+  return insertNumberedRow(sql, Orders, {
     order_no: `PO${nextNumber()}`,
     partner_org_id: PAYMENT_PARTNER,
     create_user_id: CREATOR,
@@ -57,7 +59,7 @@ export async function makeOrder(sql: Sql, columns: Columns = {}): Promise<string
 /** Creates a submit whose build has failed: a NEW session, no published version, and all batches INIT. */
 export async function makeSubmit(sql: Sql, parts: SubmitParts = {}): Promise<MadeSubmit> {
   const orderId = parts.orderId ?? (await makeOrder(sql, parts.order));
-  const sessionId = await insertNumberedRow(sql, 'selection_session', {
+  const sessionId = await insertNumberedRow(sql, Sessions, {
     partner_org_id: PAYMENT_PARTNER,
     mode: 'NEW',
     status: 'SUBMIT_FAILED',
@@ -75,14 +77,14 @@ export async function makeSubmit(sql: Sql, parts: SubmitParts = {}): Promise<Mad
     version_build_status: 'BUILD_FAILED',
     ...parts.version,
   };
-  const versionId = await insertNumberedRow(sql, TABLE.version, version);
+  const versionId = await insertNumberedRow(sql, Versions, version);
   if (parts.session?.active_submit_id === undefined)
     await sql.change(`UPDATE ${Sessions} SET ${Sessions.activeSubmitId} = ? WHERE ${Sessions.id} = ?`, [
       versionId,
       sessionId,
     ]);
   for (const phase of PHASES)
-    await insertNumberedRow(sql, 'selection_submit_batch', {
+    await insertNumberedRow(sql, Batches, {
       payment_order_version_id: versionId,
       session_id: sessionId,
       batch_phase: phase,
@@ -129,7 +131,7 @@ export async function makeRevise(sql: Sql, parts: SubmitParts = {}): Promise<Mad
 /** Marks all batches of the order's published versions as done, except LOCK_RELEASE. */
 export async function endPublished(sql: Sql, orderId: string): Promise<void> {
   await sql.change(
-    `UPDATE ${b} JOIN ${TABLE.version} v ON v.${Versions.id} = ${b.paymentOrderVersionId}
+    `UPDATE ${b} JOIN ${Versions} v ON v.${Versions.id} = ${b.paymentOrderVersionId}
         SET ${b.batchStatus} = 'DONE'
       WHERE v.${Versions.paymentOrderId} = ? AND v.${Versions.versionBuildStatus} = 'PUBLISHED'
         AND ${b.batchPhase} <> 'LOCK_RELEASE'`,
@@ -166,7 +168,7 @@ export async function makeLocks(
   sql: Sql,
   submit: MadeSubmit,
   count: number,
-  columns: Columns = {},
+  columns: Columns<typeof Locks> = {},
 ): Promise<string[]> {
   const ids: string[] = [];
   for (let made = 0; made < count; made += LOCKS_A_STATEMENT)
@@ -174,22 +176,31 @@ export async function makeLocks(
   return ids;
 }
 
-async function insertLocks(sql: Sql, submit: MadeSubmit, count: number, columns: Columns): Promise<string[]> {
+async function insertLocks(
+  sql: Sql,
+  submit: MadeSubmit,
+  count: number,
+  columns: Columns<typeof Locks>,
+): Promise<string[]> {
   const rows = Array.from({ length: count }, () => lockColumns(submit, nextNumber(), columns));
   const names = Object.keys(rows[0]!);
   await sql.change(
-    `INSERT INTO ${TABLE.lock} (${names.join(', ')})
+    `INSERT INTO ${Locks} (${names.join(', ')})
      VALUES ${rows.map(() => `(${names.map(() => '?').join(', ')})`).join(', ')}`,
     rows.flatMap((row) => Object.values(row)),
   );
   const made = await sql.many<{ id: string }>(
-    `SELECT ${Locks.id} FROM ${TABLE.lock} WHERE ${Locks.platformStationId} IN (?) ORDER BY ${Locks.id}`,
+    `SELECT ${Locks.id} FROM ${Locks} WHERE ${Locks.platformStationId} IN (?) ORDER BY ${Locks.id}`,
     [rows.map((row) => row.platform_station_id!)],
   );
   return made.map((row) => row.id);
 }
 
-function lockColumns(submit: MadeSubmit, station: string, columns: Columns): Record<string, SqlValue> {
+function lockColumns(
+  submit: MadeSubmit,
+  station: string,
+  columns: Columns<typeof Locks>,
+): Columns<typeof Locks> {
   return {
     lock_key: `${station}:2026-05`,
     lock_status: 'RESERVED',
@@ -214,10 +225,10 @@ export interface MadeOrderBill {
 export async function makeBillWithLock(
   sql: Sql,
   submit: MadeSubmit,
-  columns: { readonly bill?: Columns; readonly lock?: Columns } = {},
+  columns: { readonly bill?: Columns<typeof OrderBills>; readonly lock?: Columns<typeof Locks> } = {},
 ): Promise<MadeOrderBill> {
   const station = nextNumber();
-  const orderBillId = await insertNumberedRow(sql, TABLE.orderBill, {
+  const orderBillId = await insertNumberedRow(sql, OrderBills, {
     payment_order_id: submit.orderId,
     payment_order_version_id: submit.versionId,
     data_version: submit.dataVersion,
@@ -230,7 +241,7 @@ export async function makeBillWithLock(
   });
   const lockId = await insertNumberedRow(
     sql,
-    TABLE.lock,
+    Locks,
     lockColumns(submit, station, { order_bill_id: orderBillId, ...columns.lock }),
   );
   return { orderBillId, lockId };
@@ -247,7 +258,7 @@ export async function makeEvent(
   answer: object,
 ): Promise<string> {
   const eventId = `event-${nextNumber()}`;
-  await insertRow(sql, 'fi_resident_income_payment_event', {
+  await insertRow(sql, PaymentEvents, {
     event_id: eventId,
     kind,
     payment_order_id: submit.orderId,
@@ -292,7 +303,7 @@ export async function readLocks(sql: Sql, ids: readonly string[]): Promise<LockR
   return sql.many<LockRow>(
     `SELECT ${Locks.id}, ${pick(Locks, 'lockStatus', 'lockKey', 'releaseReason', 'releaseTime')},
             ${pick(Locks, 'platformStationId', 'billYearMonth')}
-       FROM ${TABLE.lock} WHERE ${Locks.id} IN (?) ORDER BY ${Locks.id}`,
+       FROM ${Locks} WHERE ${Locks.id} IN (?) ORDER BY ${Locks.id}`,
     [ids],
   );
 }
@@ -326,7 +337,7 @@ export async function readBatch(sql: Sql, versionId: string, phase = 'LOCK_RELEA
 
 export async function versionStatus(sql: Sql, versionId: string): Promise<string> {
   const row = await sql.one<{ status: string }>(
-    `SELECT ${Versions.versionBuildStatus} status FROM ${TABLE.version} WHERE ${Versions.id} = ?`,
+    `SELECT ${Versions.versionBuildStatus} status FROM ${Versions} WHERE ${Versions.id} = ?`,
     [versionId],
   );
   return row.status;
@@ -358,9 +369,11 @@ export async function readSession(sql: Sql, sessionId: string): Promise<SessionV
  * @returns false if the version is not BUILT any more
  */
 export async function publish(sql: Sql, submit: MadeSubmit): Promise<boolean> {
-  await sql.one(`SELECT id FROM ${TABLE.version} WHERE id = ? FOR UPDATE`, [submit.versionId]);
+  await sql.one(`SELECT ${Versions.id} FROM ${Versions} WHERE ${Versions.id} = ? FOR UPDATE`, [
+    submit.versionId,
+  ]);
   const hit = await sql.change(
-    `UPDATE ${TABLE.version} SET ${Versions.versionBuildStatus} = 'PUBLISHED'
+    `UPDATE ${Versions} SET ${Versions.versionBuildStatus} = 'PUBLISHED'
       WHERE ${Versions.id} = ? AND ${Versions.versionBuildStatus} = 'BUILT'`,
     [submit.versionId],
   );
@@ -368,7 +381,7 @@ export async function publish(sql: Sql, submit: MadeSubmit): Promise<boolean> {
   await sql.changeExactly(
     1,
     'publishing',
-    `UPDATE ${TABLE.order} SET ${Orders.currentPublishVersion} = ? WHERE ${Orders.id} = ?`,
+    `UPDATE ${Orders} SET ${Orders.currentPublishVersion} = ? WHERE ${Orders.id} = ?`,
     [submit.dataVersion, submit.orderId],
   );
   return true;

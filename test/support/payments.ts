@@ -30,7 +30,7 @@ import {
   makePlatformBill,
 } from './factory.ts';
 import { acceptPush, bill, CHAIN, makeStagedPartner, openStages, type Stages } from './stages.ts';
-import { Batches, Locks, PartnerBills, Tasks } from './tables.ts';
+import { Batches, Locks, PartnerBills, type Partners, type PushedRows, Tasks } from './tables.ts';
 
 const a = alias(PartnerAccount, 'a');
 const b = alias(PartnerBill, 'b');
@@ -125,8 +125,8 @@ export interface PaidRoofsOptions {
   readonly platformStationIds?: readonly string[];
   readonly months?: readonly string[];
   /** Columns of every bill. The default rent is 120.00, with a deduction of 10.00. */
-  readonly bill?: Columns;
-  readonly partner?: Columns;
+  readonly bill?: Columns<typeof PushedRows>;
+  readonly partner?: Columns<typeof Partners>;
   /** Default: true. All bills are then verified and refreshed, and PAYABLE with 110.00. */
   readonly verified?: boolean;
 }

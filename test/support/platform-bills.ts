@@ -15,6 +15,7 @@ import type { Columns } from './factory.ts';
 import { type MadeMapping, makeMapping } from './factory.ts';
 import type { Payments } from './payments.ts';
 import { makeStagedPartner } from './stages.ts';
+import type { Mappings, Partners } from './tables.ts';
 
 const a = alias(PartnerAccount, 'a');
 const b = alias(PartnerBill, 'b');
@@ -47,7 +48,10 @@ export interface PlatformWorld {
 export async function makePlatformWorld(
   world: Payments,
   stationCount = 1,
-  { partner = {}, mapping = {} }: { partner?: Columns; mapping?: Columns } = {},
+  {
+    partner = {},
+    mapping = {},
+  }: { partner?: Columns<typeof Partners>; mapping?: Columns<typeof Mappings> } = {},
 ): Promise<PlatformWorld> {
   const { partnerOrgId } = await makeStagedPartner(world.store, partner);
   const stations: MadeMapping[] = [];
@@ -70,22 +74,32 @@ export async function makePlatformWorld(
   };
 }
 
+/** The amounts of a bill, by the names that they have in a difference. */
+const AMOUNTS = {
+  Settlement: 'settlementAmount',
+  Rent: 'rent',
+  PreRent: 'preRent',
+  Freeze: 'freezeAmount',
+  Deduction: 'deductionAmount',
+} as const;
+
 /**
  * Returns the differences that do not match the bills of both sides. SQL calculates the right values independently of
  * the code that writes them: amounts, status by the partner's tolerance, readiness, ids, and the order number of the
  * partner's side.
  */
 export async function listLedgerFaults(sql: Sql, partnerOrgId: string): Promise<object[]> {
-  const sides = ['settlement_amount', 'rent', 'pre_rent', 'freeze_amount', 'deduction_amount'];
-  const names = ['settlement', 'rent', 'pre_rent', 'freeze', 'deduction'];
-  const wrong = sides.flatMap((column, index) => [
-    `d.partner_${names[index]} <> COALESCE(b.${column}, 0)`,
-    `d.platform_${names[index]} <> COALESCE(o.${column}, 0)`,
-    `d.diff_${names[index]} <> COALESCE(b.${column}, 0) - COALESCE(o.${column}, 0)`,
+  const amounts = (Object.keys(AMOUNTS) as (keyof typeof AMOUNTS)[]).map((name) => ({
+    name,
+    theirs: `COALESCE(${b[AMOUNTS[name]]}, 0)`,
+    ours: `COALESCE(${o[AMOUNTS[name]]}, 0)`,
+  }));
+  const wrong = amounts.flatMap(({ name, theirs, ours }) => [
+    `${d[`partner${name}`]} <> ${theirs}`,
+    `${d[`platform${name}`]} <> ${ours}`,
+    `${d[`diff${name}`]} <> ${theirs} - ${ours}`,
   ]);
-  const far = sides
-    .map((column) => `ABS(COALESCE(b.${column}, 0) - COALESCE(o.${column}, 0)) > p.tolerance`)
-    .join(' OR ');
+  const far = amounts.map(({ theirs, ours }) => `ABS(${theirs} - ${ours}) > ${p.tolerance}`).join(' OR ');
   return sql.many(
     `SELECT ${d.id}, ${d.stationId} station, ${d.shareMonth} month, ${d.status}
        FROM ${d}

@@ -211,7 +211,7 @@ async function checkTotals(store: Store): Promise<string[]> {
   const wrong = await store.many<{ pushId: string }>(
     `SELECT ${pick(p, 'pushId')} FROM ${p}
        LEFT JOIN (SELECT ${Places.pushId}, COUNT(*) n, SUM(${Places.rent}) rent
-       FROM ${Places} GROUP BY ${Places.pushId}) w ON w.push_id = ${p.pushId}
+       FROM ${Places} GROUP BY ${Places.pushId}) w ON w.${Places.pushId} = ${p.pushId}
       WHERE ${p.retiredAt} IS NULL
         AND (COALESCE(w.n, 0) <> ${p.requestedCount} OR COALESCE(w.rent, 0) <> ${p.requestedAmount})`,
   );
@@ -232,7 +232,7 @@ async function checkBills(store: Store): Promise<string[]> {
        JOIN (SELECT ${PartnerBills.customerAccountId}, COUNT(*) n, SUM(${PartnerBills.rent}) rent,
             SUM(COALESCE(${PartnerBills.deductionAmount}, 0)) deduction
                FROM ${PartnerBills} GROUP BY ${PartnerBills.customerAccountId}) t
-         ON t.customer_account_id = a.${PartnerAccounts.id}
+         ON t.${PartnerBills.customerAccountId} = a.${PartnerAccounts.id}
       WHERE a.${PartnerAccounts.billCount} <> t.n OR a.${PartnerAccounts.totalRent} <> t.rent
          OR a.${PartnerAccounts.totalDeduction} <> t.deduction
          OR a.${PartnerAccounts.cumulativeDeduction} <> t.deduction`,
@@ -248,13 +248,13 @@ async function checkLedger(store: Store): Promise<string[]> {
   const wrong = await store.many<{ company: string; month: string }>(
     `SELECT ${s.projectCompanyId} company, ${s.shareMonth} month FROM ${s}
        LEFT JOIN (SELECT ${Differences.projectCompanyId}, ${Differences.shareMonth}, COUNT(*) n,
-            SUM(${Differences.status} = 'MATCHED') matched, SUM(${Differences.partnerRent}) partner_rent,
-                    SUM(${Differences.platformRent}) platform_rent, SUM(${Differences.diffRent}) diff_rent
+            SUM(${Differences.status} = 'MATCHED') matched, SUM(${Differences.partnerRent}) partnerRent,
+                    SUM(${Differences.platformRent}) platformRent, SUM(${Differences.diffRent}) diffRent
                FROM ${Differences} GROUP BY ${Differences.projectCompanyId}, ${Differences.shareMonth}) d
-         ON d.project_company_id = ${s.projectCompanyId} AND d.share_month = ${s.shareMonth}
+         ON d.${Differences.projectCompanyId} = ${s.projectCompanyId} AND d.${Differences.shareMonth} = ${s.shareMonth}
       WHERE ${s.differenceCount} <> COALESCE(d.n, 0) OR ${s.matchedCount} <> COALESCE(d.matched, 0)
-         OR ${s.partnerRent} <> COALESCE(d.partner_rent, 0)
-         OR ${s.platformRent} <> COALESCE(d.platform_rent, 0) OR ${s.diffRent} <> COALESCE(d.diff_rent, 0)`,
+         OR ${s.partnerRent} <> COALESCE(d.partnerRent, 0)
+         OR ${s.platformRent} <> COALESCE(d.platformRent, 0) OR ${s.diffRent} <> COALESCE(d.diffRent, 0)`,
   );
   return wrong.map(
     ({ company, month }) => `summary of company ${company} in ${month} is not the sum of its differences`,

@@ -3,7 +3,7 @@ import { Place } from '../../src/domain/place.ts';
 import { lockGuards, partnerStationGuard, platformStationGuard } from '../../src/store/tasks/guards.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import {
-  type Columns,
+  type AnyColumns,
   insertNumberedRow,
   insertRow,
   makeBillLock,
@@ -13,8 +13,29 @@ import {
   makePlatformBill,
   makePropStation,
   makeSnapshot,
+  type OnlyColumns,
 } from './factory.ts';
-import { Mappings } from './tables.ts';
+import {
+  type AnyTable,
+  Audits,
+  Differences,
+  DoublePaymentApprovals,
+  Handovers,
+  Mappings,
+  OrderBills,
+  Orders,
+  PartnerAccounts,
+  PartnerBills,
+  Places,
+  PushedRows,
+  Pushes,
+  SessionBills,
+  Sessions,
+  Slots,
+  StationNotes,
+  Tasks,
+  Versions,
+} from './tables.ts';
 
 /** All partners use the same number for their station. */
 export const STATION_NO = 'ROOF-1';
@@ -30,9 +51,11 @@ export async function makeRelatedRows(store: Store) {
     partner_station_no: STATION_NO,
     platform_station_id: platformStationId,
   });
-  const make = (table: string, columns: Columns) =>
-    insertNumberedRow(store, table, { partner_org_id: partnerOrgId, ...columns });
-  const pushId = await make('partner_push', {
+  const make = <Table extends AnyTable, Row extends AnyColumns>(
+    table: Table,
+    columns: OnlyColumns<Table, Row>,
+  ) => insertNumberedRow<Table, Row>(store, table, { partner_org_id: partnerOrgId, ...columns });
+  const pushId = await make(Pushes, {
     idempotency_key: 'one',
     trace_id: '0'.repeat(32),
     code: 'ACCEPTED',
@@ -46,7 +69,7 @@ export async function makeRelatedRows(store: Store) {
       task_data: '{}',
       max_retry_count: 1,
     };
-    return make('fi_async_task', { ...task, stage: 'bill-station', next_execute_time: '2030-01-01' });
+    return make(Tasks, { ...task, stage: 'bill-station', next_execute_time: '2030-01-01' });
   };
   const station = `PSB:${pushId}:${STATION_NO}`;
   const stationTaskId = await makeTask(station);
@@ -54,7 +77,7 @@ export async function makeRelatedRows(store: Store) {
   const accountTaskId = await makeTask(`account ${pushId}`);
   const snapshot = `BDS:${partnerOrgId}:${platformStationId}`;
   await makeTask(snapshot);
-  await insertRow(store, 'income_diff_handover', {
+  await insertRow(store, Handovers, {
     station_task_id: stationTaskId,
     partner_org_id: partnerOrgId,
     push_id: pushId,
@@ -64,7 +87,7 @@ export async function makeRelatedRows(store: Store) {
     bill_count: 1,
     message_task_id: messageId,
   });
-  await insertRow(store, 'pushed_row', {
+  await insertRow(store, PushedRows, {
     push_id: pushId,
     row_no: 1,
     receipt_index: 0,
@@ -73,18 +96,18 @@ export async function makeRelatedRows(store: Store) {
     partner_station_no: STATION_NO,
     bill_year_month: MONTH,
   });
-  await insertRow(store, 'pushed_row_place', {
+  await insertRow(store, Places, {
     push_id: pushId,
     row_no: 1,
     place: Place.CURRENT,
     account_task_id: accountTaskId,
   });
-  const accountId = await make('fi_customer_account_partner', {
+  const accountId = await make(PartnerAccounts, {
     partner_station_no: STATION_NO,
     push_id: pushId,
     accept_no: 1,
   });
-  const billId = await make('fi_customer_bill_partner', {
+  const billId = await make(PartnerBills, {
     customer_account_id: accountId,
     bill_year_month: MONTH,
     rent: '1.00',
@@ -94,18 +117,18 @@ export async function makeRelatedRows(store: Store) {
     content_hash: '0'.repeat(64),
     last_push_time: '2026-11-01',
   });
-  const orderId = await make('fi_resident_income_payment_order', {
+  const orderId = await make(Orders, {
     order_no: `RIPO-${partnerOrgId}`,
     create_user_id: 'Lin',
     current_publish_version: 1,
   });
-  const sessionId = await make('selection_session', {
+  const sessionId = await make(Sessions, {
     mode: 'NEW',
     status: 'PUBLISHED',
     creator_user_id: 'Lin',
     months: '[]',
   });
-  const versionId = await insertNumberedRow(store, 'fi_resident_income_payment_order_version', {
+  const versionId = await insertNumberedRow(store, Versions, {
     payment_order_id: orderId,
     session_id: sessionId,
     target_data_version: 1,
@@ -114,15 +137,15 @@ export async function makeRelatedRows(store: Store) {
     version_build_status: 'PUBLISHED',
   });
   const bill = { platform_station_id: platformStationId, bill_year_month: MONTH, partner_bill_id: billId };
-  await insertRow(store, 'selection_session_bill', { session_id: sessionId, ...bill });
-  await make('fi_resident_income_payment_order_bill', {
+  await insertRow(store, SessionBills, { session_id: sessionId, ...bill });
+  await make(OrderBills, {
     ...bill,
     payment_order_id: orderId,
     payment_order_version_id: versionId,
     data_version: 1,
     amount: '1.00',
   });
-  await make('double_payment_approval', {
+  await make(DoublePaymentApprovals, {
     ...bill,
     amount: '1.00',
     paid_to_others: '1.00',
@@ -134,32 +157,32 @@ export async function makeRelatedRows(store: Store) {
   await makePlatformBill(store, { ...where, accountId: platformAccountId });
   await makeSnapshot(store, where);
   await makeBillLock(store, where);
-  const differenceId = await make('fi_monthly_income_difference', {
+  const differenceId = await make(Differences, {
     station_id: platformStationId,
     share_month: MONTH,
     project_company_id: 1,
     status: 'MATCHED',
   });
-  await insertRow(store, 'stage_slot', { stage: 'bill-station', partner_org_id: partnerOrgId, slot_no: 1 });
+  await insertRow(store, Slots, { stage: 'bill-station', partner_org_id: partnerOrgId, slot_no: 1 });
   const mapping = await store.one<{ id: string }>(
     `SELECT ${Mappings.id} FROM ${Mappings} WHERE ${Mappings.partnerOrgId} = ?`,
     [partnerOrgId],
   );
-  await insertRow(store, 'station_note', {
+  await insertRow(store, StationNotes, {
     station_mapping_id: mapping.id,
     bill_year_month: MONTH,
     author: 'Lin',
     note_text: `note of ${partnerOrgId}`,
   });
   const targets = [`${partnerOrgId}:${STATION_NO}`, billId];
-  await insertRow(store, 'operation_audit', {
+  await insertRow(store, Audits, {
     actor: 'Lin',
     action: 'STATION_MAPPING_CREATE',
     target: targets[0]!,
   });
-  await insertRow(store, 'operation_audit', { actor: 'Lin', action: 'BILL_VERIFICATION', target: billId });
+  await insertRow(store, Audits, { actor: 'Lin', action: 'BILL_VERIFICATION', target: billId });
   // This operation concerns something else that has the same id.
-  await insertRow(store, 'operation_audit', { actor: 'Lin', action: 'PARTNER_CHANGE', target: billId });
+  await insertRow(store, Audits, { actor: 'Lin', action: 'PARTNER_CHANGE', target: billId });
   await store.transaction('test', (tx) =>
     lockGuards(tx, [
       { key: partnerStationGuard(partnerOrgId, STATION_NO) },

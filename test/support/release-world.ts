@@ -9,8 +9,8 @@ import type { Sql } from '../../src/store/sql.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import type { Engine } from '../../src/tasks/engine.ts';
 import { type TurnOutcome, takeTurn } from '../../src/tasks/take-turn.ts';
+import type { TaskColumns } from './engine.ts';
 import { type EngineParts, makeEngine, makeSlots, makeTask, slotOf, type TestEngine } from './engine.ts';
-import type { Columns } from './factory.ts';
 import { type MadeSubmit, PAYMENT_PARTNER } from './payment-factory.ts';
 import { Slots } from './tables.ts';
 import { removeTasks } from './tasks.ts';
@@ -62,7 +62,7 @@ export async function makeRelease(
   sql: Sql,
   submit: Pick<MadeSubmit, 'versionId'>,
   reason: LockReleaseReason,
-  columns: Columns = {},
+  columns: TaskColumns = {},
   orderBillIds: readonly string[] | null = null,
 ): Promise<string> {
   const key = lockReleaseKey({

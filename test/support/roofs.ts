@@ -6,7 +6,7 @@ import type { Store } from '../../src/store/transaction.ts';
 import { ensureSlots } from '../../src/tasks/ensure-slots.ts';
 import { type Columns, type MadeMapping, type MadePartner, makeMappings, makePartner } from './factory.ts';
 import { billOf, type PushedStation } from './rooftally.ts';
-import { Mappings, PlatformAccounts, PlatformBills, Snapshots } from './tables.ts';
+import { Mappings, type Partners, PlatformAccounts, PlatformBills, Snapshots } from './tables.ts';
 
 const a = alias(PlatformAccount, 'a');
 
@@ -21,7 +21,7 @@ export interface Roofs {
 export interface RoofsOptions {
   readonly stations: number;
   readonly months: readonly string[];
-  readonly partner?: Columns;
+  readonly partner?: Columns<typeof Partners>;
   readonly snapshots?: boolean;
 }
 

@@ -7,8 +7,9 @@ import type { Sql } from '../../src/store/sql.ts';
 import { Slots } from './tables.ts';
 
 const LINE = (kind: 'given' | 'taken', row: 'OLD' | 'NEW', leaseLeft: string) =>
-  `INSERT INTO test_slot_line (stage, partner_org_id, slot_no, kind, at, lease_left_us)
-   VALUES (${row}.stage, ${row}.partner_org_id, ${row}.slot_no, '${kind}', SYSDATE(6), ${leaseLeft});`;
+  `INSERT INTO test_slot_line (stage, partner, slot, kind, at, lease_left_us)
+   VALUES (${row}.${Slots.stage}, ${row}.${Slots.partnerOrgId}, ${row}.${Slots.slotNo},
+           '${kind}', SYSDATE(6), ${leaseLeft});`;
 
 /** How much of the lease was left when another worker took the slot. Null if its holder gave it back. */
 const LEASE_LEFT = `IF(NEW.${Slots.holder} IS NULL, NULL, TIMESTAMPDIFF(MICROSECOND, SYSDATE(3), OLD.${Slots.leaseEnd}))`;
@@ -18,7 +19,7 @@ export async function watchSlots(sql: Sql): Promise<void> {
   await sql.change(
     `CREATE TABLE test_slot_line (
        id bigint unsigned NOT NULL AUTO_INCREMENT PRIMARY KEY,
-       stage varchar(32) NOT NULL, partner_org_id bigint unsigned NOT NULL, slot_no int NOT NULL,
+       stage varchar(32) NOT NULL, partner bigint unsigned NOT NULL, slot int NOT NULL,
        kind enum('given', 'taken') NOT NULL, at datetime(6) NOT NULL, lease_left_us bigint NULL
      ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin`,
   );
@@ -48,11 +49,11 @@ export async function listLaneRecords(sql: Sql): Promise<LaneRecord[]> {
   const rows = await sql.many<
     Omit<LaneRecord, 'holdersMax' | 'taken'> & { holdersMax: string; taken: string }
   >(
-    `SELECT stage, partner_org_id partnerOrgId, MAX(holders) holdersMax, SUM(kind = 'taken') taken
-       FROM (SELECT stage, partner_org_id, kind,
-                    SUM(IF(kind = 'taken', 1, -1)) OVER (PARTITION BY stage, partner_org_id ORDER BY at, kind, id) holders
+    `SELECT stage, partner partnerOrgId, MAX(holders) holdersMax, SUM(kind = 'taken') taken
+       FROM (SELECT stage, partner, kind,
+                    SUM(IF(kind = 'taken', 1, -1)) OVER (PARTITION BY stage, partner ORDER BY at, kind, id) holders
                FROM test_slot_line) l
-      GROUP BY stage, partner_org_id`,
+      GROUP BY stage, partner`,
   );
   return rows.map((row) => ({ ...row, holdersMax: Number(row.holdersMax), taken: Number(row.taken) }));
 }

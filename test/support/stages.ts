@@ -42,11 +42,14 @@ import {
 } from './factory.ts';
 import {
   Differences,
+  type Mappings,
   PartnerAccounts,
   PartnerBills,
+  type Partners,
   Places,
   PlatformAccounts,
   PlatformBills,
+  PushedRows,
   Pushes,
   Slots,
   Tasks,
@@ -146,7 +149,10 @@ export async function separateIds(store: Store): Promise<void> {
 }
 
 /** Creates a partner with slots at every stage. */
-export async function makeStagedPartner(store: Store, columns: Columns = {}): Promise<MadePartner> {
+export async function makeStagedPartner(
+  store: Store,
+  columns: Columns<typeof Partners> = {},
+): Promise<MadePartner> {
   const partner = await makePartner(store, columns);
   await store.transaction('test', (tx) => ensureSlots(tx, partner.partnerOrgId, {}));
   return partner;
@@ -161,9 +167,9 @@ export interface World {
 export interface WorldParts {
   /** The number of stations; default 1. */
   readonly stations?: number;
-  readonly partner?: Columns;
+  readonly partner?: Columns<typeof Partners>;
   /** Columns of each station's mapping. */
-  readonly mapping?: Columns;
+  readonly mapping?: Columns<typeof Mappings>;
   /** The months for which we have a bill of our own. Without it, the stations have no account of ours. */
   readonly ourMonths?: readonly string[];
   /** The number of stations for which we have bills; default all. */
@@ -187,8 +193,8 @@ export async function makeWorld(store: Store, parts: WorldParts = {}): Promise<W
 export function pushBills(
   store: Store,
   { partnerOrgId, stations }: World,
-  bills: readonly Columns[],
-  header: Columns = {},
+  bills: readonly Columns<typeof PushedRows>[],
+  header: Columns<typeof PushedRows> = {},
 ): Promise<AcceptedPush> {
   return acceptPush(
     store,
@@ -201,8 +207,8 @@ export function pushBills(
 export interface AcceptedStation {
   readonly mapping: MadeMapping;
   /** Columns of all its rows, such as `household_name`. */
-  readonly header?: Columns;
-  readonly bills: readonly Columns[];
+  readonly header?: Columns<typeof PushedRows>;
+  readonly bills: readonly Columns<typeof PushedRows>[];
 }
 
 export interface AcceptedPush {
@@ -217,7 +223,10 @@ export interface AcceptedPush {
 /**
  * A bill as acceptance stores it. Most amounts are not 0, so that two values are not equal only because both are empty.
  */
-export function bill(billYearMonth: string, columns: Columns = {}): Columns {
+export function bill(
+  billYearMonth: string,
+  columns: Columns<typeof PushedRows> = {},
+): Columns<typeof PushedRows> {
   return {
     bill_year_month: billYearMonth,
     settlement_amount: '180.00',
@@ -241,7 +250,7 @@ export async function acceptPush(
   const traceId = randomBytes(16).toString('hex');
   return store.transaction('test', async (tx) => {
     const rowCount = stations.reduce((sum, station) => sum + station.bills.length, 0);
-    const pushId = await insertNumberedRow(tx, 'partner_push', {
+    const pushId = await insertNumberedRow(tx, Pushes, {
       partner_org_id: partnerOrgId,
       idempotency_key: traceId,
       trace_id: traceId,
@@ -290,7 +299,7 @@ export async function acceptPush(
 
 /** `row_no` and `receipt_index` follow the given order, unless a bill contains them. */
 async function insertAcceptedRows(sql: Sql, pushId: string, stations: readonly AcceptedStation[]) {
-  const rows: Columns[] = [];
+  const rows: Columns<typeof PushedRows>[] = [];
   const ranges = stations.map(({ mapping, header, bills }) => {
     const firstRowNo = rows.length + 1;
     for (const columns of bills) {
@@ -312,10 +321,10 @@ async function insertAcceptedRows(sql: Sql, pushId: string, stations: readonly A
     }
     return { partnerStationNo: mapping.partnerStationNo, firstRowNo, lastRowNo: rows.length };
   });
-  await insertRows(sql, 'pushed_row', rows);
+  await insertRows(sql, PushedRows, rows);
   await insertRows(
     sql,
-    'pushed_row_place',
+    Places,
     rows.map((row) => ({
       push_id: pushId,
       row_no: row.row_no!,

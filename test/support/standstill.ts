@@ -21,7 +21,11 @@ export function stopWorkOf(
   { stage, partnerOrgId }: { readonly stage: StageName; readonly partnerOrgId: string },
 ): Promise<Standstill> {
   const isOwn = `OLD.${Tasks.stage} = '${stage}' AND OLD.${Tasks.partnerOrgId} = ${Number(partnerOrgId)}`;
-  return stopWrites(database, `UPDATE ON ${Tasks}`, `OLD.status = ${TaskStatus.RUNNING} AND ${isOwn}`);
+  return stopWrites(
+    database,
+    `UPDATE ON ${Tasks}`,
+    `OLD.${Tasks.status} = ${TaskStatus.RUNNING} AND ${isOwn}`,
+  );
 }
 
 /** Stops the writes that meet a trigger's condition. The database user needs the right to create triggers. */

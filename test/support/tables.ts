@@ -28,7 +28,7 @@ import {
   PlatformAccount,
   PlatformBill,
 } from '../../src/store/entities/income.ts';
-import { InspectionFinding, InspectionRun } from '../../src/store/entities/inspection.ts';
+import { InspectionFinding, InspectionResult, InspectionRun } from '../../src/store/entities/inspection.ts';
 import { Installation } from '../../src/store/entities/installation.ts';
 import { MappingImport, MappingImportRow } from '../../src/store/entities/mapping-import.ts';
 import { WebhookMessage, WebhookTurn } from '../../src/store/entities/message.ts';
@@ -45,6 +45,7 @@ import {
   BillLock,
   DoublePaymentApproval,
   OrderBill,
+  PaymentEvent,
   PaymentFact,
   PaymentFailure,
   PaymentOrderTable,
@@ -81,6 +82,7 @@ export const DoublePaymentApprovals = alias(DoublePaymentApproval);
 export const Guards = alias(StationGuard);
 export const Handovers = alias(DiffHandover);
 export const InspectionFindings = alias(InspectionFinding);
+export const InspectionResults = alias(InspectionResult);
 export const InspectionRuns = alias(InspectionRun);
 export const Installations = alias(Installation);
 export const JobControls = alias(JobControlTable);
@@ -100,6 +102,7 @@ export const PartnerAccountLogs = alias(PartnerAccountLog);
 export const PartnerAccounts = alias(PartnerAccount);
 export const PartnerBills = alias(PartnerBill);
 export const Partners = alias(PartnerTable);
+export const PaymentEvents = alias(PaymentEvent);
 export const PaymentFacts = alias(PaymentFact);
 export const PaymentFailures = alias(PaymentFailure);
 export const Places = alias(PushedRowPlace);

@@ -28,7 +28,7 @@ export async function makeToyTables(sql: Sql): Promise<void> {
     `CREATE TABLE toy_effect (
        id bigint unsigned NOT NULL AUTO_INCREMENT PRIMARY KEY,
        effect_key varchar(200) NOT NULL UNIQUE,
-       running_attempt int NOT NULL, worker varchar(80) NOT NULL, slot_no int NOT NULL, fence bigint unsigned NOT NULL,
+       attempt int NOT NULL, worker varchar(80) NOT NULL, slot int NOT NULL, fence bigint unsigned NOT NULL,
        written_at datetime(6) NOT NULL
      ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin`,
   );
@@ -41,7 +41,7 @@ export async function writeEffect(
   right: SlotRight,
 ): Promise<void> {
   await sql.insert(
-    `INSERT INTO toy_effect (effect_key, running_attempt, worker, slot_no, fence, written_at)
+    `INSERT INTO toy_effect (effect_key, attempt, worker, slot, fence, written_at)
      VALUES (?, ?, ?, ?, ?, SYSDATE(6))`,
     [effectKey, task.runningAttempt, right.holder, right.slotNo, right.fence],
   );
@@ -58,7 +58,7 @@ export interface ToyEffect {
 /** Lists the effects in the order in which they were written. */
 export async function listEffects(sql: Sql): Promise<ToyEffect[]> {
   return sql.many(
-    `SELECT effect_key effectKey, running_attempt runningAttempt, worker, slot_no slotNo, fence
+    `SELECT effect_key effectKey, attempt runningAttempt, worker, slot slotNo, fence
        FROM toy_effect ORDER BY id`,
   );
 }

@@ -14,6 +14,17 @@ import {
   makePlatformAccount,
   makePlatformBill,
 } from './factory.ts';
+import {
+  Differences,
+  PartnerAccounts,
+  PartnerBills,
+  PaymentFacts,
+  PaymentFailures,
+  Places,
+  PushedRows,
+  Pushes,
+  PushMonths,
+} from './tables.ts';
 
 export const [APRIL, MAY, JUNE] = ['2026-04', '2026-05', '2026-06'];
 
@@ -80,7 +91,7 @@ async function makeStation(store: Store, of: string, bills: readonly Bill[]): Pr
   const [partnerOrgId, stationNo] = of.split('/') as [string, string];
   const mapping = await makeMapping(store, partnerOrgId, { partner_station_no: stationNo });
   const pushed = { partner_org_id: partnerOrgId, push_id: 0, accept_no: 2 };
-  const accountId = await insertNumberedRow(store, 'fi_customer_account_partner', {
+  const accountId = await insertNumberedRow(store, PartnerAccounts, {
     ...pushed,
     partner_station_no: stationNo,
     household_name: `Family-${of}`,
@@ -103,7 +114,7 @@ async function makeStation(store: Store, of: string, bills: readonly Bill[]): Pr
       current_payable: payable,
       partner_query_status: ['NOT_VERIFIED', 'UNQUALIFIED'].includes(status) ? status : 'VERIFIED',
     };
-    const billId = await insertNumberedRow(store, 'fi_customer_bill_partner', {
+    const billId = await insertNumberedRow(store, PartnerBills, {
       ...pushed,
       ...figures,
       customer_account_id: accountId,
@@ -116,7 +127,7 @@ async function makeStation(store: Store, of: string, bills: readonly Bill[]): Pr
       last_push_time: '2026-07-01',
     });
     const where = { partnerOrgId, platformStationId: mapping.platformStationId!, month };
-    await insertRow(store, 'fi_monthly_income_difference', {
+    await insertRow(store, Differences, {
       partner_org_id: partnerOrgId,
       station_id: where.platformStationId,
       share_month: month,
@@ -145,13 +156,13 @@ function makeResult(
     create_time: day,
   };
   return typeof result === 'number'
-    ? insertRow(store, 'fi_resident_income_payment_fact', {
+    ? insertRow(store, PaymentFacts, {
         ...event,
         payment_order_version_id: 0,
         amount: result,
         paid_time: day,
       })
-    : insertRow(store, 'fi_resident_income_payment_failure', {
+    : insertRow(store, PaymentFailures, {
         ...event,
         bill_year_month: bill.month,
         reason: result,
@@ -160,7 +171,7 @@ function makeResult(
 }
 
 async function makeRefusedPush(store: Store, partnerOrgId: string, stationNo: string, rent: number) {
-  const pushId = await insertNumberedRow(store, 'partner_push', {
+  const pushId = await insertNumberedRow(store, Pushes, {
     partner_org_id: partnerOrgId,
     idempotency_key: 'refused',
     trace_id: '1'.repeat(32),
@@ -171,8 +182,8 @@ async function makeRefusedPush(store: Store, partnerOrgId: string, stationNo: st
     expires_at: '2030-01-01',
   });
   const row = { push_id: pushId, row_no: 1 };
-  await insertRow(store, 'push_month', { push_id: pushId, bill_year_month: MAY });
-  await insertRow(store, 'pushed_row', {
+  await insertRow(store, PushMonths, { push_id: pushId, bill_year_month: MAY });
+  await insertRow(store, PushedRows, {
     ...row,
     receipt_index: 0,
     accepted: 0,
@@ -181,5 +192,5 @@ async function makeRefusedPush(store: Store, partnerOrgId: string, stationNo: st
     partner_station_no: stationNo,
     bill_year_month: MAY,
   });
-  await insertRow(store, 'pushed_row_place', { ...row, place: Place.INVALID, reason: 'INVALID_FIELD', rent });
+  await insertRow(store, Places, { ...row, place: Place.INVALID, reason: 'INVALID_FIELD', rent });
 }

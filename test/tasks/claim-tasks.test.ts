@@ -165,7 +165,7 @@ describe('tasks: claiming', () => {
         store,
         Array.from({ length: 20 }, (_, index) => `t${index}`),
       );
-      await refuse(`NEW.status = ${TaskStatus.RUNNING}`);
+      await refuse(`NEW.${Tasks.status} = ${TaskStatus.RUNNING}`);
       const error = await claim().then(
         () => null,
         (thrown: Error) => thrown,

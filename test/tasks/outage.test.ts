@@ -22,7 +22,7 @@ import {
   type TestEngine,
 } from '../support/engine.ts';
 import { acceptWrites, type Refusal, refuseWrites, UNKNOWN_REFUSAL } from '../support/refused-writes.ts';
-import { StageControls } from '../support/tables.ts';
+import { StageControls, Tasks } from '../support/tables.ts';
 import { changeTasks, getTask, makeTasksDue } from '../support/tasks.ts';
 import { effectKeys } from '../support/toy-handler.ts';
 
@@ -173,7 +173,7 @@ describe('tasks: outages', () => {
     made.toy.changeWith = async (tx) => {
       await tx.change(`INSERT INTO ${StageControls} (${StageControls.stage}) VALUES ('changed')`);
     };
-    await refuseWrites(store, 'stage_control');
+    await refuseWrites(store, StageControls);
     await turn();
     expect(await readTask(store, 'bad')).to.include({
       status: TaskStatus.PENDING,
@@ -193,7 +193,7 @@ describe('tasks: outages', () => {
     await makeTasks(store, ['a', 'b']);
     let begun = false;
     made.toy.script('a', async () => {
-      if (!begun) await refuseWrites(testStore.store, 'fi_async_task');
+      if (!begun) await refuseWrites(testStore.store, Tasks);
       begun = true;
     });
     const running = turn().catch((error: Error) => error.message);

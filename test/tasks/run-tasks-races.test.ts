@@ -13,6 +13,7 @@ import {
   type TestEngine,
   untilWaiting,
 } from '../support/engine.ts';
+import { Slots, Tasks } from '../support/tables.ts';
 import { changeTasks, lockStatement, type TaskChanges } from '../support/tasks.ts';
 
 describe('tasks: a manual run while another person changes the task', () => {
@@ -28,7 +29,7 @@ describe('tasks: a manual run while another person changes the task', () => {
   });
   after(() => testStore.drop());
   beforeEach(async () => {
-    for (const table of ['stage_slot', 'fi_async_task']) await store.change(`DELETE FROM ${table}`);
+    for (const table of [Slots, Tasks]) await store.change(`DELETE FROM ${table}`);
     await makeSlots(store, 1);
     made = makeEngine(store);
   });
