@@ -5,7 +5,7 @@ import type { AccountRefresh } from '../../src/domain/account-refresh.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { Failure, FencedOutError } from '../../src/errors.ts';
 import { AccountOutcome } from '../../src/store/entities/push.ts';
-import { alias } from '../../src/store/statement.ts';
+import { alias, sql } from '../../src/store/statement.ts';
 import { requestStop } from '../../src/store/tasks/stage-control.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { type Round, runRound, type Turn } from '../../src/tasks/run-round.ts';
@@ -24,7 +24,7 @@ import {
   type World,
 } from '../support/stages.ts';
 import { Differences, PartnerBills, Partners, Slots, Tasks } from '../support/tables.ts';
-import { changeTasks, getTask, listTaskIds, listTasks } from '../support/tasks.ts';
+import { changeTasks, getTask, listTaskIds, listTasks, lockStatement } from '../support/tasks.ts';
 import { whileTurnWaits } from '../support/while-waiting.ts';
 
 const o = alias(AccountOutcome, 'o');
@@ -214,7 +214,9 @@ describe('actors: claiming account tasks', () => {
       it(`ACC-2 ENG-9 ACC-11 nothing is written if ${what}: neither the result of the work nor its failure`, async () => {
         const world = await makeComparedWorld();
         const claimed = await claim(stages, STAGE, world.partnerOrgId);
-        const slot = { stage: STAGE, partner_org_id: world.partnerOrgId, slot_no: 1 };
+        const slot = { stage: STAGE, partner_org_id: world.partnerOrgId, slot_no: 1 } satisfies Columns<
+          typeof Slots
+        >;
         if (isSlot) await changeRow(store, Slots, slot, columns);
         else await changeRow(store, Tasks, { id: claimed.tasks[0]!.id }, columns);
         const failure = new Failure('FACTS_MISSING', 'a failure of the account');
@@ -251,8 +253,7 @@ describe('actors: claiming account tasks', () => {
         world.stations[0]!.platformStationId!,
         () => turn(world),
         async (tx) => {
-          const task = `SELECT * FROM ${Tasks} WHERE ${Tasks.id} = ? FOR UPDATE SKIP LOCKED`;
-          expect(await store.many(task, [id])).to.deep.equal([]);
+          expect(await store.many(sql`${lockStatement({ id })} SKIP LOCKED`)).to.deep.equal([]);
           const slot = `SELECT * FROM ${Slots} WHERE ${Slots.stage} = ? AND ${Slots.partnerOrgId} = ?
                            AND ${Slots.slotNo} = 1 FOR UPDATE SKIP LOCKED`;
           expect(await store.many(slot, [STAGE, world.partnerOrgId])).to.deep.equal([]);

@@ -171,7 +171,7 @@ describe('actors: difference', () => {
         partner_query_status: 'NOT_VERIFIED',
         accept_no: made.acceptNo,
         financial_version: 1,
-      });
+      } satisfies Columns<typeof Differences>);
     });
 
     const equal: Columns<typeof PlatformBills> = {

@@ -22,7 +22,7 @@ import { alias, pick } from '../../src/store/statement.ts';
 import { markManuallyDue } from '../../src/store/tasks/waiting-tasks.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { makeTask, statusOf } from '../support/engine.ts';
-import { makeMapping, makePlatformAccount } from '../support/factory.ts';
+import { type Columns, makeMapping, makePlatformAccount } from '../support/factory.ts';
 import { openPayments, type Payments } from '../support/payments.ts';
 import { EQUAL, listLedgerFaults, makePlatformWorld, type PlatformWorld } from '../support/platform-bills.ts';
 import { checkPlaces } from '../support/recompute-places.ts';
@@ -252,12 +252,12 @@ describe('actors: difference, platform bills', () => {
       );
       expect(rows).to.have.length(1);
       expect(rows[0]).to.include({
-        id: before!.id,
+        id: String(before!.id),
         status: 'MATCHED',
         both_sides_ready: 0,
         platform_bill_id: null,
         partner_bill_id: null,
-      });
+      } satisfies Columns<typeof Differences>);
       for (const side of ['partner', 'platform', 'diff'])
         for (const name of ['settlement', 'rent', 'pre_rent', 'freeze', 'deduction'])
           expect(rows[0]![`${side}_${name}`], `${side} ${name}`).to.equal('0.00');

@@ -426,7 +426,7 @@ describe('actors: station', () => {
         `SELECT * FROM ${PartnerBills} WHERE ${PartnerBills.partnerOrgId} = ?`,
         [world.partnerOrgId],
       );
-    const headerOf = { rent_pay_method: 'MONTHLY' };
+    const headerOf = { rent_pay_method: 'MONTHLY' } satisfies Columns<typeof PushedRows>;
 
     it('STA-6 a bill keeps the station id that the partner sent, not the platform station', async () => {
       const world = await makeWorld(store);
@@ -451,7 +451,11 @@ describe('actors: station', () => {
         const first = await push(world, [{ bill_year_month: '2026-01', ...full }], headerOf);
         await turn(world);
         const before = await columnsOf(world);
-        expect(before).to.include({ ...full, rent_pay_method: 'MONTHLY', push_id: first.pushId });
+        expect(before).to.include({
+          ...full,
+          rent_pay_method: 'MONTHLY',
+          push_id: first.pushId,
+        } satisfies Columns<typeof PartnerBills>);
         // A push must not change the columns that payment, verification and creation wrote.
         await store.change(
           `UPDATE ${PartnerBills}
@@ -483,7 +487,7 @@ describe('actors: station', () => {
           push_row_no: 1,
           accept_no: second.acceptNo,
           update_user_id: '0',
-        });
+        } satisfies Columns<typeof PartnerBills>);
         expect(after.content_hash).to.not.equal(before.content_hash);
         for (const name of ['last_push_time', 'update_time'] satisfies ColumnName<typeof PartnerBills>[])
           expect(String(after[name]) > '2026', name).to.equal(true);
@@ -500,7 +504,7 @@ describe('actors: station', () => {
           payment_status: 'PARTIALLY_PAID',
           paid_amount: '1.00',
           current_payable: '2.00',
-        });
+        } satisfies Columns<typeof PartnerBills>);
         expect(String(after.create_time)).to.match(/^2020-01-01/);
       });
     }
@@ -612,7 +616,7 @@ describe('actors: station', () => {
         unqualified_reason: null,
         last_unqualified_time: null,
         reverify_flag: 1,
-      };
+      } satisfies Columns<typeof PartnerBills>;
       expect(after).to.deep.equal(verdicts.map(() => reset));
     });
   });
@@ -921,7 +925,7 @@ describe('actors: station', () => {
     });
 
     it('STA-9 a locked station of another partner with the same number does not block a station', async () => {
-      const mapping = { partner_station_no: 'SAME' };
+      const mapping = { partner_station_no: 'SAME' } satisfies Columns<typeof Mappings>;
       const [world, other] = [await makeWorld(store, { mapping }), await makeWorld(store, { mapping })];
       await makeBillLock(store, {
         platformStationId: other.stations[0]!.platformStationId!,

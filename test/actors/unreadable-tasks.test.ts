@@ -14,7 +14,7 @@ import { runTasks } from '../../src/tasks/run-tasks.ts';
 import { cancelTask } from '../../src/tasks/steer-task.ts';
 import { takeTurn } from '../../src/tasks/take-turn.ts';
 import { makeTask, readTask } from '../support/engine.ts';
-import { makeMapping } from '../support/factory.ts';
+import { type Columns, makeMapping } from '../support/factory.ts';
 import {
   acceptPush,
   bill,
@@ -25,6 +25,7 @@ import {
   type Stages,
   unclaim,
 } from '../support/stages.ts';
+import type { Tasks } from '../support/tables.ts';
 import { changeTasks, getTask } from '../support/tasks.ts';
 
 describe('actors: tasks with unreadable data', () => {
@@ -69,7 +70,9 @@ describe('actors: tasks with unreadable data', () => {
   it('ENG-13 a station’s task without any data also ends, and does not delay other stations', async () => {
     const { partnerOrgId } = await makeStagedPartner(store);
     const mapping = await makeMapping(store, partnerOrgId);
-    const columns = { partner_org_id: partnerOrgId, max_retry_count: 1, task_data: 'null' };
+    const columns = { partner_org_id: partnerOrgId, max_retry_count: 1, task_data: 'null' } satisfies Columns<
+      typeof Tasks
+    >;
     await makeTask(store, 'without data', columns);
     const { pushId } = await acceptPush(store, partnerOrgId, [{ mapping, bills: [bill('2026-01')] }]);
     await turn('bill-station', partnerOrgId);

@@ -4,11 +4,17 @@ import { expect } from 'chai';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { takeSlot } from '../../src/tasks/take-slot.ts';
 import { endLease, makeTask, readTask, slotOf, statusOf } from '../support/engine.ts';
-import { makeBillLock, makeMapping, makePropStation, releaseBillLock } from '../support/factory.ts';
+import {
+  type Columns,
+  makeBillLock,
+  makeMapping,
+  makePropStation,
+  releaseBillLock,
+} from '../support/factory.ts';
 import { ask, JANUARY, openPayments, type Payments } from '../support/payments.ts';
 import { checkPlaces } from '../support/recompute-places.ts';
 import { acceptPush, bill, makeStagedPartner, placesByRow } from '../support/stages.ts';
-import { Differences, Mappings } from '../support/tables.ts';
+import { Differences, Mappings, type Tasks } from '../support/tables.ts';
 import { changeTasks, makeTasksDue, removeTasks } from '../support/tasks.ts';
 
 const NOBODY = '0';
@@ -163,7 +169,7 @@ describe('bulk: retry', () => {
       error_code: 'X',
       stage: 'account-full',
       partner_org_id: partnerOrgId,
-    };
+    } satisfies Columns<typeof Tasks>;
     await makeTask(world.store, 'without a push', failed);
     await makeTask(world.store, 'of another partner', { ...failed, partner_org_id: '1' });
     await makeTask(world.store, 'with attempts left', { ...failed, retry_count: 7 });

@@ -13,6 +13,7 @@ import { pick, type Statement } from '../../src/store/statement.ts';
 import { listAccountOutcomes } from '../../src/store/tasks/task-lists.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import {
+  type Columns,
   type MadeMapping,
   makeMapping,
   makePlatformAccount,
@@ -38,6 +39,7 @@ import {
   PlatformAccounts,
   PlatformBills,
   ProjectDifferences,
+  type PushedRows,
   Snapshots,
 } from '../support/tables.ts';
 import { getTask, listTasks } from '../support/tasks.ts';
@@ -59,7 +61,7 @@ function billOf(
     pre_rent: preRent,
     freeze_amount: freeze,
     deduction_amount: deduction,
-  };
+  } satisfies Columns<typeof PushedRows>;
 }
 type Bill = ReturnType<typeof billOf>;
 
@@ -138,7 +140,7 @@ for (const combineStages of [false, true])
     ) {
       const entries = mappings.map((mapping, index) => ({
         mapping,
-        header: { data_version: version },
+        header: { data_version: version } satisfies Columns<typeof PushedRows>,
         bills: bills[index]!,
       }));
       const pushed = await acceptPush(store, partner, entries);

@@ -4,6 +4,7 @@ import { shanghaiTime } from '../../src/domain/month.ts';
 import { pick } from '../../src/store/statement.ts';
 import { barriersOf } from '../support/barriers.ts';
 import { type ConsoleWorld, settle, startConsoleWorld } from '../support/console-world.ts';
+import type { Columns } from '../support/factory.ts';
 import { endPublished, type MadeSubmit, makeBillWithLock, makeSubmit } from '../support/payment-factory.ts';
 import { ADMIN_TOKEN, askControlWell, until } from '../support/rooftally.ts';
 import { Locks, Mappings } from '../support/tables.ts';
@@ -132,8 +133,12 @@ describe('console: people', () => {
         version: { version_build_status: 'PUBLISHED' },
       });
       await endPublished(store, submit.orderId);
-      const platform = { platform_station_id: station.platformStationId };
-      const lock = { ...platform, lock_key: `${station.platformStationId}:2026-05`, lock_status: 'ACTIVE' };
+      const platform = { platform_station_id: station.platformStationId } satisfies Columns<typeof Locks>;
+      const lock = {
+        ...platform,
+        lock_key: `${station.platformStationId}:2026-05`,
+        lock_status: 'ACTIVE',
+      } satisfies Columns<typeof Locks>;
       await makeBillWithLock(store, submit, { bill: platform, lock });
       const userId = await addUser(store, '王芳', ['clerk']);
       const answer = await fetch(`${url}/admin/api/v1/payment-orders/${submit.orderId}/void`, {

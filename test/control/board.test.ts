@@ -13,8 +13,8 @@ import {
   openToyStore,
   readTask,
 } from '../support/engine.ts';
-import { makePartner } from '../support/factory.ts';
-import { Slots } from '../support/tables.ts';
+import { type Columns, makePartner } from '../support/factory.ts';
+import { Slots, type Tasks } from '../support/tables.ts';
 
 describe('control: Bull Board', () => {
   let testStore: TestStore;
@@ -56,7 +56,7 @@ describe('control: Bull Board', () => {
     retry_count: 8,
     error_code: 'NO_PLATFORM_STATION',
     error_message: 'No station',
-  };
+  } satisfies Columns<typeof Tasks>;
 
   it('CON-10 a browser without a session is sent to the sign-in page, and then back to the requested page', async () => {
     const answer = await plane.askBare('/admin/board/queue/bill-station', {

@@ -3,7 +3,8 @@ import { expect } from 'chai';
 import { type ControlPlane, listAudit, startControlPlane } from '../support/control-plane.ts';
 import type { TestStore } from '../support/database.ts';
 import { makeEngine, openToyStore } from '../support/engine.ts';
-import { makeMapping, makePartner, makePropStation } from '../support/factory.ts';
+import { type Columns, makeMapping, makePartner, makePropStation } from '../support/factory.ts';
+import type { Mappings } from '../support/tables.ts';
 
 describe('control: overlapping station mappings', () => {
   let testStore: TestStore;
@@ -100,7 +101,9 @@ describe('control: overlapping station mappings', () => {
     });
 
   it('DEC-28 an existing overlap is kept and can be made smaller', async () => {
-    const there = { platform_station_id: platformStationId, partner_station_no: 'S-1' };
+    const there = { platform_station_id: platformStationId, partner_station_no: 'S-1' } satisfies Columns<
+      typeof Mappings
+    >;
     await makeMapping(testStore.store, first, there);
     await makeMapping(testStore.store, second, there);
     expect((await put(first, { projectCompanyName: 'Renamed' })).status).to.equal(200);

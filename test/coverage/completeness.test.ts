@@ -5,6 +5,7 @@ import { completePush } from '../../src/scheduler/number-completions.ts';
 import { listMissingStations } from '../../src/store/lists/missing-stations.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import {
+  type Columns,
   insertNumberedRow,
   insertRow,
   type MadePartner,
@@ -14,7 +15,7 @@ import {
   makePlatformBill,
 } from '../support/factory.ts';
 import { type PartnerApi, type PartnerClient, startPartnerApi, stationOf } from '../support/partner-api.ts';
-import { PartnerAccounts, PartnerBills, Places } from '../support/tables.ts';
+import { type Mappings, PartnerAccounts, PartnerBills, Places } from '../support/tables.ts';
 import { changeTasks } from '../support/tasks.ts';
 
 describe('GET /api/v1/completeness', () => {
@@ -36,7 +37,7 @@ describe('GET /api/v1/completeness', () => {
     client = api.as(partner);
   });
 
-  const map = (partner_station_no: string, columns = {}) =>
+  const map = (partner_station_no: string, columns: Columns<typeof Mappings> = {}) =>
     makeMapping(database.store, partner.partnerOrgId, { partner_station_no, ...columns });
   const ask = async (query = '') => (await client.get(`/api/v1/completeness?month=2026-05${query}`)).body;
   const numbers = (answer: { items: { partnerStationNo: string }[] }) =>

@@ -3,6 +3,8 @@ import { funnelStageNumber, Place, type PlaceName } from '../../src/domain/place
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import {
+  type Columns,
+  changeRow,
   insertNumberedRow,
   insertRow,
   type MadeMapping,
@@ -42,17 +44,14 @@ describe('GET /api/v1/pushes/{pushId}/bills', () => {
   });
 
   const traces = async (query = '') => (await client.get(`/api/v1/pushes/${pushId}/bills${query}`)).body;
-  const move = (rowNo: number, place: PlaceName, columns: Record<string, string | number>) => {
-    const names = Object.keys(columns);
-    return database.store.changeExactly(
-      1,
-      'moving a row',
-      `UPDATE ${Places} SET ${Places.place} = ?${names.map((name) => `, ${name} = ?`).join('')}
-        WHERE ${Places.pushId} = ? AND ${Places.rowNo} = ?`,
-      [Place[place], ...Object.values(columns), pushId, rowNo],
+  const move = (rowNo: number, place: PlaceName, columns: Columns<typeof Places>) =>
+    changeRow(
+      database.store,
+      Places,
+      { push_id: pushId, row_no: rowNo },
+      { place: Place[place], ...columns },
     );
-  };
-  const makeTask = (stage: string, code: string, columns = {}) =>
+  const makeTask = (stage: string, code: string, columns: Columns<typeof Tasks> = {}) =>
     insertNumberedRow(database.store, Tasks, {
       task_type: 'T',
       task_code: code,

@@ -16,7 +16,7 @@ import { withProcessClock } from '../support/clock.ts';
 import { type ControlPlane, startControlPlane } from '../support/control-plane.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { makeEngine } from '../support/engine.ts';
-import { makeMapping, makePartner } from '../support/factory.ts';
+import { type Columns, makeMapping, makePartner } from '../support/factory.ts';
 import { type Answer, type PartnerApi, startPartnerApi, stationOf } from '../support/partner-api.ts';
 import { COMPONENTS, type Deviation, digestOf, type SigningKey, signedHeaders } from '../support/signer.ts';
 import { Credentials, Nonces, Pushes } from '../support/tables.ts';
@@ -531,7 +531,7 @@ describe('signed requests', () => {
       `SELECT ${Credentials.signingSecret} FROM ${Credentials} WHERE ${Credentials.id} = ?`,
       [first.keyId],
     );
-    expect(kept).to.deep.equal({ signing_secret: null });
+    expect(kept).to.deep.equal({ signing_secret: null } satisfies Columns<typeof Credentials>);
   });
 
   it('ING-10 if a signature expires before its nonce is stored, it is refused, and the nonce is not used up', async () => {

@@ -5,7 +5,13 @@
 
 import { expect } from 'chai';
 import { openTestStore, type TestStore } from '../support/database.ts';
-import { type MadePartner, makeBillLock, makeMapping, makePartner } from '../support/factory.ts';
+import {
+  type Columns,
+  type MadePartner,
+  makeBillLock,
+  makeMapping,
+  makePartner,
+} from '../support/factory.ts';
 import {
   type Answer,
   type PartnerApi,
@@ -178,12 +184,13 @@ describe('the formats of a push', () => {
       receipt_index: number,
       partner_station_no: string,
       household_name: string | null,
-    ) => ({
-      row_no,
-      receipt_index,
-      partner_station_no,
-      household_name,
-    });
+    ) =>
+      ({
+        row_no,
+        receipt_index,
+        partner_station_no,
+        household_name,
+      }) satisfies Columns<typeof PushedRows>;
     expect(rows).to.deep.equal([
       row(1, 1, a, 'no month'),
       row(2, 4, a, 'name'),

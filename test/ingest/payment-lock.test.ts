@@ -8,6 +8,7 @@ import type { PaymentLockCheck } from '../../src/ingest/payment-lock-check.ts';
 import { listLocksOf } from '../../src/store/payments/bill-locks.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import {
+  type Columns,
   type MadePartner,
   makeBillLock,
   makeMapping,
@@ -62,7 +63,7 @@ describe('the payment lock check when a push is accepted', () => {
         place: Place.LOCKED,
         left_at: funnelStageNumber('unlocked'),
         reason: 'PAYMENT_LOCKED',
-      });
+      } satisfies Columns<typeof Places>);
     });
   }
 
@@ -124,7 +125,9 @@ describe('the payment lock check when a push is accepted', () => {
           WHERE ${Places.pushId} = ? AND ${Places.reason} = ?`,
         [answer.body.pushId, 'PAYMENT_CHECK_UNAVAILABLE'],
       );
-      expect(places).to.deep.equal([{ place: Place.LOCKED, left_at: funnelStageNumber('unlocked') }]);
+      expect(places).to.deep.equal([
+        { place: Place.LOCKED, left_at: funnelStageNumber('unlocked') } satisfies Columns<typeof Places>,
+      ]);
     });
   }
 

@@ -6,7 +6,13 @@ import { TaskStatus } from '../../src/domain/task-status.ts';
 import { PushedRowPlace } from '../../src/store/entities/push.ts';
 import { alias } from '../../src/store/statement.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
-import { type MadePartner, makeCredential, makeMapping, makePartner } from '../support/factory.ts';
+import {
+  type Columns,
+  type MadePartner,
+  makeCredential,
+  makeMapping,
+  makePartner,
+} from '../support/factory.ts';
 import { type PartnerApi, type PartnerClient, startPartnerApi, stationOf } from '../support/partner-api.ts';
 import { Partners, Places, PushedRows, Pushes } from '../support/tables.ts';
 import { listTasks } from '../support/tasks.ts';
@@ -381,7 +387,7 @@ describe('POST /api/v1/pushes', () => {
         is_supplement: 1,
         data_version: '9007199254740991',
         content_hash: answer.body.receipts[0].contentHash,
-      });
+      } satisfies Columns<typeof PushedRows>);
     });
 
     it('ING-6 order numbers have no gaps and follow the order of the partner’s pushes', async () => {

@@ -159,7 +159,7 @@ describe('inspection: each rule', () => {
     const totals = {
       total_paid: columns.paid_amount ?? '0.00',
       total_payable: columns.current_payable ?? '0.00',
-    };
+    } satisfies Columns<typeof PartnerAccounts>;
     await change(tx, PartnerAccounts, bill.accountId, totals);
     await change(tx, PlatformAccounts, bill.platformAccountId, totals);
   };
@@ -275,7 +275,9 @@ describe('inspection: each rule', () => {
         let lockId = '';
         const found = await foundAfter(async (tx) => {
           const timeOf = (part: string) =>
-            part === changed ? {} : { update_time: '2020-01-01 00:00:00.000' };
+            part === changed
+              ? {}
+              : ({ update_time: '2020-01-01 00:00:00.000' } satisfies Columns<typeof Tasks>);
           lockId = await lockIt(tx);
           const { versionId, orderId } = await submitOf(tx, lockId);
           await change(tx, Orders, orderId, { order_status: 'OPEN', ...timeOf('order') });
@@ -290,7 +292,11 @@ describe('inspection: each rule', () => {
             batch_status: 'FAILED',
             ...timeOf('phase'),
           });
-          const failed = { status: TaskStatus.FAILED, retry_count: 3, ...timeOf('release') };
+          const failed = {
+            status: TaskStatus.FAILED,
+            retry_count: 3,
+            ...timeOf('release'),
+          } satisfies Columns<typeof Tasks>;
           await releaseOf(tx, versionId, 'BUILD_FAILED', failed);
           await tx.change(`UPDATE ${Guards} SET ${Guards.lastPeriod} = 0`);
         });
@@ -655,7 +661,11 @@ describe('inspection: each rule', () => {
         `DIFFERENCE_WITHOUT_TASK ${bill.diffId}`,
         place,
       ]);
-      const waiting = { place: Place.ACCOUNT_PENDING, left_at: null, account_task_id: '999999' };
+      const waiting = {
+        place: Place.ACCOUNT_PENDING,
+        left_at: null,
+        account_task_id: '999999',
+      } satisfies Columns<typeof Places>;
       expect(await foundAfter((tx) => changePlace(tx, waiting))).to.deep.equal([
         `DIFFERENCE_WITHOUT_TASK ${bill.diffId}`,
         place,
@@ -744,9 +754,19 @@ describe('inspection: each rule', () => {
   });
 
   describe('payment and snapshots', () => {
-    const PAYABLE = { payment_status: 'PAYABLE', paid_amount: '0.00', current_payable: '110.00' };
-    const IN_PART = { payment_status: 'PARTIALLY_PAID', paid_amount: '50.00', current_payable: '60.00' };
-    const ALL = { payment_status: 'PAID', paid_amount: '110.00', current_payable: '0.00' };
+    const PAYABLE = {
+      payment_status: 'PAYABLE',
+      paid_amount: '0.00',
+      current_payable: '110.00',
+    } satisfies Columns<typeof PartnerBills>;
+    const IN_PART = {
+      payment_status: 'PARTIALLY_PAID',
+      paid_amount: '50.00',
+      current_payable: '60.00',
+    } satisfies Columns<typeof PartnerBills>;
+    const ALL = { payment_status: 'PAID', paid_amount: '110.00', current_payable: '0.00' } satisfies Columns<
+      typeof PartnerBills
+    >;
 
     it('INV-1 PROJECTION_NOT_FACTS: paid and payable amounts that match bill and payments cause no finding', async () => {
       const plant =
@@ -790,13 +810,13 @@ describe('inspection: each rule', () => {
       const named = {
         stage: 'account-shard',
         task_data: JSON.stringify({ differenceFactIds: [bill.diffId] }),
-      };
+      } satisfies Columns<typeof Tasks>;
       const another = {
         stage: 'account-shard',
         task_data: JSON.stringify({ differenceFactIds: ['999999'] }),
-      };
+      } satisfies Columns<typeof Tasks>;
       for (const status of [TaskStatus.PENDING, TaskStatus.RUNNING, TaskStatus.FAILED]) {
-        const slot = { slot_no: 1, slot_fence: '1', status };
+        const slot = { slot_no: 1, slot_fence: '1', status } satisfies Columns<typeof Tasks>;
         expect(await foundAfter(plant({ ...named, ...slot })), `status ${status}`).not.to.include(
           `PROJECTION_NOT_FACTS ${bill.diffId}`,
         );
@@ -903,7 +923,9 @@ describe('inspection: each rule', () => {
   });
 
   describe('engine', () => {
-    const STUCK = { stage: 'session-cleanup', business_key: 'stuck', partner_org_id: '0' };
+    const STUCK = { stage: 'session-cleanup', business_key: 'stuck', partner_org_id: '0' } satisfies Columns<
+      typeof Tasks
+    >;
 
     it('INV-1 TASK_STUCK: a task is found after five claims without progress, but not after four, and not after its end', async () => {
       const plant = (columns: Columns<typeof Tasks>) => (tx: Transaction) =>
@@ -927,7 +949,7 @@ describe('inspection: each rule', () => {
           slot_no: 9,
           slot_fence: '3',
           claims_without_progress: 6,
-        };
+        } satisfies Columns<typeof Tasks>;
         const id = await makeTask(tx, { ...STUCK, ...running });
         await insertRow(tx, Slots, {
           stage: 'session-cleanup',

@@ -5,6 +5,7 @@ import { Failure } from '../../src/errors.ts';
 import { acceptLockRelease } from '../../src/payment/accept-lock-release.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { RecordingWake, readTask } from '../support/engine.ts';
+import type { Columns } from '../support/factory.ts';
 import {
   makeBillWithLock,
   makeOvertaken,
@@ -191,7 +192,7 @@ describe('lock release: requests', () => {
   });
 
   describe('the condition of each reason', () => {
-    const version = (version_build_status: string, more = {}): SubmitParts => ({
+    const version = (version_build_status: string, more: Columns<typeof Versions> = {}): SubmitParts => ({
       version: { version_build_status, ...more },
     });
     const states: [LockReleaseReason, Record<string, SubmitParts>, Record<string, SubmitParts>][] = [

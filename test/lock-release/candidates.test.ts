@@ -7,8 +7,10 @@ import { clampLimit, runTasks } from '../../src/tasks/run-tasks.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { DyingStore } from '../support/dying-store.ts';
 import { readTask, statusOf } from '../support/engine.ts';
+import type { Columns } from '../support/factory.ts';
 import { makeSubmit } from '../support/payment-factory.ts';
 import { forgetTasks, makeRelease, makeReleaseSlots, makeWorker } from '../support/release-world.ts';
+import type { Tasks } from '../support/tables.ts';
 import { getTask, listTasks } from '../support/tasks.ts';
 
 const EARLY = '2026-01-01 00:00:00.000';
@@ -78,7 +80,7 @@ describe('lock release: claiming tasks', () => {
     const failed = await make(submit, 'SUBMIT_CANCEL', { status: TaskStatus.FAILED, retry_count: 1 });
     const first = await make(submit, 'ORDER_VOID', {});
     const second = await make(submit, 'RESUBMIT_REFRESH', {});
-    const earlier = { next_execute_time: '2025-01-01 00:00:00.000' };
+    const earlier = { next_execute_time: '2025-01-01 00:00:00.000' } satisfies Columns<typeof Tasks>;
     await make(other, 'BUILD_FAILED', { ...earlier, status: TaskStatus.RUNNING, slot_no: 1 });
     await make(other, 'SUBMIT_CANCEL', { ...earlier, status: TaskStatus.FAILED, retry_count: 3 });
     await make(other, 'ORDER_VOID', { ...earlier, activation: Activation.STOPPED });

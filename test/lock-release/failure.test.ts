@@ -7,7 +7,7 @@ import {
 } from '../../src/store/entities/payment.ts';
 import { alias, verbatim } from '../../src/store/statement.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
-import { dueInMs, readTask, statusOf } from '../support/engine.ts';
+import { dueInMs, readTask, statusOf, type TaskColumns } from '../support/engine.ts';
 import { insertNumberedRow } from '../support/factory.ts';
 import {
   lockStatuses,
@@ -194,7 +194,7 @@ describe('lock release: failures', () => {
 
   /** Each is wrong in one thing alone, in a task that is that version's otherwise; and what its failure says of it. */
   const right = { lockReleaseReason: 'BUILD_FAILED', taskScene: 'LOCK_RELEASE' };
-  const breaches: Record<string, [columns: (versionId: string) => Record<string, string>, fault: string]> = {
+  const breaches: Record<string, [columns: (versionId: string) => TaskColumns, fault: string]> = {
     'data that is not an object': [() => ({ task_data: '"BUILD_FAILED"' }), 'the data cannot be read'],
     'no version': [() => ({ task_data: JSON.stringify(right) }), 'paymentOrderVersionId is no id'],
     'version 0': [
@@ -233,7 +233,7 @@ describe('lock release: failures', () => {
       const columns = columnsOf(submit.versionId);
       const ids = await makeLocks(store, submit, 1);
       const made = await makeRelease(store, submit, 'BUILD_FAILED', columns);
-      const code = columns.task_code ?? made;
+      const code = String(columns.task_code ?? made);
       if (columns.task_code !== undefined) await changeTasks(store, { taskCode: made }, { taskCode: code });
       await makeWorker(store).work();
       const task = await readTask(store, code);

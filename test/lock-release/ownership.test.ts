@@ -5,7 +5,7 @@ import { SubmitBatchTable } from '../../src/store/entities/payment.ts';
 import { alias, sql } from '../../src/store/statement.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { readTask, statusOf } from '../support/engine.ts';
-import type { ColumnName } from '../support/factory.ts';
+import type { ColumnName, Columns } from '../support/factory.ts';
 import {
   lockStatuses,
   makeBillWithLock,
@@ -32,7 +32,7 @@ describe('lock release: only the locks of its submit', () => {
   beforeEach(() => forgetTasks(testStore.store));
 
   /** One column differs, and all other columns that decide about the owner are equal. */
-  const others: Record<string, Record<string, string | number>> = {
+  const others: Record<string, Columns<typeof Locks>> = {
     'another order': { payment_order_id: '900001' },
     'another session': { session_id: '900002' },
     'another attempt': { submit_attempt: 2 },

@@ -3,8 +3,16 @@ import { TaskStatus } from '../../src/domain/task-status.ts';
 import { findInvalidSessions } from '../../src/scheduler/find-invalid-sessions.ts';
 import { SelectionSession } from '../../src/store/entities/payment.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
-import { dueInMs, holdRows, makeSlots, readTask, statusOf, untilWaiting } from '../support/engine.ts';
-import { insertNumberedRow } from '../support/factory.ts';
+import {
+  dueInMs,
+  holdRows,
+  makeSlots,
+  readTask,
+  statusOf,
+  type TaskColumns,
+  untilWaiting,
+} from '../support/engine.ts';
+import { type Columns, insertNumberedRow } from '../support/factory.ts';
 import {
   type MadeSubmit,
   makeLocks,
@@ -21,7 +29,7 @@ const INVALIDATED = {
   invalidated_flag: 1,
   invalidated_reason: 'INVALID_REVISE_SESSION',
   active_submit_id: null,
-};
+} satisfies Columns<typeof Sessions>;
 
 describe('session clean-up', () => {
   let testStore: TestStore;
@@ -37,7 +45,7 @@ describe('session clean-up', () => {
     await testStore.store.change(`DELETE FROM ${OperationLogs}`);
   });
 
-  const makeInvalid = (session: Record<string, string | number | null> = {}): Promise<MadeSubmit> =>
+  const makeInvalid = (session: Columns<typeof Sessions> = {}): Promise<MadeSubmit> =>
     makeRevise(testStore.store, {
       version: { version_build_status: 'CANCELLED' },
       session: { ...INVALIDATED, ...session },
@@ -86,7 +94,7 @@ describe('session clean-up', () => {
     expect(await statusOf(store, `RIPSC:${failing.sessionId}`)).to.equal('PENDING');
   });
 
-  const notMeant: Record<string, Record<string, string | number | null>> = {
+  const notMeant: Record<string, Columns<typeof Sessions>> = {
     'that is not a REVISE': { mode: 'NEW' },
     'that is SUBMITTING': { status: 'SUBMITTING' },
     'that is not invalidated': { invalidated_flag: 0 },
@@ -108,7 +116,7 @@ describe('session clean-up', () => {
   const freeSlot = `UPDATE ${Slots} SET ${Slots.holder} = NULL, ${Slots.taskIds} = NULL WHERE ${Slots.slotNo} = 2`;
 
   /** A release task of the session in this state, whose acceptance is over. */
-  function release(columns: Record<string, string | number>) {
+  function release(columns: TaskColumns) {
     return async (submit: MadeSubmit) => {
       const code = await makeRelease(testStore.store, submit, 'BUILD_FAILED', columns);
       return () => changeTasks(testStore.store, { taskCode: code }, { status: TaskStatus.CANCELLED });
@@ -122,7 +130,7 @@ describe('session clean-up', () => {
       target_id: submit.versionId,
       detail: JSON.stringify({ taskCode }),
     });
-  const makeSubmitTask = async (submit: MadeSubmit, columns: Record<string, string | number> = {}) => {
+  const makeSubmitTask = async (submit: MadeSubmit, columns: Columns<typeof Tasks> = {}) => {
     const code = `RIPPS:${submit.versionId}:AUDIT_PLAN`;
     const id = await insertNumberedRow(testStore.store, Tasks, {
       task_type: 'RESIDENT_INCOME_PAYMENT_SUBMIT',

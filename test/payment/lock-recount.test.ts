@@ -6,6 +6,7 @@ import { expect } from 'chai';
 import { acceptPhase } from '../../src/payment/submit-task.ts';
 import { findVersion } from '../../src/store/payments/payment-orders.ts';
 import { makeSlots } from '../support/engine.ts';
+import type { Columns } from '../support/factory.ts';
 import {
   CREATOR,
   type MadeSubmit,
@@ -15,7 +16,7 @@ import {
   PAYMENT_PARTNER,
 } from '../support/payment-factory.ts';
 import { openPayments, type Payments, stateOf } from '../support/payments.ts';
-import { Locks } from '../support/tables.ts';
+import { Locks, type Versions } from '../support/tables.ts';
 
 describe('payment: counting the locks again', () => {
   let world: Payments;
@@ -25,7 +26,10 @@ describe('payment: counting the locks again', () => {
   });
   after(() => world.close());
 
-  const BUILT = { session: { status: 'PUBLISHING' }, version: { version_build_status: 'BUILT' } };
+  const BUILT = {
+    session: { status: 'PUBLISHING' },
+    version: { version_build_status: 'BUILT' } satisfies Columns<typeof Versions>,
+  };
   const publish = async (submit: MadeSubmit) => {
     const { versionId, partnerOrgId } = submit;
     const version = (await findVersion(world.store, versionId))!;

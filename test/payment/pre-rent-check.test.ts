@@ -29,8 +29,8 @@ import { assertVerified } from '../support/verify.ts';
 const d = alias(IncomeDifference, 'd');
 
 /** Each bill has a deduction of 10.00. */
-const ENOUGH = { pre_rent: '10.00' };
-const TOO_LITTLE = { pre_rent: '9.99' };
+const ENOUGH = { pre_rent: '10.00' } satisfies Columns<typeof PushedRows>;
+const TOO_LITTLE = { pre_rent: '9.99' } satisfies Columns<typeof PushedRows>;
 
 describe('payment: pre-rent check', () => {
   let world: Payments;

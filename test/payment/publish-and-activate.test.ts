@@ -14,6 +14,7 @@ import { alias, pick, sql } from '../../src/store/statement.ts';
 import { markManuallyDue } from '../../src/store/tasks/waiting-tasks.ts';
 import type { ClaimedTask } from '../../src/tasks/stage-handler.ts';
 import { holdRows, readTask, untilWaiting } from '../support/engine.ts';
+import type { Columns } from '../support/factory.ts';
 import { makeBillWithLock, makeOrder, makeSubmit, versionStatus } from '../support/payment-factory.ts';
 import {
   ask,
@@ -66,7 +67,10 @@ describe('payment: publishing and activating', () => {
     };
     for (const [what, change] of Object.entries({ ...others, 'of its own attempt and token': {} }))
       it(`PAY-4 a submit ${what} ${what in others ? 'does not publish' : 'publishes'} a version`, async () => {
-        const built = { session: { status: 'PUBLISHING' }, version: { version_build_status: 'BUILT' } };
+        const built = {
+          session: { status: 'PUBLISHING' },
+          version: { version_build_status: 'BUILT' } satisfies Columns<typeof Versions>,
+        };
         const submit = await makeSubmit(world.store, built);
         await makeBillWithLock(world.store, submit);
         const { id, sessionId, submitAttempt, submitToken } = (await findVersion(

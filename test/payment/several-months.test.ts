@@ -7,6 +7,7 @@ import { sumStationAmounts } from '../../src/store/bills/partner-bills.ts';
 import { BillSnapshot } from '../../src/store/entities/difference.ts';
 import { PlatformAccount } from '../../src/store/entities/income.ts';
 import { alias, pick } from '../../src/store/statement.ts';
+import type { Columns } from '../support/factory.ts';
 import { makePaidRoofs, openPayments, type Payments, verify } from '../support/payments.ts';
 import { EQUAL, makePlatformWorld, type PlatformWorld } from '../support/platform-bills.ts';
 import { acceptPush, bill } from '../support/stages.ts';
@@ -16,6 +17,7 @@ import {
   PartnerBills,
   PlatformAccounts,
   PlatformBills,
+  type PushedRows,
   Snapshots,
 } from '../support/tables.ts';
 import { assertVerified } from '../support/verify.ts';
@@ -27,7 +29,7 @@ const EARLIER = '2024-01';
 const LATER = '2024-02';
 /** Without a deduction, no pre-rent check is needed. */
 const AMOUNTS = { ...EQUAL, deductionAmount: '0.00' };
-const PUSHED = { deduction_amount: '0.00' };
+const PUSHED = { deduction_amount: '0.00' } satisfies Columns<typeof PushedRows>;
 
 describe('payment: several months of a station in one request', () => {
   let world: Payments;

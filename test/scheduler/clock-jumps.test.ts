@@ -24,9 +24,11 @@ import {
   readSlot,
   readTask,
   slotOf,
+  type TaskColumns,
   type TestEngine,
 } from '../support/engine.ts';
-import { Leaders, Slots } from '../support/tables.ts';
+import type { Columns } from '../support/factory.ts';
+import { Leaders, Slots, type Tasks } from '../support/tables.ts';
 import { countTasks } from '../support/tasks.ts';
 import { effectKeys } from '../support/toy-handler.ts';
 
@@ -114,7 +116,7 @@ describe('after the database’s clock was ahead', () => {
   });
 
   describe('a task', () => {
-    const waiting: [string, Record<string, string | number | null>][] = [
+    const waiting: [string, TaskColumns][] = [
       ['that is new', {}],
       ['that was busy', { busy_since: '2026-01-01' }],
       ['that had failed', { status: TaskStatus.FAILED, retry_count: 7, error_code: 'X' }],
@@ -136,7 +138,9 @@ describe('after the database’s clock was ahead', () => {
     });
 
     it('ENG-19 the longest possible pause is that of the task’s own stage', async () => {
-      const failed = { status: TaskStatus.FAILED, retry_count: 1, error_code: 'X' };
+      const failed = { status: TaskStatus.FAILED, retry_count: 1, error_code: 'X' } satisfies Columns<
+        typeof Tasks
+      >;
       await makeTask(store, 'longest', { ...failed, due_in_s: 305 });
       await makeTask(store, 'too long', { ...failed, due_in_s: 360 });
       await makeTask(store, 'release', { ...failed, due_in_s: 900, stage: 'lock-release' });

@@ -30,6 +30,7 @@ import {
 } from './chain-model.ts';
 import { DyingStore } from './dying-store.ts';
 import {
+  type Columns,
   type MadeMapping,
   type MadePartner,
   makeBillLock,
@@ -42,7 +43,7 @@ import {
 } from './factory.ts';
 import type { Answer, PartnerApi } from './partner-api.ts';
 import { makeStagedPartner, type Stages } from './stages.ts';
-import { PartnerAccounts, Slots, Tasks } from './tables.ts';
+import { PartnerAccounts, type PushedRows, Slots, Tasks } from './tables.ts';
 import { countOpenWork, getTask } from './tasks.ts';
 
 const a = alias(PartnerAccount, 'a');
@@ -460,7 +461,11 @@ interface Receipt {
 }
 
 function columnsOf({ rent, deduction, freeze }: Amounts) {
-  return { rent: money(rent), deduction_amount: money(deduction), freeze_amount: money(freeze) };
+  return {
+    rent: money(rent),
+    deduction_amount: money(deduction),
+    freeze_amount: money(freeze),
+  } satisfies Columns<typeof PushedRows>;
 }
 
 function money(centsOfIt: number): string {

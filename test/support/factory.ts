@@ -32,7 +32,7 @@ type SnakeCase<Name> = Name extends `${infer First}${infer Rest}`
 /** The names are derived from the entity's properties, so that the compiler finds a column that is renamed. */
 export type ColumnName<Table> = SnakeCase<Exclude<keyof Table, keyof AnyTable>>;
 /** Values by column name: `Columns<typeof Partners>` */
-export type Columns<Table, Value = SqlValue> = { readonly [Name in ColumnName<Table>]?: Value };
+export type Columns<Table> = { readonly [Name in ColumnName<Table>]?: SqlValue };
 /** Refuses unknown columns also where the compiler would allow them: in spread objects and results of callbacks. */
 export type OnlyColumns<Table, Row> = Row & {
   readonly [Name in Exclude<keyof Row, ColumnName<Table>>]: never;

@@ -5,10 +5,11 @@
 import { expect } from 'chai';
 import type { Store } from '../../src/store/transaction.ts';
 import { COLLEAGUE } from './console-world.ts';
-import { makeMapping, makePartner } from './factory.ts';
+import { type Columns, makeMapping, makePartner } from './factory.ts';
 import { endPublished, makeBillWithLock, makeEvent, makeFact, makeSubmit } from './payment-factory.ts';
 import { makeRoofs } from './roofs.ts';
 import { ADMIN_TOKEN, askControlWell, billOf, push, type TestSystem, until, untilDone } from './rooftally.ts';
+import type { Locks } from './tables.ts';
 
 const MONTH = '2026-10';
 const DEADLINE_MS = 30_000;
@@ -54,7 +55,7 @@ async function holdBackBill({ store, url }: TestSystem, partnerOrgId: string): P
     (await askControlWell(url, 'GET', `/${name}?partnerOrgId=${partnerOrgId}`)).items;
   const [{ partnerBillId, acceptNo, platformStationId }] = await list('differences');
   const other = await makePartner(store);
-  const station = { platform_station_id: platformStationId };
+  const station = { platform_station_id: platformStationId } satisfies Columns<typeof Locks>;
   await makeMapping(store, other.partnerOrgId, { ...station, active_to_month: '2026-09' });
   const order = await makePublishedOrder(store, other.partnerOrgId);
   const { orderBillId } = await makeBillWithLock(store, order, {

@@ -76,7 +76,7 @@ export async function makeSubmit(sql: Sql, parts: SubmitParts = {}): Promise<Mad
     submit_token: `token-${nextNumber()}`,
     version_build_status: 'BUILD_FAILED',
     ...parts.version,
-  };
+  } satisfies Columns<typeof Versions>;
   const versionId = await insertNumberedRow(sql, Versions, version);
   if (parts.session?.active_submit_id === undefined)
     await sql.change(`UPDATE ${Sessions} SET ${Sessions.activeSubmitId} = ? WHERE ${Sessions.id} = ?`, [
@@ -141,7 +141,10 @@ export async function endPublished(sql: Sql, orderId: string): Promise<void> {
 
 /** Creates a published version that a later one replaced. `activation`: status of the later LOCK_ACTIVATE (PAY-5). */
 export async function makeOvertaken(sql: Sql, activation: string): Promise<MadeSubmit> {
-  const published = { session: { status: 'PUBLISHED' }, version: { version_build_status: 'PUBLISHED' } };
+  const published = {
+    session: { status: 'PUBLISHED' },
+    version: { version_build_status: 'PUBLISHED' } satisfies Columns<typeof Versions>,
+  };
   const submit = await makeSubmit(sql, { ...published, order: { current_publish_version: '2' } });
   const later = await makeSubmit(sql, {
     ...published,

@@ -30,7 +30,15 @@ import {
   makePlatformBill,
 } from './factory.ts';
 import { acceptPush, bill, CHAIN, makeStagedPartner, openStages, type Stages } from './stages.ts';
-import { Batches, Locks, PartnerBills, type Partners, type PushedRows, Tasks } from './tables.ts';
+import {
+  Batches,
+  Locks,
+  type Mappings,
+  PartnerBills,
+  type Partners,
+  type PushedRows,
+  Tasks,
+} from './tables.ts';
 
 const a = alias(PartnerAccount, 'a');
 const b = alias(PartnerBill, 'b');
@@ -142,7 +150,10 @@ export async function makePaidRoofs(world: Payments, options: PaidRoofsOptions =
   const mappings: MadeMapping[] = [];
   const shared = options.platformStationIds;
   for (let index = 0; index < (shared?.length ?? options.stations ?? 2); index++) {
-    const roof = shared === undefined ? {} : { platform_station_id: shared[index]! };
+    const roof =
+      shared === undefined
+        ? {}
+        : ({ platform_station_id: shared[index]! } satisfies Columns<typeof Mappings>);
     const mapping = await makeMapping(store, partnerOrgId, roof);
     mappings.push(mapping);
     const where = { partnerOrgId, platformStationId: mapping.platformStationId! };

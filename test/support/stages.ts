@@ -308,7 +308,7 @@ async function insertAcceptedRows(sql: Sql, pushId: string, stations: readonly A
         partner_station_id: mapping.partnerStationId,
         ...header,
         ...columns,
-      };
+      } satisfies Columns<typeof PushedRows>;
       const hash = createHash('sha256').update(JSON.stringify(content)).digest('hex');
       rows.push({
         push_id: pushId,

@@ -23,7 +23,7 @@ import {
   slotOf,
   type TestEngine,
 } from '../support/engine.ts';
-import { makePartner } from '../support/factory.ts';
+import { type Columns, makePartner } from '../support/factory.ts';
 import { acceptWrites, refuseWrites, UNKNOWN_REFUSAL } from '../support/refused-writes.ts';
 import { ScriptedStore } from '../support/scripted-store.ts';
 import { setStagePaused } from '../support/stage-pauses.ts';
@@ -55,7 +55,7 @@ describe('tasks: claiming', () => {
   const codes = (claimed: Claim) => claimed.tasks.map((task) => task.taskCode);
 
   it('ENG-8 tasks are claimed by due time, then by number of failures, then by id', async () => {
-    const due = { next_execute_time: '2026-01-01 00:00:00.000' };
+    const due = { next_execute_time: '2026-01-01 00:00:00.000' } satisfies Columns<typeof Tasks>;
     await makeTask(store, 'failed twice', { ...due, retry_count: 2, status: TaskStatus.FAILED });
     await makeTask(store, 'never failed, later id', due);
     await makeTask(store, 'later due', { next_execute_time: '2026-01-01 00:00:00.001' });
@@ -204,7 +204,8 @@ describe('tasks: claiming', () => {
   });
 
   it('ENG-8 stations with few bills are claimed in larger batches, up to the work of fifty usual ones and at most 200', async () => {
-    const bills = (count: number) => ({ task_data: JSON.stringify({ firstRowNo: 1, lastRowNo: count }) });
+    const bills = (count: number) =>
+      ({ task_data: JSON.stringify({ firstRowNo: 1, lastRowNo: count }) }) satisfies Columns<typeof Tasks>;
     const named = (what: string, count: number) => Array.from({ length: count }, (_, at) => `${what}-${at}`);
     await makeTasks(store, named('month-end', 400), bills(1));
     await makeTasks(store, named('year', 60), { ...bills(12), next_execute_time: '2026-01-01 00:00:00.000' });
