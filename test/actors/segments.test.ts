@@ -1,5 +1,5 @@
 import { expect } from 'chai';
-import { closeSegments, takeSegment } from '../../actors/diff/close-segments.ts';
+import { closeOwnSegments, closeSegments, takeSegment } from '../../actors/diff/close-segments.ts';
 import type { DifferenceMessage } from '../../src/domain/difference-message.ts';
 import { Place } from '../../src/domain/place.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
@@ -222,6 +222,19 @@ describe('actors: messages from pushes to the comparison', () => {
     const handed = await handOver(await partner(), []);
     await close(handed);
     expect(await messagesOf(handed)).to.deep.equal([]);
+  });
+
+  it('STA-16 STA-17 stations that are compared in their own transaction do not wait, and are grouped by push and up to 500 bills', async () => {
+    const partnerOrgId = await partner();
+    const [large, small] = [
+      await handOver(partnerOrgId, [300, 200, 1, 7]),
+      await handOver(partnerOrgId, [2]),
+    ];
+    await openStation(large);
+    const taskOf = ({ pushId }: Handed, index: number) => String(Number(pushId) * 10_000 + index);
+    const own = [...[0, 1, 2].map((index) => taskOf(large, index)), taskOf(small, 0)];
+    const { othersWait } = await store.transaction('test', (tx) => closeOwnSegments(tx, partnerOrgId, own));
+    expect([await sizesOf(large), await sizesOf(small), othersWait]).to.deep.equal([[500, 1], [2], true]);
   });
 
   it('STA-17 a waiting task of a later stage does not delay a group', async () => {

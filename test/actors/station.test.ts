@@ -1127,9 +1127,8 @@ describe('actors: station', () => {
       ]);
       await workOnly(world, { ...first, taskIds: [first.taskIds[1]!] });
       await changeTasks(store, { id: first.taskIds }, { status: TaskStatus.PENDING });
-      await turn(world);
-      for (const code of [...first.taskCodes, ...second.taskCodes])
-        expect(await readTask(store, code)).to.include({ status: TaskStatus.SUCCESS, runningAttempt: 2 });
+      // Not by a turn, which would hide an error by repeating the stations one by one.
+      await workOnly(world, { ...first, taskIds: [...first.taskIds, ...second.taskIds] });
       expect(await billsOf(world)).to.have.length(5);
       expect((await handoversOf(first)).map((row) => row.bills)).to.deep.equal([1, 1, 1]);
     });

@@ -5,8 +5,7 @@
  */
 import { expect } from 'chai';
 import type { AccountRefresh } from '../../src/domain/account-refresh.ts';
-import { type DifferenceMessage, rowsOfMessage } from '../../src/domain/difference-message.ts';
-import { addMonths } from '../../src/domain/month.ts';
+import type { DifferenceMessage } from '../../src/domain/difference-message.ts';
 import { traceOf } from '../../src/domain/row-trace.ts';
 import { listTracedRows } from '../../src/store/pushes/row-traces.ts';
 import { pick, type Statement } from '../../src/store/statement.ts';
@@ -25,9 +24,7 @@ import {
   ALL_ROWS,
   acceptPush,
   makeStagedPartner,
-  makeWorld,
   openStages,
-  pushBills,
   type Stages,
   separateIds,
 } from '../support/stages.ts';
@@ -144,7 +141,7 @@ for (const combineStages of [false, true])
         bills: bills[index]!,
       }));
       const pushed = await acceptPush(store, partner, entries);
-      await stages.turnsUpTo('bill-snapshot', partner);
+      await stages.turnsUpTo(combineStages ? 'bill-station' : 'bill-snapshot', partner);
       return pushed;
     }
 
@@ -367,28 +364,6 @@ for (const combineStages of [false, true])
         null,
         second.pushId,
         null,
-      ]);
-    });
-
-    it('STA-16 STA-17 stations that are written together share a message only within their push, and up to 500 bills', async () => {
-      const world = await makeWorld(store, { stations: 7, mapping: { platform_station_id: null } });
-      const bills = Array.from({ length: 100 }, (_, index) => ({
-        ...A_JANUARY,
-        bill_year_month: addMonths('2010-01', index),
-      }));
-      const large = await pushBills(store, { ...world, stations: world.stations.slice(1) }, bills);
-      const small = await pushBills(store, { ...world, stations: world.stations.slice(0, 1) }, [A_JANUARY]);
-      await stages.turnsUpTo('income-diff', world.partnerOrgId);
-      const messages = await listTasks<DifferenceMessage>(store, {
-        stage: 'income-diff',
-        partnerOrgId: world.partnerOrgId,
-      });
-      expect(
-        messages.map(({ pushId, taskData }) => [pushId, rowsOfMessage(taskData).length]),
-      ).to.have.deep.members([
-        [large.pushId, 500],
-        [large.pushId, 100],
-        [small.pushId, 1],
       ]);
     });
   });
