@@ -50,7 +50,7 @@ describe('bulk: retry', () => {
       mappings.map((mapping) => ({ mapping, bills: [bill(JANUARY)] })),
     );
 
-  it('BLK-4 "Complete this station’s mapping and retry its bills"', async () => {
+  it('BLK-4 CON-4 "Complete this station’s mapping and retry its bills"', async () => {
     const incomplete = await makeMapping(world.store, partnerOrgId, { platform_station_id: null });
     const { pushId } = await push([incomplete, await makeMapping(world.store, partnerOrgId)]);
     await chain();

@@ -227,7 +227,7 @@ describe('bulk: verification', () => {
     expect((await listAudit(world.store)).length).to.equal(1);
   });
 
-  it('BLK-2 it can be stopped and continues where it stopped', async () => {
+  it('BLK-2 CON-4 it can be stopped and continues where it stopped', async () => {
     const months = Array.from(
       { length: 30 },
       (_, index) => `20${23 + Math.floor(index / 12)}-${String((index % 12) + 1).padStart(2, '0')}`,

@@ -31,7 +31,7 @@ describe('control: full refreshes', () => {
   const tasks = () => listTasks<Record<string, unknown>>(testStore.store, { stage: 'account-full' });
 
   describe('requested by an operator', () => {
-    it('ACC-14 a full refresh is a task of its own stage; it is audited, and the stage is woken', async () => {
+    it('ACC-14 CON-4 a full refresh is a task of its own stage; it is audited, and the stage is woken', async () => {
       const { status, body } = await ask(REQUEST);
       expect(status).to.equal(202);
       expect(body).to.deep.include({

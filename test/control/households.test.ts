@@ -302,7 +302,7 @@ describe('control: households', () => {
     expect((await world.plane.ask('GET', '/pushes/999999')).status).to.equal(404);
   });
 
-  it('CON-1 ACC-8 for a bill in an order, the page shows the order, the time, and that the bill cannot be pushed again', async () => {
+  it('CON-1 ACC-8 CON-4 for a bill in an order, the page shows the order, the time, and that the bill cannot be pushed again', async () => {
     const submit = await submitAll(world, { partnerOrgId: roofs.partnerOrgId, months: [OCTOBER] });
     await world.settle(roofs.partnerOrgId);
     const { outcome, lock } = await monthOf(OCTOBER);
@@ -318,7 +318,7 @@ describe('control: households', () => {
     expect(today.parts.map((one: { code: string }) => one.code)).not.to.include('PAYABLE');
   });
 
-  it('CON-1 a failed payment shows its time, its reason and who must act, even while the order still holds the bill', async () => {
+  it('CON-1 CON-4 a failed payment shows its time, its reason and who must act, even while the order still holds the bill', async () => {
     const { lock } = await monthOf(OCTOBER);
     const order = `/payment-orders/${lock.paymentOrderId}`;
     const { paymentOrderVersionId, items } = await get(`${order}/bills`);

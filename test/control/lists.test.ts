@@ -361,7 +361,7 @@ describe('control: lists', () => {
     expect((await plane.ask('GET', '/operations?subjectKind=ORDER')).status).to.equal(400);
   });
 
-  it('ENG-5 /slots shows which worker holds which slot, in pages, sorted by key', async () => {
+  it('ENG-5 CON-4 /slots shows which worker holds which slot, in pages, sorted by key', async () => {
     const { store } = testStore;
     await makeSlots(store, 3, '7');
     await makeSlots(store, 2, '10');
@@ -465,7 +465,7 @@ describe('control: lists', () => {
       await isMalformed(`/guards?${query}`);
   });
 
-  it('ENG-18 /leases shows which worker is processing which station at this moment', async () => {
+  it('ENG-18 CON-4 /leases shows which worker is processing which station at this moment', async () => {
     const held = await acquireLeases({ redis, prefix: leasePrefix, leaseMs: 20_000 }, [
       { name: 'platform:9', floor: '0' },
       { name: 'partner:7:A', floor: '0' },

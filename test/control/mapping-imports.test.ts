@@ -123,7 +123,7 @@ describe('control: imports of station mappings', () => {
     expect(await outcomesOf(body.id)).to.deep.equal(['CREATED', 'CREATED']);
   });
 
-  it('CON-42 the import makes exactly the shown changes, with audit and reason; importing the same file again changes nothing', async function () {
+  it('CON-42 CON-4 the import makes exactly the shown changes, with audit and reason; importing the same file again changes nothing', async function () {
     this.timeout(sizeOf({ short: 60_000, full: 600_000 }));
     const { store } = testStore;
     const count = sizeOf({ short: 230, full: 20_000 });

@@ -212,7 +212,7 @@ describe('control: a month with bills in every state', () => {
     expect([stations.length, stations[0].householdName, moreStations]).to.deep.equal([20, '李明', true]);
   });
 
-  it('our stations are found by their id or the beginning of their number, each with its own mappings', async () => {
+  it('CON-4 our stations are found by their id or the beginning of their number, each with its own mappings', async () => {
     const { platformStationId: id } = mappings.get('8/paid')!;
     const station = {
       id,

@@ -66,7 +66,7 @@ describe('control: partners', () => {
   };
 
   describe('creating a partner', () => {
-    it('ENG-5 a new partner has the configured number of slots at each stage', async () => {
+    it('ENG-5 CON-4 a new partner has the configured number of slots at each stage', async () => {
       const { status, body } = await plane.ask('POST', '/partners', {
         ...NEW_PARTNER,
         paymentFlow: 'ENABLED',
@@ -146,7 +146,7 @@ describe('control: partners', () => {
     });
     const change = (body: unknown) => plane.ask('PUT', '/partners/7', body);
 
-    it('CON-41 DEC-6 only the given fields change; the values before and after are audited', async () => {
+    it('CON-41 DEC-6 CON-4 only the given fields change; the values before and after are audited', async () => {
       const { status, body } = await change({ tolerance: '1.5', paymentFlow: 'DISABLED' });
       expect(status).to.equal(200);
       expect(body).to.include({ tolerance: '1.50', paymentFlow: 'DISABLED', paused: false });
@@ -257,7 +257,7 @@ describe('control: partners', () => {
     expect((await plane.ask('GET', '/partners/11')).status).to.equal(404);
   });
 
-  it('CON-41 partners are listed with their stations, valid keys and last push, and found by name, code or id', async () => {
+  it('CON-41 CON-4 partners are listed with their stations, valid keys and last push, and found by name, code or id', async () => {
     const { store } = testStore;
     await makePartner(store, { partner_org_id: '81', org_code: 'SUNNY', name: '晴耕 100% 阳光', paused: 1 });
     await makePartner(store, { partner_org_id: '82', org_code: 'RAINY', name: 'Other' });
@@ -313,7 +313,7 @@ describe('control: partners', () => {
     const owner = (key: string) =>
       findCredentialOwner(testStore.store, createHash('sha256').update(key).digest('hex'));
 
-    it('ING-1 CON-41 a key is shown once and stored as a hash: database, list and audit do not contain it', async () => {
+    it('ING-1 CON-41 CON-4 a key is shown once and stored as a hash: database, list and audit do not contain it', async () => {
       const { status, body } = await make();
       expect(status).to.equal(201);
       expect(body.key).to.match(/^rt_[A-Za-z0-9_-]{43}$/);
@@ -344,7 +344,7 @@ describe('control: partners', () => {
       expect(answers.map(({ status }) => status).sort()).to.deep.equal([201, 201, 409, 409, 409]);
     });
 
-    it('ING-1 CON-41 a revoked key is refused immediately and permanently; revoking it twice has no further effect', async () => {
+    it('ING-1 CON-41 CON-4 a revoked key is refused immediately and permanently; revoking it twice has no further effect', async () => {
       const { body } = await make();
       await testStore.store.change(`DELETE FROM ${Audits}`);
       const first = await plane.ask('POST', `/partners/70001/credentials/${body.id}/revoke`, {
@@ -391,7 +391,7 @@ describe('control: partners', () => {
       ]);
     });
 
-    it('ING-10 signatures can be made required and optional again; each change is audited', async () => {
+    it('ING-10 CON-4 signatures can be made required and optional again; each change is audited', async () => {
       const { body } = await plane.ask('POST', '/partners/70001/credentials', {
         label: 'l',
         signing: 'OPTIONAL',

@@ -170,7 +170,7 @@ describe('control: platform bills', () => {
       expect(anew, 'nothing of the deleted one').to.deep.equal({ status: 'NOT_VERIFIED', payable: '0.00' });
     });
 
-    it('DIF-1 DIF-4 many bills and deletions in one request: one message for each entry, with its bills and its origin', async () => {
+    it('DIF-1 DIF-4 CON-4 many bills and deletions in one request: one message for each entry, with its bills and its origin', async () => {
       await own.send({ bills: [own.bill(0, JANUARY), own.bill(1, JANUARY)] });
       const traceId = 'a'.repeat(32);
       const before = (await messages()).length;

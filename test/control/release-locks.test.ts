@@ -39,7 +39,7 @@ describe('control: releasing locks', () => {
     expect(wake.woken).to.deep.equal([]);
   };
 
-  it('LCK-2, LCK-26 a request returns the task, wakes its stage, and is audited with user and reason; a repeated request returns the task as it is', async () => {
+  it('LCK-2, LCK-26 CON-4 a request returns the task, wakes its stage, and is audited with user and reason; a repeated request returns the task as it is', async () => {
     const { store } = testStore;
     const submit = await makeSubmit(store);
     const ids = await makeLocks(store, submit, 2, { lock_status: 'ACTIVE' });

@@ -41,7 +41,7 @@ describe('control: running tasks manually', () => {
     expect(wake.woken).to.deep.equal([]);
   };
 
-  it('ENG-4 LCK-25 all tasks that match a code or a business key run, regardless of due time and retry limit, and each result is reported', async () => {
+  it('ENG-4 LCK-25 CON-4 all tasks that match a code or a business key run, regardless of due time and retry limit, and each result is reported', async () => {
     const { store } = testStore;
     await makeTask(store, 'later', { due_in_s: 3600 });
     await makeTask(store, 'given-up', { status: TaskStatus.FAILED, retry_count: 8 });

@@ -50,7 +50,7 @@ describe('control: stopping, resuming and cancelling tasks', () => {
       reason,
     }));
 
-  it('ENG-14 a stopped task does not run until it is resumed, which wakes its partner', async () => {
+  it('ENG-14 CON-4 a stopped task does not run until it is resumed, which wakes its partner', async () => {
     await makeTask(testStore.store, 'one/α', { retry_count: 2 });
     const stopped = await steer('stop', 'one/α', {});
     expect(stopped.status).to.equal(200);
@@ -98,7 +98,7 @@ describe('control: stopping, resuming and cancelling tasks', () => {
     expect((await audited())[0]).to.deep.include({ what: 'TASK_STOP runs', after: { stopRequested: true } });
   });
 
-  it('ENG-14 a task that is not running can be cancelled permanently, with a reason', async () => {
+  it('ENG-14 CON-4 a task that is not running can be cancelled permanently, with a reason', async () => {
     await makeTask(testStore.store, 'wrong');
     const { status, body } = await steer('cancel', 'wrong', { reason: ' pushed by mistake ' });
     expect(status).to.equal(200);

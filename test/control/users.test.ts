@@ -294,7 +294,7 @@ describe('control: users', () => {
     const ask = (method: string, path: string, body: object, headers = browser) =>
       plane.askBare(`/admin/api/v1${path}`, { method, headers, body: JSON.stringify(body) });
 
-    it('USR-5 USR-8 an admin can add users, change their roles and passwords, and disable and enable them, with reasons', async () => {
+    it('USR-5 USR-8 CON-4 an admin can add users, change their roles and passwords, and disable and enable them, with reasons', async () => {
       const made = await ask('POST', '/users', { name: '林会计', password: PASSWORD, roles: ['clerk'] });
       expect(made.status).to.equal(201);
       expect(made.body).to.include({ name: '林会计', disabledTime: null, lastSignInTime: null });
@@ -388,7 +388,7 @@ describe('control: users', () => {
       );
     });
 
-    it('USR-5 USR-3 after changing the password, the person stays signed in here and is signed out everywhere else', async () => {
+    it('USR-5 USR-3 CON-4 after changing the password, the person stays signed in here and is signed out everywhere else', async () => {
       const wrong = await ask('POST', '/me/password', { currentPassword: 'x', password: 'eight blue roofs' });
       expect(wrong.body.code).to.equal('WRONG_PASSWORD');
       const change = { currentPassword: PASSWORD, password: 'eight blue roofs' };

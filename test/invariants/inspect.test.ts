@@ -295,7 +295,7 @@ describe('inspection: a run', () => {
 
     const findingsOf = ({ body }: Answer): { targetId: string; rule: Record<string, string> }[] => body.items;
 
-    it('INV-1 an inspection on request returns a result for each rule and an overall result, and is audited', async () => {
+    it('INV-1 CON-4 an inspection on request returns a result for each rule and an overall result, and is audited', async () => {
       expect(answer.status).to.equal(201);
       expect(answer.body).to.include({ trigger: 'HAND', verdict: 'NOT_VERIFIED' });
       expect(answer.body.results).to.have.length(rules.length);
@@ -311,7 +311,7 @@ describe('inspection: a run', () => {
       });
     });
 
-    it('INV-1 findings of the latest run are listed in pages, each with instructions', async () => {
+    it('INV-1 CON-4 findings of the latest run are listed in pages, each with instructions', async () => {
       const first = await plane.ask('GET', '/findings?limit=1');
       expect(first.body.items).to.have.length(1);
       const second = await plane.ask('GET', `/findings?limit=1&cursor=${first.body.nextCursor}`);

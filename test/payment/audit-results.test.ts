@@ -48,7 +48,7 @@ describe('payment: results of audits', () => {
   const auditStatus = async () =>
     (await world.plane.ask('GET', `/payment-orders/${submit.orderId}`)).body.auditStatus;
 
-  it('DEC-14 an approval without excluded bills releases nothing', async () => {
+  it('DEC-14 CON-4 an approval without excluded bills releases nothing', async () => {
     expect((await send({})).status).to.equal(200);
     expect(await auditStatus()).to.equal('APPROVED');
     const kept = (await listAudit(world.store)).filter((one) => one.action === 'PAYMENT_AUDIT_RESULT');

@@ -93,7 +93,7 @@ describe('payment: results from a file', () => {
     expect((await figures()).locks).to.deep.equal({ held: 2, released: 2 });
   });
 
-  it('PAY-10 a partial payment is recorded once, although the file is sent twice at the same time and again before the release', async () => {
+  it('PAY-10 CON-4 a partial payment is recorded once, although the file is sent twice at the same time and again before the release', async () => {
     const file = [HEADINGS, line(0, '40.00', '', ''), line(1, '', '失败', '')].join('\n');
     const both = await Promise.all([upload('imports', file), upload('imports', file)]);
     expect(both.map(({ refused }) => refused)).to.deep.equal([0, 0]);

@@ -32,6 +32,7 @@ import { eventually } from '../support/engine.ts';
 import {
   insertNumberedRow,
   insertRow,
+  insertRows,
   type MadeMapping,
   type MadePartner,
   makeMapping,
@@ -47,6 +48,7 @@ import {
   JobControls,
   Leaders,
   Mappings,
+  OpenPushes,
   Outcomes,
   PartnerAccountLogs,
   PartnerAccounts,
@@ -736,5 +738,38 @@ describe('scheduler: removing old rows', () => {
     const pushId = await oldPush();
     expect((await run()).end).to.equal('PAUSED');
     expect(await isWhole(pushId)).to.equal(true);
+  });
+
+  it('RET-1 a run continues behind the pushes that the run before has kept, and begins again after the last one', async () => {
+    const expired = {
+      partner_org_id: partner.partnerOrgId,
+      trace_id: 't',
+      code: 'ACCEPTED',
+      expires_at: '2020-01-01',
+    };
+    const ids: string[] = [];
+    for (const key of ['a', 'b', 'c'])
+      ids.push(await insertNumberedRow(store, 'partner_push', { ...expired, idempotency_key: key }));
+    await insertRows(
+      store,
+      'open_push',
+      ids.map((id) => ({ push_id: id })),
+    );
+    const stopping = new AbortController();
+    const observer = { ...stages.engine.observer, removed: () => stopping.abort() };
+    const job = removeOldRows(OPTIONS);
+    for (const engine of [
+      { ...stages.engine, observer, stopping: stopping.signal },
+      stages.engine,
+      stages.engine,
+    ]) {
+      await job.runOnce(engine);
+      await job.settled();
+    }
+    for (const table of [OpenPushes, Pushes])
+      await store.change(`DELETE FROM ${table} WHERE ${table.pushId} IN (?)`, [ids]);
+    expect(stages.observed.of('retentionRan').map(([, kept]) => kept)).to.deep.equal(
+      [1, 2, 3].map((pushes) => new Map([['OPEN', pushes]])),
+    );
   });
 });

@@ -4,6 +4,7 @@ import { claimInstallation, renumberInstallation } from '../../src/store/install
 import { listIdTables } from '../../src/store/installation/id-tables.ts';
 import type { Sql } from '../../src/store/sql.ts';
 import type { Store } from '../../src/store/transaction.ts';
+import { withProcessClock } from '../support/clock.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { eventually } from '../support/engine.ts';
 import { insertNumberedRow } from '../support/factory.ts';
@@ -150,6 +151,15 @@ describe('store: unique ids', () => {
     for (const { name } of listIdTables(store.orm)) await store.change(`TRUNCATE ${name}`);
     await store.change(`TRUNCATE ${Installations}`);
     expect((await create()) > RAISED).to.equal(true);
+  });
+
+  it('IDS-1 ids that were assigned while a clock was ahead are not reached again, even if their rows are gone', async () => {
+    const createAfterLoss = async () => {
+      await store.change(`TRUNCATE ${TABLE}`);
+      return create();
+    };
+    const ahead = await withProcessClock(3_600_000, createAfterLoss);
+    expect((await createAfterLoss()) > ahead).to.equal(true);
   });
 
   it('IDS-2 an empty database stores the number of its installation, and its ids begin with this number', async () => {
