@@ -294,7 +294,7 @@ describe('control: users', () => {
     const ask = (method: string, path: string, body: object, headers = browser) =>
       plane.askBare(`/admin/api/v1${path}`, { method, headers, body: JSON.stringify(body) });
 
-    it('USR-5 USR-8 CON-4 an admin can add users, change their roles and passwords, and disable and enable them, with reasons', async () => {
+    it('USR-5 USR-8 an admin can add users, change their roles and passwords, and disable and enable them, with reasons', async () => {
       const made = await ask('POST', '/users', { name: '林会计', password: PASSWORD, roles: ['clerk'] });
       expect(made.status).to.equal(201);
       expect(made.body).to.include({ name: '林会计', disabledTime: null, lastSignInTime: null });
@@ -326,6 +326,19 @@ describe('control: users', () => {
       const listed = await plane.ask('GET', '/users');
       expect(listed.body.items.map(({ name }: { name: string }) => name)).to.deep.equal(['Zhao', '林会计']);
       expect(listed.text).not.to.contain('scrypt');
+    });
+
+    it('CON-4 the answers to changes of a user match their description', async () => {
+      const { status, body } = await plane.ask('POST', '/users', {
+        name: 'Described',
+        password: PASSWORD,
+        roles: ['clerk'],
+      });
+      const changed = await plane.ask('PUT', `/users/${body.id}`, { roles: ['operator'] });
+      const renewed = await plane.ask('POST', `/users/${body.id}/password`, {
+        password: `${PASSWORD} again`,
+      });
+      expect([status, changed.status, renewed.status]).to.deep.equal([201, 200, 200]);
     });
 
     it('USR-6 the last admin can neither be disabled nor lose the role, even if two admins disable each other at the same time', async () => {
@@ -388,7 +401,7 @@ describe('control: users', () => {
       );
     });
 
-    it('USR-5 USR-3 CON-4 after changing the password, the person stays signed in here and is signed out everywhere else', async () => {
+    it('USR-5 USR-3 after changing the password, the person stays signed in here and is signed out everywhere else', async () => {
       const wrong = await ask('POST', '/me/password', { currentPassword: 'x', password: 'eight blue roofs' });
       expect(wrong.body.code).to.equal('WRONG_PASSWORD');
       const change = { currentPassword: PASSWORD, password: 'eight blue roofs' };

@@ -44,7 +44,7 @@ describe('payment: cancelling and voiding', () => {
   };
 
   describe('cancelled', () => {
-    it('PAY-7 DEC-10 a selection that was never submitted is just cancelled', async () => {
+    it('PAY-7 DEC-10 CON-4 a selection that was never submitted is just cancelled', async () => {
       const session = await openSession(world, roofs);
       const { status, body } = await cancel({ sessionId: session.id });
       expect([status, body.status]).to.deep.equal([200, 'CANCELLED']);
@@ -161,7 +161,7 @@ describe('payment: cancelling and voiding', () => {
       expect((await voiding(submit)).body.code).to.equal('ORDER_NOT_OPEN');
     });
 
-    it('PAY-7 USR-9 a program can void an order without a reason', async () => {
+    it('PAY-7 USR-9 CON-4 a program can void an order without a reason', async () => {
       const submit = await published();
       expect((await ask(world, `/payment-orders/${submit.orderId}/void`)).orderStatus).to.equal('VOID');
     });

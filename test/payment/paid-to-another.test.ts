@@ -219,7 +219,7 @@ describe('payment: a month that was paid to another partner', () => {
       expect(silent.status, 'without a reason').to.equal(400);
     });
 
-    it('PAY-8 an approval can be withdrawn while no order uses it, and is then not valid any more', async () => {
+    it('PAY-8 CON-4 an approval can be withdrawn while no order uses it, and is then not valid any more', async () => {
       await payAll(world, first);
       const { body } = await approve(second);
       const submit = await submitAll(world, second);

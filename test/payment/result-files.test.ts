@@ -47,7 +47,7 @@ describe('payment: results from a file', () => {
     [roofs.mappings[index]!.partnerStationNo, '2026-01', ...cells].join(',');
   const HEADINGS = '合作方电站编码,账期,金额,付款结果,付款时间';
 
-  it('PAY-10 each row gets a receipt; checking a file records nothing, and sending it again changes nothing', async () => {
+  it('PAY-10 CON-4 each row gets a receipt; checking a file records nothing, and sending it again changes nothing', async () => {
     const file = [
       HEADINGS,
       line(0, '110.00', '成功', '2026-02-01'),

@@ -506,7 +506,7 @@ describe('scheduler: removing old rows', () => {
       return { ...stages.engine, store: own, worker: 'worker-b' };
     }
 
-    it('RET-1 a pause takes effect between two steps, and the inspection finds nothing wrong', async () => {
+    it('RET-1 CON-4 a pause takes effect between two steps, and the inspection finds nothing wrong', async () => {
       const pushId = await oldPush(undefined, ['2025-10', '2025-11', '2025-12', '2026-01']);
       const before = await coverage(pushId);
       // Retired, one row removed, held.
