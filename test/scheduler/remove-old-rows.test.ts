@@ -749,10 +749,10 @@ describe('scheduler: removing old rows', () => {
     };
     const ids: string[] = [];
     for (const key of ['a', 'b', 'c'])
-      ids.push(await insertNumberedRow(store, 'partner_push', { ...expired, idempotency_key: key }));
+      ids.push(await insertNumberedRow(store, Pushes, { ...expired, idempotency_key: key }));
     await insertRows(
       store,
-      'open_push',
+      OpenPushes,
       ids.map((id) => ({ push_id: id })),
     );
     const stopping = new AbortController();
