@@ -190,26 +190,37 @@ export async function signIn(page: Page, name = COLLEAGUE): Promise<void> {
 
 const LOADING = '[aria-busy=true], .ant-spin-spinning, .ant-skeleton-active';
 
-/** Waits for transitions only. The loading sign is an animation that never ends. */
-const TRANSITIONS_OVER = `Promise.allSettled(
-  document.getAnimations().filter((one) => one instanceof CSSTransition).map((one) => one.finished)
-).then(() => null)`;
+const IDLE_WAIT_MS = 1_000;
 
 /**
- * The router changes the address first and lets React show the new state when there is time for it. Until then the page
- * shows neither the new data nor a loading sign. The browser calls back when nothing is left to do.
+ * Says what the page is still doing, or null. The router changes the address first and lets React show the new state when
+ * there is time for it. Until then the page shows neither the new data nor a loading sign, so the browser must be idle.
+ * Idle time begins after a frame, so one is requested. Of all animations only transitions count, because others may
+ * never end.
  */
-const NOTHING_LEFT_TO_DO = 'new Promise((resolve) => requestIdleCallback(() => resolve(null)))';
+const ACTIVITY = `new Promise((resolve) => {
+  requestAnimationFrame(() => {});
+  requestIdleCallback(resolve, { timeout: ${IDLE_WAIT_MS} });
+}).then(({ didTimeout }) => {
+  if (didTimeout) return 'the browser is not idle';
+  if (document.querySelector('${LOADING}') !== null) return 'data is loading';
+  const transition = document.getAnimations().find((one) => one instanceof CSSTransition);
+  return transition === undefined ? null : transition.transitionProperty + ' is changing';
+})`;
 
 /** Waits until the page has loaded its data and no colour is changing. */
 export async function settle(page: Page): Promise<void> {
   await page.locator('h1').waitFor();
-  const loading = page.locator(LOADING);
-  do {
-    await page.evaluate(NOTHING_LEFT_TO_DO);
-    while ((await loading.count()) > 0) await loading.first().waitFor({ state: 'detached' });
-    await page.evaluate(TRANSITIONS_OVER);
-  } while ((await loading.count()) > 0);
+  let activity: string | null = null;
+  await until(
+    `${page.url()} to settle`,
+    ACTION_TIMEOUT_MS,
+    async () => {
+      activity = await page.evaluate<string | null>(ACTIVITY);
+      return activity === null ? true : null;
+    },
+    async () => String(activity),
+  );
 }
 
 function listenToComplaints(page: Page): string[] {
