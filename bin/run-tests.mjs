@@ -1,4 +1,5 @@
-// Runs the steps of `npm test` in order and stops at the first one that fails.
+// Runs the steps of `npm test` group by group, and stops after the first group in which one fails. The steps of a
+// group run at the same time.
 //
 // Arguments are passed to mocha, and the checks before the tests are left out: `npm test -- --grep ENG-9` is for
 // working on one thing. Without arguments everything runs.
@@ -16,21 +17,24 @@ import { deal, filesOf, runInLanes } from './test-lanes.mjs';
 import { reportOf } from './test-report.mjs';
 
 const TYPES = { heading: 'Types', script: 'types' };
-/** Scripts of package.json, so that each check can also be run alone. */
+/** Scripts of package.json, so that each check can also be run alone. The second group reads the console's build. */
 const CHECKS = [
-  { heading: 'Web console', script: 'build:console' },
-  TYPES,
-  { heading: 'Types of the web console', script: 'types:console' },
-  { heading: 'Lint', script: 'lint' },
-  { heading: 'Who imports whom', script: 'lint:imports' },
-  { heading: 'Rules and their tests', script: 'rules:check' },
-  { heading: 'Grafana dashboards', script: 'dashboards:check' },
+  [
+    { heading: 'Web console', script: 'build:console' },
+    { heading: 'Rules and their tests', script: 'rules:check' },
+    { heading: 'Grafana dashboards', script: 'dashboards:check' },
+  ],
+  [
+    TYPES,
+    { heading: 'Types of the web console', script: 'types:console' },
+    { heading: 'Lint', script: 'lint' },
+    { heading: 'Who imports whom', script: 'lint:imports' },
+  ],
 ];
 const TESTS = { heading: 'Tests', script: 'mocha' };
 /** This pattern is not in .mocharc.json, because mocha would then run all tests even if files are named. */
 const ALL_TESTS = 'test/**/*.test.ts';
-const ALONE = ['test/ingest/large-push.test.ts'];
-const LANES = 3;
+const LANES = 4;
 const FULL = '--full';
 /** The tests of the first lane mostly wait for alerts. */
 const FULL_LANES = [
@@ -61,7 +65,7 @@ const COMPILE_CACHE = join(PROJECT_FOLDER, '.stack', 'compile-cache');
 async function main(args) {
   process.env.NODE_COMPILE_CACHE ??= COMPILE_CACHE;
   if (args[0] === FULL) return runFull(args.slice(1));
-  if (args[0] === QUICK) return runSteps([TYPES, TESTS], [...QUICK_TESTS, ...args.slice(1)]);
+  if (args[0] === QUICK) return runSteps([[TYPES], [TESTS]], [...QUICK_TESTS, ...args.slice(1)]);
   return runAll(args);
 }
 
@@ -78,32 +82,34 @@ async function runFull(mochaArgs) {
 }
 
 function runAll(mochaArgs) {
-  return runSteps(mochaArgs.length > 0 ? [TESTS] : [...CHECKS, TESTS], mochaArgs);
+  return runSteps(mochaArgs.length > 0 ? [[TESTS]] : [...CHECKS, [TESTS]], mochaArgs);
 }
 
-async function runSteps(steps, mochaArgs) {
-  const scripts = JSON.parse(readFileSync(join(PROJECT_FOLDER, 'package.json'), 'utf8')).scripts;
-  for (const { heading, script } of steps) {
-    console.log(`\n── ${heading} (npm run ${script})`);
-    const [program, ...args] = scripts[script].split(' ');
-    const code =
-      script === TESTS.script
-        ? await runTests(program, mochaArgs)
-        : await launch(program, args, { folder: PROJECT_FOLDER });
-    if (code !== 0) {
-      console.error(`\n── ${heading}: FAILED (code ${code}). The steps after it were not run.`);
-      return code;
-    }
+async function runSteps(groups, mochaArgs) {
+  for (const steps of groups) {
+    const codes = await Promise.all(steps.map((step) => runStep(step, mochaArgs)));
+    const failure = codes.find((code) => code !== 0);
+    if (failure !== undefined) return failure;
   }
   return 0;
 }
 
+async function runStep({ heading, script }, mochaArgs) {
+  const { scripts } = JSON.parse(readFileSync(join(PROJECT_FOLDER, 'package.json'), 'utf8'));
+  console.log(`\n── ${heading} (npm run ${script})`);
+  const [program, ...args] = scripts[script].split(' ');
+  const code =
+    script === TESTS.script
+      ? await runTests(program, mochaArgs)
+      : await launch(program, args, { folder: PROJECT_FOLDER });
+  if (code !== 0) console.error(`\n── ${heading}: FAILED (code ${code}). No further step is started.`);
+  return code;
+}
+
 /** If addresses of running servers are given, all tests use those servers, one test after the other. */
 async function runTests(mocha, mochaArgs) {
-  if (mochaArgs.length === 0 && !areServersGiven()) {
-    const shared = filesOf(ALL_TESTS).filter((file) => !ALONE.includes(file));
-    return (await runInLanes(mocha, { lanes: deal(shared, LANES), alone: ALONE })).code;
-  }
+  if (mochaArgs.length === 0 && !areServersGiven())
+    return (await runInLanes(mocha, { lanes: deal(filesOf(ALL_TESTS), LANES) })).code;
   const files = namesFiles(mochaArgs) ? [] : [ALL_TESTS];
   return launch(mocha, [...mochaArgs, ...files], { folder: PROJECT_FOLDER });
 }

@@ -1,6 +1,6 @@
 // Runs test files in lanes: several mocha processes at the same time, each with its own MySQL and Redis. This saves
-// time because tests often wait, for example for a lease to expire or a process to start. Tests that measure time or
-// memory run afterwards, alone.
+// time because tests often wait, for example for a lease to expire or a process to start. In the full run, tests that
+// measure time or memory run afterwards, alone.
 //
 // A file that failed in a lane runs once more alone, and only the second result counts, because the other lanes may have
 // slowed it down. The output still shows the first failure.
@@ -10,15 +10,41 @@ import { globSync, statSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { forwardSignals, PROGRAMS_FOLDER, PROJECT_FOLDER } from './launch.mjs';
 
-/** Weight of a byte of test code. Tests with real processes and servers take longer than their length suggests. */
-const WEIGHTS = [
-  ['test/faults/', 15],
-  ['test/console/', 12],
-  ['test/fairness/', 15],
-  ['test/examples/', 6],
-  ['test/chain/', 4],
-  ['test/stack/', 4],
-  ['test/start/', 4],
+/** Approximate seconds of the slowest files. Each lane prints its slowest files at its end. */
+const SECONDS = {
+  'test/console/console.test.ts': 120,
+  'test/faults/outages.test.ts': 95,
+  'test/console/viewer.test.ts': 65,
+  'test/ingest/large-push.test.ts': 65,
+  'test/console/payments.test.ts': 55,
+  'test/examples/story.test.ts': 50,
+  'test/fairness/flood.test.ts': 50,
+  'test/console/bulk.test.ts': 40,
+  'test/console/operations.test.ts': 40,
+  'test/console/partners.test.ts': 40,
+  'test/control/large-imports.test.ts': 35,
+  'test/chain/any-order.test.ts': 35,
+  'test/start/tls.test.ts': 25,
+  'test/chain/combined-stages.test.ts': 25,
+  'test/chain/side-roads.test.ts': 25,
+  'test/console/people.test.ts': 25,
+  'test/faults/kill-points.test.ts': 25,
+  'test/faults/operator-kill-points.test.ts': 25,
+  'test/bulk/large.test.ts': 20,
+  'test/cli/commands.test.ts': 20,
+  'test/faults/kill-and-flush.test.ts': 20,
+  'test/faults/payment-kill-points.test.ts': 20,
+  'test/faults/restored-backup.test.ts': 20,
+  'test/metrics/scrape.test.ts': 20,
+  'test/start/log-secrets.test.ts': 15,
+  'test/store/schema.test.ts': 15,
+};
+/** For the other files. Tests with real processes and servers take longer than their length suggests. */
+const SECONDS_PER_KB = [
+  [/^test\/(console|faults|fairness)\//, 1.5],
+  [/^test\/(chain|examples|messages|stack|start)\//, 0.7],
+  [/^test\/domain\//, 0.02],
+  [/^test\//, 0.25],
 ];
 /**
  * Text that a lane prints when its servers run. By then their programs are unpacked, and the next lane can use them.
@@ -37,7 +63,7 @@ export function filesOf(patterns) {
  * @param alone the files that run after the lanes
  * @returns the exit code of the first run that failed or else 0, the numbers of tests, and all output
  */
-export async function runInLanes(mocha, { lanes, alone }) {
+export async function runInLanes(mocha, { lanes, alone = [] }) {
   const first = startLane(mocha, lanes[0], { lane: 1, quiet: false });
   await first.started;
   const others = lanes.slice(1).map((files, at) => startLane(mocha, files, { lane: at + 2, quiet: true }));
@@ -47,8 +73,10 @@ export async function runInLanes(mocha, { lanes, alone }) {
     console.log(`\n── Lane ${ofLanes.length}\n${ofLanes.at(-1).output}`);
   }
   const results = await runAgain(mocha, ofLanes);
-  console.log('\n── Tests that measure time or memory, run alone');
-  results.push(await startLane(mocha, alone, { lane: 1, quiet: false }).result);
+  if (alone.length > 0) {
+    console.log('\n── Tests that measure time or memory, run alone');
+    results.push(await startLane(mocha, alone, { lane: 1, quiet: false }).result);
+  }
   return {
     code: results.find(({ code }) => code !== 0)?.code ?? 0,
     ...printSum(results),
@@ -82,12 +110,17 @@ export function deal(files, count) {
     lightest.files.push(file);
     lightest.weight += weight;
   }
-  return lanes.map((lane) => lane.files.toSorted());
+  // Each lane begins at another folder. Otherwise all would drive a browser at one time, and wait for leases at another.
+  return lanes.map((lane, at) => {
+    const sorted = lane.files.toSorted();
+    const first = Math.floor((sorted.length * at) / count);
+    return [...sorted.slice(first), ...sorted.slice(0, first)];
+  });
 }
 
 function weightOf(file) {
-  const factor = WEIGHTS.find(([start]) => file.startsWith(start))?.[1] ?? 1;
-  return statSync(join(PROJECT_FOLDER, file)).size * factor;
+  const [, perKb] = SECONDS_PER_KB.find(([folders]) => folders.test(file));
+  return SECONDS[file] ?? (statSync(join(PROJECT_FOLDER, file)).size / 1_000) * perKb;
 }
 
 function startLane(mocha, files, { lane, quiet }) {
