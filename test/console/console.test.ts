@@ -105,7 +105,7 @@ describe('console', () => {
         visit = await world.visit(speech);
         page = visit.page;
       });
-      beforeEach(() => visit.open('/today'));
+      beforeEach(() => visit.moveTo('/today'));
       afterEach(() => expect(visit.complaints).to.deep.equal([]));
       after(() => visit?.context.close());
 
@@ -227,10 +227,10 @@ describe('console', () => {
 
     it('CON-8 can be read on a phone: nothing is wider than the window, and no text or button is covered', async function () {
       this.timeout(PAGES_TIMEOUT_MS);
-      const { page, context, open } = await world.visit({ locale: 'zh-CN', width: 390 });
+      const { page, context, moveTo } = await world.visit({ locale: 'zh-CN', width: 390 });
       const push = `/pushes/${world.pushIds.get('HEGUANG main')}`;
       for (const path of ['/today', push, '/missing', '/stations/33#2026-04', '/partners/860101']) {
-        await open(path);
+        await moveTo(path);
         expect(await page.evaluate('document.documentElement.scrollWidth - innerWidth'), path).to.equal(0);
         expect(await page.evaluate(COVERED), path).to.deep.equal([]);
       }
@@ -436,5 +436,6 @@ async function pasted(page: Page, field: Locator): Promise<string> {
   await page.keyboard.press('Control+V');
   const text = await field.inputValue();
   await field.fill('');
+  await field.blur();
   return text;
 }

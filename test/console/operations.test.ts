@@ -117,11 +117,11 @@ describe('console: operations', function () {
         const coverage = await coverageOf(world.system.url, roofs.partner.key, sent.body.pushId);
         expect(coverage.state).to.equal('IN_PROGRESS');
         for (const path of ['/today', '/pushes', '/bills', '/tasks', `/stations/${await stationId(roofs)}`]) {
-          await visit.open(path);
+          await visit.moveTo(path);
           await notice.filter({ hasText: REASON }).waitFor();
         }
 
-        await visit.open(`/pushes/${sent.body.pushId}`);
+        await visit.moveTo(`/pushes/${sent.body.pushId}`);
         await notice.getByRole('button', { name: spaced(speech.resume), exact: true }).click();
         await confirm(speech.resume, null);
         await notice.waitFor({ state: 'detached' });
@@ -182,7 +182,7 @@ describe('console: operations', function () {
 
       it('CON-62 the page for whoever is on call and the findings have no serious fault', async () => {
         for (const path of ['/operations', '/findings', '/tasks?status=FAILED']) {
-          await visit.open(path);
+          await visit.moveTo(path);
           expect(await barriersOf(page)).to.deep.equal([]);
         }
       });
@@ -241,12 +241,12 @@ describe('console: operations', function () {
       'income-diff': ['/station-mappings'],
       'bulk-action': ['/bulk-actions'],
     };
-    const { page, context, open } = await world.visit({ locale: 'zh-CN' });
+    const { page, context, open, moveTo } = await world.visit({ locale: 'zh-CN' });
     for (const [stage, paths] of Object.entries(pagesOfStages)) {
       await askControlWell(url, 'POST', `/stages/${stage}/pause`, { reason: REASON });
       try {
         for (const path of paths) {
-          await open(path);
+          await (path === paths[0] ? open(path) : moveTo(path));
           await page.getByRole('alert').filter({ hasText: REASON }).waitFor();
         }
       } finally {

@@ -268,7 +268,7 @@ describe('console: partners', () => {
           '/station-mappings',
           '/double-payment-approvals',
         ]) {
-          await visit.open(path);
+          await visit.moveTo(path);
           await isUsable();
         }
         // The browser reports every answer with an error status, also the refusals that this test expects.

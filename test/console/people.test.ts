@@ -5,6 +5,7 @@ import { pick } from '../../src/store/statement.ts';
 import { barriersOf } from '../support/barriers.ts';
 import { type ConsoleWorld, settle, startConsoleWorld } from '../support/console-world.ts';
 import type { Columns } from '../support/factory.ts';
+import { languagesOf } from '../support/full-run.ts';
 import { endPublished, type MadeSubmit, makeBillWithLock, makeSubmit } from '../support/payment-factory.ts';
 import { ADMIN_TOKEN, askControlWell, until } from '../support/rooftally.ts';
 import { Locks, Mappings } from '../support/tables.ts';
@@ -25,39 +26,42 @@ describe('console: people', () => {
   });
   after(() => world.stop());
 
-  for (const words of [
-    {
-      locale: 'zh-CN',
-      users: '用户',
-      add: '添加用户',
-      name: '用户名',
-      password: '密码',
-      clerk: /财务/,
-      disable: '停用',
-      reason: '原因',
-      missing: '请填写原因。',
-      last: /最后一个管理员/,
-      cancel: '取 消',
-      person: '王伟',
-      disabled: /起停用/,
-      colorScheme: 'light',
-    },
-    {
-      locale: 'en-GB',
-      users: 'Users',
-      add: 'Add user',
-      name: 'User name',
-      password: 'Password',
-      clerk: /Clerk/,
-      disable: 'Disable',
-      reason: 'Reason',
-      missing: 'Please give a reason.',
-      last: /This is the last admin/,
-      person: 'Wang Wei',
-      disabled: /Disabled since/,
-      colorScheme: 'dark',
-    },
-  ] as const) {
+  for (const words of languagesOf(
+    [
+      {
+        locale: 'zh-CN',
+        users: '用户',
+        add: '添加用户',
+        name: '用户名',
+        password: '密码',
+        clerk: /财务/,
+        disable: '停用',
+        reason: '原因',
+        missing: '请填写原因。',
+        last: /最后一个管理员/,
+        cancel: '取 消',
+        person: '王伟',
+        disabled: /起停用/,
+        colorScheme: 'light',
+      },
+      {
+        locale: 'en-GB',
+        users: 'Users',
+        add: 'Add user',
+        name: 'User name',
+        password: 'Password',
+        clerk: /Clerk/,
+        disable: 'Disable',
+        reason: 'Reason',
+        missing: 'Please give a reason.',
+        last: /This is the last admin/,
+        person: 'Wang Wei',
+        disabled: /Disabled since/,
+        colorScheme: 'dark',
+      },
+    ] as const,
+    'en-GB',
+  )) {
     it(`USR-5 CON-8 an admin adds and disables a user by keyboard, in ${words.locale}`, async () => {
       const { page, context, complaints, open } = await world.visit({
         locale: words.locale,
@@ -159,32 +163,35 @@ describe('console: people', () => {
       });
     });
 
-    for (const words of [
-      {
-        file: '操作记录.xlsx',
-        change: '未作废 → 已作废',
-        locale: 'zh-CN',
-        question: '谁释放的？为什么？',
-        who: /王芳于.*释放/,
-        why: '说明：开户行有误',
-        history: /这张付款单的全部操作/,
-        voided: '作废付款单',
-        excel: '导出 Excel',
-        person: '操作人',
-      },
-      {
-        file: 'operations.xlsx',
-        change: 'Not void → Void',
-        locale: 'en-GB',
-        question: 'Who released it, and why?',
-        who: /Released by 王芳 on/,
-        why: 'Reason given: 开户行有误',
-        history: /All changes of this payment order/,
-        voided: 'Void a payment order',
-        excel: 'Export to Excel',
-        person: 'Who',
-      },
-    ] as const) {
+    for (const words of languagesOf(
+      [
+        {
+          file: '操作记录.xlsx',
+          change: '未作废 → 已作废',
+          locale: 'zh-CN',
+          question: '谁释放的？为什么？',
+          who: /王芳于.*释放/,
+          why: '说明：开户行有误',
+          history: /这张付款单的全部操作/,
+          voided: '作废付款单',
+          excel: '导出 Excel',
+          person: '操作人',
+        },
+        {
+          file: 'operations.xlsx',
+          change: 'Not void → Void',
+          locale: 'en-GB',
+          question: 'Who released it, and why?',
+          who: /Released by 王芳 on/,
+          why: 'Reason given: 开户行有误',
+          history: /All changes of this payment order/,
+          voided: 'Void a payment order',
+          excel: 'Export to Excel',
+          person: 'Who',
+        },
+      ] as const,
+      'zh-CN',
+    )) {
       it(`USR-8 "Who released this lock, and why?" takes one click, in ${words.locale}`, async () => {
         const { page, context, open, complaints } = await world.visit({ locale: words.locale, roles: [] });
         await open(`/payment-orders/${submit.orderId}`);

@@ -5,7 +5,7 @@ import { expect } from 'chai';
 import type { Page } from 'playwright-core';
 import { rolesOfRoutes } from '../../src/control/openapi.ts';
 import { type ConsoleWorld, settle, startConsoleWorld } from '../support/console-world.ts';
-import { languagesOf } from '../support/full-run.ts';
+import { FULL_RUN, languagesOf } from '../support/full-run.ts';
 import { makeOpenWork, type OpenWork } from '../support/open-work.ts';
 import { Audits } from '../support/tables.ts';
 
@@ -15,6 +15,8 @@ const ALL_PAGES_TIMEOUT_MS = 10 * 60_000;
 const CLICK_TIMEOUT_MS = 3_000;
 /** All rows of a table have the same buttons, so the first three rows are enough. */
 const BUTTONS = 'main button:visible:enabled:not(tbody tr:nth-child(n + 4) button)';
+/** Most lists have this same button with the same dialog. Only the full run tries it on each of them. */
+const STATION_FILTER = 'Filter by station numbers';
 const LANGUAGES = [{ locale: 'zh-CN' }, { locale: 'en-GB' }];
 /** On these pages, a user with all roles must find more buttons. Otherwise there is nothing to hide from a viewer. */
 const WITH_WORK = [
@@ -63,7 +65,7 @@ describe('console: a viewer', () => {
       this.timeout(ALL_PAGES_TIMEOUT_MS);
       const routes = listRoutes();
       expect(routes).to.have.length.above(15).and.to.include.members(WITH_WORK);
-      const { page, context, open, moveTo } = await world.visit({ locale, roles: [] });
+      const { page, context, moveTo } = await world.visit({ locale, roles: [] });
       const colleague = await world.visit({ locale });
       const asked = listenToChanges(page);
       for (const route of routes) {
@@ -75,13 +77,12 @@ describe('console: a viewer', () => {
           expect(await colleague.page.locator(BUTTONS).count(), path).to.be.above(count);
         }
         for (let at = 0; at < count; at++) {
-          if (!page.url().endsWith(`/console${path}`)) await open(path);
+          if (!page.url().endsWith(`/console${path}`)) await moveTo(path);
+          const button = page.locator(BUTTONS).nth(at);
+          if (!FULL_RUN && route !== 'bills' && (await button.allTextContents()).includes(STATION_FILTER))
+            continue;
           // Some buttons are covered. A person cannot click them either.
-          await page
-            .locator(BUTTONS)
-            .nth(at)
-            .click({ timeout: CLICK_TIMEOUT_MS })
-            .catch(() => undefined);
+          await button.click({ timeout: CLICK_TIMEOUT_MS }).catch(() => undefined);
           await confirmDialog(page);
         }
       }

@@ -10,8 +10,10 @@ const LATER_ROWS = 'tbody tr:nth-child(n + 6)';
  * checked, because the page behind it is greyed out on purpose.
  */
 export async function barriersOf(page: Page): Promise<string[]> {
+  // The builder would send its megabyte of code to the page again for each check.
+  const source = (await page.evaluate("'axe' in window")) ? { axeSource: '/* already loaded */' } : {};
   // The console has no frames, so axe needs no second window to join their results (legacy mode).
-  const axe = new AxeBuilder({ page })
+  const axe = new AxeBuilder({ page, ...source })
     .options({ resultTypes: ['violations'] })
     .setLegacyMode()
     .exclude(LATER_ROWS);

@@ -47,7 +47,10 @@ export interface Visit {
   /** Warnings and errors in the browser's console, and HTTP answers with an error status. */
   readonly complaints: readonly string[];
   open(path: string): Promise<void>;
-  /** Goes to a page of another route as a link does, which is faster than `open`. The full run loads each page anew. */
+  /**
+   * Goes to another route or query as a link does, which is faster than `open`. Data that was loaded before may be shown
+   * again. The full run loads each page anew.
+   */
   moveTo(path: string): Promise<void>;
 }
 
@@ -165,11 +168,12 @@ async function visit(
 }
 
 async function changeRoute(page: Page, path: string): Promise<void> {
+  const isSamePage = new URL(page.url()).pathname === new URL(`/console${path}`, page.url()).pathname;
   const heading = await page.locator('h1').elementHandle();
   await page.evaluate(
     `history.pushState(null, '', '/console${path}'); dispatchEvent(new PopStateEvent('popstate'))`,
   );
-  await heading!.waitForElementState('hidden');
+  if (!isSamePage) await heading!.waitForElementState('hidden');
   await settle(page);
 }
 
