@@ -17,7 +17,7 @@ describe('stack: a private stack', () => {
   const logged: string[] = [];
 
   before(async () => {
-    stack = await startSmallStack(INSTANCE, { log: (line) => logged.push(line) });
+    stack = await startSmallStack(INSTANCE, { durable: true, log: (line) => logged.push(line) });
     pids = [stack.mysql.pid, stack.redis.pid].filter((pid) => pid !== null);
   });
 

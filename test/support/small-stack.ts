@@ -3,7 +3,7 @@
 import { rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { type Stack, type StackOptions, startStack } from '../../src/stack/embedded-stack.ts';
-import { testDatabase } from './stack.ts';
+import { QUICK_MYSQL, testDatabase } from './stack.ts';
 
 const ROOT = resolve(import.meta.dirname, '../../.stack');
 
@@ -14,7 +14,15 @@ const SMALL = {
   'innodb-buffer-pool-size': '64M',
 };
 
-export function smallStackOptions(instance: string, options: Partial<StackOptions> = {}): StackOptions {
+interface SmallStackOptions extends Partial<StackOptions> {
+  /** Keep the stack's own settings for commits. */
+  readonly durable?: boolean;
+}
+
+export function smallStackOptions(
+  instance: string,
+  { durable, ...options }: SmallStackOptions = {},
+): StackOptions {
   return {
     purpose: 'test',
     instance,
@@ -22,12 +30,12 @@ export function smallStackOptions(instance: string, options: Partial<StackOption
     fresh: true,
     searchPath: process.env.PATH,
     flavour: testDatabase(),
-    mysqlOptions: SMALL,
     ...options,
+    mysqlOptions: { ...SMALL, ...(durable ? {} : QUICK_MYSQL), ...options.mysqlOptions },
   };
 }
 
-export function startSmallStack(instance: string, options: Partial<StackOptions> = {}): Promise<Stack> {
+export function startSmallStack(instance: string, options: SmallStackOptions = {}): Promise<Stack> {
   return startStack(smallStackOptions(instance, options));
 }
 

@@ -41,12 +41,20 @@ const lane = process.env.ROOFTALLY_TEST_LANE || '1';
  * `npm test` does not wait until commits are on the disk. If MySQL is killed, nothing is lost by that; only a power failure
  * would lose data. The full run measures, so it keeps the durability of production.
  */
-const QUICK: MysqlOptions = {
-  'sync-binlog': '0',
-  'innodb-flush-log-at-trx-commit': '2',
-  'innodb-flush-method': 'nosync',
-  'innodb-doublewrite': 'OFF',
-};
+export const QUICK_MYSQL: MysqlOptions = FULL_RUN
+  ? {}
+  : {
+      'sync-binlog': '0',
+      'innodb-flush-log-at-trx-commit': '2',
+      'innodb-flush-method': 'nosync',
+      'innodb-doublewrite': 'OFF',
+      // The lanes share few cores, so a thread that spins only delays the thread that it waits for.
+      'innodb-sync-spin-loops': '0',
+      'performance-schema-instrument': 'memory/%=OFF',
+    };
+
+/** Each test file creates and drops all tables. That is a third cheaper without a binary log and a file for each table. */
+const CHEAP_TABLES: MysqlOptions = { 'skip-log-bin': '1', 'innodb-file-per-table': 'OFF' };
 
 /** Test files in which a test or a hook has failed. */
 const failedFiles = new Set<string>();
@@ -82,7 +90,7 @@ export async function mochaGlobalSetup(this: Runner): Promise<void> {
     redisUrl: process.env.REDIS_URL || undefined,
     searchPath: process.env.PATH,
     flavour: testDatabase(),
-    mysqlOptions: FULL_RUN ? {} : QUICK,
+    mysqlOptions: FULL_RUN ? {} : { ...QUICK_MYSQL, ...CHEAP_TABLES },
     log: (line) => console.log(`  ${line}`),
   });
   process.env.DATABASE_URL = running.databaseUrl;
