@@ -6,6 +6,7 @@ import { expect } from 'chai';
 import { bodyIn, FORMS, type StationToSend } from '../support/push-formats.ts';
 import { makeRoofs, type Roofs } from '../support/roofs.ts';
 import { ADMIN_TOKEN, startTestSystem, type TestSystem } from '../support/rooftally.ts';
+import { BARE_ENVIRONMENT } from '../support/served.ts';
 import { getTask } from '../support/tasks.ts';
 
 const PROGRAM = join(import.meta.dirname, '../../src/cli/main.ts');
@@ -22,7 +23,7 @@ function rooftally(
   environment: Readonly<Record<string, string>> = {},
 ): Promise<Ended> {
   return new Promise((resolve) => {
-    const env = { PATH: process.env.PATH ?? '', ...environment };
+    const env = { ...BARE_ENVIRONMENT, ...environment };
     execFile(process.execPath, [PROGRAM, ...args], { env }, (error, out, err) => {
       resolve({ code: error === null ? 0 : Number(error.code), out, err });
     });

@@ -5,6 +5,7 @@ import { isPassword } from '../../src/control/password.ts';
 import { findUserByName } from '../../src/store/people/users.ts';
 import { listAudit } from '../support/control-plane.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
+import { BARE_ENVIRONMENT } from '../support/served.ts';
 import { PASSWORD } from '../support/users.ts';
 
 const PROGRAM = join(import.meta.dirname, '../../src/cli/main.ts');
@@ -19,7 +20,7 @@ describe('the command rooftally users', () => {
 
   /** With the password on standard input. */
   async function users(...args: string[]): Promise<{ code: number | null; out: string; err: string }> {
-    const env = { PATH: process.env.PATH ?? '', DATABASE_URL: testStore.databaseUrl };
+    const env = { ...BARE_ENVIRONMENT, DATABASE_URL: testStore.databaseUrl };
     const child = spawn(process.execPath, [PROGRAM, 'users', ...args], { env });
     const texts = { out: '', err: '' };
     child.stdout.on('data', (part) => {

@@ -20,6 +20,7 @@ import { expect } from 'chai';
 import { type LoadedExample, loadExample } from '../../examples/demo/load-example.ts';
 import { writeDemoState } from '../../examples/demo/state-file.ts';
 import { ADMIN_TOKEN, startTestSystem, type TestSystem } from '../support/rooftally.ts';
+import { BARE_ENVIRONMENT } from '../support/served.ts';
 
 const PROJECT_FOLDER = join(import.meta.dirname, '../..');
 const DOCUMENTS = ['README.md', 'README.zh-CN.md', 'docs/api.md', 'docs/demo.md'];
@@ -73,9 +74,14 @@ describe('the examples in the documents', () => {
   function run(block: string): Promise<{ code: number; text: string }> {
     const PATH = [join(project, 'programs'), process.env.PATH].join(delimiter);
     return new Promise((resolve) => {
-      execFile('sh', ['-e', '-c', block], { cwd: project, env: { PATH } }, (error, out, err) => {
-        resolve({ code: error === null ? 0 : Number(error.code), text: out + err });
-      });
+      execFile(
+        'sh',
+        ['-e', '-c', block],
+        { cwd: project, env: { ...BARE_ENVIRONMENT, PATH } },
+        (error, out, err) => {
+          resolve({ code: error === null ? 0 : Number(error.code), text: out + err });
+        },
+      );
     });
   }
 

@@ -12,7 +12,14 @@ import { noteFigure } from '../support/figures.ts';
 import { FULL_RUN, sizeOf } from '../support/full-run.ts';
 import { type JobWatch, watchJobs } from '../support/job-watch.ts';
 import { makeRoofs, type Roofs } from '../support/roofs.ts';
-import { assertConserved, push, startTestSystem, type TestSystem, until } from '../support/rooftally.ts';
+import {
+  assertConserved,
+  FINAL_STATE_PAUSE_MS,
+  push,
+  startTestSystem,
+  type TestSystem,
+  until,
+} from '../support/rooftally.ts';
 import {
   countEarlyTakings,
   countTakingsFromTheDead,
@@ -137,14 +144,21 @@ describe('a large push of one partner', function () {
     return 1 - (await rowsUnderWay([pushId], UNDER_WAY)) / (FLOOD_STATIONS * MONTHS.length);
   }
 
-  const untilNone = (what: string, pushIds: readonly string[], places: readonly number[]) =>
+  const untilNone = (
+    what: string,
+    pushIds: readonly string[],
+    places: readonly number[],
+    pauseMaxMs?: number,
+  ) =>
     until(
       what,
       DEADLINE_MS,
       async () => ((await rowsUnderWay(pushIds, places)) === 0 ? true : null),
       async () => `${await rowsUnderWay(pushIds, places)} rows under way`,
+      pauseMaxMs,
     );
-  const untilEnded = (pushIds: readonly string[]) => untilNone('pushes to end', pushIds, UNDER_WAY);
+  const untilEnded = (pushIds: readonly string[]) =>
+    untilNone('pushes to end', pushIds, UNDER_WAY, FINAL_STATE_PAUSE_MS);
   const untilStationsEnded = (pushIds: readonly string[]) =>
     untilNone('stations to end', pushIds, [Place.STATION_PENDING]);
   const untilShareEnded = (pushId: string, share: number) =>

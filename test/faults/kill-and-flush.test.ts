@@ -18,14 +18,14 @@ import {
 import { Outcomes, Places, Snapshots } from '../support/tables.ts';
 import { killOneWhileRunning, startWorkerProcess, type WorkerProcess } from '../support/worker-process.ts';
 
-const ROUNDS = sizeOf({ short: 3, full: 30 });
+const ROUNDS = sizeOf({ short: 2, full: 30 });
 const STATIONS = 100;
 const MONTHS = Array.from({ length: 12 }, (_, at) => `2025-${String(at + 1).padStart(2, '0')}`);
 const ROWS = STATIONS * MONTHS.length;
 const UNDER_WAY = [Place.STATION_PENDING, Place.DIFF_PENDING, Place.ACCOUNT_PENDING, Place.SNAPSHOT_PENDING];
 
 describe('kill -9 and FLUSHALL during a push', function () {
-  this.timeout(ROUNDS * 30_000);
+  this.timeout(ROUNDS * 45_000);
   let system: TestSystem;
   let redis: Redis;
   let workers: WorkerProcess[] = [];

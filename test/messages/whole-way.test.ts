@@ -10,6 +10,7 @@ import { untilKilledAt } from '../support/killed-process.ts';
 import { type Receiver, startReceiver } from '../support/receivers.ts';
 import { makeRoofs } from '../support/roofs.ts';
 import { push, startTestSystem, type TestSystem, until, untilDone } from '../support/rooftally.ts';
+import { BARE_ENVIRONMENT } from '../support/served.ts';
 import { Leaders, WebhookTurns } from '../support/tables.ts';
 import { spawnServe } from '../support/worker-process.ts';
 
@@ -119,7 +120,7 @@ describe('messages: the complete system', function () {
 
   it('MSG-4 rooftally test-webhooks sends to each webhook, shows the responses, and fails if one was refused', async () => {
     const test = async (settings: Record<string, string>, ...names: string[]) => {
-      const env = { PATH: process.env.PATH ?? '', ...settings };
+      const env = { ...BARE_ENVIRONMENT, ...settings };
       const run = promisify(execFile)(process.execPath, [PROGRAM, 'test-webhooks', ...names], { env });
       const { stdout, stderr, code } = await run.then(
         (done) => ({ ...done, code: 0 }),

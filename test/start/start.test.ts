@@ -14,6 +14,7 @@ import { eventually } from '../support/engine.ts';
 import { insertRow } from '../support/factory.ts';
 import { makeRoofs } from '../support/roofs.ts';
 import { push, untilDone } from '../support/rooftally.ts';
+import { BARE_ENVIRONMENT } from '../support/served.ts';
 import { removeSmallStack, startSmallStack } from '../support/small-stack.ts';
 import { Audits, Leaders, PartnerBills, Slots } from '../support/tables.ts';
 import { listTasks } from '../support/tasks.ts';
@@ -366,7 +367,7 @@ describe('starting and stopping', () => {
     }
     function serve(env: Readonly<Record<string, string>>): Served {
       const child = spawn(process.execPath, [MAIN, 'serve'], {
-        env: { PATH: process.env.PATH, ...env },
+        env: { ...BARE_ENVIRONMENT, ...env },
         stdio: ['ignore', 'pipe', 'pipe'],
       });
       let output = '';

@@ -9,6 +9,7 @@
  * The program itself contains no code for this.
  */
 import { appendFileSync } from 'node:fs';
+import { flushCompileCache } from 'node:module';
 import { isStageName } from '../../src/domain/stage.ts';
 import { SqlRunner } from '../../src/store/sql.ts';
 import { Store, type Transaction } from '../../src/store/transaction.ts';
@@ -47,7 +48,10 @@ Store.prototype.insert = async function (statement, values) {
 
 function reach(point: string): void {
   if (pointsFile !== '') appendFileSync(pointsFile, `${point}\n`);
-  if (point === killAt && ++times === time) process.kill(process.pid, signal);
+  if (point !== killAt || ++times !== time) return;
+  // Node writes its cache only at a normal exit. The next process would compile everything again.
+  flushCompileCache();
+  process.kill(process.pid, signal);
 }
 
 const runTransaction = Store.prototype.transaction;

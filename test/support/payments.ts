@@ -83,7 +83,8 @@ export async function openPayments(options: TestStoreOptions = {}): Promise<Paym
     ].map((handler) => [handler.stage, handler]),
   );
   const engine: Engine = { ...stages.engine, handlers };
-  const plane = await startControlPlane({ engine });
+  // No worker runs here, so a manual run has nothing to wait for.
+  const plane = await startControlPlane({ engine, runWaitMaxMs: 0 });
   const turn = (stage: StageName, partnerOrgId: string, slotNo = 1) =>
     takeTurn(engine, handlers.get(stage)!, { stage, partnerOrgId, slotNo }, { contended: false });
   return {

@@ -12,6 +12,9 @@ import { Places } from './tables.ts';
 import { assertVerified } from './verify.ts';
 
 export const ADMIN_TOKEN = 'test-admin-token-0001';
+const PAUSE_MS = 25;
+/** A final state cannot be missed, and frequent looks at a large push cost as much as processing it. */
+export const FINAL_STATE_PAUSE_MS = 250;
 
 export interface TestSystem {
   readonly store: Store;
@@ -194,21 +197,25 @@ export async function untilDone(
       return coverage.state === 'IN_PROGRESS' ? null : coverage;
     },
     async () => JSON.stringify((await coverageOf(url, key, pushId)).places),
+    FINAL_STATE_PAUSE_MS,
   );
 }
 
+/** @param pauseMaxMs the pause between two looks is a tenth of the time waited so far, up to this limit */
 export async function until<T>(
   what: string,
   deadlineMs: number,
   look: () => Promise<T | null>,
   describe: () => Promise<string> = async () => '',
+  pauseMaxMs = PAUSE_MS,
 ): Promise<T> {
-  const end = performance.now() + deadlineMs;
+  const fromMs = performance.now();
   for (;;) {
     const found = await look();
     if (found !== null) return found;
-    if (performance.now() > end) throw new Error(`Waited ${deadlineMs} ms for ${what}: ${await describe()}`);
-    await pause(25);
+    const waitedMs = performance.now() - fromMs;
+    if (waitedMs > deadlineMs) throw new Error(`Waited ${deadlineMs} ms for ${what}: ${await describe()}`);
+    await pause(Math.min(Math.max(PAUSE_MS, waitedMs / 10), pauseMaxMs));
   }
 }
 

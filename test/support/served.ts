@@ -7,6 +7,12 @@ import { until } from './rooftally.ts';
 const MAIN = fileURLToPath(new URL('../../src/cli/main.ts', import.meta.url));
 const START_DEADLINE_MS = 90_000;
 
+/** For a process that must not inherit our settings. Without the compile cache, a start takes twice the time. */
+export const BARE_ENVIRONMENT = {
+  PATH: process.env.PATH,
+  NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE,
+};
+
 export interface Served {
   readonly child: ChildProcess;
   /** Standard output and standard error so far. */
@@ -15,10 +21,10 @@ export interface Served {
   readonly exited: Promise<number | null>;
 }
 
-/** The process gets only these environment variables and PATH. */
+/** The process gets only these environment variables and `BARE_ENVIRONMENT`. */
 export function serve(environment: Readonly<Record<string, string>>, role = 'all'): Served {
   const child = spawn(process.execPath, [MAIN, 'serve', '--role', role], {
-    env: { PATH: process.env.PATH, ...environment },
+    env: { ...BARE_ENVIRONMENT, ...environment },
     stdio: ['ignore', 'pipe', 'pipe'],
   });
   let output = '';

@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { StageName } from '../../src/domain/stage.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
+import { FULL_RUN } from './full-run.ts';
 import type { TestSystem } from './rooftally.ts';
 import { until } from './rooftally.ts';
 import { Tasks } from './tables.ts';
@@ -13,6 +14,13 @@ const MAIN = fileURLToPath(new URL('../../src/cli/main.ts', import.meta.url));
 const DOCKERFILE = readFileSync(new URL('../../Dockerfile', import.meta.url), 'utf8');
 /** The options that Node has in the image. */
 const IMAGE_OPTIONS: string[] = JSON.parse(/^ENTRYPOINT (.*)$/m.exec(DOCKERFILE)![1]!).slice(1, -1);
+/**
+ * Most processes of `npm test` live for seconds, too short to gain from optimised code and early garbage collection. The
+ * full run measures time and memory, so it has only the options of the image.
+ */
+const SHORT_LIFE_OPTIONS = FULL_RUN
+  ? []
+  : ['--no-turbofan', '--single-threaded-gc', '--min-semi-space-size=16', '--initial-old-space-size=128'];
 const START_DEADLINE_MS = 90_000;
 
 export interface WorkerProcess {
@@ -54,7 +62,13 @@ export function spawnServe(
   name: string,
   { role = 'worker', environment = {}, nodeOptions = [], launcher }: ServeOptions,
 ): { readonly child: ChildProcess; readonly exited: Promise<number | null> } {
-  const [program, ...args] = launcher ?? [process.execPath, ...IMAGE_OPTIONS, ...nodeOptions, MAIN];
+  const [program, ...args] = launcher ?? [
+    process.execPath,
+    ...IMAGE_OPTIONS,
+    ...SHORT_LIFE_OPTIONS,
+    ...nodeOptions,
+    MAIN,
+  ];
   const child = spawn(program, [...args, 'serve', '--role', ...[role].flat()], {
     detached: launcher !== undefined,
     env: {
