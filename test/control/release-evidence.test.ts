@@ -12,6 +12,7 @@ import {
   makeEvent,
   makeFact,
   makeSubmit,
+  spreadIds,
 } from '../support/payment-factory.ts';
 import { forgetTasks, makeWorker } from '../support/release-world.ts';
 import { Audits } from '../support/tables.ts';
@@ -27,6 +28,7 @@ describe('control: conditions for releasing bills', () => {
 
   before(async () => {
     testStore = await openTestStore();
+    await spreadIds(testStore.store);
     wake = new RecordingWake();
     plane = await startControlPlane({ engine: makeWorker(testStore.store, { wake }).engine });
   });

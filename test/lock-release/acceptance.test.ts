@@ -12,6 +12,7 @@ import {
   makeRevise,
   makeSubmit,
   type SubmitParts,
+  spreadIds,
 } from '../support/payment-factory.ts';
 import { accept, forgetTasks } from '../support/release-world.ts';
 import { OperationLogs, Orders, Sessions, Versions } from '../support/tables.ts';
@@ -21,6 +22,7 @@ describe('lock release: requests', () => {
   let testStore: TestStore;
   before(async () => {
     testStore = await openTestStore();
+    await spreadIds(testStore.store);
   });
   after(() => testStore.drop());
   beforeEach(async () => {

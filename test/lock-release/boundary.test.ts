@@ -22,6 +22,7 @@ import {
   makeSubmit,
   readBatch,
   readSession,
+  spreadIds,
 } from '../support/payment-factory.ts';
 import { forgetTasks, makeRelease, makeReleaseSlots, makeWorker } from '../support/release-world.ts';
 import { Batches, Orders, Sessions, Versions } from '../support/tables.ts';
@@ -44,6 +45,7 @@ describe('lock release: published versions', () => {
   let testStore: TestStore;
   before(async () => {
     testStore = await openTestStore();
+    await spreadIds(testStore.store);
     await makeReleaseSlots(testStore.store);
   });
   after(() => testStore.drop());

@@ -11,6 +11,7 @@ import {
   readBatch,
   readSession,
   type SubmitParts,
+  spreadIds,
   versionStatus,
 } from '../support/payment-factory.ts';
 import { forgetTasks, makeRelease, makeReleaseSlots, makeWorker } from '../support/release-world.ts';
@@ -20,6 +21,7 @@ describe('lock release: cancelling an invalid revision', () => {
   let testStore: TestStore;
   before(async () => {
     testStore = await openTestStore();
+    await spreadIds(testStore.store);
     await makeReleaseSlots(testStore.store);
   });
   after(() => testStore.drop());

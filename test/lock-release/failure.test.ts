@@ -16,6 +16,7 @@ import {
   makeRevise,
   makeSubmit,
   readBatch,
+  spreadIds,
 } from '../support/payment-factory.ts';
 import { acceptWrites, refuseWrites, UNKNOWN_REFUSAL } from '../support/refused-writes.ts';
 import {
@@ -38,6 +39,7 @@ describe('lock release: failures', () => {
   let testStore: TestStore;
   before(async () => {
     testStore = await openTestStore();
+    await spreadIds(testStore.store);
     await makeReleaseSlots(testStore.store);
   });
   after(() => testStore.drop());

@@ -11,6 +11,7 @@ import {
   makeSubmit,
   readBatch,
   readLocks,
+  spreadIds,
 } from '../support/payment-factory.ts';
 import { forgetTasks, makeRelease, makeReleaseSlots, makeWorker } from '../support/release-world.ts';
 import { ScriptedStore } from '../support/scripted-store.ts';
@@ -40,6 +41,7 @@ describe('lock release: which reason releases which locks', () => {
   let testStore: TestStore;
   before(async () => {
     testStore = await openTestStore();
+    await spreadIds(testStore.store);
     await makeReleaseSlots(testStore.store);
   });
   after(() => testStore.drop());

@@ -14,6 +14,7 @@ import {
   makeSubmit,
   readBatch,
   readLocks,
+  spreadIds,
 } from '../support/payment-factory.ts';
 import { forgetTasks, makeRelease, makeReleaseSlots, makeWorker } from '../support/release-world.ts';
 import { ScriptedStore } from '../support/scripted-store.ts';
@@ -26,6 +27,7 @@ describe('lock release: only the locks of its submit', () => {
   let testStore: TestStore;
   before(async () => {
     testStore = await openTestStore();
+    await spreadIds(testStore.store);
     await makeReleaseSlots(testStore.store);
   });
   after(() => testStore.drop());

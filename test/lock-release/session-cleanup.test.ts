@@ -19,6 +19,7 @@ import {
   makeRevise,
   PAYMENT_PARTNER,
   readSession,
+  spreadIds,
 } from '../support/payment-factory.ts';
 import { forgetTasks, makeRelease, makeReleaseSlots, makeWorker } from '../support/release-world.ts';
 import { Batches, Locks, OperationLogs, Sessions, Slots, Tasks, Versions } from '../support/tables.ts';
@@ -35,6 +36,7 @@ describe('session clean-up', () => {
   let testStore: TestStore;
   before(async () => {
     testStore = await openTestStore();
+    await spreadIds(testStore.store);
     await makeReleaseSlots(testStore.store);
     await makeSlots(testStore.store, 2, PAYMENT_PARTNER, 'payment-submit');
   });

@@ -9,11 +9,15 @@ import { alias, pick } from '../../src/store/statement.ts';
 import { type Columns, insertNumberedRow, insertRow } from './factory.ts';
 import {
   Batches,
+  Differences,
   Locks,
   OrderBills,
   Orders,
+  PartnerBills,
   PaymentEvents,
   PaymentFacts,
+  PlatformAccounts,
+  PlatformBills,
   Sessions,
   Versions,
 } from './tables.ts';
@@ -45,6 +49,27 @@ export interface SubmitParts {
   readonly batch?: Columns<typeof Batches>;
   /** An existing order for the submit. */
   readonly orderId?: string;
+}
+
+/**
+ * Lets the ids of related tables begin at different numbers, in an empty database. Otherwise an order, its session and
+ * its version all have the same id, and no test notices if the code takes one for another.
+ */
+export async function spreadIds(sql: Sql): Promise<void> {
+  const tables = [
+    Sessions,
+    Versions,
+    OrderBills,
+    Locks,
+    PartnerBills,
+    PlatformBills,
+    Differences,
+    PlatformAccounts,
+  ];
+  for (const [at, table] of tables.entries()) {
+    await sql.change(`INSERT IGNORE INTO ${table} (${table.id}) VALUES (?)`, [(at + 1) * 10_000]);
+    await sql.change(`DELETE FROM ${table}`);
+  }
 }
 
 export async function makeOrder(sql: Sql, columns: Columns<typeof Orders> = {}): Promise<string> {

@@ -2,6 +2,7 @@
  * Payments in the test's own process, on the real database: pushes that have passed the whole chain, verified bills,
  * the operators' API over HTTP, and turns of the real engine at every stage.
  */
+
 import { bulkActionActor } from '../../actors/bulk-action.ts';
 import { lockReleaseActor } from '../../actors/lock-release.ts';
 import { paymentSubmitActor } from '../../actors/payment-submit.ts';
@@ -29,6 +30,7 @@ import {
   makePlatformAccount,
   makePlatformBill,
 } from './factory.ts';
+import { spreadIds } from './payment-factory.ts';
 import { acceptPush, bill, CHAIN, makeStagedPartner, openStages, type Stages } from './stages.ts';
 import {
   Batches,
@@ -73,6 +75,7 @@ const SETTLE_ROUNDS = 3;
 
 export async function openPayments(options: TestStoreOptions = {}): Promise<Payments> {
   const stages = await openStages(options);
+  await spreadIds(stages.store);
   const handlers: HandlerRegistry = new Map(
     [
       ...CHAIN.map((stage) => stages.handlerOf(stage)),
