@@ -347,7 +347,8 @@ describe('actors: snapshot', () => {
                 ${Differences.paidAmount} = 5,
                 ${Differences.currentPayable} = 6, ${Differences.id} = 9001,
                 ${Differences.platformBillId} = 9002, ${Differences.platformAccountId} = 9003,
-                ${Differences.paymentStatus} = 'PARTIALLY_PAID'
+                ${Differences.paymentStatus} = 'PARTIALLY_PAID', ${Differences.preRentCheckResult} = 'FAIL',
+                ${Differences.financialVersion} = 7, ${Differences.partnerQueryStatus} = 'UNQUALIFIED'
           WHERE ${Differences.partnerOrgId} = ?`,
         [world.partnerOrgId],
       );
@@ -358,7 +359,8 @@ describe('actors: snapshot', () => {
                 ${Snapshots.paidAmount} paid, ${Snapshots.currentPayable} payable, ${Snapshots.diffId} diff,
                 ${Snapshots.platformBillId} ourBill,
                 ${Snapshots.canonicalAccountId} account, ${Snapshots.paymentStatus} status,
-                ${Snapshots.partnerQueryStatus} verification
+                ${Snapshots.partnerQueryStatus} verification, ${Snapshots.preRentCheckResult} preRent,
+                ${Snapshots.financialVersion} version
            FROM ${Snapshots} WHERE ${Snapshots.partnerOrgId} = ?`,
         [world.partnerOrgId],
       );
@@ -372,6 +374,8 @@ describe('actors: snapshot', () => {
         diff: '9001',
         ourBill: '9002',
         account: '9003',
+        preRent: 'FAIL',
+        version: 7,
         status: 'PARTIALLY_PAID',
         verification: 'NOT_VERIFIED',
       });

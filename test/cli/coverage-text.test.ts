@@ -94,6 +94,15 @@ describe('the summary of a push as text', () => {
       { place: 'SUPERSEDED', rows: 1, where: 'row 3, QG1-0001 2026-10', why: 'by push 8' },
     ]);
   });
+
+  it('COV-3 a group names up to three stations, and its reason only once', () => {
+    const noteOf = (stations: string) =>
+      notesOf(
+        [...stations].map((partnerStationNo) => trace({ partnerStationNo, message: 'PAYMENT_LOCKED: wait' })),
+      )[0];
+    expect(noteOf('ABCC')).to.include({ where: '4 bills of A, B, C', why: 'PAYMENT_LOCKED: wait' });
+    expect(noteOf('ABCD')).to.include({ where: '', rows: 4 });
+  });
 });
 
 describe('figures', () => {

@@ -4,9 +4,17 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
+import { mock } from 'node:test';
 import { expect } from 'chai';
+import type { Command } from 'commander';
 import { ApiClient, ApiError } from '../../src/cli/api-client.ts';
+import { LiveLines } from '../../src/cli/live-lines.ts';
+import type { PushReport } from '../../src/cli/push-report.ts';
+import { readNotes } from '../../src/cli/read-notes.ts';
 import { contentHeaders, sendPush } from '../../src/cli/send-push.ts';
+import { statusCommand } from '../../src/cli/status.ts';
+import { tasksCommand } from '../../src/cli/tasks.ts';
+import { watchCommand } from '../../src/cli/watch.ts';
 import { Failure } from '../../src/errors.ts';
 
 describe('sending a file', () => {
@@ -27,7 +35,7 @@ describe('sending a file', () => {
   });
 });
 
-describe('a push from the command line', () => {
+describe('requests of the command line', () => {
   const folder = mkdtempSync(join(tmpdir(), 'rooftally-'));
   const file = join(folder, 'push.json');
   let answer: { status: number; body: object };
@@ -82,5 +90,141 @@ describe('a push from the command line', () => {
     const nobody = new ApiClient('http://127.0.0.1:1', 'k');
     const failure = await nobody.get('/').catch((error: Failure) => error);
     expect((failure as Failure).code).to.equal('UNREACHABLE');
+  });
+
+  /** Runs a command in this process; the server gives `body` as its answer. Columns are separated by one space. */
+  async function run(command: Command, args: string, body: object) {
+    answer = { status: 200, body };
+    const lines: string[] = [];
+    const log = mock.method(console, 'log', (line: string) => lines.push(line.replace(/ +/g, ' ')));
+    try {
+      await command.parseAsync(`${args} --url ${client.url} --token the-token`.trim().split(' '), {
+        from: 'user',
+      });
+      return {
+        lines,
+        exitCode: process.exitCode ?? 0,
+        path: seen.request.url,
+        sent: JSON.parse(seen.body || 'null'),
+      };
+    } finally {
+      log.mock.restore();
+      process.exitCode = 0;
+    }
+  }
+
+  it('tasks list sends each filter, and shows each column and the next page', async () => {
+    const task = {
+      taskCode: 'T',
+      stage: 'income-diff',
+      partnerOrgId: '7',
+      status: 'FAILED',
+      retryCount: 3,
+      errorMessage: 'x'.repeat(71),
+    };
+    const args = 'list --type A --status FAILED --partner-org-id 7 --business-key K --cursor 9';
+    expect(await run(tasksCommand(), args, { items: [task], nextCursor: '8' })).to.deep.include({
+      path: '/admin/api/v1/tasks?type=A&status=FAILED&partnerOrgId=7&businessKey=K&cursor=9',
+      lines: [
+        'task stage partner status retries error',
+        `T income-diff 7 FAILED 3 ${'x'.repeat(70)}`,
+        'more: --cursor 8',
+      ],
+    });
+  });
+
+  it('LCK-25 tasks run sends its selectors and limit, shows each count, and exits with 1 only if a task failed', async () => {
+    const reply = {
+      selected: 10,
+      succeeded: 4,
+      failed: 1,
+      skipped: 3,
+      cancelled: 2,
+      items: [{ taskCode: 'A', outcome: 'FAILED', reason: 'why' }],
+    };
+    expect(
+      await run(tasksCommand(), 'run lock-release A --business-key K L --max 12', reply),
+    ).to.deep.include({
+      sent: { stage: 'lock-release', taskCodes: ['A'], businessKeys: ['K', 'L'], maxTaskCount: 12 },
+      lines: ['A FAILED why', '10 selected: 4 succeeded, 1 failed, 3 skipped, 2 cancelled'],
+      exitCode: 1,
+    });
+    expect(await run(tasksCommand(), 'run lock-release', { ...reply, failed: 0 })).to.deep.include({
+      sent: { stage: 'lock-release' },
+      exitCode: 0,
+    });
+  });
+
+  it('tasks stop, resume, cancel and refresh send their request with its reason, and say what was done', async () => {
+    const reply = { taskCode: 'NEW', cutOffMonth: '2026-01', replaced: ['OLD'] };
+    for (const [args, path, sent, lines] of [
+      ['stop a/b', 'tasks/a%2Fb/stop', {}, ['stopped: a/b']],
+      ['resume a', 'tasks/a/resume', {}, ['resumed: a']],
+      ['cancel a --reason why', 'tasks/a/cancel', { reason: 'why' }, ['cancelled: a']],
+      [
+        'refresh 7 --reason why',
+        'full-refreshes',
+        { partnerOrgId: '7', reason: 'why' },
+        ['replaced: OLD', 'refresh up to 2026-01: NEW'],
+      ],
+    ] as const)
+      expect(await run(tasksCommand(), args, reply)).to.deep.equal({
+        path: `/admin/api/v1/${path}`,
+        sent,
+        lines,
+        exitCode: 0,
+      });
+  });
+
+  it('status shows the accepted and the sent rows of a push, and its time in Shanghai', async () => {
+    const push = {
+      pushId: '5',
+      partnerOrgId: '7',
+      code: 'PARTIALLY_ACCEPTED',
+      requestedCount: 4,
+      acceptedCount: 3,
+      acceptedAmount: '9.00',
+      acceptedAt: '2026-01-31T16:00:00Z',
+    };
+    const { lines } = await run(statusCommand(), '', { status: 'ready', items: [push] });
+    expect(lines.at(-1)).to.equal('5 7 PARTIALLY_ACCEPTED 3 of 4 9.00 2026-02-01 00:00:00');
+  });
+
+  it('watch gives up after its deadline in seconds, and says where bills are still waiting', async () => {
+    const places = [
+      { place: 'CURRENT', rows: 5 },
+      { place: 'DIFF_PENDING', rows: 2 },
+      { place: 'ACCOUNT_PENDING', rows: 0 },
+    ];
+    answer = { status: 200, body: { state: 'IN_PROGRESS', funnel: [{ pending: { rows: 2 } }], places } };
+    for (const [args, seconds] of [
+      [[], 600],
+      [['--deadline', '30'], 30],
+    ] as const) {
+      mock.method(LiveLines.prototype, 'show', () => mock.timers.tick(seconds * 1_000 + 1));
+      mock.timers.enable({ apis: ['Date'] });
+      const watched = watchCommand().parseAsync(['7', '--url', client.url, '--key', 'k', ...args], {
+        from: 'user',
+      });
+      expect(await watched.catch((error: Error) => error.message).finally(() => mock.reset())).to.equal(
+        `Waited ${seconds} s for the push to complete; still in progress: push 7 (7): DIFF_PENDING 2`,
+      );
+    }
+  });
+
+  it('reasons are read for failed and replaced rows, and for no others', async () => {
+    answer = { status: 200, body: { items: [{ supersededByPushId: '8' }] } };
+    for (const [place, rows, notes] of [
+      ['CURRENT', 1, 0],
+      ['NO_SNAPSHOT', 1, 0],
+      ['STALE', 0, 0],
+      ['STALE', 1, 1],
+      ['SUPERSEDED', 1, 1],
+      ['DIFF_FAILED', 1, 1],
+    ] as const) {
+      const report = { places: [{ place, rows }] } as unknown as PushReport;
+      expect(await readNotes({ client, pushId: '7' }, report), place).to.have.length(notes);
+    }
+    expect(seen.request.url).to.equal('/api/v1/pushes/7/bills?place=DIFF_FAILED&limit=200');
   });
 });

@@ -1,5 +1,6 @@
 import { expect } from 'chai';
 import { benchText } from '../../bench/bench-command.ts';
+import { terminalLanguage } from '../../config/terminal-language.ts';
 import { invitation } from '../../examples/demo/invitation.ts';
 import { countOf } from '../../src/cli/figures.ts';
 import { receiptText } from '../../src/cli/receipt-text.ts';
@@ -30,6 +31,7 @@ describe('texts for the terminal', () => {
       'push 7: PARTIALLY_ACCEPTED, 1,000 of 1,022 rows, 120,000.00 of 122,640.00 CNY accepted',
     );
     expect(lines[1]).to.equal('  refused row 0, S1: Send a month. (INVALID_FIELD)');
+    expect(lines).to.have.length(22);
     expect(lines.at(-1)).to.equal('  … and 2 more');
   });
 
@@ -48,6 +50,23 @@ describe('texts for the terminal', () => {
       process.env.LC_ALL = before;
     }
     expect(table(['状态', 'b'], [['x', 'y']])).to.deep.equal(['状态  b', 'x     y']);
+  });
+
+  it('the language comes from the first of LC_ALL, LC_MESSAGES and LANG that is not empty', () => {
+    const { env } = process;
+    try {
+      for (const [LC_ALL, LC_MESSAGES, LANG, language] of [
+        ['C', 'zh_CN', 'zh_CN', 'en'],
+        ['', 'zh', 'C', 'zh'],
+        ['', '', 'zh_TW', 'zh'],
+        ['', '', '', 'en'],
+      ]) {
+        process.env = { LC_ALL, LC_MESSAGES, LANG };
+        expect(terminalLanguage()).to.equal(language);
+      }
+    } finally {
+      process.env = env;
+    }
   });
 
   it('the columns of a table are as wide as their widest cells', () => {

@@ -1,8 +1,10 @@
 /** The responses to pushes, and the data that they leave in the database. */
 
 import { expect } from 'chai';
+import { addMonths, shanghaiMonth } from '../../src/domain/month.ts';
 import { Place } from '../../src/domain/place.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
+import { readMonthTimeMs } from '../../src/store/clock.ts';
 import { PushedRowPlace } from '../../src/store/entities/push.ts';
 import { alias } from '../../src/store/statement.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
@@ -304,6 +306,19 @@ describe('POST /api/v1/pushes', () => {
         ['INVALID_FIELD', '/stations/1/bills/0/dataVersion'],
         ['INVALID_FIELD', '/stations/2/partnerStationId'],
         [null, null],
+      ]);
+    });
+
+    it('DEC-2 a bill of the current month is accepted, and one of the next month is refused', async () => {
+      const own = await makePartner(database.store);
+      const { partnerStationNo } = await makeMapping(database.store, own.partnerOrgId);
+      const month = shanghaiMonth(await readMonthTimeMs(database.store));
+      const { body } = await api
+        .as(own)
+        .push({ stations: [stationOf(partnerStationNo, [month, addMonths(month, 1)])] });
+      expect(body.receipts.map((one: { reason: string }) => one.reason)).to.deep.equal([
+        null,
+        'INVALID_FIELD',
       ]);
     });
 

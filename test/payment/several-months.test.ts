@@ -8,7 +8,7 @@ import { BillSnapshot } from '../../src/store/entities/difference.ts';
 import { PlatformAccount } from '../../src/store/entities/income.ts';
 import { alias, pick } from '../../src/store/statement.ts';
 import type { Columns } from '../support/factory.ts';
-import { makePaidRoofs, openPayments, type Payments, verify } from '../support/payments.ts';
+import { makePaidRoofs, openPayments, openSession, type Payments, verify } from '../support/payments.ts';
 import { EQUAL, makePlatformWorld, type PlatformWorld } from '../support/platform-bills.ts';
 import { acceptPush, bill } from '../support/stages.ts';
 import {
@@ -95,6 +95,29 @@ describe('payment: several months of a station in one request', () => {
       [ours.partnerOrgId],
     );
     expect(accounts).to.deep.equal([{ ours: 1 }]);
+  });
+
+  it('DEC-9 each partner and month of a station has its own snapshot, with its own bill, account and rent', async () => {
+    const platformStationIds = [ours.stations[0]!.platformStationId!];
+    const other = await makePaidRoofs(world, {
+      platformStationIds,
+      months: [EARLIER, LATER],
+      bill: { rent: '77.00' },
+      verified: false,
+    });
+    await openSession(world, other);
+    const { id: account } = await world.store.one<{ id: string }>(
+      `SELECT ${PlatformAccounts.id} FROM ${PlatformAccounts} WHERE ${PlatformAccounts.partnerOrgId} = ?`,
+      [other.partnerOrgId],
+    );
+    const snapshots = await world.store.many(
+      `SELECT ${Snapshots.partnerBillId} bill, ${Snapshots.canonicalAccountId} account, ${Snapshots.partnerRent} rent
+         FROM ${Snapshots} WHERE ${Snapshots.platformStationId} = ? ORDER BY ${Snapshots.billYearMonth}`,
+      platformStationIds,
+    );
+    expect(snapshots).to.deep.equal(
+      other.bills.map((one) => ({ bill: one.partnerBillId, account, rent: '77.00' })),
+    );
   });
 
   it('DEC-5 DEC-7 each total of our account is the sum of its own amount, without deleted bills', async () => {

@@ -5,6 +5,7 @@ import { expect } from 'chai';
 import { Redis } from 'ioredis';
 import type { Stack } from '../../src/stack/embedded-stack.ts';
 import { isAlive } from '../../src/stack/process-table.ts';
+import { askRedis } from '../../src/stack/redis-protocol.ts';
 import { eventually } from '../support/engine.ts';
 import { removeSmallStack, startSmallStack } from '../support/small-stack.ts';
 import { getStack } from '../support/stack.ts';
@@ -73,6 +74,8 @@ describe('stack: a private stack', () => {
     url.password = '';
     const refusal = await query({ databaseUrl: url.href }, 'SELECT 1').catch((error: Error) => error.message);
     expect(refusal).to.include('Access denied');
+    const ping = askRedis({ url: `redis://127.0.0.1:${stack.redis.port}`, timeoutMs: 10_000 }, [['PING']]);
+    expect(await ping.catch((error: Error) => error.message)).to.include('NOAUTH');
   });
 
   it('a second start with the same data is refused, and the error names the process that uses it', async () => {

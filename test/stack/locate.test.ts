@@ -1,10 +1,12 @@
-import { chmodSync, existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { startStack } from '../../src/stack/embedded-stack.ts';
 import { type LocateRequest, locatePrograms } from '../../src/stack/locate.ts';
-import { parseVersion } from '../../src/stack/programs.ts';
+import { readOrMakePassword } from '../../src/stack/password.ts';
+import { isSupported, parseVersion } from '../../src/stack/programs.ts';
+import { tailOf } from '../../src/stack/server.ts';
 
 const VERSION_LINES: [line: string, means: object | null][] = [
   ['/usr/sbin/mysqld  Ver 9.7.4-2 for Linux on x86_64 ((Debian))', { flavour: 'mysql', version: '9.7.4' }],
@@ -47,6 +49,35 @@ describe('stack: finding the servers', () => {
     expect(found.database).to.deep.include({ flavour: 'mysql', version: '9.1.0', origin: 'path' });
     expect(found.redis).to.deep.include({ flavour: 'valkey', version: '8.1.1', origin: 'path' });
     expect(found.database?.executable).to.equal(join(bin, 'mysqld'));
+  });
+
+  it('each server is supported from its lowest version on, and versions are compared as numbers', () => {
+    for (const [flavour, ...versions] of [
+      ['mysql', '8.3.9', '8.4.0', '10.0.0'],
+      ['mariadb', '10.10.9', '10.11.0', '11.0.0'],
+      ['redis', '6.1.9', '6.2.0', '6.10.0'],
+      ['valkey', '7.1.9', '7.2.0', '7.2.1'],
+    ] as const)
+      expect(
+        versions.map((version) => isSupported({ flavour, version })),
+        flavour,
+      ).to.deep.equal([false, true, true]);
+  });
+
+  it('the end of a log is its last 15 lines', () => {
+    const file = join(folder, 'server.log');
+    expect(tailOf(file)).to.equal('(no log)');
+    const lines = Array.from({ length: 16 }, (_, at) => `line ${at}`);
+    writeFileSync(file, `${lines.join('\n')}\n`);
+    expect(tailOf(file).split('\n')).to.deep.equal(lines.slice(1));
+  });
+
+  it('the password of a server is made once, and only its owner can read it', () => {
+    const file = join(folder, 'password');
+    expect(readOrMakePassword(file))
+      .to.match(/^[0-9a-f]{36}$/)
+      .and.to.equal(readOrMakePassword(file));
+    expect(statSync(file).mode & 0o777).to.equal(0o600);
   });
 
   it('an unsupported version is skipped, and this is reported', async () => {

@@ -1,7 +1,9 @@
 /** Each setting has its own place in the configuration, and the program uses each of these places. */
+
 import { randomBytes } from 'node:crypto';
 import { expect } from 'chai';
 import { type Config, readConfig } from '../../config/config.ts';
+import { nearestName } from '../../config/nearest-name.ts';
 import { startRooftally } from '../../src/main.ts';
 import { openTestStore } from '../support/database.ts';
 import { makeRoofs } from '../support/roofs.ts';
@@ -111,6 +113,62 @@ describe('settings', () => {
       const found = after.get(place);
       expect(typeof found === 'number' ? String(found) : found, name).to.equal(value);
     }
+  });
+
+  it('RUN-3 a value at the limit of its setting is accepted, and the next one is refused', () => {
+    for (const [name, last, beyond] of [
+      ['ADMIN_TOKEN', 'x'.repeat(16), 'x'.repeat(15)],
+      ['WORKER_NAME', 'x'.repeat(60), 'x'.repeat(61)],
+      ['PORT', 65_535, 65_536],
+      ['METRICS_PORT', 8_081, 8_080],
+      ['DATABASE_POOL', 2, 1],
+      ['ACTOR_CONCURRENCY', 1, 0],
+      ['SLOT_LEASE_MS', 60_000, 60_001],
+      ['STATION_LEASE_MS', 1_000, 999],
+      ['SLICE_CONTENDED_MS', 200, 201],
+      ['RETENTION_GRACE_DAYS', 1, 0],
+      ['RETENTION_AUDIT_DAYS', 90, 89],
+      ['RETENTION_PIECE_ROWS', 5_000, 5_001],
+      ['RETENTION_PAUSE_MS', 60_000, 60_001],
+      ['DRAIN_MS', 600_000, 600_001],
+      ['WAKE_SHARE', 1, 1.01],
+      ['TRUST_PROXY', '10.0.0.1/32', '10.0.0.1/33'],
+    ] as const) {
+      const read = (value: string | number) => () =>
+        readConfig({ ...SERVERS, [`ROOFTALLY_${name}`]: String(value) });
+      expect(read(last), name).to.not.throw();
+      expect(read(beyond), name).to.throw(`ROOFTALLY_${name}`);
+    }
+  });
+
+  it('RUN-3 a flag is true, false, 1 or 0; an empty one has its default', () => {
+    const read = (text: string) => readConfig({ ...SERVERS, ROOFTALLY_WAKE_ENABLED: text }).tasks.wakeEnabled;
+    expect(['true', '1', '', 'false', '0'].map(read)).to.deep.equal([true, true, true, false, false]);
+    expect(() => read('yes')).to.throw('ROOFTALLY_WAKE_ENABLED');
+  });
+
+  it('RUN-3 by default, a process listens only on its own machine and has these limits', () => {
+    expect(readConfig(SERVERS)).to.nested.include({
+      'http.host': '127.0.0.1',
+      'http.port': 8080,
+      logLevel: 'info',
+      installation: 0,
+      redisPrefix: '{rooftally}',
+      databasePoolMax: 32,
+      'tasks.jobLockMs': 5_000,
+      'tasks.actorConcurrency': 6,
+      'scheduler.leaderLeaseMs': 5_000,
+      'retention.everyMs': 600_000,
+      'retention.pauseMs': 20,
+      'messages.language': 'zh',
+    });
+  });
+
+  it('RUN-3 for an unknown setting, the nearest name is suggested if at most four characters differ', () => {
+    const suggested = ['ABCDEFGH', 'ABCD', 'ABCDxxxx', 'xxxxABCDEFGH', 'ABC'].map((name) =>
+      nearestName(name, ['ABCDEFGHI', 'ABCDEFGH']),
+    );
+    expect(suggested).to.deep.equal([...Array(4).fill('ABCDEFGH'), null]);
   });
 
   it('ING-2 ING-7 ING-10 ACC-3 the limits of pushes have the documented defaults, and each follows its setting', () => {
