@@ -214,7 +214,7 @@ class AccountActor<Unit extends AccountUnit> implements StageHandler {
 
 /** The accounts of a task that are refreshed now. */
 interface Step<Unit extends AccountUnit> extends NextAccounts<Unit> {
-  readonly task: TaskRow;
+  readonly task: ClaimedTask;
 }
 
 /**
@@ -229,7 +229,8 @@ async function endStep(
   const progress = progressOf(task);
   if (accounts.length === 0) return endOf(progress);
   const moved = afterSuccess(progress, accounts);
-  await recordProgressIfRunning(tx, task, moved);
+  // The progress of an inline task is stored as its result.
+  if (!task.isInline) await recordProgressIfRunning(tx, task, moved);
   if (more) return { kind: 'continues' };
   return {
     ...endOf(moved),
@@ -241,7 +242,8 @@ async function endStep(
  * Locks the task row right after the slot, because the progress that is read from it decides what is done next (ENG-9,
  * ACC-2).
  */
-async function lockTask(tx: Transaction, task: ClaimedTask): Promise<TaskRow> {
+async function lockTask(tx: Transaction, task: ClaimedTask): Promise<ClaimedTask> {
+  if (task.isInline) return task;
   const { stage, partnerOrgId, slotNo, worker, slotFence } = task;
   if (slotNo !== null && worker !== null && slotFence !== null) {
     const right = { stage, partnerOrgId, slotNo, holder: worker, fence: slotFence };

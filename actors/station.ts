@@ -25,7 +25,7 @@ import {
   upsertPartnerBills,
   type WrittenBill,
 } from '../src/store/bills/partner-bills.ts';
-import { recalculateAccounts } from '../src/store/bills/projections.ts';
+import { recalculatePushedAccounts } from '../src/store/bills/projections.ts';
 import { listUncommitted, moveCommittedRows, moveRanges } from '../src/store/pushes/places.ts';
 import { listLockedMonths } from '../src/store/pushes/station-units.ts';
 import { chunkRanges, type RowRange } from '../src/store/row-ranges.ts';
@@ -295,7 +295,10 @@ async function handOver(
     won.map((bill) => bill.billId),
     'PUSHED_AGAIN',
   );
-  await recalculateAccounts(tx, 'partner', [...new Set(won.map((bill) => bill.customerAccountId))], null);
+  await recalculatePushedAccounts(
+    tx,
+    won.map((bill) => bill.customerAccountId),
+  );
   const wonOf = Map.groupBy(won, (bill) => bill.partnerStationNo);
   const handovers = units.flatMap((unit) => {
     const billCount = wonOf.get(unit.data.partnerStationNo)?.length ?? 0;

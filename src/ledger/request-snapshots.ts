@@ -9,12 +9,9 @@ import { type Traced, tracedBy } from '../domain/parent-trace.ts';
 import { snapshotTaskCode } from '../domain/task-codes.ts';
 import { TaskStatus } from '../domain/task-status.ts';
 import { Failure } from '../errors.ts';
-import {
-  lockSnapshotTasks,
-  renewSnapshotTasks,
-  type SnapshotTaskData,
-} from '../store/bills/snapshot-requests.ts';
+import { lockSnapshotTasks, type SnapshotTaskData } from '../store/bills/snapshot-requests.ts';
 import { moveSnapshotWaiters } from '../store/pushes/places.ts';
+import { renewTasks } from '../store/tasks/renewals.ts';
 import type { Transaction } from '../store/transaction.ts';
 import { acceptTasks } from '../tasks/accept-tasks.ts';
 
@@ -34,7 +31,7 @@ interface PlannedRequest {
   readonly platformStationId: string;
   readonly code: string;
   readonly data: SnapshotTaskData;
-  readonly existing: { readonly id: string; readonly generation: number; readonly failed: boolean } | null;
+  readonly existing: { readonly id: string; readonly generation: number; readonly status: number } | null;
 }
 
 export interface RequestedSnapshot {
@@ -73,9 +70,7 @@ export async function planSnapshotRequests(
       task !== undefined && task.status !== TaskStatus.SUCCESS ? task.taskData.createMonths : [];
     const data = dataOf(request, months, openCreates ?? []);
     const existing =
-      task === undefined
-        ? null
-        : { id: task.id, generation: task.requestGeneration, failed: task.status === TaskStatus.FAILED };
+      task === undefined ? null : { id: task.id, generation: task.requestGeneration, status: task.status };
     return { platformStationId: request.platformStationId, code, data, existing };
   });
 }
@@ -100,11 +95,14 @@ export async function submitSnapshotRequests(
 ): Promise<RequestedSnapshot[]> {
   const fresh = planned.filter((request) => request.existing === null);
   const accepted = await acceptTasks(tx, fresh.map(seedOf));
-  await renewSnapshotTasks(
+  await renewTasks(
     tx,
-    planned.flatMap(({ existing, data }) => (existing === null ? [] : [{ id: existing.id, data }])),
+    planned.flatMap(({ existing, data }) =>
+      existing === null ? [] : [{ id: existing.id, status: existing.status, taskData: data }],
+    ),
   );
-  for (const { existing } of planned) if (existing?.failed === true) await reopenWaiters(tx, existing.id);
+  for (const { existing } of planned)
+    if (existing?.status === TaskStatus.FAILED) await reopenWaiters(tx, existing.id);
   for (const { data } of planned) tx.wake('bill-snapshot', data.partnerOrgId);
   const idOf = new Map(accepted.map((task) => [task.taskCode, task.id]));
   return planned.map(({ platformStationId, code, existing }) => ({

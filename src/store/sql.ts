@@ -35,6 +35,18 @@ export interface Sql {
   ): Promise<void>;
   /** The generated id of a one-row INSERT, as a decimal string. */
   insert(statement: string, values?: readonly SqlValue[]): Promise<string>;
+  /**
+   * Gives `work` the rows of this kind that are not written yet. It may add, replace and remove rows, but its statements
+   * do not see them. The rows are written right after `work`, unless the transaction defers its writes.
+   */
+  withDeferred<Row, T>(kind: DeferredKind<Row>, work: (rows: Map<string, Row>) => Promise<T>): Promise<T>;
+}
+
+/** A kind of write that a transaction may defer, because a later step may replace it. See `deferred-writes.ts`. */
+export interface DeferredKind<Row> {
+  /** Whether the statement may read or change the deferred values. */
+  isNeededBy(statement: string): boolean;
+  write(sql: Sql, rows: readonly Row[]): Promise<void>;
 }
 
 interface RunResult {
@@ -109,6 +121,16 @@ export class SqlRunner implements Sql {
     // could run in another session.
     const { id } = await this.one<{ id: string }>('SELECT LAST_INSERT_ID() id');
     return id;
+  }
+
+  async withDeferred<Row, T>(
+    kind: DeferredKind<Row>,
+    work: (rows: Map<string, Row>) => Promise<T>,
+  ): Promise<T> {
+    const rows = new Map<string, Row>();
+    const result = await work(rows);
+    if (rows.size > 0) await kind.write(this, [...rows.values()]);
+    return result;
   }
 }
 

@@ -191,6 +191,20 @@ export function joined<Row extends object = object>(
   };
 }
 
+/**
+ * A value that may differ from row to row: `CASE id WHEN 7 THEN ? WHEN 8 THEN ? END`. The ids are written as numbers.
+ * In quotes, MySQL would compare them as floating-point numbers, and different ids above 2^53 could be equal.
+ */
+export function valueById<Row extends { readonly id: string }>(
+  id: Column<string>,
+  rows: readonly Row[],
+  pickValue: (row: Row) => SqlValue,
+): Statement {
+  const values = rows.map(pickValue);
+  if (new Set(values).size <= 1) return sql`${values[0] ?? null}`;
+  return { text: `CASE ${id} ${rows.map((one) => `WHEN ${BigInt(one.id)} THEN ?`).join(' ')} END`, values };
+}
+
 /** `WHERE a AND b`, or empty text if there are no conditions. */
 export function where(conditions: readonly (Statement | null)[]): Statement {
   const given = conditions.filter((condition) => condition !== null);

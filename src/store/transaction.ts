@@ -8,6 +8,7 @@
  * After a conflict (1213 deadlock, 1205 lock wait timeout) the whole outermost transaction runs again (ENG-13).
  * Retrying a savepoint would not help: a deadlock has already removed it.
  */
+
 import { setTimeout as pause } from 'node:timers/promises';
 import {
   DeadlockException,
@@ -22,8 +23,9 @@ import {
 import type { StageName } from '../domain/stage.ts';
 import { assert, RowCountError } from '../errors.ts';
 import { traceStatement, traceTransaction } from '../tracing/spans.ts';
+import { DeferredWrites } from './deferred-writes.ts';
 import { type IdWatch, OldCountersError, UniqueIds } from './installation/unique-ids.ts';
-import { type Sql, SqlRunner, type SqlValue } from './sql.ts';
+import { type DeferredKind, type Sql, SqlRunner, type SqlValue } from './sql.ts';
 import { insertOf, type LockedRow, lockingSelect, markAsLocked, type RowKey } from './unit-of-work.ts';
 
 const CONFLICT_RETRIES_MAX = 5;
@@ -49,6 +51,8 @@ interface Outermost {
   lost: Error | null;
   /** Null for transactions that need no check of their new ids. */
   readonly ids: IdWatch | null;
+  /** Set while the transaction defers its writes. */
+  deferred?: DeferredWrites | undefined;
 }
 
 const INSERTED_TABLE = /^\s*INSERT\s+(?:IGNORE\s+)?INTO\s+(\w+)/i;
@@ -160,6 +164,7 @@ export class Transaction extends SqlRunner implements Sql {
     values: readonly SqlValue[],
     answer: 'all' | 'run',
   ): Promise<unknown> {
+    await this.#outermost.deferred?.writeNeededBy(this, statement);
     for (const table of this.#tables) {
       if (!statement.includes(table)) continue;
       await this.writeChanges();
@@ -212,6 +217,27 @@ export class Transaction extends SqlRunner implements Sql {
     this.#atEnd.push(work);
   }
 
+  /** Runs `work` with deferred writes (`deferred-writes.ts`), and writes the remaining ones after it. */
+  async deferringWrites<T>(work: () => Promise<T>): Promise<T> {
+    assert(this.#outermost.deferred === undefined, 'the transaction defers its writes already');
+    const deferred = new DeferredWrites();
+    this.#outermost.deferred = deferred;
+    try {
+      const result = await work();
+      await deferred.writeAll(this);
+      return result;
+    } finally {
+      this.#outermost.deferred = undefined;
+    }
+  }
+
+  override withDeferred<Row, T>(
+    kind: DeferredKind<Row>,
+    work: (rows: Map<string, Row>) => Promise<T>,
+  ): Promise<T> {
+    return this.#outermost.deferred?.change(kind, work) ?? super.withDeferred(kind, work);
+  }
+
   /** Runs the work given to `atEnd`. The code that began the transaction calls this before the commit. */
   async finish(): Promise<void> {
     for (const work of this.#atEnd.splice(0)) await work(this);
@@ -224,6 +250,7 @@ export class Transaction extends SqlRunner implements Sql {
     let atEnd: readonly AtEnd[] = [];
     let lockedGuards: ReadonlyMap<string, bigint> = new Map();
     let savepoint: string | undefined;
+    const restoreDeferred = this.#outermost.deferred?.save();
     const options = { propagation: TransactionPropagation.NESTED, clear: true };
     const runInside = async (em: EntityManager) => {
       savepoint = em.getTransactionContext<{ readonly savepointName: string }>()?.savepointName;
@@ -235,6 +262,7 @@ export class Transaction extends SqlRunner implements Sql {
       return done;
     };
     const result = await this.em.transactional(runInside, options).catch(async (error) => {
+      restoreDeferred?.();
       await this.#noteIfLost(savepoint, error);
       this.#refuseOuterChanges();
       throw error;

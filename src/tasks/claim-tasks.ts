@@ -2,12 +2,15 @@
  * Claims due tasks for a slot, in batches (ENG-8). Claiming sets a task to RUNNING and counts the attempt. A task whose
  * process has died before is claimed alone: it may crash this process too, and other tasks with it (ENG-11).
  */
+
 import { routeOf } from '../../queues/route.ts';
 import { TaskStatus } from '../domain/task-status.ts';
 import { RowCountError, toFailure } from '../errors.ts';
 import { isDatabaseUnavailable } from '../store/database-unavailable.ts';
+import { lockInlineTasks } from '../store/tasks/inline-tasks.ts';
 import { type DueTask, lockDueTasks, markRunning, postponeUnclaimed } from '../store/tasks/running-tasks.ts';
 import { extendSlotIfHeld, type SlotRight } from '../store/tasks/slots.ts';
+import { listStopRequests } from '../store/tasks/stage-control.ts';
 import { isConflict, type Transaction } from '../store/transaction.ts';
 import type { Engine } from './engine.ts';
 import type { ClaimedTask } from './stage-handler.ts';
@@ -38,14 +41,12 @@ const REFUSED_MAX = 10;
 /**
  * Claims tasks, writes their ids to the slot row, and extends the slot's lease. The caller's transaction has locked the
  * slot row. These are its last writes.
- * @param among if given, only these tasks are claimed
  */
 export async function claimTasks(
   engine: Engine,
   tx: Transaction,
   right: SlotRight,
   limit: number,
-  among?: readonly string[],
 ): Promise<Claim> {
   const { stage, partnerOrgId } = right;
   const refused: string[] = [];
@@ -53,20 +54,45 @@ export async function claimTasks(
   let chosen: readonly DueTask[];
   let claimed: readonly DueTask[];
   do {
-    due = await lockDue(tx, { stage, partnerOrgId, limit, except: refused, among });
+    due = await lockDue(tx, { stage, partnerOrgId, limit, except: refused });
     chosen = untilFirstSuspect(due.tasks);
     claimed = await markAllRunning(engine, tx, right, chosen, refused);
   } while (claimed.length === 0 && chosen.length > 0);
-  if (claimed.length > 0) {
-    const waitedMs = claimed.map((task) => Number(task.waitedUs) / 1000);
-    tx.afterCommit(() => engine.observer.claimed(stage, waitedMs.length, waitedMs));
-  }
+  reportClaim(engine, tx, right, claimed);
   const ids = claimed.map((task) => task.id);
   await extendSlotIfHeld(tx, right, engine.limits.slotLeaseMs, ids);
   return {
     tasks: claimed.map((task) => asClaimed(task, right)),
     full: due.more || chosen.length < due.tasks.length,
   };
+}
+
+/**
+ * Claims tasks that this transaction has requested and will finish (ENG-20). They are only locked: the claim is written
+ * together with the result. A task that was in a crash or was asked to stop is left to its own stage.
+ */
+export async function claimInline(
+  engine: Engine,
+  tx: Transaction,
+  right: SlotRight,
+  ids: readonly string[],
+): Promise<readonly ClaimedTask[]> {
+  const due = await lockInlineTasks(tx, right, ids);
+  const askedToStop = await listStopRequests(tx, ids);
+  const claimed = due.filter((task) => task.crashCount === 0 && !askedToStop.has(task.id));
+  reportClaim(engine, tx, right, claimed);
+  return claimed.map((task) => ({ ...asClaimed(task, right), isInline: true }));
+}
+
+function reportClaim(
+  engine: Engine,
+  tx: Transaction,
+  { stage }: SlotRight,
+  claimed: readonly DueTask[],
+): void {
+  if (claimed.length === 0) return;
+  const waitedMs = claimed.map((task) => Number(task.waitedUs) / 1000);
+  tx.afterCommit(() => engine.observer.claimed(stage, waitedMs.length, waitedMs));
 }
 
 interface Due {
@@ -84,7 +110,7 @@ async function lockDue(tx: Transaction, where: Parameters<typeof lockDueTasks>[1
   const tasks = await lockDueTasks(tx, where);
   const { smallTasks } = routeOf(where.stage);
   const more = tasks.length === limit;
-  if (!more || smallTasks === undefined || where.among !== undefined) return { tasks, more };
+  if (!more || smallTasks === undefined) return { tasks, more };
   const sizeOf = (task: DueTask) => smallTasks.sizeOf(task.taskData);
   const size = tasks.reduce((sum, task) => sum + sizeOf(task), 0);
   let room = limit * smallTasks.usualSize - size;

@@ -4,24 +4,27 @@
  * next stage. If the partner has a free slot there, the transaction also takes the slot, does the tasks' work with that
  * stage's own handler, and releases the slot.
  *
- *   lock slot ─ lock next slots ─ work ─┬─ savepoint: take, claim, work, end, give back ─┬─ … ─ end, claim next, commit
+ *   lock slot ─ lock next slots ─ work ─┬─ savepoint: lock the tasks, work, end them ────┬─ … ─ end, claim next, commit
  *                                       └─ anything unusual: back to the savepoint ──────┘
+ *
+ * States between the stages are not stored: see `store/deferred-writes.ts` and `store/tasks/inline-tasks.ts`.
  *
  * This is only a shortcut. A task that it does not finish stays PENDING, and its stage is woken after the commit. So
  * failures, pauses, stops and retries are handled by that stage alone.
  */
+
 import { routeOf } from '../../queues/route.ts';
 import { monotonicMs } from '../clock.ts';
 import type { StageName } from '../domain/stage.ts';
 import { Failure } from '../errors.ts';
-import { lockAnyFreeSlot, releaseSlotIfHeld, type SlotRight, takeLockedSlot } from '../store/tasks/slots.ts';
+import { finishInlineTasks } from '../store/tasks/inline-tasks.ts';
+import { lockAnyFreeSlot, type SlotRight, useLockedSlot } from '../store/tasks/slots.ts';
 import { isConflict, type Transaction } from '../store/transaction.ts';
 import { traceTasks } from '../tracing/spans.ts';
-import { claimTasks } from './claim-tasks.ts';
+import { claimInline } from './claim-tasks.ts';
 import type { Engine } from './engine.ts';
 import type { ClaimedTask, HandedOn, StageHandler, TaskResult, TaskResults } from './stage-handler.ts';
-import { honourStopRequests } from './stop-requests.ts';
-import { type EndCounts, writeResults } from './write-results.ts';
+import { successOf } from './write-results.ts';
 
 /**
  * Locks a free slot of each next stage. This happens right after the stage's own slot was locked, because all
@@ -114,22 +117,18 @@ async function workAt(
 ): Promise<TaskResults> {
   const { stage } = slot;
   const startedMs = monotonicMs();
-  const counts: EndCounts = new Map();
-  await takeLockedSlot(tx, slot, engine.limits.slotLeaseMs);
-  const { tasks } = await claimTasks(engine, tx, slot, taskIds.length, taskIds);
+  await useLockedSlot(tx, slot);
+  const tasks = await claimInline(engine, tx, slot, taskIds);
   if (tasks.length === 0) throw new NotPlain(stage, 'waits');
-  const asked = await honourStopRequests(tx, tasks, counts);
-  const going = tasks.filter((task) => !asked.has(task.id));
-  const handler = engine.handlers.get(stage)!;
-  const results: TaskResults =
-    going.length === 0 ? new Map() : await traceTasks(stage, going, () => handler.work(tx, going, slot));
-  for (const { kind } of results.values()) if (!kind.startsWith('succeeded')) throw new NotPlain(stage, kind);
-  await writeResults(engine, tx, going, results, counts);
-  await releaseSlotIfHeld(tx, slot);
-  tx.afterCommit(() => {
-    for (const [label, ended] of counts)
-      engine.observer.ended(stage, label, ended, monotonicMs() - startedMs);
+  const results = await traceTasks(stage, tasks, () => engine.handlers.get(stage)!.work(tx, tasks, slot));
+  const runs = tasks.map(({ id, runningAttempt, requestGeneration }) => {
+    const result = results.get(id)!;
+    if (result.kind !== 'succeeded' && result.kind !== 'succeeded-unless-renewed')
+      throw new NotPlain(stage, result.kind);
+    return { id, runningAttempt, requestGeneration, ...successOf(result) };
   });
+  await finishInlineTasks(tx, slot, runs);
+  tx.afterCommit(() => engine.observer.ended(stage, 'succeeded', runs.length, monotonicMs() - startedMs));
   return results;
 }
 

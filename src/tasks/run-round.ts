@@ -64,7 +64,7 @@ export interface RoundProgress {
   begun: boolean;
   /** The slot row as it was when this round locked it. */
   slot: SlotInHand | null;
-  /** All steps are done, including those of the next stages. Only their last writes and the commit are left. */
+  /** The next stages have done their work, but some of their writes may still follow. */
   wentOn: boolean;
 }
 
@@ -98,7 +98,7 @@ async function runSteps(
   // 3. Do the work, or record why it failed.
   const results =
     broken === null
-      ? await doWork(turn, tx, tasks, nextSlots)
+      ? await doWork(turn, tx, tasks, nextSlots, progress)
       : await resultsOfBrokenWork(handler, tx, tasks, broken);
 
   // 4. Write the results.
@@ -110,7 +110,6 @@ async function runSteps(
   const next = await claimOrKeepTasks(turn, tx, [...continuing, ...round.later], isOver);
 
   if (broken !== null && continuing.length === 0) await stopIfAsked(tx, tasks);
-  progress.wentOn = nextSlots.length > 0;
   return { next, continuing };
 }
 
@@ -143,11 +142,16 @@ async function doWork(
   tx: Transaction,
   tasks: readonly ClaimedTask[],
   nextSlots: readonly SlotRight[],
+  progress: RoundProgress,
 ): Promise<TaskResults> {
   if (tasks.length === 0) return new Map();
-  const results = await handler.work(tx, tasks, right);
-  await goOnAtNextStages(engine, tx, nextSlots, { handler, tasks, results });
-  return results;
+  if (nextSlots.length === 0) return handler.work(tx, tasks, right);
+  return tx.deferringWrites(async () => {
+    const results = await handler.work(tx, tasks, right);
+    await goOnAtNextStages(engine, tx, nextSlots, { handler, tasks, results });
+    progress.wentOn = true;
+    return results;
+  });
 }
 
 /**
@@ -216,6 +220,7 @@ async function commitSteps(turn: Turn, round: LeasedRound, progress: RoundProgre
   progress.begun = true;
   const outcome = await engine.store.transaction('run tasks', (tx) => {
     counts.clear();
+    progress.wentOn = false;
     // After a conflict this function runs again. The next stages may have caused the conflict, so they are left out.
     const mayGoOn = round.mayGoOn && tries++ === 0;
     return runSteps(turn, tx, { ...round, mayGoOn }, progress, counts);

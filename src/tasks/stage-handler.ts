@@ -11,8 +11,14 @@ import type { SlotRight } from '../store/tasks/slots.ts';
 import type { TaskRow } from '../store/tasks/tasks.ts';
 import type { Transaction } from '../store/transaction.ts';
 
-/** A task that this process runs: RUNNING, under `runningAttempt`, in the held slot. */
-export type ClaimedTask = TaskRow;
+/** A task that this process runs, under `runningAttempt`, in the held slot. */
+export interface ClaimedTask extends TaskRow {
+  /**
+   * The same transaction has requested the task, and has locked its row and its slot (ENG-20). The claim is not
+   * written to these rows. The work is kept only if the task succeeds in this transaction.
+   */
+  readonly isInline?: true;
+}
 
 /** The result of a task's run. The engine writes it in the same transaction as the work. */
 export type TaskResult =

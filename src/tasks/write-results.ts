@@ -11,6 +11,7 @@ import {
   finishIfRunning,
   finishOrRenew,
   handBackIfRunning,
+  type Success,
   waitOutIfRunning,
 } from '../store/tasks/running-tasks.ts';
 import type { Transaction } from '../store/transaction.ts';
@@ -46,14 +47,10 @@ async function writeResult(
 ): Promise<TaskEndLabel> {
   switch (result.kind) {
     case 'succeeded':
-      await finishIfRunning(tx, tasks, {
-        finalResult: result.finalResult,
-        result: result.result ?? null,
-        summary: result.summary ?? null,
-      });
+      await finishIfRunning(tx, tasks, successOf(result));
       return 'succeeded';
     case 'succeeded-unless-renewed':
-      await finishOrRenew(tx, tasks, { finalResult: 'FULL_SUCCESS', result: result.result ?? null });
+      await finishOrRenew(tx, tasks, successOf(result));
       return 'succeeded';
     case 'postponed':
       await handBackIfRunning(tx, tasks, result);
@@ -70,6 +67,13 @@ async function writeResult(
       }
       return 'cancelled';
   }
+}
+
+/** The values that are stored in the row of a task that has succeeded. */
+export function successOf(result: Extract<TaskResult, { kind: `succeeded${string}` }>): Success {
+  if (result.kind === 'succeeded-unless-renewed')
+    return { finalResult: 'FULL_SUCCESS', result: result.result ?? null };
+  return { finalResult: result.finalResult, result: result.result ?? null, summary: result.summary ?? null };
 }
 
 async function writeFailures(

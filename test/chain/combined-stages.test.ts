@@ -8,7 +8,7 @@ import { expect } from 'chai';
 import fc from 'fast-check';
 import { Place } from '../../src/domain/place.ts';
 import type { StageName } from '../../src/domain/stage.ts';
-import { TaskStatus } from '../../src/domain/task-status.ts';
+import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { takeTurn } from '../../src/tasks/take-turn.ts';
 import { DyingStore } from '../support/dying-store.ts';
 import {
@@ -25,6 +25,7 @@ import { setStagePaused } from '../support/stage-pauses.ts';
 import { acceptPush, bill, makeStagedPartner, openStages, type Stages } from '../support/stages.ts';
 import {
   Differences,
+  Handovers,
   Outcomes,
   PartnerAccounts,
   PartnerBills,
@@ -35,6 +36,7 @@ import {
   Slots,
   Snapshots,
   StageControls,
+  Tasks,
 } from '../support/tables.ts';
 import { changeTasks, countOpenWork, listTasks, makeTasksDue } from '../support/tasks.ts';
 
@@ -288,6 +290,72 @@ describe('the chain: stages in one transaction have the same result as separate 
     expect(await places(other)).to.not.include(Place.CURRENT);
     await other.settle();
     await expectSameRows(one, other);
+  });
+
+  /** Both worlds have a payable bill, and an accepted correction of it. */
+  const makeWorldsWithCorrection = async () => {
+    const worlds = await makeWorlds(true);
+    for (const world of worlds) {
+      await world.happen({ kind: 'push', rows: [{ station: 0, month: 0, rent: 120, deduction: 10 }] });
+      await world.settle();
+      await world.happen({ kind: 'push', rows: [{ station: 0, month: 0, rent: 121, deduction: 200 }] });
+    }
+    for (const { store } of [combined, separate])
+      await store.change(
+        `UPDATE ${Differences} SET ${Differences.paymentStatus} = 'PAYABLE', ${Differences.currentPayable} = 110`,
+      );
+    return worlds;
+  };
+
+  it('ENG-20 states between the stages are not stored: each row is updated once', async () => {
+    const [one, other] = await makeWorldsWithCorrection();
+    const { store } = combined;
+    const watched = [
+      [Places, "'place'"],
+      [Differences, "'difference'"],
+      [Handovers, "'hand-over'"],
+      [PartnerAccounts, `IF(NEW.${PartnerAccounts.pushId} = OLD.${PartnerAccounts.pushId}, 'totals', NULL)`],
+      [Slots, `CONCAT('slot ', NULLIF(NEW.${Slots.stage}, 'bill-station'))`],
+      [Tasks, `CONCAT('task ', NULLIF(NEW.${Tasks.stage}, 'bill-station'))`],
+    ] as const;
+    await store.change('CREATE TABLE updated (what VARCHAR(40))');
+    for (const [table, what] of watched)
+      await store.change(
+        `CREATE TRIGGER note_${table} AFTER UPDATE ON ${table} FOR EACH ROW INSERT INTO updated VALUES (${what})`,
+      );
+    await one.happen({ kind: 'turn', stage: 'bill-station' });
+    for (const [table] of watched) await store.change(`DROP TRIGGER note_${table}`);
+    const updated = await store.many<{ what: string }>('SELECT what FROM updated WHERE what IS NOT NULL');
+    const ofEngine = CHAIN.slice(1).flatMap((later) => [`slot ${later}`, `task ${later}`]);
+    expect(updated.map(({ what }) => what)).to.have.members(['place', 'difference', 'totals', ...ofEngine]);
+    await other.settle();
+    await expectSameRows(one, other);
+  });
+
+  for (const [failing, write] of [
+    ['income-diff', `UPDATE ON ${Differences}`],
+    ['account-shard', `INSERT ON ${Outcomes}`],
+    ['bill-snapshot', `UPDATE ON ${Snapshots}`],
+  ] as const)
+    it(`ENG-20 DIF-15 COV-2 if a write of ${failing} fails, all that the stages before it have done is stored`, async () => {
+      const [one, other] = await makeWorldsWithCorrection();
+      await combined.store.change(
+        `CREATE TRIGGER refuse BEFORE ${write} FOR EACH ROW SIGNAL SQLSTATE '45000'`,
+      );
+      await one.happen({ kind: 'turn', stage: 'bill-station' });
+      await combined.store.change('DROP TRIGGER refuse');
+      for (const earlier of CHAIN.slice(0, CHAIN.indexOf(failing)))
+        await other.happen({ kind: 'turn', stage: earlier });
+      await expectSameRows(one, other);
+    });
+
+  it('ENG-14 ENG-20 a stopped snapshot task is requested again, but does not run', async () => {
+    const [one, other] = await makeWorldsWithCorrection();
+    for (const { store } of [combined, separate])
+      await changeTasks(store, { stage: 'bill-snapshot' }, { activation: Activation.STOPPED });
+    for (const world of [one, other]) await world.settle();
+    await expectSameRows(one, other);
+    expect((await one.rows()).pushed_row_place![1]).to.include({ place: Place.SNAPSHOT_PENDING });
   });
 
   it('ENG-17 ENG-20 a transaction that compares several pushes locks all their summaries in ascending order', async () => {

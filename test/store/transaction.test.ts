@@ -1,6 +1,7 @@
 import { expect } from 'chai';
 import { BusyError } from '../../src/errors.ts';
-import { sql } from '../../src/store/statement.ts';
+import type { DeferredKind } from '../../src/store/sql.ts';
+import { AS, sql, valueById } from '../../src/store/statement.ts';
 import type { Store, Transaction } from '../../src/store/transaction.ts';
 import type { TestStore } from '../support/database.ts';
 import { holdRows, makeTask, openToyStore, readTask, signal, untilWaiting } from '../support/engine.ts';
@@ -38,6 +39,93 @@ describe('store: transactions', () => {
 
   const inTransaction = <T>(work: (tx: Transaction) => Promise<T>) => store.transaction('test', work);
   const generation = async (code: string) => (await readTask(other, code)).requestGeneration;
+
+  it('ENG-10 IDS-1 a value for each row is found also for neighbouring ids above 2^53', async () => {
+    const rows = [{ id: '9007199254740992' }, { id: '9007199254740993' }];
+    const { found } =
+      await store.one(sql`SELECT ${valueById(Tasks.id, rows, ({ id }) => id)} ${AS.text('found')}
+     FROM (SELECT 9007199254740993 ${Tasks.id}) large`);
+    expect(found).to.equal('9007199254740993');
+  });
+
+  describe('deferred writes', () => {
+    let writes: number[];
+    beforeEach(() => {
+      writes = [];
+    });
+    const GENERATIONS: DeferredKind<number> = {
+      isNeededBy: (statement) => statement.includes(Tasks.text),
+      async write(db, [requestGeneration]) {
+        writes.push(requestGeneration!);
+        await changeTasks(db, { taskCode: 'a' }, { requestGeneration: requestGeneration! });
+      },
+    };
+    const defer = (tx: Transaction, value: number) =>
+      tx.withDeferred(GENERATIONS, async (rows) => rows.set('a', value));
+    const deferring = (work: (tx: Transaction) => Promise<unknown>) =>
+      inTransaction((tx) => tx.deferringWrites(() => work(tx)));
+
+    it('ENG-20 only the last state is written, and only if the transaction defers its writes', async () => {
+      const twice = async (tx: Transaction) => {
+        await defer(tx, 5);
+        await tx.many('SELECT 1');
+        await tx.nested((inner) => defer(inner, 6));
+      };
+      await deferring(twice);
+      expect([writes, await generation('a')]).to.deep.equal([[6], 6]);
+      await inTransaction(twice);
+      expect(writes).to.deep.equal([6, 5, 6]);
+    });
+
+    it('ENG-20 a statement that needs a deferred row sees it', async () => {
+      await deferring(async (tx) => {
+        await defer(tx, 5);
+        await bump(tx, 'a');
+      });
+      expect([writes, await generation('a')]).to.deep.equal([[5], 6]);
+    });
+
+    it('ENG-20 a deferred row is not lost if a savepoint writes it, replaces it and rolls back', async () => {
+      await deferring(async (tx) => {
+        await defer(tx, 5);
+        const failing = tx.nested(async (inner) => {
+          await bump(inner, 'a');
+          await defer(inner, 9);
+          throw new BusyError('something');
+        });
+        await failing.catch(() => {});
+      });
+      expect(await generation('a')).to.equal(5);
+    });
+
+    it('ENG-12 ENG-20 a deferred write that has failed in a savepoint is not sent again, so it waits for a lock only once', async () => {
+      const busy = new BusyError('a row');
+      const failing: DeferredKind<number> = {
+        ...GENERATIONS,
+        async write(_db, rows) {
+          writes.push(...rows);
+          throw busy;
+        },
+      };
+      const thrown = await deferring(async (tx) => {
+        await tx.withDeferred(failing, async (rows) => rows.set('a', 5));
+        await tx.nested((inner) => bump(inner, 'a')).catch(() => {});
+      }).catch((error) => error);
+      expect([thrown, writes]).to.deep.equal([busy, [5]]);
+    });
+
+    it('ENG-20 work that fails leaves the deferred rows as they were', async () => {
+      await deferring(async (tx) => {
+        await defer(tx, 5);
+        const failing = tx.withDeferred(GENERATIONS, async (rows) => {
+          rows.clear();
+          throw new BusyError('something');
+        });
+        await failing.catch(() => {});
+      });
+      expect(await generation('a')).to.equal(5);
+    });
+  });
 
   it('ENG-7 work after a commit runs after the outer commit, not after a savepoint', async () => {
     const seen: (readonly [string, number])[] = [];

@@ -7,6 +7,7 @@ import { expect } from 'chai';
 import type { StageName } from '../../src/domain/stage.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { Failure } from '../../src/errors.ts';
+import { requestStop } from '../../src/store/tasks/stage-control.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { acceptTasks } from '../../src/tasks/accept-tasks.ts';
 import type { Engine } from '../../src/tasks/engine.ts';
@@ -92,6 +93,50 @@ describe('tasks: continuing at the next stages', () => {
       [THIRD, 'succeeded'],
     ]);
   });
+
+  it('ENG-8 ENG-10 ENG-20 such a task shows its attempt, worker, slot and result like any other', async () => {
+    second.script('second', async () => ({
+      kind: 'succeeded',
+      finalResult: 'PARTIAL_SUCCESS',
+      result: { bills: 3 },
+      summary: 'three bills',
+    }));
+    await turn();
+    const task = await readTask(store, 'second');
+    expect(task).to.deep.include({
+      runningAttempt: 1,
+      worker: engine.worker,
+      slotNo: 1,
+      slotFence: '1',
+      finalResult: 'PARTIAL_SUCCESS',
+      result: { bills: 3 },
+      errorMessage: 'three bills',
+    });
+    expect([task.startedTime, task.finishedTime]).to.not.include(null);
+  });
+
+  for (const change of [{ runningAttempt: 4 }, { requestGeneration: 2 }, { status: TaskStatus.CANCELLED }])
+    it(`ENG-10 ENG-20 its work is undone if its ${Object.keys(change)} changes before it is finished`, async () => {
+      second.script('second', async (tx) => {
+        await changeTasks(tx, { taskCode: 'second' }, change);
+      });
+      await turn();
+      expect([await statusOf(store, 'second'), await effectKeys(store)]).to.deep.equal([
+        'PENDING',
+        ['first'],
+      ]);
+    });
+
+  for (const [what, prepare] of [
+    ['was in a crash', () => changeTasks(store, { taskCode: 'second' }, { crashCount: 1 })],
+    ['was asked to stop', async () => requestStop(store, (await readTask(store, 'second')).id, 'operator')],
+  ] as const)
+    it(`ENG-11 ENG-14 ENG-20 an existing task that ${what} is left to its own stage`, async () => {
+      await makeTask(store, 'second', { stage: SECOND });
+      await prepare();
+      await turn();
+      expect([second.calls, woken()]).to.deep.equal([[], [`${SECOND}/${PARTNER}`]]);
+    });
 
   it('ENG-20 if this is turned off, each stage processes its own tasks', async () => {
     await turn({ ...engine, limits: { ...engine.limits, combineStages: false } });
@@ -198,16 +243,16 @@ describe('tasks: continuing at the next stages', () => {
   });
 
   it('ENG-2 ENG-20 if an error in a later stage ends the whole transaction, the first stage is not marked as done without its effect', async () => {
-    let runs = 0;
     second.script('second', async (tx) => {
-      if (++runs > 1) return;
       // This is what the server does when its lock table is full.
       await tx.change('ROLLBACK');
       await tx.change("SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = 1206, MESSAGE_TEXT = 'Lock table full'");
     });
     await turn();
-    expect(await effectKeys(store)).to.deep.equal(['first', 'second']);
-    expect(await states()).to.deep.equal({ first: 'SUCCESS', second: 'SUCCESS', third: 'NOT_THERE' });
+    expect(await effectKeys(store)).to.deep.equal(['first']);
+    expect(await states()).to.deep.equal({ first: 'SUCCESS', second: 'PENDING', third: 'NOT_THERE' });
+    expect(await readTask(store, 'first')).to.include({ retryCount: 0, errorCode: null });
+    expect(woken()).to.deep.equal([`${SECOND}/${PARTNER}`]);
   });
 
   it('ENG-9 ENG-20 the slot of a crashed worker is only recovered by its own stage', async () => {

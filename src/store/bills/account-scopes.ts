@@ -1,9 +1,11 @@
 /** Reads the differences that an account's refresh is based on, and stores its outcome (ACC-5, ACC-13). */
+import { compareIds } from '../../domain/compare-ids.ts';
 import { IncomeDifference } from '../entities/difference.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount } from '../entities/income.ts';
 import { AccountOutcome } from '../entities/push.ts';
 import type { Sql } from '../sql.ts';
 import { alias, columnNames, type Picked, pick, tableName, typed } from '../statement.ts';
+import { CHANGED_DIFFERENCES, type DifferenceWrite } from './differences.ts';
 
 const b = alias(PartnerBill, 'b');
 const d = alias(IncomeDifference, 'd');
@@ -32,17 +34,18 @@ export interface ScopeFact
   readonly billPushId: string | null;
 }
 
+const BILL = typed`${pick(b, 'rent', 'partnerQueryStatus')}, ${b.deductionAmount.as('deduction')},
+  ${b.freezeAmount.as('freeze')}, ${b.pushId.as('billPushId')}`;
+const NO_BILL = { rent: null, partnerQueryStatus: null, deduction: null, freeze: null, billPushId: null };
+const BILLS = typed`SELECT ${pick(b, 'id')}, ${BILL} FROM ${b} WHERE ${b.id} IN (?)`;
 const SCOPE_FACTS = typed`SELECT ${d.id.as('diffId')},
     ${pick(d, 'partnerOrgId', 'stationId', 'shareMonth', 'acceptNo')},
     ${pick(d, 'partnerBillId', 'platformBillId', 'partnerAccountId', 'platformAccountId')},
-    ${pick(b, 'rent')}, ${b.deductionAmount.as('deduction')}, ${b.freezeAmount.as('freeze')},
-    ${pick(b, 'partnerQueryStatus')},
-    ${b.pushId.as('billPushId')}, ${pick(d, 'preRentCheckResult')}
+    ${BILL}, ${pick(d, 'preRentCheckResult')}
   FROM ${d}
   LEFT JOIN ${b} ON ${b.id} = ${d.partnerBillId}`;
 const NAMED_FACTS = typed`${SCOPE_FACTS}
-  WHERE ${d.id} IN (?) AND ${d.stationId} IN (?) AND ${d.partnerOrgId} = ?
-  ORDER BY ${d.shareMonth}, ${d.id}`;
+  WHERE ${d.id} IN (?) AND ${d.stationId} IN (?) AND ${d.partnerOrgId} = ?`;
 const FACTS_UP_TO = typed`${SCOPE_FACTS}
   WHERE ${d.partnerOrgId} = ? AND ${d.stationId} IN (?) AND ${d.shareMonth} <= ?
   ORDER BY ${d.shareMonth}, ${d.id}`;
@@ -58,7 +61,32 @@ export async function listScopeFacts(
   factIds: readonly string[],
 ): Promise<ScopeFact[]> {
   if (factIds.length === 0 || stationIds.length === 0) return [];
-  return sql.many<ScopeFact>(NAMED_FACTS, [factIds, stationIds, partnerOrgId]);
+  const facts = await sql.withDeferred(CHANGED_DIFFERENCES, async (changed) => {
+    const storedIds = factIds.filter((id) => !changed.has(id));
+    const stored =
+      storedIds.length === 0
+        ? []
+        : await sql.many<ScopeFact>(NAMED_FACTS, [storedIds, stationIds, partnerOrgId]);
+    const deferred = [...new Set(factIds)]
+      .flatMap((id) => changed.get(id) ?? [])
+      .filter(({ row }) => row.partnerOrgId === partnerOrgId && stationIds.includes(row.stationId));
+    return [...stored, ...(await withBills(sql, deferred))];
+  });
+  return facts.sort(
+    (left, right) => left.shareMonth.localeCompare(right.shareMonth) || compareIds(left.diffId, right.diffId),
+  );
+}
+
+async function withBills(sql: Sql, differences: readonly DifferenceWrite[]): Promise<ScopeFact[]> {
+  if (differences.length === 0) return [];
+  const bills = await sql.many(BILLS, [differences.flatMap(({ row }) => row.partnerBillId ?? [])]);
+  const billOf = new Map(bills.map((bill) => [bill.id, bill]));
+  return differences.map(({ id, row, preRentCheck }) => ({
+    ...row,
+    ...(billOf.get(row.partnerBillId ?? '') ?? NO_BILL),
+    diffId: id!,
+    preRentCheckResult: preRentCheck.result,
+  }));
 }
 
 /** Lists all differences of these stations up to that month, by month and id (ACC-14). */

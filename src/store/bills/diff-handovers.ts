@@ -2,14 +2,16 @@
  * Statements on `income_diff_handover`: stations whose bills are written and must now be compared (STA-16, STA-17). A
  * message is a task of the comparison stage, for several of these stations.
  */
+import { compareIds } from '../../domain/compare-ids.ts';
 import { Place } from '../../domain/place.ts';
 import { assert } from '../../errors.ts';
 import { Task } from '../entities/engine.ts';
 import { PartnerTable } from '../entities/partner.ts';
 import { DiffHandover, Push, PushedRow, PushedRowPlace } from '../entities/push.ts';
+import { MOVED_PLACES, placeKey } from '../pushes/place-rows.ts';
 import { ROW_VERSION } from '../pushes/station-units.ts';
 import { inRanges, type RowRange } from '../row-ranges.ts';
-import type { Sql } from '../sql.ts';
+import type { DeferredKind, Sql } from '../sql.ts';
 import { AS, alias, columnNames, pick, type RowOf, tableName, typed } from '../statement.ts';
 import { isInFirstAttempt } from '../tasks/task-conditions.ts';
 
@@ -24,14 +26,29 @@ export type Handover = RowOf<typeof LOCK_OF_TASKS>;
 
 const INSERT = `INSERT INTO ${tableName(DiffHandover)}
   (${columnNames(DiffHandover, 'stationTaskId', 'partnerOrgId', 'pushId', 'partnerStationNo')},
-   ${columnNames(DiffHandover, 'platformStationId', 'firstRowNo', 'lastRowNo', 'billCount', 'batchDeduction')})`;
+   ${columnNames(DiffHandover, 'platformStationId', 'firstRowNo', 'lastRowNo', 'billCount', 'batchDeduction')},
+   ${columnNames(DiffHandover, 'messageTaskId')})`;
+
+type NewHandover = Handover & { readonly messageTaskId: string };
+
+/** Keyed by the station's task. The insert is deferred, so that it can include the message's task (ENG-20). */
+const NEW_HANDOVERS: DeferredKind<NewHandover> = {
+  isNeededBy: (statement) => statement.includes(h.text),
+  write: writeHandovers,
+};
 
 export async function insertHandovers(sql: Sql, handovers: readonly Handover[]): Promise<void> {
-  if (handovers.length === 0) return;
+  await sql.withDeferred(NEW_HANDOVERS, async (deferred) => {
+    for (const handover of handovers)
+      deferred.set(handover.stationTaskId, { ...handover, messageTaskId: '0' });
+  });
+}
+
+async function writeHandovers(sql: Sql, handovers: readonly NewHandover[]): Promise<void> {
   await sql.changeExactly(
     handovers.length,
     'handing stations over',
-    `${INSERT} VALUES ${handovers.map(() => '(?, ?, ?, ?, ?, ?, ?, ?, ?)').join(', ')}`,
+    `${INSERT} VALUES ${handovers.map(() => '(?, ?, ?, ?, ?, ?, ?, ?, ?, ?)').join(', ')}`,
     handovers.flatMap((row) => [
       row.stationTaskId,
       row.partnerOrgId,
@@ -42,6 +59,7 @@ export async function insertHandovers(sql: Sql, handovers: readonly Handover[]):
       row.lastRowNo,
       row.billCount,
       row.batchDeduction,
+      row.messageTaskId,
     ]),
   );
 }
@@ -72,7 +90,14 @@ const LOCK_OF_TASKS = typed`SELECT ${HANDOVER} FROM ${h} FORCE INDEX (PRIMARY)
 
 /** Locks the open hand-overs of these stations' tasks, in the order of the tasks. */
 export async function lockHandoversOf(sql: Sql, stationTaskIds: readonly string[]): Promise<Handover[]> {
-  return sql.many(LOCK_OF_TASKS, [stationTaskIds]);
+  return sql.withDeferred(NEW_HANDOVERS, async (deferred) => {
+    const own = stationTaskIds
+      .flatMap((id) => deferred.get(id) ?? [])
+      .filter((one) => one.messageTaskId === '0');
+    const others = stationTaskIds.filter((id) => !deferred.has(id));
+    const stored = others.length === 0 ? [] : await sql.many(LOCK_OF_TASKS, [others]);
+    return [...own, ...stored].sort((left, right) => compareIds(left.stationTaskId, right.stationTaskId));
+  });
 }
 
 /** `waitedMs` is never negative: a hand-over dated by a clock that was ahead does not wait longer than others. */
@@ -103,11 +128,21 @@ export async function assignToMessage(
   sql: Sql,
   move: { stationTaskIds: readonly string[]; fromTaskId: string; toTaskId: string },
 ): Promise<void> {
-  await sql.changeExactly(move.stationTaskIds.length, 'putting hand-overs into a message', ASSIGN, [
-    move.toTaskId,
-    move.stationTaskIds,
-    move.fromTaskId,
-  ]);
+  const { stationTaskIds, fromTaskId, toTaskId } = move;
+  await sql.withDeferred(NEW_HANDOVERS, async (deferred) => {
+    const stored: string[] = [];
+    for (const id of stationTaskIds) {
+      const own = deferred.get(id);
+      if (own?.messageTaskId === fromTaskId) deferred.set(id, { ...own, messageTaskId: toTaskId });
+      else stored.push(id);
+    }
+    if (stored.length === 0) return;
+    await sql.changeExactly(stored.length, 'putting hand-overs into a message', ASSIGN, [
+      toTaskId,
+      stored,
+      fromTaskId,
+    ]);
+  });
 }
 
 const RANGES_OF_MESSAGE = typed`SELECT ${pick(h, 'pushId', 'firstRowNo', 'lastRowNo')} FROM ${h}
@@ -129,7 +164,7 @@ export interface HandedOverBill {
   readonly dataVersion: string;
 }
 
-const HANDED_BILLS = typed`SELECT ${pick(w, 'rowNo', 'billId')}, ${ROW_VERSION} ${AS.text('dataVersion')}
+const HANDED_BILLS = typed`SELECT ${pick(w, 'pushId', 'rowNo', 'place', 'billId')}, ${ROW_VERSION} ${AS.text('dataVersion')}
   FROM ${w}
   JOIN ${r} ON ${r.pushId} = ${w.pushId} AND ${r.rowNo} = ${w.rowNo}
   JOIN ${p} ON ${p.pushId} = ${w.pushId}
@@ -138,13 +173,19 @@ const HANDED_BILLS = typed`SELECT ${pick(w, 'rowNo', 'billId')}, ${ROW_VERSION} 
 /** Uses literal ranges of the rows' key. A join with the hand-overs would read the whole push for each of them. */
 export async function listHandedBills(sql: Sql, handovers: readonly Handover[]): Promise<HandedOverBill[]> {
   const where = inRanges(w, handovers);
-  const rows = await sql.many<Omit<HandedOverBill, 'stationTaskId'>>(
-    typed`${HANDED_BILLS}
-      WHERE ${where.condition} AND ${w.place} = ${Place.DIFF_PENDING}
-      ORDER BY ${w.pushId}, ${w.rowNo}`,
-    where.values,
-  );
-  return rows.map((row) => ({ ...row, stationTaskId: ownerOf(handovers, row.rowNo) }));
+  return sql.withDeferred(MOVED_PLACES, async (moved) => {
+    const rows = await sql.many(
+      typed`${HANDED_BILLS} WHERE ${where.condition} ORDER BY ${w.pushId}, ${w.rowNo}`,
+      where.values,
+    );
+    return rows.flatMap((row) => {
+      const { rowNo, place, billId } = moved.get(placeKey(row)) ?? row;
+      if (place !== Place.DIFF_PENDING) return [];
+      return [
+        { rowNo, billId: billId!, dataVersion: row.dataVersion, stationTaskId: ownerOf(handovers, rowNo) },
+      ];
+    });
+  });
 }
 
 /** All hand-overs of one call belong to one push, so a row number identifies its station. */

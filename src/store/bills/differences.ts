@@ -1,8 +1,11 @@
 /** Statements on `fi_monthly_income_difference` and the monthly summary `fi_project_income_difference`. */
+
 import type { DifferenceStatus, SideAmounts } from '../../domain/difference.ts';
+import { differenceKey, faultOfReadBack } from '../../domain/read-back.ts';
+import { assert, Failure } from '../../errors.ts';
 import { IncomeDifference, ProjectIncomeDifference } from '../entities/difference.ts';
-import type { Sql, SqlValue } from '../sql.ts';
-import { alias, type Picked, pick, tableName, typed } from '../statement.ts';
+import type { DeferredKind, Sql, SqlValue } from '../sql.ts';
+import { alias, type Picked, pick, type RowOf, type Statement, tableName, typed } from '../statement.ts';
 
 const d = alias(IncomeDifference);
 const summary = alias(ProjectIncomeDifference);
@@ -78,37 +81,108 @@ function valuesOf(row: DifferenceRow): SqlValue[] {
   ];
 }
 
-const COLUMNS = [d.id, ...KEY, ...VALUE_COLUMNS];
-const TUPLE = `(${COLUMNS.map(() => '?').join(', ')})`;
-const UNCHANGED = VALUE_COLUMNS.map((column) => `${column} <=> VALUES(${column})`).join(' AND ');
-const CLEAR_OLD_CHECK = [d.preRentCheckResult, d.preRentCheckReason].map(
-  (column) => `${column} = IF(${d.acceptNo} = VALUES(${d.acceptNo}), ${column}, NULL)`,
-);
-const SET_VALUES = VALUE_COLUMNS.map((column) => `${column} = VALUES(${column})`);
-const INSERT = `INSERT INTO ${tableName(IncomeDifference)} (${COLUMNS.join(', ')})`;
-const OR_UPDATE = `ON DUPLICATE KEY UPDATE
-  ${d.financialVersion} = ${d.financialVersion} + IF(${UNCHANGED}, 0, 1),
-  ${CLEAR_OLD_CHECK.join(', ')}, ${SET_VALUES.join(', ')}, ${d.updateTime} = NOW(3)`;
+/** All values that one statement writes to a difference. */
+export interface DifferenceWrite {
+  /** Null for a new difference. */
+  readonly id: string | null;
+  readonly row: DifferenceRow;
+  readonly preRentCheck: { readonly result: string | null; readonly reason: string | null };
+  /** Given if the account was refreshed before the difference is written. */
+  readonly payment?: Picked<typeof d, 'paymentStatus' | 'paidAmount' | 'currentPayable'>;
+}
+
+/** Existing differences, by id. If the same transaction refreshes their accounts, each is updated only once (ENG-20). */
+export const CHANGED_DIFFERENCES: DeferredKind<DifferenceWrite> = {
+  isNeededBy: (statement) => statement.includes(d.text),
+  async write(sql, writes) {
+    for (const group of Map.groupBy(writes, ({ payment }) => payment === undefined).values())
+      await upsertAndReadBack(sql, group);
+  },
+};
+
+const NO_CHECK = { result: null, reason: null };
 
 /**
- * Inserts or updates differences by their key (DIF-7, DIF-8). The rows must be sorted by key.
- *
+ * Inserts or updates differences of one partner (DIF-7, DIF-8). The rows must be sorted by key, and the caller holds
+ * their stations' guards. The result of a pre-rent check belongs to one push and is cleared by the next (ACC-16).
+ * Updates may be deferred. Each row is read back and checked when it is written.
+ */
+export function saveDifferences(
+  sql: Sql,
+  rows: readonly DifferenceRow[],
+): Promise<{ before: StoredDifference[]; after: StoredDifference[] }> {
+  return sql.withDeferred(CHANGED_DIFFERENCES, async (changed) => {
+    const before = await listStored(sql, rows);
+    const storedOf = new Map(before.map((row) => [differenceKey(row), row]));
+    const fresh = rows.filter((row) => !storedOf.has(differenceKey(row)));
+    const after = await upsertAndReadBack(
+      sql,
+      fresh.map((row) => ({ id: null, row, preRentCheck: NO_CHECK })),
+    );
+    for (const row of rows) {
+      const stored = storedOf.get(differenceKey(row));
+      if (stored === undefined) continue;
+      const { id, acceptNo, preRentCheckResult: result, preRentCheckReason: reason } = stored;
+      assert(!changed.has(id), `a message names station-month ${differenceKey(row)} twice`);
+      changed.set(id, { id, row, preRentCheck: acceptNo === row.acceptNo ? { result, reason } : NO_CHECK });
+      after.push({
+        ...row,
+        id,
+        partnerRent: row.partner.rent,
+        platformRent: row.platform.rent,
+        diffRent: row.difference.rent,
+      });
+    }
+    return { before, after };
+  });
+}
+
+const UNCHANGED = VALUE_COLUMNS.map((column) => `${column} <=> VALUES(${column})`).join(' AND ');
+
+/**
  * Rows that exist are given with their ids. Otherwise the database would insert each row, find its key taken, and
  * remove it again before it updates the existing one.
  *
- * `financial_version` grows only if a value changes. Otherwise the snapshots would stay behind it forever, because the
- * task that updates them has already run (DEC-15). MySQL assigns columns from left to right, so the comparisons come
- * first. The result of a pre-rent check belongs to one push and is cleared by the next (ACC-16).
+ * `financial_version` grows only if a compared value changes. Otherwise the snapshots would stay behind it forever,
+ * because the task that updates them has already run (DEC-15). MySQL assigns from left to right, so this column
+ * comes first.
+ *
+ * @param writes either all have `payment`, or none
  */
-export async function upsertDifferences(
-  sql: Sql,
-  rows: readonly (DifferenceRow & { readonly id: string | null })[],
-): Promise<void> {
-  if (rows.length === 0) return;
+async function upsertAndReadBack(sql: Sql, writes: readonly DifferenceWrite[]): Promise<StoredDifference[]> {
+  if (writes.length === 0) return [];
+  const columns: Statement[] = [...VALUE_COLUMNS, d.preRentCheckResult, d.preRentCheckReason];
+  if (writes[0]!.payment !== undefined) columns.push(d.paymentStatus, d.paidAmount, d.currentPayable);
+  const tuples = writes.map(({ id, row, preRentCheck, payment }) => [
+    id,
+    ...valuesOf(row),
+    preRentCheck.result,
+    preRentCheck.reason,
+    ...(payment === undefined ? [] : [payment.paymentStatus, payment.paidAmount, payment.currentPayable]),
+  ]);
   await sql.change(
-    `${INSERT} VALUES ${rows.map(() => TUPLE).join(', ')} ${OR_UPDATE}`,
-    rows.flatMap((row) => [row.id, ...valuesOf(row)]),
+    `INSERT INTO ${d} (${[d.id, ...KEY, ...columns].join(', ')}) VALUES ?
+     ON DUPLICATE KEY UPDATE ${d.financialVersion} = ${d.financialVersion} + IF(${UNCHANGED}, 0, 1),
+       ${columns.map((column) => `${column} = VALUES(${column})`).join(', ')}, ${d.updateTime} = NOW(3)`,
+    [tuples],
   );
+  const rows = writes.map(({ row }) => row);
+  const found = await listStored(sql, rows);
+  checkReadBack(rows, found);
+  return found;
+}
+
+/** If one difference is not as it was written, the whole message fails (DIF-8). */
+function checkReadBack(rows: readonly DifferenceRow[], found: readonly StoredDifference[]): void {
+  const fault = faultOfReadBack(rows, found);
+  // These two faults cannot come from the data. They would be mistakes in the code or in the table's unique key.
+  assert(fault?.code !== 'READ_TWICE', `difference ${fault?.key} was read back twice`);
+  assert(fault?.code !== 'NAMED_TWICE', `a message names station-month ${fault?.key} twice`);
+  if (fault !== null)
+    throw new Failure(
+      'DIFFERENCE_READ_BACK',
+      `The difference of ${fault.key} does not match after it was written (${fault.code})`,
+    );
 }
 
 /** A difference as it is stored. */
@@ -133,19 +207,24 @@ export interface StoredDifference
 
 const STORED = typed`SELECT ${pick(d, 'id', 'partnerOrgId', 'stationId', 'shareMonth', 'projectCompanyId')},
     ${pick(d, 'partnerBillId', 'platformBillId', 'partnerAccountId', 'platformAccountId')},
-    ${pick(d, 'partnerRent', 'platformRent', 'diffRent', 'status')}
+    ${pick(d, 'partnerRent', 'platformRent', 'diffRent', 'status')},
+    ${pick(d, 'acceptNo', 'preRentCheckResult', 'preRentCheckReason')}
   FROM ${d}`;
 const OF_MONTHS = typed`${STORED} WHERE ${d.partnerOrgId} = ? AND ${d.stationId} IN (?) AND ${d.shareMonth} IN (?)`;
 const OF_STATION = typed`${STORED} WHERE ${d.partnerOrgId} = ? AND ${d.stationId} = ?`;
 
-export async function listDifferences(
-  sql: Sql,
-  partnerOrgId: string,
-  stationIds: readonly string[],
-  months: readonly string[],
-): Promise<StoredDifference[]> {
-  if (stationIds.length === 0 || months.length === 0) return [];
-  return sql.many<StoredDifference>(OF_MONTHS, [partnerOrgId, stationIds, months]);
+/** The stored differences with the keys of these rows, which belong to one partner. */
+async function listStored(sql: Sql, rows: readonly DifferenceRow[]) {
+  if (rows.length === 0) return [];
+  const stations = [...new Set(rows.map((row) => row.stationId))];
+  const months = [...new Set(rows.map((row) => row.shareMonth))];
+  const keys = new Set(rows.map(differenceKey));
+  const found = await sql.many<RowOf<typeof STORED> & StoredDifference>(OF_MONTHS, [
+    rows[0]!.partnerOrgId,
+    stations,
+    months,
+  ]);
+  return found.filter((row) => keys.has(differenceKey(row)));
 }
 
 export function listDifferencesOfStation(

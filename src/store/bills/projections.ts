@@ -4,8 +4,9 @@ import { compareIds } from '../../domain/compare-ids.ts';
 import { IncomeDifference } from '../entities/difference.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
 import { PaymentFact } from '../entities/payment.ts';
-import type { Sql } from '../sql.ts';
+import type { DeferredKind, Sql } from '../sql.ts';
 import { AS, alias, type Column, pick, type Statement, typed } from '../statement.ts';
+import { CHANGED_DIFFERENCES } from './differences.ts';
 
 const partnerAccount = alias(PartnerAccount, 'a');
 const partnerBill = alias(PartnerBill);
@@ -28,7 +29,7 @@ export interface ProjectedScope {
   readonly preRentCheck?: { readonly result: string; readonly reason: string | null } | undefined;
 }
 
-const VALUES = `id BIGINT UNSIGNED PATH '$[0]', paymentStatus VARCHAR(24) PATH '$[1]',
+const VALUES = `id BIGINT UNSIGNED PATH '$[0]', paymentStatus VARCHAR(24) CHARACTER SET utf8mb4 PATH '$[1]',
   paidAmount DECIMAL(18, 2) PATH '$[2]', currentPayable DECIMAL(18, 2) PATH '$[3]'`;
 const BILLS = [
   { update: updateOf(alias(PartnerBill, 't')), idOf: (scope: ProjectedScope) => scope.partnerBillId },
@@ -47,6 +48,24 @@ export async function writeProjections(sql: Sql, scopes: readonly ProjectedScope
     const rows = byId(scopes.flatMap((scope) => valuesOf(idOf(scope), scope)));
     if (rows.length > 0) await sql.change(update, [JSON.stringify(rows)]);
   }
+  await sql.withDeferred(CHANGED_DIFFERENCES, async (deferred) => {
+    await updateDifferences(
+      sql,
+      scopes.filter((scope) => !deferred.has(scope.diffId)),
+    );
+    for (const payment of scopes) {
+      const row = deferred.get(payment.diffId);
+      if (row !== undefined)
+        deferred.set(payment.diffId, {
+          ...row,
+          payment,
+          preRentCheck: payment.preRentCheck ?? row.preRentCheck,
+        });
+    }
+  });
+}
+
+async function updateDifferences(sql: Sql, scopes: readonly ProjectedScope[]): Promise<void> {
   const differences = scopes.flatMap((scope) =>
     valuesOf(scope.diffId, scope).map((values) => {
       const { preRentCheck: check } = scope;
@@ -58,10 +77,13 @@ export async function writeProjections(sql: Sql, scopes: readonly ProjectedScope
 
 type Projected = Readonly<Record<'paymentStatus' | 'paidAmount' | 'currentPayable', Column<unknown>>>;
 
+/** Most pushes leave these values as they are. The WHERE clause skips such bills. */
 function updateOf(bill: Statement & Projected & { readonly id: Column<unknown> }): string {
   return `UPDATE JSON_TABLE(?, '$[*]' COLUMNS (${VALUES})) v
    STRAIGHT_JOIN ${bill.text} ON ${bill.id} = v.id
-    SET ${projected(bill)}`;
+    SET ${projected(bill)}
+  WHERE ${bill.paymentStatus} <> v.paymentStatus COLLATE utf8mb4_bin OR ${bill.paidAmount} <> v.paidAmount
+     OR ${bill.currentPayable} <> v.currentPayable`;
 }
 
 function projected(row: Projected): string {
@@ -133,6 +155,49 @@ export async function recalculateAccounts(
   currentMonth: string | null,
 ): Promise<void> {
   if (accountIds.length === 0) return;
+  await sql.withDeferred(OUTDATED_TOTALS, async (outdated) => {
+    await writeTotals(sql, side, accountIds, currentMonth);
+    if (side === 'partner') for (const id of accountIds) outdated.delete(id);
+  });
+}
+
+/**
+ * Like `recalculateAccounts` without a current month, for partner accounts whose bills were written. If the same
+ * transaction refreshes these accounts afterwards, their totals are calculated only then (ENG-20).
+ */
+export async function recalculatePushedAccounts(sql: Sql, accountIds: readonly string[]): Promise<void> {
+  await sql.withDeferred(OUTDATED_TOTALS, async (outdated) => {
+    for (const id of accountIds) outdated.set(id, id);
+  });
+}
+
+const totals = alias(PartnerAccount);
+const TOTALS = [
+  totals.billCount,
+  totals.totalRent,
+  totals.totalPreRent,
+  totals.totalFreeze,
+  totals.totalDeduction,
+  totals.totalPayable,
+  totals.totalPaid,
+  totals.cumulativeDeduction,
+  totals.firstBillMonth,
+  totals.lastBillMonth,
+];
+
+/** Ids of partner accounts. Many statements join these accounts, but do not need their totals. */
+const OUTDATED_TOTALS: DeferredKind<string> = {
+  isNeededBy: (statement) =>
+    statement.includes(totals.text) && TOTALS.some(({ text }) => statement.includes(text)),
+  write: (sql, accountIds) => writeTotals(sql, 'partner', accountIds, null),
+};
+
+async function writeTotals(
+  sql: Sql,
+  side: keyof typeof ACCOUNTS,
+  accountIds: readonly string[],
+  currentMonth: string | null,
+): Promise<void> {
   const { sum, write } = ACCOUNTS[side];
   const found = await sql.many(sum, [currentMonth ?? '', accountIds]);
   const byAccount = new Map(found.map((sums) => [sums.accountId, sums]));

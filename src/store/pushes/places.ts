@@ -1,8 +1,8 @@
 /**
- * Moves pushed rows from place to place (COV-2). Each move is one set-based statement, in the transaction that makes
- * the new place true. Each statement names the places from which it moves rows, so a row that has reached a final place
- * stays there.
+ * Moves pushed rows from place to place (COV-2), in the transaction that makes the new place true. Each move names the
+ * places from which it takes rows, so a row that has reached a final place stays there.
  */
+
 import {
   type FunnelStage,
   funnelStageNumber,
@@ -15,8 +15,9 @@ import { PartnerBill } from '../entities/income.ts';
 import { PushedRow, PushedRowPlace } from '../entities/push.ts';
 import { inRanges, type RowRange } from '../row-ranges.ts';
 import type { Sql } from '../sql.ts';
-import { alias, pick, typed } from '../statement.ts';
+import { AS, alias, pick, type RowOf, typed } from '../statement.ts';
 import { openPushes, openPushesThatWaitFor } from './open-pushes.ts';
+import { changePlaces, isAt, MOVED_PLACES, PLACE_COLUMNS, type PlaceRow, placeKey } from './place-rows.ts';
 import { ITS_ACCOUNT, ITS_BILL, ROWS_WITH_PUSH } from './station-units.ts';
 
 const b = alias(PartnerBill, 'b');
@@ -26,24 +27,40 @@ const r = alias(PushedRow, 'r');
 const s = alias(BillSnapshot, 's');
 const w = alias(PushedRowPlace, 'w');
 
+const BILL_WRITER = typed`${b.pushId.as('billPushId')}, ${b.pushRowNo.as('billRowNo')}`;
+
 /**
  * After a station was written: rows whose bill is stored move on to the comparison. The other rows become STALE, with
- * the number of the push that holds the bill (STA-12, STA-16).
+ * the number of the push that holds the bill (STA-12, STA-16). The rows are read without a lock: only their station's
+ * task moves them, and the write checks their place.
  */
 export async function moveCommittedRows(sql: Sql, ranges: readonly RowRange[]): Promise<void> {
   const where = inRanges(r, ranges);
-  const won = `(${b.pushId} = ${r.pushId} AND ${b.pushRowNo} = ${r.rowNo})`;
-  await sql.change(
-    `UPDATE ${ROWS_WITH_PUSH} JOIN ${ITS_ACCOUNT} JOIN ${ITS_BILL}
+  const waiting = await sql.many(
+    typed`SELECT ${PLACE_COLUMNS}, ${b.id.as('writtenBillId')}, ${BILL_WRITER}
+       FROM ${ROWS_WITH_PUSH} JOIN ${ITS_ACCOUNT} JOIN ${ITS_BILL}
        JOIN ${w} ON ${w.pushId} = ${r.pushId} AND ${w.rowNo} = ${r.rowNo}
-        SET ${w.place} = IF(${won}, ${Place.DIFF_PENDING}, ${Place.STALE}),
-            ${w.leftAt} = IF(${won}, NULL, ${funnelStageNumber('committed')}), ${w.reason} = NULL,
-            ${w.billId} = ${b.id},
-            ${w.supersededByPushId} = IF(${won}, NULL, ${b.pushId})
       WHERE ${where.condition} AND ${r.accepted} = 1
         AND ${w.place} IN (${Place.STATION_PENDING}, ${Place.STATION_FAILED})`,
     where.values,
   );
+  await sql.withDeferred(MOVED_PLACES, async (moved) => {
+    for (const row of waiting) {
+      const supersededByPushId = findOtherWriter(row, row);
+      const next = supersededByPushId === null ? at('DIFF_PENDING') : at('STALE', 'committed');
+      moved.set(placeKey(row), { ...row, ...next, billId: row.writtenBillId, supersededByPushId });
+    }
+  });
+}
+
+/** The push that wrote the bill last; null if it was this row. */
+function findOtherWriter(row: PlaceRow, bill: RowOf<typeof BILL_WRITER>): string | null {
+  return bill.billPushId === row.pushId && bill.billRowNo === row.rowNo ? null : bill.billPushId;
+}
+
+/** The columns of a row that is in this place. */
+function at(place: PlaceName, leftAt: FunnelStage | null = null, reason: string | null = null) {
+  return { place: Place[place], leftAt: leftAt === null ? null : funnelStageNumber(leftAt), reason };
 }
 
 /** Returns those ranges in which a row still waits for its station to be written (STA-19). */
@@ -149,15 +166,12 @@ export async function moveIntoDifference(
   rows: readonly RowInDifference[],
   move: PlaceMove,
 ): Promise<void> {
-  if (rows.length === 0) return;
-  await sql.change(
-    `UPDATE JSON_TABLE(?, '$[*]' COLUMNS (rowNo INT UNSIGNED PATH '$[0]', diffId BIGINT UNSIGNED PATH '$[1]',
-                                          taskId BIGINT UNSIGNED PATH '$[2]')) v
-       STRAIGHT_JOIN ${w} ON ${w.pushId} = ? AND ${w.rowNo} = v.rowNo
-        SET ${w.diffId} = v.diffId, ${w.accountTaskId} = v.taskId, ${w.place} = ${Place[move.to]},
-            ${w.leftAt} = ${move.leftAt === null ? 'NULL' : funnelStageNumber(move.leftAt)}, ${w.reason} = ?
-      WHERE w.${fromPlaces(move)}`,
-    [JSON.stringify(rows.map((row) => [row.rowNo, row.diffId, row.accountTaskId])), pushId, move.reason],
+  const next = at(move.to, move.leftAt, move.reason);
+  await changePlaces(
+    sql,
+    pushId,
+    move.from,
+    rows.map((row) => ({ ...row, ...next })),
   );
 }
 
@@ -169,15 +183,9 @@ export async function markSuperseded(
   from: readonly PlaceName[],
   leftAt: FunnelStage,
 ): Promise<void> {
-  if (rows.length === 0) return;
-  await sql.change(
-    `UPDATE JSON_TABLE(?, '$[*]' COLUMNS (rowNo INT UNSIGNED PATH '$[0]', byPushId BIGINT UNSIGNED PATH '$[1]')) v
-       STRAIGHT_JOIN ${w} ON ${w.pushId} = ? AND ${w.rowNo} = v.rowNo
-        SET ${w.place} = ${Place.SUPERSEDED}, ${w.leftAt} = ${funnelStageNumber(leftAt)}, ${w.reason} = NULL,
-            ${w.supersededByPushId} = v.byPushId
-      WHERE ${w.place} IN (${from.map((name) => Place[name]).join(', ')})`,
-    [JSON.stringify(rows.map((row) => [row.rowNo, row.byPushId])), pushId],
-  );
+  const next = at('SUPERSEDED', leftAt);
+  const changes = rows.map(({ rowNo, byPushId }) => ({ rowNo, supersededByPushId: byPushId, ...next }));
+  await changePlaces(sql, pushId, from, changes);
 }
 
 /** Returns those of these rows whose bill a later push has replaced. */
@@ -201,18 +209,25 @@ export async function moveToSnapshot(
   pushId: string,
   rows: readonly { rowNo: number; snapshotTaskId: string; generation: number }[],
 ): Promise<void> {
-  if (rows.length === 0) return;
-  await sql.change(
-    `UPDATE JSON_TABLE(?, '$[*]' COLUMNS (rowNo INT UNSIGNED PATH '$[0]', taskId BIGINT UNSIGNED PATH '$[1]',
-                                          generation INT PATH '$[2]')) v
-       STRAIGHT_JOIN ${w} ON ${w.pushId} = ? AND ${w.rowNo} = v.rowNo
-        SET ${w.place} = ${Place.SNAPSHOT_PENDING}, ${w.leftAt} = NULL, ${w.reason} = NULL,
-            ${w.snapshotTaskId} = v.taskId,
-            ${w.snapshotGeneration} = v.generation
-      WHERE ${w.place} IN (${Place.ACCOUNT_PENDING}, ${Place.ACCOUNT_FAILED})`,
-    [JSON.stringify(rows.map((row) => [row.rowNo, row.snapshotTaskId, row.generation])), pushId],
-  );
+  const next = at('SNAPSHOT_PENDING');
+  const changes = rows.map(({ rowNo, snapshotTaskId, generation }) => ({
+    rowNo,
+    snapshotTaskId,
+    snapshotGeneration: generation,
+    ...next,
+  }));
+  await changePlaces(sql, pushId, ['ACCOUNT_PENDING', 'ACCOUNT_FAILED'], changes);
 }
+
+const LOCK_SNAPSHOT_WAITERS = typed`SELECT ${PLACE_COLUMNS} FROM ${w} FORCE INDEX (idx_place_snapshot_task)
+  WHERE ${w.snapshotTaskId} IN (?) AND ${w.place} IN (${Place.SNAPSHOT_PENDING}, ${Place.SNAPSHOT_FAILED}) FOR UPDATE`;
+const BILLS_AND_SNAPSHOTS = typed`SELECT v.n ${AS.numeric('ordinal')}, ${BILL_WRITER}, ${s.id} ${AS.textOrNull('snapshotId')}
+  FROM JSON_TABLE(?, '$[*]' COLUMNS (n FOR ORDINALITY, diffId BIGINT UNSIGNED PATH '$[0]',
+                                     billId BIGINT UNSIGNED PATH '$[1]')) v
+  STRAIGHT_JOIN ${d} ON ${d.id} = v.diffId
+  STRAIGHT_JOIN ${b} ON ${b.id} = v.billId
+  LEFT JOIN ${s} ON ${s.partnerOrgId} = ${d.partnerOrgId} AND ${s.platformStationId} = ${d.stationId}
+   AND ${s.billYearMonth} = ${d.shareMonth}`;
 
 /**
  * Ends the rows that waited for these snapshot tasks, up to the claimed generation (SNP-3, SNP-4). A row becomes
@@ -224,24 +239,23 @@ export async function endSnapshotRows(
   tasks: readonly { taskId: string; generation: number }[],
 ): Promise<void> {
   if (tasks.length === 0) return;
-  const superseded = `(${b.pushId} <> ${w.pushId} OR ${b.pushRowNo} <> ${w.rowNo})`;
-  await sql.change(
-    `UPDATE JSON_TABLE(?, '$[*]' COLUMNS (taskId BIGINT UNSIGNED PATH '$[0]', generation INT PATH '$[1]')) v
-       STRAIGHT_JOIN ${w} FORCE INDEX (idx_place_snapshot_task)
-         ON ${w.snapshotTaskId} = v.taskId AND ${w.snapshotGeneration} <= v.generation
-       JOIN ${d} ON ${d.id} = ${w.diffId}
-       JOIN ${b} ON ${b.id} = ${w.billId}
-       LEFT JOIN ${s}
-         ON ${s.partnerOrgId} = ${d.partnerOrgId} AND ${s.platformStationId} = ${d.stationId}
-        AND ${s.billYearMonth} = ${d.shareMonth}
-        SET ${w.place} = CASE WHEN ${superseded} THEN ${Place.SUPERSEDED}
-        WHEN ${s.id} IS NULL THEN ${Place.NO_SNAPSHOT} ELSE ${Place.CURRENT} END,
-            ${w.leftAt} = IF(${superseded} OR ${s.id} IS NULL, ${funnelStageNumber('snapshotCurrent')}, NULL),
-            ${w.reason} = NULL, ${w.supersededByPushId} = IF(${superseded}, ${b.pushId}, NULL),
-            ${w.snapshotTaskId} = NULL
-      WHERE ${w.place} IN (${Place.SNAPSHOT_PENDING}, ${Place.SNAPSHOT_FAILED})`,
-    [JSON.stringify(tasks.map((task) => [task.taskId, task.generation]))],
-  );
+  const generations = new Map(tasks.map((task) => [task.taskId, task.generation]));
+  const isAnswered = (row: PlaceRow) =>
+    isAt(row, ['SNAPSHOT_PENDING', 'SNAPSHOT_FAILED']) &&
+    (row.snapshotGeneration ?? Infinity) <= (generations.get(row.snapshotTaskId ?? '') ?? -1);
+  await sql.withDeferred(MOVED_PLACES, async (moved) => {
+    const stored = await sql.many(LOCK_SNAPSHOT_WAITERS, [[...generations.keys()]]);
+    const rows = [...stored.filter((row) => !moved.has(placeKey(row))), ...moved.values()].filter(isAnswered);
+    if (rows.length === 0) return;
+    const ids = JSON.stringify(rows.map((row) => [row.diffId, row.billId]));
+    for (const found of await sql.many(BILLS_AND_SNAPSHOTS, [ids])) {
+      const row = rows[Number(found.ordinal) - 1]!;
+      const supersededByPushId = findOtherWriter(row, found);
+      const own = found.snapshotId === null ? at('NO_SNAPSHOT', 'snapshotCurrent') : at('CURRENT');
+      const next = supersededByPushId === null ? own : at('SUPERSEDED', 'snapshotCurrent');
+      moved.set(placeKey(row), { ...row, ...next, supersededByPushId, snapshotTaskId: null });
+    }
+  });
 }
 
 /** Moves the rows that wait for a snapshot task, when the task fails, is cancelled, or continues. */

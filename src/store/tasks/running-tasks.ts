@@ -1,13 +1,12 @@
 /** Statements on tasks from claim to result. Each write checks that its run still owns the task (ENG-8, ENG-10). */
 import { OUTAGE_PAUSE_MAX_MS, OUTAGE_PAUSE_MIN_MS, OUTAGE_PAUSE_SPREAD } from '../../domain/back-off.ts';
-import { compareIds } from '../../domain/compare-ids.ts';
 import type { StageName } from '../../domain/stage.ts';
 import { Activation, TaskStatus } from '../../domain/task-status.ts';
 import { FencedOutError } from '../../errors.ts';
 import { StageControlTable, Task } from '../entities/engine.ts';
 import { PartnerTable } from '../entities/partner.ts';
 import type { Sql, SqlValue } from '../sql.ts';
-import { AS, alias, typed } from '../statement.ts';
+import { AS, alias, type Statement, sql as statement, typed, valueById, verbatim } from '../statement.ts';
 import { TASK_COLUMNS, type TaskRow } from './tasks.ts';
 
 const c = alias(StageControlTable, 'c');
@@ -16,6 +15,9 @@ const t = alias(Task);
 
 /** A due task, and how long it has been due, in microseconds by the database's clock. */
 export type DueTask = TaskRow & { readonly waitedUs: string };
+
+const IS_DUE = `(${t.claimable} = 1 AND ${t.nextExecuteTime} <= NOW(3))`;
+const IS_RENEWED = `(${t.id} IN (?) AND ${t.activation} = ${Activation.ACTIVE} AND ${t.delFlag} = 0)`;
 
 /**
  * Locks the due tasks of one partner at one stage, in the order of the claiming index (ENG-8). Skips rows that another
@@ -29,8 +31,8 @@ export async function lockDueTasks(
     readonly partnerOrgId: string;
     readonly limit: number;
     readonly except?: readonly string[];
-    /** If given, only these tasks are considered. */
-    readonly among?: readonly string[] | undefined;
+    /** If given, only these tasks are considered. Those with a deferred renewal are due, unless they are stopped. */
+    readonly among?: { readonly ids: readonly string[]; readonly renewed: readonly string[] };
   },
 ): Promise<DueTask[]> {
   const except = where.except ?? [];
@@ -38,16 +40,15 @@ export async function lockDueTasks(
   return sql.many<DueTask>(
     typed`SELECT ${TASK_COLUMNS}, TIMESTAMPDIFF(MICROSECOND, ${t.nextExecuteTime}, NOW(3)) ${AS.text('waitedUs')}
        FROM ${t} FORCE INDEX (${among === undefined ? 'idx_task_claim' : 'PRIMARY'})
-      WHERE ${among === undefined ? '' : `${t.id} IN (?) AND `}${t.claimable} = 1 AND ${t.stage} = ?
-        AND ${t.partnerOrgId} = ?
-        AND ${t.nextExecuteTime} <= NOW(3)
+      WHERE ${among === undefined ? IS_DUE : `${t.id} IN (?) AND (${IS_DUE} OR ${IS_RENEWED})`}
+        AND ${t.stage} = ? AND ${t.partnerOrgId} = ?
         AND (SELECT COUNT(*) FROM ${c} WHERE ${c.stage} = ? AND ${c.paused} = 1) = 0
         AND (SELECT COUNT(*) FROM ${p} WHERE ${p.partnerOrgId} = ? AND ${p.paused} = 1) = 0
         ${except.length === 0 ? '' : `AND ${t.id} NOT IN (?)`}
       ORDER BY ${among === undefined ? `${t.nextExecuteTime}, ${t.retryCount}, ${t.id}` : t.id}
       LIMIT ${where.limit} FOR UPDATE SKIP LOCKED`,
     [
-      ...(among === undefined ? [] : [among]),
+      ...(among === undefined ? [] : [among.ids, among.renewed]),
       where.stage,
       where.partnerOrgId,
       where.stage,
@@ -57,25 +58,25 @@ export async function lockDueTasks(
   );
 }
 
-const MARK_RUNNING = `UPDATE ${t}
-    SET ${t.status} = ${TaskStatus.RUNNING}, ${t.runningAttempt} = ${t.runningAttempt} + 1,
-        ${t.claimsWithoutProgress} = ${t.claimsWithoutProgress} + 1, ${t.slotNo} = ?, ${t.slotFence} = ?,
-        ${t.worker} = ?, ${t.errorCode} = NULL, ${t.errorMessage} = NULL, ${t.startedTime} = NOW(3),
-        ${t.updateTime} = NOW(3)
-  WHERE ${t.id} IN (?)`;
+const RUNNING = `${t.status} = ${TaskStatus.RUNNING}, ${t.runningAttempt} = ${t.runningAttempt} + 1,
+  ${t.claimsWithoutProgress} = ${t.claimsWithoutProgress} + 1, ${t.slotNo} = ?, ${t.slotFence} = ?, ${t.worker} = ?,
+  ${t.errorCode} = NULL, ${t.errorMessage} = NULL, ${t.startedTime} = NOW(3), ${t.updateTime} = NOW(3)`;
+
+interface Holder {
+  readonly slotNo: number;
+  readonly fence: string;
+  readonly worker: string;
+}
+
+/** The assignments of an UPDATE that claims tasks. */
+export function setRunning({ slotNo, fence, worker }: Holder): Statement {
+  return { text: RUNNING, values: [slotNo, fence, worker] };
+}
 
 /** Marks tasks that this transaction has locked as running (ENG-8). */
-export async function markRunning(
-  sql: Sql,
-  ids: readonly string[],
-  holder: { slotNo: number; fence: string; worker: string },
-): Promise<void> {
-  await sql.changeExactly(ids.length, 'claiming tasks', MARK_RUNNING, [
-    holder.slotNo,
-    holder.fence,
-    holder.worker,
-    ids,
-  ]);
+export async function markRunning(sql: Sql, ids: readonly string[], holder: Holder): Promise<void> {
+  const { text, values } = statement`UPDATE ${t} SET ${setRunning(holder)} WHERE ${t.id} IN (${ids})`;
+  await sql.changeExactly(ids.length, 'claiming tasks', text, values);
 }
 
 /** Postpones a task that this transaction has locked but could not claim (LCK-25). This counts as no failure. */
@@ -104,20 +105,10 @@ export interface TaskRun {
 
 /** The condition of every write that ends a run: the task is still RUNNING, with the same run number. */
 function runningAs(runs: readonly TaskRun[]): { condition: string; values: SqlValue[] } {
-  const sorted = [...runs].sort((a, b) => compareIds(a.id, b.id));
-  const attempts = new Set(sorted.map((run) => run.runningAttempt));
-  const ids = sorted.map((run) => run.id);
-  if (attempts.size === 1) {
-    return {
-      condition: `${t.id} IN (?) AND ${t.status} = ${TaskStatus.RUNNING} AND ${t.runningAttempt} = ?`,
-      values: [ids, sorted[0]!.runningAttempt],
-    };
-  }
-  const arms = sorted.map(() => 'WHEN ? THEN ?').join(' ');
+  const attempt = valueById(t.id, runs, (run) => run.runningAttempt);
   return {
-    condition: `${t.id} IN (?) AND ${t.status} = ${TaskStatus.RUNNING}
-            AND ${t.runningAttempt} = CASE ${t.id} ${arms} END`,
-    values: [ids, ...sorted.flatMap((run) => [run.id, run.runningAttempt])],
+    condition: `${t.id} IN (?) AND ${t.status} = ${TaskStatus.RUNNING} AND ${t.runningAttempt} = ${attempt.text}`,
+    values: [runs.map((run) => run.id), ...attempt.values],
   };
 }
 
@@ -160,27 +151,28 @@ export async function lockTaskInHand(sql: Sql, task: TaskRow): Promise<TaskRow> 
 /** A successful run resets these: the manual request, the times of waiting, and the counts of crashes. */
 const AT_REST = `${t.busySince} = NULL, ${t.outageSince} = NULL, ${t.manuallyDue} = 0, ${t.crashCount} = 0, ${t.claimsWithoutProgress} = 0, ${t.errorCode} = NULL`;
 
-export async function finishIfRunning(
-  sql: Sql,
-  runs: readonly TaskRun[],
-  end: { finalResult: string; result: object | null; summary?: string | null },
-): Promise<void> {
+export interface Success {
+  readonly finalResult: string;
+  readonly result: object | null;
+  readonly summary?: string | null;
+}
+
+/** The assignments of an UPDATE that finishes these tasks. */
+export function setSucceeded(tasks: readonly (Success & { readonly id: string })[]): Statement {
+  const each = (pickValue: (end: Success) => SqlValue) => valueById(t.id, tasks, pickValue);
+  return statement`${t.status} = ${verbatim(TaskStatus.SUCCESS)}, ${t.finalResult} = ${each((end) => end.finalResult)},
+    ${t.result} = ${each((end) => end.result && JSON.stringify(end.result))}, ${verbatim(AT_REST)},
+    ${t.errorMessage} = ${each((end) => end.summary?.slice(0, 1000) ?? null)},
+    ${t.finishedTime} = NOW(3), ${t.updateTime} = NOW(3)`;
+}
+
+export async function finishIfRunning(sql: Sql, runs: readonly TaskRun[], end: Success): Promise<void> {
   const { condition, values } = runningAs(runs);
-  await sql.changeExactly(
-    runs.length,
-    'finishing tasks',
-    `UPDATE ${t}
-        SET ${t.status} = ${TaskStatus.SUCCESS}, ${t.finalResult} = ?, ${t.result} = ?, ${AT_REST},
-            ${t.errorMessage} = ?,
-            ${t.finishedTime} = NOW(3), ${t.updateTime} = NOW(3)
-      WHERE ${condition}`,
-    [
-      end.finalResult,
-      end.result === null ? null : JSON.stringify(end.result),
-      end.summary?.slice(0, 1000) ?? null,
-      ...values,
-    ],
-  );
+  const set = setSucceeded(runs.map(({ id }) => ({ id, ...end })));
+  await sql.changeExactly(runs.length, 'finishing tasks', `UPDATE ${t} SET ${set.text} WHERE ${condition}`, [
+    ...set.values,
+    ...values,
+  ]);
 }
 
 /**
@@ -191,22 +183,14 @@ export async function finishIfRunning(
 export async function finishOrRenew(
   sql: Sql,
   runs: readonly (TaskRun & { readonly requestGeneration: number })[],
-  end: { finalResult: string; result: object | null },
+  end: Success,
 ): Promise<number> {
   const { condition, values } = runningAs(runs);
-  const generations = runs.map(() => 'WHEN ? THEN ?').join(' ');
+  const set = setSucceeded(runs.map(({ id }) => ({ id, ...end })));
+  const generation = valueById(t.id, runs, (run) => run.requestGeneration);
   const finished = await sql.change(
-    `UPDATE ${t}
-        SET ${t.status} = ${TaskStatus.SUCCESS}, ${t.finalResult} = ?, ${t.result} = ?, ${AT_REST},
-            ${t.errorMessage} = NULL,
-            ${t.finishedTime} = NOW(3), ${t.updateTime} = NOW(3)
-      WHERE ${condition} AND ${t.requestGeneration} = CASE ${t.id} ${generations} END`,
-    [
-      end.finalResult,
-      end.result === null ? null : JSON.stringify(end.result),
-      ...values,
-      ...runs.flatMap((run) => [run.id, run.requestGeneration]),
-    ],
+    `UPDATE ${t} SET ${set.text} WHERE ${condition} AND ${t.requestGeneration} = ${generation.text}`,
+    [...set.values, ...values, ...generation.values],
   );
   const renewed = runs.length - finished;
   if (renewed > 0) {

@@ -87,6 +87,14 @@ export async function takeLockedSlot(sql: Sql, right: SlotRight, leaseMs: number
   ]);
 }
 
+const USE = `UPDATE ${slots} SET ${slots.fence} = ?, ${slots.takenAt} = SYSDATE(3)
+  WHERE ${BY_KEY} AND ${slots.holder} IS NULL AND ${slots.fence} < ?`;
+
+/** Takes and releases a slot from `lockAnyFreeSlot` in one step. Its row lock keeps others away until the commit. */
+export async function useLockedSlot(sql: Sql, right: SlotRight): Promise<void> {
+  await sql.changeExactly(1, 'using a slot', USE, [right.fence, ...keyOf(right), right.fence]);
+}
+
 /** The content of a held slot: the tasks being worked on, and the lease that the holder's last commit wrote. */
 export interface SlotInHand {
   readonly taskIds: readonly string[];

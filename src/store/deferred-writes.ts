@@ -1,0 +1,62 @@
+/**
+ * A transaction that does the work of several stages changes the same rows again and again, and no other transaction
+ * can see the states in between. So it keeps these rows in memory, and writes only their last state (ENG-20).
+ *
+ * Deferred rows are written before any statement that names their table or columns. Only the code inside
+ * `Sql.withDeferred` must take them from memory. A savepoint that rolls back restores them. Queries through `tx.em` are
+ * not noticed, so do not defer rows that are loaded as entities.
+ */
+import { assert } from '../errors.ts';
+import type { DeferredKind, Sql } from './sql.ts';
+
+type RowsByKind = Map<DeferredKind<unknown>, ReadonlyMap<string, unknown>>;
+
+/** The deferred rows of one transaction, shared with its savepoints. */
+export class DeferredWrites {
+  #rows: RowsByKind = new Map();
+  /** A write that has failed is not sent again. It might wait for the same lock until the slot's lease is over. */
+  readonly #errors = new Map<DeferredKind<unknown>, unknown>();
+
+  /** Lets `work` read and change the rows of one kind. If it throws, they stay as they were. */
+  async change<Row, T>(kind: DeferredKind<Row>, work: (rows: Map<string, Row>) => Promise<T>): Promise<T> {
+    let kept = (this.#rows.get(kind) ?? new Map()) as ReadonlyMap<string, Row>;
+    // The rows are taken out, so that the statements of `work` do not cause them to be written.
+    this.#rows.delete(kind);
+    try {
+      const rows = new Map(kept);
+      const result = await work(rows);
+      assert(!this.#rows.has(kind), 'rows of one kind were deferred in two calls at the same time');
+      kept = rows;
+      return result;
+    } finally {
+      if (kept.size > 0) this.#rows.set(kind, kept);
+    }
+  }
+
+  async writeNeededBy(sql: Sql, statement: string): Promise<void> {
+    for (const kind of this.#rows.keys()) if (kind.isNeededBy(statement)) await this.#write(sql, kind);
+  }
+
+  async writeAll(sql: Sql): Promise<void> {
+    for (const kind of this.#rows.keys()) await this.#write(sql, kind);
+  }
+
+  /** @returns a function that restores the present rows */
+  save(): () => void {
+    const saved = new Map(this.#rows);
+    return () => {
+      this.#rows = saved;
+    };
+  }
+
+  #write(sql: Sql, kind: DeferredKind<unknown>): Promise<void> {
+    return this.change(kind, async (rows) => {
+      if (this.#errors.has(kind)) throw this.#errors.get(kind);
+      await kind.write(sql, [...rows.values()]).catch((error) => {
+        this.#errors.set(kind, error);
+        throw error;
+      });
+      rows.clear();
+    });
+  }
+}

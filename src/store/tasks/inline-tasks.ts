@@ -1,0 +1,70 @@
+/**
+ * An inline task is requested, claimed and finished by the same transaction (ENG-20). No other transaction can see it
+ * waiting or running, so a single UPDATE makes all these changes. It consists of the assignments of the separate
+ * statements, which MySQL applies from left to right.
+ */
+import { TaskStatus } from '../../domain/task-status.ts';
+import { Task } from '../entities/engine.ts';
+import type { Sql } from '../sql.ts';
+import { alias, joined, sql as statement, valueById } from '../statement.ts';
+import { RENEWALS, type Renewal, setRenewed } from './renewals.ts';
+import { type DueTask, lockDueTasks, type Success, setRunning, setSucceeded } from './running-tasks.ts';
+import type { SlotRight } from './slots.ts';
+import type { TaskRow } from './tasks.ts';
+
+const t = alias(Task);
+
+/** Locks those of these tasks that can be claimed now, and returns them with their deferred renewals applied. */
+export function lockInlineTasks(sql: Sql, slot: SlotRight, ids: readonly string[]): Promise<DueTask[]> {
+  return sql.withDeferred(RENEWALS, async (renewals) => {
+    const among = { ids, renewed: ids.filter((id) => renewals.has(id)) };
+    const tasks = await lockDueTasks(sql, { ...slot, limit: ids.length, among });
+    return tasks.map((task) => {
+      const renewal = renewals.get(task.id);
+      if (renewal === undefined) return task;
+      return { ...task, ...renewal, requestGeneration: task.requestGeneration + 1, waitedUs: '0' };
+    });
+  });
+}
+
+/** The values after the renewal and the claim. The stored row still has the earlier ones. */
+type InlineRun = Pick<TaskRow, 'id' | 'runningAttempt' | 'requestGeneration'> & Success;
+
+/** @throws RowCountError if a task was claimed or requested again after it was locked (ENG-10) */
+export async function finishInlineTasks(
+  sql: Sql,
+  slot: SlotRight,
+  runs: readonly InlineRun[],
+): Promise<void> {
+  await sql.withDeferred(RENEWALS, async (renewals) => {
+    for (const group of Map.groupBy(runs, ({ id }) => renewals.has(id)).values())
+      await finishGroup(
+        sql,
+        slot,
+        group,
+        group.flatMap(({ id }) => renewals.get(id) ?? []),
+      );
+    for (const { id } of runs) renewals.delete(id);
+  });
+}
+
+/** @param renewals of all these tasks, or of none */
+async function finishGroup(
+  sql: Sql,
+  slot: SlotRight,
+  runs: readonly InlineRun[],
+  renewals: readonly Renewal[],
+): Promise<void> {
+  const isRenewed = renewals.length > 0;
+  const steps = [
+    ...(isRenewed ? [setRenewed(renewals)] : []),
+    setRunning({ ...slot, worker: slot.holder }),
+    setSucceeded(runs),
+  ];
+  const stored = isRenewed ? [TaskStatus.SUCCESS] : [TaskStatus.PENDING, TaskStatus.FAILED];
+  const { text, values } = statement`UPDATE ${t} SET ${joined(steps, ', ')}
+    WHERE ${t.id} IN (${runs.map(({ id }) => id)}) AND ${t.status} IN (${stored})
+      AND ${t.runningAttempt} = ${valueById(t.id, runs, (run) => run.runningAttempt - 1)}
+      AND ${t.requestGeneration} = ${valueById(t.id, runs, (run) => run.requestGeneration - Number(isRenewed))}`;
+  await sql.changeExactly(runs.length, 'finishing inline tasks', text, values);
+}

@@ -1,0 +1,68 @@
+/** Requests existing tasks again, with new data and a higher generation (SNP-1, SNP-2). */
+import { parentTraceOf } from '../../domain/parent-trace.ts';
+import { TaskStatus } from '../../domain/task-status.ts';
+import { traceparentFor } from '../../tracing/spans.ts';
+import { Task } from '../entities/engine.ts';
+import type { DeferredKind, Sql } from '../sql.ts';
+import { alias, type Statement, sql as statement, valueById, verbatim } from '../statement.ts';
+import type { TaskRow } from './tasks.ts';
+
+const t = alias(Task);
+
+/** `valueById` gets slow with more rows. */
+const CHUNK_SIZE_MAX = 200;
+
+export type Renewal = Pick<TaskRow, 'id' | 'taskData' | 'traceparent'>;
+
+/** By the task's id. Only the renewals of tasks that had succeeded are deferred. */
+export const RENEWALS: DeferredKind<Renewal> = {
+  isNeededBy: (text) => text.includes(t.text),
+  write: writeRenewals,
+};
+
+/**
+ * A task that is not running becomes PENDING and due now, with no retries counted and no error. A running task
+ * continues, and notices the newer request at its end (SNP-2). The crashes of that run do not count against the newer
+ * request. The caller has locked the tasks, and none of them is cancelled.
+ */
+export async function renewTasks(
+  sql: Sql,
+  requests: readonly Pick<TaskRow, 'id' | 'status' | 'taskData'>[],
+): Promise<void> {
+  const renewals = requests.map((one) => ({
+    ...one,
+    traceparent: traceparentFor(parentTraceOf(one.taskData)),
+  }));
+  await writeRenewals(
+    sql,
+    renewals.filter(({ status }) => status !== TaskStatus.SUCCESS),
+  );
+  await sql.withDeferred(RENEWALS, async (deferred) => {
+    for (const { status, ...renewal } of renewals)
+      if (status === TaskStatus.SUCCESS) deferred.set(renewal.id, renewal);
+  });
+}
+
+async function writeRenewals(sql: Sql, renewals: readonly Renewal[]): Promise<void> {
+  for (let from = 0; from < renewals.length; from += CHUNK_SIZE_MAX) {
+    const chunk = renewals.slice(from, from + CHUNK_SIZE_MAX);
+    const { text, values } = statement`UPDATE ${t} SET ${setRenewed(chunk)}
+      WHERE ${t.id} IN (${chunk.map(({ id }) => id)}) AND ${t.status} <> ${TaskStatus.CANCELLED}`;
+    await sql.changeExactly(chunk.length, 'requesting tasks again', text, values);
+  }
+}
+
+const IS_RUNNING = `${t.status} = ${TaskStatus.RUNNING}`;
+const START_AGAIN = verbatim(`${t.requestGeneration} = ${t.requestGeneration} + 1,
+  ${t.retryCount} = IF(${IS_RUNNING}, ${t.retryCount}, 0), ${t.crashCount} = 0, ${t.outageSince} = NULL,
+  ${t.claimsWithoutProgress} = IF(${IS_RUNNING}, ${t.claimsWithoutProgress}, 0),
+  ${t.errorCode} = IF(${IS_RUNNING}, ${t.errorCode}, NULL),
+  ${t.errorMessage} = IF(${IS_RUNNING}, ${t.errorMessage}, NULL),
+  ${t.nextExecuteTime} = IF(${IS_RUNNING}, ${t.nextExecuteTime}, NOW(3)),
+  ${t.status} = IF(${IS_RUNNING}, ${TaskStatus.RUNNING}, ${TaskStatus.PENDING}), ${t.updateTime} = NOW(3)`);
+
+/** The assignments of an UPDATE that renews these tasks. */
+export function setRenewed(renewals: readonly Renewal[]): Statement {
+  return statement`${t.taskData} = ${valueById(t.id, renewals, (one) => JSON.stringify(one.taskData))},
+    ${t.traceparent} = ${valueById(t.id, renewals, (one) => one.traceparent)}, ${START_AGAIN}`;
+}
