@@ -64,7 +64,6 @@ export const PartnerBill = defineEntity({
   tableName: 'fi_customer_bill_partner',
   uniques: [{ name: 'uk_partner_bill', properties: ['customerAccountId', 'billYearMonth'] }],
   indexes: [
-    { name: 'idx_partner_bill_push', properties: ['pushId', 'pushRowNo'] },
     {
       name: 'idx_partner_bill_list',
       properties: [
@@ -143,6 +142,21 @@ export const PlatformBill = defineEntity({
   uniques: [{ name: 'uk_platform_bill', properties: ['customerAccountId', 'billYearMonth'] }],
   indexes: [
     { name: 'idx_platform_bill_list', properties: ['billYearMonth', 'partnerOrgId', 'id', 'delFlag'] },
+    // Each push adds up all bills of its accounts. With this index, their rows need not be read.
+    {
+      name: 'idx_platform_bill_sums',
+      properties: [
+        'customerAccountId',
+        'billYearMonth',
+        'delFlag',
+        'rent',
+        'preRent',
+        'freezeAmount',
+        'deductionAmount',
+        'currentPayable',
+        'paidAmount',
+      ],
+    },
   ],
   properties: {
     id: id().primary(),

@@ -168,7 +168,7 @@ export const DiffHandover = defineEntity({
   name: 'DiffHandover',
   tableName: 'income_diff_handover',
   indexes: [
-    { name: 'idx_handover_open', properties: ['partnerOrgId', 'messageTaskId', 'pushId', 'stationTaskId'] },
+    { name: 'idx_handover_open', properties: ['messageTaskId', 'partnerOrgId', 'pushId', 'stationTaskId'] },
   ],
   properties: {
     stationTaskId: id().primary().autoincrement(false),

@@ -1,4 +1,5 @@
 /** The migrations in the order in which they run. Add a new one at the end. */
+
 import { Migration20261130PushChain } from './20261130-push-chain.ts';
 import { Migration20261201Payment } from './20261201-payment.ts';
 import { Migration20261202ClaimsWithoutProgress } from './20261202-claims-without-progress.ts';
@@ -29,6 +30,7 @@ import { Migration20261217StateVersions } from './20261217-state-versions.ts';
 import { Migration20261217Traceparent } from './20261217-traceparent.ts';
 import { Migration20261217Users } from './20261217-users.ts';
 import { Migration20261217WrongPasswords } from './20261217-wrong-passwords.ts';
+import { Migration20261225ChainKeys } from './20261225-chain-keys.ts';
 
 export const migrations = [
   Migration20261130PushChain,
@@ -61,4 +63,5 @@ export const migrations = [
   Migration20261217PartnerVersions,
   Migration20261217ConsoleSessions,
   Migration20261217RefusedMessages,
+  Migration20261225ChainKeys,
 ];

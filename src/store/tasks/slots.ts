@@ -17,7 +17,6 @@ const t = alias(Task, 't');
 const tasks = alias(Task);
 const waiting = picked(Task);
 const selected = picked(StageSlot);
-const diffLane = picked(StageSlot, 'lane');
 const due = picked(Task, 'due');
 const owner = picked(PartnerTable, 'p');
 
@@ -287,11 +286,8 @@ export async function listWakeCandidates(sql: Sql): Promise<WakeCandidate[]> {
                 ${tasks.partnerOrgId}) waiting
         WHERE first_due <= NOW(3)
        UNION
-       SELECT ${diffLane.stage}, ${diffLane.partnerOrgId} FROM (
-         SELECT ${pick(slots, 'stage', 'partnerOrgId')} FROM ${slots} WHERE ${slots.stage} = 'income-diff'
-          GROUP BY ${slots.stage}, ${slots.partnerOrgId}) lane
-        WHERE EXISTS (SELECT 1 FROM ${h} FORCE INDEX (idx_handover_open)
-                       WHERE ${h.partnerOrgId} = ${diffLane.partnerOrgId} AND ${h.messageTaskId} = 0))
+       SELECT 'income-diff', ${h.partnerOrgId} FROM ${h} FORCE INDEX (idx_handover_open)
+        WHERE ${h.messageTaskId} = 0 GROUP BY ${h.messageTaskId}, ${h.partnerOrgId})
      SELECT ${pick(s, 'stage', 'partnerOrgId', 'slotNo', 'fence')}, 1 ${AS.numeric('dead')}
        FROM ${s} FORCE INDEX (idx_slot_holder)
       WHERE ${s.holder} IS NOT NULL AND ${hasLeaseExpired(s.leaseEnd)}
