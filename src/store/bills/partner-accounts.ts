@@ -2,11 +2,12 @@
 
 import { PartnerAccount, PartnerAccountLog } from '../entities/income.ts';
 import { Push, PushedRow } from '../entities/push.ts';
-import { ACCEPTED_ROWS, ROW_VERSION } from '../pushes/station-units.ts';
+import { ACCEPTED_ROWS, ITS_ACCOUNT, ROW_VERSION } from '../pushes/station-units.ts';
 import { inRanges, type RowRange } from '../row-ranges.ts';
 import type { Sql } from '../sql.ts';
 import { alias, type Column, columnNames, pick, picked, type RowOf, tableName, typed } from '../statement.ts';
 
+const a = alias(PartnerAccount, 'a');
 const accounts = alias(PartnerAccount);
 const p = alias(Push, 'p');
 const r = alias(PushedRow, 'r');
@@ -24,9 +25,9 @@ const HEADERS = `SELECT ${pick(r, 'pushId', 'partnerStationNo')}, MIN(${r.receip
     MAX(${ROW_VERSION}) dataVersion
   FROM ${ACCEPTED_ROWS}`;
 const INSERT = `INSERT INTO ${tableName(PartnerAccount)}
-  (${columnNames(PartnerAccount, 'partnerOrgId', 'partnerStationNo', 'partnerStationId', 'householdName')},
+  (${columnNames(PartnerAccount, 'id', 'partnerOrgId', 'partnerStationNo', 'partnerStationId', 'householdName')},
    ${columnNames(PartnerAccount, 'rentPayMethod', 'pushId', 'acceptNo', 'dataVersion')})
-  SELECT ${p.partnerOrgId}, ${r.partnerStationNo}, ${r.partnerStationId}, ${r.householdName}, ${r.rentPayMethod},
+  SELECT ${a.id}, ${p.partnerOrgId}, ${r.partnerStationNo}, ${r.partnerStationId}, ${r.householdName}, ${r.rentPayMethod},
          ${r.pushId}, ${p.acceptNo}, h.dataVersion`;
 const OR_UPDATE = `ON DUPLICATE KEY UPDATE
     ${taken(accounts.partnerStationId)}, ${taken(accounts.householdName)},
@@ -38,7 +39,7 @@ const OR_UPDATE = `ON DUPLICATE KEY UPDATE
  * Creates or updates one account for each station number of the partner (STA-5). An existing account keeps its id. The
  * header fields come from the first station entry of the request that has an accepted row, unless a later push has
  * already written them. The columns of the order number come last, because MySQL assigns from left to right and the
- * comparison reads them.
+ * comparison reads them. An existing account is given with its id, so that the database does not insert a row first.
  */
 export async function upsertPartnerAccounts(sql: Sql, ranges: readonly RowRange[]): Promise<void> {
   const where = inRanges(r, ranges);
@@ -49,6 +50,7 @@ export async function upsertPartnerAccounts(sql: Sql, ranges: readonly RowRange[
        FROM (${headers}) h
        JOIN ${r} ON ${r.pushId} = ${h.pushId} AND ${r.receiptIndex} = h.firstIndex
        JOIN ${p} ON ${p.pushId} = ${r.pushId}
+       LEFT JOIN ${ITS_ACCOUNT}
       ORDER BY ${r.partnerStationNo}
      ${OR_UPDATE}`,
     where.values,
