@@ -41,8 +41,8 @@ export async function insertPushedRows(
         ${columnNames(PushedRow, 'shareRatio', 'period', 'sharingBlockCount', 'unitPrice')},
         ${columnNames(PushedRow, 'rent', 'preRent', 'freezeAmount', 'deductionAmount', 'remark')},
         ${columnNames(PushedRow, 'reason', 'settlementBatchNo', 'isSupplement', 'dataVersion')})
-     VALUES ${tuples(rows.length, 29)}`,
-    rows.flatMap((row) => rowValues(pushId, row)),
+     VALUES ?`,
+    [rows.map((row) => rowValues(pushId, row))],
   );
   await sql.changeExactly(
     rows.length,
@@ -50,8 +50,8 @@ export async function insertPushedRows(
     `INSERT INTO ${tableName(PushedRowPlace)}
        (${columnNames(PushedRowPlace, 'pushId', 'rowNo', 'rent', 'place')},
         ${columnNames(PushedRowPlace, 'leftAt', 'reason')})
-                                   VALUES ${tuples(rows.length, 6)}`,
-    rows.flatMap((row) => placeValues(pushId, row)),
+     VALUES ?`,
+    [rows.map((row) => placeValues(pushId, row))],
   );
 }
 
@@ -95,11 +95,6 @@ function placeValues(pushId: string, row: NewPushedRow): SqlValue[] {
   if (row.refusal === null) return [pushId, row.rowNo, rent, Place.STATION_PENDING, null, null];
   const { place, leftAt } = placeOfRefusal(row.refusal.reason);
   return [pushId, row.rowNo, rent, place, funnelStageNumber(leftAt), row.refusal.reason];
-}
-
-function tuples(count: number, width: number): string {
-  const tuple = `(${new Array(width).fill('?').join(', ')})`;
-  return new Array(count).fill(tuple).join(', ');
 }
 
 /** Receipts in the order of the request, after the one with index `page.after` (-1 begins at the start). */

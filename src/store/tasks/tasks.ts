@@ -42,6 +42,26 @@ export const TASK_COLUMNS = typed`${pick(t, 'id', 'taskType', 'taskCode', 'busin
          ${pick(t, 'errorCode', 'errorMessage', 'result', 'startedTime', 'finishedTime')},
          ${pick(t, 'createTime', 'updateTime')}`;
 
+const INSERT = `INSERT INTO ${tableName(Task)}
+  (${columnNames(Task, 'taskType', 'taskCode', 'businessKey', 'taskData', 'maxRetryCount')},
+   ${columnNames(Task, 'stage', 'partnerOrgId', 'pushId', 'traceparent', 'nextExecuteTime')}) VALUES`;
+const TUPLE = '(?, NOW(3))';
+
+function valuesOf(seed: TaskSeed, traceparent: string | null): SqlValue[] {
+  const { taskType, taskCode, businessKey, data, maxRetryCount, stage, partnerOrgId, pushId } = seed;
+  return [
+    taskType,
+    taskCode,
+    businessKey,
+    JSON.stringify(data),
+    maxRetryCount,
+    stage,
+    partnerOrgId,
+    pushId,
+    traceparent,
+  ];
+}
+
 /**
  * Inserts tasks; a task whose code exists already stays as it is (ENG-3).
  *
@@ -51,25 +71,9 @@ export const TASK_COLUMNS = typed`${pick(t, 'id', 'taskType', 'taskCode', 'busin
  */
 export async function insertTasksIfAbsent(sql: Sql, seeds: readonly TaskSeed[]): Promise<void> {
   if (seeds.length === 0) return;
-  const rows: SqlValue[] = seeds.map((seed) => [
-    seed.taskType,
-    seed.taskCode,
-    seed.businessKey,
-    JSON.stringify(seed.data),
-    seed.maxRetryCount,
-    seed.stage,
-    seed.partnerOrgId,
-    seed.pushId,
-    traceparentFor(parentTraceOf(seed.data)),
-  ]);
-  const tuple = '(?, ?, ?, ?, ?, ?, ?, ?, ?, NOW(3))';
   await sql.change(
-    `INSERT INTO ${tableName(Task)}
-       (${columnNames(Task, 'taskType', 'taskCode', 'businessKey', 'taskData', 'maxRetryCount')},
-        ${columnNames(Task, 'stage', 'partnerOrgId', 'pushId', 'traceparent', 'nextExecuteTime')})
-     VALUES ${rows.map(() => tuple).join(', ')}
-     ON DUPLICATE KEY UPDATE ${t.taskCode} = ${t.taskCode}`,
-    (rows as SqlValue[][]).flat(),
+    `${INSERT} ${seeds.map(() => TUPLE).join(', ')} ON DUPLICATE KEY UPDATE ${t.taskCode} = ${t.taskCode}`,
+    seeds.map((seed) => valuesOf(seed, traceparentFor(parentTraceOf(seed.data)))),
   );
 }
 
@@ -78,23 +82,7 @@ export async function insertTaskIfNew(sql: Sql, seed: TaskSeed): Promise<string 
   const traceparent = await traceparentOf(sql, seed);
   let id: string | null = null;
   await hitsUniqueKey(async () => {
-    id = await sql.insert(
-      `INSERT INTO ${tableName(Task)}
-         (${columnNames(Task, 'taskType', 'taskCode', 'businessKey', 'taskData', 'maxRetryCount')},
-          ${columnNames(Task, 'stage', 'partnerOrgId', 'pushId', 'traceparent', 'nextExecuteTime')})
-       VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, NOW(3))`,
-      [
-        seed.taskType,
-        seed.taskCode,
-        seed.businessKey,
-        JSON.stringify(seed.data),
-        seed.maxRetryCount,
-        seed.stage,
-        seed.partnerOrgId,
-        seed.pushId,
-        traceparent,
-      ],
-    );
+    id = await sql.insert(`${INSERT} ${TUPLE}`, [valuesOf(seed, traceparent)]);
   });
   return id;
 }
