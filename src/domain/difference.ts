@@ -35,15 +35,19 @@ export function compareSides(
 ): Comparison {
   const ours = platform ?? NOTHING;
   const theirs = partner ?? NOTHING;
-  const deltas = new Map(COMPARED.map((name) => [name, amount(theirs[name]).minus(amount(ours[name]))]));
+  const difference = { ...NOTHING };
+  const deltas: Amount[] = [];
+  // Most amounts are equal, and need no arithmetic.
+  for (const name of COMPARED.filter((one) => theirs[one] !== ours[one])) {
+    const delta = amount(theirs[name]).minus(amount(ours[name]));
+    difference[name] = moneyText(delta);
+    deltas.push(delta);
+  }
   return {
     partner: theirs,
     platform: ours,
-    difference: Object.fromEntries([...deltas].map(([name, delta]) => [name, moneyText(delta)])) as Record<
-      Compared,
-      string
-    >,
-    status: statusOf(partner !== null, platform !== null, [...deltas.values()], amount(tolerance)),
+    difference,
+    status: statusOf(partner !== null, platform !== null, deltas, amount(tolerance)),
     bothSidesReady: partner !== null && platform !== null,
   };
 }

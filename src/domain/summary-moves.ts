@@ -53,9 +53,10 @@ function add(sums: Map<string, Sums>, row: Summarised, sign: 1 | -1): void {
   sums.set(key, sum);
   sum.differences += sign;
   sum.byStatus[row.status] += sign;
-  sum.partnerRent = sum.partnerRent.plus(amount(row.partnerRent).times(sign));
-  sum.platformRent = sum.platformRent.plus(amount(row.platformRent).times(sign));
-  sum.diffRent = sum.diffRent.plus(amount(row.diffRent).times(sign));
+  const apply = sign === 1 ? 'plus' : 'minus';
+  sum.partnerRent = sum.partnerRent[apply](row.partnerRent);
+  sum.platformRent = sum.platformRent[apply](row.platformRent);
+  sum.diffRent = sum.diffRent[apply](row.diffRent);
 }
 
 function isZero({ differences, byStatus, partnerRent, platformRent, diffRent }: Sums): boolean {
