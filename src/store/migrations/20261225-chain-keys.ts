@@ -20,7 +20,7 @@ const INDEXES = [
 export class Migration20261225ChainKeys extends Migration {
   override name = '20261225-chain-keys';
 
-  /** MySQL commits each DDL statement by itself. What an interrupted run has already done is skipped. */
+  /** MySQL commits each DDL statement by itself. Indexes that are already correct are skipped. */
   override isTransactional(): boolean {
     return false;
   }
