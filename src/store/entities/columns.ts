@@ -14,7 +14,10 @@ export const instant = () => p.datetime().columnType('datetime(3)');
 export const createdAt = () => instant().defaultRaw('CURRENT_TIMESTAMP(3)');
 export const text = (length: number) => p.string().length(length);
 /** A generated column with the text reversed. Its index finds texts by how they end. */
-export const backwards = (column: string) => text(64).nullable().generated(`(reverse(${column})) virtual`);
+export const backwards = (column: () => string) =>
+  text(64)
+    .nullable()
+    .generated(() => `(reverse(${column()})) virtual`);
 /** One of a few fixed values, stored as a number. */
 export const code = () => p.tinyint();
 export const flag = (fallback: 0 | 1 = 0) => p.tinyint().default(fallback);

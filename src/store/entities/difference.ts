@@ -1,5 +1,7 @@
 /** Differences, their monthly sums for each project company, and the snapshots for selecting payments (DIF, SNP). */
+
 import { defineEntity, p } from '@mikro-orm/core';
+import { alias } from '../statement.ts';
 import {
   counter,
   createdAt,
@@ -50,7 +52,9 @@ export const IncomeDifference = defineEntity({
     ...side('platform'),
     ...side('diff'),
     /** `diffRent` without its sign. */
-    rentDifference: money().nullable().generated('(abs(diff_rent)) virtual'),
+    rentDifference: money()
+      .nullable()
+      .generated((): string => `(abs(${alias(IncomeDifference).diffRent})) virtual`),
     status: text(16),
     bothSidesReady: flag(),
     partnerQueryStatus: text(16).nullable(),

@@ -1,5 +1,8 @@
 /** The tables of the task engine: tasks, slots, station guards, pauses and the scheduler's lease. Also the audit. */
+
 import { defineEntity, p } from '@mikro-orm/core';
+import { Activation, TaskStatus } from '../../domain/task-status.ts';
+import { alias } from '../statement.ts';
 import {
   code,
   counter,
@@ -68,10 +71,17 @@ export const Task = defineEntity({
     claimable: p
       .tinyint()
       .nullable()
-      .generated(
-        '(if(status in (0, 3) and activation = 1 and del_flag = 0 and (retry_count < max_retry_count or manually_due = 1), 1, null)) stored',
-      ),
-    failed: p.tinyint().nullable().generated('(if(status = 3, 1, null)) stored'),
+      .generated((): string => {
+        const t = alias(Task);
+        const waits = `${t.status} in (${TaskStatus.PENDING}, ${TaskStatus.FAILED})`;
+        const isActive = `${t.activation} = ${Activation.ACTIVE} and ${t.delFlag} = 0`;
+        const mayRun = `(${t.retryCount} < ${t.maxRetryCount} or ${t.manuallyDue} = 1)`;
+        return `(if(${waits} and ${isActive} and ${mayRun}, 1, null)) stored`;
+      }),
+    failed: p
+      .tinyint()
+      .nullable()
+      .generated((): string => `(if(${alias(Task).status} = ${TaskStatus.FAILED}, 1, null)) stored`),
   },
 });
 

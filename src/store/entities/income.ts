@@ -1,5 +1,7 @@
 /** The accounts and bills of the partners and our own. The table names are those of the company's documents. */
+
 import { defineEntity, p } from '@mikro-orm/core';
+import { alias } from '../statement.ts';
 import {
   accountTotals,
   backwards,
@@ -30,7 +32,7 @@ export const PartnerAccount = defineEntity({
     partnerStationNo: text(64),
     partnerStationId: text(64).nullable(),
     householdName: text(64).nullable(),
-    householdNameBackwards: backwards('household_name'),
+    householdNameBackwards: backwards((): string => alias(PartnerAccount).householdName.text),
     rentPayMethod: text(32).nullable(),
     ...accountTotals(),
     /** The total deduction of this account alone (STA-15). The platform station's total is another number (STA-13). */

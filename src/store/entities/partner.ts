@@ -1,7 +1,9 @@
 /** Partners, their API keys, and the mappings of their stations to our platform stations (ING-1, DEC-3). */
+
 import { defineEntity, p } from '@mikro-orm/core';
 import type { StageName } from '../../domain/stage.ts';
 import { assert } from '../../errors.ts';
+import { alias } from '../statement.ts';
 import {
   backwards,
   createdAt,
@@ -151,7 +153,7 @@ export const StationMappingTable = defineEntity({
     activeToMonth: month().strictNullable(),
     /** Null: the name in the last push is used. */
     householdName: text(64).strictNullable(),
-    householdNameBackwards: backwards('household_name'),
+    householdNameBackwards: backwards((): string => alias(StationMappingTable).householdName.text),
     /** Why the mapping may overlap another partner's mapping of the platform station (DEC-28). Null: it may not. */
     overlapReason: text(255).strictNullable(),
     updateTime: createdAt(),

@@ -3,7 +3,8 @@ import type { StageName } from '../../domain/stage.ts';
 import { Task } from '../entities/engine.ts';
 import { OpenPush, Push, PushCompletion, PushedRow } from '../entities/push.ts';
 import type { Sql } from '../sql.ts';
-import { alias, pick, sql, verbatim, where } from '../statement.ts';
+import { alias, pick, type RowOf, sql, verbatim, where } from '../statement.ts';
+import type { TaskRow } from './tasks.ts';
 
 const c = alias(PushCompletion, 'c');
 const o = alias(OpenPush, 'o');
@@ -43,17 +44,7 @@ export async function listPushesOfStation(
 }
 
 /** The columns of a task that matter for a retry. */
-export interface RetriableTask {
-  readonly id: string;
-  readonly taskCode: string;
-  readonly stage: StageName;
-  readonly partnerOrgId: string;
-  readonly status: number;
-  readonly activation: number;
-  readonly runningAttempt: number;
-  readonly manuallyDue: number;
-  readonly errorCode: string | null;
-}
+export type RetriableTask = Pick<TaskRow, keyof RowOf<typeof RETRIABLE>>;
 
 const RETRIABLE = pick(
   t,
