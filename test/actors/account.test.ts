@@ -13,6 +13,7 @@ import type { Store } from '../../src/store/transaction.ts';
 import { takeTurn } from '../../src/tasks/take-turn.ts';
 import { dueInMs, holdRows, makeTask } from '../support/engine.ts';
 import { type Columns, insertNumberedRow } from '../support/factory.ts';
+import { spreadIds } from '../support/payment-factory.ts';
 import { checkPlaces } from '../support/recompute-places.ts';
 import {
   type AcceptedPush,
@@ -25,7 +26,6 @@ import {
   placesByRow,
   pushBills,
   type Stages,
-  separateIds,
   unclaim,
   type WorkOptions,
   type World,
@@ -57,7 +57,7 @@ describe('actors: account', () => {
   before(async () => {
     stages = await openStages();
     store = stages.store;
-    await separateIds(store);
+    await spreadIds(store);
   });
   after(() => stages.close());
 

@@ -20,6 +20,7 @@ import {
   makePlatformBill,
   makePropStation,
 } from '../support/factory.ts';
+import { spreadIds } from '../support/payment-factory.ts';
 import { checkPlaces } from '../support/recompute-places.ts';
 import {
   type AcceptedPush,
@@ -32,7 +33,6 @@ import {
   placesByRow,
   pushBills,
   type Stages,
-  separateIds,
   unclaim,
   type WorkOptions,
   type World,
@@ -64,7 +64,7 @@ describe('actors: difference', () => {
   before(async () => {
     stages = await openStages();
     store = stages.store;
-    await separateIds(store);
+    await spreadIds(store);
   });
   after(() => stages.close());
 

@@ -8,6 +8,7 @@ import type { Store, Transaction } from '../../src/store/transaction.ts';
 import { cancelTask, resumeTask } from '../../src/tasks/steer-task.ts';
 import { dueInMs, readTask } from '../support/engine.ts';
 import { type Columns, makeSnapshot } from '../support/factory.ts';
+import { spreadIds } from '../support/payment-factory.ts';
 import { checkPlaces } from '../support/recompute-places.ts';
 import { acceptWrites, refuseWrites, UNKNOWN_REFUSAL } from '../support/refused-writes.ts';
 import {
@@ -20,7 +21,6 @@ import {
   placesByRow,
   pushBills,
   type Stages,
-  separateIds,
   unclaim,
   type World,
   workDirectly,
@@ -42,7 +42,7 @@ describe('actors: snapshot', () => {
   before(async () => {
     stages = await openStages({ lockWaitTimeoutS: 30 });
     store = stages.store;
-    await separateIds(store);
+    await spreadIds(store);
   });
   after(() => stages.close());
 

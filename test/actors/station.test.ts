@@ -29,6 +29,7 @@ import {
   makePropStation,
   releaseBillLock,
 } from '../support/factory.ts';
+import { spreadIds } from '../support/payment-factory.ts';
 import { ScriptedStore } from '../support/scripted-store.ts';
 import {
   type AcceptedPush,
@@ -42,7 +43,6 @@ import {
   placesByRow,
   pushBills,
   type Stages,
-  separateIds,
   unclaim,
   type World,
   workDirectly,
@@ -72,7 +72,7 @@ describe('actors: station', () => {
   before(async () => {
     stages = await openStages();
     store = stages.store;
-    await separateIds(store);
+    await spreadIds(store);
   });
   after(() => stages.close());
 

@@ -3,6 +3,7 @@
  * another partner uses the same station numbers and one of the roofs. So a wrong column or a missing condition changes
  * a result.
  */
+
 import { expect } from 'chai';
 import type { AccountRefresh } from '../../src/domain/account-refresh.ts';
 import type { DifferenceMessage } from '../../src/domain/difference-message.ts';
@@ -19,6 +20,7 @@ import {
   makePlatformBill,
   makeSnapshot,
 } from '../support/factory.ts';
+import { spreadIds } from '../support/payment-factory.ts';
 import {
   type AcceptedPush,
   ALL_ROWS,
@@ -26,7 +28,6 @@ import {
   makeStagedPartner,
   openStages,
   type Stages,
-  separateIds,
 } from '../support/stages.ts';
 import {
   Differences,
@@ -91,7 +92,7 @@ for (const combineStages of [false, true])
     before(async () => {
       stages = await openStages({ combineStages });
       store = stages.store;
-      await separateIds(store);
+      await spreadIds(store);
       partnerOrgId = (await makeStagedPartner(store, { versioned: 1, accept_seq: 50 })).partnerOrgId;
       otherId = (await makeStagedPartner(store)).partnerOrgId;
       stations = [

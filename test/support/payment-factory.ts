@@ -13,11 +13,13 @@ import {
   Locks,
   OrderBills,
   Orders,
+  PartnerAccounts,
   PartnerBills,
   PaymentEvents,
   PaymentFacts,
   PlatformAccounts,
   PlatformBills,
+  Pushes,
   Sessions,
   Versions,
 } from './tables.ts';
@@ -65,9 +67,13 @@ export async function spreadIds(sql: Sql): Promise<void> {
     PlatformBills,
     Differences,
     PlatformAccounts,
+    PartnerAccounts,
+    Pushes,
   ];
   for (const [at, table] of tables.entries()) {
-    await sql.change(`INSERT IGNORE INTO ${table} (${table.id}) VALUES (?)`, [(at + 1) * 10_000]);
+    // ALTER TABLE would count as a restored database, and make all counters equal again (IDS-1).
+    const id = 'id' in table ? table.id : table.pushId;
+    await sql.change(`INSERT IGNORE INTO ${table} (${id}) VALUES (?)`, [(at + 1) * 10_000]);
     await sql.change(`DELETE FROM ${table}`);
   }
 }

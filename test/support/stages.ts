@@ -40,20 +40,7 @@ import {
   makePlatformAccount,
   makePlatformBill,
 } from './factory.ts';
-import {
-  Differences,
-  type Mappings,
-  PartnerAccounts,
-  PartnerBills,
-  type Partners,
-  Places,
-  PlatformAccounts,
-  PlatformBills,
-  PushedRows,
-  Pushes,
-  Slots,
-  Tasks,
-} from './tables.ts';
+import { type Mappings, type Partners, Places, PushedRows, Pushes, Slots, Tasks } from './tables.ts';
 import { changeTasks } from './tasks.ts';
 
 const p = alias(Push, 'p');
@@ -131,21 +118,6 @@ export async function openStages(options: StagesOptions = {}): Promise<Stages> {
       await testStore.drop();
     },
   };
-}
-
-/**
- * Lets the ids of each table of the chain begin at another number. In a new database all begin with 1, as order numbers
- * do, so that a test would not notice if two of them were exchanged.
- */
-export async function separateIds(store: Store): Promise<void> {
-  const tables = [Pushes, PartnerAccounts, PartnerBills, PlatformAccounts, PlatformBills, Differences];
-  for (const [index, table] of tables.entries()) {
-    // ALTER TABLE would count as a restored database, and make all counters equal again (IDS-1).
-    await store.change(`INSERT IGNORE INTO ${table} SET ${'id' in table ? table.id : table.pushId} = ?`, [
-      (index + 1) * 10_000,
-    ]);
-    await store.change(`DELETE FROM ${table}`);
-  }
 }
 
 /** Creates a partner with slots at every stage. */
