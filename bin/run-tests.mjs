@@ -8,7 +8,7 @@
 // long for `npm test`. Their measurements are written to docs/test-full.md.
 //
 // With `--quick` (`npm run test:quick`), it checks the types and runs the tests that find most mistakes soonest: the
-// decisions, the engine's tasks, and each stage on a real database. This takes about a minute.
+// decisions, the engine's tasks, and each stage on a real database. This takes less than a minute.
 
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -65,7 +65,7 @@ const COMPILE_CACHE = join(PROJECT_FOLDER, '.stack', 'compile-cache');
 async function main(args) {
   process.env.NODE_COMPILE_CACHE ??= COMPILE_CACHE;
   if (args[0] === FULL) return runFull(args.slice(1));
-  if (args[0] === QUICK) return runSteps([[TYPES], [TESTS]], [...QUICK_TESTS, ...args.slice(1)]);
+  if (args[0] === QUICK) return runSteps([[TYPES, TESTS]], [...QUICK_TESTS, ...args.slice(1)]);
   return runAll(args);
 }
 
@@ -88,8 +88,11 @@ function runAll(mochaArgs) {
 async function runSteps(groups, mochaArgs) {
   for (const steps of groups) {
     const codes = await Promise.all(steps.map((step) => runStep(step, mochaArgs)));
-    const failure = codes.find((code) => code !== 0);
-    if (failure !== undefined) return failure;
+    const failed = steps.filter((_, at) => codes[at] !== 0).map(({ heading }) => heading);
+    if (failed.length > 0) {
+      console.error(`\n── FAILED: ${failed.join(', ')}. Later steps were not run.`);
+      return codes.find((code) => code !== 0);
+    }
   }
   return 0;
 }
@@ -98,12 +101,9 @@ async function runStep({ heading, script }, mochaArgs) {
   const { scripts } = JSON.parse(readFileSync(join(PROJECT_FOLDER, 'package.json'), 'utf8'));
   console.log(`\n── ${heading} (npm run ${script})`);
   const [program, ...args] = scripts[script].split(' ');
-  const code =
-    script === TESTS.script
-      ? await runTests(program, mochaArgs)
-      : await launch(program, args, { folder: PROJECT_FOLDER });
-  if (code !== 0) console.error(`\n── ${heading}: FAILED (code ${code}). No further step is started.`);
-  return code;
+  return script === TESTS.script
+    ? runTests(program, mochaArgs)
+    : launch(program, args, { folder: PROJECT_FOLDER });
 }
 
 /** If addresses of running servers are given, all tests use those servers, one test after the other. */
