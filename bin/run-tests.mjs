@@ -65,7 +65,7 @@ const COMPILE_CACHE = join(PROJECT_FOLDER, '.stack', 'compile-cache');
 async function main(args) {
   process.env.NODE_COMPILE_CACHE ??= COMPILE_CACHE;
   if (args[0] === FULL) return runFull(args.slice(1));
-  if (args[0] === QUICK) return runSteps([[TYPES, TESTS]], [...QUICK_TESTS, ...args.slice(1)]);
+  if (args[0] === QUICK) return runSteps([[TYPES, TESTS]], [...filesOf(QUICK_TESTS), ...args.slice(1)]);
   return runAll(args);
 }
 
@@ -74,7 +74,7 @@ async function runFull(mochaArgs) {
   // A run of only some tests, or on other servers, must not replace the report.
   if (namesFiles(mochaArgs)) return runAll(mochaArgs);
   if (mochaArgs.length > 0 || areServersGiven())
-    return runAll([...FULL_LANES.flat(), ...FULL_ALONE, ...mochaArgs]);
+    return runAll([...filesOf([...FULL_LANES.flat(), ...FULL_ALONE]), ...mochaArgs]);
   const startedMs = Date.now();
   const run = await runInLanes(TESTS.script, { lanes: FULL_LANES.map(filesOf), alone: filesOf(FULL_ALONE) });
   writeFileSync(join(PROJECT_FOLDER, FULL_REPORT), reportOf(run, Date.now() - startedMs));
