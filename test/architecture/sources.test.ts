@@ -2,9 +2,11 @@
 
 import { globSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import ts from '@typescript/typescript6';
 import { expect } from 'chai';
 import { entities } from '../../src/store/entities/all.ts';
 import { columnNames, type Table } from '../../src/store/statement.ts';
+import { Tasks } from '../support/tables.ts';
 
 const PROJECT = resolve(import.meta.dirname, '../..');
 const PRODUCTION = ['src/**/*.ts', 'queues/**/*.ts', 'actors/**/*.ts'];
@@ -15,6 +17,23 @@ const UNTYPED_SQL = [
   'src/store/entities/',
   'src/store/migrations/',
 ];
+
+/** These tests say what the tables and columns are called. */
+const SCHEMA_TESTS = [
+  'test/store/schema.test.ts',
+  'test/store/session.test.ts',
+  'test/store/statement.test.ts',
+];
+
+const all = entities as readonly Table<Record<string, unknown>>[];
+const tables = all.map(({ meta }) => meta.tableName).join('|');
+// A column of one word, such as `id`, cannot be told from other words. Its table can.
+const columns = all
+  .flatMap((table) => columnNames(table, ...Object.keys(table.meta.properties)).text.split(', '))
+  .filter((name) => name.includes('_'));
+const PLAIN_NAME = new RegExp(
+  `\\b(FROM|JOIN|UPDATE|INTO|TABLE|LIKE)\\s+(${tables})\\b|\\b(${columns.join('|')})\\b`,
+);
 
 describe('architecture: source files', () => {
   it('only config reads the environment', () => {
@@ -29,19 +48,33 @@ describe('architecture: source files', () => {
   });
 
   it('tables and columns are named by typed aliases, so that the compiler checks every part of SQL text', () => {
-    const all = entities as readonly Table<Record<string, unknown>>[];
-    const tables = all.map(({ meta }) => meta.tableName).join('|');
-    // A column of one word, such as `id`, cannot be told from other words. Its table can.
-    const columns = all
-      .flatMap((table) => columnNames(table, ...Object.keys(table.meta.properties)).text.split(', '))
-      .filter((name) => name.includes('_'));
-    const plain = new RegExp(
-      `\\b(FROM|JOIN|UPDATE|INTO|TABLE|LIKE)\\s+(${tables})\\b|\\b(${columns.join('|')})\\b`,
-    );
     const files = list(['{src,actors,examples,bench}/**/*.ts']).filter(
       (file) => !UNTYPED_SQL.some((folder) => file.startsWith(folder)),
     );
-    expect(files.filter((file) => plain.test(withoutComments(file)))).to.deep.equal([]);
+    expect(files.filter((file) => PLAIN_NAME.test(withoutComments(file)))).to.deep.equal([]);
+  });
+
+  it('the SQL text of tests uses typed aliases too', () => {
+    const plain = list(['test/**/*.ts'])
+      .filter((file) => !SCHEMA_TESTS.includes(file))
+      .flatMap((file) =>
+        textsOf(file)
+          // A single word is not SQL text: it may be a key of `Columns`, which the compiler checks.
+          .filter((text) => /\W/.test(text) && PLAIN_NAME.test(text))
+          .map((text) => `${file}: ${text}`),
+      );
+    expect(plain, 'use test/support/tables.ts').to.deep.equal([]);
+  });
+
+  it('tests have no statements of their own on the task table', () => {
+    // Patterns that recognise the product's statements are allowed.
+    const statement =
+      /(?<!RegExp\(.*)\b(FROM|JOIN|UPDATE|INTO|ON)\s+\$\{Tasks\}(?! written)|[aA]lias\(Task\b/;
+    const files = filesThatSay(new RegExp(`${statement.source}|${Tasks}`), ['test/**/*.test.ts']);
+    expect(
+      files.filter((file) => !SCHEMA_TESTS.includes(file)),
+      'use test/support/tasks.ts',
+    ).to.deep.equal([]);
   });
 
   it('no SQL operator is used that MariaDB does not have', () => {
@@ -60,6 +93,17 @@ function filesThatSay(pattern: RegExp, globs: string[]): string[] {
 
 function withoutComments(file: string): string {
   return readFileSync(join(PROJECT, file), 'utf8').replace(/\/\*[\s\S]*?\*\/|^\s*\/\/.*$/gm, '');
+}
+
+/** The strings of a file, and the fixed parts of its templates. */
+function textsOf(file: string): string[] {
+  const texts: string[] = [];
+  const visit = (node: ts.Node): void => {
+    if (ts.isStringLiteral(node) || ts.isTemplateLiteralToken(node)) texts.push(node.text);
+    ts.forEachChild(node, visit);
+  };
+  visit(ts.createSourceFile(file, readFileSync(join(PROJECT, file), 'utf8'), ts.ScriptTarget.Latest));
+  return texts;
 }
 
 function list(globs: string[]): string[] {

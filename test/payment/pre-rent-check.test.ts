@@ -22,7 +22,7 @@ import {
   verify,
 } from '../support/payments.ts';
 import { acceptPush, bill, makeStagedPartner, placesByRow } from '../support/stages.ts';
-import { Differences, type PushedRows, Snapshots } from '../support/tables.ts';
+import { Differences, type Partners, type PushedRows, Snapshots } from '../support/tables.ts';
 import { listTasks } from '../support/tasks.ts';
 import { assertVerified } from '../support/verify.ts';
 
@@ -95,7 +95,7 @@ describe('payment: pre-rent check', () => {
       it(`ACC-16 DIF-6 DEC-20 after the payment flow is enabled: ${what}, ${result}`, async () => {
         const options = {
           stations: 1,
-          partner: { payment_flow: 'DISABLED' },
+          partner: { payment_flow: 'DISABLED' } satisfies Columns<typeof Partners>,
           bill: amounts,
           verified: false,
         };
