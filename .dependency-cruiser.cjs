@@ -77,7 +77,7 @@ const mayImport = {
   routes: [...engine, 'http', ...business, 'console'],
   cli: [...engine, 'http', ...business, 'messages', 'routes', 'console', 'stack', 'config', 'main'],
   // The commands that only a clone of the repository has; `src/cli/main.ts` loads them.
-  bench: [...engine, 'actors', 'config', 'main', 'cli', 'stack'],
+  bench: [...engine, 'actors', 'invariants', 'config', 'main', 'cli', 'stack'],
   demo: [...engine, 'http', ...business, 'cli', 'stack', 'config', 'main'],
   metrics: ['domain', 'queues', 'errors', 'clock'],
   tracing: ['domain', 'errors'],

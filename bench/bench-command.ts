@@ -6,7 +6,7 @@ import { STACK_FOLDER } from '../src/cli/running-demo.ts';
 import { say } from '../src/cli/say.ts';
 import { table } from '../src/cli/table.ts';
 import { startStack } from '../src/stack/embedded-stack.ts';
-import type { BenchResult, MeasureResult } from './bench.ts';
+import type { BenchResult, Spread } from './bench.ts';
 
 interface BenchOptions {
   readonly quick?: boolean;
@@ -70,7 +70,7 @@ const MEASURES = {
 };
 
 export function benchText(result: BenchResult): string[] {
-  const { durability, smallPushMs, emptyTasks, idle, growth } = result;
+  const { durability, smallPushMs, emptyTasks, idle, growth, inspection, poll } = result;
   const binaryLog = durability.binaryLog
     ? `binary log, sync_binlog=${durability.syncBinlog}`
     : 'no binary log';
@@ -81,7 +81,7 @@ export function benchText(result: BenchResult): string[] {
     `${grouped(result.stations)} stations; medians of ${result.rounds} rounds, with the lowest and highest`,
     ...(['month-end', 'correction'] as const).flatMap((kind) => measuresText(result, kind)),
     '',
-    `one small push on an idle cluster: ${smallPushMs.median} ms (${smallPushMs.lowest} to ${smallPushMs.highest})`,
+    `one small push on an idle cluster: ${msText(smallPushMs)}`,
     `empty tasks a second: ${grouped(emptyTasks.batches)} in batches, ${grouped(emptyTasks.single)} one by one; BullMQ alone ${grouped(emptyTasks.bullMq)}`,
     `most memory of this process, with the client and all roles: ${result.memoryMb} MB`,
     `MySQL with ${grouped(idle.partners)} partners and nothing to do: ${share(idle.mysqlShare)} of a processor`,
@@ -90,11 +90,27 @@ export function benchText(result: BenchResult): string[] {
       : [
           `processor time of a month-end with ${grouped(growth.bills)} bills more present: ${growth.ratio} times`,
         ]),
+    ...(inspection === null
+      ? []
+      : [
+          `inspection by day with these bills, nothing changed: ${msText(inspection.unchangedMs)}`,
+          `the same after a month-end of ${grouped(inspection.stations)} stations: ${msText(inspection.monthEndMs)}`,
+        ]),
+    ...(poll === null
+      ? []
+      : [
+          `a partner asks for its complete push of ${grouped(poll.rows)} rows: ${msText(poll.completeMs)}`,
+          `the same while the push is in progress: ${msText(poll.inProgressMs)}`,
+        ]),
   ];
 }
 
+function msText({ median, lowest, highest }: Spread): string {
+  return `${grouped(median)} ms (${grouped(lowest)} to ${grouped(highest)})`;
+}
+
 function measuresText(result: BenchResult, kind: keyof typeof PUSHES): string[] {
-  const spread = ({ median, lowest, highest }: MeasureResult['toUpsert']) =>
+  const spread = ({ median, lowest, highest }: Spread) =>
     `${grouped(median)} (${grouped(lowest)} to ${grouped(highest)})`;
   const rows = result.measures
     .filter((one) => one.kind === kind)

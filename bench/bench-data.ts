@@ -159,7 +159,7 @@ export function pushBodyOf(partner: BenchPartner, kind: PushKind, number: number
   return JSON.stringify({ stations });
 }
 
-function monthsOf(years: readonly number[]): string[] {
+export function monthsOf(years: readonly number[]): string[] {
   return years.flatMap((year) =>
     Array.from({ length: 12 }, (_, index) => `${year}-${String(index + 1).padStart(2, '0')}`),
   );

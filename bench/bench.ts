@@ -26,10 +26,11 @@ import {
   pushBodyOf,
 } from './bench-data.ts';
 import { beginCost, type Cost } from './cost.ts';
+import { backdateChanges, inspectChanges } from './daytime-inspection.ts';
 import { measureBullMq, measureEngine } from './empty-tasks.ts';
-import { makeHistory } from './history.ts';
+import { finishLargePush, type HistorySize, LARGE_PUSH_ID, makeHistory } from './history.ts';
 import { writeBillsOnly } from './references.ts';
-import { untilPlaces, untilStationsDone } from './wait.ts';
+import { untilPlaces, untilPushesCompleted, untilQuiet, untilStationsDone } from './wait.ts';
 
 const t = alias(Task);
 
@@ -93,6 +94,14 @@ export interface BenchResult {
    * them.
    */
   readonly growth: { readonly bills: number; readonly ratio: number } | null;
+  /** Duration of an inspection by day with these bills present: without changes, and after a month-end of `stations`. */
+  readonly inspection: {
+    readonly stations: number;
+    readonly unchangedMs: Spread;
+    readonly monthEndMs: Spread;
+  } | null;
+  /** Duration of a partner's request for the state of a large push. */
+  readonly poll: { readonly rows: number; readonly inProgressMs: Spread; readonly completeMs: Spread } | null;
 }
 
 const SIZES = {
@@ -103,7 +112,7 @@ const SIZES = {
     emptyTasks: 500,
     idlePartners: 200,
     idleMs: 10_000,
-    history: 0,
+    history: null,
   },
   full: {
     stations: 1_000,
@@ -112,15 +121,18 @@ const SIZES = {
     emptyTasks: 2_500,
     idlePartners: 2_000,
     idleMs: 60_000,
-    history: 1_000_000,
+    history: { bills: 1_000_000, largePushRows: 240_000 },
   },
 };
 const PARTNERS = 4;
 const POOL_MAX = 24;
 const KINDS: readonly PushKind[] = ['month-end', 'correction'];
 const STATIONS_OF_BULK_UPSERT = 50;
-/** How long to wait after the last work, until only the scan for due work is running. */
-const SETTLE_MS = 3_000;
+/** These jobs run every ten minutes, so they would fall into one measurement or another by chance. */
+const RARE_JOBS = ['inspect', 'ask-pre-rent-checks', 'remove-old-rows'];
+/** Together longer than the five seconds for which the figures of a large push in progress are reused. */
+const POLLS = 31;
+const POLL_PAUSE_MS = 200;
 const SMALL_PUSH_LOOK_EVERY_MS = 5;
 /** Different from the ids of the measured partners. */
 const IDLE_PARTNER_ID_BASE = 800_000;
@@ -141,11 +153,17 @@ export async function runBench(options: BenchOptions): Promise<BenchResult> {
     },
   });
   const store = await openStore(mikroOrmOptions({ ...config, poolMax: POOL_MAX }));
-  const running = await startRooftally({ config, roles: ['api', 'worker', 'scheduler'] });
+  const running = await startRooftally({
+    config,
+    roles: ['api', 'worker', 'scheduler'],
+    skippedJobs: RARE_JOBS,
+  });
   const { log } = options;
   try {
     const stations = PARTNERS * size.stations;
     log(`${options.databaseVersion}; ${stations} stations of ${PARTNERS} partners; ${size.rounds} rounds`);
+    // Stands for the inspection of the night before, which would take minutes with the history.
+    if (size.history !== null) await inspectChanges(store);
     const partners = await makeBenchPartners(store, PARTNERS, size.stations);
     const bench = new Bench(store, running.address, partners);
     log('warming up: the bills that corrections correct');
@@ -153,7 +171,10 @@ export async function runBench(options: BenchOptions): Promise<BenchResult> {
     const samples = await measureRounds(bench, size.rounds, log);
     log('small pushes, one after another');
     const smallPushMs = spreadOf(await bench.smallPushes(size.smallPushes));
-    const growth = size.history === 0 ? null : await measureGrowth(bench, size.history, size.rounds, log);
+    const withHistory =
+      size.history === null
+        ? { growth: null, inspection: null, poll: null }
+        : await measureWithHistory(bench, size.history, size.rounds, log);
     log(`nothing to do, ${size.idlePartners} partners`);
     const idle = await measureIdle(store, size.idlePartners, size.idleMs);
     await running.stop();
@@ -181,7 +202,7 @@ export async function runBench(options: BenchOptions): Promise<BenchResult> {
       emptyTasks,
       memoryMb: Math.round(process.resourceUsage().maxRSS / 1024),
       idle,
-      growth,
+      ...withHistory,
     };
   } finally {
     await running.stop();
@@ -266,6 +287,31 @@ class Bench {
     return took;
   }
 
+  async monthEndOf(partner: BenchPartner): Promise<void> {
+    const pushId = await this.#send(partner, pushBodyOf(partner, 'month-end', this.#pushes['month-end']++));
+    await untilPlaces(this.store, [pushId], 'CURRENT');
+  }
+
+  /**
+   * @returns the duration of each request in ms
+   * @throws Error if an answer has another state or number of rows
+   */
+  async pollLargePush(state: string, rows: number): Promise<number[]> {
+    const took: number[] = [];
+    for (let index = 0; index < POLLS; index++) {
+      await pause(POLL_PAUSE_MS);
+      const startedMs = performance.now();
+      const response = await fetch(`${this.#url}/api/v1/pushes/${LARGE_PUSH_ID}`, {
+        headers: { authorization: `Bearer ${this.partners[0]!.key}` },
+      });
+      const reply = (await response.json()) as { state?: string; places: { rows: number }[] };
+      took.push(performance.now() - startedMs);
+      if (reply.state !== state || reply.places.reduce((sum, place) => sum + place.rows, 0) !== rows)
+        throw new Error(`The large push is not ${state} with ${rows} rows: ${JSON.stringify(reply)}`);
+    }
+    return took;
+  }
+
   #bodiesOf(kind: PushKind): readonly string[] {
     const number = this.#pushes[kind]++;
     return this.partners.map((partner) => pushBodyOf(partner, kind, number));
@@ -343,27 +389,55 @@ async function measureRounds(bench: Bench, rounds: number, log: (line: string) =
   return samples;
 }
 
-/** Compares processor time and not duration, because the machine may be busy with other work later. */
-async function measureGrowth(
+async function measureWithHistory(
   bench: Bench,
-  bills: number,
+  size: HistorySize,
   rounds: number,
   log: (line: string) => void,
-): Promise<BenchResult['growth']> {
-  const costMs = async () => {
-    const costs: number[] = [];
-    for (let round = 0; round < rounds; round++) {
-      const { cost } = await bench.chain('month-end');
-      costs.push(cost.nodeMs + (cost.mysqlMs ?? 0));
-    }
-    return medianOf(costs);
-  };
-  const before = await costMs();
-  log(`${bills} bills more`);
+): Promise<Pick<BenchResult, 'growth' | 'inspection' | 'poll'>> {
+  const beforeMs = await measureMonthEndCostMs(bench, rounds);
+  log(`${size.bills} bills more`);
   const partnerOrgIds = bench.partners.map((partner) => partner.partnerOrgId);
-  await makeHistory(bench.store, partnerOrgIds, bills);
-  await pause(SETTLE_MS);
-  return { bills, ratio: rounded(await costMs(), before) };
+  await makeHistory(bench.store, partnerOrgIds, size);
+  log(`asking for a push of ${size.largePushRows} rows`);
+  const poll = await measurePoll(bench, size.largePushRows);
+  log('month-ends with these bills present');
+  const growth = { bills: size.bills, ratio: rounded(await measureMonthEndCostMs(bench, rounds), beforeMs) };
+  log('inspections by day');
+  return { growth, poll, inspection: await measureInspection(bench, rounds) };
+}
+
+/** Processor time and not duration, because the machine may be busy with other work later. */
+async function measureMonthEndCostMs(bench: Bench, rounds: number): Promise<number> {
+  await untilQuiet(bench.store);
+  const costs: number[] = [];
+  for (let round = 0; round < rounds; round++) {
+    const { cost } = await bench.chain('month-end');
+    costs.push(cost.nodeMs + (cost.mysqlMs ?? 0));
+  }
+  return medianOf(costs);
+}
+
+async function measurePoll(bench: Bench, rows: number): Promise<BenchResult['poll']> {
+  await untilQuiet(bench.store, LARGE_PUSH_ID);
+  const inProgressMs = spreadOf(await bench.pollLargePush('IN_PROGRESS', rows), 10);
+  await finishLargePush(bench.store);
+  await untilPushesCompleted(bench.store);
+  return { rows, inProgressMs, completeMs: spreadOf(await bench.pollLargePush('COMPLETE', rows), 10) };
+}
+
+/** Each round takes another partner, so that it does not find the pages that the last inspection has read. */
+async function measureInspection(bench: Bench, rounds: number): Promise<BenchResult['inspection']> {
+  const unchanged: number[] = [];
+  const monthEnd: number[] = [];
+  for (const partner of bench.partners.slice(0, rounds)) {
+    await backdateChanges(bench.store);
+    unchanged.push(await inspectChanges(bench.store));
+    await bench.monthEndOf(partner);
+    monthEnd.push(await inspectChanges(bench.store));
+  }
+  const stations = bench.partners[0]!.stationNos.length;
+  return { stations, unchangedMs: spreadOf(unchanged), monthEndMs: spreadOf(monthEnd) };
 }
 
 async function measureIdle(store: Store, partners: number, ms: number): Promise<BenchResult['idle']> {
@@ -380,7 +454,7 @@ async function measureIdle(store: Store, partners: number, ms: number): Promise<
       await ensureSlots(tx, partnerOrgId, {});
     });
   }
-  await pause(SETTLE_MS);
+  await untilQuiet(store);
   const endCost = await beginCost(store);
   const startedMs = performance.now();
   await pause(ms);

@@ -10,9 +10,16 @@ import { Task } from '../src/store/entities/engine.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../src/store/entities/income.ts';
 import { StationMappingTable } from '../src/store/entities/partner.ts';
 import { Push, PushedRow, PushedRowPlace } from '../src/store/entities/push.ts';
-import { columnNames, type Statement, type Table, tableName } from '../src/store/statement.ts';
+import { openPushes } from '../src/store/pushes/open-pushes.ts';
+import { insertPushMonths } from '../src/store/pushes/push-months.ts';
+import type { Sql } from '../src/store/sql.ts';
+import { alias, columnNames, type Statement, type Table, tableName } from '../src/store/statement.ts';
 import type { Store } from '../src/store/transaction.ts';
+import { monthsOf } from './bench-data.ts';
 
+const w = alias(PushedRowPlace);
+
+const YEAR = 2025;
 const MONTHS = 12;
 const STATIONS_AT_ONCE = 5_000;
 const STATIONS_OF_PUSH = 1_000;
@@ -20,11 +27,21 @@ const STATIONS_OF_PUSH = 1_000;
 const FIRST_ID = 500_000_000;
 const FIRST_STATION = 1_000_000_000_000;
 
-/** @param bills the number of bills for the partners, and again for our own side */
+/** The first push of the history. It belongs to the first partner. */
+export const LARGE_PUSH_ID = String(FIRST_ID);
+
+export interface HistorySize {
+  /** The number of bills for the partners, and again for our own side. */
+  readonly bills: number;
+  /** How many of them came with the large push; a multiple of 12,000. */
+  readonly largePushRows: number;
+}
+
+/** The large push is in progress until `finishLargePush` is called. The scheduler completes the others. */
 export async function makeHistory(
   store: Store,
   partnerOrgIds: readonly string[],
-  bills: number,
+  { bills, largePushRows }: HistorySize,
 ): Promise<void> {
   await store.change('CREATE TABLE bench_number (n INT UNSIGNED NOT NULL PRIMARY KEY)');
   await store.change(
@@ -32,26 +49,47 @@ export async function makeHistory(
      SELECT a.n * 1000 + b.n FROM d a JOIN d b WHERE a.n < ${(STATIONS_AT_ONCE * MONTHS) / 1000}`,
   );
   const stations = Math.ceil(bills / MONTHS);
-  const tables = tablesOf(partnerOrgIds);
+  const largeStations = largePushRows / MONTHS;
+  const { pushes, tables } = tablesOf(partnerOrgIds, stations, largeStations);
   for (let from = 0; from < stations; from += STATIONS_AT_ONCE) {
     const count = Math.min(STATIONS_AT_ONCE, stations - from);
     for (const table of tables) await fill(store, table, { from, count });
   }
-  for (const { table } of tables) await store.many(`ANALYZE TABLE ${table}`);
+  await placeFirstRow(store, Place.SNAPSHOT_PENDING);
+  // Pushes come last and with their months. Otherwise the scheduler would complete them early, or repair them later.
+  for (let from = 0; from < stations; from += from === 0 ? largeStations : STATIONS_OF_PUSH) {
+    const pushId = String(FIRST_ID + from / STATIONS_OF_PUSH);
+    await store.transaction('prepare data', async (tx) => {
+      await fill(tx, pushes, { from, count: 1 });
+      await insertPushMonths(tx, pushId, monthsOf([YEAR]));
+      await openPushes(tx, [pushId]);
+    });
+  }
+  for (const { table } of [pushes, ...tables]) await store.many(`ANALYZE TABLE ${table}`);
   await store.change('DROP TABLE bench_number');
 }
 
+export async function finishLargePush(store: Store): Promise<void> {
+  await placeFirstRow(store, Place.CURRENT);
+}
+
+async function placeFirstRow(store: Store, place: number): Promise<void> {
+  await store.change(`UPDATE ${w} SET ${w.place} = ? WHERE ${w.pushId} = ? AND ${w.rowNo} = 1`, [
+    place,
+    LARGE_PUSH_ID,
+  ]);
+}
+
 async function fill(
-  store: Store,
+  sql: Sql,
   { table, each, columns, values }: Filled,
   { from, count }: { readonly from: number; readonly count: number },
 ): Promise<void> {
   const [rows, station, month] = {
-    push: [Math.ceil(count / STATIONS_OF_PUSH), `(${from} + n * ${STATIONS_OF_PUSH})`, '0'],
     station: [count, `(${from} + n)`, '0'],
     bill: [count * MONTHS, `(${from} + n DIV ${MONTHS})`, `(n MOD ${MONTHS})`],
   }[each] as [number, string, string];
-  await store.change(
+  await sql.change(
     `INSERT INTO ${table} (${columns})
      SELECT ${values} FROM (SELECT ${station} s, ${month} m FROM bench_number WHERE n < ${rows}) h
       ORDER BY s, m`,
@@ -59,7 +97,7 @@ async function fill(
 }
 
 interface Filled {
-  readonly each: 'push' | 'station' | 'bill';
+  readonly each: 'station' | 'bill';
   readonly table: Statement;
   readonly columns: Statement;
   readonly values: string;
@@ -75,26 +113,36 @@ function filled<Entity>(
   return { each, table: tableName(table), columns, values: Object.values(values).join(', ') };
 }
 
-function tablesOf(partnerOrgIds: readonly string[]): Filled[] {
-  const partnerOrgId = `ELT(1 + s DIV ${STATIONS_OF_PUSH} % ${partnerOrgIds.length}, ${partnerOrgIds.join(', ')})`;
+function tablesOf(
+  partnerOrgIds: readonly string[],
+  stations: number,
+  largeStations: number,
+): { pushes: Filled; tables: Filled[] } {
+  const isLarge = `s < ${largeStations}`;
+  const pushNo = `IF(${isLarge}, 0, s DIV ${STATIONS_OF_PUSH})`;
+  const partnerOrgId = `ELT(1 + ${pushNo} % ${partnerOrgIds.length}, ${partnerOrgIds.join(', ')})`;
   const account = `${FIRST_ID} + s`;
   const bill = `${FIRST_ID} + s * ${MONTHS} + m`;
   const platformStation = `${FIRST_STATION} + s`;
   const number = "CONCAT('H', s)";
-  const month = "CONCAT('2025-', LPAD(m + 1, 2, '0'))";
-  const pushId = `${FIRST_ID} + s DIV ${STATIONS_OF_PUSH}`;
-  const rowNo = `s % ${STATIONS_OF_PUSH} * ${MONTHS} + m + 1`;
+  const month = `CONCAT('${YEAR}-', LPAD(m + 1, 2, '0'))`;
+  const pushId = `${FIRST_ID} + ${pushNo}`;
+  const rowNo = `IF(${isLarge}, s, s % ${STATIONS_OF_PUSH}) * ${MONTHS} + m + 1`;
   const contentHash = "REPEAT('0', 64)";
-  return [
-    filled(Push, 'push', {
-      pushId,
-      partnerOrgId,
-      idempotencyKey: `CONCAT('history-', s)`,
-      traceId: "LPAD(HEX(s), 32, '0')",
-      acceptNo: '1',
-      code: "'ACCEPTED'",
-      expiresAt: 'NOW() + INTERVAL 90 DAY',
-    }),
+  const rows = `IF(${isLarge}, ${largeStations}, LEAST(${STATIONS_OF_PUSH}, ${stations} - s)) * ${MONTHS}`;
+  // A push is made from its first station.
+  const pushes = filled(Push, 'station', {
+    pushId,
+    partnerOrgId,
+    idempotencyKey: `CONCAT('history-', s)`,
+    traceId: "LPAD(HEX(s), 32, '0')",
+    acceptNo: '1',
+    code: "'ACCEPTED'",
+    requestedCount: rows,
+    acceptedCount: rows,
+    expiresAt: 'NOW() + INTERVAL 90 DAY',
+  });
+  const tables = [
     filled(StationMappingTable, 'station', {
       partnerOrgId,
       partnerStationNo: number,
@@ -174,4 +222,5 @@ function tablesOf(partnerOrgIds: readonly string[]): Filled[] {
       pushId,
     }),
   ];
+  return { pushes, tables };
 }

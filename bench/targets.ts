@@ -1,6 +1,6 @@
 /** The speed targets, and the values that a run has reached. */
 
-import type { BenchResult, Measure } from './bench.ts';
+import type { BenchResult, Measure, Spread } from './bench.ts';
 import type { PushKind } from './bench-data.ts';
 
 export interface Target {
@@ -17,7 +17,7 @@ export function targetsOf(result: BenchResult): Target[] {
   const ratio = (kind: PushKind, measure: Measure) => of(kind, measure)?.toUpsert.median ?? null;
   const chain = of('month-end', 'chain')?.perStation;
   const chainMs = chain === undefined || chain.mysqlMs === null ? null : chain.nodeMs + chain.mysqlMs;
-  const { idle, growth, smallPushMs } = result;
+  const { idle, growth, inspection, poll, smallPushMs } = result;
   return [
     atLeast('whole chain, correction, to one upsert a transaction', 0.4, ratio('correction', 'chain')),
     atLeast('whole chain, month-end, to the same', 0.55, ratio('month-end', 'chain')),
@@ -30,7 +30,20 @@ export function targetsOf(result: BenchResult): Target[] {
       growth === null ? null : growth.ratio,
     ),
     atMost(`MySQL with ${idle.partners} partners and nothing to do, of one processor`, 0.05, idle.mysqlShare),
+    atMost(
+      'inspection by day with a million bills, nothing changed',
+      5,
+      secondsOf(inspection?.unchangedMs),
+      's',
+    ),
+    atMost('the same after a month-end of 1,000 stations', 5, secondsOf(inspection?.monthEndMs), 's'),
+    atMost('a partner asks for its complete push of 240,000 rows', 20, poll?.completeMs.median ?? null, 'ms'),
+    atMost('the same while the push is in progress', 20, poll?.inProgressMs.median ?? null, 'ms'),
   ];
+}
+
+function secondsOf(ms: Spread | undefined): number | null {
+  return ms === undefined ? null : ms.median / 1000;
 }
 
 function atLeast(what: string, least: number, reached: number | null, unit = ''): Target {

@@ -4,6 +4,7 @@ import { Place, type PlaceName, placeName } from '../src/domain/place.ts';
 import { TaskStatus } from '../src/domain/task-status.ts';
 import { Task } from '../src/store/entities/engine.ts';
 import { PushedRowPlace } from '../src/store/entities/push.ts';
+import { listOpenPushes } from '../src/store/pushes/open-pushes.ts';
 import { AS, alias, pick, typed } from '../src/store/statement.ts';
 import type { Store } from '../src/store/transaction.ts';
 
@@ -12,6 +13,9 @@ const w = alias(PushedRowPlace);
 
 const LOOK_EVERY_MS = 50;
 const DEADLINE_MS = 20 * 60_000;
+const WRITES_WATCHED_MS = 2_000;
+/** After the tables are flushed, MySQL keeps writing about 100 other pages a second for a while. */
+const QUIET_PAGES_MAX = 500;
 
 export async function untilStationsDone(store: Store, pushIds: readonly string[]): Promise<void> {
   await until(async () => {
@@ -56,6 +60,36 @@ async function untilNothingUnderWay(store: Store, pushId: string, lookEveryMs: n
     from = open?.rowNo ?? from;
     return open === null;
   }, lookEveryMs);
+}
+
+/** @param after only pushes with a higher id count */
+export async function untilPushesCompleted(store: Store, after = '0'): Promise<void> {
+  await until(async () => (await listOpenPushes(store, after, 1)).length === 0);
+}
+
+/** Waits as `untilPushesCompleted`, and until MySQL has written the tables that earlier work changed. */
+export async function untilQuiet(store: Store, after = '0'): Promise<void> {
+  await untilPushesCompleted(store, after);
+  await flushTables(store);
+  let written = Number.NEGATIVE_INFINITY;
+  await until(async () => {
+    const before = written;
+    const { Value } = await store.one<{ Value: string }>("SHOW GLOBAL STATUS LIKE 'Innodb_pages_written'");
+    written = Number(Value);
+    return written - before <= QUIET_PAGES_MAX;
+  }, WRITES_WATCHED_MS);
+}
+
+/** By itself, MySQL writes the last changed pages very slowly. Without the privilege to flush, the wait is longer. */
+async function flushTables(store: Store): Promise<void> {
+  const tables = await store.many<Record<string, string>>('SHOW TABLES');
+  // The transaction only keeps the statements on one connection.
+  await store.transaction('prepare data', async (tx) => {
+    for (const table of tables.flatMap((row) => Object.values(row))) {
+      await tx.change(`FLUSH TABLES ${table} FOR EXPORT`).catch(() => 0);
+      await tx.change('UNLOCK TABLES');
+    }
+  });
 }
 
 export async function until(isTrue: () => Promise<boolean>, lookEveryMs = LOOK_EVERY_MS): Promise<void> {

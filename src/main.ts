@@ -54,6 +54,8 @@ export type Role = 'api' | 'worker' | 'scheduler';
 export interface StartOptions {
   readonly config: Config;
   readonly roles: readonly Role[];
+  /** Names of scheduler jobs that do not run. The benchmark keeps rare jobs out of its measurements in this way. */
+  readonly skippedJobs?: readonly string[];
 }
 
 export interface Running {
@@ -72,12 +74,12 @@ export interface Running {
 }
 
 /** @throws Failure `DATABASE_NOT_READY` or `REDIS_NOT_READY`, which says what to do */
-export async function startRooftally({ config, roles }: StartOptions): Promise<Running> {
+export async function startRooftally(options: StartOptions): Promise<Running> {
   const undo: Undo[] = [];
   try {
-    return await start(config, roles, undo);
+    return await start(options, undo);
   } catch (error) {
-    await stopAll(undo, config.shutdownTimeoutMs);
+    await stopAll(undo, options.config.shutdownTimeoutMs);
     throw error;
   }
 }
@@ -87,7 +89,7 @@ interface Undo {
   readonly step: () => Promise<void>;
 }
 
-async function start(config: Config, roles: readonly Role[], undo: Undo[]): Promise<Running> {
+async function start({ config, roles, skippedJobs = [] }: StartOptions, undo: Undo[]): Promise<Running> {
   const { logger: log, close } = createLog({ level: config.logLevel, worker: config.workerName });
   undo.push({ what: 'log', step: async () => close() });
   await startTracesIfWanted(config, log, undo);
@@ -96,7 +98,7 @@ async function start(config: Config, roles: readonly Role[], undo: Undo[]): Prom
   const work: Undo[] = [];
   undo.push({ what: 'work', step: () => stopAll(work, config.shutdownTimeoutMs) });
   if (roles.includes('worker')) startWorkers(config, parts, work);
-  if (roles.includes('scheduler')) startScan(config, parts, log, work);
+  if (roles.includes('scheduler')) startScan({ config, skippedJobs }, parts, log, work);
   const metricsServer = await startMetricsHttp(config, parts, log, undo);
   const server = await startHttp(config, roles, parts, log);
   const metricsAddress = metricsServer?.url ?? server.url;
@@ -283,7 +285,12 @@ function startWorkers(config: Config, { waker, engine }: Parts, undo: Undo[]): v
   undo.push({ what: 'workers', step: () => actors.stop() });
 }
 
-function startScan(config: Config, { engine, store, monitoring }: Parts, log: Logger, undo: Undo[]): void {
+function startScan(
+  { config, skippedJobs }: Required<Omit<StartOptions, 'roles'>>,
+  { engine, store, monitoring }: Parts,
+  log: Logger,
+  undo: Undo[],
+): void {
   const { scanIntervalMs, leaderLeaseMs, inspectIntervalMs } = config.scheduler;
   const { webhooks } = config.messages;
   const announces = webhooks.length > 0;
@@ -330,7 +337,7 @@ function startScan(config: Config, { engine, store, monitoring }: Parts, log: Lo
       ...(config.retention.enabled ? [retention] : []),
       ...(announces ? [messages, forgetMessages()] : []),
       ...monitoring.jobs,
-    ],
+    ].filter(({ name }) => !skippedJobs.includes(name)),
   });
   undo.push({ what: 'scheduler', step: () => scheduler.stop() });
 }

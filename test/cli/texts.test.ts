@@ -106,6 +106,8 @@ describe('texts for the terminal', () => {
       memoryMb: 250,
       idle: { partners: 200, mysqlShare: 0.05 },
       growth: null,
+      inspection: null,
+      poll: null,
     });
     expect(lines[1]).to.equal('MySQL 9.7.4, binary log, sync_binlog=1, innodb_flush_log_at_trx_commit=1');
     const chains = lines.filter((line) => line.startsWith('whole chain'));

@@ -1,0 +1,34 @@
+/** Measures the inspection that runs every ten minutes and looks only at what has changed. */
+import { rules } from '../src/invariants/all.ts';
+import { inspect } from '../src/invariants/inspect.ts';
+import { StationGuard } from '../src/store/entities/engine.ts';
+import { PushCompletion } from '../src/store/entities/push.ts';
+import { alias } from '../src/store/statement.ts';
+import { periodOf } from '../src/store/tasks/guards.ts';
+import type { Store } from '../src/store/transaction.ts';
+import { untilPushesCompleted } from './wait.ts';
+
+const completions = alias(PushCompletion);
+const guards = alias(StationGuard);
+
+const A_DAY_AGO = 'NOW(3) - INTERVAL 1 DAY';
+
+/**
+ * The first inspection of a database looks at everything.
+ * @returns the duration in ms
+ * @throws Error if a rule is not OK, because the next inspection would check it on all data
+ */
+export async function inspectChanges(store: Store): Promise<number> {
+  const startedMs = performance.now();
+  const { results } = await inspect(store, rules, { trigger: 'SCHEDULE', scope: 'CHANGES' });
+  const failed = results.filter(({ outcome }) => outcome !== 'OK').map(({ code }) => code);
+  if (failed.length > 0) throw new Error(`The inspection is not clean: ${failed.join(', ')}`);
+  return performance.now() - startedMs;
+}
+
+/** Work counts as a change for up to ten minutes after it was inspected. This saves waiting for so long. */
+export async function backdateChanges(store: Store): Promise<void> {
+  await untilPushesCompleted(store);
+  await store.change(`UPDATE ${guards} SET ${guards.lastPeriod} = ${periodOf(A_DAY_AGO)}`);
+  await store.change(`UPDATE ${completions} SET ${completions.completedAt} = ${A_DAY_AGO}`);
+}
