@@ -3,9 +3,12 @@
  * tasks and payments. The server itself creates the rows, so that half a million of each take only minutes. Only the
  * columns that lists read have realistic values. The first partner's few rows are years older than all others.
  */
+
 import { ItemState } from '../../src/domain/bulk-action.ts';
 import { Place } from '../../src/domain/place.ts';
+import { stationTaskCode } from '../../src/domain/task-codes.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
+import { textInSql } from '../../src/store/text-in-sql.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import type { OnlyColumns } from './factory.ts';
 import {
@@ -278,7 +281,11 @@ function tablesOf(bills: number, stations: number) {
     filled(Tasks, bills, {
       id: 'n + 1',
       task_type: "'PARTNER_STATION_BILL'",
-      task_code: `CONCAT('PSB:', n DIV ${STATIONS_OF_PUSH} + 1, ':S', ${STATION}, IF(n % 12 = 0, '', CONCAT('/', n)))`,
+      task_code: textInSql(
+        stationTaskCode,
+        `n DIV ${STATIONS_OF_PUSH} + 1`,
+        `CONCAT('S', ${STATION}, IF(n % 12 = 0, '', CONCAT('/', n)))`,
+      ),
       business_key: "CONCAT('key-', n)",
       task_data: "'{}'",
       status: `IF(n = 11, ${TaskStatus.FAILED}, IF(n = 12, ${TaskStatus.CANCELLED}, ${TaskStatus.SUCCESS}))`,

@@ -1,5 +1,7 @@
 /** One bill with a row in every table that refers to it, for tests of lists. */
+
 import { Place } from '../../src/domain/place.ts';
+import { stationTaskCode } from '../../src/domain/task-codes.ts';
 import { lockGuards, partnerStationGuard, platformStationGuard } from '../../src/store/tasks/guards.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import {
@@ -71,7 +73,7 @@ export async function makeRelatedRows(store: Store) {
     };
     return make(Tasks, { ...task, stage: 'bill-station', next_execute_time: '2030-01-01' });
   };
-  const station = `PSB:${pushId}:${STATION_NO}`;
+  const station = stationTaskCode(pushId, STATION_NO);
   const stationTaskId = await makeTask(station);
   const messageId = await makeTask(`message ${pushId}`);
   const accountTaskId = await makeTask(`account ${pushId}`);

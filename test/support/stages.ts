@@ -12,6 +12,7 @@ import { stationActor } from '../../actors/station.ts';
 import { routeOf } from '../../queues/route.ts';
 import { Place, placeName } from '../../src/domain/place.ts';
 import type { StageName } from '../../src/domain/stage.ts';
+import { stationTaskCode } from '../../src/domain/task-codes.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import type { LeaseOptions } from '../../src/leases/lease.ts';
 import { Push, PushedRowPlace } from '../../src/store/entities/push.ts';
@@ -238,7 +239,7 @@ export async function acceptPush(
     const tasks = await acceptTasks(
       tx,
       ranges.map((range) => {
-        const code = `PSB:${pushId}:${range.partnerStationNo}`;
+        const code = stationTaskCode(pushId, range.partnerStationNo);
         const { stage, taskType } = route;
         return {
           stage,
