@@ -1,5 +1,5 @@
 /** Resumes a bulk action that was stopped, or whose task has used up its attempts, for example in an outage. */
-import { TaskStatus } from '../domain/task-status.ts';
+import { hasAttemptsLeft, TaskStatus } from '../domain/task-status.ts';
 import { recordOperation } from '../store/people/operation-audit.ts';
 import { findTaskByCode } from '../store/tasks/tasks.ts';
 import { lockTasksToRun } from '../store/tasks/waiting-tasks.ts';
@@ -18,7 +18,7 @@ async function runAgain(engine: Engine, { taskCode, actor }: SteerCommand): Prom
   if (seen === null) return false;
   return engine.store.transaction('resume bulk action', async (tx) => {
     const [task] = await lockTasksToRun(tx, [seen.id]);
-    if (task?.status !== TaskStatus.FAILED || task.retryCount < task.maxRetryCount) return false;
+    if (task?.status !== TaskStatus.FAILED || hasAttemptsLeft(task)) return false;
     await makeTasksDue(tx, engine.handlers, [task]);
     const run = { action: 'TASK_RUN', target: taskCode, before: null, after: null, reason: null } as const;
     await recordOperation(tx, { actor, ...run });

@@ -16,3 +16,11 @@ export function taskStatusName(status: number): keyof typeof TaskStatus {
   if (name === undefined) throw new Error(`${status} is no task status`);
   return name;
 }
+
+/** Whether the task is below its limit of automatic attempts (ENG-13). A manual run ignores this limit. */
+export function hasAttemptsLeft(task: {
+  readonly retryCount: number;
+  readonly maxRetryCount: number;
+}): boolean {
+  return task.retryCount < task.maxRetryCount;
+}

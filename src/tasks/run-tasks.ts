@@ -3,10 +3,11 @@
  * The tasks are made due, their slots are woken, and the request waits until they have ended. Tasks that have not ended
  * in time are reported as still waiting, not as failed.
  */
+
 import { setTimeout as pause } from 'node:timers/promises';
 import { monotonicMs } from '../clock.ts';
 import type { StageName } from '../domain/stage.ts';
-import { Activation, TaskStatus } from '../domain/task-status.ts';
+import { Activation, hasAttemptsLeft, TaskStatus } from '../domain/task-status.ts';
 import { Failure } from '../errors.ts';
 import { type LostTask, listLostTasks } from '../store/tasks/held-tasks.ts';
 import { listTasksById, type TaskRow } from '../store/tasks/tasks.ts';
@@ -163,7 +164,7 @@ export async function makeTasksDue(
     tasks.map((task) => task.id),
   );
   for (const task of tasks) {
-    if (task.status !== TaskStatus.FAILED || task.retryCount < task.maxRetryCount) continue;
+    if (task.status !== TaskStatus.FAILED || hasAttemptsLeft(task)) continue;
     await handlers.get(task.stage)?.onStatusChange?.(tx, task, 'REOPENED', 'MANUAL_RUN');
   }
 }

@@ -2,7 +2,9 @@
  * Writes the results of tasks (ENG-10). Each write names the task, its attempt and its status, and must change exactly
  * the expected rows. Otherwise the transaction is rolled back.
  */
+
 import { routeOf } from '../../queues/route.ts';
+import { hasAttemptsLeft } from '../domain/task-status.ts';
 import { assert, type Failure } from '../errors.ts';
 import type { TaskEndLabel } from '../metrics/observer.ts';
 import {
@@ -88,7 +90,7 @@ async function writeFailures(
   for (const task of tasks) {
     const retryCount = task.retryCount + 1;
     const dueInMs = routeOf(task.stage).backOff(retryCount, Math.random());
-    const isLast = retryCount >= task.maxRetryCount;
+    const isLast = !hasAttemptsLeft({ ...task, retryCount });
     const countsAsAttempt = !(isLast && inOutage && mayWaitLonger(task));
     await failIfRunning(tx, task, {
       code,
@@ -109,7 +111,7 @@ async function writeFailures(
  * than an hour so far (ENG-13). This does not apply to a manual run after the last attempt.
  */
 function mayWaitLonger(task: ClaimedTask): boolean {
-  return task.retryCount < task.maxRetryCount && Number(task.outageS ?? 0) < REFUSALS_END_NOTHING_FOR_S;
+  return hasAttemptsLeft(task) && Number(task.outageS ?? 0) < REFUSALS_END_NOTHING_FOR_S;
 }
 
 /**

@@ -1,9 +1,13 @@
 /**
  * Imports many station mappings from a file: the server checks it, a worker imports it, and each row gets a receipt.
  */
+
 import { expect } from 'chai';
 import { mappingImportActor } from '../../actors/mapping-import.ts';
 import { readTableFile } from '../../src/control/read-table-file.ts';
+import { mappingImportTaskCode } from '../../src/domain/mapping-import.ts';
+import { findTaskByCode } from '../../src/store/tasks/tasks.ts';
+import { failNewTask, markManuallyDue } from '../../src/store/tasks/waiting-tasks.ts';
 import { takeTurn } from '../../src/tasks/take-turn.ts';
 import { type ControlPlane, listAudit, startControlPlane } from '../support/control-plane.ts';
 import type { TestStore } from '../support/database.ts';
@@ -239,5 +243,19 @@ describe('control: imports of station mappings', () => {
     expect([other.status, other.body.code]).to.deep.equal([409, 'STARTED_ALREADY']);
     await work();
     expect(await mappings()).to.have.length(1);
+  });
+
+  it('CON-42 a failed import is shown as running as soon as its task is run manually', async () => {
+    const { store } = testStore;
+    const { id } = (await check(['S-1,SID-1,,Sunny project,77,2026-01,'])).body;
+    const readState = async () => (await plane.ask('GET', `/station-mapping-imports/${id}`)).body.state;
+    await start(id);
+    const task = (await findTaskByCode(store, mappingImportTaskCode(id)))!;
+    await failNewTask(store, task.id, { code: 'UNEXPECTED', message: 'No attempts are left' });
+    expect(await readState()).to.equal('FAILED');
+    await markManuallyDue(store, [task.id]);
+    expect(await readState()).to.equal('RUNNING');
+    await work();
+    expect(await readState()).to.equal('DONE');
   });
 });

@@ -3,6 +3,7 @@
 import { defineEntity, p } from '@mikro-orm/core';
 import { Activation, TaskStatus } from '../../domain/task-status.ts';
 import { alias } from '../statement.ts';
+import { mayBeAttempted } from '../tasks/task-conditions.ts';
 import {
   code,
   counter,
@@ -75,8 +76,7 @@ export const Task = defineEntity({
         const t = alias(Task);
         const waits = `${t.status} in (${TaskStatus.PENDING}, ${TaskStatus.FAILED})`;
         const isActive = `${t.activation} = ${Activation.ACTIVE} and ${t.delFlag} = 0`;
-        const mayRun = `(${t.retryCount} < ${t.maxRetryCount} or ${t.manuallyDue} = 1)`;
-        return `(if(${waits} and ${isActive} and ${mayRun}, 1, null)) stored`;
+        return `(if(${waits} and ${isActive} and ${mayBeAttempted(t)}, 1, null)) stored`;
       }),
     failed: p
       .tinyint()

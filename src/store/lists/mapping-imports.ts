@@ -1,4 +1,5 @@
 /** The list of station mapping imports, with the progress and the rows of each. */
+
 import {
   mappingImportTaskCode,
   ROW_OUTCOMES,
@@ -10,6 +11,7 @@ import { Task } from '../entities/engine.ts';
 import { MappingImport, MappingImportRow } from '../entities/mapping-import.ts';
 import type { Sql } from '../sql.ts';
 import { AS, alias, narrowed, pick, type Statement, sql, verbatim, where } from '../statement.ts';
+import { mayBeAttempted } from '../tasks/task-conditions.ts';
 import { textInSql } from '../text-in-sql.ts';
 import { wanted } from './bill-page.ts';
 import { findIdPage, type IdPageRequest } from './id-page.ts';
@@ -22,7 +24,7 @@ const r = alias(MappingImportRow, 'r');
 
 const TASK = narrowed<{ status: number | null; activation: number | null; hasGivenUp: number | null }>(
   sql`${pick(task, 'status', 'activation')},
-      ${task.retryCount} >= ${task.maxRetryCount} ${AS.numberOrNull('hasGivenUp')}`,
+      NOT ${verbatim(mayBeAttempted(task))} ${AS.numberOrNull('hasGivenUp')}`,
 );
 
 /** Newest first. */

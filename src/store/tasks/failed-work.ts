@@ -1,9 +1,11 @@
 /** Finds failed work that waits for a person: pushes with failed rows, and tasks (BLK-4). */
+
 import type { StageName } from '../../domain/stage.ts';
 import { Task } from '../entities/engine.ts';
 import { OpenPush, Push, PushCompletion, PushedRow } from '../entities/push.ts';
 import type { Sql } from '../sql.ts';
 import { alias, pick, type RowOf, sql, verbatim, where } from '../statement.ts';
+import { mayBeAttempted } from './task-conditions.ts';
 import type { TaskRow } from './tasks.ts';
 
 const c = alias(PushCompletion, 'c');
@@ -82,7 +84,7 @@ export async function listGivenUpTasks(
   const { stages, partnerOrgId, pushId, errorCode } = filter;
   const conditions = [
     sql`${t.failed} = 1 AND ${t.stage} IN (${stages}) AND ${t.id} > ${page.afterId}`,
-    sql`${t.retryCount} >= ${t.maxRetryCount} AND ${t.manuallyDue} = 0`,
+    sql`NOT ${verbatim(mayBeAttempted(t))}`,
     partnerOrgId === null ? null : sql`${t.partnerOrgId} = ${partnerOrgId}`,
     pushId === null ? null : sql`${t.pushId} = ${pushId}`,
     errorCode === null ? null : sql`${t.errorCode} = ${errorCode}`,

@@ -4,10 +4,18 @@ import type { Columns } from '../statement.ts';
 
 export const UNFINISHED_STATUSES = [TaskStatus.PENDING, TaskStatus.RUNNING, TaskStatus.FAILED] as const;
 
+/**
+ * True if the task has attempts left, or a person has requested another one (ENG-4).
+ * The generated column `claimable` contains this condition, so a change needs a migration.
+ */
+export function mayBeAttempted(task: Columns<'retryCount' | 'maxRetryCount' | 'manuallyDue'>): string {
+  return `(${task.retryCount} < ${task.maxRetryCount} or ${task.manuallyDue} = 1)`;
+}
+
 /** True if the task can still run: by itself, after it is resumed, or because a person has started it. */
 export function isOpen(task: Columns<'status' | 'retryCount' | 'maxRetryCount' | 'manuallyDue'>): string {
   return `(${task.status} IN (${TaskStatus.PENDING}, ${TaskStatus.RUNNING}) OR (${task.status} = ${TaskStatus.FAILED}
-    AND (${task.retryCount} < ${task.maxRetryCount} OR ${task.manuallyDue} = 1)))`;
+    AND ${mayBeAttempted(task)}))`;
 }
 
 /** Like `isOpen`, but also true for a task that has no attempts left and waits for a person. */
