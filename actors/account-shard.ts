@@ -32,7 +32,7 @@ import {
 } from '../src/ledger/request-snapshots.ts';
 import { type AccountOutcomeRow, insertAccountOutcomes } from '../src/store/bills/account-scopes.ts';
 import { lockGuards, platformStationGuard } from '../src/store/tasks/guards.ts';
-import { lockTaskInHand, recordProgressIfRunning } from '../src/store/tasks/running-tasks.ts';
+import { lockClaimedTask, recordProgressIfRunning } from '../src/store/tasks/running-tasks.ts';
 import { lockSlotWithTask } from '../src/store/tasks/slots.ts';
 import type { TaskRow } from '../src/store/tasks/tasks.ts';
 import type { Transaction } from '../src/store/transaction.ts';
@@ -247,7 +247,7 @@ async function lockTask(tx: Transaction, task: ClaimedTask): Promise<ClaimedTask
   const { stage, partnerOrgId, slotNo, worker, slotFence } = task;
   if (slotNo !== null && worker !== null && slotFence !== null) {
     const right = { stage, partnerOrgId, slotNo, holder: worker, fence: slotFence };
-    if (await lockSlotWithTask(tx, right, task.id)) return lockTaskInHand(tx, task);
+    if (await lockSlotWithTask(tx, right, task.id)) return lockClaimedTask(tx, task);
   }
   throw new FencedOutError(`task ${task.taskCode}, attempt ${task.runningAttempt}`);
 }

@@ -15,7 +15,7 @@ import type { StageName } from '../src/domain/stage.ts';
 import { assert, type Failure } from '../src/errors.ts';
 import { sumItems } from '../src/store/lists/bulk-actions.ts';
 import { endItems, findBulkAction, listPendingItems } from '../src/store/people/bulk-actions.ts';
-import { lockTaskInHand, recordProgressIfRunning } from '../src/store/tasks/running-tasks.ts';
+import { lockClaimedTask, recordProgressIfRunning } from '../src/store/tasks/running-tasks.ts';
 import type { TaskRow } from '../src/store/tasks/tasks.ts';
 import type { Transaction } from '../src/store/transaction.ts';
 import type {
@@ -57,7 +57,7 @@ async function workStep(
   tx: Transaction,
   claimed: ClaimedTask,
 ): Promise<TaskResult> {
-  const task = await lockTaskInHand(tx, claimed);
+  const task = await lockClaimedTask(tx, claimed);
   const progress = progressOfBulkAction(task.result);
   const action = await findBulkAction(tx, actionIdOf(task));
   assert(action !== null, `task ${task.taskCode} carries out no bulk action`);
@@ -73,7 +73,7 @@ async function workStep(
 /** If a step fails, smaller steps follow, until the item that fails stands alone. This item is left out. */
 async function onFailure(tx: Transaction, claimed: ClaimedTask, failure: Failure): Promise<TaskResult> {
   if (failure.reach === 'platform') return { kind: 'failed', failure };
-  const task = await lockTaskInHand(tx, claimed);
+  const task = await lockClaimedTask(tx, claimed);
   const smaller = afterBrokenStep(progressOfBulkAction(task.result));
   if (smaller === null) {
     const [item] = await listPendingItems(tx, actionIdOf(task), 1);

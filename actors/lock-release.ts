@@ -16,7 +16,7 @@ import type { SubmitBatch } from '../src/store/entities/payment.ts';
 import { countLocks } from '../src/store/payments/lock-releases.ts';
 import { findVersion } from '../src/store/payments/payment-orders.ts';
 import { lockBatch } from '../src/store/payments/submit-batches.ts';
-import { lockTaskInHand, recordProgressIfRunning } from '../src/store/tasks/running-tasks.ts';
+import { lockClaimedTask, recordProgressIfRunning } from '../src/store/tasks/running-tasks.ts';
 import type { TaskRow } from '../src/store/tasks/tasks.ts';
 import type { Transaction } from '../src/store/transaction.ts';
 import type {
@@ -53,7 +53,7 @@ async function work(tx: Transaction, tasks: readonly ClaimedTask[]): Promise<Tas
 
 /** One transaction: releases the next batch, or ends the task if no lock is left. */
 async function workStep(tx: Transaction, claimed: ClaimedTask): Promise<TaskResult> {
-  const task = await lockTaskInHand(tx, claimed);
+  const task = await lockClaimedTask(tx, claimed);
   const identity = requireIdentity(task);
   if (identity.lockReleaseReason === 'REVIEW_REJECTED') return cancelHistoricalRejection(identity);
   const context = await lockContext(tx, identity);
@@ -124,7 +124,7 @@ function succeeded({ identity, version }: ReleaseContext, progress: ReleaseProgr
  * failed was rolled back.
  */
 async function onFailure(tx: Transaction, claimed: ClaimedTask, failure: Failure): Promise<TaskResult> {
-  const task = await lockTaskInHand(tx, claimed);
+  const task = await lockClaimedTask(tx, claimed);
   const batch = await findBatch(tx, task);
   if (batch !== null && (await concernsBatch(tx, task, batch))) batch.fail(task, failure);
   if (failure.code === LOCKS_LEFT) await recordProgressIfRunning(tx, task, fromTheStart(progressOf(task)));

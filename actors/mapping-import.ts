@@ -19,7 +19,7 @@ import {
   type RowEnd,
   type StoredImport,
 } from '../src/store/partners/mapping-imports.ts';
-import { lockTaskInHand, recordProgressIfRunning } from '../src/store/tasks/running-tasks.ts';
+import { lockClaimedTask, recordProgressIfRunning } from '../src/store/tasks/running-tasks.ts';
 import type { Transaction } from '../src/store/transaction.ts';
 import type { ClaimedTask, StageHandler, TaskResult, TaskResults } from '../src/tasks/stage-handler.ts';
 
@@ -36,7 +36,7 @@ async function work(tx: Transaction, tasks: readonly ClaimedTask[]): Promise<Tas
 }
 
 async function workStep(tx: Transaction, claimed: ClaimedTask): Promise<TaskResult> {
-  const task = await lockTaskInHand(tx, claimed);
+  const task = await lockClaimedTask(tx, claimed);
   const { importId } = task.taskData as { readonly importId: string };
   const one = await findImport(tx, importId);
   assert(one !== null, `task ${task.taskCode} carries out no import`);

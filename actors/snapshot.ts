@@ -9,7 +9,7 @@
  */
 import type { StageName } from '../src/domain/stage.ts';
 import type { Failure } from '../src/errors.ts';
-import { resetTriesIfRenewed, type SnapshotTaskData } from '../src/store/bills/snapshot-requests.ts';
+import { resetRetriesIfRenewed, type SnapshotTaskData } from '../src/store/bills/snapshot-requests.ts';
 import {
   insertMissingSnapshots,
   refreshExistingSnapshots,
@@ -46,7 +46,7 @@ async function work(tx: Transaction, tasks: readonly ClaimedTask[]): Promise<Tas
 
 /** If a new request arrived while the task was running, the failure does not count, and the task runs again (SNP-2). */
 async function onFailure(tx: Transaction, task: ClaimedTask, failure: Failure): Promise<TaskResult> {
-  if (await resetTriesIfRenewed(tx, task)) return { kind: 'postponed', dueInMs: 0 };
+  if (await resetRetriesIfRenewed(tx, task)) return { kind: 'postponed', dueInMs: 0 };
   return { kind: 'failed', failure };
 }
 

@@ -22,7 +22,7 @@ import type { Mount } from './http/app.ts';
 import { createOpsApp } from './http/ops-app.ts';
 import { type HttpServer, listen } from './http/server.ts';
 import { rules } from './invariants/all.ts';
-import { inspect, scopeByClock } from './invariants/inspect.ts';
+import { chooseScheduledScope, inspect } from './invariants/inspect.ts';
 import { checkRedis, openRedis, pingByWriting } from './leases/redis.ts';
 import { createLog } from './log/log.ts';
 import { announceFindings, announcePush } from './messages/announce.ts';
@@ -297,7 +297,7 @@ function startScan(
   const inspection = inspectRegularly(inspectIntervalMs, async (signal) =>
     inspect(store, rules, {
       trigger: 'SCHEDULE',
-      scope: await scopeByClock(store),
+      scope: await chooseScheduledScope(store),
       signal,
       ...(announces ? { announce: (tx, results) => announceFindings(tx, webhooks, results) } : {}),
     }),

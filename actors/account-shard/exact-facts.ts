@@ -24,7 +24,7 @@ import {
 import type { PartnerTerms } from '../../src/store/bills/difference-inputs.ts';
 import { clearPaymentConclusions } from '../../src/store/bills/differences.ts';
 import {
-  listOvertakenRows,
+  listSupersededRows,
   markSuperseded,
   moveRows,
   moveRowsOfAccountTask,
@@ -187,7 +187,7 @@ async function moveWaitingRows(
 
 async function onSkip(tx: Transaction, task: TaskRow, account: ExactUnit, reason: string): Promise<void> {
   const { pushId } = refreshOf(task);
-  const overtaken = await listOvertakenRows(tx, pushId, account.rowNos);
+  const overtaken = await listSupersededRows(tx, pushId, account.rowNos);
   await markSuperseded(tx, pushId, overtaken, ['ACCOUNT_PENDING'], 'refreshed');
   const move: PlaceMove = { from: ['ACCOUNT_PENDING'], to: 'SKIPPED', leftAt: 'refreshed', reason };
   await moveRows(tx, pushId, account.rowNos, move);

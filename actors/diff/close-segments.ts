@@ -15,7 +15,7 @@ import {
   assignToMessage,
   type Handover,
   isAnyStationInFirstAttempt,
-  listHandedBills,
+  listHandedOverBills,
   listPushesToSegment,
   lockHandoversOf,
   lockOpenHandovers,
@@ -111,7 +111,7 @@ function billsOf(stations: readonly { readonly billCount: number }[]): number {
 
 async function writeMessage(tx: Transaction, push: PushOrder, segment: readonly Handover[]): Promise<string> {
   const stationTaskIds = segment.map((station) => station.stationTaskId);
-  const byStation = Map.groupBy(await listHandedBills(tx, segment), (bill) => bill.stationTaskId);
+  const byStation = Map.groupBy(await listHandedOverBills(tx, segment), (bill) => bill.stationTaskId);
   const stations: MessageStation[] = segment.map((station) => ({
     stationTaskId: station.stationTaskId,
     partnerStationNo: station.partnerStationNo,

@@ -14,7 +14,7 @@ import {
 import { Failure } from '../../src/errors.ts';
 import { type AcceptedMessage, acceptMessage } from '../../src/ledger/accept-message.ts';
 import { assignToMessage } from '../../src/store/bills/diff-handovers.ts';
-import { listOvertakenRows, markSuperseded, moveRows } from '../../src/store/pushes/places.ts';
+import { listSupersededRows, markSuperseded, moveRows } from '../../src/store/pushes/places.ts';
 import { failNewTask } from '../../src/store/tasks/waiting-tasks.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
 import type { ClaimedTask } from '../../src/tasks/stage-handler.ts';
@@ -104,7 +104,7 @@ export async function leaveOvertakenRows(
   if (!isPartnerMessage(message)) return asides;
   const { pushId } = message.requestparams;
   const rowsOf = (aside: Aside) => rowNosOf([aside.station as MessageStation]);
-  const overtaken = await listOvertakenRows(tx, pushId, asides.flatMap(rowsOf));
+  const overtaken = await listSupersededRows(tx, pushId, asides.flatMap(rowsOf));
   await markSuperseded(tx, pushId, overtaken, ['DIFF_PENDING', 'DIFF_FAILED'], 'inDifference');
   const gone = new Set(overtaken.map((row) => row.rowNo));
   return asides.filter((aside) => rowsOf(aside).some((rowNo) => !gone.has(rowNo)));

@@ -35,7 +35,7 @@ export async function closeOut(tx: Transaction, context: ReleaseContext): Promis
   if (!isInvalidRevise(revise)) throw refused(`the REVISE of session ${version.sessionId} is valid`);
   if (version.versionBuildStatus !== 'BUILD_FAILED')
     throw refused(`version ${version.id} is ${version.versionBuildStatus}, not BUILD_FAILED`);
-  if (!session?.hasFailedOver(version))
+  if (!session?.hasFailedSubmitOf(version))
     throw refused(`session ${version.sessionId} is not in SUBMIT_FAILED over this submit`);
   await cancelOpenPhases(tx, version.id);
   version.closeOut({ code: CLOSEOUT_REASON, phase: CLOSEOUT_PHASE });

@@ -7,7 +7,7 @@ import { z } from 'zod';
 import { userNameKey } from '../domain/user-name.ts';
 import type { WrongTokens } from '../http/wrong-tokens.ts';
 import { recordOperation } from '../store/people/operation-audit.ts';
-import { findUserByName, hasUsers, keepSignInTime } from '../store/people/users.ts';
+import { findUserByName, hasUsers, recordSignInTime } from '../store/people/users.ts';
 import type { Sql } from '../store/sql.ts';
 import type { Store } from '../store/transaction.ts';
 import type { AdminToken } from './admin-token.ts';
@@ -113,7 +113,7 @@ async function openUserSession(
   const verdict = await checkPassword(db, request, { name, password, passwordHash });
   if (verdict.kind === 'too many') return { kind: 'refused', retryAfterS: verdict.retryAfterS };
   if (verdict.kind === 'wrong' || user === null) return REFUSED;
-  await keepSignInTime(db, user.id);
+  await recordSignInTime(db, user.id);
   await recordSignIn(db, user.name);
   return { kind: 'signed in', session: await beginUserSession(db, token, user) };
 }

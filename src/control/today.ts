@@ -21,9 +21,9 @@ import {
   listBillGroups,
   listNamedPartners,
   readExpected,
+  readLockedOrFailed,
   readOpenMatters,
-  readPayableApart,
-  readTroubled,
+  readUnfinishedBills,
 } from '../store/lists/today.ts';
 import type { Sql } from '../store/sql.ts';
 import { listStageStates } from '../store/tasks/pauses.ts';
@@ -40,8 +40,8 @@ export function showToday(db: Sql): RequestHandler {
     const [groups, { missing, processing }, payableApart, { underWay, failed }] = await Promise.all([
       listBillGroups(db, month),
       readExpected(db, month),
-      readPayableApart(db, month),
-      readTroubled(db, month),
+      readLockedOrFailed(db, month),
+      readUnfinishedBills(db, month),
     ]);
     const parts = partsOf(groups, payableApart, sumOfBills([...processing.values()]));
     const received = sumOfBills(parts);

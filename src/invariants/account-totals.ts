@@ -1,5 +1,5 @@
 /** The statement that compares accounts with the sums of their bills, for partners' accounts and for our own. */
-import { type FoundRow, type Reader, SHOWN, TOTAL } from '../store/invariants/found.ts';
+import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import type { Column, Statement } from '../store/statement.ts';
 
@@ -22,40 +22,41 @@ const monthsOf = ({ billYearMonth }: Columns<'billYearMonth'>) => ({
   lastBillMonth: `MAX(${billYearMonth})`,
 });
 
-interface Side<Total extends string> {
+interface AccountTables<Total extends string> {
   readonly accounts: Statement &
     Columns<NoInfer<Total> | 'id' | 'partnerOrgId' | 'firstBillMonth' | 'lastBillMonth' | 'delFlag'>;
   readonly bills: Statement & Columns<'customerAccountId' | 'billYearMonth' | 'delFlag'>;
   /** The column that names the account's station in a finding. */
-  readonly named: Statement;
+  readonly stationColumn: Statement;
   readonly sums: Readonly<Record<Total, string>>;
   /** True if a task will still update the totals. */
-  readonly underWay: string;
+  readonly isRefreshPending: string;
 }
 
-export function listAccountsOff<Total extends string>(
+export function listWrongAccounts<Total extends string>(
   reader: Reader,
   range: KeyRange,
-  { accounts: a, bills, named, sums, underWay }: Side<Total>,
+  { accounts: a, bills, stationColumn, sums, isRefreshPending }: AccountTables<Total>,
 ): Promise<FoundRow[]> {
   const ofAccounts = inRange([a.id], range);
   const ofBills = inRange([bills.customerAccountId], range);
   const totals = Object.keys(sums) as Total[];
   const months = monthsOf(bills);
   const summed = Object.entries({ ...sums, ...months }).map(([name, sum]) => `${sum} ${name}`);
-  const off = [
+  const mismatches = [
     ...totals.map((name) => `${a[name]} <> COALESCE(t.${name}, 0)`),
     ...(['firstBillMonth', 'lastBillMonth'] as const).map((name) => `NOT (${a[name]} <=> t.${name})`),
   ];
-  const shown = totals.map((name) => `${a[name]} ${name}, COALESCE(t.${name}, 0) ${name}OfBills`);
+  const findingColumns = totals.map((name) => `${a[name]} ${name}, COALESCE(t.${name}, 0) ${name}OfBills`);
   return reader.many<FoundRow>(
-    `SELECT ${a.id} targetId, ${TOTAL}, ${a.partnerOrgId} partnerOrgId, ${named.text}, ${shown.join(', ')}
+    `SELECT ${a.id} targetId, ${TOTAL_COUNT}, ${a.partnerOrgId} partnerOrgId, ${stationColumn.text},
+      ${findingColumns.join(', ')}
        FROM ${a.text}
        LEFT JOIN (SELECT ${bills.customerAccountId} accountId, ${summed.join(', ')} FROM ${bills.text}
                    WHERE ${ofBills.sql} AND ${bills.delFlag} = 0
                    GROUP BY ${bills.customerAccountId}) t ON t.accountId = ${a.id}
-      WHERE ${ofAccounts.sql} AND ${a.delFlag} = 0 AND (${off.join(' OR ')}) AND NOT ${underWay}
-      ORDER BY ${a.id} ${SHOWN}`,
+      WHERE ${ofAccounts.sql} AND ${a.delFlag} = 0 AND (${mismatches.join(' OR ')}) AND NOT ${isRefreshPending}
+      ORDER BY ${a.id} ${FINDINGS_LIMIT}`,
     [...ofBills.values, ...ofAccounts.values],
   );
 }

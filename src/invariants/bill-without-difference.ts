@@ -2,10 +2,10 @@ import { IncomeDifference } from '../store/entities/difference.ts';
 import { PartnerAccount, PartnerBill } from '../store/entities/income.ts';
 import { StationMappingTable } from '../store/entities/partner.ts';
 import { PushedRowPlace } from '../store/entities/push.ts';
-import { type FoundRow, type Reader, SHOWN, TOTAL } from '../store/invariants/found.ts';
+import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
+import { PARTNER_BILLS } from '../store/invariants/scan-keys.ts';
 import { walk } from '../store/invariants/walk.ts';
-import { PARTNER_BILLS } from '../store/invariants/walked-keys.ts';
 import { NOT_COMPARED, placeOfBill } from '../store/invariants/work-under-way.ts';
 import { alias, pick } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
@@ -43,7 +43,7 @@ export const billWithoutDifference: InvariantRule = {
 function listBillsWithoutDifference(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([b.id], range);
   return reader.many<FoundRow>(
-    `SELECT ${b.id} targetId, ${TOTAL}, ${b.partnerOrgId} partnerOrgId,
+    `SELECT ${b.id} targetId, ${TOTAL_COUNT}, ${b.partnerOrgId} partnerOrgId,
             ${a.partnerStationNo} partnerStationNo,
             ${m.platformStationId} platformStationId, ${pick(b, 'billYearMonth', 'pushId')},
             ${b.pushRowNo} rowNo,
@@ -57,7 +57,7 @@ function listBillsWithoutDifference(reader: Reader, range: KeyRange): Promise<Fo
        LEFT JOIN ${placeOfBill(b, w)}
       WHERE ${where.sql} AND ${b.delFlag} = 0 AND NOT (${d.partnerBillId} <=> ${b.id})
         AND (${w.place} IS NULL OR ${w.place} NOT IN (${NOT_COMPARED}))
-      ORDER BY ${b.id} ${SHOWN}`,
+      ORDER BY ${b.id} ${FINDINGS_LIMIT}`,
     where.values,
   );
 }

@@ -1,8 +1,8 @@
 import { PushedRow, PushedRowPlace } from '../store/entities/push.ts';
-import { type FoundRow, type Reader, SHOWN, TOTAL } from '../store/invariants/found.ts';
+import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
+import { PUSHED_ROWS } from '../store/invariants/scan-keys.ts';
 import { walk } from '../store/invariants/walk.ts';
-import { PUSHED_ROWS } from '../store/invariants/walked-keys.ts';
 import { alias, pick } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
 
@@ -33,14 +33,14 @@ export const coverageConserved: InvariantRule = {
 function listRowsNotConserved(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([r.pushId, r.rowNo], range);
   return reader.many<FoundRow>(
-    `SELECT CONCAT(${r.pushId}, '/', ${r.rowNo}) targetId, ${TOTAL}, ${pick(r, 'pushId', 'rowNo')},
+    `SELECT CONCAT(${r.pushId}, '/', ${r.rowNo}) targetId, ${TOTAL_COUNT}, ${pick(r, 'pushId', 'rowNo')},
             ${pick(r, 'accepted', 'partnerStationNo', 'billYearMonth')}, ${r.rent} pushedRent,
             ${w.place} place,
             ${w.rent} rentInPlace
        FROM ${r}
        LEFT JOIN ${w} ON ${w.pushId} = ${r.pushId} AND ${w.rowNo} = ${r.rowNo}
       WHERE ${where.sql} AND (${w.pushId} IS NULL OR (${r.accepted} = 1 AND ${w.rent} <> ${r.rent}))
-      ORDER BY ${r.pushId}, ${r.rowNo} ${SHOWN}`,
+      ORDER BY ${r.pushId}, ${r.rowNo} ${FINDINGS_LIMIT}`,
     where.values,
   );
 }

@@ -4,10 +4,10 @@ import { Task } from '../store/entities/engine.ts';
 import { PartnerBill } from '../store/entities/income.ts';
 import { PartnerTable } from '../store/entities/partner.ts';
 import { PushedRowPlace } from '../store/entities/push.ts';
-import { type FoundRow, type Reader, SHOWN, TOTAL } from '../store/invariants/found.ts';
+import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
+import { DIFFERENCES } from '../store/invariants/scan-keys.ts';
 import { walk } from '../store/invariants/walk.ts';
-import { DIFFERENCES } from '../store/invariants/walked-keys.ts';
 import { isRefreshDue, NOT_COMPARED, placeOfBill } from '../store/invariants/work-under-way.ts';
 import { alias, pick } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
@@ -50,7 +50,7 @@ const TASK_IS_GONE = `(${WAITS_FOR_ACCOUNT} AND (${t.id} IS NULL
 function listDifferencesWithoutTask(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([d.id], range);
   return reader.many<FoundRow>(
-    `SELECT ${d.id} targetId, ${TOTAL}, ${d.partnerOrgId} partnerOrgId, ${d.stationId} platformStationId,
+    `SELECT ${d.id} targetId, ${TOTAL_COUNT}, ${d.partnerOrgId} partnerOrgId, ${d.stationId} platformStationId,
             ${d.shareMonth} billYearMonth, ${d.partnerBillId} partnerBillId, ${b.pushId} pushId,
             ${b.pushRowNo} rowNo, ${pick(w, 'place', 'accountTaskId')}, ${t.taskCode} taskCode
        FROM ${d}
@@ -60,7 +60,7 @@ function listDifferencesWithoutTask(reader: Reader, range: KeyRange): Promise<Fo
        LEFT JOIN ${t} ON ${t.id} = ${w.accountTaskId} AND ${t.stage} = 'account-shard'
       WHERE ${where.sql} AND ${w.place} NOT IN (${NOT_COMPARED}, ${Place.PAYMENT_DISABLED})
         AND (${w.accountTaskId} IS NULL OR ${TASK_IS_GONE}) AND NOT ${isRefreshDue(d)}
-      ORDER BY ${d.id} ${SHOWN}`,
+      ORDER BY ${d.id} ${FINDINGS_LIMIT}`,
     where.values,
   );
 }

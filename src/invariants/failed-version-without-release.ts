@@ -1,10 +1,10 @@
 import { LOCK_RELEASE_REASONS, wholeReleaseKey } from '../domain/lock-release.ts';
 import { Task } from '../store/entities/engine.ts';
 import { BillLock, PaymentOrderVersionTable } from '../store/entities/payment.ts';
-import { type FoundRow, type Reader, SHOWN, TOTAL } from '../store/invariants/found.ts';
+import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
+import { ORDER_VERSIONS } from '../store/invariants/scan-keys.ts';
 import { walk } from '../store/invariants/walk.ts';
-import { ORDER_VERSIONS } from '../store/invariants/walked-keys.ts';
 import { isLive } from '../store/payments/bill-locks.ts';
 import { alias, pick } from '../store/statement.ts';
 import { textInSql } from '../store/text-in-sql.ts';
@@ -45,7 +45,7 @@ const v = alias(PaymentOrderVersionTable, 'v');
 function listFailedVersionsWithoutRelease(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([v.id], range);
   return reader.many<FoundRow>(
-    `SELECT ${v.id} targetId, ${TOTAL}, ${pick(v, 'paymentOrderId', 'sessionId')},
+    `SELECT ${v.id} targetId, ${TOTAL_COUNT}, ${pick(v, 'paymentOrderId', 'sessionId')},
             ${v.versionBuildStatus} versionStatus, ${v.failureCode} failureCode,
             (SELECT COUNT(*) FROM ${l}
               WHERE ${l.paymentOrderId} = ${v.paymentOrderId} AND ${l.sessionId} = ${v.sessionId}
@@ -56,7 +56,7 @@ function listFailedVersionsWithoutRelease(reader: Reader, range: KeyRange): Prom
         AND NOT EXISTS (
               SELECT 1 FROM JSON_TABLE(?, '$[*]' COLUMNS (reason VARCHAR(40) CHARACTER SET utf8mb4 PATH '$')) why
                 JOIN ${t} ON ${t.businessKey} = ${textInSql(wholeReleaseKey, v.id.text, 'why.reason')} COLLATE utf8mb4_bin)
-      ORDER BY ${v.id} ${SHOWN}`,
+      ORDER BY ${v.id} ${FINDINGS_LIMIT}`,
     [...where.values, JSON.stringify(LOCK_RELEASE_REASONS)],
   );
 }

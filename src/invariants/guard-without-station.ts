@@ -1,7 +1,13 @@
 import { StationGuard } from '../store/entities/engine.ts';
 import { PartnerAccount } from '../store/entities/income.ts';
 import { PropStation, StationMappingTable } from '../store/entities/partner.ts';
-import { type FoundRow, foundOf, type Reader, SHOWN, TOTAL } from '../store/invariants/found.ts';
+import {
+  FINDINGS_LIMIT,
+  type FoundRow,
+  foundOf,
+  type Reader,
+  TOTAL_COUNT,
+} from '../store/invariants/found.ts';
 import { alias, pick } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
 
@@ -35,7 +41,7 @@ export const guardWithoutStation: InvariantRule = {
 function listGuardsWithoutStation(reader: Reader): Promise<FoundRow[]> {
   return reader.many<FoundRow>(
     `SELECT CONCAT(${g.kind}, ':', ${g.partnerOrgId}, ':', ${g.platformStationId}, ':',
-                   ${g.partnerStationNo}) targetId, ${TOTAL},
+                   ${g.partnerStationNo}) targetId, ${TOTAL_COUNT},
             ${pick(g, 'kind', 'partnerOrgId', 'platformStationId', 'partnerStationNo', 'fence')}
        FROM ${g}
       WHERE (${g.kind} = 1
@@ -48,6 +54,6 @@ function listGuardsWithoutStation(reader: Reader): Promise<FoundRow[]> {
          OR (${g.kind} = 2
              AND NOT EXISTS (SELECT 1 FROM ${p} WHERE ${p.id} = ${g.platformStationId})
              AND NOT EXISTS (SELECT 1 FROM ${m} WHERE ${m.platformStationId} = ${g.platformStationId}))
-      ORDER BY ${g.kind}, ${g.partnerOrgId}, ${g.platformStationId}, ${g.partnerStationNo} ${SHOWN}`,
+      ORDER BY ${g.kind}, ${g.partnerOrgId}, ${g.platformStationId}, ${g.partnerStationNo} ${FINDINGS_LIMIT}`,
   );
 }

@@ -16,9 +16,9 @@ import {
   beginInspection,
   findLatestInspection,
   type InspectionRunRow,
-  keepResults,
   listOutcomesSince,
   removeOldInspections,
+  saveInspectionResults,
   setCheckedRules,
 } from '../store/invariants/inspections.ts';
 import type { Store, Transaction } from '../store/transaction.ts';
@@ -61,7 +61,7 @@ export async function inspect(
     onResult: () => setCheckedRules(store, runId, ++checked),
   });
   await store.transaction('save inspection', async (tx) => {
-    await keepResults(tx, runId, results);
+    await saveInspectionResults(tx, runId, results);
     await options.announce?.(tx, results);
   });
   await removeOldInspections(store, RUNS_KEPT);
@@ -69,11 +69,11 @@ export async function inspect(
 }
 
 /** The scope of the next scheduled inspection: everything once a night, otherwise only what has changed. */
-export async function scopeByClock(store: Store): Promise<InspectionScope> {
+export async function chooseScheduledScope(store: Store): Promise<InspectionScope> {
   const latest = await findLatestInspection(store);
-  const begun = latest?.everythingTime ?? null;
+  const lastFullRunTime = latest?.everythingTime ?? null;
   const isDue = isEverythingDue(
-    begun === null ? null : Date.parse(isoInstant(begun)),
+    lastFullRunTime === null ? null : Date.parse(isoInstant(lastFullRunTime)),
     await readMonthTimeMs(store),
   );
   return isDue ? 'EVERYTHING' : 'CHANGES';

@@ -3,10 +3,10 @@ import { isPlatformChangeDue } from '../store/bills/platform-changes.ts';
 import { IncomeDifference } from '../store/entities/difference.ts';
 import { PartnerBill, PlatformAccount, PlatformBill } from '../store/entities/income.ts';
 import { PushedRowPlace } from '../store/entities/push.ts';
-import { type FoundRow, type Reader, SHOWN, TOTAL } from '../store/invariants/found.ts';
+import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
+import { DIFFERENCES } from '../store/invariants/scan-keys.ts';
 import { walk } from '../store/invariants/walk.ts';
-import { DIFFERENCES } from '../store/invariants/walked-keys.ts';
 import { NOT_COMPARED, placeOfBill } from '../store/invariants/work-under-way.ts';
 import { placesNamed } from '../store/pushes/place-lists.ts';
 import { alias, pick } from '../store/statement.ts';
@@ -35,7 +35,7 @@ export const ledgerSides: InvariantRule = {
     en: 'If the message of a changed bill of ours was cancelled, change the bill again or ask the partner to push the month again; otherwise report it as a software error',
     zh: '如果我方账单变更的消息已被取消，请再次更改该账单，或请合作方重推该账期；否则作为程序错误上报',
   },
-  find: (reader) => walk(reader, DIFFERENCES, listLedgerSidesOff),
+  find: (reader) => walk(reader, DIFFERENCES, listWrongDifferences),
 };
 
 /** The compared amounts (DIF-7): in a difference those of both sides and what is between them, and in a bill. */
@@ -61,22 +61,22 @@ const AMOUNTS = {
     ofBill: 'deductionAmount',
   },
 } as const satisfies Readonly<Record<Compared, object>>;
-const each = (condition: (amount: (typeof AMOUNTS)[Compared]) => string) =>
+const forAllAmounts = (condition: (amount: (typeof AMOUNTS)[Compared]) => string) =>
   COMPARED.map((name) => condition(AMOUNTS[name])).join(' AND ');
 
 /** True if this side of the difference has the amounts of the bill, or only zeros without a bill (DEC-6, DEC-7). */
-const sideFits = (side: 'partner' | 'platform', bill: typeof b | typeof ours) =>
+const sideMatches = (side: 'partner' | 'platform', bill: typeof b | typeof ours) =>
   `(${d[`${side}BillId`]} <=> ${bill.id}
-    AND ${each((amount) => `${amount[side]} = COALESCE(${bill[amount.ofBill]}, 0)`)})`;
+    AND ${forAllAmounts((amount) => `${amount[side]} = COALESCE(${bill[amount.ofBill]}, 0)`)})`;
 
-const PARTNER_FITS = `(${sideFits('partner', b)} AND (${b.id} IS NULL OR ${d.acceptNo} = ${b.acceptNo}))`;
-const COMPARISON_FITS = `(${each(({ diff, partner, platform }) => `${diff} = ${partner} - ${platform}`)}
+const PARTNER_MATCHES = `(${sideMatches('partner', b)} AND (${b.id} IS NULL OR ${d.acceptNo} = ${b.acceptNo}))`;
+const RESULT_MATCHES = `(${forAllAmounts(({ diff, partner, platform }) => `${diff} = ${partner} - ${platform}`)}
     AND ${d.bothSidesReady} = (${d.partnerBillId} IS NOT NULL AND ${d.platformBillId} IS NOT NULL)
     AND (${d.status} = 'PARTNER_ONLY') = (${d.partnerBillId} IS NOT NULL AND ${d.platformBillId} IS NULL)
     AND (${d.status} = 'PLATFORM_ONLY') = (${d.partnerBillId} IS NULL AND ${d.platformBillId} IS NOT NULL))`;
 
 /** The partner's bill will still be compared, or its comparison has failed and waits for a person. */
-const MESSAGE_DUE = `COALESCE(${w.place} IN (${placesNamed(['DIFF_PENDING', 'DIFF_FAILED'])}), 0)`;
+const COMPARISON_PENDING = `COALESCE(${w.place} IN (${placesNamed(['DIFF_PENDING', 'DIFF_FAILED'])}), 0)`;
 
 const PLATFORM_CHANGE_DUE = isPlatformChangeDue({
   partner: d.partnerOrgId.text,
@@ -89,10 +89,10 @@ const PLATFORM_CHANGE_DUE = isPlatformChangeDue({
  * although no comparison is still to come. `MATCHED` and `MISMATCHED` are not checked against the amounts, because the
  * tolerance that was used is not stored.
  */
-function listLedgerSidesOff(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
+function listWrongDifferences(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([d.id], range);
   return reader.many<FoundRow>(
-    `SELECT ${d.id} targetId, ${TOTAL}, ${d.partnerOrgId} partnerOrgId, ${d.stationId} platformStationId,
+    `SELECT ${d.id} targetId, ${TOTAL_COUNT}, ${d.partnerOrgId} partnerOrgId, ${d.stationId} platformStationId,
             ${d.shareMonth} billYearMonth, ${pick(d, 'status', 'partnerBillId', 'partnerRent')},
             ${b.rent} partnerBillRent, ${pick(d, 'platformBillId', 'platformRent')},
             ${ours.id} platformBillNow, ${ours.rent} platformBillRent, ${pick(w, 'pushId', 'rowNo', 'place')}
@@ -102,11 +102,11 @@ function listLedgerSidesOff(reader: Reader, range: KeyRange): Promise<FoundRow[]
        LEFT JOIN (${a} JOIN ${ours} ON ${ours.customerAccountId} = ${a.id} AND ${ours.delFlag} = 0)
          ON ${a.partnerOrgId} = ${d.partnerOrgId} AND ${a.smallStationId} = ${d.stationId} AND ${a.delFlag} = 0
         AND ${ours.billYearMonth} = ${d.shareMonth}
-      WHERE ${where.sql} AND NOT ${MESSAGE_DUE}
-        AND (NOT ${sideFits('platform', ours)} OR NOT ${COMPARISON_FITS}
-             OR (NOT ${PARTNER_FITS} AND NOT COALESCE(${w.place} IN (${NOT_COMPARED}), 0)))
+      WHERE ${where.sql} AND NOT ${COMPARISON_PENDING}
+        AND (NOT ${sideMatches('platform', ours)} OR NOT ${RESULT_MATCHES}
+             OR (NOT ${PARTNER_MATCHES} AND NOT COALESCE(${w.place} IN (${NOT_COMPARED}), 0)))
         AND NOT ${PLATFORM_CHANGE_DUE}
-      ORDER BY ${d.id} ${SHOWN}`,
+      ORDER BY ${d.id} ${FINDINGS_LIMIT}`,
     where.values,
   );
 }

@@ -5,10 +5,10 @@ import {
   PaymentOrderVersionTable,
   SubmitBatchTable,
 } from '../store/entities/payment.ts';
-import { type FoundRow, type Reader, SHOWN, TOTAL } from '../store/invariants/found.ts';
+import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
+import { BILL_LOCKS } from '../store/invariants/scan-keys.ts';
 import { walk } from '../store/invariants/walk.ts';
-import { BILL_LOCKS } from '../store/invariants/walked-keys.ts';
 import { isLive } from '../store/payments/bill-locks.ts';
 import { alias, pick } from '../store/statement.ts';
 import { isOpen } from '../store/tasks/task-conditions.ts';
@@ -41,24 +41,24 @@ export const lockWithoutSubmit: InvariantRule = {
 };
 
 const activation = alias(SubmitBatchTable, 'activation');
-const n = alias(PaymentOrderVersionTable, 'n');
+const published = alias(PaymentOrderVersionTable, 'n');
 const o = alias(PaymentOrderTable, 'o');
 const v = alias(PaymentOrderVersionTable, 'v');
 
 /** Versions with a lock release that can still run. Such a task belongs to no push. */
-const RELEASED_SOON = `
+const PENDING_RELEASES = `
   SELECT CAST(JSON_UNQUOTE(JSON_EXTRACT(${t.taskData}, '$.paymentOrderVersionId')) AS UNSIGNED) versionId
     FROM ${t} FORCE INDEX (idx_task_push)
    WHERE ${t.pushId} = 0 AND ${t.stage} = 'lock-release' AND ${isOpen(t)} GROUP BY 1`;
 
 /** The order's published version is still taking over or releasing the locks of the version before it (PAY-5). */
-const BEING_RELABELLED = `EXISTS (SELECT 1 FROM ${n}
-      JOIN ${activation} ON ${activation.paymentOrderVersionId} = ${n.id}
+const BEING_RELABELLED = `EXISTS (SELECT 1 FROM ${published}
+      JOIN ${activation} ON ${activation.paymentOrderVersionId} = ${published.id}
         AND ${activation.batchPhase} = 'LOCK_ACTIVATE'
-     WHERE ${n.paymentOrderId} = ${o.id} AND ${n.targetDataVersion} = ${o.currentPublishVersion}
+     WHERE ${published.paymentOrderId} = ${o.id} AND ${published.targetDataVersion} = ${o.currentPublishVersion}
        AND ${activation.batchStatus} NOT IN ('DONE', 'CANCELLED'))`;
 
-const IS_LIVE = `(${o.deleted} = 0 AND (${v.versionBuildStatus} IN ('BUILDING', 'BUILT')
+const SUBMIT_IS_LIVE = `(${o.deleted} = 0 AND (${v.versionBuildStatus} IN ('BUILDING', 'BUILT')
    OR (${v.versionBuildStatus} = 'PUBLISHED' AND ${o.orderStatus} <> 'VOID'
        AND (${o.currentPublishVersion} = ${v.targetDataVersion} OR ${BEING_RELABELLED}))))`;
 
@@ -66,7 +66,7 @@ const IS_LIVE = `(${o.deleted} = 0 AND (${v.versionBuildStatus} IN ('BUILDING', 
 function listLocksWithoutSubmit(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([l.id], range);
   return reader.many<FoundRow>(
-    `SELECT ${l.id} targetId, ${TOTAL}, ${pick(l, 'lockStatus', 'platformStationId', 'billYearMonth')},
+    `SELECT ${l.id} targetId, ${TOTAL_COUNT}, ${pick(l, 'lockStatus', 'platformStationId', 'billYearMonth')},
             ${pick(l, 'paymentOrderId', 'sessionId', 'submitAttempt', 'dataVersion')},
             ${v.id} paymentOrderVersionId, ${v.versionBuildStatus} versionStatus,
             ${pick(o, 'orderStatus', 'currentPublishVersion')}
@@ -75,10 +75,10 @@ function listLocksWithoutSubmit(reader: Reader, range: KeyRange): Promise<FoundR
        LEFT JOIN ${v} ON ${v.paymentOrderId} = ${l.paymentOrderId}
          AND ${v.targetDataVersion} = ${l.dataVersion} AND ${v.sessionId} = ${l.sessionId}
          AND ${v.submitAttempt} = ${l.submitAttempt}
-       LEFT JOIN (${RELEASED_SOON}) soon ON soon.versionId = ${v.id}
+       LEFT JOIN (${PENDING_RELEASES}) soon ON soon.versionId = ${v.id}
       WHERE ${where.sql} AND ${isLive(l)} AND soon.versionId IS NULL
-        AND NOT COALESCE(${IS_LIVE}, 0)
-      ORDER BY ${l.id} ${SHOWN}`,
+        AND NOT COALESCE(${SUBMIT_IS_LIVE}, 0)
+      ORDER BY ${l.id} ${FINDINGS_LIMIT}`,
     where.values,
   );
 }

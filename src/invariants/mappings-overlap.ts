@@ -1,8 +1,8 @@
 import { StationMappingTable } from '../store/entities/partner.ts';
-import { type FoundRow, type Reader, SHOWN, TOTAL } from '../store/invariants/found.ts';
+import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
+import { STATION_MAPPINGS } from '../store/invariants/scan-keys.ts';
 import { walk } from '../store/invariants/walk.ts';
-import { STATION_MAPPINGS } from '../store/invariants/walked-keys.ts';
 import { alias, pick } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
 
@@ -33,7 +33,7 @@ export const mappingsOverlap: InvariantRule = {
 function listOverlappingMappings(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([m.id], range);
   return reader.many<FoundRow>(
-    `SELECT ${m.id} targetId, ${TOTAL}, ${pick(m, 'platformStationId', 'partnerOrgId', 'partnerStationNo')},
+    `SELECT ${m.id} targetId, ${TOTAL_COUNT}, ${pick(m, 'platformStationId', 'partnerOrgId', 'partnerStationNo')},
             ${other.partnerOrgId} otherPartnerOrgId,
             ${other.partnerStationNo} otherPartnerStationNo,
             GREATEST(${m.activeFromMonth}, ${other.activeFromMonth}) sharedFromMonth,
@@ -48,7 +48,7 @@ function listOverlappingMappings(reader: Reader, range: KeyRange): Promise<Found
       WHERE ${where.sql} AND ${m.platformStationId} > 0
         AND (${m.activeToMonth} IS NULL OR ${other.activeFromMonth} <= ${m.activeToMonth})
         AND (${other.activeToMonth} IS NULL OR ${m.activeFromMonth} <= ${other.activeToMonth})
-      ORDER BY ${m.id}, ${other.id} ${SHOWN}`,
+      ORDER BY ${m.id}, ${other.id} ${FINDINGS_LIMIT}`,
     where.values,
   );
 }

@@ -1,8 +1,8 @@
 import { DoublePaymentApproval, OrderBill, PaymentFact } from '../store/entities/payment.ts';
-import { type FoundRow, type Reader, SHOWN, TOTAL } from '../store/invariants/found.ts';
+import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
+import { ORDER_BILLS_BY_STATION } from '../store/invariants/scan-keys.ts';
 import { walk } from '../store/invariants/walk.ts';
-import { ORDER_BILLS_BY_STATION } from '../store/invariants/walked-keys.ts';
 import { alias, pick, picked } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
 
@@ -38,7 +38,7 @@ export const monthPaidTwice: InvariantRule = {
 async function listMonthsPaidTwice(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([orderBills.platformStationId], range);
   const rows = await reader.many<FoundRow>(
-    `SELECT ${paid.platformStationId} targetId, ${TOTAL}, ${paid.platformStationId},
+    `SELECT ${paid.platformStationId} targetId, ${TOTAL_COUNT}, ${paid.platformStationId},
             ${paid.billYearMonth}, SUM(paid.approved) >= COUNT(*) - 1 approved,
             JSON_ARRAYAGG(JSON_OBJECT('partnerOrgId', CAST(${paid.partnerOrgId} AS CHAR), 'partnerBillId',
               CAST(${paid.partnerBillId} AS CHAR), 'amount', CAST(paid.amount AS CHAR), 'approvalId',
@@ -59,7 +59,7 @@ async function listMonthsPaidTwice(reader: Reader, range: KeyRange): Promise<Fou
              HAVING SUM(${f.amount}) > 0) paid
       GROUP BY ${paid.platformStationId}, ${paid.billYearMonth}
      HAVING COUNT(DISTINCT ${paid.partnerOrgId}) > 1
-      ORDER BY ${paid.platformStationId}, ${paid.billYearMonth} ${SHOWN}`,
+      ORDER BY ${paid.platformStationId}, ${paid.billYearMonth} ${FINDINGS_LIMIT}`,
     where.values,
   );
   return rows.map((row) => ({ ...row, approved: Number(row.approved) === 1 }));

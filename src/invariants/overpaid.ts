@@ -1,10 +1,10 @@
 import { payableValueOf } from '../store/bills/partner-bills.ts';
 import { PartnerBill } from '../store/entities/income.ts';
 import { PaymentFact } from '../store/entities/payment.ts';
-import { type FoundRow, type Reader, SHOWN, TOTAL } from '../store/invariants/found.ts';
+import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
+import { PAID_BILLS } from '../store/invariants/scan-keys.ts';
 import { walk } from '../store/invariants/walk.ts';
-import { PAID_BILLS } from '../store/invariants/walked-keys.ts';
 import { alias, pick, picked } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
 
@@ -37,13 +37,13 @@ function listOverpaidBills(reader: Reader, range: KeyRange): Promise<FoundRow[]>
   const where = inRange([payments.partnerBillId], range);
   const worth = payableValueOf(b);
   return reader.many<FoundRow>(
-    `SELECT ${b.id} targetId, ${TOTAL}, ${pick(b, 'partnerOrgId', 'customerAccountId', 'billYearMonth')},
+    `SELECT ${b.id} targetId, ${TOTAL_COUNT}, ${pick(b, 'partnerOrgId', 'customerAccountId', 'billYearMonth')},
             ${pick(b, 'pushId')}, f.paid, ${worth} payableInAll, f.paid - ${worth} overpaid
        FROM (SELECT ${pick(payments, 'partnerBillId')}, SUM(${payments.amount}) paid FROM ${payments}
               WHERE ${where.sql} GROUP BY ${payments.partnerBillId}) f
        JOIN ${b} ON ${b.id} = ${f.partnerBillId}
       WHERE f.paid > ${worth}
-      ORDER BY ${b.id} ${SHOWN}`,
+      ORDER BY ${b.id} ${FINDINGS_LIMIT}`,
     where.values,
   );
 }

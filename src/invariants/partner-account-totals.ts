@@ -1,10 +1,10 @@
 import { PartnerAccount, PartnerBill } from '../store/entities/income.ts';
 import type { FoundRow, Reader } from '../store/invariants/found.ts';
 import type { KeyRange } from '../store/invariants/key-ranges.ts';
+import { PARTNER_ACCOUNTS } from '../store/invariants/scan-keys.ts';
 import { walk } from '../store/invariants/walk.ts';
-import { PARTNER_ACCOUNTS } from '../store/invariants/walked-keys.ts';
 import { alias } from '../store/statement.ts';
-import { listAccountsOff, sumsOf } from './account-totals.ts';
+import { listWrongAccounts, sumsOf } from './account-totals.ts';
 import type { InvariantRule } from './rule.ts';
 
 const accounts = alias(PartnerAccount, 'a');
@@ -24,16 +24,16 @@ export const partnerAccountTotals: InvariantRule = {
     en: 'Push any bill of the station again, or request a full refresh: both calculate the totals again',
     zh: '重推该电站的任一账单，或请求全量刷新：两者都会重新计算合计',
   },
-  find: (reader) => walk(reader, PARTNER_ACCOUNTS, listPartnerAccountsOff),
+  find: (reader) => walk(reader, PARTNER_ACCOUNTS, listWrongPartnerAccounts),
 };
 
 /** Partners' accounts with wrong totals. Totals are written together with the bills, so they must fit at any time. */
-function listPartnerAccountsOff(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
-  return listAccountsOff(reader, range, {
+function listWrongPartnerAccounts(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
+  return listWrongAccounts(reader, range, {
     accounts,
     bills,
-    named: accounts.partnerStationNo.as('partnerStationNo'),
+    stationColumn: accounts.partnerStationNo.as('partnerStationNo'),
     sums: { ...sumsOf(bills), cumulativeDeduction: `SUM(COALESCE(${bills.deductionAmount}, 0))` },
-    underWay: 'FALSE',
+    isRefreshPending: 'FALSE',
   });
 }

@@ -4,25 +4,25 @@ import { BillSnapshot, IncomeDifference } from '../store/entities/difference.ts'
 import { Task } from '../store/entities/engine.ts';
 import { PartnerBill } from '../store/entities/income.ts';
 import { DiffHandover, PushedRow, PushedRowPlace } from '../store/entities/push.ts';
-import { type FoundRow, type Reader, SHOWN, TOTAL } from '../store/invariants/found.ts';
+import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
+import { PLACES } from '../store/invariants/scan-keys.ts';
 import { walk } from '../store/invariants/walk.ts';
-import { PLACES } from '../store/invariants/walked-keys.ts';
 import { placesNamed } from '../store/pushes/place-lists.ts';
 import { alias, pick, picked } from '../store/statement.ts';
 import { isOpen, isUnfinished } from '../store/tasks/task-conditions.ts';
 import { textInSql } from '../store/text-in-sql.ts';
 import type { InvariantRule } from './rule.ts';
 
-const ac = alias(Task, 'ac');
+const accountTask = alias(Task, 'ac');
 const b = alias(PartnerBill, 'b');
 const d = alias(IncomeDifference, 'd');
 const h = alias(DiffHandover, 'h');
-const m = alias(Task, 'm');
+const diffTask = alias(Task, 'm');
 const r = alias(PushedRow, 'r');
 const s = alias(BillSnapshot, 's');
-const sn = alias(Task, 'sn');
-const st = alias(Task, 'st');
+const snapshotTask = alias(Task, 'sn');
+const stationTask = alias(Task, 'st');
 const w = alias(PushedRowPlace, 'w');
 const j = picked(PushedRowPlace, 'j');
 
@@ -56,8 +56,8 @@ const NO_DIFFERENCE = `${d.id} IS NULL OR NOT (${d.partnerBillId} <=> ${w.billId
 const OWN_BILL = `${b.pushId} = ${w.pushId} AND ${b.pushRowNo} = ${w.rowNo}`;
 const NO_SUPERSEDER = `COALESCE(${w.supersededByPushId}, 0) IN (0, ${w.pushId})`;
 /** A row that waits for a task needs one that can still run. A failed row needs one that a person can retry. */
-const notOpen = (task: typeof st) => `${task.id} IS NULL OR NOT ${isOpen(task)}`;
-const ended = (task: typeof st) => `${task.id} IS NULL OR NOT ${isUnfinished(task)}`;
+const notOpen = (task: typeof stationTask) => `${task.id} IS NULL OR NOT ${isOpen(task)}`;
+const ended = (task: typeof stationTask) => `${task.id} IS NULL OR NOT ${isUnfinished(task)}`;
 const NOT_IN_MESSAGE = `${h.stationTaskId} IS NULL OR ${w.rowNo} < ${h.firstRowNo}
                         OR ${w.rowNo} > ${h.lastRowNo}`;
 
@@ -74,10 +74,13 @@ const FAULTS: readonly (readonly [condition: string, fault: string])[] = [
     'it has a bill though its station has not committed',
   ],
   [
-    `${at('STATION_PENDING')} AND (${notOpen(st)})`,
+    `${at('STATION_PENDING')} AND (${notOpen(stationTask)})`,
     'it waits for its station, and no station task is on its way',
   ],
-  [`${at('STATION_FAILED')} AND (${ended(st)})`, 'its station failed, and the station task has ended'],
+  [
+    `${at('STATION_FAILED')} AND (${ended(stationTask)})`,
+    'its station failed, and the station task has ended',
+  ],
   [
     `${at(...placesOf('named end', 'goal'), 'DIFF_PENDING', 'DIFF_FAILED')} AND ${NO_BILL}`,
     'it is committed, and there is no bill',
@@ -86,10 +89,10 @@ const FAULTS: readonly (readonly [condition: string, fault: string])[] = [
   [`${at('STALE', 'SUPERSEDED')} AND ${NO_SUPERSEDER}`, 'it was overtaken, and no other push is named'],
   [`${at('DIFF_PENDING', 'DIFF_FAILED')} AND (${NOT_IN_MESSAGE})`, 'its bill was not handed over'],
   [
-    `${at('DIFF_PENDING')} AND ${h.messageTaskId} <> 0 AND (${notOpen(m)})`,
+    `${at('DIFF_PENDING')} AND ${h.messageTaskId} <> 0 AND (${notOpen(diffTask)})`,
     'it waits for its difference, and no message is on its way',
   ],
-  [`${at('DIFF_FAILED')} AND (${ended(m)})`, 'its difference failed, and the message has ended'],
+  [`${at('DIFF_FAILED')} AND (${ended(diffTask)})`, 'its difference failed, and the message has ended'],
   [
     `${at('PAYMENT_DISABLED', 'ACCOUNT_PENDING', 'ACCOUNT_FAILED', 'SKIPPED', 'SNAPSHOT_PENDING', 'SNAPSHOT_FAILED', 'NO_SNAPSHOT', 'CURRENT')}
        AND (${NO_BILL} OR ${NO_DIFFERENCE})`,
@@ -105,18 +108,18 @@ const FAULTS: readonly (readonly [condition: string, fault: string])[] = [
     'its account was refreshed or skipped, and no account task is named',
   ],
   [
-    `${at('ACCOUNT_PENDING')} AND (${notOpen(ac)})`,
+    `${at('ACCOUNT_PENDING')} AND (${notOpen(accountTask)})`,
     'it waits for its account, and no account task is on its way',
   ],
-  [`${at('ACCOUNT_FAILED')} AND (${ended(ac)})`, 'its account task failed, and has ended'],
+  [`${at('ACCOUNT_FAILED')} AND (${ended(accountTask)})`, 'its account task failed, and has ended'],
   [
-    `${at('SNAPSHOT_PENDING')} AND (${notOpen(sn)})`,
+    `${at('SNAPSHOT_PENDING')} AND (${notOpen(snapshotTask)})`,
     'it waits for its snapshot, and no snapshot task is on its way',
   ],
-  [`${at('SNAPSHOT_FAILED')} AND (${ended(sn)})`, 'its snapshot task failed, and has ended'],
+  [`${at('SNAPSHOT_FAILED')} AND (${ended(snapshotTask)})`, 'its snapshot task failed, and has ended'],
   [
     `${at('SNAPSHOT_PENDING')}
-     AND COALESCE(${w.snapshotGeneration}, 0) NOT BETWEEN 1 AND ${sn.requestGeneration}`,
+     AND COALESCE(${w.snapshotGeneration}, 0) NOT BETWEEN 1 AND ${snapshotTask.requestGeneration}`,
     'it waits for a snapshot that was never asked for',
   ],
   [
@@ -131,28 +134,31 @@ const FAULT = `CASE ${FAULTS.map(([condition, fault]) => `WHEN ${condition} THEN
 /** Pushed rows whose place does not fit their bill, difference and tasks, or that no task will process further. */
 function listMisplacedRows(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([w.pushId, w.rowNo], range);
-  const judged = `
+  const rowsWithFault = `
      SELECT ${pick(w, 'pushId', 'rowNo', 'place', 'leftAt', 'billId', 'diffId', 'accountTaskId')},
             ${pick(w, 'snapshotTaskId', 'snapshotGeneration', 'supersededByPushId')}, ${FAULT} fault
        FROM ${w}
        LEFT JOIN ${r} ON ${r.pushId} = ${w.pushId} AND ${r.rowNo} = ${w.rowNo}
        LEFT JOIN ${b} ON ${b.id} = ${w.billId}
        LEFT JOIN ${d} ON ${d.id} = ${w.diffId}
-       LEFT JOIN ${st} ON ${at('STATION_PENDING', 'STATION_FAILED', 'DIFF_PENDING', 'DIFF_FAILED')}
-        AND ${st.taskCode} = ${textInSql(stationTaskCode, w.pushId.text, r.partnerStationNo.text)} COLLATE utf8mb4_bin
-       LEFT JOIN ${h} ON ${h.stationTaskId} = ${st.id}
-       LEFT JOIN ${m} ON ${m.id} = ${h.messageTaskId}
-       LEFT JOIN ${ac} ON ${ac.id} = ${w.accountTaskId} AND ${at('ACCOUNT_PENDING', 'ACCOUNT_FAILED')}
-       LEFT JOIN ${sn} ON ${sn.id} = ${w.snapshotTaskId} AND ${at('SNAPSHOT_PENDING', 'SNAPSHOT_FAILED')}
+       LEFT JOIN ${stationTask} ON ${at('STATION_PENDING', 'STATION_FAILED', 'DIFF_PENDING', 'DIFF_FAILED')}
+        AND ${stationTask.taskCode} = ${textInSql(stationTaskCode, w.pushId.text, r.partnerStationNo.text)}
+          COLLATE utf8mb4_bin
+       LEFT JOIN ${h} ON ${h.stationTaskId} = ${stationTask.id}
+       LEFT JOIN ${diffTask} ON ${diffTask.id} = ${h.messageTaskId}
+       LEFT JOIN ${accountTask} ON ${accountTask.id} = ${w.accountTaskId} AND ${at('ACCOUNT_PENDING', 'ACCOUNT_FAILED')}
+       LEFT JOIN ${snapshotTask} ON ${snapshotTask.id} = ${w.snapshotTaskId}
+         AND ${at('SNAPSHOT_PENDING', 'SNAPSHOT_FAILED')}
        LEFT JOIN ${s} ON ${at('CURRENT')}
         AND ${s.partnerOrgId} = ${d.partnerOrgId} AND ${s.platformStationId} = ${d.stationId}
         AND ${s.billYearMonth} = ${d.shareMonth}
       WHERE ${where.sql}`;
   return reader.many<FoundRow>(
-    `SELECT CONCAT(${j.pushId}, '/', ${j.rowNo}) targetId, ${TOTAL}, j.fault, ${j.place}, ${j.leftAt}, ${j.billId},
+    `SELECT CONCAT(${j.pushId}, '/', ${j.rowNo}) targetId, ${TOTAL_COUNT}, j.fault, ${j.place}, ${j.leftAt},
+      ${j.billId},
             ${j.diffId}, ${j.accountTaskId}, ${j.snapshotTaskId}, ${j.snapshotGeneration}, ${j.supersededByPushId}
-       FROM (${judged}) j WHERE j.fault IS NOT NULL
-      ORDER BY ${j.pushId}, ${j.rowNo} ${SHOWN}`,
+       FROM (${rowsWithFault}) j WHERE j.fault IS NOT NULL
+      ORDER BY ${j.pushId}, ${j.rowNo} ${FINDINGS_LIMIT}`,
     where.values,
   );
 }

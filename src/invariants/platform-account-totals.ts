@@ -2,11 +2,11 @@ import { Task } from '../store/entities/engine.ts';
 import { PlatformAccount, PlatformBill } from '../store/entities/income.ts';
 import type { FoundRow, Reader } from '../store/invariants/found.ts';
 import type { KeyRange } from '../store/invariants/key-ranges.ts';
+import { PLATFORM_ACCOUNTS } from '../store/invariants/scan-keys.ts';
 import { walk } from '../store/invariants/walk.ts';
-import { PLATFORM_ACCOUNTS } from '../store/invariants/walked-keys.ts';
 import { alias } from '../store/statement.ts';
 import { isUnfinished } from '../store/tasks/task-conditions.ts';
-import { listAccountsOff, sumsOf } from './account-totals.ts';
+import { listWrongAccounts, sumsOf } from './account-totals.ts';
 import type { InvariantRule } from './rule.ts';
 
 const accounts = alias(PlatformAccount, 'a');
@@ -27,17 +27,17 @@ export const platformAccountTotals: InvariantRule = {
     en: 'Request a full refresh of the partner: it calculates the totals again',
     zh: '请求全量刷新该合作方，重新计算合计',
   },
-  find: (reader) => walk(reader, PLATFORM_ACCOUNTS, listPlatformAccountsOff),
+  find: (reader) => walk(reader, PLATFORM_ACCOUNTS, listWrongPlatformAccounts),
 };
 
 /** Our own accounts with wrong totals. After a change of our bills, the account refresh updates the totals. */
-function listPlatformAccountsOff(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
-  return listAccountsOff(reader, range, {
+function listWrongPlatformAccounts(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
+  return listWrongAccounts(reader, range, {
     accounts,
     bills,
-    named: accounts.smallStationId.as('platformStationId'),
+    stationColumn: accounts.smallStationId.as('platformStationId'),
     sums: sumsOf(bills),
-    underWay: `EXISTS (SELECT 1 FROM ${t} FORCE INDEX (idx_task_push)
+    isRefreshPending: `EXISTS (SELECT 1 FROM ${t} FORCE INDEX (idx_task_push)
        WHERE ${t.pushId} = 0 AND ${t.partnerOrgId} = ${accounts.partnerOrgId} AND ${isUnfinished(t)}
          AND (${t.stage} = 'account-full'
               OR (${t.stage} = 'account-shard'

@@ -2,10 +2,10 @@ import { TaskStatus } from '../domain/task-status.ts';
 import { isPlatformChange, isPlatformChangeDue } from '../store/bills/platform-changes.ts';
 import { IncomeDifference } from '../store/entities/difference.ts';
 import { PlatformBill } from '../store/entities/income.ts';
-import { type FoundRow, type Reader, SHOWN, TOTAL } from '../store/invariants/found.ts';
+import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
+import { PLATFORM_BILLS } from '../store/invariants/scan-keys.ts';
 import { walk } from '../store/invariants/walk.ts';
-import { PLATFORM_BILLS } from '../store/invariants/walked-keys.ts';
 import { alias, pick } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
 
@@ -47,7 +47,7 @@ function listPlatformBillsGivenUp(reader: Reader, range: KeyRange): Promise<Foun
     month: ours.billYearMonth.text,
   };
   return reader.many<FoundRow>(
-    `SELECT ${ours.id} targetId, ${TOTAL}, ${ours.partnerOrgId} partnerOrgId,
+    `SELECT ${ours.id} targetId, ${TOTAL_COUNT}, ${ours.partnerOrgId} partnerOrgId,
             ${ours.smallStationId} platformStationId,
             ${pick(ours, 'billYearMonth', 'rent')}
        FROM ${ours}
@@ -55,7 +55,7 @@ function listPlatformBillsGivenUp(reader: Reader, range: KeyRange): Promise<Foun
          AND ${d.stationId} = ${ours.smallStationId} AND ${d.shareMonth} = ${ours.billYearMonth}
       WHERE ${where.sql} AND ${ours.delFlag} = 0 AND ${d.id} IS NULL
         AND ${isPlatformChange(keys, [TaskStatus.CANCELLED])} AND NOT ${isPlatformChangeDue(keys)}
-      ORDER BY ${ours.id} ${SHOWN}`,
+      ORDER BY ${ours.id} ${FINDINGS_LIMIT}`,
     where.values,
   );
 }

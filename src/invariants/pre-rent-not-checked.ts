@@ -4,10 +4,10 @@ import { PartnerBill } from '../store/entities/income.ts';
 import { PartnerTable } from '../store/entities/partner.ts';
 import { BillLock } from '../store/entities/payment.ts';
 import { PushedRowPlace } from '../store/entities/push.ts';
-import { type FoundRow, type Reader, SHOWN, TOTAL } from '../store/invariants/found.ts';
+import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
+import { DIFFERENCES } from '../store/invariants/scan-keys.ts';
 import { walk } from '../store/invariants/walk.ts';
-import { DIFFERENCES } from '../store/invariants/walked-keys.ts';
 import { isRefreshDue, placeOfBill } from '../store/invariants/work-under-way.ts';
 import { isLive } from '../store/payments/bill-locks.ts';
 import { alias } from '../store/statement.ts';
@@ -49,7 +49,7 @@ export const preRentNotChecked: InvariantRule = {
 function listUncheckedBills(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([d.id], range);
   return reader.many<FoundRow>(
-    `SELECT ${d.id} targetId, ${TOTAL}, ${d.partnerOrgId} partnerOrgId, ${d.stationId} platformStationId,
+    `SELECT ${d.id} targetId, ${TOTAL_COUNT}, ${d.partnerOrgId} partnerOrgId, ${d.stationId} platformStationId,
             ${d.shareMonth} billYearMonth, ${b.id} partnerBillId, ${b.deductionAmount} deductionAmount,
             ${d.preRentCheckResult} preRentCheckResult, ${b.currentPayable} currentPayable, ${l.id} lockId,
             ${l.paymentOrderId} paymentOrderId
@@ -65,7 +65,7 @@ function listUncheckedBills(reader: Reader, range: KeyRange): Promise<FoundRow[]
              OR (${d.preRentCheckResult} IS NULL AND GREATEST(${b.currentPayable}, ${d.currentPayable}) > 0
                  AND ${OWN_REFRESH_OVER}))
         AND NOT ${isRefreshDue(d)}
-      ORDER BY ${d.id} ${SHOWN}`,
+      ORDER BY ${d.id} ${FINDINGS_LIMIT}`,
     where.values,
   );
 }

@@ -4,10 +4,10 @@ import { PartnerBill } from '../store/entities/income.ts';
 import { PartnerTable } from '../store/entities/partner.ts';
 import { PaymentFact } from '../store/entities/payment.ts';
 import { PushedRowPlace } from '../store/entities/push.ts';
-import { type FoundRow, type Reader, SHOWN, TOTAL } from '../store/invariants/found.ts';
+import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
+import { DIFFERENCES } from '../store/invariants/scan-keys.ts';
 import { walk } from '../store/invariants/walk.ts';
-import { DIFFERENCES } from '../store/invariants/walked-keys.ts';
 import { isRefreshDue, NOT_REFRESHED, placeOfBill } from '../store/invariants/work-under-way.ts';
 import { alias } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
@@ -76,17 +76,17 @@ function listWrongPaymentStates(reader: Reader, range: KeyRange): Promise<FoundR
        LEFT JOIN ${placeOfBill(b, w)}
       WHERE ${where.sql} AND ${p.paymentFlow} IS NOT NULL
         AND (${w.place} IS NULL OR ${w.place} NOT IN (${NOT_REFRESHED}))`;
-  const judged = `SELECT q.*, ${EXPECTED_STATUS} expectedStatus FROM (${basis}) q`;
+  const withExpectedStatus = `SELECT q.*, ${EXPECTED_STATUS} expectedStatus FROM (${basis}) q`;
   return reader.many<FoundRow>(
-    `SELECT ${j.id} targetId, ${TOTAL}, ${j.partnerOrgId} partnerOrgId, ${j.stationId} platformStationId,
+    `SELECT ${j.id} targetId, ${TOTAL_COUNT}, ${j.partnerOrgId} partnerOrgId, ${j.stationId} platformStationId,
             ${j.shareMonth} billYearMonth, j.billId partnerBillId, ${j.paymentStatus} paymentStatus,
             j.expectedStatus, ${j.paidAmount} paidAmount, j.paid paidByFacts,
             ${j.currentPayable} currentPayable, j.remainder
-       FROM (${judged}) j
+       FROM (${withExpectedStatus}) j
       WHERE (${j.paymentStatus} <> j.expectedStatus OR ${j.paidAmount} <> j.paid
              OR ${j.currentPayable} <> IF(j.expectedStatus IN (?), j.remainder, 0))
         AND NOT ${isRefreshDue(j)}
-      ORDER BY ${j.id} ${SHOWN}`,
+      ORDER BY ${j.id} ${FINDINGS_LIMIT}`,
     [...where.values, PAYABLE_STATUSES],
   );
 }

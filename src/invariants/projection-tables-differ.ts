@@ -1,10 +1,10 @@
 import { IncomeDifference } from '../store/entities/difference.ts';
 import { PartnerBill, PlatformBill } from '../store/entities/income.ts';
 import { PushedRowPlace } from '../store/entities/push.ts';
-import { type FoundRow, type Reader, SHOWN, TOTAL } from '../store/invariants/found.ts';
+import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
+import { DIFFERENCES } from '../store/invariants/scan-keys.ts';
 import { walk } from '../store/invariants/walk.ts';
-import { DIFFERENCES } from '../store/invariants/walked-keys.ts';
 import { isRefreshDue, NOT_REFRESHED, placeOfBill } from '../store/invariants/work-under-way.ts';
 import { alias, pick } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
@@ -37,21 +37,21 @@ export const projectionTablesDiffer: InvariantRule = {
     en: 'Request a full refresh of the partner, and find out what changed the value (the audit of operations may show it)',
     zh: '请求全量刷新该合作方，并查明是什么改写了不同的一方（可查看操作记录）',
   },
-  find: (reader) => walk(reader, DIFFERENCES, listProjectionsApart),
+  find: (reader) => walk(reader, DIFFERENCES, listDifferingProjections),
 };
 
-const fits = (bill: typeof b | typeof ours) =>
+const matchesDifference = (bill: typeof b | typeof ours) =>
   `${bill.paymentStatus} = ${d.paymentStatus} AND ${bill.paidAmount} = ${d.paidAmount}
    AND ${bill.currentPayable} = ${d.currentPayable}`;
 
 /** Differences whose bills have another payment status, paid amount or payable amount (ACC-7). */
-function listProjectionsApart(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
+function listDifferingProjections(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([d.id], range);
   const side = (name: string, table: typeof d | typeof b | typeof ours) =>
     `${table.paymentStatus} ${name}Status, ${table.paidAmount} ${name}Paid,
      ${table.currentPayable} ${name}Payable`;
   return reader.many<FoundRow>(
-    `SELECT ${d.id} targetId, ${TOTAL}, ${d.partnerOrgId} partnerOrgId, ${d.stationId} platformStationId,
+    `SELECT ${d.id} targetId, ${TOTAL_COUNT}, ${d.partnerOrgId} partnerOrgId, ${d.stationId} platformStationId,
             ${d.shareMonth} billYearMonth, ${pick(d, 'partnerBillId', 'platformBillId')},
             ${side('difference', d)}, ${side('partnerBill', b)}, ${side('platformBill', ours)}
        FROM ${d}
@@ -59,10 +59,10 @@ function listProjectionsApart(reader: Reader, range: KeyRange): Promise<FoundRow
        LEFT JOIN ${ours} ON ${ours.id} = ${d.platformBillId} AND ${ours.delFlag} = 0
        LEFT JOIN ${placeOfBill(b, w)}
       WHERE ${where.sql} AND (${w.place} IS NULL OR ${w.place} NOT IN (${NOT_REFRESHED}))
-        AND ((${b.id} IS NOT NULL AND NOT (${fits(b)}))
-             OR (${ours.id} IS NOT NULL AND NOT (${fits(ours)})))
+        AND ((${b.id} IS NOT NULL AND NOT (${matchesDifference(b)}))
+             OR (${ours.id} IS NOT NULL AND NOT (${matchesDifference(ours)})))
         AND NOT ${isRefreshDue(d)}
-      ORDER BY ${d.id} ${SHOWN}`,
+      ORDER BY ${d.id} ${FINDINGS_LIMIT}`,
     where.values,
   );
 }

@@ -1,9 +1,9 @@
 import { LOCK_RELEASE_REASONS, stopsAtPublishBoundary } from '../domain/lock-release.ts';
 import { BillLock, PaymentOrderVersionTable } from '../store/entities/payment.ts';
-import { type FoundRow, type Reader, SHOWN, TOTAL } from '../store/invariants/found.ts';
+import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
+import { BILL_LOCKS } from '../store/invariants/scan-keys.ts';
 import { walk } from '../store/invariants/walk.ts';
-import { BILL_LOCKS } from '../store/invariants/walked-keys.ts';
 import { alias, pick } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
 
@@ -39,7 +39,7 @@ const NEVER_OF_PUBLISHED = LOCK_RELEASE_REASONS.filter(
 function listWronglyReleasedLocks(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([l.id], range);
   return reader.many<FoundRow>(
-    `SELECT ${l.id} targetId, ${TOTAL}, ${pick(l, 'releaseReason', 'releaseTime', 'platformStationId')},
+    `SELECT ${l.id} targetId, ${TOTAL_COUNT}, ${pick(l, 'releaseReason', 'releaseTime', 'platformStationId')},
             ${pick(l, 'billYearMonth')},
             ${v.id} paymentOrderVersionId, ${pick(v, 'paymentOrderId', 'publishedTime')}
        FROM ${l}
@@ -48,7 +48,7 @@ function listWronglyReleasedLocks(reader: Reader, range: KeyRange): Promise<Foun
         AND ${v.submitAttempt} = ${l.submitAttempt}
       WHERE ${where.sql} AND ${l.lockStatus} = 'RELEASED' AND ${l.releaseReason} IN (?)
         AND ${v.versionBuildStatus} = 'PUBLISHED'
-      ORDER BY ${l.id} ${SHOWN}`,
+      ORDER BY ${l.id} ${FINDINGS_LIMIT}`,
     [...where.values, NEVER_OF_PUBLISHED],
   );
 }

@@ -1,14 +1,14 @@
 import { Place } from '../domain/place.ts';
 import { Push, PushedRowPlace } from '../store/entities/push.ts';
-import { type FoundRow, type Reader, SHOWN, TOTAL } from '../store/invariants/found.ts';
+import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
+import { PUSHES_BY_ROWS } from '../store/invariants/scan-keys.ts';
 import { walk } from '../store/invariants/walk.ts';
-import { PUSHES_BY_ROWS } from '../store/invariants/walked-keys.ts';
 import { alias, type Column } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
 
 const p = alias(Push, 'p');
-const standing = alias(Push, 'standing');
+const unretired = alias(Push, 'standing');
 const w = alias(PushedRowPlace, 'w');
 const retired = alias(Push, 'w');
 
@@ -29,7 +29,7 @@ export const pushTotals: InvariantRule = {
     en: 'Compare the receipts with the places of the push, and report it as a software error',
     zh: '比较该推送的回执和位置，并作为程序错误上报',
   },
-  find: (reader) => walk(reader, PUSHES_BY_ROWS, listPushesOff),
+  find: (reader) => walk(reader, PUSHES_BY_ROWS, listPushesWithWrongTotals),
 };
 
 const isRefused = (place: Column<unknown> | 'kept.place') =>
@@ -39,11 +39,11 @@ const isRefused = (place: Column<unknown> | 'kept.place') =>
  * Pushes whose number of bills or amount is not the sum over the places of their rows. For a push whose rows were
  * removed, the sums that were stored before are used (RET-1).
  */
-function listPushesOff(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
+function listPushesWithWrongTotals(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const pushes = inRange([p.pushId], range);
   const places = inRange([w.pushId], range);
   return reader.many<FoundRow>(
-    `SELECT ${p.pushId} targetId, ${TOTAL}, ${p.partnerOrgId} partnerOrgId, ${p.requestedCount} requestedRows,
+    `SELECT ${p.pushId} targetId, ${TOTAL_COUNT}, ${p.partnerOrgId} partnerOrgId, ${p.requestedCount} requestedRows,
             COALESCE(w.requested, 0) rowsInPlaces, ${p.requestedAmount} requestedAmount,
             COALESCE(w.amount, 0) amountInPlaces,
             ${p.acceptedCount} acceptedRows, COALESCE(w.requested - w.refused, 0) acceptedRowsInPlaces,
@@ -52,8 +52,8 @@ function listPushesOff(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
        LEFT JOIN (SELECT ${w.pushId} pushId, COUNT(*) requested, SUM(${w.rent}) amount,
                          SUM(${isRefused(w.place)}) refused,
                          SUM(IF(${isRefused(w.place)}, ${w.rent}, 0)) refusedAmount
-                    FROM ${w} JOIN ${standing}
-                      ON ${standing.pushId} = ${w.pushId} AND ${standing.retiredAt} IS NULL
+                    FROM ${w} JOIN ${unretired}
+                      ON ${unretired.pushId} = ${w.pushId} AND ${unretired.retiredAt} IS NULL
                    WHERE ${places.sql} GROUP BY ${w.pushId}
                    UNION ALL
                   SELECT ${retired.pushId}, SUM(held) requested, SUM(amount) amount,
@@ -71,7 +71,7 @@ function listPushesOff(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
              OR ${p.refusedAmount} <> COALESCE(w.refusedAmount, 0)
              OR ${p.acceptedCount} <> COALESCE(w.requested - w.refused, 0)
              OR ${p.acceptedAmount} <> COALESCE(w.amount - w.refusedAmount, 0))
-      ORDER BY ${p.pushId} ${SHOWN}`,
+      ORDER BY ${p.pushId} ${FINDINGS_LIMIT}`,
     [...places.values, ...places.values, ...pushes.values],
   );
 }

@@ -25,7 +25,7 @@ export async function runRules(
   rules: readonly InvariantRule[],
   { onResult, changes, signal }: RunOptions = {},
 ): Promise<RuleResult[]> {
-  const stoppable = readerOf(reader, signal);
+  const stoppable = abortableReader(reader, signal);
   const results: RuleResult[] = [];
   for (const rule of rules) {
     const result = await runRuleWhereNeeded(stoppable, rule, changes);
@@ -53,14 +53,21 @@ async function runRuleWhereNeeded(
 
 async function runRule(reader: Reader, rule: InvariantRule): Promise<RuleResult> {
   const startedMs = monotonicMs();
-  const took = () => Math.round(monotonicMs() - startedMs);
+  const elapsedMs = () => Math.round(monotonicMs() - startedMs);
   try {
     const found = await rule.find(reader);
     const findings = found.rows.map((row) => findingOf(rule, row));
-    return { ...outcomeOf(rule, found), findings, tookMs: took(), error: null };
+    return { ...outcomeOf(rule, found), findings, tookMs: elapsedMs(), error: null };
   } catch (error) {
     const text = textOf(error);
-    return { code: rule.code, outcome: 'BROKEN', findingCount: 0, findings: [], tookMs: took(), error: text };
+    return {
+      code: rule.code,
+      outcome: 'BROKEN',
+      findingCount: 0,
+      findings: [],
+      tookMs: elapsedMs(),
+      error: text,
+    };
   }
 }
 
@@ -76,16 +83,16 @@ function findingOf({ targetType }: InvariantRule, { targetId, total: _total, ...
 }
 
 /** A reader with only the query methods of the given one. They throw as soon as the signal is aborted. */
-function readerOf(reader: Reader, signal: AbortSignal | undefined): Reader {
-  const reads =
+function abortableReader(reader: Reader, signal: AbortSignal | undefined): Reader {
+  const abortable =
     <Args extends unknown[], T>(read: (...args: Args) => Promise<T>) =>
     (...args: Args): Promise<T> => {
       signal?.throwIfAborted();
       return read(...args);
     };
   return {
-    many: reads(reader.many.bind(reader)) as Reader['many'],
-    maybeOne: reads(reader.maybeOne.bind(reader)) as Reader['maybeOne'],
-    one: reads(reader.one.bind(reader)) as Reader['one'],
+    many: abortable(reader.many.bind(reader)) as Reader['many'],
+    maybeOne: abortable(reader.maybeOne.bind(reader)) as Reader['maybeOne'],
+    one: abortable(reader.one.bind(reader)) as Reader['one'],
   };
 }

@@ -1,9 +1,9 @@
 import { TaskStatus } from '../domain/task-status.ts';
 import { StageSlot, Task } from '../store/entities/engine.ts';
-import { type FoundRow, type Reader, SHOWN, TOTAL } from '../store/invariants/found.ts';
+import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
+import { TASKS_BY_PUSH } from '../store/invariants/scan-keys.ts';
 import { walk } from '../store/invariants/walk.ts';
-import { TASKS_BY_PUSH } from '../store/invariants/walked-keys.ts';
 import { alias, pick } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
 
@@ -41,11 +41,11 @@ const HELD = `EXISTS (SELECT 1 FROM ${s} WHERE ${s.stage} = ${t.stage}
 function listTasksWithoutSlot(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([t.pushId], range);
   return reader.many<FoundRow>(
-    `SELECT ${t.taskCode} targetId, ${TOTAL}, ${pick(t, 'stage', 'partnerOrgId', 'slotNo', 'slotFence')},
+    `SELECT ${t.taskCode} targetId, ${TOTAL_COUNT}, ${pick(t, 'stage', 'partnerOrgId', 'slotNo', 'slotFence')},
             ${pick(t, 'worker', 'runningAttempt', 'startedTime')}
        FROM ${t} FORCE INDEX (idx_task_push)
       WHERE ${where.sql} AND ${t.status} = ${TaskStatus.RUNNING} AND NOT ${HELD}
-      ORDER BY ${t.id} ${SHOWN}`,
+      ORDER BY ${t.id} ${FINDINGS_LIMIT}`,
     where.values,
   );
 }

@@ -1,5 +1,11 @@
 import { StageSlot } from '../store/entities/engine.ts';
-import { type FoundRow, foundOf, type Reader, SHOWN, TOTAL } from '../store/invariants/found.ts';
+import {
+  FINDINGS_LIMIT,
+  type FoundRow,
+  foundOf,
+  type Reader,
+  TOTAL_COUNT,
+} from '../store/invariants/found.ts';
 import { alias, pick } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
 
@@ -30,11 +36,11 @@ const DEAD_SECONDS_MAX = 60;
 
 function listDeadSlots(reader: Reader): Promise<FoundRow[]> {
   return reader.many<FoundRow>(
-    `SELECT CONCAT(${s.stage}, ':', ${s.partnerOrgId}, ':', ${s.slotNo}) targetId, ${TOTAL},
+    `SELECT CONCAT(${s.stage}, ':', ${s.partnerOrgId}, ':', ${s.slotNo}) targetId, ${TOTAL_COUNT},
             ${pick(s, 'stage', 'partnerOrgId')},
             ${pick(s, 'slotNo', 'holder', 'fence', 'leaseEnd', 'taskIds')}
        FROM ${s}
       WHERE ${s.holder} IS NOT NULL AND ${s.leaseEnd} < NOW(3) - INTERVAL ${DEAD_SECONDS_MAX} SECOND
-      ORDER BY ${s.stage}, ${s.partnerOrgId}, ${s.slotNo} ${SHOWN}`,
+      ORDER BY ${s.stage}, ${s.partnerOrgId}, ${s.slotNo} ${FINDINGS_LIMIT}`,
   );
 }

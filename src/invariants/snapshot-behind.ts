@@ -3,10 +3,10 @@ import { BillSnapshot, IncomeDifference } from '../store/entities/difference.ts'
 import { Task } from '../store/entities/engine.ts';
 import { PartnerBill } from '../store/entities/income.ts';
 import { PushedRowPlace } from '../store/entities/push.ts';
-import { type FoundRow, type Reader, SHOWN, TOTAL } from '../store/invariants/found.ts';
+import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
+import { SNAPSHOTS } from '../store/invariants/scan-keys.ts';
 import { walk } from '../store/invariants/walk.ts';
-import { SNAPSHOTS } from '../store/invariants/walked-keys.ts';
 import { isRefreshDue, NOT_IN_SNAPSHOT, placeOfBill } from '../store/invariants/work-under-way.ts';
 import { alias, pick } from '../store/statement.ts';
 import { isUnfinished } from '../store/tasks/task-conditions.ts';
@@ -43,7 +43,7 @@ export const snapshotBehind: InvariantRule = {
 function listSnapshotsBehind(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([s.id], range);
   return reader.many<FoundRow>(
-    `SELECT ${s.id} targetId, ${TOTAL}, ${pick(s, 'partnerOrgId', 'platformStationId', 'billYearMonth')},
+    `SELECT ${s.id} targetId, ${TOTAL_COUNT}, ${pick(s, 'partnerOrgId', 'platformStationId', 'billYearMonth')},
             ${s.financialVersion} snapshotVersion, ${d.financialVersion} differenceVersion,
             ${s.paymentStatus} snapshotStatus, ${d.paymentStatus} differenceStatus,
             ${s.currentPayable} snapshotPayable,
@@ -60,7 +60,7 @@ function listSnapshotsBehind(reader: Reader, range: KeyRange): Promise<FoundRow[
              OR ${s.paidAmount} <> ${d.paidAmount} OR ${s.currentPayable} <> ${d.currentPayable})
         AND (${w.place} IS NULL OR ${w.place} NOT IN (${NOT_IN_SNAPSHOT}))
         AND (${t.id} IS NULL OR NOT ${isUnfinished(t)}) AND NOT ${isRefreshDue(d)}
-      ORDER BY ${s.id} ${SHOWN}`,
+      ORDER BY ${s.id} ${FINDINGS_LIMIT}`,
     where.values,
   );
 }

@@ -2,10 +2,10 @@ import { submitTaskCode } from '../domain/payment-submit.ts';
 import { TaskStatus } from '../domain/task-status.ts';
 import { Task } from '../store/entities/engine.ts';
 import { PaymentOrderVersionTable, SubmitBatchTable } from '../store/entities/payment.ts';
-import { type FoundRow, type Reader, SHOWN, TOTAL } from '../store/invariants/found.ts';
+import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
+import { ORDER_VERSIONS } from '../store/invariants/scan-keys.ts';
 import { walk } from '../store/invariants/walk.ts';
-import { ORDER_VERSIONS } from '../store/invariants/walked-keys.ts';
 import { alias, pick, picked } from '../store/statement.ts';
 import { isOpen } from '../store/tasks/task-conditions.ts';
 import { textInSql } from '../store/text-in-sql.ts';
@@ -61,13 +61,13 @@ function listSubmitsWithoutTask(reader: Reader, range: KeyRange): Promise<FoundR
        FROM ${v}
       WHERE ${where.sql} AND ${v.versionBuildStatus} IN ('BUILDING', 'BUILT', 'PUBLISHED')`;
   return reader.many<FoundRow>(
-    `SELECT ${d.id} targetId, ${TOTAL}, ${d.paymentOrderId}, ${d.sessionId}, ${d.submitAttempt},
+    `SELECT ${d.id} targetId, ${TOTAL_COUNT}, ${d.paymentOrderId}, ${d.sessionId}, ${d.submitAttempt},
             d.versionStatus, d.phase, ${t.taskCode} taskCode, ${t.status} taskStatus
        FROM (${due}) d
        LEFT JOIN ${t} ON ${t.taskCode} = ${textInSql(submitTaskCode, d.id.text, 'd.phase')} COLLATE utf8mb4_bin
       WHERE d.phase IS NOT NULL AND NOT COALESCE(${isOpen(t)}, 0)
         AND NOT (d.versionStatus = 'PUBLISHED' AND COALESCE(${t.status}, -1) = ${TaskStatus.FAILED})
-      ORDER BY ${d.id} ${SHOWN}`,
+      ORDER BY ${d.id} ${FINDINGS_LIMIT}`,
     where.values,
   );
 }

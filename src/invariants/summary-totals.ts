@@ -1,8 +1,8 @@
 import { IncomeDifference, ProjectIncomeDifference } from '../store/entities/difference.ts';
-import { type FoundRow, type Reader, SHOWN, TOTAL } from '../store/invariants/found.ts';
+import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
+import { PROJECT_COMPANIES } from '../store/invariants/scan-keys.ts';
 import { walk } from '../store/invariants/walk.ts';
-import { PROJECT_COMPANIES } from '../store/invariants/walked-keys.ts';
 import { alias, type Column, pick, picked } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
 
@@ -29,17 +29,17 @@ export const summaryTotals: InvariantRule = {
     en: 'Report it as a software error, with the months; the finding shows the error of each column',
     zh: '连同账期作为程序错误上报；发现中列出了各列的差额',
   },
-  find: (reader) => walk(reader, PROJECT_COMPANIES, listSummariesOff),
+  find: (reader) => walk(reader, PROJECT_COMPANIES, listWrongSummaries),
 };
 
-const status = (name: string) => `COALESCE(SUM(${differences.status} = '${name}'), 0)`;
+const countWithStatus = (name: string) => `COALESCE(SUM(${differences.status} = '${name}'), 0)`;
 /** The columns of a monthly summary, and how each is computed from the differences (DIF-9). */
 const SUMS: readonly (readonly [column: Column<unknown>, sum: string])[] = [
   [summaries.differenceCount, 'COUNT(*)'],
-  [summaries.matchedCount, status('MATCHED')],
-  [summaries.mismatchedCount, status('MISMATCHED')],
-  [summaries.partnerOnlyCount, status('PARTNER_ONLY')],
-  [summaries.platformOnlyCount, status('PLATFORM_ONLY')],
+  [summaries.matchedCount, countWithStatus('MATCHED')],
+  [summaries.mismatchedCount, countWithStatus('MISMATCHED')],
+  [summaries.partnerOnlyCount, countWithStatus('PARTNER_ONLY')],
+  [summaries.platformOnlyCount, countWithStatus('PLATFORM_ONLY')],
   [summaries.partnerRent, `SUM(${differences.partnerRent})`],
   [summaries.platformRent, `SUM(${differences.platformRent})`],
   [summaries.diffRent, `SUM(${differences.diffRent})`],
@@ -50,23 +50,23 @@ const COLUMNS = SUMS.map(([column]) => column);
  * Summaries that are not the sums of their differences, and differences without a summary. The statement subtracts each
  * summary from the sums of its differences; the result must be 0.
  */
-function listSummariesOff(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
+function listWrongSummaries(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([differences.projectCompanyId], range);
   const ledger = SUMS.map(([column, sum]) => `${sum} ${column}`).join(', ');
-  const kept = COLUMNS.map((column) => `-${column}`).join(', ');
-  const off = COLUMNS.map((column) => `SUM(u.${column}) ${column}`).join(', ');
+  const negatedSummary = COLUMNS.map((column) => `-${column}`).join(', ');
+  const deviations = COLUMNS.map((column) => `SUM(u.${column}) ${column}`).join(', ');
   return reader.many<FoundRow>(
-    `SELECT CONCAT(${t.projectCompanyId}, '/', ${t.shareMonth}) targetId, ${TOTAL}, ${t.projectCompanyId},
+    `SELECT CONCAT(${t.projectCompanyId}, '/', ${t.shareMonth}) targetId, ${TOTAL_COUNT}, ${t.projectCompanyId},
             ${t.shareMonth} billYearMonth, ${COLUMNS.map((column) => `t.${column} ${column}_missing`).join(', ')}
-       FROM (SELECT ${u.projectCompanyId}, ${u.shareMonth}, ${off} FROM (
+       FROM (SELECT ${u.projectCompanyId}, ${u.shareMonth}, ${deviations} FROM (
                SELECT ${pick(differences, 'projectCompanyId', 'shareMonth')}, ${ledger} FROM ${differences}
                 WHERE ${where.sql} GROUP BY ${differences.projectCompanyId}, ${differences.shareMonth}
                 UNION ALL
                SELECT ${summaries.projectCompanyId}, ${summaries.shareMonth},
-                      ${kept} FROM ${summaries} WHERE ${where.sql}) u
+                      ${negatedSummary} FROM ${summaries} WHERE ${where.sql}) u
               GROUP BY ${u.projectCompanyId}, ${u.shareMonth}) t
       WHERE ${COLUMNS.map((column) => `t.${column} <> 0`).join(' OR ')}
-      ORDER BY ${t.projectCompanyId}, ${t.shareMonth} ${SHOWN}`,
+      ORDER BY ${t.projectCompanyId}, ${t.shareMonth} ${FINDINGS_LIMIT}`,
     [...where.values, ...where.values],
   );
 }

@@ -1,5 +1,11 @@
 import { StageSlot, Task } from '../store/entities/engine.ts';
-import { type FoundRow, foundOf, type Reader, SHOWN, TOTAL } from '../store/invariants/found.ts';
+import {
+  FINDINGS_LIMIT,
+  type FoundRow,
+  foundOf,
+  type Reader,
+  TOTAL_COUNT,
+} from '../store/invariants/found.ts';
 import { alias, pick, picked } from '../store/statement.ts';
 import { isOpen } from '../store/tasks/task-conditions.ts';
 import type { InvariantRule } from './rule.ts';
@@ -43,7 +49,7 @@ function listStuckTasks(reader: Reader): Promise<FoundRow[]> {
   const stuck = `(${t.claimsWithoutProgress} >= ${CLAIMS_WITHOUT_PROGRESS_MAX}
           OR ${t.busySince} < NOW(3) - INTERVAL ${BUSY_MINUTES_MAX} MINUTE)`;
   return reader.many<FoundRow>(
-    `SELECT ${u.taskCode} targetId, ${TOTAL}, ${u.stage}, ${u.partnerOrgId}, ${u.status},
+    `SELECT ${u.taskCode} targetId, ${TOTAL_COUNT}, ${u.stage}, ${u.partnerOrgId}, ${u.status},
             ${u.claimsWithoutProgress}, ${u.runningAttempt}, ${u.retryCount},
             ${u.crashCount}, ${u.busySince}, ${u.errorCode}, ${u.errorMessage}
        FROM (SELECT ${columns} FROM ${t} FORCE INDEX (idx_task_claim) WHERE ${t.claimable} = 1 AND ${stuck}
@@ -52,6 +58,6 @@ function listStuckTasks(reader: Reader): Promise<FoundRow[]> {
                JOIN JSON_TABLE(COALESCE(${s.taskIds}, '[]'), '$[*]' COLUMNS (id BIGINT UNSIGNED PATH '$')) held
                JOIN ${t} ON ${t.id} = held.id AND ${isOpen(t)}
               WHERE ${s.holder} IS NOT NULL AND ${stuck}) u
-      ORDER BY ${u.id} ${SHOWN}`,
+      ORDER BY ${u.id} ${FINDINGS_LIMIT}`,
   );
 }

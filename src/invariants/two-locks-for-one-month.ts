@@ -1,8 +1,8 @@
 import { BillLock } from '../store/entities/payment.ts';
-import { type FoundRow, type Reader, SHOWN, TOTAL } from '../store/invariants/found.ts';
+import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
+import { BILL_LOCKS } from '../store/invariants/scan-keys.ts';
 import { walk } from '../store/invariants/walk.ts';
-import { BILL_LOCKS } from '../store/invariants/walked-keys.ts';
 import { isLive } from '../store/payments/bill-locks.ts';
 import { alias, pick } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
@@ -31,7 +31,7 @@ export const twoLocksForOneMonth: InvariantRule = {
 function listDoubleLocks(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([l.id], range);
   return reader.many<FoundRow>(
-    `SELECT ${l.id} targetId, ${TOTAL}, ${pick(l, 'platformStationId', 'billYearMonth', 'paymentOrderId')},
+    `SELECT ${l.id} targetId, ${TOTAL_COUNT}, ${pick(l, 'platformStationId', 'billYearMonth', 'paymentOrderId')},
             ${pick(l, 'sessionId', 'lockKey')},
             ${other.id} otherLockId, ${other.paymentOrderId} otherPaymentOrderId,
             ${other.sessionId} otherSessionId,
@@ -42,7 +42,7 @@ function listDoubleLocks(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
         AND ${other.billYearMonth} = ${l.billYearMonth}
         AND ${isLive(other)} AND ${other.id} < ${l.id}
       WHERE ${where.sql} AND ${isLive(l)}
-      ORDER BY ${l.id}, ${other.id} ${SHOWN}`,
+      ORDER BY ${l.id}, ${other.id} ${FINDINGS_LIMIT}`,
     where.values,
   );
 }

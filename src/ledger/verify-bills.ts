@@ -10,7 +10,7 @@ import { faultOfVerdict, type VerdictFault, type VerdictRequest } from '../domai
 import { RefusedError } from '../errors.ts';
 import { listVerifiableBills, type VerifiableBill } from '../store/bills/verifications.ts';
 import { recordOperations } from '../store/people/operation-audit.ts';
-import { listRowsOnTheWay, listUnfinishedPushes } from '../store/pushes/work-under-way.ts';
+import { listRowsInProgress, listUnfinishedPushes } from '../store/pushes/work-under-way.ts';
 import { lockGuards, platformStationGuard } from '../store/tasks/guards.ts';
 import type { Store, Transaction } from '../store/transaction.ts';
 import { recordVerdicts } from './record-verdicts.ts';
@@ -71,7 +71,7 @@ async function findPushedAgain(
   for (const [partnerOrgId, own] of Map.groupBy(bills, (bill) => bill.partnerOrgId)) {
     const stationNos = [...new Set(own.map((bill) => bill.partnerStationNo))];
     const pushes = await listUnfinishedPushes(tx, partnerOrgId);
-    const accepted = await listRowsOnTheWay(tx, pushes, stationNos, [Place.STATION_PENDING]);
+    const accepted = await listRowsInProgress(tx, pushes, stationNos, [Place.STATION_PENDING]);
     for (const { partnerBillId, partnerStationNo, billYearMonth } of own)
       if (accepted.has(`${partnerStationNo}/${billYearMonth}`)) again.set(partnerBillId, 'PUSHED_AGAIN');
   }

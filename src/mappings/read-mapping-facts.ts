@@ -9,7 +9,7 @@ import {
   listPlatformStationIds,
   type MappingRow,
 } from '../store/partners/station-mapping-changes.ts';
-import { listRowsOnTheWay, listUnfinishedPushes } from '../store/pushes/work-under-way.ts';
+import { listRowsInProgress, listUnfinishedPushes } from '../store/pushes/work-under-way.ts';
 import type { Sql } from '../store/sql.ts';
 
 export interface PlannedMapping {
@@ -92,7 +92,7 @@ async function readMonthsOnTheWay(
   stationNos: readonly string[],
 ): Promise<ReadonlyMap<string, readonly string[]>> {
   if (stationNos.length === 0) return new Map();
-  const rows = await listRowsOnTheWay(sql, await listUnfinishedPushes(sql, partnerOrgId), stationNos);
+  const rows = await listRowsInProgress(sql, await listUnfinishedPushes(sql, partnerOrgId), stationNos);
   const months = new Map<string, string[]>();
   for (const row of rows) {
     const end = row.lastIndexOf('/');

@@ -5,7 +5,7 @@
 import type { Completion } from '../domain/completion.ts';
 import type { RuleResult } from '../domain/inspection.ts';
 import { insertMessages } from '../store/people/messages.ts';
-import { forgetToldFindings, rememberReportedFindings } from '../store/people/reported-findings.ts';
+import { rememberReportedFindings, removeOldReportedFindings } from '../store/people/reported-findings.ts';
 import { findMostExceptions } from '../store/pushes/completions.ts';
 import { findPartnerOfPush } from '../store/pushes/pushes.ts';
 import type { Sql } from '../store/sql.ts';
@@ -52,7 +52,7 @@ export async function announceFindings(
     );
     if (fresh > 0) rules.push({ code, found: findingCount, fresh, broken });
   }
-  await forgetToldFindings(sql);
+  await removeOldReportedFindings(sql);
   if (rules.length > 0) await insertNews(sql, webhooks, { kind: 'FINDINGS', rules });
 }
 

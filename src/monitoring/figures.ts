@@ -9,7 +9,12 @@ import { readHistoryLength } from '../store/history-length.ts';
 import { isoInstant } from '../store/instant.ts';
 import { findLatestInspection, listInspectionResults } from '../store/invariants/inspections.ts';
 import { findDefaultMonth } from '../store/lists/default-month.ts';
-import { listBillGroups, readExpected, readPayableApart, readTroubled } from '../store/lists/today.ts';
+import {
+  listBillGroups,
+  readExpected,
+  readLockedOrFailed,
+  readUnfinishedBills,
+} from '../store/lists/today.ts';
 import { listWaitingMessages } from '../store/people/messages.ts';
 import type { Sql } from '../store/sql.ts';
 import {
@@ -113,10 +118,10 @@ export async function readMonth(sql: Sql): Promise<Pick<FigureParts, 'month'>> {
   const { missing, processing } = await readExpected(sql, month);
   const parts = partsOf(
     await listBillGroups(sql, month),
-    await readPayableApart(sql, month),
+    await readLockedOrFailed(sql, month),
     sumOfBills([...processing.values()]),
   );
-  const { failed } = await readTroubled(sql, month);
+  const { failed } = await readUnfinishedBills(sql, month);
   return {
     month: {
       month,

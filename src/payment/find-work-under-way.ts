@@ -8,7 +8,7 @@ import type { ReservableBill } from '../store/payments/reservations.ts';
 import {
   listDifferencesAwaitingSnapshot,
   listDifferencesToRefresh,
-  listRowsOnTheWay,
+  listRowsInProgress,
   listUnfinishedPushes,
 } from '../store/pushes/work-under-way.ts';
 import type { Transaction } from '../store/transaction.ts';
@@ -25,7 +25,7 @@ export async function findWorkUnderWay(
     ...new Set(bills.map(({ platformStationId }) => snapshotTaskCode(partnerOrgId, platformStationId))),
   ];
   const diffIds = bills.flatMap((bill) => bill.diffId ?? []);
-  const rows = await listRowsOnTheWay(tx, pushes, stationNos);
+  const rows = await listRowsInProgress(tx, pushes, stationNos);
   const differences = new Set([
     ...(await listDifferencesToRefresh(tx, partnerOrgId, pushes, diffIds)),
     ...(await listDifferencesAwaitingSnapshot(tx, codes, diffIds)),

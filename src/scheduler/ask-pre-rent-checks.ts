@@ -11,7 +11,7 @@ import { requestFullRefresh } from '../ledger/request-full-refresh.ts';
 import { listPartnersWithUncheckedBills } from '../store/bills/unchecked-bills.ts';
 import { Partner } from '../store/entities/partner.ts';
 import { BEFORE_ALL, findRangeEnd, type KeyRange, type KeySpan } from '../store/invariants/key-ranges.ts';
-import { DIFFERENCES } from '../store/invariants/walked-keys.ts';
+import { DIFFERENCES } from '../store/invariants/scan-keys.ts';
 import { hasUnfinishedRefresh } from '../store/tasks/waiting-tasks.ts';
 import type { Engine } from '../tasks/engine.ts';
 import type { SchedulerJob } from './scheduler.ts';

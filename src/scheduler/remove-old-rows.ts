@@ -26,7 +26,7 @@ import {
 } from '../store/pushes/retention.ts';
 import type { Sql } from '../store/sql.ts';
 import { isJobPaused } from '../store/tasks/job-control.ts';
-import { keepLead, stepDown, tryLead } from '../store/tasks/leaders.ts';
+import { renewLeadership, stepDown, tryLead } from '../store/tasks/leaders.ts';
 import type { Store } from '../store/transaction.ts';
 import type { Engine } from '../tasks/engine.ts';
 import { findRemovalTime } from './removal-time.ts';
@@ -136,7 +136,7 @@ async function runPiece(
   if (engine.stopping.aborted) return 'STOPPING';
   const startedMs = monotonicMs();
   const outcome = await engine.store.transaction('remove old rows', async (tx) => {
-    if (!(await keepLead(tx, RETENTION_JOB, engine.worker, leaseMs))) return 'LED_BY_ANOTHER';
+    if (!(await renewLeadership(tx, RETENTION_JOB, engine.worker, leaseMs))) return 'LED_BY_ANOTHER';
     if (await isJobPaused(tx, RETENTION_JOB)) return 'PAUSED';
     const now = await findRemovalTime(engine, tx, RETENTION_JOB);
     return now === null ? 'CLOCKS_DIFFER' : piece(tx, now);

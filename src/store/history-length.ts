@@ -1,3 +1,4 @@
+/** Reads InnoDB's history list length, which grows while a long transaction is open. */
 import type { Sql } from './sql.ts';
 
 /** Undo records that InnoDB has not purged yet (RET-1). @throws if the database user lacks the privilege PROCESS */

@@ -15,7 +15,7 @@ export interface OpenOptions {
   readonly patienceMs?: number;
 }
 
-const ASK_EVERY_MS = 500;
+const RETRY_INTERVAL_MS = 500;
 
 /**
  * @param ormOptions from config/mikro-orm.config.ts
@@ -28,7 +28,7 @@ export async function openStore(
 ): Promise<Store> {
   const store = new Store(await MikroORM.init({ ...ormOptions, logger: () => {} }), hooks);
   try {
-    await untilItAnswers(store, patienceMs);
+    await waitUntilReachable(store, patienceMs);
   } catch (error) {
     await closeStore(store);
     throw error;
@@ -36,16 +36,16 @@ export async function openStore(
   return store;
 }
 
-async function untilItAnswers(store: Store, patienceMs: number): Promise<void> {
+async function waitUntilReachable(store: Store, patienceMs: number): Promise<void> {
   const endMs = monotonicMs() + patienceMs;
   for (;;) {
     try {
       await store.many('SELECT 1 alive');
       return;
     } catch (error) {
-      const away = isDatabaseUnavailable(error) && !isRefusal(error);
-      if (!away || monotonicMs() + ASK_EVERY_MS > endMs) throw notReady(error, away);
-      await pause(ASK_EVERY_MS);
+      const isUnreachable = isDatabaseUnavailable(error) && !isRefusal(error);
+      if (!isUnreachable || monotonicMs() + RETRY_INTERVAL_MS > endMs) throw notReady(error, isUnreachable);
+      await pause(RETRY_INTERVAL_MS);
     }
   }
 }
@@ -60,13 +60,13 @@ function isRefusal(error: unknown): boolean {
 
 const TLS_SETTINGS = { on: 'set ROOFTALLY_DATABASE_TLS=required', caFile: 'ROOFTALLY_DATABASE_CA_FILE' };
 
-function notReady(cause: unknown, away: boolean): Failure {
+function notReady(cause: unknown, isUnreachable: boolean): Failure {
   const reason = textOf(cause);
   const tlsFault = tlsFaultOf(cause, TLS_SETTINGS);
-  const text = away
+  const text = isUnreachable
     ? `The database at DATABASE_URL does not answer (${reason}); start it, or correct DATABASE_URL`
     : `The database at DATABASE_URL rejected the connection (${reason}); ${tlsFault ?? 'correct DATABASE_URL, or what it allows'}`;
-  return new Failure('DATABASE_NOT_READY', text, { retryable: away, reach: 'platform', cause });
+  return new Failure('DATABASE_NOT_READY', text, { retryable: isUnreachable, reach: 'platform', cause });
 }
 
 export async function closeStore(store: Store): Promise<void> {
@@ -140,7 +140,7 @@ async function runMigrations(
       await store.orm.migrator.up();
       return pending;
     } catch (error) {
-      if (!isLockWaitOver(error)) throw error;
+      if (!isLockWaitTimeout(error)) throw error;
       if (attempt >= attemptsMax) throw tableInUse(error);
       onTableInUse?.();
       await pause(pauseMs);
@@ -148,12 +148,12 @@ async function runMigrations(
   }
 }
 
-const LOCK_WAIT_OVER_ERRNO = 1205;
+const LOCK_WAIT_TIMEOUT_ERRNO = 1205;
 
 /** The migrator wraps the database's error, so the causes are checked too. */
-function isLockWaitOver(error: unknown): boolean {
+function isLockWaitTimeout(error: unknown): boolean {
   if (!(error instanceof Error)) return false;
-  return ('errno' in error && error.errno === LOCK_WAIT_OVER_ERRNO) || isLockWaitOver(error.cause);
+  return ('errno' in error && error.errno === LOCK_WAIT_TIMEOUT_ERRNO) || isLockWaitTimeout(error.cause);
 }
 
 function tableInUse(cause: unknown): Failure {

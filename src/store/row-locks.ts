@@ -11,14 +11,14 @@ export const PROBED_TABLE = 'schema_migration';
 
 const ADVICE = 'work would be done twice. Use MySQL 8.4 or later, or MariaDB 10.11 or later';
 
-/** Checked before the schema exists; `wrongRowLocks` finds other products later. @returns null if it is suitable */
+/** Checked before the schema exists; `findRowLockFaults` finds other products later. @returns null if it is suitable */
 export async function unsuitableProduct(sql: Sql): Promise<string | null> {
   const { version } = await sql.one<{ version: string }>('SELECT VERSION() version');
   return /tidb/i.test(version) ? `TiDB (${version}) ignores SKIP LOCKED: ${ADVICE}` : null;
 }
 
 /** Locks a row on one connection and looks for it on another. Changes nothing. Needs two connections of the pool. */
-export async function wrongRowLocks(store: Store): Promise<string[]> {
+export async function findRowLockFaults(store: Store): Promise<string[]> {
   return store.transaction('check row locks', async (tx) => {
     const first = await tx.maybeOne<{ id: string }>(
       `SELECT id FROM ${PROBED_TABLE} ORDER BY id LIMIT 1 FOR UPDATE`,

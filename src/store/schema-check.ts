@@ -5,7 +5,7 @@
  */
 import { Failure } from '../errors.ts';
 import { StageControlTable } from './entities/engine.ts';
-import { PROBED_TABLE as LOCKED_TABLE, wrongRowLocks } from './row-locks.ts';
+import { findRowLockFaults, PROBED_TABLE as LOCKED_TABLE } from './row-locks.ts';
 import type { Sql } from './sql.ts';
 import { alias } from './statement.ts';
 import type { Store } from './transaction.ts';
@@ -16,12 +16,12 @@ const PROBED_TABLE = probed.text;
 
 /** @throws Failure `DATABASE_NOT_READY`, whose text names all faults together */
 export async function checkDatabase(store: Store): Promise<void> {
-  const { faults: keyFaults, tables } = await wrongKeys(store);
+  const { faults: keyFaults, tables } = await findKeyFaults(store);
   const faults = [
     ...keyFaults,
-    ...(await wrongSession(store)),
-    ...(tables.has(PROBED_TABLE) ? await wrongRowCount(store) : []),
-    ...(tables.has(LOCKED_TABLE) ? await wrongRowLocks(store) : []),
+    ...(await findSessionFaults(store)),
+    ...(tables.has(PROBED_TABLE) ? await findRowCountFaults(store) : []),
+    ...(tables.has(LOCKED_TABLE) ? await findRowLockFaults(store) : []),
   ];
   if (faults.length === 0) return;
   const text = `The database cannot be used:\n${faults.map((fault) => `  - ${fault}`).join('\n')}`;
@@ -37,7 +37,7 @@ interface UniqueKey {
 
 const PRIMARY = 'PRIMARY';
 
-async function wrongKeys(store: Store): Promise<{ faults: string[]; tables: ReadonlySet<string> }> {
+async function findKeyFaults(store: Store): Promise<{ faults: string[]; tables: ReadonlySet<string> }> {
   const found = await store.many<UniqueKey & { nonUnique: number }>(
     `SELECT table_name \`table\`, index_name name, MAX(non_unique) nonUnique,
             GROUP_CONCAT(column_name ORDER BY seq_in_index SEPARATOR ', ') \`columns\`
@@ -49,9 +49,10 @@ async function wrongKeys(store: Store): Promise<{ faults: string[]; tables: Read
   const missingTables = [...new Set(wanted.map((key) => key.table))].filter((table) => !tables.has(table));
   const faults = wanted.flatMap((key) => {
     if (!tables.has(key.table)) return [];
-    const there = byName.get(`${key.table}.${key.name}`);
-    const fits = there !== undefined && Number(there.nonUnique) === 0 && there.columns === key.columns;
-    return fits ? [] : [describeKey(key, there !== undefined)];
+    const actual = byName.get(`${key.table}.${key.name}`);
+    const isCorrect =
+      actual !== undefined && Number(actual.nonUnique) === 0 && actual.columns === key.columns;
+    return isCorrect ? [] : [describeKey(key, actual !== undefined)];
   });
   if (missingTables.length > 0)
     faults.unshift(`tables are missing (${missingTables.join(', ')}); run "rooftally migrate"`);
@@ -73,13 +74,13 @@ function uniqueKeysOf(store: Store): UniqueKey[] {
 }
 
 /** A migration that has run does not run again, so the text contains the statement that restores the key. */
-function describeKey({ table, name, columns }: UniqueKey, isThere: boolean): string {
+function describeKey({ table, name, columns }: UniqueKey, exists: boolean): string {
   const [drop, add] =
     name === PRIMARY
       ? ['DROP PRIMARY KEY, ', `ADD PRIMARY KEY (${columns})`]
       : [`DROP INDEX ${name}, `, `ADD UNIQUE KEY ${name} (${columns})`];
-  const fault = isThere ? `is not unique on (${columns})` : 'is missing';
-  return `unique key ${name} of table ${table} ${fault}; put it back: ALTER TABLE ${table} ${isThere ? drop : ''}${add};`;
+  const fault = exists ? `is not unique on (${columns})` : 'is missing';
+  return `unique key ${name} of table ${table} ${fault}; put it back: ALTER TABLE ${table} ${exists ? drop : ''}${add};`;
 }
 
 interface Session {
@@ -93,7 +94,7 @@ interface Session {
 const WRONG_MODES = ['NO_BACKSLASH_ESCAPES', 'ANSI_QUOTES', 'PIPES_AS_CONCAT', 'HIGH_NOT_PRECEDENCE'];
 const STRICT_MODE = 'STRICT_TRANS_TABLES';
 
-async function wrongSession(sql: Sql): Promise<string[]> {
+async function findSessionFaults(sql: Sql): Promise<string[]> {
   const { timeZone, lockWait, sqlMode, charset } = await sql.one<Session>(
     `SELECT @@session.time_zone timeZone, @@session.innodb_lock_wait_timeout lockWait,
             @@session.sql_mode sqlMode, @@session.character_set_client charset`,
@@ -116,10 +117,11 @@ async function wrongSession(sql: Sql): Promise<string[]> {
   return faults;
 }
 
-class Undo extends Error {}
+/** Thrown to roll a transaction back on purpose. */
+class Rollback extends Error {}
 
 /** The conditional updates rely on the number of matched rows, not of changed rows (FOUND_ROWS, ENG-10). */
-async function wrongRowCount(store: Store): Promise<string[]> {
+async function findRowCountFaults(store: Store): Promise<string[]> {
   let matched = 0;
   await store
     .transaction('check row count', async (tx) => {
@@ -132,10 +134,10 @@ async function wrongRowCount(store: Store): Promise<string[]> {
         `UPDATE ${PROBED_TABLE} SET ${probed.stage} = ${probed.stage} WHERE ${probed.stage} = ?`,
         [PROBE],
       );
-      throw new Undo();
+      throw new Rollback();
     })
     .catch((error) => {
-      if (!(error instanceof Undo)) throw error;
+      if (!(error instanceof Rollback)) throw error;
     });
   return matched === 1
     ? []

@@ -67,7 +67,7 @@ export class SqlRunner implements Sql {
     values: readonly SqlValue[],
     answer: 'all' | 'run',
   ): Promise<unknown> {
-    return traceStatement(statement, () => this.#em.execute(statement, values.map(orNothing), answer));
+    return traceStatement(statement, () => this.#em.execute(statement, values.map(replaceEmptyList), answer));
   }
 
   async many<Row extends object>(
@@ -109,8 +109,8 @@ export class SqlRunner implements Sql {
     statement: string,
     values: readonly SqlValue[] = [],
   ): Promise<void> {
-    const hit = await this.change(statement, values);
-    if (hit !== expected) throw new RowCountError(what, expected, hit);
+    const matched = await this.change(statement, values);
+    if (matched !== expected) throw new RowCountError(what, expected, matched);
   }
 
   async insert(statement: string, values: readonly SqlValue[] = []): Promise<string> {
@@ -138,7 +138,7 @@ export class SqlRunner implements Sql {
  * `IN ()` is not valid SQL, so an empty list becomes `(NULL)`, which matches no row. `NOT IN (NULL)` matches no row
  * either: callers must leave out a `NOT IN` whose list is empty.
  */
-function orNothing(value: SqlValue): SqlValue {
+function replaceEmptyList(value: SqlValue): SqlValue {
   return Array.isArray(value) && value.length === 0 ? [null] : value;
 }
 

@@ -113,9 +113,9 @@ export class Transaction extends SqlRunner implements Sql {
     const { text, values } = insertOf(meta as never, data);
     const given = (data as Record<string, string | undefined>)[meta.primaryKeys[0]!];
     if (given !== undefined) await this.changeExactly(1, `adding a ${meta.className}`, text, values);
-    const made = await this.lock(entity, given ?? (await this.insert(text, values)));
-    assert(made !== null, 'a row that was just made is there');
-    return made;
+    const added = await this.lock(entity, given ?? (await this.insert(text, values)));
+    assert(added !== null, 'a row that was just made is there');
+    return added;
   }
 
   /** Writes the changes of locked entities. This happens automatically; call it only where an error must be seen. */
@@ -123,7 +123,7 @@ export class Transaction extends SqlRunner implements Sql {
     if (this.#tables.size === 0) return;
     const changed = this.#listChangedTables();
     if (changed.length === 0) return;
-    await this.#untilDeadlock(() =>
+    await this.#runUnlessLost(() =>
       traceStatement(`UPDATE ${changed.join(', ')}`, () => this.em.flush()).catch((error) => {
         if (!(error instanceof OptimisticLockError)) throw error;
         throw new RowCountError(`changing ${changed.join(', ')}`, 1, 0);
@@ -138,13 +138,13 @@ export class Transaction extends SqlRunner implements Sql {
    */
   async #noteIfLost(savepoint: string | undefined, error: Error): Promise<void> {
     if (this.#outermost.lost !== null) return;
-    const isThere =
+    const savepointExists =
       savepoint !== undefined &&
       (await super.run(`ROLLBACK TO SAVEPOINT ${savepoint}`, [], 'run').then(
         () => true,
         () => false,
       ));
-    if (!isThere) this.#outermost.lost = error;
+    if (!savepointExists) this.#outermost.lost = error;
   }
 
   /** Entities keep the changes of a savepoint that was rolled back, and the outer transaction would write them. */
@@ -170,7 +170,7 @@ export class Transaction extends SqlRunner implements Sql {
       await this.writeChanges();
       break;
     }
-    return this.#untilDeadlock(async () => {
+    return this.#runUnlessLost(async () => {
       const [, table] = INSERTED_TABLE.exec(statement) ?? [];
       if (table !== undefined) await this.#outermost.ids?.beforeInsert(this, table);
       return super.run(statement, values, answer);
@@ -178,7 +178,7 @@ export class Transaction extends SqlRunner implements Sql {
   }
 
   /** After a deadlock the session has no transaction any more, and would commit each further statement by itself. */
-  async #untilDeadlock<T>(work: () => Promise<T>): Promise<T> {
+  async #runUnlessLost<T>(work: () => Promise<T>): Promise<T> {
     if (this.#outermost.lost !== null) throw this.#outermost.lost;
     try {
       return await work();
@@ -203,9 +203,9 @@ export class Transaction extends SqlRunner implements Sql {
 
   /** Cancels `wake`, because this transaction has already done the partner's new work at this stage. */
   forgetWake(stage: StageName, partnerOrgId: string): void {
-    const isMeant = (one: AfterCommit | NewWork) =>
+    const isThisWake = (one: AfterCommit | NewWork) =>
       typeof one !== 'function' && one.stage === stage && one.partnerOrgId === partnerOrgId;
-    const kept = this.#afterCommit.filter((one) => !isMeant(one));
+    const kept = this.#afterCommit.filter((one) => !isThisWake(one));
     this.#afterCommit.splice(0, this.#afterCommit.length, ...kept);
   }
 

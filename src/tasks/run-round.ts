@@ -7,7 +7,7 @@ import { routeOf } from '../../queues/route.ts';
 import { monotonicMs } from '../clock.ts';
 import { FencedOutError } from '../errors.ts';
 import { handBackIfRunning } from '../store/tasks/running-tasks.ts';
-import { extendSlotIfHeld, lockSlotInHand, type SlotInHand, type SlotRight } from '../store/tasks/slots.ts';
+import { extendSlotIfHeld, type HeldSlot, lockHeldSlot, type SlotRight } from '../store/tasks/slots.ts';
 import type { Transaction } from '../store/transaction.ts';
 import {
   type BrokenWork,
@@ -63,7 +63,7 @@ export interface RoundProgress {
   /** The transaction was started. Before that, only leases were requested. */
   begun: boolean;
   /** The slot row as it was when this round locked it. */
-  slot: SlotInHand | null;
+  slot: HeldSlot | null;
   /** The next stages have done their work, but some of their writes may still follow. */
   wentOn: boolean;
 }
@@ -114,8 +114,8 @@ async function runSteps(
 }
 
 /** @throws FencedOutError if the slot has another holder by now, or its lease has expired */
-export async function lockSlotOrFence(tx: Transaction, right: SlotRight): Promise<SlotInHand> {
-  const slot = await lockSlotInHand(tx, right);
+export async function lockSlotOrFence(tx: Transaction, right: SlotRight): Promise<HeldSlot> {
+  const slot = await lockHeldSlot(tx, right);
   if (slot !== null) return slot;
   throw new FencedOutError(
     `slot ${right.slotNo} of partner ${right.partnerOrgId} at ${right.stage}, fence ${right.fence}`,

@@ -13,8 +13,8 @@ import {
   finishIfRunning,
   finishOrRenew,
   handBackIfRunning,
+  postponeForOutageIfRunning,
   type Success,
-  waitOutIfRunning,
 } from '../store/tasks/running-tasks.ts';
 import type { Transaction } from '../store/transaction.ts';
 import type { Engine } from './engine.ts';
@@ -58,7 +58,7 @@ async function writeResult(
       await handBackIfRunning(tx, tasks, result);
       return 'postponed';
     case 'outage':
-      await waitOutIfRunning(tx, tasks, result);
+      await postponeForOutageIfRunning(tx, tasks, result);
       return 'outage';
     case 'continues':
       return 'continued';

@@ -4,7 +4,7 @@
  */
 import { expect } from 'chai';
 import { rules } from '../../src/invariants/all.ts';
-import { inspect, scopeByClock } from '../../src/invariants/inspect.ts';
+import { chooseScheduledScope, inspect } from '../../src/invariants/inspect.ts';
 import type { InvariantRule } from '../../src/invariants/rule.ts';
 import { runRules } from '../../src/invariants/run-rules.ts';
 import { readInspection } from '../../src/monitoring/figures.ts';
@@ -155,7 +155,7 @@ describe('inspection: a run', () => {
     });
     const nightly: InvariantRule = { ...finds('NIGHTLY'), onlyAtNight: true };
     const inspectByClock = async () => {
-      const scope = await scopeByClock(store);
+      const scope = await chooseScheduledScope(store);
       const { runId, results } = await inspect(store, [watched, nightly], { trigger: 'SCHEDULE', scope });
       const run = (await findInspection(store, runId))!;
       expect(run.scope).to.equal(scope);

@@ -8,10 +8,10 @@ import {
   finishOrRenew,
   handBackIfRunning,
   lockRunningTasks,
+  postponeForOutageIfRunning,
   recordProgressIfRunning,
   stopIfRunning,
   type TaskRun,
-  waitOutIfRunning,
 } from '../../src/store/tasks/running-tasks.ts';
 import { lockSlotIfHeld } from '../../src/store/tasks/slots.ts';
 import type { Store, Transaction } from '../../src/store/transaction.ts';
@@ -161,7 +161,8 @@ describe('tasks: the fence', () => {
       failIfRunning: (tx, [first]) =>
         failIfRunning(tx, first!, { code: 'X', message: 'x', retryable: true, dueInMs: 0 }),
       handBackIfRunning: (tx, runs) => handBackIfRunning(tx, runs, { dueInMs: 0 }),
-      waitOutIfRunning: (tx, runs) => waitOutIfRunning(tx, runs, { code: 'X', message: 'x' }),
+      postponeForOutageIfRunning: (tx, runs) =>
+        postponeForOutageIfRunning(tx, runs, { code: 'X', message: 'x' }),
       stopIfRunning: (tx, runs) => stopIfRunning(tx, runs),
       cancelIfRunning: (tx, [first]) => cancelIfRunning(tx, first!, { code: 'X', message: 'x' }),
       recordProgressIfRunning: (tx, [first]) => recordProgressIfRunning(tx, first!, {}),

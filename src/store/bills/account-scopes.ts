@@ -44,7 +44,7 @@ const SCOPE_FACTS = typed`SELECT ${d.id.as('diffId')},
     ${BILL}, ${pick(d, 'preRentCheckResult')}
   FROM ${d}
   LEFT JOIN ${b} ON ${b.id} = ${d.partnerBillId}`;
-const NAMED_FACTS = typed`${SCOPE_FACTS}
+const FACTS_BY_ID = typed`${SCOPE_FACTS}
   WHERE ${d.id} IN (?) AND ${d.stationId} IN (?) AND ${d.partnerOrgId} = ?`;
 const FACTS_UP_TO = typed`${SCOPE_FACTS}
   WHERE ${d.partnerOrgId} = ? AND ${d.stationId} IN (?) AND ${d.shareMonth} <= ?
@@ -66,7 +66,7 @@ export async function listScopeFacts(
     const stored =
       storedIds.length === 0
         ? []
-        : await sql.many<ScopeFact>(NAMED_FACTS, [storedIds, stationIds, partnerOrgId]);
+        : await sql.many<ScopeFact>(FACTS_BY_ID, [storedIds, stationIds, partnerOrgId]);
     const deferred = [...new Set(factIds)]
       .flatMap((id) => changed.get(id) ?? [])
       .filter(({ row }) => row.partnerOrgId === partnerOrgId && stationIds.includes(row.stationId));

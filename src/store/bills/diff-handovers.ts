@@ -164,18 +164,22 @@ export interface HandedOverBill {
   readonly dataVersion: string;
 }
 
-const HANDED_BILLS = typed`SELECT ${pick(w, 'pushId', 'rowNo', 'place', 'billId')}, ${ROW_VERSION} ${AS.text('dataVersion')}
+const HANDED_OVER_BILLS = typed`SELECT ${pick(w, 'pushId', 'rowNo', 'place', 'billId')},
+  ${ROW_VERSION} ${AS.text('dataVersion')}
   FROM ${w}
   JOIN ${r} ON ${r.pushId} = ${w.pushId} AND ${r.rowNo} = ${w.rowNo}
   JOIN ${p} ON ${p.pushId} = ${w.pushId}
   JOIN ${pa} ON ${pa.partnerOrgId} = ${p.partnerOrgId}`;
 
 /** Uses literal ranges of the rows' key. A join with the hand-overs would read the whole push for each of them. */
-export async function listHandedBills(sql: Sql, handovers: readonly Handover[]): Promise<HandedOverBill[]> {
+export async function listHandedOverBills(
+  sql: Sql,
+  handovers: readonly Handover[],
+): Promise<HandedOverBill[]> {
   const where = inRanges(w, handovers);
   return sql.withDeferred(MOVED_PLACES, async (moved) => {
     const rows = await sql.many(
-      typed`${HANDED_BILLS} WHERE ${where.condition} ORDER BY ${w.pushId}, ${w.rowNo}`,
+      typed`${HANDED_OVER_BILLS} WHERE ${where.condition} ORDER BY ${w.pushId}, ${w.rowNo}`,
       where.values,
     );
     return rows.flatMap((row) => {

@@ -18,7 +18,7 @@ const stored = (column: Column<unknown>) => `${accounts}.${column}`;
 const IS_LATER = `(VALUES(${accounts.dataVersion}) > ${stored(accounts.dataVersion)}
   OR (VALUES(${accounts.dataVersion}) = ${stored(accounts.dataVersion)}
       AND VALUES(${accounts.acceptNo}) > ${stored(accounts.acceptNo)}))`;
-const taken = (column: Column<unknown>) =>
+const setIfLater = (column: Column<unknown>) =>
   `${column} = IF(${IS_LATER}, VALUES(${column}), ${stored(column)})`;
 
 const HEADERS = `SELECT ${pick(r, 'pushId', 'partnerStationNo')}, MIN(${r.receiptIndex}) firstIndex,
@@ -30,9 +30,9 @@ const INSERT = `INSERT INTO ${tableName(PartnerAccount)}
   SELECT ${a.id}, ${p.partnerOrgId}, ${r.partnerStationNo}, ${r.partnerStationId}, ${r.householdName}, ${r.rentPayMethod},
          ${r.pushId}, ${p.acceptNo}, h.dataVersion`;
 const OR_UPDATE = `ON DUPLICATE KEY UPDATE
-    ${taken(accounts.partnerStationId)}, ${taken(accounts.householdName)},
-    ${taken(accounts.rentPayMethod)}, ${taken(accounts.pushId)},
-    ${accounts.updateTime} = NOW(3), ${taken(accounts.acceptNo)},
+    ${setIfLater(accounts.partnerStationId)}, ${setIfLater(accounts.householdName)},
+    ${setIfLater(accounts.rentPayMethod)}, ${setIfLater(accounts.pushId)},
+    ${accounts.updateTime} = NOW(3), ${setIfLater(accounts.acceptNo)},
     ${accounts.dataVersion} = GREATEST(${stored(accounts.dataVersion)}, VALUES(${accounts.dataVersion}))`;
 
 /**

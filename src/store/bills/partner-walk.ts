@@ -32,7 +32,7 @@ export interface AccountWalk {
  */
 export async function listAccountStations(sql: Sql, walk: AccountWalk): Promise<AccountStation[]> {
   const { partnerOrgId, afterStationId, cutOffMonth, limit } = walk;
-  const behind = [partnerOrgId, afterStationId];
+  const cursorValues = [partnerOrgId, afterStationId];
   const rows = await sql.many(
     typed`SELECT s.stationId ${AS.text('platformStationId')},
             (SELECT COUNT(*) FROM ${d}
@@ -54,7 +54,7 @@ export async function listAccountStations(sql: Sql, walk: AccountWalk): Promise<
                WHERE ${differences.partnerOrgId} = ? AND ${differences.stationId} > ?
                ORDER BY ${differences.stationId} LIMIT ${limit})) s
       ORDER BY s.stationId LIMIT ${limit}`,
-    [partnerOrgId, cutOffMonth, ...behind, ...behind, ...behind],
+    [partnerOrgId, cutOffMonth, ...cursorValues, ...cursorValues, ...cursorValues],
   );
   return rows.map((row) => ({ ...row, scopeCount: Number(row.scopeCount) }));
 }

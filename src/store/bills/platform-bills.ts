@@ -87,13 +87,15 @@ export interface PlatformBillToWrite extends StationMonth {
 const INSERT = `INSERT INTO ${tableName(PlatformBill)}
   (${columnNames(PlatformBill, 'customerAccountId', 'partnerOrgId', 'smallStationId', 'billYearMonth')},
    ${columnNames(PlatformBill, 'settlementAmount', 'rent', 'preRent', 'freezeAmount', 'deductionAmount')})`;
-const taken = (column: Column<unknown>) => `${column} = VALUES(${column})`;
-const anew = (column: Column<unknown>, fallback: string) =>
+const overwrite = (column: Column<unknown>) => `${column} = VALUES(${column})`;
+const resetIfDeleted = (column: Column<unknown>, fallback: string) =>
   `${column} = IF(${bills}.${bills.delFlag} = 1, ${fallback}, ${bills}.${column})`;
 const OR_UPDATE = `ON DUPLICATE KEY UPDATE
-  ${taken(bills.settlementAmount)}, ${taken(bills.rent)}, ${taken(bills.preRent)}, ${taken(bills.freezeAmount)},
-  ${taken(bills.deductionAmount)}, ${anew(bills.paymentStatus, "'NOT_VERIFIED'")}, ${anew(bills.paidAmount, '0')},
-  ${anew(bills.currentPayable, '0')}, ${bills.updateTime} = NOW(3), ${bills.delFlag} = 0`;
+  ${overwrite(bills.settlementAmount)}, ${overwrite(bills.rent)}, ${overwrite(bills.preRent)},
+  ${overwrite(bills.freezeAmount)},
+  ${overwrite(bills.deductionAmount)}, ${resetIfDeleted(bills.paymentStatus, "'NOT_VERIFIED'")},
+  ${resetIfDeleted(bills.paidAmount, '0')},
+  ${resetIfDeleted(bills.currentPayable, '0')}, ${bills.updateTime} = NOW(3), ${bills.delFlag} = 0`;
 
 /**
  * Creates or updates bills by account and month. The new amounts replace the old ones, even with null. A deleted bill

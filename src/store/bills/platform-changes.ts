@@ -1,31 +1,36 @@
+/**
+ * Finds our own (platform) bills that were changed but not compared again yet. Until the comparison task has finished,
+ * the difference of such a bill is outdated.
+ */
 import { Task } from '../entities/engine.ts';
 import type { StationMonth } from '../payments/bill-locks.ts';
 import type { Sql } from '../sql.ts';
 import { AS, alias, typed } from '../statement.ts';
 import { UNFINISHED_STATUSES } from '../tasks/task-conditions.ts';
 
-const changed = alias(Task, 'changed');
+const task = alias(Task, 'changed');
 
+/** Columns of the surrounding statement that identify a bill: partner, platform station and month. */
 interface KeyColumns {
   readonly partner: string;
   readonly station: string;
   readonly month: string;
 }
 
-/** The SQL condition. The argument has the names of the columns for partner, platform station and month. */
-export function isPlatformChangeDue(of: KeyColumns): string {
-  return isPlatformChange(of, UNFINISHED_STATUSES);
+/** The SQL condition that a change of this bill still waits for its comparison. */
+export function isPlatformChangeDue(key: KeyColumns): string {
+  return isPlatformChange(key, UNFINISHED_STATUSES);
 }
 
 /** True if a comparison task for our own bills, with one of these statuses, names the station and month. */
-export function isPlatformChange(of: KeyColumns, statuses: readonly number[]): string {
-  const named = `JSON_OBJECT('platformStationId', CAST(${of.station} AS CHAR),
-      'bills', JSON_ARRAY(JSON_OBJECT('billYearMonth', ${of.month})))`;
-  return `EXISTS (SELECT 1 FROM ${changed} FORCE INDEX (idx_task_push)
-      WHERE ${changed.pushId} = 0 AND ${changed.stage} = 'income-diff'
-        AND ${changed.status} IN (${statuses.join(', ')})
-        AND ${changed.partnerOrgId} = ${of.partner}
-        AND JSON_CONTAINS(${changed.taskData}, ${named}, '$.requestparams.stations'))`;
+export function isPlatformChange(key: KeyColumns, statuses: readonly number[]): string {
+  const stationMonth = `JSON_OBJECT('platformStationId', CAST(${key.station} AS CHAR),
+      'bills', JSON_ARRAY(JSON_OBJECT('billYearMonth', ${key.month})))`;
+  return `EXISTS (SELECT 1 FROM ${task} FORCE INDEX (idx_task_push)
+      WHERE ${task.pushId} = 0 AND ${task.stage} = 'income-diff'
+        AND ${task.status} IN (${statuses.join(', ')})
+        AND ${task.partnerOrgId} = ${key.partner}
+        AND JSON_CONTAINS(${task.taskData}, ${stationMonth}, '$.requestparams.stations'))`;
 }
 
 const CHANGES_DUE = typed`SELECT v.stationId ${AS.text('platformStationId')}, v.billYearMonth ${AS.text('month')}
@@ -37,11 +42,11 @@ const CHANGES_DUE = typed`SELECT v.stationId ${AS.text('platformStationId')}, v.
 export async function listPlatformChangesDue(
   sql: Sql,
   partnerOrgId: string,
-  asked: readonly StationMonth[],
+  stationMonths: readonly StationMonth[],
 ): Promise<Set<string>> {
-  if (asked.length === 0) return new Set();
+  if (stationMonths.length === 0) return new Set();
   const rows = await sql.many(CHANGES_DUE, [
-    JSON.stringify(asked.map((one) => [partnerOrgId, one.platformStationId, one.month])),
+    JSON.stringify(stationMonths.map((one) => [partnerOrgId, one.platformStationId, one.month])),
   ]);
   return new Set(rows.map((row) => `${row.platformStationId}/${row.month}`));
 }

@@ -15,6 +15,7 @@ const platformAccount = alias(PlatformAccount, 'a');
 const platformBill = alias(PlatformBill);
 const t = alias(IncomeDifference, 't');
 
+/** The payment status and amounts that a refresh has calculated for one station and month. */
 export interface ProjectedScope {
   readonly diffId: string;
   readonly partnerBillId: string | null;
@@ -219,7 +220,7 @@ function sumsOf(bills: typeof partnerBill | typeof platformBill) {
 }
 
 /** @param besides further columns to set */
-function totalsOf(a: typeof partnerAccount | typeof platformAccount, besides: string): string {
+function totalsOf(a: typeof partnerAccount | typeof platformAccount, extraAssignments: string): string {
   return `UPDATE JSON_TABLE(?, '$[*]' COLUMNS (id BIGINT UNSIGNED PATH '$[0]', billCount INT UNSIGNED PATH '$[1]',
          rent DECIMAL(30, 2) PATH '$[2]', preRent DECIMAL(30, 2) PATH '$[3]', freeze DECIMAL(30, 2) PATH '$[4]',
          deduction DECIMAL(30, 2) PATH '$[5]', payable DECIMAL(30, 2) PATH '$[6]', paid DECIMAL(30, 2) PATH '$[7]',
@@ -228,7 +229,7 @@ function totalsOf(a: typeof partnerAccount | typeof platformAccount, besides: st
     SET ${a.billCount} = COALESCE(v.billCount, 0), ${a.totalRent} = COALESCE(v.rent, 0),
         ${a.totalPreRent} = COALESCE(v.preRent, 0), ${a.totalFreeze} = COALESCE(v.freeze, 0),
         ${a.totalDeduction} = COALESCE(v.deduction, 0), ${a.totalPayable} = COALESCE(v.payable, 0),
-        ${a.totalPaid} = COALESCE(v.paid, 0), ${besides}
+        ${a.totalPaid} = COALESCE(v.paid, 0), ${extraAssignments}
         ${a.firstBillMonth} = v.firstMonth, ${a.lastBillMonth} = v.lastMonth,
         ${a.currentMonthRent} =
           IF(? >= COALESCE(${a.currentMonth}, ''), COALESCE(v.monthRent, 0), ${a.currentMonthRent}),

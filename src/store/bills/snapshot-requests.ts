@@ -46,7 +46,7 @@ const RESET_TRIES = `UPDATE ${tasks} SET ${tasks.retryCount} = 0, ${tasks.update
  * For a run that failed: if there was a newer request in the meantime, it gets all its attempts (SNP-2).
  * @returns whether there was a newer request
  */
-export async function resetTriesIfRenewed(
+export async function resetRetriesIfRenewed(
   sql: Sql,
   run: { readonly id: string; readonly runningAttempt: number; readonly requestGeneration: number },
 ): Promise<boolean> {

@@ -29,6 +29,7 @@ export interface VerifiableBill
   readonly diffAcceptNo: string | null;
   readonly diffStatus: string | null;
   readonly bothSidesReady: number | null;
+  /** See `STATE_HASH`. */
   readonly shown: string;
   /** True if an unfinished comparison task names our own bill of this station and month. */
   readonly platformChangeDue: number | string;
@@ -44,7 +45,7 @@ const PLATFORM_CHANGE_DUE = isPlatformChangeDue({
  * A hash of the values that can change without a new push: the verification, our own bill, and the status of the
  * difference. It tells whether the user saw the current values.
  */
-const SHOWN = `SHA2(CONCAT_WS('/', COALESCE(${b.partnerQueryStatus}, ''), ${d.status}, ${d.platformSettlement},
+const STATE_HASH = `SHA2(CONCAT_WS('/', COALESCE(${b.partnerQueryStatus}, ''), ${d.status}, ${d.platformSettlement},
     ${d.platformRent}, ${d.platformPreRent}, ${d.platformFreeze}, ${d.platformDeduction}), 256)`;
 
 const VERIFIABLE_BILLS = typed`SELECT ${b.id.as('partnerBillId')}, ${pick(b, 'partnerOrgId')},
@@ -52,7 +53,7 @@ const VERIFIABLE_BILLS = typed`SELECT ${b.id.as('partnerBillId')}, ${pick(b, 'pa
     ${pick(m, 'platformStationId')}, ${pick(b, 'billYearMonth', 'rent', 'acceptNo', 'dataVersion')},
     ${pick(b, 'partnerQueryStatus', 'unqualifiedReason')}, ${pick(p, 'paymentFlow')}, ${d.id.as('diffId')},
     ${d.acceptNo.as('diffAcceptNo')}, ${d.status.as('diffStatus')}, ${pick(d, 'bothSidesReady')},
-    ${SHOWN} ${AS.text('shown')},
+    ${STATE_HASH} ${AS.text('shown')},
     ${PLATFORM_CHANGE_DUE} ${AS.numeric('platformChangeDue')}
   FROM ${b}
   JOIN ${a} ON ${a.id} = ${b.customerAccountId}

@@ -44,6 +44,7 @@ export const BulkActionItem = defineEntity({
     partnerBillId: id().nullable(),
     acceptNo: id().nullable(),
     dataVersion: id().nullable(),
+    /** A hash of the verification and comparison that the preview showed. */
     shown: digest().nullable(),
     /** The result of the comparison with our own bill. */
     differenceStatus: text(16).nullable(),

@@ -118,7 +118,7 @@ export class SelectionSession extends SelectionSessionTable.class {
   }
 
   /** Whether the submit of this version is the one that failed. */
-  hasFailedOver(version: PaymentOrderVersion): boolean {
+  hasFailedSubmitOf(version: PaymentOrderVersion): boolean {
     return this.status === 'SUBMIT_FAILED' && this.activeSubmitId === version.id;
   }
 
@@ -144,8 +144,11 @@ export class SelectionSession extends SelectionSessionTable.class {
   }
 
   private requireSubmit(version: PaymentOrderVersion, statuses: readonly SessionStatus[]): void {
-    const isAtIt = this.activeSubmitId === version.id && statuses.includes(this.status);
-    assert(isAtIt, `session ${this.id} is ${this.status}, and not at the submit of version ${version.id}`);
+    const isCurrentSubmit = this.activeSubmitId === version.id && statuses.includes(this.status);
+    assert(
+      isCurrentSubmit,
+      `session ${this.id} is ${this.status}, and not at the submit of version ${version.id}`,
+    );
   }
 
   /** Clears the unique keys, so that the order can be revised in another session. */
@@ -200,8 +203,8 @@ export class PaymentOrder extends PaymentOrderTable.class {
   /** Runs in the transaction that publishes the version. Only a later version can follow (PAY-4). */
   publish(version: Pick<PaymentOrderVersion, 'id' | 'targetDataVersion'>): void {
     const isLater = BigInt(version.targetDataVersion) > BigInt(this.currentPublishVersion ?? 0);
-    const takesIt = this.orderStatus === 'OPEN' && isLater;
-    assert(takesIt, `order ${this.id} is ${this.orderStatus} and does not take version ${version.id}`);
+    const canPublish = this.orderStatus === 'OPEN' && isLater;
+    assert(canPublish, `order ${this.id} is ${this.orderStatus} and does not take version ${version.id}`);
     this.currentPublishVersion = version.targetDataVersion;
     this.auditStatus = null;
   }

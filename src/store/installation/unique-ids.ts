@@ -32,12 +32,12 @@ export class OldCountersError extends BusyError {
 }
 
 /** A state of the database in which the id counters are known to be correct. */
-interface Good {
+interface VerifiedState {
   readonly incarnation: string;
   /** The incarnation in the installation's row at that time. It differs if some table's counter could not be raised. */
   readonly recorded: string | null;
   readonly tables: ReadonlySet<string>;
-  /** The last mark that was read in this state (see `readMark`). */
+  /** The last result of `readMark` in this state. While it stays the same, the full check is skipped. */
   mark: string | null;
 }
 
@@ -46,18 +46,18 @@ interface Transaction extends Sql {
   nested<T>(work: (inner: Sql) => Promise<T>): Promise<T>;
 }
 /** Runs work in a transaction of its own, and again after a conflict. */
-type Begin = (work: (tx: Transaction) => Promise<Good>) => Promise<Good>;
+type RunTransaction = (work: (tx: Transaction) => Promise<VerifiedState>) => Promise<VerifiedState>;
 
 export class UniqueIds {
   readonly #tables: readonly IdTable[];
   readonly #names: ReadonlySet<string>;
-  readonly #begin: Begin;
-  #good: Good | null = null;
+  readonly #begin: RunTransaction;
+  #verified: VerifiedState | null = null;
   /** The number of the installation, as last read from the database. */
   #installation = 0;
-  #raising: Promise<Good> | null = null;
+  #raising: Promise<VerifiedState> | null = null;
 
-  constructor(orm: MikroORM, begin: Begin) {
+  constructor(orm: MikroORM, begin: RunTransaction) {
     this.#tables = listIdTables(orm);
     this.#names = new Set(this.#tables.map(({ name }) => name));
     this.#begin = begin;
@@ -74,42 +74,42 @@ export class UniqueIds {
   }
 
   /** Null if the counters must be raised first. */
-  async findGood(sql: Sql): Promise<Good | null> {
-    if (this.#good !== null) return this.#good;
+  async findVerifiedState(sql: Sql): Promise<VerifiedState | null> {
+    if (this.#verified !== null) return this.#verified;
     const installation = await findInstallation(sql);
     const incarnation = await readIncarnation(sql, this.#tables);
     if (installation?.incarnation !== incarnation) return null;
     this.#installation = installation.number;
-    this.#good = this.#allGood(incarnation);
-    return this.#good;
+    this.#verified = this.#fullyVerified(incarnation);
+    return this.#verified;
   }
 
   /** Whether the database is still in that state. */
-  async isStill(sql: Sql, good: Good): Promise<boolean> {
+  async isUnchanged(sql: Sql, verified: VerifiedState): Promise<boolean> {
     const mark = await readMark(sql);
-    if (mark === good.mark) return true;
+    if (mark === verified.mark) return true;
     const installation = await findInstallation(sql);
-    if (installation?.incarnation !== good.recorded) return false;
-    if ((await readIncarnation(sql, this.#tables)) !== good.incarnation) return false;
-    good.mark = mark;
+    if (installation?.incarnation !== verified.recorded) return false;
+    if ((await readIncarnation(sql, this.#tables)) !== verified.incarnation) return false;
+    verified.mark = mark;
     return true;
   }
 
-  /** Raises the counters unless they are good. Calls at the same time share one attempt. */
+  /** Raises the counters unless they are up to date. Calls at the same time share one attempt. */
   async raiseIfOld(): Promise<void> {
     this.#raising ??= this.#begin((tx) => this.#raiseIfOld(tx)).finally(() => {
       this.#raising = null;
     });
-    this.#good = await this.#raising;
+    this.#verified = await this.#raising;
   }
 
   /** Locks the installation's row, so that one process raises the counters and the others then find it done. */
-  async #raiseIfOld(tx: Transaction): Promise<Good> {
+  async #raiseIfOld(tx: Transaction): Promise<VerifiedState> {
     const installation = await lockInstallation(tx, this.#installation);
     const { number, idsAbove } = installation;
     this.#installation = number;
     const incarnation = await readIncarnation(tx, this.#tables);
-    if (installation.incarnation === incarnation) return this.#allGood(incarnation);
+    if (installation.incarnation === incarnation) return this.#fullyVerified(incarnation);
 
     const highestId = await findHighestId(tx, this.#tables);
     const isNew = installation.incarnation === null && highestId === 0n;
@@ -119,10 +119,10 @@ export class UniqueIds {
     if (tables.size < this.#names.size)
       return { incarnation, recorded: installation.incarnation, tables, mark: null };
     await recordIncarnation(tx, incarnation);
-    return this.#allGood(incarnation);
+    return this.#fullyVerified(incarnation);
   }
 
-  #allGood(incarnation: string): Good {
+  #fullyVerified(incarnation: string): VerifiedState {
     return { incarnation, recorded: incarnation, tables: this.#names, mark: null };
   }
 }
@@ -131,23 +131,24 @@ export class UniqueIds {
 export class IdWatch {
   readonly #ids: UniqueIds;
   /** The state before the first id was created. Null: the counters must be raised. Undefined: no id was created. */
-  #good: Good | null | undefined;
+  #verified: VerifiedState | null | undefined;
 
   constructor(ids: UniqueIds) {
     this.#ids = ids;
   }
 
   async beforeInsert(sql: Sql, table: string): Promise<void> {
-    if (!this.#ids.isAssignedIn(table) || this.#good === null) return;
-    this.#good ??= await this.#ids.findGood(sql);
+    if (!this.#ids.isAssignedIn(table) || this.#verified === null) return;
+    this.#verified ??= await this.#ids.findVerifiedState(sql);
     // The statement is sent anyway: if the table is broken, the database's error says why.
-    if (this.#good?.tables.has(table) === false) this.#good = null;
+    if (this.#verified?.tables.has(table) === false) this.#verified = null;
   }
 
   /** @throws OldCountersError */
   async beforeCommit(sql: Sql): Promise<void> {
-    if (this.#good === undefined) return;
-    if (this.#good === null || !(await this.#ids.isStill(sql, this.#good))) throw new OldCountersError();
+    if (this.#verified === undefined) return;
+    if (this.#verified === null || !(await this.#ids.isUnchanged(sql, this.#verified)))
+      throw new OldCountersError();
   }
 }
 
@@ -160,7 +161,8 @@ async function idAboveAll(sql: Sql, installation: number, highestIds: readonly b
   throw new Failure('IDS_EXHAUSTED', text, { reach: 'platform' });
 }
 
-class Undo extends Error {}
+/** Thrown to roll a savepoint back on purpose. */
+class Rollback extends Error {}
 
 /** A table that is locked as a whole is skipped after this time. */
 const LOCKED_TABLE_WAIT_S = 1;
@@ -180,17 +182,17 @@ async function raiseCounters(
   const { waitS } = await tx.one<{ waitS: string }>('SELECT @@session.lock_wait_timeout waitS');
   await tx.change(`SET SESSION lock_wait_timeout = ${LOCKED_TABLE_WAIT_S}`);
   const inserting = tx.nested(async (inner) => {
-    for (const table of tables) if (await insertsAnyRow(inner, table, id)) raised.add(table.name);
-    throw new Undo();
+    for (const table of tables) if (await tryInsertDummyRow(inner, table, id)) raised.add(table.name);
+    throw new Rollback();
   });
   await inserting.catch((error) => {
-    if (!(error instanceof Undo)) throw error;
+    if (!(error instanceof Rollback)) throw error;
   });
   await tx.change(`SET SESSION lock_wait_timeout = ${waitS}`);
   return raised;
 }
 
-async function insertsAnyRow(
+async function tryInsertDummyRow(
   sql: Sql,
   { name, idColumn, jsonColumns }: IdTable,
   id: string,

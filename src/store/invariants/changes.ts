@@ -25,7 +25,7 @@ import { alias, pick, type SqlText, typed } from '../statement.ts';
 import { periodOf } from '../tasks/guards.ts';
 import { memberText } from '../text-in-sql.ts';
 import type { Changes, PushSpan, Reader } from './found.ts';
-import { type KeyRange, type KeySpan, rangesOf, type WalkedKey } from './key-ranges.ts';
+import { type KeyRange, type KeySpan, rangesOf, type ScanKey } from './key-ranges.ts';
 import {
   BILL_LOCKS,
   DIFFERENCES,
@@ -41,7 +41,7 @@ import {
   SNAPSHOTS,
   STATION_MAPPINGS,
   TASKS_BY_PUSH,
-} from './walked-keys.ts';
+} from './scan-keys.ts';
 
 const a = alias(PartnerAccount, 'a');
 const ownAccount = alias(PlatformAccount, 'own_account');
@@ -133,7 +133,7 @@ const ITS_PARTNER_BILLS = typed`SELECT ${b.id.as('keyValue')} FROM ${m} ${ITS_PA
   JOIN ${b} ON ${b.customerAccountId} = ${a.id}`;
 
 /** For each table with data of stations, the statement that finds its rows from the station mappings `m`. */
-const OF_STATIONS = new Map<WalkedKey, SqlText<{ keyValue: SqlValue }>>([
+const KEYS_BY_STATION = new Map<ScanKey, SqlText<{ keyValue: SqlValue }>>([
   [STATION_MAPPINGS, typed`SELECT ${m.id.as('keyValue')} FROM ${m}`],
   [PARTNER_ACCOUNTS, typed`SELECT ${a.id.as('keyValue')} FROM ${m} ${ITS_PARTNER_ACCOUNT}`],
   [PARTNER_BILLS, ITS_PARTNER_BILLS],
@@ -161,16 +161,16 @@ const OF_STATIONS = new Map<WalkedKey, SqlText<{ keyValue: SqlValue }>>([
   ],
   [ORDER_BILLS_BY_STATION, typed`SELECT ${m.platformStationId.as('keyValue')} FROM ${m}`],
 ]);
-const OF_PUSHES: readonly WalkedKey[] = [PUSHED_ROWS, PLACES, PUSHES_BY_ROWS, TASKS_BY_PUSH];
+const KEYED_BY_PUSH: readonly ScanKey[] = [PUSHED_ROWS, PLACES, PUSHES_BY_ROWS, TASKS_BY_PUSH];
 
 /** Small enough for one statement, also if each station has bills of many years. */
 const STATIONS_AT_ONCE = 200;
 
 /** The ranges of this key that may have changed. Tables that are not listed above are small and read completely. */
-export async function* listChangedRanges(reader: Reader, key: WalkedKey): AsyncGenerator<KeyRange> {
+export async function* listChangedRanges(reader: Reader, key: ScanKey): AsyncGenerator<KeyRange> {
   const { stationIds, stationIdsOfLocks, pushes } = reader.changes!;
   const ids = key === BILL_LOCKS ? stationIdsOfLocks : stationIds;
-  const ofStations = OF_STATIONS.get(key);
+  const ofStations = KEYS_BY_STATION.get(key);
   if (ofStations !== undefined) {
     for (let from = 0; from < ids.length; from += STATIONS_AT_ONCE) {
       const rows = await reader.many(typed`${ofStations} WHERE ${m.id} IN (?)`, [
@@ -179,7 +179,7 @@ export async function* listChangedRanges(reader: Reader, key: WalkedKey): AsyncG
       const keys = [...new Set(rows.flatMap(({ keyValue }) => keyValue ?? []))];
       if (keys.length > 0) yield { keys };
     }
-  } else if (OF_PUSHES.includes(key)) {
+  } else if (KEYED_BY_PUSH.includes(key)) {
     // Tasks that belong to no push have the push id 0.
     const spans = key === TASKS_BY_PUSH ? [{ from: 0n, to: 0n }, ...pushes] : pushes;
     for (const span of spans) yield* rangesOf(reader, key, keysOfPushes(key, span));
@@ -188,7 +188,7 @@ export async function* listChangedRanges(reader: Reader, key: WalkedKey): AsyncG
 
 const LAST_ROW = 4_294_967_295;
 
-function keysOfPushes({ columns }: WalkedKey, { from, to }: PushSpan): KeySpan {
+function keysOfPushes({ columns }: ScanKey, { from, to }: PushSpan): KeySpan {
   const after = String(from - 1n);
   return columns.length === 1
     ? { after: [after], upTo: [String(to)] }

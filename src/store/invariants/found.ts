@@ -34,9 +34,11 @@ export interface FoundRow {
 }
 
 /** Stands in each rule's select list. It counts all findings, although the statement returns only some. */
-export const TOTAL = 'COUNT(*) OVER () total';
-export const SHOWN = `LIMIT ${FINDINGS_SHOWN_MAX}`;
+export const TOTAL_COUNT = 'COUNT(*) OVER () total';
+/** Ends each rule's statement. */
+export const FINDINGS_LIMIT = `LIMIT ${FINDINGS_SHOWN_MAX}`;
 
+/** The violations of one rule: how many there are, and the first of them. */
 export interface Found {
   readonly count: number;
   /** At most `FINDINGS_SHOWN_MAX`. */

@@ -57,7 +57,11 @@ export async function setCheckedRules(sql: Sql, runId: string, count: number): P
 }
 
 /** Stores results and findings and ends the run. Runs in the caller's transaction. */
-export async function keepResults(sql: Sql, runId: string, results: readonly RuleResult[]): Promise<void> {
+export async function saveInspectionResults(
+  sql: Sql,
+  runId: string,
+  results: readonly RuleResult[],
+): Promise<void> {
   for (const result of results) {
     await sql.change(
       `INSERT INTO ${tableName(InspectionResult)}
@@ -201,11 +205,11 @@ export async function listFindings(
 
 /** The details of a finding name a platform station by its id, and a partner's station by its number. */
 function namesStations(selection: string): Statement {
-  const named = (member: string) =>
+  const detailText = (member: string) =>
     verbatim(`CAST(JSON_VALUE(${f.detail}, '$.${member}') AS CHAR) COLLATE utf8mb4_bin`);
-  return sql`(${named('platformStationId')} IN
+  return sql`(${detailText('platformStationId')} IN
       (SELECT CAST(${wanted.platformStationId} AS CHAR) COLLATE utf8mb4_bin FROM ${stationsOfSelection(selection)})
-    OR (${named('partnerOrgId')}, ${named('partnerStationNo')}) IN
+    OR (${detailText('partnerOrgId')}, ${detailText('partnerStationNo')}) IN
       (SELECT CAST(${wanted.partnerOrgId} AS CHAR) COLLATE utf8mb4_bin, ${wanted.partnerStationNo}
          FROM ${stationsOfSelection(selection)}))`;
 }

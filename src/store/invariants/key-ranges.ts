@@ -7,7 +7,8 @@ import type { SqlValue } from '../sql.ts';
 import type { Column, Statement } from '../statement.ts';
 import type { FoundRow, Reader } from './found.ts';
 
-export interface WalkedKey {
+/** The index by which a table is divided into ranges. `scan-keys.ts` lists them. */
+export interface ScanKey {
   readonly table: Statement;
   /** One or two columns, in the order in which `index` begins with them. */
   readonly columns: readonly Column<unknown>[];
@@ -32,7 +33,7 @@ export type RangeStatement = (reader: Reader, range: KeyRange) => Promise<FoundR
 const ALL: KeySpan = { after: [BEFORE_ALL, BEFORE_ALL], upTo: null };
 
 /** One range after the other, until the whole span is covered. */
-export async function* rangesOf(reader: Reader, key: WalkedKey, span = ALL): AsyncGenerator<KeySpan> {
+export async function* rangesOf(reader: Reader, key: ScanKey, span = ALL): AsyncGenerator<KeySpan> {
   let after = span.after.slice(0, key.columns.length);
   for (;;) {
     const upTo = await findRangeEnd(reader, key, { ...span, after });
@@ -43,11 +44,7 @@ export async function* rangesOf(reader: Reader, key: WalkedKey, span = ALL): Asy
 }
 
 /** The last key of the next range. Null: what is left is less than a full range. */
-export async function findRangeEnd(
-  reader: Reader,
-  key: WalkedKey,
-  span: KeySpan,
-): Promise<SqlValue[] | null> {
+export async function findRangeEnd(reader: Reader, key: ScanKey, span: KeySpan): Promise<SqlValue[] | null> {
   const columns = key.columns.join(', ');
   const from = inRange(key.columns, span);
   const row = await reader.maybeOne(

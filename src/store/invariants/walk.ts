@@ -1,9 +1,9 @@
 /** Runs a rule's statement on a large table range by range, or only on the ranges that may have changed. */
 import { listChangedRanges } from './changes.ts';
 import { FINDINGS_SHOWN_MAX, type Found, type FoundRow, type Reader } from './found.ts';
-import { type RangeStatement, rangesOf, type WalkedKey } from './key-ranges.ts';
+import { type RangeStatement, rangesOf, type ScanKey } from './key-ranges.ts';
 
-export async function walk(reader: Reader, key: WalkedKey, statement: RangeStatement): Promise<Found> {
+export async function walk(reader: Reader, key: ScanKey, statement: RangeStatement): Promise<Found> {
   const rows: FoundRow[] = [];
   let count = 0;
   const ranges = reader.changes === undefined ? rangesOf(reader, key) : listChangedRanges(reader, key);

@@ -1,11 +1,15 @@
+/**
+ * SQL conditions for bills that are still being processed. Their differences, accounts and snapshots may lag behind,
+ * so the inspection rules use these conditions to leave them out.
+ */
 import { isPlatformChangeDue } from '../bills/platform-changes.ts';
 import { Task } from '../entities/engine.ts';
 import { placesNamed } from '../pushes/place-lists.ts';
 import { alias, type Columns, type Statement } from '../statement.ts';
 import { isUnfinished } from '../tasks/task-conditions.ts';
 
-const everything = alias(Task, 'everything');
-const named = alias(Task, 'named');
+const fullRefresh = alias(Task, 'everything');
+const refresh = alias(Task, 'named');
 
 /** Places of a written bill that has no difference yet: it is still being processed, has failed or was cancelled. */
 export const NOT_COMPARED = placesNamed(['DIFF_PENDING', 'DIFF_FAILED', 'CANCELLED']);
@@ -34,11 +38,11 @@ export function isRefreshDue(diff: Columns<'id' | 'partnerOrgId' | 'stationId' |
     station: diff.stationId.text,
     month: diff.shareMonth.text,
   });
-  return `(EXISTS (SELECT 1 FROM ${named} FORCE INDEX (idx_task_push)
-            WHERE ${named.pushId} = 0 AND ${named.stage} = 'account-shard' AND ${isUnfinished(named)}
-              AND JSON_CONTAINS(${named.taskData}, JSON_QUOTE(CAST(${diff.id} AS CHAR)), '$.differenceFactIds'))
-    OR EXISTS (SELECT 1 FROM ${everything} FORCE INDEX (idx_task_push)
-            WHERE ${everything.pushId} = 0 AND ${everything.stage} = 'account-full' AND ${isUnfinished(everything)}
-              AND ${everything.partnerOrgId} = ${diff.partnerOrgId})
+  return `(EXISTS (SELECT 1 FROM ${refresh} FORCE INDEX (idx_task_push)
+            WHERE ${refresh.pushId} = 0 AND ${refresh.stage} = 'account-shard' AND ${isUnfinished(refresh)}
+              AND JSON_CONTAINS(${refresh.taskData}, JSON_QUOTE(CAST(${diff.id} AS CHAR)), '$.differenceFactIds'))
+    OR EXISTS (SELECT 1 FROM ${fullRefresh} FORCE INDEX (idx_task_push)
+            WHERE ${fullRefresh.pushId} = 0 AND ${fullRefresh.stage} = 'account-full' AND ${isUnfinished(fullRefresh)}
+              AND ${fullRefresh.partnerOrgId} = ${diff.partnerOrgId})
     OR ${changed})`;
 }

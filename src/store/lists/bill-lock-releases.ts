@@ -40,14 +40,14 @@ export interface ListedRelease extends Omit<ReleasedLock, 'versionId'> {
   readonly note: string | null;
 }
 
-const SHOWN_MAX = 20;
+const RELEASES_MAX = 20;
 
 /** Newest first. */
 export async function listBillLockReleases(db: Sql, filter: LockReleaseFilter): Promise<ListedRelease[]> {
   const releases: ListedRelease[] = [];
   for (const { versionId, ...lock } of await listReleasedLocks(db, filter)) {
-    const asked = versionId === null ? null : await findRequest(db, versionId, lock);
-    releases.push({ ...lock, ...(await findPerson(db, asked)), note: asked?.note ?? null });
+    const request = versionId === null ? null : await findRequest(db, versionId, lock);
+    releases.push({ ...lock, ...(await findPerson(db, request)), note: request?.note ?? null });
   }
   return releases;
 }
@@ -67,7 +67,7 @@ function listReleasedLocks(db: Sql, filter: LockReleaseFilter): Promise<Released
          ON ${v.paymentOrderId} = ${l.paymentOrderId} AND ${v.sessionId} = ${l.sessionId}
         AND ${v.submitAttempt} = ${l.submitAttempt} AND ${v.targetDataVersion} = ${l.dataVersion}
       WHERE ${given.map(({ column }) => `${column} = ? AND `).join('')}${l.lockStatus} = 'RELEASED'
-      ORDER BY ${l.id} DESC LIMIT ${SHOWN_MAX}`,
+      ORDER BY ${l.id} DESC LIMIT ${RELEASES_MAX}`,
     given.map(({ value }) => value),
   );
 }
@@ -100,15 +100,15 @@ function findRequest(
 /** If a task requested the release, this is the person who started the submit. */
 async function findPerson(
   db: Sql,
-  asked: Request | null,
+  request: Request | null,
 ): Promise<{ readonly releasedBy: string | null; readonly automatic: boolean }> {
-  if (asked === null) return { releasedBy: null, automatic: false };
+  if (request === null) return { releasedBy: null, automatic: false };
   const task = await db.maybeOne(
     typed`SELECT ${memberText(tasks.taskData.text, 'sessionId')} ${AS.textOrNull('sessionId')} FROM ${tasks}
       WHERE ${tasks.taskCode} = ?`,
-    [asked.actor],
+    [request.actor],
   );
-  if (task === null) return { releasedBy: asked.actor, automatic: false };
+  if (task === null) return { releasedBy: request.actor, automatic: false };
   const submit = await db.maybeOne(
     typed`SELECT ${pick(oa, 'actor')} FROM ${oa} WHERE ${oa.target} = ? AND ${oa.action} = 'PAYMENT_SESSION_SUBMIT'
       ORDER BY ${oa.id} DESC LIMIT 1`,

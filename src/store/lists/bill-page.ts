@@ -87,8 +87,8 @@ export async function readBillIds(
   page: BillPageRequest,
 ): Promise<{ readonly ids: readonly string[]; readonly next: BillCursor | null }> {
   const keys = await findKeys(db, source, filter, filters, page);
-  const shown = keys.slice(0, page.limit);
-  return { ids: shown.map((key) => key.id), next: keys.length > page.limit ? shown.at(-1)! : null };
+  const pageKeys = keys.slice(0, page.limit);
+  return { ids: pageKeys.map((key) => key.id), next: keys.length > page.limit ? pageKeys.at(-1)! : null };
 }
 
 /** Reads one row more than the page has, to find out whether there is a next page. */
@@ -100,7 +100,7 @@ function findKeys(
   page: BillPageRequest,
 ): Promise<BillCursor[]> {
   if (filter.platformStationId !== null || filter.stationSelection !== null)
-    return db.many(fewStations(source, filter, filters, page));
+    return db.many(selectKeysOfStations(source, filter, filters, page));
   if (filter.partnerOrgId !== null) return ofPartner(db, source, filter.partnerOrgId, filter, filters, page);
   return db.many(sql`
     SELECT ${keyOf(source)} FROM ${source.table} FORCE INDEX (${verbatim(source.listIndex)})
@@ -182,7 +182,7 @@ async function ofPartner(
   return found;
 }
 
-function fewStations(
+function selectKeysOfStations(
   source: BillKeys,
   filter: BillFilter,
   filters: readonly (Statement | null)[],
@@ -206,7 +206,7 @@ function fewStations(
 const m = alias(StationMappingTable, 'm');
 const i = alias(StationSelectionItem, 'i');
 const p = alias(PartnerTable, 'p');
-const named = picked(StationMappingTable);
+const output = picked(StationMappingTable);
 
 /** The columns of `wantedStations`, as the subquery `wanted`. */
 export const wanted = picked(StationMappingTable, 'wanted');
@@ -229,8 +229,8 @@ export function wantedStations(
   const partners =
     partnerOrgId === null ? p : sql`(SELECT ${partnerOrgId} ${columnNames(PartnerTable, 'partnerOrgId')}) p`;
   return sql`
-    SELECT ${p.partnerOrgId} ${named.partnerOrgId}, ${pick(m, 'partnerStationNo')},
-           CAST(${platformStationId} AS UNSIGNED) ${named.platformStationId}
+    SELECT ${p.partnerOrgId} ${output.partnerOrgId}, ${pick(m, 'partnerStationNo')},
+           CAST(${platformStationId} AS UNSIGNED) ${output.platformStationId}
       FROM ${partners} LEFT JOIN ${m} ON ${m.partnerOrgId} = ${p.partnerOrgId}
        AND ${m.platformStationId} = ${platformStationId}`;
 }

@@ -1,3 +1,4 @@
+/** The second step of reading a page: loads the full rows for the ids that were found in an index. */
 import type { Sql } from '../sql.ts';
 import type { Statement } from '../statement.ts';
 

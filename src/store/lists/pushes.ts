@@ -23,31 +23,32 @@ export interface AnyPushFilter {
 
 const p = alias(Push, 'p');
 const open = outerAlias(OpenPush, 'open_one');
-const done = outerAlias(PushCompletion, 'done');
+const completion = outerAlias(PushCompletion, 'done');
 const later = alias(PushCompletion, 'later');
-const held = alias(PushedRowPlace, 'held');
+const place = alias(PushedRowPlace, 'held');
 const inMonth = alias(PushMonth, 'in_month');
-const sent = alias(PushedRow, 'sent');
+const pushed = alias(PushedRow, 'sent');
 
 /** Joins the last completion of a push. A push is in progress if it is open, or if it has no completion. */
 const PROGRESS = sql`
   LEFT JOIN ${open} ON ${open.pushId} = ${p.pushId}
-  LEFT JOIN ${done} ON ${done.pushId} = ${p.pushId} AND ${done.completionNo} =
+  LEFT JOIN ${completion} ON ${completion.pushId} = ${p.pushId} AND ${completion.completionNo} =
     (SELECT MAX(${later.completionNo}) FROM ${later} WHERE ${later.pushId} = ${p.pushId})`;
 const STATE = narrowed<{ state: PushState }>(
-  sql`IF(${open.pushId} IS NOT NULL OR ${done.state} IS NULL, 'IN_PROGRESS', ${done.state}) ${AS.unknown('state')}`,
+  sql`IF(${open.pushId} IS NOT NULL OR ${completion.state} IS NULL, 'IN_PROGRESS', ${completion.state})
+    ${AS.unknown('state')}`,
 );
 /** Whether all bills of the push are `STALE`. If the first one is not, MySQL does not read the others. */
 const IS_STALE = sql`
-  (SELECT ${held.place} FROM ${held} WHERE ${held.pushId} = ${p.pushId} ORDER BY ${held.rowNo}
+  (SELECT ${place.place} FROM ${place} WHERE ${place.pushId} = ${p.pushId} ORDER BY ${place.rowNo}
     LIMIT 1) = ${Place.STALE}
-  AND NOT EXISTS (SELECT 1 FROM ${held}
-                   WHERE ${held.pushId} = ${p.pushId} AND ${held.place} <> ${Place.STALE})
+  AND NOT EXISTS (SELECT 1 FROM ${place}
+                   WHERE ${place.pushId} = ${p.pushId} AND ${place.place} <> ${Place.STALE})
                        ${AS.numberOrNull('isStale')}`;
 /** The exceptions of a completion include the refused rows. */
 const ATTENTION = sql`
-  GREATEST(${p.refusedCount}, COALESCE(${done.exceptionCount}, 0)) ${AS.text('attentionRows')},
-  GREATEST(${p.refusedAmount}, COALESCE(${done.exceptionAmount}, 0)) ${AS.text('attentionAmount')}`;
+  GREATEST(${p.refusedCount}, COALESCE(${completion.exceptionCount}, 0)) ${AS.text('attentionRows')},
+  GREATEST(${p.refusedAmount}, COALESCE(${completion.exceptionAmount}, 0)) ${AS.text('attentionAmount')}`;
 
 export async function listAnyPushes(db: Sql, filter: AnyPushFilter, page: IdPageRequest) {
   const { ids, nextCursor } = await findIdPage(
@@ -117,15 +118,15 @@ function filtersOf(filter: AnyPushFilter): (Statement | null)[] {
     month === null ? null : hasMonth(month),
     needsAttention === null
       ? null
-      : sql`(${p.refusedCount} > 0 OR COALESCE(${done.exceptionCount}, 0) > 0) = ${needsAttention ? 1 : 0}`,
+      : sql`(${p.refusedCount} > 0 OR COALESCE(${completion.exceptionCount}, 0) > 0) = ${needsAttention ? 1 : 0}`,
   ];
 }
 
 /** Pushes that an older version accepted are not in `push_month`. For them, the pushed rows are searched. */
 function hasMonth(month: string): Statement {
   const months = sql`SELECT 1 FROM ${inMonth} WHERE ${inMonth.pushId} = ${p.pushId}`;
-  const rows = sql`SELECT 1 FROM ${sent} WHERE ${sent.pushId} = ${p.pushId}
-                      AND ${sent.billYearMonth} = ${month}`;
+  const rows = sql`SELECT 1 FROM ${pushed} WHERE ${pushed.pushId} = ${p.pushId}
+                      AND ${pushed.billYearMonth} = ${month}`;
   return sql`(EXISTS (${months} AND ${inMonth.billYearMonth} = ${month})
               OR (NOT EXISTS (${months}) AND EXISTS (${rows})))`;
 }

@@ -33,7 +33,8 @@ const s = alias(PropStation, 's');
 const p = alias(Push, 'p');
 const o = alias(PaymentOrderTable, 'o');
 
-interface Way {
+/** A search for stations in one index. */
+interface Lookup {
   readonly by: MatchedBy;
   readonly from: Statement;
   readonly where: Statement;
@@ -45,27 +46,27 @@ const byAccount = sql`${a} JOIN ${m} ON ${m.partnerOrgId} = ${a.partnerOrgId}
   AND ${m.partnerStationNo} = ${a.partnerStationNo} AND ${m.householdName} IS NULL`;
 
 /** The ways to find a station, in the order of the results. Whole names and numbers come before parts of them. */
-function waysTo({ numbers, words, names, ids }: SearchTerms): Way[] {
+function lookupsFor({ numbers, words, names, ids }: SearchTerms): Lookup[] {
   const backwards = words.map((word) => [...word].reverse().join(''));
-  const numbered = (by: MatchedBy, from: Statement, column: Column<string>): Way[] => [
+  const byNumber = (by: MatchedBy, from: Statement, column: Column<string>): Lookup[] => [
     { by, from, where: sql`${column} IN (${numbers})` },
     { by, from, where: beginsWith(column, numbers) },
   ];
-  const named = (from: Statement, table: typeof m | typeof a): Way[] => [
+  const byName = (from: Statement, table: typeof m | typeof a): Lookup[] => [
     { by: 'HOUSEHOLD_NAME', from, where: sql`${table.householdName} IN (${names})` },
     { by: 'HOUSEHOLD_NAME', from, where: beginsWith(table.householdName, words) },
     { by: 'HOUSEHOLD_NAME', from, where: beginsWith(table.householdNameBackwards, backwards) },
   ];
-  const ways = [
-    ...named(m, m),
-    ...named(byAccount, a),
-    ...numbered('PARTNER_STATION_NO', m, m.partnerStationNo),
-    ...numbered('PLATFORM_STATION_NO', byStation, s.stationNo),
-    ...numbered('PARTNER_STATION_ID', m, m.partnerStationId),
+  const lookups = [
+    ...byName(m, m),
+    ...byName(byAccount, a),
+    ...byNumber('PARTNER_STATION_NO', m, m.partnerStationNo),
+    ...byNumber('PLATFORM_STATION_NO', byStation, s.stationNo),
+    ...byNumber('PARTNER_STATION_ID', m, m.partnerStationId),
   ];
   if (ids.length > 0)
-    ways.push({ by: 'PLATFORM_STATION_ID', from: m, where: sql`${m.platformStationId} IN (${ids})` });
-  return ways;
+    lookups.push({ by: 'PLATFORM_STATION_ID', from: m, where: sql`${m.platformStationId} IN (${ids})` });
+  return lookups;
 }
 
 function beginsWith(column: Statement, texts: readonly string[]): Statement {
@@ -77,10 +78,10 @@ function beginsWith(column: Statement, texts: readonly string[]): Statement {
 }
 
 export async function searchStations(db: Sql, terms: SearchTerms, limit: number) {
-  const ways = waysTo(terms);
+  const lookups = lookupsFor(terms);
   const found = await db.many(
     joined(
-      ways.map(
+      lookups.map(
         ({ from, where }, way) =>
           sql`(SELECT ${m.id.as('id')}, ${verbatim(way)} ${AS.text('way')} FROM ${from} WHERE ${where}
                   LIMIT ${verbatim(limit + 1)})`,
@@ -102,7 +103,7 @@ export async function searchStations(db: Sql, terms: SearchTerms, limit: number)
                 AND ${account.partnerStationNo} = ${m.partnerStationNo}
          WHERE ${m.id} IN (${ids})`,
   );
-  const stations = rows.map(({ id, ...station }) => ({ ...station, matchedBy: ways[best.get(id)!]!.by }));
+  const stations = rows.map(({ id, ...station }) => ({ ...station, matchedBy: lookups[best.get(id)!]!.by }));
   return { stations, moreStations: best.size > limit };
 }
 

@@ -29,7 +29,7 @@ const a = alias(PartnerAccount, 'a');
 const b = alias(PartnerBill, 'b');
 const c = alias(SelectionSessionBill, 'c');
 const chosen = outerAlias(SelectionSessionBill, 'chosen');
-const its = outerAlias(BillSnapshot, 'its_snapshot');
+const snapshot = outerAlias(BillSnapshot, 'its_snapshot');
 const item = alias(StationSelectionItem, 'item');
 const l = alias(BillLock, 'l');
 const m = alias(StationMappingTable, 'm');
@@ -140,11 +140,11 @@ export function listChosen(
   const { after } = page;
   return db.many(
     sql`SELECT ${pick(c, 'platformStationId', 'billYearMonth', 'partnerBillId', 'named', 'dropReason')},
-               ${pick(its, 'currentPayable', 'partnerRent')}, ${stationNames}, ${holderColumns}
+               ${pick(snapshot, 'currentPayable', 'partnerRent')}, ${stationNames}, ${holderColumns}
           FROM ${c}
-          LEFT JOIN ${its} ON ${its.partnerOrgId} = ${partner}
-           AND ${its.platformStationId} = ${c.platformStationId}
-           AND ${its.billYearMonth} = ${c.billYearMonth}
+          LEFT JOIN ${snapshot} ON ${snapshot.partnerOrgId} = ${partner}
+           AND ${snapshot.platformStationId} = ${c.platformStationId}
+           AND ${snapshot.billYearMonth} = ${c.billYearMonth}
           ${joinByPlatformStation(partner, c.platformStationId)} ${joinHolder(c.platformStationId, c.billYearMonth)}
         ${where([
           sql`${c.sessionId} = ${sessionId}`,
@@ -166,11 +166,11 @@ export function sumChosen(db: Sql, sessionId: string, partnerOrgId: string) {
     sql`SELECT ${c.dropReason.as('reason')},
                
                  COUNT(*) ${AS.text('bills')}, SUM(${c.named}) ${AS.text('named')},
-                 COALESCE(SUM(${its.currentPayable}), 0.00) ${AS.text('amount')}
+                 COALESCE(SUM(${snapshot.currentPayable}), 0.00) ${AS.text('amount')}
           FROM ${c}
-          LEFT JOIN ${its} ON ${its.partnerOrgId} = ${partnerOrgId}
-           AND ${its.platformStationId} = ${c.platformStationId}
-           AND ${its.billYearMonth} = ${c.billYearMonth}
+          LEFT JOIN ${snapshot} ON ${snapshot.partnerOrgId} = ${partnerOrgId}
+           AND ${snapshot.platformStationId} = ${c.platformStationId}
+           AND ${snapshot.billYearMonth} = ${c.billYearMonth}
          WHERE ${c.sessionId} = ${sessionId} GROUP BY ${c.dropReason} ORDER BY ${c.dropReason}`,
   );
 }

@@ -32,7 +32,7 @@ export async function listMappings(db: Sql, filter: MappingFilter, page: IdPageR
       ? null
       : sql`${m.id} IN (SELECT ${i.stationMappingId} FROM ${i} WHERE ${i.selectionId} = ${stationSelection})`,
   ];
-  const from = stationSelection === null ? sql`${m} FORCE INDEX (${verbatim(keyFor(filter))})` : m;
+  const from = stationSelection === null ? sql`${m} FORCE INDEX (${verbatim(chooseIndex(filter))})` : m;
   const { ids, nextCursor } = await findIdPage(db, { from, id: m.id }, filters, page);
   const items = await loadRows(
     db,
@@ -46,7 +46,12 @@ export async function listMappings(db: Sql, filter: MappingFilter, page: IdPageR
 }
 
 /** The narrow index that has the filtered columns. */
-function keyFor({ partnerOrgId, partnerStationNo, platformStationId, incomplete }: MappingFilter): string {
+function chooseIndex({
+  partnerOrgId,
+  partnerStationNo,
+  platformStationId,
+  incomplete,
+}: MappingFilter): string {
   const byPlatform = platformStationId !== null || incomplete === true;
   if (partnerOrgId !== null && partnerStationNo === null && byPlatform) return 'uk_mapping_partner_platform';
   if (partnerOrgId !== null) return 'uk_mapping_partner_station';

@@ -63,7 +63,9 @@ export async function readStationMonths(db: Sql, station: ShownStation, months: 
            AND ${b.billYearMonth} IN (${months})`,
   );
   const ours =
-    platformStationId === null ? NOTHING : await readOurSide(db, { partnerOrgId, platformStationId }, months);
+    platformStationId === null
+      ? EMPTY_SIDE
+      : await readOurSide(db, { partnerOrgId, platformStationId }, months);
   const billIds = partnerBills.map((bill) => bill.id);
   return {
     partnerBills,
@@ -81,7 +83,7 @@ export async function readStationMonths(db: Sql, station: ShownStation, months: 
 }
 
 type OurSide = Awaited<ReturnType<typeof readOurSide>>;
-const NOTHING: OurSide = { platformBills: [], differences: [], locks: [] };
+const EMPTY_SIDE: OurSide = { platformBills: [], differences: [], locks: [] };
 
 async function readOurSide(
   db: Sql,
@@ -140,18 +142,20 @@ async function listFailedPayments(db: Sql, partnerBillIds: readonly string[]) {
 
 /** The newest push comes first, and within a push the accepted row. */
 async function listPushesOf(db: Sql, station: ShownStation, months: readonly string[]) {
-  const meant = new Map(months.flatMap((month) => monthSpellings(month).map((written) => [written, month])));
+  const monthBySpelling = new Map(
+    months.flatMap((month) => monthSpellings(month).map((written) => [written, month])),
+  );
   const rows = await db.many(
     sql`SELECT ${pick(r, 'pushId', 'rowNo', 'accepted', 'pointer', 'message', 'messageZh', 'billYearMonth')},
                ${pick(w, 'rent', 'place', 'reason')}, ${pick(push, 'acceptedAt')}
           FROM ${r} FORCE INDEX (idx_pushed_row_station) JOIN ${push} ON ${push.pushId} = ${r.pushId}
           JOIN ${w} ON ${w.pushId} = ${r.pushId} AND ${w.rowNo} = ${r.rowNo}
          WHERE ${r.partnerStationNo} = ${station.partnerStationNo}
-           AND ${r.billYearMonth} IN (${[...meant.keys()]})
+           AND ${r.billYearMonth} IN (${[...monthBySpelling.keys()]})
            AND ${push.partnerOrgId} = ${station.partnerOrgId}
          ORDER BY ${push.acceptNo} DESC, ${r.accepted} DESC, ${r.rowNo} LIMIT ${verbatim(PUSHES_MAX)}`,
   );
-  return rows.map((one) => ({ ...one, billYearMonth: meant.get(one.billYearMonth ?? '') ?? null }));
+  return rows.map((one) => ({ ...one, billYearMonth: monthBySpelling.get(one.billYearMonth ?? '') ?? null }));
 }
 
 async function findLastMonth(db: Sql, station: ShownStation): Promise<string | null> {

@@ -19,27 +19,27 @@ import {
 const i = alias(StationSelectionItem);
 const selections = alias(StationSelection);
 
-const AT_ONCE_MAX = 1_000;
+const CHUNK_SIZE_MAX = 1_000;
 const KEPT_DAYS = 90;
 const REMOVED_AT_ONCE = 20;
 const ID = /^[0-9]{1,19}$/;
 
 const m = alias(StationMappingTable, 'm');
 const s = alias(PropStation, 's');
-const kept = alias(StationSelection, 'kept');
+const stored = alias(StationSelection, 'kept');
 
-interface Way {
+interface Lookup {
   readonly number: Column<string> | Column<string | null>;
   readonly from: Statement;
-  readonly idsAlone: boolean;
+  readonly isNumeric: boolean;
 }
 
 /** The kinds of station numbers, in the order of the search. Only numbers that were not found are searched further. */
-const WAYS: readonly Way[] = [
-  { number: m.partnerStationNo, from: m, idsAlone: false },
-  { number: s.stationNo, from: sql`${s} JOIN ${m} ON ${m.platformStationId} = ${s.id}`, idsAlone: false },
-  { number: m.partnerStationId, from: m, idsAlone: false },
-  { number: m.platformStationId, from: m, idsAlone: true },
+const LOOKUPS: readonly Lookup[] = [
+  { number: m.partnerStationNo, from: m, isNumeric: false },
+  { number: s.stationNo, from: sql`${s} JOIN ${m} ON ${m.platformStationId} = ${s.id}`, isNumeric: false },
+  { number: m.partnerStationId, from: m, isNumeric: false },
+  { number: m.platformStationId, from: m, isNumeric: true },
 ];
 
 export interface FoundStations {
@@ -49,17 +49,17 @@ export interface FoundStations {
 
 export async function findStationsByNumber(db: Sql, numbers: readonly string[]): Promise<FoundStations> {
   const stationIds = new Set<string>();
-  let left = numbers;
-  for (const way of WAYS) {
+  let remaining = numbers;
+  for (const lookup of LOOKUPS) {
     const known = new Set<string>();
-    const spellings = [...new Set(left.flatMap(spellingsOf))];
-    const asked = way.idsAlone ? spellings.filter((number) => ID.test(number)) : spellings;
-    for (let from = 0; from < asked.length; from += AT_ONCE_MAX) {
-      const chunk = asked.slice(from, from + AT_ONCE_MAX);
+    const spellings = [...new Set(remaining.flatMap(spellingsOf))];
+    const candidates = lookup.isNumeric ? spellings.filter((number) => ID.test(number)) : spellings;
+    for (let from = 0; from < candidates.length; from += CHUNK_SIZE_MAX) {
+      const chunk = candidates.slice(from, from + CHUNK_SIZE_MAX);
       const rows = await db.many(
         narrowed<{ id: string; number: string }>(
-          sql`SELECT ${m.id.as('id')}, ${way.number.as('number')} FROM ${way.from}
-               WHERE ${way.number} IN (${chunk})`,
+          sql`SELECT ${m.id.as('id')}, ${lookup.number.as('number')} FROM ${lookup.from}
+               WHERE ${lookup.number} IN (${chunk})`,
         ),
       );
       for (const { id, number } of rows) {
@@ -67,9 +67,9 @@ export async function findStationsByNumber(db: Sql, numbers: readonly string[]):
         known.add(number);
       }
     }
-    left = left.filter((number) => !spellingsOf(number).some((spelling) => known.has(spelling)));
+    remaining = remaining.filter((number) => !spellingsOf(number).some((spelling) => known.has(spelling)));
   }
-  return { stationIds: [...stationIds], unknown: left };
+  return { stationIds: [...stationIds], unknown: remaining };
 }
 
 /** Runs in the caller's transaction. @returns the id of the selection */
@@ -84,8 +84,8 @@ export async function insertSelection(
      VALUES (?, ?, ?)`,
     [numberCount, JSON.stringify(unknown), createdBy],
   );
-  for (let from = 0; from < stationIds.length; from += AT_ONCE_MAX) {
-    const chunk = stationIds.slice(from, from + AT_ONCE_MAX);
+  for (let from = 0; from < stationIds.length; from += CHUNK_SIZE_MAX) {
+    const chunk = stationIds.slice(from, from + CHUNK_SIZE_MAX);
     await db.changeExactly(
       chunk.length,
       'keeping a selection of stations',
@@ -99,18 +99,20 @@ export async function insertSelection(
 }
 
 export async function hasSelection(db: Sql, id: string): Promise<boolean> {
-  return (await db.maybeOne(sql`SELECT ${pick(kept, 'id')} FROM ${kept} WHERE ${kept.id} = ${id}`)) !== null;
+  return (
+    (await db.maybeOne(sql`SELECT ${pick(stored, 'id')} FROM ${stored} WHERE ${stored.id} = ${id}`)) !== null
+  );
 }
 
 export async function findSelection(db: Sql, id: string) {
   return db.maybeOne(
-    sql`SELECT ${pick(kept, 'numberCount', 'createTime')}, ${narrowed<{
+    sql`SELECT ${pick(stored, 'numberCount', 'createTime')}, ${narrowed<{
       unknownNumbers: string[];
       stations: string;
     }>(sql`
-               ${kept.unknownNumbers.as('unknownNumbers')},
-               (SELECT COUNT(*) FROM ${i} WHERE ${i.selectionId} = ${kept.id}) ${AS.text('stations')}`)}
-          FROM ${kept} WHERE ${kept.id} = ${id}`,
+               ${stored.unknownNumbers.as('unknownNumbers')},
+               (SELECT COUNT(*) FROM ${i} WHERE ${i.selectionId} = ${stored.id}) ${AS.text('stations')}`)}
+          FROM ${stored} WHERE ${stored.id} = ${id}`,
   );
 }
 
@@ -118,8 +120,8 @@ export async function findSelection(db: Sql, id: string) {
 export async function removeOldSelections(db: Sql): Promise<void> {
   if (!(await readClock(db)).agrees) return;
   const old = await db.many(
-    sql`SELECT ${pick(kept, 'id')} FROM ${kept}
-         WHERE ${kept.createTime} < NOW(3) - INTERVAL ${KEPT_DAYS} DAY ORDER BY ${kept.id}
+    sql`SELECT ${pick(stored, 'id')} FROM ${stored}
+         WHERE ${stored.createTime} < NOW(3) - INTERVAL ${KEPT_DAYS} DAY ORDER BY ${stored.id}
          LIMIT ${REMOVED_AT_ONCE}`,
   );
   if (old.length === 0) return;

@@ -28,14 +28,14 @@ interface Entry {
   readonly target: string;
 }
 
-interface Found {
+interface TargetName {
   readonly target: string;
   readonly id: string | null;
   readonly name: string | null;
 }
 
 /** One statement for each kind. `IN (?)` gets the targets of that kind. */
-const STATEMENTS: Partial<Record<SubjectKind, SqlText<Found>>> = {
+const STATEMENTS: Partial<Record<SubjectKind, SqlText<TargetName>>> = {
   PARTNER: typed`SELECT ${p.partnerOrgId.as('target')}, ${p.partnerOrgId.as('id')}, ${p.name.as('name')} FROM ${p}
              WHERE ${p.partnerOrgId} IN (?)`,
   ORDER: typed`SELECT ${o.id.as('target')}, ${o.id.as('id')}, ${o.orderNo.as('name')} FROM ${o} WHERE ${o.id} IN (?)`,
@@ -71,12 +71,12 @@ async function findNames(
   db: Sql,
   kind: SubjectKind,
   targets: readonly string[],
-): Promise<ReadonlyMap<string, Found>> {
-  const rows = await listFound(db, kind, targets);
+): Promise<ReadonlyMap<string, TargetName>> {
+  const rows = await listTargetNames(db, kind, targets);
   return new Map(rows.map((row) => [String(row.target), row]));
 }
 
-function listFound(db: Sql, kind: SubjectKind, targets: readonly string[]): Promise<Found[]> {
+function listTargetNames(db: Sql, kind: SubjectKind, targets: readonly string[]): Promise<TargetName[]> {
   if (kind === 'STATION') return listStations(db, targets);
   if (kind === 'RELEASE') return listReleases(db, targets);
   const statement = STATEMENTS[kind];
@@ -85,13 +85,13 @@ function listFound(db: Sql, kind: SubjectKind, targets: readonly string[]): Prom
 }
 
 /** Each target is `partner:station number`. */
-function listStations(db: Sql, targets: readonly string[]): Promise<Found[]> {
+function listStations(db: Sql, targets: readonly string[]): Promise<TargetName[]> {
   const pairs = targets.flatMap((target) => {
     const [, partnerOrgId, stationNo] = /^(\d+):(.+)$/.exec(target) ?? [];
     return partnerOrgId === undefined ? [] : [[partnerOrgId, stationNo!]];
   });
   if (pairs.length === 0) return Promise.resolve([]);
-  return db.many<Found>(
+  return db.many<TargetName>(
     typed`SELECT CONCAT(${mappings.partnerOrgId}, ':', ${mappings.partnerStationNo}) ${AS.text('target')},
                  ${pick(mappings, 'id')},
             COALESCE(${mappings.householdName}, ${mappings.partnerStationNo}) ${AS.textOrNull('name')}
@@ -102,7 +102,7 @@ function listStations(db: Sql, targets: readonly string[]): Promise<Found[]> {
 }
 
 /** Each target is the business key of a lock release. */
-async function listReleases(db: Sql, targets: readonly string[]): Promise<Found[]> {
+async function listReleases(db: Sql, targets: readonly string[]): Promise<TargetName[]> {
   const versionOf = new Map(targets.map((target) => [target, versionOfReleaseKey(target)]));
   const versions = [...versionOf.values()].filter((version) => version !== undefined);
   if (versions.length === 0) return [];

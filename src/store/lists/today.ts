@@ -16,8 +16,8 @@ import { EXPECTED_RENT, joinExpectedRent } from './missing-stations.ts';
 
 const account = alias(PartnerAccount, 'account');
 const bill = alias(PartnerBill, 'bill');
-const done = alias(PushCompletion, 'done');
-const held = alias(PushedRowPlace, 'held');
+const completion = alias(PushCompletion, 'done');
+const placed = alias(PushedRowPlace, 'held');
 const itsMonth = alias(PushMonth, 'its_month');
 const o = alias(OpenPush);
 const push = alias(Push, 'push');
@@ -101,7 +101,7 @@ export async function listBillGroups(
   return rows.map((one) => ({ ...one, bills: Number(one.bills) }));
 }
 
-export async function readPayableApart(db: Sql, month: string): Promise<LockedOrFailed> {
+export async function readLockedOrFailed(db: Sql, month: string): Promise<LockedOrFailed> {
   return { inPayment: await readInPayment(db, month), paymentFailed: await readFailedPayments(db, month) };
 }
 
@@ -133,7 +133,7 @@ const REFUSED = [Place.INVALID, Place.LOCKED];
  * Bills of the month that are being processed, and bills that were refused or have failed and were not replaced by a
  * later push. Only pushes that are open or have exceptions are read.
  */
-export async function readTroubled(
+export async function readUnfinishedBills(
   db: Sql,
   month: string,
 ): Promise<{ readonly underWay: BillsOfPartners; readonly failed: BillsOfPartners }> {
@@ -141,12 +141,12 @@ export async function readTroubled(
     sql`SELECT ${pick(troubled, 'partnerOrgId')}, stations.isUnderWay ${AS.numeric('isUnderWay')},
                COUNT(*) ${AS.text('bills')}, SUM(rent) ${AS.textOrNull('amount')} FROM (
             SELECT ${pick(push, 'partnerOrgId')}, ${sent.partnerStationNo} stationNo,
-                   MAX(${held.place} IN (${UNDER_WAY})) isUnderWay, MAX(${held.rent}) rent
+                   MAX(${placed.place} IN (${UNDER_WAY})) isUnderWay, MAX(${placed.rent}) rent
               FROM ${itsMonth}
               JOIN ${push} ON ${push.pushId} = ${itsMonth.pushId}
-              JOIN ${held} ON ${held.pushId} = ${push.pushId}
-               AND ${held.place} IN (${[...UNDER_WAY, ...EXCEPTIONS]})
-              JOIN ${sent} ON ${sent.pushId} = ${held.pushId} AND ${sent.rowNo} = ${held.rowNo}
+              JOIN ${placed} ON ${placed.pushId} = ${push.pushId}
+               AND ${placed.place} IN (${[...UNDER_WAY, ...EXCEPTIONS]})
+              JOIN ${sent} ON ${sent.pushId} = ${placed.pushId} AND ${sent.rowNo} = ${placed.rowNo}
                AND ${sent.billYearMonth} = ${month}
               LEFT JOIN ${account}
                      ON ${account.partnerOrgId} = ${push.partnerOrgId}
@@ -156,10 +156,10 @@ export async function readTroubled(
              WHERE ${itsMonth.billYearMonth} = ${month}
                AND (${push.refusedCount} > 0
                     OR EXISTS (SELECT 1 FROM ${o} WHERE ${o.pushId} = ${push.pushId})
-                    OR EXISTS (SELECT 1 FROM ${done}
-                                WHERE ${done.pushId} = ${push.pushId} AND ${done.exceptionCount} > 0))
+                    OR EXISTS (SELECT 1 FROM ${completion}
+                                WHERE ${completion.pushId} = ${push.pushId} AND ${completion.exceptionCount} > 0))
                AND NOT COALESCE(${bill.acceptNo} > ${push.acceptNo}
-                                OR (${bill.acceptNo} = ${push.acceptNo} AND ${held.place} IN (${REFUSED})),
+                                OR (${bill.acceptNo} = ${push.acceptNo} AND ${placed.place} IN (${REFUSED})),
                                    FALSE)
              GROUP BY ${push.partnerOrgId}, ${sent.partnerStationNo}) stations
            GROUP BY ${troubled.partnerOrgId}, isUnderWay`,

@@ -13,7 +13,7 @@ import { textInSql } from '../text-in-sql.ts';
 const account = alias(PartnerAccount, 'account');
 const bill = alias(PartnerBill, 'bill');
 const handover = alias(DiffHandover, 'handover');
-const held = alias(PushedRowPlace, 'held');
+const place = alias(PushedRowPlace, 'held');
 const mapping = alias(StationMappingTable, 'mapping');
 const message = alias(Task, 'message');
 const push = alias(Push, 'push');
@@ -23,14 +23,14 @@ const station = alias(Task, 'station');
 /** @param stationId the id of the station mapping */
 export async function listRowsWaitingForMapping(db: Sql, stationId: string): Promise<WaitingRow[]> {
   const rows = await db.many<Omit<WaitingRow, 'accepted'> & { readonly accepted: number }>(
-    typed`SELECT ${pick(sent, 'billYearMonth')}, ${pick(held, 'rent')}, ${pick(push, 'acceptNo')},
+    typed`SELECT ${pick(sent, 'billYearMonth')}, ${pick(place, 'rent')}, ${pick(push, 'acceptNo')},
             ${pick(sent, 'accepted')},
             ${bill.acceptNo.as('billAcceptNo')}, ${pick(message, 'taskCode')}
        FROM ${mapping}
        JOIN ${sent} FORCE INDEX (idx_pushed_row_station)
          ON ${sent.partnerStationNo} = ${mapping.partnerStationNo}
        JOIN ${push} ON ${push.pushId} = ${sent.pushId} AND ${push.partnerOrgId} = ${mapping.partnerOrgId}
-       JOIN ${held} ON ${held.pushId} = ${sent.pushId} AND ${held.rowNo} = ${sent.rowNo}
+       JOIN ${place} ON ${place.pushId} = ${sent.pushId} AND ${place.rowNo} = ${sent.rowNo}
        LEFT JOIN ${account}
               ON ${account.partnerOrgId} = ${mapping.partnerOrgId}
              AND ${account.partnerStationNo} = ${mapping.partnerStationNo}
@@ -41,9 +41,9 @@ export async function listRowsWaitingForMapping(db: Sql, stationId: string): Pro
        LEFT JOIN ${handover} ON ${handover.stationTaskId} = ${station.id}
        LEFT JOIN ${message} ON ${message.id} = ${handover.messageTaskId}
       WHERE ${mapping.id} = ?
-        AND ((${held.place} = ${Place.DIFF_FAILED}
-              AND ${held.reason} IN ('NO_PLATFORM_STATION', 'NO_BATCH_DEDUCTION'))
-             OR (${held.place} = ${Place.INVALID} AND ${sent.refusalReason} = 'UNKNOWN_STATION'))`,
+        AND ((${place.place} = ${Place.DIFF_FAILED}
+              AND ${place.reason} IN ('NO_PLATFORM_STATION', 'NO_BATCH_DEDUCTION'))
+             OR (${place.place} = ${Place.INVALID} AND ${sent.refusalReason} = 'UNKNOWN_STATION'))`,
     [stationId],
   );
   return rows.map((row) => ({ ...row, accepted: row.accepted === 1 }));

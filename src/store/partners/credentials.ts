@@ -1,3 +1,4 @@
+/** Looks up API keys by their hash, to authenticate the requests of partners (ING-1). */
 import { PartnerCredentialTable, PartnerTable } from '../entities/partner.ts';
 import type { Sql } from '../sql.ts';
 import { AS, alias, type Picked, pick, typed } from '../statement.ts';

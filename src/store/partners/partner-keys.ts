@@ -1,3 +1,4 @@
+/** Reads a partner's API keys for operators, without hashes and secrets. A key is live until it is revoked. */
 import { PartnerCredentialTable } from '../entities/partner.ts';
 import type { Sql } from '../sql.ts';
 import { AS, alias, type Picked, pick, typed } from '../statement.ts';

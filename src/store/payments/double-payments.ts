@@ -25,6 +25,7 @@ const m = alias(StationMappingTable, 'm');
 const paidBill = alias(OrderBill, 'paid_bill');
 const payment = alias(PaymentFact, 'payment');
 
+/** Columns of the surrounding statement that identify a bill. */
 export interface BillColumns {
   readonly partner: string;
   readonly station: string;

@@ -18,6 +18,7 @@ const s = alias(SelectionSessionTable, 's');
 const b = alias(SubmitBatchTable, 'b');
 const c = alias(PaymentOrderVersionTable, 'c');
 
+/** The version whose locks are to be released, with the state of its order and session. */
 export interface ReleaseSubjectRow
   extends Picked<typeof o, 'partnerOrgId' | 'currentPublishVersion'>,
     Picked<typeof v, 'failureCode' | 'targetDataVersion'> {

@@ -69,7 +69,8 @@ export async function listSessions(db: Sql, filter: PaymentFilter, page: IdPageR
     partnerOrgId === null ? null : sql`${s.partnerOrgId} = ${partnerOrgId}`,
     status === null ? null : sql`${s.status} = ${status}`,
   ];
-  const index = status === null ? keyOf(partnerOrgId, 'idx_session_partner') : 'idx_session_invalidated';
+  const index =
+    status === null ? chooseIndex(partnerOrgId, 'idx_session_partner') : 'idx_session_invalidated';
   const from =
     stationSelection === null
       ? sql`${s} FORCE INDEX (${verbatim(index)})`
@@ -79,7 +80,7 @@ export async function listSessions(db: Sql, filter: PaymentFilter, page: IdPageR
   return { items: await loadSessions(db, ids), nextCursor };
 }
 
-function keyOf(partnerOrgId: string | null, ofPartner: string): string {
+function chooseIndex(partnerOrgId: string | null, ofPartner: string): string {
   return partnerOrgId === null ? 'PRIMARY' : ofPartner;
 }
 
@@ -121,7 +122,7 @@ export async function listOrders(db: Sql, filter: PaymentFilter, page: IdPageReq
   ];
   const from =
     stationSelection === null
-      ? sql`${o} FORCE INDEX (${verbatim(keyOf(partnerOrgId, 'idx_payment_order_partner'))})`
+      ? sql`${o} FORCE INDEX (${verbatim(chooseIndex(partnerOrgId, 'idx_payment_order_partner'))})`
       : sql`(${ordersOfStations(stationSelection)}) of_stations STRAIGHT_JOIN ${o} ON ${o.id} = ${OF_STATIONS.id}`;
   const { ids, nextCursor } = await findIdPage(db, { from, id: o.id }, filters, page);
   return { items: await loadOrders(db, ids), nextCursor };

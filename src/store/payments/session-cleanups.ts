@@ -63,14 +63,14 @@ export async function listSessionObstacles(
   return found.filter((obstacle) => obstacle !== null);
 }
 
-type Found = Promise<SessionObstacle | null>;
+type ObstacleLookup = Promise<SessionObstacle | null>;
 
-async function first(
+async function findFirstObstacle(
   sql: Sql,
   kind: SessionObstacle['kind'],
   statement: SqlText<{ what: unknown }>,
   values: readonly (string | readonly string[])[],
-): Found {
+): ObstacleLookup {
   const row = await sql.maybeOne(typed`${statement} LIMIT 1`, values);
   return row === null ? null : { kind, what: String(row.what) };
 }
@@ -87,9 +87,9 @@ function ofVersions(versionIds: readonly string[]): string {
 }
 
 /** A task that will still run automatically, or that is stopped and may be resumed. */
-async function findOpenTask(sql: Sql, versionIds: readonly string[]): Found {
+async function findOpenTask(sql: Sql, versionIds: readonly string[]): ObstacleLookup {
   if (versionIds.length === 0) return null;
-  return first(
+  return findFirstObstacle(
     sql,
     'task',
     typed`SELECT ${t.taskCode.as('what')} FROM ${t}
@@ -104,9 +104,9 @@ async function findOpenTask(sql: Sql, versionIds: readonly string[]): Found {
  * An accepted release that has neither succeeded nor been cancelled. A release without a retry left counts too, because
  * it waits for a person.
  */
-async function findOpenOperation(sql: Sql, versionIds: readonly string[]): Found {
+async function findOpenOperation(sql: Sql, versionIds: readonly string[]): ObstacleLookup {
   if (versionIds.length === 0) return null;
-  return first(
+  return findFirstObstacle(
     sql,
     'operation',
     typed`SELECT ${o.eventId.as('what')} FROM ${o}
@@ -119,8 +119,8 @@ async function findOpenOperation(sql: Sql, versionIds: readonly string[]): Found
 }
 
 /** A version that was published or may still be published. */
-async function findLiveVersion(sql: Sql, sessionId: string): Found {
-  return first(
+async function findLiveVersion(sql: Sql, sessionId: string): ObstacleLookup {
+  return findFirstObstacle(
     sql,
     'version',
     typed`SELECT CONCAT(${v.id}, ' ', ${v.versionBuildStatus}) ${AS.text('what')} FROM ${v}
@@ -130,9 +130,9 @@ async function findLiveVersion(sql: Sql, sessionId: string): Found {
   );
 }
 
-async function findRunningBatch(sql: Sql, versionIds: readonly string[]): Found {
+async function findRunningBatch(sql: Sql, versionIds: readonly string[]): ObstacleLookup {
   if (versionIds.length === 0) return null;
-  return first(
+  return findFirstObstacle(
     sql,
     'batch',
     typed`SELECT CONCAT(${b.id}, ' ', ${b.batchPhase}) ${AS.text('what')} FROM ${b}
@@ -142,9 +142,9 @@ async function findRunningBatch(sql: Sql, versionIds: readonly string[]): Found 
 }
 
 /** A slot that names a task of the session, whatever the task's status is. */
-async function findHeldSlot(sql: Sql, partnerOrgId: string, versionIds: readonly string[]): Found {
+async function findHeldSlot(sql: Sql, partnerOrgId: string, versionIds: readonly string[]): ObstacleLookup {
   if (versionIds.length === 0) return null;
-  return first(
+  return findFirstObstacle(
     sql,
     'lease',
     typed`SELECT CONCAT(${stageSlot.stage}, ' ', ${stageSlot.slotNo}, ' ', ${stageSlot.holder}) ${AS.text('what')}
@@ -159,8 +159,8 @@ async function findHeldSlot(sql: Sql, partnerOrgId: string, versionIds: readonly
 }
 
 /** Only for REVISE sessions: all their submits belong to one order, so the index that begins with the order is used. */
-async function findLiveLock(sql: Sql, sessionId: string): Found {
-  return first(
+async function findLiveLock(sql: Sql, sessionId: string): ObstacleLookup {
+  return findFirstObstacle(
     sql,
     'lock',
     typed`SELECT CONCAT(${l.id}, ' ', ${l.lockStatus}) ${AS.text('what')} FROM ${s}

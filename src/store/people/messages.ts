@@ -57,6 +57,7 @@ export async function hasOtherMessages(
   return row !== null;
 }
 
+/** One attempt to send a batch to a webhook. */
 export interface Turn {
   readonly webhook: string;
   readonly batchNo: string;

@@ -27,6 +27,6 @@ export async function rememberReportedFindings(
   return new Set(targetIds).size - known.length;
 }
 
-export async function forgetToldFindings(sql: Sql): Promise<void> {
+export async function removeOldReportedFindings(sql: Sql): Promise<void> {
   await sql.change(`DELETE FROM ${f} WHERE ${f.lastFoundTime} < NOW(3) - INTERVAL ${REMEMBERED_DAYS} DAY`);
 }

@@ -74,7 +74,7 @@ export function insertUser(db: Sql, user: NewUser): Promise<string> {
   );
 }
 
-export async function keepSignInTime(db: Sql, id: string): Promise<void> {
+export async function recordSignInTime(db: Sql, id: string): Promise<void> {
   await db.changeExactly(
     1,
     'keeping the time of a sign-in',
@@ -101,7 +101,10 @@ export async function findUser(db: Sql, id: string): Promise<ListedUser | null> 
   return db.maybeOne(sql`SELECT ${LISTED} FROM ${u} WHERE ${u.id} = ${id}`);
 }
 
-/** Makes changes of users sequential, so that two admins cannot disable each other. */
+/**
+ * Locks all users, so that two admins cannot disable each other at the same time. `tx.lock` is not enough for this:
+ * it locks a single row, and the two admins change different rows.
+ */
 export async function lockUsers(tx: Sql): Promise<void> {
   await tx.many(`SELECT ${u.id} FROM ${u} ORDER BY ${u.id} FOR UPDATE`);
 }

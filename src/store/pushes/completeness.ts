@@ -14,8 +14,8 @@ import { AS, alias, type Picked, pick, picked, type Statement, sql, verbatim } f
 
 const account = alias(PartnerAccount, 'account');
 const bill = alias(PartnerBill, 'bill');
-const done = alias(PushCompletion, 'done');
-const held = alias(PushedRowPlace, 'held');
+const completion = alias(PushCompletion, 'done');
+const place = alias(PushedRowPlace, 'held');
 const itsMonth = alias(PushMonth, 'its_month');
 const mapping = alias(StationMappingTable, 'mapping');
 const opened = alias(OpenPush);
@@ -61,16 +61,16 @@ export function expectedStations(partnerOrgId: string | null, month: string): St
     partnerOrgId === null ? verbatim('TRUE') : sql`${column} = ${partnerOrgId}`;
   return sql`
     WITH unwritten AS (
-      SELECT ${unwrittenPush.partnerOrgId}, ${pick(sent, 'partnerStationNo')}, MAX(${held.rent}) rent
+      SELECT ${unwrittenPush.partnerOrgId}, ${pick(sent, 'partnerStationNo')}, MAX(${place.rent}) rent
         FROM (SELECT ${pick(push, 'pushId', 'partnerOrgId')}
                 FROM (${mayBeUnwritten(month)}) its
                 JOIN ${push} ON ${push.pushId} = its.pushId AND ${ofPartner(push.partnerOrgId)}
                WHERE EXISTS (SELECT 1 FROM ${task} FORCE INDEX (idx_task_push)
                               WHERE ${task.pushId} = ${push.pushId} AND ${task.stage} = 'bill-station'
                                 AND ${task.status} IN (${OPEN_STATUSES}))) unwritten_push
-        STRAIGHT_JOIN ${held} ON ${held.pushId} = ${unwrittenPush.pushId}
-         AND ${held.place} IN (${UNWRITTEN_PLACES})
-        STRAIGHT_JOIN ${sent} ON ${sent.pushId} = ${held.pushId} AND ${sent.rowNo} = ${held.rowNo}
+        STRAIGHT_JOIN ${place} ON ${place.pushId} = ${unwrittenPush.pushId}
+         AND ${place.place} IN (${UNWRITTEN_PLACES})
+        STRAIGHT_JOIN ${sent} ON ${sent.pushId} = ${place.pushId} AND ${sent.rowNo} = ${place.rowNo}
           AND ${sent.billYearMonth} = ${month}
        GROUP BY ${unwrittenPush.partnerOrgId}, ${sent.partnerStationNo}),
     expected AS (
@@ -94,7 +94,7 @@ const mayBeUnwritten = (month: string): Statement => sql`
   SELECT ${opened.pushId.as('pushId')} FROM ${opened}
    UNION
   SELECT ${itsMonth.pushId} FROM ${itsMonth}
-    JOIN ${done} ON ${done.pushId} = ${itsMonth.pushId} AND ${done.exceptionCount} > 0
+    JOIN ${completion} ON ${completion.pushId} = ${itsMonth.pushId} AND ${completion.exceptionCount} > 0
    WHERE ${itsMonth.billYearMonth} = ${month}`;
 
 const OPEN_STATUSES = [TaskStatus.PENDING, TaskStatus.RUNNING, TaskStatus.FAILED, TaskStatus.CANCELLED];

@@ -189,7 +189,7 @@ export async function markSuperseded(
 }
 
 /** Returns those of these rows whose bill a later push has replaced. */
-export async function listOvertakenRows(
+export async function listSupersededRows(
   sql: Sql,
   pushId: string,
   rowNos: readonly number[],

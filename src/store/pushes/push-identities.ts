@@ -11,7 +11,7 @@ import type { Sql } from '../sql.ts';
 import { AS, alias, columnNames, pick, tableName, typed } from '../statement.ts';
 
 const identities = alias(PushIdentity);
-const kept = alias(PushIdentity, 'kept');
+const stored = alias(PushIdentity, 'kept');
 const push = alias(Push, 'push');
 const pushes = alias(Push);
 
@@ -85,12 +85,12 @@ export async function replaceIdentity(sql: Sql, identity: NewIdentity): Promise<
   await sql.changeExactly(
     1,
     'replacing an expired push identity',
-    `UPDATE ${kept} JOIN ${push} ON ${push.pushId} = ?
-        SET ${kept.pushId} = ${push.pushId}, ${kept.contentDigest} = ?,
-            ${kept.acceptedAt} = ${push.acceptedAt},
-            ${kept.expiresAt} = ${push.expiresAt}
-      WHERE ${kept.partnerOrgId} = ${push.partnerOrgId} AND ${kept.idempotencyKey} = ?
-        AND ${kept.expiresAt} <= NOW(3)`,
+    `UPDATE ${stored} JOIN ${push} ON ${push.pushId} = ?
+        SET ${stored.pushId} = ${push.pushId}, ${stored.contentDigest} = ?,
+            ${stored.acceptedAt} = ${push.acceptedAt},
+            ${stored.expiresAt} = ${push.expiresAt}
+      WHERE ${stored.partnerOrgId} = ${push.partnerOrgId} AND ${stored.idempotencyKey} = ?
+        AND ${stored.expiresAt} <= NOW(3)`,
     [identity.pushId, identity.contentDigest, identity.key],
   );
 }

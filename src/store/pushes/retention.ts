@@ -75,7 +75,7 @@ export async function listExpiredPushes(
 }
 
 /** The only parameter of each statement is the push's id. IDENTITY_LIVE has the current time as a second one. */
-const KEPT_FOR: Readonly<Record<KeepReason, string>> = {
+const KEEP_REASON_QUERIES: Readonly<Record<KeepReason, string>> = {
   IDENTITY_LIVE: `SELECT 1 FROM ${p} JOIN ${i}
       ON ${i.partnerOrgId} = ${p.partnerOrgId} AND ${i.idempotencyKey} = ${p.idempotencyKey}
      WHERE ${p.pushId} = ? AND ${i.pushId} = ${p.pushId} AND ${i.expiresAt} > ?`,
@@ -99,7 +99,7 @@ const KEPT_FOR: Readonly<Record<KeepReason, string>> = {
 
 /** The first reason to keep the push's rows. Null if nothing can create them again or refer to them any more. */
 export async function findKeepReason(sql: Sql, pushId: string, now: string): Promise<KeepReason | null> {
-  for (const [reason, statement] of Object.entries(KEPT_FOR)) {
+  for (const [reason, statement] of Object.entries(KEEP_REASON_QUERIES)) {
     const values = reason === 'IDENTITY_LIVE' ? [pushId, now] : [pushId];
     if ((await sql.maybeOne(`${statement} LIMIT 1`, values)) !== null) return reason as KeepReason;
   }
@@ -132,9 +132,10 @@ export interface Removal {
   readonly more: boolean;
 }
 
-/** Deletes a limited part of a retired push. In this order, a task is deleted after the rows that refer to it. */
+/** Deletes a limited part of a retired push. */
 export type PushRemoval = (sql: Sql, pushId: string, limit: number) => Promise<Removal>;
 
+/** In this order, a task is deleted after the rows that refer to it. */
 export const PUSH_REMOVALS: readonly PushRemoval[] = [
   removeRows,
   removeOutcomes,

@@ -17,7 +17,7 @@ const account = alias(Task, 'account');
 const bill = alias(PartnerBill, 'bill');
 const difference = alias(IncomeDifference, 'difference');
 const handover = alias(DiffHandover, 'handover');
-const held = alias(PushedRowPlace, 'held');
+const placed = alias(PushedRowPlace, 'held');
 const latest = alias(AccountOutcome, 'latest');
 const message = alias(Task, 'message');
 const outcome = alias(AccountOutcome, 'outcome');
@@ -52,8 +52,8 @@ const OF_STATIONS = `AND ${places.rowNo} IN
 
 /** Ascending by row number. The page is selected in the small table of places first; the rest is found by key. */
 export async function listTracedRows(sql: Sql, pushId: string, page: TracePage): Promise<TracedRow[]> {
-  const placed = page.places === null ? '' : `AND ${places.place} IN (?)`;
-  const because = page.reason === null ? '' : `AND ${places.reason} = ?`;
+  const placeFilter = page.places === null ? '' : `AND ${places.place} IN (?)`;
+  const reasonFilter = page.reason === null ? '' : `AND ${places.reason} = ?`;
   const reached =
     page.reached === null
       ? ''
@@ -70,11 +70,11 @@ export async function listTracedRows(sql: Sql, pushId: string, page: TracePage):
     ...(page.stationSelection === null ? [] : [pushId, page.stationSelection]),
   ];
   const rows = await sql.many<FlatTrace>(
-    typed`SELECT ${pick(held, 'pushId', 'rowNo')}, ${pick(sent, 'receiptIndex', 'accepted')},
+    typed`SELECT ${pick(placed, 'pushId', 'rowNo')}, ${pick(sent, 'receiptIndex', 'accepted')},
             ${pick(sent, 'partnerStationNo', 'billYearMonth', 'rowId')},
-            ${pick(held, 'rent')}, ${pick(sent, 'pointer', 'message', 'messageZh')},
-            ${pick(held, 'place', 'leftAt', 'reason')},
-            ${pick(held, 'billId', 'diffId', 'snapshotGeneration', 'supersededByPushId')},
+            ${pick(placed, 'rent')}, ${pick(sent, 'pointer', 'message', 'messageZh')},
+            ${pick(placed, 'place', 'leftAt', 'reason')},
+            ${pick(placed, 'billId', 'diffId', 'snapshotGeneration', 'supersededByPushId')},
             ${bill.pushId.as('billPushId')},
             ${station.taskCode.as('stationCode')}, ${station.errorCode.as('stationErrorCode')},
             ${station.errorMessage.as('stationError')},
@@ -87,36 +87,36 @@ export async function listTracedRows(sql: Sql, pushId: string, page: TracePage):
             ${snapshot.taskCode.as('snapshotCode')}, ${snapshot.errorCode.as('snapshotErrorCode')},
             ${snapshot.errorMessage.as('snapshotError')}
        FROM (SELECT * FROM ${places} WHERE ${places.pushId} = ?
-                AND ${places.rowNo} > ? ${placed} ${because} ${reached} ${ofStations} ORDER BY ${places.rowNo}
+                AND ${places.rowNo} > ? ${placeFilter} ${reasonFilter} ${reached} ${ofStations} ORDER BY ${places.rowNo}
               LIMIT ${page.limit}) held
-       JOIN ${sent} ON ${sent.pushId} = ${held.pushId} AND ${sent.rowNo} = ${held.rowNo}
-       LEFT JOIN ${bill} ON ${bill.id} = ${held.billId}
+       JOIN ${sent} ON ${sent.pushId} = ${placed.pushId} AND ${sent.rowNo} = ${placed.rowNo}
+       LEFT JOIN ${bill} ON ${bill.id} = ${placed.billId}
        LEFT JOIN ${station}
-              ON ${station.taskCode} = ${textInSql(stationTaskCode, held.pushId.text, sent.partnerStationNo.text)}
+              ON ${station.taskCode} = ${textInSql(stationTaskCode, placed.pushId.text, sent.partnerStationNo.text)}
              AND ${sent.accepted} = 1
-       LEFT JOIN ${difference} ON ${difference.id} = ${held.diffId}
+       LEFT JOIN ${difference} ON ${difference.id} = ${placed.diffId}
        LEFT JOIN ${handover} ON ${handover.stationTaskId} = ${station.id}
        LEFT JOIN ${message} ON ${message.id} = ${handover.messageTaskId}
-       LEFT JOIN ${account} ON ${account.id} = ${held.accountTaskId}
+       LEFT JOIN ${account} ON ${account.id} = ${placed.accountTaskId}
        LEFT JOIN ${outcome}
               ON ${outcome.id} = (SELECT MAX(${latest.id}) FROM ${latest}
-                                WHERE ${latest.taskId} = ${held.accountTaskId}
+                                WHERE ${latest.taskId} = ${placed.accountTaskId}
                                   AND ${latest.platformStationId} =
                                       COALESCE(${difference.stationId}, ${handover.platformStationId}))
-       LEFT JOIN ${snapshot} ON ${snapshot.id} = ${held.snapshotTaskId}
-      ORDER BY ${held.rowNo}`,
+       LEFT JOIN ${snapshot} ON ${snapshot.id} = ${placed.snapshotTaskId}
+      ORDER BY ${placed.rowNo}`,
     values,
   );
   return rows.map(toTracedRow);
 }
 
-type Plain = Omit<
+type RowColumns = Omit<
   TracedRow,
   'accepted' | 'station' | 'difference' | 'account' | 'accountOutcome' | 'snapshot'
 >;
 type TaskName = 'station' | 'difference' | 'account' | 'snapshot';
 
-type FlatTrace = Plain & { readonly accepted: number } & {
+type FlatTrace = RowColumns & { readonly accepted: number } & {
   readonly [Column in
     | `${TaskName}Code`
     | `${TaskName | 'outcome'}ErrorCode`
@@ -125,7 +125,7 @@ type FlatTrace = Plain & { readonly accepted: number } & {
 };
 
 function toTracedRow(row: FlatTrace): TracedRow {
-  const word = (task: TaskName) => ({
+  const taskOf = (task: TaskName) => ({
     code: row[`${task}Code`],
     errorCode: row[`${task}ErrorCode`],
     errorMessage: row[`${task}Error`],
@@ -133,10 +133,10 @@ function toTracedRow(row: FlatTrace): TracedRow {
   return {
     ...row,
     accepted: row.accepted === 1,
-    station: word('station'),
-    difference: word('difference'),
-    account: word('account'),
+    station: taskOf('station'),
+    difference: taskOf('difference'),
+    account: taskOf('account'),
     accountOutcome: { outcome: row.outcome, errorCode: row.outcomeErrorCode, errorMessage: row.outcomeError },
-    snapshot: word('snapshot'),
+    snapshot: taskOf('snapshot'),
   };
 }

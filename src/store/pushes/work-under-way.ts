@@ -18,7 +18,7 @@ const w = alias(PushedRowPlace, 'w');
 
 const UNFINISHED = isUnfinished(t);
 /** A row whose comparison has failed counts too: its task is unfinished and may still change the difference. */
-const ON_THE_WAY = [Place.STATION_PENDING, Place.DIFF_PENDING, Place.DIFF_FAILED, Place.ACCOUNT_PENDING];
+const IN_PROGRESS = [Place.STATION_PENDING, Place.DIFF_PENDING, Place.DIFF_FAILED, Place.ACCOUNT_PENDING];
 
 /** The partner's pushes with unfinished work. Needs one index lookup for each push that is not retired (RET-1). */
 export async function listUnfinishedPushes(sql: Sql, partnerOrgId: string): Promise<string[]> {
@@ -38,11 +38,11 @@ export async function listUnfinishedPushes(sql: Sql, partnerOrgId: string): Prom
 const CODES_PER_STATEMENT_MAX = 2000;
 
 /** Rows of these stations and pushes that are in progress, or at the given places, as `station number/month`. */
-export async function listRowsOnTheWay(
+export async function listRowsInProgress(
   sql: Sql,
   pushIds: readonly string[],
   partnerStationNos: readonly string[],
-  places: readonly Place[] = ON_THE_WAY,
+  places: readonly Place[] = IN_PROGRESS,
 ): Promise<Set<string>> {
   const ranges = await listStationRanges(sql, pushIds, partnerStationNos);
   if (ranges.length === 0) return new Set();

@@ -83,7 +83,7 @@ export async function lockGuards(sql: Sql, guards: readonly GuardWithFence[]): P
   const sorted = distinct(wanted);
   for (let from = 0; from < sorted.length; from += CHUNK_SIZE_MAX)
     await lockChunk(sql, sorted.slice(from, from + CHUNK_SIZE_MAX));
-  await refuseOvertaken(sql, wanted);
+  await rejectStaleFences(sql, wanted);
   for (const { key, fence } of sorted) locked.set(guardText(key), BigInt(fence ?? '0'));
 }
 
@@ -112,18 +112,18 @@ async function lockChunk(sql: Sql, chunk: readonly GuardWithFence[]): Promise<vo
   }
 }
 
-async function refuseOvertaken(sql: Sql, guards: readonly GuardWithFence[]): Promise<void> {
+async function rejectStaleFences(sql: Sql, guards: readonly GuardWithFence[]): Promise<void> {
   const leased = guards.filter((guard) => guard.fence !== undefined);
   if (leased.length === 0) return;
   const fences = await readFences(
     sql,
     leased.map((guard) => guard.key),
   );
-  const overtaken = leased.filter(
+  const stale = leased.filter(
     ({ key, fence }) => BigInt(fences.get(guardText(key)) ?? '0') > BigInt(fence ?? '0'),
   );
-  if (overtaken.length > 0)
-    throw new BusyError(`a later lease on ${overtaken.map(({ key }) => guardText(key)).join(', ')}`);
+  if (stale.length > 0)
+    throw new BusyError(`a later lease on ${stale.map(({ key }) => guardText(key)).join(', ')}`);
 }
 
 /** Reads the current fences without a lock; 0 if there is no row. New leases must get higher fences (ENG-18). */

@@ -26,11 +26,11 @@ export async function tryLead(sql: Sql, name: string, holder: string, leaseMs: n
        ${l.leaseEnd} = IF(${l.holder} <=> VALUES(${l.holder}), VALUES(${l.leaseEnd}), ${l.leaseEnd})`,
     [name, holder, leaseMs * 1000],
   );
-  const place = await sql.maybeOne(
+  const leader = await sql.maybeOne(
     typed`SELECT ${pick(l, 'name')} FROM ${l} WHERE ${l.name} = ? AND ${l.holder} = ? AND ${l.leaseEnd} > SYSDATE(3)`,
     [name, holder],
   );
-  return place !== null;
+  return leader !== null;
 }
 
 /** Gives up the leadership, so that another process does not have to wait until the lease expires. */
@@ -46,7 +46,12 @@ export async function stepDown(sql: Sql, name: string, holder: string): Promise<
  * commit. An expired lease is not extended.
  * @returns false if the leadership is lost; then nothing may be written
  */
-export async function keepLead(sql: Sql, name: string, holder: string, leaseMs: number): Promise<boolean> {
+export async function renewLeadership(
+  sql: Sql,
+  name: string,
+  holder: string,
+  leaseMs: number,
+): Promise<boolean> {
   const kept = await sql.change(
     `UPDATE ${l} SET ${l.leaseEnd} = SYSDATE(3) + INTERVAL ? MICROSECOND
       WHERE ${l.name} = ? AND ${l.holder} = ? AND ${l.leaseEnd} > SYSDATE(3)`,

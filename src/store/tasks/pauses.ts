@@ -39,14 +39,14 @@ interface Pausable {
 
 /** Pausing again keeps the original time. A new reason replaces the old one and its author. */
 export function changePause(row: Pausable, { paused, actor, reason }: PauseChange): void {
-  const isAgain = row.paused === 1;
+  const wasPaused = row.paused === 1;
   row.paused = paused ? 1 : 0;
   if (!paused) {
     row.pausedSince = row.pausedBy = row.pauseReason = null;
     return;
   }
-  row.pausedSince = isAgain ? (row.pausedSince ?? row.updateTime) : row.lockedTime;
-  if (isAgain && reason === null) return;
+  row.pausedSince = wasPaused ? (row.pausedSince ?? row.updateTime) : row.lockedTime;
+  if (wasPaused && reason === null) return;
   row.pausedBy = actor;
   row.pauseReason = reason;
 }
@@ -116,8 +116,8 @@ export async function listPauses(sql: Sql, partnerOrgId: string | null): Promise
   );
   const ofPartners = partners.flatMap(({ partnerOrgId: id, partnerName, ...stored }) => {
     const pause = toPause(stored);
-    const named = { kind: 'PARTNER' as const, stage: null, partnerOrgId: id, partnerName };
-    return pause === null ? [] : [{ ...named, ...pause }];
+    const subject = { kind: 'PARTNER' as const, stage: null, partnerOrgId: id, partnerName };
+    return pause === null ? [] : [{ ...subject, ...pause }];
   });
   return [...ofPartners, ...stages];
 }

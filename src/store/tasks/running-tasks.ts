@@ -125,7 +125,7 @@ export async function lockRunningTasks(sql: Sql, runs: readonly TaskRun[]): Prom
  * Locks the task until the transaction ends (ACC-2, LCK-10).
  * @throws FencedOutError if a value from its claim has changed, because another worker has taken over the task
  */
-export async function lockTaskInHand(sql: Sql, task: TaskRow): Promise<TaskRow> {
+export async function lockClaimedTask(sql: Sql, task: TaskRow): Promise<TaskRow> {
   const locked = await sql.maybeOne<TaskRow>(
     typed`SELECT ${TASK_COLUMNS} FROM ${t}
       WHERE ${t.id} = ? AND ${t.delFlag} = 0 AND ${t.taskType} = ? AND ${t.taskCode} = ?
@@ -149,7 +149,8 @@ export async function lockTaskInHand(sql: Sql, task: TaskRow): Promise<TaskRow> 
 }
 
 /** A successful run resets these: the manual request, the times of waiting, and the counts of crashes. */
-const AT_REST = `${t.busySince} = NULL, ${t.outageSince} = NULL, ${t.manuallyDue} = 0, ${t.crashCount} = 0, ${t.claimsWithoutProgress} = 0, ${t.errorCode} = NULL`;
+const RESET_RUN_STATE = `${t.busySince} = NULL, ${t.outageSince} = NULL, ${t.manuallyDue} = 0, ${t.crashCount} = 0,
+  ${t.claimsWithoutProgress} = 0, ${t.errorCode} = NULL`;
 
 export interface Success {
   readonly finalResult: string;
@@ -161,7 +162,7 @@ export interface Success {
 export function setSucceeded(tasks: readonly (Success & { readonly id: string })[]): Statement {
   const each = (pickValue: (end: Success) => SqlValue) => valueById(t.id, tasks, pickValue);
   return statement`${t.status} = ${verbatim(TaskStatus.SUCCESS)}, ${t.finalResult} = ${each((end) => end.finalResult)},
-    ${t.result} = ${each((end) => end.result && JSON.stringify(end.result))}, ${verbatim(AT_REST)},
+    ${t.result} = ${each((end) => end.result && JSON.stringify(end.result))}, ${verbatim(RESET_RUN_STATE)},
     ${t.errorMessage} = ${each((end) => end.summary?.slice(0, 1000) ?? null)},
     ${t.finishedTime} = NOW(3), ${t.updateTime} = NOW(3)`;
 }
@@ -198,7 +199,7 @@ export async function finishOrRenew(
       renewed,
       'renewing tasks that were asked for again',
       `UPDATE ${t}
-          SET ${t.status} = ${TaskStatus.PENDING}, ${AT_REST}, ${t.errorMessage} = NULL, ${t.retryCount} = 0,
+          SET ${t.status} = ${TaskStatus.PENDING}, ${RESET_RUN_STATE}, ${t.errorMessage} = NULL, ${t.retryCount} = 0,
               ${t.nextExecuteTime} = NOW(3), ${t.updateTime} = NOW(3)
         WHERE ${condition}`,
       values,
@@ -264,7 +265,7 @@ const OUTAGE_PAUSE_US = `(${SHORTEST} + ${LONGEST - SHORTEST} * RAND()) * LEAST(
  * Postpones tasks during an outage; this counts as no failure (ENG-13). The pause is computed from `outage_since`, so
  * the UPDATE must set that column first.
  */
-export async function waitOutIfRunning(
+export async function postponeForOutageIfRunning(
   sql: Sql,
   runs: readonly TaskRun[],
   error: { code: string; message: string },

@@ -5,7 +5,17 @@ import { StageControlTable, StageSlot, Task } from '../entities/engine.ts';
 import { PartnerTable } from '../entities/partner.ts';
 import { DiffHandover } from '../entities/push.ts';
 import type { Sql } from '../sql.ts';
-import { AS, alias, columnNames, type Picked, pick, picked, tableName, typed } from '../statement.ts';
+import {
+  AS,
+  alias,
+  columnNames,
+  type Picked,
+  pick,
+  picked,
+  type RowOf,
+  tableName,
+  typed,
+} from '../statement.ts';
 
 const c = alias(StageControlTable, 'c');
 const h = alias(DiffHandover, 'h');
@@ -30,6 +40,7 @@ export interface SlotRight extends SlotKey {
   readonly fence: string;
 }
 
+/** A slot that can be taken. If its lease has expired, it still has the previous holder and that holder's tasks. */
 export interface FreeSlot extends Picked<typeof slots, 'holder' | 'fence' | 'retired'> {
   readonly taskIds: readonly string[] | null;
   /** The lease was written by a clock that was ahead, so it does not show whether the holder is alive. */
@@ -95,7 +106,7 @@ export async function useLockedSlot(sql: Sql, right: SlotRight): Promise<void> {
 }
 
 /** The content of a held slot: the tasks being worked on, and the lease that the holder's last commit wrote. */
-export interface SlotInHand {
+export interface HeldSlot {
   readonly taskIds: readonly string[];
   readonly leaseEnd: string;
   /** The stage or the partner is paused, so no further work may begin (ENG-14). */
@@ -110,7 +121,7 @@ const IS_PAUSED = typed`(
 const BY_HOLDER = `${BY_KEY} AND ${slots.holder} = ? AND ${slots.fence} = ?`;
 const holderOf = (right: SlotRight) => [...keyOf(right), right.holder, right.fence];
 
-const LOCK_IN_HAND = typed`SELECT ${pick(slots, 'taskIds', 'leaseEnd')}, ${IS_PAUSED} FROM ${slots}
+const LOCK_HELD = typed`SELECT ${pick(slots, 'taskIds', 'leaseEnd')}, ${IS_PAUSED} FROM ${slots}
   WHERE ${BY_HOLDER} AND ${slots.leaseEnd} > SYSDATE(3) FOR UPDATE`;
 
 /**
@@ -118,8 +129,8 @@ const LOCK_IN_HAND = typed`SELECT ${pick(slots, 'taskIds', 'leaseEnd')}, ${IS_PA
  * the transaction ends, so no other process can take the slot, however long the work takes. Returns null if the right
  * is lost: another process has the slot, or the lease has expired.
  */
-export async function lockSlotInHand(sql: Sql, right: SlotRight): Promise<SlotInHand | null> {
-  return inHand(await sql.maybeOne<StoredInHand>(LOCK_IN_HAND, holderOf(right)));
+export async function lockHeldSlot(sql: Sql, right: SlotRight): Promise<HeldSlot | null> {
+  return toHeldSlot(await sql.maybeOne<HeldSlotRow>(LOCK_HELD, holderOf(right)));
 }
 
 /**
@@ -135,31 +146,28 @@ export async function lockSlotWithTask(sql: Sql, right: SlotRight, taskId: strin
   return slot !== null;
 }
 
-/** Like `lockSlotInHand`, for work that does not need the slot's content. */
+/** Like `lockHeldSlot`, for work that does not need the slot's content. */
 export async function lockSlotIfHeld(sql: Sql, right: SlotRight): Promise<boolean> {
-  return (await lockSlotInHand(sql, right)) !== null;
+  return (await lockHeldSlot(sql, right)) !== null;
 }
 
 /**
  * Use this only to give a slot back. An expired lease does not matter here: no other process has taken the slot, and
  * its holder is clearly alive. Returns null if another process has the slot or it no longer exists.
  */
-export async function lockOwnSlot(sql: Sql, right: SlotRight): Promise<SlotInHand | null> {
-  return inHand(
-    await sql.maybeOne<StoredInHand>(
+export async function lockOwnSlot(sql: Sql, right: SlotRight): Promise<HeldSlot | null> {
+  return toHeldSlot(
+    await sql.maybeOne<HeldSlotRow>(
       typed`SELECT ${pick(slots, 'taskIds', 'leaseEnd')}, ${IS_PAUSED} FROM ${slots} WHERE ${BY_HOLDER} FOR UPDATE`,
       holderOf(right),
     ),
   );
 }
 
-interface StoredInHand {
-  readonly taskIds: readonly string[] | null;
-  readonly leaseEnd: string;
-  readonly paused: number | string;
-}
+/** Narrows two columns: the JSON is a list of ids, and a held slot always has a lease. */
+type HeldSlotRow = RowOf<typeof LOCK_HELD> & Pick<SlotView, 'taskIds'> & Pick<HeldSlot, 'leaseEnd'>;
 
-function inHand(row: StoredInHand | null): SlotInHand | null {
+function toHeldSlot(row: HeldSlotRow | null): HeldSlot | null {
   return row === null
     ? null
     : { taskIds: row.taskIds ?? [], leaseEnd: row.leaseEnd, paused: Number(row.paused) === 1 };
@@ -219,19 +227,19 @@ export async function setSlotCount(
   partnerOrgId: string,
   cap: number,
 ): Promise<void> {
-  const there = await sql.many(
+  const existing = await sql.many(
     typed`SELECT ${pick(s, 'slotNo', 'retired')} FROM ${s} WHERE ${s.stage} = ? AND ${s.partnerOrgId} = ?`,
     [stage, partnerOrgId],
   );
-  const inUse = new Set(there.filter((slot) => slot.retired === 0).map((slot) => slot.slotNo));
-  const wanted = Array.from({ length: cap }, (_, index) => index + 1).filter((slotNo) => !inUse.has(slotNo));
-  const surplus = there.map((slot) => slot.slotNo).filter((slotNo) => slotNo > cap);
-  if (wanted.length > 0) {
+  const inUse = new Set(existing.filter((slot) => slot.retired === 0).map((slot) => slot.slotNo));
+  const missing = Array.from({ length: cap }, (_, index) => index + 1).filter((slotNo) => !inUse.has(slotNo));
+  const surplus = existing.map((slot) => slot.slotNo).filter((slotNo) => slotNo > cap);
+  if (missing.length > 0) {
     await sql.change(
       `INSERT INTO ${tableName(StageSlot)} (${columnNames(StageSlot, 'stage', 'partnerOrgId', 'slotNo', 'fence')})
-       VALUES ${wanted.map(() => `(?, ?, ?, ${FIRST_FENCE})`).join(', ')}
+       VALUES ${missing.map(() => `(?, ?, ?, ${FIRST_FENCE})`).join(', ')}
        ON DUPLICATE KEY UPDATE ${slots.retired} = 0`,
-      wanted.flatMap((slotNo) => [stage, partnerOrgId, slotNo]),
+      missing.flatMap((slotNo) => [stage, partnerOrgId, slotNo]),
     );
   }
   if (surplus.length > 0) await retireSlots(sql, stage, partnerOrgId, surplus);
@@ -245,20 +253,18 @@ async function retireSlots(
   slotNos: readonly number[],
 ): Promise<void> {
   const key = [stage, partnerOrgId, slotNos];
-  const these = `${slots.stage} = ? AND ${slots.partnerOrgId} = ? AND ${slots.slotNo} IN (?)`;
-  await sql.change(`UPDATE ${slots} SET ${slots.retired} = 1 WHERE ${these}`, key);
-  await sql.change(`DELETE FROM ${slots} WHERE ${these} AND ${slots.holder} IS NULL`, key);
+  const condition = `${slots.stage} = ? AND ${slots.partnerOrgId} = ? AND ${slots.slotNo} IN (?)`;
+  await sql.change(`UPDATE ${slots} SET ${slots.retired} = 1 WHERE ${condition}`, key);
+  await sql.change(`DELETE FROM ${slots} WHERE ${condition} AND ${slots.holder} IS NULL`, key);
 }
 
-export interface SlotView extends SlotKey {
-  readonly holder: string | null;
-  readonly fence: string;
-  readonly leaseEnd: string | null;
+/** A slot as operators see it. */
+export interface SlotView
+  extends SlotKey,
+    Picked<typeof slots, 'holder' | 'fence' | 'leaseEnd' | 'takenAt' | 'retired'> {
   /** The slot is held, but its lease has expired. */
   readonly expired: boolean;
   readonly taskIds: readonly string[] | null;
-  readonly takenAt: string | null;
-  readonly retired: number;
 }
 
 export interface WakeCandidate extends SlotKey {
@@ -273,8 +279,8 @@ export interface WakeCandidate extends SlotKey {
  * paused stage or partner, only expired slots are listed.
  *
  * This query runs every second. A partner has about 26 slots, so the query starts from the work and reads nothing of
- * partners without any. Both lists of partners jump from one partner to the next in their index. Keep their exact form:
- * without `claimable` in the GROUP BY, every waiting task would be read.
+ * partners without any. Both parts of `due` use a loose index scan, which reads one entry for each lane.
+ * Keep their exact form: without `claimable` in the GROUP BY, every waiting task would be read.
  */
 export async function listWakeCandidates(sql: Sql): Promise<WakeCandidate[]> {
   const rows = await sql.many<SlotKey & { fence: string; dead: number | string }>(
@@ -307,6 +313,7 @@ export async function countAllPartners(sql: Sql): Promise<number> {
   return Number(count);
 }
 
+/** The queue of one partner at one stage. Each lane has its own slots. */
 export type Lane = Pick<SlotKey, 'stage' | 'partnerOrgId'>;
 
 /**

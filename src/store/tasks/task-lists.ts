@@ -46,11 +46,15 @@ export async function listTasks(
   readonly items: readonly (ListedTask & { readonly partnerName: string | null })[];
   readonly nextCursor: string | null;
 }> {
-  const inHand = filter.status === TaskStatus.RUNNING ? await listInHand(db, filter) : null;
-  if (inHand?.length === 0 || filter.stages?.length === 0) return { items: [], nextCursor: null };
+  const runningIds = filter.status === TaskStatus.RUNNING ? await listRunningIds(db, filter) : null;
+  if (runningIds?.length === 0 || filter.stages?.length === 0) return { items: [], nextCursor: null };
   const { index, condition } =
-    inHand === null ? keyFor(filter, stages) : { index: 'PRIMARY', condition: null };
-  const filters = [inHand === null ? null : sql`${t.id} IN (${inHand})`, condition, ...filtersOf(filter)];
+    runningIds === null ? chooseIndex(filter, stages) : { index: 'PRIMARY', condition: null };
+  const filters = [
+    runningIds === null ? null : sql`${t.id} IN (${runningIds})`,
+    condition,
+    ...filtersOf(filter),
+  ];
   const from =
     filter.stationSelection === null
       ? sql`${t} FORCE INDEX (${verbatim(index)})`
@@ -94,14 +98,14 @@ export async function listTasks(
   return { items: items as (ListedTask & { readonly partnerName: string | null })[], nextCursor };
 }
 
-interface ChosenKey {
+interface ChosenIndex {
   readonly index: string;
   /** Needed only to make the index usable, in addition to the filters. */
   readonly condition: Statement | null;
 }
 
 /** Chooses the index for a filter. Almost all tasks have succeeded, so a list of these begins with the newest task. */
-function keyFor(filter: TaskFilter, stages: readonly StageName[]): ChosenKey {
+function chooseIndex(filter: TaskFilter, stages: readonly StageName[]): ChosenIndex {
   if (filter.taskCode !== null) return { index: 'uk_task_code_business', condition: null };
   if (filter.businessKey !== null) return { index: 'idx_task_business_key', condition: null };
   if (filter.pushId !== null && filter.pushId !== '0') return { index: 'idx_task_push', condition: null };
@@ -131,7 +135,7 @@ function filtersOf(filter: TaskFilter): (Statement | null)[] {
 }
 
 /** The slots name the running tasks (ENG-5), so no index on the status is needed. */
-async function listInHand(db: Sql, { stages, partnerOrgId }: TaskFilter): Promise<string[]> {
+async function listRunningIds(db: Sql, { stages, partnerOrgId }: TaskFilter): Promise<string[]> {
   const slots = await db.many<{ taskIds: readonly string[] | null }>(
     typed`SELECT ${pick(s, 'taskIds')} FROM ${s} WHERE ${s.holder} IS NOT NULL
        ${stages === null ? '' : `AND ${s.stage} IN (?)`} ${partnerOrgId === null ? '' : `AND ${s.partnerOrgId} = ?`}`,

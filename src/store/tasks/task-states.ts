@@ -71,7 +71,7 @@ export async function listTaskIdsInState(
       : state === 'due'
         ? typed`${DUE} ${range}`
         : typed`SELECT ${pick(waiting, 'id')} FROM (${WAITING}) waiting WHERE isDue = 0 ${range}`;
-  return ids(sql, statement, [stage]);
+  return selectIds(sql, statement, [stage]);
 }
 
 /** The slots name the running tasks (ENG-5). */
@@ -93,7 +93,7 @@ export async function listSucceeded(sql: Sql, stage: StageName): Promise<string[
   const latest = typed`(SELECT ${pick(t, 'id')}, ${t.nextExecuteTime} dueTime FROM ${t} FORCE INDEX (idx_task_claim)
     WHERE ${t.claimable} IS NULL AND ${t.stage} = ? AND ${t.partnerOrgId} = ?
     ORDER BY ${t.nextExecuteTime} DESC LIMIT ${SUCCEEDED_MAX})`;
-  return ids(
+  return selectIds(
     sql,
     typed`SELECT ${pick(t, 'id')} FROM (${partners.map(() => latest).join(' UNION ALL ')}) latest
        JOIN ${t} ON ${t.id} = ${newest.id}
@@ -131,7 +131,7 @@ export async function listTasksInState(sql: Sql, wanted: readonly string[]): Pro
   return wanted.flatMap((id) => byId.get(id) ?? []);
 }
 
-async function ids(
+async function selectIds(
   sql: Sql,
   statement: SqlText<Picked<typeof t, 'id'>>,
   values: readonly SqlValue[],

@@ -35,28 +35,28 @@ export async function markManuallyDue(sql: Sql, ids: readonly string[]): Promise
 
 /** Stops a task that is not running. For a running task use `requestStop` (ENG-14). */
 export async function stopIfWaiting(sql: Sql, id: string): Promise<boolean> {
-  const hit = await sql.change(
+  const matched = await sql.change(
     `UPDATE ${t} SET ${t.activation} = ${Activation.STOPPED}, ${t.updateTime} = NOW(3)
       WHERE ${t.id} = ? AND ${t.status} IN (${TaskStatus.PENDING}, ${TaskStatus.FAILED})`,
     [id],
   );
-  return hit === 1;
+  return matched === 1;
 }
 
 export async function resumeIfStopped(sql: Sql, id: string): Promise<boolean> {
-  const hit = await sql.change(
+  const matched = await sql.change(
     `UPDATE ${t} SET ${t.activation} = ${Activation.ACTIVE}, ${t.nextExecuteTime} = NOW(3),
             ${t.updateTime} = NOW(3)
       WHERE ${t.id} = ? AND ${t.activation} = ${Activation.STOPPED}
         AND ${t.status} IN (${TaskStatus.PENDING}, ${TaskStatus.FAILED})`,
     [id],
   );
-  return hit === 1;
+  return matched === 1;
 }
 
 /** Only for a task that a person has cancelled: it starts again, with all its attempts. */
 export async function reopenIfCancelled(sql: Sql, id: string): Promise<boolean> {
-  const hit = await sql.change(
+  const matched = await sql.change(
     `UPDATE ${t}
         SET ${t.status} = ${TaskStatus.PENDING}, ${t.activation} = ${Activation.ACTIVE}, ${t.retryCount} = 0,
             ${t.crashCount} = 0,
@@ -65,12 +65,12 @@ export async function reopenIfCancelled(sql: Sql, id: string): Promise<boolean> 
       WHERE ${t.id} = ? AND ${t.status} = ${TaskStatus.CANCELLED} AND ${t.errorCode} = 'CANCELLED'`,
     [id],
   );
-  return hit === 1;
+  return matched === 1;
 }
 
 /** Cancels a task that is not running (ENG-14). */
 export async function cancelIfWaiting(sql: Sql, id: string, reason: string): Promise<boolean> {
-  const hit = await sql.change(
+  const matched = await sql.change(
     `UPDATE ${t}
         SET ${t.status} = ${TaskStatus.CANCELLED}, ${t.retryCount} = ${t.maxRetryCount},
             ${t.errorCode} = 'CANCELLED', ${t.errorMessage} = ?,
@@ -78,7 +78,7 @@ export async function cancelIfWaiting(sql: Sql, id: string, reason: string): Pro
       WHERE ${t.id} = ? AND ${t.status} IN (${TaskStatus.PENDING}, ${TaskStatus.FAILED})`,
     [reason.slice(0, 1000), id],
   );
-  return hit === 1;
+  return matched === 1;
 }
 
 /** Lists tasks that match one of the codes or one of the business keys, by id (ENG-4). */
@@ -86,19 +86,19 @@ export async function listTasksBySelectors(
   sql: Sql,
   selectors: { codes: readonly string[]; businessKeys: readonly string[]; stage: StageName; limit: number },
 ): Promise<TaskRow[]> {
-  const arms: string[] = [];
+  const conditions: string[] = [];
   const values: SqlValue[] = [];
   if (selectors.codes.length > 0) {
-    arms.push(`${t.taskCode} IN (?)`);
+    conditions.push(`${t.taskCode} IN (?)`);
     values.push(selectors.codes);
   }
   if (selectors.businessKeys.length > 0) {
-    arms.push(`${t.businessKey} IN (?)`);
+    conditions.push(`${t.businessKey} IN (?)`);
     values.push(selectors.businessKeys);
   }
-  if (arms.length === 0) return [];
+  if (conditions.length === 0) return [];
   return sql.many<TaskRow>(
-    typed`SELECT ${TASK_COLUMNS} FROM ${t} WHERE (${arms.join(' OR ')}) AND ${t.stage} = ? ORDER BY ${t.id}
+    typed`SELECT ${TASK_COLUMNS} FROM ${t} WHERE (${conditions.join(' OR ')}) AND ${t.stage} = ? ORDER BY ${t.id}
       LIMIT ${selectors.limit}`,
     [...values, selectors.stage],
   );
@@ -133,16 +133,16 @@ export async function lockWaitingTasks(
   where: { stage: StageName; partnerOrgId: string },
 ): Promise<TaskRow[]> {
   const waiting = `${t.status} IN (${TaskStatus.PENDING}, ${TaskStatus.FAILED})`;
-  const seen = await sql.many(
+  const candidates = await sql.many(
     typed`SELECT ${pick(t, 'id')} FROM ${t} FORCE INDEX (idx_task_push)
       WHERE ${t.pushId} = 0 AND ${t.stage} = ? AND ${waiting} AND ${t.partnerOrgId} = ?`,
     [where.stage, where.partnerOrgId],
   );
-  if (seen.length === 0) return [];
+  if (candidates.length === 0) return [];
   return sql.many<TaskRow>(
     typed`SELECT ${TASK_COLUMNS} FROM ${t} WHERE ${t.id} IN (?) AND ${waiting} ORDER BY ${t.id}
         FOR UPDATE SKIP LOCKED`,
-    [seen.map((task) => task.id)],
+    [candidates.map((task) => task.id)],
   );
 }
 

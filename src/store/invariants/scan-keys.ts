@@ -1,6 +1,8 @@
 /**
- * The index along which the rules read each large table, and the size of one range. A range takes some hundred
- * milliseconds on a busy machine.
+ * The inspection scans large tables in ranges, with one short statement for each range (`walk.ts`).
+ *
+ * Each constant here describes one such scan: the table, the index that gives the order, and `step`, the number of rows
+ * in a range. The steps are chosen so that a range takes a few hundred milliseconds on a busy machine.
  */
 import { BillSnapshot, IncomeDifference } from '../entities/difference.ts';
 import { Task } from '../entities/engine.ts';
@@ -9,7 +11,7 @@ import { StationMappingTable } from '../entities/partner.ts';
 import { BillLock, OrderBill, PaymentFact, PaymentOrderVersionTable } from '../entities/payment.ts';
 import { PushedRow, PushedRowPlace } from '../entities/push.ts';
 import { alias, type Column, type Statement } from '../statement.ts';
-import type { WalkedKey } from './key-ranges.ts';
+import type { ScanKey } from './key-ranges.ts';
 
 const differences = alias(IncomeDifference);
 const orderBills = alias(OrderBill);
@@ -18,7 +20,7 @@ const places = alias(PushedRowPlace);
 const pushedRows = alias(PushedRow);
 const tasks = alias(Task);
 
-const byId = (table: Statement & { readonly id: Column<string> }, step: number): WalkedKey => ({
+const byId = (table: Statement & { readonly id: Column<string> }, step: number): ScanKey => ({
   table,
   columns: [table.id],
   index: 'PRIMARY',
@@ -35,8 +37,8 @@ export const PARTNER_ACCOUNTS = byId(alias(PartnerAccount), 2_000);
 export const PLATFORM_ACCOUNTS = byId(alias(PlatformAccount), 2_000);
 export const STATION_MAPPINGS = byId(alias(StationMappingTable), 10_000);
 
-/** A range has complete platform stations, with about `step` order bills in all. */
-export const ORDER_BILLS_BY_STATION: WalkedKey = {
+/** A range contains whole platform stations, with about `step` order bills in all. */
+export const ORDER_BILLS_BY_STATION: ScanKey = {
   table: orderBills,
   columns: [orderBills.platformStationId],
   index: 'idx_order_bill_station',
@@ -44,7 +46,7 @@ export const ORDER_BILLS_BY_STATION: WalkedKey = {
 };
 
 /** Bills with payments, found through the payments. */
-export const PAID_BILLS: WalkedKey = {
+export const PAID_BILLS: ScanKey = {
   table: payments,
   columns: [payments.partnerBillId],
   index: 'idx_payment_partner_bill',
@@ -52,35 +54,35 @@ export const PAID_BILLS: WalkedKey = {
 };
 
 /** Tasks in the order of the index that has their status. All tasks that belong to no push are one range. */
-export const TASKS_BY_PUSH: WalkedKey = {
+export const TASKS_BY_PUSH: ScanKey = {
   table: tasks,
   columns: [tasks.pushId],
   index: 'idx_task_push',
   step: 50_000,
 };
 
-export const PUSHED_ROWS: WalkedKey = {
+export const PUSHED_ROWS: ScanKey = {
   table: pushedRows,
   columns: [pushedRows.pushId, pushedRows.rowNo],
   index: 'PRIMARY',
   step: 20_000,
 };
-export const PLACES: WalkedKey = {
+export const PLACES: ScanKey = {
   table: places,
   columns: [places.pushId, places.rowNo],
   index: 'PRIMARY',
   step: 5_000,
 };
-/** A range has complete pushes, with about `step` rows in all. */
-export const PUSHES_BY_ROWS: WalkedKey = {
+/** A range contains whole pushes, with about `step` rows in all. */
+export const PUSHES_BY_ROWS: ScanKey = {
   table: places,
   columns: [places.pushId],
   index: 'PRIMARY',
   step: 50_000,
 };
 
-/** A range has complete project companies, with about `step` differences in all. */
-export const PROJECT_COMPANIES: WalkedKey = {
+/** A range contains whole project companies, with about `step` differences in all. */
+export const PROJECT_COMPANIES: ScanKey = {
   table: differences,
   columns: [differences.projectCompanyId],
   index: 'idx_difference_project',
