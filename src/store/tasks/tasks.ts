@@ -45,7 +45,7 @@ export const TASK_COLUMNS = typed`${pick(t, 'id', 'taskType', 'taskCode', 'busin
 const INSERT = `INSERT INTO ${tableName(Task)}
   (${columnNames(Task, 'taskType', 'taskCode', 'businessKey', 'taskData', 'maxRetryCount')},
    ${columnNames(Task, 'stage', 'partnerOrgId', 'pushId', 'traceparent', 'nextExecuteTime')}) VALUES`;
-const TUPLE = '(?, NOW(3))';
+const TUPLE = '(?, ?, ?, ?, ?, ?, ?, ?, ?, NOW(3))';
 
 function valuesOf(seed: TaskSeed, traceparent: string | null): SqlValue[] {
   const { taskType, taskCode, businessKey, data, maxRetryCount, stage, partnerOrgId, pushId } = seed;
@@ -73,7 +73,7 @@ export async function insertTasksIfAbsent(sql: Sql, seeds: readonly TaskSeed[]):
   if (seeds.length === 0) return;
   await sql.change(
     `${INSERT} ${seeds.map(() => TUPLE).join(', ')} ON DUPLICATE KEY UPDATE ${t.taskCode} = ${t.taskCode}`,
-    seeds.map((seed) => valuesOf(seed, traceparentFor(parentTraceOf(seed.data)))),
+    seeds.flatMap((seed) => valuesOf(seed, traceparentFor(parentTraceOf(seed.data)))),
   );
 }
 
@@ -82,7 +82,7 @@ export async function insertTaskIfNew(sql: Sql, seed: TaskSeed): Promise<string 
   const traceparent = await traceparentOf(sql, seed);
   let id: string | null = null;
   await hitsUniqueKey(async () => {
-    id = await sql.insert(`${INSERT} ${TUPLE}`, [valuesOf(seed, traceparent)]);
+    id = await sql.insert(`${INSERT} ${TUPLE}`, valuesOf(seed, traceparent));
   });
   return id;
 }
