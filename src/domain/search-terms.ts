@@ -3,7 +3,7 @@
 export interface SearchTerms {
   /** Words that may be a number or the beginning of one, in all their spellings. */
   readonly numbers: readonly string[];
-  /** Words that may be the beginning or the end of a name. */
+  /** Words that may be the beginning or the end of a name, in their usual spellings. */
   readonly words: readonly string[];
   /** All parts of the text that may be a complete name. This is necessary because Chinese is written without spaces. */
   readonly names: readonly string[];
@@ -22,8 +22,8 @@ export function searchTerms(typed: string): SearchTerms {
   const words = unique([text, ...splitNumbers(text)]).slice(0, WORDS_MAX);
   return {
     numbers: unique(words.flatMap(spellingsOf)),
-    words,
-    names: unique([text, ...partsOf(text)]),
+    words: unique(words.flatMap(nameSpellingsOf)),
+    names: unique([text, ...partsOf(text)].flatMap(nameSpellingsOf)),
     ids: unique(words.flatMap(spellingsOf)).filter((word) => ID.test(word)),
   };
 }
@@ -38,8 +38,22 @@ export function splitNumbers(text: string): string[] {
  * digits, and some programs turn hyphens into dashes.
  */
 export function spellingsOf(number: string): string[] {
-  const plain = number.normalize('NFKC').replace(DASHES, '-');
+  const plain = normalise(number);
   return unique([number, plain.toUpperCase(), plain.toLowerCase(), plain]);
+}
+
+/**
+ * How a typed name may be stored: like a number, or in title case ("Ma Xiu-Lan", "Ma Xiu-lan"). The indexes of names
+ * are case-sensitive, so each spelling is looked up; comparing with `LOWER()` would read the whole table (CON-5).
+ */
+function nameSpellingsOf(name: string): string[] {
+  const lowerCase = normalise(name).toLowerCase();
+  const capitalise = (initials: RegExp) => lowerCase.replace(initials, (letter) => letter.toUpperCase());
+  return [...spellingsOf(name), capitalise(/(?<!\p{LC})\p{Ll}/gu), capitalise(/(?<!\S)\p{Ll}/gu)];
+}
+
+function normalise(text: string): string {
+  return text.normalize('NFKC').replace(DASHES, '-');
 }
 
 function partsOf(text: string): string[] {

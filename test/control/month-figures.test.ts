@@ -212,6 +212,14 @@ describe('control: a month with bills in every state', () => {
     expect([stations.length, stations[0].householdName, moreStations]).to.deep.equal([20, '李明', true]);
   });
 
+  it('CON-5 a name in Latin letters is found whether it is typed in small, capital or wide letters', async () => {
+    const names = ['Ma Xiu-Lan', 'MA XIU-LAN', 'ma xiu-lan', 'Ma Xiu-lan'];
+    for (const name of names)
+      await makeMapping(test.store, '8', { household_name: name, active_from_month: '2030-01' });
+    for (const text of ['mA xIU-lAN', 'ｍａ　ｘｉｕ', 'XIU-LAN', '请查ma xiu-lan的租金'])
+      expect(linesOf((await search(text)).stations, 'householdName'), text).to.have.members(names);
+  });
+
   it('CON-4 our stations are found by their id or the beginning of their number, each with its own mappings', async () => {
     const { platformStationId: id } = mappings.get('8/paid')!;
     const station = {
