@@ -114,7 +114,7 @@ function describe(path: string, operation: Operation): Json {
   return {
     operationId: id,
     summary,
-    description: `Needs the role \`${role}\`.${needsReason ? WITH_REASON : ''}`,
+    description: `Needs the role \`${role}\`.${needsReason ? ` ${describeReason(body)}` : ''}`,
     tags: [path.split('/')[1]],
     ...(parameters.length === 0 ? {} : { parameters }),
     ...(takesFile(path) ? { requestBody: { required: true, content: FILES } } : {}),
@@ -137,7 +137,12 @@ function describe(path: string, operation: Operation): Json {
   };
 }
 
-const WITH_REASON = ' A signed-in user must give a reason; with the admin token it can be left out.';
+function describeReason(body: Operation['body']): string {
+  const required = body === undefined ? [] : jsonSchema(body).required;
+  return Array.isArray(required) && required.includes('reason')
+    ? 'A reason is required, also with the admin token.'
+    : 'A signed-in user must give a reason; with the admin token it can be left out.';
+}
 
 const FILES: Json = Object.fromEntries(
   Object.values(EXPORT_TYPES).map((type) => [type, { schema: { type: 'string', format: 'binary' } }]),

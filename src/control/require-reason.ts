@@ -1,6 +1,7 @@
 /**
  * Signed-in users must give a reason when they pause, cancel, release or void something. Programs with the admin token
- * may leave it out. The tables in `operations/` say which operations need a reason.
+ * may leave it out, unless the schema of the body requires it. The tables in `operations/` say which operations need a
+ * reason.
  */
 import type { RequestHandler } from 'express';
 import { Problem } from '../http/problem.ts';
