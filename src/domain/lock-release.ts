@@ -32,6 +32,9 @@ export type LockReleaseReason = (typeof LOCK_RELEASE_REASONS)[number];
 export const LIVE_LOCK_STATUSES = ['RESERVED', 'ACTIVE'] as const;
 export type LiveLockStatus = (typeof LIVE_LOCK_STATUSES)[number];
 
+export const LOCK_STATUSES = [...LIVE_LOCK_STATUSES, 'RELEASED'] as const;
+export type LockStatus = (typeof LOCK_STATUSES)[number];
+
 /** A submit failed or was cancelled. These reasons never release locks of a published version (LCK-13). */
 const FAILURE_REASONS: ReadonlySet<LockReleaseReason> = new Set([
   'BUILD_FAILED',

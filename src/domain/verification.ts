@@ -3,11 +3,16 @@
  * in their order of precedence.
  */
 import type { RefusalKind } from './refusal-kind.ts';
+/** The verification statuses of a partner's bill (its `partnerQueryStatus`). */
+export const VERIFICATIONS = ['NOT_VERIFIED', 'VERIFIED', 'UNQUALIFIED'] as const;
+export type Verification = (typeof VERIFICATIONS)[number];
+
 /** Why a bill has lost its verification. */
 export const LOST_VERIFICATIONS = ['PUSHED_AGAIN', 'PLATFORM_BILL_CHANGED'] as const;
 export type LostVerification = (typeof LOST_VERIFICATIONS)[number];
 
-export type Verdict = 'VERIFIED' | 'UNQUALIFIED';
+/** A clerk's decision about a bill. */
+export type Verdict = Exclude<Verification, 'NOT_VERIFIED'>;
 
 export interface VerdictRequest {
   readonly partnerBillId: string;

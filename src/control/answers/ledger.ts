@@ -1,8 +1,9 @@
 /** Answers about the bills of both sides, their differences, accounts, snapshots and locks. */
 import { z } from 'zod';
 import type { DifferenceStatus } from '../../domain/difference.ts';
+import { LOCK_STATUSES } from '../../domain/lock-release.ts';
 import { PAYMENT_STATUSES } from '../../domain/payment-status.ts';
-import { LOST_VERIFICATIONS } from '../../domain/verification.ts';
+import { LOST_VERIFICATIONS, VERIFICATIONS } from '../../domain/verification.ts';
 import {
   count,
   holder,
@@ -24,8 +25,6 @@ export const DIFFERENCE_STATUSES = [
   'PARTNER_ONLY',
   'PLATFORM_ONLY',
 ] as const satisfies readonly DifferenceStatus[];
-export const VERIFICATIONS = ['NOT_VERIFIED', 'VERIFIED', 'UNQUALIFIED'] as const;
-export const LOCK_STATUSES = ['RESERVED', 'ACTIVE', 'RELEASED'] as const;
 
 export const differenceStatus = named('DifferenceStatus', z.enum(DIFFERENCE_STATUSES));
 export const paymentStatus = named('PaymentStatus', z.enum(PAYMENT_STATUSES));

@@ -1,8 +1,9 @@
 /** Words for the states of a bill: comparison, verification, payment and lock, and how far its rent has come. */
 import type { DifferenceStatus } from '../difference.ts';
-import type { LockReleaseReason } from '../lock-release.ts';
+import type { LockReleaseReason, LockStatus } from '../lock-release.ts';
 import type { PaymentStatus } from '../payment-status.ts';
 import type { ReceivedPart } from '../today.ts';
+import type { Verification } from '../verification.ts';
 import type { Words } from './words.ts';
 
 export const DIFFERENCE_STATUS_WORDS: Words<DifferenceStatus> = {
@@ -12,7 +13,7 @@ export const DIFFERENCE_STATUS_WORDS: Words<DifferenceStatus> = {
   PLATFORM_ONLY: { en: 'Only ours', zh: '仅我方有' },
 };
 
-export const VERIFICATION_WORDS: Words<'NOT_VERIFIED' | 'VERIFIED' | 'UNQUALIFIED'> = {
+export const VERIFICATION_WORDS: Words<Verification> = {
   NOT_VERIFIED: { en: 'Not verified', zh: '未校核' },
   VERIFIED: { en: 'Verified', zh: '已校核' },
   UNQUALIFIED: { en: 'Unqualified', zh: '不合格' },
@@ -42,7 +43,7 @@ export const RECEIVED_PART_WORDS: Words<ReceivedPart> = {
   PROCESSING: { en: 'In progress', zh: '正在处理' },
 };
 
-export const LOCK_STATUS_WORDS: Words<'RESERVED' | 'ACTIVE' | 'RELEASED'> = {
+export const LOCK_STATUS_WORDS: Words<LockStatus> = {
   RESERVED: { en: 'Reserved', zh: '已预占' },
   ACTIVE: { en: 'Locked', zh: '占用中' },
   RELEASED: { en: 'Released', zh: '已释放' },
