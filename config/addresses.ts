@@ -14,7 +14,7 @@ export function databaseAddress() {
     ...(/^\/[^/]+$/.test(url.pathname)
       ? []
       : ['must end with the name of one database, as in mysql://…/rooftally']),
-    ...[...url.searchParams.keys()].map((name) => withoutEffect(name, databaseAdvice(name))),
+    ...[...url.searchParams.keys()].map((name) => noEffectMessage(name, databaseAdvice(name))),
   ]);
 }
 
@@ -30,15 +30,15 @@ export function redisAddress() {
       : ['must end with the number of a database, as in redis://host:6379/0']),
     ...[...url.searchParams.keys()]
       .filter((name) => name !== 'family')
-      .map((name) => withoutEffect(name, redisAdvice(name))),
+      .map((name) => noEffectMessage(name, redisAdvice(name))),
   ]);
   const sentinel = z
     .string()
     .regex(SENTINEL, 'must look like redis+sentinel://:password@host1:26379,host2:26379/name');
   // The URL parser does not accept several hosts, so addresses of sentinels are checked separately.
   return z.string().superRefine((text, context) => {
-    const judged = (text.startsWith('redis+sentinel:') ? sentinel : server).safeParse(text);
-    for (const { message } of judged.error?.issues ?? []) context.addIssue({ code: 'custom', message });
+    const parsed = (text.startsWith('redis+sentinel:') ? sentinel : server).safeParse(text);
+    for (const { message } of parsed.error?.issues ?? []) context.addIssue({ code: 'custom', message });
   });
 }
 
@@ -68,7 +68,7 @@ function isDecodable(part: string): boolean {
   }
 }
 
-function withoutEffect(name: string, advice: string): string {
+function noEffectMessage(name: string, advice: string): string {
   return `the parameter "${name.slice(0, 60)}" has no effect there; ${advice}`;
 }
 

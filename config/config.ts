@@ -153,7 +153,7 @@ function secretKeys() {
   });
 }
 
-export type Config = Readonly<ReturnType<typeof shape>>;
+export type Config = Readonly<ReturnType<typeof toConfig>>;
 
 /**
  * Reads and checks the configuration.
@@ -164,7 +164,7 @@ export function readConfig(environment: NodeJS.ProcessEnv = process.env): Config
   const parsed = environmentSchema.safeParse(given);
   const unknown = unknownNames(Object.keys(given));
   if (!parsed.success) throw new ConfigError([...unknown, ...parsed.error.issues.map(describeIssue)]);
-  const config = shape(parsed.data);
+  const config = toConfig(parsed.data);
   const faults = [...unknown, ...crossChecks(config, parsed.data)];
   if (faults.length > 0) throw new ConfigError(faults);
   return deepFreeze(config);
@@ -209,7 +209,7 @@ export class ConfigError extends Error {
   }
 }
 
-function shape(env: z.infer<typeof environmentSchema>) {
+function toConfig(env: z.infer<typeof environmentSchema>) {
   return {
     databaseUrl: env.DATABASE_URL,
     databaseTls: databaseTlsOf(env),

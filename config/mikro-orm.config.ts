@@ -77,7 +77,7 @@ export function mikroOrmOptions(options: DatabaseOptions) {
       enableKeepAlive: true,
       // Close free connections properly; otherwise the server counts them as aborted.
       gracefulEnd: true,
-      queryFormat: takeAsItIs,
+      queryFormat: skipFormatting,
       stream: openSocket(options.silenceMaxMs ?? 0),
       ...(options.databaseTls ? { ssl: { ca: options.databaseTls.ca, verifyIdentity: true } } : {}),
     },
@@ -95,7 +95,7 @@ export function mikroOrmOptions(options: DatabaseOptions) {
  * MikroORM has already put the values into the text. Without this, the driver would search the whole text for further
  * placeholders.
  */
-function takeAsItIs(statement: string, values: readonly unknown[] | undefined): string {
+function skipFormatting(statement: string, values: readonly unknown[] | undefined): string {
   if (values !== undefined && values.length > 0)
     throw new Error('A statement has values that were not put into its text');
   return statement;

@@ -80,19 +80,19 @@ function faultsOf(kind: string, address: string): string[] {
 }
 
 /** Addresses that no receiver can have: "this network", link-local (such as cloud metadata), multicast and reserved. */
-const NOWHERE = new BlockList();
-NOWHERE.addSubnet('0.0.0.0', 8, 'ipv4');
-NOWHERE.addSubnet('169.254.0.0', 16, 'ipv4');
-NOWHERE.addSubnet('224.0.0.0', 3, 'ipv4');
-NOWHERE.addAddress('::', 'ipv6');
-NOWHERE.addSubnet('fe80::', 10, 'ipv6');
-NOWHERE.addSubnet('ff00::', 8, 'ipv6');
+const FORBIDDEN_ADDRESSES = new BlockList();
+FORBIDDEN_ADDRESSES.addSubnet('0.0.0.0', 8, 'ipv4');
+FORBIDDEN_ADDRESSES.addSubnet('169.254.0.0', 16, 'ipv4');
+FORBIDDEN_ADDRESSES.addSubnet('224.0.0.0', 3, 'ipv4');
+FORBIDDEN_ADDRESSES.addAddress('::', 'ipv6');
+FORBIDDEN_ADDRESSES.addSubnet('fe80::', 10, 'ipv6');
+FORBIDDEN_ADDRESSES.addSubnet('ff00::', 8, 'ipv6');
 
 function faultsOfAnyAddress(url: URL, kind: string): string[] {
   const faults: string[] = [];
   const host = url.hostname.replace(/^\[|\]$/g, '');
   const family = isIP(host);
-  if (family !== 0 && NOWHERE.check(host, family === 4 ? 'ipv4' : 'ipv6'))
+  if (family !== 0 && FORBIDDEN_ADDRESSES.check(host, family === 4 ? 'ipv4' : 'ipv6'))
     faults.push('has an address at which no receiver can be');
   if (url.protocol === 'http:' && kind !== 'json' && !isLoopback(host))
     faults.push('must begin with https://, or others can read its key');

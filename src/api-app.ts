@@ -1,6 +1,6 @@
 /**
- * What a process with the role "api" serves: the partners' API, the operators' API and the console. Only such a process loads
- * this file: with all that it imports, a start takes a third longer.
+ * Builds the HTTP application of a process with the role "api": the partners' API, the operators' API and the console.
+ * Other processes do not load this file, because its imports make a start take a third longer.
  */
 import type { Express } from 'express';
 import type { Redis } from 'ioredis';
@@ -17,7 +17,7 @@ import type { Monitoring } from './monitoring/monitoring.ts';
 import type { Store } from './store/transaction.ts';
 import type { Engine } from './tasks/engine.ts';
 
-export interface ApiNeeds {
+export interface ApiDependencies {
   readonly log: Logger;
   readonly store: Store;
   readonly redis: Redis;
@@ -30,12 +30,12 @@ export interface ApiNeeds {
 /** The page that opens after a sign-in, and at `/`. */
 const HOME_PATH = `${CONSOLE_PATH}/`;
 
-export function createApiApp(config: Config, needs: ApiNeeds): Express {
-  const { log, store, monitoring, engine } = needs;
+export function createApiApp(config: Config, dependencies: ApiDependencies): Express {
+  const { log, store, monitoring, engine } = dependencies;
   return createApp({
     log,
     store,
-    redis: pingByWriting(needs.redis, config.redisPrefix),
+    redis: pingByWriting(dependencies.redis, config.redisPrefix),
     limits: config.ingest,
     signing: config.signing,
     trustProxy: config.http.trustProxy,
@@ -44,15 +44,15 @@ export function createApiApp(config: Config, needs: ApiNeeds): Express {
     onResult: monitoring.countPush,
     mounts: [
       { path: '/metrics', handler: refuseProxied() },
-      ...needs.scrape,
-      controlPlane(config, needs),
+      ...dependencies.scrape,
+      controlPlane(config, dependencies),
       { path: CONSOLE_PATH, handler: consoleRouter(config.http) },
     ],
     homePath: HOME_PATH,
   });
 }
 
-function controlPlane(config: Config, { engine, redis }: ApiNeeds): Mount {
+function controlPlane(config: Config, { engine, redis }: ApiDependencies): Mount {
   const handler = createControlRouter({
     engine,
     adminToken: config.http.adminToken,

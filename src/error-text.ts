@@ -29,14 +29,14 @@ export function reportError(thrown: unknown, causesMax = CAUSES_MAX): ErrorRepor
   const message = textOf(thrown);
   if (!(thrown instanceof Error)) return { type: typeof thrown, message, stack: message };
   const { code, errno, sqlState } = thrown as { code?: unknown; errno?: unknown; sqlState?: unknown };
-  const type = isWord(thrown.name) ? thrown.name : 'Error';
+  const type = isIdentifier(thrown.name) ? thrown.name : 'Error';
   const cause = causeOf(thrown);
   return {
     type,
     message,
-    ...(isWord(code) ? { code } : {}),
+    ...(isIdentifier(code) ? { code } : {}),
     ...(typeof errno === 'number' ? { errno } : {}),
-    ...(isWord(sqlState) ? { sqlState } : {}),
+    ...(isIdentifier(sqlState) ? { sqlState } : {}),
     stack: [`${type}: ${message}`, ...framesOf(thrown)].join('\n'),
     ...(cause === undefined || causesMax === 0 ? {} : { cause: reportError(cause, causesMax - 1) }),
   };
@@ -45,8 +45,8 @@ export function reportError(thrown: unknown, causesMax = CAUSES_MAX): ErrorRepor
 /** Returns the message without the values that it quotes. */
 export function textOf(thrown: unknown): string {
   const text = thrown instanceof PlainError ? thrown.message : withoutValues(thrown);
-  const shown = hideCredentials(text);
-  return shown.length <= TEXT_LENGTH_MAX ? shown : `${shown.slice(0, TEXT_LENGTH_MAX - 1)}…`;
+  const redacted = hideCredentials(text);
+  return redacted.length <= TEXT_LENGTH_MAX ? redacted : `${redacted.slice(0, TEXT_LENGTH_MAX - 1)}…`;
 }
 
 /**
@@ -91,7 +91,7 @@ function withoutValues(thrown: unknown): string {
   if (NAMES_ONLY.has(errno)) return firstLine(text);
   const name = (NAME_AT_END.exec(text) ?? NAME_IN_SOURCE.exec(text))?.[0] ?? '';
   const values = BARE_VALUES.reduce(
-    (rest, [pattern, instead]) => rest.replace(pattern, instead),
+    (rest, [pattern, replacement]) => rest.replace(pattern, replacement),
     text.slice(0, text.length - name.length),
   );
   return firstLine(values.replace(QUOTED, "'…'")) + name;
@@ -117,6 +117,6 @@ function causeOf(error: Error): unknown {
   return error instanceof AggregateError ? error.errors[0] : undefined;
 }
 
-function isWord(value: unknown): value is string {
+function isIdentifier(value: unknown): value is string {
   return typeof value === 'string' && /^[\w.:-]{1,60}$/.test(value);
 }

@@ -104,17 +104,17 @@ export function toFailure(thrown: unknown): Failure {
   const error = thrown instanceof Error ? thrown : new Error(textOf(thrown));
   // The message is stored and shown: it must not quote the values of a statement.
   const text = textOf(error);
-  if (isOurFault(error)) return new Failure('INTERNAL', text, { cause: error });
+  if (isProgrammingError(error)) return new Failure('INTERNAL', text, { cause: error });
   if (isRefusedByDatabase(error)) return new Failure('DATA_REFUSED', text, { cause: error });
   return new Failure('INFRASTRUCTURE', text, { reach: 'platform', cause: error });
 }
 
 /** Errors that JavaScript itself throws. Node's own errors of these classes have a `code` and concern the process. */
-const FAULTS_IN_CODE = [TypeError, RangeError, SyntaxError, ReferenceError];
+const PROGRAMMING_ERRORS = [TypeError, RangeError, SyntaxError, ReferenceError];
 
-function isOurFault(error: Error): boolean {
+function isProgrammingError(error: Error): boolean {
   if (error instanceof RowCountError || error.message.startsWith('Broken assumption')) return true;
-  return FAULTS_IN_CODE.some((kind) => error instanceof kind) && !('code' in error);
+  return PROGRAMMING_ERRORS.some((kind) => error instanceof kind) && !('code' in error);
 }
 
 /** SQL states that concern the values of a statement and not the server: data exceptions and broken constraints. */

@@ -75,44 +75,48 @@ export interface Running {
 
 /** @throws Failure `DATABASE_NOT_READY` or `REDIS_NOT_READY`, which says what to do */
 export async function startRooftally(options: StartOptions): Promise<Running> {
-  const undo: Undo[] = [];
+  const cleanups: Cleanup[] = [];
   try {
-    return await start(options, undo);
+    return await start(options, cleanups);
   } catch (error) {
-    await stopAll(undo, options.config.shutdownTimeoutMs);
+    await stopAll(cleanups, options.config.shutdownTimeoutMs);
     throw error;
   }
 }
 
-interface Undo {
+/** Stops or closes one started part. `what` names the part for the reader. */
+interface Cleanup {
   readonly what: string;
   readonly step: () => Promise<void>;
 }
 
-async function start({ config, roles, skippedJobs = [] }: StartOptions, undo: Undo[]): Promise<Running> {
+async function start(
+  { config, roles, skippedJobs = [] }: StartOptions,
+  cleanups: Cleanup[],
+): Promise<Running> {
   const { logger: log, close } = createLog({ level: config.logLevel, worker: config.workerName });
-  undo.push({ what: 'log', step: async () => close() });
-  await startTracesIfWanted(config, log, undo);
+  cleanups.push({ what: 'log', step: async () => close() });
+  await startTracesIfWanted(config, log, cleanups);
   const stopping = new AbortController();
-  const parts = await openParts(config, log, stopping.signal, undo);
-  const work: Undo[] = [];
-  undo.push({ what: 'work', step: () => stopAll(work, config.shutdownTimeoutMs) });
+  const parts = await openParts(config, log, stopping.signal, cleanups);
+  const work: Cleanup[] = [];
+  cleanups.push({ what: 'work', step: () => stopAll(work, config.shutdownTimeoutMs) });
   if (roles.includes('worker')) startWorkers(config, parts, work);
   if (roles.includes('scheduler')) startScan({ config, skippedJobs }, parts, log, work);
-  const metricsServer = await startMetricsHttp(config, parts, log, undo);
+  const metricsServer = await startMetricsHttp(config, parts, log, cleanups);
   const server = await startHttp(config, roles, parts, log);
   const metricsAddress = metricsServer?.url ?? server.url;
   log.info({ roles, metricsAddress, address: server.url }, 'started');
-  const stop = once(() => stopInOrder(config, roles, { stopping, work, server, rest: undo }));
+  const stop = once(() => stopInOrder(config, roles, { stopping, work, server, rest: cleanups }));
   return { address: server.url, metricsAddress, stop };
 }
 
 interface Started {
   readonly stopping: AbortController;
-  readonly work: Undo[];
+  readonly work: Cleanup[];
   readonly server: HttpServer;
   /** The parts that work and server need. They are stopped last. */
-  readonly rest: Undo[];
+  readonly rest: Cleanup[];
 }
 
 async function stopInOrder(config: Config, roles: readonly Role[], started: Started): Promise<void> {
@@ -123,7 +127,7 @@ async function stopInOrder(config: Config, roles: readonly Role[], started: Star
     // Requests keep coming until load balancers notice that this process is not ready. Meanwhile its work on tasks
     // ends, and other processes take it over.
     server.drain();
-    await after(config.drainMs);
+    await delay(config.drainMs);
   } else await workStopped;
   await server.close(config.shutdownTimeoutMs);
   await workStopped;
@@ -142,6 +146,7 @@ function once<T>(work: () => Promise<T>): () => Promise<T> {
   };
 }
 
+/** The connections and services that all roles share. */
 interface Parts {
   readonly store: Store;
   readonly redis: Redis;
@@ -172,20 +177,25 @@ const DATABASE_START_TIMEOUT_MS = 15_000;
 async function startTracesIfWanted(
   { tracing, workerName }: Config,
   log: Logger,
-  undo: Undo[],
+  cleanups: Cleanup[],
 ): Promise<void> {
   if (tracing === null) return;
   const { startTracing } = await import('./tracing/opentelemetry.ts');
   const onWarning = (where: string, error: unknown) => log.warn({ err: error, where }, 'recoverable error');
-  const stopTracing = await startTracing({ ...tracing, worker: workerName, onWarning: onWarning });
-  undo.push({ what: 'traces', step: stopTracing });
+  const stopTracing = await startTracing({ ...tracing, worker: workerName, onWarning });
+  cleanups.push({ what: 'traces', step: stopTracing });
 }
 
-async function openParts(config: Config, log: Logger, stopping: AbortSignal, undo: Undo[]): Promise<Parts> {
-  const trouble = (where: string, error: unknown, traceId?: string | null) =>
+async function openParts(
+  config: Config,
+  log: Logger,
+  stopping: AbortSignal,
+  cleanups: Cleanup[],
+): Promise<Parts> {
+  const logWarning = (where: string, error: unknown, traceId?: string | null) =>
     log.warn({ err: error, where, ...(traceId == null ? {} : { traceId }) }, 'recoverable error');
-  const redis = openRedis(config, (error) => trouble('redis', error));
-  undo.push({ what: 'redis', step: async () => redis.disconnect() });
+  const redis = openRedis(config, (error) => logWarning('redis', error));
+  cleanups.push({ what: 'redis', step: async () => redis.disconnect() });
   await checkRedis(redis);
 
   let monitoring: Monitoring | null = null;
@@ -199,14 +209,14 @@ async function openParts(config: Config, log: Logger, stopping: AbortSignal, und
     }),
     {
       onConflict: () => monitoring?.observer.conflict(),
-      onAfterCommitError: (error) => trouble('after a commit', error),
+      onAfterCommitError: (error) => logWarning('after a commit', error),
     },
   );
-  undo.push({ what: 'database', step: () => closeStore(store) });
+  cleanups.push({ what: 'database', step: () => closeStore(store) });
   await checkDatabase(store);
   await claimInstallation(store, config.installation);
 
-  const own = await openStore(
+  const monitoringStore = await openStore(
     mikroOrmOptions({
       databaseUrl: config.databaseUrl,
       databaseTls: config.databaseTls,
@@ -215,16 +225,16 @@ async function openParts(config: Config, log: Logger, stopping: AbortSignal, und
       entities: [],
     }),
   );
-  undo.push({ what: 'database of the metrics', step: () => closeStore(own) });
+  cleanups.push({ what: 'database of the metrics', step: () => closeStore(monitoringStore) });
   monitoring = createMonitoring({
     store,
-    own,
+    own: monitoringStore,
     redis,
     redisPrefix: config.redisPrefix,
     worker: config.workerName,
     webhooks: config.messages.webhooks.map(({ name }) => name),
     figuresEveryMs: config.scheduler.figuresIntervalMs,
-    onWarning: trouble,
+    onWarning: logWarning,
   });
   const { observer } = monitoring;
   const waker = new Waker({
@@ -233,9 +243,9 @@ async function openParts(config: Config, log: Logger, stopping: AbortSignal, und
     wakeEnabled: config.tasks.wakeEnabled,
     wakeShare: config.tasks.wakeShare,
     onWake: (stage, outcome) => observer.woken(stage, outcome),
-    onError: trouble,
+    onError: logWarning,
   });
-  undo.push({ what: 'queues', step: () => waker.close() });
+  cleanups.push({ what: 'queues', step: () => waker.close() });
   store.waker = waker;
   const engine: Engine = {
     store,
@@ -267,13 +277,13 @@ function buildActors(config: Config, store: Store, redis: Redis): HandlerRegistr
   return handlers;
 }
 
-function startWorkers(config: Config, { waker, engine }: Parts, undo: Undo[]): void {
+function startWorkers(config: Config, { waker, engine }: Parts, cleanups: Cleanup[]): void {
   const connection = openRedis(
     config,
     (error) => engine.observer.trouble('redis of the workers', error),
     'blocking',
   );
-  undo.push({ what: 'redis of the workers', step: async () => connection.disconnect() });
+  cleanups.push({ what: 'redis of the workers', step: async () => connection.disconnect() });
   const actors = runActors(engine, {
     connection,
     prefix: config.redisPrefix,
@@ -282,27 +292,27 @@ function startWorkers(config: Config, { waker, engine }: Parts, undo: Undo[]): v
     jobLockMs: config.tasks.jobLockMs,
     isContended: (stage) => waker.isContended(stage).catch(() => false),
   });
-  undo.push({ what: 'workers', step: () => actors.stop() });
+  cleanups.push({ what: 'workers', step: () => actors.stop() });
 }
 
 function startScan(
   { config, skippedJobs }: Required<Omit<StartOptions, 'roles'>>,
   { engine, store, monitoring }: Parts,
   log: Logger,
-  undo: Undo[],
+  cleanups: Cleanup[],
 ): void {
   const { scanIntervalMs, leaderLeaseMs, inspectIntervalMs } = config.scheduler;
   const { webhooks } = config.messages;
-  const announces = webhooks.length > 0;
+  const hasWebhooks = webhooks.length > 0;
   const inspection = inspectRegularly(inspectIntervalMs, async (signal) =>
     inspect(store, rules, {
       trigger: 'SCHEDULE',
       scope: await chooseScheduledScope(store),
       signal,
-      ...(announces ? { announce: (tx, results) => announceFindings(tx, webhooks, results) } : {}),
+      ...(hasWebhooks ? { announce: (tx, results) => announceFindings(tx, webhooks, results) } : {}),
     }),
   );
-  undo.push({ what: 'inspection', step: () => inspection.settled() });
+  cleanups.push({ what: 'inspection', step: () => inspection.settled() });
   const completions = numberCompletions({
     everyMs: scanIntervalMs,
     onCompleted: (completion) => {
@@ -311,13 +321,13 @@ function startScan(
       // The log has no amounts: in a push with one bill they would show what its household gets.
       log.info({ pushId, number, state, rows, exceptions: exceptions.rows }, 'push complete');
     },
-    ...(announces ? { announce: (tx, push) => announcePush(tx, webhooks, push) } : {}),
+    ...(hasWebhooks ? { announce: (tx, push) => announcePush(tx, webhooks, push) } : {}),
   });
   const messages = sendMessages({ ...config.messages, wording: config.messages });
-  undo.push({ what: 'messages', step: () => messages.settled() });
+  cleanups.push({ what: 'messages', step: () => messages.settled() });
   const retention = removeOldRows({ ...config.retention, leaseMs: RETENTION_LEASE_MS });
-  undo.push({ what: 'retention', step: () => retention.settled() });
-  undo.push({
+  cleanups.push({ what: 'retention', step: () => retention.settled() });
+  cleanups.push({
     what: 'metrics',
     step: async () => void (await Promise.all(monitoring.jobs.map((job) => job.settled()))),
   });
@@ -335,17 +345,17 @@ function startScan(
       askPreRentChecks(),
       inspection,
       ...(config.retention.enabled ? [retention] : []),
-      ...(announces ? [messages, forgetMessages()] : []),
+      ...(hasWebhooks ? [messages, forgetMessages()] : []),
       ...monitoring.jobs,
     ].filter(({ name }) => !skippedJobs.includes(name)),
   });
-  undo.push({ what: 'scheduler', step: () => scheduler.stop() });
+  cleanups.push({ what: 'scheduler', step: () => scheduler.stop() });
 }
 
 /** Much longer than one step of the removal takes. If the process dies, another one continues after this time. */
 const RETENTION_LEASE_MS = 30_000;
 
-const scrapeOf = ({ monitoring }: Parts): Mount => ({
+const metricsMount = ({ monitoring }: Parts): Mount => ({
   path: '/metrics',
   handler: metricsHandler(monitoring.registry),
 });
@@ -358,13 +368,13 @@ async function startMetricsHttp(
   config: Config,
   parts: Parts,
   log: Logger,
-  undo: Undo[],
+  cleanups: Cleanup[],
 ): Promise<HttpServer | null> {
   const { host, metricsPort: port } = config.http;
   if (port === undefined) return null;
-  const app = createOpsAppOf(config, parts, log, [scrapeOf(parts)]);
+  const app = createOpsAppOf(config, parts, log, [metricsMount(parts)]);
   const server = await listen(app, { host, port, requestTimeoutMs: REQUEST_GRACE_MS });
-  undo.push({ what: 'metrics over HTTP', step: () => server.close(0) });
+  cleanups.push({ what: 'metrics over HTTP', step: () => server.close(0) });
   return server;
 }
 
@@ -374,7 +384,7 @@ async function startHttp(
   parts: Parts,
   log: Logger,
 ): Promise<HttpServer> {
-  const scrape = config.http.metricsPort === undefined ? [scrapeOf(parts)] : [];
+  const scrape = config.http.metricsPort === undefined ? [metricsMount(parts)] : [];
   const app = roles.includes('api')
     ? (await import('./api-app.ts')).createApiApp(config, { ...parts, log, scrape })
     : createOpsAppOf(config, parts, log, scrape);
@@ -395,14 +405,14 @@ function createOpsAppOf(config: Config, parts: Parts, log: Logger, mounts: reado
 const REQUEST_GRACE_MS = 60_000;
 
 /** Runs the steps in reverse order. A step that fails or takes too long does not prevent the others. */
-async function stopAll(undo: Undo[], timeoutMs: number): Promise<void> {
+async function stopAll(cleanups: Cleanup[], timeoutMs: number): Promise<void> {
   const deadlineMs = performance.now() + timeoutMs;
-  for (const { step } of undo.splice(0).reverse()) {
+  for (const { step } of cleanups.splice(0).reverse()) {
     const leftMs = Math.max(100, deadlineMs - performance.now());
-    await Promise.race([step().catch(() => undefined), after(leftMs)]);
+    await Promise.race([step().catch(() => undefined), delay(leftMs)]);
   }
 }
 
-function after(ms: number): Promise<void> {
+function delay(ms: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, ms).unref());
 }

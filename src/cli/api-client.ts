@@ -9,7 +9,7 @@ const TIMEOUT_MS = 120_000;
 type Content = string | Blob;
 
 /** The API answers in the language of the terminal. */
-const LANGUAGE = () => ({ 'accept-language': say({ en: 'en', zh: 'zh-CN' }) });
+const languageHeader = () => ({ 'accept-language': say({ en: 'en', zh: 'zh-CN' }) });
 
 export interface ApiReply<Body> {
   readonly status: number;
@@ -56,14 +56,14 @@ export class ApiClient {
     method: string,
     path: string,
     body?: Content,
-    more: Record<string, string> = {},
+    extraHeaders: Record<string, string> = {},
   ): Promise<ApiReply<Body>> {
     const content = body === undefined ? {} : { body };
     const headers = {
       authorization: `Bearer ${this.#token}`,
       accept: 'application/json',
-      ...LANGUAGE(),
-      ...more,
+      ...languageHeader(),
+      ...extraHeaders,
     };
     const response = await this.#fetch(path, {
       method,
@@ -98,10 +98,10 @@ export class ApiError extends Failure {
   readonly problem: Problem;
 
   constructor(request: string, status: number, problem: Problem) {
-    const said = [problem.title, problem.detail].filter(Boolean).join(': ');
+    const explanation = [problem.title, problem.detail].filter(Boolean).join(': ');
     super(problem.code ?? `HTTP_${status}`, {
-      en: `${request} failed with ${status} ${said || '(no reason given)'}`,
-      zh: `${request} 失败，状态 ${status} ${said || '（未说明原因）'}`,
+      en: `${request} failed with ${status} ${explanation || '(no reason given)'}`,
+      zh: `${request} 失败，状态 ${status} ${explanation || '（未说明原因）'}`,
     });
     this.name = 'ApiError';
     this.status = status;

@@ -20,8 +20,8 @@ const AMOUNT_WIDTH = 12;
 const ROWS_WIDTH = 11;
 
 export function coverageText(report: PushReport, notes: readonly PlaceNote[]): string[] {
-  const requested = report.funnel.find((step) => step.stage === 'requested') ?? NOTHING;
-  const current = report.places.find((sum) => sum.place === 'CURRENT') ?? NOTHING;
+  const requested = report.funnel.find((step) => step.stage === 'requested') ?? NO_ROWS;
+  const current = report.places.find((sum) => sum.place === 'CURRENT') ?? NO_ROWS;
   const sums = PLACE_ORDER.flatMap((place) => report.places.filter((sum) => sum.place === place));
   return [
     say({
@@ -45,7 +45,7 @@ function pauseLines({ pausedSince }: PushReport): string[] {
   ];
 }
 
-const NOTHING: RowsAndAmount = { rows: 0, amount: '0.00' };
+const NO_ROWS: RowsAndAmount = { rows: 0, amount: '0.00' };
 
 const STATE_WORDS: Words<PushReport['state']> = {
   IN_PROGRESS: { en: 'in progress', zh: '处理中' },

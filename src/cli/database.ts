@@ -27,7 +27,7 @@ export async function withStore<T>(
  * Uses DATABASE_URL, or the database of the demo that is running on this machine.
  * @throws Failure if there is neither
  */
-export function whichDatabase(): DatabaseAddress {
+export function chooseDatabase(): DatabaseAddress {
   if (givenServers().databaseUrl !== undefined) return readDatabaseConfig();
   const databaseUrl = findDemoState()?.databaseUrl;
   if (databaseUrl === undefined)

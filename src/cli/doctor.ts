@@ -19,16 +19,16 @@ export function doctorCommand(): Command {
       }),
     )
     .action(async () => {
-      const faults = await examine();
+      const faults = await runChecks();
       if (faults > 0) process.exitCode = 1;
     });
 }
 
-async function examine(): Promise<number> {
+async function runChecks(): Promise<number> {
   let faults = 0;
-  const check = async <T>(name: string, look: () => T | Promise<T>, describe: (found: T) => string) => {
+  const check = async <T>(name: string, probe: () => T | Promise<T>, describe: (found: T) => string) => {
     try {
-      const found = await look();
+      const found = await probe();
       console.log(`${say({ en: 'ok   ', zh: '正常' })} ${name}: ${describe(found)}`);
       return found;
     } catch (error) {

@@ -10,14 +10,14 @@ import { say } from './say.ts';
 /** Returns the error without a stack trace. */
 export function errorLine(error: unknown): string {
   if (error instanceof Failure) return hideCredentials(say(error.text));
-  return isOurs(error) ? hideCredentials(error.message) : textOf(error);
+  return hasUserMessage(error) ? hideCredentials(error.message) : textOf(error);
 }
 
 /** Returns the error with a stack trace, unless its message already says what to do. */
 export function errorText(error: unknown): string {
-  return isOurs(error) ? errorLine(error) : reportError(error).stack;
+  return hasUserMessage(error) ? errorLine(error) : reportError(error).stack;
 }
 
-function isOurs(error: unknown): error is Error {
+function hasUserMessage(error: unknown): error is Error {
   return error instanceof Failure || error instanceof ConfigError || error instanceof StackError;
 }

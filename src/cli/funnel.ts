@@ -2,7 +2,7 @@
 import { FUNNEL_STAGES, type FunnelStage } from '../domain/place.ts';
 import type { Words } from '../domain/words/words.ts';
 import { grouped } from './figures.ts';
-import { type PushReport, rowsThatReached, rowsUnderWay } from './push-report.ts';
+import { type PushReport, rowsInProgress, rowsThatReached } from './push-report.ts';
 import { say } from './say.ts';
 import { padEnd } from './table.ts';
 
@@ -52,7 +52,7 @@ export function drawFunnel(columns: readonly FunnelColumn[], width: number): str
     ),
     line(
       say({ en: 'in progress', zh: '处理中' }),
-      shown.map(({ report }) => (report === null ? '' : grouped(rowsUnderWay(report)))),
+      shown.map(({ report }) => (report === null ? '' : grouped(rowsInProgress(report)))),
     ),
   ];
 }
@@ -66,8 +66,8 @@ export function progressLine(column: FunnelColumn): string {
   );
   const shown = reached.join(' > ');
   return say({
-    en: `${label}: ${shown}; ${rowsUnderWay(report)} in progress`,
-    zh: `${label}：${shown}；处理中 ${rowsUnderWay(report)}`,
+    en: `${label}: ${shown}; ${rowsInProgress(report)} in progress`,
+    zh: `${label}：${shown}；处理中 ${rowsInProgress(report)}`,
   });
 }
 

@@ -58,6 +58,6 @@ export function rowsThatReached(report: PushReport, stage: FunnelStage): number 
   return report.funnel.find((step) => step.stage === stage)?.rows ?? 0;
 }
 
-export function rowsUnderWay(report: PushReport): number {
+export function rowsInProgress(report: PushReport): number {
   return report.funnel.reduce((sum, step) => sum + step.pending.rows, 0);
 }

@@ -26,7 +26,7 @@ export async function readNotes(
   push: { readonly client: ApiClient; readonly pushId: string },
   report: PushReport,
 ): Promise<PlaceNote[]> {
-  const places = report.places.filter(({ place, rows }) => rows > 0 && needsSaying(place));
+  const places = report.places.filter(({ place, rows }) => rows > 0 && needsExplanation(place));
   const notes = await Promise.all(places.map(async ({ place }) => notesOf(await readTraces(push, place))));
   return notes.flat();
 }
@@ -39,30 +39,32 @@ export async function readTraces(
   return (await push.client.get<{ items: RowTrace[] }>(path)).items;
 }
 
-function needsSaying(place: PlaceName): boolean {
+function needsExplanation(place: PlaceName): boolean {
   const { kind } = PLACE_MEANINGS[place];
   return kind === 'exception' || place === 'SUPERSEDED' || place === 'STALE';
 }
 
 export function notesOf(traces: readonly RowTrace[]): PlaceNote[] {
-  const groups = Map.groupBy(traces, why);
-  return [...groups].map(([said, group]) => ({
+  const groups = Map.groupBy(traces, explain);
+  return [...groups].map(([explanation, group]) => ({
     place: group[0]!.place,
     rows: group.length,
-    where: whereOf(group),
-    why: said,
+    where: describeRows(group),
+    why: explanation,
   }));
 }
 
-function why(trace: RowTrace): string {
+function explain(trace: RowTrace): string {
   if (trace.supersededByPushId !== null)
     return say({ en: `by push ${trace.supersededByPushId}`, zh: `被推送 ${trace.supersededByPushId} 替换` });
-  const said = trace.message ?? say({ en: 'no reason was given', zh: '未说明原因' });
-  return trace.reason === null || said.startsWith(trace.reason) ? said : `${said} (${trace.reason})`;
+  const explanation = trace.message ?? say({ en: 'no reason was given', zh: '未说明原因' });
+  return trace.reason === null || explanation.startsWith(trace.reason)
+    ? explanation
+    : `${explanation} (${trace.reason})`;
 }
 
 /** Names a single bill by its row number, and a few stations by their station numbers. */
-function whereOf(traces: readonly RowTrace[]): string {
+function describeRows(traces: readonly RowTrace[]): string {
   const [first] = traces;
   if (traces.length === 1)
     return say({

@@ -39,17 +39,17 @@ export function tasksCommand(): Command {
       zh: '查看和控制任务。未指定 --url 时使用正在运行的演示环境',
     }),
   );
-  add(command, 'list', say({ en: 'list tasks, newest first', zh: '列出任务，最新的在前' }))
+  addSubcommand(command, 'list', say({ en: 'list tasks, newest first', zh: '列出任务，最新的在前' }))
     .option('--type <taskType>')
     .option('--status <status>', 'PENDING, RUNNING, SUCCESS, FAILED, CANCELLED')
     .option('--partner-org-id <id>')
     .option('--business-key <key>')
     .option('--cursor <cursor>', say({ en: 'show the next page', zh: '显示下一页' }))
     .action(list);
-  add(command, 'show', say({ en: 'show the details of a task', zh: '显示任务详情' }))
+  addSubcommand(command, 'show', say({ en: 'show the details of a task', zh: '显示任务详情' }))
     .argument('<taskCode>')
     .action(show);
-  add(
+  addSubcommand(
     command,
     'run',
     say({
@@ -62,7 +62,7 @@ export function tasksCommand(): Command {
     .option('--business-key <key...>')
     .option('--max <count>', say({ en: 'maximum number of tasks', zh: '最多执行的任务数' }))
     .action(run);
-  add(
+  addSubcommand(
     command,
     'refresh',
     say({ en: 'refresh all accounts of a partner, up to a month', zh: '刷新合作方截至某账期的所有账户' }),
@@ -78,20 +78,20 @@ export function tasksCommand(): Command {
     .option('--reason <reason>', say({ en: 'reason for the audit log', zh: '原因（记入操作记录）' }))
     .action(refresh);
   for (const verb of ['stop', 'resume', 'cancel'] as const) {
-    const sub = add(command, verb, say(STEER_WORDS[verb])).argument('<taskCode>');
+    const sub = addSubcommand(command, verb, say(CONTROL_DESCRIPTIONS[verb])).argument('<taskCode>');
     if (verb === 'cancel')
       sub.requiredOption(
         '--reason <reason>',
         say({ en: 'reason for the audit log', zh: '原因（记入操作记录）' }),
       );
     sub.action((taskCode: string, options: AdminOptions & { reason?: string }) =>
-      steer(verb, taskCode, options),
+      controlTask(verb, taskCode, options),
     );
   }
   return command;
 }
 
-const STEER_WORDS = {
+const CONTROL_DESCRIPTIONS = {
   stop: {
     en: 'stop a task; a running task stops at its next step',
     zh: '停止任务；正在运行的任务在下一步停止',
@@ -103,13 +103,13 @@ const STEER_WORDS = {
   },
 };
 
-const STEERED_WORDS = {
+const CONTROL_CONFIRMATIONS = {
   stop: (task: string) => ({ en: `stopped: ${task}`, zh: `已停止：${task}` }),
   resume: (task: string) => ({ en: `resumed: ${task}`, zh: `已恢复：${task}` }),
   cancel: (task: string) => ({ en: `cancelled: ${task}`, zh: `已取消：${task}` }),
 };
 
-function add(command: Command, name: string, description: string): Command {
+function addSubcommand(command: Command, name: string, description: string): Command {
   return command
     .command(name)
     .description(description)
@@ -196,16 +196,16 @@ interface RefreshOptions extends AdminOptions {
 
 async function refresh(partnerOrgId: string, options: RefreshOptions): Promise<void> {
   const { cutOff, reason } = options;
-  const asked = await adminClient(options).post<{
+  const accepted = await adminClient(options).post<{
     taskCode: string;
     cutOffMonth: string;
     replaced: readonly string[];
   }>('/admin/api/v1/full-refreshes', { partnerOrgId, cutOffMonth: cutOff, reason });
-  for (const code of asked.replaced) console.log(say({ en: `replaced: ${code}`, zh: `已替换：${code}` }));
+  for (const code of accepted.replaced) console.log(say({ en: `replaced: ${code}`, zh: `已替换：${code}` }));
   console.log(
     say({
-      en: `refresh up to ${asked.cutOffMonth}: ${asked.taskCode}`,
-      zh: `刷新截至 ${asked.cutOffMonth}：${asked.taskCode}`,
+      en: `refresh up to ${accepted.cutOffMonth}: ${accepted.taskCode}`,
+      zh: `刷新截至 ${accepted.cutOffMonth}：${accepted.taskCode}`,
     }),
   );
 }
@@ -221,12 +221,12 @@ export function runTasks(client: ApiClient, request: TaskRunRequest): Promise<Ta
   return client.post<TaskRunReply>(`${TASKS}/run`, request);
 }
 
-async function steer(
-  verb: keyof typeof STEERED_WORDS,
+async function controlTask(
+  verb: keyof typeof CONTROL_CONFIRMATIONS,
   taskCode: string,
   options: AdminOptions & { reason?: string },
 ) {
   const body = options.reason === undefined ? {} : { reason: options.reason };
   await adminClient(options).post(`${TASKS}/${encodeURIComponent(taskCode)}/${verb}`, body);
-  console.log(say(STEERED_WORDS[verb](taskCode)));
+  console.log(say(CONTROL_CONFIRMATIONS[verb](taskCode)));
 }

@@ -4,7 +4,7 @@ import { changePassword, changeUser, createUser, getUserId } from '../control/us
 import { USER_ROLES, type UserRole } from '../domain/user-role.ts';
 import { listUsers } from '../store/people/users.ts';
 import type { Store } from '../store/transaction.ts';
-import { whichDatabase, withStore } from './database.ts';
+import { chooseDatabase, withStore } from './database.ts';
 import { readPassword } from './read-password.ts';
 import { say } from './say.ts';
 import { table } from './table.ts';
@@ -136,7 +136,7 @@ function disableCommand(command: 'disable' | 'enable', disabled: boolean): Comma
 }
 
 function onStore<T>(work: (store: Store) => Promise<T>): Promise<T> {
-  return withStore(whichDatabase(), work);
+  return withStore(chooseDatabase(), work);
 }
 
 function parseRoles(text: string): UserRole[] {

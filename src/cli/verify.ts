@@ -4,13 +4,13 @@ import { isClean, type RuleResult, type RuleText } from '../domain/inspection.ts
 import type { Text } from '../domain/text.ts';
 import { rules } from '../invariants/all.ts';
 import { runRules } from '../invariants/run-rules.ts';
-import { whichDatabase, withStore } from './database.ts';
+import { chooseDatabase, withStore } from './database.ts';
 import { grouped } from './figures.ts';
 import { say } from './say.ts';
 import { table } from './table.ts';
 
 /** Findings that are printed for each rule. `--json` prints more. */
-const FINDINGS_TOLD_MAX = 5;
+const FINDINGS_PRINTED_MAX = 5;
 
 interface VerifyOptions {
   readonly json?: boolean;
@@ -26,15 +26,15 @@ export function verifyCommand(): Command {
     )
     .option('--json', say({ en: 'print the results as JSON', zh: '以 JSON 输出结果' }))
     .action(async ({ json }: VerifyOptions) => {
-      const results = await look();
+      const results = await inspectDatabase();
       const lines = json === true ? [JSON.stringify(jsonOf(results), null, 2)] : verifyText(rules, results);
       for (const line of lines) console.log(line);
       if (!isClean(results)) process.exitCode = 1;
     });
 }
 
-function look(): Promise<readonly RuleResult[]> {
-  return withStore(whichDatabase(), (store) => runRules(store, rules));
+function inspectDatabase(): Promise<readonly RuleResult[]> {
+  return withStore(chooseDatabase(), (store) => runRules(store, rules));
 }
 
 /** Returns a line for each rule, then the findings of each rule, and the verdict at the end. */
@@ -43,10 +43,10 @@ export function verifyText(all: readonly RuleText[], results: readonly RuleResul
   const rows = results.map((result) => [
     outcomeText(result),
     result.code,
-    tellRule(textOf.get(result.code)?.title),
+    sayIfKnown(textOf.get(result.code)?.title),
   ]);
-  const told = results.flatMap((result) => tell(textOf.get(result.code), result));
-  return [...table(['', say({ en: 'rule', zh: '规则' }), ''], rows), ...told, '', verdict(results)];
+  const details = results.flatMap((result) => describeResult(textOf.get(result.code), result));
+  return [...table(['', say({ en: 'rule', zh: '规则' }), ''], rows), ...details, '', verdict(results)];
 }
 
 function outcomeText({ outcome, findingCount }: RuleResult): string {
@@ -57,17 +57,17 @@ function outcomeText({ outcome, findingCount }: RuleResult): string {
   });
 }
 
-const tellRule = (text: Text | undefined) => (text === undefined ? '' : say(text));
+const sayIfKnown = (text: Text | undefined) => (text === undefined ? '' : say(text));
 
-function tell(
+function describeResult(
   rule: RuleText | undefined,
   { code, outcome, error, findings, findingCount }: RuleResult,
 ): string[] {
   if (outcome === 'OK') return [];
-  const head = ['', `${code}: ${tellRule(rule?.looksFor)}`];
+  const head = ['', `${code}: ${sayIfKnown(rule?.looksFor)}`];
   if (outcome === 'BROKEN')
     return [...head, say({ en: `  the check failed: ${error}`, zh: `  检查失败：${error}` })];
-  const shown = findings.slice(0, FINDINGS_TOLD_MAX);
+  const shown = findings.slice(0, FINDINGS_PRINTED_MAX);
   const lines = shown.map(
     ({ targetType, targetId, detail }) => `  ${targetType} ${targetId} ${JSON.stringify(detail)}`,
   );
@@ -76,7 +76,7 @@ function tell(
     ...head,
     ...lines,
     ...(more > 0 ? [say({ en: `  and ${grouped(more)} more`, zh: `  另有 ${grouped(more)} 项` })] : []),
-    say({ en: '  what to do: ', zh: '  怎么办：' }) + tellRule(rule?.whatToDo),
+    say({ en: '  what to do: ', zh: '  怎么办：' }) + sayIfKnown(rule?.whatToDo),
   ];
 }
 

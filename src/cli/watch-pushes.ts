@@ -4,7 +4,7 @@ import { Failure } from '../errors.ts';
 import type { ApiClient } from './api-client.ts';
 import { drawFunnel, type FunnelColumn, progressLine } from './funnel.ts';
 import type { LiveLines } from './live-lines.ts';
-import { type PushReport, rowsUnderWay } from './push-report.ts';
+import { type PushReport, rowsInProgress } from './push-report.ts';
 
 export interface WatchedPush {
   readonly label: string;
@@ -21,7 +21,7 @@ export interface Watch {
   readonly lines: LiveLines;
 }
 
-const LOOK_EVERY_MS = 250;
+const POLL_INTERVAL_MS = 250;
 
 /** @throws Failure `TIMED_OUT`, which names what is still in progress */
 export async function watchPushes(watch: Watch): Promise<PushReport[]> {
@@ -34,7 +34,7 @@ export async function watchPushes(watch: Watch): Promise<PushReport[]> {
       return reports;
     }
     if (Date.now() > endMs) throw timedOut(watch, reports);
-    await pause(LOOK_EVERY_MS);
+    await pause(POLL_INTERVAL_MS);
   }
 }
 
@@ -55,19 +55,19 @@ function draw(watch: Watch, reports: readonly PushReport[]): string[] {
 }
 
 function timedOut(watch: Watch, reports: readonly PushReport[]): Failure {
-  const left = watch.pushes.flatMap(({ label, pushId }, index) => {
+  const unfinished = watch.pushes.flatMap(({ label, pushId }, index) => {
     const places = reports[index]!.places.filter(({ place, rows }) => place.endsWith('_PENDING') && rows > 0);
     const at = places.map(({ place, rows }) => `${place} ${rows}`).join(', ');
-    return rowsUnderWay(reports[index]!) > 0 ? [`${label} (${pushId}): ${at}`] : [];
+    return rowsInProgress(reports[index]!) > 0 ? [`${label} (${pushId}): ${at}`] : [];
   });
-  const listed = left.join('; ');
-  const said =
-    left.length > 0
+  const listed = unfinished.join('; ');
+  const progress =
+    unfinished.length > 0
       ? { en: `still in progress: ${listed}`, zh: `仍在处理：${listed}` }
       : { en: 'nothing is in progress', zh: '没有处理中的账单' };
   const waited = Math.round(watch.deadlineMs / 1000);
   return new Failure('TIMED_OUT', {
-    en: `Waited ${waited} s for ${watch.what}; ${said.en}`,
-    zh: `已等待${watch.what} ${waited} 秒；${said.zh}`,
+    en: `Waited ${waited} s for ${watch.what}; ${progress.en}`,
+    zh: `已等待${watch.what} ${waited} 秒；${progress.zh}`,
   });
 }

@@ -38,10 +38,10 @@ export function askFullRefreshRoute(engine: Engine): RequestHandler {
     const { partnerOrgId, cutOffMonth, reason } = readBody(request, fullRefreshBody);
     const actor = operatorName(request);
     const requested = { partnerOrgId, cutOffMonth: cutOffMonth ?? null, actor, reason: reason ?? null };
-    const { taskCode, ...asked } = await ask(engine, requested);
+    const { taskCode, ...refresh } = await storeRequest(engine, requested);
     const task = await findTaskByCode(engine.store, taskCode);
     if (task === null) throw noSuchTask(taskCode);
-    response.status(202).json({ ...taskView(task, setLanguage(response)), ...asked });
+    response.status(202).json({ ...taskView(task, setLanguage(response)), ...refresh });
   };
 }
 
@@ -49,7 +49,7 @@ export function askFullRefreshRoute(engine: Engine): RequestHandler {
  * Writes the new request, the replacement of older ones and the audit entry in one transaction.
  * @throws Problem 404, 409 `PAYMENT_FLOW_UNRESOLVED`
  */
-async function ask(engine: Engine, requested: FullRefreshRequest): Promise<AskedFullRefresh> {
+async function storeRequest(engine: Engine, requested: FullRefreshRequest): Promise<AskedFullRefresh> {
   return engine.store.transaction('request full refresh', async (tx) => {
     const partner = await tx.lock(Partner, requested.partnerOrgId);
     if (partner === null) throw noSuchPartner(requested.partnerOrgId);

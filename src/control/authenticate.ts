@@ -37,7 +37,10 @@ export function refuseWithoutToken(token: AdminToken | null): RequestHandler {
  */
 export function authenticateOperator(db: Sql, token: AdminToken, wrongTokens: WrongTokens): RequestHandler {
   return async (request, _response, next) => {
-    operators.set(request, bearer(token, wrongTokens, request) ?? (await signedIn(db, token, request)));
+    operators.set(
+      request,
+      authenticateByToken(token, wrongTokens, request) ?? (await authenticateBySession(db, token, request)),
+    );
     next();
   };
 }
@@ -54,7 +57,7 @@ export function getOperator(request: object): Operator {
   return operator;
 }
 
-function bearer(token: AdminToken, wrongTokens: WrongTokens, request: Request): Operator | null {
+function authenticateByToken(token: AdminToken, wrongTokens: WrongTokens, request: Request): Operator | null {
   const { authorization } = request.headers;
   if (authorization === undefined) return null;
   const given = /^Bearer +([\x21-\x7e]{1,512})$/i.exec(authorization)?.[1];
@@ -65,7 +68,7 @@ function bearer(token: AdminToken, wrongTokens: WrongTokens, request: Request): 
   );
 }
 
-async function signedIn(db: Sql, token: AdminToken, request: Request): Promise<Operator> {
+async function authenticateBySession(db: Sql, token: AdminToken, request: Request): Promise<Operator> {
   const operator = await findSignedIn(db, token, request);
   if (operator === null) {
     throw unauthenticated({

@@ -4,14 +4,14 @@ import { AS_RETURNED, malformed } from '../http/query.ts';
 import type { BillCursor, BillFilter, BillPageRequest } from '../store/lists/bill-page.ts';
 import type { PartnerBillFilter } from '../store/lists/bills.ts';
 import { isId } from './list-parameters.ts';
-import type { PageAsked } from './serve-list.ts';
+import type { PageQuery } from './serve-list.ts';
 
-interface GivenBills extends BillFilter {
+interface BillQuery extends BillFilter {
   readonly billYearMonth: string | null;
 }
 
 /** Turns `billYearMonth` into a range of one month. If a range is given too, only their common months count. */
-export function billFilter(given: GivenBills): BillFilter {
+export function billFilter(given: BillQuery): BillFilter {
   const { partnerOrgId, platformStationId, stationSelection, billYearMonth, monthFrom, monthTo } = given;
   const latest =
     [billYearMonth, monthFrom]
@@ -23,14 +23,14 @@ export function billFilter(given: GivenBills): BillFilter {
 }
 
 export function partnerBillFilter(
-  given: GivenBills & Omit<PartnerBillFilter, keyof BillFilter>,
+  given: BillQuery & Omit<PartnerBillFilter, keyof BillFilter>,
 ): PartnerBillFilter {
   const { verification, paymentStatus, lostVerification, part } = given;
   return { ...billFilter(given), verification, paymentStatus, lostVerification, part };
 }
 
 /** @throws Problem 400 if the cursor does not have the form that answers give */
-export function billPage({ cursor, limit }: PageAsked): BillPageRequest {
+export function billPage({ cursor, limit }: PageQuery): BillPageRequest {
   if (cursor === null) return { after: null, limit };
   const [month = '', partnerOrgId = '', id = '', ...rest] = cursor.split('.');
   if (!isMonth(month) || !isId(partnerOrgId) || !isId(id) || rest.length > 0)

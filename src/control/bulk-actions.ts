@@ -39,7 +39,7 @@ import type { Engine } from '../tasks/engine.ts';
 import { type SteerOutcome, stopTask } from '../tasks/steer-task.ts';
 import { operatorName } from './authenticate.ts';
 import { partnerBillFilter } from './bill-filter.ts';
-import { FILTERS, type Filters, type Given } from './filters.ts';
+import { FILTERS, type Filters, type FilterValues } from './filters.ts';
 import { beforeId } from './list-parameters.ts';
 import { readBody } from './read-body.ts';
 import { reasonForAudit } from './reason-body.ts';
@@ -63,25 +63,25 @@ export function bulkActionsRouter({ store }: Engine): Router {
 export function bulkVerificationsRouter(engine: Engine): Router {
   const router = Router({ caseSensitive: true });
   router.post('/', previewVerificationRoute(engine.store));
-  addSteering(router, engine, 'VERIFY');
+  addControlRoutes(router, engine, 'VERIFY');
   return router;
 }
 
 export function bulkRetriesRouter(engine: Engine): Router {
   const router = Router({ caseSensitive: true });
   router.post('/', previewRetryRoute(engine.store));
-  addSteering(router, engine, 'RETRY');
+  addControlRoutes(router, engine, 'RETRY');
   return router;
 }
 
-function addSteering(router: Router, engine: Engine, kind: BulkActionKind): void {
+function addControlRoutes(router: Router, engine: Engine, kind: BulkActionKind): void {
   router.post('/:id/start', startRoute(engine, kind));
-  router.post('/:id/stop', steerRoute(engine, kind, stopTask));
-  router.post('/:id/resume', steerRoute(engine, kind, resumeBulkAction));
+  router.post('/:id/stop', stopOrResumeRoute(engine, kind, stopTask));
+  router.post('/:id/resume', stopOrResumeRoute(engine, kind, resumeBulkAction));
 }
 
 /** A request body whose members are the filters of a list. At least one must be given. */
-function choiceOf<Spec extends Filters>(spec: Spec) {
+function filterBodySchema<Spec extends Filters>(spec: Spec) {
   const members = Object.entries(spec).map(([name, schema]) => [name, schema.optional()]);
   return z
     .strictObject(Object.fromEntries(members) as { [Name in keyof Spec]: z.ZodOptional<Spec[Name]> })
@@ -92,17 +92,19 @@ function choiceOf<Spec extends Filters>(spec: Spec) {
 }
 
 /** Sets filters that were not given to null, as lists do. */
-function givenOf<Spec extends Filters>(spec: Spec, choice: object): Given<Spec> {
+function toFilterValues<Spec extends Filters>(spec: Spec, choice: object): FilterValues<Spec> {
   const value = choice as Record<string, unknown>;
-  return Object.fromEntries(Object.keys(spec).map((name) => [name, value[name] ?? null])) as Given<Spec>;
+  return Object.fromEntries(
+    Object.keys(spec).map((name) => [name, value[name] ?? null]),
+  ) as FilterValues<Spec>;
 }
 
-export const billChoiceBody = choiceOf(FILTERS.partnerBills);
+export const billChoiceBody = filterBodySchema(FILTERS.partnerBills);
 
 function previewVerificationRoute(store: Engine['store']): RequestHandler {
   return async (request, response) => {
     const choice = readBody(request, billChoiceBody);
-    const given = givenOf(FILTERS.partnerBills, choice);
+    const given = toFilterValues(FILTERS.partnerBills, choice);
     if (given.stationSelection !== null) await requireSelection(store, given.stationSelection);
     const preview = { kind: 'VERIFY', chosenBy: choice, createdBy: operatorName(request) } as const;
     const id = await createPreview(store, preview, findBillsToVerify(store, partnerBillFilter(given)));
@@ -110,12 +112,12 @@ function previewVerificationRoute(store: Engine['store']): RequestHandler {
   };
 }
 
-export const failedWorkBody = choiceOf(FILTERS.failedWork);
+export const failedWorkBody = filterBodySchema(FILTERS.failedWork);
 
 function previewRetryRoute(store: Engine['store']): RequestHandler {
   return async (request, response) => {
     const choice = readBody(request, failedWorkBody);
-    const { stationId, ...given } = givenOf(FILTERS.failedWork, choice);
+    const { stationId, ...given } = toFilterValues(FILTERS.failedWork, choice);
     const station = stationId === null ? null : await findStation(store, stationId);
     if (stationId !== null && station === null) throw noSuchStation(stationId);
     const preview = { kind: 'RETRY', chosenBy: choice, createdBy: operatorName(request) } as const;
@@ -136,14 +138,14 @@ function startRoute({ store }: Engine, kind: BulkActionKind): ActionRoute {
 }
 
 /** Stops or resumes the task of a bulk action, like any other task. */
-function steerRoute(engine: Engine, kind: BulkActionKind, steer: typeof stopTask): ActionRoute {
+function stopOrResumeRoute(engine: Engine, kind: BulkActionKind, stopOrResume: typeof stopTask): ActionRoute {
   return async (request, response) => {
     const actionId = readPathId(request.params.id, noSuchAction);
     readBody(request, emptyBody);
     const action = await findBulkAction(engine.store, actionId);
     if (action === null || action.kind !== kind) throw noSuchAction(actionId);
     const command = { taskCode: bulkActionTaskCode(actionId), actor: operatorName(request) };
-    await reply(engine.store, response, actionId, await steer(engine, command));
+    await reply(engine.store, response, actionId, await stopOrResume(engine, command));
   };
 }
 

@@ -25,7 +25,7 @@ const BILLS_NEEDED = message({
   zh: `bills 与 deletions 合计必须为 1 至 ${BILLS_MAX} 笔账单`,
 });
 
-function repeats(pointer: string) {
+function duplicateIssue(pointer: string) {
   const text = { en: `has the same station and month as ${pointer}`, zh: `与 ${pointer} 的电站和账期重复` };
   return { message: text.en, params: text };
 }
@@ -74,12 +74,12 @@ export const platformBillsBody = z
       return;
     }
     const first = new Map<string, string>();
-    for (const { pointer, platformStationId, billYearMonth } of named(body)) {
+    for (const { pointer, platformStationId, billYearMonth } of entriesWithPointers(body)) {
       // This check also runs when a field has failed its own check, so the id may be malformed.
       if (!isId(platformStationId)) continue;
       const key = `${BigInt(platformStationId)}/${billYearMonth}`;
       const path = pointer.slice(1).split('/');
-      if (first.has(key)) context.addIssue({ code: 'custom', path, ...repeats(first.get(key)!) });
+      if (first.has(key)) context.addIssue({ code: 'custom', path, ...duplicateIssue(first.get(key)!) });
       else first.set(key, pointer);
     }
   });
@@ -112,15 +112,18 @@ export function changePlatformBillsRoute({ store }: Engine): RequestHandler {
   };
 }
 
-interface Named {
+interface StationMonth {
   readonly platformStationId: string;
   readonly billYearMonth: string;
 }
 
-function named(body: { readonly bills: readonly Named[]; readonly deletions: readonly Named[] }) {
-  const pointed = (list: 'bills' | 'deletions') =>
+function entriesWithPointers(body: {
+  readonly bills: readonly StationMonth[];
+  readonly deletions: readonly StationMonth[];
+}) {
+  const withPointers = (list: 'bills' | 'deletions') =>
     body[list].map((one, index) => ({ ...one, pointer: `/${list}/${index}` }));
-  return [...pointed('bills'), ...pointed('deletions')];
+  return [...withPointers('bills'), ...withPointers('deletions')];
 }
 
 /** Removes leading zeros: `007` is the id 7. */

@@ -33,7 +33,7 @@ export async function checkPassword(store: Store, request: Request, attempt: Att
   const key = createHash('sha256')
     .update(`${userNameKey(attempt.name)}\n${address}`)
     .digest('hex');
-  return inTurn(address, async () => {
+  return runQueued(address, async () => {
     const retryAfterS = await beginAttempt(store, key);
     if (retryAfterS !== null) return { kind: 'too many', retryAfterS };
     if (!(await isPassword(attempt.password, attempt.passwordHash))) return { kind: 'wrong' };
@@ -42,19 +42,19 @@ export async function checkPassword(store: Store, request: Request, attempt: Att
   });
 }
 
-const waiting = new Map<string, { count: number; last: Promise<unknown> }>();
+const queuesByAddress = new Map<string, { count: number; last: Promise<unknown> }>();
 
-async function inTurn(address: string, work: () => Promise<Verdict>): Promise<Verdict> {
-  const line = waiting.get(address) ?? { count: 0, last: Promise.resolve() };
-  if (line.count > WAITING_MAX) return { kind: 'too many', retryAfterS: RETRY_AFTER_S };
-  const turn = line.last.then(work);
-  line.count += 1;
-  line.last = turn.catch(() => undefined);
-  waiting.set(address, line);
+async function runQueued(address: string, work: () => Promise<Verdict>): Promise<Verdict> {
+  const queue = queuesByAddress.get(address) ?? { count: 0, last: Promise.resolve() };
+  if (queue.count > WAITING_MAX) return { kind: 'too many', retryAfterS: RETRY_AFTER_S };
+  const turn = queue.last.then(work);
+  queue.count += 1;
+  queue.last = turn.catch(() => undefined);
+  queuesByAddress.set(address, queue);
   try {
     return await turn;
   } finally {
-    line.count -= 1;
-    if (line.count === 0) waiting.delete(address);
+    queue.count -= 1;
+    if (queue.count === 0) queuesByAddress.delete(address);
   }
 }

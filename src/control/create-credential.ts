@@ -43,20 +43,26 @@ export function createCredential(
     const id = await store.transaction('create key', async (tx) => {
       // Lock the partner's row, so that two requests at the same time cannot exceed the limit.
       if ((await tx.lock(Partner, partnerOrgId)) === null) throw noSuchPartner(partnerOrgId);
-      if ((await countLivePartnerKeys(tx, partnerOrgId)) >= LIVE_KEYS_MAX) throw noRoom();
-      const made = await tx.add(PartnerCredential, { partnerOrgId, keyHash, label, signing, signingSecret });
+      if ((await countLivePartnerKeys(tx, partnerOrgId)) >= LIVE_KEYS_MAX) throw tooManyKeys();
+      const created = await tx.add(PartnerCredential, {
+        partnerOrgId,
+        keyHash,
+        label,
+        signing,
+        signingSecret,
+      });
       await recordOperation(tx, {
         actor: operatorName(request),
         action: 'CREDENTIAL_CREATE',
         target: partnerOrgId,
         before: null,
-        after: { credentialId: made.id, label, signing },
+        after: { credentialId: created.id, label, signing },
         reason: null,
       });
-      return made.id;
+      return created.id;
     });
-    const shown = secret === null ? {} : { signingSecret: secret.toString('base64') };
-    response.status(201).json({ id, partnerOrgId, label, signing, key, ...shown });
+    const secretField = secret === null ? {} : { signingSecret: secret.toString('base64') };
+    response.status(201).json({ id, partnerOrgId, label, signing, key, ...secretField });
   };
 }
 
@@ -71,7 +77,7 @@ function seal(secretKeys: readonly SecretKey[], secret: Uint8Array, keyHash: str
   return sealSecret([first, ...others], secret, keyHash);
 }
 
-function noRoom(): Problem {
+function tooManyKeys(): Problem {
   return new Problem(409, 'TOO_MANY_KEYS', {
     en: `The partner already has ${LIVE_KEYS_MAX} valid keys. Revoke one before you create another.`,
     zh: `该合作方已有 ${LIVE_KEYS_MAX} 个有效密钥。请先吊销一个，再新建。`,

@@ -38,10 +38,10 @@ export function createPartner(engine: Engine): RequestHandler {
     const partner = { ...given, caps: fields.mergeCaps({}, caps) };
     await engine.store.transaction('create partner', async (tx) => {
       const isTaken = await hitsUniqueKey(async () => {
-        const made = await tx.add(Partner, { ...given, versioned: given.versioned ? 1 : 0 });
-        made.changeCaps(partner.caps);
+        const created = await tx.add(Partner, { ...given, versioned: given.versioned ? 1 : 0 });
+        created.changeCaps(partner.caps);
       });
-      if (isTaken) throw alreadyThere(partner);
+      if (isTaken) throw partnerExists(partner);
       await ensureSlots(tx, partner.partnerOrgId, partner.caps);
       const operation = { action: 'PARTNER_CREATE' as const, target: partner.partnerOrgId, reason: null };
       await recordOperation(tx, {
@@ -51,13 +51,13 @@ export function createPartner(engine: Engine): RequestHandler {
         after: partner,
       });
     });
-    const made = await findPartner(engine.store, partner.partnerOrgId);
-    if (made === null) throw noSuchPartner(partner.partnerOrgId);
-    response.status(201).json(partnerView(made));
+    const created = await findPartner(engine.store, partner.partnerOrgId);
+    if (created === null) throw noSuchPartner(partner.partnerOrgId);
+    response.status(201).json(partnerView(created));
   };
 }
 
-function alreadyThere({ partnerOrgId, orgCode }: Pick<Partner, 'partnerOrgId' | 'orgCode'>): Problem {
+function partnerExists({ partnerOrgId, orgCode }: Pick<Partner, 'partnerOrgId' | 'orgCode'>): Problem {
   const detail = {
     en: `A partner with the id ${partnerOrgId} or the organisation code ${orgCode} already exists.`,
     zh: `编号为 ${partnerOrgId} 或机构代码为 ${orgCode} 的合作方已存在。`,

@@ -24,9 +24,12 @@ import { faultsOf, message } from './schema-texts.ts';
 const AS_TIME = { en: 'as a time such as 2026-11-12T02:30:00Z', zh: '时间，例如 2026-11-12T02:30:00Z' };
 const AS_AMOUNT = { en: 'as an amount such as 100 or 0.50', zh: '金额，例如 100 或 0.50' };
 
+/** The schemas of a list's query parameters, by name. */
 export type Filters = Readonly<Record<string, z.ZodType>>;
 /** Null means that the filter was not given. */
-export type Given<Spec extends Filters> = { readonly [Name in keyof Spec]: z.output<Spec[Name]> | null };
+export type FilterValues<Spec extends Filters> = {
+  readonly [Name in keyof Spec]: z.output<Spec[Name]> | null;
+};
 
 const id = (description: string) =>
   z
@@ -243,24 +246,24 @@ export function readFilters<Spec extends Filters>(
   request: Request,
   spec: Spec,
   others: readonly string[] = [],
-): Given<Spec> {
+): FilterValues<Spec> {
   refuseOtherFilters(request, [...Object.keys(spec), ...others]);
-  return readGiven(request, spec);
+  return readFilterValues(request, spec);
 }
 
 /**
  * Reads the parameters of a route that is not a list, and refuses all others.
  * @throws Problem 400 that names the parameter
  */
-export function readQuery<Spec extends Filters>(request: Request, spec: Spec): Given<Spec> {
+export function readQuery<Spec extends Filters>(request: Request, spec: Spec): FilterValues<Spec> {
   refuseOtherParameters(request, Object.keys(spec));
-  return readGiven(request, spec);
+  return readFilterValues(request, spec);
 }
 
-function readGiven<Spec extends Filters>(request: Request, spec: Spec): Given<Spec> {
+function readFilterValues<Spec extends Filters>(request: Request, spec: Spec): FilterValues<Spec> {
   return Object.fromEntries(
     Object.entries(spec).map(([name, schema]) => [name, readFilter(request, name, schema)]),
-  ) as Given<Spec>;
+  ) as FilterValues<Spec>;
 }
 
 function readFilter(request: Request, name: string, schema: z.ZodType): unknown {

@@ -30,22 +30,22 @@ import { serveList } from './serve-list.ts';
 import { emptyBody } from './steer-task.ts';
 
 /** The functions that the control plane needs to run inspections and to explain their findings. */
-export interface InspectionDesk {
+export interface Inspector {
   readonly rules: readonly RuleText[];
   /** @param onBegun called with the run's id before anything is checked */
-  inspectByHand(onBegun: (runId: string) => void): Promise<HandInspection>;
+  inspectByHand(onBegun: (runId: string) => void): Promise<ManualInspection>;
 }
 
-interface HandInspection {
+interface ManualInspection {
   readonly runId: string;
   readonly results: readonly RuleResult[];
 }
 
-export function startInspection({ store, observer }: Engine, desk: InspectionDesk): RequestHandler {
+export function startInspection({ store, observer }: Engine, inspector: Inspector): RequestHandler {
   return async (request, response) => {
     readBody(request, emptyBody);
     const begun = Promise.withResolvers<string>();
-    const ended = desk.inspectByHand(begun.resolve).then((inspection) => {
+    const ended = inspector.inspectByHand(begun.resolve).then((inspection) => {
       begun.resolve(inspection.runId);
       return record(store, operatorName(request), inspection);
     });
@@ -54,12 +54,12 @@ export function startInspection({ store, observer }: Engine, desk: InspectionDes
     const runId = await (isAsync ? Promise.race([begun.promise, ended]) : ended);
     if (isAsync) response.set('Preference-Applied', 'respond-async');
     const run = (await findInspection(store, runId))!;
-    response.status(isAsync ? 202 : 201).json(await viewRun(store, desk, run, setLanguage(response)));
+    response.status(isAsync ? 202 : 201).json(await viewRun(store, inspector, run, setLanguage(response)));
   };
 }
 
 /** @returns the run's id */
-async function record(sql: Sql, actor: string, { runId, results }: HandInspection): Promise<string> {
+async function record(sql: Sql, actor: string, { runId, results }: ManualInspection): Promise<string> {
   await recordOperation(sql, {
     actor,
     action: 'INSPECT',
@@ -71,17 +71,17 @@ async function record(sql: Sql, actor: string, { runId, results }: HandInspectio
   return runId;
 }
 
-export function showInspection(sql: Sql, desk: InspectionDesk): RequestHandler<{ runId: string }> {
+export function showInspection(sql: Sql, inspector: Inspector): RequestHandler<{ runId: string }> {
   return async (request, response) => {
     const run = await findInspection(sql, readPathId(request.params.runId, noSuchRun));
     if (run === null) throw noSuchRun(request.params.runId);
-    response.json(await viewRun(sql, desk, run, setLanguage(response)));
+    response.json(await viewRun(sql, inspector, run, setLanguage(response)));
   };
 }
 
 /** Newest first. Each finding comes with the text of its rule, so that the reader knows what to do. */
-export function listFindingsRoute(db: Sql, desk: InspectionDesk): RequestHandler {
-  const ruleOf = new Map(desk.rules.map((rule) => [rule.code, rule]));
+export function listFindingsRoute(db: Sql, inspector: Inspector): RequestHandler {
+  const ruleOf = new Map(inspector.rules.map((rule) => [rule.code, rule]));
   return serveList(db, {
     name: 'findings',
     filters: FILTERS.findings,
@@ -118,13 +118,13 @@ async function findRun(sql: Sql, runId: string | null): Promise<InspectionRunRow
   return run;
 }
 
-async function viewRun(sql: Sql, desk: InspectionDesk, run: InspectionRunRow, language: Language) {
+async function viewRun(sql: Sql, inspector: Inspector, run: InspectionRunRow, language: Language) {
   const byCode = new Map((await listInspectionResults(sql, run.id)).map((result) => [result.code, result]));
-  const results = desk.rules.flatMap((rule) => {
+  const results = inspector.rules.flatMap((rule) => {
     const result = byCode.get(rule.code);
     return result === undefined ? [] : [{ ...result, rule: textFields(rule, language) }];
   });
-  const progress = { checkedRules: run.checkedRules, ruleCount: desk.rules.length };
+  const progress = { checkedRules: run.checkedRules, ruleCount: inspector.rules.length };
   return { ...runFields(run), ...progress, verdict: verdictOf(run, results), results };
 }
 

@@ -65,7 +65,7 @@ function readCursor(cursor: string | null): SlotKey | null {
   if (cursor === null) return null;
   const [stageText, partnerOrgId, slotNo, ...rest] = cursor.split(':');
   const stage = ROUTED_STAGES.find((name) => name === stageText);
-  const isWhole = partnerOrgId !== undefined && isId(partnerOrgId) && /^[0-9]{1,6}$/.test(slotNo ?? '');
-  if (stage === undefined || !isWhole || rest.length > 0) throw malformed('cursor', AS_RETURNED);
+  const isWellFormed = partnerOrgId !== undefined && isId(partnerOrgId) && /^[0-9]{1,6}$/.test(slotNo ?? '');
+  if (stage === undefined || !isWellFormed || rest.length > 0) throw malformed('cursor', AS_RETURNED);
   return { stage, partnerOrgId, slotNo: Number(slotNo) };
 }

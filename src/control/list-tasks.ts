@@ -5,7 +5,7 @@ import { TaskStatus } from '../domain/task-status.ts';
 import { TASK_STATUS_WORDS } from '../domain/words/tasks.ts';
 import type { Sql } from '../store/sql.ts';
 import { listTasks } from '../store/tasks/task-lists.ts';
-import { FILTERS, type Given } from './filters.ts';
+import { FILTERS, type FilterValues } from './filters.ts';
 import { beforeId } from './list-parameters.ts';
 import { ROUTED_STAGES } from './refusals.ts';
 import { serveList } from './serve-list.ts';
@@ -48,7 +48,7 @@ export function listTasksRoute(db: Sql): RequestHandler {
 }
 
 /** The stages to search: the given one, or the one or two stages whose tasks have the given type. Null means all. */
-function stagesOf({ type, stage }: Given<typeof FILTERS.tasks>) {
+function stagesOf({ type, stage }: FilterValues<typeof FILTERS.tasks>) {
   const ofType = route.filter((one) => one.taskType === type).map((one) => one.stage);
   if (stage !== null) return [stage];
   return ofType.length === 0 ? null : ofType;

@@ -45,8 +45,8 @@ const formSchema = z.object({
 });
 type Form = z.infer<typeof formSchema>;
 
-export function loginRouter(needs: LoginDependencies): Router {
-  const { db, token, home } = needs;
+export function loginRouter(dependencies: LoginDependencies): Router {
+  const { db, token, home } = dependencies;
   const router = Router({ caseSensitive: true });
   router.get('/', async (request, response) => {
     const next = nextPage(request.query.next, home);
@@ -56,21 +56,21 @@ export function loginRouter(needs: LoginDependencies): Router {
   router.post(
     '/',
     express.urlencoded({ extended: false, inflate: false, limit: FORM_BYTES_MAX }),
-    signIn(needs),
+    signIn(dependencies),
   );
   return router;
 }
 
-function signIn(needs: LoginDependencies): RequestHandler {
+function signIn(dependencies: LoginDependencies): RequestHandler {
   return async (request, response) => {
     const form = formSchema.safeParse(request.body ?? {});
-    const withToken = !(await hasUsers(needs.db));
-    const page = { next: nextPage(form.data?.next, needs.home), withToken };
+    const withToken = !(await hasUsers(dependencies.db));
+    const page = { next: nextPage(form.data?.next, dependencies.home), withToken };
     if (provenanceOf(request) === 'foreign') {
       sendLoginPage(response, { ...page, status: 403, fault: 'foreign' });
       return;
     }
-    const outcome = form.success ? await openSession(needs, request, form.data, withToken) : REFUSED;
+    const outcome = form.success ? await openSession(dependencies, request, form.data, withToken) : REFUSED;
     if (outcome.kind === 'refused') {
       refuse(response, page, outcome.retryAfterS);
       return;
@@ -88,12 +88,12 @@ type Outcome =
 const REFUSED: Outcome = { kind: 'refused', retryAfterS: null };
 
 async function openSession(
-  needs: LoginDependencies,
+  dependencies: LoginDependencies,
   request: Request,
   form: Form,
   withToken: boolean,
 ): Promise<Outcome> {
-  const { db, token, wrongTokens } = needs;
+  const { db, token, wrongTokens } = dependencies;
   if (!withToken) return openUserSession(db, token, request, form);
   if (!token.matches(form.token)) return { kind: 'refused', retryAfterS: wrongTokens.count(request) };
   await recordSignIn(db, tokenOperator(form.name).name);

@@ -1,8 +1,8 @@
 /** Handles very many items without blocking the process: other requests are answered between the pieces. */
-import { setImmediate as othersFirst } from 'node:timers/promises';
+import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 
 /** The number of items in one piece, which takes some milliseconds. */
-const PIECE = 250;
+const PIECE_SIZE = 250;
 
 /** Like `Array.map`. */
 export async function mapInPieces<Item, Result>(
@@ -11,7 +11,7 @@ export async function mapInPieces<Item, Result>(
 ): Promise<Result[]> {
   const results: Result[] = [];
   for (const [index, item] of items.entries()) {
-    if (index % PIECE === PIECE - 1) await othersFirst();
+    if (index % PIECE_SIZE === PIECE_SIZE - 1) await yieldToEventLoop();
     results.push(resultOf(item, index));
   }
   return results;

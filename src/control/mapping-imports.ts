@@ -68,7 +68,7 @@ export function checkMappingImport(store: Store): RequestHandler<{ partnerOrgId:
     const createdBy = operatorName(request);
     const importId = await insertImport(store, { partnerOrgId, ignoredHeadings, createdBy });
     const requests = await mapInPieces(rows, (row) => readRow(partner, row));
-    const check = { partnerOrgId, rows: requests, describe: inWordsOfFile };
+    const check = { partnerOrgId, rows: requests, describe: toRowRefusal };
     for await (const checked of checkImport(store, check)) await insertImportRows(store, importId, checked);
     await completeImport(store, importId);
     await removeOldImports(store);
@@ -86,7 +86,7 @@ function readRow(partner: PartnerRow, { rowNo, cells, faults }: TableRow<Column>
     refusal: { code, message },
   });
   if (faults.length > 0) return refuse('INVALID_FIELD', joinTexts(faults.map((fault) => fault.message)));
-  if (partnerName !== null && !isCalled(partner, partnerName))
+  if (partnerName !== null && !matchesPartner(partner, partnerName))
     return refuse('OTHER_PARTNER', otherPartner(partnerName));
   const body = { ...withoutNulls(fields), partnerOrgId: partner.partnerOrgId };
   const parsed = stationMappingBody.safeParse(body);
@@ -114,8 +114,8 @@ function withoutNulls(fields: Readonly<Record<string, string | null>>): Record<s
   );
 }
 
-function isCalled({ partnerOrgId, orgCode, name }: PartnerRow, called: string): boolean {
-  return [partnerOrgId, orgCode, name].includes(called);
+function matchesPartner({ partnerOrgId, orgCode, name }: PartnerRow, nameInFile: string): boolean {
+  return [partnerOrgId, orgCode, name].includes(nameInFile);
 }
 
 function otherPartner(name: string) {
@@ -131,7 +131,7 @@ function withHeading(field: PropertyKey | undefined, text: RowRefusal['message']
 }
 
 /** Names missing fields by the headings of the file. */
-function inWordsOfFile({ code, fault, members }: MappingRefusal): RowRefusal {
+function toRowRefusal({ code, fault, members }: MappingRefusal): RowRefusal {
   if (code !== 'FIELDS_MISSING') return { code, message: fault };
   const missing = members!.missing as readonly ExportColumn[];
   const message = {

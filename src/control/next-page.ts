@@ -7,14 +7,14 @@ export const BOARD_PATH = '/admin/board';
 
 const OUR_PAGES = /^\/(admin|console)(\/[A-Za-z0-9\-._~/%]*)?(\?[A-Za-z0-9\-._~/%=&+]*)?$/;
 /** With `..` in a path, a browser would leave our pages. */
-const CLIMBING = /\.\.|%2e/i;
+const PATH_TRAVERSAL = /\.\.|%2e/i;
 const PAGE_LENGTH_MAX = 500;
 
 /** @param home opens if no valid page was asked for */
-export function nextPage(asked: unknown, home: string): string {
-  if (typeof asked !== 'string' || asked.length > PAGE_LENGTH_MAX) return home;
-  if (!OUR_PAGES.test(asked) || CLIMBING.test(asked)) return home;
-  return asked.startsWith(LOGIN_PATH) ? home : asked;
+export function nextPage(requested: unknown, home: string): string {
+  if (typeof requested !== 'string' || requested.length > PAGE_LENGTH_MAX) return home;
+  if (!OUR_PAGES.test(requested) || PATH_TRAVERSAL.test(requested)) return home;
+  return requested.startsWith(LOGIN_PATH) ? home : requested;
 }
 
 export function loginAddress(next: string): string {

@@ -42,7 +42,7 @@ export function createNoteRoute(db: Sql): RequestHandler {
     const body = readBody(request, noteBody);
     const month = 'differenceId' in body ? await monthOfDifference(db, body.differenceId) : body;
     if (!(await hasStation(db, month.stationId)))
-      throw notThere({
+      throw subjectNotFound({
         en: `There is no station ${month.stationId}.`,
         zh: `电站 ${month.stationId} 不存在。`,
       });
@@ -55,14 +55,14 @@ export function createNoteRoute(db: Sql): RequestHandler {
 async function monthOfDifference(db: Sql, differenceId: string): Promise<StationMonth> {
   const month = await findMonthOfDifference(db, differenceId);
   if (month === null)
-    throw notThere({
+    throw subjectNotFound({
       en: `There is no difference ${differenceId} with a mapped station.`,
       zh: `没有编号为 ${differenceId} 且电站已映射的差异。`,
     });
   return month;
 }
 
-function notThere(detail: Text): Problem {
+function subjectNotFound(detail: Text): Problem {
   return new Problem(404, 'NOTHING_TO_NOTE', detail);
 }
 

@@ -44,7 +44,7 @@ export function escapeHtml(text: string): string {
 }
 
 /** The logo, a roof under the sun. */
-const MARK = `<svg class="mark" viewBox="0 0 64 64" aria-hidden="true">
+const LOGO = `<svg class="mark" viewBox="0 0 64 64" aria-hidden="true">
   <circle cx="45" cy="18" r="9" fill="#f5b83d"/>
   <path d="M6 42 29 22l23 20" fill="none" stroke="currentColor" stroke-width="5" stroke-linecap="round" stroke-linejoin="round"/>
   <path d="M14 52h30M20 45h18" fill="none" stroke="currentColor" stroke-width="4" stroke-linecap="round" opacity=".55"/>
@@ -63,7 +63,7 @@ function pageHtml({ language, title, body }: PageText): string {
 </head>
 <body>
 <main>
-<header>${MARK}<span>Rooftally</span></header>
+<header>${LOGO}<span>Rooftally</span></header>
 ${body}
 </main>
 </body>

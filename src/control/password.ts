@@ -22,26 +22,27 @@ const derive = promisify<string, Buffer, number, object, Buffer>(scrypt);
 /** `scrypt:<log N>:<r>:<p>:<salt>:<hash>` */
 export async function hashPassword(password: string): Promise<string> {
   const salt = randomBytes(SALT_BYTES);
-  return write(COST, salt, await run(password, salt, COST));
+  return formatHash(COST, salt, await runScrypt(password, salt, COST));
 }
 
-/** Takes as long for a user that does not exist (`kept` is null) as for a wrong password. */
-export async function isPassword(password: string, kept: string | null): Promise<boolean> {
-  const [, logN, r, p, salt, hash] = (kept ?? NOBODY).split(':');
+/** Takes as long for a user that does not exist (`storedHash` is null) as for a wrong password. */
+export async function isPassword(password: string, storedHash: string | null): Promise<boolean> {
+  const [, logN, r, p, salt, hash] = (storedHash ?? DUMMY_HASH).split(':');
   const expected = Buffer.from(hash!, 'base64url');
   const cost = { logN: Number(logN), r: Number(r), p: Number(p) };
-  const given = await run(password, Buffer.from(salt!, 'base64url'), cost);
-  return timingSafeEqual(given, expected) && kept !== null;
+  const given = await runScrypt(password, Buffer.from(salt!, 'base64url'), cost);
+  return timingSafeEqual(given, expected) && storedHash !== null;
 }
 
-const NOBODY = write(COST, randomBytes(SALT_BYTES), randomBytes(HASH_BYTES));
+/** Checked instead of a real hash if the user does not exist. */
+const DUMMY_HASH = formatHash(COST, randomBytes(SALT_BYTES), randomBytes(HASH_BYTES));
 
-function run(password: string, salt: Buffer, { logN, r, p }: Cost): Promise<Buffer> {
+function runScrypt(password: string, salt: Buffer, { logN, r, p }: Cost): Promise<Buffer> {
   const N = 2 ** logN;
   // Keyboards encode the same character in different ways. NFKC makes them equal.
   return derive(password.normalize('NFKC'), salt, HASH_BYTES, { N, r, p, maxmem: 256 * N * r });
 }
 
-function write({ logN, r, p }: Cost, salt: Buffer, hash: Buffer): string {
+function formatHash({ logN, r, p }: Cost, salt: Buffer, hash: Buffer): string {
   return ['scrypt', logN, r, p, salt.toString('base64url'), hash.toString('base64url')].join(':');
 }

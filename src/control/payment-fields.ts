@@ -1,4 +1,4 @@
-/** Schemas for the fields of payment requests. */
+/** Schemas for the ids, months, reasons and other fields of payment requests. Other request bodies use them too. */
 
 import { z } from 'zod';
 import { FIRST_BILL_MONTH, isMonth } from '../domain/month.ts';

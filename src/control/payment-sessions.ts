@@ -95,14 +95,14 @@ function openRoute({ store }: Engine): RequestHandler {
 }
 
 /** Only programs may act for somebody else: an order is revised by the person who is responsible for it (PAY-1). */
-function creatorOf(request: Request, named: string | undefined): string {
+function creatorOf(request: Request, requestedCreator: string | undefined): string {
   const { name, userId } = getOperator(request);
-  const own = name.slice(0, 64);
-  if (named === undefined || named === own) return own;
-  if (userId === null) return named;
+  const operator = name.slice(0, 64);
+  if (requestedCreator === undefined || requestedCreator === operator) return operator;
+  if (userId === null) return requestedCreator;
   throw new Problem(403, 'OTHER_CREATOR', {
-    en: `You are signed in as ${own} and cannot select bills as ${named}. Leave creatorUserId out.`,
-    zh: `您已登录为 ${own}，不能以 ${named} 的名义选单。请不要填写 creatorUserId。`,
+    en: `You are signed in as ${operator} and cannot select bills as ${requestedCreator}. Leave creatorUserId out.`,
+    zh: `您已登录为 ${operator}，不能以 ${requestedCreator} 的名义选单。请不要填写 creatorUserId。`,
   });
 }
 

@@ -73,15 +73,15 @@ async function put(
   const overlap =
     allowOverlap === true ? { overlapAllowedBecause: fields.reason!.slice(0, OVERLAP_REASON_MAX) } : {};
   const [outcome] = await changeMappings(tx, partner, [{ ...fields, ...overlap }], actor);
-  refuse(outcome!);
+  throwIfRefused(outcome!);
   const [mapping] = await listMappingsOfStations(tx, partner, [fields.partnerStationNo]);
-  const named =
+  const withHousehold =
     householdName === undefined ? mapping! : await nameHousehold(tx, mapping!, householdName, actor);
-  return { made: outcome!.kind === 'CREATED', mapping: named };
+  return { made: outcome!.kind === 'CREATED', mapping: withHousehold };
 }
 
 /** @throws RefusedError if the mapping was refused */
-function refuse(outcome: MappingOutcome): void {
+function throwIfRefused(outcome: MappingOutcome): void {
   if (outcome.kind !== 'REFUSED') return;
   const { kind, code, fault, remedy, members = {} }: MappingRefusal = outcome.refusal;
   const detail = { en: `${fault.en} ${remedy.en}`.trim(), zh: fault.zh + remedy.zh };

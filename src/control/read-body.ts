@@ -24,9 +24,9 @@ interface Fault {
  * bodies are refused, because the parser silently drops everything after the first compressed part.
  */
 export function parseBodies(): RequestHandler {
-  const every = { type: () => true, inflate: false };
-  const json = express.json({ ...every, limit: BODY_BYTES_MAX, reviver: keepAmount });
-  const file = express.raw({ ...every, limit: TABLE_FILE_BYTES_MAX });
+  const parserOptions = { type: () => true, inflate: false };
+  const json = express.json({ ...parserOptions, limit: BODY_BYTES_MAX, reviver: keepAmount });
+  const file = express.raw({ ...parserOptions, limit: TABLE_FILE_BYTES_MAX });
   return (request, response, next) => (takesFile(request.path) ? file : json)(request, response, next);
 }
 
@@ -83,14 +83,14 @@ function malformedBody(faults: readonly Fault[]): Problem {
  * body is.
  */
 function findBrokenText(body: unknown): string | null {
-  const left: { readonly pointer: string; readonly value: unknown }[] = [{ pointer: '', value: body }];
-  for (let next = left.pop(); next !== undefined; next = left.pop()) {
+  const pending: { readonly pointer: string; readonly value: unknown }[] = [{ pointer: '', value: body }];
+  for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
     const { pointer, value } = next;
     if (typeof value === 'string' && !value.isWellFormed()) return pointer;
     if (typeof value !== 'object' || value === null) continue;
     for (const [name, part] of Object.entries(value)) {
       if (!name.isWellFormed()) return pointer;
-      left.push({ pointer: `${pointer}/${name}`, value: part });
+      pending.push({ pointer: `${pointer}/${name}`, value: part });
     }
   }
   return null;

@@ -131,7 +131,7 @@ function findHeadings(rows: readonly (readonly FileCell[])[], columns: TableColu
   const required = names.filter((name) => columns[name]!.required === true);
   let missing: readonly ExportColumn[] = required;
   for (const [at, cells] of rows.slice(0, LINES_ABOVE_HEADINGS_MAX + 1).entries()) {
-    const headings = cells.map((cell) => (typeof cell === 'string' ? columnCalled(cell, names) : null));
+    const headings = cells.map((cell) => (typeof cell === 'string' ? findColumn(cell, names) : null));
     const lacking = required.filter((name) => !headings.includes(name));
     if (lacking.length < missing.length) missing = lacking;
     if (lacking.length > 0 || headings.every((name) => name === null)) continue;
@@ -155,16 +155,16 @@ const FORMER_HEADINGS: Readonly<Partial<Record<ExportColumn, readonly string[]>>
 };
 
 /** Finds a column by its heading in either language, or by its name in the API. */
-function columnCalled(heading: string, names: readonly ExportColumn[]): ExportColumn | null {
-  const wanted = plain(heading);
-  const isCalled = (name: ExportColumn) =>
+function findColumn(heading: string, names: readonly ExportColumn[]): ExportColumn | null {
+  const wanted = normaliseHeading(heading);
+  const matchesHeading = (name: ExportColumn) =>
     [name, ...LANGUAGES.map((language) => headingOf(name, language)), ...(FORMER_HEADINGS[name] ?? [])].some(
-      (one) => plain(one) === wanted,
+      (one) => normaliseHeading(one) === wanted,
     );
-  return names.find(isCalled) ?? null;
+  return names.find(matchesHeading) ?? null;
 }
 
-function plain(heading: string): string {
+function normaliseHeading(heading: string): string {
   return heading.toLowerCase().replace(/[\s*＊'’]/gu, '');
 }
 

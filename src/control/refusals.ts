@@ -26,9 +26,9 @@ export function requireStage(name: string): StageName {
 
 /**
  * Reads an id from the path. Text that is not an id gives the same error as an id that does not exist.
- * @throws the error that `notThere` returns
+ * @throws the error that `notFound` returns
  */
-export function readPathId(text: string, notThere: (text: string) => Error): string {
-  if (!isId(text)) throw notThere(text);
+export function readPathId(text: string, notFound: (text: string) => Error): string {
+  if (!isId(text)) throw notFound(text);
   return String(BigInt(text));
 }

@@ -21,7 +21,7 @@ import { createCredential } from './create-credential.ts';
 import { createPartner } from './create-partner.ts';
 import { createSnapshotsRoute } from './create-snapshots.ts';
 import { doublePaymentApprovalsRouter, listHeldBackBillsRoute } from './double-payment-approvals.ts';
-import { type InspectionDesk, listFindingsRoute, showInspection, startInspection } from './inspections.ts';
+import { type Inspector, listFindingsRoute, showInspection, startInspection } from './inspections.ts';
 import { listAnyPushesRoute } from './list-any-pushes.ts';
 import { listCredentials } from './list-credentials.ts';
 import { listGuardsRoute } from './list-guards.ts';
@@ -81,111 +81,127 @@ import { showWorkload } from './workload.ts';
 
 export interface ControlDependencies {
   readonly engine: Engine;
-  /** If undefined, the control plane refuses all requests. */
+  /** If undefined, all requests to `/admin` are refused. */
   readonly adminToken: string | undefined;
   /** The keys that encrypt signing secrets. Without them, no API key can have a signing secret (ING-10). */
   readonly secretKeys?: readonly SecretKey[];
   /** If undefined, the API has no list of leases. */
   readonly leases?: Pick<LeaseOptions, 'redis' | 'prefix'>;
-  /** The page that opens after a sign-in, unless another page asked for the sign-in. Default: the board. */
+  /** The page that opens after a sign-in, unless another page asked for the sign-in. Default: Bull Board. */
   readonly homePath?: string;
   /** How long a manual run of tasks waits for their results (ENG-4). Default: the engine's 30 s. */
   readonly runWaitMaxMs?: number;
   /** If undefined, nobody can start an inspection, and findings are not shown. */
-  readonly inspection?: InspectionDesk;
+  readonly inspection?: Inspector;
 }
 
-export function createControlRouter(needs: ControlDependencies): Router {
+export function createControlRouter(dependencies: ControlDependencies): Router {
   const router = Router({ caseSensitive: true });
-  const token = needs.adminToken === undefined ? null : new AdminToken(needs.adminToken);
+  const token = dependencies.adminToken === undefined ? null : new AdminToken(dependencies.adminToken);
   router.use(refuseWithoutToken(token));
   if (token === null) return router;
-  const home = needs.homePath ?? BOARD_PATH;
+  const home = dependencies.homePath ?? BOARD_PATH;
   const wrongTokens = new WrongTokens();
-  const { store } = needs.engine;
-  const onlyOperators = authenticateOperator(store, token, wrongTokens);
+  const { store } = dependencies.engine;
+  const authenticate = authenticateOperator(store, token, wrongTokens);
   router.get('/', (_request, response) => response.redirect(303, home));
   router.use('/login', loginRouter({ token, wrongTokens, db: store, home }));
   router.use('/logout', logoutRouter(store, token));
-  router.use('/board', boardRouter({ engine: needs.engine, token, onlyOperators }));
-  router.get('/openapi.json', onlyOperators, serveOpenApi(adminOpenApiDocument()));
-  const allowed = [
+  router.use('/board', boardRouter({ engine: dependencies.engine, token, authenticate }));
+  router.get('/openapi.json', authenticate, serveOpenApi(adminOpenApiDocument()));
+  const requestChecks = [
     requireRoleOfRoute(rolesOfRoutes()),
     parseBodies(),
     requireReasonOfRoute(routesWithReason()),
   ];
-  router.use('/api/v1', onlyOperators, neverStored(), allowed, apiRouter(needs, token));
+  router.use('/api/v1', authenticate, forbidCaching(), requestChecks, apiRouter(dependencies, token));
   return router;
 }
 
 /** Answers contain amounts and keys, so no cache may store them. */
-function neverStored(): RequestHandler {
+function forbidCaching(): RequestHandler {
   return (_request, response, next) => {
     response.set('Cache-Control', 'no-store');
     next();
   };
 }
 
-/** Refuses query parameters for commands. A command is described by its path and body alone. */
+/** Refuses query parameters for all methods except GET and HEAD: a command consists of its path and body. */
 function refuseQueryOfCommands(noQuery: RequestHandler): RequestHandler {
   return (request, response, next) =>
     ['GET', 'HEAD'].includes(request.method) ? next() : noQuery(request, response, next);
 }
 
-function apiRouter(needs: ControlDependencies, token: AdminToken): Router {
-  const { engine } = needs;
+/** The routes below `/admin/api/v1`. Each also needs an entry in `operations/`, which names its role. */
+function apiRouter(dependencies: ControlDependencies, token: AdminToken): Router {
+  const { engine } = dependencies;
   const { store } = engine;
   const router = Router({ caseSensitive: true });
-  const alone = takesNoParameters();
-  router.use(refuseQueryOfCommands(alone));
-  router.get('/me', alone, showMe());
+  // For GET routes without query parameters. The other GET routes check their parameters themselves.
+  const noQuery = takesNoParameters();
+  router.use(refuseQueryOfCommands(noQuery));
+
+  // Users
+  router.get('/me', noQuery, showMe());
   router.post('/me/password', changeOwnPassword(store, token));
   router.use('/users', usersRouter(store));
+
+  // Tasks, lock releases and stages
   router.get('/tasks', listTasksRoute(store));
-  router.post('/tasks/run', runTasksRoute(engine, needs.runWaitMaxMs));
-  router.get('/tasks/:code', alone, showTask(store));
+  router.post('/tasks/run', runTasksRoute(engine, dependencies.runWaitMaxMs));
+  router.get('/tasks/:code', noQuery, showTask(store));
   router.post('/tasks/:code/stop', stopTaskRoute(engine));
   router.post('/tasks/:code/resume', resumeTaskRoute(engine));
   router.post('/tasks/:code/cancel', cancelTaskRoute(engine));
   router.get('/lock-releases', listLockReleasesRoute(store));
   router.post('/lock-releases', releaseLocksRoute(engine));
-  router.get('/stages', alone, listStagesRoute(store));
+  router.get('/stages', noQuery, listStagesRoute(store));
   router.post('/stages/:name/pause', pauseStage(engine, true));
   router.post('/stages/:name/resume', pauseStage(engine, false));
-  router.get('/workload', alone, showWorkload(store));
-  router.get('/pauses', alone, listPausesRoute(store));
+  router.get('/workload', noQuery, showWorkload(store));
+  router.get('/pauses', noQuery, listPausesRoute(store));
+
+  // Partners and their API keys
   router.get('/partners', listPartnersRoute(store));
   router.post('/partners', createPartner(engine));
-  router.get('/partners/:partnerOrgId', alone, showPartner(store));
+  router.get('/partners/:partnerOrgId', noQuery, showPartner(store));
   router.put('/partners/:partnerOrgId', changePartner(engine));
   router.post('/partners/:partnerOrgId/pause', pausePartner(engine, true));
   router.post('/partners/:partnerOrgId/resume', pausePartner(engine, false));
-  router.get('/partners/:partnerOrgId/credentials', alone, listCredentials(store));
-  router.post('/partners/:partnerOrgId/credentials', createCredential(store, needs.secretKeys ?? []));
+  router.get('/partners/:partnerOrgId/credentials', noQuery, listCredentials(store));
+  router.post('/partners/:partnerOrgId/credentials', createCredential(store, dependencies.secretKeys ?? []));
   router.post('/partners/:partnerOrgId/credentials/:id/signing', changeSigning(store));
   router.post('/partners/:partnerOrgId/credentials/:id/revoke', revokeCredential(store));
+
+  // Station mappings
   router.get('/station-mappings', listStationMappingsRoute(store));
   router.post('/station-mappings', putStationMapping(store));
   router.post('/partners/:partnerOrgId/station-mappings/imports', checkMappingImport(store));
   router.get('/station-mapping-imports', listMappingImports(store));
-  router.get('/station-mapping-imports/:id', alone, showMappingImport(store));
+  router.get('/station-mapping-imports/:id', noQuery, showMappingImport(store));
   router.get('/station-mapping-imports/:id/rows', listMappingImportRows(store));
   router.post('/station-mapping-imports/:id/start', startMappingImportRoute(engine));
-  router.get('/station-mappings/:id/waiting-bills', alone, showWaitingBills(store));
+  router.get('/station-mappings/:id/waiting-bills', noQuery, showWaitingBills(store));
   router.get('/platform-stations', findPlatformStationsRoute(store));
+
+  // Concurrency control
   router.get('/slots', listSlotsRoute(store));
   router.get('/guards', listGuardsRoute(store));
-  if (needs.leases !== undefined) router.get('/leases', listLeasesRoute(needs.leases));
+  if (dependencies.leases !== undefined) router.get('/leases', listLeasesRoute(dependencies.leases));
+
+  // Overview, search and notes
   router.get('/today', showToday(store));
   router.post('/search', searchRoute(store));
   router.get('/stations/:stationId/months', showStationMonths(store));
   router.get('/missing-stations', listMissingStationsRoute(store));
   router.post('/station-selections', createStationSelection(store));
-  router.get('/station-selections/:id', alone, showStationSelection(store));
+  router.get('/station-selections/:id', noQuery, showStationSelection(store));
   router.get('/notes', listNotesRoute(store));
   router.post('/notes', createNoteRoute(store));
+
+  // Pushes, bills and accounts
   router.get('/pushes', listAnyPushesRoute(store));
-  router.get('/pushes/:pushId', alone, showPush(store));
+  router.get('/pushes/:pushId', noQuery, showPush(store));
   router.get('/pushes/:pushId/bills', listPushRowsRoute(store));
   router.get('/locks', listLocksRoute(store));
   router.get('/differences', listDifferencesRoute(store));
@@ -196,20 +212,26 @@ function apiRouter(needs: ControlDependencies, token: AdminToken): Router {
   router.get('/snapshots', listSnapshotsRoute(store));
   router.post('/snapshots', createSnapshotsRoute(engine));
   router.post('/full-refreshes', askFullRefreshRoute(engine));
+
+  // Verification and bulk actions
   router.post('/verifications', verifyBillsRoute(engine));
   router.use('/bulk-verifications', bulkVerificationsRouter(engine));
   router.use('/bulk-retries', bulkRetriesRouter(engine));
   router.use('/bulk-actions', bulkActionsRouter(engine));
+
+  // Payments
   router.use('/payment-sessions', paymentSessionsRouter(engine));
   router.use('/payment-orders', paymentOrdersRouter(engine));
   router.get('/held-back-bills', listHeldBackBillsRoute(store));
   router.use('/double-payment-approvals', doublePaymentApprovalsRouter(engine));
-  if (needs.inspection !== undefined) {
-    router.post('/inspections', startInspection(engine, needs.inspection));
-    router.get('/inspections/:runId', alone, showInspection(store, needs.inspection));
-    router.get('/findings', listFindingsRoute(store, needs.inspection));
+
+  // Inspection, retention and audit
+  if (dependencies.inspection !== undefined) {
+    router.post('/inspections', startInspection(engine, dependencies.inspection));
+    router.get('/inspections/:runId', noQuery, showInspection(store, dependencies.inspection));
+    router.get('/findings', listFindingsRoute(store, dependencies.inspection));
   }
-  router.get('/retention', alone, showRetention(store));
+  router.get('/retention', noQuery, showRetention(store));
   router.post('/retention/pause', pauseRetention(store, true));
   router.post('/retention/resume', pauseRetention(store, false));
   router.get('/operations', listOperationsRoute(store));

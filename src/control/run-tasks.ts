@@ -24,7 +24,7 @@ const TARGET_LENGTH_MAX = 200;
 const selector = (lengthMax: number) => z.string().trim().min(1, IS_BLANK).max(lengthMax);
 const code = selector(160);
 const businessKey = selector(400);
-const some = <Item extends z.ZodType>(item: Item) =>
+const nonEmptyList = <Item extends z.ZodType>(item: Item) =>
   z
     .array(item)
     .min(
@@ -37,9 +37,9 @@ export const runTasksBody = z.strictObject({
   stage: z.enum(ROUTED_STAGES),
   maxTaskCount: z.int().optional(),
   taskCode: code.optional(),
-  taskCodes: some(code).optional(),
+  taskCodes: nonEmptyList(code).optional(),
   businessKey: businessKey.optional(),
-  businessKeys: some(businessKey).optional(),
+  businessKeys: nonEmptyList(businessKey).optional(),
   reason: reasonForAudit.optional(),
 });
 
@@ -49,8 +49,8 @@ export function runTasksRoute(engine: Engine, waitMaxMs?: number): RequestHandle
     const body = readParametersOf(request);
     const run = {
       stage: body.stage,
-      taskCodes: merged(body.taskCode, body.taskCodes),
-      businessKeys: merged(body.businessKey, body.businessKeys),
+      taskCodes: mergeSelectors(body.taskCode, body.taskCodes),
+      businessKeys: mergeSelectors(body.businessKey, body.businessKeys),
       ...(body.maxTaskCount === undefined ? {} : { maxTaskCount: body.maxTaskCount }),
     };
     const who = { actor: operatorName(request), reason: body.reason ?? null };
@@ -99,7 +99,7 @@ function readParametersOf(request: Request): z.infer<typeof runTasksBody> {
 }
 
 /** Returns null if no selector was given. */
-function merged(one: string | undefined, many: readonly string[] | undefined): string[] | null {
+function mergeSelectors(one: string | undefined, many: readonly string[] | undefined): string[] | null {
   return one === undefined && many === undefined
     ? null
     : [...(one === undefined ? [] : [one]), ...(many ?? [])];

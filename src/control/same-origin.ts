@@ -16,14 +16,14 @@ export function provenanceOf(request: Request): Provenance {
   if (site !== undefined) return site === 'same-origin' || site === 'none' ? 'ours' : 'foreign';
   const { origin } = request.headers;
   if (origin === undefined) return 'unknown';
-  return isAsked(origin, request) ? 'ours' : 'foreign';
+  return matchesRequestHost(origin, request) ? 'ours' : 'foreign';
 }
 
 /**
  * Whether the request was sent to the host of its origin. For a page without an origin, browsers send the text `null`,
  * which never matches.
  */
-function isAsked(origin: string, { headers }: Request): boolean {
+function matchesRequestHost(origin: string, { headers }: Request): boolean {
   const from = URL.parse(origin);
   if (from === null || from.host === '') return false;
   const forwarded = String(headers['x-forwarded-host'] ?? '')

@@ -14,30 +14,30 @@ import { type Cell, writeCsv } from './export/csv.ts';
 import { dispositionOf, type ListName } from './export/file-names.ts';
 import { EXPORT_TYPES, type ExportFormat } from './export/formats.ts';
 import { type ExportColumn, headingOf } from './export/headings.ts';
-import { ReaderGone } from './export/write.ts';
+import { ClientDisconnectedError } from './export/write.ts';
 import { writeXlsx } from './export/xlsx.ts';
-import { type Filters, type Given, readFilters } from './filters.ts';
+import { type Filters, type FilterValues, readFilters } from './filters.ts';
 import { readOneOf } from './list-parameters.ts';
 import { requireSelection } from './station-selections.ts';
 
 const PAGE_SIZES = { usual: 50, max: 200 };
-const EXPORTED_AT_ONCE = 1_000;
+const EXPORT_PAGE_SIZE = 1_000;
 /** The limit for one process. Each export takes processor time, and a database connection for each page. */
 const EXPORTS_AT_ONCE_MAX = 4;
 const RETRY_AFTER_S = 10;
 
-export interface PageAsked {
+export interface PageQuery {
   /** The `nextCursor` of an earlier answer, or null for the first page. */
   readonly cursor: string | null;
   readonly limit: number;
 }
 
-export interface AnsweredPage {
+export interface ListPage {
   readonly items: readonly object[];
   readonly nextCursor: string | null;
 }
 
-export interface ServedList<Spec extends Filters, Page extends AnsweredPage> {
+export interface ListDefinition<Spec extends Filters, Page extends ListPage> {
   readonly filters: Spec;
   /** Also decides the name of the exported file. */
   readonly name: ListName;
@@ -47,17 +47,17 @@ export interface ServedList<Spec extends Filters, Page extends AnsweredPage> {
   /** Rows of a page: the default, and the most that a request may ask for. */
   readonly pageSizes?: { readonly usual: number; readonly max: number };
   /** @param language the language of messages in the items */
-  read(given: Given<Spec>, page: PageAsked, request: Request, language: Language): Promise<Page>;
+  read(given: FilterValues<Spec>, page: PageQuery, request: Request, language: Language): Promise<Page>;
 }
 
 /** The route of a list. Its property `list` says what the exported file contains. */
 export type ListRoute = RequestHandler & {
-  readonly list: Pick<ServedList<Filters, AnsweredPage>, 'name' | 'columns' | 'words'>;
+  readonly list: Pick<ListDefinition<Filters, ListPage>, 'name' | 'columns' | 'words'>;
 };
 
-export function serveList<Spec extends Filters, Page extends AnsweredPage>(
+export function serveList<Spec extends Filters, Page extends ListPage>(
   db: Sql,
-  list: ServedList<Spec, Page>,
+  list: ListDefinition<Spec, Page>,
 ): ListRoute {
   const answer: RequestHandler = async (request, response) => {
     const given = readFilters(request, list.filters, ['format', 'lang']);
@@ -86,21 +86,21 @@ const WHOLE_LIST = {
   zh: '仅可在未指定 format 时使用，导出文件包含整个列表',
 };
 
-let exportsUnderWay = 0;
+let runningExports = 0;
 
-async function sendFile<Spec extends Filters, Page extends AnsweredPage>(
+async function sendFile<Spec extends Filters, Page extends ListPage>(
   request: Request,
   response: Response,
-  list: ServedList<Spec, Page>,
-  given: Given<Spec>,
+  list: ListDefinition<Spec, Page>,
+  given: FilterValues<Spec>,
   { format, language }: { readonly format: ExportFormat; readonly language: Language },
 ): Promise<void> {
-  if (exportsUnderWay >= EXPORTS_AT_ONCE_MAX) throw tooManyExports();
-  exportsUnderWay += 1;
+  if (runningExports >= EXPORTS_AT_ONCE_MAX) throw tooManyExports();
+  runningExports += 1;
   try {
     // The first page is read before headers are sent, so that a failure can still be answered properly.
     const read = (cursor: string | null) =>
-      list.read(given, { cursor, limit: EXPORTED_AT_ONCE }, request, language);
+      list.read(given, { cursor, limit: EXPORT_PAGE_SIZE }, request, language);
     const rows = rowsOf(await read(null), read, (item) =>
       list.columns.map((column) => readCell(item, column, language, list.words)),
     );
@@ -116,9 +116,9 @@ async function sendFile<Spec extends Filters, Page extends AnsweredPage>(
     }
   } catch (error) {
     // If the client closed the connection, this is no failure.
-    if (!(error instanceof ReaderGone)) throw error;
+    if (!(error instanceof ClientDisconnectedError)) throw error;
   } finally {
-    exportsUnderWay -= 1;
+    runningExports -= 1;
   }
 }
 
@@ -128,8 +128,8 @@ function monthOf(given: Readonly<Record<string, unknown>>): string | null {
 }
 
 async function* rowsOf(
-  first: AnsweredPage,
-  read: (cursor: string) => Promise<AnsweredPage>,
+  first: ListPage,
+  read: (cursor: string) => Promise<ListPage>,
   cellsOf: (item: object) => Cell[],
 ): AsyncGenerator<Cell[][]> {
   for (let page = first; ; page = await read(page.nextCursor)) {

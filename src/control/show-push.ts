@@ -17,7 +17,7 @@ import { listPushPauses, pausedSince } from '../store/pushes/push-pauses.ts';
 import { findPush, type PushRow } from '../store/pushes/pushes.ts';
 import { listTracedRows } from '../store/pushes/row-traces.ts';
 import type { Sql } from '../store/sql.ts';
-import { FILTERS, type Given } from './filters.ts';
+import { FILTERS, type FilterValues } from './filters.ts';
 import { readPathId } from './refusals.ts';
 import { serveList } from './serve-list.ts';
 
@@ -74,7 +74,7 @@ export function listPushRowsRoute(db: Sql): RequestHandler {
       const { push, owner } = await getAnyPush(db, request.params.pushId);
       const { reason, reached, stationSelection } = given;
       const requested = {
-        places: placesAsked(given),
+        places: placesToList(given),
         reason,
         reached,
         stationSelection,
@@ -91,13 +91,13 @@ export function listPushRowsRoute(db: Sql): RequestHandler {
       return {
         items: rows.map((row) => {
           const trace = traceOf(row, language);
-          const known = names.get(row.partnerStationNo ?? '');
+          const station = names.get(row.partnerStationNo ?? '');
           const reason = trace.reason ?? trace.lastError?.code ?? null;
           return {
             ...trace,
             message: trace.message === null ? null : withFieldWords(trace.message, language),
-            stationId: known?.stationId ?? null,
-            householdName: known?.householdName ?? null,
+            stationId: station?.stationId ?? null,
+            householdName: station?.householdName ?? null,
             remedy: remedyOf(trace.place, reason),
             heldBy: holders.get(`${row.partnerStationNo}/${row.billYearMonth}`) ?? null,
           };
@@ -108,7 +108,10 @@ export function listPushRowsRoute(db: Sql): RequestHandler {
   });
 }
 
-function placesAsked({ place, needsAttention }: Given<typeof FILTERS.pushRows>): readonly number[] | null {
+function placesToList({
+  place,
+  needsAttention,
+}: FilterValues<typeof FILTERS.pushRows>): readonly number[] | null {
   if (place === null && needsAttention === null) return null;
   const wanted = (Object.keys(Place) as PlaceName[]).filter(
     (name) =>

@@ -56,9 +56,10 @@ export function showStationMonths(db: Sql): RequestHandler<{ stationId: string }
     if (station === null) throw noSuchStation(stationId);
     const nowMs = await readMonthTimeMs(db);
     const currentMonth = shanghaiMonth(nowMs);
-    const usual = monthsUpTo(to ?? (await readLastMonthToShow(db, currentMonth)));
-    const months = including === null || usual.includes(including) ? usual : monthsUpTo(including);
-    const known = await readStationMonths(db, station, months);
+    const defaultMonths = monthsUpTo(to ?? (await readLastMonthToShow(db, currentMonth)));
+    const months =
+      including === null || defaultMonths.includes(including) ? defaultMonths : monthsUpTo(including);
+    const records = await readStationMonths(db, station, months);
     const pausedStages = (await listStageStates(db)).flatMap(({ stage, pause }) =>
       pause === null ? [] : [stage],
     );
@@ -68,7 +69,7 @@ export function showStationMonths(db: Sql): RequestHandler<{ stationId: string }
       station: shown,
       asOf: new Date(nowMs).toISOString(),
       months: months.map((month) =>
-        monthView({ station, known, currentMonth, pausedStages, language }, month),
+        monthView({ station, records, currentMonth, pausedStages, language }, month),
       ),
     });
   };
@@ -85,32 +86,33 @@ async function readLastMonthToShow(db: Sql, currentMonth: string): Promise<strin
   return earlierMonth(last, currentMonth);
 }
 
-interface Seen {
+/** The data from which each month is described. `records` has the station's bills, pushes, payments and notes. */
+interface StationContext {
   readonly station: ShownStation;
-  readonly known: Awaited<ReturnType<typeof readStationMonths>>;
+  readonly records: Awaited<ReturnType<typeof readStationMonths>>;
   readonly currentMonth: string;
   readonly pausedStages: readonly StageName[];
   readonly language: Language;
 }
 
-function monthView(seen: Seen, month: string) {
-  const { station, known, language } = seen;
+function monthView(context: StationContext, month: string) {
+  const { station, records, language } = context;
   const ofMonth = (one: { readonly billYearMonth: string | null }) => one.billYearMonth === month;
-  const bill = known.partnerBills.find(ofMonth) ?? null;
-  const ours = known.platformBills.find(ofMonth) ?? null;
-  const difference = known.differences.find(ofMonth) ?? null;
-  const lock = known.locks.find(ofMonth) ?? null;
+  const bill = records.partnerBills.find(ofMonth) ?? null;
+  const platformBill = records.platformBills.find(ofMonth) ?? null;
+  const difference = records.differences.find(ofMonth) ?? null;
+  const lock = records.locks.find(ofMonth) ?? null;
   const parts = {
     expected: isActive(station, month),
-    pushes: known.pushes.filter(ofMonth).map((push) => pushView(push, bill, language)),
+    pushes: records.pushes.filter(ofMonth).map((push) => pushView(push, bill, language)),
     lock: lock === null ? null : lockView(lock),
-    payments: known.payments
+    payments: records.payments
       .filter((payment) => payment.partnerBillId === bill?.id)
       .map(({ partnerBillId: _bill, ...payment }) => ({
         ...payment,
         paidTime: isoInstant(payment.paidTime),
       })),
-    failedPayments: known.failedPayments
+    failedPayments: records.failedPayments
       .filter((failure) => failure.partnerBillId === bill?.id)
       .map(({ partnerBillId: _bill, isLast, ...failure }) => ({
         ...failure,
@@ -121,9 +123,9 @@ function monthView(seen: Seen, month: string) {
   return {
     month,
     ...parts,
-    outcome: outcomeOf(factsOf(seen, month, { ...parts, bill, difference })),
-    partnerBill: bill === null ? null : { ...sideOf(bill), pushId: bill.pushId, acceptNo: bill.acceptNo },
-    platformBill: ours === null ? null : sideOf(ours),
+    outcome: outcomeOf(factsOf(context, month, { ...parts, bill, difference })),
+    partnerBill: bill === null ? null : { ...amountsOf(bill), pushId: bill.pushId, acceptNo: bill.acceptNo },
+    platformBill: platformBill === null ? null : amountsOf(platformBill),
     difference:
       difference === null
         ? null
@@ -136,7 +138,7 @@ function monthView(seen: Seen, month: string) {
       bill === null
         ? null
         : { status: bill.paymentStatus, paidAmount: bill.paidAmount, currentPayable: bill.currentPayable },
-    notes: known.notes.filter(ofMonth).map((note) => ({
+    notes: records.notes.filter(ofMonth).map((note) => ({
       id: note.id,
       text: note.noteText,
       author: note.author,
@@ -145,18 +147,18 @@ function monthView(seen: Seen, month: string) {
   };
 }
 
-type Known = Seen['known'];
-type Bill = Known['partnerBills'][number];
+type StationRecords = StationContext['records'];
+type Bill = StationRecords['partnerBills'][number];
 
 function factsOf(
-  { station, known, currentMonth, pausedStages }: Seen,
+  { station, records, currentMonth, pausedStages }: StationContext,
   month: string,
   parts: Pick<MonthFacts, 'expected' | 'pushes' | 'payments'> & {
     readonly failedPayments: readonly (NonNullable<MonthFacts['failedPayment']> & {
       readonly isLast: boolean;
     })[];
     readonly bill: Bill | null;
-    readonly difference: Known['differences'][number] | null;
+    readonly difference: StationRecords['differences'][number] | null;
     readonly lock: ReturnType<typeof lockView> | null;
   },
 ): MonthFacts {
@@ -166,7 +168,7 @@ function factsOf(
     month,
     currentMonth,
     pausedStages,
-    lastMonth: known.lastMonth,
+    lastMonth: records.lastMonth,
     partnerName: station.partnerName,
     mapped: station.platformStationId !== null,
     failedPayment: parts.failedPayments.find((failure) => failure.isLast) ?? null,
@@ -176,7 +178,7 @@ function factsOf(
   };
 }
 
-function pushView(push: Known['pushes'][number], bill: Bill | null, language: Language) {
+function pushView(push: StationRecords['pushes'][number], bill: Bill | null, language: Language) {
   return {
     pushId: push.pushId,
     rowNo: push.rowNo,
@@ -191,11 +193,16 @@ function pushView(push: Known['pushes'][number], bill: Bill | null, language: La
   };
 }
 
-function lockView({ createTime, lockStatus, billYearMonth: _month, ...lock }: Known['locks'][number]) {
+function lockView({
+  createTime,
+  lockStatus,
+  billYearMonth: _month,
+  ...lock
+}: StationRecords['locks'][number]) {
   return { status: lockStatus, ...lock, since: isoInstant(createTime) };
 }
 
-function sideOf(bill: Bill | Known['platformBills'][number]) {
+function amountsOf(bill: Bill | StationRecords['platformBills'][number]) {
   const { id, settlementAmount, rent, preRent, freezeAmount, deductionAmount } = bill;
   return { id, settlementAmount, rent, preRent, freezeAmount, deductionAmount };
 }

@@ -62,18 +62,18 @@ export function showToday(db: Sql): RequestHandler {
         failed: sumOfBills([...failed.values()]),
       }),
       partners: (await listNamedPartners(db)).map(({ partnerOrgId, name, paused }) => {
-        const own = sumOfBills([
+        const receivedOfPartner = sumOfBills([
           ...groups.filter((group) => group.partnerOrgId === partnerOrgId).map(rentOf),
           processing.get(partnerOrgId) ?? NONE,
         ]);
-        const absent = missing.get(partnerOrgId) ?? NONE;
+        const missingOfPartner = missing.get(partnerOrgId) ?? NONE;
         return {
           partnerOrgId,
           partnerName: name,
           paused: paused === 1,
-          expected: sumOfBills([own, absent]),
-          received: own,
-          missing: absent,
+          expected: sumOfBills([receivedOfPartner, missingOfPartner]),
+          received: receivedOfPartner,
+          missing: missingOfPartner,
           underWay: underWay.get(partnerOrgId) ?? NONE,
           failed: failed.get(partnerOrgId) ?? NONE,
           pushesWithExceptions: exceptional.get(partnerOrgId) ?? 0,
@@ -98,7 +98,8 @@ const linkOfPart = (code: ReceivedPart, month: string): Link =>
     ? link('pushes', { month })
     : link('partner-bills', { billYearMonth: month, part: code });
 
-interface Matter {
+/** One line of the list of things that need attention. */
+interface AttentionItem {
   readonly code: AttentionCode;
   readonly count: number;
   readonly amount: string | null;
@@ -108,35 +109,35 @@ interface Matter {
 async function listAttention(
   db: Sql,
   month: string,
-  known: {
+  totals: {
     readonly parts: ReturnType<typeof partsOf>;
     readonly missing: Bills;
     readonly failed: Bills;
     /** The number of pushes with rows that were refused or failed. */
     readonly pushes: number;
   },
-): Promise<Matter[]> {
+): Promise<AttentionItem[]> {
   const { mismatched, pushedAgain, incompleteMappings, failedSubmits, failedTasks } = await readOpenMatters(
     db,
     month,
   );
   const findings = (await listLatestResults(db)).reduce((sum, result) => sum + result.findingCount, 0);
-  const inPart = (code: AttentionCode, part: ReceivedPart): Matter => {
-    const { bills, amount } = known.parts.find((one) => one.code === part) ?? NONE;
+  const inPart = (code: AttentionCode, part: ReceivedPart): AttentionItem => {
+    const { bills, amount } = totals.parts.find((one) => one.code === part) ?? NONE;
     return { code, count: bills, amount, link: linkOfPart(part, month) };
   };
-  const matters: Matter[] = [
+  const items: AttentionItem[] = [
     inPart('PAYMENTS_FAILED', 'PAYMENT_FAILED'),
     {
       code: 'MISSING_STATIONS',
-      count: known.missing.bills,
-      amount: known.missing.amount,
+      count: totals.missing.bills,
+      amount: totals.missing.amount,
       link: link('missing-stations', { month }),
     },
     {
       code: 'PUSHES_WITH_EXCEPTIONS',
-      count: known.pushes,
-      amount: known.failed.amount,
+      count: totals.pushes,
+      amount: totals.failed.amount,
       link: link('pushes', { month, needsAttention: 'true' }),
     },
     {
@@ -170,5 +171,5 @@ async function listAttention(
     { code: 'TASKS_FAILED', count: failedTasks, amount: null, link: link('tasks', { status: 'FAILED' }) },
     { code: 'INSPECTION_FINDINGS', count: findings, amount: null, link: link('findings', {}) },
   ];
-  return matters.filter((matter) => matter.count > 0);
+  return items.filter((item) => item.count > 0);
 }

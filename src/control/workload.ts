@@ -11,7 +11,7 @@ import { ROUTED_STAGES } from './refusals.ts';
 /** Only the partners whose work has waited longest are shown. */
 const PARTNERS_MAX = 20;
 /** The partner id of work that belongs to no partner. */
-const NOBODY = '0';
+const NO_PARTNER = '0';
 
 export function showWorkload(db: Sql): RequestHandler {
   return async (_request, response) => {
@@ -43,7 +43,7 @@ async function listBusyPartners(db: Sql, lanes: readonly LaneLoad[]) {
   return partners.map(({ partnerOrgId, running, waitingS }) => {
     const due = counts.filter((_, at) => waiting[at]!.partnerOrgId === partnerOrgId);
     return {
-      partnerOrgId: partnerOrgId === NOBODY ? null : partnerOrgId,
+      partnerOrgId: partnerOrgId === NO_PARTNER ? null : partnerOrgId,
       partnerName: names.get(partnerOrgId) ?? null,
       running,
       waitingS,

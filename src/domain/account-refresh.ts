@@ -10,6 +10,7 @@ const PAYLOAD_VERSION = 1;
 /** Push id and order number of a refresh that was not caused by a push. */
 export const NO_PUSH = '0';
 
+/** The work for one platform station: its accounts, and the differences (`factIds`) to refresh. */
 export interface AccountScope {
   readonly platformStationId: string;
   readonly scopeVersion: number;
@@ -38,6 +39,7 @@ export function scopeOf(station: StationRefresh): AccountScope | null {
   return { ...station, scopeVersion: SCOPE_VERSION, canonicalAccountId, canonicalSide };
 }
 
+/** The stored data of an `account-shard` task. */
 export interface AccountRefresh extends Traced {
   readonly bulkType: 'ACCOUNT_STAT_RECALCULATE';
   readonly scopeStatusStrategy: 'EXACT_FACT_CHANGE';

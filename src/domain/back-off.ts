@@ -1,4 +1,5 @@
 /** How long a failed task waits before its next attempt, for each type of task (ENG-13, LCK-22, ACC-10). */
+/** Returns the delay in milliseconds. `random` is between 0 and 1. */
 export type BackOff = (retryCount: number, random: number) => number;
 
 const EXPONENTIAL_BASE_MS = 2_000;

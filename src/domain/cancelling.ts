@@ -6,7 +6,7 @@ import type { StageName } from './stage.ts';
 import { TaskStatus } from './task-status.ts';
 import type { Text } from './text.ts';
 
-interface SteeredTask {
+interface TaskToCancel {
   readonly stage: StageName;
   readonly businessKey: string;
   readonly status: number;
@@ -18,7 +18,7 @@ const STOP_INSTEAD: Text = {
 };
 
 /** @returns why the task must not be cancelled; null if no other work depends on it */
-export function obstacleToCancel({ stage, businessKey }: SteeredTask): Text | null {
+export function obstacleToCancel({ stage, businessKey }: TaskToCancel): Text | null {
   if (stage === 'lock-release')
     return withRemedy('Its bills would stay locked.', '取消后，相关账单会一直被占用。');
   if (stage === 'session-cleanup')
@@ -43,7 +43,7 @@ function withRemedy(en: string, zh: string): Text {
  * cancelled, the bills of the station cannot be selected for payment. The other tasks accepted here can no longer be
  * cancelled, but an older version of the software allowed it.
  */
-export function isReopenable(task: SteeredTask & { readonly errorCode: string | null }): boolean {
+export function isReopenable(task: TaskToCancel & { readonly errorCode: string | null }): boolean {
   if (task.status !== TaskStatus.CANCELLED || task.errorCode !== 'CANCELLED') return false;
   return task.stage === 'bill-snapshot' || (task.stage !== 'lock-release' && obstacleToCancel(task) !== null);
 }

@@ -41,46 +41,50 @@ export function checkFields<Name extends string>(
 ): CheckedFields<Name> {
   const values = {} as Record<Name, FieldValue>;
   const list: FieldValue[] = [];
-  const wrong: [string, unknown][] = [];
-  let first: Refusal | null = null;
+  const invalidFields: [string, unknown][] = [];
+  let firstRefusal: Refusal | null = null;
   let knownCount = 0;
   for (const [name, spec] of rules.entries) {
     const given = raw.get(name);
     if (given !== undefined) knownCount += 1;
     const value = readValue(spec, given);
-    values[name] = value === WRONG ? null : value;
+    values[name] = value === INVALID ? null : value;
     list.push(values[name]);
-    if (value !== WRONG) continue;
-    first ??= refusal('INVALID_FIELD', pointerTo(pointer, name), faultSentence(name, spec, given));
-    if (given !== undefined) wrong.push([name, asRead(spec, given)]);
+    if (value !== INVALID) continue;
+    firstRefusal ??= refusal('INVALID_FIELD', pointerTo(pointer, name), faultSentence(name, spec, given));
+    if (given !== undefined) invalidFields.push([name, valueForHash(spec, given)]);
   }
-  const unknown = knownCount === raw.size ? NOTHING : unknownNames(raw, rules.specs);
+  const unknown = knownCount === raw.size ? NO_NAMES : unknownNames(raw, rules.specs);
   if (strict && unknown.length > 0) {
-    first ??= refusal('INVALID_FIELD', pointerTo(pointer, unknown[0]!), unknownSentence(unknown, rules));
-    for (const name of unknown) wrong.push([name, rawDigestText(raw.get(name)!)]);
+    firstRefusal ??= refusal(
+      'INVALID_FIELD',
+      pointerTo(pointer, unknown[0]!),
+      unknownSentence(unknown, rules),
+    );
+    for (const name of unknown) invalidFields.push([name, rawDigestText(raw.get(name)!)]);
   }
   const valuesJson = JSON.stringify(list);
   return {
     values,
     valuesJson,
-    refusal: first,
+    refusal: firstRefusal,
     ignoredCount: strict ? 0 : unknown.length,
-    content: wrong.length === 0 ? valuesJson : `${valuesJson}${JSON.stringify(wrong)}`,
+    content: invalidFields.length === 0 ? valuesJson : `${valuesJson}${JSON.stringify(invalidFields)}`,
   };
 }
 
-const NOTHING: readonly string[] = [];
-const WRONG = Symbol('wrong');
+const NO_NAMES: readonly string[] = [];
+const INVALID = Symbol('wrong');
 
 /** For an optional field, null means the same as an absent field: there is no value (DEC-1). */
-function readValue(spec: FieldSpec, given: RawValue | undefined): FieldValue | typeof WRONG {
-  if (given === undefined || given === null) return spec.required ? WRONG : spec.absent;
+function readValue(spec: FieldSpec, given: RawValue | undefined): FieldValue | typeof INVALID {
+  if (given === undefined || given === null) return spec.required ? INVALID : spec.absent;
   const parsed = spec.schema.safeParse(spec.read(given));
-  return parsed.success ? spec.normalise(parsed.data) : WRONG;
+  return parsed.success ? spec.normalise(parsed.data) : INVALID;
 }
 
 /** An invalid amount gives the same content as a string and as a number, because both are checked alike (DEC-17). */
-function asRead(spec: FieldSpec, given: RawValue): unknown {
+function valueForHash(spec: FieldSpec, given: RawValue): unknown {
   const read = spec.read(given);
   return typeof read === 'string' ? read : rawDigestText(given);
 }
@@ -109,11 +113,11 @@ function unknownNames(raw: RawFields, known: ReadonlyMap<string, FieldSpec>): re
 }
 
 function unknownSentence(unknown: readonly string[], rules: FieldRules<string>): Text {
-  const named = unknown.slice(0, 5).map((name) => JSON.stringify(name.slice(0, 40)));
-  const others = andOthers(unknown.length, named.length, '个字段');
+  const quotedNames = unknown.slice(0, 5).map((name) => JSON.stringify(name.slice(0, 40)));
+  const others = andOthers(unknown.length, quotedNames.length, '个字段');
   const known = [...rules.specs.keys()].join(', ');
   return {
-    en: `Remove ${named.join(', ')}${others.en}: ${rules.noun.en} has no such field. Known fields: ${known}.`,
-    zh: `请删除 ${named.join('、')}${others.zh}：${rules.noun.zh}没有这样的字段。可用字段：${known}。`,
+    en: `Remove ${quotedNames.join(', ')}${others.en}: ${rules.noun.en} has no such field. Known fields: ${known}.`,
+    zh: `请删除 ${quotedNames.join('、')}${others.zh}：${rules.noun.zh}没有这样的字段。可用字段：${known}。`,
   };
 }

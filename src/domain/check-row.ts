@@ -56,7 +56,7 @@ export interface CheckedBill {
  */
 export function checkStation(raw: RawFields, pointer: string, rules: RowRules): CheckedStation {
   const checked = checkFields(raw, pointer, STATION_RULES, rules.strict);
-  return { ...checked, shownStationNo: shown(raw.get('partnerStationNo'), 64) };
+  return { ...checked, shownStationNo: valueForReceipt(raw.get('partnerStationNo'), 64) };
 }
 
 /** @param raw null if the bill is not a JSON object */
@@ -65,8 +65,8 @@ export function checkBill(raw: RawFields | null, pointer: string, rules: RowRule
   const checked = checkFields(raw, pointer, BILL_RULES, rules.strict);
   return {
     ...checked,
-    shownMonth: shown(raw.get('billYearMonth'), 16),
-    shownRowId: shown(raw.get('rowId'), 64),
+    shownMonth: valueForReceipt(raw.get('billYearMonth'), 16),
+    shownRowId: valueForReceipt(raw.get('rowId'), 64),
     rentReadable: checked.values.rent !== null,
     refusal:
       checked.refusal ??
@@ -113,7 +113,7 @@ function notAnObject(pointer: string): CheckedBill {
 }
 
 /** Receipts repeat values as they were sent, also invalid ones if they fit, so that the partner can find the row. */
-function shown(raw: RawValue | undefined, lengthMax: number): string | null {
+function valueForReceipt(raw: RawValue | undefined, lengthMax: number): string | null {
   const text = raw instanceof JsonNumber ? raw.text : raw;
   return typeof text === 'string' && text.isWellFormed() && lengthOf(text) <= lengthMax ? text : null;
 }

@@ -1,13 +1,13 @@
 /** Compares the partner's bill with our own for the same station and month: amounts, tolerance, status (DIF-7). */
 import { type Amount, amount, moneyText } from './money.ts';
 
-export const COMPARED = ['settlement', 'rent', 'preRent', 'freeze', 'deduction'] as const;
-export type Compared = (typeof COMPARED)[number];
+export const COMPARED_AMOUNTS = ['settlement', 'rent', 'preRent', 'freeze', 'deduction'] as const;
+export type Compared = (typeof COMPARED_AMOUNTS)[number];
 export type SideAmounts = Readonly<Record<Compared, string>>;
 
 export type DifferenceStatus = 'MATCHED' | 'MISMATCHED' | 'PARTNER_ONLY' | 'PLATFORM_ONLY';
 
-const NOTHING: SideAmounts = {
+const ZERO_AMOUNTS: SideAmounts = {
   settlement: '0.00',
   rent: '0.00',
   preRent: '0.00',
@@ -33,12 +33,12 @@ export function compareSides(
   platform: SideAmounts | null,
   tolerance: string,
 ): Comparison {
-  const ours = platform ?? NOTHING;
-  const theirs = partner ?? NOTHING;
-  const difference = { ...NOTHING };
+  const ours = platform ?? ZERO_AMOUNTS;
+  const theirs = partner ?? ZERO_AMOUNTS;
+  const difference = { ...ZERO_AMOUNTS };
   const deltas: Amount[] = [];
   // Most amounts are equal, and need no arithmetic.
-  for (const name of COMPARED.filter((one) => theirs[one] !== ours[one])) {
+  for (const name of COMPARED_AMOUNTS.filter((one) => theirs[one] !== ours[one])) {
     const delta = amount(theirs[name]).minus(amount(ours[name]));
     difference[name] = moneyText(delta);
     deltas.push(delta);

@@ -11,6 +11,7 @@ export interface SubmittingSession extends ReviseSession {
   readonly activeSubmitId: string | null;
 }
 
+/** The order version whose locks are to be released, with its order and session. */
 export interface ReleaseSubject {
   readonly versionId: string;
   readonly versionStatus: string;
@@ -53,7 +54,7 @@ export function faultOfState(reason: LockReleaseReason, subject: ReleaseSubject)
           };
     case 'REVISE_REMOVED':
     case 'RESUBMIT_REFRESH':
-      return faultOfOvertaken(subject);
+      return faultOfSuperseded(subject);
     case 'COMPENSATION_RELEASE':
       return versionStatus === 'BUILDING' || versionStatus === 'BUILT'
         ? {
@@ -93,7 +94,7 @@ function faultOfInvalidRevise(subject: ReleaseSubject): Text | null {
  * Until the later version has activated its locks, the locks that it keeps still belong to this version and would be
  * released too.
  */
-function faultOfOvertaken(subject: ReleaseSubject): Text | null {
+function faultOfSuperseded(subject: ReleaseSubject): Text | null {
   if (comparedWithPublished(subject) !== 'earlier')
     return { en: 'no later version of the order is published', zh: '付款单没有更新的已发布版本' };
   if (subject.currentActivation !== 'DONE')

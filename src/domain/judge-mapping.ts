@@ -134,7 +134,7 @@ function judgeOverlap(
   const added = shared.filter(({ period }) => known === null || reachesBeyond(period, known));
   if (added.length === 0) return shared.length === 0 ? null : (known?.overlapReason ?? null);
   if (requested.overlapAllowedBecause !== undefined) return requested.overlapAllowedBecause;
-  const named = joinTexts(
+  const overlapText = joinTexts(
     added.map(({ other, period }) => {
       const shown = periodText(period);
       return {
@@ -156,8 +156,8 @@ function judgeOverlap(
     kind: 'conflict',
     code: 'MAPPING_OVERLAP',
     fault: {
-      en: `Two partners could be paid for platform station ${platformStationId}: ${named.en}.`,
-      zh: `平台电站 ${platformStationId} 可能向两个合作方付款：${named.zh}。`,
+      en: `Two partners could be paid for platform station ${platformStationId}: ${overlapText.en}.`,
+      zh: `平台电站 ${platformStationId} 可能向两个合作方付款：${overlapText.zh}。`,
     },
     remedy: {
       en: 'End the other mapping earlier (activeToMonth), choose other months, or send allowOverlap: true with a reason.',
@@ -177,14 +177,14 @@ function refuseLeavingBills(
   const { bills } = facts;
   const refusal = refuseMove(before, after, facts) ?? refuseOpenBills(before, after, facts);
   if (refusal !== null) return refusal;
-  const touched = changesIdentity(before, after) ? bills : bills.filter(isCutOff(before, after));
-  if (touched.length === 0 || reason !== null) return null;
+  const affected = changesIdentity(before, after) ? bills : bills.filter(isCutOff(before, after));
+  if (affected.length === 0 || reason !== null) return null;
   return {
     kind: 'invalid',
     code: 'REASON_NEEDED',
     fault: {
-      en: `This change affects ${touched.length} bills of station ${before.partnerStationNo}.`,
-      zh: `此更改涉及电站 ${before.partnerStationNo} 的 ${touched.length} 笔账单。`,
+      en: `This change affects ${affected.length} bills of station ${before.partnerStationNo}.`,
+      zh: `此更改涉及电站 ${before.partnerStationNo} 的 ${affected.length} 笔账单。`,
     },
     remedy: { en: 'Send a reason.', zh: '请填写原因。' },
   };

@@ -34,8 +34,8 @@ export interface RowContext {
 }
 
 /** The row's own fields were checked before, see `check-row.ts`. @returns null if the row is accepted */
-export function judgeRow(row: RowToJudge, around: RowContext): Refusal | null {
-  const { mapping } = around;
+export function judgeRow(row: RowToJudge, context: RowContext): Refusal | null {
+  const { mapping } = context;
   if (
     mapping !== null &&
     row.partnerStationId !== null &&
@@ -59,14 +59,14 @@ export function judgeRow(row: RowToJudge, around: RowContext): Refusal | null {
       zh: `电站 "${row.stationNo}" 的登记账期为 ${period.zh}，而该账单的账期为 ${row.month}。请更正账期，或联系我方延长登记。`,
     });
   }
-  if (around.acceptedBefore !== null) {
+  if (context.acceptedBefore !== null) {
     return refusal('DUPLICATE_IN_PUSH', row.billPointer, {
-      en: `Send only one bill for station "${row.stationNo}" and month ${row.month}. The bill at ${around.acceptedBefore} of this push was accepted.`,
-      zh: `电站 "${row.stationNo}" 的 ${row.month} 账期只能有一笔账单。本次推送中 ${around.acceptedBefore} 处的账单已接收。`,
+      en: `Send only one bill for station "${row.stationNo}" and month ${row.month}. The bill at ${context.acceptedBefore} of this push was accepted.`,
+      zh: `电站 "${row.stationNo}" 的 ${row.month} 账期只能有一笔账单。本次推送中 ${context.acceptedBefore} 处的账单已接收。`,
     });
   }
-  if (mapping.platformStationId === null || around.lock === 'FREE') return null;
-  if (around.lock === 'LOCKED') {
+  if (mapping.platformStationId === null || context.lock === 'FREE') return null;
+  if (context.lock === 'LOCKED') {
     return refusal('PAYMENT_LOCKED', row.billPointer, {
       en: `The bill of station "${row.stationNo}" for ${row.month} is being paid and cannot be changed. Send it again after the payment has ended.`,
       zh: `电站 "${row.stationNo}" 的 ${row.month} 账单正在付款，暂时不能更改。请在付款结束后重新推送。`,

@@ -56,6 +56,7 @@ export function isLockReleaseReason(text: unknown): text is LockReleaseReason {
   return (LOCK_RELEASE_REASONS as readonly unknown[]).includes(text);
 }
 
+/** Whether this reason must not release locks once the version is published (LCK-13). */
 export function stopsAtPublishBoundary(reason: LockReleaseReason): boolean {
   return FAILURE_REASONS.has(reason);
 }
@@ -121,7 +122,7 @@ export function lockReleaseData(identity: LockReleaseIdentity): LockReleaseTaskD
   };
 }
 
-export interface AskedRelease {
+export interface RequestedRelease {
   readonly paymentOrderVersionId: string;
   readonly lockReleaseReason: string;
   readonly selection: LockReleaseSelection | null;
@@ -131,8 +132,8 @@ export interface AskedRelease {
 /** Either what is wrong with the request, or the identity of the release (LCK-2, LCK-4, DEC-27). */
 export type JudgedIdentity = { readonly fault: Text } | { readonly identity: LockReleaseIdentity };
 
-export function judgeIdentity(asked: AskedRelease): JudgedIdentity {
-  const { paymentOrderVersionId, lockReleaseReason: reason, selection } = asked;
+export function judgeIdentity(requested: RequestedRelease): JudgedIdentity {
+  const { paymentOrderVersionId, lockReleaseReason: reason, selection } = requested;
   if (!isPositiveId(paymentOrderVersionId))
     return {
       fault: { en: 'paymentOrderVersionId is not a valid id', zh: 'paymentOrderVersionId 不是有效的编号' },
@@ -151,7 +152,7 @@ export function judgeIdentity(asked: AskedRelease): JudgedIdentity {
         zh: '审核驳回不会释放占用锁，请修改或作废付款单',
       },
     };
-  if (reason === 'COMPENSATION_RELEASE' && (asked.note ?? '').trim() === '')
+  if (reason === 'COMPENSATION_RELEASE' && (requested.note ?? '').trim() === '')
     return {
       fault: {
         en: 'COMPENSATION_RELEASE requires a note with the reason',

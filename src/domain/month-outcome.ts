@@ -101,10 +101,10 @@ export interface MonthOutcome {
 
 export function outcomeOf(facts: MonthFacts): MonthOutcome {
   return (
-    paid(facts) ??
-    locked(facts) ??
-    (isVerified(facts.bill) ? null : latestPush(facts)) ??
-    (facts.bill === null ? withoutBill(facts) : standing(facts, facts.bill))
+    outcomeIfPaid(facts) ??
+    outcomeIfLocked(facts) ??
+    (isVerified(facts.bill) ? null : outcomeOfLatestPush(facts)) ??
+    (facts.bill === null ? outcomeWithoutBill(facts) : outcomeOfBill(facts, facts.bill))
   );
 }
 
@@ -112,18 +112,18 @@ function unpaidOf(bill: MonthBill): Amount {
   return remainderOf({ ...bill, paid: bill.paidAmount });
 }
 
-function paid({ bill, payments }: MonthFacts): MonthOutcome | null {
+function outcomeIfPaid({ bill, payments }: MonthFacts): MonthOutcome | null {
   const paidAmount = bill === null ? sumOf(payments.map((one) => one.amount)) : amount(bill.paidAmount);
   if (!paidAmount.greaterThan(0)) return null;
   if (bill !== null && !unpaidOf(bill).isZero()) return null;
-  return outcome('PAID', 'NOBODY', { amount: moneyText(paidAmount), at: lastPaid(payments) });
+  return outcome('PAID', 'NOBODY', { amount: moneyText(paidAmount), at: lastPaidTime(payments) });
 }
 
-function lastPaid(payments: MonthFacts['payments']): string | undefined {
+function lastPaidTime(payments: MonthFacts['payments']): string | undefined {
   return payments.find((payment) => !payment.amount.startsWith('-'))?.paidTime;
 }
 
-function locked({ lock, pushes, bill, failedPayment }: MonthFacts): MonthOutcome | null {
+function outcomeIfLocked({ lock, pushes, bill, failedPayment }: MonthFacts): MonthOutcome | null {
   // After a failed payment, the bill's lock is released within seconds.
   if (lock === null || (failedPayment !== null && lock.orderBillId === failedPayment.orderBillId))
     return null;
@@ -146,13 +146,13 @@ function isVerified(bill: MonthBill | null): boolean {
 }
 
 /** @returns null if the latest push was processed successfully, or if there is none */
-function latestPush(facts: MonthFacts): MonthOutcome | null {
+function outcomeOfLatestPush(facts: MonthFacts): MonthOutcome | null {
   const [latest] = facts.pushes;
   if (latest === undefined) return null;
   const { place, pushId, acceptedAt: at } = latest;
   const reason = latest.reason ?? undefined;
   const { kind } = PLACE_MEANINGS[place];
-  if (kind === 'under way') return underWay(facts, latest);
+  if (kind === 'under way') return outcomeInProgress(facts, latest);
   if (kind !== 'exception') return null;
   const { partnerName } = facts;
   if (reason === 'NO_PLATFORM_STATION') return outcome('MAPPING_INCOMPLETE', 'OPERATOR', { partnerName });
@@ -162,7 +162,7 @@ function latestPush(facts: MonthFacts): MonthOutcome | null {
   return outcome('REFUSED', actor, { partnerName, at, pushId, reason, ...details });
 }
 
-function underWay({ partnerPaused, pausedStages }: MonthFacts, latest: MonthPush): MonthOutcome {
+function outcomeInProgress({ partnerPaused, pausedStages }: MonthFacts, latest: MonthPush): MonthOutcome {
   const { pushId, acceptedAt: at, place } = latest;
   const stage = WAITS_FOR_STAGE[place];
   if (partnerPaused) return outcome('PROCESSING_PAUSED', 'OPERATOR', { at, pushId });
@@ -171,14 +171,14 @@ function underWay({ partnerPaused, pausedStages }: MonthFacts, latest: MonthPush
   return outcome('PROCESSING', 'NOBODY', { at, pushId });
 }
 
-function withoutBill(facts: MonthFacts): MonthOutcome {
+function outcomeWithoutBill(facts: MonthFacts): MonthOutcome {
   if (!facts.expected) return outcome('NOT_EXPECTED', 'NOBODY');
   if (facts.month >= facts.currentMonth) return outcome('NOT_DUE_YET', 'NOBODY');
   const { partnerName, lastMonth } = facts;
   return outcome('NOT_SENT', 'PARTNER', { partnerName, month: lastMonth ?? undefined });
 }
 
-function standing(facts: MonthFacts, bill: MonthBill): MonthOutcome {
+function outcomeOfBill(facts: MonthFacts, bill: MonthBill): MonthOutcome {
   const { partnerName, difference } = facts;
   if (!facts.mapped) return outcome('MAPPING_INCOMPLETE', 'OPERATOR', { partnerName });
   switch (bill.paymentStatus) {
@@ -198,11 +198,14 @@ function standing(facts: MonthFacts, bill: MonthBill): MonthOutcome {
     case 'PAID':
       return outcome('NOTHING_DUE', 'NOBODY', { amount: bill.rent });
     default:
-      return payable(facts, bill);
+      return outcomeOfPayableBill(facts, bill);
   }
 }
 
-function payable({ difference, payments, failedPayment }: MonthFacts, bill: MonthBill): MonthOutcome {
+function outcomeOfPayableBill(
+  { difference, payments, failedPayment }: MonthFacts,
+  bill: MonthBill,
+): MonthOutcome {
   if (difference?.preRentCheckResult === 'FAIL') {
     const reason = difference.preRentCheckReason ?? undefined;
     return outcome('PRE_RENT_CHECK_FAILED', 'CLERK', { reason });
@@ -219,7 +222,7 @@ function payable({ difference, payments, failedPayment }: MonthFacts, bill: Mont
   }
   if (bill.paymentStatus !== 'PARTIALLY_PAID')
     return outcome('READY_FOR_PAYMENT', 'CLERK', { amount: bill.currentPayable });
-  const parts = { amount: bill.paidAmount, remaining: bill.currentPayable, at: lastPaid(payments) };
+  const parts = { amount: bill.paidAmount, remaining: bill.currentPayable, at: lastPaidTime(payments) };
   return outcome('PARTIALLY_PAID', 'CLERK', parts);
 }
 

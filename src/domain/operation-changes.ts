@@ -142,7 +142,7 @@ export function describeChanges(
   const before = asRecord(operation.before);
   const after = asRecord(operation.after);
   const names = [...new Set([...Object.keys(before), ...Object.keys(after)])].filter(
-    (name) => name !== 'results' && isForPeople(name, before[name], after[name]),
+    (name) => name !== 'results' && isVisibleChange(name, before[name], after[name]),
   );
   const read = (name: string, value: unknown) => readValue(value, FIELDS[name], language, formats);
   return [
@@ -155,7 +155,7 @@ export function describeChanges(
   ];
 }
 
-function isForPeople(name: string, before: unknown, after: unknown): boolean {
+function isVisibleChange(name: string, before: unknown, after: unknown): boolean {
   if (FIELDS[name] === undefined && TECHNICAL.test(name)) return false;
   const [one, other] = [before, after].map((value) => (isEmpty(value) ? null : JSON.stringify(value)));
   return one !== other;
@@ -173,7 +173,7 @@ function nameOf(name: string, language: Language): string {
 
 function readValue(
   value: unknown,
-  of: Field | undefined,
+  definition: Field | undefined,
   language: Language,
   formats: ReadableFormats,
 ): string {
@@ -181,14 +181,14 @@ function readValue(
   if (typeof value === 'boolean') return (value ? YES : NO)[language];
   if (typeof value === 'number') return formats.count(value);
   if (typeof value === 'string') {
-    if (of?.isMoney) return formats.money(value);
+    if (definition?.isMoney) return formats.money(value);
     if (MONTH.test(value)) return formats.month(value);
-    return INSTANT.test(value) ? formats.time(value) : (of?.words?.[value]?.[language] ?? value);
+    return INSTANT.test(value) ? formats.time(value) : (definition?.words?.[value]?.[language] ?? value);
   }
   if (Array.isArray(value))
     return value.some((one) => typeof one === 'object')
       ? formats.count(value.length)
-      : value.map((one) => readValue(one, of, language, formats)).join(', ');
+      : value.map((one) => readValue(one, definition, language, formats)).join(', ');
   return describeChanges({ before: null, after: value }, language, formats)
     .map((one) => `${one.field} ${one.after}`)
     .join(', ');

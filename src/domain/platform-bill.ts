@@ -22,7 +22,7 @@ export interface PlatformBillRequest {
 }
 
 /** The current state, read while the guard of the station is locked. */
-export interface PlatformBillSeen {
+export interface PlatformBillFacts {
   /** The current month in Shanghai. */
   readonly currentMonth: string;
   readonly stationExists: boolean;
@@ -53,15 +53,15 @@ export interface PlatformBillFault {
  */
 export function faultOfPlatformBill(
   requested: PlatformBillRequest,
-  seen: PlatformBillSeen,
+  facts: PlatformBillFacts,
 ): PlatformBillFault | null {
-  if (requested.billYearMonth > seen.currentMonth) return { kind: 'invalid', code: 'MONTH_IN_FUTURE' };
-  if (!seen.stationExists) return { kind: 'invalid', code: 'NO_SUCH_PLATFORM_STATION' };
-  if (!seen.stationMapped) return { kind: 'invalid', code: 'STATION_NOT_MAPPED' };
-  if (seen.accountCount > 1) return { kind: 'conflict', code: 'DUPLICATE_ACCOUNT' };
-  if (requested.amounts === null && seen.bill === null) return { kind: 'not-found', code: 'NO_SUCH_BILL' };
+  if (requested.billYearMonth > facts.currentMonth) return { kind: 'invalid', code: 'MONTH_IN_FUTURE' };
+  if (!facts.stationExists) return { kind: 'invalid', code: 'NO_SUCH_PLATFORM_STATION' };
+  if (!facts.stationMapped) return { kind: 'invalid', code: 'STATION_NOT_MAPPED' };
+  if (facts.accountCount > 1) return { kind: 'conflict', code: 'DUPLICATE_ACCOUNT' };
+  if (requested.amounts === null && facts.bill === null) return { kind: 'not-found', code: 'NO_SUCH_BILL' };
   // A request that changes nothing is allowed even during a payment.
-  if (seen.locked && effectOf(requested, seen).outcome !== 'UNCHANGED')
+  if (facts.locked && effectOf(requested, facts).outcome !== 'UNCHANGED')
     return { kind: 'conflict', code: 'PAYMENT_LOCKED' };
   return null;
 }
@@ -78,7 +78,7 @@ export interface PlatformBillEffect {
  */
 export function effectOf(
   requested: PlatformBillRequest,
-  { bill }: Pick<PlatformBillSeen, 'bill'>,
+  { bill }: Pick<PlatformBillFacts, 'bill'>,
 ): PlatformBillEffect {
   const before = bill === null || bill.deleted ? null : bill.amounts;
   if (requested.amounts === null) {

@@ -27,19 +27,19 @@ export interface Projection {
  */
 export function project(basis: ProjectionBasis | null, paymentEnabled: boolean): Projection {
   const paidAmount = moneyText(amount(basis?.paid));
-  const nothing = (paymentStatus: PaymentStatus): Projection => ({
+  const nothingPayable = (paymentStatus: PaymentStatus): Projection => ({
     paymentStatus,
     paidAmount,
     currentPayable: '0.00',
   });
-  if (!paymentEnabled) return nothing('NOT_APPLICABLE');
-  if (basis === null) return nothing('NOT_VERIFIED');
-  if (basis.partnerQueryStatus === 'UNQUALIFIED') return nothing('UNQUALIFIED');
-  if (basis.partnerQueryStatus !== 'VERIFIED') return nothing('NOT_VERIFIED');
+  if (!paymentEnabled) return nothingPayable('NOT_APPLICABLE');
+  if (basis === null) return nothingPayable('NOT_VERIFIED');
+  if (basis.partnerQueryStatus === 'UNQUALIFIED') return nothingPayable('UNQUALIFIED');
+  if (basis.partnerQueryStatus !== 'VERIFIED') return nothingPayable('NOT_VERIFIED');
   const remainder = remainderOf(basis);
   const isPaid = amount(basis.paid).greaterThan(0);
-  if (remainder.isZero()) return nothing(isPaid ? 'PAID' : 'SETTLED');
-  if (lacksPreRentCheck(basis)) return nothing('PRE_RENT_NOT_CHECKED');
+  if (remainder.isZero()) return nothingPayable(isPaid ? 'PAID' : 'SETTLED');
+  if (lacksPreRentCheck(basis)) return nothingPayable('PRE_RENT_NOT_CHECKED');
   return {
     paymentStatus: isPaid ? 'PARTIALLY_PAID' : 'PAYABLE',
     paidAmount,

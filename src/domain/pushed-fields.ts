@@ -29,7 +29,7 @@ export interface FieldSpec {
   readonly normalise: (valid: unknown) => FieldValue;
 }
 
-const asItIs = (raw: RawValue): unknown => raw;
+const unchanged = (raw: RawValue): unknown => raw;
 const decimalText = (raw: RawValue): unknown => (raw instanceof JsonNumber ? raw.text : raw);
 const wholeNumber = (raw: RawValue): unknown =>
   raw instanceof JsonNumber && /^[0-9]{1,16}$/.test(raw.text) ? Number(raw.text) : raw;
@@ -37,7 +37,7 @@ const asText = (cell: string): RawValue => cell;
 const asNumber = (cell: string): RawValue =>
   /^-?[0-9]+(\.[0-9]+)?([eE][-+]?[0-9]+)?$/.test(cell) ? new JsonNumber(cell) : cell;
 const asFlag = (cell: string): RawValue => (cell === 'true' ? true : cell === 'false' ? false : cell);
-const plain = (valid: unknown): FieldValue => valid as FieldValue;
+const asFieldValue = (valid: unknown): FieldValue => valid as FieldValue;
 
 function text(lengthMax: number): FieldSpec {
   return {
@@ -48,9 +48,9 @@ function text(lengthMax: number): FieldSpec {
     required: false,
     absent: null,
     hint: { en: `a string of at most ${lengthMax} characters`, zh: `最多 ${lengthMax} 个字符的字符串` },
-    read: asItIs,
+    read: unchanged,
     cell: asText,
-    normalise: plain,
+    normalise: asFieldValue,
   };
 }
 
@@ -83,7 +83,7 @@ function integer(min: number, max: number): FieldSpec {
     hint: { en: `a whole number from ${min} to ${max}`, zh: `${min} 至 ${max} 的整数` },
     read: wholeNumber,
     cell: asNumber,
-    normalise: plain,
+    normalise: asFieldValue,
   };
 }
 
@@ -101,9 +101,9 @@ const stationNo: FieldSpec = {
     en: 'a string of 1 to 64 characters without leading or trailing spaces',
     zh: '1 至 64 个字符的字符串，首尾不含空格',
   },
-  read: asItIs,
+  read: unchanged,
   cell: asText,
-  normalise: plain,
+  normalise: asFieldValue,
 };
 
 const month: FieldSpec = {
@@ -114,9 +114,9 @@ const month: FieldSpec = {
     en: 'a month such as "2026-05" (year, hyphen, two digits)',
     zh: '账期月份，例如 "2026-05"（年份、连字符、两位月份）',
   },
-  read: asItIs,
+  read: unchanged,
   cell: asText,
-  normalise: plain,
+  normalise: asFieldValue,
 };
 
 const flag: FieldSpec = {
@@ -124,7 +124,7 @@ const flag: FieldSpec = {
   required: false,
   absent: 0,
   hint: { en: 'true or false', zh: 'true 或 false' },
-  read: asItIs,
+  read: unchanged,
   cell: asFlag,
   normalise: (valid) => (valid === true ? 1 : 0),
 };

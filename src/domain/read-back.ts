@@ -29,25 +29,25 @@ export function faultOfReadBack(
   written: readonly WrittenDifference[],
   found: readonly ReadDifference[],
 ): ReadBackFault | null {
-  const blank = [...written, ...found].find((row) => !isWholeKey(row));
+  const blank = [...written, ...found].find((row) => !hasValidKey(row));
   if (blank !== undefined) return { code: 'BLANK_KEY', key: differenceKey(blank) };
-  const named = firstTwice(written.map(differenceKey));
-  if (named !== null) return { code: 'NAMED_TWICE', key: named };
-  const read = firstTwice(found.map(differenceKey));
-  if (read !== null) return { code: 'READ_TWICE', key: read };
+  const writtenTwice = firstDuplicate(written.map(differenceKey));
+  if (writtenTwice !== null) return { code: 'NAMED_TWICE', key: writtenTwice };
+  const readTwice = firstDuplicate(found.map(differenceKey));
+  if (readTwice !== null) return { code: 'READ_TWICE', key: readTwice };
   const byKey = new Map(found.map((row) => [differenceKey(row), row]));
   for (const row of written) {
     const key = differenceKey(row);
     const stored = byKey.get(key);
     if (stored === undefined) return { code: 'MISSING', key };
     if (!isPositive(stored.id)) return { code: 'NO_ID', key };
-    if (!speaksOfTheSame(row, stored)) return { code: 'OTHER', key };
+    if (!hasSameReferences(row, stored)) return { code: 'OTHER', key };
   }
   return null;
 }
 
 /** A difference needs a partner, a platform station and a valid month (DIF-10). */
-function isWholeKey(row: WrittenDifference): boolean {
+function hasValidKey(row: WrittenDifference): boolean {
   return isPositive(row.partnerOrgId) && isPositive(row.stationId) && isMonth(row.shareMonth);
 }
 
@@ -55,7 +55,7 @@ function isPositive(id: string): boolean {
   return /^[0-9]+$/.test(id) && BigInt(id) > 0n;
 }
 
-function speaksOfTheSame(row: WrittenDifference, stored: WrittenDifference): boolean {
+function hasSameReferences(row: WrittenDifference, stored: WrittenDifference): boolean {
   return (
     stored.partnerOrgId === row.partnerOrgId &&
     stored.partnerBillId === row.partnerBillId &&
@@ -65,7 +65,7 @@ function speaksOfTheSame(row: WrittenDifference, stored: WrittenDifference): boo
   );
 }
 
-function firstTwice(keys: readonly string[]): string | null {
+function firstDuplicate(keys: readonly string[]): string | null {
   const seen = new Set<string>();
   for (const key of keys) {
     if (seen.has(key)) return key;

@@ -71,7 +71,7 @@ class Refusal extends Error {
 }
 
 /** Reads the signature that belongs to the request's API key. Signatures for other keys are ignored. */
-export function readSignature(message: SignedMessage, needs: SignatureRequirements): ReadSignature {
+export function readSignature(message: SignedMessage, requirements: SignatureRequirements): ReadSignature {
   const input = message.field('signature-input');
   const value = message.field('signature');
   if (input === null && value === null) return { kind: 'unsigned' };
@@ -81,20 +81,20 @@ export function readSignature(message: SignedMessage, needs: SignatureRequiremen
         en: 'Send both Signature-Input and Signature. One of them is missing.',
         zh: '请同时发送 Signature-Input 和 Signature，目前缺少其中一个。',
       });
-    return { kind: 'signed', signature: readOwn(message, needs, input, value) };
+    return { kind: 'signed', signature: readSignatureOfKey(message, requirements, input, value) };
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
     return { kind: 'refused', code: error.code, detail: error.detail };
   }
 }
 
-function readOwn(
+function readSignatureOfKey(
   message: SignedMessage,
-  needs: SignatureRequirements,
+  requirements: SignatureRequirements,
   input: string,
   value: string,
 ): GivenSignature {
-  const [label, list] = ownInput(readDictionary('Signature-Input', input), needs.keyId);
+  const [label, list] = inputOfKey(readDictionary('Signature-Input', input), requirements.keyId);
   const member = readDictionary('Signature', value).get(label);
   if (member === undefined || isInnerList(member) || !(member[0] instanceof ArrayBuffer))
     throw malformed({
@@ -102,7 +102,7 @@ function readOwn(
       zh: `Signature 中标签 ${label} 下没有字节序列（:base64:）。`,
     });
   const parameters = readParameters(list[1]);
-  const base = signatureBase(message, coveredBy(list, message, needs), serializeInnerList(list));
+  const base = signatureBase(message, coveredBy(list, message, requirements), serializeInnerList(list));
   return { ...parameters, base, mac: new Uint8Array(member[0]) };
 }
 
@@ -117,7 +117,7 @@ function readDictionary(name: string, field: string): Dictionary {
   }
 }
 
-function ownInput(inputs: Dictionary, keyId: string): [label: string, list: InnerList] {
+function inputOfKey(inputs: Dictionary, keyId: string): [label: string, list: InnerList] {
   const own: [string, InnerList][] = [];
   for (const [label, member] of inputs) {
     if (!isInnerList(member))
@@ -170,7 +170,7 @@ function isInstant(value: unknown): value is number {
 }
 
 /** @returns the names of the signed components, in the order of the signature */
-function coveredBy(list: InnerList, message: SignedMessage, needs: SignatureRequirements): string[] {
+function coveredBy(list: InnerList, message: SignedMessage, requirements: SignatureRequirements): string[] {
   const names = list[0].map(([name, parameters]) => {
     if (typeof name !== 'string' || parameters.size > 0)
       throw malformed({
@@ -181,7 +181,7 @@ function coveredBy(list: InnerList, message: SignedMessage, needs: SignatureRequ
   });
   if (new Set(names).size < names.length)
     throw malformed({ en: 'The signature covers a component twice.', zh: '签名中有组件重复。' });
-  const wanted = needs.withBody ? [...ALWAYS_COVERED, DIGEST] : ALWAYS_COVERED;
+  const wanted = requirements.withBody ? [...ALWAYS_COVERED, DIGEST] : ALWAYS_COVERED;
   const missing = wanted.filter((name) => !names.includes(name));
   if (missing.length > 0)
     throw incomplete({
@@ -266,12 +266,12 @@ export function signRequest(
 }
 
 /** The value of `Accept-Signature` (RFC 9421, section 5.1). It tells a refused client what to sign. */
-export function acceptedSignature(needs: SignatureRequirements): string {
-  const names = needs.withBody ? [...ALWAYS_COVERED, DIGEST] : ALWAYS_COVERED;
+export function acceptedSignature(requirements: SignatureRequirements): string {
+  const names = requirements.withBody ? [...ALWAYS_COVERED, DIGEST] : ALWAYS_COVERED;
   const parameters = new Map<string, string | boolean>([
     ['created', true],
     ['nonce', true],
-    ['keyid', needs.keyId],
+    ['keyid', requirements.keyId],
     ['alg', ALGORITHM],
   ]);
   return serializeDictionary({ [LABEL]: [names.map((name) => [name, new Map()]), parameters] });

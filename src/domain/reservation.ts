@@ -111,7 +111,7 @@ export function lockedBy(paymentOrderId: string): string {
 }
 
 /** Whether the reason may have disappeared when the build is retried. */
-export function isPassing(reason: string): boolean {
+export function isTemporaryReason(reason: string): boolean {
   return reason === 'WORK_UNDER_WAY';
 }
 

@@ -46,6 +46,7 @@ export interface TracedRow extends StoredMessage {
   readonly snapshot: TaskError;
 }
 
+/** A pushed bill as the API returns it. */
 export interface RowTrace {
   readonly index: number;
   readonly rowNo: number;
@@ -127,13 +128,13 @@ export function failedTaskCodeOf(row: TracedRow): string | null {
 
 /** The last error of the task that the row waits for or failed in. Errors of earlier tasks no longer matter. */
 function lastErrorOf(row: TracedRow, language: Language): RowTrace['lastError'] {
-  const word = wordOf(row);
-  return word === null || word.errorCode === null
+  const source = errorSourceOf(row);
+  return source === null || source.errorCode === null
     ? null
-    : { code: word.errorCode, message: taskMessageIn(language, word.errorMessage) };
+    : { code: source.errorCode, message: taskMessageIn(language, source.errorMessage) };
 }
 
-function wordOf(row: TracedRow): TaskError | AccountError | null {
+function errorSourceOf(row: TracedRow): TaskError | AccountError | null {
   switch (placeName(row.place)) {
     case 'STATION_PENDING':
     case 'STATION_FAILED':

@@ -40,11 +40,16 @@ export interface MappingRequest {
   readonly seenTime?: string | null | undefined;
 }
 
-const NEEDED = ['partnerStationId', 'projectCompanyId', 'projectCompanyName', 'activeFromMonth'] as const;
+const REQUIRED_FIELDS = [
+  'partnerStationId',
+  'projectCompanyId',
+  'projectCompanyName',
+  'activeFromMonth',
+] as const;
 
 /** @returns the fields that a new mapping needs and the request does not have */
 export function missingFields(requested: MappingRequest): string[] {
-  return NEEDED.filter((field) => requested[field] === undefined);
+  return REQUIRED_FIELDS.filter((field) => requested[field] === undefined);
 }
 
 /** @param before null if there is no mapping yet. Then the request must have all required fields. */

@@ -4,7 +4,8 @@ import { compareIds } from './compare-ids.ts';
 import type { DifferenceStatus } from './difference.ts';
 import { type Amount, amount, moneyText } from './money.ts';
 
-export interface Summarised {
+/** The fields of a difference that the monthly summaries add up. */
+export interface SummaryInput {
   readonly projectCompanyId: string;
   readonly shareMonth: string;
   readonly status: DifferenceStatus;
@@ -28,7 +29,7 @@ interface Sums {
  * rows are locked (ENG-17). Summaries that stay the same are left out, because all messages of a company lock the same
  * rows.
  */
-export function summaryMoves(before: readonly Summarised[], after: readonly Summarised[]) {
+export function summaryMoves(before: readonly SummaryInput[], after: readonly SummaryInput[]) {
   const sums = new Map<string, Sums>();
   for (const row of before) add(sums, row, -1);
   for (const row of after) add(sums, row, 1);
@@ -47,7 +48,7 @@ export function summaryMoves(before: readonly Summarised[], after: readonly Summ
   }));
 }
 
-function add(sums: Map<string, Sums>, row: Summarised, sign: 1 | -1): void {
+function add(sums: Map<string, Sums>, row: SummaryInput, sign: 1 | -1): void {
   const key = `${row.projectCompanyId}/${row.shareMonth}`;
   const sum = sums.get(key) ?? emptySums(row);
   sums.set(key, sum);
@@ -66,7 +67,7 @@ function isZero({ differences, byStatus, partnerRent, platformRent, diffRent }: 
   );
 }
 
-function emptySums(row: Summarised): Sums {
+function emptySums(row: SummaryInput): Sums {
   return {
     projectCompanyId: row.projectCompanyId,
     shareMonth: row.shareMonth,

@@ -2,6 +2,7 @@
 export const TaskStatus = { PENDING: 0, RUNNING: 1, SUCCESS: 2, FAILED: 3, CANCELLED: 4 } as const;
 export type TaskStatus = (typeof TaskStatus)[keyof typeof TaskStatus];
 
+/** Whether the task may run or was stopped. This is stored separately from its status. */
 export const Activation = { STOPPED: 0, ACTIVE: 1 } as const;
 
 export type FinalResult = 'RUNNING' | 'FULL_SUCCESS' | 'PARTIAL_SUCCESS' | 'SPLIT';

@@ -22,8 +22,8 @@ export function joinTexts(texts: readonly Text[]): Text {
 }
 
 /**
- * Follows the named ones of several things: ` and 2 more`. In Chinese it says how many there are in all: ` 等 3 笔`. Empty if
- * all are named.
+ * The end of a list that shows only `named` of `count` items: ` and 2 more`. Chinese gives the total instead:
+ * ` 等 3 笔`. Empty if all items are shown.
  * @param counter the Chinese word for one of them, such as 笔
  */
 export function andOthers(count: number, named: number, counter: string): Text {

@@ -107,11 +107,11 @@ export interface BillsOfPart {
 }
 
 export function billsOfPart(part: BillPart): BillsOfPart {
-  const alike = part === 'IN_PAYMENT' || part === 'PAYMENT_FAILED' ? 'PAYABLE' : part;
-  const statuses = Object.entries(PART_OF_STATUS).flatMap(([status, own]) =>
-    own === alike ? [status as PaymentStatus] : [],
+  const basePart = part === 'IN_PAYMENT' || part === 'PAYMENT_FAILED' ? 'PAYABLE' : part;
+  const statuses = Object.entries(PART_OF_STATUS).flatMap(([status, statusPart]) =>
+    statusPart === basePart ? [status as PaymentStatus] : [],
   );
-  if (alike !== 'PAYABLE') return { statuses, held: null, failed: null };
+  if (basePart !== 'PAYABLE') return { statuses, held: null, failed: null };
   if (part === 'IN_PAYMENT') return { statuses, held: true, failed: null };
   return { statuses, held: false, failed: part === 'PAYMENT_FAILED' };
 }
@@ -133,20 +133,20 @@ export function partsOf(
     parts.set(code, { bills: part.bills + bills, amounts: [...part.amounts, sum] });
   };
   for (const group of groups) {
-    const own = PART_OF_STATUS[group.paymentStatus];
-    const isVerified = ['PAID', 'PAYABLE', 'WITHHELD'].includes(own);
+    const statusPart = PART_OF_STATUS[group.paymentStatus];
+    const isVerified = ['PAID', 'PAYABLE', 'WITHHELD'].includes(statusPart);
     const rest = amount(group.rent).minus(amount(group.paid)).minus(amount(group.payable));
-    add(own, group.bills, amount('0'));
+    add(statusPart, group.bills, amount('0'));
     add('PAID', 0, amount(group.paid));
     add('PAYABLE', 0, amount(group.payable));
-    add(isVerified ? 'WITHHELD' : own, 0, rest);
+    add(isVerified ? 'WITHHELD' : statusPart, 0, rest);
   }
-  for (const [code, apart] of [
+  for (const [code, subset] of [
     ['IN_PAYMENT', inPayment],
     ['PAYMENT_FAILED', paymentFailed],
   ] as const) {
-    add(code, apart.bills, amount(apart.amount));
-    add('PAYABLE', -apart.bills, amount(apart.amount).negated());
+    add(code, subset.bills, amount(subset.amount));
+    add('PAYABLE', -subset.bills, amount(subset.amount).negated());
   }
   add('PROCESSING', processing.bills, amount(processing.amount));
   return RECEIVED_PARTS.flatMap((code) => {

@@ -38,24 +38,24 @@ export interface Mount {
   readonly handler: Router | RequestHandler;
 }
 
-export function createApp(needs: AppDependencies): Express {
+export function createApp(dependencies: AppDependencies): Express {
   const app = express();
   app.disable('x-powered-by');
   app.disable('etag');
-  app.set('trust proxy', needs.trustProxy ?? false);
-  app.use(logRequests(needs.log, needs.countRequest), traceRequests());
+  app.set('trust proxy', dependencies.trustProxy ?? false);
+  app.use(logRequests(dependencies.log, dependencies.countRequest), traceRequests());
   app.use(discardRestOfBody(), securityHeaders());
-  app.use(healthRouter(readinessOf(needs)));
+  app.use(healthRouter(readinessOf(dependencies)));
   app.get('/openapi.json', serveOpenApi(openApiDocument()));
   app.use('/docs', docsRouter());
-  const { homePath } = needs;
+  const { homePath } = dependencies;
   if (homePath !== undefined) app.get('/', (_request, response) => response.redirect(303, homePath));
-  for (const mount of needs.mounts ?? []) app.use(mount.path, mount.handler);
+  for (const mount of dependencies.mounts ?? []) app.use(mount.path, mount.handler);
   const onWarning = (where: string, error: unknown) =>
-    needs.log.warn({ err: error, where }, 'recoverable error');
-  app.use('/api/v1', partnerRouter({ onWarning: onWarning, ...needs }));
+    dependencies.log.warn({ err: error, where }, 'recoverable error');
+  app.use('/api/v1', partnerRouter({ onWarning, ...dependencies }));
   app.use(answerUnknownRoutes());
-  app.use(answerErrors(needs.log));
+  app.use(answerErrors(dependencies.log));
   return app;
 }
 

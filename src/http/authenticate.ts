@@ -37,7 +37,7 @@ export function authenticatePartner(sql: Sql): RequestHandler {
  * Reads the partner again after the body was received, which may take minutes. A key that was revoked meanwhile is
  * refused, and changed settings of the partner apply. @throws Problem 401
  */
-export async function stillPartnerOf(sql: Sql, request: Request): Promise<CredentialOwner> {
+export async function reauthenticatePartner(sql: Sql, request: Request): Promise<CredentialOwner> {
   const owner = await findCredentialOwner(sql, partnerOf(request).keyHash);
   if (owner === null) throw unknownKey();
   owners.set(request, owner);

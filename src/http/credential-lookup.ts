@@ -16,16 +16,16 @@ const KEYS_AT_ONCE_MAX = 500;
 /**
  * More than the number of partners' keys. If there are more, the oldest is removed and waits again like an unknown key.
  */
-const WORKED_MAX = 10_000;
+const KNOWN_KEYS_MAX = 10_000;
 
-type Answer = PromiseWithResolvers<CredentialOwner | null>;
+type PendingLookup = PromiseWithResolvers<CredentialOwner | null>;
 
 export class CredentialLookup {
   readonly #sql: Sql;
   /** The hashes of keys that have worked in this process. */
-  readonly #worked = new Set<string>();
-  readonly #waiting = new Map<string, Answer>();
-  #isAsking = false;
+  readonly #knownKeys = new Set<string>();
+  readonly #waiting = new Map<string, PendingLookup>();
+  #isQuerying = false;
 
   constructor(sql: Sql) {
     this.#sql = sql;
@@ -33,47 +33,47 @@ export class CredentialLookup {
 
   /** @returns null if the key is unknown or revoked */
   async find(keyHash: string): Promise<CredentialOwner | null> {
-    const owner = this.#worked.has(keyHash)
+    const owner = this.#knownKeys.has(keyHash)
       ? await findCredentialOwner(this.#sql, keyHash)
-      : await this.#findWithOthers(keyHash);
-    if (owner === null) this.#worked.delete(keyHash);
+      : await this.#findInBatch(keyHash);
+    if (owner === null) this.#knownKeys.delete(keyHash);
     else this.#remember(keyHash);
     return owner;
   }
 
   #remember(keyHash: string): void {
-    if (this.#worked.has(keyHash)) return;
-    const [oldest] = this.#worked;
-    if (oldest !== undefined && this.#worked.size >= WORKED_MAX) this.#worked.delete(oldest);
-    this.#worked.add(keyHash);
+    if (this.#knownKeys.has(keyHash)) return;
+    const [oldest] = this.#knownKeys;
+    if (oldest !== undefined && this.#knownKeys.size >= KNOWN_KEYS_MAX) this.#knownKeys.delete(oldest);
+    this.#knownKeys.add(keyHash);
   }
 
-  #findWithOthers(keyHash: string): Promise<CredentialOwner | null> {
+  #findInBatch(keyHash: string): Promise<CredentialOwner | null> {
     const answer = this.#waiting.get(keyHash) ?? Promise.withResolvers<CredentialOwner | null>();
     this.#waiting.set(keyHash, answer);
-    if (!this.#isAsking) void this.#askForAll();
+    if (!this.#isQuerying) void this.#drainWaiting();
     return answer.promise;
   }
 
-  async #askForAll(): Promise<void> {
-    this.#isAsking = true;
-    while (this.#waiting.size > 0) await this.#ask(this.#takeWaiting());
-    this.#isAsking = false;
+  async #drainWaiting(): Promise<void> {
+    this.#isQuerying = true;
+    while (this.#waiting.size > 0) await this.#queryBatch(this.#takeWaiting());
+    this.#isQuerying = false;
   }
 
-  #takeWaiting(): ReadonlyMap<string, Answer> {
+  #takeWaiting(): ReadonlyMap<string, PendingLookup> {
     const taken = new Map([...this.#waiting].slice(0, KEYS_AT_ONCE_MAX));
     for (const keyHash of taken.keys()) this.#waiting.delete(keyHash);
     return taken;
   }
 
-  async #ask(asked: ReadonlyMap<string, Answer>): Promise<void> {
+  async #queryBatch(batch: ReadonlyMap<string, PendingLookup>): Promise<void> {
     try {
-      const found = await listCredentialOwners(this.#sql, [...asked.keys()]);
+      const found = await listCredentialOwners(this.#sql, [...batch.keys()]);
       const owners = new Map(found.map((owner) => [owner.keyHash, owner]));
-      for (const [keyHash, { resolve }] of asked) resolve(owners.get(keyHash) ?? null);
+      for (const [keyHash, { resolve }] of batch) resolve(owners.get(keyHash) ?? null);
     } catch (error) {
-      for (const { reject } of asked.values()) reject(error);
+      for (const { reject } of batch.values()) reject(error);
     }
   }
 }

@@ -14,7 +14,7 @@ const CHECK_EVERY_MS = 1_000;
  * would move to the other processes and make them unready, too. So a check that gives no answer fails only if the last
  * successful one is older than this.
  */
-const SLOW_FOR_MS = 5_000;
+const SLOW_CHECK_GRACE_MS = 5_000;
 
 export type CheckResult = 'ok' | 'not writable' | 'unreachable';
 
@@ -22,7 +22,9 @@ export type CheckResult = 'ok' | 'not writable' | 'unreachable';
 export type Check = () => Promise<CheckResult>;
 
 export interface Readiness {
+  /** If one of these checks fails, the process is not ready. */
   readonly needed: Readonly<Record<string, Check>>;
+  /** If one of these checks fails, the process is only degraded. */
   readonly useful: Readonly<Record<string, Check>>;
   /** Aborted when the process is asked to stop. */
   readonly stopping: AbortSignal | undefined;
@@ -98,7 +100,7 @@ class SharedCheck {
     this.#running ??= this.#run();
     const timeout = Promise.withResolvers<CheckResult>();
     const timer = setTimeout(
-      () => timeout.resolve(this.#wasOkWithin(SLOW_FOR_MS) ? 'ok' : 'unreachable'),
+      () => timeout.resolve(this.#wasOkWithin(SLOW_CHECK_GRACE_MS) ? 'ok' : 'unreachable'),
       CHECK_TIMEOUT_MS,
     );
     try {

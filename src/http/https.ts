@@ -1,3 +1,4 @@
+/** Detects HTTPS, on which secure cookies and some security headers depend. */
 import type { Request } from 'express';
 
 /**

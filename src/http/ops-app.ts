@@ -16,13 +16,13 @@ export interface OpsDependencies {
   readonly mounts: readonly Mount[];
 }
 
-export function createOpsApp(needs: OpsDependencies): Express {
+export function createOpsApp(dependencies: OpsDependencies): Express {
   const app = express();
   app.disable('x-powered-by');
-  app.use(healthRouter(readinessOf(needs)));
-  for (const mount of needs.mounts) app.use(mount.path, mount.handler);
+  app.use(healthRouter(readinessOf(dependencies)));
+  for (const mount of dependencies.mounts) app.use(mount.path, mount.handler);
   app.use(answerUnknownRoutes());
-  app.use(answerErrors(needs.log));
+  app.use(answerErrors(dependencies.log));
   return app;
 }
 

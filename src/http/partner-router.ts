@@ -18,34 +18,34 @@ export interface PartnerApiDependencies extends IngestDependencies {
   readonly signing: SigningSettings;
 }
 
-export function partnerRouter(needs: PartnerApiDependencies): Router {
+export function partnerRouter(dependencies: PartnerApiDependencies): Router {
   const router = Router({ caseSensitive: true });
   const partnerKey = (request: Request): string => partnerOf(request).partnerOrgId;
-  router.use(authenticatePartner(needs.store));
+  router.use(authenticatePartner(dependencies.store));
   // The limits come before the signature check, which uses up the nonce. So a request that was refused because there
   // are too many can be sent again unchanged.
   router.post(
     '/pushes',
-    limitRate(needs.limits.ratePerMinute, partnerKey),
+    limitRate(dependencies.limits.ratePerMinute, partnerKey),
     limitConcurrency(PUSHES_AT_ONCE_MAX, partnerKey),
   );
-  router.use(verifySignature(needs.store, needs.signing));
+  router.use(verifySignature(dependencies.store, dependencies.signing));
   router
     .route('/pushes')
-    .get(listOwnPushes(needs.store))
-    .post(postPush(needs))
+    .get(listOwnPushes(dependencies.store))
+    .post(postPush(dependencies))
     .all(refuseOtherMethods(['GET', 'POST']));
   router
     .route('/pushes/:pushId')
-    .get(getPush(needs.store))
+    .get(getPush(dependencies.store))
     .all(refuseOtherMethods(['GET']));
   router
     .route('/pushes/:pushId/bills')
-    .get(listBills(needs.store))
+    .get(listBills(dependencies.store))
     .all(refuseOtherMethods(['GET']));
   router
     .route('/completeness')
-    .get(getCompleteness(needs.store))
+    .get(getCompleteness(dependencies.store))
     .all(refuseOtherMethods(['GET']));
   return router;
 }

@@ -31,25 +31,25 @@ export interface SigningSettings {
 
 const BODYLESS: ReadonlySet<string> = new Set(['GET', 'HEAD']);
 
-const bases = new WeakMap<Request, string>();
+const signatureBases = new WeakMap<Request, string>();
 
 /** The text that was signed, line by line; null for a request without a signature. */
 export function signatureBaseOf(request: Request): string | null {
-  return bases.get(request) ?? null;
+  return signatureBases.get(request) ?? null;
 }
 
 /** Must come after `authenticatePartner`. Passes a Problem 401 to the error handler if the signature is not valid. */
 export function verifySignature(sql: Sql, settings: SigningSettings): RequestHandler {
   return async (request: Request, _response: Response, next: NextFunction) => {
     const owner = partnerOf(request);
-    const needs = { keyId: owner.credentialId, withBody: !BODYLESS.has(request.method) };
-    const read = readSignature(messageOf(request), needs);
-    if (read.kind === 'refused') throw refused(read.code, read.detail, needs);
+    const requirements = { keyId: owner.credentialId, withBody: !BODYLESS.has(request.method) };
+    const read = readSignature(messageOf(request), requirements);
+    if (read.kind === 'refused') throw refused(read.code, read.detail, requirements);
     if (read.kind === 'unsigned') {
-      if (owner.signing === 'REQUIRED') throw unsigned(needs);
+      if (owner.signing === 'REQUIRED') throw unsigned(requirements);
     } else {
-      await verify(sql, settings, owner, needs, read.signature);
-      bases.set(request, read.signature.base);
+      await verify(sql, settings, owner, requirements, read.signature);
+      signatureBases.set(request, read.signature.base);
     }
     next();
   };
@@ -59,14 +59,15 @@ async function verify(
   sql: Sql,
   settings: SigningSettings,
   owner: CredentialOwner,
-  needs: SignatureRequirements,
+  requirements: SignatureRequirements,
   signature: GivenSignature,
 ): Promise<void> {
-  if (owner.signingSecret === null) throw refused('SIGNATURE_NOT_SET_UP', NOT_SET_UP, needs);
+  if (owner.signingSecret === null) throw refused('SIGNATURE_NOT_SET_UP', NOT_SET_UP, requirements);
   const secret = openSecret(settings.secretKeys, owner.signingSecret, owner.keyHash);
-  const shown = { signatureBase: signature.base };
-  if (!isSignedWith(secret, signature)) throw refused('SIGNATURE_MISMATCH', MISMATCH, needs, shown);
-  const late = () => outOfTime(owner.nowMs, settings.windowMs, signature, needs);
+  const diagnostics = { signatureBase: signature.base };
+  if (!isSignedWith(secret, signature))
+    throw refused('SIGNATURE_MISMATCH', MISMATCH, requirements, diagnostics);
+  const late = () => outOfTime(owner.nowMs, settings.windowMs, signature, requirements);
   if (!isInTime(owner.nowMs, settings.windowMs, signature)) throw late();
   const spent = await spendNonce(sql, {
     credentialId: owner.credentialId,
@@ -74,7 +75,7 @@ async function verify(
     untilMs: signature.createdS * 1000 + settings.windowMs,
   });
   if (spent === 'late') throw late();
-  if (spent === 'used') throw refused('NONCE_USED', USED, needs, shown);
+  if (spent === 'used') throw refused('NONCE_USED', USED, requirements, diagnostics);
 }
 
 function isInTime(nowMs: number, windowMs: number, { createdS, expiresS }: GivenSignature): boolean {
@@ -104,14 +105,14 @@ const USED = {
   zh: '该 nonce 已使用过。每次请求（包括重新发送）都须使用新的 nonce 签名。',
 };
 
-function unsigned(needs: SignatureRequirements): Problem {
+function unsigned(requirements: SignatureRequirements): Problem {
   return refused(
     'SIGNATURE_REQUIRED',
     {
       en: 'This key accepts signed requests only. Send Signature-Input and Signature as shown in Accept-Signature (RFC 9421).',
       zh: '该密钥仅接受签名请求。请按 Accept-Signature 所示发送 Signature-Input 和 Signature（RFC 9421）。',
     },
-    needs,
+    requirements,
   );
 }
 
@@ -119,7 +120,7 @@ function outOfTime(
   nowMs: number,
   windowMs: number,
   signature: GivenSignature,
-  needs: SignatureRequirements,
+  requirements: SignatureRequirements,
 ): Problem {
   const members = {
     signatureBase: signature.base,
@@ -130,17 +131,17 @@ function outOfTime(
     en: `The signature is expired, or was not created within ${windowMs} ms of serverTime. Correct your clock, and sign each request when you send it.`,
     zh: `签名已过期，或其创建时间与 serverTime 相差超过 ${windowMs} 毫秒。请校准时钟，并在发送请求时签名。`,
   };
-  return refused('SIGNATURE_OUT_OF_TIME', detail, needs, members);
+  return refused('SIGNATURE_OUT_OF_TIME', detail, requirements, members);
 }
 
 function refused(
   code: string,
   detail: Text,
-  needs: SignatureRequirements,
+  requirements: SignatureRequirements,
   members: Readonly<Record<string, unknown>> = {},
 ): Problem {
   return new Problem(401, code, detail, {
     members,
-    headers: { 'WWW-Authenticate': 'Bearer', 'Accept-Signature': acceptedSignature(needs) },
+    headers: { 'WWW-Authenticate': 'Bearer', 'Accept-Signature': acceptedSignature(requirements) },
   });
 }

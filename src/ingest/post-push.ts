@@ -10,7 +10,7 @@ import type { Request, RequestHandler, Response } from 'express';
 import { monthTimeMs } from '../domain/clocks.ts';
 import { shanghaiMonth } from '../domain/month.ts';
 import { shownIdentity } from '../domain/request-identity.ts';
-import { partnerOf, stillPartnerOf } from '../http/authenticate.ts';
+import { partnerOf, reauthenticatePartner } from '../http/authenticate.ts';
 import { languageOf } from '../http/language.ts';
 import { toProblem } from '../http/problem.ts';
 import { traceIdOf } from '../http/trace.ts';
@@ -116,7 +116,7 @@ async function readPush(
   { store, limits }: Ingest,
 ): Promise<ReadPush> {
   await using spool = await receiveBody(request, options.encoding, limits);
-  const partner = await stillPartnerOf(store, request);
+  const partner = await reauthenticatePartner(store, request);
   const rules = {
     strict: options.strict,
     versioned: partner.versioned,

@@ -1,4 +1,4 @@
-import { COMPARED, type Compared } from '../domain/difference.ts';
+import { COMPARED_AMOUNTS, type Compared } from '../domain/difference.ts';
 import { isPlatformChangeDue } from '../store/bills/platform-changes.ts';
 import { IncomeDifference } from '../store/entities/difference.ts';
 import { PartnerBill, PlatformAccount, PlatformBill } from '../store/entities/income.ts';
@@ -62,7 +62,7 @@ const AMOUNTS = {
   },
 } as const satisfies Readonly<Record<Compared, object>>;
 const forAllAmounts = (condition: (amount: (typeof AMOUNTS)[Compared]) => string) =>
-  COMPARED.map((name) => condition(AMOUNTS[name])).join(' AND ');
+  COMPARED_AMOUNTS.map((name) => condition(AMOUNTS[name])).join(' AND ');
 
 /** True if this side of the difference has the amounts of the bill, or only zeros without a bill (DEC-6, DEC-7). */
 const sideMatches = (side: 'partner' | 'platform', bill: typeof b | typeof ours) =>

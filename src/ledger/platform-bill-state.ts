@@ -5,10 +5,10 @@
 import {
   faultOfPlatformBill,
   type PlatformBillAmounts,
+  type PlatformBillFacts,
   type PlatformBillFault,
   type PlatformBillFaultCode,
   type PlatformBillRequest,
-  type PlatformBillSeen,
 } from '../domain/platform-bill.ts';
 import { andOthers, type Text } from '../domain/text.ts';
 import { assert, RefusedError } from '../errors.ts';
@@ -37,7 +37,7 @@ export interface PlatformBillState {
   readonly stations: ReadonlyMap<string, NamedStation>;
   /** Account ids by platform station id. */
   readonly accounts: ReadonlyMap<string, string>;
-  seen(requested: PlatformBillRequest): PlatformBillSeen;
+  seen(requested: PlatformBillRequest): PlatformBillFacts;
   billOf(requested: PlatformBillRequest): StoredPlatformBill | null;
 }
 

@@ -18,18 +18,18 @@ export interface CountedLine extends RepeatedLine {
   readonly times: number;
 }
 
-interface Known {
+interface TrackedWarning {
   last: RepeatedLine;
   times: number;
   readonly seen: Record<'where' | 'traceId', Set<string>>;
 }
 
 /** If there are more different warnings than this, the others are written each time, so that none is lost. */
-const KNOWN_MAX = 500;
+const TRACKED_MAX = 500;
 const SEEN_MAX = 20;
 
 export class RepeatedWarnings {
-  readonly #known = new Map<string, Known>();
+  readonly #known = new Map<string, TrackedWarning>();
 
   get size(): number {
     return this.#known.size;
@@ -39,7 +39,7 @@ export class RepeatedWarnings {
   isNew(key: string, line: RepeatedLine): boolean {
     const known = this.#known.get(key);
     if (known === undefined) {
-      if (this.#known.size < KNOWN_MAX)
+      if (this.#known.size < TRACKED_MAX)
         this.#known.set(key, { last: line, times: 0, seen: { where: new Set(), traceId: new Set() } });
       return true;
     }

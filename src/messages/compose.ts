@@ -28,15 +28,17 @@ export interface Wording {
 }
 
 /** How many pushes or rules a message names. The others are only counted. */
-export const NAMED_MAX = 10;
+export const LISTED_MAX = 10;
 
 /** @param news of one kind, oldest first */
-export function composeMessage(news: readonly News[], wording: Wording, namedMax = NAMED_MAX): Message {
+export function composeMessage(news: readonly News[], wording: Wording, listedMax = LISTED_MAX): Message {
   const pushes = latestOfEach(news.filter((one) => one.kind === 'PUSH'));
   const findings = news.filter((one) => one.kind === 'FINDINGS');
   const [only] = pushes;
-  if (only === undefined) return tellFindings(sumUpFindings(findings), wording, namedMax);
-  return pushes.length === 1 ? tellPush(only, wording) : tellPushes(pushes, wording, namedMax);
+  if (only === undefined) return composeFindingsMessage(sumUpFindings(findings), wording, listedMax);
+  return pushes.length === 1
+    ? composePushMessage(only, wording)
+    : composePushesMessage(pushes, wording, listedMax);
 }
 
 export function testMessage(wording: Wording): Message {
@@ -65,13 +67,13 @@ export function latestOfEach(pushes: readonly PushNews[]): PushNews[] {
   return [...new Map(pushes.map((push) => [push.pushId, push])).values()];
 }
 
-function tellPush(push: PushNews, wording: Wording): Message {
+function composePushMessage(push: PushNews, wording: Wording): Message {
   const { say, link } = wordsOf(wording);
   const [bills, exceptions] = [grouped(push.bills), grouped(push.exceptions)];
-  const amount = tellableAmount([push]);
+  const amount = disclosableAmount([push]);
   const rent: Text =
     amount === null
-      ? NOTHING
+      ? EMPTY_TEXT
       : { en: `, ${grouped(amount)} yuan of rent`, zh: `，涉及租金 ${grouped(amount)} 元` };
   const name = plainName(push.partnerName);
   const text = say({
@@ -84,12 +86,12 @@ function tellPush(push: PushNews, wording: Wording): Message {
   };
 }
 
-function tellPushes(pushes: readonly PushNews[], wording: Wording, namedMax: number): Message {
+function composePushesMessage(pushes: readonly PushNews[], wording: Wording, listedMax: number): Message {
   const { say, link } = wordsOf(wording);
-  const amount = tellableAmount(pushes);
+  const amount = disclosableAmount(pushes);
   const rent: Text =
     amount === null
-      ? NOTHING
+      ? EMPTY_TEXT
       : { en: `, ${grouped(amount)} yuan of rent`, zh: `，涉及租金 ${grouped(amount)} 元` };
   const exceptions = grouped(pushes.reduce((sum, push) => sum + push.exceptions, 0));
   const total = say({
@@ -97,28 +99,28 @@ function tellPushes(pushes: readonly PushNews[], wording: Wording, namedMax: num
     zh: `共 ${exceptions} 条账单异常${rent.zh}。`,
   });
   const mostFirst = pushes.toSorted((a, b) => b.exceptions - a.exceptions);
-  const named = mostFirst.slice(0, namedMax).map((push) => ({
+  const listed = mostFirst.slice(0, listedMax).map((push) => ({
     text: say({
       en: `${plainName(push.partnerName)}, push ${push.pushId}: ${grouped(push.exceptions)} of ${grouped(push.bills)} bills`,
       zh: `${plainName(push.partnerName)}，推送 ${push.pushId}：${grouped(push.bills)} 条账单中 ${grouped(push.exceptions)} 条异常`,
     }),
     url: link(`/pushes/${push.pushId}`),
   }));
-  const more = pushes.length - named.length;
+  const more = pushes.length - listed.length;
   const rest = say({ en: `and ${grouped(more)} more pushes`, zh: `另有 ${grouped(more)} 次推送` });
   const count = grouped(pushes.length);
   return {
     title: say({ en: `Rooftally: ${count} pushes have exceptions`, zh: `Rooftally：${count} 次推送有异常` }),
     lines: [
       { text: total, url: null },
-      ...named,
+      ...listed,
       ...(more > 0 ? [{ text: rest, url: link('/pushes') }] : []),
     ],
   };
 }
 
 /** Returns the rent of the bills with exceptions, or null if it would reveal the rent of a single bill. */
-export function tellableAmount(pushes: readonly PushNews[]): string | null {
+export function disclosableAmount(pushes: readonly PushNews[]): string | null {
   const single = pushes.filter(({ exceptions }) => exceptions === 1);
   return single.length === 1 ? null : moneyText(sumOf(pushes.map(({ amount }) => amount)));
 }
@@ -136,9 +138,9 @@ export function sumUpFindings(findings: readonly FindingsNews[]): RuleNews[] {
 /** A rule that is unknown here, such as one of a newer version, is shown by its code. */
 const SHORT_NAMES = new Map(inspectionRules.map(({ code, shortName }) => [code, shortName]));
 
-function tellFindings(rules: readonly RuleNews[], wording: Wording, namedMax: number): Message {
+function composeFindingsMessage(rules: readonly RuleNews[], wording: Wording, listedMax: number): Message {
   const { say, link } = wordsOf(wording);
-  const named = rules.slice(0, namedMax).map(({ code, found, fresh, broken }) => {
+  const listed = rules.slice(0, listedMax).map(({ code, found, fresh, broken }) => {
     const { en, zh } = SHORT_NAMES.get(code) ?? { en: code, zh: code };
     return broken
       ? say({ en: `${en}: this check failed`, zh: `${zh}：检查未能执行` })
@@ -147,19 +149,19 @@ function tellFindings(rules: readonly RuleNews[], wording: Wording, namedMax: nu
           zh: `${zh}：${grouped(found)} 处（新增 ${grouped(fresh)} 处）`,
         });
   });
-  const more = rules.length - named.length;
+  const more = rules.length - listed.length;
   const rest = say({ en: `and ${more} more checks`, zh: `另有 ${more} 项检查` });
   const open = say({ en: 'All findings, with what to do', zh: '全部发现及处理办法' });
   return {
     title: say({ en: 'Rooftally: new findings of the inspection', zh: 'Rooftally：巡检有新发现' }),
     lines: [
-      ...[...named, ...(more > 0 ? [rest] : [])].map((text) => ({ text, url: null })),
+      ...[...listed, ...(more > 0 ? [rest] : [])].map((text) => ({ text, url: null })),
       ...(wording.publicUrl === null ? [] : [{ text: open, url: link('/findings') }]),
     ],
   };
 }
 
-const NOTHING: Text = { en: '', zh: '' };
+const EMPTY_TEXT: Text = { en: '', zh: '' };
 
 function wordsOf({ language, publicUrl }: Wording) {
   return {

@@ -1,5 +1,5 @@
 /** The content of a message as data for programs, for the plain JSON format. */
-import { latestOfEach, sumUpFindings, tellableAmount } from './compose.ts';
+import { disclosableAmount, latestOfEach, sumUpFindings } from './compose.ts';
 import type { News } from './news.ts';
 
 export interface Content {
@@ -24,9 +24,9 @@ export function contentOf(news: readonly News[]): Content {
       },
     };
   }
-  const told = pushes.map((push) => {
+  const pushData = pushes.map((push) => {
     const { pushId, partnerOrgId, partnerName, bills, exceptions } = push;
-    return { pushId, partnerOrgId, partnerName, bills, exceptions, amount: tellableAmount([push]) };
+    return { pushId, partnerOrgId, partnerName, bills, exceptions, amount: disclosableAmount([push]) };
   });
-  return { type: 'push.exceptions', data: { pushes: told } };
+  return { type: 'push.exceptions', data: { pushes: pushData } };
 }

@@ -1,6 +1,6 @@
 /** Sends one message to one webhook. Failures are returned as a verdict, not thrown. It takes at most ten seconds. */
 import { hideCredentials, textOf } from '../error-text.ts';
-import { composeMessage, NAMED_MAX, repeatedLine, testMessage, type Wording } from './compose.ts';
+import { composeMessage, LISTED_MAX, repeatedLine, testMessage, type Wording } from './compose.ts';
 import { contentOf } from './data.ts';
 import { FORMATS, type Request, type Verdict, type Webhook } from './formats.ts';
 import type { News } from './news.ts';
@@ -9,7 +9,7 @@ export const SEND_TIMEOUT_MS = 10_000;
 const ANSWER_BYTES_MAX = 64 * 1024;
 const ANSWER_LENGTH_MAX = 300;
 
-export interface Parcel {
+export interface Delivery {
   /** The same for each attempt to send this message. */
   readonly id: string;
   /** News of one kind, oldest first. */
@@ -23,8 +23,8 @@ export interface Answer extends Verdict {
   readonly isAnswer: boolean;
 }
 
-export function deliver(webhook: Webhook, parcel: Parcel, wording: Wording): Promise<Answer> {
-  return send(webhook, writeRequest(webhook, parcel, wording));
+export function deliver(webhook: Webhook, delivery: Delivery, wording: Wording): Promise<Answer> {
+  return send(webhook, writeRequest(webhook, delivery, wording));
 }
 
 export function deliverTest(webhook: Webhook, wording: Wording): Promise<Answer> {
@@ -35,16 +35,16 @@ export function deliverTest(webhook: Webhook, wording: Wording): Promise<Answer>
 }
 
 /** Names as many pushes or rules as fit into the receiver's size limit. */
-function writeRequest(webhook: Webhook, { id, news, repeated }: Parcel, wording: Wording): Request {
+function writeRequest(webhook: Webhook, { id, news, repeated }: Delivery, wording: Wording): Request {
   const { write, bytesMax } = FORMATS[webhook.kind];
   const content = { id, language: wording.language, ...contentOf(news) };
   // Programs recognise a repeated message by its id.
-  const doubt = repeated && webhook.kind !== 'json' ? [repeatedLine(wording)] : [];
-  for (let namedMax = NAMED_MAX; ; namedMax--) {
-    const { title, lines } = composeMessage(news, wording, namedMax);
-    const message = { title, lines: [...lines, ...doubt] };
+  const repeatNotice = repeated && webhook.kind !== 'json' ? [repeatedLine(wording)] : [];
+  for (let listedMax = LISTED_MAX; ; listedMax--) {
+    const { title, lines } = composeMessage(news, wording, listedMax);
+    const message = { title, lines: [...lines, ...repeatNotice] };
     const request = write({ ...content, message }, webhook, Date.now());
-    if (Buffer.byteLength(request.body) <= bytesMax || namedMax === 0) return request;
+    if (Buffer.byteLength(request.body) <= bytesMax || listedMax === 0) return request;
   }
 }
 
@@ -60,10 +60,10 @@ async function send(webhook: Webhook, { url, headers, body }: Request): Promise<
       signal: AbortSignal.timeout(SEND_TIMEOUT_MS),
     });
     const { outcome, answer } = FORMATS[webhook.kind].judge(response.status, await readStart(response));
-    return { outcome, answer: shortened(answer, webhook), isAnswer: true };
+    return { outcome, answer: redactAnswer(answer, webhook), isAnswer: true };
   } catch (error) {
     const outcome = wasNeverSent(error) ? 'refused' : 'unclear';
-    return { outcome, answer: shortened(reasonOf(error), webhook), isAnswer: false };
+    return { outcome, answer: redactAnswer(reasonOf(error), webhook), isAnswer: false };
   }
 }
 
@@ -99,7 +99,7 @@ function reasonOf(error: unknown): string {
 }
 
 /** Removes credentials, because the answer is stored and logged, and may contain the key from the webhook's address. */
-function shortened(answer: string, { url, secret }: Webhook): string {
+function redactAnswer(answer: string, { url, secret }: Webhook): string {
   const { pathname, searchParams } = new URL(url);
   const credentials = [...searchParams.values(), pathname.split('/').at(-1)!, secret ?? ''];
   const hidden = credentials

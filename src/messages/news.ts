@@ -1,14 +1,19 @@
-/** Events that are reported to people. News is stored with the event and put into words when it is sent. */
+/**
+ * The data of webhook notifications, called news. `announce.ts` stores it as JSON in the transaction of the event;
+ * `compose.ts` turns it into text when the message is sent.
+ */
 
-/** A push that ended with exceptions (COV-4). */
+/** A push that ended with exceptions: bills that were refused, failed, skipped or cancelled (COV-4). */
 export interface PushNews {
   readonly kind: 'PUSH';
   readonly pushId: string;
   readonly partnerOrgId: string;
   readonly partnerName: string;
+  /** The number of bills in the push. */
   readonly bills: number;
+  /** How many of them are exceptions. */
   readonly exceptions: number;
-  /** Rent of the bills with exceptions in CNY. Messages may only contain the result of `tellableAmount`. */
+  /** Rent of the bills with exceptions in CNY. It may reveal one household's rent: send only `disclosableAmount`. */
   readonly amount: string;
 }
 
@@ -18,12 +23,14 @@ export interface FindingsNews {
   readonly rules: readonly RuleNews[];
 }
 
+/** The result of one rule of the inspection, the regular consistency check of the database. */
 export interface RuleNews {
   readonly code: string;
   /** All findings of the rule, including old ones; 0 if the rule could not be checked. */
   readonly found: number;
   /** How many of them have not been reported yet. */
   readonly fresh: number;
+  /** True if the check itself failed. */
   readonly broken: boolean;
 }
 

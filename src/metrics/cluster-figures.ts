@@ -10,7 +10,7 @@
 import { monotonicMs } from '../clock.ts';
 
 /** Who leads the scheduler, as this process sees it; `unknown` if the database does not answer. */
-export type Lead = 'own' | 'of another' | 'of nobody' | 'unknown';
+export type Leadership = 'own' | 'of another' | 'of nobody' | 'unknown';
 
 /**
  * How long the last leader continues to export its figures. The longer time covers a restart of MySQL or a failover.
@@ -20,12 +20,12 @@ const KEPT_MAX_MS = { 'of nobody': 30_000, unknown: 10 * 60_000 };
 const AGE_MAX_MS = 10 * 60_000;
 
 export class ClusterFigures<Parts extends object> {
-  readonly #askLead: () => Promise<Lead>;
+  readonly #askLead: () => Promise<Leadership>;
   #ledAtMs = Number.NEGATIVE_INFINITY;
   #parts: Partial<Parts> = {};
   #readAtMs = Number.NEGATIVE_INFINITY;
 
-  constructor(askLead: () => Promise<Lead>) {
+  constructor(askLead: () => Promise<Leadership>) {
     this.#askLead = askLead;
   }
 
@@ -37,14 +37,16 @@ export class ClusterFigures<Parts extends object> {
 
   /** @returns no figures if another process exports them, or if they are too old */
   async read(): Promise<Partial<Parts>> {
-    const lead = await this.#askLead();
+    const leadership = await this.#askLead();
     const nowMs = monotonicMs();
-    if (lead === 'own') this.#ledAtMs = nowMs;
-    if (lead === 'of another') {
+    if (leadership === 'own') this.#ledAtMs = nowMs;
+    if (leadership === 'of another') {
       this.#ledAtMs = Number.NEGATIVE_INFINITY;
       this.#parts = {};
     }
-    const leads = lead === 'own' || (lead !== 'of another' && nowMs - this.#ledAtMs < KEPT_MAX_MS[lead]);
+    const leads =
+      leadership === 'own' ||
+      (leadership !== 'of another' && nowMs - this.#ledAtMs < KEPT_MAX_MS[leadership]);
     return leads && nowMs - this.#readAtMs < AGE_MAX_MS ? this.#parts : {};
   }
 }

@@ -1,4 +1,4 @@
-/** The names of the metrics for the whole installation. */
+/** Defines the Prometheus gauges of the whole installation, and the figures from which each takes its values. */
 import type { Registry } from 'prom-client';
 import type { ReceivedPart } from '../domain/today.ts';
 import type { ClusterFigures } from './cluster-figures.ts';

@@ -5,7 +5,7 @@
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from 'prom-client';
 import { STAGES } from '../domain/stage.ts';
-import { ClusterFigures, type Lead } from './cluster-figures.ts';
+import { ClusterFigures, type Leadership } from './cluster-figures.ts';
 import { type FigureParts, registerClusterGauges } from './cluster-gauges.ts';
 import type { Observer } from './observer.ts';
 import { retentionObserver } from './retention.ts';
@@ -22,7 +22,7 @@ export interface Metrics {
 }
 
 export interface MetricsOptions {
-  readonly askLead: () => Promise<Lead>;
+  readonly askLead: () => Promise<Leadership>;
   readonly onWarning: Observer['trouble'];
 }
 

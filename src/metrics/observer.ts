@@ -20,12 +20,16 @@ export interface Observer {
   /** A slot could not be taken, because another worker has it. */
   claimLost(stage: StageName): void;
   ended(stage: StageName, end: TaskEndLabel, tasks: number, runMs: number): void;
+  /** A transaction was refused, because its worker had lost the slot. */
   fenced(stage: StageName): void;
   /** Tasks became available again, because the worker that ran them had lost its slot. */
   rescued(stage: StageName, tasks: number): void;
+  /** A failed batch was split to find the task that caused the failure. */
   batchHalved(stage: StageName): void;
+  /** A transaction is run again after a deadlock or a lock wait timeout. */
   conflict(): void;
   woken(stage: StageName, outcome: 'sent' | 'failed' | 'off'): void;
+  /** A scan for due work ended. It woke `found` slots and found `dead` ones whose holder is gone. */
   scanned(found: number, dead: number, tookMs: number): void;
   /** A push is complete, for the first time or again after a retry (COV-4). */
   completed(state: 'COMPLETE' | 'COMPLETE_WITH_EXCEPTIONS'): void;

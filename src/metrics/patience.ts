@@ -7,9 +7,9 @@
  */
 import { monotonicMs } from '../clock.ts';
 
-const PATIENCE_MS = 1_000;
+const TIMEOUT_MS = 1_000;
 /** How long a late answer can be used: until the next scrape. */
-const LATE_ANSWER_COUNTS_MS = 30_000;
+const LATE_ANSWER_VALID_MS = 30_000;
 
 interface Question<T> {
   readonly answer: Promise<T | null>;
@@ -41,7 +41,7 @@ export function withTimeout<T>(ask: () => Promise<T>): () => Promise<T | null> {
   }
 
   const lateAnswer = () =>
-    late !== null && monotonicMs() - late.atMs < LATE_ANSWER_COUNTS_MS ? late.answer : null;
+    late !== null && monotonicMs() - late.atMs < LATE_ANSWER_VALID_MS ? late.answer : null;
 
   return async () => {
     running ??= start();
@@ -51,7 +51,7 @@ export function withTimeout<T>(ask: () => Promise<T>): () => Promise<T | null> {
       question.isLate = true;
       timeout.resolve(lateAnswer());
     };
-    const timer = setTimeout(() => setImmediate(giveUp), PATIENCE_MS);
+    const timer = setTimeout(() => setImmediate(giveUp), TIMEOUT_MS);
     try {
       return await Promise.race([question.answer, timeout.promise]);
     } finally {

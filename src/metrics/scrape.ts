@@ -1,3 +1,4 @@
+/** Serves the metrics of this process in the text format of Prometheus. */
 import type { RequestHandler } from 'express';
 import type { Registry } from 'prom-client';
 

@@ -38,7 +38,7 @@ export async function readWork(
   return {
     stages: await readStages(sql, work, new Set(partners)),
     pausedPartners: partners.length,
-    largestBacklogs: await nameLargest(sql, work),
+    largestBacklogs: await readLargestBacklogs(sql, work),
   };
 }
 
@@ -65,7 +65,10 @@ async function readStages(
   }));
 }
 
-async function nameLargest(sql: Sql, work: readonly WaitingWork[]): Promise<FigureParts['largestBacklogs']> {
+async function readLargestBacklogs(
+  sql: Sql,
+  work: readonly WaitingWork[],
+): Promise<FigureParts['largestBacklogs']> {
   const largest = largestBacklogs(work, LARGEST_BACKLOGS);
   const codes = await readPartnerCodes(
     sql,

@@ -1,7 +1,7 @@
 /** Creates the metrics of a process: its own counters, the state of its servers, and the installation's figures. */
 import type { Redis } from 'ioredis';
 import { pingByWriting, readRedisMemory } from '../leases/redis.ts';
-import type { Lead } from '../metrics/cluster-figures.ts';
+import type { Leadership } from '../metrics/cluster-figures.ts';
 import { createRequestCounter, type RequestCounter } from '../metrics/http.ts';
 import { createMetrics, type Metrics } from '../metrics/metrics.ts';
 import type { Observer } from '../metrics/observer.ts';
@@ -21,7 +21,7 @@ import { type FigureJob, readRegularly } from './read-figures.ts';
 const SERVERS_FACTOR = 3;
 const MONTH_FACTOR = 12;
 
-export interface MonitoringNeeds {
+export interface MonitoringDependencies {
   /** The store whose connections are monitored. */
   readonly store: Store;
   /**
@@ -47,22 +47,22 @@ export interface Monitoring extends Metrics {
   readonly jobs: readonly FigureJob[];
 }
 
-export function createMonitoring(needs: MonitoringNeeds): Monitoring {
-  const { own, redis, worker, figuresEveryMs: everyMs, onWarning } = needs;
+export function createMonitoring(dependencies: MonitoringDependencies): Monitoring {
+  const { own, redis, worker, figuresEveryMs: everyMs, onWarning } = dependencies;
   const askWritable = withTimeout(() => isWritable(own));
   const askLeader = withTimeout(async () => ({ leader: await findLeader(own, LEADER_NAME) }));
-  const askLead = async (): Promise<Lead> => {
+  const askLead = async (): Promise<Leadership> => {
     const answer = await askLeader();
     if (answer === null) return 'unknown';
     if (answer.leader === null) return 'of nobody';
     return answer.leader === worker ? 'own' : 'of another';
   };
-  const metrics = createMetrics({ askLead, onWarning: onWarning });
-  const ping = withTimeout(() => pingByWriting(redis, needs.redisPrefix).ping());
+  const metrics = createMetrics({ askLead, onWarning });
+  const ping = withTimeout(() => pingByWriting(redis, dependencies.redisPrefix).ping());
   registerPlatform(metrics.registry, {
     isDatabaseUp: async () => (await askWritable()) ?? false,
     isRedisUp: async () => (await ping()) !== null,
-    readPool: () => readPoolFigures(needs.store),
+    readPool: () => readPoolFigures(dependencies.store),
   });
   return {
     ...metrics,
@@ -75,7 +75,7 @@ export function createMonitoring(needs: MonitoringNeeds): Monitoring {
         {
           name: 'waiting messages',
           everyMs,
-          read: () => readMessages(own, needs.webhooks),
+          read: () => readMessages(own, dependencies.webhooks),
         },
         {
           name: 'the memory of Redis',

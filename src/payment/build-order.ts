@@ -9,7 +9,7 @@
  * Protected by: the version's row, then the guards of the platform stations.
  */
 
-import { isPassing, judgeReservation, lockedBy, type Reservation } from '../domain/reservation.ts';
+import { isTemporaryReason, judgeReservation, lockedBy, type Reservation } from '../domain/reservation.ts';
 import { BusyError, Failure } from '../errors.ts';
 import { sumPaidByBill } from '../store/bills/projections.ts';
 import { markApprovalsUsed } from '../store/payments/double-payments.ts';
@@ -128,7 +128,7 @@ function refuseNamed(judged: readonly Judged[]): void {
     const conflict = bill.lockOrderId !== null && verdict.reason === lockedBy(bill.lockOrderId);
     const text = `Bill ${bill.partnerBillId} (platform station ${bill.platformStationId}, ${bill.billYearMonth}) was selected by its id, but cannot be reserved: ${verdict.reason}`;
     throw new Failure(conflict ? 'BILL_LOCK_CONFLICT' : 'NAMED_BILL_NOT_PAYABLE', text, {
-      retryable: isPassing(verdict.reason),
+      retryable: isTemporaryReason(verdict.reason),
       fields: { partnerBillId: bill.partnerBillId, reason: verdict.reason },
     });
   }

@@ -10,13 +10,13 @@ import { libraryFoldersIn } from './unpacked-root.ts';
 
 const CHROMIUM_PACKAGE = {
   name: 'chromium',
-  says: 'Chromium',
+  label: 'Chromium',
   suite: null,
   packages: ['chromium-headless-shell'],
 };
 const FONT_PACKAGE = {
   name: 'chinese-font',
-  says: 'a Chinese font',
+  label: 'a Chinese font',
   suite: null,
   packages: ['fonts-wqy-microhei'],
 };
@@ -73,12 +73,15 @@ async function unpackedChromium(
   log: (line: string) => void,
 ): Promise<BrowserProgram> {
   const unpacked = await unpackPackages(CHROMIUM_PACKAGE, resolve(root, 'packages'), log);
-  const own = libraryFoldersIn(unpacked);
-  const ofMachine = own.map((folder) => folder.slice(unpacked.length));
-  const ofSound = own.map((folder) => join(folder, 'pulseaudio'));
+  const unpackedLibraries = libraryFoldersIn(unpacked);
+  const systemLibraries = unpackedLibraries.map((folder) => folder.slice(unpacked.length));
+  const audioLibraries = unpackedLibraries.map((folder) => join(folder, 'pulseaudio'));
   return {
     executablePath: join(unpacked, 'usr/lib/chromium/chromium-headless-shell'),
-    env: { ...environment, LD_LIBRARY_PATH: [...ofMachine, ...own, ...ofSound].join(':') },
+    env: {
+      ...environment,
+      LD_LIBRARY_PATH: [...systemLibraries, ...unpackedLibraries, ...audioLibraries].join(':'),
+    },
   };
 }
 

@@ -19,7 +19,8 @@ const MEGABYTE = 1_000_000;
 export interface PackageSet {
   /** Name of the folder into which the packages are unpacked. */
   name: string;
-  says: string;
+  /** Names the packages in messages. */
+  label: string;
   /** The Debian suite. Null: the machine's own suite. */
   suite: string | null;
   packages: readonly string[];
@@ -35,14 +36,14 @@ export interface PackageSource extends PackageSet {
 export const PACKAGE_SOURCES: readonly PackageSource[] = [
   {
     name: 'debian-sid',
-    says: 'MySQL and Redis from Debian sid',
+    label: 'MySQL and Redis from Debian sid',
     suite: 'sid',
     database: 'mysql',
     packages: ['mysql-server-core', 'redis-tools'],
   },
   {
     name: 'own-suite',
-    says: "MariaDB and Redis from this machine's own packages",
+    label: "MariaDB and Redis from this machine's own packages",
     suite: null,
     database: 'mariadb',
     packages: ['mariadb-server-core', 'redis-server'],
@@ -79,7 +80,7 @@ export async function unpackPackages(
   if (existsSync(root)) return root;
   const lock = await waitForLock(join(packagesFolder, `${source.name}.lock`), {
     timeoutMs: WAIT_TIMEOUT_MS,
-    onWait: (owner) => log(`waiting for process ${owner}, which is unpacking ${source.says}`),
+    onWait: (owner) => log(`waiting for process ${owner}, which is unpacking ${source.label}`),
   });
   try {
     if (existsSync(root)) return root;
@@ -97,7 +98,7 @@ export async function unpackPackages(
 }
 
 async function download(source: PackageSet, work: string, log: (line: string) => void): Promise<string> {
-  log(`searching this machine's package mirror for ${source.says}`);
+  log(`searching this machine's package mirror for ${source.label}`);
   const apt = await preparePrivateApt(join(work, 'apt'), await repositoryOf(source, work));
   await apt.update();
   const { count, bytes } = await apt.listDownloads(source.packages);

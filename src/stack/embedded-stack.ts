@@ -10,7 +10,7 @@ import { type FolderLock, lockOwner, tryLock } from './folder-lock.ts';
 import { connectGivenDatabase, connectGivenRedis } from './given-servers.ts';
 import { locatePrograms, type Programs } from './locate.ts';
 import { type MysqlOptions, startMysql } from './mysql.ts';
-import type { Origin, Part } from './part.ts';
+import type { Origin, StackServer } from './part.ts';
 import { pollUntil } from './poll.ts';
 import { type DatabaseFlavour, describe } from './programs.ts';
 import { startRedis } from './redis.ts';
@@ -65,18 +65,20 @@ export interface Stack {
 }
 
 export async function startStack(options: StackOptions): Promise<Stack> {
-  const place = placeOf(options);
+  const workspace = workspaceOf(options);
   const { databaseUrl, redisUrl } = options;
   const nothingToStart = databaseUrl !== undefined && redisUrl !== undefined;
-  const lock = nothingToStart ? null : await takeFolder(place.folder);
+  const lock = nothingToStart ? null : await lockFolder(workspace.folder);
   const started: Server[] = [];
   try {
-    const programs = await findPrograms(options, place);
+    const programs = await findPrograms(options, workspace);
     const [database, redis] = await allOrFirstFault([
       databaseUrl === undefined
-        ? startDatabase(options, programs, place, started)
+        ? startDatabase(options, programs, workspace, started)
         : connectGivenDatabase(databaseUrl),
-      redisUrl === undefined ? startCache(options, programs, place, started) : connectGivenRedis(redisUrl),
+      redisUrl === undefined
+        ? startRedisServer(options, programs, workspace, started)
+        : connectGivenRedis(redisUrl),
     ]);
     return {
       databaseUrl: database.url,
@@ -84,7 +86,7 @@ export async function startStack(options: StackOptions): Promise<Stack> {
       databaseVersion: database.version,
       redisVersion: redis.version,
       origin: database.origin,
-      folder: nothingToStart ? null : place.folder,
+      folder: nothingToStart ? null : workspace.folder,
       mysql: database.server,
       redis: redis.server,
       stop: () => stopAll(started, lock),
@@ -95,19 +97,19 @@ export async function startStack(options: StackOptions): Promise<Stack> {
   }
 }
 
-interface Place {
+interface Workspace {
   root: string;
   folder: string;
   log: (line: string) => void;
 }
 
-function placeOf(options: StackOptions): Place {
+function workspaceOf(options: StackOptions): Workspace {
   const root = resolve(options.root ?? DEFAULT_FOLDER);
   const name = options.instance === undefined ? options.purpose : `${options.purpose}-${options.instance}`;
   return { root, folder: join(root, name), log: options.log ?? (() => {}) };
 }
 
-async function takeFolder(folder: string): Promise<FolderLock> {
+async function lockFolder(folder: string): Promise<FolderLock> {
   const file = join(folder, 'lock');
   return pollUntil(() => tryLock(file), {
     everyMs: POLL_MS,
@@ -117,60 +119,60 @@ async function takeFolder(folder: string): Promise<FolderLock> {
   });
 }
 
-function findPrograms(options: StackOptions, place: Place): Promise<Partial<Programs>> {
+function findPrograms(options: StackOptions, workspace: Workspace): Promise<Partial<Programs>> {
   return locatePrograms({
     searchPath: options.searchPath ?? USUAL_FOLDERS,
-    packagesFolder: join(place.root, 'packages'),
+    packagesFolder: join(workspace.root, 'packages'),
     sources: options.mayDownload === false ? [] : PACKAGE_SOURCES,
     flavour: options.flavour ?? null,
     needs: { database: options.databaseUrl === undefined, redis: options.redisUrl === undefined },
-    log: place.log,
+    log: workspace.log,
   });
 }
 
 async function startDatabase(
   options: StackOptions,
   programs: Partial<Programs>,
-  place: Place,
+  workspace: Workspace,
   started: Server[],
-): Promise<Part> {
+): Promise<StackServer> {
   const program = required(programs.database);
-  place.log(`starting ${describe(program)}`);
+  workspace.log(`starting ${describe(program)}`);
   try {
     const { server, url } = await startMysql({
       program,
-      folder: join(place.folder, program.flavour),
-      templatesFolder: join(place.root, 'templates'),
+      folder: join(workspace.folder, program.flavour),
+      templatesFolder: join(workspace.root, 'templates'),
       fresh: options.fresh,
       options: options.mysqlOptions ?? {},
-      log: place.log,
+      log: workspace.log,
     });
     started.push(server);
     return { url, server, version: describe(program), origin: program.origin };
   } catch (error) {
     if (program.origin !== 'path' || options.mayDownload === false) throw error;
     // An installed server may only have access to the machine's own data folder (because of AppArmor on Ubuntu).
-    place.log(
+    workspace.log(
       `${program.executable} does not work here, so another is looked for: ${(error as Error).message}`,
     );
     const withoutPath = { ...options, searchPath: '' };
-    return startDatabase(withoutPath, await findPrograms(withoutPath, place), place, started);
+    return startDatabase(withoutPath, await findPrograms(withoutPath, workspace), workspace, started);
   }
 }
 
-async function startCache(
+async function startRedisServer(
   options: StackOptions,
   programs: Partial<Programs>,
-  place: Place,
+  workspace: Workspace,
   started: Server[],
-): Promise<Part> {
+): Promise<StackServer> {
   const program = required(programs.redis);
-  place.log(`starting ${describe(program)}`);
+  workspace.log(`starting ${describe(program)}`);
   const { server, url } = await startRedis({
     program,
-    folder: join(place.folder, 'redis'),
+    folder: join(workspace.folder, 'redis'),
     fresh: options.fresh,
-    log: place.log,
+    log: workspace.log,
   });
   started.push(server);
   return { url, server, version: describe(program), origin: program.origin };

@@ -23,7 +23,7 @@ export async function endFormerServer(options: {
   const pid = findFormerServer(options);
   if (pid !== null) {
     options.log(`waiting for the server of an earlier run to end (process ${pid})`);
-    await endByDegrees(pid, options);
+    await endWithEscalation(pid, options);
   }
   rmSync(options.pidFile, { force: true });
 }
@@ -34,11 +34,11 @@ function findFormerServer({ pidFile, folder }: { pidFile: string; folder: string
   return findCommandLine(pid)?.includes(folder) ? pid : null;
 }
 
-async function endByDegrees(pid: number, options: { pidFile: string; folder: string }): Promise<void> {
+async function endWithEscalation(pid: number, options: { pidFile: string; folder: string }): Promise<void> {
   if (await endsWithin(pid, OWN_END_MS, options)) return;
-  signalOurs(pid, 'SIGTERM');
+  signalOrExplain(pid, 'SIGTERM');
   if (await endsWithin(pid, TERM_MS, options)) return;
-  signalOurs(pid, 'SIGKILL');
+  signalOrExplain(pid, 'SIGKILL');
   if (await endsWithin(pid, KILL_MS, options)) return;
   throw new StackError(
     `process ${pid} still uses ${options.folder} and does not end; stop it, then try again`,
@@ -58,7 +58,7 @@ async function endsWithin(
   }
 }
 
-function signalOurs(pid: number, signal: NodeJS.Signals): void {
+function signalOrExplain(pid: number, signal: NodeJS.Signals): void {
   try {
     signalIfAlive(pid, signal);
   } catch (error) {

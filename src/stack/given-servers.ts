@@ -2,7 +2,7 @@
 // empties or stops them.
 
 import { readGreeting } from './mysql-greeting.ts';
-import type { Part } from './part.ts';
+import type { StackServer } from './part.ts';
 import { readRedisVersion } from './redis-protocol.ts';
 import type { Server } from './server.ts';
 import { StackError } from './stack-error.ts';
@@ -11,7 +11,7 @@ const ANSWER_TIMEOUT_MS = 10_000;
 const MYSQL_PORT = 3306;
 const REDIS_PORT = 6379;
 
-export async function connectGivenDatabase(url: string): Promise<Part> {
+export async function connectGivenDatabase(url: string): Promise<StackServer> {
   const { hostname, port } = parseAddress('DATABASE_URL', url, MYSQL_PORT);
   try {
     const version = await readGreeting({ host: hostname, port, timeoutMs: ANSWER_TIMEOUT_MS });
@@ -21,7 +21,7 @@ export async function connectGivenDatabase(url: string): Promise<Part> {
   }
 }
 
-export async function connectGivenRedis(url: string): Promise<Part> {
+export async function connectGivenRedis(url: string): Promise<StackServer> {
   const { hostname, port } = parseAddress('REDIS_URL', url, REDIS_PORT);
   try {
     const version = await readRedisVersion({ url, timeoutMs: ANSWER_TIMEOUT_MS });

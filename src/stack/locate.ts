@@ -53,11 +53,11 @@ export async function locatePrograms(request: LocateRequest): Promise<Partial<Pr
       const unpacked = await programsOf(source, request);
       Object.assign(found, { ...unpacked, ...found });
     } catch (error) {
-      rejected.push(`${source.says}: ${(error as Error).message}`);
-      request.log(`no ${source.says}: ${(error as Error).message}`);
+      rejected.push(`${source.label}: ${(error as Error).message}`);
+      request.log(`no ${source.label}: ${(error as Error).message}`);
     }
   }
-  if (!isEnough(found, request)) throw new StackError(nothingFound(found, request, rejected));
+  if (!isEnough(found, request)) throw new StackError(notFoundMessage(found, request, rejected));
   return found;
 }
 
@@ -69,7 +69,7 @@ async function databaseOnPath(
   request: LocateRequest,
   rejected: string[],
 ): Promise<Pick<Programs, 'database'> | null> {
-  for (const [invocation, known] of await knownOnPath(DATABASE_COMMANDS, request, rejected)) {
+  for (const [invocation, known] of await supportedOnPath(DATABASE_COMMANDS, request, rejected)) {
     const { flavour, version } = known;
     if (flavour !== 'mysql' && flavour !== 'mariadb') continue;
     if (request.flavour !== null && request.flavour !== flavour) continue;
@@ -82,21 +82,21 @@ async function redisOnPath(
   request: LocateRequest,
   rejected: string[],
 ): Promise<Pick<Programs, 'redis'> | null> {
-  for (const [invocation, { flavour, version }] of await knownOnPath(REDIS_COMMANDS, request, rejected)) {
+  for (const [invocation, { flavour, version }] of await supportedOnPath(REDIS_COMMANDS, request, rejected)) {
     if (flavour !== 'redis' && flavour !== 'valkey') continue;
     return { redis: { ...invocation, flavour, version, origin: 'path' } };
   }
   return null;
 }
 
-type Known = NonNullable<Awaited<ReturnType<typeof askVersion>>>;
+type ProgramVersion = NonNullable<Awaited<ReturnType<typeof askVersion>>>;
 
-async function knownOnPath(
+async function supportedOnPath(
   commands: readonly string[],
   request: LocateRequest,
   rejected: string[],
-): Promise<[Invocation, Known][]> {
-  const known: [Invocation, Known][] = [];
+): Promise<[Invocation, ProgramVersion][]> {
+  const known: [Invocation, ProgramVersion][] = [];
   for (const executable of executablesOnPath(commands, request.searchPath)) {
     const invocation = { executable, before: [] };
     const version = await askVersion(invocation);
@@ -165,7 +165,7 @@ async function runnableIn(
   return { invocation, version: known.version };
 }
 
-function nothingFound(found: Partial<Programs>, request: LocateRequest, rejected: string[]): string {
+function notFoundMessage(found: Partial<Programs>, request: LocateRequest, rejected: string[]): string {
   const { needs } = request;
   const missing = [
     ...(needs.database && !found.database ? [request.flavour === 'mariadb' ? 'MariaDB' : 'MySQL'] : []),
@@ -176,7 +176,7 @@ function nothingFound(found: Partial<Programs>, request: LocateRequest, rejected
     '  1. addresses given in DATABASE_URL and REDIS_URL',
     `  2. ${[...DATABASE_COMMANDS, ...REDIS_COMMANDS].join(', ')} on the PATH (${request.searchPath || 'empty'})`,
     request.sources.length > 0
-      ? `  3. packages, with apt: ${request.sources.map((source) => source.says).join('; ')}`
+      ? `  3. packages, with apt: ${request.sources.map((source) => source.label).join('; ')}`
       : '  3. packages, with apt: not asked for',
     ...rejected.map((line) => `     - ${line}`),
     'Any one of these helps:',

@@ -5,7 +5,7 @@ import type { Server } from './server.ts';
 
 export type Origin = 'given' | ProgramOrigin;
 
-export interface Part {
+export interface StackServer {
   url: string;
   /** "MySQL 9.7.0" */
   version: string;

@@ -71,7 +71,7 @@ export async function preparePrivateApt(folder: string, repository: Repository):
       return { count: sizes.length, bytes: sizes.reduce((sum, size) => sum + size, 0) };
     },
     download: async (packages, onPackage) => {
-      await follow(apt('--download-only', 'install', ...packages), (line) => {
+      await runWithLineOutput(apt('--download-only', 'install', ...packages), (line) => {
         if (line.startsWith('Get:')) onPackage();
       });
       return at('archives');
@@ -139,7 +139,7 @@ export async function run(command: string, args: readonly string[]): Promise<str
   }
 }
 
-async function follow(
+async function runWithLineOutput(
   [command, args]: readonly [string, readonly string[]],
   onLine: (line: string) => void,
 ): Promise<void> {

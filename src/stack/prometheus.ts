@@ -15,7 +15,7 @@ import { findInRoot } from './unpacked-root.ts';
 
 const PACKAGE = {
   name: 'prometheus',
-  says: 'Prometheus',
+  label: 'Prometheus',
   suite: null,
   packages: ['prometheus'],
   // The other downloaded packages are for Prometheus' old web pages and its system user.

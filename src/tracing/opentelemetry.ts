@@ -50,9 +50,9 @@ export interface TracingSettings {
 
 /** @returns a function that ends tracing and sends the remaining spans */
 export async function startTracing(settings: TracingSettings): Promise<() => Promise<void>> {
-  const ids = new GivenTraceId();
-  const tell = (error: unknown) => settings.onWarning('sending traces', error);
-  setGlobalErrorHandler(tell);
+  const ids = new PresetIdGenerator();
+  const warn = (error: unknown) => settings.onWarning('sending traces', error);
+  setGlobalErrorHandler(warn);
   const provider = new TracerProvider({
     resource: defaultResource()
       .merge(resourceFromAttributes({ 'service.name': 'rooftally', 'service.instance.id': settings.worker }))
@@ -64,7 +64,7 @@ export async function startTracing(settings: TracingSettings): Promise<() => Pro
   setTracer(new SpanTracer(provider.getTracer('rooftally'), ids));
   return async () => {
     setTracer(null);
-    await provider.shutdown().catch(tell);
+    await provider.shutdown().catch(warn);
   };
 }
 
@@ -78,7 +78,7 @@ async function createExporter(protocol: TracingSettings['protocol']): Promise<Sp
 }
 
 /** Gives a span the trace id that its request already has in the log, the answer and the push. */
-class GivenTraceId extends RandomIdGenerator {
+class PresetIdGenerator extends RandomIdGenerator {
   #next: string | null = null;
 
   /** @param begin starts a span without a parent */
@@ -105,10 +105,10 @@ interface Scope {
 
 class SpanTracer implements Tracer {
   readonly #tracer: OpenTelemetryTracer;
-  readonly #ids: GivenTraceId;
+  readonly #ids: PresetIdGenerator;
   readonly #scope = new AsyncLocalStorage<Scope>();
 
-  constructor(tracer: OpenTelemetryTracer, ids: GivenTraceId) {
+  constructor(tracer: OpenTelemetryTracer, ids: PresetIdGenerator) {
     this.#tracer = tracer;
     this.#ids = ids;
   }
@@ -135,7 +135,7 @@ class SpanTracer implements Tracer {
       spans.push(this.#beginTasks(stage, ofOneParent, links));
     }
     if (spans.length === 0) return work();
-    return this.#scope.run(scopeOf(spans), () => untilEnd(spans, work));
+    return this.#scope.run(scopeOf(spans), () => runAndEndSpans(spans, work));
   }
 
   #beginTasks(stage: string, tasks: readonly TracedTask[], links: Link[]): Span {
@@ -161,7 +161,7 @@ class SpanTracer implements Tracer {
       'db.query.text': shorten(text),
     };
     const span = this.#tracer.startSpan(name, { kind: SpanKind.CLIENT, attributes }, scope.context);
-    return untilEnd([span], work);
+    return runAndEndSpans([span], work);
   }
 
   /** The part of this span that no statement covers is the commit. */
@@ -175,7 +175,7 @@ class SpanTracer implements Tracer {
       scope.context,
     );
     const inside: Scope = { ...scope, context: trace.setSpan(ROOT_CONTEXT, span) };
-    return this.#scope.run(inside, () => untilEnd([span], work));
+    return this.#scope.run(inside, () => runAndEndSpans([span], work));
   }
 
   traceparent(traceId: string | null): string | null {
@@ -214,7 +214,7 @@ function contextOf(traceparent: string): Context | null {
   return isSpanContextValid(sender) ? trace.setSpanContext(ROOT_CONTEXT, sender) : null;
 }
 
-async function untilEnd<T>(spans: readonly Span[], work: () => Promise<T>): Promise<T> {
+async function runAndEndSpans<T>(spans: readonly Span[], work: () => Promise<T>): Promise<T> {
   try {
     return await work();
   } catch (error) {

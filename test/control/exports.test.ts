@@ -7,7 +7,7 @@ import { expect } from 'chai';
 import readXlsx from 'read-excel-file/node';
 import { readCell } from '../../src/control/export/cells.ts';
 import { fieldOf } from '../../src/control/export/csv.ts';
-import { ReaderGone, write } from '../../src/control/export/write.ts';
+import { ClientDisconnectedError, write } from '../../src/control/export/write.ts';
 import { writeXlsx } from '../../src/control/export/xlsx.ts';
 import { serveList } from '../../src/control/serve-list.ts';
 import { type ControlPlane, startControlPlane } from '../support/control-plane.ts';
@@ -196,7 +196,7 @@ describe('control: exports', () => {
     const output = new PassThrough({ highWaterMark: 1 });
     const written = write(output, 'not read').catch((error) => error);
     output.destroy();
-    expect(await written).to.be.instanceOf(ReaderGone);
+    expect(await written).to.be.instanceOf(ClientDisconnectedError);
   });
 
   it(`CON-3 ${ROWS} rows are written with a fixed amount of memory, in each format`, async function () {

@@ -1,6 +1,11 @@
 import { expect } from 'chai';
 import fc from 'fast-check';
-import { COMPARED, type Compared, compareSides, type SideAmounts } from '../../src/domain/difference.ts';
+import {
+  COMPARED_AMOUNTS,
+  type Compared,
+  compareSides,
+  type SideAmounts,
+} from '../../src/domain/difference.ts';
 
 const side = (rest: Partial<SideAmounts> = {}): SideAmounts => ({
   settlement: '180.00',
@@ -36,7 +41,7 @@ describe('the difference of both sides', () => {
     expect(platform.rent).to.equal('119.99');
   });
 
-  for (const name of COMPARED) {
+  for (const name of COMPARED_AMOUNTS) {
     const differing = (by: string) => side({ [name]: by } as Record<Compared, string>);
     const base = differing('50.00');
     const table: [theirs: string, tolerance: string, status: string][] = [
@@ -57,8 +62,8 @@ describe('the difference of both sides', () => {
   }
 
   it('DEC-6 the tolerance applies to each amount, not to their sum', () => {
-    const all = Object.fromEntries(COMPARED.map((name) => [name, '1.04'])) as SideAmounts;
-    const ours = Object.fromEntries(COMPARED.map((name) => [name, '1.00'])) as SideAmounts;
+    const all = Object.fromEntries(COMPARED_AMOUNTS.map((name) => [name, '1.04'])) as SideAmounts;
+    const ours = Object.fromEntries(COMPARED_AMOUNTS.map((name) => [name, '1.00'])) as SideAmounts;
     expect(compareSides(all, ours, '0.04').status).to.equal('MATCHED');
   });
 
@@ -96,7 +101,7 @@ describe('the difference of both sides', () => {
   it('DIF-7 exchanging the sides changes the signs, but not MATCHED and MISMATCHED', () => {
     const amounts = fc.record(
       Object.fromEntries(
-        COMPARED.map((name) => [
+        COMPARED_AMOUNTS.map((name) => [
           name,
           fc.integer({ min: 0, max: 10 ** 9 }).map((cents) => (cents / 100).toFixed(2)),
         ]),
@@ -111,7 +116,7 @@ describe('the difference of both sides', () => {
           const there = compareSides(one, other, tolerance);
           const back = compareSides(other, one, tolerance);
           expect(back.status).to.equal(there.status);
-          for (const name of COMPARED)
+          for (const name of COMPARED_AMOUNTS)
             expect(Number(back.difference[name])).to.equal(0 - Number(there.difference[name]));
         },
       ),

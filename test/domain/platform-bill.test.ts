@@ -3,8 +3,8 @@ import {
   effectOf,
   faultOfPlatformBill,
   type PlatformBillAmounts,
+  type PlatformBillFacts,
   type PlatformBillRequest,
-  type PlatformBillSeen,
 } from '../../src/domain/platform-bill.ts';
 
 const amounts: PlatformBillAmounts = {
@@ -16,7 +16,7 @@ const amounts: PlatformBillAmounts = {
 };
 const write: PlatformBillRequest = { platformStationId: '7', billYearMonth: '2026-01', amounts };
 const remove: PlatformBillRequest = { ...write, amounts: null };
-const free: PlatformBillSeen = {
+const free: PlatformBillFacts = {
   currentMonth: '2026-01',
   stationExists: true,
   stationMapped: true,
@@ -27,7 +27,7 @@ const free: PlatformBillSeen = {
 const same = { deleted: false, amounts };
 
 describe('domain: requests about platform bills', () => {
-  const faults: readonly [string, PlatformBillRequest, Partial<PlatformBillSeen>, string | null][] = [
+  const faults: readonly [string, PlatformBillRequest, Partial<PlatformBillFacts>, string | null][] = [
     ['DEC-15 a changed bill is accepted', write, {}, null],
     [
       'DEC-15 the first bill of a station without an account is accepted',
@@ -101,7 +101,7 @@ describe('domain: requests about platform bills', () => {
     deductionAmount: null,
     rent: '0.00',
   };
-  const effects: readonly [string, PlatformBillRequest, PlatformBillSeen['bill'], string][] = [
+  const effects: readonly [string, PlatformBillRequest, PlatformBillFacts['bill'], string][] = [
     ['DEC-25 a new bill ends the verification', write, null, 'CREATED resets'],
     [
       'DEC-25 a new bill with amounts of 0 changes no compared amount',
@@ -131,7 +131,7 @@ describe('domain: requests about platform bills', () => {
       'CHANGED stands',
     ],
     ...(['settlementAmount', 'rent', 'preRent', 'freezeAmount', 'deductionAmount'] as const).map(
-      (name): [string, PlatformBillRequest, PlatformBillSeen['bill'], string] => [
+      (name): [string, PlatformBillRequest, PlatformBillFacts['bill'], string] => [
         `DEC-25 ${name} is compared`,
         { ...write, amounts: { ...amounts, [name]: '0.01' } },
         same,

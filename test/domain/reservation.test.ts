@@ -1,7 +1,7 @@
 import { expect } from 'chai';
 import {
   type BillToReserve,
-  isPassing,
+  isTemporaryReason,
   judgeReservation,
   type Reservation,
 } from '../../src/domain/reservation.ts';
@@ -117,7 +117,7 @@ describe('domain: which bills can be reserved for payment', () => {
   });
 
   it('DEC-11 only bills that are being processed are retried automatically', () => {
-    expect(['WORK_UNDER_WAY', 'PAID', 'LOCKED_BY_ORDER:6'].map(isPassing)).to.deep.equal([
+    expect(['WORK_UNDER_WAY', 'PAID', 'LOCKED_BY_ORDER:6'].map(isTemporaryReason)).to.deep.equal([
       true,
       false,
       false,

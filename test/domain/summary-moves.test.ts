@@ -1,9 +1,9 @@
 import { expect } from 'chai';
 import fc from 'fast-check';
 import type { DifferenceStatus } from '../../src/domain/difference.ts';
-import { type Summarised, summaryMoves } from '../../src/domain/summary-moves.ts';
+import { type SummaryInput, summaryMoves } from '../../src/domain/summary-moves.ts';
 
-const row = (rest: Partial<Summarised> = {}): Summarised => ({
+const row = (rest: Partial<SummaryInput> = {}): SummaryInput => ({
   projectCompanyId: '1',
   shareMonth: '2026-01',
   status: 'MATCHED',

@@ -5,7 +5,7 @@ import { rules } from '../../src/invariants/all.ts';
 import { inspect } from '../../src/invariants/inspect.ts';
 import { readRedisMemory } from '../../src/leases/redis.ts';
 import { readInspection, readWork } from '../../src/monitoring/figures.ts';
-import { createMonitoring, type MonitoringNeeds } from '../../src/monitoring/monitoring.ts';
+import { createMonitoring, type MonitoringDependencies } from '../../src/monitoring/monitoring.ts';
 import { readHistoryLength } from '../../src/store/history-length.ts';
 import { readPoolFigures } from '../../src/store/pool-figures.ts';
 import type { Sql } from '../../src/store/sql.ts';
@@ -28,7 +28,7 @@ describe('metrics: queries', () => {
   });
   after(() => testStore.drop());
 
-  const scrape = (own: Sql, redis: MonitoringNeeds['redis']) =>
+  const scrape = (own: Sql, redis: MonitoringDependencies['redis']) =>
     createMonitoring({
       store,
       own,

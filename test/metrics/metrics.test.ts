@@ -2,7 +2,7 @@ import { mock } from 'node:test';
 import { expect } from 'chai';
 import type { Request, Response } from 'express';
 import { STAGES } from '../../src/domain/stage.ts';
-import type { Lead } from '../../src/metrics/cluster-figures.ts';
+import type { Leadership } from '../../src/metrics/cluster-figures.ts';
 import type { StageFigures } from '../../src/metrics/cluster-gauges.ts';
 import { createRequestCounter } from '../../src/metrics/http.ts';
 import { createMetrics, type Metrics } from '../../src/metrics/metrics.ts';
@@ -28,7 +28,7 @@ describe('metrics: figures of the whole installation', () => {
     outageTasks: 4,
     outageS: 95,
   };
-  let lead: Lead;
+  let lead: Leadership;
   let metrics: Metrics;
   beforeEach(() => {
     lead = 'own';

@@ -8,7 +8,7 @@ import { expect } from 'chai';
 import { parse } from 'yaml';
 import { z } from 'zod';
 import { dashboards } from '../../deploy/grafana/source/all.ts';
-import { createMonitoring, type MonitoringNeeds } from '../../src/monitoring/monitoring.ts';
+import { createMonitoring, type MonitoringDependencies } from '../../src/monitoring/monitoring.ts';
 import { composeConfig } from '../support/docker-compose.ts';
 import { FULL_RUN } from '../support/full-run.ts';
 import { promtool, RULES_FILE } from '../support/prometheus.ts';
@@ -145,7 +145,10 @@ describe('deployment of the monitoring', () => {
     });
 
   it('MON-5 MON-6 every metric that a dashboard or an alert uses is exported', () => {
-    const { registry } = createMonitoring({ figuresEveryMs: 1, webhooks: [] } as unknown as MonitoringNeeds);
+    const { registry } = createMonitoring({
+      figuresEveryMs: 1,
+      webhooks: [],
+    } as unknown as MonitoringDependencies);
     const exported = registry
       .getMetricsAsArray()
       .flatMap(({ name }) => [name, ...['bucket', 'count', 'sum'].map((part) => `${name}_${part}`)]);
@@ -186,7 +189,7 @@ describe('deployment of the monitoring', () => {
       const { registry } = createMonitoring({
         figuresEveryMs: 1,
         webhooks: [],
-      } as unknown as MonitoringNeeds);
+      } as unknown as MonitoringDependencies);
       for (const query of queries) {
         const name = /rooftally_\w+/.exec(query)?.[0].replace(/_(bucket|sum|count)$/, '');
         if (name === undefined) continue;

@@ -110,7 +110,7 @@ describe('stack: finding the servers', () => {
     const said: string[] = [];
     const broken = (name: string) => ({
       name,
-      says: name,
+      label: name,
       suite: null,
       database: 'mysql' as const,
       packages: ['none'],

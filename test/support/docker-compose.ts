@@ -8,7 +8,7 @@ const run = promisify(execFile);
 const PROJECT_FOLDER = resolve(import.meta.dirname, '../..');
 const PACKAGE = {
   name: 'docker-compose',
-  says: 'Docker Compose',
+  label: 'Docker Compose',
   // Debian's stable suite has the first version, which reads another format.
   suite: 'sid',
   packages: ['docker-compose'],

@@ -2,11 +2,11 @@
 import { z } from 'zod';
 import { BULK_ACTION_KINDS, BULK_ACTION_STATES, ITEM_STATES } from '../../domain/bulk-action.ts';
 import { Place, type PlaceName } from '../../domain/place.ts';
-import { count, id, instant, listOf, money, month, named, stationFields, text } from './fields.ts';
+import { count, id, instant, listOf, money, month, namedSchema, stationFields, text } from './fields.ts';
 import { differenceStatus } from './ledger.ts';
 
 /** Items are always counted together with their amount. */
-const sum = named('ItemsAndAmount', z.strictObject({ items: count, amount: money }));
+const sum = namedSchema('ItemsAndAmount', z.strictObject({ items: count, amount: money }));
 
 const bulkActionFields = {
   id,
@@ -37,7 +37,7 @@ const bulkActionFields = {
 };
 
 export const bulkActions = listOf('BulkActions', z.strictObject(bulkActionFields));
-export const bulkAction = named(
+export const bulkAction = namedSchema(
   'BulkAction',
   z.strictObject({
     ...bulkActionFields,

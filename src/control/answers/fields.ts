@@ -5,7 +5,8 @@ import { STAGES } from '../../domain/stage.ts';
 /** Schemas that the OpenAPI document lists under their names. */
 export const components = z.registry<{ id: string }>();
 
-export function named<Schema extends z.ZodType>(id: string, schema: Schema): Schema {
+/** Registers a schema under its name in the OpenAPI document. */
+export function namedSchema<Schema extends z.ZodType>(id: string, schema: Schema): Schema {
   components.add(schema, { id });
   return schema;
 }
@@ -31,10 +32,10 @@ export const cursor = z
   .string()
   .nullable()
   .meta({ description: 'Send it as `cursor` to get the next page. Null on the last page.' });
-export const stageName = named('StageName', z.enum(STAGES));
+export const stageName = namedSchema('StageName', z.enum(STAGES));
 
 /** Bills are always counted together with their amount. */
-export const share = named('BillsAndAmount', z.strictObject({ bills: count, amount: money }));
+export const share = namedSchema('BillsAndAmount', z.strictObject({ bills: count, amount: money }));
 
 /** The partner's name. Answers have it beside the `partnerOrgId` wherever people read them. */
 export const partnerName = z
@@ -60,7 +61,7 @@ export const stationFields = {
 };
 
 /** The payment order that holds a bill, for lists of bills. */
-export const holder = named(
+export const holder = namedSchema(
   'Holder',
   z.strictObject({
     paymentOrderId: id,
@@ -72,7 +73,7 @@ export const holder = named(
   .nullable()
   .meta({ description: 'The payment order that holds this month of the station now; null: none.' });
 
-export const note = named(
+export const note = namedSchema(
   'Note',
   z.strictObject({
     id,
@@ -88,7 +89,7 @@ export const noteFields = { noteCount: count, lastNote: note.nullable() };
 export const times = { createTime: instant, updateTime: instant };
 
 /** Since when, by whom and why a stage or partner is paused. Null if it is not paused. */
-export const pause = named(
+export const pause = namedSchema(
   'Pause',
   z.strictObject({
     since: instant,
@@ -101,5 +102,5 @@ export const pause = named(
 
 /** The schema of one page of a list: `{"items","nextCursor"}`. */
 export function listOf<Item extends z.ZodType>(name: string, item: Item) {
-  return named(name, z.strictObject({ items: z.array(item), nextCursor: cursor }));
+  return namedSchema(name, z.strictObject({ items: z.array(item), nextCursor: cursor }));
 }

@@ -12,7 +12,7 @@ import {
   listOf,
   money,
   month,
-  named,
+  namedSchema,
   noteFields,
   stationFields,
   text,
@@ -26,10 +26,10 @@ export const DIFFERENCE_STATUSES = [
   'PLATFORM_ONLY',
 ] as const satisfies readonly DifferenceStatus[];
 
-export const differenceStatus = named('DifferenceStatus', z.enum(DIFFERENCE_STATUSES));
-export const paymentStatus = named('PaymentStatus', z.enum(PAYMENT_STATUSES));
-export const verification = named('Verification', z.enum(VERIFICATIONS));
-export const lockStatus = named('LockStatus', z.enum(LOCK_STATUSES));
+export const differenceStatus = namedSchema('DifferenceStatus', z.enum(DIFFERENCE_STATUSES));
+export const paymentStatus = namedSchema('PaymentStatus', z.enum(PAYMENT_STATUSES));
+export const verification = namedSchema('Verification', z.enum(VERIFICATIONS));
+export const lockStatus = namedSchema('LockStatus', z.enum(LOCK_STATUSES));
 
 /** The payable and paid amounts of a bill. */
 const projection = { paymentStatus, paidAmount: money, currentPayable: money };
@@ -41,7 +41,7 @@ export const amounts = {
   deductionAmount: money.nullable(),
 };
 
-export const difference = named(
+export const difference = namedSchema(
   'Difference',
   z.strictObject({
     id,
@@ -85,7 +85,7 @@ export const differences = listOf('Differences', difference);
 
 export const platformBills = listOf(
   'PlatformBills',
-  named(
+  namedSchema(
     'PlatformBill',
     z.strictObject({
       id,
@@ -104,7 +104,7 @@ export const platformBills = listOf(
 
 export const partnerBills = listOf(
   'PartnerBills',
-  named(
+  namedSchema(
     'PartnerBill',
     z.strictObject({
       id: id.meta({ description: 'The `partnerBillId` of verifications and payment sessions.' }),
@@ -147,7 +147,7 @@ const totals = {
 
 export const accounts = listOf(
   'Accounts',
-  named(
+  namedSchema(
     'Account',
     z.strictObject({
       id,
@@ -167,7 +167,7 @@ export const accounts = listOf(
 
 export const snapshots = listOf(
   'Snapshots',
-  named(
+  namedSchema(
     'Snapshot',
     z.strictObject({
       id,
@@ -210,7 +210,7 @@ export const orderFields = {
 
 export const locks = listOf(
   'BillLocks',
-  named(
+  namedSchema(
     'BillLock',
     z.strictObject({
       id,
@@ -229,7 +229,7 @@ export const locks = listOf(
   ),
 );
 
-export const writtenPlatformBills = named(
+export const writtenPlatformBills = namedSchema(
   'WrittenPlatformBills',
   z.strictObject({
     created: count,
@@ -248,12 +248,12 @@ export const writtenPlatformBills = named(
   }),
 );
 
-export const verified = named(
+export const verified = namedSchema(
   'Verified',
   z.strictObject({ verified: count, unchanged: count, taskCodes: z.array(text) }),
 );
 
-export const askedSnapshots = named(
+export const askedSnapshots = namedSchema(
   'AskedSnapshots',
   z.strictObject({ partnerOrgId: id, months: z.array(month), stations: count }),
 );

@@ -1,7 +1,7 @@
 /** Answers about inspection, retention and the audit. */
 import { z } from 'zod';
 import { SUBJECT_KINDS } from '../../domain/operation-subject.ts';
-import { count, cursor, id, instant, listOf, month, named, pause, text } from './fields.ts';
+import { count, cursor, id, instant, listOf, month, namedSchema, pause, text } from './fields.ts';
 
 const ruleText = z.strictObject({ title: text, looksFor: text, why: text, whatToDo: text });
 const runFields = {
@@ -16,7 +16,7 @@ const runFields = {
   everythingTime: instant.nullable().meta({ description: 'When everything was last inspected.' }),
 };
 
-export const inspection = named(
+export const inspection = namedSchema(
   'Inspection',
   z.strictObject({
     ...runFields,
@@ -36,7 +36,7 @@ export const inspection = named(
   }),
 );
 
-export const findings = named(
+export const findings = namedSchema(
   'Findings',
   z.strictObject({
     run: z.strictObject(runFields).nullable(),
@@ -56,7 +56,7 @@ export const findings = named(
   }),
 );
 
-export const retention = named(
+export const retention = namedSchema(
   'Retention',
   z.strictObject({
     paused: z.boolean(),
@@ -66,11 +66,11 @@ export const retention = named(
     runningAt: text.nullable(),
   }),
 );
-export const pausedRetention = named('PausedRetention', z.strictObject({ paused: z.boolean() }));
+export const pausedRetention = namedSchema('PausedRetention', z.strictObject({ paused: z.boolean() }));
 
 export const operations = listOf(
   'Operations',
-  named(
+  namedSchema(
     'Operation',
     z.strictObject({
       id,
@@ -79,7 +79,7 @@ export const operations = listOf(
       target: text,
       subject: z
         .strictObject({
-          kind: named('SubjectKind', z.enum(SUBJECT_KINDS)),
+          kind: namedSchema('SubjectKind', z.enum(SUBJECT_KINDS)),
           id: id.nullable(),
           name: text.nullable(),
         })
@@ -92,11 +92,11 @@ export const operations = listOf(
   ),
 );
 
-export const lockReleases = named(
+export const lockReleases = namedSchema(
   'BillLockReleases',
   z.strictObject({
     items: z.array(
-      named(
+      namedSchema(
         'BillLockRelease',
         z.strictObject({
           lockId: id,

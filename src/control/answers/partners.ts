@@ -9,7 +9,7 @@ import {
   listOf,
   money,
   month,
-  named,
+  namedSchema,
   partnerName,
   pause,
   share,
@@ -36,8 +36,8 @@ const partnerFields = {
   ...times,
 };
 
-export const partner = named('Partner', z.strictObject(partnerFields));
-export const listedPartner = named(
+export const partner = namedSchema('Partner', z.strictObject(partnerFields));
+export const listedPartner = namedSchema(
   'ListedPartner',
   z.strictObject({
     ...partnerFields,
@@ -51,7 +51,7 @@ export const partners = listOf('Partners', listedPartner);
 
 const signing = z.enum(['NONE', 'OPTIONAL', 'REQUIRED']);
 
-export const credential = named(
+export const credential = namedSchema(
   'Credential',
   z.strictObject({
     id,
@@ -63,7 +63,7 @@ export const credential = named(
   }),
 );
 export const credentials = listOf('Credentials', credential);
-export const newCredential = named(
+export const newCredential = namedSchema(
   'NewCredential',
   z.strictObject({
     id,
@@ -90,13 +90,13 @@ const mappingFields = {
   updateTime: instant,
 };
 
-export const writtenMapping = named('WrittenStationMapping', z.strictObject(mappingFields));
+export const writtenMapping = namedSchema('WrittenStationMapping', z.strictObject(mappingFields));
 export const stationMappings = listOf(
   'StationMappings',
-  named('StationMapping', z.strictObject({ ...stationFields, ...mappingFields })),
+  namedSchema('StationMapping', z.strictObject({ ...stationFields, ...mappingFields })),
 );
 
-export const waitingBills = named(
+export const waitingBills = namedSchema(
   'WaitingBills',
   z.strictObject({
     toRetry: share.meta({
@@ -110,7 +110,7 @@ export const waitingBills = named(
   }),
 );
 
-export const platformStations = named(
+export const platformStations = namedSchema(
   'PlatformStations',
   z.strictObject({
     items: z.array(
@@ -127,7 +127,7 @@ export const platformStations = named(
   }),
 );
 
-export const mappingImport = named(
+export const mappingImport = namedSchema(
   'StationMappingImport',
   z.strictObject({
     id,
@@ -152,7 +152,7 @@ const change = z.tuple([text.nullable(), text.nullable()]).optional();
 
 export const mappingImportRows = listOf(
   'StationMappingImportRows',
-  named(
+  namedSchema(
     'StationMappingImportRow',
     z.strictObject({
       rowNo: count.meta({ description: 'As the spreadsheet counts.' }),

@@ -17,7 +17,7 @@ import {
   listOf,
   money,
   month,
-  named,
+  namedSchema,
   partnerName,
   share,
   stationFields,
@@ -44,7 +44,10 @@ const sessionFields = {
   stateVersion: count,
   ...times,
 };
-export const sessions = listOf('PaymentSessions', named('PaymentSession', z.strictObject(sessionFields)));
+export const sessions = listOf(
+  'PaymentSessions',
+  namedSchema('PaymentSession', z.strictObject(sessionFields)),
+);
 
 const detail = {
   ...sessionFields,
@@ -71,21 +74,21 @@ const detail = {
     }),
   ),
 };
-export const session = named('PaymentSessionDetail', z.strictObject(detail));
-export const openedSession = named(
+export const session = namedSchema('PaymentSessionDetail', z.strictObject(detail));
+export const openedSession = namedSchema(
   'OpenedPaymentSession',
   z.strictObject({ ...detail, snapshotStations: count }),
 );
-export const startedSubmit = named(
+export const startedSubmit = namedSchema(
   'StartedSubmit',
   z.strictObject({ paymentOrderId: id, paymentOrderVersionId: id, taskCode: text }),
 );
 
-export const reasonAgainst = named('ReasonAgainstPayment', z.enum(REASONS_AGAINST));
+export const reasonAgainst = namedSchema('ReasonAgainstPayment', z.enum(REASONS_AGAINST));
 
 export const candidates = listOf(
   'PaymentCandidates',
-  named(
+  namedSchema(
     'PaymentCandidate',
     z.strictObject({
       id,
@@ -101,7 +104,7 @@ export const candidates = listOf(
     }),
   ),
 );
-export const candidateTotals = named(
+export const candidateTotals = namedSchema(
   'PaymentCandidateTotals',
   z.strictObject({
     selectable: share,
@@ -115,7 +118,7 @@ export const candidateTotals = named(
 );
 export const chosenBills = listOf(
   'SelectedBills',
-  named(
+  namedSchema(
     'SelectedBill',
     z.strictObject({
       partnerBillId: id,
@@ -148,9 +151,9 @@ const orderFields = {
   amount: money.nullable(),
   ...times,
 };
-export const orders = listOf('PaymentOrders', named('PaymentOrder', z.strictObject(orderFields)));
+export const orders = listOf('PaymentOrders', namedSchema('PaymentOrder', z.strictObject(orderFields)));
 
-export const order = named(
+export const order = namedSchema(
   'PaymentOrderDetail',
   z.strictObject({
     ...orderFields,
@@ -186,12 +189,12 @@ export const order = named(
   }),
 );
 
-export const orderBills = named(
+export const orderBills = namedSchema(
   'PaymentOrderBills',
   z.strictObject({
     paymentOrderVersionId: id.optional(),
     items: z.array(
-      named(
+      namedSchema(
         'PaymentOrderBill',
         z.strictObject({
           orderBillId: id,
@@ -218,16 +221,16 @@ export const orderBills = named(
   }),
 );
 
-export const auditAnswer = named(
+export const auditAnswer = namedSchema(
   'AuditAnswer',
   z.looseObject({ paymentOrderId: id, paymentOrderVersionId: id, result: z.enum(['APPROVED', 'REJECTED']) }),
 );
-export const paymentAnswers = named(
+export const paymentAnswers = namedSchema(
   'PaymentAnswers',
   z.strictObject({ paymentOrderId: id, paymentOrderVersionId: id, results: z.array(z.looseObject({})) }),
 );
 
-export const resultReceipts = named(
+export const resultReceipts = namedSchema(
   'PaymentResultReceipts',
   z.strictObject({
     paymentOrderId: id,
@@ -238,7 +241,7 @@ export const resultReceipts = named(
     alreadyRecorded: count,
     refused: count,
     receipts: z.array(
-      named(
+      namedSchema(
         'PaymentResultReceipt',
         z.strictObject({
           rowNo: count.meta({ description: 'As the spreadsheet counts.' }),
@@ -275,15 +278,15 @@ const approvalFields = {
   withdrawnTime: instant.nullable(),
   withdrawalReason: text.nullable(),
 };
-export const approval = named('DoublePaymentApproval', z.strictObject(approvalFields));
+export const approval = namedSchema('DoublePaymentApproval', z.strictObject(approvalFields));
 export const approvals = listOf(
   'DoublePaymentApprovals',
-  named('ListedDoublePaymentApproval', z.strictObject({ ...stationFields, ...approvalFields })),
+  namedSchema('ListedDoublePaymentApproval', z.strictObject({ ...stationFields, ...approvalFields })),
 );
 
 export const heldBackBills = listOf(
   'HeldBackBills',
-  named(
+  namedSchema(
     'HeldBackBill',
     z.strictObject({
       ...stationFields,

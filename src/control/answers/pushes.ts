@@ -3,15 +3,26 @@ import { z } from 'zod';
 import { ACTORS } from '../../domain/month-outcome-codes.ts';
 import { REMEDY_CODES } from '../../domain/row-remedy.ts';
 import { coverageSchema, rowTracesSchema } from '../../http/reply-schemas.ts';
-import { count, cursor, holder, id, instant, listOf, money, named, partnerName, text } from './fields.ts';
+import {
+  count,
+  cursor,
+  holder,
+  id,
+  instant,
+  listOf,
+  money,
+  namedSchema,
+  partnerName,
+  text,
+} from './fields.ts';
 import { currentPause } from './tasks.ts';
 
 export const PUSH_STATES = ['IN_PROGRESS', 'COMPLETE', 'COMPLETE_WITH_EXCEPTIONS'] as const;
 export const PUSH_CODES = ['ACCEPTED', 'PARTIALLY_ACCEPTED', 'SKIPPED'] as const;
 
-export const pushState = named('PushState', z.enum(PUSH_STATES));
-export const actor = named('Actor', z.enum(ACTORS));
-export const remedy = named(
+export const pushState = namedSchema('PushState', z.enum(PUSH_STATES));
+export const actor = namedSchema('Actor', z.enum(ACTORS));
+export const remedy = namedSchema(
   'Remedy',
   z.strictObject({ code: z.enum(REMEDY_CODES), actor }).meta({ description: 'What to do, and who does it.' }),
 );
@@ -20,7 +31,7 @@ export const isStale = z
   .boolean()
   .meta({ description: 'All its bills were older than the stored ones, so it changed nothing.' });
 
-const attention = named(
+const attention = namedSchema(
   'PushAttention',
   z.strictObject({ rows: count, amount: money }).meta({
     description: 'Rows that were refused or failed. Of a push in progress: the refused ones so far.',
@@ -37,7 +48,7 @@ const about = {
 
 export const pushes = listOf(
   'Pushes',
-  named(
+  namedSchema(
     'ListedPush',
     z.strictObject({
       ...about,
@@ -61,7 +72,7 @@ export const pushes = listOf(
 );
 
 /** Everything that the partner sees of the push, and more. */
-export const push = named(
+export const push = namedSchema(
   'Push',
   z.strictObject({
     ...coverageSchema.shape,
@@ -73,11 +84,11 @@ export const push = named(
 
 const trace = rowTracesSchema.shape.items.element;
 
-export const pushRows = named(
+export const pushRows = namedSchema(
   'PushRows',
   z.strictObject({
     items: z.array(
-      named(
+      namedSchema(
         'PushRow',
         z.strictObject({
           ...trace.shape,

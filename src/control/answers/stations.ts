@@ -12,7 +12,7 @@ import {
   listOf,
   money,
   month,
-  named,
+  namedSchema,
   note,
   noteFields,
   partnerName,
@@ -24,7 +24,7 @@ import {
 import { amounts, differenceStatus, lockStatus, orderFields, paymentStatus, verification } from './ledger.ts';
 import { actor, isStale, pushState } from './pushes.ts';
 
-const outcome = named(
+const outcome = namedSchema(
   'MonthOutcome',
   z
     .strictObject({
@@ -60,7 +60,7 @@ const outcome = named(
     }),
 );
 
-const monthPush = named(
+const monthPush = namedSchema(
   'StationMonthPush',
   z.strictObject({
     pushId: id,
@@ -76,7 +76,7 @@ const monthPush = named(
   }),
 );
 
-const stationMonth = named(
+const stationMonth = namedSchema(
   'StationMonth',
   z.strictObject({
     month,
@@ -126,7 +126,7 @@ const stationMonth = named(
   }),
 );
 
-const station = named(
+const station = namedSchema(
   'Station',
   z.strictObject({
     ...stationFields,
@@ -140,7 +140,7 @@ const station = named(
   }),
 );
 
-export const stationMonths = named(
+export const stationMonths = namedSchema(
   'StationMonths',
   z.strictObject({
     station,
@@ -149,12 +149,12 @@ export const stationMonths = named(
   }),
 );
 
-export const missingStations = named(
+export const missingStations = namedSchema(
   'MissingStations',
   z.strictObject({
     month,
     items: z.array(
-      named(
+      namedSchema(
         'MissingStation',
         z.strictObject({
           ...stationFields,
@@ -186,11 +186,11 @@ export const missingStations = named(
 const noteOfMonth = { ...note.shape, stationId: id, billYearMonth: month };
 export const notes = listOf(
   'Notes',
-  named('StationNote', z.strictObject({ ...stationFields, ...noteOfMonth })),
+  namedSchema('StationNote', z.strictObject({ ...stationFields, ...noteOfMonth })),
 );
-export const writtenNote = named('WrittenNote', z.strictObject(noteOfMonth));
+export const writtenNote = namedSchema('WrittenNote', z.strictObject(noteOfMonth));
 
-export const stationSelection = named(
+export const stationSelection = namedSchema(
   'StationSelection',
   z.strictObject({
     stationSelection: id.meta({ description: 'Lists take it as the query parameter `stationSelection`.' }),
@@ -211,11 +211,11 @@ export const MATCHED_BY = [
   'PLATFORM_STATION_ID',
 ] as const;
 
-export const found = named(
+export const found = namedSchema(
   'Found',
   z.strictObject({
     stations: z.array(
-      named(
+      namedSchema(
         'FoundStation',
         z.strictObject({
           ...stationFields,

@@ -8,7 +8,7 @@ import {
   instant,
   listOf,
   month,
-  named,
+  namedSchema,
   partnerName,
   pause,
   stageName,
@@ -53,10 +53,13 @@ const taskFields = {
   }),
 };
 
-const task = named('Task', z.strictObject(taskFields));
-export const tasks = listOf('Tasks', named('ListedTask', z.strictObject({ ...taskFields, partnerName })));
+const task = namedSchema('Task', z.strictObject(taskFields));
+export const tasks = listOf(
+  'Tasks',
+  namedSchema('ListedTask', z.strictObject({ ...taskFields, partnerName })),
+);
 
-export const taskDetail = named(
+export const taskDetail = namedSchema(
   'TaskDetail',
   z.strictObject({
     ...taskFields,
@@ -80,12 +83,12 @@ export const taskDetail = named(
   }),
 );
 
-export const steeredTask = named(
+export const steeredTask = namedSchema(
   'SteeredTask',
   z.strictObject({ outcome: z.enum(['STOPPED', 'RESUMED', 'CANCELLED', 'STOP_REQUESTED']), task }),
 );
 
-export const manualRun = named(
+export const manualRun = namedSchema(
   'ManualRun',
   z.strictObject({
     selected: count,
@@ -97,8 +100,8 @@ export const manualRun = named(
   }),
 );
 
-export const lockRelease = named('LockRelease', z.strictObject({ reused: z.boolean(), ...taskFields }));
-export const fullRefresh = named(
+export const lockRelease = namedSchema('LockRelease', z.strictObject({ reused: z.boolean(), ...taskFields }));
+export const fullRefresh = namedSchema(
   'FullRefresh',
   z.strictObject({ ...taskFields, cutOffMonth: month, replaced: z.array(text) }),
 );
@@ -113,7 +116,7 @@ export const stages = listOf(
     pause: pause.nullable(),
   }),
 );
-export const currentPause = named(
+export const currentPause = namedSchema(
   'CurrentPause',
   z.strictObject({
     kind: z.enum(['STAGE', 'PARTNER']),
@@ -124,7 +127,10 @@ export const currentPause = named(
   }),
 );
 export const pauses = listOf('Pauses', currentPause);
-export const pausedStage = named('PausedStage', z.looseObject({ stage: stageName, paused: z.boolean() }));
+export const pausedStage = namedSchema(
+  'PausedStage',
+  z.looseObject({ stage: stageName, paused: z.boolean() }),
+);
 
 export const slots = listOf(
   'Slots',
@@ -154,7 +160,7 @@ export const guards = listOf(
   }),
 );
 
-export const leases = named(
+export const leases = namedSchema(
   'Leases',
   z.strictObject({
     items: z.array(z.strictObject({ name: text, token: text, remainingMs: count })),

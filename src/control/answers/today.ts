@@ -1,9 +1,20 @@
 /** The answer for the console's page "Today". */
 import { z } from 'zod';
 import { ATTENTION_CODES, LINKED_LISTS, RECEIVED_PARTS } from '../../domain/today.ts';
-import { count, id, instant, money, month, named, partnerName, share, stageName, text } from './fields.ts';
+import {
+  count,
+  id,
+  instant,
+  money,
+  month,
+  namedSchema,
+  partnerName,
+  share,
+  stageName,
+  text,
+} from './fields.ts';
 
-const link = named(
+const link = namedSchema(
   'ListLink',
   z.strictObject({ list: z.enum(LINKED_LISTS), filter: z.record(z.string(), z.string()) }).meta({
     description: 'The list behind a number: its path under /admin/api/v1 and its query parameters.',
@@ -11,7 +22,7 @@ const link = named(
   }),
 );
 
-export const today = named(
+export const today = namedSchema(
   'Today',
   z.strictObject({
     month,
@@ -31,7 +42,7 @@ export const today = named(
       .array(z.strictObject({ code: z.enum(ATTENTION_CODES), count, amount: money.nullable(), link }))
       .meta({ description: 'What needs attention. Items with a count of zero are left out.' }),
     partners: z.array(
-      named(
+      namedSchema(
         'PartnerToday',
         z.strictObject({
           partnerOrgId: id,

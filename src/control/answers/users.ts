@@ -1,11 +1,11 @@
 /** Answers about the people who sign in to the console. */
 import { z } from 'zod';
 import { USER_ROLES } from '../../domain/user-role.ts';
-import { id, instant, listOf, named, text } from './fields.ts';
+import { id, instant, listOf, namedSchema, text } from './fields.ts';
 
-export const userRole = named('UserRole', z.enum(USER_ROLES));
+export const userRole = namedSchema('UserRole', z.enum(USER_ROLES));
 
-export const me = named(
+export const me = namedSchema(
   'Me',
   z.strictObject({
     name: text.meta({ description: 'As the audit names you.', examples: ['林会计'] }),
@@ -14,7 +14,7 @@ export const me = named(
   }),
 );
 
-export const user = named(
+export const user = namedSchema(
   'User',
   z.strictObject({
     id,

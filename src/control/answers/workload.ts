@@ -1,6 +1,6 @@
 /** The answer for the console's page "Operations". */
 import { z } from 'zod';
-import { count, id, named, partnerName, stageName } from './fields.ts';
+import { count, id, namedSchema, partnerName, stageName } from './fields.ts';
 import { currentPause } from './tasks.ts';
 
 const waitingS = count.nullable().meta({
@@ -8,11 +8,11 @@ const waitingS = count.nullable().meta({
 });
 const running = count.meta({ description: 'Tasks that a worker is processing.' });
 
-export const workload = named(
+export const workload = namedSchema(
   'Workload',
   z.strictObject({
     stages: z.array(
-      named(
+      namedSchema(
         'StageLoad',
         z.strictObject({
           stage: stageName,
@@ -33,7 +33,7 @@ export const workload = named(
     ),
     partners: z
       .array(
-        named(
+        namedSchema(
           'PartnerLoad',
           z.strictObject({
             partnerOrgId: id.nullable().meta({ description: 'Null: work that belongs to no partner.' }),

@@ -14,7 +14,7 @@ import { ROUTED_STAGES } from '../refusals.ts';
 import { findSignedIn } from '../signed-in.ts';
 import { sendStyles } from './styles.ts';
 import { TaskQueue } from './task-queue.ts';
-import { runVisit } from './visit.ts';
+import { runAsBoardUser } from './visit.ts';
 
 /** Bull Board's page has inline styles and loads a font from another site. Only the inline styles are allowed. */
 const CONTENT_SECURITY = [
@@ -28,31 +28,31 @@ const CONTENT_SECURITY = [
 
 const PAUSE = /\/(pause|resume)$/;
 /** The changes that are allowed. Bull Board's others (removing, emptying, adding, editing) make no sense for tasks. */
-const CHANGES: ReadonlySet<string> = new Set([
+const ALLOWED_CHANGES: ReadonlySet<string> = new Set([
   'put /api/queues/:queueName/:jobId/retry',
   'put /api/queues/:queueName/:jobId/promote',
 ]);
 
-export interface BoardNeeds {
+export interface BoardDependencies {
   readonly engine: Engine;
   readonly token: AdminToken;
-  readonly onlyOperators: RequestHandler;
+  readonly authenticate: RequestHandler;
 }
 
-export function boardRouter({ engine, token, onlyOperators }: BoardNeeds): Router {
+export function boardRouter({ engine, token, authenticate }: BoardDependencies): Router {
   const router = Router({ caseSensitive: true });
-  const toLook = bullBoard(queuesOf(engine, { readOnly: true }));
+  const readOnlyBoard = bullBoard(queuesOf(engine, { readOnly: true }));
   const queues = queuesOf(engine, { readOnly: false });
-  const toOperate = Router({ caseSensitive: true });
-  toOperate.put('/api/queues/:name/retry/failed', retryFailed(queues));
-  toOperate.use(bullBoard(queues));
-  router.use(sendToLogin(engine.store, token), onlyOperators);
+  const operatorBoard = Router({ caseSensitive: true });
+  operatorBoard.put('/api/queues/:name/retry/failed', retryFailed(queues));
+  operatorBoard.use(bullBoard(queues));
+  router.use(sendToLogin(engine.store, token), authenticate);
   router.get('/static/css/:file', sendStyles());
   router.use((request, response, next) => {
     response.set('Content-Security-Policy', CONTENT_SECURITY);
     const { name, roles } = getOperator(request);
-    const board = roles.includes('operator') ? toOperate : toLook;
-    runVisit({ operator: name }, () => board(request, response, next));
+    const board = roles.includes('operator') ? operatorBoard : readOnlyBoard;
+    runAsBoardUser({ operator: name }, () => board(request, response, next));
   });
   return router;
 }
@@ -109,7 +109,7 @@ function refuseOtherChanges({ method, route }: HookContext, readOnly: boolean) {
   if (method === 'get') return { allow: true };
   if (readOnly)
     return { allow: false, status: 403 as const, message: 'Your role may look, but change nothing.' };
-  if (CHANGES.has(`${method} ${route}`)) return { allow: true };
+  if (ALLOWED_CHANGES.has(`${method} ${route}`)) return { allow: true };
   const message = PAUSE.test(route)
     ? 'Pause and resume stages in the console, which asks for the reason: /console/operations'
     : 'Not possible here. Cancel tasks in the console: /console/tasks';

@@ -16,7 +16,7 @@ import {
 import type { Engine } from '../../tasks/engine.ts';
 import { runTasksAs } from '../run-tasks.ts';
 import { toJob } from './task-job.ts';
-import { currentVisit } from './visit.ts';
+import { currentBoardUser } from './visit.ts';
 
 /** The state of the tasks on each tab, in the order of the tabs. */
 const STATES = {
@@ -26,8 +26,8 @@ const STATES = {
   failed: 'failed',
   completed: 'succeeded',
 } as const satisfies Partial<Record<JobStatus, TaskState>>;
-type ShownStatus = keyof typeof STATES;
-const SHOWN = Object.keys(STATES) as ShownStatus[];
+type TabStatus = keyof typeof STATES;
+const TAB_STATUSES = Object.keys(STATES) as TabStatus[];
 
 /** The reason in the audit when Bull Board runs tasks again, because it does not ask for one. */
 const REASON = 'Bull Board';
@@ -37,7 +37,7 @@ const RUN_MAX = 200;
  * memory.
  */
 const PAGE_MAX = 200;
-const UNUSED = async () => {};
+const doNothing = async () => {};
 
 export class TaskQueue extends BaseAdapter {
   readonly #engine: Engine;
@@ -62,18 +62,18 @@ export class TaskQueue extends BaseAdapter {
   }
 
   getStatuses(): Status[] {
-    return ['latest', ...SHOWN];
+    return ['latest', ...TAB_STATUSES];
   }
 
   getJobStatuses(): JobStatus[] {
-    return SHOWN;
+    return TAB_STATUSES;
   }
 
   async getJobCounts(): Promise<JobCounts> {
     const counts = await countTaskStates(this.#engine.store, this.#stage);
     const succeeded = (await listSucceeded(this.#engine.store, this.#stage)).length;
     const all = { ...counts, succeeded };
-    return Object.fromEntries(SHOWN.map((status) => [status, all[STATES[status]]])) as JobCounts;
+    return Object.fromEntries(TAB_STATUSES.map((status) => [status, all[STATES[status]]])) as JobCounts;
   }
 
   /** If several statuses are requested, the page has as many tasks of each. */
@@ -81,7 +81,7 @@ export class TaskQueue extends BaseAdapter {
     const { store } = this.#engine;
     const page = { skip: start, limit: Math.min(end - start + 1, PAGE_MAX) };
     const ids: string[] = [];
-    for (const status of SHOWN.filter((shown) => statuses.includes(shown)))
+    for (const status of TAB_STATUSES.filter((tab) => statuses.includes(tab)))
       ids.push(...(await listTaskIdsInState(store, this.#stage, STATES[status], page)));
     return this.#load([...new Set(ids)]);
   }
@@ -110,7 +110,7 @@ export class TaskQueue extends BaseAdapter {
     const taskCodes = (await listTasksInState(store, ids)).map((task) => task.taskCode);
     if (taskCodes.length === 0) return { retried: 0, skipped: 0 };
     const run = { stage: this.#stage, taskCodes, businessKeys: null, maxTaskCount: RUN_MAX };
-    const who = { actor: currentVisit().operator, reason: REASON };
+    const who = { actor: currentBoardUser().operator, reason: REASON };
     const { selected, skipped } = await runTasksAs(this.#engine, run, who, 0);
     const retried = selected - skipped;
     return { retried, skipped: Math.max(0, failed - retried) };
@@ -122,7 +122,7 @@ export class TaskQueue extends BaseAdapter {
     const { items } = await runTasksAs(
       this.#engine,
       run,
-      { actor: currentVisit().operator, reason: REASON },
+      { actor: currentBoardUser().operator, reason: REASON },
       0,
     );
     const refused = items.find(({ outcome }) => outcome === 'SKIPPED');
@@ -138,13 +138,13 @@ export class TaskQueue extends BaseAdapter {
   getGlobalConcurrency = async () => null;
 
   // The router refuses all requests that would call these.
-  pause = UNUSED;
-  resume = UNUSED;
-  clean = UNUSED;
-  empty = UNUSED;
-  obliterate = UNUSED;
-  promoteAll = UNUSED;
-  setGlobalConcurrency = UNUSED;
+  pause = doNothing;
+  resume = doNothing;
+  clean = doNothing;
+  empty = doNothing;
+  obliterate = doNothing;
+  promoteAll = doNothing;
+  setGlobalConcurrency = doNothing;
   removeJobScheduler = async () => false;
   updateJobScheduler = async () => 'not-found' as const;
   runJobSchedulerNow = async () => 'not-found' as const;

@@ -6,14 +6,14 @@ export interface BoardUser {
   readonly operator: string;
 }
 
-const visits = new AsyncLocalStorage<BoardUser>();
+const boardUsers = new AsyncLocalStorage<BoardUser>();
 
-export function runVisit(visit: BoardUser, work: () => void): void {
-  visits.run(visit, work);
+export function runAsBoardUser(user: BoardUser, work: () => void): void {
+  boardUsers.run(user, work);
 }
 
-export function currentVisit(): BoardUser {
-  const visit = visits.getStore();
-  if (visit === undefined) throw new Error('Broken assumption: the board is called outside a request');
-  return visit;
+export function currentBoardUser(): BoardUser {
+  const user = boardUsers.getStore();
+  if (user === undefined) throw new Error('Broken assumption: the board is called outside a request');
+  return user;
 }

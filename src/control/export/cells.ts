@@ -47,34 +47,39 @@ const YES: Text = { en: 'Yes', zh: '是' };
 const NO: Text = { en: 'No', zh: '否' };
 const INSTANT = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/;
 
-/** @param own the words of this list; they come before the words of all lists */
-export function wordsOf(column: ExportColumn, own: ColumnWords = {}): Words | null {
-  return own[column] ?? COLUMN_WORDS[column] ?? null;
+/** @param listWords the words of this list; they come before the words of all lists */
+export function wordsOf(column: ExportColumn, listWords: ColumnWords = {}): Words | null {
+  return listWords[column] ?? COLUMN_WORDS[column] ?? null;
 }
 
 /** Amounts and months stay as they are in all other cells, so that people can sort by them. */
-const PLAIN = {
+const EXPORT_FORMATS = {
   money: (amount: string) => amount,
   count: String,
   month: (month: string) => month,
   time: shanghaiTime,
 };
 
-export function readCell(item: object, column: ExportColumn, language: Language, own?: ColumnWords): Cell {
+export function readCell(
+  item: object,
+  column: ExportColumn,
+  language: Language,
+  listWords?: ColumnWords,
+): Cell {
   if (column === 'before' || column === 'after') return describeSide(item, column, language);
   let value: unknown = item;
   for (const name of column.split('.')) value = (value as Record<string, unknown> | null)?.[name] ?? null;
-  if (typeof value === 'string') return textOf(value, language, wordsOf(column, own));
+  if (typeof value === 'string') return textOf(value, language, wordsOf(column, listWords));
   if (typeof value === 'boolean') return (value ? YES : NO)[language];
   if (value === null || typeof value === 'number') return value;
   if (!Array.isArray(value)) return JSON.stringify(value);
-  return value.map((one) => textOf(String(one), language, wordsOf(column, own))).join(', ');
+  return value.map((one) => textOf(String(one), language, wordsOf(column, listWords))).join(', ');
 }
 
 /** The changed fields of an audited operation, as they were before it or are after it. */
 function describeSide(item: object, side: 'before' | 'after', language: Language): Cell {
   const operation = item as { readonly before: unknown; readonly after: unknown };
-  const fields = describeChanges(operation, language, PLAIN).flatMap((one) => {
+  const fields = describeChanges(operation, language, EXPORT_FORMATS).flatMap((one) => {
     const value = one[side];
     return value === null ? [] : [`${one.field}: ${value}`];
   });

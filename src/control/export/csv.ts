@@ -9,7 +9,7 @@ export type Cell = string | number | null;
 const BYTE_ORDER_MARK = '\ufeff';
 const AMOUNT = /^-?[0-9]{1,15}\.[0-9]+$/;
 /** Text that a spreadsheet would run as a formula, and digits that it would round or show as 1.23E+11. */
-const WOULD_CHANGE = /^[\s\p{Cc}]*[=+\-@＝＋－＠]|^[\t\r]|^[0-9]{12,}$/u;
+const UNSAFE_IN_SPREADSHEET = /^[\s\p{Cc}]*[=+\-@＝＋－＠]|^[\t\r]|^[0-9]{12,}$/u;
 
 /** @param rows come in pieces, so that the whole list is never in memory */
 export async function writeCsv(
@@ -30,6 +30,6 @@ export function fieldOf(cell: Cell): string {
   if (cell === null) return '';
   const text = String(cell);
   if (typeof cell !== 'string' || AMOUNT.test(text)) return text;
-  const safe = WOULD_CHANGE.test(text) ? `\t${text}` : text;
+  const safe = UNSAFE_IN_SPREADSHEET.test(text) ? `\t${text}` : text;
   return /[",\r\n\t]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
 }

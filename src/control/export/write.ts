@@ -3,14 +3,14 @@ import { once } from 'node:events';
 import type { Writable } from 'node:stream';
 
 /** The client of an export has closed the connection. */
-export class ReaderGone extends Error {}
+export class ClientDisconnectedError extends Error {}
 
 /**
  * Waits until the client has read enough.
- * @throws ReaderGone
+ * @throws ClientDisconnectedError
  */
 export async function write(output: Writable, text: string): Promise<void> {
-  if (output.destroyed) throw new ReaderGone();
+  if (output.destroyed) throw new ClientDisconnectedError();
   if (output.write(text)) return;
   const gone = new AbortController();
   const stop = () => gone.abort();
@@ -18,7 +18,7 @@ export async function write(output: Writable, text: string): Promise<void> {
   try {
     await once(output, 'drain', { signal: gone.signal });
   } catch (error) {
-    throw gone.signal.aborted ? new ReaderGone() : error;
+    throw gone.signal.aborted ? new ClientDisconnectedError() : error;
   } finally {
     output.off('close', stop);
   }

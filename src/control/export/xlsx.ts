@@ -6,7 +6,7 @@ import { PassThrough, type Writable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { ZipFile } from 'yazl';
 import type { Cell } from './csv.ts';
-import { ReaderGone, write } from './write.ts';
+import { ClientDisconnectedError, write } from './write.ts';
 
 /** Excel can show 1,048,576 rows of a sheet. Further rows go to the next sheet. */
 const ROWS_OF_SHEET_MAX = 1_000_000;
@@ -40,14 +40,14 @@ export async function writeXlsx(
       zip.addReadStream(sheet, `xl/worksheets/sheet${sheets}.xml`);
       next = await writeSheet(sheet, headings, pieces, next);
     }
-    for (const [path, xml] of Object.entries(frameOf(sheets)))
+    for (const [path, xml] of Object.entries(workbookParts(sheets)))
       zip.addBuffer(Buffer.from(DECLARATION + xml), path);
     zip.end();
     await sending;
   } catch (error) {
     const isGone = output.destroyed;
     output.destroy();
-    throw isGone ? new ReaderGone() : error;
+    throw isGone ? new ClientDisconnectedError() : error;
   } finally {
     await pieces.return?.();
   }
@@ -78,8 +78,8 @@ async function writeSheet(
 
 /** @param number from 1 */
 function rowOf(cells: readonly Cell[], number: number, style: number): string {
-  const shown = cells.map((cell, column) => cellOf(cell, `${columnName(column)}${number}`, style));
-  return `<row r="${number}">${shown.join('')}</row>`;
+  const cellsXml = cells.map((cell, column) => cellOf(cell, `${columnName(column)}${number}`, style));
+  return `<row r="${number}">${cellsXml.join('')}</row>`;
 }
 
 /** A, B, … Z, AA, … */
@@ -106,7 +106,7 @@ function escapeXml(text: string): string {
 }
 
 /** The parts of the file that are not sheets: content types, relationships, workbook and styles. */
-function frameOf(sheets: number): Record<string, string> {
+function workbookParts(sheets: number): Record<string, string> {
   const numbers = Array.from({ length: sheets }, (_, index) => index + 1);
   const relation = (number: number, type: string, target: string) =>
     `<Relationship Id="r${number}" Type="${RELATIONS}/${type}" Target="${target}"/>`;

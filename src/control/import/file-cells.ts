@@ -29,7 +29,8 @@ const UNZIPPED_BYTES_MAX = 80 * 2 ** 20;
  * The library that reads sheets creates every row and column up to the last cell, so a single distant cell could fill
  * the memory. This finds cells from column AAA or row 100000 on, and row numbers that no sheet has.
  */
-const FAR_AWAY = /<(?:\w+:)?(?:row\s[^>]*?\br=["'][0-9]{8}|c\s[^>]*?\br=["'](?:[A-Z]{3}|[A-Z]+[0-9]{6}))/;
+const OUT_OF_RANGE_CELL =
+  /<(?:\w+:)?(?:row\s[^>]*?\br=["'][0-9]{8}|c\s[^>]*?\br=["'](?:[A-Z]{3}|[A-Z]+[0-9]{6}))/;
 /**
  * The limit for all cells and their characters together. Cells can share one long text. The file and this thread keep
  * it only once, but the message to the main thread repeats it for each cell.
@@ -96,7 +97,7 @@ async function unzipWithin(bytes: Buffer, bytesMax: number): Promise<Buffer | Fi
     if (unzippedBytes > bytesMax) return TOO_LARGE_UNZIPPED;
     const part = await buffer(await source.openReadStreamPromise(entry));
     const isSheet = entry.fileName.startsWith('xl/worksheets/');
-    if (isSheet && FAR_AWAY.test(part.toString('latin1'))) return TOO_LARGE_UNZIPPED;
+    if (isSheet && OUT_OF_RANGE_CELL.test(part.toString('latin1'))) return TOO_LARGE_UNZIPPED;
     result.addBuffer(isSheet ? showErrors(part) : part, entry.fileName, { compress: false });
   }
   result.end();

@@ -1,5 +1,5 @@
 /**
- * What the tables in this folder say about each operation of the operators' API, and short forms for the usual kinds.
+ * The type that describes an operation of the operators' API, and functions that build the tables in this folder.
  * The checks of roles and reasons and the OpenAPI document use these tables.
  */
 import type { z } from 'zod';
@@ -25,6 +25,7 @@ export interface Operation {
   readonly exported?: boolean;
 }
 
+/** A paged list that every user may read. */
 export const list = (id: string, summary: string, answer: z.ZodType, filters: Filters = {}): Operation => ({
   role: 'viewer',
   id,
@@ -34,6 +35,7 @@ export const list = (id: string, summary: string, answer: z.ZodType, filters: Fi
   filters,
   paged: true,
 });
+/** A list that can also be downloaded as a file. */
 export const exported = (
   id: string,
   summary: string,
@@ -43,6 +45,7 @@ export const exported = (
   ...list(id, summary, answer, filters),
   exported: true,
 });
+/** A read without paging. */
 export const show = (id: string, summary: string, answer: z.ZodType, filters: Filters = {}): Operation => ({
   role: 'viewer',
   id,
@@ -51,6 +54,7 @@ export const show = (id: string, summary: string, answer: z.ZodType, filters: Fi
   answer,
   filters,
 });
+/** An operation with a JSON body, usually a change. */
 export const command = (
   role: UserRole,
   id: string,
