@@ -1,6 +1,7 @@
 /**
  * Payment-submit stage: submits a payment order in phases: build the order, publish it, activate its bill locks, plan
- * its audit. Each phase is a task, and has a file in `src/payment/`.
+ * its audit. Each phase is a task, and has a file in `src/payment/`. There, `start-submit.ts` creates the first task,
+ * and `run-phase.ts` calls the function of a task's phase.
  *
  * Reads: selected bills, partner bills, differences, payments.
  * Writes: bills of the order, bill locks, version, order, session, batches.
@@ -45,13 +46,14 @@ async function onFailure(tx: Transaction, task: ClaimedTask, failure: Failure): 
   const { phase, paymentOrderVersionId } = submitDataOf(task);
   await tx.lock(PaymentOrderVersion, paymentOrderVersionId);
   const batch = await lockBatch(tx, paymentOrderVersionId, phase);
-  if (batch?.batchStatus !== 'DONE') batch?.fail(task, failure);
+  batch?.fail(task, failure);
   return { kind: 'failed', failure };
 }
 
 /**
  * Called when the task does not go on by itself: its attempts are used up, its error is permanent, it crashed too
- * often, or a person cancelled it. The submit has then failed permanently (LCK-3).
+ * often, or a person cancelled it. If the version is not published yet, the submit has then failed permanently, and its
+ * locks are released (LCK-3). A published version keeps its locks, and the phase waits for a person.
  */
 async function onStatusChange(
   tx: Transaction,

@@ -59,7 +59,7 @@ export async function isBatchTaken(tx: Transaction, task: TaskRow, batch: Submit
 
 /** Writes to the batch which run works on it. @throws Failure `RELEASE_BATCH_CANCELLED` */
 export function ownBatch(task: TaskRow, { batch }: ReleaseContext, progress: ReleaseProgress): void {
-  if (batch.batchStatus === 'CANCELLED')
+  if (batch.isFinal())
     throw new Failure('RELEASE_BATCH_CANCELLED', `Batch ${batch.id} is cancelled and cannot run again`);
   if (batch.isOwnedBy(task)) return;
   batch.begin(task);

@@ -16,7 +16,7 @@ export async function planAudit(tx: Transaction, task: ClaimedTask, submit: Subm
   const { bills, amount } = await sumOrderBills(tx, version.id);
   const plan = { paymentOrderId: order.id, paymentOrderVersionId: version.id, billCount: bills, amount };
   await tx.add(AuditPlan, { ...plan, status: 'PENDING' });
-  if (order.currentPublishVersion === version.targetDataVersion) order.auditStatus = 'PENDING';
+  order.startAudit(version);
   batch.advance(task, '0', bills);
   batch.finish(task);
   return { kind: 'succeeded', finalResult: 'FULL_SUCCESS', result: { bills, amount } };

@@ -87,7 +87,7 @@ export function isInvalid({ version, order, session }: Submit): boolean {
 
 /** @throws Failure `BATCH_CANCELLED` if the phase has ended and must not run again (LCK-28) */
 export function beginPhase(task: ClaimedTask, { batch }: Submit): void {
-  if (batch.batchStatus === 'DONE' || batch.batchStatus === 'CANCELLED')
+  if (batch.isFinal())
     throw new Failure('BATCH_CANCELLED', `The batch ${batch.batchPhase} is ${batch.batchStatus}`);
   batch.begin(task);
 }

@@ -59,8 +59,7 @@ export async function takeAuditResult(
         zh: `付款版本 ${version.id} 没有待处理的审核。`,
       });
     const before = { auditStatus: order.auditStatus };
-    plan.decide(result);
-    order.auditStatus = result;
+    order.decideAudit(plan, result);
     await disqualify(tx, order, audit, bills, by.name);
     const answer = {
       eventId,

@@ -209,6 +209,17 @@ export class PaymentOrder extends PaymentOrderTable.class {
     this.auditStatus = null;
   }
 
+  /** The order shows the audit of its published version. The audit of an earlier version changes nothing (PAY-5). */
+  startAudit(version: Pick<PaymentOrderVersion, 'targetDataVersion'>): void {
+    if (this.currentPublishVersion === version.targetDataVersion) this.auditStatus = 'PENDING';
+  }
+
+  /** Writes the result to the audit plan of the published version and to the order, so that both agree (PAY-6). */
+  decideAudit(plan: AuditPlan, result: 'APPROVED' | 'REJECTED'): void {
+    plan.decide(result);
+    this.auditStatus = result;
+  }
+
   /** Only an open order can be voided (PAY-7). */
   void(): void {
     assert(this.orderStatus === 'OPEN', `order ${this.id} is ${this.orderStatus}`);
@@ -328,9 +339,19 @@ export interface BatchRun {
 export class SubmitBatch extends SubmitBatchTable.class {
   declare lockedTime: Date;
 
-  /** Starts the phase, or continues it in a later attempt. A cancelled phase never runs again (LCK-28). */
+  /**
+   * A phase that is cancelled or done can neither begin nor fail (LCK-28). Only LOCK_RELEASE runs again after it was
+   * done, because all releases of a version share this row (LCK-18).
+   */
+  isFinal(): boolean {
+    return (
+      this.batchStatus === 'CANCELLED' || (this.batchStatus === 'DONE' && this.batchPhase !== 'LOCK_RELEASE')
+    );
+  }
+
+  /** Starts the phase, or continues it in a later attempt. */
   begin(run: BatchRun): void {
-    assert(this.batchStatus !== 'CANCELLED', `batch ${this.id} is CANCELLED`);
+    assert(!this.isFinal(), `batch ${this.id} is ${this.batchStatus}`);
     this.batchStatus = 'RUNNING';
     this.leaseVersion += 1;
     this.workerId = run.worker;
@@ -361,9 +382,9 @@ export class SubmitBatch extends SubmitBatchTable.class {
     this.heartbeatTime = this.lockedTime;
   }
 
-  /** A cancelled phase stays cancelled (LCK-22). The retry columns only inform; the task decides when to retry. */
+  /** A final status stays as it is (LCK-22). The retry columns only inform; the task decides when to retry. */
   fail(run: BatchRun, failure: { readonly code: string; readonly message: string }): void {
-    if (this.batchStatus === 'CANCELLED') return;
+    if (this.isFinal()) return;
     this.batchStatus = 'FAILED';
     this.ownerTaskId = run.id;
     this.ownerAttempt = run.runningAttempt;
