@@ -106,7 +106,6 @@ class DiffActor implements StageHandler {
       failure.reach === 'unit' && failure.retryable && message.requestparams.stations.length > 1;
     if (!canSplit) return { kind: 'failed', failure };
     const parts = await splitMessage(tx, task, message);
-    tx.wake(this.stage, task.partnerOrgId);
     return { kind: 'succeeded', finalResult: 'SPLIT', result: { parts, reason: failure.code } };
   }
 

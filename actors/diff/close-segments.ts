@@ -129,7 +129,8 @@ async function writeMessage(tx: Transaction, push: PushOrder, segment: readonly 
     recordTimestamp: push.nowMs,
     requestparams: { entry: 'PARTNER_BILLS', pushId: push.pushId, acceptNo: push.acceptNo, stations },
   };
-  const task = await acceptMessage(tx, push.partnerOrgId, message);
+  // This worker holds a slot of the difference stage and claims the task itself.
+  const task = await acceptMessage(tx, push.partnerOrgId, message, { wake: false });
   await assignToMessage(tx, { stationTaskIds, fromTaskId: '0', toTaskId: task.id });
   return task.id;
 }

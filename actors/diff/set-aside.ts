@@ -12,7 +12,7 @@ import {
   withStations,
 } from '../../src/domain/difference-message.ts';
 import { Failure } from '../../src/errors.ts';
-import { type AcceptedMessage, acceptMessage } from '../../src/ledger/accept-message.ts';
+import { type AcceptedMessage, type AcceptOptions, acceptMessage } from '../../src/ledger/accept-message.ts';
 import { assignToMessage } from '../../src/store/bills/diff-handovers.ts';
 import { listSupersededRows, markSuperseded, moveRows } from '../../src/store/pushes/places.ts';
 import { failNewTask } from '../../src/store/tasks/waiting-tasks.ts';
@@ -128,7 +128,7 @@ export async function setAside(
 ): Promise<void> {
   for (const [code, group] of Map.groupBy(asides, (aside) => aside.failure.code)) {
     const stations = group.map((aside) => aside.station);
-    const accepted = await giveToNewMessage(tx, task, message, stations);
+    const accepted = await giveToNewMessage(tx, task, message, stations, { wake: false });
     await failNewTask(tx, accepted.id, failureOf(group));
     if (!isPartnerMessage(message)) continue;
     await moveRows(tx, message.requestparams.pushId, rowNosOf(stations as MessageStation[]), {
@@ -163,8 +163,9 @@ async function giveToNewMessage(
   task: ClaimedTask,
   message: AnyDifferenceMessage,
   stations: readonly AnyStation[],
+  options?: AcceptOptions,
 ): Promise<AcceptedMessage> {
-  const accepted = await acceptMessage(tx, task.partnerOrgId, partOf(message, stations));
+  const accepted = await acceptMessage(tx, task.partnerOrgId, partOf(message, stations), options);
   if (isPartnerMessage(message))
     await assignToMessage(tx, {
       stationTaskIds: (stations as MessageStation[]).map((station) => station.stationTaskId),

@@ -19,19 +19,24 @@ export interface AcceptedMessage {
   readonly taskCode: string;
 }
 
-/**
- * Unlike `acceptTasks`, this function wakes no worker. Most messages are created by a worker that holds a slot of the
- * difference stage and claims them next. Any other caller must call `tx.wake`.
- */
+export interface AcceptOptions {
+  /** Set it to false only if the caller claims the task itself or fails it at once. */
+  readonly wake?: boolean;
+}
+
+/** The difference stage is woken after the commit. */
 export async function acceptMessage(
   tx: Transaction,
   partnerOrgId: string,
   message: AnyDifferenceMessage,
+  { wake = true }: AcceptOptions = {},
 ): Promise<AcceptedMessage> {
   for (let drawn = message; ; drawn = withNewId(drawn)) {
     const seed = seedOf(partnerOrgId, drawn);
     const id = await insertTaskIfNew(tx, seed);
-    if (id !== null) return { id, taskCode: seed.taskCode };
+    if (id === null) continue;
+    if (wake) tx.wake(seed.stage, partnerOrgId);
+    return { id, taskCode: seed.taskCode };
   }
 }
 

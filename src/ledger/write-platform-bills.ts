@@ -58,7 +58,7 @@ export interface PlatformBillsWritten {
 }
 
 /**
- * @throws Problem 404 if there is no such partner; RefusedError with a fault for each bill that cannot be changed. Then
+ * @throws RefusedError if there is no such partner, or with a fault for each bill that cannot be changed. Then
  * nothing was written.
  */
 export async function writePlatformBills(
@@ -86,7 +86,6 @@ export async function writePlatformBills(
     const written = effective.map((plan) => ({ ...plan, billId: ids.get(keyOf(plan.requested))! }));
     const taskCodes = await submitMessages(tx, order, written, nowMs);
     await audit(tx, order, world, judged, written);
-    if (taskCodes.length > 0) tx.wake('income-diff', order.partnerOrgId);
     return answerOf(planned, world, ids, judged, taskCodes);
   });
 }
