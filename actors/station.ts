@@ -40,7 +40,7 @@ import type { TaskRow } from '../src/store/tasks/tasks.ts';
 import type { Store, Transaction } from '../src/store/transaction.ts';
 import type {
   ClaimedTask,
-  HandedOn,
+  NextTasks,
   StageHandler,
   StatusChange,
   TaskResult,
@@ -117,7 +117,7 @@ class StationActor implements StageHandler {
     return resultsOf(units, blocked);
   }
 
-  async handOn(tx: Transaction, tasks: readonly ClaimedTask[]): Promise<HandedOn> {
+  async createNextTasks(tx: Transaction, tasks: readonly ClaimedTask[]): Promise<NextTasks> {
     const ids = tasks.map((task) => task.id);
     return closeOwnSegments(tx, tasks[0]!.partnerOrgId, ids);
   }

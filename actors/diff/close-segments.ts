@@ -23,7 +23,7 @@ import {
 import { type PushOrder, readPushOrder } from '../../src/store/pushes/push-order.ts';
 import { lockSlotIfHeld, type SlotRight } from '../../src/store/tasks/slots.ts';
 import type { Store, Transaction } from '../../src/store/transaction.ts';
-import type { HandedOn } from '../../src/tasks/stage-handler.ts';
+import type { NextTasks } from '../../src/tasks/stage-handler.ts';
 
 export const SEGMENT_BILLS_MAX = 500;
 const SEGMENT_WAIT_MAX_MS = 10_000;
@@ -79,7 +79,7 @@ export async function closeOwnSegments(
   tx: Transaction,
   partnerOrgId: string,
   stationTaskIds: readonly string[],
-): Promise<HandedOn> {
+): Promise<NextTasks> {
   const own = await lockHandoversOf(tx, stationTaskIds);
   const next: string[] = [];
   for (const [pushId, ofPush] of Map.groupBy(own, (station) => station.pushId)) {

@@ -31,12 +31,12 @@ export async function acceptTasks(tx: Transaction, seeds: readonly TaskSeed[]): 
     );
     for (const task of await listTaskIdentities(tx, chunk)) found.set(task.taskCode, task);
   }
-  const tasks = seeds.map((seed) => sameWork(seed, found.get(seed.taskCode)));
+  const tasks = seeds.map((seed) => requireSameIdentity(seed, found.get(seed.taskCode)));
   for (const { stage, partnerOrgId } of seeds) tx.wake(stage, partnerOrgId);
   return tasks;
 }
 
-function sameWork(seed: TaskSeed, found: TaskIdentity | undefined): TaskIdentity {
+function requireSameIdentity(seed: TaskSeed, found: TaskIdentity | undefined): TaskIdentity {
   if (found !== undefined && found.taskType === seed.taskType && found.businessKey === seed.businessKey)
     return found;
   throw new Failure('TASK_IDENTITY_CONFLICT', `Task ${seed.taskCode} already exists for other work`, {

@@ -55,7 +55,7 @@ export async function claimTasks(
   let claimed: readonly DueTask[];
   do {
     due = await lockDue(tx, { stage, partnerOrgId, limit, except: refused });
-    chosen = untilFirstSuspect(due.tasks);
+    chosen = untilFirstCrashed(due.tasks);
     claimed = await markAllRunning(engine, tx, right, chosen, refused);
   } while (claimed.length === 0 && chosen.length > 0);
   reportClaim(engine, tx, right, claimed);
@@ -149,7 +149,7 @@ async function markAllRunning(
     );
     return tasks;
   } catch (error) {
-    if (!isAboutRows(error)) throw error;
+    if (!isStatementError(error)) throw error;
     if (tasks.length === 1) return setAside(engine, tx, tasks[0]!, refused, error);
   }
   const marked: DueTask[] = [];
@@ -161,7 +161,7 @@ async function markAllRunning(
  * Whether an error concerns only the rows of one statement. Then only this statement was undone, and the transaction
  * can go on. After the errors that are excluded here, it cannot.
  */
-function isAboutRows(error: unknown): boolean {
+function isStatementError(error: unknown): boolean {
   return !isConflict(error) && !isDatabaseUnavailable(error) && !(error instanceof RowCountError);
 }
 
@@ -185,7 +185,7 @@ async function setAside(
     message: `It could not be claimed: ${toFailure(error).message}`,
   };
   await postponeUnclaimed(tx, task.id, wait).catch((again) => {
-    if (!isAboutRows(again)) throw again;
+    if (!isStatementError(again)) throw again;
   });
   tx.afterCommit(() => engine.observer.trouble(`claiming ${task.taskCode}`, error));
   return [];
@@ -195,10 +195,10 @@ async function setAside(
  * A task that was in a crash is claimed alone if it is the first one. Otherwise only the tasks before it are claimed
  * (ENG-11).
  */
-function untilFirstSuspect(due: readonly DueTask[]): readonly DueTask[] {
-  const suspectAt = due.findIndex((task) => task.crashCount > 0);
-  if (suspectAt === 0) return due.slice(0, 1);
-  return suspectAt > 0 ? due.slice(0, suspectAt) : due;
+function untilFirstCrashed(due: readonly DueTask[]): readonly DueTask[] {
+  const crashedAt = due.findIndex((task) => task.crashCount > 0);
+  if (crashedAt === 0) return due.slice(0, 1);
+  return crashedAt > 0 ? due.slice(0, crashedAt) : due;
 }
 
 function asClaimed(task: DueTask, right: SlotRight): ClaimedTask {

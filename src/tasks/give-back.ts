@@ -13,7 +13,7 @@ import type { Engine } from './engine.ts';
 
 const TRY_EVERY_MS = 500;
 /** A process that is stopping waits only this long for a database that is unavailable. */
-const STOPPING_PATIENCE_MS = 3_000;
+const SHUTDOWN_TIMEOUT_MS = 3_000;
 
 /** @throws FencedOutError if the slot has another holder by now */
 export async function giveBack(engine: Engine, right: SlotRight): Promise<void> {
@@ -49,8 +49,8 @@ export async function releaseSlotWithRetry(engine: Engine, right: SlotRight): Pr
         await pause(TRY_EVERY_MS);
         continue;
       }
-      const patienceMs = engine.stopping.aborted ? STOPPING_PATIENCE_MS : engine.limits.slotLeaseMs;
-      if (monotonicMs() - startedMs + TRY_EVERY_MS > patienceMs) {
+      const timeoutMs = engine.stopping.aborted ? SHUTDOWN_TIMEOUT_MS : engine.limits.slotLeaseMs;
+      if (monotonicMs() - startedMs + TRY_EVERY_MS > timeoutMs) {
         engine.observer.trouble(`giving back a slot at ${right.stage}; its lease will end`, error);
         return;
       }

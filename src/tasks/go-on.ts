@@ -23,7 +23,7 @@ import { isConflict, type Transaction } from '../store/transaction.ts';
 import { traceTasks } from '../tracing/spans.ts';
 import { claimInline } from './claim-tasks.ts';
 import type { Engine } from './engine.ts';
-import type { ClaimedTask, HandedOn, StageHandler, TaskResult, TaskResults } from './stage-handler.ts';
+import type { ClaimedTask, NextTasks, StageHandler, TaskResult, TaskResults } from './stage-handler.ts';
 import { successOf } from './write-results.ts';
 
 /**
@@ -38,8 +38,9 @@ export async function lockNextSlots(
   tasks: readonly ClaimedTask[],
 ): Promise<readonly SlotRight[]> {
   const { goesOnAt = [] } = routeOf(right.stage);
-  const isPlain = tasks.length > 0 && tasks.every((task) => task.retryCount === 0 && task.crashCount === 0);
-  if (!engine.limits.combineStages || !isPlain) return [];
+  const isFirstTry =
+    tasks.length > 0 && tasks.every((task) => task.retryCount === 0 && task.crashCount === 0);
+  if (!engine.limits.combineStages || !isFirstTry) return [];
   const slots: SlotRight[] = [];
   for (const stage of goesOnAt) {
     const { partnerOrgId } = right;
@@ -51,6 +52,13 @@ export async function lockNextSlots(
   return slots;
 }
 
+/** The tasks that one stage has run in this transaction, with their results. */
+interface StageWork {
+  readonly handler: StageHandler;
+  readonly tasks: readonly ClaimedTask[];
+  readonly results: TaskResults;
+}
+
 /**
  * @param slots of the next stages in their order, locked by this transaction
  * @param work of the stage before them
@@ -59,46 +67,34 @@ export async function goOnAtNextStages(
   engine: Engine,
   tx: Transaction,
   slots: readonly SlotRight[],
-  work: {
-    readonly handler: StageHandler;
-    readonly tasks: readonly ClaimedTask[];
-    readonly results: TaskResults;
-  },
+  work: StageWork,
 ): Promise<void> {
-  const { handler, tasks, results } = work;
-  let handOn = async (inner: Transaction): Promise<HandedOn> => {
-    const succeeded = tasks.filter((task) => results.get(task.id)?.kind === 'succeeded');
-    if (handler.handOn === undefined || succeeded.length === 0) return handedOnBy(results);
-    return handler.handOn(inner, succeeded);
-  };
+  let previous = work;
   for (const slot of slots) {
     if (engine.stopping.aborted) return;
-    const done = await workOrLeave(engine, tx, slot, handOn);
+    const done = await tryNextStage(engine, tx, slot, previous);
     if (done === null) return;
-    const { handedOn, results: ended } = done;
-    if (ended.size === handedOn.next.length && !handedOn.othersWait)
-      tx.forgetWake(slot.stage, slot.partnerOrgId);
-    handOn = async () => handedOnBy(ended);
+    if (!done.isWorkLeft) tx.forgetWake(slot.stage, slot.partnerOrgId);
+    previous = done;
   }
 }
 
-interface Done {
-  readonly handedOn: HandedOn;
-  readonly results: TaskResults;
-}
-
-/** @returns null if there was nothing to do or it did not go well: then all of it was undone, and waits for its stage */
-async function workOrLeave(
+/**
+ * Runs the tasks that follow from the previous stage's work, under a savepoint.
+ * @returns null if there are no such tasks, or if one did not succeed and their work was rolled back
+ */
+async function tryNextStage(
   engine: Engine,
   tx: Transaction,
   slot: SlotRight,
-  handOn: (inner: Transaction) => Promise<HandedOn>,
-): Promise<Done | null> {
+  previous: StageWork,
+): Promise<(StageWork & { readonly isWorkLeft: boolean }) | null> {
   try {
     return await tx.nested(async (inner) => {
-      const handedOn = await handOn(inner);
-      if (handedOn.next.length === 0) return null;
-      return { handedOn, results: await workAt(engine, inner, slot, handedOn.next) };
+      const { next, othersWait } = await collectNextTasks(inner, previous);
+      if (next.length === 0) return null;
+      const work = await runInline(engine, inner, slot, next);
+      return { ...work, isWorkLeft: othersWait || work.results.size !== next.length };
     });
   } catch (error) {
     // If a task fails here, its own stage finds and records the failure. A fault of the shortcut itself would be seen
@@ -109,37 +105,41 @@ async function workOrLeave(
   }
 }
 
-async function workAt(
+async function runInline(
   engine: Engine,
   tx: Transaction,
   slot: SlotRight,
   taskIds: readonly string[],
-): Promise<TaskResults> {
+): Promise<StageWork> {
   const { stage } = slot;
+  const handler = engine.handlers.get(stage)!;
   const startedMs = monotonicMs();
   await useLockedSlot(tx, slot);
   const tasks = await claimInline(engine, tx, slot, taskIds);
-  if (tasks.length === 0) throw new NotPlain(stage, 'waits');
-  const results = await traceTasks(stage, tasks, () => engine.handlers.get(stage)!.work(tx, tasks, slot));
+  if (tasks.length === 0) throw new InlineRunAborted(stage, 'waits');
+  const results = await traceTasks(stage, tasks, () => handler.work(tx, tasks, slot));
   const runs = tasks.map(({ id, runningAttempt, requestGeneration }) => {
     const result = results.get(id)!;
     if (result.kind !== 'succeeded' && result.kind !== 'succeeded-unless-renewed')
-      throw new NotPlain(stage, result.kind);
+      throw new InlineRunAborted(stage, result.kind);
     return { id, runningAttempt, requestGeneration, ...successOf(result) };
   });
   await finishInlineTasks(tx, slot, runs);
   tx.afterCommit(() => engine.observer.ended(stage, 'succeeded', runs.length, monotonicMs() - startedMs));
-  return results;
+  return { handler, tasks, results };
 }
 
-/** The tasks that the stage has created itself. */
-function handedOnBy(results: TaskResults): HandedOn {
+/** A stage either creates the next tasks now, or has created them during its work and names them in its results. */
+async function collectNextTasks(tx: Transaction, { handler, tasks, results }: StageWork): Promise<NextTasks> {
+  const succeeded = tasks.filter((task) => results.get(task.id)?.kind === 'succeeded');
+  if (handler.createNextTasks !== undefined && succeeded.length > 0)
+    return handler.createNextTasks(tx, succeeded);
   const next = [...results.values()].flatMap((result) => ('next' in result ? (result.next ?? []) : []));
   return { next, othersWait: false };
 }
 
-/** Undoes the savepoint. Nobody sees it: the task runs again at its own stage, which records what is unusual. */
-class NotPlain extends Failure {
+/** Rolls back to the savepoint. It is not reported: the task runs again at its own stage, which records the result. */
+class InlineRunAborted extends Failure {
   constructor(stage: StageName, kind: TaskResult['kind'] | 'waits') {
     super('NOT_PLAIN', `A task at ${stage} ${kind}`);
   }

@@ -12,10 +12,10 @@ import { FencedOutError } from '../errors.ts';
 import { listHeldTasks } from '../store/tasks/held-tasks.ts';
 import { extendSlotIfHeld } from '../store/tasks/slots.ts';
 import { traceTasks } from '../tracing/spans.ts';
-import { faultOf } from './broken-work.ts';
 import { type Claim, LEFT_TO_SCAN, NO_CLAIM_MADE } from './claim-tasks.ts';
-import { endsTurn, OUTAGES_END_TURN, platformFaultOf } from './platform-fault.ts';
-import { lockSlotOrFence, type Round, type RoundProgress, runRound, type Turn } from './run-round.ts';
+import { type FailedRun, faultOf } from './failed-run.ts';
+import { CONSECUTIVE_OUTAGES_MAX, endsTurn, infrastructureFaultOf } from './infrastructure-fault.ts';
+import { lockSlotOrThrow, type Round, type RoundProgress, runRound, type Turn } from './run-round.ts';
 import type { ClaimedTask, StageHandler } from './stage-handler.ts';
 
 /**
@@ -34,19 +34,19 @@ export async function runBatch(turn: Turn, tasks: readonly ClaimedTask[]): Promi
         runRound(turn, round, tasksOf(rest), progress),
       );
       // Unfinished tasks are returned when the slot is released.
-      if (recordFault(turn, round) || progress.slot?.paused === true) return LEFT_TO_SCAN;
+      if (countFault(turn, round) || progress.slot?.paused === true) return LEFT_TO_SCAN;
       next = outcome.next;
-      rounds = outcome.continuing.length === 0 ? rest : [workOf(outcome.continuing), ...rest];
+      rounds = outcome.continuing.length === 0 ? rest : [workRound(outcome.continuing), ...rest];
     } catch (error) {
-      rounds = await afterError(turn, round, rest, progress, error);
+      rounds = await planAfterError(turn, round, rest, progress, error);
     }
   }
   return next;
 }
 
-/** Counts the platform faults of a committed round. @returns whether the turn ends with this round */
-function recordFault({ faults }: Turn, { broken }: Round): boolean {
-  const fault = broken === null ? null : faultOf(broken);
+/** Counts the infrastructure faults of a committed round. @returns whether the turn ends with this round */
+function countFault({ faults }: Turn, { failed }: Round): boolean {
+  const fault = failed === null ? null : faultOf(failed);
   const ends = endsTurn(faults, fault);
   if (fault === 'refusal') faults.refusals += 1;
   else Object.assign(faults, { outages: 0, refusals: 0 });
@@ -54,21 +54,27 @@ function recordFault({ faults }: Turn, { broken }: Round): boolean {
 }
 
 /** Returns the rounds that are still to be run after a round failed. */
-async function afterError(
+async function planAfterError(
   turn: Turn,
   round: Round,
   rest: readonly Round[],
   progress: RoundProgress,
   error: unknown,
 ): Promise<Round[]> {
-  const slotNeverSeen = progress.begun && progress.slot === null;
-  if (error instanceof FencedOutError || slotNeverSeen) throw error;
-  const committed = await findCommitted(turn, progress);
+  // Without its slot, the worker can neither retry the round nor record a failure.
+  const couldNotLockSlot = progress.begun && progress.slot === null;
+  if (error instanceof FencedOutError || couldNotLockSlot) throw error;
+
+  const unfinished = await findUnfinishedIfCommitted(turn, progress);
+  if (unfinished !== null) {
+    turn.engine.observer.trouble(`a commit at ${turn.right.stage}, whose answer was lost`, error);
+    return roundsOf(turn.handler, unfinished);
+  }
+
   // The error may belong to a later stage, and must not count against these tasks (ENG-20).
-  if (committed === null && progress.wentOn) return [{ ...round, mayGoOn: false }, ...rest];
-  if (committed === null) return [...nextTry(turn, round, error), ...rest];
-  turn.engine.observer.trouble(`a commit at ${turn.right.stage}, whose answer was lost`, error);
-  return roundsOf(turn.handler, committed);
+  if (progress.wentOn) return [{ ...round, mayGoOn: false }, ...rest];
+  if (round.failed === null) return [...planAfterFailedWork(turn, round.tasks, error), ...rest];
+  return [planAfterFailedRecording(turn, round.tasks, round.failed, error), ...rest];
 }
 
 /**
@@ -76,12 +82,12 @@ async function afterError(
  * and halving rounds take time, and if the slot expired meanwhile, that would count as a crash (ENG-12).
  * @returns the tasks that are unfinished since that commit; null if nothing was committed
  */
-async function findCommitted(
+async function findUnfinishedIfCommitted(
   { engine, right }: Turn,
   progress: RoundProgress,
 ): Promise<readonly ClaimedTask[] | null> {
   return engine.store.transaction('check last commit', async (tx) => {
-    const slot = await lockSlotOrFence(tx, right);
+    const slot = await lockSlotOrThrow(tx, right);
     await extendSlotIfHeld(tx, right, engine.limits.slotLeaseMs, slot.taskIds);
     if (progress.slot === null || progress.slot.leaseEnd === slot.leaseEnd) return null;
     return listHeldTasks(tx, { ids: slot.taskIds, slotNo: right.slotNo, fence: right.fence });
@@ -89,22 +95,36 @@ async function findCommitted(
 }
 
 /**
- * A round that failed is halved. If a single task fails, its failure is recorded. If that fails too, the task is
- * postponed. If even this fails, the task is not the cause, and the error is thrown.
+ * After an outage error, the whole round is tried once more, and then the outage is recorded. After any other error,
+ * the round is halved, or the failure is recorded if the round has only one task.
  */
-function nextTry({ engine, right, faults }: Turn, { tasks, broken }: Round, error: unknown): Round[] {
-  if (broken === null && platformFaultOf(error) === 'outage') {
+function planAfterFailedWork(
+  { engine, right, faults }: Turn,
+  tasks: readonly ClaimedTask[],
+  error: unknown,
+): Round[] {
+  if (infrastructureFaultOf(error) === 'outage') {
     faults.outages += 1;
-    return [faults.outages < OUTAGES_END_TURN ? workOf(tasks) : failureOf(tasks, error)];
+    return [faults.outages < CONSECUTIVE_OUTAGES_MAX ? workRound(tasks) : failureRound(tasks, error)];
   }
-  if (broken === null && tasks.length > 1) {
-    engine.observer.batchHalved(right.stage);
-    return halves(tasks).map(workOf);
-  }
-  if (broken === null) return [failureOf(tasks, error)];
-  if (broken.notRecorded !== null) throw error;
+  if (tasks.length <= 1) return [failureRound(tasks, error)];
+  engine.observer.batchHalved(right.stage);
+  return halves(tasks).map(workRound);
+}
+
+/**
+ * If a failure could not be recorded, the next round only postpones the tasks.
+ * @throws the error if postponing has failed too: then the tasks are not the cause
+ */
+function planAfterFailedRecording(
+  { engine }: Turn,
+  tasks: readonly ClaimedTask[],
+  failed: FailedRun,
+  error: unknown,
+): Round {
+  if (failed.recordingError !== null) throw error;
   engine.observer.trouble(`recording a failure of ${tasks[0]?.taskCode ?? 'nothing'}`, error);
-  return [failureOf(tasks, broken.thrown, error)];
+  return failureRound(tasks, failed.thrown, error);
 }
 
 /** Splits tasks into rounds in which no serial key occurs twice. Tasks with the same key keep their order. */
@@ -119,15 +139,15 @@ function roundsOf(handler: StageHandler, tasks: readonly ClaimedTask[]): Round[]
     rounds[number] = tasksOfRound;
     tasksOfRound.push(task);
   }
-  return rounds.map(workOf);
+  return rounds.map(workRound);
 }
 
-function workOf(tasks: readonly ClaimedTask[]): Round {
-  return { tasks, broken: null, mayGoOn: true };
+function workRound(tasks: readonly ClaimedTask[]): Round {
+  return { tasks, failed: null, mayGoOn: true };
 }
 
-function failureOf(tasks: readonly ClaimedTask[], thrown: unknown, notRecorded: unknown = null): Round {
-  return { tasks, broken: { thrown, notRecorded }, mayGoOn: false };
+function failureRound(tasks: readonly ClaimedTask[], thrown: unknown, recordingError: unknown = null): Round {
+  return { tasks, failed: { thrown, recordingError }, mayGoOn: false };
 }
 
 function tasksOf(rounds: readonly Round[]): ClaimedTask[] {

@@ -9,20 +9,20 @@ import { FencedOutError } from '../errors.ts';
 import { handBackIfRunning } from '../store/tasks/running-tasks.ts';
 import { extendSlotIfHeld, type HeldSlot, lockHeldSlot, type SlotRight } from '../store/tasks/slots.ts';
 import type { Transaction } from '../store/transaction.ts';
-import {
-  type BrokenWork,
-  BUSY_DUE_IN_MS,
-  faultOf,
-  reportUnexpected,
-  resultsOfBrokenWork,
-} from './broken-work.ts';
 import { type Claim, claimTasks, LEFT_TO_SCAN, NO_CLAIM_MADE } from './claim-tasks.ts';
 import type { Engine } from './engine.ts';
+import {
+  BUSY_DUE_IN_MS,
+  type FailedRun,
+  faultOf,
+  reportUnexpected,
+  resultsOfFailedRun,
+} from './failed-run.ts';
 import { goOnAtNextStages, lockNextSlots } from './go-on.ts';
-import { endsTurn, type FaultsInARow } from './platform-fault.ts';
+import { type ConsecutiveFaults, endsTurn } from './infrastructure-fault.ts';
 import type { ClaimedTask, StageHandler, TaskResult, TaskResults } from './stage-handler.ts';
 import { honourStopRequests, stopIfAsked } from './stop-requests.ts';
-import { countEnds, type EndCounts, writeResults } from './write-results.ts';
+import { countResults, type ResultCounts, writeResults } from './write-results.ts';
 
 /** A worker's use of one slot, from taking it to releasing it. */
 export interface Turn {
@@ -30,7 +30,7 @@ export interface Turn {
   readonly handler: StageHandler;
   readonly right: SlotRight;
   readonly limits: TurnLimits;
-  readonly faults: FaultsInARow;
+  readonly faults: ConsecutiveFaults;
 }
 
 /** Tells whether the turn may go on. It is asked before each new batch and step. */
@@ -46,7 +46,7 @@ export interface TurnLimits {
 export interface Round {
   readonly tasks: readonly ClaimedTask[];
   /** Null: the work is still to be done. Otherwise the work has failed, and this round only records the failure. */
-  readonly broken: BrokenWork | null;
+  readonly failed: FailedRun | null;
   /** Whether the transaction may also do the work of the next stages (ENG-20). */
   readonly mayGoOn: boolean;
 }
@@ -82,39 +82,39 @@ async function runSteps(
   tx: Transaction,
   round: LeasedRound,
   progress: RoundProgress,
-  counts: EndCounts,
+  counts: ResultCounts,
 ): Promise<RoundOutcome> {
   const { engine, handler, right } = turn;
-  const { broken } = round;
+  const { failed } = round;
 
   // 1. Lock the slot, and those of the next stages.
-  progress.slot = await lockSlotOrFence(tx, right);
-  if (broken === null && progress.slot.paused) return { next: LEFT_TO_SCAN, continuing: [] };
+  progress.slot = await lockSlotOrThrow(tx, right);
+  if (failed === null && progress.slot.paused) return { next: LEFT_TO_SCAN, continuing: [] };
   const nextSlots = round.mayGoOn ? await lockNextSlots(engine, tx, right, round.tasks) : [];
 
   // 2. Honour stop requests. A task that has failed is stopped at the end, after its failure was recorded.
-  const tasks = broken === null ? await withoutStoppedAndBusy(tx, round, counts) : round.tasks;
+  const tasks = failed === null ? await withoutStoppedAndBusy(tx, round, counts) : round.tasks;
 
   // 3. Do the work, or record why it failed.
   const results =
-    broken === null
+    failed === null
       ? await doWork(turn, tx, tasks, nextSlots, progress)
-      : await resultsOfBrokenWork(handler, tx, tasks, broken);
+      : await resultsOfFailedRun(handler, tx, tasks, failed);
 
   // 4. Write the results.
-  const isOver = isTurnOver(turn, broken, results);
+  const isOver = isTurnOver(turn, failed, results);
   await writeResults(engine, tx, tasks, isOver ? withoutContinuing(results) : results, counts);
   const continuing = isOver ? [] : tasks.filter((task) => results.get(task.id)?.kind === 'continues');
 
   // 5. Claim the next tasks.
   const next = await claimOrKeepTasks(turn, tx, [...continuing, ...round.later], isOver);
 
-  if (broken !== null && continuing.length === 0) await stopIfAsked(tx, tasks);
+  if (failed !== null && continuing.length === 0) await stopIfAsked(tx, tasks);
   return { next, continuing };
 }
 
 /** @throws FencedOutError if the slot has another holder by now, or its lease has expired */
-export async function lockSlotOrFence(tx: Transaction, right: SlotRight): Promise<HeldSlot> {
+export async function lockSlotOrThrow(tx: Transaction, right: SlotRight): Promise<HeldSlot> {
   const slot = await lockHeldSlot(tx, right);
   if (slot !== null) return slot;
   throw new FencedOutError(
@@ -126,13 +126,13 @@ export async function lockSlotOrFence(tx: Transaction, right: SlotRight): Promis
 async function withoutStoppedAndBusy(
   tx: Transaction,
   { tasks, busy }: LeasedRound,
-  counts: EndCounts,
+  counts: ResultCounts,
 ): Promise<readonly ClaimedTask[]> {
   const stopped = await honourStopRequests(tx, [...tasks, ...busy], counts);
   const waiting = busy.filter((task) => !stopped.has(task.id));
   if (waiting.length > 0) {
     await handBackIfRunning(tx, waiting, { dueInMs: BUSY_DUE_IN_MS, busy: true });
-    countEnds(counts, 'postponed', waiting.length);
+    countResults(counts, 'postponed', waiting.length);
   }
   return tasks.filter((task) => !stopped.has(task.id));
 }
@@ -158,11 +158,11 @@ async function doWork(
  * After a failure, a task of many steps may go on with a smaller step or without a skipped account (ACC-10). It goes on
  * even if the time slice is over. Otherwise a step that is too large for one slice would begin again in each slice.
  */
-function isTurnOver(turn: Turn, broken: BrokenWork | null, results: TaskResults): boolean {
-  if (broken === null) return turn.limits.isOver();
+function isTurnOver(turn: Turn, failed: FailedRun | null, results: TaskResults): boolean {
+  if (failed === null) return turn.limits.isOver();
   const goesOn = [...results.values()].some((result) => result.kind === 'continues');
   if (goesOn) return turn.engine.stopping.aborted;
-  return turn.limits.isOver() || endsTurn(turn.faults, faultOf(broken));
+  return turn.limits.isOver() || endsTurn(turn.faults, faultOf(failed));
 }
 
 /** At the end of a time slice, a task with more steps is returned and is due at once. Nothing is counted (ENG-11). */
@@ -197,7 +197,7 @@ export async function runRound(
 ): Promise<RoundOutcome> {
   const commitFor = (tasks: readonly ClaimedTask[]) =>
     commitSteps(turn, { ...round, tasks, busy: except(round.tasks, tasks), later }, progress);
-  if (round.broken !== null || turn.handler.withLeases === undefined) return commitFor(round.tasks);
+  if (round.failed !== null || turn.handler.withLeases === undefined) return commitFor(round.tasks);
   const committed: RoundOutcome[] = [];
   try {
     await turn.handler.withLeases(round.tasks, async (leased) => {
@@ -215,7 +215,7 @@ export async function runRound(
 async function commitSteps(turn: Turn, round: LeasedRound, progress: RoundProgress): Promise<RoundOutcome> {
   const { engine, right } = turn;
   const startedMs = monotonicMs();
-  const counts: EndCounts = new Map();
+  const counts: ResultCounts = new Map();
   let tries = 0;
   progress.begun = true;
   const outcome = await engine.store.transaction('run tasks', (tx) => {
@@ -227,7 +227,7 @@ async function commitSteps(turn: Turn, round: LeasedRound, progress: RoundProgre
   });
   for (const [label, tasks] of counts)
     engine.observer.ended(right.stage, label, tasks, monotonicMs() - startedMs);
-  if (round.broken !== null) reportUnexpected(engine, round.tasks, round.broken.thrown);
+  if (round.failed !== null) reportUnexpected(engine, round.tasks, round.failed.thrown);
   return outcome;
 }
 

@@ -24,7 +24,7 @@ import type { HandlerRegistry } from './stage-handler.ts';
 const LIMIT_DEFAULT = 50;
 const LIMIT_MAX = 200;
 const WAIT_MAX_MS = 30_000;
-const LOOK_EVERY_MS = 100;
+const POLL_EVERY_MS = 100;
 
 export interface ManualRun {
   readonly stage: StageName;
@@ -75,7 +75,7 @@ export async function runTasks(
     runnable.filter((task) => !lost.has(task.id)),
   );
   await wakeSlots(engine, runnable, lost);
-  const ended = await waitForEnds(engine, runnable, lost, waitMaxMs);
+  const ended = await waitUntilEnded(engine, runnable, lost, waitMaxMs);
   return summarise(selected.map((task) => itemOf(task, skipped.get(task.id) ?? null, ended.get(task.id))));
 }
 
@@ -173,7 +173,7 @@ export async function makeTasksDue(
  * Waits until the tasks have ended, or the time is over. A task has ended when it has a higher attempt than before and
  * a final status. The task of a holder that seemed dead may also end in the same attempt, if that holder was only slow.
  */
-async function waitForEnds(
+async function waitUntilEnded(
   engine: Engine,
   tasks: readonly TaskRow[],
   lost: ReadonlyMap<string, LostTask>,
@@ -187,7 +187,7 @@ async function waitForEnds(
     for (const now of await listTasksById(engine.store, open)) {
       if (now.runningAttempt > (before.get(now.id) ?? 0) && hasEnded(now)) ended.set(now.id, now);
     }
-    if (ended.size < tasks.length) await pause(LOOK_EVERY_MS);
+    if (ended.size < tasks.length) await pause(POLL_EVERY_MS);
   }
   return ended;
 }

@@ -45,7 +45,7 @@ export type TaskResult =
       readonly error?: { readonly code: string; readonly message: string };
       readonly finalResult?: 'RUNNING';
     }
-  /** No failure. The platform is at fault, and the task waits until the outage is over (ENG-13). */
+  /** No failure. The infrastructure is at fault, and the task waits until the outage is over (ENG-13). */
   | { readonly kind: 'outage'; readonly code: string; readonly message: string }
   /** This step is committed, and the task has more steps. */
   | { readonly kind: 'continues' }
@@ -59,7 +59,8 @@ export type TaskResults = ReadonlyMap<string, TaskResult>;
  */
 export type StatusChange = 'FAILED' | 'CANCELLED' | 'REOPENED';
 
-export interface HandedOn {
+/** The work that waits at the next stage. */
+export interface NextTasks {
   /** The tasks that were created. */
   readonly next: readonly string[];
   /** Other transactions have left work for which the next stage must be woken. */
@@ -82,7 +83,7 @@ export interface StageHandler {
    * Creates the next stage's tasks for what these tasks have written, so that the same transaction can do them. It is
    * called only if the transaction goes on (ENG-20). Otherwise the next stage creates them in its `prepare`.
    */
-  handOn?(tx: Transaction, tasks: readonly ClaimedTask[]): Promise<HandedOn>;
+  createNextTasks?(tx: Transaction, tasks: readonly ClaimedTask[]): Promise<NextTasks>;
   /**
    * Takes the leases that the work needs, calls `run` with the tasks whose leases it got, and releases the leases after
    * the transaction has ended (ENG-18).

@@ -4,13 +4,13 @@ import { listStopRequests, removeStopRequests } from '../store/tasks/stage-contr
 import { stopIfWaiting } from '../store/tasks/waiting-tasks.ts';
 import type { Transaction } from '../store/transaction.ts';
 import type { ClaimedTask } from './stage-handler.ts';
-import { countEnds, type EndCounts } from './write-results.ts';
+import { countResults, type ResultCounts } from './write-results.ts';
 
 /** Called before the work: stops the tasks that were asked to stop. @returns their ids */
 export async function honourStopRequests(
   tx: Transaction,
   tasks: readonly ClaimedTask[],
-  counts: EndCounts,
+  counts: ResultCounts,
 ): Promise<ReadonlySet<string>> {
   const asked = await listStopRequests(
     tx,
@@ -22,7 +22,7 @@ export async function honourStopRequests(
     tasks.filter((task) => asked.has(task.id)),
   );
   await removeStopRequests(tx, [...asked]);
-  countEnds(counts, 'stopped', asked.size);
+  countResults(counts, 'stopped', asked.size);
   return asked;
 }
 

@@ -54,7 +54,7 @@ function tryTake(engine: Engine, slot: SlotKey, attempt: Attempt): Promise<Taken
     attempt.right = null;
     const found = await lockSlotIfFree(tx, slot);
     if (found === null) return null;
-    if (found.holder !== null) attempt.rescued = await takeBack(engine, tx, slot, found);
+    if (found.holder !== null) attempt.rescued = await recoverTasks(engine, tx, slot, found);
     if (found.retired === 1) {
       await removeLockedSlot(tx, slot);
       return null;
@@ -70,7 +70,7 @@ function tryTake(engine: Engine, slot: SlotKey, attempt: Attempt): Promise<Taken
  * If the lease was written by a clock that was ahead, its end does not prove that the holder died. So no crash is
  * counted.
  */
-function takeBack(engine: Engine, tx: Transaction, slot: SlotKey, found: FreeSlot): Promise<number> {
+function recoverTasks(engine: Engine, tx: Transaction, slot: SlotKey, found: FreeSlot): Promise<number> {
   const ids = found.taskIds ?? [];
   if (found.tooLong) return handBackHeld(tx, { ids, slotNo: slot.slotNo, fence: found.fence });
   return rescueLost(engine, tx, slot, found.fence, ids);

@@ -15,7 +15,7 @@ import { type Claim, claimTasks } from './claim-tasks.ts';
 import type { Engine } from './engine.ts';
 import { giveBack, releaseSlotWithRetry } from './give-back.ts';
 import { runBatch } from './run-batch.ts';
-import { lockSlotOrFence, type Turn, type TurnLimits } from './run-round.ts';
+import { lockSlotOrThrow, type Turn, type TurnLimits } from './run-round.ts';
 import type { StageHandler } from './stage-handler.ts';
 import { takeSlot } from './take-slot.ts';
 
@@ -82,7 +82,7 @@ async function prepareAndClaim(turn: Turn, claim: Claim): Promise<Claim> {
   }
   if (claim.tasks.length > 0) return claim;
   return engine.store.transaction('claim tasks', async (tx) => {
-    await lockSlotOrFence(tx, right);
+    await lockSlotOrThrow(tx, right);
     return claimTasks(engine, tx, right, routeOf(right.stage).claimSizeMax);
   });
 }

@@ -2,12 +2,12 @@
 import { listWakeCandidates, type WakeCandidate } from '../store/tasks/slots.ts';
 import type { Engine } from './engine.ts';
 
-export async function wakeDueWork(engine: Engine, isMeant: (slot: WakeCandidate) => boolean): Promise<void> {
+export async function wakeDueWork(engine: Engine, matches: (slot: WakeCandidate) => boolean): Promise<void> {
   const woken = new Set<string>();
   for (const slot of await listWakeCandidates(engine.store)) {
-    const whom = `${slot.stage}/${slot.partnerOrgId}`;
-    if (!isMeant(slot) || woken.has(whom)) continue;
-    woken.add(whom);
+    const key = `${slot.stage}/${slot.partnerOrgId}`;
+    if (!matches(slot) || woken.has(key)) continue;
+    woken.add(key);
     engine.wake.wakeStage(slot.stage, slot.partnerOrgId);
   }
 }

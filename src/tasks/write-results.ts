@@ -18,13 +18,13 @@ import {
 } from '../store/tasks/running-tasks.ts';
 import type { Transaction } from '../store/transaction.ts';
 import type { Engine } from './engine.ts';
-import { platformFaultOf, REFUSALS_END_NOTHING_FOR_S } from './platform-fault.ts';
+import { infrastructureFaultOf, REFUSAL_GRACE_PERIOD_S } from './infrastructure-fault.ts';
 import type { ClaimedTask, TaskResult, TaskResults } from './stage-handler.ts';
 
 /** How many tasks ended with which result. Reported after the transaction has committed. */
-export type EndCounts = Map<TaskEndLabel, number>;
+export type ResultCounts = Map<TaskEndLabel, number>;
 
-export function countEnds(counts: EndCounts, label: TaskEndLabel, tasks: number): void {
+export function countResults(counts: ResultCounts, label: TaskEndLabel, tasks: number): void {
   counts.set(label, (counts.get(label) ?? 0) + tasks);
 }
 
@@ -33,11 +33,11 @@ export async function writeResults(
   tx: Transaction,
   tasks: readonly ClaimedTask[],
   results: TaskResults,
-  counts: EndCounts,
+  counts: ResultCounts,
 ): Promise<void> {
   for (const [result, group] of groupByResult(tasks, results)) {
     if (result.kind === 'failed') await writeFailures(engine, tx, group, result.failure, counts);
-    else countEnds(counts, await writeResult(engine, tx, group, result), group.length);
+    else countResults(counts, await writeResult(engine, tx, group, result), group.length);
   }
 }
 
@@ -83,10 +83,10 @@ async function writeFailures(
   tx: Transaction,
   tasks: readonly ClaimedTask[],
   failure: Failure,
-  counts: EndCounts,
+  counts: ResultCounts,
 ): Promise<void> {
   const { code, message, retryable } = failure;
-  const inOutage = platformFaultOf(failure) !== null;
+  const inOutage = infrastructureFaultOf(failure) !== null;
   for (const task of tasks) {
     const retryCount = task.retryCount + 1;
     const dueInMs = routeOf(task.stage).backOff(retryCount, Math.random());
@@ -98,11 +98,12 @@ async function writeFailures(
       retryable,
       dueInMs,
       inOutage,
-      countsAsAttempt: countsAsAttempt,
+      countsAsAttempt,
     });
-    const forGood = !retryable || (isLast && countsAsAttempt);
-    countEnds(counts, forGood ? 'failed-for-good' : 'failed', 1);
-    if (forGood) await engine.handlers.get(task.stage)?.onStatusChange?.(tx, task, 'FAILED', failure.code);
+    const isPermanent = !retryable || (isLast && countsAsAttempt);
+    countResults(counts, isPermanent ? 'failed-for-good' : 'failed', 1);
+    if (isPermanent)
+      await engine.handlers.get(task.stage)?.onStatusChange?.(tx, task, 'FAILED', failure.code);
   }
 }
 
@@ -111,7 +112,7 @@ async function writeFailures(
  * than an hour so far (ENG-13). This does not apply to a manual run after the last attempt.
  */
 function mayWaitLonger(task: ClaimedTask): boolean {
-  return hasAttemptsLeft(task) && Number(task.outageS ?? 0) < REFUSALS_END_NOTHING_FOR_S;
+  return hasAttemptsLeft(task) && Number(task.outageS ?? 0) < REFUSAL_GRACE_PERIOD_S;
 }
 
 /**

@@ -67,7 +67,7 @@ describe('actors: claiming account tasks', () => {
       faults: { outages: 0, refusals: 0 },
     };
   };
-  const workOf = ({ tasks }: Claimed): Round => ({ tasks, broken: null, mayGoOn: false });
+  const workOf = ({ tasks }: Claimed): Round => ({ tasks, failed: null, mayGoOn: false });
   const turn = (world: World) => stages.turn(STAGE, world.partnerOrgId);
   const outcomeCount = async (world: World) => {
     const row = await store.one<{ count: string }>(
@@ -220,14 +220,14 @@ describe('actors: claiming account tasks', () => {
         if (isSlot) await changeRow(store, Slots, slot, columns);
         else await changeRow(store, Tasks, { id: claimed.tasks[0]!.id }, columns);
         const failure = new Failure('FACTS_MISSING', 'a failure of the account');
-        for (const broken of [null, { thrown: failure, notRecorded: null }]) {
-          const round = { tasks: claimed.tasks, broken, mayGoOn: false };
+        for (const failed of [null, { thrown: failure, recordingError: null }]) {
+          const round = { tasks: claimed.tasks, failed, mayGoOn: false };
           const outcome = await runRound(turnOf(claimed), round, [], {
             begun: false,
             slot: null,
             wentOn: false,
           }).catch((error: Error) => error);
-          expect(outcome, broken === null ? 'work' : 'failure').to.be.instanceOf(FencedOutError);
+          expect(outcome, failed === null ? 'work' : 'failure').to.be.instanceOf(FencedOutError);
         }
         expect(await outcomeCount(world)).to.equal(0);
         expect(await statuses(world)).to.deep.equal(['NOT_VERIFIED']);

@@ -12,7 +12,7 @@ import { acceptTasks } from '../../src/tasks/accept-tasks.ts';
 import { claimTasks } from '../../src/tasks/claim-tasks.ts';
 import { giveBack } from '../../src/tasks/give-back.ts';
 import { runBatch } from '../../src/tasks/run-batch.ts';
-import { lockSlotOrFence } from '../../src/tasks/run-round.ts';
+import { lockSlotOrThrow } from '../../src/tasks/run-round.ts';
 import { runTasks } from '../../src/tasks/run-tasks.ts';
 import type { ClaimedTask } from '../../src/tasks/stage-handler.ts';
 import { cancelTask, resumeTask, stopTask } from '../../src/tasks/steer-task.ts';
@@ -122,7 +122,7 @@ const claim = anySlot.map(
         const { right } = real.hands.get(slotNo)!;
         model.claim(slotNo);
         const { tasks } = await real.store.transaction('test', async (tx) => {
-          await lockSlotOrFence(tx, right);
+          await lockSlotOrThrow(tx, right);
           return claimTasks(engine, tx, right, 50);
         });
         real.hands.set(slotNo, { right, tasks });

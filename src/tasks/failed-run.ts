@@ -10,36 +10,37 @@ import { BusyError, Failure, FencedOutError, toFailure } from '../errors.ts';
 import { lockRunningTasks } from '../store/tasks/running-tasks.ts';
 import type { Transaction } from '../store/transaction.ts';
 import type { Engine } from './engine.ts';
-import { type PlatformFault, platformFaultOf } from './platform-fault.ts';
+import { type InfrastructureFault, infrastructureFaultOf } from './infrastructure-fault.ts';
 import type { ClaimedTask, StageHandler, TaskResult, TaskResults } from './stage-handler.ts';
 import { isUnreadableTask } from './unreadable-task.ts';
 
 /** When work that found a lease or guard busy is due again. */
 export const BUSY_DUE_IN_MS = 500;
 
-export interface BrokenWork {
+export interface FailedRun {
+  /** The error of the work itself. */
   readonly thrown: unknown;
   /** Why the failure could not be recorded; null at the first try. */
-  readonly notRecorded: unknown;
+  readonly recordingError: unknown;
 }
 
-/** Whether the platform is at fault. The latest error decides. */
-export function faultOf({ thrown, notRecorded }: BrokenWork): PlatformFault | null {
-  return platformFaultOf(notRecorded ?? thrown);
+/** Whether the infrastructure is at fault. The latest error decides. */
+export function faultOf({ thrown, recordingError }: FailedRun): InfrastructureFault | null {
+  return infrastructureFaultOf(recordingError ?? thrown);
 }
 
 /** @throws FencedOutError if a task no longer belongs to this worker */
-export async function resultsOfBrokenWork(
+export async function resultsOfFailedRun(
   handler: StageHandler,
   tx: Transaction,
   tasks: readonly ClaimedTask[],
-  broken: BrokenWork,
+  failed: FailedRun,
 ): Promise<TaskResults> {
   const results = new Map<string, TaskResult>();
   const locked = await lockRunningTasks(tx, tasks);
   if (locked.length < tasks.length)
     throw new FencedOutError(`a task at ${handler.stage}, on recording that its work broke`);
-  for (const task of tasks) results.set(task.id, await resultOf(handler, tx, task, broken));
+  for (const task of tasks) results.set(task.id, await resultOf(handler, tx, task, failed));
   return results;
 }
 
@@ -47,14 +48,14 @@ async function resultOf(
   handler: StageHandler,
   tx: Transaction,
   task: ClaimedTask,
-  broken: BrokenWork,
+  failed: FailedRun,
 ): Promise<TaskResult> {
-  const { thrown, notRecorded } = broken;
-  if (faultOf(broken) === 'outage') {
-    const { code, message } = toFailure(notRecorded ?? thrown);
+  const { thrown, recordingError } = failed;
+  if (faultOf(failed) === 'outage') {
+    const { code, message } = toFailure(recordingError ?? thrown);
     return { kind: 'outage', code, message };
   }
-  if (notRecorded !== null) return postponeUnrecorded(task, notRecorded);
+  if (recordingError !== null) return postponeUnrecorded(task, recordingError);
   if (thrown instanceof BusyError) return { kind: 'postponed', dueInMs: BUSY_DUE_IN_MS, busy: true };
   const failure = toFailure(thrown);
   if (handler.onFailure === undefined || isUnreadableTask(failure)) return { kind: 'failed', failure };
@@ -65,8 +66,8 @@ async function resultOf(
  * Used if the failure itself cannot be recorded, which is a bug. The task waits for the longest pause of its type, with
  * the reason shown, and no attempt is counted. So it is not retried at once and does not block other tasks.
  */
-function postponeUnrecorded(task: ClaimedTask, notRecorded: unknown): TaskResult {
-  const { message } = toFailure(notRecorded);
+function postponeUnrecorded(task: ClaimedTask, recordingError: unknown): TaskResult {
+  const { message } = toFailure(recordingError);
   return {
     kind: 'postponed',
     dueInMs: routeOf(task.stage).backOff(task.maxRetryCount, Math.random()),
@@ -79,7 +80,7 @@ function postponeUnrecorded(task: ClaimedTask, notRecorded: unknown): TaskResult
  * that affects several tasks is reported once.
  */
 export function reportUnexpected(engine: Engine, tasks: readonly ClaimedTask[], thrown: unknown): void {
-  if (tasks.length > 1 && platformFaultOf(thrown) === 'outage') {
+  if (tasks.length > 1 && infrastructureFaultOf(thrown) === 'outage') {
     engine.observer.trouble(
       `${tasks[0]!.stage}: ${tasks.length} tasks wait for the end of an outage`,
       thrown,
