@@ -51,4 +51,14 @@ describe('actors: a new difference message', () => {
       { id: second.id, code: second.taskCode, own: second.taskCode, station: '12' },
     ]);
   });
+
+  it('ENG-2 a new message wakes the difference stage, unless its caller turns this off', async () => {
+    const woken: string[] = [];
+    store.waker = { wakeStage: (stage, partnerOrgId) => woken.push(`${stage}/${partnerOrgId}`) };
+    const message = messageFor(newTaskMainId(1_772_323_200_000), '13');
+    await store.transaction('test', (tx) => acceptMessage(tx, '7', message, { wake: false }));
+    expect(woken).to.deep.equal([]);
+    await accept(message);
+    expect(woken).to.deep.equal(['income-diff/7']);
+  });
 });
