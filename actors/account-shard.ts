@@ -133,18 +133,18 @@ class AccountActor<Unit extends AccountUnit> implements StageHandler {
     steps: readonly Step<Unit>[],
   ): Promise<readonly RequestedSnapshot[]> {
     const startedMs = monotonicMs();
-    const filled = steps.filter(({ accounts }) => accounts.length > 0);
-    if (filled.length === 0) return [];
-    for (const { task, accounts } of filled) this.#strategy.check(task, accounts);
+    const nonEmpty = steps.filter(({ accounts }) => accounts.length > 0);
+    if (nonEmpty.length === 0) return [];
+    for (const { task, accounts } of nonEmpty) this.#strategy.check(task, accounts);
     await lockGuards(
       tx,
-      filled.flatMap(({ accounts }) =>
+      nonEmpty.flatMap(({ accounts }) =>
         accounts.map((account) => ({ key: platformStationGuard(account.platformStationId) })),
       ),
     );
-    const terms = await requireTerms(tx, filled[0]!.task.partnerOrgId);
+    const terms = await requireTerms(tx, nonEmpty[0]!.task.partnerOrgId);
     const read: (Step<Unit> & { readonly found: readonly AccountFacts[] })[] = [];
-    for (const step of filled)
+    for (const step of nonEmpty)
       read.push({ ...step, found: await this.#strategy.read(tx, step.task, step.accounts) });
     const found = read.flatMap((step) => step.found);
     const planned = await planSnapshotRequests(
@@ -191,8 +191,8 @@ class AccountActor<Unit extends AccountUnit> implements StageHandler {
     const size = this.#stepSizes.get(claimed) ?? ACCOUNTS_PER_TASK_MAX;
     const page = await this.#strategy.next(tx, task, progress, size);
     const [first] = page.accounts;
-    const suspect = first !== undefined && progress.currentAccountId === first.platformStationId;
-    const accounts = suspect ? [first] : withinScopes(page.accounts);
+    const hasFailedBefore = first !== undefined && progress.currentAccountId === first.platformStationId;
+    const accounts = hasFailedBefore ? [first] : limitToStepSize(page.accounts);
     return { accounts, more: page.more || accounts.length < page.accounts.length };
   }
 
@@ -208,7 +208,7 @@ class AccountActor<Unit extends AccountUnit> implements StageHandler {
     await insertAccountOutcomes(tx, [failedOutcome(task, account, skipped ? 'SKIPPED' : 'FAILED', failure)]);
     if (!skipped) return tryAgain(progress, failure);
     await this.#strategy.onSkip(tx, task, account, failure.code);
-    return more ? { kind: 'continues' } : endOf(progress);
+    return more ? { kind: 'continues' } : finalResultOf(progress);
   }
 }
 
@@ -227,13 +227,13 @@ async function endStep(
   requested: ReadonlyMap<string, string>,
 ): Promise<TaskResult> {
   const progress = progressOf(task);
-  if (accounts.length === 0) return endOf(progress);
+  if (accounts.length === 0) return finalResultOf(progress);
   const moved = afterSuccess(progress, accounts);
   // The progress of an inline task is stored as its result.
   if (!task.isInline) await recordProgressIfRunning(tx, task, moved);
   if (more) return { kind: 'continues' };
   return {
-    ...endOf(moved),
+    ...finalResultOf(moved),
     next: accounts.flatMap((account) => requested.get(account.platformStationId) ?? []),
   };
 }
@@ -262,7 +262,7 @@ function requireIdentity({ taskCode, businessKey }: TaskRow): void {
 }
 
 /** Returns the first accounts that together have no more differences than one step takes, but at least one account. */
-function withinScopes<Unit extends AccountUnit>(accounts: readonly Unit[]): readonly Unit[] {
+function limitToStepSize<Unit extends AccountUnit>(accounts: readonly Unit[]): readonly Unit[] {
   let scopes = 0;
   const tooMany = accounts.findIndex((account, index) => {
     scopes += account.scopeCount;
@@ -278,7 +278,7 @@ function tryAgain(progress: RefreshProgress, { code, message }: Failure): TaskRe
 }
 
 /** Only skipped accounts make the result partial. A failure that a retry has repaired leaves no trace (ACC-12). */
-function endOf(progress: RefreshProgress): TaskResult & { readonly kind: 'succeeded' } {
+function finalResultOf(progress: RefreshProgress): TaskResult & { readonly kind: 'succeeded' } {
   return {
     kind: 'succeeded',
     finalResult: progress.skippedAccountCount > 0 ? 'PARTIAL_SUCCESS' : 'FULL_SUCCESS',

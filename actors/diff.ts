@@ -56,15 +56,15 @@ import type {
 import { unreadableTask } from '../src/tasks/unreadable-task.ts';
 import { closeSegments } from './diff/close-segments.ts';
 import { lockPlatformStations, readPlatformSides } from './diff/read-platform-sides.ts';
-import { lockStations, type PlacedStation, readSides, type StationSides } from './diff/read-sides.ts';
+import { lockStations, readSides, type StationSides, type StationWithMapping } from './diff/read-sides.ts';
 import {
-  type Aside,
+  dropSupersededRows,
+  type ExcludedStation,
   failureOf,
-  leaveOvertakenRows,
+  findInconsistentStations,
+  findUnmappedStations,
   setAside,
   splitMessage,
-  withBrokenFacts,
-  withoutPlatform,
 } from './diff/set-aside.ts';
 import { type Fact, type WrittenDifferences, writeDifferences } from './diff/write-differences.ts';
 import { requireTerms } from './partner-terms.ts';
@@ -123,24 +123,26 @@ class DiffActor implements StageHandler {
   async #workMessage(tx: Transaction, task: ClaimedTask, written: WrittenDifferences): Promise<TaskResult> {
     const message = messageOf(task);
     const month = requireEventMonth(message);
-    const { placed, sides: allSides, terms } = await readBoth(tx, task.partnerOrgId, message);
-    const broken = [...withoutPlatform(placed), ...withBrokenFacts(allSides, message)];
-    const asides = await leaveOvertakenRows(tx, message, broken);
+    const { placed, sides: allSides, terms } = await lockAndReadSides(tx, task.partnerOrgId, message);
+    const broken = [...findUnmappedStations(placed), ...findInconsistentStations(allSides, message)];
+    const excluded = await dropSupersededRows(tx, message, broken);
     const others = placed.length - broken.length;
-    if (others === 0 && asides.length > 0 && sameReason(asides))
-      return { kind: 'failed', failure: failureOf(asides) };
-    await setAside(tx, task, message, asides);
+    if (others === 0 && excluded.length > 0 && sameReason(excluded))
+      return { kind: 'failed', failure: failureOf(excluded) };
+    await setAside(tx, task, message, excluded);
 
-    const sides = allSides.filter((side) => !broken.some((aside) => aside.station === side.placed.message));
+    const sides = allSides.filter(
+      (side) => !broken.some((exclusion) => exclusion.station === side.placed.message),
+    );
     const facts = await writeDifferences(tx, terms, sides, written);
-    await markOvertaken(tx, message, sides);
+    await markSupersededBills(tx, message, sides);
     let next: readonly string[] = [];
-    if (terms.paymentFlow === 'DISABLED') await this.#endDisabled(tx, message, sides, facts);
+    if (terms.paymentFlow === 'DISABLED') await this.#finishWithoutPayment(tx, message, sides, facts);
     else next = await this.#submitRefreshes(tx, task, message, month, sides, facts);
     return {
       kind: 'succeeded',
       finalResult: 'FULL_SUCCESS',
-      result: { differences: facts.length, setAside: asides.length },
+      result: { differences: facts.length, setAside: excluded.length },
       next,
     };
   }
@@ -203,7 +205,7 @@ class DiffActor implements StageHandler {
    * For partners with a disabled payment flow: bills and differences stay, but get the status NOT_APPLICABLE and 0
    * payable. No account task follows (DIF-6, DEC-20).
    */
-  async #endDisabled(
+  async #finishWithoutPayment(
     tx: Transaction,
     message: AnyDifferenceMessage,
     sides: readonly StationSides[],
@@ -260,7 +262,7 @@ class DiffActor implements StageHandler {
  * Locks the guards first, then reads the partner's terms and both sides as they are now (DIF-5). The message of a push
  * names bills. A message about our own bills names stations and months.
  */
-async function readBoth(tx: Transaction, partnerOrgId: string, message: AnyDifferenceMessage) {
+async function lockAndReadSides(tx: Transaction, partnerOrgId: string, message: AnyDifferenceMessage) {
   if (isPartnerMessage(message)) {
     const placed = await lockStations(tx, partnerOrgId, message);
     const terms = await requireTerms(tx, partnerOrgId);
@@ -272,7 +274,7 @@ async function readBoth(tx: Transaction, partnerOrgId: string, message: AnyDiffe
   return { placed, terms, sides: await readPlatformSides(tx, partnerOrgId, comparable(placed)) };
 }
 
-function comparable<Station>(placed: readonly PlacedStation<Station>[]): PlacedStation<Station>[] {
+function comparable<Station>(placed: readonly StationWithMapping<Station>[]): StationWithMapping<Station>[] {
   return placed.filter(({ station }) => station.platformStationId !== null);
 }
 
@@ -285,7 +287,7 @@ function requireEventMonth(message: AnyDifferenceMessage): string {
 }
 
 /** Bills that a later push has replaced leave this message. The later push has its own message (DIF-5). */
-async function markOvertaken(
+async function markSupersededBills(
   tx: Transaction,
   message: AnyDifferenceMessage,
   sides: readonly StationSides[],
@@ -332,8 +334,8 @@ function rowsOf(facts: readonly Fact[], taskOf: (diffId: string) => string | nul
   );
 }
 
-function sameReason(asides: readonly Aside[]): boolean {
-  return asides.every((aside) => aside.failure.code === asides[0]?.failure.code);
+function sameReason(excluded: readonly ExcludedStation[]): boolean {
+  return excluded.every((exclusion) => exclusion.failure.code === excluded[0]?.failure.code);
 }
 
 function messageOf(task: TaskRow): AnyDifferenceMessage {

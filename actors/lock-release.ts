@@ -28,9 +28,9 @@ import type {
 } from '../src/tasks/stage-handler.ts';
 import { closeOut, refuseActiveLocks } from './lock-release/closeout.ts';
 import { lockContext, type ReleaseContext } from './lock-release/context.ts';
-import { countsText, fromTheStart, progressOf, type ReleaseProgress } from './lock-release/progress.ts';
+import { countsText, progressOf, type ReleaseProgress, resetCursor } from './lock-release/progress.ts';
 import { isBeyondBoundary, refuseAtBoundary } from './lock-release/publish-boundary.ts';
-import { isBatchTaken, ownBatch, releaseNextBatch } from './lock-release/release-batch.ts';
+import { isBatchTaken, releaseNextBatch, takeBatch } from './lock-release/release-batch.ts';
 
 /** How long a release waits while another release of the same version is running. */
 const TAKEN_DUE_IN_MS = 500;
@@ -105,7 +105,7 @@ async function finishBatch(
   if (left > 0)
     throw new Failure(LOCKS_LEFT, `${left} locks of version ${context.version.id} are still held`);
   if (context.batch.batchStatus === 'DONE') return;
-  ownBatch(task, context, progress);
+  takeBatch(task, context, progress);
   context.batch.finish(task);
 }
 
@@ -126,8 +126,8 @@ function succeeded({ identity, version }: ReleaseContext, progress: ReleaseProgr
 async function onFailure(tx: Transaction, claimed: ClaimedTask, failure: Failure): Promise<TaskResult> {
   const task = await lockClaimedTask(tx, claimed);
   const batch = await findBatch(tx, task);
-  if (batch !== null && (await concernsBatch(tx, task, batch))) batch.fail(task, failure);
-  if (failure.code === LOCKS_LEFT) await recordProgressIfRunning(tx, task, fromTheStart(progressOf(task)));
+  if (batch !== null && (await shouldFailBatch(tx, task, batch))) batch.fail(task, failure);
+  if (failure.code === LOCKS_LEFT) await recordProgressIfRunning(tx, task, resetCursor(progressOf(task)));
   return { kind: 'failed', failure };
 }
 
@@ -137,7 +137,7 @@ async function onFailure(tx: Transaction, claimed: ClaimedTask, failure: Failure
  * it has failed to release them, and the batch shows that. If none are left, something else has failed, for example
  * closing the revision, and the batch stays DONE.
  */
-async function concernsBatch(tx: Transaction, task: TaskRow, batch: SubmitBatch): Promise<boolean> {
+async function shouldFailBatch(tx: Transaction, task: TaskRow, batch: SubmitBatch): Promise<boolean> {
   if (await isBatchTaken(tx, task, batch)) return false;
   return batch.batchStatus !== 'DONE' || (await hasLocksLeft(tx, task));
 }

@@ -38,11 +38,11 @@ async function work(tx: Transaction, tasks: readonly ClaimedTask[]): Promise<Tas
 async function workStep(tx: Transaction, claimed: ClaimedTask): Promise<TaskResult> {
   const task = await lockClaimedTask(tx, claimed);
   const { importId } = task.taskData as { readonly importId: string };
-  const one = await findImport(tx, importId);
-  assert(one !== null, `task ${task.taskCode} carries out no import`);
+  const mappingImport = await findImport(tx, importId);
+  assert(mappingImport !== null, `task ${task.taskCode} carries out no import`);
   const rows = await listPendingRows(tx, importId, ROWS_PER_STEP);
   if (rows.length === 0) return { kind: 'succeeded', finalResult: 'FULL_SUCCESS' };
-  await endImportRows(tx, importId, await importRows(tx, one, rows));
+  await endImportRows(tx, importId, await importRows(tx, mappingImport, rows));
   await recordProgressIfRunning(tx, task, { rowNo: rows.at(-1)!.rowNo });
   return { kind: 'continues' };
 }
@@ -50,27 +50,27 @@ async function workStep(tx: Transaction, claimed: ClaimedTask): Promise<TaskResu
 /** If the rows cannot be written together, each is tried alone, and only the row that fails is left out. */
 async function importRows(
   tx: Transaction,
-  one: StoredImport,
+  mappingImport: StoredImport,
   rows: readonly PendingRow[],
 ): Promise<RowEnd[]> {
   try {
-    return await tx.nested((inner) => changeRows(inner, one, rows));
+    return await tx.nested((inner) => changeRows(inner, mappingImport, rows));
   } catch (error) {
     if (toFailure(error).reach === 'platform') throw error;
-    if (rows.length === 1) return [{ rowNo: rows[0]!.rowNo, outcome: 'REFUSED', refusal: BROKEN }];
-    const ends: RowEnd[] = [];
-    for (const row of rows) ends.push(...(await importRows(tx, one, [row])));
-    return ends;
+    if (rows.length === 1) return [{ rowNo: rows[0]!.rowNo, outcome: 'REFUSED', refusal: NOT_SAVED }];
+    const results: RowEnd[] = [];
+    for (const row of rows) results.push(...(await importRows(tx, mappingImport, [row])));
+    return results;
   }
 }
 
 async function changeRows(
   tx: Transaction,
-  one: StoredImport,
+  mappingImport: StoredImport,
   rows: readonly PendingRow[],
 ): Promise<RowEnd[]> {
-  const requests = rows.map((row) => ({ ...row.requested, reason: one.reason! }));
-  const outcomes = await changeMappings(tx, one.partnerOrgId, requests, one.startedBy!);
+  const requests = rows.map((row) => ({ ...row.requested, reason: mappingImport.reason! }));
+  const outcomes = await changeMappings(tx, mappingImport.partnerOrgId, requests, mappingImport.startedBy!);
   return outcomes.map((outcome, at) => ({
     rowNo: rows[at]!.rowNo,
     outcome: outcome.kind,
@@ -79,7 +79,7 @@ async function changeRows(
   }));
 }
 
-const BROKEN: RowRefusal = {
+const NOT_SAVED: RowRefusal = {
   code: 'INTERNAL',
   message: { en: 'This row could not be saved. Report it.', zh: '此行无法保存，请反馈给系统管理员。' },
 };

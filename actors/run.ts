@@ -51,7 +51,7 @@ export function runActors(engine: Engine, options: RunOptions): RunningActors {
  */
 async function stopWorker(worker: Worker<WakeJob>, turns: ReadonlySet<Promise<unknown>>): Promise<void> {
   await worker.pause(true);
-  if (await answers(worker, REDIS_ANSWERS_WITHIN_MS)) return worker.close();
+  if (await isRedisResponding(worker, REDIS_ANSWERS_WITHIN_MS)) return worker.close();
   await Promise.allSettled(turns);
   await worker.close(true);
 }
@@ -65,23 +65,23 @@ async function stopWorker(worker: Worker<WakeJob>, turns: ReadonlySet<Promise<un
 function watchConnection(
   engine: Engine,
   workers: readonly Worker<WakeJob>[],
-  silenceMaxMs: number,
+  timeoutMs: number,
 ): NodeJS.Timeout {
-  const lookOnce = async () => {
+  const checkOnce = async () => {
     const worker = workers[0];
-    if (worker === undefined || (await answers(worker, silenceMaxMs))) return;
+    if (worker === undefined || (await isRedisResponding(worker, timeoutMs))) return;
     const client = await worker.backend.client;
     if (client.status !== 'ready') return;
     engine.observer.trouble(
       'the workers’ Redis',
-      new Error(`It said nothing for ${silenceMaxMs} ms; connecting anew`),
+      new Error(`It said nothing for ${timeoutMs} ms; connecting anew`),
     );
     client.disconnect(true);
   };
-  return setInterval(() => void lookOnce().catch(() => undefined), silenceMaxMs).unref();
+  return setInterval(() => void checkOnce().catch(() => undefined), timeoutMs).unref();
 }
 
-async function answers(worker: Worker<WakeJob>, withinMs: number): Promise<boolean> {
+async function isRedisResponding(worker: Worker<WakeJob>, withinMs: number): Promise<boolean> {
   const answer = worker.backend.client.then((client) => client.info());
   return Promise.race([
     answer.then(
@@ -143,7 +143,7 @@ async function runJob(
   const slot = { stage, partnerOrgId: job.data.partnerOrgId, slotNo: job.data.slotNo };
   const contended = await options.isContended(stage);
   const outcome = await takeTurn(engine, handler, slot, { contended });
-  if (outcome === 'MORE' && !isSuccessorBehind(job)) await wakeQuietly(engine, slot);
+  if (outcome === 'MORE' && !successorWaitsFor(job)) await wakeQuietly(engine, slot);
   return outcome;
 }
 
@@ -152,6 +152,6 @@ async function runJob(
  * scan has another id: its successor may have started already, and found the slot still held. Then the slot must be
  * woken again.
  */
-function isSuccessorBehind(job: Job<WakeJob>): boolean {
+function successorWaitsFor(job: Job<WakeJob>): boolean {
   return job.opts.deduplication?.id === plainWakeId(job.data);
 }

@@ -17,7 +17,7 @@ import type { Transaction } from '../src/store/transaction.ts';
 import type { ClaimedTask, StageHandler, TaskResult, TaskResults } from '../src/tasks/stage-handler.ts';
 
 /** When a session that cannot be cancelled yet is checked again. */
-const LOOK_AGAIN_MS = 30_000;
+const CHECK_AGAIN_MS = 30_000;
 
 export function sessionCleanupActor(): StageHandler {
   return { stage: 'session-cleanup' satisfies StageName, work };
@@ -35,24 +35,24 @@ async function cleanUp(tx: Transaction, sessionId: string): Promise<TaskResult> 
     return { kind: 'cancelled', code: 'NO_SUCH_SESSION', message: `There is no session ${sessionId}` };
   if (session.status === 'CANCELLED') return done(session, 'is already cancelled');
   if (!isClosedOut(session))
-    return lookAgain(
+    return checkAgainLater(
       'SESSION_NOT_INVALIDATED',
       `Session ${sessionId} is ${session.status} and was not invalidated`,
     );
   const obstacles = await listSessionObstacles(tx, session);
   if (obstacles.length > 0) {
     const left = obstacles.map(({ kind, what }) => `${kind} ${what}`).join('; ');
-    return lookAgain('SESSION_NOT_SAFE', `Session ${sessionId} still has: ${left}`);
+    return checkAgainLater('SESSION_NOT_SAFE', `Session ${sessionId} still has: ${left}`);
   }
   const locked = await tx.lock(SelectionSession, sessionId);
   if (!locked?.cancelIfClosedOut(session.stateVersion))
-    return lookAgain('SESSION_CHANGED', `Session ${sessionId} changed while it was checked`);
+    return checkAgainLater('SESSION_CHANGED', `Session ${sessionId} changed while it was checked`);
   return done(session, 'is cancelled; its order is free for another REVISE');
 }
 
 /** This is no failure. The task waits as long as necessary and shows the reason. */
-function lookAgain(code: string, message: string): TaskResult {
-  return { kind: 'postponed', dueInMs: LOOK_AGAIN_MS, error: { code, message } };
+function checkAgainLater(code: string, message: string): TaskResult {
+  return { kind: 'postponed', dueInMs: CHECK_AGAIN_MS, error: { code, message } };
 }
 
 function done(session: SessionRow, what: string): TaskResult {

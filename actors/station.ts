@@ -110,7 +110,7 @@ class StationActor implements StageHandler {
     if (free.length > 0) {
       const accounts = await writeAccounts(tx, free);
       const bills = await writeBills(tx, free, accounts);
-      await handOver(tx, free, bills);
+      await updateLedgerAndHandOver(tx, free, bills);
       await moveCommittedRows(tx, free.map(rangeOf));
       this.#wakeDifferenceStage(tx, free);
     }
@@ -228,7 +228,7 @@ async function findBlockedStations(
   return blocked;
 }
 
-/** STA-5, first part: account, then account log. */
+/** Creates or updates the accounts, and adds the push to the log of each (STA-5). */
 async function writeAccounts(tx: Transaction, units: readonly StationUnit[]): Promise<readonly AccountId[]> {
   await upsertPartnerAccounts(tx, units.map(rangeOf));
   const accounts = await listAccountIds(
@@ -238,7 +238,7 @@ async function writeAccounts(tx: Transaction, units: readonly StationUnit[]): Pr
   );
   const idOf = new Map(accounts.map((account) => [account.partnerStationNo, account.id]));
   const entries = units.map(({ data }) => ({
-    customerAccountId: mustHave(idOf, data.partnerStationNo),
+    customerAccountId: getAccountId(idOf, data.partnerStationNo),
     pushId: data.pushId,
   }));
   await logAccountPushes(tx, entries);
@@ -246,8 +246,8 @@ async function writeAccounts(tx: Transaction, units: readonly StationUnit[]): Pr
 }
 
 /**
- * STA-5, second part: sort, check payment locks, upsert, check them again, read back. The guards have been locked since
- * the start. If a month is locked now that was free before the first write, the whole batch is rolled back. It is then
+ * Writes the bills and reads them back. Bill locks are checked before and after the write (STA-5).
+ * If a month is locked now that was free before the first write, the whole batch is rolled back. It is then
  * halved until the station stands alone (STA-9).
  */
 async function writeBills(
@@ -268,10 +268,10 @@ async function refuseLockedMonths(tx: Transaction, ranges: readonly RowRange[]):
 }
 
 function paymentLocked(months: readonly string[]): Failure {
-  const named = [...new Set(months)].sort().join(', ');
+  const monthList = [...new Set(months)].sort().join(', ');
   return new Failure(
     'PAYMENT_LOCKED',
-    `A payment submit has locked ${named}; the whole station waits until the lock is released`,
+    `A payment submit has locked ${monthList}; the whole station waits until the lock is released`,
     {
       retryable: false,
       fields: { months },
@@ -279,8 +279,11 @@ function paymentLocked(months: readonly string[]): Failure {
   );
 }
 
-/** STA-5, last part: the station's deduction, verification reset, account totals, hand-over. */
-async function handOver(
+/**
+ * Sums up each station's deduction, resets the verification of the written bills, recalculates the account totals, and
+ * hands the bills over to the comparison (STA-5). Bills that lost against a higher order number are left out.
+ */
+async function updateLedgerAndHandOver(
   tx: Transaction,
   units: readonly StationUnit[],
   bills: readonly WrittenBill[],
@@ -299,9 +302,9 @@ async function handOver(
     tx,
     won.map((bill) => bill.customerAccountId),
   );
-  const wonOf = Map.groupBy(won, (bill) => bill.partnerStationNo);
+  const wonByStation = Map.groupBy(won, (bill) => bill.partnerStationNo);
   const handovers = units.flatMap((unit) => {
-    const billCount = wonOf.get(unit.data.partnerStationNo)?.length ?? 0;
+    const billCount = wonByStation.get(unit.data.partnerStationNo)?.length ?? 0;
     if (billCount === 0) return [];
     const { platformStationId } = unit.station;
     const batchDeduction =
@@ -348,12 +351,12 @@ function sortedByAccount(
   const idOf = new Map(accounts.map((account) => [account.partnerStationNo, BigInt(account.id)]));
   return [...units].sort((left, right) => {
     const difference =
-      mustHave(idOf, left.data.partnerStationNo) - mustHave(idOf, right.data.partnerStationNo);
+      getAccountId(idOf, left.data.partnerStationNo) - getAccountId(idOf, right.data.partnerStationNo);
     return difference < 0n ? -1 : difference > 0n ? 1 : 0;
   });
 }
 
-function mustHave<K, V>(map: ReadonlyMap<K, V>, key: K): V {
+function getAccountId<K, V>(map: ReadonlyMap<K, V>, key: K): V {
   const value = map.get(key);
   assert(value !== undefined, `an account was just written for station ${String(key)}`);
   return value;

@@ -78,6 +78,7 @@ export const route: readonly StageRoute[] = [
     taskType: 'RESIDENT_INCOME_PAYMENT_SUBMIT',
     capDefault: 4,
     claimSizeMax: 1,
+    // For build and publish. The later phases have more attempts (`src/payment/submit-task.ts`).
     attemptsMax: 3,
     backOff: exponentialBackOff,
   },

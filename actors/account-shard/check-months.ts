@@ -1,3 +1,4 @@
+/** Checks the months of differences before their account is refreshed. */
 import { isMonth } from '../../src/domain/month.ts';
 import { Failure } from '../../src/errors.ts';
 import type { ScopeFact } from '../../src/store/bills/account-scopes.ts';

@@ -101,11 +101,11 @@ async function requireAccounts(tx: Transaction, accounts: readonly AccountScope[
       side,
       own.map((account) => account.canonicalAccountId),
     );
-    const gone = own.find((account) => !existing.has(account.canonicalAccountId));
-    if (gone !== undefined) {
+    const missing = own.find((account) => !existing.has(account.canonicalAccountId));
+    if (missing !== undefined) {
       throw new Failure(
         'ACCOUNT_MISSING',
-        `Account ${gone.canonicalAccountId} of platform station ${gone.platformStationId} does not exist any more`,
+        `Account ${missing.canonicalAccountId} of platform station ${missing.platformStationId} does not exist any more`,
       );
     }
   }
@@ -130,8 +130,8 @@ async function readFacts(
   const byStation = Map.groupBy(found, (fact) => fact.stationId);
   return accounts.map((account) => {
     const { platformStationId, partnerAccountId, platformAccountId } = account;
-    const named = new Set(account.factIds);
-    const facts = (byStation.get(platformStationId) ?? []).filter((fact) => named.has(fact.diffId));
+    const requestedIds = new Set(account.factIds);
+    const facts = (byStation.get(platformStationId) ?? []).filter((fact) => requestedIds.has(fact.diffId));
     requireAll(account, facts);
     checkMonths(facts);
     const batch = pushId === NO_PUSH ? null : { acceptNo, deduction: account.batchDeduction };
@@ -212,8 +212,8 @@ async function onStatusChange(
   };
   const refresh = readRefresh(task.taskData);
   if (refresh === null) return moveRowsOfAccountTask(tx, task, moves[change]);
-  const unreachable = refresh.platformAccountScopes.filter((scope) => !hasPlatformKey(scope));
-  const waiting = [...unreachable, ...remainingScopes(refresh, progress)];
+  const withoutStation = refresh.platformAccountScopes.filter((scope) => !hasPlatformKey(scope));
+  const waiting = [...withoutStation, ...remainingScopes(refresh, progress)];
   const rowNos = waiting.flatMap((scope) => scope.rowNos);
   await moveRows(tx, refresh.pushId, rowNos, moves[change]);
 }

@@ -25,7 +25,7 @@ export interface AccountFacts {
   readonly platformAccountId: string | null;
   /** The push that the refresh follows; null if there is none. */
   readonly batch: Batch | null;
-  /** In order of month and id. */
+  /** The differences to refresh, with the amounts of their bills, in order of month and id. */
   readonly facts: readonly ScopeFact[];
 }
 

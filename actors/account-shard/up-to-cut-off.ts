@@ -58,10 +58,11 @@ async function read(
   return stations.map((platformStationId) => {
     const own = byStation.get(platformStationId) ?? [];
     checkMonths(own);
-    const at = (account: { platformStationId: string }) => account.platformStationId === platformStationId;
+    const isOfStation = (account: { platformStationId: string }) =>
+      account.platformStationId === platformStationId;
     return {
       platformStationId,
-      ...onlyAccounts(platformStationId, ours.filter(at), theirs.filter(at)),
+      ...requireSingleAccounts(platformStationId, ours.filter(isOfStation), theirs.filter(isOfStation)),
       batch: null,
       facts: own,
     };
@@ -72,7 +73,7 @@ async function read(
  * Each side has at most one account of a station, and at least one side has one (DIF-11).
  * @throws Failure `DUPLICATE_ACCOUNT`, `ACCOUNT_MISSING`
  */
-function onlyAccounts(
+function requireSingleAccounts(
   platformStationId: string,
   ours: readonly { readonly accountId: string }[],
   theirs: readonly { readonly accountId: string }[],

@@ -14,9 +14,9 @@ import { lockGuards, platformStationGuard } from '../../src/store/tasks/guards.t
 import type { Transaction } from '../../src/store/transaction.ts';
 import {
   groupPlatformSides,
-  type PlacedStation,
   requirePartnerAccount,
   type StationSides,
+  type StationWithMapping,
 } from './read-sides.ts';
 
 /**
@@ -26,7 +26,7 @@ export async function lockPlatformStations(
   tx: Transaction,
   partnerOrgId: string,
   stations: readonly PlatformMessageStation[],
-): Promise<PlacedStation<PlatformMessageStation>[]> {
+): Promise<StationWithMapping<PlatformMessageStation>[]> {
   const ids = stations.map((station) => station.platformStationId);
   await lockGuards(
     tx,
@@ -47,7 +47,7 @@ const UNMAPPED = {
 export async function readPlatformSides(
   tx: Transaction,
   partnerOrgId: string,
-  placed: readonly PlacedStation<PlatformMessageStation>[],
+  placed: readonly StationWithMapping<PlatformMessageStation>[],
 ): Promise<StationSides<PlatformMessageStation>[]> {
   const stationNos = placed.map(({ station }) => station.partnerStationNo);
   const months = [

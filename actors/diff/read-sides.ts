@@ -22,7 +22,8 @@ const MAPPING_READS_MAX = 3;
 
 export type AnyStation = MessageStation | PlatformMessageStation;
 
-export interface PlacedStation<Station = AnyStation> {
+/** A station's entry in a message, together with its present mapping. */
+export interface StationWithMapping<Station = AnyStation> {
   readonly message: Station;
   readonly station: MappedStation;
 }
@@ -35,7 +36,7 @@ export async function lockStations(
   tx: Transaction,
   partnerOrgId: string,
   message: DifferenceMessage,
-): Promise<PlacedStation<MessageStation>[]> {
+): Promise<StationWithMapping<MessageStation>[]> {
   const numbers = message.requestparams.stations.map((station) => station.partnerStationNo);
   let known = await listMappedStations(tx, partnerOrgId, numbers);
   for (let reads = 0; reads < MAPPING_READS_MAX; reads++) {
@@ -81,7 +82,7 @@ export interface ComparedMonth {
 
 /** A station with both sides of the months to compare, and with our accounts. */
 export interface StationSides<Station = AnyStation> {
-  readonly placed: PlacedStation<Station>;
+  readonly placed: StationWithMapping<Station>;
   readonly platformStationId: string;
   readonly months: readonly ComparedMonth[];
   readonly superseded: readonly { readonly rowNo: number; readonly byPushId: string }[];
@@ -97,7 +98,7 @@ export async function readSides(
   tx: Transaction,
   partnerOrgId: string,
   acceptNo: string,
-  stations: readonly PlacedStation<MessageStation>[],
+  stations: readonly StationWithMapping<MessageStation>[],
 ): Promise<StationSides<MessageStation>[]> {
   const bills = await listPartnerBillSides(
     tx,

@@ -18,9 +18,10 @@ import { listSupersededRows, markSuperseded, moveRows } from '../../src/store/pu
 import { failNewTask } from '../../src/store/tasks/waiting-tasks.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
 import type { ClaimedTask } from '../../src/tasks/stage-handler.ts';
-import type { AnyStation, PlacedStation, StationSides } from './read-sides.ts';
+import type { AnyStation, StationSides, StationWithMapping } from './read-sides.ts';
 
-export interface Aside {
+/** A station that cannot be compared, and why. */
+export interface ExcludedStation {
   readonly station: AnyStation;
   readonly failure: Failure;
 }
@@ -29,7 +30,7 @@ export interface Aside {
  * Without a platform station, a partner's bills are stored, but there is nothing to compare them with (DEC-3). Our own
  * bills need a station that is still mapped to a partner, because its mapping names the project company.
  */
-export function withoutPlatform(stations: readonly PlacedStation[]): Aside[] {
+export function findUnmappedStations(stations: readonly StationWithMapping[]): ExcludedStation[] {
   return stations
     .filter(({ station }) => station.platformStationId === null)
     .map(({ message }) => ({
@@ -47,7 +48,10 @@ export function withoutPlatform(stations: readonly PlacedStation[]): Aside[] {
  * deduction that others of the message have (DIF-10). Stations whose bills were all replaced by a later push are
  * ignored, because nothing of them is compared (DIF-5).
  */
-export function withBrokenFacts(sides: readonly StationSides[], message: AnyDifferenceMessage): Aside[] {
+export function findInconsistentStations(
+  sides: readonly StationSides[],
+  message: AnyDifferenceMessage,
+): ExcludedStation[] {
   const anyDeduction =
     isPartnerMessage(message) &&
     message.requestparams.stations.some((station) => station.batchDeduction !== null);
@@ -55,10 +59,10 @@ export function withBrokenFacts(sides: readonly StationSides[], message: AnyDiff
     ({ placed, months, batchDeduction, partnerAccountId, platformAccountIds, platformStationId }) => {
       if (months.length === 0) return [];
       if (platformAccountIds.length > 1) {
-        const named = `Platform station ${platformStationId} has ${platformAccountIds.length} accounts of this partner`;
+        const cause = `Platform station ${platformStationId} has ${platformAccountIds.length} accounts of this partner`;
         const failure = new Failure(
           'DUPLICATE_ACCOUNT',
-          `${named}; keep only one, then run this task again`,
+          `${cause}; keep only one, then run this task again`,
           {
             retryable: false,
           },
@@ -66,10 +70,10 @@ export function withBrokenFacts(sides: readonly StationSides[], message: AnyDiff
         return [{ station: placed.message, failure }];
       }
       if (platformAccountIds.length === 0 && partnerAccountId === null) {
-        const named = `Platform station ${platformStationId} has no account of this partner on either side`;
+        const cause = `Platform station ${platformStationId} has no account of this partner on either side`;
         const failure = new Failure(
           'NO_ACCOUNT',
-          `${named}; correct the accounts, then run this task again`,
+          `${cause}; correct the accounts, then run this task again`,
           {
             retryable: false,
           },
@@ -96,27 +100,27 @@ export function withBrokenFacts(sides: readonly StationSides[], message: AnyDiff
  * A bill that a later push has replaced is SUPERSEDED, even if its station cannot be compared (DIF-5).
  * @returns the stations that still have other bills
  */
-export async function leaveOvertakenRows(
+export async function dropSupersededRows(
   tx: Transaction,
   message: AnyDifferenceMessage,
-  asides: readonly Aside[],
-): Promise<readonly Aside[]> {
-  if (!isPartnerMessage(message)) return asides;
+  excluded: readonly ExcludedStation[],
+): Promise<readonly ExcludedStation[]> {
+  if (!isPartnerMessage(message)) return excluded;
   const { pushId } = message.requestparams;
-  const rowsOf = (aside: Aside) => rowNosOf([aside.station as MessageStation]);
-  const overtaken = await listSupersededRows(tx, pushId, asides.flatMap(rowsOf));
-  await markSuperseded(tx, pushId, overtaken, ['DIFF_PENDING', 'DIFF_FAILED'], 'inDifference');
-  const gone = new Set(overtaken.map((row) => row.rowNo));
-  return asides.filter((aside) => rowsOf(aside).some((rowNo) => !gone.has(rowNo)));
+  const rowsOf = (exclusion: ExcludedStation) => rowNosOf([exclusion.station as MessageStation]);
+  const superseded = await listSupersededRows(tx, pushId, excluded.flatMap(rowsOf));
+  await markSuperseded(tx, pushId, superseded, ['DIFF_PENDING', 'DIFF_FAILED'], 'inDifference');
+  const gone = new Set(superseded.map((row) => row.rowNo));
+  return excluded.filter((exclusion) => rowsOf(exclusion).some((rowNo) => !gone.has(rowNo)));
 }
 
 /**
  * Returns one failure for all stations with the same cause. Their texts may name different stations; equal texts are
  * used once.
  */
-export function failureOf(asides: readonly Aside[]): Failure {
-  const texts = new Set(asides.map(({ failure }) => failure.message));
-  return new Failure(asides[0]!.failure.code, [...texts].join('; '), { retryable: false });
+export function failureOf(excluded: readonly ExcludedStation[]): Failure {
+  const texts = new Set(excluded.map(({ failure }) => failure.message));
+  return new Failure(excluded[0]!.failure.code, [...texts].join('; '), { retryable: false });
 }
 
 /** Creates one failed message for each reason. The pushed bills of its stations get the reason, too. */
@@ -124,10 +128,10 @@ export async function setAside(
   tx: Transaction,
   task: ClaimedTask,
   message: AnyDifferenceMessage,
-  asides: readonly Aside[],
+  excluded: readonly ExcludedStation[],
 ): Promise<void> {
-  for (const [code, group] of Map.groupBy(asides, (aside) => aside.failure.code)) {
-    const stations = group.map((aside) => aside.station);
+  for (const [code, group] of Map.groupBy(excluded, (exclusion) => exclusion.failure.code)) {
+    const stations = group.map((exclusion) => exclusion.station);
     const accepted = await giveToNewMessage(tx, task, message, stations, { wake: false });
     await failNewTask(tx, accepted.id, failureOf(group));
     if (!isPartnerMessage(message)) continue;

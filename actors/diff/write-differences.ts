@@ -1,4 +1,4 @@
-/** Compares both sides, and writes the differences and the monthly summaries (DIF-7 to DIF-9). */
+/** Compares both sides, and writes the differences. The caller updates the monthly summaries (DIF-7 to DIF-9). */
 import { compareIds } from '../../src/domain/compare-ids.ts';
 import { compareSides } from '../../src/domain/difference.ts';
 import { differenceKey } from '../../src/domain/read-back.ts';

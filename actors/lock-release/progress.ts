@@ -23,7 +23,7 @@ export function afterBatch(before: ReleaseProgress, cursor: string, released: nu
  * Used if the cursor has passed locks that are still held. The next attempt begins with the first lock, and the counts
  * go on.
  */
-export function fromTheStart(progress: ReleaseProgress): ReleaseProgress {
+export function resetCursor(progress: ReleaseProgress): ReleaseProgress {
   return { ...progress, cursor: NOT_STARTED.cursor };
 }
 

@@ -16,7 +16,7 @@ export const INCIDENT_PHASE = 'AUTH_REVISE_INVARIANT_LOCK_RELEASE_AFTER_PUBLISH_
 /** The first check. It uses the rows that the transaction has locked. */
 export function isBeyondBoundary(context: ReleaseContext): boolean {
   const { identity, version } = context;
-  const isPublished = isPointedAt(context) || version.versionBuildStatus === 'PUBLISHED';
+  const isPublished = isCurrentVersion(context) || version.versionBuildStatus === 'PUBLISHED';
   return stopsAtPublishBoundary(identity.lockReleaseReason) && isPublished;
 }
 
@@ -32,7 +32,7 @@ export async function refuseAtBoundary(
   const { identity, version } = context;
   if (context.session.mode === 'REVISE') {
     const session = await tx.lock(SelectionSession, context.session.id);
-    const continueCloseout = isPointedAt(context) && version.versionBuildStatus === 'PUBLISHED';
+    const continueCloseout = isCurrentVersion(context) && version.versionBuildStatus === 'PUBLISHED';
     session?.markPublishIncident(INCIDENT_REASON, INCIDENT_PHASE, continueCloseout);
   }
   const begun = progress.batchCount > 0;
@@ -44,6 +44,6 @@ export async function refuseAtBoundary(
   };
 }
 
-function isPointedAt({ order, version }: ReleaseContext): boolean {
+function isCurrentVersion({ order, version }: ReleaseContext): boolean {
   return order.currentPublishVersion === version.targetDataVersion;
 }

@@ -37,7 +37,7 @@ export async function releaseNextBatch(
   const ids = await listNextLockIds(tx, scope, progress.cursor, batchSizeOf(batch));
   const upTo = ids.at(-1);
   if (upTo === undefined) return { kind: 'nothing-left' };
-  ownBatch(task, context, progress);
+  takeBatch(task, context, progress);
   const released = await releaseRange(
     tx,
     scope,
@@ -58,7 +58,7 @@ export async function isBatchTaken(tx: Transaction, task: TaskRow, batch: Submit
 }
 
 /** Writes to the batch which run works on it. @throws Failure `RELEASE_BATCH_CANCELLED` */
-export function ownBatch(task: TaskRow, { batch }: ReleaseContext, progress: ReleaseProgress): void {
+export function takeBatch(task: TaskRow, { batch }: ReleaseContext, progress: ReleaseProgress): void {
   if (batch.isFinal())
     throw new Failure('RELEASE_BATCH_CANCELLED', `Batch ${batch.id} is cancelled and cannot run again`);
   if (batch.isOwnedBy(task)) return;

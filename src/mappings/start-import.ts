@@ -9,7 +9,7 @@ import type { Store } from '../store/transaction.ts';
 import { acceptTasks } from '../tasks/accept-tasks.ts';
 
 /** The task belongs to no partner, so that an import continues while its partner is paused. */
-const NOBODY = '0';
+const NO_PARTNER = '0';
 
 /**
  * If the same request arrives twice, the import is started only once.
@@ -22,22 +22,22 @@ export async function startMappingImport(
   const { importId, actor, reason } = start;
   const { stage, taskType, attemptsMax, capDefault } = routeOf('mapping-import');
   await store.transaction('start mapping import', async (tx) => {
-    const one = await lockImport(tx, importId);
-    if (one === null) throw noSuchImport(importId);
-    if (one.startedBy !== null) {
-      if (one.startedBy === actor && one.reason === reason) return;
-      throw startedAlready(one.startedBy);
+    const mappingImport = await lockImport(tx, importId);
+    if (mappingImport === null) throw noSuchImport(importId);
+    if (mappingImport.startedBy !== null) {
+      if (mappingImport.startedBy === actor && mappingImport.reason === reason) return;
+      throw startedAlready(mappingImport.startedBy);
     }
     await startImport(tx, importId, { startedBy: actor, reason });
     const taskCode = mappingImportTaskCode(importId);
     const task = { stage, taskType, taskCode, businessKey: taskCode, maxRetryCount: attemptsMax };
-    await acceptTasks(tx, [{ ...task, data: { importId }, partnerOrgId: NOBODY, pushId: '0' }]);
+    await acceptTasks(tx, [{ ...task, data: { importId }, partnerOrgId: NO_PARTNER, pushId: '0' }]);
     // The scheduler would also create the slots, but only after some seconds.
-    await setSlotCount(tx, stage, NOBODY, capDefault);
+    await setSlotCount(tx, stage, NO_PARTNER, capDefault);
     await recordOperation(tx, {
       actor,
       action: 'STATION_MAPPING_IMPORT',
-      target: one.partnerOrgId,
+      target: mappingImport.partnerOrgId,
       before: null,
       reason,
       after: { importId },
