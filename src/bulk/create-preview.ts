@@ -32,7 +32,7 @@ export async function createPreview(
   await removeOldPreviews(store);
   const actionId = await store.transaction('create preview', (tx) => insertPreview(tx, preview));
   try {
-    await keepItems(store, actionId, chosen);
+    await storeItems(store, actionId, chosen);
   } catch (error) {
     // The preview may have very many items. If this fails, it is removed with the old previews.
     await removePreview(store, actionId).catch(() => undefined);
@@ -42,7 +42,7 @@ export async function createPreview(
   return actionId;
 }
 
-async function keepItems(
+async function storeItems(
   store: Store,
   actionId: string,
   chosen: AsyncIterable<readonly NewItem[]>,

@@ -19,7 +19,7 @@ import {
 } from '../store/tasks/failed-work.ts';
 import { findRetryObstacle } from './retry-obstacle.ts';
 
-const AT_ONCE = 1_000;
+const PAGE_SIZE = 1_000;
 const FAILED_PLACES = [
   Place.STATION_FAILED,
   Place.DIFF_FAILED,
@@ -73,10 +73,10 @@ async function* listFailedRows(
       reached: null,
       stationSelection: null,
       afterRowNo,
-      limit: AT_ONCE,
+      limit: PAGE_SIZE,
     });
     yield rows.filter((row) => station === null || row.partnerStationNo === station.partnerStationNo);
-    if (rows.length < AT_ONCE) return;
+    if (rows.length < PAGE_SIZE) return;
     afterRowNo = rows.at(-1)!.rowNo;
   }
 }
@@ -107,11 +107,11 @@ async function* listOtherTasks(
   let afterId = '0';
   while (stages.length > 0) {
     const filter = { stages, partnerOrgId, pushId, errorCode: reason };
-    const tasks = await listGivenUpTasks(db, filter, { afterId, limit: AT_ONCE });
+    const tasks = await listGivenUpTasks(db, filter, { afterId, limit: PAGE_SIZE });
     const others = tasks.filter((task) => !seen.has(task.id));
-    const nothing = { partnerStationNo: null, billYearMonth: null, amount: '0.00' };
-    yield others.map((task) => itemOf(task, nothing, { pushId: null, pushRowNo: null }, null));
-    if (tasks.length < AT_ONCE) return;
+    const noBill = { partnerStationNo: null, billYearMonth: null, amount: '0.00' };
+    yield others.map((task) => itemOf(task, noBill, { pushId: null, pushRowNo: null }, null));
+    if (tasks.length < PAGE_SIZE) return;
     afterId = tasks.at(-1)!.id;
   }
 }

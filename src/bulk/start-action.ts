@@ -1,5 +1,6 @@
 /** Starts a bulk action after its preview. Its task does the work, even if the browser is closed (BLK-2). */
 import { routeOf } from '../../queues/route.ts';
+import { NO_PUSH } from '../domain/account-refresh.ts';
 import { type BulkActionKind, bulkActionTaskCode } from '../domain/bulk-action.ts';
 import { RefusedError } from '../errors.ts';
 import { sumItems } from '../store/lists/bulk-actions.ts';
@@ -10,7 +11,7 @@ import type { Store } from '../store/transaction.ts';
 import { acceptTasks } from '../tasks/accept-tasks.ts';
 
 /** The tasks of bulk actions belong to no partner. */
-const NOBODY = '0';
+const NO_PARTNER = '0';
 
 export interface Start {
   readonly actionId: string;
@@ -37,9 +38,9 @@ export async function startBulkAction(store: Store, start: Start): Promise<void>
     await startAction(tx, actionId, { startedBy: actor, reason });
     const taskCode = bulkActionTaskCode(actionId);
     const task = { stage, taskType, taskCode, businessKey: taskCode, maxRetryCount: attemptsMax };
-    await acceptTasks(tx, [{ ...task, data: { actionId }, partnerOrgId: NOBODY, pushId: NOBODY }]);
+    await acceptTasks(tx, [{ ...task, data: { actionId }, partnerOrgId: NO_PARTNER, pushId: NO_PUSH }]);
     // The scheduler would also create the slots, but only after some seconds.
-    await setSlotCount(tx, stage, NOBODY, capDefault);
+    await setSlotCount(tx, stage, NO_PARTNER, capDefault);
     await recordOperation(tx, {
       actor,
       action: `BULK_${kind}`,

@@ -15,6 +15,9 @@ export async function verifyItems(
     partnerQueryStatus: 'VERIFIED' as const,
     reason,
   }));
-  const left = await verifyPossibleBills(tx, requests, startedBy!);
-  return items.map(({ itemNo, partnerBillId }) => ({ itemNo, obstacle: left.get(partnerBillId!) ?? null }));
+  const obstacles = await verifyPossibleBills(tx, requests, startedBy!);
+  return items.map(({ itemNo, partnerBillId }) => ({
+    itemNo,
+    obstacle: obstacles.get(partnerBillId!) ?? null,
+  }));
 }

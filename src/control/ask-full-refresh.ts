@@ -10,8 +10,8 @@ import { setLanguage } from '../http/language.ts';
 import { Problem } from '../http/problem.ts';
 import { noSuchPartner } from '../ledger/refusals.ts';
 import {
-  type AskedFullRefresh,
   type FullRefreshRequest,
+  type RequestedFullRefresh,
   requestFullRefresh,
 } from '../ledger/request-full-refresh.ts';
 import { Partner } from '../store/entities/partner.ts';
@@ -49,7 +49,7 @@ export function askFullRefreshRoute(engine: Engine): RequestHandler {
  * Writes the new request, the replacement of older ones and the audit entry in one transaction.
  * @throws Problem 404, 409 `PAYMENT_FLOW_UNRESOLVED`
  */
-async function storeRequest(engine: Engine, requested: FullRefreshRequest): Promise<AskedFullRefresh> {
+async function storeRequest(engine: Engine, requested: FullRefreshRequest): Promise<RequestedFullRefresh> {
   return engine.store.transaction('request full refresh', async (tx) => {
     const partner = await tx.lock(Partner, requested.partnerOrgId);
     if (partner === null) throw noSuchPartner(requested.partnerOrgId);

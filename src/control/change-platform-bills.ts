@@ -8,7 +8,7 @@ import { z } from 'zod';
 import { AMOUNT_PATTERN, toDecimals } from '../domain/decimal-text.ts';
 import { FIRST_BILL_MONTH, isMonth } from '../domain/month.ts';
 import { traceIdOf } from '../http/trace.ts';
-import type { NamedRequest } from '../ledger/platform-bill-state.ts';
+import type { RequestWithPointer } from '../ledger/platform-bill-state.ts';
 import { writePlatformBills } from '../ledger/write-platform-bills.ts';
 import type { Engine } from '../tasks/engine.ts';
 import { operatorName } from './authenticate.ts';
@@ -88,7 +88,7 @@ export function changePlatformBillsRoute({ store }: Engine): RequestHandler {
   return async (request, response) => {
     const body = readBody(request, platformBillsBody);
     const { bills, deletions, partnerOrgId } = body;
-    const requests: NamedRequest[] = [
+    const requests: RequestWithPointer[] = [
       ...bills.map(({ platformStationId, billYearMonth, ...amounts }, index) => ({
         pointer: `/bills/${index}`,
         platformStationId: canonical(platformStationId),

@@ -7,10 +7,10 @@ import { moneyText, sumOf } from '../domain/money.ts';
 import { setLanguage } from '../http/language.ts';
 import {
   checkPaymentRows,
-  type FiledResult,
-  findVersionInForce,
+  getPublishedVersion,
   importPaymentRows,
   type ReceiptStatus,
+  type ResultFileRow,
   type ResultReceipt,
 } from '../payment/import-payment-results.ts';
 import { noSuchOrder } from '../payment/refusals.ts';
@@ -37,7 +37,7 @@ export function importPaymentResultsRoute(
   options: { readonly onlyCheck: boolean },
 ): RequestHandler<{ id: string }> {
   return async (request, response) => {
-    const version = await findVersionInForce(
+    const version = await getPublishedVersion(
       store,
       readPathId(request.params.id, noSuchOrder),
       getOperator(request),
@@ -71,7 +71,7 @@ export function importPaymentResultsRoute(
 
 async function readRows(
   request: Request,
-): Promise<{ rows: readonly FiledResult[]; ignoredHeadings: readonly string[] }> {
+): Promise<{ rows: readonly ResultFileRow[]; ignoredHeadings: readonly string[] }> {
   const file = await readTableFile(request.body, { columns: COLUMNS, rowsMax: ROWS_MAX });
   return {
     ignoredHeadings: file.ignoredHeadings,

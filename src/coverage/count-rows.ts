@@ -1,7 +1,7 @@
 /**
  * Adds up the rows of a push. For a large push this takes most of a second, and people and programs ask for it again and
- * again while it runs. So a count of a large push is given out for some seconds; its `asOf` says of when it is. People who
- * ask at the same time wait for the same count.
+ * again while it runs. So the count of a large push is cached for some seconds; `asOf` says when it was made.
+ * Concurrent requests share one count.
  */
 import { monotonicMs } from '../clock.ts';
 import type { Coverage } from '../store/pushes/completions.ts';
@@ -10,37 +10,37 @@ import type { PushRow } from '../store/pushes/pushes.ts';
 import type { Sql } from '../store/sql.ts';
 
 const LARGE_PUSH_ROWS = 20_000;
-const GIVEN_OUT_FOR_MS = 5_000;
+const CACHE_TTL_MS = 5_000;
 
 type Counted = Coverage & { readonly asOf: string };
 
-interface Count {
+interface CacheEntry {
   readonly counted: Promise<Counted>;
   /** Null until it has been counted. */
   endedMs: number | null;
 }
 
 /** By push, for each database. */
-const counts = new WeakMap<Sql, Map<string, Count>>();
+const counts = new WeakMap<Sql, Map<string, CacheEntry>>();
 
 export function countRows(sql: Sql, { pushId, counts: { accepted } }: PushRow): Promise<Counted> {
-  return accepted < LARGE_PUSH_ROWS ? count(sql, pushId) : countOnce(sql, pushId);
+  return accepted < LARGE_PUSH_ROWS ? count(sql, pushId) : countCached(sql, pushId);
 }
 
-function countOnce(sql: Sql, pushId: string): Promise<Counted> {
-  const own = counts.get(sql) ?? new Map<string, Count>();
-  counts.set(sql, own);
-  for (const [id, { endedMs }] of own)
-    if (endedMs !== null && monotonicMs() - endedMs > GIVEN_OUT_FOR_MS) own.delete(id);
-  const known = own.get(pushId);
-  if (known !== undefined) return known.counted;
-  const fresh: Count = { counted: count(sql, pushId), endedMs: null };
-  own.set(pushId, fresh);
+function countCached(sql: Sql, pushId: string): Promise<Counted> {
+  const cache = counts.get(sql) ?? new Map<string, CacheEntry>();
+  counts.set(sql, cache);
+  for (const [id, { endedMs }] of cache)
+    if (endedMs !== null && monotonicMs() - endedMs > CACHE_TTL_MS) cache.delete(id);
+  const cached = cache.get(pushId);
+  if (cached !== undefined) return cached.counted;
+  const fresh: CacheEntry = { counted: count(sql, pushId), endedMs: null };
+  cache.set(pushId, fresh);
   fresh.counted.then(
     () => {
       fresh.endedMs = monotonicMs();
     },
-    () => own.delete(pushId),
+    () => cache.delete(pushId),
   );
   return fresh.counted;
 }

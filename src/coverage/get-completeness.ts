@@ -10,14 +10,18 @@ const PAGE_SIZE = 100;
 const PAGE_SIZE_MAX = 1_000;
 
 /** The values of `?show=`; the default is `missing`. */
-const SHOWN: Readonly<Record<string, boolean | null>> = { missing: false, received: true, all: null };
+const RECEIVED_FILTERS: Readonly<Record<string, boolean | null>> = {
+  missing: false,
+  received: true,
+  all: null,
+};
 
 export function getCompleteness(sql: Sql): RequestHandler {
   return async (request, response) => {
     const { partnerOrgId } = partnerOf(request);
     refuseOtherParameters(request, ['month', 'show', 'cursor', 'limit']);
     const month = readMonth(request);
-    const received = readShown(request);
+    const received = readReceivedFilter(request);
     const limit = readLimit(request, PAGE_SIZE, PAGE_SIZE_MAX);
     const afterStationNo = readText(request, 'cursor') ?? '';
     const sums = await readCompleteness(sql, partnerOrgId, month);
@@ -41,8 +45,9 @@ function readMonth(request: Request): string {
   return month;
 }
 
-function readShown(request: Request): boolean | null {
+function readReceivedFilter(request: Request): boolean | null {
   const shown = readText(request, 'show') ?? 'missing';
-  if (!Object.hasOwn(SHOWN, shown)) throw malformed('show', asOneOf(Object.keys(SHOWN)));
-  return SHOWN[shown] ?? null;
+  if (!Object.hasOwn(RECEIVED_FILTERS, shown))
+    throw malformed('show', asOneOf(Object.keys(RECEIVED_FILTERS)));
+  return RECEIVED_FILTERS[shown] ?? null;
 }

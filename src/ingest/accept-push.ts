@@ -55,9 +55,9 @@ export type AcceptOutcome =
   | { readonly kind: 'earlier'; readonly identity: PushIdentityRow };
 
 /** Rolls back the transaction: another request stored the same identity after this one had looked for it. */
-class OvertakenError extends Error {}
+class IdentityRaceError extends Error {}
 
-const OVERTAKEN_MAX = 3;
+const ATTEMPTS_MAX = 3;
 
 /** @throws BusyError if another request with the same identity is being accepted right now */
 export async function acceptPush(store: Store, acceptance: Acceptance): Promise<AcceptOutcome> {
@@ -65,8 +65,8 @@ export async function acceptPush(store: Store, acceptance: Acceptance): Promise<
     try {
       return await store.transaction('accept push', (tx) => accept(tx, acceptance));
     } catch (error) {
-      if (!(error instanceof OvertakenError)) throw error;
-      if (attempt === OVERTAKEN_MAX) throw new BusyError('the identity is used by several at once');
+      if (!(error instanceof IdentityRaceError)) throw error;
+      if (attempt === ATTEMPTS_MAX) throw new BusyError('the identity is used by several at once');
     }
   }
 }
@@ -88,7 +88,7 @@ async function writePush(tx: Transaction, acceptance: Acceptance, replaces: bool
     ignoredFieldCount: push.ignoredFieldCount,
   });
   await openPushes(tx, [pushId]);
-  await keepIdentity(tx, acceptance, pushId, replaces);
+  await storeIdentity(tx, acceptance, pushId, replaces);
   await writeRows(tx, acceptance, pushId);
   await acceptTasks(
     tx,
@@ -98,7 +98,7 @@ async function writePush(tx: Transaction, acceptance: Acceptance, replaces: bool
   return pushId;
 }
 
-async function keepIdentity(
+async function storeIdentity(
   tx: Transaction,
   acceptance: Acceptance,
   pushId: string,
@@ -110,7 +110,7 @@ async function keepIdentity(
     contentDigest: acceptance.push.contentDigest,
   };
   if (replaces) await replaceIdentity(tx, identity);
-  else if (!(await insertIdentity(tx, identity))) throw new OvertakenError();
+  else if (!(await insertIdentity(tx, identity))) throw new IdentityRaceError();
 }
 
 /**

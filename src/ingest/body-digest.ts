@@ -27,7 +27,7 @@ export function bodyDigestOf(request: Request): BodyDigest {
     compare: () => {
       if (sent === null) return;
       const received = hash.digest();
-      if (!timingSafeEqual(received, sent)) throw differs(request, sent, received);
+      if (!timingSafeEqual(received, sent)) throw digestMismatch(request, sent, received);
     },
   };
 }
@@ -40,7 +40,7 @@ function unreadable(): Problem {
   return new Problem(400, 'CONTENT_DIGEST_MALFORMED', detail);
 }
 
-function differs(request: Request, sent: Uint8Array, received: Uint8Array): Problem {
+function digestMismatch(request: Request, sent: Uint8Array, received: Uint8Array): Problem {
   const signatureBase = signatureBaseOf(request);
   const contentDigest = { sent: contentDigestField(sent), received: contentDigestField(received) };
   return new Problem(

@@ -17,6 +17,7 @@ import { ReadStations } from './read-stations.ts';
 import type { BillEvent, PointerScheme, SourceEvent, StationEvent, StationSource } from './station-source.ts';
 import { TopFields } from './top-fields.ts';
 
+/** A push that was read and checked. Disposing of it closes its spool file. */
 export interface ReadPush extends AsyncDisposable {
   readonly stations: ReadStations;
   readonly rows: ReadRows;
@@ -41,16 +42,16 @@ export async function checkRows(
 ): Promise<ReadPush> {
   const lines = await LineSpool.open(limits.spoolDir);
   try {
-    const reading = new Reading(lines, source.pointers, new TopFields(rules.strict, totals), {
+    const reader = new PushReader(lines, source.pointers, new TopFields(rules.strict, totals), {
       rules,
       limits,
     });
     for await (const batch of source.read(pieces, rules.strict)) {
-      for (const event of batch) reading.take(event);
+      for (const event of batch) reader.take(event);
       await lines.flushIfFull();
     }
     await lines.flush();
-    return reading.end();
+    return reader.end();
   } catch (error) {
     await lines[Symbol.asyncDispose]();
     throw error;
@@ -72,7 +73,7 @@ export function readStationLine(text: string): StationValues {
   return JSON.parse(text) as StationValues;
 }
 
-class Reading {
+class PushReader {
   readonly #lines: LineSpool;
   readonly #rules: RowRules;
   readonly #limits: PushLimits;

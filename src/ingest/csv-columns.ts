@@ -8,7 +8,7 @@ import { malformedLine } from './line-blocks.ts';
 const FIELDS: ReadonlyMap<string, FieldSpec> = new Map(
   Object.entries({ ...STATION_FIELDS, ...BILL_FIELDS } as Record<string, FieldSpec>),
 );
-const NAMED_MAX = 5;
+const LISTED_MAX = 5;
 
 export interface CsvLine {
   readonly station: Map<string, RawValue>;
@@ -25,14 +25,14 @@ export class CsvColumns {
    * @throws Problem 400 if a column is missing or named twice, and in strict mode if a column is unknown
    */
   constructor({ line, cells }: CsvRecord, strict: boolean) {
-    if (cells.some((cell) => /[\r\n]/.test(cell))) throw malformedLine(line, BROKEN);
+    if (cells.some((cell) => /[\r\n]/.test(cell))) throw malformedLine(line, LINE_BREAK_IN_HEADER);
     const faults = [...missing(cells), ...repeated(cells), ...(strict ? unknown(cells) : [])];
     if (faults.length > 0) {
       const { en, zh } = joinTexts(faults);
       const hint = commaHint(cells);
       throw malformedLine(line, {
-        en: `${en}. ${hint.en}Known columns: ${KNOWN}`,
-        zh: `${zh}。${hint.zh}可用列：${KNOWN}`,
+        en: `${en}. ${hint.en}Known columns: ${KNOWN_COLUMNS}`,
+        zh: `${zh}。${hint.zh}可用列：${KNOWN_COLUMNS}`,
       });
     }
     this.#names = cells;
@@ -61,9 +61,9 @@ export class CsvColumns {
   }
 }
 
-const KNOWN = [...FIELDS.keys()].join(', ');
+const KNOWN_COLUMNS = [...FIELDS.keys()].join(', ');
 
-const BROKEN = {
+const LINE_BREAK_IN_HEADER = {
   en: 'a column name in the header line contains a line break. End each line with LF or CRLF',
   zh: '标题行的列名包含换行符。请以 LF 或 CRLF 结束每一行',
 };
@@ -83,12 +83,12 @@ function repeated(cells: readonly string[]): Text[] {
 function unknown(cells: readonly string[]): Text[] {
   const found = cells.filter((cell) => !FIELDS.has(cell));
   if (found.length === 0) return [];
-  const named = found.slice(0, NAMED_MAX).map((cell) => JSON.stringify(cell.slice(0, 40)));
-  const others = andOthers(found.length, named.length, '列');
+  const listed = found.slice(0, LISTED_MAX).map((cell) => JSON.stringify(cell.slice(0, 40)));
+  const others = andOthers(found.length, listed.length, '列');
   return [
     {
-      en: `unknown columns: ${named.join(', ')}${others.en}`,
-      zh: `无法识别的列：${named.join('、')}${others.zh}`,
+      en: `unknown columns: ${listed.join(', ')}${others.en}`,
+      zh: `无法识别的列：${listed.join('、')}${others.zh}`,
     },
   ];
 }

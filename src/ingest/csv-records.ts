@@ -62,13 +62,13 @@ class CsvRecordReader {
     this.#nextFeed = 0;
     for (const end of block.ends) this.#lineFeeds.push(this.#readBytes + end - 1);
     this.#readBytes += block.bytes.length;
-    const fault = await this.#told((tell) => this.#parser.write(block.bytes, tell));
+    const fault = await this.#runParser((callback) => this.#parser.write(block.bytes, callback));
     if (fault === null) this.#passBlanks(this.#parser.info.empty_lines);
     return fault;
   }
 
   end(): Promise<Problem | null> {
-    return this.#told((tell) => this.#parser.end(tell));
+    return this.#runParser((callback) => this.#parser.end(callback));
   }
 
   take(): readonly CsvRecord[] {
@@ -77,7 +77,7 @@ class CsvRecordReader {
     return records;
   }
 
-  #told(step: (tell: (error?: Error | null) => void) => void): Promise<Problem | null> {
+  #runParser(step: (callback: (error?: Error | null) => void) => void): Promise<Problem | null> {
     return new Promise((resolve) => {
       step((error) => resolve(error ? this.#problem(error as CsvError) : null));
     });
@@ -119,11 +119,11 @@ class CsvRecordReader {
       };
       return malformedLine(line, why, error);
     }
-    return malformedLine(line, sentenceOf(error), error);
+    return malformedLine(line, messageOf(error), error);
   }
 }
 
-function sentenceOf(error: CsvError): Text {
+function messageOf(error: CsvError): Text {
   switch (error.code) {
     case 'CSV_INVALID_CLOSING_QUOTE':
       return {

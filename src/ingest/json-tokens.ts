@@ -22,7 +22,7 @@ export class JsonTokenReader {
   readonly #tokenise = jsonParser({ packValues: true, streamValues: false });
   #depth = 0;
   #readBytes = 0;
-  #silentBytes = 0;
+  #bytesSinceToken = 0;
   #complete = false;
 
   /** @throws Problem 400 `MALFORMED_BODY`, 413 if a token is too long */
@@ -49,8 +49,8 @@ export class JsonTokenReader {
 
   #tokens(text: string, byteCount: number): readonly Token[] {
     const tokens = this.#parse(text);
-    this.#silentBytes = tokens.length === 0 ? this.#silentBytes + byteCount : 0;
-    if (this.#silentBytes > TOKEN_BYTES_MAX) throw this.#tokenTooLong();
+    this.#bytesSinceToken = tokens.length === 0 ? this.#bytesSinceToken + byteCount : 0;
+    if (this.#bytesSinceToken > TOKEN_BYTES_MAX) throw this.#tokenTooLong();
     for (const token of tokens) this.#count(token);
     return tokens;
   }

@@ -32,7 +32,7 @@ export async function checkAcceptance(
   const verdicts = new AcceptanceResults(push, mappingOf);
   for (let from = 0; from < order.length; from += ROWS_AT_ONCE_MAX) {
     const indexes = order.subarray(from, from + ROWS_AT_ONCE_MAX);
-    await answerLocks(push, indexes, mappingOf, lookups.lockCheck, verdicts);
+    await loadLocks(push, indexes, mappingOf, lookups.lockCheck, verdicts);
     for (const index of indexes) verdicts.judge(index);
   }
   return verdicts;
@@ -57,7 +57,7 @@ async function loadMappings(
 }
 
 /** Asks for payment locks only where they matter: the row could be accepted, and its station has a platform station. */
-async function answerLocks(
+async function loadLocks(
   push: ReadPush,
   indexes: Uint32Array,
   mappingOf: MappingOf,
@@ -66,14 +66,14 @@ async function answerLocks(
 ): Promise<void> {
   const asked = new Map<number, StationMonth>();
   for (const index of indexes) {
-    const where = hasInvalidFields(push, index) ? null : lockedWhere(push, index, mappingOf);
-    if (where !== null) asked.set(index, where);
+    const stationMonth = hasInvalidFields(push, index) ? null : stationMonthToCheck(push, index, mappingOf);
+    if (stationMonth !== null) asked.set(index, stationMonth);
   }
   const answers = await askForLocks(lockCheck, [...asked.values()]);
-  for (const [index, where] of asked) verdicts.setLock(index, answers.get(where));
+  for (const [index, stationMonth] of asked) verdicts.setLock(index, answers.get(stationMonth));
 }
 
-function lockedWhere(push: ReadPush, index: number, mappingOf: MappingOf): StationMonth | null {
+function stationMonthToCheck(push: ReadPush, index: number, mappingOf: MappingOf): StationMonth | null {
   const mapping = mappingOf(push.rows.stationIndex(index));
   if (mapping === null || mapping.platformStationId === null) return null;
   const month = push.rows.month(index);

@@ -17,7 +17,7 @@ export function databaseLockCheck(sql: Sql): PaymentLockCheck {
 }
 
 /** Reports a failed check to `onWarning`. Otherwise it could go unnoticed, because the push is still answered. */
-export function reportingTrouble(
+export function withErrorReporting(
   check: PaymentLockCheck,
   onWarning: (where: string, error: unknown) => void = () => {},
 ): PaymentLockCheck {

@@ -25,7 +25,7 @@ import { checkTotals } from './check-totals.ts';
 import { earlierPush, findEarlierPush, type RequestedIdentity, refuseWhileRunning } from './earlier-push.ts';
 import { checkAcceptance } from './judge-rows.ts';
 import type { IngestLimits } from './limits.ts';
-import { databaseLockCheck, type PaymentLockCheck, reportingTrouble } from './payment-lock-check.ts';
+import { databaseLockCheck, type PaymentLockCheck, withErrorReporting } from './payment-lock-check.ts';
 import { type PushOptions, readPushOptions } from './push-options.ts';
 import { replyAccepted, replyDryRun, replyRejected, summaryOf } from './push-reply.ts';
 import { judgedReceipts, storedReceipts } from './receipts.ts';
@@ -66,19 +66,19 @@ interface Judged {
 export function postPush(needs: IngestDependencies): RequestHandler {
   const parts = {
     ...needs,
-    lockCheck: reportingTrouble(needs.lockCheck ?? databaseLockCheck(needs.store), needs.onWarning),
+    lockCheck: withErrorReporting(needs.lockCheck ?? databaseLockCheck(needs.store), needs.onWarning),
     gate: new AcceptGate(ACCEPTED_AT_ONCE_MAX),
   };
   return async (request: Request, response: Response) => {
-    let isCertain = false;
+    let isReported = false;
     const onResult = (push: CountedPush) => {
-      isCertain = true;
+      isReported = true;
       needs.onResult?.(push);
     };
     try {
       await answerPush(request, response, { ...parts, onResult });
     } catch (error) {
-      if (!isCertain) onResult({ result: toProblem(error).status < 500 ? 'INVALID' : 'FAILED' });
+      if (!isReported) onResult({ result: toProblem(error).status < 500 ? 'INVALID' : 'FAILED' });
       throw error;
     }
   };
@@ -87,12 +87,16 @@ export function postPush(needs: IngestDependencies): RequestHandler {
 async function answerPush(request: Request, response: Response, ingest: Ingest): Promise<void> {
   const options = readPushOptions(request);
   await using push = await readPush(request, options, ingest);
-  const wanted = { ...partnerOf(request), key: options.identityKey, contentDigest: push.contentDigest };
-  const earlier = options.dryRun ? null : await findEarlierPush(ingest.store, wanted);
-  if (earlier !== null) return await replay(response, ingest, wanted, earlier);
+  const requestIdentity = {
+    ...partnerOf(request),
+    key: options.identityKey,
+    contentDigest: push.contentDigest,
+  };
+  const earlier = options.dryRun ? null : await findEarlierPush(ingest.store, requestIdentity);
+  if (earlier !== null) return await replay(response, ingest, requestIdentity, earlier);
 
   checkTotals(push);
-  const { order, verdicts } = await judge(push, wanted, ingest);
+  const { order, verdicts } = await judge(push, requestIdentity, ingest);
   if (options.dryRun) {
     ingest.onResult({ result: 'DRY_RUN' });
     return await replyDryRun(request, response, push, verdicts);
@@ -101,7 +105,12 @@ async function answerPush(request: Request, response: Response, ingest: Ingest):
     ingest.onResult(countedPush(push, verdicts));
     return await replyRejected(request, response, push, verdicts);
   }
-  await acceptAndReply(response, ingest, wanted, { traceId: traceIdOf(request), push, order, verdicts });
+  await acceptAndReply(response, ingest, requestIdentity, {
+    traceId: traceIdOf(request),
+    push,
+    order,
+    verdicts,
+  });
 }
 
 function countedPush(push: ReadPush, verdicts: AcceptanceResults): CountedPush {
@@ -127,13 +136,13 @@ async function readPush(
 
 async function judge(
   push: ReadPush,
-  wanted: RequestedIdentity,
+  requestIdentity: RequestedIdentity,
   ingest: Ingest,
 ): Promise<Omit<Judged, 'traceId'>> {
   const order = orderRows(push);
   const verdicts = await checkAcceptance(push, order, {
     sql: ingest.store,
-    partnerOrgId: wanted.partnerOrgId,
+    partnerOrgId: requestIdentity.partnerOrgId,
     lockCheck: ingest.lockCheck,
   });
   return { push, order, verdicts };
@@ -142,29 +151,34 @@ async function judge(
 async function acceptAndReply(
   response: Response,
   ingest: Ingest,
-  wanted: RequestedIdentity,
+  requestIdentity: RequestedIdentity,
   judged: Judged,
 ): Promise<void> {
-  const outcome = await refuseWhileRunning(wanted, () => accept(ingest, wanted, judged));
+  const outcome = await refuseWhileRunning(requestIdentity, () => accept(ingest, requestIdentity, judged));
   if (outcome.kind === 'earlier') {
-    return replay(response, ingest, wanted, await earlierPush(ingest.store, wanted, outcome.identity));
+    return replay(
+      response,
+      ingest,
+      requestIdentity,
+      await earlierPush(ingest.store, requestIdentity, outcome.identity),
+    );
   }
   ingest.onResult(countedPush(judged.push, judged.verdicts));
-  const accepted = await findPush(ingest.store, wanted.partnerOrgId, outcome.pushId);
+  const accepted = await findPush(ingest.store, requestIdentity.partnerOrgId, outcome.pushId);
   if (accepted === null) throw new Error(`Broken assumption: push ${outcome.pushId} is gone`);
   return replyAccepted(response, accepted, {
-    identity: shownIdentity(wanted.orgCode, wanted.key),
+    identity: shownIdentity(requestIdentity.orgCode, requestIdentity.key),
     code: accepted.code,
-    pausedSince: await readPausedSince(ingest.store, wanted.partnerOrgId, accepted.pushId),
+    pausedSince: await readPausedSince(ingest.store, requestIdentity.partnerOrgId, accepted.pushId),
     receipts: judgedReceipts(judged.push, judged.verdicts, languageOf(response.req)),
   });
 }
 
-function accept(ingest: Ingest, wanted: RequestedIdentity, judged: Judged) {
-  return ingest.gate.run(wanted.partnerOrgId, () =>
+function accept(ingest: Ingest, requestIdentity: RequestedIdentity, judged: Judged) {
+  return ingest.gate.run(requestIdentity.partnerOrgId, () =>
     acceptPush(ingest.store, {
-      partnerOrgId: wanted.partnerOrgId,
-      idempotencyKey: wanted.key,
+      partnerOrgId: requestIdentity.partnerOrgId,
+      idempotencyKey: requestIdentity.key,
       identityDays: ingest.limits.identityDays,
       ...judged,
       ...summaryOf(judged.push, judged.verdicts),
@@ -175,14 +189,14 @@ function accept(ingest: Ingest, wanted: RequestedIdentity, judged: Judged) {
 async function replay(
   response: Response,
   ingest: Ingest,
-  wanted: RequestedIdentity,
+  requestIdentity: RequestedIdentity,
   earlier: PushRow,
 ): Promise<void> {
   ingest.onResult({ result: 'REPEATED' });
   return replyAccepted(response.set('Idempotency-Replayed', 'true'), earlier, {
-    identity: shownIdentity(wanted.orgCode, wanted.key),
+    identity: shownIdentity(requestIdentity.orgCode, requestIdentity.key),
     code: 'IDEMPOTENCY',
-    pausedSince: await readPausedSince(ingest.store, wanted.partnerOrgId, earlier.pushId),
+    pausedSince: await readPausedSince(ingest.store, requestIdentity.partnerOrgId, earlier.pushId),
     receipts: storedReceipts(ingest.store, earlier.pushId, languageOf(response.req)),
   });
 }

@@ -45,7 +45,7 @@ export function pushLinks(pushId: string): { readonly self: string; readonly bil
 export function replyAccepted(
   response: Response,
   accepted: PushRow,
-  told: {
+  details: {
     readonly identity: string;
     readonly code: PushCode | 'IDEMPOTENCY';
     readonly pausedSince: string | null;
@@ -53,7 +53,7 @@ export function replyAccepted(
   },
 ): Promise<void> {
   const { pushId, traceId, counts, amounts, ignoredFieldCount, expiresAt } = accepted;
-  const { identity, code, pausedSince, receipts } = told;
+  const { identity, code, pausedSince, receipts } = details;
   const links = pushLinks(pushId);
   return sendWithReceipts(response.set('Location', links.self), {
     status: 202,

@@ -36,7 +36,7 @@ export async function receiveBody(
  * the body could not be read and discarded (`linger.ts`).
  */
 async function receiveInto(sink: BodySink, request: Request, limits: IngestLimits): Promise<void> {
-  if (request.destroyed) throw broken(null);
+  if (request.destroyed) throw incompleteBody(null);
   const digest = bodyDigestOf(request);
   const received = Promise.withResolvers<void>();
   const timer = setTimeout(() => received.reject(tooSlow(limits)), limits.receiveTimeoutMs);
@@ -56,19 +56,19 @@ async function receiveInto(sink: BodySink, request: Request, limits: IngestLimit
   };
   // A paused stream may emit `end` while the last chunk is still being written.
   const onEnd = (): void => {
-    request.off('close', onBroken);
+    request.off('close', onAborted);
     written.then(() => sink.end()).then(received.resolve, received.reject);
   };
-  const onBroken = (error?: Error): void => received.reject(broken(error));
-  request.on('data', onData).on('end', onEnd).on('error', onBroken).on('close', onBroken);
+  const onAborted = (error?: Error): void => received.reject(incompleteBody(error));
+  request.on('data', onData).on('end', onEnd).on('error', onAborted).on('close', onAborted);
   await received.promise.finally(() => {
     clearTimeout(timer);
-    request.off('data', onData).off('end', onEnd).off('close', onBroken);
+    request.off('data', onData).off('end', onEnd).off('close', onAborted);
   });
   digest.compare();
 }
 
-function broken(cause: unknown): Problem {
+function incompleteBody(cause: unknown): Problem {
   const detail = {
     en: 'The connection was closed before the body was complete. Send the request again.',
     zh: '连接在内容传输完成前断开，请重新发送请求。',

@@ -21,7 +21,7 @@ export async function sendWithReceipts(response: Response, answer: ReceiptsAnswe
   try {
     await pipeline(Readable.from(bodyText(answer, language)), response);
   } catch (error) {
-    if (!isGone(error)) throw error;
+    if (!isClientDisconnect(error)) throw error;
   }
 }
 
@@ -35,7 +35,7 @@ async function* bodyText(answer: ReceiptsAnswer, language: Language): AsyncGener
   yield `],"links":${JSON.stringify(answer.links)}}`;
 }
 
-function isGone(error: unknown): boolean {
+function isClientDisconnect(error: unknown): boolean {
   const code = (error as { code?: string } | null)?.code;
   return code === 'ERR_STREAM_PREMATURE_CLOSE' || code === 'ECONNRESET' || code === 'EPIPE';
 }

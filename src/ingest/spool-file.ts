@@ -77,7 +77,7 @@ export class SpoolFile implements AsyncDisposable {
 }
 
 /** Errors that a mistake in our own code causes, such as a closed file or an invalid argument. */
-const OUR_FAULTS: ReadonlySet<unknown> = new Set(['EBADF', 'EINVAL']);
+const PROGRAMMING_ERRORS: ReadonlySet<unknown> = new Set(['EBADF', 'EINVAL']);
 
 /** Turns errors of the file system into a 503, because the request did not cause them. */
 async function orUnavailable<T>(work: () => Promise<T>): Promise<T> {
@@ -85,7 +85,7 @@ async function orUnavailable<T>(work: () => Promise<T>): Promise<T> {
     return await work();
   } catch (error) {
     const { code, syscall } = error as NodeJS.ErrnoException;
-    if (syscall === undefined || OUR_FAULTS.has(code)) throw error;
+    if (syscall === undefined || PROGRAMMING_ERRORS.has(code)) throw error;
     const what = {
       en: 'The server cannot store the request body at the moment.',
       zh: '服务器暂时无法保存请求内容。',

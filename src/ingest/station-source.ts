@@ -2,6 +2,8 @@
  * Every format of a push is read into the same events: the bills in the order of the request, each followed, sooner or
  * later, by its station. A station's own fields come after its bills, because a JSON object may have its fields in any
  * order. So only the bill that is being read must be kept in memory.
+ *
+ * A `step` is one number of a JSON pointer: an array index or a line number, such as 3 and 0 in `/stations/3/bills/0`.
  */
 import type { RawFields, RawValue } from '../domain/raw-value.ts';
 

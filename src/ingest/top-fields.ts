@@ -22,8 +22,8 @@ export class TopFields {
   /** The totals of body and query. @throws Problem 400 if both have a total and the values differ */
   get totals(): ControlTotals {
     return {
-      count: same('totalCount', this.#count, this.#query.count),
-      amount: same('totalAmount', this.#amount, this.#query.amount),
+      count: mergeTotal('totalCount', this.#count, this.#query.count),
+      amount: mergeTotal('totalAmount', this.#amount, this.#query.amount),
     };
   }
 
@@ -45,7 +45,7 @@ export class TopFields {
   }
 }
 
-function same<Value extends string | number>(
+function mergeTotal<Value extends string | number>(
   name: string,
   inBody: Value | null,
   inQuery: Value | null,

@@ -40,7 +40,7 @@ export function openRedis(
     // A half-open connection never answers. So its socket is closed when a command times out, and a new one is opened.
     ...(kind === 'prompt' ? { commandTimeout: COMMAND_TIMEOUT_MS, socketTimeout: COMMAND_TIMEOUT_MS } : {}),
     retryStrategy: (times) => Math.min(RECONNECT_MAX_MS, 50 * times),
-    reconnectOnError: leaveReplicas(),
+    reconnectOnError: reconnectIfReplica(),
     ...(address.redisCa === undefined ? {} : { tls: { ca: address.redisCa } }),
   };
   const sentinels = sentinelOptions(address);
@@ -54,7 +54,7 @@ export function openRedis(
  * Reconnects when Redis refuses a write because it is a replica. A primary that has become a replica keeps its
  * connections, but its name may lead to the new primary by then. The pause limits how often this is tried.
  */
-function leaveReplicas(): (error: Error) => boolean {
+function reconnectIfReplica(): (error: Error) => boolean {
   let lastMs = Number.NEGATIVE_INFINITY;
   return ({ message }) => {
     // READONLY is not always the first word: in the error of a Lua script it stands further behind.

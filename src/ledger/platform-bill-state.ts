@@ -23,12 +23,12 @@ import { listLocksOf } from '../store/payments/bill-locks.ts';
 import type { Transaction } from '../store/transaction.ts';
 
 /** The requested change of one bill, with its JSON pointer in the request body. */
-export type NamedRequest = PlatformBillRequest & { readonly pointer: string };
+export type RequestWithPointer = PlatformBillRequest & { readonly pointer: string };
 
-export interface PlatformBillOrder {
+export interface PlatformBillCommand {
   readonly partnerOrgId: string;
   /** Each station and month occurs only once. */
-  readonly requests: readonly NamedRequest[];
+  readonly requests: readonly RequestWithPointer[];
   readonly actor: string;
   readonly traceId: string;
 }
@@ -43,10 +43,10 @@ export interface PlatformBillState {
 
 export async function readPlatformBillState(
   tx: Transaction,
-  order: PlatformBillOrder,
+  command: PlatformBillCommand,
   currentMonth: string,
 ): Promise<PlatformBillState> {
-  const { partnerOrgId, requests } = order;
+  const { partnerOrgId, requests } = command;
   const stationIds = [...new Set(requests.map((requested) => requested.platformStationId))];
   const stations = await listNamedStations(tx, partnerOrgId, stationIds);
   const accounts = await listPlatformAccounts(tx, partnerOrgId, stationIds);
@@ -89,15 +89,16 @@ export async function readPlatformBillState(
   };
 }
 
+/** If a request has several faults, the first kind in this list decides the error code. */
 const PRECEDENCE = ['not-found', 'invalid', 'conflict'] as const;
 
 /**
  * Refuses the whole request if one of its changes cannot be made. The error lists all faults.
  * @throws RefusedError
  */
-export function refuseFaults(requests: readonly NamedRequest[], world: PlatformBillState): void {
+export function refuseFaults(requests: readonly RequestWithPointer[], state: PlatformBillState): void {
   const faults = requests.flatMap((requested) => {
-    const fault = faultOfPlatformBill(requested, world.seen(requested));
+    const fault = faultOfPlatformBill(requested, state.seen(requested));
     return fault === null ? [] : [{ ...fault, requested }];
   });
   const first = PRECEDENCE.flatMap((kind) => faults.find((fault) => fault.kind === kind) ?? [])[0];
@@ -132,7 +133,7 @@ const FAULT_TEXTS: Readonly<Record<PlatformBillFaultCode, Text>> = {
   },
 };
 
-function faultView({ requested, code }: PlatformBillFault & { readonly requested: NamedRequest }) {
+function faultView({ requested, code }: PlatformBillFault & { readonly requested: RequestWithPointer }) {
   const { pointer, platformStationId, billYearMonth } = requested;
   return { pointer, code, message: FAULT_TEXTS[code], platformStationId, billYearMonth };
 }

@@ -29,7 +29,7 @@ export interface FullRefreshRequest {
   readonly reason: string | null;
 }
 
-export interface AskedFullRefresh {
+export interface RequestedFullRefresh {
   readonly taskCode: string;
   /** The last month that the task refreshes. It is not earlier than that of any task that it replaces. */
   readonly cutOffMonth: string;
@@ -41,7 +41,7 @@ export interface AskedFullRefresh {
 export async function requestFullRefresh(
   tx: Transaction,
   requested: FullRefreshRequest,
-): Promise<AskedFullRefresh> {
+): Promise<RequestedFullRefresh> {
   const { partnerOrgId } = requested;
   const { stage, taskType, attemptsMax } = routeOf('account-full');
   const month = shanghaiMonth(await readMonthTimeMs(tx));

@@ -15,7 +15,7 @@ import { renewTasks } from '../store/tasks/renewals.ts';
 import type { Transaction } from '../store/transaction.ts';
 import { acceptTasks } from '../tasks/accept-tasks.ts';
 
-/** SNP-1: months that one task may name. */
+/** How many months one task may name (SNP-1). */
 export const SNAPSHOT_MONTHS_MAX = 240;
 
 export interface SnapshotRequest extends Traced {
@@ -79,12 +79,12 @@ export async function planSnapshotRequests(
  * One task may contain requests with and without CREATE. It creates only the months that were requested with CREATE.
  */
 function dataOf(
-  { partnerOrgId, platformStationId, months: asked, source, mode, parentTraceId }: SnapshotRequest,
+  { partnerOrgId, platformStationId, months: requestedMonths, source, mode, parentTraceId }: SnapshotRequest,
   months: readonly string[],
   openCreates: readonly string[],
 ): SnapshotTaskData {
   const common = { partnerOrgId, platformStationId, months, source, ...tracedBy(parentTraceId) };
-  const createMonths = [...new Set([...openCreates, ...(mode === 'CREATE' ? asked : [])])].sort();
+  const createMonths = [...new Set([...openCreates, ...(mode === 'CREATE' ? requestedMonths : [])])].sort();
   if (createMonths.length === 0) return { ...common, mode: 'EXISTING_ONLY_REFRESH' };
   return { ...common, mode: 'CREATE', createMonths };
 }

@@ -54,13 +54,13 @@ export async function verifyPossibleBills(
   actor: string,
 ): Promise<ReadonlyMap<string, string>> {
   const bills = await lockBills(tx, requests);
-  const left = new Map([
+  const obstacles = new Map([
     ...findObstacles(requests, bills),
     ...(await findPushedAgain(tx, [...bills.values()])),
   ]);
-  const possible = requests.filter((requested) => !left.has(requested.partnerBillId));
+  const possible = requests.filter((requested) => !obstacles.has(requested.partnerBillId));
   await verifyAndRecord(tx, possible, bills, actor);
-  return left;
+  return obstacles;
 }
 
 async function findPushedAgain(
@@ -83,13 +83,13 @@ export function findObstacles(
   requests: readonly VerdictRequest[],
   bills: BillsById,
 ): ReadonlyMap<string, string> {
-  const given = requests.filter((requested) => {
+  const alreadyVerified = requests.filter((requested) => {
     const bill = bills.get(requested.partnerBillId);
     return bill !== undefined && bill.acceptNo === requested.acceptNo && alreadyHas(bill, requested);
   });
   return new Map([
     ...listFaults(requests, bills).map((fault) => [fault.partnerBillId, fault.code] as const),
-    ...given.map((requested) => [requested.partnerBillId, 'ALREADY_GIVEN'] as const),
+    ...alreadyVerified.map((requested) => [requested.partnerBillId, 'ALREADY_GIVEN'] as const),
   ]);
 }
 
@@ -130,6 +130,7 @@ function listFaults(requests: readonly VerdictRequest[], bills: BillsById): read
   });
 }
 
+/** If a request has several faults, the first kind in this list decides the error code. */
 const PRECEDENCE = ['not-found', 'conflict', 'invalid'] as const;
 
 function refuseFaults(faults: readonly BillFault[]): void {

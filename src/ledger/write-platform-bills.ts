@@ -33,9 +33,9 @@ import { acceptMessage } from './accept-message.ts';
 import {
   amountsOf,
   keyOf,
-  type NamedRequest,
-  type PlatformBillOrder,
+  type PlatformBillCommand,
   type PlatformBillState,
+  type RequestWithPointer,
   readPlatformBillState,
   refuseFaults,
 } from './platform-bill-state.ts';
@@ -63,50 +63,50 @@ export interface PlatformBillsWritten {
  */
 export async function writePlatformBills(
   store: Store,
-  order: PlatformBillOrder,
+  command: PlatformBillCommand,
 ): Promise<PlatformBillsWritten> {
   return store.transaction('write platform bills', async (tx) => {
-    if ((await findPartner(tx, order.partnerOrgId)) === null) throw noSuchPartner(order.partnerOrgId);
+    if ((await findPartner(tx, command.partnerOrgId)) === null) throw noSuchPartner(command.partnerOrgId);
     // The guards are locked before anything is read on which the changes are based (ENG-16).
     await lockGuards(
       tx,
-      order.requests.map((requested) => ({ key: platformStationGuard(requested.platformStationId) })),
+      command.requests.map((requested) => ({ key: platformStationGuard(requested.platformStationId) })),
     );
     const nowMs = await readMonthTimeMs(tx);
-    const world = await readPlatformBillState(tx, order, shanghaiMonth(nowMs));
-    refuseFaults(order.requests, world);
-    const planned = order.requests.map((requested) => ({
+    const state = await readPlatformBillState(tx, command, shanghaiMonth(nowMs));
+    refuseFaults(command.requests, state);
+    const planned = command.requests.map((requested) => ({
       requested,
-      ...effectOf(requested, world.seen(requested)),
+      ...effectOf(requested, state.seen(requested)),
     }));
     const effective = planned.filter(({ outcome }) => outcome !== 'UNCHANGED');
-    const accounts = await requireAccounts(tx, order, world, effective);
-    const ids = await writeBills(tx, order, world, accounts, effective);
-    const judged = await resetVerdicts(tx, order, effective);
+    const accounts = await ensureAccounts(tx, command, state, effective);
+    const ids = await writeBills(tx, command, state, accounts, effective);
+    const resetBills = await resetVerdicts(tx, command, effective);
     const written = effective.map((plan) => ({ ...plan, billId: ids.get(keyOf(plan.requested))! }));
-    const taskCodes = await submitMessages(tx, order, written, nowMs);
-    await audit(tx, order, world, judged, written);
-    return answerOf(planned, world, ids, judged, taskCodes);
+    const taskCodes = await submitMessages(tx, command, written, nowMs);
+    await audit(tx, command, state, resetBills, written);
+    return answerOf(planned, state, ids, resetBills, taskCodes);
   });
 }
 
-type Planned = PlatformBillEffect & { readonly requested: NamedRequest };
+type Planned = PlatformBillEffect & { readonly requested: RequestWithPointer };
 type Written = Planned & { readonly billId: string };
 
 /** Creates the accounts of stations that get their first bill (DEC-15). */
-async function requireAccounts(
+async function ensureAccounts(
   tx: Transaction,
-  { partnerOrgId }: PlatformBillOrder,
-  world: PlatformBillState,
+  { partnerOrgId }: PlatformBillCommand,
+  state: PlatformBillState,
   planned: readonly Planned[],
 ): Promise<ReadonlyMap<string, string>> {
   const stationIds = [...new Set(planned.map(({ requested }) => requested.platformStationId))];
-  const missing = stationIds.filter((id) => !world.accounts.has(id));
-  if (missing.length === 0) return world.accounts;
+  const missing = stationIds.filter((id) => !state.accounts.has(id));
+  if (missing.length === 0) return state.accounts;
   await insertPlatformAccounts(
     tx,
     partnerOrgId,
-    missing.map((id) => world.stations.get(id)!),
+    missing.map((id) => state.stations.get(id)!),
   );
   const accounts = await listPlatformAccounts(tx, partnerOrgId, stationIds);
   return new Map(accounts.map((account) => [account.platformStationId, account.accountId]));
@@ -118,8 +118,8 @@ async function requireAccounts(
  */
 async function writeBills(
   tx: Transaction,
-  { partnerOrgId }: PlatformBillOrder,
-  world: PlatformBillState,
+  { partnerOrgId }: PlatformBillCommand,
+  state: PlatformBillState,
   accounts: ReadonlyMap<string, string>,
   planned: readonly Planned[],
 ): Promise<Map<string, string>> {
@@ -132,7 +132,7 @@ async function writeBills(
   const deletions = planned.filter(({ outcome }) => outcome === 'DELETED');
   await markPlatformBillsDeleted(
     tx,
-    deletions.map(({ requested }) => world.billOf(requested)!.billId),
+    deletions.map(({ requested }) => state.billOf(requested)!.billId),
   );
   const touched = [...new Set(planned.map(({ requested }) => accounts.get(requested.platformStationId)!))];
   await recalculateAccounts(tx, 'platform', touched.sort(), null);
@@ -153,7 +153,7 @@ async function writeBills(
  */
 async function resetVerdicts(
   tx: Transaction,
-  { partnerOrgId }: PlatformBillOrder,
+  { partnerOrgId }: PlatformBillCommand,
   planned: readonly Planned[],
 ): Promise<readonly JudgedBill[]> {
   const where = planned
@@ -162,19 +162,19 @@ async function resetVerdicts(
       platformStationId: requested.platformStationId,
       month: requested.billYearMonth,
     }));
-  const judged = await listJudgedBills(tx, partnerOrgId, where);
+  const resetBills = await listJudgedBills(tx, partnerOrgId, where);
   await resetVerification(
     tx,
-    judged.map((bill) => bill.partnerBillId),
+    resetBills.map((bill) => bill.partnerBillId),
     'PLATFORM_BILL_CHANGED',
   );
-  return judged;
+  return resetBills;
 }
 
 /** Creates a task of the stage `income-diff` for written bills, and another one for deleted bills (DIF-4). */
 async function submitMessages(
   tx: Transaction,
-  order: PlatformBillOrder,
+  command: PlatformBillCommand,
   written: readonly Written[],
   nowMs: number,
 ): Promise<string[]> {
@@ -184,12 +184,12 @@ async function submitMessages(
     if (own.length === 0) continue;
     const message: DifferenceMessage<PlatformEntry> = {
       taskMainId: newTaskMainId(nowMs),
-      parentTraceId: order.traceId,
+      parentTraceId: command.traceId,
       startTime: String(nowMs),
       recordTimestamp: String(nowMs),
       requestparams: { entry, stations: stationsOf(own) },
     };
-    codes.push((await acceptMessage(tx, order.partnerOrgId, message)).taskCode);
+    codes.push((await acceptMessage(tx, command.partnerOrgId, message)).taskCode);
   }
   return codes;
 }
@@ -205,16 +205,19 @@ function stationsOf(written: readonly Written[]): PlatformMessageStation[] {
 
 async function audit(
   tx: Transaction,
-  { partnerOrgId, actor }: PlatformBillOrder,
-  world: PlatformBillState,
-  judged: readonly JudgedBill[],
+  { partnerOrgId, actor }: PlatformBillCommand,
+  state: PlatformBillState,
+  resetBills: readonly JudgedBill[],
   written: readonly Written[],
 ): Promise<void> {
   const verdicts = new Map(
-    judged.map((bill) => [keyOf(bill), { partnerBillId: bill.partnerBillId, was: bill.partnerQueryStatus }]),
+    resetBills.map((bill) => [
+      keyOf(bill),
+      { partnerBillId: bill.partnerBillId, was: bill.partnerQueryStatus },
+    ]),
   );
   const operations = written.map(({ requested, outcome }) => {
-    const before = world.billOf(requested);
+    const before = state.billOf(requested);
     return {
       actor,
       action: `PLATFORM_BILL_${outcome}` as const,
@@ -229,9 +232,9 @@ async function audit(
 
 function answerOf(
   planned: readonly Planned[],
-  world: PlatformBillState,
+  state: PlatformBillState,
   ids: ReadonlyMap<string, string>,
-  judged: readonly JudgedBill[],
+  resetBills: readonly JudgedBill[],
   taskCodes: readonly string[],
 ): PlatformBillsWritten {
   const count = (outcome: PlatformBillEffect['outcome']) =>
@@ -241,12 +244,12 @@ function answerOf(
     changed: count('CHANGED'),
     deleted: count('DELETED'),
     unchanged: count('UNCHANGED'),
-    verdictsReset: judged.length,
+    verdictsReset: resetBills.length,
     taskCodes,
     bills: planned.map(({ requested, outcome }) => ({
       pointer: requested.pointer,
       outcome,
-      billId: ids.get(keyOf(requested)) ?? world.billOf(requested)?.billId ?? null,
+      billId: ids.get(keyOf(requested)) ?? state.billOf(requested)?.billId ?? null,
     })),
   };
 }

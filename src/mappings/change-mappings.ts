@@ -84,13 +84,13 @@ export async function judgeMappings(
     const missing = before === null ? missingFields(requested) : [];
     return { requested, before, missing, after: requestedMapping(partnerOrgId, before, requested) };
   });
-  const isOpen = ({ before, after, missing }: (typeof plans)[number]) =>
+  const needsCheck = ({ before, after, missing }: (typeof plans)[number]) =>
     missing.length === 0 && (before === null || changedFields(before, after).length > 0);
-  const facts = await readMappingFacts(sql, partnerOrgId, plans.filter(isOpen));
+  const facts = await readMappingFacts(sql, partnerOrgId, plans.filter(needsCheck));
   return plans.map((plan): MappingOutcome => {
     const { requested, before, missing, after } = plan;
-    if (missing.length > 0) return { kind: 'REFUSED', before, refusal: lacks(missing) };
-    if (before !== null && !isOpen(plan)) return { kind: 'UNCHANGED', before };
+    if (missing.length > 0) return { kind: 'REFUSED', before, refusal: fieldsMissing(missing) };
+    if (before !== null && !needsCheck(plan)) return { kind: 'UNCHANGED', before };
     if (hasChangedSince(before, requested)) return { kind: 'REFUSED', before, refusal: CHANGED_MEANWHILE };
     const judgement = judgeMapping(before, after, requested, facts.of(plan));
     if (judgement.refusal === null) facts.keep(before, judgement.mapping);
@@ -118,7 +118,7 @@ const CHANGED_MEANWHILE: MappingRefusal = {
   remedy: { en: 'Check it again.', zh: '请重新检查。' },
 };
 
-function lacks(missing: readonly string[]): MappingRefusal {
+function fieldsMissing(missing: readonly string[]): MappingRefusal {
   return {
     kind: 'malformed',
     code: 'FIELDS_MISSING',

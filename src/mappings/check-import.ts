@@ -48,13 +48,13 @@ function refuseRepeated(rows: readonly FileRow[]): FileRow[] {
       ...(platformStationNo === null ? [] : [`platform ${platformStationNo}`]),
     ];
     const earlier = named.map((name) => first.get(name)).find((rowNo) => rowNo !== undefined);
-    if (earlier !== undefined) return { ...row, refusal: repeats(earlier) };
+    if (earlier !== undefined) return { ...row, refusal: duplicateRow(earlier) };
     for (const name of named) first.set(name, row.rowNo);
     return row;
   });
 }
 
-function repeats(rowNo: number): RowRefusal {
+function duplicateRow(rowNo: number): RowRefusal {
   const message = {
     en: `Row ${rowNo} names the same station already. Leave one of the rows.`,
     zh: `第 ${rowNo} 行已包含同一电站。请只保留其中一行。`,
@@ -121,12 +121,13 @@ async function findPlatformStations(sql: Sql, rows: readonly FileRow[]): Promise
     const { platformStationNo, requested, refusal } = row;
     if (refusal !== null || platformStationNo === null) return row;
     const stations = found.get(platformStationNo) ?? [];
-    if (stations.length !== 1) return { ...row, refusal: noOneStation(platformStationNo, stations.length) };
+    if (stations.length !== 1)
+      return { ...row, refusal: stationMissingOrAmbiguous(platformStationNo, stations.length) };
     return { ...row, requested: { ...requested!, platformStationId: stations[0]!.id } };
   });
 }
 
-function noOneStation(stationNo: string, count: number): RowRefusal {
+function stationMissingOrAmbiguous(stationNo: string, count: number): RowRefusal {
   const message =
     count === 0
       ? {

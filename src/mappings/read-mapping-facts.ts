@@ -40,7 +40,7 @@ export async function readMappingFacts(
       .filter((mapping) => mapping.partnerOrgId === partnerOrgId)
       .map((mapping) => [mapping.platformStationId, mapping.partnerStationNo]),
   );
-  const left = await readWhatIsLeft(sql, partnerOrgId, plans);
+  const dependent = await readDependentData(sql, partnerOrgId, plans);
   return {
     of: ({ before, after }) => {
       const { platformStationId, partnerStationNo } = after;
@@ -49,9 +49,9 @@ export async function readMappingFacts(
         isPlatformStation: platformStationId === null || platformStations.has(platformStationId),
         takenBy: platformStationId === null || owner === partnerStationNo ? null : owner,
         others: others.get(platformStationId) ?? [],
-        bills: left.bills.get(partnerStationNo) ?? [],
-        hasPlatformBills: before !== null && left.withPlatformBills.has(partnerStationNo),
-        monthsOnTheWay: left.monthsOnTheWay.get(partnerStationNo) ?? [],
+        bills: dependent.bills.get(partnerStationNo) ?? [],
+        hasPlatformBills: before !== null && dependent.withPlatformBills.has(partnerStationNo),
+        monthsOnTheWay: dependent.monthsOnTheWay.get(partnerStationNo) ?? [],
       };
     },
     keep: (before, after) => {
@@ -62,7 +62,7 @@ export async function readMappingFacts(
 }
 
 /** Reads what may no longer fit when a mapping changes: bills, our own bills, and months that are being processed. */
-async function readWhatIsLeft(sql: Sql, partnerOrgId: string, plans: readonly PlannedMapping[]) {
+async function readDependentData(sql: Sql, partnerOrgId: string, plans: readonly PlannedMapping[]) {
   const changes = plans.flatMap(({ before, after }) => (before === null ? [] : [{ before, after }]));
   const bills = await listBillsOfStations(
     sql,

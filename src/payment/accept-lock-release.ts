@@ -52,7 +52,7 @@ export interface AcceptedLockRelease {
   readonly reused: boolean;
 }
 
-/** The failure codes for an identity that is not possible (422), and for a state that does not fit the reason (409). */
+/** The failure codes for an identity that is not possible, and for a state that does not fit the reason. */
 export const BAD_RELEASE_IDENTITY = 'BAD_RELEASE_IDENTITY';
 export const RELEASE_NOT_IMPLIED = 'RELEASE_NOT_IMPLIED';
 

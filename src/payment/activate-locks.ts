@@ -49,16 +49,20 @@ export async function activateLocks(tx: Transaction, task: ClaimedTask, submit: 
   beginPhase(task, submit);
   const locksMax = batch.batchSize ?? LOCKS_PER_BATCH;
   const activated = await activateReserved(tx, version, locksMax);
-  if (activated > 0) return goOn(tx, task, submit, { lastItemId: batch.lastItemId, processed: activated });
+  if (activated > 0)
+    return saveProgress(tx, task, submit, { lastItemId: batch.lastItemId, processed: activated });
   const kept = await listKeptBills(tx, version.id, batch.lastItemId, locksMax);
   if (kept.length > 0) {
-    await takeOver(tx, version, earlier, kept);
-    return goOn(tx, task, submit, { lastItemId: kept.at(-1)!.platformStationId, processed: kept.length });
+    await moveKeptLocks(tx, version, earlier, kept);
+    return saveProgress(tx, task, submit, {
+      lastItemId: kept.at(-1)!.platformStationId,
+      processed: kept.length,
+    });
   }
   return finish(tx, task, submit, earlier);
 }
 
-async function goOn(
+async function saveProgress(
   tx: Transaction,
   task: ClaimedTask,
   { batch }: Submit,
@@ -69,7 +73,7 @@ async function goOn(
   return { kind: 'continues' };
 }
 
-async function takeOver(
+async function moveKeptLocks(
   tx: Transaction,
   version: VersionRow,
   earlier: VersionRow | null,

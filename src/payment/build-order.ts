@@ -52,7 +52,7 @@ export async function buildOrder(tx: Transaction, task: ClaimedTask, submit: Sub
   return { kind: 'continues' };
 }
 
-interface Judged {
+interface CheckedBill {
   readonly bill: ReservableBill;
   readonly verdict: Reservation;
 }
@@ -62,13 +62,13 @@ async function reserve(tx: Transaction, submit: Submit, stations: readonly strin
   const { order, session, version, partnerOrgId } = submit;
   if (order.currentPublishVersion !== null) await requireNoRelease(tx, version);
   const bills = await listReservableBills(tx, session.id, stations);
-  const judged = await judge(tx, submit, bills);
-  refuseNamed(judged);
-  const reserved = judged.flatMap(({ bill, verdict }) =>
+  const checked = await checkBills(tx, submit, bills);
+  requireExplicitBillsReservable(checked);
+  const reserved = checked.flatMap(({ bill, verdict }) =>
     verdict.kind === 'reserve' ? [{ ...bill, amount: verdict.amount }] : [],
   );
-  const kept = judged.flatMap(({ bill, verdict }) => (verdict.kind === 'keep' ? [bill.lockId!] : []));
-  const drops = judged.flatMap(({ bill, verdict }) =>
+  const kept = checked.flatMap(({ bill, verdict }) => (verdict.kind === 'keep' ? [bill.lockId!] : []));
+  const drops = checked.flatMap(({ bill, verdict }) =>
     verdict.kind === 'refuse' ? [{ ...bill, reason: verdict.reason }] : [],
   );
   await insertReservedBills(tx, partnerOrgId, version, reserved);
@@ -83,7 +83,11 @@ async function reserve(tx: Transaction, submit: Submit, stations: readonly strin
   return reserved.length + kept.length;
 }
 
-async function judge(tx: Transaction, submit: Submit, bills: readonly ReservableBill[]): Promise<Judged[]> {
+async function checkBills(
+  tx: Transaction,
+  submit: Submit,
+  bills: readonly ReservableBill[],
+): Promise<CheckedBill[]> {
   const underWay = await findWorkUnderWay(tx, submit.partnerOrgId, bills);
   const paid = await sumPaidByBill(
     tx,
@@ -122,8 +126,8 @@ function ownerOf({ lockId, lockOrderId, lockDataVersion }: ReservableBill) {
  * If a bill was selected by its id and cannot be reserved, the build fails. If a filter has selected it, the bill is
  * left out with its reason (DEC-11).
  */
-function refuseNamed(judged: readonly Judged[]): void {
-  for (const { bill, verdict } of judged) {
+function requireExplicitBillsReservable(checked: readonly CheckedBill[]): void {
+  for (const { bill, verdict } of checked) {
     if (bill.named === 0 || verdict.kind !== 'refuse') continue;
     const conflict = bill.lockOrderId !== null && verdict.reason === lockedBy(bill.lockOrderId);
     const text = `Bill ${bill.partnerBillId} (platform station ${bill.platformStationId}, ${bill.billYearMonth}) was selected by its id, but cannot be reserved: ${verdict.reason}`;

@@ -48,7 +48,7 @@ export async function findAnswers(
   return answers;
 }
 
-export async function keepAnswers(
+export async function storeAnswers(
   tx: Transaction,
   events: readonly IncomingEvent[],
   answers: ReadonlyMap<string, Record<string, unknown>>,
@@ -78,7 +78,7 @@ function digestOf({ content }: IncomingEvent): string {
 }
 
 /** Locks the version before its order (ENG-17). @throws RefusedError */
-export async function lockNamedVersion(
+export async function lockVersionAndOrder(
   tx: Transaction,
   orderId: string,
   versionId: string,
@@ -95,7 +95,7 @@ export async function lockNamedVersion(
 }
 
 /** The version must be the published one of an open order (DEC-13, DEC-26). @throws RefusedError */
-export function requireInForce(version: VersionRow, order: OrderRow): void {
+export function requirePublishedVersion(version: VersionRow, order: OrderRow): void {
   if (order.orderStatus !== 'OPEN') throw orderNotOpen(order);
   if (version.versionBuildStatus !== 'PUBLISHED' || order.currentPublishVersion !== version.targetDataVersion)
     throw refuse('OTHER_VERSION', {

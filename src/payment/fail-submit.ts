@@ -40,8 +40,8 @@ export async function failSubmitOf(
   const session = await tx.lock(SelectionSession, version.sessionId);
   assert(session !== null, `version ${versionId} has no session`);
   const batch = await lockBatch(tx, versionId, phase);
-  const told = batch?.lastErrorCode === ended.reason.slice(0, 40) ? batch.lastErrorMessage : null;
-  const message = told ?? `The task of ${phase} ended: ${ended.reason}`;
+  const recordedMessage = batch?.lastErrorCode === ended.reason.slice(0, 40) ? batch.lastErrorMessage : null;
+  const message = recordedMessage ?? `The task of ${phase} ended: ${ended.reason}`;
   const failure = {
     phase,
     code: ended.reason,

@@ -24,7 +24,7 @@ import { type PaymentResult, takePaymentResults } from './take-payment-results.t
 const ROWS_AT_ONCE = 500;
 const FAILURE_REASON_LENGTH_MAX = 255;
 
-export interface FiledResult {
+export interface ResultFileRow {
   readonly rowNo: number;
   /** The errors that were found in the row when the file was read. */
   readonly faults: readonly Text[];
@@ -50,12 +50,12 @@ export interface ResultReceipt {
 }
 
 interface JudgedRow {
-  readonly row: FiledResult;
+  readonly row: ResultFileRow;
   readonly bill: FoundOrderBill | null;
   readonly verdict: RowVerdict;
 }
 
-export interface VersionInForce {
+export interface PublishedVersion {
   readonly id: string;
   readonly paymentOrderId: string;
   readonly partnerOrgId: string;
@@ -65,11 +65,11 @@ export interface VersionInForce {
  * Returns the version for which results can be recorded.
  * @throws RefusedError `ORDER_NOT_PUBLISHED`, `AUDIT_NOT_APPROVED`
  */
-export async function findVersionInForce(
+export async function getPublishedVersion(
   db: Sql,
   paymentOrderId: string,
   by: Requester,
-): Promise<VersionInForce> {
+): Promise<PublishedVersion> {
   const order = await findOrder(db, paymentOrderId);
   if (order === null) throw noSuchOrder(paymentOrderId);
   const versions = await listVersions(db, paymentOrderId);
@@ -86,43 +86,45 @@ export async function findVersionInForce(
 /** Shows what an import would do. Nothing is written. */
 export async function checkPaymentRows(
   db: Sql,
-  version: VersionInForce,
-  rows: readonly FiledResult[],
+  version: PublishedVersion,
+  rows: readonly ResultFileRow[],
 ): Promise<ResultReceipt[]> {
   return (await checkAcceptance(db, version, rows)).map(receiptOf);
 }
 
 export async function importPaymentRows(
   store: Store,
-  version: VersionInForce,
-  rows: readonly FiledResult[],
+  version: PublishedVersion,
+  rows: readonly ResultFileRow[],
   by: Requester,
 ): Promise<ResultReceipt[]> {
   const judged = await checkAcceptance(store, version, rows);
-  const notRecorded = new Map<number, RowVerdict>();
+  const revisedVerdicts = new Map<number, RowVerdict>();
   const good = judged.filter(({ verdict }) => verdict.kind === 'paid' || verdict.kind === 'failed');
-  const record = async (piece: readonly JudgedRow[]): Promise<void> => {
-    const why = await refusalOf(() => take(store, version, piece, by));
+  const record = async (chunk: readonly JudgedRow[]): Promise<void> => {
+    const why = await refusalOf(() => recordRows(store, version, chunk, by));
     if (why === null) return;
-    if (piece.length === 1) {
-      const { row } = piece[0]!;
-      notRecorded.set(row.rowNo, await verdictOfRefused(store, version, row, why));
+    if (chunk.length === 1) {
+      const { row } = chunk[0]!;
+      revisedVerdicts.set(row.rowNo, await verdictOfRefused(store, version, row, why));
     } else {
-      const middle = piece.length >> 1;
-      await record(piece.slice(0, middle));
-      await record(piece.slice(middle));
+      const middle = chunk.length >> 1;
+      await record(chunk.slice(0, middle));
+      await record(chunk.slice(middle));
     }
   };
   for (let from = 0; from < good.length; from += ROWS_AT_ONCE)
     await record(good.slice(from, from + ROWS_AT_ONCE));
-  return judged.map((one) => receiptOf({ ...one, verdict: notRecorded.get(one.row.rowNo) ?? one.verdict }));
+  return judged.map((one) =>
+    receiptOf({ ...one, verdict: revisedVerdicts.get(one.row.rowNo) ?? one.verdict }),
+  );
 }
 
 /** The row is checked again, because another request may have recorded its result meanwhile. */
 async function verdictOfRefused(
   db: Sql,
-  version: VersionInForce,
-  row: FiledResult,
+  version: PublishedVersion,
+  row: ResultFileRow,
   why: Text,
 ): Promise<RowVerdict> {
   const [now] = await checkAcceptance(db, version, [row]);
@@ -131,23 +133,23 @@ async function verdictOfRefused(
 
 async function checkAcceptance(
   db: Sql,
-  version: VersionInForce,
-  rows: readonly FiledResult[],
+  version: PublishedVersion,
+  rows: readonly ResultFileRow[],
 ): Promise<JudgedRow[]> {
   const judged: JudgedRow[] = [];
   const seen = new Set<string>();
   for (let from = 0; from < rows.length; from += ROWS_AT_ONCE) {
-    const piece = rows.slice(from, from + ROWS_AT_ONCE);
-    const find = await findBills(db, version, piece);
-    const ids = piece.flatMap((row) => find(row)?.orderBillId ?? []);
-    const filed = await listEvents(db, ids.map(eventIdOf));
-    for (const row of piece) {
+    const chunk = rows.slice(from, from + ROWS_AT_ONCE);
+    const find = await findBills(db, version, chunk);
+    const ids = chunk.flatMap((row) => find(row)?.orderBillId ?? []);
+    const knownEvents = await listEvents(db, ids.map(eventIdOf));
+    for (const row of chunk) {
       const bill = find(row);
-      const isSecond = bill !== undefined && seen.has(bill.orderBillId);
+      const isDuplicate = bill !== undefined && seen.has(bill.orderBillId);
       if (bill !== undefined) seen.add(bill.orderBillId);
       const hasResult =
-        bill !== undefined && (filed.has(eventIdOf(bill.orderBillId)) || !amount(bill.paid).isZero());
-      judged.push({ row, bill: bill ?? null, verdict: judge(row, bill, { isSecond, hasResult }) });
+        bill !== undefined && (knownEvents.has(eventIdOf(bill.orderBillId)) || !amount(bill.paid).isZero());
+      judged.push({ row, bill: bill ?? null, verdict: judge(row, bill, { isDuplicate, hasResult }) });
     }
   }
   return judged;
@@ -155,9 +157,9 @@ async function checkAcceptance(
 
 async function findBills(
   db: Sql,
-  version: VersionInForce,
-  rows: readonly FiledResult[],
-): Promise<(row: FiledResult) => FoundOrderBill | undefined> {
+  version: PublishedVersion,
+  rows: readonly ResultFileRow[],
+): Promise<(row: ResultFileRow) => FoundOrderBill | undefined> {
   const ids = rows.flatMap(({ orderBillId }) =>
     orderBillId !== null && /^[0-9]{1,19}$/.test(orderBillId) ? [String(BigInt(orderBillId))] : [],
   );
@@ -178,22 +180,22 @@ async function findBills(
 }
 
 function judge(
-  row: FiledResult,
+  row: ResultFileRow,
   bill: FoundOrderBill | undefined,
-  { isSecond, hasResult }: { readonly isSecond: boolean; readonly hasResult: boolean },
+  { isDuplicate, hasResult }: { readonly isDuplicate: boolean; readonly hasResult: boolean },
 ): RowVerdict {
   const [fault] = row.faults;
   if (fault !== undefined) return { kind: 'refused', why: fault };
   if (row.orderBillId === null && (row.partnerStationNo === null || row.billYearMonth === null))
-    return { kind: 'refused', why: UNNAMED };
-  if (isSecond) return { kind: 'refused', why: TWICE };
+    return { kind: 'refused', why: BILL_NOT_IDENTIFIED };
+  if (isDuplicate) return { kind: 'refused', why: DUPLICATE_ROW };
   if (row.paymentResult === null && row.failureReason !== null)
     return { kind: 'refused', why: REASON_WITHOUT_RESULT };
   const held = bill?.lockStatus === 'RESERVED' || bill?.lockStatus === 'ACTIVE';
   return judgePaymentRow(row, bill === undefined ? undefined : { ...bill, held, hasResult });
 }
 
-const UNNAMED = {
+const BILL_NOT_IDENTIFIED = {
   en: 'The row does not say which bill it is about. Fill in the order bill, or the partner’s station number and the month.',
   zh: '该行没有说明是哪张账单。请填写付款单明细编号，或合作方站号和账期。',
 };
@@ -202,14 +204,14 @@ const REASON_WITHOUT_RESULT = {
   en: 'The row says why the payment failed, but its payment result is empty. Write “failed” there, or remove the reason.',
   zh: '该行填写了付款失败原因，但付款结果为空。请在付款结果中填写“失败”，或删除失败原因。',
 };
-const TWICE = {
+const DUPLICATE_ROW = {
   en: 'This bill is in the file twice. Only its first row counts.',
   zh: '这张账单在文件中重复，只采用第一行。',
 };
 
-async function take(
+async function recordRows(
   store: Store,
-  { id, paymentOrderId }: VersionInForce,
+  { id, paymentOrderId }: PublishedVersion,
   rows: readonly JudgedRow[],
   by: Requester,
 ): Promise<void> {
@@ -217,7 +219,7 @@ async function take(
   await takePaymentResults(store, { paymentOrderId, paymentOrderVersionId: id, results }, by);
 }
 
-function resultOf(verdict: RowVerdict, row: FiledResult): PaymentResult {
+function resultOf(verdict: RowVerdict, row: ResultFileRow): PaymentResult {
   if (verdict.kind === 'refused' || verdict.kind === 'known')
     throw new Error(`a row that is ${verdict.kind} has no result`);
   const { orderBillId } = verdict;

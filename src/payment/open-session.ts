@@ -58,7 +58,7 @@ async function insert(tx: Transaction, requested: OpenSession): Promise<string> 
   const { mode, partnerOrgId, months, creatorUserId, paymentOrderId } = requested;
   if ((await findPartner(tx, partnerOrgId)) === null) throw noSuchPartner(partnerOrgId);
   if (mode === 'REVISE') await requireRevisable(tx, requested);
-  else if (paymentOrderId !== null) throw namesAnOrder(paymentOrderId);
+  else if (paymentOrderId !== null) throw unexpectedOrderId(paymentOrderId);
   const activeReviseKey = mode === 'REVISE' ? reviseKey(paymentOrderId!) : null;
   const activeScopeKey = activeReviseKey === null ? null : `${partnerOrgId}:${activeReviseKey}`;
   const keys = { activeReviseKey, activeScopeKey };
@@ -74,7 +74,7 @@ async function insert(tx: Transaction, requested: OpenSession): Promise<string> 
   });
 }
 
-function namesAnOrder(paymentOrderId: string): RefusedError {
+function unexpectedOrderId(paymentOrderId: string): RefusedError {
   const detail = {
     en: `A session with mode NEW creates a new order. To change order ${paymentOrderId}, use mode REVISE.`,
     zh: `模式 NEW 会新建付款单。如需修改付款单 ${paymentOrderId}，请使用模式 REVISE。`,

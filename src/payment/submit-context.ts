@@ -22,6 +22,7 @@ import type { Transaction } from '../store/transaction.ts';
 import type { ClaimedTask, TaskResult } from '../tasks/stage-handler.ts';
 import { unreadableTask } from '../tasks/unreadable-task.ts';
 
+/** The locked rows of a submit. `batch` holds the progress of the task's phase. */
 export interface Submit {
   readonly version: PaymentOrderVersion;
   readonly order: PaymentOrder;
@@ -48,17 +49,20 @@ export function submitDataOf(task: { readonly taskData: unknown }): SubmitTaskDa
 /** @throws Failure `SUBMIT_CONTEXT_MISSING` */
 export async function lockSubmit(tx: Transaction, task: ClaimedTask): Promise<Submit> {
   const { paymentOrderVersionId, phase } = submitDataOf(task);
-  const version = there(
+  const version = requireRow(
     await tx.lock(PaymentOrderVersion, paymentOrderVersionId),
     `version ${paymentOrderVersionId}`,
   );
-  const order = there(await lockOrder(tx, version.paymentOrderId), `order ${version.paymentOrderId}`);
-  const session = there(await tx.lock(SelectionSession, version.sessionId), `session ${version.sessionId}`);
-  const batch = there(await lockBatch(tx, version.id, phase), `batch ${phase} of version ${version.id}`);
+  const order = requireRow(await lockOrder(tx, version.paymentOrderId), `order ${version.paymentOrderId}`);
+  const session = requireRow(
+    await tx.lock(SelectionSession, version.sessionId),
+    `session ${version.sessionId}`,
+  );
+  const batch = requireRow(await lockBatch(tx, version.id, phase), `batch ${phase} of version ${version.id}`);
   return { version, order, session, batch, partnerOrgId: order.partnerOrgId };
 }
 
-function there<T>(found: T | null, what: string): T {
+function requireRow<T>(found: T | null, what: string): T {
   if (found !== null) return found;
   throw new Failure('SUBMIT_CONTEXT_MISSING', `There is no ${what}`, { retryable: false });
 }
@@ -66,8 +70,8 @@ function there<T>(found: T | null, what: string): T {
 /** Returns null if the phase has work to do. Otherwise the submit was given up, or a later attempt has replaced it. */
 export function endIfGivenUp(task: ClaimedTask, { version }: Submit): TaskResult | null {
   const { phase, submitAttempt, submitToken } = submitDataOf(task);
-  const own = version.submitAttempt === submitAttempt && version.submitToken === submitToken;
-  if (own && version.versionBuildStatus === STATUS_OF_PHASE[phase]) return null;
+  const isSameAttempt = version.submitAttempt === submitAttempt && version.submitToken === submitToken;
+  if (isSameAttempt && version.versionBuildStatus === STATUS_OF_PHASE[phase]) return null;
   return {
     kind: 'cancelled',
     code: 'SUBMIT_GIVEN_UP',

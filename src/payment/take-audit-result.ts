@@ -17,7 +17,13 @@ import { recordOperation } from '../store/people/operation-audit.ts';
 import { lockGuards, platformStationGuard } from '../store/tasks/guards.ts';
 import type { Store, Transaction } from '../store/transaction.ts';
 import { acceptLockRelease } from './accept-lock-release.ts';
-import { findAnswers, keepAnswers, lockNamedVersion, requireInForce, requireLocked } from './events.ts';
+import {
+  findAnswers,
+  lockVersionAndOrder,
+  requireLocked,
+  requirePublishedVersion,
+  storeAnswers,
+} from './events.ts';
 import { refuse } from './refusals.ts';
 import { type Requester, requireSecondPerson } from './second-person.ts';
 
@@ -41,7 +47,7 @@ export async function takeAuditResult(
   const content = [paymentOrderVersionId, result, unqualifiedBills, ...(reason === null ? [] : [reason])];
   const event = { eventId, kind: 'AUDIT_RESULT' as const, paymentOrderId, content };
   return store.transaction('record audit result', async (tx) => {
-    const { version, order } = await lockNamedVersion(tx, paymentOrderId, paymentOrderVersionId);
+    const { version, order } = await lockVersionAndOrder(tx, paymentOrderId, paymentOrderVersionId);
     const earlier = (await findAnswers(tx, [event])).get(eventId);
     if (earlier !== undefined) return earlier;
     if (result === 'REJECTED' && unqualifiedBills.length > 0)
@@ -49,7 +55,7 @@ export async function takeAuditResult(
         en: 'A rejection applies to the whole order. Do not name any bills.',
         zh: '驳回针对整个付款单，请不要指定账单。',
       });
-    requireInForce(version, order);
+    requirePublishedVersion(version, order);
     await requireSecondPerson(tx, order, by);
     const bills = await lockUnqualified(tx, version, order, audit);
     const plan = await tx.lock(AuditPlan, { paymentOrderVersionId: version.id });
@@ -70,7 +76,7 @@ export async function takeAuditResult(
       // If an operator requests the release of these bills later, they prove that it is allowed (LCK-3).
       unqualifiedOrderBillIds: bills.map((bill) => bill.orderBillId),
     };
-    await keepAnswers(tx, [event], new Map([[eventId, answer]]));
+    await storeAnswers(tx, [event], new Map([[eventId, answer]]));
     await recordOperation(tx, {
       actor: by.name,
       action: 'PAYMENT_AUDIT_RESULT',

@@ -31,10 +31,10 @@ import { acceptLockRelease } from './accept-lock-release.ts';
 import {
   findAnswers,
   type IncomingEvent,
-  keepAnswers,
-  lockNamedVersion,
-  requireInForce,
+  lockVersionAndOrder,
   requireLocked,
+  requirePublishedVersion,
+  storeAnswers,
 } from './events.ts';
 import { refuse } from './refusals.ts';
 import { type Requester, requireApproved } from './second-person.ts';
@@ -80,27 +80,27 @@ export async function takePaymentResults(
 ): Promise<PaymentAnswer[]> {
   const events = request.results.map((result) => eventOf(request, result));
   return store.transaction('record payment results', async (tx) => {
-    const { version, order } = await lockNamedVersion(
+    const { version, order } = await lockVersionAndOrder(
       tx,
       request.paymentOrderId,
       request.paymentOrderVersionId,
     );
     const answers = await findAnswers(tx, events);
-    const fresh = request.results.filter((result) => !answers.has(result.eventId));
-    if (fresh.length > 0) {
-      const taken = await takeFresh(tx, { version, order, by }, fresh);
-      for (const [eventId, answer] of taken) answers.set(eventId, answer);
-      await keepAnswers(
+    const newResults = request.results.filter((result) => !answers.has(result.eventId));
+    if (newResults.length > 0) {
+      const effects = await recordNewResults(tx, { version, order, by }, newResults);
+      for (const [eventId, answer] of effects) answers.set(eventId, answer);
+      await storeAnswers(
         tx,
-        events.filter((event) => taken.has(event.eventId)),
-        taken,
+        events.filter((event) => effects.has(event.eventId)),
+        effects,
       );
       await recordOperation(tx, {
         actor: by.name,
         action: 'PAYMENT_RESULTS',
         target: order.id,
         before: null,
-        after: { paymentOrderVersionId: version.id, results: [...taken.values()] },
+        after: { paymentOrderVersionId: version.id, results: [...effects.values()] },
         reason: null,
       });
     }
@@ -114,14 +114,14 @@ function eventOf(request: PaymentResults, result: PaymentResult): IncomingEvent 
   return { eventId: result.eventId, kind: 'PAYMENT_RESULT', paymentOrderId, content };
 }
 
-interface Scene {
+interface OrderContext {
   readonly version: VersionRow;
   readonly order: OrderRow;
   readonly by: Requester;
 }
 
 /** The effects of a result: the rows to write, the release to request, and the answer. */
-interface Taken {
+interface ResultEffects {
   readonly eventId: string;
   readonly bill: PayableOrderBill;
   readonly fact: NewFact | null;
@@ -130,28 +130,28 @@ interface Taken {
   readonly answer: PaymentAnswer;
 }
 
-async function takeFresh(
+async function recordNewResults(
   tx: Transaction,
-  scene: Scene,
+  context: OrderContext,
   results: readonly PaymentResult[],
 ): Promise<Map<string, PaymentAnswer>> {
-  const reversible = await findReversible(tx, scene.order, results);
+  const reversible = await findReversible(tx, context.order, results);
   const billIds = distinctBills(results.map((result) => orderBillOf(result, reversible)));
-  const bills = await lockBills(tx, scene.order, billIds);
+  const bills = await lockBills(tx, context.order, billIds);
   const needLock = results.flatMap((result) => (result.outcome === 'REVERSED' ? [] : [result.orderBillId]));
   if (needLock.length > 0) {
-    requireInForce(scene.version, scene.order);
-    requireApproved(scene.order, scene.by);
+    requirePublishedVersion(context.version, context.order);
+    requireApproved(context.order, context.by);
   }
-  await requireLocked(tx, scene.version, needLock);
-  await refuseExcluded(tx, scene.order, needLock);
-  const paid = await sumPaidByOrderBill(tx, scene.order.id, billIds);
-  const taken = results.map((result) => {
+  await requireLocked(tx, context.version, needLock);
+  await refuseExcluded(tx, context.order, needLock);
+  const paid = await sumPaidByOrderBill(tx, context.order.id, billIds);
+  const effects = results.map((result) => {
     const bill = bills.get(orderBillOf(result, reversible))!;
-    return judge(scene, result, bill, paid.get(bill.orderBillId) ?? '0.00', reversible);
+    return planEffects(context, result, bill, paid.get(bill.orderBillId) ?? '0.00', reversible);
   });
-  await write(tx, scene, taken);
-  return new Map(taken.map(({ eventId, answer }) => [eventId, answer]));
+  await write(tx, context, effects);
+  return new Map(effects.map(({ eventId, answer }) => [eventId, answer]));
 }
 
 /** Returns the payments that are to be reversed, by event id. @throws RefusedError */
@@ -160,9 +160,11 @@ async function findReversible(
   order: OrderRow,
   results: readonly PaymentResult[],
 ): Promise<ReadonlyMap<string, FactRow>> {
-  const asked = results.flatMap((result) => (result.outcome === 'REVERSED' ? [result.reversedEventId] : []));
-  const facts = await listFactsOf(tx, order.id, asked);
-  for (const eventId of asked) {
+  const eventIds = results.flatMap((result) =>
+    result.outcome === 'REVERSED' ? [result.reversedEventId] : [],
+  );
+  const facts = await listFactsOf(tx, order.id, eventIds);
+  for (const eventId of eventIds) {
     const fact = facts.find((one) => one.eventId === eventId);
     if (fact === undefined || fact.reversedEventId !== null)
       throw refuse('NO_SUCH_PAYMENT', {
@@ -226,13 +228,13 @@ async function refuseExcluded(tx: Transaction, order: OrderRow, ids: readonly st
   });
 }
 
-function judge(
-  scene: Scene,
+function planEffects(
+  context: OrderContext,
   result: PaymentResult,
   bill: PayableOrderBill,
   paid: string,
   reversible: ReadonlyMap<string, FactRow>,
-): Taken {
+): ResultEffects {
   const { eventId, outcome } = result;
   const { orderBillId, partnerBillId } = bill;
   const head = { eventId, outcome, orderBillId, partnerBillId };
@@ -274,7 +276,7 @@ function judge(
   if (meaning.kind === 'refused') throw refuseAmount(meaning.code, result.amount, bill, paid);
   if (!money(paid).isZero()) throw refuseSecondPayment(bill, paid);
   const release = meaning.kind === 'in-full' ? 'PAYMENT_SUCCESS' : 'PARTIAL_PAYMENT';
-  const fact = { ...common, paymentOrderVersionId: scene.version.id, amount, reversedEventId: null };
+  const fact = { ...common, paymentOrderVersionId: context.version.id, amount, reversedEventId: null };
   return {
     eventId,
     bill,
@@ -318,21 +320,25 @@ function refuseSecondPayment(bill: PayableOrderBill, paid: string): RefusedError
 const RELEASES = ['PAYMENT_SUCCESS', 'PARTIAL_PAYMENT', 'PAYMENT_FAIL'] as const;
 
 /** Requests one release for each reason. The events of its bills are audited with it. */
-async function write(tx: Transaction, { version, order, by }: Scene, taken: readonly Taken[]): Promise<void> {
+async function write(
+  tx: Transaction,
+  { version, order, by }: OrderContext,
+  effects: readonly ResultEffects[],
+): Promise<void> {
   await insertFacts(
     tx,
     order.id,
-    taken.flatMap(({ fact }) => fact ?? []),
+    effects.flatMap(({ fact }) => fact ?? []),
   );
   await insertFailures(
     tx,
     order.id,
-    taken.flatMap(({ failure }) => failure ?? []),
+    effects.flatMap(({ failure }) => failure ?? []),
   );
-  const changed = taken.filter(({ fact }) => fact !== null).map(({ bill }) => bill);
+  const changed = effects.filter(({ fact }) => fact !== null).map(({ bill }) => bill);
   const differences = await listDifferencesOfBills(tx, order.partnerOrgId, changed);
   for (const reason of RELEASES) {
-    const own = taken.filter((one) => one.release === reason);
+    const own = effects.filter((one) => one.release === reason);
     if (own.length === 0) continue;
     await acceptLockRelease(tx, {
       paymentOrderVersionId: version.id,

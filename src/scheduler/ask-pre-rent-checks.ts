@@ -16,10 +16,10 @@ import { hasUnfinishedRefresh } from '../store/tasks/waiting-tasks.ts';
 import type { Engine } from '../tasks/engine.ts';
 import type { SchedulerJob } from './scheduler.ts';
 
-const LOOK_EVERY_MS = 5_000;
+const RUN_EVERY_MS = 5_000;
 const REST_MS = 600_000;
 const KEYS_PER_RANGE = 20_000;
-const RANGES_PER_LOOK = 5;
+const RANGES_PER_RUN = 5;
 /** Pause before the next request for the same partner. It doubles each time. */
 const FIRST_PAUSE_MS = 600_000;
 
@@ -28,11 +28,11 @@ export interface PreRentCheckOptions {
   /** Pause between two searches through all differences. */
   readonly restMs?: number;
   readonly keysPerRange?: number;
-  readonly rangesPerLook?: number;
+  readonly rangesPerRun?: number;
 }
 
 export function askPreRentChecks(options: PreRentCheckOptions = {}): SchedulerJob {
-  const { everyMs = LOOK_EVERY_MS, restMs = REST_MS, rangesPerLook = RANGES_PER_LOOK } = options;
+  const { everyMs = RUN_EVERY_MS, restMs = REST_MS, rangesPerRun = RANGES_PER_RUN } = options;
   const key = { ...DIFFERENCES, step: options.keysPerRange ?? KEYS_PER_RANGE };
   const start = [BEFORE_ALL];
   const pauses = new Map<string, Pause>();
@@ -41,11 +41,11 @@ export function askPreRentChecks(options: PreRentCheckOptions = {}): SchedulerJo
 
   async function runOnce(engine: Engine): Promise<void> {
     if (monotonicMs() < dueMs) return;
-    for (let ranges = 0; ranges < rangesPerLook; ranges++) {
+    for (let ranges = 0; ranges < rangesPerRun; ranges++) {
       const upTo = await findRangeEnd(engine.store, key, { after, upTo: null });
       const range = { after, upTo };
       for (const partnerOrgId of await listPartnersWithUncheckedBills(engine.store, range))
-        await askUnlessPaused(engine, pauses, partnerOrgId, range).catch((error: unknown) =>
+        await requestUnlessPaused(engine, pauses, partnerOrgId, range).catch((error: unknown) =>
           engine.observer.trouble(`pre-rent checks of partner ${partnerOrgId}`, error),
         );
       after = upTo ?? start;
@@ -62,7 +62,7 @@ interface Pause {
   readonly endMs: number;
 }
 
-async function askUnlessPaused(
+async function requestUnlessPaused(
   engine: Engine,
   pauses: Map<string, Pause>,
   partnerOrgId: string,
@@ -70,13 +70,13 @@ async function askUnlessPaused(
 ): Promise<void> {
   const before = pauses.get(partnerOrgId);
   if (before !== undefined && monotonicMs() < before.endMs) return;
-  if (!(await askIfNeeded(engine, partnerOrgId, range))) return;
+  if (!(await requestIfNeeded(engine, partnerOrgId, range))) return;
   const lengthMs = before === undefined ? FIRST_PAUSE_MS : before.lengthMs * 2;
   pauses.set(partnerOrgId, { lengthMs, endMs: monotonicMs() + lengthMs });
 }
 
 /** Locks the partner's row, so that a second process sees the refresh that the first one requested, or its result. */
-async function askIfNeeded({ store }: Engine, partnerOrgId: string, range: KeyRange): Promise<boolean> {
+async function requestIfNeeded({ store }: Engine, partnerOrgId: string, range: KeyRange): Promise<boolean> {
   return store.transaction('request pre-rent checks', async (tx) => {
     await tx.lock(Partner, partnerOrgId);
     if (await hasUnfinishedRefresh(tx, partnerOrgId)) return false;

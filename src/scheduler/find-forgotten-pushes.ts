@@ -14,22 +14,22 @@ import { addMissingPushMonths } from '../store/pushes/push-months.ts';
 import type { Sql } from '../store/sql.ts';
 import type { SchedulerJob } from './scheduler.ts';
 
-const LOOK_EVERY_MS = 5_000;
-const LOOKED_AT_MAX = 1_000;
+const RUN_EVERY_MS = 5_000;
+const PUSHES_PER_RUN_MAX = 1_000;
 /** A limit for each run, because each comparison adds up all rows of a push. */
 const COMPARED_MAX = 3;
 
-export function findForgottenPushes(everyMs = LOOK_EVERY_MS): SchedulerJob {
+export function findForgottenPushes(everyMs = RUN_EVERY_MS): SchedulerJob {
   let before: string | null = null;
   return {
     name: 'find-forgotten-pushes',
     everyMs,
     runOnce: async ({ store }) => {
-      if (before !== null) await supply(store, null);
-      const { unopened, lastPushId } = await supply(store, before);
+      if (before !== null) await addMissingData(store, null);
+      const { unopened, lastPushId } = await addMissingData(store, before);
       const withExceptions = unopened.filter((push) => push.hadExceptions);
       for (const { pushId } of withExceptions.slice(0, COMPARED_MAX))
-        if (await hasGoneOn(store, pushId)) await openPushes(store, [pushId]);
+        if (await hasChangedSinceCompletion(store, pushId)) await openPushes(store, [pushId]);
       before = withExceptions.length > COMPARED_MAX ? withExceptions[COMPARED_MAX - 1]!.pushId : lastPushId;
     },
   };
@@ -39,9 +39,9 @@ export function findForgottenPushes(everyMs = LOOK_EVERY_MS): SchedulerJob {
  * Adds what is missing, as far as this can be seen without adding up a push's rows.
  * @returns the pushes that were not open
  */
-async function supply(sql: Sql, beforePushId: string | null): Promise<UnopenedPushes> {
-  await addMissingPushMonths(sql, beforePushId, LOOKED_AT_MAX);
-  const found = await listUnopenedPushes(sql, beforePushId, LOOKED_AT_MAX);
+async function addMissingData(sql: Sql, beforePushId: string | null): Promise<UnopenedPushes> {
+  await addMissingPushMonths(sql, beforePushId, PUSHES_PER_RUN_MAX);
+  const found = await listUnopenedPushes(sql, beforePushId, PUSHES_PER_RUN_MAX);
   const forgotten = found.unopened.filter((push) => !push.hadExceptions);
   await openPushes(
     sql,
@@ -51,7 +51,7 @@ async function supply(sql: Sql, beforePushId: string | null): Promise<UnopenedPu
 }
 
 /** Whether the push's rows have changed since its latest completion. */
-async function hasGoneOn(sql: Sql, pushId: string): Promise<boolean> {
+async function hasChangedSinceCompletion(sql: Sql, pushId: string): Promise<boolean> {
   const latest = (await listCompletions(sql, pushId)).at(-1);
   const now = completionOf((await readPlaces(sql, pushId)).groups);
   if (latest === undefined || now === null) return true;

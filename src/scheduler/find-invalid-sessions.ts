@@ -7,10 +7,10 @@ import { listClosedOutSessions } from '../store/payments/session-cleanups.ts';
 import type { Engine } from '../tasks/engine.ts';
 import type { SchedulerJob } from './scheduler.ts';
 
-const LOOK_EVERY_MS = 10_000;
+const RUN_EVERY_MS = 10_000;
 const SESSIONS_MAX = 100;
 
-export function findInvalidSessions(everyMs = LOOK_EVERY_MS): SchedulerJob {
+export function findInvalidSessions(everyMs = RUN_EVERY_MS): SchedulerJob {
   return { name: 'find-invalid-sessions', everyMs, runOnce: findOnce };
 }
 

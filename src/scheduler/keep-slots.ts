@@ -10,14 +10,14 @@ import { countAllPartners, type Lane, listLanesWithoutSlots, setSlotCount } from
 import type { Engine } from '../tasks/engine.ts';
 import type { SchedulerJob } from './scheduler.ts';
 
-const LOOK_EVERY_MS = 5_000;
-const LANES_PER_LOOK_MAX = 500;
+const RUN_EVERY_MS = 5_000;
+const PAGE_SIZE = 500;
 /** Limits a run while new work keeps arriving. The next run continues. */
-const LOOKS_PER_RUN_MAX = 100;
+const PAGES_PER_RUN_MAX = 100;
 /** Checking 2,000 partners takes MySQL 90 ms. Unless their number has changed, it is done only this often. */
 const CHECK_PARTNERS_EVERY_MS = 60_000;
 
-export function keepSlots(everyMs = LOOK_EVERY_MS): SchedulerJob {
+export function keepSlots(everyMs = RUN_EVERY_MS): SchedulerJob {
   let checked = { partners: -1, atMs: 0 };
   const runOnce = async (engine: Engine) => {
     const now = { partners: await countAllPartners(engine.store), atMs: monotonicMs() };
@@ -30,11 +30,11 @@ export function keepSlots(everyMs = LOOK_EVERY_MS): SchedulerJob {
 }
 
 async function makeMissingSlots(engine: Engine, withPartners: boolean): Promise<void> {
-  for (let looks = 0; looks < LOOKS_PER_RUN_MAX; looks++) {
+  for (let pages = 0; pages < PAGES_PER_RUN_MAX; pages++) {
     const lanes = await listLanesWithoutSlots(engine.store, {
       stages: route.map(({ stage }) => stage),
       withPartners,
-      limit: LANES_PER_LOOK_MAX,
+      limit: PAGE_SIZE,
     });
     if (lanes.length === 0) return;
     for (const lane of lanes) await makeSlots(engine, lane);

@@ -10,14 +10,14 @@ import { bringForward, listLateLanes } from '../store/tasks/due-times.ts';
 import type { Engine } from '../tasks/engine.ts';
 import type { SchedulerJob } from './scheduler.ts';
 
-const LOOK_EVERY_MS = 5_000;
+const RUN_EVERY_MS = 5_000;
 /** Failed accounts, and sessions that cannot be cleaned up yet, wait less than this. */
 const OTHER_WAIT_MAX_MS = 60_000;
 const CHUNK_SIZE_MAX = 1_000;
 /** Limit for one partner and stage in one run. The next run continues. */
 const CHUNKS_MAX = 50;
 
-export function mendDueTimes(everyMs = LOOK_EVERY_MS): SchedulerJob {
+export function mendDueTimes(everyMs = RUN_EVERY_MS): SchedulerJob {
   return { name: 'mend-due-times', everyMs, runOnce };
 }
 

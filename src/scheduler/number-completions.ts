@@ -22,12 +22,12 @@ import type { Store, Transaction } from '../store/transaction.ts';
 import type { SchedulerJob } from './scheduler.ts';
 
 /** Maximum number of pushes that one statement and one run read. The next run continues after them. */
-const LOOKED_AT_MAX = 1_000;
+const PUSHES_PER_RUN_MAX = 1_000;
 /** Maximum number of pushes in one run of which more than the remembered row is read. */
 const READ_MAX = 50;
 const BEFORE_ALL = '0';
 
-export interface ToldCompletion extends Completion {
+export interface NumberedCompletion extends Completion {
   readonly pushId: string;
   readonly number: number;
 }
@@ -35,9 +35,9 @@ export interface ToldCompletion extends Completion {
 export interface CompletionOptions {
   readonly everyMs: number;
   /** Called after the commit, so that a reported completion is always stored. */
-  readonly onCompleted: (completion: ToldCompletion) => void;
+  readonly onCompleted: (completion: NumberedCompletion) => void;
   /** Stores messages to people in the same transaction (MSG-1). */
-  readonly announce?: (tx: Transaction, completion: ToldCompletion) => Promise<void>;
+  readonly announce?: (tx: Transaction, completion: NumberedCompletion) => Promise<void>;
 }
 
 export function numberCompletions(options: CompletionOptions): SchedulerJob {
@@ -46,10 +46,10 @@ export function numberCompletions(options: CompletionOptions): SchedulerJob {
     name: 'number-completions',
     everyMs: options.everyMs,
     runOnce: async ({ store }) => {
-      const open = await listOpenPushes(store, after, LOOKED_AT_MAX);
+      const open = await listOpenPushes(store, after, PUSHES_PER_RUN_MAX);
       const moved = open.filter((push) => !push.waits);
       for (const push of moved.slice(0, READ_MAX))
-        await lookAtPush(store, push.pushId, push.waitsForRow, options);
+        await completeIfFinished(store, push.pushId, push.waitsForRow, options);
       after = nextStart(open, moved);
     },
   };
@@ -58,10 +58,10 @@ export function numberCompletions(options: CompletionOptions): SchedulerJob {
 /** Returns the push after which the next run starts. After the last push it starts from the beginning. */
 function nextStart(open: readonly { pushId: string }[], moved: readonly { pushId: string }[]): string {
   if (moved.length > READ_MAX) return moved[READ_MAX - 1]!.pushId;
-  return open.length === LOOKED_AT_MAX ? open.at(-1)!.pushId : BEFORE_ALL;
+  return open.length === PUSHES_PER_RUN_MAX ? open.at(-1)!.pushId : BEFORE_ALL;
 }
 
-async function lookAtPush(
+async function completeIfFinished(
   store: Store,
   pushId: string,
   fromRow: number,
@@ -78,7 +78,7 @@ async function lookAtPush(
 }
 
 /** @returns null if another process has completed the push, or if a row is in progress */
-export async function completePush(tx: Transaction, pushId: string): Promise<ToldCompletion | null> {
+export async function completePush(tx: Transaction, pushId: string): Promise<NumberedCompletion | null> {
   if (!(await lockOpenPush(tx, pushId))) return null;
   const { groups } = await readPlaces(tx, pushId);
   const completion = completionOf(groups);

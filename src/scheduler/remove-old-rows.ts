@@ -35,7 +35,7 @@ import type { SchedulerJob } from './scheduler.ts';
 const PUSHES_READ_AT_ONCE = 50;
 /** Maximum number of pushes that one run looks at. The next run continues after them. */
 const PUSHES_PER_RUN_MAX = 1_000;
-const NOTHING: Removal = { removed: {}, more: false };
+const NOTHING_REMOVED: Removal = { removed: {}, more: false };
 const BEFORE_ALL: Position = { expiresAt: '1970-01-01 00:00:00.000', pushId: '0' };
 
 export interface RetentionOptions {
@@ -109,7 +109,7 @@ export async function runRetention(
   try {
     const now = await findRemovalTime(engine, store, RETENTION_JOB);
     const end =
-      now === null ? 'CLOCKS_DIFFER' : await carryOut(engine, options, planOf(store, options, run, now));
+      now === null ? 'CLOCKS_DIFFER' : await runPlan(engine, options, planOf(store, options, run, now));
     observer.retentionRan(end, run.kept);
     return { ...run, end };
   } finally {
@@ -117,7 +117,7 @@ export async function runRetention(
   }
 }
 
-async function carryOut(engine: Engine, options: RetentionOptions, plan: Plan): Promise<RetentionEnd> {
+async function runPlan(engine: Engine, options: RetentionOptions, plan: Plan): Promise<RetentionEnd> {
   let next = await plan.next();
   while (next.done !== true) {
     const outcome = await runPiece(engine, options, next.value);
@@ -183,7 +183,7 @@ async function* pushPlan(push: ExpiredPush, options: RetentionOptions, kept: Map
     yield async (sql, now) => {
       judged.reason = await findKeepReason(sql, push.pushId, now);
       if (judged.reason === null) await retirePush(sql, push, now);
-      return NOTHING;
+      return NOTHING_REMOVED;
     };
     if (judged.reason !== null) {
       kept.set(judged.reason, (kept.get(judged.reason) ?? 0) + 1);
@@ -193,7 +193,7 @@ async function* pushPlan(push: ExpiredPush, options: RetentionOptions, kept: Map
   for (const remove of PUSH_REMOVALS) yield* repeat((sql) => remove(sql, push.pushId, options.pieceRows));
   yield async (sql) => {
     await endPushRemoval(sql, push.pushId);
-    return NOTHING;
+    return NOTHING_REMOVED;
   };
 }
 

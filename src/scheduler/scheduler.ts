@@ -42,13 +42,13 @@ async function lead(
   const dueMs = new Map<string, number>();
   const tickMs = Math.min(...options.jobs.map((job) => job.everyMs), options.leaseMs / 3);
   while (!stopped.aborted) {
-    const leads = await quietly(engine, 'leading', () =>
+    const leads = await runAndReportError(engine, 'leading', () =>
       tryLead(engine.store, LEADER_NAME, engine.worker, options.leaseMs),
     );
     if (leads === true) await runDueJobs(engine, options.jobs, dueMs);
-    await sleepUntil(leads === true ? tickMs : options.leaseMs, stopped);
+    await sleepUnlessStopped(leads === true ? tickMs : options.leaseMs, stopped);
   }
-  await quietly(engine, 'stepping down', () => stepDown(engine.store, LEADER_NAME, engine.worker));
+  await runAndReportError(engine, 'stepping down', () => stepDown(engine.store, LEADER_NAME, engine.worker));
 }
 
 async function runDueJobs(
@@ -60,12 +60,12 @@ async function runDueJobs(
     const nowMs = performance.now();
     if (nowMs < (dueMs.get(job.name) ?? 0)) continue;
     dueMs.set(job.name, nowMs + job.everyMs);
-    await quietly(engine, job.name, () => job.runOnce(engine));
+    await runAndReportError(engine, job.name, () => job.runOnce(engine));
   }
 }
 
 /** Reports the error of a failed job. The job runs again at its next time, and the others continue. */
-async function quietly<T>(engine: Engine, what: string, work: () => Promise<T>): Promise<T | null> {
+async function runAndReportError<T>(engine: Engine, what: string, work: () => Promise<T>): Promise<T | null> {
   try {
     return await work();
   } catch (error) {
@@ -74,6 +74,6 @@ async function quietly<T>(engine: Engine, what: string, work: () => Promise<T>):
   }
 }
 
-async function sleepUntil(ms: number, stopped: AbortSignal): Promise<void> {
+async function sleepUnlessStopped(ms: number, stopped: AbortSignal): Promise<void> {
   await pause(ms, undefined, { signal: stopped }).catch(() => undefined);
 }

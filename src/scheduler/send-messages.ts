@@ -28,7 +28,7 @@ import {
 import type { Engine } from '../tasks/engine.ts';
 import type { SchedulerJob } from './scheduler.ts';
 
-const LOOK_EVERY_MS = 2_000;
+const RUN_EVERY_MS = 2_000;
 /** Longer than sending takes, so that there is time to store the result. */
 const TURN_LEASE_MS = 3 * SEND_TIMEOUT_MS;
 /** Attempts after which a refused batch gives way to others; one that was set aside before has a single one. */
@@ -65,7 +65,7 @@ export function sendMessages(options: MessageOptions): MessageJob {
   };
   return {
     name: 'send-messages',
-    everyMs: options.everyMs ?? LOOK_EVERY_MS,
+    everyMs: options.everyMs ?? RUN_EVERY_MS,
     runOnce: async (engine) => {
       if (engine.stopping.aborted) return;
       for (const webhook of options.webhooks)

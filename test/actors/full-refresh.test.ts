@@ -4,7 +4,7 @@ import { expect } from 'chai';
 import type { RefreshProgress } from '../../src/domain/account-refresh.ts';
 import type { FullRefresh } from '../../src/domain/full-refresh.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
-import { type AskedFullRefresh, requestFullRefresh } from '../../src/ledger/request-full-refresh.ts';
+import { type RequestedFullRefresh, requestFullRefresh } from '../../src/ledger/request-full-refresh.ts';
 import { IncomeDifference } from '../../src/store/entities/difference.ts';
 import { PartnerBill } from '../../src/store/entities/income.ts';
 import { Partner } from '../../src/store/entities/partner.ts';
@@ -109,13 +109,13 @@ describe('actors: full refresh', () => {
     return made;
   }
 
-  const ask = (partnerOrgId: string, cutOffMonth: string | null = CUT_OFF): Promise<AskedFullRefresh> =>
+  const ask = (partnerOrgId: string, cutOffMonth: string | null = CUT_OFF): Promise<RequestedFullRefresh> =>
     store.transaction('test', async (tx) => {
       await tx.lock(Partner, partnerOrgId);
       return requestFullRefresh(tx, { partnerOrgId, cutOffMonth, actor: 'test', reason: null });
     });
   const turn = (partnerOrgId: string) => stages.turn(STAGE, partnerOrgId);
-  const taskOf = async ({ taskCode }: AskedFullRefresh) => {
+  const taskOf = async ({ taskCode }: RequestedFullRefresh) => {
     const task = await readTask(store, taskCode);
     return { ...task, progress: task.result as RefreshProgress };
   };
@@ -152,7 +152,7 @@ describe('actors: full refresh', () => {
         WHERE ${d.partnerOrgId} = ? ORDER BY ${d.id}`,
       [partnerOrgId],
     );
-  const outcomesOf = async ({ taskCode }: AskedFullRefresh) =>
+  const outcomesOf = async ({ taskCode }: RequestedFullRefresh) =>
     store.many<{ station: string; outcome: string; code: string; scopes: number }>(
       `SELECT ${o.platformStationId} station, ${o.outcome}, ${o.errorCode} code, ${o.scopeCount} scopes
          FROM ${o} WHERE ${o.taskId} IN (?) ORDER BY ${o.id}`,
@@ -457,7 +457,7 @@ describe('actors: full refresh', () => {
   });
 
   describe('steps and failures', () => {
-    const makeDue = ({ taskCode }: AskedFullRefresh) => makeTasksDue(store, { taskCode });
+    const makeDue = ({ taskCode }: RequestedFullRefresh) => makeTasksDue(store, { taskCode });
 
     it('ACC-11 ACC-14 a stop request ends the refresh after the current account; when resumed, it continues with the next one', async () => {
       const { partnerOrgId } = await makeStagedPartner(store);

@@ -69,7 +69,7 @@ describe('scheduler: missing pre-rent checks', () => {
 
   it('ACC-16 a large table is searched a few ranges at a time, and from the beginning again after its end', async () => {
     const partners = [await makeUnchecked(), await makeUnchecked()];
-    const job = askPreRentChecks({ restMs: 0, keysPerRange: 1, rangesPerLook: 2 });
+    const job = askPreRentChecks({ restMs: 0, keysPerRange: 1, rangesPerRun: 2 });
     await job.runOnce(stages.engine);
     expect([await refreshesOf(partners[0]!), await refreshesOf(partners[1]!)]).to.deep.equal([
       [TaskStatus.PENDING],

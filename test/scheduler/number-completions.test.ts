@@ -8,8 +8,8 @@ import { TaskStatus } from '../../src/domain/task-status.ts';
 import { findForgottenPushes } from '../../src/scheduler/find-forgotten-pushes.ts';
 import {
   completePush,
+  type NumberedCompletion,
   numberCompletions,
-  type ToldCompletion,
 } from '../../src/scheduler/number-completions.ts';
 import type { SchedulerJob } from '../../src/scheduler/scheduler.ts';
 import { openPushes } from '../../src/store/pushes/open-pushes.ts';
@@ -52,7 +52,7 @@ describe('scheduler: completed pushes', () => {
   let store: Store;
   let api: PartnerApi;
   let partner: MadePartner;
-  let told: ToldCompletion[];
+  let told: NumberedCompletion[];
   let job: SchedulerJob;
 
   before(async () => {
@@ -71,7 +71,7 @@ describe('scheduler: completed pushes', () => {
     job = jobOf(told);
   });
 
-  const jobOf = (heard: ToldCompletion[]) =>
+  const jobOf = (heard: NumberedCompletion[]) =>
     numberCompletions({ everyMs: 1_000, onCompleted: (completion) => heard.push(completion) });
   const look = () => job.runOnce(stages.engine);
   const reading = async (pushId: string) => (await api.as(partner).get(`/api/v1/pushes/${pushId}`)).body;
@@ -320,7 +320,7 @@ describe('scheduler: completed pushes', () => {
   it('COV-4 two schedulers number each completion only once', async () => {
     const pushIds = await acceptEmpty(6);
     const other = await stages.testStore.openAnother();
-    const heard: ToldCompletion[] = [];
+    const heard: NumberedCompletion[] = [];
     for (const pushId of pushIds.slice(0, 3)) {
       const complete = (on: Store) => on.transaction('test', (tx) => completePush(tx, pushId));
       const both = await Promise.all([complete(store), complete(other)]);
