@@ -1,6 +1,6 @@
 /** `rooftally renumber`: gives a copied database its own installation number (IDS-2). */
 import { Command, InvalidArgumentError } from 'commander';
-import { readConfig } from '../../config/config.ts';
+import { readDatabaseConfig } from '../../config/config.ts';
 import { renumberInstallation } from '../store/installation/claim-installation.ts';
 import { withStore } from './database.ts';
 import { say } from './say.ts';
@@ -24,7 +24,7 @@ export function renumberCommand(): Command {
       parseNumber,
     )
     .action(async (number: number) => {
-      const before = await withStore(readConfig(), (store) => renumberInstallation(store, number));
+      const before = await withStore(readDatabaseConfig(), (store) => renumberInstallation(store, number));
       console.log(
         say({
           en: `installation ${before} is now installation ${number}; start it with ROOFTALLY_INSTALLATION=${number}`,
