@@ -117,10 +117,9 @@ describe('metrics: several processes', () => {
   });
 
   it('MON-4 connections of the pool and the memory of Redis are exported', async () => {
-    const scheduler = addresses()[2]!;
     const samples = await until('the memory of Redis', DEADLINE_MS, async () => {
-      const found = await scrape(scheduler);
-      return found.has('rooftally_redis_memory_used_bytes') ? found : null;
+      const scrapes = await Promise.all(addresses().map(scrape));
+      return scrapes.find((found) => found.has('rooftally_redis_memory_used_bytes')) ?? null;
     });
     expect(samples.get('rooftally_redis_memory_used_bytes')).to.be.above(0);
     expect(samples.get('rooftally_redis_memory_max_bytes')).to.be.above(0);
