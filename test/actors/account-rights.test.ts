@@ -137,6 +137,25 @@ describe('actors: claiming account tasks', () => {
       });
     });
 
+    it('ACC-11 ENG-14 a stop request during a failed step takes effect before the smaller step that follows', async () => {
+      const world = await makeComparedWorld(2);
+      const claimed = await claim(stages, STAGE, world.partnerOrgId);
+      const run = (round: Round) =>
+        runRound(turnOf(claimed), round, [], { begun: false, slot: null, wentOn: false });
+      await requestStop(store, claimed.tasks[0]!.id, 'test');
+      const thrown = new Failure('FACTS_MISSING', 'a failure of one of the accounts');
+      const { continuing } = await run({ ...workOf(claimed), failed: { thrown, recordingError: null } });
+      expect(continuing).to.have.length(1);
+      await run(workOf(claimed));
+      expect(await readTask(store, world.codes[0]!)).to.include({
+        status: TaskStatus.PENDING,
+        activation: Activation.STOPPED,
+        retryCount: 0,
+      });
+      expect(await outcomeCount(world)).to.equal(0);
+      await unclaim(store, claimed);
+    });
+
     it('ACC-1 ACC-11 if a task is asked to stop after it was claimed, it is returned before any work is done', async () => {
       const world = await makeComparedWorld();
       const claimed = await claim(stages, STAGE, world.partnerOrgId);

@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { expect } from 'chai';
 import { accountActor } from '../../actors/account-shard.ts';
 import type { AccountRefresh, RefreshProgress } from '../../src/domain/account-refresh.ts';
@@ -119,9 +120,9 @@ describe('actors: account', () => {
         WHERE ${PartnerBills.partnerOrgId} = ? ORDER BY ${PartnerBills.id} LIMIT 1`,
       [world.partnerOrgId],
     );
-    for (const [index, amount] of amounts.entries())
+    for (const amount of amounts)
       await insertNumberedRow(store, PaymentFacts, {
-        event_id: `event-${row!.id}-${index}`,
+        event_id: randomUUID(),
         payment_order_id: '1',
         payment_order_version_id: '1',
         order_bill_id: '1',
@@ -170,6 +171,28 @@ describe('actors: account', () => {
           { status: 'PARTIALLY_PAID', paid: '30.00', payable: '80.00' },
           { status: 'PAYABLE', paid: '0.00', payable: '175.00' },
         ]);
+    });
+
+    it('ACC-7 a change of only the status, or of only one amount, reaches both bills and the difference', async () => {
+      const world = await makeWorld(store, OURS);
+      const expectRefreshed = async (rent: string, verification: string, expected: object) => {
+        await compared(world, [bill('2026-01', { rent, deduction_amount: null })]);
+        await verify(world, verification);
+        await turn(world);
+        for (const table of TABLES)
+          expect(await projectionsOf(table, world), String(table)).to.deep.equal([expected]);
+      };
+      await expectRefreshed('120.00', 'UNQUALIFIED', {
+        status: 'UNQUALIFIED',
+        paid: '0.00',
+        payable: '0.00',
+      });
+      await pay(world, ['30.00']);
+      const partly = { status: 'PARTIALLY_PAID', paid: '30.00' };
+      await expectRefreshed('120.00', 'VERIFIED', { ...partly, payable: '90.00' });
+      await expectRefreshed('100.00', 'VERIFIED', { ...partly, payable: '70.00' });
+      await pay(world, ['10.00']);
+      await expectRefreshed('110.00', 'VERIFIED', { ...partly, paid: '40.00', payable: '70.00' });
     });
 
     it('ACC-15 the comparison does not change what is payable; the refresh that follows does', async () => {

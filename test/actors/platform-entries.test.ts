@@ -21,6 +21,7 @@ import { PlatformAccount } from '../../src/store/entities/income.ts';
 import { alias, pick } from '../../src/store/statement.ts';
 import { markManuallyDue } from '../../src/store/tasks/waiting-tasks.ts';
 import type { Store } from '../../src/store/transaction.ts';
+import { withProcessClock } from '../support/clock.ts';
 import { makeTask, statusOf } from '../support/engine.ts';
 import { type Columns, makeMapping, makePlatformAccount } from '../support/factory.ts';
 import { openPayments, type Payments } from '../support/payments.ts';
@@ -678,6 +679,16 @@ describe('actors: difference, platform bills', () => {
       await assertSettled();
     });
 
+    it('DIF-3 ENG-19 if the database’s clock is a month ahead, a message gets the time of the process', async () => {
+      await withProcessClock(-31 * 86_400_000, async () => {
+        const beforeMs = Date.now();
+        await own.send({ bills: [own.bill(0, JANUARY)] });
+        const [message] = await tasksOf(STAGE);
+        expect(Number((message!.taskData as Message).startTime)).to.be.within(beforeMs, Date.now());
+      });
+      await assertSettled();
+    });
+
     it('DIF-3 a message without a valid time fails and waits for a person; the current time is never used instead', async () => {
       await own.send({ bills: [own.bill(0, JANUARY)] });
       const [message] = await tasksOf(STAGE);
@@ -711,6 +722,17 @@ describe('actors: difference, platform bills', () => {
       await makeTasksDue(store, { partnerOrgId: own.partnerOrgId, stage: STAGE });
       await turn();
       expect(await ledger()).to.have.length(2);
+      await assertSettled();
+    });
+
+    it('ACC-15 for a partner with payment, the comparison leaves the status to the refresh, even if only we have a bill', async () => {
+      await own.send({ bills: [own.bill(0, JANUARY)] });
+      await turn();
+      const [difference] = await ledger();
+      expect(difference).to.include({ status: 'PLATFORM_ONLY', payment: 'NOT_VERIFIED' });
+      expect((await refreshes()).map((refresh) => refresh.differenceFactIds)).to.deep.equal([
+        [difference!.id],
+      ]);
       await assertSettled();
     });
 

@@ -8,6 +8,7 @@ import { assignToMessage } from '../../src/store/bills/diff-handovers.ts';
 import { pick } from '../../src/store/statement.ts';
 import type { SlotRight } from '../../src/store/tasks/slots.ts';
 import type { Store } from '../../src/store/transaction.ts';
+import { withProcessClock } from '../support/clock.ts';
 import { holdRows, makeTask } from '../support/engine.ts';
 import { type Columns, insertNumberedRow, insertRows } from '../support/factory.ts';
 import {
@@ -155,6 +156,16 @@ describe('actors: messages from pushes to the comparison', () => {
     );
     expect(stations).to.deep.equal(Array.from({ length: 90 }, (_, index) => `S${index}`));
     expect(await openOf(handed)).to.equal(0);
+  });
+
+  it('DIF-3 ENG-19 if the database’s clock is a month ahead, a message gets the time of the process', async () => {
+    const handed = await handOver(await partner(), [1]);
+    await withProcessClock(-31 * 86_400_000, async () => {
+      const beforeMs = Date.now();
+      await close(handed);
+      const [message] = await messagesOf(handed);
+      expect(Number(message!.taskData.startTime)).to.be.within(beforeMs, Date.now());
+    });
   });
 
   it('DIF-1 DIF-3 a message has its own id, the trace and order number of its push, and its creation time', async () => {

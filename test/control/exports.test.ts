@@ -104,7 +104,8 @@ describe('control: exports', () => {
     const headings = Array.from({ length: 28 }, (_, at) => `column ${at}`);
     async function* pages() {
       yield [['<a> &amp; b'], ['\u0001']];
-      yield [[7], ['99999999999999.99']];
+      yield [[7]];
+      yield [['99999999999999.99']];
     }
     const output = new PassThrough();
     const [file] = await Promise.all([buffer(output), writeXlsx(output, headings, pages())]);

@@ -239,6 +239,18 @@ describe('control: households', () => {
     ).to.have.length(1);
   });
 
+  it('CON-4 notes are filtered by station and by month', async () => {
+    const silentId = await idOf(silentNo);
+    await post('/notes', { stationId: silentId, billYearMonth: '2020-01', text: 'first' });
+    await post('/notes', { stationId: silentId, billYearMonth: '2020-02', text: 'other month' });
+    await post('/notes', { stationId, billYearMonth: '2020-01', text: 'other station' });
+    const textsOf = async (query: string) =>
+      (await get(`/notes?${query}`)).items.map((note: { text: string }) => note.text);
+    expect(await textsOf(`stationId=${silentId}`)).to.deep.equal(['other month', 'first']);
+    expect(await textsOf('billYearMonth=2020-01')).to.deep.equal(['other station', 'first']);
+    expect(await textsOf(`stationId=${silentId}&billYearMonth=2020-01`)).to.deep.equal(['first']);
+  });
+
   it('CON-11 CON-4 pasted station numbers filter every list of bills, and unknown numbers are named', async () => {
     const [first, second] = roofs.mappings;
     // People type numbers in small letters, too.

@@ -37,14 +37,19 @@ describe('lock release: only the locks of its submit', () => {
   const others: Record<string, Columns<typeof Locks>> = {
     'another order': { payment_order_id: '900001' },
     'another session': { session_id: '900002' },
-    'another attempt': { submit_attempt: 2 },
-    'another data version': { data_version: '2' },
+    'an earlier attempt': { submit_attempt: 1 },
+    'a later attempt': { submit_attempt: 3 },
+    'an earlier data version': { data_version: '4' },
+    'a later data version': { data_version: '6' },
   };
   for (const [what, difference] of Object.entries(others)) {
     for (const reason of ['BUILD_FAILED', 'COMPENSATION_RELEASE'] as const) {
       it(`LCK-14 the locks of ${what} are not released, even if everything else is equal (${reason})`, async () => {
         const { store } = testStore;
-        const submit = await makeSubmit(store, { batch: { batch_size: 2 } });
+        const submit = await makeSubmit(store, {
+          version: { submit_attempt: 2, target_data_version: '5' },
+          batch: { batch_size: 2 },
+        });
         const own = await makeLocks(store, submit, 2);
         const foreign = await makeLocks(store, submit, 2, difference);
         const last = await makeLocks(store, submit, 1);

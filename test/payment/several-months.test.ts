@@ -3,11 +3,12 @@
  */
 
 import { expect } from 'chai';
+import type { AccountRefresh } from '../../src/domain/account-refresh.ts';
 import { sumStationAmounts } from '../../src/store/bills/partner-bills.ts';
 import { BillSnapshot } from '../../src/store/entities/difference.ts';
 import { PlatformAccount } from '../../src/store/entities/income.ts';
 import { alias, pick } from '../../src/store/statement.ts';
-import type { Columns } from '../support/factory.ts';
+import { type Columns, changeRow, makePlatformAccount } from '../support/factory.ts';
 import { makePaidRoofs, openPayments, openSession, type Payments, verify } from '../support/payments.ts';
 import { EQUAL, makePlatformWorld, type PlatformWorld } from '../support/platform-bills.ts';
 import { acceptPush, bill } from '../support/stages.ts';
@@ -20,6 +21,7 @@ import {
   type PushedRows,
   Snapshots,
 } from '../support/tables.ts';
+import { listTasks } from '../support/tasks.ts';
 import { assertVerified } from '../support/verify.ts';
 
 const a = alias(PlatformAccount, 'a');
@@ -78,6 +80,21 @@ describe('payment: several months of a station in one request', () => {
     expect(await totalsOf('fi_customer_account')).to.deep.equal({ payable: '120.00', paid: '0.00' });
     expect(await totalsOf('fi_customer_account_partner')).to.deep.equal({ payable: '240.00', paid: '0.00' });
     await assertVerified(world.store);
+  });
+
+  it('DIF-11 if we have two accounts for the station, the refresh after a verification names neither', async () => {
+    const { partnerOrgId } = ours;
+    const platformStationId = ours.stations[0]!.platformStationId!;
+    const second = await makePlatformAccount(world.store, { partnerOrgId, platformStationId });
+    await verifyAll();
+    const tasks = await listTasks<AccountRefresh>(world.store, { partnerOrgId, stage: 'account-shard' });
+    expect(tasks.at(-1)!.taskData.platformAccountScopes[0]).to.include({
+      canonicalSide: 'PARTNER',
+      platformAccountId: null,
+    });
+    // Other tests inspect the whole database, so the totals of our account must be correct again.
+    await changeRow(world.store, PlatformAccounts, { id: second }, { del_flag: 1 });
+    await push(LATER);
   });
 
   it('DIF-11 DEC-9 the snapshots of both months name the same account, ours', async () => {

@@ -212,7 +212,10 @@ describe('tasks: a manual run', () => {
 
   it('ENG-4 LCK-6 a stage only runs its own tasks, even if others are named', async () => {
     await makeTask(store, 'of another stage', { stage: 'bill-snapshot' });
-    expect(await run({ taskCodes: ['of another stage'] })).to.include({ selected: 0 });
+    const taskCodes = ['of another stage'];
+    const businessKeys = ['key of of another stage'];
+    for (const selectors of [{ taskCodes }, { businessKeys }, { taskCodes, businessKeys }])
+      expect(await run(selectors, 0), Object.keys(selectors).join()).to.include({ selected: 0 });
   });
 
   for (const [what, selectors] of [

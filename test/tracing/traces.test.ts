@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { expect } from 'chai';
 import { ConfigError, readConfig } from '../../config/config.ts';
 import { type CollectedSpan, type Collector, startCollector } from '../support/collector.ts';
-import { makeRoofs } from '../support/roofs.ts';
+import { makeRoofs, type Roofs } from '../support/roofs.ts';
 import { startTestSystem, type TestSystem, untilDone } from '../support/rooftally.ts';
 import { listTasks } from '../support/tasks.ts';
 import { spawnServe, untilStarted } from '../support/worker-process.ts';
@@ -39,9 +39,10 @@ describe('traces for OpenTelemetry', function () {
    */
   async function pushThrough(
     environment: Readonly<Record<string, string>>,
-    traceId = randomBytes(16).toString('hex'),
-  ): Promise<{ traceId: string; modules: string[]; roofs: Awaited<ReturnType<typeof makeRoofs>> }> {
-    const roofs = await makeRoofs(system.store, { stations: 2, months: ['2026-01', '2026-02'] });
+    known?: Roofs,
+  ): Promise<{ traceId: string; modules: string[]; roofs: Roofs }> {
+    const traceId = randomBytes(16).toString('hex');
+    const roofs = known ?? (await makeRoofs(system.store, { stations: 2, months: ['2026-01', '2026-02'] }));
     const modulesFile = join(folder, traceId);
     writeFileSync(modulesFile, '');
     const { child, exited } = spawnServe(system, 'traced', {
@@ -102,6 +103,15 @@ describe('traces for OpenTelemetry', function () {
       ...roofs.stations.map(({ partnerStationNo }) => partnerStationNo),
     ])
       expect(all).to.not.include(secret);
+  });
+
+  it('RUN-10 a later push of the same stations, which uses their snapshot tasks again, has all stages below its request', async () => {
+    const { roofs } = await pushThrough({});
+    const { traceId } = await pushThrough(collector.environment, roofs);
+    const spans = collector.spans.filter((span) => span.traceId === traceId);
+    expect(spans.map(({ name }) => name)).to.include.members(STAGES);
+    const roots = spans.filter((span) => !spans.some(({ spanId }) => spanId === span.parentSpanId));
+    expect(roots.map(({ name }) => name)).to.deep.equal(['POST /api/v1/pushes']);
   });
 
   it('RUN-10 unless tracing is turned on, no OpenTelemetry code is loaded and nothing is sent', async () => {
