@@ -121,13 +121,15 @@ describe('checking a pushed bill', () => {
     expect(bill({ remark: '😀'.repeat(256) }).refusal).to.not.equal(null);
   });
 
-  it('DEC-1 values at the limits of their fields are accepted', () => {
+  it('DEC-1 DEC-17 values at the limits of their fields are accepted', () => {
     const texts = { reason: 'x'.repeat(255), settlementBatchNo: 'x'.repeat(64), rowId: 'x'.repeat(64) };
     const numbers = {
       period: number('0'),
       dataVersion: number('1'),
       shareRatio: '0.999999',
-      unitPrice: '12.999999',
+      sharingBlockCount: number('2147483647'),
+      unitPrice: '999999999999.999999',
+      rent: '9999999999999999.99',
     };
     expect(bill({ ...texts, ...numbers }).refusal).to.equal(null);
   });

@@ -125,14 +125,14 @@ describe('domain: requests about platform bills', () => {
       'DELETED resets',
     ],
     [
-      'DEC-25 if a missing amount becomes 0, the bill changes, but no compared amount does',
+      'DEC-15 DEC-25 if a missing amount becomes 0, the bill changes, but no compared amount does',
       { ...write, amounts: { ...amounts, freezeAmount: '0.00' } },
       same,
       'CHANGED stands',
     ],
     ...(['settlementAmount', 'rent', 'preRent', 'freezeAmount', 'deductionAmount'] as const).map(
       (name): [string, PlatformBillRequest, PlatformBillFacts['bill'], string] => [
-        `DEC-25 ${name} is compared`,
+        `DEC-15 DEC-25 ${name} is compared`,
         { ...write, amounts: { ...amounts, [name]: '0.01' } },
         same,
         'CHANGED resets',

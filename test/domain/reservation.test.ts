@@ -1,9 +1,11 @@
 import { expect } from 'chai';
 import {
   type BillToReserve,
+  type BillToSelect,
   isTemporaryReason,
   judgeReservation,
   type Reservation,
+  reasonAgainst,
 } from '../../src/domain/reservation.ts';
 
 const ORDER = { paymentOrderId: '5', publishedVersion: '2' };
@@ -122,5 +124,43 @@ describe('domain: which bills can be reserved for payment', () => {
       false,
       false,
     ]);
+  });
+
+  it('DEC-11 PAY-3 PAY-8 a bill is not kept if a new one would be refused', () => {
+    const { lock } = lockedAs('5', '2');
+    const bills = {
+      UNQUALIFIED: based({ partnerQueryStatus: 'UNQUALIFIED' }),
+      PRE_RENT_FAILED: based({ preRentCheckResult: 'FAIL' }),
+      MONTH_PAID_TO_OTHER_PARTNER: { ...payable, paidToOther: true },
+    };
+    for (const [reason, bill] of Object.entries(bills))
+      expect(judgeReservation({ ...bill, lock }, ORDER)).to.deep.equal(refused(reason));
+  });
+
+  it('DEC-11 DEC-12 PAY-8 PAY-9 each obstacle to selecting a bill has its own reason', () => {
+    const bill: BillToSelect = {
+      paymentStatus: 'PARTIALLY_PAID',
+      partnerQueryStatus: 'VERIFIED',
+      preRentCheckResult: null,
+      deduction: '0.00',
+      lockOrderId: '5',
+      lockDataVersion: '2',
+      paidToOther: '0',
+    };
+    const reasons: readonly [Partial<BillToSelect>, string | null][] = [
+      [{}, null],
+      [{ partnerQueryStatus: null }, 'NOT_VERIFIED'],
+      [{ partnerQueryStatus: 'UNQUALIFIED' }, 'UNQUALIFIED'],
+      [{ paymentStatus: 'SETTLED' }, 'SETTLED'],
+      [{ preRentCheckResult: 'FAIL' }, 'PRE_RENT_FAILED'],
+      [{ deduction: '0.01' }, 'PRE_RENT_NOT_CHECKED'],
+      [{ paidToOther: '1' }, 'MONTH_PAID_TO_OTHER_PARTNER'],
+      [{ lockOrderId: '6' }, 'LOCKED_BY_ORDER:6'],
+      [{ lockDataVersion: '1' }, 'LOCKED_BY_ORDER:5'],
+    ];
+    for (const [change, reason] of reasons)
+      expect(reasonAgainst({ ...bill, ...change }, { paymentOrderId: '5', dataVersion: '2' })).to.equal(
+        reason,
+      );
   });
 });

@@ -3,6 +3,8 @@
 import { expect } from 'chai';
 import {
   BATCH_PHASES,
+  isUnpublished,
+  orderStateOf,
   SESSION_STATUSES,
   type SessionStatus,
   type SubmitPhase,
@@ -10,6 +12,7 @@ import {
   VERSION_STATUSES,
   type VersionStatus,
 } from '../../src/domain/payment-submit.ts';
+import { PaymentOrderVersion, SelectionSession } from '../../src/store/entities/payment.ts';
 import {
   ask,
   makePaidRoofs,
@@ -151,5 +154,59 @@ describe('payment: states', () => {
     expect(await seen('selection_session')).to.have.members(SESSION);
     expect(await seen('fi_resident_income_payment_order_version')).to.have.members(VERSION);
     expect(await seen('selection_submit_batch')).to.have.members(PHASES);
+  });
+
+  it('DEC-10 PAY-11 an order shows the state of its last submit only until it is published or voided', () => {
+    const states = (orderStatus: string, isPublished: boolean) =>
+      (['BUILDING', 'BUILT', 'BUILD_FAILED', 'CANCELLED'] as const).map((last) =>
+        orderStateOf({ orderStatus, isPublished, last }),
+      );
+    expect(states('OPEN', false)).to.deep.equal([
+      'SUBMITTING',
+      'SUBMITTING',
+      'SUBMIT_FAILED',
+      'SUBMIT_CANCELLED',
+    ]);
+    expect(states('OPEN', true)).to.deep.equal(Array(4).fill('OPEN'));
+    expect([...states('VOID', true), ...states('VOID', false)]).to.deep.equal(Array(8).fill('VOID'));
+  });
+
+  it('DEC-10 PAY-2 PAY-7 each step of a selection is possible only in its own states', () => {
+    const version = Object.assign(new PaymentOrderVersion(), { id: '1' });
+    const steps: readonly [(session: SelectionSession) => void, SessionStatus[]][] = [
+      [(session) => session.startSubmit(version), ['SELECTING', 'SUBMIT_FAILED']],
+      [(session) => session.move(version, 'SUBMITTING', 'PUBLISHING'), ['SUBMITTING']],
+      [(session) => session.failSubmit(version, 'BUILD', 'no bills'), ['SUBMITTING', 'PUBLISHING']],
+      [(session) => session.cancel(), ['SELECTING', 'SUBMITTING', 'SUBMIT_FAILED', 'PUBLISHING']],
+    ];
+    for (const [step, allowed] of steps)
+      for (const status of SESSION_STATUSES) {
+        const run = () =>
+          step(Object.assign(new SelectionSession(), { status, activeSubmitId: '1', invalidatedFlag: 0 }));
+        if (allowed.includes(status)) expect(run, status).not.to.throw();
+        else expect(run, status).to.throw(status);
+      }
+    expect(VERSION_STATUSES.filter(isUnpublished)).to.deep.equal(['BUILDING', 'BUILT']);
+  });
+
+  it('DEC-10 PAY-1 PAY-2 a new submit clears the last failure, and a revision stays open until its locks are active', () => {
+    const keys = { activeReviseKey: 'REVISE:5', activeScopeKey: '7:REVISE:5' };
+    const session = Object.assign(new SelectionSession(), {
+      ...keys,
+      status: 'SELECTING',
+      invalidatedFlag: 0,
+    });
+    const first = Object.assign(new PaymentOrderVersion(), { id: '1' });
+    const second = Object.assign(new PaymentOrderVersion(), { id: '2' });
+    session.startSubmit(first);
+    session.failSubmit(first, 'BUILD', 'no bills');
+    expect(session).to.include({ ...keys, failurePhase: 'BUILD', failureReason: 'no bills' });
+    session.startSubmit(second);
+    expect(() => session.failSubmit(first, 'BUILD', 'late')).to.throw('version 1');
+    session.move(second, 'SUBMITTING', 'PUBLISHING');
+    session.move(second, 'PUBLISHING', 'PUBLISHED_LOCK_SYNCING');
+    expect(session).to.include({ ...keys, failurePhase: null, failureReason: null });
+    session.move(second, 'PUBLISHED_LOCK_SYNCING', 'PUBLISHED');
+    expect(session).to.include({ activeReviseKey: null, activeScopeKey: null });
   });
 });
