@@ -5,6 +5,8 @@ import type { AccountRefresh, RefreshProgress } from '../../src/domain/account-r
 import { funnelOf } from '../../src/domain/funnel.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { Failure, FencedOutError } from '../../src/errors.ts';
+import { insertAccountOutcomes } from '../../src/store/bills/account-scopes.ts';
+import { recalculateAccounts } from '../../src/store/bills/projections.ts';
 import { AccountOutcome } from '../../src/store/entities/push.ts';
 import { readPlaces } from '../../src/store/pushes/coverage.ts';
 import { alias, verbatim } from '../../src/store/statement.ts';
@@ -12,12 +14,14 @@ import { requestStop } from '../../src/store/tasks/stage-control.ts';
 import { listAccountOutcomes } from '../../src/store/tasks/task-lists.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { takeTurn } from '../../src/tasks/take-turn.ts';
+import { withStoppedClock } from '../support/clock.ts';
 import { dueInMs, holdRows, makeTask } from '../support/engine.ts';
-import { type Columns, insertNumberedRow } from '../support/factory.ts';
+import { type Columns, changeRow, insertNumberedRow } from '../support/factory.ts';
 import { spreadIds } from '../support/payment-factory.ts';
 import { checkPlaces } from '../support/recompute-places.ts';
 import {
   type AcceptedPush,
+  acceptPush,
   bill,
   type Claimed,
   claim,
@@ -41,6 +45,7 @@ import {
   PaymentFacts,
   Places,
   PlatformAccounts,
+  PlatformBills,
   type PushedRows,
   Tasks,
 } from '../support/tables.ts';
@@ -328,6 +333,154 @@ describe('actors: account', () => {
       await makeDue(world);
       await turn(world);
       expect(await taskOf(world)).to.include({ status: TaskStatus.SUCCESS, finalResult: 'FULL_SUCCESS' });
+    });
+
+    it('ACC-3 an account may take exactly 300 seconds, including the wait for its guard', async () => {
+      const world = await makeWorld(store);
+      await compared(world, [bill('2026-01')]);
+      const claimed = await claim(stages, STAGE, world.partnerOrgId);
+      const take = (durationMs: number) =>
+        withStoppedClock(async (setMs) => {
+          await workDirectly(store, stages.handlerOf(STAGE), claimed, {
+            before: (statement) => {
+              if (statement.startsWith(`INSERT INTO ${Guards}`)) setMs(durationMs);
+            },
+          });
+        });
+      expect(await take(300_001).catch((error: Failure) => error.code)).to.equal('ACCOUNT_TOO_SLOW');
+      await take(300_000);
+      await endClaimed(store, claimed);
+    });
+
+    it('ACC-3 DEC-5 totals leave out deleted bills; the current month is updated, but never set back', async () => {
+      const { partnerOrgId } = await makeWorld(store, { ourMonths: ['2026-01', '2026-02', '2026-03'] });
+      const account = () =>
+        store.one<{ id: string }>(
+          `SELECT * FROM ${PlatformAccounts} WHERE ${PlatformAccounts.partnerOrgId} = ?`,
+          [partnerOrgId],
+        );
+      const { id } = await account();
+      const steps: [
+        billMonth: string,
+        Columns<typeof PlatformBills>,
+        currentMonth: string | null,
+        Columns<typeof PlatformAccounts>,
+      ][] = [
+        [
+          '2026-03',
+          { del_flag: 1 },
+          '2026-02',
+          { bill_count: 2, last_bill_month: '2026-02', current_month_rent: '120.00' },
+        ],
+        ['2026-02', { rent: '5.00' }, '2026-02', { total_rent: '125.00', current_month_rent: '5.00' }],
+        [
+          '2026-01',
+          { pre_rent: '1.00', freeze_amount: '2.00', deduction_amount: '3.00' },
+          '2026-01',
+          {
+            total_pre_rent: '1.00',
+            total_freeze: '2.00',
+            total_deduction: '3.00',
+            current_month_rent: '5.00',
+          },
+        ],
+        ['2026-01', { del_flag: 1 }, null, { current_month: '2026-02', current_month_rent: '5.00' }],
+        [
+          '2026-02',
+          { del_flag: 1 },
+          '2026-02',
+          { bill_count: 0, total_rent: '0.00', first_bill_month: null, current_month_rent: '0.00' },
+        ],
+      ];
+      for (const [month, change, currentMonth, expected] of steps) {
+        await changeRow(store, PlatformBills, { customer_account_id: id, bill_year_month: month }, change);
+        await recalculateAccounts(store, 'platform', [id], currentMonth);
+        expect(await account()).to.include(expected);
+      }
+    });
+
+    it('DIF-6 a refresh after payment was disabled leaves nothing payable, and no verdict on the difference', async () => {
+      const world = await makeWorld(store);
+      await compared(world, [bill('2026-01')]);
+      await verify(world);
+      const own = { partner_org_id: world.partnerOrgId };
+      await changeRow(store, Differences, own, {
+        pre_rent_check_result: 'FAIL',
+        pre_rent_check_reason: 'too much',
+      });
+      await changeRow(store, Partners, own, { payment_flow: 'DISABLED' });
+      await turn(world);
+      expect(
+        await store.one(`SELECT * FROM ${Differences} WHERE ${Differences.partnerOrgId} = ?`, [
+          world.partnerOrgId,
+        ]),
+      ).to.include({
+        payment_status: 'NOT_APPLICABLE',
+        current_payable: '0.00',
+        partner_query_status: null,
+        pre_rent_check_result: null,
+        pre_rent_check_reason: null,
+      } satisfies Columns<typeof Differences>);
+    });
+
+    it('ACC-8 ACC-16 a push checks each station with its own amounts, also where a result exists or the bill has no deduction', async () => {
+      const world = await makeWorld(store, { stations: 2 });
+      await acceptPush(
+        store,
+        world.partnerOrgId,
+        world.stations.map((mapping, index) => ({
+          mapping,
+          bills: [
+            bill('2026-01', { pre_rent: index === 0 ? '9.99' : '10.00' }),
+            bill('2026-02', { pre_rent: null, deduction_amount: null }),
+          ],
+        })),
+      );
+      await stages.turnsUpTo('income-diff', world.partnerOrgId);
+      await changeRow(
+        store,
+        Differences,
+        { id: (await ledgerOf(world))[0]!.id },
+        { pre_rent_check_result: 'PASS' },
+      );
+      await turn(world);
+      expect((await ledgerOf(world)).map((row) => row.result)).to.deep.equal([
+        'FAIL',
+        'FAIL',
+        'PASS',
+        'PASS',
+      ]);
+    });
+
+    it('ACC-4 ACC-9 each account of a group locks its own guard, and its bills wait for its own snapshot request', async () => {
+      const world = await makeWorld(store, { stations: 2 });
+      await compared({ ...world, stations: world.stations.slice(1) }, [bill('2026-01')]);
+      await turn(world);
+      const made = await compared(world, [bill('2026-02')]);
+      const freeGuards = () =>
+        store.many(
+          `SELECT ${Guards.fence} FROM ${Guards} WHERE ${Guards.platformStationId} IN (?) FOR UPDATE SKIP LOCKED`,
+          [world.stations.map((station) => station.platformStationId!)],
+        );
+      expect(await freeGuards()).to.have.length(2);
+      await work(world, {
+        beforeCommit: async () => {
+          expect(await freeGuards()).to.deep.equal([]);
+        },
+      });
+      const [renewed, created] = await listTaskIds(store, {
+        partnerOrgId: world.partnerOrgId,
+        stage: 'bill-snapshot',
+      });
+      expect(
+        await store.many(
+          `SELECT ${Places.snapshotTaskId} task, ${Places.snapshotGeneration} generation FROM ${Places} WHERE ${Places.pushId} = ? ORDER BY ${Places.rowNo}`,
+          [made.pushId],
+        ),
+      ).to.deep.equal([
+        { task: created, generation: 1 },
+        { task: renewed, generation: 2 },
+      ]);
     });
 
     it('ACC-3 a task with an invalid month refreshes nothing', async () => {
@@ -869,6 +1022,54 @@ describe('actors: account', () => {
     /** Reports a failure of the claimed task to the stage, as the engine does after the rollback. */
     const fail = ({ tasks }: Claimed, failure: Failure) =>
       store.transaction('test', (tx) => stages.handlerOf(STAGE).onFailure!(tx, tasks[0]!, failure));
+
+    it('ACC-4 ACC-10 ACC-12 if the last account is skipped, because the partner’s account is deleted, the task is a partial success', async () => {
+      const world = await makeWorld(store);
+      await compared(world, [bill('2026-01')]);
+      await changeRow(store, PartnerAccounts, { partner_org_id: world.partnerOrgId }, { del_flag: 1 });
+      for (let run = 0; run < 3; run++) {
+        await makeDue(world);
+        await turn(world);
+      }
+      const task = await taskOf(world);
+      expect(task).to.include({ status: TaskStatus.SUCCESS, finalResult: 'PARTIAL_SUCCESS' });
+      expect(task.progress).to.include({ skippedAccountCount: 1 });
+      expect((await outcomesOf(world)).at(-1)).to.include({ outcome: 'SKIPPED', code: 'ACCOUNT_MISSING' });
+    });
+
+    it('ACC-1 ACC-10 a group of two is halved too, and the last account is not forgotten', async () => {
+      const world = await makeWorld(store, { stations: 2 });
+      await compared(world, [bill('2026-01')]);
+      await spoil(world, 1);
+      await turn(world);
+      expect((await outcomesOf(world)).map((row) => row.outcome)).to.deep.equal(['REFRESHED', 'FAILED']);
+    });
+
+    it('ACC-13 results are listed by station and then by age, with their time; a long reason is cut', async () => {
+      const outcome = {
+        taskId: '900001',
+        outcome: 'FAILED',
+        scopeCount: 7,
+        errorCode: 'C'.repeat(41),
+        errorMessage: 'm'.repeat(1001),
+      } as const;
+      await insertAccountOutcomes(
+        store,
+        ['10', '9', '9', '11'].map((platformStationId, runningAttempt) => ({
+          ...outcome,
+          platformStationId,
+          runningAttempt,
+        })),
+      );
+      const listed = await listAccountOutcomes(store, outcome.taskId, 3);
+      expect(listed.map((row) => row.runningAttempt)).to.deep.equal([1, 2, 0]);
+      expect(listed[0]).to.include({
+        scopeCount: 7,
+        errorCode: 'C'.repeat(40),
+        errorMessage: 'm'.repeat(1000),
+      });
+      expect(listed[0]!.createTime).to.match(/^20\d\d-/);
+    });
 
     it('ACC-1 a group that fails is halved, and no account is marked as failed', async () => {
       const world = await makeWorld(store, { stations: 7 });

@@ -5,17 +5,37 @@ import {
   refreshBusinessKey,
   refreshTaskCode,
 } from '../../src/domain/account-refresh.ts';
+import { compareSides } from '../../src/domain/difference.ts';
 import { type DifferenceMessage, requestIdOf } from '../../src/domain/difference-message.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
+import { listScopes } from '../../src/ledger/refresh-accounts.ts';
+import { listScopeFacts } from '../../src/store/bills/account-scopes.ts';
+import {
+  listPartnerAccountIds,
+  listPartnerBillSidesOfMonths,
+} from '../../src/store/bills/difference-inputs.ts';
+import {
+  type DifferenceRow,
+  listDifferencesOfStation,
+  moveSummaries,
+  saveDifferences,
+  setProjectCompany,
+} from '../../src/store/bills/differences.ts';
+import { writeProjections } from '../../src/store/bills/projections.ts';
 import { pick } from '../../src/store/statement.ts';
 import { markManuallyDue } from '../../src/store/tasks/waiting-tasks.ts';
 import type { Store } from '../../src/store/transaction.ts';
+import { cancelTask } from '../../src/tasks/steer-task.ts';
 import { makeTask, statusOf } from '../support/engine.ts';
 import {
   type Columns,
+  changeRow,
   insertNumberedRow,
   insertRow,
+  makeDifference,
   makeMapping,
+  makeMappings,
+  makePartner,
   makePlatformAccount,
   makePlatformBill,
   makePropStation,
@@ -863,6 +883,347 @@ describe('actors: difference', () => {
       const [snapshot] = await tasksOf(world, 'bill-snapshot');
       expect(snapshot!.taskData).to.include({ source: 'PAYMENT_DISABLED', mode: 'EXISTING_ONLY_REFRESH' });
       expect(snapshot!.taskData).to.deep.include({ months: ['2026-01'] });
+    });
+  });
+
+  describe('stored differences', () => {
+    const theirs = {
+      settlement: '11.00',
+      rent: '22.00',
+      preRent: '33.00',
+      freeze: '44.00',
+      deduction: '55.00',
+    };
+    const ours = { settlement: '1.00', rent: '2.00', preRent: '3.00', freeze: '4.00', deduction: '5.00' };
+    let row: DifferenceRow;
+    let id: string;
+    const save = (...rows: DifferenceRow[]) => store.transaction('test', (tx) => saveDifferences(tx, rows));
+    const stored = () => store.one(`SELECT * FROM ${Differences} WHERE ${Differences.id} = ?`, [id]);
+    const expectStored = async (columns: Columns<typeof Differences>, what?: string) =>
+      expect(await stored(), what).to.include(columns);
+    const FAILED_CHECK = {
+      pre_rent_check_result: 'FAIL',
+      pre_rent_check_reason: 'too much',
+    } satisfies Columns<typeof Differences>;
+    beforeEach(async () => {
+      row = {
+        partnerOrgId: (await makePartner(store)).partnerOrgId,
+        stationId: '1',
+        shareMonth: '2026-01',
+        projectCompanyId: '2',
+        partnerBillId: '3',
+        platformBillId: '4',
+        partnerAccountId: '5',
+        platformAccountId: '6',
+        ...compareSides(theirs, ours, '0.00'),
+        partnerQueryStatus: null,
+        acceptNo: '7',
+        dataVersion: '8',
+      };
+      id = (await save(row)).after[0]!.id;
+    });
+
+    it('DIF-7 each amount has its own column', async () => {
+      await expectStored({
+        partner_settlement: '11.00',
+        partner_rent: '22.00',
+        partner_pre_rent: '33.00',
+        partner_freeze: '44.00',
+        partner_deduction: '55.00',
+        platform_settlement: '1.00',
+        platform_rent: '2.00',
+        platform_pre_rent: '3.00',
+        platform_freeze: '4.00',
+        platform_deduction: '5.00',
+        diff_settlement: '10.00',
+        diff_rent: '20.00',
+        diff_pre_rent: '30.00',
+        diff_freeze: '40.00',
+        diff_deduction: '50.00',
+        project_company_id: '2',
+        accept_no: '7',
+        data_version: '8',
+      });
+    });
+
+    it('DIF-7 SNP-4 a change of any single value counts one version, and a repetition none', async () => {
+      const changes: Partial<DifferenceRow>[] = [
+        {},
+        { projectCompanyId: '9' },
+        { partnerBillId: null },
+        { platformBillId: null },
+        { partnerAccountId: null },
+        { platformAccountId: null },
+        { partner: { ...theirs, freeze: '0.00' } },
+        { platform: { ...ours, deduction: '0.00' } },
+        { difference: ours },
+        { status: 'MATCHED' },
+        { bothSidesReady: false },
+        { partnerQueryStatus: 'VERIFIED' },
+        { acceptNo: '9' },
+        { dataVersion: '9' },
+      ];
+      for (const [index, change] of changes.entries()) {
+        row = { ...row, ...change };
+        await save(row);
+        await expectStored({ financial_version: index + 1 }, JSON.stringify(change));
+      }
+    });
+
+    it('DIF-9 old and new values are reported only for the written combinations of station and month', async () => {
+      const february = { ...row, shareMonth: '2026-02' };
+      await save(february);
+      const { before, after } = await save(
+        { ...row, ...compareSides(ours, theirs, '0.00') },
+        { ...february, stationId: '2' },
+      );
+      expect(before.map((one) => [one.id, one.diffRent])).to.deep.equal([[id, '20.00']]);
+      expect(after.map((one) => [one.partnerRent, one.platformRent, one.diffRent])).to.have.deep.members([
+        ['2.00', '22.00', '-20.00'],
+        ['22.00', '2.00', '20.00'],
+      ]);
+    });
+
+    it('DIF-8 an existing difference is read back too, and cannot be named twice', async () => {
+      expect(await save(row, row).catch(String)).to.match(/twice/);
+      await changeRow(store, Differences, { id }, { share_month: '2026-13' });
+      expect(await save({ ...row, shareMonth: '2026-13' }).catch(codeOf)).to.equal('DIFFERENCE_READ_BACK');
+    });
+
+    it('ACC-8 ACC-16 result and reason of the pre-rent check stay until another push is compared', async () => {
+      await changeRow(store, Differences, { id }, FAILED_CHECK);
+      await save({ ...row, platform: theirs });
+      await expectStored(FAILED_CHECK);
+      await save({ ...row, acceptNo: '9' });
+      await expectStored({ pre_rent_check_result: null, pre_rent_check_reason: null });
+    });
+
+    for (const isCombined of [false, true]) {
+      const when = isCombined ? 'in the transaction of the comparison' : 'in its own transaction';
+
+      it(`ACC-7 ACC-8 ACC-15 ACC-16 a refresh ${when} stores its amounts, and a pre-rent check only if it made one`, async () => {
+        await changeRow(store, Differences, { id }, FAILED_CHECK);
+        const scope = {
+          diffId: id,
+          partnerBillId: null,
+          platformBillId: null,
+          paymentStatus: 'PARTIALLY_PAID',
+          paidAmount: '1.01',
+          currentPayable: '2.02',
+        };
+        const refresh = (preRentCheck?: { result: string; reason: null }) =>
+          store.transaction('test', async (tx) => {
+            if (isCombined) await saveDifferences(tx, [row]);
+            await writeProjections(tx, [{ ...scope, preRentCheck }]);
+          });
+        await refresh();
+        await expectStored({
+          ...FAILED_CHECK,
+          payment_status: 'PARTIALLY_PAID',
+          paid_amount: '1.01',
+          current_payable: '2.02',
+        });
+        await refresh({ result: 'PASS', reason: null });
+        await expectStored({ pre_rent_check_result: 'PASS', pre_rent_check_reason: null });
+      });
+
+      it(`ACC-5 ACC-6 a refresh ${when} reads only the named differences of its partner and stations`, async () => {
+        const others = [
+          { ...row, shareMonth: '2025-12' },
+          { ...row, stationId: '2' },
+        ];
+        const ids = [id, ...(await save(...others)).after.map((one) => one.id)];
+        const unnamed = { ...row, shareMonth: '2026-02' };
+        await save(unnamed);
+        await changeRow(store, Differences, { id }, FAILED_CHECK);
+        await store.transaction('test', async (tx) => {
+          if (isCombined) await saveDifferences(tx, [row, unnamed, ...others]);
+          const facts = await listScopeFacts(tx, row.partnerOrgId, ['1'], ids);
+          expect(facts.map((fact) => [fact.shareMonth, fact.rent, fact.preRentCheckResult])).to.deep.equal([
+            ['2025-12', null, null],
+            ['2026-01', null, 'FAIL'],
+          ]);
+          expect(await listScopeFacts(tx, '1', ['1'], ids)).to.deep.equal([]);
+        });
+      });
+    }
+
+    it('DIF-9 a new project company concerns only one station of one partner', async () => {
+      const { partnerOrgId: other } = await makePartner(store);
+      await makeDifference(store, { partnerOrgId: other, platformStationId: '1', month: '2026-01' });
+      await save({ ...row, stationId: '2' });
+      await setProjectCompany(store, row.partnerOrgId, '1', '9');
+      for (const [partner, station, company] of [
+        [row.partnerOrgId, '1', '9'],
+        [row.partnerOrgId, '2', '2'],
+        [other, '1', '1'],
+      ] as const) {
+        const found = await listDifferencesOfStation(store, partner, station);
+        expect(found.map((one) => one.projectCompanyId)).to.deep.equal([company]);
+      }
+    });
+
+    it('DIF-9 each count and sum is added to its own column of the summary', async () => {
+      const move = {
+        projectCompanyId: '801',
+        shareMonth: '2026-01',
+        differences: 10,
+        matched: 1,
+        mismatched: 2,
+        partnerOnly: 3,
+        platformOnly: 4,
+        partnerRent: '5.00',
+        platformRent: '6.00',
+        diffRent: '-1.00',
+      };
+      await moveSummaries(store, [move, move]);
+      expect(
+        await store.one(
+          `SELECT * FROM ${ProjectDifferences} WHERE ${ProjectDifferences.projectCompanyId} = 801`,
+        ),
+      ).to.include({
+        difference_count: 20,
+        matched_count: 2,
+        mismatched_count: 4,
+        partner_only_count: 6,
+        platform_only_count: 8,
+        partner_rent: '10.00',
+        platform_rent: '12.00',
+        diff_rent: '-2.00',
+      } satisfies Columns<typeof ProjectDifferences>);
+    });
+  });
+
+  describe('deleted and changed inputs', () => {
+    it('DIF-4 DIF-5 DIF-7 DIF-11 missing amounts of the partner count as 0; deleted bills and accounts are not used', async () => {
+      const world = await makeWorld(store);
+      const { partnerOrgId } = world;
+      const empty = { settlement_amount: null, pre_rent: null, freeze_amount: null, deduction_amount: null };
+      await push(world, [bill('2026-01', empty), bill('2026-02')]);
+      await commitStations(world);
+      await changeRow(
+        store,
+        PartnerBills,
+        { partner_org_id: partnerOrgId, bill_year_month: '2026-02' },
+        { del_flag: 1 },
+      );
+      await changeRow(store, PartnerAccounts, { partner_org_id: partnerOrgId }, { del_flag: 1 });
+      const numbers = [world.stations[0]!.partnerStationNo];
+      const sides = await listPartnerBillSidesOfMonths(store, partnerOrgId, numbers, ['2026-01', '2026-02']);
+      expect(sides).to.have.length(1);
+      expect(sides[0]).to.include({
+        accountId: null,
+        settlement: '0.00',
+        preRent: '0.00',
+        freeze: '0.00',
+        deduction: '0.00',
+      });
+      expect(await listPartnerAccountIds(store, partnerOrgId, numbers)).to.have.length(0);
+    });
+
+    it('DIF-1 DIF-5 DIF-7 a bill is compared only in the data version that the message names', async () => {
+      const world = await makeWorld(store, { partner: { versioned: 1 } });
+      const made = await push(
+        world,
+        ['2026-01', '2026-02'].map((month) => bill(month, { data_version: '4' })),
+      );
+      await commitStations(world);
+      await unclaim(store, await claimMessage(world));
+      await changeRow(
+        store,
+        PartnerBills,
+        { partner_org_id: world.partnerOrgId, bill_year_month: '2026-01' },
+        { data_version: '5' },
+      );
+      await turn(world);
+      expect(await placesByRow(store, made.pushId)).to.deep.equal(['SUPERSEDED', 'ACCOUNT_PENDING']);
+      expect(
+        await store.many(
+          `SELECT ${pick(Differences, 'dataVersion')} FROM ${Differences} WHERE ${Differences.partnerOrgId} = ?`,
+          [world.partnerOrgId],
+        ),
+      ).to.deep.equal([{ dataVersion: '4' }]);
+    });
+
+    it('DIF-5 DIF-16 without a platform station, replaced bills are SUPERSEDED, and only the others fail', async () => {
+      const world = await makeWorld(store, { mapping: { platform_station_id: null } });
+      const replaced = await push(world, [bill('2026-01')]);
+      const partly = await push(world, [bill('2026-02'), bill('2026-03')]);
+      await commitStations(world);
+      await unclaim(store, await claimMessage(world));
+      await pushed(world, [bill('2026-01'), bill('2026-02')]);
+      expect(await placesByRow(store, replaced.pushId)).to.deep.equal(['SUPERSEDED']);
+      expect(await placesByRow(store, partly.pushId)).to.deep.equal(['SUPERSEDED', 'DIFF_FAILED']);
+      expect(await outcomesOf(world)).to.deep.equal([
+        'FULL_SUCCESS',
+        'NO_PLATFORM_STATION',
+        'NO_PLATFORM_STATION',
+      ]);
+    });
+
+    it('DIF-6 DIF-17 a failed bill that is retried after payment was disabled ends as PAYMENT_DISABLED', async () => {
+      const world = await makeWorld(store, { ourMonths: ['2026-01'] });
+      const duplicate = await makePlatformAccount(store, whereIs(world));
+      const made = await pushed(world, [bill('2026-01')]);
+      await changeRow(store, PlatformAccounts, { id: duplicate }, { del_flag: 1 });
+      await changeRow(store, Partners, { partner_org_id: world.partnerOrgId }, { payment_flow: 'DISABLED' });
+      await markManuallyDue(store, [(await messagesOf(world))[0]!.id]);
+      await turn(world);
+      expect(await placesByRow(store, made.pushId)).to.deep.equal(['PAYMENT_DISABLED']);
+    });
+
+    it('DIF-11 a refresh without a comparison names our only account, and never one of two', async () => {
+      const world = await makeWorld(store, { stations: 4 });
+      await push({ ...world, stations: world.stations.slice(0, 2) }, [bill('2026-01')]);
+      await commitStations(world);
+      const only = await makePlatformAccount(store, whereIs(world, 0));
+      for (const index of [1, 1, 2, 2]) await makePlatformAccount(store, whereIs(world, index));
+      const stations = world.stations.map(({ platformStationId }) => ({
+        platformStationId: platformStationId!,
+        batchDeduction: null,
+        factIds: [],
+        rowNos: [],
+      }));
+      const scopes = await store.transaction('test', (tx) => listScopes(tx, world.partnerOrgId, stations));
+      expect(scopes.map((scope) => [scope.canonicalSide, scope.platformAccountId])).to.deep.equal([
+        ['PLATFORM', only],
+        ['PARTNER', null],
+      ]);
+    });
+
+    it('DIF-10 DIF-12 DIF-15 each of 26 bills waits for the task that contains its account', async () => {
+      const { partnerOrgId } = await makeWorld(store, { stations: 0 });
+      const world = { partnerOrgId, stations: (await makeMappings(store, partnerOrgId, 26)).toReversed() };
+      const made = await pushed(world, [bill('2026-01', { deduction_amount: '0.00' })]);
+      const tasks = await listTasks<AccountRefresh>(store, { pushId: made.pushId, stage: 'account-shard' });
+      const expected = tasks.flatMap(({ id, taskData }) =>
+        taskData.platformAccountScopes.map((scope) => ({
+          rowNo: scope.rowNos[0],
+          diffId: scope.factIds[0],
+          accountTaskId: id,
+        })),
+      );
+      expect(tasks).to.have.length(2);
+      expect(
+        await store.many(
+          `SELECT ${pick(Places, 'rowNo', 'diffId', 'accountTaskId')} FROM ${Places} WHERE ${Places.pushId} = ?`,
+          [made.pushId],
+        ),
+      ).to.have.deep.members(expected);
+    });
+
+    it('DIF-17 the bills of a failed message wait again when it is reopened, and end when it is cancelled', async () => {
+      const world = await makeWorld(store, { mapping: { platform_station_id: null } });
+      const made = await pushed(world, [bill('2026-01')]);
+      const [task] = await messagesOf(world);
+      await store.transaction('test', (tx) =>
+        stages.handlerOf(STAGE).onStatusChange!(tx, task!, 'REOPENED', ''),
+      );
+      expect(await placesByRow(store, made.pushId)).to.deep.equal(['DIFF_PENDING']);
+      await markManuallyDue(store, [task!.id]);
+      await turn(world);
+      await cancelTask(stages.engine, { taskCode: task!.taskCode, actor: 'test', reason: 'wrong roof' });
+      expect(await placesByRow(store, made.pushId)).to.deep.equal(['CANCELLED']);
     });
   });
 });

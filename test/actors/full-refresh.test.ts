@@ -5,16 +5,28 @@ import type { RefreshProgress } from '../../src/domain/account-refresh.ts';
 import type { FullRefresh } from '../../src/domain/full-refresh.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { type RequestedFullRefresh, requestFullRefresh } from '../../src/ledger/request-full-refresh.ts';
+import { listAccountStations } from '../../src/store/bills/partner-walk.ts';
 import { IncomeDifference } from '../../src/store/entities/difference.ts';
 import { PartnerBill } from '../../src/store/entities/income.ts';
 import { Partner } from '../../src/store/entities/partner.ts';
 import { AccountOutcome } from '../../src/store/entities/push.ts';
 import { alias, verbatim } from '../../src/store/statement.ts';
 import { requestStop } from '../../src/store/tasks/stage-control.ts';
-import { resumeIfStopped } from '../../src/store/tasks/waiting-tasks.ts';
+import { isStopRequested } from '../../src/store/tasks/task-lists.ts';
+import { hasUnfinishedRefresh, resumeIfStopped } from '../../src/store/tasks/waiting-tasks.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import { dueInMs, holdRows, readTask, statusOf, untilWaiting } from '../support/engine.ts';
-import { insertNumberedRow, makeMapping, makePlatformAccount, makePropStation } from '../support/factory.ts';
+import { dueInMs, holdRows, makeTask, readTask, statusOf, untilWaiting } from '../support/engine.ts';
+import {
+  changeRow,
+  insertNumberedRow,
+  insertRow,
+  makeDifference,
+  makeMapping,
+  makeMappings,
+  makePlatformAccount,
+  makePlatformBill,
+  makePropStation,
+} from '../support/factory.ts';
 import { checkPlaces } from '../support/recompute-places.ts';
 import {
   type AcceptedPush,
@@ -38,6 +50,7 @@ import {
   PartnerBills,
   Partners,
   PlatformAccounts,
+  PlatformBills,
   Tasks,
 } from '../support/tables.ts';
 import {
@@ -298,6 +311,93 @@ describe('actors: full refresh', () => {
       );
       expect(outcome, 'tried, and not taken for the end').to.equal('SNAPSHOT_CAPACITY');
       await unclaim(store, claimed);
+    });
+
+    it('ACC-14 each page has the next stations with an account on either side or a difference, of this partner only', async () => {
+      const { partnerOrgId } = await makeStagedPartner(store);
+      const { partnerOrgId: other } = await makeStagedPartner(store);
+      const mappings = await makeMappings(store, partnerOrgId, 9);
+      const at = (index: number, partner = partnerOrgId) => ({
+        partnerOrgId: partner,
+        platformStationId: mappings[index]!.platformStationId!,
+      });
+      const makeTheirs = (index: number, partner: string, del_flag: number) =>
+        insertRow(store, PartnerAccounts, {
+          partner_org_id: partner,
+          partner_station_no: mappings[index]!.partnerStationNo,
+          push_id: '1',
+          accept_no: '1',
+          del_flag,
+        });
+      await makePlatformAccount(store, at(0), { del_flag: 1 });
+      await makeTheirs(0, partnerOrgId, 1);
+      await makePlatformAccount(store, at(1, other));
+      await makeTheirs(1, other, 0);
+      for (const index of [1, 4]) await makeDifference(store, { ...at(index, other), month: CUT_OFF });
+      for (const index of [2, 2, 3]) await makePlatformAccount(store, at(index));
+      for (const index of [4, 5])
+        for (const month of MONTHS) await makeDifference(store, { ...at(index), month });
+      for (const index of [6, 7]) await makeTheirs(index, partnerOrgId, 0);
+      let afterStationId = '0';
+      for (const [indexes, scopeCount] of [
+        [[2, 3], 0],
+        [[4, 5], 2],
+        [[6, 7], 0],
+        [[], 0],
+      ] as const) {
+        const page = await listAccountStations(store, {
+          partnerOrgId,
+          afterStationId,
+          cutOffMonth: CUT_OFF,
+          limit: 2,
+        });
+        expect(page).to.deep.equal(
+          indexes.map((index) => ({ platformStationId: at(index).platformStationId, scopeCount })),
+        );
+        afterStationId = page.at(-1)?.platformStationId ?? afterStationId;
+      }
+    });
+
+    it('ACC-7 ACC-14 a bill that only we have gets the status of its difference; the account gets the current month', async () => {
+      const { partnerOrgId } = await makeStagedPartner(store, { payment_flow: 'DISABLED' });
+      const where = { partnerOrgId, platformStationId: await makePropStation(store), month: CUT_OFF };
+      const accountId = await makePlatformAccount(store, where);
+      await makeDifference(store, where, {
+        platform_bill_id: await makePlatformBill(store, { ...where, accountId }),
+      });
+      const { currentMonth } = (await taskOf(await ask(partnerOrgId))).taskData as FullRefresh;
+      await turn(partnerOrgId);
+      for (const table of [PlatformBills, Differences])
+        expect(await projectionsOf(table.text, partnerOrgId)).to.deep.equal(['2026-02 NOT_APPLICABLE 0.00']);
+      expect(currentMonth).to.not.equal(CUT_OFF);
+      expect(
+        await store.one(
+          `SELECT ${PlatformAccounts.currentMonth} month FROM ${PlatformAccounts} WHERE ${PlatformAccounts.id} = ?`,
+          [accountId],
+        ),
+      ).to.deep.equal({ month: currentMonth });
+    });
+
+    it('DIF-6 ACC-16 no pre-rent check is made while payment is disabled', async () => {
+      const world = await makeWorld(store, { partner: { payment_flow: 'DISABLED' } });
+      await pushBills(store, world, [bill(CUT_OFF)]);
+      await stages.turnsUpTo('income-diff', world.partnerOrgId);
+      await ask(world.partnerOrgId);
+      await turn(world.partnerOrgId);
+      expect((await verdictsOf(world.partnerOrgId))[0]).to.include({ result: null });
+    });
+
+    it('ACC-14 an invalid current month fails the task', async () => {
+      const { partnerOrgId } = await makeWorld(store, { ourMonths: [CUT_OFF] });
+      const asked = await ask(partnerOrgId);
+      const { id, taskData } = await taskOf(asked);
+      await changeTasks(
+        store,
+        { id },
+        { taskData: { ...(taskData as FullRefresh), currentMonth: '2026-13' } },
+      );
+      await turn(partnerOrgId);
+      expect(await taskOf(asked)).to.include({ errorCode: 'BAD_CUT_OFF_MONTH' });
     });
 
     it('ACC-14 a partner without accounts is refreshed immediately', async () => {
@@ -659,6 +759,39 @@ describe('actors: full refresh', () => {
       expect((await ask(partnerOrgId)).replaced).to.deep.equal([]);
       expect(await statusOf(store, older.taskCode)).to.equal('RUNNING');
       await unclaim(store, claimed);
+    });
+
+    it('DIF-14 other tasks without a push are not replaced; a replaced refresh keeps no stop request', async () => {
+      const { partnerOrgId } = await makeStagedPartner(store);
+      for (const stage of ['account-shard', 'bill-snapshot'])
+        await makeTask(store, `${stage} ${partnerOrgId}`, {
+          stage,
+          partner_org_id: partnerOrgId,
+          push_id: '0',
+        });
+      const older = await ask(partnerOrgId);
+      expect(older.replaced).to.deep.equal([]);
+      const { id } = await taskOf(older);
+      await requestStop(store, id, 'test');
+      await ask(partnerOrgId);
+      expect(await isStopRequested(store, id)).to.equal(false);
+    });
+
+    it('ACC-14 ACC-16 a full refresh is unfinished while it waits, runs or has failed', async () => {
+      const { partnerOrgId } = await makeStagedPartner(store);
+      const { id } = await taskOf(await ask(partnerOrgId));
+      expect(await hasUnfinishedRefresh(store, '1')).to.equal(false);
+      for (const [columns, expected] of [
+        [{ status: TaskStatus.PENDING }, true],
+        [{ status: TaskStatus.RUNNING }, true],
+        [{ status: TaskStatus.FAILED, retry_count: 8 }, true],
+        [{ status: TaskStatus.SUCCESS }, false],
+        [{ status: TaskStatus.CANCELLED }, false],
+        [{ status: TaskStatus.PENDING, stage: 'account-shard' }, false],
+      ] as const) {
+        await changeRow(store, Tasks, { id }, columns);
+        expect(await hasUnfinishedRefresh(store, partnerOrgId), JSON.stringify(columns)).to.equal(expected);
+      }
     });
 
     it('DIF-14 a full refresh that has ended is not changed', async () => {

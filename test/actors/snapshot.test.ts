@@ -2,12 +2,23 @@ import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { createSnapshots } from '../../src/ledger/create-snapshots.ts';
 import { planSnapshotRequests, submitSnapshotRequests } from '../../src/ledger/request-snapshots.ts';
+import { resetRetriesIfRenewed } from '../../src/store/bills/snapshot-requests.ts';
+import { insertMissingSnapshots, refreshExistingSnapshots } from '../../src/store/bills/snapshots.ts';
 import { BillSnapshot, IncomeDifference } from '../../src/store/entities/difference.ts';
+import { listMissingSnapshots } from '../../src/store/payments/session-bills.ts';
 import { alias, pick, verbatim } from '../../src/store/statement.ts';
+import { listAccountOutcomes } from '../../src/store/tasks/task-lists.ts';
 import type { Store, Transaction } from '../../src/store/transaction.ts';
 import { cancelTask, resumeTask } from '../../src/tasks/steer-task.ts';
+import { takeTurn } from '../../src/tasks/take-turn.ts';
 import { dueInMs, readTask } from '../support/engine.ts';
-import { type Columns, makeSnapshot } from '../support/factory.ts';
+import {
+  type Columns,
+  makeDifference,
+  makePartner,
+  makePlatformAccount,
+  makeSnapshot,
+} from '../support/factory.ts';
 import { spreadIds } from '../support/payment-factory.ts';
 import { checkPlaces } from '../support/recompute-places.ts';
 import { acceptWrites, refuseWrites, UNKNOWN_REFUSAL } from '../support/refused-writes.ts';
@@ -26,7 +37,7 @@ import {
   workDirectly,
 } from '../support/stages.ts';
 import { Differences, Places, type PushedRows, Slots, Snapshots, Tasks } from '../support/tables.ts';
-import { changeTasks, inFirstRun, type TaskChanges } from '../support/tasks.ts';
+import { changeTasks, getTask, inFirstRun, listTasks, type TaskChanges } from '../support/tasks.ts';
 import { whileTurnWaits as whileWaiting } from '../support/while-waiting.ts';
 
 const d = alias(IncomeDifference, 'd');
@@ -470,6 +481,188 @@ describe('actors: snapshot', () => {
       const { statements } = await workDirectly(store, stages.handlerOf(STAGE), claimed);
       expect(statements[0]).to.match(/^INSERT INTO station_guard/);
       await endClaimed(store, claimed);
+    });
+  });
+
+  describe('renewed tasks', () => {
+    it('SNP-1 SNP-2 a new request clears the history of a waiting task; a running task keeps its error', async () => {
+      const world = await makeSnapshotWorld();
+      await ask(world, ['2026-01']);
+      const history = { claimsWithoutProgress: 4, errorCode: 'X', errorMessage: 'x' };
+      for (const [status, expected] of [
+        [TaskStatus.FAILED, { claimsWithoutProgress: 0 }],
+        [TaskStatus.RUNNING, history],
+      ] as const) {
+        await set(world, { ...history, status, crashCount: 2, outageSince: '2026-01-01' });
+        stages.wake.woken.length = 0;
+        await ask(world, ['2026-01']);
+        expect(await getTask(store, { taskCode: world.code })).to.include({
+          ...expected,
+          crashCount: 0,
+          outageSince: null,
+        });
+        expect(stages.wake.woken).to.include(`${STAGE}/${world.partnerOrgId}`);
+      }
+    });
+
+    it('SNP-1 SNP-4 ACC-9 ACC-13 ENG-20 one transaction for all stages stores the renewed task, the snapshot and the result of the account', async () => {
+      const world = await makeSnapshotWorld(['2026-02']);
+      const { partnerOrgId } = world;
+      const engine = { ...stages.engine, limits: { ...stages.engine.limits, combineStages: true } };
+      const slot = { stage: 'bill-station', partnerOrgId, slotNo: 1 } as const;
+      for (const bills of [[bill('2026-01'), bill('2026-02')], [bill('2026-02', { rent: '7.00' })]]) {
+        const { pushId } = await push(world, bills);
+        await takeTurn(engine, stages.handlerOf(slot.stage), slot, { contended: false });
+        const { id } = await getTask(store, { pushId, stage: 'account-shard' });
+        expect((await listAccountOutcomes(store, id, 1))[0]).to.include({
+          outcome: 'REFRESHED',
+          runningAttempt: 1,
+          scopeCount: bills.length,
+        });
+      }
+      expect(await taskOf(world)).to.deep.include({
+        status: TaskStatus.SUCCESS,
+        requestGeneration: 2,
+        months: ['2026-02'],
+      });
+      expect((await snapshotsOf(world))[0]).to.include({ rent: '7.00', generation: 2, version: 2 });
+    });
+
+    it('SNP-1 each of 201 tasks that are requested again together gets its own data', async () => {
+      const { partnerOrgId } = await makeSnapshotWorld();
+      const stations = Array.from({ length: 201 }, (_, index) => String(index + 1));
+      for (const month of ['2026-01', '2026-02']) {
+        const requests = stations.map((platformStationId) => ({
+          partnerOrgId,
+          platformStationId,
+          months: [month],
+          source: 'TEST',
+        }));
+        await store.transaction('test', async (tx) =>
+          submitSnapshotRequests(tx, await planSnapshotRequests(tx, requests)),
+        );
+      }
+      const tasks = await listTasks<{ platformStationId: string }>(store, {
+        partnerOrgId,
+        requestGeneration: 2,
+      });
+      expect(tasks).to.have.length(201);
+      for (const { taskCode, taskData } of tasks)
+        expect(taskCode).to.equal(`BDS:${partnerOrgId}:${taskData.platformStationId}`);
+    });
+
+    it('SNP-1 COV-2 bills that failed with their task wait again after a new request', async () => {
+      const world = await makeSnapshotWorld();
+      const made = await refreshed(world, [bill('2026-01')]);
+      await set(world, { status: TaskStatus.FAILED, retryCount: 8 });
+      const task = await taskOf(world);
+      await store.transaction('test', (tx) =>
+        stages.handlerOf(STAGE).onStatusChange!(tx, task, 'FAILED', 'X'),
+      );
+      expect(await placesByRow(store, made.pushId)).to.deep.equal(['SNAPSHOT_FAILED']);
+      await ask(world, ['2026-02']);
+      expect(await placesByRow(store, made.pushId)).to.deep.equal(['SNAPSHOT_PENDING']);
+    });
+
+    it('SNP-2 only the present run of a task with a newer request resets the retries', async () => {
+      const world = await makeSnapshotWorld();
+      await ask(world, ['2026-01']);
+      const run = { id: (await taskOf(world)).id, runningAttempt: 3, requestGeneration: 1 };
+      for (const [change, isReset] of [
+        [{ status: TaskStatus.FAILED }, false],
+        [{ runningAttempt: 4 }, false],
+        [{ requestGeneration: 1 }, false],
+        [{}, true],
+        [{ requestGeneration: 3 }, true],
+      ] as const) {
+        await set(world, {
+          status: TaskStatus.RUNNING,
+          runningAttempt: 3,
+          requestGeneration: 2,
+          retryCount: 5,
+          ...change,
+        });
+        expect(await resetRetriesIfRenewed(store, run), JSON.stringify(change)).to.equal(isReset);
+        expect((await taskOf(world)).retryCount).to.equal(isReset ? 0 : 5);
+      }
+    });
+
+    it('SNP-2 of the tasks of one batch, only the one with a new request runs again', async () => {
+      const world = await makeSnapshotWorld();
+      await refreshed(world, [bill('2026-01')]);
+      for (const month of ['2026-01', '2026-02'])
+        await ask({ ...world, platformStationId: '99999' }, [month]);
+      await set(world, { retryCount: 5 });
+      await whileTurnWaits(world, (tx) => askIn(tx, world, ['2026-02']));
+      const tasks = await listTasks(store, {
+        partnerOrgId: world.partnerOrgId,
+        stage: STAGE,
+        status: TaskStatus.SUCCESS,
+      });
+      expect(tasks.map((task) => [task.runningAttempt, task.retryCount])).to.deep.equal([
+        [2, 0],
+        [1, 0],
+      ]);
+    });
+  });
+
+  describe('snapshots of neighbouring partners, stations and months', () => {
+    const month = '2026-02';
+    let own: { partnerOrgId: string; platformStationId: string; month: string };
+    let neighbours: (typeof own)[];
+    let diffId: string;
+    beforeEach(async () => {
+      const other = await makePartner(store);
+      own = { partnerOrgId: (await makePartner(store)).partnerOrgId, platformStationId: '2', month };
+      neighbours = [
+        { ...own, partnerOrgId: other.partnerOrgId },
+        { ...own, platformStationId: '1' },
+        { ...own, month: '2026-01' },
+      ];
+      for (const where of neighbours) await makeDifference(store, where);
+      diffId = await makeDifference(store, own, {
+        platform_account_id: '5',
+        partner_account_id: '6',
+        data_version: '7',
+      });
+    });
+    const refresh = () =>
+      refreshExistingSnapshots(store, [{ ...own, months: [month], taskId: '1', generation: 1 }]);
+    const stored = () =>
+      store.many<{ diffId: string | null }>(
+        `SELECT ${pick(Snapshots, 'diffId', 'dataVersion', 'canonicalAccountId')} FROM ${Snapshots}
+          WHERE ${Snapshots.partnerOrgId} IN (?) ORDER BY ${Snapshots.id}`,
+        [neighbours.map((where) => where.partnerOrgId)],
+      );
+
+    it('SNP-3 SNP-4 only a requested month with a difference is created; a second creation keeps its values', async () => {
+      const create = () => insertMissingSnapshots(store, [{ ...own, months: [month, '2026-03'] }]);
+      await create();
+      await refresh();
+      await create();
+      expect(await stored()).to.deep.equal([{ diffId, dataVersion: '7', canonicalAccountId: '5' }]);
+    });
+
+    it('SNP-3 SNP-4 a snapshot is missing, and is refreshed, whatever its neighbours have', async () => {
+      for (const where of neighbours) await makeSnapshot(store, where);
+      expect(
+        await listMissingSnapshots(store, own.partnerOrgId, [month], { afterStationId: '0', limit: 9 }),
+      ).to.deep.equal([{ platformStationId: '2', month }]);
+      await makeSnapshot(store, own);
+      await refresh();
+      expect((await stored()).map((row) => row.diffId)).to.deep.equal([null, null, null, diffId]);
+    });
+
+    it('DIF-11 SNP-4 a snapshot names our present account if there is exactly one, else that of the difference', async () => {
+      await makeSnapshot(store, own);
+      for (const where of neighbours.slice(0, 2)) await makePlatformAccount(store, where);
+      await makePlatformAccount(store, own, { del_flag: 1 });
+      const only = await makePlatformAccount(store, own);
+      await refresh();
+      expect((await stored())[0]).to.include({ canonicalAccountId: only });
+      await makePlatformAccount(store, own);
+      await refresh();
+      expect((await stored())[0]).to.include({ canonicalAccountId: '5' });
     });
   });
 });

@@ -79,7 +79,7 @@ describe('a bulk verification of many bills', function () {
     return pushIds;
   };
 
-  it('BLK-2 after a stop and after kill -9 it continues, does not delay other work, and verifies each bill once', async () => {
+  it('BLK-1 BLK-2 the preview has all bills; after a stop and after kill -9 it continues, does not delay other work, and verifies each bill once', async () => {
     const alone: Waits | null = FULL_RUN ? await waitsOf(system.store, await pushOthers()) : null;
     const chosenAtMs = performance.now();
     const preview = await ask('POST', '/bulk-verifications', { partnerOrgId: chosen.partner.partnerOrgId });

@@ -1,21 +1,38 @@
 /** Retrying all failed work of a push, a partner, a station or a reason, through HTTP (BLK-1, BLK-4). */
 
 import { expect } from 'chai';
+import { findFailedWork } from '../../src/bulk/find-failed-work.ts';
+import { findRetryObstacle } from '../../src/bulk/retry-obstacle.ts';
+import type { AccountRefresh } from '../../src/domain/account-refresh.ts';
+import { Place } from '../../src/domain/place.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
+import { listPushesOfStation, listPushesWithFailures } from '../../src/store/tasks/failed-work.ts';
 import { takeSlot } from '../../src/tasks/take-slot.ts';
-import { endLease, makeTask, readTask, slotOf, statusOf } from '../support/engine.ts';
+import { endLease, makeTask, makeTasks, readTask, slotOf, statusOf } from '../support/engine.ts';
 import {
   type Columns,
+  changeRow,
+  insertRow,
   makeBillLock,
   makeMapping,
+  makePlatformAccount,
   makePropStation,
   releaseBillLock,
 } from '../support/factory.ts';
 import { ask, JANUARY, openPayments, type Payments } from '../support/payments.ts';
 import { checkPlaces } from '../support/recompute-places.ts';
 import { acceptPush, bill, makeStagedPartner, placesByRow } from '../support/stages.ts';
-import { Differences, Mappings, type Tasks } from '../support/tables.ts';
-import { changeTasks, makeTasksDue, removeTasks } from '../support/tasks.ts';
+import {
+  Differences,
+  Mappings,
+  OpenPushes,
+  Places,
+  PlatformAccounts,
+  PushCompletions,
+  Pushes,
+  type Tasks,
+} from '../support/tables.ts';
+import { changeTasks, listTasks, makeTasksDue, removeTasks } from '../support/tasks.ts';
 
 const NOBODY = '0';
 
@@ -208,4 +225,130 @@ describe('bulk: retry', () => {
       await chain();
       expect(await placesByRow(world.store, pushId)).to.deep.equal(['NO_SNAPSHOT']);
     });
+
+  it('BLK-4 a task is retried only in the state that the preview showed', () => {
+    const failed = {
+      status: TaskStatus.FAILED,
+      activation: Activation.ACTIVE,
+      runningAttempt: 2,
+      manuallyDue: 0,
+    } as const;
+    for (const [change, place, obstacle] of [
+      [{}, null, null],
+      [{ runningAttempt: 3 }, null, 'CHANGED_SINCE'],
+      [{ manuallyDue: 1 }, null, 'CHANGED_SINCE'],
+      [{ status: TaskStatus.PENDING }, null, 'CHANGED_SINCE'],
+      [{ status: TaskStatus.SUCCESS }, null, 'CHANGED_SINCE'],
+      [{ status: TaskStatus.CANCELLED }, null, 'TASK_CANCELLED'],
+      [{ activation: Activation.STOPPED }, null, 'TASK_STOPPED'],
+      [{ status: TaskStatus.SUCCESS }, Place.SKIPPED, null],
+      [{}, Place.SKIPPED, 'CHANGED_SINCE'],
+    ] as const)
+      expect(findRetryObstacle({ ...failed, ...change }, 2, place), JSON.stringify([change, place])).to.equal(
+        obstacle,
+      );
+  });
+
+  it('BLK-4 a completed push is searched if it has more exceptions than refused bills, until it is retired', async () => {
+    const { store } = world;
+    const mapping = await makeMapping(store, partnerOrgId);
+    const { pushId } = await push([mapping]);
+    const station = { partnerOrgId, partnerStationNo: mapping.partnerStationNo };
+    expect(await listPushesWithFailures(store, null)).to.include(pushId);
+    for (const other of [{ partnerOrgId: '1' }, { partnerStationNo: 'other' }])
+      expect(await listPushesOfStation(store, { ...station, ...other })).to.deep.equal([]);
+    await chain();
+    await store.change(`DELETE FROM ${OpenPushes} WHERE ${OpenPushes.pushId} = ?`, [pushId]);
+    await insertRow(store, PushCompletions, {
+      push_id: pushId,
+      completion_no: 1,
+      state: 'COMPLETE',
+      row_count: 1,
+      amount: '120.00',
+      exception_count: 1,
+      exception_amount: '120.00',
+      completed_at: '2026-01-01',
+    });
+    for (const [columns, expected] of [
+      [{ refused_count: 1 }, []],
+      [{ refused_count: 0, retired_at: '2026-01-01' }, []],
+      [{ retired_at: null }, [pushId]],
+    ] as const) {
+      await changeRow(store, Pushes, { push_id: pushId }, columns);
+      expect(await listPushesWithFailures(store, partnerOrgId)).to.deep.equal(expected);
+      expect(await listPushesOfStation(store, station)).to.deep.equal(expected);
+    }
+  });
+
+  it('BLK-4 more failed bills and tasks than fit on a page are all found, each once', async () => {
+    const mapping = await makeMapping(world.store, partnerOrgId);
+    const { pushId, taskIds } = await acceptPush(world.store, partnerOrgId, [
+      { mapping, bills: Array(1_001).fill(bill(JANUARY)) },
+    ]);
+    await changeTasks(
+      world.store,
+      { id: taskIds },
+      { status: TaskStatus.FAILED, retryCount: 8, errorCode: 'X' },
+    );
+    const [task] = await listTasks(world.store, { pushId });
+    await world.store.transaction('test', (tx) =>
+      world.stages.handlerOf('bill-station').onStatusChange!(tx, task!, 'FAILED', 'X'),
+    );
+    await makeTasks(
+      world.store,
+      Array.from({ length: 1_001 }, (_, index) => `failed ${index}`),
+      { status: TaskStatus.FAILED, retry_count: 8, stage: 'account-full', partner_org_id: partnerOrgId },
+    );
+    const found: string[] = [];
+    for await (const items of findFailedWork(world.store, {
+      partnerOrgId,
+      pushId: null,
+      station: null,
+      reason: null,
+      stage: null,
+    }))
+      found.push(...items.map((item) => JSON.stringify(item.task)));
+    await removeTasks(world.store, { taskType: 'TOY' });
+    expect([found.length, new Set(found).size]).to.deep.equal([2_002, 2_002]);
+  });
+
+  it('BLK-4 ACC-10 only the skipped account is refreshed again, once, with its present account; its push is reopened', async () => {
+    const { store } = world;
+    const mappings = [await makeMapping(store, partnerOrgId), await makeMapping(store, partnerOrgId)];
+    const where = { partnerOrgId, platformStationId: mappings[1]!.platformStationId! };
+    const deleted = await makePlatformAccount(store, where);
+    const { pushId } = await acceptPush(
+      store,
+      partnerOrgId,
+      mappings.map((mapping) => ({ mapping, bills: [bill(JANUARY), bill('2026-02')] })),
+    );
+    await world.stages.turnsUpTo('income-diff', partnerOrgId);
+    await changeRow(store, PlatformAccounts, { id: deleted }, { del_flag: 1 });
+    const which = { partnerOrgId, stage: 'account-shard' };
+    for (let tries = 0; tries < 3; tries++) {
+      await makeTasksDue(store, which);
+      await world.turn('account-shard', partnerOrgId);
+    }
+    const present = await makePlatformAccount(store, where);
+    await store.change(`DELETE FROM ${OpenPushes} WHERE ${OpenPushes.pushId} = ?`, [pushId]);
+    const late = await preview({ pushId });
+    await retry({ pushId });
+    await ask(world, `/bulk-retries/${late.id}/start`, { reason: 'too late' });
+    await work();
+    expect((await world.plane.ask('GET', `/bulk-actions/${late.id}`)).body).to.deep.include({
+      leftOutReasons: [{ reason: 'CHANGED_SINCE', items: 2, amount: '240.00' }],
+      retriedPlaces: [],
+    });
+    const [first, ...again] = await listTasks<AccountRefresh>(store, which);
+    const skipped = first!.taskData.platformAccountScopes[1]!;
+    expect(again.map((task) => task.taskData.platformAccountScopes)).to.deep.equal([
+      [{ ...skipped, canonicalAccountId: present, platformAccountId: present }],
+    ]);
+    const waiting = await store.many<{ id: string }>(
+      `SELECT ${Places.diffId} id FROM ${Places} WHERE ${Places.accountTaskId} = ? ORDER BY ${Places.rowNo}`,
+      [again[0]!.id],
+    );
+    expect(waiting.map((row) => row.id)).to.deep.equal(skipped.factIds);
+    expect(await listPushesWithFailures(store, partnerOrgId)).to.deep.equal([pushId]);
+  });
 });

@@ -4,10 +4,26 @@
  */
 
 import { expect } from 'chai';
+import { bulkActionActor } from '../../actors/bulk-action.ts';
 import { createPreview } from '../../src/bulk/create-preview.ts';
 import { startBulkAction } from '../../src/bulk/start-action.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
+import { Failure } from '../../src/errors.ts';
+import { listVerifiableBills } from '../../src/store/bills/verifications.ts';
+import { listItems, sumItems } from '../../src/store/lists/bulk-actions.ts';
+import {
+  endItems,
+  findBulkAction,
+  insertPreview,
+  listPendingItems,
+  listPendingItemsOfTasks,
+  type NewItem,
+  removeOldPreviews,
+  removePreview,
+} from '../../src/store/people/bulk-actions.ts';
+import { Store, type Transaction } from '../../src/store/transaction.ts';
 import { listAudit } from '../support/control-plane.ts';
+import { type Columns, changeRow, insertRows } from '../support/factory.ts';
 import {
   FEBRUARY,
   JANUARY,
@@ -17,7 +33,7 @@ import {
   type Payments,
   verify,
 } from '../support/payments.ts';
-import { acceptPush, bill } from '../support/stages.ts';
+import { acceptPush, bill, claim, unclaim } from '../support/stages.ts';
 import { Audits, BulkActionItems, BulkActions, Differences, PartnerBills, Tasks } from '../support/tables.ts';
 import { changeTasks } from '../support/tasks.ts';
 
@@ -365,5 +381,183 @@ describe('bulk: verification', () => {
     expect(items[0]).to.include({ id, startedBy: 'admin-token', reason: REASON });
     const csv = await world.plane.ask('GET', `/bulk-actions/${id}/items?format=csv&lang=en`);
     expect(csv.text).to.contain(roofs.mappings[0]!.partnerStationNo);
+  });
+
+  describe('stored items', () => {
+    const request = { kind: 'VERIFY', chosenBy: {}, createdBy: 'test' } as const;
+    const item = (amount: string, diffStatus: string, obstacle: string | null = null): NewItem => ({
+      obstacle,
+      partnerOrgId: '1',
+      partnerStationNo: null,
+      billYearMonth: null,
+      amount,
+      bill: { partnerBillId: '1', acceptNo: '1', dataVersion: '0', shown: 'a'.repeat(64), diffStatus },
+      task: { taskId: '1', taskAttempt: 1, pushId: null, pushRowNo: null },
+    });
+    async function* threePages() {
+      yield [item('1.00', 'MATCHED'), item('2.00', 'MISMATCHED', 'FIRST')];
+      yield [item('4.00', 'PARTNER_ONLY')];
+      yield [item('8.00', 'MISMATCHED'), item('16.00', 'MATCHED')];
+    }
+    const numbersOf = (items: readonly { itemNo: number }[]) => items.map(({ itemNo }) => itemNo);
+
+    it('BLK-1 BLK-2 items of all pages are numbered, end once and only in their own action, and are listed by result', async () => {
+      const { store } = world;
+      const other = await createPreview(store, request, threePages());
+      const id = await createPreview(store, request, threePages());
+      await endItems(store, id, [
+        { itemNo: 3, obstacle: null },
+        { itemNo: 5, obstacle: 'SECOND' },
+      ]);
+      for (const itemNo of [2, 3])
+        expect(
+          await endItems(store, id, [{ itemNo, obstacle: null }]).catch((error) => error),
+        ).to.be.instanceOf(Error);
+      expect(numbersOf(await listPendingItems(store, other, 3))).to.deep.equal([1, 3, 4]);
+      expect(numbersOf(await listPendingItemsOfTasks(store, id, ['1']))).to.deep.equal([1, 4]);
+      expect(await listPendingItemsOfTasks(store, id, ['2'])).to.deep.equal([]);
+      expect((await sumItems(store, id)).differing).to.deep.equal({ items: 2, amount: '12.00' });
+      for (const [filter, afterItemNo, numbers, cursor] of [
+        [{}, 2, [3, 4], '4'],
+        [{ state: 'LEFT_OUT' }, 0, [2, 5], null],
+        [{ reason: 'SECOND' }, 0, [5], null],
+      ] as const) {
+        const page = await listItems(
+          store,
+          id,
+          { state: null, reason: null, stationSelection: null, ...filter },
+          { afterItemNo, limit: 2 },
+        );
+        expect([numbersOf(page.items), page.nextCursor]).to.deep.equal([numbers, cursor]);
+      }
+    });
+
+    it('BLK-1 exactly 50,000 items are accepted', async () => {
+      // Only the counting matters here, so the transactions that store items are left out.
+      class WithoutItems extends Store {
+        override async transaction<T>(name: string, run: (tx: Transaction) => Promise<T>): Promise<T> {
+          return name === 'add preview items' ? (undefined as T) : super.transaction(name, run);
+        }
+      }
+      const counting = new WithoutItems(world.store.orm);
+      async function* pages() {
+        for (let page = 0; page < 50; page++) yield Array<NewItem>(1_000).fill(item('1.00', 'MATCHED'));
+      }
+      expect((await show(await createPreview(counting, request, pages()))).state).to.equal('PREVIEW');
+    });
+
+    it('BLK-1 an incomplete preview can neither be seen nor started; an old one is removed with more than 5,000 items', async () => {
+      const { store } = world;
+      const id = await insertPreview(store, request);
+      expect(await findBulkAction(store, id)).to.equal(null);
+      expect([(await show(id)).code, (await start(id)).body.code]).to.deep.equal(
+        Array(2).fill('NO_SUCH_BULK_ACTION'),
+      );
+      await insertRows(
+        store,
+        BulkActionItems,
+        Array.from({ length: 5_001 }, (_, item_no) => ({
+          action_id: id,
+          item_no,
+          partner_org_id: '1',
+          amount: '1.00',
+        })),
+      );
+      await changeRow(store, BulkActions, { id }, { create_time: '2020-01-01' });
+      await removeOldPreviews(store);
+      expect(await listPendingItems(store, id, 1)).to.deep.equal([]);
+    });
+  });
+
+  it('BLK-1 BLK-2 only a started action can be stopped, as its own kind; it is listed by kind and user, and never removed as a preview', async () => {
+    await verify(world, roofs.bills.slice(0, 1));
+    const { id } = await preview();
+    expect((await post(`/${id}/stop`)).body.code).to.equal('NOT_STARTED');
+    await startBulkAction(world.store, { actionId: id, kind: 'VERIFY', actor: 'Wu', reason: REASON });
+    expect((await listAudit(world.store)).at(-1)!.after).to.deep.equal({
+      toChange: { items: 2, amount: '240.00' },
+      leftOut: { items: 1, amount: '120.00' },
+    });
+    expect((await world.plane.ask('POST', `/bulk-retries/${id}/stop`)).status).to.equal(404);
+    await removePreview(world.store, id);
+    for (const [query, totals] of [
+      ['startedBy=Wu', [3]],
+      ['startedBy=Xu', []],
+      ['kind=RETRY', []],
+    ] as const) {
+      const { items } = (await world.plane.ask('GET', `/bulk-actions?${query}`)).body;
+      expect(
+        items.map((action: { total: { items: number } }) => action.total.items),
+        query,
+      ).to.deep.equal(totals);
+    }
+    await changeTasks(world.store, { taskCode: `BULK:${id}` }, { status: TaskStatus.FAILED, retryCount: 1 });
+    expect((await post(`/${id}/resume`)).status, 'it is retried automatically').to.equal(409);
+  });
+
+  it('BLK-2 an outage leaves no item out, and steps grow again after a success', async () => {
+    const { id } = await preview();
+    await start(id);
+    await changeTasks(world.store, { taskCode: `BULK:${id}` }, { result: { stepSize: 1 } });
+    const claimed = await claim(world.stages, 'bulk-action', NOBODY);
+    const actor = bulkActionActor({ handlers: () => new Map() });
+    const failure = new Failure('OUTAGE', 'no database', { reach: 'platform' });
+    expect(
+      await world.store.transaction('test', (tx) => actor.onFailure!(tx, claimed.tasks[0]!, failure)),
+    ).to.deep.equal({ kind: 'failed', failure });
+    await unclaim(world.store, claimed);
+    for (const done of [1, 3]) {
+      await world.step('bulk-action', NOBODY);
+      expect((await show(id)).done.items).to.equal(done);
+    }
+  });
+
+  it('BLK-3 the verdict UNQUALIFIED also removes the reason, and only that of its own bill', async () => {
+    for (const { partnerBillId: id } of roofs.bills)
+      await changeRow(world.store, PartnerBills, { id }, { lost_verification: 'PUSHED_AGAIN' });
+    await verify(world, roofs.bills.slice(1, 2), 'UNQUALIFIED');
+    const list = async (query: string) =>
+      (await world.plane.ask('GET', `/partner-bills?partnerOrgId=${roofs.partnerOrgId}${query}`)).body.items;
+    expect((await list('')).map((one: { lostVerification: unknown }) => one.lostVerification)).to.deep.equal([
+      'PUSHED_AGAIN',
+      null,
+      'PUSHED_AGAIN',
+    ]);
+    // An older version verifies a bill without removing the reason.
+    await changeRow(
+      world.store,
+      PartnerBills,
+      { id: roofs.bills[0]!.partnerBillId },
+      { partner_query_status: 'VERIFIED' },
+    );
+    expect(await list('&lostVerification=PUSHED_AGAIN')).to.have.length(1);
+  });
+
+  it('BLK-1 each amount of our bill and the status of the comparison belong to what a preview has shown', async () => {
+    const { partnerBillId } = roofs.bills[0]!;
+    const shown = async () => (await listVerifiableBills(world.store, [partnerBillId]))[0]!.shown;
+    const changes: Columns<typeof Differences>[] = [
+      { status: 'PLATFORM_ONLY' },
+      { platform_settlement: '0.01' },
+      { platform_pre_rent: '0.01' },
+      { platform_freeze: '0.01' },
+      { platform_deduction: '0.01' },
+    ];
+    for (const change of changes) {
+      const earlier = await shown();
+      await changeRow(world.store, Differences, { partner_bill_id: partnerBillId }, change);
+      expect(await shown(), JSON.stringify(change)).to.not.equal(earlier);
+    }
+  });
+
+  it('BLK-3 a bill also loses its verification when our own bill is deleted', async () => {
+    const { partnerOrgId, mappings, bills } = roofs;
+    await verify(world, bills);
+    const deletions = [{ platformStationId: mappings[1]!.platformStationId, billYearMonth: JANUARY }];
+    await world.plane.ask('POST', '/platform-bills', { partnerOrgId, deletions });
+    expect(await verdicts()).to.deep.equal(['VERIFIED', 'NOT_VERIFIED', 'VERIFIED']);
+    expect((await preview({ partnerOrgId, lostVerification: 'PLATFORM_BILL_CHANGED' })).total.items).to.equal(
+      1,
+    );
   });
 });

@@ -64,6 +64,12 @@ describe('control: full refreshes', () => {
       ]);
     });
 
+    it('ACC-14 the first possible month is accepted, also for a partner whose payment flow is disabled', async () => {
+      await makePartner(testStore.store, { partner_org_id: '9', payment_flow: 'DISABLED' });
+      const { status, body } = await ask({ partnerOrgId: '9', cutOffMonth: '2010-01' });
+      expect([status, body.cutOffMonth]).to.deep.equal([202, '2010-01']);
+    });
+
     it('DIF-14 a new full refresh replaces an older waiting one; the response and the audit name it', async () => {
       const first = (await ask(REQUEST)).body;
       const second = (await ask(REQUEST)).body;

@@ -148,6 +148,10 @@ describe('the identity of a refresh task', () => {
     });
   }
 
+  it('DIF-13 the same account and differences at another station give another task', () => {
+    expect(keyOf({}, [scope('1'), scope('2', { platformStationId: '3' })])).to.not.equal(keyOf());
+  });
+
   it('DIF-13 each part of a message is a separate task', () => {
     const scopes = numbers(51).map((station) => scope(station));
     expect(new Set([0, 1, 2].map((shard) => keyOf({}, scopes, shard))).size).to.equal(3);
@@ -293,5 +297,13 @@ describe('the progress of a refresh task', () => {
         expect(progress.currentAccountId).to.equal(null);
       }),
     );
+  });
+
+  it('ACC-10 ACC-12 the differences of several skipped accounts add up', () => {
+    const progress = [nine, nine, nine, ten, ten, ten].reduce(
+      (before, account) => fail(before, account).progress,
+      NOT_STARTED,
+    );
+    expect(progress).to.include({ skippedAccountCount: 2, skippedScopeCount: 4, lastSkippedAccountId: '10' });
   });
 });

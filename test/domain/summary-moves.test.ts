@@ -142,4 +142,21 @@ describe('changes of the monthly summaries', () => {
       }),
     );
   });
+
+  it('DIF-9 a change of only the status, or of only one rent, changes the summary', () => {
+    const old = {
+      projectCompanyId: '1',
+      shareMonth: '2026-01',
+      status: 'MATCHED',
+      partnerRent: '0.00',
+      platformRent: '0.00',
+      diffRent: '0.00',
+    } as const;
+    expect(summaryMoves([old], [{ ...old, status: 'MISMATCHED' }])[0]).to.include({
+      matched: -1,
+      mismatched: 1,
+    });
+    for (const change of [{ partnerRent: '0.01' }, { platformRent: '0.01' }, { diffRent: '0.01' }])
+      expect(summaryMoves([old], [{ ...old, ...change }])[0]).to.include(change);
+  });
 });

@@ -7,9 +7,12 @@ import { expect } from 'chai';
 import { funnelStageNumber, Place } from '../../src/domain/place.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { askPreRentChecks } from '../../src/scheduler/ask-pre-rent-checks.ts';
+import { listPartnersWithUncheckedBills } from '../../src/store/bills/unchecked-bills.ts';
 import { Push, PushedRowPlace } from '../../src/store/entities/push.ts';
+import { BEFORE_ALL } from '../../src/store/invariants/key-ranges.ts';
 import { alias } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
+import { withStoppedClock } from '../support/clock.ts';
 import { makeMapping } from '../support/factory.ts';
 import { acceptPush, bill, makeStagedPartner, openStages, type Stages } from '../support/stages.ts';
 import { Differences, PartnerBills } from '../support/tables.ts';
@@ -132,5 +135,63 @@ describe('scheduler: missing pre-rent checks', () => {
       await look();
       expect(await refreshesOf(partner), deduction).to.have.length(refreshes);
     }
+  });
+
+  for (const [what, options, counts] of [
+    [
+      'requests for a partner are ten minutes apart, then twenty',
+      { restMs: 0 },
+      [
+        [0, 1],
+        [599_999, 1],
+        [600_000, 2],
+        [1_799_999, 2],
+        [1_800_000, 3],
+      ],
+    ],
+    [
+      'searches are ten minutes apart',
+      {},
+      [
+        [0, 1],
+        [600_000, 2],
+        [1_300_000, 2],
+        [1_899_999, 2],
+        [1_900_000, 3],
+      ],
+    ],
+  ] as const)
+    it(`ACC-16 ${what}`, async () => {
+      const partnerOrgId = await makeUnchecked();
+      const job = askPreRentChecks(options);
+      await withStoppedClock(async (setMs) => {
+        for (const [atMs, refreshes] of counts) {
+          setMs(atMs);
+          await job.runOnce(stages.engine);
+          expect(await refreshesOf(partnerOrgId), `at ${atMs} ms`).to.have.length(refreshes);
+          await changeTasks(store, { partnerOrgId, stage: 'account-full' }, { status: TaskStatus.SUCCESS });
+        }
+      });
+    });
+
+  it('ACC-16 a verified bill needs a full refresh unless its own is on the way; so does a bill whose push was removed', async () => {
+    const partner = await makeUnchecked();
+    const found = () => listPartnersWithUncheckedBills(store, { after: [BEFORE_ALL], upTo: null });
+    const places = `${w} JOIN ${p} ON ${p.pushId} = ${w.pushId} AND ${p.partnerOrgId} = ?`;
+    await store.change(`UPDATE ${PartnerBills} SET ${PartnerBills.partnerQueryStatus} = 'VERIFIED'`);
+    for (const [place, leftAt, expected] of [
+      ['ACCOUNT_FAILED', funnelStageNumber('refreshed'), [partner]],
+      ['DIFF_PENDING', null, []],
+      ['ACCOUNT_PENDING', null, []],
+    ] as const) {
+      await store.change(`UPDATE ${places} SET ${w.place} = ?, ${w.leftAt} = ?`, [
+        partner,
+        Place[place],
+        leftAt,
+      ]);
+      expect(await found(), place).to.deep.equal(expected);
+    }
+    await store.change(`DELETE w FROM ${places}`, [partner]);
+    expect(await found()).to.deep.equal([partner]);
   });
 });

@@ -9,6 +9,7 @@ import type { Sql, SqlValue } from '../../src/store/sql.ts';
 import {
   type AnyTable,
   Credentials,
+  Differences,
   Locks,
   Mappings,
   Orders,
@@ -244,6 +245,25 @@ export async function makePlatformBill(
   });
   await recalculateAccounts(sql, 'platform', [where.accountId], null);
   return billId;
+}
+
+/**
+ * Creates a difference without bills, and without changing the monthly summary.
+ * @returns its id
+ */
+export async function makeDifference(
+  sql: Sql,
+  where: { partnerOrgId: string; platformStationId: string; month: string },
+  columns: Columns<typeof Differences> = {},
+): Promise<string> {
+  return insertNumberedRow(sql, Differences, {
+    partner_org_id: where.partnerOrgId,
+    station_id: where.platformStationId,
+    share_month: where.month,
+    project_company_id: '1',
+    status: 'MATCHED',
+    ...columns,
+  });
 }
 
 /**
