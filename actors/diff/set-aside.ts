@@ -80,7 +80,8 @@ export function findInconsistentStations(
         );
         return [{ station: placed.message, failure }];
       }
-      // A station has no such deduction if it had no platform station when its bills were written.
+      // The batch deduction is the station's total deduction when its bills were written. It is missing if the station
+      // had no platform station then.
       if (anyDeduction && batchDeduction === null) {
         const failure = new Failure(
           'NO_BATCH_DEDUCTION',

@@ -1,11 +1,11 @@
 /**
- * Activation phase of a submit, after its version was published (PAY-5). It works in batches: reserved locks become
+ * Activation phase of a submit, after its version was published (PAY-5). It works in steps: reserved locks become
  * ACTIVE, and locks of bills that a revision has kept move to the new version. Then the bills that the revision has
  * removed are released from the version published before. The phase waits while a release of another version of the
  * order is unfinished.
  *
  * Protected by: the rows of both versions. The earlier one is locked first, so that its releases cannot run during a
- * batch.
+ * step.
  */
 
 import { ORDER_BILL_IDS_MAX } from '../domain/lock-release.ts';
@@ -30,7 +30,7 @@ import { acceptPhase } from './submit-task.ts';
 import { requireNoRelease } from './unfinished-releases.ts';
 
 /** About how many locks one transaction changes. The kept bills of a station stay together. */
-const LOCKS_PER_BATCH = 500;
+const LOCKS_PER_STEP = 500;
 
 /**
  * Called before the submit's own version is locked, because versions are locked in ascending order. Returns null if no
@@ -42,12 +42,13 @@ export async function lockEarlierVersion(tx: Transaction, data: SubmitTaskData):
   return earlier === null ? null : tx.lock(PaymentOrderVersion, earlier.id);
 }
 
+/** Does one step. The engine calls it again while it returns `continues`; the phase's `batch` row has the progress. */
 export async function activateLocks(tx: Transaction, task: ClaimedTask, submit: Submit): Promise<TaskResult> {
   const { version, batch } = submit;
   const earlier = await findPublishedBefore(tx, version);
   await requireNoRelease(tx, version);
   beginPhase(task, submit);
-  const locksMax = batch.batchSize ?? LOCKS_PER_BATCH;
+  const locksMax = batch.batchSize ?? LOCKS_PER_STEP;
   const activated = await activateReserved(tx, version, locksMax);
   if (activated > 0)
     return saveProgress(tx, task, submit, { lastItemId: batch.lastItemId, processed: activated });

@@ -161,7 +161,11 @@ async function finishBuild(tx: Transaction, task: ClaimedTask, submit: Submit): 
  * Each bill must be either reserved or kept (PAY-3, PAY-4).
  * @throws Failure `RESERVED_LOCK_INCOMPLETE`, which ends the submit at once
  */
-export async function requireHeld(tx: Transaction, submit: Submit, expected: number | null): Promise<number> {
+export async function requireHeld(
+  tx: Transaction,
+  submit: Submit,
+  expected: number | null = null,
+): Promise<number> {
   const { bills, reserved, kept } = await countHeldBills(
     tx,
     submit.version,

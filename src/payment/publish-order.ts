@@ -12,19 +12,22 @@ import { beginPhase } from './submit-context.ts';
 import { acceptPhase } from './submit-task.ts';
 import { requireNoRelease } from './unfinished-releases.ts';
 
+/** This phase has only one step, so it stores no position from which to continue. */
+const NO_LAST_ITEM = '0';
+
 export async function publishOrder(tx: Transaction, task: ClaimedTask, submit: Submit): Promise<TaskResult> {
   const { version, order, session, batch } = submit;
   if (order.orderStatus !== 'OPEN')
     throw new Failure('ORDER_NOT_OPEN', `Order ${order.id} is ${order.orderStatus}`, { retryable: false });
-  // Payment results of the published version also lock the order's row. So bills that they release are not counted as
-  // kept.
+  // A payment result may release bills of the version published before. It also locks the order's row, so it cannot
+  // run between the count of the locked bills and the commit.
   await requireNoRelease(tx, version);
-  const bills = await requireHeld(tx, submit, null);
+  const bills = await requireHeld(tx, submit);
   beginPhase(task, submit);
   version.move('BUILT', 'PUBLISHED');
   order.publish(version);
   session.move(version, 'PUBLISHING', 'PUBLISHED_LOCK_SYNCING');
-  batch.advance(task, '0', bills);
+  batch.advance(task, NO_LAST_ITEM, bills);
   batch.finish(task);
   await acceptPhase(tx, 'LOCK_ACTIVATE', submit);
   return { kind: 'succeeded', finalResult: 'FULL_SUCCESS', result: { paymentOrderId: order.id, bills } };

@@ -2,9 +2,10 @@
  * A transaction that does the work of several stages changes the same rows again and again, and no other transaction
  * can see the states in between. So it keeps these rows in memory, and writes only their last state (ENG-20).
  *
- * Deferred rows are written before any statement that names their table or columns. Only the code inside
- * `Sql.withDeferred` must take them from memory. A savepoint that rolls back restores them. Queries through `tx.em` are
- * not noticed, so do not defer rows that are loaded as entities.
+ * `Transaction.deferringWrites` turns this on; `MOVED_PLACES` is an example. Deferred rows are written before any
+ * statement that names their table or columns, so ordinary SQL sees current data. SQL inside `Sql.withDeferred` is the
+ * exception: there, the callback must read the rows of that kind from its map. A savepoint that rolls back restores
+ * them. Queries through `tx.em` are not noticed, so do not defer rows that are loaded as entities.
  */
 import { assert } from '../errors.ts';
 import type { DeferredKind, Sql } from './sql.ts';

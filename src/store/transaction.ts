@@ -7,6 +7,9 @@
  *
  * After a conflict (1213 deadlock, 1205 lock wait timeout) the whole outermost transaction runs again (ENG-13).
  * Retrying a savepoint would not help: a deadlock has already removed it.
+ *
+ * Before a statement runs, the changes in memory that it needs are written: deferred rows (`deferred-writes.ts`) and
+ * locked entities (`lock`). New ids are checked before the commit (IDS-1).
  */
 
 import { setTimeout as pause } from 'node:timers/promises';

@@ -10,7 +10,8 @@
  * States between the stages are not stored: see `store/deferred-writes.ts` and `store/tasks/inline-tasks.ts`.
  *
  * This is only a shortcut. A task that it does not finish stays PENDING, and its stage is woken after the commit. So
- * failures, pauses, stops and retries are handled by that stage alone.
+ * failures, pauses, stops and retries are handled by that stage alone. If a later stage throws, its savepoint is rolled
+ * back. After a deadlock or an error in a deferred write, the whole round runs again without the shortcut.
  */
 
 import { routeOf } from '../../queues/route.ts';

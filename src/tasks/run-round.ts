@@ -64,7 +64,7 @@ export interface RoundProgress {
   begun: boolean;
   /** The slot row as it was when this round locked it. */
   slot: HeldSlot | null;
-  /** The next stages have done their work, but some of their writes may still follow. */
+  /** The next stages were tried. A later error may come from their writes, so the round is repeated without them. */
   wentOn: boolean;
 }
 
@@ -95,7 +95,7 @@ async function runSteps(
   // 2. Honour stop requests. A task that has failed is stopped at the end, after its failure was recorded.
   const tasks = failed === null ? await withoutStoppedAndBusy(tx, round, counts) : round.tasks;
 
-  // 3. Do the work, or record why it failed.
+  // 3. Do the work, also that of the next stages (`go-on.ts`), or record why it failed.
   const results =
     failed === null
       ? await doWork(turn, tx, tasks, nextSlots, progress)
@@ -160,8 +160,8 @@ async function doWork(
  */
 function isTurnOver(turn: Turn, failed: FailedRun | null, results: TaskResults): boolean {
   if (failed === null) return turn.limits.isOver();
-  const goesOn = [...results.values()].some((result) => result.kind === 'continues');
-  if (goesOn) return turn.engine.stopping.aborted;
+  const hasMoreSteps = [...results.values()].some((result) => result.kind === 'continues');
+  if (hasMoreSteps) return turn.engine.stopping.aborted;
   return turn.limits.isOver() || endsTurn(turn.faults, faultOf(failed));
 }
 

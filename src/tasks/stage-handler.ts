@@ -87,6 +87,7 @@ export interface StageHandler {
   /**
    * Takes the leases that the work needs, calls `run` with the tasks whose leases it got, and releases the leases after
    * the transaction has ended (ENG-18).
+   * @returns the tasks whose leases it did not get
    */
   withLeases?(
     tasks: readonly ClaimedTask[],

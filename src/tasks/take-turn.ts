@@ -103,6 +103,6 @@ export async function wakeQuietly(engine: Engine, slot: SlotKey): Promise<void> 
   try {
     await engine.wake.wakeSlot({ stage: slot.stage, partnerOrgId: slot.partnerOrgId, slotNo: slot.slotNo });
   } catch (error) {
-    engine.observer.trouble(`waking a slot at ${slot.stage}; the scan will`, error);
+    engine.observer.trouble(`waking a slot at ${slot.stage}; the scan will find the work`, error);
   }
 }
