@@ -104,7 +104,7 @@ function faultsOfAnyAddress(url: URL, kind: string): string[] {
 }
 
 function isLoopback(host: string): boolean {
-  return host === 'localhost' || host === '::1' || /^127\./.test(host);
+  return host === 'localhost' || host === '::1' || (isIP(host) === 4 && host.startsWith('127.'));
 }
 
 function faultsOfReceiver(url: URL, kind: WebhookKind): string[] {

@@ -86,4 +86,37 @@ describe('settings of webhooks', () => {
     expect(secrets(`own:${SIGNING.slice(0, -1)}`), 'too short').to.match(/"own" must be whsec_/);
     expect(() => readMessageConfig({ ROOFTALLY_WEBHOOK_SECRETS: 'other:x' })).to.throw('has no webhook');
   });
+
+  it('MSG-4 a robot may be reached without TLS only on this machine', () => {
+    const faultsAt = (host: string) => faultsOf({ ROOFTALLY_WEBHOOKS: `a=wecom:http://${host}/?key=k` });
+    for (const host of ['localhost', '[::1]', '127.1.2.3']) expect(faultsAt(host), host).to.equal('');
+    for (const host of ['10.127.0.1', '127.example.com'])
+      expect(faultsAt(host), host).to.contain('must begin with https');
+  });
+
+  it('MSG-4 forbidden ranges of addresses are refused to their end, and each product is known by all its hosts', () => {
+    const faultsAt = (host: string) => faultsOf({ ROOFTALLY_WEBHOOKS: `a=json:https://${host}/` });
+    for (const host of [
+      '0.255.0.1',
+      '255.255.255.255',
+      '[febf::1]',
+      '[ffff::1]',
+      'api.dingtalk.com',
+      'open.larksuite.com',
+    ])
+      expect(faultsAt(host), host).to.contain('has an address');
+    for (const host of ['1.0.0.1', '169.255.0.1', '223.0.0.1', '[fec0::1]'])
+      expect(faultsAt(host), host).to.equal('');
+  });
+
+  it('MSG-4 a name may have 32 characters, and a secret 64 bytes', () => {
+    const faultsWith = (name: string, bytes: number) =>
+      faultsOf({
+        ROOFTALLY_WEBHOOKS: `${name}=json:https://hooks.example.com,`,
+        ROOFTALLY_WEBHOOK_SECRETS: `${name}:whsec_${Buffer.alloc(bytes).toString('base64')},`,
+      });
+    expect(faultsWith('a'.repeat(32), 64)).to.equal('');
+    expect(faultsWith('a'.repeat(33), 64)).to.contain('must look like');
+    expect(faultsWith('a', 67)).to.contain('must be whsec_');
+  });
 });
