@@ -79,7 +79,7 @@ function parseReplies(text: string, count: number): string[] | null {
     const length = Number(line.slice(1));
     if (length >= 0 && text.length < at + length + 2) return null;
     replies.push(`$${length < 0 ? '' : text.slice(at, at + length)}`);
-    at += Math.max(length + 2, 0);
+    if (length >= 0) at += length + 2;
   }
   return replies;
 }

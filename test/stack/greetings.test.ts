@@ -51,6 +51,25 @@ describe('stack: detecting the type of a server', () => {
     );
     expect(refusal).to.include('NOAUTH');
   });
+
+  it('the answer to the login is left out, a missing value is empty, and Valkey is recognised', () =>
+    withServer('+OK\r\n$-1\r\n$20\r\nvalkey_version:8.1.0\r\n', async (port) => {
+      const target = { url: `redis://:password@${LOOPBACK}:${port}`, timeoutMs: 5_000 };
+      expect(await askRedis(target, [['GET', 'a']])).to.deep.equal(['']);
+      expect(await readRedisVersion(target)).to.equal('Valkey 8.1.0');
+    }));
+
+  it('an incomplete response is not used', async () => {
+    await withServer('$4\r\nPON', async (port) => {
+      const target = { url: `redis://${LOOPBACK}:${port}`, timeoutMs: 5_000 };
+      expect(await askRedis(target, [['PING']]).catch((error) => error)).to.be.instanceOf(Error);
+    });
+    await withServer(packet(10, '8.4.3').subarray(0, -1).toString(), async (port) => {
+      expect(await readGreeting({ host: LOOPBACK, port, timeoutMs: 5_000 }).catch(String)).to.include(
+        'without a greeting',
+      );
+    });
+  });
 });
 
 function packet(kind: number, text: string): Buffer {
