@@ -131,4 +131,30 @@ describe('texts of errors', () => {
       for (const show of [errorLine, errorText])
         expect(show(error)).to.include('mysql://…@host').and.to.not.include('Zhang');
   });
+
+  it('RUN-1 errors of MySQL and MariaDB that quote only names keep them', () => {
+    for (const errno of [1044, 1045, 1048, 1049, 1114, 1130, 1364, 1698, 3819, 4025])
+      expect(textOf(fromDatabase(errno, "'name' failed\nZhang")), String(errno)).to.equal("'name' failed");
+  });
+
+  it('RUN-1 a name or code that is not an identifier is left out, and so is the content of a thrown object', () => {
+    const error = Object.assign(new Error('no'), {
+      name: 'Zhang San',
+      code: 'x'.repeat(61),
+      errno: 'Zhang',
+      sqlState: 'Zhang San',
+    });
+    expect(reportError(error)).to.have.all.keys('type', 'message', 'stack').and.include({ type: 'Error' });
+    expect(textOf(['Zhang'])).to.equal('[object Array]');
+  });
+
+  it('RUN-1 a report has up to 1,000 characters of the message, 20 frames and four causes', () => {
+    const error = new AggregateError([], 'x'.repeat(1_000));
+    error.errors.push(error);
+    error.stack = '    at x.ts:1:2\n'.repeat(21);
+    const { message, stack, cause } = reportError(error);
+    expect(message).to.equal(error.message);
+    expect(stack.split('\n')).to.have.length(1 + 20);
+    expect(cause?.cause?.cause?.cause).to.have.all.keys('type', 'message', 'stack');
+  });
 });

@@ -276,6 +276,7 @@ describe('bulk: verification', () => {
     await work();
     expect((await show(id)).state).to.equal('FAILED');
     expect((await post(`/${id}/resume`)).body.state).to.equal('RUNNING');
+    expect((await listAudit(world.store)).at(-1)).to.include({ actor: 'admin-token', action: 'TASK_RUN' });
     await work();
     expect(await show(id)).to.deep.include({ state: 'DONE', done: { items: 3, amount: '360.00' } });
     expect((await post(`/${id}/resume`)).status).to.equal(409);

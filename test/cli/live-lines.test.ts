@@ -38,4 +38,16 @@ describe('lines that are updated on a terminal', () => {
     lines.show(['a 1', 'b 2']);
     expect(log.written).to.deep.equal(['a 1\n', 'b 1\n', 'b 2\n']);
   });
+
+  it('old text is erased in each line and below the last; without a terminal, kept lines are not repeated', () => {
+    const [terminal, log] = [screen({ isTTY: true }), screen({ isTTY: false })];
+    for (const lines of [new LiveLines(terminal), new LiveLines(log)]) {
+      lines.show(['a']);
+      lines.show(['b']);
+      lines.keep();
+      lines.show(['b']);
+    }
+    expect(terminal.written[1]).to.equal('\u001b[1A\u001b[2Kb\n\u001b[0J');
+    expect(log.written).to.deep.equal(['a\n', 'b\n']);
+  });
 });

@@ -9,6 +9,7 @@ import { expect } from 'chai';
 import type { Command } from 'commander';
 import { ApiClient, ApiError } from '../../src/cli/api-client.ts';
 import { LiveLines } from '../../src/cli/live-lines.ts';
+import { pushCommand } from '../../src/cli/push.ts';
 import type { PushReport } from '../../src/cli/push-report.ts';
 import { readNotes } from '../../src/cli/read-notes.ts';
 import { contentHeaders, sendPush } from '../../src/cli/send-push.ts';
@@ -226,5 +227,30 @@ describe('requests of the command line', () => {
       expect(await readNotes({ client, pushId: '7' }, report), place).to.have.length(notes);
     }
     expect(seen.request.url).to.equal('/api/v1/pushes/7/bills?place=DIFF_FAILED&limit=200');
+  });
+
+  it('push uses the given idempotency key or a new one, and exits with 1 only if every row was refused', async () => {
+    const figures = {
+      counts: { requested: 2, accepted: 1 },
+      amounts: { requested: '2.00', accepted: '1.00' },
+    };
+    const receipts = [{ receipt: 'ACCEPTED' }, ...Array(20).fill({ receipt: 'REFUSED' })];
+    const keys = new Set();
+    for (const [code, options, expected] of [
+      ['REJECTED', ' --identity mine --watch', 1],
+      ['PARTIALLY_ACCEPTED', '', 0],
+      ['ACCEPTED', '', 0],
+    ] as const) {
+      const { exitCode, lines } = await run(
+        pushCommand().option('--token <token>'),
+        `${file} --key k${options}`,
+        { code, receipts, ...figures },
+      );
+      expect([exitCode, lines.length], code).to.deep.equal([expected, 21]);
+      keys.add(seen.request.headers['idempotency-key']);
+    }
+    expect([...keys])
+      .to.have.length(3)
+      .and.include('mine');
   });
 });

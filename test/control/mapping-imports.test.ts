@@ -5,7 +5,10 @@
 import { expect } from 'chai';
 import { mappingImportActor } from '../../actors/mapping-import.ts';
 import { readTableFile } from '../../src/control/read-table-file.ts';
-import { mappingImportTaskCode } from '../../src/domain/mapping-import.ts';
+import { mappingImportTaskCode, stateOfImport } from '../../src/domain/mapping-import.ts';
+import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
+import { type PlannedMapping, readMappingFacts } from '../../src/mappings/read-mapping-facts.ts';
+import { startMappingImport } from '../../src/mappings/start-import.ts';
 import { findTaskByCode } from '../../src/store/tasks/tasks.ts';
 import { failNewTask, markManuallyDue } from '../../src/store/tasks/waiting-tasks.ts';
 import { takeTurn } from '../../src/tasks/take-turn.ts';
@@ -14,7 +17,8 @@ import type { TestStore } from '../support/database.ts';
 import { makeEngine, openToyStore, type TestEngine } from '../support/engine.ts';
 import { insertRows, makeMapping, makePartner, makePropStation } from '../support/factory.ts';
 import { sizeOf } from '../support/full-run.ts';
-import { Audits, PropStations } from '../support/tables.ts';
+import { Audits, Mappings, PropStations } from '../support/tables.ts';
+import { removeTasks } from '../support/tasks.ts';
 
 const HEADINGS = '合作方电站编码,合作方电站编号,我方电站编码,项目公司,项目公司编号,生效月份,失效月份';
 
@@ -257,5 +261,70 @@ describe('control: imports of station mappings', () => {
     expect(await readState()).to.equal('RUNNING');
     await work();
     expect(await readState()).to.equal('DONE');
+  });
+
+  it('CON-42 an import is running while its task has attempts left, and stopped if its task is stopped or cancelled', () => {
+    const task = { status: TaskStatus.RUNNING, activation: Activation.ACTIVE, hasGivenUp: false };
+    for (const [change, state] of [
+      [{ status: TaskStatus.FAILED }, 'RUNNING'],
+      [{ hasGivenUp: true }, 'RUNNING'],
+      [{ status: TaskStatus.CANCELLED }, 'STOPPED'],
+      [{ activation: Activation.STOPPED }, 'STOPPED'],
+    ] as const)
+      expect(stateOfImport({ ...task, ...change })).to.equal(state);
+  });
+
+  it('CON-42 an import runs in the name of who started it, and another person cannot start it again', async () => {
+    const { id } = (await check(['S-1,SID-1,,Sunny project,77,2026-01,'])).body;
+    await startMappingImport(testStore.store, { importId: id, actor: 'Li', reason: 'Takeover' });
+    expect((await start(id)).body.code).to.equal('STARTED_ALREADY');
+    await work();
+    const [started, created] = await listAudit(testStore.store);
+    expect(started).to.include({
+      action: 'STATION_MAPPING_IMPORT',
+      target: partnerOrgId,
+      actor: 'Li',
+      reason: 'Takeover',
+    });
+    expect(created).to.include({ action: 'STATION_MAPPING_CREATE', actor: 'Li' });
+  });
+
+  for (const [behaviour, errno, outcomes, saved] of [
+    [
+      'a row that cannot be saved is left out, and the others are imported',
+      1366,
+      ['CREATED', 'INTERNAL', 'CREATED'],
+      2,
+    ],
+    ['while the database is read-only, no row is left out', 1290, ['CREATED', 'CREATED', 'CREATED'], 0],
+  ] as const)
+    it(`CON-42 ${behaviour}`, async () => {
+      const { store } = testStore;
+      const { id } = (await check(['A', 'B', 'C'].map((no) => `${no},SID-${no},,Sunny project,77,2026-01,`)))
+        .body;
+      await start(id);
+      await store.change(
+        `CREATE TRIGGER break_one BEFORE INSERT ON ${Mappings} FOR EACH ROW
+           IF NEW.${Mappings.partnerStationNo} = 'B' THEN SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = ${errno}; END IF`,
+      );
+      await work().finally(() => store.change('DROP TRIGGER break_one'));
+      expect(await outcomesOf(id)).to.deep.equal(outcomes);
+      expect(await mappings()).to.have.length(saved);
+      await removeTasks(store, { taskCode: mappingImportTaskCode(id) });
+    });
+
+  it('CON-42 a platform station that one row takes or gives up is taken or free for the next rows', async () => {
+    const { store } = testStore;
+    const [old, next] = [await makePropStation(store), await makePropStation(store)];
+    await makeMapping(store, partnerOrgId, { partner_station_no: 'A', platform_station_id: old });
+    const plan = (partnerStationNo: string, platformStationId: string | null) =>
+      ({ before: null, after: { partnerStationNo, platformStationId } }) as PlannedMapping;
+    const plans = [plan('A', old), plan('B', old), plan('B', next), plan('B', null)];
+    const facts = await readMappingFacts(store, partnerOrgId, plans);
+    const owners = () => plans.map((one) => facts.of(one).takenBy);
+    expect(owners()).to.deep.equal([null, 'A', null, null]);
+    facts.keep(plan('A', old).after, plan('A', next).after);
+    facts.keep(null, plan('C', null).after);
+    expect(owners()).to.deep.equal([null, null, 'A', null]);
   });
 });

@@ -374,4 +374,17 @@ describe('GET /api/v1/pushes/{pushId}', () => {
     }
     expect(seen).to.deep.equal(made.reverse());
   });
+
+  it('COV-0 if the bills of a large push cannot be counted, the next request tries again', async () => {
+    const { store } = database;
+    const push = (await findPush(store, partner.partnerOrgId, await pushTo(['2026-01'])))!;
+    const large = { ...push, counts: { requested: 20_000, accepted: 20_000, refused: 0 } };
+    mock.method(store, 'many', () => Promise.reject(new Error('not now')));
+    expect(
+      await countRows(store, large)
+        .catch(String)
+        .finally(() => mock.reset()),
+    ).to.contain('not now');
+    expect((await countRows(store, large)).groups).to.have.length(1);
+  });
 });

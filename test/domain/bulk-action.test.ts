@@ -1,5 +1,7 @@
 import { expect } from 'chai';
+import { findRetryObstacle } from '../../src/bulk/retry-obstacle.ts';
 import { afterBrokenStep, afterGoodStep, stateOfBulkAction } from '../../src/domain/bulk-action.ts';
+import { Place } from '../../src/domain/place.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 
 describe('domain: bulk actions', () => {
@@ -28,5 +30,26 @@ describe('domain: bulk actions', () => {
       'STOPPING',
       'CANCELLED',
     ]);
+  });
+
+  it('BLK-4 a task is retried only if it is still as the preview showed it', () => {
+    const task = {
+      status: TaskStatus.FAILED,
+      activation: Activation.ACTIVE,
+      runningAttempt: 3,
+      manuallyDue: 0,
+    } as const;
+    for (const [change, place, obstacle] of [
+      [{}, null, null],
+      [{ runningAttempt: 4 }, null, 'CHANGED_SINCE'],
+      [{ manuallyDue: 1 }, null, 'CHANGED_SINCE'],
+      [{ status: TaskStatus.PENDING }, null, 'CHANGED_SINCE'],
+      [{ status: TaskStatus.CANCELLED, activation: Activation.STOPPED }, null, 'TASK_CANCELLED'],
+      [{ activation: Activation.STOPPED }, null, 'TASK_STOPPED'],
+      [{ status: TaskStatus.SUCCESS }, Place.DIFF_FAILED, 'CHANGED_SINCE'],
+      [{ status: TaskStatus.SUCCESS }, Place.SKIPPED, null],
+      [{}, Place.SKIPPED, 'CHANGED_SINCE'],
+    ] as const)
+      expect(findRetryObstacle({ ...task, ...change }, 3, place), JSON.stringify(change)).to.equal(obstacle);
   });
 });

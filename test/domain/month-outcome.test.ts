@@ -285,4 +285,28 @@ describe('CON-1 the outcome of a station’s month', () => {
     const seen = new Set(Object.values(CASES).map(([, [code]]) => code));
     expect(OUTCOME_CODES.filter((code) => !seen.has(code))).to.deep.equal([]);
   });
+
+  it('a payment counts without a bill, and a refused correction counts for a bill that we do not pay', () => {
+    expect(outcomeOf(facts({ bill: null, payments: [{ amount: '0.01', paidTime: PAID_AT }] })).code).to.equal(
+      'PAID',
+    );
+    const notOurs = bill({ paymentStatus: 'NOT_APPLICABLE' });
+    expect(outcomeOf(facts({ bill: notOurs, pushes: [refused('INVALID_FIELD')] })).code).to.equal('REFUSED');
+  });
+
+  it('only the latest push can be blocked by a payment, and only for this reason', () => {
+    const pushes = [refused('INVALID_FIELD'), refused('PAYMENT_LOCKED')];
+    expect(outcomeOf(facts({ lock, pushes })).code).to.equal('IN_PAYMENT');
+  });
+
+  it('a future month is not due yet, or not expected at all', () => {
+    const future = { month: '2026-12', bill: null, pushes: [] };
+    expect(outcomeOf(facts(future)).code).to.equal('NOT_DUE_YET');
+    expect(outcomeOf(facts({ ...future, expected: false })).code).to.equal('NOT_EXPECTED');
+  });
+
+  it('the amount that is ready for payment is the payable one, not the rent', () => {
+    const reduced = bill({ deduction: '20.00', currentPayable: '100.00' });
+    expect(outcomeOf(facts({ bill: reduced })).parameters).to.deep.equal({ amount: '100.00' });
+  });
 });

@@ -1,5 +1,6 @@
 import { expect } from 'chai';
 import { describeChanges, type ReadableFormats } from '../../src/domain/operation-changes.ts';
+import { actionsOn, subjectKind } from '../../src/domain/operation-subject.ts';
 
 const formats: ReadableFormats = {
   money: (amount) => `¥${amount}`,
@@ -61,4 +62,69 @@ describe('domain: changes in an entry of the audit', () => {
       expect(wordsOf(after, before)).to.deep.equal(en);
       expect(wordsOf(after, before, 'zh')).to.deep.equal(zh);
     });
+
+  it('USR-8 removed values, zeros, times, lists and unknown fields are shown; of the ids only those with a name', () => {
+    const after = {
+      platformStationId: '7',
+      findings: 0,
+      until: '2026-01-02T03:04:00Z',
+      unqualifiedBills: [{}, {}],
+      fromNote: 'x',
+    };
+    const technical = {
+      billIds: ['1'],
+      rowNo: 1,
+      taskCode: 'T',
+      taskCodes: ['T'],
+      businessKeys: ['K'],
+      rowCount: 1,
+      replaced: ['T'],
+    };
+    expect(wordsOf({ ...after, ...technical }, { label: 'old' })).to.deep.equal([
+      'name: old → –',
+      'our station: 7',
+      'findings: 0',
+      'until: time 03:04',
+      'unqualified bills: 2',
+      'fromNote: x',
+    ]);
+  });
+
+  it('USR-8 all amounts are shown as money, also negative sums below one yuan', () => {
+    for (const name of [
+      'deductionAmount',
+      'freezeAmount',
+      'paidToOthers',
+      'preRent',
+      'rent',
+      'settlementAmount',
+    ])
+      expect(wordsOf({ [name]: '1.00' })[0]).to.contain('¥1.00');
+    for (const amount of ['-0.05', '0.00'])
+      expect(wordsOf({ results: [{ outcome: 'REVERSED', amount }] })).to.deep.equal([
+        `Reversed: 1 (¥${amount})`,
+      ]);
+  });
+
+  it('the action tells what kind of thing was changed', () => {
+    for (const [action, kind] of Object.entries({
+      PARTNER_CREATE: 'PARTNER',
+      CREDENTIAL_REVOKE: 'PARTNER',
+      SNAPSHOT_CREATE: 'PARTNER',
+      FULL_REFRESH: 'PARTNER',
+      STATION_MAPPING_CREATE: 'STATION',
+      BILL_VERIFICATION: 'BILL',
+      DOUBLE_PAYMENT_APPROVE: 'BILL',
+      PAYMENT_SESSION_CANCEL: 'SESSION',
+      PAYMENT_RESULTS: 'ORDER',
+      LOCK_RELEASE: 'RELEASE',
+      TASK_RUN: 'OTHER',
+      TASK_STOP: 'TASK',
+      STAGE_PAUSE: 'STAGE',
+      USER_CREATE: 'USER',
+      UNKNOWN_USER_ACTION: 'OTHER',
+    }))
+      expect(subjectKind(action), action).to.equal(kind);
+    expect(actionsOn('TASK')).to.include('TASK_STOP').and.not.include('TASK_RUN');
+  });
 });

@@ -61,4 +61,10 @@ describe('messages about failed tasks', () => {
       messages.filter((message) => !/\p{Script=Han}/u.test(taskMessageIn('zh', message)!)),
     ).to.deep.equal([]);
   });
+
+  it('a known message is also translated after an unknown one, and unknown ones stay unchanged', () => {
+    expect(taskMessageIn('zh', 'unknown; lock 9')).to.equal('unknown；占用锁 9');
+    for (const other of ['one; two', 'no lock 9', 'The task was cancelled twice', 'UNKNOWN_CODE:3'])
+      expect(taskMessageIn('zh', other)).to.equal(other);
+  });
 });

@@ -1,5 +1,5 @@
 import { expect } from 'chai';
-import { andOthers } from '../../src/domain/text.ts';
+import { andOthers, isText, joinTexts } from '../../src/domain/text.ts';
 
 describe('texts in two languages', () => {
   it('after the listed items, English gives the number of the others, and Chinese the total number', () => {
@@ -9,5 +9,17 @@ describe('texts in two languages', () => {
 
   it('if all items are listed, no number follows', () => {
     expect(andOthers(1, 1, '笔')).to.deep.equal({ en: '', zh: '' });
+  });
+
+  it('only an object with both languages and nothing else is a text', () => {
+    expect(isText({ en: '', zh: '' })).to.equal(true);
+    expect(
+      [null, 'en', { en: '' }, { en: '', id: '' }, { en: '', zh: '', id: '' }].filter(isText),
+    ).to.deep.equal([]);
+  });
+
+  it('texts are joined with the semicolon of their language', () => {
+    const text = { en: 'a', zh: '甲' };
+    expect(joinTexts([text, text])).to.deep.equal({ en: 'a; a', zh: '甲；甲' });
   });
 });

@@ -41,4 +41,12 @@ describe('domain: bills that wait for a station mapping', () => {
       taskCodes: [],
     });
   });
+
+  it('CON-43 a refused bill is never retried, and counts even if its own push wrote the bill of its month', () => {
+    expect(sumWaitingBills([refused({ billAcceptNo: '5', taskCode: 'task-5' })])).to.deep.equal({
+      toRetry: { bills: 0, amount: '0.00' },
+      toPushAgain: { bills: 1, amount: '100.00' },
+      taskCodes: [],
+    });
+  });
 });

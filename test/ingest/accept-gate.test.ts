@@ -39,4 +39,17 @@ describe('limiting the accepting transactions of a partner', () => {
     expect(await next).to.equal('yes');
     expect(await gate.run('a', async () => 'again')).to.equal('again');
   });
+
+  it('ING-7 a push that arrives after others have ended still counts those that are running', async () => {
+    const gate = new AcceptGate(2);
+    const ends: (() => void)[] = [];
+    const start = () => gate.run('a', () => new Promise<void>((resolve) => ends.push(resolve)));
+    const runs = [start(), start(), start()];
+    await turn();
+    for (const end of ends.splice(0)) end();
+    await Promise.all(runs.slice(0, 2));
+    runs.push(start(), start());
+    await turn();
+    expect(ends).to.have.length(2);
+  });
 });

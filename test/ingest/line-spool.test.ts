@@ -44,4 +44,21 @@ describe('lines in a temporary file', () => {
       await rm(folder, { recursive: true });
     }
   });
+
+  it('ING-7 lines leave the memory at 256 KB, and a gap of more than 64 KB is not read', async () => {
+    await using spool = await LineSpool.open(undefined);
+    const append = mock.method(SpoolFile.prototype, 'append');
+    const read = mock.method(SpoolFile.prototype, 'read');
+    try {
+      for (const bytes of [256 * 1_024 - 1, 1, 1]) {
+        spool.append('x'.repeat(bytes));
+        await spool.flushIfFull();
+      }
+      expect(append.mock.calls.map((call) => call.arguments[0]!.length)).to.deep.equal([256 * 1_024]);
+      await spool.lines([0, 65_537, 131_075].map((offset) => ({ offset, length: 1 })));
+      expect(read.mock.calls.map((call) => call.arguments[0])).to.deep.equal([0, 131_075]);
+    } finally {
+      mock.reset();
+    }
+  });
 });

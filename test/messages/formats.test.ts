@@ -2,6 +2,8 @@
  * The format, signature, limits and responses of each receiver, tested with servers that check messages like the real
  * ones (MSG-2).
  */
+
+import { mock } from 'node:test';
 import { expect } from 'chai';
 import { rules } from '../../src/invariants/all.ts';
 import { composeMessage, type Wording } from '../../src/messages/compose.ts';
@@ -223,5 +225,57 @@ describe('messages: formats', () => {
       '任务卡住：检查未能执行',
     ]);
     expect(taken[0]!.text).to.include('https://rooftally.example.com/console/findings');
+  });
+
+  it('MSG-1 a message counts as not sent only if no connection was made', async () => {
+    const { webhook } = await start('json');
+    const beforeSending = [
+      'ENOTFOUND',
+      'EAI_AGAIN',
+      'EHOSTUNREACH',
+      'ENETUNREACH',
+      'UND_ERR_CONNECT_TIMEOUT',
+      'CERT_HAS_EXPIRED',
+      'DEPTH_ZERO_SELF_SIGNED_CERT',
+      'SELF_SIGNED_CERT_IN_CHAIN',
+      'UNABLE_TO_VERIFY_LEAF_SIGNATURE',
+      'ERR_TLS_CERT_ALTNAME_INVALID',
+    ];
+    for (const code of [...beforeSending, 'ECONNRESET', 'ETIMEDOUT', 'UND_ERR_SOCKET']) {
+      mock.method(globalThis, 'fetch', () => Promise.reject(new Error('fetch failed', { cause: { code } })));
+      const { outcome } = await deliverTest(webhook, EN).finally(() => mock.reset());
+      expect(outcome, code).to.equal(beforeSending.includes(code) ? 'refused' : 'unclear');
+    }
+  });
+
+  it('MSG-2 RUN-1 a response is stored as one line of up to 300 characters, without the secret and the key in the path', async () => {
+    mock.method(globalThis, 'fetch', async () =>
+      Response.json({ code: 1, msg: `path-key\npath-key a-secret ${'x'.repeat(300)}` }),
+    );
+    const webhook = {
+      name: 'a',
+      kind: 'feishu',
+      url: 'https://a.example/hook/path-key',
+      secret: 'a-secret',
+    } as const;
+    const { answer } = await deliverTest(webhook, EN).finally(() => mock.reset());
+    expect(answer).to.equal('HTTP 200, code 1: … … … '.padEnd(300, 'x'));
+  });
+
+  it('MSG-1 a push that ended twice is reported once, with its latest figures', () => {
+    const partnerName = 'n'.repeat(40);
+    const news = [pushNews(), pushNews({ partnerName, exceptions: 1 })];
+    expect(composeMessage(news, { ...EN, publicUrl: null }).lines).to.deep.equal([
+      { text: `Push 1002 of ${partnerName} has ended: 1 of 1,200 bills have exceptions.`, url: null },
+    ]);
+    expect(contentOf(news).data.pushes).to.have.length(1);
+  });
+
+  it('MSG-2 a complete list does not mention further entries', () => {
+    expect(composeMessage([pushNews(), pushNews({ pushId: '1' })], EN, 2).lines).to.have.length(3);
+    const news: News = { kind: 'FINDINGS', rules: [{ code: 'X', found: 3, fresh: 1, broken: false }] };
+    expect(composeMessage([news], { ...EN, publicUrl: null }, 1).lines).to.deep.equal([
+      { text: 'X: 3 (1 new)', url: null },
+    ]);
   });
 });

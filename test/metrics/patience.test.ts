@@ -1,8 +1,9 @@
 import { stat } from 'node:fs/promises';
+import { mock } from 'node:test';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { expect } from 'chai';
 import { withTimeout } from '../../src/metrics/patience.ts';
-import { delaysOf } from '../support/clock.ts';
+import { delaysOf, withStoppedClock } from '../support/clock.ts';
 
 describe('metrics: waiting for a server', () => {
   it('MON-2 a response that arrived while the process was busy counts, even after the time limit', async () => {
@@ -36,4 +37,27 @@ describe('metrics: waiting for a server', () => {
     await nextTurn();
     expect(await ask()).to.equal(null);
   });
+
+  it('MON-2 a late response is used for 30 seconds, and a punctual one is not used again', () =>
+    withStoppedClock(async (setMs) => {
+      let question = Promise.withResolvers<string>();
+      const ask = withTimeout(() => question.promise);
+      const askUntilTimeout = () => {
+        mock.timers.enable({ apis: ['setTimeout'] });
+        const answer = ask();
+        mock.timers.tick(1_000);
+        return answer.finally(() => mock.timers.reset());
+      };
+      question.resolve('punctual');
+      await ask();
+      question = Promise.withResolvers();
+      expect(await askUntilTimeout()).to.equal(null);
+      question.resolve('late');
+      await nextTurn();
+      question = Promise.withResolvers();
+      setMs(29_999);
+      expect(await askUntilTimeout()).to.equal('late');
+      setMs(30_000);
+      expect(await askUntilTimeout()).to.equal(null);
+    }));
 });

@@ -82,4 +82,14 @@ describe('metrics: reading figures', () => {
     answer.resolve({});
     await job.settled();
   });
+
+  it('a process that is stopping reads no figures', async () => {
+    const figures = new ClusterFigures<FigureParts>(async () => 'own');
+    const job = readRegularly('read', figures, [
+      { name: 'partners', everyMs: 1, read: async () => ({ pausedPartners: 1 }) },
+    ]);
+    await job.runOnce({ ...engine, stopping: AbortSignal.abort() });
+    await job.settled();
+    expect(await figures.read()).to.deep.equal({});
+  });
 });

@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect } from 'chai';
 import { ConfigError, readConfig } from '../../config/config.ts';
+import { givenServers, readLocalConfig } from '../../config/local-config.ts';
 import { type Authority, makeAuthority } from '../support/certificates.ts';
 
 const DATABASE_URL = 'mysql://user:secret-1@db.example:3306/rooftally';
@@ -133,5 +134,34 @@ describe('addresses of MySQL and Redis', () => {
     const inIpv6 = { ...links, ROOFTALLY_PORT: 'tcp://[fd00::1]:8080' };
     expect(readConfig({ DATABASE_URL, REDIS_URL, ...inIpv6 }).http.port).to.equal(8080);
     expect(faultsOf({ ROOFTALLY_PORT: 'http://10.0.0.1:8080' })).to.have.length(1);
+  });
+
+  it('RUN-3 an address without a host, with two databases, or with a wrong "%" in any part is refused', () => {
+    for (const address of ['mysql:///x', 'mysql://host/a/b', 'mysql://u%@host/x', 'mysql://host/x%'])
+      expect(faultsOf({ DATABASE_URL: address }), address).to.have.length(1);
+    for (const address of [
+      'redis://host/1x',
+      'redis+sentinel://host/name/x',
+      'redis+sentinel://host/name?db=1',
+    ])
+      expect(faultsOf({ REDIS_URL: address }), address).to.have.length(1);
+  });
+
+  it('in a local run, the environment replaces defaults but not overrides, and an empty variable is not set', () => {
+    const { env } = process;
+    const settings = { defaults: { DATABASE_URL }, overrides: { REDIS_URL } };
+    try {
+      process.env = { DATABASE_URL: 'mysql://given/x', REDIS_URL: 'redis://given' };
+      expect(readLocalConfig(settings)).to.include({ databaseUrl: 'mysql://given/x', redisUrl: REDIS_URL });
+      process.env = { DATABASE_URL: '', REDIS_URL: '', PATH: '/bin' };
+      expect(readLocalConfig(settings).databaseUrl).to.equal(DATABASE_URL);
+      expect(givenServers()).to.deep.equal({
+        databaseUrl: undefined,
+        redisUrl: undefined,
+        searchPath: '/bin',
+      });
+    } finally {
+      process.env = env;
+    }
   });
 });

@@ -105,4 +105,26 @@ describe('spans', () => {
     await stopTracing();
     expect(collector.spans).to.deep.equal([]);
   });
+
+  it('RUN-10 a parent of another trace or with an id of zeros is ignored', async () => {
+    const tasks = [
+      { ...taskOf(A, null), traceparent: `00-${'c'.repeat(32)}-${'1'.repeat(16)}-01` },
+      taskOf(B, '0'.repeat(16)),
+    ];
+    await traceTasks('bill-station', tasks, async () => {});
+    await stopTracing();
+    expect(collector.spans.map(({ traceId, parentSpanId }) => [traceId, parentSpanId])).to.deep.equal([
+      [A, undefined],
+      [B, undefined],
+    ]);
+  });
+
+  it('RUN-10 statements are recorded only for tasks and requests, with up to 2,000 characters', async () => {
+    const read = () => traceStatement(` (select ${'1'.repeat(2_000)})`, async () => {});
+    await traceTasks('income-diff', [], () => traceTransaction('scan', read));
+    await traceTasks('bill-station', [taskOf(A, null)], read);
+    await stopTracing();
+    expect(collector.spans.map(({ name }) => name)).to.deep.equal(['SELECT', 'bill-station']);
+    expect(collector.bodies.join()).to.include(`"${'(select '.padEnd(2_000, '1')}"`);
+  });
 });

@@ -1,0 +1,51 @@
+import { expect } from 'chai';
+import { BILL_PARTS, billsOfPart, partsOf } from '../../src/domain/today.ts';
+
+describe('domain: the parts of a month', () => {
+  const none = { bills: 0, amount: '0.00' };
+  const nothingHeld = { inPayment: none, paymentFailed: none };
+  const linesOf = (parts: ReturnType<typeof partsOf>) =>
+    parts.map((part) => `${part.code} ${part.bills} ${part.amount}`);
+
+  for (const [paymentStatus, payable, lines] of [
+    ['PAID', '0.00', ['PAID 3 10.00', 'WITHHELD 0 90.00']],
+    ['PAYABLE', '70.00', ['PAID 0 10.00', 'PAYABLE 3 70.00', 'WITHHELD 0 20.00']],
+    ['PARTIALLY_PAID', '90.00', ['PAID 0 10.00', 'PAYABLE 3 90.00']],
+    ['NOT_VERIFIED', '0.00', ['PAID 0 10.00', 'NOT_VERIFIED 3 90.00']],
+    ['UNQUALIFIED', '0.00', ['PAID 0 10.00', 'UNQUALIFIED 3 90.00']],
+    ['NOT_APPLICABLE', '0.00', ['PAID 0 10.00', 'NOT_PAID_BY_US 3 90.00']],
+    ['SETTLED', '0.00', ['PAID 0 10.00', 'WITHHELD 3 90.00']],
+    ['PRE_RENT_NOT_CHECKED', '0.00', ['PAID 0 10.00', 'WITHHELD 3 90.00']],
+  ] as const)
+    it(`${paymentStatus}: the bills count in one part, and their rent is divided`, () => {
+      const group = { paymentStatus, bills: 3, rent: '100.00', paid: '10.00', payable };
+      expect(linesOf(partsOf([group], nothingHeld, none))).to.deep.equal(lines);
+    });
+
+  it('bills in payment and failed payments are taken out of the payable ones; bills without rent are shown', () => {
+    const group = {
+      paymentStatus: 'PAYABLE',
+      bills: 7,
+      rent: '70.00',
+      paid: '0.00',
+      payable: '70.00',
+    } as const;
+    const held = { inPayment: { bills: 1, amount: '10.00' }, paymentFailed: { bills: 2, amount: '20.00' } };
+    expect(linesOf(partsOf([group], held, { ...none, bills: 5 }))).to.deep.equal([
+      'IN_PAYMENT 1 10.00',
+      'PAYMENT_FAILED 2 20.00',
+      'PAYABLE 4 40.00',
+      'PROCESSING 5 0.00',
+    ]);
+  });
+
+  it('only payable bills are divided further by their lock and their last payment', () => {
+    const statuses = ['PAYABLE', 'PARTIALLY_PAID'];
+    expect(BILL_PARTS.slice(0, 4).map(billsOfPart)).to.deep.equal([
+      { statuses: ['PAID'], held: null, failed: null },
+      { statuses, held: true, failed: null },
+      { statuses, held: false, failed: true },
+      { statuses, held: false, failed: false },
+    ]);
+  });
+});

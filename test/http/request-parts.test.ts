@@ -1,0 +1,64 @@
+import { expect } from 'chai';
+import type { Request, Response } from 'express';
+import { isHttps } from '../../src/http/https.ts';
+import { Problem } from '../../src/http/problem.ts';
+import { readFlag, readLimit, readRowCursor, readText } from '../../src/http/query.ts';
+import { refuseProxied } from '../../src/http/refuse-proxied.ts';
+import { traceIdOf } from '../../src/http/trace.ts';
+
+describe('reading the query and the headers of a request', () => {
+  const withQuery = (query: object) => ({ query }) as Request;
+  const withHeaders = (headers: object, secure = false) => ({ headers, secure }) as Request;
+
+  it('an empty parameter counts as missing, and a repeated one is refused', () => {
+    expect(readText(withQuery({ a: '' }), 'a')).to.equal(null);
+    expect(() => readText(withQuery({ a: ['1', '2'] }), 'a')).to.throw(Problem);
+  });
+
+  it('a flag is true, false or its default', () => {
+    for (const fallback of [true, false])
+      expect(['true', 'false', ''].map((a) => readFlag(withQuery({ a }), 'a', fallback))).to.deep.equal([
+        true,
+        false,
+        fallback,
+      ]);
+    expect(() => readFlag(withQuery({ a: '1' }), 'a', true)).to.throw(Problem);
+  });
+
+  it('limits and cursors are whole numbers of up to nine digits, and a limit is reduced to its maximum', () => {
+    const limitOf = (limit: string) => readLimit(withQuery({ limit }), 20, 50);
+    expect(['', '1', '50', '999999999'].map(limitOf)).to.deep.equal([20, 1, 50, 50]);
+    expect([null, '0', '999999999'].map(readRowCursor)).to.deep.equal([0, 0, 999_999_999]);
+    expect(() => limitOf('0')).to.throw(Problem);
+    for (const read of [limitOf, readRowCursor])
+      for (const text of ['-1', '1.5', '1000000000']) expect(() => read(text), text).to.throw(Problem);
+  });
+
+  it('RUN-8 a request uses HTTPS if its connection does, or if the first proxy says so', () => {
+    expect(isHttps(withHeaders({}, true))).to.equal(true);
+    expect(isHttps(withHeaders({ 'x-forwarded-proto': 'HTTPS , http' }))).to.equal(true);
+    expect(isHttps(withHeaders({ 'x-forwarded-proto': 'http,https' }))).to.equal(false);
+  });
+
+  it('each header of a proxy is enough to refuse a request for metrics', () => {
+    for (const name of ['x-forwarded-for', 'x-forwarded-host', 'x-real-ip', 'forwarded', 'via'])
+      expect(() => refuseProxied()(withHeaders({ [name]: '' }), {} as Response, () => {}), name)
+        .to.throw(Problem)
+        .with.property('status', 403);
+  });
+
+  it('ING-8 a request with a malformed traceparent gets a new trace id, and keeps it', () => {
+    const ids = `${'a'.repeat(32)}-${'b'.repeat(16)}`;
+    for (const traceparent of [
+      `ff-${ids}-01`,
+      `000-${ids}-01`,
+      `00-${ids}-011`,
+      `00-${ids.toUpperCase()}-01`,
+    ]) {
+      const request = withHeaders({ traceparent });
+      expect(traceIdOf(request))
+        .to.match(/^(?!a{32})[0-9a-f]{32}$/)
+        .and.equal(traceIdOf(request));
+    }
+  });
+});

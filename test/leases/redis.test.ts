@@ -1,0 +1,73 @@
+import { expect } from 'chai';
+import type { Redis } from 'ioredis';
+import { checkRedis, openRedis, type RedisAddress, readRedisMemory } from '../../src/leases/redis.ts';
+import { withStoppedClock } from '../support/clock.ts';
+
+describe('connections to Redis', () => {
+  const withInfo = (...lines: string[]) =>
+    ({ status: 'ready', info: async () => lines.join('\r\n') }) as unknown as Redis;
+  function optionsOf(address: RedisAddress, kind?: 'blocking') {
+    const redis = openRedis(address, () => {}, kind);
+    redis.disconnect();
+    return redis.options;
+  }
+  const address = { redisUrl: 'redis://127.0.0.1:1' };
+
+  it('RUN-3 each part of an address with sentinels is used', () => {
+    const redisUrl = 'redis+sentinel://a%40b:c%2Fd@127.0.0.1:1,127.0.0.2/main/3';
+    expect(optionsOf({ redisUrl, redisSentinelPassword: 'other' })).to.deep.include({
+      sentinels: [
+        { host: '127.0.0.1', port: 1 },
+        { host: '127.0.0.2', port: 26_379 },
+      ],
+      name: 'main',
+      db: 3,
+      username: 'a@b',
+      password: 'c/d',
+      sentinelPassword: 'other',
+    });
+  });
+
+  it('only a blocking connection waits for Redis without a limit', () => {
+    expect(optionsOf(address)).to.include({
+      maxRetriesPerRequest: 1,
+      enableOfflineQueue: false,
+      commandTimeout: 5_000,
+      socketTimeout: 5_000,
+    });
+    expect(optionsOf(address, 'blocking'))
+      .to.include({ maxRetriesPerRequest: null, enableOfflineQueue: true })
+      .and.not.have.property('commandTimeout');
+  });
+
+  it('a lost connection is opened again within two seconds, and one to a replica at most every 100 ms', () =>
+    withStoppedClock((setMs) => {
+      const { retryStrategy, reconnectOnError } = optionsOf(address);
+      expect([1, 2, 99].map((times) => retryStrategy!(times))).to.deep.equal([50, 100, 2_000]);
+      expect(reconnectOnError!(new Error('OOM'))).to.equal(false);
+      for (const ms of [0, 99, 100]) {
+        setMs(ms);
+        expect(reconnectOnError!(new Error('ERR in script: READONLY'))).to.equal(ms !== 99);
+      }
+    }));
+
+  it('the memory limit is maxmemory, or without one the memory of the machine', async () => {
+    for (const [maxmemory, maxBytes] of [
+      [5, 5],
+      [0, 9],
+    ])
+      expect(
+        await readRedisMemory(
+          withInfo('used_memory_rss:3', 'used_memory:2', 'total_system_memory:9', `maxmemory:${maxmemory}`),
+        ),
+      ).to.deep.equal({ usedBytes: 2, maxBytes });
+  });
+
+  it('Valkey is shown with its own version', async () => {
+    expect(
+      await checkRedis(
+        withInfo('redis_version:7.2.4', 'valkey_version:8.1.0', 'maxmemory_policy:noeviction'),
+      ),
+    ).to.equal('8.1.0, noeviction');
+  });
+});
