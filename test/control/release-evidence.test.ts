@@ -3,9 +3,11 @@
  */
 
 import { expect } from 'chai';
+import { lockReleaseBody } from '../../src/control/release-locks.ts';
 import { type ControlPlane, listAudit, startControlPlane } from '../support/control-plane.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { RecordingWake } from '../support/engine.ts';
+import { changeRow } from '../support/factory.ts';
 import {
   type MadeSubmit,
   makeBillWithLock,
@@ -15,7 +17,7 @@ import {
   spreadIds,
 } from '../support/payment-factory.ts';
 import { forgetTasks, makeWorker } from '../support/release-world.ts';
-import { Audits } from '../support/tables.ts';
+import { Audits, PaymentEvents } from '../support/tables.ts';
 import { listTasks } from '../support/tasks.ts';
 
 describe('control: conditions for releasing bills', () => {
@@ -176,5 +178,66 @@ describe('control: conditions for releasing bills', () => {
       await RESULTS.PAYMENT_FAIL(bills[0]);
       await expectRefused(UNQUALIFIED, [bills[0]]);
     });
+  });
+
+  it('LCK-3 LCK-27 a reversal does not replace the last result, but changes the paid amount', async () => {
+    await RESULTS.PARTIAL_PAYMENT(bills[0]);
+    await result(bills[0], 'REVERSED', '-39.99');
+    await expectAccepted('PARTIAL_PAYMENT', [bills[0]]);
+    await RESULTS.PAYMENT_SUCCESS(bills[1]);
+    await result(bills[1], 'REVERSED', '-0.01');
+    await expectRefused('PAYMENT_SUCCESS', [bills[1]]);
+  });
+
+  it('LCK-3 LCK-27 the whole amount is no partial payment, and more than it is a success', async () => {
+    await result(bills[0], 'PAID', '100.00', 'PARTIAL_PAYMENT');
+    await expectRefused('PARTIAL_PAYMENT', [bills[0]]);
+    await result(bills[0], 'PAID', '0.01', 'PAYMENT_SUCCESS');
+    await expectAccepted('PAYMENT_SUCCESS', [bills[0]]);
+  });
+
+  it('LCK-3 LCK-27 payments of the same bill in another order do not count', async () => {
+    const { store } = testStore;
+    const bill = { partner_bill_id: '42' };
+    const earlier = await makeBillWithLock(store, await makeSubmit(store), { bill });
+    await makeFact(store, earlier.orderBillId, 'earlier payment', '100.00');
+    const { orderBillId } = await makeBillWithLock(store, submit, { bill });
+    await RESULTS.PAYMENT_FAIL(orderBillId);
+    await expectAccepted('PAYMENT_FAIL', [orderBillId]);
+  });
+
+  it('LCK-3 LCK-27 the last result is found by its time, not by its event id', async () => {
+    const { store } = testStore;
+    await RESULTS.PARTIAL_PAYMENT(bills[0]);
+    const eventId = await makeEvent(store, submit, 'PAYMENT_RESULT', {
+      orderBillId: bills[0],
+      lockReleaseReason: 'PAYMENT_FAIL',
+    });
+    await changeRow(store, PaymentEvents, { event_id: eventId }, { create_time: '2020-01-01' });
+    await expectAccepted('PARTIAL_PAYMENT', [bills[0]]);
+  });
+
+  it('LCK-3 LCK-27 a version without bills has no result', async () => {
+    submit = await makeSubmit(testStore.store);
+    await expectRefused('PAYMENT_FAIL', 'WHOLE_SUBMISSION');
+  });
+
+  it('LCK-2 LCK-3 an existing release is returned although its payment was reversed since', async () => {
+    await RESULTS.PAYMENT_SUCCESS(bills[0]);
+    await expectAccepted('PAYMENT_SUCCESS', [bills[0]]);
+    await result(bills[0], 'REVERSED', '-100.00');
+    expect((await ask('PAYMENT_SUCCESS', [bills[0]])).status).to.equal(200);
+    expect(await listAudit(testStore.store)).to.have.length(2);
+  });
+
+  it('LCK-2 LCK-4 a request may have 20,000 bills and a note of 500 characters', () => {
+    const isValid = (billCount: number, noteLength: number) =>
+      lockReleaseBody.safeParse({
+        paymentOrderVersionId: '1',
+        lockReleaseReason: 'PAYMENT_FAIL',
+        selection: { orderBillIds: Array(billCount).fill('1') },
+        note: 'n'.repeat(noteLength),
+      }).success;
+    expect([isValid(20_000, 500), isValid(20_001, 500), isValid(1, 501)]).to.deep.equal([true, false, false]);
   });
 });

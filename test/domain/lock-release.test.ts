@@ -6,9 +6,11 @@ import {
   LOCK_RELEASE_REASONS,
   LOCK_RELEASE_SCENE,
   lockReleaseCode,
+  lockReleaseData,
   lockReleaseKey,
   needsSelection,
   readIdentity,
+  releasedStatuses,
   stopsAtPublishBoundary,
 } from '../../src/domain/lock-release.ts';
 
@@ -147,6 +149,61 @@ describe('domain: lock release', () => {
       (failures) => lockReleaseBackOff(failures, 0.5) / 60_000,
     );
     expect(minutes).to.deep.equal([10, 15, 20, 25, 55, 60, 60, 60]);
+  });
+
+  it('LCK-2 LCK-4 ids are accepted up to the largest number of 64 bits', () => {
+    const isAccepted = (id: string) =>
+      'identity' in
+      judgeIdentity({
+        paymentOrderVersionId: id,
+        lockReleaseReason: 'PAYMENT_FAIL',
+        selection: { orderBillIds: [id] },
+      });
+    expect(['18446744073709551615', '18446744073709551616', '0', '1 '].map(isAccepted)).to.deep.equal([
+      true,
+      false,
+      false,
+      false,
+    ]);
+  });
+
+  it('LCK-3 LCK-27 a note of blanks is no reason for a compensation', () => {
+    expect(
+      judgeIdentity({
+        paymentOrderVersionId: '1',
+        lockReleaseReason: 'COMPENSATION_RELEASE',
+        selection: null,
+        note: ' ',
+      }),
+    ).to.have.property('fault');
+  });
+
+  it('LCK-9 invalid ids are refused even if key and code fit them', () => {
+    for (const change of [
+      { paymentOrderVersionId: '0' },
+      { orderBillIds: [] },
+      { orderBillIds: ['0', '1'] },
+    ]) {
+      const identity = {
+        paymentOrderVersionId: '1',
+        lockReleaseReason: 'PAYMENT_FAIL' as const,
+        orderBillIds: null,
+        ...change,
+      };
+      const businessKey = lockReleaseKey(identity);
+      expect(
+        readIdentity({
+          taskData: lockReleaseData(identity),
+          businessKey,
+          taskCode: lockReleaseCode(businessKey),
+        }),
+        JSON.stringify(change),
+      ).to.have.property('fault');
+    }
+  });
+
+  it('LCK-11 LCK-15 a rejected audit releases locks of no status', () => {
+    expect(releasedStatuses('REVIEW_REJECTED')).to.deep.equal([]);
   });
 });
 

@@ -1,8 +1,13 @@
 import { expect } from 'chai';
-import { type LockReleaseReason, needsSelection } from '../../src/domain/lock-release.ts';
+import {
+  type LockReleaseReason,
+  needsSelection,
+  versionOfReleaseKey,
+} from '../../src/domain/lock-release.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { Failure } from '../../src/errors.ts';
 import { acceptLockRelease } from '../../src/payment/accept-lock-release.ts';
+import { countUnfinishedReleases } from '../../src/store/payments/order-releases.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { RecordingWake, readTask } from '../support/engine.ts';
 import type { Columns } from '../support/factory.ts';
@@ -16,6 +21,7 @@ import {
 } from '../support/payment-factory.ts';
 import { accept, forgetTasks } from '../support/release-world.ts';
 import { OperationLogs, Orders, Sessions, Versions } from '../support/tables.ts';
+import { EACH_STATUS, makeTaskVariants } from '../support/task-writes.ts';
 import { changeTasks, countTasks, getTask } from '../support/tasks.ts';
 
 describe('lock release: requests', () => {
@@ -333,5 +339,51 @@ describe('lock release: requests', () => {
       ]);
       expect(await refusal(accept(store, invalidRevise(first.versionId)))).to.equal('RELEASE_NOT_IMPLIED');
     });
+  });
+
+  it('LCK-2 one event is audited for each of its releases, and long event ids are told apart', async () => {
+    const { store } = testStore;
+    const { versionId } = await makeSubmit(store);
+    for (const lockReleaseReason of ['BUILD_FAILED', 'REVISE_FAILED'])
+      for (const end of ['a', 'b', 'b'])
+        await accept(store, {
+          paymentOrderVersionId: versionId,
+          lockReleaseReason,
+          eventId: end.padStart(200, 'e'),
+        });
+    expect(await audits()).to.have.length(4);
+  });
+
+  it('LCK-2 the audit has the task, reason, selection, user and note of the first request', async () => {
+    const { store } = testStore;
+    const submit = await makeSubmit(store);
+    const selection = { orderBillIds: [(await makeBillWithLock(store, submit)).orderBillId] };
+    const given = { lockReleaseReason: 'PAYMENT_FAIL', actor: 'wang', note: 'returned by the bank' };
+    const request = { ...given, paymentOrderVersionId: submit.versionId, selection, eventId: 'event' };
+    const { id, taskCode, businessKey } = await readTask(store, await accept(store, request));
+    await accept(store, { ...request, actor: 'lin' });
+    expect((await audits()).map((row) => row.detail)).to.deep.equal([
+      { ...given, taskId: id, taskCode, businessKey, selection: { orderBillCount: 1 }, reused: false },
+    ]);
+  });
+
+  it('LCK-1 the unfinished releases of versions are found by the whole id in their key', async () => {
+    const { store } = testStore;
+    await makeTaskVariants(
+      store,
+      { stage: 'lock-release', business_key: 'LOCK_RELEASE:1:ORDER_VOID', retry_count: 8 },
+      {
+        ...EACH_STATUS,
+        second: { business_key: 'LOCK_RELEASE:2:ORDER_VOID' },
+        'longer id': { business_key: 'LOCK_RELEASE:12:ORDER_VOID' },
+        'other stage': { stage: 'payment-submit' },
+      },
+    );
+    expect(await countUnfinishedReleases(store, ['1', '2'])).to.equal(4);
+    expect(await countUnfinishedReleases(store, [])).to.equal(0);
+    expect(['LOCK_RELEASE:12:ORDER_VOID', 'PAYMENT_SUBMIT:12:BUILD'].map(versionOfReleaseKey)).to.deep.equal([
+      '12',
+      undefined,
+    ]);
   });
 });

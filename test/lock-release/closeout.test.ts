@@ -1,7 +1,9 @@
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/task-status.ts';
+import { cancelOpenPhases, listBatches } from '../../src/store/payments/submit-batches.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { readTask, statusOf } from '../support/engine.ts';
+import { changeRow } from '../support/factory.ts';
 import {
   lockStatuses,
   type MadeSubmit,
@@ -160,5 +162,23 @@ describe('lock release: cancelling an invalid revision', () => {
       activeSubmitId: submit.versionId,
       invalidatedFlag: 0,
     });
+  });
+
+  it('LCK-19 running and failed phases are cancelled too, but never the phase of the release', async () => {
+    const { store } = testStore;
+    const { versionId } = await makeSubmit(store);
+    for (const [batch_phase, batch_status] of [
+      ['BUILD', 'FAILED'],
+      ['PUBLISH', 'RUNNING'],
+    ] as const)
+      await changeRow(store, Batches, { payment_order_version_id: versionId, batch_phase }, { batch_status });
+    await cancelOpenPhases(store, versionId);
+    expect((await listBatches(store, versionId)).map((batch) => batch.batchStatus)).to.deep.equal([
+      'CANCELLED',
+      'CANCELLED',
+      'CANCELLED',
+      'CANCELLED',
+      'INIT',
+    ]);
   });
 });

@@ -1,10 +1,12 @@
 import { expect } from 'chai';
+import { lockReleaseActor } from '../../actors/lock-release.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import {
   PaymentOrderTable,
   PaymentOrderVersionTable,
   SelectionSessionTable,
 } from '../../src/store/entities/payment.ts';
+import { listBatches, lockBatch } from '../../src/store/payments/submit-batches.ts';
 import { alias, verbatim } from '../../src/store/statement.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { dueInMs, readTask, statusOf, type TaskColumns } from '../support/engine.ts';
@@ -497,6 +499,98 @@ describe('lock release: failures', () => {
         errorCode: 'CLOSEOUT_REFUSED',
       });
       expect(await readBatch(store, submit.versionId)).to.deep.equal(done);
+    });
+  });
+
+  for (const [change, before, isOwner, after] of [
+    ['FAILED', 'RUNNING', true, 'FAILED'],
+    ['CANCELLED', 'RUNNING', true, 'FAILED'],
+    ['REOPENED', 'RUNNING', true, 'RUNNING'],
+    ['FAILED', 'RUNNING', false, 'RUNNING'],
+    ['FAILED', 'DONE', true, 'DONE'],
+  ] as const)
+    it(`LCK-22 LCK-28 a ${before} phase is ${after} after ${isOwner ? 'its own' : 'another'} task is ${change}`, async () => {
+      const { store } = testStore;
+      const id = '900000001';
+      const submit = await makeSubmit(store, {
+        batch: { batch_status: before, owner_task_id: isOwner ? id : '1' },
+      });
+      const task = { ...(await readTask(store, await makeRelease(store, submit, 'BUILD_FAILED'))), id };
+      await store.transaction('test', (tx) => lockReleaseActor().onStatusChange!(tx, task, change, 'WHY'));
+      expect(await readBatch(store, submit.versionId)).to.include({
+        status: after,
+        lastErrorCode: after === 'FAILED' ? 'WHY' : null,
+      });
+    });
+
+  for (const [reason, orderBillIds] of [
+    ['BUILD_FAILED', null],
+    ['PAYMENT_FAIL', ['1']],
+  ] as const)
+    it(`LCK-18 LCK-22 a failure of ${reason} keeps its position, and the phase stays DONE if only locks of other releases are left`, async () => {
+      const { store } = testStore;
+      const submit = await makeSubmit(store, { batch: { batch_status: 'DONE' } });
+      await makeLocks(store, submit, 1, { lock_status: 'ACTIVE', order_bill_id: '2' });
+      const progress = { cursor: '7', releasedCount: 2, batchCount: 1 };
+      const code = await makeRelease(
+        store,
+        submit,
+        reason,
+        { result: JSON.stringify(progress) },
+        orderBillIds,
+      );
+      const worker = makeWorker(store);
+      worker.engine.handlers.get('lock-release')!.work = () => Promise.reject(new Error('breaks'));
+      await worker.work();
+      expect(await readTask(store, code)).to.deep.include({ status: TaskStatus.FAILED, result: progress });
+      expect((await readBatch(store, submit.versionId)).status).to.equal('DONE');
+    });
+
+  for (const [locks, status] of [
+    [1, 'RUNNING'],
+    [0, 'DONE'],
+  ] as const)
+    it(`LCK-28 a failed phase that becomes ${status} shows no error and no old position, and keeps its count`, async () => {
+      const { store } = testStore;
+      const submit = await makeSubmit(store, {
+        batch: {
+          batch_status: 'FAILED',
+          last_error_code: 'X',
+          last_error_message: 'x',
+          last_item_id: '999999',
+          processed_count: 5,
+        },
+      });
+      const [lastItemId = '0'] = await makeLocks(store, submit, locks);
+      await makeRelease(store, submit, 'BUILD_FAILED');
+      await makeWorker(store, { limits: { sliceMs: 0 } }).work();
+      expect((await listBatches(store, submit.versionId)).at(-1)).to.include({
+        batchStatus: status,
+        lastErrorCode: null,
+        lastErrorMessage: null,
+        lastItemId,
+        processedCount: 5 + locks,
+      });
+    });
+
+  it('LCK-16 LCK-28 a running phase belongs to one attempt of one task, and an ended one to none', async () => {
+    const { store } = testStore;
+    const { versionId } = await makeSubmit(store);
+    const run = { id: '5', runningAttempt: 2, worker: 'a' };
+    await store.transaction('test', async (tx) => {
+      for (const phase of ['BUILD', 'LOCK_RELEASE'] as const) {
+        const batch = (await lockBatch(tx, versionId, phase))!;
+        batch.begin(run);
+        for (const other of [
+          { ...run, id: '6' },
+          { ...run, runningAttempt: 3 },
+        ]) {
+          expect(() => batch.advance(other, '1', 1)).to.throw('is not at attempt');
+          expect(() => batch.finish(other)).to.throw('is not at attempt');
+        }
+        batch.finish(run);
+        expect([batch.isOwnedBy(run), batch.isFinal()]).to.deep.equal([false, phase === 'BUILD']);
+      }
     });
   });
 });

@@ -4,8 +4,9 @@ import { TaskStatus } from '../../src/domain/task-status.ts';
 import { SubmitBatchTable } from '../../src/store/entities/payment.ts';
 import { alias, sql } from '../../src/store/statement.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
-import { readTask, statusOf } from '../support/engine.ts';
+import { makeTask, readTask, statusOf } from '../support/engine.ts';
 import type { ColumnName, Columns } from '../support/factory.ts';
+import { changeRow } from '../support/factory.ts';
 import {
   lockStatuses,
   makeBillWithLock,
@@ -325,4 +326,36 @@ describe('lock release: only the locks of its submit', () => {
       expect(await readBatch(store, submit.versionId)).to.deep.equal(before);
     });
   });
+
+  it('LCK-16 a group begins after the position and includes its last lock', async () => {
+    const { store } = testStore;
+    const submit = await makeSubmit(store);
+    const ids = await makeLocks(store, submit, 4);
+    await makeRelease(store, submit, 'BUILD_FAILED', {
+      result: JSON.stringify({ cursor: ids[0], releasedCount: 0, batchCount: 1 }),
+    });
+    await changeRow(
+      store,
+      Batches,
+      { payment_order_version_id: submit.versionId, batch_phase: 'LOCK_RELEASE' },
+      { batch_size: 2 },
+    );
+    await makeWorker(store, { limits: { sliceMs: 0 } }).work();
+    expect(await lockStatuses(store, ids)).to.deep.equal(['RESERVED', 'RELEASED', 'RELEASED', 'RESERVED']);
+  });
+
+  for (const [phase, owner] of [
+    ['RUNNING', 'PENDING'],
+    ['FAILED', 'RUNNING'],
+  ] as const)
+    it(`LCK-16 a release does not wait for a ${phase} phase whose task is ${owner}`, async () => {
+      const { store } = testStore;
+      const ownerId = await makeTask(store, 'owner', { status: TaskStatus[owner], running_attempt: 1 });
+      const submit = await makeSubmit(store, {
+        batch: { batch_status: phase, owner_task_id: ownerId, owner_attempt: 1 },
+      });
+      const code = await makeRelease(store, submit, 'BUILD_FAILED');
+      await makeWorker(store).work();
+      expect(await statusOf(store, code)).to.equal('SUCCESS');
+    });
 });

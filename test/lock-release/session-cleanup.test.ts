@@ -1,7 +1,9 @@
 import { expect } from 'chai';
-import { TaskStatus } from '../../src/domain/task-status.ts';
+import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
+import { acceptSessionCleanup } from '../../src/payment/accept-session-cleanup.ts';
 import { findInvalidSessions } from '../../src/scheduler/find-invalid-sessions.ts';
 import { SelectionSession } from '../../src/store/entities/payment.ts';
+import { listSessionObstacles } from '../../src/store/payments/session-cleanups.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import {
   dueInMs,
@@ -12,11 +14,12 @@ import {
   type TaskColumns,
   untilWaiting,
 } from '../support/engine.ts';
-import { type Columns, insertNumberedRow } from '../support/factory.ts';
+import { type Columns, changeRow, insertNumberedRow } from '../support/factory.ts';
 import {
   type MadeSubmit,
   makeLocks,
   makeRevise,
+  makeSubmit,
   PAYMENT_PARTNER,
   readSession,
   spreadIds,
@@ -378,5 +381,55 @@ describe('session clean-up', () => {
       activeReviseKey: null,
       activeSubmitId: null,
     });
+  });
+
+  it('SES-1 the clean-up of a cancelled session succeeds, and that of a missing one is cancelled', async () => {
+    const { store } = testStore;
+    const { sessionId } = await makeInvalid({ status: 'CANCELLED' });
+    for (const id of [sessionId, '1'])
+      await store.transaction('test', (tx) =>
+        acceptSessionCleanup(tx, { id, partnerOrgId: PAYMENT_PARTNER }),
+      );
+    await makeWorker(store).cleanUp();
+    expect([await statusOf(store, `RIPSC:${sessionId}`), await statusOf(store, 'RIPSC:1')]).to.deep.equal([
+      'SUCCESS',
+      'CANCELLED',
+    ]);
+  });
+
+  it('SES-1 the parts of each submit of a session count, not only those of the first or last', async () => {
+    const { store } = testStore;
+    const { sessionId, orderId, partnerOrgId } = await makeInvalid();
+    const submitAgain = (attempt: number, batch_status: string) =>
+      makeSubmit(store, {
+        orderId,
+        version: { session_id: sessionId, submit_attempt: attempt, target_data_version: attempt + 1 },
+        batch: { batch_status },
+      });
+    const second = await submitAgain(2, 'RUNNING');
+    await submitAgain(3, 'INIT');
+    const { id, code } = await makeSubmitTask(second, { activation: Activation.STOPPED });
+    await makeOperation(second, code);
+    await store.change(heldSlot, [id, 'payment-submit']);
+    await makeLocks(store, { ...second, sessionId }, 1);
+    expect(
+      (await listSessionObstacles(store, { id: sessionId, partnerOrgId })).map(({ kind }) => kind),
+    ).to.deep.equal(['task', 'operation', 'batch', 'lease', 'lock']);
+  });
+
+  it('SES-1 a version with a longer id, another kind of target and a slot with another task are no obstacles', async () => {
+    const { store } = testStore;
+    const submit = await makeInvalid();
+    await makeSubmitTask(submit, { status: TaskStatus.SUCCESS });
+    const longer = { ...submit, versionId: `${submit.versionId}0` };
+    await makeRelease(store, longer, 'BUILD_FAILED');
+    await store.change(heldSlot, [(await makeSubmitTask(longer)).id, 'payment-submit']);
+    await changeRow(
+      store,
+      OperationLogs,
+      { id: await makeOperation(submit, 'none') },
+      { target_type: 'OTHER' },
+    );
+    expect(await listSessionObstacles(store, { ...submit, id: submit.sessionId })).to.deep.equal([]);
   });
 });

@@ -7,6 +7,7 @@ import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { mendDueTimes } from '../../src/scheduler/mend-due-times.ts';
 import { scanOnce } from '../../src/scheduler/scan-due-work.ts';
 import { sql } from '../../src/store/statement.ts';
+import { bringForward, listLateLanes } from '../../src/store/tasks/due-times.ts';
 import { listLostTasks } from '../../src/store/tasks/held-tasks.ts';
 import { tryLead } from '../../src/store/tasks/leaders.ts';
 import type { Store } from '../../src/store/transaction.ts';
@@ -29,6 +30,7 @@ import {
 } from '../support/engine.ts';
 import type { Columns } from '../support/factory.ts';
 import { Leaders, Slots, type Tasks } from '../support/tables.ts';
+import { makeTaskVariants } from '../support/task-writes.ts';
 import { countTasks } from '../support/tasks.ts';
 import { effectKeys } from '../support/toy-handler.ts';
 
@@ -169,5 +171,39 @@ describe('after the database’s clock was ahead', () => {
       await mendDueTimes().runOnce(made.engine);
       expect(await countTasks(store, { nextExecuteTime: sql`> NOW(3)` })).to.equal(0);
     });
+  });
+
+  it('ENG-19 a wrong due time is found among due tasks, and only claimable tasks of its partner and stage are corrected', async () => {
+    await makeTaskVariants(
+      store,
+      { due_in_s: JUMP_S },
+      {
+        late: {},
+        due: { due_in_s: -60 },
+        soon: { due_in_s: 5 },
+        failed: { status: TaskStatus.FAILED, due_in_s: 250 },
+        stopped: { activation: Activation.STOPPED },
+        'other partner': { partner_org_id: '8' },
+        'other stage': { stage: 'lock-release' },
+      },
+    );
+    expect(await listLateLanes(store)).to.have.length(3);
+    expect(await bringForward(store, slotOf(), { longestWaitMs: 300_000, limit: 10 })).to.equal(1);
+    expect(await dueInMs(store, 'late')).to.equal(0);
+  });
+
+  it('ENG-19 the latest due times are examined first, so that regular retries do not hide a wrong one', async () => {
+    await makeTaskVariants(
+      store,
+      { error_code: 'X' },
+      { regular: { due_in_s: 250 }, late: { due_in_s: JUMP_S } },
+    );
+    expect(await bringForward(store, slotOf(), { longestWaitMs: 300_000, limit: 1 })).to.equal(1);
+  });
+
+  it('ENG-13 ENG-19 the longest pause of an outage is kept at a stage whose own pauses are shorter', async () => {
+    await makeTask(store, 'waits', { stage: 'payment-submit', error_code: 'INFRASTRUCTURE', due_in_s: 90 });
+    await mendDueTimes().runOnce(made.engine);
+    expect(await dueInMs(store, 'waits')).to.equal(90_000);
   });
 });

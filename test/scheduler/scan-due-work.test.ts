@@ -2,10 +2,13 @@ import { expect } from 'chai';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { chooseWakes, type ScanMemory, scanDueWork, scanOnce } from '../../src/scheduler/scan-due-work.ts';
 import type { WakeCandidate } from '../../src/store/tasks/slots.ts';
+import { listWakeCandidates, useLockedSlot } from '../../src/store/tasks/slots.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { takeSlot } from '../../src/tasks/take-slot.ts';
+import { withStoppedClock } from '../support/clock.ts';
 import type { TestStore } from '../support/database.ts';
 import {
+  clearTasks,
   endLease,
   makeEngine,
   makeSlots,
@@ -20,6 +23,8 @@ import {
 import { insertRow, makePartner } from '../support/factory.ts';
 import { setStagePaused } from '../support/stage-pauses.ts';
 import { Handovers, Partners, Slots, StageControls, StopRequests, Tasks } from '../support/tables.ts';
+import { makeTaskVariants } from '../support/task-writes.ts';
+import { removeTasks } from '../support/tasks.ts';
 
 describe('scheduler: the scan for due work', () => {
   let testStore: TestStore;
@@ -198,6 +203,38 @@ describe('scheduler: the scan for due work', () => {
 
     it('without due work no slot is chosen', () => {
       expect(names([])).to.deep.equal([]);
+    });
+  });
+
+  it('ENG-7 a later task does not hide a due one, and slots of other partners and stages are not woken for it', async () => {
+    await clearTasks(store);
+    for (const { partnerOrgId, stage } of [slotOf(), slotOf(1, '8'), slotOf(1, PARTNER, 'lock-release')])
+      await makeSlots(store, 1, partnerOrgId, stage);
+    await makeTaskVariants(store, {}, { due: {}, later: { due_in_s: 600 } });
+    expect(await listWakeCandidates(store)).to.deep.equal([{ ...slotOf(), fence: '0', dead: false }]);
+  });
+
+  it('ENG-6 ENG-7 the ten seconds of a free slot count from its first wake, and begin again after it was used or had no work', async () => {
+    await clearTasks(store);
+    await makeSlots(store, 1);
+    await makeTask(store, 'a');
+    const job = scanDueWork(1_000);
+    await withStoppedClock(async (setMs) => {
+      const wakesAtFence = async (nowMs: number) => {
+        const { engine, wake } = makeEngine(store);
+        setMs(nowMs);
+        await job.runOnce(engine);
+        return wake.atFence.length;
+      };
+      expect([await wakesAtFence(0), await wakesAtFence(9_999), await wakesAtFence(10_000)]).to.deep.equal([
+        0, 0, 1,
+      ]);
+      await useLockedSlot(store, { ...slotOf(), holder: 'a', fence: '1' });
+      expect(await wakesAtFence(11_000)).to.equal(0);
+      await removeTasks(store);
+      await wakesAtFence(12_000);
+      await makeTask(store, 'b');
+      expect(await wakesAtFence(30_000)).to.equal(0);
     });
   });
 });

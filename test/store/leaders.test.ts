@@ -1,5 +1,5 @@
 import { expect } from 'chai';
-import { stepDown, tryLead } from '../../src/store/tasks/leaders.ts';
+import { findLeader, renewLeadership, stepDown, tryLead } from '../../src/store/tasks/leaders.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import type { TestStore } from '../support/database.ts';
 import { openToyStore } from '../support/engine.ts';
@@ -64,5 +64,39 @@ describe('store: electing the scheduler', () => {
   it('ENG-7 roles with different names are independent', async () => {
     expect(await tryLead(store, 'scan', 'a', LEASE_MS)).to.equal(true);
     expect(await tryLead(other, 'retention', 'b', LEASE_MS)).to.equal(true);
+  });
+
+  it('ENG-7 only the leader extends its lease, and an expired lease is not renewed', async () => {
+    const leaseEnd = () => store.one(`SELECT ${Leaders.leaseEnd} FROM ${Leaders}`);
+    await tryLead(store, 'scan', 'a', LEASE_MS);
+    const first = await leaseEnd();
+    await tryLead(store, 'scan', 'b', 40_000);
+    await stepDown(store, 'retention', 'a');
+    expect(await renewLeadership(store, 'scan', 'b', 40_000)).to.equal(false);
+    expect(await renewLeadership(store, 'retention', 'a', 40_000)).to.equal(false);
+    expect(await leaseEnd()).to.deep.equal(first);
+    for (const [extend, leaseMs] of [
+      [tryLead, 40_000],
+      [renewLeadership, 50_000],
+    ] as const) {
+      const before = await leaseEnd();
+      expect(await extend(store, 'scan', 'a', leaseMs)).to.equal(true);
+      expect(await leaseEnd()).to.not.deep.equal(before);
+    }
+    await endTerm();
+    expect(await renewLeadership(store, 'scan', 'a', LEASE_MS)).to.equal(false);
+  });
+
+  it('ENG-7 ENG-19 a process leads only in its own role, and only while its lease is neither over nor too long', async () => {
+    await tryLead(store, 'scan', 'a', LEASE_MS);
+    await tryLead(store, 'retention', 'b', LEASE_MS);
+    expect(await tryLead(store, 'scan', 'b', LEASE_MS)).to.equal(false);
+    await renewLeadership(store, 'retention', 'b', 3_600_000);
+    expect([await findLeader(store, 'scan'), await findLeader(store, 'retention')]).to.deep.equal([
+      'a',
+      null,
+    ]);
+    await endTerm();
+    expect(await findLeader(store, 'scan')).to.equal(null);
   });
 });

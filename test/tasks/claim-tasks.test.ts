@@ -1,6 +1,8 @@
 import { expect } from 'chai';
+import { routeOf } from '../../queues/route.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { sql } from '../../src/store/statement.ts';
+import { lockDueTasks, markRunning, postponeUnclaimed } from '../../src/store/tasks/running-tasks.ts';
 import type { SlotRight } from '../../src/store/tasks/slots.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { type Claim, claimTasks } from '../../src/tasks/claim-tasks.ts';
@@ -28,6 +30,7 @@ import { acceptWrites, refuseWrites, UNKNOWN_REFUSAL } from '../support/refused-
 import { ScriptedStore } from '../support/scripted-store.ts';
 import { setStagePaused } from '../support/stage-pauses.ts';
 import { Partners, Slots, Tasks } from '../support/tables.ts';
+import { codesOf, columnsWrittenBy, EACH_STATUS, makeTaskVariants, NOW } from '../support/task-writes.ts';
 import { changeTasks, countTasks, lockStatement } from '../support/tasks.ts';
 
 describe('tasks: claiming', () => {
@@ -52,7 +55,7 @@ describe('tasks: claiming', () => {
 
   const claim = (limit = 50): Promise<Claim> =>
     store.transaction('test', (tx) => claimTasks(made.engine, tx, right, limit));
-  const codes = (claimed: Claim) => claimed.tasks.map((task) => task.taskCode);
+  const codes = (claimed: Claim) => codesOf(claimed.tasks);
 
   it('ENG-8 tasks are claimed by due time, then by number of failures, then by id', async () => {
     const due = { next_execute_time: '2026-01-01 00:00:00.000' } satisfies Columns<typeof Tasks>;
@@ -347,4 +350,88 @@ describe('tasks: claiming', () => {
     for (let index = 0; index < 5; index++) batches.push(codes(await claim()));
     expect(batches).to.deep.equal([['a'], ['suspect 1'], ['suspect 2'], ['b'], []]);
   });
+
+  it('ENG-1 ENG-8 a claim keeps the progress, waits, failures and crashes of a task', async () => {
+    expect(
+      await columnsWrittenBy(
+        store,
+        ({ id }) => markRunning(store, [id], { slotNo: 2, fence: '9', worker: 'next' }),
+        { status: TaskStatus.FAILED },
+      ),
+    ).to.deep.equal({
+      status: TaskStatus.RUNNING,
+      runningAttempt: 5,
+      claimsWithoutProgress: 4,
+      slotNo: 2,
+      slotFence: '9',
+      worker: 'next',
+      errorCode: null,
+      errorMessage: null,
+      startedTime: NOW,
+    });
+  });
+
+  it('ENG-8 LCK-25 a task that cannot be claimed only gets a reason and a later due time', async () => {
+    expect(
+      await columnsWrittenBy(
+        store,
+        ({ id }) => postponeUnclaimed(store, id, { dueInMs: 7_000, message: 'm'.repeat(1_001) }),
+        { status: TaskStatus.FAILED },
+      ),
+    ).to.deep.equal({ errorCode: 'NOT_CLAIMED', errorMessage: 'm'.repeat(1_000), nextExecuteTime: 7_000 });
+  });
+
+  it('ENG-8 ENG-14 ENG-20 of the tasks that a transaction has requested, it claims the due and the renewed ones, unless they are stopped', async () => {
+    const renewed = await makeTaskVariants(
+      store,
+      { status: TaskStatus.SUCCESS },
+      {
+        renewed: {},
+        'renewed, stopped': { activation: Activation.STOPPED },
+        'renewed, deleted': { del_flag: 1 },
+        'renewed, other partner': { partner_org_id: '8' },
+      },
+    );
+    const others = await makeTaskVariants(
+      store,
+      {},
+      {
+        ...EACH_STATUS,
+        later: { due_in_s: 600 },
+        stopped: { activation: Activation.STOPPED },
+        'used up': { retry_count: 8 },
+        'other partner': { partner_org_id: '8' },
+        'other stage': { stage: 'bill-snapshot' },
+      },
+    );
+    await makeTask(store, 'not requested');
+    const among = { ids: [...renewed, ...others], renewed };
+    expect(codesOf(await lockDueTasks(store, { ...slotOf(), limit: 50, among }))).to.deep.equal([
+      'renewed',
+      'PENDING',
+      'FAILED',
+    ]);
+  });
+
+  it('ENG-8 the size of a station task includes its first and last bill, and is 12 if its data is unreadable', () => {
+    const data = [
+      { firstRowNo: 5, lastRowNo: 5 },
+      { firstRowNo: 5, lastRowNo: 7 },
+      { firstRowNo: 5, lastRowNo: 4 },
+      {},
+      null,
+    ];
+    expect(data.map(routeOf(STAGE).smallTasks!.sizeOf)).to.deep.equal([1, 3, 12, 12, 12]);
+  });
+
+  for (const [bills, claimed, full] of [
+    [10, ['first', 'second'], false],
+    [11, ['first'], true],
+  ] as const)
+    it(`ENG-8 after 2 bills, a task with ${bills} bills ${full ? 'is left for the next batch' : 'still fits'} if there is room for 12`, async () => {
+      const sized = (lastRowNo: number) => ({ task_data: JSON.stringify({ firstRowNo: 1, lastRowNo }) });
+      await makeTaskVariants(store, {}, { first: sized(2), second: sized(bills) });
+      const batch = await claim(1);
+      expect([codes(batch), batch.full]).to.deep.equal([claimed, full]);
+    });
 });

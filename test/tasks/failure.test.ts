@@ -2,6 +2,16 @@ import { expect } from 'chai';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { BusyError, Failure } from '../../src/errors.ts';
 import { kindOf, lockGuards, platformStationGuard } from '../../src/store/tasks/guards.ts';
+import {
+  cancelIfRunning,
+  failIfRunning,
+  finishIfRunning,
+  finishOrRenew,
+  handBackIfRunning,
+  postponeForOutageIfRunning,
+  recordProgressIfRunning,
+  stopIfRunning,
+} from '../../src/store/tasks/running-tasks.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { takeTurn } from '../../src/tasks/take-turn.ts';
 import type { TestStore } from '../support/database.ts';
@@ -26,7 +36,8 @@ import {
 } from '../support/engine.ts';
 import { ScriptedStore } from '../support/scripted-store.ts';
 import { Guards } from '../support/tables.ts';
-import { changeTasks, makeTasksDue } from '../support/tasks.ts';
+import { columnsWrittenBy, NOW } from '../support/task-writes.ts';
+import { changeTasks, listTasks, makeTasksDue } from '../support/tasks.ts';
 import { effectKeys } from '../support/toy-handler.ts';
 
 describe('tasks: failures', () => {
@@ -429,5 +440,160 @@ describe('tasks: failures', () => {
     expect(await readTask(store, 'first')).to.include({ status: TaskStatus.SUCCESS });
     expect(await readTask(store, 'second')).to.include({ status: TaskStatus.PENDING, crashCount: 0 });
     expect(await readSlot(store, slotOf())).to.include({ holder: null });
+  });
+
+  describe('the columns that the end of a run writes', () => {
+    const error = { code: 'C'.repeat(41), message: 'm'.repeat(1_001) };
+    const storedError = { errorCode: 'C'.repeat(40), errorMessage: 'm'.repeat(1_000) };
+    const failure = { ...error, retryable: true, dueInMs: 7_000 };
+    const cleared = { busySince: null, outageSince: null, manuallyDue: 0 };
+    const end = { finalResult: 'FULL_SUCCESS', result: { step: 2 } };
+    const afterSuccess = { ...cleared, crashCount: 0, claimsWithoutProgress: 0, errorCode: null };
+
+    it('ENG-1 ENG-4 ENG-11 ENG-13 LCK-24 a success clears waits, crashes and the manual request, and keeps due time and retries', async () => {
+      for (const finish of [finishIfRunning, finishOrRenew])
+        expect(
+          await columnsWrittenBy(store, (task) => finish(store, [task], { ...end, summary: error.message })),
+        ).to.deep.equal({
+          ...afterSuccess,
+          ...end,
+          status: TaskStatus.SUCCESS,
+          errorMessage: storedError.errorMessage,
+          finishedTime: NOW,
+        });
+    });
+
+    it('ENG-11 ENG-13 SNP-2 a task that was requested again during its run is due now, without failures and crashes', async () => {
+      expect(
+        await columnsWrittenBy(store, (task) =>
+          finishOrRenew(store, [{ ...task, requestGeneration: 0 }], end),
+        ),
+      ).to.deep.equal({
+        ...afterSuccess,
+        status: TaskStatus.PENDING,
+        errorMessage: null,
+        retryCount: 0,
+        nextExecuteTime: NOW,
+      });
+    });
+
+    it('ENG-1 ENG-4 ENG-13 LCK-22 a failure is counted, ends the waits and the manual request, and keeps the progress', async () => {
+      for (const [retryable, retry_count, retryCount] of [
+        [true, 2, 3],
+        [false, 2, 8],
+        [false, 8, 9],
+      ] as const)
+        expect(
+          await columnsWrittenBy(store, (task) => failIfRunning(store, task, { ...failure, retryable }), {
+            retry_count,
+          }),
+        ).to.deep.equal({
+          ...cleared,
+          ...storedError,
+          status: TaskStatus.FAILED,
+          finalResult: null,
+          retryCount,
+          nextExecuteTime: 7_000,
+        });
+    });
+
+    it('ENG-1 ENG-13 an outage counts neither as an attempt nor as a claim without progress', async () => {
+      const { nextExecuteTime, ...others } = await columnsWrittenBy(store, (task) =>
+        postponeForOutageIfRunning(store, [task], error),
+      );
+      expect(others).to.deep.equal({
+        ...storedError,
+        status: TaskStatus.PENDING,
+        busySince: null,
+        claimsWithoutProgress: 2,
+      });
+      expect(nextExecuteTime).to.be.within(30_000, 90_000);
+    });
+
+    it('ENG-13 the pauses of tasks in one outage vary by up to half, in both directions', async () => {
+      await makeTasks(
+        store,
+        Array.from({ length: 200 }, (_, at) => `t${at}`),
+        { status: TaskStatus.RUNNING },
+      );
+      await postponeForOutageIfRunning(store, await listTasks(store), error);
+      const pausesMs = (await listTasks(store)).map(
+        (task) => Date.parse(`${task.nextExecuteTime}Z`) - Date.parse(`${task.updateTime}Z`),
+      );
+      expect(Math.min(...pausesMs)).to.be.within(1_000, 1_250);
+      expect(Math.max(...pausesMs)).to.be.within(2_750, 3_000);
+    });
+
+    it('ENG-1 ENG-13 a postponed task keeps its waiting time only while it is busy', async () => {
+      for (const [busy, own] of [
+        [true, { claimsWithoutProgress: 2 }],
+        [false, { busySince: null }],
+      ] as const)
+        expect(
+          await columnsWrittenBy(store, (task) =>
+            handBackIfRunning(store, [task], { dueInMs: 500, busy, error }),
+          ),
+        ).to.deep.equal({
+          ...own,
+          ...storedError,
+          status: TaskStatus.PENDING,
+          finalResult: null,
+          nextExecuteTime: 500,
+        });
+    });
+
+    for (const [what, since, written] of [
+      ['is set if there is none', null, NOW],
+      ['is kept', '2020-01-01', undefined],
+      ['is corrected if it is in the future', '2090-01-01', NOW],
+    ] as const)
+      it(`ENG-13 ENG-19 the beginning of a wait ${what}`, async () => {
+        const columns = { busy_since: since, outage_since: since };
+        const busy = await columnsWrittenBy(
+          store,
+          (task) => handBackIfRunning(store, [task], { dueInMs: 0, busy: true }),
+          columns,
+        );
+        const refused = await columnsWrittenBy(
+          store,
+          (task) => failIfRunning(store, task, { ...failure, inOutage: true }),
+          columns,
+        );
+        const outage = await columnsWrittenBy(
+          store,
+          (task) => postponeForOutageIfRunning(store, [task], error),
+          columns,
+        );
+        expect([busy.busySince, refused.outageSince, outage.outageSince]).to.deep.equal([
+          written,
+          written,
+          written,
+        ]);
+      });
+
+    it('ENG-1 LCK-11 LCK-23 a task that its stage cancels has no attempt and no manual request left', async () => {
+      expect(await columnsWrittenBy(store, (task) => cancelIfRunning(store, task, error))).to.deep.equal({
+        ...storedError,
+        status: TaskStatus.CANCELLED,
+        retryCount: 8,
+        busySince: null,
+        manuallyDue: 0,
+        finishedTime: NOW,
+      });
+    });
+
+    it('ENG-11 LCK-16 progress resets the crashes, but not the failures', async () => {
+      expect(
+        await columnsWrittenBy(store, (task) => recordProgressIfRunning(store, task, end.result)),
+      ).to.deep.equal({ result: end.result, crashCount: 0, claimsWithoutProgress: 0 });
+    });
+
+    it('ENG-14 a stop keeps progress, failures and the manual request', async () => {
+      expect(await columnsWrittenBy(store, (task) => stopIfRunning(store, [task]))).to.deep.equal({
+        status: TaskStatus.PENDING,
+        activation: Activation.STOPPED,
+        busySince: null,
+      });
+    });
   });
 });

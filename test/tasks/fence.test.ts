@@ -7,14 +7,25 @@ import {
   finishIfRunning,
   finishOrRenew,
   handBackIfRunning,
+  lockClaimedTask,
   lockRunningTasks,
   postponeForOutageIfRunning,
   recordProgressIfRunning,
   stopIfRunning,
   type TaskRun,
 } from '../../src/store/tasks/running-tasks.ts';
-import { lockSlotIfHeld } from '../../src/store/tasks/slots.ts';
+import {
+  extendSlotIfHeld,
+  lockHeldSlot,
+  lockOwnSlot,
+  lockSlotIfHeld,
+  lockSlotWithTask,
+  releaseSlotIfHeld,
+  takeLockedSlot,
+  useLockedSlot,
+} from '../../src/store/tasks/slots.ts';
 import type { Store, Transaction } from '../../src/store/transaction.ts';
+import { resultsOfFailedRun } from '../../src/tasks/failed-run.ts';
 import { takeSlot } from '../../src/tasks/take-slot.ts';
 import { takeTurn } from '../../src/tasks/take-turn.ts';
 import type { TestStore } from '../support/database.ts';
@@ -35,7 +46,7 @@ import {
   untilWaiting,
 } from '../support/engine.ts';
 import { Slots } from '../support/tables.ts';
-import { countTasks } from '../support/tasks.ts';
+import { changeTasks, countTasks } from '../support/tasks.ts';
 import { effectKeys, listEffects } from '../support/toy-handler.ts';
 
 describe('tasks: the fence', () => {
@@ -266,5 +277,92 @@ describe('tasks: the fence', () => {
       expect(await readTask(store, 'asked again')).to.include({ status: TaskStatus.PENDING, claimable: 1 });
       expect(await readTask(store, 'asked once')).to.include({ status: TaskStatus.SUCCESS });
     });
+  });
+
+  it('LCK-10 ENG-9 ACC-2 a claimed task is lost if any value of its claim has changed', async () => {
+    const id = await makeTask(store, 'a');
+    const task = (await takeSlot(old.engine, slotOf()))!.claim.tasks[0]!;
+    const lock = (change: object) => lockClaimedTask(store, { ...task, ...change }).catch((error) => error);
+    expect(await lock({})).to.include({ id });
+    for (const change of [
+      { id: '999999999' },
+      { taskType: 'OTHER' },
+      { taskCode: 'b' },
+      { worker: 'other' },
+      { runningAttempt: 0 },
+      { runningAttempt: 2 },
+      { stage: 'lock-release' },
+      { partnerOrgId: '8' },
+      { slotNo: 2 },
+      { slotFence: '0' },
+      { slotFence: '2' },
+    ])
+      expect(await lock(change), JSON.stringify(change)).to.be.instanceOf(FencedOutError);
+    for (const change of [{ delFlag: 1 }, { delFlag: 0, status: TaskStatus.PENDING }]) {
+      await changeTasks(store, { id }, change);
+      expect(await lock({}), JSON.stringify(change)).to.be.instanceOf(FencedOutError);
+    }
+  });
+
+  it('ENG-5 ENG-9 LCK-10 a slot is locked, extended and released only with its exact key, holder and fence', async () => {
+    const id = await makeTask(store, 'a');
+    const { right } = (await takeSlot(old.engine, slotOf()))!;
+    for (const change of [
+      { stage: 'lock-release' },
+      { partnerOrgId: '8' },
+      { slotNo: 2 },
+      { holder: 'other' },
+      { fence: '0' },
+      { fence: '2' },
+    ] as const) {
+      const wrong = { ...right, ...change };
+      expect(
+        [
+          await lockHeldSlot(store, wrong),
+          await lockOwnSlot(store, wrong),
+          await lockSlotWithTask(store, wrong, id),
+          await releaseSlotIfHeld(store, wrong),
+        ],
+        JSON.stringify(change),
+      ).to.deep.equal([null, null, false, false]);
+      expect(await extendSlotIfHeld(store, wrong, 1, []).catch((error) => error)).to.be.instanceOf(
+        RowCountError,
+      );
+    }
+    expect(await releaseSlotIfHeld(store, right)).to.equal(true);
+    expect(await readSlot(store, right)).to.include({
+      holder: null,
+      leaseMs: null,
+      taskIds: null,
+      fence: '1',
+    });
+  });
+
+  it('ENG-5 ENG-9 ENG-20 a slot is taken or used only with a higher fence, and a held one is not used', async () => {
+    const right = { ...slotOf(), holder: 'a', fence: '0' };
+    const expectRefused = async (write: Promise<void>) =>
+      expect(await write.catch((error) => error)).to.be.instanceOf(RowCountError);
+    await expectRefused(takeLockedSlot(store, right, 30_000));
+    await expectRefused(useLockedSlot(store, right));
+    await takeLockedSlot(store, { ...right, fence: '1' }, 30_000);
+    await expectRefused(useLockedSlot(store, { ...right, fence: '2' }));
+  });
+
+  it('ENG-2 ENG-5 each extension moves the end of the lease forward, so that it proves a commit', async () => {
+    const { right } = (await takeSlot(old.engine, slotOf()))!;
+    const leaseEndMs = async () => Date.parse(`${(await lockOwnSlot(store, right))!.leaseEnd}Z`);
+    const beforeMs = await leaseEndMs();
+    await extendSlotIfHeld(store, right, 1, []);
+    expect(await leaseEndMs()).to.equal(beforeMs + 1);
+  });
+
+  it('ENG-9 ENG-10 ENG-13 a stage is not asked about the failure of a task that has a later attempt', async () => {
+    const id = await makeTask(store, 'a');
+    const { claim } = (await takeSlot(old.engine, slotOf()))!;
+    await changeTasks(store, { id }, { runningAttempt: 2 });
+    const recorded = store.transaction('test', (tx) =>
+      resultsOfFailedRun(old.toy, tx, claim.tasks, { thrown: new Error('breaks'), recordingError: null }),
+    );
+    expect(await recorded.catch((error) => error)).to.be.instanceOf(FencedOutError);
   });
 });

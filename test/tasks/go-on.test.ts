@@ -7,10 +7,12 @@ import { expect } from 'chai';
 import type { StageName } from '../../src/domain/stage.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { Failure } from '../../src/errors.ts';
+import { lockAnyFreeSlot } from '../../src/store/tasks/slots.ts';
 import { requestStop } from '../../src/store/tasks/stage-control.ts';
-import type { Store } from '../../src/store/transaction.ts';
+import type { Store, Transaction } from '../../src/store/transaction.ts';
 import { acceptTasks } from '../../src/tasks/accept-tasks.ts';
 import type { Engine } from '../../src/tasks/engine.ts';
+import { lockNextSlots } from '../../src/tasks/go-on.ts';
 import { takeTurn } from '../../src/tasks/take-turn.ts';
 import type { TestStore } from '../support/database.ts';
 import {
@@ -32,7 +34,8 @@ import {
 } from '../support/engine.ts';
 import { setStagePaused } from '../support/stage-pauses.ts';
 import { Slots } from '../support/tables.ts';
-import { changeTasks, lockStatement } from '../support/tasks.ts';
+import { makeTaskVariants } from '../support/task-writes.ts';
+import { changeTasks, listTaskIds, listTasks, lockStatement } from '../support/tasks.ts';
 import { effectKeys, type Script, ToyHandler } from '../support/toy-handler.ts';
 
 const [FIRST, SECOND, THIRD]: readonly [StageName, StageName, StageName] = [
@@ -266,6 +269,74 @@ describe('tasks: continuing at the next stages', () => {
     await turn();
     expect(await readSlot(store, lost)).to.include({ holder: 'gone', fence: '7' });
     expect(await statusOf(store, 'second')).to.equal('PENDING');
+  });
+
+  it('ENG-20 one task that has failed or crashed keeps its whole batch at its own stage', async () => {
+    await makeSlots(store, 1);
+    const task = await readTask(store, 'first');
+    const right = { ...slotOf(), holder: engine.worker, fence: '1' };
+    const nextStages = async (change: object) =>
+      (
+        await store.transaction('test', (tx) =>
+          lockNextSlots(engine, tx, right, [task, { ...task, ...change }]),
+        )
+      ).map((slot) => slot.stage);
+    expect(await nextStages({})).to.deep.equal([FIRST, SECOND, THIRD]);
+    expect(await nextStages({ retryCount: 1 })).to.deep.equal([]);
+    expect(await nextStages({ crashCount: 1 })).to.deep.equal([]);
+  });
+
+  it('ENG-14 ENG-20 no slot of a paused stage or of the stages after it is locked, until it is resumed', async () => {
+    const tasks = await listTasks(store);
+    const right = { ...slotOf(1, PARTNER, FIRST), holder: engine.worker, fence: '1' };
+    for (const paused of [true, false]) {
+      await setStagePaused(store, SECOND, paused, 'operator');
+      expect(await store.transaction('test', (tx) => lockNextSlots(engine, tx, right, tasks))).to.have.length(
+        paused ? 0 : 2,
+      );
+    }
+  });
+
+  it('ENG-20 the last free slot is used, because woken workers try the first', async () => {
+    await makeSlots(store, 3);
+    expect(await lockAnyFreeSlot(store, slotOf())).to.include({ slotNo: 3 });
+  });
+
+  it('ENG-20 a process that is stopping begins no further stage', async () => {
+    second.script('second', (...call) => {
+      made.stopping.abort();
+      return creating('third', THIRD)(...call);
+    });
+    await turn();
+    expect(await states()).to.deep.equal({ first: 'SUCCESS', second: 'SUCCESS', third: 'PENDING' });
+  });
+
+  it('ENG-7 ENG-20 if only some of the next tasks are done, their stage is woken for the others', async () => {
+    await makeTaskVariants(
+      store,
+      { stage: SECOND },
+      { crashed: { crash_count: 1 }, failed: { status: TaskStatus.FAILED } },
+    );
+    made.toy.script('first', async (tx) => {
+      const next = await acceptTasks(
+        tx,
+        ['crashed', 'failed'].map((code) => seedOf(code, { stage: SECOND })),
+      );
+      return { kind: 'succeeded', finalResult: 'FULL_SUCCESS', next: next.map((task) => task.id) };
+    });
+    await turn();
+    expect([await effectKeys(store), woken()]).to.deep.equal([['first', 'failed'], [`${SECOND}/${PARTNER}`]]);
+  });
+
+  it('ENG-7 ENG-20 if other transactions have left work for the next stage, it is still woken', async () => {
+    Object.assign(made.toy, {
+      createNextTasks: async (tx: Transaction) => ({
+        next: await listTaskIds(tx, { stage: SECOND }),
+        othersWait: true,
+      }),
+    });
+    await turn();
+    expect([await statusOf(store, 'second'), woken()]).to.deep.equal(['SUCCESS', [`${SECOND}/${PARTNER}`]]);
   });
 });
 

@@ -5,6 +5,7 @@ import { TaskStatus } from '../../src/domain/task-status.ts';
 import { sql } from '../../src/store/statement.ts';
 import { listOutageFigures } from '../../src/store/tasks/task-figures.ts';
 import type { Store } from '../../src/store/transaction.ts';
+import { infrastructureFaultOf } from '../../src/tasks/infrastructure-fault.ts';
 import { takeTurn } from '../../src/tasks/take-turn.ts';
 import type { TestStore } from '../support/database.ts';
 import {
@@ -210,5 +211,19 @@ describe('tasks: outages', () => {
     expect(await readSlot(store, slotOf())).to.include({ holder: null });
     await turn();
     expect((await effectKeys(store)).toSorted()).to.deep.equal(['a', 'b']);
+  });
+
+  it('ENG-13 refusals with successful work between them do not end the turn', async () => {
+    await makeTasks(store, ['bad 1', 'a', 'bad 2', 'b']);
+    await refuseWrites(store, 'toy_effect', { ...UNKNOWN_REFUSAL, when: "NEW.effect_key LIKE 'bad%'" });
+    await turn();
+    expect(await effectKeys(store)).to.deep.equal(['a', 'b']);
+  });
+
+  it('ENG-13 only an error of the database that is not about the values counts as an unknown refusal', () => {
+    const faults = [{ errno: 1644, sqlState: '45000' }, { errno: 1406, sqlState: '22001' }, {}].map(
+      (fields) => infrastructureFaultOf(Object.assign(new Error('refused'), fields)),
+    );
+    expect(faults).to.deep.equal(['refusal', null, null]);
   });
 });

@@ -2,6 +2,7 @@ import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { Failure } from '../../src/errors.ts';
 import { sql } from '../../src/store/statement.ts';
+import { handBackHeld, listHeldTasks, rescueTasks, reviveCrashed } from '../../src/store/tasks/held-tasks.ts';
 import { recordProgressIfRunning } from '../../src/store/tasks/running-tasks.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { takeSlot } from '../../src/tasks/take-slot.ts';
@@ -23,7 +24,8 @@ import {
   type TestEngine,
 } from '../support/engine.ts';
 import { Slots, Tasks } from '../support/tables.ts';
-import { changeTasks } from '../support/tasks.ts';
+import { codesOf, columnsWrittenBy, EACH_STATUS, makeTaskVariants, NOW } from '../support/task-writes.ts';
+import { changeTasks, removeTasks } from '../support/tasks.ts';
 import { effectKeys } from '../support/toy-handler.ts';
 
 describe('tasks: recovery after a crash', () => {
@@ -219,5 +221,75 @@ describe('tasks: recovery after a crash', () => {
     expect(lost.claim.tasks).to.have.length(1);
     expect(await turn()).to.equal('IDLE');
     expect(await readTask(store, 'by hand')).to.include({ status: TaskStatus.SUCCESS, manuallyDue: 0 });
+  });
+
+  describe('the statements on the tasks of a slot', () => {
+    const inSlot = (...ids: string[]) => ({ ids, slotNo: 1, fence: '5', crashesMax: 3 });
+
+    it('ENG-11 LCK-22 a returned task is due now, and only a crash is counted', async () => {
+      const returned = { status: TaskStatus.PENDING, nextExecuteTime: NOW };
+      expect(await columnsWrittenBy(store, ({ id }) => handBackHeld(store, inSlot(id)))).to.deep.equal(
+        returned,
+      );
+      expect(await columnsWrittenBy(store, ({ id }) => rescueTasks(store, inSlot(id)))).to.deep.equal({
+        ...returned,
+        crashCount: 2,
+      });
+    });
+
+    it('ENG-11 the third crash ends a manual request, and does not lower the count of failures', async () => {
+      expect(
+        await columnsWrittenBy(store, ({ id }) => rescueTasks(store, inSlot(id)), {
+          crash_count: 2,
+          retry_count: 9,
+        }),
+      ).to.deep.equal({
+        status: TaskStatus.FAILED,
+        crashCount: 3,
+        manuallyDue: 0,
+        errorCode: 'CRASHED',
+        errorMessage: 'The process crashed 3 times during this work',
+        nextExecuteTime: NOW,
+      });
+    });
+
+    it('ENG-11 a task whose last crash cannot be recorded gets back its counts and its manual request', async () => {
+      const earlier = { crashCount: 2, retryCount: 1, manuallyDue: 1 };
+      expect(
+        await columnsWrittenBy(
+          store,
+          ({ id }) => reviveCrashed(store, { id, ...earlier }, { dueInMs: 7_000, message: 'why' }),
+          { status: TaskStatus.FAILED, error_code: 'CRASHED', manually_due: 0 },
+        ),
+      ).to.deep.equal({
+        ...earlier,
+        status: TaskStatus.PENDING,
+        errorCode: 'NOT_RECORDED',
+        errorMessage: 'why',
+        nextExecuteTime: 7_000,
+      });
+    });
+
+    it('ENG-9 ENG-11 ENG-15 LCK-8 a slot has only the tasks that run with its number and fence, in the order of its list', async () => {
+      for (const write of [handBackHeld, rescueTasks]) {
+        await removeTasks(store);
+        const ids = await makeTaskVariants(
+          store,
+          { status: TaskStatus.RUNNING, slot_no: 1, slot_fence: '5' },
+          {
+            ...EACH_STATUS,
+            'other slot': { slot_no: 2 },
+            'earlier fence': { slot_fence: '4' },
+            'later fence': { slot_fence: '6' },
+            last: {},
+          },
+        );
+        expect(codesOf(await listHeldTasks(store, inSlot(...ids.toReversed())))).to.deep.equal([
+          'last',
+          'RUNNING',
+        ]);
+        expect(await write(store, inSlot(...ids))).to.equal(2);
+      }
+    });
   });
 });

@@ -2,6 +2,8 @@ import { mock } from 'node:test';
 import { expect } from 'chai';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { Failure } from '../../src/errors.ts';
+import { listLostTasks } from '../../src/store/tasks/held-tasks.ts';
+import { lockTasksToRun, markManuallyDue } from '../../src/store/tasks/waiting-tasks.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { clampLimit, type ManualRun, runTasks } from '../../src/tasks/run-tasks.ts';
 import { takeSlot } from '../../src/tasks/take-slot.ts';
@@ -22,6 +24,8 @@ import {
   slotOf,
   type TestEngine,
 } from '../support/engine.ts';
+import { codesOf, columnsWrittenBy, EACH_STATUS, makeTaskVariants, NOW } from '../support/task-writes.ts';
+import { changeTasks } from '../support/tasks.ts';
 import { effectKeys } from '../support/toy-handler.ts';
 
 describe('tasks: a manual run', () => {
@@ -271,5 +275,77 @@ describe('tasks: a manual run', () => {
     const waiting = run({ taskCodes: ['a'] });
     made.stopping.abort();
     expect((await waiting).items[0]?.outcome).to.equal('STILL_WAITING');
+  });
+
+  it('ENG-4 LCK-6 a manual request changes only the due time and its own mark', async () => {
+    expect(
+      await columnsWrittenBy(store, ({ id }) => markManuallyDue(store, [id]), {
+        status: TaskStatus.FAILED,
+        manually_due: 0,
+      }),
+    ).to.deep.equal({ manuallyDue: 1, nextExecuteTime: NOW });
+  });
+
+  it('ENG-4 LCK-8 LCK-23 the check under the lock leaves out tasks that have begun, ended or were stopped meanwhile', async () => {
+    const ids = await makeTaskVariants(
+      store,
+      {},
+      { ...EACH_STATUS, stopped: { activation: Activation.STOPPED } },
+    );
+    await makeTask(store, 'not selected');
+    expect(codesOf(await lockTasksToRun(store, ids))).to.deep.equal(['PENDING', 'FAILED']);
+  });
+
+  it('ENG-4 only a task that had failed permanently is reopened', async () => {
+    asleep();
+    const tasks = {
+      'used up': {},
+      'one attempt left': { retry_count: 7 },
+      postponed: { status: TaskStatus.PENDING },
+    };
+    await makeTaskVariants(store, { status: TaskStatus.FAILED, retry_count: 8 }, tasks);
+    await run({ taskCodes: Object.keys(tasks) }, 0);
+    expect(made.toy.statusChanges).to.deep.equal(['used up REOPENED MANUAL_RUN']);
+  });
+
+  it('ENG-4 ENG-11 LCK-8 a task counts as lost only if it runs in exactly the slot that has expired', async () => {
+    await takeSlot(made.engine, slotOf());
+    const ids = await makeTaskVariants(
+      store,
+      { status: TaskStatus.RUNNING, slot_no: 1, slot_fence: '1' },
+      {
+        lost: {},
+        returned: { status: TaskStatus.PENDING },
+        'other stage': { stage: 'bill-snapshot' },
+        'other partner': { partner_org_id: '8' },
+        'other slot': { slot_no: 2 },
+        'other fence': { slot_fence: '2' },
+      },
+    );
+    expect((await listLostTasks(store, ids)).size).to.equal(0);
+    await endLease(store, slotOf());
+    expect([...(await listLostTasks(store, ids)).keys()]).to.deep.equal([ids[0]]);
+    expect((await listLostTasks(store, ids.slice(1))).size).to.equal(0);
+  });
+
+  it('ENG-4 LCK-25 if a worker that seemed dead ends its task, this is reported, even if the wake fails', async () => {
+    const id = await makeTask(store, 'slow');
+    await takeSlot(made.engine, slotOf());
+    await endLease(store, slotOf());
+    made.wake.wakeSlotAtFence = async () => {
+      await changeTasks(store, { id }, { status: TaskStatus.SUCCESS });
+      throw new Error('Redis is unavailable');
+    };
+    expect(await run({ taskCodes: ['slow'] }, 5_000)).to.include({ succeeded: 1 });
+  });
+
+  it('ENG-4 tasks with the same due time are selected by their failures, then by id', async () => {
+    asleep();
+    await makeTaskVariants(
+      store,
+      { next_execute_time: '2020-01-01' },
+      { failed: { retry_count: 1 }, b: {}, a: {} },
+    );
+    expect(codesOf((await run({}, 0)).items)).to.deep.equal(['b', 'a', 'failed']);
   });
 });

@@ -1,6 +1,20 @@
 import { expect } from 'chai';
+import { isReopenable, obstacleToCancel } from '../../src/domain/cancelling.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
+import { listWakeCandidates, lockHeldSlot, takeLockedSlot } from '../../src/store/tasks/slots.ts';
+import {
+  listStopRequests,
+  removeStaleStopRequests,
+  requestStop,
+} from '../../src/store/tasks/stage-control.ts';
+import {
+  cancelIfWaiting,
+  reopenIfCancelled,
+  resumeIfStopped,
+  stopIfWaiting,
+} from '../../src/store/tasks/waiting-tasks.ts';
 import type { Store } from '../../src/store/transaction.ts';
+import { changePartnerPause, changeStagePause } from '../../src/tasks/pause.ts';
 import { cancelTask, resumeTask, stopTask } from '../../src/tasks/steer-task.ts';
 import { takeTurn } from '../../src/tasks/take-turn.ts';
 import type { TestStore } from '../support/database.ts';
@@ -18,11 +32,14 @@ import {
   STAGE,
   signal,
   slotOf,
+  slotText,
   type TestEngine,
 } from '../support/engine.ts';
+import { makePartner } from '../support/factory.ts';
 import { ScriptedStore } from '../support/scripted-store.ts';
 import { Audits, StopRequests } from '../support/tables.ts';
-import { changeTasks, lockStatement } from '../support/tasks.ts';
+import { codesOf, columnsWrittenBy, EACH_STATUS, makeTaskVariants, NOW } from '../support/task-writes.ts';
+import { changeTasks, listTasks, lockStatement } from '../support/tasks.ts';
 import { effectKeys } from '../support/toy-handler.ts';
 
 const actor = 'operator-1';
@@ -233,5 +250,148 @@ describe('tasks: stop, resume, cancel', () => {
       { actor, action: 'TASK_RESUME', target: 'a', reason: null },
       { actor, action: 'TASK_CANCEL', target: 'a', reason: 'x'.repeat(500) },
     ]);
+  });
+
+  for (const [name, status] of Object.entries(TaskStatus)) {
+    const waits = name === 'PENDING' || name === 'FAILED';
+    it(`ENG-14 the statements that stop, resume and cancel ${waits ? 'change' : 'do not change'} a task that is ${name}`, async () => {
+      const written = [
+        await columnsWrittenBy(store, ({ id }) => stopIfWaiting(store, id), { status }),
+        await columnsWrittenBy(store, ({ id }) => resumeIfStopped(store, id), {
+          status,
+          activation: Activation.STOPPED,
+        }),
+        await columnsWrittenBy(store, ({ id }) => cancelIfWaiting(store, id, 'm'.repeat(1_001)), { status }),
+      ];
+      const changes = [
+        { activation: Activation.STOPPED },
+        { activation: Activation.ACTIVE, nextExecuteTime: NOW },
+        {
+          status: TaskStatus.CANCELLED,
+          retryCount: 8,
+          errorCode: 'CANCELLED',
+          errorMessage: 'm'.repeat(1_000),
+          finishedTime: NOW,
+        },
+      ];
+      expect(written).to.deep.equal(waits ? changes : [{}, {}, {}]);
+    });
+  }
+
+  it('ENG-14 a snapshot task that a person has cancelled is resumed with all its attempts, and wakes its stage', async () => {
+    const cancelled = {
+      stage: 'bill-snapshot',
+      status: TaskStatus.CANCELLED,
+      error_code: 'CANCELLED',
+      activation: Activation.STOPPED,
+    };
+    expect(await columnsWrittenBy(store, ({ taskCode }) => resume(taskCode), cancelled)).to.deep.equal({
+      status: TaskStatus.PENDING,
+      activation: Activation.ACTIVE,
+      retryCount: 0,
+      crashCount: 0,
+      errorCode: null,
+      errorMessage: null,
+      finishedTime: null,
+      nextExecuteTime: NOW,
+    });
+    expect(made.wake.woken).to.deep.equal([`bill-snapshot/${PARTNER}`]);
+    for (const change of [{ error_code: 'OTHER' }, { status: TaskStatus.FAILED }])
+      expect(
+        await columnsWrittenBy(store, ({ id }) => reopenIfCancelled(store, id), { ...cancelled, ...change }),
+      ).to.deep.equal({});
+  });
+
+  for (const [stage, businessKey, cancellable, reopenable] of [
+    ['bill-station', 'STATION:AUDIT_PLAN', true, false],
+    ['bill-snapshot', 'key', true, true],
+    ['lock-release', 'key', false, false],
+    ['session-cleanup', 'key', false, true],
+    ['payment-submit', 'PAYMENT_SUBMIT:1:BUILD', true, false],
+    ['payment-submit', 'PAYMENT_SUBMIT:1:PUBLISH', true, false],
+    ['payment-submit', 'PAYMENT_SUBMIT:1:LOCK_ACTIVATE', false, true],
+    ['payment-submit', 'PAYMENT_SUBMIT:1:AUDIT_PLAN', false, true],
+  ] as const)
+    it(`ENG-14 LCK-23 a task at ${stage} (${businessKey}) ${cancellable ? 'can' : 'cannot'} be cancelled, and ${reopenable ? 'can' : 'cannot'} be reopened`, () => {
+      const task = { stage, businessKey, status: TaskStatus.CANCELLED, errorCode: 'CANCELLED' };
+      expect(obstacleToCancel(task) === null).to.equal(cancellable);
+      expect(
+        [task, { ...task, errorCode: 'OTHER' }, { ...task, status: TaskStatus.FAILED }].map(isReopenable),
+      ).to.deep.equal([reopenable, false, false]);
+    });
+
+  it('ENG-14 cancelling or resuming a task removes its stop request, and no other', async () => {
+    const ids = await makeTasks(store, ['cancelled', 'resumed', 'other']);
+    for (const id of ids) await requestStop(store, id, actor);
+    await cancel('cancelled');
+    await resume('resumed');
+    expect([...(await listStopRequests(store, ids))]).to.deep.equal([ids[2]]);
+  });
+
+  it('ENG-14 a stop request is stale only if its task has succeeded or was cancelled', async () => {
+    const ids = await makeTaskVariants(store, {}, EACH_STATUS);
+    for (const id of ids) await requestStop(store, id, actor);
+    await removeStaleStopRequests(store);
+    expect(codesOf(await listTasks(store, { id: [...(await listStopRequests(store, ids))] }))).to.deep.equal([
+      'PENDING',
+      'RUNNING',
+      'FAILED',
+    ]);
+  });
+
+  it('ENG-14 a task that is claimed while it is being stopped gets a stop request', async () => {
+    const id = await makeTask(store, 'a');
+    const scripted = new ScriptedStore(other.orm);
+    scripted.beforeBegin = async () => {
+      await changeTasks(store, { id }, { status: TaskStatus.RUNNING });
+    };
+    expect(await stopTask({ ...made.engine, store: scripted }, { taskCode: 'a', actor })).to.deep.equal({
+      kind: 'requested',
+    });
+    expect(await requests()).to.have.length(1);
+  });
+
+  it('ENG-14 a stop request is honoured if the task would continue after a failed step', async () => {
+    const id = await makeTask(store, 'a');
+    made.toy.onFailure = async () => ({ kind: 'continues' });
+    made.toy.script('a', async () => {
+      if (made.toy.calls.length > 1) return;
+      await requestStop(other, id, actor);
+      throw new Error('breaks');
+    });
+    await turn();
+    expect(await readTask(store, 'a')).to.include({
+      status: TaskStatus.PENDING,
+      activation: Activation.STOPPED,
+    });
+  });
+
+  it('ENG-7 ENG-14 a pause concerns the slots of its stage or partner, and its end wakes each of their queues once', async () => {
+    const [one, two] = [(await makePartner(store)).partnerOrgId, (await makePartner(store)).partnerOrgId];
+    const rights = [
+      slotOf(1, one, 'income-diff'),
+      slotOf(1, one, 'lock-release'),
+      slotOf(1, two, 'income-diff'),
+    ].map((slot) => ({ ...slot, holder: 'a', fence: '1' }));
+    for (const right of rights) {
+      await makeSlots(store, 3, right.partnerOrgId, right.stage);
+      await takeLockedSlot(store, right, 60_000);
+      await makeTask(store, slotText(right), { stage: right.stage, partner_org_id: right.partnerOrgId });
+    }
+    const arePaused = () =>
+      Promise.all(rights.map(async (right) => (await lockHeldSlot(store, right))!.paused));
+    const change = (paused: boolean) => ({ paused, actor, reason: null });
+
+    await changeStagePause(made.engine, 'income-diff', change(true));
+    expect(await arePaused()).to.deep.equal([true, false, true]);
+    expect(await listWakeCandidates(store), 'the free slots of the third queue').to.have.length(2);
+    await changeStagePause(made.engine, 'income-diff', change(false));
+    expect(made.wake.woken.splice(0)).to.have.members([`income-diff/${one}`, `income-diff/${two}`]);
+
+    await changePartnerPause(made.engine, one, change(true));
+    expect(await arePaused()).to.deep.equal([true, true, false]);
+    expect(await listWakeCandidates(store), 'the free slots of the third queue').to.have.length(2);
+    await changePartnerPause(made.engine, one, change(false));
+    expect(made.wake.woken).to.have.members([`income-diff/${one}`, `lock-release/${one}`]);
   });
 });
