@@ -1,4 +1,5 @@
 import { expect } from 'chai';
+import { changePause, listPauses } from '../../src/store/tasks/pauses.ts';
 import { takeTurn } from '../../src/tasks/take-turn.ts';
 import { type ControlPlane, listAudit, startControlPlane } from '../support/control-plane.ts';
 import type { TestStore } from '../support/database.ts';
@@ -139,5 +140,21 @@ describe('control: pauses', () => {
     expect([blank.status, blank.body.code]).to.deep.equal([400, 'MALFORMED_BODY']);
     expect(await listAudit(testStore.store)).to.deep.equal([]);
     expect(await pauses()).to.deep.equal([]);
+  });
+
+  it('ENG-14 a pause without a reason has its own time and user, and leaves nothing behind', () => {
+    const resumed = { paused: 0, pausedSince: null, pausedBy: null, pauseReason: null };
+    const row = { ...resumed, updateTime: new Date(1), lockedTime: new Date(2) };
+    changePause(row, { paused: true, actor: 'wang', reason: null });
+    expect(row).to.include({ pausedSince: row.lockedTime, pausedBy: 'wang' });
+    changePause(row, { paused: true, actor: 'lin', reason: 'Wrong rents' });
+    expect(row).to.include({ pausedBy: 'lin' });
+    changePause(row, { paused: false, actor: 'lin', reason: 'Corrected' });
+    expect(row).to.include(resumed);
+  });
+
+  it('ENG-14 the pauses of a partner do not include those of other partners', async () => {
+    for (const id of ['7', '8']) await plane.ask('POST', `/partners/${id}/pause`, { reason: 'Wrong rents' });
+    expect((await listPauses(testStore.store, '8')).map((pause) => pause.partnerOrgId)).to.deep.equal(['8']);
   });
 });

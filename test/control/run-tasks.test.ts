@@ -5,6 +5,7 @@ import { type ControlPlane, listAudit, startControlPlane, WorkingWake } from '..
 import type { TestStore } from '../support/database.ts';
 import { makeEngine, makeSlots, makeTask, openToyStore, readTask, statusOf } from '../support/engine.ts';
 import { Audits, Tasks } from '../support/tables.ts';
+import { codesOf, makeTaskVariants } from '../support/task-writes.ts';
 import { effectKeys } from '../support/toy-handler.ts';
 
 describe('control: running tasks manually', () => {
@@ -140,4 +141,21 @@ describe('control: running tasks manually', () => {
       await nothingRan();
     });
   }
+
+  it('ENG-4 LCK-6 a single selector and a list of the same kind are combined, up to the longest code and key', async () => {
+    const [taskCode, businessKey] = ['c'.repeat(160), 'k'.repeat(400)];
+    await makeTaskVariants(
+      testStore.store,
+      { status: TaskStatus.SUCCESS },
+      { [taskCode]: {}, a: {}, b: { business_key: businessKey }, c: {}, other: {} },
+    );
+    const { body } = await run({
+      stage: 'bill-station',
+      taskCode,
+      taskCodes: ['a'],
+      businessKey,
+      businessKeys: ['key of c'],
+    });
+    expect(codesOf(body.items)).to.deep.equal([taskCode, 'a', 'b', 'c']);
+  });
 });

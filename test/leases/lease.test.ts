@@ -1,8 +1,10 @@
 import { randomBytes } from 'node:crypto';
+import { mock } from 'node:test';
 import { expect } from 'chai';
 import { Redis } from 'ioredis';
 import { acquireLeases, type HeldLeases, type LeaseOptions } from '../../src/leases/lease.ts';
 import { openRedis } from '../../src/leases/redis.ts';
+import { withStoppedClock } from '../support/clock.ts';
 import { eventually } from '../support/engine.ts';
 
 /** A database of its own on the run's Redis, so that it can be emptied without harm to anybody. */
@@ -236,5 +238,47 @@ describe('leases', () => {
     expect(outcome).to.be.instanceOf(Error);
     await leases.release();
     expect(performance.now() - startedMs).to.be.below(2_000);
+  });
+
+  for (const [leaseMs, trustedMs] of [
+    [20_000, 19_000],
+    [2_000, 1_500],
+  ] as const)
+    it(`ENG-18 ENG-19 a lease of ${leaseMs} ms is trusted for ${trustedMs} ms from before its last successful renewal`, () =>
+      withStoppedClock(async (setMs) => {
+        let answer = async (): Promise<unknown> => ['1'];
+        const timers = mock.method(globalThis, 'setInterval');
+        const leases = await acquire(['a'], {
+          leaseMs,
+          redis: { eval: () => answer() } as unknown as Redis,
+        }).finally(() => timers.mock.restore());
+        const [renew, everyMs] = timers.mock.calls[0]!.arguments;
+        expect(everyMs).to.equal(leaseMs / 3);
+        const expectTrustedUntil = async (endMs: number) => {
+          await new Promise(setImmediate);
+          for (const nowMs of [endMs - 1, endMs]) {
+            setMs(nowMs);
+            expect(leases.areTrusted()).to.equal(nowMs < endMs);
+          }
+        };
+        await expectTrustedUntil(trustedMs);
+
+        answer = async () => 1;
+        renew!();
+        setMs(trustedMs + 100);
+        await expectTrustedUntil(2 * trustedMs);
+
+        answer = () => Promise.reject(new Error('Redis is unavailable'));
+        renew!();
+        await expectTrustedUntil(2 * trustedMs);
+      }));
+
+  it('ENG-18 a lease has its own length, and a process with shorter leases respects a longer one', async () => {
+    await acquire(['long']);
+    expect(fencesOf(await acquire(['long', 'short'], { leaseMs: 20_000 }), ['long', 'short'])).to.deep.equal([
+      undefined,
+      '1',
+    ]);
+    expect(await leftMs('short')).to.be.within(1, 20_000);
   });
 });

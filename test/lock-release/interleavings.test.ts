@@ -1,6 +1,10 @@
 import { expect } from 'chai';
 import { lockContext } from '../../actors/lock-release/context.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
+import { RefusedError } from '../../src/errors.ts';
+import { lockVersionAndOrder } from '../../src/payment/events.ts';
+import { submitSession } from '../../src/payment/start-submit.ts';
+import { lockSubmit } from '../../src/payment/submit-context.ts';
 import { releaseRange } from '../../src/store/payments/lock-releases.ts';
 import { findVersion } from '../../src/store/payments/payment-orders.ts';
 import { sql, verbatim } from '../../src/store/statement.ts';
@@ -18,6 +22,7 @@ import {
   untilWaiting,
 } from '../support/engine.ts';
 import {
+  CREATOR,
   lockStatuses,
   type MadeSubmit,
   makeLocks,
@@ -29,8 +34,9 @@ import {
 } from '../support/payment-factory.ts';
 import { forgetTasks, makeRelease, makeReleaseSlots, makeWorker } from '../support/release-world.ts';
 import { ScriptedStore } from '../support/scripted-store.ts';
-import { Locks, Sessions, Tasks, Versions } from '../support/tables.ts';
+import { Batches, Locks, Orders, Sessions, Tasks, Versions } from '../support/tables.ts';
 import { changeTasks, makeTasksDue } from '../support/tasks.ts';
+import { WatchedStore } from '../support/watched-store.ts';
 
 /** Long enough to begin work within it on a machine that is busy; the test waits for it to run out. */
 const SHORT_LEASE_MS = 2_000;
@@ -372,5 +378,36 @@ describe('lock release: two transactions at the same time', () => {
       );
       expect((await readBatch(store, submit.versionId)).processedCount).to.equal(6);
     });
+  });
+
+  it('ENG-17 LCK-16 releases, submits and results lock version, order, session and phase in this order', async () => {
+    const { store } = testStore;
+    const submit = await makeSubmit(store);
+    const { versionId: paymentOrderVersionId } = submit;
+    const task = {
+      ...(await readTask(store, await makeRelease(store, submit, 'BUILD_FAILED'))),
+      taskData: { paymentOrderVersionId, phase: 'BUILD' },
+    };
+    const watched = new WatchedStore(store.orm);
+    const locked: string[] = [];
+    watched.before = (statement) => {
+      locked.push(...(/FROM `?(\w+).*FOR UPDATE/i.exec(statement)?.slice(1) ?? []));
+    };
+    const expectLocked = (...tables: readonly object[]) =>
+      expect(locked.splice(0)).to.deep.equal(tables.map(String));
+
+    await watched.transaction('test', (tx) =>
+      lockContext(tx, { paymentOrderVersionId, lockReleaseReason: 'BUILD_FAILED', orderBillIds: null }),
+    );
+    expectLocked(Versions, Orders, Batches);
+    await watched.transaction('test', (tx) => lockSubmit(tx, task));
+    expectLocked(Versions, Orders, Sessions, Batches);
+    await watched.transaction('test', (tx) => lockVersionAndOrder(tx, submit.orderId, paymentOrderVersionId));
+    expectLocked(Versions, Orders);
+    // The selection is empty, so the submit is refused after it has taken its locks.
+    expect(await submitSession(watched, submit.sessionId, CREATOR).catch((error) => error)).to.be.instanceOf(
+      RefusedError,
+    );
+    expectLocked(Orders, Sessions);
   });
 });

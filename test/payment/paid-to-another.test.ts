@@ -4,6 +4,10 @@
 import { expect } from 'chai';
 import { rules } from '../../src/invariants/all.ts';
 import { runRules } from '../../src/invariants/run-rules.ts';
+import {
+  approveDoublePayment,
+  withdrawDoublePaymentApproval,
+} from '../../src/payment/approve-double-payment.ts';
 import { OrderBill, PaymentFact } from '../../src/store/entities/payment.ts';
 import { alias } from '../../src/store/statement.ts';
 import { listAudit } from '../support/control-plane.ts';
@@ -21,7 +25,7 @@ import {
   stateOf,
   submitAll,
 } from '../support/payments.ts';
-import { DoublePaymentApprovals, Mappings, PartnerBills, Versions } from '../support/tables.ts';
+import { DoublePaymentApprovals, Guards, Mappings, PartnerBills, Versions } from '../support/tables.ts';
 
 const f = alias(PaymentFact, 'f');
 const o = alias(OrderBill, 'o');
@@ -386,5 +390,19 @@ describe('payment: a month that was paid to another partner', () => {
       await setMonths(second, '2026-02', null);
       expect(await shared()).to.deep.equal([]);
     });
+  });
+
+  it('ENG-16 PAY-8 an approval is given and withdrawn under the guard of its station', async () => {
+    const { store } = world;
+    await payAll(world, first);
+    const { partnerBillId, platformStationId } = second.bills[0]!;
+    // Locking a guard creates its row.
+    const removeGuard = () =>
+      store.change(`DELETE FROM ${Guards} WHERE ${Guards.platformStationId} = ?`, [platformStationId]);
+    await removeGuard();
+    const { approval } = await approveDoublePayment(store, { partnerBillId, reason: 'agreed' }, 'wang');
+    expect(await removeGuard()).to.equal(1);
+    await withdrawDoublePaymentApproval(store, approval.id, { actor: 'wang', reason: null });
+    expect(await removeGuard()).to.equal(1);
   });
 });

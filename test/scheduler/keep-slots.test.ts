@@ -2,6 +2,7 @@ import { expect } from 'chai';
 import { route } from '../../queues/route.ts';
 import { keepSlots } from '../../src/scheduler/keep-slots.ts';
 import type { Store } from '../../src/store/transaction.ts';
+import { withStoppedClock } from '../support/clock.ts';
 import type { TestStore } from '../support/database.ts';
 import { makeEngine, makeSlots, makeTask, openToyStore, STAGE } from '../support/engine.ts';
 import { makePartner } from '../support/factory.ts';
@@ -71,5 +72,22 @@ describe('scheduler: slots for all partners', () => {
     await makeTask(store, 'nobody’s', { partner_org_id: '0' });
     await keep();
     expect(await slotsOf('0')).to.deep.equal({ [STAGE]: defaults[STAGE]! });
+  });
+
+  it('ENG-5 missing slots of a known partner are created a minute after the last check of all partners', async () => {
+    const { partnerOrgId } = await makePartner(store);
+    const job = keepSlots();
+    await withStoppedClock(async (setMs) => {
+      for (const [nowMs, slots] of [
+        [0, 4],
+        [59_999, undefined],
+        [60_000, 4],
+      ] as const) {
+        await store.change(`DELETE FROM ${Slots} WHERE ${Slots.stage} = ?`, [STAGE]);
+        setMs(nowMs);
+        await job.runOnce(makeEngine(store).engine);
+        expect((await slotsOf(partnerOrgId))[STAGE]).to.equal(slots);
+      }
+    });
   });
 });

@@ -4,7 +4,15 @@ import type { DeferredKind } from '../../src/store/sql.ts';
 import { AS, sql, valueById } from '../../src/store/statement.ts';
 import type { Store, Transaction } from '../../src/store/transaction.ts';
 import type { TestStore } from '../support/database.ts';
-import { holdRows, makeTask, openToyStore, readTask, signal, untilWaiting } from '../support/engine.ts';
+import {
+  holdRows,
+  makeEngine,
+  makeTask,
+  openToyStore,
+  readTask,
+  signal,
+  untilWaiting,
+} from '../support/engine.ts';
 import { Tasks } from '../support/tables.ts';
 import { changeTasks, listTasks, lockStatement, removeTasks } from '../support/tasks.ts';
 
@@ -303,5 +311,30 @@ describe('store: transactions', () => {
     );
     expect(all).to.have.length(12);
     expect(await generation('a')).to.equal(1);
+  });
+
+  it('ENG-17 ENG-20 work for the end of a transaction runs last, unless its savepoint was rolled back', async () => {
+    const steps: string[] = [];
+    await store.transaction('test', async (tx) => {
+      await tx.nested(async (inner) => inner.atEnd(async () => void steps.push('kept')));
+      await tx
+        .nested(async (inner) => {
+          inner.atEnd(async () => void steps.push('dropped'));
+          throw new Error('breaks');
+        })
+        .catch(() => steps.push('rolled back'));
+    });
+    expect(steps).to.deep.equal(['rolled back', 'kept']);
+  });
+
+  it('ENG-7 ENG-20 cancelling a wake keeps those of other stages and partners', async () => {
+    const { wake } = makeEngine(store);
+    await store.transaction('test', async (tx) => {
+      tx.wake('income-diff', '7');
+      tx.wake('income-diff', '8');
+      tx.wake('bill-snapshot', '7');
+      tx.forgetWake('income-diff', '7');
+    });
+    expect(wake.woken).to.deep.equal(['income-diff/8', 'bill-snapshot/7']);
   });
 });
