@@ -181,6 +181,22 @@ describe('control: table files', () => {
       ['month', { number: '202603' }, '2026-03'],
       ['month', { date: '2026-03-01T00:00:00' }, '2026-03'],
       ['month', '2026-13', null],
+      ['month', '2026.10', '2026-10'],
+      ['month', { number: '2026.11' }, '2026-11'],
+      ['month', { number: '2026.1' }, null],
+      ['month', '2026.1', null],
+      ['month', '2026-1', '2026-01'],
+      ['text', { number: '-1E+15' }, null],
+      ['text', { number: '0.30000000000000004' }, '0.3'],
+      ['text', 'A1E+17', 'A1E+17'],
+      ['text', '#GETTING_DATA', null],
+      ['amount', '123,456', '123456.00'],
+      ['amount', '1234,567', null],
+      ['time', '2000.1.1 8:00', '2000-01-01T00:00:00.000Z'],
+      ['time', '2000-01-01 7:59', null],
+      ['time', '2099-12-31T23:59:59.000Z', '2099-12-31T23:59:59.000Z'],
+      ['time', '2099-12-31T23:00-01:00', null],
+      ['time', '2026-03-04 25:00', null],
       ['time', '2026/3/4 9:05:06', '2026-03-04T01:05:06.000Z'],
       ['time', '2026年3月4日', '2026-03-03T16:00:00.000Z'],
       ['time', '2026-03-04T09:05:00+01:00', '2026-03-04T08:05:00.000Z'],
@@ -239,5 +255,13 @@ describe('control: table files', () => {
     const emptyRowBelow = await sheet('<row r="2"><c r="A2"><v>7</v></c></row><row r="1048576"/>');
     expect((await read(emptyRowBelow)).rows).to.have.length(1);
     expect((await read('Order bill\n7\n')).rows).to.have.length(1);
+  });
+
+  it('CON-21 ten lines may stand above the headings, and headings of older exports are recognised', async () => {
+    const file = Buffer.from(`${'Title\n'.repeat(10)}＊合作方电站编码,我方 电站编码\na,b\n`);
+    const columns = { partnerStationNo: { kind: 'text' }, platformStationNo: { kind: 'text' } } as const;
+    expect((await readTableFile(file, { columns, rowsMax: 1 })).rows).to.deep.equal([
+      { rowNo: 12, cells: { partnerStationNo: 'a', platformStationNo: 'b' }, faults: [] },
+    ]);
   });
 });

@@ -81,7 +81,8 @@ function readMonth(cell: NonNullable<FileCell>): CellValue {
   const text = typeof cell === 'string' ? cell : 'date' in cell ? cell.date.slice(0, 7) : cell.number;
   const [, year, month] = /^([0-9]{4})[-/.年]?([0-9]{1,2})月?$/.exec(text) ?? [];
   const value = `${year}-${month?.padStart(2, '0')}`;
-  if (isMonth(value)) return { value };
+  // A spreadsheet reads `2026.10` as the number 2026.1, so this form may mean January or October.
+  if (isMonth(value) && !text.endsWith('.1')) return { value };
   return { fault: { en: 'must be a month such as 2026-10', zh: '必须是月份，例如 2026-10' } };
 }
 
