@@ -157,4 +157,30 @@ describe('texts of errors', () => {
     expect(stack.split('\n')).to.have.length(1 + 20);
     expect(cause?.cause?.cause?.cause).to.have.all.keys('type', 'message', 'stack');
   });
+
+  it('RUN-1 members of an error that contain free text or objects are left out', () => {
+    for (const value of ['of Zhang', 'Zhang'.padEnd(61, 'g'), { name: 'Zhang' }]) {
+      const error = Object.assign(new Error('failed'), {
+        name: value,
+        code: value,
+        errno: value,
+        sqlState: value,
+        stack: 'Error: lives\n  at Zhang street',
+      });
+      expect(reportError(error)).to.deep.equal({ type: 'Error', message: 'failed', stack: 'Error: failed' });
+    }
+  });
+
+  it('RUN-1 values are also removed from combined errors, from several lines, and with the statement', () => {
+    for (const error of [
+      new AggregateError([new Error("not 'Zhang'")]),
+      thrownBy(() => BigInt('Zhang\nWei')),
+      new Error('[DecimalError] Invalid argument: Zhang\nWei'),
+      new Error('Wrong type. Received Zhang\nWei'),
+      new Error("Cannot read properties of undefined (reading 'Zhang Wei')"),
+      fromDatabase(1054, 'Unknown column\nZhang'),
+      new Error('REDISS://:Zhang@host'),
+    ])
+      expect(JSON.stringify(reportError(error))).to.not.include('Zhang');
+  });
 });

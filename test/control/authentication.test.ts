@@ -1,6 +1,7 @@
 import { expect } from 'chai';
 import { AdminToken } from '../../src/control/admin-token.ts';
 import { loginAddress } from '../../src/control/next-page.ts';
+import { provenanceOf } from '../../src/control/same-origin.ts';
 import { sealSession } from '../../src/control/session.ts';
 import {
   ADMIN_TOKEN,
@@ -73,7 +74,7 @@ describe('control: authentication', () => {
       await nothingChanged();
     });
 
-    it('if the token is wrong, a valid session is not used instead', async () => {
+    it('USR-2 if the token is wrong, a valid session is not used instead', async () => {
       const answer = await pauseAs({
         authorization: 'Bearer wrong',
         cookie: sealed('', Date.now() + HOUR_MS),
@@ -146,7 +147,7 @@ describe('control: authentication', () => {
       expect(answer.headers.get('set-cookie')).to.match(/; Secure/);
     });
 
-    it('the audit contains the name that was typed, also for changes in this session', async () => {
+    it('USR-8 the audit contains the name that was typed, also for changes in this session', async () => {
       const cookie = cookieOf(await signIn({ token: ADMIN_TOKEN, name: ' 王伟 ' }));
       expect((await pauseAs({ cookie, 'sec-fetch-site': 'same-origin' })).status).to.equal(200);
       const rows = await listAudit(testStore.store);
@@ -274,5 +275,36 @@ describe('control: authentication', () => {
         });
       }
     });
+  });
+
+  it('RUN-8 every method that changes something must come from our own pages', async () => {
+    const headers = { cookie: sealed('Li', Date.now() + HOUR_MS), 'sec-fetch-site': 'cross-site' };
+    for (const method of ['PUT', 'PATCH', 'DELETE'])
+      isProblem(await plane.askBare('/admin/api/v1/users/1', { method, headers }), 403, 'FOREIGN_ORIGIN');
+  });
+
+  it('RUN-8 an origin is ours if its host and port are those of the request or of the first proxy', () => {
+    const origin = 'https://a.example';
+    for (const [headers, provenance] of [
+      [{ 'sec-fetch-site': 'none' }, 'ours'],
+      [{ origin, host: 'a.example:443' }, 'ours'],
+      [{ origin, host: 'a.example:8443' }, 'foreign'],
+      [{ origin, host: 'a.example', 'x-forwarded-host': 'b.example' }, 'ours'],
+      [{ origin, 'x-forwarded-host': 'a.example , b.example' }, 'ours'],
+      [{ origin, 'x-forwarded-host': 'b.example, a.example' }, 'foreign'],
+      [{ origin: 'file://', host: 'a.example' }, 'foreign'],
+    ] as const)
+      expect(provenanceOf({ headers } as never), JSON.stringify(headers)).to.equal(provenance);
+  });
+
+  it('CON-10 the requested page may have 500 characters and encoded filters, but no encoded dots', async () => {
+    const cookie = sealed('Li', Date.now() + HOUR_MS);
+    const pageAfter = async (next: string) =>
+      (await plane.askBare(loginAddress(next), { headers: { cookie } })).headers.get('location');
+    const longest = '/console/'.padEnd(500, 'a');
+    for (const next of [longest, '/console?a=1', '/console/tasks/A_b-1.2%3A3?actor=Li+Wei%3A&from=0.5'])
+      expect(await pageAfter(next)).to.equal(next);
+    for (const next of [`${longest}a`, '/admin/%2e%2e/a', '/admin/%2E%2E/a', '//evil.example/admin'])
+      expect(await pageAfter(next), next).to.equal('/console');
   });
 });

@@ -174,6 +174,17 @@ describe('control: exports', () => {
     ]);
   });
 
+  it('CON-3 nested values and lists are written in words, those of the list first; zero is not left out', () => {
+    const words = { A: { en: 'first', zh: '甲' }, B: { en: 'second', zh: '乙' } };
+    expect(readCell({ roles: ['A', 'B', 'C'] }, 'roles', 'en', { roles: words })).to.equal(
+      'First, Second, C',
+    );
+    const cells = [{ code: 'B' }, { code: 0 }, null].map((remedy) =>
+      readCell({ remedy }, 'remedy.code', 'zh', { 'remedy.code': words }),
+    );
+    expect(cells).to.deep.equal(['乙', 0, null]);
+  });
+
   it('CON-3 four files are written at the same time, and each that ends or fails makes room', async () => {
     const reads: PromiseWithResolvers<never>[] = [];
     const read = () => {

@@ -1,15 +1,31 @@
 import { expect } from 'chai';
+import { Place } from '../../src/domain/place.ts';
+import { searchTerms } from '../../src/domain/search-terms.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { readMonth } from '../../src/monitoring/figures.ts';
+import { listPartners } from '../../src/store/lists/partners.ts';
+import { searchStations } from '../../src/store/lists/search.ts';
+import { readStationMonths, type ShownStation } from '../../src/store/lists/station-months.ts';
+import { readUnfinishedBills } from '../../src/store/lists/today.ts';
 import { withProcessClock } from '../support/clock.ts';
 import { type ControlPlane, expectSameInPages, startControlPlane } from '../support/control-plane.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
+import { openTestStore, type TestStore, withRollback } from '../support/database.ts';
 import { makeEngine, makeTask } from '../support/engine.ts';
-import { type MadeMapping, makeMapping, makePropStations } from '../support/factory.ts';
+import { changeRow, insertRow, type MadeMapping, makeMapping, makePropStations } from '../support/factory.ts';
 import { acceptPush, bill } from '../support/stages.ts';
-import { Orders, Sessions } from '../support/tables.ts';
+import {
+  Mappings,
+  OpenPushes,
+  Orders,
+  Places,
+  PlatformAccounts,
+  PushCompletions,
+  PushedRows,
+  Pushes,
+  Sessions,
+} from '../support/tables.ts';
 import { expectTrueNumbers } from '../support/today.ts';
-import { APRIL, JUNE, MAY, makeVariedMonth } from '../support/varied-month.ts';
+import { APRIL, JUNE, MAY, makeRefusedPush, makeVariedMonth } from '../support/varied-month.ts';
 
 type Item = Record<string, unknown>;
 
@@ -234,5 +250,145 @@ describe('control: a month with bills in every state', () => {
     expect([items.length, more]).to.deep.equal([20, true]);
     for (const item of items) expect(item.mappings.length).to.be.at.most(1);
     expect((await get('/platform-stations?search=_')).items).to.deep.equal([]);
+  });
+
+  for (const [what, place, acceptNo, state, counted] of [
+    ['refused after the stored bill', Place.INVALID, 3, 'refused', 'failed'],
+    ['refused in the push of the stored bill', Place.INVALID, 2, 'refused', null],
+    ['locked in the push of the stored bill', Place.LOCKED, 2, 'refused', null],
+    ['failed in a completed push', Place.DIFF_FAILED, 2, 'completed', 'failed'],
+    ['failed and replaced', Place.DIFF_FAILED, 1, 'completed', null],
+    ['waiting in an open push', Place.DIFF_PENDING, 2, 'open', 'underWay'],
+    ['finished in an open push', Place.CURRENT, 2, 'open', null],
+  ] as const)
+    it(`CON-6 CON-9 MON-1 unfinished bills ${counted === null ? 'leave out' : 'include'} a bill that is ${what}`, () =>
+      withRollback(test.store, async (tx) => {
+        const push = { push_id: await makeRefusedPush(tx, '7', 'paid', 5) };
+        await changeRow(tx, Pushes, push, {
+          accept_no: acceptNo,
+          refused_count: state === 'refused' ? 1 : 0,
+        });
+        await changeRow(tx, Places, push, { place });
+        if (state === 'open') await insertRow(tx, OpenPushes, push);
+        if (state === 'completed')
+          await insertRow(tx, PushCompletions, {
+            ...push,
+            completion_no: 1,
+            state: 'COMPLETE_WITH_EXCEPTIONS',
+            row_count: 1,
+            amount: 5,
+            exception_count: 1,
+            exception_amount: 5,
+            completed_at: '2026-07-01',
+          });
+        const bills = await readUnfinishedBills(tx, MAY);
+        for (const kind of ['failed', 'underWay'] as const)
+          expect(bills[kind].get('7'), kind).to.deep.equal(kind === counted ? share(1, 5) : undefined);
+      }));
+
+  it('CON-6 CON-9 refused bills count once for each station, in their own month, until a bill is under way', () =>
+    withRollback(test.store, async (tx) => {
+      // Only the other partner has a bill of this station number.
+      const refuse = async () => ({ push_id: await makeRefusedPush(tx, '8', 'payable', 5) });
+      const failed = async () => (await readUnfinishedBills(tx, MAY)).failed.get('8');
+      await changeRow(tx, PushedRows, await refuse(), { bill_year_month: JUNE });
+      expect(await failed()).to.deep.equal(share(1, 71));
+      await refuse();
+      await refuse();
+      expect(await failed()).to.deep.equal(share(2, 76));
+      await changeRow(tx, Places, await refuse(), { place: Place.STATION_PENDING });
+      expect(await failed()).to.deep.equal(share(1, 71));
+    }));
+
+  it('CON-1 of a roof that two partners share, each sees its own bills and differences, but the locks of both', () =>
+    withRollback(test.store, async (tx) => {
+      const { platformStationId } = mappings.get('7/silent')!;
+      const recordsOf = (partnerOrgId: string) =>
+        readStationMonths(
+          tx,
+          { partnerOrgId, platformStationId, partnerStationNo: 'paid', stationId: '0' } as ShownStation,
+          [APRIL, MAY],
+        );
+      const ofOther = await recordsOf('8');
+      expect(ofOther).to.deep.include({ platformBills: [], differences: [], payments: [], lastMonth: MAY });
+      expect(ofOther.locks).to.have.length(1);
+      expect((await recordsOf('7')).lastMonth).to.equal(JUNE);
+      await changeRow(tx, PlatformAccounts, { small_station_id: platformStationId }, { del_flag: 1 });
+      expect((await recordsOf('7')).platformBills).to.deep.equal([]);
+    }));
+
+  it('CON-1 the pushes of a month are in the order of acceptance, and within a push the accepted row is first', () =>
+    withRollback(test.store, async (tx) => {
+      const push = { push_id: await makeRefusedPush(tx, '7', 'new', 1) };
+      await changeRow(tx, Pushes, push, { accept_no: 3 });
+      await makeRefusedPush(tx, '7', 'new', 2);
+      await insertRow(tx, PushedRows, {
+        ...push,
+        row_no: 2,
+        receipt_index: 1,
+        accepted: 1,
+        content_hash: '0'.repeat(64),
+        partner_station_no: 'new',
+        bill_year_month: MAY,
+      });
+      await insertRow(tx, Places, { ...push, row_no: 2, place: Place.CURRENT, rent: 3 });
+      const station = { ...mappings.get('7/new'), partnerOrgId: '7', stationId: '0' } as ShownStation;
+      expect(linesOf((await readStationMonths(tx, station, [MAY])).pushes, 'rent')).to.deep.equal([
+        '3.00',
+        '1.00',
+        '2.00',
+      ]);
+    }));
+
+  it('CON-1 payments and failed payments belong only to the month of their bill', async () => {
+    const [{ stationId }] = (await search('Family-7/paid')).stations;
+    const [june, may] = (await get(`/stations/${stationId}/months?to=${JUNE}`)).months;
+    expect([june, may].map((month) => [month.payments.length, month.failedPayments.length])).to.deep.equal([
+      [0, 1],
+      [2, 0],
+    ]);
+  });
+
+  it('CON-5 the name in a mapping replaces the pushed one, and is found in a sentence if it has up to 12 characters', () =>
+    withRollback(test.store, async (tx) => {
+      const name = '阿卜杜热合曼·买买提艾力';
+      const found = async (text: string) =>
+        linesOf((await searchStations(tx, searchTerms(text), 20)).stations, 'partnerOrgId', 'lastMonth');
+      expect([await found('8/paid'), await found('7/paid')]).to.deep.equal([[`8 ${MAY}`], [`7 ${JUNE}`]]);
+      await changeRow(
+        tx,
+        Mappings,
+        { partner_org_id: 8, partner_station_no: 'paid' },
+        { household_name: name },
+      );
+      expect(await found('8/paid')).to.deep.equal([]);
+      expect(await found(`请问${name}的租金`)).to.deep.equal([`8 ${MAY}`]);
+    }));
+
+  it('CON-5 a whole number comes before longer ones, and more stations with the same beginning are indicated', () =>
+    withRollback(test.store, async (tx) => {
+      for (const number of ['ZZ-10', 'zz-1']) await makeMapping(tx, '8', { partner_station_no: number });
+      const find = (text: string) => searchStations(tx, searchTerms(text), 1);
+      for (const dash of '\u2010\u2015\u2212')
+        expect(stationsOf((await find(`zz${dash}1`)).stations)).to.deep.equal(['8/zz-1']);
+      expect((await find('zz')).moreStations).to.equal(true);
+      expect(searchTerms(`${'9'.repeat(20)} ${'8'.repeat(19)} "１" 2a`).ids).to.deep.equal([
+        '8'.repeat(19),
+        '1',
+      ]);
+    }));
+
+  it('CON-5 CON-41 the search for partners ignores capitals, takes "_" literally, and is combined with filter and page', async () => {
+    for (const [query, ids] of [
+      [{ search: 'PARTNER' }, ['7', '8']],
+      [{ search: 'p_rtner' }, []],
+      [{ search: 'org', paused: true }, []],
+      [{ search: 'org', afterId: '7' }, ['8']],
+    ] as const) {
+      const given = { paused: null, afterId: null, limit: 9, ...query };
+      expect((await listPartners(test.store, given, given)).map((one) => one.partnerOrgId)).to.deep.equal(
+        ids,
+      );
+    }
   });
 });

@@ -2,10 +2,22 @@
 import { expect } from 'chai';
 import { adminOpenApiDocument } from '../../src/control/openapi.ts';
 import { inspect } from '../../src/invariants/inspect.ts';
+import {
+  ordersOfStations,
+  pushesOfStations,
+  targetsOfStations,
+  tasksOfStations,
+} from '../../src/store/lists/of-stations.ts';
+import {
+  findSelection,
+  findStationsByNumber,
+  insertSelection,
+} from '../../src/store/lists/station-selections.ts';
+import { listOperations } from '../../src/store/people/operation-lists.ts';
 import { type ControlPlane, startControlPlane } from '../support/control-plane.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
+import { openTestStore, type TestStore, withRollback } from '../support/database.ts';
 import { makeEngine } from '../support/engine.ts';
-import { insertRow } from '../support/factory.ts';
+import { insertRow, makeMapping, makeMappings } from '../support/factory.ts';
 import { makeRelatedRows, type RelatedRows, STATION_NO } from '../support/related-rows.ts';
 import { Audits, InspectionFindings } from '../support/tables.ts';
 
@@ -154,7 +166,7 @@ describe('control: lists by pasted station numbers', () => {
     }
   });
 
-  it('the audit names the station, bill, partner or order of each entry', async () => {
+  it('USR-8 the audit names the station, bill, partner or order of each entry', async () => {
     const { partnerOrgId, orderId, sessionId, billId } = other;
     const [{ id: stationId }] = (await plane.ask('GET', `/station-mappings?partnerOrgId=${partnerOrgId}`))
       .body.items;
@@ -172,4 +184,45 @@ describe('control: lists by pasted station numbers', () => {
       });
     }
   });
+
+  it('CON-11 a selection has all of 2,001 stations, by any of their numbers; the partner’s number goes first', async () => {
+    await withRollback(test.store, async (tx) => {
+      const mappings = await makeMappings(tx, '99', 2_001);
+      const numbers = mappings.map((one, at) => (at % 2 === 0 ? one.partnerStationNo : one.partnerStationId));
+      await makeMapping(tx, '99', { partner_station_id: numbers[0]! });
+      const noId = `${wanted.platformStationId}x`;
+      const found = await findStationsByNumber(tx, [...numbers, noId]);
+      const id = await insertSelection(tx, { ...found, numberCount: 2_002, createdBy: 'Lin' });
+      expect(await findSelection(tx, id)).to.deep.include({ stations: '2001', unknownNumbers: [noId] });
+    });
+  });
+
+  it('CON-11 a station has nothing of its partner’s other stations, nor of another partner on the same roof', () =>
+    withRollback(test.store, async (tx) => {
+      const { partnerStationNo } = await makeMapping(tx, other.partnerOrgId, {
+        platform_station_id: wanted.platformStationId,
+      });
+      const found = await findStationsByNumber(tx, [partnerStationNo]);
+      const id = await insertSelection(tx, { ...found, numberCount: 1, createdBy: 'Lin' });
+      for (const rowsOf of [pushesOfStations, tasksOfStations, ordersOfStations])
+        expect(await tx.many(rowsOf(id)), rowsOf.name).to.deep.equal([]);
+      expect(await tx.many(targetsOfStations(id)), 'only its mapping').to.have.length(1);
+    }));
+
+  it('CON-11 USR-8 the audit of a station includes our own bills and the approvals of a second payment', () =>
+    withRollback(test.store, async (tx) => {
+      const entries = [
+        ['DOUBLE_PAYMENT_APPROVE', wanted.billId],
+        ['DOUBLE_PAYMENT_WITHDRAW', wanted.billId],
+        ['PLATFORM_BILL_CHANGED', `${wanted.partnerOrgId}:${wanted.platformStationId}:2026-10`],
+      ] as const;
+      for (const [action, target] of entries) await insertRow(tx, Audits, { actor: 'Wu', action, target });
+      const filter = { actor: 'Wu', action: null, target: null, subjectKind: null, from: null, to: null };
+      const { items } = await listOperations(
+        tx,
+        { ...filter, stationSelection: selection },
+        { beforeId: null, limit: 9 },
+      );
+      expect(items.map(({ action, target }) => [action, target])).to.deep.equal(entries.toReversed());
+    }));
 });

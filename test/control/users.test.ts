@@ -1,5 +1,6 @@
 import { createHook } from 'node:async_hooks';
 import { expect } from 'chai';
+import { checkPassword } from '../../src/control/check-password.ts';
 import { hashPassword } from '../../src/control/password.ts';
 import { createUser } from '../../src/control/user-accounts.ts';
 import { USER_ROLES } from '../../src/domain/user-role.ts';
@@ -11,11 +12,13 @@ import {
   ADMIN_TOKEN,
   type Answer,
   type ControlPlane,
+  expectSameInPages,
   listAudit,
   startControlPlane,
 } from '../support/control-plane.ts';
 import type { TestStore } from '../support/database.ts';
 import { holdRows, makeEngine, openToyStore, untilWaiting } from '../support/engine.ts';
+import { changeRow, insertRow } from '../support/factory.ts';
 import { ConsoleSessions, Users, WrongPasswords } from '../support/tables.ts';
 import { addUser, PASSWORD, signedInAs } from '../support/users.ts';
 
@@ -280,6 +283,89 @@ describe('control: users', () => {
         expect(await forgetOldAttempts(store, 10)).to.equal(0);
       }
     });
+  });
+
+  it('USR-7 wrong passwords are remembered for an hour after the latest one', async () => {
+    const { store } = testStore;
+    for (const [key, ageS] of [
+      ['recent', 3_570],
+      ['old', 3_630],
+      ['unused', 3_630],
+      ['kept', 3_570],
+    ] as const)
+      await insertRow(store, WrongPasswords, {
+        attempt_key: key,
+        wrong_count: 9,
+        update_time: new Date(Date.now() - ageS * 1_000),
+      });
+    for (const key of ['recent', 'old']) await beginAttempt(store, key);
+    expect(await beginAttempt(store, 'recent')).to.be.within(300, 320);
+    expect(await beginAttempt(store, 'old')).to.equal(null);
+    expect(await forgetOldAttempts(store, 10)).to.equal(1);
+  });
+
+  it('USR-7 the delay also applies to a change of the own password', async () => {
+    const headers = signedInAs(ADMIN_TOKEN, await addUser(testStore.store, 'Li', ['admin']));
+    await signIn({ name: 'Li', password: 'wrong' });
+    await changeRow(
+      testStore.store,
+      WrongPasswords,
+      { wrong_count: 1 },
+      { next_time: new Date(Date.now() + 60_000) },
+    );
+    const answer = await plane.ask(
+      'POST',
+      '/me/password',
+      { currentPassword: PASSWORD, password: 'eight blue roofs' },
+      { headers },
+    );
+    expect(answer.body).to.include({ status: 429, code: 'TOO_MANY_WRONG_PASSWORDS' });
+    expect(Number(answer.headers.get('retry-after'))).to.be.within(30, 60);
+  });
+
+  it('USR-7 ten attempts of an address may wait for the one that is checked, and failed ones make room', async () => {
+    const broken = { transaction: () => Promise.reject(new Error('checked')) } as never;
+    const check = (ip: string) =>
+      checkPassword(broken, { ip } as never, { name: 'Li', password: '', passwordHash: null }).catch(
+        (error) => error.message,
+      );
+    const verdicts = await Promise.all([...Array(12).fill('192.0.2.1'), '192.0.2.2'].map(check));
+    expect(verdicts.slice(10)).to.deep.equal(['checked', { kind: 'too many', retryAfterS: 2 }, 'checked']);
+    expect(await check('192.0.2.1')).to.equal('checked');
+  });
+
+  it('USR-1 USR-5 name and password may be typed in wide letters, and the list shows who has signed in', async () => {
+    const name = 'a.b_c@d-1'.padEnd(40, 'e');
+    for (const one of ['Wu', name, 'Li']) await addUser(testStore.store, one, ['admin']);
+    expect(
+      (await signIn({ name: name.replace('a', 'Ａ'), password: PASSWORD.replace('s', 'ｓ') })).status,
+    ).to.equal(303);
+    const { items } = (await plane.ask('GET', '/users')).body;
+    expect(items.map((user: { lastSignInTime: unknown }) => user.lastSignInTime !== null)).to.deep.equal([
+      true,
+      false,
+      false,
+    ]);
+    await expectSameInPages(plane, '/users?');
+  });
+
+  it('USR-3 USR-5 a change keeps the fields that it leaves out', async () => {
+    await addUser(testStore.store, 'Zhao', ['admin']);
+    const path = `/users/${await addUser(testStore.store, 'Li', ['clerk'])}`;
+    const { roles, disabledTime } = (await plane.ask('PUT', path, { disabled: true })).body;
+    expect(roles).to.deep.equal(['viewer', 'clerk']);
+    expect((await plane.ask('PUT', path, { roles: [] })).body).to.deep.include({
+      roles: ['viewer'],
+      disabledTime,
+    });
+  });
+
+  it('USR-10 RUN-8 neither another site nor a link can sign a user out', async () => {
+    const headers = signedInAs(ADMIN_TOKEN, await addUser(testStore.store, 'Li', []));
+    const foreign = { method: 'POST', headers: { ...headers, 'sec-fetch-site': 'cross-site' } };
+    expect((await plane.askBare('/admin/logout', foreign)).status).to.equal(403);
+    await plane.askBare('/admin/logout', { headers });
+    expect((await me(headers)).status).to.equal(200);
   });
 
   describe('as an admin', () => {

@@ -1,5 +1,6 @@
 import { expect } from 'chai';
-import { TaskStatus } from '../../src/domain/task-status.ts';
+import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
+import { countTaskStates, listTaskIdsInState, listTasksInState } from '../../src/store/tasks/task-states.ts';
 import { takeSlot } from '../../src/tasks/take-slot.ts';
 import { type ControlPlane, startControlPlane } from '../support/control-plane.ts';
 import type { TestStore } from '../support/database.ts';
@@ -12,7 +13,7 @@ import {
   openToyStore,
   slotOf,
 } from '../support/engine.ts';
-import { makePartner } from '../support/factory.ts';
+import { changeRow, makePartner } from '../support/factory.ts';
 import { Slots } from '../support/tables.ts';
 
 describe('control: current work', () => {
@@ -97,5 +98,69 @@ describe('control: current work', () => {
     expect(partners).to.have.length(2);
     expect(partners[0]).to.include({ partnerOrgId: null, due: 1, dueIsMore: false });
     expect(partners[1]).to.include({ partnerOrgId: '7', running: 3, waitingS: null });
+  });
+
+  it('CON-62 the 20 partners that have waited longest are shown, each with its oldest and its due tasks', async () => {
+    const { store } = testStore;
+    await clearTasks(store);
+    for (let partner = 1; partner <= 21; partner++) {
+      await makeSlots(store, 1, String(partner));
+      await makeTask(store, `of ${partner}`, { partner_org_id: partner, due_in_s: -100 * partner });
+    }
+    await makeSlots(store, 1, '21', 'income-diff');
+    await makeTask(store, 'newer', { partner_org_id: '21' });
+    const { stages, partners } = (await plane.ask('GET', '/workload')).body;
+    expect(stages[1]).to.include({ slots: 1, waitingS: null });
+    expect(partners).to.have.length(20);
+    expect(partners[0]).to.include({ partnerOrgId: '21', due: 2 });
+    expect(partners[0].waitingS).to.be.within(2_100, 2_160);
+  });
+
+  it('CON-61 CON-62 the count, the pages and the tasks of each state agree, and leave out other stages', async () => {
+    const { store } = testStore;
+    await clearTasks(store);
+    const states = {
+      running: { status: TaskStatus.RUNNING },
+      due: { status: TaskStatus.FAILED, retry_count: 1 },
+      later: { status: TaskStatus.FAILED, retry_count: 1, due_in_s: 600 },
+      failed: { status: TaskStatus.FAILED, retry_count: 8 },
+      succeeded: { status: TaskStatus.SUCCESS },
+      cancelled: { status: TaskStatus.CANCELLED },
+      stopped: { activation: Activation.STOPPED },
+    };
+    const ids: Record<string, string[]> = {};
+    for (const stage of ['income-diff', 'bill-station'] as const) {
+      for (const [state, columns] of Object.entries(states))
+        ids[state] = await makeTasks(
+          store,
+          [1, 2, 3].map((at) => `${stage} ${state} ${at}`),
+          { stage, ...columns },
+        );
+      await makeSlots(store, 1, '7', stage);
+      await changeRow(
+        store,
+        Slots,
+        { stage },
+        { holder: 'w', taken_at: new Date(), task_ids: JSON.stringify(ids.running) },
+      );
+    }
+    expect(await countTaskStates(store, 'bill-station')).to.deep.equal({
+      running: 3,
+      due: 3,
+      later: 3,
+      failed: 3,
+    });
+    for (const state of Object.keys(states))
+      expect((await listTasksInState(store, ids[state]!))[0]).to.include({
+        state,
+        partnerName: 'Green roofs',
+      });
+    for (const state of ['running', 'due', 'later', 'failed', 'succeeded'] as const) {
+      const page = (skip: number, limit: number) =>
+        listTaskIdsInState(store, 'bill-station', state, { skip, limit });
+      const expected = state === 'failed' || state === 'succeeded' ? ids[state]!.toReversed() : ids[state]!;
+      expect(await page(0, 9), state).to.deep.equal(expected);
+      expect(await page(1, 1), state).to.deep.equal([expected[1]]);
+    }
   });
 });

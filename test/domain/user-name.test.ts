@@ -2,12 +2,12 @@ import { expect } from 'chai';
 import { isSamePerson, readUserName, userNameKey } from '../../src/domain/user-name.ts';
 
 describe('domain: names of users', () => {
-  it('a name is stored with ordinary letters and single spaces, and its key is in lower case', () => {
+  it('USR-5 a name is stored with ordinary letters and single spaces, and its key is in lower case', () => {
     const typed = ' Ｌｉ\u3000 Wei  Ming ';
     expect([readUserName(typed), userNameKey(typed)]).to.deep.equal(['Li Wei Ming', 'li wei ming']);
   });
 
-  it('a name has up to 40 characters, begins with a letter or digit, and is not one that the system uses', () => {
+  it('USR-5 a name has up to 40 characters, begins with a letter or digit, and is not one that the system uses', () => {
     for (const name of ['a'.repeat(40), '林', '7', 'a.b_c@d-1', 'systems'])
       expect(readUserName(name)).to.equal(name);
     const reserved = ['Admin-Token', 'command-line', 'console', 'scheduler', 'ＳＹＳＴＥＭ', 'rooftally'];

@@ -3,6 +3,7 @@
  * (INV-1).
  */
 import { expect } from 'chai';
+import { TaskStatus } from '../../src/domain/task-status.ts';
 import { rules } from '../../src/invariants/all.ts';
 import { chooseScheduledScope, inspect } from '../../src/invariants/inspect.ts';
 import type { InvariantRule } from '../../src/invariants/rule.ts';
@@ -10,13 +11,16 @@ import { runRules } from '../../src/invariants/run-rules.ts';
 import { readInspection } from '../../src/monitoring/figures.ts';
 import { inspectRegularly } from '../../src/scheduler/inspect.ts';
 import { readClock } from '../../src/store/clock.ts';
-import { readChanges } from '../../src/store/invariants/changes.ts';
+import { listChangedRanges, readChanges } from '../../src/store/invariants/changes.ts';
 import { FINDINGS_SHOWN_MAX } from '../../src/store/invariants/found.ts';
 import {
+  beginInspection,
   findInspection,
   listLatestResults,
   removeOldInspections,
 } from '../../src/store/invariants/inspections.ts';
+import { STATION_MAPPINGS } from '../../src/store/invariants/scan-keys.ts';
+import { pick, sql } from '../../src/store/statement.ts';
 import { lockGuards, partnerStationGuard, platformStationGuard } from '../../src/store/tasks/guards.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import {
@@ -26,17 +30,21 @@ import {
   listAudit,
   startControlPlane,
 } from '../support/control-plane.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
-import { makeEngine, type TestEngine } from '../support/engine.ts';
-import { insertRow, makeBillLock, makeMappings } from '../support/factory.ts';
+import { openTestStore, type TestStore, withRollback } from '../support/database.ts';
+import { makeEngine, makeTask, type TestEngine } from '../support/engine.ts';
+import { changeRow, insertRow, makeBillLock, makeMappings } from '../support/factory.ts';
 import { until } from '../support/rooftally.ts';
 import {
   Guards,
   InspectionFindings,
   InspectionRuns,
+  Mappings,
   OpenPushes,
+  Orders,
   Partners,
   PushCompletions,
+  Tasks,
+  Versions,
 } from '../support/tables.ts';
 
 const SAID = { en: 'said', zh: '说明' };
@@ -251,6 +259,93 @@ describe('inspection: a run', () => {
     expect(await inspectChanges()).to.equal('FINDINGS');
     isFaulty = false;
     expect(await inspectChanges()).to.equal('OK');
+  });
+
+  it('INV-1 locks are inspected again after a change of their order or version, or after a release that ended undone', () =>
+    withRollback(store, async (tx) => {
+      const [mapping] = await makeMappings(tx, '71', 2);
+      await makeBillLock(tx, { platformStationId: mapping!.platformStationId!, month: '2026-01' });
+      const { id, paymentOrderId } = await tx.one(
+        sql`SELECT ${pick(Versions, 'id', 'paymentOrderId')} FROM ${Versions}`,
+      );
+      const release = {
+        stage: 'lock-release',
+        push_id: 0,
+        task_data: JSON.stringify({ paymentOrderVersionId: id }),
+      };
+      const task = { id: await makeTask(tx, 'release', release) };
+      const changes: [string, (time: { update_time: string }) => Promise<void>, number][] = [
+        ['order', (time) => changeRow(tx, Orders, { id: paymentOrderId }, time), 1],
+        ['version', (time) => changeRow(tx, Versions, { id }, time), 1],
+        ['waiting', (time) => changeRow(tx, Tasks, task, time), 0],
+        ['failed', (time) => changeRow(tx, Tasks, task, { ...time, status: TaskStatus.FAILED }), 1],
+        ['cancelled', (time) => changeRow(tx, Tasks, task, { ...time, status: TaskStatus.CANCELLED }), 1],
+      ];
+      const countStations = async () =>
+        (await readChanges(tx, '2037-01-01 00:10:00')).stationIdsOfLocks.length;
+      for (const [what, change, stations] of changes) {
+        await change({ update_time: '2037-01-01 00:05:00' });
+        expect(await countStations(), what).to.equal(stations);
+        await change({ update_time: '2037-01-01 00:04:59' });
+        expect(await countStations(), what).to.equal(0);
+      }
+    }));
+
+  it('INV-1 no changed station or push is lost when they are divided into ranges', () =>
+    withRollback(store, async (tx) => {
+      for (const pushId of [9, 19, 30, 100]) await insertRow(tx, OpenPushes, { push_id: pushId });
+      const { pushes } = await readChanges(tx, '2037-01-01');
+      expect(pushes.map(({ from, to }) => `${from}-${to}`)).to.deep.equal(['9-19', '30-30', '100-100']);
+      await makeMappings(tx, '72', 402);
+      const mappings = await tx.many(sql`SELECT ${pick(Mappings, 'id')} FROM ${Mappings}`);
+      const stationIds = mappings.slice(1).map(({ id }) => id);
+      const reader = { many: tx.many.bind(tx), changes: { stationIds, stationIdsOfLocks: [], pushes } };
+      const keys = [];
+      for await (const range of listChangedRanges(reader as never, STATION_MAPPINGS))
+        if ('keys' in range) keys.push(...range.keys);
+      expect(keys).to.have.members(stationIds);
+    }));
+
+  it('INV-1 only a finished inspection of everything counts as that of the night', async () => {
+    await store.change(`DELETE FROM ${InspectionRuns}`);
+    const { runId } = await inspect(store, [], { trigger: 'SCHEDULE', scope: 'CHANGES' });
+    await changeRow(
+      store,
+      InspectionRuns,
+      { id: runId, scope: 'EVERYTHING' },
+      { started_time: '2020-01-01' },
+    );
+    await beginInspection(store, 'SCHEDULE', 'EVERYTHING');
+    await inspect(store, [], { trigger: 'SCHEDULE', scope: 'CHANGES' });
+    expect(await chooseScheduledScope(store)).to.equal('EVERYTHING');
+    await inspect(store, [], { trigger: 'HAND' });
+    expect(await chooseScheduledScope(store)).to.equal('CHANGES');
+    expect((await findInspection(store, runId))!.everythingTime).to.match(/^2020/);
+  });
+
+  it('INV-1 changes count from the beginning of the inspection before, not from its end', async () => {
+    const { runId } = await inspect(store, [finds('WATCHED')], { trigger: 'HAND' });
+    await changeRow(store, InspectionRuns, { id: runId }, { started_time: '2020-01-01' });
+    await store.change(`DELETE FROM ${InspectionRuns} WHERE ${InspectionRuns.id} < ?`, [runId]);
+    const [mapping] = await makeMappings(store, '73', 1);
+    await lockGuards(store, [{ key: partnerStationGuard('73', mapping!.partnerStationNo) }]);
+    await store.change(`UPDATE ${Guards} SET ${Guards.lastPeriod} = ${Guards.lastPeriod} - 100`);
+    const watched = ruleOf('WATCHED', async ({ changes }) => ({
+      count: changes!.stationIds.length,
+      rows: [],
+    }));
+    const { results } = await inspect(store, [watched], { trigger: 'SCHEDULE', scope: 'CHANGES' });
+    await store.change(`DELETE FROM ${Guards}`);
+    expect(results[0]!.findingCount).to.equal(1);
+  });
+
+  it('INV-1 findings that need several statements are each stored once', async () => {
+    const ids = Array.from({ length: 401 }, (_, at) => String(at));
+    const { runId } = await inspect(store, [finds('FINDS', ...ids)], { trigger: 'HAND' });
+    const stored = await store.many(
+      sql`SELECT ${pick(InspectionFindings, 'targetId')} FROM ${InspectionFindings} WHERE ${InspectionFindings.runId} = ${runId}`,
+    );
+    expect(stored.map(({ targetId }) => targetId)).to.have.members(ids);
   });
 
   describe('scheduled inspections', () => {

@@ -1,5 +1,10 @@
+import { once } from 'node:events';
+import type { AddressInfo } from 'node:net';
 import { mock } from 'node:test';
 import { expect } from 'chai';
+import express from 'express';
+import { answerErrors } from '../../src/http/answer-errors.ts';
+import { Problem } from '../../src/http/problem.ts';
 import { createLog, type Log } from '../../src/log/log.ts';
 import { withStoppedClock } from '../support/clock.ts';
 
@@ -139,5 +144,16 @@ describe('the log', () => {
     log.writeCounts();
     expect(JSON.stringify(log.lines)).to.not.include('Zhang');
     expect(log.lines.map(({ err }) => err?.message)).to.include.members(['[object Object]', "not '…'"]);
+  });
+
+  it('RUN-2 RUN-5 requests that end with 503 are counted, those with 500 are all logged, and refusals are not', async () => {
+    const app = express().use((request) => {
+      throw new Problem(Number(request.path.slice(1)), 'TEST', { en: 'failed', zh: '失败' });
+    });
+    await using server = app.use(answerErrors(log.logger)).listen(0, '127.0.0.1');
+    await once(server, 'listening');
+    for (const status of [503, 503, 500, 500, 429])
+      await (await fetch(`http://127.0.0.1:${(server.address() as AddressInfo).port}/${status}`)).text();
+    expect(log.lines.map(({ level }) => level)).to.deep.equal([40, 50, 50]);
   });
 });

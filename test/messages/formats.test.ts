@@ -278,4 +278,32 @@ describe('messages: formats', () => {
       { text: 'X: 3 (1 new)', url: null },
     ]);
   });
+
+  it('MSG-3 the sum of two single bills is shown, but not if they are two reports of one push', () => {
+    const single = (pushId: string) => pushNews({ pushId, exceptions: 1, amount: '135.95' });
+    expect(composeMessage([single('1'), single('2')], EN).lines[0]!.text).to.include('271.90 yuan');
+    const repeated = [single('1'), single('1')];
+    expect(JSON.stringify(composeMessage(repeated, EN))).to.not.include('yuan');
+    expect(contentOf(repeated).data.pushes).to.have.length(1);
+  });
+
+  it('MSG-2 names lose all markup and keep 40 characters; without an address of the console there are no links', () => {
+    const pushes = ['a<b>c[d]e@f`g\nh', 'n'.repeat(40)].map((partnerName, at) =>
+      pushNews({ pushId: String(at), partnerName }),
+    );
+    for (const language of ['en', 'zh'] as const) {
+      const { lines } = composeMessage(pushes, { language, publicUrl: null });
+      expect(lines.slice(1).map(({ text, url }) => [text.split(/[,，]/)[0], url])).to.deep.equal([
+        ['a b c d e f g h', null],
+        ['n'.repeat(40), null],
+      ]);
+    }
+  });
+
+  it('MSG-2 a redirect is not followed', async () => {
+    const [first, second] = [await start('json'), await start('json')];
+    first.instead = (_request, response) =>
+      void response.writeHead(307, { location: second.webhook.url }).end();
+    expect([(await deliverTest(first.webhook, EN)).outcome, second.asked]).to.deep.equal(['refused', 0]);
+  });
 });

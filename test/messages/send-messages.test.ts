@@ -13,14 +13,28 @@ import { forgetMessages } from '../../src/scheduler/forget-messages.ts';
 import { numberCompletions } from '../../src/scheduler/number-completions.ts';
 import { type MessageJob, sendMessages } from '../../src/scheduler/send-messages.ts';
 import { ReportedFinding } from '../../src/store/entities/message.ts';
-import { insertMessages, listWaitingMessages } from '../../src/store/people/messages.ts';
+import {
+  finishBatch,
+  hasOtherMessages,
+  insertMessages,
+  listWaitingMessages,
+  type Turn,
+  takeTurn,
+} from '../../src/store/people/messages.ts';
 import { rememberReportedFindings } from '../../src/store/people/reported-findings.ts';
 import { alias } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { withProcessClock } from '../support/clock.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { eventually, makeEngine, type TestEngine } from '../support/engine.ts';
-import { insertNumberedRow, insertRows, makePartner } from '../support/factory.ts';
+import {
+  type Columns,
+  changeRow,
+  insertNumberedRow,
+  insertRow,
+  insertRows,
+  makePartner,
+} from '../support/factory.ts';
 import { answering, type Receiver, startReceiver } from '../support/receivers.ts';
 import { Messages, OpenPushes, Places, Pushes, WebhookTurns } from '../support/tables.ts';
 
@@ -463,5 +477,135 @@ describe('messages: sending', () => {
     );
     await send();
     expect(finance.taken).to.have.length(1);
+  });
+
+  describe('batches', () => {
+    const take = (webhook = 'finance') => store.transaction('test', (tx) => takeTurn(tx, webhook, 30_000));
+    const finish = (turn: Turn) => store.transaction('test', (tx) => finishBatch(tx, turn, 0));
+    const insert = (news: number, columns: Columns<typeof Messages> = {}) =>
+      insertRow(store, Messages, { webhook: 'finance', kind: 'PUSH', news: String(news), ...columns });
+    const readTurn = () =>
+      store.one<{ attempts: number; inS: string }>(
+        `SELECT ${WebhookTurns.attempts}, TIMESTAMPDIFF(SECOND, NOW(3), ${WebhookTurns.nextTime}) inS FROM ${WebhookTurns}`,
+      );
+
+    it('MSG-1 MSG-2 due batches go first, then new messages by kind; sent ones and those of other webhooks stay out', async () => {
+      await insert(1, { webhook: 'operations', kind: 'FINDINGS' });
+      await insert(2, { webhook: 'operations', batch_no: 3, again_time: '2020-01-01' });
+      await insert(3, { batch_no: 1, again_time: '2020-01-01', sent_time: '2020-01-02' });
+      await insert(4, { batch_no: 2, again_time: '2020-01-03' });
+      await insert(5, { batch_no: 3, again_time: '2020-01-02' });
+      await insert(6, { batch_no: 4, again_time: new Date(Date.now() + 59 * 60_000) });
+      await insert(7);
+      await insert(8);
+      await insert(9, { kind: 'FINDINGS' });
+      for (const news of [[5], [4], [7, 8], [9]]) {
+        const batch = (await take())!;
+        expect(batch.news).to.deep.equal(news);
+        await finish(batch);
+      }
+      expect(await take()).to.equal(null);
+      await finish((await take('operations'))!);
+      expect((await take('operations'))!.news).to.deep.equal([1]);
+    });
+
+    it('MSG-1 only unsent messages of the same webhook in another batch count as waiting behind a batch', async () => {
+      const hasOthers = () => hasOtherMessages(store, { webhook: 'finance', batchNo: '2' });
+      await insert(1, { batch_no: 1, sent_time: '2020-01-01' });
+      await insert(2, { batch_no: 2 });
+      await insert(3, { webhook: 'operations', batch_no: 3 });
+      expect(await hasOthers()).to.equal(false);
+      await insert(4, { batch_no: 3 });
+      expect(await hasOthers()).to.equal(true);
+    });
+
+    it('MSG-1 an attempt without a result is repeated after its lease, as one that may have arrived', async () => {
+      await insert(1);
+      const first = (await take())!;
+      expect(await take()).to.equal(null);
+      expect(Number((await readTurn()).inS)).to.be.within(15, 30);
+      await passTime();
+      const second = (await take())!;
+      expect(second).to.deep.equal({ ...first, attempt: 2, inDoubt: true });
+      for (const stale of [first, { ...second, batchNo: '9' }, { ...second, webhook: 'operations' }])
+        expect(await finish(stale).catch((error) => error)).to.be.instanceOf(Error);
+    });
+
+    it('MSG-1 a message that may have arrived keeps its note when it is refused and set aside', async () => {
+      await insertNews(finance, '1');
+      for (const status of [502, 400, 400]) {
+        finance.instead = answering(status, '');
+        await send();
+        await passTime();
+        await insertNews(finance, '2');
+      }
+      await changeRow(store, Messages, { refusals: 1 }, { again_time: '2020-01-01' });
+      finance.instead = null;
+      await send();
+      expect(finance.taken[0]!.text).to.include('Push 1 of').and.to.include('may have been sent before');
+    });
+
+    for (const [refusals, minutes] of [
+      [1, 20],
+      [2, 40],
+      [3, 60],
+    ] as const)
+      it(`MSG-1 MSG-2 a message that was set aside before has one attempt, and its next wait grows to ${minutes} minutes`, async () => {
+        await insertNews(finance, '1');
+        await changeRow(
+          store,
+          Messages,
+          { webhook: 'finance' },
+          { batch_no: 1, refusals, again_time: '2020-01-01' },
+        );
+        await insert(2);
+        await insert(3, { webhook: 'operations', batch_no: 1 });
+        finance.instead = answering(400, '');
+        await send(jobOf([finance.webhook]));
+        const rows = await store.many<{ refusals: number; inS: string }>(
+          `SELECT ${Messages.refusals}, TIMESTAMPDIFF(SECOND, NOW(3), ${Messages.againTime}) inS
+           FROM ${Messages} ORDER BY ${Messages.id}`,
+        );
+        expect(rows.map((row) => row.refusals)).to.deep.equal([refusals + 1, 0, 0]);
+        expect(Number(rows[0]!.inS)).to.be.closeTo(minutes * 60, 20);
+        expect(Number((await readTurn()).inS)).to.be.within(40, 60);
+      });
+
+    it('MSG-1 a rate limit, an unclear answer and an unreachable receiver do not set a message aside', async () => {
+      await insertNews(finance, '1');
+      await take();
+      await insert(2);
+      await changeRow(store, WebhookTurns, { webhook: 'finance' }, { attempts: 20 });
+      const gone = await startReceiver('dingtalk', 'finance');
+      await gone.close();
+      for (const [receiver, status] of [
+        [finance, 429],
+        [finance, 502],
+        [gone, 400],
+      ] as const) {
+        receiver.instead = answering(status, '');
+        await passTime();
+        await send(jobOf([receiver.webhook]));
+      }
+      expect((await readTurn()).attempts).to.equal(23);
+    });
+
+    it('MSG-2 a message combines the oldest 500 events', async () => {
+      const numbers = Array.from({ length: 501 }, (_, at) => at);
+      await insertRows(
+        store,
+        Messages,
+        numbers.map((at) => ({ webhook: 'finance', kind: 'PUSH', news: String(at) })),
+      );
+      expect((await take())!.news).to.deep.equal(numbers.slice(0, 500));
+    });
+
+    it('MSG-1 a process that is stopping begins no attempt', async () => {
+      await insertNews(finance, '1');
+      const job = jobOf();
+      await job.runOnce({ ...test.engine, stopping: AbortSignal.abort() });
+      await job.settled();
+      expect(finance.asked).to.equal(0);
+    });
   });
 });

@@ -6,15 +6,27 @@ import { inspect } from '../../src/invariants/inspect.ts';
 import { readRedisMemory } from '../../src/leases/redis.ts';
 import { readInspection, readWork } from '../../src/monitoring/figures.ts';
 import { createMonitoring, type MonitoringDependencies } from '../../src/monitoring/monitoring.ts';
+import { LEADER_NAME } from '../../src/scheduler/scheduler.ts';
 import { readHistoryLength } from '../../src/store/history-length.ts';
 import { readPoolFigures } from '../../src/store/pool-figures.ts';
 import type { Sql } from '../../src/store/sql.ts';
+import { tryLead } from '../../src/store/tasks/leaders.ts';
 import type { Store } from '../../src/store/transaction.ts';
+import { withStoppedClock } from '../support/clock.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { makeSlots, makeTask, makeTasks } from '../support/engine.ts';
-import { insertRow, insertRows, makePartner } from '../support/factory.ts';
+import { changeRow, insertRow, insertRows, makePartner } from '../support/factory.ts';
 import { setStagePaused } from '../support/stage-pauses.ts';
-import { Handovers, OpenPushes, Partners, Pushes, Slots, StageControls, Tasks } from '../support/tables.ts';
+import {
+  Handovers,
+  Leaders,
+  OpenPushes,
+  Partners,
+  Pushes,
+  Slots,
+  StageControls,
+  Tasks,
+} from '../support/tables.ts';
 import { removeTasks } from '../support/tasks.ts';
 
 const HOUR_S = 3_600;
@@ -28,7 +40,7 @@ describe('metrics: queries', () => {
   });
   after(() => testStore.drop());
 
-  const scrape = (own: Sql, redis: MonitoringDependencies['redis']) =>
+  const monitor = (own: Sql, redis: MonitoringDependencies['redis']) =>
     createMonitoring({
       store,
       own,
@@ -38,7 +50,8 @@ describe('metrics: queries', () => {
       webhooks: [],
       figuresEveryMs: 5_000,
       onWarning: () => {},
-    }).registry.metrics();
+    });
+  const scrape = (...servers: Parameters<typeof monitor>) => monitor(...servers).registry.metrics();
   const stageOf = async (stage: string) =>
     (await readWork(store)).stages.find((figures) => figures.stage === stage)!;
 
@@ -179,6 +192,30 @@ describe('metrics: queries', () => {
       { usedBytes: 2, maxBytes: 9 },
     ]);
   });
+
+  for (const [who, change, exported] of [
+    ['this process leads', {}, [true, true]],
+    ['another process leads', { holder: 'other' }, [false, false]],
+    ['the lease has expired', { lease_end: '2020-01-01' }, [true, false]],
+    ['this process leads only something else', { name: 'other' }, [true, false]],
+    ['the database fails', null, [true, true]],
+  ] as const)
+    it(`MON-1 MON-2 MON-6 the leader’s row decides how long figures are exported: ${who}`, () =>
+      withStoppedClock(async (setMs) => {
+        await store.change(`DELETE FROM ${Leaders}`);
+        await tryLead(store, LEADER_NAME, 'test', 30_000);
+        const own = { maybeOne: store.maybeOne.bind(store) };
+        const { figures } = monitor(own as Sql, {} as never);
+        figures.update({ pausedPartners: 1 });
+        const isExportedAt = async (ms: number) => {
+          setMs(ms);
+          return 'pausedPartners' in (await figures.read());
+        };
+        expect(await isExportedAt(0)).to.equal(true);
+        if (change === null) own.maybeOne = () => Promise.reject(new Error('away'));
+        else await changeRow(store, Leaders, { name: LEADER_NAME }, { fence: 2, ...change });
+        expect([await isExportedAt(1), await isExportedAt(30_000)]).to.deep.equal(exported);
+      }));
 
   it('MON-2 a scrape is answered even if neither MySQL nor Redis answers', async () => {
     const silent = new Proxy({}, { get: () => () => new Promise(() => {}) }) as never;

@@ -284,4 +284,25 @@ describe('metrics: figures of one process', () => {
       'rooftally_push_rent_yuan_total{receipt="refused"} 10',
     ]);
   });
+
+  it('MON-4 a request counts under its method and the pattern of its route, even after it has left the router', async () => {
+    const begin = createRequestCounter(metrics.registry);
+    for (const [method, baseUrl, path, route] of [
+      ['HEAD', '', '/', '/'],
+      ['POST', '/users', '/', '/users'],
+      ['PUT', '/users', '/:id', '/users/:id'],
+      ['PATCH', '', '/a', '/a'],
+      ['DELETE', '', '/a', '/a'],
+      ['OPTIONS', '', undefined, 'other'],
+    ]) {
+      const request = { method, baseUrl } as Request;
+      const end = begin(request);
+      request.route = { path };
+      request.baseUrl = '';
+      end({ writableFinished: true, statusCode: 409 } as Response, 1);
+      expect((await counted('http_requests')).at(-1)).to.include(
+        `{route="${route}",method="${method}",status="409"} 1`,
+      );
+    }
+  });
 });

@@ -119,4 +119,15 @@ describe('settings of webhooks', () => {
     expect(faultsWith('a'.repeat(33), 64)).to.contain('must look like');
     expect(faultsWith('a', 67)).to.contain('must be whsec_');
   });
+
+  it('MSG-4 the interval may be five seconds, and the address of the console may have a port but no query', () => {
+    for (const [valid, invalid] of [
+      [{ ROOFTALLY_WEBHOOK_INTERVAL_MS: '5000' }, { ROOFTALLY_WEBHOOK_INTERVAL_MS: '4999' }],
+      [{ ROOFTALLY_PUBLIC_URL: 'http://a.example:8080' }, { ROOFTALLY_PUBLIC_URL: 'ftp://a.example' }],
+      [{ ROOFTALLY_PUBLIC_URL: 'https://a.example' }, { ROOFTALLY_PUBLIC_URL: 'https://a.example/?a' }],
+    ] as const) {
+      expect(faultsOf(valid)).to.equal('');
+      expect(faultsOf(invalid), JSON.stringify(invalid)).to.not.equal('');
+    }
+  });
 });

@@ -6,7 +6,7 @@ import { randomBytes } from 'node:crypto';
 import { MikroORM } from '@mikro-orm/mysql';
 import { mikroOrmOptions } from '../../config/mikro-orm.config.ts';
 import { claimInstallation } from '../../src/store/installation/claim-installation.ts';
-import { Store, type StoreHooks } from '../../src/store/transaction.ts';
+import { Store, type StoreHooks, type Transaction } from '../../src/store/transaction.ts';
 
 const TEST_POOL_MAX = 12;
 /** The tables in which migrations write rows. */
@@ -62,6 +62,19 @@ export async function openTestStore(
       await onServer(serverUrl, `DROP DATABASE ${name}`);
     },
   };
+}
+
+/** Runs the work in a transaction that is rolled back, so that other tests of the file do not see its rows. */
+export async function withRollback(store: Store, work: (tx: Transaction) => Promise<void>): Promise<void> {
+  const rollback = new Error('rollback');
+  try {
+    await store.transaction('test', async (tx) => {
+      await work(tx);
+      throw rollback;
+    });
+  } catch (error) {
+    if (error !== rollback) throw error;
+  }
 }
 
 let template: Promise<string> | null = null;

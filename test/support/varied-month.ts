@@ -3,6 +3,7 @@
  * the months before and after have bills, too. So a statement that lacks a condition gives another result.
  */
 import { Place } from '../../src/domain/place.ts';
+import type { Sql } from '../../src/store/sql.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import {
   insertNumberedRow,
@@ -170,7 +171,8 @@ function makeResult(
       });
 }
 
-async function makeRefusedPush(store: Store, partnerOrgId: string, stationNo: string, rent: number) {
+/** Creates a push with one refused bill of May. It is older than all bills. @returns its id */
+export async function makeRefusedPush(store: Sql, partnerOrgId: string, stationNo: string, rent: number) {
   const pushId = await insertNumberedRow(store, Pushes, {
     partner_org_id: partnerOrgId,
     idempotency_key: 'refused',
@@ -193,4 +195,5 @@ async function makeRefusedPush(store: Store, partnerOrgId: string, stationNo: st
     bill_year_month: MAY,
   });
   await insertRow(store, Places, { ...row, place: Place.INVALID, reason: 'INVALID_FIELD', rent });
+  return pushId;
 }
