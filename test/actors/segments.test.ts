@@ -4,13 +4,17 @@ import type { DifferenceMessage } from '../../src/domain/difference-message.ts';
 import { Place } from '../../src/domain/place.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { FencedOutError } from '../../src/errors.ts';
-import { assignToMessage } from '../../src/store/bills/diff-handovers.ts';
+import {
+  assignToMessage,
+  listPushesToSegment,
+  listRangesOfMessage,
+} from '../../src/store/bills/diff-handovers.ts';
 import { pick } from '../../src/store/statement.ts';
 import type { SlotRight } from '../../src/store/tasks/slots.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { withProcessClock } from '../support/clock.ts';
 import { holdRows, makeTask } from '../support/engine.ts';
-import { type Columns, insertNumberedRow, insertRows } from '../support/factory.ts';
+import { type Columns, changeRow, insertNumberedRow, insertRows } from '../support/factory.ts';
 import {
   type Claimed,
   claim,
@@ -442,5 +446,49 @@ describe('actors: messages from pushes to the comparison', () => {
     await stages.turn(STAGE, handed.partnerOrgId);
     const [message] = await messagesOf(handed);
     expect(message, 'claimed in the same turn').to.not.include({ status: TaskStatus.PENDING });
+  });
+
+  it('STA-11 STA-12 STA-13 STA-16 each station of a message has its own deduction and bills, with versions only if the partner sends them', async () => {
+    for (const versioned of [0, 1]) {
+      const handed = await handOver((await makeStagedPartner(store, { versioned })).partnerOrgId, [1, 1]);
+      await changeRow(store, PushedRows, { push_id: handed.pushId, row_no: 2 }, { data_version: 7 });
+      await changeRow(
+        store,
+        Handovers,
+        { push_id: handed.pushId, first_row_no: 2 },
+        { batch_deduction: null },
+      );
+      await close(handed);
+      const [message] = await messagesOf(handed);
+      expect(
+        message!.taskData.requestparams.stations.map((one) => [one.batchDeduction, one.bills]),
+      ).to.deep.equal([
+        ['1.00', [{ billId: '1000', rowNo: 1, dataVersion: '0' }]],
+        [null, [{ billId: '1001', rowNo: 2, dataVersion: versioned ? '7' : '0' }]],
+      ]);
+    }
+  });
+
+  it('STA-16 STA-17 a station that is in a message is not passed on again, and only open stations of the same partner count as waiting', async () => {
+    await handOver(await partner(), [1]);
+    const partnerOrgId = await partner();
+    const pushIds = [(await handOver(partnerOrgId, [2])).pushId, (await handOver(partnerOrgId, [1])).pushId];
+    expect(await listPushesToSegment(store, partnerOrgId)).to.deep.equal(pushIds);
+    const own = pushIds.map((pushId) => String(Number(pushId) * 10_000));
+    const closeOwn = () => store.transaction('test', (tx) => closeOwnSegments(tx, partnerOrgId, own));
+    const { next } = await closeOwn();
+    expect(next).to.have.length(2);
+    expect(await listRangesOfMessage(store, { id: next[0]!, partnerOrgId })).to.deep.equal([
+      { pushId: pushIds[0], firstRowNo: 1, lastRowNo: 2 },
+    ]);
+    expect(await closeOwn()).to.deep.equal({ next: [], othersWait: false });
+  });
+
+  it('STA-17 a group of 499 bills waits, and does not delay a later push', async () => {
+    const partnerOrgId = await partner();
+    const [waiting, later] = [await handOver(partnerOrgId, [499]), await handOver(partnerOrgId, [1])];
+    await openStation(waiting);
+    await close(waiting);
+    expect([await sizesOf(waiting), await sizesOf(later)]).to.deep.equal([[], [1]]);
   });
 });

@@ -5,7 +5,9 @@ import { isLater, type OrderNumber } from '../../src/domain/order-number.ts';
 import { funnelStageNumber, Place } from '../../src/domain/place.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { acquireLeases } from '../../src/leases/lease.ts';
+import { lockHandoversOf } from '../../src/store/bills/diff-handovers.ts';
 import { PartnerAccountLog } from '../../src/store/entities/income.ts';
+import { listLockedMonths } from '../../src/store/pushes/station-units.ts';
 import { alias, pick } from '../../src/store/statement.ts';
 import {
   type GuardWithFence,
@@ -23,6 +25,7 @@ import { endLease, readTask, statusOf, untilWaiting } from '../support/engine.ts
 import {
   type ColumnName,
   type Columns,
+  changeRow,
   type MadeMapping,
   makeBillLock,
   makeMapping,
@@ -524,6 +527,89 @@ describe('actors: station', () => {
       expect(rows.map((row) => row.rowNo)).to.deep.equal([1, 2]);
     });
 
+    it('STA-10 STA-12 ING-3 ING-4 a refused row changes neither the existing bill of its month nor its verification', async () => {
+      const world = await makeWorld(store);
+      await push(world, [bill('2026-01')]);
+      await turn(world);
+      await changeRow(
+        store,
+        PartnerBills,
+        { partner_org_id: world.partnerOrgId },
+        { partner_query_status: 'VERIFIED' },
+      );
+      const [before] = await billsOf(world);
+      await push(world, [bill('2026-01', { accepted: 0, rent: '1.00' }), bill('2026-02')]);
+      await turn(world);
+      const [kept, added] = await billsOf(world);
+      expect(kept).to.deep.equal(before);
+      expect(added).to.include({ month: '2026-02' });
+    });
+
+    it('STA-14 only a verified bill records that a push has reset it, and further pushes keep this', async () => {
+      const world = await makeWorld(store);
+      const pushAgain = async () => {
+        await push(world, [bill('2026-01')]);
+        await turn(world);
+        return (await columnsOf(world))[PartnerBills.lostVerification.text];
+      };
+      await pushAgain();
+      for (const [partner_query_status, lost] of [
+        ['UNQUALIFIED', null],
+        ['VERIFIED', 'PUSHED_AGAIN'],
+        ['UNQUALIFIED', 'PUSHED_AGAIN'],
+      ] as const) {
+        await changeRow(
+          store,
+          PartnerBills,
+          { partner_org_id: world.partnerOrgId },
+          { partner_query_status },
+        );
+        expect(await pushAgain()).to.equal(lost);
+      }
+    });
+
+    it('STA-4 STA-5 STA-10 STA-13 STA-15 STA-16 stations of one batch, and stations of two partners with the same number, share no data', async () => {
+      const mapping = { partner_station_no: 'TWIN' };
+      const worlds = [await makeWorld(store, { mapping }), await makeWorld(store, { mapping })];
+      for (const [at, world] of [...worlds.entries()].reverse()) {
+        const stations = [
+          world.stations[0]!,
+          await makeMapping(store, world.partnerOrgId, { partner_station_no: 'Z' }),
+        ];
+        const deductions = [`${at}.10`, `${at}.02`];
+        const pushed = await acceptPush(
+          store,
+          world.partnerOrgId,
+          stations.map((station, index) => ({
+            mapping: station,
+            bills: [bill('2026-01', { deduction_amount: deductions[index]! })],
+          })),
+        );
+        await workOnly(world, pushed);
+        const accounts = await accountsOf(world);
+        expect(accounts.map((account) => account.cumulative)).to.deep.equal(deductions);
+        const handovers = await lockHandoversOf(store, pushed.taskIds);
+        expect(
+          handovers.map((one) => [one.platformStationId, one.batchDeduction, one.billCount]),
+        ).to.deep.equal(stations.map((station, index) => [station.platformStationId, deductions[index], 1]));
+        const log = await store.many(`SELECT ${l.customerAccountId} id FROM ${l} WHERE ${l.pushId} = ?`, [
+          pushed.pushId,
+        ]);
+        expect(log).to.have.deep.members(accounts.map(({ id }) => ({ id })));
+      }
+    });
+
+    it('STA-11 for partners without versions, a new or updated bill has none, even if its row contains one', async () => {
+      const world = await makeWorld(store);
+      for (const what of ['created', 'updated']) {
+        await push(world, [bill('2026-01', { data_version: 9 })]);
+        await turn(world);
+        expect(await columnsOf(world), what).to.include({ data_version: '0' } satisfies Columns<
+          typeof PartnerBills
+        >);
+      }
+    });
+
     it('STA-10 STA-11 a push that arrives too late changes nothing, not even a time', async () => {
       const world = await makeWorld(store);
       const late = await push(world, [{ bill_year_month: '2026-01', ...full }], headerOf);
@@ -922,6 +1008,34 @@ describe('actors: station', () => {
       await makeBillLock(store, { platformStationId: second, month: '2026-01' });
       await turn(world);
       expect(await placesByRow(store, pushed.pushId)).to.deep.equal(['DIFF_PENDING']);
+    });
+
+    it('STA-9 STA-2 a station with several locked months writes nothing, and names them all', async () => {
+      const world = await makeWorld(store);
+      const pushed = await push(world, [bill('2026-01'), bill('2026-02'), bill('2026-03')]);
+      for (const month of ['2026-03', '2026-01'])
+        await makeBillLock(store, { platformStationId: world.stations[0]!.platformStationId!, month });
+      await turn(world);
+      expect((await failed(pushed.taskCodes[0]!)).errorMessage).to.include('2026-01, 2026-03;');
+      expect(await accountsOf(world)).to.deep.equal([]);
+    });
+
+    it('STA-9 STA-11 a lock is found for a bill that its own push has just written, and for a higher version from an earlier push', async () => {
+      const world = await makeWorld(store, { partner: { versioned: 1 } });
+      const higher = await push(world, [bill('2026-01', { data_version: 3 })]);
+      const equal = await push(world, [bill('2026-01', { data_version: 2 })]);
+      const written = await push(world, [bill('2026-01', { data_version: 2 })]);
+      await workOnly(world, written);
+      await makeBillLock(store, {
+        platformStationId: world.stations[0]!.platformStationId!,
+        month: '2026-01',
+      });
+      const locked = await Promise.all(
+        [higher, equal, written].map(({ pushId }) =>
+          listLockedMonths(store, [{ pushId, firstRowNo: 1, lastRowNo: 1 }]),
+        ),
+      );
+      expect(locked.map((months) => months.length)).to.deep.equal([1, 0, 1]);
     });
 
     it('STA-9 a locked station of another partner with the same number does not block a station', async () => {

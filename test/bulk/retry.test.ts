@@ -4,8 +4,11 @@ import { expect } from 'chai';
 import { findFailedWork } from '../../src/bulk/find-failed-work.ts';
 import { findRetryObstacle } from '../../src/bulk/retry-obstacle.ts';
 import type { AccountRefresh } from '../../src/domain/account-refresh.ts';
+import { parentTraceOf } from '../../src/domain/parent-trace.ts';
 import { Place } from '../../src/domain/place.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
+import { completePush } from '../../src/scheduler/number-completions.ts';
+import { readPushOrder } from '../../src/store/pushes/push-order.ts';
 import { listPushesOfStation, listPushesWithFailures } from '../../src/store/tasks/failed-work.ts';
 import { takeSlot } from '../../src/tasks/take-slot.ts';
 import { endLease, makeTask, makeTasks, readTask, slotOf, statusOf } from '../support/engine.ts';
@@ -122,7 +125,7 @@ describe('bulk: retry', () => {
     ]);
   });
 
-  it('BLK-4 ACC-10 skipped accounts are refreshed again, although their task has ended', async () => {
+  it('BLK-4 ACC-10 ING-8 COV-2 COV-4 skipped accounts are refreshed again, although their task has ended', async () => {
     const { pushId } = await push([await makeMapping(world.store, partnerOrgId)]);
     for (const stage of ['bill-station', 'income-diff'] as const) await world.turn(stage, partnerOrgId);
     const setMonth = (month: string) =>
@@ -136,10 +139,16 @@ describe('bulk: retry', () => {
       await world.turn('account-shard', partnerOrgId);
     }
     expect(await placesByRow(world.store, pushId)).to.deep.equal(['SKIPPED']);
+    const complete = () => world.store.transaction('test', (tx) => completePush(tx, pushId));
+    expect(await complete()).to.include({ number: 1 });
     await setMonth(JANUARY);
     expect((await retry({ partnerOrgId })).done).to.deep.equal({ items: 1, amount: '120.00' });
     expect(await placesByRow(world.store, pushId)).to.deep.equal(['ACCOUNT_PENDING']);
+    const { traceId } = await readPushOrder(world.store, pushId);
+    const refreshes = await listTasks(world.store, { pushId, stage: 'account-shard' });
+    expect(refreshes.map((task) => parentTraceOf(task.taskData))).to.deep.equal([traceId, traceId]);
     await chain();
+    expect(await complete()).to.include({ number: 2, state: 'COMPLETE' });
     expect(await placesByRow(world.store, pushId)).to.deep.equal(['NO_SNAPSHOT']);
     expect((await preview({ partnerOrgId })).code).to.equal('NOTHING_CHOSEN');
   });

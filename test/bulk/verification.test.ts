@@ -22,6 +22,7 @@ import {
   removePreview,
 } from '../../src/store/people/bulk-actions.ts';
 import { Store, type Transaction } from '../../src/store/transaction.ts';
+import { withProcessClock } from '../support/clock.ts';
 import { listAudit } from '../support/control-plane.ts';
 import { type Columns, changeRow, insertRows } from '../support/factory.ts';
 import {
@@ -364,6 +365,9 @@ describe('bulk: verification', () => {
           SET ${BulkActions.createTime} = NOW(3) - INTERVAL IF(${BulkActions.id} = ?, 23, 25) HOUR`,
       [young],
     );
+    const actions = () => world.store.many(`SELECT ${BulkActions.id} FROM ${BulkActions}`);
+    await withProcessClock(-6 * 60_000, () => removeOldPreviews(world.store));
+    expect(await actions(), 'while the clocks differ').to.deep.include({ id: forgotten });
     await preview();
     expect((await start(forgotten)).body.code).to.equal('NO_SUCH_BULK_ACTION');
     const kept = await world.store.many<{ id: string }>(

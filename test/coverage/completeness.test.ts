@@ -3,9 +3,12 @@ import { Place } from '../../src/domain/place.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { completePush } from '../../src/scheduler/number-completions.ts';
 import { listMissingStations } from '../../src/store/lists/missing-stations.ts';
+import { EXPECTED, expectedStations } from '../../src/store/pushes/completeness.ts';
+import { pick, sql } from '../../src/store/statement.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import {
   type Columns,
+  changeRow,
   insertNumberedRow,
   insertRow,
   type MadePartner,
@@ -15,7 +18,14 @@ import {
   makePlatformBill,
 } from '../support/factory.ts';
 import { type PartnerApi, type PartnerClient, startPartnerApi, stationOf } from '../support/partner-api.ts';
-import { type Mappings, PartnerAccounts, PartnerBills, Places } from '../support/tables.ts';
+import {
+  type Mappings,
+  PartnerAccounts,
+  PartnerBills,
+  Places,
+  type PlatformAccounts,
+  type PlatformBills,
+} from '../support/tables.ts';
 import { changeTasks } from '../support/tasks.ts';
 
 describe('GET /api/v1/completeness', () => {
@@ -238,4 +248,105 @@ describe('GET /api/v1/completeness', () => {
       expect((await client.get(`/api/v1/completeness${query}`)).body.code).to.equal('MALFORMED_QUERY');
     });
   }
+
+  it('COV-5 COV-6 a bill counts once while it is being written, also if it was pushed twice; a written bill gives the rent', async () => {
+    const { store } = database;
+    const mapping = await map('A');
+    const push = async () => (await client.push({ stations: [stationOf('A', ['2026-05'])] })).body.pushId;
+    await changeTasks(store, { pushId: await push() }, { status: TaskStatus.RUNNING });
+    expect((await ask('&show=all')).items).to.deep.equal([{ ...mapping, received: true, rent: '100.00' }]);
+    await push();
+    expect((await ask()).received).to.deep.equal({ stations: 1, amount: '100.00' });
+    const writer = { partner_org_id: partner.partnerOrgId, push_id: '1', accept_no: 1 };
+    const customer_account_id = await insertNumberedRow(store, PartnerAccounts, {
+      ...writer,
+      partner_station_no: 'A',
+    });
+    await insertRow(store, PartnerBills, {
+      ...writer,
+      customer_account_id,
+      bill_year_month: '2026-05',
+      rent: '7.00',
+      push_row_no: 1,
+      content_hash: 'x',
+      last_push_time: '2026-01-01',
+    });
+    expect((await ask()).received).to.deep.equal({ stations: 1, amount: '7.00' });
+  });
+
+  it('COV-5 a bill that was refused because of a payment lock is missing', async () => {
+    const mapping = await map('A');
+    const { pushId } = (await client.push({ stations: [stationOf('A', ['2026-04', '2026-05'])] })).body;
+    await changeRow(database.store, Places, { push_id: pushId, row_no: 2 }, { place: Place.LOCKED });
+    expect((await ask()).items).to.deep.equal([{ ...mapping, received: false, rent: null }]);
+  });
+
+  it('COV-5 COV-6 over all partners, an unwritten bill counts only for its own partner', async () => {
+    const expected = [];
+    for (const rent of ['1.00', '2.00', null]) {
+      const one = await makePartner(database.store);
+      await makeMapping(database.store, one.partnerOrgId, { partner_station_no: 'TWIN' });
+      if (rent !== null) await api.as(one).push({ stations: [stationOf('TWIN', ['2026-05'], { rent })] });
+      expected.push({ partnerOrgId: one.partnerOrgId, rent });
+    }
+    const found = await database.store.many(sql`${expectedStations(null, '2026-05')}
+      SELECT ${pick(EXPECTED, 'partnerOrgId')}, ${EXPECTED.rent} FROM expected WHERE ${EXPECTED.partnerStationNo} = 'TWIN'`);
+    expect(found).to.have.deep.members(expected);
+  });
+
+  it('COV-5 COV-6 the pages of missing stations continue across partners, and a refusal is shown only for its own partner', async () => {
+    const { store } = database;
+    const month = '2005-05';
+    const other = await makePartner(store);
+    for (const { partnerOrgId } of [other, partner])
+      for (const partner_station_no of ['B', 'A'])
+        await makeMapping(store, partnerOrgId, { partner_station_no, active_from_month: month });
+    const { pushId } = (
+      await client.push({ stations: [stationOf('A', [month], { rent: '-1' }), stationOf('B', ['2026-05'])] })
+    ).body;
+    let afterStationId: string | null = null;
+    for (const expected of [
+      [partner.partnerOrgId, 'A', pushId],
+      [partner.partnerOrgId, 'B', undefined],
+      [other.partnerOrgId, 'A', undefined],
+      [other.partnerOrgId, 'B', undefined],
+    ]) {
+      const page = await listMissingStations(
+        store,
+        { month, partnerOrgId: null, stationSelection: null },
+        { afterStationId, limit: 1 },
+      );
+      expect(
+        page.items.map((one) => [one.partnerOrgId, one.partnerStationNo, one.refusedPush?.pushId]),
+      ).to.deep.equal([expected]);
+      afterStationId = page.nextCursor;
+    }
+    expect(afterStationId).to.equal(null);
+  });
+
+  it('COV-5 no rent is expected from a deleted bill or account, or from that of another partner or station', async () => {
+    const { store } = database;
+    const { partnerOrgId } = partner;
+    const month = '2026-05';
+    const cases: [account: Columns<typeof PlatformAccounts>, bill: Columns<typeof PlatformBills>][] = [
+      [{}, {}],
+      [{}, { del_flag: 1 }],
+      [{ del_flag: 1 }, {}],
+      [{ partner_org_id: '1' }, {}],
+    ];
+    for (const [at, [account, bill]] of cases.entries()) {
+      const where = { partnerOrgId, platformStationId: (await map(`N${at}`)).platformStationId! };
+      await makePlatformBill(
+        store,
+        { ...where, month, accountId: await makePlatformAccount(store, where, account) },
+        bill,
+      );
+    }
+    const { items } = await listMissingStations(
+      store,
+      { month, partnerOrgId, stationSelection: null },
+      { afterStationId: null, limit: 10 },
+    );
+    expect(items.map((one) => one.expectedAmount)).to.deep.equal(['120.00', null, null, null]);
+  });
 });

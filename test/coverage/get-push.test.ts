@@ -7,6 +7,7 @@ import { completePush } from '../../src/scheduler/number-completions.ts';
 import { openPushes } from '../../src/store/pushes/open-pushes.ts';
 import { findPush } from '../../src/store/pushes/pushes.ts';
 import { listTracedRows } from '../../src/store/pushes/row-traces.ts';
+import type { Sql } from '../../src/store/sql.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { makeTask } from '../support/engine.ts';
 import { type MadePartner, makeMapping, makePartner } from '../support/factory.ts';
@@ -386,5 +387,31 @@ describe('GET /api/v1/pushes/{pushId}', () => {
         .finally(() => mock.reset()),
     ).to.contain('not now');
     expect((await countRows(store, large)).groups).to.have.length(1);
+  });
+
+  it('ING-1 ING-2 a search by key, on any page, finds no push of another partner', async () => {
+    const stranger = api.as(await makePartner(database.store));
+    const own = (await client.push({ stations: [] }, { identity: 'shared' })).body.pushId;
+    await stranger.push({ stations: [] }, { identity: 'shared' });
+    const found = async (query: string) =>
+      (await client.get(`/api/v1/pushes?idempotencyKey=shared${query}`)).body.items.map(
+        (item: { pushId: string }) => item.pushId,
+      );
+    expect([
+      await found(''),
+      await found(`&cursor=${BigInt(own) + 9n}`),
+      await found(`&cursor=${own}`),
+    ]).to.deep.equal([[own], [own], []]);
+  });
+
+  it('COV-0 COV-4 requests for a large push share a count that is running, but a failed count is not kept', async () => {
+    const push = (await findPush(database.store, partner.partnerOrgId, await pushTo(['2026-01'])))!;
+    const many = mock.fn(() => Promise.reject(new Error('unavailable')));
+    const failing = { many } as unknown as Sql;
+    const count = () => countRows(failing, { ...push, counts: { ...push.counts, accepted: 20_000 } });
+    for (const statements of [1, 2]) {
+      await Promise.allSettled([count(), count()]);
+      expect(many.mock.callCount()).to.equal(statements);
+    }
   });
 });

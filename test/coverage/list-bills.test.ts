@@ -1,6 +1,7 @@
 import { expect } from 'chai';
 import { funnelStageNumber, Place, type PlaceName } from '../../src/domain/place.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
+import { listTracedRows } from '../../src/store/pushes/row-traces.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import {
   type Columns,
@@ -13,7 +14,9 @@ import {
   makePartner,
 } from '../support/factory.ts';
 import { type PartnerApi, type PartnerClient, startPartnerApi, stationOf } from '../support/partner-api.ts';
-import { Handovers, Outcomes, PartnerBills, Places, Tasks } from '../support/tables.ts';
+import { makeHandover, makeOutcome } from '../support/push-rows.ts';
+import { ALL_ROWS } from '../support/stages.ts';
+import { Differences, Handovers, Outcomes, PartnerBills, Places, Tasks } from '../support/tables.ts';
 import { changeTasks, getTask } from '../support/tasks.ts';
 
 describe('GET /api/v1/pushes/{pushId}/bills', () => {
@@ -225,5 +228,52 @@ describe('GET /api/v1/pushes/{pushId}/bills', () => {
     await move(1, 'SUPERSEDED', { left_at: funnelStageNumber('inDifference'), superseded_by_push_id: 99 });
     const [item] = (await traces('?place=SUPERSEDED')).items;
     expect(item).to.include({ leftAt: 'inDifference', supersededByPushId: '99' });
+  });
+
+  it('COV-3 each task gives its own error, and the account’s result is that of the row’s task and the difference’s station', async () => {
+    const { store } = database;
+    const failed = (stage: string) =>
+      makeTask(stage, `${stage}:${pushId}`, { error_code: stage, error_message: `${stage} failed` });
+    const shown = (stage: string) => ({
+      code: `${stage}:${pushId}`,
+      errorCode: stage,
+      errorMessage: `${stage} failed`,
+    });
+    const [message, account, snapshot] = [
+      await failed('income-diff'),
+      await failed('account-shard'),
+      await failed('bill-snapshot'),
+    ];
+    await makeHandover(store, pushId, (await getTask(store, { pushId })).id, {
+      message_task_id: message,
+      platform_station_id: '2',
+    });
+    await makeOutcome(store, account, { outcome: 'SKIPPED', error_code: 'E', error_message: 'why' });
+    await makeOutcome(store, account, { platform_station_id: '2' });
+    await makeOutcome(store, snapshot);
+    const diff_id = await insertNumberedRow(store, Differences, {
+      partner_org_id: partner.partnerOrgId,
+      station_id: '1',
+      share_month: '2026-04',
+      project_company_id: '1',
+      status: 'MATCHED',
+    });
+    await move(1, 'SKIPPED', { diff_id, account_task_id: account, snapshot_task_id: snapshot });
+    expect((await listTracedRows(store, pushId, ALL_ROWS))[0]).to.deep.include({
+      difference: shown('income-diff'),
+      account: shown('account-shard'),
+      snapshot: shown('bill-snapshot'),
+      accountOutcome: { outcome: 'SKIPPED', errorCode: 'E', errorMessage: 'why' },
+    });
+  });
+
+  it('COV-1 COV-6 a row that was replaced or cancelled late is counted and listed at all steps before', async () => {
+    await move(1, 'SUPERSEDED', { left_at: funnelStageNumber('snapshotCurrent') });
+    await move(3, 'CANCELLED', { left_at: funnelStageNumber('refreshed') });
+    const { funnel } = (await client.get(`/api/v1/pushes/${pushId}`)).body;
+    for (const [at, rows] of [4, 2, 2, 2, 2, 2, 1, 0].entries()) {
+      const listed = await listTracedRows(database.store, pushId, { ...ALL_ROWS, reached: funnel[at].stage });
+      expect([funnel[at].rows, listed.length], funnel[at].stage).to.deep.equal([rows, rows]);
+    }
   });
 });

@@ -47,4 +47,27 @@ describe('domain: ids after a restore', () => {
     expect(ids.map((id) => id / 10n ** 15n)).to.deep.equal([0n, 7n, 999n]);
     expect(ids[2]! < 2n ** 63n, 'fits a signed BIGINT').to.equal(true);
   });
+
+  it('IDS-1 ids continue at the microseconds since 2026, by the later of two clocks that are up to 366 days apart', () => {
+    const startMs = Date.UTC(2026, 0, 1);
+    const idAfter = (...sinceMs: number[]) =>
+      idAt({ highestIds: [], clocksMs: sinceMs.map((ms) => startMs + ms) });
+    expect([idAfter(-1), idAfter(0), idAfter(2.5)]).to.deep.equal([null, 0n, 2_000n]);
+    expect(idAfter(0, 366 * DAY_MS)).to.equal(BigInt(366 * DAY_MS * 1_000));
+    expect(idAfter(0, 366 * DAY_MS + 1)).to.equal(0n);
+  });
+
+  it('IDS-1 ten billion ids are skipped above a known id that the clock has not passed', () => {
+    const id = idAt({})!;
+    expect(idAt({ highestIds: [id - 1n] })).to.equal(id);
+    expect(idAt({ highestIds: [id, 84n] })).to.equal(id + 10n ** 10n);
+  });
+
+  it('IDS-1 IDS-2 the range ends exactly where that of the next installation begins', () => {
+    const end = baseOfInstallation(8);
+    const above = (id: bigint) => idAt({ installation: 7, highestIds: [id] });
+    expect(above(end - 10n ** 10n - 1n)).to.equal(end - 1n);
+    expect([above(end - 10n ** 10n), above(end - 1n)]).to.deep.equal([null, null]);
+    expect(above(end)).to.equal(above(0n));
+  });
 });

@@ -1,6 +1,6 @@
 import { expect } from 'chai';
 import { funnelStageNumber, Place, type PlaceName } from '../../src/domain/place.ts';
-import { type TracedRow, traceOf } from '../../src/domain/row-trace.ts';
+import { failedTaskCodeOf, type TracedRow, traceOf } from '../../src/domain/row-trace.ts';
 
 const word = (code: string) => ({ code, errorCode: `${code}_ERROR`, errorMessage: `${code} said so` });
 
@@ -81,9 +81,31 @@ describe('the last error of a row', () => {
     });
   });
 
-  it('COV-2 a completed row shows which push has replaced its bill since then', () => {
+  it('COV-2 COV-3 a completed row shows which push has replaced its bill since then', () => {
     expect(at('CURRENT').replacedByPushId).to.equal(null);
     expect(at('CURRENT', { billPushId: '9' }).replacedByPushId).to.equal('9');
     expect(at('CURRENT', { billPushId: null }).replacedByPushId).to.equal(null);
+  });
+
+  it('COV-3 only a failed or skipped row names a failed task', () => {
+    const failed: Partial<Record<PlaceName, string>> = {
+      STATION_FAILED: 'STATION',
+      DIFF_FAILED: 'DIFF',
+      ACCOUNT_FAILED: 'ACCOUNT',
+      SKIPPED: 'ACCOUNT',
+      SNAPSHOT_FAILED: 'SNAPSHOT',
+    };
+    for (const [place] of speakers)
+      expect(failedTaskCodeOf({ ...ROW, place: Place[place] }), place).to.equal(failed[place] ?? null);
+  });
+
+  it('COV-3 a row whose task has not failed shows what was sent, and no error', () => {
+    const station = { code: 'STATION', errorCode: null, errorMessage: null };
+    expect(at('STATION_PENDING', { station, rowId: 'r' })).to.include({
+      partnerStationNo: 'S-1',
+      rowId: 'r',
+      rent: '100.00',
+      lastError: null,
+    });
   });
 });

@@ -119,7 +119,7 @@ describe('the HTTP server', () => {
     expect(problem.body.traceId).to.equal(traceId);
   });
 
-  it('a trace id of zeros is replaced', async () => {
+  it('ING-8 a trace id of zeros is replaced', async () => {
     const { headers } = await api.ask('/healthz', {
       headers: { traceparent: `00-${'0'.repeat(32)}-00f067aa0ba902b7-01` },
     });

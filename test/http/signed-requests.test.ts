@@ -362,6 +362,27 @@ describe('signed requests', () => {
     expect(body.signatureBase).to.contain(`created=${Math.floor(created.getTime() / 1000)}`);
   });
 
+  it('ING-10 the window reaches equally far in both directions, and a nonce is kept until its signature leaves it', async () => {
+    const params = ['created', 'expires', 'nonce', 'keyid'];
+    const nowMs = Math.floor(Date.now() / 1000) * 1000;
+    for (const [windows, status] of [
+      [-0.8, 202],
+      [0.8, 202],
+      [1.2, 401],
+    ] as const) {
+      const [created, nonce] = [new Date(nowMs + windows * WINDOW_MS), randomUUID()];
+      const deviation = { params, created, nonce, expires: new Date(nowMs + DAY_MS) };
+      expect((await send(partner, { deviation })).status).to.equal(status);
+      const kept = await database.store.many<{ untilS: string }>(
+        `SELECT UNIX_TIMESTAMP(${Nonces.expiresAt}) untilS FROM ${Nonces} WHERE ${Nonces.nonce} = ?`,
+        [nonce],
+      );
+      expect(kept.map(({ untilS }) => Number(untilS) * 1000 - created.getTime())).to.deep.equal(
+        status === 202 ? [WINDOW_MS] : [],
+      );
+    }
+  });
+
   it('ING-10 a nonce can be used once for each key', async () => {
     const nonce = randomUUID();
     expect((await send(partner, { deviation: { nonce } })).status).to.equal(202);
@@ -541,7 +562,7 @@ describe('signed requests', () => {
     expect(await spendNonce(database.store, { ...nonce, untilMs: Date.now() + 60_000 })).to.equal('used');
   });
 
-  it('ING-10 used nonces are deleted in small steps when their signatures have expired', async () => {
+  it('ING-10 RET-1 used nonces are deleted in small steps when their signatures have expired', async () => {
     const { store } = database;
     const insert = (nonce: string, agoS: number) =>
       store.change(

@@ -5,7 +5,9 @@
 import { expect } from 'chai';
 import { funnelStageNumber, Place } from '../../src/domain/place.ts';
 import type { PaymentLockCheck } from '../../src/ingest/payment-lock-check.ts';
+import { askForLocks, withErrorReporting } from '../../src/ingest/payment-lock-check.ts';
 import { listLocksOf } from '../../src/store/payments/bill-locks.ts';
+import { delaysOf } from '../support/clock.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import {
   type Columns,
@@ -165,5 +167,18 @@ describe('the payment lock check when a push is accepted', () => {
       [stationOf(mapped.partnerStationNo, ['2026-05'])],
     );
     expect([answer.status, reasons]).to.deep.equal([422, ['PAYMENT_CHECK_UNAVAILABLE']]);
+  });
+
+  it('ING-4 a check has five seconds, and its failure is reported', async () => {
+    const month = { platformStationId: '1', month: '2026-05' };
+    expect(delaysOf('setTimeout', () => askForLocks(async () => [], [month]))).to.deep.equal([5_000]);
+    const error = new Error('broken');
+    const reported: unknown[] = [];
+    const check = withErrorReporting(
+      () => Promise.reject(error),
+      (_where, cause) => reported.push(cause),
+    );
+    expect((await askForLocks(check, [month])).get(month)).to.equal('UNKNOWN');
+    expect(reported).to.deep.equal([error]);
   });
 });

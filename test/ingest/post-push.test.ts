@@ -1,22 +1,27 @@
 /** The responses to pushes, and the data that they leave in the database. */
 
+import { hash } from 'node:crypto';
 import { expect } from 'chai';
 import { addMonths, shanghaiMonth } from '../../src/domain/month.ts';
 import { Place } from '../../src/domain/place.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
+import { CredentialLookup } from '../../src/http/credential-lookup.ts';
 import { readMonthTimeMs } from '../../src/store/clock.ts';
 import { PushedRowPlace } from '../../src/store/entities/push.ts';
+import { findPush } from '../../src/store/pushes/pushes.ts';
 import { alias } from '../../src/store/statement.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import {
   type Columns,
   type MadePartner,
+  makeBillLock,
   makeCredential,
   makeMapping,
+  makeMappings,
   makePartner,
 } from '../support/factory.ts';
 import { type PartnerApi, type PartnerClient, startPartnerApi, stationOf } from '../support/partner-api.ts';
-import { Partners, Places, PushedRows, Pushes } from '../support/tables.ts';
+import { OpenPushes, Partners, Places, PushedRows, Pushes, PushMonths } from '../support/tables.ts';
 import { listTasks } from '../support/tasks.ts';
 
 const held = alias(PushedRowPlace, 'held');
@@ -604,5 +609,133 @@ describe('POST /api/v1/pushes', () => {
         3,
       ]);
     });
+  });
+
+  it('ING-2 ING-3 ING-4 ING-5 mappings, locks, duplicates and receipts are right across the groups in which a push is processed', async () => {
+    const mappings = (await makeMappings(database.store, partner.partnerOrgId, 502)).sort((a, b) =>
+      a.partnerStationNo < b.partnerStationNo ? -1 : 1,
+    );
+    await makeBillLock(database.store, {
+      platformStationId: mappings[501]!.platformStationId!,
+      month: '2026-02',
+    });
+    // Rows 1,000 and 1,001 are the same month of one station.
+    const stations = mappings.map((one, at) =>
+      stationOf(one.partnerStationNo, ['2026-01', '2026-02', ...(at === 499 ? ['2026-02'] : [])]),
+    );
+    const large = await startPartnerApi(await database.openAnother(), {
+      limits: { rowsMax: 2_000, stationsMax: 600 },
+    });
+    try {
+      for (const code of ['PARTIALLY_ACCEPTED', 'IDEMPOTENCY']) {
+        const { body } = await large.as(partner).push({ stations }, { identity: 'large' });
+        const receipts: { index: number; reason: string | null }[] = body.receipts;
+        expect(body).to.deep.include({
+          code,
+          amounts: { requested: '100500.00', accepted: '100300.00', refused: '200.00' },
+        });
+        expect(receipts.map(({ index }) => index)).to.deep.equal([...Array(1_005).keys()]);
+        expect(
+          receipts.flatMap(({ index, reason }) => (reason === null ? [] : [[index, reason]])),
+        ).to.deep.equal([
+          [1_000, 'DUPLICATE_IN_PUSH'],
+          [1_004, 'PAYMENT_LOCKED'],
+        ]);
+      }
+    } finally {
+      await large.close();
+    }
+  });
+
+  it('ING-6 STA-1 STA-7 a push is stored as open, with its valid months, and with one task for each station that has an accepted row', async () => {
+    const { store } = database;
+    for (const partner_station_no of ['A', 'B']) await station({ partner_station_no });
+    const stations = [
+      stationOf('B', ['2026-01', '2026-01']),
+      stationOf('A', ['2026-13']),
+      { ...stationOf('B', ['2025-12']), householdName: 'Li' },
+      stationOf('', ['2026-03']),
+    ];
+    const { pushId } = (await client.push({ stations })).body;
+    const [task, ...others] = await listTasks(store, { pushId });
+    expect(others).to.deep.equal([]);
+    expect(task!.taskData).to.include({ partnerStationNo: 'B', firstRowNo: 3, lastRowNo: 5 });
+    const { items } = (await client.get(`/api/v1/pushes/${pushId}/bills`)).body;
+    expect(items.map((item: { index: number }) => item.index)).to.deep.equal([4, 2, 3, 0, 1]);
+    expect(await findPush(store, partner.partnerOrgId, pushId)).to.include({ stationCount: 2 });
+    expect(await store.many(`SELECT ${OpenPushes.pushId} pushId FROM ${OpenPushes}`)).to.deep.include({
+      pushId,
+    });
+    const months = await store.many<{ month: string }>(
+      `SELECT ${PushMonths.billYearMonth} month FROM ${PushMonths} WHERE ${PushMonths.pushId} = ?`,
+      [pushId],
+    );
+    expect(months.map(({ month }) => month)).to.have.members(['2025-12', '2026-01', '2026-03']);
+  });
+
+  it('ING-2 ING-3 a receipt repeats values of the greatest length that fits, also when it is read from the database', async () => {
+    const sent = (more: number) => ({
+      partnerStationNo: '站'.repeat(64 + more),
+      billYearMonth: 'm'.repeat(16 + more),
+      rowId: 'r'.repeat(64 + more),
+    });
+    const stations = [
+      ...[sent(0), sent(1)].map((one) =>
+        stationOf(one.partnerStationNo, [one.billYearMonth], { rowId: one.rowId }),
+      ),
+      stationOf(await station(), ['2026-01']),
+    ];
+    const request = { identity: 'k'.repeat(200), headers: { 'accept-language': 'zh-CN' } };
+    const { receipts } = (await client.push({ stations }, request)).body;
+    expect(receipts[0]).to.include(sent(0));
+    expect(receipts[1]).to.include({ partnerStationNo: null, billYearMonth: null, rowId: null });
+    expect((await client.push({ stations }, request)).body).to.deep.include({
+      code: 'IDEMPOTENCY',
+      receipts,
+    });
+  });
+
+  it('ING-9 ING-2 a dry run is checked even if its key was used before', async () => {
+    await client.push({ stations: [] }, { identity: 'used' });
+    for (const stations of [[], [stationOf('unknown', ['2026-01'])]]) {
+      const { status, body } = await client.push({ stations }, { identity: 'used', query: '?dryRun=true' });
+      expect([status, body.dryRun]).to.deep.equal([200, true]);
+    }
+  });
+
+  it('ING-9 a total of 0 is compared like any other, and null means that there is none', async () => {
+    const stations = [stationOf(await station(), ['2026-01'])];
+    for (const [totals, query, code] of [
+      [{}, 'totalCount=0', 'TOTALS_MISMATCH'],
+      [{}, 'totalAmount=0', 'TOTALS_MISMATCH'],
+      [{ totalCount: 0 }, 'totalCount=1', 'TOTALS_CONFLICT'],
+      [{ totalCount: 1 }, 'totalCount=0', 'TOTALS_CONFLICT'],
+      [{ totalCount: 1 }, 'totalAmount=99', 'TOTALS_MISMATCH'],
+      [{ totalCount: null, totalAmount: '100.0' }, 'totalCount=1&totalAmount=100', 'ACCEPTED'],
+    ] as const)
+      expect((await client.push({ stations, ...totals }, { query: `?${query}` })).body.code, query).to.equal(
+        code,
+      );
+  });
+
+  it('ING-9 if the totals do not match, all unreadable rents are counted, and the first hundred are listed', async () => {
+    const stations = [stationOf('A', Array(101).fill('2026-01'), { rent: 'x' })];
+    const { count, pointers } = (await client.push({ stations, totalAmount: '1' })).body.unreadableRents;
+    expect([count, pointers.length, pointers.at(-1)]).to.deep.equal([101, 100, '/stations/0/bills/99']);
+  });
+
+  it('ING-1 ING-10 keys that are looked up together each get their own partner, or none', async () => {
+    const other = await makePartner(database.store);
+    const lookup = new CredentialLookup(database.store);
+    const owners = await Promise.all(
+      ['first', other.key, 'wrong', partner.key, other.key].map((key) => lookup.find(hash('sha256', key))),
+    );
+    expect(owners.map((owner) => owner?.partnerOrgId ?? null)).to.deep.equal([
+      null,
+      other.partnerOrgId,
+      null,
+      partner.partnerOrgId,
+      other.partnerOrgId,
+    ]);
   });
 });

@@ -3,6 +3,7 @@
  */
 
 import { expect } from 'chai';
+import type { Completion } from '../../src/domain/completion.ts';
 import { FUNNEL_STAGES, type FunnelStage, Place, type PlaceName } from '../../src/domain/place.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { findForgottenPushes } from '../../src/scheduler/find-forgotten-pushes.ts';
@@ -12,7 +13,18 @@ import {
   numberCompletions,
 } from '../../src/scheduler/number-completions.ts';
 import type { SchedulerJob } from '../../src/scheduler/scheduler.ts';
-import { openPushes } from '../../src/store/pushes/open-pushes.ts';
+import {
+  findFinalCoverage,
+  findMostExceptions,
+  insertCompletion,
+} from '../../src/store/pushes/completions.ts';
+import {
+  findWaitingRow,
+  listOpenPushes,
+  listUnopenedPushes,
+  openPushes,
+  rememberWaitingRow,
+} from '../../src/store/pushes/open-pushes.ts';
 import { moveRows } from '../../src/store/pushes/places.ts';
 import { pick } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
@@ -20,6 +32,7 @@ import { runTasks } from '../../src/tasks/run-tasks.ts';
 import { cancelTask, resumeTask, stopTask } from '../../src/tasks/steer-task.ts';
 import { holdRows, signal, untilWaiting } from '../support/engine.ts';
 import {
+  changeRow,
   insertNumberedRow,
   insertRows,
   type MadePartner,
@@ -28,6 +41,7 @@ import {
   makePropStation,
 } from '../support/factory.ts';
 import { type PartnerApi, startPartnerApi, stationOf } from '../support/partner-api.ts';
+import { makeBarePush } from '../support/push-rows.ts';
 import {
   type AcceptedPush,
   acceptPush,
@@ -471,5 +485,109 @@ describe('scheduler: completed pushes', () => {
     await store.change(`UPDATE ${OpenPushes} SET ${OpenPushes.waitsForRow} = 0`);
     await look();
     expect(told.map((one) => one.pushId)).to.deep.equal(pushIds.slice(50));
+  });
+
+  describe('single statements', () => {
+    /** Each exception has 1.00 CNY. */
+    function complete(
+      pushId: string,
+      exceptions: number,
+      stations = { total: 2, succeeded: 2, inFirstAttempt: 0 },
+    ) {
+      const state: Completion['state'] = exceptions === 0 ? 'COMPLETE' : 'COMPLETE_WITH_EXCEPTIONS';
+      return insertCompletion(
+        store,
+        pushId,
+        { state, rows: 9, amount: '9.00', exceptions: { rows: exceptions, amount: `${exceptions}.00` } },
+        { groups: [], stations },
+      );
+    }
+    async function completed(...exceptions: number[]): Promise<string> {
+      const pushId = await makeBarePush(store);
+      for (const rows of exceptions) await complete(pushId, rows);
+      return pushId;
+    }
+
+    it('COV-0 COV-4 STA-18 RET-1 stored figures are final only if the last completion has no exceptions, all stations succeeded, and the rows exist', async () => {
+      const [unfinished, retired, open] = [await completed(), await completed(0), await completed(0)];
+      await complete(unfinished, 0, { total: 2, succeeded: 1, inFirstAttempt: 1 });
+      await changeRow(store, Pushes, { push_id: retired }, { retired_at: '2026-01-01' });
+      await openPushes(store, [open]);
+      const notFinal = {
+        unfinished,
+        retired,
+        open,
+        failed: await completed(1),
+        failedLater: await completed(0, 1),
+      };
+      for (const pushId of [await completed(0), await completed(1, 0)])
+        expect(await findFinalCoverage(store, pushId)).to.not.equal(null);
+      for (const [what, pushId] of Object.entries(notFinal))
+        expect(await findFinalCoverage(store, pushId), what).to.equal(null);
+    });
+
+    it('COV-4 the highest number of exceptions is that of earlier completions of the same push', async () => {
+      await completed(9);
+      const pushId = await completed(3, 2, 5);
+      expect(
+        await Promise.all([1, 2, 3, 4].map((number) => findMostExceptions(store, pushId, number))),
+      ).to.deep.equal([0, 3, 3, 5]);
+    });
+
+    it('COV-4 a push may be forgotten unless it is open, retired, or its last completion has no exceptions', async () => {
+      const [never, failed, failedLater] = [await completed(), await completed(1), await completed(0, 1)];
+      await completed(1, 0);
+      await makeBarePush(store, [], { retired_at: '2026-01-01' });
+      await openPushes(store, [await completed()]);
+      expect(await listUnopenedPushes(store, await completed(), 6)).to.deep.equal({
+        unopened: [
+          { pushId: failedLater, hadExceptions: true },
+          { pushId: failed, hadExceptions: true },
+          { pushId: never, hadExceptions: false },
+        ],
+        lastPushId: never,
+      });
+      expect((await listUnopenedPushes(store, never, 100_000)).lastPushId).to.equal(null);
+    });
+
+    it('COV-4 a push is reopened if a row continues, or the number or amount of its exceptions has changed; three are compared in a run', async () => {
+      await store.change(`UPDATE ${Pushes} SET ${Pushes.retiredAt} = NOW(3)`);
+      const otherAmount = await makeBarePush(store, ['DIFF_FAILED']);
+      const otherCount = await makeBarePush(store, ['DIFF_FAILED', 'DIFF_FAILED']);
+      const unchanged = await makeBarePush(store, ['DIFF_FAILED']);
+      const continuing = await makeBarePush(store, ['DIFF_PENDING']);
+      await complete(unchanged, 2);
+      for (const pushId of [otherAmount, otherCount, unchanged, continuing]) await complete(pushId, 1);
+      for (const push_id of [otherAmount, otherCount])
+        await changeRow(store, Places, { push_id, row_no: 1 }, { rent: 0 });
+      const finder = findForgottenPushes();
+      const find = async () => {
+        await finder.runOnce(stages.engine);
+        return (await listOpenPushes(store, '0', 9)).map((push) => push.pushId);
+      };
+      expect(await find()).to.deep.equal([otherCount, continuing]);
+      const newest = await makeBarePush(store);
+      expect(await find()).to.deep.equal([otherAmount, otherCount, continuing, newest]);
+    });
+
+    it('COV-4 an open push waits only while its own remembered row is in progress', async () => {
+      const one = await makeBarePush(store, ['DIFF_PENDING', 'DIFF_FAILED', 'SNAPSHOT_PENDING']);
+      const other = await makeBarePush(store, ['CURRENT', 'ACCOUNT_PENDING', 'CURRENT', 'STATION_PENDING']);
+      expect(await Promise.all([1, 2, 4].map((from) => findWaitingRow(store, one, from)))).to.deep.equal([
+        1,
+        3,
+        null,
+      ]);
+      await openPushes(store, [one, other]);
+      await rememberWaitingRow(store, one, 2);
+      await rememberWaitingRow(store, other, 4);
+      await openPushes(store, [one]);
+      expect(await listOpenPushes(store, '0', 1)).to.deep.equal([
+        { pushId: one, waitsForRow: 2, waits: false },
+      ]);
+      expect(await listOpenPushes(store, one, 9)).to.deep.equal([
+        { pushId: other, waitsForRow: 4, waits: true },
+      ]);
+    });
   });
 });

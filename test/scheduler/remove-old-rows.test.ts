@@ -20,6 +20,19 @@ import {
   removeOldRows,
   runRetention,
 } from '../../src/scheduler/remove-old-rows.ts';
+import { removeOldImports } from '../../src/store/partners/mapping-imports.ts';
+import { findKeptCoverage } from '../../src/store/pushes/kept-coverage.ts';
+import { forgetStaleNonces } from '../../src/store/pushes/request-nonces.ts';
+import {
+  endPushRemoval,
+  findKeepReason,
+  listExpiredPushes,
+  PUSH_REMOVALS,
+  removeAged,
+  removeAgedTasks,
+  retirePush,
+} from '../../src/store/pushes/retention.ts';
+import type { Sql } from '../../src/store/sql.ts';
 import { setJobPaused } from '../../src/store/tasks/job-control.ts';
 import { tryLead } from '../../src/store/tasks/leaders.ts';
 import type { Store } from '../../src/store/transaction.ts';
@@ -28,8 +41,9 @@ import { runTasks } from '../../src/tasks/run-tasks.ts';
 import { cancelTask } from '../../src/tasks/steer-task.ts';
 import { withProcessClock } from '../support/clock.ts';
 import { type ControlPlane, listAudit, startControlPlane } from '../support/control-plane.ts';
-import { eventually } from '../support/engine.ts';
+import { eventually, makeTask, makeTasks } from '../support/engine.ts';
 import {
+  changeRow,
   insertNumberedRow,
   insertRow,
   insertRows,
@@ -39,15 +53,20 @@ import {
   makePropStation,
 } from '../support/factory.ts';
 import { type PartnerApi, type PartnerClient, startPartnerApi, stationOf } from '../support/partner-api.ts';
+import { makeBarePush, makeHandover, makeOutcome } from '../support/push-rows.ts';
 import { checkPlaces } from '../support/recompute-places.ts';
 import { makeStagedPartner, openStages, type Stages } from '../support/stages.ts';
 import {
+  type AnyTable,
   Audits,
   Differences,
   Handovers,
   JobControls,
   Leaders,
+  MappingImportRows,
+  MappingImports,
   Mappings,
+  Nonces,
   OpenPushes,
   Outcomes,
   PartnerAccountLogs,
@@ -58,6 +77,7 @@ import {
   PushedRows,
   Pushes,
   PushIdentities,
+  StopRequests,
   Tasks,
 } from '../support/tables.ts';
 import { changeTasks, getTask, listTaskIds, listTasks, removeTasks } from '../support/tasks.ts';
@@ -770,6 +790,264 @@ describe('scheduler: removing old rows', () => {
       await store.change(`DELETE FROM ${table} WHERE ${table.pushId} IN (?)`, [ids]);
     expect(stages.observed.of('retentionRan').map(([, kept]) => kept)).to.deep.equal(
       [1, 2, 3].map((pushes) => new Map([['OPEN', pushes]])),
+    );
+  });
+
+  describe('single statements', () => {
+    /** Earlier than the times of all other tests. */
+    const NOW = '2001-01-02 00:00:00.000';
+    const DAY_AGO = '2001-01-01 00:00:00.000';
+    const OVER_A_DAY_AGO = '2000-12-31 23:59:59.999';
+    const ONE_DAY = { now: NOW, days: 1 };
+
+    /** The rows of these tests would not pass the inspection, so they are never committed. */
+    const rolledBack = (test: (tx: Sql) => Promise<void>) => async () => {
+      const passed = new Error('passed');
+      await store
+        .transaction('test', async (tx) => {
+          await test(tx);
+          throw passed;
+        })
+        .catch((error) => {
+          if (error !== passed) throw error;
+        });
+    };
+    const count = async (tx: Sql, table: AnyTable) => (await tx.many(`SELECT 1 FROM ${table}`)).length;
+    const errorOf = (work: Promise<unknown>) =>
+      work.then(
+        () => null,
+        (error: Error) => error.name,
+      );
+
+    it(
+      'RET-1 expired pushes are listed by expiry and id, after a position, until their rows are removed',
+      rolledBack(async (tx) => {
+        const first = await makeBarePush(tx, [], { expires_at: DAY_AGO });
+        const retired = await makeBarePush(tx, [], { expires_at: DAY_AGO, retired_at: NOW });
+        const oldest = await makeBarePush(tx, [], { expires_at: OVER_A_DAY_AGO });
+        await makeBarePush(tx, [], { expires_at: '2001-01-01 00:00:00.001' });
+        const list = async (expiresAt: string, pushId: string, limit = 9) =>
+          (await listExpiredPushes(tx, { now: NOW, graceDays: 1, after: { expiresAt, pushId }, limit })).map(
+            (push) => push.pushId,
+          );
+        expect(await list('1999-01-01', '0', 2)).to.deep.equal([oldest, first]);
+        expect(await list(OVER_A_DAY_AGO, oldest)).to.deep.equal([first, retired]);
+        expect(await list(DAY_AGO, first)).to.deep.equal([retired]);
+        expect(await errorOf(endPushRemoval(tx, first)), 'not retired').to.equal('RowCountError');
+        await endPushRemoval(tx, retired);
+        expect(await errorOf(endPushRemoval(tx, retired)), 'twice').to.equal('RowCountError');
+        expect(await list('1999-01-01', '0')).to.deep.equal([oldest, first]);
+      }),
+    );
+
+    it(
+      'RET-1 exactly the pending, failed, cancelled and skipped rows keep their own push',
+      rolledBack(async (tx) => {
+        await makeHandover(tx, await makeBarePush(tx), '999998');
+        for (const name of Object.keys(Place) as PlaceName[]) {
+          const explains = ['CANCELLED', 'SKIPPED'].includes(name) ? 'ROW_EXPLAINS' : null;
+          expect(await findKeepReason(tx, await makeBarePush(tx, [name]), NOW), name).to.equal(
+            /_(PENDING|FAILED)$/.test(name) ? 'ROW_MAY_GO_ON' : explains,
+          );
+        }
+      }),
+    );
+
+    it(
+      'RET-1 only a bill of the same partner, station and month replaces a cancelled row',
+      rolledBack(async (tx) => {
+        const pushId = await makeBarePush(tx, ['CANCELLED', 'INVALID']);
+        await changeRow(tx, PushedRows, { push_id: pushId, row_no: 2 }, { bill_year_month: '2026-09' });
+        let billId = '';
+        for (const [partner_org_id, partner_station_no, bill_year_month] of [
+          ['2', 'A', '2026-05'],
+          ['1', 'B', '2026-05'],
+          ['1', 'A', '2026-06'],
+        ] as const) {
+          const writer = { partner_org_id, push_id: '0', accept_no: 1 };
+          const customer_account_id = await insertNumberedRow(tx, PartnerAccounts, {
+            ...writer,
+            partner_station_no,
+          });
+          billId = await insertNumberedRow(tx, PartnerBills, {
+            ...writer,
+            customer_account_id,
+            bill_year_month,
+            rent: 1,
+            push_row_no: 1,
+            content_hash: 'x',
+            last_push_time: NOW,
+          });
+          expect(await findKeepReason(tx, pushId, NOW)).to.equal('ROW_EXPLAINS');
+        }
+        for (const [change, reason] of [
+          [{ bill_year_month: '2026-05' }, null],
+          [{ push_id: pushId }, 'ROW_EXPLAINS'],
+          [{ push_row_no: 2 }, null],
+        ] as const) {
+          await changeRow(tx, PartnerBills, { id: billId }, change);
+          expect(await findKeepReason(tx, pushId, NOW), JSON.stringify(change)).to.equal(reason);
+        }
+      }),
+    );
+
+    it(
+      'RET-1 ING-2 a push is retired once, and its key is deleted only if it has expired and still names the push',
+      rolledBack(async (tx) => {
+        for (const [key, columns, reason, keysLeft] of [
+          ['expired', {}, null, 0],
+          ['valid', { expires_at: '2001-01-02 00:00:00.001' }, 'IDENTITY_LIVE', 1],
+          ['reused', { push_id: '0' }, null, 1],
+        ] as const) {
+          const before = await count(tx, PushIdentities);
+          const pushId = await makeBarePush(tx, [], { idempotency_key: key });
+          await insertRow(tx, PushIdentities, {
+            partner_org_id: '1',
+            idempotency_key: key,
+            push_id: pushId,
+            content_digest: 'x',
+            accepted_at: DAY_AGO,
+            expires_at: NOW,
+            ...columns,
+          });
+          expect(await findKeepReason(tx, pushId, NOW), key).to.equal(reason);
+          expect(await findKeptCoverage(tx, pushId)).to.equal(null);
+          const push = { pushId, partnerOrgId: '1', idempotencyKey: key, expiresAt: NOW, retired: false };
+          await retirePush(tx, push, NOW);
+          expect(await count(tx, PushIdentities), key).to.equal(before + keysLeft);
+          expect(await errorOf(retirePush(tx, push, NOW))).to.equal('RowCountError');
+        }
+      }),
+    );
+
+    it(
+      'RET-1 each table is cleared in limited steps until the push has no row in it; other pushes lose nothing',
+      rolledBack(async (tx) => {
+        const make = async () => {
+          const pushId = await makeBarePush(tx, ['CURRENT', 'CURRENT', 'CURRENT']);
+          const ended = { push_id: pushId, status: TaskStatus.SUCCESS };
+          const refresh = await makeTask(tx, `refresh ${pushId}`, { ...ended, stage: 'account-shard' });
+          await insertRow(tx, StopRequests, { task_id: refresh, requested_by: 'a person' });
+          for (const id of await makeTasks(
+            tx,
+            ['A', 'B', 'C'].map((no) => no + pushId),
+            { ...ended, stage: 'bill-station' },
+          )) {
+            await makeHandover(tx, pushId, id);
+            await makeOutcome(tx, refresh);
+          }
+          return pushId;
+        };
+        const counts = () =>
+          Promise.all(
+            [PushedRows, Places, Tasks, Handovers, Outcomes, StopRequests].map((table) => count(tx, table)),
+          );
+        await make();
+        const before = await counts();
+        const pushId = await make();
+        for (const remove of PUSH_REMOVALS) {
+          let step = await remove(tx, pushId, 2);
+          expect(Math.max(...Object.values(step.removed)), remove.name).to.equal(2);
+          while (step.more) step = await remove(tx, pushId, 2);
+        }
+        expect(await counts()).to.deep.equal(before);
+      }),
+    );
+
+    it(
+      'RET-1 a task that has not ended is never deleted with its push',
+      rolledBack(async (tx) => {
+        for (const status of [TaskStatus.PENDING, TaskStatus.RUNNING, TaskStatus.FAILED]) {
+          const pushId = await makeBarePush(tx);
+          await makeTask(tx, `open ${status}`, { push_id: pushId, status });
+          expect(await errorOf(PUSH_REMOVALS.at(-1)!(tx, pushId, 2))).to.equal('RowCountError');
+        }
+      }),
+    );
+
+    it(
+      'RET-1 only succeeded tasks without a push are removed by age, counted from their end or else their last change',
+      rolledBack(async (tx) => {
+        const old = { stage: 'account-shard', status: TaskStatus.SUCCESS, finished_time: OVER_A_DAY_AGO };
+        const kept = [
+          await makeTask(tx, 'of a push', { ...old, push_id: await makeBarePush(tx) }),
+          await makeTask(tx, 'cancelled', { ...old, status: TaskStatus.CANCELLED }),
+          await makeTask(tx, 'at the limit', { ...old, finished_time: DAY_AGO, update_time: OVER_A_DAY_AGO }),
+        ];
+        const ended = await makeTask(tx, 'ended', old);
+        const changed = await makeTask(tx, 'changed', {
+          ...old,
+          finished_time: null,
+          update_time: OVER_A_DAY_AGO,
+        });
+        await makeOutcome(tx, ended);
+        const remove = () => removeAgedTasks(tx, 'account-shard', ONE_DAY, 100);
+        expect(await remove()).to.deep.equal({ removed: { [Outcomes.text]: 1 }, more: true });
+        await remove();
+        expect(await listTaskIds(tx, { id: [...kept, ended, changed] })).to.deep.equal(kept);
+      }),
+    );
+
+    it(
+      'RET-1 audit entries are removed in limited steps, and not at exactly their age limit',
+      rolledBack(async (tx) => {
+        await insertRows(
+          tx,
+          Audits,
+          [OVER_A_DAY_AGO, OVER_A_DAY_AGO, OVER_A_DAY_AGO, DAY_AGO].map((create_time) => ({
+            actor: 'a',
+            action: 'A',
+            target: 't',
+            create_time,
+          })),
+        );
+        expect(await removeAged(tx, Audits, ONE_DAY, 2)).to.deep.equal({
+          removed: { [Audits.text]: 2 },
+          more: true,
+        });
+        expect(await removeAged(tx, Audits, ONE_DAY, 2)).to.deep.equal({
+          removed: { [Audits.text]: 1 },
+          more: false,
+        });
+      }),
+    );
+
+    it(
+      'RET-1 ING-10 nonces are kept for exactly an hour after their time, and are removed in limited steps',
+      rolledBack(async (tx) => {
+        await insertRows(
+          tx,
+          Nonces,
+          [OVER_A_DAY_AGO, OVER_A_DAY_AGO, OVER_A_DAY_AGO, DAY_AGO].map((expires_at, at) => ({
+            credential_id: '1',
+            nonce: `n${at}`,
+            expires_at,
+          })),
+        );
+        for (const removed of [2, 1, 0])
+          expect(await forgetStaleNonces(tx, '2001-01-01 01:00:00', 2)).to.equal(removed);
+      }),
+    );
+
+    it(
+      'RET-1 imports of mappings are removed with their rows after 90 days, but not while the clocks differ',
+      rolledBack(async (tx) => {
+        for (const days of [91, 90.01, 89.99]) {
+          const import_id = await insertNumberedRow(tx, MappingImports, {
+            partner_org_id: '1',
+            ignored_headings: '[]',
+            created_by: 'a person',
+            create_time: new Date(Date.now() - days * 86_400_000),
+          });
+          await insertRow(tx, MappingImportRows, { import_id, row_no: 2, outcome: 'UNCHANGED' });
+        }
+        const remove = async () => {
+          await removeOldImports(tx);
+          return [await count(tx, MappingImports), await count(tx, MappingImportRows)];
+        };
+        expect(await withProcessClock(-6 * 60_000, remove)).to.deep.equal([3, 3]);
+        expect(await remove()).to.deep.equal([1, 1]);
+      }),
     );
   });
 });

@@ -3,18 +3,30 @@ import { expect } from 'chai';
 import { funnelStageNumber, Place, type PlaceName } from '../../src/domain/place.ts';
 import {
   endSnapshotRows,
+  listRowsOfAccountTask,
+  listSupersededRows,
+  listUncommitted,
   markSuperseded,
   moveCommittedRows,
   moveIntoDifference,
   moveRanges,
   moveRows,
+  moveRowsOfAccountTask,
   moveSnapshotWaiters,
   moveToSnapshot,
   type PlaceMove,
 } from '../../src/store/pushes/places.ts';
+import type { Sql } from '../../src/store/sql.ts';
 import { pick } from '../../src/store/statement.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
-import { type Columns, insertNumberedRow, insertRow, insertRows, makePartner } from '../support/factory.ts';
+import {
+  type Columns,
+  changeRow,
+  insertNumberedRow,
+  insertRow,
+  insertRows,
+  makePartner,
+} from '../support/factory.ts';
 import {
   Differences,
   OpenPushes,
@@ -226,6 +238,10 @@ describe('store: places of pushed rows', () => {
     });
     const forms: readonly [what: string, run: (made: PlaceMove) => Promise<void>][] = [
       ['of single rows', (made) => moveRows(database.store, pushId, allNumbers, made)],
+      [
+        'of an account task',
+        (made) => moveRowsOfAccountTask(database.store, { id: BEFORE.task, pushId }, made),
+      ],
       ['of ranges', (made) => moveRanges(database.store, [all()], made)],
       ['of who waits for a snapshot task', (made) => moveSnapshotWaiters(database.store, TASK, made)],
     ];
@@ -374,6 +390,22 @@ describe('store: places of pushed rows', () => {
       }
     }
 
+    it('COV-1 COV-2 a snapshot of another partner, station or month does not make a row CURRENT', async () => {
+      await giveBills({ snapshot: false });
+      const own = {
+        partner_org_id: partnerOrgId,
+        platform_station_id: '1',
+        bill_year_month: monthOf(Place.SNAPSHOT_PENDING),
+      };
+      await insertRows(database.store, Snapshots, [
+        { ...own, partner_org_id: '2' },
+        { ...own, platform_station_id: '2' },
+        { ...own, bill_year_month: '2019-01' },
+      ]);
+      await end();
+      await expectEnded({ place: 'NO_SNAPSHOT', leftAt: left, by: null });
+    });
+
     it('COV-2 SNP-2 rows that wait for a later generation, or for another task, are not changed', async () => {
       await giveBills({ snapshot: true });
       await end(BEFORE.generation - 1);
@@ -383,5 +415,89 @@ describe('store: places of pushed rows', () => {
       await end(99);
       await expectEnded({ place: 'CURRENT', leftAt: null, by: null });
     });
+  });
+
+  it('COV-2 the rows of an account task are those that name it', async () => {
+    const list = (rowNos: number[], accountTaskId: string) =>
+      listRowsOfAccountTask(database.store, pushId, rowNos, { place: 'SKIPPED', accountTaskId });
+    expect(await list(allNumbers, BEFORE.task)).to.deep.equal([Place.SKIPPED]);
+    expect(await list([1], BEFORE.task)).to.deep.equal([]);
+    expect(await list(allNumbers, OTHER_TASK)).to.deep.equal([]);
+    await moveRowsOfAccountTask(
+      database.store,
+      { id: OTHER_TASK, pushId },
+      { from: PLACES, to: 'CANCELLED', leftAt: null, reason: null },
+    );
+    await expectMoved([]);
+  });
+
+  it('COV-2 COV-3 of the given rows, those whose bill another push has written are replaced', async () => {
+    for (const [row_no, writer] of [
+      [1, pushId],
+      [2, otherPushId],
+      [3, otherPushId],
+    ] as const) {
+      const bill_id = await makeBill(row_no, { push_id: writer });
+      for (const push_id of [pushId, otherPushId])
+        await changeRow(database.store, Places, { push_id, row_no }, { bill_id });
+    }
+    expect(await listSupersededRows(database.store, pushId, [1, 2])).to.deep.equal([
+      { rowNo: 2, byPushId: otherPushId },
+    ]);
+  });
+
+  it('STA-19 a station is uncommitted if one of its rows waits for it or failed there', async () => {
+    const only = (rowNo: number) => ({ pushId, firstRowNo: rowNo, lastRowNo: rowNo });
+    expect(await listUncommitted(database.store, [...allNumbers.map(only), all()])).to.deep.equal([
+      only(Place.STATION_PENDING),
+      only(Place.STATION_FAILED),
+      all(),
+    ]);
+  });
+
+  const deferring = (work: (tx: Sql) => Promise<void>) =>
+    database.store.transaction('test', (tx) => tx.deferringWrites(() => work(tx)));
+
+  it('COV-2 moves in one transaction continue from each other, and a row that has ended stays', async () => {
+    const rowNo = Place.DIFF_PENDING;
+    await deferring(async (tx) => {
+      await moveIntoDifference(tx, pushId, [{ rowNo, diffId: '1', accountTaskId: '2' }], {
+        from: ['DIFF_PENDING'],
+        to: 'ACCOUNT_PENDING',
+        leftAt: null,
+        reason: null,
+      });
+      await markSuperseded(tx, pushId, [{ rowNo, byPushId: '3' }], ['ACCOUNT_PENDING'], 'refreshed');
+      await moveToSnapshot(tx, pushId, [{ rowNo, snapshotTaskId: '4', generation: 1 }]);
+      await moveRows(tx, pushId, [rowNo], {
+        from: ['DIFF_PENDING'],
+        to: 'CANCELLED',
+        leftAt: null,
+        reason: null,
+      });
+    });
+    await expectMoved([
+      {
+        rowNo,
+        place: 'SUPERSEDED',
+        diff: '1',
+        task: '2',
+        by: '3',
+        leftAt: funnelStageNumber('refreshed'),
+        reason: null,
+      },
+    ]);
+  });
+
+  it('COV-2 a row that another transaction has moved since it was read is not overwritten', async () => {
+    const rowNo = Place.STATION_PENDING;
+    await makeBill(rowNo);
+    const other = await database.openAnother();
+    const moving = deferring(async (tx) => {
+      await moveCommittedRows(tx, [all()]);
+      await changeRow(other, Places, { push_id: pushId, row_no: rowNo }, { place: Place.CANCELLED });
+    });
+    expect(await moving.catch((error: Error) => error.name)).to.equal('RowCountError');
+    await expectMoved([{ rowNo, place: 'CANCELLED' }]);
   });
 });

@@ -7,7 +7,7 @@ import type { Store } from '../../src/store/transaction.ts';
 import { withProcessClock } from '../support/clock.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { eventually } from '../support/engine.ts';
-import { insertNumberedRow } from '../support/factory.ts';
+import { changeRow, insertNumberedRow } from '../support/factory.ts';
 import { Audits, Credentials, Installations } from '../support/tables.ts';
 
 const TABLE = Credentials;
@@ -185,5 +185,20 @@ describe('store: unique ids', () => {
     await renumberInstallation(own, 5);
     const { waitS } = await own.one<{ waitS: string }>('SELECT @@session.lock_wait_timeout waitS');
     expect(Number(waitS)).to.equal(2);
+  });
+
+  it('IDS-1 IDS-2 raised counters stay in the range of the installation, and above the highest id of any table', async () => {
+    await claimInstallation(store, 12);
+    await store.change(`DELETE FROM ${Installations}`);
+    const afterLoss = await withProcessClock(-3_600_000, create);
+    expect(afterLoss / 10n ** 15n, 'after the row of the installation was lost').to.equal(12n);
+    const minuteAgo = BigInt(Date.now() - 60_000 - Date.UTC(2026, 0, 1)) * 1_000n;
+    expect(afterLoss % 10n ** 15n > minuteAgo, 'by the later clock').to.equal(true);
+    const highest = 12_900_000_000_000_000n;
+    await insertNumberedRow(store, Audits, { id: String(highest), actor: 'a', action: 'A', target: 't' });
+    await changeRow(store, Installations, { id: 1 }, { incarnation: 'of a backup' });
+    expect((await create(await testStore.openAnother())) > highest, 'in a new process').to.equal(true);
+    expect(await renumberInstallation(await testStore.openAnother(), 13)).to.equal(12);
+    expect((await create()) / 10n ** 15n, 'renumbered by another process').to.equal(13n);
   });
 });
