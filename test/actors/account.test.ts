@@ -150,7 +150,7 @@ describe('actors: account', () => {
         ['three tables', new RegExp(`^UPDATE JSON_TABLE.* SET t\\.${PartnerBills.paymentStatus}`)],
         ['snapshot task', new RegExp(`^INSERT INTO ${Tasks}`)],
         ['totals', /^UPDATE JSON_TABLE.*JOIN fi_customer_account/],
-        ['rows', /^UPDATE JSON_TABLE.*pushed_row_place/],
+        ['rows', /^UPDATE pushed_row_place/],
         ['outcomes', /^INSERT INTO account_refresh_outcome/],
         ['progress', new RegExp(`^UPDATE ${Tasks} SET ${Tasks.result}`)],
       ];

@@ -161,7 +161,7 @@ describe('actors: station', () => {
       ['reset verification', new RegExp(`^UPDATE ${PartnerBills} SET .*${PartnerBills.partnerQueryStatus}`)],
       ['account’s deduction', /^UPDATE JSON_TABLE.*JOIN fi_customer_account_partner a/],
       ['hand over', /^INSERT INTO income_diff_handover/],
-      ['places', /^UPDATE JSON_TABLE.*JOIN pushed_row_place w/],
+      ['places', /^UPDATE pushed_row_place w/],
     ];
     const stepOf = (statement: string) => steps.find(([, pattern]) => pattern.test(statement))?.[0];
     const stepsOf = (statements: readonly string[]) => statements.flatMap((text) => stepOf(text) ?? []);

@@ -5,7 +5,16 @@
 import { Place, type PlaceName } from '../../domain/place.ts';
 import { PushedRowPlace } from '../entities/push.ts';
 import type { DeferredKind, Sql } from '../sql.ts';
-import { alias, pick, type RowOf, tableName, typed } from '../statement.ts';
+import {
+  alias,
+  joined,
+  pick,
+  type RowOf,
+  sql as statement,
+  tableName,
+  typed,
+  verbatim,
+} from '../statement.ts';
 
 const w = alias(PushedRowPlace, 'w');
 
@@ -23,33 +32,41 @@ export function isAt(row: Pick<PlaceRow, 'place'>, places: readonly PlaceName[])
   return places.some((name) => Place[name] === row.place);
 }
 
-const CHANGED = [
-  ['place', 'INT'],
-  ['leftAt', 'INT'],
-  ['reason', 'VARCHAR(40)'],
-  ['billId', 'BIGINT UNSIGNED'],
-  ['diffId', 'BIGINT UNSIGNED'],
-  ['accountTaskId', 'BIGINT UNSIGNED'],
-  ['snapshotTaskId', 'BIGINT UNSIGNED'],
-  ['snapshotGeneration', 'INT'],
-  ['supersededByPushId', 'BIGINT UNSIGNED'],
-] as const;
-const WRITE = `UPDATE JSON_TABLE(?, '$[*]' COLUMNS (rowNo INT UNSIGNED PATH '$[0]', storedPlace INT PATH '$[1]',
-         ${CHANGED.map(([name, type], at) => `${name} ${type} PATH '$[${at + 2}]'`).join(', ')})) v
-  STRAIGHT_JOIN ${w} ON ${w.pushId} = ? AND ${w.rowNo} = v.rowNo
-    SET ${CHANGED.map(([name]) => `${w[name]} = v.${name}`).join(', ')}
-  WHERE ${w.place} = v.storedPlace`;
-
 /** By `placeKey`. Each row must still be in the place in which it was read. */
 export const MOVED_PLACES: DeferredKind<PlaceRow> = {
   isNeededBy: (statement) => statement.includes(tableName(PushedRowPlace).text),
   async write(sql, rows) {
-    for (const [pushId, ofPush] of Map.groupBy(rows, (row) => row.pushId)) {
-      const values = ofPush.map((row) => [row.rowNo, row.storedPlace, ...CHANGED.map(([name]) => row[name])]);
-      await sql.changeExactly(ofPush.length, 'moving pushed rows', WRITE, [JSON.stringify(values), pushId]);
-    }
+    for (const ofPush of Map.groupBy(rows, (row) => row.pushId).values()) await writePlaces(sql, ofPush);
   },
 };
+
+const CHANGED = [
+  'place',
+  'leftAt',
+  'reason',
+  'billId',
+  'diffId',
+  'accountTaskId',
+  'snapshotTaskId',
+  'snapshotGeneration',
+  'supersededByPushId',
+] as const;
+
+/** For rows of one push. Most columns have the same value in all rows, so this is cheaper than a join with a list. */
+async function writePlaces(sql: Sql, ofPush: readonly PlaceRow[]): Promise<void> {
+  const rows = ofPush.toSorted((left, right) => left.rowNo - right.rowNo);
+  const rowNos = verbatim(rows.map((row) => row.rowNo).join(','));
+  const valueByRow = (name: keyof PlaceRow) => {
+    const all = rows.map((row) => row[name]);
+    if (all.every((value) => value === all[0])) return statement`${all[0] ?? null}`;
+    // INTERVAL finds the row's position in the sorted numbers, and ELT takes the value at this position.
+    return statement`ELT(INTERVAL(${w.rowNo}, ${rowNos}), ${all})`;
+  };
+  const assignments = CHANGED.map((name) => statement`${w[name]} = ${valueByRow(name)}`);
+  const { text, values } = statement`UPDATE ${w} SET ${joined(assignments, ', ')}
+    WHERE ${w.pushId} = ${rows[0]!.pushId} AND ${w.rowNo} IN (${rowNos}) AND ${w.place} = ${valueByRow('storedPlace')}`;
+  await sql.changeExactly(rows.length, 'moving pushed rows', text, values);
+}
 
 const LOCK_ROWS = typed`SELECT ${PLACE_COLUMNS} FROM ${w} FORCE INDEX (PRIMARY)
   WHERE ${w.pushId} = ? AND ${w.rowNo} IN (?) FOR UPDATE`;
