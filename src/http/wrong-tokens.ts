@@ -1,5 +1,5 @@
 /**
- * Limits guessing: counts wrong tokens by the address that sends them (ING-10). A token is checked before it is
+ * Limits guessing: counts wrong tokens by the address that sends them (RUN-6). A token is checked before it is
  * counted, and only wrong ones count. So a correct token is always accepted, even from an address that guesses. Each
  * process counts by itself.
  */
