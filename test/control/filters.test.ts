@@ -1,14 +1,65 @@
 /** Tries each filter in the API's description, so that a filter cannot be accepted and then ignored. */
 import { expect } from 'chai';
+import { nameHousehold } from '../../src/control/name-household.ts';
 import { adminOpenApiDocument } from '../../src/control/openapi.ts';
-import { ItemState } from '../../src/domain/bulk-action.ts';
+import { bulkActionTaskCode, ItemState } from '../../src/domain/bulk-action.ts';
+import { wholeReleaseKey } from '../../src/domain/lock-release.ts';
 import { funnelStageNumber, Place } from '../../src/domain/place.ts';
+import { searchTerms } from '../../src/domain/search-terms.ts';
+import { isoInstant } from '../../src/store/instant.ts';
+import { listAccounts } from '../../src/store/lists/accounts.ts';
+import {
+  listBillLocks,
+  listDifferences,
+  listPartnerBills,
+  listPlatformBills,
+  listSnapshots,
+} from '../../src/store/lists/bills.ts';
+import { listItems, listStartedActions, sumRetriedPlaces } from '../../src/store/lists/bulk-actions.ts';
+import { listImportRows, listImports, showImport } from '../../src/store/lists/mapping-imports.ts';
+import { findMonthOfDifference } from '../../src/store/lists/notes.ts';
+import { findListedPartner, searchPartners } from '../../src/store/lists/partners.ts';
+import { findPlatformStations } from '../../src/store/lists/platform-stations.ts';
+import { listAnyPushes, loadPushes } from '../../src/store/lists/pushes.ts';
+import { searchStations } from '../../src/store/lists/search.ts';
+import {
+  countPartnerBills,
+  countSessionLocks,
+  listCandidates,
+  listChosen,
+  sumCandidates,
+  sumChosen,
+} from '../../src/store/lists/session-bills.ts';
+import { listNamesOfStations } from '../../src/store/lists/station-names.ts';
+import { findSubjects } from '../../src/store/lists/subject-names.ts';
+import { readOpenMatters } from '../../src/store/lists/today.ts';
+import { listRowsWaitingForMapping } from '../../src/store/lists/waiting-bills.ts';
+import { listOrderBillsById, listOrderBillsByStation } from '../../src/store/payments/named-order-bills.ts';
+import { findListedOrder, listOrderBills, readOrderFigures } from '../../src/store/payments/payment-lists.ts';
+import { findLastOperation } from '../../src/store/people/operation-audit.ts';
+import { listOperations } from '../../src/store/people/operation-lists.ts';
+import { addMissingPushMonths } from '../../src/store/pushes/push-months.ts';
+import type { Sql } from '../../src/store/sql.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import { type ControlPlane, expectSameInPages, startControlPlane } from '../support/control-plane.ts';
+import {
+  type ControlPlane,
+  expectSameInPages,
+  listAudit,
+  startControlPlane,
+} from '../support/control-plane.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { makeEngine } from '../support/engine.ts';
 import { insertNumberedRow, insertRow, insertRows, makeMapping } from '../support/factory.ts';
 import { makeRelatedRows, type RelatedRows, STATION_NO } from '../support/related-rows.ts';
+import {
+  EARLIER,
+  expectCases,
+  expectFound,
+  FIRST_PAGE,
+  LATER,
+  OTHER,
+  type RowCase,
+} from '../support/row-cases.ts';
 import {
   BulkActionItems,
   BulkActions,
@@ -19,6 +70,8 @@ import {
   PaymentFacts,
   Places,
   PlatformBills,
+  PropStations,
+  PushMonths,
   Sessions,
   Snapshots,
 } from '../support/tables.ts';
@@ -137,6 +190,841 @@ describe('control: filters', () => {
     }
     return false;
   }
+
+  describe('the edges of routes', () => {
+    it('the place of a pushed bill and its need for attention must both fit', async () => {
+      for (const [query, count] of [
+        ['false', 1],
+        ['false&place=STALE', 1],
+        ['true&place=STALE', 0],
+        ['false&place=CURRENT', 0],
+      ] as const)
+        expect(
+          (await plane.ask('GET', `/pushes/${rows.pushId}/bills?needsAttention=${query}`)).body.items,
+          query,
+        ).to.have.length(count);
+    });
+
+    it('a filter that would be ignored and a malformed cursor are refused', async () => {
+      const cursors = ['x.2026-10', '1.2026-13', '1.2026-10.1'].map(
+        (cursor) => `/payment-sessions/${rows.sessionId}/bills?cursor=${cursor}`,
+      );
+      for (const path of [
+        '/accounts?platformStationId=1',
+        '/accounts?side=PLATFORM&partnerStationNo=1',
+        '/operations?subjectKind=ORDER',
+        '/pushes?format=csv&cursor=1',
+        ...cursors,
+      ])
+        expect((await plane.ask('GET', path)).status, path).to.equal(400);
+    });
+
+    it('a session has no candidates outside its months, and an unknown selection is refused', async () => {
+      const session = await insertNumberedRow(test.store, Sessions, {
+        partner_org_id: rows.partnerOrgId,
+        mode: 'NEW',
+        status: 'PUBLISHED',
+        creator_user_id: 'Lin',
+        months: JSON.stringify(['2026-09']),
+      });
+      const path = `/payment-sessions/${session}/candidate-totals`;
+      expect((await plane.ask('GET', `${path}?billYearMonth=2026-10`)).body).to.deep.include({
+        notSelectable: [],
+        unfinishedBills: 0,
+      });
+      expect((await plane.ask('GET', `${path}?stationSelection=999`)).body.code).to.equal(
+        'NO_SUCH_SELECTION',
+      );
+    });
+
+    it('a note needs a station or a difference that exists', async () => {
+      for (const subject of [{ stationId: '999', billYearMonth: '2026-10' }, { differenceId: '999' }])
+        expect((await plane.ask('POST', '/notes', { ...subject, text: 'lost' })).body.code).to.equal(
+          'NOTHING_TO_NOTE',
+        );
+    });
+
+    it('twenty of our stations are shown, and the answer says whether there are more', async () => {
+      const stations = Array.from({ length: 21 }, (_, at) => ({
+        id: at + 1,
+        station_no: `MANY-${at === 0 ? 'A' : 'B'}${at}`,
+        name: 'Roof',
+      }));
+      await insertRows(test.store, PropStations, stations);
+      for (const [search, more] of [
+        ['MANY-', true],
+        ['%20MANY-B%20', false],
+      ]) {
+        const { body } = await plane.ask('GET', `/platform-stations?search=${search}`);
+        expect([body.items.length, body.more]).to.deep.equal([20, more]);
+      }
+    });
+  });
+
+  describe('each condition of the lists of bills', () => {
+    const ANY = {
+      partnerOrgId: null,
+      platformStationId: null,
+      monthFrom: null,
+      monthTo: null,
+      stationSelection: null,
+    };
+    const ANY_BILL = { ...ANY, verification: null, paymentStatus: null, lostVerification: null, part: null };
+    const stationRows = { partner: {}, mapping: {}, selected: {} };
+
+    it('accounts are those of the selected stations, without deleted ones', async () => {
+      const list = (side: 'PARTNER' | 'PLATFORM') => async (db: Sql) =>
+        (
+          await listAccounts(
+            db,
+            { ...ANY, side, partnerOrgId: '1', partnerStationNo: null, stationSelection: '1' },
+            FIRST_PAGE,
+          )
+        ).items;
+      await expectFound(test.store, { ...stationRows, account: {} }, list('PARTNER'), {
+        notFound: [
+          { account: { del_flag: 1 } },
+          { account: OTHER.partner },
+          { account: OTHER.stationNo },
+          { selected: { selection_id: 2 } },
+          { mapping: OTHER.partner, account: OTHER.partner },
+        ],
+      });
+      await expectFound(test.store, { ...stationRows, ownAccount: {} }, list('PLATFORM'), {
+        notFound: [
+          { ownAccount: { del_flag: 1 } },
+          { ownAccount: OTHER.partner },
+          { ownAccount: { small_station_id: 2 } },
+        ],
+      });
+    });
+
+    it('a station has the rows of its own partner only, in the months that were asked for', async () => {
+      for (const stationSelection of [null, '1']) {
+        const filter = {
+          ...ANY_BILL,
+          partnerOrgId: '1',
+          platformStationId: '1',
+          monthFrom: '2026-10',
+          stationSelection,
+          status: null,
+          rentDifferenceMin: null,
+          deletedToo: false,
+          lockStatus: 'RESERVED',
+        };
+        await expectFound(
+          test.store,
+          { ...stationRows, difference: {} },
+          async (db) => (await listDifferences(db, filter, FIRST_PAGE)).rows,
+          {
+            notFound: [
+              { difference: OTHER.partner },
+              { difference: { station_id: 2 } },
+              { mapping: OTHER.station, difference: { station_id: 2 } },
+            ],
+          },
+        );
+        await expectFound(
+          test.store,
+          { ...stationRows, account: {}, bill: {} },
+          async (db) => (await listPartnerBills(db, filter, FIRST_PAGE)).rows,
+          { notFound: [{ account: OTHER.partner }, { account: OTHER.stationNo }, { bill: OTHER.month }] },
+        );
+        await expectFound(
+          test.store,
+          { ...stationRows, ownAccount: {}, ownBill: {} },
+          async (db) => (await listPlatformBills(db, filter, FIRST_PAGE)).rows,
+          {
+            notFound: [
+              { ownAccount: OTHER.partner },
+              { ownAccount: { small_station_id: 2 } },
+              { ownBill: { del_flag: 1 } },
+            ],
+          },
+        );
+        await expectFound(
+          test.store,
+          { ...stationRows, snapshot: {} },
+          async (db) => (await listSnapshots(db, filter, FIRST_PAGE)).rows,
+          { notFound: [{ snapshot: OTHER.partner }, { snapshot: OTHER.station }] },
+        );
+        await expectFound(
+          test.store,
+          { ...stationRows, lock: {} },
+          async (db) => (await listBillLocks(db, filter, FIRST_PAGE)).rows,
+          {
+            notFound: [
+              { lock: OTHER.partner },
+              { lock: OTHER.station },
+              { lock: OTHER.month },
+              { lock: { lock_status: 'RELEASED' } },
+            ],
+          },
+        );
+      }
+    });
+
+    it('a page of a partner that is full after twelve months still leads to older bills', async () => {
+      await expectCases(
+        test.store,
+        { snapshot: {} },
+        async (db) => {
+          const { rows, next } = await listSnapshots(
+            db,
+            { ...ANY_BILL, partnerOrgId: '1' },
+            { after: null, limit: 1 },
+          );
+          return [rows.length, next?.id];
+        },
+        [
+          [{}, [1, undefined]],
+          ...['2025-11', '2025-10', '2023-01'].map(
+            (month): RowCase => [{ snapshot: [{}, { id: 2, bill_year_month: month }] }, [1, '1']],
+          ),
+        ],
+      );
+    });
+
+    it('a lost verification counts only until the bill is verified again', async () => {
+      const rows = {
+        account: {},
+        bill: { partner_query_status: 'NOT_VERIFIED', lost_verification: 'PUSHED_AGAIN' },
+      };
+      const filter = { ...ANY_BILL, monthFrom: '2026-10', lostVerification: 'PUSHED_AGAIN' };
+      await expectCases(
+        test.store,
+        rows,
+        async (db) => [
+          (await listPartnerBills(db, filter, FIRST_PAGE)).rows.length,
+          (await readOpenMatters(db, '2026-10')).pushedAgain.bills,
+        ],
+        [
+          [{}, [1, 1]],
+          [{ bill: { partner_query_status: 'UNQUALIFIED' } }, [0, 0]],
+          [{ bill: { lost_verification: 'PLATFORM_BILL_CHANGED' } }, [0, 0]],
+          [{ bill: OTHER.month }, [0, 0]],
+        ],
+      );
+    });
+
+    it('the household’s name is that of the mapping, or else that of the station’s own account', async () => {
+      const cases: RowCase[] = [
+        [{}, ['Wang']],
+        [{ mapping: { household_name: 'Li' } }, ['Li']],
+        [{ account: OTHER.partner }, [null]],
+        [{ account: OTHER.stationNo }, [null]],
+        [{ mapping: [{}, { id: 2, ...OTHER.partner }] }, ['Wang']],
+      ];
+      const lists: ((db: Sql) => Promise<Iterable<{ householdName: string | null }>>)[] = [
+        async (db) => (await listSnapshots(db, ANY_BILL, FIRST_PAGE)).rows,
+        async (db) => (await listNamesOfStations(db, '1', ['S1'])).values(),
+        (db) => listOrderBillsById(db, '1', ['1']),
+        (db) => listOrderBillsByStation(db, { id: '1', partnerOrgId: '1' }, ['S1']),
+      ];
+      for (const list of lists)
+        await expectCases(
+          test.store,
+          { mapping: {}, account: {}, snapshot: {}, orderBill: {} },
+          async (db) => [...(await list(db))].map((row) => row.householdName),
+          cases,
+        );
+    });
+
+    it('a change of a household’s name is audited, and the same name is not', async () => {
+      const mapping = {
+        id: '1',
+        partnerOrgId: '1',
+        partnerStationNo: 'S1',
+        householdName: 'Li',
+      } as Parameters<typeof nameHousehold>[1];
+      const audited = {
+        actor: 'Lin',
+        action: 'STATION_MAPPING_NAME',
+        target: '1:S1',
+        before: { householdName: 'Li' },
+        after: { householdName: null },
+        reason: null,
+      };
+      await expectCases(
+        test.store,
+        { mapping: { household_name: 'Li' } },
+        async (tx) => {
+          for (const householdName of ['Li', null])
+            expect(await nameHousehold(tx, mapping, householdName, 'Lin')).to.include({ householdName });
+          return listAudit(tx);
+        },
+        [[{}, [audited]]],
+      );
+    });
+
+    it('notes belong to one month of one station, and a bill shows the last of them', async () => {
+      await expectCases(
+        test.store,
+        { mapping: {}, account: {}, bill: {}, note: {} },
+        async (db) =>
+          (await listPartnerBills(db, ANY_BILL, FIRST_PAGE)).rows.flatMap((row) => [
+            row.noteCount,
+            row.noteId,
+          ]),
+        [
+          [{ note: [{}, { id: 2 }] }, ['2', '2']],
+          [{ note: OTHER.month }, ['0', null]],
+          [{ note: { station_mapping_id: 2 } }, ['0', null]],
+        ],
+      );
+      await expectCases(test.store, { mapping: {}, difference: {} }, (db) => findMonthOfDifference(db, '1'), [
+        [{}, { stationId: '1', billYearMonth: '2026-10' }],
+        [{ mapping: OTHER.partner }, null],
+        [{ mapping: OTHER.station }, null],
+      ]);
+    });
+
+    it('a search takes wildcards literally, and ignores a name that the mapping has replaced', async () => {
+      await expectCases(
+        test.store,
+        { mapping: {}, account: {}, station: {} },
+        async (db) => (await searchStations(db, searchTerms('A_'), 1)).stations.map((one) => one.matchedBy),
+        [
+          [{ account: { household_name: 'xA_' } }, ['HOUSEHOLD_NAME']],
+          [{ account: { household_name: 'A_' }, mapping: { household_name: 'Li' } }, []],
+          [{ account: { household_name: 'A_', ...OTHER.partner } }, []],
+          [{ mapping: { partner_station_no: 'AB' } }, []],
+          [{ mapping: { partner_station_id: 'A_1' } }, ['PARTNER_STATION_ID']],
+          [
+            { mapping: { partner_station_id: 'A_' }, station: { station_no: 'A_1' } },
+            ['PLATFORM_STATION_NO'],
+          ],
+        ],
+      );
+      await expectCases(
+        test.store,
+        { mapping: {} },
+        async (db) => (await searchStations(db, searchTerms('1'), 1)).moreStations,
+        [
+          [{}, false],
+          [{ mapping: [{}, { id: 2, ...OTHER.partner }] }, true],
+        ],
+      );
+      await expectFound(
+        test.store,
+        { station: { station_no: 'A_1' } },
+        (db) => findPlatformStations(db, 'A_', 5),
+        { notFound: [{ station: { station_no: 'AB' } }, { station: { station_no: 'BA_' } }] },
+      );
+      await expectFound(test.store, { station: {} }, (db) => findPlatformStations(db, '1', 5), {
+        found: [{ station: { station_no: '12' } }],
+        notFound: [{ station: { id: 12 } }],
+      });
+      await expectFound(test.store, { partner: {} }, (db) => searchPartners(db, ['A_', '1'], 5), {
+        found: [
+          { partner: { ...OTHER.partner, name: 'xA_x' } },
+          { partner: { ...OTHER.partner, org_code: 'xA_x' } },
+        ],
+        notFound: [{ partner: { partner_org_id: 12, name: 'ab' } }],
+      });
+    });
+
+    it('a partner counts its own stations and live keys, and shows its last push', async () => {
+      await expectCases(
+        test.store,
+        { partner: {}, mapping: {}, key: {}, push: {} },
+        async (db) => {
+          const one = (await findListedPartner(db, '1'))!;
+          return [one.stationCount, one.incompleteStationCount, one.liveKeyCount, one.lastPushAt];
+        },
+        [
+          [{ push: [{ accept_no: 6, accepted_at: LATER }, OTHER.push] }, [1, 0, 1, LATER]],
+          [{ mapping: { platform_station_id: null }, key: { revoked_at: LATER } }, [1, 1, 0, EARLIER]],
+          [
+            {
+              mapping: { ...OTHER.partner, platform_station_id: null },
+              key: OTHER.partner,
+              push: OTHER.partner,
+            },
+            [0, 0, 0, null],
+          ],
+        ],
+      );
+    });
+  });
+
+  describe('each condition of the lists of pushes', () => {
+    const ANY = {
+      partnerOrgId: null,
+      month: null,
+      needsAttention: null,
+      code: null,
+      idempotencyKey: null,
+      stationSelection: null,
+    };
+
+    it('a push needs attention for refused rows, or for the exceptions of its last completion', async () => {
+      await expectFound(
+        test.store,
+        { push: {}, completion: { exception_count: 1 } },
+        async (db) => (await listAnyPushes(db, { ...ANY, needsAttention: true }, FIRST_PAGE)).items,
+        {
+          found: [{ completion: [], push: { refused_count: 1 } }],
+          notFound: [
+            { completion: OTHER.push },
+            { completion: [{}, { completion_no: 2, exception_count: 0 }] },
+          ],
+        },
+      );
+    });
+
+    it('a push is in progress while it is open, and stale only if all its bills are', async () => {
+      await expectCases(
+        test.store,
+        { push: { refused_count: 1, refused_amount: 2 }, completion: {}, place: { place: Place.STALE } },
+        async (db) =>
+          (await loadPushes(db, ['1'])).flatMap((one) => [
+            one.state,
+            Number(one.isStale),
+            Number(one.attentionRows),
+            one.attentionAmount,
+          ]),
+        [
+          [{ completion: { exception_count: 3, exception_amount: 7 } }, ['COMPLETE', 1, 3, '7.00']],
+          [{ open: {} }, ['IN_PROGRESS', 1, 1, '2.00']],
+          [{ completion: [], place: [] }, ['IN_PROGRESS', 0, 1, '2.00']],
+          [{ place: [{}, { row_no: 2, place: Place.CURRENT }] }, ['COMPLETE', 0, 1, '2.00']],
+        ],
+      );
+    });
+
+    it('a push without stored months is found by the months of its rows', async () => {
+      await expectFound(
+        test.store,
+        { push: {}, sent: {} },
+        async (db) => (await listAnyPushes(db, { ...ANY, month: '2026-10' }, FIRST_PAGE)).items,
+        {
+          found: [{ sent: [], pushMonth: {} }, { pushMonth: OTHER.push }],
+          notFound: [{ sent: OTHER.month }, { sent: OTHER.push }, { pushMonth: OTHER.month }],
+        },
+      );
+    });
+
+    it('missing months are added to the newest pushes before the given one, if these have accepted bills', async () => {
+      await expectFound(
+        test.store,
+        { push: { accepted_count: 1 }, sent: {} },
+        async (db) => {
+          await addMissingPushMonths(db, '3', 1);
+          return db.many(`SELECT 1 FROM ${PushMonths}`);
+        },
+        {
+          found: [
+            { pushMonth: OTHER.month },
+            { push: [{}, { push_id: 3 }] },
+            { sent: { bill_year_month: '2026-12' } },
+          ],
+          notFound: [
+            { push: { accepted_count: 0 } },
+            { push: { retired_at: LATER } },
+            { push: [{}, OTHER.push] },
+            { sent: { bill_year_month: '2026-13' } },
+          ],
+        },
+      );
+    });
+
+    it('a bill waits for a mapping only if it failed or was refused because of the mapping', async () => {
+      const rows = {
+        mapping: {},
+        push: {},
+        sent: {},
+        place: { place: Place.DIFF_FAILED, reason: 'NO_PLATFORM_STATION' },
+      };
+      const unknown = { refusal_reason: 'UNKNOWN_STATION' };
+      await expectFound(test.store, rows, (db) => listRowsWaitingForMapping(db, '1'), {
+        found: [
+          { place: { reason: 'NO_BATCH_DEDUCTION' } },
+          { place: { place: Place.INVALID }, sent: unknown },
+        ],
+        notFound: [
+          { push: OTHER.partner },
+          { sent: OTHER.stationNo },
+          { place: { row_no: 2 } },
+          { place: { reason: 'OTHER' } },
+          { place: { place: Place.INVALID } },
+          { mapping: { id: 2 }, place: { place: Place.INVALID }, sent: unknown },
+        ],
+      });
+      await expectCases(
+        test.store,
+        { ...rows, account: {}, bill: {} },
+        async (db) => (await listRowsWaitingForMapping(db, '1'))[0]!.billAcceptNo,
+        [
+          [{}, '5'],
+          [{ bill: OTHER.month }, null],
+          [{ account: OTHER.partner }, null],
+          [{ account: OTHER.stationNo }, null],
+        ],
+      );
+    });
+  });
+
+  describe('each condition of the lists of payments', () => {
+    const SESSION = { sessionId: '1', partnerOrgId: '1', ownLocks: null };
+    const MONTHS = { months: ['2026-10', '2026-08'], stationSelection: '1' };
+    const RELEASED = { lock_status: 'RELEASED' };
+
+    it('candidates are the partner’s bills in the months of the session and on the selected stations', async () => {
+      const rows = { mapping: {}, selected: {}, snapshot: {} };
+      const notFound = [
+        { snapshot: OTHER.partner },
+        { snapshot: OTHER.month },
+        { snapshot: OTHER.station },
+        { snapshot: { partner_bill_id: null } },
+      ];
+      await expectFound(test.store, rows, (db) => sumCandidates(db, SESSION, MONTHS), { notFound });
+      await expectFound(
+        test.store,
+        rows,
+        async (db) =>
+          (await listCandidates(db, SESSION, MONTHS, { selectable: null, chosen: null }, FIRST_PAGE)).rows,
+        { notFound },
+      );
+      await expectCases(
+        test.store,
+        { ...rows, chosen: {} },
+        async (db) =>
+          (
+            await listCandidates(db, SESSION, MONTHS, { selectable: null, chosen: false }, FIRST_PAGE)
+          ).rows.map((row) => Number(row.isChosen)),
+        [
+          [{}, []],
+          [{ chosen: OTHER.month }, [0]],
+          [{ chosen: OTHER.station }, [0]],
+          [{ chosen: { session_id: 2 } }, [0]],
+        ],
+      );
+      await expectCases(
+        test.store,
+        { mapping: {}, selected: {}, account: {}, bill: {} },
+        (db) => countPartnerBills(db, SESSION, MONTHS),
+        [
+          [{}, 1],
+          [{ bill: OTHER.partner }, 0],
+          [{ bill: OTHER.month }, 0],
+          [{ account: OTHER.stationNo }, 0],
+          [{ selected: { selection_id: 2 } }, 0],
+        ],
+      );
+    });
+
+    it('a selected bill has the amount of its own snapshot, and pages continue within a station', async () => {
+      const list = (db: Sql) =>
+        listChosen(
+          db,
+          SESSION,
+          { dropped: false, stationSelection: null },
+          { after: { platformStationId: '1', month: '2026-09' }, limit: 5 },
+        );
+      await expectFound(test.store, { chosen: {} }, list, {
+        found: [{ chosen: { ...OTHER.station, ...OTHER.month } }],
+        notFound: [
+          { chosen: OTHER.month },
+          { chosen: { platform_station_id: 0 } },
+          { chosen: { session_id: 2 } },
+          { chosen: { drop_reason: 'LOCKED' } },
+        ],
+      });
+      await expectCases(
+        test.store,
+        { chosen: {}, snapshot: { current_payable: 7 } },
+        async (db) => [(await list(db))[0]!.currentPayable, (await sumChosen(db, '1', '1'))[0]!.amount],
+        [
+          [{ chosen: [{}, { session_id: 2 }] }, ['7.00', '7.00']],
+          [{ snapshot: OTHER.partner }, [null, '0.00']],
+          [{ snapshot: OTHER.station }, [null, '0.00']],
+          [{ snapshot: OTHER.month }, [null, '0.00']],
+        ],
+      );
+    });
+
+    it('a session counts only its own locks', async () => {
+      await expectCases(test.store, { lock: {} }, (db) => countSessionLocks(db, '1', '1'), [
+        [{}, { held: 1, released: 0 }],
+        [{ lock: RELEASED }, { held: 0, released: 1 }],
+        [{ lock: { session_id: 2 } }, { held: 0, released: 0 }],
+      ]);
+    });
+
+    it('an order shows the figures of its published version, and the session that is still open', async () => {
+      const figures = {
+        months: ['2026-10'],
+        paidAmount: '3.00',
+        locks: { held: 1, released: 0 },
+        openSessionId: '1',
+      };
+      const closed = [
+        { status: 'PUBLISHED' },
+        { status: 'CANCELLED' },
+        { invalidated_flag: 1 },
+        { target_payment_order_id: 2 },
+      ];
+      await expectCases(
+        test.store,
+        { order: {}, version: {}, orderBill: {}, lock: {}, payment: {}, session: {} },
+        (db) => readOrderFigures(db, '1'),
+        [
+          [{}, figures],
+          [
+            { version: { target_data_version: 2 }, payment: OTHER.order, lock: RELEASED },
+            { ...figures, months: [], paidAmount: '0.00', locks: { held: 0, released: 1 } },
+          ],
+          ...closed.map((columns): RowCase => [{ session: columns }, { ...figures, openSessionId: null }]),
+        ],
+      );
+      await expectCases(
+        test.store,
+        { order: {}, version: {}, plan: {} },
+        async (db) => {
+          const one = await findListedOrder(db, '1');
+          return one && [one.amount, one.lastVersionStatus];
+        },
+        [
+          [
+            { version: [{}, { id: 2, target_data_version: 2, version_build_status: 'BUILDING' }] },
+            ['10.00', 'BUILDING'],
+          ],
+          [{ version: OTHER.order }, [null, null]],
+          [{ order: { deleted: 1 } }, null],
+        ],
+      );
+    });
+
+    it('an order bill shows its own payments, failures and lock, not those of the bill in another order', async () => {
+      const rows = { mapping: {}, orderBill: {}, payment: {}, failure: {}, lock: {} };
+      const other = { order_bill_id: 2 };
+      const inOtherOrder = { payment: other, failure: other, lock: other };
+      const reversed = [{}, { event_id: 'E2', amount: -1, paid_time: LATER }];
+      const inOtherVersion = { orderBill: { payment_order_version_id: 2 } };
+      await expectCases(
+        test.store,
+        rows,
+        async (db) =>
+          (
+            await listOrderBills(db, { versionId: '1', stationSelection: null }, { afterId: '0', limit: 5 })
+          ).flatMap((one) => [
+            one.paidAmount,
+            one.paidTime,
+            Number(one.hasFailed),
+            one.failureReason,
+            one.lockStatus,
+          ]),
+        [
+          [
+            { payment: reversed, failure: [{}, { event_id: 'E2', reason: 'last', create_time: LATER }] },
+            ['2.00', EARLIER, 1, 'last', 'RESERVED'],
+          ],
+          [inOtherOrder, ['0.00', null, 0, null, null]],
+          [inOtherVersion, []],
+        ],
+      );
+      for (const list of [
+        (db: Sql) => listOrderBillsById(db, '1', ['1']),
+        (db: Sql) => listOrderBillsByStation(db, { id: '1', partnerOrgId: '1' }, ['S1']),
+      ])
+        await expectCases(
+          test.store,
+          rows,
+          async (db) => (await list(db)).flatMap((one) => [one.paid, one.lockStatus]),
+          [
+            [{ payment: reversed, lock: [RELEASED, { id: 2, lock_key: 'L2' }] }, ['2.00', 'RESERVED']],
+            [inOtherOrder, ['0.00', null]],
+            [inOtherVersion, []],
+          ],
+        );
+    });
+  });
+
+  describe('each condition of the lists of bulk actions, imports and operations', () => {
+    it('bulk actions are listed when they are complete and started, each with its own sums and stop request', async () => {
+      const list = async (db: Sql) =>
+        (await listStartedActions(db, { kind: 'VERIFY', startedBy: 'Lin' }, FIRST_PAGE)).items;
+      await expectFound(test.store, { action: {} }, list, {
+        notFound: [
+          { action: { is_complete: 0 } },
+          { action: { start_time: null } },
+          { action: { kind: 'RETRY' } },
+          { action: { started_by: 'Wu' } },
+        ],
+      });
+      await expectCases(
+        test.store,
+        {
+          action: {},
+          item: { difference_status: 'PARTNER_ONLY' },
+          task: { task_code: bulkActionTaskCode('1') },
+        },
+        async (db) => (await list(db)).map((one) => [one.sums.differing.items, Number(one.stopRequested)]),
+        [
+          [
+            { action: [{}, { id: 2 }], stop: {} },
+            [
+              [0, 0],
+              [1, 1],
+            ],
+          ],
+          [{ item: { state: ItemState.LEFT_OUT } }, [[0, 0]]],
+          [{ item: { difference_status: 'MATCHED' } }, [[0, 0]]],
+          [{ item: { difference_status: null } }, [[0, 0]]],
+        ],
+      );
+    });
+
+    it('items are filtered by action, state, reason and station, and only retried ones have a place', async () => {
+      const rows = {
+        mapping: {},
+        selected: {},
+        place: {},
+        item: { item_no: 2, state: ItemState.DONE, reason: 'A' },
+      };
+      const notFound = [{ item: { action_id: 2 } }, { item: { state: ItemState.PENDING } }];
+      await expectFound(
+        test.store,
+        rows,
+        async (db) =>
+          (
+            await listItems(
+              db,
+              '1',
+              { state: 'DONE', reason: 'A', stationSelection: '1' },
+              { afterItemNo: 1, limit: 5 },
+            )
+          ).items,
+        {
+          notFound: [
+            ...notFound,
+            { item: { item_no: 1 } },
+            { item: { reason: 'B' } },
+            { item: OTHER.partner },
+            { item: OTHER.stationNo },
+          ],
+        },
+      );
+      await expectFound(test.store, rows, (db) => sumRetriedPlaces(db, '1'), {
+        notFound: [...notFound, { place: OTHER.push }, { place: { row_no: 2 } }],
+      });
+    });
+
+    it('a complete import counts its own rows that are still to be saved, and its rows can be filtered', async () => {
+      await expectCases(
+        test.store,
+        { upload: {}, uploadRow: {} },
+        async (db) => (await listImports(db, '1', FIRST_PAGE)).items.map((one) => one.pendingRows),
+        [
+          [{ upload: [{}, { id: 2 }] }, [0, 1]],
+          [{ uploadRow: { outcome: 'CHANGED' } }, [1]],
+          [{ uploadRow: { outcome: 'REFUSED' } }, [0]],
+          [{ uploadRow: { is_done: 1 } }, [0]],
+          [{ upload: OTHER.partner }, []],
+        ],
+      );
+      await expectCases(test.store, { upload: {} }, (db) => showImport(db, '1'), [
+        [{ upload: { is_complete: 0 } }, null],
+      ]);
+      await expectFound(
+        test.store,
+        { upload: {}, mapping: {}, selected: {}, uploadRow: { row_no: 2 } },
+        (db) =>
+          listImportRows(
+            db,
+            { importId: '1', outcome: 'CREATED', stationSelection: '1' },
+            { afterRowNo: 1, limit: 5 },
+          ),
+        {
+          notFound: [
+            { mapping: OTHER.partner },
+            { uploadRow: OTHER.stationNo },
+            { uploadRow: { import_id: 2 } },
+            { uploadRow: { row_no: 1 } },
+            { uploadRow: { outcome: 'CHANGED' } },
+          ],
+        },
+      );
+    });
+
+    it('the operations of an order include its sessions and releases, from the first time and before the second', async () => {
+      const filter = {
+        actor: 'Lin',
+        action: null,
+        target: '1',
+        subjectKind: 'ORDER',
+        stationSelection: null,
+        from: isoInstant(EARLIER),
+        to: isoInstant(LATER),
+      } as const;
+      const release = (versionId: string) => ({
+        action: 'LOCK_RELEASE',
+        target: wholeReleaseKey(versionId, 'A'),
+      });
+      await expectFound(
+        test.store,
+        { audit: {}, version: { session_id: 7 } },
+        async (db) => (await listOperations(db, filter, FIRST_PAGE)).items,
+        {
+          found: [
+            { version: [] },
+            { audit: release('1') },
+            { audit: { action: 'PAYMENT_SESSION_OPEN', target: '7' } },
+          ],
+          notFound: [
+            { audit: release('12') },
+            { audit: release('1'), version: OTHER.order },
+            { audit: { target: '7' } },
+            { audit: { action: 'PARTNER_CHANGE' } },
+            { audit: { actor: 'Wu' } },
+            { audit: { create_time: LATER } },
+            { audit: { create_time: '2019-12-31' } },
+          ],
+        },
+      );
+      await expectCases(
+        test.store,
+        { audit: {} },
+        async (db) => (await findLastOperation(db, { action: 'PAYMENT_ORDER_VOID', target: '1' }))?.actor,
+        [
+          [
+            {
+              audit: [
+                {},
+                { id: 2, actor: 'Wu' },
+                { id: 3, target: '2' },
+                { id: 4, action: 'PARTNER_CHANGE' },
+              ],
+            },
+            'Wu',
+          ],
+        ],
+      );
+    });
+
+    it('the subject of an operation has the best name that is known', async () => {
+      const entries = [
+        { action: 'BILL_VERIFICATION', target: '1' },
+        { action: 'STATION_MAPPING_NAME', target: '1:S1' },
+        { action: 'PAYMENT_SESSION_OPEN', target: '1' },
+        { action: 'LOCK_RELEASE', target: wholeReleaseKey('7', 'A') },
+      ];
+      await expectCases(
+        test.store,
+        { partner: {}, mapping: {}, account: {}, bill: {}, session: {}, order: {}, version: { id: 7 } },
+        async (db) => [...(await findSubjects(db, entries)).values()].map(({ name }) => name),
+        [
+          [{}, ['Wang 2026-10', 'S1', 'PO1', 'PO1']],
+          [{ mapping: { household_name: 'Li' }, order: [] }, ['Li 2026-10', 'Li', 'Sun', null]],
+          [
+            { mapping: { household_name: 'Li', ...OTHER.partner }, account: { household_name: null } },
+            ['S1 2026-10', null, 'PO1', 'PO1'],
+          ],
+        ],
+      );
+    });
+  });
 });
 
 /** Creates a started bulk action and a checked import, each with two different rows. */

@@ -3,15 +3,19 @@ import { Place } from '../../src/domain/place.ts';
 import { searchTerms } from '../../src/domain/search-terms.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { readMonth } from '../../src/monitoring/figures.ts';
+import { findLatestBillMonth } from '../../src/store/lists/default-month.ts';
+import { listMissingStations } from '../../src/store/lists/missing-stations.ts';
 import { listPartners } from '../../src/store/lists/partners.ts';
 import { searchStations } from '../../src/store/lists/search.ts';
 import { readStationMonths, type ShownStation } from '../../src/store/lists/station-months.ts';
-import { readUnfinishedBills } from '../../src/store/lists/today.ts';
+import { readLockedOrFailed, readUnfinishedBills } from '../../src/store/lists/today.ts';
+import type { Sql } from '../../src/store/sql.ts';
 import { withProcessClock } from '../support/clock.ts';
 import { type ControlPlane, expectSameInPages, startControlPlane } from '../support/control-plane.ts';
 import { openTestStore, type TestStore, withRollback } from '../support/database.ts';
 import { makeEngine, makeTask } from '../support/engine.ts';
 import { changeRow, insertRow, type MadeMapping, makeMapping, makePropStations } from '../support/factory.ts';
+import { expectCases, expectFound, LATER, OTHER, type RowCase } from '../support/row-cases.ts';
 import { acceptPush, bill } from '../support/stages.ts';
 import {
   Mappings,
@@ -390,5 +394,116 @@ describe('control: a month with bills in every state', () => {
         ids,
       );
     }
+  });
+
+  describe('each condition of the figures', () => {
+    it('a failed payment counts while its bill is payable, not held, and not paid since', async () => {
+      await expectCases(
+        test.store,
+        { bill: { current_payable: 7 }, failure: {} },
+        async (db) => {
+          const { inPayment, paymentFailed } = await readLockedOrFailed(db, '2026-10');
+          return [inPayment.bills, paymentFailed.bills];
+        },
+        [
+          [{ failure: [{}, { event_id: 'E2' }] }, [0, 1]],
+          [{ failure: OTHER.month }, [0, 0]],
+          [{ bill: { current_payable: 0 } }, [0, 0]],
+          [{ lock: {} }, [1, 0]],
+          [{ lock: OTHER.month }, [0, 0]],
+          [{ lock: {}, bill: { current_payable: 0 } }, [0, 0]],
+          [{ lock: { lock_status: 'RELEASED' } }, [0, 1]],
+          [{ payment: {} }, [0, 1]],
+          [{ payment: { create_time: LATER } }, [0, 0]],
+          [{ payment: { create_time: LATER, amount: -3 } }, [0, 1]],
+          [{ payment: { create_time: LATER, partner_bill_id: 2 } }, [0, 1]],
+        ],
+      );
+    });
+
+    it('a pushed bill counts as failed until a later push replaces it', async () => {
+      const later = { accept_no: 6 };
+      await expectFound(
+        test.store,
+        {
+          push: {},
+          pushMonth: {},
+          open: {},
+          sent: {},
+          account: {},
+          bill: {},
+          place: { place: Place.DIFF_FAILED },
+        },
+        async (db) => [...(await readUnfinishedBills(db, '2026-10')).failed],
+        {
+          found: [
+            { open: [], push: { refused_count: 1 } },
+            { open: [], completion: { exception_count: 1 } },
+            { bill: { ...later, ...OTHER.month } },
+            { bill: later, account: OTHER.partner },
+            { bill: { accept_no: 4 }, place: { place: Place.LOCKED } },
+          ],
+          notFound: [
+            { bill: later },
+            { sent: OTHER.month },
+            ...[Place.INVALID, Place.LOCKED, Place.DIFF_PENDING, Place.CURRENT].map((number) => ({
+              place: { place: number },
+            })),
+          ],
+        },
+      );
+    });
+
+    it('a missing bill is expected with our rent, or else with the last one, and shows its last refusal', async () => {
+      const first = async (db: Sql) =>
+        (
+          await listMissingStations(
+            db,
+            { month: '2026-10', partnerOrgId: null, stationSelection: null },
+            { afterStationId: null, limit: 5 },
+          )
+        ).items[0]!;
+      const withoutOurs = [
+        { ownBill: { del_flag: 1 } },
+        { ownAccount: { del_flag: 1 } },
+        { ownBill: OTHER.month },
+        { ownAccount: OTHER.partner },
+        { ownAccount: { small_station_id: 2 } },
+      ];
+      await expectCases(
+        test.store,
+        {
+          mapping: {},
+          account: { last_bill_month: '2026-09' },
+          bill: OTHER.month,
+          ownAccount: {},
+          ownBill: {},
+        },
+        async (db) => (await first(db)).expectedAmount,
+        [
+          [{}, '20.00'],
+          ...withoutOurs.map((variant): RowCase => [variant, '10.00']),
+          [{ ownBill: [], bill: { bill_year_month: '2026-08' } }, null],
+        ],
+      );
+      await expectCases(
+        test.store,
+        { mapping: {}, push: {}, sent: { accepted: 0 } },
+        async (db) => (await first(db)).refusedPush?.pushId ?? null,
+        [
+          [{ sent: { bill_year_month: '2026/10' } }, '1'],
+          [{ sent: [{}, OTHER.push], push: [{ accept_no: 6 }, OTHER.push] }, '1'],
+          [{ sent: { accepted: 1 } }, null],
+          [{ sent: OTHER.month }, null],
+          [{ push: OTHER.partner }, null],
+        ],
+      );
+    });
+
+    it('the latest month with bills includes the given month, and no later one', async () => {
+      await expectCases(test.store, { bill: {} }, (db) => findLatestBillMonth(db, '2026-10'), [
+        [{ bill: [{}, { id: 2, ...OTHER.month }, { id: 3, bill_year_month: '2026-11' }] }, '2026-10'],
+      ]);
+    });
   });
 });

@@ -5,7 +5,9 @@ import { hashPassword } from '../../src/control/password.ts';
 import { createUser } from '../../src/control/user-accounts.ts';
 import { USER_ROLES } from '../../src/domain/user-role.ts';
 import { ConsoleUser } from '../../src/store/entities/user.ts';
-import { beginAttempt, forgetOldAttempts } from '../../src/store/people/wrong-passwords.ts';
+import { endSession, findSessionUser, insertSession } from '../../src/store/people/console-sessions.ts';
+import { findActiveUser, findUserPassword, hasActiveAdmin } from '../../src/store/people/users.ts';
+import { beginAttempt, forgetAttempts, forgetOldAttempts } from '../../src/store/people/wrong-passwords.ts';
 import { pick } from '../../src/store/statement.ts';
 import { withProcessClock } from '../support/clock.ts';
 import {
@@ -19,6 +21,7 @@ import {
 import type { TestStore } from '../support/database.ts';
 import { holdRows, makeEngine, openToyStore, untilWaiting } from '../support/engine.ts';
 import { changeRow, insertRow } from '../support/factory.ts';
+import { EARLIER, expectCases } from '../support/row-cases.ts';
 import { ConsoleSessions, Users, WrongPasswords } from '../support/tables.ts';
 import { addUser, PASSWORD, signedInAs } from '../support/users.ts';
 
@@ -546,5 +549,62 @@ describe('control: users', () => {
       ['PUT', '/partners/99', { paused: true }],
     ] as const)
       expect((await plane.ask(method, path, body, { headers })).body.code, path).to.equal('REASON_REQUIRED');
+  });
+
+  describe('each condition of the statements on users', () => {
+    it('a disabled user has no rights and no password, and does not count as an admin', async () => {
+      await expectCases(
+        testStore.store,
+        { user: {} },
+        async (db) =>
+          [await findActiveUser(db, '1'), await findUserPassword(db, '1'), await hasActiveAdmin(db)].map(
+            Boolean,
+          ),
+        [
+          [{}, [true, true, true]],
+          [{ user: { roles: '["clerk"]' } }, [true, true, false]],
+          [{ user: { disabled_time: EARLIER } }, [false, false, false]],
+        ],
+      );
+    });
+
+    it('a session ends when it expires or is ended, and the user’s other sessions stay', async () => {
+      await expectCases(
+        testStore.store,
+        { user: {} },
+        async (db) => {
+          const durationsMs = { kept: 600_000, ended: 600_000, expired: 0 };
+          for (const [secret, lastsMs] of Object.entries(durationsMs))
+            await insertSession(db, { secret, userId: '1', lastsMs });
+          await endSession(db, 'ended');
+          return Promise.all(
+            Object.keys(durationsMs).map(async (secret) => (await findSessionUser(db, secret)) !== null),
+          );
+        },
+        [[{}, [true, false, false]]],
+      );
+    });
+
+    it('wrong passwords are forgotten after an hour', async () => {
+      const ago = (minutes: number) => ({ update_time: new Date(Date.now() - minutes * 60_000) });
+      await expectCases(testStore.store, { attempt: {} }, (db) => forgetOldAttempts(db, 1), [
+        [{ attempt: ago(58) }, 0],
+        [{ attempt: [ago(61), { ...ago(61), attempt_key: 'b' }] }, 1],
+      ]);
+      for (const [minutes, mustWait] of [
+        [58, true],
+        [61, false],
+      ] as const) {
+        const name = `${minutes} minutes ago`;
+        await insertRow(testStore.store, WrongPasswords, {
+          attempt_key: name,
+          wrong_count: 20,
+          ...ago(minutes),
+        });
+        expect(await beginAttempt(testStore.store, name)).to.equal(null);
+        expect((await beginAttempt(testStore.store, name)) !== null, name).to.equal(mustWait);
+        await forgetAttempts(testStore.store, name);
+      }
+    });
   });
 });

@@ -1,5 +1,6 @@
 import { expect } from 'chai';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
+import { countDueTasks, listLaneLoads } from '../../src/store/lists/workload.ts';
 import { countTaskStates, listTaskIdsInState, listTasksInState } from '../../src/store/tasks/task-states.ts';
 import { takeSlot } from '../../src/tasks/take-slot.ts';
 import { type ControlPlane, startControlPlane } from '../support/control-plane.ts';
@@ -14,6 +15,7 @@ import {
   slotOf,
 } from '../support/engine.ts';
 import { changeRow, makePartner } from '../support/factory.ts';
+import { expectCases, OTHER, type RowCase } from '../support/row-cases.ts';
 import { Slots } from '../support/tables.ts';
 
 describe('control: current work', () => {
@@ -162,5 +164,25 @@ describe('control: current work', () => {
       expect(await page(0, 9), state).to.deep.equal(expected);
       expect(await page(1, 1), state).to.deep.equal([expected[1]]);
     }
+  });
+
+  describe('each condition of a lane', () => {
+    it('a lane waits for its own due tasks, and only held slots run tasks', async () => {
+      const future = { next_execute_time: '2999-01-01' };
+      await expectCases(
+        testStore.store,
+        { slot: { task_ids: '["8", "9"]' }, task: {} },
+        async (db) => {
+          const lanes = await listLaneLoads(db);
+          return [lanes[0]!.running, lanes[0]!.waitingS !== null, ...(await countDueTasks(db, lanes))];
+        },
+        [
+          [{ slot: { holder: 'worker' }, task: [future, { id: 2, task_code: 'T2' }] }, [2, true, 1]],
+          ...[future, OTHER.partner, { stage: 'income-diff' }, { status: TaskStatus.SUCCESS }].map(
+            (columns): RowCase => [{ task: columns }, [0, false, 0]],
+          ),
+        ],
+      );
+    });
   });
 });

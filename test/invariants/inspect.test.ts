@@ -3,11 +3,21 @@
  * (INV-1).
  */
 import { expect } from 'chai';
+import { Place, type PlaceName, placesOf } from '../../src/domain/place.ts';
+import { snapshotTaskCode, stationTaskCode } from '../../src/domain/task-codes.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { rules } from '../../src/invariants/all.ts';
+import { billWithoutDifference } from '../../src/invariants/bill-without-difference.ts';
+import { guardWithoutStation } from '../../src/invariants/guard-without-station.ts';
 import { chooseScheduledScope, inspect } from '../../src/invariants/inspect.ts';
+import { partnerAccountTotals } from '../../src/invariants/partner-account-totals.ts';
+import { placeDoesNotFit } from '../../src/invariants/place-does-not-fit.ts';
+import { platformAccountTotals } from '../../src/invariants/platform-account-totals.ts';
+import { platformBillGivenUp } from '../../src/invariants/platform-bill-given-up.ts';
 import type { InvariantRule } from '../../src/invariants/rule.ts';
 import { runRules } from '../../src/invariants/run-rules.ts';
+import { snapshotBehind } from '../../src/invariants/snapshot-behind.ts';
+import { twoLocksForOneMonth } from '../../src/invariants/two-locks-for-one-month.ts';
 import { readInspection } from '../../src/monitoring/figures.ts';
 import { inspectRegularly } from '../../src/scheduler/inspect.ts';
 import { readClock } from '../../src/store/clock.ts';
@@ -19,9 +29,20 @@ import {
   listLatestResults,
   removeOldInspections,
 } from '../../src/store/invariants/inspections.ts';
-import { STATION_MAPPINGS } from '../../src/store/invariants/scan-keys.ts';
+import { BILL_LOCKS, STATION_MAPPINGS } from '../../src/store/invariants/scan-keys.ts';
+import { walk } from '../../src/store/invariants/walk.ts';
+import {
+  rememberReportedFindings,
+  removeOldReportedFindings,
+} from '../../src/store/people/reported-findings.ts';
+import type { Sql } from '../../src/store/sql.ts';
 import { pick, sql } from '../../src/store/statement.ts';
-import { lockGuards, partnerStationGuard, platformStationGuard } from '../../src/store/tasks/guards.ts';
+import {
+  kindOf,
+  lockGuards,
+  partnerStationGuard,
+  platformStationGuard,
+} from '../../src/store/tasks/guards.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import {
   ADMIN_TOKEN,
@@ -34,6 +55,7 @@ import { openTestStore, type TestStore, withRollback } from '../support/database
 import { makeEngine, makeTask, type TestEngine } from '../support/engine.ts';
 import { changeRow, insertRow, makeBillLock, makeMappings } from '../support/factory.ts';
 import { until } from '../support/rooftally.ts';
+import { expectCases, expectFound, OTHER, type Rows, type Variant } from '../support/row-cases.ts';
 import {
   Guards,
   InspectionFindings,
@@ -453,5 +475,265 @@ describe('inspection: a run', () => {
       gate.resolve();
       await plane.close();
     }
+  });
+
+  describe('each condition of a rule', () => {
+    const findings = (rule: InvariantRule) => async (db: Sql) => (await rule.find(db)).rows;
+    const SUCCEEDED = { status: TaskStatus.SUCCESS };
+    const GIVEN_UP = { status: TaskStatus.FAILED, retry_count: 3 };
+
+    it('INV-1 BILL_WITHOUT_DIFFERENCE: only the bill’s own difference counts', async () => {
+      await expectFound(store, { mapping: {}, account: {}, bill: {} }, findings(billWithoutDifference), {
+        found: [
+          { place: {} },
+          { difference: OTHER.partner },
+          { difference: { station_id: 2 } },
+          { difference: { share_month: '2026-09' } },
+          { difference: { partner_bill_id: null } },
+          { difference: { partner_bill_id: 2 } },
+          { difference: {}, mapping: OTHER.partner },
+        ],
+        notFound: [{ difference: {} }, { bill: { del_flag: 1 } }, { place: { place: Place.DIFF_PENDING } }],
+      });
+    });
+
+    it('INV-1 GUARD_WITHOUT_STATION: one mapping, account or platform station of its own is enough', async () => {
+      await expectFound(store, { guard: {} }, findings(guardWithoutStation), {
+        found: [
+          { mapping: OTHER.partner },
+          { mapping: OTHER.stationNo },
+          { account: OTHER.partner },
+          { account: OTHER.stationNo },
+        ],
+        notFound: [{ mapping: {} }, { account: {} }],
+      });
+      await expectFound(
+        store,
+        { guard: { kind: kindOf('PLATFORM_STATION') } },
+        findings(guardWithoutStation),
+        {
+          found: [{ mapping: OTHER.station }, { station: { id: 2 } }],
+          notFound: [{ mapping: {} }, { station: {} }],
+        },
+      );
+    });
+
+    it('INV-1 PLATFORM_ACCOUNT_TOTALS: only an unfinished refresh of this account excuses wrong totals', async () => {
+      const full = { stage: 'account-full' };
+      const shard = (platformStationId: string) => ({
+        stage: 'account-shard',
+        task_data: JSON.stringify({ platformAccountScopes: [{ platformStationId }] }),
+      });
+      await expectFound(store, { ownAccount: {}, ownBill: {} }, findings(platformAccountTotals), {
+        found: [
+          { task: {} },
+          { task: shard('2') },
+          { task: { ...full, ...SUCCEEDED } },
+          { task: { ...full, ...OTHER.partner } },
+          { task: { ...shard('1'), ...OTHER.push } },
+        ],
+        notFound: [{ task: full }, { task: { ...shard('1'), ...GIVEN_UP } }],
+      });
+    });
+
+    it('INV-1 PARTNER_ACCOUNT_TOTALS: the cumulative deduction is checked, also while a refresh is open', async () => {
+      await expectFound(
+        store,
+        { account: { cumulative_deduction: 1 }, task: { stage: 'account-full' } },
+        findings(partnerAccountTotals),
+        { notFound: [{ account: { cumulative_deduction: 0 } }] },
+      );
+    });
+
+    it('INV-1 PLATFORM_BILL_GIVEN_UP: the bill’s own comparison was cancelled, and no other is due', async () => {
+      const data = {
+        requestparams: { stations: [{ platformStationId: '1', bills: [{ billYearMonth: '2026-10' }] }] },
+      };
+      await expectFound(
+        store,
+        {
+          ownBill: {},
+          task: { stage: 'income-diff', status: TaskStatus.CANCELLED, task_data: JSON.stringify(data) },
+        },
+        findings(platformBillGivenUp),
+        {
+          found: [
+            { difference: OTHER.partner },
+            { difference: { station_id: 2 } },
+            { difference: { share_month: '2026-09' } },
+          ],
+          notFound: [
+            { difference: {} },
+            { ownBill: { del_flag: 1 } },
+            { ownBill: OTHER.month },
+            { ownBill: { small_station_id: 2 } },
+            { task: OTHER.partner },
+            { task: OTHER.push },
+            { task: SUCCEEDED },
+            { task: { stage: 'account-shard' } },
+            ...[TaskStatus.PENDING, TaskStatus.RUNNING, TaskStatus.FAILED].map((status) => ({
+              task: [{}, { id: 2, task_code: 'T2', status }],
+            })),
+          ],
+        },
+      );
+    });
+
+    it('INV-1 SNAPSHOT_BEHIND: each outdated value is found, unless work remains that will update it', async () => {
+      const same = { financial_version: 2, payment_status: 'PAYABLE' };
+      const own = { task_code: snapshotTaskCode('1', '1') };
+      await expectFound(
+        store,
+        { bill: {}, difference: same, snapshot: { ...same, financial_version: 1 } },
+        findings(snapshotBehind),
+        {
+          found: [
+            { snapshot: { ...same, payment_status: 'PAID' } },
+            { snapshot: { ...same, paid_amount: 1 } },
+            { snapshot: { ...same, current_payable: 1 } },
+            { place: {} },
+            { task: { ...own, ...SUCCEEDED } },
+          ],
+          notFound: [
+            { snapshot: same },
+            { snapshot: { financial_version: 3 } },
+            { snapshot: OTHER.partner },
+            { snapshot: OTHER.station },
+            { snapshot: OTHER.month },
+            { place: { place: Place.SNAPSHOT_PENDING } },
+            { task: { ...own, ...GIVEN_UP } },
+            { task: { stage: 'account-full' } },
+          ],
+        },
+      );
+    });
+
+    it('INV-1 TWO_LOCKS_FOR_ONE_MONTH: both locks are live, whichever partners they belong to', async () => {
+      const second = { id: 2, lock_key: 'L2' };
+      const released = { lock_status: 'RELEASED' };
+      await expectCases(
+        store,
+        { lock: {} },
+        async (db) => (await twoLocksForOneMonth.find(db)).rows.map((row) => row.targetId),
+        [
+          [{ lock: [OTHER.partner, second] }, ['2']],
+          [{ lock: [released, second] }, []],
+          [{ lock: [{}, { ...second, ...released }] }, []],
+          [{ lock: [OTHER.month, second] }, []],
+          [{ lock: [OTHER.station, second] }, []],
+        ],
+      );
+    });
+
+    it('INV-1 PLACE_DOES_NOT_FIT: each contradiction is found when it is the only one', async () => {
+      const rows = {
+        sent: {},
+        bill: {},
+        difference: {},
+        task: { task_code: stationTaskCode('1', 'S1'), request_generation: 1 },
+        place: { bill_id: 1, diff_id: 1, account_task_id: 1 },
+      };
+      const at = (name: PlaceName, columns: Rows['place'] = {}, others: Variant = {}): Variant => ({
+        ...others,
+        place: {
+          place: Place[name],
+          left_at: placesOf('under way', 'goal').includes(name) ? null : 1,
+          ...columns,
+        },
+      });
+      const noBill = { bill_id: null };
+      const handedOver = { handover: { message_task_id: 1 } };
+      const requested = { snapshot_task_id: 1, snapshot_generation: 1 };
+      const waiting = [
+        at('STATION_PENDING', noBill),
+        at('DIFF_PENDING', {}, handedOver),
+        at('ACCOUNT_PENDING'),
+        at('SNAPSHOT_PENDING', requested),
+      ];
+      const failed = [
+        at('STATION_FAILED', noBill),
+        at('DIFF_FAILED', {}, handedOver),
+        at('ACCOUNT_FAILED'),
+        at('SNAPSHOT_FAILED', requested),
+      ];
+      await expectFound(store, rows, findings(placeDoesNotFit), {
+        found: [
+          { snapshot: OTHER.partner },
+          { snapshot: OTHER.station },
+          { snapshot: OTHER.month },
+          { snapshot: {}, sent: [] },
+          { snapshot: {}, sent: { accepted: 0 } },
+          { snapshot: {}, difference: { partner_bill_id: null } },
+          ...waiting.map((variant) => ({ ...variant, task: GIVEN_UP })),
+          ...failed.map((variant) => ({ ...variant, task: SUCCEEDED })),
+          at('STATION_PENDING'),
+          at('STATION_FAILED'),
+          at('DIFF_PENDING'),
+          at('DIFF_PENDING', noBill, handedOver),
+          at('DIFF_FAILED', noBill, handedOver),
+          at('DIFF_PENDING', {}, { handover: { first_row_no: 2 } }),
+          at('DIFF_PENDING', {}, { handover: { last_row_no: 0 } }),
+          at('STALE', {}, { bill: OTHER.push }),
+          at('SUPERSEDED', { superseded_by_push_id: 1 }, { bill: OTHER.push }),
+          at('SKIPPED', { account_task_id: null }),
+          at('NO_SNAPSHOT', { account_task_id: null }),
+          at('ACCOUNT_PENDING', { diff_id: null }),
+          at('ACCOUNT_PENDING', { account_task_id: 2 }),
+          at('ACCOUNT_FAILED', { account_task_id: 2 }),
+          ...[null, 2].map((generation) =>
+            at('SNAPSHOT_PENDING', { ...requested, snapshot_generation: generation }),
+          ),
+        ],
+        notFound: [
+          { snapshot: {} },
+          ...waiting,
+          ...failed.map((variant) => ({ ...variant, task: GIVEN_UP })),
+          at('DIFF_PENDING', {}, { handover: {} }),
+          at('STALE', { superseded_by_push_id: 2 }, { bill: OTHER.push }),
+          at('STALE', { superseded_by_push_id: 2 }, { bill: { push_row_no: 2 } }),
+          at('CANCELLED', requested),
+          at('LOCKED', {}, { sent: { accepted: 0 } }),
+        ],
+      });
+    });
+
+    it('the findings of all ranges are counted, and the first 200 are kept', async () => {
+      const many = Array.from({ length: 150 }, () => ({ targetId: '1', total: 500 }));
+      let ranges = 0;
+      await expectCases(
+        store,
+        { lock: {} },
+        async (db) => {
+          const { count, rows } = await walk(db, { ...BILL_LOCKS, step: 1 }, async () =>
+            ++ranges <= 2 ? many : [],
+          );
+          return [count, rows.length];
+        },
+        [[{ lock: [1, 2, 3].map((id) => ({ id, lock_key: `L${id}` })) }, [1000, 200]]],
+      );
+    });
+
+    it('a finding is new again only when its rule has not found it for a day', async () => {
+      const ago = (hours: number) => ({ last_found_time: new Date(Date.now() - hours * 3_600_000) });
+      const countNew = async (db: Sql) => {
+        await removeOldReportedFindings(db);
+        return rememberReportedFindings(db, 'RULE', ['1', '1']);
+      };
+      await expectCases(store, { reported: {} }, countNew, [
+        [{ reported: ago(23) }, 0],
+        [{ reported: ago(25) }, 1],
+        [{ reported: { rule_code: 'OTHER' } }, 1],
+        [{ reported: { target_id: '2' } }, 1],
+      ]);
+      await expectCases(
+        store,
+        { reported: {} },
+        async (db) => {
+          await rememberReportedFindings(db, 'RULE', ['1']);
+          return countNew(db);
+        },
+        [[{ reported: ago(25) }, 0]],
+      );
+    });
   });
 });

@@ -188,4 +188,45 @@ describe('store: errors that mean an outage of the database', () => {
     for (const thrown of [missing, new TypeError('x'), 'x', null, undefined])
       expect(isDatabaseUnavailable(thrown)).to.equal(false);
   });
+
+  describe('errors that this server cannot cause', () => {
+    const failing = (members: object) => Object.assign(new Error('x'), members);
+
+    it('RUN-5 ENG-13 outages of disks, replicas, proxies and MariaDB are known by their numbers', async () => {
+      const isOutage = (errno: number) => isDatabaseUnavailable(failing({ errno, sqlState: 'HY000' }));
+      const outages = {
+        disk: [1, 3, 999, 1021, 1026, 1030, 1180],
+        memory: [1037, 1041, 1135, 1206],
+        readOnly: [1036, 1836, 1874, 3989],
+        replication: [1047, 3100, 3781, 3782],
+        proxy: [2002, 2003, 2005, 2006, 2013, 9001],
+        connections: [1129, 1203, 1226, 4031],
+        ended: [1053, 1317, 1927, 1969],
+        access: [1044, 1045, 1130, 1142, 1698],
+      };
+      for (const errno of Object.values(outages).flat())
+        expect(isOutage(errno), String(errno)).to.equal(true);
+      expect([-2, 0, 1000, 1205, 1213].filter(isOutage)).to.deep.equal([]);
+      expect(isDatabaseUnavailable(failing({ errno: 1021 })), 'without a SQL state').to.equal(false);
+    });
+
+    it('RUN-5 ENG-13 a lost connection is known by its code or its text, also as the fifth error of a chain', async () => {
+      for (const code of [
+        'ECONNRESET',
+        'EPIPE',
+        'ETIMEDOUT',
+        'EHOSTUNREACH',
+        'ENETUNREACH',
+        'ENOTFOUND',
+        'EAI_AGAIN',
+        'EMFILE',
+        'PROTOCOL_CONNECTION_LOST',
+      ])
+        expect(isDatabaseUnavailable(failing({ code, fatal: true })), code).to.equal(true);
+      for (const said of ['connection is in closed state', 'Connection lost', 'Pool is closed.']) {
+        const wrapped = [2, 3, 4, 5].reduce((cause) => failing({ cause }), new Error(said));
+        expect(isDatabaseUnavailable(wrapped), said).to.equal(true);
+      }
+    });
+  });
 });

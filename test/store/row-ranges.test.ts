@@ -1,5 +1,6 @@
 import { expect } from 'chai';
-import { chunkRanges, mergeAdjacent } from '../../src/store/row-ranges.ts';
+import { chunkRanges, inRanges, mergeAdjacent } from '../../src/store/row-ranges.ts';
+import { Places } from '../support/tables.ts';
 
 const range = (firstRowNo: number, lastRowNo: number, pushId = '9') => ({ pushId, firstRowNo, lastRowNo });
 
@@ -16,5 +17,10 @@ describe('store: ranges of pushed rows', () => {
       [range(3, 5)],
       [range(6, 6), range(1, 2, '10')],
     ]);
+  });
+
+  it('the condition can be combined with others, and is false without ranges', () => {
+    expect(inRanges(Places, [range(1, 2), range(4, 5)]).condition).to.match(/^\(\(.+\) OR \(.+\)\)$/);
+    expect(inRanges(Places, []).condition).to.equal('FALSE');
   });
 });

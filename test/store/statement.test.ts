@@ -1,7 +1,9 @@
 import { expect } from 'chai';
+import { hitsUniqueKey } from '../../src/store/duplicate-key.ts';
 import { Task } from '../../src/store/entities/engine.ts';
 import type { Sql } from '../../src/store/sql.ts';
-import { AS, alias, narrowed, pick, picked, typed } from '../../src/store/statement.ts';
+import { AS, alias, matches, narrowed, pick, picked, typed, valueById } from '../../src/store/statement.ts';
+import { beginningWith } from '../../src/store/text-in-sql.ts';
 
 const t = alias(Task, 't');
 const COUNTS = typed`SELECT ${pick(t, 'pushId')}, COUNT(*) ${AS.text('tasks')} FROM ${t}`;
@@ -11,6 +13,29 @@ describe('store: typed statements', () => {
     expect(typed`SELECT ${picked(Task, 'j').pushId} FROM (${COUNTS}) j`).to.equal(
       'SELECT j.pushId FROM (SELECT t.push_id pushId, COUNT(*) tasks FROM fi_async_task t) j',
     );
+  });
+
+  it('values by id keep large ids exact, and a common value is sent once', () => {
+    const rows = [{ id: '9007199254740993' }, { id: '2' }];
+    expect(valueById(t.id, rows, ({ id }) => id.length)).to.deep.equal({
+      text: 'CASE t.id WHEN 9007199254740993 THEN ? WHEN 2 THEN ? END',
+      values: [16, 1],
+    });
+    expect(valueById(t.id, rows, () => 0)).to.deep.equal({ text: '?', values: [0] });
+  });
+
+  it('a match tells null from zero, and a prefix has no wildcards', () => {
+    expect(matches(t, { worker: null, status: 0 })).to.deep.equal({
+      text: 't.worker IS NULL AND t.status = ?',
+      values: [0],
+    });
+    expect(beginningWith('a_%\\')).to.equal('a\\_\\%\\\\%');
+  });
+
+  it('a duplicate key is an answer, and any other error is thrown', async () => {
+    const failing = (errno: number) => () => Promise.reject(Object.assign(new Error('x'), { errno }));
+    expect(await hitsUniqueKey(failing(1062))).to.equal(true);
+    expect(await hitsUniqueKey(failing(1213)).catch((error) => error.errno)).to.equal(1213);
   });
 });
 

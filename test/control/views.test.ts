@@ -1,0 +1,100 @@
+/** How stored values are shown in answers, on the task board and in exported files. */
+import { PassThrough } from 'node:stream';
+import { expect } from 'chai';
+import { toJob } from '../../src/control/board/task-job.ts';
+import { readCell } from '../../src/control/export/cells.ts';
+import { ClientDisconnectedError, write } from '../../src/control/export/write.ts';
+import { taskView } from '../../src/control/task-view.ts';
+import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
+
+type Task = Parameters<typeof toJob>[0];
+
+describe('control: views of a task', () => {
+  const second = (number: number) => `1970-01-01 00:00:0${number}.000`;
+  const counts = { retryCount: 1, maxRetryCount: 8, crashCount: 2, runningAttempt: 3 };
+  const task = {
+    ...counts,
+    taskType: 'TEST',
+    taskCode: 'T1',
+    businessKey: 'T1',
+    stage: 'bill-station',
+    partnerOrgId: '7',
+    partnerName: 'Sun',
+    pushId: '9',
+    status: TaskStatus.PENDING,
+    activation: Activation.ACTIVE,
+    manuallyDue: 1,
+    errorCode: null,
+    errorMessage: 'text',
+    result: null,
+    finalResult: 'SPLIT',
+    createTime: second(1),
+    startedTime: second(2),
+    finishedTime: second(3),
+    updateTime: second(4),
+    nextExecuteTime: second(6),
+    busySince: null,
+  } as Task;
+  const job = (changes: Partial<Task>) => toJob({ ...task, ...changes }, async () => {}).toJSON();
+
+  it('the board shows the times and the error that belong to the state', () => {
+    expect(job({ state: 'succeeded' })).to.deep.include({
+      name: 'TEST · Sun · push 9',
+      timestamp: 1000,
+      processedOn: 2000,
+      finishedOn: 3000,
+      failedReason: '',
+      attemptsMade: 1,
+      opts: { attempts: 8 },
+      returnvalue: 'SPLIT',
+    });
+    expect(job({ state: 'failed', errorCode: 'CODE' })).to.include({
+      finishedOn: 4000,
+      failedReason: 'CODE: text',
+    });
+    expect(job({ state: 'later', partnerName: null })).to.include({ delay: 5000, name: 'TEST · 7 · push 9' });
+    expect(job({ state: 'due', startedTime: null, finishedTime: null })).not.to.have.any.keys(
+      'delay',
+      'processedOn',
+      'finishedOn',
+    );
+    expect(job({ partnerName: null, partnerOrgId: '0', pushId: '0' }).name).to.equal('TEST');
+  });
+
+  it('a pending or failed task can be resumed only if it was stopped', () => {
+    for (const status of [TaskStatus.PENDING, TaskStatus.FAILED]) {
+      expect(taskView({ ...task, status }, 'en')).to.include({
+        ...counts,
+        manuallyDue: true,
+        activation: 'ACTIVE',
+        canResume: false,
+      });
+      expect(taskView({ ...task, status, activation: Activation.STOPPED }, 'en')).to.include({
+        activation: 'STOPPED',
+        canResume: true,
+      });
+    }
+  });
+});
+
+describe('control: the cells and the output of an export', () => {
+  it('zero and false are values, and the words of a list come before the common ones', () => {
+    expect(readCell({ attention: { rows: 0 } }, 'attention.rows', 'en')).to.equal(0);
+    expect(readCell({ attention: null }, 'attention.rows', 'en')).to.equal(null);
+    expect(readCell({ paused: false }, 'paused', 'zh')).to.equal('否');
+    const words = { state: { IN_PROGRESS: { en: 'own word', zh: '自定义' } } };
+    expect(readCell({ state: ['IN_PROGRESS', 'other'] }, 'state', 'en', words)).to.equal('Own word, other');
+  });
+
+  it('writing waits for a slow client, and fails when the client has gone', async () => {
+    const output = new PassThrough({ highWaterMark: 1 });
+    const first = write(output, 'first');
+    output.read();
+    await first;
+    expect(output.listenerCount('close')).to.equal(0);
+    const waiting = write(output, 'second').catch((error) => error);
+    output.destroy();
+    expect(await waiting).to.be.instanceOf(ClientDisconnectedError);
+    expect(await write(output, 'third').catch((error) => error)).to.be.instanceOf(ClientDisconnectedError);
+  });
+});
