@@ -165,7 +165,7 @@ describe('payment: a month that was paid to another partner', () => {
           paymentOrderId,
         ]),
       ).to.deep.equal([[body.id, 'USED', submit.orderId]]);
-      const { action, target, reason } = (await listAudit(world.store)).find(
+      const { action, target, reason } = (await listAudit(world.store)).findLast(
         (one) => one.action === 'DOUBLE_PAYMENT_APPROVE',
       )!;
       expect([action, target, reason]).to.deep.equal([
