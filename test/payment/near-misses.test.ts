@@ -1,4 +1,5 @@
 /** The conditions on which payments depend. Each case begins with rows that meet all of them, and changes one. */
+
 import { expect } from 'chai';
 import { SUBMIT_PHASES } from '../../src/domain/payment-submit.ts';
 import { Place } from '../../src/domain/place.ts';
@@ -61,6 +62,7 @@ import {
 import { cancelOpenPhases, listBatches } from '../../src/store/payments/submit-batches.ts';
 import { listLockedMonths } from '../../src/store/pushes/station-units.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
+import { withRollback } from '../support/database.ts';
 import { makeSlots } from '../support/engine.ts';
 import type { Columns } from '../support/factory.ts';
 import { changeRow } from '../support/factory.ts';
@@ -330,15 +332,10 @@ describe('payment: rows that miss one condition', () => {
     /** Reads in a transaction that has made the change, and rolls it back. */
     async function readAfter<T>(change: Change, read: (tx: Transaction) => Promise<T>): Promise<T> {
       const results: T[] = [];
-      await world.store
-        .transaction('test', async (tx) => {
-          await change.apply(tx);
-          results.push(await read(tx));
-          throw new Error('roll back');
-        })
-        .catch((error) => {
-          if (results.length === 0) throw error;
-        });
+      await withRollback(world.store, async (tx) => {
+        await change.apply(tx);
+        results.push(await read(tx));
+      });
       return results[0]!;
     }
 
