@@ -12,7 +12,7 @@ import {
   type Visit,
 } from '../support/console-world.ts';
 import { noteFigure } from '../support/figures.ts';
-import { FULL_RUN } from '../support/full-run.ts';
+import { FULL_RUN, languagesOf } from '../support/full-run.ts';
 import { askControlWell, until } from '../support/rooftally.ts';
 
 /** The first start on a machine may have to download a browser. */
@@ -96,7 +96,7 @@ describe('console', () => {
   });
   after(() => world?.stop());
 
-  for (const speech of LANGUAGES) {
+  for (const speech of languagesOf(LANGUAGES, 'en-GB')) {
     describe(`in ${speech.locale}, ${speech.byHostName ? 'by a host name over plain HTTP' : 'on this machine'}`, () => {
       let visit: Visit;
       let page: Page;
