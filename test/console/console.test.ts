@@ -400,6 +400,25 @@ describe('console', () => {
       await context.close();
     });
 
+    it('CON-10 a page whose session has ended keeps its filters after signing in again', async () => {
+      const { page, context } = await world.visit({ locale: 'zh-CN' });
+      const path = '/missing?partnerOrgId=860101';
+      await page.route(
+        '**/missing-stations?*',
+        async (route) => {
+          await context.clearCookies();
+          await route.fulfill({ status: 401, json: { status: 401, code: 'UNAUTHORIZED' } });
+        },
+        { times: 1 },
+      );
+      await page.goto(`/console${path}`, { waitUntil: 'commit' });
+      await page.waitForURL(/\/admin\/login/);
+      await signIn(page);
+      await page.waitForURL(/\/console\/missing/);
+      expect(page.url()).to.contain(path);
+      await context.close();
+    });
+
     it('CON-10 who is no longer signed in signs in again and comes back to the same page', async () => {
       const { page, context, open } = await world.visit({ locale: 'zh-CN' });
       await open('/today');

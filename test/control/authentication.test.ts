@@ -166,6 +166,11 @@ describe('control: authentication', () => {
       await nothingChanged();
     });
 
+    it('USR-2 a refused sign-in is explained in the language of the browser', async () => {
+      const answer = await signIn({ token: 'wrong' }, { 'accept-language': 'zh-CN' });
+      expect(answer.text).to.contain('管理令牌不正确。');
+    });
+
     it('RUN-6 after ten wrong tokens the response is 429 with Retry-After, but the correct token still works', async () => {
       for (let attempt = 0; attempt < 10; attempt++)
         expect((await signIn({ token: 'wrong' })).status).to.equal(401);

@@ -1003,6 +1003,19 @@ describe('control: filters', () => {
       );
     });
 
+    it('USR-8 an operation on a bill links to its station, if the station has a mapping', async () => {
+      const entry = { action: 'BILL_VERIFICATION', target: '1' };
+      await expectCases(
+        test.store,
+        { mapping: { id: 7 }, account: {}, bill: {} },
+        async (db) => (await findSubjects(db, [entry])).get(entry)!.id,
+        [
+          [{}, '7'],
+          [{ mapping: [] }, null],
+        ],
+      );
+    });
+
     it('the subject of an operation has the best name that is known', async () => {
       const entries = [
         { action: 'BILL_VERIFICATION', target: '1' },

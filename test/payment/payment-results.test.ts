@@ -376,6 +376,20 @@ describe('payment: results of payments', () => {
       expect((await projection(0))[0]).to.equal('PAYABLE 0.00 110.00');
     });
 
+    it('DEC-26 a payment can be reversed after the audit has excluded its bill', async () => {
+      const payment = paid(0, '30.00');
+      await send([payment]);
+      const audit = await world.plane.ask('POST', `/payment-orders/${submit.orderId}/audit-results`, {
+        eventId: event(),
+        paymentOrderVersionId: submit.versionId,
+        result: 'APPROVED',
+        unqualifiedBills: [{ orderBillId: payment.orderBillId, reason: 'wrong roof' }],
+      });
+      expect(audit.status).to.equal(200);
+      expect((await send([reversed(payment.eventId)])).status).to.equal(200);
+      expect((await facts()).map((fact) => fact.amount)).to.deep.equal(['30.00', '-30.00']);
+    });
+
     it('DEC-26 a payment of an earlier version can be reversed, too', async () => {
       const payment = paid(0, '30.00');
       await send([payment]);

@@ -138,6 +138,14 @@ describe('payment: a second person', () => {
     expect(kept.at(-1)).to.include({ actor: 'Wang', target: submit.orderId, reason });
   });
 
+  it('PAY-12 an order that was audited twice shows the latest audit', async () => {
+    expect(await codeOf(audit('Wang', { result: 'REJECTED', reason: 'wrong account' }))).to.equal(200);
+    const revision = { mode: 'REVISE', paymentOrderId: submit.orderId };
+    submit = await submitAs('Lin', revision, { orderBills: true, change: 'ADD' });
+    expect(await codeOf(audit('Zhao'))).to.equal(200);
+    expect((await showOrder()).audited).to.include({ actor: 'Zhao', reason: null });
+  });
+
   it('PAY-12 a program with the admin token can send audit and payment results without these restrictions', async () => {
     const other = await makePaidRoofs(world, { stations: 1 });
     const own = await submitAll(world, other);
