@@ -17,6 +17,7 @@ import { inRanges, type RowRange } from '../row-ranges.ts';
 import type { Sql } from '../sql.ts';
 import { AS, alias, pick, type RowOf, typed } from '../statement.ts';
 import { openPushes, openPushesThatWaitFor } from './open-pushes.ts';
+import { placesNamed } from './place-lists.ts';
 import { changePlaces, isAt, MOVED_PLACES, PLACE_COLUMNS, type PlaceRow, placeKey } from './place-rows.ts';
 import { ITS_ACCOUNT, ITS_BILL, ROWS_WITH_PUSH } from './station-units.ts';
 
@@ -219,8 +220,9 @@ export async function moveToSnapshot(
   await changePlaces(sql, pushId, ['ACCOUNT_PENDING', 'ACCOUNT_FAILED'], changes);
 }
 
+const WAITING_FOR_SNAPSHOT: readonly PlaceName[] = ['SNAPSHOT_PENDING', 'SNAPSHOT_FAILED'];
 const LOCK_SNAPSHOT_WAITERS = typed`SELECT ${PLACE_COLUMNS} FROM ${w} FORCE INDEX (idx_place_snapshot_task)
-  WHERE ${w.snapshotTaskId} IN (?) AND ${w.place} IN (${Place.SNAPSHOT_PENDING}, ${Place.SNAPSHOT_FAILED}) FOR UPDATE`;
+  WHERE ${w.snapshotTaskId} IN (?) AND ${w.place} IN (${placesNamed(WAITING_FOR_SNAPSHOT)}) FOR UPDATE`;
 const BILLS_AND_SNAPSHOTS = typed`SELECT v.n ${AS.numeric('ordinal')}, ${BILL_WRITER}, ${s.id} ${AS.textOrNull('snapshotId')}
   FROM JSON_TABLE(?, '$[*]' COLUMNS (n FOR ORDINALITY, diffId BIGINT UNSIGNED PATH '$[0]',
                                      billId BIGINT UNSIGNED PATH '$[1]')) v
@@ -241,7 +243,7 @@ export async function endSnapshotRows(
   if (tasks.length === 0) return;
   const generations = new Map(tasks.map((task) => [task.taskId, task.generation]));
   const isAnswered = (row: PlaceRow) =>
-    isAt(row, ['SNAPSHOT_PENDING', 'SNAPSHOT_FAILED']) &&
+    isAt(row, WAITING_FOR_SNAPSHOT) &&
     (row.snapshotGeneration ?? Infinity) <= (generations.get(row.snapshotTaskId ?? '') ?? -1);
   await sql.withDeferred(MOVED_PLACES, async (moved) => {
     const stored = await sql.many(LOCK_SNAPSHOT_WAITERS, [[...generations.keys()]]);
