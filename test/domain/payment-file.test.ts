@@ -1,4 +1,4 @@
-/** What a row in a file of payment results means for its bill (PAY-10). */
+/** Tests how each row of a file of payment results affects its bill (PAY-10). */
 import { expect } from 'chai';
 import { judgePaymentRow, type NamedOrderBill } from '../../src/domain/payment-file.ts';
 
