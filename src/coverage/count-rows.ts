@@ -1,5 +1,7 @@
 /**
- * Adds up the rows of a push. For a large push this takes most of a second, and people and programs ask for it again and
+ * Adds up the rows of a push by their place, that is, by how far they have been processed.
+ *
+ * For a large push this takes most of a second, and people and programs ask for it again and
  * again while it runs. So the count of a large push is cached for some seconds; `asOf` says when it was made.
  * Concurrent requests share one count.
  */
@@ -16,20 +18,20 @@ type Counted = Coverage & { readonly asOf: string };
 
 interface CacheEntry {
   readonly counted: Promise<Counted>;
-  /** Null until it has been counted. */
+  /** When the counting ended; null while it runs. */
   endedMs: number | null;
 }
 
-/** By push, for each database. */
-const counts = new WeakMap<Sql, Map<string, CacheEntry>>();
+/** One cache for each database. Its keys are push ids. */
+const caches = new WeakMap<Sql, Map<string, CacheEntry>>();
 
 export function countRows(sql: Sql, { pushId, counts: { accepted } }: PushRow): Promise<Counted> {
   return accepted < LARGE_PUSH_ROWS ? count(sql, pushId) : countCached(sql, pushId);
 }
 
 function countCached(sql: Sql, pushId: string): Promise<Counted> {
-  const cache = counts.get(sql) ?? new Map<string, CacheEntry>();
-  counts.set(sql, cache);
+  const cache = caches.get(sql) ?? new Map<string, CacheEntry>();
+  caches.set(sql, cache);
   for (const [id, { endedMs }] of cache)
     if (endedMs !== null && monotonicMs() - endedMs > CACHE_TTL_MS) cache.delete(id);
   const cached = cache.get(pushId);

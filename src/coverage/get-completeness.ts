@@ -9,7 +9,7 @@ import type { Sql } from '../store/sql.ts';
 const PAGE_SIZE = 100;
 const PAGE_SIZE_MAX = 1_000;
 
-/** The values of `?show=`; the default is `missing`. */
+/** For each value of `?show=`: whether the listed stations have sent a bill. Null lists both kinds. */
 const RECEIVED_FILTERS: Readonly<Record<string, boolean | null>> = {
   missing: false,
   received: true,
@@ -23,6 +23,7 @@ export function getCompleteness(sql: Sql): RequestHandler {
     const month = readMonth(request);
     const received = readReceivedFilter(request);
     const limit = readLimit(request, PAGE_SIZE, PAGE_SIZE_MAX);
+    // The cursor is the last station number of the page before. The empty text sorts before all numbers.
     const afterStationNo = readText(request, 'cursor') ?? '';
     const sums = await readCompleteness(sql, partnerOrgId, month);
     const items = await listExpectedStations(sql, partnerOrgId, month, { received, afterStationNo, limit });

@@ -1,4 +1,9 @@
-/** GET /api/v1/pushes/{pushId}: shows a partner what became of its push (COV-0 to COV-4, STA-18). */
+/**
+ * GET /api/v1/pushes/{pushId}: shows a partner what became of its push (COV-0 to COV-4, STA-18).
+ *
+ * The answer has the push's *coverage* (how many bills have reached each step), and since when a pause of the partner
+ * or of a stage delays it.
+ */
 import type { RequestHandler } from 'express';
 import { partnerOf } from '../http/authenticate.ts';
 import { refuseOtherParameters } from '../http/query.ts';

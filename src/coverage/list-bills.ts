@@ -1,4 +1,4 @@
-/** GET /api/v1/pushes/{pushId}/bills?place=&cursor=&limit=: lists a push's bills and what came from each (COV-3). */
+/** GET /api/v1/pushes/{pushId}/bills?place=&cursor=&limit=: lists a push's bills and what became of each (COV-3). */
 import type { RequestHandler } from 'express';
 import { Place } from '../domain/place.ts';
 import { type RowTrace, traceOf } from '../domain/row-trace.ts';
@@ -31,6 +31,7 @@ export function listBills(sql: Sql): RequestHandler {
     const push = await getOwnPush(sql, partnerOf(request).partnerOrgId, request.params.pushId);
     const rows = await listTracedRows(sql, push.pushId, {
       places,
+      // Null means no filter. Partners can filter only by place.
       reason: null,
       reached: null,
       stationSelection: null,
@@ -61,7 +62,10 @@ function forPartner(trace: RowTrace, language: Language): RowTrace {
   return { ...trace, message, lastError: { code: 'CANCELLED', message } };
 }
 
-/** @throws Problem 410 if the rows of the push were deleted, or are being deleted */
+/**
+ * An old push is *retired*: first its summary is saved (the kept coverage), then its rows are deleted.
+ * @throws Problem 410 if the rows of the push were deleted, or are being deleted
+ */
 export async function refuseIfRetired(sql: Sql, pushId: string): Promise<void> {
   const kept = await findKeptCoverage(sql, pushId);
   if (kept === null) return;

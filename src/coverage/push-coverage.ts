@@ -1,4 +1,7 @@
-/** Reads what became of a push, in bills and in yuan, for its partner and for operators (COV-0 to COV-4, STA-18). */
+/**
+ * Reads the *coverage* of a push for its partner and for operators: how many of its bills, with how much rent, have
+ * reached each step (COV-0 to COV-4, STA-18).
+ */
 import { funnelOf, placesOf, stateOf } from '../domain/funnel.ts';
 import { stationOutcome } from '../domain/station-outcome.ts';
 import { findFinalCoverage, listCompletions } from '../store/pushes/completions.ts';
@@ -9,7 +12,8 @@ import { countRows } from './count-rows.ts';
 
 export async function readPushCoverage(sql: Sql, push: PushRow) {
   const { groups, asOf, stations, retiredAt } = await readCoverage(sql, push);
-  // The completions are read last, so that none is missing that had been numbered when the places were read.
+  // A completion is recorded each time the push ends; after a retry, it ends again. Completions are read last, so
+  // that they are at least as recent as the counts.
   const completions = await listCompletions(sql, push.pushId);
   const { pushId, traceId, code, counts, amounts, acceptedAt, expiresAt } = push;
   return {
@@ -30,7 +34,12 @@ export async function readPushCoverage(sql: Sql, push: PushRow) {
   };
 }
 
-/** Reads the coverage as it is now, or as it was before the deletion of the push's rows began (RET-1). */
+/**
+ * The coverage has one of three sources:
+ * - *final*: saved when the push ended without exceptions, because it cannot change any more
+ * - *kept*: saved at `retiredAt`, before the rows of an old push are deleted (RET-1)
+ * - otherwise, the rows are counted now
+ */
 async function readCoverage(
   sql: Sql,
   push: PushRow,
@@ -38,5 +47,6 @@ async function readCoverage(
   const final = await findFinalCoverage(sql, push.pushId);
   if (final !== null) return { ...final, retiredAt: null };
   const counted = await countRows(sql, push);
+  // This is looked up after counting: if the deletion began meanwhile, the count is incomplete.
   return (await findKeptCoverage(sql, push.pushId)) ?? { ...counted, retiredAt: null };
 }

@@ -1,10 +1,19 @@
-/** Account refresh tasks: their accounts and differences, identity and progress (DIF-12, DIF-13, ACC-10). */
+/**
+ * The data, identity and progress of an account refresh: the task that recalculates what is payable after differences
+ * have changed (DIF-12, DIF-13, ACC-10).
+ *
+ * The field names are stored as JSON, and use these words:
+ * - A *fact* is one difference, that is, one month of a station.
+ * - An *account scope* is the work for one station. In the counters (`…ScopeCount`), a scope is one difference.
+ * - A *shard* is the group of up to 25 stations that one task refreshes.
+ */
 import { createHash } from 'node:crypto';
 import { compareIds } from './compare-ids.ts';
 import { type Traced, tracedBy } from './parent-trace.ts';
 
 /** The limit counts accounts, not differences (DIF-12). */
 export const ACCOUNTS_PER_TASK_MAX = 25;
+/** The versions of the stored formats of `AccountScope` and `AccountRefresh`. Both are part of the business key. */
 export const SCOPE_VERSION = 4;
 const PAYLOAD_VERSION = 1;
 /** Push id and order number of a refresh that was not caused by a push. */
@@ -14,10 +23,13 @@ export const NO_PUSH = '0';
 export interface AccountScope {
   readonly platformStationId: string;
   readonly scopeVersion: number;
+  /** The account that represents the station; see `scopeOf`. */
   readonly canonicalAccountId: string;
   readonly canonicalSide: 'PLATFORM' | 'PARTNER';
+  /** Each of the two is null if that side has no account. */
   readonly partnerAccountId: string | null;
   readonly platformAccountId: string | null;
+  /** The station's total deduction when its pushed bills were written; null if the refresh has none. */
   readonly batchDeduction: string | null;
   readonly factIds: readonly string[];
   /** Row numbers of the pushed bills that wait for the refresh of this account. */
@@ -42,14 +54,17 @@ export function scopeOf(station: StationRefresh): AccountScope | null {
 /** The stored data of an `account-shard` task. */
 export interface AccountRefresh extends Traced {
   readonly bulkType: 'ACCOUNT_STAT_RECALCULATE';
+  /** Only the listed differences are refreshed. The other strategy is in `full-refresh.ts`. */
   readonly scopeStatusStrategy: 'EXACT_FACT_CHANGE';
   readonly payloadVersion: number;
+  /** Identifies the change that caused the refresh: `<request id>:<partner>:<shard number>`. */
   readonly changeId: string;
   readonly currentMonth: string;
   readonly pushId: string;
   /** The order number of the push that `batchDeduction` and the pre-rent check belong to (ACC-8). */
   readonly acceptNo: string;
   readonly platformAccountScopes: readonly AccountScope[];
+  /** The `factIds` of all scopes together. */
   readonly differenceFactIds: readonly string[];
 }
 
@@ -76,17 +91,17 @@ export function unitOf(scope: AccountScope): AccountUnit {
   return { platformStationId: scope.platformStationId, scopeCount: scope.factIds.length };
 }
 
-/**
- * How far a task has come. The cursor is the last finished platform station id; accounts are refreshed in ascending
- * order (ACC-3, ACC-10).
- */
+/** How far a task has come (ACC-3, ACC-10). Here, an account is identified by the id of its platform station. */
 export interface RefreshProgress {
+  /** The last finished account; `'0'` before the first. Accounts are refreshed in ascending order. */
   readonly cursor: string;
+  /** Includes skipped accounts. */
   readonly processedAccountCount: number;
   readonly skippedAccountCount: number;
   readonly skippedScopeCount: number;
   readonly failedAttemptCount: number;
   readonly failedScopeCount: number;
+  /** The account that has failed and is tried again next; null if there is none. */
   readonly currentAccountId: string | null;
   readonly currentAccountRetryCount: number;
   readonly lastFailedAccountId: string | null;
@@ -118,9 +133,11 @@ export function shardScopes(scopes: readonly AccountScope[]): AccountScope[][] {
   return shards;
 }
 
+/** The change that causes a refresh. */
 export interface RefreshSource extends Traced {
   readonly partnerOrgId: string;
   readonly requestId: string;
+  /** The month in which the change happened, `YYYY-MM`. */
   readonly eventMonth: string;
   readonly pushId: string;
   readonly acceptNo: string;
@@ -161,8 +178,9 @@ export function refreshBusinessKey(partnerOrgId: string, refresh: AccountRefresh
   return parts.join('|');
 }
 
+/** The unique code of the task: a fixed prefix for this type of task, and a hash of the key. */
 export function refreshTaskCode(businessKey: string): string {
-  return `RIPSBR:${createHash('sha256').update(businessKey).digest('hex').slice(0, 32)}`;
+  return `RIPSBR:${shortDigest(businessKey)}`;
 }
 
 /** The accounts that are not finished yet. */

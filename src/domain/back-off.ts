@@ -11,11 +11,11 @@ const JITTER_SHARE = 0.2;
  * so far, from 1.
  */
 export const exponentialBackOff: BackOff = (retryCount, random) => {
-  const plain = Math.min(
+  const delayMs = Math.min(
     EXPONENTIAL_MAX_MS,
     EXPONENTIAL_BASE_MS * 2 ** Math.min(30, Math.max(0, retryCount - 1)),
   );
-  return Math.round(plain * (1 - JITTER_SHARE + 2 * JITTER_SHARE * random));
+  return Math.round(delayMs * (1 - JITTER_SHARE + 2 * JITTER_SHARE * random));
 };
 
 /**

@@ -4,8 +4,9 @@ import { isInnerList, parseDictionary, serializeDictionary } from 'structured-he
 const SHA_256 = 'sha-256';
 const SHA_256_BYTES = 32;
 
-/** The header's value for a body with this SHA-256. */
+/** The header's value for a body with this SHA-256: `sha-256=:<base64>:`. */
 export function contentDigestField(sha256: Uint8Array): string {
+  // The library represents a member as `[value, parameters]`.
   return serializeDictionary({ [SHA_256]: [sha256, new Map()] });
 }
 

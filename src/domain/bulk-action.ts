@@ -1,4 +1,9 @@
-/** Bulk actions: a person changes many bills or tasks at once. A preview fixes which ones. */
+/**
+ * Bulk actions: a person changes many bills or tasks at once. A preview fixes which ones.
+ *
+ * Each of these bills or tasks is an *item*. After the person has confirmed the preview, one background task works
+ * through the items in steps of one transaction each. Steps shrink after a failure, until the failing item is found.
+ */
 import { moneyText, sumOf } from './money.ts';
 import { Activation, TaskStatus } from './task-status.ts';
 
@@ -15,7 +20,7 @@ const ITEM_STATE_NAMES = new Map<number, ItemStateName>(ITEM_STATES.map((name) =
 /** @throws Error if the number is not a state */
 export function itemStateName(state: number): ItemStateName {
   const name = ITEM_STATE_NAMES.get(state);
-  if (name === undefined) throw new Error(`${state} is no state of an item`);
+  if (name === undefined) throw new Error(`${state} is not a state of an item`);
   return name;
 }
 
@@ -74,6 +79,7 @@ export interface BulkActionProgress {
 
 export const ITEMS_PER_STEP_MAX = 50;
 
+/** @param result the progress that the task has stored; null before its first step */
 export function progressOfBulkAction(result: unknown): BulkActionProgress {
   return (result as BulkActionProgress | null) ?? { stepSize: ITEMS_PER_STEP_MAX };
 }

@@ -12,6 +12,9 @@ interface TaskToCancel {
   readonly status: number;
 }
 
+/** The business key of a submit task ends with its phase. These two phases run after the order was published. */
+const PHASE_AFTER_PUBLISHING = /:(LOCK_ACTIVATE|AUDIT_PLAN)$/;
+
 const STOP_INSTEAD: Text = {
   en: 'Run it again, or stop it for now.',
   zh: '请重新运行，或暂时停止任务。',
@@ -23,7 +26,7 @@ export function obstacleToCancel({ stage, businessKey }: TaskToCancel): Text | n
     return withRemedy('Its bills would stay locked.', '取消后，相关账单会一直被占用。');
   if (stage === 'session-cleanup')
     return withRemedy('Its payment order could not be revised again.', '取消后，付款单无法再次修改。');
-  if (stage === 'payment-submit' && /:(LOCK_ACTIVATE|AUDIT_PLAN)$/.test(businessKey))
+  if (stage === 'payment-submit' && PHASE_AFTER_PUBLISHING.test(businessKey))
     return withRemedy(
       'Its payment order is published and could be neither audited nor voided. To pay nothing, void the order afterwards.',
       '付款单已发布，取消后既不能审核也不能作废。如不付款，请在任务完成后作废付款单。',
@@ -39,11 +42,13 @@ function withRemedy(en: string, zh: string): Text {
 }
 
 /**
- * Whether a task that a person cancelled can be started again. A station has only one snapshot task: while it is
- * cancelled, the bills of the station cannot be selected for payment. The other tasks accepted here can no longer be
- * cancelled, but an older version of the software allowed it.
+ * Whether a task that a person cancelled can be started again. This is allowed for:
+ * - A snapshot task. A station has only one, and while it is cancelled, its bills cannot be selected for payment.
+ * - A task that must not be cancelled today, but was cancelled with an older version of the software. Lock releases are
+ *   excepted.
  */
 export function isReopenable(task: TaskToCancel & { readonly errorCode: string | null }): boolean {
-  if (task.status !== TaskStatus.CANCELLED || task.errorCode !== 'CANCELLED') return false;
+  const isCancelledByPerson = task.status === TaskStatus.CANCELLED && task.errorCode === 'CANCELLED';
+  if (!isCancelledByPerson) return false;
   return task.stage === 'bill-snapshot' || (task.stage !== 'lock-release' && obstacleToCancel(task) !== null);
 }

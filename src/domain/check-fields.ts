@@ -1,9 +1,12 @@
 /**
  * Checks the fields of one station or bill in a push. Valid values are kept; the first invalid field gives the reason
  * for the refusal (ING-3).
+ *
+ * The check also produces the text from which the row's content hash is computed. The hash tells whether a repeated
+ * request has the same content, so the text includes invalid values, too.
  */
 import type { FieldSpec, FieldValue } from './pushed-fields.ts';
-import { type RawFields, type RawValue, RepeatedValue, rawDigestText, showRaw } from './raw-value.ts';
+import { hashableValue, type RawFields, type RawValue, RepeatedValue, showRaw } from './raw-value.ts';
 import { pointerTo, type Refusal, refusal } from './refusal.ts';
 import { andOthers, type Text } from './text.ts';
 
@@ -19,6 +22,7 @@ export interface CheckedFields<Name extends string> {
   readonly content: string;
 }
 
+/** The fields that a station or a bill may have: by name (`specs`), and in the order of checking (`entries`). */
 export class FieldRules<Name extends string> {
   /** The name of an object with these fields in messages. */
   readonly noun: Text;
@@ -32,7 +36,10 @@ export class FieldRules<Name extends string> {
   }
 }
 
-/** @param pointer JSON pointer to the object in the request body */
+/**
+ * @param pointer JSON pointer to the object in the request body
+ * @param strict if true, an unknown field is a reason for refusal
+ */
 export function checkFields<Name extends string>(
   raw: RawFields,
   pointer: string,
@@ -40,7 +47,7 @@ export function checkFields<Name extends string>(
   strict: boolean,
 ): CheckedFields<Name> {
   const values = {} as Record<Name, FieldValue>;
-  const list: FieldValue[] = [];
+  const valuesInOrder: FieldValue[] = [];
   const invalidFields: [string, unknown][] = [];
   let firstRefusal: Refusal | null = null;
   let knownCount = 0;
@@ -49,9 +56,13 @@ export function checkFields<Name extends string>(
     if (given !== undefined) knownCount += 1;
     const value = readValue(spec, given);
     values[name] = value === INVALID ? null : value;
-    list.push(values[name]);
+    valuesInOrder.push(values[name]);
     if (value !== INVALID) continue;
-    firstRefusal ??= refusal('INVALID_FIELD', pointerTo(pointer, name), faultSentence(name, spec, given));
+    firstRefusal ??= refusal(
+      'INVALID_FIELD',
+      pointerTo(pointer, name),
+      invalidFieldMessage(name, spec, given),
+    );
     if (given !== undefined) invalidFields.push([name, valueForHash(spec, given)]);
   }
   const unknown = knownCount === raw.size ? NO_NAMES : unknownNames(raw, rules.specs);
@@ -59,11 +70,11 @@ export function checkFields<Name extends string>(
     firstRefusal ??= refusal(
       'INVALID_FIELD',
       pointerTo(pointer, unknown[0]!),
-      unknownSentence(unknown, rules),
+      unknownFieldsMessage(unknown, rules),
     );
-    for (const name of unknown) invalidFields.push([name, rawDigestText(raw.get(name)!)]);
+    for (const name of unknown) invalidFields.push([name, hashableValue(raw.get(name)!)]);
   }
-  const valuesJson = JSON.stringify(list);
+  const valuesJson = JSON.stringify(valuesInOrder);
   return {
     values,
     valuesJson,
@@ -74,7 +85,7 @@ export function checkFields<Name extends string>(
 }
 
 const NO_NAMES: readonly string[] = [];
-const INVALID = Symbol('wrong');
+const INVALID = Symbol('invalid');
 
 /** For an optional field, null means the same as an absent field: there is no value (DEC-1). */
 function readValue(spec: FieldSpec, given: RawValue | undefined): FieldValue | typeof INVALID {
@@ -86,10 +97,10 @@ function readValue(spec: FieldSpec, given: RawValue | undefined): FieldValue | t
 /** An invalid amount gives the same content as a string and as a number, because both are checked alike (DEC-17). */
 function valueForHash(spec: FieldSpec, given: RawValue): unknown {
   const read = spec.read(given);
-  return typeof read === 'string' ? read : rawDigestText(given);
+  return typeof read === 'string' ? read : hashableValue(given);
 }
 
-function faultSentence(name: string, spec: FieldSpec, given: RawValue | undefined): Text {
+function invalidFieldMessage(name: string, spec: FieldSpec, given: RawValue | undefined): Text {
   const { hint } = spec;
   if (given === undefined || given === null)
     return {
@@ -112,7 +123,7 @@ function unknownNames(raw: RawFields, known: ReadonlyMap<string, FieldSpec>): re
   return [...raw.keys()].filter((name) => !known.has(name)).sort();
 }
 
-function unknownSentence(unknown: readonly string[], rules: FieldRules<string>): Text {
+function unknownFieldsMessage(unknown: readonly string[], rules: FieldRules<string>): Text {
   const quotedNames = unknown.slice(0, 5).map((name) => JSON.stringify(name.slice(0, 40)));
   const others = andOthers(unknown.length, quotedNames.length, '个字段');
   const known = [...rules.specs.keys()].join(', ');

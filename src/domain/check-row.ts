@@ -16,6 +16,9 @@ import { lengthOf, pointerTo, type Refusal, refusal } from './refusal.ts';
 const STATION_RULES = new FieldRules<StationField>({ en: 'a station', zh: '电站' }, STATION_FIELDS);
 const BILL_RULES = new FieldRules<BillField>({ en: 'a bill', zh: '账单' }, BILL_FIELDS);
 
+/** The lengths of the columns in which a receipt is stored. */
+const RECEIPT_LENGTH_MAX = { stationNo: 64, month: 16, rowId: 64 };
+
 export interface RowRules {
   /** If true, an unknown field refuses its row; otherwise it is ignored and counted (DEC-1). */
   readonly strict: boolean;
@@ -25,9 +28,10 @@ export interface RowRules {
   readonly currentMonth: string;
 }
 
+/** `values`, `refusal`, `ignoredCount` and `content` are described at `CheckedFields`. No refusal means valid. */
 export interface CheckedStation {
   readonly values: StationValues;
-  /** The station number for the receipt, as it was sent; null if it does not fit there. */
+  /** The station number for the receipt, as it was sent; null if it is missing or cannot be stored. */
   readonly shownStationNo: string | null;
   readonly refusal: Refusal | null;
   readonly ignoredCount: number;
@@ -38,12 +42,10 @@ export interface CheckedBill {
   readonly values: BillValues;
   /** The values as a JSON array, in the order of the fields. */
   readonly valuesJson: string;
+  /** The month and the partner's own id of the row for the receipt, like `shownStationNo`. */
   readonly shownMonth: string | null;
   readonly shownRowId: string | null;
-  /**
-   * False if the rent is missing or not a valid amount. Such a rent counts as 0 in all sums, and the bill is listed
-   * (DEC-17).
-   */
+  /** False if the rent is missing or not a valid amount. Such a rent counts as 0 in all sums (DEC-17). */
   readonly rentReadable: boolean;
   readonly refusal: Refusal | null;
   readonly ignoredCount: number;
@@ -56,7 +58,10 @@ export interface CheckedBill {
  */
 export function checkStation(raw: RawFields, pointer: string, rules: RowRules): CheckedStation {
   const checked = checkFields(raw, pointer, STATION_RULES, rules.strict);
-  return { ...checked, shownStationNo: valueForReceipt(raw.get('partnerStationNo'), 64) };
+  return {
+    ...checked,
+    shownStationNo: valueForReceipt(raw.get('partnerStationNo'), RECEIPT_LENGTH_MAX.stationNo),
+  };
 }
 
 /** @param raw null if the bill is not a JSON object */
@@ -65,8 +70,8 @@ export function checkBill(raw: RawFields | null, pointer: string, rules: RowRule
   const checked = checkFields(raw, pointer, BILL_RULES, rules.strict);
   return {
     ...checked,
-    shownMonth: valueForReceipt(raw.get('billYearMonth'), 16),
-    shownRowId: valueForReceipt(raw.get('rowId'), 64),
+    shownMonth: valueForReceipt(raw.get('billYearMonth'), RECEIPT_LENGTH_MAX.month),
+    shownRowId: valueForReceipt(raw.get('rowId'), RECEIPT_LENGTH_MAX.rowId),
     rentReadable: checked.values.rent !== null,
     refusal:
       checked.refusal ??

@@ -2,6 +2,7 @@
 import { type PlaceGroup, type PushState, type Share, shareOf, stateOf } from './funnel.ts';
 import { PLACE_MEANINGS, placeName } from './place.ts';
 
+/** The number and the total rent of all rows of the push, and how it ended. */
 export interface Completion extends Share {
   readonly state: Exclude<PushState, 'IN_PROGRESS'>;
   /** The refused, failed and skipped rows. */

@@ -18,7 +18,8 @@ export function toDecimals(text: string, decimals: number): string {
   const point = text.indexOf('.');
   const whole = point === -1 ? text : text.slice(0, point);
   const fraction = point === -1 ? '' : text.slice(point + 1);
-  if (fraction.length === decimals && (whole[0] !== '0' || whole.length === 1)) return text;
+  const hasLeadingZero = whole[0] === '0' && whole.length > 1;
+  if (fraction.length === decimals && !hasLeadingZero) return text;
   return `${whole.replace(/^0+(?=\d)/, '')}.${fraction.padEnd(decimals, '0')}`;
 }
 

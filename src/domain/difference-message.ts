@@ -1,10 +1,14 @@
 /**
  * The data of an `income-diff` task, called a difference message. It has an identity of its own (DIF-1 to DIF-3) and
  * lists either processed stations of one push, or our own bills that were created, changed or deleted (DIF-4).
+ *
+ * An *entry* is the way in which bills enter the comparison: from the partner's side or from ours (the platform's).
+ * Messages are stored as JSON, so their field names cannot change.
  */
 import { createHash, randomInt } from 'node:crypto';
+import { NO_PUSH } from './account-refresh.ts';
 
-/** A bill, with the version that it had when it was handed over. A message contains up to 500 bills. */
+/** A bill, with the version that it had when it was written. A message contains up to 500 bills. */
 export interface MessageBill {
   readonly billId: string;
   readonly rowNo: number;
@@ -33,18 +37,21 @@ export interface PlatformMessageStation {
   readonly bills: readonly { readonly billId: string; readonly billYearMonth: string }[];
 }
 
-/** Both kinds only say which months of which stations to compare again. The comparison reads the current bills. */
+/** A change and a deletion both only say which months to compare again. The comparison reads the current bills. */
 export interface PlatformEntry {
   readonly entry: 'PLATFORM_CHANGED' | 'PLATFORM_DELETED';
   readonly stations: readonly PlatformMessageStation[];
 }
 
 export interface DifferenceMessage<Entry extends PartnerEntry | PlatformEntry = PartnerEntry> {
+  /** The id of the message, from `newTaskMainId`. It is not the id of the task's row. */
   readonly taskMainId: string;
   readonly parentTraceId: string;
   /** When the message was created, in ms since 1970. If a message is split, the parts keep this time. */
   readonly startTime: string;
+  /** In ms since 1970. It is used only if the message has no other valid time (DIF-3). */
   readonly recordTimestamp: string;
+  /** The content: which bills to compare. */
   readonly requestparams: Entry;
 }
 
@@ -66,9 +73,7 @@ export function readMessage(data: unknown): AnyDifferenceMessage | null {
   return rowsOfMessage(message).every(Number.isInteger) ? message : null;
 }
 
-const NO_PUSH = '0';
-
-/** The push and its order number; both are `0` if the message is about our own bills. */
+/** The push and its order number; both are `NO_PUSH` if the message is about our own bills. */
 export function orderOf(message: AnyDifferenceMessage): { pushId: string; acceptNo: string } {
   if (!isPartnerMessage(message)) return { pushId: NO_PUSH, acceptNo: NO_PUSH };
   const { pushId, acceptNo } = message.requestparams;
@@ -78,8 +83,8 @@ export function orderOf(message: AnyDifferenceMessage): { pushId: string; accept
 const RANDOM_BITS = 21n;
 
 /**
- * A positive 63-bit id that grows with time: milliseconds, followed by 21 random bits. It is too large to be read as a
- * time (DIF-3).
+ * A positive 63-bit id that grows with time: milliseconds, followed by 21 random bits. `eventMonth` also tries this id
+ * as a time, but never accepts it, because it is far too large (DIF-3).
  */
 export function newTaskMainId(nowMs: number): string {
   return String((BigInt(nowMs) << RANDOM_BITS) | BigInt(randomInt(1 << Number(RANDOM_BITS))));
@@ -110,7 +115,8 @@ export function withStations<Entry extends PartnerEntry | PlatformEntry>(
 
 /** Copies the message with another random id of the same millisecond, because its id was already in use. */
 export function withNewId(message: AnyDifferenceMessage): AnyDifferenceMessage {
-  return { ...message, taskMainId: newTaskMainId(Number(BigInt(message.taskMainId) >> RANDOM_BITS)) };
+  const createdMs = Number(BigInt(message.taskMainId) >> RANDOM_BITS);
+  return { ...message, taskMainId: newTaskMainId(createdMs) };
 }
 
 /** Row numbers of the pushed bills in the message; empty if it is about our own bills. */

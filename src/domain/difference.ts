@@ -21,6 +21,7 @@ export interface Comparison {
   /** partner − platform */
   readonly difference: SideAmounts;
   readonly status: DifferenceStatus;
+  /** Whether both the partner and we (the platform) have a bill. */
   readonly bothSidesReady: boolean;
 }
 

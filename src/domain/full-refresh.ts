@@ -6,12 +6,15 @@
 export const FULL_REFRESH = 'PARTNER_PAYMENT_CYCLE_FULL_REFRESH';
 const PAYLOAD_VERSION = 1;
 
+/** The stored data of an `account-full` task. */
 export interface FullRefresh {
   readonly bulkType: typeof FULL_REFRESH;
-  /** A task keeps its strategy: a refresh of certain differences never turns into a full refresh (ACC-5). */
+  /** All months up to `cutOffMonth` are refreshed, not a list of differences. A task never changes this (ACC-5). */
   readonly scopeStatusStrategy: 'CUTOFF_CHANGE';
   readonly payloadVersion: number;
+  /** Identifies the request: `<request id>:<partner>`. */
   readonly changeId: string;
+  /** The month in which the refresh was requested; the same as `eventMonth` below. */
   readonly currentMonth: string;
   /** The last month that is refreshed, `YYYY-MM`. */
   readonly cutOffMonth: string;

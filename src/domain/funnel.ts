@@ -1,6 +1,9 @@
 /**
  * The funnel and the state of a push, computed from the places of its rows (COV-1, COV-2, COV-4, DEC-22). All numbers
  * are sums over the same groups of rows, so they always add up to what was sent.
+ *
+ * The funnel's stages are numbered by their position in `FUNNEL_STAGES`. For each stage n:
+ * rows that reached n − 1 = rows that reached n + rows dropped at n + rows pending at n.
  */
 import { centsText, toCents } from './decimal-text.ts';
 import {
@@ -26,7 +29,7 @@ export interface PlaceGroup {
   readonly amount: string;
 }
 
-/** Rows are never counted without their money (COV-0). */
+/** A part of a push: a number of rows and the sum of their rent. The two are always reported together (COV-0). */
 export interface Share {
   readonly rows: number;
   readonly amount: string;
@@ -43,11 +46,11 @@ export interface FunnelStep extends Share {
 export type PushState = 'IN_PROGRESS' | 'COMPLETE' | 'COMPLETE_WITH_EXCEPTIONS';
 
 export function funnelOf(groups: readonly PlaceGroup[]): FunnelStep[] {
-  return FUNNEL_STAGES.map((stage, number) => ({
+  return FUNNEL_STAGES.map((stage, stageNo) => ({
     stage,
-    ...shareOf(groups.filter((group) => reachedNumber(group) >= number)),
-    dropped: droppedAt(groups, number),
-    pending: shareOf(groups.filter((group) => isPendingAt(group, number))),
+    ...shareOf(groups.filter((group) => lastReachedStageNo(group) >= stageNo)),
+    dropped: droppedAt(groups, stageNo),
+    pending: shareOf(groups.filter((group) => isPendingAt(group, stageNo))),
   }));
 }
 
@@ -69,10 +72,10 @@ export function stateOf(groups: readonly PlaceGroup[]): PushState {
   return kinds.has('exception') ? 'COMPLETE_WITH_EXCEPTIONS' : 'COMPLETE';
 }
 
-function droppedAt(groups: readonly PlaceGroup[], number: number): (Share & { reason: string })[] {
+function droppedAt(groups: readonly PlaceGroup[], stageNo: number): (Share & { reason: string })[] {
   const byReason = new Map<string, PlaceGroup[]>();
   for (const group of groups) {
-    if (!hasEnded(group) || reachedNumber(group) !== number - 1) continue;
+    if (!hasDroppedOut(group) || lastReachedStageNo(group) !== stageNo - 1) continue;
     const reason = group.reason ?? placeName(group.place);
     byReason.set(reason, [...(byReason.get(reason) ?? []), group]);
   }
@@ -81,18 +84,19 @@ function droppedAt(groups: readonly PlaceGroup[], number: number): (Share & { re
     .sort((a, b) => b.rows - a.rows || (a.reason < b.reason ? -1 : 1));
 }
 
-function isPendingAt(group: PlaceGroup, number: number): boolean {
-  return meaningOf(group).kind === 'under way' && reachedNumber(group) === number - 1;
+function isPendingAt(group: PlaceGroup, stageNo: number): boolean {
+  return meaningOf(group).kind === 'under way' && lastReachedStageNo(group) === stageNo - 1;
 }
 
-function hasEnded(group: PlaceGroup): boolean {
+/** Whether the rows ended before the last stage, with an error (`exception`) or without one (`named end`). */
+function hasDroppedOut(group: PlaceGroup): boolean {
   const { kind } = meaningOf(group);
   return kind === 'exception' || kind === 'named end';
 }
 
 /** Some places can be reached from several stages. Their rows store the stage that they did not reach (DEC-22). */
-function reachedNumber(group: PlaceGroup): number {
-  if (hasEnded(group) && group.leftAt !== null) return group.leftAt - 1;
+function lastReachedStageNo(group: PlaceGroup): number {
+  if (hasDroppedOut(group) && group.leftAt !== null) return group.leftAt - 1;
   return FUNNEL_STAGES.indexOf(meaningOf(group).reached);
 }
 

@@ -2,8 +2,9 @@
  * Which ids an installation assigns (IDS-1, IDS-2).
  *
  * Installation n owns the ids from n × 10^15 on, so an id tells its installation. Within that range ids are counted up
- * from 1. Whenever the database may have lost ids that were already assigned, counting goes on at the number of
- * microseconds since 2026. No table gets a new row every microsecond, so the ids assigned before are all below it.
+ * from 1. The database may forget ids that were already assigned, for example when a backup is restored. Then the
+ * counters jump to the start of the range plus the number of microseconds since 2026. No table gets a new row every
+ * microsecond, so all ids that were assigned before are lower.
  */
 const IDS_PER_INSTALLATION = 10n ** 15n;
 const COUNTED_FROM_MS = Date.UTC(2026, 0, 1);

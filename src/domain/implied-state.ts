@@ -1,6 +1,7 @@
 /**
- * Whether the current state of version and order fits the reason for a lock release. The code that requests a release
- * changes the state first (LCK-3).
+ * Each reason for a lock release implies a state: `ORDER_VOID`, for example, implies that the order is void. This file
+ * checks that the payment order and its version really are in that state, so that a wrong reason cannot free bills that
+ * are being paid. The code that requests a release must change the state first (LCK-3).
  */
 import type { LockReleaseReason } from './lock-release.ts';
 import { isInvalidRevise, type ReviseSession } from './revise.ts';
@@ -8,6 +9,7 @@ import type { Text } from './text.ts';
 
 export interface SubmittingSession extends ReviseSession {
   readonly status: string;
+  /** The id of the order version that the session submits; null if there is none. */
   readonly activeSubmitId: string | null;
 }
 
@@ -16,7 +18,9 @@ export interface ReleaseSubject {
   readonly versionId: string;
   readonly versionStatus: string;
   readonly failureCode: string | null;
+  /** The number of this version within its order. */
   readonly targetDataVersion: string;
+  /** The number of the order's published version; null if there is none. */
   readonly currentPublishVersion: string | null;
   /** How far the published version has come with activating its locks (PAY-5); null if no version is published. */
   readonly currentActivation: string | null;

@@ -1,4 +1,4 @@
-/** Types for the inspection: the texts of a rule, and the findings of a run (INV-1). */
+/** The inspection checks the consistency of the data. Here are its types, and when it checks everything (INV-1). */
 
 import type { Text } from './text.ts';
 
@@ -36,7 +36,7 @@ export interface RuleResult {
 export type InspectionScope = 'EVERYTHING' | 'CHANGES';
 
 const DAY_MS = 24 * 60 * 60 * 1_000;
-/** 02:00 in Shanghai, when partners push little. */
+/** 18:00 UTC is 02:00 in Shanghai, when partners push little. */
 const NIGHT_BEGINS_MS = 18 * 60 * 60 * 1_000;
 
 /**
@@ -45,11 +45,11 @@ const NIGHT_BEGINS_MS = 18 * 60 * 60 * 1_000;
  * @param lastBegunMs when the last finished run that checked everything began; null if there was none
  */
 export function isEverythingDue(lastBegunMs: number | null, nowMs: number): boolean {
-  const nightMs = Math.floor((nowMs - NIGHT_BEGINS_MS) / DAY_MS) * DAY_MS + NIGHT_BEGINS_MS;
-  return lastBegunMs === null || lastBegunMs < nightMs;
+  const latestNightBeganMs = Math.floor((nowMs - NIGHT_BEGINS_MS) / DAY_MS) * DAY_MS + NIGHT_BEGINS_MS;
+  return lastBegunMs === null || lastBegunMs < latestNightBeganMs;
 }
 
-/** A run is started by the schedule or by a person. */
+/** A run is started by the schedule or by a person (`HAND`). */
 export type InspectionTrigger = 'SCHEDULE' | 'HAND';
 
 /** Whether every rule could be checked and none has findings. */

@@ -1,5 +1,6 @@
 /**
- * Reads the parameters of a job. They may be sent directly, in `{"data": {…}}`, or in `data` as a JSON text (LCK-7).
+ * Reads the parameters of an operator's request to run tasks (a job).
+ * They may be sent directly, in `{"data": {…}}`, or in `data` as a JSON text (LCK-7).
  * Parameters that cannot be read are an error and never count as "no parameters": a typing mistake must not start a run
  * for everything that is due.
  */
@@ -10,8 +11,8 @@ export type ReadParameters = { readonly fault: Text } | { readonly parameters: u
 /** Parameters outside `data` count too. A parameter that occurs both inside and outside is an error. */
 export function readParameters(body: unknown): ReadParameters {
   if (!isObject(body) || !('data' in body)) return { parameters: body };
-  const { data, ...beside } = body;
-  const inner = typeof data === 'string' ? parsed(data) : data;
+  const { data, ...outer } = body;
+  const inner = typeof data === 'string' ? parseJson(data) : data;
   if (!isObject(inner))
     return {
       fault: {
@@ -19,15 +20,15 @@ export function readParameters(body: unknown): ReadParameters {
         zh: 'data 必须是对象，或对象的 JSON 文本',
       },
     };
-  const twice = Object.keys(beside).find((name) => name in inner);
-  if (twice !== undefined)
+  const duplicateName = Object.keys(outer).find((name) => name in inner);
+  if (duplicateName !== undefined)
     return {
       fault: {
-        en: `${twice} is given twice, in data and at the top level`,
-        zh: `${twice} 在 data 内外重复出现`,
+        en: `${duplicateName} is given twice, in data and at the top level`,
+        zh: `${duplicateName} 在 data 内外重复出现`,
       },
     };
-  return { parameters: { ...beside, ...inner } };
+  return { parameters: { ...outer, ...inner } };
 }
 
 function isObject(value: unknown): value is Record<string, unknown> {
@@ -35,7 +36,7 @@ function isObject(value: unknown): value is Record<string, unknown> {
 }
 
 /** @returns undefined if the text is not valid JSON */
-function parsed(text: string): unknown {
+function parseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {

@@ -1,6 +1,9 @@
 /**
  * Checks whether a station mapping may be created or changed. It must not share months with another partner's mapping
  * (DEC-28), and no bill may be left without a mapping (DEC-23).
+ *
+ * `before` is the stored mapping (null for a new one), and `after` is the mapping with the requested change. Each
+ * `refuse…` function is one check, and returns null if the check passes.
  */
 
 import { isActive, type MappingPeriod, overlapOf, periodText, reachesBeyond } from './mapping-period.ts';
@@ -15,6 +18,7 @@ export interface MappingRefusal {
   readonly fault: Text;
   /** A request that the client can send instead. */
   readonly remedy: Text;
+  /** Further fields for the body of the error response. */
   readonly members?: Readonly<Record<string, unknown>>;
 }
 
@@ -29,7 +33,7 @@ export interface OtherMapping
   readonly partnerName: string;
 }
 
-/** The facts that were read from the database for the check. For a new mapping, only the first three are filled in. */
+/** The data that was read from the database for the check. For a new mapping, only the first three are filled in. */
 export interface MappingFacts {
   /** Whether the requested platform station exists. */
   readonly isPlatformStation: boolean;
@@ -42,7 +46,7 @@ export interface MappingFacts {
   /** Whether we have bills of our own under the platform station that the mapping had before. */
   readonly hasPlatformBills: boolean;
   /** Months of accepted bills that are still being processed (DEC-24). */
-  readonly monthsOnTheWay: readonly string[];
+  readonly monthsInProgress: readonly string[];
 }
 
 export type Judgement =
@@ -65,10 +69,10 @@ export function judgeMapping(
     (before === null ? null : refuseLeavingBills(before, after, requested.reason ?? null, facts));
   if (refusal !== null) return { refusal };
   const overlap = judgeOverlap(before, after, requested, facts);
-  if (typeof overlap === 'object' && overlap !== null) return { refusal: overlap };
+  if (!('overlapReason' in overlap)) return { refusal: overlap };
   const taken = refuseTaken(after, facts);
   if (taken !== null) return { refusal: taken };
-  return { refusal: null, mapping: { ...after, overlapReason: overlap } };
+  return { refusal: null, mapping: { ...after, ...overlap } };
 }
 
 function refuseNoStation({ platformStationId }: MappingRequest, facts: MappingFacts): MappingRefusal | null {
@@ -123,19 +127,21 @@ function judgeOverlap(
   after: MappingFields,
   requested: MappingRequest,
   { others }: MappingFacts,
-): string | null | MappingRefusal {
+): Pick<MappingFields, 'overlapReason'> | MappingRefusal {
   const { platformStationId } = after;
-  if (platformStationId === null) return null;
+  if (platformStationId === null) return { overlapReason: null };
   const shared = others.flatMap((other) => {
     const period = overlapOf(after, other);
     return period === null ? [] : [{ other, period }];
   });
-  const known = before?.platformStationId === platformStationId ? before : null;
-  const added = shared.filter(({ period }) => known === null || reachesBeyond(period, known));
-  if (added.length === 0) return shared.length === 0 ? null : (known?.overlapReason ?? null);
-  if (requested.overlapAllowedBecause !== undefined) return requested.overlapAllowedBecause;
+  if (shared.length === 0) return { overlapReason: null };
+  const previous = before?.platformStationId === platformStationId ? before : null;
+  const newlyShared = shared.filter(({ period }) => previous === null || reachesBeyond(period, previous));
+  if (newlyShared.length === 0) return { overlapReason: previous?.overlapReason ?? null };
+  if (requested.overlapAllowedBecause !== undefined)
+    return { overlapReason: requested.overlapAllowedBecause };
   const overlapText = joinTexts(
-    added.map(({ other, period }) => {
+    newlyShared.map(({ other, period }) => {
       const shown = periodText(period);
       return {
         en: `station ${other.partnerStationNo} of partner ${other.partnerOrgId} (${other.partnerName}) is also mapped to it ${shown.en}`,
@@ -143,7 +149,7 @@ function judgeOverlap(
       };
     }),
   );
-  const overlaps = added.map(({ other, period }) => ({
+  const overlaps = newlyShared.map(({ other, period }) => ({
     partnerOrgId: other.partnerOrgId,
     partnerName: other.partnerName,
     partnerStationNo: other.partnerStationNo,
@@ -177,7 +183,7 @@ function refuseLeavingBills(
   const { bills } = facts;
   const refusal = refuseMove(before, after, facts) ?? refuseOpenBills(before, after, facts);
   if (refusal !== null) return refusal;
-  const affected = changesIdentity(before, after) ? bills : bills.filter(isCutOff(before, after));
+  const affected = changesIdOrCompany(before, after) ? bills : bills.filter(isCutOff(before, after));
   if (affected.length === 0 || reason !== null) return null;
   return {
     kind: 'invalid',
@@ -218,19 +224,21 @@ function refuseMove(
 }
 
 /** Bills with these statuses need no further payment. */
-const CLOSED = new Set(['PAID', 'SETTLED', 'UNQUALIFIED', 'NOT_APPLICABLE']);
+const CLOSED_STATUSES = new Set(['PAID', 'SETTLED', 'UNQUALIFIED', 'NOT_APPLICABLE']);
 
 /** The partner could no longer correct a bill outside the mapping's months, but it could still be paid. */
 function refuseOpenBills(
   before: MappingFields,
   after: MappingFields,
-  { bills, monthsOnTheWay }: MappingFacts,
+  { bills, monthsInProgress }: MappingFacts,
 ): MappingRefusal | null {
-  const open = bills.filter((bill) => !CLOSED.has(bill.paymentStatus)).map((bill) => bill.billYearMonth);
-  const left = [...open, ...monthsOnTheWay].filter((billYearMonth) =>
+  const open = bills
+    .filter((bill) => !CLOSED_STATUSES.has(bill.paymentStatus))
+    .map((bill) => bill.billYearMonth);
+  const losingMapping = [...open, ...monthsInProgress].filter((billYearMonth) =>
     isCutOff(before, after)({ billYearMonth }),
   );
-  const months = [...new Set(left)].sort();
+  const months = [...new Set(losingMapping)].sort();
   if (months.length === 0) return null;
   return {
     kind: 'conflict',
@@ -247,12 +255,13 @@ function refuseOpenBills(
   };
 }
 
+/** Returns a test for bills whose month the mapping includes before the change, but not after it. */
 function isCutOff(before: MappingFields, after: MappingFields) {
   return ({ billYearMonth }: Pick<StationBill, 'billYearMonth'>) =>
     isActive(before, billYearMonth) && !isActive(after, billYearMonth);
 }
 
-function changesIdentity(before: MappingFields, after: MappingFields): boolean {
+function changesIdOrCompany(before: MappingFields, after: MappingFields): boolean {
   return (['partnerStationId', 'projectCompanyId', 'projectCompanyName'] as const).some(
     (field) => before[field] !== after[field],
   );

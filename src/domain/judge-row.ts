@@ -19,11 +19,13 @@ export interface RowToJudge {
   /** Null if the partner did not send it. */
   readonly partnerStationId: string | null;
   readonly month: string;
+  /** JSON pointers into the request body, such as `/stations/0` and `/stations/0/bills/3`. */
   readonly stationPointer: string;
   readonly billPointer: string;
 }
 
 export interface RowContext {
+  /** Null if the partner has no station with this number. */
   readonly mapping: MappedStation | null;
   /**
    * JSON pointer to an earlier row for the same station and month that was accepted; null if there is none. Refused
@@ -65,6 +67,7 @@ export function judgeRow(row: RowToJudge, context: RowContext): Refusal | null {
       zh: `电站 "${row.stationNo}" 的 ${row.month} 账期只能有一笔账单。本次推送中 ${context.acceptedBefore} 处的账单已接收。`,
     });
   }
+  // Locks belong to platform stations, so a station without one cannot be locked.
   if (mapping.platformStationId === null || context.lock === 'FREE') return null;
   if (context.lock === 'LOCKED') {
     return refusal('PAYMENT_LOCKED', row.billPointer, {

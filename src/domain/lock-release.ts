@@ -1,12 +1,17 @@
 /**
  * Lock releases without the database: the reasons, which locks each reason releases, and the identity of a release task
  * (LCK-1, LCK-4, LCK-9, LCK-13, LCK-15, LCK-27).
+ *
+ * A lock is `RESERVED` while its version of a payment order is submitted, and becomes `ACTIVE` after the version was
+ * published. The *submission* is all bills of that version; a *selection* is some of them. The identity is stored three
+ * times in the task: as data, as a readable business key, and as a code (a hash of the key).
  */
 import { createHash } from 'node:crypto';
 import { compareIds } from './compare-ids.ts';
 import type { Text } from './text.ts';
 
 export const LOCK_RELEASE_TASK_TYPE = 'RESIDENT_INCOME_PAYMENT_LOCK_RELEASE';
+/** A fixed marker in the task's data, which shows that the data belongs to a lock release. */
 export const LOCK_RELEASE_SCENE = 'LOCK_RELEASE';
 export const LOCK_RELEASE_ATTEMPTS_MAX = 3;
 /** The maximum number of order bills in one task. For more bills, several tasks are created. */
@@ -29,6 +34,7 @@ export const LOCK_RELEASE_REASONS = [
 ] as const;
 
 export type LockReleaseReason = (typeof LOCK_RELEASE_REASONS)[number];
+/** A lock is live until it is released. */
 export const LIVE_LOCK_STATUSES = ['RESERVED', 'ACTIVE'] as const;
 export type LiveLockStatus = (typeof LIVE_LOCK_STATUSES)[number];
 
@@ -67,6 +73,7 @@ export function needsSelection(reason: LockReleaseReason): boolean {
 
 /** The statuses of the locks that a reason releases (LCK-15). */
 export function releasedStatuses(reason: LockReleaseReason): readonly LiveLockStatus[] {
+  // After a rejected audit, the order keeps its bills until it is revised or voided.
   if (reason === 'REVIEW_REJECTED') return [];
   return stopsAtPublishBoundary(reason) ? ['RESERVED'] : LIVE_LOCK_STATUSES;
 }
@@ -125,6 +132,7 @@ export function lockReleaseData(identity: LockReleaseIdentity): LockReleaseTaskD
 export interface RequestedRelease {
   readonly paymentOrderVersionId: string;
   readonly lockReleaseReason: string;
+  /** Null if the request does not say which bills. */
   readonly selection: LockReleaseSelection | null;
   readonly note?: string | undefined;
 }
@@ -210,14 +218,15 @@ export function readIdentity(task: StoredIdentity): StoredJudgement {
   const versionId = String(data.paymentOrderVersionId ?? '');
   const reason = data.lockReleaseReason;
   const ids = data.orderBillIds ?? null;
-  if (!isPositiveId(versionId)) return { fault: 'paymentOrderVersionId is no id' };
+  if (!isPositiveId(versionId)) return { fault: 'paymentOrderVersionId is not a valid id' };
   if (!isLockReleaseReason(reason)) return { fault: 'the reason is not known' };
-  if (data.taskScene !== LOCK_RELEASE_SCENE) return { fault: 'the scene is another' };
-  if (ids !== null && !isIdList(ids)) return { fault: 'orderBillIds holds what is no id' };
+  if (data.taskScene !== LOCK_RELEASE_SCENE) return { fault: 'taskScene is not LOCK_RELEASE' };
+  if (ids !== null && !isIdList(ids)) return { fault: 'orderBillIds is not a list of valid ids' };
   const identity = { paymentOrderVersionId: versionId, lockReleaseReason: reason, orderBillIds: ids };
   const key = lockReleaseKey(identity);
   if (key !== task.businessKey) return { fault: `the business key is not ${key}` };
-  if (lockReleaseCode(key) !== task.taskCode) return { fault: 'the code is not that of its key' };
+  if (lockReleaseCode(key) !== task.taskCode)
+    return { fault: 'the task code does not match the business key' };
   return { identity };
 }
 

@@ -1,4 +1,8 @@
-/** An import of station mappings: the result of each row of an uploaded file. */
+/**
+ * An import of station mappings: the result of each row of an uploaded file.
+ *
+ * A file is first only checked (`CHECKED`). When a person starts the import, a background task saves its rows.
+ */
 import type { MappingField, MappingRequest } from './station-mapping.ts';
 import { Activation, TaskStatus } from './task-status.ts';
 import type { Text } from './text.ts';
@@ -13,7 +17,7 @@ export interface ImportRow {
   /** Counted as in the spreadsheet. */
   readonly rowNo: number;
   readonly partnerStationNo: string | null;
-  /** Null if the row could not be read. */
+  /** The change to save; null if the check found that the row is refused or changes nothing. */
   readonly requested: MappingRequest | null;
   readonly outcome: RowOutcome;
   readonly refusal: RowRefusal | null;

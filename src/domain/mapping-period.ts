@@ -7,6 +7,7 @@ export interface MappingPeriod {
   readonly activeToMonth: string | null;
 }
 
+/** Later than every real month. Months are `YYYY-MM`, so they can be compared and sorted as texts. */
 const NO_END = '9999-12';
 const endOf = (period: MappingPeriod) => period.activeToMonth ?? NO_END;
 
@@ -16,10 +17,10 @@ export function isActive(period: MappingPeriod, month: string): boolean {
 
 /** @returns the months that both periods have in common; null if there are none */
 export function overlapOf(one: MappingPeriod, other: MappingPeriod): MappingPeriod | null {
-  const activeFromMonth = [one.activeFromMonth, other.activeFromMonth].sort()[1]!;
-  const end = [endOf(one), endOf(other)].sort()[0]!;
-  if (end < activeFromMonth) return null;
-  return { activeFromMonth, activeToMonth: end === NO_END ? null : end };
+  const laterStart = [one.activeFromMonth, other.activeFromMonth].sort()[1]!;
+  const earlierEnd = [endOf(one), endOf(other)].sort()[0]!;
+  if (earlierEnd < laterStart) return null;
+  return { activeFromMonth: laterStart, activeToMonth: earlierEnd === NO_END ? null : earlierEnd };
 }
 
 /** Whether the first period has a month that the second one has not. */

@@ -1,4 +1,4 @@
-/** The possible answers to "where is the rent of this month?", and who must act next. */
+/** The possible answers to "where is the rent of this month?" for one station. `month-outcome.ts` chooses one. */
 export const OUTCOME_CODES = [
   'PAID',
   'PARTIALLY_PAID',
@@ -7,6 +7,7 @@ export const OUTCOME_CODES = [
   'PAYMENT_FAILED',
   'READY_FOR_PAYMENT',
   'NOTHING_DUE',
+  /** The partner pays its households itself. */
   'NOT_PAID_BY_US',
   'WAITS_FOR_VERIFICATION',
   'UNQUALIFIED',
@@ -18,10 +19,13 @@ export const OUTCOME_CODES = [
   'PROCESSING_FAILED',
   'MAPPING_INCOMPLETE',
   'NOT_SENT',
+  /** There is no bill, but the month has not ended. */
   'NOT_DUE_YET',
+  /** There is no bill, and the station's mapping does not include the month. */
   'NOT_EXPECTED',
 ] as const;
 export type OutcomeCode = (typeof OUTCOME_CODES)[number];
 
+/** Who must act next, so that the rent gets paid. */
 export const ACTORS = ['PARTNER', 'CLERK', 'OPERATOR', 'NOBODY'] as const;
 export type Actor = (typeof ACTORS)[number];

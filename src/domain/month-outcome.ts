@@ -19,6 +19,7 @@ export interface MonthPush {
   readonly rent: string;
   readonly place: PlaceName;
   readonly reason: string | null;
+  /** For a refused row: the JSON pointer to the error in the request. */
   readonly pointer: string | null;
   readonly message: string | null;
 }
@@ -34,6 +35,7 @@ export interface MonthBill {
   readonly unqualifiedReason: string | null;
 }
 
+/** All stored data about one station and month. A part that does not exist is null. */
 export interface MonthFacts {
   readonly month: string;
   readonly currentMonth: string;
@@ -55,6 +57,7 @@ export interface MonthFacts {
     readonly preRentCheckResult: string | null;
     readonly preRentCheckReason: string | null;
   } | null;
+  /** The bill lock of the payment order that contains the bill. */
   readonly lock: {
     readonly orderBillId: string | null;
     readonly paymentOrderId: string;
@@ -75,6 +78,7 @@ export interface MonthFacts {
   } | null;
 }
 
+/** The values for the outcome's sentence. Each code has only those that its sentence needs. */
 export interface OutcomeParameters {
   readonly partnerName?: string;
   readonly amount?: string;
@@ -99,6 +103,7 @@ export interface MonthOutcome {
   readonly parameters: OutcomeParameters;
 }
 
+/** The first outcome that applies decides. Each function returns null if its outcome does not apply. */
 export function outcomeOf(facts: MonthFacts): MonthOutcome {
   return (
     outcomeIfPaid(facts) ??
@@ -124,7 +129,7 @@ function lastPaidTime(payments: MonthFacts['payments']): string | undefined {
 }
 
 function outcomeIfLocked({ lock, pushes, bill, failedPayment }: MonthFacts): MonthOutcome | null {
-  // After a failed payment, the bill's lock is released within seconds.
+  // After a failed payment, the bill's lock is released within seconds, so it is ignored already.
   if (lock === null || (failedPayment !== null && lock.orderBillId === failedPayment.orderBillId))
     return null;
   const holder = {
@@ -136,8 +141,8 @@ function outcomeIfLocked({ lock, pushes, bill, failedPayment }: MonthFacts): Mon
   const [latest] = pushes;
   if (latest?.reason === 'PAYMENT_LOCKED')
     return outcome('PUSH_BLOCKED_BY_PAYMENT', 'NOBODY', { ...holder, pushId: latest.pushId });
-  const rest = bill === null ? undefined : moneyText(unpaidOf(bill));
-  return outcome('IN_PAYMENT', 'NOBODY', { ...holder, amount: rest });
+  const unpaid = bill === null ? undefined : moneyText(unpaidOf(bill));
+  return outcome('IN_PAYMENT', 'NOBODY', { ...holder, amount: unpaid });
 }
 
 /** A verified bill can be paid, even if a later correction of it was refused. */

@@ -22,17 +22,19 @@ export function isBillMonth(text: string): boolean {
  */
 export function monthSpellings(month: string): string[] {
   const [year, number] = month.split('-') as [string, string];
-  const short = String(Number(number));
-  const separated = ['-', '/', '.'].flatMap((sign) => [number, short].map((one) => `${year}${sign}${one}`));
-  const ways = [
+  const withoutZero = String(Number(number));
+  const separated = ['-', '/', '.'].flatMap((sign) =>
+    [number, withoutZero].map((one) => `${year}${sign}${one}`),
+  );
+  const spellings = [
     month,
     ...separated,
     `${year}${number}`,
     `${year}年${number}月`,
-    `${year}年${short}月`,
+    `${year}年${withoutZero}月`,
     `${month}-01`,
   ];
-  return [...new Set(ways)];
+  return [...new Set(spellings)];
 }
 
 /** @param months the number of months to add; may be negative */

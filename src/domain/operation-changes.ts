@@ -1,5 +1,9 @@
 /**
  * Describes the changes in an audit entry for people: with words for fields and values, and readable amounts and times.
+ *
+ * An entry has the JSON objects `before` and `after`. Each field in which they differ gives one line, for example
+ * "paused: no → yes". `AUDIT_FIELDS` has the label of each known field. A field `results` (payment results) is summed up
+ * instead.
  */
 import type { Language, Text } from './text.ts';
 import { PAYMENT_STATUS_WORDS, RELEASE_REASON_WORDS, VERIFICATION_WORDS } from './words/bills.ts';
@@ -42,7 +46,7 @@ const field = (en: string, zh: string, words?: Words): Field => ({
 });
 const money = (en: string, zh: string): Field => ({ name: { en, zh }, isMoney: true });
 
-const CHOICES: Words = {
+const SELECTION_CHANGES: Words = {
   ADD: { en: 'add', zh: '添加' },
   REMOVE: { en: 'remove', zh: '移除' },
   REPLACE: { en: 'select again', zh: '重新选择' },
@@ -52,7 +56,7 @@ const SIGNING: Words = {
   OPTIONAL: { en: 'signatures optional', zh: '可选签名' },
   REQUIRED: { en: 'signatures required', zh: '必须签名' },
 };
-const MODES: Words = {
+const SESSION_MODES: Words = {
   NEW: { en: 'new payment order', zh: '新付款单' },
   REVISE: { en: 'revision', zh: '修改付款单' },
 };
@@ -61,7 +65,7 @@ const ACTIVATION: Words = {
   STOPPED: { en: 'stopped', zh: '已停止' },
 };
 const SELECTIONS: Words = { WHOLE_SUBMISSION: { en: 'all', zh: '全部' } };
-const OUTCOMES: Words = {
+const PAYMENT_OUTCOMES: Words = {
   PAID: { en: 'Paid', zh: '已付' },
   FAILED: { en: 'Payment failed', zh: '付款失败' },
   REVERSED: { en: 'Reversed', zh: '已冲销' },
@@ -69,7 +73,7 @@ const OUTCOMES: Words = {
 const YES: Text = { en: 'yes', zh: '是' };
 const NO: Text = { en: 'no', zh: '否' };
 
-const FIELDS: Readonly<Record<string, Field>> = {
+export const AUDIT_FIELDS: Readonly<Record<string, Field>> = {
   activation: field('work', '运行', ACTIVATION),
   activeFromMonth: field('active from', '启用账期'),
   activeToMonth: field('active to', '结束账期'),
@@ -78,7 +82,7 @@ const FIELDS: Readonly<Record<string, Field>> = {
   billYearMonth: field('month', '账期'),
   bills: field('selected bills', '所选账单'),
   caps: field('slots', '并发数'),
-  change: field('selection', '选择', CHOICES),
+  change: field('selection', '选择', SELECTION_CHANGES),
   clean: field('nothing found', '无异常'),
   creatorUserId: field('responsible', '负责人'),
   cutOffMonth: field('up to month', '截止账期'),
@@ -93,7 +97,7 @@ const FIELDS: Readonly<Record<string, Field>> = {
   leftOut: field('left out', '未处理'),
   live: field('valid', '有效'),
   lockReleaseReason: field('release', '释放原因', RELEASE_REASON_WORDS),
-  mode: field('for', '用途', MODES),
+  mode: field('for', '用途', SESSION_MODES),
   months: field('months', '账期'),
   name: field('name', '名称'),
   orderBills: field('bills of the order', '付款单原有账单'),
@@ -129,7 +133,7 @@ const FIELDS: Readonly<Record<string, Field>> = {
   verdictReset: field('verification lost', '校核已失效'),
 };
 
-/** Fields whose names match this are technical and are hidden, unless `FIELDS` has a word for them. */
+/** Fields whose names match this are technical and are hidden, unless `AUDIT_FIELDS` has a word for them. */
 const TECHNICAL = /(Id|Ids|No|Code|Codes|Keys|Count|Selection|replaced)$/;
 const MONTH = /^\d{4}-\d{2}$/;
 const INSTANT = /^\d{4}-\d{2}-\d{2}T/;
@@ -144,19 +148,19 @@ export function describeChanges(
   const names = [...new Set([...Object.keys(before), ...Object.keys(after)])].filter(
     (name) => name !== 'results' && isVisibleChange(name, before[name], after[name]),
   );
-  const read = (name: string, value: unknown) => readValue(value, FIELDS[name], language, formats);
+  const format = (name: string, value: unknown) => formatValue(value, AUDIT_FIELDS[name], language, formats);
   return [
     ...describeResults(after.results, language, formats),
     ...names.map((name) => ({
       field: nameOf(name, language),
-      before: name in before ? read(name, before[name]) : null,
-      after: read(name, after[name]),
+      before: name in before ? format(name, before[name]) : null,
+      after: format(name, after[name]),
     })),
   ];
 }
 
 function isVisibleChange(name: string, before: unknown, after: unknown): boolean {
-  if (FIELDS[name] === undefined && TECHNICAL.test(name)) return false;
+  if (AUDIT_FIELDS[name] === undefined && TECHNICAL.test(name)) return false;
   const [one, other] = [before, after].map((value) => (isEmpty(value) ? null : JSON.stringify(value)));
   return one !== other;
 }
@@ -167,11 +171,15 @@ function isEmpty(value: unknown): boolean {
   );
 }
 
+/** The label of a field. In a partner's numbers of slots (`caps`), the field names are names of stages. */
 function nameOf(name: string, language: Language): string {
-  return FIELDS[name]?.name[language] ?? STAGE_WORDS[name as keyof typeof STAGE_WORDS]?.[language] ?? name;
+  return (
+    AUDIT_FIELDS[name]?.name[language] ?? STAGE_WORDS[name as keyof typeof STAGE_WORDS]?.[language] ?? name
+  );
 }
 
-function readValue(
+/** A list of objects is shown by its length, and a single object by its fields. */
+function formatValue(
   value: unknown,
   definition: Field | undefined,
   language: Language,
@@ -188,7 +196,7 @@ function readValue(
   if (Array.isArray(value))
     return value.some((one) => typeof one === 'object')
       ? formats.count(value.length)
-      : value.map((one) => readValue(one, definition, language, formats)).join(', ');
+      : value.map((one) => formatValue(one, definition, language, formats)).join(', ');
   return describeChanges({ before: null, after: value }, language, formats)
     .map((one) => `${one.field} ${one.after}`)
     .join(', ');
@@ -198,11 +206,11 @@ function readValue(
 function describeResults(results: unknown, language: Language, formats: ReadableFormats): ChangedField[] {
   if (!Array.isArray(results)) return [];
   const byOutcome = Map.groupBy(results.map(asRecord), ({ outcome }) => String(outcome));
-  return [...byOutcome].map(([outcome, some]) => {
-    const count = formats.count(some.length);
-    const sum = sumOfAmounts(some.flatMap(({ amount }) => (typeof amount === 'string' ? [amount] : [])));
+  return [...byOutcome].map(([outcome, ofOutcome]) => {
+    const count = formats.count(ofOutcome.length);
+    const sum = sumOfAmounts(ofOutcome.flatMap(({ amount }) => (typeof amount === 'string' ? [amount] : [])));
     return {
-      field: OUTCOMES[outcome]?.[language] ?? outcome,
+      field: PAYMENT_OUTCOMES[outcome]?.[language] ?? outcome,
       before: null,
       after: sum === null ? count : `${count} (${formats.money(sum)})`,
     };

@@ -27,6 +27,7 @@ const KINDS: readonly (readonly [prefix: string, kind: SubjectKind])[] = [
   ['PAYMENT_SESSION_', 'SESSION'],
   ['PAYMENT_', 'ORDER'],
   ['LOCK_RELEASE', 'RELEASE'],
+  // A manual run may concern many tasks, so it has no single subject.
   ['TASK_RUN', 'OTHER'],
   ['TASK_', 'TASK'],
   ['STAGE_', 'STAGE'],

@@ -3,7 +3,9 @@
  * send no versions, `dataVersion` is 0.
  */
 export interface OrderNumber {
+  /** The partner's own version number of the bill. */
   readonly dataVersion: string;
+  /** The ascending number that a push gets when it is accepted. */
   readonly acceptNo: string;
 }
 

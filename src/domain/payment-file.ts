@@ -30,7 +30,7 @@ export type RowVerdict =
   | { readonly kind: 'known'; readonly orderBillId: string }
   | { readonly kind: 'refused'; readonly why: Text };
 
-const PAID: ReadonlySet<string> = new Set([
+const WORDS_FOR_PAID: ReadonlySet<string> = new Set([
   'paid',
   'success',
   'succeeded',
@@ -40,22 +40,30 @@ const PAID: ReadonlySet<string> = new Set([
   '已付',
   '已付款',
 ]);
-/** Without “未付”: the bank may still pay such a bill, and after a failure the bill can be paid again. */
-const FAILED: ReadonlySet<string> = new Set(['failed', 'failure', '失败', '付款失败', '退票']);
-const RESULTS: ReadonlySet<string> = new Set(['PAYMENT_SUCCESS', 'PARTIAL_PAYMENT', 'PAYMENT_FAIL']);
+/**
+ * “未付” (unpaid) is left out on purpose. The bank may still pay such a bill, and recording a failure would allow a
+ * second payment.
+ */
+const WORDS_FOR_FAILED: ReadonlySet<string> = new Set(['failed', 'failure', '失败', '付款失败', '退票']);
+const RELEASE_REASONS_OF_RESULTS: ReadonlySet<string> = new Set([
+  'PAYMENT_SUCCESS',
+  'PARTIAL_PAYMENT',
+  'PAYMENT_FAIL',
+]);
 
 /** @param bill undefined if the version does not contain the bill */
 export function judgePaymentRow(row: PaymentRow, bill: NamedOrderBill | undefined): RowVerdict {
   if (bill === undefined) return refuse('This payment order has no such bill.', '该付款单中没有这张账单。');
   const { orderBillId } = bill;
-  const wasReleasedByResult = !bill.held && bill.releaseReason !== null && RESULTS.has(bill.releaseReason);
+  const wasReleasedByResult =
+    !bill.held && bill.releaseReason !== null && RELEASE_REASONS_OF_RESULTS.has(bill.releaseReason);
   if (bill.hasResult || wasReleasedByResult)
     return findContradiction(row, bill) ?? { kind: 'known', orderBillId };
   if (!bill.held)
     return refuse('The payment order does not hold this bill any more.', '付款单已不再占用这张账单。');
   const result = resultIn(row);
-  if (FAILED.has(result)) return { kind: 'failed', orderBillId };
-  if (!PAID.has(result))
+  if (WORDS_FOR_FAILED.has(result)) return { kind: 'failed', orderBillId };
+  if (!WORDS_FOR_PAID.has(result))
     return refuse(
       `The payment result “${row.paymentResult}” is not known. Write “paid” or “failed”.`,
       `无法识别付款结果“${row.paymentResult}”。请填写“成功”或“失败”。`,
@@ -74,18 +82,18 @@ function resultIn({ paymentResult }: PaymentRow): string {
 }
 
 /**
- * A row that says something else than the recorded result is no repeat of it. If it were taken for one, a returned
- * payment would stay recorded as paid, and a bill that the bank has paid after all would be paid again.
+ * Refuses a row that contradicts the recorded result. If such a row were ignored as a repetition, a returned payment
+ * would stay recorded as paid, and a bill that the bank has paid after all would be paid again.
  */
 function findContradiction(row: PaymentRow, { paid }: NamedOrderBill): RowVerdict | null {
   const isPaid = !amount(paid).isZero();
   const result = resultIn(row);
-  if (FAILED.has(result) && isPaid)
+  if (WORDS_FOR_FAILED.has(result) && isPaid)
     return refuse(
       `The file says that the payment failed, but ${paid} is recorded as paid. If the money came back, the payment must be reversed.`,
       `文件写明付款失败，但系统已录入付款 ${paid}。如款项已退回，须冲销该付款。`,
     );
-  if (!PAID.has(result) || isPaid) return null;
+  if (!WORDS_FOR_PAID.has(result) || isPaid) return null;
   return refuse(
     'The file says that the bill was paid, but its payment is recorded as failed or reversed. Ask the bank before you pay the bill again.',
     '文件写明已付款，但系统记录为付款失败或已冲销。再次付款前请先与银行核实。',

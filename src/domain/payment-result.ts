@@ -13,15 +13,15 @@ export type PaymentMeaning =
   | { readonly kind: 'in-full' | 'in-part'; readonly paid: string };
 
 export function meaningOfPayment(paidNow: string, bill: OrderBillPaid): PaymentMeaning {
-  const now = amount(paidNow);
-  if (now.lessThanOrEqualTo(0)) return { kind: 'refused', code: 'AMOUNT_NOT_POSITIVE' };
-  const paid = amount(bill.paid).plus(now);
-  const whole = amount(bill.amount);
-  if (paid.greaterThan(whole)) return { kind: 'refused', code: 'MORE_THAN_THE_BILL' };
-  return { kind: paid.equals(whole) ? 'in-full' : 'in-part', paid: moneyText(paid) };
+  const payment = amount(paidNow);
+  if (payment.lessThanOrEqualTo(0)) return { kind: 'refused', code: 'AMOUNT_NOT_POSITIVE' };
+  const paid = amount(bill.paid).plus(payment);
+  const billAmount = amount(bill.amount);
+  if (paid.greaterThan(billAmount)) return { kind: 'refused', code: 'MORE_THAN_THE_BILL' };
+  return { kind: paid.equals(billAmount) ? 'in-full' : 'in-part', paid: moneyText(paid) };
 }
 
 /** A reversal always takes back the whole amount of one payment. */
-export function reversalOf(paidThen: string): string {
-  return moneyText(amount(paidThen).negated());
+export function reversalOf(paymentAmount: string): string {
+  return moneyText(amount(paymentAmount).negated());
 }

@@ -1,10 +1,12 @@
 /** The payment statuses of a bill. `projection.ts` decides which one it has. */
 export const PAYMENT_STATUSES = [
+  /** The partner pays its households itself. */
   'NOT_APPLICABLE',
   'UNQUALIFIED',
   'NOT_VERIFIED',
   'PAID',
   'PARTIALLY_PAID',
+  /** Nothing was paid and nothing is due, for example because the deduction covers the rent. */
   'SETTLED',
   'PAYABLE',
   'PRE_RENT_NOT_CHECKED',

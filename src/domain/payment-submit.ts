@@ -1,6 +1,9 @@
 /**
  * The states of a payment submit (sessions, versions, phases), and the identity of the task for each phase (DEC-10,
  * PAY-2).
+ *
+ * A clerk selects bills in a *session*, for a new payment order or to revise one. Submitting the session creates a
+ * *version* of the order, in four *phases*. A *batch* is the row that shows the progress of one phase.
  */
 
 export type SessionMode = 'NEW' | 'REVISE';
@@ -10,6 +13,7 @@ export const SESSION_STATUSES = [
   'SUBMITTING',
   'SUBMIT_FAILED',
   'PUBLISHING',
+  /** The version is published, and its reserved bill locks are being activated. */
   'PUBLISHED_LOCK_SYNCING',
   'PUBLISHED',
   'CANCELLED',
@@ -38,10 +42,11 @@ export interface SubmitTaskData {
 /** @returns null if the data does not contain a valid version and phase */
 export function readSubmitData(data: unknown): SubmitTaskData | null {
   const task = data as SubmitTaskData | null;
-  const isOfVersion = /^\d+$/.test(String(task?.paymentOrderVersionId));
-  return task !== null && isOfVersion && SUBMIT_PHASES.includes(task.phase) ? task : null;
+  const hasVersionId = /^\d+$/.test(String(task?.paymentOrderVersionId));
+  return task !== null && hasVersionId && SUBMIT_PHASES.includes(task.phase) ? task : null;
 }
 
+/** The business key of a phase's task. Its task code (below) differs only in the fixed prefix. */
 export function submitTaskKey(paymentOrderVersionId: string, phase: string): string {
   return `PAYMENT_SUBMIT:${paymentOrderVersionId}:${phase}`;
 }
@@ -91,7 +96,10 @@ export function isUnpublished(status: VersionStatus): status is 'BUILDING' | 'BU
   return status === 'BUILDING' || status === 'BUILT';
 }
 
-/** The state of a session whose invalid revision was closed. The cleanup of the session cancels it (SES-1). */
+/**
+ * A revision is invalid if it does not belong to its order and the order's creator (`revise.ts`). After its locks were
+ * released, its session is "closed out": it has these values until the stage `session-cleanup` cancels it (SES-1).
+ */
 export const CLOSED_OUT = {
   mode: 'REVISE',
   status: 'SUBMIT_FAILED',

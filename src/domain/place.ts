@@ -5,21 +5,28 @@
 import type { StageName } from './stage.ts';
 
 export const Place = {
+  /** Refused because of its data. */
   INVALID: 1,
+  /** Refused by the check for payment locks. */
   LOCKED: 2,
   STATION_PENDING: 3,
   STATION_FAILED: 4,
+  /** Not written, because a later push had written the bill already. */
   STALE: 5,
+  /** Written, but replaced by a later push before its processing ended. */
   SUPERSEDED: 6,
   DIFF_PENDING: 7,
   DIFF_FAILED: 8,
   PAYMENT_DISABLED: 9,
   ACCOUNT_PENDING: 10,
   ACCOUNT_FAILED: 11,
+  /** The refresh of its account failed repeatedly, and the task continued without it. */
   SKIPPED: 12,
   SNAPSHOT_PENDING: 13,
   SNAPSHOT_FAILED: 14,
+  /** Processed, but the month has no snapshot from which bills are selected for payment. */
   NO_SNAPSHOT: 15,
+  /** Completely processed: the snapshot shows this bill. */
   CURRENT: 16,
   CANCELLED: 17,
 } as const;
@@ -49,8 +56,8 @@ interface PlaceMeaning {
 }
 
 /**
- * A bill can become SUPERSEDED or CANCELLED at several stages. For these, `leftAt` of the row decides, not `reached`
- * (DEC-22).
+ * A bill can become SUPERSEDED or CANCELLED at several stages. So its row also stores the first funnel stage that it
+ * did not reach (`left_at`), which takes precedence over `reached` (DEC-22).
  */
 export const PLACE_MEANINGS: Readonly<Record<PlaceName, PlaceMeaning>> = {
   INVALID: { reached: 'requested', kind: 'exception' },
@@ -106,7 +113,7 @@ const PLACE_NAMES = new Map<number, PlaceName>(
 /** @throws Error if the number is not a place */
 export function placeName(place: number): PlaceName {
   const name = PLACE_NAMES.get(place);
-  if (name === undefined) throw new Error(`${place} is no place`);
+  if (name === undefined) throw new Error(`${place} is not a place`);
   return name;
 }
 

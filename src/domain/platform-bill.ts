@@ -27,7 +27,9 @@ export interface PlatformBillFacts {
   readonly currentMonth: string;
   readonly stationExists: boolean;
   readonly stationMapped: boolean;
+  /** The number of our accounts for this partner and station. More than one is an error in the data. */
   readonly accountCount: number;
+  /** Whether a payment order has locked the month. */
   readonly locked: boolean;
   /** Null if there never was a bill. */
   readonly bill: { readonly deleted: boolean; readonly amounts: PlatformBillAmounts } | null;
@@ -47,8 +49,7 @@ export interface PlatformBillFault {
 }
 
 /**
- * The checks stand in their order of precedence: errors that the client must correct come before those that pass by
- * themselves.
+ * The checks stand in their order of precedence: errors that the client must correct come before temporary ones.
  * @returns null if the request is allowed
  */
 export function faultOfPlatformBill(
@@ -88,6 +89,7 @@ export function effectOf(
   const after = requested.amounts;
   const resetsVerdict = AMOUNTS.some((name) => !amount(before?.[name]).equals(amount(after[name])));
   if (before === null) return { outcome: 'CREATED', resetsVerdict };
+  // Stricter than the comparison above: here a missing amount differs from 0.00.
   const same = AMOUNTS.every((name) => before[name] === after[name]);
   return same ? { outcome: 'UNCHANGED', resetsVerdict: false } : { outcome: 'CHANGED', resetsVerdict };
 }

@@ -1,5 +1,6 @@
 /**
- * Computes the payment status and the payable amount of a station's month. The first condition that matches decides
+ * Computes the payment status and the payable amount of a station's month. They are called the *projection*, because
+ * they are derived from the bill and can be computed again at any time. The first condition that matches decides
  * (ACC-8).
  */
 import { type Amount, amount, maxOfZeroAnd, moneyText } from './money.ts';
@@ -11,7 +12,9 @@ export interface ProjectionBasis {
   readonly deduction: string | null;
   readonly freeze: string | null;
   readonly paid: string;
+  /** The clerk's verification: `VERIFIED`, `UNQUALIFIED` or `NOT_VERIFIED`. Null counts as not verified. */
   readonly partnerQueryStatus: string | null;
+  /** The result of `checkPreRent`; null if the check has not run. */
   readonly preRentCheckResult: string | null;
 }
 
@@ -22,8 +25,8 @@ export interface Projection {
 }
 
 /**
- * @param basis null if there is no partner bill. Then nothing is verified or payable, unless the partner pays itself:
- * that is checked first (DEC-20).
+ * @param basis null if the partner has no bill for the month
+ * @param paymentEnabled false if the partner pays its households itself. This is checked first (DEC-20).
  */
 export function project(basis: ProjectionBasis | null, paymentEnabled: boolean): Projection {
   const paidAmount = moneyText(amount(basis?.paid));

@@ -1,7 +1,7 @@
 /** The result of a push as a whole, for the answer to the partner (ING-5, ING-9). */
 import { centsText, MONEY_MAX_CENTS } from './decimal-text.ts';
 
-/** `REJECTED` occurs only in answers: such a push is not stored (ING-5). */
+/** `SKIPPED`: the push has no bills. `REJECTED`: all bills were refused, and the push is not stored (ING-5). */
 export type PushCode = 'ACCEPTED' | 'PARTIALLY_ACCEPTED' | 'REJECTED' | 'SKIPPED';
 
 export interface PushCounts {
@@ -23,8 +23,9 @@ export function pushCode(counts: PushCounts): PushCode {
   return counts.refused === 0 ? 'ACCEPTED' : 'PARTIALLY_ACCEPTED';
 }
 
+/** The number of bills and the sum of their rent, as the partner states them. They reveal an incomplete push. */
 export interface ControlTotals {
-  /** Null if the push has no control totals. */
+  /** Each total is null if the partner did not send it. */
   readonly count: number | null;
   readonly amount: string | null;
 }

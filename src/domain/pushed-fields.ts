@@ -13,6 +13,7 @@ const INT_MAX = 2_147_483_647;
 /** A normalised value as it is stored; null if the field is absent. */
 export type FieldValue = string | number | null;
 
+/** A received value passes through `cell` (only in CSV), `read`, `schema` and `normalise`, in this order. */
 export interface FieldSpec {
   /** Checks the value that `read` returned. */
   readonly schema: z.ZodType;
@@ -119,6 +120,7 @@ const month: FieldSpec = {
   normalise: asFieldValue,
 };
 
+/** A boolean, stored as 1 or 0. */
 const flag: FieldSpec = {
   schema: z.boolean(),
   required: false,

@@ -41,10 +41,8 @@ export function showRaw(raw: RawValue | undefined): Text {
   return sameText(shorten(text));
 }
 
-/**
- * Text of an invalid value for the content hash. Equal values give equal text, and values of different types never do.
- */
-export function rawDigestText(raw: RawValue): unknown {
+/** An invalid value in a form for the content hash. Equal values give equal JSON, and different types never do. */
+export function hashableValue(raw: RawValue): unknown {
   if (raw instanceof JsonNumber) return { number: raw.text };
   if (raw instanceof NestedValue) return { nested: raw.kind };
   if (raw instanceof RepeatedValue) return { repeated: true };

@@ -1,9 +1,14 @@
-/** Checks whether differences were stored as they were written. One error fails the whole message (DIF-8, DIF-10). */
+/**
+ * After the comparison has written differences, it reads them back from the database. This file checks that both lists
+ * agree. One error fails the whole comparison task (DIF-8, DIF-10).
+ */
 import { isMonth } from './month.ts';
 
 export interface WrittenDifference {
   readonly partnerOrgId: string;
+  /** The platform station. */
   readonly stationId: string;
+  /** The bill month, `YYYY-MM`. */
   readonly shareMonth: string;
   readonly partnerBillId: string | null;
   readonly platformBillId: string | null;
@@ -14,6 +19,7 @@ export interface WrittenDifference {
 export type ReadDifference = WrittenDifference & { readonly id: string };
 
 export interface ReadBackFault {
+  /** `NAMED_TWICE`: written twice. `BLANK_KEY`: the key is invalid. `OTHER`: stored with other bills or accounts. */
   readonly code: 'NAMED_TWICE' | 'READ_TWICE' | 'BLANK_KEY' | 'MISSING' | 'NO_ID' | 'OTHER';
   /** The business key of the difference, for messages. */
   readonly key: string;
@@ -29,8 +35,8 @@ export function faultOfReadBack(
   written: readonly WrittenDifference[],
   found: readonly ReadDifference[],
 ): ReadBackFault | null {
-  const blank = [...written, ...found].find((row) => !hasValidKey(row));
-  if (blank !== undefined) return { code: 'BLANK_KEY', key: differenceKey(blank) };
+  const withInvalidKey = [...written, ...found].find((row) => !hasValidKey(row));
+  if (withInvalidKey !== undefined) return { code: 'BLANK_KEY', key: differenceKey(withInvalidKey) };
   const writtenTwice = firstDuplicate(written.map(differenceKey));
   if (writtenTwice !== null) return { code: 'NAMED_TWICE', key: writtenTwice };
   const readTwice = firstDuplicate(found.map(differenceKey));

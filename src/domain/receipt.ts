@@ -7,8 +7,10 @@ export interface Receipt {
   /** As sent; null if it was missing or cannot be repeated in the receipt. */
   readonly partnerStationNo: string | null;
   readonly billYearMonth: string | null;
+  /** The partner's own id for the row. */
   readonly rowId: string | null;
   readonly receipt: 'ACCEPTED' | 'REFUSED';
+  /** The reason, the JSON pointer to the error in the request, and the message are null for an accepted bill. */
   readonly reason: RefusalReason | null;
   readonly pointer: string | null;
   readonly message: string | null;

@@ -62,7 +62,7 @@ export function pointerTo(parent: string, step: string | number): string {
   return `${parent}/${String(step).replaceAll('~', '~0').replaceAll('/', '~1')}`;
 }
 
-/** A pointer that is too long is replaced by that of a parent, because a shortened pointer would be wrong. */
+/** A pointer that is too long or not valid Unicode is replaced by that of a parent. A cut pointer would be wrong. */
 function fitPointer(pointer: string): string {
   let fitting = pointer.isWellFormed() ? pointer : pointer.slice(0, pointer.lastIndexOf('/'));
   while (lengthOf(fitting) > POINTER_LENGTH_MAX) fitting = fitting.slice(0, fitting.lastIndexOf('/'));
@@ -78,13 +78,13 @@ function cut(text: string, lengthMax: number): string {
 
 /** The length in code points, as the database counts characters. */
 export function lengthOf(text: string): number {
-  let pairs = 0;
+  let surrogatePairs = 0;
   for (let at = 0; at < text.length; at++) {
     const unit = text.charCodeAt(at);
     if (unit >= 0xd800 && unit <= 0xdbff && at + 1 < text.length) {
       const next = text.charCodeAt(at + 1);
-      if (next >= 0xdc00 && next <= 0xdfff) pairs += 1;
+      if (next >= 0xdc00 && next <= 0xdfff) surrogatePairs += 1;
     }
   }
-  return text.length - pairs;
+  return text.length - surrogatePairs;
 }

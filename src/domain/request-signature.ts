@@ -2,6 +2,12 @@
  * Signed requests (ING-10): HTTP Message Signatures (RFC 9421) with hmac-sha256 over method, path, query, time, nonce
  * and the `Content-Digest` of the body. This file only reads and creates signatures. The caller checks the key, the
  * time and the nonce, because that needs a clock and the database.
+ *
+ * A signed request has two headers, which are linked by a label (here `sig1`):
+ * - `Signature-Input: sig1=("@method" "@path" "@query");created=1767225600;nonce="…";keyid="…"`
+ * - `Signature: sig1=:<base64>:`
+ *
+ * The library `structured-headers` represents each value as a pair: `[0]` is the value, `[1]` its parameters.
  */
 import { createHmac, type KeyObject, timingSafeEqual } from 'node:crypto';
 import {
@@ -60,6 +66,7 @@ export type ReadSignature =
   | { readonly kind: 'refused'; readonly code: SignatureFault; readonly detail: Text }
   | { readonly kind: 'signed'; readonly signature: GivenSignature };
 
+/** Thrown only within this file. `readSignature` turns it into a result. */
 class Refusal extends Error {
   readonly code: SignatureFault;
   readonly detail: Text;
@@ -118,21 +125,21 @@ function readDictionary(name: string, field: string): Dictionary {
 }
 
 function inputOfKey(inputs: Dictionary, keyId: string): [label: string, list: InnerList] {
-  const own: [string, InnerList][] = [];
+  const matching: [string, InnerList][] = [];
   for (const [label, member] of inputs) {
     if (!isInnerList(member))
       throw malformed({
         en: `Signature-Input has no list in parentheses under the label ${label}.`,
         zh: `Signature-Input 中标签 ${label} 下没有括号列表。`,
       });
-    if (member[1].get('keyid') === keyId) own.push([label, member]);
+    if (member[1].get('keyid') === keyId) matching.push([label, member]);
   }
-  if (own.length > 1)
+  if (matching.length > 1)
     throw malformed({
-      en: `Send one signature with keyid="${keyId}", not ${own.length}.`,
-      zh: `keyid="${keyId}" 的签名只能有一个，收到 ${own.length} 个。`,
+      en: `Send one signature with keyid="${keyId}", not ${matching.length}.`,
+      zh: `keyid="${keyId}" 的签名只能有一个，收到 ${matching.length} 个。`,
     });
-  if (own[0] !== undefined) return own[0];
+  if (matching[0] !== undefined) return matching[0];
   const detail = {
     en: `No signature has keyid="${keyId}", the id of the key in Authorization. Sign with this keyid.`,
     zh: `没有 keyid="${keyId}" 的签名，该值是 Authorization 中密钥的编号。请使用此 keyid 签名。`,
@@ -231,8 +238,8 @@ function componentOf(message: SignedMessage, name: string): string {
 
 /** Compares in constant time, so that the duration tells nothing about the correct signature. */
 export function isSignedWith(secret: Uint8Array | KeyObject, signature: GivenSignature): boolean {
-  const own = macOf(secret, signature.base);
-  return own.length === signature.mac.length && timingSafeEqual(own, signature.mac);
+  const expected = macOf(secret, signature.base);
+  return expected.length === signature.mac.length && timingSafeEqual(expected, signature.mac);
 }
 
 function macOf(secret: Uint8Array | KeyObject, base: string): Buffer {

@@ -1,6 +1,8 @@
 /**
- * Decides whether a bill can be selected and reserved for payment, and which amount. For a reservation, the bill is
- * read under its guard (DEC-11, DEC-24, PAY-3).
+ * Decides whether a bill can be paid (DEC-11, DEC-24, PAY-3). This is checked twice:
+ * - `reasonAgainst` checks the bill's snapshot when a clerk selects the bill.
+ * - `judgeReservation` checks the bill itself, under its guard, when the submit locks (reserves) it and fixes the
+ *   amount.
  */
 
 import { isPayableStatus } from './payment-status.ts';
@@ -10,6 +12,7 @@ import { lacksPreRentCheck, type ProjectionBasis, project } from './projection.t
 export interface LiveLockOwner {
   readonly lockId: string;
   readonly paymentOrderId: string;
+  /** The number of the order's version that has the lock. */
   readonly dataVersion: string;
 }
 
@@ -41,33 +44,39 @@ export type Reservation =
 export function judgeReservation(bill: BillToReserve, order: ReservingOrder): Reservation {
   const { basis, lock } = bill;
   if (basis === null) return refuse('BILL_GONE');
-  const own = lock !== null && lock.paymentOrderId === order.paymentOrderId;
-  if (lock !== null && !own) return refuse(lockedBy(lock.paymentOrderId));
-  if (own && lock.dataVersion !== order.publishedVersion) return { kind: 'wait' };
+  const isOwnLock = lock !== null && lock.paymentOrderId === order.paymentOrderId;
+  if (lock !== null && !isOwnLock) return refuse(lockedBy(lock.paymentOrderId));
+  if (isOwnLock && lock.dataVersion !== order.publishedVersion) return { kind: 'wait' };
   if (bill.underWay) return refuse('WORK_UNDER_WAY');
   const { paymentStatus, currentPayable } = project(basis, bill.paymentEnabled);
   if (!isPayableStatus(paymentStatus)) return refuse(paymentStatus);
   if (basis.preRentCheckResult === 'FAIL') return refuse('PRE_RENT_FAILED');
   if (bill.paidToOther) return refuse(PAID_TO_OTHER);
-  return own ? { kind: 'keep' } : { kind: 'reserve', amount: currentPayable };
+  return isOwnLock ? { kind: 'keep' } : { kind: 'reserve', amount: currentPayable };
 }
 
 /** A bill's snapshot, and the order that has locked its station and month. */
 export interface BillToSelect {
   readonly paymentStatus: string;
+  /** The clerk's verification. */
   readonly partnerQueryStatus: string | null;
   readonly preRentCheckResult: string | null;
   readonly deduction: string;
+  /** The order and the number of its version; both are null if the bill is not locked. */
   readonly lockOrderId: string | null;
   readonly lockDataVersion: string | null;
-  /** True if another partner was paid for the month and no approval covers this bill (PAY-8). */
+  /** An SQL boolean: 1 if another partner was paid for the month and no approval covers this bill (PAY-8). */
   readonly paidToOther: number | string;
 }
 
-/** Returns why the bill cannot be selected, or null if it can. */
+/**
+ * Returns why the bill cannot be selected, or null if it can.
+ * @param bill undefined if the bill has no snapshot
+ * @param revised the order version that is being revised, whose own locks are no obstacle; null for a new order
+ */
 export function reasonAgainst(
   bill: BillToSelect | undefined,
-  own: Omit<LiveLockOwner, 'lockId'> | null,
+  revised: Omit<LiveLockOwner, 'lockId'> | null,
 ): string | null {
   if (bill === undefined) return 'NO_SNAPSHOT';
   if (bill.partnerQueryStatus !== 'VERIFIED') return bill.partnerQueryStatus ?? 'NOT_VERIFIED';
@@ -76,8 +85,9 @@ export function reasonAgainst(
   if (lacksPreRentCheck(bill)) return 'PRE_RENT_NOT_CHECKED';
   if (Number(bill.paidToOther) === 1) return PAID_TO_OTHER;
   if (bill.lockOrderId === null) return null;
-  const ours = bill.lockOrderId === own?.paymentOrderId && bill.lockDataVersion === own.dataVersion;
-  return ours ? null : lockedBy(bill.lockOrderId);
+  const isOwnLock =
+    bill.lockOrderId === revised?.paymentOrderId && bill.lockDataVersion === revised.dataVersion;
+  return isOwnLock ? null : lockedBy(bill.lockOrderId);
 }
 
 /** Why a bill cannot be selected, or was left out of an order. `LOCKED_BY_ORDER` is followed by the order's id. */

@@ -1,10 +1,10 @@
 /**
- * Reasons to keep the rows of an old push (RET-1). While one of them holds, the rows may still be needed, or could be
- * created again. See docs/decisions/retention.md.
+ * The rows of old pushes are deleted after a retention time. These are the reasons to keep them longer (RET-1). See
+ * docs/decisions/retention.md.
  */
 import { PLACE_MEANINGS, Place, type PlaceName } from './place.ts';
 
-/** The name under which the job has its leader and can be paused. */
+/** The name of the background job that deletes old data. It is used to elect the job's process and to pause it. */
 export const RETENTION_JOB = 'retention';
 
 /** In the order in which they are checked, the cheapest first. */
@@ -17,7 +17,7 @@ export const KEEP_REASONS = [
   'TASK_UNFINISHED',
   /** A station was written, but its bills are not handed over to the comparison yet. */
   'HANDOVER_OPEN',
-  /** A bill waits for a task that belongs to no push, or failed with it. */
+  /** A bill may still be processed by a task that does not belong to the push, such as a snapshot task. */
   'ROW_MAY_GO_ON',
   /** Only this row explains why a station's month was not compared, refreshed or stored. */
   'ROW_EXPLAINS',
@@ -30,7 +30,7 @@ export const PLACES_THAT_MAY_GO_ON = (Object.keys(Place) as PlaceName[]).filter(
 );
 
 /**
- * Only the row explains what happened to bills in these places. A cancelled bill counts as sent, so its station is not
- * missing (COV-5). And the inspection reports no missing difference or refresh if the row explains it (INV-1).
+ * For a bill in these places, the pushed row is the only record of why its processing stopped. Without the row, its
+ * station would be listed as missing (COV-5), or the inspection would report a missing difference or refresh (INV-1).
  */
 export const PLACES_THAT_EXPLAIN: readonly PlaceName[] = ['CANCELLED', 'SKIPPED'];

@@ -1,7 +1,8 @@
-/** Whether a revision belongs to its order (LCK-29). */
+/** Checks whether a selection session may revise (change the bills of) an existing payment order (LCK-29). */
 
 export interface ReviseSession {
   readonly mode: string;
+  /** The order that the session was opened to revise. */
   readonly targetPaymentOrderId: string | null;
   readonly creatorUserId: string;
 }

@@ -1,13 +1,17 @@
-/** A checked bill as one line of text. It keeps what the transaction and the receipts need later. */
+/**
+ * While a push is received, its checked bills wait in a temporary file instead of in memory. This is the format of one
+ * bill in that file: `[[values in the order of BILL_FIELDS], [shownMonth, shownRowId, refusal]]`, as JSON.
+ */
 import type { CheckedBill } from './check-row.ts';
 import { BILL_FIELDS, type BillField, type BillValues, type FieldValue } from './pushed-fields.ts';
 import type { Refusal } from './refusal.ts';
 
 export interface RowLine {
   readonly values: BillValues;
+  /** The month and the row id as they were sent, even if invalid, for the receipt. */
   readonly shownMonth: string | null;
   readonly shownRowId: string | null;
-  /** An error in the bill's own fields. */
+  /** An error in the bill's own fields; null if they are valid. */
   readonly refusal: Refusal | null;
 }
 

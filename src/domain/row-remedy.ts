@@ -35,6 +35,7 @@ export function remedyOf(place: PlaceName, reason: string | null): Remedy {
   if (kind === 'under way') return { code: 'WAIT', actor: 'NOBODY' };
   if (kind !== 'exception') return { code: 'NONE', actor: 'NOBODY' };
   if (place === 'CANCELLED') return { code: 'PUSH_AGAIN', actor: 'PARTNER' };
+  // This bill was accepted before its month was locked. We have its data, so the partner need not push it again.
   if (place === 'STATION_FAILED' && reason === 'PAYMENT_LOCKED')
     return { code: 'RETRY_AFTER_PAYMENT', actor: 'OPERATOR' };
   return BY_REASON[reason ?? ''] ?? { code: 'RETRY_TASK', actor: 'OPERATOR' };

@@ -1,4 +1,9 @@
-/** One pushed bill with everything that is known about its processing (COV-3). */
+/**
+ * One pushed bill with everything that is known about its processing (COV-3).
+ *
+ * A bill passes through four tasks: station, difference, account and snapshot. Its place tells which of them matters
+ * now. Ids and codes are null for steps that the bill has not reached. This "trace" is not a distributed trace.
+ */
 
 import { FUNNEL_STAGES, type FunnelStage, type PlaceName, placeName } from './place.ts';
 import { messageIn, type StoredMessage } from './refusal.ts';
@@ -7,11 +12,13 @@ import { taskMessageIn } from './words/task-messages.ts';
 
 /** A task that processed the row or must process it next, with its last error. */
 export interface TaskError {
+  /** The code that identifies the task. */
   readonly code: string | null;
   readonly errorCode: string | null;
   readonly errorMessage: string | null;
 }
 
+/** An account task refreshes many accounts. This is its result for the account of the row. */
 export interface AccountError {
   readonly outcome: string | null;
   readonly errorCode: string | null;
@@ -20,7 +27,9 @@ export interface AccountError {
 
 /** A row from the database, joined with its tasks and its bill. */
 export interface TracedRow extends StoredMessage {
+  /** The position when the push is sorted by station and month, from 1. */
   readonly rowNo: number;
+  /** The position in the request, from 0. */
   readonly receiptIndex: number;
   readonly accepted: boolean;
   readonly partnerStationNo: string | null;
@@ -72,6 +81,7 @@ export interface RowTrace {
   readonly accountOutcome: string | null;
   readonly snapshotTaskCode: string | null;
   readonly snapshotGeneration: number | null;
+  /** A later push of the same bill, because of which this row was not processed to the end. */
   readonly supersededByPushId: string | null;
   /**
    * A later push that replaced the bill after this row had reached its end; the row's place does not change (COV-2).

@@ -1,7 +1,7 @@
 /** Splits a text from the search box into the numbers, names and ids that it may contain. */
 
 export interface SearchTerms {
-  /** Words that may be a number or the beginning of one, in all their spellings. */
+  /** Words that may be a number (such as the station number `A-17`) or its beginning, in all their spellings. */
   readonly numbers: readonly string[];
   /** Words that may be the beginning or the end of a name, in their usual spellings. */
   readonly words: readonly string[];
@@ -15,6 +15,8 @@ const NAME_LENGTH_MIN = 2;
 const NAME_LENGTH_MAX = 12;
 const WORDS_MAX = 8;
 const ID = /^[0-9]{1,19}$/;
+const LETTER_AFTER_NON_LETTER = /(?<!\p{LC})\p{Ll}/gu;
+const FIRST_LETTER_OF_WORD = /(?<!\S)\p{Ll}/gu;
 const DASHES = /[\u2010-\u2015\u2212]/g;
 
 export function searchTerms(typed: string): SearchTerms {
@@ -23,7 +25,7 @@ export function searchTerms(typed: string): SearchTerms {
   return {
     numbers: unique(words.flatMap(spellingsOf)),
     words: unique(words.flatMap(nameSpellingsOf)),
-    names: unique([text, ...partsOf(text)].flatMap(nameSpellingsOf)),
+    names: unique([text, ...substringsOf(text)].flatMap(nameSpellingsOf)),
     ids: unique(words.flatMap(spellingsOf)).filter((word) => ID.test(word)),
   };
 }
@@ -49,14 +51,14 @@ export function spellingsOf(number: string): string[] {
 function nameSpellingsOf(name: string): string[] {
   const lowerCase = normalise(name).toLowerCase();
   const capitalise = (initials: RegExp) => lowerCase.replace(initials, (letter) => letter.toUpperCase());
-  return [...spellingsOf(name), capitalise(/(?<!\p{LC})\p{Ll}/gu), capitalise(/(?<!\S)\p{Ll}/gu)];
+  return [...spellingsOf(name), capitalise(LETTER_AFTER_NON_LETTER), capitalise(FIRST_LETTER_OF_WORD)];
 }
 
 function normalise(text: string): string {
   return text.normalize('NFKC').replace(DASHES, '-');
 }
 
-function partsOf(text: string): string[] {
+function substringsOf(text: string): string[] {
   const characters = [...text];
   const parts: string[] = [];
   for (let from = 0; from < characters.length; from++) {

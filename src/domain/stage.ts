@@ -1,4 +1,7 @@
-/** The stages of the system, in the order in which a bill passes through them (ENG-5). */
+/**
+ * A stage is a kind of background work with a queue of its own. The stages that process a pushed bill come first, in
+ * their order (ENG-5).
+ */
 export const STAGES = [
   'bill-station',
   'income-diff',

@@ -4,6 +4,7 @@ import type { MappingPeriod } from './mapping-period.ts';
 export interface MappingFields extends MappingPeriod {
   readonly partnerOrgId: string;
   readonly partnerStationNo: string;
+  /** The partner's own id of the station. Stations are looked up by their number, not by this id. */
   readonly partnerStationId: string;
   /** If null, bills are stored, but not compared until the mapping was completed (DEC-3). */
   readonly platformStationId: string | null;
@@ -32,6 +33,7 @@ export interface MappingRequest {
    * not.
    */
   readonly overlapAllowedBecause?: string | undefined;
+  /** Why the mapping is changed, for the audit. */
   readonly reason?: string | undefined;
   /**
    * When the mapping that the user saw was last changed; null if there was no mapping. If it has changed since then,

@@ -7,6 +7,7 @@ export interface StationTaskCounts {
   readonly succeeded: number;
 }
 
+/** `SKIPPED`: the push has no station to store. */
 export type StationOutcome = 'SUCCESS' | 'PARTIAL_SUCCESS' | 'FAILED' | 'SKIPPED';
 
 /** @returns null while a station is in its first attempt. Later retries may change the result (DEC-21). */

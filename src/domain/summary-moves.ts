@@ -1,4 +1,7 @@
-/** Computes how new differences change the monthly summaries: new values minus old ones (DIF-9). */
+/**
+ * A monthly summary adds up the differences of one project company and month. When differences change, it is not
+ * recalculated, but adjusted by a *move*: the new values minus the old ones (DIF-9).
+ */
 
 import { compareIds } from './compare-ids.ts';
 import type { DifferenceStatus } from './difference.ts';
@@ -7,6 +10,7 @@ import { type Amount, amount, moneyText } from './money.ts';
 /** The fields of a difference that the monthly summaries add up. */
 export interface SummaryInput {
   readonly projectCompanyId: string;
+  /** The bill month, `YYYY-MM`. */
   readonly shareMonth: string;
   readonly status: DifferenceStatus;
   readonly partnerRent: string;
@@ -25,9 +29,8 @@ interface Sums {
 }
 
 /**
- * @returns one change for each project company and month whose sums change. They are sorted in the order in which the
- * rows are locked (ENG-17). Summaries that stay the same are left out, because all messages of a company lock the same
- * rows.
+ * @returns one move for each summary that changes, in the order in which the rows are locked (ENG-17). Unchanged
+ * summaries are left out, because updating them would make other comparisons of the same company wait for the lock.
  */
 export function summaryMoves(before: readonly SummaryInput[], after: readonly SummaryInput[]) {
   const sums = new Map<string, Sums>();

@@ -1,6 +1,6 @@
 /**
- * Codes of tasks that are found by their subject. Each format is defined only here, also for SQL
- * (`store/text-in-sql.ts`).
+ * A task's code is its unique name: a fixed prefix for the type of task, and the ids of its subject. So a task can be
+ * found without knowing its id. Each format is defined only here, also for SQL (`store/text-in-sql.ts`).
  */
 
 /** The task that stores the bills of one station of a push. */
@@ -13,7 +13,7 @@ export function snapshotTaskCode(partnerOrgId: string, platformStationId: string
   return `BDS:${partnerOrgId}:${platformStationId}`;
 }
 
-/** The task that cancels an invalid revision once nothing of it is left (SES-1). */
+/** The task that cancels the session of an invalid revision, once it has no locks and no open work (SES-1). */
 export function sessionCleanupCode(sessionId: string): string {
   return `RIPSC:${sessionId}`;
 }

@@ -5,6 +5,7 @@ export type TaskStatus = (typeof TaskStatus)[keyof typeof TaskStatus];
 /** Whether the task may run or was stopped. This is stored separately from its status. */
 export const Activation = { STOPPED: 0, ACTIVE: 1 } as const;
 
+/** Details beside the status. `PARTIAL_SUCCESS`: accounts were skipped. `SPLIT`: smaller tasks took over the work. */
 export type FinalResult = 'RUNNING' | 'FULL_SUCCESS' | 'PARTIAL_SUCCESS' | 'SPLIT';
 
 const STATUS_NAMES = new Map<number, keyof typeof TaskStatus>(
@@ -14,7 +15,7 @@ const STATUS_NAMES = new Map<number, keyof typeof TaskStatus>(
 /** @throws Error if the number is not a task status */
 export function taskStatusName(status: number): keyof typeof TaskStatus {
   const name = STATUS_NAMES.get(status);
-  if (name === undefined) throw new Error(`${status} is no task status`);
+  if (name === undefined) throw new Error(`${status} is not a task status`);
   return name;
 }
 

@@ -22,11 +22,11 @@ export function joinTexts(texts: readonly Text[]): Text {
 }
 
 /**
- * The end of a list that shows only `named` of `count` items: ` and 2 more`. Chinese gives the total instead:
+ * The end of a list that shows only `shownCount` of `count` items: ` and 2 more`. Chinese gives the total instead:
  * ` 等 3 笔`. Empty if all items are shown.
- * @param counter the Chinese word for one of them, such as 笔
+ * @param measureWord the word that follows a number of such items in Chinese, such as 笔 for bills
  */
-export function andOthers(count: number, named: number, counter: string): Text {
-  if (count <= named) return { en: '', zh: '' };
-  return { en: ` and ${count - named} more`, zh: ` 等 ${count} ${counter}` };
+export function andOthers(count: number, shownCount: number, measureWord: string): Text {
+  if (count <= shownCount) return { en: '', zh: '' };
+  return { en: ` and ${count - shownCount} more`, zh: ` 等 ${count} ${measureWord}` };
 }

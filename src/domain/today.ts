@@ -10,6 +10,7 @@ export const BILL_PARTS = [
   'PAYABLE',
   'NOT_VERIFIED',
   'UNQUALIFIED',
+  /** Verified rent that is not payable: deducted, frozen, or waiting for the pre-rent check. */
   'WITHHELD',
   'NOT_PAID_BY_US',
 ] as const;
@@ -22,6 +23,7 @@ export type BillPart = (typeof BILL_PARTS)[number];
 export const RECEIVED_PARTS = [...BILL_PARTS, 'PROCESSING'] as const;
 export type ReceivedPart = (typeof RECEIVED_PARTS)[number];
 
+/** The kinds of entries in the page's list of things to do. */
 export const ATTENTION_CODES = [
   'PAYMENTS_FAILED',
   'MISSING_STATIONS',
@@ -100,9 +102,9 @@ const PART_OF_STATUS: Readonly<Record<PaymentStatus, BillPart>> = {
 /** The conditions that select the bills of a part. */
 export interface BillsOfPart {
   readonly statuses: readonly PaymentStatus[];
-  /** Whether a payment order has locked them; null for both. */
+  /** Whether a payment order has locked them; null if it does not matter. */
   readonly held: boolean | null;
-  /** Whether their last payment failed; null for both. */
+  /** Whether their last payment failed; null if it does not matter. */
   readonly failed: boolean | null;
 }
 
@@ -136,11 +138,13 @@ export function partsOf(
     const statusPart = PART_OF_STATUS[group.paymentStatus];
     const isVerified = ['PAID', 'PAYABLE', 'WITHHELD'].includes(statusPart);
     const rest = amount(group.rent).minus(amount(group.paid)).minus(amount(group.payable));
+    // The bills are counted in one part, but their money is divided among up to three.
     add(statusPart, group.bills, amount('0'));
     add('PAID', 0, amount(group.paid));
     add('PAYABLE', 0, amount(group.payable));
     add(isVerified ? 'WITHHELD' : statusPart, 0, rest);
   }
+  // These bills were counted as payable above. Move them to their own parts.
   for (const [code, subset] of [
     ['IN_PAYMENT', inPayment],
     ['PAYMENT_FAILED', paymentFailed],

@@ -6,7 +6,10 @@ const USER_NAME = /^[\p{L}\p{N}][\p{L}\p{N} ._@-]*$/u;
 /** The audit uses these names for requests with the admin token and for the system's own work. */
 const RESERVED = new Set(['admin-token', 'command-line', 'console', 'scheduler', 'system', 'rooftally']);
 
-/** Stands before the name that a person typed beside the admin token. The name of a user contains no colon. */
+/**
+ * A person who signs in with the shared admin token types any name, which is recorded as `console:<name>`. It cannot be
+ * mistaken for a user, because user names contain no colon.
+ */
 export const TOKEN_NAME_PREFIX = 'console:';
 
 /** Converts a typed name to the form that is stored and shown. @returns null if the name is not allowed */

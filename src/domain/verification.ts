@@ -20,19 +20,22 @@ export interface VerdictRequest {
   readonly acceptNo: string;
   readonly partnerQueryStatus: Verdict;
   readonly reason: string | null;
-  /** A digest of the other data that the clerk saw. If absent, this is not checked. */
+  /** `BillToVerify.shown` at the time when the clerk saw the bill. If absent, this is not checked. */
   readonly shown?: string;
 }
 
 /** The current bill, read under its guard. Parts that do not exist are null. */
 export interface BillToVerify {
   readonly acceptNo: string;
+  /** Whether we pay for this partner; null if that is not decided. */
   readonly paymentFlow: 'ENABLED' | 'DISABLED' | null;
   /** Our own bill has changed and was not compared again yet. */
   readonly platformChangeDue: boolean;
   readonly difference: {
+    /** The push that was compared. It differs from the bill's until the latest push was compared, too. */
     readonly acceptNo: string;
     readonly status: string;
+    /** Whether both the partner and we have a bill. */
     readonly bothSidesReady: boolean;
   } | null;
   /** A digest of the verification, the difference's status, and the amounts of our own bill. */
@@ -55,6 +58,7 @@ export function faultOfVerdict(requested: VerdictRequest, bill: BillToVerify | n
     return { kind: 'conflict', code: 'DIFFERENCE_BEHIND' };
   if (requested.shown !== undefined && requested.shown !== bill.shown)
     return { kind: 'conflict', code: 'CHANGED_SINCE' };
+  // Without a reason, a clerk can only confirm a bill that matches our own.
   if (requested.reason !== null) return null;
   const matched = difference.bothSidesReady && difference.status === 'MATCHED';
   if (requested.partnerQueryStatus === 'UNQUALIFIED' || !matched)

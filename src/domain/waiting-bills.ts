@@ -30,19 +30,21 @@ interface BillsAndAmount {
 }
 
 /**
- * Adds up the waiting bills. Bills that a later push replaced do not count, but a retry of their tasks ends them, too.
+ * Adds up the waiting bills of one station. A bill that a later push replaced is not counted. Its failed task is still
+ * listed, because only a retry marks the bill as replaced.
  */
 export function sumWaitingBills(rows: readonly WaitingRow[]): WaitingBills {
   const accepted = rows.filter((row) => row.accepted);
-  const latest = new Map<string, WaitingRow>();
+  const stillCurrent = accepted.filter((row) => row.billAcceptNo === row.acceptNo);
+  const latestRefusedByMonth = new Map<string, WaitingRow>();
   for (const row of rows) {
-    const known = latest.get(row.billYearMonth);
+    const known = latestRefusedByMonth.get(row.billYearMonth);
     if (row.accepted || isLater(row.billAcceptNo, row)) continue;
-    if (known === undefined || isLater(row.acceptNo, known)) latest.set(row.billYearMonth, row);
+    if (known === undefined || isLater(row.acceptNo, known)) latestRefusedByMonth.set(row.billYearMonth, row);
   }
   return {
-    toRetry: sum(accepted.filter((row) => row.billAcceptNo === row.acceptNo)),
-    toPushAgain: sum([...latest.values()]),
+    toRetry: sum(stillCurrent),
+    toPushAgain: sum([...latestRefusedByMonth.values()]),
     taskCodes: [...new Set(accepted.flatMap((row) => row.taskCode ?? []))],
   };
 }

@@ -6,7 +6,7 @@ export interface WaitingWork {
   readonly stage: StageName;
   readonly partnerOrgId: string;
   readonly tasks: number;
-  /** How long the oldest task has been due; 0 if none is due. */
+  /** For how many seconds the oldest task has been due; 0 if none is due. */
   readonly oldestS: number;
 }
 
@@ -18,9 +18,9 @@ export interface Pauses {
 export interface StageBacklog {
   readonly stage: StageName;
   readonly tasks: number;
-  /** The oldest task that is not paused. */
+  /** The longest wait among tasks that are not paused, in seconds. */
   readonly oldestS: number;
-  /** The oldest task whose partner is paused. */
+  /** The longest wait among tasks whose partner is paused, in seconds. */
   readonly pausedOldestS: number;
 }
 
@@ -30,13 +30,13 @@ export interface StageBacklog {
  */
 export function backlogByStage(work: readonly WaitingWork[], pauses: Pauses): StageBacklog[] {
   return STAGES.map((stage) => {
-    const own = work.filter((one) => one.stage === stage);
+    const ofStage = work.filter((one) => one.stage === stage);
     const isPaused = ({ partnerOrgId }: WaitingWork) => pauses.partners.has(partnerOrgId);
     return {
       stage,
-      tasks: own.reduce((sum, one) => sum + one.tasks, 0),
-      oldestS: pauses.stages.has(stage) ? 0 : oldestOf(own.filter((one) => !isPaused(one))),
-      pausedOldestS: oldestOf(own.filter(isPaused)),
+      tasks: ofStage.reduce((sum, one) => sum + one.tasks, 0),
+      oldestS: pauses.stages.has(stage) ? 0 : oldestOf(ofStage.filter((one) => !isPaused(one))),
+      pausedOldestS: oldestOf(ofStage.filter(isPaused)),
     };
   });
 }

@@ -1,6 +1,7 @@
 /**
  * Limits how many pushes of one partner are in their accepting transaction at the same time. The others wait in their
- * spool files without a database connection, so one partner's large pushes cannot use up all connections.
+ * temporary files without a database connection, so one partner's large pushes cannot use up all connections.
+ * This is a semaphore for each partner, within one process.
  */
 export class AcceptGate {
   readonly #atOnceMax: number;
@@ -27,12 +28,12 @@ export class AcceptGate {
       this.#running.set(partnerOrgId, running + 1);
       return;
     }
-    const turn = Promise.withResolvers<void>();
-    this.#waiting.set(partnerOrgId, [...(this.#waiting.get(partnerOrgId) ?? []), turn.resolve]);
-    await turn.promise;
+    const admission = Promise.withResolvers<void>();
+    this.#waiting.set(partnerOrgId, [...(this.#waiting.get(partnerOrgId) ?? []), admission.resolve]);
+    await admission.promise;
   }
 
-  /** Gives the free place to the next waiting call, if there is one. */
+  /** If a call is waiting, it replaces the one that ends, so the number of running calls stays the same. */
   #leave(partnerOrgId: string): void {
     const [next, ...rest] = this.#waiting.get(partnerOrgId) ?? [];
     if (rest.length > 0) this.#waiting.set(partnerOrgId, rest);

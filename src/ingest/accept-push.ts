@@ -5,6 +5,9 @@
  * rows with their places, one task for each station, and last the push's accept number. After the commit the stage
  * `bill-station` is woken for the partner. Rows are numbered by station and month, so that the rows of a station lie
  * together; receipts keep the order of the request.
+ *
+ * So a row has two numbers: its `index` in the request (from 0) and its `rowNo` (from 1). The request's *identity* is
+ * its partner and idempotency key; the *accept number* decides which of two pushes is the later one.
  */
 
 import { routeOf } from '../../queues/route.ts';
@@ -39,6 +42,7 @@ const ROWS_WRITTEN_AT_ONCE_MAX = 500;
 export interface Acceptance {
   readonly partnerOrgId: string;
   readonly idempotencyKey: string;
+  /** For how many days the idempotency key stays in use. */
   readonly identityDays: number;
   readonly traceId: string;
   readonly code: PushCode;
@@ -66,7 +70,7 @@ export async function acceptPush(store: Store, acceptance: Acceptance): Promise<
       return await store.transaction('accept push', (tx) => accept(tx, acceptance));
     } catch (error) {
       if (!(error instanceof IdentityRaceError)) throw error;
-      if (attempt === ATTEMPTS_MAX) throw new BusyError('the identity is used by several at once');
+      if (attempt === ATTEMPTS_MAX) throw new BusyError('several requests use the same identity at once');
     }
   }
 }
@@ -79,16 +83,16 @@ async function accept(tx: Transaction, acceptance: Acceptance): Promise<AcceptOu
   return { kind: 'accepted', pushId };
 }
 
-async function writePush(tx: Transaction, acceptance: Acceptance, replaces: boolean): Promise<string> {
+async function writePush(tx: Transaction, acceptance: Acceptance, replacesExpired: boolean): Promise<string> {
   const { push, order, verdicts, partnerOrgId } = acceptance;
-  const { ranges, namedCount } = stationRanges(push, order, (index) => verdicts.isAccepted(index));
+  const { ranges, stationCount } = stationRanges(push, order, (index) => verdicts.isAccepted(index));
   const pushId = await insertPush(tx, {
     ...acceptance,
-    stationCount: namedCount,
+    stationCount,
     ignoredFieldCount: push.ignoredFieldCount,
   });
   await openPushes(tx, [pushId]);
-  await storeIdentity(tx, acceptance, pushId, replaces);
+  await storeIdentity(tx, acceptance, pushId, replacesExpired);
   await writeRows(tx, acceptance, pushId);
   await acceptTasks(
     tx,
@@ -102,20 +106,20 @@ async function storeIdentity(
   tx: Transaction,
   acceptance: Acceptance,
   pushId: string,
-  replaces: boolean,
+  replacesExpired: boolean,
 ): Promise<void> {
   const identity = {
     key: acceptance.idempotencyKey,
     pushId,
     contentDigest: acceptance.push.contentDigest,
   };
-  if (replaces) await replaceIdentity(tx, identity);
+  if (replacesExpired) await replaceIdentity(tx, identity);
   else if (!(await insertIdentity(tx, identity))) throw new IdentityRaceError();
 }
 
 /**
- * Reads more rows at a time than it writes, because the rows of a station may lie anywhere in the spool file. While the
- * database writes one group of rows, the next one is prepared.
+ * Reads more rows at a time than it writes, because the rows of a station may lie anywhere in the temporary file. While
+ * the database writes one group of rows, the next one is prepared.
  */
 async function writeRows(tx: Transaction, acceptance: Acceptance, pushId: string): Promise<void> {
   const months = new Set<string>();
@@ -124,7 +128,7 @@ async function writeRows(tx: Transaction, acceptance: Acceptance, pushId: string
     for (const { shownMonth } of rows) if (shownMonth !== null) months.add(shownMonth);
     await writing;
     writing = insertPushedRows(tx, pushId, rows);
-    // `writing` is awaited in the next round; until then a failure must not count as an unhandled rejection.
+    // `writing` is awaited in the next iteration; until then a failure must not count as an unhandled rejection.
     writing.catch(() => {});
   }
   await writing;
@@ -149,6 +153,7 @@ async function* rowsToWrite({ push, order, verdicts }: Acceptance): AsyncGenerat
   }
 }
 
+/** Station entries with equal fields are stored once. The key is their shared `ReadStations.contentIndex`. */
 type StationsByContent = ReadonlyMap<number, StationValues>;
 
 async function stationValues(push: ReadPush, indexes: readonly number[]): Promise<StationsByContent> {

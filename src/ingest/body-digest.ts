@@ -41,6 +41,7 @@ function unreadable(): Problem {
 }
 
 function digestMismatch(request: Request, sent: Uint8Array, received: Uint8Array): Problem {
+  // The text that the request's signature covers; null if the request is not signed.
   const signatureBase = signatureBaseOf(request);
   const contentDigest = { sent: contentDigestField(sent), received: contentDigestField(received) };
   return new Problem(

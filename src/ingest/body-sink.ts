@@ -1,6 +1,6 @@
 /**
- * Writes the bytes of a request body into its spool file as they arrive, unzipped if necessary. `bytesMax` limits the
- * unzipped size, so that a small gzip body cannot fill the disk (ING-7).
+ * Writes the bytes of a request body into a temporary file (the spool) as they arrive, unzipped if necessary.
+ * `bytesMax` limits the unzipped size, so that a small gzip body cannot fill the disk (ING-7).
  */
 import { createGunzip, type Gunzip } from 'node:zlib';
 import { Problem } from '../http/problem.ts';
@@ -63,15 +63,15 @@ class UnzippingSink implements BodySink {
   /** Resolves when everything is unzipped, and rejects with the cause if anything failed. */
   readonly #unzipped: Promise<void>;
   #receivedBytes = 0;
-  #giveUpWrite = (): void => {};
+  #abortPendingWrite = (): void => {};
 
   constructor(to: BodySink) {
     this.#unzipped = unzipInto(this.#gunzip, to);
     // After gunzip has stopped, more input makes it emit an error. Without a listener the error would end the process.
     this.#gunzip.on('error', () => {});
     this.#unzipped.then(
-      () => this.#giveUpWrite(),
-      () => this.#giveUpWrite(),
+      () => this.#abortPendingWrite(),
+      () => this.#abortPendingWrite(),
     );
   }
 
@@ -79,7 +79,7 @@ class UnzippingSink implements BodySink {
     this.#receivedBytes += chunk.length;
     const stopped = await new Promise<boolean>((resolve) => {
       // If unzipping fails or stops during a write, Node does not always call back.
-      this.#giveUpWrite = () => resolve(true);
+      this.#abortPendingWrite = () => resolve(true);
       this.#gunzip.write(chunk, (error) => resolve(error !== null && error !== undefined));
     });
     if (stopped) await this.#assertAllRead();
@@ -95,7 +95,7 @@ class UnzippingSink implements BodySink {
     // `bytesWritten` counts the bytes that zlib has consumed.
     const { bytesWritten } = this.#gunzip;
     if (bytesWritten === this.#receivedBytes) return;
-    throw malformedGzip(new Error(`after byte ${bytesWritten} comes something else than gzip`));
+    throw malformedGzip(new Error(`the data after byte ${bytesWritten} is not gzip`));
   }
 
   [Symbol.dispose](): void {

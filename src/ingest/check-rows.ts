@@ -1,6 +1,9 @@
 /**
  * Reads a push row by row. Each bill is checked by itself, hashed, and written as a line to a spool file, so that
  * memory does not grow with the length of the partner's texts (ING-3, ING-7).
+ *
+ * The spool file is a temporary file. In every format, a station's own fields are reported after its bills. So a row's
+ * hash first covers only the bill, and is completed when the station ends. `index` is a row's position in the request.
  */
 import { hash } from 'node:crypto';
 import { checkBill, checkStation, type RowRules } from '../domain/check-row.ts';
@@ -25,6 +28,7 @@ export interface ReadPush extends AsyncDisposable {
   readonly totals: ControlTotals;
   /** The sum of all rents that are valid amounts. */
   readonly cents: bigint;
+  /** The bills whose rent is not a valid amount, with JSON pointers to the first of them. */
   readonly unreadableRents: { readonly count: number; readonly pointers: readonly string[] };
   readonly ignoredFieldCount: number;
   /** Covers the normalised rows, in the order of the request, and the totals (ING-2). */
@@ -62,7 +66,7 @@ export async function checkRows(
  * Whether the row is refused because of its own fields or its station's. Nothing needs to be looked up for such a row.
  */
 export function hasInvalidFields(push: ReadPush, index: number): boolean {
-  return push.rows.isWrong(index) || push.stations.isRefused(push.rows.stationIndex(index));
+  return push.rows.isInvalid(index) || push.stations.isRefused(push.rows.stationIndex(index));
 }
 
 export function billPointer(push: ReadPush, index: number): string {
@@ -77,22 +81,22 @@ class PushReader {
   readonly #lines: LineSpool;
   readonly #rules: RowRules;
   readonly #limits: PushLimits;
-  readonly #top: TopFields;
+  readonly #topFields: TopFields;
   readonly #pointers: PointerScheme;
   readonly #stations: ReadStations;
   readonly #rows = new ReadRows();
   readonly #digest = new ContentDigest();
-  readonly #unreadable: string[] = [];
+  readonly #unreadablePointers: string[] = [];
   #unreadableCount = 0;
   #cents = 0n;
   #ignoredCount = 0;
-  /** The first row whose station has not been read to its end yet. */
-  #openFrom = 0;
+  /** The index of the first row of the station that is being read. */
+  #firstRowOfStation = 0;
 
   constructor(
     lines: LineSpool,
     pointers: PointerScheme,
-    top: TopFields,
+    topFields: TopFields,
     { rules, limits }: { rules: RowRules; limits: IngestLimits },
   ) {
     this.#lines = lines;
@@ -100,17 +104,17 @@ class PushReader {
     this.#stations = new ReadStations(pointers);
     this.#rules = rules;
     this.#limits = new PushLimits(limits);
-    this.#top = top;
+    this.#topFields = topFields;
   }
 
   take(event: SourceEvent): void {
     if (event.kind === 'bill') this.#takeBill(event);
     else if (event.kind === 'station') this.#closeStation(event);
-    else this.#top.take(event.name, event.value);
+    else this.#topFields.take(event.name, event.value);
   }
 
   end(): ReadPush {
-    const totals = this.#top.totals;
+    const totals = this.#topFields.totals;
     const lines = this.#lines;
     return {
       stations: this.#stations,
@@ -118,8 +122,8 @@ class PushReader {
       lines,
       totals,
       cents: this.#cents,
-      unreadableRents: { count: this.#unreadableCount, pointers: this.#unreadable },
-      ignoredFieldCount: this.#ignoredCount + this.#top.ignoredCount,
+      unreadableRents: { count: this.#unreadableCount, pointers: this.#unreadablePointers },
+      ignoredFieldCount: this.#ignoredCount + this.#topFields.ignoredCount,
       contentDigest: this.#digest.end(totals),
       [Symbol.asyncDispose]: () => lines[Symbol.asyncDispose](),
     };
@@ -136,7 +140,7 @@ class PushReader {
       billStep: event.step,
       month: bill.values.billYearMonth as string | null,
       rentCents,
-      wrong: bill.refusal !== null,
+      invalid: bill.refusal !== null,
       contentHash: hash('sha256', bill.content),
     });
     this.#ignoredCount += bill.ignoredCount;
@@ -145,20 +149,21 @@ class PushReader {
   }
 
   #closeStation(event: StationEvent): void {
+    // The pointer is empty, because equal stations share one result. `ReadStations` adds the pointer of each.
     const station = checkStation(event.fields, '', this.#rules);
     this.#limits.countStation(station.shownStationNo);
-    for (let index = this.#openFrom; index < this.#rows.length; index++) {
+    for (let index = this.#firstRowOfStation; index < this.#rows.length; index++) {
       const contentHash = hash('sha256', `${station.content}\n${this.#rows.contentHash(index)}`);
       this.#rows.setContentHash(index, contentHash);
       this.#digest.add(contentHash);
     }
-    this.#openFrom = this.#rows.length;
+    this.#firstRowOfStation = this.#rows.length;
     this.#ignoredCount += station.ignoredCount;
     this.#stations.push(event.step, station, () => this.#lines.append(JSON.stringify(station.values)));
   }
 
   #listUnreadable(pointer: string): void {
     this.#unreadableCount += 1;
-    if (this.#unreadable.length < POINTERS_LISTED_MAX) this.#unreadable.push(pointer);
+    if (this.#unreadablePointers.length < POINTERS_LISTED_MAX) this.#unreadablePointers.push(pointer);
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Compares the control totals with the bills that were sent. If they do not match, the whole push is refused, and the
- * answer names both numbers (ING-9).
+ * A partner may state the number of its bills and the sum of their rent: the control totals. If they do not match the
+ * bills that were sent, the whole push is refused, and the answer names both numbers (ING-9).
  */
 import { centsText } from '../domain/decimal-text.ts';
 import { exceedsMoney, totalsMismatches } from '../domain/push-outcome.ts';

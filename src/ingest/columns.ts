@@ -1,7 +1,8 @@
 /**
- * Growing columns of numbers and digests. They need about a tenth of the memory that an object for each row would need.
+ * Typed arrays that grow. A large push keeps each property of its rows in one such column, which needs about a tenth of
+ * the memory that an object for each row would need.
  */
-const CAPACITY_FIRST = 1024;
+const INITIAL_CAPACITY = 1024;
 
 type Numbers = Uint8Array | Uint32Array | Float64Array | BigInt64Array;
 type ValueOf<Column extends Numbers> = Column extends BigInt64Array ? bigint : number;
@@ -13,7 +14,7 @@ export class GrowingColumn<Column extends Numbers> {
 
   constructor(make: (capacity: number) => Column) {
     this.#make = make;
-    this.#values = make(CAPACITY_FIRST);
+    this.#values = make(INITIAL_CAPACITY);
   }
 
   get length(): number {
@@ -41,7 +42,7 @@ const DIGEST_BYTES = 32;
 
 /** A column of SHA-256 digests, written and read as lower-case hex. */
 export class DigestColumn {
-  #bytes = Buffer.alloc(CAPACITY_FIRST * DIGEST_BYTES);
+  #bytes = Buffer.alloc(INITIAL_CAPACITY * DIGEST_BYTES);
   #length = 0;
 
   push(hex: string): void {

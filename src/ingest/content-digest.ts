@@ -1,6 +1,6 @@
 /**
- * Two requests have the same content if their normalised rows, in order, and their totals are the same. Format and
- * white space do not count (ING-2).
+ * A hash that tells whether a repeated push has the same content: the same normalised rows, in order, and the same
+ * totals. Format and white space do not count (ING-2). The HTTP header of the same name is in `body-digest.ts`.
  */
 import { createHash, type Hash } from 'node:crypto';
 import type { ControlTotals } from '../domain/push-outcome.ts';

@@ -19,14 +19,18 @@ export class CsvColumns {
   readonly #names: readonly string[];
 
   /**
-   * A line break in a column name is refused in every mode. It means that the lines of the file do not end with LF or
-   * CRLF, so that the whole file was read as one header line. If unknown columns are ignored, this would be a push
-   * without bills.
-   * @throws Problem 400 if a column is missing or named twice, and in strict mode if a column is unknown
+   * A line break in a column name is always refused. It means that the lines do not end with LF or CRLF, so the whole
+   * file was read as the header line. Without `strict`, it would otherwise be accepted as a push without bills.
+   * @param strict if true, unknown columns are refused
+   * @throws Problem 400 if a column is missing, named twice, or refused as unknown
    */
   constructor({ line, cells }: CsvRecord, strict: boolean) {
     if (cells.some((cell) => /[\r\n]/.test(cell))) throw malformedLine(line, LINE_BREAK_IN_HEADER);
-    const faults = [...missing(cells), ...repeated(cells), ...(strict ? unknown(cells) : [])];
+    const faults = [
+      ...missingColumns(cells),
+      ...repeatedColumns(cells),
+      ...(strict ? unknownColumns(cells) : []),
+    ];
     if (faults.length > 0) {
       const { en, zh } = joinTexts(faults);
       const hint = commaHint(cells);
@@ -68,19 +72,19 @@ const LINE_BREAK_IN_HEADER = {
   zh: '标题行的列名包含换行符。请以 LF 或 CRLF 结束每一行',
 };
 
-function missing(cells: readonly string[]): Text[] {
+function missingColumns(cells: readonly string[]): Text[] {
   return [...FIELDS]
     .filter(([name, spec]) => spec.required && !cells.includes(name))
     .map(([name]) => ({ en: `the column ${name} is missing`, zh: `缺少列 ${name}` }));
 }
 
-function repeated(cells: readonly string[]): Text[] {
+function repeatedColumns(cells: readonly string[]): Text[] {
   return [...FIELDS.keys()]
     .filter((name) => cells.indexOf(name) !== cells.lastIndexOf(name))
     .map((name) => ({ en: `the column ${name} appears twice`, zh: `列 ${name} 重复` }));
 }
 
-function unknown(cells: readonly string[]): Text[] {
+function unknownColumns(cells: readonly string[]): Text[] {
   const found = cells.filter((cell) => !FIELDS.has(cell));
   if (found.length === 0) return [];
   const listed = found.slice(0, LISTED_MAX).map((cell) => JSON.stringify(cell.slice(0, 40)));

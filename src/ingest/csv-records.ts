@@ -2,6 +2,9 @@
  * Reads CSV (RFC 4180) as a stream of records, each with the number of the line in which it begins. Cells are separated
  * by commas and may be in double quotes; lines end with CRLF or LF. Blank lines are skipped. Every record must have as
  * many cells as the first one.
+ *
+ * The library `csv-parse` does the parsing. Most of this file finds the line numbers, because a quoted cell may span
+ * several lines: it notes the byte position of each line feed, and counts those that the parser has consumed.
  */
 import { type CsvError, type InfoRecord, type Parser, parse } from 'csv-parse';
 import { sameText, type Text } from '../domain/text.ts';
@@ -34,13 +37,13 @@ class CsvRecordReader {
   readonly #parser: Parser;
   #records: CsvRecord[] = [];
   #headerCellCount = 0;
-  /** The positions of line feeds in the body. Those from `#nextFeed` on lie behind the last record that was read. */
+  /** The positions of line feeds in the body. Those from `#nextFeed` on come after the last record that was read. */
   #lineFeeds: number[] = [];
   #nextFeed = 0;
   #readBytes = 0;
-  /** How many lines were counted so far, and how many of them were blank. */
-  #passedCount = 0;
-  #blankCount = 0;
+  /** How many lines were consumed so far, and how many of them were blank. */
+  #consumedLineCount = 0;
+  #consumedBlankCount = 0;
 
   constructor() {
     this.#parser = parse({
@@ -48,7 +51,8 @@ class CsvRecordReader {
       skip_empty_lines: true,
       max_record_size: LINE_BYTES_MAX,
       on_record: (cells: string[], info: InfoRecord) => {
-        this.#keep(cells, info);
+        this.#addRecord(cells, info);
+        // Null keeps the record out of the parser's output stream, which is never read.
         return null;
       },
     });
@@ -63,7 +67,7 @@ class CsvRecordReader {
     for (const end of block.ends) this.#lineFeeds.push(this.#readBytes + end - 1);
     this.#readBytes += block.bytes.length;
     const fault = await this.#runParser((callback) => this.#parser.write(block.bytes, callback));
-    if (fault === null) this.#passBlanks(this.#parser.info.empty_lines);
+    if (fault === null) this.#consumeBlankLines(this.#parser.info.empty_lines);
     return fault;
   }
 
@@ -83,35 +87,41 @@ class CsvRecordReader {
     });
   }
 
-  #keep(cells: readonly string[], { bytes, empty_lines, records }: InfoRecord): void {
+  /** The parser's counters (`bytes`, `empty_lines`, `records`) are totals from the start of the body. */
+  #addRecord(cells: readonly string[], { bytes, empty_lines, records }: InfoRecord): void {
     if (records === 1) this.#headerCellCount = cells.length;
-    this.#records.push({ line: this.#lineOfNext(empty_lines), cells });
-    while (this.#nextFeed < this.#lineFeeds.length && this.#lineFeeds[this.#nextFeed]! < bytes) this.#pass(1);
-    this.#blankCount = empty_lines;
+    this.#records.push({ line: this.#lineOfNextRecord(empty_lines), cells });
+    while (this.#nextFeed < this.#lineFeeds.length && this.#lineFeeds[this.#nextFeed]! < bytes)
+      this.#consumeLines(1);
+    this.#consumedBlankCount = empty_lines;
   }
 
-  /** Counts blank lines after each block, not only when the next record begins: their number in a body has no limit. */
-  #passBlanks(blankCount: number): void {
-    this.#pass(blankCount - this.#blankCount);
-    this.#blankCount = blankCount;
+  /** Called after each block, so that the positions of millions of blank lines do not pile up in memory. */
+  #consumeBlankLines(totalBlankCount: number): void {
+    this.#consumeLines(totalBlankCount - this.#consumedBlankCount);
+    this.#consumedBlankCount = totalBlankCount;
   }
 
-  #pass(lineCount: number): void {
+  #consumeLines(lineCount: number): void {
     this.#nextFeed = Math.min(this.#nextFeed + lineCount, this.#lineFeeds.length);
-    this.#passedCount += lineCount;
+    this.#consumedLineCount += lineCount;
   }
 
   /** The parser's own line number cannot be used: it counts a CRLF inside quotes as two lines. */
-  #lineOfNext(blankCount: number): number {
-    return this.#passedCount + 1 + (blankCount - this.#blankCount);
+  #lineOfNextRecord(totalBlankCount: number): number {
+    return this.#consumedLineCount + 1 + (totalBlankCount - this.#consumedBlankCount);
   }
 
   #problem(error: CsvError): Problem {
     // The parser adds its position to the error, but the type `CsvError` does not declare these properties.
-    const { empty_lines: blankCount, record } = error as { empty_lines?: number; record?: readonly string[] };
-    const line = this.#lineOfNext(blankCount ?? this.#blankCount);
+    const { empty_lines: totalBlankCount, record } = error as {
+      empty_lines?: number;
+      record?: readonly string[];
+    };
+    const line = this.#lineOfNextRecord(totalBlankCount ?? this.#consumedBlankCount);
     if (error.code === 'CSV_MAX_RECORD_SIZE')
       return lineTooLarge(line, { en: 'Check for a missing closing quote.', zh: '请检查是否缺少右引号。' });
+    // The error has a record only if its number of cells is wrong.
     if (record !== undefined) {
       const why = {
         en: `it has ${record.length} cells, but the header line has ${this.#headerCellCount}. Put cells that contain a comma in quotes`,

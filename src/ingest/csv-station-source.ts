@@ -17,12 +17,13 @@ async function* readCsvStations(
   pieces: AsyncIterable<Uint8Array>,
   strict: boolean,
 ): AsyncGenerator<readonly SourceEvent[]> {
-  const shape = new CsvShape(strict);
-  for await (const records of csvRecords(lineBlocks(pieces))) yield shape.take(records);
-  shape.assertHeader();
+  const reader = new CsvEventReader(strict);
+  for await (const records of csvRecords(lineBlocks(pieces))) yield reader.take(records);
+  reader.assertHeader();
 }
 
-class CsvShape {
+/** Takes the first record as the header line, and turns each further one into a bill and its station. */
+class CsvEventReader {
   readonly #strict: boolean;
   #columns: CsvColumns | null = null;
 
@@ -51,6 +52,7 @@ class CsvShape {
 
 function lineEvents(columns: CsvColumns, record: CsvRecord): SourceEvent[] {
   const { station, bill } = columns.read(record);
+  // A step is the number in a pointer such as `/lines/7`. The line's only bill has the position 0 in its station.
   const step = record.line;
   return [
     { kind: 'bill', fields: bill, stationStep: step, step: 0 },

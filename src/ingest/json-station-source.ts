@@ -1,4 +1,9 @@
-/** Reads a JSON push token by token: `{"stations":[{…,"bills":[{…}]}],"totalCount","totalAmount"}`. */
+/**
+ * Reads a JSON push token by token: `{"stations":[{…,"bills":[{…}]}],"totalCount","totalAmount"}`.
+ *
+ * Each piece of the body is split into tokens, from which `PushShape` assembles bills and stations. A `step` is an
+ * array index in the JSON pointers with which errors are reported.
+ */
 import { JsonTokenReader } from './json-tokens.ts';
 import { PushShape } from './push-shape.ts';
 import type { SourceEvent, StationSource } from './station-source.ts';

@@ -17,6 +17,12 @@ const TOO_DEEP = {
   zh: `嵌套超过 ${DEPTH_MAX} 层`,
 };
 
+/** The tokeniser returns a symbol if the text completes no token, and otherwise an object with the tokens. */
+function tokensOf(result: unknown): readonly Token[] {
+  return typeof result === 'symbol' ? [] : (result as { values: Token[] }).values;
+}
+
+/** Reads one JSON value from pieces that may end anywhere. */
 export class JsonTokenReader {
   readonly #decoder = new TextDecoder('utf-8', { fatal: true });
   readonly #tokenise = jsonParser({ packValues: true, streamValues: false });
@@ -34,6 +40,7 @@ export class JsonTokenReader {
 
   /** @throws Problem 400 if the body ends before its JSON value does */
   end(): readonly Token[] {
+    // The added line feed ends a last token, such as a number, that the tokeniser would otherwise wait to continue.
     const tokens = this.#tokens(`${this.#decode(new Uint8Array(), false)}\n`, 0);
     if (!this.#complete) throw this.#malformed({ en: 'the body ends too early', zh: '内容提前结束' });
     return tokens;
@@ -51,20 +58,20 @@ export class JsonTokenReader {
     const tokens = this.#parse(text);
     this.#bytesSinceToken = tokens.length === 0 ? this.#bytesSinceToken + byteCount : 0;
     if (this.#bytesSinceToken > TOKEN_BYTES_MAX) throw this.#tokenTooLong();
-    for (const token of tokens) this.#count(token);
+    for (const token of tokens) this.#trackDepth(token);
     return tokens;
   }
 
   #parse(text: string): readonly Token[] {
     try {
       const result = this.#tokenise(text);
-      return typeof result === 'symbol' ? [] : (result as { values: Token[] }).values;
+      return tokensOf(result);
     } catch (error) {
       throw this.#malformed(sameText(error instanceof Error ? error.message : String(error)), error);
     }
   }
 
-  #count(token: Token): void {
+  #trackDepth(token: Token): void {
     if (token.name === 'startObject' || token.name === 'startArray') {
       if (++this.#depth > DEPTH_MAX) throw this.#malformed(TOO_DEEP);
     } else if (token.name === 'endObject' || token.name === 'endArray') {
@@ -129,7 +136,7 @@ export class JsonLineReader {
     const tokenise = jsonParser({ packValues: true, streamValues: false });
     try {
       const result = tokenise(`${line}\n`);
-      return typeof result === 'symbol' ? [] : (result as { values: Token[] }).values;
+      return tokensOf(result);
     } catch (error) {
       const why = error instanceof Error ? error.message : String(error);
       throw malformedLine(

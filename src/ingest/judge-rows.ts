@@ -1,6 +1,9 @@
 /**
- * Decides which rows of a push are accepted (DEC-16). Rows are judged in the order of their row numbers, so the rows of
- * one station and month follow each other, in the order of the request. No verdict depends on another station or month.
+ * Decides which rows of a push are accepted (DEC-16). This file loads the station mappings and payment locks in groups,
+ * and `AcceptanceResults` judges each row with them.
+ *
+ * A row is addressed by its `index` in the request. `order` lists these indexes by station and month, so that
+ * duplicates follow each other. `shownStationNo` is the station number as it was sent; a valid station always has one.
  */
 import type { MappedStation } from '../domain/judge-row.ts';
 import { isActive } from '../domain/mapping-period.ts';
@@ -42,14 +45,14 @@ async function loadMappings(
   push: ReadPush,
   { sql, partnerOrgId }: Lookups,
 ): Promise<ReadonlyMap<string, MappedStation>> {
-  const numbers = new Set<string>();
+  const stationNos = new Set<string>();
   for (let index = 0; index < push.stations.length; index++) {
-    if (!push.stations.isRefused(index)) numbers.add(push.stations.shownStationNo(index)!);
+    if (!push.stations.isRefused(index)) stationNos.add(push.stations.shownStationNo(index)!);
   }
-  const wanted = [...numbers].sort();
+  const sorted = [...stationNos].sort();
   const mappings = new Map<string, MappedStation>();
-  for (let from = 0; from < wanted.length; from += MAPPINGS_AT_ONCE_MAX) {
-    const chunk = wanted.slice(from, from + MAPPINGS_AT_ONCE_MAX);
+  for (let from = 0; from < sorted.length; from += MAPPINGS_AT_ONCE_MAX) {
+    const chunk = sorted.slice(from, from + MAPPINGS_AT_ONCE_MAX);
     for (const row of await listStationMappings(sql, partnerOrgId, chunk))
       mappings.set(row.partnerStationNo, row);
   }
@@ -64,13 +67,13 @@ async function loadLocks(
   lockCheck: PaymentLockCheck,
   verdicts: AcceptanceResults,
 ): Promise<void> {
-  const asked = new Map<number, StationMonth>();
+  const monthsByRow = new Map<number, StationMonth>();
   for (const index of indexes) {
     const stationMonth = hasInvalidFields(push, index) ? null : stationMonthToCheck(push, index, mappingOf);
-    if (stationMonth !== null) asked.set(index, stationMonth);
+    if (stationMonth !== null) monthsByRow.set(index, stationMonth);
   }
-  const answers = await askForLocks(lockCheck, [...asked.values()]);
-  for (const [index, stationMonth] of asked) verdicts.setLock(index, answers.get(stationMonth));
+  const answers = await askForLocks(lockCheck, [...monthsByRow.values()]);
+  for (const [index, stationMonth] of monthsByRow) verdicts.setLock(index, answers.get(stationMonth));
 }
 
 function stationMonthToCheck(push: ReadPush, index: number, mappingOf: MappingOf): StationMonth | null {

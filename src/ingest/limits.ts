@@ -2,10 +2,13 @@
 export interface IngestLimits {
   readonly rowsMax: number;
   readonly stationsMax: number;
+  /** Applies both before and after unzipping. */
   readonly bytesMax: number;
   readonly receiveTimeoutMs: number;
+  /** Pushes of one partner. */
   readonly ratePerMinute: number;
-  /** The folder for spool files; if undefined, the system's folder for temporary files. */
+  /** The folder in which bodies are kept while they are checked; if undefined, the system's temporary folder. */
   readonly spoolDir: string | undefined;
+  /** For how many days a repeated idempotency key gets the first answer again. */
   readonly identityDays: number;
 }

@@ -31,28 +31,29 @@ export interface LineBlock {
  * @throws Problem 400 if the text is not UTF-8 or the body is empty, 413 if a line is longer than `LINE_BYTES_MAX`
  */
 export async function* lineBlocks(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<LineBlock> {
-  let rest: Buffer[] = [];
-  let restBytes = 0;
+  let partialLine: Buffer[] = [];
+  let partialLineBytes = 0;
   let firstLine = 1;
-  const cut = (bytes: Buffer): LineBlock => {
-    const block = blockOf(firstLine === 1 ? withoutMark(bytes) : bytes, firstLine);
+  const nextBlock = (bytes: Buffer): LineBlock => {
+    const block = blockOf(firstLine === 1 ? withoutByteOrderMark(bytes) : bytes, firstLine);
     firstLine += block.ends.length;
     return block;
   };
   for await (const piece of pieces) {
     const end = piece.lastIndexOf(NEWLINE) + 1;
     if (end > 0) {
-      yield cut(Buffer.concat([...rest, piece.subarray(0, end)]));
-      rest = [];
-      restBytes = 0;
+      yield nextBlock(Buffer.concat([...partialLine, piece.subarray(0, end)]));
+      partialLine = [];
+      partialLineBytes = 0;
     }
     if (end < piece.length) {
-      rest.push(Buffer.from(piece.subarray(end)));
-      restBytes += piece.length - end;
+      // The bytes are copied, because the next piece may overwrite this one.
+      partialLine.push(Buffer.from(piece.subarray(end)));
+      partialLineBytes += piece.length - end;
     }
-    if (restBytes > LINE_BYTES_MAX) throw lineTooLarge(firstLine, SHORTER_LINES);
+    if (partialLineBytes > LINE_BYTES_MAX) throw lineTooLarge(firstLine, SHORTER_LINES);
   }
-  if (restBytes > 0) yield cut(Buffer.concat(rest));
+  if (partialLineBytes > 0) yield nextBlock(Buffer.concat(partialLine));
   else if (firstLine === 1) throw malformedLine(1, { en: 'the body is empty', zh: '请求内容为空' });
 }
 
@@ -88,6 +89,7 @@ function lineEnds(bytes: Buffer): number[] {
 }
 
 function assertText(bytes: Buffer, ends: readonly number[], firstLine: number): void {
+  // The block is checked as a whole. Single lines are checked only to find the one with the error.
   const isText = isUtf8(bytes) && !bytes.includes(0);
   let start = 0;
   for (const [at, end] of ends.entries()) {
@@ -111,7 +113,7 @@ function assertLineOfText(line: Buffer, number: number): void {
   }
 }
 
-function withoutMark(bytes: Buffer): Buffer {
+function withoutByteOrderMark(bytes: Buffer): Buffer {
   return bytes.subarray(0, BYTE_ORDER_MARK.length).equals(BYTE_ORDER_MARK)
     ? bytes.subarray(BYTE_ORDER_MARK.length)
     : bytes;

@@ -6,15 +6,18 @@ const READ_BYTES_MAX = 1024 * 1024;
 /** Lines with a gap of at most this size between them are read together, gap included. */
 const GAP_BYTES_MAX = 64 * 1024;
 
+/** Where a line is in the file, in bytes. */
 export interface LineRef {
   readonly offset: number;
   readonly length: number;
 }
 
+/** A range of the file that is read with one call. */
 interface Span {
   readonly offset: number;
   end: number;
-  readonly members: number[];
+  /** Which of the requested lines it contains. */
+  readonly refIndexes: number[];
 }
 
 export class LineSpool implements AsyncDisposable {
@@ -55,9 +58,9 @@ export class LineSpool implements AsyncDisposable {
     const lines = new Array<string>(refs.length);
     for (const span of spansOf(refs)) {
       const bytes = await this.#file.read(span.offset, span.end - span.offset);
-      for (const member of span.members) {
-        const start = refs[member]!.offset - span.offset;
-        lines[member] = bytes.toString('utf8', start, start + refs[member]!.length);
+      for (const refIndex of span.refIndexes) {
+        const start = refs[refIndex]!.offset - span.offset;
+        lines[refIndex] = bytes.toString('utf8', start, start + refs[refIndex]!.length);
       }
     }
     return lines;
@@ -77,9 +80,9 @@ function spansOf(refs: readonly LineRef[]): Span[] {
     const last = spans.at(-1);
     if (last !== undefined && ref.offset - last.end <= GAP_BYTES_MAX && end - last.offset <= READ_BYTES_MAX) {
       last.end = Math.max(last.end, end);
-      last.members.push(index);
+      last.refIndexes.push(index);
     } else {
-      spans.push({ offset: ref.offset, end, members: [index] });
+      spans.push({ offset: ref.offset, end, refIndexes: [index] });
     }
   }
   return spans;

@@ -18,6 +18,7 @@ export function listOwnPushes(sql: Sql): RequestHandler {
     refuseOtherParameters(request, ['idempotencyKey', 'cursor', 'limit']);
     const partner = partnerOf(request);
     const cursor = readText(request, 'cursor');
+    // The cursor is the id of the last push of the page before.
     if (cursor !== null && !/^[0-9]{1,20}$/.test(cursor)) throw malformed('cursor', AS_RETURNED);
     const limit = readLimit(request, PAGE_SIZE, PAGE_SIZE_MAX);
     const pushes = await listPushes(sql, partner.partnerOrgId, {

@@ -1,6 +1,9 @@
 /**
  * Reads an NDJSON push: one station on each line, `{"partnerStationNo",…,"bills":[{…}]}`, like the entries of
  * `stations` in a JSON push.
+ *
+ * Each line is split into tokens, from which `PushShape` assembles the bills and their station. Errors are reported
+ * with pointers such as `/lines/3/bills/0`.
  */
 import { JsonLineReader } from './json-tokens.ts';
 import { lineBlocks, linePointer } from './line-blocks.ts';
@@ -40,7 +43,7 @@ async function* readNdjsonStations(
   }
 }
 
-/** Whether the line has only characters that JSON treats as white space. */
+/** Whether the line has only characters that JSON treats as white space: LF, CR, space and tab. */
 function isBlank(bytes: Buffer, start: number, end: number): boolean {
   for (let at = start; at < end; at++) {
     const byte = bytes[at];

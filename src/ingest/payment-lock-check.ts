@@ -1,6 +1,6 @@
 /**
  * Checks whether a payment has locked the bill of a station and month (ING-4). If the check fails, takes too long or
- * gives no answer for a month, the lock is `UNKNOWN`: the rows that depend on it are refused, and all others go on.
+ * gives no answer for a month, the lock is `UNKNOWN`: the rows that depend on it are refused, and the others are not.
  */
 import type { LockAnswer } from '../domain/judge-row.ts';
 import { isDatabaseUnavailable } from '../store/database-unavailable.ts';
@@ -57,11 +57,13 @@ export async function askForLocks(
 ): Promise<LockAnswers> {
   const answers = new LockAnswers();
   if (asked.length === 0) return answers;
-  for (const answer of await ask(check, asked)) answers.set(answer, answer.locked ? 'LOCKED' : 'FREE');
+  for (const answer of await askWithTimeout(check, asked))
+    answers.set(answer, answer.locked ? 'LOCKED' : 'FREE');
   return answers;
 }
 
-async function ask(
+/** @returns no answers if the check fails or takes too long */
+async function askWithTimeout(
   check: PaymentLockCheck,
   asked: readonly StationMonth[],
 ): Promise<readonly StationMonthLock[]> {

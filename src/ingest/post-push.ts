@@ -5,6 +5,9 @@
  * - Writes, in one transaction: the identity, the push, its rows with their places, one task for each station.
  * - Next stage: `bill-station`.
  * - Protected by: the lock on the identity row.
+ *
+ * `answerPush` lists the steps. A request's *identity* is its partner and idempotency key: a repeated request gets the
+ * first answer again (a replay). The *verdicts* say which bills are accepted.
  */
 import type { Request, RequestHandler, Response } from 'express';
 import { monthTimeMs } from '../domain/clocks.ts';
@@ -35,7 +38,7 @@ import type { AcceptanceResults } from './verdicts.ts';
 
 /** How many pushes of one partner this process accepts at the same time: a fraction of its database connections. */
 const ACCEPTED_AT_ONCE_MAX = 4;
-/** How much of a spooled body is read at a time. */
+/** How much of the body's temporary file is read at a time. */
 const PIECE_BYTES = 64 * 1024;
 
 export interface IngestDependencies {
@@ -55,7 +58,7 @@ interface Ingest extends IngestDependencies {
   readonly onResult: (push: CountedPush) => void;
 }
 
-interface Judged {
+interface JudgedPush {
   /** The trace id of the request. The push and all work that follows from it have the same trace id (ING-8). */
   readonly traceId: string;
   readonly push: ReadPush;
@@ -63,20 +66,23 @@ interface Judged {
   readonly verdicts: AcceptanceResults;
 }
 
-export function postPush(needs: IngestDependencies): RequestHandler {
-  const parts = {
-    ...needs,
-    lockCheck: withErrorReporting(needs.lockCheck ?? databaseLockCheck(needs.store), needs.onWarning),
+export function postPush(dependencies: IngestDependencies): RequestHandler {
+  const shared = {
+    ...dependencies,
+    lockCheck: withErrorReporting(
+      dependencies.lockCheck ?? databaseLockCheck(dependencies.store),
+      dependencies.onWarning,
+    ),
     gate: new AcceptGate(ACCEPTED_AT_ONCE_MAX),
   };
   return async (request: Request, response: Response) => {
     let isReported = false;
     const onResult = (push: CountedPush) => {
       isReported = true;
-      needs.onResult?.(push);
+      dependencies.onResult?.(push);
     };
     try {
-      await answerPush(request, response, { ...parts, onResult });
+      await answerPush(request, response, { ...shared, onResult });
     } catch (error) {
       if (!isReported) onResult({ result: toProblem(error).status < 500 ? 'INVALID' : 'FAILED' });
       throw error;
@@ -125,6 +131,7 @@ async function readPush(
   { store, limits }: Ingest,
 ): Promise<ReadPush> {
   await using spool = await receiveBody(request, options.encoding, limits);
+  // Receiving may take long, and the API key may have been revoked meanwhile.
   const partner = await reauthenticatePartner(store, request);
   const rules = {
     strict: options.strict,
@@ -138,7 +145,7 @@ async function judge(
   push: ReadPush,
   requestIdentity: RequestedIdentity,
   ingest: Ingest,
-): Promise<Omit<Judged, 'traceId'>> {
+): Promise<Omit<JudgedPush, 'traceId'>> {
   const order = orderRows(push);
   const verdicts = await checkAcceptance(push, order, {
     sql: ingest.store,
@@ -152,7 +159,7 @@ async function acceptAndReply(
   response: Response,
   ingest: Ingest,
   requestIdentity: RequestedIdentity,
-  judged: Judged,
+  judged: JudgedPush,
 ): Promise<void> {
   const outcome = await refuseWhileRunning(requestIdentity, () => accept(ingest, requestIdentity, judged));
   if (outcome.kind === 'earlier') {
@@ -174,7 +181,7 @@ async function acceptAndReply(
   });
 }
 
-function accept(ingest: Ingest, requestIdentity: RequestedIdentity, judged: Judged) {
+function accept(ingest: Ingest, requestIdentity: RequestedIdentity, judged: JudgedPush) {
   return ingest.gate.run(requestIdentity.partnerOrgId, () =>
     acceptPush(ingest.store, {
       partnerOrgId: requestIdentity.partnerOrgId,

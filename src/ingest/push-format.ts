@@ -28,7 +28,7 @@ const ENCODINGS: Readonly<Record<string, BodyEncoding>> = {
 
 /**
  * A parameter of a media type (RFC 9110, 5.6.6). Blanks around the `=` are accepted, too: the RFC does not allow them,
- * but some senders write them.
+ * but some senders write them. The groups are the name, a quoted value, and a value without quotes.
  */
 const PARAMETER = /;[ \t]*(?:([^\s;="]+)[ \t]*(?:=[ \t]*(?:"((?:[^"\\]|\\.)*)"|([^\s;="]*)))?)?[ \t]*/g;
 const UTF_8 = /^utf-?8$/i;
@@ -88,7 +88,8 @@ function charsetsOf(contentType: string): string[] {
   const start = contentType.indexOf(';');
   const text = start < 0 ? '' : contentType.slice(start);
   const parameters = [...text.matchAll(PARAMETER)];
-  if (parameters.map(([whole]) => whole).join('') !== text) {
+  const isFullyParsed = parameters.map(([whole]) => whole).join('') === text;
+  if (!isFullyParsed) {
     throw new Problem(415, 'UNSUPPORTED_MEDIA_TYPE', {
       en: 'The parameters of Content-Type cannot be read. Write them as "; charset=utf-8".',
       zh: 'Content-Type 的参数无法读取，请写为 "; charset=utf-8"。',
@@ -99,6 +100,7 @@ function charsetsOf(contentType: string): string[] {
     .map(([, , quoted, bare]) => (quoted?.replaceAll(/\\(.)/g, '$1') ?? bare ?? '').trim());
 }
 
+/** Ignores inherited properties such as `constructor`, because the name comes from the client. */
 function lookUp<Value>(table: Readonly<Record<string, Value>>, name: string): Value | undefined {
   return Object.hasOwn(table, name) ? table[name] : undefined;
 }

@@ -23,8 +23,9 @@ export class PushLimits {
   }
 
   /**
-   * Counts distinct stations. The number of station entries is limited, too, because even an entry without bills needs
-   * memory.
+   * Counts one entry of a station. A station may have many entries (in CSV, one for each bill), but counts once for
+   * `stationsMax`. The entries are limited, too, because even one without bills needs memory.
+   * @param stationNo null if the entry has no readable station number
    * @throws Problem 413
    */
   countStation(stationNo: string | null): void {

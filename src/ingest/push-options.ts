@@ -15,8 +15,10 @@ import type { StationSource } from './station-source.ts';
 const PARAMETERS = ['dryRun', 'strict', 'totalCount', 'totalAmount'];
 
 export interface PushOptions {
+  /** The idempotency key. */
   readonly identityKey: string;
   readonly encoding: BodyEncoding;
+  /** The reader for the body's format: JSON, NDJSON or CSV. */
   readonly source: StationSource;
   /** If true, everything is checked and answered, but nothing is stored (ING-9). */
   readonly dryRun: boolean;

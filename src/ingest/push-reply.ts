@@ -46,8 +46,10 @@ export function replyAccepted(
   response: Response,
   accepted: PushRow,
   details: {
+    /** The partner's code and the idempotency key, as one text. */
     readonly identity: string;
     readonly code: PushCode | 'IDEMPOTENCY';
+    /** Since when a pause delays the push; null if none does. */
     readonly pausedSince: string | null;
     readonly receipts: AsyncIterable<readonly Receipt[]>;
   },

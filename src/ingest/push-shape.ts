@@ -1,5 +1,9 @@
 /**
  * Turns the JSON tokens of a push into bills, stations and control totals. Only the current object is kept in memory.
+ *
+ * This is a state machine. Its state, the *level*, says where in `{"stations":[{"bills":[{…}]}]}` the reader is:
+ * document → push → stations → station → bills → bill. An opening bracket goes one level down, a closing one goes up.
+ * Any other object or array is passed over at the level `skipped`, and reported as a `NestedValue`.
  */
 import type { Token } from 'stream-json/parser.js';
 import { JsonNumber, NestedValue, type RawValue, RepeatedValue } from '../domain/raw-value.ts';
@@ -20,12 +24,15 @@ export class PushShape {
   readonly #pointers: PointerScheme;
   #level: Level;
   /** While a nested value is skipped: the level to return to, and the current depth inside the value. */
-  #resume: Level = 'document';
+  #levelAfterSkip: Level = 'document';
   #skipDepth = 0;
+  /** The name of the field whose value comes next. */
   #key = '';
   #station = new Map<string, RawValue>();
   #bill = new Map<string, RawValue>();
+  /** The names of the fields of the outermost object that were read so far. */
   #topNames = new Set<string>();
+  /** The number in the current station's pointer: its array index, or its line in NDJSON. */
   #stationStep = 0;
   #billCount = 0;
   #hasBills = false;
@@ -43,7 +50,7 @@ export class PushShape {
 
   take(tokens: readonly Token[]): readonly SourceEvent[] {
     this.#events = [];
-    for (const token of tokens) this.#step(token);
+    for (const token of tokens) this.#readToken(token);
     return this.#events;
   }
 
@@ -57,7 +64,7 @@ export class PushShape {
     }
   }
 
-  #step(token: Token): void {
+  #readToken(token: Token): void {
     switch (token.name) {
       case 'keyValue':
         this.#key = token.value;
@@ -71,7 +78,7 @@ export class PushShape {
         this.#close();
         return;
       default:
-        this.#value(scalar(token));
+        this.#readValue(scalar(token));
         return;
     }
   }
@@ -153,8 +160,8 @@ export class PushShape {
   }
 
   #skip(kind: 'object' | 'array'): void {
-    this.#value(new NestedValue(kind));
-    this.#resume = this.#level;
+    this.#readValue(new NestedValue(kind));
+    this.#levelAfterSkip = this.#level;
     this.#level = 'skipped';
     this.#skipDepth = 1;
   }
@@ -163,7 +170,7 @@ export class PushShape {
     switch (this.#level) {
       case 'skipped':
         this.#skipDepth -= 1;
-        if (this.#skipDepth === 0) this.#level = this.#resume;
+        if (this.#skipDepth === 0) this.#level = this.#levelAfterSkip;
         return;
       case 'bill':
         this.#emitBill(this.#bill);
@@ -195,7 +202,7 @@ export class PushShape {
     this.#level = 'stations';
   }
 
-  #value(value: RawValue): void {
+  #readValue(value: RawValue): void {
     switch (this.#level) {
       case 'skipped':
         return;
@@ -205,7 +212,7 @@ export class PushShape {
           zh: '收到的是单个值。请发送包含 "stations" 的对象',
         });
       case 'push':
-        this.#topValue(value);
+        this.#readTopValue(value);
         return;
       case 'stations':
         throw malformed(this.#stationPointer(), {
@@ -219,18 +226,18 @@ export class PushShape {
             zh: '收到的是单个值。请发送账单数组',
           });
         }
-        this.#keep(this.#station, value);
+        this.#setField(this.#station, value);
         return;
       case 'bills':
         this.#emitBill(null);
         return;
       case 'bill':
-        this.#keep(this.#bill, value);
+        this.#setField(this.#bill, value);
         return;
     }
   }
 
-  #topValue(value: RawValue): void {
+  #readTopValue(value: RawValue): void {
     if (this.#key === 'stations')
       throw malformed('/stations', {
         en: 'it is a single value. Send an array of stations',
@@ -243,7 +250,7 @@ export class PushShape {
     this.#events.push({ kind: 'top', name: this.#key, value: repeated ? new RepeatedValue() : value });
   }
 
-  #keep(fields: Map<string, RawValue>, value: RawValue): void {
+  #setField(fields: Map<string, RawValue>, value: RawValue): void {
     if (fields.has(this.#key)) value = new RepeatedValue();
     if (fields.size >= FIELDS_MAX)
       throw malformed(this.#stationPointer(), {
@@ -253,6 +260,7 @@ export class PushShape {
     fields.set(this.#key, value);
   }
 
+  /** @param fields null if the element of `bills` is not an object */
   #emitBill(fields: Map<string, RawValue> | null): void {
     this.#events.push({ kind: 'bill', fields, stationStep: this.#stationStep, step: this.#billCount });
     this.#billCount += 1;
@@ -278,6 +286,7 @@ function scalar(token: Token): RawValue {
   }
 }
 
+/** @param pointer a JSON pointer to the error; empty for the body as a whole */
 function malformed(pointer: string, why: Text): Problem {
   const detail = {
     en: `Correct ${pointer || 'the body'}: ${why.en}.`,

@@ -1,10 +1,11 @@
 /**
- * The part of each pushed row that stays in memory, about seventy bytes, by receipt index. The rest is in the row's
- * line in the spool file.
+ * The rows of a push that have been read. Only about seventy bytes of each stay in memory, in one typed array for each
+ * property; the rest is a line in a temporary file. `index` is the row's position in the request.
  */
 import { DigestColumn, GrowingColumn } from './columns.ts';
 import type { LineRef } from './line-spool.ts';
 
+/** Typed arrays cannot hold null, so these values stand for an invalid rent or month. */
 const NO_RENT = -1n;
 const NO_MONTH = 0;
 
@@ -18,38 +19,38 @@ export interface ReadRow {
   /** Null if the rent is not a valid amount; it then counts as 0 (DEC-17). */
   readonly rentCents: bigint | null;
   /** True if a field of the bill itself is not valid. The row's line says which one. */
-  readonly wrong: boolean;
+  readonly invalid: boolean;
   /** Lower-case hex SHA-256. */
   readonly contentHash: string;
 }
 
 export class ReadRows {
-  readonly #offset = new GrowingColumn((capacity) => new Float64Array(capacity));
-  readonly #length = new GrowingColumn((capacity) => new Uint32Array(capacity));
+  readonly #lineOffset = new GrowingColumn((capacity) => new Float64Array(capacity));
+  readonly #lineLength = new GrowingColumn((capacity) => new Uint32Array(capacity));
   readonly #stationIndex = new GrowingColumn((capacity) => new Uint32Array(capacity));
   readonly #billStep = new GrowingColumn((capacity) => new Uint32Array(capacity));
   readonly #month = new GrowingColumn((capacity) => new Uint32Array(capacity));
   readonly #rentCents = new GrowingColumn((capacity) => new BigInt64Array(capacity));
-  readonly #wrong = new GrowingColumn((capacity) => new Uint8Array(capacity));
+  readonly #invalid = new GrowingColumn((capacity) => new Uint8Array(capacity));
   readonly #contentHash = new DigestColumn();
 
   get length(): number {
-    return this.#offset.length;
+    return this.#lineOffset.length;
   }
 
   push(row: ReadRow): void {
-    this.#offset.push(row.line.offset);
-    this.#length.push(row.line.length);
+    this.#lineOffset.push(row.line.offset);
+    this.#lineLength.push(row.line.length);
     this.#stationIndex.push(row.stationIndex);
     this.#billStep.push(row.billStep);
     this.#month.push(row.month === null ? NO_MONTH : monthNumber(row.month));
     this.#rentCents.push(row.rentCents ?? NO_RENT);
-    this.#wrong.push(row.wrong ? 1 : 0);
+    this.#invalid.push(row.invalid ? 1 : 0);
     this.#contentHash.push(row.contentHash);
   }
 
   line(index: number): LineRef {
-    return { offset: this.#offset.at(index), length: this.#length.at(index) };
+    return { offset: this.#lineOffset.at(index), length: this.#lineLength.at(index) };
   }
 
   stationIndex(index: number): number {
@@ -76,8 +77,8 @@ export class ReadRows {
     return cents === NO_RENT ? 0n : cents;
   }
 
-  isWrong(index: number): boolean {
-    return this.#wrong.at(index) === 1;
+  isInvalid(index: number): boolean {
+    return this.#invalid.at(index) === 1;
   }
 
   contentHash(index: number): string {

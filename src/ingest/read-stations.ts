@@ -1,6 +1,10 @@
 /**
- * The station entries of a push, by index. A format that names the station with every bill has as many entries as rows.
- * So each entry takes only two numbers, and equal contents are stored once.
+ * The stations of a push that have been read.
+ *
+ * An *entry* is one occurrence of a station in the request, and `index` is its position. CSV repeats the station on
+ * every line, so there may be as many entries as bills. To save memory, entries with equal fields share one *content*.
+ * An entry itself is only two numbers: its `contentIndex`, and its `step`, the number in its pointer (3 in
+ * `/stations/3` or `/lines/3`).
  */
 import type { CheckedStation } from '../domain/check-row.ts';
 import { type Refusal, refusal } from '../domain/refusal.ts';
@@ -9,6 +13,7 @@ import type { LineRef } from './line-spool.ts';
 import type { PointerScheme } from './station-source.ts';
 
 interface StationContent {
+  /** As it was sent, even if invalid; null if it cannot be shown in a receipt. */
   readonly shownStationNo: string | null;
   readonly partnerStationId: string | null;
   /** The refusal's pointer is relative to the station. */
@@ -22,7 +27,7 @@ export class ReadStations {
   readonly #step = new GrowingColumn((capacity) => new Uint32Array(capacity));
   readonly #contentIndex = new GrowingColumn((capacity) => new Uint32Array(capacity));
   readonly #contents: StationContent[] = [];
-  readonly #known = new Map<string, number>();
+  readonly #indexByContent = new Map<string, number>();
 
   constructor(pointers: PointerScheme) {
     this.#pointers = pointers;
@@ -37,12 +42,12 @@ export class ReadStations {
   }
 
   /**
-   * @param station checked with an empty pointer
-   * @param keep writes the station's values to the spool file; called only for new contents
+   * @param station its refusal's pointer must be relative to the station, such as `/householdName`
+   * @param spoolValues writes the station's values to the spool file; called only for new contents
    */
-  push(step: number, station: CheckedStation, keep: () => LineRef): void {
+  push(step: number, station: CheckedStation, spoolValues: () => LineRef): void {
     this.#step.push(step);
-    this.#contentIndex.push(this.#known.get(station.content) ?? this.#add(station, keep()));
+    this.#contentIndex.push(this.#indexByContent.get(station.content) ?? this.#add(station, spoolValues()));
   }
 
   #add(station: CheckedStation, line: LineRef): number {
@@ -53,7 +58,7 @@ export class ReadStations {
       refusal: station.refusal,
       line,
     });
-    this.#known.set(station.content, index);
+    this.#indexByContent.set(station.content, index);
     return index;
   }
 

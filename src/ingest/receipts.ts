@@ -33,6 +33,7 @@ export async function* storedReceipts(
   pushId: string,
   language: Language,
 ): AsyncGenerator<Receipt[]> {
+  // `after` is the index of the last receipt that was read. The first one has the index 0.
   for (let after = -1; ; ) {
     const page = await listReceipts(sql, pushId, { after, limit: PAGE_SIZE, language });
     if (page.length > 0) yield page;
@@ -62,7 +63,9 @@ function receiptOf(
 }
 
 /**
- * Returns the first reason to refuse the row: its station's fields, its own fields, then what was looked up (DEC-16).
+ * The first reason to refuse the row: its station's fields, its own fields, then mapping, duplicates and locks
+ * (DEC-16).
+ * @returns null if the row is accepted
  */
 export function refusalOf(
   push: ReadPush,

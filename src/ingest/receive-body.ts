@@ -1,6 +1,6 @@
 /**
- * Receives a request body into a spool file, as fast as the client sends it. Size and time are limited, and no database
- * connection is held meanwhile (ING-7).
+ * Receives a request body into a temporary file (the spool), as fast as the client sends it. Size and time are limited,
+ * and no database connection is held meanwhile (ING-7).
  */
 import type { Request } from 'express';
 import { Problem } from '../http/problem.ts';
@@ -33,7 +33,7 @@ export async function receiveBody(
 
 /**
  * Reads with events, one chunk at a time. An iterator would keep hold of the stream after a refusal, and the rest of
- * the body could not be read and discarded (`linger.ts`).
+ * the body could not be read and discarded (`src/http/linger.ts`).
  */
 async function receiveInto(sink: BodySink, request: Request, limits: IngestLimits): Promise<void> {
   if (request.destroyed) throw incompleteBody(null);

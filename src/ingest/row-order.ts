@@ -1,8 +1,11 @@
 /** Numbers the rows of a push by station number, then by month, so that the rows of a station lie together (ING-6). */
 import type { ReadPush } from './check-rows.ts';
 
-/** Receipt indexes in the order of row numbers; the row at position 0 has number 1. */
+/** The rows' indexes in the request, sorted. `[2, 0, 1]` means that the third row of the request has row number 1. */
 export type RowOrder = Uint32Array;
+
+/** Stands for a station number that is missing or unreadable. Such rows are refused, and are sorted first. */
+const NO_STATION_NO = '';
 
 export function orderRows(push: ReadPush): RowOrder {
   const { rows } = push;
@@ -20,13 +23,14 @@ export function orderRows(push: ReadPush): RowOrder {
  * by code units, which gives the same order on every machine.
  */
 function rankStations({ stations }: ReadPush): Uint32Array {
-  const numbers = Array.from(
+  // Entries with equal fields share one content, so only the contents need to be sorted.
+  const stationNos = Array.from(
     { length: stations.contentCount },
-    (_, at) => stations.shownStationNoOf(at) ?? '',
+    (_, at) => stations.shownStationNoOf(at) ?? NO_STATION_NO,
   );
-  const sorted = [...new Set(numbers)].sort((a, b) => (a < b ? -1 : a > b ? 1 : 0));
+  const sorted = [...new Set(stationNos)].sort((a, b) => (a < b ? -1 : a > b ? 1 : 0));
   const rankOf = new Map(sorted.map((number, rank) => [number, rank]));
-  const contentRanks = numbers.map((number) => rankOf.get(number)!);
+  const contentRanks = stationNos.map((number) => rankOf.get(number)!);
   return Uint32Array.from(
     { length: stations.length },
     (_, index) => contentRanks[stations.contentIndex(index)]!,
@@ -46,9 +50,9 @@ export function stationRanges(
   push: ReadPush,
   order: RowOrder,
   isAccepted: (index: number) => boolean,
-): { ranges: StationRange[]; namedCount: number } {
+): { ranges: StationRange[]; stationCount: number } {
   const ranges: StationRange[] = [];
-  let namedCount = 0;
+  let stationCount = 0;
   for (let first = 0; first < order.length; ) {
     const partnerStationNo = stationNoAt(push, order, first);
     let end = first;
@@ -57,12 +61,12 @@ export function stationRanges(
       hasAccepted ||= isAccepted(order[end]!);
     }
     if (hasAccepted) ranges.push({ partnerStationNo, firstRowNo: first + 1, lastRowNo: end });
-    if (partnerStationNo !== '') namedCount += 1;
+    if (partnerStationNo !== NO_STATION_NO) stationCount += 1;
     first = end;
   }
-  return { ranges, namedCount };
+  return { ranges, stationCount };
 }
 
 function stationNoAt(push: ReadPush, order: RowOrder, position: number): string {
-  return push.stations.shownStationNo(push.rows.stationIndex(order[position]!)) ?? '';
+  return push.stations.shownStationNo(push.rows.stationIndex(order[position]!)) ?? NO_STATION_NO;
 }

@@ -9,6 +9,7 @@ import { jsonIn, setLanguage } from '../http/language.ts';
 export interface ReceiptsAnswer {
   readonly status: number;
   readonly contentType: string;
+  /** The fields of the JSON body that stand before the receipts. */
   readonly head: object;
   readonly receipts: AsyncIterable<readonly Receipt[]>;
   readonly links: Readonly<Record<string, string>>;
@@ -26,7 +27,8 @@ export async function sendWithReceipts(response: Response, answer: ReceiptsAnswe
 }
 
 async function* bodyText(answer: ReceiptsAnswer, language: Language): AsyncGenerator<string> {
-  yield `${jsonIn(language, answer.head).slice(0, -1)},"receipts":[`;
+  const headWithoutClosingBrace = jsonIn(language, answer.head).slice(0, -1);
+  yield `${headWithoutClosingBrace},"receipts":[`;
   let separator = '';
   for await (const page of answer.receipts) {
     yield separator + page.map((receipt) => JSON.stringify(receipt)).join(',');

@@ -1,4 +1,7 @@
-/** Reads the fields of a push beside `stations`. Only the control totals are allowed there (ING-9, DEC-17). */
+/**
+ * Reads the top-level fields of a JSON push other than `stations`. Only the control totals are allowed there: the
+ * number of bills and the sum of their rent. A total that was not sent is null (ING-9, DEC-17).
+ */
 import type { ControlTotals } from '../domain/push-outcome.ts';
 import { TOTAL_FIELDS } from '../domain/pushed-fields.ts';
 import { type RawValue, RepeatedValue, showRaw } from '../domain/raw-value.ts';
@@ -13,7 +16,10 @@ export class TopFields {
   #amount: string | null = null;
   #ignoredCount = 0;
 
-  /** @param query the totals in the request's query */
+  /**
+   * @param strict if true, an unknown field is refused; otherwise it is ignored and counted
+   * @param query the totals in the request's query
+   */
   constructor(strict: boolean, query: ControlTotals) {
     this.#strict = strict;
     this.#query = query;

@@ -1,6 +1,8 @@
 /**
- * Stores which rows of a push are accepted, by receipt index. The text of a refusal is created only when it is needed,
- * so that a push with only refused rows takes no more memory than another.
+ * Judges the rows of a push and stores which are accepted. `index` is a row's position in the request.
+ *
+ * Refusals are not stored, only the few numbers from which `refusal` computes them again. So a push with only refused
+ * rows takes no more memory than another.
  */
 import { judgeRow, type LockAnswer, type MappedStation } from '../domain/judge-row.ts';
 import type { Refusal } from '../domain/refusal.ts';
@@ -9,8 +11,9 @@ import { billPointer, hasInvalidFields, type ReadPush } from './check-rows.ts';
 /** Returns null if the partner has no such station. */
 export type MappingOf = (stationIndex: number) => MappedStation | null;
 
+/** `UNKNOWN` comes first, because a new typed array is filled with 0. */
 const LOCK_ANSWERS: readonly LockAnswer[] = ['UNKNOWN', 'FREE', 'LOCKED'];
-const NONE = 0;
+const NO_DUPLICATE = 0;
 
 export class AcceptanceResults {
   readonly #push: ReadPush;
@@ -49,7 +52,7 @@ export class AcceptanceResults {
     this.#locks[index] = LOCK_ANSWERS.indexOf(answer);
   }
 
-  /** Must be called once for each row, in the order of row numbers: this finds duplicates of a station and month. */
+  /** Must be called once for each row, sorted by station and month, so that a duplicate follows the accepted row. */
   judge(index: number): void {
     if (hasInvalidFields(this.#push, index)) return;
     const last = this.#lastAccepted;
@@ -61,7 +64,7 @@ export class AcceptanceResults {
     this.#acceptedCents += this.#push.rows.rentCents(index);
   }
 
-  /** Null if the row is accepted, or if its fields already refuse it; `refusalOf` covers both kinds of refusal. */
+  /** Null if the row is accepted, and also if it has invalid fields. `refusalOf` in `receipts.ts` covers those. */
   refusal(index: number): Refusal | null {
     if (hasInvalidFields(this.#push, index)) return null;
     const { rows, stations } = this.#push;
@@ -78,7 +81,7 @@ export class AcceptanceResults {
       {
         mapping: this.#mappingOf(stationIndex),
         lock: LOCK_ANSWERS[this.#locks[index]!]!,
-        acceptedBefore: before === NONE ? null : billPointer(this.#push, before - 1),
+        acceptedBefore: before === NO_DUPLICATE ? null : billPointer(this.#push, before - 1),
       },
     );
   }

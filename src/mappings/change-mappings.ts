@@ -1,5 +1,5 @@
 /**
- * Creates, completes, ends and corrects station mappings of a partner (DEC-3, DEC-23, DEC-28), up to some hundred in
+ * Creates and changes the station mappings of a partner (DEC-3, DEC-23, DEC-28), up to some hundred in
  * one transaction. Each mapping is changed or refused independently of the others. The check before an import makes the
  * same decisions, but changes nothing.
  */
@@ -93,7 +93,7 @@ export async function judgeMappings(
     if (before !== null && !needsCheck(plan)) return { kind: 'UNCHANGED', before };
     if (hasChangedSince(before, requested)) return { kind: 'REFUSED', before, refusal: CHANGED_MEANWHILE };
     const judgement = judgeMapping(before, after, requested, facts.of(plan));
-    if (judgement.refusal === null) facts.keep(before, judgement.mapping);
+    if (judgement.refusal === null) facts.recordChange(before, judgement.mapping);
     return outcomeOf(before, judgement);
   });
 }
@@ -135,6 +135,7 @@ function fieldsMissing(missing: readonly string[]): MappingRefusal {
 async function write(tx: Transaction, outcomes: readonly MappingOutcome[]): Promise<void> {
   const changed = outcomes.flatMap((outcome) => (outcome.kind === 'CHANGED' ? [outcome] : []));
   for (const { before, after } of changed) await changeMapping(tx, before.id, after);
+  // If a station has another project company now, its data in the ledger must follow.
   await moveToCompanies(tx, changed);
   await insertMappings(
     tx,

@@ -1,4 +1,10 @@
-/** Checks what an import would do with each row of a file, by the same rules as for a single change (DEC-3, DEC-28). */
+/**
+ * Checks what an import would do with each row of a file, by the same rules as for a single change (DEC-3, DEC-28).
+ *
+ * Each row passes through these steps: refuse repeated stations, look up the project company, look up the platform
+ * station, judge the mapping. A step may set the row's `refusal`; later steps then leave the row alone. Nothing is
+ * saved.
+ */
 
 import type { MappingRefusal } from '../domain/judge-mapping.ts';
 import type { ImportRow, RowRefusal, ShownChanges } from '../domain/mapping-import.ts';
@@ -39,7 +45,7 @@ export async function* checkImport(sql: Sql, check: ImportCheck): AsyncGenerator
 
 /** Refuses a row if an earlier row contains the same partner station or the same platform station. */
 function refuseRepeated(rows: readonly FileRow[]): FileRow[] {
-  const first = new Map<string, number>();
+  const firstRowNos = new Map<string, number>();
   return rows.map((row) => {
     if (row.refusal !== null) return row;
     const { partnerStationNo, platformStationNo } = row;
@@ -47,16 +53,16 @@ function refuseRepeated(rows: readonly FileRow[]): FileRow[] {
       `partner ${partnerStationNo}`,
       ...(platformStationNo === null ? [] : [`platform ${platformStationNo}`]),
     ];
-    const earlier = named.map((name) => first.get(name)).find((rowNo) => rowNo !== undefined);
+    const earlier = named.map((name) => firstRowNos.get(name)).find((rowNo) => rowNo !== undefined);
     if (earlier !== undefined) return { ...row, refusal: duplicateRow(earlier) };
-    for (const name of named) first.set(name, row.rowNo);
+    for (const name of named) firstRowNos.set(name, row.rowNo);
     return row;
   });
 }
 
 function duplicateRow(rowNo: number): RowRefusal {
   const message = {
-    en: `Row ${rowNo} names the same station already. Leave one of the rows.`,
+    en: `Row ${rowNo} names the same station already. Keep only one of the rows.`,
     zh: `第 ${rowNo} 行已包含同一电站。请只保留其中一行。`,
   };
   return { code: 'REPEATED_IN_FILE', message };
@@ -73,7 +79,7 @@ async function readCompanies(
   return isNeeded ? Map.groupBy(await listProjectCompanies(sql), (company) => company.name) : new Map();
 }
 
-/** Replaces a project company's name by its id, unless several companies have the name. */
+/** Returns a function that adds the id of a row's project company, unless several companies have the name. */
 function withCompany(companies: Awaited<ReturnType<typeof readCompanies>>) {
   return (row: FileRow): FileRow => {
     const { requested, refusal } = row;
@@ -98,20 +104,20 @@ async function checkRows(
   { partnerOrgId, describe }: ImportCheck,
   rows: readonly FileRow[],
 ): Promise<ImportRow[]> {
-  const placed = await findPlatformStations(sql, rows);
-  const open = placed.filter((row) => row.refusal === null);
+  const withStationIds = await findPlatformStations(sql, rows);
+  const notRefused = withStationIds.filter((row) => row.refusal === null);
   const judged = await judgeMappings(
     sql,
     partnerOrgId,
-    // The user gives the reason later, when starting the import.
-    open.map((row) => ({ ...row.requested!, reason: 'given later' })),
+    // The user gives the reason later, when starting the import. The placeholder avoids `REASON_NEEDED`.
+    notRefused.map((row) => ({ ...row.requested!, reason: 'given later' })),
   );
-  const outcomes = new Map(open.map((row, at) => [row.rowNo, judged[at]!]));
+  const outcomes = new Map(notRefused.map((row, at) => [row.rowNo, judged[at]!]));
   const stationNos = await listPlatformStationNos(
     sql,
     judged.flatMap((outcome) => (outcome.kind === 'CHANGED' ? (outcome.before.platformStationId ?? []) : [])),
   );
-  return placed.map((row) => checkedRow(row, outcomes.get(row.rowNo), { describe, stationNos }));
+  return withStationIds.map((row) => checkedRow(row, outcomes.get(row.rowNo), { describe, stationNos }));
 }
 
 async function findPlatformStations(sql: Sql, rows: readonly FileRow[]): Promise<FileRow[]> {
@@ -141,6 +147,7 @@ function stationMissingOrAmbiguous(stationNo: string, count: number): RowRefusal
   return { code: count === 0 ? 'NO_SUCH_PLATFORM_STATION' : 'STATION_NOT_UNIQUE', message };
 }
 
+/** @param outcome undefined if the row was refused before its mapping was judged */
 function checkedRow(
   { rowNo, partnerStationNo, platformStationNo, requested, refusal }: FileRow,
   outcome: MappingOutcome | undefined,
@@ -169,6 +176,7 @@ function checkedRow(
   );
   return {
     ...row,
+    // With `seenTime`, the import refuses the row if the mapping changes after this check.
     requested: { ...requested!, seenTime: before?.updateTime ?? null },
     outcome: kind,
     refusal: null,

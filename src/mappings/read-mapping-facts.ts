@@ -1,4 +1,7 @@
-/** Reads the facts that decide whether mappings can be changed, for many mappings at once. */
+/**
+ * Reads the data that `judgeMapping` needs (its *facts*), for many station mappings of one partner at once: who else is
+ * mapped to the same platform stations, and which bills depend on the mappings.
+ */
 import { isMoving, type MappingFacts } from '../domain/judge-mapping.ts';
 import { reachesBeyond } from '../domain/mapping-period.ts';
 import type { MappingFields } from '../domain/station-mapping.ts';
@@ -13,6 +16,7 @@ import { listRowsInProgress, listUnfinishedPushes } from '../store/pushes/work-u
 import type { Sql } from '../store/sql.ts';
 
 export interface PlannedMapping {
+  /** Null for a new mapping. */
   readonly before: MappingRow | null;
   readonly after: MappingFields;
 }
@@ -20,7 +24,7 @@ export interface PlannedMapping {
 export interface KnownFacts {
   of(plan: PlannedMapping): MappingFacts;
   /** Records an accepted change, so that the next mappings are judged with it. */
-  keep(before: MappingFields | null, after: MappingFields): void;
+  recordChange(before: MappingFields | null, after: MappingFields): void;
 }
 
 export async function readMappingFacts(
@@ -30,13 +34,14 @@ export async function readMappingFacts(
 ): Promise<KnownFacts> {
   const platformStationIds = [...new Set(plans.flatMap(({ after }) => after.platformStationId ?? []))];
   const platformStations = new Set(await listPlatformStationIds(sql, platformStationIds));
-  const theirMappings = await listMappingsOfPlatformStations(sql, platformStationIds);
-  const others = Map.groupBy<string | null, (typeof theirMappings)[number]>(
-    theirMappings.filter((mapping) => mapping.partnerOrgId !== partnerOrgId),
+  const existingMappings = await listMappingsOfPlatformStations(sql, platformStationIds);
+  // Both maps are by platform station: the mappings of other partners, and this partner's station number.
+  const others = Map.groupBy<string | null, (typeof existingMappings)[number]>(
+    existingMappings.filter((mapping) => mapping.partnerOrgId !== partnerOrgId),
     (mapping) => mapping.platformStationId,
   );
-  const owners = new Map<string | null, string>(
-    theirMappings
+  const ownStationNos = new Map<string | null, string>(
+    existingMappings
       .filter((mapping) => mapping.partnerOrgId === partnerOrgId)
       .map((mapping) => [mapping.platformStationId, mapping.partnerStationNo]),
   );
@@ -44,19 +49,19 @@ export async function readMappingFacts(
   return {
     of: ({ before, after }) => {
       const { platformStationId, partnerStationNo } = after;
-      const owner = owners.get(platformStationId) ?? null;
+      const mappedStationNo = ownStationNos.get(platformStationId) ?? null;
       return {
         isPlatformStation: platformStationId === null || platformStations.has(platformStationId),
-        takenBy: platformStationId === null || owner === partnerStationNo ? null : owner,
+        takenBy: platformStationId === null || mappedStationNo === partnerStationNo ? null : mappedStationNo,
         others: others.get(platformStationId) ?? [],
         bills: dependent.bills.get(partnerStationNo) ?? [],
         hasPlatformBills: before !== null && dependent.withPlatformBills.has(partnerStationNo),
-        monthsOnTheWay: dependent.monthsOnTheWay.get(partnerStationNo) ?? [],
+        monthsInProgress: dependent.monthsInProgress.get(partnerStationNo) ?? [],
       };
     },
-    keep: (before, after) => {
-      if (before !== null) owners.delete(before.platformStationId);
-      owners.set(after.platformStationId, after.partnerStationNo);
+    recordChange: (before, after) => {
+      if (before !== null) ownStationNos.delete(before.platformStationId);
+      ownStationNos.set(after.platformStationId, after.partnerStationNo);
     },
   };
 }
@@ -78,7 +83,7 @@ async function readDependentData(sql: Sql, partnerOrgId: string, plans: readonly
   return {
     bills: Map.groupBy(bills, (bill) => bill.partnerStationNo),
     withPlatformBills,
-    monthsOnTheWay: await readMonthsOnTheWay(
+    monthsInProgress: await readMonthsInProgress(
       sql,
       partnerOrgId,
       shortened.map(({ after }) => after.partnerStationNo),
@@ -86,7 +91,7 @@ async function readDependentData(sql: Sql, partnerOrgId: string, plans: readonly
   };
 }
 
-async function readMonthsOnTheWay(
+async function readMonthsInProgress(
   sql: Sql,
   partnerOrgId: string,
   stationNos: readonly string[],
@@ -95,9 +100,10 @@ async function readMonthsOnTheWay(
   const rows = await listRowsInProgress(sql, await listUnfinishedPushes(sql, partnerOrgId), stationNos);
   const months = new Map<string, string[]>();
   for (const row of rows) {
-    const end = row.lastIndexOf('/');
-    const stationNo = row.slice(0, end);
-    months.set(stationNo, [...(months.get(stationNo) ?? []), row.slice(end + 1)]);
+    // A row is `<station number>/<month>`, and the station number may contain slashes itself.
+    const lastSlash = row.lastIndexOf('/');
+    const stationNo = row.slice(0, lastSlash);
+    months.set(stationNo, [...(months.get(stationNo) ?? []), row.slice(lastSlash + 1)]);
   }
   return months;
 }

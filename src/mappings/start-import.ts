@@ -1,5 +1,9 @@
-/** Starts an import that was checked. Its task then does the work, even if the browser is closed. */
+/**
+ * Starts the import of a file of station mappings that was uploaded and checked before. A background task then saves
+ * the rows, even if the browser is closed.
+ */
 import { routeOf } from '../../queues/route.ts';
+import { NO_PUSH } from '../domain/account-refresh.ts';
 import { mappingImportTaskCode } from '../domain/mapping-import.ts';
 import { RefusedError } from '../errors.ts';
 import { lockImport, startImport } from '../store/partners/mapping-imports.ts';
@@ -31,8 +35,8 @@ export async function startMappingImport(
     await startImport(tx, importId, { startedBy: actor, reason });
     const taskCode = mappingImportTaskCode(importId);
     const task = { stage, taskType, taskCode, businessKey: taskCode, maxRetryCount: attemptsMax };
-    await acceptTasks(tx, [{ ...task, data: { importId }, partnerOrgId: NO_PARTNER, pushId: '0' }]);
-    // The scheduler would also create the slots, but only after some seconds.
+    await acceptTasks(tx, [{ ...task, data: { importId }, partnerOrgId: NO_PARTNER, pushId: NO_PUSH }]);
+    // A task runs only in a slot. The scheduler would also create the slots, but only after some seconds.
     await setSlotCount(tx, stage, NO_PARTNER, capDefault);
     await recordOperation(tx, {
       actor,

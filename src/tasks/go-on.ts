@@ -142,6 +142,6 @@ async function collectNextTasks(tx: Transaction, { handler, tasks, results }: St
 /** Rolls back to the savepoint. It is not reported: the task runs again at its own stage, which records the result. */
 class InlineRunAborted extends Failure {
   constructor(stage: StageName, kind: TaskResult['kind'] | 'waits') {
-    super('NOT_PLAIN', `A task at ${stage} ${kind}`);
+    super('INLINE_RUN_ABORTED', `A task at ${stage} ${kind}`);
   }
 }

@@ -323,8 +323,8 @@ describe('control: imports of station mappings', () => {
     const facts = await readMappingFacts(store, partnerOrgId, plans);
     const owners = () => plans.map((one) => facts.of(one).takenBy);
     expect(owners()).to.deep.equal([null, 'A', null, null]);
-    facts.keep(plan('A', old).after, plan('A', next).after);
-    facts.keep(null, plan('C', null).after);
+    facts.recordChange(plan('A', old).after, plan('A', next).after);
+    facts.recordChange(null, plan('C', null).after);
     expect(owners()).to.deep.equal([null, null, 'A', null]);
   });
 });

@@ -27,7 +27,7 @@ const NO_OBSTACLES: MappingFacts = {
   others: [],
   bills: [],
   hasPlatformBills: false,
-  monthsOnTheWay: [],
+  monthsInProgress: [],
 };
 type Change = Partial<MappingRequest>;
 
@@ -77,10 +77,10 @@ describe('domain: changes of a station mapping', () => {
     [
       'DEC-23 DEC-24 an end before a bill in progress',
       endInMay,
-      { monthsOnTheWay: ['2026-06'] },
+      { monthsInProgress: ['2026-06'] },
       'MAPPING_HAS_OPEN_BILLS',
     ],
-    ['DEC-23 an end in the month of a bill in progress', endInMay, { monthsOnTheWay: ['2026-05'] }, null],
+    ['DEC-23 an end in the month of a bill in progress', endInMay, { monthsInProgress: ['2026-05'] }, null],
     [
       'DEC-28 a later end with one shared month',
       { activeToMonth: '2026-07' },

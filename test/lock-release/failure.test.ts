@@ -200,13 +200,13 @@ describe('lock release: failures', () => {
   const right = { lockReleaseReason: 'BUILD_FAILED', taskScene: 'LOCK_RELEASE' };
   const breaches: Record<string, [columns: (versionId: string) => TaskColumns, fault: string]> = {
     'data that is not an object': [() => ({ task_data: '"BUILD_FAILED"' }), 'the data cannot be read'],
-    'no version': [() => ({ task_data: JSON.stringify(right) }), 'paymentOrderVersionId is no id'],
+    'no version': [() => ({ task_data: JSON.stringify(right) }), 'paymentOrderVersionId is not a valid id'],
     'version 0': [
       () => ({
         task_data: JSON.stringify({ ...right, paymentOrderVersionId: '0' }),
         business_key: 'LOCK_RELEASE:0:BUILD_FAILED',
       }),
-      'paymentOrderVersionId is no id',
+      'paymentOrderVersionId is not a valid id',
     ],
     'an unknown reason': [
       (paymentOrderVersionId) => ({
@@ -219,7 +219,7 @@ describe('lock release: failures', () => {
       (paymentOrderVersionId) => ({
         task_data: JSON.stringify({ ...right, paymentOrderVersionId, taskScene: 'lock_release' }),
       }),
-      'the scene is another',
+      'taskScene is not LOCK_RELEASE',
     ],
     'a key of another version': [
       () => ({ business_key: 'LOCK_RELEASE:999999:BUILD_FAILED' }),
@@ -227,7 +227,7 @@ describe('lock release: failures', () => {
     ],
     'a code of another key': [
       () => ({ task_code: 'RIPLR:00000000000000000000000000000000' }),
-      'the code is not that of its key',
+      'the task code does not match the business key',
     ],
   };
   for (const [what, [columnsOf, fault]] of Object.entries(breaches)) {

@@ -31,12 +31,16 @@ const FIELD_WORDS: Words<BillField | StationField> = {
  * Some field names, such as `rent`, are also English words. So in English texts, only names with a capital letter are
  * replaced.
  */
-const NAMES: Readonly<Record<Language, RegExp>> = {
-  en: namesOf(Object.keys(FIELD_WORDS).filter((name) => /[A-Z]/.test(name))),
-  zh: namesOf(Object.keys(FIELD_WORDS)),
+const NAME_PATTERNS: Readonly<Record<Language, RegExp>> = {
+  en: patternOfNames(Object.keys(FIELD_WORDS).filter((name) => /[A-Z]/.test(name))),
+  zh: patternOfNames(Object.keys(FIELD_WORDS)),
 };
 
-function namesOf(names: readonly string[]): RegExp {
+/**
+ * Matches a quoted text, so that it is skipped, or captures a field name that is not part of a longer word or of a JSON
+ * pointer. The match includes a space after the name, because Chinese needs none after a word.
+ */
+function patternOfNames(names: readonly string[]): RegExp {
   return new RegExp(`"[^"]*"|(?<![\\w/])(${names.join('|')})(?![\\w/]) ?`, 'g');
 }
 
@@ -55,7 +59,7 @@ export function fieldWord(pointer: string, language: Language): string | null {
  * Replaces field names by words in a message about a refused bill. Text in quotation marks stays as it was received.
  */
 export function withFieldWords(message: string, language: Language): string {
-  return message.replace(NAMES[language], (found, name: BillField | StationField | undefined) => {
+  return message.replace(NAME_PATTERNS[language], (found, name: BillField | StationField | undefined) => {
     if (name === undefined) return found;
     const word = FIELD_WORDS[name][language];
     return language === 'zh' ? `“${word}”` : `“${word}”${found.endsWith(' ') ? ' ' : ''}`;

@@ -8,7 +8,7 @@ import type { Words } from './words.ts';
 export const PUSH_STATE_WORDS: Words<PushState> = {
   IN_PROGRESS: { en: 'In progress', zh: '处理中' },
   COMPLETE: { en: 'Done', zh: '已完成' },
-  COMPLETE_WITH_EXCEPTIONS: { en: 'Some did not', zh: '部分未通过' },
+  COMPLETE_WITH_EXCEPTIONS: { en: 'Done with exceptions', zh: '部分未通过' },
 };
 
 export const PLACE_WORDS: Words<PlaceName> = {

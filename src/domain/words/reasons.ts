@@ -2,7 +2,7 @@
 import type { RefusalReason } from '../refusal.ts';
 import type { Words } from './words.ts';
 
-const OF_REFUSALS: Words<RefusalReason> = {
+const REFUSAL_WORDS: Words<RefusalReason> = {
   INVALID_FIELD: { en: 'invalid data', zh: '数据有误' },
   UNKNOWN_STATION: { en: 'station not registered', zh: '电站未登记' },
   DUPLICATE_IN_PUSH: { en: 'sent twice in one push', zh: '同一推送中重复' },
@@ -10,9 +10,9 @@ const OF_REFUSALS: Words<RefusalReason> = {
   PAYMENT_CHECK_UNAVAILABLE: { en: 'the payment status could not be checked', zh: '暂时无法核对付款状态' },
 };
 
-/** These words say everything, so no message is shown beside them. */
+/** These words say everything, so no message is shown beside them (except for `INVALID_FIELD`). */
 const SELF_EXPLAINING: Words = {
-  ...OF_REFUSALS,
+  ...REFUSAL_WORDS,
   NO_PLATFORM_STATION: { en: 'no platform station mapped', zh: '缺少平台电站映射' },
   SNAPSHOT_TASK_CANCELLED: { en: 'snapshot task was cancelled', zh: '快照任务已取消' },
   PAYMENT_DISABLED: { en: 'the partner pays itself', zh: '合作方自行付款' },
@@ -30,7 +30,7 @@ const SELF_EXPLAINING: Words = {
 };
 
 /** For these codes, the message has more details, for example the station or the value. */
-const OF_FAILURES: Words = {
+const FAILURE_WORDS: Words = {
   ACCOUNT_MISSING: { en: 'account missing', zh: '账户不存在' },
   ACCOUNT_TOO_SLOW: { en: 'the account took too long', zh: '账户更新超时' },
   ACTIVE_LOCKS_LEFT: { en: 'bills are still locked', zh: '仍有账单被占用' },
@@ -79,7 +79,7 @@ const OF_FAILURES: Words = {
   TASK_IDENTITY_CONFLICT: { en: 'a task with this code exists for other work', zh: '任务编码已用于其他工作' },
 };
 
-export const REASON_WORDS: Words = { ...OF_FAILURES, ...SELF_EXPLAINING };
+export const REASON_WORDS: Words = { ...FAILURE_WORDS, ...SELF_EXPLAINING };
 
 /** Whether the message has more details than the code, for example the field or the value. */
 export function needsMessage(code: string | null): boolean {

@@ -8,7 +8,7 @@ import { RELEASE_REASON_WORDS } from './bills.ts';
 import { REASON_AGAINST_WORDS } from './payments.ts';
 import type { Words } from './words.ts';
 
-/** `{}` stands for a value. The values have the same order in both languages. */
+/** `{}` stands for a value. The values have the same order in both languages. The first match is used. */
 const SENTENCES: readonly (readonly [en: string, zh: string])[] = [
   [
     'A payment submit has locked {}; the whole station waits until the lock is released',
@@ -123,9 +123,9 @@ const SENTENCES: readonly (readonly [en: string, zh: string])[] = [
   ['lock {}', '占用锁 {}'],
 ];
 
-const escaped = (text: string) => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+const escapeRegExp = (text: string) => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 const PATTERNS = SENTENCES.map(([en, zh]) => {
-  const pattern = new RegExp(`^${en.split('{}').map(escaped).join('(.*?)')}$`, 's');
+  const pattern = new RegExp(`^${en.split('{}').map(escapeRegExp).join('(.*?)')}$`, 's');
   return { pattern, zh };
 });
 
@@ -134,11 +134,11 @@ export function taskMessageIn(language: Language, message: string | null): strin
 }
 
 function inChinese(message: string): string {
-  return sentenceIn(message) ?? reasonIn(message) ?? listIn(message) ?? message;
+  return translateSentence(message) ?? translateReason(message) ?? translateList(message) ?? message;
 }
 
 /** @returns null if no sentence matches */
-function sentenceIn(message: string): string | null {
+function translateSentence(message: string): string | null {
   for (const { pattern, zh } of PATTERNS) {
     const values = pattern.exec(message)?.slice(1);
     // A value may be a message itself.
@@ -148,25 +148,26 @@ function sentenceIn(message: string): string | null {
 }
 
 /** Translates a reason: why a bill cannot be paid, maybe with its payment order, or why locks were released. */
-function reasonIn(message: string): string | null {
-  const [, code = '', order] = /^([A-Z_]+)(?::(\d+))?$/.exec(message) ?? [];
+function translateReason(message: string): string | null {
+  const [, code = '', orderId] = /^([A-Z_]+)(?::(\d+))?$/.exec(message) ?? [];
   const word = ({ ...REASON_AGAINST_WORDS, ...RELEASE_REASON_WORDS } as Words)[code]?.zh;
   if (word === undefined) return null;
-  return order === undefined ? word : `${word}（${order}）`;
+  return orderId === undefined ? word : `${word}（${orderId}）`;
 }
 
 /**
  * Translates several messages that are joined with "; ". A message may also contain a semicolon itself, so the longest
  * beginning that matches is translated first.
  */
-function listIn(message: string): string | null {
+function translateList(message: string): string | null {
   const parts = message.split('; ');
   if (parts.length === 1) return null;
   for (let end = parts.length - 1; end > 0; end--) {
-    const first = sentenceIn(parts.slice(0, end).join('; '));
+    const first = translateSentence(parts.slice(0, end).join('; '));
     const rest = parts.slice(end).join('; ');
     if (first !== null) return `${first}；${inChinese(rest)}`;
   }
+  // The first part is not a known message. Keep it, and translate the rest.
   const [first, ...others] = parts;
   const rest = others.join('; ');
   return inChinese(rest) === rest ? null : `${first}；${inChinese(rest)}`;
