@@ -85,7 +85,7 @@ export function findInconsistentStations(
       if (anyDeduction && batchDeduction === null) {
         const failure = new Failure(
           'NO_BATCH_DEDUCTION',
-          'The station was handed over before it had a platform station, so without its batch deduction; run this task again: the refresh that follows checks the pre-rent by what the station adds up to then',
+          'The total deduction is unknown, because the station had no platform station when its bills were written; run this task again to check the pre-rent with the current totals',
           {
             retryable: false,
           },

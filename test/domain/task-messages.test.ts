@@ -1,12 +1,13 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect } from 'chai';
-import { taskMessageIn } from '../../src/domain/words/task-messages.ts';
+import { SENTENCES, taskMessageIn } from '../../src/domain/words/task-messages.ts';
 
 const PROJECT = resolve(import.meta.dirname, '../..');
 const WORK = ['actors/**/*.ts', 'src/payment/*.ts', 'src/tasks/*.ts'];
-/** `new Failure('CODE', 'A sentence.'` and `` `A sentence with ${values}` `` */
-const FAILURE = /new Failure\(\s*[^,'"`]*'[A-Z_]+',\s*(?:`([^`]*)`|'([^'\n]*)')/g;
+/** Finds the sentence in `new Failure('CODE', 'A sentence')`, and in a variable or property for such a text. */
+const FAILURE =
+  /(?:new Failure\(\s*[^,'"`]*'[A-Z_]+',|const (?:text|message) =(?: \w+ \?\?)?|[{,]\s*text:)\s*(?:`([^`]*)`|'([^'\n]*)')/g;
 
 describe('messages about failed tasks', () => {
   it('messages are available in Chinese with their values; errors of libraries are not translated', () => {
@@ -66,5 +67,16 @@ describe('messages about failed tasks', () => {
     expect(taskMessageIn('zh', 'unknown; lock 9')).to.equal('unknown；占用锁 9');
     for (const other of ['one; two', 'no lock 9', 'The task was cancelled twice', 'UNKNOWN_CODE:3'])
       expect(taskMessageIn('zh', other)).to.equal(other);
+  });
+
+  it('each sentence gets its own translation with all its values, also if a value has several lines', () => {
+    const withValues = (sentence: string) => {
+      let count = 0;
+      return sentence.replaceAll('{}', () => `value\n${++count}`);
+    };
+    for (const [en, zh] of SENTENCES) {
+      expect(zh.split('{}'), en).to.have.length(en.split('{}').length);
+      expect(taskMessageIn('zh', withValues(en)), en).to.equal(withValues(zh));
+    }
   });
 });

@@ -4,7 +4,7 @@ import { messageIn, type StoredMessage } from '../refusal.ts';
 import type { Language } from '../text.ts';
 import type { Words } from './words.ts';
 
-const FIELD_WORDS: Words<BillField | StationField> = {
+export const FIELD_WORDS: Words<BillField | StationField> = {
   partnerStationNo: { en: 'Partner’s station number', zh: '合作方站号' },
   partnerStationId: { en: 'Partner’s station id', zh: '合作方电站编号' },
   householdName: { en: 'Household', zh: '户主姓名' },

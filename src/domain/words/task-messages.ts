@@ -9,7 +9,7 @@ import { REASON_AGAINST_WORDS } from './payments.ts';
 import type { Words } from './words.ts';
 
 /** `{}` stands for a value. The values have the same order in both languages. The first match is used. */
-const SENTENCES: readonly (readonly [en: string, zh: string])[] = [
+export const SENTENCES: readonly (readonly [en: string, zh: string])[] = [
   [
     'A payment submit has locked {}; the whole station waits until the lock is released',
     '付款提交正占用 {}，整个电站等待其释放',
@@ -19,7 +19,7 @@ const SENTENCES: readonly (readonly [en: string, zh: string])[] = [
     '电站映射缺少平台电站。请补全映射，然后重新执行此任务',
   ],
   [
-    'The station was handed over before it had a platform station, so without its batch deduction; run this task again: the refresh that follows checks the pre-rent by what the station adds up to then',
+    'The total deduction is unknown, because the station had no platform station when its bills were written; run this task again to check the pre-rent with the current totals',
     '电站入账时尚无平台电站，因此没有本批抵扣。请重新执行此任务，随后的刷新会按当时的累计核对预付租金',
   ],
   [
@@ -115,6 +115,11 @@ const SENTENCES: readonly (readonly [en: string, zh: string])[] = [
   ],
   ['Session {} changed while it was checked', '会话 {} 在检查时发生变更'],
   ['Its task ended: {} {}', '任务已结束：{} {}'],
+  ['The task of {} ended: {}', '{} 阶段的任务已结束：{}'],
+  [
+    'The data of this task cannot be understood: it was changed by hand, or written by another version of Rooftally. Correct it and run the task again, or cancel the task',
+    '任务数据无法识别：数据被手工修改过，或由其他版本的 Rooftally 写入。请更正后重新执行，或取消此任务',
+  ],
   ['task {}', '任务 {}'],
   ['operation {}', '操作 {}'],
   ['version {}', '版本 {}'],
