@@ -1,9 +1,14 @@
 /** Codes and values from partners and programs are shown to clerks in words, and can be found by them. */
+
+import { readFileSync } from 'node:fs';
 import { expect } from 'chai';
 import { monthSpellings } from '../../src/domain/month.ts';
 import { ORDER_STATES, orderStateOf } from '../../src/domain/payment-submit.ts';
 import { BILL_PARTS, billsOfPart } from '../../src/domain/today.ts';
-import { withFieldWords } from '../../src/domain/words/pushed-fields.ts';
+import { fieldWord, messageForClerks, withFieldWords } from '../../src/domain/words/pushed-fields.ts';
+import { needsMessage } from '../../src/domain/words/reasons.ts';
+import { wordsIn } from '../../src/domain/words/words.ts';
+import { renderWordsPage, WORDS_PAGE } from '../support/words-page.ts';
 
 describe('words for clerks', () => {
   it('messages about refused bills contain words instead of field names, but received values are not changed', () => {
@@ -47,5 +52,33 @@ describe('words for clerks', () => {
       return statuses.map((status) => `${status} ${held} ${failed}`);
     });
     expect(new Set(seen).size).to.equal(seen.length);
+  });
+
+  it('all words are those in docs/words.md; after an intended change, run `npm run words`', async () => {
+    expect(await renderWordsPage()).to.equal(readFileSync(WORDS_PAGE, 'utf8'));
+  });
+
+  it('a table of words is given in the requested language', () => {
+    const words = { YES: { en: 'yes', zh: '是' } };
+    expect([wordsIn('en', words), wordsIn('zh', words)]).to.deep.equal([{ YES: 'yes' }, { YES: '是' }]);
+  });
+
+  it('a message is shown beside a reason only if it adds details', () => {
+    const withDetails = [null, 'INVALID_FIELD', 'INTERNAL', 'UNKNOWN_CODE'];
+    const selfExplaining = ['UNKNOWN_STATION', 'PAYMENT_LOCKED', 'NO_PLATFORM_STATION', 'CANCELLED'];
+    expect([...withDetails, ...selfExplaining].filter(needsMessage)).to.deep.equal(withDetails);
+  });
+
+  it('a pointer is shown as the word for its last field', () => {
+    expect(fieldWord('/stations/0/bills/3/preRent', 'en')).to.equal('Pre-rent');
+    expect(fieldWord('/lines/2/rent', 'zh')).to.equal('租金');
+    expect(fieldWord('/stations/0/bills/3', 'en')).to.equal(null);
+  });
+
+  it('every whole field name in a stored message is replaced, in the reader’s language', () => {
+    const stored = { message: 'Add rowId, preRent; not rowIds, xrowId, rowId/1.', messageZh: 'rent 有误' };
+    expect(messageForClerks('en', stored)).to.equal('Add “Row id”, “Pre-rent”; not rowIds, xrowId, rowId/1.');
+    expect(messageForClerks('zh', stored)).to.equal('“租金”有误');
+    expect(messageForClerks('zh', { message: null, messageZh: null })).to.equal(null);
   });
 });
