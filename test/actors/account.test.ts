@@ -9,6 +9,7 @@ import { insertAccountOutcomes } from '../../src/store/bills/account-scopes.ts';
 import { recalculateAccounts } from '../../src/store/bills/projections.ts';
 import { AccountOutcome } from '../../src/store/entities/push.ts';
 import { readPlaces } from '../../src/store/pushes/coverage.ts';
+import type { Sql } from '../../src/store/sql.ts';
 import { alias, verbatim } from '../../src/store/statement.ts';
 import { requestStop } from '../../src/store/tasks/stage-control.ts';
 import { listAccountOutcomes } from '../../src/store/tasks/task-lists.ts';
@@ -19,6 +20,7 @@ import { dueInMs, holdRows, makeTask } from '../support/engine.ts';
 import { type Columns, changeRow, insertNumberedRow } from '../support/factory.ts';
 import { spreadIds } from '../support/payment-factory.ts';
 import { checkPlaces } from '../support/recompute-places.ts';
+import { expectCases } from '../support/row-cases.ts';
 import {
   type AcceptedPush,
   acceptPush,
@@ -1125,5 +1127,38 @@ describe('actors: account', () => {
       expect(await outcomesOf(world)).to.deep.equal([]);
       expect(await placesByRow(store, made.pushId)).to.deep.equal(['ACCOUNT_PENDING']);
     });
+  });
+
+  it('DEC-5 each total of a partner’s account adds up its own amount over all months, without deleted bills and other accounts', async () => {
+    const bill = {
+      rent: 60,
+      pre_rent: 1,
+      freeze_amount: 2,
+      deduction_amount: 3,
+      current_payable: 4,
+      paid_amount: 5,
+    };
+    const bills = [
+      {},
+      { id: 2, bill_year_month: '2010-01' },
+      { id: 3, bill_year_month: '2026-11', del_flag: 1 },
+      { id: 4, customer_account_id: 2 },
+    ];
+    const a = PartnerAccounts;
+    const recalculate = async (sql: Sql) => {
+      await recalculateAccounts(sql, 'partner', ['1'], '2010-01');
+      const totals = await sql.one<object>(
+        `SELECT ${a.billCount}, ${a.totalRent}, ${a.totalPreRent}, ${a.totalFreeze}, ${a.totalDeduction},
+                ${a.totalPayable}, ${a.totalPaid}, ${a.firstBillMonth}, ${a.lastBillMonth}, ${a.currentMonthRent}
+           FROM ${a}`,
+      );
+      return Object.values(totals);
+    };
+    await expectCases(store, { account: {}, bill }, recalculate, [
+      [
+        { bill: bills },
+        [2, '120.00', '2.00', '4.00', '6.00', '8.00', '10.00', '2010-01', '2026-10', '60.00'],
+      ],
+    ]);
   });
 });

@@ -12,7 +12,9 @@ import { listScopes } from '../../src/ledger/refresh-accounts.ts';
 import { listScopeFacts } from '../../src/store/bills/account-scopes.ts';
 import {
   listPartnerAccountIds,
+  listPartnerBillSides,
   listPartnerBillSidesOfMonths,
+  listPlatformBillSides,
 } from '../../src/store/bills/difference-inputs.ts';
 import {
   type DifferenceRow,
@@ -22,6 +24,7 @@ import {
   setProjectCompany,
 } from '../../src/store/bills/differences.ts';
 import { writeProjections } from '../../src/store/bills/projections.ts';
+import type { Sql } from '../../src/store/sql.ts';
 import { pick } from '../../src/store/statement.ts';
 import { markManuallyDue } from '../../src/store/tasks/waiting-tasks.ts';
 import type { Store } from '../../src/store/transaction.ts';
@@ -42,6 +45,7 @@ import {
 } from '../support/factory.ts';
 import { spreadIds } from '../support/payment-factory.ts';
 import { checkPlaces } from '../support/recompute-places.ts';
+import { expectCases } from '../support/row-cases.ts';
 import {
   type AcceptedPush,
   bill,
@@ -1225,5 +1229,16 @@ describe('actors: difference', () => {
       await cancelTask(stages.engine, { taskCode: task!.taskCode, actor: 'test', reason: 'wrong roof' });
       expect(await placesByRow(store, made.pushId)).to.deep.equal(['CANCELLED']);
     });
+  });
+
+  it('DEC-6 missing amounts count as 0 on both sides', async () => {
+    const read = async (sql: Sql) => {
+      const sides = [
+        ...(await listPartnerBillSides(sql, ['1'])),
+        ...(await listPlatformBillSides(sql, ['1'], ['2026-10'])),
+      ];
+      return sides.flatMap((side) => [side.settlement, side.preRent, side.freeze, side.deduction]);
+    };
+    await expectCases(store, { bill: {}, ownBill: {} }, read, [[{}, Array(8).fill('0.00')]]);
   });
 });

@@ -6,9 +6,12 @@ import { expect } from 'chai';
 import { mappingImportActor } from '../../actors/mapping-import.ts';
 import { readTableFile } from '../../src/control/read-table-file.ts';
 import { mappingImportTaskCode, stateOfImport } from '../../src/domain/mapping-import.ts';
+import { Place } from '../../src/domain/place.ts';
+import { stationTaskCode } from '../../src/domain/task-codes.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { type PlannedMapping, readMappingFacts } from '../../src/mappings/read-mapping-facts.ts';
 import { startMappingImport } from '../../src/mappings/start-import.ts';
+import type { Sql } from '../../src/store/sql.ts';
 import { findTaskByCode } from '../../src/store/tasks/tasks.ts';
 import { failNewTask, markManuallyDue } from '../../src/store/tasks/waiting-tasks.ts';
 import { takeTurn } from '../../src/tasks/take-turn.ts';
@@ -17,8 +20,9 @@ import type { TestStore } from '../support/database.ts';
 import { makeEngine, openToyStore, type TestEngine } from '../support/engine.ts';
 import { insertRows, makeMapping, makePartner, makePropStation } from '../support/factory.ts';
 import { sizeOf } from '../support/full-run.ts';
+import { expectCases } from '../support/row-cases.ts';
 import { Audits, Mappings, PropStations } from '../support/tables.ts';
-import { removeTasks } from '../support/tasks.ts';
+import { getTask, removeTasks } from '../support/tasks.ts';
 
 const HEADINGS = '合作方电站编码,合作方电站编号,我方电站编码,项目公司,项目公司编号,生效月份,失效月份';
 
@@ -326,5 +330,63 @@ describe('control: imports of station mappings', () => {
     facts.recordChange(plan('A', old).after, plan('A', next).after);
     facts.recordChange(null, plan('C', null).after);
     expect(owners()).to.deep.equal([null, null, 'A', null]);
+  });
+
+  it('CON-42 starting creates one task without partner and push, and one audit entry; an unknown import is not found', async () => {
+    const { store } = testStore;
+    const { id } = (await check(['S-1,SID-1,,Sunny project,77,2026-01,'])).body;
+    await start(id);
+    await start(id);
+    const taskCode = mappingImportTaskCode(id);
+    expect(await getTask(store, { taskCode })).to.include({
+      businessKey: taskCode,
+      partnerOrgId: '0',
+      pushId: '0',
+      maxRetryCount: 8,
+    });
+    expect((await listAudit(store)).map(({ before, after }) => [before, after])).to.deep.equal([
+      [null, { importId: id }],
+    ]);
+    await work();
+    const unknown = await start('999999');
+    expect([unknown.status, unknown.body.code]).to.deep.equal([404, 'NO_SUCH_IMPORT']);
+  });
+
+  it('DEC-23 a change is judged with our bills of the old platform station, and with all months that are being processed', async () => {
+    const before = {
+      partnerStationNo: 'A/1',
+      platformStationId: '1',
+      activeFromMonth: '2026-01',
+      activeToMonth: null,
+    };
+    const plan = {
+      before,
+      after: { ...before, platformStationId: '2', activeToMonth: '2026-08' },
+    } as PlannedMapping;
+    const read = async (sql: Sql) => {
+      const facts = (await readMappingFacts(sql, '1', [plan])).of(plan);
+      return [facts.hasPlatformBills, facts.monthsInProgress.toSorted()];
+    };
+    const rowNos = [1, 2];
+    const inProgress = {
+      push: {},
+      task: {
+        push_id: 1,
+        task_code: stationTaskCode('1', 'A/1'),
+        task_data: JSON.stringify({ pushId: '1', firstRowNo: 1, lastRowNo: 2 }),
+      },
+      sent: rowNos.map((no) => ({
+        row_no: no,
+        receipt_index: no,
+        partner_station_no: 'A/1',
+        bill_year_month: `2026-1${no}`,
+      })),
+      place: rowNos.map((no) => ({ row_no: no, place: Place.STATION_PENDING })),
+    };
+    await expectCases(testStore.store, {}, read, [
+      [{ ownAccount: {}, ownBill: {} }, [true, []]],
+      [{ ownAccount: { small_station_id: 2 }, ownBill: { small_station_id: 2 } }, [false, []]],
+      [inProgress, [false, ['2026-11', '2026-12']]],
+    ]);
   });
 });

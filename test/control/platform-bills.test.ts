@@ -5,6 +5,8 @@
 
 import { expect } from 'chai';
 import type { DifferenceMessage, PlatformEntry } from '../../src/domain/difference-message.ts';
+import { addMonths, shanghaiMonth } from '../../src/domain/month.ts';
+import { readMonthTimeMs } from '../../src/store/clock.ts';
 import { PlatformAccount, PlatformBill } from '../../src/store/entities/income.ts';
 import { alias, pick } from '../../src/store/statement.ts';
 import { kindOf } from '../../src/store/tasks/guards.ts';
@@ -473,6 +475,13 @@ describe('control: platform bills', () => {
 
     it('DEC-2 a month that has not begun in Shanghai is refused', async () => {
       await refused({ bills: [own.bill(0, '2099-01')] }, '422 MONTH_IN_FUTURE', ['/bills/0']);
+      const nextMonth = addMonths(shanghaiMonth(await readMonthTimeMs(world.store)), 1);
+      await refused({ bills: [own.bill(0, nextMonth)] }, '422 MONTH_IN_FUTURE', ['/bills/0']);
+    });
+
+    it('DEC-2 the first possible month is 2010-01', async () => {
+      await refused({ bills: [own.bill(0, '2009-12')] }, '400 MALFORMED_BODY', ['/bills/0/billYearMonth']);
+      expect((await own.send({ bills: [own.bill(0, '2010-01')] })).body).to.include({ created: 1 });
     });
 
     it('ING-1 an unknown partner is refused', async () => {

@@ -414,4 +414,12 @@ describe('GET /api/v1/pushes/{pushId}', () => {
       expect(many.mock.callCount()).to.equal(statements);
     }
   });
+
+  it('COV-0 the stations of a push are counted only after its bills', async () => {
+    const push = (await findPush(database.store, partner.partnerOrgId, await pushTo(['2026-01'])))!;
+    const fail = mock.fn((_statement: unknown) => Promise.reject(new Error('unavailable')));
+    await Promise.allSettled([countRows({ many: fail, one: fail } as unknown as Sql, push)]);
+    expect(fail.mock.callCount()).to.equal(1);
+    expect(JSON.stringify(fail.mock.calls[0]!.arguments)).to.contain(`${Places}`);
+  });
 });

@@ -1,6 +1,12 @@
 import { expect } from 'chai';
 import { findRetryObstacle } from '../../src/bulk/retry-obstacle.ts';
-import { afterBrokenStep, afterGoodStep, stateOfBulkAction } from '../../src/domain/bulk-action.ts';
+import {
+  afterBrokenStep,
+  afterGoodStep,
+  progressOfBulkAction,
+  stateOfBulkAction,
+  sumOfItems,
+} from '../../src/domain/bulk-action.ts';
 import { Place } from '../../src/domain/place.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 
@@ -51,5 +57,38 @@ describe('domain: bulk actions', () => {
       [{}, Place.SKIPPED, 'CHANGED_SINCE'],
     ] as const)
       expect(findRetryObstacle({ ...task, ...change }, 3, place), JSON.stringify(change)).to.equal(obstacle);
+  });
+
+  it('BLK-2 the end of the task decides the state before a stop does, and a stop before a failure', () => {
+    const task = {
+      status: TaskStatus.FAILED,
+      activation: Activation.STOPPED,
+      stopRequested: true,
+      hasGivenUp: true,
+    };
+    for (const [change, state] of [
+      [{ status: TaskStatus.SUCCESS }, 'DONE'],
+      [{ status: TaskStatus.CANCELLED }, 'CANCELLED'],
+      [{}, 'STOPPED'],
+      [{ activation: Activation.ACTIVE }, 'STOPPING'],
+      [{ activation: Activation.ACTIVE, stopRequested: false }, 'FAILED'],
+    ] as const)
+      expect(stateOfBulkAction({ ...task, ...change })).to.equal(state);
+    expect(stateOfBulkAction(null)).to.equal('PREVIEW');
+  });
+
+  it('BLK-2 the first step has fifty items, and later steps have the stored size', () => {
+    expect([null, { stepSize: 7 }].map(progressOfBulkAction)).to.deep.equal([
+      { stepSize: 50 },
+      { stepSize: 7 },
+    ]);
+  });
+
+  it('items are added up with their amounts', () => {
+    const sums = [
+      { items: 2, amount: '0.10' },
+      { items: 3, amount: '1.20' },
+    ];
+    expect(sumOfItems(sums)).to.deep.equal({ items: 5, amount: '1.30' });
   });
 });

@@ -205,6 +205,19 @@ describe('checking a pushed bill', () => {
     expect(bill({ rowId: 'a\udc00' }).shownRowId).to.equal(null);
     expect(bill({ rowId: new NestedValue('array') }).shownRowId).to.equal(null);
   });
+
+  it('DEC-16 an invalid value is reported first, then an unknown field, a future month, and a missing version', () => {
+    const future = { billYearMonth: '2026-12' };
+    const cases: Fields[] = [
+      { ...future, colour: 'red', rent: 'x' },
+      { ...future, colour: 'red' },
+      future,
+      {},
+    ];
+    expect(cases.map((fields) => bill(fields, { versioned: true }).refusal?.pointer)).to.deep.equal(
+      ['rent', 'colour', 'billYearMonth', 'dataVersion'].map((field) => `${BILL}/${field}`),
+    );
+  });
 });
 
 describe('the content of a pushed bill', () => {

@@ -4,9 +4,11 @@ import { funnelOf, type PlaceGroup, placesOf, stateOf } from '../../src/domain/f
 import {
   FUNNEL_STAGES,
   funnelStageNumber,
+  isReopening,
   PLACE_MEANINGS,
   Place,
   type PlaceName,
+  placesThatReached,
 } from '../../src/domain/place.ts';
 
 const group = (place: PlaceName, rest: Partial<PlaceGroup> = {}): PlaceGroup => ({
@@ -125,6 +127,16 @@ describe('the funnel', () => {
       }),
     );
   });
+
+  it('COV-1 DEC-22 without a stored step, a row is missing at the earliest step that its place allows', () => {
+    for (const name of Object.keys(Place) as PlaceName[]) {
+      const [, , missingAt] = whereabouts.find(([place]) => place === name)!;
+      const funnel = funnelOf([group(name)]);
+      expect(funnel.find((step) => step.rows === 0)?.stage ?? null, name).to.equal(missingAt);
+      for (const { stage, rows } of funnel)
+        expect(placesThatReached(stage).includes(name), `${name} at ${stage}`).to.equal(rows === 1);
+    }
+  });
 });
 
 describe('the state of a push', () => {
@@ -167,5 +179,11 @@ describe('the state of a push', () => {
   it('COV-4 a push with rows in progress is not complete, even if others have failed; an empty push is complete', () => {
     expect(stateOf([group('INVALID'), group('DIFF_PENDING')])).to.equal('IN_PROGRESS');
     expect(stateOf([])).to.equal('COMPLETE');
+  });
+
+  it('COV-4 DEC-21 only a failed bill that continues puts its push in progress again', () => {
+    expect(isReopening({ from: ['DIFF_PENDING', 'DIFF_FAILED'], to: 'ACCOUNT_PENDING' })).to.equal(true);
+    expect(isReopening({ from: ['DIFF_PENDING'], to: 'ACCOUNT_PENDING' })).to.equal(false);
+    expect(isReopening({ from: ['DIFF_FAILED'], to: 'SUPERSEDED' })).to.equal(false);
   });
 });

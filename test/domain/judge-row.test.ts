@@ -5,6 +5,7 @@ import {
   type RowContext,
   type RowToJudge,
 } from '../../src/domain/judge-row.ts';
+import { placeName } from '../../src/domain/place.ts';
 import { placeOfRefusal, REFUSAL_REASONS } from '../../src/domain/refusal.ts';
 
 const ROW: RowToJudge = {
@@ -94,5 +95,17 @@ describe('checking a row against stored data', () => {
   it('DEC-16 COV-1 DEC-22 rows refused by the lock check are lost at "unlocked", all others at "valid"', () => {
     const left = REFUSAL_REASONS.map((reason) => placeOfRefusal(reason).leftAt);
     expect(left).to.deep.equal(['valid', 'valid', 'valid', 'unlocked', 'unlocked']);
+  });
+
+  it('DEC-16 a duplicate is refused as such, also if the lock check failed or the station has no platform station', () => {
+    for (const mapping of [MAPPING, { ...MAPPING, platformStationId: null }])
+      expect(judge({}, { mapping, acceptedBefore: '/lines/2', lock: 'UNKNOWN' })?.reason).to.equal(
+        'DUPLICATE_IN_PUSH',
+      );
+  });
+
+  it('DEC-16 DEC-22 rows refused by the lock check have the place LOCKED, all others INVALID', () => {
+    const places = REFUSAL_REASONS.map((reason) => placeName(placeOfRefusal(reason).place));
+    expect(places).to.deep.equal(['INVALID', 'INVALID', 'INVALID', 'LOCKED', 'LOCKED']);
   });
 });

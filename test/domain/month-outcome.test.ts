@@ -309,4 +309,53 @@ describe('CON-1 the outcome of a station’s month', () => {
     const reduced = bill({ deduction: '20.00', currentPayable: '100.00' });
     expect(outcomeOf(facts({ bill: reduced })).parameters).to.deep.equal({ amount: '100.00' });
   });
+
+  it('a bill that waits for verification is shown with its rent, although nothing is payable yet', () => {
+    const waiting = bill({ paymentStatus: 'NOT_VERIFIED', deduction: '20.00', currentPayable: '0.00' });
+    expect(outcomeOf(facts({ bill: waiting, difference: null })).parameters).to.deep.equal({
+      amount: '120.00',
+    });
+  });
+
+  it('the time of a paid bill is that of its newest payment', () => {
+    const payments = [PAID_AT, LOCKED_AT].map((paidTime) => ({ amount: '60.00', paidTime }));
+    expect(outcomeOf(facts({ bill: null, payments })).parameters).to.deep.equal({
+      amount: '120.00',
+      at: PAID_AT,
+    });
+  });
+
+  it('a failed pre-rent check is shown before a failed payment, and a passed one is not shown', () => {
+    const codeAfter = (preRentCheckResult: string) =>
+      outcomeOf(facts({ failedPayment, difference: { ...difference, preRentCheckResult } })).code;
+    expect(['FAIL', 'PASS'].map(codeAfter)).to.deep.equal(['PRE_RENT_CHECK_FAILED', 'PAYMENT_FAILED']);
+  });
+
+  it('a lock is shown before a refused push, without the values that are not known', () => {
+    const unnamed = { ...lock, orderNo: null, orderCreatorUserId: null };
+    expect(outcomeOf(facts({ lock: unnamed, bill: null, pushes: [refused('INVALID_FIELD')] }))).to.deep.equal(
+      {
+        code: 'IN_PAYMENT',
+        actor: 'NOBODY',
+        parameters: { paymentOrderId: '9', at: LOCKED_AT },
+      },
+    );
+  });
+
+  it('a pause of the partner is shown before a pause of the stage', () => {
+    const waiting = facts({
+      bill: null,
+      partnerPaused: true,
+      pausedStages: ['bill-station'],
+      pushes: [push({ place: 'STATION_PENDING' })],
+    });
+    expect(outcomeOf(waiting).parameters).not.to.have.property('stage');
+  });
+
+  it('after a cancelled push, the partner must act', () => {
+    expect(outcomeOf(facts({ bill: null, pushes: [push({ place: 'CANCELLED' })] }))).to.include({
+      code: 'PROCESSING_FAILED',
+      actor: 'PARTNER',
+    });
+  });
 });

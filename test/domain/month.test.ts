@@ -1,5 +1,5 @@
 import { expect } from 'chai';
-import { eventMonth, isMonth, shanghaiMonth } from '../../src/domain/month.ts';
+import { eventMonth, isBillMonth, isMonth, monthSpellings, shanghaiMonth } from '../../src/domain/month.ts';
 
 const MARCH = Date.UTC(2026, 2, 15);
 const APRIL = Date.UTC(2026, 3, 15);
@@ -67,5 +67,22 @@ describe('months', () => {
 
   it('DIF-3 the current time is never used', () => {
     expect(eventMonth([undefined, null, '', 'now'])).to.equal(null);
+  });
+
+  it('DEC-2 only valid months from 2010 to 2099 are recorded as the months of a push', () => {
+    const sent = ['2009-12', '2010-01', '2026-13', '2099-12', '2100-01'];
+    expect(sent.filter(isBillMonth)).to.deep.equal(['2010-01', '2099-12']);
+  });
+
+  it('a month is searched in each form that partners send by mistake, once', () => {
+    expect(monthSpellings('2026-09')).to.include.members(['2026.9', '2026年09月']);
+    expect(monthSpellings('2026-10')).to.have.members([
+      '2026-10',
+      '2026/10',
+      '2026.10',
+      '202610',
+      '2026年10月',
+      '2026-10-01',
+    ]);
   });
 });

@@ -127,4 +127,31 @@ describe('domain: changes in an entry of the audit', () => {
       expect(subjectKind(action), action).to.equal(kind);
     expect(actionsOn('TASK')).to.include('TASK_STOP').and.not.include('TASK_RUN');
   });
+
+  it('USR-8 lists of codes are shown in words, and other texts as they are; equal lists are no change', () => {
+    const after = { roles: ['clerk', 'new'], label: '2026-01 key', name: 'key 2026-01', months: ['2026-01'] };
+    expect(wordsOf(after, { months: ['2026-01'], label: null })).to.deep.equal([
+      'name: – → 2026-01 key',
+      'roles: Clerk, new',
+      'name: key 2026-01',
+    ]);
+  });
+
+  it('USR-8 payment results come first, and numbers are written in the reader’s format', () => {
+    const after = {
+      bills: 2,
+      unqualifiedBills: [{}],
+      results: [{ outcome: 'REVERSED' }, { outcome: 'NEW' }],
+    };
+    const changes = describeChanges({ before: null, after }, 'zh', {
+      ...formats,
+      count: (value) => `#${value}`,
+    });
+    expect(changes.map((one) => `${one.field} ${one.after}`)).to.deep.equal([
+      '已冲销 #1',
+      'NEW #1',
+      '所选账单 #2',
+      '不合格账单 #1',
+    ]);
+  });
 });

@@ -1,7 +1,8 @@
 import { expect } from 'chai';
-import { ItemState } from '../../src/domain/bulk-action.ts';
-import { FUNNEL_STAGES, funnelStageNumber, Place } from '../../src/domain/place.ts';
-import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
+import { bulkActionTaskCode, ItemState, itemStateName } from '../../src/domain/bulk-action.ts';
+import { mappingImportTaskCode } from '../../src/domain/mapping-import.ts';
+import { FUNNEL_STAGES, funnelStageNumber, Place, placeName } from '../../src/domain/place.ts';
+import { Activation, TaskStatus, taskStatusName } from '../../src/domain/task-status.ts';
 import { kindOf } from '../../src/store/tasks/guards.ts';
 
 /** Other tests use the names. They would not notice that a name got another number, but the stored rows would. */
@@ -51,5 +52,13 @@ describe('domain: the numbers in the database', () => {
 
   it('ENG-16 the numbers for the types of guards never change', () => {
     expect([kindOf('PARTNER_STATION'), kindOf('PLATFORM_STATION')]).to.deep.equal([1, 2]);
+  });
+
+  it('a stored number without a meaning is an error', () => {
+    for (const nameOf of [itemStateName, placeName, taskStatusName]) expect(() => nameOf(99)).to.throw('99');
+  });
+
+  it('the codes by which the tasks of bulk actions and imports are found never change', () => {
+    expect([bulkActionTaskCode('7'), mappingImportTaskCode('7')]).to.deep.equal(['BULK:7', 'MAPPINGS:7']);
   });
 });

@@ -1,5 +1,5 @@
 import { expect } from 'chai';
-import { andOthers, isText, joinTexts } from '../../src/domain/text.ts';
+import { andOthers, isText, joinTexts, sameText } from '../../src/domain/text.ts';
 
 describe('texts in two languages', () => {
   it('after the listed items, English gives the number of the others, and Chinese the total number', () => {
@@ -21,5 +21,9 @@ describe('texts in two languages', () => {
   it('texts are joined with the semicolon of their language', () => {
     const text = { en: 'a', zh: '甲' };
     expect(joinTexts([text, text])).to.deep.equal({ en: 'a; a', zh: '甲；甲' });
+  });
+
+  it('a text without a translation is shown in both languages', () => {
+    expect(sameText('EPIPE')).to.deep.equal({ en: 'EPIPE', zh: 'EPIPE' });
   });
 });

@@ -1,5 +1,6 @@
 import { expect } from 'chai';
-import { BILL_PARTS, billsOfPart, partsOf } from '../../src/domain/today.ts';
+import { PAYMENT_STATUSES } from '../../src/domain/payment-status.ts';
+import { BILL_PARTS, billsOfPart, partsOf, sumOfBills } from '../../src/domain/today.ts';
 
 describe('domain: the parts of a month', () => {
   const none = { bills: 0, amount: '0.00' };
@@ -47,5 +48,26 @@ describe('domain: the parts of a month', () => {
       { statuses, held: false, failed: true },
       { statuses, held: false, failed: false },
     ]);
+  });
+
+  it('the parts of all statuses have a fixed order, and add up to what was received', () => {
+    const groups = PAYMENT_STATUSES.map((paymentStatus) => ({
+      paymentStatus,
+      bills: 2,
+      rent: '10.00',
+      paid: '0.00',
+      payable: '0.00',
+    }));
+    const parts = partsOf(groups, nothingHeld, { bills: 1, amount: '0.05' });
+    expect(parts.map((part) => part.code)).to.deep.equal([
+      'PAID',
+      'PAYABLE',
+      'NOT_VERIFIED',
+      'UNQUALIFIED',
+      'WITHHELD',
+      'NOT_PAID_BY_US',
+      'PROCESSING',
+    ]);
+    expect(sumOfBills(parts)).to.deep.equal({ bills: 17, amount: '80.05' });
   });
 });

@@ -1,5 +1,6 @@
 import { expect } from 'chai';
 import { isSamePerson, readUserName, userNameKey } from '../../src/domain/user-name.ts';
+import { completeRoles } from '../../src/domain/user-role.ts';
 
 describe('domain: names of users', () => {
   it('USR-5 a name is stored with ordinary letters and single spaces, and its key is in lower case', () => {
@@ -19,5 +20,15 @@ describe('domain: names of users', () => {
     expect(isSamePerson('console:Li', 'ｌｉ')).to.equal(true);
     expect(isSamePerson('li', 'console: LI')).to.equal(true);
     expect(isSamePerson('console:Li', 'console:Lin')).to.equal(false);
+  });
+
+  it('every user is a viewer, no other role implies another, and roles have a fixed order', () => {
+    expect(completeRoles(['admin', 'admin'])).to.deep.equal(['viewer', 'admin']);
+    expect(completeRoles(['admin', 'operator', 'clerk'])).to.deep.equal([
+      'viewer',
+      'clerk',
+      'operator',
+      'admin',
+    ]);
   });
 });

@@ -24,4 +24,8 @@ describe('domain: waiting work', () => {
     expect(largestBacklogs(work, 9).map((one) => one.partnerOrgId)).to.deep.equal(['4', '2', '3']);
     expect(largestBacklogs(work, 1)).to.deep.equal([{ partnerOrgId: '4', tasks: 3 }]);
   });
+
+  it('a partner with a single task is listed', () => {
+    expect(largestBacklogs([work[2]!], 9)).to.deep.equal([{ partnerOrgId: '4', tasks: 1 }]);
+  });
 });

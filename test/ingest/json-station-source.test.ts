@@ -134,4 +134,44 @@ describe('a JSON push as a stream', () => {
       { name: 'tokenBytesMax', value: 1024 * 1024 },
     ]);
   });
+
+  it('ING-7 a push, a station and a bill may each have 200 fields, but not 201', async () => {
+    const fields = (count: number) => Array.from({ length: count }, (_, at) => `"f${at}":1`).join();
+    for (const [bodyWith, pointer] of [
+      [(count: number) => `{"stations":[],${fields(count - 1)}}`, ''],
+      [(count: number) => `{"stations":[{"bills":[],${fields(count)}}]}`, '/stations/0'],
+      [(count: number) => `{"stations":[{"bills":[{${fields(count)}}]}]}`, '/stations/0'],
+    ] as const) {
+      await eventsOf(bodyWith(200));
+      expect((await problemOf(eventsOf(bodyWith(201)))).members).to.deep.equal({ pointer });
+    }
+  });
+
+  it('ING-10 JSON may be 32 levels deep, but not 33', async () => {
+    const nested = (depth: number) => `{"stations":[],"x":${'['.repeat(depth - 1)}${']'.repeat(depth - 1)}}`;
+    expect(await eventsOf(nested(32))).to.have.length(1);
+    expect((await problemOf(eventsOf(nested(33)))).message).to.contain('deeper than 32');
+  });
+
+  it('ING-3 fields beside the stations keep their type; nested and repeated ones are marked', async () => {
+    const events = await eventsOf('{"a":true,"b":false,"c":null,"d":{"stations":[1]},"a":1,"stations":[]}');
+    const [yes, no, empty, nested, repeated] = events.map((event) => 'value' in event && event.value);
+    expect([yes, no, empty, nested]).to.deep.equal([true, false, null, new NestedValue('object')]);
+    expect(repeated).to.be.instanceOf(RepeatedValue);
+  });
+
+  it('ING-10 each station needs its own bills, which are counted from 0', async () => {
+    const events = await eventsOf('{"stations":[{"bills":[{}]},{"bills":[7,{}]}]}');
+    const bills = events.filter((event) => event.kind === 'bill');
+    expect(bills.map((bill) => jsonStations.pointers.bill(bill.stationStep, bill.step))).to.deep.equal([
+      '/stations/0/bills/0',
+      '/stations/1/bills/0',
+      '/stations/1/bills/1',
+    ]);
+    const problem = await problemOf(eventsOf('{"stations":[{"bills":[]},{}]}'));
+    expect(problem.members).to.deep.equal({ pointer: '/stations/1' });
+    expect((await problemOf(eventsOf('{"totalCount":0}'))).message).to.contain(
+      'the body: it has no "stations"',
+    );
+  });
 });

@@ -61,4 +61,14 @@ describe('lines in a temporary file', () => {
       mock.reset();
     }
   });
+
+  it('ING-7 the file is in the given folder, and is closed at the end', async () => {
+    expect(await LineSpool.open(import.meta.filename).catch((error) => error.code)).to.equal(
+      'STORAGE_UNAVAILABLE',
+    );
+    const spool = await LineSpool.open(undefined);
+    await spool[Symbol.asyncDispose]();
+    spool.append('late');
+    expect(await spool.flush().catch((error) => error.code)).to.equal('EBADF');
+  });
 });

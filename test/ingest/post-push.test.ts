@@ -10,6 +10,7 @@ import { readMonthTimeMs } from '../../src/store/clock.ts';
 import { PushedRowPlace } from '../../src/store/entities/push.ts';
 import { findPush } from '../../src/store/pushes/pushes.ts';
 import { alias } from '../../src/store/statement.ts';
+import { withProcessClock } from '../support/clock.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import {
   type Columns,
@@ -737,5 +738,48 @@ describe('POST /api/v1/pushes', () => {
       partner.partnerOrgId,
       other.partnerOrgId,
     ]);
+  });
+
+  it('DEC-16 the API key is checked before the identity, and the fields of a bill before its station is looked up', async () => {
+    const body = { stations: [stationOf('unknown', ['2009-12', '2026-05', '2026-05'])] };
+    expect((await api.as({ key: 'unknown' }).push(body, { identity: null })).status).to.equal(401);
+    const { receipts } = (await client.push(body)).body;
+    expect(receipts.map((one: { reason: string }) => one.reason)).to.deep.equal([
+      'INVALID_FIELD',
+      'UNKNOWN_STATION',
+      'UNKNOWN_STATION',
+    ]);
+  });
+
+  it('DEC-16 the first bill of a station and month is accepted, wherever its duplicates stand', async () => {
+    const [a, b] = [await station(), await station()];
+    const stations = [
+      stationOf(a, ['2026-05', '2026-06']),
+      stationOf(b, ['2026-06']),
+      stationOf(a, ['2026-05', '2026-05']),
+    ];
+    const { receipts } = (await client.push({ stations })).body;
+    expect(receipts.map((one: { reason: string }) => one.reason)).to.deep.equal([
+      null,
+      null,
+      null,
+      'DUPLICATE_IN_PUSH',
+      'DUPLICATE_IN_PUSH',
+    ]);
+    expect(receipts[4].message).to.contain('/stations/0/bills/0');
+  });
+
+  it('DEC-2 if the clocks of database and process show different months, the earlier one is the current month', async () => {
+    const stationNo = await station();
+    const month = shanghaiMonth(await readMonthTimeMs(database.store));
+    for (const [offsetDays, tooLate] of [
+      [-40, month],
+      [40, addMonths(month, 1)],
+    ] as const) {
+      const { body } = await withProcessClock(offsetDays * 86_400_000, () =>
+        client.push({ stations: [stationOf(stationNo, [tooLate])] }),
+      );
+      expect(body.receipts[0].reason).to.equal('INVALID_FIELD');
+    }
   });
 });
