@@ -105,7 +105,7 @@ class AccountActor<Unit extends AccountUnit> implements StageHandler {
    * account that fails stands alone (ACC-10).
    */
   async onFailure(tx: Transaction, claimed: ClaimedTask, failure: Failure): Promise<TaskResult> {
-    if (failure.reach !== 'unit') return { kind: 'failed', failure };
+    if (failure.affects !== 'unit') return { kind: 'failed', failure };
     const task = await lockTask(tx, claimed);
     const step = await this.#nextStep(tx, claimed, task);
     if (step.accounts.length > 1) {
@@ -258,7 +258,7 @@ async function lockTask(tx: Transaction, task: ClaimedTask): Promise<ClaimedTask
 function requireIdentity({ taskCode, businessKey }: TaskRow): void {
   if (refreshTaskCode(businessKey) === taskCode) return;
   const text = `Task ${taskCode} has the business key of another: ${businessKey}`;
-  throw new Failure('BAD_TASK_IDENTITY', text, { retryable: false, reach: 'partner' });
+  throw new Failure('BAD_TASK_IDENTITY', text, { retryable: false, affects: 'partner' });
 }
 
 /** Returns the first accounts that together have no more differences than one step takes, but at least one account. */

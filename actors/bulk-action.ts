@@ -72,7 +72,7 @@ async function workStep(
 
 /** If a step fails, smaller steps follow, until the item that fails stands alone. This item is left out. */
 async function onFailure(tx: Transaction, claimed: ClaimedTask, failure: Failure): Promise<TaskResult> {
-  if (failure.reach === 'platform') return { kind: 'failed', failure };
+  if (failure.affects === 'platform') return { kind: 'failed', failure };
   const task = await lockClaimedTask(tx, claimed);
   const smaller = afterBrokenStep(progressOfBulkAction(task.result));
   if (smaller === null) {

@@ -103,7 +103,7 @@ class DiffActor implements StageHandler {
   async onFailure(tx: Transaction, task: ClaimedTask, failure: Failure): Promise<TaskResult> {
     const message = messageOf(task);
     const canSplit =
-      failure.reach === 'unit' && failure.retryable && message.requestparams.stations.length > 1;
+      failure.affects === 'unit' && failure.retryable && message.requestparams.stations.length > 1;
     if (!canSplit) return { kind: 'failed', failure };
     const parts = await splitMessage(tx, task, message);
     return { kind: 'succeeded', finalResult: 'SPLIT', result: { parts, reason: failure.code } };
@@ -283,7 +283,7 @@ function requireEventMonth(message: AnyDifferenceMessage): string {
   const month = eventMonth([message.startTime, message.taskMainId, message.recordTimestamp]);
   if (month !== null) return month;
   const text = 'Neither startTime, taskMainId nor the record timestamp is an instant between 2000 and 2100';
-  throw new Failure('NO_EVENT_MONTH', text, { retryable: false, reach: 'partner' });
+  throw new Failure('NO_EVENT_MONTH', text, { retryable: false, affects: 'partner' });
 }
 
 /** Bills that a later push has replaced leave this message. The later push has its own message (DIF-5). */

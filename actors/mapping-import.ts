@@ -56,7 +56,7 @@ async function importRows(
   try {
     return await tx.nested((inner) => changeRows(inner, mappingImport, rows));
   } catch (error) {
-    if (toFailure(error).reach === 'platform') throw error;
+    if (toFailure(error).affects === 'platform') throw error;
     if (rows.length === 1) return [{ rowNo: rows[0]!.rowNo, outcome: 'REFUSED', refusal: NOT_SAVED }];
     const results: RowEnd[] = [];
     for (const row of rows) results.push(...(await importRows(tx, mappingImport, [row])));

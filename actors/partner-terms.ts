@@ -8,5 +8,5 @@ export async function requireTerms(tx: Transaction, partnerOrgId: string): Promi
   const terms = await findPartnerTerms(tx, partnerOrgId);
   if (terms !== null && terms.paymentFlow !== null) return terms;
   const text = 'The payment flow of this partner is not decided; enable or disable it';
-  throw new Failure('PAYMENT_FLOW_UNRESOLVED', text, { reach: 'partner' });
+  throw new Failure('PAYMENT_FLOW_UNRESOLVED', text, { affects: 'partner' });
 }

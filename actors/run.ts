@@ -72,7 +72,7 @@ function watchConnection(
     if (worker === undefined || (await isRedisResponding(worker, timeoutMs))) return;
     const client = await worker.backend.client;
     if (client.status !== 'ready') return;
-    engine.observer.trouble(
+    engine.observer.warn(
       'the workers’ Redis',
       new Error(`It said nothing for ${timeoutMs} ms; connecting anew`),
     );
@@ -128,8 +128,8 @@ function startWorker(
       removeOnFail: { count: 0 },
     },
   );
-  worker.on('failed', (_job, error) => engine.observer.trouble(`a turn at ${stage}`, error));
-  worker.on('error', (error) => engine.observer.trouble(`worker of ${stage}`, error));
+  worker.on('failed', (_job, error) => engine.observer.warn(`a turn at ${stage}`, error));
+  worker.on('error', (error) => engine.observer.warn(`worker of ${stage}`, error));
   return worker;
 }
 

@@ -88,15 +88,14 @@ class StationActor implements StageHandler {
   async withLeases(
     tasks: readonly ClaimedTask[],
     run: (free: readonly ClaimedTask[]) => Promise<void>,
-  ): Promise<readonly ClaimedTask[]> {
+  ): Promise<void> {
     const units = await readUnits(this.#needs.store, tasks);
     const leases = await this.#acquire(units);
-    if (leases === null) return tasks;
+    if (leases === null) return;
     try {
       const free = leases.areTrusted() ? units.filter((unit) => holdsAll(leases, unit)) : [];
       for (const { task } of free) this.#leasesOf.set(task, leases);
       if (free.length > 0) await run(free.map((unit) => unit.task));
-      return units.filter((unit) => !free.includes(unit)).map((unit) => unit.task);
     } finally {
       await leases.release();
     }

@@ -10,13 +10,13 @@ import type { RefusalKind } from './domain/refusal-kind.ts';
 import { sameText, type Text } from './domain/text.ts';
 import { PlainError, textOf } from './error-text.ts';
 
-/** The reach of a failure: one unit of work (such as a station), its whole partner, or the whole platform (DIF-16). */
-export type FailureReach = 'unit' | 'partner' | 'platform';
+/** The work that a failure affects: one unit of work (such as a station), its whole partner, or the whole platform (DIF-16). */
+export type AffectedWork = 'unit' | 'partner' | 'platform';
 
 export interface FailureOptions {
   /** False if only a person or new data can help (DEC-18). Default: true. */
   readonly retryable?: boolean;
-  readonly reach?: FailureReach;
+  readonly affects?: AffectedWork;
   readonly cause?: unknown;
   readonly fields?: Readonly<Record<string, unknown>>;
 }
@@ -25,7 +25,7 @@ export interface FailureOptions {
 export class Failure extends PlainError {
   readonly code: string;
   readonly retryable: boolean;
-  readonly reach: FailureReach;
+  readonly affects: AffectedWork;
   readonly fields: Readonly<Record<string, unknown>>;
   readonly text: Text;
 
@@ -35,7 +35,7 @@ export class Failure extends PlainError {
     this.name = 'Failure';
     this.code = code;
     this.retryable = options.retryable ?? true;
-    this.reach = options.reach ?? 'unit';
+    this.affects = options.affects ?? 'unit';
     this.fields = options.fields ?? {};
     this.text = text;
   }
@@ -106,7 +106,7 @@ export function toFailure(thrown: unknown): Failure {
   const text = textOf(error);
   if (isProgrammingError(error)) return new Failure('INTERNAL', text, { cause: error });
   if (isRefusedByDatabase(error)) return new Failure('DATA_REFUSED', text, { cause: error });
-  return new Failure('INFRASTRUCTURE', text, { reach: 'platform', cause: error });
+  return new Failure('INFRASTRUCTURE', text, { affects: 'platform', cause: error });
 }
 
 /** Errors that JavaScript itself throws. Node's own errors of these classes have a `code` and concern the process. */

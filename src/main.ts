@@ -280,7 +280,7 @@ function buildActors(config: Config, store: Store, redis: Redis): HandlerRegistr
 function startWorkers(config: Config, { waker, engine }: Parts, cleanups: Cleanup[]): void {
   const connection = openRedis(
     config,
-    (error) => engine.observer.trouble('redis of the workers', error),
+    (error) => engine.observer.warn('redis of the workers', error),
     'blocking',
   );
   cleanups.push({ what: 'redis of the workers', step: async () => connection.disconnect() });

@@ -26,7 +26,7 @@ describe('classifying errors', () => {
     it(`DIF-16 ACC-10 ${title} is an error of one unit, and the others continue`, () => {
       expect(toFailure(thrown)).to.include({
         code: 'INTERNAL',
-        reach: 'unit',
+        affects: 'unit',
         retryable: true,
         cause: thrown,
       });
@@ -44,7 +44,7 @@ describe('classifying errors', () => {
   ] as const) {
     it(`DIF-16 if the database refuses the values of one unit, it is an error of this unit: ${title}`, () => {
       const failure = toFailure(fromDatabase(errno, sqlState));
-      expect(failure).to.include({ code: 'DATA_REFUSED', reach: 'unit', message: `refused with ${errno}` });
+      expect(failure).to.include({ code: 'DATA_REFUSED', affects: 'unit', message: `refused with ${errno}` });
     });
   }
 
@@ -62,7 +62,7 @@ describe('classifying errors', () => {
   ];
   for (const [title, thrown] of platform) {
     it(`DIF-16 ${title} is an error of the platform, not of one unit`, () => {
-      expect(toFailure(thrown)).to.include({ code: 'INFRASTRUCTURE', reach: 'platform', retryable: true });
+      expect(toFailure(thrown)).to.include({ code: 'INFRASTRUCTURE', affects: 'platform', retryable: true });
     });
   }
 

@@ -61,7 +61,7 @@ async function next(_tx: Transaction, task: TaskRow, after: RefreshProgress, lim
   const refresh = refreshOf(task);
   if (!refresh.platformAccountScopes.every(hasPlatformKey)) {
     const text = `Task ${task.taskCode} has an account without a platform station`;
-    throw new Failure('BAD_ACCOUNT_SCOPE', text, { retryable: false, reach: 'partner' });
+    throw new Failure('BAD_ACCOUNT_SCOPE', text, { retryable: false, affects: 'partner' });
   }
   const remaining = remainingScopes(refresh, after);
   const accounts = remaining.slice(0, limit).map((scope) => ({ ...scope, ...unitOf(scope) }));

@@ -41,7 +41,7 @@ function check(task: TaskRow): void {
   const { cutOffMonth, currentMonth } = refreshOf(task);
   if (isMonth(cutOffMonth) && isMonth(currentMonth)) return;
   const text = `The task has the invalid months ${cutOffMonth} and ${currentMonth}; request a new full refresh`;
-  throw new Failure('BAD_CUT_OFF_MONTH', text, { retryable: false, reach: 'partner' });
+  throw new Failure('BAD_CUT_OFF_MONTH', text, { retryable: false, affects: 'partner' });
 }
 
 async function read(

@@ -41,7 +41,7 @@ export async function closeSegments(store: Store, right: SlotRight): Promise<voi
     try {
       while (closed < SEGMENTS_PER_TURN_MAX && (await closeOneSegment(store, right, pushId))) closed += 1;
     } catch (error) {
-      if (error instanceof FencedOutError || toFailure(error).reach === 'platform') throw error;
+      if (error instanceof FencedOutError || toFailure(error).affects === 'platform') throw error;
       faults.push(error);
     }
   }

@@ -50,7 +50,7 @@ export function startInspection({ store, observer }: Engine, inspector: Inspecto
       return record(store, operatorName(request), inspection);
     });
     const isAsync = (request.get('Prefer') ?? '').split(/[,;]\s*/).includes('respond-async');
-    if (isAsync) ended.catch((error: unknown) => observer.trouble('an inspection by hand', error));
+    if (isAsync) ended.catch((error: unknown) => observer.warn('an inspection by hand', error));
     const runId = await (isAsync ? Promise.race([begun.promise, ended]) : ended);
     if (isAsync) response.set('Preference-Applied', 'respond-async');
     const run = (await findInspection(store, runId))!;

@@ -43,7 +43,7 @@ export function openSecret(keys: readonly SecretKey[], sealed: string, context: 
     throw new Failure(
       'SECRET_KEY_MISSING',
       `A secret was sealed with the key "${name}", which the configuration does not have (ROOFTALLY_SECRET_KEYS)`,
-      { reach: 'platform' },
+      { affects: 'platform' },
     );
   const bytes = Buffer.from(text, 'base64');
   const decipher = createDecipheriv(ALGORITHM, found.key, bytes.subarray(0, IV_BYTES))

@@ -169,5 +169,5 @@ async function untilReady(redis: Redis): Promise<void> {
 }
 
 function notReady(text: string, retryable: boolean): Failure {
-  return new Failure('REDIS_NOT_READY', text, { retryable, reach: 'platform' });
+  return new Failure('REDIS_NOT_READY', text, { retryable, affects: 'platform' });
 }

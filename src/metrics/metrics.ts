@@ -23,7 +23,7 @@ export interface Metrics {
 
 export interface MetricsOptions {
   readonly askLead: () => Promise<Leadership>;
-  readonly onWarning: Observer['trouble'];
+  readonly onWarning: Observer['warn'];
 }
 
 export function createMetrics({ askLead, onWarning }: MetricsOptions): Metrics {
@@ -52,7 +52,7 @@ function registerEventLoopLag(registry: Registry): void {
 function createObserver(
   registry: Registry,
   figures: ClusterFigures<FigureParts>,
-  onWarning: Observer['trouble'],
+  onWarning: Observer['warn'],
 ): Observer {
   const counter = <Label extends string>(name: string, help: string, labelNames: readonly Label[]) =>
     new Counter({ name: `rooftally_${name}`, help, labelNames: [...labelNames], registers: [registry] });
@@ -124,6 +124,6 @@ function createObserver(
     completed: (state) => completions.inc({ state }),
     messageSent: (webhook, outcome) => messages.inc({ webhook, outcome }),
     ...retentionObserver(registry, figures),
-    trouble: onWarning,
+    warn: onWarning,
   };
 }

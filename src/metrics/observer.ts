@@ -41,7 +41,7 @@ export interface Observer {
   retentionRan(end: string, kept: ReadonlyMap<string, number>): void;
   messageSent(webhook: string, outcome: string): void;
   /** An unexpected error that does not stop the work. `traceId` belongs to the push that caused the work. */
-  trouble(where: string, error: unknown, traceId?: string | null): void;
+  warn(where: string, error: unknown, traceId?: string | null): void;
 }
 
 /** Ignores all events. For tools that run without metrics. */
@@ -60,5 +60,5 @@ export const silentObserver: Observer = {
   removalSkipped() {},
   retentionRan() {},
   messageSent() {},
-  trouble() {},
+  warn() {},
 };

@@ -5,7 +5,7 @@ import type { Leadership } from '../metrics/cluster-figures.ts';
 import { createRequestCounter, type RequestCounter } from '../metrics/http.ts';
 import { createMetrics, type Metrics } from '../metrics/metrics.ts';
 import type { Observer } from '../metrics/observer.ts';
-import { withTimeout } from '../metrics/patience.ts';
+import { withTimeout } from '../metrics/with-timeout.ts';
 import { registerPlatform } from '../metrics/platform.ts';
 import { type CountedPush, countPushes } from '../metrics/pushes.ts';
 import { LEADER_NAME } from '../scheduler/scheduler.ts';
@@ -37,7 +37,7 @@ export interface MonitoringDependencies {
   readonly webhooks: readonly string[];
   /** Interval for the figures of open work. */
   readonly figuresEveryMs: number;
-  readonly onWarning: Observer['trouble'];
+  readonly onWarning: Observer['warn'];
 }
 
 export interface Monitoring extends Metrics {

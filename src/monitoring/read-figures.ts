@@ -40,7 +40,7 @@ export function readRegularly(
       try {
         figures.update(await reader.read());
       } catch (error) {
-        engine.observer.trouble(`metrics: reading ${reader.name}`, error);
+        engine.observer.warn(`metrics: reading ${reader.name}`, error);
       }
       const tookMs = monotonicMs() - startedMs;
       const pauseMs = Math.min(PAUSE_FACTOR * tookMs, INTERVALS_MAX * reader.everyMs);

@@ -46,7 +46,7 @@ export function askPreRentChecks(options: PreRentCheckOptions = {}): SchedulerJo
       const range = { after, upTo };
       for (const partnerOrgId of await listPartnersWithUncheckedBills(engine.store, range))
         await requestUnlessPaused(engine, pauses, partnerOrgId, range).catch((error: unknown) =>
-          engine.observer.trouble(`pre-rent checks of partner ${partnerOrgId}`, error),
+          engine.observer.warn(`pre-rent checks of partner ${partnerOrgId}`, error),
         );
       after = upTo ?? start;
       if (upTo !== null) continue;

@@ -19,5 +19,5 @@ async function findOnce({ store, observer }: Engine): Promise<void> {
   for (const session of await listClosedOutSessions(store, SESSIONS_MAX))
     await store
       .transaction('request clean-up', (tx) => acceptSessionCleanup(tx, session))
-      .catch((error: unknown) => observer.trouble(`clean-up of selection session ${session.id}`, error));
+      .catch((error: unknown) => observer.warn(`clean-up of selection session ${session.id}`, error));
 }

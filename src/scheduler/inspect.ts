@@ -19,7 +19,7 @@ export function inspectRegularly(
     try {
       await inspect(engine.stopping);
     } catch (error) {
-      if (!engine.stopping.aborted) engine.observer.trouble('scheduler: inspection', error);
+      if (!engine.stopping.aborted) engine.observer.warn('scheduler: inspection', error);
     } finally {
       running = null;
     }

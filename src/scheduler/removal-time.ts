@@ -12,7 +12,7 @@ export async function findRemovalTime(engine: Engine, sql: Sql, job: string): Pr
   const text =
     `Nothing is removed: the database's clock is ${Math.round(aheadMs / 1000)} s ahead of this process's, and ` +
     `${CLOCKS_APART_MAX_MS / 1000} s are allowed. Set the clocks of both hosts`;
-  engine.observer.trouble(`scheduler: ${job}`, new Failure('CLOCKS_DIFFER', text, { reach: 'platform' }));
+  engine.observer.warn(`scheduler: ${job}`, new Failure('CLOCKS_DIFFER', text, { affects: 'platform' }));
   engine.observer.removalSkipped(job);
   return null;
 }

@@ -73,7 +73,7 @@ export function removeOldRows(options: RetentionOptions): RetentionJob {
       const run = await runRetention(engine, options, after);
       after = run.next;
     } catch (error) {
-      if (!engine.stopping.aborted) engine.observer.trouble('scheduler: retention', error);
+      if (!engine.stopping.aborted) engine.observer.warn('scheduler: retention', error);
     } finally {
       running = null;
     }

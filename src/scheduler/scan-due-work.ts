@@ -90,7 +90,7 @@ async function wakeAll(engine: Engine, wakes: readonly ChosenWake[]): Promise<vo
       else await engine.wake.wakeSlot(keyOf(slot));
     }
   } catch (error) {
-    engine.observer.trouble('waking what the scan found; the next scan will', error);
+    engine.observer.warn('waking what the scan found; the next scan will', error);
   }
 }
 

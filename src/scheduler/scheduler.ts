@@ -69,7 +69,7 @@ async function runAndReportError<T>(engine: Engine, what: string, work: () => Pr
   try {
     return await work();
   } catch (error) {
-    engine.observer.trouble(`scheduler: ${what}`, error);
+    engine.observer.warn(`scheduler: ${what}`, error);
     return null;
   }
 }

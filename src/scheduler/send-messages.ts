@@ -58,7 +58,7 @@ export function sendMessages(options: MessageOptions): MessageJob {
     try {
       await sendNext(engine, webhook, options, delivered);
     } catch (error) {
-      engine.observer.trouble(`scheduler: messages to ${webhook.name}`, error);
+      engine.observer.warn(`scheduler: messages to ${webhook.name}`, error);
     } finally {
       busy.delete(webhook.name);
     }
@@ -104,7 +104,7 @@ async function postpone(
   { outcome, answer, isAnswer }: Answer,
   intervalMs: number,
 ): Promise<void> {
-  observer.trouble(`messages to ${webhook.name}`, new Failure('WEBHOOK_REFUSED', answer));
+  observer.warn(`messages to ${webhook.name}`, new Failure('WEBHOOK_REFUSED', answer));
   const isRefused =
     outcome === 'refused' && isAnswer && (batch.refusals > 0 || batch.attempt >= REFUSALS_MAX);
   if (isRefused && (await hasOtherMessages(store, batch))) {

@@ -66,7 +66,7 @@ function notReady(cause: unknown, isUnreachable: boolean): Failure {
   const text = isUnreachable
     ? `The database at DATABASE_URL does not answer (${reason}); start it, or correct DATABASE_URL`
     : `The database at DATABASE_URL rejected the connection (${reason}); ${tlsFault ?? 'correct DATABASE_URL, or what it allows'}`;
-  return new Failure('DATABASE_NOT_READY', text, { retryable: isUnreachable, reach: 'platform', cause });
+  return new Failure('DATABASE_NOT_READY', text, { retryable: isUnreachable, affects: 'platform', cause });
 }
 
 export async function closeStore(store: Store): Promise<void> {
@@ -103,11 +103,11 @@ export async function migrate(store: Store, options: MigrateOptions = {}): Promi
   const poolMax = store.orm.config.get('pool').max ?? MIGRATION_CONNECTIONS;
   if (poolMax < MIGRATION_CONNECTIONS) {
     const text = `Migrating needs ${MIGRATION_CONNECTIONS} connections, the pool has ${poolMax}; set ROOFTALLY_DATABASE_POOL to ${MIGRATION_CONNECTIONS} or more`;
-    throw new Failure('DATABASE_NOT_READY', text, { retryable: false, reach: 'platform' });
+    throw new Failure('DATABASE_NOT_READY', text, { retryable: false, affects: 'platform' });
   }
   const unsuitable = await unsuitableProduct(store);
   if (unsuitable !== null)
-    throw new Failure('DATABASE_NOT_READY', unsuitable, { retryable: false, reach: 'platform' });
+    throw new Failure('DATABASE_NOT_READY', unsuitable, { retryable: false, affects: 'platform' });
   return store.transaction('migrate', async (tx) => {
     await tx.change(`SET SESSION wait_timeout = ${MIGRATION_SESSION_S}`);
     const { locked } = await tx.one(
@@ -161,7 +161,7 @@ function tableInUse(cause: unknown): Failure {
     en: 'The schema cannot be updated: a long statement, transaction or backup uses one of its tables. End it (SHOW PROCESSLIST shows it), or wait for its end, then start again. Until then the version that is running goes on.',
     zh: '无法更新数据库结构：有耗时的语句、事务或备份正在使用相关的表。请将其结束（可用 SHOW PROCESSLIST 查看）或等它完成，然后重新启动。在此之前，正在运行的版本不受影响。',
   };
-  return new Failure('TABLE_IN_USE', text, { retryable: true, reach: 'platform', cause });
+  return new Failure('TABLE_IN_USE', text, { retryable: true, affects: 'platform', cause });
 }
 
 export async function listPendingMigrations(store: Store): Promise<string[]> {

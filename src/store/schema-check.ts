@@ -25,7 +25,7 @@ export async function checkDatabase(store: Store): Promise<void> {
   ];
   if (faults.length === 0) return;
   const text = `The database cannot be used:\n${faults.map((fault) => `  - ${fault}`).join('\n')}`;
-  throw new Failure('DATABASE_NOT_READY', text, { retryable: false, reach: 'platform' });
+  throw new Failure('DATABASE_NOT_READY', text, { retryable: false, affects: 'platform' });
 }
 
 /** A primary or unique key of an entity. The code relies on each of them. */

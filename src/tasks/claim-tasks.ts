@@ -21,16 +21,16 @@ export interface Claim {
    * More tasks are due than were claimed. Another slot may help, and a successor must be queued before this slot is
    * released.
    */
-  readonly full: boolean;
+  readonly moreMayBeDue: boolean;
 }
 
 /** No claim was made. More tasks may be due, so a successor must be queued. */
-export const NO_CLAIM_MADE: Claim = { tasks: [], full: true };
+export const NO_CLAIM_MADE: Claim = { tasks: [], moreMayBeDue: true };
 
 /**
  * No claim was made because of an outage or a pause. A successor would find the same, so the scan wakes the slot later.
  */
-export const LEFT_TO_SCAN: Claim = { tasks: [], full: false };
+export const LEFT_TO_SCAN: Claim = { tasks: [], moreMayBeDue: false };
 
 /**
  * If more tasks than this cannot be claimed, the cause is not in the tasks. It may be a missing permission or a full
@@ -63,7 +63,7 @@ export async function claimTasks(
   await extendSlotIfHeld(tx, right, engine.limits.slotLeaseMs, ids);
   return {
     tasks: claimed.map((task) => asClaimed(task, right)),
-    full: due.more || chosen.length < due.tasks.length,
+    moreMayBeDue: due.more || chosen.length < due.tasks.length,
   };
 }
 
@@ -187,7 +187,7 @@ async function setAside(
   await postponeUnclaimed(tx, task.id, wait).catch((again) => {
     if (!isStatementError(again)) throw again;
   });
-  tx.afterCommit(() => engine.observer.trouble(`claiming ${task.taskCode}`, error));
+  tx.afterCommit(() => engine.observer.warn(`claiming ${task.taskCode}`, error));
   return [];
 }
 

@@ -81,13 +81,13 @@ function postponeUnrecorded(task: ClaimedTask, recordingError: unknown): TaskRes
  */
 export function reportUnexpected(engine: Engine, tasks: readonly ClaimedTask[], thrown: unknown): void {
   if (tasks.length > 1 && infrastructureFaultOf(thrown) === 'outage') {
-    engine.observer.trouble(
+    engine.observer.warn(
       `${tasks[0]!.stage}: ${tasks.length} tasks wait for the end of an outage`,
       thrown,
     );
     return;
   }
-  if (thrown instanceof BusyError || (thrown instanceof Failure && thrown.reach !== 'platform')) return;
+  if (thrown instanceof BusyError || (thrown instanceof Failure && thrown.affects !== 'platform')) return;
   for (const { stage, taskCode, taskData } of tasks)
-    engine.observer.trouble(`${stage} ${taskCode}`, thrown, parentTraceOf(taskData));
+    engine.observer.warn(`${stage} ${taskCode}`, thrown, parentTraceOf(taskData));
 }

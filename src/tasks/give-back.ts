@@ -51,7 +51,7 @@ export async function releaseSlotWithRetry(engine: Engine, right: SlotRight): Pr
       }
       const timeoutMs = engine.stopping.aborted ? SHUTDOWN_TIMEOUT_MS : engine.limits.slotLeaseMs;
       if (monotonicMs() - startedMs + TRY_EVERY_MS > timeoutMs) {
-        engine.observer.trouble(`giving back a slot at ${right.stage}; its lease will end`, error);
+        engine.observer.warn(`giving back a slot at ${right.stage}; its lease will end`, error);
         return;
       }
       await pause(TRY_EVERY_MS);

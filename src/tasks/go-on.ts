@@ -101,7 +101,7 @@ async function tryNextStage(
     // If a task fails here, its own stage finds and records the failure. A fault of the shortcut itself would be seen
     // nowhere else.
     if (!(error instanceof Failure) && !isConflict(error))
-      engine.observer.trouble(`going on at ${slot.stage}`, error);
+      engine.observer.warn(`going on at ${slot.stage}`, error);
     return null;
   }
 }

@@ -44,6 +44,6 @@ export const REFUSAL_GRACE_PERIOD_S = 3_600;
 /** @returns null if the work itself is at fault, or something else that is not the database */
 export function infrastructureFaultOf(thrown: unknown): InfrastructureFault | null {
   if (isDatabaseUnavailable(thrown)) return 'outage';
-  const { reach, cause } = toFailure(thrown);
-  return reach === 'platform' && cause instanceof Error && 'sqlState' in cause ? 'refusal' : null;
+  const { affects, cause } = toFailure(thrown);
+  return affects === 'platform' && cause instanceof Error && 'sqlState' in cause ? 'refusal' : null;
 }

@@ -67,7 +67,7 @@ async function planAfterError(
 
   const unfinished = await findUnfinishedIfCommitted(turn, progress);
   if (unfinished !== null) {
-    turn.engine.observer.trouble(`a commit at ${turn.right.stage}, whose answer was lost`, error);
+    turn.engine.observer.warn(`a commit at ${turn.right.stage}, whose answer was lost`, error);
     return roundsOf(turn.handler, unfinished);
   }
 
@@ -123,7 +123,7 @@ function planAfterFailedRecording(
   error: unknown,
 ): Round {
   if (failed.recordingError !== null) throw error;
-  engine.observer.trouble(`recording a failure of ${tasks[0]?.taskCode ?? 'nothing'}`, error);
+  engine.observer.warn(`recording a failure of ${tasks[0]?.taskCode ?? 'nothing'}`, error);
   return failureRound(tasks, failed.thrown, error);
 }
 

@@ -206,7 +206,7 @@ export async function runRound(
   } catch (error) {
     if (committed.length === 0) throw error;
     // The work is committed. Leases that could not be released expire by themselves.
-    turn.engine.observer.trouble(`after work at ${turn.right.stage}`, error);
+    turn.engine.observer.warn(`after work at ${turn.right.stage}`, error);
   }
   return committed[0] ?? commitFor([]);
 }

@@ -86,13 +86,12 @@ export interface StageHandler {
   createNextTasks?(tx: Transaction, tasks: readonly ClaimedTask[]): Promise<NextTasks>;
   /**
    * Takes the leases that the work needs, calls `run` with the tasks whose leases it got, and releases the leases after
-   * the transaction has ended (ENG-18).
-   * @returns the tasks whose leases it did not get
+   * the transaction has ended (ENG-18). The engine postpones the other tasks.
    */
   withLeases?(
     tasks: readonly ClaimedTask[],
     run: (free: readonly ClaimedTask[]) => Promise<void>,
-  ): Promise<readonly ClaimedTask[]>;
+  ): Promise<void>;
   /**
    * Decides the result of a single task that failed, in the transaction that records the failure. Without this
    * function, the engine's own rule applies (ENG-13). It is not called if the task's data cannot be understood.

@@ -104,7 +104,7 @@ async function failCrashed(engine: Engine, tx: Transaction, before: TaskRow): Pr
     await tx.nested(async (inner) => handler.onStatusChange?.(inner, task!, 'FAILED', 'CRASHED'));
   } catch (error) {
     if (isConflict(error)) throw error;
-    engine.observer.trouble(`failing ${before.taskCode} after its third crash`, error);
+    engine.observer.warn(`failing ${before.taskCode} after its third crash`, error);
     await reviveCrashed(tx, before, {
       dueInMs: routeOf(before.stage).backOff(before.maxRetryCount, Math.random()),
       message: `Its crash could not be recorded: ${toFailure(error).message}`,

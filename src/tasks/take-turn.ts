@@ -57,11 +57,11 @@ export async function takeTurn(
 
 async function workWhileHeld(turn: Turn, first: Claim): Promise<TurnOutcome> {
   const { engine, right } = turn;
-  if (first.full) void wakeNextSlot(turn);
+  if (first.moreMayBeDue) void wakeNextSlot(turn);
   let claim = await prepareAndClaim(turn, first);
-  if (claim.full && !first.full) void wakeNextSlot(turn);
+  if (claim.moreMayBeDue && !first.moreMayBeDue) void wakeNextSlot(turn);
   while (claim.tasks.length > 0 && !engine.stopping.aborted) claim = await runBatch(turn, claim.tasks);
-  const more = claim.full || claim.tasks.length > 0;
+  const more = claim.moreMayBeDue || claim.tasks.length > 0;
   if (more) await wakeQuietly(engine, right);
   await giveBack(engine, right);
   return more ? 'MORE' : 'IDLE';
@@ -78,7 +78,7 @@ async function prepareAndClaim(turn: Turn, claim: Claim): Promise<Claim> {
     await handler.prepare(right);
   } catch (error) {
     if (error instanceof FencedOutError) throw error;
-    engine.observer.trouble(`preparing a turn at ${right.stage}`, error);
+    engine.observer.warn(`preparing a turn at ${right.stage}`, error);
   }
   if (claim.tasks.length > 0) return claim;
   return engine.store.transaction('claim tasks', async (tx) => {
@@ -103,6 +103,6 @@ export async function wakeQuietly(engine: Engine, slot: SlotKey): Promise<void> 
   try {
     await engine.wake.wakeSlot({ stage: slot.stage, partnerOrgId: slot.partnerOrgId, slotNo: slot.slotNo });
   } catch (error) {
-    engine.observer.trouble(`waking a slot at ${slot.stage}; the scan will find the work`, error);
+    engine.observer.warn(`waking a slot at ${slot.stage}; the scan will find the work`, error);
   }
 }

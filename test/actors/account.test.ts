@@ -1087,7 +1087,7 @@ describe('actors: account', () => {
       const world = await makeWorld(store);
       await compared(world, [bill('2026-01')]);
       const claimed = await claim(stages, STAGE, world.partnerOrgId);
-      await fail(claimed, new Failure('OUTAGE', 'no database', { reach: 'platform' }));
+      await fail(claimed, new Failure('OUTAGE', 'no database', { affects: 'platform' }));
       expect(await fail(claimed, new Failure('BROKEN', 'the reason'))).to.include({ dueInMs: 2_000 });
       const outcomes = await listAccountOutcomes(store, claimed.tasks[0]!.id, 10);
       expect(outcomes.map((row) => [row.errorCode, row.errorMessage])).to.deep.equal([

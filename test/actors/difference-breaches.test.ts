@@ -239,8 +239,8 @@ describe('actors: difference, special cases', () => {
       ['what broke unexpectedly', {}, 3, 'SPLIT'],
       ['an error of a single station', {}, 1, 'failed'],
       ['what would break again in each half', { retryable: false }, 3, 'failed'],
-      ['an unavailable database', { reach: 'platform' }, 3, 'failed'],
-      ['terms of the partner that are not decided', { reach: 'partner' }, 3, 'failed'],
+      ['an unavailable database', { affects: 'platform' }, 3, 'failed'],
+      ['terms of the partner that are not decided', { affects: 'partner' }, 3, 'failed'],
     ];
     for (const [what, options, count, expected] of table)
       it(`DIF-16 ${what}: ${expected}`, async () => {

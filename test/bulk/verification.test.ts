@@ -506,7 +506,7 @@ describe('bulk: verification', () => {
     await changeTasks(world.store, { taskCode: `BULK:${id}` }, { result: { stepSize: 1 } });
     const claimed = await claim(world.stages, 'bulk-action', NOBODY);
     const actor = bulkActionActor({ handlers: () => new Map() });
-    const failure = new Failure('OUTAGE', 'no database', { reach: 'platform' });
+    const failure = new Failure('OUTAGE', 'no database', { affects: 'platform' });
     expect(
       await world.store.transaction('test', (tx) => actor.onFailure!(tx, claimed.tasks[0]!, failure)),
     ).to.deep.equal({ kind: 'failed', failure });

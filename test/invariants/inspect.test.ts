@@ -389,7 +389,7 @@ describe('inspection: a run', () => {
       end();
       await job.settled();
       expect(begun).to.equal(2);
-      expect(engine.observed.of('trouble')).to.have.length(1);
+      expect(engine.observed.of('warn')).to.have.length(1);
     });
   });
 

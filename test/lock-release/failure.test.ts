@@ -375,7 +375,7 @@ describe('lock release: failures', () => {
       }
       return codes as [string, string, string];
     };
-    const told = (worker: ReleaseWorker) => JSON.stringify(worker.observed.of('trouble').map(String));
+    const told = (worker: ReleaseWorker) => JSON.stringify(worker.observed.of('warn').map(String));
 
     it('LCK-25 an error while claiming a task is reported, and the run continues with the others', async () => {
       const { store } = testStore;

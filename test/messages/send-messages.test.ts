@@ -437,7 +437,7 @@ describe('messages: sending', () => {
     await send(next);
     release!();
     await slow.settled();
-    expect(test.observed.of('trouble').map(([where]) => where)).to.include('scheduler: messages to finance');
+    expect(test.observed.of('warn').map(([where]) => where)).to.include('scheduler: messages to finance');
     expect(await waiting(), 'the second one knows of no success').to.deep.equal([['finance', 1]]);
   });
 

@@ -7,10 +7,10 @@ import type { Engine } from '../../src/tasks/engine.ts';
 import { withStoppedClock } from '../support/clock.ts';
 
 describe('metrics: reading figures', () => {
-  const troubles: string[] = [];
+  const warnings: string[] = [];
   const engine = {
     stopping: new AbortController().signal,
-    observer: { trouble: (where: string) => void troubles.push(where) },
+    observer: { warn: (where: string) => void warnings.push(where) },
   } as unknown as Engine;
 
   it('MON-1 figures are read again after a check without due work, and after a failed one', async () => {
@@ -37,7 +37,7 @@ describe('metrics: reading figures', () => {
       }
     }
     expect(await figures.read()).to.deep.equal({ pausedPartners: 3 });
-    expect(troubles).to.deep.equal(['metrics: reading partners']);
+    expect(warnings).to.deep.equal(['metrics: reading partners']);
   });
 
   for (const [tookMs, nextMs] of [

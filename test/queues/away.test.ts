@@ -183,7 +183,7 @@ describe('queues: while Redis or the database is unavailable', () => {
       await bull.waker.wakeSlotAtFence(slotOf(), (await readSlot(store, slotOf()))!.fence);
       return (await readTask(store, 'afterwards')).status === TaskStatus.SUCCESS;
     });
-    expect(made.observed.of('trouble').map(([where]) => where)).to.include('the workers’ Redis');
+    expect(made.observed.of('warn').map(([where]) => where)).to.include('the workers’ Redis');
   });
 
   it('ENG-11 ENG-13 if the database stops answering during a turn, neither an attempt nor a crash is counted', async () => {

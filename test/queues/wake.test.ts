@@ -124,7 +124,7 @@ describe('queues: waking workers', () => {
     await bull.waker.wakeSlot(slotOf());
     mayFail.give();
     await eventually('the task is done', async () => (await succeeded()) === 1);
-    expect(other.observed.of('trouble').map(([where]) => where)).to.deep.equal([`a turn at ${STAGE}`]);
+    expect(other.observed.of('warn').map(([where]) => where)).to.deep.equal([`a turn at ${STAGE}`]);
   });
 
   it('ENG-6 partners take turns: a large push of one partner delays another by one turn, not by all its work', async () => {

@@ -219,7 +219,7 @@ describe('scheduler: removing old rows', () => {
         });
         expect(await isWhole(pushId)).to.equal(true);
         expect(stages.observed.of('removalSkipped')).to.deep.equal([[RETENTION_JOB]]);
-        const [, thrown] = stages.observed.of('trouble')[0]!;
+        const [, thrown] = stages.observed.of('warn')[0]!;
         expect((thrown as Error).message).to.match(
           /Nothing is removed: the database's clock is -?36\d s ahead/,
         );

@@ -143,7 +143,7 @@ describe('scheduler: the scan for due work', () => {
     };
     await scanOnce(made.engine);
     expect(tries).to.equal(1);
-    expect(made.observed.of('trouble')).to.have.length(1);
+    expect(made.observed.of('warn')).to.have.length(1);
     expect(made.observed.of('scanned')).to.have.length(1);
   });
 

@@ -106,8 +106,8 @@ describe('scheduler: election', () => {
       },
     };
     const { observed } = start('a', [bad, job('good')]);
-    await eventually('both were tried twice', () => ran.length >= 2 && observed.of('trouble').length >= 2);
-    expect(observed.of('trouble')[0]?.[0]).to.equal('scheduler: bad');
+    await eventually('both were tried twice', () => ran.length >= 2 && observed.of('warn').length >= 2);
+    expect(observed.of('warn')[0]?.[0]).to.equal('scheduler: bad');
   });
 
   it('ENG-7 each job runs at its own interval', async () => {
@@ -125,7 +125,7 @@ describe('scheduler: election', () => {
       return change(...statement);
     };
     const { observed }: TestEngine = start('a', [job()], other);
-    await eventually('it was told', () => observed.of('trouble').length >= 1);
+    await eventually('it was told', () => observed.of('warn').length >= 1);
     expect(ran).to.deep.equal([]);
     away = false;
     await eventually('it leads', () => ran.length > 0);

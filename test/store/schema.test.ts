@@ -213,7 +213,7 @@ describe('store: schema', () => {
       const broken = await open(await sharedDatabase());
       for (const [, table, key] of keys) await broken.change(`ALTER TABLE ${table} DROP INDEX ${key}`);
       const refusal = await refusalOf(broken);
-      expect(refusal).to.include({ code: 'DATABASE_NOT_READY', retryable: false, reach: 'platform' });
+      expect(refusal).to.include({ code: 'DATABASE_NOT_READY', retryable: false, affects: 'platform' });
       for (const [rule, table, key] of keys)
         expect(refusal.message, rule).to.include(`unique key ${key} of table ${table} is missing`);
       const statements = refusal.message.match(/ALTER TABLE [^;]*;/g) ?? [];

@@ -13,7 +13,7 @@ export interface ChildOrder {
 
 export type ChildReport =
   | { readonly at: 'work'; readonly taskCode: string }
-  | { readonly at: 'end'; readonly outcome: string; readonly trouble: readonly string[] };
+  | { readonly at: 'end'; readonly outcome: string; readonly warnings: readonly string[] };
 
 export interface Child {
   readonly process: ChildProcess;

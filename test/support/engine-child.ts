@@ -34,6 +34,6 @@ toy.always(async (_tx, task) => {
 const outcome = await takeTurn(engine, toy, order.slot, { contended: false }).catch(
   (error: Error) => error.message,
 );
-report({ at: 'end', outcome, trouble: observed.of('trouble').map(([where, error]) => `${where}: ${error}`) });
+report({ at: 'end', outcome, warnings: observed.of('warn').map(([where, error]) => `${where}: ${error}`) });
 await orm.close(true);
 process.disconnect?.();

@@ -256,7 +256,7 @@ describe('tasks: batches', () => {
     };
     expect(await turn()).to.equal('MORE');
     expect(await readSlot(store, slotOf())).to.include({ holder: null });
-    expect(made.observed.of('trouble')).to.have.length(2);
+    expect(made.observed.of('warn')).to.have.length(2);
   });
 
   it('ENG-2 DIF-15 ENG-7 tasks that the work creates are committed or rolled back with it', async () => {
@@ -304,7 +304,6 @@ describe('tasks: batches', () => {
         } finally {
           log.push('released');
         }
-        return tasks.filter((task) => busy.has(task.taskCode));
       };
     });
 
@@ -358,7 +357,7 @@ describe('tasks: batches', () => {
       expect(made.toy.calls).to.deep.equal([['a', 'b']]);
       expect(await effectKeys(store)).to.deep.equal(['a', 'b']);
       expect((await readTask(store, 'a')).retryCount).to.equal(0);
-      expect(made.observed.of('trouble')).to.have.length(1);
+      expect(made.observed.of('warn')).to.have.length(1);
     });
 
     it('ENG-15 if the leases of one task fail, only this task fails', async () => {
@@ -366,7 +365,6 @@ describe('tasks: batches', () => {
       made.toy.withLeases = async (tasks, run) => {
         if (tasks.some((task) => task.taskCode === 'b')) throw new Error('no lease can be named after it');
         await run(tasks);
-        return [];
       };
       await turn();
       expect(await effectKeys(store)).to.deep.equal(['a', 'c']);
@@ -378,7 +376,6 @@ describe('tasks: batches', () => {
       breaks('b');
       made.toy.withLeases = async (tasks, run) => {
         await run(tasks).catch(() => undefined);
-        return [];
       };
       await turn();
       for (const code of ['a', 'b'])

@@ -123,7 +123,7 @@ describe('tasks: claiming', () => {
     await makeTask(store, 'used up', { status: TaskStatus.FAILED, retry_count: 8 });
     await makeTask(store, 'of another partner', { partner_org_id: '8' });
     await makeTask(store, 'of another stage', { stage: 'bill-snapshot' });
-    expect(await claim()).to.deep.equal({ tasks: [], full: false });
+    expect(await claim()).to.deep.equal({ tasks: [], moreMayBeDue: false });
     expect((await readSlot(store, slotOf()))?.taskIds).to.deep.equal([]);
   });
 
@@ -137,7 +137,7 @@ describe('tasks: claiming', () => {
         message: 'not this one',
       });
     afterEach(() => acceptWrites(store));
-    const told = () => made.observed.of('trouble').map(([where]) => where);
+    const told = () => made.observed.of('warn').map(([where]) => where);
 
     it('LCK-25 ENG-8 such tasks are postponed and reported, and the rest of the batch is claimed without them', async () => {
       await makeTasks(store, ['a', 'b', 'c', 'd']);
@@ -202,8 +202,8 @@ describe('tasks: claiming', () => {
     await makeTasks(store, ['a', 'b', 'c']);
     const first = await claim(2);
     const second = await claim(2);
-    expect([codes(first), first.full]).to.deep.equal([['a', 'b'], true]);
-    expect([codes(second), second.full]).to.deep.equal([['c'], false]);
+    expect([codes(first), first.moreMayBeDue]).to.deep.equal([['a', 'b'], true]);
+    expect([codes(second), second.moreMayBeDue]).to.deep.equal([['c'], false]);
   });
 
   it('ENG-8 stations with few bills are claimed in larger batches, up to the work of fifty usual ones and at most 200', async () => {
@@ -213,10 +213,10 @@ describe('tasks: claiming', () => {
     await makeTasks(store, named('month-end', 400), bills(1));
     await makeTasks(store, named('year', 60), { ...bills(12), next_execute_time: '2026-01-01 00:00:00.000' });
     const claims = [await claim(), await claim(), await claim(), await claim()];
-    const sizes = claims.map(({ tasks, full }) => [
+    const sizes = claims.map(({ tasks, moreMayBeDue }) => [
       tasks.filter((task) => task.taskCode.startsWith('year')).length,
       tasks.filter((task) => task.taskCode.startsWith('month-end')).length,
-      full,
+      moreMayBeDue,
     ]);
     expect(sizes).to.deep.equal([
       [50, 0, true],
@@ -236,7 +236,7 @@ describe('tasks: claiming', () => {
     await makeTask(store, 'fills the batch', { task_data: bills(550) });
     await makeTask(store, 'one too many', { task_data: bills(1) });
     const claimed = await claim();
-    expect([codes(claimed).slice(50), claimed.full]).to.deep.equal([['fills the batch'], true]);
+    expect([codes(claimed).slice(50), claimed.moreMayBeDue]).to.deep.equal([['fills the batch'], true]);
   });
 
   it('ENG-8 one commit finishes a batch and claims the next one', async () => {
@@ -337,7 +337,7 @@ describe('tasks: claiming', () => {
     await makeTasks(store, ['suspect'], { crash_count: 1, due_in_s: -9_000 });
     await makeTasks(store, ['a', 'b']);
     const first = await claim();
-    expect([codes(first), first.full]).to.deep.equal([['suspect'], true]);
+    expect([codes(first), first.moreMayBeDue]).to.deep.equal([['suspect'], true]);
     expect(codes(await claim())).to.deep.equal(['a', 'b']);
   });
 
@@ -424,14 +424,14 @@ describe('tasks: claiming', () => {
     expect(data.map(routeOf(STAGE).smallTasks!.sizeOf)).to.deep.equal([1, 3, 12, 12, 12]);
   });
 
-  for (const [bills, claimed, full] of [
+  for (const [bills, claimed, moreMayBeDue] of [
     [10, ['first', 'second'], false],
     [11, ['first'], true],
   ] as const)
-    it(`ENG-8 after 2 bills, a task with ${bills} bills ${full ? 'is left for the next batch' : 'still fits'} if there is room for 12`, async () => {
+    it(`ENG-8 after 2 bills, a task with ${bills} bills ${moreMayBeDue ? 'is left for the next batch' : 'still fits'} if there is room for 12`, async () => {
       const sized = (lastRowNo: number) => ({ task_data: JSON.stringify({ firstRowNo: 1, lastRowNo }) });
       await makeTaskVariants(store, {}, { first: sized(2), second: sized(bills) });
       const batch = await claim(1);
-      expect([codes(batch), batch.full]).to.deep.equal([claimed, full]);
+      expect([codes(batch), batch.moreMayBeDue]).to.deep.equal([claimed, moreMayBeDue]);
     });
 });

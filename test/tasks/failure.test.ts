@@ -222,7 +222,7 @@ describe('tasks: failures', () => {
     await makeTasksDue(store);
     await turn();
     expect((await readTask(store, 'waits')).busySince).to.equal(first.busySince);
-    expect(made.observed.of('trouble')).to.deep.equal([]);
+    expect(made.observed.of('warn')).to.deep.equal([]);
   });
 
   it('ENG-13 when the work is done, the waiting time is cleared', async () => {
@@ -343,7 +343,7 @@ describe('tasks: failures', () => {
     await makeTask(store, 'traced', { task_data: JSON.stringify({ parentTraceId }) });
     fails('traced', new Error('out of the blue'));
     await turn();
-    const [where, error, traceId] = made.observed.of('trouble')[0]!;
+    const [where, error, traceId] = made.observed.of('warn')[0]!;
     expect([where, (error as Error).message, traceId]).to.deep.equal([
       `${STAGE} traced`,
       'out of the blue',
@@ -358,7 +358,7 @@ describe('tasks: failures', () => {
     };
     expect(await turn()).to.equal('IDLE');
     expect(await readTask(store, 'due')).to.include({ status: TaskStatus.SUCCESS });
-    expect(made.observed.of('trouble')[0]?.[0]).to.equal(`preparing a turn at ${STAGE}`);
+    expect(made.observed.of('warn')[0]?.[0]).to.equal(`preparing a turn at ${STAGE}`);
   });
 
   it('STA-17 tasks that the preparation made due are claimed in the same turn, and the next slot is woken if there are more', async () => {

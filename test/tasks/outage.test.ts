@@ -198,7 +198,7 @@ describe('tasks: outages', () => {
       begun = true;
     });
     const running = turn().catch((error: Error) => error.message);
-    while (!made.observed.events.some(([what]) => what === 'trouble'))
+    while (!made.observed.events.some(([what]) => what === 'warn'))
       await new Promise((resolve) => setTimeout(resolve, 20));
     await acceptWrites(store);
     expect(await running).to.include('refused');

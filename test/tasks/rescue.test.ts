@@ -205,7 +205,7 @@ describe('tasks: recovery after a crash', () => {
     });
     expect(await dueInMs(store, 'killer')).to.be.above(100_000);
     expect(await readSlot(store, slotOf())).to.include({ holder: null });
-    expect(next.observed.of('trouble')).to.have.length.above(0);
+    expect(next.observed.of('warn')).to.have.length.above(0);
   });
 
   it('ENG-11 the slot of a crashed worker without tasks is simply taken', async () => {

@@ -21,7 +21,7 @@ const taskOf = (traceId: string, spanId: string | null) => ({
 describe('spans', () => {
   let collector: Collector;
   let stopTracing: () => Promise<void>;
-  const troubles: string[][] = [];
+  const warnings: string[][] = [];
   const environment = { ...process.env };
   beforeEach(async () => {
     collector = await startCollector();
@@ -30,7 +30,7 @@ describe('spans', () => {
       protocol: 'http/json',
       share: 1,
       worker: 'w',
-      onWarning: (where, error) => troubles.push([where, textOf(error)]),
+      onWarning: (where, error) => warnings.push([where, textOf(error)]),
     });
   });
   afterEach(async () => {
@@ -62,7 +62,7 @@ describe('spans', () => {
     collector.refuses = true;
     await traceTasks('bill-station', [taskOf(A, null)], async () => undefined);
     await stopTracing();
-    expect(troubles).to.deep.equal([['sending traces', 'Bad Request']]);
+    expect(warnings).to.deep.equal([['sending traces', 'Bad Request']]);
   });
 
   it('RUN-10 failed work is marked, without the values in its error', async () => {

@@ -36,5 +36,5 @@ export async function renumberInstallation(store: Store, number: number): Promis
 
 function otherInstallation(found: number, wanted: number): Failure {
   const text = `The database belongs to installation ${found}, but ROOFTALLY_INSTALLATION is ${wanted}. Set it to ${found}. If the database is a copy that goes on as an installation of its own, run "rooftally renumber ${wanted}" once`;
-  return new Failure('OTHER_INSTALLATION', text, { retryable: false, reach: 'platform' });
+  return new Failure('OTHER_INSTALLATION', text, { retryable: false, affects: 'platform' });
 }

@@ -158,7 +158,7 @@ async function idAboveAll(sql: Sql, installation: number, highestIds: readonly b
   const id = findIdAboveAll({ installation, highestIds, clocksMs: [processMs, processMs + aheadMs] });
   if (id !== null) return id;
   const text = `Installation ${installation} can assign no new ids: set the clocks of this machine and of the database. If they are right, its ids are used up, and it needs a new number`;
-  throw new Failure('IDS_EXHAUSTED', text, { reach: 'platform' });
+  throw new Failure('IDS_EXHAUSTED', text, { affects: 'platform' });
 }
 
 /** Thrown to roll a savepoint back on purpose. */

@@ -2,7 +2,7 @@ import { stat } from 'node:fs/promises';
 import { mock } from 'node:test';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { expect } from 'chai';
-import { withTimeout } from '../../src/metrics/patience.ts';
+import { withTimeout } from '../../src/metrics/with-timeout.ts';
 import { delaysOf, withStoppedClock } from '../support/clock.ts';
 
 describe('metrics: waiting for a server', () => {
