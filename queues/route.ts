@@ -1,6 +1,8 @@
 /**
  * The map of the system: the stages in the order in which a bill passes them. Everything that works for all stages
  * (queues, workers, slots, scan, metrics, board) is built from this list.
+ *
+ * `stage-route.ts` explains the fields. Abbreviations such as STA name groups of rules in docs/rules/.
  */
 
 import { exponentialBackOff, lockReleaseBackOff } from '../src/domain/back-off.ts';
@@ -134,7 +136,8 @@ export const route: readonly StageRoute[] = [
 ];
 
 /**
- * If the task's data cannot be understood, the usual number is returned. The stage itself reports the error (ENG-8).
+ * The number of bills in a station's task, which names a range of pushed rows. If the task's data cannot be understood,
+ * the usual number is returned. The stage itself reports the error (ENG-8).
  */
 function billsOf(taskData: unknown): number {
   const { firstRowNo, lastRowNo } = (taskData ?? {}) as Partial<Record<'firstRowNo' | 'lastRowNo', unknown>>;

@@ -5,6 +5,7 @@ import type { StageName } from '../src/domain/stage.ts';
 /** How to measure the work of a task, and how many small tasks one claim may take. */
 export interface SmallTasks {
   readonly claimSizeMax: number;
+  /** The size of a usual task, in the unit of `sizeOf` (such as bills). */
   readonly usualSize: number;
   sizeOf(taskData: unknown): number;
 }
@@ -23,6 +24,7 @@ export interface StageRoute {
     | 'session-cleanup'
     | 'bulk-action'
     | 'mapping-import';
+  /** Stored in each task's row. Two stages may share a type. */
   readonly taskType: string;
   /** How many slots a partner has at this stage, unless it is configured otherwise (ENG-5). */
   readonly capDefault: number;
@@ -33,7 +35,9 @@ export interface StageRoute {
    * work.
    */
   readonly smallTasks?: SmallTasks;
+  /** After this many failed attempts, a task waits for a person. */
   readonly attemptsMax: number;
+  /** The delay before a failed task is retried. */
   readonly backOff: BackOff;
   /** Stages whose tasks may be done in the transaction that created them, in this order (ENG-20). */
   readonly goesOnAt?: readonly StageName[];

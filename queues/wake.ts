@@ -2,6 +2,8 @@
  * Wakes workers through BullMQ (ENG-6, ENG-7). Each stage has one queue. A job contains only stage, partner and slot
  * number. With `keepLastIfActive`, at most one job of a slot runs and one waits. If a slot is woken while its job runs,
  * the new job follows at the end of the queue.
+ *
+ * Wakes only save time. The scheduler also scans the database for due work, and wakes the slots that have some.
  */
 import { type ConnectionOptions, Queue } from 'bullmq';
 import type { StageName } from '../src/domain/stage.ts';
@@ -17,9 +19,11 @@ export interface WakeOptions {
   readonly connection: ConnectionOptions;
   /** A hash tag in braces, so that Redis Cluster keeps all keys together. */
   readonly prefix: string;
+  /** If false, `wakeStage` sends nothing, and only the scan finds new work. */
   readonly wakeEnabled: boolean;
   /** The share of wakes that are sent, from 0 to 1. The scan finds the work of the others. */
   readonly wakeShare: number;
+  /** For metrics. 'off': not sent because of `wakeEnabled` or `wakeShare`. */
   readonly onWake: (stage: StageName, outcome: 'sent' | 'failed' | 'off') => void;
   readonly onError: (where: string, error: unknown) => void;
 }

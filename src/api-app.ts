@@ -23,8 +23,8 @@ export interface ApiDependencies {
   readonly redis: Redis;
   readonly engine: Engine;
   readonly monitoring: Monitoring;
-  /** Metrics, unless they have a port of their own. */
-  readonly scrape: readonly Mount[];
+  /** The route `/metrics`; empty if metrics have a port of their own. */
+  readonly metricsMounts: readonly Mount[];
 }
 
 /** The page that opens after a sign-in, and at `/`. */
@@ -43,16 +43,17 @@ export function createApiApp(config: Config, dependencies: ApiDependencies): Exp
     countRequest: monitoring.countRequest,
     onResult: monitoring.countPush,
     mounts: [
+      // Metrics contain figures of all partners, so requests that came through a proxy are refused.
       { path: '/metrics', handler: refuseProxied() },
-      ...dependencies.scrape,
-      controlPlane(config, dependencies),
+      ...dependencies.metricsMounts,
+      mountOperatorsApi(config, dependencies),
       { path: CONSOLE_PATH, handler: consoleRouter(config.http) },
     ],
     homePath: HOME_PATH,
   });
 }
 
-function controlPlane(config: Config, { engine, redis }: ApiDependencies): Mount {
+function mountOperatorsApi(config: Config, { engine, redis }: ApiDependencies): Mount {
   const handler = createControlRouter({
     engine,
     adminToken: config.http.adminToken,

@@ -59,7 +59,11 @@ export function hideCredentials(text: string): string {
     .replace(/([?&][\w-]*(?:pass(?:word|wd)?|pwd|auth|secret|token|key)=)[^&\s]+/gi, '$1…');
 }
 
-/** Database errors whose messages quote names of tables, columns, users and databases, but never a value. */
+/**
+ * Numbers of database errors whose messages quote names of tables, columns, users and databases, but never a value:
+ * access denied (1044, 1045, 1130, 1698), unknown name (1049, 1054, 1146), missing value (1048, 1364), table full
+ * (1114), check constraint failed (3819, 4025).
+ */
 const NAMES_ONLY: ReadonlySet<unknown> = new Set([
   1044, 1045, 1048, 1049, 1054, 1114, 1130, 1146, 1364, 1698, 3819, 4025,
 ]);
@@ -71,7 +75,7 @@ const NAME_IN_SOURCE = /\((?:reading|setting) '[\w$]+'\)$/;
  * From the first opening quotation mark to the last closing one, because a value may contain quotation marks itself.
  */
 const QUOTED = /(?<!\w)['"`](?:.*['"`](?!\w)|.*$)/s;
-/** Messages that quote values without quotation marks. */
+/** Messages that contain values without quotation marks, each with its replacement. */
 const BARE_VALUES: readonly [RegExp, string][] = [
   [/^Cannot convert .* to a BigInt$/s, 'Cannot convert … to a BigInt'],
   [/^Cannot use 'in' operator to search for .*$/s, "Cannot use 'in' operator"],
@@ -79,6 +83,7 @@ const BARE_VALUES: readonly [RegExp, string][] = [
   [/ Received .*$/s, ''],
 ];
 
+/** Turns `Duplicate entry 'Zhang' for key 'uk_name'` into `Duplicate entry '…' for key 'uk_name'`. */
 function withoutValues(thrown: unknown): string {
   // Some objects cannot be converted to a string.
   if (typeof thrown === 'object' && !(thrown instanceof Error)) return Object.prototype.toString.call(thrown);
@@ -90,11 +95,11 @@ function withoutValues(thrown: unknown): string {
   const text = typeof sqlMessage === 'string' ? sqlMessage : thrown.message;
   if (NAMES_ONLY.has(errno)) return firstLine(text);
   const name = (NAME_AT_END.exec(text) ?? NAME_IN_SOURCE.exec(text))?.[0] ?? '';
-  const values = BARE_VALUES.reduce(
+  const beforeName = BARE_VALUES.reduce(
     (rest, [pattern, replacement]) => rest.replace(pattern, replacement),
     text.slice(0, text.length - name.length),
   );
-  return firstLine(values.replace(QUOTED, "'…'")) + name;
+  return firstLine(beforeName.replace(QUOTED, "'…'")) + name;
 }
 
 function firstLine(text: string): string {

@@ -16,8 +16,10 @@ export type AffectedWork = 'unit' | 'partner' | 'platform';
 export interface FailureOptions {
   /** False if only a person or new data can help (DEC-18). Default: true. */
   readonly retryable?: boolean;
+  /** Default: 'unit'. */
   readonly affects?: AffectedWork;
   readonly cause?: unknown;
+  /** Details as data, such as the ids concerned. */
   readonly fields?: Readonly<Record<string, unknown>>;
 }
 
@@ -27,6 +29,7 @@ export class Failure extends PlainError {
   readonly retryable: boolean;
   readonly affects: AffectedWork;
   readonly fields: Readonly<Record<string, unknown>>;
+  /** The message in English and Chinese. */
   readonly text: Text;
 
   constructor(code: string, message: string | Text, options: FailureOptions = {}) {
@@ -46,6 +49,7 @@ export class RefusedError extends PlainError {
   readonly kind: RefusalKind;
   readonly code: string;
   readonly detail: Text;
+  /** Further fields for the body of the error response. */
   readonly members: Readonly<Record<string, unknown>>;
 
   constructor(

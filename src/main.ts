@@ -1,6 +1,8 @@
 /**
  * Starts and stops a process: builds all parts from the configuration, connects them, starts the requested roles, and
  * stops everything in reverse order. There are no decisions about bills here.
+ *
+ * Each started part adds its clean-up step to a list. So a start that fails halfway closes exactly what it has opened.
  */
 import type { Redis } from 'ioredis';
 import type { Logger } from 'pino';
@@ -26,7 +28,7 @@ import { chooseScheduledScope, inspect } from './invariants/inspect.ts';
 import { checkRedis, openRedis, pingByWriting } from './leases/redis.ts';
 import { createLog } from './log/log.ts';
 import { announceFindings, announcePush } from './messages/announce.ts';
-import { metricsHandler } from './metrics/scrape.ts';
+import { metricsHandler } from './metrics/metricsMounts.ts';
 import { createMonitoring, type Monitoring } from './monitoring/monitoring.ts';
 import { askPreRentChecks } from './scheduler/ask-pre-rent-checks.ts';
 import { findForgottenPushes } from './scheduler/find-forgotten-pushes.ts';
@@ -40,7 +42,7 @@ import { mendDueTimes } from './scheduler/mend-due-times.ts';
 import { numberCompletions } from './scheduler/number-completions.ts';
 import { removeOldRows } from './scheduler/remove-old-rows.ts';
 import { scanDueWork } from './scheduler/scan-due-work.ts';
-import { startScheduler } from './scheduler/scheduler.ts';
+import { type SchedulerJob, startScheduler } from './scheduler/scheduler.ts';
 import { sendMessages } from './scheduler/send-messages.ts';
 import { claimInstallation } from './store/installation/claim-installation.ts';
 import { closeStore, MIGRATION_CONNECTIONS, migrate, openStore } from './store/open-store.ts';
@@ -99,10 +101,11 @@ async function start(
   await startTracesIfWanted(config, log, cleanups);
   const stopping = new AbortController();
   const parts = await openParts(config, log, stopping.signal, cleanups);
+  // Workers and scheduler have their own list, because a normal stop ends them before the HTTP server.
   const work: Cleanup[] = [];
   cleanups.push({ what: 'work', step: () => stopAll(work, config.shutdownTimeoutMs) });
   if (roles.includes('worker')) startWorkers(config, parts, work);
-  if (roles.includes('scheduler')) startScan({ config, skippedJobs }, parts, log, work);
+  if (roles.includes('scheduler')) startSchedulerRole({ config, skippedJobs }, parts, log, work);
   const metricsServer = await startMetricsHttp(config, parts, log, cleanups);
   const server = await startHttp(config, roles, parts, log);
   const metricsAddress = metricsServer?.url ?? server.url;
@@ -119,7 +122,7 @@ interface Started {
   readonly rest: Cleanup[];
 }
 
-async function stopInOrder(config: Config, roles: readonly Role[], started: Started): Promise<void> {
+export async function stopInOrder(config: Config, roles: readonly Role[], started: Started): Promise<void> {
   const { stopping, work, server, rest } = started;
   stopping.abort();
   const workStopped = stopAll(work, config.shutdownTimeoutMs);
@@ -198,6 +201,7 @@ async function openParts(
   cleanups.push({ what: 'redis', step: async () => redis.disconnect() });
   await checkRedis(redis);
 
+  // The store reports conflicts to the monitoring, which can only be created after the store.
   let monitoring: Monitoring | null = null;
   await migrateFirst(config, log);
   const store = await openStore(
@@ -228,7 +232,7 @@ async function openParts(
   cleanups.push({ what: 'database of the metrics', step: () => closeStore(monitoringStore) });
   monitoring = createMonitoring({
     store,
-    own: monitoringStore,
+    monitoringStore,
     redis,
     redisPrefix: config.redisPrefix,
     worker: config.workerName,
@@ -270,6 +274,7 @@ function buildActors(config: Config, store: Store, redis: Redis): HandlerRegistr
     paymentSubmitActor(),
     lockReleaseActor(),
     sessionCleanupActor(),
+    // A bulk retry calls the handlers of other stages. It gets a function, because the map is built below.
     bulkActionActor({ handlers: () => handlers }),
     mappingImportActor(),
   ];
@@ -295,13 +300,21 @@ function startWorkers(config: Config, { waker, engine }: Parts, cleanups: Cleanu
   cleanups.push({ what: 'workers', step: () => actors.stop() });
 }
 
-function startScan(
+function startSchedulerRole(
   { config, skippedJobs }: Required<Omit<StartOptions, 'roles'>>,
-  { engine, store, monitoring }: Parts,
+  parts: Parts,
   log: Logger,
   cleanups: Cleanup[],
 ): void {
-  const { scanIntervalMs, leaderLeaseMs, inspectIntervalMs } = config.scheduler;
+  const jobs = buildJobs(config, parts, log).filter(({ name }) => !skippedJobs.includes(name));
+  for (const job of jobs) cleanups.push({ what: job.name, step: async () => job.settled?.() });
+  const scheduler = startScheduler(parts.engine, { leaseMs: config.scheduler.leaderLeaseMs, jobs });
+  cleanups.push({ what: 'scheduler', step: () => scheduler.stop() });
+}
+
+/** The scheduler's jobs, in the order in which they run. */
+export function buildJobs(config: Config, { engine, store, monitoring }: Parts, log: Logger): SchedulerJob[] {
+  const { scanIntervalMs, inspectIntervalMs } = config.scheduler;
   const { webhooks } = config.messages;
   const hasWebhooks = webhooks.length > 0;
   const inspection = inspectRegularly(inspectIntervalMs, async (signal) =>
@@ -312,7 +325,6 @@ function startScan(
       ...(hasWebhooks ? { announce: (tx, results) => announceFindings(tx, webhooks, results) } : {}),
     }),
   );
-  cleanups.push({ what: 'inspection', step: () => inspection.settled() });
   const completions = numberCompletions({
     everyMs: scanIntervalMs,
     onCompleted: (completion) => {
@@ -324,16 +336,8 @@ function startScan(
     ...(hasWebhooks ? { announce: (tx, push) => announcePush(tx, webhooks, push) } : {}),
   });
   const messages = sendMessages({ ...config.messages, wording: config.messages });
-  cleanups.push({ what: 'messages', step: () => messages.settled() });
   const retention = removeOldRows({ ...config.retention, leaseMs: RETENTION_LEASE_MS });
-  cleanups.push({ what: 'retention', step: () => retention.settled() });
-  cleanups.push({
-    what: 'metrics',
-    step: async () => void (await Promise.all(monitoring.jobs.map((job) => job.settled()))),
-  });
-  const scheduler = startScheduler(engine, {
-    leaseMs: leaderLeaseMs,
-    jobs: [
+  return [
       keepSlots(),
       scanDueWork(scanIntervalMs),
       mendDueTimes(),
@@ -347,9 +351,7 @@ function startScan(
       ...(config.retention.enabled ? [retention] : []),
       ...(hasWebhooks ? [messages, forgetMessages()] : []),
       ...monitoring.jobs,
-    ].filter(({ name }) => !skippedJobs.includes(name)),
-  });
-  cleanups.push({ what: 'scheduler', step: () => scheduler.stop() });
+  ];
 }
 
 /** Much longer than one step of the removal takes. If the process dies, another one continues after this time. */
@@ -384,10 +386,10 @@ async function startHttp(
   parts: Parts,
   log: Logger,
 ): Promise<HttpServer> {
-  const scrape = config.http.metricsPort === undefined ? [metricsMount(parts)] : [];
+  const metricsMounts = config.http.metricsPort === undefined ? [metricsMount(parts)] : [];
   const app = roles.includes('api')
-    ? (await import('./api-app.ts')).createApiApp(config, { ...parts, log, scrape })
-    : createOpsAppOf(config, parts, log, scrape);
+    ? (await import('./api-app.ts')).createApiApp(config, { ...parts, log, metricsMounts })
+    : createOpsAppOf(config, parts, log, metricsMounts);
   return listen(app, {
     host: config.http.host,
     port: config.http.port,
@@ -395,6 +397,7 @@ async function startHttp(
   });
 }
 
+/** An application with only the health checks and the given routes. */
 function createOpsAppOf(config: Config, parts: Parts, log: Logger, mounts: readonly Mount[]) {
   const { store, engine } = parts;
   const redis = pingByWriting(parts.redis, config.redisPrefix);
@@ -404,11 +407,14 @@ function createOpsAppOf(config: Config, parts: Parts, log: Logger, mounts: reado
 /** How long a request may take in addition to the time for its body. */
 const REQUEST_GRACE_MS = 60_000;
 
-/** Runs the steps in reverse order. A step that fails or takes too long does not prevent the others. */
-async function stopAll(cleanups: Cleanup[], timeoutMs: number): Promise<void> {
+/** Each step gets this time, even after the deadline. */
+const STEP_TIMEOUT_MIN_MS = 100;
+
+/** Empties the list, last step first. A step that fails or takes too long does not prevent the others. */
+export async function stopAll(cleanups: Cleanup[], timeoutMs: number): Promise<void> {
   const deadlineMs = performance.now() + timeoutMs;
   for (const { step } of cleanups.splice(0).reverse()) {
-    const leftMs = Math.max(100, deadlineMs - performance.now());
+    const leftMs = Math.max(STEP_TIMEOUT_MIN_MS, deadlineMs - performance.now());
     await Promise.race([step().catch(() => undefined), delay(leftMs)]);
   }
 }

@@ -3,14 +3,15 @@
 /** The settings that a message names for this server. */
 export interface TlsSettings {
   /** How to turn TLS on, as part of a sentence. */
-  readonly on: string;
+  readonly howToEnable: string;
+  /** The name of the environment variable for the file of trusted certificates. */
   readonly caFile: string;
 }
 
 const CAUSES_MAX = 5;
 
 /** Recognises causes by the messages of OpenSSL, Node and the servers: the MySQL driver replaces the error codes. */
-function remedies({ on, caFile }: TlsSettings): readonly [RegExp, string][] {
+function remedies({ howToEnable, caFile }: TlsSettings): readonly [RegExp, string][] {
   return [
     [/certificate has expired|certificate is not yet valid/i, 'renew the certificate of the server'],
     [
@@ -25,7 +26,7 @@ function remedies({ on, caFile }: TlsSettings): readonly [RegExp, string][] {
       /wrong version number|packet length too long|does not support secure connection/i,
       'the server does not speak TLS there: turn TLS on at the server, or correct address and port',
     ],
-    [/insecure transport/i, `the server wants TLS: ${on}`],
+    [/insecure transport/i, `the server wants TLS: ${howToEnable}`],
   ];
 }
 

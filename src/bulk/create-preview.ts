@@ -1,4 +1,7 @@
-/** Stores the items of a preview, some in each transaction. A preview is only shown after all its items are stored. */
+/**
+ * Stores the preview of a bulk action: the fixed list of bills or tasks (its items) that the user is asked to confirm.
+ * Each page of items has its own transaction. A preview is only shown after all its items are stored.
+ */
 import type { BulkActionKind } from '../domain/bulk-action.ts';
 import { RefusedError } from '../errors.ts';
 import {
@@ -27,14 +30,14 @@ export interface Preview {
 export async function createPreview(
   store: Store,
   preview: Preview,
-  chosen: AsyncIterable<readonly NewItem[]>,
+  pages: AsyncIterable<readonly NewItem[]>,
 ): Promise<string> {
   await removeOldPreviews(store);
   const actionId = await store.transaction('create preview', (tx) => insertPreview(tx, preview));
   try {
-    await storeItems(store, actionId, chosen);
+    await storeItems(store, actionId, pages);
   } catch (error) {
-    // The preview may have very many items. If this fails, it is removed with the old previews.
+    // If this clean-up fails too, a later `removeOldPreviews` removes the incomplete preview.
     await removePreview(store, actionId).catch(() => undefined);
     throw error;
   }
@@ -45,10 +48,10 @@ export async function createPreview(
 async function storeItems(
   store: Store,
   actionId: string,
-  chosen: AsyncIterable<readonly NewItem[]>,
+  pages: AsyncIterable<readonly NewItem[]>,
 ): Promise<void> {
   let count = 0;
-  for await (const items of chosen) {
+  for await (const items of pages) {
     if (count + items.length > ITEMS_MAX) throw tooMany();
     await store.transaction('add preview items', (tx) => insertItems(tx, actionId, count + 1, items));
     count += items.length;

@@ -1,7 +1,9 @@
 /**
  * Finds the items for the preview of a bulk retry (BLK-4): pushed rows that failed, each with the task in which it
- * failed, and failed tasks for which no row waits. Rows that were refused, cancelled or replaced are left out, because
+ * failed, and then the other failed tasks. Rows that were refused, cancelled or replaced are left out, because
  * running their task again does not help.
+ *
+ * A pushed row is one bill of a push. The items are yielded page by page.
  */
 
 import { Place } from '../domain/place.ts';
@@ -11,7 +13,7 @@ import type { NewItem } from '../store/people/bulk-actions.ts';
 import { listTracedRows } from '../store/pushes/row-traces.ts';
 import type { Sql } from '../store/sql.ts';
 import {
-  listGivenUpTasks,
+  listPermanentlyFailedTasks,
   listPushesOfStation,
   listPushesWithFailures,
   listTasksByCode,
@@ -41,15 +43,15 @@ export interface FailedWork {
   readonly stage: StageName | null;
 }
 
-export async function* findFailedWork(db: Sql, wanted: FailedWork): AsyncGenerator<NewItem[]> {
-  const seen = new Set<string>();
-  for (const pushId of await listPushes(db, wanted))
-    for await (const rows of listFailedRows(db, pushId, wanted)) {
-      const items = await withTheirTasks(db, rows, wanted);
-      for (const item of items) seen.add(item.task!.taskId);
+export async function* findFailedWork(db: Sql, selection: FailedWork): AsyncGenerator<NewItem[]> {
+  const listedTaskIds = new Set<string>();
+  for (const pushId of await listPushes(db, selection))
+    for await (const rows of listFailedRows(db, pushId, selection)) {
+      const items = await withTheirTasks(db, rows, selection);
+      for (const item of items) listedTaskIds.add(item.task!.taskId);
       yield items;
     }
-  if (wanted.station === null) yield* listOtherTasks(db, wanted, seen);
+  if (selection.station === null) yield* listOtherTasks(db, selection, listedTaskIds);
 }
 
 async function listPushes(
@@ -98,17 +100,18 @@ async function withTheirTasks(
   });
 }
 
+/** Permanently failed tasks that were not already listed with one of their rows. */
 async function* listOtherTasks(
   db: Sql,
   { partnerOrgId, pushId, reason, stage }: FailedWork,
-  seen: ReadonlySet<string>,
+  listedTaskIds: ReadonlySet<string>,
 ): AsyncGenerator<NewItem[]> {
   const stages = RETRIED_STAGES.filter((one) => stage === null || one === stage);
   let afterId = '0';
   while (stages.length > 0) {
     const filter = { stages, partnerOrgId, pushId, errorCode: reason };
-    const tasks = await listGivenUpTasks(db, filter, { afterId, limit: PAGE_SIZE });
-    const others = tasks.filter((task) => !seen.has(task.id));
+    const tasks = await listPermanentlyFailedTasks(db, filter, { afterId, limit: PAGE_SIZE });
+    const others = tasks.filter((task) => !listedTaskIds.has(task.id));
     const noBill = { partnerStationNo: null, billYearMonth: null, amount: '0.00' };
     yield others.map((task) => itemOf(task, noBill, { pushId: null, pushRowNo: null }, null));
     if (tasks.length < PAGE_SIZE) return;
@@ -116,6 +119,7 @@ async function* listOtherTasks(
   }
 }
 
+/** The item stores the task's attempt, so that a later run is noticed. `obstacle` says why it cannot be retried. */
 function itemOf(
   task: RetriableTask,
   shown: Pick<NewItem, 'partnerStationNo' | 'billYearMonth' | 'amount'>,

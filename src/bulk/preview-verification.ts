@@ -1,4 +1,8 @@
-/** Finds the bills for the preview of a bulk verification, with the push and the figures that the user sees (BLK-1). */
+/**
+ * Finds the bills for the preview of a bulk verification (BLK-1). Each item stores which push wrote the bill
+ * (`acceptNo`) and a hash of the figures that the user sees (`shown`). So a bill that changes after the preview is not
+ * verified. An item's `obstacle` says why its bill cannot be verified; it is null if it can.
+ */
 import { findObstacles } from '../ledger/verify-bills.ts';
 import { listVerifiableBills, type VerifiableBill } from '../store/bills/verifications.ts';
 import { listPartnerBillIds, type PartnerBillFilter } from '../store/lists/bills.ts';
@@ -24,7 +28,7 @@ function itemsOf(bills: readonly VerifiableBill[]): NewItem[] {
     acceptNo,
     shown,
     partnerQueryStatus: 'VERIFIED' as const,
-    reason: 'of the action',
+    reason: 'placeholder',
   }));
   const obstacles = findObstacles(requests, new Map(bills.map((bill) => [bill.partnerBillId, bill])));
   return bills.map((bill) => ({

@@ -9,15 +9,17 @@ import { resumeTask, type SteerCommand, type SteerOutcome } from '../tasks/steer
 
 export async function resumeBulkAction(engine: Engine, command: SteerCommand): Promise<SteerOutcome> {
   const outcome = await resumeTask(engine, command);
-  return outcome.kind === 'refused' && (await runAgain(engine, command)) ? { kind: 'done' } : outcome;
+  if (outcome.kind !== 'refused') return outcome;
+  // Resuming is refused if the task is not stopped. It may have failed instead.
+  return (await retryIfFailedPermanently(engine, command)) ? { kind: 'done' } : outcome;
 }
 
 /** @returns false if the task is not waiting for a person: it continues by itself or has ended */
-async function runAgain(engine: Engine, { taskCode, actor }: SteerCommand): Promise<boolean> {
-  const seen = await findTaskByCode(engine.store, taskCode);
-  if (seen === null) return false;
+async function retryIfFailedPermanently(engine: Engine, { taskCode, actor }: SteerCommand): Promise<boolean> {
+  const found = await findTaskByCode(engine.store, taskCode);
+  if (found === null) return false;
   return engine.store.transaction('resume bulk action', async (tx) => {
-    const [task] = await lockTasksToRun(tx, [seen.id]);
+    const [task] = await lockTasksToRun(tx, [found.id]);
     if (task?.status !== TaskStatus.FAILED || hasAttemptsLeft(task)) return false;
     await makeTasksDue(tx, engine.handlers, [task]);
     const run = { action: 'TASK_RUN', target: taskCode, before: null, after: null, reason: null } as const;

@@ -1,6 +1,9 @@
 /**
  * A step of a bulk retry (BLK-4). It makes failed tasks due, like a manual run. If a task succeeded but skipped
  * accounts, these accounts get a new refresh.
+ *
+ * An item is one line of the preview: a failed bill or task. Several items may share a task. The result of an item is
+ * its `obstacle`: the reason why it was left out, or null if it was retried.
  */
 import { type AccountRefresh, type AccountScope, NO_PUSH } from '../domain/account-refresh.ts';
 import { tracedBy } from '../domain/parent-trace.ts';
@@ -23,7 +26,7 @@ import { findRetryObstacle } from './retry-obstacle.ts';
 
 const CHANGED_SINCE = 'CHANGED_SINCE';
 
-interface Needs {
+interface Dependencies {
   readonly handlers: () => HandlerRegistry;
 }
 
@@ -32,23 +35,23 @@ export async function retryItems(
   tx: Transaction,
   { id: actionId }: StoredAction,
   step: readonly PendingItem[],
-  needs: Needs,
+  dependencies: Dependencies,
 ): Promise<readonly ItemEnd[]> {
   const items = await listPendingItemsOfTasks(tx, actionId, [...new Set(step.map((item) => item.taskId!))]);
-  const ofTask = Map.groupBy(items, (item) => item.taskId!);
-  const seen = new Map((await listTasksById(tx, [...ofTask.keys()])).map((task) => [task.id, task]));
-  const succeeded = [...seen.values()].filter((task) => task.status === TaskStatus.SUCCESS);
+  const itemsByTask = Map.groupBy(items, (item) => item.taskId!);
+  const tasksById = new Map((await listTasksById(tx, [...itemsByTask.keys()])).map((task) => [task.id, task]));
+  const succeeded = [...tasksById.values()].filter((task) => task.status === TaskStatus.SUCCESS);
   const obstacles = new Map(
-    [...ofTask].map(([taskId, [item]]) => {
-      const task = seen.get(taskId);
+    [...itemsByTask].map(([taskId, [item]]) => {
+      const task = tasksById.get(taskId);
       return [taskId, task === undefined ? CHANGED_SINCE : findRetryObstacle(task, item!.taskAttempt, null)];
     }),
   );
-  const failed = [...obstacles].flatMap(([taskId, obstacle]) => (obstacle === null ? [taskId] : []));
-  const retried = new Set(await retryTasks(tx, failed, needs));
-  for (const taskId of failed) if (!retried.has(taskId)) obstacles.set(taskId, CHANGED_SINCE);
+  const retriableIds = [...obstacles].flatMap(([taskId, obstacle]) => (obstacle === null ? [taskId] : []));
+  const retried = new Set(await retryTasks(tx, retriableIds, dependencies));
+  for (const taskId of retriableIds) if (!retried.has(taskId)) obstacles.set(taskId, CHANGED_SINCE);
   for (const task of succeeded) {
-    const isRefreshed = await refreshSkippedAccounts(tx, actionId, task, ofTask.get(task.id)!);
+    const isRefreshed = await refreshSkippedAccounts(tx, actionId, task, itemsByTask.get(task.id)!);
     obstacles.set(task.id, isRefreshed ? null : CHANGED_SINCE);
   }
   return items.map(({ itemNo, taskId }) => ({ itemNo, obstacle: obstacles.get(taskId!) ?? null }));
@@ -58,18 +61,20 @@ export async function retryItems(
 async function retryTasks(
   tx: Transaction,
   taskIds: readonly string[],
-  { handlers }: Needs,
+  { handlers }: Dependencies,
 ): Promise<readonly string[]> {
   const locked = await lockTasksToRun(tx, taskIds);
   const tasks = locked.filter((task) => task.status === TaskStatus.FAILED && task.manuallyDue === 0);
   await makeTasksDue(tx, handlers(), tasks);
-  const lanes = new Map(tasks.map((task) => [`${task.stage}/${task.partnerOrgId}`, task]));
-  for (const { stage, partnerOrgId } of lanes.values()) tx.wake(stage, partnerOrgId);
+  const onePerStageAndPartner = new Map(tasks.map((task) => [`${task.stage}/${task.partnerOrgId}`, task]));
+  for (const { stage, partnerOrgId } of onePerStageAndPartner.values()) tx.wake(stage, partnerOrgId);
   return tasks.map((task) => task.id);
 }
 
 /**
- * Uses the accounts as they are now, because an account may have been skipped only because it was missing.
+ * Creates new refresh tasks for the skipped accounts, and moves their pushed rows from SKIPPED back to ACCOUNT_PENDING.
+ * A scope is one account with its pushed rows (`rowNos`) and their differences (`factIds`). The scopes are read again,
+ * because an account may have been skipped only because it was missing.
  * @returns false if no account is skipped any more
  */
 async function refreshSkippedAccounts(
@@ -84,11 +89,11 @@ async function refreshSkippedAccounts(
   if (task.stage !== 'account-shard' || pushId === NO_PUSH || rowNos.length === 0) return false;
   const asSkipped = { place: 'SKIPPED', accountTaskId: task.id } as const;
   const skipped = new Set(await listRowsOfAccountTask(tx, pushId, rowNos, asSkipped));
-  const old = refresh.platformAccountScopes.filter((scope) =>
+  const skippedScopes = refresh.platformAccountScopes.filter((scope) =>
     scope.rowNos.some((rowNo) => skipped.has(rowNo)),
   );
-  if (old.length === 0) return false;
-  const current = await listScopes(tx, task.partnerOrgId, old);
+  if (skippedScopes.length === 0) return false;
+  const current = await listScopes(tx, task.partnerOrgId, skippedScopes);
   const currentOf = new Map(current.map((scope) => [scope.platformStationId, scope]));
   const source = {
     partnerOrgId: task.partnerOrgId,
@@ -98,9 +103,9 @@ async function refreshSkippedAccounts(
     ...tracedBy(parentTraceId),
     requestId: `RETRY:${actionId}:${task.id}`,
   };
-  const scopes = old.map((scope) => currentOf.get(scope.platformStationId) ?? scope);
-  for (const { id, scopes: own } of await acceptRefreshes(tx, source, scopes))
-    await moveIntoDifference(tx, pushId, rowsOf(own, id), {
+  const scopes = skippedScopes.map((scope) => currentOf.get(scope.platformStationId) ?? scope);
+  for (const { id, scopes: scopesOfTask } of await acceptRefreshes(tx, source, scopes))
+    await moveIntoDifference(tx, pushId, rowsOf(scopesOfTask, id), {
       from: ['SKIPPED'],
       to: 'ACCOUNT_PENDING',
       leftAt: null,

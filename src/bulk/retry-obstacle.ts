@@ -1,11 +1,14 @@
-/** Decides whether a failed task can be retried as the preview showed it. */
+/**
+ * Decides whether a bulk retry may run a failed task again. The task must still be as the user saw it in the preview;
+ * otherwise the reason is CHANGED_SINCE.
+ */
 import { Place } from '../domain/place.ts';
 import { Activation, TaskStatus } from '../domain/task-status.ts';
 import type { RetriableTask } from '../store/tasks/failed-work.ts';
 
 /**
  * @param shownAttempt the attempt that had failed when the preview was made
- * @param place of the pushed row that waits for the task; null if there is none
+ * @param place how far the task's pushed bill has come; null if the task is checked without a bill
  * @returns why the task cannot be retried; null if it can
  */
 export function findRetryObstacle(
@@ -13,10 +16,11 @@ export function findRetryObstacle(
   shownAttempt: number | null,
   place: number | null,
 ): string | null {
+  // The task has run again, or a person has already requested another run.
   if (task.runningAttempt !== shownAttempt || task.manuallyDue === 1) return 'CHANGED_SINCE';
   if (task.status === TaskStatus.CANCELLED) return 'TASK_CANCELLED';
   if (task.activation === Activation.STOPPED) return 'TASK_STOPPED';
   // If an account is skipped, its task continues with the other accounts and succeeds.
-  const failedIn = place === Place.SKIPPED ? TaskStatus.SUCCESS : TaskStatus.FAILED;
-  return task.status === failedIn ? null : 'CHANGED_SINCE';
+  const expectedStatus = place === Place.SKIPPED ? TaskStatus.SUCCESS : TaskStatus.FAILED;
+  return task.status === expectedStatus ? null : 'CHANGED_SINCE';
 }

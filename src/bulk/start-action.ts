@@ -34,7 +34,7 @@ export async function startBulkAction(store: Store, start: Start): Promise<void>
       if (action.startedBy === actor && action.reason === reason) return;
       throw startedAlready(action.startedBy);
     }
-    const sums = await sumItems(tx, actionId);
+    const totalsByItemState = await sumItems(tx, actionId);
     await startAction(tx, actionId, { startedBy: actor, reason });
     const taskCode = bulkActionTaskCode(actionId);
     const task = { stage, taskType, taskCode, businessKey: taskCode, maxRetryCount: attemptsMax };
@@ -46,7 +46,7 @@ export async function startBulkAction(store: Store, start: Start): Promise<void>
       action: `BULK_${kind}`,
       target: actionId,
       before: null,
-      after: { toChange: sums.PENDING, leftOut: sums.LEFT_OUT },
+      after: { toChange: totalsByItemState.PENDING, leftOut: totalsByItemState.LEFT_OUT },
       reason,
     });
   });

@@ -1,8 +1,14 @@
-/** A step of a bulk verification. It verifies the bills that meet the rules of a single verification. */
+/**
+ * A step of a bulk verification. It verifies the bills that meet the rules of a single verification.
+ *
+ * Each item is a bill as the preview showed it: `acceptNo` names its push, and `shown` is a hash of its figures. These
+ * fields are null only in the items of a bulk retry.
+ */
 import { verifyPossibleBills } from '../ledger/verify-bills.ts';
 import type { ItemEnd, PendingItem, StoredAction } from '../store/people/bulk-actions.ts';
 import type { Transaction } from '../store/transaction.ts';
 
+/** @returns for each item the reason why it was left out (`obstacle`), or null if its bill was verified */
 export async function verifyItems(
   tx: Transaction,
   { startedBy, reason }: StoredAction,

@@ -3,8 +3,9 @@
  * They do not decide who may write: that is the guard row, which also stores the lease's fence. See
  * docs/decisions/leases-and-locks.md.
  *
- * A lease is trusted from the moment before it was requested, by the holder's monotonic clock, minus a margin (ENG-19).
- * It is renewed while the work runs. Its owner releases it after the transaction has ended.
+ * The holder stops trusting a lease a little before Redis ends it: it counts the lease time on its own clock from just
+ * before the request, and subtracts a margin (ENG-19).
+ * A lease is renewed while the work runs. Its owner releases it after the transaction has ended.
  */
 import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
@@ -22,9 +23,11 @@ const ACQUIRE = script('acquire-leases-2n');
 const RENEW = script('renew-leases-n');
 const RELEASE = script('release-leases-n');
 
-/** One requested lease: the name of its guard row, and the fence that the row already has. */
+/** One requested lease. */
 export interface LeaseRequest {
+  /** The name of the station's guard row, such as `platform:12`. */
   readonly name: string;
+  /** The fence that the guard row already has. The lease gets a higher one. */
   readonly floor: string;
 }
 
@@ -76,14 +79,14 @@ export class HeldLeases {
     const askedAtMs = monotonicMs();
     const keys = [...this.#fences.keys()].map((name) => leaseKey(this.#options.prefix, name));
     if (keys.length === 0) return;
-    const kept = await this.#options.redis
+    const renewedCount = await this.#options.redis
       .eval(RENEW, keys.length, ...keys, this.#token, String(this.#options.leaseMs))
       .catch(() => null);
     // Without an answer nothing changes: the trust ends by itself before the leases do.
-    if (kept === null) return;
+    if (renewedCount === null) return;
     // A lost lease does not come back, so no new transaction may begin under these leases.
     this.#trustedUntilMs =
-      kept === keys.length ? askedAtMs + trustMs(this.#options.leaseMs) : Number.NEGATIVE_INFINITY;
+      renewedCount === keys.length ? askedAtMs + trustMs(this.#options.leaseMs) : Number.NEGATIVE_INFINITY;
   }
 }
 
@@ -116,6 +119,7 @@ export async function acquireLeases(
     String(LEASE_MAX_MS),
     ...sorted.map((request) => request.floor),
   )) as string[];
+  // The script returns '' for a lease that another holder has.
   const held = sorted.flatMap(({ name }, index) => {
     const fence = fences[index];
     return fence === undefined || fence === '' ? [] : [[name, fence] as const];

@@ -6,7 +6,7 @@ export const LEASES_LISTED_MAX = 5_000;
 const SCAN_COUNT = 1_000;
 
 export interface LeaseView {
-  /** The name of its guard: `platform:12`, `partner:7:ST-1`. */
+  /** The station: `platform:12` (platform station 12) or `partner:7:ST-1` (station ST-1 of partner 7). */
   readonly name: string;
   /** All leases that were requested together have the same token. */
   readonly token: string;
@@ -21,11 +21,11 @@ export async function listLeases({
   redis,
   prefix,
 }: Pick<LeaseOptions, 'redis' | 'prefix'>): Promise<LeaseView[]> {
-  const start = leaseKey(prefix, '');
+  const keyPrefix = leaseKey(prefix, '');
   const keys = new Set<string>();
   let cursor = '0';
   do {
-    const [next, found] = await redis.scan(cursor, 'MATCH', `${escapePattern(start)}*`, 'COUNT', SCAN_COUNT);
+    const [next, found] = await redis.scan(cursor, 'MATCH', `${escapePattern(keyPrefix)}*`, 'COUNT', SCAN_COUNT);
     cursor = next;
     for (const key of found) keys.add(key);
   } while (cursor !== '0' && keys.size < LEASES_LISTED_MAX);
@@ -33,12 +33,13 @@ export async function listLeases({
   if (sorted.length === 0) return [];
   const pipeline = redis.pipeline();
   for (const key of sorted) pipeline.get(key).pttl(key);
+  // Two answers for each key: its token, and its remaining time.
   const answers = ((await pipeline.exec()) ?? []).map(([, answer]) => answer);
   return sorted.flatMap((key, index) => {
     const token = answers[2 * index];
     const remainingMs = Number(answers[2 * index + 1]);
     return typeof token === 'string' && remainingMs > 0
-      ? [{ name: key.slice(start.length), token, remainingMs }]
+      ? [{ name: key.slice(keyPrefix.length), token, remainingMs }]
       : [];
   });
 }

@@ -1,4 +1,4 @@
-/** Opens connections to Redis. One kind fails at once if Redis cannot be reached; the other kind waits for it. */
+/** Opens connections to Redis, checks at the start that the server is suitable, and reads its health and memory use. */
 import { Redis, type RedisOptions } from 'ioredis';
 import { monotonicMs } from '../clock.ts';
 import { textOf } from '../error-text.ts';
@@ -10,6 +10,8 @@ const RECONNECT_MAX_MS = 2_000;
 /** The shortest time between two reconnections that a replica causes. */
 const REPLICA_PAUSE_MS = 100;
 const SENTINEL_PORT = 26_379;
+
+const reconnectDelayMs = (attempt: number) => Math.min(RECONNECT_MAX_MS, 50 * attempt);
 
 /** Without `replyMapping`, whose type the constructor does not accept. */
 type ConnectionOptions = Omit<RedisOptions, 'replyMapping'>;
@@ -25,21 +27,21 @@ export interface RedisAddress {
 
 /**
  * Opens a connection of one of two kinds.
- * - `prompt` is for wakes, leases and health checks. If Redis cannot be reached, a command fails at once and does not
+ * - `fail-fast` is for wakes, leases and health checks. If Redis cannot be reached, a command fails at once and does not
  *   wait.
  * - `blocking` is for BullMQ's workers, which wait for jobs and must survive any outage.
  */
 export function openRedis(
   address: RedisAddress,
   onError: (error: Error) => void,
-  kind: 'prompt' | 'blocking' = 'prompt',
+  kind: 'fail-fast' | 'blocking' = 'fail-fast',
 ): Redis {
   const options: ConnectionOptions = {
     maxRetriesPerRequest: kind === 'blocking' ? null : 1,
     enableOfflineQueue: kind === 'blocking',
     // A half-open connection never answers. So its socket is closed when a command times out, and a new one is opened.
-    ...(kind === 'prompt' ? { commandTimeout: COMMAND_TIMEOUT_MS, socketTimeout: COMMAND_TIMEOUT_MS } : {}),
-    retryStrategy: (times) => Math.min(RECONNECT_MAX_MS, 50 * times),
+    ...(kind === 'fail-fast' ? { commandTimeout: COMMAND_TIMEOUT_MS, socketTimeout: COMMAND_TIMEOUT_MS } : {}),
+    retryStrategy: reconnectDelayMs,
     reconnectOnError: reconnectIfReplica(),
     ...(address.redisCa === undefined ? {} : { tls: { ca: address.redisCa } }),
   };
@@ -65,15 +67,16 @@ function reconnectIfReplica(): (error: Error) => boolean {
 }
 
 /**
- * Returns null if the address names no sentinels. Its user and password are those of Redis, not those of the sentinels.
+ * Parses `redis+sentinel://user:password@host1:port,host2:port/name/db`; null for any other address. User and password
+ * are those of Redis, not those of the sentinels.
  */
 function sentinelOptions({ redisUrl, redisSentinelPassword }: RedisAddress): ConnectionOptions | null {
   const [, user, password, hosts, name, db] =
     /^redis\+sentinel:\/\/(?:([^/@:]*):?([^/@]*)@)?([^/]+)\/([^/]+)(?:\/(\d+))?$/.exec(redisUrl) ?? [];
   if (hosts === undefined || name === undefined) return null;
   return {
-    sentinels: hosts.split(',').map((place) => {
-      const [host, port] = place.split(':');
+    sentinels: hosts.split(',').map((hostAndPort) => {
+      const [host, port] = hostAndPort.split(':');
       return { host: host!, port: Number(port ?? SENTINEL_PORT) };
     }),
     name,
@@ -81,7 +84,7 @@ function sentinelOptions({ redisUrl, redisSentinelPassword }: RedisAddress): Con
     ...(user ? { username: decodeURIComponent(user) } : {}),
     ...(password ? { password: decodeURIComponent(password) } : {}),
     ...(redisSentinelPassword === undefined ? {} : { sentinelPassword: redisSentinelPassword }),
-    sentinelRetryStrategy: (times) => Math.min(RECONNECT_MAX_MS, 50 * times),
+    sentinelRetryStrategy: reconnectDelayMs,
   };
 }
 
@@ -138,22 +141,22 @@ function evictionFault(policy: string): string {
 const READY_TIMEOUT_MS = 15_000;
 /** Errors after which another attempt would not help. */
 const REFUSED = /^(WRONGPASS|NOAUTH|NOPERM|ERR invalid password)/;
-const TLS_SETTINGS = { on: 'begin REDIS_URL with rediss://', caFile: 'ROOFTALLY_REDIS_CA_FILE' };
+const TLS_SETTINGS = { howToEnable: 'begin REDIS_URL with rediss://', caFile: 'ROOFTALLY_REDIS_CA_FILE' };
 
 /** Waits until Redis is ready, because it may still be starting. Fails at once if Redis refuses the connection. */
 async function untilReady(redis: Redis): Promise<void> {
   if (redis.status === 'ready') return;
   const ready = Promise.withResolvers<void>();
-  let last: unknown = null;
+  let lastError: unknown = null;
   const onError = (error: Error) => {
-    last = error;
+    lastError = error;
     const tlsFault = tlsFaultOf(error, TLS_SETTINGS);
     if (tlsFault === null && !REFUSED.test(error.message)) return;
     const advice = tlsFault ?? 'correct user and password in REDIS_URL';
     ready.reject(notReady(`Redis at REDIS_URL rejected the connection (${textOf(error)}); ${advice}`, false));
   };
   const timer = setTimeout(() => {
-    const reason = last === null ? '' : ` (${textOf(last)})`;
+    const reason = lastError === null ? '' : ` (${textOf(lastError)})`;
     // If only one side uses TLS, the server often does not answer or closes the connection.
     const otherWay = redis.options.tls ? 'redis:// if it does not speak TLS' : 'rediss:// if it wants TLS';
     const advice = `start it, or correct REDIS_URL (it begins with ${otherWay})`;

@@ -23,8 +23,8 @@ export interface Log {
 }
 
 const COUNT_EVERY_MS = 60_000;
-/** Only warnings are counted: the work goes on in spite of them. Errors are always written. */
-const COUNTED_LEVEL = 40;
+/** Pino's number for `warn`. Only repeated warnings are counted; lines of the level `error` are always written. */
+const WARN_LEVEL = 40;
 
 export function createLog({ level, worker, to }: LogOptions): Log {
   const repeats = new RepeatedWarnings();
@@ -34,10 +34,11 @@ export function createLog({ level, worker, to }: LogOptions): Log {
     base: { worker },
     serializers: { err: (value: unknown) => (value instanceof Error ? reportError(value) : value) },
     hooks: {
+      // Pino calls this for each line. The line is dropped unless `write` is called.
       logMethod(this: Logger, args: Parameters<LogFn>, write: LogFn, lineLevel: number) {
         const line = errorLineOf(args);
         if (line === null) write.apply(this, args);
-        else if (lineLevel !== COUNTED_LEVEL || repeats.isNew(keyOf(line), line))
+        else if (lineLevel !== WARN_LEVEL || repeats.isNew(keyOf(line), line))
           write.call(this, line.fields, line.message);
       },
     },
@@ -69,7 +70,10 @@ interface ErrorLine {
 /** The reports that were created here. Libraries may throw any object, so no other object counts as a report. */
 const reports = new WeakSet<object>();
 
-/** @returns null if the line has no error, or if its error is already a report */
+/**
+ * Replaces the error in the arguments of a log call by its report.
+ * @returns null if the line can be written as it is: it has no error, or it comes from `writeCounts` and has a report
+ */
 function errorLineOf([first, second]: readonly unknown[]): ErrorLine | null {
   const fields = first instanceof Error ? { err: first } : first;
   if (typeof fields !== 'object' || fields === null || !('err' in fields)) return null;

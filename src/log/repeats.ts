@@ -3,8 +3,8 @@
  * many times a second, and the first cause would be hard to find among the copies.
  *
  * The first of several equal lines is written at once. The next ones are counted. Once a minute the count is written,
- * together with the last of these lines and with the places and trace ids of all of them. If a warning did not come
- * again for a minute, it is forgotten, so that its next occurrence is written at once.
+ * together with the last of these lines and with the fields `where` and `traceId` of all of them. If a warning did
+ * not come again for a minute, it is forgotten, so that its next occurrence is written at once.
  */
 
 /** The parts of a line that are written again with the count. */
@@ -26,6 +26,7 @@ interface TrackedWarning {
 
 /** If there are more different warnings than this, the others are written each time, so that none is lost. */
 const TRACKED_MAX = 500;
+/** A count lists at most this many different values of `where`, and of `traceId`. */
 const SEEN_MAX = 20;
 
 export class RepeatedWarnings {

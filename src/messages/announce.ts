@@ -12,7 +12,10 @@ import type { Sql } from '../store/sql.ts';
 import type { Webhook } from './formats.ts';
 import type { News, RuleNews } from './news.ts';
 
-/** Reports a push once, and again only if a retry leaves it with more exceptions than ever before. */
+/**
+ * Reports a completed push that has exceptions, such as refused or failed bills. After a retry the push completes
+ * again; `number` counts these completions. It is reported again only if it has more exceptions than ever before.
+ */
 export async function announcePush(
   sql: Sql,
   webhooks: readonly Webhook[],
@@ -32,8 +35,8 @@ export async function announcePush(
   });
 }
 
-/** Represents the finding that a rule could not be checked. No real target has this id. */
-const BROKEN = '(broken)';
+/** Findings are remembered by the id of the row they concern. This id stands for "the rule could not be checked". */
+const BROKEN_RULE_ID = '(broken)';
 
 /** Reports only new findings. If a rule has very many, it compares only those that the inspection lists. */
 export async function announceFindings(
@@ -45,12 +48,12 @@ export async function announceFindings(
   for (const { code, outcome, findingCount, findings } of results) {
     if (outcome === 'OK') continue;
     const broken = outcome === 'BROKEN';
-    const fresh = await rememberReportedFindings(
+    const newCount = await rememberReportedFindings(
       sql,
       code,
-      broken ? [BROKEN] : findings.map(({ targetId }) => targetId),
+      broken ? [BROKEN_RULE_ID] : findings.map(({ targetId }) => targetId),
     );
-    if (fresh > 0) rules.push({ code, found: findingCount, fresh, broken });
+    if (newCount > 0) rules.push({ code, found: findingCount, fresh: newCount, broken });
   }
   await removeOldReportedFindings(sql);
   if (rules.length > 0) await insertNews(sql, webhooks, { kind: 'FINDINGS', rules });

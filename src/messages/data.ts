@@ -1,4 +1,4 @@
-/** The content of a message as data for programs, for the plain JSON format. */
+/** Builds the fields `type` and `data` for webhooks of the kind `json`, which are read by programs. */
 import { disclosableAmount, latestOfEach, sumUpFindings } from './compose.ts';
 import type { News } from './news.ts';
 
@@ -7,7 +7,7 @@ export interface Content {
   readonly data: Readonly<Record<string, unknown>>;
 }
 
-/** @param news of one kind, oldest first */
+/** @param news the events to report, oldest first: either pushes with exceptions, or findings of inspections */
 export function contentOf(news: readonly News[]): Content {
   const pushes = latestOfEach(news.filter((one) => one.kind === 'PUSH'));
   if (pushes.length === 0) {
@@ -26,6 +26,7 @@ export function contentOf(news: readonly News[]): Content {
   }
   const pushData = pushes.map((push) => {
     const { pushId, partnerOrgId, partnerName, bills, exceptions } = push;
+    // The amount is null if it would reveal the rent of a single household.
     return { pushId, partnerOrgId, partnerName, bills, exceptions, amount: disclosableAmount([push]) };
   });
   return { type: 'push.exceptions', data: { pushes: pushData } };

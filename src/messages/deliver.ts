@@ -8,26 +8,28 @@ import type { News } from './news.ts';
 export const SEND_TIMEOUT_MS = 10_000;
 const ANSWER_BYTES_MAX = 64 * 1024;
 const ANSWER_LENGTH_MAX = 300;
+/** Shorter parts of an address, such as `send`, are ordinary words and not keys. */
+const CREDENTIAL_LENGTH_MIN = 8;
 
 export interface Delivery {
   /** The same for each attempt to send this message. */
   readonly id: string;
-  /** News of one kind, oldest first. */
+  /** The events to report, all of one kind, oldest first. */
   readonly news: readonly News[];
   /** Whether an earlier attempt may have arrived. */
   readonly repeated: boolean;
 }
 
-export interface Answer extends Verdict {
+export interface SendResult extends Verdict {
   /** False: the receiver was not reached, or said nothing. */
-  readonly isAnswer: boolean;
+  readonly hasResponded: boolean;
 }
 
-export function deliver(webhook: Webhook, delivery: Delivery, wording: Wording): Promise<Answer> {
+export function deliver(webhook: Webhook, delivery: Delivery, wording: Wording): Promise<SendResult> {
   return send(webhook, writeRequest(webhook, delivery, wording));
 }
 
-export function deliverTest(webhook: Webhook, wording: Wording): Promise<Answer> {
+export function deliverTest(webhook: Webhook, wording: Wording): Promise<SendResult> {
   const nowMs = Date.now();
   const message = testMessage(wording);
   const outgoing = { id: `test-${nowMs}`, message, language: wording.language, type: 'test', data: {} };
@@ -48,7 +50,7 @@ function writeRequest(webhook: Webhook, { id, news, repeated }: Delivery, wordin
   }
 }
 
-async function send(webhook: Webhook, { url, headers, body }: Request): Promise<Answer> {
+async function send(webhook: Webhook, { url, headers, body }: Request): Promise<SendResult> {
   try {
     const response = await fetch(url, {
       method: 'POST',
@@ -59,15 +61,15 @@ async function send(webhook: Webhook, { url, headers, body }: Request): Promise<
       redirect: 'manual',
       signal: AbortSignal.timeout(SEND_TIMEOUT_MS),
     });
-    const { outcome, answer } = FORMATS[webhook.kind].judge(response.status, await readStart(response));
-    return { outcome, answer: redactAnswer(answer, webhook), isAnswer: true };
+    const { outcome, answer } = FORMATS[webhook.kind].judge(response.status, await readStartOfBody(response));
+    return { outcome, answer: redactAnswer(answer, webhook), hasResponded: true };
   } catch (error) {
     const outcome = wasNeverSent(error) ? 'refused' : 'unclear';
-    return { outcome, answer: redactAnswer(reasonOf(error), webhook), isAnswer: false };
+    return { outcome, answer: redactAnswer(reasonOf(error), webhook), hasResponded: false };
   }
 }
 
-async function readStart(response: Response): Promise<string> {
+async function readStartOfBody(response: Response): Promise<string> {
   const chunks: Uint8Array[] = [];
   let bytes = 0;
   for await (const chunk of response.body ?? []) {
@@ -103,7 +105,7 @@ function redactAnswer(answer: string, { url, secret }: Webhook): string {
   const { pathname, searchParams } = new URL(url);
   const credentials = [...searchParams.values(), pathname.split('/').at(-1)!, secret ?? ''];
   const hidden = credentials
-    .filter((credential) => credential.length >= 8)
+    .filter((credential) => credential.length >= CREDENTIAL_LENGTH_MIN)
     .reduce((text, credential) => text.replaceAll(credential, '…'), hideCredentials(answer));
   return hidden.replace(/\p{Cc}/gu, ' ').slice(0, ANSWER_LENGTH_MAX);
 }

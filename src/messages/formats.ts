@@ -14,6 +14,7 @@ export interface Webhook {
   readonly kind: WebhookKind;
   /** The address contains a key, so it is as secret as `secret`. */
   readonly url: string;
+  /** The key for signing messages; null if they are not signed. */
   readonly secret: string | null;
 }
 
@@ -44,8 +45,9 @@ interface Format {
   /** Maximum size of the request's body. */
   readonly bytesMax: number;
   /** How long to wait after `limited` before the next message. */
-  readonly restMs: number;
+  readonly rateLimitPauseMs: number;
   write(outgoing: Outgoing, webhook: Webhook, nowMs: number): Request;
+  /** Interprets the receiver's response. */
   judge(status: number, body: string): Verdict;
 }
 
@@ -55,7 +57,7 @@ export const FORMATS: Readonly<Record<WebhookKind, Format>> = {
   dingtalk: {
     bytesMax: 20_000,
     // After more than 20 messages in a minute, the robot accepts none for ten minutes.
-    restMs: 10 * MINUTE_MS,
+    rateLimitPauseMs: 10 * MINUTE_MS,
     write: ({ message, language }, webhook, nowMs) => {
       const text = [`#### ${message.title}`, ...message.lines.map((line) => markdown(line, language))].join(
         '\n\n',
@@ -70,7 +72,7 @@ export const FORMATS: Readonly<Record<WebhookKind, Format>> = {
   wecom: {
     // WeCom limits only the content, which is slightly shorter than the body.
     bytesMax: 4_096,
-    restMs: MINUTE_MS,
+    rateLimitPauseMs: MINUTE_MS,
     write: ({ message, language }, { url }) => {
       const content = [`**${message.title}**`, ...message.lines.map((line) => markdown(line, language))].join(
         '\n',
@@ -81,11 +83,11 @@ export const FORMATS: Readonly<Record<WebhookKind, Format>> = {
   },
   feishu: {
     bytesMax: 20_000,
-    restMs: MINUTE_MS,
+    rateLimitPauseMs: MINUTE_MS,
     write: ({ message, language }, { url, secret }, nowMs) => {
       const content = message.lines.map((line) => [
         { tag: 'text', text: line.text },
-        ...(line.url === null ? [] : [{ tag: 'a', text: ` ${OPEN[language]}`, href: line.url }]),
+        ...(line.url === null ? [] : [{ tag: 'a', text: ` ${LINK_TEXT[language]}`, href: line.url }]),
       ]);
       const words = { [language === 'zh' ? 'zh_cn' : 'en_us']: { title: message.title, content } };
       const signature = secret === null ? {} : signatureInBody(secret, nowMs);
@@ -95,7 +97,7 @@ export const FORMATS: Readonly<Record<WebhookKind, Format>> = {
   },
   json: {
     bytesMax: 1_000_000,
-    restMs: MINUTE_MS,
+    rateLimitPauseMs: MINUTE_MS,
     write: ({ id, message, type, data }, { url, secret }, nowMs) => {
       const text = message.lines.map((line) => line.text).join('\n');
       const timestamp = new Date(nowMs).toISOString();
@@ -112,10 +114,10 @@ export const FORMATS: Readonly<Record<WebhookKind, Format>> = {
   },
 };
 
-const OPEN: Readonly<Record<Language, string>> = { en: 'Open', zh: '查看' };
+const LINK_TEXT: Readonly<Record<Language, string>> = { en: 'Open', zh: '查看' };
 
 function markdown({ text, url }: Line, language: Language): string {
-  return url === null ? text : `${text} [${OPEN[language]}](${url})`;
+  return url === null ? text : `${text} [${LINK_TEXT[language]}](${url})`;
 }
 
 function post(url: string, content: unknown): Request {
@@ -149,14 +151,15 @@ function standardSignature(secret: string, signed: string): { 'webhook-signature
   return { 'webhook-signature': `v1,${createHmac('sha256', key).update(signed).digest('base64')}` };
 }
 
-function judgeByCode(codeName: string, textName: string, limited: ReadonlySet<unknown>): Format['judge'] {
+/** For responses such as `{"errcode": 0, "errmsg": "ok"}`, in which the code 0 means success. */
+function judgeByCode(codeField: string, textField: string, rateLimitCodes: ReadonlySet<unknown>): Format['judge'] {
   return (status, body) => {
-    const answer = objectIn(body);
-    const code = answer?.[codeName];
+    const answer = parseObject(body);
+    const code = answer?.[codeField];
     if (typeof code !== 'number') return { outcome: outcomeOf(status), answer: `HTTP ${status}` };
-    const text = `HTTP ${status}, ${codeName} ${code}: ${String(answer?.[textName] ?? '')}`;
+    const text = `HTTP ${status}, ${codeField} ${code}: ${String(answer?.[textField] ?? '')}`;
     if (code === 0 && isSuccess(status)) return { outcome: 'delivered', answer: text };
-    return { outcome: limited.has(code) ? 'limited' : 'refused', answer: text };
+    return { outcome: rateLimitCodes.has(code) ? 'limited' : 'refused', answer: text };
   };
 }
 
@@ -166,7 +169,7 @@ function outcomeOf(status: number): Verdict['outcome'] {
   return isSuccess(status) || status >= 500 ? 'unclear' : 'refused';
 }
 
-function objectIn(text: string): Record<string, unknown> | null {
+function parseObject(text: string): Record<string, unknown> | null {
   try {
     const value: unknown = JSON.parse(text);
     return typeof value === 'object' ? (value as Record<string, unknown> | null) : null;

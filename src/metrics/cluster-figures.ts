@@ -20,33 +20,33 @@ const KEPT_MAX_MS = { 'of nobody': 30_000, unknown: 10 * 60_000 };
 const AGE_MAX_MS = 10 * 60_000;
 
 export class ClusterFigures<Parts extends object> {
-  readonly #askLead: () => Promise<Leadership>;
-  #ledAtMs = Number.NEGATIVE_INFINITY;
+  readonly #readLeadership: () => Promise<Leadership>;
+  #lastLeaderAtMs = Number.NEGATIVE_INFINITY;
   #parts: Partial<Parts> = {};
-  #readAtMs = Number.NEGATIVE_INFINITY;
+  #updatedAtMs = Number.NEGATIVE_INFINITY;
 
-  constructor(askLead: () => Promise<Leadership>) {
-    this.#askLead = askLead;
+  constructor(readLeadership: () => Promise<Leadership>) {
+    this.#readLeadership = readLeadership;
   }
 
   /** Parts that could not be read are left out; they keep their last value. */
   update(parts: Partial<Parts>): void {
     this.#parts = { ...this.#parts, ...parts };
-    this.#readAtMs = monotonicMs();
+    this.#updatedAtMs = monotonicMs();
   }
 
   /** @returns no figures if another process exports them, or if they are too old */
   async read(): Promise<Partial<Parts>> {
-    const leadership = await this.#askLead();
+    const leadership = await this.#readLeadership();
     const nowMs = monotonicMs();
-    if (leadership === 'own') this.#ledAtMs = nowMs;
+    if (leadership === 'own') this.#lastLeaderAtMs = nowMs;
     if (leadership === 'of another') {
-      this.#ledAtMs = Number.NEGATIVE_INFINITY;
+      this.#lastLeaderAtMs = Number.NEGATIVE_INFINITY;
       this.#parts = {};
     }
-    const leads =
+    const mayExport =
       leadership === 'own' ||
-      (leadership !== 'of another' && nowMs - this.#ledAtMs < KEPT_MAX_MS[leadership]);
-    return leads && nowMs - this.#readAtMs < AGE_MAX_MS ? this.#parts : {};
+      (leadership !== 'of another' && nowMs - this.#lastLeaderAtMs < KEPT_MAX_MS[leadership]);
+    return mayExport && nowMs - this.#updatedAtMs < AGE_MAX_MS ? this.#parts : {};
   }
 }

@@ -4,6 +4,7 @@ import type { ReceivedPart } from '../domain/today.ts';
 import type { ClusterFigures } from './cluster-figures.ts';
 import { type GaugeText, gaugeAtScrape, type Sample } from './gauges.ts';
 
+/** Numbers of tasks, and durations in seconds (`…S`). The help texts of the gauges below describe each. */
 export interface StageFigures {
   readonly stage: string;
   readonly taskType: string;
@@ -21,9 +22,11 @@ export interface StageFigures {
 export interface InspectionFigures {
   readonly rule: string;
   readonly findings: number;
+  /** The rule could not be checked. */
   readonly broken: boolean;
 }
 
+/** The bills of a month at one processing step, such as PAID, and their rent in yuan. */
 export interface MonthPart {
   readonly code: ReceivedPart | 'FAILED' | 'MISSING';
   readonly bills: number;
@@ -34,6 +37,7 @@ export interface MonthFigures {
   readonly month: string;
   /** The amounts that partners have sent. The parts add up to the whole amount. */
   readonly received: readonly MonthPart[];
+  /** Bills that were refused or failed (FAILED), or that are expected and were not sent (MISSING). */
   readonly stuck: readonly MonthPart[];
 }
 
@@ -60,7 +64,8 @@ export interface FigureParts {
 }
 
 interface ClusterGauge extends GaugeText {
-  readonly of: (figures: Partial<FigureParts>) => readonly Sample[] | undefined;
+  /** One `[value, labels]` for each series; undefined if the figure is not known, so that nothing is exported. */
+  readonly samplesOf: (figures: Partial<FigureParts>) => readonly Sample[] | undefined;
 }
 
 const byStage = (
@@ -71,7 +76,7 @@ const byStage = (
   name,
   help,
   labelNames: ['stage'],
-  of: ({ stages }) => stages?.map((one) => [one[figure], { stage: one.stage }]),
+  samplesOf: ({ stages }) => stages?.map((one) => [one[figure], { stage: one.stage }]),
 });
 
 const ofMonth = (
@@ -85,7 +90,7 @@ const ofMonth = (
     name,
     help,
     labelNames: ['month', label],
-    of: ({ month }) => month?.[kind].map((one) => [one[figure], { month: month.month, [label]: one.code }]),
+    samplesOf: ({ month }) => month?.[kind].map((one) => [one[figure], { month: month.month, [label]: one.code }]),
   };
 };
 
@@ -94,7 +99,7 @@ const CLUSTER_GAUGES: readonly ClusterGauge[] = [
     name: 'rooftally_tasks',
     help: 'Tasks that have not ended, by type and status; FAILED have no automatic retry left',
     labelNames: ['stage', 'type', 'status'],
-    of: ({ stages }) =>
+    samplesOf: ({ stages }) =>
       stages?.flatMap(({ stage, taskType: type, waiting, running, failed }): Sample[] => [
         [waiting, { stage, type, status: 'WAITING' }],
         [running, { stage, type, status: 'RUNNING' }],
@@ -125,86 +130,86 @@ const CLUSTER_GAUGES: readonly ClusterGauge[] = [
   {
     name: 'rooftally_partners_paused',
     help: 'Partners whose work is paused',
-    of: ({ pausedPartners }) => (pausedPartners === undefined ? undefined : [[pausedPartners]]),
+    samplesOf: ({ pausedPartners }) => (pausedPartners === undefined ? undefined : [[pausedPartners]]),
   },
   {
     name: 'rooftally_partner_waiting_tasks',
     help: 'Tasks that wait, for the 20 partners that have most',
     labelNames: ['partner'],
-    of: ({ largestBacklogs }) => largestBacklogs?.map(({ partner, tasks }) => [tasks, { partner }]),
+    samplesOf: ({ largestBacklogs }) => largestBacklogs?.map(({ partner, tasks }) => [tasks, { partner }]),
   },
   {
     name: 'rooftally_inspection_findings',
-    help: 'What the latest inspection found, by rule; a broken rule has no figure',
+    help: 'What the latest inspection found, by rule; missing if the rule could not be checked',
     labelNames: ['rule'],
-    of: ({ inspection }) =>
+    samplesOf: ({ inspection }) =>
       inspection?.rules.filter(({ broken }) => !broken).map(({ rule, findings }) => [findings, { rule }]),
   },
   {
     name: 'rooftally_inspection_broken',
-    help: '1 where a rule of the latest inspection could not look',
+    help: '1 if the latest inspection could not check the rule',
     labelNames: ['rule'],
-    of: ({ inspection }) => inspection?.rules.map(({ rule, broken }) => [broken ? 1 : 0, { rule }]),
+    samplesOf: ({ inspection }) => inspection?.rules.map(({ rule, broken }) => [broken ? 1 : 0, { rule }]),
   },
   {
     name: 'rooftally_inspection_end_timestamp_seconds',
     help: 'When the latest inspection ended',
-    of: ({ inspection }) => (inspection?.endedS == null ? undefined : [[inspection.endedS]]),
+    samplesOf: ({ inspection }) => (inspection?.endedS == null ? undefined : [[inspection.endedS]]),
   },
   {
     name: 'rooftally_innodb_history_length',
-    help: 'Undo records that InnoDB has yet to purge; no figure where the database user may not ask (PROCESS)',
-    of: ({ historyLength }) => (historyLength === undefined ? undefined : [[historyLength]]),
+    help: 'Undo records that InnoDB has yet to purge; missing if the database user lacks the privilege PROCESS',
+    samplesOf: ({ historyLength }) => (historyLength === undefined ? undefined : [[historyLength]]),
   },
   {
     name: 'rooftally_retention_kept_pushes',
-    help: 'Pushes that the last removal of old rows kept although their identity has expired, by reason',
+    help: 'Pushes that the last removal of old rows kept although their idempotency key has expired, by reason',
     labelNames: ['reason'],
-    of: ({ keptPushes }) => keptPushes?.map(({ reason, pushes }) => [pushes, { reason }]),
+    samplesOf: ({ keptPushes }) => keptPushes?.map(({ reason, pushes }) => [pushes, { reason }]),
   },
   {
     name: 'rooftally_webhook_waiting_messages',
     help: 'Messages that wait to be sent to a webhook',
     labelNames: ['webhook'],
-    of: ({ messages }) => messages?.map(({ webhook, waiting }) => [waiting, { webhook }]),
+    samplesOf: ({ messages }) => messages?.map(({ webhook, waiting }) => [waiting, { webhook }]),
   },
   {
     name: 'rooftally_webhook_waiting_seconds',
     help: 'How long the oldest of these messages has been waiting',
     labelNames: ['webhook'],
-    of: ({ messages }) => messages?.map(({ webhook, oldestS }) => [oldestS, { webhook }]),
+    samplesOf: ({ messages }) => messages?.map(({ webhook, oldestS }) => [oldestS, { webhook }]),
   },
   {
     name: 'rooftally_redis_memory_used_bytes',
     help: 'Memory that Redis uses',
-    of: ({ redisMemory }) => (redisMemory === undefined ? undefined : [[redisMemory.usedBytes]]),
+    samplesOf: ({ redisMemory }) => (redisMemory === undefined ? undefined : [[redisMemory.usedBytes]]),
   },
   {
     name: 'rooftally_redis_memory_max_bytes',
     help: 'Memory that Redis may use: its maxmemory, or without one the memory of its machine',
-    of: ({ redisMemory }) => (redisMemory === undefined ? undefined : [[redisMemory.maxBytes]]),
+    samplesOf: ({ redisMemory }) => (redisMemory === undefined ? undefined : [[redisMemory.maxBytes]]),
   },
   ofMonth(
     'rooftally_month_received_bills',
-    'Bills that partners have sent for the month in hand, by where they are',
+    'Bills that partners have sent for the latest past month with bills, by processing step',
     'received',
     'bills',
   ),
   ofMonth(
     'rooftally_month_received_rent_yuan',
-    'Rent that partners have sent for the month in hand, by where it is',
+    'Rent that partners have sent for the latest past month with bills, by processing step',
     'received',
     'rent',
   ),
   ofMonth(
     'rooftally_month_stuck_bills',
-    'Bills of the month in hand that were refused or failed, or that no partner has sent yet',
+    'Bills of the latest past month with bills that were refused or failed, or that no partner has sent yet',
     'stuck',
     'bills',
   ),
   ofMonth(
     'rooftally_month_stuck_rent_yuan',
-    'Rent of the month in hand that was refused or failed, or that no partner has sent yet',
+    'Rent of the latest past month with bills that was refused or failed, or that no partner has sent yet',
     'stuck',
     'rent',
   ),
@@ -212,5 +217,5 @@ const CLUSTER_GAUGES: readonly ClusterGauge[] = [
 
 export function registerClusterGauges(registry: Registry, figures: ClusterFigures<FigureParts>): void {
   for (const gauge of CLUSTER_GAUGES)
-    gaugeAtScrape(registry, gauge, async () => gauge.of(await figures.read()) ?? []);
+    gaugeAtScrape(registry, gauge, async () => gauge.samplesOf(await figures.read()) ?? []);
 }

@@ -30,7 +30,7 @@ export function createRequestCounter(registry: Registry): RequestCounter {
     registers: [registry],
   });
   const routes = new Set<string>();
-  const bounded = (route: string) => {
+  const routeLabelOf = (route: string) => {
     if (routes.size < ROUTES_MAX) routes.add(route);
     return routes.has(route) ? route : OTHER;
   };
@@ -38,7 +38,7 @@ export function createRequestCounter(registry: Registry): RequestCounter {
     const patternOf = followRoute(request);
     return (response, durationMs) => {
       // Pages and files without a route of their own are counted under the path where they are mounted.
-      const route = bounded(patternOf() ?? (request.baseUrl || OTHER));
+      const route = routeLabelOf(patternOf() ?? (request.baseUrl || OTHER));
       const method = METHODS.has(request.method) ? request.method : OTHER;
       const status = response.writableFinished ? String(response.statusCode) : 'aborted';
       requests.inc({ route, method, status });

@@ -22,13 +22,13 @@ export interface Metrics {
 }
 
 export interface MetricsOptions {
-  readonly askLead: () => Promise<Leadership>;
+  readonly readLeadership: () => Promise<Leadership>;
   readonly onWarning: Observer['warn'];
 }
 
-export function createMetrics({ askLead, onWarning }: MetricsOptions): Metrics {
+export function createMetrics({ readLeadership, onWarning }: MetricsOptions): Metrics {
   const registry = new Registry();
-  const figures = new ClusterFigures<FigureParts>(askLead);
+  const figures = new ClusterFigures<FigureParts>(readLeadership);
   collectDefaultMetrics({ register: registry });
   registerEventLoopLag(registry);
   registerClusterGauges(registry, figures);
@@ -43,6 +43,7 @@ function registerEventLoopLag(registry: Registry): void {
     help: '99th percentile of the event loop delay since the last scrape',
     registers: [registry],
     collect() {
+      // The mean is NaN if nothing was measured since the last scrape.
       this.set(Number.isNaN(delay.mean) ? 0 : delay.percentile(99) / NS_PER_S);
       delay.reset();
     },
@@ -61,18 +62,18 @@ function createObserver(
 
   const claimed = counter('task_claims_total', 'Tasks claimed', ['stage']);
   const claimsLost = counter('slot_claims_lost_total', 'Wakes that found their slot taken', ['stage']);
-  const ends = counter('task_ends_total', 'Ends of runs, by how they ended', ['stage', 'end']);
+  const ends = counter('task_ends_total', 'Task runs, by result', ['stage', 'end']);
   const fenced = counter('fenced_writes_total', 'Transactions refused because the slot was lost', ['stage']);
   const rescued = counter('task_rescues_total', 'Tasks given back because their slot was lost', ['stage']);
-  const halved = counter('batches_halved_total', 'Batches halved to find what broke them', ['stage']);
+  const halved = counter('batches_halved_total', 'Batches split to find a failing task', ['stage']);
   const conflicts = counter(
     'transaction_conflicts_total',
     'Transactions run again after a deadlock or lock wait',
     [],
   );
   const wakes = counter('wakes_total', 'Wakes after a commit', ['stage', 'outcome']);
-  const found = counter('scan_finds_total', 'Slots woken by the scan', []);
-  const dead = counter('scan_dead_slots_total', 'Dead slots found by the scan', []);
+  const found = counter('scan_finds_total', 'Slots woken by the scan for due work', []);
+  const dead = counter('scan_dead_slots_total', 'Slots with an expired lease, found by the scan', []);
   const completions = counter(
     'push_completions_total',
     'Pushes found complete, again or for the first time',
@@ -89,7 +90,7 @@ function createObserver(
     buckets: RUN_BUCKETS_S,
     registers: [registry],
   });
-  const waits = histogram('task_wait_seconds', 'From due to claimed', WAIT_BUCKETS_S);
+  const waits = histogram('task_wait_seconds', 'Time that a due task waited until it was claimed', WAIT_BUCKETS_S);
   const runs = histogram('task_run_seconds', 'Time of the transaction in which tasks ended', RUN_BUCKETS_S);
   // Prometheus does not see the first event as an increase if the series begins with it. So each series begins at 0.
   for (const state of ['COMPLETE', 'COMPLETE_WITH_EXCEPTIONS']) completions.inc({ state }, 0);

@@ -4,18 +4,25 @@
  */
 import type { StageName } from '../domain/stage.ts';
 
+/** How a run of a task ended. */
 export type TaskEndLabel =
   | 'succeeded'
+  /** The task will be retried. */
   | 'failed'
+  /** No automatic retry is left. */
   | 'failed-for-good'
   | 'postponed'
+  /** The task waits until the database is available again. */
   | 'outage'
+  /** One step is done, and more follow. */
   | 'continued'
   | 'cancelled'
   | 'stopped'
+  /** The worker released its slot before the task was done. */
   | 'handed-back';
 
 export interface Observer {
+  /** `waitedMs` says for each task how long it had been due. */
   claimed(stage: StageName, tasks: number, waitedMs: readonly number[]): void;
   /** A slot could not be taken, because another worker has it. */
   claimLost(stage: StageName): void;
@@ -28,6 +35,7 @@ export interface Observer {
   batchHalved(stage: StageName): void;
   /** A transaction is run again after a deadlock or a lock wait timeout. */
   conflict(): void;
+  /** A stage was to be woken after a commit. 'off': the settings suppressed the wake. */
   woken(stage: StageName, outcome: 'sent' | 'failed' | 'off'): void;
   /** A scan for due work ended. It woke `found` slots and found `dead` ones whose holder is gone. */
   scanned(found: number, dead: number, tookMs: number): void;
@@ -40,7 +48,7 @@ export interface Observer {
   /** How a run of the retention job ended, and how many expired pushes it kept, by reason. */
   retentionRan(end: string, kept: ReadonlyMap<string, number>): void;
   messageSent(webhook: string, outcome: string): void;
-  /** An unexpected error that does not stop the work. `traceId` belongs to the push that caused the work. */
+  /** Logs an error that does not stop the work. `traceId` belongs to the push that caused the work. */
   warn(where: string, error: unknown, traceId?: string | null): void;
 }
 

@@ -19,6 +19,7 @@ export interface PlatformMetricsOptions {
   readonly readPool: () => Promise<PoolFigures>;
 }
 
+/** Each gauge is read when Prometheus scrapes it, and returns one `[value, labels]` for each of its series. */
 export function registerPlatform(registry: Registry, options: PlatformMetricsOptions): void {
   const upOrDown = (name: string, help: string, isUp: () => Promise<boolean>) =>
     gaugeAtScrape(registry, { name, help }, async () => [[(await isUp()) ? 1 : 0]]);

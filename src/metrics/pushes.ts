@@ -4,7 +4,7 @@ import { amount, sumOf } from '../domain/money.ts';
 import type { PushAmounts, PushCode, PushCounts } from '../domain/push-outcome.ts';
 
 /**
- * Besides the codes of a push:
+ * The first four say how many bills were accepted: all, some, none, or the push had no bills. The others:
  * - REPEATED: the answer to an earlier push was sent again
  * - DRY_RUN: the push was only checked
  * - INVALID: the whole push was refused
@@ -24,7 +24,7 @@ export type PushResult = (typeof PUSH_RESULTS)[number];
 
 export interface CountedPush {
   readonly result: PushResult;
-  /** Only for pushes whose bills were checked for the first time. */
+  /** The number and the rent of the accepted and refused bills. Only if the bills were checked for the first time. */
   readonly judged?: { readonly counts: PushCounts; readonly amounts: PushAmounts };
 }
 
@@ -51,6 +51,7 @@ export function countPushes(registry: Registry): (push: CountedPush) => void {
     help: 'Rent of the bills in pushes, by receipt',
     labelNames: ['receipt'],
     registers,
+    // A counter cannot be set. So each scrape resets it and adds the exact total.
     collect() {
       this.reset();
       for (const receipt of RECEIPTS) this.inc({ receipt }, rent[receipt].toNumber());

@@ -4,7 +4,7 @@ import type { ClusterFigures } from './cluster-figures.ts';
 import type { FigureParts } from './cluster-gauges.ts';
 import type { Observer } from './observer.ts';
 
-const PIECE_BUCKETS_S = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5];
+const TRANSACTION_BUCKETS_S = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5];
 
 export function retentionObserver(
   registry: Registry,
@@ -13,14 +13,14 @@ export function retentionObserver(
   const registers = [registry];
   const rows = new Counter({
     name: 'rooftally_retention_removed_rows_total',
-    help: 'Rows removed because nothing can re-create or quote them any more',
+    help: 'Old rows that were removed, by table',
     labelNames: ['table'],
     registers,
   });
-  const pieces = new Histogram({
+  const transactions = new Histogram({
     name: 'rooftally_retention_piece_seconds',
     help: 'Time of one transaction of the removal',
-    buckets: PIECE_BUCKETS_S,
+    buckets: TRANSACTION_BUCKETS_S,
     registers,
   });
   const runs = new Counter({
@@ -29,7 +29,7 @@ export function retentionObserver(
     labelNames: ['end'],
     registers,
   });
-  const heldBack = new Counter({
+  const skipped = new Counter({
     name: 'rooftally_removals_held_back_total',
     help: 'Times that nothing old was removed because the clocks of database and process differ by five minutes or more',
     labelNames: ['job'],
@@ -38,11 +38,12 @@ export function retentionObserver(
   return {
     removed(removed, tookMs) {
       for (const [table, count] of Object.entries(removed)) rows.inc({ table }, count);
-      pieces.observe(tookMs / 1000);
+      transactions.observe(tookMs / 1000);
     },
-    removalSkipped: (job) => heldBack.inc({ job }),
+    removalSkipped: (job) => skipped.inc({ job }),
     retentionRan(end, kept) {
       runs.inc({ end });
+      // Expired pushes that are still needed. They are a gauge of the whole installation, not a counter.
       figures.update({ keptPushes: [...kept].map(([reason, pushes]) => ({ reason, pushes })) });
     },
   };

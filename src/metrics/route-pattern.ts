@@ -4,11 +4,15 @@
  */
 import type { Request } from 'express';
 
+/** Matches the end of `/users/`, but not the path `/`. */
+const TRAILING_SLASH = /(?<=.)\/$/;
+
+/** The setter is installed only once for each request; later callers share its result. */
 const patterns = new WeakMap<Request, () => string | null>();
 
 /**
  * Express sets `request.route` when a route handles the request. Only at that moment, `baseUrl` is that of the route's
- * router.
+ * router. So this installs a setter on `request.route`, which notes the pattern. Call it before the routing begins.
  * @returns a function that returns the pattern; null while no route has handled the request
  */
 export function followRoute(request: Request): () => string | null {
@@ -20,9 +24,9 @@ export function followRoute(request: Request): () => string | null {
     configurable: true,
     enumerable: true,
     get: () => route,
-    set: (taken: typeof route) => {
-      route = taken;
-      if (typeof taken?.path === 'string') pattern = (request.baseUrl + taken.path).replace(/(?<=.)\/$/, '');
+    set: (matched: typeof route) => {
+      route = matched;
+      if (typeof matched?.path === 'string') pattern = (request.baseUrl + matched.path).replace(TRAILING_SLASH, '');
     },
   });
   const patternOf = () => pattern;

@@ -1,9 +1,9 @@
 /**
- * Asks a server that may not answer. A scrape waits only one second, so that the process itself does not seem to be
- * down when its database is. While a question is unanswered, it is not asked again: all callers share it.
+ * Gives a query to MySQL or Redis a time limit of one second. Otherwise a scrape of the metrics would hang with the
+ * server, and this process would seem to be down too. While a query is running, all callers share it.
  *
- * On a busy machine, an answer may take longer although the server is running. So a late answer is used for the next
- * scrape. And when the time is over, an answer that arrived while this process was busy is still read first.
+ * A slow server must not be reported as down. So an answer that arrives after the limit is kept, and is returned if the
+ * next query exceeds the limit too.
  */
 import { monotonicMs } from '../clock.ts';
 
@@ -11,26 +11,26 @@ const TIMEOUT_MS = 1_000;
 /** How long a late answer can be used: until the next scrape. */
 const LATE_ANSWER_VALID_MS = 30_000;
 
-interface Question<T> {
+interface Query<T> {
   readonly answer: Promise<T | null>;
-  /** Whether somebody has stopped waiting for the answer. */
-  isLate: boolean;
+  /** Whether a caller has stopped waiting for the answer. */
+  hasTimedOut: boolean;
 }
 
 /** @returns a function that returns null if there was no answer in time, or if `ask` failed */
 export function withTimeout<T>(ask: () => Promise<T>): () => Promise<T | null> {
-  let running: Question<T> | null = null;
+  let running: Query<T> | null = null;
   let late: { readonly answer: T; readonly atMs: number } | null = null;
 
-  function start(): Question<T> {
-    const question: Question<T> = { answer: askOnce(() => question.isLate), isLate: false };
-    return question;
+  function start(): Query<T> {
+    const query: Query<T> = { answer: askOnce(() => query.hasTimedOut), hasTimedOut: false };
+    return query;
   }
 
-  async function askOnce(isLate: () => boolean): Promise<T | null> {
+  async function askOnce(hasTimedOut: () => boolean): Promise<T | null> {
     try {
       const answer = await ask();
-      late = isLate() ? { answer, atMs: monotonicMs() } : null;
+      late = hasTimedOut() ? { answer, atMs: monotonicMs() } : null;
       return answer;
     } catch {
       late = null;
@@ -40,20 +40,21 @@ export function withTimeout<T>(ask: () => Promise<T>): () => Promise<T | null> {
     }
   }
 
-  const lateAnswer = () =>
+  const recentLateAnswer = () =>
     late !== null && monotonicMs() - late.atMs < LATE_ANSWER_VALID_MS ? late.answer : null;
 
   return async () => {
     running ??= start();
-    const question = running;
+    const query = running;
     const timeout = Promise.withResolvers<T | null>();
     const giveUp = () => {
-      question.isLate = true;
-      timeout.resolve(lateAnswer());
+      query.hasTimedOut = true;
+      timeout.resolve(recentLateAnswer());
     };
+    // If this process was busy, the answer may be waiting in the socket. `setImmediate` lets Node read it first.
     const timer = setTimeout(() => setImmediate(giveUp), TIMEOUT_MS);
     try {
-      return await Promise.race([question.answer, timeout.promise]);
+      return await Promise.race([query.answer, timeout.promise]);
     } finally {
       clearTimeout(timer);
     }

@@ -1,4 +1,7 @@
-/** Reads the figures of the whole installation from the database. */
+/**
+ * Reads the figures of the whole installation from the database, for Prometheus. Each exported function returns some
+ * parts of `FigureParts`; `metrics/cluster-gauges.ts` describes them. Names that end in `S` are seconds.
+ */
 import { routeOf } from '../../queues/route.ts';
 import { amount } from '../domain/money.ts';
 import type { StageName } from '../domain/stage.ts';
@@ -33,11 +36,11 @@ const LARGEST_BACKLOGS = 20;
 export async function readWork(
   sql: Sql,
 ): Promise<Pick<FigureParts, 'stages' | 'pausedPartners' | 'largestBacklogs'>> {
-  const partners = await listPausedPartners(sql);
+  const pausedPartners = await listPausedPartners(sql);
   const work = [...(await listWaitingWork(sql)), ...(await listWaitingHandovers(sql))];
   return {
-    stages: await readStages(sql, work, new Set(partners)),
-    pausedPartners: partners.length,
+    stages: await readStages(sql, work, new Set(pausedPartners)),
+    pausedPartners: pausedPartners.length,
     largestBacklogs: await readLargestBacklogs(sql, work),
   };
 }
@@ -45,12 +48,12 @@ export async function readWork(
 async function readStages(
   sql: Sql,
   work: readonly WaitingWork[],
-  partners: ReadonlySet<string>,
+  pausedPartners: ReadonlySet<string>,
 ): Promise<StageFigures[]> {
   const pausedS = new Map((await listPausedStages(sql)).map((one) => [one.stage, Number(one.pausedS)]));
   const outages = new Map((await listOutageFigures(sql)).map((one) => [one.stage, one]));
   const [running, failed] = [await countRunningTasks(sql), await countFailedTasks(sql)];
-  const pauses = { stages: new Set<StageName>(pausedS.keys()), partners };
+  const pauses = { stages: new Set<StageName>(pausedS.keys()), partners: pausedPartners };
   return backlogByStage(work, pauses).map(({ stage, tasks, oldestS, pausedOldestS }) => ({
     stage,
     taskType: routeOf(stage).taskType,
@@ -96,6 +99,7 @@ export async function readInspection(sql: Sql): Promise<Pick<FigureParts, 'inspe
   };
 }
 
+/** InnoDB's history length: the number of undo records that are not purged yet. */
 export async function readHistory(sql: Sql): Promise<Pick<FigureParts, 'historyLength'>> {
   return { historyLength: await readHistoryLength(sql) };
 }
@@ -105,17 +109,20 @@ export async function readMessages(
   webhooks: readonly string[],
 ): Promise<Pick<FigureParts, 'messages'>> {
   const waiting = webhooks.length === 0 ? [] : await listWaitingMessages(sql);
-  const of = (webhook: string) => waiting.find((one) => one.webhook === webhook);
+  const waitingAt = (webhook: string) => waiting.find((one) => one.webhook === webhook);
   return {
     messages: webhooks.map((webhook) => ({
       webhook,
-      waiting: Number(of(webhook)?.waiting ?? 0),
-      oldestS: Number(of(webhook)?.oldestS ?? 0),
+      waiting: Number(waitingAt(webhook)?.waiting ?? 0),
+      oldestS: Number(waitingAt(webhook)?.oldestS ?? 0),
     })),
   };
 }
 
-/** Reads the amounts of the month in yuan, as the console's first page shows them. */
+/**
+ * Reads the latest past month with bills, as the console's first page shows it. Received bills are divided into parts
+ * by their processing step, such as PAYABLE or PAID. A part without bills is reported as 0.
+ */
 export async function readMonth(sql: Sql): Promise<Pick<FigureParts, 'month'>> {
   const month = await findDefaultMonth(sql);
   const { missing, processing } = await readExpected(sql, month);

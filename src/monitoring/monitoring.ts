@@ -8,14 +8,14 @@ import type { Observer } from '../metrics/observer.ts';
 import { withTimeout } from '../metrics/with-timeout.ts';
 import { registerPlatform } from '../metrics/platform.ts';
 import { type CountedPush, countPushes } from '../metrics/pushes.ts';
-import { LEADER_NAME } from '../scheduler/scheduler.ts';
+import { type BackgroundJob, LEADER_NAME } from '../scheduler/scheduler.ts';
 import { readPoolFigures } from '../store/pool-figures.ts';
 import type { Sql } from '../store/sql.ts';
 import { findLeader } from '../store/tasks/leaders.ts';
 import type { Store } from '../store/transaction.ts';
 import { isWritable } from '../store/writable.ts';
 import { readHistory, readInspection, readMessages, readMonth, readWork } from './figures.ts';
-import { type FigureJob, readRegularly } from './read-figures.ts';
+import { readRegularly } from './read-figures.ts';
 
 /** Slow figures are read less often than open work: their interval is this many times longer. */
 const SERVERS_FACTOR = 3;
@@ -28,7 +28,7 @@ export interface MonitoringDependencies {
    * Separate connections for monitoring. If all other connections are in use, the database must not seem to be down,
    * and people need figures to find the reason.
    */
-  readonly own: Sql;
+  readonly monitoringStore: Sql;
   readonly redis: Redis;
   readonly redisPrefix: string;
   /** The name under which this process can lead the scheduler. */
@@ -44,20 +44,21 @@ export interface Monitoring extends Metrics {
   readonly countRequest: RequestCounter;
   readonly countPush: (push: CountedPush) => void;
   /** Jobs for the scheduler, which read the figures. */
-  readonly jobs: readonly FigureJob[];
+  readonly jobs: readonly BackgroundJob[];
 }
 
 export function createMonitoring(dependencies: MonitoringDependencies): Monitoring {
-  const { own, redis, worker, figuresEveryMs: everyMs, onWarning } = dependencies;
-  const askWritable = withTimeout(() => isWritable(own));
-  const askLeader = withTimeout(async () => ({ leader: await findLeader(own, LEADER_NAME) }));
-  const askLead = async (): Promise<Leadership> => {
+  const { monitoringStore, redis, worker, figuresEveryMs: everyMs, onWarning } = dependencies;
+  const askWritable = withTimeout(() => isWritable(monitoringStore));
+  // `withTimeout` returns null if there is no answer. The object tells this apart from a leader that is null.
+  const askLeader = withTimeout(async () => ({ leader: await findLeader(monitoringStore, LEADER_NAME) }));
+  const readLeadership = async (): Promise<Leadership> => {
     const answer = await askLeader();
     if (answer === null) return 'unknown';
     if (answer.leader === null) return 'of nobody';
     return answer.leader === worker ? 'own' : 'of another';
   };
-  const metrics = createMetrics({ askLead, onWarning });
+  const metrics = createMetrics({ readLeadership, onWarning });
   const ping = withTimeout(() => pingByWriting(redis, dependencies.redisPrefix).ping());
   registerPlatform(metrics.registry, {
     isDatabaseUp: async () => (await askWritable()) ?? false,
@@ -70,12 +71,12 @@ export function createMonitoring(dependencies: MonitoringDependencies): Monitori
     countPush: countPushes(metrics.registry),
     jobs: [
       readRegularly('read figures', metrics.figures, [
-        { name: 'open work', everyMs, read: () => readWork(own) },
-        { name: 'the latest inspection', everyMs, read: () => readInspection(own) },
+        { name: 'open work', everyMs, read: () => readWork(monitoringStore) },
+        { name: 'the latest inspection', everyMs, read: () => readInspection(monitoringStore) },
         {
           name: 'waiting messages',
           everyMs,
-          read: () => readMessages(own, dependencies.webhooks),
+          read: () => readMessages(monitoringStore, dependencies.webhooks),
         },
         {
           name: 'the memory of Redis',
@@ -83,13 +84,15 @@ export function createMonitoring(dependencies: MonitoringDependencies): Monitori
           read: async () => ({ redisMemory: await readRedisMemory(redis) }),
         },
         {
+          // The name is logged if the reading fails, so it includes the remedy.
           name: 'the history length; grant PROCESS to the database user',
           everyMs: SERVERS_FACTOR * everyMs,
-          read: () => readHistory(own),
+          read: () => readHistory(monitoringStore),
         },
       ]),
+      // A job of its own, so that this slow reading does not delay the others.
       readRegularly('read the month in yuan', metrics.figures, [
-        { name: 'the month in yuan', everyMs: MONTH_FACTOR * everyMs, read: () => readMonth(own) },
+        { name: 'the month in yuan', everyMs: MONTH_FACTOR * everyMs, read: () => readMonth(monitoringStore) },
       ]),
     ],
   };

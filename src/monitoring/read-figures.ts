@@ -6,23 +6,19 @@
 import { monotonicMs } from '../clock.ts';
 import type { ClusterFigures } from '../metrics/cluster-figures.ts';
 import type { FigureParts } from '../metrics/cluster-gauges.ts';
-import type { SchedulerJob } from '../scheduler/scheduler.ts';
+import type { BackgroundJob } from '../scheduler/scheduler.ts';
 import type { Engine } from '../tasks/engine.ts';
 
 /** After a reading, the pause is this many times as long as the reading took. */
 const PAUSE_FACTOR = 10;
-/** The pause never exceeds this many intervals: a reading may only be slow because the database did not answer. */
+/** The pause is at most this many times `everyMs`, so that figures return soon after an outage of the database. */
 const INTERVALS_MAX = 6;
 
 export interface FigureReader {
+  /** Appears in the warning if the reading fails. */
   readonly name: string;
   readonly everyMs: number;
   read(): Promise<Partial<FigureParts>>;
-}
-
-export interface FigureJob extends SchedulerJob {
-  /** Resolves when the current reading has ended. */
-  settled(): Promise<void>;
 }
 
 /** Reads the figures one after the other, so that a job needs only one connection. */
@@ -30,13 +26,13 @@ export function readRegularly(
   name: string,
   figures: ClusterFigures<FigureParts>,
   readers: readonly FigureReader[],
-): FigureJob {
-  const dueMs = new Map<string, number>();
+): BackgroundJob {
+  const nextReadAtMs = new Map<string, number>();
   let running: Promise<void> | null = null;
   const readAllDue = async (engine: Engine) => {
     for (const reader of readers) {
       const startedMs = monotonicMs();
-      if (startedMs < (dueMs.get(reader.name) ?? 0) || engine.stopping.aborted) continue;
+      if (startedMs < (nextReadAtMs.get(reader.name) ?? 0) || engine.stopping.aborted) continue;
       try {
         figures.update(await reader.read());
       } catch (error) {
@@ -44,7 +40,7 @@ export function readRegularly(
       }
       const tookMs = monotonicMs() - startedMs;
       const pauseMs = Math.min(PAUSE_FACTOR * tookMs, INTERVALS_MAX * reader.everyMs);
-      dueMs.set(reader.name, Math.max(startedMs + reader.everyMs, monotonicMs() + pauseMs));
+      nextReadAtMs.set(reader.name, Math.max(startedMs + reader.everyMs, monotonicMs() + pauseMs));
     }
   };
   return {

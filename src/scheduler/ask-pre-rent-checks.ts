@@ -3,8 +3,9 @@
  * follows a push, the enabling of the payment flow or the completion of a mapping. This job is for bills that are older
  * than this rule, and for bills that an older version refreshed during a deployment.
  *
- * The job searches some ranges of the differences in each run, and pauses after the last range. For a partner with such
- * bills it requests one full refresh. If that does not help, it waits longer before each further request.
+ * The job reads the table of differences in ranges of its key, a few in each run, and rests after the last range. For
+ * a partner with such bills it requests a full refresh, which recalculates all its accounts and includes the check. If
+ * that does not help, the job waits longer before each further request.
  */
 import { monotonicMs } from '../clock.ts';
 import { requestFullRefresh } from '../ledger/request-full-refresh.ts';
@@ -35,44 +36,46 @@ export function askPreRentChecks(options: PreRentCheckOptions = {}): SchedulerJo
   const { everyMs = RUN_EVERY_MS, restMs = REST_MS, rangesPerRun = RANGES_PER_RUN } = options;
   const key = { ...DIFFERENCES, step: options.keysPerRange ?? KEYS_PER_RANGE };
   const start = [BEFORE_ALL];
-  const pauses = new Map<string, Pause>();
+  const backOffs = new Map<string, PartnerBackOff>();
   let after: KeySpan['after'] = start;
-  let dueMs = 0;
+  let restUntilMs = 0;
 
   async function runOnce(engine: Engine): Promise<void> {
-    if (monotonicMs() < dueMs) return;
+    if (monotonicMs() < restUntilMs) return;
     for (let ranges = 0; ranges < rangesPerRun; ranges++) {
+      // An `upTo` of null stands for the end of the table.
       const upTo = await findRangeEnd(engine.store, key, { after, upTo: null });
       const range = { after, upTo };
       for (const partnerOrgId of await listPartnersWithUncheckedBills(engine.store, range))
-        await requestUnlessPaused(engine, pauses, partnerOrgId, range).catch((error: unknown) =>
+        await requestWithBackOff(engine, backOffs, partnerOrgId, range).catch((error: unknown) =>
           engine.observer.warn(`pre-rent checks of partner ${partnerOrgId}`, error),
         );
       after = upTo ?? start;
       if (upTo !== null) continue;
-      dueMs = monotonicMs() + restMs;
+      restUntilMs = monotonicMs() + restMs;
       return;
     }
   }
   return { name: 'ask-pre-rent-checks', everyMs, runOnce };
 }
 
-interface Pause {
+/** The time in which no further refresh is requested for a partner. */
+interface PartnerBackOff {
   readonly lengthMs: number;
   readonly endMs: number;
 }
 
-async function requestUnlessPaused(
+async function requestWithBackOff(
   engine: Engine,
-  pauses: Map<string, Pause>,
+  backOffs: Map<string, PartnerBackOff>,
   partnerOrgId: string,
   range: KeyRange,
 ): Promise<void> {
-  const before = pauses.get(partnerOrgId);
+  const before = backOffs.get(partnerOrgId);
   if (before !== undefined && monotonicMs() < before.endMs) return;
   if (!(await requestIfNeeded(engine, partnerOrgId, range))) return;
   const lengthMs = before === undefined ? FIRST_PAUSE_MS : before.lengthMs * 2;
-  pauses.set(partnerOrgId, { lengthMs, endMs: monotonicMs() + lengthMs });
+  backOffs.set(partnerOrgId, { lengthMs, endMs: monotonicMs() + lengthMs });
 }
 
 /** Locks the partner's row, so that a second process sees the refresh that the first one requested, or its result. */

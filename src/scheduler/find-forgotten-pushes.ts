@@ -1,10 +1,10 @@
 /**
- * Adds data that older versions leave out during a deployment, when they accept pushes or retry failed rows: the row in
- * `open_push`, without which a completion gets no number (COV-4), and the months of a push, by which lists find it.
+ * Repairs pushes that an older version of Rooftally accepted or retried during a deployment. Such a version leaves out
+ * the push's months, by which lists find it, and its row in `open_push`. Only pushes with this row are watched until
+ * they are complete (COV-4). To open a push is to add this row.
  *
- * Each run checks the newest pushes and some of the others, from the newest to the oldest. A push that is not open is
- * opened if it has no completion. If it had exceptions, it is opened if its rows have changed since its latest
- * completion.
+ * Each run checks the newest pushes and one page of older ones. A push is opened if no completion is recorded for it,
+ * or if it completed with exceptions (such as failed bills) and its bills have changed since, after a retry.
  */
 import { completionOf } from '../domain/completion.ts';
 import { listCompletions } from '../store/pushes/completions.ts';
@@ -20,17 +20,19 @@ const PUSHES_PER_RUN_MAX = 1_000;
 const COMPARED_MAX = 3;
 
 export function findForgottenPushes(everyMs = RUN_EVERY_MS): SchedulerJob {
-  let before: string | null = null;
+  /** The next page begins below this id. Null: at the newest push. */
+  let beforePushId: string | null = null;
   return {
     name: 'find-forgotten-pushes',
     everyMs,
     runOnce: async ({ store }) => {
-      if (before !== null) await addMissingData(store, null);
-      const { unopened, lastPushId } = await addMissingData(store, before);
+      if (beforePushId !== null) await addMissingData(store, null);
+      const { unopened, lastPushId } = await addMissingData(store, beforePushId);
       const withExceptions = unopened.filter((push) => push.hadExceptions);
       for (const { pushId } of withExceptions.slice(0, COMPARED_MAX))
         if (await hasChangedSinceCompletion(store, pushId)) await openPushes(store, [pushId]);
-      before = withExceptions.length > COMPARED_MAX ? withExceptions[COMPARED_MAX - 1]!.pushId : lastPushId;
+      // Continue after the last compared push, or after the page. After the oldest page, `lastPushId` is null.
+      beforePushId = withExceptions.length > COMPARED_MAX ? withExceptions[COMPARED_MAX - 1]!.pushId : lastPushId;
     },
   };
 }
@@ -54,6 +56,7 @@ async function addMissingData(sql: Sql, beforePushId: string | null): Promise<Un
 async function hasChangedSinceCompletion(sql: Sql, pushId: string): Promise<boolean> {
   const latest = (await listCompletions(sql, pushId)).at(-1);
   const now = completionOf((await readPlaces(sql, pushId)).groups);
+  // `now` is null while bills are in progress.
   if (latest === undefined || now === null) return true;
   return (
     now.state !== latest.state ||

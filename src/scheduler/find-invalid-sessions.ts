@@ -1,6 +1,7 @@
 /**
- * Finds invalidated REVISE sessions and accepts tasks for their clean-up (SES-1). When an invalid revision is closed,
- * the same transaction accepts this task (ENG-2). This job is for sessions that were invalidated in another way.
+ * Creates clean-up tasks for selection sessions in which a clerk revised a payment order, and whose revision has become
+ * invalid (SES-1). Usually the transaction that closes such a revision creates this task (ENG-2). This job is for
+ * sessions that were invalidated in another way.
  */
 import { acceptSessionCleanup } from '../payment/accept-session-cleanup.ts';
 import { listClosedOutSessions } from '../store/payments/session-cleanups.ts';
@@ -14,7 +15,7 @@ export function findInvalidSessions(everyMs = RUN_EVERY_MS): SchedulerJob {
   return { name: 'find-invalid-sessions', everyMs, runOnce: findOnce };
 }
 
-/** Each session has its own transaction, and a session whose clean-up cannot be accepted does not stop the others. */
+/** Each session has its own transaction, and a session whose task cannot be created does not stop the others. */
 async function findOnce({ store, observer }: Engine): Promise<void> {
   for (const session of await listClosedOutSessions(store, SESSIONS_MAX))
     await store

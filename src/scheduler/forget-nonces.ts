@@ -1,4 +1,8 @@
-/** Removes old nonces of signed requests by primary key, in small steps, up to a limit for each run (ING-10, RET-1). */
+/**
+ * Removes old nonces of signed requests by primary key, in small steps, up to a limit for each run (ING-10, RET-1).
+ *
+ * A nonce is a value that a partner may use only once. It is stored so that a replayed request can be refused.
+ */
 import { forgetStaleNonces } from '../store/pushes/request-nonces.ts';
 import type { Engine } from '../tasks/engine.ts';
 import { findRemovalTime } from './removal-time.ts';

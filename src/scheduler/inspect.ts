@@ -1,19 +1,14 @@
 /**
- * Starts the inspection at regular intervals (INV-1). The leader does not wait for its end, so that its lease and the
+ * Starts the inspection at regular intervals (INV-1). The scheduler does not wait for its end, so that its lease and the
  * scan for due work continue. Only one inspection runs at a time.
  */
 import type { Engine } from '../tasks/engine.ts';
-import type { SchedulerJob } from './scheduler.ts';
-
-export interface InspectionJob extends SchedulerJob {
-  /** Resolves when the current inspection has ended. */
-  settled(): Promise<void>;
-}
+import type { BackgroundJob } from './scheduler.ts';
 
 export function inspectRegularly(
   everyMs: number,
   inspect: (signal: AbortSignal) => Promise<unknown>,
-): InspectionJob {
+): BackgroundJob {
   let running: Promise<void> | null = null;
   const begin = async (engine: Engine): Promise<void> => {
     try {

@@ -18,17 +18,22 @@ const PAGES_PER_RUN_MAX = 100;
 const CHECK_PARTNERS_EVERY_MS = 60_000;
 
 export function keepSlots(everyMs = RUN_EVERY_MS): SchedulerJob {
-  let checked = { partners: -1, atMs: 0 };
+  // No count equals -1, so the first run checks all partners.
+  let lastCheck = { partners: -1, atMs: 0 };
   const runOnce = async (engine: Engine) => {
     const now = { partners: await countAllPartners(engine.store), atMs: monotonicMs() };
     const withPartners =
-      now.partners !== checked.partners || now.atMs - checked.atMs >= CHECK_PARTNERS_EVERY_MS;
+      now.partners !== lastCheck.partners || now.atMs - lastCheck.atMs >= CHECK_PARTNERS_EVERY_MS;
     await makeMissingSlots(engine, withPartners);
-    if (withPartners) checked = now;
+    if (withPartners) lastCheck = now;
   };
   return { name: 'keep-slots', everyMs, runOnce };
 }
 
+/**
+ * A lane is one partner at one stage.
+ * @param withPartners false checks only the work that belongs to no partner
+ */
 async function makeMissingSlots(engine: Engine, withPartners: boolean): Promise<void> {
   for (let pages = 0; pages < PAGES_PER_RUN_MAX; pages++) {
     const lanes = await listLanesWithoutSlots(engine.store, {

@@ -1,12 +1,12 @@
 /**
  * Corrects due times that were written while the database's clock was ahead (ENG-19). Without this job, such tasks
- * would wait until that wrong time. A due time is wrong if it is later than the longest pause of the task's stage, or
+ * would wait until that wrong time. A due time is wrong if it is later than the longest delay of the task's stage, or
  * if the task has no reason to wait.
  */
 import { routeOf } from '../../queues/route.ts';
 import { OUTAGE_PAUSE_MAX_MS, OUTAGE_PAUSE_SPREAD } from '../domain/back-off.ts';
 import type { StageName } from '../domain/stage.ts';
-import { bringForward, listLateLanes } from '../store/tasks/due-times.ts';
+import { bringForward, listLanesWithFutureTasks } from '../store/tasks/due-times.ts';
 import type { Engine } from '../tasks/engine.ts';
 import type { SchedulerJob } from './scheduler.ts';
 
@@ -22,15 +22,18 @@ export function mendDueTimes(everyMs = RUN_EVERY_MS): SchedulerJob {
 }
 
 async function runOnce({ store, stopping }: Engine): Promise<void> {
-  for (const lane of await listLateLanes(store)) {
+  // A lane is the queue of one partner at one stage.
+  for (const lane of await listLanesWithFutureTasks(store)) {
     const limits = { longestWaitMs: longestWaitMs(lane.stage), limit: CHUNK_SIZE_MAX };
     for (let chunk = 0; chunk < CHUNKS_MAX && !stopping.aborted; chunk++)
       if ((await bringForward(store, lane, limits)) < CHUNK_SIZE_MAX) break;
   }
 }
 
-/** The longest pause follows the last attempt (or a failure that could not be recorded), or an outage. */
+/** The longest delay follows the last attempt (or a failure that could not be recorded), or an outage. */
 function longestWaitMs(stage: StageName): number {
   const { attemptsMax, backOff } = routeOf(stage);
-  return Math.max(backOff(attemptsMax, 1), OUTAGE_PAUSE_MAX_MS * OUTAGE_PAUSE_SPREAD[1], OTHER_WAIT_MAX_MS);
+  const largestRandom = 1;
+  const [, largestFactor] = OUTAGE_PAUSE_SPREAD;
+  return Math.max(backOff(attemptsMax, largestRandom), OUTAGE_PAUSE_MAX_MS * largestFactor, OTHER_WAIT_MAX_MS);
 }

@@ -1,12 +1,11 @@
 /**
- * Numbers the completions of pushes (COV-4). When no row of a push is in progress any more, the push gets its next
- * number, together with its results. The places of its rows alone decide the state of a push; this job only records
- * when it was complete.
+ * Records when a push is complete, which means that none of its rows (pushed bills) is in progress (COV-4). After a
+ * retry, a push completes again, so its completions are numbered 1, 2, … Each stores the results at that moment.
  *
- * The job only reads open pushes. For each it remembers one row that is in progress. While this row is in progress, the
- * job reads nothing else of the push. When no such row is left, it locks the push's row in `open_push` and adds up all
- * its rows. Because of this lock, two schedulers never number the same completion, and a retry at the same time opens
- * the push again.
+ * The job only reads open pushes, those with an entry in `open_push`. The entry remembers one row that is in progress.
+ * While this row is in progress, the job reads nothing else of the push. When no such row is left, it locks the entry
+ * and adds up all rows. Because of this lock, two schedulers never number the same completion, and a retry at the same
+ * time opens the push again.
  */
 import { type Completion, completionOf } from '../domain/completion.ts';
 import { insertCompletion } from '../store/pushes/completions.ts';
@@ -23,9 +22,9 @@ import type { SchedulerJob } from './scheduler.ts';
 
 /** Maximum number of pushes that one statement and one run read. The next run continues after them. */
 const PUSHES_PER_RUN_MAX = 1_000;
-/** Maximum number of pushes in one run of which more than the remembered row is read. */
-const READ_MAX = 50;
-const BEFORE_ALL = '0';
+/** One run examines at most this many pushes whose remembered row has finished. */
+const EXAMINED_MAX = 50;
+const BEFORE_FIRST_PUSH = '0';
 
 export interface NumberedCompletion extends Completion {
   readonly pushId: string;
@@ -41,24 +40,24 @@ export interface CompletionOptions {
 }
 
 export function numberCompletions(options: CompletionOptions): SchedulerJob {
-  let after = BEFORE_ALL;
+  let after = BEFORE_FIRST_PUSH;
   return {
     name: 'number-completions',
     everyMs: options.everyMs,
     runOnce: async ({ store }) => {
       const open = await listOpenPushes(store, after, PUSHES_PER_RUN_MAX);
-      const moved = open.filter((push) => !push.waits);
-      for (const push of moved.slice(0, READ_MAX))
+      const maybeComplete = open.filter((push) => !push.waits);
+      for (const push of maybeComplete.slice(0, EXAMINED_MAX))
         await completeIfFinished(store, push.pushId, push.waitsForRow, options);
-      after = nextStart(open, moved);
+      after = nextStart(open, maybeComplete);
     },
   };
 }
 
 /** Returns the push after which the next run starts. After the last push it starts from the beginning. */
-function nextStart(open: readonly { pushId: string }[], moved: readonly { pushId: string }[]): string {
-  if (moved.length > READ_MAX) return moved[READ_MAX - 1]!.pushId;
-  return open.length === PUSHES_PER_RUN_MAX ? open.at(-1)!.pushId : BEFORE_ALL;
+function nextStart(open: readonly { pushId: string }[], maybeComplete: readonly { pushId: string }[]): string {
+  if (maybeComplete.length > EXAMINED_MAX) return maybeComplete[EXAMINED_MAX - 1]!.pushId;
+  return open.length === PUSHES_PER_RUN_MAX ? open.at(-1)!.pushId : BEFORE_FIRST_PUSH;
 }
 
 async function completeIfFinished(
@@ -83,7 +82,7 @@ export async function completePush(tx: Transaction, pushId: string): Promise<Num
   const { groups } = await readPlaces(tx, pushId);
   const completion = completionOf(groups);
   if (completion === null) {
-    // A row before the remembered one is in progress again.
+    // A row before the remembered one is in progress again. Row 0 stands for the beginning of the push.
     await rememberWaitingRow(tx, pushId, (await findWaitingRow(tx, pushId, 0)) ?? 0);
     return null;
   }

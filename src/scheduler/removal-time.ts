@@ -1,4 +1,8 @@
-/** Decides by which time old rows are removed (RET-1): the database's time, if this process's clock agrees with it. */
+/**
+ * Decides by which time old rows are removed (RET-1): the database's time, if this process's clock agrees with it.
+ *
+ * A clock that is far ahead would make new rows look old. So a single clock is not trusted.
+ */
 import { CLOCKS_APART_MAX_MS } from '../domain/clocks.ts';
 import { Failure } from '../errors.ts';
 import { readClock } from '../store/clock.ts';

@@ -1,11 +1,13 @@
 /**
- * Removes rows that nothing can create again or refer to any more (RET-1), in small pieces. Each piece is a transaction
- * of its own.
+ * Removes old rows that are not needed any more (RET-1), in small pieces. Each piece is a transaction of its own.
  *
- * The plan yields one piece after the other. `runPiece` decides in the piece's transaction whether it may run: it
- * extends the lead of this job (so that two processes never remove rows at the same time), and checks whether the job
- * is paused and whether the clocks agree. If a process dies between two pieces, the push is marked as retired and has
- * fewer rows. The next run continues there.
+ * `planOf` is a generator: it yields each piece as a function, and gets the piece's result back from `yield`.
+ * `runPiece` decides in the piece's transaction whether it may run: it renews this job's lease (so that two processes
+ * never remove rows at the same time), and checks that the job is not paused and that the clocks of process and
+ * database agree.
+ *
+ * A push is marked as retired before its first row is removed. So if a process dies between two pieces, the next run
+ * continues the removal without checking the push again.
  */
 import { setTimeout as pause } from 'node:timers/promises';
 import { monotonicMs } from '../clock.ts';
@@ -30,7 +32,7 @@ import { renewLeadership, stepDown, tryLead } from '../store/tasks/leaders.ts';
 import type { Store } from '../store/transaction.ts';
 import type { Engine } from '../tasks/engine.ts';
 import { findRemovalTime } from './removal-time.ts';
-import type { SchedulerJob } from './scheduler.ts';
+import type { BackgroundJob } from './scheduler.ts';
 
 const PUSHES_READ_AT_ONCE = 50;
 /** Maximum number of pushes that one run looks at. The next run continues after them. */
@@ -40,9 +42,9 @@ const BEFORE_ALL: Position = { expiresAt: '1970-01-01 00:00:00.000', pushId: '0'
 
 export interface RetentionOptions {
   readonly everyMs: number;
-  /** Duration of the job's lead. A piece must take much less time. */
+  /** Duration of the job's lease. A piece must take much less time. */
   readonly leaseMs: number;
-  /** Days that a push is kept after its identity has expired. */
+  /** Days that a push is kept after its idempotency key has expired. */
   readonly graceDays: number;
   /** Days that the operation audit, the accounts' log and refreshes without a push are kept. */
   readonly auditDays: number;
@@ -59,13 +61,8 @@ export type RetentionEnd = 'DONE' | 'PAUSED' | 'STOPPING' | 'LED_BY_ANOTHER' | '
 type Piece = (sql: Sql, now: string) => Promise<Removal>;
 type Plan = AsyncGenerator<Piece, void, Removal>;
 
-export interface RetentionJob extends SchedulerJob {
-  /** Resolves when the current run has ended. */
-  settled(): Promise<void>;
-}
-
 /** The leader starts a run and does not wait for its end, so that the scan for due work continues. */
-export function removeOldRows(options: RetentionOptions): RetentionJob {
+export function removeOldRows(options: RetentionOptions): BackgroundJob {
   let running: Promise<void> | null = null;
   let after = BEFORE_ALL;
   const begin = async (engine: Engine): Promise<void> => {
@@ -92,6 +89,7 @@ export function removeOldRows(options: RetentionOptions): RetentionJob {
 
 export interface RetentionRun {
   readonly end: RetentionEnd;
+  /** The number of expired pushes that are still needed, by reason. */
   readonly kept: ReadonlyMap<KeepReason, number>;
   /** Where the next run begins. */
   readonly next: Position;
@@ -128,6 +126,7 @@ async function runPlan(engine: Engine, options: RetentionOptions, plan: Plan): P
   return 'DONE';
 }
 
+/** @returns what was removed, or the reason why the run ends before this piece */
 async function runPiece(
   engine: Engine,
   { leaseMs }: RetentionOptions,
@@ -197,6 +196,7 @@ async function* pushPlan(push: ExpiredPush, options: RetentionOptions, kept: Map
   };
 }
 
+/** Yields the same piece until it has no more rows to remove. */
 async function* repeat(piece: Piece): Plan {
   let last: Removal;
   do last = yield piece;

@@ -13,7 +13,7 @@ import { removeStaleStopRequests } from '../store/tasks/stage-control.ts';
 import type { Engine } from '../tasks/engine.ts';
 import type { SchedulerJob } from './scheduler.ts';
 
-/** BullMQ regularly looks for jobs whose worker died. In this time it does so twice and has found them. */
+/** How long a free slot is woken without its fence. In this time BullMQ looks twice for jobs of dead workers. */
 const PLAIN_WAKES_FOR_MS = 10_000;
 
 export function scanDueWork(everyMs: number): SchedulerJob {
@@ -22,11 +22,11 @@ export function scanDueWork(everyMs: number): SchedulerJob {
 }
 
 /** How often the scan has woken a free slot, and since when. Kept while the slot is free with the same fence. */
-interface Woken {
+interface WakeHistory {
   readonly sinceMs: number;
   readonly times: number;
 }
-export type ScanMemory = Map<string, Woken>;
+export type ScanMemory = Map<string, WakeHistory>;
 
 export async function scanOnce(engine: Engine, memory: ScanMemory = new Map()): Promise<void> {
   const startedMs = monotonicMs();
@@ -41,6 +41,7 @@ export async function scanOnce(engine: Engine, memory: ScanMemory = new Map()): 
 
 export interface ChosenWake {
   readonly slot: WakeCandidate;
+  /** Whether the job's id contains the slot's fence. */
   readonly atFence: boolean;
 }
 
@@ -50,18 +51,18 @@ export interface ChosenWake {
  */
 export function chooseWakes(
   candidates: readonly WakeCandidate[],
-  memory: ReadonlyMap<string, Woken>,
+  memory: ReadonlyMap<string, WakeHistory>,
   nowMs: number,
 ): ChosenWake[] {
   const dead = candidates.filter((slot) => slot.dead).map((slot) => ({ slot, atFence: true }));
-  const lanes = Map.groupBy(
+  const byStageAndPartner = Map.groupBy(
     candidates.filter((slot) => !slot.dead),
     (slot) => `${slot.stage}/${slot.partnerOrgId}`,
   );
-  const times = (slot: WakeCandidate) => memory.get(nameOf(slot))?.times ?? 0;
-  const free = [...lanes.values()].map((slots) => {
+  const times = (slot: WakeCandidate) => memory.get(memoryKeyOf(slot))?.times ?? 0;
+  const free = [...byStageAndPartner.values()].map((slots) => {
     const slot = slots.reduce((least, other) => (times(other) < times(least) ? other : least));
-    const sinceMs = memory.get(nameOf(slot))?.sinceMs ?? nowMs;
+    const sinceMs = memory.get(memoryKeyOf(slot))?.sinceMs ?? nowMs;
     return { slot, atFence: nowMs - sinceMs >= PLAIN_WAKES_FOR_MS };
   });
   return [...dead, ...free];
@@ -74,11 +75,11 @@ function remember(
   wakes: readonly ChosenWake[],
   nowMs: number,
 ): void {
-  const found = new Set(candidates.map(nameOf));
+  const found = new Set(candidates.map(memoryKeyOf));
   for (const name of memory.keys()) if (!found.has(name)) memory.delete(name);
   for (const { slot } of wakes) {
-    const known = memory.get(nameOf(slot));
-    memory.set(nameOf(slot), { sinceMs: known?.sinceMs ?? nowMs, times: (known?.times ?? 0) + 1 });
+    const known = memory.get(memoryKeyOf(slot));
+    memory.set(memoryKeyOf(slot), { sinceMs: known?.sinceMs ?? nowMs, times: (known?.times ?? 0) + 1 });
   }
 }
 
@@ -94,7 +95,7 @@ async function wakeAll(engine: Engine, wakes: readonly ChosenWake[]): Promise<vo
   }
 }
 
-function nameOf(slot: WakeCandidate): string {
+function memoryKeyOf(slot: WakeCandidate): string {
   return `${slot.stage}/${slot.partnerOrgId}/${slot.slotNo}/${slot.fence}`;
 }
 

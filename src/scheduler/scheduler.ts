@@ -14,7 +14,12 @@ export interface SchedulerJob {
   readonly name: string;
   readonly everyMs: number;
   runOnce(engine: Engine): Promise<void>;
+  /** Resolves when the work that `runOnce` has left running has ended. */
+  settled?(): Promise<void>;
 }
+
+/** A job whose `runOnce` only starts the work, so that it does not delay the other jobs. */
+export type BackgroundJob = Required<SchedulerJob>;
 
 export interface RunningScheduler {
   stop(): Promise<void>;
@@ -39,13 +44,14 @@ async function lead(
   options: { leaseMs: number; jobs: readonly SchedulerJob[] },
   stopped: AbortSignal,
 ): Promise<void> {
-  const dueMs = new Map<string, number>();
+  const nextRunAtMs = new Map<string, number>();
+  // Each tick renews the leader's lease, so there are at least three ticks in a lease.
   const tickMs = Math.min(...options.jobs.map((job) => job.everyMs), options.leaseMs / 3);
   while (!stopped.aborted) {
     const leads = await runAndReportError(engine, 'leading', () =>
       tryLead(engine.store, LEADER_NAME, engine.worker, options.leaseMs),
     );
-    if (leads === true) await runDueJobs(engine, options.jobs, dueMs);
+    if (leads === true) await runDueJobs(engine, options.jobs, nextRunAtMs);
     await sleepUnlessStopped(leads === true ? tickMs : options.leaseMs, stopped);
   }
   await runAndReportError(engine, 'stepping down', () => stepDown(engine.store, LEADER_NAME, engine.worker));
@@ -54,12 +60,12 @@ async function lead(
 async function runDueJobs(
   engine: Engine,
   jobs: readonly SchedulerJob[],
-  dueMs: Map<string, number>,
+  nextRunAtMs: Map<string, number>,
 ): Promise<void> {
   for (const job of jobs) {
     const nowMs = performance.now();
-    if (nowMs < (dueMs.get(job.name) ?? 0)) continue;
-    dueMs.set(job.name, nowMs + job.everyMs);
+    if (nowMs < (nextRunAtMs.get(job.name) ?? 0)) continue;
+    nextRunAtMs.set(job.name, nowMs + job.everyMs);
     await runAndReportError(engine, job.name, () => job.runOnce(engine));
   }
 }

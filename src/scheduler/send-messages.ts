@@ -2,7 +2,7 @@
  * Sends messages to people through webhooks (MSG-1). Each webhook is served separately and nothing waits for it, so a
  * receiver that does not answer delays no other receiver and no other job.
  *
- * 1. In a transaction: take the webhook's turn, and put the waiting messages into a batch.
+ * 1. In a transaction: take the webhook's turn (a lease on sending to it), and put the waiting messages into a batch.
  * 2. Outside of any transaction: send the batch as one message.
  * 3. In a transaction: store the result, if this process still has the turn.
  *
@@ -13,7 +13,7 @@
 import { exponentialBackOff } from '../domain/back-off.ts';
 import { Failure } from '../errors.ts';
 import type { Wording } from '../messages/compose.ts';
-import { type Answer, deliver, SEND_TIMEOUT_MS } from '../messages/deliver.ts';
+import { type SendResult, deliver, SEND_TIMEOUT_MS } from '../messages/deliver.ts';
 import { FORMATS, type Webhook } from '../messages/formats.ts';
 import type { News } from '../messages/news.ts';
 import {
@@ -26,14 +26,14 @@ import {
   takeTurn,
 } from '../store/people/messages.ts';
 import type { Engine } from '../tasks/engine.ts';
-import type { SchedulerJob } from './scheduler.ts';
+import type { BackgroundJob } from './scheduler.ts';
 
 const RUN_EVERY_MS = 2_000;
 /** Longer than sending takes, so that there is time to store the result. */
 const TURN_LEASE_MS = 3 * SEND_TIMEOUT_MS;
-/** Attempts after which a refused batch gives way to others; one that was set aside before has a single one. */
+/** A refused batch is set aside after this many attempts. If it was set aside before, one attempt is enough. */
 const REFUSALS_MAX = 3;
-/** Doubled each time, up to an hour. */
+/** How long a batch is set aside. Doubled each time, up to an hour. */
 const SET_ASIDE_MS = 10 * 60_000;
 const SET_ASIDE_MAX_MS = 60 * 60_000;
 
@@ -45,14 +45,9 @@ export interface MessageOptions {
   readonly everyMs?: number;
 }
 
-export interface MessageJob extends SchedulerJob {
-  /** Resolves when the messages that are being sent have a result. */
-  settled(): Promise<void>;
-}
-
-export function sendMessages(options: MessageOptions): MessageJob {
-  const busy = new Map<string, Promise<void>>();
-  /** Batches that were delivered, but whose result could not be stored, by webhook. They are not sent again. */
+export function sendMessages(options: MessageOptions): BackgroundJob {
+  const sending = new Map<string, Promise<void>>();
+  /** The last delivered batch of each webhook. If its result could not be stored, it is not sent again. */
   const delivered = new Map<string, string>();
   const serve = async (engine: Engine, webhook: Webhook): Promise<void> => {
     try {
@@ -60,7 +55,7 @@ export function sendMessages(options: MessageOptions): MessageJob {
     } catch (error) {
       engine.observer.warn(`scheduler: messages to ${webhook.name}`, error);
     } finally {
-      busy.delete(webhook.name);
+      sending.delete(webhook.name);
     }
   };
   return {
@@ -69,10 +64,10 @@ export function sendMessages(options: MessageOptions): MessageJob {
     runOnce: async (engine) => {
       if (engine.stopping.aborted) return;
       for (const webhook of options.webhooks)
-        if (!busy.has(webhook.name)) busy.set(webhook.name, serve(engine, webhook));
+        if (!sending.has(webhook.name)) sending.set(webhook.name, serve(engine, webhook));
     },
     settled: async () => {
-      await Promise.all(busy.values());
+      await Promise.all(sending.values());
     },
   };
 }
@@ -88,8 +83,8 @@ async function sendNext(
   const batch = await store.transaction('take messages', (tx) => takeTurn(tx, webhook.name, TURN_LEASE_MS));
   if (batch === null) return;
   if (delivered.get(webhook.name) !== batch.batchNo) {
-    const parcel = { id: `rooftally-${batch.id}`, news: batch.news as News[], repeated: batch.inDoubt };
-    const verdict = await deliver(webhook, parcel, wording);
+    const delivery = { id: `rooftally-${batch.id}`, news: batch.news as News[], repeated: batch.inDoubt };
+    const verdict = await deliver(webhook, delivery, wording);
     observer.messageSent(webhook.name, verdict.outcome);
     if (verdict.outcome !== 'delivered') return postpone(engine, webhook, batch, verdict, intervalMs);
     delivered.set(webhook.name, batch.batchNo);
@@ -97,25 +92,26 @@ async function sendNext(
   await store.transaction('finish messages', (tx) => finishBatch(tx, batch, intervalMs));
 }
 
+/** Plans the next attempt. `inDoubt` records that this or an earlier attempt may have arrived. */
 async function postpone(
   { store, observer }: Engine,
   webhook: Webhook,
   batch: Batch,
-  { outcome, answer, isAnswer }: Answer,
+  { outcome, answer, hasResponded }: SendResult,
   intervalMs: number,
 ): Promise<void> {
   observer.warn(`messages to ${webhook.name}`, new Failure('WEBHOOK_REFUSED', answer));
-  const isRefused =
-    outcome === 'refused' && isAnswer && (batch.refusals > 0 || batch.attempt >= REFUSALS_MAX);
-  if (isRefused && (await hasOtherMessages(store, batch))) {
+  const isRefusedRepeatedly =
+    outcome === 'refused' && hasResponded && (batch.refusals > 0 || batch.attempt >= REFUSALS_MAX);
+  if (isRefusedRepeatedly && (await hasOtherMessages(store, batch))) {
     const againMs = Math.min(SET_ASIDE_MAX_MS, SET_ASIDE_MS * 2 ** Math.min(10, batch.refusals));
     const wait = { inDoubt: batch.inDoubt, answer, pauseMs: intervalMs, againMs };
     return store.transaction('postpone messages', (tx) => setBatchAside(tx, batch, wait));
   }
-  const restMs = outcome === 'limited' ? FORMATS[webhook.kind].restMs : intervalMs;
+  const pauseMinMs = outcome === 'limited' ? FORMATS[webhook.kind].rateLimitPauseMs : intervalMs;
   await postponeBatch(store, batch, {
     inDoubt: batch.inDoubt || outcome === 'unclear',
     answer,
-    pauseMs: Math.max(restMs, exponentialBackOff(batch.attempt, Math.random())),
+    pauseMs: Math.max(pauseMinMs, exponentialBackOff(batch.attempt, Math.random())),
   });
 }

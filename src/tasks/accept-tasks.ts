@@ -1,6 +1,9 @@
 /**
  * Creates tasks in the transaction of the change that requires them (ENG-2). If a task with the same code exists, it is
  * returned unchanged (ENG-3). Workers are woken after the commit.
+ *
+ * A seed has the values of a new task. Its code is a unique name that is derived from the work, so the same work always
+ * gets the same code.
  */
 import { Failure } from '../errors.ts';
 import {
@@ -20,14 +23,14 @@ const CHUNK_SIZE_MAX = 500;
  * @throws Failure `TASK_IDENTITY_CONFLICT` if a code exists with another type or business key.
  */
 export async function acceptTasks(tx: Transaction, seeds: readonly TaskSeed[]): Promise<TaskIdentity[]> {
-  const distinct = new Map(seeds.map((seed) => [seed.taskCode, seed]));
-  const codes = [...distinct.keys()].sort();
+  const seedByCode = new Map(seeds.map((seed) => [seed.taskCode, seed]));
+  const codes = [...seedByCode.keys()].sort();
   const found = new Map<string, TaskIdentity>();
   for (let from = 0; from < codes.length; from += CHUNK_SIZE_MAX) {
     const chunk = codes.slice(from, from + CHUNK_SIZE_MAX);
     await insertTasksIfAbsent(
       tx,
-      chunk.map((code) => distinct.get(code)!),
+      chunk.map((code) => seedByCode.get(code)!),
     );
     for (const task of await listTaskIdentities(tx, chunk)) found.set(task.taskCode, task);
   }

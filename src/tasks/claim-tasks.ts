@@ -17,18 +17,15 @@ import type { ClaimedTask } from './stage-handler.ts';
 
 export interface Claim {
   readonly tasks: readonly ClaimedTask[];
-  /**
-   * More tasks are due than were claimed. Another slot may help, and a successor must be queued before this slot is
-   * released.
-   */
+  /** More tasks may be due than were claimed. Another slot may help, and this slot must be woken again. */
   readonly moreMayBeDue: boolean;
 }
 
-/** No claim was made. More tasks may be due, so a successor must be queued. */
+/** No claim was made. More tasks may be due, so the slot must be woken again. */
 export const NO_CLAIM_MADE: Claim = { tasks: [], moreMayBeDue: true };
 
 /**
- * No claim was made because of an outage or a pause. A successor would find the same, so the scan wakes the slot later.
+ * No claim was made because of an outage or a pause. The scheduler's scan for due work wakes the slot later.
  */
 export const LEFT_TO_SCAN: Claim = { tasks: [], moreMayBeDue: false };
 
@@ -36,7 +33,7 @@ export const LEFT_TO_SCAN: Claim = { tasks: [], moreMayBeDue: false };
  * If more tasks than this cannot be claimed, the cause is not in the tasks. It may be a missing permission or a full
  * disk.
  */
-const REFUSED_MAX = 10;
+const UNCLAIMABLE_MAX = 10;
 
 /**
  * Claims tasks, writes their ids to the slot row, and extends the slot's lease. The caller's transaction has locked the
@@ -49,21 +46,22 @@ export async function claimTasks(
   limit: number,
 ): Promise<Claim> {
   const { stage, partnerOrgId } = right;
-  const refused: string[] = [];
+  const unclaimableIds: string[] = [];
   let due: Due;
-  let chosen: readonly DueTask[];
+  let candidates: readonly DueTask[];
   let claimed: readonly DueTask[];
+  // If the database refuses to mark any of the candidates as running, the tasks behind them are tried.
   do {
-    due = await lockDue(tx, { stage, partnerOrgId, limit, except: refused });
-    chosen = untilFirstCrashed(due.tasks);
-    claimed = await markAllRunning(engine, tx, right, chosen, refused);
-  } while (claimed.length === 0 && chosen.length > 0);
+    due = await lockDue(tx, { stage, partnerOrgId, limit, except: unclaimableIds });
+    candidates = untilFirstCrashed(due.tasks);
+    claimed = await markAllRunning(engine, tx, right, candidates, unclaimableIds);
+  } while (claimed.length === 0 && candidates.length > 0);
   reportClaim(engine, tx, right, claimed);
   const ids = claimed.map((task) => task.id);
   await extendSlotIfHeld(tx, right, engine.limits.slotLeaseMs, ids);
   return {
     tasks: claimed.map((task) => asClaimed(task, right)),
-    moreMayBeDue: due.more || chosen.length < due.tasks.length,
+    moreMayBeDue: due.more || candidates.length < due.tasks.length,
   };
 }
 
@@ -102,8 +100,8 @@ interface Due {
 }
 
 /**
- * At a month-end, most stations have only one bill. Fifty such tasks are little work for a transaction. So more tasks
- * are claimed, until they are as much work as fifty usual ones.
+ * Locks `limit` due tasks, or more if they are small. Example: the limit is 50 stations with usually 12 bills each. If
+ * the first 50 have only 300 bills, further tasks with up to 300 bills are added.
  */
 async function lockDue(tx: Transaction, where: Parameters<typeof lockDueTasks>[1]): Promise<Due> {
   const { limit, except = [] } = where;
@@ -114,7 +112,8 @@ async function lockDue(tx: Transaction, where: Parameters<typeof lockDueTasks>[1
   const sizeOf = (task: DueTask) => smallTasks.sizeOf(task.taskData);
   const size = tasks.reduce((sum, task) => sum + sizeOf(task), 0);
   let room = limit * smallTasks.usualSize - size;
-  const count = Math.min(smallTasks.claimSizeMax - limit, Math.floor((room * limit) / size));
+  const fittingAtAverageSize = Math.floor((room * limit) / size);
+  const count = Math.min(smallTasks.claimSizeMax - limit, fittingAtAverageSize);
   if (count < 1) return { tasks, more };
   const others = await lockDueTasks(tx, {
     ...where,
@@ -130,14 +129,14 @@ async function lockDue(tx: Transaction, where: Parameters<typeof lockDueTasks>[1
 
 /**
  * Marks all tasks with one statement. If the database refuses it, each task is marked by itself, so that only the task
- * that causes the error is left out (LCK-25).
+ * that causes the error is left out (LCK-25). Its id is added to `unclaimableIds`.
  */
 async function markAllRunning(
   engine: Engine,
   tx: Transaction,
   right: SlotRight,
   tasks: readonly DueTask[],
-  refused: string[],
+  unclaimableIds: string[],
 ): Promise<readonly DueTask[]> {
   if (tasks.length === 0) return [];
   const holder = { slotNo: right.slotNo, fence: right.fence, worker: right.holder };
@@ -150,10 +149,10 @@ async function markAllRunning(
     return tasks;
   } catch (error) {
     if (!isStatementError(error)) throw error;
-    if (tasks.length === 1) return setAside(engine, tx, tasks[0]!, refused, error);
+    if (tasks.length === 1) return setAside(engine, tx, tasks[0]!, unclaimableIds, error);
   }
   const marked: DueTask[] = [];
-  for (const task of tasks) marked.push(...(await markAllRunning(engine, tx, right, [task], refused)));
+  for (const task of tasks) marked.push(...(await markAllRunning(engine, tx, right, [task], unclaimableIds)));
   return marked;
 }
 
@@ -166,7 +165,7 @@ function isStatementError(error: unknown): boolean {
 }
 
 /**
- * Postpones a task that cannot be claimed. It waits for the longest pause of its type, with the reason shown, and no
+ * Postpones a task that cannot be claimed. It waits for the longest retry delay, with the reason shown, and no
  * attempt is counted. If this write is refused as well, this claim leaves the task out, and the next claim finds it
  * again.
  * @returns no tasks
@@ -175,11 +174,11 @@ async function setAside(
   engine: Engine,
   tx: Transaction,
   task: DueTask,
-  refused: string[],
+  unclaimableIds: string[],
   error: unknown,
 ): Promise<readonly DueTask[]> {
-  refused.push(task.id);
-  if (refused.length > REFUSED_MAX) throw error;
+  unclaimableIds.push(task.id);
+  if (unclaimableIds.length > UNCLAIMABLE_MAX) throw error;
   const wait = {
     dueInMs: routeOf(task.stage).backOff(task.maxRetryCount, Math.random()),
     message: `It could not be claimed: ${toFailure(error).message}`,

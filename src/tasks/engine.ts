@@ -1,4 +1,4 @@
-/** The dependencies of every part of the engine; built once by the composition root. */
+/** The dependencies of the engine, which runs the tasks of all stages. `src/main.ts` builds them once. */
 import type { Observer } from '../metrics/observer.ts';
 import type { Store } from '../store/transaction.ts';
 import type { HandlerRegistry } from './stage-handler.ts';
@@ -9,9 +9,9 @@ export interface EngineLimits {
   readonly slotLeaseMs: number;
   /** How long a worker processes tasks of one slot before it goes to the end of the queue (ENG-6). */
   readonly sliceMs: number;
-  /** The same, while other slots wait. */
+  /** Replaces `sliceMs` while other slots of the stage wait for a worker. */
   readonly sliceContendedMs: number;
-  /** Whether a transaction may go on with the tasks that it has created (ENG-20). */
+  /** Whether a transaction may also run the tasks that it creates for the next stages (ENG-20). */
   readonly combineStages: boolean;
 }
 

@@ -7,6 +7,7 @@ import type { StageName } from '../domain/stage.ts';
 import { setSlotCount } from '../store/tasks/slots.ts';
 import type { Transaction } from '../store/transaction.ts';
 
+/** A partner's number of slots by stage. A stage that is left out has its default number. */
 export type Caps = Partial<Record<StageName, number>>;
 
 /**

@@ -20,7 +20,7 @@ export const BUSY_DUE_IN_MS = 500;
 export interface FailedRun {
   /** The error of the work itself. */
   readonly thrown: unknown;
-  /** Why the failure could not be recorded; null at the first try. */
+  /** The error of the transaction that tried to store `thrown` in the task's row; null before any such error. */
   readonly recordingError: unknown;
 }
 
@@ -63,7 +63,7 @@ async function resultOf(
 }
 
 /**
- * Used if the failure itself cannot be recorded, which is a bug. The task waits for the longest pause of its type, with
+ * Used if the failure itself cannot be recorded, which is a bug. The task waits for the longest retry delay, with
  * the reason shown, and no attempt is counted. So it is not retried at once and does not block other tasks.
  */
 function postponeUnrecorded(task: ClaimedTask, recordingError: unknown): TaskResult {
@@ -87,7 +87,8 @@ export function reportUnexpected(engine: Engine, tasks: readonly ClaimedTask[], 
     );
     return;
   }
-  if (thrown instanceof BusyError || (thrown instanceof Failure && thrown.affects !== 'platform')) return;
+  const isExpected = thrown instanceof BusyError || (thrown instanceof Failure && thrown.affects !== 'platform');
+  if (isExpected) return;
   for (const { stage, taskCode, taskData } of tasks)
     engine.observer.warn(`${stage} ${taskCode}`, thrown, parentTraceOf(taskData));
 }

@@ -1,5 +1,5 @@
 /**
- * Releases a slot before its lease ends (ENG-11): its unfinished tasks become PENDING again, and nothing is counted.
+ * Releases a slot before its lease ends (ENG-11): its unfinished tasks become PENDING again, and no failure is counted.
  * The ids of these tasks are read from the slot row, not from memory, because a commit whose answer was lost may have
  * claimed tasks that this process does not know.
  */
@@ -32,10 +32,11 @@ export async function giveBack(engine: Engine, right: SlotRight): Promise<void> 
 }
 
 /**
- * Releases the slot after an error, and tries again if the database cannot be reached. It tries for as long as the
- * lease would last anyway, so that a restart of the database does not count as a crash of the tasks. After that the
- * lease expires, and the next holder takes over the tasks (ENG-11). During an outage it tries until the outage is over,
- * since no other process could take the slot either.
+ * Releases the slot after an error, and retries if that fails too. Otherwise the lease would expire, which counts as a
+ * crash of the tasks (ENG-11). How long it retries:
+ * - while the process is stopping: for `SHUTDOWN_TIMEOUT_MS`;
+ * - while the database is unavailable: without a limit, since no other process could take the slot either;
+ * - after other errors: for the duration of a lease.
  */
 export async function releaseSlotWithRetry(engine: Engine, right: SlotRight): Promise<void> {
   const startedMs = monotonicMs();

@@ -1,5 +1,5 @@
 /**
- * Going on at the next stages in the same transaction (ENG-20). A push that goes well needs its stages one after another,
+ * Runs the next stages in the same transaction (ENG-20). A push that goes well needs its stages one after another,
  * for the same stations, under the same guards. So the transaction of one stage does not only create the tasks of the
  * next stage. If the partner has a free slot there, the transaction also takes the slot, does the tasks' work with that
  * stage's own handler, and releases the slot.
@@ -75,6 +75,7 @@ export async function goOnAtNextStages(
     if (engine.stopping.aborted) return;
     const done = await tryNextStage(engine, tx, slot, previous);
     if (done === null) return;
+    // Creating the tasks has requested a wake of their stage. It is not needed if they are all done.
     if (!done.isWorkLeft) tx.forgetWake(slot.stage, slot.partnerOrgId);
     previous = done;
   }
@@ -106,6 +107,7 @@ async function tryNextStage(
   }
 }
 
+/** Claims, runs and finishes the tasks. @throws InlineRunAborted if none can be claimed, or one does not succeed */
 async function runInline(
   engine: Engine,
   tx: Transaction,

@@ -13,15 +13,15 @@ export type InfrastructureFault =
   | 'outage'
   /**
    * The database refused a statement for an unknown reason. The cause may be the server or this one task. It counts
-   * as an attempt, because a task that always causes the error would otherwise never end. But it ends no task in the
-   * first hour.
+   * as an attempt, because a task that always causes the error would otherwise never end. But no task fails
+   * permanently before `REFUSAL_GRACE_PERIOD_S` is over.
    */
   | 'refusal';
 
 /** Infrastructure faults that one turn has met in a row. Work that commits sets them to zero. */
 export interface ConsecutiveFaults {
   outages: number;
-  /** Each was met by a task that ran alone. */
+  /** Counted only for rounds with a single task. A larger round that fails is halved first. */
   refusals: number;
 }
 
@@ -33,7 +33,11 @@ export interface ConsecutiveFaults {
 export const CONSECUTIVE_OUTAGES_MAX = 2;
 const CONSECUTIVE_REFUSALS_MAX = 2;
 
-/** Whether the turn ends after a round that failed with this fault. */
+/**
+ * Whether the turn ends after the round that records this fault in the task rows. An outage is only recorded after
+ * `CONSECUTIVE_OUTAGES_MAX` errors.
+ * @param faults the counts before this fault
+ */
 export function endsTurn(faults: ConsecutiveFaults, fault: InfrastructureFault | null): boolean {
   return fault === 'outage' || (fault === 'refusal' && faults.refusals + 1 >= CONSECUTIVE_REFUSALS_MAX);
 }
@@ -45,5 +49,6 @@ export const REFUSAL_GRACE_PERIOD_S = 3_600;
 export function infrastructureFaultOf(thrown: unknown): InfrastructureFault | null {
   if (isDatabaseUnavailable(thrown)) return 'outage';
   const { affects, cause } = toFailure(thrown);
-  return affects === 'platform' && cause instanceof Error && 'sqlState' in cause ? 'refusal' : null;
+  const isDatabaseError = cause instanceof Error && 'sqlState' in cause;
+  return affects === 'platform' && isDatabaseError ? 'refusal' : null;
 }

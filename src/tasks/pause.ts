@@ -13,8 +13,8 @@ import { wakeDueWork } from './wake-due-work.ts';
 
 export async function changeStagePause(engine: Engine, stage: StageName, change: PauseChange): Promise<void> {
   await engine.store.transaction('pause stage', async (tx) => {
-    const before = await setStagePaused(tx, stage, change);
-    await record(tx, 'STAGE', stage, before, change);
+    const wasPaused = await setStagePaused(tx, stage, change);
+    await auditChange(tx, 'STAGE', stage, wasPaused, change);
   });
   if (!change.paused) await wakeDueWork(engine, (slot) => slot.stage === stage);
 }
@@ -28,27 +28,27 @@ export async function changePartnerPause(
   const found = await engine.store.transaction('pause partner', async (tx) => {
     const partner = await tx.lock(Partner, partnerOrgId);
     if (partner === null) return false;
-    const before = partner.paused === 1;
+    const wasPaused = partner.paused === 1;
     changePause(partner, change);
-    await record(tx, 'PARTNER', partnerOrgId, before, change);
+    await auditChange(tx, 'PARTNER', partnerOrgId, wasPaused, change);
     return true;
   });
   if (found && !change.paused) await wakeDueWork(engine, (slot) => slot.partnerOrgId === partnerOrgId);
   return found;
 }
 
-async function record(
+async function auditChange(
   tx: Transaction,
   what: 'STAGE' | 'PARTNER',
   target: string,
-  before: boolean,
+  wasPaused: boolean,
   { paused, actor, reason }: PauseChange,
 ): Promise<void> {
   await recordOperation(tx, {
     actor,
     action: `${what}_${paused ? 'PAUSE' : 'RESUME'}`,
     target,
-    before: { paused: before },
+    before: { paused: wasPaused },
     after: { paused },
     reason,
   });

@@ -1,6 +1,8 @@
 /**
  * Runs a claimed batch. Batches exist for speed only: they leave the same data as their tasks would one by one
- * (ENG-15). A batch is split into rounds. Each round is one transaction and has no two tasks with the same serial key.
+ * (ENG-15). A batch is split into rounds. Each round is one transaction. Tasks that must run one after another, such
+ * as two pushes of one station, have the same serial key and are put into different rounds.
+ *
  * A round that fails is halved until the task that causes the failure stands alone. The failure is then recorded in a
  * round of its own (ENG-13). An outage is not caused by a task, so the whole round waits until it is over.
  *
@@ -28,7 +30,7 @@ export async function runBatch(turn: Turn, tasks: readonly ClaimedTask[]): Promi
   let next = NO_CLAIM_MADE;
   while (rounds.length > 0 && !turn.engine.stopping.aborted) {
     const [round, ...rest] = rounds as [Round, ...Round[]];
-    const progress: RoundProgress = { begun: false, slot: null, wentOn: false };
+    const progress: RoundProgress = { begun: false, slot: null, triedNextStages: false };
     try {
       const outcome = await traceTasks(turn.right.stage, round.tasks, () =>
         runRound(turn, round, tasksOf(rest), progress),
@@ -72,7 +74,7 @@ async function planAfterError(
   }
 
   // The error may belong to a later stage, and must not count against these tasks (ENG-20).
-  if (progress.wentOn) return [{ ...round, mayGoOn: false }, ...rest];
+  if (progress.triedNextStages) return [{ ...round, mayGoOn: false }, ...rest];
   if (round.failed === null) return [...planAfterFailedWork(turn, round.tasks, error), ...rest];
   return [planAfterFailedRecording(turn, round.tasks, round.failed, error), ...rest];
 }
@@ -130,13 +132,13 @@ function planAfterFailedRecording(
 /** Splits tasks into rounds in which no serial key occurs twice. Tasks with the same key keep their order. */
 function roundsOf(handler: StageHandler, tasks: readonly ClaimedTask[]): Round[] {
   const rounds: ClaimedTask[][] = [];
-  const seen = new Map<string, number>();
+  const countByKey = new Map<string, number>();
   for (const task of tasks) {
     const key = handler.serialKey?.(task) ?? task.id;
-    const number = seen.get(key) ?? 0;
-    seen.set(key, number + 1);
-    const tasksOfRound = rounds[number] ?? [];
-    rounds[number] = tasksOfRound;
+    const roundIndex = countByKey.get(key) ?? 0;
+    countByKey.set(key, roundIndex + 1);
+    const tasksOfRound = rounds[roundIndex] ?? [];
+    rounds[roundIndex] = tasksOfRound;
     tasksOfRound.push(task);
   }
   return rounds.map(workRound);
@@ -146,6 +148,7 @@ function workRound(tasks: readonly ClaimedTask[]): Round {
   return { tasks, failed: null, mayGoOn: true };
 }
 
+/** A round that does no work, and only writes the error to the rows of its tasks. */
 function failureRound(tasks: readonly ClaimedTask[], thrown: unknown, recordingError: unknown = null): Round {
   return { tasks, failed: { thrown, recordingError }, mayGoOn: false };
 }

@@ -28,6 +28,7 @@ import { countResults, type ResultCounts, writeResults } from './write-results.t
 export interface Turn {
   readonly engine: Engine;
   readonly handler: StageHandler;
+  /** The slot, with the holder and fence that prove this worker's right to use it. */
   readonly right: SlotRight;
   readonly limits: TurnLimits;
   readonly faults: ConsecutiveFaults;
@@ -60,12 +61,12 @@ export interface RoundOutcome {
 
 /** How far a round came. After an error, this helps to find out whether the round was committed. */
 export interface RoundProgress {
-  /** The transaction was started. Before that, only leases were requested. */
+  /** The transaction was started. Before that, the stage only requested its leases in Redis. */
   begun: boolean;
-  /** The slot row as it was when this round locked it. */
+  /** The slot row as it was when this round locked it; null until then. */
   slot: HeldSlot | null;
   /** The next stages were tried. A later error may come from their writes, so the round is repeated without them. */
-  wentOn: boolean;
+  triedNextStages: boolean;
 }
 
 /** The tasks of a round, after the stage has requested their leases. */
@@ -149,7 +150,7 @@ async function doWork(
   return tx.deferringWrites(async () => {
     const results = await handler.work(tx, tasks, right);
     await goOnAtNextStages(engine, tx, nextSlots, { handler, tasks, results });
-    progress.wentOn = true;
+    progress.triedNextStages = true;
     return results;
   });
 }
@@ -165,7 +166,7 @@ function isTurnOver(turn: Turn, failed: FailedRun | null, results: TaskResults):
   return turn.limits.isOver() || endsTurn(turn.faults, faultOf(failed));
 }
 
-/** At the end of a time slice, a task with more steps is returned and is due at once. Nothing is counted (ENG-11). */
+/** At the end of a time slice, a task with more steps is returned and is due at once. This is no failure (ENG-11). */
 function withoutContinuing(results: TaskResults): TaskResults {
   const handBack: TaskResult = { kind: 'postponed', dueInMs: 0, finalResult: 'RUNNING' };
   return new Map([...results].map(([id, result]) => [id, result.kind === 'continues' ? handBack : result]));
@@ -198,6 +199,7 @@ export async function runRound(
   const commitFor = (tasks: readonly ClaimedTask[]) =>
     commitSteps(turn, { ...round, tasks, busy: except(round.tasks, tasks), later }, progress);
   if (round.failed !== null || turn.handler.withLeases === undefined) return commitFor(round.tasks);
+  // Gets one entry at the commit, so that an error after the commit can be told from one before it.
   const committed: RoundOutcome[] = [];
   try {
     await turn.handler.withLeases(round.tasks, async (leased) => {
@@ -208,6 +210,7 @@ export async function runRound(
     // The work is committed. Leases that could not be released expire by themselves.
     turn.engine.observer.warn(`after work at ${turn.right.stage}`, error);
   }
+  // If no lease was free, nothing has run. A round without work then postpones the busy tasks.
   return committed[0] ?? commitFor([]);
 }
 
@@ -220,7 +223,7 @@ async function commitSteps(turn: Turn, round: LeasedRound, progress: RoundProgre
   progress.begun = true;
   const outcome = await engine.store.transaction('run tasks', (tx) => {
     counts.clear();
-    progress.wentOn = false;
+    progress.triedNextStages = false;
     // After a conflict this function runs again. The next stages may have caused the conflict, so they are left out.
     const mayGoOn = round.mayGoOn && tries++ === 0;
     return runSteps(turn, tx, { ...round, mayGoOn }, progress, counts);

@@ -2,6 +2,8 @@
  * Runs tasks because an operator asked for it (ENG-4): the selected tasks, or those that are due if none are selected.
  * The tasks are made due, their slots are woken, and the request waits until they have ended. Tasks that have not ended
  * in time are reported as still waiting, not as failed.
+ *
+ * A task is called lost if it is marked as running, but the lease of its slot has expired: its worker probably died.
  */
 
 import { setTimeout as pause } from 'node:timers/promises';
@@ -29,7 +31,7 @@ const POLL_EVERY_MS = 100;
 export interface ManualRun {
   readonly stage: StageName;
   readonly maxTaskCount?: number;
-  /** Null if the caller gave none. A list without any text is refused. */
+  /** The two selectors: a task must match one entry of either list. Null if not given; a blank list is refused. */
   readonly taskCodes: readonly string[] | null;
   readonly businessKeys: readonly string[] | null;
 }
@@ -68,15 +70,15 @@ export async function runTasks(
     engine.store,
     selected.filter((task) => task.status === TaskStatus.RUNNING).map((task) => task.id),
   );
-  const skipped = new Map(selected.map((task) => [task.id, reasonToSkip(task, lost.has(task.id))]));
-  const runnable = selected.filter((task) => skipped.get(task.id) === null);
+  const skipReasons = new Map(selected.map((task) => [task.id, reasonToSkip(task, lost.has(task.id))]));
+  const runnable = selected.filter((task) => skipReasons.get(task.id) === null);
   await markDue(
     engine,
     runnable.filter((task) => !lost.has(task.id)),
   );
   await wakeSlots(engine, runnable, lost);
   const ended = await waitUntilEnded(engine, runnable, lost, waitMaxMs);
-  return summarise(selected.map((task) => itemOf(task, skipped.get(task.id) ?? null, ended.get(task.id))));
+  return summarise(selected.map((task) => itemOf(task, skipReasons.get(task.id) ?? null, ended.get(task.id))));
 }
 
 /**
@@ -114,8 +116,8 @@ function cleanSelectors(name: string, given: readonly string[] | null): string[]
 }
 
 /**
- * The default is 50, also for 0 or less. The maximum is 200 (ENG-4). @throws Failure `BAD_LIMIT` if it is not a whole
- * number
+ * The default is 50, also for 0 or less. The maximum is 200 (ENG-4).
+ * @throws Failure `BAD_LIMIT` if it is not a whole number
  */
 export function clampLimit(asked: number | undefined): number {
   if (asked !== undefined && !Number.isInteger(asked))
@@ -179,13 +181,13 @@ async function waitUntilEnded(
   lost: ReadonlyMap<string, LostTask>,
   waitMaxMs: number,
 ): Promise<ReadonlyMap<string, TaskRow>> {
-  const before = new Map(tasks.map((task) => [task.id, task.runningAttempt - (lost.has(task.id) ? 1 : 0)]));
+  const attemptsBefore = new Map(tasks.map((task) => [task.id, task.runningAttempt - (lost.has(task.id) ? 1 : 0)]));
   const ended = new Map<string, TaskRow>();
   const deadlineMs = monotonicMs() + waitMaxMs;
   while (ended.size < tasks.length && monotonicMs() < deadlineMs && !engine.stopping.aborted) {
     const open = tasks.filter((task) => !ended.has(task.id)).map((task) => task.id);
     for (const now of await listTasksById(engine.store, open)) {
-      if (now.runningAttempt > (before.get(now.id) ?? 0) && hasEnded(now)) ended.set(now.id, now);
+      if (now.runningAttempt > (attemptsBefore.get(now.id) ?? 0) && hasEnded(now)) ended.set(now.id, now);
     }
     if (ended.size < tasks.length) await pause(POLL_EVERY_MS);
   }
@@ -204,8 +206,8 @@ function hasEnded(task: TaskRow): boolean {
   );
 }
 
-function itemOf(selected: TaskRow, skipped: string | null, ended: TaskRow | undefined): ManualRunItem {
-  if (skipped !== null) return { taskCode: selected.taskCode, outcome: 'SKIPPED', reason: skipped };
+function itemOf(selected: TaskRow, skipReason: string | null, ended: TaskRow | undefined): ManualRunItem {
+  if (skipReason !== null) return { taskCode: selected.taskCode, outcome: 'SKIPPED', reason: skipReason };
   if (ended === undefined) return { taskCode: selected.taskCode, outcome: 'STILL_WAITING', reason: null };
   const outcome =
     ended.status === TaskStatus.SUCCESS

@@ -11,7 +11,7 @@ import type { SlotRight } from '../store/tasks/slots.ts';
 import type { TaskRow } from '../store/tasks/tasks.ts';
 import type { Transaction } from '../store/transaction.ts';
 
-/** A task that this process runs, under `runningAttempt`, in the held slot. */
+/** A task that this process has claimed. `runningAttempt` is the number of this run. */
 export interface ClaimedTask extends TaskRow {
   /**
    * The same transaction has requested the task, and has locked its row and its slot (ENG-20). The claim is not
@@ -25,11 +25,12 @@ export type TaskResult =
   | {
       readonly kind: 'succeeded';
       readonly finalResult: Exclude<FinalResult, 'RUNNING'>;
+      /** Stored as JSON in the task's row. */
       readonly result?: object;
       /** A summary of the work, for people who read the task's message (LCK-24). */
       readonly summary?: string;
       /**
-       * Tasks of the next stage that this task created or requested again. The same transaction may also do them
+       * Ids of the next stage's tasks that this task created or requested again. The same transaction may also do them
        * (ENG-20).
        */
       readonly next?: readonly string[];
@@ -42,7 +43,9 @@ export type TaskResult =
       readonly kind: 'postponed';
       readonly dueInMs: number;
       readonly busy?: boolean;
+      /** Shown as the reason while the task waits. */
       readonly error?: { readonly code: string; readonly message: string };
+      /** Shows that a task with several steps has begun and is not finished. */
       readonly finalResult?: 'RUNNING';
     }
   /** No failure. The infrastructure is at fault, and the task waits until the outage is over (ENG-13). */
@@ -54,14 +57,14 @@ export type TaskResult =
 export type TaskResults = ReadonlyMap<string, TaskResult>;
 
 /**
- * After FAILED or CANCELLED, a task does not go on by itself. After REOPENED, it does. In each case its stage updates
+ * After FAILED or CANCELLED, a task does not run by itself. After REOPENED, it does. In each case its stage updates
  * what waits for the task, such as pushed bills (COV-2).
  */
 export type StatusChange = 'FAILED' | 'CANCELLED' | 'REOPENED';
 
 /** The work that waits at the next stage. */
 export interface NextTasks {
-  /** The tasks that were created. */
+  /** The ids of the tasks that were created. */
   readonly next: readonly string[];
   /** Other transactions have left work for which the next stage must be woken. */
   readonly othersWait: boolean;

@@ -1,6 +1,9 @@
 /**
  * Stops, resumes and cancels tasks (ENG-14). None of this counts as a failure. Each change is recorded with the person
  * who asked for it.
+ *
+ * Stopping does not change a task's status. It sets the separate column `activation`, so that the task is not claimed.
+ * A running task gets a stop request instead, which its worker carries out.
  */
 
 import { isReopenable, obstacleToCancel } from '../domain/cancelling.ts';
@@ -33,19 +36,19 @@ export interface SteerCommand {
 
 /** The size of the column in the audit table. The task itself keeps a longer text. */
 const AUDIT_REASON_MAX = 500;
-const ENDED: SteerOutcome = { kind: 'refused', reason: { en: 'The task has ended.', zh: '该任务已结束。' } };
+const REFUSED_AS_ENDED: SteerOutcome = { kind: 'refused', reason: { en: 'The task has ended.', zh: '该任务已结束。' } };
 
 export async function stopTask(engine: Engine, command: SteerCommand): Promise<SteerOutcome> {
   // The row of a running task is locked by its worker. So the request is written to another table, without waiting for
   // the row.
   const task = await findTaskByCode(engine.store, command.taskCode);
   if (task === null) return { kind: 'not-found' };
-  if (hasEnded(task)) return ENDED;
+  if (hasEnded(task)) return REFUSED_AS_ENDED;
   return engine.store.transaction('stop task', async (tx) => {
     const stopped = task.status !== TaskStatus.RUNNING && (await stopIfWaiting(tx, task.id));
     if (!stopped) {
       await requestStop(tx, task.id, command.actor);
-      if (await endedMeanwhile(tx, task)) return ENDED;
+      if (await endedMeanwhile(tx, task)) return REFUSED_AS_ENDED;
     }
     await audit(
       tx,
@@ -74,7 +77,7 @@ async function endedMeanwhile(tx: Transaction, task: TaskRow): Promise<boolean> 
  * again.
  */
 export async function resumeTask(engine: Engine, command: SteerCommand): Promise<SteerOutcome> {
-  return steer(engine, command, 'TASK_RESUME', { activation: 'ACTIVE' }, async (tx, task) => {
+  return changeAndAudit(engine, command, 'TASK_RESUME', { activation: 'ACTIVE' }, async (tx, task) => {
     if (isReopenable(task) && (await reopenIfCancelled(tx, task.id))) {
       tx.wake(task.stage, task.partnerOrgId);
       return { kind: 'done' };
@@ -92,7 +95,7 @@ export async function cancelTask(
   engine: Engine,
   command: SteerCommand & { reason: string },
 ): Promise<SteerOutcome> {
-  return steer(engine, command, 'TASK_CANCEL', { status: 'CANCELLED' }, async (tx, task) => {
+  return changeAndAudit(engine, command, 'TASK_CANCEL', { status: 'CANCELLED' }, async (tx, task) => {
     if (task.status === TaskStatus.RUNNING)
       return {
         kind: 'refused',
@@ -100,7 +103,7 @@ export async function cancelTask(
       };
     const obstacle = hasEnded(task) ? null : obstacleToCancel(task);
     if (obstacle !== null) return { kind: 'refused', reason: obstacle };
-    if (!(await cancelIfWaiting(tx, task.id, command.reason))) return ENDED;
+    if (!(await cancelIfWaiting(tx, task.id, command.reason))) return REFUSED_AS_ENDED;
     await removeStopRequests(tx, [task.id]);
     await engine.handlers.get(task.stage)?.onStatusChange?.(tx, task, 'CANCELLED', 'CANCELLED');
     return { kind: 'done' };
@@ -111,7 +114,8 @@ function hasEnded(task: TaskRow): boolean {
   return task.status === TaskStatus.SUCCESS || task.status === TaskStatus.CANCELLED;
 }
 
-async function steer(
+/** @param after the task's new state, as the audit shows it if the change is made */
+async function changeAndAudit(
   engine: Engine,
   command: SteerCommand & { reason?: string },
   action: OperationAction,

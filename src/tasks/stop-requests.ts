@@ -1,4 +1,7 @@
-/** Requests to stop a running task (ENG-14), honoured between two steps of its work. */
+/**
+ * Carries out an operator's requests to stop running tasks (ENG-14). The requests have a table of their own, because
+ * the row of a running task is locked. The worker looks for them between two steps of its work.
+ */
 import { stopIfRunning } from '../store/tasks/running-tasks.ts';
 import { listStopRequests, removeStopRequests } from '../store/tasks/stage-control.ts';
 import { stopIfWaiting } from '../store/tasks/waiting-tasks.ts';

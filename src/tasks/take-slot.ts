@@ -28,7 +28,7 @@ export interface TakenSlot {
   readonly claim: Claim;
 }
 
-/** @returns the slot and a first batch; null if the slot is held, does not exist, or was retired and is now removed */
+/** @returns the slot and a first batch; null if the slot is held, does not exist, or was surplus and is now removed */
 export async function takeSlot(engine: Engine, slot: SlotKey): Promise<TakenSlot | null> {
   const attempt: Attempt = { rescued: 0, right: null };
   const taken = await tryTake(engine, slot, attempt).catch(async (error) => {
@@ -42,7 +42,9 @@ export async function takeSlot(engine: Engine, slot: SlotKey): Promise<TakenSlot
   return taken;
 }
 
+/** Filled in by the transaction, so that these values are known even if it throws. */
 interface Attempt {
+  /** The number of tasks that were taken back from the previous holder. */
   rescued: number;
   /** Set in the transaction, even if it is not committed. */
   right: SlotRight | null;
@@ -55,6 +57,7 @@ function tryTake(engine: Engine, slot: SlotKey, attempt: Attempt): Promise<Taken
     const found = await lockSlotIfFree(tx, slot);
     if (found === null) return null;
     if (found.holder !== null) attempt.rescued = await recoverTasks(engine, tx, slot, found);
+    // A slot is retired if the partner's number of slots was lowered while it was held.
     if (found.retired === 1) {
       await removeLockedSlot(tx, slot);
       return null;
@@ -67,12 +70,12 @@ function tryTake(engine: Engine, slot: SlotKey, attempt: Attempt): Promise<Taken
 }
 
 /**
- * If the lease was written by a clock that was ahead, its end does not prove that the holder died. So no crash is
- * counted.
+ * Takes back the tasks of the previous holder, and returns their number. A lease that ends impossibly far in the future
+ * was written while the clock was ahead. It counts as expired, but does not prove a crash.
  */
 function recoverTasks(engine: Engine, tx: Transaction, slot: SlotKey, found: FreeSlot): Promise<number> {
   const ids = found.taskIds ?? [];
-  if (found.tooLong) return handBackHeld(tx, { ids, slotNo: slot.slotNo, fence: found.fence });
+  if (found.isLeaseTooLong) return handBackHeld(tx, { ids, slotNo: slot.slotNo, fence: found.fence });
   return rescueLost(engine, tx, slot, found.fence, ids);
 }
 
@@ -94,7 +97,7 @@ async function rescueLost(
 /**
  * Informs the stage of a task that failed permanently because of its crashes. If the stage throws an error (a bug), the
  * partner's slot must not be blocked. So the task gets back its state from before the crash and waits for the longest
- * pause of its type, with the reason shown. Then it is tried alone.
+ * retry delay, with the reason shown. Then it is tried alone.
  */
 async function failCrashed(engine: Engine, tx: Transaction, before: TaskRow): Promise<void> {
   const handler = engine.handlers.get(before.stage);

@@ -1,7 +1,7 @@
 /**
  * A turn is what a worker does when it is woken (ENG-6). It takes exactly the slot that the job names, processes due
- * tasks in batches for a slice of time, and releases the slot. If work is left, it first queues its own successor at the
- * end of the queue. So partners take turns, and no wake is lost between the decision and the release.
+ * tasks in batches for a slice of time, and releases the slot. If work is left, it first adds a new wake for this
+ * slot (its successor) at the end of the queue. So partners take turns, and the remaining work is not forgotten.
  *
  *   free ──take──▶ held ──claim──▶ batch ──work, finish, claim next──▶ batch … ──nothing due──▶ released
  *                                    └─slice over─▶ successor queued ─▶ released
@@ -29,6 +29,7 @@ export type TurnOutcome =
   /** The slot was lost during the turn. */
   | 'FENCED';
 
+/** @param options.contended other wakes wait in the stage's queue, so the time slice is shorter */
 export async function takeTurn(
   engine: Engine,
   handler: StageHandler,

@@ -2,6 +2,7 @@
 import { listWakeCandidates, type WakeCandidate } from '../store/tasks/slots.ts';
 import type { Engine } from './engine.ts';
 
+/** Sends one wake for each stage and partner with due work. `matches` selects the stage or partner that was resumed. */
 export async function wakeDueWork(engine: Engine, matches: (slot: WakeCandidate) => boolean): Promise<void> {
   const woken = new Set<string>();
   for (const slot of await listWakeCandidates(engine.store)) {

@@ -90,8 +90,8 @@ async function writeFailures(
   for (const task of tasks) {
     const retryCount = task.retryCount + 1;
     const dueInMs = routeOf(task.stage).backOff(retryCount, Math.random());
-    const isLast = !hasAttemptsLeft({ ...task, retryCount });
-    const countsAsAttempt = !(isLast && inOutage && mayWaitLonger(task));
+    const isLastAttempt = !hasAttemptsLeft({ ...task, retryCount });
+    const countsAsAttempt = !(isLastAttempt && inOutage && isInGracePeriod(task));
     await failIfRunning(tx, task, {
       code,
       message,
@@ -100,7 +100,7 @@ async function writeFailures(
       inOutage,
       countsAsAttempt,
     });
-    const isPermanent = !retryable || (isLast && countsAsAttempt);
+    const isPermanent = !retryable || (isLastAttempt && countsAsAttempt);
     countResults(counts, isPermanent ? 'failed-for-good' : 'failed', 1);
     if (isPermanent)
       await engine.handlers.get(task.stage)?.onStatusChange?.(tx, task, 'FAILED', failure.code);
@@ -111,7 +111,7 @@ async function writeFailures(
  * Whether the last attempt may be repeated, because the database has refused statements for an unknown reason, for less
  * than an hour so far (ENG-13). This does not apply to a manual run after the last attempt.
  */
-function mayWaitLonger(task: ClaimedTask): boolean {
+function isInGracePeriod(task: ClaimedTask): boolean {
   return hasAttemptsLeft(task) && Number(task.outageS ?? 0) < REFUSAL_GRACE_PERIOD_S;
 }
 
@@ -120,14 +120,15 @@ function mayWaitLonger(task: ClaimedTask): boolean {
  * same object.
  */
 function groupByResult(tasks: readonly ClaimedTask[], results: TaskResults): Map<TaskResult, ClaimedTask[]> {
-  const representative = new Map<string, TaskResult>();
+  const firstResultByKey = new Map<string, TaskResult>();
   const groups = new Map<TaskResult, ClaimedTask[]>();
   for (const task of tasks) {
     const result = results.get(task.id);
     assert(result !== undefined, `the handler returned no result for task ${task.taskCode}`);
+    // `next` is not stored, so results that differ only in it are equal.
     const key = result.kind === 'failed' ? null : JSON.stringify({ ...result, next: undefined });
-    const shared = key === null ? result : (representative.get(key) ?? result);
-    if (key !== null) representative.set(key, shared);
+    const shared = key === null ? result : (firstResultByKey.get(key) ?? result);
+    if (key !== null) firstResultByKey.set(key, shared);
     const group = groups.get(shared);
     if (group === undefined) groups.set(shared, [task]);
     else group.push(task);

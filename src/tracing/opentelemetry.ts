@@ -81,8 +81,11 @@ async function createExporter(protocol: TracingSettings['protocol']): Promise<Sp
 class PresetIdGenerator extends RandomIdGenerator {
   #next: string | null = null;
 
-  /** @param begin starts a span without a parent */
-  during<T>(traceId: string, begin: () => T): T {
+  /**
+   * The SDK has no parameter for a trace id; it asks this generator when a span has no parent. So the id is preset
+   * while `begin` starts the span.
+   */
+  withTraceId<T>(traceId: string, begin: () => T): T {
     this.#next = traceId;
     try {
       return begin();
@@ -116,7 +119,7 @@ class SpanTracer implements Tracer {
   request({ method, traceId, traceparent }: RequestFacts, handle: () => void): EndRequest {
     const options = { kind: SpanKind.SERVER, attributes: { 'http.request.method': method } };
     const sender = contextOf(traceparent);
-    const span = this.#ids.during(traceId, () =>
+    const span = this.#ids.withTraceId(traceId, () =>
       this.#tracer.startSpan(method, options, sender ?? ROOT_CONTEXT),
     );
     this.#scope.run(scopeOf([span]), handle);
@@ -144,10 +147,11 @@ class SpanTracer implements Tracer {
       this.#tracer.startSpan(
         stage,
         { kind: SpanKind.CONSUMER, attributes, links },
+        /** Parses a W3C `traceparent`; null for any other text. */
         contextOf(parentOf(tasks[0]!)) ?? ROOT_CONTEXT,
       );
     const traceId = parentTraceOf(tasks[0]!.taskData);
-    return traceId === null ? begin() : this.#ids.during(traceId, begin);
+    return traceId === null ? begin() : this.#ids.withTraceId(traceId, begin);
   }
 
   /** Traces only statements of requests and tasks. The regular queries of scheduler and workers would hide them. */
@@ -195,8 +199,8 @@ function scopeOf(spans: readonly Span[]): Scope {
 }
 
 /**
- * Returns the key by which tasks are grouped. If another trace has requested the task again since `traceparent` was
- * stored, the new trace counts.
+ * Returns the key by which tasks are grouped: the stored `traceparent`, or '' for a task without a trace. If the
+ * `traceparent` is missing, or another trace has requested the task again since, it is only the trace id.
  */
 function parentOf({ taskData, traceparent }: TracedTask): string {
   const traceId = parentTraceOf(taskData);

@@ -6,6 +6,7 @@
 
 /** The columns of a task row that say which trace the task belongs to. */
 export interface TracedTask {
+  /** May contain `parentTraceId`, the trace of the request that caused the task. */
   readonly taskData: unknown;
   /** The W3C `traceparent` of the span in which the task was created; null if tracing was off. */
   readonly traceparent: string | null;
@@ -41,6 +42,7 @@ export function isTracing(): boolean {
   return tracer !== null;
 }
 
+/** Calls `handle`, which starts processing the request, inside the request's span. */
 export function traceRequest(facts: RequestFacts, handle: () => void): EndRequest {
   if (tracer !== null) return tracer.request(facts, handle);
   handle();

@@ -141,7 +141,7 @@ describe('actors: claiming account tasks', () => {
       const world = await makeComparedWorld(2);
       const claimed = await claim(stages, STAGE, world.partnerOrgId);
       const run = (round: Round) =>
-        runRound(turnOf(claimed), round, [], { begun: false, slot: null, wentOn: false });
+        runRound(turnOf(claimed), round, [], { begun: false, slot: null, triedNextStages: false });
       await requestStop(store, claimed.tasks[0]!.id, 'test');
       const thrown = new Failure('FACTS_MISSING', 'a failure of one of the accounts');
       const { continuing } = await run({ ...workOf(claimed), failed: { thrown, recordingError: null } });
@@ -160,7 +160,7 @@ describe('actors: claiming account tasks', () => {
       const world = await makeComparedWorld();
       const claimed = await claim(stages, STAGE, world.partnerOrgId);
       await requestStop(store, claimed.tasks[0]!.id, 'test');
-      await runRound(turnOf(claimed), workOf(claimed), [], { begun: false, slot: null, wentOn: false });
+      await runRound(turnOf(claimed), workOf(claimed), [], { begun: false, slot: null, triedNextStages: false });
       expect(await readTask(store, world.codes[0]!)).to.include({
         status: TaskStatus.PENDING,
         activation: Activation.STOPPED,
@@ -244,7 +244,7 @@ describe('actors: claiming account tasks', () => {
           const outcome = await runRound(turnOf(claimed), round, [], {
             begun: false,
             slot: null,
-            wentOn: false,
+            triedNextStages: false,
           }).catch((error: Error) => error);
           expect(outcome, failed === null ? 'work' : 'failure').to.be.instanceOf(FencedOutError);
         }
@@ -258,7 +258,7 @@ describe('actors: claiming account tasks', () => {
     it('ACC-2 the result is written if the slot and the task are unchanged since the claim', async () => {
       const world = await makeComparedWorld();
       const claimed = await claim(stages, STAGE, world.partnerOrgId);
-      await runRound(turnOf(claimed), workOf(claimed), [], { begun: false, slot: null, wentOn: false });
+      await runRound(turnOf(claimed), workOf(claimed), [], { begun: false, slot: null, triedNextStages: false });
       expect(await statusOf(store, world.codes[0]!)).to.equal('SUCCESS');
       expect(await statuses(world)).to.deep.equal(['PAYABLE']);
       expect(await outcomeCount(world)).to.equal(1);

@@ -127,7 +127,7 @@ describe('messages: formats', () => {
     expect(verdict).to.deep.equal({
       outcome: 'refused',
       answer: 'no answer (ECONNREFUSED)',
-      isAnswer: false,
+      hasResponded: false,
     });
   });
 

@@ -11,7 +11,8 @@ import { announceFindings, announcePush } from '../../src/messages/announce.ts';
 import { readMessages } from '../../src/monitoring/figures.ts';
 import { forgetMessages } from '../../src/scheduler/forget-messages.ts';
 import { numberCompletions } from '../../src/scheduler/number-completions.ts';
-import { type MessageJob, sendMessages } from '../../src/scheduler/send-messages.ts';
+import type { BackgroundJob } from '../../src/scheduler/scheduler.ts';
+import { sendMessages } from '../../src/scheduler/send-messages.ts';
 import { ReportedFinding } from '../../src/store/entities/message.ts';
 import {
   finishBatch,
@@ -64,7 +65,7 @@ describe('messages: sending', () => {
   afterEach(() => Promise.all([finance.close(), operations.close()]));
 
   const webhooks = () => [finance.webhook, operations.webhook];
-  const jobOf = (receivers = webhooks()): MessageJob =>
+  const jobOf = (receivers = webhooks()): BackgroundJob =>
     sendMessages({ webhooks: receivers, wording: WORDING, intervalMs: 60_000 });
   async function send(job = jobOf()): Promise<void> {
     await job.runOnce(test.engine);

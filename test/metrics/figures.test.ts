@@ -43,7 +43,7 @@ describe('metrics: queries', () => {
   const monitor = (own: Sql, redis: MonitoringDependencies['redis']) =>
     createMonitoring({
       store,
-      own,
+      monitoringStore: own,
       redis,
       redisPrefix: 'test',
       worker: 'test',

@@ -33,7 +33,7 @@ describe('metrics: figures of the whole installation', () => {
   beforeEach(() => {
     lead = 'own';
     metrics = createMetrics({
-      askLead: async () => lead,
+      readLeadership: async () => lead,
       onWarning: () => {},
     });
     metrics.figures.update({ stages: [stage] });
@@ -134,7 +134,7 @@ describe('metrics: figures of the whole installation', () => {
     await metrics.registry.metrics();
     for (lead of ['unknown', 'of nobody'] as const)
       expect(await linesOf(metrics, 'tasks'), lead).to.have.length(3);
-    const other = createMetrics({ askLead: async () => 'unknown', onWarning: () => {} });
+    const other = createMetrics({ readLeadership: async () => 'unknown', onWarning: () => {} });
     other.figures.update({ stages: [stage] });
     expect(await linesOf(other, 'tasks')).to.deep.equal([]);
   });
@@ -156,7 +156,7 @@ describe('metrics: figures of the whole installation', () => {
 
 describe('metrics: durations', () => {
   it('MON-4 every duration is exported in seconds', async () => {
-    const metrics = createMetrics({ askLead: async () => 'own', onWarning: () => {} });
+    const metrics = createMetrics({ readLeadership: async () => 'own', onWarning: () => {} });
     const { observer, registry } = metrics;
     const tookMs = 1_500;
     const atStart = await linesOf(metrics, 'task_(wait|run)_seconds_sum');
@@ -179,7 +179,7 @@ describe('metrics: durations', () => {
 
 describe('metrics: retention', () => {
   it('RET-1 COV-4 removed rows by table, runs by result, expired pushes that are kept by reason, and completions by state are exported', async () => {
-    const metrics = createMetrics({ askLead: async () => 'own', onWarning: () => {} });
+    const metrics = createMetrics({ readLeadership: async () => 'own', onWarning: () => {} });
     const { observer } = metrics;
     observer.removed({ pushed_row: 3, pushed_row_place: 3 }, 12);
     observer.removed({ pushed_row: 2 }, 12);
@@ -210,7 +210,7 @@ describe('metrics: retention', () => {
 describe('metrics: figures of one process', () => {
   let metrics: Metrics;
   beforeEach(() => {
-    metrics = createMetrics({ askLead: async () => 'own', onWarning: () => {} });
+    metrics = createMetrics({ readLeadership: async () => 'own', onWarning: () => {} });
   });
   const counted = async (name: string) =>
     (await linesOf(metrics, name)).filter((line) => !line.endsWith(' 0'));

@@ -7,7 +7,7 @@ import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { mendDueTimes } from '../../src/scheduler/mend-due-times.ts';
 import { scanOnce } from '../../src/scheduler/scan-due-work.ts';
 import { sql } from '../../src/store/statement.ts';
-import { bringForward, listLateLanes } from '../../src/store/tasks/due-times.ts';
+import { bringForward, listLanesWithFutureTasks } from '../../src/store/tasks/due-times.ts';
 import { listLostTasks } from '../../src/store/tasks/held-tasks.ts';
 import { tryLead } from '../../src/store/tasks/leaders.ts';
 import type { Store } from '../../src/store/transaction.ts';
@@ -187,7 +187,7 @@ describe('after the database’s clock was ahead', () => {
         'other stage': { stage: 'lock-release' },
       },
     );
-    expect(await listLateLanes(store)).to.have.length(3);
+    expect(await listLanesWithFutureTasks(store)).to.have.length(3);
     expect(await bringForward(store, slotOf(), { longestWaitMs: 300_000, limit: 10 })).to.equal(1);
     expect(await dueInMs(store, 'late')).to.equal(0);
   });

@@ -2,7 +2,7 @@ import { expect } from 'chai';
 import { tlsFaultOf } from '../../src/tls-fault.ts';
 
 describe('advice after a failed TLS connection', () => {
-  const settings = { on: 'TURN_ON', caFile: 'CA_FILE' };
+  const settings = { howToEnable: 'TURN_ON', caFile: 'CA_FILE' };
 
   for (const [advice, messages] of [
     ['renew', ['certificate has expired', 'certificate is not yet valid']],

@@ -7,15 +7,18 @@
 -- as expired.
 -- The counter is lost if Redis is emptied. With the fence of the guard row, new fences are still higher than old ones.
 local token, ttl_ms = ARGV[1], ARGV[2]
-local counter_ttl_ms = 86400000
+local longest_lease_ms = tonumber(ARGV[3])
+local counter_ttl_ms = 24 * 60 * 60 * 1000
+local no_such_key = -2
 local fences = {}
 for i = 1, #KEYS / 2 do
   local lease, counter = KEYS[2 * i - 1], KEYS[2 * i]
   local left_ms = redis.call('PTTL', lease)
-  if left_ms ~= -2 and left_ms <= tonumber(ARGV[3]) then
+  if left_ms ~= no_such_key and left_ms <= longest_lease_ms then
     fences[i] = ''
   else
     local fence = math.max(tonumber(redis.call('GET', counter) or '0'), tonumber(ARGV[3 + i])) + 1
+    -- '%.0f' writes all digits; Lua would write a large number with an exponent.
     redis.call('SET', counter, string.format('%.0f', fence), 'PX', counter_ttl_ms)
     redis.call('SET', lease, token, 'PX', ttl_ms)
     fences[i] = string.format('%.0f', fence)

@@ -14,7 +14,10 @@ const p = alias(Push, 'p');
 const r = alias(PushedRow, 'r');
 const t = alias(Task, 't');
 
-/** Pushes that may have failed rows: open ones, and completed ones with more exceptions than refused rows. */
+/**
+ * Pushes that may have failed rows: those in progress, and completed ones with other exceptions than the rows that were
+ * refused on arrival. A retired push is left out, because its rows are being removed or are gone.
+ */
 const MAY_HAVE_FAILED = sql`${p.retiredAt} IS NULL AND (
   EXISTS (SELECT 1 FROM ${o} WHERE ${o.pushId} = ${p.pushId})
   OR EXISTS (SELECT 1 FROM ${c} WHERE ${c.pushId} = ${p.pushId} AND ${c.exceptionCount} > ${p.refusedCount}))`;
@@ -22,9 +25,9 @@ const MAY_HAVE_FAILED = sql`${p.retiredAt} IS NULL AND (
 /** @param partnerOrgId null for all partners */
 export async function listPushesWithFailures(db: Sql, partnerOrgId: string | null): Promise<string[]> {
   const index = verbatim(partnerOrgId === null ? 'PRIMARY' : 'idx_push_partner');
-  const own = partnerOrgId === null ? null : sql`${p.partnerOrgId} = ${partnerOrgId}`;
+  const ofPartner = partnerOrgId === null ? null : sql`${p.partnerOrgId} = ${partnerOrgId}`;
   const rows = await db.many(
-    sql`SELECT ${pick(p, 'pushId')} FROM ${p} FORCE INDEX (${index}) ${where([own, MAY_HAVE_FAILED])}
+    sql`SELECT ${pick(p, 'pushId')} FROM ${p} FORCE INDEX (${index}) ${where([ofPartner, MAY_HAVE_FAILED])}
          ORDER BY ${p.pushId}`,
   );
   return rows.map((row) => row.pushId);
@@ -69,14 +72,14 @@ export async function listTasksByCode(db: Sql, codes: readonly string[]): Promis
 
 export interface FailedTaskFilter {
   readonly stages: readonly StageName[];
-  /** Null: any. */
+  /** This and the next fields do not restrict the list if they are null. */
   readonly partnerOrgId: string | null;
   readonly pushId: string | null;
   readonly errorCode: string | null;
 }
 
 /** Failed tasks that are not retried automatically, by id. */
-export async function listGivenUpTasks(
+export async function listPermanentlyFailedTasks(
   db: Sql,
   filter: FailedTaskFilter,
   page: { readonly afterId: string; readonly limit: number },

@@ -1,4 +1,6 @@
-/** Lists guards for people: on which stations something was written, and the last lease's fence (ENG-16, ENG-18). */
+/**
+ * Lists guard rows for operators. A station gets its guard row when it is first locked for a write (ENG-16, ENG-18).
+ */
 import { StationGuard } from '../entities/engine.ts';
 import { guardsOfStations } from '../lists/of-stations.ts';
 import type { Sql } from '../sql.ts';
@@ -12,15 +14,17 @@ export interface GuardView extends GuardKey {
   readonly fence: string;
 }
 
-/** Null: any. */
+/** A field that is null does not restrict the list. */
 export interface GuardFilter {
+  /** A partner's station or a platform station; see `kindOf` in guards.ts. */
   readonly kind: number | null;
   readonly partnerOrgId: string | null;
   readonly platformStationId: string | null;
+  /** The id of a stored list of stations that a user has chosen. */
   readonly stationSelection: string | null;
 }
 
-/** In the order in which guards are locked (ENG-17). */
+/** One page, in the order in which guards are locked (ENG-17). `page.after` is null for the first page. */
 export async function listGuardsAfter(
   db: Sql,
   filter: GuardFilter,

@@ -16,6 +16,7 @@ const g = alias(StationGuard);
 const PARTNER_STATION = 1;
 const PLATFORM_STATION = 2;
 
+/** Both kinds share one primary key. The columns that a kind does not use are '0' or ''. */
 export type GuardKey = Picked<typeof g, 'kind' | 'partnerOrgId' | 'platformStationId' | 'partnerStationNo'>;
 
 export function partnerStationGuard(partnerOrgId: string, partnerStationNo: string): GuardKey {
@@ -71,12 +72,13 @@ export const periodOf = (time: string) => `FLOOR(UNIX_TIMESTAMP(${time}) / ${PER
 
 /**
  * Locks the guards until the end of the transaction and creates missing ones, with a sorted `INSERT … ON DUPLICATE KEY
- * UPDATE` (ENG-17). The fence of a lease is written to the guard's row. If the row already has a higher fence, a later
- * holder has been there. Call this before the first write. Guards that the transaction has locked before cost nothing.
+ * UPDATE` (ENG-17). The fence of a lease is written to the guard's row. If the row already has a higher fence, another
+ * worker has written under a newer lease. Call this before the first write.
  * @throws BusyError if another transaction holds a guard for too long, or a later lease was used
  */
 export async function lockGuards(sql: Sql, guards: readonly GuardWithFence[]): Promise<void> {
   const locked = sql instanceof Transaction ? sql.lockedGuards : new Map<string, bigint>();
+  // Skip guards that this transaction has already locked with at least this fence. -1 stands for "not locked yet".
   const wanted = guards.filter(
     ({ key, fence }) => (locked.get(guardText(key)) ?? -1n) < BigInt(fence ?? '0'),
   );
@@ -126,7 +128,7 @@ async function rejectStaleFences(sql: Sql, guards: readonly GuardWithFence[]): P
     throw new BusyError(`a later lease on ${stale.map(({ key }) => guardText(key)).join(', ')}`);
 }
 
-/** Reads the current fences without a lock; 0 if there is no row. New leases must get higher fences (ENG-18). */
+/** Reads the current fences of existing guards, without a lock. New leases must get higher fences (ENG-18). */
 export async function readFences(sql: Sql, keys: readonly GuardKey[]): Promise<Map<string, string>> {
   const fences = new Map<string, string>();
   for (let from = 0; from < keys.length; from += CHUNK_SIZE_MAX) {

@@ -11,7 +11,7 @@ const s = alias(StageSlot, 's');
 const t = alias(Task, 't');
 const tasks = alias(Task);
 
-/** Tasks that a slot names. Statements change only those that still run in this slot, with this fence. */
+/** The task ids that a slot's row lists. Statements change only tasks that still run in this slot, with this fence. */
 export interface SlotTasks {
   readonly ids: readonly string[];
   readonly slotNo: number;
@@ -58,24 +58,28 @@ export async function rescueTasks(
   lost: SlotTasks & { readonly crashesMax: number },
 ): Promise<number> {
   if (lost.ids.length === 0) return 0;
+  const isLastCrash = `${tasks.crashCount} + 1 >= ${lost.crashesMax}`;
   return sql.change(
     `UPDATE ${tasks}
-        SET ${tasks.errorCode} = IF(${tasks.crashCount} + 1 >= ?, 'CRASHED', ${tasks.errorCode}),
-            ${tasks.errorMessage} = IF(${tasks.crashCount} + 1 >= ?,
+        SET ${tasks.errorCode} = IF(${isLastCrash}, 'CRASHED', ${tasks.errorCode}),
+            ${tasks.errorMessage} = IF(${isLastCrash},
               CONCAT('The process crashed ', ${tasks.crashCount} + 1, ' times during this work'),
               ${tasks.errorMessage}),
-            ${tasks.retryCount} = IF(${tasks.crashCount} + 1 >= ?,
+            ${tasks.retryCount} = IF(${isLastCrash},
               GREATEST(${tasks.retryCount}, ${tasks.maxRetryCount}), ${tasks.retryCount}),
-            ${tasks.manuallyDue} = IF(${tasks.crashCount} + 1 >= ?, 0, ${tasks.manuallyDue}),
-            ${tasks.status} = IF(${tasks.crashCount} + 1 >= ?, ${TaskStatus.FAILED}, ${TaskStatus.PENDING}),
+            ${tasks.manuallyDue} = IF(${isLastCrash}, 0, ${tasks.manuallyDue}),
+            ${tasks.status} = IF(${isLastCrash}, ${TaskStatus.FAILED}, ${TaskStatus.PENDING}),
             ${tasks.crashCount} = ${tasks.crashCount} + 1, ${tasks.nextExecuteTime} = NOW(3),
             ${tasks.updateTime} = NOW(3)
       WHERE ${IN_SLOT}`,
-    [...Array.from({ length: 5 }, () => lost.crashesMax), lost.ids, lost.slotNo, lost.fence],
+    [lost.ids, lost.slotNo, lost.fence],
   );
 }
 
-/** Restores a task that this transaction has just marked as crashed to its earlier state, due later. */
+/**
+ * Undoes `rescueTasks` for a task that it has just failed, and makes the task due later. Used if the task's stage could
+ * not record this failure.
+ */
 export async function reviveCrashed(
   sql: Sql,
   before: Pick<TaskRow, 'id' | 'crashCount' | 'retryCount' | 'manuallyDue'>,

@@ -2,6 +2,9 @@
  * An inline task is requested, claimed and finished by the same transaction (ENG-20). No other transaction can see it
  * waiting or running, so a single UPDATE makes all these changes. It consists of the assignments of the separate
  * statements, which MySQL applies from left to right.
+ *
+ * A task may be an existing one that had succeeded and was requested again. This renewal is still only in memory
+ * (`RENEWALS`), so its row says SUCCESS. `withDeferred` gives access to these renewals without writing them.
  */
 import { TaskStatus } from '../../domain/task-status.ts';
 import { Task } from '../entities/engine.ts';
@@ -61,10 +64,10 @@ async function finishGroup(
     setRunning({ ...slot, worker: slot.holder }),
     setSucceeded(runs),
   ];
-  const stored = isRenewed ? [TaskStatus.SUCCESS] : [TaskStatus.PENDING, TaskStatus.FAILED];
+  const storedStatuses = isRenewed ? [TaskStatus.SUCCESS] : [TaskStatus.PENDING, TaskStatus.FAILED];
   const { text, values } = statement`UPDATE ${t} SET ${joined(steps, ', ')}
-    WHERE ${t.id} IN (${runs.map(({ id }) => id)}) AND ${t.status} IN (${stored})
+    WHERE ${t.id} IN (${runs.map(({ id }) => id)}) AND ${t.status} IN (${storedStatuses})
       AND ${t.runningAttempt} = ${valueById(t.id, runs, (run) => run.runningAttempt - 1)}
-      AND ${t.requestGeneration} = ${valueById(t.id, runs, (run) => run.requestGeneration - Number(isRenewed))}`;
+      AND ${t.requestGeneration} = ${valueById(t.id, runs, (run) => run.requestGeneration - (isRenewed ? 1 : 0))}`;
   await sql.changeExactly(runs.length, 'finishing inline tasks', text, values);
 }

@@ -25,6 +25,7 @@ export async function isJobPaused(sql: Sql, name: string): Promise<boolean> {
 }
 
 export interface JobState extends Picked<typeof c, 'updatedBy' | 'updateTime'> {
+  /** Null if the job is not paused now. */
   readonly pause: Pause | null;
 }
 

@@ -1,6 +1,8 @@
 /**
  * Elects the process that does what must run only once in the cluster. The leader is a row with a lease by the
  * database's clock (ENG-7, ENG-19).
+ *
+ * `name` says what is led, such as the scheduler. `holder` is the name of a process.
  */
 import { hasLeaseExpired } from '../clock.ts';
 import { SchedulerLeader } from '../entities/engine.ts';
@@ -15,6 +17,8 @@ const l = alias(SchedulerLeader);
  * @returns whether `holder` is the leader now
  */
 export async function tryLead(sql: Sql, name: string, holder: string, leaseMs: number): Promise<boolean> {
+  // MySQL assigns from left to right. The fence grows if another process takes over. The holder changes if the lease is
+  // free or expired. The last assignment sees the new holder, so only the winner extends the lease.
   await sql.change(
     `INSERT INTO ${tableName(SchedulerLeader)} (${columnNames(SchedulerLeader, 'name', 'holder', 'fence', 'leaseEnd')})
      VALUES (?, ?, 1, SYSDATE(3) + INTERVAL ? MICROSECOND)

@@ -29,11 +29,13 @@ export interface PauseChange {
 
 /** A locked row that can be paused. */
 interface Pausable {
+  /** 1 or 0. */
   paused: number;
   pausedSince: Date | null;
   pausedBy: string | null;
   pauseReason: string | null;
   readonly updateTime: Date;
+  /** The database's time when the row was locked. It serves as "now". */
   readonly lockedTime: Date;
 }
 
@@ -54,13 +56,16 @@ export function changePause(row: Pausable, { paused, actor, reason }: PauseChang
 /** For a stage or job, whose row also says who changed it last. @returns whether it was already paused */
 export function changeControl(row: (Pausable & { updatedBy: string | null }) | null, change: PauseChange) {
   assert(row !== null, 'the row of a stage or job is made before it is locked');
-  const before = row.paused === 1;
+  const wasPaused = row.paused === 1;
   changePause(row, change);
   row.updatedBy = change.actor;
-  return before;
+  return wasPaused;
 }
 
-/** Earlier versions of this program stored no time and author. Then the time of the row's last change is used. */
+/**
+ * The SELECT list for `toPause`. Earlier versions of this program did not store when a pause began. Then the time of
+ * the row's last change is used.
+ */
 export function pauseColumns(of: PausableColumns): Statement<StoredPause> {
   const since = `IF(${of.paused} = 1, COALESCE(${of.pausedSince}, ${of.updateTime}), NULL)`;
   return verbatim(typed`${since} ${AS.textOrNull('pausedSince')}, ${pick(of, 'pausedBy', 'pauseReason')}`);

@@ -1,4 +1,8 @@
-/** Requests existing tasks again, with new data and a higher generation (SNP-1, SNP-2). */
+/**
+ * Requests existing tasks again, with new data and a higher generation (SNP-1, SNP-2).
+ *
+ * A station has one snapshot task, which is reused for each change. Its generation counts these requests.
+ */
 import { parentTraceOf } from '../../domain/parent-trace.ts';
 import { TaskStatus } from '../../domain/task-status.ts';
 import { traceparentFor } from '../../tracing/spans.ts';
@@ -9,12 +13,15 @@ import type { TaskRow } from './tasks.ts';
 
 const t = alias(Task);
 
-/** `valueById` gets slow with more rows. */
+/** `valueById` builds a CASE with a branch for each row, which gets slow with more rows. */
 const CHUNK_SIZE_MAX = 200;
 
 export type Renewal = Pick<TaskRow, 'id' | 'taskData' | 'traceparent'>;
 
-/** By the task's id. Only the renewals of tasks that had succeeded are deferred. */
+/**
+ * Renewals of tasks that had succeeded are kept in memory, by task id. If the same transaction also runs the task, one
+ * UPDATE then does both (`inline-tasks.ts`). They are written before any other statement that names the task table.
+ */
 export const RENEWALS: DeferredKind<Renewal> = {
   isNeededBy: (text) => text.includes(t.text),
   write: writeRenewals,
@@ -53,6 +60,7 @@ async function writeRenewals(sql: Sql, renewals: readonly Renewal[]): Promise<vo
 }
 
 const IS_RUNNING = `${t.status} = ${TaskStatus.RUNNING}`;
+/** MySQL assigns from left to right, so the status is set after all assignments that test it. */
 const START_AGAIN = verbatim(`${t.requestGeneration} = ${t.requestGeneration} + 1,
   ${t.retryCount} = IF(${IS_RUNNING}, ${t.retryCount}, 0), ${t.crashCount} = 0, ${t.outageSince} = NULL,
   ${t.claimsWithoutProgress} = IF(${IS_RUNNING}, ${t.claimsWithoutProgress}, 0),

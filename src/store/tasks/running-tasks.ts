@@ -1,4 +1,12 @@
-/** Statements on tasks from claim to result. Each write checks that its run still owns the task (ENG-8, ENG-10). */
+/**
+ * Statements on tasks from claim to result. Each write checks that its run still owns the task (ENG-8, ENG-10).
+ *
+ * - `runningAttempt` grows with each claim, and so identifies a run. `retryCount` counts only failures.
+ * - `claimable` is generated: 1 if the task waits, is not stopped and may have another attempt.
+ * - `claimsWithoutProgress` lets the inspection find stuck tasks. A claim that met an outage or a busy lock is taken
+ * off again.
+ * - Error codes and messages are cut to the lengths of their columns, 40 and 1,000 characters.
+ */
 import { OUTAGE_PAUSE_MAX_MS, OUTAGE_PAUSE_MIN_MS, OUTAGE_PAUSE_SPREAD } from '../../domain/back-off.ts';
 import type { StageName } from '../../domain/stage.ts';
 import { Activation, TaskStatus } from '../../domain/task-status.ts';
@@ -31,7 +39,10 @@ export async function lockDueTasks(
     readonly partnerOrgId: string;
     readonly limit: number;
     readonly except?: readonly string[];
-    /** If given, only these tasks are considered. Those with a deferred renewal are due, unless they are stopped. */
+    /**
+     * If given, only the tasks in `ids` are considered. `renewed` are those that this transaction has requested again
+     * without writing it yet. They count as due, unless they are stopped.
+     */
     readonly among?: { readonly ids: readonly string[]; readonly renewed: readonly string[] };
   },
 ): Promise<DueTask[]> {
@@ -155,6 +166,7 @@ const RESET_RUN_STATE = `${t.busySince} = NULL, ${t.outageSince} = NULL, ${t.man
 export interface Success {
   readonly finalResult: string;
   readonly result: object | null;
+  /** A text for people. It is stored in the column `errorMessage`, although it is no error. */
   readonly summary?: string | null;
 }
 
@@ -209,8 +221,8 @@ export async function finishOrRenew(
 }
 
 /**
- * Records a failed run (ENG-13). `retryable: false` uses up all attempts; `countsAsAttempt: false` uses up none. With `inOutage`,
- * an outage may be the cause, and the time when it began is kept.
+ * Records a failed run (ENG-13). `retryable: false` uses up all attempts; `countsAsAttempt: false` uses up none. With
+ * `inOutage`, an outage may be the cause, and the time when it began is kept.
  */
 export async function failIfRunning(
   sql: Sql,
@@ -254,11 +266,13 @@ export interface HandBack {
   readonly busy?: boolean;
   /** Shown while the task waits, and stored as its last error (ACC-10). */
   readonly error?: { code: string; message: string };
+  /** Shows that a task with several steps has begun and is not finished. */
   readonly finalResult?: 'RUNNING';
 }
 
-const [SHORTEST, LONGEST] = OUTAGE_PAUSE_SPREAD;
-const OUTAGE_PAUSE_US = `(${SHORTEST} + ${LONGEST - SHORTEST} * RAND()) * LEAST(${OUTAGE_PAUSE_MAX_MS * 1_000},
+const [FACTOR_MIN, FACTOR_MAX] = OUTAGE_PAUSE_SPREAD;
+/** As long as the outage has lasted so far, within limits, times a random factor. In microseconds. */
+const OUTAGE_PAUSE_US = `(${FACTOR_MIN} + ${FACTOR_MAX - FACTOR_MIN} * RAND()) * LEAST(${OUTAGE_PAUSE_MAX_MS * 1_000},
   GREATEST(${OUTAGE_PAUSE_MIN_MS * 1_000}, TIMESTAMPDIFF(MICROSECOND, ${t.outageSince}, NOW(3))))`;
 
 /**

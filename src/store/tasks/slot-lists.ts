@@ -1,4 +1,4 @@
-/** Lists slots for people: which process may work for which partner now (ENG-5). */
+/** Lists slots for operators: which process may work for which partner now (ENG-5). */
 import type { StageName } from '../../domain/stage.ts';
 import { hasLeaseExpired } from '../clock.ts';
 import { StageSlot } from '../entities/engine.ts';
@@ -8,15 +8,15 @@ import type { SlotKey, SlotView } from './slots.ts';
 
 const s = alias(StageSlot);
 
-/** Null: any. */
+/** A field that is null does not restrict the list. */
 export interface SlotFilter {
   readonly stage: StageName | null;
   readonly partnerOrgId: string | null;
-  /** Only slots that have a holder. */
+  /** True: only slots that have a holder. False: all slots. */
   readonly held: boolean;
 }
 
-/** By stage, partner and number. The table is small, and this is the order of its key. */
+/** One page, ordered by the table's key: stage, partner and number. `page.after` is null for the first page. */
 export async function listSlotsAfter(
   db: Sql,
   filter: SlotFilter,

@@ -1,4 +1,9 @@
-/** Statements on `stage_slot`. A slot is the right to work for one partner at one stage (ENG-5). */
+/**
+ * Statements on `stage_slot`. A slot is the right to work for one partner at one stage (ENG-5).
+ *
+ * A partner's number of slots at a stage is its cap. If the cap is lowered, surplus slots that are held are marked as
+ * retired, and are deleted when they are released.
+ */
 import type { StageName } from '../../domain/stage.ts';
 import { hasLeaseExpired, isLeaseTooLong } from '../clock.ts';
 import { StageControlTable, StageSlot, Task } from '../entities/engine.ts';
@@ -21,10 +26,12 @@ const c = alias(StageControlTable, 'c');
 const h = alias(DiffHandover, 'h');
 const p = alias(PartnerTable, 'p');
 const partners = alias(PartnerTable);
+/** Some tables have two aliases: one with a short name for joins, one without for statements on a single table. */
 const s = alias(StageSlot, 's');
 const slots = alias(StageSlot);
 const t = alias(Task, 't');
 const tasks = alias(Task);
+/** `picked` names the columns of a subquery. */
 const waiting = picked(Task);
 const selected = picked(StageSlot);
 const due = picked(Task, 'due');
@@ -43,8 +50,8 @@ export interface SlotRight extends SlotKey {
 /** A slot that can be taken. If its lease has expired, it still has the previous holder and that holder's tasks. */
 export interface FreeSlot extends Picked<typeof slots, 'holder' | 'fence' | 'retired'> {
   readonly taskIds: readonly string[] | null;
-  /** The lease was written by a clock that was ahead, so it does not show whether the holder is alive. */
-  readonly tooLong: boolean;
+  /** The lease ends impossibly late, so the clock was ahead. It counts as expired, but its holder may be alive. */
+  readonly isLeaseTooLong: boolean;
 }
 
 const BY_KEY = `${slots.stage} = ? AND ${slots.partnerOrgId} = ? AND ${slots.slotNo} = ?`;
@@ -55,13 +62,13 @@ const keyOf = (slot: SlotKey) => [slot.stage, slot.partnerOrgId, slot.slotNo];
  * locked, which means that its holder is working.
  */
 export async function lockSlotIfFree(sql: Sql, slot: SlotKey): Promise<FreeSlot | null> {
-  const row = await sql.maybeOne<Omit<FreeSlot, 'tooLong'> & { tooLong: string | number | null }>(
+  const row = await sql.maybeOne<Omit<FreeSlot, 'isLeaseTooLong'> & { isLeaseTooLong: string | number | null }>(
     typed`SELECT ${pick(slots, 'holder', 'fence', 'taskIds', 'retired')},
-                 ${isLeaseTooLong(slots.leaseEnd)} ${AS.numericOrNull('tooLong')} FROM ${slots}
+                 ${isLeaseTooLong(slots.leaseEnd)} ${AS.numericOrNull('isLeaseTooLong')} FROM ${slots}
       WHERE ${BY_KEY} AND (${slots.holder} IS NULL OR ${hasLeaseExpired(slots.leaseEnd)}) FOR UPDATE SKIP LOCKED`,
     keyOf(slot),
   );
-  return row === null ? null : { ...row, tooLong: Number(row.tooLong) === 1 };
+  return row === null ? null : { ...row, isLeaseTooLong: Number(row.isLeaseTooLong) === 1 };
 }
 
 /** Each round of work sends these statements. As constants, their text is put together only once. */
@@ -275,11 +282,11 @@ export interface WakeCandidate extends SlotKey {
 
 /**
  * Lists the slots for which a worker should be woken (ENG-7): slots whose lease has expired, and free slots whose
- * partner has due work. At the comparison stage, hand-overs that are in no task yet are due work too (STA-17). For a
- * paused stage or partner, only expired slots are listed.
+ * partner has due work. At the comparison stage, hand-overs that are in no task yet (`messageTaskId` 0) are due work
+ * too (STA-17). For a paused stage or partner, only expired slots are listed.
  *
  * This query runs every second. A partner has about 26 slots, so the query starts from the work and reads nothing of
- * partners without any. Both parts of `due` use a loose index scan, which reads one entry for each lane.
+ * partners without any. Both parts of `due` use a loose index scan, which reads one entry for each partner and stage.
  * Keep their exact form: without `claimable` in the GROUP BY, every waiting task would be read.
  */
 export async function listWakeCandidates(sql: Sql): Promise<WakeCandidate[]> {

@@ -1,4 +1,8 @@
-/** Pauses of stages, and requests to stop a task (ENG-14). They are rows in MySQL, so Redis cannot lose them. */
+/**
+ * Pauses of stages, and requests to stop a task (ENG-14). They are rows in MySQL, so Redis cannot lose them.
+ *
+ * A stop request has its own table, because the row of a running task is locked by its worker.
+ */
 import type { StageName } from '../../domain/stage.ts';
 import { TaskStatus } from '../../domain/task-status.ts';
 import { StageControl, StageControlTable, Task, TaskStopRequest } from '../entities/engine.ts';
@@ -35,6 +39,7 @@ export async function requestStop(sql: Sql, taskId: string, actor: string): Prom
   );
 }
 
+/** @returns the ids of those tasks that have a stop request */
 export async function listStopRequests(sql: Sql, taskIds: readonly string[]): Promise<Set<string>> {
   if (taskIds.length === 0) return new Set();
   const rows = await sql.many(typed`SELECT ${pick(r, 'taskId')} FROM ${r} WHERE ${r.taskId} IN (?)`, [

@@ -1,4 +1,7 @@
-/** SQL conditions on the state of a task. */
+/**
+ * SQL conditions on the state of a task. Each function takes an alias of the task table and returns SQL text. The
+ * status FAILED is not final: such a task is retried while it has attempts left.
+ */
 import { Activation, TaskStatus } from '../../domain/task-status.ts';
 import type { Columns } from '../statement.ts';
 

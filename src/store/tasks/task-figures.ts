@@ -1,4 +1,8 @@
-/** Counts open work for metrics. The statements read only open work, and nothing for partners or stages without any. */
+/**
+ * Counts open work for metrics. The statements read only open work, and nothing for partners or stages without any.
+ *
+ * `claimable` is a generated column: 1 if a task waits, is not stopped and may have another attempt; otherwise NULL.
+ */
 import type { StageName } from '../../domain/stage.ts';
 import { TaskStatus } from '../../domain/task-status.ts';
 import type { WaitingWork } from '../../domain/waiting-work.ts';
@@ -21,7 +25,7 @@ const pushes = picked(Push);
 const secondsSince = (time: string | Column<string>) =>
   `GREATEST(0, TIMESTAMPDIFF(MICROSECOND, ${time}, NOW(3)) / 1000000)`;
 
-interface FlatWork {
+interface WaitingWorkRow {
   readonly stage: StageName;
   readonly partnerOrgId: string;
   readonly tasks: string;
@@ -30,7 +34,7 @@ interface FlatWork {
 
 /** Waiting tasks by stage and partner. */
 export async function listWaitingWork(sql: Sql): Promise<WaitingWork[]> {
-  const rows = await sql.many<FlatWork>(
+  const rows = await sql.many<WaitingWorkRow>(
     typed`SELECT ${pick(t, 'stage', 'partnerOrgId')}, COUNT(*) ${AS.text('tasks')},
             ${secondsSince(`MIN(${t.nextExecuteTime})`)} ${AS.text('oldestS')}
        FROM ${t} FORCE INDEX (idx_task_claim) WHERE ${t.claimable} = 1 GROUP BY ${t.stage}, ${t.partnerOrgId}`,
@@ -40,10 +44,11 @@ export async function listWaitingWork(sql: Sql): Promise<WaitingWork[]> {
 
 /**
  * Stations that are written but in no task of the comparison stage yet (STA-17). They wait for that stage like tasks.
- * The search begins with the open pushes, which are few.
+ * The search begins with the open pushes, which are few. A `messageTaskId` of 0 means "in no task yet". Only the
+ * waiting time is reported; the number of tasks is 0.
  */
 export async function listWaitingHandovers(sql: Sql): Promise<WaitingWork[]> {
-  const rows = await sql.many<FlatWork>(
+  const rows = await sql.many<WaitingWorkRow>(
     typed`SELECT 'income-diff' ${AS.unknown('stage')}, ${pick(pushes, 'partnerOrgId')}, 0 ${AS.text('tasks')},
                  ${secondsSince('MIN(since)')} ${AS.text('oldestS')} FROM (
        SELECT ${pick(push, 'partnerOrgId')},
@@ -56,7 +61,7 @@ export async function listWaitingHandovers(sql: Sql): Promise<WaitingWork[]> {
   return rows.map(toWork);
 }
 
-function toWork({ stage, partnerOrgId, tasks, oldestS }: FlatWork): WaitingWork {
+function toWork({ stage, partnerOrgId, tasks, oldestS }: WaitingWorkRow): WaitingWork {
   return { stage, partnerOrgId, tasks: Number(tasks), oldestS: Number(oldestS) };
 }
 

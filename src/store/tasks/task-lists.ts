@@ -1,5 +1,5 @@
 /**
- * Lists of tasks for people, newest first. The ids are found with the index that fits the filter best; then the rows of
+ * Lists of tasks for operators, newest first. The ids are found with the index that fits the filter best; then the rows of
  * the page are loaded.
  */
 import type { StageName } from '../../domain/stage.ts';
@@ -18,7 +18,7 @@ const o = alias(AccountOutcome);
 const r = alias(TaskStopRequest);
 const s = alias(StageSlot);
 
-/** Null: any. */
+/** A field that is null does not restrict the list. */
 export interface TaskFilter {
   readonly taskType: string | null;
   /** The requested stage, or the stages whose tasks have the requested type. */
@@ -28,6 +28,7 @@ export interface TaskFilter {
   readonly taskCode: string | null;
   readonly businessKey: string | null;
   readonly pushId: string | null;
+  /** The id of a stored list of stations that a user has chosen. */
   readonly stationSelection: string | null;
 }
 
@@ -108,6 +109,7 @@ interface ChosenIndex {
 function chooseIndex(filter: TaskFilter, stages: readonly StageName[]): ChosenIndex {
   if (filter.taskCode !== null) return { index: 'uk_task_code_business', condition: null };
   if (filter.businessKey !== null) return { index: 'idx_task_business_key', condition: null };
+  // '0' stands for "no push". Too many tasks have it for the index to help.
   if (filter.pushId !== null && filter.pushId !== '0') return { index: 'idx_task_push', condition: null };
   const ofStages = sql`${t.stage} IN (${filter.stages ?? stages})`;
   if (filter.status === TaskStatus.FAILED)
@@ -115,8 +117,10 @@ function chooseIndex(filter: TaskFilter, stages: readonly StageName[]): ChosenIn
   if (filter.partnerOrgId !== null || filter.stages !== null)
     return {
       index: 'idx_task_claim',
+      // These are the only two values of the index's first column. Naming them lets MySQL use the next columns.
       condition: sql`(${t.claimable} = 1 OR ${t.claimable} IS NULL) AND ${ofStages}`,
     };
+  // For a rare status, scanning an index that contains the status is cheaper than scanning the table.
   const isCommon = filter.status === null || filter.status === TaskStatus.SUCCESS;
   return { index: isCommon ? 'PRIMARY' : 'idx_task_push', condition: null };
 }
@@ -134,7 +138,7 @@ function filtersOf(filter: TaskFilter): (Statement | null)[] {
   ];
 }
 
-/** The slots name the running tasks (ENG-5), so no index on the status is needed. */
+/** Each held slot lists the ids of its running tasks (ENG-5), so no index on the status is needed. */
 async function listRunningIds(db: Sql, { stages, partnerOrgId }: TaskFilter): Promise<string[]> {
   const slots = await db.many<{ taskIds: readonly string[] | null }>(
     typed`SELECT ${pick(s, 'taskIds')} FROM ${s} WHERE ${s.holder} IS NOT NULL

@@ -1,6 +1,8 @@
 /**
- * The tasks of one stage by what they wait for, for people who look at a queue. All statements read small indexes and
+ * Counts and lists the tasks of one stage by state, for the operators' view. All statements read small indexes and
  * have limits, so that they stay fast with a million waiting tasks. Counts and pages end at these limits.
+ *
+ * `claimable` is a generated column: 1 if a task waits, is not stopped and may have another attempt; otherwise NULL.
  */
 import type { StageName } from '../../domain/stage.ts';
 import { TaskStatus } from '../../domain/task-status.ts';
@@ -74,7 +76,7 @@ export async function listTaskIdsInState(
   return selectIds(sql, statement, [stage]);
 }
 
-/** The slots name the running tasks (ENG-5). */
+/** Each held slot lists the ids of its running tasks (ENG-5). */
 async function listRunning(sql: Sql, stage: StageName): Promise<string[]> {
   const slots = await sql.many<{ taskIds: readonly string[] | null }>(
     typed`SELECT ${pick(s, 'taskIds')} FROM ${s} WHERE ${s.stage} = ? AND ${s.holder} IS NOT NULL`,
@@ -83,6 +85,7 @@ async function listRunning(sql: Sql, stage: StageName): Promise<string[]> {
   return slots.flatMap((slot) => slot.taskIds ?? []);
 }
 
+/** Reads the latest unclaimable tasks of each recently active partner, and keeps those that have succeeded. */
 export async function listSucceeded(sql: Sql, stage: StageName): Promise<string[]> {
   const partners = await sql.many(
     typed`SELECT ${pick(s, 'partnerOrgId')} FROM ${s} WHERE ${s.stage} = ? AND ${s.takenAt} IS NOT NULL

@@ -1,4 +1,4 @@
-/** Accepts and finds tasks, the rows of `fi_async_task`. See also running-tasks.ts, held-tasks.ts, waiting-tasks.ts. */
+/** Inserts and finds tasks, the rows of `fi_async_task`. See also running-tasks.ts, held-tasks.ts, waiting-tasks.ts. */
 import { parentTraceOf } from '../../domain/parent-trace.ts';
 import type { StageName } from '../../domain/stage.ts';
 import { isTracing, traceparentFor } from '../../tracing/spans.ts';
@@ -9,12 +9,13 @@ import { AS, alias, columnNames, type Picked, pick, type RowOf, tableName, typed
 
 const t = alias(Task);
 
-/** A task to be accepted (ENG-3). */
+/** The values of a new task (ENG-3). */
 export interface TaskSeed {
   readonly stage: StageName;
   readonly taskType: string;
   /** Unique over all tasks, at most 160 characters. */
   readonly taskCode: string;
+  /** Names what the task is about, so that operators can search for it. Several tasks may share it. */
   readonly businessKey: string;
   readonly data: object;
   /** '0' if the work belongs to no partner. */
@@ -87,7 +88,10 @@ export async function insertTaskIfNew(sql: Sql, seed: TaskSeed): Promise<string 
   return id;
 }
 
-/** If no task of its trace is running, new work continues the trace of the request that brought the push. */
+/**
+ * Finds the parent span for a new task: the active span of its trace, or else the span of the request that brought the
+ * push, which the push's station tasks have stored.
+ */
 async function traceparentOf(sql: Sql, { data, pushId }: TaskSeed): Promise<string | null> {
   const traceId = parentTraceOf(data);
   if (!isTracing() || traceId === null) return null;

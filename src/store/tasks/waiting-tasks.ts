@@ -1,4 +1,9 @@
-/** Statements on tasks that no worker is running: run manually, stop, resume, cancel (ENG-4, ENG-14). */
+/**
+ * Statements on tasks that no worker is running: run manually, stop, resume, cancel (ENG-4, ENG-14).
+ *
+ * Such a task is PENDING or FAILED. Whether it is stopped is a separate column, `activation`. The functions named
+ * `…If…` return whether the task was in the required state and was changed.
+ */
 import type { StageName } from '../../domain/stage.ts';
 import { Activation, TaskStatus } from '../../domain/task-status.ts';
 import { Task } from '../entities/engine.ts';
@@ -116,6 +121,7 @@ export async function listDueTasks(sql: Sql, stage: StageName, limit: number): P
 
 /** Whether a full refresh of the partner waits, runs, or has failed and waits for a person (ACC-14). */
 export async function hasUnfinishedRefresh(sql: Sql, partnerOrgId: string): Promise<boolean> {
+  // A full refresh recalculates all accounts of the partner. It belongs to no push, so its `pushId` is 0.
   const task = await sql.maybeOne(
     `SELECT ${t.id} FROM ${t} FORCE INDEX (idx_task_push)
       WHERE ${t.pushId} = 0 AND ${t.stage} = 'account-full' AND ${t.partnerOrgId} = ?
@@ -126,7 +132,8 @@ export async function hasUnfinishedRefresh(sql: Sql, partnerOrgId: string): Prom
 }
 
 /**
- * Locks a partner's waiting tasks at a stage, whatever they wait for. Skips those that another transaction has locked.
+ * Locks a partner's waiting tasks at a stage that belong to no push (`pushId` 0), whether they are due or not. Skips
+ * those that another transaction has locked.
  */
 export async function lockWaitingTasks(
   sql: Sql,
