@@ -10,7 +10,7 @@ import type { RefusalKind } from './domain/refusal-kind.ts';
 import { sameText, type Text } from './domain/text.ts';
 import { PlainError, textOf } from './error-text.ts';
 
-/** The work that a failure affects: one unit of work (such as a station), its whole partner, or the whole platform (DIF-16). */
+/** A failure affects one unit of work (such as a station), its whole partner, or the whole platform (DIF-16). */
 export type AffectedWork = 'unit' | 'partner' | 'platform';
 
 export interface FailureOptions {

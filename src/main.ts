@@ -338,19 +338,19 @@ export function buildJobs(config: Config, { engine, store, monitoring }: Parts, 
   const messages = sendMessages({ ...config.messages, wording: config.messages });
   const retention = removeOldRows({ ...config.retention, leaseMs: RETENTION_LEASE_MS });
   return [
-      keepSlots(),
-      scanDueWork(scanIntervalMs),
-      mendDueTimes(),
-      findForgottenPushes(),
-      completions,
-      findInvalidSessions(),
-      forgetNonces(),
-      forgetWrongPasswords(),
-      askPreRentChecks(),
-      inspection,
-      ...(config.retention.enabled ? [retention] : []),
-      ...(hasWebhooks ? [messages, forgetMessages()] : []),
-      ...monitoring.jobs,
+    keepSlots(),
+    scanDueWork(scanIntervalMs),
+    mendDueTimes(),
+    findForgottenPushes(),
+    completions,
+    findInvalidSessions(),
+    forgetNonces(),
+    forgetWrongPasswords(),
+    askPreRentChecks(),
+    inspection,
+    ...(config.retention.enabled ? [retention] : []),
+    ...(hasWebhooks ? [messages, forgetMessages()] : []),
+    ...monitoring.jobs,
   ];
 }
 

@@ -39,7 +39,9 @@ export async function retryItems(
 ): Promise<readonly ItemEnd[]> {
   const items = await listPendingItemsOfTasks(tx, actionId, [...new Set(step.map((item) => item.taskId!))]);
   const itemsByTask = Map.groupBy(items, (item) => item.taskId!);
-  const tasksById = new Map((await listTasksById(tx, [...itemsByTask.keys()])).map((task) => [task.id, task]));
+  const tasksById = new Map(
+    (await listTasksById(tx, [...itemsByTask.keys()])).map((task) => [task.id, task]),
+  );
   const succeeded = [...tasksById.values()].filter((task) => task.status === TaskStatus.SUCCESS);
   const obstacles = new Map(
     [...itemsByTask].map(([taskId, [item]]) => {

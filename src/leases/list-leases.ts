@@ -25,7 +25,13 @@ export async function listLeases({
   const keys = new Set<string>();
   let cursor = '0';
   do {
-    const [next, found] = await redis.scan(cursor, 'MATCH', `${escapePattern(keyPrefix)}*`, 'COUNT', SCAN_COUNT);
+    const [next, found] = await redis.scan(
+      cursor,
+      'MATCH',
+      `${escapePattern(keyPrefix)}*`,
+      'COUNT',
+      SCAN_COUNT,
+    );
     cursor = next;
     for (const key of found) keys.add(key);
   } while (cursor !== '0' && keys.size < LEASES_LISTED_MAX);

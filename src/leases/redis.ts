@@ -27,8 +27,7 @@ export interface RedisAddress {
 
 /**
  * Opens a connection of one of two kinds.
- * - `fail-fast` is for wakes, leases and health checks. If Redis cannot be reached, a command fails at once and does not
- *   wait.
+ * - `fail-fast` is for wakes, leases and health checks. If Redis cannot be reached, a command fails at once.
  * - `blocking` is for BullMQ's workers, which wait for jobs and must survive any outage.
  */
 export function openRedis(
@@ -40,7 +39,9 @@ export function openRedis(
     maxRetriesPerRequest: kind === 'blocking' ? null : 1,
     enableOfflineQueue: kind === 'blocking',
     // A half-open connection never answers. So its socket is closed when a command times out, and a new one is opened.
-    ...(kind === 'fail-fast' ? { commandTimeout: COMMAND_TIMEOUT_MS, socketTimeout: COMMAND_TIMEOUT_MS } : {}),
+    ...(kind === 'fail-fast'
+      ? { commandTimeout: COMMAND_TIMEOUT_MS, socketTimeout: COMMAND_TIMEOUT_MS }
+      : {}),
     retryStrategy: reconnectDelayMs,
     reconnectOnError: reconnectIfReplica(),
     ...(address.redisCa === undefined ? {} : { tls: { ca: address.redisCa } }),

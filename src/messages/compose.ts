@@ -109,10 +109,16 @@ function composePushesMessage(pushes: readonly PushNews[], wording: Wording, lis
     url: link(`/pushes/${push.pushId}`),
   }));
   const more = pushes.length - listed.length;
-  const rest = translate({ en: `and ${withCommas(more)} more pushes`, zh: `另有 ${withCommas(more)} 次推送` });
+  const rest = translate({
+    en: `and ${withCommas(more)} more pushes`,
+    zh: `另有 ${withCommas(more)} 次推送`,
+  });
   const count = withCommas(pushes.length);
   return {
-    title: translate({ en: `Rooftally: ${count} pushes have exceptions`, zh: `Rooftally：${count} 次推送有异常` }),
+    title: translate({
+      en: `Rooftally: ${count} pushes have exceptions`,
+      zh: `Rooftally：${count} 次推送有异常`,
+    }),
     lines: [
       { text: total, url: null },
       ...listed,

@@ -152,7 +152,11 @@ function standardSignature(secret: string, signed: string): { 'webhook-signature
 }
 
 /** For responses such as `{"errcode": 0, "errmsg": "ok"}`, in which the code 0 means success. */
-function judgeByCode(codeField: string, textField: string, rateLimitCodes: ReadonlySet<unknown>): Format['judge'] {
+function judgeByCode(
+  codeField: string,
+  textField: string,
+  rateLimitCodes: ReadonlySet<unknown>,
+): Format['judge'] {
   return (status, body) => {
     const answer = parseObject(body);
     const code = answer?.[codeField];

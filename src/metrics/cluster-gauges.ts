@@ -90,7 +90,8 @@ const ofMonth = (
     name,
     help,
     labelNames: ['month', label],
-    samplesOf: ({ month }) => month?.[kind].map((one) => [one[figure], { month: month.month, [label]: one.code }]),
+    samplesOf: ({ month }) =>
+      month?.[kind].map((one) => [one[figure], { month: month.month, [label]: one.code }]),
   };
 };
 

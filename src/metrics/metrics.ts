@@ -90,7 +90,11 @@ function createObserver(
     buckets: RUN_BUCKETS_S,
     registers: [registry],
   });
-  const waits = histogram('task_wait_seconds', 'Time that a due task waited until it was claimed', WAIT_BUCKETS_S);
+  const waits = histogram(
+    'task_wait_seconds',
+    'Time that a due task waited until it was claimed',
+    WAIT_BUCKETS_S,
+  );
   const runs = histogram('task_run_seconds', 'Time of the transaction in which tasks ended', RUN_BUCKETS_S);
   // Prometheus does not see the first event as an increase if the series begins with it. So each series begins at 0.
   for (const state of ['COMPLETE', 'COMPLETE_WITH_EXCEPTIONS']) completions.inc({ state }, 0);

@@ -26,7 +26,8 @@ export function followRoute(request: Request): () => string | null {
     get: () => route,
     set: (matched: typeof route) => {
       route = matched;
-      if (typeof matched?.path === 'string') pattern = (request.baseUrl + matched.path).replace(TRAILING_SLASH, '');
+      if (typeof matched?.path === 'string')
+        pattern = (request.baseUrl + matched.path).replace(TRAILING_SLASH, '');
     },
   });
   const patternOf = () => pattern;

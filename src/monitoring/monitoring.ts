@@ -5,9 +5,9 @@ import type { Leadership } from '../metrics/cluster-figures.ts';
 import { createRequestCounter, type RequestCounter } from '../metrics/http.ts';
 import { createMetrics, type Metrics } from '../metrics/metrics.ts';
 import type { Observer } from '../metrics/observer.ts';
-import { withTimeout } from '../metrics/with-timeout.ts';
 import { registerPlatform } from '../metrics/platform.ts';
 import { type CountedPush, countPushes } from '../metrics/pushes.ts';
+import { withTimeout } from '../metrics/with-timeout.ts';
 import { type BackgroundJob, LEADER_NAME } from '../scheduler/scheduler.ts';
 import { readPoolFigures } from '../store/pool-figures.ts';
 import type { Sql } from '../store/sql.ts';
@@ -92,7 +92,11 @@ export function createMonitoring(dependencies: MonitoringDependencies): Monitori
       ]),
       // A job of its own, so that this slow reading does not delay the others.
       readRegularly('read the month in yuan', metrics.figures, [
-        { name: 'the month in yuan', everyMs: MONTH_FACTOR * everyMs, read: () => readMonth(monitoringStore) },
+        {
+          name: 'the month in yuan',
+          everyMs: MONTH_FACTOR * everyMs,
+          read: () => readMonth(monitoringStore),
+        },
       ]),
     ],
   };

@@ -32,7 +32,8 @@ export function findForgottenPushes(everyMs = RUN_EVERY_MS): SchedulerJob {
       for (const { pushId } of withExceptions.slice(0, COMPARED_MAX))
         if (await hasChangedSinceCompletion(store, pushId)) await openPushes(store, [pushId]);
       // Continue after the last compared push, or after the page. After the oldest page, `lastPushId` is null.
-      beforePushId = withExceptions.length > COMPARED_MAX ? withExceptions[COMPARED_MAX - 1]!.pushId : lastPushId;
+      beforePushId =
+        withExceptions.length > COMPARED_MAX ? withExceptions[COMPARED_MAX - 1]!.pushId : lastPushId;
     },
   };
 }

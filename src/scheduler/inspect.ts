@@ -1,6 +1,6 @@
 /**
- * Starts the inspection at regular intervals (INV-1). The scheduler does not wait for its end, so that its lease and the
- * scan for due work continue. Only one inspection runs at a time.
+ * Starts the inspection at regular intervals (INV-1). The scheduler does not wait for its end, so that its lease and
+ * the scan for due work continue. Only one inspection runs at a time.
  */
 import type { Engine } from '../tasks/engine.ts';
 import type { BackgroundJob } from './scheduler.ts';

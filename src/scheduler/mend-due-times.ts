@@ -35,5 +35,9 @@ function longestWaitMs(stage: StageName): number {
   const { attemptsMax, backOff } = routeOf(stage);
   const largestRandom = 1;
   const [, largestFactor] = OUTAGE_PAUSE_SPREAD;
-  return Math.max(backOff(attemptsMax, largestRandom), OUTAGE_PAUSE_MAX_MS * largestFactor, OTHER_WAIT_MAX_MS);
+  return Math.max(
+    backOff(attemptsMax, largestRandom),
+    OUTAGE_PAUSE_MAX_MS * largestFactor,
+    OTHER_WAIT_MAX_MS,
+  );
 }

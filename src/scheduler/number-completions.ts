@@ -55,7 +55,10 @@ export function numberCompletions(options: CompletionOptions): SchedulerJob {
 }
 
 /** Returns the push after which the next run starts. After the last push it starts from the beginning. */
-function nextStart(open: readonly { pushId: string }[], maybeComplete: readonly { pushId: string }[]): string {
+function nextStart(
+  open: readonly { pushId: string }[],
+  maybeComplete: readonly { pushId: string }[],
+): string {
   if (maybeComplete.length > EXAMINED_MAX) return maybeComplete[EXAMINED_MAX - 1]!.pushId;
   return open.length === PUSHES_PER_RUN_MAX ? open.at(-1)!.pushId : BEFORE_FIRST_PUSH;
 }

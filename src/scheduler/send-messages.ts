@@ -13,7 +13,7 @@
 import { exponentialBackOff } from '../domain/back-off.ts';
 import { Failure } from '../errors.ts';
 import type { Wording } from '../messages/compose.ts';
-import { type SendResult, deliver, SEND_TIMEOUT_MS } from '../messages/deliver.ts';
+import { deliver, SEND_TIMEOUT_MS, type SendResult } from '../messages/deliver.ts';
 import { FORMATS, type Webhook } from '../messages/formats.ts';
 import type { News } from '../messages/news.ts';
 import {

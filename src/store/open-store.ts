@@ -58,7 +58,10 @@ function isRefusal(error: unknown): boolean {
   return error instanceof Error && 'errno' in error && REFUSAL_ERRNOS.has(error.errno);
 }
 
-const TLS_SETTINGS = { howToEnable: 'set ROOFTALLY_DATABASE_TLS=required', caFile: 'ROOFTALLY_DATABASE_CA_FILE' };
+const TLS_SETTINGS = {
+  howToEnable: 'set ROOFTALLY_DATABASE_TLS=required',
+  caFile: 'ROOFTALLY_DATABASE_CA_FILE',
+};
 
 function notReady(cause: unknown, isUnreachable: boolean): Failure {
   const reason = textOf(cause);

@@ -81,13 +81,11 @@ function postponeUnrecorded(task: ClaimedTask, recordingError: unknown): TaskRes
  */
 export function reportUnexpected(engine: Engine, tasks: readonly ClaimedTask[], thrown: unknown): void {
   if (tasks.length > 1 && infrastructureFaultOf(thrown) === 'outage') {
-    engine.observer.warn(
-      `${tasks[0]!.stage}: ${tasks.length} tasks wait for the end of an outage`,
-      thrown,
-    );
+    engine.observer.warn(`${tasks[0]!.stage}: ${tasks.length} tasks wait for the end of an outage`, thrown);
     return;
   }
-  const isExpected = thrown instanceof BusyError || (thrown instanceof Failure && thrown.affects !== 'platform');
+  const isExpected =
+    thrown instanceof BusyError || (thrown instanceof Failure && thrown.affects !== 'platform');
   if (isExpected) return;
   for (const { stage, taskCode, taskData } of tasks)
     engine.observer.warn(`${stage} ${taskCode}`, thrown, parentTraceOf(taskData));

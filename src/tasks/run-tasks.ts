@@ -78,7 +78,9 @@ export async function runTasks(
   );
   await wakeSlots(engine, runnable, lost);
   const ended = await waitUntilEnded(engine, runnable, lost, waitMaxMs);
-  return summarise(selected.map((task) => itemOf(task, skipReasons.get(task.id) ?? null, ended.get(task.id))));
+  return summarise(
+    selected.map((task) => itemOf(task, skipReasons.get(task.id) ?? null, ended.get(task.id))),
+  );
 }
 
 /**
@@ -181,7 +183,9 @@ async function waitUntilEnded(
   lost: ReadonlyMap<string, LostTask>,
   waitMaxMs: number,
 ): Promise<ReadonlyMap<string, TaskRow>> {
-  const attemptsBefore = new Map(tasks.map((task) => [task.id, task.runningAttempt - (lost.has(task.id) ? 1 : 0)]));
+  const attemptsBefore = new Map(
+    tasks.map((task) => [task.id, task.runningAttempt - (lost.has(task.id) ? 1 : 0)]),
+  );
   const ended = new Map<string, TaskRow>();
   const deadlineMs = monotonicMs() + waitMaxMs;
   while (ended.size < tasks.length && monotonicMs() < deadlineMs && !engine.stopping.aborted) {

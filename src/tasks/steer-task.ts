@@ -36,7 +36,10 @@ export interface SteerCommand {
 
 /** The size of the column in the audit table. The task itself keeps a longer text. */
 const AUDIT_REASON_MAX = 500;
-const REFUSED_AS_ENDED: SteerOutcome = { kind: 'refused', reason: { en: 'The task has ended.', zh: '该任务已结束。' } };
+const REFUSED_AS_ENDED: SteerOutcome = {
+  kind: 'refused',
+  reason: { en: 'The task has ended.', zh: '该任务已结束。' },
+};
 
 export async function stopTask(engine: Engine, command: SteerCommand): Promise<SteerOutcome> {
   // The row of a running task is locked by its worker. So the request is written to another table, without waiting for

@@ -160,7 +160,11 @@ describe('actors: claiming account tasks', () => {
       const world = await makeComparedWorld();
       const claimed = await claim(stages, STAGE, world.partnerOrgId);
       await requestStop(store, claimed.tasks[0]!.id, 'test');
-      await runRound(turnOf(claimed), workOf(claimed), [], { begun: false, slot: null, triedNextStages: false });
+      await runRound(turnOf(claimed), workOf(claimed), [], {
+        begun: false,
+        slot: null,
+        triedNextStages: false,
+      });
       expect(await readTask(store, world.codes[0]!)).to.include({
         status: TaskStatus.PENDING,
         activation: Activation.STOPPED,
@@ -258,7 +262,11 @@ describe('actors: claiming account tasks', () => {
     it('ACC-2 the result is written if the slot and the task are unchanged since the claim', async () => {
       const world = await makeComparedWorld();
       const claimed = await claim(stages, STAGE, world.partnerOrgId);
-      await runRound(turnOf(claimed), workOf(claimed), [], { begun: false, slot: null, triedNextStages: false });
+      await runRound(turnOf(claimed), workOf(claimed), [], {
+        begun: false,
+        slot: null,
+        triedNextStages: false,
+      });
       expect(await statusOf(store, world.codes[0]!)).to.equal('SUCCESS');
       expect(await statuses(world)).to.deep.equal(['PAYABLE']);
       expect(await outcomeCount(world)).to.equal(1);

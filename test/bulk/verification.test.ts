@@ -6,6 +6,7 @@
 import { expect } from 'chai';
 import { bulkActionActor } from '../../actors/bulk-action.ts';
 import { createPreview } from '../../src/bulk/create-preview.ts';
+import { resumeBulkAction } from '../../src/bulk/resume-action.ts';
 import { startBulkAction } from '../../src/bulk/start-action.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { Failure } from '../../src/errors.ts';
@@ -24,6 +25,7 @@ import {
 import { Store, type Transaction } from '../../src/store/transaction.ts';
 import { withProcessClock } from '../support/clock.ts';
 import { listAudit } from '../support/control-plane.ts';
+import { makeEngine } from '../support/engine.ts';
 import { type Columns, changeRow, insertRows } from '../support/factory.ts';
 import {
   FEBRUARY,
@@ -281,6 +283,29 @@ describe('bulk: verification', () => {
     await work();
     expect(await show(id)).to.deep.include({ state: 'DONE', done: { items: 3, amount: '360.00' } });
     expect((await post(`/${id}/resume`)).status).to.equal(409);
+  });
+
+  it('BLK-2 resuming a failed action wakes its stage, but is refused while its task has attempts left', async () => {
+    const { id } = await preview();
+    await start(id);
+    const taskCode = `BULK:${id}`;
+    const { waker } = world.store;
+    const { engine } = makeEngine(world.store);
+    const woken: string[] = [];
+    world.store.waker = { wakeStage: (stage, partnerOrgId) => void woken.push(`${stage}/${partnerOrgId}`) };
+    try {
+      for (const [retryCount, kind] of [
+        [7, 'refused'],
+        [8, 'done'],
+      ] as const) {
+        await changeTasks(world.store, { taskCode }, { status: TaskStatus.FAILED, retryCount });
+        expect(await resumeBulkAction(engine, { taskCode, actor: 'Lin' })).to.include({ kind });
+      }
+    } finally {
+      world.store.waker = waker;
+    }
+    expect(woken).to.deep.equal(['bulk-action/0']);
+    expect((await listAudit(world.store)).at(-1)).to.include({ actor: 'Lin', target: taskCode });
   });
 
   it('BLK-2 if one bill causes a step to fail, only this bill is left out', async () => {

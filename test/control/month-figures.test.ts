@@ -131,6 +131,7 @@ describe('control: a month with bills in every state', () => {
     expect(month.month).to.equal(MAY);
     expect(month.received).to.deep.include.members([
       { code: 'PAYABLE', bills: 2, rent: 70 },
+      { code: 'IN_PAYMENT', bills: 2, rent: 23 },
       { code: 'PROCESSING', bills: 0, rent: 0 },
     ]);
     expect(month.stuck).to.deep.equal([

@@ -1,6 +1,14 @@
+import { EventEmitter } from 'node:events';
+import { mock } from 'node:test';
 import { expect } from 'chai';
 import type { Redis } from 'ioredis';
-import { checkRedis, openRedis, type RedisAddress, readRedisMemory } from '../../src/leases/redis.ts';
+import {
+  checkRedis,
+  openRedis,
+  pingByWriting,
+  type RedisAddress,
+  readRedisMemory,
+} from '../../src/leases/redis.ts';
 import { withStoppedClock } from '../support/clock.ts';
 
 describe('connections to Redis', () => {
@@ -69,5 +77,37 @@ describe('connections to Redis', () => {
         withInfo('redis_version:7.2.4', 'valkey_version:8.1.0', 'maxmemory_policy:noeviction'),
       ),
     ).to.equal('8.1.0, noeviction');
+  });
+
+  it('RUN-3 wrong credentials end the start at once; after other errors it waits 15 seconds', async () => {
+    for (const [message, tls, retryable, advice] of [
+      ['WRONGPASS', false, false, 'user and password'],
+      ['NOAUTH', false, false, 'user and password'],
+      ['NOPERM', false, false, 'user and password'],
+      ['ERR invalid password', false, false, 'user and password'],
+      ['ECONNRESET', false, true, 'with rediss://'],
+      ['ECONNRESET', true, true, 'with redis://'],
+    ] as const) {
+      const redis = Object.assign(new EventEmitter(), { options: { tls } });
+      mock.timers.enable({ apis: ['setTimeout'] });
+      const checked = checkRedis(redis as unknown as Redis).catch((error) => error);
+      mock.timers.tick(14_999);
+      redis.emit('error', new Error(message));
+      mock.timers.tick(1);
+      const failure = await checked.finally(() => mock.timers.reset());
+      expect(failure).to.include({ code: 'REDIS_NOT_READY', retryable, affects: 'platform' });
+      expect(failure.message).to.include(message).and.include(advice);
+      expect(redis.eventNames()).to.deep.equal([]);
+    }
+  });
+
+  it('RUN-3 an unknown eviction policy is refused, and an address with sentinels uses database 0 by default', async () => {
+    expect(await checkRedis(withInfo()).catch(String)).to.include('maxmemory-policy is unknown');
+    expect(optionsOf({ redisUrl: 'redis+sentinel://127.0.0.1:1/main' }).db).to.equal(0);
+  });
+
+  it('the health check writes a key under the prefix, which expires after a second', async () => {
+    const redis = { set: async (...command: unknown[]) => command } as unknown as Redis;
+    expect(await pingByWriting(redis, 'p').ping()).to.deep.equal(['p:ping', '', 'PX', 1_000]);
   });
 });

@@ -156,4 +156,12 @@ describe('the log', () => {
       await (await fetch(`http://127.0.0.1:${(server.address() as AddressInfo).port}/${status}`)).text();
     expect(log.lines.map(({ level }) => level)).to.deep.equal([40, 50, 50]);
   });
+
+  it('lines name the program and the process, and those below the level are left out', () => {
+    log.logger.debug('hidden');
+    log.logger.info('shown');
+    expect(log.lines.map(({ time: _time, ...line }) => line)).to.deep.equal([
+      { level: 30, name: 'rooftally', worker: 'test', msg: 'shown' },
+    ]);
+  });
 });

@@ -306,4 +306,93 @@ describe('messages: formats', () => {
       void response.writeHead(307, { location: second.webhook.url }).end();
     expect([(await deliverTest(first.webhook, EN)).outcome, second.asked]).to.deep.equal(['refused', 0]);
   });
+
+  it('MSG-2 each format has the title, all lines and the link, in the language of the message', () => {
+    const message = {
+      title: 'T',
+      lines: [
+        { text: 'a', url: null },
+        { text: 'b', url: 'U' },
+      ],
+    };
+    for (const [language, open, locale] of [
+      ['en', 'Open', 'en_us'],
+      ['zh', '查看', 'zh_cn'],
+    ] as const) {
+      const bodyOf = (kind: WebhookKind) => {
+        const outgoing = { id: '1', message, language, type: 'test', data: { more: 1 } };
+        const { url, body } = FORMATS[kind].write(
+          outgoing,
+          { name: 'n', kind, url: 'unsigned', secret: null },
+          1_000,
+        );
+        expect(url).to.equal('unsigned');
+        return JSON.parse(body);
+      };
+      expect(bodyOf('dingtalk').markdown).to.deep.equal({
+        title: 'T',
+        text: `#### T\n\na\n\nb [${open}](U)`,
+      });
+      expect(bodyOf('wecom').markdown).to.deep.equal({ content: `**T**\na\nb [${open}](U)` });
+      const content = [
+        [{ tag: 'text', text: 'a' }],
+        [
+          { tag: 'text', text: 'b' },
+          { tag: 'a', text: ` ${open}`, href: 'U' },
+        ],
+      ];
+      expect(bodyOf('feishu')).to.deep.equal({
+        msg_type: 'post',
+        content: { post: { [locale]: { title: 'T', content } } },
+      });
+      expect(bodyOf('json')).to.deep.equal({
+        type: 'test',
+        timestamp: '1970-01-01T00:00:01.000Z',
+        data: { title: 'T', text: 'a\nb', more: 1 },
+      });
+    }
+  });
+
+  it('MSG-2 the lines of a list have their own figures and links', () => {
+    expect(
+      composeMessage([pushNews(), pushNews({ pushId: '1', exceptions: 2 })], ZH, 1).lines.slice(1),
+    ).to.deep.equal([
+      { text: '青耕，推送 1002：1,200 条账单中 12 条异常', url: `${ZH.publicUrl}/console/pushes/1002` },
+      { text: '另有 1 次推送', url: `${ZH.publicUrl}/console/pushes` },
+    ]);
+    const checks = ['X', 'Y'].map((code) => ({ code, found: 3, fresh: 2, broken: code === 'Y' }));
+    const news: News[] = [{ kind: 'FINDINGS', rules: checks }];
+    expect(
+      composeMessage(news, ZH, 1)
+        .lines.slice(0, 2)
+        .map(({ text }) => text),
+    ).to.deep.equal(['X：3 处（新增 2 处）', '另有 1 项检查']);
+    expect(contentOf(news).data).to.nested.include({ 'rules[1].broken': true });
+  });
+
+  it('MSG-1 a receiver has ten seconds, and only 64 KiB of its response are read', async () => {
+    const webhook = { name: 'a', kind: 'json', url: 'https://a.example', secret: null } as const;
+    let kibibytes = 0;
+    function* endless() {
+      while (++kibibytes < 1_000) yield new Uint8Array(1_024);
+    }
+    const timeout = mock.method(AbortSignal, 'timeout');
+    const fetched = mock.method(globalThis, 'fetch', async () => ({ status: 200, body: endless() }));
+    try {
+      expect(await deliverTest(webhook, EN)).to.deep.equal({
+        outcome: 'delivered',
+        answer: 'HTTP 200',
+        hasResponded: true,
+      });
+      expect([kibibytes, timeout.mock.calls[0]!.arguments[0]]).to.deep.equal([64, 10_000]);
+      fetched.mock.mockImplementation(() => Promise.reject(new DOMException('', 'TimeoutError')));
+      expect(await deliverTest(webhook, EN)).to.deep.equal({
+        outcome: 'unclear',
+        answer: 'no answer within 10 s',
+        hasResponded: false,
+      });
+    } finally {
+      mock.reset();
+    }
+  });
 });

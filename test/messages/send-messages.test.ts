@@ -2,11 +2,16 @@
  * Messages are stored in the same transaction as their event, sent outside of any transaction, and never lost
  * (MSG-1).
  */
+
+import { mock } from 'node:test';
 import { expect } from 'chai';
+import { readConfig } from '../../config/config.ts';
 import type { RuleResult } from '../../src/domain/inspection.ts';
 import { Place } from '../../src/domain/place.ts';
+import { rules as allRules } from '../../src/invariants/all.ts';
 import { inspect } from '../../src/invariants/inspect.ts';
 import type { InvariantRule } from '../../src/invariants/rule.ts';
+import { buildJobs } from '../../src/main.ts';
 import { announceFindings, announcePush } from '../../src/messages/announce.ts';
 import { readMessages } from '../../src/monitoring/figures.ts';
 import { forgetMessages } from '../../src/scheduler/forget-messages.ts';
@@ -14,6 +19,7 @@ import { numberCompletions } from '../../src/scheduler/number-completions.ts';
 import type { BackgroundJob } from '../../src/scheduler/scheduler.ts';
 import { sendMessages } from '../../src/scheduler/send-messages.ts';
 import { ReportedFinding } from '../../src/store/entities/message.ts';
+import { findLatestInspection } from '../../src/store/invariants/inspections.ts';
 import {
   finishBatch,
   hasOtherMessages,
@@ -214,6 +220,24 @@ describe('messages: sending', () => {
     expect(await told()).to.deep.equal([['Overpaid bills: 2 (1 new)', 'Stuck tasks: this check failed']]);
     await look(rule('OVERPAID', 'a'), rule('TASK_STUCK', 'breaks'));
     expect(await told(), 'came and went').to.deep.equal([]);
+  });
+
+  it('MSG-1 INV-1 the scheduler’s inspection reports its findings, and after a full one checks only changes', async () => {
+    const config = readConfig({
+      DATABASE_URL: testStore.databaseUrl,
+      REDIS_URL: 'redis://a',
+      ROOFTALLY_WEBHOOKS: 'finance=json:https://example.com/hook',
+    });
+    const jobs = buildJobs(config, { store, monitoring: { jobs: [] } } as never, {} as never);
+    const job = jobs.find(({ name }) => name === 'inspect')!;
+    await inspect(store, [], { trigger: 'HAND' });
+    for (const rule of allRules) mock.method(rule, 'find', () => Promise.reject(new Error('broken')));
+    await job
+      .runOnce(test.engine)
+      .then(job.settled)
+      .finally(() => mock.reset());
+    expect(await waiting()).to.deep.equal([['finance', 1]]);
+    expect(await findLatestInspection(store)).to.include({ trigger: 'SCHEDULE', scope: 'CHANGES' });
   });
 
   it('MSG-1 MSG-2 events within the interval are combined into one message', async () => {

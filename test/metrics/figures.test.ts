@@ -13,12 +13,14 @@ import type { Sql } from '../../src/store/sql.ts';
 import { tryLead } from '../../src/store/tasks/leaders.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { withStoppedClock } from '../support/clock.ts';
-import { openTestStore, type TestStore } from '../support/database.ts';
-import { makeSlots, makeTask, makeTasks } from '../support/engine.ts';
+import { openTestStore, type TestStore, withRollback } from '../support/database.ts';
+import { makeEngine, makeSlots, makeTask, makeTasks } from '../support/engine.ts';
 import { changeRow, insertRow, insertRows, makePartner } from '../support/factory.ts';
 import { setStagePaused } from '../support/stage-pauses.ts';
 import {
   Handovers,
+  InspectionResults,
+  InspectionRuns,
   Leaders,
   OpenPushes,
   Partners,
@@ -140,6 +142,71 @@ describe('metrics: queries', () => {
     expect(endedS).to.be.closeTo(Date.now() / 1_000, HOUR_S);
     expect(found).to.have.length(rules.length);
     expect(found[0]).to.deep.include({ findings: 0, broken: false });
+  });
+
+  it('MON-1 each rule has its own number of findings, and only a rule that could not be checked is broken', () =>
+    withRollback(store, async (tx) => {
+      await insertRow(tx, InspectionRuns, {
+        id: 9_000,
+        run_trigger: 'HAND',
+        ended_time: '2033-05-18 03:33:20',
+      });
+      await insertRows(tx, InspectionResults, [
+        { run_id: 9_000, rule_code: 'A', outcome: 'FINDINGS', finding_count: 3 },
+        { run_id: 9_000, rule_code: 'B', outcome: 'BROKEN', finding_count: 0 },
+      ]);
+      expect((await readInspection(tx)).inspection).to.deep.equal({
+        endedS: 2_000_000_000,
+        rules: [
+          { rule: 'A', findings: 3, broken: false },
+          { rule: 'B', findings: 0, broken: true },
+        ],
+      });
+    }));
+
+  it('MON-1 a stage without work has its task type, and 0 for every figure', async () => {
+    expect(await stageOf('bulk-action')).to.deep.equal({
+      stage: 'bulk-action',
+      taskType: 'BULK_ACTION',
+      waiting: 0,
+      running: 0,
+      failed: 0,
+      oldestS: 0,
+      pausedOldestS: 0,
+      pausedS: 0,
+      outageTasks: 0,
+      outageS: 0,
+    });
+  });
+
+  it('MON-3 MON-6 every figure is read: those of the servers at every third interval, the month at every twelfth', () =>
+    withStoppedClock(async (setMs) => {
+      const { jobs, figures } = monitor(store, { info: async () => '' } as never);
+      const { engine } = makeEngine(store);
+      const readAt: Record<string, number[]> = {};
+      const intervals = [0, 1, 2, 3, 11, 12];
+      for (const interval of intervals) {
+        setMs(interval * 5_000);
+        figures.update = (parts) => {
+          for (const name of Object.keys(parts)) readAt[name] = [...(readAt[name] ?? []), interval];
+        };
+        for (const job of jobs) await job.runOnce(engine).then(job.settled);
+      }
+      expect(readAt).to.deep.equal({
+        stages: intervals,
+        pausedPartners: intervals,
+        largestBacklogs: intervals,
+        inspection: intervals,
+        messages: intervals,
+        redisMemory: [0, 3, 11],
+        historyLength: [0, 3, 11],
+        month: [0, 12],
+      });
+    }));
+
+  it('MON-5 a Redis that answers a ping but refuses writes is reported as down', async () => {
+    const full = { ping: async () => 'PONG', set: () => Promise.reject(new Error('OOM')) };
+    expect((await scrape(store, full as never)).split('\n')).to.include('rooftally_redis_up 0');
   });
 
   it('RET-1 the history length is that of InnoDB', async () => {

@@ -1,3 +1,4 @@
+import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { mock } from 'node:test';
 import { expect } from 'chai';
 import type { Request, Response } from 'express';
@@ -304,5 +305,62 @@ describe('metrics: figures of one process', () => {
         `{route="${route}",method="${method}",status="409"} 1`,
       );
     }
+  });
+
+  it('MON-6 counters begin at 0, so that their panels have data before the first event', async () => {
+    countPushes(metrics.registry);
+    for (const [name, series] of [
+      ['pushes_total', 8],
+      ['push_rows_total', 2],
+      ['push_rent_yuan_total', 2],
+      ['push_completions_total', 2],
+      ['task_ends_total', 3 * STAGES.length],
+      ['fenced_writes_total', STAGES.length],
+      ['task_rescues_total', STAGES.length],
+    ] as const)
+      expect(await linesOf(metrics, `${name}.* 0$`), name).to.have.length(series);
+  });
+
+  it('waiting and running times are separate, and a negative wait counts as 0', async () => {
+    metrics.observer.claimed('bill-station', 3, [-500, 1_000, 2_000]);
+    metrics.observer.ended('bill-station', 'succeeded', 3, 7_000);
+    expect(await counted('task_.*_seconds_(sum|count)')).to.have.members([
+      'rooftally_task_wait_seconds_sum{stage="bill-station"} 3',
+      'rooftally_task_wait_seconds_count{stage="bill-station"} 3',
+      'rooftally_task_run_seconds_sum{stage="bill-station"} 7',
+      'rooftally_task_run_seconds_count{stage="bill-station"} 1',
+    ]);
+  });
+
+  it('the delay of the event loop is its 99th percentile in seconds, since the last scrape', async () => {
+    const histogram = Object.getPrototypeOf(monitorEventLoopDelay());
+    mock.getter(histogram, 'mean', () => 1);
+    mock.method(histogram, 'percentile', (percent: number) => percent * 1_000_000);
+    const reset = mock.method(histogram, 'reset');
+    try {
+      expect(await metrics.registry.getSingleMetricAsString('rooftally_event_loop_lag_seconds')).to.match(
+        / 0\.099$/,
+      );
+      expect(reset.mock.callCount()).to.equal(1);
+    } finally {
+      mock.reset();
+    }
+  });
+
+  it('MON-5 before the first inspection no end time is exported, which would look overdue', async () => {
+    metrics.figures.update({ inspection: { endedS: null, rules: [] }, pausedPartners: 0, historyLength: 0 });
+    expect(await linesOf(metrics, '(inspection|partners|innodb)')).to.have.members([
+      'rooftally_partners_paused 0',
+      'rooftally_innodb_history_length 0',
+    ]);
+  });
+
+  it('MON-1 a former leader does not export figures that it finished reading after another was elected', async () => {
+    const answers: Leadership[] = ['own', 'of another', 'unknown'];
+    const { figures } = createMetrics({ readLeadership: async () => answers.shift()!, onWarning: () => {} });
+    await figures.read();
+    await figures.read();
+    figures.update({ pausedPartners: 1 });
+    expect(await figures.read()).to.deep.equal({});
   });
 });

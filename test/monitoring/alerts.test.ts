@@ -333,34 +333,75 @@ const CASES: Readonly<Record<string, AlertCases>> = {
   },
 };
 
+/** Missing for a minute, as when the leader changes. */
+const withGap = (value: number) => `${value} stale _ ${always(value)}`;
+const atOtherStage = (series: string) => series.replace('income-diff', 'bill-station');
+const PAGE = 'severity="page"';
+const TICKET = 'severity="ticket"';
+const OF_STAGE = 'stage="income-diff"';
+
+/** The smallest cause of each alert, present from minute 0 on. */
+const SMALLEST_CAUSES: readonly [alert: string, firesAtMinute: number, labels: string, series: Series][] = [
+  ['ProcessDown', 2, `${PAGE},instance="a"`, ofPods('up', always(0))],
+  ['DatabaseDown', 1, PAGE, { [leader('database_up')]: always(0) }],
+  ['DatabaseRefusesWork', 1, `${PAGE},${OF_STAGE}`, { [OUTAGE_S]: withGap(301) }],
+  ['DatabasePoolFull', 3, `${PAGE},instance="a"`, { [leader('database_connection_waits')]: always(1) }],
+  ['RedisDown', 1, PAGE, { [REDIS_USED]: withGap(901), [leader('redis_memory_max_bytes')]: withGap(1_000) }],
+  ['SchedulerMissing', 2, PAGE, { [WAITING]: '', [FAILED]: '' }],
+  [
+    'StageStandsStill',
+    2,
+    `${PAGE},${OF_STAGE}`,
+    {
+      [OLDEST]: withGap(601),
+      [ENDS]: always(7),
+      // None of these may hide it.
+      [ENDS.replace('succeeded', 'failed')]: growing(1),
+      [atOtherStage(ENDS)]: growing(1),
+      [atOtherStage(OUTAGE_TASKS)]: always(1),
+    },
+  ],
+  ['PauseForgotten', 0, `${TICKET},${OF_STAGE}`, { [PAUSED]: withGap(3_601) }],
+  ['PauseForgotten', 0, `${TICKET},${OF_STAGE}`, { [PAUSED_PARTNER]: withGap(86_401) }],
+  ['TasksFailed', 15, `${TICKET},${OF_STAGE}`, { [FAILED]: withGap(1), [OUTAGE_TASKS]: always(1) }],
+  ['TotalsDoNotMatch', 1, `${PAGE},rule="OVERPAID"`, { [FINDINGS]: withGap(1) }],
+  ['InspectionMissing', 15, `${TICKET},rule="OVERPAID"`, { [BROKEN]: withGap(1) }],
+  ['InspectionMissing', 15.5, TICKET, { [INSPECTED]: withGap(-3_600) }],
+  ['RequestsFail', 0, `${TICKET},route="/api/v1/pushes"`, { [errors(500)]: always(1) }],
+];
+
 describe('alerts', () => {
   const folder = mkdtempSync(join(tmpdir(), 'rooftally-alerts-'));
   after(() => rmSync(folder, { recursive: true }));
   const rules = readFileSync(RULES_FILE, 'utf8');
   const names = [...rules.matchAll(/alert: (\w+)/g)].map(([, name]) => name!);
 
-  async function expectAlerts({ what, series, atMinute }: Case, expected: readonly string[]): Promise<void> {
+  /** Runs one simulation for each scenario. `checks` are entries of promtool's `promql_expr_test`. */
+  async function simulate(
+    scenarios: readonly { what: string; series: Series; checks: object[] }[],
+  ): Promise<void> {
     const file = join(folder, 'test.yml');
-    const input = Object.entries({ ...HEALTHY, ...series }).filter(([, values]) => values !== '');
-    const group = {
+    const tests = scenarios.map(({ what, series, checks }) => ({
+      name: what,
       interval: EVERY,
-      input_series: input.map(([name, values]) => ({ series: name, values })),
-      promql_expr_test: [
-        {
-          expr: 'count by (alertname) (ALERTS{alertstate="firing"}) > bool 0',
-          eval_time: `${atMinute}m`,
-          exp_samples: expected.map((alertname) => ({ labels: `{alertname="${alertname}"}`, value: 1 })),
-        },
-      ],
-    };
-    writeFileSync(
-      file,
-      JSON.stringify({ rule_files: [RULES_FILE], evaluation_interval: EVERY, tests: [group] }),
-    );
-    await promtool('test', 'rules', file).catch((error: Error) => {
-      throw new Error(`${what}: ${error.message}`);
-    });
+      input_series: Object.entries({ ...HEALTHY, ...series })
+        .filter(([, values]) => values !== '')
+        .map(([name, values]) => ({ series: name, values })),
+      promql_expr_test: checks,
+    }));
+    writeFileSync(file, JSON.stringify({ rule_files: [RULES_FILE], evaluation_interval: EVERY, tests }));
+    await promtool('test', 'rules', file);
   }
+
+  /** Checks that exactly these alerts fire, among those with the given labels. */
+  const firing = (atMinute: number, expected: readonly string[], labels = '') => ({
+    expr: `count by (alertname) (ALERTS{alertstate="firing",${labels}}) > bool 0`,
+    eval_time: `${atMinute * 60}s`,
+    exp_samples: expected.map((alertname) => ({ labels: `{alertname="${alertname}"}`, value: 1 })),
+  });
+
+  const expectAlerts = ({ what, series, atMinute }: Case, expected: readonly string[]) =>
+    simulate([{ what, series, checks: [firing(atMinute, expected)] }]);
 
   before(async function () {
     this.timeout(600_000);
@@ -387,4 +428,49 @@ describe('alerts', () => {
       it(`MON-5 ${name} fires, and no other alert: ${one.what}`, () => expectAlerts(one, [name]));
     for (const one of silent) it(`MON-5 ${name} does not fire: ${one.what}`, () => expectAlerts(one, []));
   }
+
+  it('MON-5 each alert fires for its smallest cause, not before its time, with its severity and subject', () =>
+    simulate(
+      SMALLEST_CAUSES.map(([what, minute, labels, series]) => ({
+        what,
+        series,
+        checks: [
+          ...(minute === 0 ? [] : [firing(minute - 0.5, [])]),
+          firing(minute, [`Rooftally${what}`], labels),
+          firing(minute + 1, [`Rooftally${what}`]),
+        ],
+      })),
+    ));
+
+  it('MON-5 figures at their limits raise no alert, even if two processes export them; nor do other programs', () => {
+    const limits = {
+      [OUTAGE_S]: 300,
+      [OLDEST]: 600,
+      [PAUSED]: 3_600,
+      [PAUSED_PARTNER]: 86_400,
+      [REDIS_USED]: 900,
+    };
+    const twice = Object.entries(limits).flatMap(([name, value]) => [
+      [name, always(value)],
+      [name.replace('"a"', '"b"'), always(value)],
+    ]);
+    const series = { ...Object.fromEntries(twice), [ENDS]: always(7), 'up{job="other"}': always(0) };
+    return expectAlerts({ what: 'at the limits', series, atMinute: 3 }, []);
+  });
+
+  it('MON-5 if one process cannot reach Redis, the consequences raise no further alert', () => {
+    const series = { [leader('redis_up')]: always(0), [OUTAGE_S]: always(900) };
+    return expectAlerts({ what: 'one process', series, atMinute: 3 }, ['RooftallyRedisDown']);
+  });
+
+  it('MON-5 a further failed request is reported for ten minutes, and a finished task shows progress for as long', () => {
+    const growsAtMinute12 = `1x23 ${always(2)}`;
+    const series = { [errors(500)]: growsAtMinute12, [ENDS]: growsAtMinute12, [OLDEST]: always(900) };
+    const checks = [
+      firing(21, ['RooftallyRequestsFail']),
+      firing(23, []),
+      firing(24, ['RooftallyStageStandsStill']),
+    ];
+    return simulate([{ what: 'one event', series, checks }]);
+  });
 });

@@ -7,7 +7,10 @@ import { join, resolve } from 'node:path';
 import { expect } from 'chai';
 import { parse } from 'yaml';
 import { z } from 'zod';
+import { readConfig } from '../../config/config.ts';
 import { dashboards } from '../../deploy/grafana/source/all.ts';
+import { createMetrics } from '../../src/metrics/metrics.ts';
+import { registerPlatform } from '../../src/metrics/platform.ts';
 import { createMonitoring, type MonitoringDependencies } from '../../src/monitoring/monitoring.ts';
 import { composeConfig } from '../support/docker-compose.ts';
 import { FULL_RUN } from '../support/full-run.ts';
@@ -20,11 +23,16 @@ const readYaml = (path: string): unknown =>
 interface Service {
   readonly command?: readonly string[];
   readonly depends_on?: object;
+  readonly healthcheck?: { readonly test: readonly string[] };
+  readonly stop_grace_period?: string;
   readonly environment?: Readonly<Record<string, string>>;
   readonly volumes?: readonly string[];
   readonly ports?: readonly string[];
 }
-const { services } = readYaml('compose.yaml') as { services: Record<string, Service> };
+const { services, volumes } = readYaml('compose.yaml') as {
+  volumes: object;
+  services: Record<string, Service>;
+};
 const OURS = ['api', 'worker', 'scheduler'];
 
 const prometheus = readYaml('deploy/prometheus/prometheus.yml') as {
@@ -102,6 +110,60 @@ describe('deployment of the monitoring', () => {
     expect(services.redis!.command).to.include('noeviction');
     for (const port of Object.values(services).flatMap(({ ports = [] }) => ports))
       expect(port).to.match(/^127\.0\.0\.1:(\d+):\1$/);
+  });
+
+  it('MON-7 services wait for healthy servers, keep their data, and have the time that a stop needs', () => {
+    const healthy = { condition: 'service_healthy' };
+    expect(services.migrate).to.deep.include({
+      command: ['migrate'],
+      restart: 'no',
+      depends_on: { mysql: healthy },
+    });
+    const { MYSQL_USER, MYSQL_PASSWORD } = services.mysql!.environment!;
+    expect(services.mysql!.healthcheck!.test).to.include.members([
+      '--host=127.0.0.1',
+      `--user=${MYSQL_USER}`,
+      `--password=${MYSQL_PASSWORD}`,
+    ]);
+    expect(services.redis!.healthcheck!.test).to.include('ping');
+    for (const name of OURS) {
+      const { environment, depends_on, stop_grace_period } = services[name]!;
+      expect(depends_on).to.deep.include({ mysql: healthy, redis: healthy });
+      const fixed = Object.entries(environment!).filter(([key, value]) => value !== `\${${key}:-}`);
+      const { drainMs, shutdownTimeoutMs } = readConfig(Object.fromEntries(fixed));
+      expect(Number.parseInt(stop_grace_period!, 10) * 1_000).to.be.above(drainMs + shutdownTimeoutMs);
+    }
+    const folders = {
+      mysql: '/var/lib/mysql',
+      redis: '/data',
+      prometheus: '/prometheus',
+      grafana: '/var/lib/grafana',
+    };
+    for (const [name, folder] of Object.entries(folders)) {
+      expect(services[name]!.volumes).to.include(`${name}-data:${folder}`);
+      expect(volumes).to.have.property(`${name}-data`);
+    }
+  });
+
+  it('MON-7 services are reached where they listen, and Grafana can be read but not changed without a login', () => {
+    for (const [name, port] of Object.entries({
+      api: 8080,
+      prometheus: 9090,
+      grafana: 3000,
+      mysql: 3306,
+      redis: 6379,
+    }))
+      expect(services[name]!.ports).to.deep.equal([`127.0.0.1:${port}:${port}`]);
+    expect(readFileSync(join(PROJECT_FOLDER, 'Dockerfile'), 'utf8')).to.include('ROOFTALLY_HOST=0.0.0.0');
+    // Docker has no SRV records, which Prometheus asks for by default.
+    expect(prometheus.scrape_configs[0]).to.nested.include({ 'dns_sd_configs[0].type': 'A' });
+    expect(prometheus.scrape_configs[0]).to.not.have.any.keys('metrics_path', 'scheme');
+    expect(services.grafana!.environment).to.include({
+      GF_AUTH_ANONYMOUS_ENABLED: 'true',
+      GF_AUTH_ANONYMOUS_ORG_ROLE: 'Viewer',
+    });
+    const uids = Object.values(dashboards).map(({ uid }) => uid);
+    expect(new Set(uids).size).to.equal(uids.length);
   });
 
   it('MON-7 Grafana finds its data source and its dashboards', () => {
@@ -183,6 +245,49 @@ describe('deployment of the monitoring', () => {
           else if (name.endsWith('_up')) expect(before, query).to.equal('min(');
           else if (!/event_loop|database_connection/.test(name)) expect(before, query).to.match(/max\($/);
         }
+    });
+
+    it('MON-6 queries select only label values that occur, and metrics of Node that are exported', async () => {
+      const { registry, figures } = createMetrics({ readLeadership: async () => 'own', onWarning: () => {} });
+      const isUp = async () => true;
+      registerPlatform(registry, {
+        isDatabaseUp: isUp,
+        isRedisUp: isUp,
+        readPool: async () => ({ used: 0, free: 0, max: 0, waiting: 0 }),
+      });
+      const times = { oldestS: 0, pausedOldestS: 0, pausedS: 0, outageS: 0 };
+      figures.update({
+        stages: [{ stage: 's', taskType: 't', waiting: 0, running: 0, failed: 0, outageTasks: 0, ...times }],
+        month: {
+          month: 'm',
+          received: [],
+          stuck: [
+            { code: 'FAILED', bills: 0, rent: 0 },
+            { code: 'MISSING', bills: 0, rent: 0 },
+          ],
+        },
+      });
+      const exported = `${await registry.metrics()}\nup 1`;
+      for (const [selector, name, label] of queries.join().matchAll(/(\w+)\{(\w+="[^"]*")\}/g)) {
+        // Prometheus itself adds `up` and the label `job`.
+        const series = label === 'job="rooftally"' ? `^${name} ` : `^${name}{.*${label}`;
+        expect(new RegExp(series, 'm').test(exported), selector).to.equal(true);
+      }
+    });
+
+    it('MON-6 each panel has a query, whose series are those that its legend names', () => {
+      for (const panel of Object.values(dashboards).flatMap(({ panels = [] }) => panels)) {
+        if (panel.type === 'row') continue;
+        const { targets } = panel as unknown as { targets: { expr: string; legendFormat?: string }[] };
+        expect(targets, panel.title).to.not.have.length(0);
+        for (const { expr, legendFormat = '' } of targets) {
+          const label = /{{(\w+)}}/.exec(legendFormat)?.[1];
+          if (label === undefined) expect(expr).to.match(/^(sum|min|max)\(/);
+          else if (label === 'instance') expect(expr).to.not.match(/\b(sum|min|max)\b/);
+          else expect(expr).to.match(new RegExp(`by \\((le, )?${label}\\)`));
+          if (expr.includes('month_received')) expect(expr).to.match(/max by \(.*part\)/);
+        }
+      }
     });
 
     it('MON-6 queries group and select only by labels that their metric has', () => {

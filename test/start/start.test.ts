@@ -1,19 +1,24 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
+import { Server } from 'node:http';
+import { mock } from 'node:test';
 import { fileURLToPath } from 'node:url';
+import { Worker } from 'bullmq';
 import { expect } from 'chai';
+import type { Express } from 'express';
 import { Redis } from 'ioredis';
 import { ConfigError, readConfig } from '../../config/config.ts';
+import { STAGES } from '../../src/domain/stage.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { Failure } from '../../src/errors.ts';
 import { type Role, type Running, startRooftally } from '../../src/main.ts';
 import type { Stack } from '../../src/stack/embedded-stack.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { eventually } from '../support/engine.ts';
-import { insertRow } from '../support/factory.ts';
+import { insertRow, makePartner } from '../support/factory.ts';
 import { makeRoofs } from '../support/roofs.ts';
-import { push, untilDone } from '../support/rooftally.ts';
+import { askControl, askControlWell, push, startTestSystem, untilDone } from '../support/rooftally.ts';
 import { BARE_ENVIRONMENT } from '../support/served.ts';
 import { removeSmallStack, startSmallStack } from '../support/small-stack.ts';
 import { Audits, Leaders, PartnerBills, Slots } from '../support/tables.ts';
@@ -257,6 +262,114 @@ describe('starting and stopping', () => {
     } finally {
       await redis.config('SET', 'maxmemory', '0');
       await Promise.all([api.stop(), worker.stop()]);
+    }
+  });
+
+  describe('settings reach their parts', () => {
+    let running: Running;
+    let workers: Worker[];
+    let servers: Server[];
+    before(async () => {
+      const run = mock.method(Worker.prototype, 'run');
+      const listen = mock.method(Server.prototype, 'listen');
+      const settings = environment({
+        ROOFTALLY_WORKER_NAME: 'configured',
+        ROOFTALLY_REDIS_PREFIX: 'configured',
+        ROOFTALLY_ACTOR_CONCURRENCY: '3',
+        ROOFTALLY_JOB_LOCK_MS: '7000',
+        ROOFTALLY_LEADER_LEASE_MS: '50000',
+        ROOFTALLY_STATION_LEASE_MS: '23000',
+        ROOFTALLY_METRICS_PORT: '0',
+        ROOFTALLY_PUSH_RECEIVE_TIMEOUT_MS: '11000',
+        ROOFTALLY_SECRET_KEYS: `first:${randomBytes(32).toString('base64')}`,
+        ROOFTALLY_TRUST_PROXY: '2',
+        ROOFTALLY_WAKE_ENABLED: 'false',
+      });
+      running = await startRooftally({
+        config: readConfig(settings),
+        roles: ['api', 'worker', 'scheduler'],
+        skippedJobs: ['inspect', 'read figures'],
+      });
+      workers = run.mock.calls.map((call) => call.this as Worker);
+      servers = listen.mock.calls.map((call) => call.this as Server);
+    });
+    after(async () => {
+      mock.reset();
+      await running.stop();
+    });
+
+    it('each stage has a worker with the configured limits, which waits for Redis', () => {
+      expect(workers.map(({ name }) => name)).to.have.members([...STAGES]);
+      for (const { opts } of workers)
+        expect(opts).to.nested.include({
+          concurrency: 3,
+          lockDuration: 7_000,
+          'connection.options.enableOfflineQueue': true,
+        });
+    });
+
+    it('a request has a minute more than its body, proxies are trusted, and `/` leads to the console', async () => {
+      expect(servers.map(({ requestTimeout }) => requestTimeout)).to.deep.equal([60_000, 71_000]);
+      const app = servers[1]!.listeners('request').at(-1) as Express;
+      expect(app.get('trust proxy')).to.equal(2);
+      const home = await fetch(running.address, { redirect: 'manual' });
+      expect(home.headers.get('location')).to.equal('/console/');
+    });
+
+    it('the scheduler leads under the name of its process, with the configured lease', async () => {
+      const { leftS } = await eventually('the election', () =>
+        testStore.store.maybeOne<{ leftS: string }>(
+          `SELECT TIMESTAMPDIFF(SECOND, NOW(3), ${Leaders.leaseEnd}) leftS FROM ${Leaders}
+            WHERE ${Leaders.name} = 'scheduler' AND ${Leaders.holder} = 'configured'`,
+        ),
+      );
+      expect(Number(leftS)).to.be.within(31, 50);
+    });
+
+    it('operators can create a key with a signing secret, and start an inspection', async () => {
+      const { partnerOrgId } = await makePartner(testStore.store);
+      const created = await askControl(running.address, 'POST', `/partners/${partnerOrgId}/credentials`, {
+        signing: 'REQUIRED',
+      });
+      expect(created.status).to.equal(201);
+      expect(await askControlWell(running.address, 'POST', '/inspections')).to.include({ trigger: 'HAND' });
+    });
+
+    it('operators see the leases under the configured prefix', async () => {
+      await redis.set('{configured}:lease:platform:999999', 'token', 'PX', 60_000);
+      expect(JSON.stringify(await askControlWell(running.address, 'GET', '/leases'))).to.include('999999');
+    });
+
+    it('without wakes a push completes under leases of the configured length, and a skipped job does not run', async () => {
+      const scripts = mock.method(Redis.prototype, 'eval');
+      const roofs = await makeRoofs(testStore.store, { stations: 1, months: ['2026-01'] });
+      await push(running.address, roofs.partner.key, roofs.pushOf());
+      const text = await eventually('the completion to be counted', async () => {
+        const found = await (await fetch(`${running.metricsAddress}/metrics`)).text();
+        return /completions_total{state="COMPLETE"} [1-9]/.test(found) ? found : null;
+      });
+      expect(text)
+        .to.include('outcome="off"')
+        .and.not.include('outcome="sent"')
+        .and.not.include('rooftally_tasks{');
+      expect(scripts.mock.calls.map((call) => call.arguments).join())
+        .to.include('{configured}:lease:')
+        .and.include(',23000,');
+    });
+  });
+
+  it('a share of 0 sends no wakes, and an API process starts no workers', async () => {
+    const run = mock.method(Worker.prototype, 'run');
+    const system = await startTestSystem({ roles: ['api'], environment: { ROOFTALLY_WAKE_SHARE: '0' } });
+    try {
+      const roofs = await makeRoofs(system.store, { stations: 1, months: ['2026-01'] });
+      await push(system.url, roofs.partner.key, roofs.pushOf());
+      expect(await (await fetch(`${system.url}/metrics`)).text()).to.include('outcome="off"} 1');
+      expect(run.mock.callCount()).to.equal(0);
+      expect(await system.store.many(`SELECT 1 FROM ${Leaders}`)).to.deep.equal([]);
+    } finally {
+      mock.reset();
+      await system.stop();
     }
   });
 

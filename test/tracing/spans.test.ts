@@ -9,6 +9,7 @@ import {
   traceTasks,
   traceTransaction,
 } from '../../src/tracing/spans.ts';
+import type { CollectedSpan } from '../support/collector.ts';
 import { type Collector, startCollector } from '../support/collector.ts';
 import { PushedRows } from '../support/tables.ts';
 
@@ -126,5 +127,46 @@ describe('spans', () => {
     await stopTracing();
     expect(collector.spans.map(({ name }) => name)).to.deep.equal(['SELECT', 'bill-station']);
     expect(collector.bodies.join()).to.include(`"${'(select '.padEnd(2_000, '1')}"`);
+  });
+
+  it('RUN-10 spans have the kinds and attributes of the OpenTelemetry conventions, and name their process', async () => {
+    traceRequest({ method: 'PUT', traceId: A, traceparent: '' }, () => {})({ route: '/page', status: 201 });
+    traceRequest({ method: 'GET', traceId: A, traceparent: '' }, () => {})({ route: null, status: 404 });
+    await traceTasks('income-diff', [taskOf(A, null), taskOf(A, null)], () =>
+      traceTransaction('read', () => traceStatement('SELECT 1\n  FROM dual', async () => {})),
+    );
+    await stopTracing();
+    const valuesOf = ({ attributes }: Pick<CollectedSpan, 'attributes'>) =>
+      Object.fromEntries(attributes.map(({ key, value }) => [key, Object.values(value)[0]]));
+    const [SERVER, CLIENT, CONSUMER] = [2, 3, 5];
+    expect(collector.spans.map((span) => [span.name, span.kind, valuesOf(span)])).to.deep.equal([
+      [
+        'PUT /page',
+        SERVER,
+        { 'http.request.method': 'PUT', 'http.route': '/page', 'http.response.status_code': 201 },
+      ],
+      ['GET', SERVER, { 'http.request.method': 'GET', 'http.response.status_code': 404 }],
+      [
+        'SELECT dual',
+        CLIENT,
+        {
+          'db.system.name': 'mysql',
+          'db.query.summary': 'SELECT dual',
+          'db.query.text': 'SELECT 1 FROM dual',
+        },
+      ],
+      ['TRANSACTION read', CLIENT, { 'db.system.name': 'mysql' }],
+      ['income-diff', CONSUMER, { 'rooftally.stage': 'income-diff', 'rooftally.tasks': 2 }],
+    ]);
+    expect(valuesOf(JSON.parse(collector.bodies[0]!).resourceSpans[0].resource)).to.include({
+      'service.name': 'rooftally',
+      'service.instance.id': 'w',
+    });
+  });
+
+  it('RUN-10 a task without a trace does not join the trace of the task before it', async () => {
+    await traceTasks('income-diff', [taskOf(A, null), { taskData: {}, traceparent: null }], async () => {});
+    await stopTracing();
+    expect(collector.spans.map(({ traceId }) => traceId === A)).to.deep.equal([true, false]);
   });
 });

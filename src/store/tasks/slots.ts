@@ -62,7 +62,9 @@ const keyOf = (slot: SlotKey) => [slot.stage, slot.partnerOrgId, slot.slotNo];
  * locked, which means that its holder is working.
  */
 export async function lockSlotIfFree(sql: Sql, slot: SlotKey): Promise<FreeSlot | null> {
-  const row = await sql.maybeOne<Omit<FreeSlot, 'isLeaseTooLong'> & { isLeaseTooLong: string | number | null }>(
+  const row = await sql.maybeOne<
+    Omit<FreeSlot, 'isLeaseTooLong'> & { isLeaseTooLong: string | number | null }
+  >(
     typed`SELECT ${pick(slots, 'holder', 'fence', 'taskIds', 'retired')},
                  ${isLeaseTooLong(slots.leaseEnd)} ${AS.numericOrNull('isLeaseTooLong')} FROM ${slots}
       WHERE ${BY_KEY} AND (${slots.holder} IS NULL OR ${hasLeaseExpired(slots.leaseEnd)}) FOR UPDATE SKIP LOCKED`,

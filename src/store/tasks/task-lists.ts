@@ -1,6 +1,6 @@
 /**
- * Lists of tasks for operators, newest first. The ids are found with the index that fits the filter best; then the rows of
- * the page are loaded.
+ * Lists of tasks for operators, newest first. The ids are found with the index that fits the filter best; then the
+ * rows of the page are loaded.
  */
 import type { StageName } from '../../domain/stage.ts';
 import { TaskStatus } from '../../domain/task-status.ts';
