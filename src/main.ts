@@ -28,7 +28,7 @@ import { chooseScheduledScope, inspect } from './invariants/inspect.ts';
 import { checkRedis, openRedis, pingByWriting } from './leases/redis.ts';
 import { createLog } from './log/log.ts';
 import { announceFindings, announcePush } from './messages/announce.ts';
-import { metricsHandler } from './metrics/metricsMounts.ts';
+import { metricsHandler } from './metrics/scrape.ts';
 import { createMonitoring, type Monitoring } from './monitoring/monitoring.ts';
 import { askPreRentChecks } from './scheduler/ask-pre-rent-checks.ts';
 import { findForgottenPushes } from './scheduler/find-forgotten-pushes.ts';

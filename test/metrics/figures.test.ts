@@ -8,6 +8,7 @@ import { readInspection, readWork } from '../../src/monitoring/figures.ts';
 import { createMonitoring, type MonitoringDependencies } from '../../src/monitoring/monitoring.ts';
 import { LEADER_NAME } from '../../src/scheduler/scheduler.ts';
 import { readHistoryLength } from '../../src/store/history-length.ts';
+import { beginInspection } from '../../src/store/invariants/inspections.ts';
 import { readPoolFigures } from '../../src/store/pool-figures.ts';
 import type { Sql } from '../../src/store/sql.ts';
 import { tryLead } from '../../src/store/tasks/leaders.ts';
@@ -146,14 +147,11 @@ describe('metrics: queries', () => {
 
   it('MON-1 each rule has its own number of findings, and only a rule that could not be checked is broken', () =>
     withRollback(store, async (tx) => {
-      await insertRow(tx, InspectionRuns, {
-        id: 9_000,
-        run_trigger: 'HAND',
-        ended_time: '2033-05-18 03:33:20',
-      });
+      const id = await beginInspection(tx, 'HAND', 'EVERYTHING');
+      await changeRow(tx, InspectionRuns, { id }, { ended_time: '2033-05-18 03:33:20' });
       await insertRows(tx, InspectionResults, [
-        { run_id: 9_000, rule_code: 'A', outcome: 'FINDINGS', finding_count: 3 },
-        { run_id: 9_000, rule_code: 'B', outcome: 'BROKEN', finding_count: 0 },
+        { run_id: id, rule_code: 'A', outcome: 'FINDINGS', finding_count: 3 },
+        { run_id: id, rule_code: 'B', outcome: 'BROKEN', finding_count: 0 },
       ]);
       expect((await readInspection(tx)).inspection).to.deep.equal({
         endedS: 2_000_000_000,

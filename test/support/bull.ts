@@ -34,13 +34,13 @@ export async function openBull(
   const prefix = `{${randomName('test')}}`;
   const woken: string[] = [];
   const connections: Redis[] = [];
-  const open = (kind: 'prompt' | 'blocking') => {
+  const open = (kind: 'fail-fast' | 'blocking') => {
     const redis = openRedis({ redisUrl: kind === 'blocking' ? workersUrl : redisUrl }, () => {}, kind);
     connections.push(redis);
     return redis;
   };
   const waker = new Waker({
-    connection: open('prompt'),
+    connection: open('fail-fast'),
     prefix,
     wakeEnabled: true,
     wakeShare: 1,
