@@ -383,6 +383,7 @@ describe('messages: sending', () => {
     const job = jobOf();
     await job.runOnce(test.engine);
     await eventually('the other receiver to have its message', async () => operations.taken.length === 1);
+    await eventually('the request to reach the hanging receiver', () => late !== undefined);
     await job.runOnce(test.engine);
     expect([finance.asked, finance.taken.length], 'asked once, still hanging').to.deep.equal([1, 0]);
     await job.settled();
