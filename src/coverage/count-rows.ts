@@ -1,9 +1,8 @@
 /**
  * Adds up the rows of a push by their place, that is, by how far they have been processed.
  *
- * For a large push this takes most of a second, and people and programs ask for it again and
- * again while it runs. So the count of a large push is cached for some seconds; `asOf` says when it was made.
- * Concurrent requests share one count.
+ * For a large push this takes most of a second, and clients ask for it repeatedly while the push is processed. So the
+ * count of a large push is cached for some seconds; `asOf` says when it was made. Concurrent requests share one count.
  */
 import { monotonicMs } from '../clock.ts';
 import type { Coverage } from '../store/pushes/completions.ts';

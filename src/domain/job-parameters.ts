@@ -1,8 +1,7 @@
 /**
- * Reads the parameters of an operator's request to run tasks (a job).
- * They may be sent directly, in `{"data": {…}}`, or in `data` as a JSON text (LCK-7).
- * Parameters that cannot be read are an error and never count as "no parameters": a typing mistake must not start a run
- * for everything that is due.
+ * Reads the parameters of an operator's request to run tasks (a job). They may be sent directly, in `{"data": {…}}`, or
+ * in `data` as a JSON text (LCK-7). Parameters that cannot be read are an error and never count as "no parameters": a
+ * typing mistake must not start a run for everything that is due.
  */
 import type { Text } from './text.ts';
 

@@ -2,8 +2,8 @@
  * Describes the changes in an audit entry for people: with words for fields and values, and readable amounts and times.
  *
  * An entry has the JSON objects `before` and `after`. Each field in which they differ gives one line, for example
- * "paused: no → yes". `AUDIT_FIELDS` has the label of each known field. A field `results` (payment results) is summed up
- * instead.
+ * "paused: no → yes". `AUDIT_FIELDS` has the label of each known field. A field `results` (payment results) is summed
+ * up instead.
  */
 import type { Language, Text } from './text.ts';
 import { PAYMENT_STATUS_WORDS, RELEASE_REASON_WORDS, VERIFICATION_WORDS } from './words/bills.ts';
