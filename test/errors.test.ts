@@ -61,7 +61,7 @@ describe('classifying errors', () => {
     ['a thrown value that is not an error', 'away'],
   ];
   for (const [title, thrown] of platform) {
-    it(`DIF-16 ${title} is an error of the platform, not of one unit`, () => {
+    it(`DIF-16 DEC-18 ${title} is an error of the platform, not of one unit, and is retried`, () => {
       expect(toFailure(thrown)).to.include({ code: 'INFRASTRUCTURE', affects: 'platform', retryable: true });
     });
   }
