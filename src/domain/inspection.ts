@@ -21,6 +21,16 @@ export interface Finding {
   readonly detail: Readonly<Record<string, unknown>>;
 }
 
+/** The members of a finding's `detail` that the station filter and the console's links read. */
+export type FindingReference =
+  | 'partnerOrgId'
+  | 'partnerStationNo'
+  | 'platformStationId'
+  | 'billYearMonth'
+  | 'pushId'
+  | 'paymentOrderId'
+  | 'taskCode';
+
 export interface RuleResult {
   readonly code: string;
   readonly outcome: RuleOutcome;

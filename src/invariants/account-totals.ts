@@ -1,9 +1,7 @@
 /** The statement that compares accounts with the sums of their bills, for partners' accounts and for our own. */
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
-import type { Column, Statement } from '../store/statement.ts';
-
-type Columns<Name extends string> = Readonly<Record<Name, Column<unknown>>>;
+import { type Columns, type Statement, typed } from '../store/statement.ts';
 
 /** How each total of an account is computed from its bills that are not deleted (DEC-5). */
 export const sumsOf = (
@@ -17,22 +15,25 @@ export const sumsOf = (
   totalPayable: `SUM(${bill.currentPayable})`,
   totalPaid: `SUM(${bill.paidAmount})`,
 });
-const monthsOf = ({ billYearMonth }: Columns<'billYearMonth'>) => ({
+const monthRangeOf = ({ billYearMonth }: Columns<'billYearMonth'>) => ({
   firstBillMonth: `MIN(${billYearMonth})`,
   lastBillMonth: `MAX(${billYearMonth})`,
 });
 
+/** The tables of one side. `Total` is the names of the account's totals, such as `totalRent`. */
 interface AccountTables<Total extends string> {
   readonly accounts: Statement &
     Columns<NoInfer<Total> | 'id' | 'partnerOrgId' | 'firstBillMonth' | 'lastBillMonth' | 'delFlag'>;
   readonly bills: Statement & Columns<'customerAccountId' | 'billYearMonth' | 'delFlag'>;
   /** The column that names the account's station in a finding. */
   readonly stationColumn: Statement;
+  /** For each total, the SQL expression that computes it from the bills. */
   readonly sums: Readonly<Record<Total, string>>;
-  /** True if a task will still update the totals. */
+  /** An SQL condition: true if a task will still update the totals. */
   readonly isRefreshPending: string;
 }
 
+/** A finding has each total twice: as it is stored (`totalRent`), and as the bills give it (`totalRentOfBills`). */
 export function listWrongAccounts<Total extends string>(
   reader: Reader,
   range: KeyRange,
@@ -41,20 +42,22 @@ export function listWrongAccounts<Total extends string>(
   const ofAccounts = inRange([a.id], range);
   const ofBills = inRange([bills.customerAccountId], range);
   const totals = Object.keys(sums) as Total[];
-  const months = monthsOf(bills);
+  const months = monthRangeOf(bills);
   const summed = Object.entries({ ...sums, ...months }).map(([name, sum]) => `${sum} ${name}`);
   const mismatches = [
-    ...totals.map((name) => `${a[name]} <> COALESCE(t.${name}, 0)`),
-    ...(['firstBillMonth', 'lastBillMonth'] as const).map((name) => `NOT (${a[name]} <=> t.${name})`),
+    ...totals.map((name) => `${a[name]} <> COALESCE(computed.${name}, 0)`),
+    ...(['firstBillMonth', 'lastBillMonth'] as const).map((name) => `NOT (${a[name]} <=> computed.${name})`),
   ];
-  const findingColumns = totals.map((name) => `${a[name]} ${name}, COALESCE(t.${name}, 0) ${name}OfBills`);
+  const findingColumns = totals.map(
+    (name) => `${a[name]} ${name}, COALESCE(computed.${name}, 0) ${name}OfBills`,
+  );
   return reader.many<FoundRow>(
-    `SELECT ${a.id} targetId, ${TOTAL_COUNT}, ${a.partnerOrgId} partnerOrgId, ${stationColumn.text},
-      ${findingColumns.join(', ')}
+    typed`SELECT ${a.id.as('targetId')}, ${TOTAL_COUNT},
+            ${a.partnerOrgId} partnerOrgId, ${stationColumn.text}, ${findingColumns.join(', ')}
        FROM ${a.text}
        LEFT JOIN (SELECT ${bills.customerAccountId} accountId, ${summed.join(', ')} FROM ${bills.text}
                    WHERE ${ofBills.sql} AND ${bills.delFlag} = 0
-                   GROUP BY ${bills.customerAccountId}) t ON t.accountId = ${a.id}
+                   GROUP BY ${bills.customerAccountId}) computed ON computed.accountId = ${a.id}
       WHERE ${ofAccounts.sql} AND ${a.delFlag} = 0 AND (${mismatches.join(' OR ')}) AND NOT ${isRefreshPending}
       ORDER BY ${a.id} ${FINDINGS_LIMIT}`,
     [...ofBills.values, ...ofAccounts.values],

@@ -1,4 +1,4 @@
-/** All rules, in the order in which they are shown: payment, ledger, snapshots, engine, completeness of pushes. */
+/** The inspection's rules, in the order in which they are shown: payment, ledger, snapshots, engine, pushes. */
 import { billWithoutDifference } from './bill-without-difference.ts';
 import { coverageConserved } from './coverage-conserved.ts';
 import { differenceWithoutTask } from './difference-without-task.ts';

@@ -1,13 +1,17 @@
+/**
+ * Inspection rule. It follows each partner's bill through its account and station mapping to the difference of its
+ * month, which must name this bill.
+ */
 import { IncomeDifference } from '../store/entities/difference.ts';
 import { PartnerAccount, PartnerBill } from '../store/entities/income.ts';
 import { StationMappingTable } from '../store/entities/partner.ts';
 import { PushedRowPlace } from '../store/entities/push.ts';
+import { findInRanges } from '../store/invariants/find-in-ranges.ts';
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { PARTNER_BILLS } from '../store/invariants/scan-keys.ts';
-import { walk } from '../store/invariants/walk.ts';
 import { NOT_COMPARED, placeOfBill } from '../store/invariants/work-under-way.ts';
-import { alias, pick } from '../store/statement.ts';
+import { alias, pick, typed } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
 
 const a = alias(PartnerAccount, 'a');
@@ -36,14 +40,14 @@ export const billWithoutDifference: InvariantRule = {
     en: 'Ask the partner to push the bill again, and report the push and the row as a software error',
     zh: '请合作方重推该账单，并将推送编号和行号作为程序错误上报',
   },
-  find: (reader) => walk(reader, PARTNER_BILLS, listBillsWithoutDifference),
+  find: (reader) => findInRanges(reader, PARTNER_BILLS, listBillsWithoutDifference),
 };
 
 /** Partners' bills without a difference, unless their comparison is still to come, has failed or was cancelled. */
 function listBillsWithoutDifference(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([b.id], range);
   return reader.many<FoundRow>(
-    `SELECT ${b.id} targetId, ${TOTAL_COUNT}, ${b.partnerOrgId} partnerOrgId,
+    typed`SELECT ${b.id.as('targetId')}, ${TOTAL_COUNT}, ${b.partnerOrgId} partnerOrgId,
             ${a.partnerStationNo} partnerStationNo,
             ${m.platformStationId} platformStationId, ${pick(b, 'billYearMonth', 'pushId')},
             ${b.pushRowNo} rowNo,

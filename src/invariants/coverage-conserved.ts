@@ -1,9 +1,13 @@
+/**
+ * Inspection rule. The progress of a push (its coverage) is counted from the places of its rows. So each pushed row
+ * must have a place, and the place of an accepted row must have the pushed rent.
+ */
 import { PushedRow, PushedRowPlace } from '../store/entities/push.ts';
+import { findInRanges } from '../store/invariants/find-in-ranges.ts';
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { PUSHED_ROWS } from '../store/invariants/scan-keys.ts';
-import { walk } from '../store/invariants/walk.ts';
-import { alias, pick } from '../store/statement.ts';
+import { AS, alias, pick, typed } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
 
 const r = alias(PushedRow, 'r');
@@ -26,14 +30,15 @@ export const coverageConserved: InvariantRule = {
     en: 'Report it as a software error; the receipt shows the response to the partner',
     zh: '作为程序错误上报；回执中有给合作方的答复',
   },
-  find: (reader) => walk(reader, PUSHED_ROWS, listRowsNotConserved),
+  find: (reader) => findInRanges(reader, PUSHED_ROWS, listLostRows),
 };
 
 /** Pushed rows that have no place, or whose place has another amount than was pushed (COV-2). */
-function listRowsNotConserved(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
+function listLostRows(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([r.pushId, r.rowNo], range);
   return reader.many<FoundRow>(
-    `SELECT CONCAT(${r.pushId}, '/', ${r.rowNo}) targetId, ${TOTAL_COUNT}, ${pick(r, 'pushId', 'rowNo')},
+    typed`SELECT CONCAT(${r.pushId}, '/', ${r.rowNo}) ${AS.text('targetId')}, ${TOTAL_COUNT},
+            ${pick(r, 'pushId', 'rowNo')},
             ${pick(r, 'accepted', 'partnerStationNo', 'billYearMonth')}, ${r.rent} pushedRent,
             ${w.place} place,
             ${w.rent} rentInPlace

@@ -1,15 +1,19 @@
+/**
+ * Inspection rule. When a bill is compared, its place gets the id of the `account-shard` task that will compute the
+ * payable amount. That task lists the bill's difference in `differenceFactIds`.
+ */
 import { Place } from '../domain/place.ts';
 import { IncomeDifference } from '../store/entities/difference.ts';
 import { Task } from '../store/entities/engine.ts';
 import { PartnerBill } from '../store/entities/income.ts';
 import { PartnerTable } from '../store/entities/partner.ts';
 import { PushedRowPlace } from '../store/entities/push.ts';
+import { findInRanges } from '../store/invariants/find-in-ranges.ts';
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { DIFFERENCES } from '../store/invariants/scan-keys.ts';
-import { walk } from '../store/invariants/walk.ts';
 import { isRefreshDue, NOT_COMPARED, placeOfBill } from '../store/invariants/work-under-way.ts';
-import { alias, pick } from '../store/statement.ts';
+import { alias, pick, typed } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
 
 const b = alias(PartnerBill, 'b');
@@ -38,7 +42,7 @@ export const differenceWithoutTask: InvariantRule = {
     en: 'Request a full refresh of the partner (POST /admin/api/v1/full-refreshes), and report it as a software error',
     zh: '请求全量刷新该合作方（POST /admin/api/v1/full-refreshes），并作为程序错误上报',
   },
-  find: (reader) => walk(reader, DIFFERENCES, listDifferencesWithoutTask),
+  find: (reader) => findInRanges(reader, DIFFERENCES, listDifferencesWithoutTask),
 };
 
 const WAITS_FOR_ACCOUNT = `${w.place} IN (${Place.ACCOUNT_PENDING}, ${Place.ACCOUNT_FAILED})`;
@@ -50,7 +54,8 @@ const TASK_IS_GONE = `(${WAITS_FOR_ACCOUNT} AND (${t.id} IS NULL
 function listDifferencesWithoutTask(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([d.id], range);
   return reader.many<FoundRow>(
-    `SELECT ${d.id} targetId, ${TOTAL_COUNT}, ${d.partnerOrgId} partnerOrgId, ${d.stationId} platformStationId,
+    typed`SELECT ${d.id.as('targetId')}, ${TOTAL_COUNT},
+            ${d.partnerOrgId} partnerOrgId, ${d.stationId} platformStationId,
             ${d.shareMonth} billYearMonth, ${d.partnerBillId} partnerBillId, ${b.pushId} pushId,
             ${b.pushRowNo} rowNo, ${pick(w, 'place', 'accountTaskId')}, ${t.taskCode} taskCode
        FROM ${d}

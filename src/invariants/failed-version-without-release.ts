@@ -1,12 +1,16 @@
+/**
+ * Inspection rule. A version of a payment order that failed or was cancelled must have a task that releases its bill
+ * locks. The status of that task does not matter here; `lock-without-submit.ts` finds the locks that remain.
+ */
 import { LOCK_RELEASE_REASONS, wholeReleaseKey } from '../domain/lock-release.ts';
 import { Task } from '../store/entities/engine.ts';
 import { BillLock, PaymentOrderVersionTable } from '../store/entities/payment.ts';
+import { findInRanges } from '../store/invariants/find-in-ranges.ts';
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { ORDER_VERSIONS } from '../store/invariants/scan-keys.ts';
-import { walk } from '../store/invariants/walk.ts';
 import { isLive } from '../store/payments/bill-locks.ts';
-import { alias, pick } from '../store/statement.ts';
+import { alias, pick, typed } from '../store/statement.ts';
 import { textInSql } from '../store/text-in-sql.ts';
 import type { InvariantRule } from './rule.ts';
 
@@ -33,7 +37,7 @@ export const failedVersionWithoutRelease: InvariantRule = {
     en: 'Request the release with the matching reason: POST /admin/api/v1/lock-releases',
     zh: '按失败方式请求相应的释放：POST /admin/api/v1/lock-releases',
   },
-  find: (reader) => walk(reader, ORDER_VERSIONS, listFailedVersionsWithoutRelease),
+  find: (reader) => findInRanges(reader, ORDER_VERSIONS, listFailedVersionsWithoutRelease),
 };
 
 const v = alias(PaymentOrderVersionTable, 'v');
@@ -44,8 +48,10 @@ const v = alias(PaymentOrderVersionTable, 'v');
  */
 function listFailedVersionsWithoutRelease(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([v.id], range);
+  const releaseKey = textInSql(wholeReleaseKey, v.id.text, 'reasons.reason');
   return reader.many<FoundRow>(
-    `SELECT ${v.id} targetId, ${TOTAL_COUNT}, ${pick(v, 'paymentOrderId', 'sessionId')},
+    typed`SELECT ${v.id.as('targetId')}, ${TOTAL_COUNT},
+            ${pick(v, 'paymentOrderId', 'sessionId')},
             ${v.versionBuildStatus} versionStatus, ${v.failureCode} failureCode,
             (SELECT COUNT(*) FROM ${l}
               WHERE ${l.paymentOrderId} = ${v.paymentOrderId} AND ${l.sessionId} = ${v.sessionId}
@@ -54,8 +60,8 @@ function listFailedVersionsWithoutRelease(reader: Reader, range: KeyRange): Prom
        FROM ${v}
       WHERE ${where.sql} AND ${v.versionBuildStatus} IN ('BUILD_FAILED', 'CANCELLED')
         AND NOT EXISTS (
-              SELECT 1 FROM JSON_TABLE(?, '$[*]' COLUMNS (reason VARCHAR(40) CHARACTER SET utf8mb4 PATH '$')) why
-                JOIN ${t} ON ${t.businessKey} = ${textInSql(wholeReleaseKey, v.id.text, 'why.reason')} COLLATE utf8mb4_bin)
+              SELECT 1 FROM JSON_TABLE(?, '$[*]' COLUMNS (reason VARCHAR(40) CHARACTER SET utf8mb4 PATH '$')) reasons
+                JOIN ${t} ON ${t.businessKey} = ${releaseKey} COLLATE utf8mb4_bin)
       ORDER BY ${v.id} ${FINDINGS_LIMIT}`,
     [...where.values, JSON.stringify(LOCK_RELEASE_REASONS)],
   );

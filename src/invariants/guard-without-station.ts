@@ -1,3 +1,7 @@
+/**
+ * Inspection rule. A guard is the row that a transaction locks before it writes about a station. There are two kinds:
+ * for a partner's station number, and for one of our platform stations.
+ */
 import { StationGuard } from '../store/entities/engine.ts';
 import { PartnerAccount } from '../store/entities/income.ts';
 import { PropStation, StationMappingTable } from '../store/entities/partner.ts';
@@ -8,7 +12,8 @@ import {
   type Reader,
   TOTAL_COUNT,
 } from '../store/invariants/found.ts';
-import { alias, pick } from '../store/statement.ts';
+import { AS, alias, pick, typed } from '../store/statement.ts';
+import { kindOf } from '../store/tasks/guards.ts';
 import type { InvariantRule } from './rule.ts';
 
 const a = alias(PartnerAccount, 'a');
@@ -37,21 +42,21 @@ export const guardWithoutStation: InvariantRule = {
   find: async (reader) => foundOf(await listGuardsWithoutStation(reader)),
 };
 
-/** Guards of stations that do not exist: they have no mapping, no partner's account and no platform station. */
+/** A partner's station exists if it has a mapping or an account; a platform station, if it has a row or a mapping. */
 function listGuardsWithoutStation(reader: Reader): Promise<FoundRow[]> {
   return reader.many<FoundRow>(
-    `SELECT CONCAT(${g.kind}, ':', ${g.partnerOrgId}, ':', ${g.platformStationId}, ':',
-                   ${g.partnerStationNo}) targetId, ${TOTAL_COUNT},
+    typed`SELECT CONCAT(${g.kind}, ':', ${g.partnerOrgId}, ':', ${g.platformStationId}, ':',
+                   ${g.partnerStationNo}) ${AS.text('targetId')}, ${TOTAL_COUNT},
             ${pick(g, 'kind', 'partnerOrgId', 'platformStationId', 'partnerStationNo', 'fence')}
        FROM ${g}
-      WHERE (${g.kind} = 1
+      WHERE (${g.kind} = ${kindOf('PARTNER_STATION')}
              AND NOT EXISTS (SELECT 1 FROM ${m}
                               WHERE ${m.partnerOrgId} = ${g.partnerOrgId}
                                 AND ${m.partnerStationNo} = ${g.partnerStationNo})
              AND NOT EXISTS (SELECT 1 FROM ${a}
                               WHERE ${a.partnerOrgId} = ${g.partnerOrgId}
                                 AND ${a.partnerStationNo} = ${g.partnerStationNo}))
-         OR (${g.kind} = 2
+         OR (${g.kind} = ${kindOf('PLATFORM_STATION')}
              AND NOT EXISTS (SELECT 1 FROM ${p} WHERE ${p.id} = ${g.platformStationId})
              AND NOT EXISTS (SELECT 1 FROM ${m} WHERE ${m.platformStationId} = ${g.platformStationId}))
       ORDER BY ${g.kind}, ${g.partnerOrgId}, ${g.platformStationId}, ${g.partnerStationNo} ${FINDINGS_LIMIT}`,

@@ -49,7 +49,7 @@ export async function inspect(
   rules: readonly InvariantRule[],
   options: InspectOptions,
 ): Promise<Inspection> {
-  // Without an inspection before, everything must be checked.
+  // Null means that everything is checked: on request, or because there is no earlier inspection.
   const latest = options.scope === 'CHANGES' ? await findLatestInspection(store) : null;
   const runId = await beginInspection(store, options.trigger, latest === null ? 'EVERYTHING' : 'CHANGES');
   options.onBegun?.(runId);
@@ -80,7 +80,7 @@ export async function chooseScheduledScope(store: Store): Promise<InspectionScop
 }
 
 /**
- * Inspections can run at the same time, because one of everything takes minutes. So a rule counts as OK only if it was
+ * Inspections can overlap, because an inspection of everything takes minutes. So a rule counts as OK only if it was
  * OK in all inspections that ended since the latest one began. Otherwise the findings of the long one would be lost.
  */
 async function readChangesSince(store: Store, latest: InspectionRunRow): Promise<ChangesSince> {
@@ -88,6 +88,7 @@ async function readChangesSince(store: Store, latest: InspectionRunRow): Promise
   const notOk = outcomes.filter(({ outcome }) => outcome !== 'OK');
   return {
     changes: await readChanges(store, latest.startedTime),
+    // In a Map, the last entry for a key wins. So an outcome that is not OK replaces an OK.
     outcomes: new Map([...outcomes, ...notOk].map(({ code, outcome }) => [code, outcome])),
   };
 }

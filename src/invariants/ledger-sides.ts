@@ -1,15 +1,20 @@
+/**
+ * Inspection rule. A difference has two sides: copies of the amounts of the partner's bill and of our own (platform)
+ * bill. Each side must equal its bill, and the result must be partner minus platform. In the texts, a "message" is the
+ * task that compares the bills.
+ */
 import { COMPARED_AMOUNTS, type Compared } from '../domain/difference.ts';
 import { isPlatformChangeDue } from '../store/bills/platform-changes.ts';
 import { IncomeDifference } from '../store/entities/difference.ts';
 import { PartnerBill, PlatformAccount, PlatformBill } from '../store/entities/income.ts';
 import { PushedRowPlace } from '../store/entities/push.ts';
+import { findInRanges } from '../store/invariants/find-in-ranges.ts';
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { DIFFERENCES } from '../store/invariants/scan-keys.ts';
-import { walk } from '../store/invariants/walk.ts';
 import { NOT_COMPARED, placeOfBill } from '../store/invariants/work-under-way.ts';
 import { placesNamed } from '../store/pushes/place-lists.ts';
-import { alias, pick } from '../store/statement.ts';
+import { alias, pick, typed } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
 
 const a = alias(PlatformAccount, 'a');
@@ -35,10 +40,10 @@ export const ledgerSides: InvariantRule = {
     en: 'If the message of a changed bill of ours was cancelled, change the bill again or ask the partner to push the month again; otherwise report it as a software error',
     zh: '如果我方账单变更的消息已被取消，请再次更改该账单，或请合作方重推该账期；否则作为程序错误上报',
   },
-  find: (reader) => walk(reader, DIFFERENCES, listWrongDifferences),
+  find: (reader) => findInRanges(reader, DIFFERENCES, listWrongDifferences),
 };
 
-/** The compared amounts (DIF-7): in a difference those of both sides and what is between them, and in a bill. */
+/** For each compared amount (DIF-7): its three columns in a difference, and its property in a bill. */
 const AMOUNTS = {
   settlement: {
     partner: d.partnerSettlement,
@@ -69,6 +74,7 @@ const sideMatches = (side: 'partner' | 'platform', bill: typeof b | typeof ours)
   `(${d[`${side}BillId`]} <=> ${bill.id}
     AND ${forAllAmounts((amount) => `${amount[side]} = COALESCE(${bill[amount.ofBill]}, 0)`)})`;
 
+/** The partner's side must also come from the push that last wrote the bill (`acceptNo`). */
 const PARTNER_MATCHES = `(${sideMatches('partner', b)} AND (${b.id} IS NULL OR ${d.acceptNo} = ${b.acceptNo}))`;
 const RESULT_MATCHES = `(${forAllAmounts(({ diff, partner, platform }) => `${diff} = ${partner} - ${platform}`)}
     AND ${d.bothSidesReady} = (${d.partnerBillId} IS NOT NULL AND ${d.platformBillId} IS NOT NULL)
@@ -78,6 +84,10 @@ const RESULT_MATCHES = `(${forAllAmounts(({ diff, partner, platform }) => `${dif
 /** The partner's bill will still be compared, or its comparison has failed and waits for a person. */
 const COMPARISON_PENDING = `COALESCE(${w.place} IN (${placesNamed(['DIFF_PENDING', 'DIFF_FAILED'])}), 0)`;
 
+/** Also true if the comparison was cancelled. The partner's side may then be outdated, but our side may not. */
+const PARTNER_BILL_NOT_COMPARED = `COALESCE(${w.place} IN (${NOT_COMPARED}), 0)`;
+
+/** Our own bill was changed and will still be compared. */
 const PLATFORM_CHANGE_DUE = isPlatformChangeDue({
   partner: d.partnerOrgId.text,
   station: d.stationId.text,
@@ -92,7 +102,8 @@ const PLATFORM_CHANGE_DUE = isPlatformChangeDue({
 function listWrongDifferences(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([d.id], range);
   return reader.many<FoundRow>(
-    `SELECT ${d.id} targetId, ${TOTAL_COUNT}, ${d.partnerOrgId} partnerOrgId, ${d.stationId} platformStationId,
+    typed`SELECT ${d.id.as('targetId')}, ${TOTAL_COUNT},
+            ${d.partnerOrgId} partnerOrgId, ${d.stationId} platformStationId,
             ${d.shareMonth} billYearMonth, ${pick(d, 'status', 'partnerBillId', 'partnerRent')},
             ${b.rent} partnerBillRent, ${pick(d, 'platformBillId', 'platformRent')},
             ${ours.id} platformBillNow, ${ours.rent} platformBillRent, ${pick(w, 'pushId', 'rowNo', 'place')}
@@ -104,7 +115,7 @@ function listWrongDifferences(reader: Reader, range: KeyRange): Promise<FoundRow
         AND ${ours.billYearMonth} = ${d.shareMonth}
       WHERE ${where.sql} AND NOT ${COMPARISON_PENDING}
         AND (NOT ${sideMatches('platform', ours)} OR NOT ${RESULT_MATCHES}
-             OR (NOT ${PARTNER_MATCHES} AND NOT COALESCE(${w.place} IN (${NOT_COMPARED}), 0)))
+             OR (NOT ${PARTNER_MATCHES} AND NOT ${PARTNER_BILL_NOT_COMPARED}))
         AND NOT ${PLATFORM_CHANGE_DUE}
       ORDER BY ${d.id} ${FINDINGS_LIMIT}`,
     where.values,

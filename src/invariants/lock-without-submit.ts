@@ -1,3 +1,9 @@
+/**
+ * Inspection rule. A bill lock names its submit by order, version number, session and attempt. As long as the lock is
+ * live (RESERVED or ACTIVE), this submit must be in progress or be the order's published version.
+ */
+
+import { NO_PUSH } from '../domain/account-refresh.ts';
 import { Task } from '../store/entities/engine.ts';
 import {
   BillLock,
@@ -5,12 +11,12 @@ import {
   PaymentOrderVersionTable,
   SubmitBatchTable,
 } from '../store/entities/payment.ts';
+import { findInRanges } from '../store/invariants/find-in-ranges.ts';
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { BILL_LOCKS } from '../store/invariants/scan-keys.ts';
-import { walk } from '../store/invariants/walk.ts';
 import { isLive } from '../store/payments/bill-locks.ts';
-import { alias, pick } from '../store/statement.ts';
+import { alias, pick, typed } from '../store/statement.ts';
 import { isOpen } from '../store/tasks/task-conditions.ts';
 import type { InvariantRule } from './rule.ts';
 
@@ -37,11 +43,11 @@ export const lockWithoutSubmit: InvariantRule = {
     en: 'Find out how the submit ended. If it is over, run its release task manually, or request a release (COMPENSATION_RELEASE, with a reason)',
     zh: '查明该提交如何结束。如已结束，请手动执行其释放任务，或请求释放（COMPENSATION_RELEASE，并填写原因）',
   },
-  find: (reader) => walk(reader, BILL_LOCKS, listLocksWithoutSubmit),
+  find: (reader) => findInRanges(reader, BILL_LOCKS, listLocksWithoutSubmit),
 };
 
 const activation = alias(SubmitBatchTable, 'activation');
-const published = alias(PaymentOrderVersionTable, 'n');
+const published = alias(PaymentOrderVersionTable, 'published');
 const o = alias(PaymentOrderTable, 'o');
 const v = alias(PaymentOrderVersionTable, 'v');
 
@@ -49,24 +55,26 @@ const v = alias(PaymentOrderVersionTable, 'v');
 const PENDING_RELEASES = `
   SELECT CAST(JSON_UNQUOTE(JSON_EXTRACT(${t.taskData}, '$.paymentOrderVersionId')) AS UNSIGNED) versionId
     FROM ${t} FORCE INDEX (idx_task_push)
-   WHERE ${t.pushId} = 0 AND ${t.stage} = 'lock-release' AND ${isOpen(t)} GROUP BY 1`;
+   WHERE ${t.pushId} = ${NO_PUSH} AND ${t.stage} = 'lock-release' AND ${isOpen(t)} GROUP BY 1`;
 
 /** The order's published version is still taking over or releasing the locks of the version before it (PAY-5). */
-const BEING_RELABELLED = `EXISTS (SELECT 1 FROM ${published}
+const IS_MOVING_LOCKS = `EXISTS (SELECT 1 FROM ${published}
       JOIN ${activation} ON ${activation.paymentOrderVersionId} = ${published.id}
         AND ${activation.batchPhase} = 'LOCK_ACTIVATE'
      WHERE ${published.paymentOrderId} = ${o.id} AND ${published.targetDataVersion} = ${o.currentPublishVersion}
        AND ${activation.batchStatus} NOT IN ('DONE', 'CANCELLED'))`;
 
-const SUBMIT_IS_LIVE = `(${o.deleted} = 0 AND (${v.versionBuildStatus} IN ('BUILDING', 'BUILT')
+/** NULL or false if the order or the version does not exist. */
+const SUBMIT_NEEDS_LOCKS = `(${o.deleted} = 0 AND (${v.versionBuildStatus} IN ('BUILDING', 'BUILT')
    OR (${v.versionBuildStatus} = 'PUBLISHED' AND ${o.orderStatus} <> 'VOID'
-       AND (${o.currentPublishVersion} = ${v.targetDataVersion} OR ${BEING_RELABELLED}))))`;
+       AND (${o.currentPublishVersion} = ${v.targetDataVersion} OR ${IS_MOVING_LOCKS}))))`;
 
 /** Bill locks whose submit has ended (LCK-14), and which no task will release. */
 function listLocksWithoutSubmit(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([l.id], range);
   return reader.many<FoundRow>(
-    `SELECT ${l.id} targetId, ${TOTAL_COUNT}, ${pick(l, 'lockStatus', 'platformStationId', 'billYearMonth')},
+    typed`SELECT ${l.id.as('targetId')}, ${TOTAL_COUNT},
+            ${pick(l, 'lockStatus', 'platformStationId', 'billYearMonth')},
             ${pick(l, 'paymentOrderId', 'sessionId', 'submitAttempt', 'dataVersion')},
             ${v.id} paymentOrderVersionId, ${v.versionBuildStatus} versionStatus,
             ${pick(o, 'orderStatus', 'currentPublishVersion')}
@@ -75,9 +83,9 @@ function listLocksWithoutSubmit(reader: Reader, range: KeyRange): Promise<FoundR
        LEFT JOIN ${v} ON ${v.paymentOrderId} = ${l.paymentOrderId}
          AND ${v.targetDataVersion} = ${l.dataVersion} AND ${v.sessionId} = ${l.sessionId}
          AND ${v.submitAttempt} = ${l.submitAttempt}
-       LEFT JOIN (${PENDING_RELEASES}) soon ON soon.versionId = ${v.id}
-      WHERE ${where.sql} AND ${isLive(l)} AND soon.versionId IS NULL
-        AND NOT COALESCE(${SUBMIT_IS_LIVE}, 0)
+       LEFT JOIN (${PENDING_RELEASES}) releasing ON releasing.versionId = ${v.id}
+      WHERE ${where.sql} AND ${isLive(l)} AND releasing.versionId IS NULL
+        AND NOT COALESCE(${SUBMIT_NEEDS_LOCKS}, 0)
       ORDER BY ${l.id} ${FINDINGS_LIMIT}`,
     where.values,
   );

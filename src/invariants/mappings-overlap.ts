@@ -1,9 +1,13 @@
+/**
+ * Inspection rule. Each pair of overlapping mappings is reported once, for the mapping with the higher id. A mapping
+ * whose `activeToMonth` is null has no end.
+ */
 import { StationMappingTable } from '../store/entities/partner.ts';
+import { findInRanges } from '../store/invariants/find-in-ranges.ts';
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { STATION_MAPPINGS } from '../store/invariants/scan-keys.ts';
-import { walk } from '../store/invariants/walk.ts';
-import { alias, pick } from '../store/statement.ts';
+import { alias, pick, typed } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
 
 const m = alias(StationMappingTable, 'm');
@@ -26,14 +30,15 @@ export const mappingsOverlap: InvariantRule = {
     en: 'End the mapping of the partner that no longer operates the roof: POST /admin/api/v1/station-mappings with activeToMonth',
     zh: '结束屋顶已离开的合作方的映射：POST /admin/api/v1/station-mappings，填写 activeToMonth',
   },
-  find: (reader) => walk(reader, STATION_MAPPINGS, listOverlappingMappings),
+  find: (reader) => findInRanges(reader, STATION_MAPPINGS, listOverlappingMappings),
 };
 
 /** Two partners' mappings of the same platform station that cover the same month (DEC-28). */
 function listOverlappingMappings(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([m.id], range);
   return reader.many<FoundRow>(
-    `SELECT ${m.id} targetId, ${TOTAL_COUNT}, ${pick(m, 'platformStationId', 'partnerOrgId', 'partnerStationNo')},
+    typed`SELECT ${m.id.as('targetId')}, ${TOTAL_COUNT},
+            ${pick(m, 'platformStationId', 'partnerOrgId', 'partnerStationNo')},
             ${other.partnerOrgId} otherPartnerOrgId,
             ${other.partnerStationNo} otherPartnerStationNo,
             GREATEST(${m.activeFromMonth}, ${other.activeFromMonth}) sharedFromMonth,

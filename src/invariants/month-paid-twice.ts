@@ -1,9 +1,10 @@
+/** Inspection rule. Two partners can have bills for the same roof and month, but only one of them should be paid. */
 import { DoublePaymentApproval, OrderBill, PaymentFact } from '../store/entities/payment.ts';
+import { findInRanges } from '../store/invariants/find-in-ranges.ts';
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { ORDER_BILLS_BY_STATION } from '../store/invariants/scan-keys.ts';
-import { walk } from '../store/invariants/walk.ts';
-import { alias, pick, picked } from '../store/statement.ts';
+import { AS, alias, pick, picked, typed } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
 
 const a = alias(DoublePaymentApproval, 'a');
@@ -27,24 +28,26 @@ export const monthPaidTwice: InvariantRule = {
     en: 'If it was not approved: find out which partner the roof belonged to, have the other payment reversed, and end the mapping of that partner',
     zh: '如未经批准：查明屋顶属于哪个合作方，撤销另一笔付款，并结束那个合作方的映射',
   },
-  find: (reader) => walk(reader, ORDER_BILLS_BY_STATION, listMonthsPaidTwice),
+  find: (reader) => findInRanges(reader, ORDER_BILLS_BY_STATION, listMonthsPaidTwice),
 };
 
 /**
- * Months of a platform station for which more than one partner was paid (PAY-8). Reversed payments do not count. The
- * index of the order bills shows which months are possible, and only their payments are read. One of the partners needs
- * no approval, all others do.
+ * Months of a platform station for which more than one partner was paid (PAY-8). From the inside out:
+ *
+ * 1. `shared`: the months for which payment orders contain bills of several partners.
+ * 2. `paid`: the bills of these months that were paid. A reversal is a negative payment, so the sum decides.
+ * 3. The months with paid bills of several partners. A month is `approved` if all its bills but one have an approval.
  */
 async function listMonthsPaidTwice(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([orderBills.platformStationId], range);
-  const rows = await reader.many<FoundRow>(
-    `SELECT ${paid.platformStationId} targetId, ${TOTAL_COUNT}, ${paid.platformStationId},
-            ${paid.billYearMonth}, SUM(paid.approved) >= COUNT(*) - 1 approved,
+  const rows = await reader.many(
+    typed`SELECT ${paid.platformStationId.as('targetId')}, ${TOTAL_COUNT}, ${paid.platformStationId},
+            ${paid.billYearMonth}, SUM(paid.approved) >= COUNT(*) - 1 ${AS.numeric('approved')},
             JSON_ARRAYAGG(JSON_OBJECT('partnerOrgId', CAST(${paid.partnerOrgId} AS CHAR), 'partnerBillId',
               CAST(${paid.partnerBillId} AS CHAR), 'amount', CAST(paid.amount AS CHAR), 'approvalId',
-              CAST(paid.approval_id AS CHAR))) payments
+              CAST(paid.approvalId AS CHAR))) payments
        FROM (SELECT ${pick(b, 'platformStationId', 'billYearMonth', 'partnerOrgId', 'partnerBillId')},
-                    SUM(${f.amount}) amount, MAX(${a.id}) approval_id, MAX(${a.id}) IS NOT NULL approved
+                    SUM(${f.amount}) amount, MAX(${a.id}) approvalId, MAX(${a.id}) IS NOT NULL approved
                FROM (SELECT ${pick(orderBills, 'platformStationId', 'billYearMonth')}
                        FROM ${orderBills} FORCE INDEX (idx_order_bill_station)
                       WHERE ${where.sql} GROUP BY ${orderBills.platformStationId}, ${orderBills.billYearMonth}

@@ -1,11 +1,12 @@
+/** Inspection rule. It compares the sum of a bill's payments with its rent minus deduction and frozen amount. */
 import { payableValueOf } from '../store/bills/partner-bills.ts';
 import { PartnerBill } from '../store/entities/income.ts';
 import { PaymentFact } from '../store/entities/payment.ts';
+import { findInRanges } from '../store/invariants/find-in-ranges.ts';
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { PAID_BILLS } from '../store/invariants/scan-keys.ts';
-import { walk } from '../store/invariants/walk.ts';
-import { alias, pick, picked } from '../store/statement.ts';
+import { alias, pick, picked, typed } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
 
 const b = alias(PartnerBill, 'b');
@@ -29,7 +30,7 @@ export const overpaid: InvariantRule = {
     en: 'Agree with the partner on a recovery, or reverse the payment; nothing is recovered automatically',
     zh: '与合作方商定追回，或撤销付款；系统不会自动收回',
   },
-  find: (reader) => walk(reader, PAID_BILLS, listOverpaidBills),
+  find: (reader) => findInRanges(reader, PAID_BILLS, listOverpaidBills),
 };
 
 /** Bills for which more was paid than they are worth now (DEC-4). Only bills with payments are read. */
@@ -37,7 +38,8 @@ function listOverpaidBills(reader: Reader, range: KeyRange): Promise<FoundRow[]>
   const where = inRange([payments.partnerBillId], range);
   const worth = payableValueOf(b);
   return reader.many<FoundRow>(
-    `SELECT ${b.id} targetId, ${TOTAL_COUNT}, ${pick(b, 'partnerOrgId', 'customerAccountId', 'billYearMonth')},
+    typed`SELECT ${b.id.as('targetId')}, ${TOTAL_COUNT},
+            ${pick(b, 'partnerOrgId', 'customerAccountId', 'billYearMonth')},
             ${pick(b, 'pushId')}, f.paid, ${worth} payableInAll, f.paid - ${worth} overpaid
        FROM (SELECT ${pick(payments, 'partnerBillId')}, SUM(${payments.amount}) paid FROM ${payments}
               WHERE ${where.sql} GROUP BY ${payments.partnerBillId}) f

@@ -1,8 +1,9 @@
+/** Inspection rule. A partner's account belongs to one station and stores the totals of its bills. */
 import { PartnerAccount, PartnerBill } from '../store/entities/income.ts';
+import { findInRanges } from '../store/invariants/find-in-ranges.ts';
 import type { FoundRow, Reader } from '../store/invariants/found.ts';
 import type { KeyRange } from '../store/invariants/key-ranges.ts';
 import { PARTNER_ACCOUNTS } from '../store/invariants/scan-keys.ts';
-import { walk } from '../store/invariants/walk.ts';
 import { alias } from '../store/statement.ts';
 import { listWrongAccounts, sumsOf } from './account-totals.ts';
 import type { InvariantRule } from './rule.ts';
@@ -24,7 +25,7 @@ export const partnerAccountTotals: InvariantRule = {
     en: 'Push any bill of the station again, or request a full refresh: both calculate the totals again',
     zh: '重推该电站的任一账单，或请求全量刷新：两者都会重新计算合计',
   },
-  find: (reader) => walk(reader, PARTNER_ACCOUNTS, listWrongPartnerAccounts),
+  find: (reader) => findInRanges(reader, PARTNER_ACCOUNTS, listWrongPartnerAccounts),
 };
 
 /** Partners' accounts with wrong totals. Totals are written together with the bills, so they must fit at any time. */

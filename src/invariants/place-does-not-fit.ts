@@ -1,15 +1,20 @@
+/**
+ * Inspection rule. The place of a pushed row says how far it has come. The statement joins each place with everything
+ * that it implies: receipt, bill, difference, snapshot, and the task that must move the row on. `FAULTS` lists the
+ * possible contradictions.
+ */
 import { type PlaceName, placesOf } from '../domain/place.ts';
 import { stationTaskCode } from '../domain/task-codes.ts';
 import { BillSnapshot, IncomeDifference } from '../store/entities/difference.ts';
 import { Task } from '../store/entities/engine.ts';
 import { PartnerBill } from '../store/entities/income.ts';
 import { DiffHandover, PushedRow, PushedRowPlace } from '../store/entities/push.ts';
+import { findInRanges } from '../store/invariants/find-in-ranges.ts';
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { PLACES } from '../store/invariants/scan-keys.ts';
-import { walk } from '../store/invariants/walk.ts';
 import { placesNamed } from '../store/pushes/place-lists.ts';
-import { alias, pick, picked } from '../store/statement.ts';
+import { AS, alias, pick, picked, typed } from '../store/statement.ts';
 import { isOpen, isUnfinished } from '../store/tasks/task-conditions.ts';
 import { textInSql } from '../store/text-in-sql.ts';
 import type { InvariantRule } from './rule.ts';
@@ -46,87 +51,115 @@ export const placeDoesNotFit: InvariantRule = {
     en: 'Read the trace of the row. If its task does not exist any more, ask the partner to push the bill again, and report it as a software error',
     zh: '查看该行的处理记录。如任务已不存在，请合作方重推该账单，并作为程序错误上报',
   },
-  find: (reader) => walk(reader, PLACES, listMisplacedRows),
+  find: (reader) => findInRanges(reader, PLACES, listMisplacedRows),
 };
 
-const at = (...names: PlaceName[]) => `${w.place} IN (${placesNamed(names)})`;
+const isAt = (...names: PlaceName[]) => `${w.place} IN (${placesNamed(names)})`;
+
+const AFTER_ACCOUNT_TASK: readonly PlaceName[] = [
+  'SKIPPED',
+  'SNAPSHOT_PENDING',
+  'SNAPSHOT_FAILED',
+  'NO_SNAPSHOT',
+  'CURRENT',
+];
 
 const NO_BILL = `${b.id} IS NULL`;
 const NO_DIFFERENCE = `${d.id} IS NULL OR NOT (${d.partnerBillId} <=> ${w.billId})`;
-const OWN_BILL = `${b.pushId} = ${w.pushId} AND ${b.pushRowNo} = ${w.rowNo}`;
-const NO_SUPERSEDER = `COALESCE(${w.supersededByPushId}, 0) IN (0, ${w.pushId})`;
+const WROTE_THE_BILL = `${b.pushId} = ${w.pushId} AND ${b.pushRowNo} = ${w.rowNo}`;
+const NAMES_NO_OTHER_PUSH = `COALESCE(${w.supersededByPushId}, 0) IN (0, ${w.pushId})`;
 /** A row that waits for a task needs one that can still run. A failed row needs one that a person can retry. */
-const notOpen = (task: typeof stationTask) => `${task.id} IS NULL OR NOT ${isOpen(task)}`;
-const ended = (task: typeof stationTask) => `${task.id} IS NULL OR NOT ${isUnfinished(task)}`;
-const NOT_IN_MESSAGE = `${h.stationTaskId} IS NULL OR ${w.rowNo} < ${h.firstRowNo}
+const cannotRun = (task: typeof stationTask) => `${task.id} IS NULL OR NOT ${isOpen(task)}`;
+const cannotBeRetried = (task: typeof stationTask) => `${task.id} IS NULL OR NOT ${isUnfinished(task)}`;
+const NOT_HANDED_OVER = `${h.stationTaskId} IS NULL OR ${w.rowNo} < ${h.firstRowNo}
                         OR ${w.rowNo} > ${h.lastRowNo}`;
 
-/** Conditions that must not be true, with the text of the finding. The first one that is true is reported. */
+/**
+ * Conditions that must not be true, with the text that is stored in the finding. The first one that is true is
+ * reported. In the texts, "it" is the pushed row, "overtaken" means that another push has won, and the "message" is the
+ * task that compares the bill.
+ */
 const FAULTS: readonly (readonly [condition: string, fault: string])[] = [
   [`${r.pushId} IS NULL`, 'there is no such pushed row'],
-  [`(${r.accepted} = 0) <> (${at('INVALID', 'LOCKED')})`, 'the place is not what the receipt says'],
+  [`(${r.accepted} = 0) <> (${isAt('INVALID', 'LOCKED')})`, 'the place is not what the receipt says'],
   [
-    `(${w.leftAt} IS NULL) <> (${at(...placesOf('under way', 'goal'))})`,
+    // `leftAt` is the step of the funnel at which a row stopped. Rows in progress and CURRENT rows have none.
+    `(${w.leftAt} IS NULL) <> (${isAt(...placesOf('under way', 'goal'))})`,
     'where it left the funnel does not fit the place',
   ],
   [
-    `${at('STATION_PENDING', 'STATION_FAILED')} AND ${w.billId} IS NOT NULL`,
+    `${isAt('STATION_PENDING', 'STATION_FAILED')} AND ${w.billId} IS NOT NULL`,
     'it has a bill though its station has not committed',
   ],
   [
-    `${at('STATION_PENDING')} AND (${notOpen(stationTask)})`,
+    `${isAt('STATION_PENDING')} AND (${cannotRun(stationTask)})`,
     'it waits for its station, and no station task is on its way',
   ],
   [
-    `${at('STATION_FAILED')} AND (${ended(stationTask)})`,
+    `${isAt('STATION_FAILED')} AND (${cannotBeRetried(stationTask)})`,
     'its station failed, and the station task has ended',
   ],
   [
-    `${at(...placesOf('named end', 'goal'), 'DIFF_PENDING', 'DIFF_FAILED')} AND ${NO_BILL}`,
+    // A named end is an early end without an error, such as STALE.
+    `${isAt(...placesOf('named end', 'goal'), 'DIFF_PENDING', 'DIFF_FAILED')} AND ${NO_BILL}`,
     'it is committed, and there is no bill',
   ],
-  [`${at('STALE', 'SUPERSEDED')} AND ${OWN_BILL}`, 'it was overtaken, and the bill is its own'],
-  [`${at('STALE', 'SUPERSEDED')} AND ${NO_SUPERSEDER}`, 'it was overtaken, and no other push is named'],
-  [`${at('DIFF_PENDING', 'DIFF_FAILED')} AND (${NOT_IN_MESSAGE})`, 'its bill was not handed over'],
+  [`${isAt('STALE', 'SUPERSEDED')} AND ${WROTE_THE_BILL}`, 'it was overtaken, and the bill is its own'],
   [
-    `${at('DIFF_PENDING')} AND ${h.messageTaskId} <> 0 AND (${notOpen(diffTask)})`,
+    `${isAt('STALE', 'SUPERSEDED')} AND ${NAMES_NO_OTHER_PUSH}`,
+    'it was overtaken, and no other push is named',
+  ],
+  [`${isAt('DIFF_PENDING', 'DIFF_FAILED')} AND (${NOT_HANDED_OVER})`, 'its bill was not handed over'],
+  [
+    // `messageTaskId` is 0 until a comparison task takes the hand-over.
+    `${isAt('DIFF_PENDING')} AND ${h.messageTaskId} <> 0 AND (${cannotRun(diffTask)})`,
     'it waits for its difference, and no message is on its way',
   ],
-  [`${at('DIFF_FAILED')} AND (${ended(diffTask)})`, 'its difference failed, and the message has ended'],
   [
-    `${at('PAYMENT_DISABLED', 'ACCOUNT_PENDING', 'ACCOUNT_FAILED', 'SKIPPED', 'SNAPSHOT_PENDING', 'SNAPSHOT_FAILED', 'NO_SNAPSHOT', 'CURRENT')}
+    `${isAt('DIFF_FAILED')} AND (${cannotBeRetried(diffTask)})`,
+    'its difference failed, and the message has ended',
+  ],
+  [
+    `${isAt('PAYMENT_DISABLED', 'ACCOUNT_PENDING', 'ACCOUNT_FAILED', ...AFTER_ACCOUNT_TASK)}
        AND (${NO_BILL} OR ${NO_DIFFERENCE})`,
     'it is in the ledger, and there is no difference of its bill',
   ],
   [
-    `${at('PAYMENT_DISABLED')} AND ${w.accountTaskId} IS NOT NULL`,
+    `${isAt('PAYMENT_DISABLED')} AND ${w.accountTaskId} IS NOT NULL`,
     'its partner takes no part in payment, and it has an account task',
   ],
   [
-    `${at('SKIPPED', 'SNAPSHOT_PENDING', 'SNAPSHOT_FAILED', 'NO_SNAPSHOT', 'CURRENT')}
+    `${isAt(...AFTER_ACCOUNT_TASK)}
      AND ${w.accountTaskId} IS NULL`,
     'its account was refreshed or skipped, and no account task is named',
   ],
   [
-    `${at('ACCOUNT_PENDING')} AND (${notOpen(accountTask)})`,
+    `${isAt('ACCOUNT_PENDING')} AND (${cannotRun(accountTask)})`,
     'it waits for its account, and no account task is on its way',
   ],
-  [`${at('ACCOUNT_FAILED')} AND (${ended(accountTask)})`, 'its account task failed, and has ended'],
   [
-    `${at('SNAPSHOT_PENDING')} AND (${notOpen(snapshotTask)})`,
+    `${isAt('ACCOUNT_FAILED')} AND (${cannotBeRetried(accountTask)})`,
+    'its account task failed, and has ended',
+  ],
+  [
+    `${isAt('SNAPSHOT_PENDING')} AND (${cannotRun(snapshotTask)})`,
     'it waits for its snapshot, and no snapshot task is on its way',
   ],
-  [`${at('SNAPSHOT_FAILED')} AND (${ended(snapshotTask)})`, 'its snapshot task failed, and has ended'],
   [
-    `${at('SNAPSHOT_PENDING')}
+    `${isAt('SNAPSHOT_FAILED')} AND (${cannotBeRetried(snapshotTask)})`,
+    'its snapshot task failed, and has ended',
+  ],
+  [
+    // Each request for a snapshot task raises its generation. The row names the request that it waits for.
+    `${isAt('SNAPSHOT_PENDING')}
      AND COALESCE(${w.snapshotGeneration}, 0) NOT BETWEEN 1 AND ${snapshotTask.requestGeneration}`,
     'it waits for a snapshot that was never asked for',
   ],
   [
-    `NOT ${at('SNAPSHOT_PENDING', 'SNAPSHOT_FAILED', 'CANCELLED')} AND ${w.snapshotTaskId} IS NOT NULL`,
+    `NOT ${isAt('SNAPSHOT_PENDING', 'SNAPSHOT_FAILED', 'CANCELLED')} AND ${w.snapshotTaskId} IS NOT NULL`,
     'it does not wait for a snapshot, and names a snapshot task',
   ],
-  [`${at('CURRENT')} AND ${s.id} IS NULL`, 'it is current, and there is no snapshot'],
+  [`${isAt('CURRENT')} AND ${s.id} IS NULL`, 'it is current, and there is no snapshot'],
 ];
 
 const FAULT = `CASE ${FAULTS.map(([condition, fault]) => `WHEN ${condition} THEN '${fault}'`).join('\n ')} END`;
@@ -141,21 +174,22 @@ function listMisplacedRows(reader: Reader, range: KeyRange): Promise<FoundRow[]>
        LEFT JOIN ${r} ON ${r.pushId} = ${w.pushId} AND ${r.rowNo} = ${w.rowNo}
        LEFT JOIN ${b} ON ${b.id} = ${w.billId}
        LEFT JOIN ${d} ON ${d.id} = ${w.diffId}
-       LEFT JOIN ${stationTask} ON ${at('STATION_PENDING', 'STATION_FAILED', 'DIFF_PENDING', 'DIFF_FAILED')}
+       LEFT JOIN ${stationTask} ON ${isAt('STATION_PENDING', 'STATION_FAILED', 'DIFF_PENDING', 'DIFF_FAILED')}
         AND ${stationTask.taskCode} = ${textInSql(stationTaskCode, w.pushId.text, r.partnerStationNo.text)}
           COLLATE utf8mb4_bin
        LEFT JOIN ${h} ON ${h.stationTaskId} = ${stationTask.id}
        LEFT JOIN ${diffTask} ON ${diffTask.id} = ${h.messageTaskId}
-       LEFT JOIN ${accountTask} ON ${accountTask.id} = ${w.accountTaskId} AND ${at('ACCOUNT_PENDING', 'ACCOUNT_FAILED')}
+       LEFT JOIN ${accountTask} ON ${accountTask.id} = ${w.accountTaskId}
+        AND ${isAt('ACCOUNT_PENDING', 'ACCOUNT_FAILED')}
        LEFT JOIN ${snapshotTask} ON ${snapshotTask.id} = ${w.snapshotTaskId}
-         AND ${at('SNAPSHOT_PENDING', 'SNAPSHOT_FAILED')}
-       LEFT JOIN ${s} ON ${at('CURRENT')}
+         AND ${isAt('SNAPSHOT_PENDING', 'SNAPSHOT_FAILED')}
+       LEFT JOIN ${s} ON ${isAt('CURRENT')}
         AND ${s.partnerOrgId} = ${d.partnerOrgId} AND ${s.platformStationId} = ${d.stationId}
         AND ${s.billYearMonth} = ${d.shareMonth}
       WHERE ${where.sql}`;
   return reader.many<FoundRow>(
-    `SELECT CONCAT(${j.pushId}, '/', ${j.rowNo}) targetId, ${TOTAL_COUNT}, j.fault, ${j.place}, ${j.leftAt},
-      ${j.billId},
+    typed`SELECT CONCAT(${j.pushId}, '/', ${j.rowNo}) ${AS.text('targetId')}, ${TOTAL_COUNT},
+            j.fault, ${j.place}, ${j.leftAt}, ${j.billId},
             ${j.diffId}, ${j.accountTaskId}, ${j.snapshotTaskId}, ${j.snapshotGeneration}, ${j.supersededByPushId}
        FROM (${rowsWithFault}) j WHERE j.fault IS NOT NULL
       ORDER BY ${j.pushId}, ${j.rowNo} ${FINDINGS_LIMIT}`,

@@ -1,9 +1,15 @@
+/**
+ * Inspection rule. Our own (platform) account of a station stores the totals of its bills. `smallStationId` is the id
+ * of the platform station.
+ */
+
+import { NO_PUSH } from '../domain/account-refresh.ts';
 import { Task } from '../store/entities/engine.ts';
 import { PlatformAccount, PlatformBill } from '../store/entities/income.ts';
+import { findInRanges } from '../store/invariants/find-in-ranges.ts';
 import type { FoundRow, Reader } from '../store/invariants/found.ts';
 import type { KeyRange } from '../store/invariants/key-ranges.ts';
 import { PLATFORM_ACCOUNTS } from '../store/invariants/scan-keys.ts';
-import { walk } from '../store/invariants/walk.ts';
 import { alias } from '../store/statement.ts';
 import { isUnfinished } from '../store/tasks/task-conditions.ts';
 import { listWrongAccounts, sumsOf } from './account-totals.ts';
@@ -27,7 +33,7 @@ export const platformAccountTotals: InvariantRule = {
     en: 'Request a full refresh of the partner: it calculates the totals again',
     zh: '请求全量刷新该合作方，重新计算合计',
   },
-  find: (reader) => walk(reader, PLATFORM_ACCOUNTS, listWrongPlatformAccounts),
+  find: (reader) => findInRanges(reader, PLATFORM_ACCOUNTS, listWrongPlatformAccounts),
 };
 
 /** Our own accounts with wrong totals. After a change of our bills, the account refresh updates the totals. */
@@ -37,8 +43,9 @@ function listWrongPlatformAccounts(reader: Reader, range: KeyRange): Promise<Fou
     bills,
     stationColumn: accounts.smallStationId.as('platformStationId'),
     sums: sumsOf(bills),
+    // An unfinished refresh of the whole partner, or one whose data names this station.
     isRefreshPending: `EXISTS (SELECT 1 FROM ${t} FORCE INDEX (idx_task_push)
-       WHERE ${t.pushId} = 0 AND ${t.partnerOrgId} = ${accounts.partnerOrgId} AND ${isUnfinished(t)}
+       WHERE ${t.pushId} = ${NO_PUSH} AND ${t.partnerOrgId} = ${accounts.partnerOrgId} AND ${isUnfinished(t)}
          AND (${t.stage} = 'account-full'
               OR (${t.stage} = 'account-shard'
                   AND JSON_CONTAINS(JSON_EXTRACT(${t.taskData}, '$.platformAccountScopes[*].platformStationId'),

@@ -1,12 +1,16 @@
+/**
+ * Inspection rule. A change of one of our own (platform) bills creates a task that compares it; the texts call this
+ * task a "message". The bill is "given up" if that task was cancelled and no other one is due.
+ */
 import { TaskStatus } from '../domain/task-status.ts';
 import { isPlatformChange, isPlatformChangeDue } from '../store/bills/platform-changes.ts';
 import { IncomeDifference } from '../store/entities/difference.ts';
 import { PlatformBill } from '../store/entities/income.ts';
+import { findInRanges } from '../store/invariants/find-in-ranges.ts';
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { PLATFORM_BILLS } from '../store/invariants/scan-keys.ts';
-import { walk } from '../store/invariants/walk.ts';
-import { alias, pick } from '../store/statement.ts';
+import { alias, pick, typed } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
 
 const d = alias(IncomeDifference, 'd');
@@ -32,7 +36,7 @@ export const platformBillGivenUp: InvariantRule = {
     en: 'Change the bill by POST /admin/api/v1/platform-bills, which sends a new message, or delete it',
     zh: '通过 POST /admin/api/v1/platform-bills 更改该账单（会发送新消息），或将其删除',
   },
-  find: (reader) => walk(reader, PLATFORM_BILLS, listPlatformBillsGivenUp),
+  find: (reader) => findInRanges(reader, PLATFORM_BILLS, listPlatformBillsGivenUp),
 };
 
 /**
@@ -47,7 +51,7 @@ function listPlatformBillsGivenUp(reader: Reader, range: KeyRange): Promise<Foun
     month: ours.billYearMonth.text,
   };
   return reader.many<FoundRow>(
-    `SELECT ${ours.id} targetId, ${TOTAL_COUNT}, ${ours.partnerOrgId} partnerOrgId,
+    typed`SELECT ${ours.id.as('targetId')}, ${TOTAL_COUNT}, ${ours.partnerOrgId} partnerOrgId,
             ${ours.smallStationId} platformStationId,
             ${pick(ours, 'billYearMonth', 'rent')}
        FROM ${ours}

@@ -1,16 +1,21 @@
+/**
+ * Inspection rule. The refresh of an account checks that no more was deducted than was paid in advance, and stores the
+ * result in the difference: PASS, FAIL, or null before the check. A bill is not reported as payable without a check
+ * while its own push will still refresh it.
+ */
 import { OWN_REFRESH_OVER } from '../store/bills/unchecked-bills.ts';
 import { IncomeDifference } from '../store/entities/difference.ts';
 import { PartnerBill } from '../store/entities/income.ts';
 import { PartnerTable } from '../store/entities/partner.ts';
 import { BillLock } from '../store/entities/payment.ts';
 import { PushedRowPlace } from '../store/entities/push.ts';
+import { findInRanges } from '../store/invariants/find-in-ranges.ts';
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { DIFFERENCES } from '../store/invariants/scan-keys.ts';
-import { walk } from '../store/invariants/walk.ts';
 import { isRefreshDue, placeOfBill } from '../store/invariants/work-under-way.ts';
 import { isLive } from '../store/payments/bill-locks.ts';
-import { alias } from '../store/statement.ts';
+import { alias, typed } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
 
 const b = alias(PartnerBill, 'b');
@@ -39,7 +44,7 @@ export const preRentNotChecked: InvariantRule = {
     en: 'Request a full refresh of the partner, which makes the check. If the check of a reserved bill failed, void the payment order or agree on it with the partner',
     zh: '请求全量刷新该合作方以进行核对。如已预占账单的核对未通过，请作废付款单，或与合作方协商',
   },
-  find: (reader) => walk(reader, DIFFERENCES, listUncheckedBills),
+  find: (reader) => findInRanges(reader, DIFFERENCES, listUncheckedBills),
 };
 
 /**
@@ -49,7 +54,8 @@ export const preRentNotChecked: InvariantRule = {
 function listUncheckedBills(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([d.id], range);
   return reader.many<FoundRow>(
-    `SELECT ${d.id} targetId, ${TOTAL_COUNT}, ${d.partnerOrgId} partnerOrgId, ${d.stationId} platformStationId,
+    typed`SELECT ${d.id.as('targetId')}, ${TOTAL_COUNT},
+            ${d.partnerOrgId} partnerOrgId, ${d.stationId} platformStationId,
             ${d.shareMonth} billYearMonth, ${b.id} partnerBillId, ${b.deductionAmount} deductionAmount,
             ${d.preRentCheckResult} preRentCheckResult, ${b.currentPayable} currentPayable, ${l.id} lockId,
             ${l.paymentOrderId} paymentOrderId

@@ -1,22 +1,27 @@
+/**
+ * Inspection rule. A difference stores a payment status, a paid amount and a payable amount (the "projection"). This
+ * rule computes them again from the bill and its payments (the "facts"), and compares.
+ */
 import { PAYABLE_STATUSES } from '../domain/payment-status.ts';
 import { IncomeDifference } from '../store/entities/difference.ts';
 import { PartnerBill } from '../store/entities/income.ts';
 import { PartnerTable } from '../store/entities/partner.ts';
 import { PaymentFact } from '../store/entities/payment.ts';
 import { PushedRowPlace } from '../store/entities/push.ts';
+import { findInRanges } from '../store/invariants/find-in-ranges.ts';
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { DIFFERENCES } from '../store/invariants/scan-keys.ts';
-import { walk } from '../store/invariants/walk.ts';
 import { isRefreshDue, NOT_REFRESHED, placeOfBill } from '../store/invariants/work-under-way.ts';
-import { alias } from '../store/statement.ts';
+import { alias, typed } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
 
 const b = alias(PartnerBill, 'b');
 const d = alias(IncomeDifference, 'd');
 const f = alias(PaymentFact, 'f');
-/** Subqueries that have the columns of the difference, and others. */
+/** A subquery: a difference with the facts of its bill. */
 const q = alias(IncomeDifference, 'q');
+/** A subquery: the same, with the expected status. */
 const j = alias(IncomeDifference, 'j');
 const p = alias(PartnerTable, 'p');
 const w = alias(PushedRowPlace, 'w');
@@ -41,18 +46,18 @@ export const projectionNotFacts: InvariantRule = {
     en: 'Request a full refresh of the partner; if the finding remains, report it as a software error',
     zh: '请求全量刷新该合作方；如仍有此发现，请作为程序错误上报',
   },
-  find: (reader) => walk(reader, DIFFERENCES, listWrongPaymentStates),
+  find: (reader) => findInRanges(reader, DIFFERENCES, listWrongPaymentStates),
 };
 
 /**
  * Works out the payment status again in SQL, independently of the code that writes it (DEC-20). `q` has a difference
- * with the amounts of its bill; `remainder` is what is left to pay.
+ * with the amounts of its bill; `remainder` is what is left to pay. Without a partner's bill, `rent` is null.
  */
 const EXPECTED_STATUS = `CASE
     WHEN q.paymentFlow = 'DISABLED' THEN 'NOT_APPLICABLE'
     WHEN q.rent IS NULL THEN 'NOT_VERIFIED'
-    WHEN q.queryStatus = 'UNQUALIFIED' THEN 'UNQUALIFIED'
-    WHEN NOT (q.queryStatus <=> 'VERIFIED') THEN 'NOT_VERIFIED'
+    WHEN q.verification = 'UNQUALIFIED' THEN 'UNQUALIFIED'
+    WHEN NOT (q.verification <=> 'VERIFIED') THEN 'NOT_VERIFIED'
     WHEN q.remainder = 0 THEN IF(q.paid > 0, 'PAID', 'SETTLED')
     WHEN q.deduction > 0 AND ${q.preRentCheckResult} IS NULL THEN 'PRE_RENT_NOT_CHECKED'
     ELSE IF(q.paid > 0, 'PARTIALLY_PAID', 'PAYABLE') END`;
@@ -64,10 +69,10 @@ const EXPECTED_STATUS = `CASE
 function listWrongPaymentStates(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([d.id], range);
   const paid = `SELECT COALESCE(SUM(${f.amount}), 0) FROM ${f} WHERE ${f.partnerBillId} = ${b.id}`;
-  const basis = `
+  const withFacts = `
      SELECT ${d.id}, ${d.partnerOrgId}, ${d.stationId}, ${d.shareMonth}, ${d.paymentStatus}, ${d.paidAmount},
             ${d.currentPayable}, ${d.preRentCheckResult}, ${p.paymentFlow} paymentFlow, ${b.id} billId,
-            ${b.rent} rent, ${b.deductionAmount} deduction, ${b.partnerQueryStatus} queryStatus, (${paid}) paid,
+            ${b.rent} rent, ${b.deductionAmount} deduction, ${b.partnerQueryStatus} verification, (${paid}) paid,
             GREATEST(0, ${b.rent} - COALESCE(${b.deductionAmount}, 0) - COALESCE(${b.freezeAmount}, 0)
                         - (${paid})) remainder
        FROM ${d}
@@ -76,9 +81,10 @@ function listWrongPaymentStates(reader: Reader, range: KeyRange): Promise<FoundR
        LEFT JOIN ${placeOfBill(b, w)}
       WHERE ${where.sql} AND ${p.paymentFlow} IS NOT NULL
         AND (${w.place} IS NULL OR ${w.place} NOT IN (${NOT_REFRESHED}))`;
-  const withExpectedStatus = `SELECT q.*, ${EXPECTED_STATUS} expectedStatus FROM (${basis}) q`;
+  const withExpectedStatus = `SELECT q.*, ${EXPECTED_STATUS} expectedStatus FROM (${withFacts}) q`;
   return reader.many<FoundRow>(
-    `SELECT ${j.id} targetId, ${TOTAL_COUNT}, ${j.partnerOrgId} partnerOrgId, ${j.stationId} platformStationId,
+    typed`SELECT ${j.id.as('targetId')}, ${TOTAL_COUNT},
+            ${j.partnerOrgId} partnerOrgId, ${j.stationId} platformStationId,
             ${j.shareMonth} billYearMonth, j.billId partnerBillId, ${j.paymentStatus} paymentStatus,
             j.expectedStatus, ${j.paidAmount} paidAmount, j.paid paidByFacts,
             ${j.currentPayable} currentPayable, j.remainder

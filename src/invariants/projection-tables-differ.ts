@@ -1,12 +1,16 @@
+/**
+ * Inspection rule. Payment status, paid amount and payable amount (the "projection") are stored three times: in the
+ * difference, in the partner's bill and in our own bill. They must be equal unless a refresh is still to come.
+ */
 import { IncomeDifference } from '../store/entities/difference.ts';
 import { PartnerBill, PlatformBill } from '../store/entities/income.ts';
 import { PushedRowPlace } from '../store/entities/push.ts';
+import { findInRanges } from '../store/invariants/find-in-ranges.ts';
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { DIFFERENCES } from '../store/invariants/scan-keys.ts';
-import { walk } from '../store/invariants/walk.ts';
 import { isRefreshDue, NOT_REFRESHED, placeOfBill } from '../store/invariants/work-under-way.ts';
-import { alias, pick } from '../store/statement.ts';
+import { alias, pick, typed } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
 
 const b = alias(PartnerBill, 'b');
@@ -37,7 +41,7 @@ export const projectionTablesDiffer: InvariantRule = {
     en: 'Request a full refresh of the partner, and find out what changed the value (the audit of operations may show it)',
     zh: '请求全量刷新该合作方，并查明是什么改写了不同的一方（可查看操作记录）',
   },
-  find: (reader) => walk(reader, DIFFERENCES, listDifferingProjections),
+  find: (reader) => findInRanges(reader, DIFFERENCES, listDifferingProjections),
 };
 
 const matchesDifference = (bill: typeof b | typeof ours) =>
@@ -47,13 +51,15 @@ const matchesDifference = (bill: typeof b | typeof ours) =>
 /** Differences whose bills have another payment status, paid amount or payable amount (ACC-7). */
 function listDifferingProjections(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([d.id], range);
-  const side = (name: string, table: typeof d | typeof b | typeof ours) =>
+  const paymentColumns = (name: string, table: typeof d | typeof b | typeof ours) =>
     `${table.paymentStatus} ${name}Status, ${table.paidAmount} ${name}Paid,
      ${table.currentPayable} ${name}Payable`;
   return reader.many<FoundRow>(
-    `SELECT ${d.id} targetId, ${TOTAL_COUNT}, ${d.partnerOrgId} partnerOrgId, ${d.stationId} platformStationId,
+    typed`SELECT ${d.id.as('targetId')}, ${TOTAL_COUNT},
+            ${d.partnerOrgId} partnerOrgId, ${d.stationId} platformStationId,
             ${d.shareMonth} billYearMonth, ${pick(d, 'partnerBillId', 'platformBillId')},
-            ${side('difference', d)}, ${side('partnerBill', b)}, ${side('platformBill', ours)}
+            ${paymentColumns('difference', d)}, ${paymentColumns('partnerBill', b)},
+            ${paymentColumns('platformBill', ours)}
        FROM ${d}
        LEFT JOIN ${b} ON ${b.id} = ${d.partnerBillId}
        LEFT JOIN ${ours} ON ${ours.id} = ${d.platformBillId} AND ${ours.delFlag} = 0

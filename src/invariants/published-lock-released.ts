@@ -1,10 +1,14 @@
+/**
+ * Inspection rule. The locks of a published payment order are released when its bills are settled or leave the order. A
+ * release with the reason of a failed submit has freed bills that are still being paid.
+ */
 import { LOCK_RELEASE_REASONS, stopsAtPublishBoundary } from '../domain/lock-release.ts';
 import { BillLock, PaymentOrderVersionTable } from '../store/entities/payment.ts';
+import { findInRanges } from '../store/invariants/find-in-ranges.ts';
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { BILL_LOCKS } from '../store/invariants/scan-keys.ts';
-import { walk } from '../store/invariants/walk.ts';
-import { alias, pick } from '../store/statement.ts';
+import { alias, pick, typed } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
 
 const l = alias(BillLock, 'l');
@@ -26,20 +30,21 @@ export const publishedLockReleased: InvariantRule = {
     en: 'Hold back any later submit of this station and month, check whether it was paid twice, and report it as a software error',
     zh: '暂停该电站该账期的后续提交，检查是否重复付款，并作为程序错误上报',
   },
-  find: (reader) => walk(reader, BILL_LOCKS, listWronglyReleasedLocks),
+  find: (reader) => findInRanges(reader, BILL_LOCKS, listWronglyReleasedLocks),
 };
 
 const v = alias(PaymentOrderVersionTable, 'v');
 
 /** Reasons that never release locks of a published version: a failed or cancelled submit, a rejected audit (LCK-13). */
-const NEVER_OF_PUBLISHED = LOCK_RELEASE_REASONS.filter(
+const FORBIDDEN_REASONS = LOCK_RELEASE_REASONS.filter(
   (reason) => stopsAtPublishBoundary(reason) || reason === 'REVIEW_REJECTED',
 );
 
 function listWronglyReleasedLocks(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([l.id], range);
   return reader.many<FoundRow>(
-    `SELECT ${l.id} targetId, ${TOTAL_COUNT}, ${pick(l, 'releaseReason', 'releaseTime', 'platformStationId')},
+    typed`SELECT ${l.id.as('targetId')}, ${TOTAL_COUNT},
+            ${pick(l, 'releaseReason', 'releaseTime', 'platformStationId')},
             ${pick(l, 'billYearMonth')},
             ${v.id} paymentOrderVersionId, ${pick(v, 'paymentOrderId', 'publishedTime')}
        FROM ${l}
@@ -49,6 +54,6 @@ function listWronglyReleasedLocks(reader: Reader, range: KeyRange): Promise<Foun
       WHERE ${where.sql} AND ${l.lockStatus} = 'RELEASED' AND ${l.releaseReason} IN (?)
         AND ${v.versionBuildStatus} = 'PUBLISHED'
       ORDER BY ${l.id} ${FINDINGS_LIMIT}`,
-    [...where.values, NEVER_OF_PUBLISHED],
+    [...where.values, FORBIDDEN_REASONS],
   );
 }

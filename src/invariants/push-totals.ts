@@ -1,16 +1,22 @@
+/**
+ * Inspection rule. A push stores the number and the amount of its requested, accepted and refused bills. They must
+ * equal the sums over the places of its rows.
+ *
+ * An old push is "retired": its rows are removed, and only their sums for each place stay, as JSON in `keptCoverage`.
+ */
 import { Place } from '../domain/place.ts';
 import { Push, PushedRowPlace } from '../store/entities/push.ts';
+import { findInRanges } from '../store/invariants/find-in-ranges.ts';
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { PUSHES_BY_ROWS } from '../store/invariants/scan-keys.ts';
-import { walk } from '../store/invariants/walk.ts';
-import { alias, type Column } from '../store/statement.ts';
+import { alias, type Column, typed } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
 
 const p = alias(Push, 'p');
-const unretired = alias(Push, 'standing');
+const unretired = alias(Push, 'unretired');
 const w = alias(PushedRowPlace, 'w');
-const retired = alias(Push, 'w');
+const retired = alias(Push, 'retired');
 
 export const pushTotals: InvariantRule = {
   code: 'PUSH_TOTALS',
@@ -29,7 +35,7 @@ export const pushTotals: InvariantRule = {
     en: 'Compare the receipts with the places of the push, and report it as a software error',
     zh: '比较该推送的回执和位置，并作为程序错误上报',
   },
-  find: (reader) => walk(reader, PUSHES_BY_ROWS, listPushesWithWrongTotals),
+  find: (reader) => findInRanges(reader, PUSHES_BY_ROWS, listPushesWithWrongTotals),
 };
 
 const isRefused = (place: Column<unknown> | 'kept.place') =>
@@ -42,12 +48,14 @@ const isRefused = (place: Column<unknown> | 'kept.place') =>
 function listPushesWithWrongTotals(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const pushes = inRange([p.pushId], range);
   const places = inRange([w.pushId], range);
+  const retiredPushes = inRange([retired.pushId], range);
   return reader.many<FoundRow>(
-    `SELECT ${p.pushId} targetId, ${TOTAL_COUNT}, ${p.partnerOrgId} partnerOrgId, ${p.requestedCount} requestedRows,
-            COALESCE(w.requested, 0) rowsInPlaces, ${p.requestedAmount} requestedAmount,
-            COALESCE(w.amount, 0) amountInPlaces,
-            ${p.acceptedCount} acceptedRows, COALESCE(w.requested - w.refused, 0) acceptedRowsInPlaces,
-            ${p.acceptedAmount} acceptedAmount, COALESCE(w.amount - w.refusedAmount, 0) acceptedAmountInPlaces
+    typed`SELECT ${p.pushId.as('targetId')}, ${TOTAL_COUNT},
+            ${p.partnerOrgId} partnerOrgId, ${p.requestedCount} requestedRows,
+            COALESCE(sums.requested, 0) rowsInPlaces, ${p.requestedAmount} requestedAmount,
+            COALESCE(sums.amount, 0) amountInPlaces,
+            ${p.acceptedCount} acceptedRows, COALESCE(sums.requested - sums.refused, 0) acceptedRowsInPlaces,
+            ${p.acceptedAmount} acceptedAmount, COALESCE(sums.amount - sums.refusedAmount, 0) acceptedAmountInPlaces
        FROM ${p}
        LEFT JOIN (SELECT ${w.pushId} pushId, COUNT(*) requested, SUM(${w.rent}) amount,
                          SUM(${isRefused(w.place)}) refused,
@@ -56,22 +64,22 @@ function listPushesWithWrongTotals(reader: Reader, range: KeyRange): Promise<Fou
                       ON ${unretired.pushId} = ${w.pushId} AND ${unretired.retiredAt} IS NULL
                    WHERE ${places.sql} GROUP BY ${w.pushId}
                    UNION ALL
-                  SELECT ${retired.pushId}, SUM(held) requested, SUM(amount) amount,
-                         SUM(IF(${isRefused('kept.place')}, held, 0)) refused,
+                  SELECT ${retired.pushId}, SUM(bills) requested, SUM(amount) amount,
+                         SUM(IF(${isRefused('kept.place')}, bills, 0)) refused,
                          SUM(IF(${isRefused('kept.place')}, amount, 0)) refusedAmount
                     FROM ${retired}
                     JOIN JSON_TABLE(${retired.keptCoverage}, '$.groups[*]'
-                           COLUMNS (place TINYINT PATH '$.place', held INT PATH '$.rows',
+                           COLUMNS (place TINYINT PATH '$.place', bills INT PATH '$.rows',
                                     amount DECIMAL(30,2) PATH '$.amount')) kept
-                   WHERE ${places.sql} AND ${retired.retiredAt} IS NOT NULL
-                   GROUP BY ${retired.pushId}) w ON w.pushId = ${p.pushId}
+                   WHERE ${retiredPushes.sql} AND ${retired.retiredAt} IS NOT NULL
+                   GROUP BY ${retired.pushId}) sums ON sums.pushId = ${p.pushId}
       WHERE ${pushes.sql}
-        AND (${p.requestedCount} <> COALESCE(w.requested, 0) OR ${p.requestedAmount} <> COALESCE(w.amount, 0)
-             OR ${p.refusedCount} <> COALESCE(w.refused, 0)
-             OR ${p.refusedAmount} <> COALESCE(w.refusedAmount, 0)
-             OR ${p.acceptedCount} <> COALESCE(w.requested - w.refused, 0)
-             OR ${p.acceptedAmount} <> COALESCE(w.amount - w.refusedAmount, 0))
+        AND (${p.requestedCount} <> COALESCE(sums.requested, 0) OR ${p.requestedAmount} <> COALESCE(sums.amount, 0)
+             OR ${p.refusedCount} <> COALESCE(sums.refused, 0)
+             OR ${p.refusedAmount} <> COALESCE(sums.refusedAmount, 0)
+             OR ${p.acceptedCount} <> COALESCE(sums.requested - sums.refused, 0)
+             OR ${p.acceptedAmount} <> COALESCE(sums.amount - sums.refusedAmount, 0))
       ORDER BY ${p.pushId} ${FINDINGS_LIMIT}`,
-    [...places.values, ...places.values, ...pushes.values],
+    [...places.values, ...retiredPushes.values, ...pushes.values],
   );
 }

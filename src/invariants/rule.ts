@@ -11,7 +11,7 @@ export interface InvariantRule extends RuleText {
   readonly targetType: string;
   /** Names its findings in messages. The console shows the full texts. */
   readonly shortName: Text;
-  /** The rule can only check everything, which takes too long during the day. */
+  /** True if the rule cannot be limited to changed data. By day it is skipped, unless its last outcome was not OK. */
   readonly onlyAtNight?: boolean;
   find(reader: Reader): Promise<Found>;
 }

@@ -78,6 +78,7 @@ function outcomeOf(
   return { code, outcome: count === 0 ? 'OK' : 'FINDINGS', findingCount: count };
 }
 
+/** Every column of the row except these two becomes the finding's `detail`. */
 function findingOf({ targetType }: InvariantRule, { targetId, total: _total, ...detail }: FoundRow): Finding {
   return { targetType, targetId: String(targetId), detail };
 }

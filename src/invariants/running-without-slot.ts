@@ -1,10 +1,14 @@
+/**
+ * Inspection rule. A running task stores the number and the fence of the slot in which it was claimed. The fence grows
+ * when the slot changes hands, so another fence means that the task's worker has lost the slot.
+ */
 import { TaskStatus } from '../domain/task-status.ts';
 import { StageSlot, Task } from '../store/entities/engine.ts';
+import { findInRanges } from '../store/invariants/find-in-ranges.ts';
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { TASKS_BY_PUSH } from '../store/invariants/scan-keys.ts';
-import { walk } from '../store/invariants/walk.ts';
-import { alias, pick } from '../store/statement.ts';
+import { alias, pick, typed } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
 
 const s = alias(StageSlot, 's');
@@ -27,10 +31,10 @@ export const runningWithoutSlot: InvariantRule = {
     en: 'Report it as a software error; until it is repaired, push the bills again so that a new task does the work',
     zh: '作为程序错误上报；修复前请重推相关账单，由新任务处理',
   },
-  find: (reader) => walk(reader, TASKS_BY_PUSH, listTasksWithoutSlot),
+  find: (reader) => findInRanges(reader, TASKS_BY_PUSH, listTasksWithoutSlot),
 };
 
-const HELD = `EXISTS (SELECT 1 FROM ${s} WHERE ${s.stage} = ${t.stage}
+const SLOT_IS_HELD = `EXISTS (SELECT 1 FROM ${s} WHERE ${s.stage} = ${t.stage}
                          AND ${s.partnerOrgId} = ${t.partnerOrgId}
   AND ${s.slotNo} = ${t.slotNo} AND ${s.fence} = ${t.slotFence} AND ${s.holder} IS NOT NULL)`;
 
@@ -41,10 +45,11 @@ const HELD = `EXISTS (SELECT 1 FROM ${s} WHERE ${s.stage} = ${t.stage}
 function listTasksWithoutSlot(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([t.pushId], range);
   return reader.many<FoundRow>(
-    `SELECT ${t.taskCode} targetId, ${TOTAL_COUNT}, ${pick(t, 'stage', 'partnerOrgId', 'slotNo', 'slotFence')},
+    typed`SELECT ${t.taskCode.as('targetId')}, ${TOTAL_COUNT},
+            ${pick(t, 'stage', 'partnerOrgId', 'slotNo', 'slotFence')},
             ${pick(t, 'worker', 'runningAttempt', 'startedTime')}
        FROM ${t} FORCE INDEX (idx_task_push)
-      WHERE ${where.sql} AND ${t.status} = ${TaskStatus.RUNNING} AND NOT ${HELD}
+      WHERE ${where.sql} AND ${t.status} = ${TaskStatus.RUNNING} AND NOT ${SLOT_IS_HELD}
       ORDER BY ${t.id} ${FINDINGS_LIMIT}`,
     where.values,
   );

@@ -1,3 +1,6 @@
+/**
+ * Inspection rule. A worker renews the lease of its slot while it works, so an expired lease means that it has stopped.
+ */
 import { StageSlot } from '../store/entities/engine.ts';
 import {
   FINDINGS_LIMIT,
@@ -6,7 +9,7 @@ import {
   type Reader,
   TOTAL_COUNT,
 } from '../store/invariants/found.ts';
-import { alias, pick } from '../store/statement.ts';
+import { AS, alias, pick, typed } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
 
 const s = alias(StageSlot, 's');
@@ -28,19 +31,19 @@ export const slotWithoutOwner: InvariantRule = {
     en: 'Make sure that a scheduler and a worker of this stage are running: the scan wakes such slots every second',
     zh: '确认调度进程和该处理阶段的工作进程正在运行：扫描每秒会唤醒这样的槽位',
   },
-  find: async (reader) => foundOf(await listDeadSlots(reader)),
+  find: async (reader) => foundOf(await listExpiredSlots(reader)),
 };
 
 /** The slot of a worker that died is normally taken over within seconds (ENG-7). After a minute it is a finding. */
-const DEAD_SECONDS_MAX = 60;
+const EXPIRED_SECONDS_MAX = 60;
 
-function listDeadSlots(reader: Reader): Promise<FoundRow[]> {
+function listExpiredSlots(reader: Reader): Promise<FoundRow[]> {
   return reader.many<FoundRow>(
-    `SELECT CONCAT(${s.stage}, ':', ${s.partnerOrgId}, ':', ${s.slotNo}) targetId, ${TOTAL_COUNT},
+    typed`SELECT CONCAT(${s.stage}, ':', ${s.partnerOrgId}, ':', ${s.slotNo}) ${AS.text('targetId')}, ${TOTAL_COUNT},
             ${pick(s, 'stage', 'partnerOrgId')},
             ${pick(s, 'slotNo', 'holder', 'fence', 'leaseEnd', 'taskIds')}
        FROM ${s}
-      WHERE ${s.holder} IS NOT NULL AND ${s.leaseEnd} < NOW(3) - INTERVAL ${DEAD_SECONDS_MAX} SECOND
+      WHERE ${s.holder} IS NOT NULL AND ${s.leaseEnd} < NOW(3) - INTERVAL ${EXPIRED_SECONDS_MAX} SECOND
       ORDER BY ${s.stage}, ${s.partnerOrgId}, ${s.slotNo} ${FINDINGS_LIMIT}`,
   );
 }

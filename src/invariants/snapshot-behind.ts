@@ -1,14 +1,19 @@
+/**
+ * Inspection rule. A snapshot copies the figures of a difference, including its `financialVersion`, a counter of its
+ * changes. Three kinds of work can still update a snapshot: the bill's push, the station's snapshot task, and a refresh
+ * of the account.
+ */
 import { snapshotTaskCode } from '../domain/task-codes.ts';
 import { BillSnapshot, IncomeDifference } from '../store/entities/difference.ts';
 import { Task } from '../store/entities/engine.ts';
 import { PartnerBill } from '../store/entities/income.ts';
 import { PushedRowPlace } from '../store/entities/push.ts';
+import { findInRanges } from '../store/invariants/find-in-ranges.ts';
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { SNAPSHOTS } from '../store/invariants/scan-keys.ts';
-import { walk } from '../store/invariants/walk.ts';
 import { isRefreshDue, NOT_IN_SNAPSHOT, placeOfBill } from '../store/invariants/work-under-way.ts';
-import { alias, pick } from '../store/statement.ts';
+import { alias, pick, typed } from '../store/statement.ts';
 import { isUnfinished } from '../store/tasks/task-conditions.ts';
 import { textInSql } from '../store/text-in-sql.ts';
 import type { InvariantRule } from './rule.ts';
@@ -33,7 +38,7 @@ export const snapshotBehind: InvariantRule = {
     en: 'Request the snapshots of the partner and month again (POST /admin/api/v1/snapshots)',
     zh: '重新请求该合作方该账期的快照（POST /admin/api/v1/snapshots）',
   },
-  find: (reader) => walk(reader, SNAPSHOTS, listSnapshotsBehind),
+  find: (reader) => findInRanges(reader, SNAPSHOTS, listSnapshotsBehind),
 };
 
 /**
@@ -43,7 +48,8 @@ export const snapshotBehind: InvariantRule = {
 function listSnapshotsBehind(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([s.id], range);
   return reader.many<FoundRow>(
-    `SELECT ${s.id} targetId, ${TOTAL_COUNT}, ${pick(s, 'partnerOrgId', 'platformStationId', 'billYearMonth')},
+    typed`SELECT ${s.id.as('targetId')}, ${TOTAL_COUNT},
+            ${pick(s, 'partnerOrgId', 'platformStationId', 'billYearMonth')},
             ${s.financialVersion} snapshotVersion, ${d.financialVersion} differenceVersion,
             ${s.paymentStatus} snapshotStatus, ${d.paymentStatus} differenceStatus,
             ${s.currentPayable} snapshotPayable,

@@ -1,17 +1,22 @@
+/**
+ * Inspection rule. A payment submit has four phases, each with its own task: BUILD, PUBLISH, LOCK_ACTIVATE and
+ * AUDIT_PLAN. The statement works out which phase of a version is due, and looks for the task of that phase.
+ */
 import { submitTaskCode } from '../domain/payment-submit.ts';
 import { TaskStatus } from '../domain/task-status.ts';
 import { Task } from '../store/entities/engine.ts';
 import { PaymentOrderVersionTable, SubmitBatchTable } from '../store/entities/payment.ts';
+import { findInRanges } from '../store/invariants/find-in-ranges.ts';
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { ORDER_VERSIONS } from '../store/invariants/scan-keys.ts';
-import { walk } from '../store/invariants/walk.ts';
-import { alias, pick, picked } from '../store/statement.ts';
+import { alias, pick, picked, typed } from '../store/statement.ts';
 import { isOpen } from '../store/tasks/task-conditions.ts';
 import { textInSql } from '../store/text-in-sql.ts';
 import type { InvariantRule } from './rule.ts';
 
 const t = alias(Task, 't');
+/** A subquery: a version with the phase that is due, which is null after the last phase. */
 const d = picked(PaymentOrderVersionTable, 'd');
 
 export const submitWithoutTask: InvariantRule = {
@@ -34,7 +39,7 @@ export const submitWithoutTask: InvariantRule = {
     en: 'Cancel the session of an unpublished version (POST /admin/api/v1/payment-sessions/{id}/cancel) and submit again; report a published one as a software error',
     zh: '未发布的版本：取消其会话（POST /admin/api/v1/payment-sessions/{id}/cancel）后重新提交；已发布的版本：作为程序错误上报',
   },
-  find: (reader) => walk(reader, ORDER_VERSIONS, listSubmitsWithoutTask),
+  find: (reader) => findInRanges(reader, ORDER_VERSIONS, listSubmitsWithoutTask),
 };
 
 const openBatch = alias(SubmitBatchTable, 'open_batch');
@@ -56,17 +61,18 @@ const PHASE_DUE = `CASE ${v.versionBuildStatus} WHEN 'BUILDING' THEN 'BUILD' WHE
  */
 function listSubmitsWithoutTask(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([v.id], range);
-  const due = `SELECT ${pick(v, 'id', 'paymentOrderId', 'sessionId', 'submitAttempt')},
+  const versionsWithPhase = `SELECT ${pick(v, 'id', 'paymentOrderId', 'sessionId', 'submitAttempt')},
             ${v.versionBuildStatus} versionStatus, ${PHASE_DUE} phase
        FROM ${v}
       WHERE ${where.sql} AND ${v.versionBuildStatus} IN ('BUILDING', 'BUILT', 'PUBLISHED')`;
   return reader.many<FoundRow>(
-    `SELECT ${d.id} targetId, ${TOTAL_COUNT}, ${d.paymentOrderId}, ${d.sessionId}, ${d.submitAttempt},
+    typed`SELECT ${d.id.as('targetId')}, ${TOTAL_COUNT},
+            ${d.paymentOrderId}, ${d.sessionId}, ${d.submitAttempt},
             d.versionStatus, d.phase, ${t.taskCode} taskCode, ${t.status} taskStatus
-       FROM (${due}) d
+       FROM (${versionsWithPhase}) d
        LEFT JOIN ${t} ON ${t.taskCode} = ${textInSql(submitTaskCode, d.id.text, 'd.phase')} COLLATE utf8mb4_bin
       WHERE d.phase IS NOT NULL AND NOT COALESCE(${isOpen(t)}, 0)
-        AND NOT (d.versionStatus = 'PUBLISHED' AND COALESCE(${t.status}, -1) = ${TaskStatus.FAILED})
+        AND NOT (d.versionStatus = 'PUBLISHED' AND ${t.status} <=> ${TaskStatus.FAILED})
       ORDER BY ${d.id} ${FINDINGS_LIMIT}`,
     where.values,
   );

@@ -1,14 +1,19 @@
+/**
+ * Inspection rule. Each project company has a summary for each month, with the numbers and rents of its differences.
+ */
 import { IncomeDifference, ProjectIncomeDifference } from '../store/entities/difference.ts';
+import { findInRanges } from '../store/invariants/find-in-ranges.ts';
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { PROJECT_COMPANIES } from '../store/invariants/scan-keys.ts';
-import { walk } from '../store/invariants/walk.ts';
-import { alias, type Column, pick, picked } from '../store/statement.ts';
+import { AS, alias, type Column, pick, picked, typed } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
 
 const differences = alias(IncomeDifference);
 const summaries = alias(ProjectIncomeDifference);
+/** A subquery: the deviations of each company and month. */
 const t = picked(IncomeDifference, 't');
+/** A subquery: the computed totals, and the stored ones with a minus sign. */
 const u = picked(IncomeDifference, 'u');
 
 export const summaryTotals: InvariantRule = {
@@ -29,44 +34,49 @@ export const summaryTotals: InvariantRule = {
     en: 'Report it as a software error, with the months; the finding shows the error of each column',
     zh: '连同账期作为程序错误上报；发现中列出了各列的差额',
   },
-  find: (reader) => walk(reader, PROJECT_COMPANIES, listWrongSummaries),
+  find: (reader) => findInRanges(reader, PROJECT_COMPANIES, listWrongSummaries),
 };
 
 const countWithStatus = (name: string) => `COALESCE(SUM(${differences.status} = '${name}'), 0)`;
-/** The columns of a monthly summary, and how each is computed from the differences (DIF-9). */
-const SUMS: readonly (readonly [column: Column<unknown>, sum: string])[] = [
-  [summaries.differenceCount, 'COUNT(*)'],
-  [summaries.matchedCount, countWithStatus('MATCHED')],
-  [summaries.mismatchedCount, countWithStatus('MISMATCHED')],
-  [summaries.partnerOnlyCount, countWithStatus('PARTNER_ONLY')],
-  [summaries.platformOnlyCount, countWithStatus('PLATFORM_ONLY')],
-  [summaries.partnerRent, `SUM(${differences.partnerRent})`],
-  [summaries.platformRent, `SUM(${differences.platformRent})`],
-  [summaries.diffRent, `SUM(${differences.diffRent})`],
+/**
+ * Each total of a monthly summary, how it is computed from the differences (DIF-9), and the name under which a finding
+ * stores how much the summary is too low.
+ */
+const TOTALS: readonly (readonly [stored: Column<unknown>, computed: string, name: string])[] = [
+  [summaries.differenceCount, 'COUNT(*)', 'difference_count_missing'],
+  [summaries.matchedCount, countWithStatus('MATCHED'), 'matched_count_missing'],
+  [summaries.mismatchedCount, countWithStatus('MISMATCHED'), 'mismatched_count_missing'],
+  [summaries.partnerOnlyCount, countWithStatus('PARTNER_ONLY'), 'partner_only_count_missing'],
+  [summaries.platformOnlyCount, countWithStatus('PLATFORM_ONLY'), 'platform_only_count_missing'],
+  [summaries.partnerRent, `SUM(${differences.partnerRent})`, 'partner_rent_missing'],
+  [summaries.platformRent, `SUM(${differences.platformRent})`, 'platform_rent_missing'],
+  [summaries.diffRent, `SUM(${differences.diffRent})`, 'diff_rent_missing'],
 ];
-const COLUMNS = SUMS.map(([column]) => column);
+const NAMES = TOTALS.map(([, , name]) => name);
 
 /**
  * Summaries that are not the sums of their differences, and differences without a summary. The statement subtracts each
  * summary from the sums of its differences; the result must be 0.
  */
 function listWrongSummaries(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
-  const where = inRange([differences.projectCompanyId], range);
-  const ledger = SUMS.map(([column, sum]) => `${sum} ${column}`).join(', ');
-  const negatedSummary = COLUMNS.map((column) => `-${column}`).join(', ');
-  const deviations = COLUMNS.map((column) => `SUM(u.${column}) ${column}`).join(', ');
+  const ofDifferences = inRange([differences.projectCompanyId], range);
+  const ofSummaries = inRange([summaries.projectCompanyId], range);
+  const computedTotals = TOTALS.map(([, computed, name]) => `${computed} ${name}`).join(', ');
+  const negatedSummary = TOTALS.map(([stored]) => `-${stored}`).join(', ');
+  const deviations = NAMES.map((name) => `SUM(u.${name}) ${name}`).join(', ');
   return reader.many<FoundRow>(
-    `SELECT CONCAT(${t.projectCompanyId}, '/', ${t.shareMonth}) targetId, ${TOTAL_COUNT}, ${t.projectCompanyId},
-            ${t.shareMonth} billYearMonth, ${COLUMNS.map((column) => `t.${column} ${column}_missing`).join(', ')}
+    typed`SELECT CONCAT(${t.projectCompanyId}, '/', ${t.shareMonth}) ${AS.text('targetId')}, ${TOTAL_COUNT},
+            ${t.projectCompanyId},
+            ${t.shareMonth} billYearMonth, ${NAMES.join(', ')}
        FROM (SELECT ${u.projectCompanyId}, ${u.shareMonth}, ${deviations} FROM (
-               SELECT ${pick(differences, 'projectCompanyId', 'shareMonth')}, ${ledger} FROM ${differences}
-                WHERE ${where.sql} GROUP BY ${differences.projectCompanyId}, ${differences.shareMonth}
+               SELECT ${pick(differences, 'projectCompanyId', 'shareMonth')}, ${computedTotals} FROM ${differences}
+                WHERE ${ofDifferences.sql} GROUP BY ${differences.projectCompanyId}, ${differences.shareMonth}
                 UNION ALL
                SELECT ${summaries.projectCompanyId}, ${summaries.shareMonth},
-                      ${negatedSummary} FROM ${summaries} WHERE ${where.sql}) u
+                      ${negatedSummary} FROM ${summaries} WHERE ${ofSummaries.sql}) u
               GROUP BY ${u.projectCompanyId}, ${u.shareMonth}) t
-      WHERE ${COLUMNS.map((column) => `t.${column} <> 0`).join(' OR ')}
+      WHERE ${NAMES.map((name) => `${name} <> 0`).join(' OR ')}
       ORDER BY ${t.projectCompanyId}, ${t.shareMonth} ${FINDINGS_LIMIT}`,
-    [...where.values, ...where.values],
+    [...ofDifferences.values, ...ofSummaries.values],
   );
 }

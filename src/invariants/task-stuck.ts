@@ -1,3 +1,7 @@
+/**
+ * Inspection rule. A station is "busy" while other work holds it; `busySince` says since when a task has been put back
+ * for this reason. The statement reads only open tasks, because the task table is large.
+ */
 import { StageSlot, Task } from '../store/entities/engine.ts';
 import {
   FINDINGS_LIMIT,
@@ -6,7 +10,7 @@ import {
   type Reader,
   TOTAL_COUNT,
 } from '../store/invariants/found.ts';
-import { alias, pick, picked } from '../store/statement.ts';
+import { alias, pick, picked, typed } from '../store/statement.ts';
 import { isOpen } from '../store/tasks/task-conditions.ts';
 import type { InvariantRule } from './rule.ts';
 
@@ -49,7 +53,8 @@ function listStuckTasks(reader: Reader): Promise<FoundRow[]> {
   const stuck = `(${t.claimsWithoutProgress} >= ${CLAIMS_WITHOUT_PROGRESS_MAX}
           OR ${t.busySince} < NOW(3) - INTERVAL ${BUSY_MINUTES_MAX} MINUTE)`;
   return reader.many<FoundRow>(
-    `SELECT ${u.taskCode} targetId, ${TOTAL_COUNT}, ${u.stage}, ${u.partnerOrgId}, ${u.status},
+    typed`SELECT ${u.taskCode.as('targetId')}, ${TOTAL_COUNT},
+            ${u.stage}, ${u.partnerOrgId}, ${u.status},
             ${u.claimsWithoutProgress}, ${u.runningAttempt}, ${u.retryCount},
             ${u.crashCount}, ${u.busySince}, ${u.errorCode}, ${u.errorMessage}
        FROM (SELECT ${columns} FROM ${t} FORCE INDEX (idx_task_claim) WHERE ${t.claimable} = 1 AND ${stuck}

@@ -1,10 +1,11 @@
+/** Inspection rule. Each pair of live locks (RESERVED or ACTIVE) is reported once, for the lock with the higher id. */
 import { BillLock } from '../store/entities/payment.ts';
+import { findInRanges } from '../store/invariants/find-in-ranges.ts';
 import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../store/invariants/found.ts';
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { BILL_LOCKS } from '../store/invariants/scan-keys.ts';
-import { walk } from '../store/invariants/walk.ts';
 import { isLive } from '../store/payments/bill-locks.ts';
-import { alias, pick } from '../store/statement.ts';
+import { alias, pick, typed } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
 
 const l = alias(BillLock, 'l');
@@ -24,14 +25,15 @@ export const twoLocksForOneMonth: InvariantRule = {
     en: 'Hold back both payments. Find out which submit is the right one, and release the lock of the other (COMPENSATION_RELEASE)',
     zh: '暂停两笔付款。查明哪次提交是正确的，并释放另一个占用锁（COMPENSATION_RELEASE）',
   },
-  find: (reader) => walk(reader, BILL_LOCKS, listDoubleLocks),
+  find: (reader) => findInRanges(reader, BILL_LOCKS, listDoubleLocks),
 };
 
 /** Bill locks on a month of a platform station that already has another lock. Released locks do not count. */
 function listDoubleLocks(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([l.id], range);
   return reader.many<FoundRow>(
-    `SELECT ${l.id} targetId, ${TOTAL_COUNT}, ${pick(l, 'platformStationId', 'billYearMonth', 'paymentOrderId')},
+    typed`SELECT ${l.id.as('targetId')}, ${TOTAL_COUNT},
+            ${pick(l, 'platformStationId', 'billYearMonth', 'paymentOrderId')},
             ${pick(l, 'sessionId', 'lockKey')},
             ${other.id} otherLockId, ${other.paymentOrderId} otherPaymentOrderId,
             ${other.sessionId} otherSessionId,

@@ -74,7 +74,6 @@ function sqlTextOf(node: ts.Node): string[] {
   return isSql ? [text.replace(/'[^']*'/g, '#')] : [];
 }
 
-/** The findings of the inspection (`FoundRow`) have any columns. */
 function uncheckedRows(nodes: ts.Node[]): string[] {
   const untagged = nodes
     .filter(ts.isVariableDeclaration)
@@ -82,7 +81,7 @@ function uncheckedRows(nodes: ts.Node[]): string[] {
     .map(({ name }) => name.getText());
   const isUnchecked = ({ expression, typeArguments, parent, arguments: [text] }: ts.CallExpression) => {
     const declared = typeArguments?.[0]?.getText();
-    if (declared === 'FoundRow' || (declared === undefined && !ts.isReturnStatement(parent))) return false;
+    if (declared === undefined && !ts.isReturnStatement(parent)) return false;
     if (expression.getText() === 'row') return true;
     if (text === undefined || !/\.(many|one|maybeOne)$/.test(expression.getText())) return false;
     return ts.isTemplateExpression(text) || untagged.includes(text.getText());

@@ -17,11 +17,13 @@ import { platformBillGivenUp } from '../../src/invariants/platform-bill-given-up
 import type { InvariantRule } from '../../src/invariants/rule.ts';
 import { runRules } from '../../src/invariants/run-rules.ts';
 import { snapshotBehind } from '../../src/invariants/snapshot-behind.ts';
+import { summaryTotals } from '../../src/invariants/summary-totals.ts';
 import { twoLocksForOneMonth } from '../../src/invariants/two-locks-for-one-month.ts';
 import { readInspection } from '../../src/monitoring/figures.ts';
 import { inspectRegularly } from '../../src/scheduler/inspect.ts';
 import { readClock } from '../../src/store/clock.ts';
 import { listChangedRanges, readChanges } from '../../src/store/invariants/changes.ts';
+import { findInRanges } from '../../src/store/invariants/find-in-ranges.ts';
 import { FINDINGS_SHOWN_MAX } from '../../src/store/invariants/found.ts';
 import {
   beginInspection,
@@ -29,8 +31,7 @@ import {
   listLatestResults,
   removeOldInspections,
 } from '../../src/store/invariants/inspections.ts';
-import { BILL_LOCKS, STATION_MAPPINGS } from '../../src/store/invariants/scan-keys.ts';
-import { walk } from '../../src/store/invariants/walk.ts';
+import * as scanKeys from '../../src/store/invariants/scan-keys.ts';
 import {
   rememberReportedFindings,
   removeOldReportedFindings,
@@ -323,7 +324,7 @@ describe('inspection: a run', () => {
       const stationIds = mappings.slice(1).map(({ id }) => id);
       const reader = { many: tx.many.bind(tx), changes: { stationIds, stationIdsOfLocks: [], pushes } };
       const keys = [];
-      for await (const range of listChangedRanges(reader as never, STATION_MAPPINGS))
+      for await (const range of listChangedRanges(reader as never, scanKeys.STATION_MAPPINGS))
         if ('keys' in range) keys.push(...range.keys);
       expect(keys).to.have.members(stationIds);
     }));
@@ -528,6 +529,7 @@ describe('inspection: a run', () => {
         found: [
           { task: {} },
           { task: shard('2') },
+          { task: { ...shard('1'), stage: 'income-diff' } },
           { task: { ...full, ...SUCCEEDED } },
           { task: { ...full, ...OTHER.partner } },
           { task: { ...shard('1'), ...OTHER.push } },
@@ -625,22 +627,23 @@ describe('inspection: a run', () => {
       );
     });
 
+    const PLACED_ROWS = {
+      sent: {},
+      bill: {},
+      difference: {},
+      task: { task_code: stationTaskCode('1', 'S1'), request_generation: 1 },
+      place: { bill_id: 1, diff_id: 1, account_task_id: 1 },
+    };
+    const at = (name: PlaceName, columns: Rows['place'] = {}, others: Variant = {}): Variant => ({
+      ...others,
+      place: {
+        place: Place[name],
+        left_at: placesOf('under way', 'goal').includes(name) ? null : 1,
+        ...columns,
+      },
+    });
+
     it('INV-1 PLACE_DOES_NOT_FIT: each contradiction is found when it is the only one', async () => {
-      const rows = {
-        sent: {},
-        bill: {},
-        difference: {},
-        task: { task_code: stationTaskCode('1', 'S1'), request_generation: 1 },
-        place: { bill_id: 1, diff_id: 1, account_task_id: 1 },
-      };
-      const at = (name: PlaceName, columns: Rows['place'] = {}, others: Variant = {}): Variant => ({
-        ...others,
-        place: {
-          place: Place[name],
-          left_at: placesOf('under way', 'goal').includes(name) ? null : 1,
-          ...columns,
-        },
-      });
       const noBill = { bill_id: null };
       const handedOver = { handover: { message_task_id: 1 } };
       const requested = { snapshot_task_id: 1, snapshot_generation: 1 };
@@ -656,7 +659,7 @@ describe('inspection: a run', () => {
         at('ACCOUNT_FAILED'),
         at('SNAPSHOT_FAILED', requested),
       ];
-      await expectFound(store, rows, findings(placeDoesNotFit), {
+      await expectFound(store, PLACED_ROWS, findings(placeDoesNotFit), {
         found: [
           { snapshot: OTHER.partner },
           { snapshot: OTHER.station },
@@ -697,6 +700,329 @@ describe('inspection: a run', () => {
       });
     });
 
+    it('INV-1 PLACE_DOES_NOT_FIT: each place needs exactly the rows that its step has written', async () => {
+      const compared = ['PAYMENT_DISABLED', 'ACCOUNT_PENDING', 'ACCOUNT_FAILED'] as const;
+      const refreshed = ['SKIPPED', 'SNAPSHOT_PENDING', 'SNAPSHOT_FAILED', 'NO_SNAPSHOT', 'CURRENT'] as const;
+      const replaced = ['STALE', 'SUPERSEDED'] as const;
+      const fault = (text: string | null, ...variants: Variant[]) =>
+        variants.map((variant) => [variant, text === null ? [] : [text]] as const);
+      const faults = async (db: Sql) =>
+        (await runRules(db, [placeDoesNotFit]))[0]!.findings.map(({ detail }) => detail.fault);
+      await expectCases(store, PLACED_ROWS, faults, [
+        ...fault(
+          'it is in the ledger, and there is no difference of its bill',
+          ...[...compared, ...refreshed].map((name) => at(name, { diff_id: 2 })),
+          at('SKIPPED', {}, { bill: [] }),
+        ),
+        ...fault(
+          'its account was refreshed or skipped, and no account task is named',
+          ...refreshed.map((name) => at(name, { account_task_id: null })),
+        ),
+        ...fault(
+          'it is committed, and there is no bill',
+          at('STALE', { bill_id: 2 }),
+          at('CURRENT', { bill_id: 2 }),
+        ),
+        ...fault(
+          'it was overtaken, and the bill is its own',
+          ...replaced.map((name) => at(name, { superseded_by_push_id: 2 })),
+        ),
+        ...fault(
+          'its bill was not handed over',
+          at('DIFF_FAILED', {}, { handover: { message_task_id: 1, first_row_no: 2 } }),
+          at('DIFF_PENDING', {}, { handover: { station_task_id: 2 } }),
+        ),
+        ...fault(
+          'it waits for its difference, and no message is on its way',
+          at('DIFF_PENDING', {}, { handover: { message_task_id: 2 } }),
+        ),
+        ...fault('its snapshot task failed, and has ended', at('SNAPSHOT_FAILED', { snapshot_task_id: 2 })),
+        ...fault('there is no such pushed row', { sent: OTHER.push }, { sent: { row_no: 2 } }),
+        ...fault('where it left the funnel does not fit the place', at('SKIPPED', { left_at: null })),
+        ...fault(null, at('INVALID', {}, { sent: { accepted: 0 } }), at('SKIPPED'), at('NO_SNAPSHOT')),
+      ]);
+    });
+
+    describe('the stored details', () => {
+      const billYearMonth = '2026-10';
+      const partner = { partner_org_id: 2 };
+      const itStores = (
+        rule: InvariantRule,
+        rows: Variant,
+        ...expected: [type: string, id: string, detail: object][]
+      ) =>
+        it(`INV-1 ${rule.code}: findings have their values, and are in the order of their ids`, () =>
+          expectCases(store, {}, async (db) => (await runRules(db, [rule]))[0]!.findings, [
+            [rows, expected.map(([targetType, targetId, detail]) => ({ targetType, targetId, detail }))],
+          ]));
+
+      const lostBill = {
+        partnerOrgId: '2',
+        partnerStationNo: 'S1',
+        platformStationId: '3',
+        pushId: '5',
+        rowNo: 6,
+        place: Place.CURRENT,
+      };
+      const written = { ...partner, push_id: 5, push_row_no: 6 };
+      itStores(
+        billWithoutDifference,
+        {
+          mapping: [
+            { ...partner, platform_station_id: 3 },
+            { id: 2, ...partner, ...OTHER.stationNo, partner_station_id: 'ID2' },
+          ],
+          account: [partner, { id: 2 }],
+          bill: [
+            { id: 4, ...written },
+            { id: 9, ...written, ...OTHER.month },
+          ],
+          place: { push_id: 5, row_no: 6 },
+          difference: { id: 7, ...partner, station_id: 3, partner_bill_id: 8 },
+        },
+        ['PARTNER_BILL', '4', { ...lostBill, billYearMonth, diffId: '7', partnerBillIdOfDifference: '8' }],
+        [
+          'PARTNER_BILL',
+          '9',
+          { ...lostBill, billYearMonth: '2026-09', diffId: null, partnerBillIdOfDifference: null },
+        ],
+      );
+
+      const guard = { platformStationId: '3', partnerStationNo: 'S1', fence: '4' };
+      itStores(
+        guardWithoutStation,
+        { guard: [5, 2].map((id) => ({ partner_org_id: id, platform_station_id: 3, fence: 4 })) },
+        ['STATION_GUARD', '1:2:3:S1', { ...guard, kind: 1, partnerOrgId: '2' }],
+        ['STATION_GUARD', '1:5:3:S1', { ...guard, kind: 1, partnerOrgId: '5' }],
+      );
+
+      const amounts = {
+        rent: 11,
+        pre_rent: 12,
+        freeze_amount: 13,
+        deduction_amount: 14,
+        current_payable: 15,
+        paid_amount: 16,
+      };
+      const bills = [amounts, { ...amounts, id: 2, ...OTHER.month, del_flag: 1 }];
+      const totals = {
+        partnerOrgId: '2',
+        billCount: 0,
+        billCountOfBills: '1',
+        ...Object.fromEntries(
+          ['Rent', 'PreRent', 'Freeze', 'Deduction', 'Payable', 'Paid'].flatMap((name, index) => [
+            [`total${name}`, '0.00'],
+            [`total${name}OfBills`, `${11 + index}.00`],
+          ]),
+        ),
+      };
+      itStores(partnerAccountTotals, { account: partner, bill: bills }, [
+        'PARTNER_ACCOUNT',
+        '1',
+        {
+          ...totals,
+          partnerStationNo: 'S1',
+          cumulativeDeduction: '0.00',
+          cumulativeDeductionOfBills: '14.00',
+        },
+      ]);
+      itStores(platformAccountTotals, { ownAccount: { ...partner, small_station_id: 3 }, ownBill: bills }, [
+        'PLATFORM_ACCOUNT',
+        '1',
+        { ...totals, platformStationId: '3' },
+      ]);
+
+      const stations = [{ platformStationId: '3', bills: [{ billYearMonth }] }];
+      const givenUp = { partnerOrgId: '2', platformStationId: '3', billYearMonth, rent: '20.00' };
+      itStores(
+        platformBillGivenUp,
+        {
+          ownBill: [4, 5].map((id) => ({
+            id,
+            ...partner,
+            small_station_id: 3,
+            customer_account_id: 20 - id,
+          })),
+          task: {
+            ...partner,
+            stage: 'income-diff',
+            status: TaskStatus.CANCELLED,
+            task_data: JSON.stringify({ requestparams: { stations } }),
+          },
+        },
+        ['PLATFORM_BILL', '4', givenUp],
+        ['PLATFORM_BILL', '5', givenUp],
+      );
+
+      const taskCode = snapshotTaskCode('2', '3');
+      itStores(
+        snapshotBehind,
+        {
+          snapshot: {
+            id: 4,
+            ...partner,
+            platform_station_id: 3,
+            financial_version: 5,
+            payment_status: 'PAYABLE',
+            current_payable: 7,
+            snapshot_time: '2020-01-01 00:00:00.123',
+          },
+          difference: {
+            ...partner,
+            station_id: 3,
+            financial_version: 6,
+            payment_status: 'PAID',
+            current_payable: 8,
+          },
+          task: { task_code: taskCode, ...SUCCEEDED },
+        },
+        [
+          'SNAPSHOT',
+          '4',
+          {
+            partnerOrgId: '2',
+            platformStationId: '3',
+            billYearMonth,
+            snapshotVersion: 5,
+            differenceVersion: 6,
+            snapshotStatus: 'PAYABLE',
+            differenceStatus: 'PAID',
+            snapshotPayable: '7.00',
+            differencePayable: '8.00',
+            snapshotTime: '2020-01-01 00:00:00.123',
+            taskCode,
+          },
+        ],
+      );
+
+      const pair = (id: number, other: number): [string, string, object] => [
+        'BILL_LOCK',
+        `${id}`,
+        {
+          platformStationId: '1',
+          billYearMonth,
+          paymentOrderId: `1${id}`,
+          sessionId: `2${id}`,
+          lockKey: `L${id}`,
+          otherLockId: `${other}`,
+          otherPaymentOrderId: `1${other}`,
+          otherSessionId: `2${other}`,
+          otherLockKey: `L${other}`,
+        },
+      ];
+      itStores(
+        twoLocksForOneMonth,
+        {
+          lock: [2, 3, 4].map((id) => ({
+            id,
+            payment_order_id: 10 + id,
+            session_id: 20 + id,
+            lock_key: `L${id}`,
+          })),
+        },
+        pair(3, 2),
+        pair(4, 2),
+        pair(4, 3),
+      );
+
+      const place = {
+        left_at: 3,
+        bill_id: 4,
+        diff_id: 5,
+        account_task_id: 6,
+        snapshot_task_id: 7,
+        snapshot_generation: 8,
+        superseded_by_push_id: 9,
+      };
+      const misplaced = {
+        fault: 'there is no such pushed row',
+        place: Place.CURRENT,
+        leftAt: 3,
+        billId: '4',
+        diffId: '5',
+        accountTaskId: '6',
+        snapshotTaskId: '7',
+        snapshotGeneration: 8,
+        supersededByPushId: '9',
+      };
+      itStores(
+        placeDoesNotFit,
+        {
+          place: [
+            { ...place, push_id: 2 },
+            { ...place, row_no: 2 },
+          ],
+        },
+        ['PUSHED_ROW', '1/2', misplaced],
+        ['PUSHED_ROW', '2/1', misplaced],
+      );
+
+      const statuses = ['MISMATCHED', 'PARTNER_ONLY', 'PARTNER_ONLY', 'MATCHED', 'MATCHED', 'MATCHED'];
+      itStores(
+        summaryTotals,
+        {
+          difference: statuses.map((status, index) => ({
+            id: index + 1,
+            station_id: index + 1,
+            status,
+            project_company_id: 9,
+            partner_rent: 5,
+            platform_rent: 3,
+            diff_rent: 2,
+          })),
+        },
+        [
+          'PROJECT_MONTH',
+          '9/2026-10',
+          {
+            projectCompanyId: '9',
+            billYearMonth,
+            difference_count_missing: '6',
+            matched_count_missing: '3',
+            mismatched_count_missing: '1',
+            partner_only_count_missing: '2',
+            platform_only_count_missing: '0',
+            partner_rent_missing: '30.00',
+            platform_rent_missing: '18.00',
+            diff_rent_missing: '12.00',
+          },
+        ],
+      );
+    });
+
+    it('each scan key is the beginning of its index, and its ranges are neither tiny nor huge', async () => {
+      for (const [name, { table, columns, index, step }] of Object.entries(scanKeys)) {
+        const indexed = await store.many<{ Column_name: string }>(
+          `SHOW INDEX FROM ${table} WHERE Key_name = ?`,
+          [index],
+        );
+        expect(
+          indexed.slice(0, columns.length).map((row) => row.Column_name),
+          name,
+        ).to.deep.equal(columns.map(String));
+        expect(step, name).to.be.within(2_000, 50_000);
+      }
+    });
+
+    it('each rule limits its statement by the columns from which its ranges were taken', async () => {
+      for (const rule of rules) {
+        let key: string[] = [];
+        const reader = {
+          maybeOne: async (text: string) => {
+            const [, columns, table] = /SELECT (.*) FROM (\w+)/.exec(text)!;
+            key = [`FROM ${table}\\b`, ...columns!.split(', ').map((column) => `\\b${column} > \\?`)];
+            return null;
+          },
+          many: async (text: string) => {
+            for (const part of key) expect(text, rule.code).to.match(new RegExp(part));
+            expect(text, rule.code).to.match(/ORDER BY [\w., ]+(?<!DESC) LIMIT 200$/);
+            return [];
+          },
+        };
+        await rule.find(reader as never);
+      }
+    });
+
     it('the findings of all ranges are counted, and the first 200 are kept', async () => {
       const many = Array.from({ length: 150 }, () => ({ targetId: '1', total: 500 }));
       let ranges = 0;
@@ -704,7 +1030,7 @@ describe('inspection: a run', () => {
         store,
         { lock: {} },
         async (db) => {
-          const { count, rows } = await walk(db, { ...BILL_LOCKS, step: 1 }, async () =>
+          const { count, rows } = await findInRanges(db, { ...scanKeys.BILL_LOCKS, step: 1 }, async () =>
             ++ranges <= 2 ? many : [],
           );
           return [count, rows.length];

@@ -4,6 +4,7 @@
  * report the error.
  */
 import { expect } from 'chai';
+import type { FindingReference } from '../../src/domain/inspection.ts';
 import { funnelStageNumber, Place } from '../../src/domain/place.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { rules } from '../../src/invariants/all.ts';
@@ -55,6 +56,23 @@ const w = alias(PushedRowPlace, 'w');
 
 const MONTHS = ['2026-01', '2026-02'];
 const PROJECTED = [PartnerBills, PlatformBills, Differences];
+
+const OF_DIFFERENCE: FindingReference[] = ['partnerOrgId', 'platformStationId', 'billYearMonth'];
+const OF_LOCK: FindingReference[] = ['paymentOrderId', 'platformStationId', 'billYearMonth'];
+/** The details by which findings are filtered and linked. `inspect.test.ts` compares all details of other rules. */
+const REFERENCES: Readonly<Record<string, FindingReference[]>> = {
+  LOCK_WITHOUT_SUBMIT: OF_LOCK,
+  PUBLISHED_LOCK_RELEASED: OF_LOCK,
+  FAILED_VERSION_WITHOUT_RELEASE: ['paymentOrderId'],
+  SUBMIT_WITHOUT_TASK: ['paymentOrderId', 'taskCode'],
+  DIFFERENCE_WITHOUT_TASK: [...OF_DIFFERENCE, 'pushId', 'taskCode'],
+  LEDGER_SIDES: [...OF_DIFFERENCE, 'pushId'],
+  PROJECTION_NOT_FACTS: OF_DIFFERENCE,
+  PROJECTION_TABLES_DIFFER: OF_DIFFERENCE,
+  PRE_RENT_NOT_CHECKED: [...OF_DIFFERENCE, 'paymentOrderId'],
+  OVERPAID: ['partnerOrgId', 'billYearMonth', 'pushId'],
+  COVERAGE_CONSERVED: ['pushId', 'partnerStationNo', 'billYearMonth'],
+};
 
 const AT_NIGHT = new Set(rules.flatMap(({ code, onlyAtNight }) => (onlyAtNight ? [code] : [])));
 
@@ -127,7 +145,10 @@ describe('inspection: each rule', () => {
     await system.store
       .transaction('test', async (tx) => {
         await plant(tx);
-        found = textsOf(await runRules(tx, rules));
+        const results = await runRules(tx, rules);
+        for (const { code, findings } of results.filter(({ code }) => code in REFERENCES))
+          for (const { detail } of findings) expect(detail, code).to.include.keys(REFERENCES[code]!);
+        found = textsOf(results);
         const outcomes = new Map(rules.map(({ code }) => [code, 'OK' as const]));
         const changes = { changes: await readChanges(tx, startedAt), outcomes };
         foundByDay = textsOf(await runRules(tx, rules, { changes }));

@@ -8,6 +8,7 @@
  * Other changes, such as rows that were removed, are found at night, when everything is inspected.
  */
 
+import { NO_PUSH } from '../../domain/account-refresh.ts';
 import { TaskStatus } from '../../domain/task-status.ts';
 import { BillSnapshot, IncomeDifference } from '../entities/difference.ts';
 import { StationGuard, Task } from '../entities/engine.ts';
@@ -22,7 +23,7 @@ import {
 import { OpenPush, PushCompletion } from '../entities/push.ts';
 import type { Sql, SqlValue } from '../sql.ts';
 import { alias, pick, type SqlText, typed } from '../statement.ts';
-import { periodOf } from '../tasks/guards.ts';
+import { kindOf, periodOf } from '../tasks/guards.ts';
 import { memberText } from '../text-in-sql.ts';
 import type { Changes, PushSpan, Reader } from './found.ts';
 import { type KeyRange, type KeySpan, rangesOf, type ScanKey } from './key-ranges.ts';
@@ -63,7 +64,10 @@ const batch = alias(SubmitBatchTable, 'batch');
 const o = alias(PaymentOrderTable, 'o');
 const v = alias(PaymentOrderVersionTable, 'v');
 
-/** Orders that have changed, or whose submit has, or whose locks a task has released or will not release any more. */
+/**
+ * Payment orders with a change of the order itself, of a version or of a submit batch, or with a lock release that has
+ * failed or was cancelled. Each `?` is the start of the previous inspection.
+ */
 const CHANGED_ORDERS = `
     SELECT ${o.id} orderId FROM ${o} WHERE ${o.updateTime} >= ? - ${LONGEST_TRANSACTION}
      UNION
@@ -74,24 +78,25 @@ const CHANGED_ORDERS = `
      UNION
     SELECT ${v.paymentOrderId} FROM ${t} FORCE INDEX (idx_task_push)
       JOIN ${v} ON ${v.id} = CAST(${memberText(t.taskData.text, 'paymentOrderVersionId')} AS UNSIGNED)
-     WHERE ${t.pushId} = 0 AND ${t.stage} = 'lock-release'
+     WHERE ${t.pushId} = ${NO_PUSH} AND ${t.stage} = 'lock-release'
        AND ${t.status} IN (${TaskStatus.FAILED}, ${TaskStatus.CANCELLED})
        AND ${t.updateTime} >= ? - ${LONGEST_TRANSACTION}`;
 
 /** @param since when the previous inspection began, in the format of the database */
 export async function readChanges(sql: Sql, since: string): Promise<Changes> {
+  // A guard stores the time of its last lock only roughly, as the number of a five-minute period.
   const period = periodOf(`? - ${LONGEST_TRANSACTION}`);
   const stations = await sql.many(
     typed`SELECT ${pick(m, 'id')} FROM ${g} FORCE INDEX (idx_guard_period)
        JOIN ${m} ON ${m.platformStationId} = ${g.platformStationId}
-      WHERE ${g.lastPeriod} >= ${period} AND ${g.kind} = 2
+      WHERE ${g.lastPeriod} >= ${period} AND ${g.kind} = ${kindOf('PLATFORM_STATION')}
       UNION
      SELECT ${m.id} FROM ${g} FORCE INDEX (idx_guard_period)
        JOIN ${m} ON ${m.partnerOrgId} = ${g.partnerOrgId} AND ${m.partnerStationNo} = ${g.partnerStationNo}
-      WHERE ${g.lastPeriod} >= ${period} AND ${g.kind} = 1`,
+      WHERE ${g.lastPeriod} >= ${period} AND ${g.kind} = ${kindOf('PARTNER_STATION')}`,
     [since, since],
   );
-  const ofOrders = await sql.many(
+  const stationsOfOrders = await sql.many(
     typed`SELECT DISTINCT ${pick(m, 'id')} FROM (${CHANGED_ORDERS}) changed_order
        JOIN ${l} FORCE INDEX (idx_bill_lock_submit)
          ON ${l.paymentOrderId} = changed_order.orderId
@@ -106,15 +111,15 @@ export async function readChanges(sql: Sql, since: string): Promise<Changes> {
   const stationIds = stations.map(({ id }) => id);
   return {
     stationIds,
-    stationIdsOfLocks: [...new Set([...stationIds, ...ofOrders.map(({ id }) => id)])],
-    pushes: spansOf(pushes.map(({ id }) => BigInt(id))),
+    stationIdsOfLocks: [...new Set([...stationIds, ...stationsOfOrders.map(({ id }) => id)])],
+    pushes: mergeIntoSpans(pushes.map(({ id }) => BigInt(id))),
   };
 }
 
 /** Pushes whose ids are this close are inspected as one range, with the few pushes between them. */
 const GAP_MAX = 10n;
 
-function spansOf(pushIds: readonly bigint[]): PushSpan[] {
+function mergeIntoSpans(pushIds: readonly bigint[]): PushSpan[] {
   const spans: PushSpan[] = [];
   for (const id of [...pushIds].sort((one, other) => (one < other ? -1 : 1))) {
     const last = spans.at(-1);
@@ -124,24 +129,24 @@ function spansOf(pushIds: readonly bigint[]): PushSpan[] {
   return spans;
 }
 
-const ITS_PARTNER_ACCOUNT = `JOIN ${a}
+const JOIN_PARTNER_ACCOUNT = `JOIN ${a}
   ON ${a.partnerOrgId} = ${m.partnerOrgId} AND ${a.partnerStationNo} = ${m.partnerStationNo}`;
-const ITS_PLATFORM_ACCOUNT = `JOIN ${ownAccount}
+const JOIN_PLATFORM_ACCOUNT = `JOIN ${ownAccount}
   ON ${ownAccount.partnerOrgId} = ${m.partnerOrgId}
  AND ${ownAccount.smallStationId} = ${m.platformStationId}`;
-const ITS_PARTNER_BILLS = typed`SELECT ${b.id.as('keyValue')} FROM ${m} ${ITS_PARTNER_ACCOUNT}
+const PARTNER_BILL_IDS = typed`SELECT ${b.id.as('keyValue')} FROM ${m} ${JOIN_PARTNER_ACCOUNT}
   JOIN ${b} ON ${b.customerAccountId} = ${a.id}`;
 
 /** For each table with data of stations, the statement that finds its rows from the station mappings `m`. */
 const KEYS_BY_STATION = new Map<ScanKey, SqlText<{ keyValue: SqlValue }>>([
   [STATION_MAPPINGS, typed`SELECT ${m.id.as('keyValue')} FROM ${m}`],
-  [PARTNER_ACCOUNTS, typed`SELECT ${a.id.as('keyValue')} FROM ${m} ${ITS_PARTNER_ACCOUNT}`],
-  [PARTNER_BILLS, ITS_PARTNER_BILLS],
-  [PAID_BILLS, ITS_PARTNER_BILLS],
-  [PLATFORM_ACCOUNTS, typed`SELECT ${ownAccount.id.as('keyValue')} FROM ${m} ${ITS_PLATFORM_ACCOUNT}`],
+  [PARTNER_ACCOUNTS, typed`SELECT ${a.id.as('keyValue')} FROM ${m} ${JOIN_PARTNER_ACCOUNT}`],
+  [PARTNER_BILLS, PARTNER_BILL_IDS],
+  [PAID_BILLS, PARTNER_BILL_IDS],
+  [PLATFORM_ACCOUNTS, typed`SELECT ${ownAccount.id.as('keyValue')} FROM ${m} ${JOIN_PLATFORM_ACCOUNT}`],
   [
     PLATFORM_BILLS,
-    typed`SELECT ${ownBill.id.as('keyValue')} FROM ${m} ${ITS_PLATFORM_ACCOUNT}
+    typed`SELECT ${ownBill.id.as('keyValue')} FROM ${m} ${JOIN_PLATFORM_ACCOUNT}
        JOIN ${ownBill} ON ${ownBill.customerAccountId} = ${ownAccount.id}`,
   ],
   [
@@ -170,10 +175,10 @@ const STATIONS_AT_ONCE = 200;
 export async function* listChangedRanges(reader: Reader, key: ScanKey): AsyncGenerator<KeyRange> {
   const { stationIds, stationIdsOfLocks, pushes } = reader.changes!;
   const ids = key === BILL_LOCKS ? stationIdsOfLocks : stationIds;
-  const ofStations = KEYS_BY_STATION.get(key);
-  if (ofStations !== undefined) {
+  const selectKeys = KEYS_BY_STATION.get(key);
+  if (selectKeys !== undefined) {
     for (let from = 0; from < ids.length; from += STATIONS_AT_ONCE) {
-      const rows = await reader.many(typed`${ofStations} WHERE ${m.id} IN (?)`, [
+      const rows = await reader.many(typed`${selectKeys} WHERE ${m.id} IN (?)`, [
         ids.slice(from, from + STATIONS_AT_ONCE),
       ]);
       const keys = [...new Set(rows.flatMap(({ keyValue }) => keyValue ?? []))];
@@ -186,11 +191,13 @@ export async function* listChangedRanges(reader: Reader, key: ScanKey): AsyncGen
   } else yield* rangesOf(reader, key);
 }
 
-const LAST_ROW = 4_294_967_295;
+/** The highest value of an INT UNSIGNED column. */
+const ROW_NO_MAX = 4_294_967_295;
 
+/** All keys of these pushes. A key is a push id, or a push id and a row number. */
 function keysOfPushes({ columns }: ScanKey, { from, to }: PushSpan): KeySpan {
   const after = String(from - 1n);
   return columns.length === 1
     ? { after: [after], upTo: [String(to)] }
-    : { after: [after, LAST_ROW], upTo: [String(to), LAST_ROW] };
+    : { after: [after, ROW_NO_MAX], upTo: [String(to), ROW_NO_MAX] };
 }

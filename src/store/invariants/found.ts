@@ -1,5 +1,6 @@
 /** The input and the result of an inspection rule's SQL statement. */
 import type { Sql } from '../sql.ts';
+import { AS, typed } from '../statement.ts';
 
 /** The data that may have changed since an earlier inspection (`changes.ts`). */
 export interface Changes {
@@ -26,15 +27,19 @@ export interface Reader extends Pick<Sql, 'many' | 'maybeOne' | 'one'> {
 /** At most this many findings of a rule are stored and shown. All are counted. */
 export const FINDINGS_SHOWN_MAX = 200;
 
-/** A row that breaks a rule. `total` is the number of all such rows. People see the other columns. */
+/**
+ * A row that breaks a rule. All other columns that the rule selects are stored as the finding's `detail`, under their
+ * names in the select list. These names must stay when a property of an entity is renamed.
+ */
 export interface FoundRow {
+  /** The id of the bill, task or other thing that breaks the rule. */
   readonly targetId: string;
+  /** The number of all rows that the statement has found, before its LIMIT. */
   readonly total: string | number;
-  readonly [column: string]: unknown;
 }
 
 /** Stands in each rule's select list. It counts all findings, although the statement returns only some. */
-export const TOTAL_COUNT = 'COUNT(*) OVER () total';
+export const TOTAL_COUNT = typed`COUNT(*) OVER () ${AS.numeric('total')}`;
 /** Ends each rule's statement. */
 export const FINDINGS_LIMIT = `LIMIT ${FINDINGS_SHOWN_MAX}`;
 
@@ -45,6 +50,7 @@ export interface Found {
   readonly rows: readonly FoundRow[];
 }
 
+/** The result of a rule that needs only one statement. */
 export function foundOf(rows: readonly FoundRow[]): Found {
   return { count: Number(rows[0]?.total ?? 0), rows: rows.slice(0, FINDINGS_SHOWN_MAX) };
 }

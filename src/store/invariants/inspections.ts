@@ -1,6 +1,7 @@
 /** Statements on inspections: their runs, the result of each rule, and the findings (INV-1). */
 import type {
   Finding,
+  FindingReference,
   InspectionScope,
   InspectionTrigger,
   RuleOutcome,
@@ -35,7 +36,7 @@ const results = alias(InspectionResult);
 const runs = alias(InspectionRun);
 
 const FINDINGS_PER_INSERT = 200;
-/** Rows removed at once; the next run continues. */
+/** One inspection removes at most this many old findings. The next one removes the rest. */
 const OLD_FINDINGS_PER_RUN_MAX = 5_000;
 
 /** @returns the run's id */
@@ -52,6 +53,7 @@ export async function beginInspection(
   );
 }
 
+/** Records how many rules the run has checked so far, for the progress bar. */
 export async function setCheckedRules(sql: Sql, runId: string, count: number): Promise<void> {
   await sql.change(`UPDATE ${runs} SET ${runs.checkedRules} = ? WHERE ${runs.id} = ?`, [count, runId]);
 }
@@ -110,6 +112,7 @@ export async function removeOldInspections(sql: Sql, kept: number): Promise<void
       LIMIT ${OLD_FINDINGS_PER_RUN_MAX}`,
     [oldest.id],
   );
+  // There may be more old findings. Their runs stay until all of them are removed.
   if (removed === OLD_FINDINGS_PER_RUN_MAX) return;
   await sql.change(`DELETE FROM ${results} WHERE ${results.runId} < ?`, [oldest.id]);
   await sql.change(`DELETE FROM ${runs} WHERE ${runs.id} < ?`, [oldest.id]);
@@ -189,7 +192,7 @@ export async function listFindings(
   const filters = [
     sql`${f.runId} = ${runId}`,
     ruleCode === null ? null : sql`${f.ruleCode} = ${ruleCode}`,
-    stationSelection === null ? null : namesStations(stationSelection),
+    stationSelection === null ? null : isAboutSelectedStation(stationSelection),
   ];
   const { ids, nextCursor } = await findIdPage(db, { from: f, id: f.id }, filters, page);
   const items = await loadRows(
@@ -203,9 +206,13 @@ export async function listFindings(
   return { items, nextCursor };
 }
 
-/** The details of a finding name a platform station by its id, and a partner's station by its number. */
-function namesStations(selection: string): Statement {
-  const detailText = (member: string) =>
+/**
+ * True if the finding is about a station of the selection, which is a stored list of stations that a user has pasted.
+ * `wanted` is the alias of their mappings. The details of a finding name a platform station by its id, and a partner's
+ * station by partner and number.
+ */
+function isAboutSelectedStation(selection: string): Statement {
+  const detailText = (member: FindingReference) =>
     verbatim(`CAST(JSON_VALUE(${f.detail}, '$.${member}') AS CHAR) COLLATE utf8mb4_bin`);
   return sql`(${detailText('platformStationId')} IN
       (SELECT CAST(${wanted.platformStationId} AS CHAR) COLLATE utf8mb4_bin FROM ${stationsOfSelection(selection)})

@@ -20,6 +20,7 @@ export interface ScanKey {
 /** The keys after `after` up to and including `upTo` (null: no end), or single values of a key with one column. */
 export type KeyRange = KeySpan | { readonly keys: readonly SqlValue[] };
 
+/** Each end has one value for each column of the key, for example `[pushId, rowNo]`. */
 export interface KeySpan {
   readonly after: readonly SqlValue[];
   readonly upTo: readonly SqlValue[] | null;
@@ -28,12 +29,13 @@ export interface KeySpan {
 /** Less than any key. Keys are unsigned and may be 0. */
 export const BEFORE_ALL = -1;
 
+/** Runs a rule's statement on one range. */
 export type RangeStatement = (reader: Reader, range: KeyRange) => Promise<FoundRow[]>;
 
-const ALL: KeySpan = { after: [BEFORE_ALL, BEFORE_ALL], upTo: null };
+const WHOLE_TABLE: KeySpan = { after: [BEFORE_ALL, BEFORE_ALL], upTo: null };
 
 /** One range after the other, until the whole span is covered. */
-export async function* rangesOf(reader: Reader, key: ScanKey, span = ALL): AsyncGenerator<KeySpan> {
+export async function* rangesOf(reader: Reader, key: ScanKey, span = WHOLE_TABLE): AsyncGenerator<KeySpan> {
   let after = span.after.slice(0, key.columns.length);
   for (;;) {
     const upTo = await findRangeEnd(reader, key, { ...span, after });

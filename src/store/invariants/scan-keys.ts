@@ -1,8 +1,10 @@
 /**
- * The inspection scans large tables in ranges, with one short statement for each range (`walk.ts`).
+ * The inspection scans large tables in ranges, with one short statement for each range (`find-in-ranges.ts`).
  *
  * Each constant here describes one such scan: the table, the index that gives the order, and `step`, the number of rows
  * in a range. The steps are chosen so that a range takes a few hundred milliseconds on a busy machine.
+ *
+ * Rows with the same key are always in the same range. So a range can be larger if its key is not unique.
  */
 import { BillSnapshot, IncomeDifference } from '../entities/difference.ts';
 import { Task } from '../entities/engine.ts';

@@ -2,14 +2,16 @@
  * SQL conditions for bills that are still being processed. Their differences, accounts and snapshots may lag behind,
  * so the inspection rules use these conditions to leave them out.
  */
+
+import { NO_PUSH } from '../../domain/account-refresh.ts';
 import { isPlatformChangeDue } from '../bills/platform-changes.ts';
 import { Task } from '../entities/engine.ts';
 import { placesNamed } from '../pushes/place-lists.ts';
 import { alias, type Columns, type Statement } from '../statement.ts';
 import { isUnfinished } from '../tasks/task-conditions.ts';
 
-const fullRefresh = alias(Task, 'everything');
-const refresh = alias(Task, 'named');
+const fullRefresh = alias(Task, 'full_task');
+const refresh = alias(Task, 'shard_task');
 
 /** Places of a written bill that has no difference yet: it is still being processed, has failed or was cancelled. */
 export const NOT_COMPARED = placesNamed(['DIFF_PENDING', 'DIFF_FAILED', 'CANCELLED']);
@@ -20,7 +22,7 @@ export const NOT_REFRESHED = `${NOT_COMPARED}, ${placesNamed(['ACCOUNT_PENDING',
 /** Places of a written bill whose snapshot was not updated yet. */
 export const NOT_IN_SNAPSHOT = `${NOT_REFRESHED}, ${placesNamed(['SNAPSHOT_PENDING', 'SNAPSHOT_FAILED'])}`;
 
-/** Joins the place of the pushed row that wrote the partner's bill `bill`. */
+/** The text after JOIN that adds the place of the pushed row that wrote the partner's bill `bill`. */
 export function placeOfBill(
   bill: Columns<'pushId' | 'pushRowNo'>,
   place: Statement & Columns<'pushId' | 'rowNo'>,
@@ -31,18 +33,19 @@ export function placeOfBill(
 /**
  * True if the account of the difference `diff` will still be refreshed for a reason other than a push: a verification,
  * a payment, a full refresh or a change of our own bill (DEC-24). For a refresh after a push, see the bill's place.
+ * The data of an `account-shard` task lists its differences in `differenceFactIds`.
  */
 export function isRefreshDue(diff: Columns<'id' | 'partnerOrgId' | 'stationId' | 'shareMonth'>): string {
-  const changed = isPlatformChangeDue({
+  const isOwnBillChanging = isPlatformChangeDue({
     partner: diff.partnerOrgId.text,
     station: diff.stationId.text,
     month: diff.shareMonth.text,
   });
   return `(EXISTS (SELECT 1 FROM ${refresh} FORCE INDEX (idx_task_push)
-            WHERE ${refresh.pushId} = 0 AND ${refresh.stage} = 'account-shard' AND ${isUnfinished(refresh)}
+            WHERE ${refresh.pushId} = ${NO_PUSH} AND ${refresh.stage} = 'account-shard' AND ${isUnfinished(refresh)}
               AND JSON_CONTAINS(${refresh.taskData}, JSON_QUOTE(CAST(${diff.id} AS CHAR)), '$.differenceFactIds'))
     OR EXISTS (SELECT 1 FROM ${fullRefresh} FORCE INDEX (idx_task_push)
-            WHERE ${fullRefresh.pushId} = 0 AND ${fullRefresh.stage} = 'account-full' AND ${isUnfinished(fullRefresh)}
-              AND ${fullRefresh.partnerOrgId} = ${diff.partnerOrgId})
-    OR ${changed})`;
+            WHERE ${fullRefresh.pushId} = ${NO_PUSH} AND ${fullRefresh.stage} = 'account-full'
+              AND ${isUnfinished(fullRefresh)} AND ${fullRefresh.partnerOrgId} = ${diff.partnerOrgId})
+    OR ${isOwnBillChanging})`;
 }

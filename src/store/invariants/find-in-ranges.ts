@@ -3,7 +3,8 @@ import { listChangedRanges } from './changes.ts';
 import { FINDINGS_SHOWN_MAX, type Found, type FoundRow, type Reader } from './found.ts';
 import { type RangeStatement, rangesOf, type ScanKey } from './key-ranges.ts';
 
-export async function walk(reader: Reader, key: ScanKey, statement: RangeStatement): Promise<Found> {
+/** Adds up the findings of all ranges. Each row that `statement` returns has the number for its range as `total`. */
+export async function findInRanges(reader: Reader, key: ScanKey, statement: RangeStatement): Promise<Found> {
   const rows: FoundRow[] = [];
   let count = 0;
   const ranges = reader.changes === undefined ? rangesOf(reader, key) : listChangedRanges(reader, key);
