@@ -13,17 +13,17 @@ import { useMode } from './mode.ts';
 import { router } from './routes.tsx';
 import { ModeContext } from './shell/mode-context.ts';
 import { en } from './texts/en.ts';
-import { initialLanguage, keepLanguage, type Language, LOCALES, SpeechContext } from './texts/language.ts';
+import { type Language, LanguageContext, LOCALES, readLanguage, saveLanguage } from './texts/language.ts';
 import { zh } from './texts/zh.ts';
 import { PALETTES, themeFor, variablesFor } from './theme.ts';
 
 const TEXTS = { zh, en };
 const ANTD_LOCALES = { zh: zhLocale, en: enLocale };
-/** Ant Design's own sign adds "loading" to the button's name for screen readers, sometimes after the loading too. */
+/** Ant Design's own icon adds "loading" to the button's name for screen readers, sometimes after the loading too. */
 const BUTTONS = { autoInsertSpace: false, loadingIcon: <LoadingOutlined aria-hidden /> };
 
 export function Application() {
-  const [language, setLanguage] = useState<Language>(initialLanguage);
+  const [language, setLanguage] = useState<Language>(readLanguage);
   const [mode, setMode] = useMode();
   const theme = useMemo(() => themeFor(mode), [mode]);
   useEffect(() => {
@@ -33,16 +33,17 @@ export function Application() {
   useEffect(() => {
     const { style } = document.documentElement;
     style.colorScheme = mode;
-    style.background = PALETTES[mode].ground;
+    style.background = PALETTES[mode].background;
     for (const [name, value] of Object.entries(variablesFor(mode))) style.setProperty(name, value);
   }, [mode]);
-  const choose = (chosen: Language) => {
-    keepLanguage(chosen);
+  const chooseLanguage = (chosen: Language) => {
+    saveLanguage(chosen);
     setLanguage(chosen);
+    // Answers contain texts in the previous language.
     queryClient.invalidateQueries();
   };
   return (
-    <SpeechContext value={{ language, texts: TEXTS[language], choose }}>
+    <LanguageContext value={{ language, texts: TEXTS[language], choose: chooseLanguage }}>
       <ModeContext value={{ mode, choose: setMode }}>
         <ConfigProvider theme={theme} locale={ANTD_LOCALES[language]} button={BUTTONS}>
           <App>
@@ -52,6 +53,6 @@ export function Application() {
           </App>
         </ConfigProvider>
       </ModeContext>
-    </SpeechContext>
+    </LanguageContext>
   );
 }

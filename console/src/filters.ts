@@ -2,9 +2,10 @@
 import { useCallback } from 'react';
 import { useSearchParams } from 'react-router';
 
+/** A filter that is not set is undefined. */
 export type FilterValues<Name extends string> = Readonly<Partial<Record<Name, string>>>;
 
-/** Returns the filters that are set, and a function that changes them. An empty filter is removed from the address. */
+/** Returns the filters that are set, and a function that changes them. Null or '' removes a filter. */
 export function useFilters<Name extends string>(
   names: readonly Name[],
 ): [FilterValues<Name>, (changed: Partial<Record<Name, string | null>>) => void] {

@@ -1,11 +1,13 @@
 /** Finds the page on which a user can act on a finding of the inspection. Returns null if there is no such page. */
+import type { FindingReference } from '../../src/domain/inspection.ts';
 import type { Findings } from './api/client.ts';
 import { orderPath, pushPath } from './links.ts';
 
 type Finding = Pick<Findings['items'][number], 'targetType' | 'targetId' | 'detail'>;
 
+/** The details of a finding depend on its rule. The most specific thing that they name decides. */
 export function findingPath({ targetType, targetId, detail }: Finding): string | null {
-  const value = (name: string) => {
+  const value = (name: FindingReference) => {
     const found = detail[name];
     return found === null || found === undefined ? null : String(found);
   };
@@ -16,6 +18,7 @@ export function findingPath({ targetType, targetId, detail }: Finding): string |
   const month = value('billYearMonth');
   if (targetType === 'SLOT') return '/operations';
   if (targetType === 'STATION_MAPPING') return `/station-mappings?partnerOrgId=${partnerOrgId}`;
+  // The id of a pushed row is `pushId/rowNo`.
   if (targetType === 'PUSHED_ROW') return pushPath(targetId.split('/', 1)[0]!);
   if (paymentOrderId !== null) return orderPath(paymentOrderId);
   if (taskCode !== null) return `/tasks?code=${encodeURIComponent(taskCode)}`;

@@ -1,7 +1,7 @@
 /** Formats numbers, money, months and times in the user's language. Amounts are decimal texts and never floats. */
 import { useMemo } from 'react';
 import { TIME_ZONE } from './shanghai-time.ts';
-import { LOCALES, useSpeech } from './texts/language.ts';
+import { LOCALES, useLanguage } from './texts/language.ts';
 
 export interface Formats {
   money(amount: string): string;
@@ -13,7 +13,7 @@ export interface Formats {
 }
 
 export function useFormats(): Formats {
-  const { language } = useSpeech();
+  const { language } = useLanguage();
   return useMemo(() => formatsFor(LOCALES[language]), [language]);
 }
 

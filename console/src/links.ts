@@ -1,6 +1,7 @@
 /** Addresses of the console's pages, including the page for each list that the API links to. */
 import type { ListLink, Operation } from './api/client.ts';
 
+/** @param month `YYYY-MM`; the page opens this month */
 export const stationPath = (stationId: string, month?: string) =>
   `/stations/${stationId}${month === undefined ? '' : `#${month}`}`;
 export const pushPath = (pushId: string) => `/pushes/${pushId}`;
@@ -16,7 +17,7 @@ const PAGES: Partial<Record<ListLink['list'], string>> = {
   'partner-bills': 'bills',
 };
 
-export function pathOf({ list, filter }: ListLink): string {
+export function listPath({ list, filter }: ListLink): string {
   const query = new URLSearchParams(filter).toString();
   return `/${PAGES[list] ?? list}${query === '' ? '' : `?${query}`}`;
 }
@@ -25,7 +26,11 @@ export function pathOf({ list, filter }: ListLink): string {
 export const orderHistoryPath = (paymentOrderId: string) =>
   `/audit?target=${encodeURIComponent(paymentOrderId)}&subjectKind=ORDER`;
 
-/** The page of the thing that an audited operation changed. Returns null if there is no page for its kind. */
+/**
+ * The page of the thing that an audited operation changed, or null if there is none. For a bill, `id` is that of its
+ * station. For a selection session or a lock release, it is that of the payment order.
+ * @param target the audit's own name for the thing; for a task, its code
+ */
 export function subjectPath({ kind, id }: Operation['subject'], target: string): string | null {
   if (kind === 'TASK') return `/tasks?code=${encodeURIComponent(target)}`;
   if (id === null) return null;

@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import type { Mode } from './theme.ts';
 
-const KEY = 'rooftally.mode';
+const STORAGE_KEY = 'rooftally.mode';
 const PREFERS_DARK = '(prefers-color-scheme: dark)';
 
 export function useMode(): [Mode, (mode: Mode) => void] {
@@ -17,13 +17,13 @@ export function useMode(): [Mode, (mode: Mode) => void] {
     return () => query.removeEventListener('change', follow);
   }, []);
   const choose = (mode: Mode) => {
-    localStorage.setItem(KEY, mode);
+    localStorage.setItem(STORAGE_KEY, mode);
     setChosen(mode);
   };
   return [chosen ?? preferred, choose];
 }
 
 function readChosen(): Mode | null {
-  const chosen = localStorage.getItem(KEY);
+  const chosen = localStorage.getItem(STORAGE_KEY);
   return chosen === 'light' || chosen === 'dark' ? chosen : null;
 }

@@ -18,7 +18,7 @@ export function nowInShanghai(): Dayjs {
   return dayjs().tz();
 }
 
-/** @param chosen a date and time as a picker shows them */
+/** Reads a picker's date and time as Shanghai time: 1 March 08:00 becomes `…-03-01T00:00:00.000Z`. */
 export function instantOf(chosen: Dayjs): string {
   return dayjs.tz(chosen.format('YYYY-MM-DDTHH:mm:ss')).toISOString();
 }

@@ -14,18 +14,18 @@ interface Palette {
   readonly accentText: string;
   readonly text: string;
   readonly textSoft: string;
-  readonly ground: string;
+  readonly background: string;
   readonly card: string;
   readonly line: string;
   readonly selected: string;
   readonly good: string;
-  readonly goodGround: string;
+  readonly goodBackground: string;
   readonly warn: string;
-  readonly warnGround: string;
+  readonly warnBackground: string;
   readonly bad: string;
-  readonly badGround: string;
+  readonly badBackground: string;
   /** Marks work that waits for a person. Only for areas, never for text. */
-  readonly sun: string;
+  readonly attention: string;
 }
 
 export const PALETTES: Readonly<Record<Mode, Palette>> = {
@@ -34,34 +34,34 @@ export const PALETTES: Readonly<Record<Mode, Palette>> = {
     accentText: '#ffffff',
     text: '#16302b',
     textSoft: '#536862',
-    ground: '#f4f6f5',
+    background: '#f4f6f5',
     card: '#ffffff',
     line: '#dde5e2',
     selected: '#dcebe6',
     good: '#14695a',
-    goodGround: '#e2f1ec',
+    goodBackground: '#e2f1ec',
     warn: '#9a4a00',
-    warnGround: '#fdf1dd',
+    warnBackground: '#fdf1dd',
     bad: '#b3261e',
-    badGround: '#fdeceb',
-    sun: '#f0b23e',
+    badBackground: '#fdeceb',
+    attention: '#f0b23e',
   },
   dark: {
     accent: '#55c2ab',
     accentText: '#06231d',
     text: '#e6efec',
     textSoft: '#a5b8b2',
-    ground: '#0e1715',
+    background: '#0e1715',
     card: '#15211e',
     line: '#2b3b36',
     selected: '#19312b',
     good: '#62cbb5',
-    goodGround: '#17352e',
+    goodBackground: '#17352e',
     warn: '#f3b562',
-    warnGround: '#33270f',
+    warnBackground: '#33270f',
     bad: '#ff9d92',
-    badGround: '#3d1d1a',
-    sun: '#d9a03a',
+    badBackground: '#3d1d1a',
+    attention: '#d9a03a',
   },
 };
 
@@ -80,21 +80,21 @@ export function themeFor(mode: Mode): ThemeConfig {
       colorSuccess: colour.good,
       colorWarning: colour.warn,
       colorError: colour.bad,
-      colorSuccessBg: colour.goodGround,
-      colorSuccessBorder: colour.goodGround,
-      colorInfoBg: colour.goodGround,
-      colorInfoBorder: colour.goodGround,
-      colorWarningBg: colour.warnGround,
-      colorWarningBorder: colour.warnGround,
-      colorErrorBg: colour.badGround,
-      colorErrorBorder: colour.badGround,
+      colorSuccessBg: colour.goodBackground,
+      colorSuccessBorder: colour.goodBackground,
+      colorInfoBg: colour.goodBackground,
+      colorInfoBorder: colour.goodBackground,
+      colorWarningBg: colour.warnBackground,
+      colorWarningBorder: colour.warnBackground,
+      colorErrorBg: colour.badBackground,
+      colorErrorBorder: colour.badBackground,
       colorText: colour.text,
       colorTextSecondary: colour.textSoft,
       colorTextTertiary: colour.textSoft,
       colorTextDescription: colour.textSoft,
       colorTextPlaceholder: colour.textSoft,
       colorTextLightSolid: colour.accentText,
-      colorBgLayout: colour.ground,
+      colorBgLayout: colour.background,
       colorBgContainer: colour.card,
       colorBorderSecondary: colour.line,
       ...(matchMedia('(prefers-reduced-motion: reduce)').matches ? NO_MOTION : {}),
@@ -119,11 +119,11 @@ export function variablesFor(mode: Mode): Readonly<Record<string, string>> {
     '--line': colour.line,
     '--selected': colour.selected,
     '--good': colour.good,
-    '--good-ground': colour.goodGround,
+    '--good-background': colour.goodBackground,
     '--warn': colour.warn,
-    '--warn-ground': colour.warnGround,
+    '--warn-background': colour.warnBackground,
     '--bad': colour.bad,
-    '--bad-ground': colour.badGround,
-    '--sun': colour.sun,
+    '--bad-background': colour.badBackground,
+    '--attention': colour.attention,
   };
 }

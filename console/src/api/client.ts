@@ -5,6 +5,7 @@ import { client } from './generated/client.gen.ts';
 import { RefusedError } from './refused-error.ts';
 
 client.setConfig({ baseUrl: '/', throwOnError: true });
+// Without a response, the network has failed. That error is passed on as it is.
 client.interceptors.error.use((problem, response) =>
   response === undefined ? problem : new RefusedError(response.status, asProblem(problem)),
 );

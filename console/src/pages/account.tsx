@@ -12,10 +12,11 @@ export function AccountPage() {
   const { people: words } = useTexts();
   const me = useMe();
   if (me === undefined) return <Page title={words.account}>{null}</Page>;
+  const usesAdminToken = me.userId === null;
   const roles = me.roles.map((role) => `${words.roleNames[role]} (${words.roleHints[role]})`);
   return (
-    <Page title={words.account} actions={me.userId === null ? undefined : <ChangePassword />}>
-      {me.userId === null ? <Alert type="info" showIcon title={words.byToken} /> : null}
+    <Page title={words.account} actions={usesAdminToken ? undefined : <ChangePassword />}>
+      {usesAdminToken ? <Alert type="info" showIcon title={words.byToken} /> : null}
       <Card>
         <Descriptions
           column={1}
@@ -38,7 +39,7 @@ function ChangePassword() {
       role="viewer"
       label={words.changePassword}
       title={words.changePassword}
-      said={actions.done(words.changePassword)}
+      successMessage={actions.done(words.changePassword)}
       reason="none"
       ready={currentPassword !== '' && password.length >= PASSWORD_LENGTH_MIN}
       onOpen={() => {

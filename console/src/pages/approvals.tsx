@@ -26,7 +26,7 @@ import { StationCell } from '../parts/station-cell.tsx';
 import { useTexts } from '../texts/language.ts';
 
 type Status = ListedDoublePaymentApproval['status'];
-const TONES: Readonly<Record<Status, Tone>> = { OPEN: 'good', USED: 'good', WITHDRAWN: 'calm' };
+const TONES: Readonly<Record<Status, Tone>> = { OPEN: 'good', USED: 'good', WITHDRAWN: 'neutral' };
 
 export function ApprovalsPage() {
   const { approvals: words } = useTexts();
@@ -41,7 +41,7 @@ export function ApprovalsPage() {
         />
       </div>
       <Heading>{words.waiting}</Heading>
-      <HeldBack partnerOrgId={filters.partnerOrgId} stationSelection={filters.stationSelection} />
+      <HeldBackBills partnerOrgId={filters.partnerOrgId} stationSelection={filters.stationSelection} />
       <Heading>{words.given}</Heading>
       <div className="filters">
         <ChoiceField
@@ -51,7 +51,7 @@ export function ApprovalsPage() {
           onChange={(status) => change({ status })}
         />
       </div>
-      <Given filters={filters as GivenFilters} />
+      <Approvals filters={filters as ApprovalFilters} />
     </Page>
   );
 }
@@ -97,7 +97,7 @@ function nameOf({ householdName, partnerStationNo }: HeldBackBill | ListedDouble
   return householdName ?? partnerStationNo ?? '';
 }
 
-function HeldBack({
+function HeldBackBills({
   partnerOrgId,
   stationSelection,
 }: {
@@ -106,18 +106,18 @@ function HeldBack({
 }) {
   const { approvals: words } = useTexts();
   const columns = useBillColumns();
-  const asked = {
+  const listFilters = {
     ...(partnerOrgId === undefined ? {} : { partnerOrgId }),
     ...(stationSelection === undefined ? {} : { stationSelection }),
   };
-  const query = useInfiniteQuery({ ...listHeldBackBillsInfiniteOptions({ query: asked }), ...PAGED });
+  const query = useInfiniteQuery({ ...listHeldBackBillsInfiniteOptions({ query: listFilters }), ...PAGED });
   return (
     <RecordTable<HeldBackBill>
       query={query}
       label={words.waiting}
       emptyText={words.noneWaiting}
       rowKey="partnerBillId"
-      actions={<ExportButtons list="held-back-bills" filters={asked} />}
+      actions={<ExportButtons list="held-back-bills" filters={listFilters} />}
       columns={[...columns, { title: '', align: 'right', render: (_, bill) => <Approve bill={bill} /> }]}
     />
   );
@@ -141,13 +141,13 @@ function Approve({ bill }: { bill: HeldBackBill }) {
   );
 }
 
-interface GivenFilters {
+interface ApprovalFilters {
   readonly partnerOrgId?: string;
   readonly stationSelection?: string;
   readonly status?: Status;
 }
 
-function Given({ filters }: { filters: GivenFilters }) {
+function Approvals({ filters }: { filters: ApprovalFilters }) {
   const { approvals: words } = useTexts();
   const columns = useBillColumns();
   const query = useInfiniteQuery({

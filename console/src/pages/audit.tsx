@@ -1,4 +1,8 @@
-/** The operation audit: who changed what, when and why, with the values before and after. */
+/**
+ * The operation audit: who changed what, when and why, with the values before and after.
+ *
+ * The thing that an operation changed is its subject. `target` is the id or code under which the audit has stored it.
+ */
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { AutoComplete, Button, DatePicker, Flex, Select, Tag } from 'antd';
 import dayjs, { type Dayjs } from 'dayjs';
@@ -14,10 +18,10 @@ import { StationsField } from '../parts/filter-fields.tsx';
 import { Page } from '../parts/page.tsx';
 import { RecordTable } from '../parts/record-table.tsx';
 import { instantOf } from '../shanghai-time.ts';
-import { useSpeech, useTexts } from '../texts/language.ts';
+import { useLanguage, useTexts } from '../texts/language.ts';
 
-const DAY = 'YYYY-MM-DD';
-const startOf = (day: Dayjs) => instantOf(day.startOf('day'));
+const DAY_FORMAT = 'YYYY-MM-DD';
+const startOfDay = (day: Dayjs) => instantOf(day.startOf('day'));
 
 export function AuditPage() {
   const { audit: words } = useTexts();
@@ -32,21 +36,22 @@ export function AuditPage() {
     'to',
   ]);
   const { from, to } = filters;
-  const asked = {
+  const listFilters = {
     actor: filters.actor,
     action: filters.action,
     target: filters.target,
     subjectKind: filters.subjectKind as Operation['subject']['kind'] | undefined,
     stationSelection: filters.stationSelection,
-    from: from === undefined ? undefined : startOf(dayjs(from)),
-    to: to === undefined ? undefined : startOf(dayjs(to).add(1, 'day')),
+    from: from === undefined ? undefined : startOfDay(dayjs(from)),
+    // The last chosen day is included, so the period ends when the next day begins.
+    to: to === undefined ? undefined : startOfDay(dayjs(to).add(1, 'day')),
   };
-  const query = useInfiniteQuery({ ...listOperationsInfiniteOptions({ query: asked }), ...PAGED });
+  const query = useInfiniteQuery({ ...listOperationsInfiniteOptions({ query: listFilters }), ...PAGED });
   return (
     <Page
       title={words.title}
       about={words.about}
-      actions={<ExportButtons list="operations" filters={asked} />}
+      actions={<ExportButtons list="operations" filters={listFilters} />}
     >
       <div className="filters">
         <PersonField value={filters.actor} onChange={(actor) => change({ actor })} />
@@ -56,7 +61,7 @@ export function AuditPage() {
           allowEmpty={[true, true]}
           value={[from === undefined ? null : dayjs(from), to === undefined ? null : dayjs(to)]}
           onChange={(days) =>
-            change({ from: days?.[0]?.format(DAY) ?? null, to: days?.[1]?.format(DAY) ?? null })
+            change({ from: days?.[0]?.format(DAY_FORMAT) ?? null, to: days?.[1]?.format(DAY_FORMAT) ?? null })
           }
         />
         <StationsField
@@ -65,7 +70,7 @@ export function AuditPage() {
         />
         {filters.target === undefined ? null : (
           <Tag closable onClose={() => change({ target: null, subjectKind: null })}>
-            {words.onlyOn(query.data?.pages[0]?.items[0]?.subject.name ?? filters.target)}
+            {words.onlyAbout(query.data?.pages[0]?.items[0]?.subject.name ?? filters.target)}
           </Tag>
         )}
       </div>
@@ -76,12 +81,12 @@ export function AuditPage() {
         rowKey="id"
         columns={[
           { title: words.time, dataIndex: 'createTime', render: (time: string) => formats.time(time) },
-          { title: words.who, dataIndex: 'actor', render: (name: string) => words.machine(name) },
+          { title: words.who, dataIndex: 'actor', render: (name: string) => words.actorName(name) },
           { title: words.action, dataIndex: 'action', render: (code: string) => words.actionName(code) },
           {
             title: words.subject,
             render: (_, operation) => (
-              <Subject operation={operation} choose={() => change(historyOf(operation))} />
+              <Subject operation={operation} onShowHistory={() => change(historyOf(operation))} />
             ),
           },
           {
@@ -109,6 +114,7 @@ interface FieldProps {
 function PersonField({ value, onChange }: FieldProps) {
   const { audit: words } = useTexts();
   const users = useQuery({ ...listUsersOptions({ query: { limit: 200 } }), staleTime: 60_000 });
+  // Changes that a program makes with the admin token are recorded under the name `admin-token`.
   const names = [...(users.data?.items.map(({ name }) => name) ?? []), 'admin-token'];
   return (
     <AutoComplete
@@ -117,7 +123,7 @@ function PersonField({ value, onChange }: FieldProps) {
       placeholder={words.who}
       key={value ?? ''}
       defaultValue={value ?? ''}
-      options={names.map((name) => ({ value: name, label: words.machine(name) }))}
+      options={names.map((name) => ({ value: name, label: words.actorName(name) }))}
       showSearch={{ filterOption: true }}
       onSelect={(name: string) => onChange(name)}
       onClear={() => onChange(null)}
@@ -156,7 +162,7 @@ function historyOf({ subject: { kind, id }, target }: Operation) {
 }
 
 /** The name of the changed thing, as a link to its page, with a button that shows everything that was done to it. */
-function Subject({ operation, choose }: { operation: Operation; choose: () => void }) {
+function Subject({ operation, onShowHistory }: { operation: Operation; onShowHistory: () => void }) {
   const { audit: words } = useTexts();
   const { subject, target } = operation;
   const path = subjectPath(subject, target);
@@ -169,8 +175,8 @@ function Subject({ operation, choose }: { operation: Operation; choose: () => vo
     >
       {path === null ? name : <Link to={path}>{name}</Link>}
       {subject.name === null || subject.name === target ? null : <span className="soft">{target}</span>}
-      <Button type="link" size="small" className="quiet" onClick={choose}>
-        {words.allOf}
+      <Button type="link" size="small" className="quiet" onClick={onShowHistory}>
+        {words.showHistory}
       </Button>
     </Flex>
   );
@@ -178,14 +184,14 @@ function Subject({ operation, choose }: { operation: Operation; choose: () => vo
 
 /** The changed fields, each as `field: before → after`. */
 function Changes({ operation }: { operation: Operation }) {
-  const { language } = useSpeech();
+  const { language } = useLanguage();
   const formats = useFormats();
   return (
     <ul className="changes">
-      {describeChanges(operation as { before: unknown; after: unknown }, language, formats).map((one) => (
-        <li key={one.field}>
-          {one.field}: {one.before === null ? '' : `${one.before} → `}
-          {one.after}
+      {describeChanges(operation as { before: unknown; after: unknown }, language, formats).map((changed) => (
+        <li key={changed.field}>
+          {changed.field}: {changed.before === null ? '' : `${changed.before} → `}
+          {changed.after}
         </li>
       ))}
     </ul>

@@ -31,22 +31,23 @@ export function BillsPage() {
     'stationSelection',
     'lostVerification',
   ]);
-  const { PROCESSING: _noBills, ...billParts } = parts;
-  const asked = {
+  // `part` is a part of the month's amount on the start page, such as PAYABLE. This list cannot filter by PROCESSING.
+  const { PROCESSING: _processing, ...billParts } = parts;
+  const listFilters = {
     ...filters,
     verification: filters.verification as Verification | undefined,
     paymentStatus: filters.paymentStatus as PaymentStatus | undefined,
     part: filters.part as BillPart | undefined,
     lostVerification: filters.lostVerification as LostVerification | undefined,
   };
-  const query = useInfiniteQuery({ ...listPartnerBillsInfiniteOptions({ query: asked }), ...PAGED });
+  const query = useInfiniteQuery({ ...listPartnerBillsInfiniteOptions({ query: listFilters }), ...PAGED });
   return (
     <Page
       title={words.title}
       about={words.about}
       actions={
         <>
-          <VerifyAllButton choice={asked} />
+          <VerifyAllButton choice={listFilters} />
           {useHasRole('clerk') ? <PayThese filters={filters} /> : null}
           <ExportButtons list="partner-bills" filters={filters} />
         </>
@@ -68,9 +69,9 @@ export function BillsPage() {
           value={filters.part}
           onChange={(part) => change({ part })}
         />
-        {asked.paymentStatus === undefined ? null : (
+        {listFilters.paymentStatus === undefined ? null : (
           <Tag closable onClose={() => change({ paymentStatus: null })} style={{ alignSelf: 'center' }}>
-            {paymentStatuses[asked.paymentStatus]}
+            {paymentStatuses[listFilters.paymentStatus]}
           </Tag>
         )}
         <ChoiceField
@@ -129,19 +130,19 @@ const PAYABLE_FILTERS = {
 /** Starts a selection of bills for payment with this page's filters. Disabled if they exclude all payable bills. */
 function PayThese({ filters }: { filters: Readonly<Record<string, string | undefined>> }) {
   const { payments } = useTexts();
-  const label = payments.start.thesePay;
-  const isPayable = Object.entries(PAYABLE_FILTERS).every(
+  const label = payments.start.payThese;
+  const mayContainPayable = Object.entries(PAYABLE_FILTERS).every(
     ([name, values]: [string, readonly string[]]) =>
       filters[name] === undefined || values.includes(filters[name]),
   );
-  if (!isPayable)
+  if (!mayContainPayable)
     return (
       <Tooltip title={payments.start.notPayable}>
         <Button disabled>{label}</Button>
       </Tooltip>
     );
-  const requested = ['partnerOrgId', 'billYearMonth', 'stationSelection'].flatMap((name) =>
+  const paymentFilters = ['partnerOrgId', 'billYearMonth', 'stationSelection'].flatMap((name) =>
     filters[name] === undefined ? [] : [[name, filters[name]]],
   );
-  return <LinkButton to={`/pay?${new URLSearchParams(requested)}`}>{label}</LinkButton>;
+  return <LinkButton to={`/pay?${new URLSearchParams(paymentFilters)}`}>{label}</LinkButton>;
 }

@@ -33,10 +33,10 @@ import { RecordTable } from '../parts/record-table.tsx';
 import { StationCell } from '../parts/station-cell.tsx';
 import type { BulkItemState } from '../texts/codes.ts';
 import { useTexts } from '../texts/language.ts';
-import { useReloadOnChange } from '../use-read-again.ts';
+import { useReloadOnChange } from '../use-reload-on-change.ts';
 
-const WATCH_MS = 1_500;
-const CALLS = {
+const REFRESH_MS = 1_500;
+const CALLS_BY_KIND = {
   VERIFY: {
     role: 'clerk',
     start: startBulkVerification,
@@ -52,7 +52,7 @@ export function BulkActionPage() {
   const { actionId = '' } = useParams();
   const query = useQuery({
     ...showBulkActionOptions({ path: { id: actionId } }),
-    refetchInterval: ({ state }) => (isUnderWay(state.data) ? WATCH_MS : false),
+    refetchInterval: ({ state }) => (isUnderWay(state.data) ? REFRESH_MS : false),
   });
   const action = query.data;
   useReloadOnChange(action === undefined ? null : `${action.state} ${action.pending.items === 0}`);
@@ -64,13 +64,13 @@ export function BulkActionPage() {
           ? undefined
           : words.startedBy(action.startedBy ?? '', formats.time(action.startTime))
       }
-      actions={action === undefined ? undefined : <Steering action={action} />}
+      actions={action === undefined ? undefined : <ControlButton action={action} />}
     >
       <Loaded query={query}>
         {(loaded) => (
           <>
             <PauseNotice stages={['bulk-action']} />
-            {loaded.state === 'PREVIEW' ? <Preview action={loaded} /> : <Course action={loaded} />}
+            {loaded.state === 'PREVIEW' ? <Preview action={loaded} /> : <ProgressCard action={loaded} />}
             <LeftOut action={loaded} />
             <Items action={loaded} />
           </>
@@ -85,6 +85,7 @@ export function BulkActionPage() {
   }
 }
 
+/** A bulk retry is done when it has restarted its tasks, but their bills may still be in progress. */
 function isUnderWay(action: BulkAction | undefined): boolean {
   if (action === undefined) return false;
   if (action.state === 'RUNNING' || action.state === 'STOPPING') return true;
@@ -92,11 +93,11 @@ function isUnderWay(action: BulkAction | undefined): boolean {
 }
 
 /** Buttons to start, stop or resume the action, for users with the role. */
-function Steering({ action }: { action: BulkAction }) {
+function ControlButton({ action }: { action: BulkAction }) {
   const { bulk: words } = useTexts();
   const formats = useFormats();
   const { id, kind, state, pending } = action;
-  const { role, start, stop, resume } = CALLS[kind];
+  const { role, start, stop, resume } = CALLS_BY_KIND[kind];
   const path = { id };
   if (state === 'PREVIEW' && pending.items > 0)
     return (
@@ -137,7 +138,7 @@ function Steering({ action }: { action: BulkAction }) {
 }
 
 /** The page on which the user chose the items. */
-function listBehind({ kind, chosenBy }: BulkAction): string {
+function sourcePagePath({ kind, chosenBy }: BulkAction): string {
   const { pushId, stationId, partnerOrgId } = chosenBy;
   if (kind === 'VERIFY') return `/bills?${new URLSearchParams(chosenBy)}`;
   if (pushId !== undefined) return pushPath(pushId);
@@ -149,14 +150,14 @@ function Preview({ action }: { action: BulkAction }) {
   const { bulk: words } = useTexts();
   const formats = useFormats();
   const { pending, differing } = action;
-  const nothing = pending.items === 0;
+  const isEmpty = pending.items === 0;
   return (
     <>
       <Alert
-        type={nothing ? 'warning' : 'info'}
+        type={isEmpty ? 'warning' : 'info'}
         showIcon
-        title={nothing ? words.nothingToDo : words.nothingYet}
-        action={<Link to={listBehind(action)}>{words.chosenFrom}</Link>}
+        title={isEmpty ? words.nothingToDo : words.nothingYet}
+        action={<Link to={sourcePagePath(action)}>{words.chosenFrom}</Link>}
       />
       {differing.items === 0 ? null : (
         <Alert
@@ -169,12 +170,12 @@ function Preview({ action }: { action: BulkAction }) {
   );
 }
 
-function Course({ action }: { action: BulkAction }) {
+function ProgressCard({ action }: { action: BulkAction }) {
   const { bulk: words, filters: labels, places, reason } = useTexts();
   const formats = useFormats();
   const { total, done, leftOut, pending, error } = action;
   const ended = done.items + leftOut.items;
-  const written = ({ items, amount }: BulkAction['total']) =>
+  const totalText = ({ items, amount }: BulkAction['total']) =>
     words.bills(formats.count(items), formats.money(amount));
   return (
     <Card>
@@ -189,10 +190,10 @@ function Course({ action }: { action: BulkAction }) {
           column={{ xs: 1, md: 2, xl: 3 }}
           items={[
             { key: 'state', label: labels.state, children: <BulkStateTag state={action.state} /> },
-            { key: 'total', label: words.total, children: written(total) },
-            { key: 'done', label: words.done, children: written(done) },
-            { key: 'leftOut', label: words.leftOut, children: written(leftOut) },
-            { key: 'pending', label: words.pending, children: written(pending) },
+            { key: 'total', label: words.total, children: totalText(total) },
+            { key: 'done', label: words.done, children: totalText(done) },
+            { key: 'leftOut', label: words.leftOut, children: totalText(leftOut) },
+            { key: 'pending', label: words.pending, children: totalText(pending) },
             { key: 'why', label: words.why, children: action.reason },
           ]}
         />
@@ -204,7 +205,7 @@ function Course({ action }: { action: BulkAction }) {
             <strong>{words.places}</strong>
             {action.retriedPlaces.map(({ place, ...sum }) => (
               <div key={place}>
-                {places[place]}: {written(sum)}
+                {places[place]}: {totalText(sum)}
               </div>
             ))}
           </div>
@@ -227,11 +228,14 @@ function LeftOut({ action }: { action: BulkAction }) {
       type="warning"
       showIcon
       title={
-        state === 'PREVIEW' ? words.notNow(count, amount) : `${words.leftOut}: ${words.bills(count, amount)}`
+        state === 'PREVIEW'
+          ? words.willBeLeftOut(count, amount)
+          : `${words.leftOut}: ${words.bills(count, amount)}`
       }
-      description={leftOutReasons.map((one) => (
-        <div key={one.reason}>
-          {words.obstacle(one.reason)}: {words.bills(formats.count(one.items), formats.money(one.amount))}
+      description={leftOutReasons.map((group) => (
+        <div key={group.reason}>
+          {words.leftOutReason(group.reason)}:{' '}
+          {words.bills(formats.count(group.items), formats.money(group.amount))}
         </div>
       ))}
     />
@@ -244,13 +248,13 @@ function Items({ action }: { action: BulkAction }) {
   const { bulk: words, bills, filters: labels, differenceStatuses } = useTexts();
   const [filters, change] = useFilters(['state', 'stationSelection']);
   const { stationSelection } = filters;
-  const asked = { state: filters.state as BulkItemState | undefined, stationSelection };
+  const listFilters = { state: filters.state as BulkItemState | undefined, stationSelection };
   const path = { id: action.id };
   const query = useInfiniteQuery({
-    ...listBulkActionItemsInfiniteOptions({ path, query: asked }),
+    ...listBulkActionItemsInfiniteOptions({ path, query: listFilters }),
     ...PAGED,
     initialPageParam: { path },
-    refetchInterval: action.state === 'RUNNING' ? WATCH_MS : false,
+    refetchInterval: action.state === 'RUNNING' ? REFRESH_MS : false,
   });
   return (
     <Card
@@ -267,7 +271,7 @@ function Items({ action }: { action: BulkAction }) {
             value={stationSelection}
             onChange={(chosen) => change({ stationSelection: chosen })}
           />
-          <ExportButtons list={`bulk-actions/${action.id}/items`} filters={asked} />
+          <ExportButtons list={`bulk-actions/${action.id}/items`} filters={listFilters} />
         </Flex>
       }
     >
@@ -306,7 +310,7 @@ function Items({ action }: { action: BulkAction }) {
             render: (_, item) => (
               <div style={{ maxWidth: 420, whiteSpace: 'normal' }}>
                 {words.itemStates[item.state]}
-                {item.reason === null ? null : <div className="soft">{words.obstacle(item.reason)}</div>}
+                {item.reason === null ? null : <div className="soft">{words.leftOutReason(item.reason)}</div>}
               </div>
             ),
           },

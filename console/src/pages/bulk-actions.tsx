@@ -6,7 +6,7 @@ import { PAGED } from '../api/paged.ts';
 import { useFilters } from '../filters.ts';
 import { useFormats } from '../formats.ts';
 import { bulkActionPath } from '../links.ts';
-import { Share } from '../parts/amount.tsx';
+import { AmountWithCount } from '../parts/amount.tsx';
 import { BulkStateTag } from '../parts/bulk-state-tag.tsx';
 import { ExportButtons } from '../parts/export-buttons.tsx';
 import { ChoiceField } from '../parts/filter-fields.tsx';
@@ -16,14 +16,14 @@ import { RecordTable } from '../parts/record-table.tsx';
 import type { BulkActionKind } from '../texts/codes.ts';
 import { useTexts } from '../texts/language.ts';
 
-type Listed = BulkActions['items'][number];
+type ListedAction = BulkActions['items'][number];
 
 export function BulkActionsPage() {
   const { bulk: words, filters: labels } = useTexts();
   const formats = useFormats();
   const [filters, change] = useFilters(['kind']);
-  const asked = { kind: filters.kind as BulkActionKind | undefined };
-  const query = useInfiniteQuery({ ...listBulkActionsInfiniteOptions({ query: asked }), ...PAGED });
+  const listFilters = { kind: filters.kind as BulkActionKind | undefined };
+  const query = useInfiniteQuery({ ...listBulkActionsInfiniteOptions({ query: listFilters }), ...PAGED });
   return (
     <Page
       title={words.title}
@@ -39,7 +39,7 @@ export function BulkActionsPage() {
           onChange={(kind) => change({ kind })}
         />
       </div>
-      <RecordTable<Listed>
+      <RecordTable<ListedAction>
         query={query}
         label={words.title}
         emptyText={words.empty}
@@ -59,15 +59,15 @@ export function BulkActionsPage() {
             title: words.why,
             render: (_, { reason }) => <div style={{ maxWidth: 360, whiteSpace: 'normal' }}>{reason}</div>,
           },
-          { title: words.total, align: 'right', render: (_, { total }) => <ItemShare {...total} /> },
-          { title: words.done, align: 'right', render: (_, { done }) => <ItemShare {...done} /> },
-          { title: words.leftOut, align: 'right', render: (_, { leftOut }) => <ItemShare {...leftOut} /> },
+          { title: words.total, align: 'right', render: (_, { total }) => <ItemTotal {...total} /> },
+          { title: words.done, align: 'right', render: (_, { done }) => <ItemTotal {...done} /> },
+          { title: words.leftOut, align: 'right', render: (_, { leftOut }) => <ItemTotal {...leftOut} /> },
         ]}
       />
     </Page>
   );
 }
 
-function ItemShare({ items, amount }: { items: number; amount: string }) {
-  return <Share bills={items} amount={amount} />;
+function ItemTotal({ items, amount }: { items: number; amount: string }) {
+  return <AmountWithCount bills={items} amount={amount} />;
 }

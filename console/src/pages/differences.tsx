@@ -17,16 +17,17 @@ import { HolderText } from '../payment/holder-text.tsx';
 import type { DifferenceStatus, Verification } from '../texts/codes.ts';
 import { useTexts } from '../texts/language.ts';
 
-const AMOUNTS = ['1', '10', '100'];
-const KINDS = ['Settlement', 'Rent', 'PreRent', 'Freeze', 'Deduction'] as const;
+const THRESHOLDS_YUAN = ['1', '10', '100'];
+/** A difference has three fields for each, such as `partnerRent`, `platformRent` (ours) and `diffRent`. */
+const COMPARED_AMOUNTS = ['Settlement', 'Rent', 'PreRent', 'Freeze', 'Deduction'] as const;
 const TONES: Readonly<Record<DifferenceStatus, Tone>> = {
   MATCHED: 'good',
   MISMATCHED: 'warn',
-  PARTNER_ONLY: 'calm',
-  PLATFORM_ONLY: 'calm',
+  PARTNER_ONLY: 'neutral',
+  PLATFORM_ONLY: 'neutral',
 };
 const VERIFICATION_TONES: Readonly<Record<Verification, Tone>> = {
-  NOT_VERIFIED: 'calm',
+  NOT_VERIFIED: 'neutral',
   VERIFIED: 'good',
   UNQUALIFIED: 'bad',
 };
@@ -42,8 +43,8 @@ export function DifferencesPage() {
     'diffAtLeast',
     'stationSelection',
   ]);
-  const asked = { ...filters, status: filters.status as DifferenceStatus | undefined };
-  const query = useInfiniteQuery({ ...listDifferencesInfiniteOptions({ query: asked }), ...PAGED });
+  const listFilters = { ...filters, status: filters.status as DifferenceStatus | undefined };
+  const query = useInfiniteQuery({ ...listDifferencesInfiniteOptions({ query: listFilters }), ...PAGED });
   return (
     <Page
       title={words.title}
@@ -66,7 +67,7 @@ export function DifferencesPage() {
           onChange={(diffAtLeast) => change({ diffAtLeast })}
           options={[
             { value: '', label: labels.anyAmount },
-            ...AMOUNTS.map((amount) => ({ value: amount, label: labels.atLeast(amount) })),
+            ...THRESHOLDS_YUAN.map((amount) => ({ value: amount, label: labels.atLeast(amount) })),
           ]}
         />
         <StationsField
@@ -129,11 +130,13 @@ export function DifferencesPage() {
 function OtherAmounts({ difference }: { difference: Difference }) {
   const { differences: words } = useTexts();
   if (difference.status !== 'MISMATCHED') return null;
-  return KINDS.filter((kind) => kind !== 'Rent' && difference[`diff${kind}`] !== '0.00').map((kind) => (
-    <div key={kind} className="soft">
-      {words.rows[kind]} <Amount value={difference[`diff${kind}`]} />
-    </div>
-  ));
+  return COMPARED_AMOUNTS.filter((kind) => kind !== 'Rent' && difference[`diff${kind}`] !== '0.00').map(
+    (kind) => (
+      <div key={kind} className="soft">
+        {words.rows[kind]} <Amount value={difference[`diff${kind}`]} />
+      </div>
+    ),
+  );
 }
 
 /** All compared amounts of both bills. */
@@ -150,7 +153,7 @@ function BothSides({ difference }: { difference: Difference }) {
         </tr>
       </thead>
       <tbody>
-        {KINDS.map((kind) => (
+        {COMPARED_AMOUNTS.map((kind) => (
           <tr key={kind}>
             <th scope="row">{words.rows[kind]}</th>
             <td>

@@ -4,6 +4,7 @@ import { Flex } from 'antd';
 import { useCallback, useState } from 'react';
 import { Link } from 'react-router';
 import { type Findings, listFindingsInfiniteOptions, requestFullRefresh } from '../api/client.ts';
+import { optionalReason } from '../api/optional-reason.ts';
 import { PAGED } from '../api/paged.ts';
 import { useFilters } from '../filters.ts';
 import { findingPath } from '../finding-path.ts';
@@ -19,7 +20,7 @@ import { useTexts } from '../texts/language.ts';
 type Finding = Findings['items'][number];
 
 /** Findings of these rules are corrected by a new calculation of the partner's payable amounts. */
-const REFRESHED: ReadonlySet<string> = new Set([
+const CORRECTED_BY_REFRESH: ReadonlySet<string> = new Set([
   'DIFFERENCE_WITHOUT_TASK',
   'PARTNER_ACCOUNT_TOTALS',
   'PLATFORM_ACCOUNT_TOTALS',
@@ -31,6 +32,7 @@ const REFRESHED: ReadonlySet<string> = new Set([
 
 export function FindingsPage() {
   const { findings: words, findingRules } = useTexts();
+  // The inspection that the user has started here, as long as it is running.
   const [runId, setRunId] = useState<string | null>(null);
   const end = useCallback(() => setRunId(null), []);
   const [filters, change] = useFilters(['stationSelection']);
@@ -39,7 +41,7 @@ export function FindingsPage() {
   return (
     <Page
       title={words.title}
-      about={run === null ? undefined : <Inspected run={run} />}
+      about={run === null ? undefined : <InspectionTimes run={run} />}
       actions={
         <>
           {runId === null ? <InspectButton onStart={setRunId} /> : null}
@@ -79,7 +81,7 @@ export function FindingsPage() {
               </div>
             ),
           },
-          { render: (_, finding) => <Remedy finding={finding} /> },
+          { render: (_, finding) => <FindingActions finding={finding} /> },
         ]}
       />
     </Page>
@@ -87,7 +89,7 @@ export function FindingsPage() {
 }
 
 /** When the inspection ran, and when everything was last inspected. */
-function Inspected({ run }: { run: NonNullable<Findings['run']> }) {
+function InspectionTimes({ run }: { run: NonNullable<Findings['run']> }) {
   const { inspection, states } = useTexts();
   const formats = useFormats();
   const { startedTime, scope, everythingTime } = run;
@@ -101,25 +103,23 @@ function Inspected({ run }: { run: NonNullable<Findings['run']> }) {
   );
 }
 
-function Remedy({ finding }: { finding: Finding }) {
+function FindingActions({ finding }: { finding: Finding }) {
   const { actions, inspection, refreshPartner: words } = useTexts();
   const path = findingPath(finding);
   const { partnerOrgId } = finding.detail;
   return (
     <Flex gap={12} align="center">
       {path === null ? null : <Link to={path}>{inspection.where}</Link>}
-      {REFRESHED.has(finding.ruleCode) && typeof partnerOrgId === 'string' ? (
+      {CORRECTED_BY_REFRESH.has(finding.ruleCode) && typeof partnerOrgId === 'string' ? (
         <ActionButton
           role="operator"
           label={words.label}
           title={words.title}
           about={words.about}
-          said={actions.done(words.label)}
+          successMessage={actions.done(words.label)}
           reason="optional"
           button={{ size: 'small' }}
-          run={(reason) =>
-            requestFullRefresh({ body: { partnerOrgId, ...(reason === '' ? {} : { reason }) } })
-          }
+          run={(reason) => requestFullRefresh({ body: { partnerOrgId, ...optionalReason(reason) } })}
         />
       ) : null}
     </Flex>

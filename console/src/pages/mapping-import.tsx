@@ -1,5 +1,7 @@
 /**
  * One import of station mappings: a preview of the changes, a start button, the progress, and the receipt of each row.
+ *
+ * In the state CHECKED, the server has read the file and has saved no mapping yet.
  */
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { Alert, Progress } from 'antd';
@@ -24,13 +26,13 @@ import { RecordTable } from '../parts/record-table.tsx';
 import { StateTag, type Tone } from '../parts/state-tag.tsx';
 import { useTexts } from '../texts/language.ts';
 
-const WATCH_MS = 1_000;
+const REFRESH_MS = 1_000;
 
 type Outcome = StationMappingImportRow['outcome'];
 const TONES: Readonly<Record<Outcome, Tone>> = {
   CREATED: 'good',
   CHANGED: 'good',
-  UNCHANGED: 'calm',
+  UNCHANGED: 'neutral',
   REFUSED: 'warn',
 };
 
@@ -40,20 +42,28 @@ export function MappingImportPage() {
   const { importId = '' } = useParams();
   const query = useQuery({
     ...showMappingImportOptions({ path: { id: importId } }),
-    refetchInterval: ({ state }) => (state.data?.state === 'RUNNING' ? WATCH_MS : false),
+    refetchInterval: ({ state }) => (state.data?.state === 'RUNNING' ? REFRESH_MS : false),
   });
-  const one = query.data;
+  const mappingImport = query.data;
   return (
     <Page
-      title={one === undefined ? words.title : words.of(one.partnerName ?? one.partnerOrgId)}
-      about={one === undefined ? undefined : words.uploaded(one.createdBy, formats.time(one.createTime))}
-      actions={one?.state === 'CHECKED' ? <Start one={one} /> : null}
+      title={
+        mappingImport === undefined
+          ? words.title
+          : words.of(mappingImport.partnerName ?? mappingImport.partnerOrgId)
+      }
+      about={
+        mappingImport === undefined
+          ? undefined
+          : words.uploaded(mappingImport.createdBy, formats.time(mappingImport.createTime))
+      }
+      actions={mappingImport?.state === 'CHECKED' ? <StartButton mappingImport={mappingImport} /> : null}
     >
       <Loaded query={query}>
         {(loaded) => (
           <>
             <PauseNotice partnerOrgId={loaded.partnerOrgId} stages={['mapping-import']} />
-            <Verdict one={loaded} />
+            <Summary mappingImport={loaded} />
             <Rows key={loaded.state} importId={loaded.id} />
           </>
         )}
@@ -62,10 +72,10 @@ export function MappingImportPage() {
   );
 }
 
-function Start({ one }: { one: StationMappingImport }) {
+function StartButton({ mappingImport }: { mappingImport: StationMappingImport }) {
   const { imports: words } = useTexts();
   const formats = useFormats();
-  const { CREATED, CHANGED } = one.rows;
+  const { CREATED, CHANGED } = mappingImport.rows;
   if (CREATED + CHANGED === 0) return null;
   return (
     <ActionButton
@@ -75,47 +85,57 @@ function Start({ one }: { one: StationMappingImport }) {
       about={words.startAbout(formats.count(CREATED), formats.count(CHANGED))}
       reason="required"
       button={{ type: 'primary' }}
-      run={(reason) => startMappingImport({ path: { id: one.id }, body: { reason }, throwOnError: true })}
+      run={(reason) =>
+        startMappingImport({ path: { id: mappingImport.id }, body: { reason }, throwOnError: true })
+      }
     />
   );
 }
 
-function Verdict({ one }: { one: StationMappingImport }) {
+function Summary({ mappingImport }: { mappingImport: StationMappingImport }) {
   const { imports: words } = useTexts();
   const formats = useFormats();
-  const { CREATED, CHANGED, REFUSED } = one.rows;
-  const total = CREATED + CHANGED;
-  const said = {
+  const { CREATED, CHANGED, REFUSED } = mappingImport.rows;
+  const rowsToSave = CREATED + CHANGED;
+  const titles = {
     CHECKED:
-      total === 0 ? words.nothingToDo : words.willChange(formats.count(CREATED), formats.count(CHANGED)),
-    RUNNING: words.running(formats.count(one.pendingRows)),
+      rowsToSave === 0 ? words.nothingToDo : words.willChange(formats.count(CREATED), formats.count(CHANGED)),
+    RUNNING: words.running(formats.count(mappingImport.pendingRows)),
     STOPPED: words.stopped,
     DONE: words.done,
     FAILED: words.failed,
   };
-  const isBad = one.state === 'FAILED' || one.state === 'STOPPED';
+  const hasEndedEarly = mappingImport.state === 'FAILED' || mappingImport.state === 'STOPPED';
+  const withoutRefusals = mappingImport.state === 'DONE' ? 'success' : 'info';
+  const resultType = REFUSED > 0 ? 'warning' : withoutRefusals;
   return (
     <>
       <Alert
-        type={isBad ? 'error' : REFUSED > 0 ? 'warning' : one.state === 'DONE' ? 'success' : 'info'}
+        type={hasEndedEarly ? 'error' : resultType}
         showIcon
-        title={said[one.state]}
+        title={titles[mappingImport.state]}
         description={
           <>
             {REFUSED === 0 ? null : <div>{words.refusedToo(formats.count(REFUSED))}</div>}
-            {one.ignoredHeadings.length === 0 ? null : (
-              <div>{words.ignored(one.ignoredHeadings.join(', '))}</div>
+            {mappingImport.ignoredHeadings.length === 0 ? null : (
+              <div>{words.ignored(mappingImport.ignoredHeadings.join(', '))}</div>
             )}
-            {one.startTime === null ? null : (
-              <div>{words.started(one.startedBy ?? '', formats.time(one.startTime), one.reason ?? '')}</div>
+            {mappingImport.startTime === null ? null : (
+              <div>
+                {words.started(
+                  mappingImport.startedBy ?? '',
+                  formats.time(mappingImport.startTime),
+                  mappingImport.reason ?? '',
+                )}
+              </div>
             )}
           </>
         }
       />
-      {one.state === 'RUNNING' ? (
+      {mappingImport.state === 'RUNNING' ? (
         <Progress
-          aria-label={words.running(formats.count(one.pendingRows))}
-          percent={Math.floor((100 * (total - one.pendingRows)) / Math.max(1, total))}
+          aria-label={words.running(formats.count(mappingImport.pendingRows))}
+          percent={Math.floor((100 * (rowsToSave - mappingImport.pendingRows)) / Math.max(1, rowsToSave))}
         />
       ) : null}
     </>
@@ -125,10 +145,10 @@ function Verdict({ one }: { one: StationMappingImport }) {
 function Rows({ importId }: { importId: string }) {
   const { imports: words } = useTexts();
   const [filters, change] = useFilters(['outcome', 'stationSelection']);
-  const asked = filters as { readonly outcome?: Outcome; readonly stationSelection?: string };
+  const listFilters = filters as { readonly outcome?: Outcome; readonly stationSelection?: string };
   const path = { id: importId };
   const query = useInfiniteQuery({
-    ...listMappingImportRowsInfiniteOptions({ path, query: asked }),
+    ...listMappingImportRowsInfiniteOptions({ path, query: listFilters }),
     ...PAGED,
     initialPageParam: { path },
   });
@@ -157,7 +177,9 @@ function Rows({ importId }: { importId: string }) {
           { title: words.station, dataIndex: 'partnerStationNo' },
           {
             title: words.result,
-            render: (_, { outcome }) => <StateTag tone={TONES[outcome]}>{words.outcomes[outcome]}</StateTag>,
+            render: (_, { outcome }) => (
+              <StateTag tmappingImport={TONES[outcome]}>{words.outcomes[outcome]}</StateTag>
+            ),
           },
           { title: words.details, render: (_, row) => row.message ?? <Changes changes={row.changes} /> },
         ]}

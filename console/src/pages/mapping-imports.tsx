@@ -50,17 +50,22 @@ export function MappingImportsPage() {
         columns={[
           {
             title: labels.partner,
-            render: (_, one) => (
-              <Link to={mappingImportPath(one.id)}>{words.of(one.partnerName ?? one.partnerOrgId)}</Link>
+            render: (_, upload) => (
+              <Link to={mappingImportPath(upload.id)}>
+                {words.of(upload.partnerName ?? upload.partnerOrgId)}
+              </Link>
             ),
           },
-          { title: labels.state, render: (_, one) => words.states[one.state] },
+          { title: labels.state, render: (_, upload) => words.states[upload.state] },
           ...(['CREATED', 'CHANGED', 'REFUSED'] as const).map((outcome) => ({
             title: words.outcomes[outcome],
             align: 'right' as const,
-            render: (_: unknown, one: StationMappingImport) => formats.count(one.rows[outcome]),
+            render: (_: unknown, upload: StationMappingImport) => formats.count(upload.rows[outcome]),
           })),
-          { title: '', render: (_, one) => words.uploaded(one.createdBy, formats.time(one.createTime)) },
+          {
+            title: '',
+            render: (_, upload) => words.uploaded(upload.createdBy, formats.time(upload.createTime)),
+          },
         ]}
       />
     </Page>

@@ -28,9 +28,10 @@ export function MappingsPage() {
   const { mappingForms: forms, imports } = useTexts();
   const formats = useFormats();
   const [filters, change] = useFilters(['partnerOrgId', 'incomplete', 'stationSelection']);
+  // The mapping that the user has just saved. A notice offers to retry the bills that waited for it.
   const [saved, setSaved] = useState<WrittenStationMapping | null>(null);
-  const asked = { ...filters, incomplete: filters.incomplete === 'true' ? 'true' : undefined } as const;
-  const query = useInfiniteQuery({ ...listStationMappingsInfiniteOptions({ query: asked }), ...PAGED });
+  const listFilters = { ...filters, incomplete: filters.incomplete === 'true' ? 'true' : undefined } as const;
+  const query = useInfiniteQuery({ ...listStationMappingsInfiniteOptions({ query: listFilters }), ...PAGED });
   const ofPartner = filters.partnerOrgId === undefined ? '' : `?partnerOrgId=${filters.partnerOrgId}`;
   return (
     <Page
@@ -40,7 +41,7 @@ export function MappingsPage() {
         <>
           <CreateMapping partnerOrgId={filters.partnerOrgId} onSaved={setSaved} />
           <LinkButton to={`/station-mappings/imports${ofPartner}`}>{imports.title}</LinkButton>
-          <ExportButtons list="station-mappings" filters={asked} />
+          <ExportButtons list="station-mappings" filters={listFilters} />
         </>
       }
     >
@@ -50,13 +51,13 @@ export function MappingsPage() {
           key={`${saved.id} ${saved.updateTime}`}
           stationId={saved.id}
           isMapped={saved.platformStationId !== null}
-          done={forms.mapped(saved.partnerStationNo)}
+          savedMessage={forms.mapped(saved.partnerStationNo)}
         />
       )}
       <div className="filters">
         <PartnerField value={filters.partnerOrgId} onChange={(partnerOrgId) => change({ partnerOrgId })} />
         <Checkbox
-          checked={asked.incomplete !== undefined}
+          checked={listFilters.incomplete !== undefined}
           onChange={({ target }) => change({ incomplete: target.checked ? 'true' : null })}
         >
           {words.onlyIncomplete}

@@ -26,6 +26,7 @@ export function MissingPage() {
     ...listMissingStationsInfiniteOptions({ query: { ...filters, limit: 200 } }),
     ...PAGED,
   });
+  // Without a filter, the server chooses the month.
   const month = filters.month ?? query.data?.pages[0]?.month;
   const stations = query.data?.pages.flatMap((page) => page.items) ?? [];
   return (
@@ -100,6 +101,7 @@ function RefusedPush({ push }: { push: MissingStation['refusedPush'] }) {
 interface CopyLettersProps {
   readonly stations: readonly MissingStation[];
   readonly month: string | undefined;
+  /** False if the list has more pages than were loaded, so that the letters lack some stations. */
   readonly complete: boolean;
 }
 
@@ -110,8 +112,8 @@ function CopyLetters({ stations, month, complete }: CopyLettersProps) {
   const { message } = App.useApp();
   const copy = async () => {
     const byPartner = Map.groupBy(stations, ({ partnerName, partnerOrgId }) => partnerName ?? partnerOrgId);
-    const letters = [...byPartner].map(([partner, own]) =>
-      missing.letter(partner, formats.month(month ?? ''), own.length, own.map(lineOf).join('\n')),
+    const letters = [...byPartner].map(([partner, ofPartner]) =>
+      missing.letter(partner, formats.month(month ?? ''), ofPartner.length, ofPartner.map(lineOf).join('\n')),
     );
     await copyText(letters.join('\n\n――――――\n\n'));
     message.success(complete ? missing.copied : missing.copyIncomplete(formats.count(stations.length)));

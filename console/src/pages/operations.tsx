@@ -16,7 +16,7 @@ import { useTexts } from '../texts/language.ts';
 
 const REFRESH_MS = 5_000;
 /** If due work has waited this long, the page reports it. */
-const LONG_WAIT_S = 300;
+const LONG_WAIT_SECONDS = 300;
 const FAILED_TASKS = '/tasks?status=FAILED';
 
 export function OperationsPage() {
@@ -36,15 +36,15 @@ export function OperationsPage() {
       }
     >
       <Loaded query={query}>
-        {(load) => (
+        {(workload) => (
           <>
-            <Verdict load={load} />
-            <Pauses pauses={load.pauses} />
+            <HealthSummary workload={workload} />
+            <Pauses pauses={workload.pauses} />
             <Card size="small" title={words.stages} styles={{ body: { padding: '0 4px 4px' } }}>
-              <Stages load={load} />
+              <Stages workload={workload} />
             </Card>
             <Card size="small" title={words.partners} styles={{ body: { padding: '0 4px 4px' } }}>
-              <Partners load={load} />
+              <Partners workload={workload} />
             </Card>
           </>
         )}
@@ -56,7 +56,7 @@ export function OperationsPage() {
 /** Pauses any partner, also one that has no work and is therefore not in the table. */
 function PausePartner() {
   const { pauses: words } = useTexts();
-  const [partnerOrgId, choose] = useState<string | null>(null);
+  const [partnerOrgId, setPartnerOrgId] = useState<string | null>(null);
   return (
     <ActionButton
       role="operator"
@@ -64,88 +64,96 @@ function PausePartner() {
       title={words.pauseAPartner}
       about={
         <Flex vertical gap={12}>
-          <PartnerField value={partnerOrgId ?? undefined} onChange={choose} />
+          <PartnerField value={partnerOrgId ?? undefined} onChange={setPartnerOrgId} />
           <div>{words.pausePartnerAbout}</div>
         </Flex>
       }
       reason="required"
       ready={partnerOrgId !== null}
-      onOpen={() => choose(null)}
+      onOpen={() => setPartnerOrgId(null)}
       run={(reason) => pausePartner({ path: { partnerOrgId: partnerOrgId ?? '' }, body: { reason } })}
     />
   );
 }
 
 /** One green line if all is well, otherwise a list of the problems. */
-function Verdict({ load }: { load: Workload }) {
-  const { operations: words, stage: nameOf } = useTexts();
+function HealthSummary({ workload }: { workload: Workload }) {
+  const { operations: words, stage: stageName } = useTexts();
   const formats = useFormats();
   const findings = useQuery({ ...listFindingsOptions({ query: { limit: 200 } }), refetchInterval: 60_000 });
-  const found = findings.data?.items.length ?? 0;
-  const sum = (of: 'failed' | 'inOutage') => load.stages.reduce((total, stage) => total + stage[of], 0);
-  const paused = new Set(load.pauses.map(({ stage }) => stage));
-  const slow = load.stages.filter(
-    ({ stage, waitingS }) => (waitingS ?? 0) >= LONG_WAIT_S && !paused.has(stage),
+  const findingCount = findings.data?.items.length ?? 0;
+  const countTasks = (state: 'failed' | 'inOutage') =>
+    workload.stages.reduce((total, stage) => total + stage[state], 0);
+  const paused = new Set(workload.pauses.map(({ stage }) => stage));
+  const slow = workload.stages.filter(
+    ({ stage, waitingS }) => (waitingS ?? 0) >= LONG_WAIT_SECONDS && !paused.has(stage),
   );
-  const matters = [
-    ...(sum('inOutage') > 0 ? [{ text: words.outage(formats.count(sum('inOutage'))), path: '/tasks' }] : []),
+  const problems = [
+    ...(countTasks('inOutage') > 0
+      ? [{ text: words.outage(formats.count(countTasks('inOutage'))), path: '/tasks' }]
+      : []),
     ...slow.map(({ stage, waitingS }) => ({
-      text: words.waitsLong(nameOf(stage), words.duration(waitingS ?? 0)),
+      text: words.waitsLong(stageName(stage), words.duration(waitingS ?? 0)),
       path: `/tasks?stage=${stage}`,
     })),
-    ...(sum('failed') > 0 ? [{ text: words.failed(formats.count(sum('failed'))), path: FAILED_TASKS }] : []),
-    ...(found > 0 ? [{ text: words.findings(formats.count(found)), path: '/findings' }] : []),
+    ...(countTasks('failed') > 0
+      ? [{ text: words.failed(formats.count(countTasks('failed'))), path: FAILED_TASKS }]
+      : []),
+    ...(findingCount > 0 ? [{ text: words.findings(formats.count(findingCount)), path: '/findings' }] : []),
   ];
-  if (matters.length > 0)
+  if (problems.length > 0)
     return (
       <Alert
         type="error"
         showIcon
         title={words.needsAttention}
-        description={matters.map(({ text, path }) => (
+        description={problems.map(({ text, path }) => (
           <div key={text}>
             <Link to={path}>{text}</Link>
           </div>
         ))}
       />
     );
-  return load.pauses.length > 0 ? null : <Alert type="success" showIcon title={words.allWell} />;
+  return workload.pauses.length > 0 ? null : <Alert type="success" showIcon title={words.allWell} />;
 }
 
 type StageLoad = Workload['stages'][number];
 
-function Stages({ load }: { load: Workload }) {
-  const { operations: words, stage: nameOf } = useTexts();
+function Stages({ workload }: { workload: Workload }) {
+  const { operations: words, stage: stageName } = useTexts();
   const formats = useFormats();
-  const isPaused = ({ stage }: StageLoad) => load.pauses.some((pause) => pause.stage === stage);
-  const number = (value: number) => (value === 0 ? '–' : formats.count(value));
+  const isPaused = ({ stage }: StageLoad) => workload.pauses.some((pause) => pause.stage === stage);
+  const countOrDash = (value: number) => (value === 0 ? '–' : formats.count(value));
   return (
     <section className="wide" aria-label={words.stages}>
       <Table<StageLoad>
         size="small"
         rowKey="stage"
-        dataSource={load.stages}
+        dataSource={workload.stages}
         pagination={false}
         columns={[
           {
             title: words.stage,
-            render: (_, { stage }) => <Link to={`/tasks?stage=${stage}`}>{nameOf(stage)}</Link>,
+            render: (_, { stage }) => <Link to={`/tasks?stage=${stage}`}>{stageName(stage)}</Link>,
           },
-          { title: words.state, render: (_, stage) => <StageState load={stage} paused={isPaused(stage)} /> },
-          { title: words.running, align: 'right', render: (_, { running }) => number(running) },
+          {
+            title: words.state,
+            render: (_, stage) => <StageState workload={stage} paused={isPaused(stage)} />,
+          },
+          { title: words.running, align: 'right', render: (_, { running }) => countOrDash(running) },
           {
             title: words.slots,
             align: 'right',
             render: (_, { heldSlots, slots }) =>
               words.slotsUsed(formats.count(heldSlots), formats.count(slots)),
           },
-          { title: words.due, align: 'right', render: (_, { due }) => number(due) },
+          { title: words.due, align: 'right', render: (_, { due }) => countOrDash(due) },
           {
             title: words.longestWait,
             align: 'right',
             render: (_, { waitingS }) => (waitingS === null ? '–' : words.duration(waitingS)),
           },
-          { title: words.later, align: 'right', render: (_, { later }) => number(later) },
+          { title: words.later, align: 'right', render: (_, { later }) => countOrDash(later) },
           {
             title: words.failedTasks,
             align: 'right',
@@ -154,7 +162,7 @@ function Stages({ load }: { load: Workload }) {
           },
           {
             render: (_, stage) => (
-              <PauseButton of={{ stage: stage.stage }} paused={isPaused(stage)} size="small" />
+              <PauseButton target={{ stage: stage.stage }} paused={isPaused(stage)} size="small" />
             ),
           },
         ]}
@@ -163,26 +171,29 @@ function Stages({ load }: { load: Workload }) {
   );
 }
 
-function StageState({ load, paused }: { load: StageLoad; paused: boolean }) {
+function StageState({ workload, paused }: { workload: StageLoad; paused: boolean }) {
   const { operations: words } = useTexts();
   if (paused) return <StateTag tone="warn">{words.isPaused}</StateTag>;
-  if (load.running > 0) return <StateTag tone="good">{words.works}</StateTag>;
-  return <StateTag tone="calm">{words.idle}</StateTag>;
+  if (workload.running > 0) return <StateTag tone="good">{words.works}</StateTag>;
+  return <StateTag tone="neutral">{words.idle}</StateTag>;
 }
 
 type PartnerLoad = Workload['partners'][number];
 
-function Partners({ load }: { load: Workload }) {
+/** The row without a `partnerOrgId` has the tasks of no partner. `dueIsMore`: the server has stopped counting. */
+function Partners({ workload }: { workload: Workload }) {
   const { operations: words } = useTexts();
   const formats = useFormats();
   const isPaused = (partner: PartnerLoad) =>
-    load.pauses.some(({ partnerOrgId }) => partnerOrgId !== null && partnerOrgId === partner.partnerOrgId);
+    workload.pauses.some(
+      ({ partnerOrgId }) => partnerOrgId !== null && partnerOrgId === partner.partnerOrgId,
+    );
   return (
     <section className="wide" aria-label={words.partners}>
       <Table<PartnerLoad>
         size="small"
         rowKey={({ partnerOrgId }) => partnerOrgId ?? '0'}
-        dataSource={load.partners}
+        dataSource={workload.partners}
         pagination={false}
         locale={{ emptyText: <Typography.Text type="secondary">{words.nothingWaits}</Typography.Text> }}
         columns={[
@@ -216,7 +227,7 @@ function Partners({ load }: { load: Workload }) {
             render: (_, partner) =>
               partner.partnerOrgId === null ? null : (
                 <PauseButton
-                  of={{
+                  target={{
                     partnerOrgId: partner.partnerOrgId,
                     partnerName: partner.partnerName ?? partner.partnerOrgId,
                   }}

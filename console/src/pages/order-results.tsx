@@ -27,7 +27,7 @@ import { useHasRole } from '../use-has-role.ts';
 const TONES: Readonly<Record<ReceiptStatus, Tone>> = {
   PAID: 'good',
   FAILED: 'warn',
-  ALREADY_RECORDED: 'calm',
+  ALREADY_RECORDED: 'neutral',
   REFUSED: 'bad',
 };
 
@@ -45,6 +45,7 @@ export function OrderResultsPage() {
     }),
     onMutate: () => setRecorded(null),
   });
+  // The receipts of the check are a preview. Those of the import replace them.
   const answer = recorded ?? check.data?.answer;
   const record = async (file: File) =>
     setRecorded((await importPaymentResults<true>({ path, body: file })).data);
@@ -66,6 +67,7 @@ export function OrderResultsPage() {
               showUploadList={false}
               beforeUpload={(file) => {
                 check.mutate(file);
+                // Stops Ant Design from uploading the file itself.
                 return false;
               }}
             >
@@ -97,7 +99,8 @@ function Outcome({ answer, isRecorded, record }: OutcomeProps) {
   const { paid, failed, refused, alreadyRecorded, ignoredHeadings } = answer;
   const sums = [formats.count(paid.bills), formats.money(paid.amount), formats.count(failed)] as const;
   const isEmpty = paid.bills + failed === 0;
-  const summary = isRecorded ? words.done(...sums) : isEmpty ? words.nothing : words.check(...sums);
+  const preview = isEmpty ? words.nothing : words.check(...sums);
+  const summary = isRecorded ? words.done(...sums) : preview;
   return (
     <>
       <Alert

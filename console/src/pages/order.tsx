@@ -1,4 +1,9 @@
-/** One payment order: its bills, and which of them it still locks. */
+/**
+ * One payment order: its bills, and which of them it still locks.
+ *
+ * Each submit of the order makes a version with its own bills. The page shows the published version, unless the user
+ * chooses another. A clerk ticks bills to enter their audit or payment results.
+ */
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { Alert, Checkbox, Descriptions, Select } from 'antd';
 import { useState } from 'react';
@@ -18,10 +23,10 @@ import { ExportButtons } from '../parts/export-buttons.tsx';
 import { StationsField } from '../parts/filter-fields.tsx';
 import { LinkButton } from '../parts/link-button.tsx';
 import { Loaded } from '../parts/loaded.tsx';
+import { LockReleasesButton } from '../parts/lock-releases-button.tsx';
 import { Page } from '../parts/page.tsx';
 import { PAYMENT_STAGES, PauseNotice } from '../parts/pause-notice.tsx';
 import { RecordTable } from '../parts/record-table.tsx';
-import { ReleaseAnswer } from '../parts/release-answer.tsx';
 import { StateTag, type Tone } from '../parts/state-tag.tsx';
 import { StationCell } from '../parts/station-cell.tsx';
 import { OrderActions } from '../payment/order-actions.tsx';
@@ -30,13 +35,17 @@ import { OrderState } from '../payment/order-state.tsx';
 import type { LockStatus } from '../texts/codes.ts';
 import { useTexts } from '../texts/language.ts';
 import { useHasRole } from '../use-has-role.ts';
-import { useReloadOnChange } from '../use-read-again.ts';
+import { useReloadOnChange } from '../use-reload-on-change.ts';
 
 const REFRESH_MS = 1_000;
 
 type Version = PaymentOrderDetail['versions'][number];
 
-const LOCK_TONES: Readonly<Record<LockStatus, Tone>> = { RESERVED: 'warn', ACTIVE: 'warn', RELEASED: 'calm' };
+const LOCK_TONES: Readonly<Record<LockStatus, Tone>> = {
+  RESERVED: 'warn',
+  ACTIVE: 'warn',
+  RELEASED: 'neutral',
+};
 
 export function OrderPage() {
   const { orders: words } = useTexts();
@@ -59,6 +68,7 @@ export function OrderPage() {
   );
 }
 
+/** The locks of a void order are released in the background. */
 function isReleasing({ orderStatus, locks }: PaymentOrderDetail): boolean {
   return orderStatus === 'VOID' && locks.held > 0;
 }
@@ -97,9 +107,9 @@ function Order({ order }: { order: PaymentOrderDetail }) {
           aria-label={words.version}
           value={version?.paymentOrderVersionId ?? null}
           onChange={(id) => change({ version: id })}
-          options={order.versions.map((one) => ({
-            value: one.paymentOrderVersionId,
-            label: `${words.version} ${one.targetDataVersion} · ${words.versionStatuses[one.versionBuildStatus]}`,
+          options={order.versions.map((option) => ({
+            value: option.paymentOrderVersionId,
+            label: `${words.version} ${option.targetDataVersion} · ${words.versionStatuses[option.versionBuildStatus]}`,
           }))}
           style={{ width: 260 }}
         />
@@ -109,7 +119,7 @@ function Order({ order }: { order: PaymentOrderDetail }) {
           key={version.paymentOrderVersionId}
           order={order}
           version={version}
-          isInForce={version === published && order.orderStatus === 'OPEN'}
+          acceptsResults={version === published && order.orderStatus === 'OPEN'}
         />
       )}
     </>
@@ -120,10 +130,10 @@ interface BillsProps {
   readonly order: PaymentOrderDetail;
   readonly version: Version;
   /** Whether results can be entered for the version. */
-  readonly isInForce: boolean;
+  readonly acceptsResults: boolean;
 }
 
-function Bills({ order, version, isInForce }: BillsProps) {
+function Bills({ order, version, acceptsResults }: BillsProps) {
   const { orders: words, payments, bills, lockStatuses, releaseReason, reason, needsMessage } = useTexts();
   const [ticked, setTicked] = useState<readonly PaymentOrderBill[]>([]);
   const mayPay = useHasRole('clerk');
@@ -136,7 +146,7 @@ function Bills({ order, version, isInForce }: BillsProps) {
     initialPageParam: { path },
   });
   const { failureCode, failureMessage, paymentOrderVersionId: versionId } = version;
-  const results = { order, versionId, bills: ticked, done: () => setTicked([]) };
+  const resultProps = { order, versionId, bills: ticked, onSaved: () => setTicked([]) };
   const tick = (bill: PaymentOrderBill, isTicked: boolean) =>
     setTicked((before) => [
       ...before.filter(({ orderBillId }) => orderBillId !== bill.orderBillId),
@@ -177,10 +187,10 @@ function Bills({ order, version, isInForce }: BillsProps) {
               value={stationSelection}
               onChange={(chosen) => change({ stationSelection: chosen })}
             />
-            {isInForce ? <AuditResult {...results} /> : null}
-            {isInForce && order.auditStatus === 'APPROVED' && order.locks.held > 0 && mayPay ? (
+            {acceptsResults ? <AuditResult {...resultProps} /> : null}
+            {acceptsResults && order.auditStatus === 'APPROVED' && order.locks.held > 0 && mayPay ? (
               <>
-                <PaymentResults {...results} />
+                <PaymentResults {...resultProps} />
                 <LinkButton to={`${orderPath(order.id)}/results`}>{payments.order.import}</LinkButton>
               </>
             ) : null}
@@ -188,7 +198,7 @@ function Bills({ order, version, isInForce }: BillsProps) {
           </>
         }
         columns={[
-          ...(isInForce && mayPay ? [tickColumn] : []),
+          ...(acceptsResults && mayPay ? [tickColumn] : []),
           { title: bills.station, render: (_, bill) => <StationCell {...bill} month={bill.billYearMonth} /> },
           { title: bills.month, dataIndex: 'billYearMonth' },
           { title: words.amount, align: 'right', render: (_, bill) => <Amount value={bill.amount} /> },
@@ -206,7 +216,7 @@ function Bills({ order, version, isInForce }: BillsProps) {
                       {[releaseReason(why), failureReason].filter(Boolean).join(' · ')}
                     </span>
                   )}
-                  {lockStatus === 'RELEASED' ? <ReleaseAnswer lock={{ orderBillId }} /> : null}
+                  {lockStatus === 'RELEASED' ? <LockReleasesButton lock={{ orderBillId }} /> : null}
                 </>
               ),
           },

@@ -20,10 +20,10 @@ import { useHasRole } from '../use-has-role.ts';
 
 const TONES: Readonly<Record<OrderState, Tone>> = {
   OPEN: 'good',
-  SUBMITTING: 'calm',
+  SUBMITTING: 'neutral',
   SUBMIT_FAILED: 'bad',
-  SUBMIT_CANCELLED: 'calm',
-  VOID: 'calm',
+  SUBMIT_CANCELLED: 'neutral',
+  VOID: 'neutral',
 };
 
 function OrderStateTag({ state }: { state: OrderState }) {
@@ -35,8 +35,8 @@ export function OrdersPage() {
   const { approvals, orders: words, payments, filters: labels, orderStatuses, auditStatus } = useTexts();
   const formats = useFormats();
   const [filters, change] = useFilters(['partnerOrgId', 'status', 'stationSelection']);
-  const asked = { ...filters, status: filters.status as OrderStatus | undefined };
-  const query = useInfiniteQuery({ ...listOrdersInfiniteOptions({ query: asked }), ...PAGED });
+  const listFilters = { ...filters, status: filters.status as OrderStatus | undefined };
+  const query = useInfiniteQuery({ ...listOrdersInfiniteOptions({ query: listFilters }), ...PAGED });
   return (
     <Page
       title={words.title}

@@ -26,7 +26,7 @@ export function PartnerPage() {
       about={partner === undefined ? undefined : words.ofCode(partner.orgCode, partner.partnerOrgId)}
       actions={
         partner === undefined ? null : (
-          <PauseButton of={{ partnerOrgId, partnerName: partner.name }} paused={partner.paused} />
+          <PauseButton target={{ partnerOrgId, partnerName: partner.name }} paused={partner.paused} />
         )
       }
     >

@@ -21,11 +21,11 @@ export function PartnersPage() {
   const [filters, change] = useFilters(['paused']);
   // Search terms are kept out of the page's address, and so out of the browser's history.
   const [search, setSearch] = useState('');
-  const asked = {
+  const listFilters = {
     search: search === '' ? undefined : search,
     paused: filters.paused === 'true' ? 'true' : undefined,
   } as const;
-  const query = useInfiniteQuery({ ...listPartnersInfiniteOptions({ query: asked }), ...PAGED });
+  const query = useInfiniteQuery({ ...listPartnersInfiniteOptions({ query: listFilters }), ...PAGED });
   return (
     <Page
       title={words.title}
@@ -33,7 +33,7 @@ export function PartnersPage() {
       actions={
         <>
           <CreatePartner />
-          <ExportButtons list="partners" filters={asked} />
+          <ExportButtons list="partners" filters={listFilters} />
         </>
       }
     >
@@ -46,7 +46,7 @@ export function PartnersPage() {
           style={{ width: 260 }}
         />
         <Checkbox
-          checked={asked.paused !== undefined}
+          checked={listFilters.paused !== undefined}
           onChange={({ target }) => change({ paused: target.checked ? 'true' : null })}
         >
           {words.onlyPaused}

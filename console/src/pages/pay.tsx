@@ -28,22 +28,23 @@ export function PayPage() {
   return (
     <Page title={payments.start.title} about={payments.start.about}>
       <PauseNotice partnerOrgId={partnerOrgId} stages={SELECTION_STAGES} />
-      {useHasRole('clerk') ? <Begin /> : null}
-      <Unfinished />
+      {useHasRole('clerk') ? <NewSelection /> : null}
+      <OpenSelections />
     </Page>
   );
 }
 
-function Begin() {
+function NewSelection() {
   const { payments } = useTexts();
   const navigate = useNavigate();
   const [filters, change] = useFilters(['partnerOrgId', 'billYearMonth', 'stationSelection']);
+  // Null until the user changes the months.
   const [chosenMonths, setMonths] = useState<string[] | null>(null);
   const today = useQuery(showTodayOptions());
   const { partnerOrgId, stationSelection } = filters;
   const newest = today.data?.month;
-  const first = filters.billYearMonth ?? newest;
-  const months = chosenMonths ?? (first === undefined ? [] : [first]);
+  const defaultMonth = filters.billYearMonth ?? newest;
+  const months = chosenMonths ?? (defaultMonth === undefined ? [] : [defaultMonth]);
   const begin = useMutation({
     mutationFn: (partner: string) => openSession<true>({ body: { partnerOrgId: partner, months } }),
     onSuccess: ({ data }) => {
@@ -77,7 +78,7 @@ function Begin() {
 }
 
 /** Selections that clerks have begun and not submitted yet. */
-function Unfinished() {
+function OpenSelections() {
   const { payments, filters: labels, orders } = useTexts();
   const formats = useFormats();
   const query = useInfiniteQuery({
@@ -100,7 +101,10 @@ function Unfinished() {
           { title: labels.month, render: (_, { months }) => months.join(', ') },
           { title: orders.creator, dataIndex: 'creatorUserId' },
           { title: orders.created, dataIndex: 'createTime', render: (time: string) => formats.time(time) },
-          { title: '', render: (_, { id }) => <Link to={sessionPath(id)}>{payments.start.goOn}</Link> },
+          {
+            title: '',
+            render: (_, { id }) => <Link to={sessionPath(id)}>{payments.start.continueSelecting}</Link>,
+          },
         ]}
       />
     </section>

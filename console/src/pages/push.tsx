@@ -1,6 +1,10 @@
 /**
  * One push: were all bills processed? If not, which ones failed, how much money is that, and why? Updates while the
  * push is in progress.
+ *
+ * The funnel has one step for each part of the processing, with the bills (rows) that reached it. A loss is a group of
+ * bills that stopped before a step, with or without an error. `attention` counts those that need a person. An old push
+ * is retired: it keeps its totals, but not its rows.
  */
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { Alert, Button, Card, Flex } from 'antd';
@@ -22,9 +26,9 @@ import { StationCell } from '../parts/station-cell.tsx';
 import { HolderText } from '../payment/holder-text.tsx';
 import type { Place } from '../texts/codes.ts';
 import { useTexts } from '../texts/language.ts';
-import { useReloadOnChange } from '../use-read-again.ts';
+import { useReloadOnChange } from '../use-reload-on-change.ts';
 
-const WATCH_MS = 1_500;
+const REFRESH_MS = 1_500;
 /** A bill at one of these places can be retried. The others need a new push or a station mapping. */
 const RETRIABLE: readonly Place[] = [
   'STATION_FAILED',
@@ -40,7 +44,7 @@ export function PushPage() {
   const { pushId = '' } = useParams();
   const query = useQuery({
     ...showPushOptions({ path: { pushId } }),
-    refetchInterval: ({ state }) => (state.data?.state === 'IN_PROGRESS' ? WATCH_MS : false),
+    refetchInterval: ({ state }) => (state.data?.state === 'IN_PROGRESS' ? REFRESH_MS : false),
   });
   const { data } = query;
   useReloadOnChange(data?.state ?? null);
@@ -55,7 +59,7 @@ export function PushPage() {
         {(push) => (
           <>
             <Pauses pauses={push.pauses} about={pauses.pushWaits} />
-            <Verdict push={push} />
+            <Summary push={push} />
             <Card title={words.funnel}>
               <Funnel push={push} />
             </Card>
@@ -72,10 +76,10 @@ export function PushPage() {
 }
 
 /** One sentence that says whether the push was processed. */
-function Verdict({ push }: { push: Push }) {
+function Summary({ push }: { push: Push }) {
   const { push: words, reason } = useTexts();
   const formats = useFormats();
-  const goal = push.funnel.at(-1)!;
+  const lastStep = push.funnel.at(-1)!;
   const pending = push.funnel.reduce((rows, step) => rows + step.pending.rows, 0);
   const exceptions = words.partly(formats.count(push.attention.rows), formats.money(push.attention.amount));
   if (push.state === 'IN_PROGRESS') {
@@ -89,16 +93,16 @@ function Verdict({ push }: { push: Push }) {
     );
   }
   if (push.attention.rows > 0) return <Alert type="warning" showIcon title={exceptions} />;
-  const reached = [formats.count(goal.rows), formats.money(goal.amount)] as const;
+  const reached = [formats.count(lastStep.rows), formats.money(lastStep.amount)] as const;
   const losses = push.funnel.flatMap((step) => step.dropped);
   if (losses.length === 0) return <Alert type="success" showIcon title={words.allThrough(...reached)} />;
-  const isStale = losses.length === 1 && losses[0]!.reason === 'STALE' && goal.rows === 0;
-  const nothingNew = isStale ? words.allStale : words.nothingNew;
+  const areAllStale = losses.length === 1 && losses[0]!.reason === 'STALE' && lastStep.rows === 0;
+  const nothingNew = areAllStale ? words.allStale : words.nothingNew;
   return (
     <Alert
-      type={isStale ? 'warning' : goal.rows === 0 ? 'info' : 'success'}
+      type={areAllStale ? 'warning' : lastStep.rows === 0 ? 'info' : 'success'}
       showIcon
-      title={goal.rows === 0 ? nothingNew : words.mostly(...reached)}
+      title={lastStep.rows === 0 ? nothingNew : words.doneWithSomeEnded(...reached)}
       description={losses.map((loss) => (
         <div key={loss.reason}>
           {words.ended(formats.count(loss.rows), formats.money(loss.amount), reason(loss.reason))}
@@ -112,7 +116,7 @@ function Verdict({ push }: { push: Push }) {
 type RowChoice = Partial<Record<'reached' | 'reason' | 'place', string>>;
 
 /** The funnel names a loss by the reason of its rows. Rows without a reason are named by their place. */
-function rowsBehind(loss: string, places: Readonly<Record<string, string>>): RowChoice {
+function rowChoiceOfLoss(loss: string, places: Readonly<Record<string, string>>): RowChoice {
   return loss in places ? { place: loss } : { reason: loss };
 }
 
@@ -132,14 +136,14 @@ function Funnel({ push }: { push: Push }) {
     change({ reached: null, reason: null, place: null, ...choice });
     document.getElementById('rows')?.scrollIntoView({ behavior: 'smooth' });
   };
-  const whole = Math.max(1, push.funnel[0]!.rows);
+  const allRows = Math.max(1, push.funnel[0]!.rows);
   return (
     <ol className="funnel">
       {push.funnel.map((step) => (
         <li key={step.stage}>
           <span className="name">{words.steps[step.stage]}</span>
           <span className="bar" aria-hidden="true">
-            <span className="fill" style={{ width: `${(100 * step.rows) / whole}%` }} />
+            <span className="fill" style={{ width: `${(100 * step.rows) / allRows}%` }} />
           </span>
           {push.retiredAt === null ? (
             <Button type="link" className="figure number" onClick={() => show({ reached: step.stage })}>
@@ -156,7 +160,7 @@ function Funnel({ push }: { push: Push }) {
                 type="link"
                 size="small"
                 className="loss"
-                onClick={() => show(rowsBehind(loss.reason, places))}
+                onClick={() => show(rowChoiceOfLoss(loss.reason, places))}
               >
                 −{formats.count(loss.rows)} {reason(loss.reason)} ({formats.money(loss.amount)})
               </Button>
@@ -189,40 +193,45 @@ function Rows({ push }: { push: Push }) {
   const [filters, change] = useFilters(ROW_FILTERS);
   const reached = filters.reached as Push['funnel'][number]['stage'] | undefined;
   const place = filters.place as Place | undefined;
-  const chosen = reached !== undefined || filters.reason !== undefined || place !== undefined;
+  const hasRowChoice = reached !== undefined || filters.reason !== undefined || place !== undefined;
   const hasFailed = push.attention.rows > 0;
-  const asked = {
-    ...(chosen ? { reached, reason: filters.reason, place } : hasFailed ? NEED_ATTENTION : {}),
+  const defaultFilter = hasFailed ? NEED_ATTENTION : {};
+  const listFilters = {
+    ...(hasRowChoice ? { reached, reason: filters.reason, place } : defaultFilter),
     stationSelection: filters.stationSelection,
   };
   const query = useInfiniteQuery({
-    ...listPushRowsInfiniteOptions({ path: { pushId: push.pushId }, query: asked }),
+    ...listPushRowsInfiniteOptions({ path: { pushId: push.pushId }, query: listFilters }),
     ...PAGED,
     initialPageParam: { path: { pushId: push.pushId } },
-    refetchInterval: push.state === 'IN_PROGRESS' ? WATCH_MS : false,
+    refetchInterval: push.state === 'IN_PROGRESS' ? REFRESH_MS : false,
   });
   // A retry covers the rows of one reason, or all failed rows. It cannot be limited by the other filters.
-  const failed = { pushId: push.pushId, ...(filters.reason === undefined ? {} : { reason: filters.reason }) };
+  const rowsToRetry = {
+    pushId: push.pushId,
+    ...(filters.reason === undefined ? {} : { reason: filters.reason }),
+  };
   const rows = query.data?.pages.flatMap((page) => page.items) ?? [];
   const isLimited = [reached, place, filters.stationSelection].some((filter) => filter !== undefined);
   const canRetry = !isLimited && rows.some((row) => RETRIABLE.includes(row.place));
-  const what = reached === undefined ? reason(filters.reason ?? place ?? '') : words.steps[reached];
-  const heading = chosen ? words.rowsFor(what) : hasFailed ? words.rows : words.everyRow;
+  const choiceName = reached === undefined ? reason(filters.reason ?? place ?? '') : words.steps[reached];
+  const defaultHeading = hasFailed ? words.rows : words.everyRow;
+  const heading = hasRowChoice ? words.rowsFor(choiceName) : defaultHeading;
   return (
     <Card
       id="rows"
       title={heading}
       extra={
         <Flex gap={8} wrap>
-          {chosen ? (
+          {hasRowChoice ? (
             <Button onClick={() => change({ reached: null, reason: null, place: null })}>
               {hasFailed ? words.allRows : words.everyRow}
             </Button>
           ) : null}
           {canRetry ? (
-            <RetryAllButton choice={failed} {...(chosen ? { label: bulk.retryThese } : {})} />
+            <RetryAllButton choice={rowsToRetry} {...(hasRowChoice ? { label: bulk.retryThese } : {})} />
           ) : null}
-          <ExportButtons list={`pushes/${push.pushId}/bills`} filters={asked} />
+          <ExportButtons list={`pushes/${push.pushId}/bills`} filters={listFilters} />
         </Flex>
       }
     >

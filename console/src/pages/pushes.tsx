@@ -7,7 +7,7 @@ import { PAGED } from '../api/paged.ts';
 import { useFilters } from '../filters.ts';
 import { useFormats } from '../formats.ts';
 import { pushPath } from '../links.ts';
-import { Share } from '../parts/amount.tsx';
+import { AmountWithCount } from '../parts/amount.tsx';
 import { ExportButtons } from '../parts/export-buttons.tsx';
 import { MonthField, PartnerField, StationsField } from '../parts/filter-fields.tsx';
 import { Page } from '../parts/page.tsx';
@@ -23,14 +23,18 @@ export function PushesPage() {
   const formats = useFormats();
   const [filters, change] = useFilters(['partnerOrgId', 'month', 'needsAttention', 'stationSelection']);
   const needsAttention = filters.needsAttention === 'true' ? 'true' : undefined;
-  const asked = { ...filters, needsAttention } as const;
+  const listFilters = { ...filters, needsAttention } as const;
   const query = useInfiniteQuery({
-    ...listAnyPushesInfiniteOptions({ query: asked }),
+    ...listAnyPushesInfiniteOptions({ query: listFilters }),
     ...PAGED,
     refetchInterval: REFRESH_MS,
   });
   return (
-    <Page title={pushes.title} about={pushes.about} actions={<ExportButtons list="pushes" filters={asked} />}>
+    <Page
+      title={pushes.title}
+      about={pushes.about}
+      actions={<ExportButtons list="pushes" filters={listFilters} />}
+    >
       <PauseNotice partnerOrgId={filters.partnerOrgId} stages={BILL_STAGES} />
       <div className="filters">
         <PartnerField value={filters.partnerOrgId} onChange={(partnerOrgId) => change({ partnerOrgId })} />
@@ -62,7 +66,9 @@ export function PushesPage() {
           {
             title: pushes.received,
             align: 'right',
-            render: (_, push) => <Share bills={push.requestedCount} amount={push.requestedAmount} />,
+            render: (_, push) => (
+              <AmountWithCount bills={push.requestedCount} amount={push.requestedAmount} />
+            ),
           },
           {
             title: pushes.attention,
@@ -72,7 +78,7 @@ export function PushesPage() {
                 '–'
               ) : (
                 <Link to={pushPath(pushId)}>
-                  <Share bills={attention.rows} amount={attention.amount} />
+                  <AmountWithCount bills={attention.rows} amount={attention.amount} />
                 </Link>
               ),
           },

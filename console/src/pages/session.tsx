@@ -11,11 +11,12 @@ import { SelectBills } from '../payment/select-bills.tsx';
 import { SubmitState } from '../payment/submit-state.tsx';
 import type { SessionStatus } from '../texts/codes.ts';
 import { useTexts } from '../texts/language.ts';
-import { useReloadOnChange } from '../use-read-again.ts';
+import { useReloadOnChange } from '../use-reload-on-change.ts';
 
 const REFRESH_MS = 1_000;
 
-const STEPS: Readonly<Record<SessionStatus, number>> = {
+/** The position in the bar of steps: 0 select, 1 submit, 2 done. */
+const STEP_BY_STATUS: Readonly<Record<SessionStatus, number>> = {
   SELECTING: 0,
   SUBMITTING: 1,
   SUBMIT_FAILED: 0,
@@ -31,10 +32,11 @@ export function SessionPage() {
   const { sessionId = '' } = useParams();
   const query = useQuery({
     ...showSessionOptions({ path: { id: sessionId } }),
-    refetchInterval: ({ state }) => (state.data !== undefined && isMoving(state.data) ? REFRESH_MS : false),
+    refetchInterval: ({ state }) =>
+      state.data !== undefined && isInProgress(state.data) ? REFRESH_MS : false,
   });
   const session = query.data;
-  useReloadOnChange(session === undefined ? null : stageOf(session));
+  useReloadOnChange(session === undefined ? null : workStateOf(session));
   return (
     <Page
       title={session === undefined ? payments.start.title : titleOf(session, payments.select)}
@@ -46,12 +48,12 @@ export function SessionPage() {
             <PauseNotice partnerOrgId={loaded.partnerOrgId} stages={SELECTION_STAGES} />
             <Steps
               size="small"
-              current={STEPS[loaded.status]}
+              current={STEP_BY_STATUS[loaded.status]}
               status={loaded.status === 'SUBMIT_FAILED' ? 'error' : 'process'}
               items={payments.steps.map((title) => ({ title }))}
             />
             <SubmitState session={loaded} />
-            {takesBills(loaded) ? <SelectBills session={loaded} /> : null}
+            {canSelectBills(loaded) ? <SelectBills session={loaded} /> : null}
           </>
         )}
       </Loaded>
@@ -71,17 +73,18 @@ function titleOf(session: PaymentSessionDetail, titles: Titles): string {
     : titles.title(partnerName ?? partnerOrgId);
 }
 
-function takesBills({ status, invalidatedFlag }: PaymentSessionDetail): boolean {
+/** A session that revises an order is invalidated when the order is handed over to another clerk. */
+function canSelectBills({ status, invalidatedFlag }: PaymentSessionDetail): boolean {
   return !invalidatedFlag && (status === 'SELECTING' || status === 'SUBMIT_FAILED');
 }
 
 /** A text that changes whenever bills were prepared, locked or released, so that the page reloads its lists. */
-function stageOf({ status, locks, missingSnapshots }: PaymentSessionDetail): string {
+function workStateOf({ status, locks, missingSnapshots }: PaymentSessionDetail): string {
   return [status, locks.held > 0, missingSnapshots > 0].join();
 }
 
 /** Whether the server is still working on the session: a submit, a release of locks, or snapshots for its months. */
-function isMoving({ status, locks, missingSnapshots }: PaymentSessionDetail): boolean {
+function isInProgress({ status, locks, missingSnapshots }: PaymentSessionDetail): boolean {
   if (status === 'SELECTING') return missingSnapshots > 0;
   if (status === 'SUBMIT_FAILED' || status === 'CANCELLED') return locks.held > 0;
   return status !== 'PUBLISHED';

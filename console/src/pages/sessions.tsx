@@ -19,8 +19,8 @@ export function SessionsPage() {
   const { sessions: words, orders, filters: labels, sessionStatuses, reason } = useTexts();
   const formats = useFormats();
   const [filters, change] = useFilters(['partnerOrgId', 'status', 'stationSelection']);
-  const asked = { ...filters, status: filters.status as SessionStatus | undefined };
-  const query = useInfiniteQuery({ ...listSessionsInfiniteOptions({ query: asked }), ...PAGED });
+  const listFilters = { ...filters, status: filters.status as SessionStatus | undefined };
+  const query = useInfiniteQuery({ ...listSessionsInfiniteOptions({ query: listFilters }), ...PAGED });
   return (
     <Page
       title={words.title}
@@ -63,7 +63,7 @@ export function SessionsPage() {
             title: labels.state,
             render: (_, { id, status }) => (
               <Link to={sessionPath(id)}>
-                <StateTag tone={status === 'SUBMIT_FAILED' ? 'bad' : 'calm'}>
+                <StateTag tone={status === 'SUBMIT_FAILED' ? 'bad' : 'neutral'}>
                   {sessionStatuses[status]}
                 </StateTag>
               </Link>
@@ -71,6 +71,7 @@ export function SessionsPage() {
           },
           {
             title: words.reason,
+            // `failureReason` has the form `CODE: message`.
             render: (_, { failureReason }) =>
               failureReason === null ? '–' : reason(failureReason.split(':', 1)[0]!),
           },

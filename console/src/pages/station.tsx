@@ -1,6 +1,9 @@
 /**
  * One station. Answers "Where is my rent for September?": for each of twelve months, one sentence, who must act, and
  * what happened.
+ *
+ * The server gives each month an outcome: a code that selects the sentence, and the values for it. In the address,
+ * `?to=2026-09` sets the newest month that is shown, and `#2026-03` opens that month.
  */
 import { CopyOutlined, DownOutlined, LeftOutlined, RightOutlined, UpOutlined } from '@ant-design/icons';
 import { useQuery } from '@tanstack/react-query';
@@ -22,10 +25,10 @@ import { orderPath, pushPath } from '../links.ts';
 import { Amount } from '../parts/amount.tsx';
 import { RetryAllButton } from '../parts/bulk-buttons.tsx';
 import { Loaded } from '../parts/loaded.tsx';
+import { LockReleasesButton } from '../parts/lock-releases-button.tsx';
 import { AddNote } from '../parts/note-cell.tsx';
 import { Page } from '../parts/page.tsx';
 import { BILL_STAGES, PauseNotice } from '../parts/pause-notice.tsx';
-import { ReleaseAnswer } from '../parts/release-answer.tsx';
 import { StateTag, type Tone } from '../parts/state-tag.tsx';
 import type { Actor, OutcomeCode, OutcomeParameters } from '../texts/codes.ts';
 import { useTexts } from '../texts/language.ts';
@@ -45,10 +48,10 @@ export function StationPage() {
   const { station: words } = useTexts();
   const { stationId = '' } = useParams();
   const [filters] = useFilters(['to']);
-  const linked = useLocation().hash.slice(1);
-  const asked = isBillMonth(linked) ? { ...filters, including: linked } : filters;
+  const linkedMonth = useLocation().hash.slice(1);
+  const listFilters = isBillMonth(linkedMonth) ? { ...filters, including: linkedMonth } : filters;
   const query = useQuery({
-    ...showStationMonthsOptions({ path: { stationId }, query: asked }),
+    ...showStationMonthsOptions({ path: { stationId }, query: listFilters }),
     // The page stays while other months are loaded, so that the button keeps the focus.
     placeholderData: (shown) => (shown?.station.stationId === stationId ? shown : undefined),
   });
@@ -120,24 +123,25 @@ function Paging({ answer: { months, asOf } }: { answer: StationMonths }) {
   const { station: words } = useTexts();
   const formats = useFormats();
   const [, change] = useFilters(['to']);
-  const first = months.at(-1)!.month;
-  const last = months[0]!.month;
+  const oldest = months.at(-1)!.month;
+  const newest = months[0]!.month;
   const current = shanghaiMonth(Date.parse(asOf));
-  const later = earlierMonth(addMonths(last, months.length), current);
+  // One page later, but not beyond the current month.
+  const newestOfNextPage = earlierMonth(addMonths(newest, months.length), current);
   return (
     <Flex gap={8} align="center" justify="space-between" wrap>
       <span className="soft" role="status">
-        {words.active(formats.month(first), formats.month(last))}
+        {words.active(formats.month(oldest), formats.month(newest))}
       </span>
       <Flex gap={8}>
         <Button
           size="small"
-          disabled={first <= FIRST_BILL_MONTH}
-          onClick={() => change({ to: addMonths(first, -1) })}
+          disabled={oldest <= FIRST_BILL_MONTH}
+          onClick={() => change({ to: addMonths(oldest, -1) })}
         >
           <LeftOutlined aria-hidden="true" /> {words.earlier}
         </Button>
-        <Button size="small" disabled={last >= current} onClick={() => change({ to: later })}>
+        <Button size="small" disabled={newest >= current} onClick={() => change({ to: newestOfNextPage })}>
           {words.later} <RightOutlined aria-hidden="true" />
         </Button>
       </Flex>
@@ -146,7 +150,7 @@ function Paging({ answer: { months, asOf } }: { answer: StationMonths }) {
 }
 
 /** Formats the values of an outcome for its sentence. */
-function written(month: StationMonth, formats: Formats): OutcomeParameters {
+function formatOutcome(month: StationMonth, formats: Formats): OutcomeParameters {
   const { parameters } = month.outcome;
   return {
     ...parameters,
@@ -166,22 +170,22 @@ function Month({ month, answer }: { month: StationMonth; answer: StationMonths }
   const { hash } = useLocation();
   const { message } = App.useApp();
   const article = useRef<HTMLElement>(null);
-  const chosen = hash === `#${month.month}`;
-  const [open, setOpen] = useState(chosen);
+  const isLinked = hash === `#${month.month}`;
+  const [open, setOpen] = useState(isLinked);
   useEffect(() => {
-    if (!chosen) return;
+    if (!isLinked) return;
     setOpen(true);
     article.current?.scrollIntoView({ block: 'center' });
-  }, [chosen]);
+  }, [isLinked]);
   const { outcome } = month;
-  const sentence = outcomes[outcome.code](written(month, formats));
+  const sentence = outcomes[outcome.code](formatOutcome(month, formats));
   const household = answer.station.householdName ?? answer.station.partnerStationNo;
   const copy = async () => {
     await copyText(words.sentence(household, formats.month(month.month), sentence));
     message.success(words.copied);
   };
   return (
-    <article ref={article} aria-labelledby={month.month} className={chosen ? 'chosen' : ''}>
+    <article ref={article} aria-labelledby={month.month} className={isLinked ? 'chosen' : ''}>
       <div className="line">
         <h2 id={month.month}>{formats.month(month.month)}</h2>
         <Flex gap={12} align="center" wrap>
@@ -191,7 +195,7 @@ function Month({ month, answer }: { month: StationMonth; answer: StationMonths }
           )}
         </Flex>
         <Flex gap={2}>
-          {hasStory(month) ? (
+          {hasHistory(month) ? (
             <Button type="text" size="small" aria-expanded={open} onClick={() => setOpen(!open)}>
               {words.details} {open ? <UpOutlined /> : <DownOutlined />}
             </Button>
@@ -205,9 +209,9 @@ function Month({ month, answer }: { month: StationMonth; answer: StationMonths }
       {month.notes.map((note) => (
         <Note key={note.id} note={note} />
       ))}
-      {open && hasStory(month) ? (
-        <div className="story">
-          <Story month={month} platformStationId={answer.station.platformStationId} />
+      {open && hasHistory(month) ? (
+        <div className="history">
+          <MonthHistory month={month} platformStationId={answer.station.platformStationId} />
         </div>
       ) : null}
     </article>
@@ -224,17 +228,17 @@ function Note({ note }: { note: StationMonth['notes'][number] }) {
   );
 }
 
-function hasStory({ pushes, partnerBill, platformBill, payments }: StationMonth): boolean {
+function hasHistory({ pushes, partnerBill, platformBill, payments }: StationMonth): boolean {
   return pushes.length > 0 || partnerBill !== null || platformBill !== null || payments.length > 0;
 }
 
-interface StoryProps {
+interface MonthHistoryProps {
   readonly month: StationMonth;
   readonly platformStationId: string | null;
 }
 
 /** Everything that is known about the month, in the order in which it happened. */
-function Story({ month, platformStationId }: StoryProps) {
+function MonthHistory({ month, platformStationId }: MonthHistoryProps) {
   const { station: words, differences, verifications } = useTexts();
   const { partnerBill, platformBill, difference, verification, lock, payments, failedPayments } = month;
   return (
@@ -264,7 +268,7 @@ function Story({ month, platformStationId }: StoryProps) {
         <Section title={words.lock}>
           <Lock lock={lock} />
           {platformStationId === null ? null : (
-            <ReleaseAnswer lock={{ platformStationId, billYearMonth: month.month }} />
+            <LockReleasesButton lock={{ platformStationId, billYearMonth: month.month }} />
           )}
         </Section>
       )}

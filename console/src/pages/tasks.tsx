@@ -19,11 +19,11 @@ import type { TaskStatus } from '../texts/codes.ts';
 import { useTexts } from '../texts/language.ts';
 
 const TONES: Readonly<Record<TaskStatus, Tone>> = {
-  PENDING: 'calm',
-  RUNNING: 'calm',
+  PENDING: 'neutral',
+  RUNNING: 'neutral',
   SUCCESS: 'good',
   FAILED: 'bad',
-  CANCELLED: 'calm',
+  CANCELLED: 'neutral',
 };
 const REFRESH_MS = 5_000;
 /** The push id of a task that no push caused. */
@@ -43,20 +43,21 @@ export function TasksPage() {
   const { operations, taskActions } = useTexts();
   const formats = useFormats();
   const [filters, change] = useFilters(['partnerOrgId', 'status', 'stage', 'code', 'stationSelection']);
-  const chosen = {
+  const retryFilters = {
     ...(filters.partnerOrgId === undefined ? {} : { partnerOrgId: filters.partnerOrgId }),
     ...(filters.stage === undefined ? {} : { stage: filters.stage as StageName }),
   };
   // A bulk retry does not support these filters, so it would retry more than the list shows.
   const mayRetryAll = filters.stationSelection === undefined && filters.code === undefined;
-  const asked = {
+  const listFilters = {
     ...filters,
     status: filters.status as TaskStatus | undefined,
     stage: filters.stage as StageName | undefined,
   };
   const query = useInfiniteQuery({
-    ...listTasksInfiniteOptions({ query: asked }),
+    ...listTasksInfiniteOptions({ query: listFilters }),
     ...PAGED,
+    // A refresh reads every loaded page again, so it stops when the user has loaded a second page.
     refetchInterval: ({ state }) => (state.data?.pages.length === 1 ? REFRESH_MS : false),
   });
   return (
@@ -65,7 +66,9 @@ export function TasksPage() {
       about={words.about}
       actions={
         <>
-          {Object.keys(chosen).length > 0 && mayRetryAll ? <RetryAllButton choice={chosen} /> : null}
+          {Object.keys(retryFilters).length > 0 && mayRetryAll ? (
+            <RetryAllButton choice={retryFilters} />
+          ) : null}
           <ExportButtons list="tasks" filters={filters} />
         </>
       }
@@ -87,7 +90,7 @@ export function TasksPage() {
           label={operations.stage}
           choices={Object.fromEntries([...BILL_STAGES, ...PAYMENT_STAGES].map((name) => [name, stage(name)]))}
           value={filters.stage}
-          onChange={(chosen) => change({ stage: chosen })}
+          onChange={(name) => change({ stage: name })}
         />
         {filters.code === undefined ? null : (
           <Tag closable onClose={() => change({ code: null })}>
@@ -135,7 +138,7 @@ export function TasksPage() {
                   {status === 'FAILED' && mayRetryAll ? (
                     <div>
                       <RetryAllButton
-                        choice={{ ...chosen, reason: errorCode }}
+                        choice={{ ...retryFilters, reason: errorCode }}
                         label={bulk.retryReason}
                         size="small"
                         type="link"

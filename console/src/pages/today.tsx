@@ -7,8 +7,8 @@ import { Link } from 'react-router';
 import { showTodayOptions, type Today } from '../api/client.ts';
 import { useFilters } from '../filters.ts';
 import { useFormats } from '../formats.ts';
-import { pathOf } from '../links.ts';
-import { Amount, Share } from '../parts/amount.tsx';
+import { listPath } from '../links.ts';
+import { Amount, AmountWithCount } from '../parts/amount.tsx';
 import { MonthField } from '../parts/filter-fields.tsx';
 import { Loaded } from '../parts/loaded.tsx';
 import { Page } from '../parts/page.tsx';
@@ -31,12 +31,12 @@ export function TodayPage() {
       about={data === undefined ? undefined : states.asOf(formats.time(data.asOf))}
       actions={<MonthField value={filters.month ?? data?.month} onChange={(month) => change({ month })} />}
     >
-      <Loaded query={query}>{(answer) => <MonthInYuan answer={answer} />}</Loaded>
+      <Loaded query={query}>{(answer) => <MonthOverview answer={answer} />}</Loaded>
     </Page>
   );
 }
 
-function MonthInYuan({ answer }: { answer: Today }) {
+function MonthOverview({ answer }: { answer: Today }) {
   const { today } = useTexts();
   return (
     <>
@@ -63,7 +63,7 @@ function MonthInYuan({ answer }: { answer: Today }) {
   );
 }
 
-/** The main amounts of the month, each with a link to its bills. The expected bills are in two lists. */
+/** The main amounts of the month, each with a link to its bills. Expected is received plus missing. */
 function Totals({ answer }: { answer: Today }) {
   const { today, parts: names } = useTexts();
   const formats = useFormats();
@@ -72,10 +72,10 @@ function Totals({ answer }: { answer: Today }) {
   const billsPath = `/bills?billYearMonth=${month}`;
   const missingPath = `/missing?month=${month}`;
   const totals = [
-    { title: today.received, share: received, path: billsPath },
-    { title: today.missing, share: missing, path: missingPath },
-    { title: names.PAYABLE, share: partOf('PAYABLE'), path: `${billsPath}&part=PAYABLE` },
-    { title: today.paid, share: partOf('PAID'), path: `${billsPath}&part=PAID` },
+    { title: today.received, total: received, path: billsPath },
+    { title: today.missing, total: missing, path: missingPath },
+    { title: names.PAYABLE, total: partOf('PAYABLE'), path: `${billsPath}&part=PAYABLE` },
+    { title: today.paid, total: partOf('PAID'), path: `${billsPath}&part=PAID` },
   ];
   return (
     <Flex gap={12} wrap>
@@ -84,9 +84,9 @@ function Totals({ answer }: { answer: Today }) {
         <span>+</span>
         <Link to={missingPath}>{today.missingCount(formats.count(missing.bills))}</Link>
       </Total>
-      {totals.map(({ title, share, path }) => (
-        <Total key={title} title={title} amount={share?.amount ?? '0.00'}>
-          <Link to={path}>{today.bills(formats.count(share?.bills ?? 0))}</Link>
+      {totals.map(({ title, total, path }) => (
+        <Total key={title} title={title} amount={total?.amount ?? '0.00'}>
+          <Link to={path}>{today.bills(formats.count(total?.bills ?? 0))}</Link>
         </Total>
       ))}
     </Flex>
@@ -108,9 +108,9 @@ function Total({ title, amount, children }: { title: string; amount: string; chi
  */
 function Parts({ answer }: { answer: Today }) {
   const { parts: names, today } = useTexts();
-  const whole = Math.max(1, Number(answer.expected.amount));
+  const expectedAmount = Math.max(1, Number(answer.expected.amount));
   const parts = [
-    ...answer.parts.map((part) => ({ ...part, name: names[part.code], path: pathOf(part.link!) })),
+    ...answer.parts.map((part) => ({ ...part, name: names[part.code], path: listPath(part.link!) })),
     { ...answer.missing, code: 'MISSING', name: today.missing, path: `/missing?month=${answer.month}` },
     // A deduction has an amount, but no bills of its own.
   ].filter(({ bills, amount }) => bills > 0 || Number(amount) > 0);
@@ -119,7 +119,11 @@ function Parts({ answer }: { answer: Today }) {
     <>
       <div className="stack" aria-hidden="true">
         {parts.map(({ code, amount }) => (
-          <span key={code} className={code} style={{ width: `${(100 * Number(amount)) / whole}%` }} />
+          <span
+            key={code}
+            className={code}
+            style={{ width: `${(100 * Number(amount)) / expectedAmount}%` }}
+          />
         ))}
       </div>
       <ul className="legend">
@@ -127,7 +131,7 @@ function Parts({ answer }: { answer: Today }) {
           <li key={code}>
             <span className={`dot ${code}`} aria-hidden="true" />
             <Link to={path}>{name}</Link>
-            {bills === 0 ? <Amount value={amount} /> : <Share bills={bills} amount={amount} />}
+            {bills === 0 ? <Amount value={amount} /> : <AmountWithCount bills={bills} amount={amount} />}
           </li>
         ))}
       </ul>
@@ -146,32 +150,32 @@ const OF_ALL_MONTHS: readonly AttentionCode[] = [
 function Attention({ answer }: { answer: Today }) {
   const { today } = useTexts();
   const formats = useFormats();
-  const matters = answer.attention;
-  if (matters.length === 0) {
+  const items = answer.attention;
+  if (items.length === 0) {
     return <Empty image={Empty.PRESENTED_IMAGE_SIMPLE} description={today.allDone} />;
   }
-  const isOfMonth = ({ code }: Matter) => !OF_ALL_MONTHS.includes(code);
+  const isOfMonth = ({ code }: AttentionItem) => !OF_ALL_MONTHS.includes(code);
   return (
     <Flex vertical gap={16}>
-      <Matters title={formats.month(answer.month)} matters={matters.filter(isOfMonth)} />
-      <Matters title={today.allMonths} matters={matters.filter((matter) => !isOfMonth(matter))} />
+      <AttentionList title={formats.month(answer.month)} items={items.filter(isOfMonth)} />
+      <AttentionList title={today.allMonths} items={items.filter((item) => !isOfMonth(item))} />
     </Flex>
   );
 }
 
-type Matter = Today['attention'][number];
+type AttentionItem = Today['attention'][number];
 
-function Matters({ title, matters }: { title: string; matters: readonly Matter[] }) {
+function AttentionList({ title, items }: { title: string; items: readonly AttentionItem[] }) {
   const { attention } = useTexts();
   const formats = useFormats();
-  if (matters.length === 0) return null;
+  if (items.length === 0) return null;
   return (
     <section>
       <h3 className="soft heading">{title}</h3>
       <ul className="links">
-        {matters.map(({ code, count, amount, link }) => (
+        {items.map(({ code, count, amount, link }) => (
           <li key={code}>
-            <Link to={pathOf(link)}>
+            <Link to={listPath(link)}>
               <span>
                 {attention[code](formats.count(count), amount === null ? null : formats.money(amount))}
               </span>
@@ -209,13 +213,17 @@ function Partners({ answer }: { answer: Today }) {
             </Flex>
           ),
         },
-        { title: today.expected, align: 'right', render: (_, { expected }) => <Share {...expected} /> },
+        {
+          title: today.expected,
+          align: 'right',
+          render: (_, { expected }) => <AmountWithCount {...expected} />,
+        },
         {
           title: today.received,
           align: 'right',
           render: (_, { received, partnerOrgId }) => (
             <Link to={`/bills?billYearMonth=${month}&partnerOrgId=${partnerOrgId}`}>
-              <Share {...received} />
+              <AmountWithCount {...received} />
             </Link>
           ),
         },
@@ -227,7 +235,7 @@ function Partners({ answer }: { answer: Today }) {
               '–'
             ) : (
               <Link to={`/missing?month=${month}&partnerOrgId=${partnerOrgId}`}>
-                <Share {...missing} />
+                <AmountWithCount {...missing} />
               </Link>
             ),
         },
@@ -240,7 +248,7 @@ function Partners({ answer }: { answer: Today }) {
               '–'
             ) : (
               <Link to={`/pushes?month=${month}&partnerOrgId=${partnerOrgId}`}>
-                <Share {...underWay} />
+                <AmountWithCount {...underWay} />
               </Link>
             ),
         },

@@ -10,6 +10,7 @@ import {
   type User,
   type UserRole,
 } from '../api/client.ts';
+import { optionalReason } from '../api/optional-reason.ts';
 import { PAGED } from '../api/paged.ts';
 import { useFormats } from '../formats.ts';
 import { ActionButton } from '../parts/action-button.tsx';
@@ -65,7 +66,7 @@ export function UsersPage() {
           },
           { title: words.created, dataIndex: 'createTime', render: (time: string) => formats.time(time) },
           ...(isAdmin
-            ? [{ title: words.actions, render: (_: unknown, user: User) => <Changes user={user} /> }]
+            ? [{ title: words.actions, render: (_: unknown, user: User) => <UserActions user={user} /> }]
             : []),
         ]}
       />
@@ -116,12 +117,12 @@ function AddUser() {
   );
 }
 
-function Changes({ user }: { user: User }) {
+function UserActions({ user }: { user: User }) {
   return (
     <Flex gap={8} wrap>
       <ChangeRoles user={user} />
       <ResetPassword user={user} />
-      <Disable user={user} />
+      <DisableOrEnable user={user} />
     </Flex>
   );
 }
@@ -137,7 +138,7 @@ function ChangeRoles({ user }: { user: User }) {
       reason="optional"
       button={{ size: 'small' }}
       onOpen={() => setRoles(user.roles)}
-      run={(reason) => changeUser({ path: { id: user.id }, body: { roles, ...given(reason) } })}
+      run={(reason) => changeUser({ path: { id: user.id }, body: { roles, ...optionalReason(reason) } })}
       about={
         <Flex vertical gap={12}>
           {words.changeRolesAbout}
@@ -156,12 +157,14 @@ function ResetPassword({ user }: { user: User }) {
       role="admin"
       label={words.resetPassword}
       title={words.resetPasswordTitle(user.name)}
-      said={actions.done(words.resetPassword)}
+      successMessage={actions.done(words.resetPassword)}
       reason="optional"
       button={{ size: 'small' }}
       ready={password.length >= PASSWORD_LENGTH_MIN}
       onOpen={() => setPassword('')}
-      run={(reason) => resetPassword({ path: { id: user.id }, body: { password, ...given(reason) } })}
+      run={(reason) =>
+        resetPassword({ path: { id: user.id }, body: { password, ...optionalReason(reason) } })
+      }
       about={
         <Flex vertical gap={12}>
           {words.resetPasswordAbout}
@@ -172,7 +175,7 @@ function ResetPassword({ user }: { user: User }) {
   );
 }
 
-function Disable({ user }: { user: User }) {
+function DisableOrEnable({ user }: { user: User }) {
   const { people: words } = useTexts();
   const isActive = user.disabledTime === null;
   return (
@@ -184,12 +187,12 @@ function Disable({ user }: { user: User }) {
       reason={isActive ? 'required' : 'optional'}
       danger={isActive}
       button={{ size: 'small' }}
-      run={(reason) => changeUser({ path: { id: user.id }, body: { disabled: isActive, ...given(reason) } })}
+      run={(reason) =>
+        changeUser({ path: { id: user.id }, body: { disabled: isActive, ...optionalReason(reason) } })
+      }
     />
   );
 }
-
-const given = (reason: string) => (reason === '' ? {} : { reason });
 
 interface RolesProps {
   readonly value: readonly UserRole[];

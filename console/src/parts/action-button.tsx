@@ -22,6 +22,7 @@ export interface ActionButtonProps {
   readonly title: string;
   /** Says what will happen, in a sentence or two. May also contain fields that the change needs. */
   readonly about: ReactNode;
+  /** Whether the dialog asks for a reason, which is recorded in the audit. */
   readonly reason: 'required' | 'optional' | 'none';
   /** True if the change cannot be undone. */
   readonly danger?: boolean;
@@ -33,7 +34,7 @@ export interface ActionButtonProps {
    */
   readonly run: (reason: string) => Promise<unknown>;
   /** A message after the change, for pages that do not show its effect. */
-  readonly said?: string;
+  readonly successMessage?: string;
   /** Called when the dialog opens, to reset the fields in `about`. */
   readonly onOpen?: () => void;
 }
@@ -41,7 +42,7 @@ export interface ActionButtonProps {
 export function ActionButton(props: ActionButtonProps) {
   const { role, label, danger = false, button, onOpen } = props;
   const [open, setOpen] = useState(false);
-  const keepFocus = useFocusAfterRemoval();
+  const noteChange = useFocusAfterRemoval();
   if (!useHasRole(role)) return null;
   const show = () => {
     onOpen?.();
@@ -52,7 +53,7 @@ export function ActionButton(props: ActionButtonProps) {
       <Button {...button} danger={danger} onClick={show}>
         {label}
       </Button>
-      <ActionDialog {...props} open={open} close={() => setOpen(false)} done={keepFocus} />
+      <ActionDialog {...props} open={open} close={() => setOpen(false)} onChanged={noteChange} />
     </>
   );
 }
@@ -60,47 +61,47 @@ export function ActionButton(props: ActionButtonProps) {
 interface DialogProps extends ActionButtonProps {
   readonly open: boolean;
   readonly close: () => void;
-  readonly done: () => void;
+  readonly onChanged: () => void;
 }
 
-function ActionDialog({ open, close, done, ...action }: DialogProps) {
+function ActionDialog({ open, close, onChanged, ...action }: DialogProps) {
   const { label, title, about, danger = false, ready = true, run } = action;
   const { actions } = useTexts();
   const [reason, setReason] = useState('');
-  const [isMissing, setMissing] = useState(false);
+  const [isReasonMissing, setReasonMissing] = useState(false);
   const field = useRef<TextAreaRef>(null);
   const queries = useQueryClient();
   const { message } = App.useApp();
   const change = useMutation({
     mutationFn: () => run(reason.trim()),
     onSuccess: () => {
-      done();
+      onChanged();
       close();
-      if (action.said !== undefined) message.success(action.said);
+      if (action.successMessage !== undefined) message.success(action.successMessage);
       return queries.invalidateQueries();
     },
   });
   const confirm = () => {
     const missing = action.reason === 'required' && reason.trim() === '';
-    setMissing(missing);
+    setReasonMissing(missing);
     if (missing) field.current?.focus();
     else change.mutate();
   };
   const clear = () => {
     setReason('');
-    setMissing(false);
+    setReasonMissing(false);
     change.reset();
   };
   // If the change cannot be undone, the Enter key alone must not confirm it, so the focus is on Cancel.
-  const first = action.reason === 'none' ? (danger ? 'cancel' : 'ok') : 'reason';
+  const initialFocus = action.reason === 'none' ? (danger ? 'cancel' : 'ok') : 'reason';
   return (
     <Modal
       open={open}
       title={title}
       okText={label}
       cancelText={actions.cancel}
-      okButtonProps={{ danger, disabled: !ready, autoFocus: first === 'ok' }}
-      cancelButtonProps={{ disabled: change.isPending, autoFocus: first === 'cancel' }}
+      okButtonProps={{ danger, disabled: !ready, autoFocus: initialFocus === 'ok' }}
+      cancelButtonProps={{ disabled: change.isPending, autoFocus: initialFocus === 'cancel' }}
       confirmLoading={change.isPending}
       closable={!change.isPending}
       keyboard={!change.isPending}
@@ -116,7 +117,7 @@ function ActionDialog({ open, close, done, ...action }: DialogProps) {
           <ReasonField
             ref={field}
             required={action.reason === 'required'}
-            isMissing={isMissing}
+            isReasonMissing={isReasonMissing}
             value={reason}
             onChange={setReason}
           />
@@ -130,12 +131,12 @@ function ActionDialog({ open, close, done, ...action }: DialogProps) {
 interface ReasonProps {
   readonly ref: Ref<TextAreaRef>;
   readonly required: boolean;
-  readonly isMissing: boolean;
+  readonly isReasonMissing: boolean;
   readonly value: string;
   readonly onChange: (reason: string) => void;
 }
 
-function ReasonField({ ref, required, isMissing, value, onChange }: ReasonProps) {
+function ReasonField({ ref, required, isReasonMissing, value, onChange }: ReasonProps) {
   const { actions } = useTexts();
   const id = useId();
   return (
@@ -148,14 +149,14 @@ function ReasonField({ ref, required, isMissing, value, onChange }: ReasonProps)
         autoSize={{ minRows: 2, maxRows: 6 }}
         maxLength={REASON_LENGTH_MAX}
         required={required}
-        aria-invalid={isMissing}
+        aria-invalid={isReasonMissing}
         aria-describedby={`${id}-hint`}
-        {...(isMissing ? { status: 'error' } : {})}
+        {...(isReasonMissing ? { status: 'error' } : {})}
         value={value}
         onChange={(event) => onChange(event.target.value)}
       />
       <div id={`${id}-hint`} className="soft">
-        {isMissing ? <span role="alert">{actions.reasonMissing}</span> : actions.reasonHint}
+        {isReasonMissing ? <span role="alert">{actions.reasonMissing}</span> : actions.reasonHint}
       </div>
     </div>
   );
@@ -164,12 +165,14 @@ function ReasonField({ ref, required, isMissing, value, onChange }: ReasonProps)
 /**
  * After some changes, the button that had the focus no longer exists. The focus then moves to the page's content, not
  * to the top of the window.
+ * @returns a function to call after a successful change
  */
 function useFocusAfterRemoval(): () => void {
-  const isDone = useRef(false);
+  const hasChanged = useRef(false);
   useEffect(
+    // This effect has only a clean-up, which runs when the button is removed.
     () => () => {
-      if (!isDone.current) return;
+      if (!hasChanged.current) return;
       setTimeout(() => {
         const { activeElement, body } = document;
         if (activeElement === null || activeElement === body)
@@ -179,6 +182,6 @@ function useFocusAfterRemoval(): () => void {
     [],
   );
   return () => {
-    isDone.current = true;
+    hasChanged.current = true;
   };
 }

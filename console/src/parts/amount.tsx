@@ -1,6 +1,6 @@
 import { useFormats } from '../formats.ts';
 
-/** An amount of money. In a column, the digits are aligned. */
+/** An amount of money, or a dash for null. In a column, the digits are aligned. */
 export function Amount({ value, strong = false }: { value: string | null; strong?: boolean }) {
   const formats = useFormats();
   if (value === null) return <span className="figure">–</span>;
@@ -9,7 +9,7 @@ export function Amount({ value, strong = false }: { value: string | null; strong
 }
 
 /** A number of bills, always together with their amount of money. */
-export function Share({ bills, amount }: { bills: number; amount: string }) {
+export function AmountWithCount({ bills, amount }: { bills: number; amount: string }) {
   const formats = useFormats();
   return (
     <span className="figure">

@@ -26,12 +26,12 @@ export function VerifyAllButton({ choice }: { choice: BillChoice }) {
   const open = useOpenAction();
   const preview = useMutation({ ...previewBulkVerificationMutation(), onSuccess: open });
   if (!useHasRole('clerk')) return null;
-  const isChosen = Object.values(choice).some((value) => value !== undefined);
+  const hasFilter = Object.values(choice).some((value) => value !== undefined);
   return (
     <>
       <Tooltip title={bulk.verifyAllHint}>
         <Button
-          disabled={!isChosen}
+          disabled={!hasFilter}
           loading={preview.isPending}
           onClick={() => preview.mutate({ body: choice })}
         >
@@ -44,6 +44,7 @@ export function VerifyAllButton({ choice }: { choice: BillChoice }) {
 }
 
 interface RetryProps extends Pick<ButtonProps, 'size' | 'type'> {
+  /** Selects the failed work, for example that of one push. */
   readonly choice: FailedWork;
   readonly label?: string;
 }

@@ -1,14 +1,15 @@
+/** The state of a bulk action as a coloured tag. */
 import type { BulkActionState } from '../texts/codes.ts';
 import { useTexts } from '../texts/language.ts';
 import { StateTag, type Tone } from './state-tag.tsx';
 
 const TONES: Readonly<Record<BulkActionState, Tone>> = {
-  PREVIEW: 'calm',
-  RUNNING: 'calm',
+  PREVIEW: 'neutral',
+  RUNNING: 'neutral',
   STOPPING: 'warn',
   STOPPED: 'warn',
   DONE: 'good',
-  CANCELLED: 'calm',
+  CANCELLED: 'neutral',
   FAILED: 'bad',
 };
 

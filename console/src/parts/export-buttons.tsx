@@ -1,6 +1,6 @@
 import { DownloadOutlined } from '@ant-design/icons';
 import { Button } from 'antd';
-import { useSpeech } from '../texts/language.ts';
+import { useLanguage } from '../texts/language.ts';
 
 interface ExportProps {
   /** Path of the list below /admin/api/v1. */
@@ -10,12 +10,12 @@ interface ExportProps {
 
 /** Buttons that download the whole filtered list as a file, in the language of the page. */
 export function ExportButtons({ list, filters }: ExportProps) {
-  const { language, texts } = useSpeech();
+  const { language, texts } = useLanguage();
   const address = (format: 'xlsx' | 'csv') => {
-    const given = Object.entries(filters).filter(
+    const activeFilters = Object.entries(filters).filter(
       (entry): entry is [string, string] => entry[1] !== undefined,
     );
-    const query = new URLSearchParams([...given, ['format', format], ['lang', language]]);
+    const query = new URLSearchParams([...activeFilters, ['format', format], ['lang', language]]);
     return `/admin/api/v1/${list}?${query}`;
   };
   return (

@@ -15,6 +15,7 @@ import { Refusal } from './refusal.tsx';
 /** The largest page of partners that the server returns. */
 const PARTNERS_AT_ONCE = 200;
 
+/** `value` is undefined while the filter is not set. `onChange(null)` removes the filter. */
 interface FieldProps {
   readonly value: string | undefined;
   readonly onChange: (value: string | null) => void;
@@ -39,25 +40,26 @@ export function PartnerField({ value, onChange }: FieldProps) {
   const { filters } = useTexts();
   const [typed, setTyped] = useState('');
   const search = useDeferredValue(typed.trim());
-  const first = useQuery({
+  const firstPage = useQuery({
     ...listPartnersOptions({ query: { limit: PARTNERS_AT_ONCE } }),
     staleTime: 60_000,
   });
-  const isLong = first.data?.nextCursor != null;
-  const found = useQuery({
+  const hasMorePages = firstPage.data?.nextCursor != null;
+  const searchResult = useQuery({
     ...listPartnersOptions({ query: { limit: PARTNERS_AT_ONCE, search } }),
-    enabled: isLong && search !== '',
+    enabled: hasMorePages && search !== '',
   });
-  const isListed = first.data?.items.some((partner) => partner.partnerOrgId === value) ?? true;
+  const isOnFirstPage = firstPage.data?.items.some((partner) => partner.partnerOrgId === value) ?? true;
+  // The selected partner may be on a later page. It is then loaded by itself, to show its name.
   const chosen = useQuery({
     ...showPartnerOptions({ path: { partnerOrgId: value ?? '' } }),
-    enabled: value !== undefined && !isListed,
+    enabled: value !== undefined && !isOnFirstPage,
   });
   const partners = new Map(
     [
       ...(chosen.data === undefined ? [] : [chosen.data]),
-      ...(first.data?.items ?? []),
-      ...(found.data?.items ?? []),
+      ...(firstPage.data?.items ?? []),
+      ...(searchResult.data?.items ?? []),
     ].map((partner) => [partner.partnerOrgId, partner]),
   );
   return (
@@ -66,9 +68,9 @@ export function PartnerField({ value, onChange }: FieldProps) {
       allowClear
       aria-label={filters.partner}
       placeholder={filters.partner}
-      loading={first.isPending || found.isFetching}
+      loading={firstPage.isPending || searchResult.isFetching}
       value={value ?? null}
-      onChange={(chosen) => onChange(chosen ?? null)}
+      onChange={(next) => onChange(next ?? null)}
       options={[...partners.values()].map(({ partnerOrgId, name, orgCode }) => ({
         value: partnerOrgId,
         label: name,
@@ -91,7 +93,7 @@ export function ChoiceField({ value, onChange, label, choices }: ChoiceProps) {
       aria-label={label}
       placeholder={label}
       value={value ?? null}
-      onChange={(chosen) => onChange(chosen ?? null)}
+      onChange={(next) => onChange(next ?? null)}
       options={Object.entries(choices).map(([key, text]) => ({ value: key, label: text }))}
       style={{ width: 170 }}
     />
@@ -112,12 +114,12 @@ export function StationsField({ value, onChange }: FieldProps) {
   });
   const create = useMutation({
     ...createStationSelectionMutation(),
-    onSuccess: (made) => {
-      onChange(made.stationSelection);
+    onSuccess: (created) => {
+      onChange(created.stationSelection);
       setOpen(false);
     },
   });
-  const unknown = selection.data?.unknown ?? [];
+  const unknownNumbers = selection.data?.unknown ?? [];
   return (
     <>
       <Button onClick={() => setOpen(true)}>{filters.pasteStations}</Button>
@@ -126,9 +128,9 @@ export function StationsField({ value, onChange }: FieldProps) {
           {filters.stationsChosen(selection.data?.stations ?? 0)}
         </Tag>
       )}
-      {unknown.length === 0 ? null : (
+      {unknownNumbers.length === 0 ? null : (
         <Typography.Text type="warning" style={{ alignSelf: 'center' }}>
-          {filters.stationsUnknown(unknown.length, unknown.slice(0, 10).join(', '))}
+          {filters.stationsUnknown(unknownNumbers.length, unknownNumbers.slice(0, 10).join(', '))}
         </Typography.Text>
       )}
       <Modal

@@ -6,7 +6,7 @@ import { showInspectionOptions, startInspection } from '../api/client.ts';
 import { useTexts } from '../texts/language.ts';
 import { ActionButton } from './action-button.tsx';
 
-const WATCH_MS = 500;
+const REFRESH_MS = 500;
 
 export function InspectButton({ onStart }: { onStart: (runId: string) => void }) {
   const { inspection: words } = useTexts();
@@ -18,6 +18,7 @@ export function InspectButton({ onStart }: { onStart: (runId: string) => void })
       about={words.startAbout}
       reason="none"
       run={async () => {
+        // With this header, the server answers at once and inspects in the background.
         const { data } = await startInspection({ body: {}, headers: { Prefer: 'respond-async' } });
         if (data !== undefined) onStart(data.runId);
       }}
@@ -30,7 +31,7 @@ export function InspectionProgress({ runId, onEnd }: { runId: string; onEnd: () 
   const queries = useQueryClient();
   const { data } = useQuery({
     ...showInspectionOptions({ path: { runId } }),
-    refetchInterval: WATCH_MS,
+    refetchInterval: REFRESH_MS,
     staleTime: 0,
   });
   const hasEnded = (data?.endedTime ?? null) !== null;

@@ -8,10 +8,11 @@ interface LinkButtonProps extends Pick<ButtonProps, 'type' | 'size' | 'icon'> {
 }
 
 /** A link to another page of the console that looks like a button. */
-export function LinkButton({ to, children, ...looks }: LinkButtonProps) {
+export function LinkButton({ to, children, ...appearance }: LinkButtonProps) {
+  // Navigates without reloading the page. Its type expects the event of a link, which a Button with `href` is.
   const follow = useLinkClickHandler(to);
   return (
-    <Button {...looks} href={useHref(to)} onClick={(event) => follow(event as never)}>
+    <Button {...appearance} href={useHref(to)} onClick={(event) => follow(event as never)}>
       {children}
     </Button>
   );

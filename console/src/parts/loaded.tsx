@@ -24,15 +24,16 @@ export function Loaded<Answer>({ query, children }: LoadedProps<Answer>) {
 export function LoadingFailed({ error, retry }: { error: unknown; retry: () => unknown }) {
   const { states } = useTexts();
   const refused = error instanceof RefusedError ? error : null;
+  const isClientError = refused !== null && refused.status < 500;
   const traceId = refused?.traceId ?? null;
   return (
     <Alert
       type="error"
       showIcon
-      title={refused !== null && refused.status < 500 ? refused.title : states.failed}
+      title={isClientError ? refused.title : states.failed}
       description={
         <>
-          <div>{refused === null || refused.status >= 500 ? states.away : refused.message}</div>
+          <div>{isClientError ? refused.message : states.unavailable}</div>
           {traceId === null ? null : <small>{states.traceId(traceId)}</small>}
         </>
       }

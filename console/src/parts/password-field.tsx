@@ -1,3 +1,4 @@
+/** A password field of a dialog. For a new password, it shows the requirements. */
 import { Input } from 'antd';
 import { useTexts } from '../texts/language.ts';
 import { Field } from './field.tsx';

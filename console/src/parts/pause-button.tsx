@@ -1,5 +1,6 @@
 /** Pauses or resumes a partner or a stage, with a reason. People without the role do not see it. */
 import { pausePartner, pauseStage, resumePartner, resumeStage, type StageName } from '../api/client.ts';
+import { optionalReason } from '../api/optional-reason.ts';
 import { useTexts } from '../texts/language.ts';
 import { ActionButton } from './action-button.tsx';
 
@@ -8,15 +9,16 @@ export type Pausable =
   | { readonly stage: StageName };
 
 interface PauseButtonProps {
-  readonly of: Pausable;
+  readonly target: Pausable;
+  /** The current state. If it is true, the button resumes. */
   readonly paused: boolean;
   readonly size?: 'small';
 }
 
-export function PauseButton({ of, paused, size }: PauseButtonProps) {
+export function PauseButton({ target, paused, size }: PauseButtonProps) {
   const { pauses: words, stage: nameOf } = useTexts();
-  const isPartner = 'partnerOrgId' in of;
-  const name = isPartner ? of.partnerName : nameOf(of.stage);
+  const isPartner = 'partnerOrgId' in target;
+  const name = isPartner ? target.partnerName : nameOf(target.stage);
   const common = { role: 'operator', button: size === undefined ? {} : { size } } as const;
   if (paused)
     return (
@@ -26,7 +28,7 @@ export function PauseButton({ of, paused, size }: PauseButtonProps) {
         title={isPartner ? words.resumePartner(name) : words.resumeStage(name)}
         about={words.resumeAbout}
         reason="optional"
-        run={(reason) => change(of, false, reason)}
+        run={(reason) => setPaused(target, false, reason)}
       />
     );
   return (
@@ -36,17 +38,17 @@ export function PauseButton({ of, paused, size }: PauseButtonProps) {
       title={isPartner ? words.pausePartner(name) : words.pauseStage(name)}
       about={isPartner ? words.pausePartnerAbout : words.pauseStageAbout}
       reason="required"
-      run={(reason) => change(of, true, reason)}
+      run={(reason) => setPaused(target, true, reason)}
     />
   );
 }
 
-function change(of: Pausable, paused: boolean, reason: string): Promise<unknown> {
-  const body = reason === '' ? {} : { reason };
-  if ('partnerOrgId' in of) {
-    const path = { partnerOrgId: of.partnerOrgId };
+function setPaused(target: Pausable, paused: boolean, reason: string): Promise<unknown> {
+  const body = optionalReason(reason);
+  if ('partnerOrgId' in target) {
+    const path = { partnerOrgId: target.partnerOrgId };
     return paused ? pausePartner({ path, body }) : resumePartner({ path, body });
   }
-  const path = { name: of.stage };
+  const path = { name: target.stage };
   return paused ? pauseStage({ path, body }) : resumeStage({ path, body });
 }

@@ -1,4 +1,8 @@
-/** Shows the pauses that affect a page: since when, by whom and why, with a button to resume. */
+/**
+ * Shows the pauses that affect a page: since when, by whom and why, with a button to resume.
+ *
+ * A pause is either of one stage (its `partnerOrgId` is null) or of one partner (its `stage` is null).
+ */
 import { useQuery } from '@tanstack/react-query';
 import { Alert } from 'antd';
 import type { ReactNode } from 'react';
@@ -30,12 +34,12 @@ interface PauseNoticeProps {
 
 export function PauseNotice({ partnerOrgId, stages }: PauseNoticeProps) {
   const { data } = useQuery({ ...listPausesOptions(), refetchInterval: REFRESH_MS });
-  const concerned = data?.items.filter((pause) =>
+  const relevant = data?.items.filter((pause) =>
     pause.stage === null
       ? partnerOrgId === undefined || pause.partnerOrgId === partnerOrgId
       : (stages?.includes(pause.stage) ?? true),
   );
-  return <Pauses pauses={concerned ?? []} />;
+  return <Pauses pauses={relevant ?? []} />;
 }
 
 /** @param about what the pause means for the page */
@@ -50,7 +54,7 @@ function PauseAlert({ pause, about }: { pause: CurrentPause; about: ReactNode })
   const formats = useFormats();
   const since = formats.time(pause.since);
   const partnerName = pause.partnerName ?? pause.partnerOrgId ?? '';
-  const of =
+  const target =
     pause.stage === null ? { partnerOrgId: pause.partnerOrgId ?? '', partnerName } : { stage: pause.stage };
   const title =
     pause.stage === null
@@ -66,7 +70,7 @@ function PauseAlert({ pause, about }: { pause: CurrentPause; about: ReactNode })
         </>
       }
       description={about}
-      action={<PauseButton of={of} paused size="small" />}
+      action={<PauseButton target={target} paused size="small" />}
     />
   );
 }

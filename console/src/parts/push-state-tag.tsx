@@ -4,7 +4,7 @@ import { useTexts } from '../texts/language.ts';
 import { StateTag, type Tone } from './state-tag.tsx';
 
 const TONES: Readonly<Record<PushState, Tone>> = {
-  IN_PROGRESS: 'calm',
+  IN_PROGRESS: 'neutral',
   COMPLETE: 'good',
   COMPLETE_WITH_EXCEPTIONS: 'warn',
 };
@@ -14,13 +14,13 @@ interface ShownPush {
   readonly isStale: boolean;
 }
 
-export function usePushWord(): (push: ShownPush) => string {
+export function usePushStateText(): (push: ShownPush) => string {
   const { places, pushStates } = useTexts();
   return ({ state, isStale }) => (state === 'COMPLETE' && isStale ? places.STALE : pushStates[state]);
 }
 
 export function PushStateTag({ push }: { push: ShownPush }) {
-  const word = usePushWord();
+  const word = usePushStateText();
   const { state, isStale } = push;
-  return <StateTag tone={state === 'COMPLETE' && isStale ? 'calm' : TONES[state]}>{word(push)}</StateTag>;
+  return <StateTag tone={state === 'COMPLETE' && isStale ? 'neutral' : TONES[state]}>{word(push)}</StateTag>;
 }

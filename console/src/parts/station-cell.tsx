@@ -2,10 +2,12 @@ import { Link } from 'react-router';
 import { stationPath } from '../links.ts';
 
 interface StationCellProps {
+  /** The id of the station mapping. Without a mapping, there is no page to link to. */
   readonly stationId: string | null;
   readonly householdName: string | null;
   readonly partnerStationNo: string | null;
   readonly platformStationNo?: string | null;
+  /** The month that the link opens. */
   readonly month?: string;
 }
 

@@ -1,6 +1,13 @@
-/** The buttons that an operator has for a task in its current state: retry, stop, resume or cancel. */
+/**
+ * The buttons that an operator has for a task in its current state: retry, stop, resume or cancel.
+ *
+ * A stop is temporary and does not change the task's `status`; it is stored as its `activation`. The server says
+ * whether a cancelled task can be resumed (`canResume`), and why a task cannot be cancelled (`cannotCancel`, else
+ * null).
+ */
 import { Flex } from 'antd';
 import { cancelTask, type ListedTask, resumeTask, runTasks, stopTask } from '../api/client.ts';
+import { optionalReason } from '../api/optional-reason.ts';
 import { useTexts } from '../texts/language.ts';
 import { ActionButton } from './action-button.tsx';
 
@@ -13,9 +20,9 @@ export function TaskActions({ task }: { task: ListedTask }) {
   const isCancelled = status === 'CANCELLED';
   const isStopped = activation === 'STOPPED';
   const isForSnapshots = stage === 'bill-snapshot';
-  const goesOn = status !== 'FAILED' || task.retryCount < task.maxRetryCount;
+  const runsByItself = status !== 'FAILED' || task.retryCount < task.maxRetryCount;
   const retry = async (reason: string) => {
-    const body = { stage: stage as never, taskCode, ...(reason === '' ? {} : { reason }) };
+    const body = { stage: stage as never, taskCode, ...optionalReason(reason) };
     const { data } = await runTasks({ body });
     const skipped = data?.items.find(({ outcome }) => outcome === 'SKIPPED');
     if (skipped !== undefined) throw new Error(words.skipped + (skipped.reason ?? ''));
@@ -29,7 +36,7 @@ export function TaskActions({ task }: { task: ListedTask }) {
           title={words.retryTitle}
           about={words.retryAbout}
           reason="optional"
-          said={words.retried}
+          successMessage={words.retried}
           run={retry}
         />
       ) : null}
@@ -37,18 +44,18 @@ export function TaskActions({ task }: { task: ListedTask }) {
         <ActionButton
           {...common}
           label={words.resume}
-          said={actions.done(words.resume)}
+          successMessage={actions.done(words.resume)}
           title={words.resumeTitle}
           about={isCancelled ? words.resumeCancelledAbout : words.resumeAbout}
           reason="none"
           run={() => resumeTask({ path, body: {} })}
         />
       ) : null}
-      {goesOn && !isStopped && !isCancelled ? (
+      {runsByItself && !isStopped && !isCancelled ? (
         <ActionButton
           {...common}
           label={words.stop}
-          said={actions.done(words.stop)}
+          successMessage={actions.done(words.stop)}
           title={words.stopTitle}
           about={words.stopAbout}
           reason="none"
@@ -60,7 +67,7 @@ export function TaskActions({ task }: { task: ListedTask }) {
           {...common}
           danger
           label={words.cancel}
-          said={actions.done(words.cancel)}
+          successMessage={actions.done(words.cancel)}
           title={words.cancelTitle}
           about={isForSnapshots ? words.cancelSnapshotsAbout : words.cancelAbout}
           reason="required"

@@ -1,4 +1,6 @@
+/** Chooses the bill months of a payment, from the last three years. */
 import { Select } from 'antd';
+import { addMonths } from '../../../src/domain/month.ts';
 import { useFormats } from '../formats.ts';
 import { useTexts } from '../texts/language.ts';
 
@@ -29,8 +31,5 @@ export function MonthsField({ value, newest, onChange }: MonthsProps) {
 }
 
 function monthsUpTo(newest: string): string[] {
-  const [year = 0, month = 1] = newest.split('-').map(Number);
-  return Array.from({ length: MONTHS_SHOWN }, (_, back) =>
-    new Date(Date.UTC(year, month - 1 - back)).toISOString().slice(0, 7),
-  );
+  return Array.from({ length: MONTHS_SHOWN }, (_, monthsBack) => addMonths(newest, -monthsBack));
 }

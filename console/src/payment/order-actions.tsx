@@ -46,8 +46,9 @@ function Revise({ order }: { order: PaymentOrderDetail }) {
     },
     onSuccess: (sessionId) => navigate(`${sessionPath(sessionId)}?view=selected`),
   });
-  if (order.currentPublishVersion === null || order.openSessionId !== null || order.months.length === 0)
-    return null;
+  const isPublished = order.currentPublishVersion !== null;
+  const isBeingChanged = order.openSessionId !== null;
+  if (!isPublished || isBeingChanged || order.months.length === 0) return null;
   const isOwn = me?.name === order.creatorUserId;
   return (
     <ActionButton
@@ -62,6 +63,7 @@ function Revise({ order }: { order: PaymentOrderDetail }) {
   );
 }
 
+/** Makes another clerk responsible for the order. `creatorUserId` is the name of the responsible clerk. */
 function HandOver({ order }: { order: PaymentOrderDetail }) {
   const { payments } = useTexts();
   const { order: words } = payments;
@@ -100,6 +102,7 @@ function HandOver({ order }: { order: PaymentOrderDetail }) {
   );
 }
 
+/** An order can be voided only as long as nothing is paid. */
 function Void({ order }: { order: PaymentOrderDetail }) {
   const { payments } = useTexts();
   const { order: words } = payments;

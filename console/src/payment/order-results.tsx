@@ -7,6 +7,7 @@ import {
   takeAuditResult,
   takePaymentResults,
 } from '../api/client.ts';
+import { optionalReason } from '../api/optional-reason.ts';
 import { useFormats } from '../formats.ts';
 import { ActionButton } from '../parts/action-button.tsx';
 import { Field } from '../parts/field.tsx';
@@ -20,23 +21,24 @@ interface ResultsProps {
   readonly versionId: string;
   /** The bills that the user has ticked. */
   readonly bills: readonly PaymentOrderBill[];
-  readonly done: () => void;
+  readonly onSaved: () => void;
 }
 
 type AuditChoice = 'APPROVED' | 'REJECTED';
 
 /** Each result has its own id, so that the server counts a repeated request only once. */
-const newEvent = () => `console-${crypto.getRandomValues(new Uint32Array(4)).join('-')}`;
+const newEventId = () => `console-${crypto.getRandomValues(new Uint32Array(4)).join('-')}`;
 
-export function AuditResult({ order, versionId, bills, done }: ResultsProps) {
+/** Approves or rejects the whole order. With an approval, the ticked bills are unqualified and leave the order. */
+export function AuditResult({ order, versionId, bills, onSaved }: ResultsProps) {
   const { payments } = useTexts();
   const { order: words } = payments;
   const formats = useFormats();
   // No result is preselected: the auditor must decide.
   const [result, setResult] = useState<AuditChoice | null>(null);
-  const [why, setWhy] = useState('');
+  const [unqualifiedReason, setUnqualifiedReason] = useState('');
   const [eventId, setEventId] = useState('');
-  const isOwn = useHasSubmitted(order);
+  const hasSubmitted = useHasSubmitted(order);
   if (order.auditStatus !== 'PENDING') return null;
   const unqualified = result === 'APPROVED' ? bills : [];
   return (
@@ -45,24 +47,27 @@ export function AuditResult({ order, versionId, bills, done }: ResultsProps) {
       label={words.audit}
       title={words.auditTitle}
       reason={result === 'REJECTED' ? 'required' : 'none'}
-      button={{ type: 'primary', disabled: isOwn }}
-      ready={result !== null && (unqualified.length === 0 || why.trim() !== '')}
+      button={{ type: 'primary', disabled: hasSubmitted }}
+      ready={result !== null && (unqualified.length === 0 || unqualifiedReason.trim() !== '')}
       onOpen={() => {
         setResult(null);
-        setWhy('');
-        setEventId(newEvent());
+        setUnqualifiedReason('');
+        setEventId(newEventId());
       }}
       run={async (reason) => {
-        const unqualifiedBills = unqualified.map(({ orderBillId }) => ({ orderBillId, reason: why.trim() }));
+        const unqualifiedBills = unqualified.map(({ orderBillId }) => ({
+          orderBillId,
+          reason: unqualifiedReason.trim(),
+        }));
         const body = {
           eventId,
           paymentOrderVersionId: versionId,
           result: result!,
           unqualifiedBills,
-          ...(reason === '' ? {} : { reason }),
+          ...optionalReason(reason),
         };
         await takeAuditResult({ path: { id: order.id }, body });
-        done();
+        onSaved();
       }}
       about={
         <Flex vertical gap={12}>
@@ -84,8 +89,8 @@ export function AuditResult({ order, versionId, bills, done }: ResultsProps) {
                 <Input
                   {...attributes}
                   maxLength={255}
-                  value={why}
-                  onChange={(event) => setWhy(event.target.value)}
+                  value={unqualifiedReason}
+                  onChange={(event) => setUnqualifiedReason(event.target.value)}
                 />
               )}
             </Field>
@@ -102,6 +107,7 @@ export function useHasSubmitted({ submittedBy }: PaymentOrderDetail): boolean {
   return me !== undefined && submittedBy.includes(me.name);
 }
 
+/** The user's input for one bill. */
 interface Entry {
   readonly eventId: string;
   readonly outcome: 'PAID' | 'FAILED';
@@ -110,14 +116,15 @@ interface Entry {
   readonly reason: string;
 }
 
-const AMOUNT = /^[0-9]{1,16}(\.[0-9]{1,2})?$/;
+const AMOUNT_PATTERN = /^[0-9]{1,16}(\.[0-9]{1,2})?$/;
 
-export function PaymentResults({ order, versionId, bills, done }: ResultsProps) {
+export function PaymentResults({ order, versionId, bills, onSaved }: ResultsProps) {
   const { payments } = useTexts();
   const { order: words } = payments;
   const formats = useFormats();
   const [date, setDate] = useState(nowInShanghai());
   const [entries, setEntries] = useState<Readonly<Record<string, Entry>>>({});
+  // The default is used only before the dialog opens. Opening it creates an entry with an id for each bill.
   const entryOf = (bill: PaymentOrderBill): Entry =>
     entries[bill.orderBillId] ?? { eventId: '', outcome: 'PAID', amount: bill.amount, reason: '' };
   const change = (bill: PaymentOrderBill, changed: Partial<Entry>) =>
@@ -131,7 +138,7 @@ export function PaymentResults({ order, versionId, bills, done }: ResultsProps) 
           outcome,
           orderBillId,
           failedTime: instantOf(date),
-          ...(reason.trim() === '' ? {} : { reason: reason.trim() }),
+          ...optionalReason(reason.trim()),
         }
       : { eventId, outcome, orderBillId, amount, paidTime: instantOf(date) };
   });
@@ -142,14 +149,16 @@ export function PaymentResults({ order, versionId, bills, done }: ResultsProps) 
       title={words.resultsTitle}
       reason="none"
       button={{ type: 'primary', disabled: bills.length === 0 }}
-      ready={bills.every((bill) => entryOf(bill).outcome === 'FAILED' || AMOUNT.test(entryOf(bill).amount))}
+      ready={bills.every(
+        (bill) => entryOf(bill).outcome === 'FAILED' || AMOUNT_PATTERN.test(entryOf(bill).amount),
+      )}
       onOpen={() => {
         setDate(nowInShanghai());
         setEntries(
           Object.fromEntries(
             bills.map(({ orderBillId, amount }) => [
               orderBillId,
-              { eventId: newEvent(), outcome: 'PAID', amount, reason: '' } satisfies Entry,
+              { eventId: newEventId(), outcome: 'PAID', amount, reason: '' } satisfies Entry,
             ]),
           ),
         );
@@ -159,7 +168,7 @@ export function PaymentResults({ order, versionId, bills, done }: ResultsProps) 
           path: { id: order.id },
           body: { paymentOrderVersionId: versionId, results },
         });
-        done();
+        onSaved();
       }}
       about={
         <Flex vertical gap={12}>

@@ -1,4 +1,9 @@
-/** Says in which state a payment order is, and which step is next. */
+/**
+ * Says in which state a payment order is, and which step is next.
+ *
+ * An order is submitted, audited by a second clerk, and paid. Each bill stays locked until it has a final result, so
+ * `locks.held` is the number of bills that are still open.
+ */
 import { Alert } from 'antd';
 import type { PaymentOrderDetail } from '../api/client.ts';
 import { useFormats } from '../formats.ts';
@@ -11,7 +16,7 @@ export function OrderState({ order }: { order: PaymentOrderDetail }) {
   const { payments } = useTexts();
   const { order: words } = payments;
   const formats = useFormats();
-  const isOwn = useHasSubmitted(order);
+  const hasSubmitted = useHasSubmitted(order);
   if (order.orderStatus === 'VOID') {
     const { held } = order.locks;
     return (
@@ -29,7 +34,12 @@ export function OrderState({ order }: { order: PaymentOrderDetail }) {
     );
   if (order.auditStatus === 'PENDING')
     return (
-      <Alert type="info" showIcon title={words.toAudit} description={isOwn ? words.toAuditByOther : null} />
+      <Alert
+        type="info"
+        showIcon
+        title={words.toAudit}
+        description={hasSubmitted ? words.toAuditByOther : null}
+      />
     );
   if (order.auditStatus === 'REJECTED')
     return (

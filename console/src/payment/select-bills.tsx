@@ -1,4 +1,9 @@
-/** Selects the bills of a payment order. Shows what can be paid, why other bills cannot be paid, and the sum so far. */
+/**
+ * Selects the bills of a payment order. Shows what can be paid, why other bills cannot be paid, and the sum so far.
+ *
+ * The candidates are the partner's bills of the session's months. The selection is stored on the server, so each click
+ * is a request.
+ */
 import {
   useInfiniteQuery,
   useIsMutating,
@@ -40,17 +45,17 @@ const VIEWS = {
 } as const;
 type View = keyof typeof VIEWS;
 
-type Selection = NonNullable<Parameters<typeof selectBills>[0]['body']>;
+type SelectionChange = NonNullable<Parameters<typeof selectBills>[0]['body']>;
 
 /**
  * Changes the selection and reloads the page's data.
- * @param what whether one bill is changed, or all bills of a filter
+ * @param extent whether one bill is changed, or all bills of a filter
  */
-function useSelect(sessionId: string, what: 'one' | 'all') {
+function useSelect(sessionId: string, extent: 'one' | 'all') {
   const queries = useQueryClient();
   return useMutation({
-    mutationKey: ['selection', sessionId, what],
-    mutationFn: (body: Selection) => selectBills({ path: { id: sessionId }, body }),
+    mutationKey: ['selection', sessionId, extent],
+    mutationFn: (body: SelectionChange) => selectBills({ path: { id: sessionId }, body }),
     onSettled: () => queries.invalidateQueries(),
   });
 }
@@ -69,28 +74,30 @@ export function SelectBills({ session }: { session: PaymentSessionDetail }) {
   const { billYearMonth, stationSelection } = filters;
   const maySelect = useMaySelect(session);
   const view = filters.view !== undefined && filters.view in VIEWS ? (filters.view as View) : 'payable';
-  const asked = {
+  const listFilters = {
     ...(billYearMonth === undefined ? {} : { billYearMonth }),
     ...(stationSelection === undefined ? {} : { stationSelection }),
   };
   const path = { id: session.id };
-  const totals = useQuery(showCandidateTotalsOptions({ path, query: asked }));
-  const others = totals.data?.notSelectable.reduce((sum, { bills }) => sum + bills, 0);
+  const totals = useQuery(showCandidateTotalsOptions({ path, query: listFilters }));
+  const notPayableCount = totals.data?.notSelectable.reduce((sum, { bills }) => sum + bills, 0);
   const count = (bills: number | undefined) => (bills === undefined ? '…' : formats.count(bills));
-  const isOthers = useHasRole('clerk') && !maySelect;
+  const belongsToOtherClerk = useHasRole('clerk') && !maySelect;
   return (
     <>
-      {isOthers ? <Alert type="info" showIcon title={words.notYours(session.creatorUserId)} /> : null}
+      {belongsToOtherClerk ? (
+        <Alert type="info" showIcon title={words.notYours(session.creatorUserId)} />
+      ) : null}
       <Preparing missing={session.missingSnapshots} />
-      <Blocked session={session} />
-      <Sum session={session} />
+      <BlockedBills session={session} />
+      <SelectionSummary session={session} />
       <div className="filters">
         <Segmented<View>
           value={view}
           onChange={(next) => change({ view: next })}
           options={[
             { value: 'payable', label: words.payable(count(totals.data?.selectable.bills)) },
-            { value: 'others', label: words.notPayable(count(others)) },
+            { value: 'others', label: words.notPayable(count(notPayableCount)) },
             { value: 'selected', label: words.selected(count(session.selection.chosen)) },
           ]}
         />
@@ -109,19 +116,19 @@ export function SelectBills({ session }: { session: PaymentSessionDetail }) {
       </div>
       {totals.data === undefined || session.missingSnapshots > 0 ? null : (
         <>
-          <Unfinished session={session} bills={totals.data.unfinishedBills} />
+          <UnfinishedBillsWarning session={session} bills={totals.data.unfinishedBills} />
           <NothingPayable session={session} totals={totals.data} />
         </>
       )}
       {view === 'others' ? <Reasons totals={totals.data} /> : null}
-      {view === 'payable' ? <SelectAll session={session} totals={totals.data} filter={asked} /> : null}
-      <Candidates session={session} view={view} filter={asked} />
+      {view === 'payable' ? <SelectAll session={session} totals={totals.data} filter={listFilters} /> : null}
+      <Candidates session={session} view={view} filter={listFilters} />
     </>
   );
 }
 
 /** Without this warning, a clerk who pays all listed bills would think that every household was paid. */
-function Unfinished({ session, bills }: { session: PaymentSessionDetail; bills: number }) {
+function UnfinishedBillsWarning({ session, bills }: { session: PaymentSessionDetail; bills: number }) {
   const { select: words } = useTexts().payments;
   const formats = useFormats();
   if (bills === 0) return null;
@@ -182,7 +189,7 @@ function Preparing({ missing }: { missing: number }) {
 }
 
 /** Lists selected bills that can no longer be paid. They would make the submit fail, or be left out of the order. */
-function Blocked({ session }: { session: PaymentSessionDetail }) {
+function BlockedBills({ session }: { session: PaymentSessionDetail }) {
   const { payments } = useTexts();
   const formats = useFormats();
   const select = useSelect(session.id, 'all');
@@ -227,7 +234,7 @@ function Blocked({ session }: { session: PaymentSessionDetail }) {
 }
 
 /** The number and sum of the selected bills, with the buttons to submit or discard the selection. */
-function Sum({ session }: { session: PaymentSessionDetail }) {
+function SelectionSummary({ session }: { session: PaymentSessionDetail }) {
   const { payments } = useTexts();
   const { select: words, submit } = payments;
   const formats = useFormats();
@@ -244,9 +251,9 @@ function Sum({ session }: { session: PaymentSessionDetail }) {
         <Flex gap={8}>
           <ActionButton
             role="clerk"
-            label={submit.giveUp}
-            title={submit.giveUpTitle}
-            about={submit.giveUpAbout}
+            label={submit.discard}
+            title={submit.discardTitle}
+            about={submit.discardAbout}
             reason="required"
             run={(reason) => cancelSession({ path, body: { reason } })}
           />
@@ -346,7 +353,9 @@ function Candidates({ session, view, filter }: FilteredProps & { readonly view: 
           : [
               {
                 title: '',
-                render: (_: unknown, bill: PaymentCandidate) => <Tick session={session} bill={bill} />,
+                render: (_: unknown, bill: PaymentCandidate) => (
+                  <BillCheckbox session={session} bill={bill} />
+                ),
               },
             ]),
         { title: words.household, render: (_, bill) => <StationCell {...bill} month={bill.billYearMonth} /> },
@@ -375,18 +384,18 @@ function Candidates({ session, view, filter }: FilteredProps & { readonly view: 
   );
 }
 
-function Tick({ session, bill }: { session: PaymentSessionDetail; bill: PaymentCandidate }) {
+function BillCheckbox({ session, bill }: { session: PaymentSessionDetail; bill: PaymentCandidate }) {
   const { payments } = useTexts();
   const select = useSelect(session.id, 'one');
   const maySelect = useMaySelect(session);
   // While all bills of a filter are being selected, the ticks in the list are out of date.
   const isOutdated = useIsMutating({ mutationKey: ['selection', session.id, 'all'] }) > 0;
   // Show the user's click at once, before the list is reloaded.
-  const wanted = select.isPending ? select.variables.change === 'ADD' : bill.chosen;
+  const isChecked = select.isPending ? select.variables.change === 'ADD' : bill.chosen;
   return (
     <Checkbox
       aria-label={payments.select.one(nameOf(bill), bill.billYearMonth)}
-      checked={wanted}
+      checked={isChecked}
       disabled={!maySelect || isOutdated || select.isPending}
       onChange={({ target }) =>
         select.mutate({ change: target.checked ? 'ADD' : 'REMOVE', partnerBillIds: [bill.partnerBillId] })

@@ -47,11 +47,12 @@ const STEP_STATES = {
   CANCELLED: 'wait',
 } as const satisfies Record<BatchStatus, string>;
 
+/** In the status PUBLISHED_LOCK_SYNCING, the order is already published, so the submit cannot be cancelled. */
 function UnderWay({ session }: { session: PaymentSessionDetail }) {
   const { payments } = useTexts();
   const { submit: words } = payments;
   const formats = useFormats();
-  const all = formats.count(session.selection.chosen);
+  const selectedCount = formats.count(session.selection.chosen);
   const phases = session.phases.filter(({ batchPhase }) => batchPhase !== 'LOCK_RELEASE');
   return (
     <Card title={words.running}>
@@ -66,7 +67,7 @@ function UnderWay({ session }: { session: PaymentSessionDetail }) {
             status: STEP_STATES[batchStatus],
             content:
               batchStatus === 'RUNNING'
-                ? words.progress(formats.count(processedCount), all)
+                ? words.progress(formats.count(processedCount), selectedCount)
                 : words.phaseStates[batchStatus],
           }))}
         />
@@ -89,9 +90,10 @@ function UnderWay({ session }: { session: PaymentSessionDetail }) {
 function Failed({ session }: { session: PaymentSessionDetail }) {
   const { payments, reason } = useTexts();
   const { submit: words } = payments;
-  const why = session.failureReason ?? '';
-  const code = why.split(':', 1)[0]!;
-  const known = reason(code);
+  // The reason has the form `CODE: message`. If the code has no translation, the whole reason is shown.
+  const failureReason = session.failureReason ?? '';
+  const code = failureReason.split(':', 1)[0]!;
+  const translated = reason(code);
   return (
     <Alert
       type="error"
@@ -99,7 +101,7 @@ function Failed({ session }: { session: PaymentSessionDetail }) {
       title={words.failed}
       description={
         <>
-          <div>{known === code ? why : known}</div>
+          <div>{translated === code ? failureReason : translated}</div>
           <div>{words.failedNext}</div>
           <Locks session={session} />
         </>
@@ -112,7 +114,7 @@ function Published({ session }: { session: PaymentSessionDetail }) {
   const { payments } = useTexts();
   const { submit: words } = payments;
   const formats = useFormats();
-  const left = session.selection.dropped.reduce((sum, { bills }) => sum + bills, 0);
+  const leftOutCount = session.selection.dropped.reduce((sum, { bills }) => sum + bills, 0);
   return (
     <>
       <Alert
@@ -126,7 +128,9 @@ function Published({ session }: { session: PaymentSessionDetail }) {
           </LinkButton>
         }
       />
-      {left === 0 ? null : <LeftOut session={session} title={words.left(formats.count(left))} />}
+      {leftOutCount === 0 ? null : (
+        <LeftOut session={session} title={words.left(formats.count(leftOutCount))} />
+      )}
     </>
   );
 }

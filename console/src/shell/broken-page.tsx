@@ -1,3 +1,4 @@
+/** The router shows this page if another page throws an error or cannot be loaded. */
 import { Button, Result } from 'antd';
 import { useTexts } from '../texts/language.ts';
 

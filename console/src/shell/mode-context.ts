@@ -1,3 +1,4 @@
+/** Gives components the colour mode (light or dark) and a function that changes it. `application.tsx` provides both. */
 import { createContext, useContext } from 'react';
 import type { Mode } from '../theme.ts';
 

@@ -1,3 +1,4 @@
+/** The page for an address that has no route. */
 import { Button, Result } from 'antd';
 import { Link } from 'react-router';
 import { useTexts } from '../texts/language.ts';

@@ -11,33 +11,36 @@ import { type Found, search } from '../api/client.ts';
 import { findMonth } from '../find-month.ts';
 import { useFormats } from '../formats.ts';
 import { orderPath, partnerPath, pushPath, stationPath } from '../links.ts';
-import { usePushWord } from '../parts/push-state-tag.tsx';
+import { usePushStateText } from '../parts/push-state-tag.tsx';
 import { useTexts } from '../texts/language.ts';
 
-const TYPED_MIN = 1;
-const PAUSE_MS = 200;
+const SEARCH_LENGTH_MIN = 1;
+const DEBOUNCE_MS = 200;
 
 export function SearchBox() {
   const { search: words } = useTexts();
   const [typed, setTyped] = useState('');
   const input = useRef<InputRef>(null);
   const navigate = useNavigate();
-  const asked = useSettled(useDeferredValue(typed.trim()));
+  const searchText = useDebounced(useDeferredValue(typed.trim()));
   const query = useQuery({
-    queryKey: ['search', asked],
-    queryFn: async ({ signal }) => (await search({ body: { text: asked }, signal, throwOnError: true })).data,
-    enabled: asked.length >= TYPED_MIN,
+    queryKey: ['search', searchText],
+    queryFn: async ({ signal }) =>
+      (await search({ body: { text: searchText }, signal, throwOnError: true })).data,
+    enabled: searchText.length >= SEARCH_LENGTH_MIN,
+    // Results are not kept after their search.
     gcTime: 0,
   });
   useSlashKey(() => input.current?.focus());
-  const options = useOptions(query.data, asked);
+  const options = useOptions(query.data, searchText);
+  // The value of an option is the address of its page. When one is chosen, it must not become the text of the box.
   const paths = options.flatMap((group) => group.options.map(({ value }) => value));
   const open = (path: string) => {
     setTyped('');
     input.current?.blur();
     navigate(path);
   };
-  const settled = query.isSuccess && asked === typed.trim();
+  const hasAnswer = query.isSuccess && searchText === typed.trim();
   return (
     <search style={{ flex: 1, maxWidth: 560 }}>
       <AutoComplete
@@ -47,7 +50,7 @@ export function SearchBox() {
         onSelect={(path: string) => open(path)}
         defaultActiveFirstOption
         popupMatchSelectWidth={560}
-        notFoundContent={settled ? words.nothing : null}
+        notFoundContent={hasAnswer ? words.nothing : null}
         style={{ width: '100%' }}
       >
         <Input
@@ -69,19 +72,19 @@ interface Option {
   readonly label: ReactNode;
 }
 
-function useOptions(found: Found | undefined, asked: string): { label: string; options: Option[] }[] {
+function useOptions(found: Found | undefined, searchText: string): { label: string; options: Option[] }[] {
   const { search: words } = useTexts();
-  const pushWord = usePushWord();
+  const pushStateText = usePushStateText();
   const formats = useFormats();
   if (found === undefined) return [];
-  const month = findMonth(asked);
+  const month = findMonth(searchText);
   const groups = [
     {
       label: found.moreStations ? `${words.stations} · ${words.more}` : words.stations,
       options: found.stations.map((station) => ({
         value: stationPath(station.stationId, month),
         label: (
-          <Line
+          <OptionLabel
             main={station.householdName ?? station.partnerStationNo}
             side={`${station.partnerStationNo} · ${station.partnerName ?? ''}`}
           />
@@ -92,7 +95,7 @@ function useOptions(found: Found | undefined, asked: string): { label: string; o
       label: words.partners,
       options: found.partners.map((partner) => ({
         value: partnerPath(partner.partnerOrgId),
-        label: <Line main={partner.name} side={partner.orgCode} />,
+        label: <OptionLabel main={partner.name} side={partner.orgCode} />,
       })),
     },
     {
@@ -100,9 +103,9 @@ function useOptions(found: Found | undefined, asked: string): { label: string; o
       options: found.pushes.map((push) => ({
         value: pushPath(push.pushId),
         label: (
-          <Line
+          <OptionLabel
             main={words.push(push.pushId)}
-            side={`${push.partnerName ?? ''} · ${formats.time(push.acceptedAt)} · ${pushWord(push)}`}
+            side={`${push.partnerName ?? ''} · ${formats.time(push.acceptedAt)} · ${pushStateText(push)}`}
           />
         ),
       })),
@@ -112,7 +115,7 @@ function useOptions(found: Found | undefined, asked: string): { label: string; o
       options: found.paymentOrders.map((order) => ({
         value: orderPath(order.paymentOrderId),
         label: (
-          <Line
+          <OptionLabel
             main={order.orderNo}
             side={`${order.partnerName ?? ''} · ${formats.time(order.createTime)}`}
           />
@@ -123,7 +126,7 @@ function useOptions(found: Found | undefined, asked: string): { label: string; o
   return groups.filter(({ options }) => options.length > 0);
 }
 
-function Line({ main, side }: { main: string; side: string }) {
+function OptionLabel({ main, side }: { main: string; side: string }) {
   return (
     <Flex justify="space-between" gap={16}>
       <span>{main}</span>
@@ -132,14 +135,14 @@ function Line({ main, side }: { main: string; side: string }) {
   );
 }
 
-/** Returns the value once it has not changed for `PAUSE_MS`, so that not every key press starts a search. */
-function useSettled(value: string): string {
-  const [settled, setSettled] = useState(value);
+/** Returns the value once it has not changed for `DEBOUNCE_MS`, so that not every key press starts a search. */
+function useDebounced(value: string): string {
+  const [debounced, setDebounced] = useState(value);
   useEffect(() => {
-    const timer = setTimeout(() => setSettled(value), PAUSE_MS);
+    const timer = setTimeout(() => setDebounced(value), DEBOUNCE_MS);
     return () => clearTimeout(timer);
   }, [value]);
-  return settled;
+  return debounced;
 }
 
 /** The "/" key moves the focus to the search box, unless the user is typing in another field. */

@@ -21,7 +21,7 @@ import { Button, Flex, Tooltip } from 'antd';
 import type { ReactNode } from 'react';
 import { Link, NavLink, Outlet } from 'react-router';
 import type { UserRole } from '../api/client.ts';
-import { useSpeech, useTexts } from '../texts/language.ts';
+import { useLanguage, useTexts } from '../texts/language.ts';
 import type { Texts } from '../texts/zh.ts';
 import { useMe } from '../use-has-role.ts';
 import { useColourMode } from './mode-context.ts';
@@ -95,7 +95,7 @@ function Navigation() {
 }
 
 function Preferences() {
-  const { language, texts, choose } = useSpeech();
+  const { language, texts, choose } = useLanguage();
   const colours = useColourMode();
   const dark = colours.mode === 'dark';
   return (

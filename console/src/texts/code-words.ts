@@ -38,6 +38,7 @@ export function codeWords(language: Language) {
       if (field !== null) return language === 'zh' ? `${field}有误` : `wrong ${field.toLowerCase()}`;
       return reason === undefined ? '' : wordOf(REASON_WORDS)(reason);
     },
+    /** Whether the words for a reason say too little, so that the server's message must be shown too. */
     needsMessage,
     releaseReason: wordOf(RELEASE_REASON_WORDS),
     auditStatus: (code: string | null) => (code === null ? '–' : auditStatus(code)),

@@ -23,6 +23,7 @@ import type {
 } from '../api/client.ts';
 
 export type { ReasonAgainstPayment } from '../api/client.ts';
+/** Who must act next. */
 export type Actor = ApiActor;
 export type BatchPhase = PaymentSessionDetail['phases'][number]['batchPhase'];
 export type BatchStatus = PaymentSessionDetail['phases'][number]['batchStatus'];
@@ -36,14 +37,18 @@ export type PushState = ApiPushState;
 export type SessionStatus = PaymentSession['status'];
 export type TaskStatus = ListedTask['status'];
 export type Verification = ApiVerification;
+/** The state of one month of a station. Each code has a sentence. */
 export type OutcomeCode = MonthOutcome['code'];
 export type Place = PushRow['place'];
+/** The parts by which the list of bills can be filtered. */
 export type BillPart = Exclude<ReceivedPart, 'PROCESSING'>;
+/** A part of a month's received amount, such as PAYABLE or PAID. */
 export type ReceivedPart = Today['parts'][number]['code'];
 export type BulkActionKind = BulkAction['kind'];
 export type BulkActionState = BulkAction['state'];
 export type BulkItemState = BulkActionItems['items'][number]['state'];
 export type LostVerification = NonNullable<PartnerBill['lostVerification']>;
+/** A kind of work that waits for a person, on the start page. */
 export type AttentionCode = Today['attention'][number]['code'];
 
 /** The values in an outcome's sentence. Amounts, times and months are already formatted in the user's language. */

@@ -4,6 +4,7 @@ import { actions } from './en/actions.ts';
 import { approvals } from './en/approvals.ts';
 import { audit } from './en/audit.ts';
 import { bulk } from './en/bulk.ts';
+import { counted } from './en/counted.ts';
 import { findingRules, refreshPartner } from './en/findings.ts';
 import { imports } from './en/imports.ts';
 import { mappingForms } from './en/mappings.ts';
@@ -14,10 +15,8 @@ import { people } from './en/people.ts';
 import type { Texts } from './zh.ts';
 
 const WORDS = codeWords('en');
-const because = (code: string | undefined) => (code === undefined ? '' : `: ${WORDS.reason(code)}`);
-const some = (amount: string | null) => (amount === null ? '' : `, ${amount}`);
-/** "1 bill", "2 bills", "1,204 pushes" */
-const many = (count: string, one: string, more = `${one}s`) => `${count} ${count === '1' ? one : more}`;
+const reasonSuffix = (code: string | undefined) => (code === undefined ? '' : `: ${WORDS.reason(code)}`);
+const amountSuffix = (amount: string | null) => (amount === null ? '' : `, ${amount}`);
 
 /** How the partner's bill compares with our own bill. If they are equal, there is no text. */
 const COMPARED: Readonly<Record<string, (difference: string | undefined) => string>> = {
@@ -47,7 +46,7 @@ export const en: Texts = {
   states: {
     loading: 'Loading…',
     failed: 'This could not be loaded',
-    away: 'Rooftally does not answer at the moment. Please try again soon.',
+    unavailable: 'Rooftally does not answer at the moment. Please try again soon.',
     retry: 'Try again',
     traceId: (id) => `Quote ${id} if you report this`,
     notFound: 'There is no such page',
@@ -103,7 +102,7 @@ export const en: Texts = {
     whereIsIt: 'Where the money is',
     attention: 'Needs somebody',
     allMonths: 'All months',
-    pushes: (count) => many(count, 'push', 'pushes'),
+    pushes: (count) => counted(count, 'push', 'pushes'),
     allDone: 'Nothing needs attention.',
     partners: 'Partners',
     underWay: 'In progress',
@@ -111,7 +110,7 @@ export const en: Texts = {
     paused: 'Paused',
     nothingYet: 'There are no bills for this month yet.',
     noPartners: 'There are no partners yet.',
-    bills: (count) => many(count, 'bill'),
+    bills: (count) => counted(count, 'bill'),
   },
   pushes: {
     title: 'Pushes',
@@ -126,13 +125,14 @@ export const en: Texts = {
   push: {
     title: (partner, id) => `${partner} · Push ${id}`,
     sent: (time) => `Received ${time}`,
-    allThrough: (bills, amount) => `Everything got through: ${many(bills, 'bill')}, ${amount}.`,
-    mostly: (bills, amount) => `Done: ${many(bills, 'bill')} can be selected for payment, ${amount}.`,
+    allThrough: (bills, amount) => `Everything got through: ${counted(bills, 'bill')}, ${amount}.`,
+    doneWithSomeEnded: (bills, amount) =>
+      `Done: ${counted(bills, 'bill')} can be selected for payment, ${amount}.`,
     allStale: 'This push changed no bill: all were older than those that are there.',
     nothingNew: 'Done. This push did not change what is payable.',
-    ended: (bills, amount, why) => `${many(bills, 'bill')} (${amount}): ${why}`,
-    partly: (bills, amount) => `${many(bills, 'bill')} did not get through, ${amount} in total.`,
-    running: (bills) => `In progress: ${many(bills, 'bill')} left.`,
+    ended: (bills, amount, why) => `${counted(bills, 'bill')} (${amount}): ${why}`,
+    partly: (bills, amount) => `${counted(bills, 'bill')} did not get through, ${amount} in total.`,
+    running: (bills) => `In progress: ${counted(bills, 'bill')} left.`,
     funnel: 'Where every bill and every yuan went',
     onTheWay: (bills) => `${bills} in progress`,
     steps: {
@@ -310,6 +310,7 @@ export const en: Texts = {
   imports,
   mappingForms,
   partners,
+  // The sentence for one month of a station. The values in `p` are already formatted.
   outcomes: {
     PAID: (p) => `paid ${p.amount} on ${p.at}`,
     PARTIALLY_PAID: (p) => `paid ${p.amount} on ${p.at}; ${p.remaining} will be in the next payment`,
@@ -323,35 +324,39 @@ export const en: Texts = {
     NOT_PAID_BY_US: (p) => `paid by ${p.partnerName} itself`,
     WAITS_FOR_VERIFICATION: (p) =>
       `${p.amount} received${COMPARED[p.differenceStatus ?? '']?.(p.difference) ?? ''}; waits for our verification`,
-    UNQUALIFIED: (p) => `waits for ${p.partnerName}: the bill was found unqualified${because(p.reason)}`,
+    UNQUALIFIED: (p) => `waits for ${p.partnerName}: the bill was found unqualified${reasonSuffix(p.reason)}`,
     PRE_RENT_NOT_CHECKED: (p) => `${p.amount} received; the deduction is being compared with the pre-rent`,
     PRE_RENT_CHECK_FAILED: () => 'the deductions exceed the pre-rent; finance has to check',
     REFUSED: (p) =>
       `waits for ${p.partnerName}: the push on ${p.at} was refused${p.reason === undefined ? '' : `: ${WORDS.refusal(p)}`}`,
     PROCESSING: (p) => `received on ${p.at}, in progress`,
     PROCESSING_PAUSED: (p) => `received on ${p.at}; processing is paused`,
-    PROCESSING_FAILED: (p) => `received on ${p.at}, but processing failed${because(p.reason)}`,
+    PROCESSING_FAILED: (p) => `received on ${p.at}, but processing failed${reasonSuffix(p.reason)}`,
     MAPPING_INCOMPLETE: () =>
       'received, but its platform station is not known; the mapping must be completed',
     NOT_SENT: (p) => `waits for ${p.partnerName}: no bill has been sent for this month`,
     NOT_DUE_YET: () => 'the month has not ended',
     NOT_EXPECTED: () => 'the station was not active in this month',
   },
+  // The start page's list of work that waits for a person.
   attention: {
-    PAYMENTS_FAILED: (count, amount) => `${many(count, 'bill')} whose payment failed${some(amount)}`,
-    MISSING_STATIONS: (count) => `${many(count, 'station')} without a bill`,
-    PUSHES_WITH_EXCEPTIONS: (count) => `${many(count, 'push', 'pushes')} with bills that did not get through`,
-    MAPPINGS_INCOMPLETE: (count) => `${many(count, 'station')} without a platform station`,
-    BILLS_MISMATCHED: (count, amount) => `${many(count, 'bill')} different from ours${some(amount)}`,
-    BILLS_NOT_VERIFIED: (count, amount) => `${many(count, 'bill')} to verify${some(amount)}`,
+    PAYMENTS_FAILED: (count, amount) =>
+      `${counted(count, 'bill')} whose payment failed${amountSuffix(amount)}`,
+    MISSING_STATIONS: (count) => `${counted(count, 'station')} without a bill`,
+    PUSHES_WITH_EXCEPTIONS: (count) =>
+      `${counted(count, 'push', 'pushes')} with bills that did not get through`,
+    MAPPINGS_INCOMPLETE: (count) => `${counted(count, 'station')} without a platform station`,
+    BILLS_MISMATCHED: (count, amount) =>
+      `${counted(count, 'bill')} different from ours${amountSuffix(amount)}`,
+    BILLS_NOT_VERIFIED: (count, amount) => `${counted(count, 'bill')} to verify${amountSuffix(amount)}`,
     VERIFICATIONS_LOST: (count, amount) =>
-      `${many(count, 'verified bill')} pushed again, to verify once more${some(amount)}`,
-    BILLS_PAYABLE: (count, amount) => `${many(count, 'bill')} to pay${some(amount)}`,
-    BILLS_UNQUALIFIED: (count, amount) => `${many(count, 'unqualified bill')}${some(amount)}`,
-    BILLS_IN_PAYMENT: (count) => `${many(count, 'bill')} waiting for an audit or a payment result`,
-    SUBMITS_FAILED: (count) => many(count, 'failed payment submit'),
-    TASKS_FAILED: (count) => `${many(count, 'failed task')}, for an operator`,
-    INSPECTION_FINDINGS: (count) => `${many(count, 'finding')} of the inspection`,
+      `${counted(count, 'verified bill')} pushed again, to verify once more${amountSuffix(amount)}`,
+    BILLS_PAYABLE: (count, amount) => `${counted(count, 'bill')} to pay${amountSuffix(amount)}`,
+    BILLS_UNQUALIFIED: (count, amount) => `${counted(count, 'unqualified bill')}${amountSuffix(amount)}`,
+    BILLS_IN_PAYMENT: (count) => `${counted(count, 'bill')} waiting for an audit or a payment result`,
+    SUBMITS_FAILED: (count) => counted(count, 'failed payment submit'),
+    TASKS_FAILED: (count) => `${counted(count, 'failed task')}, for an operator`,
+    INSPECTION_FINDINGS: (count) => `${counted(count, 'finding')} of the inspection`,
   },
   ...WORDS,
 };

@@ -4,35 +4,35 @@ import type { Texts } from './zh.ts';
 
 export type Language = 'zh' | 'en';
 
-const KEY = 'rooftally.language';
+const STORAGE_KEY = 'rooftally.language';
 
-export function initialLanguage(): Language {
-  const chosen = localStorage.getItem(KEY);
+export function readLanguage(): Language {
+  const chosen = localStorage.getItem(STORAGE_KEY);
   if (chosen === 'zh' || chosen === 'en') return chosen;
   const preferred = navigator.languages.find((tag) => /^(zh|en)\b/i.test(tag)) ?? 'en';
   return preferred.toLowerCase().startsWith('zh') ? 'zh' : 'en';
 }
 
-export function keepLanguage(language: Language): void {
-  localStorage.setItem(KEY, language);
+export function saveLanguage(language: Language): void {
+  localStorage.setItem(STORAGE_KEY, language);
 }
 
 export const LOCALES: Readonly<Record<Language, string>> = { zh: 'zh-CN', en: 'en-GB' };
 
-interface Speech {
+interface LanguageState {
   readonly language: Language;
   readonly texts: Texts;
   readonly choose: (language: Language) => void;
 }
 
-export const SpeechContext = createContext<Speech | null>(null);
+export const LanguageContext = createContext<LanguageState | null>(null);
 
-export function useSpeech(): Speech {
-  const speech = useContext(SpeechContext);
-  if (speech === null) throw new Error('useSpeech is used outside of the application');
-  return speech;
+export function useLanguage(): LanguageState {
+  const state = useContext(LanguageContext);
+  if (state === null) throw new Error('useLanguage is used outside of the application');
+  return state;
 }
 
 export function useTexts(): Texts {
-  return useSpeech().texts;
+  return useLanguage().texts;
 }

@@ -14,9 +14,10 @@ import { payments } from './zh/payments.ts';
 import { people } from './zh/people.ts';
 
 const WORDS = codeWords('zh');
-const because = (code: string | undefined) => (code === undefined ? '' : `：${WORDS.reason(code)}`);
+const reasonSuffix = (code: string | undefined) => (code === undefined ? '' : `：${WORDS.reason(code)}`);
 
-const says = (reason: string | undefined) => (reason === undefined || reason === '' ? '' : `：${reason}`);
+const textSuffix = (reason: string | undefined) =>
+  reason === undefined || reason === '' ? '' : `：${reason}`;
 
 /** How the partner's bill compares with our own bill. If they are equal, there is no text. */
 const COMPARED: Readonly<Record<string, (difference: string | undefined) => string>> = {
@@ -24,31 +25,34 @@ const COMPARED: Readonly<Record<string, (difference: string | undefined) => stri
   PARTNER_ONLY: () => '，我方尚无可比对的账单',
 };
 
+/** The sentence for one month of a station. The values in `p` are already formatted. */
 const OUTCOMES: Readonly<Record<OutcomeCode, (p: OutcomeParameters) => string>> = {
   PAID: (p) => `${p.at}已付款 ${p.amount}`,
   PARTIALLY_PAID: (p) => `${p.at}已付款 ${p.amount}，其余 ${p.remaining} 将在下次付款中支付`,
   IN_PAYMENT: (p) => `正在付款 ${p.amount}，付款单 ${p.orderNo}（${p.orderCreatorUserId}）`,
   PUSH_BLOCKED_BY_PAYMENT: (p) =>
     `现在不能重推：付款单 ${p.orderNo}（${p.orderCreatorUserId}）自${p.at}起占用这张账单，付款结束后可以重推`,
-  PAYMENT_FAILED: (p) => `${p.at}付款 ${p.amount} 失败${says(p.reason)}。请核实收款账户，再用新的付款单付款`,
+  PAYMENT_FAILED: (p) =>
+    `${p.at}付款 ${p.amount} 失败${textSuffix(p.reason)}。请核实收款账户，再用新的付款单付款`,
   READY_FOR_PAYMENT: (p) => `已校核，${p.amount} 将在下次付款中支付`,
   NOTHING_DUE: () => '抵扣后没有应付金额',
   NOT_PAID_BY_US: (p) => `由${p.partnerName}自行付款`,
   WAITS_FOR_VERIFICATION: (p) =>
     `收到账单 ${p.amount}${COMPARED[p.differenceStatus ?? '']?.(p.difference) ?? ''}，等待我方校核`,
-  UNQUALIFIED: (p) => `等待${p.partnerName}更正：校核不合格${because(p.reason)}`,
+  UNQUALIFIED: (p) => `等待${p.partnerName}更正：校核不合格${reasonSuffix(p.reason)}`,
   PRE_RENT_NOT_CHECKED: (p) => `收到账单 ${p.amount}，正在核对抵扣与预付租金`,
   PRE_RENT_CHECK_FAILED: () => '累计抵扣超过累计预付租金，等待财务核对',
-  REFUSED: (p) => `等待${p.partnerName}：${p.at}的推送被拒收${says(WORDS.refusal(p))}`,
+  REFUSED: (p) => `等待${p.partnerName}：${p.at}的推送被拒收${textSuffix(WORDS.refusal(p))}`,
   PROCESSING: (p) => `${p.at}收到账单，正在处理`,
   PROCESSING_PAUSED: (p) => `${p.at}收到账单，处理已暂停`,
-  PROCESSING_FAILED: (p) => `${p.at}收到账单，但处理失败${because(p.reason)}`,
+  PROCESSING_FAILED: (p) => `${p.at}收到账单，但处理失败${reasonSuffix(p.reason)}`,
   MAPPING_INCOMPLETE: () => '收到账单，但不知道对应哪个平台电站，等待补全电站映射',
   NOT_SENT: (p) => `等待${p.partnerName}：还没有推送这个账期的账单`,
   NOT_DUE_YET: () => '账期尚未结束',
   NOT_EXPECTED: () => '该账期电站未启用',
 };
 
+/** The start page's list of work that waits for a person. */
 const ATTENTION: Readonly<Record<AttentionCode, (count: string, amount: string | null) => string>> = {
   PAYMENTS_FAILED: (count, amount) => `${count} 张账单付款失败${amount === null ? '' : `，共 ${amount}`}`,
   MISSING_STATIONS: (count) => `${count} 个电站缺少账单`,
@@ -89,7 +93,7 @@ export const zh = {
   states: {
     loading: '正在读取…',
     failed: '读取失败',
-    away: 'Rooftally 暂时没有响应，请稍后重试。',
+    unavailable: 'Rooftally 暂时没有响应，请稍后重试。',
     retry: '重试',
     traceId: (id: string) => `报告问题时请附上编号 ${id}`,
     notFound: '没有这个页面',
@@ -168,7 +172,7 @@ export const zh = {
     title: (partner: string, id: string) => `${partner} · 推送 ${id}`,
     sent: (time: string) => `${time}收到`,
     allThrough: (bills: string, amount: string) => `全部通过：${bills} 张账单，${amount}。`,
-    mostly: (bills: string, amount: string) => `处理完成，${bills} 张账单可供付款，共 ${amount}。`,
+    doneWithSomeEnded: (bills: string, amount: string) => `处理完成，${bills} 张账单可供付款，共 ${amount}。`,
     allStale: '这次推送没有改变任何账单：都早于已有的推送。',
     nothingNew: '处理完成，没有账单因此改变应付。',
     ended: (bills: string, amount: string, why: string) => `${bills} 张账单（${amount}）：${why}`,

@@ -6,9 +6,9 @@ import { ActionButton } from '../../parts/action-button.tsx';
 import { Field } from '../../parts/field.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { MonthInput, PeriodFields } from './month-fields.tsx';
+import { OverlapChoiceField } from './overlap-choice-field.tsx';
 import { PlatformStationField } from './platform-station-field.tsx';
 import { type MappingChange, useSavingMapping } from './save-mapping.ts';
-import { WayOnField } from './way-on.tsx';
 
 /** The fields of a mapping that both the list of mappings and the page of a station have. */
 export interface ShownMapping {
@@ -34,6 +34,7 @@ const keyOf = ({ partnerOrgId, partnerStationNo }: ShownMapping) => ({
   partnerStationNo: partnerStationNo!,
 });
 
+/** Adds the missing platform station. The months are shown only after the server has reported an overlap. */
 export function CompleteMapping({ mapping, onSaved }: ChangeProps) {
   const { mappingForms: words } = useTexts();
   const saving = useSavingMapping();
@@ -53,7 +54,7 @@ export function CompleteMapping({ mapping, onSaved }: ChangeProps) {
           onChange={(months) => setPeriod({ ...mapping, ...requireFirstMonth(months) })}
         />
       )}
-      <WayOnField saving={saving} />
+      <OverlapChoiceField saving={saving} />
     </Flex>
   );
   return (
@@ -62,13 +63,13 @@ export function CompleteMapping({ mapping, onSaved }: ChangeProps) {
       label={words.complete}
       title={words.completeTitle(mapping.partnerStationNo ?? '')}
       about={about}
-      reason={saving.wayOn === 'ALLOW_BOTH' ? 'required' : 'optional'}
+      reason={saving.overlapChoice === 'ALLOW_BOTH' ? 'required' : 'optional'}
       ready={platformStationId !== null}
       button={{ size: 'small', type: 'primary' }}
       onOpen={() => {
         setStation(null);
         setPeriod(mapping);
-        saving.begin();
+        saving.reset();
       }}
       run={complete}
     />
@@ -95,6 +96,7 @@ function changedMonths(before: Months, after: Months): Partial<Months> {
   };
 }
 
+/** Sets the last month in which the mapping is valid. */
 export function EndMapping({ mapping, onSaved }: ChangeProps) {
   const { mappingForms: words } = useTexts();
   const saving = useSavingMapping();
@@ -116,7 +118,7 @@ export function EndMapping({ mapping, onSaved }: ChangeProps) {
       button={{ size: 'small' }}
       onOpen={() => {
         setMonth(mapping.activeToMonth);
-        saving.begin();
+        saving.reset();
       }}
       run={async (reason) => {
         onSaved?.(await saving.save({ ...keyOf(mapping), activeToMonth: month }, reason));
@@ -125,6 +127,7 @@ export function EndMapping({ mapping, onSaved }: ChangeProps) {
   );
 }
 
+/** Each entry: the mapping's property, the key of its label, and its maximum length. */
 const TEXT_FIELDS = [
   ['partnerStationId', 'stationId', 64],
   ['projectCompanyName', 'company', 120],
@@ -135,18 +138,18 @@ const TEXT_FIELDS = [
 export function CorrectMapping({ mapping, onSaved }: ChangeProps) {
   const { mappingForms: words } = useTexts();
   const saving = useSavingMapping();
-  const [requested, setRequested] = useState(mapping);
-  const set = (fields: Partial<ShownMapping>) => setRequested({ ...requested, ...fields });
-  const change = changeOf(mapping, requested);
+  const [draft, setDraft] = useState(mapping);
+  const set = (fields: Partial<ShownMapping>) => setDraft({ ...draft, ...fields });
+  const change = changeOf(mapping, draft);
   const about = (
     <Flex vertical gap={12}>
       <span>{words.correctAbout}</span>
       <PlatformStationField
-        value={requested.platformStationId === mapping.platformStationId ? null : requested.platformStationId}
+        value={draft.platformStationId === mapping.platformStationId ? null : draft.platformStationId}
         placeholder={mapping.platformStationNo}
         onChange={(id) => set({ platformStationId: id ?? mapping.platformStationId })}
       />
-      <PeriodFields period={requested} onChange={(months) => set(requireFirstMonth(months))} />
+      <PeriodFields period={draft} onChange={(months) => set(requireFirstMonth(months))} />
       <div className="columns">
         {TEXT_FIELDS.map(([name, label, lengthMax]) => (
           <Field key={name} label={words[label]}>
@@ -154,14 +157,14 @@ export function CorrectMapping({ mapping, onSaved }: ChangeProps) {
               <Input
                 {...field}
                 maxLength={lengthMax}
-                value={requested[name] ?? ''}
+                value={draft[name] ?? ''}
                 onChange={({ target }) => set({ [name]: target.value })}
               />
             )}
           </Field>
         ))}
       </div>
-      <WayOnField saving={saving} />
+      <OverlapChoiceField saving={saving} />
     </Flex>
   );
   return (
@@ -174,8 +177,8 @@ export function CorrectMapping({ mapping, onSaved }: ChangeProps) {
       ready={Object.keys(change).length > 0}
       button={{ size: 'small' }}
       onOpen={() => {
-        setRequested(mapping);
-        saving.begin();
+        setDraft(mapping);
+        saving.reset();
       }}
       run={async (reason) => {
         onSaved?.(await saving.save({ ...keyOf(mapping), ...change }, reason));
@@ -184,7 +187,7 @@ export function CorrectMapping({ mapping, onSaved }: ChangeProps) {
   );
 }
 
-const CORRECTED = [
+const CORRECTABLE_FIELDS = [
   'platformStationId',
   'partnerStationId',
   'projectCompanyId',
@@ -200,6 +203,6 @@ function changeOf(
   after: ShownMapping,
 ): Omit<MappingChange, 'partnerOrgId' | 'partnerStationNo'> {
   return Object.fromEntries(
-    CORRECTED.filter((name) => after[name] !== before[name]).map((name) => [name, after[name]]),
+    CORRECTABLE_FIELDS.filter((name) => after[name] !== before[name]).map((name) => [name, after[name]]),
   );
 }

@@ -1,4 +1,7 @@
-/** Registers a station of a partner. */
+/**
+ * A button and its dialog, which creates the mapping for a station of a partner. The platform station can be added
+ * later. If the mapping overlaps with another partner's, the dialog stays open and asks how to solve this.
+ */
 import { Flex, Input } from 'antd';
 import { useState } from 'react';
 import type { WrittenStationMapping } from '../../api/client.ts';
@@ -7,10 +10,11 @@ import { Field } from '../../parts/field.tsx';
 import { PartnerField } from '../../parts/filter-fields.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { PeriodFields } from './month-fields.tsx';
+import { OverlapChoiceField } from './overlap-choice-field.tsx';
 import { PlatformStationField } from './platform-station-field.tsx';
 import { useSavingMapping } from './save-mapping.ts';
-import { WayOnField } from './way-on.tsx';
 
+/** Each entry: the mapping's property, the key of its label, and its maximum length. */
 const TEXT_FIELDS = [
   ['partnerStationNo', 'stationNo', 64],
   ['partnerStationId', 'stationId', 64],
@@ -70,7 +74,7 @@ export function CreateMapping({ partnerOrgId, onSaved }: CreateMappingProps) {
         onChange={(platformStationId) => set({ platformStationId })}
       />
       <PeriodFields period={mapping} onChange={set} />
-      <WayOnField saving={saving} />
+      <OverlapChoiceField saving={saving} />
     </Flex>
   );
   return (
@@ -79,12 +83,12 @@ export function CreateMapping({ partnerOrgId, onSaved }: CreateMappingProps) {
       label={words.create}
       title={words.create}
       about={about}
-      reason={saving.wayOn === 'ALLOW_BOTH' ? 'required' : 'optional'}
+      reason={saving.overlapChoice === 'ALLOW_BOTH' ? 'required' : 'optional'}
       ready={isComplete && partner !== undefined && mapping.activeFromMonth !== null}
       onOpen={() => {
         setPartner(partnerOrgId);
         setMapping(EMPTY);
-        saving.begin();
+        saving.reset();
       }}
       run={create}
     />

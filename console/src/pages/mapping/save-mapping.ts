@@ -1,7 +1,14 @@
-/** Saves a station mapping. If the server refuses it, explains why in the user's language and offers the next steps. */
-import dayjs from 'dayjs';
+/**
+ * Saves a station mapping. If the server refuses it, explains why in the user's language and offers the next steps.
+ *
+ * An overlap takes two attempts. The first `save` is refused and fills `overlaps`. The user then makes an
+ * `OverlapChoice`, and the second `save` follows it.
+ */
+
 import { useState } from 'react';
+import { addMonths } from '../../../../src/domain/month.ts';
 import { putStationMapping, type WrittenStationMapping } from '../../api/client.ts';
+import { optionalReason } from '../../api/optional-reason.ts';
 import { RefusedError } from '../../api/refused-error.ts';
 import { type Formats, useFormats } from '../../formats.ts';
 import { useTexts } from '../../texts/language.ts';
@@ -17,16 +24,18 @@ export interface Overlap {
   readonly partnerStationNo: string;
   readonly activeFromMonth: string;
   readonly sharedFromMonth: string;
+  /** Null if the shared months have no end. */
   readonly sharedToMonth: string | null;
 }
 
-export type WayOn = 'OTHER_MONTHS' | 'END_OTHER' | 'ALLOW_BOTH';
+/** Change the months of this mapping, end the other mappings before the shared months, or allow the overlap. */
+export type OverlapChoice = 'OTHER_MONTHS' | 'END_OTHER' | 'ALLOW_BOTH';
 
 export interface SavingMapping {
   readonly overlaps: readonly Overlap[];
-  readonly wayOn: WayOn;
-  readonly chooseWay: (way: WayOn) => void;
-  readonly begin: () => void;
+  readonly overlapChoice: OverlapChoice;
+  readonly setOverlapChoice: (choice: OverlapChoice) => void;
+  readonly reset: () => void;
   /** @throws Error with a message for the user */
   readonly save: (change: MappingChange, reason: string) => Promise<WrittenStationMapping>;
 }
@@ -35,35 +44,37 @@ export function useSavingMapping(): SavingMapping {
   const { mappingForms: words } = useTexts();
   const formats = useFormats();
   const [overlaps, setOverlaps] = useState<readonly Overlap[]>([]);
-  const [wayOn, chooseWay] = useState<WayOn>('OTHER_MONTHS');
+  const [overlapChoice, setOverlapChoice] = useState<OverlapChoice>('OTHER_MONTHS');
   const put = async (body: MappingChange & { readonly allowOverlap?: boolean }, reason: string) =>
-    (await putStationMapping({ body: { ...body, ...(reason === '' ? {} : { reason }) }, throwOnError: true }))
-      .data;
+    (await putStationMapping({ body: { ...body, ...optionalReason(reason) }, throwOnError: true })).data;
   const save = async (change: MappingChange, reason: string) => {
     try {
-      if (wayOn === 'END_OTHER') {
+      if (overlapChoice === 'END_OTHER') {
         for (const { partnerOrgId, partnerStationNo, ...other } of overlaps)
           await put(
             { partnerOrgId, partnerStationNo, activeToMonth: monthBefore(other.sharedFromMonth) },
             reason,
           );
       }
-      return await put({ ...change, ...(wayOn === 'ALLOW_BOTH' ? { allowOverlap: true } : {}) }, reason);
+      return await put(
+        { ...change, ...(overlapChoice === 'ALLOW_BOTH' ? { allowOverlap: true } : {}) },
+        reason,
+      );
     } catch (error) {
       if (!(error instanceof RefusedError)) throw error;
       if (error.code === 'MAPPING_OVERLAP') setOverlaps(error.members.overlaps as readonly Overlap[]);
       throw new Error(refusalText(error, words, formats));
     }
   };
-  const begin = () => {
+  const reset = () => {
     setOverlaps([]);
-    chooseWay('OTHER_MONTHS');
+    setOverlapChoice('OTHER_MONTHS');
   };
-  return { overlaps, wayOn, chooseWay, begin, save };
+  return { overlaps, overlapChoice, setOverlapChoice, reset, save };
 }
 
 export function monthBefore(month: string): string {
-  return dayjs(`${month}-01`).subtract(1, 'month').format('YYYY-MM');
+  return addMonths(month, -1);
 }
 
 /** Whether the other mapping has a month before those that both share. */

@@ -17,20 +17,23 @@ interface WaitingBillsProps {
   /** Whether the mapping names a platform station, so that a retry makes sense. */
   readonly isMapped: boolean;
   /** A message about the change that was just made. With it, the notice is shown even if no bills wait. */
-  readonly done?: string;
+  readonly savedMessage?: string;
 }
 
-type Retry = { readonly bills: string; readonly outcome: 'success' | 'warning' | 'info' };
+/** `outcome` is also the type of the notice: all tasks succeeded, some failed (warning), or some still run (info). */
+type RetryResult = { readonly bills: string; readonly outcome: 'success' | 'warning' | 'info' };
 
-export function WaitingBills({ stationId, isMapped, done }: WaitingBillsProps) {
+export function WaitingBills({ stationId, isMapped, savedMessage }: WaitingBillsProps) {
   const { mappingForms: words } = useTexts();
   const formats = useFormats();
   const query = useQuery(showWaitingBillsOptions({ path: { id: stationId } }));
-  const [retried, setRetried] = useState<Retry | null>(null);
+  const [retried, setRetried] = useState<RetryResult | null>(null);
   if (query.data === undefined) return null;
+  // Bills whose comparison failed can be retried here. The others must be pushed again by the partner.
   const { toRetry, toPushAgain, taskCodes } = query.data;
-  const isWaiting = toRetry.bills > 0;
-  if (!isWaiting && toPushAgain.bills === 0 && done === undefined && retried === null) return null;
+  const hasBillsToRetry = toRetry.bills > 0;
+  const hasWaitingBills = hasBillsToRetry || toPushAgain.bills > 0;
+  if (!hasWaitingBills && savedMessage === undefined && retried === null) return null;
   const bills = formats.count(toRetry.bills);
   const retry = async () => {
     const chosen = taskCodes.slice(0, TASKS_MAX);
@@ -47,24 +50,24 @@ export function WaitingBills({ stationId, isMapped, done }: WaitingBillsProps) {
     info: () => words.stillRunning,
   };
   const lines = [
-    done,
+    savedMessage,
     retried === null ? undefined : outcomes[retried.outcome](retried.bills),
-    isWaiting ? words.waiting(bills, formats.money(toRetry.amount)) : undefined,
+    hasBillsToRetry ? words.waiting(bills, formats.money(toRetry.amount)) : undefined,
     toPushAgain.bills === 0
       ? undefined
       : words.pushAgain(formats.count(toPushAgain.bills), formats.money(toPushAgain.amount)),
-    isWaiting || toPushAgain.bills > 0 || retried !== null ? undefined : words.noneWaiting,
+    hasWaitingBills || retried !== null ? undefined : words.noneWaiting,
   ].filter((line) => line !== undefined);
   return (
     <Alert
-      type={isWaiting || toPushAgain.bills > 0 ? 'warning' : (retried?.outcome ?? 'success')}
+      type={hasWaitingBills ? 'warning' : (retried?.outcome ?? 'success')}
       showIcon
       title={lines.join(' ')}
-      description={isWaiting && isMapped ? words.waitingAbout : null}
+      description={hasBillsToRetry && isMapped ? words.waitingAbout : null}
       action={
         <Flex gap={8} align="center">
-          {done === undefined ? null : <Link to={stationPath(stationId)}>{words.toStation}</Link>}
-          {isWaiting && isMapped ? (
+          {savedMessage === undefined ? null : <Link to={stationPath(stationId)}>{words.toStation}</Link>}
+          {hasBillsToRetry && isMapped ? (
             <ActionButton
               role="operator"
               label={words.retry}

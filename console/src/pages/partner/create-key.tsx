@@ -10,6 +10,7 @@ import { Field } from '../../parts/field.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { NewKey } from './new-key.tsx';
 
+/** Whether the requests that use the key cannot, may or must be signed. */
 type Signing = NewCredential['signing'];
 const SIGNINGS: readonly Signing[] = ['NONE', 'OPTIONAL', 'REQUIRED'];
 
@@ -23,16 +24,16 @@ export function CreateKey({ partnerOrgId, isFull }: CreateKeyProps) {
   const { partners: words } = useTexts();
   const [label, setLabel] = useState('');
   const [signing, setSigning] = useState<Signing>('NONE');
-  const [made, setMade] = useState<NewCredential | null>(null);
+  const [createdKey, setCreatedKey] = useState<NewCredential | null>(null);
   const create = async () => {
     const { data } = await createCredential({
       path: { partnerOrgId },
       body: { label: label.trim(), signing },
       throwOnError: true,
     });
-    setMade(data);
+    setCreatedKey(data);
   };
-  const begin = () => {
+  const reset = () => {
     setLabel('');
     setSigning('NONE');
   };
@@ -72,10 +73,10 @@ export function CreateKey({ partnerOrgId, isFull }: CreateKeyProps) {
         about={isFull ? words.keysFull : about}
         reason="none"
         ready={!isFull}
-        onOpen={begin}
+        onOpen={reset}
         run={create}
       />
-      {made === null ? null : <NewKey credential={made} close={() => setMade(null)} />}
+      {createdKey === null ? null : <NewKey credential={createdKey} close={() => setCreatedKey(null)} />}
     </>
   );
 }

@@ -9,13 +9,14 @@ import { Field } from '../../parts/field.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { type Flow, FlowField } from './flow-field.tsx';
 
-const NOTHING = { partnerOrgId: '', orgCode: '', name: '', flow: 'NONE' as Flow, versioned: false };
+/** `flow` says who pays the households (NONE: not decided). `versioned`: each pushed bill has a `dataVersion`. */
+const EMPTY_FORM = { partnerOrgId: '', orgCode: '', name: '', flow: 'NONE' as Flow, versioned: false };
 
 export function CreatePartner() {
   const { partners: words } = useTexts();
   const navigate = useNavigate();
-  const [partner, setPartner] = useState(NOTHING);
-  const set = (fields: Partial<typeof NOTHING>) => setPartner({ ...partner, ...fields });
+  const [partner, setPartner] = useState(EMPTY_FORM);
+  const set = (fields: Partial<typeof EMPTY_FORM>) => setPartner({ ...partner, ...fields });
   const create = async () => {
     const { flow, ...given } = partner;
     await createPartner({
@@ -73,7 +74,7 @@ export function CreatePartner() {
       about={about}
       reason="none"
       ready={partner.name.trim() !== '' && partner.partnerOrgId !== '' && partner.orgCode !== ''}
-      onOpen={() => setPartner(NOTHING)}
+      onOpen={() => setPartner(EMPTY_FORM)}
       run={create}
     />
   );

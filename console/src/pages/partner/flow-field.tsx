@@ -2,6 +2,7 @@
 import { Radio } from 'antd';
 import { useTexts } from '../../texts/language.ts';
 
+/** ENABLED: we pay. DISABLED: the partner pays. NONE: not decided yet, which is null in the API. */
 export type Flow = 'ENABLED' | 'DISABLED' | 'NONE';
 const FLOWS: readonly Flow[] = ['ENABLED', 'DISABLED', 'NONE'];
 

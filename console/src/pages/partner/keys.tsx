@@ -16,22 +16,24 @@ import { useTexts } from '../../texts/language.ts';
 import { CreateKey } from './create-key.tsx';
 
 /** The number of valid keys that the server allows. */
-const LIVE_KEYS_MAX = 2;
+const VALID_KEYS_MAX = 2;
 
 export function Keys({ partner }: { partner: ListedPartner }) {
   const { partners: words } = useTexts();
   const { partnerOrgId } = partner;
   const query = useQuery(listCredentialsOptions({ path: { partnerOrgId } }));
-  const live = query.data?.items.filter((key) => key.live).length ?? 0;
+  const validKeyCount = query.data?.items.filter((key) => key.live).length ?? 0;
   return (
     <Card
       title={words.apiKeys}
       size="small"
-      extra={<CreateKey partnerOrgId={partnerOrgId} isFull={live >= LIVE_KEYS_MAX} />}
+      extra={<CreateKey partnerOrgId={partnerOrgId} isFull={validKeyCount >= VALID_KEYS_MAX} />}
     >
       <Typography.Paragraph type="secondary">{words.keysAbout}</Typography.Paragraph>
       <Loaded query={query}>
-        {({ items }) => <KeyTable partnerOrgId={partnerOrgId} keys={items} isLast={live === 1} />}
+        {({ items }) => (
+          <KeyTable partnerOrgId={partnerOrgId} keys={items} isOnlyValidKey={validKeyCount === 1} />
+        )}
       </Loaded>
     </Card>
   );
@@ -41,10 +43,10 @@ interface KeyTableProps {
   readonly partnerOrgId: string;
   readonly keys: readonly Credential[];
   /** True if only one valid key is left. */
-  readonly isLast: boolean;
+  readonly isOnlyValidKey: boolean;
 }
 
-function KeyTable({ partnerOrgId, keys, isLast }: KeyTableProps) {
+function KeyTable({ partnerOrgId, keys, isOnlyValidKey }: KeyTableProps) {
   const { partners: words } = useTexts();
   const formats = useFormats();
   return (
@@ -73,7 +75,9 @@ function KeyTable({ partnerOrgId, keys, isLast }: KeyTableProps) {
             title: '',
             align: 'right',
             render: (_, key) =>
-              key.live ? <KeyActions partnerOrgId={partnerOrgId} credential={key} isLast={isLast} /> : null,
+              key.live ? (
+                <KeyActions partnerOrgId={partnerOrgId} credential={key} isOnlyValidKey={isOnlyValidKey} />
+              ) : null,
           },
         ]}
       />
@@ -84,28 +88,28 @@ function KeyTable({ partnerOrgId, keys, isLast }: KeyTableProps) {
 interface KeyActionsProps {
   readonly partnerOrgId: string;
   readonly credential: Credential;
-  readonly isLast: boolean;
+  readonly isOnlyValidKey: boolean;
 }
 
-function KeyActions({ partnerOrgId, credential, isLast }: KeyActionsProps) {
+function KeyActions({ partnerOrgId, credential, isOnlyValidKey }: KeyActionsProps) {
   const { partners: words } = useTexts();
   const { id, signing, label } = credential;
   const path = { partnerOrgId, id };
-  const isRequired = signing === 'REQUIRED';
+  const mustSign = signing === 'REQUIRED';
   return (
     <Flex gap={8} justify="end">
       {signing === 'NONE' ? null : (
         <ActionButton
           role="admin"
-          label={isRequired ? words.allowUnsigned : words.requireSigning}
-          title={isRequired ? words.allowUnsigned : words.requireSigning}
-          about={isRequired ? words.allowUnsignedAbout : words.requireSigningAbout}
+          label={mustSign ? words.allowUnsigned : words.requireSigning}
+          title={mustSign ? words.allowUnsigned : words.requireSigning}
+          about={mustSign ? words.allowUnsignedAbout : words.requireSigningAbout}
           reason="none"
           button={{ size: 'small' }}
           run={() =>
             changeSigning({
               path,
-              body: { signing: isRequired ? 'OPTIONAL' : 'REQUIRED' },
+              body: { signing: mustSign ? 'OPTIONAL' : 'REQUIRED' },
               throwOnError: true,
             })
           }
@@ -116,7 +120,7 @@ function KeyActions({ partnerOrgId, credential, isLast }: KeyActionsProps) {
         danger
         label={words.revoke}
         title={words.revokeTitle(label || id)}
-        about={isLast ? `${words.revokeAbout} ${words.lastKeyAbout}` : words.revokeAbout}
+        about={isOnlyValidKey ? `${words.revokeAbout} ${words.lastKeyAbout}` : words.revokeAbout}
         reason="required"
         button={{ size: 'small' }}
         run={(reason) => revokeCredential({ path, body: { reason }, throwOnError: true })}

@@ -34,26 +34,28 @@ export function NewKey({ credential, close }: NewKeyProps) {
     >
       <Flex vertical gap={16}>
         <Alert type="warning" showIcon title={words.shownOnce} />
-        <Secret name={words.key} text={key} />
-        {signingSecret === undefined ? null : <Secret name={words.signingSecret} text={signingSecret} />}
-        {isSigned ? <Secret name="key.json" text={JSON.stringify(credential)} /> : null}
-        <Secret
+        <CopyableText name={words.key} text={key} />
+        {signingSecret === undefined ? null : (
+          <CopyableText name={words.signingSecret} text={signingSecret} />
+        )}
+        {isSigned ? <CopyableText name="key.json" text={JSON.stringify(credential)} /> : null}
+        <CopyableText
           name={words.example}
           about={isSigned ? words.signedExampleAbout : words.exampleAbout}
-          text={isSigned ? signedExample() : example(key, stationNo)}
+          text={isSigned ? signedExample() : curlExample(key, stationNo)}
         />
       </Flex>
     </Modal>
   );
 }
 
-interface SecretProps {
+interface CopyableTextProps {
   readonly name: string;
   readonly about?: string;
   readonly text: string;
 }
 
-function Secret({ name, about, text }: SecretProps) {
+function CopyableText({ name, about, text }: CopyableTextProps) {
   const { partners: words } = useTexts();
   const { message } = App.useApp();
   const copy = async () => {
@@ -78,13 +80,14 @@ function Secret({ name, about, text }: SecretProps) {
 }
 
 /** An example request that checks one bill. The server stores nothing. */
-function example(key: string, stationNo: string): string {
+function curlExample(key: string, stationNo: string): string {
   const bill = { billYearMonth: lastMonth(), rent: '120.00' };
   const body = JSON.stringify({ stations: [{ partnerStationNo: stationNo, bills: [bill] }] });
   return [
     `curl -sS '${location.origin}/api/v1/pushes?dryRun=true' \\`,
     `  -H 'Authorization: Bearer ${key}' \\`,
     `  -H 'Idempotency-Key: first-try' -H 'Content-Type: application/json' \\`,
+    // In a shell, a single quote within single quotes is written as '\''.
     `  --data '${body.replaceAll("'", String.raw`'\''`)}'`,
   ].join('\n');
 }

@@ -1,7 +1,14 @@
-/** The terms that were agreed with a partner. Each term says what it means; its dialog says what a change will do. */
+/**
+ * The terms that were agreed with a partner. Each term says what it means; its dialog says what a change will do.
+ *
+ * - Flow: whether we pay the households, or the partner does. NONE (null in the API) means not decided.
+ * - Tolerance: by how much the partner's bill may differ from ours and still match.
+ * - Caps: how many workers may work for the partner at once, at each stage.
+ */
 import { Card, Flex, Input, InputNumber } from 'antd';
 import { type ReactNode, useState } from 'react';
 import { changePartner, type ListedPartner, type StageName } from '../../api/client.ts';
+import { optionalReason } from '../../api/optional-reason.ts';
 import { useFormats } from '../../formats.ts';
 import { ActionButton } from '../../parts/action-button.tsx';
 import { Field } from '../../parts/field.tsx';
@@ -9,7 +16,7 @@ import { useTexts } from '../../texts/language.ts';
 import { type Flow, FlowField } from './flow-field.tsx';
 
 const CAP_MAX = 64;
-const AMOUNT = /^[0-9]{1,12}(\.[0-9]{1,2})?$/;
+const AMOUNT_PATTERN = /^[0-9]{1,12}(\.[0-9]{1,2})?$/;
 
 interface PartnerProps {
   readonly partner: ListedPartner;
@@ -71,7 +78,7 @@ function useChange({ partnerOrgId }: ListedPartner) {
   return (body: Parameters<typeof changePartner>[0]['body'], reason: string) =>
     changePartner({
       path: { partnerOrgId },
-      body: { ...body, ...(reason === '' ? {} : { reason }) },
+      body: { ...body, ...optionalReason(reason) },
       throwOnError: true,
     });
 }
@@ -101,7 +108,7 @@ function ChangeTolerance({ partner }: PartnerProps) {
   const { partners: words } = useTexts();
   const change = useChange(partner);
   const [tolerance, setTolerance] = useState(partner.tolerance);
-  const isAmount = AMOUNT.test(tolerance);
+  const isAmount = AMOUNT_PATTERN.test(tolerance);
   const about = (
     <Flex vertical gap={12}>
       <span>{words.toleranceEffect}</span>
@@ -134,7 +141,8 @@ function ChangeTolerance({ partner }: PartnerProps) {
   );
 }
 
-type GivenCaps = Partial<Record<StageName, number | null>>;
+/** A stage that is left out keeps its cap. Null restores the default. */
+type ChangedCaps = Partial<Record<StageName, number | null>>;
 
 function capsOf({ caps }: ListedPartner): [StageName, number][] {
   return Object.entries(caps) as [StageName, number][];
@@ -155,7 +163,7 @@ function Caps({ partner }: PartnerProps) {
 function ChangeCaps({ partner }: PartnerProps) {
   const { partners: words, stage: stageName } = useTexts();
   const change = useChange(partner);
-  const [caps, setCaps] = useState<GivenCaps>({});
+  const [caps, setCaps] = useState<ChangedCaps>({});
   const about = (
     <Flex vertical gap={12}>
       <span>{words.capsEffect}</span>

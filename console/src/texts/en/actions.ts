@@ -1,3 +1,7 @@
+/**
+ * English texts for the dialog in which a user confirms a change. `../zh/actions.ts` defines the entries and their
+ * types.
+ */
 import type { ActionTexts } from '../zh/actions.ts';
 
 export const actions: ActionTexts = {

@@ -1,3 +1,7 @@
+/**
+ * English texts for approving a payment although another partner was paid for the same station and month.
+ * `../zh/approvals.ts` defines the entries and their types.
+ */
 import type { ApprovalTexts } from '../zh/approvals.ts';
 
 export const approvals: ApprovalTexts = {

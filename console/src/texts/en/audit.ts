@@ -1,3 +1,7 @@
+/**
+ * English texts for the operation audit, and for who released a bill lock. `../zh/audit.ts` defines the entries and
+ * their types.
+ */
 import { OPERATION_WORDS } from '../../../../src/domain/words/operations.ts';
 import { wordsIn } from '../../../../src/domain/words/words.ts';
 import type { AuditTexts } from '../zh/audit.ts';
@@ -16,11 +20,11 @@ export const audit: AuditTexts = {
   noReason: 'none given',
   change: 'Change',
   anyTime: 'Time',
-  onlyOn: (name) => `Only ${name}`,
-  allOf: 'its changes',
+  onlyAbout: (name) => `Only ${name}`,
+  showHistory: 'its changes',
   actions: ACTIONS,
   actionName: (code) => ACTIONS[code] ?? code,
-  machine: (name) => (name === 'admin-token' ? 'a program (admin token)' : name),
+  actorName: (name) => (name === 'admin-token' ? 'a program (admin token)' : name),
   releaseEarlier: 'Earlier locks',
   releaseQuestion: 'Who released it, and why?',
   releasedBy: (who, time) => `Released by ${who} on ${time}`,

@@ -1,4 +1,7 @@
-/** Bulk actions: verifying many bills, retrying all that failed. */
+/**
+ * English texts for bulk actions: verifying many bills, and retrying failed work. `../zh/bulk.ts` defines the entries
+ * and their types.
+ */
 import {
   BULK_KIND_WORDS,
   BULK_STATE_WORDS,
@@ -8,8 +11,9 @@ import {
 } from '../../../../src/domain/words/bulk.ts';
 import { wordsIn } from '../../../../src/domain/words/words.ts';
 import type { Texts } from '../zh.ts';
+import { counted } from './counted.ts';
 
-const bills = (count: string) => (count === '1' ? '1 bill' : `${count} bills`);
+const bills = (count: string) => counted(count, 'bill');
 const these = (count: string) => (count === '1' ? 'this bill' : `these ${count} bills`);
 
 export const bulk: Texts['bulk'] = {
@@ -21,7 +25,7 @@ export const bulk: Texts['bulk'] = {
   itemStates: wordsIn('en', ITEM_STATE_WORDS),
   lostVerifications: wordsIn('en', LOST_VERIFICATION_WORDS),
   lostVerification: 'Verification lost',
-  obstacle: (code: string) => OBSTACLE_WORDS[code]?.en ?? code,
+  leftOutReason: (code: string) => OBSTACLE_WORDS[code]?.en ?? code,
   kind: 'Action',
   person: 'Person',
   time: 'Time',
@@ -43,7 +47,7 @@ export const bulk: Texts['bulk'] = {
   nothingYet:
     'Nothing has changed yet. When you confirm, only these bills are processed. Bills that change before that are left out.',
   nothingToDo: 'None of these bills can be processed, for the reasons below.',
-  notNow: (count, amount) => `${bills(count)} will be left out, ${amount} in total`,
+  willBeLeftOut: (count, amount) => `${bills(count)} will be left out, ${amount} in total`,
   differing: (count, amount) =>
     `${bills(count)} of these differ from our bills or have none on our side, ${amount} in total. Check them before you verify.`,
   chosenFrom: 'Show the list they were chosen from',

@@ -1,8 +1,8 @@
+/** English texts for importing station mappings from a file. `../zh/imports.ts` defines the entries and their types. */
 import { IMPORT_STATE_WORDS, ROW_OUTCOME_WORDS } from '../../../../src/domain/words/mapping-import.ts';
 import { wordsIn } from '../../../../src/domain/words/words.ts';
 import type { ImportTexts } from '../zh/imports.ts';
-
-const many = (count: string, one: string) => `${count} ${one}${count === '1' ? '' : 's'}`;
+import { counted } from './counted.ts';
 
 export const imports: ImportTexts = {
   title: 'Import station mappings',
@@ -21,11 +21,11 @@ export const imports: ImportTexts = {
   started: (by, time, reason) => `Started by ${by}, ${time}: ${reason}`,
   outcomes: wordsIn('en', ROW_OUTCOME_WORDS),
   states: wordsIn('en', IMPORT_STATE_WORDS),
-  willChange: (created, changed) => `${many(created, 'mapping')} will be created, and ${changed} changed.`,
+  willChange: (created, changed) => `${counted(created, 'mapping')} will be created, and ${changed} changed.`,
   nothingToDo: 'There is nothing to change.',
   refusedToo: (count) =>
-    `${many(count, 'row')} refused, not to be imported. Correct them as explained and upload them again.`,
-  running: (left) => `In progress: ${many(left, 'row')} left. You can close this page.`,
+    `${counted(count, 'row')} refused, not to be imported. Correct them as explained and upload them again.`,
+  running: (left) => `In progress: ${counted(left, 'row')} left. You can close this page.`,
   done: 'The import is done.',
   stopped: 'The import is stopped. Resume its task on the page “Tasks”.',
   failed:
@@ -33,7 +33,7 @@ export const imports: ImportTexts = {
   ignored: (headings) => `Columns that were not read: ${headings}`,
   start: 'Start import',
   startAbout: (created, changed) =>
-    `Creates ${many(created, 'mapping')} and changes ${changed}. Mappings that somebody has changed since the check are left out and listed.`,
+    `Creates ${counted(created, 'mapping')} and changes ${changed}. Mappings that somebody has changed since the check are left out and listed.`,
   rows: 'Result of each row',
   noRows: 'There are no such rows.',
   row: 'Row',

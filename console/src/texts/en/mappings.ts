@@ -1,6 +1,11 @@
+/**
+ * English texts for the dialogs that change station mappings, and for bills that wait for a mapping.
+ * `../zh/mappings.ts` defines the entries and their types.
+ */
 import type { MappingFormTexts } from '../zh/mappings.ts';
+import { counted } from './counted.ts';
 
-const many = (count: string) => `${count} ${count === '1' ? 'bill' : 'bills'}`;
+const billCount = (count: string) => counted(count, 'bill');
 
 export const mappingForms: MappingFormTexts = {
   stationNo: 'Partner’s station number',
@@ -34,7 +39,7 @@ export const mappingForms: MappingFormTexts = {
     'The month that you choose is the last bill month. Later bills are refused, and no longer counted as missing.',
   lastMonth: 'Last bill month',
 
-  wayOn: 'How do you want to go on?',
+  overlapChoice: 'How do you want to go on?',
   endOther: (partner, station, month) => `End the mapping of ${partner}, station ${station}, with ${month}`,
   allowBoth: 'Both mappings are correct: allow payments to both partners (give a reason)',
   otherMonths: 'I change the months above',
@@ -53,15 +58,15 @@ export const mappingForms: MappingFormTexts = {
   },
 
   waiting: (bills, amount) =>
-    `${many(bills)} (${amount}) ${bills === '1' ? 'waits' : 'wait'} for this mapping.`,
+    `${billCount(bills)} (${amount}) ${bills === '1' ? 'waits' : 'wait'} for this mapping.`,
   waitingAbout:
     'Stored, but without a platform station there was nothing to compare with. You can retry now.',
   retry: 'Retry these bills',
-  retried: (bills) => `${many(bills)} ${bills === '1' ? 'is' : 'are'} being processed again.`,
+  retried: (bills) => `${billCount(bills)} ${bills === '1' ? 'is' : 'are'} being processed again.`,
   retryFailed: 'The bills did not get through. The station’s page shows the reason.',
   stillRunning: 'This still runs. Look again in a moment.',
   pushAgain: (bills, amount) =>
-    `${many(bills)} (${amount}) ${bills === '1' ? 'was' : 'were'} refused because the station was not registered. Ask the partner to push again.`,
+    `${billCount(bills)} (${amount}) ${bills === '1' ? 'was' : 'were'} refused because the station was not registered. Ask the partner to push again.`,
   mapped: (station) => `Station ${station} is mapped.`,
   noneWaiting: 'No bills wait for this mapping.',
   toStation: 'See the station',

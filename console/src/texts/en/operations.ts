@@ -1,3 +1,7 @@
+/**
+ * English texts for the page of the engineer on call, pauses, tasks and inspections. `../zh/operations.ts` defines the
+ * entries and their types.
+ */
 import type {
   inspection as Inspection,
   operations as Operations,

@@ -1,3 +1,6 @@
+/**
+ * English texts for partners, their terms and their API keys. `../zh/partners.ts` defines the entries and their types.
+ */
 import type { PartnerTexts } from '../zh/partners.ts';
 
 export const partners: PartnerTexts = {

@@ -1,7 +1,11 @@
-/** Texts of the pages on which bills are selected, submitted and paid. */
+/**
+ * English texts for the pages on which bills are selected, submitted and paid. `../zh/payments.ts` defines the entries
+ * and their types.
+ */
 import { REASON_AGAINST_WORDS } from '../../../../src/domain/words/payments.ts';
 import type { BatchPhase, BatchStatus, ReceiptStatus } from '../codes.ts';
 import type { payments as chinese } from '../zh/payments.ts';
+import { counted } from './counted.ts';
 
 const PHASES: Readonly<Record<BatchPhase, string>> = {
   BUILD: 'Lock the bills',
@@ -26,7 +30,7 @@ const RECEIPTS: Readonly<Record<ReceiptStatus, string>> = {
   REFUSED: 'Not recorded',
 };
 
-const bills = (count: string) => (count === '1' ? '1 bill' : `${count} bills`);
+const bills = (count: string) => counted(count, 'bill');
 
 export const payments: typeof chinese = {
   start: {
@@ -36,9 +40,9 @@ export const payments: typeof chinese = {
     next: 'Next: select bills',
     months: 'Months',
     unfinished: 'Unfinished selections',
-    goOn: 'Continue',
+    continueSelecting: 'Continue',
     notPayable: 'The bills of this filter cannot be paid now. Filter by those that can be paid.',
-    thesePay: 'Pay these bills',
+    payThese: 'Pay these bills',
   },
   steps: ['Select bills', 'Submit', 'Payment order'],
   select: {
@@ -86,9 +90,9 @@ export const payments: typeof chinese = {
     cancel: 'Cancel the submit',
     cancelTitle: 'Cancel this submit?',
     cancelAbout: 'No payment order is created, and locked bills are released.',
-    giveUp: 'Discard the selection',
-    giveUpTitle: 'Discard this selection?',
-    giveUpAbout: 'The selected bills are not paid. You can select them again later.',
+    discard: 'Discard the selection',
+    discardTitle: 'Discard this selection?',
+    discardAbout: 'The selected bills are not paid. You can select them again later.',
     failed: 'The submit failed. Nothing was paid',
     failedBill: (household, month, reason) => `${household} ${month}: ${reason}`,
     failedNext: 'Remove the bills that cannot be paid, then submit again.',

@@ -1,3 +1,4 @@
+/** English texts for users, roles, and a user's own account. `../zh/people.ts` defines the entries and their types. */
 import { USER_ROLE_WORDS } from '../../../../src/domain/words/users.ts';
 import { wordsIn } from '../../../../src/domain/words/words.ts';
 import type { PeopleTexts } from '../zh/people.ts';

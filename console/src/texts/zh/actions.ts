@@ -1,4 +1,6 @@
-/** Texts of the dialog in which a user confirms a change. */
+/**
+ * Chinese texts for the dialog in which a user confirms a change. `../en/actions.ts` has the same entries in English.
+ */
 export const actions = {
   reason: '原因',
   reasonOptional: '原因（可不填）',

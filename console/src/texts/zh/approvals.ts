@@ -1,4 +1,7 @@
-/** Bills that may be paid although another partner was paid for the same station and month. */
+/**
+ * Chinese texts for approving a payment although another partner was paid for the same station and month.
+ * `../en/approvals.ts` has the same entries in English.
+ */
 export const approvals = {
   title: '重复付款批准',
   about: '同一电站同一账期已向其他合作方付款时，账单不会再付款，除非在此批准。',

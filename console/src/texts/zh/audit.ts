@@ -1,4 +1,7 @@
-/** The operation audit, and who released a bill lock. */
+/**
+ * Chinese texts for the operation audit, and for who released a bill lock. `../en/audit.ts` has the same entries in
+ * English.
+ */
 import { OPERATION_WORDS } from '../../../../src/domain/words/operations.ts';
 import { wordsIn } from '../../../../src/domain/words/words.ts';
 
@@ -16,11 +19,11 @@ export const audit = {
   noReason: '未填写',
   change: '更改内容',
   anyTime: '时间',
-  onlyOn: (name: string) => `仅看：${name}`,
-  allOf: '相关操作',
+  onlyAbout: (name: string) => `仅看：${name}`,
+  showHistory: '相关操作',
   actions: ACTIONS,
   actionName: (code: string) => ACTIONS[code] ?? code,
-  machine: (name: string) => (name === 'admin-token' ? '程序（管理令牌）' : name),
+  actorName: (name: string) => (name === 'admin-token' ? '程序（管理令牌）' : name),
   releaseEarlier: '以前的占用',
   releaseQuestion: '谁释放的？为什么？',
   releasedBy: (who: string, time: string) => `${who}于${time}释放`,

@@ -1,4 +1,7 @@
-/** Bulk actions: verifying many bills, retrying all that failed. */
+/**
+ * Chinese texts for bulk actions: verifying many bills, and retrying failed work. `../en/bulk.ts` has the same entries
+ * in English.
+ */
 import {
   BULK_KIND_WORDS,
   BULK_STATE_WORDS,
@@ -17,7 +20,7 @@ export const bulk = {
   itemStates: wordsIn('zh', ITEM_STATE_WORDS),
   lostVerifications: wordsIn('zh', LOST_VERIFICATION_WORDS),
   lostVerification: '失去校核',
-  obstacle: (code: string) => OBSTACLE_WORDS[code]?.zh ?? code,
+  leftOutReason: (code: string) => OBSTACLE_WORDS[code]?.zh ?? code,
   kind: '操作',
   person: '操作人',
   time: '时间',
@@ -38,7 +41,7 @@ export const bulk = {
   },
   nothingYet: '现在还没有任何变更。确认后只处理下面这些账单，确认前发生变更的账单不会处理。',
   nothingToDo: '这些账单都不能处理，原因如下。',
-  notNow: (count: string, amount: string) => `${count} 张账单不会处理，共 ${amount}`,
+  willBeLeftOut: (count: string, amount: string) => `${count} 张账单不会处理，共 ${amount}`,
   differing: (count: string, amount: string) =>
     `其中 ${count} 张账单与我方账单不一致，或我方没有对应账单，共 ${amount}。请确认后再校核。`,
   chosenFrom: '查看所选的列表',

@@ -1,4 +1,4 @@
-/** Importing station mappings from a file. */
+/** Chinese texts for importing station mappings from a file. `../en/imports.ts` has the same entries in English. */
 import { IMPORT_STATE_WORDS, ROW_OUTCOME_WORDS } from '../../../../src/domain/words/mapping-import.ts';
 import { wordsIn } from '../../../../src/domain/words/words.ts';
 export const imports = {

@@ -1,4 +1,7 @@
-/** Station mappings: create, complete, correct, end; and the bills that wait for one. */
+/**
+ * Chinese texts for the dialogs that change station mappings, and for bills that wait for a mapping.
+ * `../en/mappings.ts` has the same entries in English.
+ */
 export const mappingForms = {
   stationNo: '合作方站号',
   stationNoHint: '与推送中的 partnerStationNo 完全一致',
@@ -28,7 +31,7 @@ export const mappingForms = {
   endAbout: '所选月份是最后一个账期。之后的账单会被拒收，也不再视为缺报。',
   lastMonth: '最后账期',
 
-  wayOn: '如何继续？',
+  overlapChoice: '如何继续？',
   endOther: (partner: string, station: string, month: string) =>
     `将${partner}电站 ${station} 的映射终止于 ${month}`,
   allowBoth: '两个映射都正确：允许向两个合作方付款（请说明原因）',

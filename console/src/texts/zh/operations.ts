@@ -1,5 +1,8 @@
-/** Pauses, tasks, and the page for the engineer on call. */
-const minutes = (seconds: number) =>
+/**
+ * Chinese texts for the page of the engineer on call, pauses, tasks and inspections. `../en/operations.ts` has the same
+ * entries in English.
+ */
+const duration = (seconds: number) =>
   seconds < 60
     ? `${seconds} 秒`
     : seconds < 7_200
@@ -35,7 +38,7 @@ export const operations = {
   nothingWaits: '没有等待处理的任务。',
   board: '任务看板',
   audit: '操作记录',
-  duration: minutes,
+  duration: duration,
 };
 
 export const pauses = {

@@ -1,4 +1,4 @@
-/** Partners: their terms and keys. */
+/** Chinese texts for partners, their terms and their API keys. `../en/partners.ts` has the same entries in English. */
 export const partners = {
   title: '合作方',
   about: '推送账单的公司，以及与其约定的条款。',

@@ -1,4 +1,7 @@
-/** Texts of the pages on which bills are selected, submitted and paid. */
+/**
+ * Chinese texts for the pages on which bills are selected, submitted and paid. `../en/payments.ts` has the same entries
+ * in English.
+ */
 import { REASON_AGAINST_WORDS } from '../../../../src/domain/words/payments.ts';
 import type { BatchPhase, BatchStatus, ReasonAgainstPayment, ReceiptStatus } from '../codes.ts';
 
@@ -33,9 +36,9 @@ export const payments = {
     next: '下一步：选择账单',
     months: '账期',
     unfinished: '未完成的选单',
-    goOn: '继续',
+    continueSelecting: '继续',
     notPayable: '筛选出的账单现在不能付款。请筛选可以付款的账单。',
-    thesePay: '付这些账单',
+    payThese: '付这些账单',
   },
   steps: ['选择账单', '提交', '付款单'],
   select: {
@@ -82,9 +85,9 @@ export const payments = {
     cancel: '取消提交',
     cancelTitle: '取消这次提交？',
     cancelAbout: '不会生成付款单，已占用的账单会被释放。',
-    giveUp: '放弃选单',
-    giveUpTitle: '放弃这次选单？',
-    giveUpAbout: '所选账单不会付款。以后可以重新选择。',
+    discard: '放弃选单',
+    discardTitle: '放弃这次选单？',
+    discardAbout: '所选账单不会付款。以后可以重新选择。',
     failed: '提交失败，没有付款',
     failedBill: (household: string, month: string, reason: string) => `${household} ${month}：${reason}`,
     failedNext: '请移除不能付款的账单，然后重新提交。',

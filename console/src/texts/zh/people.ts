@@ -1,4 +1,4 @@
-/** Users, roles, and one's own account. */
+/** Chinese texts for users, roles, and a user's own account. `../en/people.ts` has the same entries in English. */
 import { USER_ROLE_WORDS } from '../../../../src/domain/words/users.ts';
 import { wordsIn } from '../../../../src/domain/words/words.ts';
 import type { UserRole } from '../../api/client.ts';

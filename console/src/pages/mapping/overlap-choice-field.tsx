@@ -4,13 +4,12 @@ import { useFormats } from '../../formats.ts';
 import { useTexts } from '../../texts/language.ts';
 import { canEndEarlier, monthBefore, type SavingMapping } from './save-mapping.ts';
 
-export function WayOnField({ saving }: { saving: SavingMapping }) {
+export function OverlapChoiceField({ saving }: { saving: SavingMapping }) {
   const { mappingForms: words } = useTexts();
   const formats = useFormats();
-  const { overlaps, wayOn, chooseWay } = saving;
-  const [first] = overlaps;
-  if (first === undefined) return null;
-  const endOthers = overlaps
+  const { overlaps, overlapChoice, setOverlapChoice } = saving;
+  if (overlaps.length === 0) return null;
+  const endOthersLabel = overlaps
     .map((other) =>
       words.endOther(
         other.partnerName,
@@ -21,14 +20,14 @@ export function WayOnField({ saving }: { saving: SavingMapping }) {
     .join('; ');
   return (
     <fieldset className="choices">
-      <legend>{words.wayOn}</legend>
+      <legend>{words.overlapChoice}</legend>
       <Radio.Group
         vertical
-        value={wayOn}
-        onChange={({ target }) => chooseWay(target.value)}
+        value={overlapChoice}
+        onChange={({ target }) => setOverlapChoice(target.value)}
         options={[
           { value: 'OTHER_MONTHS', label: words.otherMonths },
-          ...(overlaps.every(canEndEarlier) ? [{ value: 'END_OTHER', label: endOthers }] : []),
+          ...(overlaps.every(canEndEarlier) ? [{ value: 'END_OTHER', label: endOthersLabel }] : []),
           { value: 'ALLOW_BOTH', label: words.allowBoth },
         ]}
       />

@@ -14,7 +14,7 @@ type Lock =
   | { readonly orderBillId: string }
   | { readonly platformStationId: string; readonly billYearMonth: string };
 
-export function ReleaseAnswer({ lock }: { lock: Lock }) {
+export function LockReleasesButton({ lock }: { lock: Lock }) {
   const { audit: words } = useTexts();
   const [open, setOpen] = useState(false);
   return (
@@ -54,7 +54,7 @@ function Release({ release }: { release: BillLockRelease }) {
   const formats = useFormats();
   const { releasedBy, releaseTime, automatic, note, orderNo, paymentOrderId } = release;
   const time = releaseTime === null ? '–' : formats.time(releaseTime);
-  const who = releasedBy === null ? null : words.machine(releasedBy);
+  const who = releasedBy === null ? null : words.actorName(releasedBy);
   return (
     <div className="note">
       <div>

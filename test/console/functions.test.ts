@@ -1,0 +1,145 @@
+/** The console's functions that need no browser. */
+import { mock } from 'node:test';
+import { expect } from 'chai';
+import dayjs from 'dayjs';
+
+/** The console is compiled with other settings than the tests, so its modules are loaded by a computed path. */
+const load = (name: string) => import(`../../console/src/${name}.ts`);
+
+/** The year 2027 has begun in Shanghai, but not in Europe. */
+const NEW_YEAR = '2026-12-31T16:30:00.000Z';
+
+describe('console: time in Shanghai', () => {
+  it('CON-12 days and times are shown as in Shanghai', async () => {
+    const { day, time, month } = (await load('formats')).formatsFor('zh-CN');
+    expect([day(NEW_YEAR), time(NEW_YEAR), month('2027-01')]).to.deep.equal([
+      '2027年1月1日',
+      '1月1日 00:30',
+      '2027年1月',
+    ]);
+  });
+
+  it('CON-7 CON-12 a month without a year is the latest such month that has begun in Shanghai', async () => {
+    const { findMonth } = await load('find-month');
+    mock.timers.enable({ apis: ['Date'], now: Date.parse(NEW_YEAR) });
+    try {
+      expect(['1月', '2月的租金', '12月', '2024年09月', '租金'].map(findMonth)).to.deep.equal([
+        '2027-01',
+        '2026-02',
+        '2026-12',
+        '2024-09',
+        undefined,
+      ]);
+    } finally {
+      mock.timers.reset();
+    }
+  });
+
+  it('CON-12 the time in a picker is read as time in Shanghai', async () => {
+    const { instantOf } = await load('shanghai-time');
+    expect(instantOf(dayjs('2027-01-01T00:30:00'))).to.equal(NEW_YEAR);
+  });
+});
+
+describe('console: addresses', () => {
+  it('a finding leads to the page of the most specific thing that it names', async () => {
+    const { findingPath } = await load('finding-path');
+    const ofMonth = { partnerOrgId: '2', billYearMonth: '2026-10' };
+    const ofPush = { ...ofMonth, pushId: '3' };
+    const ofTask = { ...ofPush, taskCode: 'A:4' };
+    for (const [targetType, targetId, detail, path] of [
+      ['SLOT', '1', ofTask, '/operations'],
+      ['STATION_MAPPING', '1', ofTask, '/station-mappings?partnerOrgId=2'],
+      ['PUSHED_ROW', '7/8', ofTask, '/pushes/7'],
+      ['PUSH', '7', ofMonth, '/pushes/7'],
+      ['TASK', 'B:9', ofPush, '/tasks?code=B%3A9'],
+      ['DIFFERENCE', '1', { ...ofTask, paymentOrderId: '5' }, '/payment-orders/5'],
+      ['DIFFERENCE', '1', ofTask, '/tasks?code=A%3A4'],
+      ['DIFFERENCE', '1', { ...ofPush, taskCode: null }, '/pushes/3'],
+      ['DIFFERENCE', '1', ofMonth, '/differences?billYearMonth=2026-10&partnerOrgId=2'],
+      ['PROJECT_MONTH', '1', { billYearMonth: '2026-10' }, '/differences?billYearMonth=2026-10'],
+      ['PARTNER_ACCOUNT', '1', { partnerOrgId: '2' }, '/bills?partnerOrgId=2'],
+      ['STATION_GUARD', '1', {}, null],
+    ])
+      expect(findingPath({ targetType, targetId, detail })).to.equal(path);
+  });
+
+  it('an audited operation leads to the page of its subject, if there is one', async () => {
+    const { subjectPath } = await load('links');
+    for (const [kind, id, path] of [
+      ['TASK', null, '/tasks?code=A%261'],
+      ['STATION', '2', '/stations/2'],
+      ['BILL', '2', '/stations/2'],
+      ['ORDER', '3', '/payment-orders/3'],
+      ['SESSION', '3', '/payment-orders/3'],
+      ['RELEASE', '3', '/payment-orders/3'],
+      ['SESSION', null, null],
+      ['USER', '4', null],
+    ])
+      expect(subjectPath({ kind, id }, 'A&1'), `${kind}`).to.equal(path);
+  });
+
+  it('links keep their filters and months', async () => {
+    const { listPath, orderHistoryPath, stationPath } = await load('links');
+    expect(listPath({ list: 'tasks', filter: {} })).to.equal('/tasks');
+    expect(listPath({ list: 'partner-bills', filter: { a: '1', b: '&' } })).to.equal('/bills?a=1&b=%26');
+    expect(listPath({ list: 'missing-stations', filter: {} })).to.equal('/missing');
+    expect(stationPath('2', '2026-10')).to.equal('/stations/2#2026-10');
+    expect(orderHistoryPath('3')).to.equal('/audit?target=3&subjectKind=ORDER');
+  });
+});
+
+describe('console: requests and texts', () => {
+  it('an error answer keeps its members, and has a text even without a body', async () => {
+    const { RefusedError } = await load('api/refused-error');
+    const problem = { code: 'TAKEN', title: 'Conflict', detail: 'It is taken', traceId: 'abc', months: [] };
+    expect(new RefusedError(409, problem)).to.include({
+      status: 409,
+      code: 'TAKEN',
+      title: 'Conflict',
+      message: 'It is taken',
+      traceId: 'abc',
+      members: problem,
+    });
+    expect(new RefusedError(502, {})).to.include({
+      code: 'UNKNOWN',
+      title: 'HTTP 502',
+      message: 'HTTP 502',
+      traceId: null,
+    });
+  });
+
+  it('an empty reason is not sent', async () => {
+    const { optionalReason } = await load('api/optional-reason');
+    expect(['', 'late'].map(optionalReason)).to.deep.equal([{}, { reason: 'late' }]);
+  });
+
+  it('an amount keeps digits that a floating-point number would lose', async () => {
+    const { money, count } = (await load('formats')).formatsFor('en-GB');
+    expect([money('9007199254740993.01'), money('-0.50'), count(1204)]).to.deep.equal([
+      '¥9,007,199,254,740,993.01',
+      '-¥0.50',
+      '1,204',
+    ]);
+  });
+
+  it('nouns follow their number, and durations change their unit after a minute and after two hours', async () => {
+    const [{ en }, { zh }] = [await load('texts/en'), await load('texts/zh')];
+    expect([en.today.bills('1'), en.today.bills('0'), en.today.pushes('1,001')]).to.deep.equal([
+      '1 bill',
+      '0 bills',
+      '1,001 pushes',
+    ]);
+    const seconds = [59, 60, 7_199, 7_200];
+    expect(seconds.map(en.operations.duration)).to.deep.equal(['59 s', '1 min', '119 min', '2 h']);
+    expect(seconds.map(zh.operations.duration)).to.deep.equal(['59 秒', '1 分钟', '119 分钟', '2 小时']);
+  });
+
+  it('a refusal names its wrong field, and a reason that is no code stays as it was written', async () => {
+    const { refusal, reason, auditStatus } = (await load('texts/code-words')).codeWords('en');
+    const pointer = '/stations/0/bills/1/rent';
+    expect(refusal({ reason: 'INVALID_FIELD', pointer })).to.equal('wrong rent');
+    expect(refusal({ reason: 'PAYMENT_LOCKED', pointer })).to.equal(reason('PAYMENT_LOCKED'));
+    expect([refusal({}), reason('meter broken'), auditStatus(null)]).to.deep.equal(['', 'meter broken', '–']);
+  });
+});
