@@ -60,8 +60,8 @@ async function bench(options: BenchOptions): Promise<void> {
   }
 }
 
-const PUSHES = { 'month-end': 'month-end, one new bill', correction: 'correction, 12 bills' };
-const MEASURES = {
+const PUSH_TITLES = { 'month-end': 'month-end, one new bill', correction: 'correction, 12 bills' };
+const MEASURE_TITLES = {
   upsert: 'one upsert a transaction',
   'bulk-upsert': '50 stations a transaction',
   accept: 'accepting',
@@ -69,12 +69,13 @@ const MEASURES = {
   chain: 'whole chain',
 };
 
+/** The results as lines of text. `growth`, `inspection` and `poll` are null after a quick run. */
 export function benchText(result: BenchResult): string[] {
   const { durability, smallPushMs, emptyTasks, idle, growth, inspection, poll } = result;
   const binaryLog = durability.binaryLog
     ? `binary log, sync_binlog=${durability.syncBinlog}`
     : 'no binary log';
-  const share = (part: number | null) => (part === null ? 'unknown' : `${Math.round(part * 100)} %`);
+  const percentText = (part: number | null) => (part === null ? 'unknown' : `${Math.round(part * 100)} %`);
   return [
     '',
     `${result.database}, ${binaryLog}, innodb_flush_log_at_trx_commit=${durability.flushLogAtCommit}`,
@@ -84,7 +85,7 @@ export function benchText(result: BenchResult): string[] {
     `one small push on an idle cluster: ${msText(smallPushMs)}`,
     `empty tasks a second: ${grouped(emptyTasks.batches)} in batches, ${grouped(emptyTasks.single)} one by one; BullMQ alone ${grouped(emptyTasks.bullMq)}`,
     `most memory of this process, with the client and all roles: ${result.memoryMb} MB`,
-    `MySQL with ${grouped(idle.partners)} partners and nothing to do: ${share(idle.mysqlShare)} of a processor`,
+    `MySQL with ${grouped(idle.partners)} partners and nothing to do: ${percentText(idle.mysqlShare)} of a processor`,
     ...(growth === null
       ? []
       : [
@@ -109,13 +110,14 @@ function msText({ median, lowest, highest }: Spread): string {
   return `${grouped(median)} ms (${grouped(lowest)} to ${grouped(highest)})`;
 }
 
-function measuresText(result: BenchResult, kind: keyof typeof PUSHES): string[] {
+/** One table. "To one upsert" is the speed as a ratio to the first row; the costs are for one station. */
+function measuresText(result: BenchResult, kind: keyof typeof PUSH_TITLES): string[] {
   const spread = ({ median, lowest, highest }: Spread) =>
     `${grouped(median)} (${grouped(lowest)} to ${grouped(highest)})`;
   const rows = result.measures
     .filter((one) => one.kind === kind)
     .map(({ measure, stationsPerSecond, toUpsert, perStation }) => [
-      MEASURES[measure],
+      MEASURE_TITLES[measure],
       spread(stationsPerSecond),
       spread(toUpsert),
       ...[perStation.nodeMs, perStation.mysqlMs ?? '?', perStation.statements, perStation.commits].map(
@@ -124,5 +126,5 @@ function measuresText(result: BenchResult, kind: keyof typeof PUSHES): string[] 
       String(perStation.binaryLogKb),
     ]);
   const head = ['stations/s', 'to one upsert', 'Node ms', 'MySQL ms', 'statements', 'commits', 'binlog KB'];
-  return ['', ...table([PUSHES[kind], ...head], rows)];
+  return ['', ...table([PUSH_TITLES[kind], ...head], rows)];
 }

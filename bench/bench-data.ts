@@ -28,10 +28,11 @@ export const BILLS_PER_STATION: Readonly<Record<PushKind, number>> = {
 
 /** Different from the ids of example data in the same database. */
 const PARTNER_ID_BASE = 900_000;
+/** Each partner has a block of this many ids of platform stations. */
 const STATION_ID_STRIDE = 100_000;
 /** Stations are distributed over these companies, because each company has its own monthly summaries. */
 const PROJECT_COMPANIES = 10;
-const CHUNK = 500;
+const STATIONS_PER_TRANSACTION = 500;
 
 export interface BenchPartner {
   readonly partnerOrgId: string;
@@ -74,59 +75,70 @@ async function makePartner(store: Store, index: number, stations: number): Promi
     );
     await ensureSlots(tx, partnerOrgId, {});
   });
-  for (let from = 0; from < stations; from += CHUNK) {
-    await makeStations(store, partnerOrgId, index, stationNos.slice(from, from + CHUNK), from);
+  for (let from = 0; from < stations; from += STATIONS_PER_TRANSACTION) {
+    await makeStations(
+      store,
+      partnerOrgId,
+      index,
+      stationNos.slice(from, from + STATIONS_PER_TRANSACTION),
+      from,
+    );
   }
   return { partnerOrgId, orgCode, key, stationNos };
 }
 
+/**
+ * @param index the partner's number, from 1
+ * @param from how many stations the partner already has
+ */
 async function makeStations(
   store: Store,
   partnerOrgId: string,
   index: number,
-  numbers: readonly string[],
+  stationNos: readonly string[],
   from: number,
 ): Promise<void> {
-  const idOf = (at: number) => String((PARTNER_ID_BASE + index) * STATION_ID_STRIDE + from + at + 1);
+  const platformStationIdOf = (at: number) =>
+    String((PARTNER_ID_BASE + index) * STATION_ID_STRIDE + from + at + 1);
   await store.transaction('prepare data', async (tx) => {
     await tx.change(
       `INSERT INTO ${tableName(StationMappingTable)}
          (${columnNames(StationMappingTable, 'partnerOrgId', 'partnerStationNo', 'partnerStationId')},
           ${columnNames(StationMappingTable, 'platformStationId', 'projectCompanyId', 'projectCompanyName')},
           ${columnNames(StationMappingTable, 'activeFromMonth')})
-       VALUES ${numbers.map(() => "(?, ?, ?, ?, ?, 'Bench', '2010-01')").join(', ')}`,
-      numbers.flatMap((number, at) => [
+       VALUES ${stationNos.map(() => "(?, ?, ?, ?, ?, 'Bench', '2010-01')").join(', ')}`,
+      stationNos.flatMap((number, at) => [
         partnerOrgId,
         number,
         `ID-${number}`,
-        idOf(at),
+        platformStationIdOf(at),
         1 + (at % PROJECT_COMPANIES),
       ]),
     );
     await tx.change(
       `INSERT INTO ${tableName(PlatformAccount)}
          (${columnNames(PlatformAccount, 'partnerOrgId', 'smallStationId')})
-       VALUES ${numbers.map(() => '(?, ?)').join(', ')}`,
-      numbers.flatMap((_, at) => [partnerOrgId, idOf(at)]),
+       VALUES ${stationNos.map(() => '(?, ?)').join(', ')}`,
+      stationNos.flatMap((_, at) => [partnerOrgId, platformStationIdOf(at)]),
     );
     const months = [...NEW_MONTHS, ...CORRECTED_MONTHS]
       .map((month) => `SELECT '${month}' month`)
       .join(' UNION ALL ');
-    const own = `${a.partnerOrgId} = ? AND ${a.smallStationId} BETWEEN ? AND ?`;
-    const range = [partnerOrgId, idOf(0), idOf(numbers.length - 1)];
+    const isNewAccount = `${a.partnerOrgId} = ? AND ${a.smallStationId} BETWEEN ? AND ?`;
+    const range = [partnerOrgId, platformStationIdOf(0), platformStationIdOf(stationNos.length - 1)];
     await tx.change(
       `INSERT INTO ${tableName(PlatformBill)}
          (${columnNames(PlatformBill, 'customerAccountId', 'partnerOrgId', 'smallStationId')},
           ${columnNames(PlatformBill, 'billYearMonth', 'settlementAmount', 'rent')},
           ${columnNames(PlatformBill, 'deductionAmount')})
        SELECT ${a.id}, ${a.partnerOrgId}, ${a.smallStationId}, m.month, 180, 120, 10
-         FROM ${a} JOIN (${months}) m WHERE ${own}`,
+         FROM ${a} JOIN (${months}) m WHERE ${isNewAccount}`,
       range,
     );
     await tx.change(
       `INSERT INTO ${tableName(BillSnapshot)}
          (${columnNames(BillSnapshot, 'partnerOrgId', 'platformStationId', 'billYearMonth')})
-       SELECT ${a.partnerOrgId}, ${a.smallStationId}, m.month FROM ${a} JOIN (${months}) m WHERE ${own}`,
+       SELECT ${a.partnerOrgId}, ${a.smallStationId}, m.month FROM ${a} JOIN (${months}) m WHERE ${isNewAccount}`,
       range,
     );
   });

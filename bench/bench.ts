@@ -25,7 +25,7 @@ import {
   type PushKind,
   pushBodyOf,
 } from './bench-data.ts';
-import { beginCost, type Cost } from './cost.ts';
+import { type Cost, startMeasuringCost } from './cost.ts';
 import { backdateChanges, inspectChanges } from './daytime-inspection.ts';
 import { measureBullMq, measureEngine } from './empty-tasks.ts';
 import { finishLargePush, type HistorySize, LARGE_PUSH_ID, makeHistory } from './history.ts';
@@ -45,7 +45,13 @@ export interface BenchOptions {
   readonly log: (line: string) => void;
 }
 
-/** The measures of each round, for each kind of push. */
+/**
+ * What each round measures, for each kind of push:
+ * - `upsert`, `bulk-upsert`: plain SQL that writes only the bills, as a reference
+ * - `accept`: the HTTP request alone
+ * - `station`: the stage that writes the bills alone
+ * - `chain`: everything from the request to the last snapshot
+ */
 export const MEASURES = ['upsert', 'bulk-upsert', 'accept', 'station', 'chain'] as const;
 export type Measure = (typeof MEASURES)[number];
 
@@ -104,6 +110,7 @@ export interface BenchResult {
   readonly poll: { readonly rows: number; readonly inProgressMs: Spread; readonly completeMs: Spread } | null;
 }
 
+/** Stations and empty tasks are for each partner. `history` is old data that is added for the last measurements. */
 const SIZES = {
   quick: {
     stations: 150,
@@ -130,10 +137,10 @@ const KINDS: readonly PushKind[] = ['month-end', 'correction'];
 const STATIONS_OF_BULK_UPSERT = 50;
 /** These jobs run every ten minutes, so they would fall into one measurement or another by chance. */
 const RARE_JOBS = ['inspect', 'ask-pre-rent-checks', 'remove-old-rows'];
-/** Together longer than the five seconds for which the figures of a large push in progress are reused. */
+/** The server caches the figures of a large push in progress for five seconds. The polls together take longer. */
 const POLLS = 31;
 const POLL_PAUSE_MS = 200;
-const SMALL_PUSH_LOOK_EVERY_MS = 5;
+const SMALL_PUSH_POLL_MS = 5;
 /** Different from the ids of the measured partners. */
 const IDLE_PARTNER_ID_BASE = 800_000;
 
@@ -162,7 +169,7 @@ export async function runBench(options: BenchOptions): Promise<BenchResult> {
   try {
     const stations = PARTNERS * size.stations;
     log(`${options.databaseVersion}; ${stations} stations of ${PARTNERS} partners; ${size.rounds} rounds`);
-    // Stands for the inspection of the night before, which would take minutes with the history.
+    // The first inspection checks everything. It runs now, because it would take minutes once the history is added.
     if (size.history !== null) await inspectChanges(store);
     const partners = await makeBenchPartners(store, PARTNERS, size.stations);
     const bench = new Bench(store, running.address, partners);
@@ -183,6 +190,7 @@ export async function runBench(options: BenchOptions): Promise<BenchResult> {
     const blockingRedis = openRedis(config, () => {}, 'blocking');
     const partnerOrgIds = partners.map((partner) => partner.partnerOrgId);
     const empty = { store, redis, blockingRedis, prefix: `{${prefix}-empty}`, partnerOrgIds };
+    // `bill-snapshot` claims its tasks in batches, and `account-shard` one by one.
     const emptyTasks = {
       batches: await measureEngine('bill-snapshot', { ...empty, tasks: size.emptyTasks }),
       single: await measureEngine('account-shard', { ...empty, tasks: size.emptyTasks }),
@@ -274,17 +282,17 @@ class Bench {
    * @returns each duration in ms
    */
   async smallPushes(count: number): Promise<number[]> {
-    const took: number[] = [];
+    const durationsMs: number[] = [];
     for (let index = 0; index < count; index++) {
       const partner = this.partners[index % this.partners.length]!;
       const one = { ...partner, stationNos: partner.stationNos.slice(index, index + 1) };
       await pause(500 + Math.random() * 1_000);
       const startedMs = performance.now();
       const pushId = await this.#send(one, pushBodyOf(one, 'month-end', 0));
-      await untilPlaces(this.store, [pushId], 'CURRENT', SMALL_PUSH_LOOK_EVERY_MS);
-      took.push(performance.now() - startedMs);
+      await untilPlaces(this.store, [pushId], 'CURRENT', SMALL_PUSH_POLL_MS);
+      durationsMs.push(performance.now() - startedMs);
     }
-    return took;
+    return durationsMs;
   }
 
   async monthEndOf(partner: BenchPartner): Promise<void> {
@@ -297,7 +305,7 @@ class Bench {
    * @throws Error if an answer has another state or number of rows
    */
   async pollLargePush(state: string, rows: number): Promise<number[]> {
-    const took: number[] = [];
+    const durationsMs: number[] = [];
     for (let index = 0; index < POLLS; index++) {
       await pause(POLL_PAUSE_MS);
       const startedMs = performance.now();
@@ -305,11 +313,11 @@ class Bench {
         headers: { authorization: `Bearer ${this.partners[0]!.key}` },
       });
       const reply = (await response.json()) as { state?: string; places: { rows: number }[] };
-      took.push(performance.now() - startedMs);
+      durationsMs.push(performance.now() - startedMs);
       if (reply.state !== state || reply.places.reduce((sum, place) => sum + place.rows, 0) !== rows)
         throw new Error(`The large push is not ${state} with ${rows} rows: ${JSON.stringify(reply)}`);
     }
-    return took;
+    return durationsMs;
   }
 
   #bodiesOf(kind: PushKind): readonly string[] {
@@ -346,11 +354,11 @@ class Bench {
 
   /** @param work may return its own duration in ms */
   async #measured(work: () => Promise<unknown>): Promise<Measured> {
-    const endCost = await beginCost(this.store);
+    const readCost = await startMeasuringCost(this.store);
     const startedMs = performance.now();
-    const told = await work();
-    const tookMs = typeof told === 'number' ? told : performance.now() - startedMs;
-    return { tookMs, cost: await endCost() };
+    const ownDurationMs = await work();
+    const tookMs = typeof ownDurationMs === 'number' ? ownDurationMs : performance.now() - startedMs;
+    return { tookMs, cost: await readCost() };
   }
 }
 
@@ -372,17 +380,17 @@ async function measureRounds(bench: Bench, rounds: number, log: (line: string) =
   const samples: Sample[] = [];
   for (let round = 1; round <= rounds; round++) {
     log(`round ${round}`);
-    const take = (kind: PushKind, measure: Measure, measured: Measured) =>
+    const record = (kind: PushKind, measure: Measure, measured: Measured) =>
       samples.push({ kind, measure, round, ...measured });
     const steps = KINDS.flatMap((kind) => [
-      async () => take(kind, 'upsert', await bench.upsert(kind, 1)),
-      async () => take(kind, 'bulk-upsert', await bench.upsert(kind, STATIONS_OF_BULK_UPSERT)),
+      async () => record(kind, 'upsert', await bench.upsert(kind, 1)),
+      async () => record(kind, 'bulk-upsert', await bench.upsert(kind, STATIONS_OF_BULK_UPSERT)),
       async () => {
         const { accept, station } = await bench.stages(kind);
-        take(kind, 'accept', accept);
-        take(kind, 'station', station);
+        record(kind, 'accept', accept);
+        record(kind, 'station', station);
       },
-      async () => take(kind, 'chain', await bench.chain(kind)),
+      async () => record(kind, 'chain', await bench.chain(kind)),
     ]);
     for (const step of round % 2 === 1 ? steps : steps.reverse()) await step();
   }
@@ -402,7 +410,7 @@ async function measureWithHistory(
   log(`asking for a push of ${size.largePushRows} rows`);
   const poll = await measurePoll(bench, size.largePushRows);
   log('month-ends with these bills present');
-  const growth = { bills: size.bills, ratio: rounded(await measureMonthEndCostMs(bench, rounds), beforeMs) };
+  const growth = { bills: size.bills, ratio: ratioOf(await measureMonthEndCostMs(bench, rounds), beforeMs) };
   log('inspections by day');
   return { growth, poll, inspection: await measureInspection(bench, rounds) };
 }
@@ -420,10 +428,10 @@ async function measureMonthEndCostMs(bench: Bench, rounds: number): Promise<numb
 
 async function measurePoll(bench: Bench, rows: number): Promise<BenchResult['poll']> {
   await untilQuiet(bench.store, LARGE_PUSH_ID);
-  const inProgressMs = spreadOf(await bench.pollLargePush('IN_PROGRESS', rows), 10);
+  const inProgressMs = spreadOf(await bench.pollLargePush('IN_PROGRESS', rows), 1);
   await finishLargePush(bench.store);
   await untilPushesCompleted(bench.store);
-  return { rows, inProgressMs, completeMs: spreadOf(await bench.pollLargePush('COMPLETE', rows), 10) };
+  return { rows, inProgressMs, completeMs: spreadOf(await bench.pollLargePush('COMPLETE', rows), 1) };
 }
 
 /** Each round takes another partner, so that it does not find the pages that the last inspection has read. */
@@ -455,11 +463,11 @@ async function measureIdle(store: Store, partners: number, ms: number): Promise<
     });
   }
   await untilQuiet(store);
-  const endCost = await beginCost(store);
+  const readCost = await startMeasuringCost(store);
   const startedMs = performance.now();
   await pause(ms);
-  const { mysqlMs } = await endCost();
-  return { partners, mysqlShare: mysqlMs === null ? null : rounded(mysqlMs, performance.now() - startedMs) };
+  const { mysqlMs } = await readCost();
+  return { partners, mysqlShare: mysqlMs === null ? null : ratioOf(mysqlMs, performance.now() - startedMs) };
 }
 
 function resultOf(
@@ -468,25 +476,27 @@ function resultOf(
   measure: Measure,
   stations: number,
 ): MeasureResult {
-  const own = samples.filter((sample) => sample.kind === kind && sample.measure === measure);
+  const ofMeasure = samples.filter((sample) => sample.kind === kind && sample.measure === measure);
   const upserts = samples.filter((sample) => sample.kind === kind && sample.measure === 'upsert');
   const upsertMs = new Map(upserts.map((sample) => [sample.round, sample.tookMs]));
-  const each = (pick: (cost: Cost) => number) =>
-    rounded(medianOf(own.map(({ cost }) => pick(cost))), stations);
+  const perStation = (pick: (cost: Cost) => number) =>
+    ratioOf(medianOf(ofMeasure.map(({ cost }) => pick(cost))), stations);
   return {
     kind,
     measure,
-    stationsPerSecond: spreadOf(own.map(({ tookMs }) => (stations * 1000) / tookMs)),
+    stationsPerSecond: spreadOf(ofMeasure.map(({ tookMs }) => (stations * 1000) / tookMs)),
     toUpsert: spreadOf(
-      own.map(({ round, tookMs }) => upsertMs.get(round)! / tookMs),
-      100,
+      ofMeasure.map(({ round, tookMs }) => upsertMs.get(round)! / tookMs),
+      2,
     ),
     perStation: {
-      nodeMs: each((cost) => cost.nodeMs),
-      mysqlMs: own.some(({ cost }) => cost.mysqlMs === null) ? null : each((cost) => cost.mysqlMs!),
-      statements: each((cost) => cost.statements),
-      commits: each((cost) => cost.commits),
-      binaryLogKb: each((cost) => cost.binaryLogBytes / 1024),
+      nodeMs: perStation((cost) => cost.nodeMs),
+      mysqlMs: ofMeasure.some(({ cost }) => cost.mysqlMs === null)
+        ? null
+        : perStation((cost) => cost.mysqlMs!),
+      statements: perStation((cost) => cost.statements),
+      commits: perStation((cost) => cost.commits),
+      binaryLogKb: perStation((cost) => cost.binaryLogBytes / 1024),
     },
   };
 }
@@ -502,13 +512,13 @@ async function durabilityOf(store: Store): Promise<BenchResult['durability']> {
   };
 }
 
-/** @param parts values are rounded to 1 / `parts` */
-function spreadOf(values: readonly number[], parts = 1): Spread {
-  const keep = (value: number) => Math.round(value * parts) / parts;
+/** @param decimals the number of decimal places to round to */
+function spreadOf(values: readonly number[], decimals = 0): Spread {
+  const round = (value: number) => Math.round(value * 10 ** decimals) / 10 ** decimals;
   return {
-    median: keep(medianOf(values)),
-    lowest: keep(Math.min(...values)),
-    highest: keep(Math.max(...values)),
+    median: round(medianOf(values)),
+    lowest: round(Math.min(...values)),
+    highest: round(Math.max(...values)),
   };
 }
 
@@ -516,6 +526,6 @@ function medianOf(values: readonly number[]): number {
   return [...values].sort((left, right) => left - right)[Math.floor(values.length / 2)]!;
 }
 
-function rounded(value: number, of: number): number {
-  return Math.round((value / of) * 100) / 100;
+function ratioOf(value: number, base: number): number {
+  return Math.round((value / base) * 100) / 100;
 }

@@ -17,7 +17,7 @@ export interface Cost {
  * @returns a function that returns the costs since this call. They include the few statements of the measurement
  * itself.
  */
-export async function beginCost(store: Store): Promise<() => Promise<Cost>> {
+export async function startMeasuringCost(store: Store): Promise<() => Promise<Cost>> {
   const before = await countersOf(store);
   return async () => {
     const after = await countersOf(store);
@@ -47,6 +47,7 @@ async function countersOf(store: Store): Promise<Cost> {
   };
 }
 
+/** 0 if the binary log is off or may not be listed. */
 async function binaryLogBytes(store: Store): Promise<number> {
   const logs = await store.many<{ File_size: string }>('SHOW BINARY LOGS').catch(() => []);
   return logs.reduce((sum, log) => sum + Number(log.File_size), 0);

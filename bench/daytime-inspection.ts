@@ -26,7 +26,9 @@ export async function inspectChanges(store: Store): Promise<number> {
   return performance.now() - startedMs;
 }
 
-/** Work counts as a change for up to ten minutes after it was inspected. This saves waiting for so long. */
+/**
+ * Makes all earlier work look a day old. Otherwise the inspection would treat it as changed for up to ten more minutes.
+ */
 export async function backdateChanges(store: Store): Promise<void> {
   await untilPushesCompleted(store);
   await store.change(`UPDATE ${guards} SET ${guards.lastPeriod} = ${periodOf(A_DAY_AGO)}`);

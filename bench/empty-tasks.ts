@@ -6,6 +6,7 @@ import { Queue, Worker } from 'bullmq';
 import type { Redis } from 'ioredis';
 import { runActors } from '../actors/run.ts';
 import { Waker } from '../queues/wake.ts';
+import { NO_PUSH } from '../src/domain/account-refresh.ts';
 import type { StageName } from '../src/domain/stage.ts';
 import { TaskStatus } from '../src/domain/task-status.ts';
 import { silentObserver } from '../src/metrics/observer.ts';
@@ -21,6 +22,7 @@ const t = alias(Task);
 
 const CONCURRENCY = 6;
 const JOB_LOCK_MS = 5_000;
+/** A slice is how long a worker keeps a slot. It is shorter while other work waits for the worker (contended). */
 const LIMITS = { slotLeaseMs: 30_000, sliceMs: 200, sliceContendedMs: 60, combineStages: true };
 const SUCCEEDED: TaskResult = { kind: 'succeeded', finalResult: 'FULL_SUCCESS' };
 
@@ -68,7 +70,7 @@ export async function measureEngine(stage: StageName, work: EmptyWork): Promise<
     stages: [stage],
     concurrency: CONCURRENCY,
     jobLockMs: JOB_LOCK_MS,
-    isContended: (of) => wake.isContended(of),
+    isContended: (stageName) => wake.isContended(stageName),
   });
   try {
     for (const partnerOrgId of partnerOrgIds) wake.wakeStage(stage, partnerOrgId);
@@ -89,12 +91,12 @@ export async function measureEngine(stage: StageName, work: EmptyWork): Promise<
 }
 
 async function acceptEmptyTasks(store: Store, stage: StageName, partnerOrgId: string, count: number) {
-  const seeds = Array.from({ length: count }, (_, index) => {
+  const newTasks = Array.from({ length: count }, (_, index) => {
     const taskCode = `EMPTY:${stage}:${partnerOrgId}:${index}`;
     const identity = { stage, taskType: 'EMPTY', taskCode, businessKey: taskCode };
-    return { ...identity, data: {}, partnerOrgId, pushId: '0', maxRetryCount: 8 };
+    return { ...identity, data: {}, partnerOrgId, pushId: NO_PUSH, maxRetryCount: 8 };
   });
-  await store.transaction('prepare data', (tx) => acceptTasks(tx, seeds));
+  await store.transaction('prepare data', (tx) => acceptTasks(tx, newTasks));
 }
 
 /** @returns jobs per second that do nothing */

@@ -1,6 +1,10 @@
 /**
  * Creates years of existing bills, with statements that run entirely in the database. The bills belong to the same
  * partners as the measured stations and fill all tables that a push reads or writes. Each station has twelve bills.
+ *
+ * The helper table `bench_number` contains 0, 1, 2, … Each INSERT selects from it, and computes all columns from the
+ * station's number `s` and the month's number `m`. So the ids in different tables fit together without any lookup. The
+ * first stations form one large push; after them, every 1,000 stations form a push.
  */
 
 import { Place } from '../src/domain/place.ts';
@@ -50,17 +54,18 @@ export async function makeHistory(
   );
   const stations = Math.ceil(bills / MONTHS);
   const largeStations = largePushRows / MONTHS;
-  const { pushes, tables } = tablesOf(partnerOrgIds, stations, largeStations);
+  const { pushes, tables } = templatesOf(partnerOrgIds, stations, largeStations);
   for (let from = 0; from < stations; from += STATIONS_AT_ONCE) {
     const count = Math.min(STATIONS_AT_ONCE, stations - from);
-    for (const table of tables) await fill(store, table, { from, count });
+    for (const table of tables) await insertRows(store, table, { from, count });
   }
+  // One pending row keeps the large push in progress.
   await placeFirstRow(store, Place.SNAPSHOT_PENDING);
   // Pushes come last and with their months. Otherwise the scheduler would complete them early, or repair them later.
   for (let from = 0; from < stations; from += from === 0 ? largeStations : STATIONS_OF_PUSH) {
     const pushId = String(FIRST_ID + from / STATIONS_OF_PUSH);
     await store.transaction('prepare data', async (tx) => {
-      await fill(tx, pushes, { from, count: 1 });
+      await insertRows(tx, pushes, { from, count: 1 });
       await insertPushMonths(tx, pushId, monthsOf([YEAR]));
       await openPushes(tx, [pushId]);
     });
@@ -80,15 +85,15 @@ async function placeFirstRow(store: Store, place: number): Promise<void> {
   ]);
 }
 
-async function fill(
+async function insertRows(
   sql: Sql,
-  { table, each, columns, values }: Filled,
+  { table, oneRowPer, columns, values }: RowTemplate,
   { from, count }: { readonly from: number; readonly count: number },
 ): Promise<void> {
   const [rows, station, month] = {
     station: [count, `(${from} + n)`, '0'],
     bill: [count * MONTHS, `(${from} + n DIV ${MONTHS})`, `(n MOD ${MONTHS})`],
-  }[each] as [number, string, string];
+  }[oneRowPer] as [number, string, string];
   await sql.change(
     `INSERT INTO ${table} (${columns})
      SELECT ${values} FROM (SELECT ${station} s, ${month} m FROM bench_number WHERE n < ${rows}) h
@@ -96,28 +101,28 @@ async function fill(
   );
 }
 
-interface Filled {
-  readonly each: 'station' | 'bill';
+interface RowTemplate {
+  readonly oneRowPer: 'station' | 'bill';
   readonly table: Statement;
   readonly columns: Statement;
   readonly values: string;
 }
 
 /** @param values SQL expressions with the station `s` and its month `m`, which are both counted from 0 */
-function filled<Entity>(
+function rowTemplate<Entity>(
   table: Table<Entity>,
-  each: Filled['each'],
+  oneRowPer: RowTemplate['oneRowPer'],
   values: NoInfer<{ readonly [Name in keyof Entity & string]?: string }>,
-): Filled {
+): RowTemplate {
   const columns = columnNames(table, ...(Object.keys(values) as (keyof Entity & string)[]));
-  return { each, table: tableName(table), columns, values: Object.values(values).join(', ') };
+  return { oneRowPer, table: tableName(table), columns, values: Object.values(values).join(', ') };
 }
 
-function tablesOf(
+function templatesOf(
   partnerOrgIds: readonly string[],
   stations: number,
   largeStations: number,
-): { pushes: Filled; tables: Filled[] } {
+): { pushes: RowTemplate; tables: RowTemplate[] } {
   const isLarge = `s < ${largeStations}`;
   const pushNo = `IF(${isLarge}, 0, s DIV ${STATIONS_OF_PUSH})`;
   const partnerOrgId = `ELT(1 + ${pushNo} % ${partnerOrgIds.length}, ${partnerOrgIds.join(', ')})`;
@@ -131,7 +136,7 @@ function tablesOf(
   const contentHash = "REPEAT('0', 64)";
   const rows = `IF(${isLarge}, ${largeStations}, LEAST(${STATIONS_OF_PUSH}, ${stations} - s)) * ${MONTHS}`;
   // A push is made from its first station.
-  const pushes = filled(Push, 'station', {
+  const pushes = rowTemplate(Push, 'station', {
     pushId,
     partnerOrgId,
     idempotencyKey: `CONCAT('history-', s)`,
@@ -143,7 +148,7 @@ function tablesOf(
     expiresAt: 'NOW() + INTERVAL 90 DAY',
   });
   const tables = [
-    filled(StationMappingTable, 'station', {
+    rowTemplate(StationMappingTable, 'station', {
       partnerOrgId,
       partnerStationNo: number,
       partnerStationId: "CONCAT('ID-H', s)",
@@ -152,15 +157,15 @@ function tablesOf(
       projectCompanyName: "'Bench'",
       activeFromMonth: "'2010-01'",
     }),
-    filled(PlatformAccount, 'station', { id: account, partnerOrgId, smallStationId: platformStation }),
-    filled(PartnerAccount, 'station', {
+    rowTemplate(PlatformAccount, 'station', { id: account, partnerOrgId, smallStationId: platformStation }),
+    rowTemplate(PartnerAccount, 'station', {
       id: account,
       partnerOrgId,
       partnerStationNo: number,
       pushId,
       acceptNo: '1',
     }),
-    filled(PlatformBill, 'bill', {
+    rowTemplate(PlatformBill, 'bill', {
       id: bill,
       customerAccountId: account,
       partnerOrgId,
@@ -168,7 +173,7 @@ function tablesOf(
       billYearMonth: month,
       rent: '120',
     }),
-    filled(PartnerBill, 'bill', {
+    rowTemplate(PartnerBill, 'bill', {
       id: bill,
       customerAccountId: account,
       partnerOrgId,
@@ -180,7 +185,7 @@ function tablesOf(
       contentHash,
       lastPushTime: 'NOW(3)',
     }),
-    filled(IncomeDifference, 'bill', {
+    rowTemplate(IncomeDifference, 'bill', {
       id: bill,
       partnerOrgId,
       stationId: platformStation,
@@ -190,8 +195,12 @@ function tablesOf(
       partnerBillId: bill,
       platformBillId: bill,
     }),
-    filled(BillSnapshot, 'bill', { partnerOrgId, platformStationId: platformStation, billYearMonth: month }),
-    filled(PushedRow, 'bill', {
+    rowTemplate(BillSnapshot, 'bill', {
+      partnerOrgId,
+      platformStationId: platformStation,
+      billYearMonth: month,
+    }),
+    rowTemplate(PushedRow, 'bill', {
       pushId,
       rowNo,
       receiptIndex: rowNo,
@@ -201,7 +210,7 @@ function tablesOf(
       billYearMonth: month,
       rent: '120',
     }),
-    filled(PushedRowPlace, 'bill', {
+    rowTemplate(PushedRowPlace, 'bill', {
       pushId,
       rowNo,
       rent: '120',
@@ -209,7 +218,7 @@ function tablesOf(
       billId: bill,
       diffId: bill,
     }),
-    filled(Task, 'station', {
+    rowTemplate(Task, 'station', {
       taskType: "'PARTNER_STATION_BILL'",
       taskCode: "CONCAT('HISTORY:', s)",
       businessKey: "CONCAT('HISTORY:', s)",

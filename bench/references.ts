@@ -63,14 +63,14 @@ export async function writeBillsOnly(store: Store, reference: Reference): Promis
   try {
     let next = 0;
     const startedMs = performance.now();
-    const writeSome = async () => {
+    const writeUntilDone = async () => {
       while (next < stations) {
         const first = next;
         next += stationsPerTransaction;
         await writeStations(store, first, Math.min(next, stations), reference.billsPerStation);
       }
     };
-    await Promise.all(Array.from({ length: CONNECTIONS }, writeSome));
+    await Promise.all(Array.from({ length: CONNECTIONS }, writeUntilDone));
     return performance.now() - startedMs;
   } finally {
     await store.change(`DROP TABLE ${TABLE}`);
@@ -91,6 +91,7 @@ async function writeStations(store: Store, first: number, end: number, bills: nu
   );
 }
 
+/** The values of one bill in the order of `INSERTED`, without the last one, which is the time. */
 function rowOf(station: number, index: number): (string | number)[] {
   const month = `2025-${String(index + 1).padStart(2, '0')}`;
   const amounts = ['180.00', '0.350000', 12, 20, '0.385000', '120.00', '100.00', '0.00', '10.00'];

@@ -1,4 +1,9 @@
-/** The speed targets, and the values that a run has reached. */
+/**
+ * The speed targets, and the values that a run has reached.
+ *
+ * "To one upsert a transaction" is a speed as a ratio to plain SQL that writes only the bills, with one transaction for
+ * each station (`references.ts`). The whole chain is everything from the request to the last snapshot.
+ */
 
 import type { BenchResult, Measure, Spread } from './bench.ts';
 import type { PushKind } from './bench-data.ts';
@@ -12,10 +17,10 @@ export interface Target {
 }
 
 export function targetsOf(result: BenchResult): Target[] {
-  const of = (kind: PushKind, measure: Measure) =>
+  const resultOf = (kind: PushKind, measure: Measure) =>
     result.measures.find((one) => one.kind === kind && one.measure === measure);
-  const ratio = (kind: PushKind, measure: Measure) => of(kind, measure)?.toUpsert.median ?? null;
-  const chain = of('month-end', 'chain')?.perStation;
+  const ratio = (kind: PushKind, measure: Measure) => resultOf(kind, measure)?.toUpsert.median ?? null;
+  const chain = resultOf('month-end', 'chain')?.perStation;
   const chainMs = chain === undefined || chain.mysqlMs === null ? null : chain.nodeMs + chain.mysqlMs;
   const { idle, growth, inspection, poll, smallPushMs } = result;
   return [
@@ -46,21 +51,21 @@ function secondsOf(ms: Spread | undefined): number | null {
   return ms === undefined ? null : ms.median / 1000;
 }
 
-function atLeast(what: string, least: number, reached: number | null, unit = ''): Target {
-  const isMet = reached === null ? null : kept(reached) >= least;
-  return { what, promised: `≥ ${least} ${unit}`.trim(), reached: textOf(reached, unit), isMet };
+function atLeast(what: string, minimum: number, reached: number | null, unit = ''): Target {
+  const isMet = reached === null ? null : rounded(reached) >= minimum;
+  return { what, promised: `≥ ${minimum} ${unit}`.trim(), reached: textOf(reached, unit), isMet };
 }
 
-function atMost(what: string, most: number, reached: number | null, unit = ''): Target {
-  const isMet = reached === null ? null : kept(reached) <= most;
-  return { what, promised: `≤ ${most} ${unit}`.trim(), reached: textOf(reached, unit), isMet };
+function atMost(what: string, maximum: number, reached: number | null, unit = ''): Target {
+  const isMet = reached === null ? null : rounded(reached) <= maximum;
+  return { what, promised: `≤ ${maximum} ${unit}`.trim(), reached: textOf(reached, unit), isMet };
 }
 
 /** Rounds the value as it is shown. */
-function kept(value: number): number {
+function rounded(value: number): number {
   return Math.round(value * 100) / 100;
 }
 
 function textOf(reached: number | null, unit: string): string {
-  return reached === null ? 'not measured' : `${kept(reached)} ${unit}`.trim();
+  return reached === null ? 'not measured' : `${rounded(reached)} ${unit}`.trim();
 }

@@ -11,10 +11,13 @@ import type { Store } from '../src/store/transaction.ts';
 const t = alias(Task);
 const w = alias(PushedRowPlace);
 
-const LOOK_EVERY_MS = 50;
+const POLL_MS = 50;
 const DEADLINE_MS = 20 * 60_000;
-const WRITES_WATCHED_MS = 2_000;
-/** After the tables are flushed, MySQL keeps writing about 100 other pages a second for a while. */
+const QUIET_PERIOD_MS = 2_000;
+/**
+ * MySQL counts as quiet if it writes at most this many pages in one period. It is not 0, because after the tables are
+ * flushed, MySQL keeps writing about 100 other pages a second for a while.
+ */
 const QUIET_PAGES_MAX = 500;
 
 export async function untilStationsDone(store: Store, pushIds: readonly string[]): Promise<void> {
@@ -33,9 +36,9 @@ export async function untilPlaces(
   store: Store,
   pushIds: readonly string[],
   goal: PlaceName,
-  lookEveryMs = LOOK_EVERY_MS,
+  pollMs = POLL_MS,
 ): Promise<void> {
-  for (const pushId of pushIds) await untilNothingUnderWay(store, pushId, lookEveryMs);
+  for (const pushId of pushIds) await untilNothingUnderWay(store, pushId, pollMs);
   const places = await store.many(
     typed`SELECT ${pick(w, 'place')}, COUNT(*) ${AS.text('n')} FROM ${w} WHERE ${w.pushId} IN (?) GROUP BY ${w.place}`,
     [pushIds],
@@ -48,7 +51,7 @@ export async function untilPlaces(
 }
 
 /** Continues at the first row that was still being processed. Rows before it have ended and are not read again. */
-async function untilNothingUnderWay(store: Store, pushId: string, lookEveryMs: number): Promise<void> {
+async function untilNothingUnderWay(store: Store, pushId: string, pollMs: number): Promise<void> {
   const underWay = [Place.STATION_PENDING, Place.DIFF_PENDING, Place.ACCOUNT_PENDING, Place.SNAPSHOT_PENDING];
   let from = 0;
   await until(async () => {
@@ -59,25 +62,26 @@ async function untilNothingUnderWay(store: Store, pushId: string, lookEveryMs: n
     );
     from = open?.rowNo ?? from;
     return open === null;
-  }, lookEveryMs);
+  }, pollMs);
 }
 
-/** @param after only pushes with a higher id count */
-export async function untilPushesCompleted(store: Store, after = '0'): Promise<void> {
-  await until(async () => (await listOpenPushes(store, after, 1)).length === 0);
+/** @param afterPushId only pushes with a higher id count; by default, all do */
+export async function untilPushesCompleted(store: Store, afterPushId = '0'): Promise<void> {
+  await until(async () => (await listOpenPushes(store, afterPushId, 1)).length === 0);
 }
 
 /** Waits as `untilPushesCompleted`, and until MySQL has written the tables that earlier work changed. */
-export async function untilQuiet(store: Store, after = '0'): Promise<void> {
-  await untilPushesCompleted(store, after);
+export async function untilQuiet(store: Store, afterPushId = '0'): Promise<void> {
+  await untilPushesCompleted(store, afterPushId);
   await flushTables(store);
+  // The first reading has nothing to compare with, so it must not count as quiet.
   let written = Number.NEGATIVE_INFINITY;
   await until(async () => {
     const before = written;
     const { Value } = await store.one<{ Value: string }>("SHOW GLOBAL STATUS LIKE 'Innodb_pages_written'");
     written = Number(Value);
     return written - before <= QUIET_PAGES_MAX;
-  }, WRITES_WATCHED_MS);
+  }, QUIET_PERIOD_MS);
 }
 
 /** By itself, MySQL writes the last changed pages very slowly. Without the privilege to flush, the wait is longer. */
@@ -92,10 +96,10 @@ async function flushTables(store: Store): Promise<void> {
   });
 }
 
-export async function until(isTrue: () => Promise<boolean>, lookEveryMs = LOOK_EVERY_MS): Promise<void> {
+export async function until(isTrue: () => Promise<boolean>, pollMs = POLL_MS): Promise<void> {
   const end = performance.now() + DEADLINE_MS;
   while (!(await isTrue())) {
     if (performance.now() > end) throw new Error('the measured work did not end within twenty minutes');
-    await pause(lookEveryMs);
+    await pause(pollMs);
   }
 }

@@ -23,13 +23,13 @@ export async function writeReport(
 function reportOf(result: BenchResult, lines: readonly string[]): string[] {
   const [processor] = cpus();
   const memoryGb = Math.round(totalmem() / 2 ** 30);
-  const minutes = new Date().toISOString().slice(0, 16).replace('T', ', ');
+  const dateAndTime = new Date().toISOString().slice(0, 16).replace('T', ', ');
   const met = { true: 'yes', false: 'no', null: '–' };
   return [
-    `${minutes} UTC; ${cpus().length} processors (${processor?.model.trim()}), ${memoryGb} GB of memory; Node ${process.versions.node}.`,
+    `${dateAndTime} UTC; ${cpus().length} processors (${processor?.model.trim()}), ${memoryGb} GB of memory; Node ${process.versions.node}.`,
     '',
     '```',
-    ...lines.filter((line, at) => at > 0 || line !== ''),
+    ...(lines[0] === '' ? lines.slice(1) : lines),
     '```',
     '',
     '| target | promised | reached | met |',

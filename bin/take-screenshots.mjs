@@ -19,8 +19,8 @@ const WINDOW = { width: 1280, height: 720 };
 
 const { bringUpWorld } = await import('../examples/demo/world.ts');
 const { tellStory } = await import('../examples/demo/story.ts');
-const { listAll, openSession, submit, listBills, showSession, waitFor, PLANE } = await import(
-  '../examples/demo/payment-plane.ts'
+const { listAll, openSession, submit, listBills, showSession, waitFor, ADMIN_API } = await import(
+  '../examples/demo/payment-api.ts'
 );
 const { LiveLines } = await import('../src/cli/live-lines.ts');
 const { findBrowser } = await import('../src/stack/browser.ts');
@@ -49,7 +49,7 @@ async function payPartOfMonth() {
     partnerQueryStatus: 'VERIFIED',
     reason: null,
   }));
-  await admin.post(`${PLANE}/verifications`, { verifications });
+  await admin.post(`${ADMIN_API}/verifications`, { verifications });
   // Do not ask for `partner-bills`: the example contains some whose month is not open for payment.
   const payable = `snapshots?billYearMonth=${MONTH}&partnerOrgId=${PAYING_PARTNER}&paymentStatus=PAYABLE`;
   const verified = await waitFor(
@@ -73,13 +73,13 @@ async function payPartOfMonth() {
   );
   const paid = (await listBills(admin, order)).slice(0, 22);
   const named = { paymentOrderVersionId: order.versionId };
-  await admin.post(`${PLANE}/payment-orders/${order.orderId}/audit-results`, {
+  await admin.post(`${ADMIN_API}/payment-orders/${order.orderId}/audit-results`, {
     ...named,
     eventId: 'audit',
     result: 'APPROVED',
     unqualifiedBills: [],
   });
-  await admin.post(`${PLANE}/payment-orders/${order.orderId}/payment-results`, {
+  await admin.post(`${ADMIN_API}/payment-orders/${order.orderId}/payment-results`, {
     ...named,
     results: paid.map(({ orderBillId, amount }) => ({
       eventId: `paid-${orderBillId}`,

@@ -5,13 +5,13 @@ import { LiveLines } from '../../src/cli/live-lines.ts';
 import { say as inLanguage, type Say } from '../../src/cli/say.ts';
 import type { Text } from '../../src/domain/text.ts';
 import { Failure } from '../../src/errors.ts';
+import type { DemoContext } from './demo-context.ts';
 import { findPages, invitation } from './invitation.ts';
 import { clearLeftovers } from './payment-leftovers.ts';
-import { tellPayments } from './payment-story.ts';
+import { runPaymentScenes } from './payment-story.ts';
 import { paymentFaults } from './payment-verdict.ts';
+import { runInspection } from './run-inspection.ts';
 import { observedOf, resumeStages, tellStory } from './story.ts';
-import { tellInspection } from './tell-inspection.ts';
-import type { Telling } from './telling.ts';
 import { verdict } from './verdict.ts';
 import { bringUpWorld } from './world.ts';
 
@@ -47,19 +47,21 @@ export function demoCommand(): Command {
 }
 
 async function demo(options: DemoOptions): Promise<number> {
+  // Resolves with the name of the signal. So a string as the result of a race below means that the user has
+  // interrupted.
   const interrupted = untilInterrupted();
   const say: Say = (line) => console.log(typeof line === 'string' ? line : inLanguage(line));
   const world = await Promise.race([bringUpWorld({ fresh: options.fresh === true, say }), interrupted]);
   // Interrupted during the start: the servers that were already started end with this process.
   if (typeof world === 'string') process.exit(INTERRUPTED_EXIT_CODE);
   try {
-    const telling: Telling = { world, lines: new LiveLines(process.stdout), say };
-    const told = await Promise.race([tellAndCheck(telling), interrupted]);
-    if (typeof told === 'string') {
+    const context: DemoContext = { world, lines: new LiveLines(process.stdout), say };
+    const faults = await Promise.race([runAndCheck(context), interrupted]);
+    if (typeof faults === 'string') {
       await resumeStages(world);
       return INTERRUPTED_EXIT_CODE;
     }
-    if (options.once === true) return told.length === 0 ? 0 : 1;
+    if (options.once === true) return faults.length === 0 ? 0 : 1;
     for (const line of ['', ...invitation(world, await findPages(world.url))]) say(line);
     await interrupted;
     return 0;
@@ -68,22 +70,22 @@ async function demo(options: DemoOptions): Promise<number> {
   }
 }
 
-/** @returns the differences from the results that the example expects */
-async function tellAndCheck(telling: Telling): Promise<Text[]> {
-  await clearLeftovers(telling);
-  const coverage = verdict(observedOf(await tellStory(telling)));
-  judge(telling, { en: 'Coverage', zh: '推送进度' }, coverage);
-  const payments = [...(await payAndCheck(telling)), ...(await tellInspection(telling))];
-  judge(telling, { en: 'Payments and inspection', zh: '付款和随后的巡检' }, payments);
+/** @returns a sentence for each result that is not as the example expects */
+async function runAndCheck(context: DemoContext): Promise<Text[]> {
+  await clearLeftovers(context);
+  const coverage = verdict(observedOf(await tellStory(context)));
+  printFaults(context, { en: 'Coverage', zh: '推送进度' }, coverage);
+  const payments = [...(await payAndCheck(context)), ...(await runInspection(context))];
+  printFaults(context, { en: 'Payments and inspection', zh: '付款和随后的巡检' }, payments);
   return [...coverage, ...payments];
 }
 
 /**
- * A payment scene that fails also counts as a difference. The demo keeps running, so that its state can be examined.
+ * A payment scene that fails also counts as a fault. The demo keeps running, so that its state can be examined.
  */
-async function payAndCheck(telling: Telling): Promise<Text[]> {
+async function payAndCheck(context: DemoContext): Promise<Text[]> {
   try {
-    const scenes = await tellPayments(telling);
+    const scenes = await runPaymentScenes(context);
     return scenes === null ? [] : paymentFaults(scenes);
   } catch (error) {
     if (error instanceof Failure) return [{ en: `payments: ${error.text.en}`, zh: `付款：${error.text.zh}` }];
@@ -91,7 +93,7 @@ async function payAndCheck(telling: Telling): Promise<Text[]> {
   }
 }
 
-function judge({ say }: Telling, what: Text, faults: readonly Text[]): void {
+function printFaults({ say }: DemoContext, what: Text, faults: readonly Text[]): void {
   say('');
   if (faults.length === 0)
     say({ en: `${what.en}: all results are as expected.`, zh: `${what.zh}与示例的预期一致。` });

@@ -1,4 +1,9 @@
-/** The results that `examples/expected.json` expects for the example's rows. */
+/**
+ * The results that `examples/expected.json` expects for the example's rows.
+ *
+ * The "repair" is a step of the demo: a bill lock has made one station fail, so the lock is released and the station's
+ * task is run again.
+ */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { PlaceName } from '../../src/domain/place.ts';

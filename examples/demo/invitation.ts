@@ -7,12 +7,12 @@ import type { LoadedExample } from './load-example.ts';
 export interface Page {
   readonly title: string;
   readonly path: string;
-  readonly behindSignIn?: boolean;
+  readonly needsSignIn?: boolean;
 }
 
 const PAGES: readonly Page[] = [
-  { title: 'console', path: '/console', behindSignIn: true },
-  { title: 'Bull Board', path: '/admin/board', behindSignIn: true },
+  { title: 'console', path: '/console', needsSignIn: true },
+  { title: 'Bull Board', path: '/admin/board', needsSignIn: true },
   { title: 'API docs', path: '/docs' },
   { title: 'OpenAPI', path: '/openapi.json' },
   { title: 'metrics', path: '/metrics' },
@@ -30,25 +30,26 @@ export async function findPages(url: string): Promise<Page[]> {
   return found.flat();
 }
 
-export interface Open {
+export interface RunningDemo {
   readonly url: string;
   readonly adminToken: string;
   readonly userPassword: string;
   readonly example: LoadedExample;
 }
 
-const FILE = 'examples/pushes/4-qinggeng-correction.json';
+const EXAMPLE_PUSH = 'examples/pushes/4-qinggeng-correction.json';
 const TITLE_WIDTH = 12;
 
 export function invitation(
-  { url, adminToken, userPassword, example }: Open,
+  { url, adminToken, userPassword, example }: RunningDemo,
   pages: readonly Page[],
 ): string[] {
+  const signInHint = say({ en: '  (sign in as below)', zh: '  （登录方式见下）' });
   return [
     say({ en: `Rooftally is running at ${url}:`, zh: `Rooftally 正在运行：${url}` }),
     ...pages.map(
-      ({ title, path, behindSignIn }) =>
-        `  ${title.padEnd(TITLE_WIDTH)}${url}${path}${behindSignIn ? say({ en: '  (sign in as below)', zh: `  （登录方式见下）` }) : ''}`,
+      ({ title, path, needsSignIn }) =>
+        `  ${title.padEnd(TITLE_WIDTH)}${url}${path}${needsSignIn ? signInHint : ''}`,
     ),
     '',
     say({ en: `Sign in with the password ${userPassword} as`, zh: `登录密码 ${userPassword}，用户：` }),
@@ -57,10 +58,10 @@ export function invitation(
     say({ en: `Programs use the admin token ${adminToken}.`, zh: `程序使用管理令牌 ${adminToken}。` }),
     '',
     say({ en: 'Send a push from a second terminal:', zh: `在另一个终端发送推送：` }),
-    `  npx rooftally push ${FILE} --watch`,
+    `  npx rooftally push ${EXAMPLE_PUSH} --watch`,
     say({ en: 'or with curl:', zh: `或使用 curl：` }),
     `  curl -sS ${url}/api/v1/pushes -H 'Authorization: Bearer ${example.partners[0]?.demoKey}' \\`,
-    `    -H "Idempotency-Key: try-$(date +%s)" -H 'Content-Type: application/json' --data @${FILE}`,
+    `    -H "Idempotency-Key: try-$(date +%s)" -H 'Content-Type: application/json' --data @${EXAMPLE_PUSH}`,
     '',
     say({
       en: 'Press Ctrl-C to stop. The data is kept. To delete it and start again: npm run demo -- --fresh',

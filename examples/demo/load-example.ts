@@ -16,7 +16,7 @@ import {
   type PlatformAccountSeed,
   type PlatformBillSeed,
   type SnapshotSeed,
-  totalUntouchedAccounts,
+  setMissingAccountTotals,
 } from '../store/example-bills.ts';
 import {
   insertCredentials,
@@ -39,28 +39,28 @@ export interface LoadedExample {
 }
 
 export async function loadExample(store: Store): Promise<LoadedExample> {
-  const partners = seed<PartnerSeed>('partners');
-  const mappings = seed<StationMappingSeed>('station-mappings');
-  const bills = seed<PlatformBillSeed>('platform-bills');
-  const snapshots = seed<SnapshotSeed>('snapshots');
+  const partners = readSeeds<PartnerSeed>('partners');
+  const mappings = readSeeds<StationMappingSeed>('station-mappings');
+  const bills = readSeeds<PlatformBillSeed>('platform-bills');
+  const snapshots = readSeeds<SnapshotSeed>('snapshots');
   await store.transaction('prepare data', async (tx) => {
     await insertPartners(tx, partners);
     await insertCredentials(tx, partners);
-    await insertPlatformStations(tx, seed<PlatformStationSeed>('platform-stations'));
+    await insertPlatformStations(tx, readSeeds<PlatformStationSeed>('platform-stations'));
     await insertMappings(tx, mappings);
-    await insertMissingPlatformAccounts(tx, seed<PlatformAccountSeed>('platform-accounts'));
+    await insertMissingPlatformAccounts(tx, readSeeds<PlatformAccountSeed>('platform-accounts'));
     await insertPlatformBills(tx, bills);
-    await totalUntouchedAccounts(
+    await setMissingAccountTotals(
       tx,
       partners.map((partner) => partner.partnerOrgId),
     );
     await insertSnapshots(tx, snapshots);
     for (const partner of partners) await ensureSlots(tx, partner.partnerOrgId, {});
   });
-  for (const cancelled of seed<CancelledSnapshotSeed>('cancelled-snapshots')) {
+  for (const cancelled of readSeeds<CancelledSnapshotSeed>('cancelled-snapshots')) {
     await store.transaction('prepare data', (tx) => cancelSnapshotTask(tx, cancelled));
   }
-  for (const lock of seed<BillLockSeed>('bill-locks')) {
+  for (const lock of readSeeds<BillLockSeed>('bill-locks')) {
     await store.transaction('prepare data', (tx) => reserveExampleLock(tx, lock));
   }
   return {
@@ -82,6 +82,6 @@ async function cancelSnapshotTask(tx: Transaction, seed: CancelledSnapshotSeed):
   await cancelIfWaiting(tx, task!.taskId, reason);
 }
 
-function seed<Seed>(name: string): Seed[] {
+function readSeeds<Seed>(name: string): Seed[] {
   return JSON.parse(readFileSync(join(EXAMPLES_FOLDER, 'seed', `${name}.json`), 'utf8'));
 }

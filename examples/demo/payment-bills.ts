@@ -1,12 +1,13 @@
 /** Chooses and verifies the bills for the payment scenes: six roofs of one month, neither paid nor locked. */
 import type { ApiClient } from '../../src/cli/api-client.ts';
 import { compareIds } from '../../src/domain/compare-ids.ts';
-import { listAll, PLANE, waitFor } from './payment-plane.ts';
+import { ADMIN_API, listAll, waitFor } from './payment-api.ts';
 
 export interface SceneBill {
   readonly partnerBillId: string;
   readonly platformStationId: string;
   readonly billYearMonth: string;
+  /** The number of the push that wrote the bill. A verification names it, so that it cannot confirm a newer push. */
   readonly acceptNo: string;
   /** Payment status in the snapshot at the time of the choice. */
   readonly paymentStatus: string;
@@ -21,8 +22,9 @@ export const BILLS_NEEDED = 6;
  * opening a session for these months would create them.
  */
 const MONTHS = ['2026-08', '2026-07', '2026-06', '2026-05', '2026-03', '2026-02', '2026-01', '2025-12'];
-const TAKEABLE: readonly string[] = ['NOT_VERIFIED', 'PAYABLE'];
+const USABLE_STATUSES: readonly string[] = ['NOT_VERIFIED', 'PAYABLE'];
 
+/** The fields that are read from the lists of differences, snapshots and locks. No list has all of them. */
 interface Row {
   readonly id: string;
   readonly partnerBillId: string | null;
@@ -43,6 +45,7 @@ export async function chooseBills(admin: ApiClient, partnerOrgId: string): Promi
   return null;
 }
 
+/** Bills that match our own, have an up-to-date snapshot, and are neither paid nor locked. */
 async function listFreeBills(admin: ApiClient, partnerOrgId: string, month: string): Promise<SceneBill[]> {
   const query = `partnerOrgId=${partnerOrgId}&billYearMonth=${month}`;
   const [matched, snapshots, reserved, active] = await Promise.all([
@@ -51,14 +54,14 @@ async function listFreeBills(admin: ApiClient, partnerOrgId: string, month: stri
     listAll<Row>(admin, `locks?${query}&lockStatus=RESERVED`),
     listAll<Row>(admin, `locks?${query}&lockStatus=ACTIVE`),
   ]);
-  const current = new Map(snapshots.map((row) => [row.diffId, row]));
+  const snapshotByDifference = new Map(snapshots.map((row) => [row.diffId, row]));
   const locked = new Set([...reserved, ...active].map((row) => row.platformStationId));
   return matched
     .filter((row) => {
-      const snapshot = current.get(row.id);
+      const snapshot = snapshotByDifference.get(row.id);
       if (snapshot === undefined || snapshot.acceptNo !== row.acceptNo) return false;
       // A bill that was pushed again after its payment has the status NOT_VERIFIED, although it is paid.
-      const unpaid = TAKEABLE.includes(snapshot.paymentStatus) && Number(snapshot.paidAmount) === 0;
+      const unpaid = USABLE_STATUSES.includes(snapshot.paymentStatus) && Number(snapshot.paidAmount) === 0;
       return unpaid && !locked.has(row.platformStationId);
     })
     .map(({ id, partnerBillId, platformStationId, billYearMonth, acceptNo }) => ({
@@ -66,13 +69,13 @@ async function listFreeBills(admin: ApiClient, partnerOrgId: string, month: stri
       platformStationId,
       billYearMonth,
       acceptNo,
-      paymentStatus: current.get(id)!.paymentStatus,
+      paymentStatus: snapshotByDifference.get(id)!.paymentStatus,
     }))
     .sort((left, right) => compareIds(left.platformStationId, right.platformStationId));
 }
 
 /** Verifies all bills with the same result. */
-export async function giveVerdict(
+export async function verifyBills(
   admin: ApiClient,
   bills: readonly SceneBill[],
   partnerQueryStatus: 'VERIFIED' | 'UNQUALIFIED',
@@ -84,7 +87,7 @@ export async function giveVerdict(
     partnerQueryStatus,
     reason,
   }));
-  await admin.post(`${PLANE}/verifications`, { verifications });
+  await admin.post(`${ADMIN_API}/verifications`, { verifications });
 }
 
 /** Returns the payment status of each bill in its snapshot, in the order of the bills. */
@@ -108,7 +111,7 @@ export async function waitForStatuses(
   wanted: readonly string[],
 ): Promise<void> {
   await waitFor(
-    `the bills to be ${wanted.join(', ')} in what payment reads`,
+    `the bills to be ${wanted.join(', ')} in their snapshots`,
     () => readStatuses(admin, partnerOrgId, bills),
     (seen) => seen.every((status, index) => status === wanted[index]),
   );

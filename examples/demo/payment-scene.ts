@@ -1,10 +1,10 @@
 /** Data and functions that the payment scenes share. */
 import { say } from '../../src/cli/say.ts';
+import type { DemoContext } from './demo-context.ts';
+import { type Submitted, showOrder } from './payment-api.ts';
 import type { SceneBill, SceneBills } from './payment-bills.ts';
-import { type Submitted, showOrder } from './payment-plane.ts';
-import type { Telling } from './telling.ts';
 
-export interface Scene extends Telling {
+export interface Scene extends DemoContext {
   readonly partnerOrgId: string;
   readonly bills: SceneBills;
 }
@@ -14,6 +14,7 @@ export async function showVersion({ world }: Scene, { orderId, versionId }: Subm
   return versions.find(({ paymentOrderVersionId }) => paymentOrderVersionId === versionId);
 }
 
+/** The part of a request for a selection session that names the bills. All bills are of the same month. */
 export function requestFor(partnerOrgId: string, bills: readonly SceneBill[]) {
   return {
     partnerOrgId,

@@ -2,19 +2,23 @@
  * The demo's payment scenes, all through the operators' API: a submit that is published, one that fails and releases
  * its bills, a release that is refused, a revision that loses its right to the order, and the results of audit and
  * bank. At the end no bill is locked any more, so that the partner's next push is not refused.
+ *
+ * The scenes use six bills and two clerks. Lin's order has `bills[1]` to `bills[4]`. Wang selects `bills[0]` and
+ * `bills[3]`. Lin's revision tries to add `bills[0]` and `bills[5]`.
  */
-import { chooseBills, giveVerdict, waitForStatuses } from './payment-bills.ts';
-import { openSession, WANG } from './payment-plane.ts';
-import { takeResults } from './payment-results.ts';
-import { loseRevision } from './payment-revision.ts';
+
+import type { DemoContext } from './demo-context.ts';
+import { openSession, WANG } from './payment-api.ts';
+import { chooseBills, verifyBills, waitForStatuses } from './payment-bills.ts';
+import { enterResults } from './payment-results.ts';
+import { invalidateRevision } from './payment-revision.ts';
 import { requestFor, roofs, type Scene } from './payment-scene.ts';
-import { failForGood, publish, refuseRelease } from './payment-submits.ts';
+import { failPermanently, publish, refuseRelease } from './payment-submits.ts';
 import type { PaymentScenes } from './payment-verdict.ts';
-import type { Telling } from './telling.ts';
 
 /** @returns null if earlier runs have used up the example's bills; the demo then prints this and skips the payments */
-export async function tellPayments(telling: Telling): Promise<PaymentScenes | null> {
-  const { world, say } = telling;
+export async function runPaymentScenes(context: DemoContext): Promise<PaymentScenes | null> {
+  const { world, say } = context;
   const { partnerOrgId, orgCode } = world.example.partners[0]!;
   const bills = await chooseBills(world.admin, partnerOrgId);
   say({
@@ -28,29 +32,29 @@ export async function tellPayments(telling: Telling): Promise<PaymentScenes | nu
     });
     return null;
   }
-  const scene: Scene = { ...telling, partnerOrgId, bills };
+  const scene: Scene = { ...context, partnerOrgId, bills };
   say({
     en: `\nSix bills of ${orgCode} for ${bills[0].billYearMonth} are verified: ${roofs(bills)}.`,
     zh: `\n校核 ${orgCode} ${bills[0].billYearMonth} 账期的六张账单：${roofs(bills)}。`,
   });
-  await giveVerdict(world.admin, bills, 'VERIFIED');
+  await verifyBills(world.admin, bills, 'VERIFIED');
   await waitForStatuses(
     world.admin,
     partnerOrgId,
     bills,
     bills.map(() => 'PAYABLE'),
   );
-  const contender = await openContender(scene);
+  const competingSessionId = await openCompetingSession(scene);
   const published = await publish(scene);
-  const failed = await failForGood(scene, published.order, contender);
+  const failed = await failPermanently(scene, published.order, competingSessionId);
   const refused = await refuseRelease(scene, published.order);
-  const revised = await loseRevision(scene, published.order);
-  const results = await takeResults(scene, published.order);
+  const revised = await invalidateRevision(scene, published.order);
+  const results = await enterResults(scene, published.order);
   return { published: published.seen, failed, refused, revised, results };
 }
 
 /** Wang selects bills while all of them are free. Before Wang submits, another order takes one of them. */
-function openContender({ world, say, partnerOrgId, bills }: Scene): Promise<string> {
+function openCompetingSession({ world, say, partnerOrgId, bills }: Scene): Promise<string> {
   say({
     en: `Wang selects two of them (${roofs([bills[0], bills[3]])}), but does not submit yet.`,
     zh: `Wang 选择了其中两张（${roofs([bills[0], bills[3]])}），但尚未提交。`,

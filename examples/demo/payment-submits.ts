@@ -1,33 +1,36 @@
 /**
  * Scenes 1 to 3: a submit that is published, one that fails permanently and is released, and a release that is refused.
+ *
+ * Lin's order has `bills[1]` to `bills[4]`. Wang has selected `bills[0]` and `bills[3]` before. Each scene returns the
+ * states that it has seen, which `payment-verdict.ts` checks.
  */
 import { ApiError } from '../../src/cli/api-client.ts';
 import { grouped } from '../../src/cli/figures.ts';
+import type { DemoContext } from './demo-context.ts';
 import {
+  ADMIN_API,
   LIN,
   listBills,
   locksText,
   openSession,
-  PLANE,
   type Submitted,
   showOrder,
   showSession,
   submit,
   waitFor,
-} from './payment-plane.ts';
+} from './payment-api.ts';
 import { requestFor, roofs, type Scene, showVersion } from './payment-scene.ts';
-import type { Telling } from './telling.ts';
 
 /** Scene 1 (PAY-2 to PAY-5). */
 export async function publish(scene: Scene) {
   const { world, say, partnerOrgId, bills } = scene;
-  const wanted = bills.slice(1, 5);
+  const selected = bills.slice(1, 5);
   say({
-    en: `\n1. Lin selects ${roofs(wanted)} and submits them for payment.`,
-    zh: `\n1. Lin 选择 ${roofs(wanted)} 并提交。`,
+    en: `\n1. Lin selects ${roofs(selected)} and submits them for payment.`,
+    zh: `\n1. Lin 选择 ${roofs(selected)} 并提交。`,
   });
   const sessionId = await openSession(world.admin, {
-    ...requestFor(partnerOrgId, wanted),
+    ...requestFor(partnerOrgId, selected),
     creatorUserId: LIN,
   });
   const order = await submit(world.admin, sessionId);
@@ -56,7 +59,7 @@ export async function publish(scene: Scene) {
 }
 
 /** Scene 2: one of the selected bills already belongs to another order (LCK-3). */
-export async function failForGood(scene: Scene, winner: Submitted, sessionId: string) {
+export async function failPermanently(scene: Scene, publishedOrder: Submitted, sessionId: string) {
   const { world, say, bills } = scene;
   say({
     en: `\n2. Wang submits. Roof ${bills[0].platformStationId} is free and is reserved, but roof ${bills[3].platformStationId} is already locked by Lin's order.`,
@@ -76,14 +79,14 @@ export async function failForGood(scene: Scene, winner: Submitted, sessionId: st
   const held = await waitFor(
     'its locks to be released',
     () => listBills(world.admin, order),
-    (own) => own.every(({ lockStatus }) => lockStatus === 'RELEASED'),
+    (orderBills) => orderBills.every(({ lockStatus }) => lockStatus === 'RELEASED'),
   );
-  const others = locksText(await listBills(world.admin, winner));
+  const others = locksText(await listBills(world.admin, publishedOrder));
   say({
     en: `   The bill that it had reserved is released (${locksText(held)}). Lin's order keeps its locks (${others}).`,
     zh: `   释放其预占（${locksText(held)}）。Lin 的付款单保留占用（${others}）。`,
   });
-  await world.admin.post(`${PLANE}/payment-sessions/${sessionId}/cancel`, { reason: 'taken by another' });
+  await world.admin.post(`${ADMIN_API}/payment-sessions/${sessionId}/cancel`, { reason: 'taken by another' });
   say({ en: '   Wang cancels the session.', zh: '   Wang 放弃该会话。' });
   return {
     session: session.status,
@@ -110,10 +113,11 @@ export async function refuseRelease({ world, say }: Scene, order: Submitted) {
   return { code: answer.code, locks };
 }
 
-async function askForRelease(admin: Telling['world']['admin'], paymentOrderVersionId: string) {
+/** @returns the server's refusal; `code` is null if the request was accepted */
+async function askForRelease(admin: DemoContext['world']['admin'], paymentOrderVersionId: string) {
   const body = { paymentOrderVersionId, lockReleaseReason: 'BUILD_FAILED' };
   try {
-    await admin.post(`${PLANE}/lock-releases`, body);
+    await admin.post(`${ADMIN_API}/lock-releases`, body);
     return { code: null, text: '' };
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;

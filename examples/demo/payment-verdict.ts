@@ -1,19 +1,21 @@
 /** Compares the results of the payment scenes with the expected ones. Each difference is a sentence. Pure functions. */
-
-/** The state at the end of each scene: the names of the checked values, and the values. */
 import type { Text } from '../../src/domain/text.ts';
 
+/**
+ * The state at the end of each scene. `locks` are those of the scene's own submit. `others` and `order` are the locks
+ * of the published order, which must stay.
+ */
 export interface PaymentScenes {
-  readonly published: SceneSeen;
-  readonly failed: SceneSeen;
-  readonly refused: SceneSeen;
-  readonly revised: SceneSeen;
-  readonly results: SceneSeen;
+  readonly published: SceneState;
+  readonly failed: SceneState;
+  readonly refused: SceneState;
+  readonly revised: SceneState;
+  readonly results: SceneState;
 }
 
-type SceneSeen = Readonly<Record<string, string | null>>;
+type SceneState = Readonly<Record<string, string | null>>;
 
-export const PAYMENT_SCENES_WANTED: PaymentScenes = {
+export const EXPECTED_PAYMENT_SCENES: PaymentScenes = {
   published: { session: 'PUBLISHED', locks: '4 ACTIVE' },
   failed: {
     session: 'SUBMIT_FAILED',
@@ -37,14 +39,14 @@ export const PAYMENT_SCENES_WANTED: PaymentScenes = {
 
 /** @returns an empty list if everything is as expected */
 export function paymentFaults(seen: PaymentScenes): Text[] {
-  return Object.entries(PAYMENT_SCENES_WANTED).flatMap(([scene, wanted]) =>
-    Object.entries(wanted as SceneSeen).flatMap(([what, must]) => {
-      const is = seen[scene as keyof PaymentScenes][what] ?? null;
-      if (is === must) return [];
+  return Object.entries(EXPECTED_PAYMENT_SCENES).flatMap(([scene, wanted]) =>
+    Object.entries(wanted as SceneState).flatMap(([name, required]) => {
+      const actual = seen[scene as keyof PaymentScenes][name] ?? null;
+      if (actual === required) return [];
       return [
         {
-          en: `payment scene "${scene}": ${what} is ${is}, must be ${must}`,
-          zh: `付款场景“${scene}”：${what} 为 ${is}，应为 ${must}`,
+          en: `payment scene "${scene}": ${name} is ${actual}, must be ${required}`,
+          zh: `付款场景“${scene}”：${name} 为 ${actual}，应为 ${required}`,
         },
       ];
     }),

@@ -1,4 +1,7 @@
-/** The repair: the payment releases the month, and the failed station's task is run again by hand. */
+/**
+ * A step of the demo. One station has failed, because a payment locked one of its months after the push was accepted.
+ * This step releases the lock and runs the station's task again, as an operator would.
+ */
 import { countOf, grouped, shanghaiTime } from '../../src/cli/figures.ts';
 import type { PushReport } from '../../src/cli/push-report.ts';
 import { readTraces } from '../../src/cli/read-notes.ts';
@@ -6,9 +9,9 @@ import { say as inLanguage } from '../../src/cli/say.ts';
 import { runTasks } from '../../src/cli/tasks.ts';
 import { nothingUnderWay, readReport, watchPushes } from '../../src/cli/watch-pushes.ts';
 import { releaseExampleLock } from '../store/example-locks.ts';
+import type { DemoContext } from './demo-context.ts';
 import type { Expectation } from './expectation.ts';
 import type { SentPush } from './send-example.ts';
-import type { Telling } from './telling.ts';
 
 const REPAIR_DEADLINE_MS = 60_000;
 
@@ -18,16 +21,17 @@ export interface Repair {
 }
 
 export async function repairStation(
-  telling: Telling,
+  context: DemoContext,
   expectation: Expectation,
   sent: readonly SentPush[],
   before: readonly PushReport[],
 ): Promise<Repair> {
-  const { world, say, lines } = telling;
+  const { world, say, lines } = context;
   const { lockedMeanwhile } = expectation;
   const index = sent.findIndex(({ expected }) => expected.file === lockedMeanwhile.file);
   const push = sent[index]!;
   const [failed] = await readTraces(push, 'STATION_FAILED');
+  // Without a failed station, there is nothing to repair. The check of the results reports this later.
   if (failed?.taskCode === undefined || failed.taskCode === null) return { after: before };
 
   say({

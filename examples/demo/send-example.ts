@@ -1,4 +1,4 @@
-/** Pushes a file of the example as its partner would. Each run uses a new identity. */
+/** Pushes a file of the example as its partner would. Each run uses a new idempotency key. */
 import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -18,7 +18,7 @@ export interface SentPush extends WatchedPush {
   readonly fileTotals: RowsAndAmount;
 }
 
-const LABELS = { main: '', correction: ' corr.', late: ' late' };
+const LABEL_SUFFIXES = { main: '', correction: ' corr.', late: ' late' };
 
 export async function sendExample(world: World, expected: ExpectedPush): Promise<SentPush> {
   const file = join(EXAMPLES_FOLDER, 'pushes', expected.file);
@@ -26,7 +26,7 @@ export async function sendExample(world: World, expected: ExpectedPush): Promise
   const client = new ApiClient(world.url, partner.demoKey);
   const reply = await sendPush(client, file, `demo-${randomUUID()}`);
   return {
-    label: expected.orgCode + LABELS[expected.kind],
+    label: expected.orgCode + LABEL_SUFFIXES[expected.kind],
     client,
     pushId: reply.pushId,
     expected,

@@ -8,14 +8,14 @@ import { join } from 'node:path';
 import { DEMO_FOLDER, DEMO_STATE, type DemoState } from '../../src/cli/running-demo.ts';
 import { EXAMPLE_USERS } from './example-users.ts';
 
-const ENVIRONMENT = 'env';
+const ENVIRONMENT_FILE = 'env';
 
 export function writeDemoState(state: DemoState, folder = DEMO_FOLDER): void {
   removeDemoState(folder);
   mkdirSync(folder, { recursive: true });
-  const owned = { mode: 0o600 };
-  writeFileSync(join(folder, DEMO_STATE), `${JSON.stringify(state, null, 2)}\n`, owned);
-  writeFileSync(join(folder, ENVIRONMENT), environmentOf(state), owned);
+  const ownerOnly = { mode: 0o600 };
+  writeFileSync(join(folder, DEMO_STATE), `${JSON.stringify(state, null, 2)}\n`, ownerOnly);
+  writeFileSync(join(folder, ENVIRONMENT_FILE), environmentOf(state), ownerOnly);
 }
 
 /** DEMO_KEY is the key of the example's first partner. */
@@ -32,5 +32,5 @@ function environmentOf({ url, adminToken, userPassword, partners }: DemoState): 
 }
 
 export function removeDemoState(folder = DEMO_FOLDER): void {
-  for (const file of [DEMO_STATE, ENVIRONMENT]) rmSync(join(folder, file), { force: true });
+  for (const file of [DEMO_STATE, ENVIRONMENT_FILE]) rmSync(join(folder, file), { force: true });
 }

@@ -12,12 +12,12 @@ import { receiptText } from '../../src/cli/receipt-text.ts';
 import { nothingUnderWay, watchPushes } from '../../src/cli/watch-pushes.ts';
 import type { Text } from '../../src/domain/text.ts';
 import { releaseExampleLock, reserveExampleLock } from '../store/example-locks.ts';
+import type { DemoContext } from './demo-context.ts';
 import { type Expectation, type ExpectedPush, readExpectation } from './expectation.ts';
-import { PAUSED_FOR_REVISION } from './payment-plane.ts';
+import { STAGE_PAUSED_FOR_REVISION } from './payment-api.ts';
+import { printCoverage } from './print-coverage.ts';
 import { type Repair, repairStation } from './repair.ts';
 import { type SentPush, sendExample } from './send-example.ts';
-import { tellCoverage } from './tell-coverage.ts';
-import type { Telling } from './telling.ts';
 import type { Observed } from './verdict.ts';
 import type { World } from './world.ts';
 
@@ -27,44 +27,44 @@ const STATIONS_DEADLINE_MS = 60_000;
 const END_DEADLINE_MS = 180_000;
 const PAUSED_STAGES = ['bill-station', 'income-diff'] as const;
 
-export interface Told {
+export interface StoryResult {
   readonly sent: readonly SentPush[];
-  /** Reports when nothing was in progress any more, in the order of `sent`. */
+  /** The reports before the repair, when nothing was in progress any more, in the order of `sent`. */
   readonly before: readonly PushReport[];
   readonly repair: Repair;
 }
 
-export async function tellStory(telling: Telling): Promise<Told> {
+export async function tellStory(context: DemoContext): Promise<StoryResult> {
   const expectation = readExpectation();
-  await armScenes(telling, expectation);
+  await prepareStory(context, expectation);
   try {
-    const month = await pushAll(telling, expectation, ['main']);
-    await takeMonthMeanwhile(telling, expectation);
-    await letStageWork(telling, 'bill-station', {
+    const mainPushes = await pushAll(context, expectation, ['main']);
+    await lockMonth(context, expectation);
+    await resumeStage(context, 'bill-station', {
       en: 'Resuming bill-station: accounts and bills are written.',
       zh: '恢复电站处理：写入账户和账单。',
     });
-    await stationsEnd(telling, month);
-    const sent = [...month, ...(await pushAll(telling, expectation, ['correction', 'late']))];
-    await stationsEnd(telling, sent);
-    await letStageWork(telling, 'income-diff', {
+    await waitForStations(context, mainPushes);
+    const sent = [...mainPushes, ...(await pushAll(context, expectation, ['correction', 'late']))];
+    await waitForStations(context, sent);
+    await resumeStage(context, 'income-diff', {
       en: 'Resuming income-diff: differences are calculated, then accounts and snapshots are refreshed.',
       zh: '恢复差异比对，然后是账户和快照。',
     });
-    telling.say({
+    context.say({
       en: 'In this example one account cannot be refreshed. It is tried three times (about 12 seconds) and then skipped.',
       zh: '有一个账户无法刷新：尝试三次（约 12 秒）后跳过。',
     });
-    const before = await allEnds(telling, sent);
-    for (const [index, push] of sent.entries()) await tellCoverage(telling, push, before[index]!);
-    return { sent, before, repair: await repairStation(telling, expectation, sent, before) };
+    const before = await waitForAllRows(context, sent);
+    for (const [index, push] of sent.entries()) await printCoverage(context, push, before[index]!);
+    return { sent, before, repair: await repairStation(context, expectation, sent, before) };
   } finally {
-    await resumeStages(telling.world);
+    await resumeStages(context.world);
   }
 }
 
 /** Creates the same conditions for every run: releases the lock of an earlier run, and pauses the two stages. */
-async function armScenes({ world, say }: Telling, expectation: Expectation): Promise<void> {
+async function prepareStory({ world, say }: DemoContext, expectation: Expectation): Promise<void> {
   await world.store.transaction('prepare data', (tx) => releaseExampleLock(tx, expectation.lockedMeanwhile));
   say({
     en: 'Pausing the stages bill-station and income-diff, to show what can happen between accepting and processing a push.',
@@ -75,7 +75,7 @@ async function armScenes({ world, say }: Telling, expectation: Expectation): Pro
 }
 
 async function pushAll(
-  { world, say }: Telling,
+  { world, say }: DemoContext,
   expectation: Expectation,
   kinds: readonly ExpectedPush['kind'][],
 ): Promise<SentPush[]> {
@@ -92,7 +92,7 @@ async function pushAll(
   return sent;
 }
 
-async function takeMonthMeanwhile({ world, say }: Telling, expectation: Expectation): Promise<void> {
+async function lockMonth({ world, say }: DemoContext, expectation: Expectation): Promise<void> {
   const { platformStationId, billYearMonth, partnerStationNo } = expectation.lockedMeanwhile;
   await world.store.transaction('prepare data', (tx) => reserveExampleLock(tx, expectation.lockedMeanwhile));
   say({
@@ -101,12 +101,12 @@ async function takeMonthMeanwhile({ world, say }: Telling, expectation: Expectat
   });
 }
 
-async function letStageWork({ world, say }: Telling, stage: string, what: Text): Promise<void> {
+async function resumeStage({ world, say }: DemoContext, stage: string, what: Text): Promise<void> {
   await world.admin.post(`/admin/api/v1/stages/${stage}/resume`);
   say({ en: `\n${what.en}`, zh: `\n${what.zh}` });
 }
 
-async function stationsEnd({ lines }: Telling, sent: readonly SentPush[]): Promise<void> {
+async function waitForStations({ lines }: DemoContext, sent: readonly SentPush[]): Promise<void> {
   await watchPushes({
     pushes: sent,
     until: (reports) => reports.every((report) => rowsAt(report, 'STATION_PENDING') === 0),
@@ -116,19 +116,19 @@ async function stationsEnd({ lines }: Telling, sent: readonly SentPush[]): Promi
   });
 }
 
-function allEnds({ lines }: Telling, sent: readonly SentPush[]): Promise<PushReport[]> {
+function waitForAllRows({ lines }: DemoContext, sent: readonly SentPush[]): Promise<PushReport[]> {
   const what = 'all rows to be complete';
   return watchPushes({ pushes: sent, until: nothingUnderWay, what, deadlineMs: END_DEADLINE_MS, lines });
 }
 
 /** Resumes all stages that the demo pauses. Also needed after an error, because a pause remains in the database. */
 export async function resumeStages(world: World): Promise<void> {
-  for (const stage of [...PAUSED_STAGES, PAUSED_FOR_REVISION])
+  for (const stage of [...PAUSED_STAGES, STAGE_PAUSED_FOR_REVISION])
     await world.admin.post(`/admin/api/v1/stages/${stage}/resume`);
 }
 
 /** Collects the values that the verdict compares. */
-export function observedOf({ sent, before, repair }: Told): Observed[] {
+export function observedOf({ sent, before, repair }: StoryResult): Observed[] {
   return sent.map(({ expected, fileTotals, reply }, index) => ({
     expected,
     fileTotals,

@@ -1,4 +1,7 @@
-/** Compares the pushes' coverage with the example's expected results. Each difference is a sentence. */
+/**
+ * Compares what became of the pushed bills (their coverage) with the example's expected results. Each mismatch, called
+ * a fault, is a sentence. The demo reads the coverage twice: before and after it repairs a failed station.
+ */
 
 import type { PushReply, PushReport, RowsAndAmount } from '../../src/cli/push-report.ts';
 import { moneyText, sumOf } from '../../src/domain/money.ts';
@@ -7,7 +10,7 @@ import { sameText, type Text } from '../../src/domain/text.ts';
 import type { ExpectedPush, Places } from './expectation.ts';
 
 /** Before the repair, the example must have rows at each of these places (COV-2). */
-const SIDE_ROADS: readonly PlaceName[] = [
+const REQUIRED_PLACES: readonly PlaceName[] = [
   'INVALID',
   'LOCKED',
   'STATION_FAILED',
@@ -19,6 +22,7 @@ const SIDE_ROADS: readonly PlaceName[] = [
   'NO_SNAPSHOT',
   'CURRENT',
 ];
+/** Of the accepted bills that we pay, at least this share must reach the last place, CURRENT. */
 const CURRENT_SHARE_MIN = 0.9;
 
 export interface Observed {
@@ -43,14 +47,14 @@ export function verdict(pushes: readonly Observed[]): Text[] {
         push.expected.placesAfterRepair,
       ),
     ]),
-    ...sideRoadFaults(pushes),
+    ...missingPlaceFaults(pushes),
     ...currentShareFaults(pushes),
   ];
 }
 
 /** The sums of the file, of the reply and of the coverage must be equal. */
 function totalFaults({ expected, fileTotals, reply, before, afterRepair }: Observed): Text[] {
-  const said: [Text, RowsAndAmount][] = [
+  const totalsBySource: [Text, RowsAndAmount][] = [
     [sameText('expected.json'), expected.requested],
     [
       { en: 'the reply', zh: '回执' },
@@ -59,11 +63,11 @@ function totalFaults({ expected, fileTotals, reply, before, afterRepair }: Obser
     [{ en: 'coverage before the repair', zh: '修复前的进度' }, sumOfPlaces(before)],
     [{ en: 'coverage after the repair', zh: '修复后的进度' }, sumOfPlaces(afterRepair)],
   ];
-  return said
+  return totalsBySource
     .filter(([, sum]) => !isSame(sum, fileTotals))
-    .map(([who, sum]) => ({
-      en: `${expected.file}: ${who.en} says ${text(sum).en}, the file adds up to ${text(fileTotals).en}`,
-      zh: `${expected.file}：${who.zh}为 ${text(sum).zh}，文件合计 ${text(fileTotals).zh}`,
+    .map(([source, sum]) => ({
+      en: `${expected.file}: ${source.en} says ${totalText(sum).en}, the file adds up to ${totalText(fileTotals).en}`,
+      zh: `${expected.file}：${source.zh}为 ${totalText(sum).zh}，文件合计 ${totalText(fileTotals).zh}`,
     }));
 }
 
@@ -75,10 +79,10 @@ function refusalFaults({ expected, reply }: Observed): Text[] {
   return indexes
     .filter((index) => wanted.get(index) !== found.get(index))
     .map((index) => {
-      const [is, must] = [found.get(index), wanted.get(index)];
+      const [actual, required] = [found.get(index), wanted.get(index)];
       return {
-        en: `${expected.file}: row ${index} was ${is ?? 'accepted'}, must be ${must ?? 'accepted'}`,
-        zh: `${expected.file}：第 ${index} 行结果为 ${is ?? '已接收'}，应为 ${must ?? '已接收'}`,
+        en: `${expected.file}: row ${index} was ${actual ?? 'accepted'}, must be ${required ?? 'accepted'}`,
+        zh: `${expected.file}：第 ${index} 行结果为 ${actual ?? '已接收'}，应为 ${required ?? '已接收'}`,
       };
     });
 }
@@ -87,22 +91,22 @@ function placeFaults(push: Observed, when: Text, report: PushReport, wanted: Pla
   const found = new Map(report.places.filter(({ rows }) => rows > 0).map((sum) => [sum.place, sum]));
   const names = new Set([...(Object.keys(wanted) as PlaceName[]), ...found.keys()]);
   return [...names]
-    .filter((place) => !isSame(found.get(place) ?? NOTHING, wanted[place] ?? NOTHING))
+    .filter((place) => !isSame(found.get(place) ?? NO_ROWS, wanted[place] ?? NO_ROWS))
     .map((place) => {
-      const [is, must] = [found.get(place) ?? NOTHING, wanted[place] ?? NOTHING];
+      const [actual, required] = [found.get(place) ?? NO_ROWS, wanted[place] ?? NO_ROWS];
       const { file } = push.expected;
       return {
-        en: `${file}, ${when.en}: ${text(is).en} at ${place}, must be ${text(must).en}`,
-        zh: `${file}，${when.zh}：${place} 有 ${text(is).zh}，应有 ${text(must).zh}`,
+        en: `${file}, ${when.en}: ${totalText(actual).en} at ${place}, must be ${totalText(required).en}`,
+        zh: `${file}，${when.zh}：${place} 有 ${totalText(actual).zh}，应有 ${totalText(required).zh}`,
       };
     });
 }
 
-function sideRoadFaults(pushes: readonly Observed[]): Text[] {
+function missingPlaceFaults(pushes: readonly Observed[]): Text[] {
   const occurred = new Set(
     pushes.flatMap(({ before }) => before.places.filter(({ rows }) => rows > 0).map(({ place }) => place)),
   );
-  return SIDE_ROADS.filter((place) => !occurred.has(place)).map((place) => ({
+  return REQUIRED_PLACES.filter((place) => !occurred.has(place)).map((place) => ({
     en: `No row was at ${place}`,
     zh: `没有账单到过 ${place}`,
   }));
@@ -125,7 +129,7 @@ function rowsAtCurrent(report: PushReport): number {
   return report.places.find(({ place }) => place === 'CURRENT')?.rows ?? 0;
 }
 
-const NOTHING: RowsAndAmount = { rows: 0, amount: '0.00' };
+const NO_ROWS: RowsAndAmount = { rows: 0, amount: '0.00' };
 
 function sumOfPlaces(report: PushReport): RowsAndAmount {
   return {
@@ -138,7 +142,7 @@ function isSame(left: RowsAndAmount, right: RowsAndAmount): boolean {
   return left.rows === right.rows && sumOf([left.amount]).equals(sumOf([right.amount]));
 }
 
-function text({ rows, amount }: RowsAndAmount): Text {
+function totalText({ rows, amount }: RowsAndAmount): Text {
   return { en: `${rows} rows, ${amount} CNY`, zh: `${rows} 行（${amount} 元）` };
 }
 

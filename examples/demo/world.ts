@@ -22,6 +22,7 @@ export interface World {
   readonly adminToken: string;
   /** Password of all example users. */
   readonly userPassword: string;
+  /** A client of the operators' API. */
   readonly admin: ApiClient;
   readonly store: Store;
   readonly example: LoadedExample;
@@ -35,7 +36,7 @@ export interface WorldOptions {
 }
 
 const STORE_POOL_MAX = 4;
-const PORT_USUAL = 8080;
+const DEFAULT_PORT = 8080;
 
 /** If a step fails, the steps before it are undone. */
 export async function bringUpWorld(options: WorldOptions): Promise<World> {
@@ -103,7 +104,8 @@ async function demoConfig(stack: Stack): Promise<Config> {
     defaults: {
       ROOFTALLY_LOG_LEVEL: 'warn',
       ROOFTALLY_DRAIN_MS: '0',
-      ROOFTALLY_PORT: (await isFree(PORT_USUAL)) ? String(PORT_USUAL) : '0',
+      // With port 0, the operating system chooses a free one.
+      ROOFTALLY_PORT: (await isFree(DEFAULT_PORT)) ? String(DEFAULT_PORT) : '0',
       ROOFTALLY_ADMIN_TOKEN: `demo-admin-${randomBytes(9).toString('base64url')}`,
     },
     overrides: { DATABASE_URL: stack.databaseUrl, REDIS_URL: stack.redisUrl },

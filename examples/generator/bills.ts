@@ -1,5 +1,5 @@
 /** Twelve monthly bills of a station, as its partner computes them. */
-import { type Fen, yuan, yuanOrNothing } from './fen.ts';
+import { type Fen, yuan, yuanUnlessZero } from './fen.ts';
 import { Random } from './random.ts';
 import type { ExampleStation } from './stations.ts';
 
@@ -21,17 +21,20 @@ export const MONTHS = [
 /** Hours of full sun in each of MONTHS, similar to those in the North China Plain. */
 const SUN_HOURS = [78, 70, 72, 82, 110, 122, 134, 128, 117, 113, 103, 96];
 const MODULE_WATTS = 550;
-const FREEZE_SHARE = 0.02;
-const CURTAILED_SHARE = 0.03;
+const FREEZE_CHANCE = 0.02;
+/** The grid has limited the plant's output in this month. The bill's Chinese remark says so. */
+const CURTAILMENT_CHANCE = 0.03;
 
 export interface ExampleBill {
   readonly station: ExampleStation;
   readonly month: string;
+  /** The income from the month's electricity, in fen (1/100 CNY). The rent is the household's share of it. */
   readonly settlement: Fen;
   readonly rent: Fen;
   readonly preRent: Fen;
   readonly freeze: Fen;
   readonly deduction: Fen;
+  /** The number of this instalment in the household's contract. */
   readonly period: number;
   readonly remark?: string;
 }
@@ -42,11 +45,11 @@ export function billsOf(station: ExampleStation): ExampleBill[] {
 }
 
 function billOf(station: ExampleStation, month: string, index: number, random: Random): ExampleBill {
-  const curtailed = random.chance(CURTAILED_SHARE);
-  const weather = (curtailed ? 70 : 90) + random.between(0, 20);
-  // W × h × weather % × 1/10000 CNY per kWh gives fen. Nothing is rounded before the final division.
+  const curtailed = random.chance(CURTAILMENT_CHANCE);
+  const yieldPercent = (curtailed ? 70 : 90) + random.between(0, 20);
+  // W × h × yield % × 1/10000 CNY per kWh gives fen. Nothing is rounded before the final division.
   const settlement = Math.round(
-    (station.modules * MODULE_WATTS * SUN_HOURS[index]! * weather * station.county.tariff) / 10_000_000,
+    (station.modules * MODULE_WATTS * SUN_HOURS[index]! * yieldPercent * station.county.tariff) / 10_000_000,
   );
   const rent = Math.round((settlement * station.shareThousandths) / 1000);
   return {
@@ -54,10 +57,10 @@ function billOf(station: ExampleStation, month: string, index: number, random: R
     month,
     settlement,
     rent,
-    preRent: index === 0 ? station.advance : 0,
-    freeze: random.chance(FREEZE_SHARE) ? random.between(1, 4) * 1000 : 0,
-    deduction: index === 0 ? 0 : Math.min(station.recovery, rent),
-    period: station.periodBefore + index + 1,
+    preRent: index === 0 ? station.preRent : 0,
+    freeze: random.chance(FREEZE_CHANCE) ? random.between(1, 4) * 1000 : 0,
+    deduction: index === 0 ? 0 : Math.min(station.monthlyDeduction, rent),
+    period: station.earlierInstalments + index + 1,
     ...(curtailed ? { remark: '限电，发电量偏低' } : {}),
   };
 }
@@ -81,6 +84,7 @@ export interface PushedBill {
   rowId: string;
 }
 
+/** @param dataVersion null for a partner that sends no versions */
 export function pushedBill(bill: ExampleBill, dataVersion: number | null): PushedBill {
   const { station } = bill;
   const compactMonth = bill.month.replace('-', '');
@@ -92,9 +96,9 @@ export function pushedBill(bill: ExampleBill, dataVersion: number | null): Pushe
     sharingBlockCount: station.modules,
     unitPrice: (station.county.tariff / 10_000).toFixed(4),
     rent: yuan(bill.rent),
-    preRent: yuanOrNothing(bill.preRent),
-    freezeAmount: yuanOrNothing(bill.freeze),
-    deductionAmount: yuanOrNothing(bill.deduction),
+    preRent: yuanUnlessZero(bill.preRent),
+    freezeAmount: yuanUnlessZero(bill.freeze),
+    deductionAmount: yuanUnlessZero(bill.deduction),
     remark: bill.remark,
     settlementBatchNo: `${compactMonth}-${station.county.code}`,
     dataVersion: dataVersion ?? undefined,

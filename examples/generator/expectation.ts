@@ -1,5 +1,8 @@
 /**
  * Computes from the scenes what must happen to each pushed bill. The demo compares the results of the system with it.
+ *
+ * A scene is a problem that `scenes.ts` has put at a certain station and month. The repair is the step of the demo that
+ * releases the lock of `LOCKED_MEANWHILE` and retries its station.
  */
 
 import type { Expectation, ExpectedPush, RefusedRow, RowsAndAmount } from '../demo/expectation.ts';
@@ -25,7 +28,7 @@ export function expectation(): Expectation {
   return {
     pushes: pushes.map(expectedPush),
     lockedMeanwhile: {
-      file: mainOf(pushes, LOCKED_MEANWHILE).file,
+      file: mainPushOf(pushes, LOCKED_MEANWHILE).file,
       partnerStationNo: findStation(LOCKED_MEANWHILE).partnerStationNo,
       ...billLock(LOCKED_MEANWHILE),
     },
@@ -37,6 +40,7 @@ interface Row {
   readonly station: PushedStation;
   readonly billYearMonth: string;
   readonly rent: Fen;
+  /** The reason in the receipt; null if the bill is accepted. */
   readonly refusal: string | null;
 }
 
@@ -78,6 +82,7 @@ function refusalOf(push: ExamplePush, row: Omit<Row, 'refusal'>): string | null 
   return null;
 }
 
+/** The checks are in the order of the processing, so the first problem that a bill meets decides. */
 function placeOf(push: ExamplePush, row: Row, repaired: boolean): string {
   if (row.refusal !== null) return row.refusal === 'PAYMENT_LOCKED' ? 'LOCKED' : 'INVALID';
   if (push.kind === 'late') return 'STALE';
@@ -110,11 +115,12 @@ function isStation(
   return scene.partner.orgCode === push.partner.orgCode && scene.station === stationNumber(row);
 }
 
+/** `QG371425-0014` is the partner's station 14. */
 function stationNumber(row: Omit<Row, 'refusal'>): number {
   return Number(row.station.partnerStationNo.slice(-4));
 }
 
-function mainOf(pushes: readonly ExamplePush[], scene: StationMonth): ExamplePush {
+function mainPushOf(pushes: readonly ExamplePush[], scene: StationMonth): ExamplePush {
   return pushes.find((push) => push.kind === 'main' && push.partner === scene.partner)!;
 }
 

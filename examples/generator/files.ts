@@ -29,6 +29,7 @@ function list(records: readonly object[]): string {
 function pushText(body: PushBody): string {
   const stations = body.stations.map(({ bills, ...header }) => {
     const lines = bills.map((bill) => `      ${JSON.stringify(bill)}`).join(',\n');
+    // The closing brace of the station is cut off, so that its bills can follow on their own lines.
     return `    ${JSON.stringify(header).slice(0, -1)},"bills":[\n${lines}\n    ]}`;
   });
   const totals = `  "totalCount": ${body.totalCount},\n  "totalAmount": "${body.totalAmount}"`;

@@ -3,7 +3,7 @@
  * machine.
  */
 import type { PartnerSeed } from '../store/example-data.ts';
-import { type County, HENAN_ANHUI, JIANGSU, SHANDONG_HEBEI } from './places.ts';
+import { type County, HENAN_ANHUI, JIANGSU, SHANDONG_HEBEI } from './counties.ts';
 
 export interface ExamplePartner extends PartnerSeed {
   /** The beginning of the partner's station numbers. */

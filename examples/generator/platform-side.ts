@@ -7,9 +7,10 @@ import { Random } from './random.ts';
 import { BOOKED_TWICE, CORRECTED, isOneOf, NO_PLATFORM_ACCOUNT, NO_PLATFORM_STATION } from './scenes.ts';
 import type { ExampleStation } from './stations.ts';
 
-const MISSING_SHARE = 0.03;
-const ROUNDED_SHARE = 0.04;
-const DIFFERENT_SHARE = 0.04;
+/** How likely it is that our bill is missing, is a few fen higher, or is up to 3.20 yuan lower. */
+const MISSING_CHANCE = 0.03;
+const ROUNDED_CHANCE = 0.04;
+const DIFFERENT_CHANCE = 0.04;
 
 export function hasPlatformAccount(station: ExampleStation): boolean {
   return [NO_PLATFORM_ACCOUNT, NO_PLATFORM_STATION].every((scene) => !isStation(station, scene));
@@ -26,14 +27,16 @@ export function platformAccountOf(station: ExampleStation): PlatformAccountSeed 
 export function platformBillsOf(station: ExampleStation): PlatformBillSeed[] {
   const random = new Random(`platform bills of ${station.partnerStationNo}`);
   return billsOf(station).flatMap((bill) => {
+    // All three numbers are drawn for every bill, so that a special case does not change the bills after it.
     const draw = random.next();
-    const cents = random.between(1, 4);
-    const more = random.between(8, 320);
+    const roundingFen = random.between(1, 4);
+    const shortfallFen = random.between(8, 320);
     if (isOneOf(BOOKED_TWICE, station.partner.orgCode, station.number, bill.month))
       return [platformBill(bill, 2 * bill.rent)];
-    if (draw < MISSING_SHARE) return [];
-    if (draw < MISSING_SHARE + ROUNDED_SHARE) return [platformBill(bill, bill.rent + cents)];
-    if (draw < MISSING_SHARE + ROUNDED_SHARE + DIFFERENT_SHARE) return [platformBill(bill, bill.rent - more)];
+    if (draw < MISSING_CHANCE) return [];
+    if (draw < MISSING_CHANCE + ROUNDED_CHANCE) return [platformBill(bill, bill.rent + roundingFen)];
+    if (draw < MISSING_CHANCE + ROUNDED_CHANCE + DIFFERENT_CHANCE)
+      return [platformBill(bill, bill.rent - shortfallFen)];
     return [isCorrected(bill) ? platformBill(correctedBill(bill)) : platformBill(bill)];
   });
 }
@@ -58,6 +61,7 @@ function isStation(
   return station.partner.orgCode === scene.partner.orgCode && station.number === scene.station;
 }
 
+/** The partner will push a correction of this bill. Our own bill already has the corrected amounts. */
 function isCorrected(bill: ExampleBill): boolean {
   return (
     bill.station.partner.orgCode === CORRECTED.partner.orgCode &&

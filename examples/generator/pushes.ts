@@ -1,4 +1,8 @@
-/** The pushes of the partners: one file for each, with the mistakes that people and programs make. */
+/**
+ * The pushes of the partners: one file for each, with the mistakes that people and programs make.
+ *
+ * `scenes.ts` says at which station and month each mistake occurs.
+ */
 import type { Text } from '../../src/domain/text.ts';
 import { billsOf, type ExampleBill, type PushedBill, pushedBill } from './bills.ts';
 import { type Fen, yuan } from './fen.ts';
@@ -38,7 +42,7 @@ export interface ExamplePush {
   /** Path within `examples/pushes/`. */
   readonly file: string;
   readonly partner: ExamplePartner;
-  /** `main` is the partner's regular file. A `correction` overtakes it, and a `late` file arrives after it. */
+  /** `main` is the regular file. A `correction` replaces some of its bills. A `late` file is an older export. */
   readonly kind: 'main' | 'correction' | 'late';
   readonly title: Text;
   readonly body: PushBody;
@@ -48,24 +52,24 @@ const TWELVE_MONTHS: Text = { en: 'twelve months up to October 2026', zh: '截�
 
 export function examplePushes(): ExamplePush[] {
   return [
-    main('1-qinggeng.json', QINGGENG, TWELVE_MONTHS),
-    main('2-heguang.json', HEGUANG, {
+    mainPush('1-qinggeng.json', QINGGENG, TWELVE_MONTHS),
+    mainPush('2-heguang.json', HEGUANG, {
       en: 'twelve months up to October 2026, export of 31 October',
       zh: '截至 2026 年 10 月的十二个账期，10 月 31 日导出',
     }),
-    main('3-nuanyan.json', NUANYAN, TWELVE_MONTHS),
-    correction('4-qinggeng-correction.json'),
-    late('5-heguang-september.json'),
+    mainPush('3-nuanyan.json', NUANYAN, TWELVE_MONTHS),
+    correctionPush('4-qinggeng-correction.json'),
+    latePush('5-heguang-september.json'),
   ];
 }
 
-function main(file: string, partner: ExamplePartner, title: Text): ExamplePush {
-  const stations = stationsOf(partner).map(monthsFileOf);
+function mainPush(file: string, partner: ExamplePartner, title: Text): ExamplePush {
+  const stations = stationsOf(partner).map(stationInMainPush);
   if (partner === UNKNOWN_STATION.partner) stations.push(unknownStation());
   return { file, partner, kind: 'main', title, body: withTotals(stations) };
 }
 
-function correction(file: string): ExamplePush {
+function correctionPush(file: string): ExamplePush {
   const stations = pickedStations(CORRECTED).map((station) =>
     pushedStation(
       station,
@@ -82,7 +86,8 @@ function correction(file: string): ExamplePush {
   return { file, partner: CORRECTED.partner, kind: 'correction', title, body: withTotals(stations) };
 }
 
-function late(file: string): ExamplePush {
+/** An older export. Its rents are 1.50 yuan lower, so it would be noticed if they replaced the newer ones. */
+function latePush(file: string): ExamplePush {
   const stations = pickedStations(LATE).map((station) =>
     pushedStation(
       station,
@@ -108,7 +113,7 @@ export function correctedBill(bill: ExampleBill): ExampleBill {
   };
 }
 
-function monthsFileOf(station: ExampleStation): PushedStation {
+function stationInMainPush(station: ExampleStation): PushedStation {
   const { orgCode } = station.partner;
   const bills = billsOf(station)
     .filter((bill) => !isOneOf(NEVER_SENT, orgCode, station.number, bill.month))

@@ -1,11 +1,12 @@
 /**
- * The problems in the example, and where they occur. Each one has a cause that happens in real life. They are at fixed
- * stations and months and never random.
+ * The problems in the example (its scenes), and where they occur. Each one has a cause that happens in real life.
+ * They are at fixed stations and months and never random.
  */
 import { type ExamplePartner, HEGUANG, QINGGENG } from './partners.ts';
 
 export interface StationMonth {
   readonly partner: ExamplePartner;
+  /** The partner's stations are counted from 1. */
   readonly station: number;
   readonly month: string;
 }
@@ -50,6 +51,7 @@ export const CORRECTED = {
   stations: [5, 18, 52],
   months: ['2026-08', '2026-09', '2026-10'],
 };
+/** "Correction of the meter factor" */
 export const CORRECTED_REMARK = '电表倍率更正';
 
 /** The export of September was forgotten and sent after that of October, so its bills are STALE. */
@@ -88,15 +90,15 @@ export const NEVER_SENT: readonly StationMonth[] = [
   { partner: HEGUANG, station: 27, month: '2026-10' },
 ];
 
-export function isAt(place: StationMonth, orgCode: string, station: number, month: string): boolean {
-  return place.partner.orgCode === orgCode && place.station === station && place.month === month;
+export function isAt(scene: StationMonth, orgCode: string, station: number, month: string): boolean {
+  return scene.partner.orgCode === orgCode && scene.station === station && scene.month === month;
 }
 
 export function isOneOf(
-  places: readonly StationMonth[],
+  scenes: readonly StationMonth[],
   orgCode: string,
   station: number,
   month: string,
 ): boolean {
-  return places.some((place) => isAt(place, orgCode, station, month));
+  return scenes.some((scene) => isAt(scene, orgCode, station, month));
 }

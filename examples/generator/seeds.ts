@@ -1,4 +1,4 @@
-/** The data in the database before the first push. */
+/** The data in the database before the first push. `scenes.ts` names the stations that have a deliberate problem. */
 
 import type {
   CancelledSnapshotSeed,
@@ -36,15 +36,16 @@ export interface Seeds {
 export function exampleSeeds(): Seeds {
   const stations = PARTNERS.flatMap(stationsOf);
   const mapped = stations.filter((station) => platformStationIdOf(station) !== null);
-  const owned = stations.filter(hasPlatformAccount);
+  const withOwnAccount = stations.filter(hasPlatformAccount);
   return {
+    // Leaves out the fields that only the generator needs.
     partners: PARTNERS.map(
       ({ prefix, counties, stationCount, firstPlatformStationId, ...partner }) => partner,
     ),
     platformStations: stations.map(platformStation),
     stationMappings: stations.map(stationMapping),
-    platformAccounts: owned.map(platformAccountOf),
-    platformBills: owned.flatMap(platformBillsOf),
+    platformAccounts: withOwnAccount.map(platformAccountOf),
+    platformBills: withOwnAccount.flatMap(platformBillsOf),
     snapshots: mapped.map(snapshots),
     billLocks: [billLock(LOCKED_BEFORE)],
     cancelledSnapshots: [cancelledSnapshot()],
@@ -57,15 +58,15 @@ export function platformStationIdOf(station: ExampleStation): string | null {
   return missing ? null : station.platformStationId;
 }
 
-export function findStation(place: { partner: StationMonth['partner']; station: number }): ExampleStation {
-  return stationsOf(place.partner)[place.station - 1]!;
+export function findStation(scene: { partner: StationMonth['partner']; station: number }): ExampleStation {
+  return stationsOf(scene.partner)[scene.station - 1]!;
 }
 
-export function billLock(place: StationMonth): BillLockSeed {
+export function billLock(scene: StationMonth): BillLockSeed {
   return {
-    partnerOrgId: place.partner.partnerOrgId,
-    platformStationId: findStation(place).platformStationId,
-    billYearMonth: place.month,
+    partnerOrgId: scene.partner.partnerOrgId,
+    platformStationId: findStation(scene).platformStationId,
+    billYearMonth: scene.month,
   };
 }
 

@@ -1,7 +1,8 @@
 /** The 120 stations of the example: their households, their sizes and their contracts. */
+
+import { type County, householdName } from './counties.ts';
 import type { Fen } from './fen.ts';
 import type { ExamplePartner } from './partners.ts';
-import { type County, householdName } from './places.ts';
 import { Random } from './random.ts';
 
 export interface ExampleStation {
@@ -19,19 +20,21 @@ export interface ExampleStation {
   readonly projectCompanyName: string;
   readonly householdName: string;
   readonly rentPayMethod: string;
+  /** The number of solar panels. */
   readonly modules: number;
   /** The household's share of the settlement, in thousandths. */
   readonly shareThousandths: number;
   /** The number of instalments before the first month of the example. */
-  readonly periodBefore: number;
+  readonly earlierInstalments: number;
   /** The pre-rent that is paid in the first month, and the amount that is deducted for it in each later month. */
-  readonly advance: Fen;
-  readonly recovery: Fen;
+  readonly preRent: Fen;
+  readonly monthlyDeduction: Fen;
   readonly activeFromMonth: string;
 }
 
+/** One entry is picked at random, so three of four households are paid monthly. */
 const PAY_METHODS = ['BANK_CARD_MONTHLY', 'BANK_CARD_MONTHLY', 'BANK_CARD_MONTHLY', 'BANK_CARD_QUARTERLY'];
-const ADVANCE_SHARE = 0.25;
+const PRE_RENT_CHANCE = 0.25;
 
 export function stationsOf(partner: ExamplePartner): ExampleStation[] {
   const random = new Random(`stations of ${partner.orgCode}`);
@@ -60,14 +63,14 @@ function stationOf(partner: ExamplePartner, number: number, random: Random): Exa
     rentPayMethod: random.pick(PAY_METHODS),
     modules,
     shareThousandths: random.between(150, 200),
-    periodBefore: random.between(3, 40),
-    ...advanceOf(random),
+    earlierInstalments: random.between(3, 40),
+    ...preRentOf(random),
     activeFromMonth: `202${random.between(2, 4)}-0${random.between(1, 9)}`,
   };
 }
 
-function advanceOf(random: Random): { advance: Fen; recovery: Fen } {
-  if (!random.chance(ADVANCE_SHARE)) return { advance: 0, recovery: 0 };
-  const recovery = random.between(2, 5) * 1000;
-  return { advance: recovery * 12, recovery };
+function preRentOf(random: Random): { preRent: Fen; monthlyDeduction: Fen } {
+  if (!random.chance(PRE_RENT_CHANCE)) return { preRent: 0, monthlyDeduction: 0 };
+  const monthlyDeduction = random.between(2, 5) * 1000;
+  return { preRent: monthlyDeduction * 12, monthlyDeduction };
 }

@@ -1,4 +1,7 @@
-/** The example's own accounts and bills, and its snapshots (see example-data.ts). */
+/**
+ * Inserts our own (platform) accounts and bills of the example, and its snapshots, unless they exist. A seed is a
+ * record from `examples/seed/`. In these tables, `smallStationId` is the id of the platform station.
+ */
 
 import { BillSnapshot } from '../../src/store/entities/difference.ts';
 import { PlatformAccount, PlatformBill } from '../../src/store/entities/income.ts';
@@ -89,7 +92,7 @@ export async function insertPlatformBills(sql: Sql, seeds: readonly PlatformBill
 }
 
 /** Sets the totals of these partners' platform accounts from their bills, if they have no totals yet (DEC-5). */
-export async function totalUntouchedAccounts(sql: Sql, partnerOrgIds: readonly string[]): Promise<void> {
+export async function setMissingAccountTotals(sql: Sql, partnerOrgIds: readonly string[]): Promise<void> {
   await sql.change(
     `UPDATE ${account}
        JOIN (SELECT ${pick(platformBills, 'customerAccountId')}, COUNT(*) billCount,

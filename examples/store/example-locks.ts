@@ -1,7 +1,12 @@
 /**
  * Bill locks for the example, written as a payment submit would write them: under the platform station's guard (STA-9),
  * with the unique key that prevents a second live lock (DEC-12). The example itself runs no payment.
+ *
+ * All of it can be repeated: `ON DUPLICATE KEY UPDATE x = x` leaves an existing row as it is. The example submit is
+ * always attempt 1 of version 1.
  */
+
+import { NO_PUSH } from '../../src/domain/account-refresh.ts';
 import {
   liveLockKey,
   releasedLockKey,
@@ -112,13 +117,13 @@ async function ensureExampleSubmit(tx: Transaction, seed: BillLockSeed): Promise
       WHERE ${o.orderNo} = ?`,
     [name],
   );
-  await nameInSession(tx, submit);
+  await linkSessionToSubmit(tx, submit);
   await ensureStoppedBuild(tx, seed.partnerOrgId, submit, name);
   return submit;
 }
 
 /** Links the session to the submit, so that it can be cancelled like any other submit, which releases the month. */
-async function nameInSession(
+async function linkSessionToSubmit(
   tx: Transaction,
   { orderId, versionId, sessionId }: ExampleSubmit,
 ): Promise<void> {
@@ -155,7 +160,7 @@ async function ensureStoppedBuild(
       businessKey: submitTaskKey(versionId, phase),
       data,
       partnerOrgId,
-      pushId: '0',
+      pushId: NO_PUSH,
       maxRetryCount: 3,
     },
   ]);
@@ -166,7 +171,7 @@ async function ensureStoppedBuild(
 /** The row stays with a changed key, so that the live key is free again (LCK-17). @returns whether a lock was live */
 export async function releaseExampleLock(tx: Transaction, seed: BillLockSeed): Promise<boolean> {
   await lockGuards(tx, [{ key: platformStationGuard(seed.platformStationId) }]);
-  const hit = await tx.change(
+  const releasedCount = await tx.change(
     `UPDATE ${l}
        JOIN ${o} ON ${o.id} = ${l.paymentOrderId} AND ${o.orderNo} = ?
         SET ${l.lockStatus} = 'RELEASED',
@@ -175,7 +180,7 @@ export async function releaseExampleLock(tx: Transaction, seed: BillLockSeed): P
       WHERE ${l.lockKey} = ?`,
     [exampleName(seed), RELEASE_REASON, liveKey(seed)],
   );
-  return hit === 1;
+  return releasedCount === 1;
 }
 
 export async function isLocked(sql: Sql, seed: BillLockSeed): Promise<boolean> {

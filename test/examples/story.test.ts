@@ -1,7 +1,6 @@
 import { expect } from 'chai';
+import type { DemoContext } from '../../examples/demo/demo-context.ts';
 import { loadExample } from '../../examples/demo/load-example.ts';
-import { chooseBills, giveVerdict, waitForStatuses } from '../../examples/demo/payment-bills.ts';
-import { clearLeftovers } from '../../examples/demo/payment-leftovers.ts';
 import {
   listBills,
   locksText,
@@ -9,12 +8,13 @@ import {
   showSession,
   submit,
   waitFor,
-} from '../../examples/demo/payment-plane.ts';
-import { tellPayments } from '../../examples/demo/payment-story.ts';
-import { PAYMENT_SCENES_WANTED } from '../../examples/demo/payment-verdict.ts';
+} from '../../examples/demo/payment-api.ts';
+import { chooseBills, verifyBills, waitForStatuses } from '../../examples/demo/payment-bills.ts';
+import { clearLeftovers } from '../../examples/demo/payment-leftovers.ts';
+import { runPaymentScenes } from '../../examples/demo/payment-story.ts';
+import { EXPECTED_PAYMENT_SCENES } from '../../examples/demo/payment-verdict.ts';
+import { runInspection } from '../../examples/demo/run-inspection.ts';
 import { observedOf, tellStory } from '../../examples/demo/story.ts';
-import { tellInspection } from '../../examples/demo/tell-inspection.ts';
-import type { Telling } from '../../examples/demo/telling.ts';
 import { verdict } from '../../examples/demo/verdict.ts';
 import { ApiClient } from '../../src/cli/api-client.ts';
 import { LiveLines } from '../../src/cli/live-lines.ts';
@@ -47,7 +47,7 @@ describe('the demo, on a complete system', () => {
   });
   after(() => system.stop());
 
-  async function beginTelling(): Promise<Telling> {
+  async function beginTelling(): Promise<DemoContext> {
     told.length = 0;
     const say = (line: string | Text) => told.push(typeof line === 'string' ? line : line.en);
     return {
@@ -82,12 +82,12 @@ describe('the demo, on a complete system', () => {
   });
 
   it('PAY-2 PAY-4 PAY-6 LCK-3 LCK-19 LCK-29 SES-1 INV-1 all payment scenes end as expected, and the inspection finds nothing', async () => {
-    const telling = await beginTelling();
-    expect(await tellPayments(telling)).to.deep.equal(PAYMENT_SCENES_WANTED);
+    const context = await beginTelling();
+    expect(await runPaymentScenes(context)).to.deep.equal(EXPECTED_PAYMENT_SCENES);
     expect(told.join('\n')).to.match(
       /Wang's submit fails permanently, BILL_LOCK_CONFLICT: .*LOCKED_BY_ORDER:\d+\./,
     );
-    expect(await tellInspection(telling)).to.deep.equal([]);
+    expect(await runInspection(context)).to.deep.equal([]);
     await assertConserved(system.store);
   }).timeout(STORY_TIMEOUT_MS);
 
@@ -112,11 +112,11 @@ describe('the demo, on a complete system', () => {
   });
 
   it('PAY-7 the bills that an interrupted run left locked are released, so that pushes are not refused', async () => {
-    const telling = await beginTelling();
-    const { admin, example } = telling.world;
+    const context = await beginTelling();
+    const { admin, example } = context.world;
     const { partnerOrgId } = example.partners[0]!;
     const [bill] = (await chooseBills(admin, partnerOrgId))!;
-    await giveVerdict(admin, [bill], 'VERIFIED');
+    await verifyBills(admin, [bill], 'VERIFIED');
     await waitForStatuses(admin, partnerOrgId, [bill], ['PAYABLE']);
     const sessionId = await openSession(admin, {
       partnerOrgId,
@@ -132,12 +132,12 @@ describe('the demo, on a complete system', () => {
     );
     // CON-9: a payable bill that an order holds is being paid, and in no other number.
     expect(await expectTrueNumbers(get, bill.billYearMonth)).to.include('IN_PAYMENT');
-    await clearLeftovers(telling);
+    await clearLeftovers(context);
     expect(locksText(await listBills(admin, order))).to.equal('1 RELEASED for ORDER_VOID');
     expect(told).to.deep.equal([
       `Releasing 1 bill(s) of order ${order.orderId}, which an interrupted run had left open.`,
     ]);
-    await clearLeftovers(telling);
+    await clearLeftovers(context);
     expect(told).to.have.length(1);
   }).timeout(STORY_TIMEOUT_MS);
 
@@ -147,8 +147,8 @@ describe('the demo, on a complete system', () => {
   }).timeout(STORY_TIMEOUT_MS);
 
   it('a second run of the payment scenes uses other bills', async () => {
-    const telling = await beginTelling();
-    expect(await tellPayments(telling)).to.deep.equal(PAYMENT_SCENES_WANTED);
-    expect(await tellInspection(telling)).to.deep.equal([]);
+    const context = await beginTelling();
+    expect(await runPaymentScenes(context)).to.deep.equal(EXPECTED_PAYMENT_SCENES);
+    expect(await runInspection(context)).to.deep.equal([]);
   }).timeout(STORY_TIMEOUT_MS);
 });

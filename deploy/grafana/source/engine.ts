@@ -1,5 +1,10 @@
-/** Dashboard for engineers: the waiting work of the stages, failures, and whether workers keep their slots. */
-import { bars, dashboard, lines } from './panels.ts';
+/**
+ * Dashboard for engineers: the waiting work of the stages, failures, and whether workers keep their slots.
+ *
+ * Each query is a PromQL expression with its legend. Gauges that are read from the database describe the whole cluster,
+ * and more than one process may report them. So they are combined with `max`, and counters with `sum`.
+ */
+import { barsPanel, dashboard, linesPanel } from './panels.ts';
 
 const perSecond = (counter: string, by: string) => `sum by (${by}) (rate(${counter}[$__rate_interval]))`;
 const p95 = (histogram: string, by: string) =>
@@ -14,22 +19,22 @@ export const engine = dashboard({
     {
       title: 'Waiting',
       panels: [
-        lines({
+        linesPanel({
           title: 'Waiting tasks',
           queries: [['max by (stage) (rooftally_tasks{status="WAITING"})', '{{stage}}']],
         }),
-        lines({
+        linesPanel({
           title: 'Waiting time of the oldest due task',
           description: 'Without the tasks of paused stages and partners.',
           unit: 's',
           alertAbove: 600,
           queries: [['max by (stage) (rooftally_task_oldest_waiting_seconds)', '{{stage}}']],
         }),
-        bars({
+        barsPanel({
           title: 'Partners with the most waiting tasks',
           queries: [['sort_desc(max by (partner) (rooftally_partner_waiting_tasks))', '{{partner}}']],
         }),
-        lines({
+        linesPanel({
           title: 'Paused partners, and the waiting time of their oldest task',
           unit: 's',
           queries: [
@@ -42,20 +47,20 @@ export const engine = dashboard({
     {
       title: 'Work',
       panels: [
-        lines({
+        linesPanel({
           title: 'Completed tasks per second',
           queries: [[perSecond('rooftally_task_ends_total{end="succeeded"}', 'stage'), '{{stage}}']],
         }),
-        lines({
+        linesPanel({
           title: 'Running tasks',
           queries: [['max by (stage) (rooftally_tasks{status="RUNNING"})', '{{stage}}']],
         }),
-        lines({
+        linesPanel({
           title: 'Waiting time of due tasks, 95th percentile',
           unit: 's',
           queries: [[p95('rooftally_task_wait_seconds', 'stage'), '{{stage}}']],
         }),
-        lines({
+        linesPanel({
           title: 'Duration of the final transaction of tasks, 95th percentile',
           unit: 's',
           queries: [[p95('rooftally_task_run_seconds', 'stage'), '{{stage}}']],
@@ -65,19 +70,19 @@ export const engine = dashboard({
     {
       title: 'Failures',
       panels: [
-        lines({
+        linesPanel({
           title: 'Task runs by result, per second',
           queries: [[perSecond('rooftally_task_ends_total', 'end'), '{{end}}']],
         }),
-        lines({
+        linesPanel({
           title: 'Permanently failed tasks',
           queries: [['max by (stage) (rooftally_tasks{status="FAILED"})', '{{stage}}']],
         }),
-        lines({
+        linesPanel({
           title: 'Tasks that wait because the database refuses their statements',
           queries: [['max by (stage) (rooftally_outage_waiting_tasks)', '{{stage}}']],
         }),
-        lines({
+        linesPanel({
           title: 'Completed pushes per hour',
           queries: [['sum by (state) (increase(rooftally_push_completions_total[1h]))', '{{state}}']],
         }),
@@ -86,7 +91,7 @@ export const engine = dashboard({
     {
       title: 'Slots and conflicts',
       panels: [
-        lines({
+        linesPanel({
           title: 'Lost slots per second',
           description:
             'Refused writes, and tasks returned to the queue. Both happen after a worker crashed, hung or lost its database connection.',
@@ -95,16 +100,16 @@ export const engine = dashboard({
             ['sum(rate(rooftally_task_rescues_total[$__rate_interval]))', 'returned tasks'],
           ],
         }),
-        lines({
+        linesPanel({
           title: 'Transactions repeated after a deadlock or lock timeout, per second',
           queries: [['sum(rate(rooftally_transaction_conflicts_total[$__rate_interval]))', 'conflicts']],
         }),
-        lines({
+        linesPanel({
           title: 'Worker wake-ups after a commit, per second',
           description: 'If a wake-up fails, the scan for due work finds the task within seconds.',
           queries: [[perSecond('rooftally_wakes_total', 'outcome'), '{{outcome}}']],
         }),
-        lines({
+        linesPanel({
           title: 'Scan for due work, mean duration',
           unit: 's',
           queries: [

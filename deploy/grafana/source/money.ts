@@ -1,10 +1,15 @@
-/** Dashboard for the finance department and the person on call: received bills, their progress, and problems. */
+/**
+ * Dashboard for the finance department and the person on call: received bills, their progress, and problems.
+ *
+ * Each query is a PromQL expression with its legend. Gauges that are read from the database describe the whole cluster,
+ * and more than one process may report them. So they are combined with `max`, and counters with `sum`.
+ */
 import { RECEIVED_PART_WORDS } from '../../../src/domain/words/bills.ts';
 import { STAGE_WORDS } from '../../../src/domain/words/tasks.ts';
 import type { Words } from '../../../src/domain/words/words.ts';
 import { rules } from '../../../src/invariants/all.ts';
 import type { PushResult } from '../../../src/metrics/pushes.ts';
-import { bars, dashboard, lines, number } from './panels.ts';
+import { barsPanel, dashboard, linesPanel, numberPanel } from './panels.ts';
 
 const YUAN = 'currency:¥';
 
@@ -41,36 +46,36 @@ export const money = dashboard({
     {
       title: 'Received · 已收到',
       panels: [
-        number({
+        numberPanel({
           title: 'Rent received for the month · 本月已收到租金',
           unit: YUAN,
           queries: [['sum(max by (month, part) (rooftally_month_received_rent_yuan))']],
         }),
-        number({
+        numberPanel({
           title: 'Bills received for the month · 本月已收到账单',
           queries: [['sum(max by (month, part) (rooftally_month_received_bills))']],
         }),
-        number({
+        numberPanel({
           title: 'Rent not sent yet · 尚未推送的租金',
           description:
             'Stations that have a mapping but no bill for the month. Estimated from their last rent. 按上次租金估算。',
           unit: YUAN,
           queries: [['max(rooftally_month_stuck_rent_yuan{reason="MISSING"})']],
         }),
-        number({
+        numberPanel({
           title: 'Rent refused or failed · 被拒绝或失败的租金',
           unit: YUAN,
           good: 'zero',
           queries: [['max(rooftally_month_stuck_rent_yuan{reason="FAILED"})']],
         }),
-        lines({
+        linesPanel({
           title: 'Rent in pushes per hour · 每小时推送的租金',
           description: 'By receipt. A bill that is sent again is counted again. 重复推送会重复计入。',
           unit: YUAN,
           words: RECEIPT_WORDS,
           queries: [['sum by (receipt) (increase(rooftally_push_rent_yuan_total[1h]))', '{{receipt}}']],
         }),
-        lines({
+        linesPanel({
           title: 'Pushes per hour, by result · 每小时推送次数（按结果）',
           words: PUSH_RESULT_WORDS,
           queries: [['sum by (result) (increase(rooftally_pushes_total[1h]))', '{{result}}']],
@@ -80,14 +85,14 @@ export const money = dashboard({
     {
       title: 'Progress · 资金位置',
       panels: [
-        lines({
+        linesPanel({
           title: 'Rent by processing step · 租金所处环节',
           unit: YUAN,
           stacked: true,
           words: RECEIVED_PART_WORDS,
           queries: [['max by (part) (rooftally_month_received_rent_yuan)', '{{part}}']],
         }),
-        bars({
+        barsPanel({
           title: 'Bills by processing step · 账单所处环节',
           words: RECEIVED_PART_WORDS,
           queries: [['max by (part) (rooftally_month_received_bills)', '{{part}}']],
@@ -97,24 +102,24 @@ export const money = dashboard({
     {
       title: 'Problems · 需要处理',
       panels: [
-        lines({
+        linesPanel({
           title: 'Bills refused or failed, and bills not sent yet · 失败与未推送的账单',
           words: STUCK_WORDS,
           queries: [['max by (reason) (rooftally_month_stuck_bills)', '{{reason}}']],
         }),
-        lines({
+        linesPanel({
           title: 'Findings of the inspection · 巡检发现的不一致',
           description: 'Inconsistent data, by rule. Should be 0. 正常应为 0。',
           words: RULE_WORDS,
           queries: [['max by (rule) (rooftally_inspection_findings)', '{{rule}}']],
         }),
-        lines({
+        linesPanel({
           title: 'Permanently failed tasks · 最终失败的任务',
           description: 'Their bills are not processed further until a person acts. 需要人工处理后才会继续。',
           words: STAGE_WORDS,
           queries: [['max by (stage) (rooftally_tasks{status="FAILED"})', '{{stage}}']],
         }),
-        lines({
+        linesPanel({
           title: 'Paused stages · 已暂停的阶段',
           description: 'Time since the pause began. 暂停时长。',
           alertAbove: 3_600,

@@ -34,7 +34,7 @@ import type { Words } from '../../../src/domain/words/words.ts';
 /** A PromQL expression, and the text of its legend. */
 export type Query = readonly [expression: string, legend?: string];
 
-export interface PanelText {
+export interface PanelOptions {
   readonly title: string;
   readonly description?: string;
   /** A unit of Grafana, such as `s`, `bytes` or `currency:¥`. Default: a plain number. */
@@ -57,24 +57,29 @@ const HEIGHT = 8;
 const NUMBER_HEIGHT = 4;
 
 /** Both languages in one text, because Grafana does not translate dashboards. */
-const inBoth = ({ en, zh }: Text) => `${en} · ${zh}`;
+const inBothLanguages = ({ en, zh }: Text) => `${en} · ${zh}`;
 
 /** @param width a dashboard is 24 wide */
-const filled = <Builder extends Panel>(builder: Builder, text: PanelText, width: number, height: number) => {
+const withCommonOptions = <Builder extends Panel>(
+  builder: Builder,
+  options: PanelOptions,
+  width: number,
+  height: number,
+) => {
   builder
-    .title(text.title)
+    .title(options.title)
     .datasource(DATASOURCE)
-    .unit(text.unit ?? 'short')
+    .unit(options.unit ?? 'short')
     .span(width)
     .height(height);
-  if (text.description !== undefined) builder.description(text.description);
-  for (const [code, words] of Object.entries(text.words ?? {}))
-    builder.overrideByName(code, [{ id: 'displayName', value: inBoth(words) }]);
+  if (options.description !== undefined) builder.description(options.description);
+  for (const [code, words] of Object.entries(options.words ?? {}))
+    builder.overrideByName(code, [{ id: 'displayName', value: inBothLanguages(words) }]);
   return builder;
 };
 
 /** Grafana identifies the queries of a panel by letters. */
-const targetsOf = ({ queries }: PanelText) =>
+const targetsOf = ({ queries }: PanelOptions) =>
   queries.map(([expression, legend = ''], index) =>
     new DataqueryBuilder()
       .refId(String.fromCharCode('A'.charCodeAt(0) + index))
@@ -82,10 +87,11 @@ const targetsOf = ({ queries }: PanelText) =>
       .legendFormat(legend),
   );
 
-const stepsOf = (...steps: readonly Threshold[]) => new ThresholdsConfigBuilder().steps([...steps]);
+/** Each colour applies from its value upwards. The first has the value null, which means no lower limit. */
+const thresholdsOf = (...steps: readonly Threshold[]) => new ThresholdsConfigBuilder().steps([...steps]);
 const oneColor = (color: string) => new FieldColorBuilder().mode(FieldColorModeId.Fixed).fixedColor(color);
 
-export interface NumberText extends PanelText {
+export interface NumberOptions extends PanelOptions {
   /**
    * Whether a value is good. `zero`: 0 is green, and more is red. `yes`: 1 is shown as a green "Yes", and 0 as a red
    * "No". Without it, the value is neither. (Grafana's own default shows everything from 80 in red.)
@@ -93,62 +99,65 @@ export interface NumberText extends PanelText {
   readonly good?: 'zero' | 'yes';
 }
 
-export function number(text: NumberText): Panel {
-  const builder = filled(new NumberBuilder(), text, 6, NUMBER_HEIGHT)
+export function numberPanel(options: NumberOptions): Panel {
+  const builder = withCommonOptions(new NumberBuilder(), options, 6, NUMBER_HEIGHT)
     .reduceOptions(new ReduceDataOptionsBuilder().calcs(['lastNotNull']))
     .graphMode(BigValueGraphMode.None);
-  if (text.good === undefined) builder.colorScheme(oneColor('text'));
-  if (text.good === 'zero')
+  if (options.good === undefined) builder.colorScheme(oneColor('text'));
+  if (options.good === 'zero')
     // The smallest amount of money is one fen.
-    builder.thresholds(stepsOf({ value: null, color: 'green' }, { value: 0.01, color: 'red' }));
-  if (text.good === 'yes')
+    builder.thresholds(thresholdsOf({ value: null, color: 'green' }, { value: 0.01, color: 'red' }));
+  if (options.good === 'yes')
     builder
-      .thresholds(stepsOf({ value: null, color: 'red' }, { value: 1, color: 'green' }))
+      .thresholds(thresholdsOf({ value: null, color: 'red' }, { value: 1, color: 'green' }))
       .mappings([{ type: MappingType.ValueToText, options: { 0: { text: 'No' }, 1: { text: 'Yes' } } }]);
-  for (const query of targetsOf(text)) builder.withTarget(query.instant());
+  for (const query of targetsOf(options)) builder.withTarget(query.instant());
   return builder;
 }
 
-export interface LinesText extends PanelText {
+export interface LinesOptions extends PanelOptions {
   readonly stacked?: boolean;
   /** The value above which an alert fires after a while. A dashed line shows it. */
   readonly alertAbove?: number;
 }
 
-export function lines(text: LinesText): Panel {
-  const builder = filled(new LinesBuilder(), text, 12, HEIGHT)
+export function linesPanel(options: LinesOptions): Panel {
+  const builder = withCommonOptions(new LinesBuilder(), options, 12, HEIGHT)
     .min(0)
-    .fillOpacity(text.stacked ? 30 : 0)
+    .fillOpacity(options.stacked ? 30 : 0)
     .legend(new VizLegendOptionsBuilder().showLegend(true))
     .tooltip(new VizTooltipOptionsBuilder().mode(TooltipDisplayMode.Multi).sort(SortOrder.Descending));
-  if (text.stacked) builder.stacking(new StackingConfigBuilder().mode(StackingMode.Normal));
-  if (text.alertAbove !== undefined)
+  if (options.stacked) builder.stacking(new StackingConfigBuilder().mode(StackingMode.Normal));
+  if (options.alertAbove !== undefined)
     builder
-      .thresholds(stepsOf({ value: null, color: 'transparent' }, { value: text.alertAbove, color: 'red' }))
+      .thresholds(
+        thresholdsOf({ value: null, color: 'transparent' }, { value: options.alertAbove, color: 'red' }),
+      )
       .thresholdsStyle(new GraphThresholdsStyleConfigBuilder().mode(GraphThresholdsStyleMode.Dashed));
-  for (const query of targetsOf(text)) builder.withTarget(query.range());
+  for (const query of targetsOf(options)) builder.withTarget(query.range());
   return builder;
 }
 
-export function bars(text: PanelText): Panel {
-  const builder = filled(new BarsBuilder(), text, 12, HEIGHT)
+export function barsPanel(options: PanelOptions): Panel {
+  const builder = withCommonOptions(new BarsBuilder(), options, 12, HEIGHT)
     .min(0)
     .orientation(VizOrientation.Horizontal)
     .colorScheme(oneColor('blue'))
     .reduceOptions(new ReduceDataOptionsBuilder().calcs(['lastNotNull']));
-  for (const query of targetsOf(text)) builder.withTarget(query.instant());
+  for (const query of targetsOf(options)) builder.withTarget(query.instant());
   return builder;
 }
 
-export interface DashboardText {
+export interface DashboardOptions {
   readonly uid: string;
   readonly title: string;
   readonly description: string;
+  /** The start of the period that is shown at first, such as `now-3h`. */
   readonly from: string;
   readonly sections: readonly Section[];
 }
 
-export function dashboard({ uid, title, description, from, sections }: DashboardText) {
+export function dashboard({ uid, title, description, from, sections }: DashboardOptions) {
   const builder = new DashboardBuilder(title)
     .uid(uid)
     .description(description)

@@ -1,5 +1,9 @@
-/** Dashboard for engineers: the processes, and the servers that they use. */
-import { dashboard, lines, number } from './panels.ts';
+/**
+ * Dashboard for engineers: the processes, and the servers that they use.
+ *
+ * Each query is a PromQL expression with its legend. `good` says which value of a number is shown in green.
+ */
+import { dashboard, linesPanel, numberPanel } from './panels.ts';
 
 const JOB = 'job="rooftally"';
 
@@ -12,33 +16,33 @@ export const platform = dashboard({
     {
       title: 'Processes',
       panels: [
-        number({ title: 'Running processes', queries: [[`sum(up{${JOB}})`]] }),
-        number({
+        numberPanel({ title: 'Running processes', queries: [[`sum(up{${JOB}})`]] }),
+        numberPanel({
           title: 'Processes not responding',
           good: 'zero',
           queries: [[`sum(1 - up{${JOB}})`]],
         }),
-        number({
+        numberPanel({
           title: 'MySQL accepts writes',
           good: 'yes',
           queries: [['min(rooftally_database_up)']],
         }),
-        number({
+        numberPanel({
           title: 'Redis accepts writes',
           good: 'yes',
           queries: [['min(rooftally_redis_up)']],
         }),
-        lines({
+        linesPanel({
           title: 'CPU usage',
           unit: 'percentunit',
           queries: [[`rate(process_cpu_seconds_total{${JOB}}[$__rate_interval])`, '{{instance}}']],
         }),
-        lines({
+        linesPanel({
           title: 'Memory',
           unit: 'bytes',
           queries: [[`process_resident_memory_bytes{${JOB}}`, '{{instance}}']],
         }),
-        lines({
+        linesPanel({
           title: 'Event loop delay, 99th percentile',
           unit: 's',
           queries: [['rooftally_event_loop_lag_seconds', '{{instance}}']],
@@ -48,24 +52,24 @@ export const platform = dashboard({
     {
       title: 'MySQL and Redis',
       panels: [
-        lines({
+        linesPanel({
           title: 'Database connections in use',
           queries: [
             ['rooftally_database_connections{state="used"}', '{{instance}}'],
             ['max(rooftally_database_connections_max)', 'limit of each process'],
           ],
         }),
-        lines({
+        linesPanel({
           title: 'Requests and tasks waiting for a database connection',
           queries: [['rooftally_database_connection_waits', '{{instance}}']],
         }),
-        lines({
+        linesPanel({
           title: 'InnoDB history length',
           description:
             'Number of undo records that are not purged yet. It grows while a transaction stays open, for example during a backup.',
           queries: [['max(rooftally_innodb_history_length)', 'history length']],
         }),
-        lines({
+        linesPanel({
           title: 'Redis memory',
           unit: 'bytes',
           queries: [
@@ -78,13 +82,13 @@ export const platform = dashboard({
     {
       title: 'HTTP',
       panels: [
-        lines({
+        linesPanel({
           title: 'Requests per second, by status',
           queries: [
             ['sum by (status) (rate(rooftally_http_requests_total[$__rate_interval]))', '{{status}}'],
           ],
         }),
-        lines({
+        linesPanel({
           title: 'Failed requests per second, by route',
           queries: [
             [
@@ -93,7 +97,7 @@ export const platform = dashboard({
             ],
           ],
         }),
-        lines({
+        linesPanel({
           title: 'Request duration by route, 95th percentile',
           unit: 's',
           queries: [

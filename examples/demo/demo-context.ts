@@ -3,8 +3,11 @@ import type { LiveLines } from '../../src/cli/live-lines.ts';
 import type { Say } from '../../src/cli/say.ts';
 import type { World } from './world.ts';
 
-export interface Telling {
+export interface DemoContext {
+  /** The running system with its example data. */
   readonly world: World;
+  /** Progress lines that are redrawn in the terminal. */
   readonly lines: LiveLines;
+  /** Prints a line in the user's language. */
   readonly say: Say;
 }

@@ -3,16 +3,16 @@ import { setTimeout as pause } from 'node:timers/promises';
 import type { ApiClient } from '../../src/cli/api-client.ts';
 import { Failure } from '../../src/errors.ts';
 
-export const PLANE = '/admin/api/v1';
+export const ADMIN_API = '/admin/api/v1';
 /** The two clerks of the payment scenes. Their names identify the demo's sessions and orders. */
 export const LIN = 'lin';
 export const WANG = 'wang';
 export const CLERKS: readonly string[] = [LIN, WANG];
 /** This stage is paused while a revision waits for a bill whose figures are being refreshed. */
-export const PAUSED_FOR_REVISION = 'account-shard';
+export const STAGE_PAUSED_FOR_REVISION = 'account-shard';
 const PAGE_SIZE_MAX = 200;
 const DEADLINE_MS = 60_000;
-const LOOK_EVERY_MS = 150;
+const POLL_MS = 150;
 
 export interface SessionView {
   readonly id: string;
@@ -49,6 +49,7 @@ export interface OrderBill {
   readonly releaseReason: string | null;
 }
 
+/** The ids of a submit that was started: its session, its order and version, and its first task. */
 export interface Submitted {
   readonly sessionId: string;
   readonly orderId: string;
@@ -72,14 +73,14 @@ export interface SubmitRequest {
 export async function openSession(admin: ApiClient, requested: SubmitRequest): Promise<string> {
   const { partnerBillIds, ...opening } = requested;
   const mode = requested.paymentOrderId === undefined ? 'NEW' : 'REVISE';
-  const { id } = await admin.post<SessionView>(`${PLANE}/payment-sessions`, { mode, ...opening });
-  await admin.post(`${PLANE}/payment-sessions/${id}/bills`, { partnerBillIds });
+  const { id } = await admin.post<SessionView>(`${ADMIN_API}/payment-sessions`, { mode, ...opening });
+  await admin.post(`${ADMIN_API}/payment-sessions/${id}/bills`, { partnerBillIds });
   return id;
 }
 
 /** Submits in batches of one roof, so that a submit that fails has already reserved something. */
 export async function submit(admin: ApiClient, sessionId: string): Promise<Submitted> {
-  const path = `${PLANE}/payment-sessions/${sessionId}/submit`;
+  const path = `${ADMIN_API}/payment-sessions/${sessionId}/submit`;
   const started = await admin.post<{
     paymentOrderId: string;
     paymentOrderVersionId: string;
@@ -90,11 +91,11 @@ export async function submit(admin: ApiClient, sessionId: string): Promise<Submi
 }
 
 export function showSession(admin: ApiClient, id: string): Promise<SessionView> {
-  return admin.get<SessionView>(`${PLANE}/payment-sessions/${id}`);
+  return admin.get<SessionView>(`${ADMIN_API}/payment-sessions/${id}`);
 }
 
 export function showOrder(admin: ApiClient, id: string): Promise<OrderView> {
-  return admin.get<OrderView>(`${PLANE}/payment-orders/${id}`);
+  return admin.get<OrderView>(`${ADMIN_API}/payment-orders/${id}`);
 }
 
 /** Lists the bills of one submit, each with the lock that the submit holds or held on it. */
@@ -102,7 +103,7 @@ export async function listBills(
   admin: ApiClient,
   { orderId, versionId }: Pick<Submitted, 'orderId' | 'versionId'>,
 ): Promise<readonly OrderBill[]> {
-  const path = `${PLANE}/payment-orders/${orderId}/bills?paymentOrderVersionId=${versionId}`;
+  const path = `${ADMIN_API}/payment-orders/${orderId}/bills?paymentOrderVersionId=${versionId}`;
   return (await admin.get<{ items: readonly OrderBill[] }>(path)).items;
 }
 
@@ -111,9 +112,9 @@ export async function listAll<Row>(admin: ApiClient, path: string): Promise<read
   const rows: Row[] = [];
   let cursor: string | null = null;
   do {
-    const from: string = cursor === null ? '' : `&cursor=${encodeURIComponent(cursor)}`;
+    const cursorParameter: string = cursor === null ? '' : `&cursor=${encodeURIComponent(cursor)}`;
     const page: { items: readonly Row[]; nextCursor: string | null } = await admin.get(
-      `${PLANE}/${path}&limit=${PAGE_SIZE_MAX}${from}`,
+      `${ADMIN_API}/${path}&limit=${PAGE_SIZE_MAX}${cursorParameter}`,
     );
     rows.push(...page.items);
     cursor = page.nextCursor;
@@ -133,15 +134,15 @@ export function locksText(bills: readonly OrderBill[]): string {
 /** @throws Failure `TIMEOUT`, with the state that was seen last */
 export async function waitFor<Seen>(
   what: string,
-  look: () => Promise<Seen>,
-  isThere: (seen: Seen) => boolean,
+  read: () => Promise<Seen>,
+  isReached: (seen: Seen) => boolean,
 ): Promise<Seen> {
   const deadline = Date.now() + DEADLINE_MS;
   for (;;) {
-    const seen = await look();
-    if (isThere(seen)) return seen;
+    const seen = await read();
+    if (isReached(seen)) return seen;
     if (Date.now() > deadline)
       throw new Failure('TIMEOUT', `Waited in vain for ${what}; last seen: ${JSON.stringify(seen)}`);
-    await pause(LOOK_EVERY_MS);
+    await pause(POLL_MS);
   }
 }

@@ -1,11 +1,13 @@
-/** Prints the coverage of a push. */
+/**
+ * Prints the coverage of a push: how many of its bills and how much money reached each step, and why others did not.
+ */
 import { coverageText } from '../../src/cli/coverage-text.ts';
 import type { PushReport } from '../../src/cli/push-report.ts';
 import { readNotes } from '../../src/cli/read-notes.ts';
+import type { DemoContext } from './demo-context.ts';
 import type { SentPush } from './send-example.ts';
-import type { Telling } from './telling.ts';
 
-export async function tellCoverage({ say }: Telling, push: SentPush, report: PushReport): Promise<void> {
+export async function printCoverage({ say }: DemoContext, push: SentPush, report: PushReport): Promise<void> {
   const { expected, pushId } = push;
   say({
     en: `\n${expected.orgCode} ${expected.partnerName}, push ${pushId} (${expected.file}: ${expected.title.en})`,

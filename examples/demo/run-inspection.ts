@@ -1,7 +1,7 @@
 /** The demo's last scene: all rules of the inspection check the data that the demo has written (INV-1). */
 import type { Text } from '../../src/domain/text.ts';
-import { PLANE } from './payment-plane.ts';
-import type { Telling } from './telling.ts';
+import type { DemoContext } from './demo-context.ts';
+import { ADMIN_API } from './payment-api.ts';
 
 interface InspectionReply {
   readonly verdict: string;
@@ -14,8 +14,8 @@ interface InspectionReply {
 }
 
 /** @returns a sentence for each rule that found something or could not be checked */
-export async function tellInspection({ world, say }: Telling): Promise<Text[]> {
-  const { verdict, results } = await world.admin.post<InspectionReply>(`${PLANE}/inspections`);
+export async function runInspection({ world, say }: DemoContext): Promise<Text[]> {
+  const { verdict, results } = await world.admin.post<InspectionReply>(`${ADMIN_API}/inspections`);
   say({
     en: `\nInspection (the checks of \`rooftally verify\`): ${results.length} rules, ${verdict}.`,
     zh: `\n巡检（与 \`rooftally verify\` 相同）：${results.length} 条规则，${verdict}。`,
