@@ -194,6 +194,21 @@ describe('console: partners', () => {
         expect((await untilDone(url, key, body.pushId, PUSH_DEADLINE_MS)).state).to.equal('COMPLETE');
       });
 
+      it('CON-43 a mapping can also be completed on the page of its station', async () => {
+        const { store, url } = world.system;
+        const { partnerOrgId } = await makePartner(store);
+        await makeMapping(store, partnerOrgId, { platform_station_id: null });
+        const platformStationId = await makePropStation(store, { station_no: `OWN-${partnerOrgId}` });
+        const readMapping = async () =>
+          (await askControlWell(url, 'GET', `/station-mappings?partnerOrgId=${partnerOrgId}`)).items[0];
+
+        await visit.open(`/stations/${(await readMapping()).id}`);
+        await button(speech.complete).click();
+        await choose(dialog().getByLabel(speech.platformStation), `OWN-${partnerOrgId}`);
+        await confirm(speech.complete);
+        expect(await readMapping()).to.include({ platformStationId });
+      });
+
       it('DEC-28 a platform station that another partner has: its mapping is ended on the way', async () => {
         const { store, url } = world.system;
         const [old, next] = [await makePartner(store), await makePartner(store)];
