@@ -177,9 +177,7 @@ function Rows({ importId }: { importId: string }) {
           { title: words.station, dataIndex: 'partnerStationNo' },
           {
             title: words.result,
-            render: (_, { outcome }) => (
-              <StateTag tmappingImport={TONES[outcome]}>{words.outcomes[outcome]}</StateTag>
-            ),
+            render: (_, { outcome }) => <StateTag tone={TONES[outcome]}>{words.outcomes[outcome]}</StateTag>,
           },
           { title: words.details, render: (_, row) => row.message ?? <Changes changes={row.changes} /> },
         ]}
