@@ -53,13 +53,13 @@ export function listWrongAccounts<Total extends string>(
   );
   return reader.many<FoundRow>(
     typed`SELECT ${a.id.as('targetId')}, ${TOTAL_COUNT},
-            ${a.partnerOrgId} partnerOrgId, ${stationColumn.text}, ${findingColumns.join(', ')}
+            ${a.partnerOrgId.text} partnerOrgId, ${stationColumn.text}, ${findingColumns.join(', ')}
        FROM ${a.text}
        LEFT JOIN (SELECT ${bills.customerAccountId} accountId, ${summed.join(', ')} FROM ${bills.text}
                    WHERE ${ofBills.sql} AND ${bills.delFlag} = 0
-                   GROUP BY ${bills.customerAccountId}) computed ON computed.accountId = ${a.id}
-      WHERE ${ofAccounts.sql} AND ${a.delFlag} = 0 AND (${mismatches.join(' OR ')}) AND NOT ${isRefreshPending}
-      ORDER BY ${a.id} ${FINDINGS_LIMIT}`,
+                   GROUP BY ${bills.customerAccountId}) computed ON computed.accountId = ${a.id.text}
+      WHERE ${ofAccounts.sql} AND ${a.delFlag.text} = 0 AND (${mismatches.join(' OR ')}) AND NOT ${isRefreshPending}
+      ORDER BY ${a.id.text} ${FINDINGS_LIMIT}`,
     [...ofBills.values, ...ofAccounts.values],
   );
 }
