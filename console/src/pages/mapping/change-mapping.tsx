@@ -42,7 +42,8 @@ export function CompleteMapping({ mapping, onSaved }: ChangeProps) {
   const [period, setPeriod] = useState(mapping);
   const complete = async (reason: string) => {
     const change = { ...keyOf(mapping), platformStationId, ...changedMonths(mapping, period) };
-    onSaved?.(await saving.save(change, reason));
+    const saved = await saving.save(change, reason);
+    onSaved?.(saved);
   };
   const about = (
     <Flex vertical gap={12}>
@@ -121,7 +122,8 @@ export function EndMapping({ mapping, onSaved }: ChangeProps) {
         saving.reset();
       }}
       run={async (reason) => {
-        onSaved?.(await saving.save({ ...keyOf(mapping), activeToMonth: month }, reason));
+        const saved = await saving.save({ ...keyOf(mapping), activeToMonth: month }, reason);
+        onSaved?.(saved);
       }}
     />
   );
@@ -181,7 +183,8 @@ export function CorrectMapping({ mapping, onSaved }: ChangeProps) {
         saving.reset();
       }}
       run={async (reason) => {
-        onSaved?.(await saving.save({ ...keyOf(mapping), ...change }, reason));
+        const saved = await saving.save({ ...keyOf(mapping), ...change }, reason);
+        onSaved?.(saved);
       }}
     />
   );
