@@ -1,7 +1,11 @@
-/** The admin token of the control plane, and the keys that are derived from it. */
+/**
+ * The admin token is the configured secret that gives full access to the operators' API. The token itself is not kept
+ * here. A separate key for each purpose is derived from it with HKDF.
+ */
 import { createHmac, hkdfSync, timingSafeEqual } from 'node:crypto';
 
-const SESSION_KEY_BYTES = 32;
+const KEY_BYTES = 32;
+const NO_SALT = '';
 
 export class AdminToken {
   readonly #digestKey: Buffer;
@@ -21,7 +25,10 @@ export class AdminToken {
     this.userSessionKey = derive(token, 'rooftally session of a user');
   }
 
-  /** Compares in constant time, so that the duration reveals nothing about the token. */
+  /**
+   * Compares in constant time, so that the duration reveals nothing about the token. Digests are compared instead of
+   * the texts, because `timingSafeEqual` needs equal lengths.
+   */
   matches(given: string): boolean {
     return timingSafeEqual(this.#digestOf(given), this.#digest);
   }
@@ -32,5 +39,5 @@ export class AdminToken {
 }
 
 function derive(token: string, purpose: string): Buffer {
-  return Buffer.from(hkdfSync('sha256', token, '', purpose, SESSION_KEY_BYTES));
+  return Buffer.from(hkdfSync('sha256', token, NO_SALT, purpose, KEY_BYTES));
 }

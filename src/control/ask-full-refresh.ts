@@ -1,6 +1,9 @@
 /**
  * POST /admin/api/v1/full-refreshes: requests a refresh of all accounts of a partner, for all months up to a cut-off
  * month (ACC-14). It replaces older requests of the partner that still wait (DIF-14).
+ *
+ * A refresh works out again what is payable. This needs the partner's `paymentFlow`, which says whether we pay its
+ * bills at all; null means that this is not decided yet.
  */
 
 import type { RequestHandler } from 'express';
@@ -18,7 +21,7 @@ import { Partner } from '../store/entities/partner.ts';
 import { findTaskByCode } from '../store/tasks/tasks.ts';
 import type { Engine } from '../tasks/engine.ts';
 import { operatorName } from './authenticate.ts';
-import * as fields from './payment-fields.ts';
+import * as fields from './body-fields.ts';
 import { readBody } from './read-body.ts';
 import { noSuchTask } from './refusals.ts';
 import { MUST_BE_MONTH } from './schema-texts.ts';

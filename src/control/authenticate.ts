@@ -1,7 +1,9 @@
 /**
  * Finds out who sends a request to the operators' API. Programs send the admin token as a bearer token and may do
  * everything. People sign in to the console and may do what their roles allow. If no admin token is configured,
- * everybody is refused: a forgotten setting must not leave the control plane open.
+ * everybody is refused: a forgotten setting must not leave the API open.
+ *
+ * "Operator" means any authenticated sender here, not only a user with the role `operator`.
  */
 import type { Request, RequestHandler } from 'express';
 import type { Text } from '../domain/text.ts';
@@ -14,8 +16,10 @@ import { provenanceOf } from './same-origin.ts';
 import { findSignedIn, type Operator } from './signed-in.ts';
 
 const SAFE_METHODS = new Set(['GET', 'HEAD', 'OPTIONS']);
+/** The token consists of printable ASCII characters without spaces. */
+const BEARER_TOKEN = /^Bearer +([\x21-\x7e]{1,512})$/i;
 const PROGRAM: Operator = { name: 'admin-token', roles: USER_ROLES, userId: null, isProgram: true };
-const operators = new WeakMap<object, Operator>();
+const operatorsByRequest = new WeakMap<object, Operator>();
 
 /** @throws (in the middleware) Problem 403 if no admin token is configured */
 export function refuseWithoutToken(token: AdminToken | null): RequestHandler {
@@ -37,10 +41,9 @@ export function refuseWithoutToken(token: AdminToken | null): RequestHandler {
  */
 export function authenticateOperator(db: Sql, token: AdminToken, wrongTokens: WrongTokens): RequestHandler {
   return async (request, _response, next) => {
-    operators.set(
-      request,
-      authenticateByToken(token, wrongTokens, request) ?? (await authenticateBySession(db, token, request)),
-    );
+    const operator =
+      authenticateByToken(token, wrongTokens, request) ?? (await authenticateBySession(db, token, request));
+    operatorsByRequest.set(request, operator);
     next();
   };
 }
@@ -52,15 +55,16 @@ export function operatorName(request: object): string {
 
 /** The operator who sent this request, with roles. Call it only behind `authenticateOperator`. */
 export function getOperator(request: object): Operator {
-  const operator = operators.get(request);
+  const operator = operatorsByRequest.get(request);
   if (operator === undefined) throw new Error('Broken assumption: the route is not behind authentication');
   return operator;
 }
 
+/** @returns null if the request has no `Authorization` header. A wrong token is counted and refused. */
 function authenticateByToken(token: AdminToken, wrongTokens: WrongTokens, request: Request): Operator | null {
   const { authorization } = request.headers;
   if (authorization === undefined) return null;
-  const given = /^Bearer +([\x21-\x7e]{1,512})$/i.exec(authorization)?.[1];
+  const given = BEARER_TOKEN.exec(authorization)?.[1];
   if (given !== undefined && token.matches(given)) return PROGRAM;
   throw wrongTokens.refuse(
     request,

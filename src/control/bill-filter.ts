@@ -1,4 +1,7 @@
-/** The filters and the cursor that all lists of bills share. */
+/**
+ * The filters and the cursor that all lists of bills share. A filter that is null was not given. The cursor names the
+ * last bill of a page as `<month>.<partner id>.<row id>`, for example `2026-10.7.4711`.
+ */
 import { isMonth } from '../domain/month.ts';
 import { AS_RETURNED, malformed } from '../http/query.ts';
 import type { BillCursor, BillFilter, BillPageRequest } from '../store/lists/bill-page.ts';
@@ -13,13 +16,11 @@ interface BillQuery extends BillFilter {
 /** Turns `billYearMonth` into a range of one month. If a range is given too, only their common months count. */
 export function billFilter(given: BillQuery): BillFilter {
   const { partnerOrgId, platformStationId, stationSelection, billYearMonth, monthFrom, monthTo } = given;
-  const latest =
-    [billYearMonth, monthFrom]
-      .filter((month) => month !== null)
-      .sort()
-      .at(-1) ?? null;
-  const earliest = [billYearMonth, monthTo].filter((month) => month !== null).sort()[0] ?? null;
-  return { partnerOrgId, platformStationId, stationSelection, monthFrom: latest, monthTo: earliest };
+  const starts = [billYearMonth, monthFrom].filter((month) => month !== null).sort();
+  const ends = [billYearMonth, monthTo].filter((month) => month !== null).sort();
+  const latestStart = starts.at(-1) ?? null;
+  const earliestEnd = ends[0] ?? null;
+  return { partnerOrgId, platformStationId, stationSelection, monthFrom: latestStart, monthTo: earliestEnd };
 }
 
 export function partnerBillFilter(

@@ -2,6 +2,9 @@
  * /admin/api/v1/bulk-verifications: preview, start, stop and resume the verification of many bills (BLK-1, BLK-2).
  * /admin/api/v1/bulk-retries: the same for the retry of failed tasks (BLK-4).
  * /admin/api/v1/bulk-actions: the progress of these actions, and the result of each item.
+ *
+ * A preview stores the action and its items: the bills or tasks that match the filters in the body. Starting the action
+ * creates one task that works through the items. The state of the action follows from the state of this task.
  */
 import { type RequestHandler, type Response, Router } from 'express';
 import { z } from 'zod';
@@ -40,7 +43,7 @@ import { type SteerOutcome, stopTask } from '../tasks/steer-task.ts';
 import { operatorName } from './authenticate.ts';
 import { partnerBillFilter } from './bill-filter.ts';
 import { FILTERS, type Filters, type FilterValues } from './filters.ts';
-import { beforeId } from './list-parameters.ts';
+import { readIdCursor } from './list-parameters.ts';
 import { readBody } from './read-body.ts';
 import { reasonForAudit } from './reason-body.ts';
 import { readPathId } from './refusals.ts';
@@ -92,8 +95,8 @@ function filterBodySchema<Spec extends Filters>(spec: Spec) {
 }
 
 /** Sets filters that were not given to null, as lists do. */
-function toFilterValues<Spec extends Filters>(spec: Spec, choice: object): FilterValues<Spec> {
-  const value = choice as Record<string, unknown>;
+function toFilterValues<Spec extends Filters>(spec: Spec, filters: object): FilterValues<Spec> {
+  const value = filters as Record<string, unknown>;
   return Object.fromEntries(
     Object.keys(spec).map((name) => [name, value[name] ?? null]),
   ) as FilterValues<Spec>;
@@ -103,10 +106,10 @@ export const billChoiceBody = filterBodySchema(FILTERS.partnerBills);
 
 function previewVerificationRoute(store: Engine['store']): RequestHandler {
   return async (request, response) => {
-    const choice = readBody(request, billChoiceBody);
-    const given = toFilterValues(FILTERS.partnerBills, choice);
+    const filters = readBody(request, billChoiceBody);
+    const given = toFilterValues(FILTERS.partnerBills, filters);
     if (given.stationSelection !== null) await requireSelection(store, given.stationSelection);
-    const preview = { kind: 'VERIFY', chosenBy: choice, createdBy: operatorName(request) } as const;
+    const preview = { kind: 'VERIFY', chosenBy: filters, createdBy: operatorName(request) } as const;
     const id = await createPreview(store, preview, findBillsToVerify(store, partnerBillFilter(given)));
     response.status(201).json(await viewAction(store, id, setLanguage(response)));
   };
@@ -116,11 +119,11 @@ export const failedWorkBody = filterBodySchema(FILTERS.failedWork);
 
 function previewRetryRoute(store: Engine['store']): RequestHandler {
   return async (request, response) => {
-    const choice = readBody(request, failedWorkBody);
-    const { stationId, ...given } = toFilterValues(FILTERS.failedWork, choice);
+    const filters = readBody(request, failedWorkBody);
+    const { stationId, ...given } = toFilterValues(FILTERS.failedWork, filters);
     const station = stationId === null ? null : await findStation(store, stationId);
     if (stationId !== null && station === null) throw noSuchStation(stationId);
-    const preview = { kind: 'RETRY', chosenBy: choice, createdBy: operatorName(request) } as const;
+    const preview = { kind: 'RETRY', chosenBy: filters, createdBy: operatorName(request) } as const;
     const id = await createPreview(store, preview, findFailedWork(store, { ...given, station }));
     response.status(201).json(await viewAction(store, id, setLanguage(response)));
   };
@@ -151,12 +154,14 @@ function stopOrResumeRoute(engine: Engine, kind: BulkActionKind, stopOrResume: t
 
 /** @throws Problem 409 if the action was not started, or if its task cannot be stopped or resumed now */
 async function reply(db: Sql, response: Response, actionId: string, outcome: SteerOutcome): Promise<void> {
+  // The action exists, so it is its task that was not found.
   if (outcome.kind === 'not-found')
     throw new Problem(409, 'NOT_STARTED', {
       en: 'This bulk action was not started yet.',
       zh: '此批量操作尚未启动。',
     });
   if (outcome.kind === 'refused') throw new Problem(409, 'TASK_STATE', outcome.reason);
+  // `requested`: a worker is running the task, and will stop at its next step.
   response
     .status(outcome.kind === 'requested' ? 202 : 200)
     .json(await viewAction(db, actionId, setLanguage(response)));
@@ -172,12 +177,14 @@ function showRoute(db: Sql): ActionRoute {
 async function viewAction(db: Sql, actionId: string, language: Language) {
   const action = await findListedAction(db, actionId);
   if (action === null) throw noSuchAction(actionId);
+  // How far the retried bills have come since.
   const retriedPlaces = action.kind === 'RETRY' ? await sumRetriedPlaces(db, actionId) : [];
   return { ...actionView(action, language), retriedPlaces };
 }
 
 function actionView({ sums, ...action }: ListedAction, language: Language) {
   const { status, activation, claimable, errorCode, errorMessage } = action;
+  // The columns of the task are null until the action is started.
   const task =
     status === null || activation === null
       ? null
@@ -185,6 +192,7 @@ function actionView({ sums, ...action }: ListedAction, language: Language) {
           status,
           activation,
           stopRequested: Number(action.stopRequested) === 1,
+          // `claimable` is null if no worker will take the task, for example after its last attempt.
           hasGivenUp: claimable === null,
         };
   return {
@@ -228,7 +236,7 @@ function listRoute(db: Sql): RequestHandler {
       'leftOut.amount',
     ],
     read: async ({ kind, startedBy }, { cursor, limit }, _request, language) => {
-      const page = { beforeId: beforeId(cursor), limit };
+      const page = { beforeId: readIdCursor(cursor), limit };
       const { items, nextCursor } = await listStartedActions(db, { kind, startedBy }, page);
       return { items: items.map((action) => actionView(action, language)), nextCursor };
     },

@@ -1,4 +1,7 @@
-/** Chooses a handler by `METHOD /path/{parameter}`, matched in the same way as Express matches routes. */
+/**
+ * A middleware that runs a different check for each route, before the route's own handler. Routes are written as
+ * `METHOD /path/{parameter}`. An inner Express router matches them, so they match exactly like the real routes.
+ */
 import { type RequestHandler, Router } from 'express';
 
 /** @param otherwise handles requests that match no route */
@@ -8,18 +11,21 @@ export function byRoute(
 ): RequestHandler {
   const router = Router({ caseSensitive: true });
   // `POST /tasks/run` also matches `POST /tasks/{code}`, so paths with fewer parameters come first.
-  const parameters = (route: string) => route.split('{').length;
-  for (const [route, handler] of [...handlers].sort(
-    ([one], [other]) => parameters(one) - parameters(other),
-  )) {
+  const sorted = [...handlers].sort(([one], [other]) => countParameters(one) - countParameters(other));
+  for (const [route, handler] of sorted) {
     const [method, path] = route.split(' ') as [string, string];
-    router[method.toLowerCase() as 'get'](
-      path.replaceAll(/\{(\w+)\}/g, ':$1'),
-      handler,
-      (_request, _response, next) => next('router'),
-    );
+    const expressPath = path.replaceAll(/\{(\w+)\}/g, ':$1');
+    // The router's functions for all HTTP methods have the type of `get`.
+    router[method.toLowerCase() as 'get'](expressPath, handler, leaveRouter);
   }
   router.use(otherwise);
   // Wrapped in a function, this router stays out of a list of all registered routes.
   return (request, response, next) => router(request, response, next);
+}
+
+/** Skips all further routes and `otherwise`, so that only the first match is handled. */
+const leaveRouter: RequestHandler = (_request, _response, next) => next('router');
+
+export function countParameters(route: string): number {
+  return route.split('{').length - 1;
 }

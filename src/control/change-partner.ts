@@ -1,10 +1,13 @@
 /**
- * PUT /admin/api/v1/partners/{partnerOrgId}: changes pause, caps, payment flow or tolerance of a partner. Fields that
- * are not given keep their values.
+ * PUT /admin/api/v1/partners/{partnerOrgId}: pauses a partner or changes its settings (see `partner-fields.ts`). Fields
+ * that are not given keep their values.
  *
- * A lower cap retires slots; their holders finish the work in progress (ENG-5). A new payment flow requests a full
- * refresh in the same transaction (DIF-6). Resetting the payment flow to undecided requests none: without a flow it is
- * not known what is payable, and the next decision requests the refresh.
+ * A cap is the partner's number of slots at a stage. If it is lowered, workers in the surplus slots finish their work
+ * in progress (ENG-5).
+ *
+ * The payment flow says whether we pay the partner's bills. A new flow changes what is payable, so a refresh of all
+ * accounts is requested in the same transaction (DIF-6). Resetting the flow to undecided (null) requests no refresh;
+ * the next decision does.
  */
 
 import type { RequestHandler } from 'express';
@@ -47,6 +50,7 @@ export function changePartner(engine: Engine): RequestHandler<{ partnerOrgId: st
   return async (request, response) => {
     const partnerOrgId = readPathId(request.params.partnerOrgId, noSuchPartner);
     const change = readBody(request, changePartnerBody);
+    // The route needs the role `admin`. Pausing and resuming also need what their own routes need (USR-4, USR-9).
     if (change.paused !== undefined) checkRole(request, 'operator');
     if (change.paused === true) checkReason(request, change.reason);
     const actor = operatorName(request);

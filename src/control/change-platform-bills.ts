@@ -1,6 +1,9 @@
 /**
  * POST /admin/api/v1/platform-bills: creates, changes and deletes our own bills for the stations of a partner. Either
  * all changes of a request are made or none (DIF-4, DEC-7, DEC-15).
+ *
+ * Each change carries its JSON pointer in the body, such as `/bills/3`, so that a refusal can name it. A deletion is a
+ * change whose `amounts` are null.
  */
 
 import type { RequestHandler } from 'express';
@@ -12,12 +15,12 @@ import type { RequestWithPointer } from '../ledger/platform-bill-state.ts';
 import { writePlatformBills } from '../ledger/write-platform-bills.ts';
 import type { Engine } from '../tasks/engine.ts';
 import { operatorName } from './authenticate.ts';
+import * as fields from './body-fields.ts';
 import { isId } from './list-parameters.ts';
-import * as fields from './payment-fields.ts';
 import { readBody } from './read-body.ts';
 import { AMOUNT_NEEDED, message } from './schema-texts.ts';
 
-/** Bills in one request. A message of the stage `income-diff` can hold the same number. */
+/** Bills in one request. One task of the stage `income-diff` can compare the same number. */
 const BILLS_MAX = 500;
 
 const BILLS_NEEDED = message({
@@ -25,6 +28,7 @@ const BILLS_NEEDED = message({
   zh: `bills 与 deletions 合计必须为 1 至 ${BILLS_MAX} 笔账单`,
 });
 
+/** Zod's `message` is English only. `params` carries both languages to `readBody`. */
 function duplicateIssue(pointer: string) {
   const text = { en: `has the same station and month as ${pointer}`, zh: `与 ${pointer} 的电站和账期重复` };
   return { message: text.en, params: text };
@@ -73,14 +77,15 @@ export const platformBillsBody = z
       context.addIssue({ code: 'custom', message: BILLS_NEEDED });
       return;
     }
-    const first = new Map<string, string>();
+    const firstPointerByKey = new Map<string, string>();
     for (const { pointer, platformStationId, billYearMonth } of entriesWithPointers(body)) {
       // This check also runs when a field has failed its own check, so the id may be malformed.
       if (!isId(platformStationId)) continue;
       const key = `${BigInt(platformStationId)}/${billYearMonth}`;
       const path = pointer.slice(1).split('/');
-      if (first.has(key)) context.addIssue({ code: 'custom', path, ...duplicateIssue(first.get(key)!) });
-      else first.set(key, pointer);
+      if (firstPointerByKey.has(key))
+        context.addIssue({ code: 'custom', path, ...duplicateIssue(firstPointerByKey.get(key)!) });
+      else firstPointerByKey.set(key, pointer);
     }
   });
 
@@ -91,24 +96,24 @@ export function changePlatformBillsRoute({ store }: Engine): RequestHandler {
     const requests: RequestWithPointer[] = [
       ...bills.map(({ platformStationId, billYearMonth, ...amounts }, index) => ({
         pointer: `/bills/${index}`,
-        platformStationId: canonical(platformStationId),
+        platformStationId: withoutLeadingZeros(platformStationId),
         billYearMonth,
         amounts,
       })),
       ...deletions.map(({ platformStationId, billYearMonth }, index) => ({
         pointer: `/deletions/${index}`,
-        platformStationId: canonical(platformStationId),
+        platformStationId: withoutLeadingZeros(platformStationId),
         billYearMonth,
         amounts: null,
       })),
     ];
-    const order = {
-      partnerOrgId: canonical(partnerOrgId),
+    const command = {
+      partnerOrgId: withoutLeadingZeros(partnerOrgId),
       requests,
       actor: operatorName(request),
       traceId: traceIdOf(request),
     };
-    response.json(await writePlatformBills(store, order));
+    response.json(await writePlatformBills(store, command));
   };
 }
 
@@ -126,7 +131,7 @@ function entriesWithPointers(body: {
   return [...withPointers('bills'), ...withPointers('deletions')];
 }
 
-/** Removes leading zeros: `007` is the id 7. */
-function canonical(id: string): string {
+/** `007` is the id 7. */
+function withoutLeadingZeros(id: string): string {
   return String(BigInt(id));
 }

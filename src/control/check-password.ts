@@ -34,6 +34,7 @@ export async function checkPassword(store: Store, request: Request, attempt: Att
     .update(`${userNameKey(attempt.name)}\n${address}`)
     .digest('hex');
   return runQueued(address, async () => {
+    // The attempt counts as wrong until the password proves right. Null means that it need not wait.
     const retryAfterS = await beginAttempt(store, key);
     if (retryAfterS !== null) return { kind: 'too many', retryAfterS };
     if (!(await isPassword(attempt.password, attempt.passwordHash))) return { kind: 'wrong' };
@@ -42,17 +43,19 @@ export async function checkPassword(store: Store, request: Request, attempt: Att
   });
 }
 
+/** `count` includes the check that is running. `last` settles when the newest check has ended. */
 const queuesByAddress = new Map<string, { count: number; last: Promise<unknown> }>();
 
+/** Runs `work` after the earlier checks of this address in this process, by chaining their promises. */
 async function runQueued(address: string, work: () => Promise<Verdict>): Promise<Verdict> {
   const queue = queuesByAddress.get(address) ?? { count: 0, last: Promise.resolve() };
   if (queue.count > WAITING_MAX) return { kind: 'too many', retryAfterS: RETRY_AFTER_S };
-  const turn = queue.last.then(work);
+  const verdict = queue.last.then(work);
   queue.count += 1;
-  queue.last = turn.catch(() => undefined);
+  queue.last = verdict.catch(() => undefined);
   queuesByAddress.set(address, queue);
   try {
-    return await turn;
+    return await verdict;
   } finally {
     queue.count -= 1;
     if (queue.count === 0) queuesByAddress.delete(address);

@@ -19,7 +19,7 @@ import { operatorName } from './authenticate.ts';
 import { readBody } from './read-body.ts';
 import { readPathId } from './refusals.ts';
 
-const LIVE_KEYS_MAX = 2;
+const VALID_KEYS_MAX = 2;
 const KEY_BYTES = 32;
 const SIGNING_SECRET_BYTES = 32;
 const LABEL_LENGTH_MAX = 64;
@@ -29,6 +29,7 @@ export const newCredentialBody = z.strictObject({
   signing: z.enum(['NONE', 'OPTIONAL', 'REQUIRED']).default('NONE'),
 });
 
+/** @param secretKeys the server's own keys, with which signing secrets are encrypted */
 export function createCredential(
   store: Store,
   secretKeys: readonly SecretKey[],
@@ -39,17 +40,17 @@ export function createCredential(
     const secret = signing === 'NONE' ? null : randomBytes(SIGNING_SECRET_BYTES);
     const key = `rt_${randomBytes(KEY_BYTES).toString('base64url')}`;
     const keyHash = createHash('sha256').update(key).digest('hex');
-    const signingSecret = secret === null ? null : seal(secretKeys, secret, keyHash);
+    const encryptedSecret = secret === null ? null : encrypt(secretKeys, secret, keyHash);
     const id = await store.transaction('create key', async (tx) => {
       // Lock the partner's row, so that two requests at the same time cannot exceed the limit.
       if ((await tx.lock(Partner, partnerOrgId)) === null) throw noSuchPartner(partnerOrgId);
-      if ((await countLivePartnerKeys(tx, partnerOrgId)) >= LIVE_KEYS_MAX) throw tooManyKeys();
+      if ((await countLivePartnerKeys(tx, partnerOrgId)) >= VALID_KEYS_MAX) throw tooManyKeys();
       const created = await tx.add(PartnerCredential, {
         partnerOrgId,
         keyHash,
         label,
         signing,
-        signingSecret,
+        signingSecret: encryptedSecret,
       });
       await recordOperation(tx, {
         actor: operatorName(request),
@@ -67,7 +68,7 @@ export function createCredential(
 }
 
 /** Encrypts the secret and binds it to the key's hash. Copied to another row, it cannot be decrypted. */
-function seal(secretKeys: readonly SecretKey[], secret: Uint8Array, keyHash: string): string {
+function encrypt(secretKeys: readonly SecretKey[], secret: Uint8Array, keyHash: string): string {
   const [first, ...others] = secretKeys;
   if (first === undefined)
     throw new Problem(409, 'SIGNING_NOT_CONFIGURED', {
@@ -79,7 +80,7 @@ function seal(secretKeys: readonly SecretKey[], secret: Uint8Array, keyHash: str
 
 function tooManyKeys(): Problem {
   return new Problem(409, 'TOO_MANY_KEYS', {
-    en: `The partner already has ${LIVE_KEYS_MAX} valid keys. Revoke one before you create another.`,
-    zh: `该合作方已有 ${LIVE_KEYS_MAX} 个有效密钥。请先吊销一个，再新建。`,
+    en: `The partner already has ${VALID_KEYS_MAX} valid keys. Revoke one before you create another.`,
+    zh: `该合作方已有 ${VALID_KEYS_MAX} 个有效密钥。请先吊销一个，再新建。`,
   });
 }

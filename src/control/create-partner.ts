@@ -25,10 +25,12 @@ export const newPartnerBody = z.strictObject({
       message({ en: 'must be 1 to 32 letters, digits, _ or -', zh: '必须是 1 至 32 个字母、数字、_ 或 -' }),
     ),
   name: z.string().trim().min(1, IS_BLANK).max(120),
-  /** Undecided by default, so that nothing is paid by mistake (DIF-6). */
+  /** Whether we pay the partner's bills. Undecided (null) by default, so that nothing is paid by mistake (DIF-6). */
   paymentFlow: fields.paymentFlow.default(null),
+  /** True if each pushed bill must have a `dataVersion`. */
   versioned: z.boolean().default(false),
   tolerance: fields.tolerance.default('0.00'),
+  /** The number of slots, by stage. Stages that are left out have their default. */
   caps: fields.caps.default({}),
 });
 

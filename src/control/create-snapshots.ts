@@ -1,4 +1,8 @@
-/** POST /admin/api/v1/snapshots: creates the missing bill snapshots of a partner for the given months (SNP-3). */
+/**
+ * POST /admin/api/v1/snapshots: creates the missing bill snapshots of a partner for the given months (SNP-3).
+ *
+ * The request only creates tasks; workers write the snapshots later. `stations` in the answer is a count.
+ */
 
 import type { RequestHandler } from 'express';
 import { z } from 'zod';
@@ -8,7 +12,7 @@ import { findPartner } from '../store/partners/partners.ts';
 import { recordOperation } from '../store/people/operation-audit.ts';
 import type { Engine } from '../tasks/engine.ts';
 import { operatorName } from './authenticate.ts';
-import * as fields from './payment-fields.ts';
+import * as fields from './body-fields.ts';
 import { readBody } from './read-body.ts';
 
 export const newSnapshotsBody = z.strictObject({

@@ -16,10 +16,10 @@ import { type ApprovalRow, listApprovals } from '../store/payments/double-paymen
 import type { Sql } from '../store/sql.ts';
 import type { Engine } from '../tasks/engine.ts';
 import { operatorName } from './authenticate.ts';
+import * as fields from './body-fields.ts';
 import { STATION } from './export/headings.ts';
 import { FILTERS } from './filters.ts';
-import { beforeId } from './list-parameters.ts';
-import * as fields from './payment-fields.ts';
+import { readIdCursor } from './list-parameters.ts';
 import { readBody } from './read-body.ts';
 import { readPathId } from './refusals.ts';
 import { serveList } from './serve-list.ts';
@@ -52,7 +52,7 @@ function listRoute(db: Sql): RequestHandler {
     ],
     words: { status: APPROVAL_STATUS_WORDS },
     read: async (given, { cursor, limit }) => {
-      const { items, nextCursor } = await listApprovals(db, given, { beforeId: beforeId(cursor), limit });
+      const { items, nextCursor } = await listApprovals(db, given, { beforeId: readIdCursor(cursor), limit });
       return { items: items.map(approvalView), nextCursor };
     },
   });
@@ -65,7 +65,8 @@ export function listHeldBackBillsRoute(db: Sql): RequestHandler {
     filters: FILTERS.heldBackBills,
     columns: [...STATION, 'billYearMonth', 'amount', 'paidToOthers'],
     read: async (given, { cursor, limit }) => {
-      const page = { beforeId: beforeId(cursor), limit: limit + 1 };
+      // One row more than the limit shows whether there is a next page.
+      const page = { beforeId: readIdCursor(cursor), limit: limit + 1 };
       const bills = await listHeldBackBills(db, given, page);
       const items = bills.slice(0, limit);
       return { items, nextCursor: bills.length > limit ? items.at(-1)!.partnerBillId : null };
@@ -79,6 +80,7 @@ function approveRoute(store: Engine['store']): RequestHandler {
   return async (request, response) => {
     const requested = readBody(request, newApprovalBody);
     const { made, approval } = await approveDoublePayment(store, requested, operatorName(request));
+    // `made` is false if the bill already had this approval.
     response.status(made ? 201 : 200).json(approvalView(approval));
   };
 }

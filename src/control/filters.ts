@@ -1,4 +1,9 @@
-/** The query parameters of all lists. Each is defined once, for reading requests and for the API's description. */
+/**
+ * The query parameters of all lists. Each is defined once, for reading requests and for the API's description.
+ *
+ * `FILTERS` has a Zod schema for each parameter of each list. `readFilters`, at the end, checks a request with them. A
+ * station selection is a saved list of station numbers (`station-selections.ts`).
+ */
 import type { Request } from 'express';
 import { z } from 'zod';
 import { BULK_ACTION_KINDS, ITEM_STATES } from '../domain/bulk-action.ts';
@@ -21,6 +26,7 @@ import { AS_ID, AS_MONTH, isId, refuseOtherFilters } from './list-parameters.ts'
 import { ROUTED_STAGES } from './refusals.ts';
 import { faultsOf, message } from './schema-texts.ts';
 
+/** These texts complete the error message that says how a parameter must be given. */
 const AS_TIME = { en: 'as a time such as 2026-11-12T02:30:00Z', zh: '时间，例如 2026-11-12T02:30:00Z' };
 const AS_AMOUNT = { en: 'as an amount such as 100 or 0.50', zh: '金额，例如 100 或 0.50' };
 
@@ -31,6 +37,7 @@ export type FilterValues<Spec extends Filters> = {
   readonly [Name in keyof Spec]: z.output<Spec[Name]> | null;
 };
 
+// Each of these functions returns the schema of one kind of parameter, with its text for the API's description.
 const id = (description: string) =>
   z
     .string()
@@ -143,6 +150,7 @@ export const FILTERS = {
     incomplete: flag('True: only mappings without a station of ours.'),
     stationSelection,
   },
+  /** Bills that are not payable because another partner was paid for the same station and month. */
   heldBackBills: { partnerOrgId, stationSelection },
   mappingImports: { partnerOrgId },
   mappingImportRows: { outcome: oneOf(ROW_OUTCOMES, 'Only rows with this outcome.'), stationSelection },
@@ -167,6 +175,7 @@ export const FILTERS = {
     paymentOrderVersionId: id('The version of the order. Default: the published version.'),
     stationSelection,
   },
+  /** Not a list: these filters are the body of a bulk retry. */
   failedWork: {
     partnerOrgId,
     pushId: id('Only what failed of this push.'),
@@ -183,6 +192,7 @@ export const FILTERS = {
     reason: text('Only items that were left out for this reason.'),
     stationSelection,
   },
+  /** Approvals of second payments. */
   approvals: {
     partnerOrgId,
     platformStationId: bills.platformStationId,
@@ -203,6 +213,7 @@ export const FILTERS = {
     platformStationId: id('Only of this station of ours.'),
     stationSelection,
   },
+  /** The bills from which a clerk can select in a selection session. */
   candidates: {
     billYearMonth: months.billYearMonth,
     stationSelection,
@@ -214,6 +225,7 @@ export const FILTERS = {
     dropped: flag('True: only bills that the last submit left out. Default: false.'),
     stationSelection,
   },
+  /** The audit. */
   operations: {
     actor: text('Only by this person.'),
     action: text('Only this action.'),

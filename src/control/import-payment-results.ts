@@ -1,6 +1,9 @@
 /**
  * POST /admin/api/v1/payment-orders/{id}/payment-results/imports: records payment results from a CSV or XLSX file.
  * POST /admin/api/v1/payment-orders/{id}/payment-results/import-checks: only checks the file.
+ *
+ * Both answer with a receipt for each row. A receipt has no `bill` if its row could not be matched to a bill of the
+ * order's published version.
  */
 import type { Request, RequestHandler } from 'express';
 import { moneyText, sumOf } from '../domain/money.ts';

@@ -3,6 +3,8 @@
  * it answers at once.
  * GET /admin/api/v1/inspections/{id}: an inspection with the result of each rule.
  * GET /admin/api/v1/findings: the findings of the latest inspection, or of a given one.
+ *
+ * An inspection, also called a run, checks the data against a list of rules. A finding is one violation of a rule.
  */
 import type { RequestHandler } from 'express';
 import { isClean, type RuleOutcome, type RuleResult, type RuleText } from '../domain/inspection.ts';
@@ -23,13 +25,13 @@ import type { Sql } from '../store/sql.ts';
 import type { Engine } from '../tasks/engine.ts';
 import { operatorName } from './authenticate.ts';
 import { FILTERS } from './filters.ts';
-import { beforeId } from './list-parameters.ts';
+import { readIdCursor } from './list-parameters.ts';
 import { readBody } from './read-body.ts';
 import { readPathId } from './refusals.ts';
 import { serveList } from './serve-list.ts';
 import { emptyBody } from './steer-task.ts';
 
-/** The functions that the control plane needs to run inspections and to explain their findings. */
+/** The functions that these routes need to run inspections and to explain their findings. */
 export interface Inspector {
   readonly rules: readonly RuleText[];
   /** @param onBegun called with the run's id before anything is checked */
@@ -45,12 +47,15 @@ export function startInspection({ store, observer }: Engine, inspector: Inspecto
   return async (request, response) => {
     readBody(request, emptyBody);
     const begun = Promise.withResolvers<string>();
+    // Both promises give the run's id: one when the inspection has begun, the other when it has ended and is audited.
     const ended = inspector.inspectByHand(begun.resolve).then((inspection) => {
       begun.resolve(inspection.runId);
-      return record(store, operatorName(request), inspection);
+      return recordInAudit(store, operatorName(request), inspection);
     });
     const isAsync = (request.get('Prefer') ?? '').split(/[,;]\s*/).includes('respond-async');
+    // After an early answer, a failure can only be logged.
     if (isAsync) ended.catch((error: unknown) => observer.warn('an inspection by hand', error));
+    // `ended` is in the race, because the inspection may fail before it has begun.
     const runId = await (isAsync ? Promise.race([begun.promise, ended]) : ended);
     if (isAsync) response.set('Preference-Applied', 'respond-async');
     const run = (await findInspection(store, runId))!;
@@ -59,7 +64,7 @@ export function startInspection({ store, observer }: Engine, inspector: Inspecto
 }
 
 /** @returns the run's id */
-async function record(sql: Sql, actor: string, { runId, results }: ManualInspection): Promise<string> {
+async function recordInAudit(sql: Sql, actor: string, { runId, results }: ManualInspection): Promise<string> {
   await recordOperation(sql, {
     actor,
     action: 'INSPECT',
@@ -81,15 +86,16 @@ export function showInspection(sql: Sql, inspector: Inspector): RequestHandler<{
 
 /** Newest first. Each finding comes with the text of its rule, so that the reader knows what to do. */
 export function listFindingsRoute(db: Sql, inspector: Inspector): RequestHandler {
-  const ruleOf = new Map(inspector.rules.map((rule) => [rule.code, rule]));
+  const rulesByCode = new Map(inspector.rules.map((rule) => [rule.code, rule]));
   return serveList(db, {
     name: 'findings',
     filters: FILTERS.findings,
     columns: ['rule.title', 'ruleCode', 'targetType', 'targetId', 'detail', 'rule.whatToDo', 'createTime'],
     read: async ({ runId, rule: ruleCode, stationSelection }, { cursor, limit }, _request, language) => {
-      if (ruleCode !== null && !ruleOf.has(ruleCode)) throw malformed('rule', asOneOf([...ruleOf.keys()]));
+      if (ruleCode !== null && !rulesByCode.has(ruleCode))
+        throw malformed('rule', asOneOf([...rulesByCode.keys()]));
       const run = await findRun(db, runId);
-      const page = { beforeId: beforeId(cursor), limit };
+      const page = { beforeId: readIdCursor(cursor), limit };
       const { items, nextCursor } =
         run === null
           ? { items: [], nextCursor: null }
@@ -97,7 +103,7 @@ export function listFindingsRoute(db: Sql, inspector: Inspector): RequestHandler
       return {
         run: run === null ? null : runFields(run),
         items: items.map((finding) => {
-          const rule = ruleOf.get(finding.ruleCode);
+          const rule = rulesByCode.get(finding.ruleCode);
           return {
             ...finding,
             createTime: isoInstant(finding.createTime),
@@ -110,7 +116,10 @@ export function listFindingsRoute(db: Sql, inspector: Inspector): RequestHandler
   });
 }
 
-/** @throws Problem 404 if the given inspection does not exist */
+/**
+ * Without an id, returns the latest inspection that has ended, or null if there is none.
+ * @throws Problem 404 if the given inspection does not exist
+ */
 async function findRun(sql: Sql, runId: string | null): Promise<InspectionRunRow | null> {
   if (runId === null) return findLatestInspection(sql);
   const run = await findInspection(sql, runId);
@@ -128,6 +137,7 @@ async function viewRun(sql: Sql, inspector: Inspector, run: InspectionRunRow, la
   return { ...runFields(run), ...progress, verdict: verdictOf(run, results), results };
 }
 
+/** Null while the inspection is running. `VERIFIED` means that every rule could be checked and has no findings. */
 function verdictOf(run: InspectionRunRow, results: readonly { readonly outcome: RuleOutcome }[]) {
   if (run.endedTime === null) return null;
   return results.every((result) => result.outcome === 'OK') ? 'VERIFIED' : 'NOT_VERIFIED';
@@ -139,6 +149,7 @@ function runFields(run: InspectionRunRow) {
     trigger: run.trigger,
     startedTime: isoInstant(run.startedTime),
     endedTime: instantOrNull(run.endedTime),
+    // A run checks everything or only recent changes. `everythingTime` is the start of the last check of everything.
     scope: run.scope,
     everythingTime: instantOrNull(run.everythingTime),
   };

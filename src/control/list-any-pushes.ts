@@ -1,10 +1,15 @@
-/** GET /admin/api/v1/pushes: the pushes of all partners, newest first. */
+/**
+ * GET /admin/api/v1/pushes: the pushes of all partners, newest first.
+ *
+ * `attention` sums up the bills of a push that were refused or have failed. A push is stale if none of its bills was
+ * written, because newer ones were stored already.
+ */
 import type { RequestHandler } from 'express';
 import { isoInstant } from '../store/instant.ts';
 import { listAnyPushes } from '../store/lists/pushes.ts';
 import type { Sql } from '../store/sql.ts';
 import { FILTERS } from './filters.ts';
-import { beforeId } from './list-parameters.ts';
+import { readIdCursor } from './list-parameters.ts';
 import { serveList } from './serve-list.ts';
 
 export function listAnyPushesRoute(db: Sql): RequestHandler {
@@ -28,9 +33,9 @@ export function listAnyPushesRoute(db: Sql): RequestHandler {
       'traceId',
     ],
     read: async (given, { cursor, limit }) => {
-      const { items, nextCursor } = await listAnyPushes(db, given, { beforeId: beforeId(cursor), limit });
+      const { items, nextCursor } = await listAnyPushes(db, given, { beforeId: readIdCursor(cursor), limit });
       return {
-        items: items.map(({ id: _pushId, attentionRows, attentionAmount, isStale, ...push }) => ({
+        items: items.map(({ id: _sameAsPushId, attentionRows, attentionAmount, isStale, ...push }) => ({
           ...push,
           attention: { rows: Number(attentionRows), amount: attentionAmount },
           isStale: Number(isStale) === 1,

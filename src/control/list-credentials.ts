@@ -8,7 +8,7 @@ import { findPartner } from '../store/partners/partners.ts';
 import type { Sql } from '../store/sql.ts';
 import { readPathId } from './refusals.ts';
 
-/** At most two keys are valid; all others are revoked. */
+/** The list has no pages: a partner has at most two `live` (not revoked) keys, and few revoked ones. */
 const SHOWN_MAX = 200;
 
 export function listCredentials(sql: Sql): RequestHandler<{ partnerOrgId: string }> {

@@ -1,4 +1,9 @@
-/** GET /admin/api/v1/guards: the guard rows, which make all writes about a station sequential (ENG-16, ENG-18). */
+/**
+ * GET /admin/api/v1/guards: the guard rows, which make all writes about a station sequential (ENG-16, ENG-18).
+ *
+ * A guard is either for a partner's station or for a platform station; the fields of the other kind are shown as null.
+ * Its name, such as `partner:7:S-1` or `platform:9`, is also the cursor.
+ */
 import type { RequestHandler } from 'express';
 import { GUARD_KIND_WORDS } from '../domain/words/tasks.ts';
 import { AS_RETURNED, malformed } from '../http/query.ts';
@@ -16,7 +21,9 @@ export function listGuardsRoute(db: Sql): RequestHandler {
     words: { kind: GUARD_KIND_WORDS },
     pageSizes: { usual: 100, max: 1_000 },
     read: async ({ kind, ...given }, { cursor, limit }) => {
+      // The table stores the kind as a number.
       const filter = { ...given, kind: kind === null ? null : kindOf(kind) };
+      // One row more than the limit shows whether there is a next page.
       const guards = await listGuardsAfter(db, filter, { after: readCursor(cursor), limit: limit + 1 });
       const shown = guards.slice(0, limit);
       return {

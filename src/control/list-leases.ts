@@ -1,4 +1,8 @@
-/** GET /admin/api/v1/leases: the station leases that are held now (ENG-18). */
+/**
+ * GET /admin/api/v1/leases: the station leases that are held now (ENG-18).
+ *
+ * A worker takes such a lease in Redis while it processes a station.
+ */
 import type { RequestHandler } from 'express';
 import { unavailable } from '../http/problem.ts';
 import type { LeaseOptions } from '../leases/lease.ts';
@@ -9,11 +13,11 @@ export function listLeasesRoute(leases: Pick<LeaseOptions, 'redis' | 'prefix'>):
   return async (request, response) => {
     refuseOtherFilters(request, []);
     const items = await listLeases(leases).catch((cause) => {
-      const what = {
+      const detail = {
         en: 'Redis does not answer. Station guards, from the database, are listed under /guards.',
         zh: 'Redis 无响应。电站保护锁（来自数据库）可在 /guards 查看。',
       };
-      throw unavailable('REDIS_AWAY', what, cause);
+      throw unavailable('REDIS_AWAY', detail, cause);
     });
     response.json({ items, nextCursor: null });
   };

@@ -1,4 +1,10 @@
-/** GET /admin/api/v1/differences, /partner-bills, /platform-bills, /snapshots, /locks and /accounts. */
+/**
+ * GET /admin/api/v1/differences, /partner-bills, /platform-bills, /snapshots, /locks and /accounts.
+ *
+ * Each list is a definition for `serveList`: `columns` and `words` are for the exported file, and `read` reads one
+ * page. `withNotes` shapes the columns about notes on a bill. `withHolder` turns the columns about the payment order
+ * that has locked the bill into `heldBy`. `partnerQueryStatus` is the verification of a bill.
+ */
 import type { RequestHandler } from 'express';
 import { DIFFERENCE_STATUS_WORDS } from '../domain/words/bills.ts';
 import { malformed } from '../http/query.ts';
@@ -17,7 +23,7 @@ import type { Sql } from '../store/sql.ts';
 import { billCursor, billFilter, billPage, partnerBillFilter } from './bill-filter.ts';
 import { type ExportColumn, LAST_NOTE, STATION } from './export/headings.ts';
 import { FILTERS } from './filters.ts';
-import { beforeId } from './list-parameters.ts';
+import { readIdCursor } from './list-parameters.ts';
 import { serveList } from './serve-list.ts';
 
 const AMOUNTS: readonly ExportColumn[] = [
@@ -64,7 +70,7 @@ export function listDifferencesRoute(db: Sql): RequestHandler {
       const items = rows.map((row) => ({
         ...withHolder(withNotes(row)),
         bothSidesReady: row.bothSidesReady === 1,
-        ...times(row),
+        ...isoTimes(row),
       }));
       return { items, nextCursor: billCursor(next) };
     },
@@ -91,7 +97,7 @@ export function listPartnerBillsRoute(db: Sql): RequestHandler {
       const items = rows.map((row) => ({
         ...withHolder(withNotes(row)),
         lastPushTime: isoInstant(row.lastPushTime),
-        ...times(row),
+        ...isoTimes(row),
       }));
       return { items, nextCursor: billCursor(next) };
     },
@@ -110,7 +116,7 @@ export function listPlatformBillsRoute(db: Sql): RequestHandler {
       const items = rows.map((row) => ({
         ...withHolder(withNotes(row)),
         deleted: row.deleted === 1,
-        ...times(row),
+        ...isoTimes(row),
       }));
       return { items, nextCursor: billCursor(next) };
     },
@@ -138,7 +144,7 @@ export function listSnapshotsRoute(db: Sql): RequestHandler {
       const items = rows.map((row) => ({
         ...withHolder(row),
         snapshotTime: instantOrNull(row.snapshotTime),
-        ...times(row),
+        ...isoTimes(row),
       }));
       return { items, nextCursor: billCursor(next) };
     },
@@ -190,24 +196,21 @@ export function listAccountsRoute(db: Sql): RequestHandler {
     ],
     read: async (given, { cursor, limit }) => {
       const side = given.side ?? 'PARTNER';
-      const [foreign, hint] =
-        side === 'PARTNER'
-          ? ([
-              'platformStationId',
-              { en: 'with side=PLATFORM only', zh: '仅与 side=PLATFORM 一起使用' },
-            ] as const)
-          : ([
-              'partnerStationNo',
-              { en: 'with side=PARTNER only', zh: '仅与 side=PARTNER 一起使用' },
-            ] as const);
-      if (given[foreign] !== null) throw malformed(foreign, hint);
-      const page = { beforeId: beforeId(cursor), limit };
+      if (side === 'PARTNER' && given.platformStationId !== null)
+        throw malformed('platformStationId', onlyWithSide('PLATFORM'));
+      if (side === 'PLATFORM' && given.partnerStationNo !== null)
+        throw malformed('partnerStationNo', onlyWithSide('PARTNER'));
+      const page = { beforeId: readIdCursor(cursor), limit };
       const { items, nextCursor } = await listAccounts(db, { ...given, side }, page);
-      return { items: items.map((row) => ({ ...row, ...times(row) })), nextCursor };
+      return { items: items.map((row) => ({ ...row, ...isoTimes(row) })), nextCursor };
     },
   });
 }
 
-function times(row: { createTime: string; updateTime: string }) {
+function onlyWithSide(side: 'PARTNER' | 'PLATFORM') {
+  return { en: `with side=${side} only`, zh: `仅与 side=${side} 一起使用` };
+}
+
+function isoTimes(row: { createTime: string; updateTime: string }) {
   return { createTime: isoInstant(row.createTime), updateTime: isoInstant(row.updateTime) };
 }

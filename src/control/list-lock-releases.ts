@@ -1,6 +1,6 @@
 /** GET /admin/api/v1/lock-releases: the latest twenty released bill locks, with who released them and why. */
 import type { RequestHandler } from 'express';
-import { isoInstant } from '../store/instant.ts';
+import { instantOrNull } from '../store/instant.ts';
 import { listBillLockReleases } from '../store/lists/bill-lock-releases.ts';
 import type { Sql } from '../store/sql.ts';
 import { FILTERS, readQuery } from './filters.ts';
@@ -10,7 +10,7 @@ export function listLockReleasesRoute(db: Sql): RequestHandler {
     const given = readQuery(request, FILTERS.lockReleases);
     const items = (await listBillLockReleases(db, given)).map((release) => ({
       ...release,
-      releaseTime: release.releaseTime === null ? null : isoInstant(release.releaseTime),
+      releaseTime: instantOrNull(release.releaseTime),
     }));
     response.json({ items });
   };

@@ -1,4 +1,8 @@
-/** GET /admin/api/v1/missing-stations: the stations whose bill for a month is missing. */
+/**
+ * GET /admin/api/v1/missing-stations: the stations whose bill for a month is missing.
+ *
+ * If the partner did send the bill, but it was refused, `refusedPush` says when and why.
+ */
 import type { RequestHandler } from 'express';
 import { messageForClerks } from '../domain/words/pushed-fields.ts';
 import { isoInstant } from '../store/instant.ts';
@@ -8,7 +12,7 @@ import { withNotes } from '../store/lists/names.ts';
 import type { Sql } from '../store/sql.ts';
 import { LAST_NOTE, STATION } from './export/headings.ts';
 import { FILTERS } from './filters.ts';
-import { beforeId } from './list-parameters.ts';
+import { readIdCursor } from './list-parameters.ts';
 import { serveList } from './serve-list.ts';
 
 export function listMissingStationsRoute(db: Sql): RequestHandler {
@@ -25,7 +29,7 @@ export function listMissingStationsRoute(db: Sql): RequestHandler {
     ],
     read: async (given, { cursor, limit }, _request, language) => {
       const month = given.month ?? (await findDefaultMonth(db));
-      const page = { afterStationId: beforeId(cursor), limit };
+      const page = { afterStationId: readIdCursor(cursor), limit };
       const { items, nextCursor } = await listMissingStations(db, { ...given, month }, page);
       return {
         month,

@@ -1,11 +1,16 @@
-/** GET /admin/api/v1/operations: who changed what, from what to what, and why; newest first. */
+/**
+ * GET /admin/api/v1/operations: who changed what, from what to what, and why; newest first.
+ *
+ * This is the audit. The `target` of an entry is the id or name of the changed thing. Different things can have the
+ * same id, so the filter `subjectKind` says which kind is meant, such as a payment order.
+ */
 import type { RequestHandler } from 'express';
 import { malformed } from '../http/query.ts';
 import { isoInstant } from '../store/instant.ts';
 import { listOperations } from '../store/people/operation-lists.ts';
 import type { Sql } from '../store/sql.ts';
 import { FILTERS } from './filters.ts';
-import { beforeId } from './list-parameters.ts';
+import { readIdCursor } from './list-parameters.ts';
 import { serveList } from './serve-list.ts';
 
 export function listOperationsRoute(db: Sql): RequestHandler {
@@ -16,7 +21,10 @@ export function listOperationsRoute(db: Sql): RequestHandler {
     read: async (given, { cursor, limit }) => {
       if (given.subjectKind !== null && given.target === null)
         throw malformed('subjectKind', { en: 'together with target', zh: '与 target 一起提供的值' });
-      const { items, nextCursor } = await listOperations(db, given, { beforeId: beforeId(cursor), limit });
+      const { items, nextCursor } = await listOperations(db, given, {
+        beforeId: readIdCursor(cursor),
+        limit,
+      });
       return { items: items.map((row) => ({ ...row, createTime: isoInstant(row.createTime) })), nextCursor };
     },
   });

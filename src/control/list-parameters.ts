@@ -2,55 +2,27 @@
  * Reads the parameters of paged lists. An answer is one page, `{"items","nextCursor"}`; the cursor leads to the next.
  */
 import type { Request } from 'express';
-import {
-  AS_RETURNED,
-  asOneOf,
-  malformed,
-  readLimit,
-  readText,
-  refuseOtherParameters,
-} from '../http/query.ts';
+import { AS_RETURNED, asOneOf, malformed, readText, refuseOtherParameters } from '../http/query.ts';
 
+/** These texts complete the error message that says how a parameter must be given. */
 export const AS_ID = { en: 'as an id: a decimal number', zh: '编号（十进制数字）' };
 export const AS_MONTH = { en: 'as a month, YYYY-MM', zh: '账期月份，格式为 YYYY-MM' };
 
-const PAGE_SIZE = 50;
-const PAGE_SIZE_MAX = 200;
 const ID_PATTERN = /^[0-9]{1,20}$/;
+/** The largest value of MySQL's `BIGINT UNSIGNED`. */
 const ID_MAX = 2n ** 64n - 1n;
 
-export interface PageRequest {
-  /** Only rows with a lower id. Null starts with the newest row. */
-  readonly beforeId: string | null;
-  readonly limit: number;
-}
-
-/** @throws Problem 400 */
-export function readPageRequest(request: Request): PageRequest {
-  return {
-    beforeId: beforeId(readText(request, 'cursor')),
-    limit: readLimit(request, PAGE_SIZE, PAGE_SIZE_MAX),
-  };
-}
-
 /**
- * Reads the cursor of a list that is sorted by id.
+ * Reads the cursor of a list that is sorted by id: the last id of the page before, or null for the first page.
  * @throws Problem 400
  */
-export function beforeId(cursor: string | null): string | null {
+export function readIdCursor(cursor: string | null): string | null {
   if (cursor !== null && !isId(cursor)) throw malformed('cursor', AS_RETURNED);
   return cursor;
 }
 
-/** @throws Problem 400 */
-export function readId(request: Request, name: string): string | null {
-  const value = readText(request, name);
-  if (value !== null && !isId(value)) throw malformed(name, AS_ID);
-  return value;
-}
-
 /**
- * Reads a parameter that has a fixed set of values.
+ * Reads a parameter that has a fixed set of values. Returns null if it was not given.
  * @throws Problem 400 that names the values
  */
 export function readOneOf<Value extends string>(

@@ -1,16 +1,16 @@
-/** GET /admin/api/v1/partners and /partners/{partnerOrgId}. */
+/** GET /admin/api/v1/partners and /partners/{partnerOrgId}: partners with their settings, stations and keys. */
 
 import type { RequestHandler } from 'express';
 import { noSuchPartner } from '../ledger/refusals.ts';
 import { findListedPartner, listPartners } from '../store/lists/partners.ts';
 import type { Sql } from '../store/sql.ts';
 import { FILTERS } from './filters.ts';
-import { beforeId } from './list-parameters.ts';
+import { readIdCursor } from './list-parameters.ts';
 import { listedPartnerView } from './partner-view.ts';
 import { readPathId } from './refusals.ts';
 import { serveList } from './serve-list.ts';
 
-/** Sorted by id, so that a partner always has the same place in the list. */
+/** Sorted by id, so that a partner always has the same position in the list. */
 export function listPartnersRoute(db: Sql): RequestHandler {
   return serveList(db, {
     name: 'partners',
@@ -29,7 +29,8 @@ export function listPartnersRoute(db: Sql): RequestHandler {
       'createTime',
     ],
     read: async (given, { cursor, limit }) => {
-      const partners = await listPartners(db, given, { afterId: beforeId(cursor), limit: limit + 1 });
+      // One row more than the limit shows whether there is a next page.
+      const partners = await listPartners(db, given, { afterId: readIdCursor(cursor), limit: limit + 1 });
       const items = partners.slice(0, limit).map(listedPartnerView);
       return { items, nextCursor: partners.length > limit ? items.at(-1)!.partnerOrgId : null };
     },

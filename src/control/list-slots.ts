@@ -29,7 +29,9 @@ export function listSlotsRoute(db: Sql): RequestHandler {
     words: { state: SLOT_STATE_WORDS },
     pageSizes: { usual: 100, max: 1_000 },
     read: async ({ held, ...given }, { cursor, limit }) => {
+      // One row more than the limit shows whether there is a next page.
       const page = { after: readCursor(cursor), limit: limit + 1 };
+      // `held: false` does not filter: it lists free and held slots.
       const slots = await listSlotsAfter(db, { ...given, held: held ?? false }, page);
       const shown = slots.slice(0, limit);
       return {
@@ -41,12 +43,12 @@ export function listSlotsRoute(db: Sql): RequestHandler {
 }
 
 function slotView(slot: SlotView) {
-  const state = slot.holder === null ? 'FREE' : slot.expired ? 'EXPIRED' : 'HELD';
   return {
     stage: slot.stage,
     partnerOrgId: slot.partnerOrgId,
     slotNo: slot.slotNo,
-    state,
+    state: stateOf(slot),
+    // A slot is retired when the partner's number of slots was lowered. It is not taken again.
     retired: slot.retired === 1,
     holder: slot.holder,
     fence: slot.fence,
@@ -54,6 +56,12 @@ function slotView(slot: SlotView) {
     takenAt: instantOrNull(slot.takenAt),
     taskIds: slot.taskIds ?? [],
   };
+}
+
+/** `EXPIRED`: a process still holds the slot, but has not renewed its lease in time. */
+function stateOf(slot: SlotView) {
+  if (slot.holder === null) return 'FREE';
+  return slot.expired ? 'EXPIRED' : 'HELD';
 }
 
 /** The next page begins after this slot, for example `bill-station:7:2`. */

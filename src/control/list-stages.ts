@@ -9,10 +9,11 @@ export function listStagesRoute(sql: Sql): RequestHandler {
   return async (_request, response) => {
     const states = new Map((await listStageStates(sql)).map((state) => [state.stage, state]));
     const items = ROUTED_STAGES.map((stage) => {
-      const known = states.get(stage);
-      if (known === undefined)
+      const stored = states.get(stage);
+      // A stage that was never paused or resumed has no stored state.
+      if (stored === undefined)
         return { stage, paused: false, updatedBy: null, updateTime: null, pause: null };
-      const { updatedBy, updateTime, pause } = known;
+      const { updatedBy, updateTime, pause } = stored;
       return { stage, paused: pause !== null, updatedBy, updateTime: isoInstant(updateTime), pause };
     });
     response.json({ items, nextCursor: null });

@@ -5,7 +5,7 @@ import { listMappings } from '../store/lists/station-mappings.ts';
 import type { MappingRow } from '../store/partners/station-mapping-changes.ts';
 import type { Sql } from '../store/sql.ts';
 import { FILTERS } from './filters.ts';
-import { beforeId } from './list-parameters.ts';
+import { readIdCursor } from './list-parameters.ts';
 import { serveList } from './serve-list.ts';
 
 export function listStationMappingsRoute(db: Sql): RequestHandler {
@@ -26,7 +26,7 @@ export function listStationMappingsRoute(db: Sql): RequestHandler {
       'overlapReason',
     ],
     read: async (given, { cursor, limit }) => {
-      const { items, nextCursor } = await listMappings(db, given, { beforeId: beforeId(cursor), limit });
+      const { items, nextCursor } = await listMappings(db, given, { beforeId: readIdCursor(cursor), limit });
       return { items: items.map((row) => ({ ...row, updateTime: isoInstant(row.updateTime) })), nextCursor };
     },
   });

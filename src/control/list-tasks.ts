@@ -1,12 +1,12 @@
 /** GET /admin/api/v1/tasks: tasks by type, status, partner, code, business key, stage or push; newest first. */
 import type { RequestHandler } from 'express';
-import { route } from '../../queues/route.ts';
+import { route as stageDefinitions } from '../../queues/route.ts';
 import { TaskStatus } from '../domain/task-status.ts';
 import { TASK_STATUS_WORDS } from '../domain/words/tasks.ts';
 import type { Sql } from '../store/sql.ts';
 import { listTasks } from '../store/tasks/task-lists.ts';
 import { FILTERS, type FilterValues } from './filters.ts';
-import { beforeId } from './list-parameters.ts';
+import { readIdCursor } from './list-parameters.ts';
 import { ROUTED_STAGES } from './refusals.ts';
 import { serveList } from './serve-list.ts';
 import { taskView } from './task-view.ts';
@@ -37,7 +37,7 @@ export function listTasksRoute(db: Sql): RequestHandler {
         stages: stagesOf(given),
         status: given.status === null ? null : TaskStatus[given.status],
       };
-      const page = { beforeId: beforeId(cursor), limit };
+      const page = { beforeId: readIdCursor(cursor), limit };
       const { items, nextCursor } = await listTasks(db, filter, page, ROUTED_STAGES);
       return {
         items: items.map((task) => ({ ...taskView(task, language), partnerName: task.partnerName })),
@@ -49,7 +49,7 @@ export function listTasksRoute(db: Sql): RequestHandler {
 
 /** The stages to search: the given one, or the one or two stages whose tasks have the given type. Null means all. */
 function stagesOf({ type, stage }: FilterValues<typeof FILTERS.tasks>) {
-  const ofType = route.filter((one) => one.taskType === type).map((one) => one.stage);
   if (stage !== null) return [stage];
-  return ofType.length === 0 ? null : ofType;
+  const stagesOfType = stageDefinitions.filter((one) => one.taskType === type).map((one) => one.stage);
+  return stagesOfType.length === 0 ? null : stagesOfType;
 }

@@ -4,7 +4,7 @@
  */
 import express, { type Request, type RequestHandler, type Response, Router } from 'express';
 import { z } from 'zod';
-import { userNameKey } from '../domain/user-name.ts';
+import { USER_NAME_LENGTH_MAX, userNameKey } from '../domain/user-name.ts';
 import type { WrongTokens } from '../http/wrong-tokens.ts';
 import { recordOperation } from '../store/people/operation-audit.ts';
 import { findUserByName, hasUsers, recordSignInTime } from '../store/people/users.ts';
@@ -21,10 +21,11 @@ import { type SignInFault, type SignInTexts, signInTexts } from './sign-in-texts
 import { beginUserSession, findSignedIn, sealTokenSession, tokenOperator } from './signed-in.ts';
 
 const FORM_BYTES_MAX = 4 * 1024;
-const NAME_LENGTH_MAX = 40;
+const SESSION_HOURS = SESSION_MS / 3_600_000;
 
 export interface LoginDependencies {
   readonly token: AdminToken;
+  /** Counts wrong admin tokens by client address. */
   readonly wrongTokens: WrongTokens;
   readonly db: Store;
   /** The page that opens after a sign-in, unless another page asked for the sign-in. */
@@ -34,13 +35,15 @@ export interface LoginDependencies {
 const formSchema = z.object({
   token: z.string().trim().max(512).default(''),
   password: z.string().max(PASSWORD_LENGTH_MAX).default(''),
+  /** The user's name or, beside the admin token, an optional name for the audit. An invalid name counts as empty. */
   name: z
     .string()
     .trim()
-    .max(NAME_LENGTH_MAX)
+    .max(USER_NAME_LENGTH_MAX)
     .regex(/^[\p{L}\p{N} .@_-]*$/u)
     .catch('')
     .default(''),
+  /** The page to open after the sign-in. */
   next: z.string().optional(),
 });
 type Form = z.infer<typeof formSchema>;
@@ -51,7 +54,7 @@ export function loginRouter(dependencies: LoginDependencies): Router {
   router.get('/', async (request, response) => {
     const next = nextPage(request.query.next, home);
     if ((await findSignedIn(db, token, request)) !== null) response.redirect(303, next);
-    else sendLoginPage(response, { status: 200, next, withToken: !(await hasUsers(db)) });
+    else sendLoginPage(response, { status: 200, next, asksForToken: !(await hasUsers(db)) });
   });
   router.post(
     '/',
@@ -64,25 +67,28 @@ export function loginRouter(dependencies: LoginDependencies): Router {
 function signIn(dependencies: LoginDependencies): RequestHandler {
   return async (request, response) => {
     const form = formSchema.safeParse(request.body ?? {});
-    const withToken = !(await hasUsers(dependencies.db));
-    const page = { next: nextPage(form.data?.next, dependencies.home), withToken };
+    const asksForToken = !(await hasUsers(dependencies.db));
+    const page = { next: nextPage(form.data?.next, dependencies.home), asksForToken };
+    // Refuse a form that a page of another site has sent (CSRF).
     if (provenanceOf(request) === 'foreign') {
       sendLoginPage(response, { ...page, status: 403, fault: 'foreign' });
       return;
     }
-    const outcome = form.success ? await openSession(dependencies, request, form.data, withToken) : REFUSED;
+    const outcome = form.success
+      ? await openSession(dependencies, request, form.data, asksForToken)
+      : REFUSED;
     if (outcome.kind === 'refused') {
       refuse(response, page, outcome.retryAfterS);
       return;
     }
-    setSessionCookie(request, response, outcome.session);
+    setSessionCookie(request, response, outcome.cookie);
     response.redirect(303, page.next);
   };
 }
 
 type Outcome =
-  | { readonly kind: 'signed in'; readonly session: string }
-  /** Null means that the next attempt need not wait. */
+  | { readonly kind: 'signed in'; readonly cookie: string }
+  /** `retryAfterS` is null if the next attempt need not wait. */
   | { readonly kind: 'refused'; readonly retryAfterS: number | null };
 
 const REFUSED: Outcome = { kind: 'refused', retryAfterS: null };
@@ -91,13 +97,14 @@ async function openSession(
   dependencies: LoginDependencies,
   request: Request,
   form: Form,
-  withToken: boolean,
+  asksForToken: boolean,
 ): Promise<Outcome> {
   const { db, token, wrongTokens } = dependencies;
-  if (!withToken) return openUserSession(db, token, request, form);
+  if (!asksForToken) return openUserSession(db, token, request, form);
+  // `count` returns the seconds to wait, once this address has sent too many wrong tokens.
   if (!token.matches(form.token)) return { kind: 'refused', retryAfterS: wrongTokens.count(request) };
   await recordSignIn(db, tokenOperator(form.name).name);
-  return { kind: 'signed in', session: sealTokenSession(token, form.name) };
+  return { kind: 'signed in', cookie: sealTokenSession(token, form.name) };
 }
 
 /** A disabled user is refused like an unknown one. */
@@ -115,11 +122,11 @@ async function openUserSession(
   if (verdict.kind === 'wrong' || user === null) return REFUSED;
   await recordSignInTime(db, user.id);
   await recordSignIn(db, user.name);
-  return { kind: 'signed in', session: await beginUserSession(db, token, user) };
+  return { kind: 'signed in', cookie: await beginUserSession(db, token, user) };
 }
 
 async function recordSignIn(db: Sql, actor: string): Promise<void> {
-  const after = { hours: SESSION_MS / 3_600_000 };
+  const after = { hours: SESSION_HOURS };
   await recordOperation(db, { ...SIGN_IN, actor, after });
 }
 
@@ -129,49 +136,56 @@ interface LoginPage {
   readonly status: number;
   readonly next: string;
   /** Whether the admin token signs in, because there are no users yet. */
-  readonly withToken: boolean;
+  readonly asksForToken: boolean;
   readonly fault?: SignInFault;
 }
 
 function refuse(
   response: Response,
-  page: Pick<LoginPage, 'next' | 'withToken'>,
+  page: Pick<LoginPage, 'next' | 'asksForToken'>,
   retryAfterS: number | null,
 ): void {
   if (retryAfterS === null) {
-    sendLoginPage(response, { ...page, status: 401, fault: page.withToken ? 'wrong' : 'wrongPassword' });
+    sendLoginPage(response, {
+      ...page,
+      status: 401,
+      fault: page.asksForToken ? 'wrongToken' : 'wrongPassword',
+    });
   } else {
     response.set('Retry-After', String(retryAfterS));
-    sendLoginPage(response, { ...page, status: 429, fault: page.withToken ? 'tooMany' : 'tooManyPasswords' });
+    sendLoginPage(response, {
+      ...page,
+      status: 429,
+      fault: page.asksForToken ? 'tooManyTokens' : 'tooManyPasswords',
+    });
   }
 }
 
-function sendLoginPage(response: Response, { status, next, withToken, fault }: LoginPage): void {
+function sendLoginPage(response: Response, { status, next, asksForToken, fault }: LoginPage): void {
   const { language, texts } = signInTexts(response);
-  const invalid = fault === undefined ? '' : ' aria-invalid="true" aria-describedby="fault"';
-  const hours = SESSION_MS / 3_600_000;
+  const faultAttributes = fault === undefined ? '' : ' aria-invalid="true" aria-describedby="fault"';
   const body = `<h1>${texts.signIn}</h1>
 <p>${texts.about}</p>
 <form method="post" action="${LOGIN_PATH}">
 <input type="hidden" name="next" value="${escapeHtml(next)}">
-${withToken ? tokenFields(texts, invalid) : passwordFields(texts, invalid)}
+${asksForToken ? tokenFields(texts, faultAttributes) : passwordFields(texts, faultAttributes)}
 ${fault === undefined ? '' : `<div class="bad" id="fault" role="alert">${texts.faults[fault]}</div>`}
 <button>${texts.signIn}</button>
 </form>
-<footer>${withToken ? texts.tokenFooter(hours) : texts.footer(hours)}</footer>`;
+<footer>${asksForToken ? texts.tokenFooter(SESSION_HOURS) : texts.footer(SESSION_HOURS)}</footer>`;
   sendPage(response, status, { language, title: texts.signIn, body });
 }
 
-function passwordFields(texts: SignInTexts, invalid: string): string {
+function passwordFields(texts: SignInTexts, faultAttributes: string): string {
   return `<label for="name">${texts.userName}</label>
-<input id="name" name="name" autocomplete="username" maxlength="${NAME_LENGTH_MAX}" required autofocus${invalid}>
+<input id="name" name="name" autocomplete="username" maxlength="${USER_NAME_LENGTH_MAX}" required autofocus${faultAttributes}>
 <label for="password">${texts.password}</label>
-<input id="password" name="password" type="password" autocomplete="current-password" maxlength="${PASSWORD_LENGTH_MAX}" required${invalid}>`;
+<input id="password" name="password" type="password" autocomplete="current-password" maxlength="${PASSWORD_LENGTH_MAX}" required${faultAttributes}>`;
 }
 
-function tokenFields(texts: SignInTexts, invalid: string): string {
+function tokenFields(texts: SignInTexts, faultAttributes: string): string {
   return `<label for="token">${texts.token}</label>
-<input id="token" name="token" type="password" autocomplete="current-password" required autofocus${invalid}>
+<input id="token" name="token" type="password" autocomplete="current-password" required autofocus${faultAttributes}>
 <label for="name">${texts.name} <small>(${texts.nameHint})</small></label>
-<input id="name" name="name" autocomplete="nickname" maxlength="${NAME_LENGTH_MAX}">`;
+<input id="name" name="name" autocomplete="nickname" maxlength="${USER_NAME_LENGTH_MAX}">`;
 }

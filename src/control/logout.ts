@@ -1,6 +1,6 @@
 /**
- * GET and POST /admin/logout: signs out. The server ends a user's session, so that copies of the cookie are useless
- * too. A changed admin token ends all sessions.
+ * GET /admin/logout shows a button, and POST /admin/logout signs out. The server ends a user's session, so that copies
+ * of the cookie are useless too.
  */
 import { type Request, type Response, Router } from 'express';
 import { Problem } from '../http/problem.ts';
@@ -21,6 +21,7 @@ export function logoutRouter(db: Sql, token: AdminToken): Router {
     else sendLogoutPage(response, operator.name);
   });
   router.post('/', async (request, response) => {
+    // Refuse a form that a page of another site has sent (CSRF).
     if (provenanceOf(request) === 'foreign') {
       throw new Problem(403, 'FOREIGN_ORIGIN', {
         en: 'Sign out from one of our own pages.',
@@ -28,21 +29,21 @@ export function logoutRouter(db: Sql, token: AdminToken): Router {
       });
     }
     await endSignIn(db, token, request);
-    forgetSession(request, response);
+    clearSessionCookie(request, response);
     response.redirect(303, LOGIN_PATH);
   });
   return router;
 }
 
-function forgetSession(request: Request, response: Response): void {
+function clearSessionCookie(request: Request, response: Response): void {
   const { name, options } = cookieFor(request);
   response.clearCookie(name, options);
 }
 
-function sendLogoutPage(response: Response, operator: string): void {
+function sendLogoutPage(response: Response, name: string): void {
   const { language, texts } = signInTexts(response);
   const body = `<h1>${texts.signOut}</h1>
-<p>${texts.signedInAs} <strong>${escapeHtml(operator)}</strong></p>
+<p>${texts.signedInAs} <strong>${escapeHtml(name)}</strong></p>
 <form method="post" action="/admin/logout"><button>${texts.signOut}</button></form>`;
   sendPage(response, 200, { language, title: texts.signOut, body });
 }

@@ -29,9 +29,9 @@ import type { Engine } from '../tasks/engine.ts';
 import { operatorName } from './authenticate.ts';
 import { type ExportColumn, headingOf } from './export/headings.ts';
 import { FILTERS } from './filters.ts';
-import { beforeId } from './list-parameters.ts';
+import { readIdCursor } from './list-parameters.ts';
 import { mapInPieces } from './map-in-pieces.ts';
-import { OVERLAP_REASON_MAX, stationMappingBody } from './put-station-mapping.ts';
+import { OVERLAP_REASON_MAX, STATION_NO_LENGTH_MAX, stationMappingBody } from './put-station-mapping.ts';
 import { readBody } from './read-body.ts';
 import { readTableFile, type TableColumns, type TableRow } from './read-table-file.ts';
 import { reasonForAudit } from './reason-body.ts';
@@ -70,18 +70,20 @@ export function checkMappingImport(store: Store): RequestHandler<{ partnerOrgId:
     const requests = await mapInPieces(rows, (row) => readRow(partner, row));
     const check = { partnerOrgId, rows: requests, describe: toRowRefusal };
     for await (const checked of checkImport(store, check)) await insertImportRows(store, importId, checked);
+    // The receipts were stored in several statements. Only now does the import become visible.
     await completeImport(store, importId);
     await removeOldImports(store);
     response.status(201).json(importView(await getImport(store, importId)));
   };
 }
 
+/** Turns a row of the file into a requested change, or a refusal. It uses the schema of a single change. */
 function readRow(partner: PartnerRow, { rowNo, cells, faults }: TableRow<Column>): FileRow {
   const { partnerName, platformStationNo, overlapReason, ...fields } = cells;
   const row = { rowNo, partnerStationNo: cells.partnerStationNo, platformStationNo };
   const refuse = (code: string, message: RowRefusal['message']): FileRow => ({
     ...row,
-    partnerStationNo: row.partnerStationNo?.slice(0, 64) ?? null,
+    partnerStationNo: row.partnerStationNo?.slice(0, STATION_NO_LENGTH_MAX) ?? null,
     requested: null,
     refusal: { code, message },
   });
@@ -97,7 +99,9 @@ function readRow(partner: PartnerRow, { rowNo, cells, faults }: TableRow<Column>
         faultsOf(stationMappingBody, body, parsed.error).map(({ path, text }) => withHeading(path[0], text)),
       ),
     );
-  const { partnerOrgId: _same, allowOverlap: _none, householdName: _kept, ...requested } = parsed.data;
+  // The schema has three fields that a row of a file does not set.
+  const { partnerOrgId: _partner, allowOverlap: _overlap, householdName: _name, ...requested } = parsed.data;
+  // A reason in this column allows months that overlap another partner's mapping of the same platform station.
   const overlap =
     overlapReason === null ? {} : { overlapAllowedBecause: overlapReason.slice(0, OVERLAP_REASON_MAX) };
   return {
@@ -125,6 +129,7 @@ function otherPartner(name: string) {
   };
 }
 
+/** Puts the heading of the column before a text such as "must not be blank". */
 function withHeading(field: PropertyKey | undefined, text: RowRefusal['message']): RowRefusal['message'] {
   const column = field as ExportColumn;
   return { en: `${headingOf(column, 'en')} ${text.en}`, zh: `“${headingOf(column, 'zh')}”${text.zh}` };
@@ -149,7 +154,7 @@ export function listMappingImports(db: Sql): RequestHandler {
     words: { state: IMPORT_STATE_WORDS },
     read: async ({ partnerOrgId }, { cursor, limit }) => {
       const { items, nextCursor } = await listImports(db, partnerOrgId, {
-        beforeId: beforeId(cursor),
+        beforeId: readIdCursor(cursor),
         limit,
       });
       return { items: items.map(importView), nextCursor };
@@ -166,13 +171,17 @@ export function showMappingImport(db: Sql): RequestHandler<{ id: string }> {
 type ShownImport = NonNullable<Awaited<ReturnType<typeof showImport>>>;
 
 async function getImport(db: Sql, id: string): Promise<ShownImport> {
-  const one = await showImport(db, id);
-  if (one === null) throw noSuchImport(id);
-  return one;
+  const mappingImport = await showImport(db, id);
+  if (mappingImport === null) throw noSuchImport(id);
+  return mappingImport;
 }
 
-function importView(one: ShownImport) {
-  return { ...one, createTime: isoInstant(one.createTime), startTime: instantOrNull(one.startTime) };
+function importView(mappingImport: ShownImport) {
+  return {
+    ...mappingImport,
+    createTime: isoInstant(mappingImport.createTime),
+    startTime: instantOrNull(mappingImport.startTime),
+  };
 }
 
 export function listMappingImportRows(db: Sql): RequestHandler<{ id: string }> {
@@ -183,6 +192,7 @@ export function listMappingImportRows(db: Sql): RequestHandler<{ id: string }> {
     words: { outcome: ROW_OUTCOME_WORDS },
     read: async (given, { cursor, limit }, request) => {
       const importId = readPathId(String(request.params.id), noSuchImport);
+      // One row more than the limit shows whether there is a next page.
       const page = { afterRowNo: readRowCursor(cursor), limit: limit + 1 };
       const rows = await listImportRows(db, { importId, ...given }, page);
       const language = languageOf(request);

@@ -1,4 +1,7 @@
-/** Changes the household's name on a station mapping. People search by it. Null restores the name of the last push. */
+/**
+ * Changes the household's name on a station mapping, and records the change in the audit. Lists and the search use this
+ * name. If it is null, they use the name that the partner has pushed last.
+ */
 
 import { changeMapping, type MappingRow } from '../store/partners/station-mapping-changes.ts';
 import { recordOperation } from '../store/people/operation-audit.ts';

@@ -3,10 +3,12 @@
  */
 
 export const LOGIN_PATH = '/admin/login';
+/** Bull Board, the page that shows the queues. */
 export const BOARD_PATH = '/admin/board';
 
+/** `/admin` or `/console`, then an optional path and an optional query: `/console/bills?month=2026-10`. */
 const OUR_PAGES = /^\/(admin|console)(\/[A-Za-z0-9\-._~/%]*)?(\?[A-Za-z0-9\-._~/%=&+]*)?$/;
-/** With `..` in a path, a browser would leave our pages. */
+/** With `..` in a path, a browser would leave our pages. `%2e` is an encoded dot. */
 const PATH_TRAVERSAL = /\.\.|%2e/i;
 const PAGE_LENGTH_MAX = 500;
 

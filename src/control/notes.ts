@@ -1,4 +1,9 @@
-/** GET and POST /admin/api/v1/notes: notes that people write about a bill month of a station. */
+/**
+ * GET and POST /admin/api/v1/notes: notes that people write about a bill month of a station.
+ *
+ * A request names the station (`stationId`, the id of its mapping) and the month, or else a difference, which stands
+ * for its station and month.
+ */
 
 import type { RequestHandler } from 'express';
 import { z } from 'zod';
@@ -16,10 +21,10 @@ import {
 } from '../store/lists/notes.ts';
 import type { Sql } from '../store/sql.ts';
 import { operatorName } from './authenticate.ts';
+import * as fields from './body-fields.ts';
 import { STATION } from './export/headings.ts';
 import { FILTERS } from './filters.ts';
-import { beforeId } from './list-parameters.ts';
-import * as fields from './payment-fields.ts';
+import { readIdCursor } from './list-parameters.ts';
 import { readBody } from './read-body.ts';
 import { IS_BLANK, MUST_BE_MONTH } from './schema-texts.ts';
 import { serveList } from './serve-list.ts';
@@ -40,26 +45,26 @@ export const noteBody = z.union([
 export function createNoteRoute(db: Sql): RequestHandler {
   return async (request, response) => {
     const body = readBody(request, noteBody);
-    const month = 'differenceId' in body ? await monthOfDifference(db, body.differenceId) : body;
-    if (!(await hasStation(db, month.stationId)))
+    const stationMonth = 'differenceId' in body ? await monthOfDifference(db, body.differenceId) : body;
+    if (!(await hasStation(db, stationMonth.stationId)))
       throw subjectNotFound({
-        en: `There is no station ${month.stationId}.`,
-        zh: `电站 ${month.stationId} 不存在。`,
+        en: `There is no station ${stationMonth.stationId}.`,
+        zh: `电站 ${stationMonth.stationId} 不存在。`,
       });
-    const id = await insertNote(db, month, { text: body.text, author: operatorName(request) });
+    const id = await insertNote(db, stationMonth, { text: body.text, author: operatorName(request) });
     const note = await getNote(db, id);
     response.status(201).json({ ...note, createTime: isoInstant(note.createTime) });
   };
 }
 
 async function monthOfDifference(db: Sql, differenceId: string): Promise<StationMonth> {
-  const month = await findMonthOfDifference(db, differenceId);
-  if (month === null)
+  const stationMonth = await findMonthOfDifference(db, differenceId);
+  if (stationMonth === null)
     throw subjectNotFound({
       en: `There is no difference ${differenceId} with a mapped station.`,
       zh: `没有编号为 ${differenceId} 且电站已映射的差异。`,
     });
-  return month;
+  return stationMonth;
 }
 
 function subjectNotFound(detail: Text): Problem {
@@ -72,9 +77,9 @@ export function listNotesRoute(db: Sql): RequestHandler {
     filters: FILTERS.notes,
     columns: [...STATION, 'billYearMonth', 'text', 'author', 'createTime'],
     read: async ({ differenceId, ...given }, { cursor, limit }) => {
-      const month = differenceId === null ? {} : await monthOfDifference(db, differenceId);
-      const page = { beforeId: beforeId(cursor), limit };
-      const { items, nextCursor } = await listNotes(db, { ...given, ...month }, page);
+      const stationMonth = differenceId === null ? {} : await monthOfDifference(db, differenceId);
+      const page = { beforeId: readIdCursor(cursor), limit };
+      const { items, nextCursor } = await listNotes(db, { ...given, ...stationMonth }, page);
       return {
         items: items.map((note) => ({ ...note, createTime: isoInstant(note.createTime) })),
         nextCursor,

@@ -1,12 +1,15 @@
 /**
  * `/admin/openapi.json`: the operators' API, made from the schemas that validate requests (ING-10). A test compares the
  * operations with the registered routes, both ways.
+ *
+ * The same table of operations tells the router which role each route needs, and whether it needs a reason.
  */
 import { z } from 'zod';
 import type { UserRole } from '../domain/user-role.ts';
 import { type Json, jsonSchema, paging, pathParameter, query, ref } from '../http/openapi-parts.ts';
 import { problemSchema } from '../http/reply-schemas.ts';
 import { components } from './answers/fields.ts';
+import { countParameters } from './by-route.ts';
 import { EXPORT_TYPES } from './export/formats.ts';
 import { billsOperations } from './operations/bills.ts';
 import { bulkOperations } from './operations/bulk.ts';
@@ -68,7 +71,7 @@ export function adminOpenApiDocument(): Json {
   };
 }
 
-/** All named schemas. They refer to each other by name. */
+/** All schemas in the Zod registry `components`. They refer to each other by name. */
 function answerSchemas(): Json {
   const { schemas } = z.toJSONSchema(components, {
     uri: (name) => `#/components/schemas/${name}`,
@@ -83,20 +86,19 @@ function answerSchemas(): Json {
  * Returns the schema of the answer to a request such as `GET /partners/7`, or null if no such operation is described.
  */
 export function findAnswer(method: string, path: string): z.ZodType | null {
-  const steps = path.split('?', 1)[0]!.split('/');
-  const isAt = (template: string) => {
-    const parts = template.split('/');
-    return (
-      parts.length === steps.length && parts.every((part, at) => part === steps[at] || part.startsWith('{'))
-    );
-  };
-  const found = Object.keys(OPERATIONS).filter((route) => {
-    const [itsMethod, template] = route.split(' ') as [string, string];
-    return itsMethod === method && isAt(template);
-  });
-  // `/tasks/run` also matches `/tasks/{code}`. The path with the fewest parameters is the right one.
-  const exact = found.sort((one, other) => one.split('{').length - other.split('{').length)[0];
-  return exact === undefined ? null : OPERATIONS[exact]!.answer;
+  const [route] = Object.keys(OPERATIONS)
+    .filter((candidate) => matchesRoute(candidate, method, path))
+    // `/tasks/run` also matches `/tasks/{code}`. The path with the fewest parameters is the right one.
+    .sort((one, other) => countParameters(one) - countParameters(other));
+  return route === undefined ? null : OPERATIONS[route]!.answer;
+}
+
+function matchesRoute(route: string, method: string, path: string): boolean {
+  const [routeMethod, template] = route.split(' ') as [string, string];
+  const expected = template.split('/');
+  const segments = path.split('?', 1)[0]!.split('/');
+  if (routeMethod !== method || expected.length !== segments.length) return false;
+  return expected.every((segment, index) => segment === segments[index] || segment.startsWith('{'));
 }
 
 function describe(path: string, operation: Operation): Json {
@@ -117,7 +119,7 @@ function describe(path: string, operation: Operation): Json {
     description: `Needs the role \`${role}\`.${needsReason ? ` ${describeReason(body)}` : ''}`,
     tags: [path.split('/')[1]],
     ...(parameters.length === 0 ? {} : { parameters }),
-    ...(takesFile(path) ? { requestBody: { required: true, content: FILES } } : {}),
+    ...(takesFile(path) ? { requestBody: { required: true, content: FILE_CONTENT } } : {}),
     ...(body === undefined
       ? {}
       : { requestBody: { content: { 'application/json': { schema: jsonSchema(body) } } } }),
@@ -126,7 +128,7 @@ function describe(path: string, operation: Operation): Json {
         description: 'Success.',
         content: {
           'application/json': { schema: ref(components.get(answer)!.id) },
-          ...(isExported ? FILES : {}),
+          ...(isExported ? FILE_CONTENT : {}),
         },
       },
       default: {
@@ -144,7 +146,7 @@ function describeReason(body: Operation['body']): string {
     : 'A signed-in user must give a reason; with the admin token it can be left out.';
 }
 
-const FILES: Json = Object.fromEntries(
+const FILE_CONTENT: Json = Object.fromEntries(
   Object.values(EXPORT_TYPES).map((type) => [type, { schema: { type: 'string', format: 'binary' } }]),
 );
 
@@ -154,10 +156,10 @@ function parametersOf(path: string, { filters = {}, paged = false, exported = fa
     const { description = '', ...schema } = jsonSchema(filter);
     return query(name, String(description), schema);
   });
-  return [...inPath, ...inQuery, ...(paged ? paging() : []), ...(exported ? exporting() : [])];
+  return [...inPath, ...inQuery, ...(paged ? paging() : []), ...(exported ? exportParameters() : [])];
 }
 
-const exporting = (): Json[] => [
+const exportParameters = (): Json[] => [
   query('format', 'Download the whole list as a file.', {
     type: 'string',
     enum: Object.keys(EXPORT_TYPES),

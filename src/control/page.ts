@@ -72,27 +72,27 @@ ${body}
 }
 
 const STYLE = `
-:root { color-scheme: light dark; --ink: #16302b; --soft: #536862; --line: #dde5e2; --card: #fff; --field: #fbfdfc;
-  --ground: linear-gradient(160deg, #fdf3dc 0%, #e9f2ee 45%, #dce9ee 100%); --act: #14695a; --actInk: #fff; --bad: #b3261e; --badGround: #fdeceb; }
-@media (prefers-color-scheme: dark) { :root { --ink: #e6efec; --soft: #a5b8b2; --line: #2b3b36; --card: #15211e; --field: #0f1b18;
-  --ground: linear-gradient(160deg, #1d2a22 0%, #0e1917 55%, #101d24 100%); --act: #55c2ab; --actInk: #06231d; --bad: #ff9d92; --badGround: #3a1a17; } }
+:root { color-scheme: light dark; --text: #16302b; --mutedText: #536862; --border: #dde5e2; --card: #fff; --field: #fbfdfc;
+  --background: linear-gradient(160deg, #fdf3dc 0%, #e9f2ee 45%, #dce9ee 100%); --accent: #14695a; --accentText: #fff; --error: #b3261e; --errorBackground: #fdeceb; }
+@media (prefers-color-scheme: dark) { :root { --text: #e6efec; --mutedText: #a5b8b2; --border: #2b3b36; --card: #15211e; --field: #0f1b18;
+  --background: linear-gradient(160deg, #1d2a22 0%, #0e1917 55%, #101d24 100%); --accent: #55c2ab; --accentText: #06231d; --error: #ff9d92; --errorBackground: #3a1a17; } }
 * { box-sizing: border-box; }
-body { margin: 0; min-height: 100vh; display: grid; place-items: center; padding: 1.5rem; background: var(--ground); color: var(--ink);
+body { margin: 0; min-height: 100vh; display: grid; place-items: center; padding: 1.5rem; background: var(--background); color: var(--text);
   font: 16px/1.5 system-ui, -apple-system, "Segoe UI", "PingFang SC", "Microsoft YaHei", sans-serif; }
-main { width: 100%; max-width: 25rem; background: var(--card); border: 1px solid var(--line); border-radius: 18px; padding: 2.25rem 2rem 2rem;
+main { width: 100%; max-width: 25rem; background: var(--card); border: 1px solid var(--border); border-radius: 18px; padding: 2.25rem 2rem 2rem;
   box-shadow: 0 24px 60px -30px rgb(10 40 35 / .45); }
 header { display: flex; align-items: center; gap: .7rem; font-weight: 650; font-size: 1.15rem; letter-spacing: .01em; }
-.mark { width: 2.4rem; height: 2.4rem; color: var(--act); }
+.mark { width: 2.4rem; height: 2.4rem; color: var(--accent); }
 h1 { font-size: 1.5rem; line-height: 1.25; margin: 1.4rem 0 .35rem; font-weight: 650; }
-p { margin: 0 0 1.2rem; color: var(--soft); }
+p { margin: 0 0 1.2rem; color: var(--mutedText); }
 label { display: block; font-size: .875rem; font-weight: 600; margin: 1rem 0 .35rem; }
-label small { font-weight: 400; color: var(--soft); }
-input { width: 100%; font: inherit; color: inherit; background: var(--field); border: 1px solid var(--line); border-radius: 10px; padding: .65rem .8rem; }
-input:focus-visible, button:focus-visible { outline: 3px solid color-mix(in srgb, var(--act) 45%, transparent); outline-offset: 1px; border-color: var(--act); }
-button { width: 100%; margin-top: 1.5rem; font: inherit; font-weight: 650; color: var(--actInk); background: var(--act); border: 0; border-radius: 10px;
+label small { font-weight: 400; color: var(--mutedText); }
+input { width: 100%; font: inherit; color: inherit; background: var(--field); border: 1px solid var(--border); border-radius: 10px; padding: .65rem .8rem; }
+input:focus-visible, button:focus-visible { outline: 3px solid color-mix(in srgb, var(--accent) 45%, transparent); outline-offset: 1px; border-color: var(--accent); }
+button { width: 100%; margin-top: 1.5rem; font: inherit; font-weight: 650; color: var(--accentText); background: var(--accent); border: 0; border-radius: 10px;
   padding: .75rem; cursor: pointer; }
 button:hover { filter: brightness(1.07); }
-.bad { margin: 1rem 0 0; padding: .7rem .85rem; border-radius: 10px; background: var(--badGround); color: var(--bad); font-size: .925rem; }
-footer { margin-top: 1.4rem; padding-top: 1.1rem; border-top: 1px solid var(--line); font-size: .84rem; color: var(--soft); }
+.bad { margin: 1rem 0 0; padding: .7rem .85rem; border-radius: 10px; background: var(--errorBackground); color: var(--error); font-size: .925rem; }
+footer { margin-top: 1.4rem; padding-top: 1.1rem; border-top: 1px solid var(--border); font-size: .84rem; color: var(--mutedText); }
 code { font-size: .92em; }
 `;

@@ -12,16 +12,20 @@ const CAP_MAX = 64;
 /** '0' is refused: it stands for work that belongs to no partner. */
 export const partnerOrgId = z.string().refine((text) => isId(text) && BigInt(text) > 0n, MUST_BE_ID);
 
+/** Whether we pay the partner's bills. Null means that this is not decided yet. */
 export const paymentFlow = z.enum(['ENABLED', 'DISABLED']).nullable();
 
-/** In CNY. A JSON number keeps its digits as they were written; see `read-body.ts` (DEC-1, DEC-6). */
+/**
+ * By how many CNY the partner's bill may differ from ours and still match. A JSON number keeps its digits as they were
+ * written; see `read-body.ts` (DEC-1, DEC-6).
+ */
 export const tolerance = z
   .union([z.string(), z.number()])
   .transform(String)
   .refine((text) => AMOUNT_PATTERN.test(text), AMOUNT_NEEDED)
   .transform((text) => toDecimals(text, 2));
 
-/** Caps by stage. Null resets a cap to the stage's default. */
+/** A cap is the partner's number of slots at a stage. Null resets it to the stage's default. */
 export const caps = z.partialRecord(
   z.enum(ROUTED_STAGES as [StageName, ...StageName[]]),
   z

@@ -1,11 +1,11 @@
 /** A partner as the API shows it, and its settings as the audit stores them. */
-import { route } from '../../queues/route.ts';
+import { route as stageDefinitions } from '../../queues/route.ts';
 import type { Partner } from '../store/entities/partner.ts';
 import { instantOrNull, isoInstant } from '../store/instant.ts';
 import type { ListedPartner } from '../store/lists/partners.ts';
 import type { PartnerRow } from '../store/partners/partners.ts';
 
-/** Shows for every stage the cap that is in effect (ENG-5). */
+/** `caps` has the partner's number of slots at every stage: its own setting, or the stage's default (ENG-5). */
 export function partnerView(partner: PartnerRow) {
   return {
     partnerOrgId: partner.partnerOrgId,
@@ -17,7 +17,7 @@ export function partnerView(partner: PartnerRow) {
     paused: partner.pause !== null,
     pause: partner.pause,
     caps: Object.fromEntries(
-      route.map(({ stage, capDefault }) => [stage, partner.caps[stage] ?? capDefault]),
+      stageDefinitions.map(({ stage, capDefault }) => [stage, partner.caps[stage] ?? capDefault]),
     ),
     createTime: isoInstant(partner.createTime),
     updateTime: isoInstant(partner.updateTime),

@@ -8,7 +8,9 @@ export const PASSWORD_LENGTH_MAX = 200;
 interface Cost {
   /** The binary logarithm of scrypt's N. */
   readonly logN: number;
+  /** The block size. */
   readonly r: number;
+  /** The parallelisation. */
   readonly p: number;
 }
 
@@ -19,7 +21,7 @@ const HASH_BYTES = 32;
 
 const derive = promisify<string, Buffer, number, object, Buffer>(scrypt);
 
-/** `scrypt:<log N>:<r>:<p>:<salt>:<hash>` */
+/** @returns `scrypt:<log N>:<r>:<p>:<salt>:<hash>` */
 export async function hashPassword(password: string): Promise<string> {
   const salt = randomBytes(SALT_BYTES);
   return formatHash(COST, salt, await runScrypt(password, salt, COST));
@@ -39,8 +41,10 @@ const DUMMY_HASH = formatHash(COST, randomBytes(SALT_BYTES), randomBytes(HASH_BY
 
 function runScrypt(password: string, salt: Buffer, { logN, r, p }: Cost): Promise<Buffer> {
   const N = 2 ** logN;
+  // scrypt needs about 128 * N * r bytes, and Node refuses to use more than `maxmem`.
+  const maxmem = 256 * N * r;
   // Keyboards encode the same character in different ways. NFKC makes them equal.
-  return derive(password.normalize('NFKC'), salt, HASH_BYTES, { N, r, p, maxmem: 256 * N * r });
+  return derive(password.normalize('NFKC'), salt, HASH_BYTES, { N, r, p, maxmem });
 }
 
 function formatHash({ logN, r, p }: Cost, salt: Buffer, hash: Buffer): string {

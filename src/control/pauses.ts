@@ -17,7 +17,12 @@ import { readBody } from './read-body.ts';
 import { reasonBody } from './reason-body.ts';
 import { readPathId, requireStage } from './refusals.ts';
 
-export function pauseStage(engine: Engine, paused: boolean): RequestHandler<{ name: string }> {
+const ALL_PARTNERS = null;
+
+export function pauseStage(
+  engine: Engine,
+  { paused }: { readonly paused: boolean },
+): RequestHandler<{ name: string }> {
   return async (request, response) => {
     const { reason = null } = readBody(request, reasonBody);
     const stage = requireStage(request.params.name);
@@ -26,7 +31,10 @@ export function pauseStage(engine: Engine, paused: boolean): RequestHandler<{ na
   };
 }
 
-export function pausePartner(engine: Engine, paused: boolean): RequestHandler<{ partnerOrgId: string }> {
+export function pausePartner(
+  engine: Engine,
+  { paused }: { readonly paused: boolean },
+): RequestHandler<{ partnerOrgId: string }> {
   return async (request, response) => {
     const { reason = null } = readBody(request, reasonBody);
     const partnerOrgId = readPathId(request.params.partnerOrgId, noSuchPartner);
@@ -40,6 +48,6 @@ export function pausePartner(engine: Engine, paused: boolean): RequestHandler<{ 
 
 export function listPausesRoute(sql: Sql): RequestHandler {
   return async (_request, response) => {
-    response.json({ items: await listPauses(sql, null), nextCursor: null });
+    response.json({ items: await listPauses(sql, ALL_PARTNERS), nextCursor: null });
   };
 }

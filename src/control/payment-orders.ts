@@ -1,6 +1,10 @@
 /**
  * /admin/api/v1/payment-orders: shows orders, records their audit and payment results, voids them and hands them over
  * (PAY-1, PAY-6, PAY-7).
+ *
+ * The audit of an order is its approval or rejection by a second person. It is not the log of changes, which is also
+ * called audit (`reasonForAudit`). Each submit makes a new version of the order; the published version is the valid
+ * one.
  */
 
 import { type RequestHandler, Router } from 'express';
@@ -32,10 +36,10 @@ import { findLastOperation } from '../store/people/operation-audit.ts';
 import type { Sql } from '../store/sql.ts';
 import type { Engine } from '../tasks/engine.ts';
 import { getOperator, operatorName } from './authenticate.ts';
+import * as fields from './body-fields.ts';
 import { FILTERS } from './filters.ts';
 import { importPaymentResultsRoute } from './import-payment-results.ts';
-import { beforeId } from './list-parameters.ts';
-import * as fields from './payment-fields.ts';
+import { readIdCursor } from './list-parameters.ts';
 import { readBody } from './read-body.ts';
 import { reasonForAudit } from './reason-body.ts';
 import { readPathId } from './refusals.ts';
@@ -58,7 +62,7 @@ export function paymentOrdersRouter(engine: Engine): Router {
   router.post('/:id/payment-results/import-checks', importPaymentResultsRoute(engine, { onlyCheck: true }));
   router.post('/:id/payment-results/imports', importPaymentResultsRoute(engine, { onlyCheck: false }));
   router.post('/:id/void', voidRoute(engine));
-  router.post('/:id/creator', creatorRoute(engine));
+  router.post('/:id/creator', handOverRoute(engine));
   return router;
 }
 
@@ -77,7 +81,7 @@ function listRoute(db: Sql): RequestHandler {
       'createTime',
     ],
     read: async (given, { cursor, limit }) => {
-      const { items, nextCursor } = await listOrders(db, given, { beforeId: beforeId(cursor), limit });
+      const { items, nextCursor } = await listOrders(db, given, { beforeId: readIdCursor(cursor), limit });
       return { items: items.map(orderView), nextCursor };
     },
   });
@@ -107,7 +111,7 @@ async function showOrder(sql: Sql, id: string, language: Language) {
   };
 }
 
-/** Who decided the audit of the published version, and why. */
+/** Who decided the audit of the published version, and why. Null if it is not decided. */
 async function showAudited(sql: Sql, { id, auditStatus }: ListedOrder) {
   if (auditStatus !== 'APPROVED' && auditStatus !== 'REJECTED') return null;
   const found = await findLastOperation(sql, { action: 'PAYMENT_AUDIT_RESULT', target: id });
@@ -140,23 +144,24 @@ function billsRoute(db: Sql): RequestHandler {
     ],
     words: { paymentResult: PAYMENT_RESULT_WORDS },
     read: async (
-      { paymentOrderVersionId: asked, stationSelection },
+      { paymentOrderVersionId: requestedId, stationSelection },
       { cursor, limit },
       request,
       language,
     ) => {
       const order = await showOrder(db, readPathId(String(request.params.id), noSuchOrder), language);
-      const version = order.versions.find((one) => {
-        const { paymentOrderVersionId, targetDataVersion } = one as Record<string, unknown>;
-        return asked === null
-          ? targetDataVersion === order.currentPublishVersion
-          : paymentOrderVersionId === asked;
-      });
+      const version = order.versions.find((one) =>
+        requestedId === null
+          ? one.targetDataVersion === order.currentPublishVersion
+          : one.paymentOrderVersionId === requestedId,
+      );
       if (version === undefined) return { items: [], nextCursor: null };
-      const versionId = (version as Record<string, unknown>).paymentOrderVersionId as string;
+      const versionId = version.paymentOrderVersionId;
       const ofVersion = { versionId, stationSelection };
       const rows = await listOrderBills(db, ofVersion, {
-        afterId: beforeId(cursor) ?? '0',
+        // All ids are above 0, so the first page begins there.
+        afterId: readIdCursor(cursor) ?? '0',
+        // One row more than the limit shows whether there is a next page.
         limit: limit + 1,
       });
       const items = rows.slice(0, limit);
@@ -171,10 +176,11 @@ function billsRoute(db: Sql): RequestHandler {
 
 function orderBillView({ hasFailed, paidTime, ...bill }: ListedOrderBill) {
   const isPaid = bill.paidAmount !== '0.00';
+  const resultIfUnpaid = Number(hasFailed) === 1 ? 'FAILED' : null;
   return {
     ...bill,
     kept: bill.kept === 1,
-    paymentResult: isPaid ? 'PAID' : Number(hasFailed) === 1 ? 'FAILED' : null,
+    paymentResult: isPaid ? 'PAID' : resultIfUnpaid,
     paidTime: isPaid ? instantOrNull(paidTime) : null,
   };
 }
@@ -262,8 +268,8 @@ function paymentRoute({ store }: Engine): OrderRoute {
   return async (request, response) => {
     const paymentOrderId = readPathId(request.params.id, noSuchOrder);
     const { paymentOrderVersionId, results } = readBody(request, paymentResultsBody);
-    const asked = { paymentOrderId, paymentOrderVersionId, results: results as PaymentResult[] };
-    const answers = await takePaymentResults(store, asked, getOperator(request));
+    const command = { paymentOrderId, paymentOrderVersionId, results: results as PaymentResult[] };
+    const answers = await takePaymentResults(store, command, getOperator(request));
     response.json({ paymentOrderId, paymentOrderVersionId, results: answers });
   };
 }
@@ -279,9 +285,10 @@ function voidRoute({ store }: Engine): OrderRoute {
   };
 }
 
+/** The "creator" of an order is the person who is responsible for it now. */
 export const orderCreatorBody = z.strictObject({ creatorUserId: fields.userId });
 
-function creatorRoute({ store }: Engine): OrderRoute {
+function handOverRoute({ store }: Engine): OrderRoute {
   return async (request, response) => {
     const id = readPathId(request.params.id, noSuchOrder);
     const { creatorUserId } = readBody(request, orderCreatorBody);

@@ -1,6 +1,9 @@
 /**
  * /admin/api/v1/payment-sessions: opens, submits and cancels selection sessions, and selects their bills (PAY-1, PAY-2,
  * PAY-7, DEC-11).
+ *
+ * A session with the mode `NEW` leads to a new payment order; one with `REVISE` changes the bills of an existing order.
+ * Its `creatorUserId` is the name of the responsible person.
  */
 import { type Request, type RequestHandler, Router } from 'express';
 import { z } from 'zod';
@@ -21,9 +24,9 @@ import { listBatches } from '../store/payments/submit-batches.ts';
 import type { Sql } from '../store/sql.ts';
 import type { Engine } from '../tasks/engine.ts';
 import { getOperator, operatorName } from './authenticate.ts';
+import * as fields from './body-fields.ts';
 import { FILTERS } from './filters.ts';
-import { beforeId } from './list-parameters.ts';
-import * as fields from './payment-fields.ts';
+import { readIdCursor } from './list-parameters.ts';
 import { readBody } from './read-body.ts';
 import { readPathId } from './refusals.ts';
 import { serveList } from './serve-list.ts';
@@ -65,7 +68,7 @@ function listRoute(db: Sql): RequestHandler {
     ],
     words: { status: SESSION_STATUS_WORDS },
     read: async (given, { cursor, limit }) => {
-      const { items, nextCursor } = await listSessions(db, given, { beforeId: beforeId(cursor), limit });
+      const { items, nextCursor } = await listSessions(db, given, { beforeId: readIdCursor(cursor), limit });
       return { items: items.map(sessionView), nextCursor };
     },
   });
@@ -94,12 +97,13 @@ function openRoute({ store }: Engine): RequestHandler {
   };
 }
 
-/** Only programs may act for somebody else: an order is revised by the person who is responsible for it (PAY-1). */
+/** Only the admin token may act for somebody else: an order is revised by the person who is responsible for it (PAY-1). */
 function creatorOf(request: Request, requestedCreator: string | undefined): string {
   const { name, userId } = getOperator(request);
-  const operator = name.slice(0, 64);
+  const operator = name.slice(0, fields.USER_ID_LENGTH_MAX);
   if (requestedCreator === undefined || requestedCreator === operator) return operator;
-  if (userId === null) return requestedCreator;
+  const usesAdminToken = userId === null;
+  if (usesAdminToken) return requestedCreator;
   throw new Problem(403, 'OTHER_CREATOR', {
     en: `You are signed in as ${operator} and cannot select bills as ${requestedCreator}. Leave creatorUserId out.`,
     zh: `您已登录为 ${operator}，不能以 ${requestedCreator} 的名义选单。请不要填写 creatorUserId。`,
@@ -109,7 +113,10 @@ function creatorOf(request: Request, requestedCreator: string | undefined): stri
 /** A selection belongs to the person who opened it (PAY-1). Other people can only cancel it. */
 async function requireOwnSelection(db: Sql, request: object, id: string): Promise<void> {
   const { name, userId } = getOperator(request);
-  const session = userId === null ? null : await findSession(db, id);
+  const usesAdminToken = userId === null;
+  if (usesAdminToken) return;
+  const session = await findSession(db, id);
+  // The caller's next step refuses a session that does not exist.
   if (session === null || session.creatorUserId === name) return;
   const { creatorUserId, mode } = session;
   const detail =
@@ -136,6 +143,7 @@ const change = z.enum(SELECTION_CHANGES).default('REPLACE').meta({
     'REPLACE: select these bills instead of all others. ADD, REMOVE: change the selection by these bills.',
 });
 
+/** Four ways to name bills: by id, all bills of the order, the unpayable ones, or by months and stations. */
 export const selectBillsBody = z.union([
   z
     .strictObject({ change, partnerBillIds: z.array(fields.id).min(1).max(BILL_IDS_MAX) })
@@ -216,12 +224,17 @@ async function showSession(db: Sql, id: string) {
     selection: selectionView(await sumChosen(db, id, partnerOrgId)),
     /** The number of differences in the session's months that have no snapshot yet. */
     missingSnapshots: await countMissingSnapshots(db, partnerOrgId, months),
+    // A session has no version before it is submitted.
     phases: versionId === null ? [] : await listBatches(db, versionId),
     locks:
       paymentOrderId === null ? { held: 0, released: 0 } : await countSessionLocks(db, paymentOrderId, id),
   };
 }
 
+/**
+ * The group without a reason has the selected bills; `named` counts those that were selected by id. The other groups
+ * have the bills that the last submit left out, by reason.
+ */
 function selectionView(groups: Awaited<ReturnType<typeof sumChosen>>) {
   const chosen = groups.find((group) => group.reason === null);
   return {

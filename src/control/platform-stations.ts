@@ -9,6 +9,7 @@ const SHOWN_MAX = 20;
 export function findPlatformStationsRoute(db: Sql): RequestHandler {
   return async (request, response) => {
     const { search } = readQuery(request, FILTERS.platformStations);
+    // An empty text matches all stations. One row more than is shown tells whether there are `more`.
     const found = await findPlatformStations(db, search?.trim() ?? '', SHOWN_MAX + 1);
     response.json({ items: found.slice(0, SHOWN_MAX), more: found.length > SHOWN_MAX });
   };

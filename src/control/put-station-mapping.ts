@@ -15,28 +15,32 @@ import { findPartner } from '../store/partners/partners.ts';
 import { listMappingsOfStations, type MappingRow } from '../store/partners/station-mapping-changes.ts';
 import type { Store, Transaction } from '../store/transaction.ts';
 import { operatorName } from './authenticate.ts';
+import { id } from './body-fields.ts';
 import { mappingView } from './list-station-mappings.ts';
 import { nameHousehold } from './name-household.ts';
-import { partnerOrgId } from './partner-fields.ts';
 import { readBody } from './read-body.ts';
 import { reasonForAudit } from './reason-body.ts';
 import { IS_BLANK, MUST_BE_MONTH, message } from './schema-texts.ts';
+
+export const STATION_NO_LENGTH_MAX = 64;
 
 const name = (lengthMax: number) => z.string().trim().min(1, IS_BLANK).max(lengthMax);
 const month = z.string().refine((text) => isMonth(text) && text >= FIRST_BILL_MONTH, MUST_BE_MONTH);
 
 export const stationMappingBody = z
   .strictObject({
-    partnerOrgId,
-    partnerStationNo: name(64),
-    platformStationId: partnerOrgId.nullable().optional(),
+    partnerOrgId: id,
+    partnerStationNo: name(STATION_NO_LENGTH_MAX),
+    /** Null leaves the mapping incomplete: its platform station is not known yet. */
+    platformStationId: id.nullable().optional(),
     // A new mapping needs the next four fields. An existing mapping keeps the fields that are left out.
     partnerStationId: name(64).optional(),
-    projectCompanyId: partnerOrgId.optional(),
+    projectCompanyId: id.optional(),
     projectCompanyName: name(120).optional(),
     activeFromMonth: month.optional(),
     /** The last month of the mapping. Null means no end. */
     activeToMonth: month.nullable().optional(),
+    /** Replaces the name that the partner pushes. Null shows the pushed name again. */
     householdName: name(64).nullable().optional(),
     /** The months may overlap another partner's mapping of the same platform station. */
     allowOverlap: z.boolean().optional(),
@@ -47,7 +51,7 @@ export const stationMappingBody = z
     message: message({ en: 'is required with allowOverlap', zh: '使用 allowOverlap 时必须填写' }),
   });
 
-/** The length of the column. */
+/** The length of the database column that stores why an overlap was allowed. */
 export const OVERLAP_REASON_MAX = 255;
 
 type MappingRequest = z.infer<typeof stationMappingBody>;
@@ -56,10 +60,10 @@ export function putStationMapping(store: Store): RequestHandler {
   return async (request, response) => {
     const requested = readBody(request, stationMappingBody);
     const actor = operatorName(request);
-    const { made, mapping } = await store.transaction('change station mapping', (tx) =>
+    const { isNew, mapping } = await store.transaction('change station mapping', (tx) =>
       put(tx, requested, actor),
     );
-    response.status(made ? 201 : 200).json(mappingView(mapping));
+    response.status(isNew ? 201 : 200).json(mappingView(mapping));
   };
 }
 
@@ -67,7 +71,7 @@ async function put(
   tx: Transaction,
   requested: MappingRequest,
   actor: string,
-): Promise<{ readonly made: boolean; readonly mapping: MappingRow }> {
+): Promise<{ readonly isNew: boolean; readonly mapping: MappingRow }> {
   const { partnerOrgId: partner, householdName, allowOverlap, ...fields } = requested;
   if ((await findPartner(tx, partner)) === null) throw noSuchPartner(partner);
   const overlap =
@@ -77,7 +81,7 @@ async function put(
   const [mapping] = await listMappingsOfStations(tx, partner, [fields.partnerStationNo]);
   const withHousehold =
     householdName === undefined ? mapping! : await nameHousehold(tx, mapping!, householdName, actor);
-  return { made: outcome!.kind === 'CREATED', mapping: withHousehold };
+  return { isNew: outcome!.kind === 'CREATED', mapping: withHousehold };
 }
 
 /** @throws RefusedError if the mapping was refused */

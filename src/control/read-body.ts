@@ -13,6 +13,7 @@ const BROKEN_TEXT = {
 };
 
 interface Fault {
+  /** A JSON pointer such as `/bills/0/rent`. It is empty if the fault concerns the whole body. */
   readonly pointer: string;
   readonly message: Text;
 }
@@ -38,8 +39,8 @@ export function takesFile(path: string): boolean {
 const AMOUNTS: ReadonlySet<string> = new Set(['amount', 'tolerance']);
 
 /**
- * Keeps an amount as it was written. A parsed number no longer shows an exponent or further decimals, so it could not
- * be checked (DEC-17).
+ * A reviver for `JSON.parse` that replaces a numeric amount by its source text. A parsed number no longer shows an
+ * exponent or further decimals, so it could not be checked (DEC-17).
  */
 function keepAmount(name: string, value: unknown, written?: { readonly source?: string }): unknown {
   return typeof value === 'number' && AMOUNTS.has(name) ? (written?.source ?? value) : value;
@@ -54,9 +55,9 @@ export function readBody<Schema extends z.ZodType>(
   schema: Schema,
 ): z.infer<Schema> {
   const body = request.body ?? {};
-  const broken = findBrokenText(body);
-  if (broken !== null) {
-    throw malformedBody([{ pointer: broken, message: BROKEN_TEXT }]);
+  const brokenAt = findBrokenText(body);
+  if (brokenAt !== null) {
+    throw malformedBody([{ pointer: brokenAt, message: BROKEN_TEXT }]);
   }
   const parsed = schema.safeParse(body);
   if (parsed.success) return parsed.data;

@@ -4,6 +4,8 @@
  *
  * If the file cannot be read or lacks a column, the whole file is refused. A wrong cell is a fault of its row only, so
  * that every row can have a receipt.
+ *
+ * The file is parsed in a worker thread with limits on time and memory, so that no file can block or crash the server.
  */
 import { Worker } from 'node:worker_threads';
 import { LANGUAGES, type Text } from '../domain/text.ts';
@@ -43,7 +45,7 @@ export interface TableRow<Name extends string> {
 }
 
 export interface CellFault {
-  /** The place of the cell, such as `C7`. */
+  /** The address of the cell, such as `C7`. */
   readonly cell: string;
   /** Names the column and says what to change. */
   readonly message: Text;
@@ -59,19 +61,22 @@ export async function readTableFile<Columns extends TableColumns>(
 ): Promise<TableFile<keyof Columns & ExportColumn>> {
   if (!(file instanceof Uint8Array) || file.length === 0) throw refuse('NO_FILE', NO_FILE);
   const content = await readInThread(file);
+  // The thread returns either the rows or a refusal.
   if ('code' in content) throw new Problem(content.status, content.code, content.detail);
   const { rows } = content;
   const headings = findHeadings(rows, table.columns);
   const body = rows.slice(headings.rowNo);
-  const filled = body.filter((cells) => cells.some((cell) => cell !== null)).length;
-  if (filled === 0) throw refuse('NO_ROWS', NO_ROWS);
-  if (filled > table.rowsMax) throw tooManyRows(filled, table.rowsMax);
+  const rowCount = body.filter(hasContent).length;
+  if (rowCount === 0) throw refuse('NO_ROWS', NO_ROWS);
+  if (rowCount > table.rowsMax) throw tooManyRows(rowCount, table.rowsMax);
   const read = await mapInPieces(body, (cells, at) =>
-    cells.some((cell) => cell !== null)
-      ? readRow(cells, headings.rowNo + at + 1, table.columns, headings.positions)
-      : null,
+    hasContent(cells) ? readRow(cells, headings.rowNo + at + 1, table.columns, headings.positions) : null,
   );
   return { ignoredHeadings: headings.ignored, rows: read.filter((row) => row !== null) };
+}
+
+function hasContent(cells: readonly FileCell[]): boolean {
+  return cells.some((cell) => cell !== null);
 }
 
 const NO_FILE = {
@@ -99,6 +104,7 @@ async function runThread(file: Uint8Array): Promise<FileContent> {
     return await new Promise<FileContent>((resolve, reject) => {
       thread.once('message', resolve);
       thread.once('error', reject);
+      // The thread exits without a message if the timer has stopped it.
       thread.once('exit', () => reject(refuse('FILE_TOO_LARGE', TOO_LARGE, 413)));
     });
   } catch (error) {
@@ -129,14 +135,15 @@ interface Headings {
 function findHeadings(rows: readonly (readonly FileCell[])[], columns: TableColumns): Headings {
   const names = Object.keys(columns) as ExportColumn[];
   const required = names.filter((name) => columns[name]!.required === true);
+  // For the error message: the required columns that the best row so far lacks.
   let missing: readonly ExportColumn[] = required;
   for (const [at, cells] of rows.slice(0, LINES_ABOVE_HEADINGS_MAX + 1).entries()) {
     const headings = cells.map((cell) => (typeof cell === 'string' ? findColumn(cell, names) : null));
     const lacking = required.filter((name) => !headings.includes(name));
     if (lacking.length < missing.length) missing = lacking;
     if (lacking.length > 0 || headings.every((name) => name === null)) continue;
-    const twice = headings.find((name, position) => name !== null && headings.indexOf(name) !== position);
-    if (twice) throw refuse('HEADING_TWICE', headingTwice(twice));
+    const repeated = headings.find((name, position) => name !== null && headings.indexOf(name) !== position);
+    if (repeated) throw refuse('HEADING_TWICE', headingTwice(repeated));
     return {
       rowNo: at + 1,
       positions: new Map(headings.flatMap((name, position) => (name === null ? [] : [[name, position]]))),
@@ -164,6 +171,7 @@ function findColumn(heading: string, names: readonly ExportColumn[]): ExportColu
   return names.find(matchesHeading) ?? null;
 }
 
+/** Ignores case, spaces, apostrophes, and the star with which people mark a required column. */
 function normaliseHeading(heading: string): string {
   return heading.toLowerCase().replace(/[\s*＊'’]/gu, '');
 }

@@ -1,4 +1,4 @@
-/** The body of commands that take only a reason. */
+/** The reason that a person gives for a change, and the body of commands that take only a reason. */
 import { z } from 'zod';
 import { IS_BLANK } from './schema-texts.ts';
 

@@ -1,4 +1,8 @@
-/** Errors and checks that many routes share: unknown tasks, partners, stages and ids. */
+/**
+ * Errors and checks that many routes share: unknown tasks, stages and ids.
+ *
+ * An error repeats only the beginning of the unknown name, because the sender decides how long that is.
+ */
 import { route } from '../../queues/route.ts';
 import type { StageName } from '../domain/stage.ts';
 import { Problem } from '../http/problem.ts';
@@ -25,7 +29,8 @@ export function requireStage(name: string): StageName {
 }
 
 /**
- * Reads an id from the path. Text that is not an id gives the same error as an id that does not exist.
+ * Reads an id from the path and removes leading zeros. Text that is not an id gives the same error as an id that does
+ * not exist.
  * @throws the error that `notFound` returns
  */
 export function readPathId(text: string, notFound: (text: string) => Error): string {

@@ -26,10 +26,14 @@ import { noSuchTask } from './refusals.ts';
 import { taskView } from './task-view.ts';
 
 const NOTE_LENGTH_MAX = 500;
+const AUDIT_TARGET_LENGTH_MAX = 200;
 
+/** Only the types are checked here. `acceptLockRelease` checks the values. */
 export const lockReleaseBody = z.strictObject({
   paymentOrderVersionId: z.string(),
+  /** A code such as `ORDER_VOID`. The person's own words are in `note`. */
   lockReleaseReason: z.string(),
+  /** Which locks to release: all of the submit (the default), or those of some bills. */
   selection: z
     .union([
       z.literal('WHOLE_SUBMISSION'),
@@ -41,9 +45,9 @@ export const lockReleaseBody = z.strictObject({
 
 export function releaseLocksRoute(engine: Engine): RequestHandler {
   return async (request, response) => {
-    const { selection, note, ...identity } = readBody(request, lockReleaseBody);
+    const { selection, note, ...versionAndReason } = readBody(request, lockReleaseBody);
     const accepted = await accept(engine, {
-      ...identity,
+      ...versionAndReason,
       ...(selection === undefined ? {} : { selection }),
       ...(note === undefined ? {} : { note }),
       actor: operatorName(request),
@@ -55,7 +59,10 @@ export function releaseLocksRoute(engine: Engine): RequestHandler {
   };
 }
 
-/** Accepts the release, checks the evidence for its reason, and records it in the audit, in one transaction. */
+/**
+ * In one transaction: creates the task that releases the locks, checks that the stored data confirms the reason (for
+ * example, that the order is void), and writes the audit. `reused` means that the task existed already.
+ */
 async function accept(engine: Engine, release: LockReleaseRequest): Promise<AcceptedLockRelease> {
   try {
     return await engine.store.transaction('request lock release', async (tx) => {
@@ -82,7 +89,7 @@ function auditOf(release: LockReleaseRequest, accepted: AcceptedLockRelease) {
   return {
     actor: release.actor,
     action: 'LOCK_RELEASE' as const,
-    target: accepted.businessKey.slice(0, 200),
+    target: accepted.businessKey.slice(0, AUDIT_TARGET_LENGTH_MAX),
     before: null,
     after: {
       paymentOrderVersionId,

@@ -8,9 +8,10 @@ import { Problem } from '../http/problem.ts';
 import { getOperator } from './authenticate.ts';
 import { byRoute } from './by-route.ts';
 
+/** @param routes the operations that need a reason, as `METHOD /path/{parameter}`. All other requests pass. */
 export function requireReasonOfRoute(routes: readonly string[]): RequestHandler {
   const check: RequestHandler = (request, _response, next) => {
-    // The release of locks has always called its reason `note`.
+    // In `POST /lock-releases`, the reason is called `note`.
     const { reason, note } = (request.body ?? {}) as Record<string, unknown>;
     checkReason(request, reason ?? note);
     next();

@@ -17,29 +17,30 @@ import { reasonBody } from './reason-body.ts';
 
 export function showRetention(sql: Sql): RequestHandler {
   return async (_request, response) => {
+    // Null if the job was never paused or resumed.
     const state = await findJobState(sql, RETENTION_JOB);
     response.json({
       paused: state !== null && state.pause !== null,
       updatedBy: state?.updatedBy ?? null,
       updateTime: state === null ? null : isoInstant(state.updateTime),
       pause: state?.pause ?? null,
-      /** The worker that removes old data now. */
+      /** The name of the worker that removes old data now, or null. */
       runningAt: await findLeader(sql, RETENTION_JOB),
     });
   };
 }
 
-export function pauseRetention(store: Store, paused: boolean): RequestHandler {
+export function pauseRetention(store: Store, { paused }: { readonly paused: boolean }): RequestHandler {
   return async (request, response) => {
     const { reason = null } = readBody(request, reasonBody);
     const actor = operatorName(request);
     await store.transaction('pause retention', async (tx) => {
-      const before = await setJobPaused(tx, RETENTION_JOB, { paused, actor, reason });
+      const wasPaused = await setJobPaused(tx, RETENTION_JOB, { paused, actor, reason });
       await recordOperation(tx, {
         actor,
         action: paused ? 'RETENTION_PAUSE' : 'RETENTION_RESUME',
         target: RETENTION_JOB,
-        before: { paused: before },
+        before: { paused: wasPaused },
         after: { paused },
         reason,
       });

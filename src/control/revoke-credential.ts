@@ -18,11 +18,11 @@ import { readPathId } from './refusals.ts';
 
 export function revokeCredential(store: Store): RequestHandler<{ partnerOrgId: string; id: string }> {
   return async (request, response) => {
-    const { reason: why = null } = readBody(request, reasonBody);
+    const { reason = null } = readBody(request, reasonBody);
     const partnerOrgId = readPathId(request.params.partnerOrgId, noSuchPartner);
     const id = readPathId(request.params.id, noSuchKey);
     const revoked = await store.transaction('revoke key', (tx) =>
-      revoke(tx, { partnerOrgId, id, actor: operatorName(request), reason: why }),
+      revoke(tx, { partnerOrgId, id, actor: operatorName(request), reason }),
     );
     response.json(credentialView(revoked));
   };
@@ -37,7 +37,7 @@ interface Revocation {
 
 async function revoke(
   tx: Transaction,
-  { partnerOrgId, id, actor, reason: why }: Revocation,
+  { partnerOrgId, id, actor, reason }: Revocation,
 ): Promise<PartnerKeyRow> {
   const key = await tx.lock(PartnerCredential, { id, partnerOrgId });
   if (key === null) throw noSuchKey(id);
@@ -49,7 +49,7 @@ async function revoke(
       target: partnerOrgId,
       before: { credentialId: id, label: key.label, live: true },
       after: { credentialId: id, label: key.label, live: false },
-      reason: why,
+      reason,
     });
   }
   return getPartnerKey(tx, partnerOrgId, id);

@@ -1,6 +1,7 @@
 /**
- * The operators' API, the sign-in and Bull Board, mounted at `/admin`. A request to the API passes, in this order:
- * authentication, the check of the role, the parsing of the body, the check for a reason, and then its own route.
+ * The operators' API, the sign-in and Bull Board (a page that shows the queues), mounted at `/admin`. A request to the
+ * API passes, in this order: authentication, the check of the role, the parsing of the body, the check for a reason,
+ * and then its own route.
  */
 import { type RequestHandler, Router } from 'express';
 import { serveOpenApi } from '../http/openapi.ts';
@@ -156,8 +157,8 @@ function apiRouter(dependencies: ControlDependencies, token: AdminToken): Router
   router.get('/lock-releases', listLockReleasesRoute(store));
   router.post('/lock-releases', releaseLocksRoute(engine));
   router.get('/stages', noQuery, listStagesRoute(store));
-  router.post('/stages/:name/pause', pauseStage(engine, true));
-  router.post('/stages/:name/resume', pauseStage(engine, false));
+  router.post('/stages/:name/pause', pauseStage(engine, { paused: true }));
+  router.post('/stages/:name/resume', pauseStage(engine, { paused: false }));
   router.get('/workload', noQuery, showWorkload(store));
   router.get('/pauses', noQuery, listPausesRoute(store));
 
@@ -166,8 +167,8 @@ function apiRouter(dependencies: ControlDependencies, token: AdminToken): Router
   router.post('/partners', createPartner(engine));
   router.get('/partners/:partnerOrgId', noQuery, showPartner(store));
   router.put('/partners/:partnerOrgId', changePartner(engine));
-  router.post('/partners/:partnerOrgId/pause', pausePartner(engine, true));
-  router.post('/partners/:partnerOrgId/resume', pausePartner(engine, false));
+  router.post('/partners/:partnerOrgId/pause', pausePartner(engine, { paused: true }));
+  router.post('/partners/:partnerOrgId/resume', pausePartner(engine, { paused: false }));
   router.get('/partners/:partnerOrgId/credentials', noQuery, listCredentials(store));
   router.post('/partners/:partnerOrgId/credentials', createCredential(store, dependencies.secretKeys ?? []));
   router.post('/partners/:partnerOrgId/credentials/:id/signing', changeSigning(store));
@@ -232,8 +233,8 @@ function apiRouter(dependencies: ControlDependencies, token: AdminToken): Router
     router.get('/findings', listFindingsRoute(store, dependencies.inspection));
   }
   router.get('/retention', noQuery, showRetention(store));
-  router.post('/retention/pause', pauseRetention(store, true));
-  router.post('/retention/resume', pauseRetention(store, false));
+  router.post('/retention/pause', pauseRetention(store, { paused: true }));
+  router.post('/retention/resume', pauseRetention(store, { paused: false }));
   router.get('/operations', listOperationsRoute(store));
   return router;
 }

@@ -1,6 +1,9 @@
 /**
  * POST /admin/api/v1/tasks/run: runs tasks now, because an operator asks for it (ENG-4). Blank selectors and unreadable
  * bodies are refused, and nothing runs: a typing mistake must not start everything that is due.
+ *
+ * Selectors name the tasks, by their code or by their business key (which says what a task is about). Without any
+ * selector, the due tasks of the stage run.
  */
 
 import type { Request, RequestHandler } from 'express';
@@ -19,7 +22,7 @@ import { ROUTED_STAGES } from './refusals.ts';
 import { IS_BLANK, message } from './schema-texts.ts';
 
 const SELECTORS_MAX = 1_000;
-const TARGET_LENGTH_MAX = 200;
+const AUDIT_TARGET_LENGTH_MAX = 200;
 
 const selector = (lengthMax: number) => z.string().trim().min(1, IS_BLANK).max(lengthMax);
 const code = selector(160);
@@ -77,7 +80,7 @@ export async function runTasksAs(
   await recordOperation(engine.store, {
     ...who,
     action: 'TASK_RUN',
-    target: [run.stage, ...selectors].join(' ').slice(0, TARGET_LENGTH_MAX),
+    target: [run.stage, ...selectors].join(' ').slice(0, AUDIT_TARGET_LENGTH_MAX),
     before: null,
     after: run,
   });
@@ -100,7 +103,6 @@ function readParametersOf(request: Request): z.infer<typeof runTasksBody> {
 
 /** Returns null if no selector was given. */
 function mergeSelectors(one: string | undefined, many: readonly string[] | undefined): string[] | null {
-  return one === undefined && many === undefined
-    ? null
-    : [...(one === undefined ? [] : [one]), ...(many ?? [])];
+  if (one === undefined) return many === undefined ? null : [...many];
+  return [one, ...(many ?? [])];
 }

@@ -8,6 +8,7 @@
  */
 import type { Request } from 'express';
 
+/** Whose page sent the request. `unknown`: it has neither header, as is usual for programs. */
 export type Provenance = 'ours' | 'foreign' | 'unknown';
 
 export function provenanceOf(request: Request): Provenance {
@@ -24,13 +25,14 @@ export function provenanceOf(request: Request): Provenance {
  * which never matches.
  */
 function matchesRequestHost(origin: string, { headers }: Request): boolean {
-  const from = URL.parse(origin);
-  if (from === null || from.host === '') return false;
+  const originUrl = URL.parse(origin);
+  if (originUrl === null || originUrl.host === '') return false;
+  // After several proxies, the header is a list. Its first host is the one that the browser asked for.
   const forwarded = String(headers['x-forwarded-host'] ?? '')
     .split(',', 1)[0]!
     .trim();
   // Parsed as a URL, because this removes a default port such as `:443`.
   return [headers.host ?? '', forwarded].some(
-    (host) => URL.parse(`${from.protocol}//${host}`)?.host === from.host,
+    (host) => URL.parse(`${originUrl.protocol}//${host}`)?.host === originUrl.host,
   );
 }

@@ -1,10 +1,11 @@
 /**
- * Error messages of body and query schemas, in both languages. Zod keeps only the English text, so the Chinese is here.
+ * Error messages of body and query schemas, in both languages. A Zod message is one string. So `message` gives Zod the
+ * English text and remembers the Chinese one, and `faultsOf` finds it again by the English text.
  */
 import { z } from 'zod';
 import { isText, type Text } from '../domain/text.ts';
 
-const chineseOf = new Map<string, string>();
+const chineseByEnglish = new Map<string, string>();
 const { localeError } = z.locales.zhCN();
 
 /**
@@ -12,7 +13,7 @@ const { localeError } = z.locales.zhCN();
  * issue's `params`.
  */
 export function message(text: Text): string {
-  chineseOf.set(text.en, text.zh);
+  chineseByEnglish.set(text.en, text.zh);
   return text.en;
 }
 
@@ -37,11 +38,10 @@ export function faultsOf(
   error: z.ZodError,
 ): { readonly path: readonly PropertyKey[]; readonly text: Text }[] {
   const inChinese = schema.safeParse(value, { error: localeError }).error?.issues ?? [];
-  return error.issues.map(({ path, message: en, ...issue }, at) => ({
-    path,
-    text:
-      'params' in issue && isText(issue.params)
-        ? issue.params
-        : { en, zh: chineseOf.get(en) ?? inChinese[at]?.message ?? en },
-  }));
+  return error.issues.map(({ path, message: en, ...issue }, index) => {
+    if ('params' in issue && isText(issue.params)) return { path, text: issue.params };
+    // Both checks find the same issues in the same order.
+    const zh = chineseByEnglish.get(en) ?? inChinese[index]?.message ?? en;
+    return { path, text: { en, zh } };
+  });
 }

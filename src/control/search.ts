@@ -31,19 +31,21 @@ export const searchBody = z.strictObject({
 
 const STATIONS_MAX = 20;
 const PARTNERS_MAX = 5;
-/** One character is part of too many names. */
+/** A single character would match too many names of partners. */
 const PARTNER_TEXT_LENGTH_MIN = 2;
 
 export function searchRoute(db: Sql): RequestHandler {
   return async (request, response) => {
     const terms = searchTerms(readBody(request, searchBody).text);
-    const stations = await searchStations(db, terms, STATIONS_MAX);
+    const { stations, moreStations } = await searchStations(db, terms, STATIONS_MAX);
+    // `numbers` has the words of the text, because any word could be a station number.
     const partnerTexts = terms.numbers.filter((word) => word.length >= PARTNER_TEXT_LENGTH_MIN);
     const partners = await searchPartners(db, partnerTexts, PARTNERS_MAX);
     const pushes = await loadPushes(db, await searchPushIds(db, terms));
     const paymentOrders = await searchOrders(db, terms);
     response.json({
-      ...stations,
+      stations,
+      moreStations,
       partners,
       pushes: pushes.map((push) => ({
         pushId: push.pushId,

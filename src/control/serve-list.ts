@@ -1,7 +1,7 @@
 /**
  * Serves the lists of the operators' API: one page as JSON or, with `format=`, the whole list as a file. For a file,
- * each page is read with its own statement. So a slow download holds neither a database connection nor a long read
- * view.
+ * each page is read with its own statement. So a slow download holds neither a database connection nor a long
+ * transaction.
  */
 import type { Request, RequestHandler, Response } from 'express';
 import { LANGUAGES, type Language } from '../domain/text.ts';
@@ -41,16 +41,21 @@ export interface ListDefinition<Spec extends Filters, Page extends ListPage> {
   readonly filters: Spec;
   /** Also decides the name of the exported file. */
   readonly name: ListName;
+  /** The columns of the exported file: fields of the items, with a dot for nested ones (`total.amount`). */
   readonly columns: readonly ExportColumn[];
-  /** Words for codes that have another meaning here than in other lists, such as `status`. */
+  /** A file shows words instead of codes. These are for columns whose codes differ between lists, such as `status`. */
   readonly words?: ColumnWords;
   /** Rows of a page: the default, and the most that a request may ask for. */
   readonly pageSizes?: { readonly usual: number; readonly max: number };
-  /** @param language the language of messages in the items */
+  /**
+   * Reads one page.
+   * @param given the values of the filters; null for each that the request leaves out
+   * @param language the language of messages in the items
+   */
   read(given: FilterValues<Spec>, page: PageQuery, request: Request, language: Language): Promise<Page>;
 }
 
-/** The route of a list. Its property `list` says what the exported file contains. */
+/** The route of a list. Its property `list` tells tests what the exported file contains. */
 export type ListRoute = RequestHandler & {
   readonly list: Pick<ListDefinition<Filters, ListPage>, 'name' | 'columns' | 'words'>;
 };
@@ -63,6 +68,7 @@ export function serveList<Spec extends Filters, Page extends ListPage>(
     const given = readFilters(request, list.filters, ['format', 'lang']);
     const format = readOneOf(request, 'format', Object.keys(EXPORT_TYPES) as ExportFormat[]);
     const language = readLanguage(request);
+    // Many lists can be filtered by a station selection, which is a saved list of stations.
     const { stationSelection = null } = given as { stationSelection?: string | null };
     // Without this check, a selection that no longer exists would give an empty list.
     if (stationSelection !== null) await requireSelection(db, stationSelection);
@@ -101,7 +107,7 @@ async function sendFile<Spec extends Filters, Page extends ListPage>(
     // The first page is read before headers are sent, so that a failure can still be answered properly.
     const read = (cursor: string | null) =>
       list.read(given, { cursor, limit: EXPORT_PAGE_SIZE }, request, language);
-    const rows = rowsOf(await read(null), read, (item) =>
+    const rows = readAllPages(await read(null), read, (item) =>
       list.columns.map((column) => readCell(item, column, language, list.words)),
     );
     const headings = list.columns.map((column) => headingOf(column, language));
@@ -127,7 +133,8 @@ function monthOf(given: Readonly<Record<string, unknown>>): string | null {
   return (given.billYearMonth ?? given.month ?? null) as string | null;
 }
 
-async function* rowsOf(
+/** Yields the rows of the file page by page. A page is read only when the writer asks for it. */
+async function* readAllPages(
   first: ListPage,
   read: (cursor: string) => Promise<ListPage>,
   cellsOf: (item: object) => Cell[],

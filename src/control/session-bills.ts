@@ -1,6 +1,10 @@
 /**
  * GET /admin/api/v1/payment-sessions/{id}/candidates, /candidate-totals and /bills: the bills that a session can
  * select, and those that it has selected.
+ *
+ * Candidates are the partner's bills in the months of the selection session that have a snapshot. A candidate's
+ * `reason` says why it cannot be selected, and is null if it can. `heldBy` is the payment order that has locked a bill.
+ * "Chosen" means selected; "dropped" means selected, but left out by the last submit.
  */
 
 import type { Request, RequestHandler } from 'express';
@@ -67,16 +71,17 @@ export function showCandidateTotals(db: Sql): RequestHandler<{ id: string }> {
     if (given.stationSelection !== null) await requireSelection(db, given.stationSelection);
     const session = await selectingSession(db, request);
     const groups = await sumCandidates(db, session, filterOf(session, given));
-    const all = await countPartnerBills(db, session, filterOf(session, given));
+    const billCount = await countPartnerBills(db, session, filterOf(session, given));
     const byReason = Map.groupBy(groups, reasonOf);
     const selectable = byReason.get(null) ?? [];
     byReason.delete(null);
     response.json({
       selectable: totalOf(selectable, 'payable'),
       notSelectable: [...byReason]
-        .map(([reason, some]) => ({ reason, ...totalOf(some, 'rent') }))
+        .map(([reason, ofReason]) => ({ reason, ...totalOf(ofReason, 'rent') }))
         .sort((one, other) => other.bills - one.bills),
-      unfinishedBills: Math.max(0, all - totalOf(groups, 'rent').bills),
+      // Bills that have no snapshot yet. The two counts are read at different moments, so the result may be negative.
+      unfinishedBills: Math.max(0, billCount - totalOf(groups, 'rent').bills),
     });
   };
 }
@@ -90,6 +95,7 @@ export function listChosenRoute(db: Sql): RequestHandler {
     read: async ({ dropped, stationSelection }, { cursor, limit }, request) => {
       const session = await selectingSession(db, request);
       const page = { after: readChosenCursor(cursor), limit };
+      // Returns one row more than the limit if there is a next page.
       const rows = await listChosen(db, session, { dropped: dropped ?? false, stationSelection }, page);
       const shown = rows.slice(0, limit);
       const last = shown.at(-1);
@@ -100,6 +106,7 @@ export function listChosenRoute(db: Sql): RequestHandler {
           ...stationOf({ ...row, partnerOrgId: session.partnerOrgId }),
           rent: row.partnerRent,
           currentPayable: row.currentPayable,
+          // True if the bill was selected by its id, not by a filter.
           named: row.named === 1,
           reason: row.dropReason === null ? null : codeOfReason(row.dropReason),
           heldBy: row.heldBy,
@@ -128,12 +135,19 @@ function filterOf(
   };
 }
 
+/**
+ * `reasonAgainst` compares the order that has locked a bill with the session's own order. The query has done that
+ * already: `held` is 1 only for a lock that is not the session's own. So placeholders stand for both orders.
+ */
+const ANOTHER_ORDER = 'another order';
+const NO_OWN_ORDER = null;
+
 function reasonOf({
   held,
   ...bill
 }: Omit<CandidateGroup, 'bills' | 'payable' | 'rent'>): ReasonAgainst | null {
-  const lock = { lockOrderId: Number(held) === 1 ? '' : null, lockDataVersion: null };
-  const reason = reasonAgainst({ ...bill, ...lock }, null);
+  const lock = { lockOrderId: Number(held) === 1 ? ANOTHER_ORDER : null, lockDataVersion: null };
+  const reason = reasonAgainst({ ...bill, ...lock }, NO_OWN_ORDER);
   return reason === null ? null : codeOfReason(reason);
 }
 
@@ -144,9 +158,7 @@ function totalOf(groups: readonly CandidateGroup[], money: 'payable' | 'rent') {
   };
 }
 
-type Station = Parameters<typeof stationOf>[0];
-
-function stationOf(row: {
+interface Station {
   readonly partnerOrgId: string;
   readonly partnerName: string | null;
   readonly stationId: string | null;
@@ -155,7 +167,9 @@ function stationOf(row: {
   readonly platformStationId: string;
   readonly platformStationNo: string | null;
   readonly platformStationName: string | null;
-}): Station {
+}
+
+function stationOf(row: Station): Station {
   const { partnerOrgId, partnerName, stationId, partnerStationNo, householdName } = row;
   const { platformStationId, platformStationNo, platformStationName } = row;
   return {

@@ -1,8 +1,13 @@
-/** GET /admin/api/v1/pushes/{pushId} and /pushes/{pushId}/bills: a push, and what to do about each of its bills. */
+/**
+ * GET /admin/api/v1/pushes/{pushId} and /pushes/{pushId}/bills: a push, and what to do about each of its bills.
+ *
+ * Each pushed bill is a row of the push, and is in one place, which says how far it has come. The coverage of a push
+ * sums up its rows by place. A row's trace is its own progress, and its remedy says who must do what about it.
+ */
 import type { RequestHandler } from 'express';
 import { refuseIfRetired } from '../coverage/list-bills.ts';
 import { readPushCoverage } from '../coverage/push-coverage.ts';
-import { shareOf } from '../domain/funnel.ts';
+import { moneyText, sumOf } from '../domain/money.ts';
 import { Place, type PlaceName, placesOf } from '../domain/place.ts';
 import { remedyOf } from '../domain/row-remedy.ts';
 import { traceOf } from '../domain/row-trace.ts';
@@ -21,17 +26,18 @@ import { FILTERS, type FilterValues } from './filters.ts';
 import { readPathId } from './refusals.ts';
 import { serveList } from './serve-list.ts';
 
-const EXCEPTIONS = placesOf('exception');
+/** The places of bills that were refused or have failed. These bills need attention. */
+const EXCEPTION_PLACES = placesOf('exception');
+/** No place has this number, so a filter with it matches no row. */
+const NO_PLACE = 0;
 
 export function showPush(db: Sql): RequestHandler<{ pushId: string }> {
   return async (request, response) => {
     const { push, owner } = await getAnyPush(db, request.params.pushId);
     const coverage = await readPushCoverage(db, push);
-    const { rows, amount } = shareOf(
-      coverage.places
-        .filter(({ place }) => EXCEPTIONS.includes(place))
-        .map((place) => ({ ...place, place: Place[place.place], leftAt: null, reason: null })),
-    );
+    const exceptions = coverage.places.filter(({ place }) => EXCEPTION_PLACES.includes(place));
+    const rows = exceptions.reduce((sum, place) => sum + place.rows, 0);
+    const amount = moneyText(sumOf(exceptions.map((place) => place.amount)));
     const { idempotencyKey } = push;
     const pauses = await listPushPauses(db, owner.partnerOrgId, coverage.places);
     response.json({
@@ -45,7 +51,10 @@ export function showPush(db: Sql): RequestHandler<{ pushId: string }> {
   };
 }
 
-/** @throws Problem 404 */
+/**
+ * Finds a push of any partner. `owner` is this partner.
+ * @throws Problem 404
+ */
 async function getAnyPush(db: Sql, text: unknown) {
   const pushId = readPathId(String(text), noSuchPush);
   const owner = await findPushOwner(db, pushId);
@@ -79,15 +88,17 @@ export function listPushRowsRoute(db: Sql): RequestHandler {
         reached,
         stationSelection,
         afterRowNo: readRowCursor(cursor),
+        // One row more than the limit shows whether there is a next page.
         limit: limit + 1,
       };
       const found = await listTracedRows(db, push.pushId, requested);
       const rows = found.slice(0, limit);
-      // This check comes after the rows were read: if some were removed in between, the page would be incomplete.
+      // The rows of old pushes are removed ("retired"). Checked after reading, so that no incomplete page is sent.
       await refuseIfRetired(db, push.pushId);
-      const numbers = new Set(rows.flatMap((row) => row.partnerStationNo ?? []));
-      const names = await listNamesOfStations(db, owner.partnerOrgId, [...numbers]);
-      const holders = await listHoldersOfStations(db, owner.partnerOrgId, [...numbers]);
+      const stationNos = new Set(rows.flatMap((row) => row.partnerStationNo ?? []));
+      const names = await listNamesOfStations(db, owner.partnerOrgId, [...stationNos]);
+      // The payment orders that have locked bills of these stations, by `<station number>/<month>`.
+      const holders = await listHoldersOfStations(db, owner.partnerOrgId, [...stationNos]);
       return {
         items: rows.map((row) => {
           const trace = traceOf(row, language);
@@ -108,6 +119,7 @@ export function listPushRowsRoute(db: Sql): RequestHandler {
   });
 }
 
+/** The numbers of the places that fit both filters. Null means all places. */
 function placesToList({
   place,
   needsAttention,
@@ -116,10 +128,9 @@ function placesToList({
   const wanted = (Object.keys(Place) as PlaceName[]).filter(
     (name) =>
       (place === null || name === place) &&
-      (needsAttention === null || EXCEPTIONS.includes(name) === needsAttention),
+      (needsAttention === null || EXCEPTION_PLACES.includes(name) === needsAttention),
   );
-  // No place has the number 0, so the list is empty.
-  return wanted.length === 0 ? [0] : wanted.map((name) => Place[name]);
+  return wanted.length === 0 ? [NO_PLACE] : wanted.map((name) => Place[name]);
 }
 
 function noSuchPush(pushId: string): Problem {

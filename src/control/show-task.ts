@@ -20,21 +20,18 @@ export function showTask(sql: Sql): RequestHandler<{ code: string }> {
     if (task === null) throw noSuchTask(request.params.code);
     const outcomes = await listAccountOutcomes(sql, task.id, OUTCOMES_MAX);
     const language = setLanguage(response);
+    const accountOutcomes = outcomes.map((row) => ({
+      ...row,
+      errorMessage: taskMessageIn(language, row.errorMessage),
+      createTime: isoInstant(row.createTime),
+    }));
     response.json({
       ...taskView(task, language),
       parentTraceId: parentTraceOf(task.taskData),
       taskData: task.taskData,
       result: task.result,
       stopRequested: await isStopRequested(sql, task.id),
-      ...(outcomes.length === 0
-        ? {}
-        : {
-            accountOutcomes: outcomes.map((row) => ({
-              ...row,
-              errorMessage: taskMessageIn(language, row.errorMessage),
-              createTime: isoInstant(row.createTime),
-            })),
-          }),
+      ...(accountOutcomes.length === 0 ? {} : { accountOutcomes }),
     });
   };
 }

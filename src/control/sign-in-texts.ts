@@ -16,10 +16,10 @@ const EN = {
   tokenFooter: (hours: number) =>
     `There are no users yet. The token is the value of <code>ROOFTALLY_ADMIN_TOKEN</code>. You stay signed in for ${hours} hours, or until the first user is created.`,
   faults: {
-    wrong: 'That is not the admin token.',
+    wrongToken: 'That is not the admin token.',
     wrongPassword: 'The user name or the password is wrong.',
     tooManyPasswords: 'Too many wrong passwords for this user. Wait a moment, then try again.',
-    tooMany: 'That is not the admin token, and too many wrong ones came from your address.',
+    tooManyTokens: 'That is not the admin token, and too many wrong ones came from your address.',
     foreign:
       'This sign-in came from a page of another site. Please type the token here. If this is our page behind a proxy, the proxy must pass on the Host header.',
   },
@@ -42,10 +42,10 @@ const ZH: SignInTexts = {
   tokenFooter: (hours) =>
     `目前还没有用户。令牌是 <code>ROOFTALLY_ADMIN_TOKEN</code> 的值。登录后 ${hours} 小时内有效；创建第一个用户后失效。`,
   faults: {
-    wrong: '管理令牌不正确。',
+    wrongToken: '管理令牌不正确。',
     wrongPassword: '用户名或密码不正确。',
     tooManyPasswords: '该用户多次输错密码，请稍后再试。',
-    tooMany: '管理令牌不正确，而且您的地址已多次输错，请稍后再试。',
+    tooManyTokens: '管理令牌不正确，而且您的地址已多次输错，请稍后再试。',
     foreign:
       '这次登录来自其他网站的页面。请在这里输入令牌。如果这是代理后面的本系统页面，请让代理保留 Host 请求头。',
   },
@@ -53,6 +53,7 @@ const ZH: SignInTexts = {
   signedInAs: '当前登录：',
 };
 
+/** Chooses the language by the request's `Accept-Language`, and names it in the response's headers. */
 export function signInTexts(response: Response): {
   readonly language: Language;
   readonly texts: SignInTexts;

@@ -2,6 +2,9 @@
  * Finds out who is signed in at the console: a user or, as long as there are no users, a person who knows the admin
  * token. A user's session is a row in MySQL, found by the secret in the cookie. It is read for each request, together
  * with the user's name and roles. So signing out and every change of the user take effect at once, in every process.
+ *
+ * A user's cookie also contains the user's `signInNumber`. A new password or disabling the user raises this number,
+ * which ends all earlier sessions.
  */
 import { randomBytes } from 'node:crypto';
 import type { Request } from 'express';
@@ -15,6 +18,7 @@ import { readSessionCookie, SESSION_MS, sealSession, sessionCookie } from './ses
 
 const SECRET_BYTES = 32;
 
+/** The sender of a request, with any roles; not only a user with the role `operator`. */
 export interface Operator {
   /** The name that the audit records. */
   readonly name: string;
@@ -91,14 +95,15 @@ type Session =
   | { readonly kind: 'token'; readonly name: string }
   | { readonly kind: 'user'; readonly secret: string; readonly signInNumber: number };
 
+/** The two kinds of cookies are signed with different keys, so the key that fits tells the kind. */
 function readSession(token: AdminToken, request: Request): Session | null {
   const sealed = sessionCookie(request);
   if (sealed === null) return null;
-  const user = readSessionCookie(token.userSessionKey, sealed, Date.now());
-  if (user !== null) {
-    const [secret, signInNumber] = user.name.split('/');
+  const userCookie = readSessionCookie(token.userSessionKey, sealed, Date.now());
+  if (userCookie !== null) {
+    const [secret, signInNumber] = userCookie.payload.split('/');
     return { kind: 'user', secret: secret!, signInNumber: Number(signInNumber) };
   }
-  const typed = readSessionCookie(token.sessionKey, sealed, Date.now());
-  return typed === null ? null : { kind: 'token', name: typed.name };
+  const tokenCookie = readSessionCookie(token.sessionKey, sealed, Date.now());
+  return tokenCookie === null ? null : { kind: 'token', name: tokenCookie.payload };
 }

@@ -1,6 +1,9 @@
 /**
  * GET /admin/api/v1/stations/{stationId}/months: answers what happened to a household's rent, with one outcome for each
  * of twelve months.
+ *
+ * The station's records for all twelve months are read at once. `monthView` picks those of one month, and `outcomeOf`
+ * decides from them where the rent is and who must act. `stationId` is the id of the station mapping.
  */
 import type { RequestHandler } from 'express';
 import { z } from 'zod';
@@ -26,7 +29,7 @@ import { readPathId } from './refusals.ts';
 import { message } from './schema-texts.ts';
 
 const MONTHS_SHOWN = 12;
-/** Usually these are the month whose bills are due and the current month. */
+/** How far the months reach beyond the latest bill: usually to the month that is due, and the current month. */
 const MONTHS_AFTER_LATEST_BILL = 2;
 
 export const STATION_MONTHS_FILTERS = {
@@ -75,6 +78,7 @@ export function showStationMonths(db: Sql): RequestHandler<{ stationId: string }
   };
 }
 
+/** Twelve months, newest first. */
 function monthsUpTo(last: string): string[] {
   return Array.from({ length: MONTHS_SHOWN }, (_, back) => addMonths(last, -back));
 }
@@ -102,7 +106,8 @@ function monthView(context: StationContext, month: string) {
   const platformBill = records.platformBills.find(ofMonth) ?? null;
   const difference = records.differences.find(ofMonth) ?? null;
   const lock = records.locks.find(ofMonth) ?? null;
-  const parts = {
+  const history = {
+    // A bill is expected in the months for which the station mapping is valid.
     expected: isActive(station, month),
     pushes: records.pushes.filter(ofMonth).map((push) => pushView(push, bill, language)),
     lock: lock === null ? null : lockView(lock),
@@ -116,14 +121,15 @@ function monthView(context: StationContext, month: string) {
       .filter((failure) => failure.partnerBillId === bill?.id)
       .map(({ partnerBillId: _bill, isLast, ...failure }) => ({
         ...failure,
+        // True if the bill was not paid after this failure.
         isLast: Number(isLast) === 1,
         failedTime: isoInstant(failure.failedTime),
       })),
   };
   return {
     month,
-    ...parts,
-    outcome: outcomeOf(factsOf(context, month, { ...parts, bill, difference })),
+    ...history,
+    outcome: outcomeOf(factsOf(context, month, { ...history, bill, difference })),
     partnerBill: bill === null ? null : { ...amountsOf(bill), pushId: bill.pushId, acceptNo: bill.acceptNo },
     platformBill: platformBill === null ? null : amountsOf(platformBill),
     difference:
@@ -150,10 +156,11 @@ function monthView(context: StationContext, month: string) {
 type StationRecords = StationContext['records'];
 type Bill = StationRecords['partnerBills'][number];
 
+/** Puts the records of one month into the form that `outcomeOf` needs. */
 function factsOf(
   { station, records, currentMonth, pausedStages }: StationContext,
   month: string,
-  parts: Pick<MonthFacts, 'expected' | 'pushes' | 'payments'> & {
+  ofMonth: Pick<MonthFacts, 'expected' | 'pushes' | 'payments'> & {
     readonly failedPayments: readonly (NonNullable<MonthFacts['failedPayment']> & {
       readonly isLast: boolean;
     })[];
@@ -162,16 +169,16 @@ function factsOf(
     readonly lock: ReturnType<typeof lockView> | null;
   },
 ): MonthFacts {
-  const { bill, difference } = parts;
+  const { bill, difference } = ofMonth;
   return {
-    ...parts,
+    ...ofMonth,
     month,
     currentMonth,
     pausedStages,
     lastMonth: records.lastMonth,
     partnerName: station.partnerName,
     mapped: station.platformStationId !== null,
-    failedPayment: parts.failedPayments.find((failure) => failure.isLast) ?? null,
+    failedPayment: ofMonth.failedPayments.find((failure) => failure.isLast) ?? null,
     partnerPaused: station.partnerPaused === 1,
     bill: bill === null ? null : { ...bill, deduction: bill.deductionAmount, freeze: bill.freezeAmount },
     difference: difference === null ? null : { ...difference, status: difference.status as DifferenceStatus },
@@ -189,6 +196,7 @@ function pushView(push: StationRecords['pushes'][number], bill: Bill | null, lan
     reason: push.reason,
     pointer: push.pointer,
     message: messageForClerks(language, push),
+    // True if the stored bill was written from this pushed row.
     isCurrent: bill?.pushId === push.pushId && bill.pushRowNo === push.rowNo,
   };
 }

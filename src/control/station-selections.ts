@@ -1,4 +1,9 @@
-/** POST and GET /admin/api/v1/station-selections: saves a pasted list of station numbers as a filter for lists. */
+/**
+ * POST and GET /admin/api/v1/station-selections: saves a pasted list of station numbers as a filter for lists.
+ *
+ * The answer has the selection's id, which lists take as `stationSelection`. It also counts the pasted `numbers` and
+ * the `stations` that were found, and lists the numbers that are `unknown`.
+ */
 
 import type { RequestHandler } from 'express';
 import { z } from 'zod';

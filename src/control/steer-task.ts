@@ -1,4 +1,4 @@
-/** POST /admin/api/v1/tasks/{code}/stop, /resume and /cancel (ENG-14). */
+/** POST /admin/api/v1/tasks/{code}/stop, /resume and /cancel: lets an operator control a single task (ENG-14). */
 
 import type { RequestHandler, Response } from 'express';
 import { z } from 'zod';
@@ -52,14 +52,17 @@ async function reply(
   response: Response,
   taskCode: string,
   outcome: SteerOutcome,
-  done: 'STOPPED' | 'RESUMED' | 'CANCELLED',
+  outcomeIfDone: 'STOPPED' | 'RESUMED' | 'CANCELLED',
 ): Promise<void> {
   if (outcome.kind === 'not-found') throw noSuchTask(taskCode);
   if (outcome.kind === 'refused') throw new Problem(409, 'TASK_STATE', outcome.reason);
   const task = await findTaskByCode(engine.store, taskCode);
   if (task === null) throw noSuchTask(taskCode);
-  const requested = outcome.kind === 'requested';
+  const isStopPending = outcome.kind === 'requested';
   response
-    .status(requested ? 202 : 200)
-    .json({ outcome: requested ? 'STOP_REQUESTED' : done, task: taskView(task, setLanguage(response)) });
+    .status(isStopPending ? 202 : 200)
+    .json({
+      outcome: isStopPending ? 'STOP_REQUESTED' : outcomeIfDone,
+      task: taskView(task, setLanguage(response)),
+    });
 }

@@ -1,4 +1,4 @@
-/** A task as the API shows it: names for numbers, ISO 8601 for instants, strings for ids. */
+/** A task as the API shows it: names instead of status numbers, ISO 8601 for times, strings for ids. */
 import { isReopenable, obstacleToCancel } from '../domain/cancelling.ts';
 import { Activation, TaskStatus, taskStatusName } from '../domain/task-status.ts';
 import type { Language } from '../domain/text.ts';
@@ -18,12 +18,15 @@ export function taskView(task: ListedTask, language: Language) {
     pushId: task.pushId,
     status: taskStatusName(task.status),
     finalResult: task.finalResult,
+    // A stopped task keeps its status, but no worker takes it.
     activation: task.activation === Activation.ACTIVE ? 'ACTIVE' : 'STOPPED',
     retryCount: task.retryCount,
     maxRetryCount: task.maxRetryCount,
     crashCount: task.crashCount,
     runningAttempt: task.runningAttempt,
+    // Grows each time the same task is requested again with new data.
     requestGeneration: task.requestGeneration,
+    // True if a person has asked to run the task now.
     manuallyDue: task.manuallyDue === 1,
     slotNo: task.slotNo,
     slotFence: task.slotFence,
@@ -36,7 +39,9 @@ export function taskView(task: ListedTask, language: Language) {
     finishedTime: instantOrNull(task.finishedTime),
     createTime: isoInstant(task.createTime),
     updateTime: isoInstant(task.updateTime),
+    // A waiting task can be resumed if it was stopped. Some cancelled tasks can be resumed, too.
     canResume: isWaiting(task) ? task.activation === Activation.STOPPED : isReopenable(task),
+    // Why the task cannot be cancelled; null if it can.
     cannotCancel: obstacleToCancel(task)?.[language] ?? null,
   };
 }

@@ -1,6 +1,10 @@
 /**
  * GET /admin/api/v1/today: a month in bills and amounts, and what needs attention. The answer has codes; the console
  * has their texts.
+ *
+ * The expected bills of the month are either missing or received. The received bills are divided into parts by their
+ * state, such as paid, payable or not verified. Each part and each item that needs attention has a link: the list, with
+ * its filters, that shows what was counted.
  */
 import type { RequestHandler } from 'express';
 import {
@@ -29,7 +33,7 @@ import type { Sql } from '../store/sql.ts';
 import { listStageStates } from '../store/tasks/pauses.ts';
 import { FILTERS, readQuery } from './filters.ts';
 
-const NONE: Bills = { bills: 0, amount: '0.00' };
+const NO_BILLS: Bills = { bills: 0, amount: '0.00' };
 
 export const TODAY_FILTERS = { month: FILTERS.missingStations.month };
 
@@ -37,17 +41,20 @@ export function showToday(db: Sql): RequestHandler {
   return async (request, response) => {
     const month = readQuery(request, TODAY_FILTERS).month ?? (await findDefaultMonth(db));
     const asOf = new Date(await readMonthTimeMs(db)).toISOString();
-    const [groups, { missing, processing }, payableApart, { underWay, failed }] = await Promise.all([
+    // `groups` sums up the stored bills by partner and payment status. The four maps are by partner id:
+    // `missing` was not received, `processing` is accepted but not stored yet, `underWay` has not passed all stages
+    // yet, and `failed` was refused or has failed.
+    const [groups, { missing, processing }, lockedOrFailed, { underWay, failed }] = await Promise.all([
       listBillGroups(db, month),
       readExpected(db, month),
       readLockedOrFailed(db, month),
       readUnfinishedBills(db, month),
     ]);
-    const parts = partsOf(groups, payableApart, sumOfBills([...processing.values()]));
+    const parts = partsOf(groups, lockedOrFailed, sumOfBills([...processing.values()]));
     const received = sumOfBills(parts);
     const allMissing = sumOfBills([...missing.values()]);
     const stages = await listStageStates(db);
-    const exceptional = await countPushes(db, { ...ANY_PUSH, month, needsAttention: true });
+    const pushesWithExceptions = await countPushes(db, { ...ANY_PUSH, month, needsAttention: true });
     response.json({
       month,
       asOf,
@@ -57,16 +64,16 @@ export function showToday(db: Sql): RequestHandler {
       parts: parts.map((part) => ({ ...part, link: linkOfPart(part.code, month) })),
       attention: await listAttention(db, month, {
         parts,
-        pushes: sumOfCounts(exceptional),
+        pushes: sumOfCounts(pushesWithExceptions),
         missing: allMissing,
         failed: sumOfBills([...failed.values()]),
       }),
       partners: (await listNamedPartners(db)).map(({ partnerOrgId, name, paused }) => {
         const receivedOfPartner = sumOfBills([
           ...groups.filter((group) => group.partnerOrgId === partnerOrgId).map(rentOf),
-          processing.get(partnerOrgId) ?? NONE,
+          processing.get(partnerOrgId) ?? NO_BILLS,
         ]);
-        const missingOfPartner = missing.get(partnerOrgId) ?? NONE;
+        const missingOfPartner = missing.get(partnerOrgId) ?? NO_BILLS;
         return {
           partnerOrgId,
           partnerName: name,
@@ -74,9 +81,9 @@ export function showToday(db: Sql): RequestHandler {
           expected: sumOfBills([receivedOfPartner, missingOfPartner]),
           received: receivedOfPartner,
           missing: missingOfPartner,
-          underWay: underWay.get(partnerOrgId) ?? NONE,
-          failed: failed.get(partnerOrgId) ?? NONE,
-          pushesWithExceptions: exceptional.get(partnerOrgId) ?? 0,
+          underWay: underWay.get(partnerOrgId) ?? NO_BILLS,
+          failed: failed.get(partnerOrgId) ?? NO_BILLS,
+          pushesWithExceptions: pushesWithExceptions.get(partnerOrgId) ?? 0,
         };
       }),
       pausedStages: stages.flatMap(({ stage, updatedBy, pause }) =>
@@ -86,6 +93,7 @@ export function showToday(db: Sql): RequestHandler {
   };
 }
 
+/** Null turns a filter off. */
 const ANY_PUSH = { partnerOrgId: null, code: null, idempotencyKey: null, stationSelection: null };
 
 const rentOf = ({ bills, rent }: BillGroup): Bills => ({ bills, amount: rent });
@@ -102,6 +110,7 @@ const linkOfPart = (code: ReceivedPart, month: string): Link =>
 interface AttentionItem {
   readonly code: AttentionCode;
   readonly count: number;
+  /** Null for things that have no amount, such as tasks. */
   readonly amount: string | null;
   readonly link: Link;
 }
@@ -122,12 +131,12 @@ async function listAttention(
     month,
   );
   const findings = (await listLatestResults(db)).reduce((sum, result) => sum + result.findingCount, 0);
-  const inPart = (code: AttentionCode, part: ReceivedPart): AttentionItem => {
-    const { bills, amount } = totals.parts.find((one) => one.code === part) ?? NONE;
+  const itemOfPart = (code: AttentionCode, part: ReceivedPart): AttentionItem => {
+    const { bills, amount } = totals.parts.find((one) => one.code === part) ?? NO_BILLS;
     return { code, count: bills, amount, link: linkOfPart(part, month) };
   };
   const items: AttentionItem[] = [
-    inPart('PAYMENTS_FAILED', 'PAYMENT_FAILED'),
+    itemOfPart('PAYMENTS_FAILED', 'PAYMENT_FAILED'),
     {
       code: 'MISSING_STATIONS',
       count: totals.missing.bills,
@@ -152,16 +161,16 @@ async function listAttention(
       amount: mismatched.amount,
       link: link('differences', { billYearMonth: month, status: 'MISMATCHED' }),
     },
-    inPart('BILLS_NOT_VERIFIED', 'NOT_VERIFIED'),
+    itemOfPart('BILLS_NOT_VERIFIED', 'NOT_VERIFIED'),
     {
       code: 'VERIFICATIONS_LOST',
       count: pushedAgain.bills,
       amount: pushedAgain.amount,
       link: link('partner-bills', { billYearMonth: month, lostVerification: 'PUSHED_AGAIN' }),
     },
-    inPart('BILLS_UNQUALIFIED', 'UNQUALIFIED'),
-    inPart('BILLS_PAYABLE', 'PAYABLE'),
-    inPart('BILLS_IN_PAYMENT', 'IN_PAYMENT'),
+    itemOfPart('BILLS_UNQUALIFIED', 'UNQUALIFIED'),
+    itemOfPart('BILLS_PAYABLE', 'PAYABLE'),
+    itemOfPart('BILLS_IN_PAYMENT', 'IN_PAYMENT'),
     {
       code: 'SUBMITS_FAILED',
       count: failedSubmits,

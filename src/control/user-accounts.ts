@@ -13,7 +13,8 @@ import type { Sql } from '../store/sql.ts';
 import type { Store } from '../store/transaction.ts';
 import { hashPassword, PASSWORD_LENGTH_MAX, PASSWORD_LENGTH_MIN } from './password.ts';
 
-export interface Change {
+/** Who makes a change and why, for the audit. */
+export interface AuditInfo {
   readonly actor: string;
   readonly reason: string | null;
 }
@@ -28,7 +29,7 @@ interface NewAccount {
  * @returns the user's id
  * @throws Failure if the name or the password is not allowed, or if the first user is not an admin
  */
-export async function createUser(store: Store, account: NewAccount, change: Change): Promise<string> {
+export async function createUser(store: Store, account: NewAccount, audit: AuditInfo): Promise<string> {
   const name = requireName(account.name);
   const passwordHash = await hashPassword(requirePassword(account.password));
   const roles = completeRoles(account.roles);
@@ -40,7 +41,7 @@ export async function createUser(store: Store, account: NewAccount, change: Chan
     if (isTaken) throw nameTaken(name);
     await requireAdmin(tx, FIRST_IS_ADMIN);
     await recordOperation(tx, {
-      ...change,
+      ...audit,
       action: 'USER_CREATE',
       target: name,
       before: null,
@@ -60,30 +61,31 @@ export interface UserChange {
  * Fields that are left out keep their values.
  * @throws Failure `NO_ADMIN_LEFT`
  */
-export function changeUser(store: Store, id: string, requested: UserChange, change: Change): Promise<void> {
-  return withUser(store, id, async (tx, user) => {
-    if (requested.roles !== undefined) await changeRoles(tx, user, completeRoles(requested.roles), change);
+export function changeUser(store: Store, id: string, requested: UserChange, audit: AuditInfo): Promise<void> {
+  return withLockedUser(store, id, async (tx, user) => {
+    if (requested.roles !== undefined) await changeRoles(tx, user, completeRoles(requested.roles), audit);
     const isDisabled = user.disabledTime !== null;
-    if (requested.disabled === !isDisabled) await toggleDisabled(tx, user, requested.disabled, change);
+    if (requested.disabled !== undefined && requested.disabled !== isDisabled)
+      await setDisabled(tx, user, requested.disabled, audit);
     await requireAdmin(tx, NO_ADMIN_LEFT);
   });
 }
 
-async function changeRoles(tx: Sql, user: ConsoleUser, roles: UserRole[], change: Change): Promise<void> {
+async function changeRoles(tx: Sql, user: ConsoleUser, roles: UserRole[], audit: AuditInfo): Promise<void> {
   const states = { before: { roles: user.roles }, after: { roles } };
   user.roles = roles;
-  await recordOperation(tx, { ...change, ...states, action: 'USER_ROLES', target: user.name });
+  await recordOperation(tx, { ...audit, ...states, action: 'USER_ROLES', target: user.name });
 }
 
-async function toggleDisabled(tx: Sql, user: ConsoleUser, disabled: boolean, change: Change): Promise<void> {
+async function setDisabled(tx: Sql, user: ConsoleUser, disabled: boolean, audit: AuditInfo): Promise<void> {
   user.setDisabled(disabled);
   const states = { before: { disabled: !disabled }, after: { disabled } };
   const action = disabled ? 'USER_DISABLE' : 'USER_ENABLE';
-  await recordOperation(tx, { ...change, ...states, action, target: user.name });
+  await recordOperation(tx, { ...audit, ...states, action, target: user.name });
 }
 
 /**
- * Signs the user out everywhere.
+ * Signs the user out everywhere: a session is valid only with the user's current sign-in number, which this raises.
  * @param seenNumber the user's sign-in number when the old password was checked; null if no password was checked
  * @returns the new sign-in number
  * @throws Failure `USER_CHANGED` if the user has another sign-in number by now. Without this check, somebody who knows a
@@ -93,15 +95,15 @@ export async function changePassword(
   store: Store,
   id: string,
   password: string,
-  change: Change,
+  audit: AuditInfo,
   seenNumber: number | null = null,
 ): Promise<number> {
   const passwordHash = await hashPassword(requirePassword(password));
-  return withUser(store, id, async (tx, user) => {
+  return withLockedUser(store, id, async (tx, user) => {
     if (seenNumber !== null && user.signInNumber !== seenNumber) throw userChanged(user.name);
     user.changePassword(passwordHash);
     await recordOperation(tx, {
-      ...change,
+      ...audit,
       action: 'USER_PASSWORD',
       target: user.name,
       before: null,
@@ -121,12 +123,13 @@ export async function getUserId(db: Sql, name: string): Promise<string> {
   return user.id;
 }
 
-function withUser<Result>(
+function withLockedUser<Result>(
   store: Store,
   id: string,
   work: (tx: Sql, user: ConsoleUser) => Promise<Result>,
 ): Promise<Result> {
   return store.transaction('change user', async (tx) => {
+    // Locks all users, so that two admins cannot remove each other at the same time.
     await lockUsers(tx);
     const user = await tx.lock(ConsoleUser, id);
     if (user === null) throw noSuchUser(id);
@@ -143,6 +146,7 @@ const NO_ADMIN_LEFT = {
   zh: '这是最后一个管理员。请先为其他用户授予“管理员”角色。',
 };
 
+/** Called after a change. If no active admin exists then, the error rolls the change back. */
 async function requireAdmin(tx: Sql, detail: typeof NO_ADMIN_LEFT): Promise<void> {
   if (!(await hasActiveAdmin(tx))) throw new Failure('NO_ADMIN_LEFT', detail, { retryable: false });
 }

@@ -10,9 +10,9 @@ import type { Sql } from '../store/sql.ts';
 import type { Store } from '../store/transaction.ts';
 import type { AdminToken } from './admin-token.ts';
 import { getOperator, operatorName } from './authenticate.ts';
+import * as fields from './body-fields.ts';
 import { checkPassword, type Verdict } from './check-password.ts';
 import { PASSWORD_LENGTH_MAX, PASSWORD_LENGTH_MIN } from './password.ts';
-import * as fields from './payment-fields.ts';
 import { readBody } from './read-body.ts';
 import { readPathId } from './refusals.ts';
 import { message } from './schema-texts.ts';
@@ -62,6 +62,8 @@ function listRoute(db: Sql): RequestHandler {
     filters: {},
     columns: ['name', 'roles', 'disabledTime', 'lastSignInTime', 'createTime'],
     read: async (_given, { cursor, limit }) => {
+      // The cursor is a `nameKey`, the normalised name; '' sorts before all names. One row more than the limit shows
+      // whether there is a next page.
       const users = await listUsers(db, { afterKey: cursor ?? '', limit: limit + 1 });
       const shown = users.slice(0, limit);
       const nextCursor = users.length > limit ? shown.at(-1)!.nameKey : null;
@@ -73,7 +75,7 @@ function listRoute(db: Sql): RequestHandler {
 function createRoute(store: Store): RequestHandler {
   return async (request, response) => {
     const { reason, ...account } = readBody(request, newUserBody);
-    const id = await createUser(store, account, changeBy(request, reason));
+    const id = await createUser(store, account, auditInfoOf(request, reason));
     response.status(201).json(await showUser(store, id));
   };
 }
@@ -82,7 +84,7 @@ function changeRoute(store: Store): UserRoute {
   return async (request, response) => {
     const { reason, ...requested } = readBody(request, changeUserBody);
     const { id } = await showUser(store, readPathId(request.params.id, noSuchUser));
-    await changeUser(store, id, requested, changeBy(request, reason));
+    await changeUser(store, id, requested, auditInfoOf(request, reason));
     response.json(await showUser(store, id));
   };
 }
@@ -91,7 +93,7 @@ function resetPasswordRoute(store: Store): UserRoute {
   return async (request, response) => {
     const { password, reason } = readBody(request, newPasswordBody);
     const { id } = await showUser(store, readPathId(request.params.id, noSuchUser));
-    await changePassword(store, id, password, changeBy(request, reason));
+    await changePassword(store, id, password, auditInfoOf(request, reason));
     response.json(await showUser(store, id));
   };
 }
@@ -102,16 +104,17 @@ export function changeOwnPassword(store: Store, token: AdminToken): RequestHandl
     const { currentPassword, password } = readBody(request, ownPasswordBody);
     const { userId, name } = getOperator(request);
     if (userId === null) throw notAUser();
-    const known = await findUserPassword(store, userId);
-    const attempt = { name, password: currentPassword, passwordHash: known?.passwordHash ?? null };
+    const stored = await findUserPassword(store, userId);
+    const attempt = { name, password: currentPassword, passwordHash: stored?.passwordHash ?? null };
     const verdict = await checkPassword(store, request, attempt);
     if (verdict.kind !== 'right') throw wrongPassword(verdict);
+    // A new password raises the sign-in number, which ends all sessions that have the old number.
     const signInNumber = await changePassword(
       store,
       userId,
       password,
-      changeBy(request),
-      known!.signInNumber,
+      auditInfoOf(request),
+      stored!.signInNumber,
     );
     const session = await beginUserSession(store, token, { id: userId, signInNumber });
     setSessionCookie(request, response, session);
@@ -119,7 +122,7 @@ export function changeOwnPassword(store: Store, token: AdminToken): RequestHandl
   };
 }
 
-function changeBy(request: Request, reason?: string) {
+function auditInfoOf(request: Request, reason?: string) {
   return { actor: operatorName(request), reason: reason ?? null };
 }
 

@@ -8,7 +8,7 @@ import { z } from 'zod';
 import { verifyBills } from '../ledger/verify-bills.ts';
 import type { Engine } from '../tasks/engine.ts';
 import { operatorName } from './authenticate.ts';
-import * as fields from './payment-fields.ts';
+import * as fields from './body-fields.ts';
 import { readBody } from './read-body.ts';
 import { message } from './schema-texts.ts';
 
@@ -18,10 +18,12 @@ const verdict = z.strictObject({
   partnerBillId: fields.id,
   /** The order number of the push that the clerk saw. If the bill was pushed again since, the verdict is refused. */
   acceptNo: fields.id,
+  /** The verdict. */
   partnerQueryStatus: z.enum(['VERIFIED', 'UNQUALIFIED']),
   reason: fields.reason.nullable().default(null),
 });
 
+/** The body is a single verdict, or a list of them. */
 export const verificationsBody = z.union([
   verdict.transform((one) => ({ verifications: [one] })),
   z.strictObject({

@@ -1,6 +1,6 @@
 /**
- * GET /admin/api/v1/station-mappings/{id}/waiting-bills: the bills that wait for a mapping, and the tasks to retry
- * (DEC-3).
+ * GET /admin/api/v1/station-mappings/{id}/waiting-bills: the pushed bills of a station that failed or were refused
+ * because of its mapping, and the tasks to retry once the mapping is corrected (DEC-3).
  */
 import type { RequestHandler } from 'express';
 import { sumWaitingBills } from '../domain/waiting-bills.ts';

@@ -1,4 +1,9 @@
-/** GET /admin/api/v1/workload: what is running, waiting and paused, for the engineer on call. */
+/**
+ * GET /admin/api/v1/workload: what is running, waiting and paused, for the engineer on call.
+ *
+ * A lane is the work of one partner at one stage. The lanes are summed up twice: by stage and by partner. `waitingS` is
+ * the number of seconds for which the oldest due task has waited; it is null if no task is due.
+ */
 import type { RequestHandler } from 'express';
 import { listNamedPartners } from '../store/lists/today.ts';
 import { countDueTasks, LANE_COUNT_MAX, type LaneLoad, listLaneLoads } from '../store/lists/workload.ts';
@@ -10,6 +15,7 @@ import { ROUTED_STAGES } from './refusals.ts';
 
 /** Only the partners whose work has waited longest are shown. */
 const PARTNERS_MAX = 20;
+const ALL_PARTNERS = null;
 /** The partner id of work that belongs to no partner. */
 const NO_PARTNER = '0';
 
@@ -20,13 +26,13 @@ export function showWorkload(db: Sql): RequestHandler {
     const stages = [];
     for (const stage of ROUTED_STAGES) {
       const { due, later, failed } = await countTaskStates(db, stage);
-      const own = lanes.filter((lane) => lane.stage === stage);
-      stages.push({ stage, due, later, failed, inOutage: outages.get(stage) ?? 0, ...sumOf(own) });
+      const ofStage = lanes.filter((lane) => lane.stage === stage);
+      stages.push({ stage, due, later, failed, inOutage: outages.get(stage) ?? 0, ...sumOf(ofStage) });
     }
     response.json({
       stages,
       partners: await listBusyPartners(db, lanes),
-      pauses: await listPauses(db, null),
+      pauses: await listPauses(db, ALL_PARTNERS),
     });
   };
 }
@@ -34,20 +40,25 @@ export function showWorkload(db: Sql): RequestHandler {
 async function listBusyPartners(db: Sql, lanes: readonly LaneLoad[]) {
   const busy = lanes.filter((lane) => lane.waitingS !== null || lane.running > 0);
   const partners = [...Map.groupBy(busy, (lane) => lane.partnerOrgId)]
-    .map(([partnerOrgId, own]) => ({ partnerOrgId, own, ...sumOf(own) }))
+    .map(([partnerOrgId, ofPartner]) => ({ partnerOrgId, ofPartner, ...sumOf(ofPartner) }))
+    // Longest wait first. Partners without a due task come last.
     .sort((one, other) => (other.waitingS ?? -1) - (one.waitingS ?? -1))
     .slice(0, PARTNERS_MAX);
-  const waiting = partners.flatMap(({ own }) => own.filter((lane) => lane.waitingS !== null));
-  const counts = await countDueTasks(db, waiting);
+  const waitingLanes = partners.flatMap(({ ofPartner }) =>
+    ofPartner.filter((lane) => lane.waitingS !== null),
+  );
+  // One count for each lane, in the same order.
+  const counts = await countDueTasks(db, waitingLanes);
   const names = new Map((await listNamedPartners(db)).map(({ partnerOrgId, name }) => [partnerOrgId, name]));
   return partners.map(({ partnerOrgId, running, waitingS }) => {
-    const due = counts.filter((_, at) => waiting[at]!.partnerOrgId === partnerOrgId);
+    const due = counts.filter((_, at) => waitingLanes[at]!.partnerOrgId === partnerOrgId);
     return {
       partnerOrgId: partnerOrgId === NO_PARTNER ? null : partnerOrgId,
       partnerName: names.get(partnerOrgId) ?? null,
       running,
       waitingS,
       due: due.reduce((sum, count) => sum + count, 0),
+      // Counting stops at a limit, so the true number may be higher than `due`.
       dueIsMore: due.includes(LANE_COUNT_MAX),
     };
   });

@@ -7,7 +7,7 @@ import { billFilter, billPage } from '../../src/control/bill-filter.ts';
 import { FILTERS } from '../../src/control/filters.ts';
 import { loginAddress, nextPage } from '../../src/control/next-page.ts';
 import { noteBody } from '../../src/control/notes.ts';
-import * as fields from '../../src/control/payment-fields.ts';
+import * as fields from '../../src/control/body-fields.ts';
 import { reasonForAudit } from '../../src/control/reason-body.ts';
 import { readPathId } from '../../src/control/refusals.ts';
 import { provenanceOf } from '../../src/control/same-origin.ts';
@@ -130,7 +130,7 @@ describe('control: the parts of a request', () => {
         requestWith({ cookie: `x_rooftally_session=a; rooftally_session=; rooftally_session=${sealed}` }),
       ),
     ).to.equal(sealed);
-    expect(readSessionCookie(sessionKey, sealed, 999)).to.deep.equal({ name: '林' });
+    expect(readSessionCookie(sessionKey, sealed, 999)).to.deep.equal({ payload: '林' });
     expect(readSessionCookie(sessionKey, sealed, 1000)).to.equal(null);
     expect(readSessionCookie(userSessionKey, sealed, 0)).to.equal(null);
     expect(new AdminToken('two').userSessionKey).not.to.deep.equal(userSessionKey);

@@ -1,4 +1,4 @@
-/** Schemas for the ids, months, reasons and other fields of payment requests. Other request bodies use them too. */
+/** Schemas for fields that many request bodies share, such as ids, months and reasons. */
 
 import { z } from 'zod';
 import { FIRST_BILL_MONTH, isMonth } from '../domain/month.ts';
@@ -6,6 +6,7 @@ import { isId } from './list-parameters.ts';
 import { IS_BLANK, MUST_BE_ID, MUST_BE_MONTH, message } from './schema-texts.ts';
 
 const MONTHS_MAX = 240;
+export const USER_ID_LENGTH_MAX = 64;
 
 export const id = z.string().refine((text) => isId(text) && BigInt(text) > 0n, MUST_BE_ID);
 
@@ -15,9 +16,10 @@ export const months = z
   .max(MONTHS_MAX)
   .transform((given) => [...new Set(given)].sort());
 
-export const userId = z.string().trim().min(1, IS_BLANK).max(64);
+/** The name of the person who is responsible for a payment order or a selection session. */
+export const userId = z.string().trim().min(1, IS_BLANK).max(USER_ID_LENGTH_MAX);
 export const reason = z.string().trim().min(1, IS_BLANK).max(255);
-/** The id of an audit result or payment result. No two results may have the same id. */
+/** The sender gives each audit result or payment result such an id, so that a repeated result is recorded only once. */
 export const eventId = z.string().regex(
   /^[\x21-\x7e]{1,64}$/,
   message({
