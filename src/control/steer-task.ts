@@ -59,10 +59,8 @@ async function reply(
   const task = await findTaskByCode(engine.store, taskCode);
   if (task === null) throw noSuchTask(taskCode);
   const isStopPending = outcome.kind === 'requested';
-  response
-    .status(isStopPending ? 202 : 200)
-    .json({
-      outcome: isStopPending ? 'STOP_REQUESTED' : outcomeIfDone,
-      task: taskView(task, setLanguage(response)),
-    });
+  response.status(isStopPending ? 202 : 200).json({
+    outcome: isStopPending ? 'STOP_REQUESTED' : outcomeIfDone,
+    task: taskView(task, setLanguage(response)),
+  });
 }

@@ -67,6 +67,10 @@ describe('control: authentication', () => {
       });
     }
 
+    it('the scheme may be written in small letters, and be followed by several spaces', async () => {
+      expect((await pauseAs({ authorization: `bearer  ${ADMIN_TOKEN}` })).status).to.equal(200);
+    });
+
     it('requests without credentials are refused, for reading, for changes and for unknown routes', async () => {
       isProblem(await pauseAs({}), 401, 'UNAUTHENTICATED');
       isProblem(await plane.askBare('/admin/api/v1/tasks'), 401, 'UNAUTHENTICATED');
@@ -104,6 +108,7 @@ describe('control: authentication', () => {
         const answer = await closed.askBare(path, { method: path === PAUSE ? 'POST' : 'GET', headers });
         isProblem(answer, 403, 'CONTROL_PLANE_CLOSED');
         expect(answer.body.detail).to.contain('ROOFTALLY_ADMIN_TOKEN');
+        expect(answer.body.variable).to.equal('ROOFTALLY_ADMIN_TOKEN');
       }
     }
     await closed.close();
@@ -217,6 +222,78 @@ describe('control: authentication', () => {
       const answer = await plane.askBare('/admin/login', { headers: { cookie } });
       expect(answer.status).to.equal(303);
       expect(answer.headers.get('location')).to.equal('/console');
+    });
+
+    it('a name beside the token is optional, and an invalid one is left out of the audit', async () => {
+      const longest = 'a'.repeat(40);
+      for (const name of [{}, { name: '<b>' }, { name: `${longest}a` }, { name: longest }])
+        await signIn({ token: ` ${ADMIN_TOKEN} `, ...name });
+      const entry = {
+        action: 'SIGN_IN',
+        target: 'console',
+        before: null,
+        after: { hours: 12 },
+        reason: null,
+      };
+      expect(await listAudit(testStore.store)).to.deep.equal(
+        ['console', 'console', 'console', `console:${longest}`].map((actor) => ({ ...entry, actor })),
+      );
+    });
+
+    it('a form may have 4 KiB', async () => {
+      const statusOf = async (bytes: number) =>
+        (await signIn({ token: 'a'.repeat(bytes - 'token='.length) })).status;
+      expect([await statusOf(4096), await statusOf(4097)]).to.deep.equal([401, 413]);
+    });
+
+    it('the sign-in page is not cached, loads nothing from other sites, and marks its field only after a fault', async () => {
+      const { headers, text } = await plane.askBare('/admin/login');
+      expect(headers.get('cache-control')).to.equal('no-store');
+      expect(headers.get('content-security-policy')!.split('; ')).to.have.members([
+        "default-src 'none'",
+        "style-src 'unsafe-inline'",
+        "img-src 'self' data:",
+        "form-action 'self'",
+        "frame-ancestors 'none'",
+        "base-uri 'none'",
+      ]);
+      expect(text).to.contain('12 hours, or until the first user').and.to.contain('<title>Sign in ·');
+      expect(text).not.to.match(/aria-invalid|role="alert"/);
+      const refused = await signIn({}, { 'sec-fetch-site': 'cross-site' });
+      expect(refused.text).to.contain('aria-invalid="true"').and.to.contain('a page of another site');
+    });
+
+    it('the sign-out page shows the name as text, in the language of the browser', async () => {
+      const headers = { cookie: sealed(`<<&>"'`, Date.now() + HOUR_MS), 'accept-language': 'zh' };
+      const { status, text } = await plane.askBare('/admin/logout', { headers });
+      expect(status).to.equal(200);
+      for (const part of [
+        '<html lang="zh">',
+        '当前登录： <strong>console:&lt;&lt;&amp;&gt;&quot;&#39;</strong>',
+        '<form method="post" action="/admin/logout"><button>退出<',
+      ])
+        expect(text).to.contain(part);
+    });
+
+    it('without a session, signing out leads to the sign-in page, unless another site asks for it', async () => {
+      for (const method of ['GET', 'POST']) {
+        const { status, headers } = await plane.askBare('/admin/logout', { method });
+        expect([status, headers.get('location')]).to.deep.equal([303, '/admin/login']);
+      }
+      const foreign = { method: 'POST', headers: { 'sec-fetch-site': 'cross-site' } };
+      isProblem(await plane.askBare('/admin/logout', foreign), 403, 'FOREIGN_ORIGIN');
+    });
+
+    it('over plain HTTP the cookie is not marked as secure, and reading needs no proof of origin', async () => {
+      const answer = await signIn({ token: ADMIN_TOKEN });
+      expect(answer.headers.get('set-cookie')).to.contain('; Path=/;').and.not.to.contain('; Secure');
+      for (const method of ['HEAD', 'OPTIONS']) {
+        const { status } = await fetch(`${plane.url}/admin/openapi.json`, {
+          method,
+          headers: { cookie: cookieOf(answer) },
+        });
+        expect(status, method).to.equal(200);
+      }
     });
 
     it('USR-10 signing out ends the session', async () => {

@@ -127,6 +127,12 @@ describe('control: exports', () => {
     expect(text).to.contain(',审核: 审核中,审核: 审核通过; 不合格账单: 1,');
   });
 
+  it('CON-3 an XLSX file has its content type, and the filtered month in its name', async () => {
+    const { headers } = await plane.ask('GET', '/pushes?month=2020-01&format=xlsx');
+    expect(headers.get('content-type')).to.contain('spreadsheetml.sheet');
+    expect(headers.get('content-disposition')).to.contain('pushes-2020-01.xlsx');
+  });
+
   it('CON-3 invalid requests are refused as usual, and a file contains the whole list', async () => {
     for (const query of ['format=pdf', 'format=csv&cursor=1', 'format=csv&status=x', 'lang=fr'])
       expect((await download(`/differences?${query}`)).status, query).to.equal(400);
@@ -197,8 +203,10 @@ describe('control: exports', () => {
       route({ query: { format: 'csv', lang: 'en' } } as never, response as never, () => {});
     const ends = Array.from({ length: 5 }, () => begin().catch((error) => error.code ?? error.message));
     await setImmediate();
+    const refused = await plane.ask('GET', '/notes?format=csv');
     for (const { reject } of reads) reject(new Error('away'));
     expect(await Promise.all(ends)).to.deep.equal(['away', 'away', 'away', 'away', 'TOO_MANY_EXPORTS']);
+    expect([refused.status, refused.headers.get('retry-after')]).to.deep.equal([503, '10']);
     const next = await download('/differences?billYearMonth=2020-01&format=csv');
     expect(next.headers.get('content-disposition')).to.contain('differences-2020-01.csv');
     await next.text();

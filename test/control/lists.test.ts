@@ -1,9 +1,33 @@
 import { expect } from 'chai';
+import type { RequestHandler } from 'express';
 import { Redis } from 'ioredis';
+import { listAnyPushesRoute } from '../../src/control/list-any-pushes.ts';
+import { listCredentials } from '../../src/control/list-credentials.ts';
+import {
+  listAccountsRoute,
+  listDifferencesRoute,
+  listLocksRoute,
+  listPartnerBillsRoute,
+  listPlatformBillsRoute,
+  listSnapshotsRoute,
+} from '../../src/control/list-ledger.ts';
+import { listLockReleasesRoute } from '../../src/control/list-lock-releases.ts';
+import { listMissingStationsRoute } from '../../src/control/list-missing-stations.ts';
+import { listTasksRoute } from '../../src/control/list-tasks.ts';
+import { searchRoute } from '../../src/control/search.ts';
+import {
+  listCandidatesRoute,
+  listChosenRoute,
+  showCandidateTotals,
+} from '../../src/control/session-bills.ts';
+import { listPushRowsRoute, showPush } from '../../src/control/show-push.ts';
+import { liveLockKey } from '../../src/domain/payment-submit.ts';
 import { Place } from '../../src/domain/place.ts';
 import { acquireLeases } from '../../src/leases/lease.ts';
+import type { Sql } from '../../src/store/sql.ts';
 import { lockGuards, partnerStationGuard, platformStationGuard } from '../../src/store/tasks/guards.ts';
 import { requireRedisUrl } from '../support/bull.ts';
+import { callRoute } from '../support/call-route.ts';
 import { type ControlPlane, startControlPlane } from '../support/control-plane.ts';
 import type { TestStore } from '../support/database.ts';
 import { makeEngine, makeSlots, openToyStore } from '../support/engine.ts';
@@ -17,6 +41,7 @@ import {
   makeSnapshot,
   releaseBillLock,
 } from '../support/factory.ts';
+import { EARLIER, expectCases, LATER, type Rows } from '../support/row-cases.ts';
 import {
   Audits,
   Differences,
@@ -211,6 +236,18 @@ describe('control: lists', () => {
     await isMalformed('/accounts?platformStationId=55');
   });
 
+  it('CON-2 a partner’s pages are full and complete across years without bills, also for one station', async () => {
+    const ids: string[] = [];
+    for (const share_month of ['2020-01', '2023-01', '2023-02', '2024-01']) {
+      ids.unshift(await makeDifference({ share_month, station_id: 1 }));
+      await makeDifference({ share_month, station_id: 1, partner_org_id: '8' });
+    }
+    for (const path of ['/differences?partnerOrgId=7', '/differences?partnerOrgId=7&platformStationId=1']) {
+      expect(await idsOf(path)).to.deep.equal(ids);
+      expect((await walk(path, 2)).map(({ id }) => id)).to.deep.equal(ids);
+    }
+  });
+
   it('CON-2 /snapshots can be filtered by payment status', async () => {
     const payable = await makeAnySnapshot({ payment_status: 'PAYABLE', current_payable: '12.30' });
     await makeAnySnapshot({});
@@ -359,6 +396,254 @@ describe('control: lists', () => {
     expect(await listed('target=9003&subjectKind=ORDER')).to.have.deep.members([...own]);
     expect(await listed('target=9003&subjectKind=SESSION')).to.deep.equal([others[0]]);
     expect((await plane.ask('GET', '/operations?subjectKind=ORDER')).status).to.equal(400);
+  });
+
+  it('an unknown or malformed id is answered with 404 and the code of its subject', async () => {
+    for (const [path, code] of [
+      ['/stations/{id}/months', 'NO_SUCH_STATION'],
+      ['/station-selections/{id}', 'NO_SUCH_SELECTION'],
+      ['/pushes/{id}/bills', 'NO_SUCH_PUSH'],
+      ['/partners/{id}', 'NO_SUCH_PARTNER'],
+      ['/payment-sessions/{id}/candidates', 'NO_SUCH_SESSION'],
+    ] as const)
+      for (const id of ['999', 'x'.repeat(41)]) {
+        const { body } = await plane.ask('GET', path.replace('{id}', id));
+        expect(body, path).to.include({ status: 404, code });
+        expect(body.detail).to.contain(id.slice(0, 40)).and.not.to.contain('x'.repeat(41));
+      }
+    for (const query of ['to=2026-13', 'including=2026', 'limit=1'])
+      await isMalformed(`/stations/1/months?${query}`);
+  });
+
+  it('a selection may have 10,000 station numbers', async () => {
+    const select = (length: number) =>
+      plane.ask('POST', '/station-selections', { text: Array.from({ length }, (_, at) => at).join(' ') });
+    expect((await select(10_000)).status).to.equal(201);
+    expect((await select(10_001)).body).to.include({ status: 422, code: 'TOO_MANY_NUMBERS' });
+  });
+
+  describe('the fields that a route derives from stored rows', () => {
+    const day = (number: number) => `2020-01-0${number}T00:00:00.000Z`;
+    const storedTimes = { create_time: EARLIER, update_time: LATER };
+    const times = { createTime: day(1), updateTime: day(2) };
+    const params = { id: '1', partnerOrgId: '1', pushId: '1' };
+    const station = { partner: {}, station: {}, mapping: { id: 4 }, account: {} };
+    const names = {
+      partnerName: 'Sun',
+      stationId: '4',
+      partnerStationNo: 'S1',
+      householdName: 'Wang',
+      platformStationNo: 'P1',
+      platformStationName: 'Roof',
+    };
+    const session = { months: '["2026-10"]' };
+    const locked = { order: {}, lock: { lock_key: liveLockKey('1', '2026-10') } };
+    const refused = {
+      push: {},
+      sent: {
+        accepted: 0,
+        refusal_reason: 'INVALID_FIELD',
+        message: 'rent is wrong',
+        message_zh: 'rent 有误',
+      },
+      place: { place: Place.INVALID, reason: 'INVALID_FIELD' },
+    };
+    /** The expected fields are those of the list's first item. A dot leads to a nested field. */
+    const cases: [
+      subject: string,
+      route: (db: Sql) => RequestHandler<never>,
+      rows: Rows,
+      expected: Item,
+      query?: Record<string, string>,
+    ][] = [
+      [
+        'a difference',
+        listDifferencesRoute,
+        { difference: storedTimes },
+        { ...times, bothSidesReady: false },
+      ],
+      ['an account', listAccountsRoute, { account: storedTimes }, times],
+      [
+        'a partner’s bill',
+        listPartnerBillsRoute,
+        { bill: { ...storedTimes, last_push_time: '2020-01-03' } },
+        { ...times, lastPushTime: day(3) },
+      ],
+      [
+        'our bill',
+        listPlatformBillsRoute,
+        { ownAccount: {}, ownBill: storedTimes },
+        { ...times, deleted: false },
+      ],
+      [
+        'our deleted bill',
+        listPlatformBillsRoute,
+        { ownAccount: {}, ownBill: { del_flag: 1 } },
+        { deleted: true },
+        { deleted: 'all' },
+      ],
+      [
+        'a snapshot',
+        listSnapshotsRoute,
+        { snapshot: { ...storedTimes, snapshot_time: '2020-01-03' } },
+        { ...times, snapshotTime: day(3) },
+      ],
+      [
+        'a lock',
+        listLocksRoute,
+        { lock: { create_time: EARLIER, release_time: LATER } },
+        { createTime: day(1), releaseTime: day(2) },
+      ],
+      [
+        'a release',
+        listLockReleasesRoute,
+        { lock: { lock_status: 'RELEASED', release_reason: 'ORDER_VOID', release_time: LATER } },
+        { releaseTime: day(2) },
+        { orderBillId: '1' },
+      ],
+      ['a push', listAnyPushesRoute, { push: {} }, { acceptedAt: day(1), expiresAt: day(2) }],
+      [
+        'a key',
+        listCredentials,
+        { key: { create_time: EARLIER, revoked_at: LATER } },
+        { label: 'test', live: false, createTime: day(1), revokedAt: day(2) },
+      ],
+      [
+        'a task',
+        listTasksRoute,
+        { task: { business_key: 'K1' } },
+        { partnerName: 'Sun' },
+        { type: 'TEST', code: 'T1', businessKey: 'K1' },
+      ],
+      [
+        'a missing station',
+        listMissingStationsRoute,
+        refused,
+        { refusedPush: { pushId: '1', acceptedAt: day(1), reason: 'INVALID_FIELD', message: '“租金”有误' } },
+        { month: '2026-10', lang: 'zh' },
+      ],
+      [
+        'a refused row',
+        listPushRowsRoute,
+        { ...refused, ...locked },
+        { stationId: '4', message: '“租金”有误', 'remedy.actor': 'PARTNER', 'heldBy.orderNo': 'PO1' },
+        { lang: 'zh' },
+      ],
+      [
+        'a row without a platform station',
+        listPushRowsRoute,
+        { push: {}, sent: {}, place: { place: Place.STATION_FAILED, reason: 'NO_PLATFORM_STATION' } },
+        { 'remedy.code': 'COMPLETE_MAPPING_AND_RETRY', heldBy: null },
+      ],
+      [
+        'a candidate',
+        listCandidatesRoute,
+        {
+          session,
+          snapshot: { id: 5, partner_bill_id: 6, partner_rent: 9, current_payable: 7, paid_amount: 2 },
+        },
+        { ...names, id: '5', partnerBillId: '6', rent: '9.00', currentPayable: '7.00', paidAmount: '2.00' },
+      ],
+      [
+        'a bill that was selected by a filter',
+        listChosenRoute,
+        { session, chosen: {} },
+        { ...names, named: false, reason: null },
+      ],
+      [
+        'a dropped bill',
+        listChosenRoute,
+        { session, ...locked, chosen: { named: 1, drop_reason: 'LOCKED_BY_ORDER:1' } },
+        { named: true, reason: 'LOCKED_BY_ORDER', 'heldBy.orderNo': 'PO1' },
+        { dropped: 'true' },
+      ],
+    ];
+    for (const [subject, route, rows, expected, query = {}] of cases)
+      it(`${subject} is listed with its own values`, () =>
+        expectCases(
+          testStore.store,
+          { ...station, ...rows },
+          async (db) => {
+            const page = await callRoute(route(db), { params, query });
+            expect(page.items[0]).to.deep.nested.include(expected);
+            return page.items.length;
+          },
+          [[{}, 1]],
+        ));
+
+    it('a push needs attention for its refused and failed rows together', () =>
+      expectCases(
+        testStore.store,
+        { partner: {}, push: {} },
+        async (db) => {
+          const { attention, idempotencyKey } = await callRoute(showPush(db), { params });
+          return { ...attention, idempotencyKey };
+        },
+        [
+          [
+            {
+              place: [Place.INVALID, Place.INVALID, Place.DIFF_FAILED, Place.CURRENT].map((place, at) => ({
+                place,
+                row_no: at + 1,
+                rent: 2 ** at,
+              })),
+            },
+            { rows: 3, amount: '7.00', idempotencyKey: 'a' },
+          ],
+        ],
+      ));
+
+    it('the most frequent reason against candidates comes first, and no count is negative', () => {
+      const snapshotsOf = (...verdicts: string[]) => ({
+        snapshot: verdicts.map((verdict, at) => ({
+          id: at + 1,
+          platform_station_id: at + 1,
+          partner_query_status: verdict,
+        })),
+      });
+      return expectCases(
+        testStore.store,
+        { partner: {}, session },
+        async (db) => {
+          const { notSelectable, unfinishedBills } = await callRoute(showCandidateTotals(db), { params });
+          return [notSelectable[0].reason, unfinishedBills];
+        },
+        [
+          [snapshotsOf('NOT_VERIFIED', 'UNQUALIFIED', 'UNQUALIFIED'), ['UNQUALIFIED', 0]],
+          [snapshotsOf('UNQUALIFIED', 'NOT_VERIFIED', 'NOT_VERIFIED'), ['NOT_VERIFIED', 0]],
+        ],
+      );
+    });
+
+    it('a search shows at most five partners, and a push with its accepted bills', () => {
+      const push = {
+        pushId: '9',
+        partnerOrgId: '1',
+        partnerName: 'Sun',
+        traceId: 'trace',
+        acceptedAt: day(1),
+        state: 'IN_PROGRESS',
+        accepted: { bills: 2, amount: '3.00' },
+      };
+      const partner = [1, 2, 3, 4, 5, 6].map((id) => ({ partner_org_id: id, org_code: `ORG${id}` }));
+      return expectCases(
+        testStore.store,
+        {
+          partner: {},
+          push: { push_id: 9, accepted_count: 2, accepted_amount: 3 },
+          open: { push_id: 9 },
+          place: { push_id: 9 },
+        },
+        async (db) => {
+          const { partners, pushes } = await callRoute(searchRoute(db), { body: { text: 'Sun 9' } });
+          return [partners.length, ...pushes];
+        },
+        [
+          [{ partner }, [5, { ...push, isStale: false }]],
+          [{ place: { place: Place.STALE } }, [1, { ...push, isStale: true }]],
+        ],
+      );
+    });
   });
 
   it('ENG-5 CON-4 /slots shows which worker holds which slot, in pages, sorted by key', async () => {

@@ -4,6 +4,7 @@
 
 import { expect } from 'chai';
 import { mappingImportActor } from '../../actors/mapping-import.ts';
+import { headingOf } from '../../src/control/export/headings.ts';
 import { readTableFile } from '../../src/control/read-table-file.ts';
 import { mappingImportTaskCode, stateOfImport } from '../../src/domain/mapping-import.ts';
 import { Place } from '../../src/domain/place.ts';
@@ -18,10 +19,17 @@ import { takeTurn } from '../../src/tasks/take-turn.ts';
 import { type ControlPlane, listAudit, startControlPlane } from '../support/control-plane.ts';
 import type { TestStore } from '../support/database.ts';
 import { makeEngine, openToyStore, type TestEngine } from '../support/engine.ts';
-import { insertRows, makeMapping, makePartner, makePropStation } from '../support/factory.ts';
+import {
+  changeRow,
+  insertNumberedRow,
+  insertRows,
+  makeMapping,
+  makePartner,
+  makePropStation,
+} from '../support/factory.ts';
 import { sizeOf } from '../support/full-run.ts';
 import { expectCases } from '../support/row-cases.ts';
-import { Audits, Mappings, PropStations } from '../support/tables.ts';
+import { Audits, MappingImports, Mappings, PropStations } from '../support/tables.ts';
 import { getTask, removeTasks } from '../support/tasks.ts';
 
 const HEADINGS = '合作方电站编码,合作方电站编号,我方电站编码,项目公司,项目公司编号,生效月份,失效月份';
@@ -113,6 +121,87 @@ describe('control: imports of station mappings', () => {
     for (const row of rows.slice(2)) expect(row.message, row.code).to.match(/\w/);
     expect(await mappings()).to.deep.equal(before);
     expect(await listAudit(store)).to.deep.equal([]);
+  });
+
+  it('CON-42 a receipt names the wrong columns by their headings, in the requested language', async () => {
+    const { body } = await check([
+      'A,,,Sunny project,77,,',
+      'B,SID,,Sunny project,x,2026-01,',
+      `${'C'.repeat(65)},SID,,,,,`,
+      ',SID,,,,,',
+    ]);
+    const rows = await rowsOf(body.id);
+    expect(await outcomesOf(body.id)).to.deep.equal(['FIELDS_MISSING', ...Array(3).fill('INVALID_FIELD')]);
+    expect(rows[2].partnerStationNo).to.equal('C'.repeat(64));
+    expect(rows[3].message).to.equal('Partner’s station number must not be empty.');
+    for (const [language, fault] of [
+      ['en', 'must be a positive'],
+      ['zh', '正整数'],
+    ] as const) {
+      const [missing, invalid] = (
+        await plane.ask('GET', `/station-mapping-imports/${body.id}/rows?lang=${language}`)
+      ).body.items;
+      expect(missing.message)
+        .to.contain(headingOf('partnerStationId', language))
+        .and.to.contain(headingOf('activeFromMonth', language));
+      expect(invalid.message).to.contain(headingOf('projectCompanyId', language)).and.to.contain(fault);
+    }
+  });
+
+  it('CON-42 a row may name its partner by code, write months as a spreadsheet does, and allow an overlap', async () => {
+    const { store } = testStore;
+    const { platformStationId } = await makeMapping(store, (await makePartner(store)).partnerOrgId);
+    const { orgCode } = (await plane.ask('GET', `/partners/${partnerOrgId}`)).body;
+    const { body } = await check(
+      [`A,SID,P${platformStationId},Sunny project,77,2026/1,2026/3,${orgCode},${'r'.repeat(256)},red`],
+      `${HEADINGS},partnerName,overlapReason,Colour`,
+    );
+    expect(body).to.deep.include({ ignoredHeadings: ['Colour'], createdBy: 'admin-token', startTime: null });
+    await changeRow(store, MappingImports, { id: body.id }, { create_time: '2036-01-01' });
+    const done = await carryOut(body.id);
+    expect(done.createTime).to.equal('2036-01-01T00:00:00.000Z');
+    expect(done.startTime).to.be.a('string').and.not.to.equal(done.createTime);
+    expect((await rowsOf(body.id))[0]).to.include({ outcome: 'CREATED', isDone: true });
+    expect((await mappings())[0]).to.include({
+      activeFromMonth: '2026-01',
+      activeToMonth: '2026-03',
+      overlapReason: 'r'.repeat(255),
+    });
+  });
+
+  it('CON-42 a company is found by its name and our station by its number, but only if there is exactly one', async () => {
+    const { store } = testStore;
+    for (const [project_company_id, project_company_name] of [
+      [501, 'Single'],
+      [502, 'Twin'],
+      [503, 'Twin'],
+    ] as const)
+      await makeMapping(store, partnerOrgId, { project_company_id, project_company_name });
+    for (const station_no of ['TWIN', 'TWIN']) await makePropStation(store, { station_no });
+    const { body } = await check([
+      'A,SID-A,,Single,,2026-01,',
+      'B,SID-B,,Twin,,2026-01,',
+      'C,SID-C,TWIN,Single,,2026-01,',
+    ]);
+    expect(await outcomesOf(body.id)).to.deep.equal(['CREATED', 'FIELDS_MISSING', 'STATION_NOT_UNIQUE']);
+    expect((await rowsOf(body.id))[0].changes.projectCompanyId).to.deep.equal([null, '501']);
+  });
+
+  it('an upload needs a partner that exists, and removes old imports', async () => {
+    const unknown = await plane.ask('POST', '/partners/999/station-mappings/imports', 'partnerStationNo\nA');
+    expect(unknown.body.code).to.equal('NO_SUCH_PARTNER');
+    const old = await insertNumberedRow(testStore.store, MappingImports, {
+      partner_org_id: partnerOrgId,
+      is_complete: 1,
+      ignored_headings: '[]',
+      created_by: 'Li',
+      create_time: '2020-01-01',
+    });
+    await check(['A,,,,,,']);
+    expect((await plane.ask('GET', `/station-mapping-imports/${old}`)).body).to.include({
+      status: 404,
+      code: 'NO_SUCH_IMPORT',
+    });
   });
 
   it('CON-42 a row that names another partner is refused', async () => {

@@ -1,8 +1,11 @@
 import { expect } from 'chai';
+import { showStationMonths } from '../../src/control/station-months.ts';
+import { showToday } from '../../src/control/today.ts';
 import { Place } from '../../src/domain/place.ts';
 import { searchTerms } from '../../src/domain/search-terms.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { readMonth } from '../../src/monitoring/figures.ts';
+import { beginInspection, saveInspectionResults } from '../../src/store/invariants/inspections.ts';
 import { findLatestBillMonth } from '../../src/store/lists/default-month.ts';
 import { listMissingStations } from '../../src/store/lists/missing-stations.ts';
 import { listPartners } from '../../src/store/lists/partners.ts';
@@ -10,12 +13,13 @@ import { searchStations } from '../../src/store/lists/search.ts';
 import { readStationMonths, type ShownStation } from '../../src/store/lists/station-months.ts';
 import { readLockedOrFailed, readUnfinishedBills } from '../../src/store/lists/today.ts';
 import type { Sql } from '../../src/store/sql.ts';
+import { callRoute } from '../support/call-route.ts';
 import { withProcessClock } from '../support/clock.ts';
 import { type ControlPlane, expectSameInPages, startControlPlane } from '../support/control-plane.ts';
 import { openTestStore, type TestStore, withRollback } from '../support/database.ts';
 import { makeEngine, makeTask } from '../support/engine.ts';
 import { changeRow, insertRow, type MadeMapping, makeMapping, makePropStations } from '../support/factory.ts';
-import { expectCases, expectFound, LATER, OTHER, type RowCase } from '../support/row-cases.ts';
+import { EARLIER, expectCases, expectFound, LATER, OTHER, type RowCase } from '../support/row-cases.ts';
 import { acceptPush, bill } from '../support/stages.ts';
 import {
   Mappings,
@@ -27,6 +31,7 @@ import {
   PushedRows,
   Pushes,
   Sessions,
+  StageControls,
 } from '../support/tables.ts';
 import { expectTrueNumbers } from '../support/today.ts';
 import { APRIL, JUNE, MAY, makeRefusedPush, makeVariedMonth } from '../support/varied-month.ts';
@@ -395,6 +400,225 @@ describe('control: a month with bills in every state', () => {
         ids,
       );
     }
+  });
+
+  describe('each field of a station’s month and of the overview', () => {
+    const OCTOBER = '2026-10';
+    const station = { partner: {}, mapping: {}, account: {} };
+    const day = (number: number) => `2020-01-0${number}T00:00:00.000Z`;
+    const readMonths = (db: Sql, to = OCTOBER) =>
+      callRoute(showStationMonths(db), { params: { stationId: '1' }, query: { to }, language: 'zh' });
+    const pauseComparison = async (db: Sql) => {
+      await insertRow(db, StageControls, { stage: 'bill-station', paused: 0, updated_by: 'Wu' });
+      await insertRow(db, StageControls, {
+        stage: 'income-diff',
+        paused: 1,
+        updated_by: 'Lin',
+        paused_by: 'Lin',
+        paused_since: EARLIER,
+      });
+    };
+
+    it('CON-1 a month shows each of its records, and the month before shows none of them', () => {
+      const order = { paymentOrderId: '1', orderNo: 'PO1' };
+      const october = {
+        month: OCTOBER,
+        expected: true,
+        pushes: [
+          {
+            pushId: '1',
+            rowNo: 1,
+            acceptedAt: day(1),
+            receipt: 'REFUSED',
+            rent: '10.00',
+            place: 'INVALID',
+            reason: 'INVALID_FIELD',
+            pointer: '/x',
+            message: '有误',
+            isCurrent: false,
+          },
+        ],
+        lock: {
+          ...order,
+          status: 'RESERVED',
+          orderBillId: '1',
+          sessionId: '1',
+          orderCreatorUserId: 'Lin',
+          since: day(3),
+        },
+        payments: [{ ...order, eventId: 'E1', amount: '3.00', paidTime: day(4) }],
+        failedPayments: [
+          { ...order, eventId: 'E1', orderBillId: '1', reason: 'closed', failedTime: day(1), isLast: false },
+        ],
+        partnerBill: {
+          id: '1',
+          settlementAmount: '60.00',
+          rent: '50.00',
+          preRent: '1.00',
+          freezeAmount: '2.00',
+          deductionAmount: '4.00',
+          pushId: '9',
+          acceptNo: '5',
+        },
+        platformBill: {
+          id: '6',
+          settlementAmount: null,
+          rent: '20.00',
+          preRent: null,
+          freezeAmount: null,
+          deductionAmount: null,
+        },
+        difference: { id: '7', status: 'MISMATCHED', diffRent: '30.00' },
+        verification: { status: 'UNQUALIFIED', reason: 'too high' },
+        payable: { status: 'PAYABLE', paidAmount: '3.00', currentPayable: '8.00' },
+        notes: [{ id: '8', text: 'note', author: 'Lin', createTime: day(5) }],
+        outcome: {
+          code: 'IN_PAYMENT',
+          actor: 'NOBODY',
+          parameters: { ...order, orderCreatorUserId: 'Lin', at: day(3), amount: '41.00' },
+        },
+      };
+      const september = {
+        ...Object.fromEntries(
+          Object.entries(october).map(([name, value]) => [name, Array.isArray(value) ? [] : null]),
+        ),
+        month: '2026-09',
+        expected: false,
+        outcome: { code: 'NOT_EXPECTED', actor: 'NOBODY', parameters: {} },
+      };
+      return expectCases(
+        test.store,
+        {
+          ...station,
+          mapping: { active_from_month: OCTOBER },
+          bill: {
+            settlement_amount: 60,
+            rent: 50,
+            pre_rent: 1,
+            freeze_amount: 2,
+            deduction_amount: 4,
+            push_id: 9,
+            partner_query_status: 'UNQUALIFIED',
+            unqualified_reason: 'too high',
+            payment_status: 'PAYABLE',
+            paid_amount: 3,
+            current_payable: 8,
+          },
+          ownAccount: {},
+          ownBill: { id: 6 },
+          difference: { id: 7, status: 'MISMATCHED', diff_rent: 30 },
+          push: {},
+          sent: { accepted: 0, pointer: '/x', message: 'wrong', message_zh: '有误' },
+          place: { place: Place.INVALID, reason: 'INVALID_FIELD' },
+          order: {},
+          lock: { create_time: '2020-01-03' },
+          payment: { paid_time: '2020-01-04', create_time: LATER },
+          failure: {},
+          note: { id: 8, create_time: '2020-01-05' },
+        },
+        async (db) => (await readMonths(db)).months.slice(0, 2),
+        [[{}, [october, september]]],
+      );
+    });
+
+    it('CON-1 the outcome knows pauses and incomplete mappings, and only the row of the stored bill is current', () =>
+      expectCases(
+        test.store,
+        { ...station, bill: {}, push: {}, sent: {}, place: {} },
+        async (db) => {
+          await pauseComparison(db);
+          const [{ outcome, pushes, verification }] = (await readMonths(db)).months;
+          expect(verification.status).to.equal('NOT_VERIFIED');
+          return [outcome.code, pushes[0].isCurrent, outcome.parameters.partnerName ?? null];
+        },
+        [
+          [{ bill: { push_row_no: 2 } }, ['WAITS_FOR_VERIFICATION', false, null]],
+          [{ mapping: { platform_station_id: null } }, ['MAPPING_INCOMPLETE', true, 'Sun']],
+          [{ place: { place: Place.STATION_PENDING } }, ['PROCESSING', true, null]],
+          [
+            { place: { place: Place.STATION_PENDING }, partner: { paused: 1 } },
+            ['PROCESSING_PAUSED', true, null],
+          ],
+          [{ place: { place: Place.DIFF_PENDING } }, ['PROCESSING_PAUSED', true, null]],
+        ],
+      ));
+
+    it('CON-1 without any bill, the months end with the current month of Shanghai, which is not due yet', () =>
+      expectCases(
+        test.store,
+        station,
+        async (db) => {
+          const { asOf, months } = await withProcessClock(Date.parse('2026-01-31T17:30Z') - Date.now(), () =>
+            callRoute(showStationMonths(db), { params: { stationId: '1' } }),
+          );
+          return [asOf.slice(0, 13), months[0].month, months[0].outcome.code, months[1].outcome.code];
+        },
+        [[{}, ['2026-01-31T17', '2026-02', 'NOT_DUE_YET', 'NOT_SENT']]],
+      ));
+
+    it('CON-6 CON-9 the overview shows pauses, bills under way, and the findings of all rules', () =>
+      expectCases(
+        test.store,
+        {
+          partner: { paused: 1 },
+          push: {},
+          pushMonth: {},
+          open: {},
+          sent: {},
+          place: { place: Place.DIFF_PENDING },
+        },
+        async (db) => {
+          await pauseComparison(db);
+          const result = { outcome: 'FINDINGS', findings: [], tookMs: 1, error: null } as const;
+          await saveInspectionResults(db, await beginInspection(db, 'HAND', 'EVERYTHING'), [
+            { ...result, code: 'A', findingCount: 2 },
+            { ...result, code: 'B', findingCount: 3 },
+          ]);
+          const { month, partners, pausedStages, attention } = await callRoute(showToday(db), {
+            query: { month: OCTOBER },
+          });
+          return {
+            month,
+            paused: partners[0].paused,
+            underWay: partners[0].underWay,
+            pausedStages,
+            attention,
+          };
+        },
+        [
+          [
+            {},
+            {
+              month: OCTOBER,
+              paused: true,
+              underWay: share(1, 10),
+              pausedStages: [{ stage: 'income-diff', updatedBy: 'Lin', since: day(1) }],
+              attention: [
+                {
+                  code: 'INSPECTION_FINDINGS',
+                  count: 5,
+                  amount: null,
+                  link: { list: 'findings', filter: {} },
+                },
+              ],
+            },
+          ],
+        ],
+      ));
+
+    it('CON-9 each item that needs attention leads to a list with its month and its state', async () => {
+      const { attention } = await get(`/today?month=${MAY}`);
+      expect(attention.map((item: Item) => item.link)).to.deep.include.members([
+        { list: 'pushes', filter: { month: MAY, needsAttention: 'true' } },
+        { list: 'differences', filter: { billYearMonth: MAY, status: 'MISMATCHED' } },
+        { list: 'partner-bills', filter: { billYearMonth: MAY, lostVerification: 'PUSHED_AGAIN' } },
+      ]);
+    });
+
+    it('the overview and the missing stations show the latest past month with bills by default', async () => {
+      for (const path of ['/today', '/missing-stations'])
+        expect((await get(path)).month, path).to.equal(JUNE);
+    });
   });
 
   describe('each condition of the figures', () => {

@@ -9,6 +9,13 @@ describe('control: password hashes', () => {
     expect(await isPassword('caf\u00e9-123456', kept)).to.equal(false);
   });
 
+  it('each new hash has the full cost and its own salt of 16 bytes', async () => {
+    const [one, other] = await Promise.all([hashPassword('the same'), hashPassword('the same')]);
+    expect(one)
+      .to.match(/^scrypt:15:8:3:[\w-]{22}:[\w-]{43}$/)
+      .and.not.to.equal(other);
+  });
+
   it('a hash is checked with the cost that is stored with it', async () => {
     const salt = Buffer.from('an older salt');
     const hash = scryptSync('an old password', salt, 32, { N: 16, r: 2, p: 1 });

@@ -1,16 +1,17 @@
 /** The limits and forms of parameters, fields, headers and cookies in requests to the operators' API. */
 import { expect } from 'chai';
 import type { Request } from 'express';
-import type { z } from 'zod';
+import { z } from 'zod';
 import { AdminToken } from '../../src/control/admin-token.ts';
 import { billFilter, billPage } from '../../src/control/bill-filter.ts';
+import * as fields from '../../src/control/body-fields.ts';
 import { FILTERS } from '../../src/control/filters.ts';
 import { loginAddress, nextPage } from '../../src/control/next-page.ts';
 import { noteBody } from '../../src/control/notes.ts';
-import * as fields from '../../src/control/body-fields.ts';
 import { reasonForAudit } from '../../src/control/reason-body.ts';
 import { readPathId } from '../../src/control/refusals.ts';
 import { provenanceOf } from '../../src/control/same-origin.ts';
+import { faultsOf, IS_BLANK } from '../../src/control/schema-texts.ts';
 import { searchBody } from '../../src/control/search.ts';
 import { readSessionCookie, sealSession, sessionCookie } from '../../src/control/session.ts';
 import { stationSelectionBody } from '../../src/control/station-selections.ts';
@@ -38,6 +39,9 @@ describe('control: the parts of a request', () => {
       [['2010-01'], Array(240).fill('2026-10')],
       [[], ['2009-12'], ['2026-13'], Array(241).fill('2026-10')],
     ],
+    ['the month of a note', noteBody.options[0].shape.billYearMonth, ['2026-12'], ['2026-13']],
+    ['the smallest difference', FILTERS.differences.diffAtLeast, ['0', '0.50'], ['-1', '0.501', 'a']],
+    ['a flag', FILTERS.partners.paused, ['true', 'false'], ['1', 'TRUE']],
     ['a user id', fields.userId, ...upTo(64)],
     ['an event id', fields.eventId, ['!~', letters(64)], ['', 'a b', 'é', letters(65)]],
     ['the reason of a payment change', fields.reason, ...upTo(255)],
@@ -54,6 +58,20 @@ describe('control: the parts of a request', () => {
       );
     });
   }
+
+  it('each fault has its own Chinese text, whether it is ours, Zod’s or made for the value', () => {
+    const params = { en: 'repeats a', zh: '与 a 重复' };
+    const schema = z.object({
+      a: z.string().min(1, IS_BLANK),
+      b: z.string().max(7),
+      c: z.string().refine(() => false, { params }),
+    });
+    const value = { a: '', b: letters(8), c: '' };
+    const [ours, ofZod, made] = faultsOf(schema, value, schema.safeParse(value).error!);
+    expect(ours).to.deep.equal({ path: ['a'], text: { en: 'must not be blank', zh: '不能为空' } });
+    expect(ofZod!.text.zh).to.match(/\p{Script=Han}.*7/u);
+    expect(made).to.deep.equal({ path: ['c'], text: params });
+  });
 
   it('months, times and ids are normalised', () => {
     expect(fields.months.parse(['2026-10', '2026-09', '2026-10'])).to.deep.equal(['2026-09', '2026-10']);

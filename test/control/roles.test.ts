@@ -2,8 +2,11 @@
 import { createBullBoard } from '@bull-board/api';
 import { ExpressAdapter } from '@bull-board/express';
 import { expect } from 'chai';
+import type { RequestHandler } from 'express';
 import { Redis } from 'ioredis';
+import { byRoute } from '../../src/control/by-route.ts';
 import { rolesOfRoutes } from '../../src/control/openapi.ts';
+import { requireRoleOfRoute } from '../../src/control/require-role.ts';
 import { createControlRouter } from '../../src/control/router.ts';
 import { USER_ROLES, type UserRole } from '../../src/domain/user-role.ts';
 import { ADMIN_TOKEN, type ControlPlane, listAudit, startControlPlane } from '../support/control-plane.ts';
@@ -73,10 +76,59 @@ describe('control: roles', () => {
         const answer = await plane.askBare(path, { method, headers, ...body });
         const isAllowed = needed === 'viewer' || needed === role;
         if (isAllowed) expect(answer.body?.code, `${role}: ${route}`).not.to.equal('ROLE_MISSING');
-        else expect(answer.body, `${role}: ${route}`).to.include({ code: 'ROLE_MISSING', role: needed });
+        else
+          expect(answer.body, `${role}: ${route}`).to.include({
+            status: 403,
+            code: 'ROLE_MISSING',
+            role: needed,
+          });
       }
     }
     expect(await listAudit(testStore.store)).to.deep.equal([]);
+  });
+
+  it('USR-4 an admin cannot pause or resume a partner by changing its terms', async () => {
+    const headers = signedInAs(ADMIN_TOKEN, ids.get('admin')!);
+    const change = async (body: object) => (await plane.ask('PUT', '/partners/99', body, { headers })).body;
+    for (const paused of [true, false])
+      expect(await change({ paused, reason: 'agreed' })).to.include({
+        code: 'ROLE_MISSING',
+        role: 'operator',
+      });
+    expect((await change({ tolerance: '1' })).code).to.equal('NO_SUCH_PARTNER');
+  });
+
+  it('USR-4 the role is checked before the body is read, and is named in both languages', async () => {
+    for (const [path, names] of [
+      ['/notes', { en: '"clerk"', zh: '“财务”' }],
+      ['/tasks/run/', { en: '"operator"', zh: '“运维”' }],
+      ['/users', { en: '"admin"', zh: '“管理员”' }],
+    ] as const)
+      for (const [language, name] of Object.entries(names)) {
+        const headers = { ...signedInAs(ADMIN_TOKEN, ids.get('viewer')!), 'accept-language': language };
+        expect((await plane.ask('POST', path, '{', { headers })).body.detail).to.contain(name);
+      }
+  });
+
+  it('USR-4 only the check of the most exact route runs, and a route without a role cannot be used', async () => {
+    const pass = (middleware: RequestHandler, url: string) =>
+      new Promise((resolve) =>
+        middleware({ method: 'POST', url, path: url, originalUrl: url } as never, {} as never, resolve),
+      );
+    const ran: string[] = [];
+    const check =
+      (name: string): RequestHandler =>
+      (_request, _response, next) => {
+        ran.push(name);
+        next();
+      };
+    const checks = byRoute(
+      ['GET /a/b', 'POST /a/{id}', 'POST /a/b'].map((route) => [route, check(route)]),
+      check('other'),
+    );
+    for (const url of ['/a/b', '/a/B', '/c']) await pass(checks, url);
+    expect(ran).to.deep.equal(['POST /a/b', 'POST /a/{id}', 'other']);
+    expect(await pass(requireRoleOfRoute(new Map()), '/a')).to.include({ code: 'NO_SUCH_ROUTE' });
   });
 
   it('USR-4 CON-61 without the role operator, nothing can be changed in Bull Board, by any route', async () => {

@@ -65,6 +65,13 @@ describe('control: pausing stages', () => {
     const { body } = await plane.ask('GET', '/stages');
     const held = body.items.filter((stage: { paused: boolean }) => stage.paused);
     expect(held).to.have.length(1);
+    expect(body.items[0]).to.deep.equal({
+      stage: 'bill-station',
+      paused: false,
+      updatedBy: null,
+      updateTime: null,
+      pause: null,
+    });
     expect(held[0]).to.include({ stage: 'income-diff', updatedBy: 'admin-token' });
     expect(body.items.map((stage: { stage: string }) => stage.stage)).to.include.members([
       'bill-station',
@@ -87,6 +94,13 @@ describe('control: pausing stages', () => {
     expect(new Set(rows.map(({ actor, target }) => `${actor} ${target}`))).to.deep.equal(
       new Set(['admin-token bill-station']),
     );
+  });
+
+  it('ENG-14 a resumed stage is not listed as paused, and shows who has resumed it', async () => {
+    for (const action of ['pause', 'resume']) await plane.ask('POST', `/stages/bill-station/${action}`);
+    const [stage] = (await plane.ask('GET', '/stages')).body.items;
+    expect(stage).to.include({ paused: false, pause: null, updatedBy: 'admin-token' });
+    expect(stage.updateTime).to.be.a('string');
   });
 
   it('an unknown stage is refused', async () => {

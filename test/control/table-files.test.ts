@@ -257,6 +257,14 @@ describe('control: table files', () => {
     expect((await read('Order bill\n7\n')).rows).to.have.length(1);
   });
 
+  it('CON-21 a refusal names only the missing headings, and headings below the eleventh line are not found', async () => {
+    const columns = { ...COLUMNS, amount: { kind: 'amount', required: true } } as const;
+    const file = Buffer.from(`Amount\n${'Title\n'.repeat(10)}Order bill,Amount\n7,1\n`);
+    const refused = await readTableFile(file, { columns, rowsMax: 1 }).catch((error) => error);
+    expect(refused).to.include({ status: 422, code: 'HEADINGS_MISSING' });
+    expect(refused.detail.en).to.contain('missing: “Order bill”.');
+  });
+
   it('CON-21 ten lines may stand above the headings, and headings of older exports are recognised', async () => {
     const file = Buffer.from(`${'Title\n'.repeat(10)}＊合作方电站编码,我方 电站编码\na,b\n`);
     const columns = { partnerStationNo: { kind: 'text' }, platformStationNo: { kind: 'text' } } as const;

@@ -2,7 +2,7 @@ import { createHook } from 'node:async_hooks';
 import { expect } from 'chai';
 import { checkPassword } from '../../src/control/check-password.ts';
 import { hashPassword } from '../../src/control/password.ts';
-import { createUser } from '../../src/control/user-accounts.ts';
+import { changeUser, createUser, getUserId } from '../../src/control/user-accounts.ts';
 import { USER_ROLES } from '../../src/domain/user-role.ts';
 import { ConsoleUser } from '../../src/store/entities/user.ts';
 import { endSession, findSessionUser, insertSession } from '../../src/store/people/console-sessions.ts';
@@ -82,6 +82,9 @@ describe('control: users', () => {
       expect([answer.status, answer.headers.get('set-cookie')]).to.deep.equal([401, null]);
       expect(answer.text).to.equal(answers[0]!.text);
     }
+    expect(answers[0]!.text)
+      .to.contain('The user name or the password is wrong.')
+      .and.to.contain('12 hours. An admin');
   });
 
   it('USR-1 an unknown name costs one password hash, like a wrong password, so that the time does not show the difference', async () => {
@@ -240,6 +243,7 @@ describe('control: users', () => {
           const refused = await attempt({ name: ` ${name.toUpperCase()}`, password: PASSWORD }, at);
           expect([refused.status, refused.headers.get('set-cookie')]).to.deep.equal([429, null]);
           expect(Number(refused.headers.get('retry-after'))).to.be.within(1, 10);
+          expect(refused.text).to.contain('Too many wrong passwords');
         }
         await testStore.store.change(`UPDATE ${WrongPasswords} SET ${WrongPasswords.nextTime} = NOW(3)`);
         expect(await statusOf({ name, password: PASSWORD })).to.equal(name === 'Li' ? 303 : 401);
@@ -350,6 +354,58 @@ describe('control: users', () => {
       false,
     ]);
     await expectSameInPages(plane, '/users?');
+  });
+
+  it('USR-6 the first user must be an admin, and each refusal says what to do first', async () => {
+    const account = { name: ' Ｌi  Wei ', password: PASSWORD, reason: 'new colleague' };
+    expect((await plane.ask('POST', '/users', { ...account, roles: [] })).body.detail).to.contain(
+      'no admin yet',
+    );
+    const { id } = (await plane.ask('POST', '/users', { ...account, roles: ['admin'] })).body;
+    expect((await plane.ask('PUT', `/users/${id}`, { roles: [] })).body.detail).to.contain('the last admin');
+    expect((await listAudit(testStore.store)).at(-1)).to.include({
+      action: 'USER_CREATE',
+      target: 'Li Wei',
+      reason: 'new colleague',
+    });
+  });
+
+  it('USR-5 a user is found by any spelling of the name; unknown users and reserved names are refused', async () => {
+    const { store } = testStore;
+    const id = await addUser(store, 'Li', ['admin']);
+    expect(await getUserId(store, ' LI')).to.equal(id);
+    const audit = { actor: 'test', reason: null };
+    for (const [act, code] of [
+      [() => getUserId(store, 'Wu'), 'NO_SUCH_USER'],
+      [() => changeUser(store, '0', {}, audit), 'NO_SUCH_USER'],
+      [() => createUser(store, { name: 'system', password: PASSWORD, roles: [] }, audit), 'BAD_USER_NAME'],
+    ] as const)
+      expect(await act().catch((error) => error)).to.include({ code, retryable: false });
+    for (const { body } of [
+      await plane.ask('PUT', '/users/0', {}),
+      await plane.ask('POST', '/users/0/password', { password: PASSWORD }),
+    ])
+      expect(body).to.include({ status: 404, code: 'NO_SUCH_USER' });
+  });
+
+  it('USR-5 the list shows when a user was created, signed in and was disabled', async () => {
+    const id = await addUser(testStore.store, 'Li', []);
+    await changeRow(
+      testStore.store,
+      Users,
+      { id },
+      { create_time: '2020-01-01', last_sign_in_time: '2020-01-02', disabled_time: '2020-01-03' },
+    );
+    expect((await plane.ask('GET', '/users')).body.items).to.deep.equal([
+      {
+        id,
+        name: 'Li',
+        roles: ['viewer'],
+        createTime: '2020-01-01T00:00:00.000Z',
+        lastSignInTime: '2020-01-02T00:00:00.000Z',
+        disabledTime: '2020-01-03T00:00:00.000Z',
+      },
+    ]);
   });
 
   it('USR-3 USR-5 a change keeps the fields that it leaves out', async () => {
@@ -492,14 +548,14 @@ describe('control: users', () => {
 
     it('USR-5 USR-3 after changing the password, the person stays signed in here and is signed out everywhere else', async () => {
       const wrong = await ask('POST', '/me/password', { currentPassword: 'x', password: 'eight blue roofs' });
-      expect(wrong.body.code).to.equal('WRONG_PASSWORD');
+      expect(wrong.body).to.include({ status: 403, code: 'WRONG_PASSWORD' });
       const change = { currentPassword: PASSWORD, password: 'eight blue roofs' };
       const answer = await ask('POST', '/me/password', change);
       expect(answer.status).to.equal(200);
       expect((await me(browser)).status).to.equal(401);
       expect((await me(cookieOf(answer))).body.name).to.equal('Zhao');
       const { body } = await ask('POST', '/me/password', change, { authorization: `Bearer ${ADMIN_TOKEN}` });
-      expect(body.code).to.equal('NOT_A_USER');
+      expect(body).to.include({ status: 409, code: 'NOT_A_USER' });
     });
   });
 
@@ -548,7 +604,10 @@ describe('control: users', () => {
       ['POST', '/retention/pause', {}],
       ['PUT', '/partners/99', { paused: true }],
     ] as const)
-      expect((await plane.ask(method, path, body, { headers })).body.code, path).to.equal('REASON_REQUIRED');
+      expect((await plane.ask(method, path, body, { headers })).body, path).to.include({
+        status: 400,
+        code: 'REASON_REQUIRED',
+      });
   });
 
   describe('each condition of the statements on users', () => {

@@ -61,6 +61,49 @@ describe('control: views of a task', () => {
     expect(job({ partnerName: null, partnerOrgId: '0', pushId: '0' }).name).to.equal('TEST');
   });
 
+  it('the API shows each time and number of a task under its own name', () => {
+    const stored = {
+      id: '1',
+      businessKey: 'K',
+      requestGeneration: 4,
+      slotNo: 5,
+      slotFence: '6',
+      worker: 'w',
+      errorCode: 'CODE',
+    };
+    const iso = (seconds: number) => new Date(seconds * 1000).toISOString();
+    expect(taskView({ ...task, ...stored, manuallyDue: 0, busySince: second(5) }, 'en')).to.include({
+      ...stored,
+      taskCode: 'T1',
+      taskType: 'TEST',
+      partnerOrgId: '7',
+      pushId: '9',
+      finalResult: 'SPLIT',
+      errorMessage: 'text',
+      manuallyDue: false,
+      createTime: iso(1),
+      startedTime: iso(2),
+      finishedTime: iso(3),
+      updateTime: iso(4),
+      busySince: iso(5),
+      nextExecuteTime: iso(6),
+    });
+  });
+
+  it('a cancelled snapshot task can be resumed, and a task that cannot be cancelled says why', () => {
+    const cancelled: Task = {
+      ...task,
+      stage: 'bill-snapshot',
+      status: TaskStatus.CANCELLED,
+      errorCode: 'CANCELLED',
+    };
+    expect(taskView(cancelled, 'en')).to.include({ canResume: true, cannotCancel: null });
+    expect(
+      taskView({ ...cancelled, status: TaskStatus.SUCCESS, activation: Activation.STOPPED }, 'en').canResume,
+    ).to.equal(false);
+    expect(taskView({ ...task, stage: 'lock-release' }, 'zh').cannotCancel).to.match(/\p{Script=Han}/u);
+  });
+
   it('a pending or failed task can be resumed only if it was stopped', () => {
     for (const status of [TaskStatus.PENDING, TaskStatus.FAILED]) {
       expect(taskView({ ...task, status }, 'en')).to.include({

@@ -1,8 +1,10 @@
 import { expect } from 'chai';
+import { showWorkload } from '../../src/control/workload.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { countDueTasks, listLaneLoads } from '../../src/store/lists/workload.ts';
 import { countTaskStates, listTaskIdsInState, listTasksInState } from '../../src/store/tasks/task-states.ts';
 import { takeSlot } from '../../src/tasks/take-slot.ts';
+import { callRoute } from '../support/call-route.ts';
 import { type ControlPlane, startControlPlane } from '../support/control-plane.ts';
 import type { TestStore } from '../support/database.ts';
 import {
@@ -14,9 +16,9 @@ import {
   openToyStore,
   slotOf,
 } from '../support/engine.ts';
-import { changeRow, makePartner } from '../support/factory.ts';
+import { changeRow, insertRows, makePartner } from '../support/factory.ts';
 import { expectCases, OTHER, type RowCase } from '../support/row-cases.ts';
-import { Slots } from '../support/tables.ts';
+import { Slots, Tasks } from '../support/tables.ts';
 
 describe('control: current work', () => {
   let testStore: TestStore;
@@ -117,6 +119,30 @@ describe('control: current work', () => {
     expect(partners[0]).to.include({ partnerOrgId: '21', due: 2 });
     expect(partners[0].waitingS).to.be.within(2_100, 2_160);
   });
+
+  it('CON-62 counting a partner’s due tasks stops at 10,000, and the answer says so', () =>
+    expectCases(
+      testStore.store,
+      { slot: {}, task: {} },
+      async (db) => {
+        const task = {
+          partner_org_id: 1,
+          stage: 'bill-station',
+          task_type: 'TEST',
+          task_data: '{}',
+          max_retry_count: 1,
+          next_execute_time: '2020-01-01',
+        } as const;
+        await insertRows(
+          db,
+          Tasks,
+          Array.from({ length: 10_000 }, (_, at) => ({ ...task, task_code: `${at}`, business_key: `${at}` })),
+        );
+        const [{ due, dueIsMore }] = (await callRoute(showWorkload(db))).partners;
+        return [due, dueIsMore];
+      },
+      [[{}, [10_000, true]]],
+    ));
 
   it('CON-61 CON-62 the count, the pages and the tasks of each state agree, and leave out other stages', async () => {
     const { store } = testStore;

@@ -3,6 +3,7 @@
  * (INV-1).
  */
 import { expect } from 'chai';
+import { listFindingsRoute, showInspection, startInspection } from '../../src/control/inspections.ts';
 import { Place, type PlaceName, placesOf } from '../../src/domain/place.ts';
 import { snapshotTaskCode, stationTaskCode } from '../../src/domain/task-codes.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
@@ -30,6 +31,7 @@ import {
   findInspection,
   listLatestResults,
   removeOldInspections,
+  saveInspectionResults,
 } from '../../src/store/invariants/inspections.ts';
 import * as scanKeys from '../../src/store/invariants/scan-keys.ts';
 import {
@@ -45,6 +47,7 @@ import {
   platformStationGuard,
 } from '../../src/store/tasks/guards.ts';
 import type { Store } from '../../src/store/transaction.ts';
+import { callRoute } from '../support/call-route.ts';
 import {
   ADMIN_TOKEN,
   type Answer,
@@ -414,7 +417,7 @@ describe('inspection: a run', () => {
     const findingsOf = ({ body }: Answer): { targetId: string; rule: Record<string, string> }[] => body.items;
 
     it('INV-1 CON-4 an inspection on request returns a result for each rule and an overall result, and is audited', async () => {
-      expect(answer.status).to.equal(201);
+      expect([answer.status, answer.headers.get('preference-applied')]).to.deep.equal([201, null]);
       expect(answer.body).to.include({ trigger: 'HAND', verdict: 'NOT_VERIFIED' });
       expect(answer.body.results).to.have.length(rules.length);
       const found = answer.body.results.filter((result: { findingCount: number }) => result.findingCount > 0);
@@ -423,6 +426,7 @@ describe('inspection: a run', () => {
       ).to.deep.equal([['LOCK_WITHOUT_SUBMIT', 2]]);
       expect((await plane.ask('GET', `/inspections/${answer.body.runId}`)).body).to.deep.equal(answer.body);
       expect((await listAudit(store)).at(-1)).to.deep.include({
+        actor: 'admin-token',
         action: 'INSPECT',
         target: answer.body.runId,
         after: { clean: false, findings: 2 },
@@ -444,9 +448,97 @@ describe('inspection: a run', () => {
       expect((await plane.ask('GET', '/findings?rule=LOCK_WITHOUT_SUBMIT')).body.items).to.have.length(2);
       expect((await plane.ask('GET', '/findings?rule=NO_RULE')).status).to.equal(400);
       expect((await plane.ask('GET', '/findings?runId=999999')).status).to.equal(404);
-      expect((await plane.ask('GET', '/inspections/999999')).status).to.equal(404);
+      expect((await plane.ask('GET', '/inspections/999999')).body).to.include({
+        status: 404,
+        code: 'NO_SUCH_INSPECTION',
+      });
       expect((await plane.ask('GET', '/inspections/none')).status).to.equal(404);
     });
+  });
+
+  it('INV-1 a run is shown with its times and the texts of its rules; a broken rule is not verified', () =>
+    withRollback(store, async (tx) => {
+      const text = (name: string) => ({ en: 'English', zh: name });
+      const rule = {
+        code: 'KNOWN',
+        title: text('a'),
+        looksFor: text('b'),
+        why: text('c'),
+        whatToDo: text('d'),
+      };
+      const inspector = {
+        rules: [rule, { ...rule, code: 'ADDED_LATER' }],
+        inspectByHand: () => Promise.reject(),
+      };
+      const readFindings = (query = {}) =>
+        callRoute(listFindingsRoute(tx, inspector), { query, language: 'zh' });
+      await tx.change(`DELETE FROM ${InspectionRuns}`);
+      expect(await readFindings()).to.deep.equal({ run: null, items: [], nextCursor: null });
+
+      const earlier = await beginInspection(tx, 'HAND', 'EVERYTHING');
+      await changeRow(
+        tx,
+        InspectionRuns,
+        { id: earlier },
+        { started_time: '2020-01-01', ended_time: '2020-01-02' },
+      );
+      const runId = await beginInspection(tx, 'SCHEDULE', 'CHANGES');
+      const result = {
+        code: 'KNOWN',
+        outcome: 'BROKEN',
+        findingCount: 1,
+        tookMs: 7,
+        error: 'failed',
+      } as const;
+      const findings = [{ targetType: 'BILL', targetId: '1', detail: {} }];
+      await saveInspectionResults(tx, runId, [
+        { ...result, findings },
+        { ...result, code: 'REMOVED', findings },
+      ]);
+      await changeRow(
+        tx,
+        InspectionRuns,
+        { id: runId },
+        { started_time: '2020-01-03', ended_time: '2020-01-04' },
+      );
+
+      const texts = { title: 'a', looksFor: 'b', why: 'c', whatToDo: 'd' };
+      const run = {
+        runId,
+        trigger: 'SCHEDULE',
+        scope: 'CHANGES',
+        everythingTime: '2020-01-01T00:00:00.000Z',
+        startedTime: '2020-01-03T00:00:00.000Z',
+        endedTime: '2020-01-04T00:00:00.000Z',
+      };
+      expect(
+        await callRoute(showInspection(tx, inspector), { params: { runId }, language: 'zh' }),
+      ).to.deep.equal({
+        ...run,
+        checkedRules: 0,
+        ruleCount: 2,
+        verdict: 'NOT_VERIFIED',
+        results: [{ ...result, rule: texts }],
+      });
+      const latest = await readFindings();
+      expect(latest.run).to.deep.equal(run);
+      expect(latest.items.map((finding: { rule: unknown }) => finding.rule)).to.deep.equal([null, texts]);
+      expect((await readFindings({ runId: earlier })).items).to.deep.equal([]);
+    }));
+
+  it('an inspection in the background that cannot begin is answered with its error, and reported', async () => {
+    const failure = new Error('cannot begin');
+    const reported: unknown[] = [];
+    const observer = {
+      ...engine.engine.observer,
+      warn: (_what: string, error: unknown) => void reported.push(error),
+    };
+    const route = startInspection(
+      { ...engine.engine, observer },
+      { rules: [], inspectByHand: () => Promise.reject(failure) },
+    );
+    const answered = Promise.resolve(route({ get: () => 'respond-async' } as never, {} as never, () => {}));
+    expect([await answered.catch((error) => error), ...reported]).to.deep.equal([failure, failure]);
   });
 
   it('INV-1 an inspection in the background returns immediately and shows how many rules it has checked', async () => {
@@ -461,9 +553,9 @@ describe('inspection: a run', () => {
       },
     });
     try {
-      const headers = { authorization: `Bearer ${ADMIN_TOKEN}`, prefer: 'respond-async' };
+      const headers = { authorization: `Bearer ${ADMIN_TOKEN}`, prefer: 'wait=1, respond-async; x' };
       const begun = await plane.ask('POST', '/inspections', undefined, { headers });
-      expect(begun.status).to.equal(202);
+      expect([begun.status, begun.headers.get('preference-applied')]).to.deep.equal([202, 'respond-async']);
       const read = async () => (await plane.ask('GET', `/inspections/${begun.body.runId}`)).body;
       await until('the first rule to be checked', 10_000, async () =>
         (await read()).checkedRules === 1 ? true : null,

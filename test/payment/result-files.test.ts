@@ -65,6 +65,23 @@ describe('payment: results from a file', () => {
       refused: 4,
     });
     expect((await figures()).paidAmount).to.equal('0.00');
+    const { paymentOrderVersionId, items } = (
+      await world.plane.ask('GET', `/payment-orders/${submit.orderId}/bills`)
+    ).body;
+    const { orderBillId, partnerStationNo, householdName } = items[0];
+    expect(checked).to.include({ paymentOrderId: submit.orderId, paymentOrderVersionId });
+    expect(checked.receipts[0]).to.include({
+      orderBillId,
+      partnerStationNo,
+      householdName,
+      billYearMonth: '2026-01',
+      amount: '110.00',
+    });
+    expect(checked.receipts[4]).to.include({
+      orderBillId: null,
+      partnerStationNo: null,
+      billYearMonth: null,
+    });
     const { receipts } = await upload('imports', file);
     expect(
       receipts.map((receipt: { rowNo: number; status: string }) => [receipt.rowNo, receipt.status]),
@@ -120,8 +137,10 @@ describe('payment: results from a file', () => {
   });
 
   it('PAY-10 a failed payment keeps the bank’s reason', async () => {
-    const file = [`${HEADINGS},付款失败原因`, line(0, '', '退票', '2026-02-01', '户名不符')].join('\n');
-    expect((await upload('imports', file)).failed).to.equal(1);
+    const file = [`${HEADINGS},付款失败原因,Colour`, line(0, '', '退票', '2026-02-01', '户名不符')].join(
+      '\n',
+    );
+    expect(await upload('imports', file)).to.deep.include({ failed: 1, ignoredHeadings: ['Colour'] });
     const { items } = (await world.plane.ask('GET', `/payment-orders/${submit.orderId}/bills`)).body;
     expect(items.map((bill: { failureReason: string | null }) => bill.failureReason)).to.have.members([
       '户名不符',

@@ -1,0 +1,30 @@
+/** Calls the handler of a route without HTTP, so that it can read the uncommitted rows of a test's transaction. */
+import type { RequestHandler } from 'express';
+import type { Language } from '../../src/domain/text.ts';
+import type { Answer } from './control-plane.ts';
+
+interface RequestParts {
+  readonly params?: Readonly<Record<string, string>>;
+  readonly query?: Readonly<Record<string, string>>;
+  readonly body?: object;
+  readonly language?: Language;
+}
+
+/** @returns the JSON of the answer */
+export async function callRoute<Params>(
+  route: RequestHandler<Params>,
+  { language = 'en', ...parts }: RequestParts = {},
+): Promise<Answer['body']> {
+  let json = '';
+  const request = { params: {}, query: {}, ...parts, acceptsLanguages: () => language };
+  const response = {
+    req: request,
+    set: () => response,
+    vary: () => response,
+    json: (body: unknown) => {
+      json = JSON.stringify(body);
+    },
+  };
+  await route(request as never, response as never, () => {});
+  return JSON.parse(json);
+}
