@@ -9,7 +9,6 @@ import type { MappingRefusal } from '../domain/judge-mapping.ts';
 import type { RowRefusal } from '../domain/mapping-import.ts';
 import { joinTexts } from '../domain/text.ts';
 import { IMPORT_STATE_WORDS, ROW_OUTCOME_WORDS } from '../domain/words/mapping-import.ts';
-import { languageOf } from '../http/language.ts';
 import { readRowCursor } from '../http/query.ts';
 import { noSuchPartner } from '../ledger/refusals.ts';
 import { checkImport, type FileRow } from '../mappings/check-import.ts';
@@ -190,12 +189,11 @@ export function listMappingImportRows(db: Sql): RequestHandler<{ id: string }> {
     filters: FILTERS.mappingImportRows,
     columns: ['rowNo', 'partnerStationNo', 'outcome', 'message'],
     words: { outcome: ROW_OUTCOME_WORDS },
-    read: async (given, { cursor, limit }, request) => {
+    read: async (given, { cursor, limit }, request, language) => {
       const importId = readPathId(String(request.params.id), noSuchImport);
       // One row more than the limit shows whether there is a next page.
       const page = { afterRowNo: readRowCursor(cursor), limit: limit + 1 };
       const rows = await listImportRows(db, { importId, ...given }, page);
-      const language = languageOf(request);
       const items = rows.slice(0, limit).map(({ message, messageZh, isDone, ...row }) => ({
         ...row,
         isDone: isDone === 1,
