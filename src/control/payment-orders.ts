@@ -119,8 +119,8 @@ async function showAudited(sql: Sql, { id, auditStatus }: ListedOrder) {
 }
 
 /**
- * Lists the bills of the published version, or of the requested version; oldest first. The exported file has the columns
- * in which payment results can be filled in (PAY-10).
+ * Lists the bills of the published version, or of the requested version; oldest first. The exported file has the
+ * columns in which payment results can be filled in (PAY-10).
  */
 function billsRoute(db: Sql): RequestHandler {
   return serveList(db, {

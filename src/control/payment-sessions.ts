@@ -97,7 +97,7 @@ function openRoute({ store }: Engine): RequestHandler {
   };
 }
 
-/** Only the admin token may act for somebody else: an order is revised by the person who is responsible for it (PAY-1). */
+/** Only the admin token may act for somebody else: an order is revised by its responsible person (PAY-1). */
 function creatorOf(request: Request, requestedCreator: string | undefined): string {
   const { name, userId } = getOperator(request);
   const operator = name.slice(0, fields.USER_ID_LENGTH_MAX);

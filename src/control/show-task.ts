@@ -1,4 +1,4 @@
-/** GET /admin/api/v1/tasks/{code}: a task with its data, its result and, at the account stage, each account's outcome. */
+/** GET /admin/api/v1/tasks/{code}: a task with its data, result and, at the account stage, each account's outcome. */
 
 import type { RequestHandler } from 'express';
 import { parentTraceOf } from '../domain/parent-trace.ts';

@@ -88,8 +88,8 @@ async function setDisabled(tx: Sql, user: ConsoleUser, disabled: boolean, audit:
  * Signs the user out everywhere: a session is valid only with the user's current sign-in number, which this raises.
  * @param seenNumber the user's sign-in number when the old password was checked; null if no password was checked
  * @returns the new sign-in number
- * @throws Failure `USER_CHANGED` if the user has another sign-in number by now. Without this check, somebody who knows a
- * stolen password could replace the new one that an admin has just set.
+ * @throws Failure `USER_CHANGED` if the user has another sign-in number by now. Without this check, somebody who knows
+ * a stolen password could replace the new one that an admin has just set.
  */
 export async function changePassword(
   store: Store,
