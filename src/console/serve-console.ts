@@ -29,7 +29,7 @@ const CONTENT_SECURITY = [
 ].join('; ');
 
 export interface ConsoleOptions {
-  /** If undefined, nobody can sign in. */
+  /** The configured secret from which the keys for session cookies are derived. If undefined, nobody can sign in. */
   readonly adminToken: string | undefined;
   /** The folder of the built files, with their index.html. */
   readonly folder?: string;
@@ -46,6 +46,7 @@ export function consoleRouter({ adminToken, folder = CONSOLE_FOLDER }: ConsoleOp
     '/assets',
     express.static(join(folder, 'assets'), { immutable: true, maxAge: '1y', index: false }),
   );
+  // A page that was opened before an update may ask for an old asset. It must not get index.html instead.
   router.use('/assets', (request) => {
     const file = request.path.slice(0, 200);
     throw new Problem(404, 'NO_SUCH_FILE', {

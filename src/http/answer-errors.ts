@@ -1,4 +1,7 @@
-/** Ends every request that no route has answered: errors become problem documents, and unknown routes get a 404. */
+/**
+ * Ends every request that no route has answered: errors become problem documents (JSON as in RFC 9457), and unknown
+ * routes get a 404.
+ */
 import type { ErrorRequestHandler, Request, RequestHandler, Response } from 'express';
 import type { Logger } from 'pino';
 import { jsonIn, setLanguage } from './language.ts';
@@ -41,7 +44,7 @@ export function answerErrors(log: Logger): ErrorRequestHandler {
   return (error: unknown, request, response, _next) => {
     const problem = toProblem(error);
     if (problem.status >= 500) {
-      // A 503 is a temporary state: it is logged as a warning, and repeated warnings are only counted. Any other 5xx is
+      // A 503 is a temporary state: it is a warning, whose repetitions the logger leaves out. Any other 5xx is
       // an error and is always logged, because its answer asks the client to report it with the trace id.
       const level = problem.status === 503 ? 'warn' : 'error';
       log[level]({ err: error, code: problem.code, traceId: traceIdOf(request) }, 'request failed');

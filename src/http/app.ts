@@ -1,5 +1,6 @@
 /**
- * The HTTP server of a process with the API role: the partner API, parts like the console, and what all routes share.
+ * Builds the Express application of a process that serves the API: the middleware for all routes, health checks, the
+ * documentation, the `mounts` such as the console, and the partner API.
  */
 import express, { type Express, type RequestHandler, type Router } from 'express';
 import type { Logger } from 'pino';
@@ -26,6 +27,7 @@ export interface AppDependencies extends IngestDependencies {
   readonly trustProxy?: number | readonly string[] | undefined;
   /** Aborted when the process is asked to stop. */
   readonly stopping?: AbortSignal;
+  /** Records each request in the metrics. */
   readonly countRequest?: RequestCounter;
   /** Mounted in this order before the partner API: operators' API, board, metrics, console. Each needs its own path. */
   readonly mounts?: readonly Mount[];
@@ -59,7 +61,11 @@ export function createApp(dependencies: AppDependencies): Express {
   return app;
 }
 
-/** The process is ready if it can accept pushes. This does not need Redis: the scan finds the work after an outage. */
+/**
+ * The process is ready if it can accept pushes. For this it needs the database and the spool, the folder in which
+ * pushes are kept while they arrive. Redis only wakes the workers; after its outage, the scheduler finds their tasks
+ * in the database.
+ */
 function readinessOf({ store, redis, limits, stopping }: AppDependencies) {
   return {
     needed: {

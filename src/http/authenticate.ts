@@ -17,6 +17,10 @@ const KEY_INVALID = {
   zh: 'API 密钥不存在或已吊销，请使用有效的密钥。',
 };
 
+/** The key has up to 512 visible ASCII characters. */
+const BEARER_KEY = /^Bearer +([\x21-\x7e]{1,512})$/i;
+
+/** The partner of each authenticated request, for the handlers that follow. */
 const owners = new WeakMap<Request, CredentialOwner>();
 
 /** Passes a Problem 401 to the error handler, or 429 after many wrong keys from the same address. */
@@ -24,8 +28,9 @@ export function authenticatePartner(sql: Sql): RequestHandler {
   const lookup = new CredentialLookup(sql);
   const wrongKeys = new WrongTokens();
   return async (request: Request, _response: Response, next: NextFunction) => {
-    const key = /^Bearer +([\x21-\x7e]{1,512})$/i.exec(request.headers.authorization ?? '')?.[1];
+    const key = BEARER_KEY.exec(request.headers.authorization ?? '')?.[1];
     if (key === undefined) throw unauthorized(KEY_MISSING);
+    // Only the hashes of keys are stored.
     const owner = await lookup.find(createHash('sha256').update(key).digest('hex'));
     if (owner === null) throw wrongKeys.refuse(request, unknownKey());
     owners.set(request, owner);

@@ -1,22 +1,19 @@
 /**
  * Limits how many requests a partner may have open in this process, because each needs disk space and memory (ING-7).
  */
-import type { RequestHandler } from 'express';
+import type { Request, RequestHandler } from 'express';
 import { Problem } from './problem.ts';
 
 const RETRY_AFTER_S = 2;
 
 /** @param keyOf requests with the same key are counted together */
-export function limitConcurrency(
-  atOnceMax: number,
-  keyOf: (request: Parameters<RequestHandler>[0]) => string,
-): RequestHandler {
-  const open = new Map<string, number>();
+export function limitConcurrency(atOnceMax: number, keyOf: (request: Request) => string): RequestHandler {
+  const openByKey = new Map<string, number>();
   return (request, response, next) => {
     // If the connection is already closed, no `close` event would come, and the request would be counted for ever.
     if (request.socket.destroyed) return;
     const key = keyOf(request);
-    const count = (open.get(key) ?? 0) + 1;
+    const count = (openByKey.get(key) ?? 0) + 1;
     if (count > atOnceMax) {
       throw new Problem(
         429,
@@ -28,11 +25,11 @@ export function limitConcurrency(
         { headers: { 'Retry-After': String(RETRY_AFTER_S) } },
       );
     }
-    open.set(key, count);
+    openByKey.set(key, count);
     response.once('close', () => {
-      const left = open.get(key)! - 1;
-      if (left > 0) open.set(key, left);
-      else open.delete(key);
+      const left = openByKey.get(key)! - 1;
+      if (left > 0) openByKey.set(key, left);
+      else openByKey.delete(key);
     });
     next();
   };

@@ -14,7 +14,7 @@ import type { Sql } from '../store/sql.ts';
 
 const KEYS_AT_ONCE_MAX = 500;
 /**
- * More than the number of partners' keys. If there are more, the oldest is removed and waits again like an unknown key.
+ * Far more keys than partners are expected to have. Above it, the oldest is forgotten and waits like an unknown key.
  */
 const KNOWN_KEYS_MAX = 10_000;
 
@@ -24,6 +24,7 @@ export class CredentialLookup {
   readonly #sql: Sql;
   /** The hashes of keys that have worked in this process. */
   readonly #knownKeys = new Set<string>();
+  /** The lookups for the next statement, by key hash. Requests with the same key share one. */
   readonly #waiting = new Map<string, PendingLookup>();
   #isQuerying = false;
 

@@ -34,8 +34,11 @@ const PAGE = `<!doctype html>
 </html>
 `;
 
-/** The validator is switched off, because it would send the description to a server on the internet. */
-const START = `SwaggerUIBundle({
+/**
+ * Starts Swagger UI. It is served as a file, because the policy forbids inline scripts. `validatorUrl: null` switches
+ * off the validator, which would send the description to a server on the internet.
+ */
+const START_SCRIPT = `SwaggerUIBundle({
   urls: [
     { url: '/openapi.json', name: 'Partner API' },
     { url: '/admin/openapi.json', name: 'Operators (sign in at /admin first)' },
@@ -55,7 +58,7 @@ export function docsRouter(): Router {
     response.type('html').send(PAGE);
   });
   router.get('/start.js', (_request, response) => {
-    response.type('js').send(START);
+    response.type('js').send(START_SCRIPT);
   });
   for (const name of ASSETS) {
     router.get(`/assets/${name}`, (_request, response) => {

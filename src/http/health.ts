@@ -11,7 +11,7 @@ const CHECK_TIMEOUT_MS = 2_000;
 const CHECK_EVERY_MS = 1_000;
 /**
  * Under high load a check waits for a free connection, like all other work. If this made a process unready, its load
- * would move to the other processes and make them unready, too. So a check that gives no answer fails only if the last
+ * would move to the other processes and make them unready, too. So a check that times out fails only if the last
  * successful one is older than this.
  */
 const SLOW_CHECK_GRACE_MS = 5_000;
@@ -41,7 +41,7 @@ export function checkRedis(redis: Pingable): Check {
       await redis.ping();
       return 'ok';
     } catch (error) {
-      // Redis answered with an error, so it can be reached. Connection errors have other names.
+      // Redis answered with an error, so it is reachable but refuses work. Connection errors have other names.
       if (error instanceof Error && error.name === 'ReplyError') return 'not writable';
       throw error;
     }
@@ -88,7 +88,9 @@ function statusOf(failed: readonly string[], needed: readonly string[], isStoppi
  */
 class SharedCheck {
   readonly #check: Check;
+  /** Null: no check is in progress. */
   #running: Promise<CheckResult> | null = null;
+  /** When the check last succeeded. At first, this is infinitely long ago. */
   #okAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(check: Check) {

@@ -12,7 +12,7 @@ export function setLanguage(response: Response, language = languageOf(response.r
   return language;
 }
 
-/** Writes JSON in which every `Text` becomes a string in this language. */
+/** Writes JSON in which every text in both languages, `{ en: 'Yes', zh: '是' }`, becomes the string in this language. */
 export function jsonIn(language: Language, value: unknown): string {
   return JSON.stringify(value, (_name, part) => (isText(part) ? part[language] : part));
 }

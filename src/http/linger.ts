@@ -4,6 +4,7 @@
  */
 import type { RequestHandler } from 'express';
 
+/** How long the client may continue to send after the answer. */
 const LINGER_MS = 10_000;
 
 export function discardRestOfBody(lingerMs = LINGER_MS): RequestHandler {
@@ -14,7 +15,9 @@ export function discardRestOfBody(lingerMs = LINGER_MS): RequestHandler {
       timer.unref();
       request.on('end', () => clearTimeout(timer));
       request.on('close', () => clearTimeout(timer));
+      // The answer is sent, so a broken connection no longer matters.
       request.on('error', () => {});
+      // Without a listener for its data, a flowing stream discards it.
       request.resume();
     });
     next();

@@ -11,11 +11,13 @@ export function jsonSchema(schema: z.ZodType): Json {
 
 export const ref = (name: string): Json => ({ $ref: `#/components/schemas/${name}` });
 
+/** A JSON response. @param name the name of its schema in the document's `components` */
 export const reply = (description: string, name: string): Json => ({
   description,
   content: { 'application/json': { schema: ref(name) } },
 });
 
+/** An optional request header. */
 export const header = (name: string, description: string): Json => ({
   name,
   in: 'header',
@@ -23,6 +25,7 @@ export const header = (name: string, description: string): Json => ({
   schema: { type: 'string', minLength: 1 },
 });
 
+/** An optional query parameter. */
 export const query = (name: string, description: string, schema: Json = { type: 'string' }): Json => ({
   name,
   in: 'query',
@@ -42,6 +45,7 @@ export const paging = (): Json[] => [
   query('limit', 'Maximum number of items.', { type: 'integer', minimum: 1 }),
 ];
 
+/** The error responses of an operation. @param descriptions by HTTP status */
 export function problems(descriptions: Readonly<Record<number, string>>): Json {
   return Object.fromEntries(
     Object.entries(descriptions).map(([status, description]) => [

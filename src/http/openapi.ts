@@ -1,6 +1,7 @@
 /**
  * `/openapi.json` describes the partner API, from the schemas that also validate requests (ING-10). The operators' API
- * is described in `src/control/openapi.ts`.
+ * is described in `src/control/openapi.ts`. Functions such as `postPush` only describe a route; its handler is
+ * registered in `partner-router.ts`. After a change, run `npm run contracts`.
  */
 import type { RequestHandler } from 'express';
 import type { z } from 'zod';
@@ -102,7 +103,7 @@ function postPush(): Json {
         'Content-Digest',
         'SHA-256 of the body as it is sent (RFC 9530). The push is refused if it does not match.',
       ),
-      ...signature(),
+      ...signatureHeaders(),
       header('traceparent', 'W3C Trace Context. The push and its processing use this trace id.'),
       query('dryRun', 'Check the push and return receipts without saving anything.', {
         type: 'boolean',
@@ -147,7 +148,7 @@ function postPush(): Json {
       },
       ...problems({
         400: 'Idempotency-Key is missing or invalid, the body cannot be read, or a query parameter is invalid.',
-        ...ON_EVERY_ROUTE,
+        ...COMMON_PROBLEMS,
         408: 'The body did not arrive in time.',
         409: 'A push with the same Idempotency-Key is still being accepted.',
         413: 'The push exceeds a limit. `limit` names it.',
@@ -159,7 +160,7 @@ function postPush(): Json {
   };
 }
 
-const ON_EVERY_ROUTE = {
+const COMMON_PROBLEMS = {
   401: 'The API key is missing, unknown or revoked, or the signature is missing or invalid.',
   429: 'Too many invalid keys were sent from this address. A valid key is still accepted.',
   503: 'The service is temporarily unavailable. Send the request again after `Retry-After`.',
@@ -196,13 +197,13 @@ function listPushes(): Json {
     parameters: [
       query('idempotencyKey', 'Only pushes with this Idempotency-Key.'),
       ...paging(),
-      ...signature(),
+      ...signatureHeaders(),
     ],
     responses: {
       200: reply('A page of pushes.', 'PushList'),
       ...problems({
         400: 'A query parameter is invalid or unknown.',
-        ...ON_EVERY_ROUTE,
+        ...COMMON_PROBLEMS,
       }),
     },
   };
@@ -213,12 +214,12 @@ function getPush(): Json {
     operationId: 'getPush',
     tags: ['pushes'],
     summary: 'Show the state of a push in rows and amounts',
-    parameters: [pathParameter('pushId'), ...signature()],
+    parameters: [pathParameter('pushId'), ...signatureHeaders()],
     responses: {
       200: reply('The state of the push at the time `asOf`.', 'Coverage'),
       ...problems({
         400: 'This route takes no query parameters.',
-        ...ON_EVERY_ROUTE,
+        ...COMMON_PROBLEMS,
         404: 'You have no push with this id.',
       }),
     },
@@ -234,13 +235,13 @@ function listBills(): Json {
       pathParameter('pushId'),
       query('place', 'Only bills in this state.'),
       ...paging(),
-      ...signature(),
+      ...signatureHeaders(),
     ],
     responses: {
       200: reply('A page of bills, in row order.', 'RowTraces'),
       ...problems({
         400: 'A query parameter is invalid or unknown.',
-        ...ON_EVERY_ROUTE,
+        ...COMMON_PROBLEMS,
         404: 'You have no push with this id.',
         410: 'The bills of this push were deleted after the retention time. The summary is kept.',
       }),
@@ -249,22 +250,22 @@ function listBills(): Json {
 }
 
 function getCompleteness(): Json {
-  const shown = { type: 'string', enum: ['missing', 'received', 'all'], default: 'missing' };
+  const showSchema = { type: 'string', enum: ['missing', 'received', 'all'], default: 'missing' };
   return {
     operationId: 'getCompleteness',
     tags: ['pushes'],
     summary: 'Show which stations have sent their bill for a month',
     parameters: [
       { ...query('month', 'YYYY-MM', { type: 'string' }), required: true },
-      query('show', 'Which stations are listed.', shown),
+      query('show', 'Which stations are listed.', showSchema),
       ...paging(),
-      ...signature(),
+      ...signatureHeaders(),
     ],
     responses: {
       200: reply('Totals and a page of stations.', 'Completeness'),
       ...problems({
         400: 'A query parameter is invalid or unknown.',
-        ...ON_EVERY_ROUTE,
+        ...COMMON_PROBLEMS,
       }),
     },
   };
@@ -296,7 +297,7 @@ function getReadiness(): Json {
   };
 }
 
-const signature = (): Json[] => [
+const signatureHeaders = (): Json[] => [
   header('Signature-Input', 'What is signed, with time, nonce and key id (RFC 9421).'),
   header('Signature', 'The HMAC-SHA-256 signature (RFC 9421).'),
 ];

@@ -1,4 +1,6 @@
-/** The HTTP server of a process without the API role. It only has health checks and metrics. */
+/**
+ * The Express application of a worker or scheduler process that serves no API. It only has health checks and metrics.
+ */
 import express, { type Express } from 'express';
 import type { Logger } from 'pino';
 import type { Sql } from '../store/sql.ts';
@@ -13,6 +15,7 @@ export interface OpsDependencies {
   readonly redis: Pingable;
   /** Aborted when the process is asked to stop. */
   readonly stopping: AbortSignal;
+  /** Further routes, such as `/metrics`. */
   readonly mounts: readonly Mount[];
 }
 
@@ -26,12 +29,11 @@ export function createOpsApp(dependencies: OpsDependencies): Express {
   return app;
 }
 
-/**
- * The process is ready if it can work: workers and the scan write to the database and wake each other through Redis.
- */
+/** The process is ready if it can work: tasks are in the database, and workers are woken through Redis. */
 function readinessOf({ store, redis, stopping }: OpsDependencies) {
   return {
     needed: { database: checkWritable(() => isWritable(store)), redis: checkRedis(redis) },
+    // There is no service that this process can do without.
     useful: {},
     stopping,
   };

@@ -20,14 +20,14 @@ export interface PartnerApiDependencies extends IngestDependencies {
 
 export function partnerRouter(dependencies: PartnerApiDependencies): Router {
   const router = Router({ caseSensitive: true });
-  const partnerKey = (request: Request): string => partnerOf(request).partnerOrgId;
+  const partnerIdOf = (request: Request): string => partnerOf(request).partnerOrgId;
   router.use(authenticatePartner(dependencies.store));
-  // The limits come before the signature check, which uses up the nonce. So a request that was refused because there
-  // are too many can be sent again unchanged.
+  // The limits come before the signature check, which accepts each signature only once. So a push that a limit
+  // has refused can be sent again unchanged. Pushes within the limits go on to their handler below.
   router.post(
     '/pushes',
-    limitRate(dependencies.limits.ratePerMinute, partnerKey),
-    limitConcurrency(PUSHES_AT_ONCE_MAX, partnerKey),
+    limitRate(dependencies.limits.ratePerMinute, partnerIdOf),
+    limitConcurrency(PUSHES_AT_ONCE_MAX, partnerIdOf),
   );
   router.use(verifySignature(dependencies.store, dependencies.signing));
   router

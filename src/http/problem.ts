@@ -63,7 +63,10 @@ function titleOf(status: number): Text {
   return { en, zh: CHINESE_TITLES[status] ?? en };
 }
 
-/** The members of a problem document, with texts in both languages. */
+/**
+ * The members of a problem document, with texts in both languages. They are the whole document, except for a rejected
+ * push, whose receipts are streamed after this head.
+ */
 export function problemHead(problem: Problem, traceId: string): Record<string, unknown> {
   return {
     type: `urn:rooftally:problem:${problem.code.toLowerCase().replaceAll('_', '-')}`,
@@ -79,12 +82,10 @@ export function problemHead(problem: Problem, traceId: string): Record<string, u
 /** An error of Express's own parsers: a status below 500 and a message that was written for the client. */
 interface ClientFault {
   readonly status: number;
-  readonly expose?: boolean;
-  readonly type?: string;
   readonly message: string;
 }
 
-/** Creates a 503 for something that cannot be used at the moment. @param what a sentence that says what this is */
+/** Creates a 503 for something that cannot be used at the moment. @param what a sentence that names it */
 export function unavailable(code: string, what: Text, cause: unknown): Problem {
   const detail = { en: `${what.en} Send the same request again later.`, zh: `${what.zh}请稍后重试。` };
   return new Problem(503, code, detail, {
@@ -93,7 +94,7 @@ export function unavailable(code: string, what: Text, cause: unknown): Problem {
   });
 }
 
-export const STATUS_OF: Readonly<Record<RefusalKind, number>> = {
+const STATUS_OF_REFUSAL: Readonly<Record<RefusalKind, number>> = {
   malformed: 400,
   forbidden: 403,
   'not-found': 404,
@@ -105,12 +106,13 @@ export function toProblem(thrown: unknown): Problem {
   if (thrown instanceof Problem) return thrown;
   if (thrown instanceof RefusedError) {
     const { kind, code, detail, members } = thrown;
-    return new Problem(STATUS_OF[kind], code, detail, { members });
+    return new Problem(STATUS_OF_REFUSAL[kind], code, detail, { members });
   }
   if (isDatabaseUnavailable(thrown)) {
     const what = { en: 'The database is temporarily unavailable.', zh: '数据库暂时不可用。' };
     return unavailable('DATABASE_UNAVAILABLE', what, thrown);
   }
+  // A deadlock, a lock timeout, or data that other work is using.
   if (isConflict(thrown) || thrown instanceof BusyError) {
     const detail = {
       en: 'The same data was being changed by another request. Send the request again.',
@@ -122,6 +124,7 @@ export function toProblem(thrown: unknown): Problem {
     });
   }
   if (isClientFault(thrown)) return clientFault(thrown);
+  // A failure that a retry cannot fix is caused by the state of the data, so the client is told the reason.
   if (thrown instanceof Failure && !thrown.retryable) {
     return new Problem(409, thrown.code, thrown.text, { members: { ...thrown.fields }, cause: thrown });
   }

@@ -3,6 +3,7 @@ import type { Request, RequestHandler } from 'express';
 import type { Text } from '../domain/text.ts';
 import { Problem } from './problem.ts';
 
+// Hints for `malformed`. Each completes the sentence "Send the query parameter <name> …".
 export const ONCE = { en: 'once', zh: '单个值，不能重复' };
 export const TRUE_OR_FALSE = { en: 'as true or false', zh: 'true 或 false' };
 export const AS_RETURNED = { en: 'as the previous answer gave it', zh: '上一页返回的值' };
@@ -48,8 +49,8 @@ export function readRowCursor(cursor: string | null): number {
 }
 
 /**
- * Refuses unknown parameters. If they were ignored, a misspelt control total would check nothing, and a misspelt dry
- * run would store bills.
+ * Refuses unknown parameters. If they were ignored, a misspelt `totalAmount` would check nothing, and a misspelt
+ * `dryRun` would store bills.
  * @throws Problem 400 that names the unknown parameter and the known ones
  */
 export function refuseOtherParameters(request: Request, known: readonly string[]): void {

@@ -3,7 +3,7 @@
  * grows with the number of processes.
  */
 
-import type { RequestHandler } from 'express';
+import type { Request, RequestHandler } from 'express';
 import { rateLimit } from 'express-rate-limit';
 import { sendProblem } from './answer-errors.ts';
 import { Problem } from './problem.ts';
@@ -11,13 +11,11 @@ import { Problem } from './problem.ts';
 const WINDOW_MS = 60_000;
 
 /** @param keyOf requests with the same key are counted together */
-export function limitRate(
-  perMinute: number,
-  keyOf: (request: Parameters<RequestHandler>[0]) => string,
-): RequestHandler {
+export function limitRate(perMinute: number, keyOf: (request: Request) => string): RequestHandler {
   return rateLimit({
     windowMs: WINDOW_MS,
     limit: perMinute,
+    // Sends `RateLimit` and `RateLimit-Policy` as in the IETF's draft 8, instead of the older `X-RateLimit-*`.
     standardHeaders: 'draft-8',
     legacyHeaders: false,
     keyGenerator: keyOf,

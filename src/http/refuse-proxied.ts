@@ -1,4 +1,7 @@
-/** Protects routes that share a port with the partner API but are not meant for partners, such as metrics. */
+/**
+ * Keeps partners from reading the metrics when these share a port with the partner API. Partners reach the process
+ * through a reverse proxy, while Prometheus connects directly. So requests with a proxy's headers are refused.
+ */
 import type { RequestHandler } from 'express';
 import { Problem } from './problem.ts';
 
@@ -10,7 +13,7 @@ export function refuseProxied(): RequestHandler {
   return ({ headers }, _response, next) => {
     if (!HEADERS_OF_PROXIES.some((name) => name in headers)) return next();
     throw new Problem(403, 'NOT_THROUGH_PROXY', {
-      en: 'Metrics tell of all partners and are not served through a proxy. Ask this process directly, or give them a port of their own (ROOFTALLY_METRICS_PORT).',
+      en: 'Metrics contain data of all partners and are not served through a proxy. Ask this process directly, or give them a port of their own (ROOFTALLY_METRICS_PORT).',
       zh: '指标包含所有合作方的数据，不通过代理提供。请直接访问该进程，或设置单独的端口（ROOFTALLY_METRICS_PORT）。',
     });
   };

@@ -1,5 +1,6 @@
 /**
  * Schemas of the partner API's answers, for its OpenAPI description. A test checks real answers against them (ING-10).
+ * A row is one bill of a push. After a change, run `npm run contracts`.
  */
 import { z } from 'zod';
 import { FUNNEL_STAGES, Place, type PlaceName } from '../domain/place.ts';
@@ -18,8 +19,9 @@ const count = z.int().min(0);
 const traceId = z.string().regex(/^[0-9a-f]{32}$/);
 const nullableText = z.string().nullable();
 const place = z.enum(Object.keys(Place) as [PlaceName, ...PlaceName[]]);
+/** A step of the funnel, not the stage of a task. */
 const stage = z.enum(FUNNEL_STAGES);
-const share = { rows: count, amount: money };
+const rowsAndAmount = { rows: count, amount: money };
 const cursor = z
   .string()
   .nullable()
@@ -33,12 +35,14 @@ const pausedSince = instant.nullable().meta({
   description:
     'Processing is paused since this time: accepted bills are stored and wait until it is resumed. Null: it is not paused.',
 });
+/** The paths of related routes, by name. */
 const links = z.record(z.string(), z.string());
 
 export const receiptSchema = z.strictObject({
   index: count.meta({ description: 'Position of the bill in the request, from 0.' }),
   partnerStationNo: nullableText,
   billYearMonth: nullableText,
+  /** The partner's own id of the bill, if it sent one. */
   rowId: nullableText,
   receipt: z.enum(['ACCEPTED', 'REFUSED']),
   reason: z.enum(REFUSAL_REASONS).nullable(),
@@ -50,11 +54,14 @@ export const receiptSchema = z.strictObject({
 export const acceptedPushSchema = z.strictObject({
   pushId: id,
   traceId,
+  /** `SKIPPED`: the push has no bills. `IDEMPOTENCY`: the same push was accepted before. */
   code: z.enum(['ACCEPTED', 'PARTIALLY_ACCEPTED', 'SKIPPED', 'IDEMPOTENCY']),
+  /** `<the partner's code>_<Idempotency-Key>` */
   identity: z.string(),
   counts,
   amounts,
   ignoredFieldCount: count,
+  /** Until then, a request with the same Idempotency-Key counts as a repetition. */
   expiresAt: instant,
   pausedSince,
   receipts: z.array(receiptSchema),
@@ -88,33 +95,37 @@ export const statusSchema = z.strictObject({
   checks: z.record(z.string(), z.enum(['ok', 'not writable', 'unreachable'])).optional(),
 });
 
+/** The rows that have reached a step, those that dropped out before it, and those that still wait for it. */
 const funnelStep = z.strictObject({
   stage,
-  ...share,
-  dropped: z.array(z.strictObject({ reason: z.string(), ...share })),
-  pending: z.strictObject(share),
+  ...rowsAndAmount,
+  dropped: z.array(z.strictObject({ reason: z.string(), ...rowsAndAmount })),
+  pending: z.strictObject(rowsAndAmount),
 });
 
+/** What has become of a push: how many rows, with which amount, are where. */
 export const coverageSchema = z.strictObject({
   pushId: id,
   traceId,
   code: z.string(),
   state: z.enum(['IN_PROGRESS', 'COMPLETE', 'COMPLETE_WITH_EXCEPTIONS']),
   asOf: instant,
+  /** The result of writing the stations' bills. Null while a station is in its first attempt. */
   stationOutcome: z.enum(['SUCCESS', 'PARTIAL_SUCCESS', 'FAILED', 'SKIPPED']).nullable(),
   counts,
   amounts,
   acceptedAt: instant,
   expiresAt: instant,
   funnel: z.array(funnelStep),
-  places: z.array(z.strictObject({ place, ...share })),
+  places: z.array(z.strictObject({ place, ...rowsAndAmount })),
+  /** A push can complete several times, because failed rows can be retried. */
   completions: z.array(
     z.strictObject({
       number: z.int().min(1),
       state: z.enum(['COMPLETE', 'COMPLETE_WITH_EXCEPTIONS']),
       at: instant,
-      ...share,
-      exceptions: z.strictObject(share),
+      ...rowsAndAmount,
+      exceptions: z.strictObject(rowsAndAmount),
     }),
   ),
   pausedSince,
@@ -123,9 +134,11 @@ export const coverageSchema = z.strictObject({
   }),
 });
 
+/** What has become of each row, with the records and tasks that were made from it. Null: there is none. */
 export const rowTracesSchema = z.strictObject({
   items: z.array(
     z.strictObject({
+      /** The position in the push: `index` counts from 0, `rowNo` from 1. */
       index: count,
       rowNo: z.int().min(1),
       partnerStationNo: nullableText,
@@ -134,6 +147,7 @@ export const rowTracesSchema = z.strictObject({
       rent: money,
       receipt: z.enum(['ACCEPTED', 'REFUSED']),
       place,
+      /** The step that the row did not reach. Null while it is being processed, and if it passed all steps. */
       leftAt: stage.nullable(),
       reason: nullableText,
       pointer: nullableText,
@@ -147,7 +161,9 @@ export const rowTracesSchema = z.strictObject({
       accountOutcome: nullableText,
       snapshotTaskCode: nullableText,
       snapshotGeneration: z.int().nullable(),
+      /** The later push that overtook this row during its processing. */
       supersededByPushId: id.nullable(),
+      /** The push whose amounts the stored bill has now, if it is not this one. */
       replacedByPushId: id.nullable(),
     }),
   ),
@@ -177,6 +193,7 @@ export const pushListSchema = z.strictObject({
 
 const stations = z.strictObject({ stations: count });
 
+/** Which stations have sent their bill for a month. */
 export const completenessSchema = z.strictObject({
   month: z.string(),
   asOf: instant,

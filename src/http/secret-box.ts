@@ -2,8 +2,8 @@
  * Encrypts secrets that the server must be able to read again, such as signing secrets, from which it computes the same
  * HMAC as the partner.
  *
- * Secrets are encrypted with AES-256-GCM and bound to the row that they belong to. Each one names its key of the
- * configuration, so that several keys can be in use while one replaces another.
+ * Secrets are encrypted with AES-256-GCM and bound to the row that they belong to. Each one names the configured
+ * key that encrypted it, so that several keys can be in use while one replaces another.
  */
 import { createCipheriv, createDecipheriv, type KeyObject, randomBytes } from 'node:crypto';
 import { Failure } from '../errors.ts';
@@ -22,6 +22,7 @@ export interface SecretKey {
 /**
  * @param keys the first one encrypts
  * @param context names the row that the secret belongs to; the secret can only be opened with the same context
+ * @returns `v1:<key name>:<base64 of IV, ciphertext and authentication tag>`
  */
 export function sealSecret(
   keys: readonly [SecretKey, ...SecretKey[]],

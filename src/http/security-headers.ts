@@ -13,6 +13,7 @@ import { isHttps } from './https.ts';
 
 export function securityHeaders(): RequestHandler {
   const always = helmet({
+    // Null removes a directive from Helmet's default policy.
     contentSecurityPolicy: { directives: { upgradeInsecureRequests: null } },
     referrerPolicy: { policy: 'same-origin' },
     strictTransportSecurity: false,
@@ -26,8 +27,9 @@ export function securityHeaders(): RequestHandler {
   ];
   return (request, response, next) => {
     always(request, response, (error) => {
+      // Each of these middlewares sets its header synchronously, so its `next` has nothing to do.
       if (error === undefined && isHttps(request))
-        for (const header of overHttps) header(request, response, () => {});
+        for (const setHeader of overHttps) setHeader(request, response, () => {});
       next(error);
     });
   };

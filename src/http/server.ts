@@ -11,6 +11,7 @@ const HEADERS_TIMEOUT_MS = 20_000;
 const IDLE_TIMEOUT_MS = 75_000;
 /** A client that reads nothing of its answer for this long is disconnected. */
 const UNREAD_TIMEOUT_MS = 60_000;
+/** How long running answers may take when the server is closed. */
 const CLOSE_GRACE_MS = 5_000;
 
 export interface HttpServer {
@@ -29,7 +30,7 @@ export interface ListenOptions {
   readonly port: number;
   /** Must be longer than the longest time that a route allows for a body. */
   readonly requestTimeoutMs: number;
-  /** Default 60 s. */
+  /** Replaces `UNREAD_TIMEOUT_MS`. */
   readonly unreadTimeoutMs?: number;
 }
 
@@ -83,7 +84,7 @@ class OpenAnswers {
 
   constructor(server: Server) {
     server.prependListener('request', (_request, response) => {
-      if (this.#isClosing) endConnectionWith(response);
+      if (this.#isClosing) closeConnectionAfter(response);
       this.#open.add(response);
       response.once('close', () => this.#open.delete(response));
     });
@@ -92,12 +93,12 @@ class OpenAnswers {
   /** From now on the server closes each connection after its answer. */
   closeAfterAnswers(): void {
     this.#isClosing = true;
-    for (const response of this.#open) endConnectionWith(response);
+    for (const response of this.#open) closeConnectionAfter(response);
   }
 }
 
 /** A connection that stays open after its answer would delay the stop, and the next request on it could be cut off. */
-function endConnectionWith(response: ServerResponse): void {
+function closeConnectionAfter(response: ServerResponse): void {
   if (!response.headersSent) response.setHeader('Connection', 'close');
 }
 

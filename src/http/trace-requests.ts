@@ -7,11 +7,14 @@ import { traceIdOf } from './trace.ts';
 
 export function traceRequests(): RequestHandler {
   return (request, response, next) => {
+    // Health checks and requests for metrics are not traced.
     if (!isTracing() || PROBES.has(request.path)) return next();
     const { method } = request;
     const traceparent = String(request.headers.traceparent ?? '');
+    // The route's pattern, such as `/api/v1/pushes/:pushId`, is known only after routing, so it is read at the end.
     const patternOf = followRoute(request);
-    const end = traceRequest({ method, traceId: traceIdOf(request), traceparent }, next);
-    response.on('close', () => end({ route: patternOf(), status: response.statusCode }));
+    // Calls `next` inside the span, so that the spans of the handlers become its children.
+    const endSpan = traceRequest({ method, traceId: traceIdOf(request), traceparent }, next);
+    response.on('close', () => endSpan({ route: patternOf(), status: response.statusCode }));
   };
 }

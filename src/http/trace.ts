@@ -5,8 +5,10 @@
 import { randomBytes } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 
+/** `<version>-<trace id>-<parent span id>-<flags>` */
 const TRACEPARENT = /^00-([0-9a-f]{32})-[0-9a-f]{16}-[0-9a-f]{2}$/;
-const NO_TRACE = '0'.repeat(32);
+/** The standard forbids a trace id of zeros. */
+const INVALID_TRACE_ID = '0'.repeat(32);
 
 const traceIds = new WeakMap<IncomingMessage, string>();
 
@@ -14,7 +16,7 @@ export function traceIdOf(request: IncomingMessage): string {
   const known = traceIds.get(request);
   if (known !== undefined) return known;
   const sent = TRACEPARENT.exec(String(request.headers.traceparent ?? ''))?.[1];
-  const traceId = sent !== undefined && sent !== NO_TRACE ? sent : randomBytes(16).toString('hex');
+  const traceId = sent !== undefined && sent !== INVALID_TRACE_ID ? sent : randomBytes(16).toString('hex');
   traceIds.set(request, traceId);
   return traceId;
 }

@@ -1,5 +1,6 @@
 /**
- * Verifies signed requests of partners (ING-10). If a request has a signature, it must be valid; some keys require one.
+ * Verifies signed requests of partners (HTTP Message Signatures, RFC 9421; ING-10). If a request has a signature, it
+ * must be valid; some API keys require one.
  *
  * The signature is verified before the body arrives, and its time is compared with the database's clock. It covers the
  * body's digest, which is compared after the last byte. A valid signature uses up its nonce at once, in a commit of its
@@ -23,7 +24,7 @@ import { Problem } from './problem.ts';
 import { openSecret, type SecretKey } from './secret-box.ts';
 
 export interface SigningSettings {
-  /** The keys of the configuration. The first one encrypts, all can decrypt. */
+  /** The configured keys that protect the stored signing secrets. The first one encrypts, all can decrypt. */
   readonly secretKeys: readonly SecretKey[];
   /** The largest allowed difference between the signature's time and the database's clock, in both directions. */
   readonly windowMs: number;
@@ -63,10 +64,12 @@ async function verify(
   signature: GivenSignature,
 ): Promise<void> {
   if (owner.signingSecret === null) throw refused('SIGNATURE_NOT_SET_UP', NOT_SET_UP, requirements);
+  // The secret is stored encrypted, and bound to the hash of its API key.
   const secret = openSecret(settings.secretKeys, owner.signingSecret, owner.keyHash);
   const diagnostics = { signatureBase: signature.base };
   if (!isSignedWith(secret, signature))
     throw refused('SIGNATURE_MISMATCH', MISMATCH, requirements, diagnostics);
+  // `owner.nowMs` is the database's time when the API key was looked up.
   const late = () => outOfTime(owner.nowMs, settings.windowMs, signature, requirements);
   if (!isInTime(owner.nowMs, settings.windowMs, signature)) throw late();
   const spent = await spendNonce(sql, {
@@ -74,6 +77,7 @@ async function verify(
     nonce: signature.nonce,
     untilMs: signature.createdS * 1000 + settings.windowMs,
   });
+  // The allowed time may have ended since the check above.
   if (spent === 'late') throw late();
   if (spent === 'used') throw refused('NONCE_USED', USED, requirements, diagnostics);
 }

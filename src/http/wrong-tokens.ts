@@ -13,6 +13,7 @@ const WINDOW_MS = 15 * 60 * 1000;
 /** If there are more addresses, the one whose window began first is removed. */
 const ADDRESSES_MAX = 10_000;
 
+/** The wrong tokens of one address, counted for `WINDOW_MS` from the first one. */
 interface Window {
   readonly endMs: number;
   count: number;
@@ -44,9 +45,10 @@ export class WrongTokens {
   }
 
   #windowOf(address: string, nowMs: number): Window {
-    for (const [first, { endMs }] of this.#windows) {
+    // Removes the windows that have ended, and the oldest one if there is no room for another.
+    for (const [oldest, { endMs }] of this.#windows) {
       if (endMs > nowMs && this.#windows.size < ADDRESSES_MAX) break;
-      this.#windows.delete(first);
+      this.#windows.delete(oldest);
     }
     const known = this.#windows.get(address);
     if (known !== undefined) return known;
@@ -56,7 +58,10 @@ export class WrongTokens {
   }
 }
 
-/** The address to count by. For IPv6 it is the network, because one sender has many addresses in it. */
+/**
+ * The address to count by. For IPv6 it is the network, because one sender has many addresses in it. It is empty if the
+ * connection is already closed.
+ */
 export function addressOf(request: Request): string {
   return request.ip === undefined ? '' : ipKeyGenerator(request.ip);
 }

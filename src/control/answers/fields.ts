@@ -1,4 +1,9 @@
-/** Schemas that many answers of the operators' API share, and the registry of schemas with a name. */
+/**
+ * Schemas that many answers of the operators' API share, and the registry of schemas with a name.
+ *
+ * The schemas in this folder do not check answers at run time. The OpenAPI document and the console's types are made
+ * from them, and the tests compare real answers with them. After a change, run `npm run contracts`.
+ */
 import { z } from 'zod';
 import { STAGES } from '../../domain/stage.ts';
 
@@ -35,7 +40,7 @@ export const cursor = z
 export const stageName = namedSchema('StageName', z.enum(STAGES));
 
 /** Bills are always counted together with their amount. */
-export const share = namedSchema('BillsAndAmount', z.strictObject({ bills: count, amount: money }));
+export const billsAndAmount = namedSchema('BillsAndAmount', z.strictObject({ bills: count, amount: money }));
 
 /** The partner's name. Answers have it beside the `partnerOrgId` wherever people read them. */
 export const partnerName = z
@@ -55,12 +60,13 @@ export const stationFields = {
     description: 'From the station mapping, else from the last push; null: not known.',
     examples: ['杨桂英'],
   }),
+  /** The platform station is our own record of the station. Null: none is assigned. */
   platformStationId: id.nullable(),
   platformStationNo: text.nullable().meta({ description: 'Our own station number.' }),
   platformStationName: text.nullable(),
 };
 
-/** The payment order that holds a bill, for lists of bills. */
+/** The payment order that has the bill lock of a bill, for lists of bills. */
 export const holder = namedSchema(
   'Holder',
   z.strictObject({
@@ -88,11 +94,12 @@ export const noteFields = { noteCount: count, lastNote: note.nullable() };
 
 export const times = { createTime: instant, updateTime: instant };
 
-/** Since when, by whom and why a stage or partner is paused. Null if it is not paused. */
+/** Since when, by whom and why something is paused. */
 export const pause = namedSchema(
   'Pause',
   z.strictObject({
     since: instant,
+    /** A user's name, `admin-token`, or `console:<name>` for a person who signed in with the admin token. */
     by: text.nullable().meta({ examples: ['console:林会计'] }),
     reason: text
       .nullable()

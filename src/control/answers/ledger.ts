@@ -1,4 +1,9 @@
-/** Answers about the bills of both sides, their differences, accounts, snapshots and locks. */
+/**
+ * Schemas for the OpenAPI document of the operators' API: the answers about bills, their differences, accounts,
+ * snapshots and locks.
+ *
+ * Fields that begin with `partner` describe the partner's side; those that begin with `platform` describe ours.
+ */
 import { z } from 'zod';
 import type { DifferenceStatus } from '../../domain/difference.ts';
 import { LOCK_STATUSES } from '../../domain/lock-release.ts';
@@ -32,7 +37,8 @@ export const verification = namedSchema('Verification', z.enum(VERIFICATIONS));
 export const lockStatus = namedSchema('LockStatus', z.enum(LOCK_STATUSES));
 
 /** The payable and paid amounts of a bill. */
-const projection = { paymentStatus, paidAmount: money, currentPayable: money };
+const paymentFields = { paymentStatus, paidAmount: money, currentPayable: money };
+/** The amounts of a bill. Only the rent is required; null means that the bill does not state the amount. */
 export const amounts = {
   settlementAmount: money.nullable(),
   rent: money,
@@ -48,6 +54,7 @@ export const difference = namedSchema(
     ...stationFields,
     billYearMonth: month,
     projectCompanyId: id,
+    /** Null: this side has no bill for the month. */
     partnerBillId: id.nullable(),
     platformBillId: id.nullable(),
     partnerAccountId: id.nullable(),
@@ -68,13 +75,18 @@ export const difference = namedSchema(
     diffFreeze: money,
     diffDeduction: money,
     status: differenceStatus,
+    /** Whether both the partner's bill and ours exist. */
     bothSidesReady: z.boolean(),
+    /** The clerk's verification of the partner's bill. The field has this meaning in all answers. */
     partnerQueryStatus: verification.nullable(),
+    /** `PASS`, or `FAIL` if the station's total deduction exceeds its total pre-rent. Null: not checked. */
     preRentCheckResult: text.nullable(),
     preRentCheckReason: text.nullable(),
-    ...projection,
+    ...paymentFields,
+    /** `dataVersion` and `acceptNo` are the order number of the push that wrote the partner's bill. */
     acceptNo: id,
     dataVersion: id,
+    /** Grows when the figures or the verification change. A snapshot with a lower number is out of date. */
     financialVersion: count,
     ...noteFields,
     heldBy: holder,
@@ -93,7 +105,7 @@ export const platformBills = listOf(
       platformAccountId: id,
       billYearMonth: month,
       ...amounts,
-      ...projection,
+      ...paymentFields,
       deleted: z.boolean(),
       ...noteFields,
       heldBy: holder,
@@ -111,12 +123,12 @@ export const partnerBills = listOf(
       ...stationFields,
       billYearMonth: month,
       ...amounts,
-      ...projection,
+      ...paymentFields,
       partnerQueryStatus: verification.nullable(),
       unqualifiedReason: text.nullable(),
       lostVerification: z.enum(LOST_VERIFICATIONS).nullable().meta({
         description:
-          'Why a bill that had been verified is not verified any more; null after the next verdict.',
+          'Why a bill that had been verified is not verified any more; null once a clerk has checked it again.',
       }),
       pushId: id,
       acceptNo: id.meta({
@@ -141,10 +153,12 @@ const totals = {
   totalPaid: money,
   firstBillMonth: month.nullable(),
   lastBillMonth: month.nullable(),
+  /** The month that counted as the current one when the totals were calculated. */
   currentMonth: month.nullable(),
   currentMonthRent: money,
 };
 
+/** An account sums up the bills of one station on one side. Only partners' accounts have the optional fields. */
 export const accounts = listOf(
   'Accounts',
   namedSchema(
@@ -176,17 +190,19 @@ export const snapshots = listOf(
       partnerBillId: id.nullable(),
       platformBillId: id.nullable(),
       diffId: id.nullable(),
+      /** Our own account of the station or, if there is none, the partner's. */
       canonicalAccountId: id.nullable(),
       partnerRent: money,
       platformRent: money,
       deductionAmount: money,
       freezeAmount: money,
-      ...projection,
+      ...paymentFields,
       partnerQueryStatus: verification.nullable(),
       preRentCheckResult: text.nullable(),
       acceptNo: id,
       dataVersion: id,
       financialVersion: count,
+      /** The task that wrote the snapshot, and which request of this task it answered. */
       taskId: id,
       requestGeneration: count,
       snapshotTime: instant.nullable(),
@@ -214,13 +230,16 @@ export const locks = listOf(
     'BillLock',
     z.strictObject({
       id,
+      /** `<platformStationId>:<month>`, which is unique. A released lock has a suffix. */
       lockKey: text,
       lockStatus,
       ...stationFields,
       billYearMonth: month,
       ...orderFields,
+      /** The selection session that took the lock, and the number of its submit, from 1. */
       sessionId: id,
       submitAttempt: count,
+      /** Here it is the version number of the payment order, not that of a push. */
       dataVersion: id,
       releaseTime: instant.nullable(),
       releaseReason: text.nullable(),
@@ -236,10 +255,13 @@ export const writtenPlatformBills = namedSchema(
     changed: count,
     deleted: count,
     unchanged: count,
+    /** How many of the partner's bills lost their verification by this change. */
     verdictsReset: count,
+    /** The tasks that compare the changed bills. */
     taskCodes: z.array(text),
     bills: z.array(
       z.strictObject({
+        /** The JSON pointer to the bill in the request. */
         pointer: text,
         outcome: z.enum(['CREATED', 'CHANGED', 'DELETED', 'UNCHANGED']),
         billId: id.nullable(),
@@ -253,7 +275,7 @@ export const verified = namedSchema(
   z.strictObject({ verified: count, unchanged: count, taskCodes: z.array(text) }),
 );
 
-export const askedSnapshots = namedSchema(
+export const requestedSnapshots = namedSchema(
   'AskedSnapshots',
   z.strictObject({ partnerOrgId: id, months: z.array(month), stations: count }),
 );

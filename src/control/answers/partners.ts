@@ -1,8 +1,12 @@
-/** Answers about partners, their keys and their stations. */
+/**
+ * Schemas for the OpenAPI document of the operators' API: the answers about partners, their API keys, their station
+ * mappings, and imports of mappings.
+ */
 import { z } from 'zod';
 import { IMPORT_STATES, ROW_OUTCOMES } from '../../domain/mapping-import.ts';
 import { STAGES } from '../../domain/stage.ts';
 import {
+  billsAndAmount,
   count,
   id,
   instant,
@@ -12,7 +16,6 @@ import {
   namedSchema,
   partnerName,
   pause,
-  share,
   stationFields,
   text,
   times,
@@ -49,13 +52,16 @@ export const listedPartner = namedSchema(
 );
 export const partners = listOf('Partners', listedPartner);
 
+/** Whether requests with a key are signed. `NONE`: the key has no signing secret. */
 const signing = z.enum(['NONE', 'OPTIONAL', 'REQUIRED']);
 
+/** A credential is an API key of a partner. */
 export const credential = namedSchema(
   'Credential',
   z.strictObject({
     id,
     label: text,
+    /** False: the key is revoked. */
     live: z.boolean(),
     signing,
     createTime: instant,
@@ -80,12 +86,15 @@ const mappingFields = {
   partnerOrgId: id,
   partnerStationNo: text,
   partnerStationId: text,
+  /** Null: none of our stations is assigned yet, so the bills cannot be compared. */
   platformStationId: id.nullable(),
   projectCompanyId: id,
   projectCompanyName: text,
   activeFromMonth: month,
+  /** Null: the mapping has no end. */
   activeToMonth: month.nullable(),
   householdName: text.nullable(),
+  /** Why another partner may have the same platform station in the same months. Null: this is not allowed. */
   overlapReason: text.nullable(),
   updateTime: instant,
 };
@@ -96,13 +105,14 @@ export const stationMappings = listOf(
   namedSchema('StationMapping', z.strictObject({ ...stationFields, ...mappingFields })),
 );
 
+/** The bills that could not be processed because a station's mapping was missing or incomplete. */
 export const waitingBills = namedSchema(
   'WaitingBills',
   z.strictObject({
-    toRetry: share.meta({
+    toRetry: billsAndAmount.meta({
       description: 'Stored bills that could not be compared without a platform station.',
     }),
-    toPushAgain: share.meta({
+    toPushAgain: billsAndAmount.meta({
       description:
         'Bills that were refused because the station had no mapping. The partner must push them again.',
     }),
@@ -136,11 +146,14 @@ export const mappingImport = namedSchema(
     state: z.enum(IMPORT_STATES).meta({ description: 'CHECKED: nothing has been changed yet.' }),
     rows: z
       .strictObject({ CREATED: count, CHANGED: count, UNCHANGED: count, REFUSED: count })
-      .meta({ description: 'What would become of the rows; when the import is done, what has.' }),
+      .meta({
+        description: 'The number of rows by outcome: expected before the import, and actual after it.',
+      }),
     pendingRows: count.meta({ description: 'Rows that are still to be carried out.' }),
     ignoredHeadings: z.array(text).meta({ description: 'Columns of the file that are not imported.' }),
     createdBy: text,
     createTime: instant,
+    /** Null until the import is started. */
     startedBy: text.nullable(),
     startTime: instant.nullable(),
     reason: text.nullable(),
@@ -148,31 +161,36 @@ export const mappingImport = namedSchema(
 );
 export const mappingImports = listOf('StationMappingImports', mappingImport);
 
-const change = z.tuple([text.nullable(), text.nullable()]).optional();
+/** `[old value, new value]`. It is left out if the field does not change. */
+const beforeAndAfter = z.tuple([text.nullable(), text.nullable()]).optional();
 
 export const mappingImportRows = listOf(
   'StationMappingImportRows',
   namedSchema(
     'StationMappingImportRow',
     z.strictObject({
-      rowNo: count.meta({ description: 'As the spreadsheet counts.' }),
+      rowNo: count.meta({ description: 'The row number in the file, from 1.' }),
       partnerStationNo: text.nullable(),
       outcome: z.enum(ROW_OUTCOMES),
+      /** False: the row is still to be saved, so `outcome` is only expected. */
       isDone: z.boolean(),
       code: text.nullable().meta({ description: 'Why the row is refused.' }),
       message: text.nullable(),
       changes: z
         .strictObject({
-          partnerStationId: change,
-          platformStationId: change,
-          projectCompanyId: change,
-          projectCompanyName: change,
-          activeFromMonth: change,
-          activeToMonth: change,
-          overlapReason: change,
+          partnerStationId: beforeAndAfter,
+          platformStationId: beforeAndAfter,
+          projectCompanyId: beforeAndAfter,
+          projectCompanyName: beforeAndAfter,
+          activeFromMonth: beforeAndAfter,
+          activeToMonth: beforeAndAfter,
+          overlapReason: beforeAndAfter,
         })
         .nullable()
-        .meta({ description: 'Before and after, by field; a platform station by its number.' }),
+        .meta({
+          description:
+            'The old and the new value of each changed field. `platformStationId` shows station numbers.',
+        }),
     }),
   ),
 );

@@ -1,4 +1,9 @@
-/** Answers about payment sessions and orders. */
+/**
+ * Schemas for the OpenAPI document of the operators' API: the answers about selection sessions and payment orders.
+ *
+ * A clerk selects bills in a session and submits it, which publishes a version of an order. Another person audits
+ * (approves or rejects) the version. Then the bank's results are recorded.
+ */
 import { z } from 'zod';
 import {
   BATCH_PHASES,
@@ -9,6 +14,7 @@ import {
 import { REASONS_AGAINST } from '../../domain/reservation.ts';
 import type { ApprovalStatus } from '../../store/payments/double-payments.ts';
 import {
+  billsAndAmount,
   count,
   cursor,
   holder,
@@ -19,7 +25,6 @@ import {
   month,
   namedSchema,
   partnerName,
-  share,
   stationFields,
   text,
   times,
@@ -30,17 +35,21 @@ const sessionFields = {
   id,
   partnerOrgId: id,
   partnerName,
+  /** Whether the session creates an order or changes an existing one. */
   mode: z.enum(['NEW', 'REVISE']),
   status: z.enum(SESSION_STATUSES),
   paymentOrderId: id.nullable(),
   orderNo: text.nullable(),
   creatorUserId: text,
   months: z.array(month),
+  /** The version that the submit builds. Null: the session was not submitted. */
   paymentOrderVersionId: id.nullable(),
+  /** True: the selection is no longer valid and cannot be submitted. */
   invalidatedFlag: z.boolean(),
   invalidatedReason: text.nullable(),
   failurePhase: text.nullable(),
   failureReason: text.nullable(),
+  /** Grows by one with each change of the session. */
   stateVersion: count,
   ...times,
 };
@@ -49,24 +58,31 @@ export const sessions = listOf(
   namedSchema('PaymentSession', z.strictObject(sessionFields)),
 );
 
-const detail = {
+const sessionDetailFields = {
   ...sessionFields,
   selection: z.strictObject({
+    /** The number of selected bills. */
     chosen: count,
     amount: money.meta({ description: 'What is payable of the selected bills now, CNY.' }),
+    /** How many of them were selected by id, and not by a filter. */
     named: count,
+    /** The bills that the last submit left out, by reason. */
     dropped: z.array(z.strictObject({ reason: text, bills: count })),
   }),
+  /** How many differences of the session's months have no snapshot yet. */
   missingSnapshots: count,
   locks: z
     .strictObject({ held: count, released: count })
     .meta({ description: 'Bill locks that submits of this session hold, and that they have released.' }),
+  /** The progress of each phase of the submit. */
   phases: z.array(
     z.strictObject({
       id,
       batchPhase: z.enum(BATCH_PHASES),
       batchStatus: z.enum(['INIT', 'RUNNING', 'FAILED', 'DONE', 'CANCELLED']),
+      /** How many items one transaction processes. Null: the default of the phase. */
       batchSize: count.nullable(),
+      /** The phase continues after this id. `'0'`: nothing was processed yet. */
       lastItemId: id,
       processedCount: count,
       lastErrorCode: text.nullable(),
@@ -74,10 +90,11 @@ const detail = {
     }),
   ),
 };
-export const session = namedSchema('PaymentSessionDetail', z.strictObject(detail));
+export const session = namedSchema('PaymentSessionDetail', z.strictObject(sessionDetailFields));
+/** `snapshotStations`: for how many stations missing snapshots were requested. */
 export const openedSession = namedSchema(
   'OpenedPaymentSession',
-  z.strictObject({ ...detail, snapshotStations: count }),
+  z.strictObject({ ...sessionDetailFields, snapshotStations: count }),
 );
 export const startedSubmit = namedSchema(
   'StartedSubmit',
@@ -86,6 +103,7 @@ export const startedSubmit = namedSchema(
 
 export const reasonAgainst = namedSchema('ReasonAgainstPayment', z.enum(REASONS_AGAINST));
 
+/** The bills of a session's partner and months, whether they can be selected or not. */
 export const candidates = listOf(
   'PaymentCandidates',
   namedSchema(
@@ -107,10 +125,10 @@ export const candidates = listOf(
 export const candidateTotals = namedSchema(
   'PaymentCandidateTotals',
   z.strictObject({
-    selectable: share,
+    selectable: billsAndAmount,
     notSelectable: z
       .array(z.strictObject({ reason: reasonAgainst, bills: count, amount: money }))
-      .meta({ description: 'With their rents, since nothing of them is payable.' }),
+      .meta({ description: 'The amounts are rents, because these bills have no payable amount.' }),
     unfinishedBills: count.meta({
       description: 'Bills that are in neither list, because their processing has not ended or has failed.',
     }),
@@ -139,6 +157,7 @@ const orderFields = {
   partnerOrgId: id,
   partnerName,
   creatorUserId: text,
+  /** The number of the published version. Null: none is published yet. */
   currentPublishVersion: id.nullable(),
   orderStatus: z.enum(['OPEN', 'VOID']),
   orderState: z.enum(ORDER_STATES).meta({
@@ -147,7 +166,10 @@ const orderFields = {
   auditStatus: text.nullable(),
   billCount: count
     .nullable()
-    .meta({ description: 'Of the published version; null before its audit is planned.' }),
+    .meta({
+      description:
+        'The number of bills in the published version. Null until the submit has prepared its audit.',
+    }),
   amount: money.nullable(),
   ...times,
 };
@@ -157,7 +179,7 @@ export const order = namedSchema(
   'PaymentOrderDetail',
   z.strictObject({
     ...orderFields,
-    months: z.array(month).meta({ description: 'Of the bills of the published version.' }),
+    months: z.array(month).meta({ description: 'The bill months of the published version.' }),
     paidAmount: money,
     locks: z
       .strictObject({ held: count, released: count })
@@ -176,7 +198,9 @@ export const order = namedSchema(
       z.strictObject({
         paymentOrderVersionId: id,
         sessionId: id,
+        /** The number of the version within its order. */
         targetDataVersion: id,
+        /** Which submit of the session built the version, from 1. */
         submitAttempt: count,
         versionBuildStatus: z.enum(VERSION_STATUSES),
         failureCode: text.nullable(),
@@ -202,6 +226,7 @@ export const orderBills = namedSchema(
           ...stationFields,
           billYearMonth: month,
           amount: money,
+          /** True: the bill was already in the version that this one revises. */
           kept: z.boolean(),
           lockStatus: lockStatus.nullable(),
           releaseReason: text.nullable(),
@@ -236,7 +261,7 @@ export const resultReceipts = namedSchema(
     paymentOrderId: id,
     paymentOrderVersionId: id,
     ignoredHeadings: z.array(text).meta({ description: 'Columns of the file that were not read.' }),
-    paid: share,
+    paid: billsAndAmount,
     failed: count,
     alreadyRecorded: count,
     refused: count,
@@ -244,7 +269,7 @@ export const resultReceipts = namedSchema(
       namedSchema(
         'PaymentResultReceipt',
         z.strictObject({
-          rowNo: count.meta({ description: 'As the spreadsheet counts.' }),
+          rowNo: count.meta({ description: 'The row number in the file, from 1.' }),
           status: z.enum(['PAID', 'FAILED', 'ALREADY_RECORDED', 'REFUSED']),
           amount: money.nullable(),
           orderBillId: id.nullable(),
@@ -260,6 +285,7 @@ export const resultReceipts = namedSchema(
 
 export const APPROVAL_STATUSES = ['OPEN', 'USED', 'WITHDRAWN'] as const satisfies readonly ApprovalStatus[];
 
+/** The approval to pay a bill although another partner was paid for the same station and month. */
 const approvalFields = {
   id,
   partnerOrgId: id,
@@ -272,6 +298,7 @@ const approvalFields = {
   status: z.enum(APPROVAL_STATUSES),
   createdBy: text,
   createTime: instant,
+  /** The order that has used the approval. Null: none has. */
   paymentOrderId: id.nullable(),
   usedTime: instant.nullable(),
   withdrawnBy: text.nullable(),
@@ -284,6 +311,7 @@ export const approvals = listOf(
   namedSchema('ListedDoublePaymentApproval', z.strictObject({ ...stationFields, ...approvalFields })),
 );
 
+/** The bills that cannot be paid without an approval of a second payment. */
 export const heldBackBills = listOf(
   'HeldBackBills',
   namedSchema(

@@ -1,4 +1,9 @@
-/** Answers about pushes: whether a push was processed and, if not, which bills were not, with amounts and reasons. */
+/**
+ * Schemas for the OpenAPI document of the operators' API: the answers about pushes.
+ *
+ * They say whether a push was processed and, if not, which bills were not, with amounts and reasons. A row is one bill
+ * of a push. Two schemas extend those of the partner API.
+ */
 import { z } from 'zod';
 import { ACTORS } from '../../domain/month-outcome-codes.ts';
 import { REMEDY_CODES } from '../../domain/row-remedy.ts';
@@ -18,9 +23,11 @@ import {
 import { currentPause } from './tasks.ts';
 
 export const PUSH_STATES = ['IN_PROGRESS', 'COMPLETE', 'COMPLETE_WITH_EXCEPTIONS'] as const;
+/** How a push was answered when it arrived. `SKIPPED`: it had no bills. */
 export const PUSH_CODES = ['ACCEPTED', 'PARTIALLY_ACCEPTED', 'SKIPPED'] as const;
 
 export const pushState = namedSchema('PushState', z.enum(PUSH_STATES));
+/** Who must act next. */
 export const actor = namedSchema('Actor', z.enum(ACTORS));
 export const remedy = namedSchema(
   'Remedy',
@@ -34,11 +41,11 @@ export const isStale = z
 const attention = namedSchema(
   'PushAttention',
   z.strictObject({ rows: count, amount: money }).meta({
-    description: 'Rows that were refused or failed. Of a push in progress: the refused ones so far.',
+    description: 'Rows that were refused or failed. While the push is in progress, only refused rows count.',
   }),
 );
 
-const about = {
+const pushFields = {
   pushId: id,
   partnerOrgId: id,
   partnerName,
@@ -51,10 +58,11 @@ export const pushes = listOf(
   namedSchema(
     'ListedPush',
     z.strictObject({
-      ...about,
+      ...pushFields,
       state: pushState,
       isStale,
       attention,
+      /** The position of the push among the partner's pushes. */
       acceptNo: id.nullable(),
       code: z.enum(PUSH_CODES),
       stationCount: count,
@@ -64,25 +72,27 @@ export const pushes = listOf(
       requestedAmount: money,
       acceptedAmount: money,
       refusedAmount: money,
+      /** Unknown fields that were ignored, because the push was sent with `strict=false`. */
       ignoredFieldCount: count,
       acceptedAt: instant,
+      /** Until then, a request with the same idempotency key counts as a repetition. */
       expiresAt: instant,
     }),
   ),
 );
 
-/** Everything that the partner sees of the push, and more. */
+/** Everything that the partner sees of the push, and the fields for operators. */
 export const push = namedSchema(
   'Push',
   z.strictObject({
     ...coverageSchema.shape,
-    ...about,
+    ...pushFields,
     attention,
     pauses: z.array(currentPause).meta({ description: 'The pauses for which bills of this push wait.' }),
   }),
 );
 
-const trace = rowTracesSchema.shape.items.element;
+const rowForPartner = rowTracesSchema.shape.items.element;
 
 export const pushRows = namedSchema(
   'PushRows',
@@ -91,7 +101,8 @@ export const pushRows = namedSchema(
       namedSchema(
         'PushRow',
         z.strictObject({
-          ...trace.shape,
+          ...rowForPartner.shape,
+          /** Null: no station mapping has the row's station number. */
           stationId: id.nullable(),
           householdName: text.nullable(),
           remedy,

@@ -1,10 +1,12 @@
 /**
- * Answers about stations: the months of one station, missing stations, notes, selections of stations, and the search.
+ * Schemas for the OpenAPI document of the operators' API: the answers about the months of one station, missing
+ * stations, notes, selections of stations, and the search.
  */
 import { z } from 'zod';
 import { OUTCOME_CODES } from '../../domain/month-outcome-codes.ts';
 import { Place, type PlaceName } from '../../domain/place.ts';
 import {
+  billsAndAmount,
   count,
   cursor,
   id,
@@ -16,7 +18,6 @@ import {
   note,
   noteFields,
   partnerName,
-  share,
   stageName,
   stationFields,
   text,
@@ -24,6 +25,7 @@ import {
 import { amounts, differenceStatus, lockStatus, orderFields, paymentStatus, verification } from './ledger.ts';
 import { actor, isStale, pushState } from './pushes.ts';
 
+/** The console chooses a sentence by `code` and fills in the `parameters`: "120.00 was paid on 12 November". */
 const outcome = namedSchema(
   'MonthOutcome',
   z
@@ -34,6 +36,7 @@ const outcome = namedSchema(
         .strictObject({
           partnerName: text.optional(),
           amount: money.optional().meta({ description: 'What was paid, is payable, or was pushed.' }),
+          /** The amount that is still payable after a partial payment. */
           remaining: money.optional(),
           at: instant.optional().meta({
             description: 'When it was paid, refused, pushed, or locked, or when its payment failed.',
@@ -60,6 +63,7 @@ const outcome = namedSchema(
     }),
 );
 
+/** A push that contained a bill for this station and month. */
 const monthPush = namedSchema(
   'StationMonthPush',
   z.strictObject({
@@ -69,6 +73,7 @@ const monthPush = namedSchema(
     receipt: z.enum(['ACCEPTED', 'REFUSED']),
     rent: money,
     place: z.enum(Object.keys(Place) as [PlaceName, ...PlaceName[]]),
+    /** For a refused bill: the code, the JSON pointer to the field, and the explanation. */
     reason: text.nullable(),
     pointer: text.nullable(),
     message: text.nullable(),
@@ -76,6 +81,7 @@ const monthPush = namedSchema(
   }),
 );
 
+/** All that is known about one month of a station. A part that does not exist is null. */
 const stationMonth = namedSchema(
   'StationMonth',
   z.strictObject({
@@ -102,6 +108,7 @@ const stationMonth = namedSchema(
       }),
     payments: z.array(
       z.strictObject({
+        /** The id with which the payment result was reported. */
         eventId: text,
         amount: money.meta({ description: 'Negative: a payment was reversed.' }),
         paidTime: instant,
@@ -136,6 +143,7 @@ const station = namedSchema(
     projectCompanyId: id,
     projectCompanyName: text,
     activeFromMonth: month,
+    /** Null: the mapping has no end. */
     activeToMonth: month.nullable(),
   }),
 );
@@ -190,6 +198,7 @@ export const notes = listOf(
 );
 export const writtenNote = namedSchema('WrittenNote', z.strictObject(noteOfMonth));
 
+/** A saved list of station numbers by which lists can be filtered. It has nothing to do with selecting bills. */
 export const stationSelection = namedSchema(
   'StationSelection',
   z.strictObject({
@@ -203,6 +212,7 @@ export const stationSelection = namedSchema(
   }),
 );
 
+/** The field of a station in which the search text was found. */
 export const MATCHED_BY = [
   'HOUSEHOLD_NAME',
   'PARTNER_STATION_NO',
@@ -211,7 +221,7 @@ export const MATCHED_BY = [
   'PLATFORM_STATION_ID',
 ] as const;
 
-export const found = namedSchema(
+export const searchResults = namedSchema(
   'Found',
   z.strictObject({
     stations: z.array(
@@ -240,7 +250,7 @@ export const found = namedSchema(
         acceptedAt: instant,
         state: pushState,
         isStale,
-        accepted: share,
+        accepted: billsAndAmount,
       }),
     ),
     paymentOrders: z.array(

@@ -1,7 +1,11 @@
-/** The answer for the console's page "Today". */
+/**
+ * Schemas for the OpenAPI document of the operators' API: the answer for the console's page "Today", which sums up one
+ * bill month.
+ */
 import { z } from 'zod';
 import { ATTENTION_CODES, LINKED_LISTS, RECEIVED_PARTS } from '../../domain/today.ts';
 import {
+  billsAndAmount,
   count,
   id,
   instant,
@@ -9,7 +13,6 @@ import {
   month,
   namedSchema,
   partnerName,
-  share,
   stageName,
   text,
 } from './fields.ts';
@@ -27,17 +30,19 @@ export const today = namedSchema(
   z.strictObject({
     month,
     asOf: instant,
-    expected: share.meta({
+    expected: billsAndAmount.meta({
       description:
-        'received + missing. A missing bill counts with our own bill’s rent, else with the last rent that was sent.',
+        'The sum of `received` and `missing`. A missing bill counts with the rent of our own bill or, without one, with the last rent that was sent.',
     }),
-    missing: share,
-    received: share.meta({ description: 'The sum of `parts`.' }),
+    missing: billsAndAmount,
+    received: billsAndAmount.meta({ description: 'The sum of `parts`.' }),
     parts: z
-      .array(z.strictObject({ code: z.enum(RECEIVED_PARTS), ...share.shape, link: link.nullable() }))
+      .array(z.strictObject({ code: z.enum(RECEIVED_PARTS), ...billsAndAmount.shape, link: link.nullable() }))
       .meta({
-        description: 'Where the received rent is; each bill counts once, its rent may lie in two parts.',
+        description:
+          'The received rent by state. Each bill is counted once, but its rent may be split, for example into paid and payable.',
       }),
+    /** `amount` is null for things that have none, such as failed tasks. */
     attention: z
       .array(z.strictObject({ code: z.enum(ATTENTION_CODES), count, amount: money.nullable(), link }))
       .meta({ description: 'What needs attention. Items with a count of zero are left out.' }),
@@ -46,13 +51,16 @@ export const today = namedSchema(
         'PartnerToday',
         z.strictObject({
           partnerOrgId: id,
+          /** `unwrap` removes the null: these partners always exist. */
           partnerName: partnerName.unwrap(),
           paused: z.boolean(),
-          expected: share,
-          received: share,
-          missing: share,
-          underWay: share.meta({ description: 'Pushed rows of the month that are still being processed.' }),
-          failed: share.meta({
+          expected: billsAndAmount,
+          received: billsAndAmount,
+          missing: billsAndAmount,
+          underWay: billsAndAmount.meta({
+            description: 'Pushed rows of the month that are still being processed.',
+          }),
+          failed: billsAndAmount.meta({
             description: 'Pushed rows of the month that were refused or failed and have not been replaced.',
           }),
           pushesWithExceptions: count.meta({

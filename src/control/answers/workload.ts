@@ -1,4 +1,7 @@
-/** The answer for the console's page "Operations". */
+/**
+ * Schemas for the OpenAPI document of the operators' API: the answer for the console's page "Operations", which shows
+ * running and waiting tasks.
+ */
 import { z } from 'zod';
 import { count, id, namedSchema, partnerName, stageName } from './fields.ts';
 import { currentPause } from './tasks.ts';
@@ -27,6 +30,7 @@ export const workload = namedSchema(
           running,
           waitingS,
           slots: count.meta({ description: 'How many pieces of work the partners may have here at once.' }),
+          /** How many of the slots are in use. */
           heldSlots: count,
         }),
       ),
@@ -41,7 +45,9 @@ export const workload = namedSchema(
             due: count,
             running,
             waitingS,
-            dueIsMore: z.boolean().meta({ description: 'More tasks are due than were counted.' }),
+            dueIsMore: z
+              .boolean()
+              .meta({ description: 'True: counting stopped at its limit, so `due` is a minimum.' }),
           }),
         ),
       )

@@ -1,4 +1,8 @@
-/** Bull Board at /admin/board, behind the sign-in: shows the tasks of each stage, and the reasons of failed ones. */
+/**
+ * Serves Bull Board, a third-party page for BullMQ queues, at /admin/board behind the sign-in. It shows our stages as
+ * queues and our tasks as jobs (`task-queue.ts`). Operators may retry a failed task and promote a later one, which
+ * means to run it now. All other users can only read.
+ */
 import { createBullBoard } from '@bull-board/api';
 import { errorResponse } from '@bull-board/api/dist/errors.js';
 import type { HookContext, HTTPStatus } from '@bull-board/api/typings/app';
@@ -12,9 +16,9 @@ import { getOperator } from '../authenticate.ts';
 import { BOARD_PATH, loginAddress } from '../next-page.ts';
 import { ROUTED_STAGES } from '../refusals.ts';
 import { findSignedIn } from '../signed-in.ts';
+import { runAsBoardUser } from './board-user.ts';
 import { sendStyles } from './styles.ts';
 import { TaskQueue } from './task-queue.ts';
-import { runAsBoardUser } from './visit.ts';
 
 /** Bull Board's page has inline styles and loads a font from another site. Only the inline styles are allowed. */
 const CONTENT_SECURITY = [
@@ -26,7 +30,7 @@ const CONTENT_SECURITY = [
   "object-src 'none'",
 ].join('; ');
 
-const PAUSE = /\/(pause|resume)$/;
+const PAUSE_OR_RESUME_ROUTE = /\/(pause|resume)$/;
 /** The changes that are allowed. Bull Board's others (removing, emptying, adding, editing) make no sense for tasks. */
 const ALLOWED_CHANGES: ReadonlySet<string> = new Set([
   'put /api/queues/:queueName/:jobId/retry',
@@ -105,19 +109,21 @@ function bullBoard(queues: readonly TaskQueue[]): RequestHandler {
   return serverAdapter.getRouter() as RequestHandler;
 }
 
+/** Bull Board calls this before each request to its API. `route` is the pattern, not the requested path. */
 function refuseOtherChanges({ method, route }: HookContext, readOnly: boolean) {
   if (method === 'get') return { allow: true };
   if (readOnly)
     return { allow: false, status: 403 as const, message: 'Your role may look, but change nothing.' };
   if (ALLOWED_CHANGES.has(`${method} ${route}`)) return { allow: true };
-  const message = PAUSE.test(route)
+  const message = PAUSE_OR_RESUME_ROUTE.test(route)
     ? 'Pause and resume stages in the console, which asks for the reason: /console/operations'
     : 'Not possible here. Cancel tasks in the console: /console/tasks';
   return { allow: false, status: 405 as const, message };
 }
 
 /**
- * Sends a browser that requests a page to the sign-in. Other requests are left to the next handler, which refuses them.
+ * Redirects a browser without a session to the sign-in page. Requests for JSON and requests with a token go on to
+ * `authenticate`, which accepts or refuses them.
  */
 function sendToLogin(db: Sql, token: AdminToken): RequestHandler {
   return async (request, response, next) => {

@@ -1,9 +1,15 @@
-/** Describes a task as a job of Bull Board. */
+/**
+ * Converts a task from MySQL to the shape of a BullMQ job, so that Bull Board, a third-party page for queues, can show
+ * it. Fields that tasks do not have, such as `progress`, are empty.
+ */
 import type { JobState, QueueJob, QueueJobJson } from '@bull-board/api/typings/app';
 import { isoInstant } from '../../store/instant.ts';
 import type { OneTaskState, TaskInState } from '../../store/tasks/task-states.ts';
 
-export const JOB_STATES: Readonly<Record<OneTaskState, JobState>> = {
+/** The partner id or push id of a task that belongs to no partner or push. */
+const NO_ID = '0';
+
+const JOB_STATES: Readonly<Record<OneTaskState, JobState>> = {
   running: 'active',
   due: 'waiting',
   later: 'delayed',
@@ -30,35 +36,38 @@ export function toJob(task: TaskInState, runNow: (taskCode: string) => Promise<v
 
 function describe(task: TaskInState): QueueJobJson {
   const createdMs = instantMs(task.createTime);
+  // A failed task can still be retried, so its last change counts as its end.
+  const endTime = task.state === 'failed' ? task.updateTime : task.finishedTime;
   return {
     id: task.id,
     name: nameOf(task),
     timestamp: createdMs,
     // A time that does not exist is left out, because Bull Board shows null as 1970.
     ...(task.startedTime === null ? {} : { processedOn: instantMs(task.startedTime) }),
-    ...(endOf(task) === null ? {} : { finishedOn: instantMs(endOf(task)!) }),
+    ...(endTime === null ? {} : { finishedOn: instantMs(endTime) }),
     processedBy: task.worker,
     ...(task.state === 'later' ? { delay: instantMs(task.nextExecuteTime) - createdMs } : {}),
     progress: 0,
     attemptsMade: task.retryCount,
-    // If a task succeeded, its message is a summary and not an error.
+    // Without an error code, `errorMessage` is the summary of a success and must not be shown as a failure.
     failedReason: task.errorCode === null ? '' : `${task.errorCode}: ${task.errorMessage ?? ''}`,
     stacktrace: [],
+    // `Object` lets the compiler spread JSON of an unknown type.
     data: { taskCode: task.taskCode, businessKey: task.businessKey, ...Object(task.taskData) },
     returnvalue: task.result ?? task.finalResult,
     opts: { attempts: task.maxRetryCount },
   };
 }
 
+/** `<task type> · <partner> · push <id>`, without the parts that the task does not have. */
 function nameOf({ partnerName, partnerOrgId, pushId, taskType }: TaskInState): string {
-  const partner = partnerName ?? (partnerOrgId === '0' ? null : partnerOrgId);
-  return [taskType, partner, pushId === '0' ? null : `push ${pushId}`]
+  const partner = partnerName ?? (partnerOrgId === NO_ID ? null : partnerOrgId);
+  return [taskType, partner, pushId === NO_ID ? null : `push ${pushId}`]
     .filter((part) => part !== null)
     .join(' · ');
 }
 
-const endOf = (task: TaskInState) => (task.state === 'failed' ? task.updateTime : task.finishedTime);
-
+/** Converts a time as MySQL writes it to milliseconds since 1970. */
 function instantMs(text: string): number {
   return Date.parse(isoInstant(text));
 }

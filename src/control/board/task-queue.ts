@@ -1,6 +1,7 @@
 /**
- * Describes a stage as a queue of Bull Board. Its jobs are the tasks in MySQL; BullMQ's own jobs are only wake-up
- * signals. Retry and promote use the same functions as the operators' API, with the same audit.
+ * An adapter that lets Bull Board, a third-party page for queues, show one stage. Its jobs are the tasks in MySQL;
+ * BullMQ's own jobs are only wake-up signals. Retry and promote (run early) use the same functions as the operators'
+ * API, with the same audit.
  */
 import { BaseAdapter } from '@bull-board/api/dist/queueAdapters/base.js';
 import type { JobCounts, JobStatus, QueueJob, Status } from '@bull-board/api/typings/app';
@@ -15,23 +16,26 @@ import {
 } from '../../store/tasks/task-states.ts';
 import type { Engine } from '../../tasks/engine.ts';
 import { runTasksAs } from '../run-tasks.ts';
+import { currentBoardUser } from './board-user.ts';
 import { toJob } from './task-job.ts';
-import { currentBoardUser } from './visit.ts';
 
 /** The state of the tasks on each tab, in the order of the tabs. */
-const STATES = {
+const STATE_OF_TAB = {
   active: 'running',
   waiting: 'due',
   delayed: 'later',
   failed: 'failed',
   completed: 'succeeded',
 } as const satisfies Partial<Record<JobStatus, TaskState>>;
-type TabStatus = keyof typeof STATES;
-const TAB_STATUSES = Object.keys(STATES) as TabStatus[];
+type TabStatus = keyof typeof STATE_OF_TAB;
+const TAB_STATUSES = Object.keys(STATE_OF_TAB) as TabStatus[];
 
 /** The reason in the audit when Bull Board runs tasks again, because it does not ask for one. */
-const REASON = 'Bull Board';
+const AUDIT_REASON = 'Bull Board';
+/** The most tasks that "Retry all" retries at once. */
 const RUN_MAX = 200;
+/** A retry does not wait for its result, because the board shows it when it refreshes. */
+const RESULT_WAIT_MS = 0;
 /**
  * The most tasks on a page, for each status. A request may ask for any number, and all tasks at once would fill the
  * memory.
@@ -61,6 +65,7 @@ export class TaskQueue extends BaseAdapter {
     return this.#stage;
   }
 
+  /** `latest` is Bull Board's tab for all states together. */
   getStatuses(): Status[] {
     return ['latest', ...TAB_STATUSES];
   }
@@ -73,16 +78,16 @@ export class TaskQueue extends BaseAdapter {
     const counts = await countTaskStates(this.#engine.store, this.#stage);
     const succeeded = (await listSucceeded(this.#engine.store, this.#stage)).length;
     const all = { ...counts, succeeded };
-    return Object.fromEntries(TAB_STATUSES.map((status) => [status, all[STATES[status]]])) as JobCounts;
+    return Object.fromEntries(TAB_STATUSES.map((status) => [status, all[STATE_OF_TAB[status]]])) as JobCounts;
   }
 
-  /** If several statuses are requested, the page has as many tasks of each. */
+  /** Returns the tasks from position `start` to `end`, both included, of each requested status. */
   async getJobs(statuses: JobStatus[], start = 0, end = 9): Promise<QueueJob[]> {
     const { store } = this.#engine;
     const page = { skip: start, limit: Math.min(end - start + 1, PAGE_MAX) };
     const ids: string[] = [];
     for (const status of TAB_STATUSES.filter((tab) => statuses.includes(tab)))
-      ids.push(...(await listTaskIdsInState(store, this.#stage, STATES[status], page)));
+      ids.push(...(await listTaskIdsInState(store, this.#stage, STATE_OF_TAB[status], page)));
     return this.#load([...new Set(ids)]);
   }
 
@@ -102,7 +107,10 @@ export class TaskQueue extends BaseAdapter {
       .map((task) => toJob(task, (taskCode) => this.#runNow(taskCode)));
   }
 
-  /** Retries the newest failed tasks, as many as one manual run may have (ENG-4). */
+  /**
+   * Retries the newest failed tasks, as many as one manual run may have (ENG-4). `skipped` counts all failed tasks
+   * that were not retried, also those above this limit.
+   */
   async retryFailed(): Promise<{ readonly retried: number; readonly skipped: number }> {
     const { store } = this.#engine;
     const { failed } = await countTaskStates(store, this.#stage);
@@ -110,20 +118,20 @@ export class TaskQueue extends BaseAdapter {
     const taskCodes = (await listTasksInState(store, ids)).map((task) => task.taskCode);
     if (taskCodes.length === 0) return { retried: 0, skipped: 0 };
     const run = { stage: this.#stage, taskCodes, businessKeys: null, maxTaskCount: RUN_MAX };
-    const who = { actor: currentBoardUser().operator, reason: REASON };
-    const { selected, skipped } = await runTasksAs(this.#engine, run, who, 0);
+    const who = { actor: currentBoardUser().operator, reason: AUDIT_REASON };
+    const { selected, skipped } = await runTasksAs(this.#engine, run, who, RESULT_WAIT_MS);
     const retried = selected - skipped;
     return { retried, skipped: Math.max(0, failed - retried) };
   }
 
-  /** Does not wait for the result, because the board shows it. */
+  /** @throws if the task cannot run; Bull Board shows the message */
   async #runNow(taskCode: string): Promise<void> {
     const run = { stage: this.#stage, taskCodes: [taskCode], businessKeys: null };
     const { items } = await runTasksAs(
       this.#engine,
       run,
-      { actor: currentBoardUser().operator, reason: REASON },
-      0,
+      { actor: currentBoardUser().operator, reason: AUDIT_REASON },
+      RESULT_WAIT_MS,
     );
     const refused = items.find(({ outcome }) => outcome === 'SKIPPED');
     if (refused !== undefined) throw new Error(refused.reason ?? 'The task cannot be run now');

@@ -22,6 +22,7 @@ import type { Words } from '../../domain/words/words.ts';
 import type { Cell } from './csv.ts';
 import type { ExportColumn } from './headings.ts';
 
+/** For each column, the translations of its codes, such as `VERIFIED` → "verified" and "已校核". */
 export type ColumnWords = Readonly<Partial<Record<ExportColumn, Words>>>;
 
 /** Columns whose codes mean the same in every list. */
@@ -47,26 +48,34 @@ const YES: Text = { en: 'Yes', zh: '是' };
 const NO: Text = { en: 'No', zh: '否' };
 const INSTANT = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/;
 
-/** @param listWords the words of this list; they come before the words of all lists */
+/**
+ * @param listWords the translations of one list, which override the common ones
+ * @returns null if the column has no codes
+ */
 export function wordsOf(column: ExportColumn, listWords: ColumnWords = {}): Words | null {
   return listWords[column] ?? COLUMN_WORDS[column] ?? null;
 }
 
-/** Amounts and months stay as they are in all other cells, so that people can sort by them. */
-const EXPORT_FORMATS = {
+/** How values are written in the audit's columns `before` and `after`: in the same way as in all other cells. */
+const AUDIT_FORMATS = {
   money: (amount: string) => amount,
   count: String,
   month: (month: string) => month,
   time: shanghaiTime,
 };
 
+/**
+ * @param item one item of the list, as the JSON answer has it
+ * @param column the path to a value in the item, such as `lastNote.text`
+ * @returns null for an empty cell
+ */
 export function readCell(
   item: object,
   column: ExportColumn,
   language: Language,
   listWords?: ColumnWords,
 ): Cell {
-  if (column === 'before' || column === 'after') return describeSide(item, column, language);
+  if (column === 'before' || column === 'after') return describeAuditState(item, column, language);
   let value: unknown = item;
   for (const name of column.split('.')) value = (value as Record<string, unknown> | null)?.[name] ?? null;
   if (typeof value === 'string') return textOf(value, language, wordsOf(column, listWords));
@@ -76,11 +85,11 @@ export function readCell(
   return value.map((one) => textOf(String(one), language, wordsOf(column, listWords))).join(', ');
 }
 
-/** The changed fields of an audited operation, as they were before it or are after it. */
-function describeSide(item: object, side: 'before' | 'after', language: Language): Cell {
+/** The changed fields of an audit entry with their old or new values: `field: value; field: value`. */
+function describeAuditState(item: object, when: 'before' | 'after', language: Language): Cell {
   const operation = item as { readonly before: unknown; readonly after: unknown };
-  const fields = describeChanges(operation, language, EXPORT_FORMATS).flatMap((one) => {
-    const value = one[side];
+  const fields = describeChanges(operation, language, AUDIT_FORMATS).flatMap((one) => {
+    const value = one[when];
     return value === null ? [] : [`${one.field}: ${value}`];
   });
   return fields.length === 0 ? null : fields.join('; ');

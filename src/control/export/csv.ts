@@ -4,12 +4,16 @@
 import type { Writable } from 'node:stream';
 import { write } from './write.ts';
 
+/** Null is an empty cell. Amounts are decimal strings. */
 export type Cell = string | number | null;
 
 const BYTE_ORDER_MARK = '\ufeff';
+/** Amounts are written unchanged, so that `-150.50` stays a number although it begins like a formula. */
 const AMOUNT = /^-?[0-9]{1,15}\.[0-9]+$/;
-/** Text that a spreadsheet would run as a formula, and digits that it would round or show as 1.23E+11. */
-const UNSAFE_IN_SPREADSHEET = /^[\s\p{Cc}]*[=+\-@＝＋－＠]|^[\t\r]|^[0-9]{12,}$/u;
+/** A spreadsheet may run such text as a formula, also with full-width signs or after control characters. */
+const FORMULA_START = /^[\s\p{Cc}]*[=+\-@＝＋－＠]|^[\t\r]/u;
+/** A spreadsheet would round these digits, or show them as 1.23E+11. */
+const LONG_NUMBER = /^[0-9]{12,}$/;
 
 /** @param rows come in pieces, so that the whole list is never in memory */
 export async function writeCsv(
@@ -25,11 +29,11 @@ function lineOf(cells: readonly Cell[]): string {
   return `${cells.map(fieldOf).join(',')}\r\n`;
 }
 
-/** A tab at its beginning makes a spreadsheet treat a cell as text. */
+/** Escapes a cell. Unsafe text gets a leading tab, which makes a spreadsheet treat it as plain text. */
 export function fieldOf(cell: Cell): string {
   if (cell === null) return '';
   const text = String(cell);
   if (typeof cell !== 'string' || AMOUNT.test(text)) return text;
-  const safe = UNSAFE_IN_SPREADSHEET.test(text) ? `\t${text}` : text;
+  const safe = FORMULA_START.test(text) || LONG_NUMBER.test(text) ? `\t${text}` : text;
   return /[",\r\n\t]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
 }

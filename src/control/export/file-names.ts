@@ -1,7 +1,7 @@
 /** The names of downloaded lists, in the reader's language. The English name is the name of the list. */
 import type { Language } from '../../domain/text.ts';
 
-const CHINESE = {
+const CHINESE_NAMES = {
   accounts: '账户',
   'bulk-action-items': '批量操作明细',
   'bulk-actions': '批量操作',
@@ -33,12 +33,16 @@ const CHINESE = {
   users: '用户',
 } as const;
 
-export type ListName = keyof typeof CHINESE;
+export type ListName = keyof typeof CHINESE_NAMES;
 
-/** The header `Content-Disposition`. Beside a Chinese name it also has the English one, for old programs (RFC 6266). */
+/**
+ * The header `Content-Disposition`, with a file name such as `differences-2026-10.csv`. Beside a Chinese name it also
+ * has the English one, for old programs (RFC 6266).
+ * @param month null if the list is not filtered by a month
+ */
 export function dispositionOf(list: ListName, month: string | null, format: string, language: Language) {
-  const ofMonth = month === null ? '' : `-${month}`;
-  const plain = `attachment; filename="${list}${ofMonth}.${format}"`;
+  const monthSuffix = month === null ? '' : `-${month}`;
+  const plain = `attachment; filename="${list}${monthSuffix}.${format}"`;
   if (language === 'en') return plain;
-  return `${plain}; filename*=UTF-8''${encodeURIComponent(`${CHINESE[list]}${ofMonth}.${format}`)}`;
+  return `${plain}; filename*=UTF-8''${encodeURIComponent(`${CHINESE_NAMES[list]}${monthSuffix}.${format}`)}`;
 }

@@ -1,7 +1,10 @@
-/** The columns that exported lists can have, with their headings in both languages. */
-import { LANGUAGES, type Language } from '../../domain/text.ts';
+/**
+ * The columns that exported lists can have, with their headings in both languages. Each list chooses its columns from
+ * these. The columns of uploaded files are recognised by the same headings.
+ */
+import type { Language } from '../../domain/text.ts';
 
-/** The key is the place of the value in an item of the answer, such as `lastNote.text`. */
+/** The key is the path to the value in an item of the JSON answer, such as `lastNote.text`. */
 const HEADINGS = {
   acceptedAmount: ['Accepted amount', '接收金额'],
   acceptedAt: ['Received at', '接收时间'],
@@ -168,5 +171,6 @@ export const LAST_NOTE = [
 ] as const satisfies readonly ExportColumn[];
 
 export function headingOf(column: ExportColumn, language: Language): string {
-  return HEADINGS[column][LANGUAGES.indexOf(language)]!;
+  const [en, zh] = HEADINGS[column];
+  return { en, zh }[language];
 }

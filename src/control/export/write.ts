@@ -6,20 +6,21 @@ import type { Writable } from 'node:stream';
 export class ClientDisconnectedError extends Error {}
 
 /**
- * Waits until the client has read enough.
+ * Writes the text. If the buffer is full, waits until the client has read it, so that memory does not grow.
  * @throws ClientDisconnectedError
  */
 export async function write(output: Writable, text: string): Promise<void> {
   if (output.destroyed) throw new ClientDisconnectedError();
   if (output.write(text)) return;
-  const gone = new AbortController();
-  const stop = () => gone.abort();
-  output.once('close', stop);
+  // A closed stream never emits `drain`, so closing must end the wait.
+  const closed = new AbortController();
+  const onClose = () => closed.abort();
+  output.once('close', onClose);
   try {
-    await once(output, 'drain', { signal: gone.signal });
+    await once(output, 'drain', { signal: closed.signal });
   } catch (error) {
-    throw gone.signal.aborted ? new ClientDisconnectedError() : error;
+    throw closed.signal.aborted ? new ClientDisconnectedError() : error;
   } finally {
-    output.off('close', stop);
+    output.off('close', onClose);
   }
 }

@@ -1,6 +1,7 @@
 /**
- * Writes a list as XLSX. The sheet's XML goes into the zip piece by piece, so memory does not grow with the list. Texts
- * are inline strings, which are never formulas; amounts are numbers.
+ * Writes a list as XLSX, which is a zip file of XML documents. The rows arrive in pages, and each page goes into the
+ * zip at once, so memory does not grow with the list. Texts are inline strings, which are never formulas; amounts are
+ * numbers.
  */
 import { PassThrough, type Writable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
@@ -8,7 +9,7 @@ import { ZipFile } from 'yazl';
 import type { Cell } from './csv.ts';
 import { ClientDisconnectedError, write } from './write.ts';
 
-/** Excel can show 1,048,576 rows of a sheet. Further rows go to the next sheet. */
+/** A new sheet begins after the page that reaches this number. Excel can show 1,048,576 rows of a sheet. */
 const ROWS_OF_SHEET_MAX = 1_000_000;
 /** A spreadsheet keeps 15 digits of a number, so a longer amount stays text. */
 const AMOUNT = /^-?[0-9]{1,13}\.[0-9]{2}$/;
@@ -19,57 +20,68 @@ const PACKAGE = 'http://schemas.openxmlformats.org/package/2006';
 const MAIN = 'http://schemas.openxmlformats.org/spreadsheetml/2006/main';
 const DECLARATION = '<?xml version="1.0" encoding="UTF-8" standalone="yes"?>\n';
 
-type Pieces = AsyncIterator<readonly (readonly Cell[])[]>;
+/** Positions in the list `cellXfs` of `xl/styles.xml` below. Amounts look like 1,234.50, and headings are bold. */
+const STYLE = { plain: 0, amount: 1, heading: 2 } as const;
+
+/** Some rows of the list. */
+type Page = readonly (readonly Cell[])[];
 
 export async function writeXlsx(
   output: Writable,
   headings: readonly string[],
-  rows: AsyncIterable<readonly (readonly Cell[])[]>,
+  rows: AsyncIterable<Page>,
 ): Promise<void> {
   const zip = new ZipFile();
   const sending = pipeline(zip.outputStream, output);
   // This is awaited at the end. An earlier failure must not count as an unhandled rejection.
   sending.catch(() => {});
-  const pieces = rows[Symbol.asyncIterator]();
+  const pages = rows[Symbol.asyncIterator]();
   let sheets = 0;
   try {
-    for (let next = await pieces.next(); sheets === 0 || !next.done; ) {
+    let next = await pages.next();
+    // An empty list also gets a sheet, with the headings.
+    do {
       sheets += 1;
       const sheet = new PassThrough();
+      // If the client disconnects, a write that waits for room in the sheet must end.
       sending.catch(() => sheet.destroy());
       zip.addReadStream(sheet, `xl/worksheets/sheet${sheets}.xml`);
-      next = await writeSheet(sheet, headings, pieces, next);
-    }
+      next = await writeSheet(sheet, headings, pages, next);
+    } while (!next.done);
     for (const [path, xml] of Object.entries(workbookParts(sheets)))
       zip.addBuffer(Buffer.from(DECLARATION + xml), path);
     zip.end();
     await sending;
   } catch (error) {
-    const isGone = output.destroyed;
+    const hasDisconnected = output.destroyed;
     output.destroy();
-    throw isGone ? new ClientDisconnectedError() : error;
+    throw hasDisconnected ? new ClientDisconnectedError() : error;
   } finally {
-    await pieces.return?.();
+    await pages.return?.();
   }
 }
 
-/** @returns the first piece of the next sheet */
+/** Writes `first` and the following pages until the sheet is full. @returns the first page that was not written */
 async function writeSheet(
   sheet: PassThrough,
   headings: readonly string[],
-  pieces: Pieces,
-  first: Awaited<ReturnType<Pieces['next']>>,
-): Promise<Awaited<ReturnType<Pieces['next']>>> {
-  const frozen = '<pane ySplit="1" topLeftCell="A2" activePane="bottomLeft" state="frozen"/>';
+  pages: AsyncIterator<Page>,
+  first: IteratorResult<Page>,
+): Promise<IteratorResult<Page>> {
+  const frozenHeadings = '<pane ySplit="1" topLeftCell="A2" activePane="bottomLeft" state="frozen"/>';
   await write(
     sheet,
-    `${DECLARATION}<worksheet xmlns="${MAIN}"><sheetViews><sheetView workbookViewId="0">${frozen}</sheetView></sheetViews>` +
-      `<sheetFormatPr defaultColWidth="16" defaultRowHeight="15"/><sheetData>${rowOf(headings, 1, 2)}`,
+    `${DECLARATION}<worksheet xmlns="${MAIN}"><sheetViews><sheetView workbookViewId="0">${frozenHeadings}</sheetView></sheetViews>` +
+      `<sheetFormatPr defaultColWidth="16" defaultRowHeight="15"/><sheetData>${rowOf(headings, 1, STYLE.heading)}`,
   );
   let next = first;
-  for (let written = 0; !next.done && written < ROWS_OF_SHEET_MAX; next = await pieces.next()) {
-    const above = written + 1;
-    await write(sheet, next.value.map((cells, index) => rowOf(cells, above + index + 1, 0)).join(''));
+  for (let written = 0; !next.done && written < ROWS_OF_SHEET_MAX; next = await pages.next()) {
+    // Row 1 has the headings.
+    const firstRowNo = written + 2;
+    await write(
+      sheet,
+      next.value.map((cells, index) => rowOf(cells, firstRowNo + index, STYLE.plain)).join(''),
+    );
     written += next.value.length;
   }
   sheet.end('</sheetData></worksheet>');
@@ -82,17 +94,18 @@ function rowOf(cells: readonly Cell[], number: number, style: number): string {
   return `<row r="${number}">${cellsXml.join('')}</row>`;
 }
 
-/** A, B, … Z, AA, … */
+/** 0 is A, 25 is Z, 26 is AA. */
 export function columnName(column: number): string {
   const letter = String.fromCharCode(65 + (column % 26));
   return column < 26 ? letter : columnName(Math.floor(column / 26) - 1) + letter;
 }
 
-function cellOf(cell: Cell, at: string, style: number): string {
+/** In the XML, `r` is the address (such as B7), `s` the style, `t` the type, `v` a number and `is` an inline string. */
+function cellOf(cell: Cell, address: string, style: number): string {
   if (cell === null || cell === '') return '';
-  if (typeof cell === 'number') return `<c r="${at}"><v>${cell}</v></c>`;
-  if (AMOUNT.test(cell)) return `<c r="${at}" s="1"><v>${cell}</v></c>`;
-  return `<c r="${at}" t="inlineStr" s="${style}"><is><t xml:space="preserve">${escapeXml(cell)}</t></is></c>`;
+  if (typeof cell === 'number') return `<c r="${address}"><v>${cell}</v></c>`;
+  if (AMOUNT.test(cell)) return `<c r="${address}" s="${STYLE.amount}"><v>${cell}</v></c>`;
+  return `<c r="${address}" t="inlineStr" s="${style}"><is><t xml:space="preserve">${escapeXml(cell)}</t></is></c>`;
 }
 
 const ESCAPES: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;' };

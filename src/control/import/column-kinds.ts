@@ -16,6 +16,9 @@ export type CellValue = { readonly value: string } | { readonly fault: Text };
 
 /** A spreadsheet keeps 15 digits of a number. */
 const DIGITS_MAX = 15;
+/** A long number as a spreadsheet writes it into a CSV file, such as `1.23457E+17`. */
+const SCIENTIFIC_NOTATION = /^[0-9](\.[0-9]+)?E\+[0-9]+$/i;
+const SHANGHAI_ZONE = '+08:00';
 const FORMULA_ERROR = /^#(N\/A|REF!|VALUE!|DIV\/0!|NAME\?|NUM!|NULL!|SPILL!|CALC!|GETTING_DATA)$/;
 
 export function valueOfCell(cell: NonNullable<FileCell>, kind: ColumnKind): CellValue {
@@ -26,10 +29,10 @@ export function valueOfCell(cell: NonNullable<FileCell>, kind: ColumnKind): Cell
         zh: `包含公式错误 ${cell}，请直接填写数值`,
       },
     };
-  return KINDS[kind](cell);
+  return READERS[kind](cell);
 }
 
-const KINDS: Readonly<Record<ColumnKind, (cell: NonNullable<FileCell>) => CellValue>> = {
+const READERS: Readonly<Record<ColumnKind, (cell: NonNullable<FileCell>) => CellValue>> = {
   text: readText,
   amount: readAmount,
   month: readMonth,
@@ -44,8 +47,7 @@ const DIGITS_LOST: CellValue = {
 };
 
 function readText(cell: NonNullable<FileCell>): CellValue {
-  if (typeof cell === 'string')
-    return /^[0-9](\.[0-9]+)?E\+[0-9]+$/i.test(cell) ? DIGITS_LOST : { value: cell };
+  if (typeof cell === 'string') return SCIENTIFIC_NOTATION.test(cell) ? DIGITS_LOST : { value: cell };
   if ('date' in cell) return { value: cell.date.replace('T00:00:00', '') };
   const number = new Decimal(cell.number);
   return number.abs().gte(`1e${DIGITS_MAX}`) ? DIGITS_LOST : { value: asShown(number).toFixed() };
@@ -57,13 +59,8 @@ function asShown(number: Decimal): Decimal {
 }
 
 function readAmount(cell: NonNullable<FileCell>): CellValue {
-  const text =
-    typeof cell === 'string'
-      ? withoutSeparators(cell)
-      : 'number' in cell
-        ? asShown(new Decimal(cell.number)).toFixed()
-        : '';
-  if (AMOUNT_PATTERN.test(text)) return { value: toDecimals(text, 2) };
+  const text = decimalTextOf(cell);
+  if (text !== null && AMOUNT_PATTERN.test(text)) return { value: toDecimals(text, 2) };
   return {
     fault: {
       en: 'must be an amount with at most two decimals, such as 1234.50',
@@ -72,11 +69,18 @@ function readAmount(cell: NonNullable<FileCell>): CellValue {
   };
 }
 
+/** @returns null for a date */
+function decimalTextOf(cell: NonNullable<FileCell>): string | null {
+  if (typeof cell === 'string') return withoutSeparators(cell);
+  return 'number' in cell ? asShown(new Decimal(cell.number)).toFixed() : null;
+}
+
+/** `1,234.50` becomes `1234.50`. Other commas stay, so that `12,50` is refused and not read as 1250. */
 function withoutSeparators(text: string): string {
   return /^[0-9]{1,3}(,[0-9]{3})+(\.[0-9]+)?$/.test(text) ? text.replaceAll(',', '') : text;
 }
 
-/** Spreadsheets turn `2026-10` into the first day of that month. */
+/** Reads `2026-10`, `2026/3`, `202603`, `2026年10月`, and dates: spreadsheets turn `2026-10` into 1 October. */
 function readMonth(cell: NonNullable<FileCell>): CellValue {
   const text = typeof cell === 'string' ? cell : 'date' in cell ? cell.date.slice(0, 7) : cell.number;
   const [, year, month] = /^([0-9]{4})[-/.年]?([0-9]{1,2})月?$/.exec(text) ?? [];
@@ -87,8 +91,8 @@ function readMonth(cell: NonNullable<FileCell>): CellValue {
 }
 
 function readTime(cell: NonNullable<FileCell>): CellValue {
-  const text = typeof cell === 'string' ? cell : 'date' in cell ? cell.date : '';
-  const instant = instantOf(text);
+  const text = typeof cell === 'string' ? cell : 'date' in cell ? cell.date : null;
+  const instant = text === null ? null : instantOf(text);
   if (instant !== null) return { value: instant };
   return {
     fault: {
@@ -98,14 +102,18 @@ function readTime(cell: NonNullable<FileCell>): CellValue {
   };
 }
 
+/** A day (`2026-10-31`, `2026/3/4`, `2026年3月4日`), then optionally a time (`9:05`, `09:05:06.000`) and its zone. */
 const TIME =
   /^([0-9]{4})[-/.年]([0-9]{1,2})[-/.月]([0-9]{1,2})日?(?:[T ]+([0-9]{1,2}:[0-9]{2})(:[0-9]{2})?(?:\.[0-9]+)?(Z|[+-][0-9]{2}:[0-9]{2})?)?$/;
 
+/** @returns null unless the text is a real time in the years 2000 to 2099 */
 function instantOf(text: string): string | null {
-  const [, year, month, day, minute = '00:00', second = ':00', zone = '+08:00'] = TIME.exec(text) ?? [];
+  const [, year, month, day, hourAndMinute = '00:00', second = ':00', zone = SHANGHAI_ZONE] =
+    TIME.exec(text) ?? [];
   if (year === undefined) return null;
   const date = `${year}-${month!.padStart(2, '0')}-${day!.padStart(2, '0')}`;
-  const instant = new Date(`${date}T${minute.padStart(5, '0')}${second}${zone}`);
+  const instant = new Date(`${date}T${hourAndMinute.padStart(5, '0')}${second}${zone}`);
+  // JavaScript turns 30 February into a day in March instead of refusing it.
   const isRealDay = new Date(`${date}T00:00:00Z`).toJSON()?.startsWith(date) === true;
   if (!isRealDay || Number.isNaN(instant.getTime())) return null;
   const time = instant.toISOString();

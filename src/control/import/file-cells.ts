@@ -11,7 +11,7 @@ import type { Text } from '../../domain/text.ts';
 
 /**
  * A number is the text from the file, because a float may have other digits. A date is `YYYY-MM-DDTHH:mm:ss` without a
- * zone.
+ * zone. Null is an empty cell.
  */
 export type FileCell = string | { readonly number: string } | { readonly date: string } | null;
 
@@ -27,7 +27,8 @@ export type FileContent = { readonly rows: readonly (readonly FileCell[])[] } | 
 const UNZIPPED_BYTES_MAX = 80 * 2 ** 20;
 /**
  * The library that reads sheets creates every row and column up to the last cell, so a single distant cell could fill
- * the memory. This finds cells from column AAA or row 100000 on, and row numbers that no sheet has.
+ * the memory. This finds cells from column AAA or row 100000 on, and row numbers that no sheet has:
+ * `<c r="AAA1">`, `<c r="A100000">`, `<row r="10000000">`.
  */
 const OUT_OF_RANGE_CELL =
   /<(?:\w+:)?(?:row\s[^>]*?\br=["'][0-9]{8}|c\s[^>]*?\br=["'](?:[A-Z]{3}|[A-Z]+[0-9]{6}))/;
@@ -36,13 +37,14 @@ const OUT_OF_RANGE_CELL =
  * it only once, but the message to the main thread repeats it for each cell.
  */
 const CELLS_SIZE_MAX = 20_000_000;
-const ZIP = Buffer.from('PK\x03\x04');
+/** The first bytes of a zip file. An XLSX file is a zip file of XML documents. */
+const ZIP_START = Buffer.from('PK\x03\x04');
 /** The first bytes of files in the old XLS format, and of XLSX files with a password. */
-const COMPOUND_FILE = Buffer.from('d0cf11e0a1b11ae1', 'hex');
+const COMPOUND_FILE_START = Buffer.from('d0cf11e0a1b11ae1', 'hex');
 
 export async function readFileCells(bytes: Buffer): Promise<FileContent> {
-  if (bytes.subarray(0, ZIP.length).equals(ZIP)) return readXlsx(bytes);
-  if (bytes.subarray(0, COMPOUND_FILE.length).equals(COMPOUND_FILE)) return NOT_READABLE;
+  if (bytes.subarray(0, ZIP_START.length).equals(ZIP_START)) return readXlsx(bytes);
+  if (bytes.subarray(0, COMPOUND_FILE_START.length).equals(COMPOUND_FILE_START)) return NOT_READABLE;
   return readCsv(bytes);
 }
 
@@ -64,10 +66,10 @@ const TOO_LARGE_UNZIPPED: FileRefusal = {
 };
 
 async function readXlsx(bytes: Buffer): Promise<FileContent> {
-  const unzipped = await unzipWithin(bytes, UNZIPPED_BYTES_MAX).catch(() => NOT_READABLE);
-  if (!Buffer.isBuffer(unzipped)) return unzipped;
+  const repacked = await repackWithin(bytes, UNZIPPED_BYTES_MAX).catch(() => NOT_READABLE);
+  if (!Buffer.isBuffer(repacked)) return repacked;
   try {
-    const rows = await readSheet(unzipped, { parseNumber: (number) => ({ number }) });
+    const rows = await readSheet(repacked, { parseNumber: (number) => ({ number }) });
     return withinSize(rows.map((cells) => cells.map(sheetCell)));
   } catch (error) {
     if (error instanceof InvalidInputError || error instanceof InvalidSpreadsheetError) return NOT_READABLE;
@@ -82,11 +84,10 @@ function withinSize(rows: readonly (readonly FileCell[])[]): FileContent {
 }
 
 /**
- * Packs the XML parts of the file again, without compression, because the library that reads sheets unpacks without a
- * limit. The library also reads a formula's error, such as #N/A, as an empty cell. Here the error becomes the text that
- * the sheet shows.
+ * Makes a copy of the file that is safe for `readSheet`, which would unpack any amount of data. The XML parts are
+ * unpacked here, up to `bytesMax`, and packed again without compression.
  */
-async function unzipWithin(bytes: Buffer, bytesMax: number): Promise<Buffer | FileRefusal> {
+async function repackWithin(bytes: Buffer, bytesMax: number): Promise<Buffer | FileRefusal> {
   const source = await fromBufferPromise(bytes, { lazyEntries: true });
   const result = new ZipFile();
   let unzippedBytes = 0;
@@ -104,7 +105,10 @@ async function unzipWithin(bytes: Buffer, bytesMax: number): Promise<Buffer | Fi
   return buffer(result.outputStream);
 }
 
-/** Turns the cells with errors into cells with text. Latin-1 keeps every byte as it is. */
+/**
+ * `readSheet` would read a formula's error, such as #N/A, as an empty cell. So the type of such cells is changed from
+ * error to text: `<c t="e">` becomes `<c t="str">`. Latin-1 keeps every other byte as it is.
+ */
 function showErrors(sheet: Buffer): Buffer {
   const xml = sheet.toString('latin1');
   return Buffer.from(xml.replace(/(<(?:\w+:)?c\s[^>]*?\bt=)(["'])e\2/g, '$1$2str$2'), 'latin1');
@@ -115,6 +119,7 @@ function sheetCell(cell: unknown): FileCell {
   // A number that is too large for the date format of its cell. The sheet shows it as #####.
   if (cell instanceof Date && Number.isNaN(cell.getTime())) return '#NUM!';
   if (cell instanceof Date) return { date: cell.toISOString().slice(0, 19) };
+  // The only other objects are the `{ number }` that `parseNumber` has made.
   if (typeof cell === 'object') return cell as FileCell;
   return typeof cell === 'boolean' ? String(cell).toUpperCase() : cellText(String(cell));
 }
@@ -126,11 +131,12 @@ function cellText(text: string): string | null {
 
 function readCsv(bytes: Buffer): FileContent {
   const text = decode(bytes);
+  // Only binary files, such as images, contain the character NUL.
   if (text === null || text.includes('\0')) return NOT_READABLE;
-  const heading = text.slice(0, text.indexOf('\n') + 1 || text.length);
+  const firstLine = text.split('\n', 1)[0]!;
   try {
     const rows: string[][] = parse(text, {
-      delimiter: !heading.includes(',') && heading.includes('\t') ? '\t' : ',',
+      delimiter: !firstLine.includes(',') && firstLine.includes('\t') ? '\t' : ',',
       relax_column_count: true,
     });
     return { rows: rows.map((cells) => cells.map(cellText)) };
@@ -141,6 +147,7 @@ function readCsv(bytes: Buffer): FileContent {
 
 /**
  * On Chinese systems, Excel saves CSV as GB 18030, and as UTF-8 only on request. Its format "Unicode text" is UTF-16.
+ * @returns null if the bytes are valid in none of these encodings
  */
 function decode(bytes: Buffer): string | null {
   const isUtf16 = bytes[0] === 0xff && bytes[1] === 0xfe;

@@ -1,4 +1,7 @@
-/** The thread that reads an uploaded file. */
+/**
+ * The worker thread that `../read-table-file.ts` starts for an uploaded file. It gets the file's bytes, and sends back
+ * the rows or a refusal. A thread can be ended if a damaged file takes too much time or memory.
+ */
 import { parentPort, workerData } from 'node:worker_threads';
 import { readFileCells } from './file-cells.ts';
 

@@ -9,6 +9,7 @@ import type { Filters } from '../filters.ts';
 export interface Operation {
   /** The role that the operation needs. */
   readonly role: UserRole;
+  /** OpenAPI's `operationId`. The console's generated client has a function of this name. */
   readonly id: string;
   readonly summary: string;
   /** The HTTP status of a successful answer. */
@@ -16,68 +17,43 @@ export interface Operation {
   /** The schema of a successful answer. It must have a name in `components` (`answers/fields.ts`). */
   readonly answer: z.ZodType;
   readonly body?: z.ZodType;
-  /** Whether people who are signed in must give a reason. */
+  /** Whether signed-in people must give a reason for the audit. It does not apply to programs with the admin token. */
   readonly needsReason?: boolean;
   /** Query parameters, without those for paging. */
   readonly filters?: Filters;
+  /** Whether the route takes `cursor` and `limit`. */
   readonly paged?: boolean;
   /** Whether the list can be downloaded as XLSX or CSV. */
   readonly exported?: boolean;
 }
 
-/** A paged list that every user may read. */
-export const list = (id: string, summary: string, answer: z.ZodType, filters: Filters = {}): Operation => ({
-  role: 'viewer',
-  id,
-  summary,
-  status: 200,
-  answer,
-  filters,
-  paged: true,
-});
-/** A list that can also be downloaded as a file. */
-export const exported = (
-  id: string,
-  summary: string,
-  answer: z.ZodType,
-  filters: Filters = {},
-): Operation => ({
-  ...list(id, summary, answer, filters),
-  exported: true,
-});
-/** A read without paging. */
-export const show = (id: string, summary: string, answer: z.ZodType, filters: Filters = {}): Operation => ({
-  role: 'viewer',
-  id,
-  summary,
-  status: 200,
-  answer,
-  filters,
-});
-/** An operation with a JSON body, usually a change. */
-export const command = (
-  role: UserRole,
-  id: string,
-  summary: string,
-  answer: z.ZodType,
-  body: z.ZodType,
-  status = 200,
-): Operation => ({ role, id, summary, status, answer, body });
+type Read = Pick<Operation, 'id' | 'summary' | 'answer' | 'filters'>;
+/** The default of `status` is 200. */
+type Command = Pick<Operation, 'role' | 'id' | 'summary' | 'answer'> & { readonly status?: number };
+type JsonCommand = Command & { readonly body: z.ZodType };
 
-/** A command for which people who are signed in must give a reason. */
-export const commandWithReason = (...parts: Parameters<typeof command>): Operation => ({
-  ...command(...parts),
+/** A read without paging. Every user may call it, because every user has the role `viewer`. */
+export const show = (read: Read): Operation => ({ role: 'viewer', status: 200, ...read });
+
+/** A read in pages. */
+export const list = (read: Read): Operation => ({ ...show(read), paged: true });
+
+/** A list that can also be downloaded as a file. */
+export const downloadableList = (read: Read): Operation => ({ ...list(read), exported: true });
+
+/** An operation with a JSON body, usually a change. */
+export const command = (parts: JsonCommand): Operation => ({ status: 200, ...parts });
+
+export const commandWithReason = (parts: JsonCommand): Operation => ({
+  ...command(parts),
   needsReason: true,
 });
 
-/** A command that takes an XLSX or CSV file. Its path must end in `/imports` or `/import-checks`. */
-export const fileCommand = (role: UserRole, id: string, summary: string, answer: z.ZodType): Operation => ({
-  role,
-  id,
-  summary,
-  status: 200,
-  answer,
-});
+/**
+ * A command that takes an XLSX or CSV file. Its path must end in `/imports` or `/import-checks`, because
+ * `../read-body.ts` recognises uploads by these endings.
+ */
+export const fileCommand = (parts: Command): Operation => ({ status: 200, ...parts });
 
-/** Operations by `METHOD /path`, below `/admin/api/v1`. The first part of the path becomes the tag. */
+/** Operations by `METHOD /path`, below `/admin/api/v1`. OpenAPI groups them by the first part of the path. */
 export type Operations = Readonly<Record<string, Operation>>;

@@ -1,4 +1,9 @@
-/** Partners, their keys and station mappings. */
+/**
+ * Describes the routes of the operators' API for partners, their API keys and their station mappings.
+ *
+ * The OpenAPI document and the checks of roles and reasons read this table. Every user may call the GET routes. The
+ * handlers are registered in `../router.ts`.
+ */
 import * as partners from '../answers/partners.ts';
 import { changePartnerBody } from '../change-partner.ts';
 import { signingBody } from '../change-signing.ts';
@@ -8,127 +13,137 @@ import { FILTERS } from '../filters.ts';
 import { startImportBody } from '../mapping-imports.ts';
 import { stationMappingBody } from '../put-station-mapping.ts';
 import { reasonBody } from '../reason-body.ts';
-import { command, commandWithReason, exported, fileCommand, type Operations, show } from './operation.ts';
+import {
+  command,
+  commandWithReason,
+  downloadableList,
+  fileCommand,
+  type Operations,
+  show,
+} from './operation.ts';
 
 export const partnersOperations: Operations = {
-  'GET /partners': exported('listPartners', 'List partners', partners.partners, FILTERS.partners),
-  'POST /partners': command(
-    'admin',
-    'createPartner',
-    'Create a partner',
-    partners.partner,
-    newPartnerBody,
-    201,
-  ),
-  'GET /partners/{partnerOrgId}': show(
-    'showPartner',
-    'Show a partner with its terms, stations, keys and last push',
-    partners.listedPartner,
-  ),
-  'PUT /partners/{partnerOrgId}': command(
-    'admin',
-    'changePartner',
-    'Change a partner: pause, limits, payment flow, tolerance',
-    partners.partner,
-    changePartnerBody,
-  ),
-  'POST /partners/{partnerOrgId}/pause': commandWithReason(
-    'operator',
-    'pausePartner',
-    'Pause a partner: its pushes are accepted, and wait',
-    partners.partner,
-    reasonBody,
-  ),
-  'POST /partners/{partnerOrgId}/resume': command(
-    'operator',
-    'resumePartner',
-    'Resume a partner',
-    partners.partner,
-    reasonBody,
-  ),
-  'GET /partners/{partnerOrgId}/credentials': show(
-    'listCredentials',
-    'List the API keys of a partner, including revoked ones',
-    partners.credentials,
-  ),
-  'POST /partners/{partnerOrgId}/credentials': command(
-    'admin',
-    'createCredential',
-    'Create an API key, with `signing` also a signing secret; both are shown only once',
-    partners.newCredential,
-    newCredentialBody,
-    201,
-  ),
-  'POST /partners/{partnerOrgId}/credentials/{id}/signing': command(
-    'admin',
-    'changeSigning',
-    'Make signed requests optional or required for a key',
-    partners.credential,
-    signingBody,
-  ),
-  'POST /partners/{partnerOrgId}/credentials/{id}/revoke': command(
-    'admin',
-    'revokeCredential',
-    'Revoke an API key immediately and permanently',
-    partners.credential,
-    reasonBody,
-  ),
-  'GET /station-mappings': exported(
-    'listStationMappings',
-    'List station mappings',
-    partners.stationMappings,
-    FILTERS.stationMappings,
-  ),
-  'POST /station-mappings': command(
-    'operator',
-    'putStationMapping',
-    'Create or change a station mapping',
-    partners.writtenMapping,
-    stationMappingBody,
-  ),
-  'POST /partners/{partnerOrgId}/station-mappings/imports': {
-    ...fileCommand(
-      'operator',
-      'checkMappingImport',
-      'Check a file of station mappings; nothing is changed before the import is started',
-      partners.mappingImport,
-    ),
+  'GET /partners': downloadableList({
+    id: 'listPartners',
+    summary: 'List partners',
+    answer: partners.partners,
+    filters: FILTERS.partners,
+  }),
+  'POST /partners': command({
+    role: 'admin',
+    id: 'createPartner',
+    summary: 'Create a partner',
+    answer: partners.partner,
+    body: newPartnerBody,
     status: 201,
-  },
-  'GET /station-mapping-imports': exported(
-    'listMappingImports',
-    'List imports of station mappings, newest first',
-    partners.mappingImports,
-    FILTERS.mappingImports,
-  ),
-  'GET /station-mapping-imports/{id}': show(
-    'showMappingImport',
-    'Show how far an import of station mappings is',
-    partners.mappingImport,
-  ),
-  'GET /station-mapping-imports/{id}/rows': exported(
-    'listMappingImportRows',
-    'List the receipts of an import, one for each row of the file',
-    partners.mappingImportRows,
-    FILTERS.mappingImportRows,
-  ),
-  'POST /station-mapping-imports/{id}/start': command(
-    'operator',
-    'startMappingImport',
-    'Start an import that was checked',
-    partners.mappingImport,
-    startImportBody,
-    202,
-  ),
-  'GET /station-mappings/{id}/waiting-bills': show(
-    'showWaitingBills',
-    'Show how many bills wait for a station mapping, and the tasks to retry',
-    partners.waitingBills,
-  ),
-  'GET /platform-stations': show(
-    'findPlatformStations',
-    'Find our own stations by number',
-    partners.platformStations,
-    FILTERS.platformStations,
-  ),
+  }),
+  'GET /partners/{partnerOrgId}': show({
+    id: 'showPartner',
+    summary: 'Show a partner with its terms, stations, keys and last push',
+    answer: partners.listedPartner,
+  }),
+  'PUT /partners/{partnerOrgId}': command({
+    role: 'admin',
+    id: 'changePartner',
+    summary: 'Change a partner: pause, limits, payment flow, tolerance',
+    answer: partners.partner,
+    body: changePartnerBody,
+  }),
+  'POST /partners/{partnerOrgId}/pause': commandWithReason({
+    role: 'operator',
+    id: 'pausePartner',
+    summary: 'Pause a partner: its pushes are accepted, and wait',
+    answer: partners.partner,
+    body: reasonBody,
+  }),
+  'POST /partners/{partnerOrgId}/resume': command({
+    role: 'operator',
+    id: 'resumePartner',
+    summary: 'Resume a partner',
+    answer: partners.partner,
+    body: reasonBody,
+  }),
+  'GET /partners/{partnerOrgId}/credentials': show({
+    id: 'listCredentials',
+    summary: 'List the API keys of a partner, including revoked ones',
+    answer: partners.credentials,
+  }),
+  'POST /partners/{partnerOrgId}/credentials': command({
+    role: 'admin',
+    id: 'createCredential',
+    summary: 'Create an API key, with `signing` also a signing secret; both are shown only once',
+    answer: partners.newCredential,
+    body: newCredentialBody,
+    status: 201,
+  }),
+  'POST /partners/{partnerOrgId}/credentials/{id}/signing': command({
+    role: 'admin',
+    id: 'changeSigning',
+    summary: 'Make signed requests optional or required for a key',
+    answer: partners.credential,
+    body: signingBody,
+  }),
+  'POST /partners/{partnerOrgId}/credentials/{id}/revoke': command({
+    role: 'admin',
+    id: 'revokeCredential',
+    summary: 'Revoke an API key immediately and permanently',
+    answer: partners.credential,
+    body: reasonBody,
+  }),
+  'GET /station-mappings': downloadableList({
+    id: 'listStationMappings',
+    summary: 'List station mappings',
+    answer: partners.stationMappings,
+    filters: FILTERS.stationMappings,
+  }),
+  'POST /station-mappings': command({
+    role: 'operator',
+    id: 'putStationMapping',
+    summary: 'Create or change a station mapping',
+    answer: partners.writtenMapping,
+    body: stationMappingBody,
+  }),
+  'POST /partners/{partnerOrgId}/station-mappings/imports': fileCommand({
+    role: 'operator',
+    id: 'checkMappingImport',
+    summary: 'Check a file of station mappings; nothing is changed before the import is started',
+    answer: partners.mappingImport,
+    status: 201,
+  }),
+  'GET /station-mapping-imports': downloadableList({
+    id: 'listMappingImports',
+    summary: 'List imports of station mappings, newest first',
+    answer: partners.mappingImports,
+    filters: FILTERS.mappingImports,
+  }),
+  'GET /station-mapping-imports/{id}': show({
+    id: 'showMappingImport',
+    summary: 'Show the progress of an import of station mappings',
+    answer: partners.mappingImport,
+  }),
+  'GET /station-mapping-imports/{id}/rows': downloadableList({
+    id: 'listMappingImportRows',
+    summary: 'List the receipts of an import, one for each row of the file',
+    answer: partners.mappingImportRows,
+    filters: FILTERS.mappingImportRows,
+  }),
+  'POST /station-mapping-imports/{id}/start': command({
+    role: 'operator',
+    id: 'startMappingImport',
+    summary: 'Start an import that was checked',
+    answer: partners.mappingImport,
+    body: startImportBody,
+    status: 202,
+  }),
+  'GET /station-mappings/{id}/waiting-bills': show({
+    id: 'showWaitingBills',
+    summary: 'Show how many bills wait for a station mapping, and the tasks to retry',
+    answer: partners.waitingBills,
+  }),
+  'GET /platform-stations': show({
+    id: 'findPlatformStations',
+    summary: 'Find our own stations by number',
+    answer: partners.platformStations,
+    filters: FILTERS.platformStations,
+  }),
 };

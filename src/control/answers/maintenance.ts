@@ -1,13 +1,19 @@
-/** Answers about inspection, retention and the audit. */
+/**
+ * Schemas for the OpenAPI document of the operators' API: the answers about the inspection and about retention.
+ *
+ * The inspection checks the data against consistency rules; a finding is one violation. Retention removes old data.
+ */
 import { z } from 'zod';
-import { SUBJECT_KINDS } from '../../domain/operation-subject.ts';
-import { count, cursor, id, instant, listOf, month, namedSchema, pause, text } from './fields.ts';
+import { count, cursor, id, instant, namedSchema, pause, text } from './fields.ts';
 
+/** Explains an inspection rule to people. */
 const ruleText = z.strictObject({ title: text, looksFor: text, why: text, whatToDo: text });
 const runFields = {
   runId: id,
+  /** What started the inspection: `SCHEDULE`, or `HAND` if it was requested. */
   trigger: text,
   startedTime: instant,
+  /** Null: the inspection has not ended. */
   endedTime: instant.nullable(),
   scope: z.enum(['EVERYTHING', 'CHANGES']).meta({
     description:
@@ -22,10 +28,12 @@ export const inspection = namedSchema(
     ...runFields,
     checkedRules: count.meta({ description: 'How many of the `ruleCount` rules have been checked.' }),
     ruleCount: count,
+    /** `VERIFIED`: the outcome of every rule is `OK`. Null: the inspection has not ended. */
     verdict: z.enum(['VERIFIED', 'NOT_VERIFIED']).nullable(),
     results: z.array(
       z.strictObject({
         code: text,
+        /** `BROKEN`: the rule could not be checked, and `error` says why. */
         outcome: z.enum(['OK', 'FINDINGS', 'BROKEN']),
         findingCount: count,
         tookMs: count,
@@ -39,16 +47,19 @@ export const inspection = namedSchema(
 export const findings = namedSchema(
   'Findings',
   z.strictObject({
+    /** The inspection that the findings belong to. Null: there is none yet. */
     run: z.strictObject(runFields).nullable(),
     items: z.array(
       z.strictObject({
         id,
         runId: id,
         ruleCode: text,
+        /** The kind and the id of the record that violates the rule. */
         targetType: text,
         targetId: text,
         detail: z.looseObject({}),
         createTime: instant,
+        /** Null: this version of Rooftally has no rule with the code. */
         rule: ruleText.nullable(),
       }),
     ),
@@ -60,60 +71,12 @@ export const retention = namedSchema(
   'Retention',
   z.strictObject({
     paused: z.boolean(),
+    /** Who last paused or resumed the removal. Null: nobody has. */
     updatedBy: text.nullable(),
     updateTime: instant.nullable(),
     pause: pause.nullable(),
+    /** The process that removes old data now. Null: none does. */
     runningAt: text.nullable(),
   }),
 );
 export const pausedRetention = namedSchema('PausedRetention', z.strictObject({ paused: z.boolean() }));
-
-export const operations = listOf(
-  'Operations',
-  namedSchema(
-    'Operation',
-    z.strictObject({
-      id,
-      actor: text,
-      action: text,
-      target: text,
-      subject: z
-        .strictObject({
-          kind: namedSchema('SubjectKind', z.enum(SUBJECT_KINDS)),
-          id: id.nullable(),
-          name: text.nullable(),
-        })
-        .meta({ description: 'What the target is, with the id of its page and its name.' }),
-      before: z.unknown(),
-      after: z.unknown(),
-      reason: text.nullable(),
-      createTime: instant,
-    }),
-  ),
-);
-
-export const lockReleases = namedSchema(
-  'BillLockReleases',
-  z.strictObject({
-    items: z.array(
-      namedSchema(
-        'BillLockRelease',
-        z.strictObject({
-          lockId: id,
-          orderBillId: id.nullable(),
-          paymentOrderId: id,
-          orderNo: text.nullable(),
-          billYearMonth: month,
-          releaseReason: text.nullable(),
-          releaseTime: instant.nullable(),
-          releasedBy: text.nullable().meta({ description: 'A person, or the admin token. Null: not known.' }),
-          automatic: z.boolean().meta({
-            description:
-              'True: the release followed from a submit by this person, for example because it failed.',
-          }),
-          note: text.nullable().meta({ description: 'The reason that the person gave.' }),
-        }),
-      ),
-    ),
-  }),
-);

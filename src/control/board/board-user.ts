@@ -1,4 +1,7 @@
-/** Remembers who uses Bull Board, because it does not tell its queues who sent a request. */
+/**
+ * Remembers who sent the current request to Bull Board, the third-party page that shows tasks. Bull Board does not
+ * pass the request on to our queue adapter, but the adapter needs the user's name for the audit.
+ */
 import { AsyncLocalStorage } from 'node:async_hooks';
 
 export interface BoardUser {
@@ -8,6 +11,7 @@ export interface BoardUser {
 
 const boardUsers = new AsyncLocalStorage<BoardUser>();
 
+/** `currentBoardUser` returns this user in everything that `work` calls, also after an `await`. */
 export function runAsBoardUser(user: BoardUser, work: () => void): void {
   boardUsers.run(user, work);
 }
