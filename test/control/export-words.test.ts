@@ -6,16 +6,11 @@ import { expect } from 'chai';
 import type { z } from 'zod';
 import { wordsOf } from '../../src/control/export/cells.ts';
 import { findAnswer } from '../../src/control/openapi.ts';
-import { createControlRouter } from '../../src/control/router.ts';
-import type { ListRoute } from '../../src/control/serve-list.ts';
 import { LOCK_RELEASE_REASONS } from '../../src/domain/lock-release.ts';
 import { REFUSAL_REASONS } from '../../src/domain/refusal.ts';
 import { STAGES } from '../../src/domain/stage.ts';
-import type { Store } from '../../src/store/transaction.ts';
-import { makeEngine } from '../support/engine.ts';
-import { listHandlers } from '../support/routes.ts';
+import { exportedRoutes } from '../support/exported-routes.ts';
 
-const API = '/api/v1';
 /** The codes in fields for which the API's schema allows any text. */
 const CODES_IN_TEXTS: Readonly<Record<string, readonly string[]>> = {
   auditStatus: ['PENDING', 'APPROVED', 'REJECTED'],
@@ -48,17 +43,6 @@ describe('control: words in exports', () => {
     });
   }
 });
-
-function exportedRoutes(): [string, ListRoute][] {
-  const store = {} as Store;
-  const router = createControlRouter({
-    engine: makeEngine(store).engine,
-    adminToken: 'test-admin-token-0123456789',
-  });
-  return listHandlers(router).flatMap(([path, handler]) =>
-    'list' in handler && path.startsWith(API) ? [[path.replace(API, ''), handler as ListRoute]] : [],
-  );
-}
 
 /** Returns the closed set of codes at this path of an answer, or an empty list if the schema allows any text. */
 function codesOf(schema: z.ZodType, path: readonly string[]): readonly string[] {

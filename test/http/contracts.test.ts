@@ -1,0 +1,15 @@
+/** The published contracts change only together with their copies in `docs/contracts/`. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect } from 'chai';
+import { CONTRACTS, CONTRACTS_FOLDER } from '../support/contracts.ts';
+
+describe('the published contracts', () => {
+  for (const [name, textOf] of Object.entries(CONTRACTS)) {
+    it(`docs/contracts/${name} is what the server publishes`, () => {
+      expect(textOf(), 'if the change is intended, run `npm run contracts`').to.equal(
+        readFileSync(join(CONTRACTS_FOLDER, name), 'utf8'),
+      );
+    });
+  }
+});

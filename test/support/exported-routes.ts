@@ -1,0 +1,19 @@
+/** Finds the lists that can be downloaded, with their paths, in the routes of the operators' API. */
+import { createControlRouter } from '../../src/control/router.ts';
+import type { ListRoute } from '../../src/control/serve-list.ts';
+import type { Store } from '../../src/store/transaction.ts';
+import { makeEngine } from './engine.ts';
+import { listHandlers } from './routes.ts';
+
+const API = '/api/v1';
+
+export function exportedRoutes(): [string, ListRoute][] {
+  const store = {} as Store;
+  const router = createControlRouter({
+    engine: makeEngine(store).engine,
+    adminToken: 'test-admin-token-0123456789',
+  });
+  return listHandlers(router).flatMap(([path, handler]) =>
+    'list' in handler && path.startsWith(API) ? [[path.replace(API, ''), handler as ListRoute]] : [],
+  );
+}
