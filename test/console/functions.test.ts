@@ -39,6 +39,35 @@ describe('console: time in Shanghai', () => {
     const { instantOf } = await load('shanghai-time');
     expect(instantOf(dayjs('2027-01-01T00:30:00'))).to.equal(NEW_YEAR);
   });
+
+  it('CON-12 far west and far east of Shanghai, months, days and chosen times are still those of Shanghai', async () => {
+    const { formatsFor } = await load('formats');
+    const { instantOf } = await load('shanghai-time');
+    const ownZone = process.env.TZ;
+    try {
+      for (const zone of ['America/Los_Angeles', 'Pacific/Auckland']) {
+        process.env.TZ = zone;
+        const { day, time, month } = formatsFor('zh-CN');
+        const lastMinute = '2026-12-31T15:59:00.000Z';
+        expect([day(lastMinute), time(lastMinute), month('2027-01')], zone).to.deep.equal([
+          '2026年12月31日',
+          '12月31日 23:59',
+          '2027年1月',
+        ]);
+        expect(instantOf(dayjs('2027-01-01 00:30')), zone).to.equal(NEW_YEAR);
+        expect(instantOf(dayjs('2026-12-31 23:59')), zone).to.equal(lastMinute);
+      }
+    } finally {
+      if (ownZone === undefined) delete process.env.TZ;
+      else process.env.TZ = ownZone;
+    }
+  });
+
+  it('CON-7 each month is found in a question, and a given year is kept', async () => {
+    const { findMonth } = await load('find-month');
+    for (let month = 1; month <= 12; month++)
+      expect(findMonth(`杨桂英 2099年${month}月的租金`)).to.equal(`2099-${String(month).padStart(2, '0')}`);
+  });
 });
 
 describe('console: addresses', () => {

@@ -234,4 +234,82 @@ describe('control: Bull Board', () => {
     });
     expect(await listAudit(testStore.store)).to.deep.equal([]);
   });
+
+  it('CON-61 a task is found only by its exact id in its own stage, and links to its page in the console', async () => {
+    const id = await makeTask(testStore.store, 'a&b', FAILED);
+    for (const path of [`income-diff/${id}`, `bill-station/${id}x`, `bill-station/+${id}`])
+      expect((await change(`/queues/${path}/retry`)).status, path).to.equal(404);
+    const shown = await queue('failed');
+    expect(shown.jobs[0].externalUrl.href).to.equal('/console/tasks?code=a%26b');
+    expect(shown).to.deep.include({
+      statuses: ['latest', 'active', 'waiting', 'delayed', 'failed', 'completed'],
+      readOnlyMode: false,
+      allowRetries: true,
+      allowCompletedRetries: false,
+    });
+  });
+
+  it('CON-61 a retry runs only the chosen task, and is recorded with the name of the signed-in person', async () => {
+    const [id] = await makeTasks(testStore.store, ['chosen', 'other'], FAILED);
+    await plane.askBare(`/admin/board/api/queues/bill-station/${id}/retry`, {
+      method: 'PUT',
+      headers: { ...session(), 'sec-fetch-site': 'same-origin' },
+    });
+    expect(codesOf((await queue('failed')).jobs)).to.deep.equal(['other']);
+    expect((await listAudit(testStore.store)).map(({ actor }) => actor)).to.deep.equal(['console:Li']);
+  });
+
+  it('CON-61 "Retry all" retries the newest 200 failed tasks of its stage, and records nothing if there are none', async () => {
+    await makeTasks(
+      testStore.store,
+      Array.from({ length: 201 }, (_, index) => `t${index}`),
+      FAILED,
+    );
+    expect((await change('/queues/income-diff/retry/failed')).body).to.deep.equal({ retried: 0, skipped: 0 });
+    expect(await listAudit(testStore.store)).to.deep.equal([]);
+    expect((await change('/queues/bill-station/retry/failed')).body).to.deep.equal({
+      retried: 200,
+      skipped: 1,
+    });
+    expect(codesOf((await queue('failed')).jobs)).to.deep.equal(['t0']);
+  });
+
+  it('CON-61 the page has its own styles and those that hide buttons, shows nothing of Redis, and cannot be framed', async () => {
+    const get = (path: string) =>
+      plane.askBare(`/admin/board${path}`, { headers: { ...bearer, accept: 'text/html' } });
+    const page = await get('');
+    expect(page.headers.get('content-security-policy')!.split('; ')).to.include.members([
+      "style-src 'self' 'unsafe-inline'",
+      "frame-ancestors 'none'",
+      "object-src 'none'",
+    ]);
+    const settings = JSON.parse(/id="__UI_CONFIG__"[^>]*>(.*?)<\/script>/s.exec(page.text)![1]!);
+    expect(settings).to.include({
+      hideDocsLink: true,
+      hideRedisDetails: true,
+      showMetrics: false,
+      showWorkers: false,
+      sortQueues: false,
+    });
+    expect(settings.miscLinks.map(({ url }: { url: string }) => url)).to.deep.equal([
+      '/console/tasks',
+      '/console/operations',
+      '/admin/logout',
+    ]);
+    const styles = await get(`/${/static\/css\/main\.\w+\.css/.exec(page.text)![0]}`);
+    expect(styles.headers.get('content-type')).to.contain('text/css');
+    expect(styles.text)
+      .to.contain(':root')
+      .and.match(/\{ display: none !important \}\n$/);
+    for (const file of ['main.missing.css', '..%2F..%2F..%2Fpackage.json'])
+      expect((await get(`/static/css/${file}`)).status, file).to.be.within(400, 404);
+  });
+
+  it('a change without a session is refused, and not redirected to the sign-in page', async () => {
+    const answer = await plane.askBare('/admin/board/api/queues/bill-station/retry/failed', {
+      method: 'PUT',
+      headers: { accept: 'text/html' },
+    });
+    expect(answer.status).to.equal(401);
+  });
 });

@@ -5,8 +5,10 @@ import { buffer } from 'node:stream/consumers';
 import { setImmediate } from 'node:timers/promises';
 import { expect } from 'chai';
 import readXlsx from 'read-excel-file/node';
+import { fromBufferPromise } from 'yauzl';
 import { readCell } from '../../src/control/export/cells.ts';
 import { fieldOf } from '../../src/control/export/csv.ts';
+import { dispositionOf } from '../../src/control/export/file-names.ts';
 import { ClientDisconnectedError, write } from '../../src/control/export/write.ts';
 import { writeXlsx } from '../../src/control/export/xlsx.ts';
 import { serveList } from '../../src/control/serve-list.ts';
@@ -112,6 +114,79 @@ describe('control: exports', () => {
     const [first, ...rows] = (await readXlsx(file))[0]!.data;
     expect(first).to.deep.equal(headings);
     expect(rows.map(([cell]) => cell)).to.deep.equal(['<a> &amp; b', '\ufffd', 7, '99999999999999.99']);
+  });
+
+  it('CON-3 an XLSX file has bold headings that stay visible, and amounts with two decimals', async () => {
+    const output = new PassThrough();
+    const pages = ReadableStream.from([[['9999999999999.99', '1.5', '', null, 0]]]);
+    const [file] = await Promise.all([buffer(output), writeXlsx(output, ['Rent'], pages)]);
+    expect((await readXlsx(file))[0]!.data[1]).to.deep.equal([9999999999999.99, '1.5', null, null, 0]);
+    const parts: Record<string, string> = {};
+    const zip = await fromBufferPromise(file, { lazyEntries: true });
+    for await (const entry of zip.eachEntry())
+      parts[entry.fileName] = String(await buffer(await zip.openReadStreamPromise(entry)));
+    const sheet = parts['xl/worksheets/sheet1.xml']!;
+    const styles = parts['xl/styles.xml']!.split('<cellXfs')[1]!.match(/<xf.*?>/g)!;
+    const styleOf = (cell: string) =>
+      styles[Number(new RegExp(`r="${cell}"[^>]* s="(\\d)"`).exec(sheet)![1])];
+    expect(styleOf('A1')).to.contain('fontId="1"');
+    expect(styleOf('A2')).to.contain('numFmtId="4"');
+    expect(styleOf('B2')).to.equal('<xf/>');
+    expect(sheet).to.match(/<pane ySplit="1"[^>]* state="frozen"/);
+    // Excel refuses a file whose parts have no declared type.
+    expect(parts['[Content_Types].xml']!.match(/(?<=PartName="\/)[^"]+/g)).to.have.members(
+      Object.keys(parts).filter((name) => /^xl.*xml$/.test(name)),
+    );
+  });
+
+  it('CON-3 an XLSX file continues on a new sheet, with headings, after a million rows', async () => {
+    const output = new PassThrough();
+    // The holes of this array count as rows, but cost no time.
+    const pages = ReadableStream.from<string[][]>([new Array(999_999), new Array(1), [['next']]]);
+    const [file] = await Promise.all([buffer(output), writeXlsx(output, ['Name'], pages)]);
+    expect((await readXlsx(file)).map(({ data }) => data)).to.deep.equal([[['Name']], [['Name'], ['next']]]);
+  });
+
+  it('CON-3 an XLSX file is cut off if the list fails, and the list is closed if the client disconnects', async () => {
+    const failure = new Error('the database is unavailable');
+    for (const disconnects of [false, true]) {
+      const output = new PassThrough();
+      let isListClosed = false;
+      async function* pages() {
+        try {
+          yield [['first']];
+          if (!disconnects) throw failure;
+          output.destroy();
+          while (true) yield [['more'.repeat(10_000)]];
+        } finally {
+          isListClosed = true;
+        }
+      }
+      const error = await writeXlsx(output, ['Name'], pages()).catch((thrown: unknown) => thrown);
+      if (disconnects) expect(error).to.be.instanceOf(ClientDisconnectedError);
+      else expect(error).to.equal(failure);
+      expect([output.destroyed, isListClosed]).to.deep.equal([true, true]);
+    }
+  });
+
+  it('CON-3 the name of a file has its month and format, and is Chinese only for Chinese readers', () => {
+    const english = 'attachment; filename="notes-2026-10.xlsx"';
+    expect(dispositionOf('notes', '2026-10', 'xlsx', 'en')).to.equal(english);
+    expect(dispositionOf('notes', '2026-10', 'xlsx', 'zh')).to.equal(
+      `${english}; filename*=UTF-8''%E5%A4%87%E6%B3%A8-2026-10.xlsx`,
+    );
+  });
+
+  it('CON-3 objects are written as JSON, a time within a text stays, and a new record has no old values', () => {
+    expect(readCell({ detail: { bills: 2 } }, 'detail', 'en')).to.equal('{"bills":2}');
+    for (const text of ['at 2026-12-31T16:30:00.000Z', '2026-12-31T16:30:00.000Z or later'])
+      expect(readCell({ text }, 'text', 'en')).to.equal(text);
+    const created = { before: null, after: { tolerance: '1234.50', months: ['2026-10'] } };
+    expect(readCell(created, 'before', 'en')).to.equal(null);
+    expect(readCell(created, 'after', 'en'))
+      .to.contain(': 1234.50')
+      .and.contain(': 2026-10');
+    expect([true, false].map((paused) => readCell({ paused }, 'paused', 'en'))).to.deep.equal(['Yes', 'No']);
   });
 
   it('CON-3 the exported audit describes changes in words, like the console', async () => {

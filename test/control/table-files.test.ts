@@ -7,7 +7,7 @@ import { expect } from 'chai';
 import { ZipFile } from 'yazl';
 import { writeXlsx } from '../../src/control/export/xlsx.ts';
 import { type ColumnKind, valueOfCell } from '../../src/control/import/column-kinds.ts';
-import type { FileCell } from '../../src/control/import/file-cells.ts';
+import { type FileCell, readFileCells } from '../../src/control/import/file-cells.ts';
 import { readTableFile, TABLE_FILE_BYTES_MAX } from '../../src/control/read-table-file.ts';
 import { Problem } from '../../src/http/problem.ts';
 
@@ -171,6 +171,15 @@ describe('control: table files', () => {
       ['text', { number: '1E+15' }, null],
       ['text', '1e+17', null],
       ['text', '007', '007'],
+      ['text', '1E+17A', '1E+17A'],
+      ['text', 'was #N/A', 'was #N/A'],
+      ['text', '#N/A before', '#N/A before'],
+      ['text', { date: '2026-10-01T09:05:00' }, '2026-10-01T09:05:00'],
+      ['month', '12026-10', null],
+      ['month', '2026-101', null],
+      ['time', { number: '46326' }, null],
+      ['time', '2026-03-04 9:05 PM', null],
+      ['time', '12026-03-04', null],
       ['text', { date: '2026-10-01T00:00:00' }, '2026-10-01'],
       ['amount', '1,234,567.8', '1234567.80'],
       ['amount', '12,50', null],
@@ -271,5 +280,48 @@ describe('control: table files', () => {
     expect((await readTableFile(file, { columns, rowsMax: 1 })).rows).to.deep.equal([
       { rowNo: 12, cells: { partnerStationNo: 'a', platformStationNo: 'b' }, faults: [] },
     ]);
+  });
+
+  it('CON-21 cells are trimmed, keep their seconds, and show truth values as the sheet does', async () => {
+    const file = await sheet(
+      '<row r="2"><c r="A2" t="b"><v>1</v></c><c r="C2" t="inlineStr"><is><t> a </t></is></c>' +
+        '<c r="D2" t="d"><v>2026-10-31T14:30:59Z</v></c></row>',
+    );
+    expect(await readFileCells(file)).to.have.deep.nested.property('rows[1]', [
+      'TRUE',
+      null,
+      'a',
+      { date: '2026-10-31T14:30:59' },
+    ]);
+  });
+
+  it('CON-21 tabs separate the cells only if the first line has a tab and no comma', async () => {
+    for (const [text, rows] of [
+      ['a\tb', [['a', 'b']]],
+      ['a\tb, ', [['a\tb', null]]],
+      [
+        'a\tb\n1,5\t2',
+        [
+          ['a', 'b'],
+          ['1,5', '2'],
+        ],
+      ],
+      ['a\n1\t2', [['a'], ['1\t2']]],
+    ] as const)
+      expect(await readFileCells(Buffer.from(text)), text).to.deep.equal({ rows });
+  });
+
+  it('CON-21 each kind of bad file has its HTTP status, and a wrong quote is reported with its line', async () => {
+    const withCell = (column: string, row: number) =>
+      sheet(`<row r="${row}"><c r="${column}${row}"><v>1</v></c></row>`);
+    expect(await readFileCells(await withCell('ZZ', 2))).to.have.property('rows');
+    expect(await readFileCells(await withCell('AAA', 2))).to.include({ status: 413 });
+    expect(await readFileCells(await withCell('A', 100_000))).to.include({ status: 413 });
+    expect(await readFileCells(await sheet('<row r="10000000"/>'))).to.include({ status: 413 });
+    expect(await readFileCells(Buffer.from([0xff, 0xff]))).to.include({ status: 415 });
+    expect(await readFileCells(Buffer.from('a\nb\nc"d\n')))
+      .to.include({ status: 422 })
+      .and.have.nested.property('detail.en')
+      .that.matches(/^Line 3 /);
   });
 });

@@ -37,7 +37,24 @@ describe('control: views of a task', () => {
   } as Task;
   const job = (changes: Partial<Task>) => toJob({ ...task, ...changes }, async () => {}).toJSON();
 
-  it('the board shows the times and the error that belong to the state', () => {
+  it('CON-61 the board shows the state, the worker, the data and the result of a task', async () => {
+    const states = ['running', 'due', 'later', 'failed', 'succeeded', 'stopped', 'cancelled'] as const;
+    const shown = await Promise.all(
+      states.map((state) => toJob({ ...task, state }, async () => {}).getState()),
+    );
+    expect(shown).to.deep.equal(['active', 'waiting', 'delayed', 'failed', 'completed', 'paused', 'unknown']);
+    expect(
+      job({ worker: 'w1', businessKey: 'K', taskData: { month: '2026-10' }, result: { bills: 2 } }),
+    ).to.deep.include({
+      processedBy: 'w1',
+      progress: 0,
+      data: { taskCode: 'T1', businessKey: 'K', month: '2026-10' },
+      returnvalue: { bills: 2 },
+    });
+    expect(job({ errorCode: 'CODE', errorMessage: null }).failedReason).to.equal('CODE: ');
+  });
+
+  it('CON-61 the board shows the times and the error that belong to the state', () => {
     expect(job({ state: 'succeeded' })).to.deep.include({
       name: 'TEST · Sun · push 9',
       timestamp: 1000,

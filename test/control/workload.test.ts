@@ -192,8 +192,50 @@ describe('control: current work', () => {
     }
   });
 
+  it('CON-62 the work of a partner is added up over its stages, with the longest wait', async () => {
+    const { store } = testStore;
+    await clearTasks(store);
+    for (const [stage, waitS, running] of [
+      ['bill-station', 100, '["1"]'],
+      ['income-diff', 900, '["2", "3"]'],
+    ] as const) {
+      await makeSlots(store, 1, '7', stage);
+      await changeRow(store, Slots, { stage }, { holder: 'w', task_ids: running });
+      await makeTasks(store, [`${stage} 1`, `${stage} 2`], { stage, due_in_s: -waitS });
+    }
+    const [partner] = (await plane.ask('GET', '/workload')).body.partners;
+    expect(partner).to.include({ partnerOrgId: '7', due: 4, running: 3, dueIsMore: false });
+    expect(partner.waitingS).to.be.within(900, 960);
+  });
+
+  it('CON-61 completed tasks are those of the ten partners that worked last, the latest first', async () => {
+    const { store } = testStore;
+    await clearTasks(store);
+    const ids: string[] = [];
+    for (let partner = 1; partner <= 11; partner++) {
+      const own = { partner_org_id: partner };
+      await makeSlots(store, 1, String(partner));
+      await changeRow(store, Slots, own, { taken_at: `2026-01-${30 - partner}`, task_ids: '["1"]' });
+      ids.push(
+        await makeTask(store, `of ${partner}`, {
+          ...own,
+          status: TaskStatus.SUCCESS,
+          due_in_s: -100 * partner,
+        }),
+      );
+    }
+    const page = { skip: 0, limit: 20 };
+    expect(await listTaskIdsInState(store, 'bill-station', 'succeeded', page)).to.deep.equal(
+      ids.slice(0, 10),
+    );
+    expect(await listTaskIdsInState(store, 'bill-station', 'running', page), 'in free slots').to.deep.equal(
+      [],
+    );
+    expect(await countTaskStates(store, 'bill-station')).to.include({ running: 0 });
+  });
+
   describe('each condition of a lane', () => {
-    it('a lane waits for its own due tasks, and only held slots run tasks', async () => {
+    it('CON-62 a lane waits for its own due tasks, and only held slots run tasks', async () => {
       const future = { next_execute_time: '2999-01-01' };
       await expectCases(
         testStore.store,

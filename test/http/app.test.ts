@@ -230,4 +230,20 @@ describe('the HTTP server', () => {
     expect(answers.every(({ status }) => status === 200)).to.equal(true);
     expect(asked).to.equal(1);
   });
+
+  it('RUN-6 without a trusted proxy, a forged X-Forwarded-For does not hide who guesses keys', async () => {
+    const direct = await startPartnerApi(database.store);
+    const statuses: number[] = [];
+    for (let guess = 1; guess <= 11; guess++) {
+      const headers = { authorization: 'Bearer guess', 'x-forwarded-for': `192.0.2.${guess}` };
+      statuses.push((await direct.ask('/api/v1/pushes', { headers })).status);
+    }
+    await direct.close();
+    expect(statuses.slice(-2)).to.deep.equal([401, 429]);
+  });
+
+  it('answers have no ETag, so that a client always gets the whole current state', async () => {
+    const { headers, body } = await api.ask('/healthz');
+    expect([body, headers.get('etag')]).to.deep.equal([{ status: 'ok' }, null]);
+  });
 });

@@ -1,5 +1,7 @@
-import { once } from 'node:events';
+import { EventEmitter, once } from 'node:events';
 import { type AddressInfo, connect } from 'node:net';
+import { PassThrough } from 'node:stream';
+import { mock } from 'node:test';
 import { expect } from 'chai';
 import express, { type RequestHandler } from 'express';
 import { discardRestOfBody } from '../../src/http/linger.ts';
@@ -39,4 +41,26 @@ describe('a client that continues to send after the response', () => {
       expect(answer).to.match(/^HTTP\/1\.1 4(01|13) /);
     });
   }
+
+  it('ING-10 the rest of a body is read for ten seconds; a body that ends in time keeps its connection', () => {
+    const answered = (complete: boolean) => {
+      const request = Object.assign(new PassThrough(), { complete });
+      const response = new EventEmitter();
+      discardRestOfBody()(request as never, response as never, () => {});
+      response.emit('finish');
+      return request;
+    };
+    mock.timers.enable({ apis: ['setTimeout'] });
+    try {
+      const [endless, ending, complete] = [answered(false), answered(false), answered(true)];
+      mock.timers.tick(9_999);
+      expect(endless).to.include({ readableFlowing: true, destroyed: false });
+      expect(() => endless.emit('error', new Error('reset'))).not.to.throw();
+      ending.emit('end');
+      mock.timers.tick(1);
+      expect([endless.destroyed, ending.destroyed, complete.destroyed]).to.deep.equal([true, false, false]);
+    } finally {
+      mock.timers.reset();
+    }
+  });
 });

@@ -32,6 +32,11 @@ describe('errors as problem documents', () => {
     ['a statement that is wrong', serverError(1064), 500, 'INTERNAL'],
     ['something busy', new BusyError('x'), 503, 'BUSY'],
     ['a parser’s fault', clientFault(400), 400, 'MALFORMED_REQUEST'],
+    ['a parser’s timeout', clientFault(408), 408, 'REQUEST_TIMEOUT'],
+    ['an unknown encoding', clientFault(415), 415, 'UNSUPPORTED_MEDIA_TYPE'],
+    ['another fault of the client', clientFault(499), 499, 'MALFORMED_REQUEST'],
+    ['an error with a status below 400', clientFault(399), 500, 'INTERNAL'],
+    ['a parser’s own error', clientFault(500), 500, 'INTERNAL'],
     ['a parser’s limit', clientFault(413), 413, 'BODY_TOO_LARGE'],
     [
       'a business failure',

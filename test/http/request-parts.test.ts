@@ -1,10 +1,14 @@
+import { EventEmitter } from 'node:events';
 import { expect } from 'chai';
 import type { Request, Response } from 'express';
+import { pino } from 'pino';
 import { isHttps } from '../../src/http/https.ts';
 import { Problem } from '../../src/http/problem.ts';
-import { readFlag, readLimit, readRowCursor, readText } from '../../src/http/query.ts';
+import { readFlag, readLimit, readRowCursor, readText, refuseOtherParameters } from '../../src/http/query.ts';
 import { refuseProxied } from '../../src/http/refuse-proxied.ts';
+import { logRequests } from '../../src/http/request-log.ts';
 import { traceIdOf } from '../../src/http/trace.ts';
+import { withStoppedClock } from '../support/clock.ts';
 
 describe('reading the query and the headers of a request', () => {
   const withQuery = (query: object) => ({ query }) as Request;
@@ -61,4 +65,43 @@ describe('reading the query and the headers of a request', () => {
         .and.equal(traceIdOf(request));
     }
   });
+
+  it('the refusal of a parameter says what to send instead, and shortens a long name', () => {
+    const name = 'n'.repeat(64);
+    for (const [read, advice] of [
+      [() => readText(withQuery({ a: ['1', '2'] }), 'a'), 'parameter a once.'],
+      [() => readFlag(withQuery({ a: '1' }), 'a', true), 'parameter a as true or false.'],
+      [() => readLimit(withQuery({ limit: 'x' }), 20, 50), 'limit as a whole number from 1 to 50.'],
+      [() => readRowCursor('x'), 'cursor as the previous answer gave it.'],
+      [() => refuseOtherParameters(withQuery({ a: '', c: '' }), ['a', 'b']), '"c". Known parameters: a, b.'],
+      [() => refuseOtherParameters(withQuery({ [`${name}x`]: '' }), []), `"${name}". This route takes none.`],
+    ] as const)
+      expect(read).to.throw(Problem, advice);
+  });
+
+  it('a request that is cut off is logged and counted with its duration; probes are logged at debug level', () =>
+    withStoppedClock((setMs) => {
+      const longest = '/'.padEnd(200, 'a');
+      for (const [path, loggedPath, level] of [
+        [`${longest}b`, longest, 'info'],
+        ...['/healthz', '/readyz', '/metrics'].map((probe) => [probe, probe, 'debug'] as const),
+      ] as const) {
+        const lines: unknown[] = [];
+        const durations: number[] = [];
+        const log = pino({ level: 'debug' }, { write: (line) => lines.push(JSON.parse(line)) });
+        const handler = logRequests(log, () => (_response, durationMs) => durations.push(durationMs));
+        const response = Object.assign(new EventEmitter(), { set: () => {}, writableFinished: false });
+        setMs(100);
+        handler({ path, headers: {} } as Request, response as never, () => {});
+        setMs(1_600.75);
+        response.emit('close');
+        expect(lines[0]).to.include({
+          path: loggedPath,
+          level: pino.levels.values[level],
+          complete: false,
+          durationMs: 1_501,
+        });
+        expect(durations).to.deep.equal([1_500.75]);
+      }
+    }));
 });

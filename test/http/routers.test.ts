@@ -1,14 +1,19 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { mock } from 'node:test';
 import { expect } from 'chai';
 import express, { type RequestHandler } from 'express';
 import { pino } from 'pino';
 import { consoleRouter } from '../../src/console/serve-console.ts';
-import { answerErrors } from '../../src/http/answer-errors.ts';
+import { AdminToken } from '../../src/control/admin-token.ts';
+import { sealTokenSession } from '../../src/control/signed-in.ts';
+import { answerErrors, answerUnknownRoutes } from '../../src/http/answer-errors.ts';
 import { docsRouter } from '../../src/http/docs-router.ts';
-import { checkRedis, healthRouter } from '../../src/http/health.ts';
+import { type CheckResult, checkRedis, healthRouter } from '../../src/http/health.ts';
+import { createOpsApp } from '../../src/http/ops-app.ts';
 import { Problem } from '../../src/http/problem.ts';
+import { limitRate } from '../../src/http/rate-limit.ts';
 import { securityHeaders } from '../../src/http/security-headers.ts';
 import { listen } from '../../src/http/server.ts';
 import { withStoppedClock } from '../support/clock.ts';
@@ -94,8 +99,11 @@ describe('probes, headers and files', () => {
       expect((await get(router, '/assets/b.js')).status).to.equal(404);
       const { status, headers } = await get(router, '/');
       expect(status).to.equal(303);
-      expect(headers['content-security-policy']!.split('; ')).to.include.members([
+      expect(headers['content-security-policy']!.split('; ')).to.have.members([
         "default-src 'self'",
+        "style-src 'self' 'unsafe-inline'",
+        "img-src 'self' data:",
+        "font-src 'self' data:",
         "object-src 'none'",
         "base-uri 'none'",
         "form-action 'self'",
@@ -105,4 +113,96 @@ describe('probes, headers and files', () => {
       rmSync(folder, { recursive: true });
     }
   });
+
+  it('CON-10 a page of the console leads to the sign-in with its whole address, unless the session is valid', async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'rooftally-'));
+    const app = express().use('/console', consoleRouter({ adminToken: 'ours', folder }));
+    const page = '/console/bills?part=PAID&billYearMonth=2026-10';
+    const open = (token: string) =>
+      get(app, page, { cookie: `rooftally_session=${sealTokenSession(new AdminToken(token), 'Li')}` });
+    try {
+      expect((await open('another')).headers.location).to.equal(
+        `/admin/login?next=${encodeURIComponent(page)}`,
+      );
+      expect(JSON.parse((await open('ours')).text)).to.include({ status: 503, code: 'CONSOLE_NOT_BUILT' });
+      writeFileSync(join(folder, 'index.html'), 'the console');
+      expect(await open('ours')).to.nested.include({
+        text: 'the console',
+        'headers.cache-control': 'no-cache',
+      });
+    } finally {
+      rmSync(folder, { recursive: true });
+    }
+  });
+
+  it('the page of the API offers both descriptions, and its files are kept for an hour', async () => {
+    const { text, headers } = await get(docsRouter(), '/start.js');
+    expect(headers['content-type']).to.contain('javascript');
+    expect(text.match(/(?<=url: ')[^']+/g)).to.deep.equal(['/openapi.json', '/admin/openapi.json']);
+    expect((await get(docsRouter(), '/')).text).to.contain(`id="${/dom_id: '#(\w+)'/.exec(text)![1]}"`);
+    expect((await get(docsRouter(), '/assets/favicon-32x32.png')).headers['cache-control']).to.equal(
+      'public, max-age=3600',
+    );
+  });
+
+  it('the answer for an unknown route repeats the first 200 characters of its whole path', async () => {
+    const path = '/mounted/'.padEnd(200, 'a');
+    const { text, headers } = await get(express().use('/mounted', answerUnknownRoutes()), `${path}b`);
+    expect(JSON.parse(text).detail).to.contain(`GET ${path}. `);
+    expect(headers['content-type']).to.equal('application/problem+json; charset=utf-8');
+  });
+
+  it('ING-10 the rate limit counts for one minute, and is announced in the standard header only', async () => {
+    const { headers } = await get(
+      limitRate(3, () => 'partner'),
+      '/',
+    );
+    expect(headers['ratelimit-policy']).to.contain('q=3; w=60;');
+    expect(headers).not.to.have.property('x-ratelimit-limit');
+  });
+
+  it('RUN-7 a process without the API is ready only with the database and Redis, and until it is asked to stop', async () => {
+    const works = async () => [];
+    const fails = () => Promise.reject(new Error('unreachable'));
+    const running = new AbortController().signal;
+    for (const [query, ping, stopping, expected] of [
+      [works, works, running, '200 ready'],
+      [fails, works, running, '503 not ready'],
+      [works, fails, running, '503 not ready'],
+      [works, fails, AbortSignal.abort(), '503 stopping'],
+    ] as const) {
+      const store = { change: query, many: query } as never;
+      const app = createOpsApp({
+        log: pino({ level: 'silent' }),
+        store,
+        redis: { ping },
+        stopping,
+        mounts: [],
+      });
+      const { status, text } = await get(app, '/readyz');
+      expect(`${status} ${JSON.parse(text).status}`).to.equal(expected);
+      expect(app.enabled('x-powered-by')).to.equal(false);
+    }
+  });
+
+  it('RUN-7 a check that hangs is awaited for two seconds, is not started again, and fails five seconds after the last success', () =>
+    withStoppedClock(async (setMs) => {
+      let checks = 0;
+      const database = async (): Promise<CheckResult> => (++checks === 1 ? 'ok' : new Promise(() => {}));
+      const router = healthRouter({ needed: { database }, useful: {}, stopping: undefined });
+      const timingOut: RequestHandler = (request, response, next) => {
+        const timers = mock.method(globalThis, 'setTimeout');
+        router(request, response, next);
+        timers.mock.restore();
+        const [timeOut, delayMs] = timers.mock.calls[0]!.arguments;
+        response.set('delay-ms', String(delayMs));
+        timeOut!();
+      };
+      await get(router, '/readyz');
+      setMs(4_999);
+      expect(await get(timingOut, '/readyz')).to.nested.include({ status: 200, 'headers.delay-ms': '2000' });
+      setMs(5_000);
+      expect((await get(timingOut, '/readyz')).status).to.equal(503);
+      expect(checks).to.equal(2);
+    }));
 });

@@ -32,6 +32,16 @@ describe('encrypting secrets', () => {
     expect(() => openSecret([{ ...fresh, name: 'old' }], sealed, 'row 1')).to.throw();
   });
 
+  it('ING-10 a secret in the stored format stays readable, and an unknown format is refused', () => {
+    const keys = [{ name: 'a', key: createSecretKey(Buffer.alloc(32, 7)) }];
+    const stored = 'v1:a:9uaQehZIUdGnHIeapdjbXqadAaRabGYv5JeVwhnIoNjLlA==';
+    expect(openSecret(keys, stored, 'row 1').toString()).to.equal('secret');
+    for (const unknown of [stored.replace('v1', 'v2'), 'v1:a'])
+      expect(() => openSecret(keys, unknown, 'row 1'))
+        .to.throw(Failure)
+        .with.property('code', 'SECRET_KEY_MISSING');
+  });
+
   it('ING-10 if the key is missing in the configuration, the error names it', () => {
     const sealed = sealSecret([old], secret, 'row 1');
     expect(() => openSecret([fresh], sealed, 'row 1')).to.throw(Failure, /"old".*ROOFTALLY_SECRET_KEYS/);

@@ -7,12 +7,23 @@ import type { ServerResponse } from 'node:http';
 import { connect } from 'node:net';
 import { expect } from 'chai';
 import { listen } from '../../src/http/server.ts';
+import { delaysOf } from '../support/clock.ts';
 import { signal } from '../support/engine.ts';
 
 /** An open connection would delay the closing for this time. */
 const GRACE_MS = 30_000;
 
 describe('stopping the server', () => {
+  it('an answer that does not end is cut off after the grace time, which is five seconds by default', async () => {
+    const options = { host: '127.0.0.1', port: 0, requestTimeoutMs: GRACE_MS };
+    const busy = await listen((_request, response) => response.write('begun'), options);
+    const answer = await fetch(busy.url);
+    await busy.close(0);
+    expect(await answer.text().catch((error: unknown) => error)).to.be.instanceOf(Error);
+    const idle = await listen(() => {}, options);
+    expect(delaysOf('setTimeout', () => idle.close())).to.deep.equal([5_000]);
+  });
+
   it('ING-6 ENG-11 a connection ends after its current response, and then the server is closed', async () => {
     const begun = signal<ServerResponse>();
     const server = await listen((_request, response) => begun.give(response), {
