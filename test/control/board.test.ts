@@ -1,3 +1,6 @@
+import { globSync, readFileSync } from 'node:fs';
+import { basename } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { expect } from 'chai';
 import { AdminToken } from '../../src/control/admin-token.ts';
 import { sealSession } from '../../src/control/session.ts';
@@ -303,6 +306,29 @@ describe('control: Bull Board', () => {
       .and.match(/\{ display: none !important \}\n$/);
     for (const file of ['main.missing.css', '..%2F..%2F..%2Fpackage.json'])
       expect((await get(`/static/css/${file}`)).status, file).to.be.within(400, 404);
+  });
+
+  it('CON-61 the styles hide buttons by class names that the installed Bull Board has', async () => {
+    const folder = fileURLToPath(
+      new URL('dist/static/css', import.meta.resolve('@bull-board/ui/package.json')),
+    );
+    const installed = globSync(`${folder}/**/*.css`)
+      .map((file) => readFileSync(file, 'utf8'))
+      .join('');
+    const main = globSync(`${folder}/main.*.css`)[0]!;
+    const { text } = await plane.askBare(`/admin/board/static/css/${basename(main)}`, { headers: bearer });
+    const added = text.replace(readFileSync(main, 'utf8'), '');
+    for (const group of [
+      'jobActions',
+      'queueActions',
+      'status=delayed',
+      'trigger-',
+      'editButton',
+      'dropdown-',
+    ])
+      expect(added).to.contain(group);
+    const classNames = added.match(/(?<=class[*^]=')[^']+/g)!;
+    expect(classNames.filter((name) => !installed.includes(`.${name}`))).to.deep.equal([]);
   });
 
   it('a change without a session is refused, and not redirected to the sign-in page', async () => {

@@ -679,7 +679,7 @@ describe('control: a month with bills in every state', () => {
       );
     });
 
-    it('a missing bill is expected with our rent, or else with the last one, and shows its last refusal', async () => {
+    it('CON-7 a missing bill is expected with our rent, or else with the last one, and shows its last refusal', async () => {
       const first = async (db: Sql) =>
         (
           await listMissingStations(

@@ -208,6 +208,20 @@ describe('control: current work', () => {
     expect(partner.waitingS).to.be.within(900, 960);
   });
 
+  it('CON-62 the due tasks of a partner are counted up to 10,000, and the answer says that there are more', async () => {
+    const { store } = testStore;
+    await clearTasks(store);
+    await makeSlots(store, 1);
+    await makeTasks(
+      store,
+      Array.from({ length: 10_001 }, (_, at) => `t${at}`),
+      { due_in_s: -60 },
+    );
+    const { stages, partners } = (await plane.ask('GET', '/workload')).body;
+    expect(stages[0].due).to.equal(10_001);
+    expect(partners[0]).to.include({ due: 10_000, dueIsMore: true });
+  });
+
   it('CON-61 completed tasks are those of the ten partners that worked last, the latest first', async () => {
     const { store } = testStore;
     await clearTasks(store);
