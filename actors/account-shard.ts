@@ -5,7 +5,8 @@
  * it keeps failing.
  *
  * A task refreshes either exactly the differences that it names (stage `account-shard`), or all up to a given month
- * (stage `account-full`).
+ * (stage `account-full`); a `RefreshStrategy` contains what differs. Here, an account means both sides' accounts of
+ * one platform station. Each call of `work` does one step: the next accounts after the task's stored progress.
  *
  * Reads: the partner's terms, differences, partner bills, payments.
  * Writes: both bills, differences, both accounts, progress, the result of each account, places.
@@ -43,9 +44,9 @@ import type {
   TaskResult,
   TaskResults,
 } from '../src/tasks/stage-handler.ts';
-import { exactFacts } from './account-shard/exact-facts.ts';
+import { namedDifferences } from './account-shard/named-differences.ts';
 import { refreshTables, writeAccountTotals } from './account-shard/refresh-tables.ts';
-import type { AccountFacts, NextAccounts, ScopeStrategy } from './account-shard/strategy.ts';
+import type { AccountToRefresh, NextAccounts, RefreshStrategy } from './account-shard/strategy.ts';
 import { upToCutOff } from './account-shard/up-to-cut-off.ts';
 import { requireTerms } from './partner-terms.ts';
 
@@ -54,7 +55,7 @@ const FAILURES_PER_ACCOUNT_MAX = 3;
 /** How long an account waits after its first and after its second failure (ACC-10). */
 const ACCOUNT_RETRY_MS = [2_000, 10_000];
 /** A step has at most this many differences, unless a single account has more. */
-const SCOPES_PER_STEP_MAX = 500;
+const DIFFERENCES_PER_STEP_MAX = 500;
 const TIME_LIMIT_MS = 300_000;
 
 export interface AccountActorNeeds {
@@ -63,7 +64,7 @@ export interface AccountActorNeeds {
 }
 
 export function accountActor(needs: AccountActorNeeds): StageHandler {
-  return new AccountActor(needs, exactFacts);
+  return new AccountActor(needs, namedDifferences);
 }
 
 export function fullRefreshActor(needs: AccountActorNeeds): StageHandler {
@@ -73,13 +74,13 @@ export function fullRefreshActor(needs: AccountActorNeeds): StageHandler {
 class AccountActor<Unit extends AccountUnit> implements StageHandler {
   readonly stage: StageName;
   readonly #needs: AccountActorNeeds;
-  readonly #strategy: ScopeStrategy<Unit>;
+  readonly #strategy: RefreshStrategy<Unit>;
   /**
    * How many accounts the next step takes, after a larger step has failed. This is forgotten when the task's run ends.
    */
   readonly #stepSizes = new WeakMap<ClaimedTask, number>();
 
-  constructor(needs: AccountActorNeeds, strategy: ScopeStrategy<Unit>) {
+  constructor(needs: AccountActorNeeds, strategy: RefreshStrategy<Unit>) {
     this.stage = strategy.stage;
     this.#needs = needs;
     this.#strategy = strategy;
@@ -90,13 +91,14 @@ class AccountActor<Unit extends AccountUnit> implements StageHandler {
     const steps: Step<Unit>[] = [];
     for (const task of tasks) steps.push(await this.#readStep(tx, task));
     const stations = steps.flatMap(({ accounts }) => accounts.map((account) => account.platformStationId));
-    const passes = new Set(stations).size === stations.length ? [steps] : steps.map((step) => [step]);
-    const requested = new Map<string, string>();
-    for (const pass of passes)
-      for (const snapshot of await this.#refreshAccounts(tx, pass))
-        requested.set(snapshot.platformStationId, snapshot.taskId);
+    const shareStation = new Set(stations).size < stations.length;
+    const groups = shareStation ? steps.map((step) => [step]) : [steps];
+    const snapshotTaskIds = new Map<string, string>();
+    for (const group of groups)
+      for (const snapshot of await this.#refreshAccounts(tx, group))
+        snapshotTaskIds.set(snapshot.platformStationId, snapshot.taskId);
     const results = new Map<string, TaskResult>();
-    for (const step of steps) results.set(step.task.id, await endStep(tx, step, requested));
+    for (const step of steps) results.set(step.task.id, await endStep(tx, step, snapshotTaskIds));
     return results;
   }
 
@@ -105,6 +107,7 @@ class AccountActor<Unit extends AccountUnit> implements StageHandler {
    * account that fails stands alone (ACC-10).
    */
   async onFailure(tx: Transaction, claimed: ClaimedTask, failure: Failure): Promise<TaskResult> {
+    // An outage, or a failure of the whole task, is not caused by one account.
     if (failure.affects !== 'unit') return { kind: 'failed', failure };
     const task = await lockTask(tx, claimed);
     const step = await this.#nextStep(tx, claimed, task);
@@ -123,11 +126,11 @@ class AccountActor<Unit extends AccountUnit> implements StageHandler {
 
   async #readStep(tx: Transaction, claimed: ClaimedTask): Promise<Step<Unit>> {
     const task = await lockTask(tx, claimed);
-    requireIdentity(task);
+    requireMatchingCode(task);
     return { task, ...(await this.#nextStep(tx, claimed, task)) };
   }
 
-  /** Refreshes all accounts of one transaction, in the order of ACC-3. */
+  /** Checks the accounts, locks their guards, reads them, and writes the results (ACC-3). */
   async #refreshAccounts(
     tx: Transaction,
     steps: readonly Step<Unit>[],
@@ -143,29 +146,30 @@ class AccountActor<Unit extends AccountUnit> implements StageHandler {
       ),
     );
     const terms = await requireTerms(tx, nonEmpty[0]!.task.partnerOrgId);
-    const read: (Step<Unit> & { readonly found: readonly AccountFacts[] })[] = [];
+    const loadedSteps: (Step<Unit> & { readonly loaded: readonly AccountToRefresh[] })[] = [];
     for (const step of nonEmpty)
-      read.push({ ...step, found: await this.#strategy.read(tx, step.task, step.accounts) });
-    const found = read.flatMap((step) => step.found);
+      loadedSteps.push({ ...step, loaded: await this.#strategy.read(tx, step.task, step.accounts) });
+    const loaded = loadedSteps.flatMap((step) => step.loaded);
+    // Planning may refuse a request, so it comes before the first write.
     const planned = await planSnapshotRequests(
       tx,
-      read.flatMap((step) => snapshotRequestsOf(step.task, step.found)),
+      loadedSteps.flatMap((step) => snapshotRequestsOf(step.task, step.loaded)),
     );
-    await refreshTables(tx, found, terms);
-    await this.#strategy.conclude(tx, found, terms);
+    await refreshTables(tx, loaded, terms);
+    await this.#strategy.afterWrite(tx, loaded, terms);
     const requested = await submitSnapshotRequests(tx, planned);
-    for (const [month, ofMonth] of Map.groupBy(read, ({ task }) => this.#strategy.currentMonth(task)))
+    for (const [month, ofMonth] of Map.groupBy(loadedSteps, ({ task }) => this.#strategy.currentMonth(task)))
       await writeAccountTotals(
         tx,
-        ofMonth.flatMap((step) => step.found),
+        ofMonth.flatMap((step) => step.loaded),
         month,
       );
-    for (const step of read)
-      await this.#strategy.moveRows(tx, step.task, step.accounts, step.found, requested);
-    if (this.#strategy.auditsAccounts)
+    for (const step of loadedSteps)
+      await this.#strategy.moveRows(tx, step.task, step.accounts, step.loaded, requested);
+    if (this.#strategy.storesSuccesses)
       await insertAccountOutcomes(
         tx,
-        read.flatMap((step) => refreshedOutcomes(step.task, step.found)),
+        loadedSteps.flatMap((step) => refreshedOutcomes(step.task, step.loaded)),
       );
     this.#requireInTime(startedMs);
     return requested;
@@ -219,22 +223,22 @@ interface Step<Unit extends AccountUnit> extends NextAccounts<Unit> {
 
 /**
  * Stores the progress. The task ends if no account is left (ACC-12).
- * @param requested snapshot tasks by platform station
+ * @param snapshotTaskIds by platform station
  */
 async function endStep(
   tx: Transaction,
   { task, accounts, more }: Step<AccountUnit>,
-  requested: ReadonlyMap<string, string>,
+  snapshotTaskIds: ReadonlyMap<string, string>,
 ): Promise<TaskResult> {
   const progress = progressOf(task);
   if (accounts.length === 0) return finalResultOf(progress);
-  const moved = afterSuccess(progress, accounts);
+  const newProgress = afterSuccess(progress, accounts);
   // The progress of an inline task is stored as its result.
-  if (!task.isInline) await recordProgressIfRunning(tx, task, moved);
+  if (!task.isInline) await recordProgressIfRunning(tx, task, newProgress);
   if (more) return { kind: 'continues' };
   return {
-    ...finalResultOf(moved),
-    next: accounts.flatMap((account) => requested.get(account.platformStationId) ?? []),
+    ...finalResultOf(newProgress),
+    next: accounts.flatMap((account) => snapshotTaskIds.get(account.platformStationId) ?? []),
   };
 }
 
@@ -243,19 +247,21 @@ async function endStep(
  * ACC-2).
  */
 async function lockTask(tx: Transaction, task: ClaimedTask): Promise<ClaimedTask> {
+  // This transaction has requested an inline task itself, and has locked it already.
   if (task.isInline) return task;
   const { stage, partnerOrgId, slotNo, worker, slotFence } = task;
   if (slotNo !== null && worker !== null && slotFence !== null) {
-    const right = { stage, partnerOrgId, slotNo, holder: worker, fence: slotFence };
-    if (await lockSlotWithTask(tx, right, task.id)) return lockClaimedTask(tx, task);
+    const slot = { stage, partnerOrgId, slotNo, holder: worker, fence: slotFence };
+    if (await lockSlotWithTask(tx, slot, task.id)) return lockClaimedTask(tx, task);
   }
   throw new FencedOutError(`task ${task.taskCode}, attempt ${task.runningAttempt}`);
 }
 
 /**
- * The code of a task must fit its business key (ACC-1). @throws Failure `BAD_TASK_IDENTITY`, which ends the whole task
+ * A task's code is a hash of its business key, so both must match (ACC-1).
+ * @throws Failure `BAD_TASK_IDENTITY`, which ends the whole task
  */
-function requireIdentity({ taskCode, businessKey }: TaskRow): void {
+function requireMatchingCode({ taskCode, businessKey }: TaskRow): void {
   if (refreshTaskCode(businessKey) === taskCode) return;
   const text = `Task ${taskCode} has the business key of another: ${businessKey}`;
   throw new Failure('BAD_TASK_IDENTITY', text, { retryable: false, affects: 'partner' });
@@ -263,12 +269,12 @@ function requireIdentity({ taskCode, businessKey }: TaskRow): void {
 
 /** Returns the first accounts that together have no more differences than one step takes, but at least one account. */
 function limitToStepSize<Unit extends AccountUnit>(accounts: readonly Unit[]): readonly Unit[] {
-  let scopes = 0;
-  const tooMany = accounts.findIndex((account, index) => {
-    scopes += account.scopeCount;
-    return index > 0 && scopes > SCOPES_PER_STEP_MAX;
+  let differenceCount = 0;
+  const firstBeyondLimit = accounts.findIndex((account, index) => {
+    differenceCount += account.scopeCount;
+    return index > 0 && differenceCount > DIFFERENCES_PER_STEP_MAX;
   });
-  return tooMany === -1 ? accounts : accounts.slice(0, tooMany);
+  return firstBeyondLimit === -1 ? accounts : accounts.slice(0, firstBeyondLimit);
 }
 
 /** The task pauses and then goes on with the same account. This uses up none of the task's own retries (ACC-10). */
@@ -287,9 +293,9 @@ function finalResultOf(progress: RefreshProgress): TaskResult & { readonly kind:
 }
 
 /** Accounts without differences need no snapshot (ACC-9). */
-function snapshotRequestsOf(task: TaskRow, found: readonly AccountFacts[]) {
-  return found.flatMap(({ platformStationId, facts }) => {
-    const months = [...new Set(facts.map((fact) => fact.shareMonth))];
+function snapshotRequestsOf(task: TaskRow, loaded: readonly AccountToRefresh[]) {
+  return loaded.flatMap(({ platformStationId, differences }) => {
+    const months = [...new Set(differences.map((difference) => difference.shareMonth))];
     if (months.length === 0) return [];
     return [
       {
@@ -303,13 +309,13 @@ function snapshotRequestsOf(task: TaskRow, found: readonly AccountFacts[]) {
   });
 }
 
-function refreshedOutcomes(task: TaskRow, found: readonly AccountFacts[]): AccountOutcomeRow[] {
-  return found.map(({ platformStationId, facts }) => ({
+function refreshedOutcomes(task: TaskRow, loaded: readonly AccountToRefresh[]): AccountOutcomeRow[] {
+  return loaded.map(({ platformStationId, differences }) => ({
     taskId: task.id,
     platformStationId,
     runningAttempt: task.runningAttempt,
     outcome: 'REFRESHED',
-    scopeCount: facts.length,
+    scopeCount: differences.length,
     errorCode: null,
     errorMessage: null,
   }));

@@ -5,7 +5,7 @@
  *
  * Reads: the bulk action and its items.
  * Writes: the bills or tasks of the items, and in the same transaction the result of each item.
- * Next: what follows from each change.
+ * Next: account tasks after a verification; the retried tasks after a retry.
  * Protected by: slot, task row, guards of the platform stations.
  */
 import { retryItems } from '../src/bulk/retry-items.ts';
@@ -25,6 +25,9 @@ import type {
   TaskResult,
   TaskResults,
 } from '../src/tasks/stage-handler.ts';
+
+/** The size of the column that says why an item was left out. */
+const OBSTACLE_LENGTH_MAX = 40;
 
 export interface BulkActionActorNeeds {
   /**
@@ -64,23 +67,28 @@ async function workStep(
   const items = await listPendingItems(tx, action.id, progress.stepSize);
   if (items.length === 0)
     return { kind: 'succeeded', finalResult: 'FULL_SUCCESS', result: await sumItems(tx, action.id) };
-  const ends = await (action.kind === 'VERIFY' ? verifyItems : retryItems)(tx, action, items, needs);
-  await endItems(tx, action.id, ends);
+  const changeItems = action.kind === 'VERIFY' ? verifyItems : retryItems;
+  const itemResults = await changeItems(tx, action, items, needs);
+  await endItems(tx, action.id, itemResults);
   await recordProgressIfRunning(tx, task, afterGoodStep(progress));
   return { kind: 'continues' };
 }
 
 /** If a step fails, smaller steps follow, until the item that fails stands alone. This item is left out. */
 async function onFailure(tx: Transaction, claimed: ClaimedTask, failure: Failure): Promise<TaskResult> {
+  // An outage is not caused by an item.
   if (failure.affects === 'platform') return { kind: 'failed', failure };
   const task = await lockClaimedTask(tx, claimed);
-  const smaller = afterBrokenStep(progressOfBulkAction(task.result));
-  if (smaller === null) {
+  const smallerStep = afterBrokenStep(progressOfBulkAction(task.result));
+  if (smallerStep === null) {
+    // The step had only one item, so this item has caused the failure.
     const [item] = await listPendingItems(tx, actionIdOf(task), 1);
     if (item === undefined) return { kind: 'failed', failure };
-    await endItems(tx, actionIdOf(task), [{ itemNo: item.itemNo, obstacle: failure.code.slice(0, 40) }]);
+    await endItems(tx, actionIdOf(task), [
+      { itemNo: item.itemNo, obstacle: failure.code.slice(0, OBSTACLE_LENGTH_MAX) },
+    ]);
   }
-  await recordProgressIfRunning(tx, task, smaller ?? { stepSize: 1 });
+  await recordProgressIfRunning(tx, task, smallerStep ?? { stepSize: 1 });
   return { kind: 'continues' };
 }
 

@@ -10,14 +10,7 @@
  * Next: account tasks; for partners with a disabled payment flow, snapshot tasks.
  * Protected by: slot, guards of the platform stations.
  */
-import { routeOf } from '../queues/route.ts';
-import {
-  type AccountScope,
-  buildRefreshes,
-  refreshBusinessKey,
-  refreshTaskCode,
-  scopeOf,
-} from '../src/domain/account-refresh.ts';
+import { type AccountScope, scopeOf } from '../src/domain/account-refresh.ts';
 import {
   type AnyDifferenceMessage,
   isPartnerMessage,
@@ -31,10 +24,16 @@ import { project } from '../src/domain/projection.ts';
 import type { StageName } from '../src/domain/stage.ts';
 import { assert, Failure } from '../src/errors.ts';
 import { moveSummariesAtEnd } from '../src/ledger/move-summaries.ts';
+import { acceptRefreshes } from '../src/ledger/refresh-accounts.ts';
 import { planSnapshotRequests, submitSnapshotRequests } from '../src/ledger/request-snapshots.ts';
 import { listRangesOfMessage } from '../src/store/bills/diff-handovers.ts';
 import { clearPaymentConclusions } from '../src/store/bills/differences.ts';
-import { recalculateAccounts, sumPaidByBill, writeProjections } from '../src/store/bills/projections.ts';
+import {
+  KEEP_CURRENT_MONTH,
+  recalculateAccounts,
+  sumPaidByBill,
+  writeProjections,
+} from '../src/store/bills/projections.ts';
 import {
   markSuperseded,
   moveIntoDifference,
@@ -43,9 +42,8 @@ import {
   type RowInDifference,
 } from '../src/store/pushes/places.ts';
 import type { SlotRight } from '../src/store/tasks/slots.ts';
-import type { TaskRow, TaskSeed } from '../src/store/tasks/tasks.ts';
+import type { TaskRow } from '../src/store/tasks/tasks.ts';
 import type { Store, Transaction } from '../src/store/transaction.ts';
-import { acceptTasks } from '../src/tasks/accept-tasks.ts';
 import type {
   ClaimedTask,
   StageHandler,
@@ -66,7 +64,7 @@ import {
   setAside,
   splitMessage,
 } from './diff/set-aside.ts';
-import { type Fact, type WrittenDifferences, writeDifferences } from './diff/write-differences.ts';
+import { type Comparison, type WrittenDifferences, writeDifferences } from './diff/write-differences.ts';
 import { requireTerms } from './partner-terms.ts';
 
 export interface DiffActorNeeds {
@@ -116,6 +114,7 @@ class DiffActor implements StageHandler {
       CANCELLED: { from: ['DIFF_PENDING', 'DIFF_FAILED'], to: 'CANCELLED', leftAt: 'inDifference', reason },
       REOPENED: { from: ['DIFF_FAILED'], to: 'DIFF_PENDING', leftAt: null, reason: null },
     } as const;
+    // If the task's data is unreadable, its pushed bills are found by their hand-overs.
     if (message === null) await moveRanges(tx, await listRangesOfMessage(tx, task), moves[change]);
     else await moveRows(tx, orderOf(message).pushId, rowsOfMessage(message), moves[change]);
   }
@@ -123,26 +122,26 @@ class DiffActor implements StageHandler {
   async #workMessage(tx: Transaction, task: ClaimedTask, written: WrittenDifferences): Promise<TaskResult> {
     const message = messageOf(task);
     const month = requireEventMonth(message);
-    const { placed, sides: allSides, terms } = await lockAndReadSides(tx, task.partnerOrgId, message);
-    const broken = [...findUnmappedStations(placed), ...findInconsistentStations(allSides, message)];
-    const excluded = await dropSupersededRows(tx, message, broken);
-    const others = placed.length - broken.length;
-    if (others === 0 && excluded.length > 0 && sameReason(excluded))
+    const { stations, sides: allSides, terms } = await lockAndReadSides(tx, task.partnerOrgId, message);
+    const notComparable = [...findUnmappedStations(stations), ...findInconsistentStations(allSides, message)];
+    const excluded = await dropSupersededRows(tx, message, notComparable);
+    // If all stations fail for one reason, this task fails itself. Setting them aside would only create a copy of it.
+    if (notComparable.length === stations.length && excluded.length > 0 && haveSameReason(excluded))
       return { kind: 'failed', failure: failureOf(excluded) };
     await setAside(tx, task, message, excluded);
 
     const sides = allSides.filter(
-      (side) => !broken.some((exclusion) => exclusion.station === side.placed.message),
+      (side) => !notComparable.some((exclusion) => exclusion.station === side.station.entry),
     );
-    const facts = await writeDifferences(tx, terms, sides, written);
+    const comparisons = await writeDifferences(tx, terms, sides, written);
     await markSupersededBills(tx, message, sides);
     let next: readonly string[] = [];
-    if (terms.paymentFlow === 'DISABLED') await this.#finishWithoutPayment(tx, message, sides, facts);
-    else next = await this.#submitRefreshes(tx, task, message, month, sides, facts);
+    if (terms.paymentFlow === 'DISABLED') await this.#finishWithoutPayment(tx, message, sides, comparisons);
+    else next = await this.#submitRefreshes(tx, task, message, month, sides, comparisons);
     return {
       kind: 'succeeded',
       finalResult: 'FULL_SUCCESS',
-      result: { differences: facts.length, setAside: excluded.length },
+      result: { differences: comparisons.length, setAside: excluded.length },
       next,
     };
   }
@@ -158,10 +157,10 @@ class DiffActor implements StageHandler {
     message: AnyDifferenceMessage,
     month: string,
     sides: readonly StationSides[],
-    facts: readonly Fact[],
+    comparisons: readonly Comparison[],
   ): Promise<readonly string[]> {
     const { pushId, acceptNo } = orderOf(message);
-    const scopes = scopesOf(sides, facts);
+    const scopes = scopesOf(sides, comparisons);
     const source = {
       partnerOrgId: task.partnerOrgId,
       requestId: requestIdOf(message),
@@ -170,28 +169,11 @@ class DiffActor implements StageHandler {
       acceptNo,
       parentTraceId: message.parentTraceId,
     };
-    const seeds = buildRefreshes(source, scopes).map((refresh): TaskSeed => {
-      const { stage, taskType, attemptsMax } = routeOf('account-shard');
-      const businessKey = refreshBusinessKey(task.partnerOrgId, refresh);
-      const taskCode = refreshTaskCode(businessKey);
-      return {
-        stage,
-        taskType,
-        taskCode,
-        businessKey,
-        data: refresh,
-        partnerOrgId: task.partnerOrgId,
-        pushId,
-        maxRetryCount: attemptsMax,
-      };
-    });
-    const accepted = await acceptTasks(tx, seeds);
-    const taskOfFact = new Map<string, string>();
-    seeds.forEach((seed, index) => {
-      for (const id of (seed.data as { differenceFactIds: string[] }).differenceFactIds)
-        taskOfFact.set(id, accepted[index]!.id);
-    });
-    const rows = rowsOf(facts, (diffId) => taskOfFact.get(diffId) ?? null);
+    const accepted = await acceptRefreshes(tx, source, scopes);
+    const taskIdByDifference = new Map<string, string>();
+    for (const { id, scopes: ofTask } of accepted)
+      for (const diffId of ofTask.flatMap((scope) => scope.factIds)) taskIdByDifference.set(diffId, id);
+    const rows = pushedRowsOf(comparisons, taskIdByDifference);
     await moveIntoDifference(tx, pushId, rows, {
       from: ['DIFF_PENDING', 'DIFF_FAILED'],
       to: 'ACCOUNT_PENDING',
@@ -209,46 +191,46 @@ class DiffActor implements StageHandler {
     tx: Transaction,
     message: AnyDifferenceMessage,
     sides: readonly StationSides[],
-    facts: readonly Fact[],
+    comparisons: readonly Comparison[],
   ): Promise<void> {
-    const partnerOrgId = facts[0]?.difference.partnerOrgId;
+    const partnerOrgId = comparisons[0]?.difference.partnerOrgId;
     if (partnerOrgId === undefined) return;
-    const months = Map.groupBy(facts, (fact) => fact.difference.stationId);
+    const byStation = Map.groupBy(comparisons, (comparison) => comparison.difference.stationId);
     const planned = await planSnapshotRequests(
       tx,
-      [...months].map(([platformStationId, group]) => ({
+      [...byStation].map(([platformStationId, group]) => ({
         partnerOrgId,
         platformStationId,
-        months: group.map((fact) => fact.difference.shareMonth),
+        months: group.map((comparison) => comparison.difference.shareMonth),
         source: 'PAYMENT_DISABLED',
         parentTraceId: message.parentTraceId,
       })),
     );
     const paid = await sumPaidByBill(
       tx,
-      facts.flatMap((fact) => fact.difference.partnerBillId ?? []),
+      comparisons.flatMap((comparison) => comparison.difference.partnerBillId ?? []),
     );
     await writeProjections(
       tx,
-      facts.map((fact) => notApplicable(fact, paid)),
+      comparisons.map((comparison) => notApplicable(comparison, paid)),
     );
     await clearPaymentConclusions(
       tx,
-      facts.map((fact) => fact.difference.id),
+      comparisons.map((comparison) => comparison.difference.id),
     );
     await recalculateAccounts(
       tx,
       'partner',
-      [...new Set(facts.flatMap((fact) => fact.bill?.accountId ?? []))].sort(),
-      null,
+      [...new Set(comparisons.flatMap((comparison) => comparison.bill?.accountId ?? []))].sort(),
+      KEEP_CURRENT_MONTH,
     );
     await recalculateAccounts(
       tx,
       'platform',
       [...new Set(sides.flatMap((side) => side.platformAccountIds))].sort(),
-      null,
+      KEEP_CURRENT_MONTH,
     );
-    await moveIntoDifference(tx, orderOf(message).pushId, rowsOf(facts, NO_TASK), {
+    await moveIntoDifference(tx, orderOf(message).pushId, pushedRowsOf(comparisons), {
       from: ['DIFF_PENDING', 'DIFF_FAILED'],
       to: 'PAYMENT_DISABLED',
       leftAt: 'paymentEnabled',
@@ -264,21 +246,26 @@ class DiffActor implements StageHandler {
  */
 async function lockAndReadSides(tx: Transaction, partnerOrgId: string, message: AnyDifferenceMessage) {
   if (isPartnerMessage(message)) {
-    const placed = await lockStations(tx, partnerOrgId, message);
+    const stations = await lockStations(tx, partnerOrgId, message);
     const terms = await requireTerms(tx, partnerOrgId);
-    const sides = await readSides(tx, partnerOrgId, orderOf(message).acceptNo, comparable(placed));
-    return { placed, terms, sides };
+    const sides = await readSides(tx, partnerOrgId, orderOf(message).acceptNo, withPlatformStation(stations));
+    return { stations, terms, sides };
   }
-  const placed = await lockPlatformStations(tx, partnerOrgId, message.requestparams.stations);
+  const stations = await lockPlatformStations(tx, partnerOrgId, message.requestparams.stations);
   const terms = await requireTerms(tx, partnerOrgId);
-  return { placed, terms, sides: await readPlatformSides(tx, partnerOrgId, comparable(placed)) };
+  return { stations, terms, sides: await readPlatformSides(tx, partnerOrgId, withPlatformStation(stations)) };
 }
 
-function comparable<Station>(placed: readonly StationWithMapping<Station>[]): StationWithMapping<Station>[] {
-  return placed.filter(({ station }) => station.platformStationId !== null);
+function withPlatformStation<Station>(
+  stations: readonly StationWithMapping<Station>[],
+): StationWithMapping<Station>[] {
+  return stations.filter(({ mapping }) => mapping.platformStationId !== null);
 }
 
-/** The month comes from the message, never from the clock (DIF-3). */
+/**
+ * The month in which the message was created. It becomes the current month of the accounts' totals. It never comes from
+ * the clock, so that a later retry has the same result (DIF-3).
+ */
 function requireEventMonth(message: AnyDifferenceMessage): string {
   const month = eventMonth([message.startTime, message.taskMainId, message.recordTimestamp]);
   if (month !== null) return month;
@@ -292,25 +279,27 @@ async function markSupersededBills(
   message: AnyDifferenceMessage,
   sides: readonly StationSides[],
 ): Promise<void> {
-  const overtaken = sides.flatMap((side) => side.superseded);
+  const superseded = sides.flatMap((side) => side.superseded);
   const { pushId } = orderOf(message);
-  await markSuperseded(tx, pushId, overtaken, ['DIFF_PENDING', 'DIFF_FAILED'], 'inDifference');
+  await markSuperseded(tx, pushId, superseded, ['DIFF_PENDING', 'DIFF_FAILED'], 'inDifference');
 }
 
-/** Returns the accounts of all stations that have differences, each with its differences. */
-function scopesOf(sides: readonly StationSides[], facts: readonly Fact[]): AccountScope[] {
-  const byStation = Map.groupBy(facts, (fact) => fact.difference.stationId);
+/**
+ * Returns the work for the account stage: for each station, its accounts and the ids of its differences (`factIds`).
+ */
+function scopesOf(sides: readonly StationSides[], comparisons: readonly Comparison[]): AccountScope[] {
+  const byStation = Map.groupBy(comparisons, (comparison) => comparison.difference.stationId);
   return sides.flatMap(({ platformStationId, partnerAccountId, platformAccountIds, batchDeduction }) => {
-    const own = byStation.get(platformStationId) ?? [];
-    if (own.length === 0) return [];
+    const ofStation = byStation.get(platformStationId) ?? [];
+    if (ofStation.length === 0) return [];
     const scope = scopeOf({
       platformStationId,
       partnerAccountId,
       // A station with several accounts was set aside before.
       platformAccountId: platformAccountIds[0] ?? null,
       batchDeduction,
-      factIds: own.map((fact) => fact.difference.id),
-      rowNos: own.flatMap((fact) => fact.rowNo ?? []),
+      factIds: ofStation.map((comparison) => comparison.difference.id),
+      rowNos: ofStation.flatMap((comparison) => comparison.rowNo ?? []),
     });
     assert(scope !== null, `platform station ${platformStationId} was compared without an account`);
     return [scope];
@@ -318,23 +307,25 @@ function scopesOf(sides: readonly StationSides[], facts: readonly Fact[]): Accou
 }
 
 /** Nothing is payable any more; what was paid before stays paid (DEC-13). */
-function notApplicable({ difference, bill }: Fact, paid: ReadonlyMap<string, string>) {
+function notApplicable({ difference, bill }: Comparison, paid: ReadonlyMap<string, string>) {
   const { id: diffId, partnerBillId, platformBillId } = difference;
   const basis =
     bill === null ? null : { ...bill, preRentCheckResult: null, paid: paid.get(bill.billId) ?? '0.00' };
-  return { diffId, partnerBillId, platformBillId, ...project(basis, false) };
+  const paymentEnabled = false;
+  return { diffId, partnerBillId, platformBillId, ...project(basis, paymentEnabled) };
 }
 
-const NO_TASK = () => null;
-
 /** The pushed bills to which these differences belong. A message about our own bills has none. */
-function rowsOf(facts: readonly Fact[], taskOf: (diffId: string) => string | null): RowInDifference[] {
-  return facts.flatMap(({ rowNo, difference: { id: diffId } }) =>
-    rowNo === null ? [] : [{ rowNo, diffId, accountTaskId: taskOf(diffId) }],
+function pushedRowsOf(
+  comparisons: readonly Comparison[],
+  accountTaskIds?: ReadonlyMap<string, string>,
+): RowInDifference[] {
+  return comparisons.flatMap(({ rowNo, difference: { id: diffId } }) =>
+    rowNo === null ? [] : [{ rowNo, diffId, accountTaskId: accountTaskIds?.get(diffId) ?? null }],
   );
 }
 
-function sameReason(excluded: readonly ExcludedStation[]): boolean {
+function haveSameReason(excluded: readonly ExcludedStation[]): boolean {
   return excluded.every((exclusion) => exclusion.failure.code === excluded[0]?.failure.code);
 }
 

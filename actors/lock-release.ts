@@ -1,7 +1,10 @@
 /**
  * Lock-release stage: releases bill locks that are not needed any more, for example because a submit has failed or a
- * bill was paid, and no others (LCK rules). It works in batches, each in its own transaction. After a failed submit,
- * each batch checks again that the version was not published meanwhile.
+ * bill was paid, and no others (LCK rules). It works in steps, each in its own transaction. After a failed submit,
+ * each step checks again that the order's version was not published meanwhile (the publish boundary).
+ *
+ * The identity of a release is its version, its reason and perhaps a list of bills. All releases of a version share one
+ * row of `selection_submit_batch` (`batch`). It shows their progress, and only the task that owns it may release locks.
  *
  * Reads: version, order, session.
  * Writes: bill locks, batch, progress; after an invalid revision also version and session.
@@ -30,10 +33,10 @@ import { closeOut, refuseActiveLocks } from './lock-release/closeout.ts';
 import { lockContext, type ReleaseContext } from './lock-release/context.ts';
 import { countsText, progressOf, type ReleaseProgress, resetCursor } from './lock-release/progress.ts';
 import { isBeyondBoundary, refuseAtBoundary } from './lock-release/publish-boundary.ts';
-import { isBatchTaken, releaseNextBatch, takeBatch } from './lock-release/release-batch.ts';
+import { becomeBatchOwner, isBatchOwnedByOther, releaseNextBatch } from './lock-release/release-batch.ts';
 
 /** How long a release waits while another release of the same version is running. */
-const TAKEN_DUE_IN_MS = 500;
+const OTHER_RELEASE_WAIT_MS = 500;
 const LOCKS_LEFT = 'LOCKS_LEFT';
 
 export function lockReleaseActor(): StageHandler {
@@ -51,7 +54,7 @@ async function work(tx: Transaction, tasks: readonly ClaimedTask[]): Promise<Tas
   return results;
 }
 
-/** One transaction: releases the next batch, or ends the task if no lock is left. */
+/** One transaction: releases the next locks, or ends the task if no lock is left. */
 async function workStep(tx: Transaction, claimed: ClaimedTask): Promise<TaskResult> {
   const task = await lockClaimedTask(tx, claimed);
   const identity = requireIdentity(task);
@@ -59,29 +62,36 @@ async function workStep(tx: Transaction, claimed: ClaimedTask): Promise<TaskResu
   const context = await lockContext(tx, identity);
   const progress = progressOf(task);
   if (isBeyondBoundary(context)) return refuseAtBoundary(tx, context, progress);
-  if (await isBatchTaken(tx, task, context.batch))
-    return { kind: 'postponed', dueInMs: TAKEN_DUE_IN_MS, busy: true };
-  const closesOut = identity.lockReleaseReason === 'INVALID_REVISE_SESSION';
-  if (closesOut && progress.batchCount === 0) await refuseActiveLocks(tx, context);
+  if (await isBatchOwnedByOther(tx, task, context.batch))
+    return { kind: 'postponed', dueInMs: OTHER_RELEASE_WAIT_MS, busy: true };
+  const isInvalidRevision = identity.lockReleaseReason === 'INVALID_REVISE_SESSION';
+  const isFirstStep = progress.batchCount === 0;
+  if (isInvalidRevision && isFirstStep) await refuseActiveLocks(tx, context);
   const outcome = await releaseNextBatch(tx, task, context, progress);
   if (outcome.kind === 'released') return { kind: 'continues' };
   if (outcome.kind === 'published') return refuseAtBoundary(tx, context, progress);
   await finishBatch(tx, task, context, progress);
-  if (closesOut) {
+  if (isInvalidRevision) {
     await closeOut(tx, context);
     await acceptSessionCleanup(tx, { ...context.session, partnerOrgId: task.partnerOrgId });
   }
   return succeeded(context, progress);
 }
 
-/** A task whose content does not fit its code fails like any other (LCK-9). */
+/** @throws Failure `BAD_TASK_IDENTITY` if the task's data does not match its code. The task is retried (LCK-9). */
 function requireIdentity(task: TaskRow): LockReleaseIdentity {
-  const read = readIdentity(task);
-  if ('identity' in read) return read.identity;
-  throw new Failure('BAD_TASK_IDENTITY', `The data of task ${task.taskCode} is contradictory: ${read.fault}`);
+  const parsed = readIdentity(task);
+  if ('identity' in parsed) return parsed.identity;
+  throw new Failure(
+    'BAD_TASK_IDENTITY',
+    `The data of task ${task.taskCode} is contradictory: ${parsed.fault}`,
+  );
 }
 
-/** Such tasks exist only in old data. They are cancelled without reading their version, batch or locks (LCK-11). */
+/**
+ * A rejected audit releases no locks; tasks with this reason exist only in old data. They are cancelled without reading
+ * their version, batch or locks (LCK-11).
+ */
 function cancelHistoricalRejection({ paymentOrderVersionId }: LockReleaseIdentity): TaskResult {
   return {
     kind: 'cancelled',
@@ -91,8 +101,8 @@ function cancelHistoricalRejection({ paymentOrderVersionId }: LockReleaseIdentit
 }
 
 /**
- * Counts the locks that this release must have released. An earlier release that is complete proves nothing for this
- * one (LCK-18).
+ * Checks that no lock of this release is left, and marks the batch as DONE. The locks are counted even if the batch is
+ * DONE already, because another release may have finished it (LCK-18).
  * @throws Failure `LOCKS_LEFT`
  */
 async function finishBatch(
@@ -105,7 +115,7 @@ async function finishBatch(
   if (left > 0)
     throw new Failure(LOCKS_LEFT, `${left} locks of version ${context.version.id} are still held`);
   if (context.batch.batchStatus === 'DONE') return;
-  takeBatch(task, context, progress);
+  becomeBatchOwner(task, context, progress);
   context.batch.finish(task);
 }
 
@@ -120,12 +130,12 @@ function succeeded({ identity, version }: ReleaseContext, progress: ReleaseProgr
 }
 
 /**
- * Committed batches stay released (LCK-22). The failure is written to the batch row here, because the transaction that
+ * Earlier steps stay committed (LCK-22). The failure is written to the batch row here, because the transaction that
  * failed was rolled back.
  */
 async function onFailure(tx: Transaction, claimed: ClaimedTask, failure: Failure): Promise<TaskResult> {
   const task = await lockClaimedTask(tx, claimed);
-  const batch = await findBatch(tx, task);
+  const batch = await lockBatchOf(tx, task);
   if (batch !== null && (await shouldFailBatch(tx, task, batch))) batch.fail(task, failure);
   if (failure.code === LOCKS_LEFT) await recordProgressIfRunning(tx, task, resetCursor(progressOf(task)));
   return { kind: 'failed', failure };
@@ -138,15 +148,15 @@ async function onFailure(tx: Transaction, claimed: ClaimedTask, failure: Failure
  * closing the revision, and the batch stays DONE.
  */
 async function shouldFailBatch(tx: Transaction, task: TaskRow, batch: SubmitBatch): Promise<boolean> {
-  if (await isBatchTaken(tx, task, batch)) return false;
+  if (await isBatchOwnedByOther(tx, task, batch)) return false;
   return batch.batchStatus !== 'DONE' || (await hasLocksLeft(tx, task));
 }
 
 /** The batch row is locked, so no other release of the version can change this number meanwhile. */
 async function hasLocksLeft(tx: Transaction, task: TaskRow): Promise<boolean> {
-  const read = readIdentity(task);
-  if ('fault' in read) return false;
-  const { paymentOrderVersionId, lockReleaseReason, orderBillIds } = read.identity;
+  const parsed = readIdentity(task);
+  if ('fault' in parsed) return false;
+  const { paymentOrderVersionId, lockReleaseReason, orderBillIds } = parsed.identity;
   const version = await findVersion(tx, paymentOrderVersionId);
   if (version === null) return false;
   const statuses = releasedStatuses(lockReleaseReason);
@@ -164,12 +174,12 @@ async function onStatusChange(
   reason: string,
 ): Promise<void> {
   if (change === 'REOPENED') return;
-  const batch = await findBatch(tx, task);
+  const batch = await lockBatchOf(tx, task);
   if (batch?.batchStatus !== 'RUNNING' || batch.ownerTaskId !== task.id) return;
   batch.fail(task, { code: reason, message: `Its task ended: ${change} ${reason}` });
 }
 
-async function findBatch(tx: Transaction, task: TaskRow): Promise<SubmitBatch | null> {
-  const read = readIdentity(task);
-  return 'identity' in read ? lockBatch(tx, read.identity.paymentOrderVersionId, 'LOCK_RELEASE') : null;
+async function lockBatchOf(tx: Transaction, task: TaskRow): Promise<SubmitBatch | null> {
+  const parsed = readIdentity(task);
+  return 'identity' in parsed ? lockBatch(tx, parsed.identity.paymentOrderVersionId, 'LOCK_RELEASE') : null;
 }

@@ -54,8 +54,9 @@ async function importRows(
   rows: readonly PendingRow[],
 ): Promise<RowEnd[]> {
   try {
-    return await tx.nested((inner) => changeRows(inner, mappingImport, rows));
+    return await tx.nested((savepoint) => changeRows(savepoint, mappingImport, rows));
   } catch (error) {
+    // An outage is not caused by a row, so the whole step is retried later.
     if (toFailure(error).affects === 'platform') throw error;
     if (rows.length === 1) return [{ rowNo: rows[0]!.rowNo, outcome: 'REFUSED', refusal: NOT_SAVED }];
     const results: RowEnd[] = [];
@@ -69,10 +70,11 @@ async function changeRows(
   mappingImport: StoredImport,
   rows: readonly PendingRow[],
 ): Promise<RowEnd[]> {
+  // An import has a task only after it was started, so `reason` and `startedBy` are set.
   const requests = rows.map((row) => ({ ...row.requested, reason: mappingImport.reason! }));
   const outcomes = await changeMappings(tx, mappingImport.partnerOrgId, requests, mappingImport.startedBy!);
-  return outcomes.map((outcome, at) => ({
-    rowNo: rows[at]!.rowNo,
+  return outcomes.map((outcome, index) => ({
+    rowNo: rows[index]!.rowNo,
     outcome: outcome.kind,
     refusal:
       outcome.kind === 'REFUSED' ? { code: outcome.refusal.code, message: outcome.refusal.fault } : null,

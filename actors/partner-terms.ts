@@ -1,9 +1,11 @@
-/** Reads the terms of a partner. The difference and account stages need to know whether payment is enabled (DIF-6). */
+/**
+ * Reads the terms of a partner: whether we pay its bills (the payment flow), and by how much they may differ from ours.
+ */
 import { Failure } from '../src/errors.ts';
 import { findPartnerTerms, type PartnerTerms } from '../src/store/bills/difference-inputs.ts';
 import type { Transaction } from '../src/store/transaction.ts';
 
-/** If this is not decided yet, it never counts as disabled: the task fails and is retried (DIF-6). */
+/** A payment flow of null is not decided yet. It never counts as disabled: the task fails and is retried (DIF-6). */
 export async function requireTerms(tx: Transaction, partnerOrgId: string): Promise<PartnerTerms> {
   const terms = await findPartnerTerms(tx, partnerOrgId);
   if (terms !== null && terms.paymentFlow !== null) return terms;

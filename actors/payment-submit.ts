@@ -41,9 +41,10 @@ async function work(tx: Transaction, tasks: readonly ClaimedTask[]): Promise<Tas
   return results;
 }
 
-/** The error is written to the phase's batch, whether or not the phase is retried. */
+/** Writes the error to the row with the phase's progress (its batch), whether or not the phase is retried. */
 async function onFailure(tx: Transaction, task: ClaimedTask, failure: Failure): Promise<TaskResult> {
   const { phase, paymentOrderVersionId } = submitDataOf(task);
+  // A version is always locked before its batch, to avoid deadlocks.
   await tx.lock(PaymentOrderVersion, paymentOrderVersionId);
   const batch = await lockBatch(tx, paymentOrderVersionId, phase);
   batch?.fail(task, failure);

@@ -1,6 +1,6 @@
 /**
- * Connects BullMQ with the actors. Each stage has one BullMQ worker, and each job is a turn of a slot (ENG-6). BullMQ
- * only says when a turn begins. The engine decides whether it may work, and on what.
+ * Connects BullMQ with the actors, which run the stages. Each stage has one BullMQ worker. A job (a wake) contains
+ * no work. It only starts a turn, in which the engine takes one slot of a partner and runs its due tasks (ENG-6).
  */
 
 import { setTimeout as pause } from 'node:timers/promises';
@@ -22,7 +22,9 @@ export interface RunOptions {
   readonly stages: readonly StageName[];
   /** How many turns may run at once, for each stage. */
   readonly concurrency: number;
+  /** After this time without a sign of life from a worker, BullMQ gives its job to another one. */
   readonly jobLockMs: number;
+  /** Whether other jobs are waiting for a worker of this stage. */
   readonly isContended: (stage: StageName) => Promise<boolean>;
 }
 
@@ -50,6 +52,7 @@ export function runActors(engine: Engine, options: RunOptions): RunningActors {
  * Redis does not answer, this waits only for the running turns. BullMQ later gives their jobs to other workers.
  */
 async function stopWorker(worker: Worker<WakeJob>, turns: ReadonlySet<Promise<unknown>>): Promise<void> {
+  // `true` in `pause` and `close`: BullMQ does not wait for running jobs.
   await worker.pause(true);
   if (await isRedisResponding(worker, REDIS_ANSWERS_WITHIN_MS)) return worker.close();
   await Promise.allSettled(turns);
@@ -76,7 +79,8 @@ function watchConnection(
       'the workers’ Redis',
       new Error(`It said nothing for ${timeoutMs} ms; connecting anew`),
     );
-    client.disconnect(true);
+    const reconnect = true;
+    client.disconnect(reconnect);
   };
   return setInterval(() => void checkOnce().catch(() => undefined), timeoutMs).unref();
 }
@@ -148,9 +152,9 @@ async function runJob(
 }
 
 /**
- * A turn may queue its own successor. The successor runs after this job only if both have the same id. A job of the
- * scan has another id: its successor may have started already, and found the slot still held. Then the slot must be
- * woken again.
+ * A turn that leaves due tasks (`MORE`) has queued the slot's next job, its successor. BullMQ holds the successor back
+ * until this job ends, but only if both have the same deduplication id. A job from the scheduler's scan has another id:
+ * its successor may have started already, and found the slot still held. Then the slot must be woken again.
  */
 function successorWaitsFor(job: Job<WakeJob>): boolean {
   return job.opts.deduplication?.id === plainWakeId(job.data);

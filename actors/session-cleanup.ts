@@ -34,6 +34,7 @@ async function cleanUp(tx: Transaction, sessionId: string): Promise<TaskResult> 
   if (session === null)
     return { kind: 'cancelled', code: 'NO_SUCH_SESSION', message: `There is no session ${sessionId}` };
   if (session.status === 'CANCELLED') return done(session, 'is already cancelled');
+  // Closed out: the lock release has marked the session as invalid, and has detached its failed submit.
   if (!isClosedOut(session))
     return checkAgainLater(
       'SESSION_NOT_INVALIDATED',
@@ -44,6 +45,7 @@ async function cleanUp(tx: Transaction, sessionId: string): Promise<TaskResult> 
     const left = obstacles.map(({ kind, what }) => `${kind} ${what}`).join('; ');
     return checkAgainLater('SESSION_NOT_SAFE', `Session ${sessionId} still has: ${left}`);
   }
+  // The checks above took no lock. An unchanged `stateVersion` proves that the session is still as it was read.
   const locked = await tx.lock(SelectionSession, sessionId);
   if (!locked?.cancelIfClosedOut(session.stateVersion))
     return checkAgainLater('SESSION_CHANGED', `Session ${sessionId} changed while it was checked`);

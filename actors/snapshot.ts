@@ -2,6 +2,9 @@
  * Snapshot stage: updates the snapshots of platform stations, the figures from which bills are selected for payment
  * (SNP rules).
  *
+ * Each station of a partner has one task, which is used again and again. Each new request raises its generation. If
+ * this happens while the task runs, it runs once more (`succeeded-unless-renewed`).
+ *
  * Reads: differences, partner bills.
  * Writes: existing snapshots, missing ones if requested, places.
  * Next: nothing; this is the last stage of a pushed bill.
@@ -50,6 +53,7 @@ async function onFailure(tx: Transaction, task: ClaimedTask, failure: Failure): 
   return { kind: 'failed', failure };
 }
 
+/** The pushed bills that wait for the task follow its status. `leftAt` is the step of the funnel that they missed. */
 async function onStatusChange(
   tx: Transaction,
   task: TaskRow,

@@ -3,11 +3,17 @@
  * station is written completely or not at all, and then the reason is shown (STA rules). Many stations share a
  * transaction, with the same result as one after the other (ENG-15).
  *
+ * A unit is one station of one push, with its task. The engine first calls `withLeases`, which takes a Redis lease for
+ * each guard, so that busy stations are postponed without waiting for a row lock. Then `work` locks the guard rows and
+ * writes.
+ *
  * Reads: pushed rows, station mapping, bill locks.
  * Writes: the partner's account and its log, partner bills, the hand-over, places.
  * Next: the difference stage, which reads `income_diff_handover`.
  * Protected by: slot, station leases, station guards.
  */
+
+import { compareIds } from '../src/domain/compare-ids.ts';
 import type { StageName } from '../src/domain/stage.ts';
 import { assert, BusyError, Failure } from '../src/errors.ts';
 import { acquireLeases, type HeldLeases, type LeaseOptions } from '../src/leases/lease.ts';
@@ -26,7 +32,12 @@ import {
   type WrittenBill,
 } from '../src/store/bills/partner-bills.ts';
 import { recalculatePushedAccounts } from '../src/store/bills/projections.ts';
-import { listUncommitted, moveCommittedRows, moveRanges } from '../src/store/pushes/places.ts';
+import {
+  listUncommitted,
+  moveCommittedRows,
+  moveRanges,
+  type PlaceMove,
+} from '../src/store/pushes/places.ts';
 import { listLockedMonths } from '../src/store/pushes/station-units.ts';
 import { chunkRanges, type RowRange } from '../src/store/row-ranges.ts';
 import {
@@ -85,17 +96,18 @@ class StationActor implements StageHandler {
     return dataOf(task).partnerStationNo;
   }
 
+  /** Runs the tasks whose leases it gets. The engine postpones the others. */
   async withLeases(
     tasks: readonly ClaimedTask[],
-    run: (free: readonly ClaimedTask[]) => Promise<void>,
+    run: (leased: readonly ClaimedTask[]) => Promise<void>,
   ): Promise<void> {
     const units = await readUnits(this.#needs.store, tasks);
     const leases = await this.#acquire(units);
     if (leases === null) return;
     try {
-      const free = leases.areTrusted() ? units.filter((unit) => holdsAll(leases, unit)) : [];
-      for (const { task } of free) this.#leasesOf.set(task, leases);
-      if (free.length > 0) await run(free.map((unit) => unit.task));
+      const leased = leases.areTrusted() ? units.filter((unit) => holdsAll(leases, unit)) : [];
+      for (const { task } of leased) this.#leasesOf.set(task, leases);
+      if (leased.length > 0) await run(leased.map((unit) => unit.task));
     } finally {
       await leases.release();
     }
@@ -105,13 +117,13 @@ class StationActor implements StageHandler {
     const units = await this.#lockUnits(tx, tasks);
     const unwritten = await withoutCommitted(tx, units);
     const blocked = await findBlockedStations(tx, unwritten);
-    const free = unwritten.filter((unit) => !blocked.has(unit.data.partnerStationNo));
-    if (free.length > 0) {
-      const accounts = await writeAccounts(tx, free);
-      const bills = await writeBills(tx, free, accounts);
-      await updateLedgerAndHandOver(tx, free, bills);
-      await moveCommittedRows(tx, free.map(rangeOf));
-      this.#wakeDifferenceStage(tx, free);
+    const writable = unwritten.filter((unit) => !blocked.has(unit.data.partnerStationNo));
+    if (writable.length > 0) {
+      const accounts = await writeAccounts(tx, writable);
+      const bills = await writeBills(tx, writable, accounts);
+      await updateLedgerAndHandOver(tx, writable, bills);
+      await moveCommittedRows(tx, writable.map(rangeOf));
+      this.#wakeDifferenceStage(tx, writable);
     }
     return resultsOf(units, blocked);
   }
@@ -122,33 +134,17 @@ class StationActor implements StageHandler {
   }
 
   async onStatusChange(tx: Transaction, task: TaskRow, change: StatusChange, reason: string): Promise<void> {
-    const range = rangeOfData(dataOf(task));
-    switch (change) {
-      case 'FAILED':
-        await moveRanges(tx, [range], {
-          from: ['STATION_PENDING'],
-          to: 'STATION_FAILED',
-          leftAt: 'committed',
-          reason,
-        });
-        break;
-      case 'CANCELLED':
-        await moveRanges(tx, [range], {
-          from: ['STATION_PENDING', 'STATION_FAILED'],
-          to: 'CANCELLED',
-          leftAt: 'committed',
-          reason,
-        });
-        break;
-      case 'REOPENED':
-        await moveRanges(tx, [range], {
-          from: ['STATION_FAILED'],
-          to: 'STATION_PENDING',
-          leftAt: null,
-          reason: null,
-        });
-        break;
-    }
+    const moves: Record<StatusChange, PlaceMove> = {
+      FAILED: { from: ['STATION_PENDING'], to: 'STATION_FAILED', leftAt: 'committed', reason },
+      CANCELLED: {
+        from: ['STATION_PENDING', 'STATION_FAILED'],
+        to: 'CANCELLED',
+        leftAt: 'committed',
+        reason,
+      },
+      REOPENED: { from: ['STATION_FAILED'], to: 'STATION_PENDING', leftAt: null, reason: null },
+    };
+    await moveRanges(tx, [rangeOfData(dataOf(task))], moves[change]);
     // Other stations of the push may have waited for this one before they were handed over (STA-17).
     tx.wake('income-diff', task.partnerOrgId);
   }
@@ -156,8 +152,12 @@ class StationActor implements StageHandler {
   /** Returns null if Redis does not answer. The tasks are then postponed, and nothing is lost (STA-3, STA-4). */
   async #acquire(units: readonly StationUnit[]): Promise<HeldLeases | null> {
     const keys = distinctKeys(units.flatMap(guardKeysOf));
-    const floors = await readFences(this.#needs.store, keys);
-    const requests = keys.map((key) => ({ name: guardText(key), floor: floors.get(guardText(key)) ?? '0' }));
+    // A new lease needs a higher fence than its guard row has, even if Redis has lost its counters. '0': no row yet.
+    const storedFences = await readFences(this.#needs.store, keys);
+    const requests = keys.map((key) => ({
+      name: guardText(key),
+      floor: storedFences.get(guardText(key)) ?? '0',
+    }));
     return acquireLeases(this.#needs.leases, requests).catch(() => null);
   }
 
@@ -171,12 +171,12 @@ class StationActor implements StageHandler {
       tx,
       units.flatMap((unit) => this.#guardsOf(unit)),
     );
-    const again = await readUnits(tx, tasks);
-    const moved = units.filter(
-      (unit, index) => unit.station.platformStationId !== again[index]?.station.platformStationId,
+    const afterLock = await readUnits(tx, tasks);
+    const remapped = units.filter(
+      (unit, index) => unit.station.platformStationId !== afterLock[index]?.station.platformStationId,
     );
-    if (moved.length > 0)
-      throw new BusyError(`the mapping of ${moved.map((unit) => unit.data.partnerStationNo).join(', ')}`);
+    if (remapped.length > 0)
+      throw new BusyError(`the mapping of ${remapped.map((unit) => unit.data.partnerStationNo).join(', ')}`);
     return units;
   }
 
@@ -203,13 +203,12 @@ async function withoutCommitted(
   tx: Transaction,
   units: readonly StationUnit[],
 ): Promise<readonly StationUnit[]> {
-  const again = new Map(
-    units.filter(({ task }) => task.runningAttempt > 1).map((unit) => [rangeOf(unit), unit]),
-  );
-  if (again.size === 0) return units;
-  for (const range of await listUncommitted(tx, [...again.keys()])) again.delete(range);
-  const committed = new Set(again.values());
-  return units.filter((unit) => !committed.has(unit));
+  const repeated = units.filter(({ task }) => task.runningAttempt > 1);
+  if (repeated.length === 0) return units;
+  const ranges = repeated.map(rangeOf);
+  const uncommitted = await listUncommitted(tx, ranges);
+  const committed = repeated.filter((_unit, index) => !uncommitted.includes(ranges[index]!));
+  return units.filter((unit) => !committed.includes(unit));
 }
 
 /**
@@ -347,16 +346,13 @@ function sortedByAccount(
   units: readonly StationUnit[],
   accounts: readonly AccountId[],
 ): readonly StationUnit[] {
-  const idOf = new Map(accounts.map((account) => [account.partnerStationNo, BigInt(account.id)]));
-  return [...units].sort((left, right) => {
-    const difference =
-      getAccountId(idOf, left.data.partnerStationNo) - getAccountId(idOf, right.data.partnerStationNo);
-    return difference < 0n ? -1 : difference > 0n ? 1 : 0;
-  });
+  const idOf = new Map(accounts.map((account) => [account.partnerStationNo, account.id]));
+  const accountIdOf = ({ data }: StationUnit) => getAccountId(idOf, data.partnerStationNo);
+  return units.toSorted((left, right) => compareIds(accountIdOf(left), accountIdOf(right)));
 }
 
-function getAccountId<K, V>(map: ReadonlyMap<K, V>, key: K): V {
-  const value = map.get(key);
-  assert(value !== undefined, `an account was just written for station ${String(key)}`);
-  return value;
+function getAccountId(idOf: ReadonlyMap<string, string>, partnerStationNo: string): string {
+  const id = idOf.get(partnerStationNo);
+  assert(id !== undefined, `an account was just written for station ${partnerStationNo}`);
+  return id;
 }

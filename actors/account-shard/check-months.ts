@@ -1,14 +1,15 @@
 /** Checks the months of differences before their account is refreshed. */
 import { isMonth } from '../../src/domain/month.ts';
 import { Failure } from '../../src/errors.ts';
-import type { ScopeFact } from '../../src/store/bills/account-scopes.ts';
+import type { DifferenceWithBill } from '../../src/store/bills/account-scopes.ts';
 
 /**
- * The month is that of the difference itself, never that of the event or the clock (ACC-6).
+ * A refresh uses the bill month of each difference (`shareMonth`). It never replaces an invalid month by another one,
+ * such as the current month (ACC-6).
  * @throws Failure `BAD_SHARE_MONTH` if a difference has no valid month
  */
-export function checkMonths(facts: readonly ScopeFact[]): void {
-  const bad = facts.find((fact) => !isMonth(fact.shareMonth));
-  if (bad === undefined) return;
-  throw new Failure('BAD_SHARE_MONTH', `Difference ${bad.diffId} has the month ${bad.shareMonth}`);
+export function checkMonths(differences: readonly DifferenceWithBill[]): void {
+  const invalid = differences.find((difference) => !isMonth(difference.shareMonth));
+  if (invalid === undefined) return;
+  throw new Failure('BAD_SHARE_MONTH', `Difference ${invalid.diffId} has the month ${invalid.shareMonth}`);
 }

@@ -1,31 +1,38 @@
 /**
- * Makes the pre-rent checks of a refresh (ACC-8, ACC-16). If the refresh follows a push, the check uses the station's
- * total deduction as it was after that push. Without such a number, it uses the present total.
+ * Makes the pre-rent checks when accounts are refreshed (ACC-8, ACC-16). A check compares a station's total deduction
+ * with the rent that was paid in advance. If a push caused the refresh, the check uses the total deduction that was
+ * recorded with this push. If none was recorded, it uses the present total.
  */
 import { checkPreRent, lacksPreRentCheck, type PreRentCheck } from '../../src/domain/projection.ts';
-import type { ScopeFact } from '../../src/store/bills/account-scopes.ts';
+import type { DifferenceWithBill } from '../../src/store/bills/account-scopes.ts';
 import { sumStationAmounts } from '../../src/store/bills/partner-bills.ts';
 import type { Sql } from '../../src/store/sql.ts';
-import type { AccountFacts } from './strategy.ts';
+import type { AccountToRefresh } from './strategy.ts';
 
 /** By the difference's id. Contains only the differences that are checked now. */
 export type PreRentChecks = ReadonlyMap<string, PreRentCheck>;
 
 const NO_AMOUNTS = { deduction: '0.00', preRent: '0.00' };
 
-export async function makePreRentChecks(sql: Sql, accounts: readonly AccountFacts[]): Promise<PreRentChecks> {
+export async function makePreRentChecks(
+  sql: Sql,
+  accounts: readonly AccountToRefresh[],
+): Promise<PreRentChecks> {
   const due = accounts
-    .map((account) => ({ account, facts: account.facts.filter((fact) => isCheckDue(account, fact)) }))
-    .filter(({ facts }) => facts.length > 0);
+    .map((account) => ({
+      account,
+      differences: account.differences.filter((difference) => isCheckDue(account, difference)),
+    }))
+    .filter(({ differences }) => differences.length > 0);
   const amounts = await sumStationAmounts(
     sql,
     due.map(({ account }) => account.platformStationId),
   );
   return new Map(
-    due.flatMap(({ account, facts }) => {
+    due.flatMap(({ account, differences }) => {
       const { deduction, preRent } = amounts.get(account.platformStationId) ?? NO_AMOUNTS;
-      const check = checkPreRent(account.batch?.deduction ?? deduction, preRent);
-      return facts.map((fact): [string, PreRentCheck] => [fact.diffId, check]);
+      const check = checkPreRent(account.push?.deduction ?? deduction, preRent);
+      return differences.map((difference): [string, PreRentCheck] => [difference.diffId, check]);
     }),
   );
 }
@@ -34,7 +41,7 @@ export async function makePreRentChecks(sql: Sql, accounts: readonly AccountFact
  * A check is due if the push has brought a deduction, or if the difference has no result yet. A difference that belongs
  * to another push by now is checked by the refresh of that push.
  */
-function isCheckDue({ batch }: AccountFacts, fact: ScopeFact): boolean {
-  if (batch !== null && batch.acceptNo !== fact.acceptNo) return false;
-  return (batch !== null && batch.deduction !== null) || lacksPreRentCheck(fact);
+function isCheckDue({ push }: AccountToRefresh, difference: DifferenceWithBill): boolean {
+  if (push !== null && push.acceptNo !== difference.acceptNo) return false;
+  return (push !== null && push.deduction !== null) || lacksPreRentCheck(difference);
 }

@@ -3,12 +3,12 @@
  * accounts (ACC-3, ACC-7, ACC-8, ACC-16).
  */
 import { project } from '../../src/domain/projection.ts';
-import type { ScopeFact } from '../../src/store/bills/account-scopes.ts';
+import type { DifferenceWithBill } from '../../src/store/bills/account-scopes.ts';
 import type { PartnerTerms } from '../../src/store/bills/difference-inputs.ts';
 import { recalculateAccounts, sumPaidByBill, writeProjections } from '../../src/store/bills/projections.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
 import { makePreRentChecks, type PreRentChecks } from './pre-rent-checks.ts';
-import type { AccountFacts } from './strategy.ts';
+import type { AccountToRefresh } from './strategy.ts';
 
 /**
  * Writes payment status and amounts to both bills and the difference (ACC-7, ACC-8). This uses the partner's present
@@ -16,50 +16,59 @@ import type { AccountFacts } from './strategy.ts';
  */
 export async function refreshTables(
   tx: Transaction,
-  found: readonly AccountFacts[],
+  accounts: readonly AccountToRefresh[],
   terms: PartnerTerms,
 ): Promise<void> {
   const paymentEnabled = terms.paymentFlow === 'ENABLED';
-  const checks: PreRentChecks = paymentEnabled ? await makePreRentChecks(tx, found) : new Map();
-  const all = found.flatMap(({ facts }) => facts);
-  const paid = await sumPaidByBill(
+  const checks: PreRentChecks = paymentEnabled ? await makePreRentChecks(tx, accounts) : new Map();
+  const allDifferences = accounts.flatMap(({ differences }) => differences);
+  const paidByBill = await sumPaidByBill(
     tx,
-    all.flatMap((fact) => fact.partnerBillId ?? []),
+    allDifferences.flatMap((difference) => difference.partnerBillId ?? []),
   );
   await writeProjections(
     tx,
-    all.map((fact) => {
-      const preRentCheck = checks.get(fact.diffId);
-      const preRentCheckResult = preRentCheck?.result ?? fact.preRentCheckResult;
-      return { ...projected({ ...fact, preRentCheckResult }, paid, paymentEnabled), preRentCheck };
+    allDifferences.map((difference) => {
+      const preRentCheck = checks.get(difference.diffId);
+      const preRentCheckResult = preRentCheck?.result ?? difference.preRentCheckResult;
+      return {
+        ...projectionOf({ ...difference, preRentCheckResult }, paidByBill, paymentEnabled),
+        preRentCheck,
+      };
     }),
   );
 }
 
-function projected(fact: ScopeFact, paid: ReadonlyMap<string, string>, paymentEnabled: boolean) {
+/** A projection is the payment status, the paid and the payable amount. It is based on the partner's bill. */
+function projectionOf(
+  difference: DifferenceWithBill,
+  paidByBill: ReadonlyMap<string, string>,
+  paymentEnabled: boolean,
+) {
+  // `rent` is null if the partner has no bill for the month.
   const basis =
-    fact.rent === null
+    difference.rent === null
       ? null
       : {
-          rent: fact.rent,
-          deduction: fact.deduction,
-          freeze: fact.freeze,
-          paid: paid.get(fact.partnerBillId ?? '') ?? '0.00',
-          partnerQueryStatus: fact.partnerQueryStatus,
-          preRentCheckResult: fact.preRentCheckResult,
+          rent: difference.rent,
+          deduction: difference.deduction,
+          freeze: difference.freeze,
+          paid: paidByBill.get(difference.partnerBillId ?? '') ?? '0.00',
+          partnerQueryStatus: difference.partnerQueryStatus,
+          preRentCheckResult: difference.preRentCheckResult,
         };
-  const { diffId, partnerBillId, platformBillId } = fact;
+  const { diffId, partnerBillId, platformBillId } = difference;
   return { diffId, partnerBillId, platformBillId, ...project(basis, paymentEnabled) };
 }
 
 /** Recalculates the payable and paid totals of both sides' accounts (ACC-3, DEC-5). */
 export async function writeAccountTotals(
   tx: Transaction,
-  found: readonly AccountFacts[],
+  accounts: readonly AccountToRefresh[],
   currentMonth: string,
 ): Promise<void> {
-  const ids = (pick: (account: AccountFacts) => string | null) =>
-    found.flatMap((account) => pick(account) ?? []).sort();
+  const ids = (pick: (account: AccountToRefresh) => string | null) =>
+    accounts.flatMap((account) => pick(account) ?? []).sort();
   const partnerIds = ids((account) => account.partnerAccountId);
   await recalculateAccounts(tx, 'partner', partnerIds, currentMonth);
   const platformIds = ids((account) => account.platformAccountId);

@@ -1,32 +1,37 @@
 /**
  * Says which differences an account task refreshes: those that it names, or all of a partner up to a given month. The
  * rest of the stage is the same for both.
+ *
+ * In each transaction, `actors/account-shard.ts` calls `next`, `check` and `read`, writes what is payable, and then
+ * calls `afterWrite` and `moveRows`. `Unit` is what a strategy knows about an account before reading it: at least its
+ * platform station and the number of its differences.
  */
 import type { AccountUnit, RefreshProgress } from '../../src/domain/account-refresh.ts';
 import type { StageName } from '../../src/domain/stage.ts';
 import type { RequestedSnapshot } from '../../src/ledger/request-snapshots.ts';
-import type { ScopeFact } from '../../src/store/bills/account-scopes.ts';
+import type { DifferenceWithBill } from '../../src/store/bills/account-scopes.ts';
 import type { PartnerTerms } from '../../src/store/bills/difference-inputs.ts';
 import type { TaskRow } from '../../src/store/tasks/tasks.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
 import type { StatusChange } from '../../src/tasks/stage-handler.ts';
 
 /** The push that a refresh follows. */
-export interface Batch {
+export interface SourcePush {
+  /** The position of the push among the pushes of its partner. */
   readonly acceptNo: string;
   /** The station's total deduction after the push; null if it had no platform station then (STA-13). */
   readonly deduction: string | null;
 }
 
 /** An account with everything that its refresh needs, read under its guard. */
-export interface AccountFacts {
+export interface AccountToRefresh {
   readonly platformStationId: string;
   readonly partnerAccountId: string | null;
   readonly platformAccountId: string | null;
   /** The push that the refresh follows; null if there is none. */
-  readonly batch: Batch | null;
+  readonly push: SourcePush | null;
   /** The differences to refresh, with the amounts of their bills, in order of month and id. */
-  readonly facts: readonly ScopeFact[];
+  readonly differences: readonly DifferenceWithBill[];
 }
 
 export interface NextAccounts<Unit extends AccountUnit> {
@@ -36,10 +41,10 @@ export interface NextAccounts<Unit extends AccountUnit> {
   readonly more: boolean;
 }
 
-export interface ScopeStrategy<Unit extends AccountUnit = AccountUnit> {
+export interface RefreshStrategy<Unit extends AccountUnit = AccountUnit> {
   readonly stage: StageName;
   /** Whether the result of each refreshed account is stored. If not, only failed and skipped accounts are (ACC-14). */
-  readonly auditsAccounts: boolean;
+  readonly storesSuccesses: boolean;
   /** The current month for the totals of the accounts (DEC-5). */
   currentMonth(task: TaskRow): string;
   /** The next accounts that are not done yet. */
@@ -47,18 +52,20 @@ export interface ScopeStrategy<Unit extends AccountUnit = AccountUnit> {
   /** Checks what can be checked before anything is locked. @throws Failure */
   check(task: TaskRow, accounts: readonly Unit[]): void;
   /** Reads the accounts under their guards. @throws Failure if an account cannot be refreshed */
-  read(tx: Transaction, task: TaskRow, accounts: readonly Unit[]): Promise<AccountFacts[]>;
+  read(tx: Transaction, task: TaskRow, accounts: readonly Unit[]): Promise<AccountToRefresh[]>;
   /** Called after the bills and differences were written. Makes further changes to the differences. */
-  conclude(tx: Transaction, found: readonly AccountFacts[], terms: PartnerTerms): Promise<void>;
+  afterWrite(tx: Transaction, loaded: readonly AccountToRefresh[], terms: PartnerTerms): Promise<void>;
   /** Moves the pushed bills that waited for these accounts to their next place. */
   moveRows(
     tx: Transaction,
     task: TaskRow,
     accounts: readonly Unit[],
-    found: readonly AccountFacts[],
+    loaded: readonly AccountToRefresh[],
     requested: readonly RequestedSnapshot[],
   ): Promise<void>;
+  /** Called when an account has failed too often and is skipped. `reason` is the code of its failure. */
   onSkip(tx: Transaction, task: TaskRow, account: Unit, reason: string): Promise<void>;
+  /** Called when the whole task has failed permanently, was cancelled, or is retried by a person. */
   onStatusChange(
     tx: Transaction,
     task: TaskRow,

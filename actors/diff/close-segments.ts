@@ -1,8 +1,11 @@
 /**
- * Puts committed stations of a push together into messages for the comparison (STA-17). A worker does this each time it
- * has taken a slot of the difference stage. A segment has whole stations of one push, up to 500 bills. A segment that
- * is not full is closed once every station of the push had its first attempt, or once its oldest station has waited ten
- * seconds. So a stopped or waiting station does not hold up the others.
+ * Groups the written stations of a push into segments, and creates a comparison task (a message) for each. This is
+ * called closing a segment (STA-17). A worker does it each time it has taken a slot of the difference stage. Each
+ * written station has a hand-over row, which is open until it is assigned to a message.
+ *
+ * A segment has whole stations of one push, up to 500 bills. A segment that is not full is closed once every station of
+ * the push had its first attempt, or once its oldest station has waited ten seconds. So a stopped or waiting station
+ * does not hold up the others.
  */
 import {
   type DifferenceMessage,
@@ -19,6 +22,7 @@ import {
   listPushesToSegment,
   lockHandoversOf,
   lockOpenHandovers,
+  NO_MESSAGE,
 } from '../../src/store/bills/diff-handovers.ts';
 import { type PushOrder, readPushOrder } from '../../src/store/pushes/push-order.ts';
 import { lockSlotIfHeld, type SlotRight } from '../../src/store/tasks/slots.ts';
@@ -31,39 +35,40 @@ const SEGMENT_WAIT_MAX_MS = 10_000;
 const SEGMENTS_PER_TURN_MAX = 20;
 
 /**
- * @throws the first error, after the other pushes were closed. An error that also concerns the other pushes is thrown
- * at once.
+ * An error in one push does not stop the others: the first error is thrown at the end. An outage or the loss of the
+ * slot is thrown at once.
  */
-export async function closeSegments(store: Store, right: SlotRight): Promise<void> {
-  const faults: unknown[] = [];
+export async function closeSegments(store: Store, slot: SlotRight): Promise<void> {
+  const errors: unknown[] = [];
   let closed = 0;
-  for (const pushId of await listPushesToSegment(store, right.partnerOrgId)) {
+  for (const pushId of await listPushesToSegment(store, slot.partnerOrgId)) {
     try {
-      while (closed < SEGMENTS_PER_TURN_MAX && (await closeOneSegment(store, right, pushId))) closed += 1;
+      while (closed < SEGMENTS_PER_TURN_MAX && (await closeOneSegment(store, slot, pushId))) closed += 1;
     } catch (error) {
       if (error instanceof FencedOutError || toFailure(error).affects === 'platform') throw error;
-      faults.push(error);
+      errors.push(error);
     }
   }
-  if (faults.length > 0) throw faults[0];
+  if (errors.length > 0) throw errors[0];
 }
 
 /** Closes a segment and creates its message, in one transaction. @returns false if the push has nothing to close now */
-async function closeOneSegment(store: Store, right: SlotRight, pushId: string): Promise<boolean> {
+async function closeOneSegment(store: Store, slot: SlotRight, pushId: string): Promise<boolean> {
   return store.transaction('close segment', async (tx) => {
-    if (!(await lockSlotIfHeld(tx, right)))
-      throw new FencedOutError(`slot at ${right.stage}, on closing a segment`);
+    if (!(await lockSlotIfHeld(tx, slot)))
+      throw new FencedOutError(`slot at ${slot.stage}, on closing a segment`);
     // This is read before the hand-overs. If a station commits in between, it is then either among them or still
     // expected.
     const moreWillCome = await isAnyStationInFirstAttempt(tx, pushId);
     const open = await lockOpenHandovers(tx, {
-      partnerOrgId: right.partnerOrgId,
+      partnerOrgId: slot.partnerOrgId,
       pushId,
+      // Each station has at least one bill, so this many stations fill a segment.
       limit: SEGMENT_BILLS_MAX,
     });
     const segment = takeSegment(open);
     if (segment.length === 0) return false;
-    const isFull = segment.length < open.length || billsOf(segment) >= SEGMENT_BILLS_MAX;
+    const isFull = segment.length < open.length || countBills(segment) >= SEGMENT_BILLS_MAX;
     const waitedMs = Math.max(...segment.map((station) => station.waitedMs));
     if (!isFull && moreWillCome && waitedMs < SEGMENT_WAIT_MAX_MS) return false;
     await writeMessage(tx, await readPushOrder(tx, pushId), segment);
@@ -80,9 +85,9 @@ export async function closeOwnSegments(
   partnerOrgId: string,
   stationTaskIds: readonly string[],
 ): Promise<NextTasks> {
-  const own = await lockHandoversOf(tx, stationTaskIds);
+  const handovers = await lockHandoversOf(tx, stationTaskIds);
   const next: string[] = [];
-  for (const [pushId, ofPush] of Map.groupBy(own, (station) => station.pushId)) {
+  for (const [pushId, ofPush] of Map.groupBy(handovers, (station) => station.pushId)) {
     const push = await readPushOrder(tx, pushId);
     for (let open = ofPush; open.length > 0; ) {
       const segment = takeSegment(open);
@@ -105,10 +110,11 @@ export function takeSegment<T extends { readonly billCount: number }>(open: read
   return segment;
 }
 
-function billsOf(stations: readonly { readonly billCount: number }[]): number {
+function countBills(stations: readonly { readonly billCount: number }[]): number {
   return stations.reduce((sum, station) => sum + station.billCount, 0);
 }
 
+/** @returns the id of the message's task */
 async function writeMessage(tx: Transaction, push: PushOrder, segment: readonly Handover[]): Promise<string> {
   const stationTaskIds = segment.map((station) => station.stationTaskId);
   const byStation = Map.groupBy(await listHandedOverBills(tx, segment), (bill) => bill.stationTaskId);
@@ -131,6 +137,6 @@ async function writeMessage(tx: Transaction, push: PushOrder, segment: readonly 
   };
   // This worker holds a slot of the difference stage and claims the task itself.
   const task = await acceptMessage(tx, push.partnerOrgId, message, { wake: false });
-  await assignToMessage(tx, { stationTaskIds, fromTaskId: '0', toTaskId: task.id });
+  await assignToMessage(tx, { stationTaskIds, fromTaskId: NO_MESSAGE, toTaskId: task.id });
   return task.id;
 }

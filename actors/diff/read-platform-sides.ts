@@ -1,6 +1,7 @@
 /**
- * Reads both sides for a message about our own bills, under the guards of its stations (DIF-4, DIF-5). The bills are
- * read as they are now, so an old message never restores an old state.
+ * Reads the partner's bills and our own (the two sides) for a comparison task that a change of our own bills has caused
+ * (DIF-4, DIF-5). The task's message names only stations and months. The bills are read as they are now, under the
+ * guards of their stations, so an old message never restores an old state.
  */
 import type { PlatformMessageStation } from '../../src/domain/difference-message.ts';
 import {
@@ -9,7 +10,7 @@ import {
   listPlatformAccounts,
   listPlatformBillSides,
 } from '../../src/store/bills/difference-inputs.ts';
-import { listStationsMappedTo } from '../../src/store/pushes/station-units.ts';
+import { listStationsMappedTo, unmappedStation } from '../../src/store/pushes/station-units.ts';
 import { lockGuards, platformStationGuard } from '../../src/store/tasks/guards.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
 import {
@@ -25,37 +26,34 @@ import {
 export async function lockPlatformStations(
   tx: Transaction,
   partnerOrgId: string,
-  stations: readonly PlatformMessageStation[],
+  entries: readonly PlatformMessageStation[],
 ): Promise<StationWithMapping<PlatformMessageStation>[]> {
-  const ids = stations.map((station) => station.platformStationId);
+  const ids = entries.map((station) => station.platformStationId);
   await lockGuards(
     tx,
     ids.map((id) => ({ key: platformStationGuard(id) })),
   );
-  const mapped = await listStationsMappedTo(tx, partnerOrgId, ids);
-  return stations.map((message) => ({ message, station: mapped.get(message.platformStationId) ?? UNMAPPED }));
+  const mappings = await listStationsMappedTo(tx, partnerOrgId, ids);
+  return entries.map((entry) => ({ entry, mapping: mappings.get(entry.platformStationId) ?? UNMAPPED }));
 }
 
-const UNMAPPED = {
-  partnerStationNo: '',
-  partnerStationId: '',
-  platformStationId: null,
-  projectCompanyId: '0',
-};
+/** Without a mapping, the partner's number of the station is not known. */
+const UNMAPPED = unmappedStation('');
 
-/** If the partner has no bill, its side is empty. No bill is superseded, because the message has no order number. */
+/**
+ * If the partner has no bill, its side is empty. `rowNo`, `superseded` and `batchDeduction` describe a push, so they
+ * are empty here.
+ */
 export async function readPlatformSides(
   tx: Transaction,
   partnerOrgId: string,
-  placed: readonly StationWithMapping<PlatformMessageStation>[],
+  stations: readonly StationWithMapping<PlatformMessageStation>[],
 ): Promise<StationSides<PlatformMessageStation>[]> {
-  const stationNos = placed.map(({ station }) => station.partnerStationNo);
-  const months = [
-    ...new Set(placed.flatMap(({ message }) => message.bills.map((bill) => bill.billYearMonth))),
-  ];
+  const stationNos = stations.map(({ mapping }) => mapping.partnerStationNo);
+  const months = [...new Set(stations.flatMap(({ entry }) => entry.bills.map((bill) => bill.billYearMonth)))];
   const partnerAccounts = await listPartnerAccountIds(tx, partnerOrgId, stationNos);
   const partnerBills = await listPartnerBillSidesOfMonths(tx, partnerOrgId, stationNos, months);
-  const platformIds = placed.map(({ message }) => message.platformStationId);
+  const platformIds = stations.map(({ entry }) => entry.platformStationId);
   const accounts = await listPlatformAccounts(tx, partnerOrgId, platformIds);
   const platformBills = await listPlatformBillSides(
     tx,
@@ -66,12 +64,12 @@ export async function readPlatformSides(
     partnerBills.map((bill) => [`${bill.partnerStationNo}/${bill.billYearMonth}`, bill]),
   );
   const platformSideOf = groupPlatformSides(accounts, platformBills);
-  return placed.map((one) => {
-    const { partnerStationNo } = one.station;
+  return stations.map((station) => {
+    const { partnerStationNo } = station.mapping;
     return {
-      placed: one,
-      platformStationId: one.message.platformStationId,
-      months: one.message.bills.map(({ billYearMonth }) => {
+      station,
+      platformStationId: station.entry.platformStationId,
+      months: station.entry.bills.map(({ billYearMonth }) => {
         const bill = billOf.get(`${partnerStationNo}/${billYearMonth}`) ?? null;
         if (bill !== null) requirePartnerAccount(bill, bill.billId, partnerStationNo);
         return { billYearMonth, bill, rowNo: null };
@@ -79,7 +77,7 @@ export async function readPlatformSides(
       superseded: [],
       batchDeduction: null,
       partnerAccountId: partnerAccounts.get(partnerStationNo) ?? null,
-      ...platformSideOf(one.message.platformStationId),
+      ...platformSideOf(station.entry.platformStationId),
     };
   });
 }

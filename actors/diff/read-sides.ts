@@ -1,4 +1,7 @@
-/** Reads both sides for the message of a push, as they are now, under the guards of its stations (DIF-5). */
+/**
+ * Reads the partner's bills and our own (the two sides) for a comparison task that a push has caused (DIF-5). The
+ * task's message names only the bills. They are read as they are now: first `lockStations`, then `readSides`.
+ */
 import type {
   DifferenceMessage,
   MessageStation,
@@ -13,7 +16,11 @@ import {
   type PlatformAccountId,
   type PlatformBillSide,
 } from '../../src/store/bills/difference-inputs.ts';
-import { listMappedStations, type MappedStation } from '../../src/store/pushes/station-units.ts';
+import {
+  listMappedStations,
+  type MappedStation,
+  unmappedStation,
+} from '../../src/store/pushes/station-units.ts';
 import { lockGuards, platformStationGuard } from '../../src/store/tasks/guards.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
 
@@ -24,8 +31,8 @@ export type AnyStation = MessageStation | PlatformMessageStation;
 
 /** A station's entry in a message, together with its present mapping. */
 export interface StationWithMapping<Station = AnyStation> {
-  readonly message: Station;
-  readonly station: MappedStation;
+  readonly entry: Station;
+  readonly mapping: MappedStation;
 }
 
 /**
@@ -37,38 +44,32 @@ export async function lockStations(
   partnerOrgId: string,
   message: DifferenceMessage,
 ): Promise<StationWithMapping<MessageStation>[]> {
-  const numbers = message.requestparams.stations.map((station) => station.partnerStationNo);
-  let known = await listMappedStations(tx, partnerOrgId, numbers);
+  const stationNos = message.requestparams.stations.map((station) => station.partnerStationNo);
+  let mappings = await listMappedStations(tx, partnerOrgId, stationNos);
   for (let reads = 0; reads < MAPPING_READS_MAX; reads++) {
-    await lockGuards(tx, guardsOf(known));
-    const again = await listMappedStations(tx, partnerOrgId, numbers);
-    const changed = numbers.some((number) => platformOf(again, number) !== platformOf(known, number));
+    await lockGuards(tx, guardsOf(mappings));
+    const afterLock = await listMappedStations(tx, partnerOrgId, stationNos);
+    const changed = stationNos.some(
+      (number) => platformStationOf(afterLock, number) !== platformStationOf(mappings, number),
+    );
     if (!changed)
-      return message.requestparams.stations.map((station) => ({
-        message: station,
-        station: mapped(again, station),
+      return message.requestparams.stations.map((entry) => ({
+        entry,
+        mapping: afterLock.get(entry.partnerStationNo) ?? unmappedStation(entry.partnerStationNo),
       }));
-    known = again;
+    mappings = afterLock;
   }
   throw new Failure('MAPPING_CHANGES', 'The station mapping keeps changing; it is tried again');
 }
 
-function guardsOf(known: ReadonlyMap<string, MappedStation>) {
-  return [...known.values()].flatMap(({ platformStationId }) =>
+function guardsOf(mappings: ReadonlyMap<string, MappedStation>) {
+  return [...mappings.values()].flatMap(({ platformStationId }) =>
     platformStationId === null ? [] : [{ key: platformStationGuard(platformStationId) }],
   );
 }
 
-function platformOf(known: ReadonlyMap<string, MappedStation>, number: string): string | null {
-  return known.get(number)?.platformStationId ?? null;
-}
-
-function mapped(
-  known: ReadonlyMap<string, MappedStation>,
-  { partnerStationNo }: MessageStation,
-): MappedStation {
-  const unmapped = { partnerStationNo, partnerStationId: '', platformStationId: null, projectCompanyId: '0' };
-  return known.get(partnerStationNo) ?? unmapped;
+function platformStationOf(mappings: ReadonlyMap<string, MappedStation>, number: string): string | null {
+  return mappings.get(number)?.platformStationId ?? null;
 }
 
 /** One month of a station: the partner's present bill, and the pushed row that it came with. */
@@ -82,18 +83,26 @@ export interface ComparedMonth {
 
 /** A station with both sides of the months to compare, and with our accounts. */
 export interface StationSides<Station = AnyStation> {
-  readonly placed: StationWithMapping<Station>;
+  readonly station: StationWithMapping<Station>;
   readonly platformStationId: string;
   readonly months: readonly ComparedMonth[];
+  /** Pushed rows that are not compared, because a later push has replaced their bills. */
   readonly superseded: readonly { readonly rowNo: number; readonly byPushId: string }[];
+  /** The station's total deduction when the push was written; null if none was recorded. */
   readonly batchDeduction: string | null;
   readonly partnerAccountId: string | null;
   /** Empty if we have no account; our side is then empty. More than one is an error (DIF-11). */
   readonly platformAccountIds: readonly string[];
+  /** Our own bills, by month. */
   readonly platformBills: ReadonlyMap<string, PlatformBillSide>;
 }
 
-/** @throws Failure `PARTNER_ACCOUNT_MISSING`. If our own account is missing, our side is empty (DIF-5). */
+/**
+ * If our own account is missing, our side is empty (DIF-5).
+ * @param acceptNo the order number of the message's push
+ * @param stations each must have a platform station
+ * @throws Failure `PARTNER_ACCOUNT_MISSING`
+ */
 export async function readSides(
   tx: Transaction,
   partnerOrgId: string,
@@ -102,10 +111,10 @@ export async function readSides(
 ): Promise<StationSides<MessageStation>[]> {
   const bills = await listPartnerBillSides(
     tx,
-    stations.flatMap(({ message }) => message.bills.map((bill) => bill.billId)),
+    stations.flatMap(({ entry }) => entry.bills.map((bill) => bill.billId)),
   );
   const billById = new Map(bills.map((bill) => [bill.billId, bill]));
-  const platformIds = stations.map(({ station }) => station.platformStationId!);
+  const platformIds = stations.map(({ mapping }) => mapping.platformStationId!);
   const accounts = await listPlatformAccounts(tx, partnerOrgId, platformIds);
   const months = [...new Set(bills.map((bill) => bill.billYearMonth))];
   const platformBills = await listPlatformBillSides(
@@ -114,14 +123,14 @@ export async function readSides(
     months,
   );
   const platformSideOf = groupPlatformSides(accounts, platformBills);
-  return stations.map((placed) => {
-    const platformStationId = placed.station.platformStationId!;
-    const split = splitByOrder(placed.message, acceptNo, billById);
+  return stations.map((station) => {
+    const platformStationId = station.mapping.platformStationId!;
+    const split = separateSuperseded(station.entry, acceptNo, billById);
     return {
-      placed,
+      station,
       platformStationId,
       ...split,
-      batchDeduction: placed.message.batchDeduction,
+      batchDeduction: station.entry.batchDeduction,
       partnerAccountId: split.months[0]?.bill.accountId ?? null,
       ...platformSideOf(platformStationId),
     };
@@ -142,16 +151,16 @@ export function groupPlatformSides(
 }
 
 /** A bill that another push has written by now leaves this message. The other push has its own message (DIF-5). */
-function splitByOrder(
-  message: MessageStation,
+function separateSuperseded(
+  entry: MessageStation,
   acceptNo: string,
   billById: ReadonlyMap<string, PartnerBillSide>,
 ) {
   const months: (ComparedMonth & { readonly bill: PartnerBillSide })[] = [];
   const superseded: { rowNo: number; byPushId: string }[] = [];
-  for (const row of message.bills) {
+  for (const row of entry.bills) {
     const bill = billById.get(row.billId);
-    requirePartnerAccount(bill, row.billId, message.partnerStationNo);
+    requirePartnerAccount(bill, row.billId, entry.partnerStationNo);
     if (bill.acceptNo === acceptNo && bill.dataVersion === row.dataVersion)
       months.push({ billYearMonth: bill.billYearMonth, bill, rowNo: row.rowNo });
     else superseded.push({ rowNo: row.rowNo, byPushId: bill.pushId });

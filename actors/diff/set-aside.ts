@@ -2,6 +2,9 @@
  * Sets aside stations that cannot be compared, before anything is written, so that they do not hold up the others
  * (DIF-16). They get a message of their own. It fails with the reason, and a person can retry it once the cause is
  * removed. After an unexpected error, the message is split in two instead.
+ *
+ * A message is the data of a comparison task. It lists stations, either of a push (`isPartnerMessage`) or with changed
+ * bills of our own. Only the first kind has pushed rows and hand-overs, which must follow their stations.
  */
 import {
   type AnyDifferenceMessage,
@@ -32,9 +35,9 @@ export interface ExcludedStation {
  */
 export function findUnmappedStations(stations: readonly StationWithMapping[]): ExcludedStation[] {
   return stations
-    .filter(({ station }) => station.platformStationId === null)
-    .map(({ message }) => ({
-      station: message,
+    .filter(({ mapping }) => mapping.platformStationId === null)
+    .map(({ entry }) => ({
+      station: entry,
       failure: new Failure(
         'NO_PLATFORM_STATION',
         'The station mapping names no platform station; complete the mapping, then run this task again',
@@ -55,46 +58,35 @@ export function findInconsistentStations(
   const anyDeduction =
     isPartnerMessage(message) &&
     message.requestparams.stations.some((station) => station.batchDeduction !== null);
-  return sides.flatMap(
-    ({ placed, months, batchDeduction, partnerAccountId, platformAccountIds, platformStationId }) => {
-      if (months.length === 0) return [];
-      if (platformAccountIds.length > 1) {
-        const cause = `Platform station ${platformStationId} has ${platformAccountIds.length} accounts of this partner`;
-        const failure = new Failure(
-          'DUPLICATE_ACCOUNT',
-          `${cause}; keep only one, then run this task again`,
-          {
-            retryable: false,
-          },
-        );
-        return [{ station: placed.message, failure }];
-      }
-      if (platformAccountIds.length === 0 && partnerAccountId === null) {
-        const cause = `Platform station ${platformStationId} has no account of this partner on either side`;
-        const failure = new Failure(
-          'NO_ACCOUNT',
-          `${cause}; correct the accounts, then run this task again`,
-          {
-            retryable: false,
-          },
-        );
-        return [{ station: placed.message, failure }];
-      }
-      // The batch deduction is the station's total deduction when its bills were written. It is missing if the station
-      // had no platform station then.
-      if (anyDeduction && batchDeduction === null) {
-        const failure = new Failure(
-          'NO_BATCH_DEDUCTION',
-          'The total deduction is unknown, because the station had no platform station when its bills were written; run this task again to check the pre-rent with the current totals',
-          {
-            retryable: false,
-          },
-        );
-        return [{ station: placed.message, failure }];
-      }
-      return [];
-    },
-  );
+  return sides.flatMap((side) => {
+    const failure = side.months.length === 0 ? null : findInconsistency(side, anyDeduction);
+    return failure === null ? [] : [{ station: side.station.entry, failure }];
+  });
+}
+
+function findInconsistency(side: StationSides, needsDeduction: boolean): Failure | null {
+  const { batchDeduction, partnerAccountId, platformAccountIds, platformStationId } = side;
+  if (platformAccountIds.length > 1)
+    return new Failure(
+      'DUPLICATE_ACCOUNT',
+      `Platform station ${platformStationId} has ${platformAccountIds.length} accounts of this partner; keep only one, then run this task again`,
+      { retryable: false },
+    );
+  if (platformAccountIds.length === 0 && partnerAccountId === null)
+    return new Failure(
+      'NO_ACCOUNT',
+      `Platform station ${platformStationId} has no account of this partner on either side; correct the accounts, then run this task again`,
+      { retryable: false },
+    );
+  // The batch deduction is the station's total deduction when its bills were written. It is missing if the station had
+  // no platform station then.
+  if (needsDeduction && batchDeduction === null)
+    return new Failure(
+      'NO_BATCH_DEDUCTION',
+      'The total deduction is unknown, because the station had no platform station when its bills were written; run this task again to check the pre-rent with the current totals',
+      { retryable: false },
+    );
+  return null;
 }
 
 /**
@@ -111,8 +103,8 @@ export async function dropSupersededRows(
   const rowsOf = (exclusion: ExcludedStation) => rowNosOf([exclusion.station as MessageStation]);
   const superseded = await listSupersededRows(tx, pushId, excluded.flatMap(rowsOf));
   await markSuperseded(tx, pushId, superseded, ['DIFF_PENDING', 'DIFF_FAILED'], 'inDifference');
-  const gone = new Set(superseded.map((row) => row.rowNo));
-  return excluded.filter((exclusion) => rowsOf(exclusion).some((rowNo) => !gone.has(rowNo)));
+  const supersededRowNos = new Set(superseded.map((row) => row.rowNo));
+  return excluded.filter((exclusion) => rowsOf(exclusion).some((rowNo) => !supersededRowNos.has(rowNo)));
 }
 
 /**
@@ -156,10 +148,10 @@ export async function splitMessage(
 ): Promise<string[]> {
   const { stations } = message.requestparams;
   const middle = Math.ceil(stations.length / 2);
-  const codes: string[] = [];
+  const taskCodes: string[] = [];
   for (const half of [stations.slice(0, middle), stations.slice(middle)])
-    codes.push((await giveToNewMessage(tx, task, message, half)).taskCode);
-  return codes;
+    taskCodes.push((await giveToNewMessage(tx, task, message, half)).taskCode);
+  return taskCodes;
 }
 
 /** Creates a message for these stations. If they come from a push, their hand-overs are assigned to the new message. */

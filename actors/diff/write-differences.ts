@@ -1,4 +1,7 @@
-/** Compares both sides, and writes the differences. The caller updates the monthly summaries (DIF-7 to DIF-9). */
+/**
+ * Compares the partner's bills with our own (the two sides), and writes one difference for each station and month. The
+ * caller updates the monthly summaries from the old and new values (DIF-7 to DIF-9).
+ */
 import { compareIds } from '../../src/domain/compare-ids.ts';
 import { compareSides } from '../../src/domain/difference.ts';
 import { differenceKey } from '../../src/domain/read-back.ts';
@@ -12,9 +15,11 @@ import type { Transaction } from '../../src/store/transaction.ts';
 import type { ComparedMonth, StationSides } from './read-sides.ts';
 
 /** The difference of one station and month, with the partner's bill and its pushed row. */
-export interface Fact {
+export interface Comparison {
   readonly difference: StoredDifference;
+  /** Null if the partner has no bill for the month. */
   readonly bill: PartnerBillSide | null;
+  /** Null if no push has caused the comparison. */
   readonly rowNo: number | null;
 }
 
@@ -30,14 +35,14 @@ export async function writeDifferences(
   terms: PartnerTerms,
   sides: readonly StationSides[],
   written: WrittenDifferences,
-): Promise<Fact[]> {
-  const compared = sides.flatMap((side) => side.months.map((compare) => ({ side, compare })));
-  const rows = compared.map(({ side, compare }) => differenceOf(terms, side, compare)).sort(byKey);
+): Promise<Comparison[]> {
+  const compared = sides.flatMap((side) => side.months.map((month) => ({ side, month })));
+  const rows = compared.map(({ side, month }) => differenceOf(terms, side, month)).sort(byStationAndMonth);
   const { before, after } = await saveDifferences(tx, rows);
   written.before.push(...before);
   written.after.push(...after);
   const saved = new Map(after.map((row) => [differenceKey(row), row]));
-  return compared.map(({ side, compare: { billYearMonth, bill, rowNo } }) => ({
+  return compared.map(({ side, month: { billYearMonth, bill, rowNo } }) => ({
     difference: saved.get(differenceKey({ stationId: side.platformStationId, shareMonth: billYearMonth }))!,
     bill,
     rowNo,
@@ -45,28 +50,28 @@ export async function writeDifferences(
 }
 
 /** The order number of a difference without a partner bill. */
-const NO_ORDER = '0';
+const NO_ORDER_NUMBER = '0';
 
-function differenceOf(terms: PartnerTerms, side: StationSides, compare: ComparedMonth): DifferenceRow {
-  const { billYearMonth, bill } = compare;
-  const ours = side.platformBills.get(billYearMonth) ?? null;
-  const comparison = compareSides(bill, ours, terms.tolerance);
+function differenceOf(terms: PartnerTerms, side: StationSides, month: ComparedMonth): DifferenceRow {
+  const { billYearMonth, bill } = month;
+  const platformBill = side.platformBills.get(billYearMonth) ?? null;
+  const comparison = compareSides(bill, platformBill, terms.tolerance);
   return {
     partnerOrgId: terms.partnerOrgId,
     stationId: side.platformStationId,
     shareMonth: billYearMonth,
-    projectCompanyId: side.placed.station.projectCompanyId,
+    projectCompanyId: side.station.mapping.projectCompanyId,
     partnerBillId: bill?.billId ?? null,
-    platformBillId: ours?.billId ?? null,
+    platformBillId: platformBill?.billId ?? null,
     partnerAccountId: bill?.accountId ?? side.partnerAccountId,
     platformAccountId: side.platformAccountIds[0] ?? null,
     ...comparison,
     partnerQueryStatus: bill?.partnerQueryStatus ?? null,
-    acceptNo: bill?.acceptNo ?? NO_ORDER,
-    dataVersion: bill?.dataVersion ?? NO_ORDER,
+    acceptNo: bill?.acceptNo ?? NO_ORDER_NUMBER,
+    dataVersion: bill?.dataVersion ?? NO_ORDER_NUMBER,
   };
 }
 
-function byKey(left: DifferenceRow, right: DifferenceRow): number {
+function byStationAndMonth(left: DifferenceRow, right: DifferenceRow): number {
   return compareIds(left.stationId, right.stationId) || (left.shareMonth < right.shareMonth ? -1 : 1);
 }

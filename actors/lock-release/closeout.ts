@@ -1,6 +1,9 @@
 /**
  * Closes an invalid revision once all its reserved locks are released (LCK-19): cancels its phases and its version, and
  * detaches the submit from its session. Another task cancels the session itself (SES-1).
+ *
+ * A revision (a session with the mode REVISE) changes a published payment order. It becomes invalid if, for example,
+ * the order is handed over to another person before the new version is published.
  */
 import { isInvalidRevise } from '../../src/domain/revise.ts';
 import { Failure } from '../../src/errors.ts';
@@ -10,11 +13,13 @@ import { cancelOpenPhases } from '../../src/store/payments/submit-batches.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
 import type { ReleaseContext } from './context.ts';
 
+/** Version and session store these two codes, to show why and in which phase the submit ended. */
 export const CLOSEOUT_REASON = 'INVALID_REVISE_SESSION';
 export const CLOSEOUT_PHASE = 'AUTH_REVISE_INVARIANT_RESERVED_RELEASED';
 
 /**
- * An invalid revision has no ACTIVE locks. This is checked before the first batch and at the end.
+ * Locks become ACTIVE only after publishing, so an invalid revision must have none. This is checked before the first
+ * lock is released, and at the end.
  * @throws Failure `ACTIVE_LOCKS_LEFT`
  */
 export async function refuseActiveLocks(tx: Transaction, { scope, version }: ReleaseContext): Promise<void> {

@@ -1,4 +1,7 @@
-/** The rows that a release works with. Version, order and batch are locked, in this order (LCK-12, ENG-17). */
+/**
+ * Loads the rows that a release of bill locks works with. It locks the payment order's version, the order and the batch
+ * row, in this sequence (LCK-12, ENG-17).
+ */
 import { type LockReleaseIdentity, releasedStatuses } from '../../src/domain/lock-release.ts';
 import { Failure } from '../../src/errors.ts';
 import { PaymentOrder, PaymentOrderVersion, type SubmitBatch } from '../../src/store/entities/payment.ts';
@@ -8,13 +11,15 @@ import { lockBatch } from '../../src/store/payments/submit-batches.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
 
 export interface ReleaseContext {
+  /** The request: version, reason, and the bills if only some are released. */
   readonly identity: LockReleaseIdentity;
   readonly version: PaymentOrderVersion;
   readonly order: PaymentOrder;
   /** Read without a lock. To change the session, lock it first. */
   readonly session: SessionRow;
+  /** The row that shows the progress of the version's releases, and which task is working on them. */
   readonly batch: SubmitBatch;
-  /** The locks that this reason releases. */
+  /** The bill locks to release. */
   readonly scope: ReleaseScope;
 }
 

@@ -1,4 +1,7 @@
-/** The progress of a release. It is stored in the task's `result` (LCK-16). */
+/**
+ * The progress of a task that releases bill locks. It releases them in the order of their ids, one batch in each
+ * transaction. The progress is stored in the task's `result` (LCK-16).
+ */
 import type { TaskRow } from '../../src/store/tasks/tasks.ts';
 
 export interface ReleaseProgress {

@@ -10,10 +10,11 @@ import type { TaskResult } from '../../src/tasks/stage-handler.ts';
 import type { ReleaseContext } from './context.ts';
 import { countsText, type ReleaseProgress } from './progress.ts';
 
+/** The session stores these two codes, to show why and in which phase it became invalid. */
 export const INCIDENT_REASON = 'INVALID_REVISE_SESSION_PUBLISHED_INCIDENT';
 export const INCIDENT_PHASE = 'AUTH_REVISE_INVARIANT_LOCK_RELEASE_AFTER_PUBLISH_REJECTED';
 
-/** The first check. It uses the rows that the transaction has locked. */
+/** Whether the release must be refused: its reason is a failed or cancelled submit, but the version is published. */
 export function isBeyondBoundary(context: ReleaseContext): boolean {
   const { identity, version } = context;
   const isPublished = isCurrentVersion(context) || version.versionBuildStatus === 'PUBLISHED';
@@ -21,8 +22,8 @@ export function isBeyondBoundary(context: ReleaseContext): boolean {
 }
 
 /**
- * Cancels the task permanently. If the version is a revision, its session is marked, whatever the reason of the release
- * was (LCK-20).
+ * Cancels the task permanently. If the version revises an order, its session is marked as invalid, whatever the reason
+ * of the release was (LCK-20).
  */
 export async function refuseAtBoundary(
   tx: Transaction,
@@ -32,18 +33,20 @@ export async function refuseAtBoundary(
   const { identity, version } = context;
   if (context.session.mode === 'REVISE') {
     const session = await tx.lock(SelectionSession, context.session.id);
-    const continueCloseout = isCurrentVersion(context) && version.versionBuildStatus === 'PUBLISHED';
-    session?.markPublishIncident(INCIDENT_REASON, INCIDENT_PHASE, continueCloseout);
+    // If both order and version say so, the session's status is also corrected to that of a published submit.
+    const isFullyPublished = isCurrentVersion(context) && version.versionBuildStatus === 'PUBLISHED';
+    session?.markPublishIncident(INCIDENT_REASON, INCIDENT_PHASE, isFullyPublished);
   }
-  const begun = progress.batchCount > 0;
-  const before = begun ? `; before that: ${countsText(progress)}` : '; nothing was released';
+  const hasReleasedLocks = progress.batchCount > 0;
+  const releasedText = hasReleasedLocks ? `; before that: ${countsText(progress)}` : '; nothing was released';
   return {
     kind: 'cancelled',
-    code: begun ? 'PUBLISHED_AFTER_RELEASE' : 'PUBLISHED',
-    message: `Version ${version.id} is published: ${identity.lockReleaseReason} releases nothing of it${before}`,
+    code: hasReleasedLocks ? 'PUBLISHED_AFTER_RELEASE' : 'PUBLISHED',
+    message: `Version ${version.id} is published: ${identity.lockReleaseReason} releases nothing of it${releasedText}`,
   };
 }
 
+/** Whether the order names this version as its published one. Both columns hold version numbers (1, 2, …), not ids. */
 function isCurrentVersion({ order, version }: ReleaseContext): boolean {
   return order.currentPublishVersion === version.targetDataVersion;
 }

@@ -1,4 +1,8 @@
-/** Releases one batch of locks and stores the progress in the same transaction (LCK-16, LCK-17, LCK-28). */
+/**
+ * Releases the next bill locks of a payment order's version, and stores the progress in the same transaction (LCK-16,
+ * LCK-17, LCK-28). The progress goes to the task, and to `batch`: the row that all releases of the version share. This
+ * row also names its owner, the one run of a task that may release locks now.
+ */
 import { stopsAtPublishBoundary } from '../../src/domain/lock-release.ts';
 import { Failure } from '../../src/errors.ts';
 import type { SubmitBatch } from '../../src/store/entities/payment.ts';
@@ -14,14 +18,14 @@ import type { Transaction } from '../../src/store/transaction.ts';
 import type { ReleaseContext } from './context.ts';
 import { afterBatch, type ReleaseProgress } from './progress.ts';
 
-/** The number of locks in a batch whose row names no number. */
+/** How many locks one transaction releases, unless the batch row has a `batchSize`. */
 export const BATCH_SIZE_DEFAULT = 1_000;
 
 export type BatchOutcome =
   /** No lock is left after the cursor. */
   | { readonly kind: 'nothing-left' }
   | { readonly kind: 'released'; readonly progress: ReleaseProgress }
-  /** The version was published meanwhile; this is the second check of LCK-13. */
+  /** The submit seemed to have failed, but its version is published now and must keep its locks (LCK-13). */
   | { readonly kind: 'published' };
 
 /** The caller has locked slot, task, version and batch. */
@@ -32,33 +36,37 @@ export async function releaseNextBatch(
   progress: ReleaseProgress,
 ): Promise<BatchOutcome> {
   const { identity, version, scope, batch } = context;
-  const boundary = stopsAtPublishBoundary(identity.lockReleaseReason);
-  if (boundary && (await isPublished(tx, version.id))) return { kind: 'published' };
+  const onlyIfUnpublished = stopsAtPublishBoundary(identity.lockReleaseReason);
+  if (onlyIfUnpublished && (await isPublished(tx, version.id))) return { kind: 'published' };
   const ids = await listNextLockIds(tx, scope, progress.cursor, batchSizeOf(batch));
   const upTo = ids.at(-1);
   if (upTo === undefined) return { kind: 'nothing-left' };
-  takeBatch(task, context, progress);
+  becomeBatchOwner(task, context, progress);
   const released = await releaseRange(
     tx,
     scope,
     { after: progress.cursor, upTo },
-    { reason: identity.lockReleaseReason, boundary },
+    { reason: identity.lockReleaseReason, onlyIfUnpublished },
   );
-  const moved = afterBatch(progress, upTo, released);
-  await recordProgressIfRunning(tx, task, moved);
+  const newProgress = afterBatch(progress, upTo, released);
+  await recordProgressIfRunning(tx, task, newProgress);
   batch.advance(task, upTo, released);
-  return { kind: 'released', progress: moved };
+  return { kind: 'released', progress: newProgress };
 }
 
 /** Whether another task is working on the batch. This task then waits until that run has ended (LCK-16). */
-export async function isBatchTaken(tx: Transaction, task: TaskRow, batch: SubmitBatch): Promise<boolean> {
+export async function isBatchOwnedByOther(
+  tx: Transaction,
+  task: TaskRow,
+  batch: SubmitBatch,
+): Promise<boolean> {
   const { batchStatus, ownerTaskId, ownerAttempt } = batch;
   if (batchStatus !== 'RUNNING' || ownerTaskId === null || ownerTaskId === task.id) return false;
   return isRunUnderWay(tx, ownerTaskId, ownerAttempt ?? 0);
 }
 
 /** Writes to the batch which run works on it. @throws Failure `RELEASE_BATCH_CANCELLED` */
-export function takeBatch(task: TaskRow, { batch }: ReleaseContext, progress: ReleaseProgress): void {
+export function becomeBatchOwner(task: TaskRow, { batch }: ReleaseContext, progress: ReleaseProgress): void {
   if (batch.isFinal())
     throw new Failure('RELEASE_BATCH_CANCELLED', `Batch ${batch.id} is cancelled and cannot run again`);
   if (batch.isOwnedBy(task)) return;

@@ -1,13 +1,17 @@
 /** A station of a push as the station stage needs it: task, rows, mapping and guards. */
 import type { Traced } from '../../src/domain/parent-trace.ts';
-import { listMappedStations, type MappedStation } from '../../src/store/pushes/station-units.ts';
+import {
+  listMappedStations,
+  type MappedStation,
+  unmappedStation,
+} from '../../src/store/pushes/station-units.ts';
 import type { RowRange } from '../../src/store/row-ranges.ts';
 import type { Sql } from '../../src/store/sql.ts';
 import { type GuardKey, partnerStationGuard, platformStationGuard } from '../../src/store/tasks/guards.ts';
 import type { TaskRow } from '../../src/store/tasks/tasks.ts';
 import type { ClaimedTask } from '../../src/tasks/stage-handler.ts';
 
-/** The data of a station's task. */
+/** The data of a station's task. The rows of one station have consecutive numbers in their push. */
 export interface StationData extends Traced {
   readonly pushId: string;
   readonly partnerStationNo: string;
@@ -24,7 +28,8 @@ export interface StationUnit {
 
 /** Reads the present mapping of the tasks' stations. All tasks belong to one partner. */
 export async function readUnits(sql: Sql, tasks: readonly ClaimedTask[]): Promise<StationUnit[]> {
-  const partnerOrgId = tasks[0]?.partnerOrgId ?? '0';
+  if (tasks.length === 0) return [];
+  const { partnerOrgId } = tasks[0]!;
   const data = tasks.map((task) => ({ task, data: dataOf(task) }));
   const stations = await listMappedStations(
     sql,
@@ -33,21 +38,14 @@ export async function readUnits(sql: Sql, tasks: readonly ClaimedTask[]): Promis
   );
   return data.map((unit) => ({
     ...unit,
-    station: stations.get(unit.data.partnerStationNo) ?? unmapped(unit.data),
+    // If the mapping was removed after the push was accepted, the bills are written without a platform station (DEC-3).
+    station: stations.get(unit.data.partnerStationNo) ?? unmappedStation(unit.data.partnerStationNo),
   }));
 }
 
-/** If the mapping was removed after the push was accepted, the bills are written without a platform station (DEC-3). */
-function unmapped(data: StationData): MappedStation {
-  return {
-    partnerStationNo: data.partnerStationNo,
-    partnerStationId: '',
-    platformStationId: null,
-    projectCompanyId: '0',
-  };
-}
-
-/** Data that cannot be understood may be null. It must not stop the other tasks of its batch (ENG-13). */
+/**
+ * Damaged data may be null. Reading it must not throw here, or the other tasks of the batch would fail too (ENG-13).
+ */
 export function dataOf(task: TaskRow): StationData {
   return (task.taskData ?? {}) as StationData;
 }
@@ -61,7 +59,9 @@ export function rangeOfData({ pushId, firstRowNo, lastRowNo }: StationData): Row
 }
 
 export function guardKeysOf(unit: StationUnit): GuardKey[] {
-  const own = partnerStationGuard(unit.task.partnerOrgId, unit.data.partnerStationNo);
+  const partnerGuard = partnerStationGuard(unit.task.partnerOrgId, unit.data.partnerStationNo);
   const { platformStationId } = unit.station;
-  return platformStationId === null ? [own] : [own, platformStationGuard(platformStationId)];
+  return platformStationId === null
+    ? [partnerGuard]
+    : [partnerGuard, platformStationGuard(platformStationId)];
 }

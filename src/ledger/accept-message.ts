@@ -1,7 +1,7 @@
 /**
- * Creates the task of a new difference message. The message's id is random. If a task with this id exists, another id
- * is drawn: `acceptTasks` (ENG-3) would return the existing task, and the stations of the new message would never be
- * compared.
+ * Creates a task that compares bills. Its data, the difference message, has a partly random id, from which the task's
+ * code follows. If a task with this code exists, another id is drawn. The usual `acceptTasks` (ENG-3) would return the
+ * existing task instead, and the stations of the new message would never be compared.
  */
 import { routeOf } from '../../queues/route.ts';
 import {
@@ -31,8 +31,8 @@ export async function acceptMessage(
   message: AnyDifferenceMessage,
   { wake = true }: AcceptOptions = {},
 ): Promise<AcceptedMessage> {
-  for (let drawn = message; ; drawn = withNewId(drawn)) {
-    const seed = seedOf(partnerOrgId, drawn);
+  for (let candidate = message; ; candidate = withNewId(candidate)) {
+    const seed = seedOf(partnerOrgId, candidate);
     const id = await insertTaskIfNew(tx, seed);
     if (id === null) continue;
     if (wake) tx.wake(seed.stage, partnerOrgId);

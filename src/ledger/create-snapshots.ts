@@ -8,6 +8,7 @@ import { planSnapshotRequests, submitSnapshotRequests } from './request-snapshot
 export interface SnapshotsToCreate {
   readonly partnerOrgId: string;
   readonly months: readonly string[];
+  /** The cause of the request, such as `PAYMENT_SESSION`. It is stored in the tasks' data. */
   readonly source: string;
 }
 
@@ -16,34 +17,35 @@ const PAGE_SIZE = 1000;
 
 /** @returns for how many platform stations snapshots were requested. The snapshot stage creates them. */
 export async function createSnapshots(store: Store, requested: SnapshotsToCreate): Promise<number> {
-  let stations = 0;
+  let stationCount = 0;
   let afterStationId = '0';
   for (;;) {
     const page = { afterStationId, limit: PAGE_SIZE };
     const missing = await listMissingSnapshots(store, requested.partnerOrgId, requested.months, page);
-    if (missing.length === 0) return stations;
-    const months = Map.groupBy(missing, (row) => row.platformStationId);
+    if (missing.length === 0) return stationCount;
+    const byStation = Map.groupBy(missing, (row) => row.platformStationId);
     // The last station may have further months after this page, so it is requested with the next page.
-    if (missing.length === PAGE_SIZE && months.size > 1) months.delete(missing.at(-1)!.platformStationId);
-    await requestPage(store, requested, months);
-    stations += months.size;
-    afterStationId = [...months.keys()].at(-1)!;
+    if (missing.length === PAGE_SIZE && byStation.size > 1)
+      byStation.delete(missing.at(-1)!.platformStationId);
+    await requestPage(store, requested, byStation);
+    stationCount += byStation.size;
+    afterStationId = [...byStation.keys()].at(-1)!;
   }
 }
 
 async function requestPage(
   store: Store,
   { partnerOrgId, source }: SnapshotsToCreate,
-  months: ReadonlyMap<string, readonly { readonly month: string }[]>,
+  byStation: ReadonlyMap<string, readonly { readonly month: string }[]>,
 ): Promise<void> {
   await store.transaction('request snapshots', async (tx) => {
     await lockGuards(
       tx,
-      [...months.keys()].map((station) => ({ key: platformStationGuard(station) })),
+      [...byStation.keys()].map((station) => ({ key: platformStationGuard(station) })),
     );
     const planned = await planSnapshotRequests(
       tx,
-      [...months].map(([platformStationId, rows]) => ({
+      [...byStation].map(([platformStationId, rows]) => ({
         partnerOrgId,
         platformStationId,
         months: rows.map((row) => row.month),

@@ -4,13 +4,13 @@ import { moveSummaries, type StoredDifference } from '../store/bills/differences
 import type { Transaction } from '../store/transaction.ts';
 
 /**
- * Changes the summaries for all differences of a transaction in one sorted statement. All work for a project company
- * changes the same few rows, so these are locked last (ENG-17).
+ * Subtracts the old values of the differences from their summaries, and adds the new ones. The statement runs at the
+ * end of the transaction: all work for a project company changes the same few rows, so these are locked last (ENG-17).
  */
 export function moveSummariesAtEnd(
   tx: Transaction,
   { before, after }: Readonly<Record<'before' | 'after', readonly StoredDifference[]>>,
 ): void {
   const moves = summaryMoves(before, after);
-  tx.atEnd((last) => moveSummaries(last, moves));
+  tx.atEnd((sql) => moveSummaries(sql, moves));
 }

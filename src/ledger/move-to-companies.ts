@@ -18,10 +18,10 @@ export async function moveToCompanies(
   for (const { before, after } of mappings) {
     const { partnerOrgId, platformStationId, projectCompanyId } = after;
     if (platformStationId === null || projectCompanyId === before.projectCompanyId) continue;
-    const own = await listDifferencesOfStation(tx, partnerOrgId, platformStationId);
+    const ofStation = await listDifferencesOfStation(tx, partnerOrgId, platformStationId);
     await setProjectCompany(tx, partnerOrgId, platformStationId, projectCompanyId);
-    differences.push(...own);
-    moved.push(...own.map((difference) => ({ ...difference, projectCompanyId })));
+    differences.push(...ofStation);
+    moved.push(...ofStation.map((difference) => ({ ...difference, projectCompanyId })));
   }
   moveSummariesAtEnd(tx, { before: differences, after: moved });
 }

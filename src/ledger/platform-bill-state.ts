@@ -37,7 +37,9 @@ export interface PlatformBillState {
   readonly stations: ReadonlyMap<string, NamedStation>;
   /** Account ids by platform station id. */
   readonly accounts: ReadonlyMap<string, string>;
-  seen(requested: PlatformBillRequest): PlatformBillFacts;
+  /** Everything that decides whether this change is allowed, and what it would do. */
+  factsOf(requested: PlatformBillRequest): PlatformBillFacts;
+  /** The stored bill of this station and month, even if it is marked as deleted. */
   billOf(requested: PlatformBillRequest): StoredPlatformBill | null;
 }
 
@@ -63,17 +65,17 @@ export async function readPlatformBillState(
     })),
   );
   const accountOf = new Map(accounts.map((account) => [account.platformStationId, account.accountId]));
-  const accountCounts = Map.groupBy(accounts, (account) => account.platformStationId);
+  const accountsByStation = Map.groupBy(accounts, (account) => account.platformStationId);
   const billOf = new Map(bills.map((bill) => [`${bill.customerAccountId}/${bill.billYearMonth}`, bill]));
   const locked = new Map(locks.map((lock) => [`${lock.platformStationId}/${lock.month}`, lock.locked]));
-  const find = (requested: PlatformBillRequest) =>
+  const findBill = (requested: PlatformBillRequest) =>
     billOf.get(`${accountOf.get(requested.platformStationId)}/${requested.billYearMonth}`) ?? null;
   return {
     stations,
     accounts: accountOf,
-    billOf: find,
-    seen: (requested) => {
-      const bill = find(requested);
+    billOf: findBill,
+    factsOf: (requested) => {
+      const bill = findBill(requested);
       // A missing answer must never count as "not locked" (DEC-4).
       const isLocked = locked.get(keyOf(requested));
       assert(isLocked !== undefined, `no answer whether ${keyOf(requested)} is locked`);
@@ -81,7 +83,7 @@ export async function readPlatformBillState(
         currentMonth,
         stationExists: stations.has(requested.platformStationId),
         stationMapped: (stations.get(requested.platformStationId)?.partnerStationNo ?? null) !== null,
-        accountCount: accountCounts.get(requested.platformStationId)?.length ?? 0,
+        accountCount: accountsByStation.get(requested.platformStationId)?.length ?? 0,
         locked: isLocked,
         bill: bill === null ? null : { deleted: bill.deleted === 1, amounts: amountsOf(bill) },
       };
@@ -98,11 +100,12 @@ const PRECEDENCE = ['not-found', 'invalid', 'conflict'] as const;
  */
 export function refuseFaults(requests: readonly RequestWithPointer[], state: PlatformBillState): void {
   const faults = requests.flatMap((requested) => {
-    const fault = faultOfPlatformBill(requested, state.seen(requested));
+    const fault = faultOfPlatformBill(requested, state.factsOf(requested));
     return fault === null ? [] : [{ ...fault, requested }];
   });
   const first = PRECEDENCE.flatMap((kind) => faults.find((fault) => fault.kind === kind) ?? [])[0];
   if (first === undefined) return;
+  // The text names one fault, and says how many others there are. 处 is the Chinese counting word for them.
   const others = andOthers(faults.length, 1, '处');
   const text = FAULT_TEXTS[first.code];
   const detail = {

@@ -1,4 +1,7 @@
-/** Records that bills are verified or unqualified. A verdict changes what is payable, so a refresh follows (DEC-8). */
+/**
+ * Records verdicts: that bills are verified or unqualified. This changes what is payable, so it also creates the tasks
+ * that refresh the bills' accounts (DEC-8).
+ */
 import { type VerdictToWrite, writeVerdicts } from '../store/bills/verifications.ts';
 import type { DifferenceOfBill } from '../store/payments/payment-facts.ts';
 import type { Transaction } from '../store/transaction.ts';
@@ -17,7 +20,7 @@ export async function recordVerdicts(
 ): Promise<string[]> {
   await writeVerdicts(tx, verdicts);
   const taskCodes: string[] = [];
-  for (const [partnerOrgId, own] of Map.groupBy(verdicts, (verdict) => verdict.partnerOrgId))
-    taskCodes.push(...(await refreshAccounts(tx, origin, partnerOrgId, own)));
+  for (const [partnerOrgId, ofPartner] of Map.groupBy(verdicts, (verdict) => verdict.partnerOrgId))
+    taskCodes.push(...(await refreshAccounts(tx, origin, partnerOrgId, ofPartner)));
   return taskCodes;
 }

@@ -1,7 +1,6 @@
 /**
- * Requests a refresh of accounts after a verification or a payment. Only this refresh works out payment status, paid
- * and payable amounts (ACC-15). It comes from no push: no pushed bill waits for it, and results of pre-rent checks stay
- * as they are (DEC-20).
+ * Creates the tasks that refresh accounts. Only such a refresh works out payment status, paid and payable amounts
+ * (ACC-15). A task has one scope for each station: its accounts, and the ids of the differences to refresh (`factIds`).
  */
 import { randomUUID } from 'node:crypto';
 import { routeOf } from '../../queues/route.ts';
@@ -25,6 +24,8 @@ import type { Transaction } from '../store/transaction.ts';
 import { acceptTasks } from '../tasks/accept-tasks.ts';
 
 /**
+ * Requests a refresh after a verification or a payment. It comes from no push: no pushed bill waits for it, and results
+ * of pre-rent checks stay as they are (DEC-20).
  * @param origin the reason of the refresh in a word, such as `VERIFICATION`; it begins the request id
  * @returns the tasks' codes
  */
@@ -43,11 +44,11 @@ export async function refreshAccounts(
     acceptNo: NO_PUSH,
   };
   const byStation = Map.groupBy(differences, (difference) => difference.stationId);
-  const stations = [...byStation].map(([platformStationId, own]) => ({
+  const stations = [...byStation].map(([platformStationId, ofStation]) => ({
     platformStationId,
     batchDeduction: null,
     rowNos: [],
-    factIds: own.map((difference) => difference.diffId),
+    factIds: ofStation.map((difference) => difference.diffId),
   }));
   const scopes = await listScopes(tx, partnerOrgId, stations);
   return (await acceptRefreshes(tx, source, scopes)).map((task) => task.taskCode);
@@ -92,19 +93,19 @@ export async function listScopes(
   stations: readonly Omit<StationRefresh, 'partnerAccountId' | 'platformAccountId'>[],
 ): Promise<AccountScope[]> {
   const ids = stations.map((station) => station.platformStationId);
-  const ours = await listPlatformAccounts(tx, partnerOrgId, ids);
-  const theirs = await listPartnerAccountsOfStations(tx, partnerOrgId, ids);
+  const platformAccounts = await listPlatformAccounts(tx, partnerOrgId, ids);
+  const partnerAccounts = await listPartnerAccountsOfStations(tx, partnerOrgId, ids);
   return stations.flatMap((station) => {
     const scope = scopeOf({
       ...station,
-      partnerAccountId: onlyAccountAt(station.platformStationId, theirs),
-      platformAccountId: onlyAccountAt(station.platformStationId, ours),
+      partnerAccountId: onlyAccountAt(station.platformStationId, partnerAccounts),
+      platformAccountId: onlyAccountAt(station.platformStationId, platformAccounts),
     });
     return scope === null ? [] : [scope];
   });
 }
 
 function onlyAccountAt(platformStationId: string, accounts: readonly PlatformAccountId[]): string | null {
-  const own = accounts.filter((account) => account.platformStationId === platformStationId);
-  return own.length === 1 ? own[0]!.accountId : null;
+  const ofStation = accounts.filter((account) => account.platformStationId === platformStationId);
+  return ofStation.length === 1 ? ofStation[0]!.accountId : null;
 }

@@ -1,7 +1,8 @@
 /**
- * Requests a full refresh of a partner (ACC-14, DIF-6, DIF-14). It is one task, which finds the partner's accounts by
- * itself. It replaces older full refreshes of the partner that still wait. One that is running is not cancelled: its
- * results fit the terms that it has read, and the new task refreshes all accounts again.
+ * Requests a full refresh: what is payable is worked out again for all accounts of a partner, for example after its
+ * terms have changed (ACC-14, DIF-6, DIF-14). It is one task, which finds the accounts by itself. It replaces older
+ * full refreshes of the partner that still wait. A running one is not cancelled; the new task refreshes all accounts
+ * again anyway.
  */
 import { randomUUID } from 'node:crypto';
 import { routeOf } from '../../queues/route.ts';
@@ -61,14 +62,14 @@ export async function requestFullRefresh(
   );
   const common = { stage, taskType, partnerOrgId, pushId: NO_PUSH, maxRetryCount: attemptsMax };
   await acceptTasks(tx, [{ ...common, taskCode, businessKey, data }]);
-  const asked = { taskCode, cutOffMonth, replaced: older.map((task) => task.taskCode) };
+  const created = { taskCode, cutOffMonth, replaced: older.map((task) => task.taskCode) };
   await recordOperation(tx, {
     actor: requested.actor,
     action: 'FULL_REFRESH',
     target: partnerOrgId,
     before: null,
-    after: asked,
+    after: created,
     reason: requested.reason,
   });
-  return asked;
+  return created;
 }

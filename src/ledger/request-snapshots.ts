@@ -1,10 +1,12 @@
 /**
  * Requests new snapshots (SNP-1), in the transaction of the change that makes the old ones outdated. Each platform
- * station of a partner has one snapshot task. If it exists, the request raises its generation. Planning and submitting
- * are two functions, because a request that is too large must be refused before anything is changed (ACC-3).
+ * station of a partner has one snapshot task. If it exists, the request adds its months and raises the task's
+ * generation, which counts its requests. Planning and submitting are two functions, because a request that is too large
+ * must be refused before anything is changed (ACC-3).
  */
 
 import { routeOf } from '../../queues/route.ts';
+import { NO_PUSH } from '../domain/account-refresh.ts';
 import { type Traced, tracedBy } from '../domain/parent-trace.ts';
 import { snapshotTaskCode } from '../domain/task-codes.ts';
 import { TaskStatus } from '../domain/task-status.ts';
@@ -22,6 +24,7 @@ export interface SnapshotRequest extends Traced {
   readonly partnerOrgId: string;
   readonly platformStationId: string;
   readonly months: readonly string[];
+  /** The cause of the request, such as `PAYMENT_SESSION`. It is stored in the task's data. */
   readonly source: string;
   /** CREATE also creates rows that are missing. Without it, only existing rows are refreshed (SNP-3). */
   readonly mode?: 'CREATE';
@@ -58,17 +61,17 @@ export async function planSnapshotRequests(
       const message = `The snapshot task of platform station ${request.platformStationId} was cancelled; a person must decide`;
       throw new Failure('SNAPSHOT_TASK_CANCELLED', message);
     }
-    const open = task !== undefined && task.status !== TaskStatus.SUCCESS ? task.taskData.months : [];
-    const months = [...new Set([...open, ...request.months])].sort();
+    // The months of earlier requests stay in the task until it has succeeded.
+    const unfinished = task?.status === TaskStatus.SUCCESS ? undefined : task?.taskData;
+    const earlierMonths = unfinished === undefined ? [] : unfinished.months;
+    const months = [...new Set([...earlierMonths, ...request.months])].sort();
     if (months.length > SNAPSHOT_MONTHS_MAX) {
       throw new Failure(
         'SNAPSHOT_CAPACITY',
         `${months.length} months are more than the ${SNAPSHOT_MONTHS_MAX} of one snapshot task`,
       );
     }
-    const openCreates =
-      task !== undefined && task.status !== TaskStatus.SUCCESS ? task.taskData.createMonths : [];
-    const data = dataOf(request, months, openCreates ?? []);
+    const data = dataOf(request, months, unfinished?.createMonths ?? []);
     const existing =
       task === undefined ? null : { id: task.id, generation: task.requestGeneration, status: task.status };
     return { platformStationId: request.platformStationId, code, data, existing };
@@ -81,10 +84,12 @@ export async function planSnapshotRequests(
 function dataOf(
   { partnerOrgId, platformStationId, months: requestedMonths, source, mode, parentTraceId }: SnapshotRequest,
   months: readonly string[],
-  openCreates: readonly string[],
+  earlierCreateMonths: readonly string[],
 ): SnapshotTaskData {
   const common = { partnerOrgId, platformStationId, months, source, ...tracedBy(parentTraceId) };
-  const createMonths = [...new Set([...openCreates, ...(mode === 'CREATE' ? requestedMonths : [])])].sort();
+  const createMonths = [
+    ...new Set([...earlierCreateMonths, ...(mode === 'CREATE' ? requestedMonths : [])]),
+  ].sort();
   if (createMonths.length === 0) return { ...common, mode: 'EXISTING_ONLY_REFRESH' };
   return { ...common, mode: 'CREATE', createMonths };
 }
@@ -93,8 +98,8 @@ export async function submitSnapshotRequests(
   tx: Transaction,
   planned: readonly PlannedRequest[],
 ): Promise<RequestedSnapshot[]> {
-  const fresh = planned.filter((request) => request.existing === null);
-  const accepted = await acceptTasks(tx, fresh.map(seedOf));
+  const withoutTask = planned.filter((request) => request.existing === null);
+  const accepted = await acceptTasks(tx, withoutTask.map(seedOf));
   await renewTasks(
     tx,
     planned.flatMap(({ existing, data }) =>
@@ -132,7 +137,7 @@ function seedOf({ code, data }: PlannedRequest) {
     businessKey: code,
     data,
     partnerOrgId,
-    pushId: '0',
+    pushId: NO_PUSH,
     maxRetryCount: attemptsMax,
   };
 }

@@ -2,6 +2,9 @@
  * Verifies bills (DEC-8, DEC-25). Each request names the push that the clerk has looked at. Either all bills are
  * verified or none; a bulk verification leaves out bills that cannot be verified (BLK-1). The same transaction changes
  * bill and difference, and requests the refresh of the account.
+ *
+ * A request contains the clerk's verdict, VERIFIED or UNQUALIFIED (`partnerQueryStatus`), and the push's number
+ * (`acceptNo`).
  */
 
 import { Place } from '../domain/place.ts';
@@ -67,15 +70,16 @@ async function findPushedAgain(
   tx: Transaction,
   bills: readonly VerifiableBill[],
 ): Promise<ReadonlyMap<string, string>> {
-  const again = new Map<string, string>();
-  for (const [partnerOrgId, own] of Map.groupBy(bills, (bill) => bill.partnerOrgId)) {
-    const stationNos = [...new Set(own.map((bill) => bill.partnerStationNo))];
+  const obstacles = new Map<string, string>();
+  for (const [partnerOrgId, ofPartner] of Map.groupBy(bills, (bill) => bill.partnerOrgId)) {
+    const stationNos = [...new Set(ofPartner.map((bill) => bill.partnerStationNo))];
     const pushes = await listUnfinishedPushes(tx, partnerOrgId);
-    const accepted = await listRowsInProgress(tx, pushes, stationNos, [Place.STATION_PENDING]);
-    for (const { partnerBillId, partnerStationNo, billYearMonth } of own)
-      if (accepted.has(`${partnerStationNo}/${billYearMonth}`)) again.set(partnerBillId, 'PUSHED_AGAIN');
+    const notWrittenYet = await listRowsInProgress(tx, pushes, stationNos, [Place.STATION_PENDING]);
+    for (const { partnerBillId, partnerStationNo, billYearMonth } of ofPartner)
+      if (notWrittenYet.has(`${partnerStationNo}/${billYearMonth}`))
+        obstacles.set(partnerBillId, 'PUSHED_AGAIN');
   }
-  return again;
+  return obstacles;
 }
 
 /** Returns, by bill, why it cannot be verified or need not be. */
@@ -85,7 +89,7 @@ export function findObstacles(
 ): ReadonlyMap<string, string> {
   const alreadyVerified = requests.filter((requested) => {
     const bill = bills.get(requested.partnerBillId);
-    return bill !== undefined && bill.acceptNo === requested.acceptNo && alreadyHas(bill, requested);
+    return bill !== undefined && bill.acceptNo === requested.acceptNo && alreadyHasVerdict(bill, requested);
   });
   return new Map([
     ...listFaults(requests, bills).map((fault) => [fault.partnerBillId, fault.code] as const),
@@ -95,13 +99,13 @@ export function findObstacles(
 
 export type BillsById = ReadonlyMap<string, VerifiableBill>;
 
-/** Reads the bills under the guards of their stations. */
+/** Reads the bills to find their stations, locks the guards of these, and reads the bills again. */
 async function lockBills(tx: Transaction, requests: readonly VerdictRequest[]): Promise<BillsById> {
   const ids = requests.map((requested) => requested.partnerBillId);
-  const seen = await listVerifiableBills(tx, ids);
+  const beforeLock = await listVerifiableBills(tx, ids);
   await lockGuards(
     tx,
-    seen.flatMap(({ platformStationId }) =>
+    beforeLock.flatMap(({ platformStationId }) =>
       platformStationId === null ? [] : [{ key: platformStationGuard(platformStationId) }],
     ),
   );
@@ -114,7 +118,9 @@ async function verifyAndRecord(
   bills: BillsById,
   actor: string,
 ): Promise<Verified> {
-  const changed = requests.filter((requested) => !alreadyHas(bills.get(requested.partnerBillId)!, requested));
+  const changed = requests.filter(
+    (requested) => !alreadyHasVerdict(bills.get(requested.partnerBillId)!, requested),
+  );
   const taskCodes = await writeVerifications(tx, changed, bills);
   const operations = changed.map((requested) =>
     operationOf(requested, bills.get(requested.partnerBillId)!, actor),
@@ -125,7 +131,7 @@ async function verifyAndRecord(
 
 function listFaults(requests: readonly VerdictRequest[], bills: BillsById): readonly BillFault[] {
   return requests.flatMap((requested) => {
-    const fault = faultOfVerdict(requested, toVerify(bills.get(requested.partnerBillId)));
+    const fault = faultOfVerdict(requested, stateOf(bills.get(requested.partnerBillId)));
     return fault === null ? [] : [{ ...fault, partnerBillId: requested.partnerBillId }];
   });
 }
@@ -136,6 +142,7 @@ const PRECEDENCE = ['not-found', 'conflict', 'invalid'] as const;
 function refuseFaults(faults: readonly BillFault[]): void {
   const first = PRECEDENCE.flatMap((kind) => faults.find((fault) => fault.kind === kind) ?? [])[0];
   if (first === undefined) return;
+  // The text names one bill, and says how many others have a fault. 笔 is the Chinese counting word for bills.
   const others = andOthers(faults.length, 1, '笔');
   const text = FAULT_TEXTS[first.code]!;
   const detail = {
@@ -171,7 +178,7 @@ const FAULT_TEXTS: Readonly<Record<VerdictFault['code'], Text>> = {
   },
 };
 
-function toVerify(bill: VerifiableBill | undefined) {
+function stateOf(bill: VerifiableBill | undefined) {
   if (bill === undefined) return null;
   const { acceptNo, paymentFlow, diffId } = bill;
   const difference =
@@ -186,7 +193,7 @@ function toVerify(bill: VerifiableBill | undefined) {
   return { acceptNo, paymentFlow, difference, platformChangeDue, shown: bill.shown };
 }
 
-function alreadyHas(bill: VerifiableBill, requested: VerdictRequest): boolean {
+function alreadyHasVerdict(bill: VerifiableBill, requested: VerdictRequest): boolean {
   if (bill.partnerQueryStatus !== requested.partnerQueryStatus) return false;
   return requested.partnerQueryStatus === 'VERIFIED' || bill.unqualifiedReason === requested.reason;
 }

@@ -23,7 +23,7 @@ import {
   markPlatformBillsDeleted,
   upsertPlatformBills,
 } from '../store/bills/platform-bills.ts';
-import { recalculateAccounts } from '../store/bills/projections.ts';
+import { KEEP_CURRENT_MONTH, recalculateAccounts } from '../store/bills/projections.ts';
 import { readMonthTimeMs } from '../store/clock.ts';
 import { findPartner } from '../store/partners/partners.ts';
 import { recordOperations } from '../store/people/operation-audit.ts';
@@ -47,10 +47,12 @@ export interface PlatformBillsWritten {
   readonly deleted: number;
   /** Bills that already had the requested values. Nothing was written for them (DEC-15). */
   readonly unchanged: number;
+  /** How many of the partner's bills must be verified again. */
   readonly verdictsReset: number;
   /** The codes of the tasks that compare the changed bills with those of the partner. */
   readonly taskCodes: readonly string[];
   readonly bills: readonly {
+    /** The JSON pointer of the bill in the request. */
     readonly pointer: string;
     readonly outcome: PlatformBillEffect['outcome'];
     readonly billId: string | null;
@@ -77,14 +79,14 @@ export async function writePlatformBills(
     refuseFaults(command.requests, state);
     const planned = command.requests.map((requested) => ({
       requested,
-      ...effectOf(requested, state.seen(requested)),
+      ...effectOf(requested, state.factsOf(requested)),
     }));
     const effective = planned.filter(({ outcome }) => outcome !== 'UNCHANGED');
     const accounts = await ensureAccounts(tx, command, state, effective);
     const ids = await writeBills(tx, command, state, accounts, effective);
     const resetBills = await resetVerdicts(tx, command, effective);
     const written = effective.map((plan) => ({ ...plan, billId: ids.get(keyOf(plan.requested))! }));
-    const taskCodes = await submitMessages(tx, command, written, nowMs);
+    const taskCodes = await requestComparisons(tx, command, written, nowMs);
     await audit(tx, command, state, resetBills, written);
     return answerOf(planned, state, ids, resetBills, taskCodes);
   });
@@ -126,6 +128,7 @@ async function writeBills(
   const writes = planned.flatMap(({ requested }) => {
     const { amounts, platformStationId, billYearMonth } = requested;
     const customerAccountId = accounts.get(platformStationId)!;
+    // A request without amounts deletes the bill.
     return amounts === null ? [] : [{ customerAccountId, platformStationId, month: billYearMonth, amounts }];
   });
   await upsertPlatformBills(tx, partnerOrgId, writes);
@@ -134,12 +137,12 @@ async function writeBills(
     tx,
     deletions.map(({ requested }) => state.billOf(requested)!.billId),
   );
-  const touched = [...new Set(planned.map(({ requested }) => accounts.get(requested.platformStationId)!))];
-  await recalculateAccounts(tx, 'platform', touched.sort(), null);
+  const accountIds = [...new Set(planned.map(({ requested }) => accounts.get(requested.platformStationId)!))];
+  await recalculateAccounts(tx, 'platform', accountIds.sort(), KEEP_CURRENT_MONTH);
   const stationOf = new Map([...accounts].map(([station, account]) => [account, station]));
   const stored = await listStoredPlatformBills(
     tx,
-    touched,
+    accountIds,
     planned.map(({ requested }) => requested.billYearMonth),
   );
   return new Map(
@@ -172,22 +175,25 @@ async function resetVerdicts(
 }
 
 /** Creates a task of the stage `income-diff` for written bills, and another one for deleted bills (DIF-4). */
-async function submitMessages(
+async function requestComparisons(
   tx: Transaction,
   command: PlatformBillCommand,
   written: readonly Written[],
   nowMs: number,
 ): Promise<string[]> {
   const codes: string[] = [];
+  const byEntry = Map.groupBy(written, ({ outcome }) =>
+    outcome === 'DELETED' ? 'PLATFORM_DELETED' : 'PLATFORM_CHANGED',
+  );
   for (const entry of ['PLATFORM_CHANGED', 'PLATFORM_DELETED'] as const) {
-    const own = written.filter(({ outcome }) => (outcome === 'DELETED') === (entry === 'PLATFORM_DELETED'));
-    if (own.length === 0) continue;
+    const group = byEntry.get(entry);
+    if (group === undefined) continue;
     const message: DifferenceMessage<PlatformEntry> = {
       taskMainId: newTaskMainId(nowMs),
       parentTraceId: command.traceId,
       startTime: String(nowMs),
       recordTimestamp: String(nowMs),
-      requestparams: { entry, stations: stationsOf(own) },
+      requestparams: { entry, stations: stationsOf(group) },
     };
     codes.push((await acceptMessage(tx, command.partnerOrgId, message)).taskCode);
   }
@@ -196,9 +202,9 @@ async function submitMessages(
 
 function stationsOf(written: readonly Written[]): PlatformMessageStation[] {
   return [...Map.groupBy(written, ({ requested }) => requested.platformStationId)].map(
-    ([platformStationId, own]) => ({
+    ([platformStationId, group]) => ({
       platformStationId,
-      bills: own.map(({ requested, billId }) => ({ billId, billYearMonth: requested.billYearMonth })),
+      bills: group.map(({ requested, billId }) => ({ billId, billYearMonth: requested.billYearMonth })),
     }),
   );
 }

@@ -1,11 +1,14 @@
 /**
  * Creates the task that releases bill locks, in the transaction of the change that requires this (LCK-1, LCK-2, LCK-4).
- * The identity of the release is checked first. Then the task is created, or found if it exists, and the request is
- * written to the audit. Workers are woken after the commit. The caller has already changed version, order or session as
- * the reason requires (LCK-3).
+ * The request is written to the audit, and workers are woken after the commit.
+ *
+ * The identity of a release is the payment order's version, the reason, and perhaps a list of bills. The same identity
+ * always gives the same task. Each reason implies a state of the version, its order and its session (together, the
+ * subject): ORDER_VOID, for example, needs a voided order. The caller must have written this state before (LCK-3).
  */
 import { createHash, randomUUID } from 'node:crypto';
 import { routeOf } from '../../queues/route.ts';
+import { NO_PUSH } from '../domain/account-refresh.ts';
 import { faultOfState, type ReleaseSubject } from '../domain/implied-state.ts';
 import {
   judgeIdentity,
@@ -67,6 +70,7 @@ export async function acceptLockRelease(
   const subject = await requireSubject(tx, identity);
   const seed = seedOf(identity, subject.partnerOrgId);
   const reused = (await listTaskIdentities(tx, [seed.taskCode])).length > 0;
+  // A repeated request is not checked again, because the state may have changed since the first one.
   if (!reused) requireImpliedState(identity, subject);
   const [task] = await acceptTasks(tx, [seed]);
   await recordAcceptance(tx, auditOf(request, identity, task!, reused));
@@ -83,11 +87,11 @@ async function requireSubject(tx: Transaction, identity: LockReleaseIdentity): P
       zh: `付款版本 ${paymentOrderVersionId} 不存在`,
     });
   if (orderBillIds !== null) {
-    const own = await countOrderBills(tx, paymentOrderVersionId, orderBillIds);
-    if (own < orderBillIds.length)
+    const inVersion = await countOrderBills(tx, paymentOrderVersionId, orderBillIds);
+    if (inVersion < orderBillIds.length)
       throw badIdentity({
-        en: `${orderBillIds.length - own} of the order bills do not belong to version ${paymentOrderVersionId}`,
-        zh: `有 ${orderBillIds.length - own} 个付款单明细不属于付款版本 ${paymentOrderVersionId}`,
+        en: `${orderBillIds.length - inVersion} of the order bills do not belong to version ${paymentOrderVersionId}`,
+        zh: `有 ${orderBillIds.length - inVersion} 个付款单明细不属于付款版本 ${paymentOrderVersionId}`,
       });
   }
   return subject;
@@ -141,7 +145,7 @@ function seedOf(identity: LockReleaseIdentity, partnerOrgId: string): TaskSeed {
     businessKey,
     data: lockReleaseData(identity),
     partnerOrgId,
-    pushId: '0',
+    pushId: NO_PUSH,
     maxRetryCount: attemptsMax,
   };
 }

@@ -1,8 +1,9 @@
 /**
- * Creates the task that cleans up an invalid session (SES-1). A session has only one such task. If it exists, it stays
- * as it is.
+ * Creates the task that cancels a selection session whose revision of an order became invalid (SES-1). A session has
+ * only one such task. If it exists, it stays as it is.
  */
 import { routeOf } from '../../queues/route.ts';
+import { NO_PUSH } from '../domain/account-refresh.ts';
 import { sessionCleanupCode } from '../domain/task-codes.ts';
 import type { TaskSeed } from '../store/tasks/tasks.ts';
 import type { Transaction } from '../store/transaction.ts';
@@ -31,7 +32,7 @@ function seedOf({ id, partnerOrgId }: SessionToCleanUp): TaskSeed {
     businessKey: `SESSION_CLEANUP:${id}`,
     data,
     partnerOrgId,
-    pushId: '0',
+    pushId: NO_PUSH,
     maxRetryCount: attemptsMax,
   };
 }

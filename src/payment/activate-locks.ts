@@ -49,6 +49,8 @@ export async function activateLocks(tx: Transaction, task: ClaimedTask, submit: 
   await requireNoRelease(tx, version);
   beginPhase(task, submit);
   const locksMax = batch.batchSize ?? LOCKS_PER_STEP;
+  // Activating needs no cursor, because it takes locks that are still RESERVED. `lastItemId` is the cursor for kept
+  // bills: the last platform station that is done.
   const activated = await activateReserved(tx, version, locksMax);
   if (activated > 0)
     return saveProgress(tx, task, submit, { lastItemId: batch.lastItemId, processed: activated });
@@ -104,6 +106,7 @@ async function finish(
   earlier: VersionRow | null,
 ): Promise<TaskResult> {
   const { version, session, batch } = submit;
+  // The kept locks have moved, so the earlier version now holds only bills that the revision has removed.
   const removed = earlier === null ? [] : await listHeldOrderBills(tx, earlier);
   session.move(version, 'PUBLISHED_LOCK_SYNCING', 'PUBLISHED');
   // The phase ends before the releases are requested. Until then, releases from the earlier version are refused

@@ -52,11 +52,11 @@ export async function approveDoublePayment(
   });
 }
 
-/** Reads the bill under its guard. */
+/** Reads the bill to find its station, locks the station's guard, and reads the bill again. */
 async function lockBillToApprove(tx: Transaction, partnerBillId: string): Promise<BillToApprove> {
-  const seen = await findBillToApprove(tx, partnerBillId);
-  if (seen?.platformStationId != null)
-    await lockGuards(tx, [{ key: platformStationGuard(seen.platformStationId) }]);
+  const beforeLock = await findBillToApprove(tx, partnerBillId);
+  if (beforeLock?.platformStationId != null)
+    await lockGuards(tx, [{ key: platformStationGuard(beforeLock.platformStationId) }]);
   const bill = await findBillToApprove(tx, partnerBillId);
   if (bill === null)
     throw new RefusedError('not-found', 'NO_SUCH_BILL', {
@@ -85,9 +85,9 @@ export async function withdrawDoublePaymentApproval(
   command: { readonly actor: string; readonly reason: string | null },
 ): Promise<ApprovalRow> {
   return store.transaction('withdraw approval', async (tx) => {
-    const seen = await findApproval(tx, id);
-    if (seen === null) throw noSuchApproval(id);
-    await lockGuards(tx, [{ key: platformStationGuard(seen.platformStationId) }]);
+    const beforeLock = await findApproval(tx, id);
+    if (beforeLock === null) throw noSuchApproval(id);
+    await lockGuards(tx, [{ key: platformStationGuard(beforeLock.platformStationId) }]);
     const before = await getApproval(tx, id);
     if (before.status === 'WITHDRAWN') return before;
     if (before.status === 'USED' && (await isHeldOrPaid(tx, before))) throw inUse(before);

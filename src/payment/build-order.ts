@@ -1,5 +1,5 @@
 /**
- * Build phase of a submit (PAY-3): reserves the selected bills and adds them to the order. It works in batches of whole
+ * Build phase of a submit (PAY-3): reserves the selected bills and adds them to the order. It works in steps of whole
  * stations, each in its own transaction. Once all bills are reserved, or kept from the published version, the version
  * is BUILT.
  *
@@ -34,11 +34,14 @@ import { acceptPhase } from './submit-task.ts';
 import { requireNoRelease } from './unfinished-releases.ts';
 
 /** About how many bills one transaction reserves. The bills of a station stay together. */
-const BILLS_PER_BATCH = 200;
+const BILLS_PER_STEP = 200;
 
+/**
+ * Does one step. The `batch` row has the phase's progress; its `lastItemId` is the last platform station that is done.
+ */
 export async function buildOrder(tx: Transaction, task: ClaimedTask, submit: Submit): Promise<TaskResult> {
   const { session, batch } = submit;
-  const billsMax = batch.batchSize ?? BILLS_PER_BATCH;
+  const billsMax = batch.batchSize ?? BILLS_PER_STEP;
   const stations = await listStationsToReserve(tx, session.id, batch.lastItemId, billsMax);
   await lockGuards(
     tx,
@@ -101,7 +104,7 @@ async function checkBills(
         paymentEnabled: bill.paymentFlow === 'ENABLED',
         paidToOther: Number(bill.paidToOther) === 1,
         underWay: underWay.has(bill.partnerBillId),
-        lock: ownerOf(bill),
+        lock: lockOf(bill),
       },
       { paymentOrderId, publishedVersion },
     );
@@ -111,13 +114,14 @@ async function checkBills(
   });
 }
 
+/** The values from which the payable amount follows. Null if the bill or its difference no longer exists. */
 function basisOf(bill: ReservableBill, paid: string) {
   const { diffId, rent, deduction, freeze, partnerQueryStatus, preRentCheckResult } = bill;
   if (diffId === null || rent === null) return null;
   return { rent, deduction, freeze, partnerQueryStatus, preRentCheckResult, paid };
 }
 
-function ownerOf({ lockId, lockOrderId, lockDataVersion }: ReservableBill) {
+function lockOf({ lockId, lockOrderId, lockDataVersion }: ReservableBill) {
   if (lockId === null || lockOrderId === null || lockDataVersion === null) return null;
   return { lockId, paymentOrderId: lockOrderId, dataVersion: lockDataVersion };
 }
@@ -128,7 +132,8 @@ function ownerOf({ lockId, lockOrderId, lockDataVersion }: ReservableBill) {
  */
 function requireExplicitBillsReservable(checked: readonly CheckedBill[]): void {
   for (const { bill, verdict } of checked) {
-    if (bill.named === 0 || verdict.kind !== 'refuse') continue;
+    const isSelectedById = bill.named !== 0;
+    if (!isSelectedById || verdict.kind !== 'refuse') continue;
     const conflict = bill.lockOrderId !== null && verdict.reason === lockedBy(bill.lockOrderId);
     const text = `Bill ${bill.partnerBillId} (platform station ${bill.platformStationId}, ${bill.billYearMonth}) was selected by its id, but cannot be reserved: ${verdict.reason}`;
     throw new Failure(conflict ? 'BILL_LOCK_CONFLICT' : 'NAMED_BILL_NOT_PAYABLE', text, {
@@ -145,7 +150,7 @@ async function finishBuild(tx: Transaction, task: ClaimedTask, submit: Submit): 
     throw new Failure('NOTHING_TO_PAY', 'None of the selected bills is payable any more', {
       retryable: false,
     });
-  await requireHeld(tx, submit, selected);
+  await requireAllBillsLocked(tx, submit, selected);
   version.move('BUILDING', 'BUILT');
   session.move(version, 'SUBMITTING', 'PUBLISHING');
   batch.finish(task);
@@ -159,9 +164,11 @@ async function finishBuild(tx: Transaction, task: ClaimedTask, submit: Submit): 
 
 /**
  * Each bill must be either reserved or kept (PAY-3, PAY-4).
+ * @param expected how many bills the version must have; null for any number above 0
+ * @returns the number of bills
  * @throws Failure `RESERVED_LOCK_INCOMPLETE`, which ends the submit at once
  */
-export async function requireHeld(
+export async function requireAllBillsLocked(
   tx: Transaction,
   submit: Submit,
   expected: number | null = null,

@@ -43,18 +43,21 @@ export async function cancelPaymentSession(
   });
 }
 
-/** Locks the version before its session (ENG-17). */
+/**
+ * Locks the version before its session (ENG-17). The session names the version (`activeSubmitId`), so it is first read
+ * without a lock. The version is null if the session has no submit.
+ */
 async function lockForCancel(
   tx: Transaction,
   sessionId: string,
 ): Promise<{ session: SelectionSession; version: PaymentOrderVersion | null }> {
-  const seen = await findSession(tx, sessionId);
-  if (seen === null) throw noSuchSession(sessionId);
+  const beforeLock = await findSession(tx, sessionId);
+  if (beforeLock === null) throw noSuchSession(sessionId);
   const version =
-    seen.activeSubmitId === null ? null : await tx.lock(PaymentOrderVersion, seen.activeSubmitId);
+    beforeLock.activeSubmitId === null ? null : await tx.lock(PaymentOrderVersion, beforeLock.activeSubmitId);
   const session = await tx.lock(SelectionSession, sessionId);
   if (session === null) throw noSuchSession(sessionId);
-  if (session.activeSubmitId !== seen.activeSubmitId)
+  if (session.activeSubmitId !== beforeLock.activeSubmitId)
     throw new BusyError(`session ${sessionId}, which was just submitted`);
   return { session, version };
 }

@@ -1,5 +1,7 @@
 /**
- * An event is an audit or payment result of an order. If it is sent again, it gets its first answer (PAY-6, DEC-26).
+ * What the recording of audit results and of payment results share. Each result is an event with an id that its sender
+ * chooses. Its answer is stored with a hash of its content, so a repeated event gets the first answer and changes
+ * nothing (PAY-6, DEC-26). The second half checks that the order's version can take a result.
  */
 import { createHash } from 'node:crypto';
 import { assert } from '../errors.ts';
@@ -111,10 +113,10 @@ export async function requireLocked(
   ids: readonly string[],
 ): Promise<void> {
   const locked = await listLockedOrderBills(tx, version, ids);
-  const free = ids.find((id) => !locked.has(id));
-  if (free === undefined) return;
+  const unlockedId = ids.find((id) => !locked.has(id));
+  if (unlockedId === undefined) return;
   throw refuse('BILL_NOT_LOCKED', {
-    en: `Version ${version.id} has no lock on order bill ${free}, or no longer.`,
-    zh: `付款版本 ${version.id} 未锁定明细 ${free}，或锁已释放。`,
+    en: `Version ${version.id} has no lock on order bill ${unlockedId}, or no longer.`,
+    zh: `付款版本 ${version.id} 未锁定明细 ${unlockedId}，或锁已释放。`,
   });
 }

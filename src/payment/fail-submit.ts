@@ -19,14 +19,15 @@ interface SubmitFailure {
   readonly phase: SubmitPhase;
   readonly code: string;
   readonly message: string;
+  /** The reason of the lock release. */
   readonly reason: 'BUILD_FAILED' | 'INVALID_REVISE_SESSION';
   /** The code of the task that failed. */
   readonly actor: string;
 }
 
 /**
- * Called when the phase's task does not go on by itself. Does nothing if the version has passed this phase, or was
- * already given up.
+ * Called when the phase's task has failed permanently or was cancelled; `reason` is its error code. Does nothing if the
+ * version has passed this phase or was already given up, or if it is published and so must keep its locks.
  */
 export async function failSubmitOf(
   tx: Transaction,
@@ -40,6 +41,8 @@ export async function failSubmitOf(
   const session = await tx.lock(SelectionSession, version.sessionId);
   assert(session !== null, `version ${versionId} has no session`);
   const batch = await lockBatch(tx, versionId, phase);
+  // The phase's batch row has the text of its last error, and the first 40 characters of the code. The text is used
+  // only if it belongs to this error.
   const recordedMessage = batch?.lastErrorCode === ended.reason.slice(0, 40) ? batch.lastErrorMessage : null;
   const message = recordedMessage ?? `The task of ${phase} ended: ${ended.reason}`;
   const failure = {

@@ -13,33 +13,37 @@ import {
 } from '../store/pushes/work-under-way.ts';
 import type { Transaction } from '../store/transaction.ts';
 
-/** @returns ids of partner bills */
+/**
+ * A bill is being processed if a push of it is in progress, if its difference waits for an account or snapshot task, or
+ * if our own bill of its month was changed and not compared yet.
+ * @returns ids of partner bills
+ */
 export async function findWorkUnderWay(
   tx: Transaction,
   partnerOrgId: string,
   bills: readonly ReservableBill[],
 ): Promise<Set<string>> {
-  const pushes = await listUnfinishedPushes(tx, partnerOrgId);
+  const pushIds = await listUnfinishedPushes(tx, partnerOrgId);
   const stationNos = [...new Set(bills.flatMap((bill) => bill.partnerStationNo ?? []))];
-  const codes = [
+  const snapshotTaskCodes = [
     ...new Set(bills.map(({ platformStationId }) => snapshotTaskCode(partnerOrgId, platformStationId))),
   ];
   const diffIds = bills.flatMap((bill) => bill.diffId ?? []);
-  const rows = await listRowsInProgress(tx, pushes, stationNos);
-  const differences = new Set([
-    ...(await listDifferencesToRefresh(tx, partnerOrgId, pushes, diffIds)),
-    ...(await listDifferencesAwaitingSnapshot(tx, codes, diffIds)),
+  const pushedMonths = await listRowsInProgress(tx, pushIds, stationNos);
+  const outdatedDiffIds = new Set([
+    ...(await listDifferencesToRefresh(tx, partnerOrgId, pushIds, diffIds)),
+    ...(await listDifferencesAwaitingSnapshot(tx, snapshotTaskCodes, diffIds)),
   ]);
-  const ours = await listPlatformChangesDue(
+  const changedPlatformMonths = await listPlatformChangesDue(
     tx,
     partnerOrgId,
     bills.map((bill) => ({ platformStationId: bill.platformStationId, month: bill.billYearMonth })),
   );
   const underWay = bills.filter(
     (bill) =>
-      rows.has(`${bill.partnerStationNo}/${bill.billYearMonth}`) ||
-      differences.has(bill.diffId ?? '') ||
-      ours.has(`${bill.platformStationId}/${bill.billYearMonth}`),
+      pushedMonths.has(`${bill.partnerStationNo}/${bill.billYearMonth}`) ||
+      (bill.diffId !== null && outdatedDiffIds.has(bill.diffId)) ||
+      changedPlatformMonths.has(`${bill.platformStationId}/${bill.billYearMonth}`),
   );
   return new Set(underWay.map((bill) => bill.partnerBillId));
 }

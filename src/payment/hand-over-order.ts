@@ -1,4 +1,7 @@
-/** Hands an order over to another person. This makes its open revisions invalid (PAY-1, LCK-29). */
+/**
+ * Hands a payment order over to another person, who counts as its creator from then on. Only the creator may revise an
+ * order, so a revision that the previous one has begun can no longer be published (PAY-1, LCK-29).
+ */
 
 import { lockOrder } from '../store/payments/payment-orders.ts';
 import { recordOperation } from '../store/people/operation-audit.ts';

@@ -68,7 +68,7 @@ export interface PublishedVersion {
 export async function getPublishedVersion(
   db: Sql,
   paymentOrderId: string,
-  by: Requester,
+  requester: Requester,
 ): Promise<PublishedVersion> {
   const order = await findOrder(db, paymentOrderId);
   if (order === null) throw noSuchOrder(paymentOrderId);
@@ -79,7 +79,7 @@ export async function getPublishedVersion(
       en: `Payment order ${paymentOrderId} is not published, so nothing of it can have been paid.`,
       zh: `付款单 ${paymentOrderId} 尚未发布，不可能已有付款。`,
     });
-  requireApproved(order, by);
+  requireApproved(order, requester);
   return { id: version.id, paymentOrderId, partnerOrgId: order.partnerOrgId };
 }
 
@@ -89,32 +89,32 @@ export async function checkPaymentRows(
   version: PublishedVersion,
   rows: readonly ResultFileRow[],
 ): Promise<ResultReceipt[]> {
-  return (await checkAcceptance(db, version, rows)).map(receiptOf);
+  return (await judgeRows(db, version, rows)).map(receiptOf);
 }
 
 export async function importPaymentRows(
   store: Store,
   version: PublishedVersion,
   rows: readonly ResultFileRow[],
-  by: Requester,
+  requester: Requester,
 ): Promise<ResultReceipt[]> {
-  const judged = await checkAcceptance(store, version, rows);
+  const judged = await judgeRows(store, version, rows);
   const revisedVerdicts = new Map<number, RowVerdict>();
-  const good = judged.filter(({ verdict }) => verdict.kind === 'paid' || verdict.kind === 'failed');
+  const recordable = judged.filter(({ verdict }) => verdict.kind === 'paid' || verdict.kind === 'failed');
   const record = async (chunk: readonly JudgedRow[]): Promise<void> => {
-    const why = await refusalOf(() => recordRows(store, version, chunk, by));
+    const why = await refusalOf(() => recordRows(store, version, chunk, requester));
     if (why === null) return;
     if (chunk.length === 1) {
       const { row } = chunk[0]!;
       revisedVerdicts.set(row.rowNo, await verdictOfRefused(store, version, row, why));
     } else {
-      const middle = chunk.length >> 1;
+      const middle = Math.floor(chunk.length / 2);
       await record(chunk.slice(0, middle));
       await record(chunk.slice(middle));
     }
   };
-  for (let from = 0; from < good.length; from += ROWS_AT_ONCE)
-    await record(good.slice(from, from + ROWS_AT_ONCE));
+  for (let from = 0; from < recordable.length; from += ROWS_AT_ONCE)
+    await record(recordable.slice(from, from + ROWS_AT_ONCE));
   return judged.map((one) =>
     receiptOf({ ...one, verdict: revisedVerdicts.get(one.row.rowNo) ?? one.verdict }),
   );
@@ -127,26 +127,26 @@ async function verdictOfRefused(
   row: ResultFileRow,
   why: Text,
 ): Promise<RowVerdict> {
-  const [now] = await checkAcceptance(db, version, [row]);
-  return now!.verdict.kind === 'known' ? now!.verdict : { kind: 'refused', why };
+  const [rechecked] = await judgeRows(db, version, [row]);
+  return rechecked!.verdict.kind === 'known' ? rechecked!.verdict : { kind: 'refused', why };
 }
 
-async function checkAcceptance(
+async function judgeRows(
   db: Sql,
   version: PublishedVersion,
   rows: readonly ResultFileRow[],
 ): Promise<JudgedRow[]> {
   const judged: JudgedRow[] = [];
-  const seen = new Set<string>();
+  const earlierBillIds = new Set<string>();
   for (let from = 0; from < rows.length; from += ROWS_AT_ONCE) {
     const chunk = rows.slice(from, from + ROWS_AT_ONCE);
-    const find = await findBills(db, version, chunk);
-    const ids = chunk.flatMap((row) => find(row)?.orderBillId ?? []);
+    const billOf = await findBills(db, version, chunk);
+    const ids = chunk.flatMap((row) => billOf(row)?.orderBillId ?? []);
     const knownEvents = await listEvents(db, ids.map(eventIdOf));
     for (const row of chunk) {
-      const bill = find(row);
-      const isDuplicate = bill !== undefined && seen.has(bill.orderBillId);
-      if (bill !== undefined) seen.add(bill.orderBillId);
+      const bill = billOf(row);
+      const isDuplicate = bill !== undefined && earlierBillIds.has(bill.orderBillId);
+      if (bill !== undefined) earlierBillIds.add(bill.orderBillId);
       const hasResult =
         bill !== undefined && (knownEvents.has(eventIdOf(bill.orderBillId)) || !amount(bill.paid).isZero());
       judged.push({ row, bill: bill ?? null, verdict: judge(row, bill, { isDuplicate, hasResult }) });
@@ -155,6 +155,7 @@ async function checkAcceptance(
   return judged;
 }
 
+/** Returns a function that finds the bill of a row: by its id, ignoring leading zeros, or else by station and month. */
 async function findBills(
   db: Sql,
   version: PublishedVersion,
@@ -163,13 +164,13 @@ async function findBills(
   const ids = rows.flatMap(({ orderBillId }) =>
     orderBillId !== null && /^[0-9]{1,19}$/.test(orderBillId) ? [String(BigInt(orderBillId))] : [],
   );
-  const numbers = rows.flatMap((row) =>
+  const stationNos = rows.flatMap((row) =>
     row.orderBillId === null && row.partnerStationNo !== null ? [row.partnerStationNo] : [],
   );
   const byId = new Map(
     (await listOrderBillsById(db, version.id, ids)).map((bill) => [bill.orderBillId, bill]),
   );
-  const ofStations = numbers.length === 0 ? [] : await listOrderBillsByStation(db, version, numbers);
+  const ofStations = stationNos.length === 0 ? [] : await listOrderBillsByStation(db, version, stationNos);
   const byStation = new Map(
     ofStations.map((bill) => [`${bill.partnerStationNo}/${bill.billYearMonth}`, bill]),
   );
@@ -199,7 +200,7 @@ const BILL_NOT_IDENTIFIED = {
   en: 'The row does not say which bill it is about. Fill in the order bill, or the partner’s station number and the month.',
   zh: '该行没有说明是哪张账单。请填写付款单明细编号，或合作方站号和账期。',
 };
-/** An empty result means paid, so the household would never get its money. */
+/** An empty result means paid. If this row were accepted, a failed payment would count as paid. */
 const REASON_WITHOUT_RESULT = {
   en: 'The row says why the payment failed, but its payment result is empty. Write “failed” there, or remove the reason.',
   zh: '该行填写了付款失败原因，但付款结果为空。请在付款结果中填写“失败”，或删除失败原因。',
@@ -213,10 +214,10 @@ async function recordRows(
   store: Store,
   { id, paymentOrderId }: PublishedVersion,
   rows: readonly JudgedRow[],
-  by: Requester,
+  requester: Requester,
 ): Promise<void> {
   const results = rows.map(({ row, verdict }) => resultOf(verdict, row));
-  await takePaymentResults(store, { paymentOrderId, paymentOrderVersionId: id, results }, by);
+  await takePaymentResults(store, { paymentOrderId, paymentOrderVersionId: id, results }, requester);
 }
 
 function resultOf(verdict: RowVerdict, row: ResultFileRow): PaymentResult {

@@ -40,7 +40,7 @@ export async function openSession(
   // The snapshots are requested first. If this fails, no session is left that would keep the order from being revised.
   const snapshotStations = await createSnapshots(store, { partnerOrgId, months, source: 'PAYMENT_SESSION' });
   const sessionId = await store.transaction('open session', async (tx) => {
-    const id = await insert(tx, requested);
+    const id = await insertSession(tx, requested);
     await recordOperation(tx, {
       actor,
       action: 'PAYMENT_SESSION_OPEN',
@@ -54,20 +54,21 @@ export async function openSession(
   return { sessionId, snapshotStations };
 }
 
-async function insert(tx: Transaction, requested: OpenSession): Promise<string> {
+async function insertSession(tx: Transaction, requested: OpenSession): Promise<string> {
   const { mode, partnerOrgId, months, creatorUserId, paymentOrderId } = requested;
   if ((await findPartner(tx, partnerOrgId)) === null) throw noSuchPartner(partnerOrgId);
   if (mode === 'REVISE') await requireRevisable(tx, requested);
   else if (paymentOrderId !== null) throw unexpectedOrderId(paymentOrderId);
+  // Both columns are unique, and are cleared when the session ends. So the insert of a second revision fails.
   const activeReviseKey = mode === 'REVISE' ? reviseKey(paymentOrderId!) : null;
   const activeScopeKey = activeReviseKey === null ? null : `${partnerOrgId}:${activeReviseKey}`;
   const keys = { activeReviseKey, activeScopeKey };
   const session = { partnerOrgId, mode, months, creatorUserId, targetPaymentOrderId: paymentOrderId };
   let id = '';
-  const isRevised = await hitsUniqueKey(async () => {
+  const isAlreadyBeingRevised = await hitsUniqueKey(async () => {
     ({ id } = await tx.add(SelectionSession, { ...session, ...keys, status: 'SELECTING' }));
   });
-  if (!isRevised) return id;
+  if (!isAlreadyBeingRevised) return id;
   throw refuse('REVISE_LIVE', {
     en: `Payment order ${paymentOrderId} is already being revised in another session.`,
     zh: `付款单 ${paymentOrderId} 正在另一选单会话中修改。`,

@@ -1,6 +1,7 @@
 /**
- * Audit-plan phase of a submit (PAY-5): writes how many bills of the published version are to be audited, and their
- * amount. A version has one audit plan.
+ * The last phase of a payment submit (PAY-5): it opens the audit, in which the order is approved or rejected. The audit
+ * plan records the number and the amount of the published version's bills. `batch` is the row with the phase's
+ * progress.
  */
 
 import { AuditPlan } from '../store/entities/payment.ts';
@@ -8,7 +9,7 @@ import { sumOrderBills } from '../store/payments/payment-orders.ts';
 import type { Transaction } from '../store/transaction.ts';
 import type { ClaimedTask, TaskResult } from '../tasks/stage-handler.ts';
 import type { Submit } from './submit-context.ts';
-import { beginPhase } from './submit-context.ts';
+import { beginPhase, NO_LAST_ITEM } from './submit-context.ts';
 
 export async function planAudit(tx: Transaction, task: ClaimedTask, submit: Submit): Promise<TaskResult> {
   const { version, order, batch } = submit;
@@ -17,7 +18,7 @@ export async function planAudit(tx: Transaction, task: ClaimedTask, submit: Subm
   const plan = { paymentOrderId: order.id, paymentOrderVersionId: version.id, billCount: bills, amount };
   await tx.add(AuditPlan, { ...plan, status: 'PENDING' });
   order.startAudit(version);
-  batch.advance(task, '0', bills);
+  batch.advance(task, NO_LAST_ITEM, bills);
   batch.finish(task);
   return { kind: 'succeeded', finalResult: 'FULL_SUCCESS', result: { bills, amount } };
 }

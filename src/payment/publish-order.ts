@@ -1,28 +1,26 @@
 /**
- * Publish phase of a submit (PAY-4). The locks are counted again while the version's row is locked. Then the version is
- * published and the order points to it, in the same transaction. So no version is published without its locks.
+ * The publish phase of a payment submit (PAY-4): the new version becomes the valid one of its order. The same
+ * transaction counts the bill locks again, so no version is published without its locks. The caller has locked version,
+ * order, session, and `batch`, the row with the phase's progress.
  */
 
 import { Failure } from '../errors.ts';
 import type { Transaction } from '../store/transaction.ts';
 import type { ClaimedTask, TaskResult } from '../tasks/stage-handler.ts';
-import { requireHeld } from './build-order.ts';
+import { requireAllBillsLocked } from './build-order.ts';
 import type { Submit } from './submit-context.ts';
-import { beginPhase } from './submit-context.ts';
+import { beginPhase, NO_LAST_ITEM } from './submit-context.ts';
 import { acceptPhase } from './submit-task.ts';
 import { requireNoRelease } from './unfinished-releases.ts';
-
-/** This phase has only one step, so it stores no position from which to continue. */
-const NO_LAST_ITEM = '0';
 
 export async function publishOrder(tx: Transaction, task: ClaimedTask, submit: Submit): Promise<TaskResult> {
   const { version, order, session, batch } = submit;
   if (order.orderStatus !== 'OPEN')
     throw new Failure('ORDER_NOT_OPEN', `Order ${order.id} is ${order.orderStatus}`, { retryable: false });
-  // A payment result may release bills of the version published before. It also locks the order's row, so it cannot
-  // run between the count of the locked bills and the commit.
+  // Bills kept from the previous version must not lose their locks after the count. So this waits for unfinished
+  // releases. A payment result cannot request a new one meanwhile, because it needs the order's row.
   await requireNoRelease(tx, version);
-  const bills = await requireHeld(tx, submit);
+  const bills = await requireAllBillsLocked(tx, submit);
   beginPhase(task, submit);
   version.move('BUILT', 'PUBLISHED');
   order.publish(version);

@@ -19,15 +19,16 @@ export async function requireEvidence(
   reason: LockReleaseReason,
   selection: LockReleaseSelection | undefined,
 ): Promise<void> {
+  // Without a list of bills, all bills of the version are checked (null).
   const orderBillIds = typeof selection === 'object' ? selection.orderBillIds : null;
   const found = await readEvidence(sql, versionId, reason, orderBillIds);
-  if (found === null || (found.bills > 0 && found.backed === found.bills)) return;
-  const { bills, backed } = found;
+  if (found === null || (found.bills > 0 && found.confirmed === found.bills)) return;
+  const { bills, confirmed } = found;
   throw new Failure(
     RELEASE_NOT_IMPLIED,
     {
-      en: `${reason} does not apply: a matching result was received for only ${backed} of these ${bills} order bills. Select only those.`,
-      zh: `${reason} 不适用：这 ${bills} 个付款单明细中只有 ${backed} 个收到相应结果。请仅选择这些明细。`,
+      en: `${reason} does not apply: a matching result was received for only ${confirmed} of these ${bills} order bills. Select only those.`,
+      zh: `${reason} 不适用：这 ${bills} 个付款单明细中只有 ${confirmed} 个收到相应结果。请仅选择这些明细。`,
     },
     { retryable: false },
   );

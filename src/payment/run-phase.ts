@@ -10,7 +10,7 @@ import { buildOrder } from './build-order.ts';
 import { endInvalidRevise } from './fail-submit.ts';
 import { planAudit } from './plan-audit.ts';
 import { publishOrder } from './publish-order.ts';
-import { endIfGivenUp, isInvalid, lockSubmit, type Submit, submitDataOf } from './submit-context.ts';
+import { endIfGivenUp, isInvalidRevision, lockSubmit, type Submit, submitDataOf } from './submit-context.ts';
 
 type Phase = (tx: Transaction, task: ClaimedTask, submit: Submit) => Promise<TaskResult>;
 
@@ -23,10 +23,11 @@ const PHASES: Readonly<Record<SubmitPhase, Phase>> = {
 
 export async function runPhase(tx: Transaction, task: ClaimedTask): Promise<TaskResult> {
   const data = submitDataOf(task);
+  // This phase also takes over locks of the previous version, whose row must be locked first to avoid deadlocks.
   if (data.phase === 'LOCK_ACTIVATE') await lockEarlierVersion(tx, data);
   const submit = await lockSubmit(tx, task);
   const givenUp = endIfGivenUp(task, submit);
   if (givenUp !== null) return givenUp;
-  if (isInvalid(submit)) return endInvalidRevise(tx, data.phase, submit, task.taskCode);
+  if (isInvalidRevision(submit)) return endInvalidRevise(tx, data.phase, submit, task.taskCode);
   return PHASES[data.phase](tx, task, submit);
 }

@@ -1,5 +1,5 @@
 /**
- * Money needs two people (PAY-12): the person who submitted a published version of a payment order cannot record its
+ * A payment needs two people (PAY-12): the person who submitted a published version of an order cannot record its
  * audit result, and people record payments only after the audit has approved them. Programs with the admin token bring
  * the results of the company's own audit and of the bank, so neither applies to them.
  */
@@ -17,10 +17,10 @@ export interface Requester {
 }
 
 /** @throws RefusedError `SECOND_PERSON_REQUIRED` */
-export async function requireSecondPerson(db: Sql, order: OrderRow, by: Requester): Promise<void> {
-  if (by.isProgram) return;
+export async function requireSecondPerson(db: Sql, order: OrderRow, requester: Requester): Promise<void> {
+  if (requester.isProgram) return;
   const submitters = await listSubmitters(db, order.id);
-  if (!submitters.some((name) => isSamePerson(name, by.name))) return;
+  if (!submitters.some((name) => isSamePerson(name, requester.name))) return;
   throw new RefusedError('forbidden', 'SECOND_PERSON_REQUIRED', {
     en: `You submitted payment order ${order.orderNo}, so you cannot record its audit result. Ask another clerk to audit it.`,
     zh: `付款单 ${order.orderNo} 由您提交，您不能录入它的审核结果。请由其他财务人员审核。`,
@@ -28,8 +28,8 @@ export async function requireSecondPerson(db: Sql, order: OrderRow, by: Requeste
 }
 
 /** @throws RefusedError `AUDIT_NOT_APPROVED` */
-export function requireApproved(order: OrderRow, by: Requester): void {
-  if (by.isProgram || order.auditStatus === 'APPROVED') return;
+export function requireApproved(order: OrderRow, requester: Requester): void {
+  if (requester.isProgram || order.auditStatus === 'APPROVED') return;
   throw refuse('AUDIT_NOT_APPROVED', {
     en: `Payment order ${order.orderNo} has not passed its audit. Record payment results after another clerk has approved it.`,
     zh: `付款单 ${order.orderNo} 尚未通过审核。请在其他财务人员审核通过后录入付款结果。`,

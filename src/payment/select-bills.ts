@@ -36,6 +36,7 @@ export type RequestedBills =
   | {
       /** Null: all months of the session. */
       readonly months: readonly string[] | null;
+      /** The id of a list of stations that the user has pasted; null for all stations. */
       readonly stationSelection: string | null;
     }
   | { readonly partnerBillIds: readonly string[] }
@@ -130,6 +131,7 @@ export async function getSelectingSession(
   return { ...(await selectingSession(db, session)), months: session.months };
 }
 
+/** `ownLocks` names the published version of the session's order. Its bills are locked, but may still be selected. */
 async function selectingSession(db: Sql, session: SessionRow): Promise<SelectingSession> {
   const { id: sessionId, partnerOrgId, targetPaymentOrderId } = session;
   const order = targetPaymentOrderId === null ? null : await findOrder(db, targetPaymentOrderId);
@@ -138,12 +140,12 @@ async function selectingSession(db: Sql, session: SessionRow): Promise<Selecting
   return { sessionId, partnerOrgId, ownLocks };
 }
 
-function monthsOf(session: SessionRow, asked: readonly string[] | null): readonly string[] {
-  const other = (asked ?? []).find((month) => !session.months.includes(month));
-  if (other === undefined) return asked ?? session.months;
+function monthsOf(session: SessionRow, requested: readonly string[] | null): readonly string[] {
+  const outsideSession = (requested ?? []).find((month) => !session.months.includes(month));
+  if (outsideSession === undefined) return requested ?? session.months;
   throw new RefusedError('invalid', 'OTHER_MONTHS', {
-    en: `The session does not include ${other}. Its months are ${session.months.join(', ')}.`,
-    zh: `选单会话不包含账期 ${other}。可选账期：${session.months.join('、')}。`,
+    en: `The session does not include ${outsideSession}. Its months are ${session.months.join(', ')}.`,
+    zh: `选单会话不包含账期 ${outsideSession}。可选账期：${session.months.join('、')}。`,
   });
 }
 
@@ -152,6 +154,7 @@ async function selectByIds(
   selecting: SelectingSession,
   ids: readonly string[],
 ): Promise<void> {
+  // `BigInt` removes leading zeros, so that the ids equal those from the database.
   const distinct = [...new Set(ids.map((id) => String(BigInt(id))))];
   const found = new Map(
     (await listNamedBills(tx, selecting.partnerOrgId, distinct)).map((bill) => [bill.partnerBillId, bill]),

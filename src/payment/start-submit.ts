@@ -1,6 +1,7 @@
 /**
- * Starts a submit (PAY-2). One transaction creates a version with the order's next number, all phases and the build
- * task, and sets the session to SUBMITTING.
+ * Starts the submit of a selection session (PAY-2). One transaction creates the payment order if it is new, its next
+ * version, a progress row (batch) for each phase, and the task of the first phase. The session becomes SUBMITTING. The
+ * stage `payment-submit` does the rest.
  */
 import { randomUUID } from 'node:crypto';
 import { takesSelection } from '../domain/payment-submit.ts';
@@ -31,7 +32,7 @@ export async function submitSession(
   return store.transaction('start submit', async (tx) => {
     const { session, order } = await lockForSubmit(tx, sessionId);
     await requireSubmittable(tx, session, order);
-    const { id: paymentOrderId } = order ?? (await makeOrder(tx, session));
+    const { id: paymentOrderId } = order ?? (await createOrder(tx, session));
     const version = await addNextVersion(tx, { paymentOrderId, sessionId, submitToken: randomUUID() });
     const { id: versionId } = version;
     const before = { status: session.status };
@@ -61,9 +62,9 @@ async function lockForSubmit(
   tx: Transaction,
   sessionId: string,
 ): Promise<{ session: SelectionSession; order: PaymentOrder | null }> {
-  const seen = await findSession(tx, sessionId);
-  if (seen === null) throw noSuchSession(sessionId);
-  const { targetPaymentOrderId } = seen;
+  const beforeLock = await findSession(tx, sessionId);
+  if (beforeLock === null) throw noSuchSession(sessionId);
+  const { targetPaymentOrderId } = beforeLock;
   const order = targetPaymentOrderId === null ? null : await lockOrder(tx, targetPaymentOrderId);
   if (targetPaymentOrderId !== null && order === null) throw noSuchOrder(targetPaymentOrderId);
   const session = await tx.lock(SelectionSession, sessionId);
@@ -105,7 +106,10 @@ async function countSelected(tx: Transaction, sessionId: string): Promise<number
   return dropped.reduce((sum, { bills }) => sum + bills, selected);
 }
 
-function makeOrder(tx: Transaction, { id, partnerOrgId, creatorUserId }: SessionRow): Promise<PaymentOrder> {
+function createOrder(
+  tx: Transaction,
+  { id, partnerOrgId, creatorUserId }: SessionRow,
+): Promise<PaymentOrder> {
   return tx.add(PaymentOrder, { orderNo: `RIPO-${id}`, partnerOrgId, createUserId: creatorUserId });
 }
 

@@ -1,5 +1,6 @@
 /**
- * The rows that every phase locks first, in the order of ENG-17: version, order, session, batch. Reserving, publishing,
+ * What all phases of a payment submit share. Each first locks these rows, in this sequence (ENG-17): the order's new
+ * version, the order, the selection session, and the batch row with the phase's progress. Reserving, publishing,
  * cancelling and releasing all lock the version's row, so none of them can overtake another.
  */
 import {
@@ -30,6 +31,9 @@ export interface Submit {
   readonly batch: SubmitBatch;
   readonly partnerOrgId: string;
 }
+
+/** The cursor (`lastItemId`) of a phase that has only one step, and so no position from which to continue. */
+export const NO_LAST_ITEM = '0';
 
 /** The status that a version has while a phase has work to do. */
 export const STATUS_OF_PHASE: Readonly<Record<SubmitPhase, VersionStatus>> = {
@@ -79,8 +83,11 @@ export function endIfGivenUp(task: ClaimedTask, { version }: Submit): TaskResult
   };
 }
 
-/** Only a submit that changes a published order can be an invalid revision (LCK-29, DEC-27). */
-export function isInvalid({ version, order, session }: Submit): boolean {
+/**
+ * Whether the session may no longer change its order, for example because the order was handed over to another person.
+ * This applies only to an unpublished version of an order that was published before (LCK-29, DEC-27).
+ */
+export function isInvalidRevision({ version, order, session }: Submit): boolean {
   if (version.versionBuildStatus === 'PUBLISHED' || order.currentPublishVersion === null) return false;
   return isInvalidRevise({
     session,

@@ -1,5 +1,9 @@
-/** Creates the task of a phase, in the transaction of the step before it (PAY-2). */
+/**
+ * Creates the task for one phase of a payment submit: BUILD, PUBLISH, LOCK_ACTIVATE or AUDIT_PLAN. This is done in the
+ * transaction that starts the submit or ends the phase before (PAY-2).
+ */
 import { routeOf } from '../../queues/route.ts';
+import { NO_PUSH } from '../domain/account-refresh.ts';
 import {
   type SubmitPhase,
   type SubmitTaskData,
@@ -40,7 +44,7 @@ export async function acceptPhase(
       businessKey: submitTaskKey(version.id, phase),
       data,
       partnerOrgId,
-      pushId: '0',
+      pushId: NO_PUSH,
       maxRetryCount: afterPublish ? ATTEMPTS_AFTER_PUBLISH_MAX : attemptsMax,
     },
   ]);

@@ -6,11 +6,11 @@ import { RefusedError } from '../errors.ts';
 import { recordVerdicts } from '../ledger/record-verdicts.ts';
 import { AuditPlan } from '../store/entities/payment.ts';
 import {
+  type BillOfOrder,
   type DifferenceOfBill,
+  listBillsOfOrder,
   listDifferencesOfBills,
-  listPayableBills,
-  lockPayableBills,
-  type PayableOrderBill,
+  lockBillsOfOrder,
 } from '../store/payments/payment-facts.ts';
 import type { OrderRow, VersionRow } from '../store/payments/payment-orders.ts';
 import { recordOperation } from '../store/people/operation-audit.ts';
@@ -41,22 +41,22 @@ export interface AuditResult {
 export async function takeAuditResult(
   store: Store,
   audit: AuditResult,
-  by: Requester,
+  requester: Requester,
 ): Promise<Record<string, unknown>> {
   const { eventId, paymentOrderId, paymentOrderVersionId, result, unqualifiedBills, reason } = audit;
   const content = [paymentOrderVersionId, result, unqualifiedBills, ...(reason === null ? [] : [reason])];
   const event = { eventId, kind: 'AUDIT_RESULT' as const, paymentOrderId, content };
   return store.transaction('record audit result', async (tx) => {
     const { version, order } = await lockVersionAndOrder(tx, paymentOrderId, paymentOrderVersionId);
-    const earlier = (await findAnswers(tx, [event])).get(eventId);
-    if (earlier !== undefined) return earlier;
+    const earlierAnswer = (await findAnswers(tx, [event])).get(eventId);
+    if (earlierAnswer !== undefined) return earlierAnswer;
     if (result === 'REJECTED' && unqualifiedBills.length > 0)
       throw new RefusedError('invalid', 'REJECTION_NAMES_BILLS', {
         en: 'A rejection applies to the whole order. Do not name any bills.',
         zh: '驳回针对整个付款单，请不要指定账单。',
       });
     requirePublishedVersion(version, order);
-    await requireSecondPerson(tx, order, by);
+    await requireSecondPerson(tx, order, requester);
     const bills = await lockUnqualified(tx, version, order, audit);
     const plan = await tx.lock(AuditPlan, { paymentOrderVersionId: version.id });
     if (plan?.status !== 'PENDING')
@@ -66,19 +66,19 @@ export async function takeAuditResult(
       });
     const before = { auditStatus: order.auditStatus };
     order.decideAudit(plan, result);
-    await disqualify(tx, order, audit, bills, by.name);
+    await disqualify(tx, order, audit, bills, requester.name);
     const answer = {
       eventId,
       paymentOrderId,
       paymentOrderVersionId,
       result,
       unqualified: bills.length,
-      // If an operator requests the release of these bills later, they prove that it is allowed (LCK-3).
+      // The answer is stored. Later payment results and lock releases are checked against this list (LCK-3).
       unqualifiedOrderBillIds: bills.map((bill) => bill.orderBillId),
     };
     await storeAnswers(tx, [event], new Map([[eventId, answer]]));
     await recordOperation(tx, {
-      actor: by.name,
+      actor: requester.name,
       action: 'PAYMENT_AUDIT_RESULT',
       target: order.id,
       before,
@@ -95,14 +95,14 @@ async function lockUnqualified(
   version: VersionRow,
   order: OrderRow,
   { unqualifiedBills }: AuditResult,
-): Promise<PayableOrderBill[]> {
+): Promise<BillOfOrder[]> {
   const ids = unqualifiedBills.map((bill) => bill.orderBillId);
-  const seen = await listPayableBills(tx, order.id, ids);
+  const beforeLock = await listBillsOfOrder(tx, order.id, ids);
   await lockGuards(
     tx,
-    seen.map((bill) => ({ key: platformStationGuard(bill.platformStationId) })),
+    beforeLock.map((bill) => ({ key: platformStationGuard(bill.platformStationId) })),
   );
-  const bills = await lockPayableBills(tx, order.id, ids);
+  const bills = await lockBillsOfOrder(tx, order.id, ids);
   await requireLocked(tx, version, ids);
   return bills;
 }
@@ -111,7 +111,7 @@ async function disqualify(
   tx: Transaction,
   order: OrderRow,
   audit: AuditResult,
-  bills: readonly PayableOrderBill[],
+  bills: readonly BillOfOrder[],
   actor: string,
 ): Promise<void> {
   if (bills.length === 0) return;
@@ -137,14 +137,11 @@ async function disqualify(
   });
 }
 
-function requireDifference(
-  bill: PayableOrderBill,
-  differences: readonly DifferenceOfBill[],
-): DifferenceOfBill {
-  const own = differences.find(
+function requireDifference(bill: BillOfOrder, differences: readonly DifferenceOfBill[]): DifferenceOfBill {
+  const difference = differences.find(
     (one) => one.stationId === bill.platformStationId && one.shareMonth === bill.billYearMonth,
   );
-  if (own !== undefined) return own;
+  if (difference !== undefined) return difference;
   throw refuse('NO_DIFFERENCE', {
     en: `Order bill ${bill.orderBillId} has no difference in the ledger.`,
     zh: `明细 ${bill.orderBillId} 在差异台账中没有记录。`,

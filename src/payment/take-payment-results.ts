@@ -2,6 +2,8 @@
  * Records payment results of an order's bills: paid, failed or reversed (PAY-6, DEC-13, DEC-26). The same transaction
  * requests the release of the bills and the refresh of their accounts.
  *
+ * Each result has an event id. A result that was recorded before gets its first answer again, and changes nothing.
+ *
  * Protected by: version and order, guards of the platform stations, rows of the order bills.
  */
 import type { LockReleaseReason } from '../domain/lock-release.ts';
@@ -10,17 +12,17 @@ import { meaningOfPayment, reversalOf } from '../domain/payment-result.ts';
 import { RefusedError } from '../errors.ts';
 import { refreshAccounts } from '../ledger/refresh-accounts.ts';
 import {
-  type FactRow,
-  insertFacts,
+  type BillOfOrder,
   insertFailures,
+  insertPayments,
+  listBillsOfOrder,
   listDifferencesOfBills,
   listExcludedOrderBills,
-  listFactsOf,
-  listPayableBills,
-  lockPayableBills,
-  type NewFact,
+  listPaymentsAndReversals,
+  lockBillsOfOrder,
   type NewFailure,
-  type PayableOrderBill,
+  type NewPayment,
+  type StoredPayment,
   sumPaidByOrderBill,
 } from '../store/payments/payment-facts.ts';
 import type { OrderRow, VersionRow } from '../store/payments/payment-orders.ts';
@@ -76,7 +78,7 @@ export type PaymentAnswer = Readonly<Record<string, unknown>>;
 export async function takePaymentResults(
   store: Store,
   request: PaymentResults,
-  by: Requester,
+  requester: Requester,
 ): Promise<PaymentAnswer[]> {
   const events = request.results.map((result) => eventOf(request, result));
   return store.transaction('record payment results', async (tx) => {
@@ -88,19 +90,19 @@ export async function takePaymentResults(
     const answers = await findAnswers(tx, events);
     const newResults = request.results.filter((result) => !answers.has(result.eventId));
     if (newResults.length > 0) {
-      const effects = await recordNewResults(tx, { version, order, by }, newResults);
-      for (const [eventId, answer] of effects) answers.set(eventId, answer);
+      const newAnswers = await recordNewResults(tx, { version, order, requester }, newResults);
+      for (const [eventId, answer] of newAnswers) answers.set(eventId, answer);
       await storeAnswers(
         tx,
-        events.filter((event) => effects.has(event.eventId)),
-        effects,
+        events.filter((event) => newAnswers.has(event.eventId)),
+        newAnswers,
       );
       await recordOperation(tx, {
-        actor: by.name,
+        actor: requester.name,
         action: 'PAYMENT_RESULTS',
         target: order.id,
         before: null,
-        after: { paymentOrderVersionId: version.id, results: [...effects.values()] },
+        after: { paymentOrderVersionId: version.id, results: [...newAnswers.values()] },
         reason: null,
       });
     }
@@ -110,6 +112,7 @@ export async function takePaymentResults(
 
 function eventOf(request: PaymentResults, result: PaymentResult): IncomingEvent {
   const { paymentOrderId, paymentOrderVersionId } = request;
+  // The fields are sorted, so that their order does not matter when an event is repeated.
   const content = [paymentOrderVersionId, ...Object.entries(result).sort()];
   return { eventId: result.eventId, kind: 'PAYMENT_RESULT', paymentOrderId, content };
 }
@@ -117,14 +120,15 @@ function eventOf(request: PaymentResults, result: PaymentResult): IncomingEvent 
 interface OrderContext {
   readonly version: VersionRow;
   readonly order: OrderRow;
-  readonly by: Requester;
+  readonly requester: Requester;
 }
 
 /** The effects of a result: the rows to write, the release to request, and the answer. */
 interface ResultEffects {
   readonly eventId: string;
-  readonly bill: PayableOrderBill;
-  readonly fact: NewFact | null;
+  readonly bill: BillOfOrder;
+  /** A reversal is a payment with a negative amount. */
+  readonly payment: NewPayment | null;
   readonly failure: NewFailure | null;
   readonly release: LockReleaseReason | null;
   readonly answer: PaymentAnswer;
@@ -136,21 +140,24 @@ async function recordNewResults(
   results: readonly PaymentResult[],
 ): Promise<Map<string, PaymentAnswer>> {
   const reversible = await findReversible(tx, context.order, results);
-  const billIds = distinctBills(results.map((result) => orderBillOf(result, reversible)));
+  const billIds = requireDistinctBills(results.map((result) => orderBillOf(result, reversible)));
   const bills = await lockBills(tx, context.order, billIds);
-  const needLock = results.flatMap((result) => (result.outcome === 'REVERSED' ? [] : [result.orderBillId]));
-  if (needLock.length > 0) {
+  // A payment or failure needs a bill that the published version still locks. A reversal may come after the release.
+  const paidOrFailedIds = results.flatMap((result) =>
+    result.outcome === 'REVERSED' ? [] : [result.orderBillId],
+  );
+  if (paidOrFailedIds.length > 0) {
     requirePublishedVersion(context.version, context.order);
-    requireApproved(context.order, context.by);
+    requireApproved(context.order, context.requester);
   }
-  await requireLocked(tx, context.version, needLock);
-  await refuseExcluded(tx, context.order, needLock);
+  await requireLocked(tx, context.version, paidOrFailedIds);
+  await refuseExcluded(tx, context.order, paidOrFailedIds);
   const paid = await sumPaidByOrderBill(tx, context.order.id, billIds);
   const effects = results.map((result) => {
     const bill = bills.get(orderBillOf(result, reversible))!;
     return planEffects(context, result, bill, paid.get(bill.orderBillId) ?? '0.00', reversible);
   });
-  await write(tx, context, effects);
+  await writeEffects(tx, context, effects);
   return new Map(effects.map(({ eventId, answer }) => [eventId, answer]));
 }
 
@@ -159,34 +166,34 @@ async function findReversible(
   tx: Transaction,
   order: OrderRow,
   results: readonly PaymentResult[],
-): Promise<ReadonlyMap<string, FactRow>> {
+): Promise<ReadonlyMap<string, StoredPayment>> {
   const eventIds = results.flatMap((result) =>
     result.outcome === 'REVERSED' ? [result.reversedEventId] : [],
   );
-  const facts = await listFactsOf(tx, order.id, eventIds);
+  const payments = await listPaymentsAndReversals(tx, order.id, eventIds);
   for (const eventId of eventIds) {
-    const fact = facts.find((one) => one.eventId === eventId);
-    if (fact === undefined || fact.reversedEventId !== null)
+    const payment = payments.find((one) => one.eventId === eventId);
+    if (payment === undefined || payment.reversedEventId !== null)
       throw refuse('NO_SUCH_PAYMENT', {
         en: `Payment order ${order.id} has no payment ${eventId} that can be reversed.`,
         zh: `付款单 ${order.id} 没有可冲销的付款 ${eventId}。`,
       });
-    if (facts.some((one) => one.reversedEventId === eventId))
+    if (payments.some((one) => one.reversedEventId === eventId))
       throw refuse('ALREADY_REVERSED', {
         en: `Payment ${eventId} was already reversed.`,
         zh: `付款 ${eventId} 已冲销。`,
       });
   }
-  return new Map(facts.map((fact) => [fact.eventId, fact]));
+  return new Map(payments.map((payment) => [payment.eventId, payment]));
 }
 
-function orderBillOf(result: PaymentResult, reversible: ReadonlyMap<string, FactRow>): string {
+function orderBillOf(result: PaymentResult, reversible: ReadonlyMap<string, StoredPayment>): string {
   return result.outcome === 'REVERSED'
     ? reversible.get(result.reversedEventId)!.orderBillId
     : result.orderBillId;
 }
 
-function distinctBills(ids: readonly string[]): string[] {
+function requireDistinctBills(ids: readonly string[]): string[] {
   const distinct = [...new Set(ids)];
   if (distinct.length === ids.length) return distinct;
   throw new RefusedError('invalid', 'ORDER_BILL_TWICE', {
@@ -199,9 +206,9 @@ async function lockBills(
   tx: Transaction,
   order: OrderRow,
   ids: readonly string[],
-): Promise<ReadonlyMap<string, PayableOrderBill>> {
-  const seen = await listPayableBills(tx, order.id, ids);
-  const missing = ids.find((id) => !seen.some((bill) => bill.orderBillId === id));
+): Promise<ReadonlyMap<string, BillOfOrder>> {
+  const beforeLock = await listBillsOfOrder(tx, order.id, ids);
+  const missing = ids.find((id) => !beforeLock.some((bill) => bill.orderBillId === id));
   if (missing !== undefined)
     throw refuse('OTHER_ORDER_BILL', {
       en: `Payment order ${order.id} has no order bill ${missing}.`,
@@ -209,9 +216,9 @@ async function lockBills(
     });
   await lockGuards(
     tx,
-    seen.map((bill) => ({ key: platformStationGuard(bill.platformStationId) })),
+    beforeLock.map((bill) => ({ key: platformStationGuard(bill.platformStationId) })),
   );
-  const locked = await lockPayableBills(tx, order.id, ids);
+  const locked = await lockBillsOfOrder(tx, order.id, ids);
   return new Map(locked.map((bill) => [bill.orderBillId, bill]));
 }
 
@@ -231,19 +238,19 @@ async function refuseExcluded(tx: Transaction, order: OrderRow, ids: readonly st
 function planEffects(
   context: OrderContext,
   result: PaymentResult,
-  bill: PayableOrderBill,
+  bill: BillOfOrder,
   paid: string,
-  reversible: ReadonlyMap<string, FactRow>,
+  reversible: ReadonlyMap<string, StoredPayment>,
 ): ResultEffects {
   const { eventId, outcome } = result;
   const { orderBillId, partnerBillId } = bill;
-  const head = { eventId, outcome, orderBillId, partnerBillId };
+  const answerBase = { eventId, outcome, orderBillId, partnerBillId };
   if (outcome === 'FAILED') {
     if (!money(paid).isZero()) throw refuseFailure(bill, paid);
     return {
       eventId,
       bill,
-      fact: null,
+      payment: null,
       failure: {
         eventId,
         orderBillId,
@@ -253,22 +260,22 @@ function planEffects(
         failedTime: result.failedTime ?? null,
       },
       release: 'PAYMENT_FAIL',
-      answer: { ...head, lockReleaseReason: 'PAYMENT_FAIL' },
+      answer: { ...answerBase, lockReleaseReason: 'PAYMENT_FAIL' },
     };
   }
   const common = { eventId, orderBillId, partnerBillId, paidTime: result.paidTime };
   if (outcome === 'REVERSED') {
-    const payment = reversible.get(result.reversedEventId)!;
-    const amount = reversalOf(payment.amount);
-    const { paymentOrderVersionId } = payment;
-    const fact = { ...common, paymentOrderVersionId, amount, reversedEventId: payment.eventId };
+    const original = reversible.get(result.reversedEventId)!;
+    const amount = reversalOf(original.amount);
+    const { paymentOrderVersionId } = original;
+    const payment = { ...common, paymentOrderVersionId, amount, reversedEventId: original.eventId };
     return {
       eventId,
       bill,
-      fact,
+      payment,
       failure: null,
       release: null,
-      answer: { ...head, amount, reversedEventId: payment.eventId },
+      answer: { ...answerBase, amount, reversedEventId: original.eventId },
     };
   }
   const { amount } = result;
@@ -276,18 +283,18 @@ function planEffects(
   if (meaning.kind === 'refused') throw refuseAmount(meaning.code, result.amount, bill, paid);
   if (!money(paid).isZero()) throw refuseSecondPayment(bill, paid);
   const release = meaning.kind === 'in-full' ? 'PAYMENT_SUCCESS' : 'PARTIAL_PAYMENT';
-  const fact = { ...common, paymentOrderVersionId: context.version.id, amount, reversedEventId: null };
+  const payment = { ...common, paymentOrderVersionId: context.version.id, amount, reversedEventId: null };
   return {
     eventId,
     bill,
-    fact,
+    payment,
     failure: null,
     release,
-    answer: { ...head, amount, paidAmount: meaning.paid, lockReleaseReason: release },
+    answer: { ...answerBase, amount, paidAmount: meaning.paid, lockReleaseReason: release },
   };
 }
 
-function refuseAmount(code: string, amount: string, bill: PayableOrderBill, paid: string): RefusedError {
+function refuseAmount(code: string, amount: string, bill: BillOfOrder, paid: string): RefusedError {
   const detail = {
     en: `Order bill ${bill.orderBillId} cannot take a payment of ${amount}: its amount is ${bill.amount}, of which ${paid} is paid.`,
     zh: `明细 ${bill.orderBillId} 不能付款 ${amount}：应付 ${bill.amount}，已付 ${paid}。`,
@@ -296,7 +303,7 @@ function refuseAmount(code: string, amount: string, bill: PayableOrderBill, paid
 }
 
 /** If this were accepted, the payment would still count, and the household would never get the money. */
-function refuseFailure(bill: PayableOrderBill, paid: string): RefusedError {
+function refuseFailure(bill: BillOfOrder, paid: string): RefusedError {
   const detail = {
     en: `Order bill ${bill.orderBillId} has a payment of ${paid}, so it cannot fail. If the money came back, reverse the payment.`,
     zh: `明细 ${bill.orderBillId} 已录入付款 ${paid}，不能再录入付款失败。如款项已退回，请冲销该付款。`,
@@ -309,7 +316,7 @@ function refuseFailure(bill: PayableOrderBill, paid: string): RefusedError {
  * done, this order would still accept a second payment. Most likely it is the first one, recorded again by somebody
  * else.
  */
-function refuseSecondPayment(bill: PayableOrderBill, paid: string): RefusedError {
+function refuseSecondPayment(bill: BillOfOrder, paid: string): RefusedError {
   const detail = {
     en: `Order bill ${bill.orderBillId} already has a payment of ${paid}. Pay the remainder with a new payment order.`,
     zh: `明细 ${bill.orderBillId} 已录入付款 ${paid}。其余金额请用新的付款单支付。`,
@@ -319,33 +326,35 @@ function refuseSecondPayment(bill: PayableOrderBill, paid: string): RefusedError
 
 const RELEASES = ['PAYMENT_SUCCESS', 'PARTIAL_PAYMENT', 'PAYMENT_FAIL'] as const;
 
-/** Requests one release for each reason. The events of its bills are audited with it. */
-async function write(
+/**
+ * Stores payments and failures, requests one lock release for each reason, and requests the refresh of the accounts.
+ */
+async function writeEffects(
   tx: Transaction,
-  { version, order, by }: OrderContext,
+  { version, order, requester }: OrderContext,
   effects: readonly ResultEffects[],
 ): Promise<void> {
-  await insertFacts(
+  await insertPayments(
     tx,
     order.id,
-    effects.flatMap(({ fact }) => fact ?? []),
+    effects.flatMap(({ payment }) => payment ?? []),
   );
   await insertFailures(
     tx,
     order.id,
     effects.flatMap(({ failure }) => failure ?? []),
   );
-  const changed = effects.filter(({ fact }) => fact !== null).map(({ bill }) => bill);
+  const changed = effects.filter(({ payment }) => payment !== null).map(({ bill }) => bill);
   const differences = await listDifferencesOfBills(tx, order.partnerOrgId, changed);
   for (const reason of RELEASES) {
-    const own = effects.filter((one) => one.release === reason);
-    if (own.length === 0) continue;
+    const withReason = effects.filter((one) => one.release === reason);
+    if (withReason.length === 0) continue;
     await acceptLockRelease(tx, {
       paymentOrderVersionId: version.id,
       lockReleaseReason: reason,
-      selection: { orderBillIds: own.map(({ bill }) => bill.orderBillId) },
-      actor: by.name,
-      eventId: own.map(({ eventId }) => eventId).join(','),
+      selection: { orderBillIds: withReason.map(({ bill }) => bill.orderBillId) },
+      actor: requester.name,
+      eventId: withReason.map(({ eventId }) => eventId).join(','),
     });
   }
   await refreshAccounts(tx, 'PAYMENT', order.partnerOrgId, differences);

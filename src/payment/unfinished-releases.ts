@@ -7,7 +7,9 @@ import { countUnfinishedReleases } from '../store/payments/order-releases.ts';
 import { listVersions } from '../store/payments/payment-orders.ts';
 import type { Transaction } from '../store/transaction.ts';
 
-/** @throws BusyError if a release of another version of this order has not ended */
+/**
+ * @throws BusyError if a release of another version of this order has not ended. The caller's task is then postponed.
+ */
 export async function requireNoRelease(
   tx: Transaction,
   version: { readonly id: string; readonly paymentOrderId: string },

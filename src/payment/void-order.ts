@@ -37,7 +37,7 @@ export async function voidOrder(store: Store, orderId: string, command: VoidComm
         en: `Payment order ${orderId} cannot be voided: a part of it was paid.`,
         zh: `付款单 ${orderId} 已有付款，不能作废。`,
       });
-    await refuseUnderWay(tx, order, versions);
+    await refuseRunningSubmit(tx, order, versions);
     order.void();
     await releaseAll(tx, versions, command);
     await recordOperation(tx, {
@@ -69,6 +69,8 @@ async function lockWithVersions(
   if (order === null) throw noSuchOrder(orderId);
   // New versions are created while the order's row is locked, so this list is complete.
   const versions = await listVersions(tx, orderId);
+  // A version that was created meanwhile is not locked. If it is still being submitted, the caller refuses anyway.
+  // Otherwise the request must be repeated.
   if (versions.some(({ id, versionBuildStatus }) => !locked.has(id) && !isUnpublished(versionBuildStatus)))
     throw new BusyError(`order ${orderId}, which was just submitted`);
   return { order, versions };
@@ -78,16 +80,16 @@ async function lockWithVersions(
  * Refuses to void the order while a submit is running. Locks that are just being reserved, or moved to the new version,
  * would not be released.
  */
-async function refuseUnderWay(
+async function refuseRunningSubmit(
   tx: Transaction,
   order: OrderRow,
   versions: readonly VersionRow[],
 ): Promise<void> {
-  const open = versions.find((version) => isUnpublished(version.versionBuildStatus));
-  if (open !== undefined)
+  const unpublished = versions.find((version) => isUnpublished(version.versionBuildStatus));
+  if (unpublished !== undefined)
     throw refuse('SUBMIT_UNDER_WAY', {
-      en: `Payment order ${order.id} is being submitted. Cancel session ${open.sessionId} first.`,
-      zh: `付款单 ${order.id} 正在提交。请先取消选单会话 ${open.sessionId}。`,
+      en: `Payment order ${order.id} is being submitted. Cancel session ${unpublished.sessionId} first.`,
+      zh: `付款单 ${order.id} 正在提交。请先取消选单会话 ${unpublished.sessionId}。`,
     });
   const published = versions.find((version) => version.targetDataVersion === order.currentPublishVersion);
   const session = published === undefined ? null : await findSession(tx, published.sessionId);

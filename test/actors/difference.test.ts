@@ -9,7 +9,7 @@ import { compareSides } from '../../src/domain/difference.ts';
 import { type DifferenceMessage, requestIdOf } from '../../src/domain/difference-message.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { listScopes } from '../../src/ledger/refresh-accounts.ts';
-import { listScopeFacts } from '../../src/store/bills/account-scopes.ts';
+import { listDifferencesWithBills } from '../../src/store/bills/account-scopes.ts';
 import {
   listPartnerAccountIds,
   listPartnerBillSides,
@@ -1042,12 +1042,12 @@ describe('actors: difference', () => {
         await changeRow(store, Differences, { id }, FAILED_CHECK);
         await store.transaction('test', async (tx) => {
           if (isCombined) await saveDifferences(tx, [row, unnamed, ...others]);
-          const facts = await listScopeFacts(tx, row.partnerOrgId, ['1'], ids);
+          const facts = await listDifferencesWithBills(tx, row.partnerOrgId, ['1'], ids);
           expect(facts.map((fact) => [fact.shareMonth, fact.rent, fact.preRentCheckResult])).to.deep.equal([
             ['2025-12', null, null],
             ['2026-01', null, 'FAIL'],
           ]);
-          expect(await listScopeFacts(tx, '1', ['1'], ids)).to.deep.equal([]);
+          expect(await listDifferencesWithBills(tx, '1', ['1'], ids)).to.deep.equal([]);
         });
       });
     }

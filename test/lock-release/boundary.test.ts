@@ -155,7 +155,7 @@ describe('lock release: published versions', () => {
           expect(await listNextLockIds(tx, context.scope, '0', 10)).to.deep.equal(ids);
           await publishNow(tx, submit, how);
           const range = { after: '0', upTo: ids.at(-1)! };
-          return releaseRange(tx, context.scope, range, { reason: 'BUILD_FAILED', boundary: true });
+          return releaseRange(tx, context.scope, range, { reason: 'BUILD_FAILED', onlyIfUnpublished: true });
         });
         expect(released).to.equal(0);
         expect(await lockStatuses(store, ids)).to.deep.equal(['RESERVED', 'RESERVED', 'RESERVED']);
@@ -171,7 +171,7 @@ describe('lock release: published versions', () => {
       const released = await store.transaction('test', async (tx) => {
         const { context } = await contextOf(tx, code);
         const range = { after: '0', upTo: ids.at(-1)! };
-        return releaseRange(tx, context.scope, range, { reason: 'BUILD_FAILED', boundary: true });
+        return releaseRange(tx, context.scope, range, { reason: 'BUILD_FAILED', onlyIfUnpublished: true });
       });
       expect(released).to.equal(0);
     });

@@ -146,7 +146,7 @@ describe('lock release: two transactions at the same time', () => {
         const version = (await findVersion(tx, submit.versionId))!;
         const scope = { version, statuses: ['RESERVED'] as const, orderBillIds: null };
         const range = { after: '0', upTo: '999999999' };
-        const release = { reason: 'SUBMIT_CANCEL', boundary: true } as const;
+        const release = { reason: 'SUBMIT_CANCEL', onlyIfUnpublished: true } as const;
         expect(await releaseRange(tx, scope, range, release)).to.equal(1);
       },
     };

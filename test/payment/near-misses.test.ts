@@ -764,7 +764,7 @@ describe('payment: rows that miss one condition', () => {
         given: audit({}),
         misses,
       });
-      await expectFound(async (tx) => (await readAuditEvidence(tx, submit.versionId, null)).backed, {
+      await expectFound(async (tx) => (await readAuditEvidence(tx, submit.versionId, null)).confirmed, {
         given: audit({}),
         misses: [...misses, audit({ result: 'REJECTED' }), audit({ paymentOrderVersionId: OTHER })],
       });
@@ -777,7 +777,7 @@ describe('payment: rows that miss one condition', () => {
         ['PAYMENT_FAIL', '0.00', ['1.00']],
       ] as const)
         await expectFound(
-          async (tx) => (await readPaymentEvidence(tx, submit.versionId, null, reason)).backed,
+          async (tx) => (await readPaymentEvidence(tx, submit.versionId, null, reason)).confirmed,
           {
             given: all(
               event({ answer: JSON.stringify({ orderBillId, lockReleaseReason: reason }) }),

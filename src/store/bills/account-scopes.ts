@@ -1,4 +1,7 @@
-/** Reads the differences that an account's refresh is based on, and stores its outcome (ACC-5, ACC-13). */
+/**
+ * Statements for refreshing accounts, which works out what is payable: they read the differences with the partner's
+ * bills, and store the outcome for each account (ACC-5, ACC-13).
+ */
 import { compareIds } from '../../domain/compare-ids.ts';
 import { IncomeDifference } from '../entities/difference.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount } from '../entities/income.ts';
@@ -13,7 +16,7 @@ const partnerAccounts = alias(PartnerAccount);
 const platformAccounts = alias(PlatformAccount);
 
 /** A difference used in the refresh of an account, with the current amounts of its partner bill. */
-export interface ScopeFact
+export interface DifferenceWithBill
   extends Picked<
     typeof d,
     | 'partnerOrgId'
@@ -27,6 +30,7 @@ export interface ScopeFact
     | 'preRentCheckResult'
   > {
   readonly diffId: string;
+  /** This and the following values come from the partner's bill. All are null if there is none. */
   readonly rent: string | null;
   readonly deduction: string | null;
   readonly freeze: string | null;
@@ -34,19 +38,19 @@ export interface ScopeFact
   readonly billPushId: string | null;
 }
 
-const BILL = typed`${pick(b, 'rent', 'partnerQueryStatus')}, ${b.deductionAmount.as('deduction')},
+const BILL_COLUMNS = typed`${pick(b, 'rent', 'partnerQueryStatus')}, ${b.deductionAmount.as('deduction')},
   ${b.freezeAmount.as('freeze')}, ${b.pushId.as('billPushId')}`;
 const NO_BILL = { rent: null, partnerQueryStatus: null, deduction: null, freeze: null, billPushId: null };
-const BILLS = typed`SELECT ${pick(b, 'id')}, ${BILL} FROM ${b} WHERE ${b.id} IN (?)`;
-const SCOPE_FACTS = typed`SELECT ${d.id.as('diffId')},
+const BILLS = typed`SELECT ${pick(b, 'id')}, ${BILL_COLUMNS} FROM ${b} WHERE ${b.id} IN (?)`;
+const WITH_BILLS = typed`SELECT ${d.id.as('diffId')},
     ${pick(d, 'partnerOrgId', 'stationId', 'shareMonth', 'acceptNo')},
     ${pick(d, 'partnerBillId', 'platformBillId', 'partnerAccountId', 'platformAccountId')},
-    ${BILL}, ${pick(d, 'preRentCheckResult')}
+    ${BILL_COLUMNS}, ${pick(d, 'preRentCheckResult')}
   FROM ${d}
   LEFT JOIN ${b} ON ${b.id} = ${d.partnerBillId}`;
-const FACTS_BY_ID = typed`${SCOPE_FACTS}
+const BY_ID = typed`${WITH_BILLS}
   WHERE ${d.id} IN (?) AND ${d.stationId} IN (?) AND ${d.partnerOrgId} = ?`;
-const FACTS_UP_TO = typed`${SCOPE_FACTS}
+const UP_TO_MONTH = typed`${WITH_BILLS}
   WHERE ${d.partnerOrgId} = ? AND ${d.stationId} IN (?) AND ${d.shareMonth} <= ?
   ORDER BY ${d.shareMonth}, ${d.id}`;
 
@@ -54,30 +58,32 @@ const FACTS_UP_TO = typed`${SCOPE_FACTS}
  * Lists those of these differences that belong to the accounts' partner and stations, by month and id (ACC-5). Without
  * ids it returns nothing, never all rows.
  */
-export async function listScopeFacts(
+export async function listDifferencesWithBills(
   sql: Sql,
   partnerOrgId: string,
   stationIds: readonly string[],
-  factIds: readonly string[],
-): Promise<ScopeFact[]> {
-  if (factIds.length === 0 || stationIds.length === 0) return [];
-  const facts = await sql.withDeferred(CHANGED_DIFFERENCES, async (changed) => {
-    const storedIds = factIds.filter((id) => !changed.has(id));
+  diffIds: readonly string[],
+): Promise<DifferenceWithBill[]> {
+  if (diffIds.length === 0 || stationIds.length === 0) return [];
+  // Differences that this transaction has changed may exist only in memory so far (`changed`). Only the others are read
+  // from the table.
+  const differences = await sql.withDeferred(CHANGED_DIFFERENCES, async (changed) => {
+    const storedIds = diffIds.filter((id) => !changed.has(id));
     const stored =
       storedIds.length === 0
         ? []
-        : await sql.many<ScopeFact>(FACTS_BY_ID, [storedIds, stationIds, partnerOrgId]);
-    const deferred = [...new Set(factIds)]
+        : await sql.many<DifferenceWithBill>(BY_ID, [storedIds, stationIds, partnerOrgId]);
+    const deferred = [...new Set(diffIds)]
       .flatMap((id) => changed.get(id) ?? [])
       .filter(({ row }) => row.partnerOrgId === partnerOrgId && stationIds.includes(row.stationId));
     return [...stored, ...(await withBills(sql, deferred))];
   });
-  return facts.sort(
+  return differences.sort(
     (left, right) => left.shareMonth.localeCompare(right.shareMonth) || compareIds(left.diffId, right.diffId),
   );
 }
 
-async function withBills(sql: Sql, differences: readonly DifferenceWrite[]): Promise<ScopeFact[]> {
+async function withBills(sql: Sql, differences: readonly DifferenceWrite[]): Promise<DifferenceWithBill[]> {
   if (differences.length === 0) return [];
   const bills = await sql.many(BILLS, [differences.flatMap(({ row }) => row.partnerBillId ?? [])]);
   const billOf = new Map(bills.map((bill) => [bill.id, bill]));
@@ -90,14 +96,14 @@ async function withBills(sql: Sql, differences: readonly DifferenceWrite[]): Pro
 }
 
 /** Lists all differences of these stations up to that month, by month and id (ACC-14). */
-export async function listFactsUpTo(
+export async function listDifferencesUpTo(
   sql: Sql,
   partnerOrgId: string,
   stationIds: readonly string[],
   cutOffMonth: string,
-): Promise<ScopeFact[]> {
+): Promise<DifferenceWithBill[]> {
   if (stationIds.length === 0) return [];
-  return sql.many<ScopeFact>(FACTS_UP_TO, [partnerOrgId, stationIds, cutOffMonth]);
+  return sql.many<DifferenceWithBill>(UP_TO_MONTH, [partnerOrgId, stationIds, cutOffMonth]);
 }
 
 const EXISTING_ACCOUNTS = {
@@ -123,6 +129,7 @@ export interface AccountOutcomeRow {
   readonly platformStationId: string;
   readonly runningAttempt: number;
   readonly outcome: 'REFRESHED' | 'FAILED' | 'SKIPPED';
+  /** The number of the account's differences that the task refreshes. */
   readonly scopeCount: number;
   readonly errorCode: string | null;
   readonly errorMessage: string | null;
@@ -143,6 +150,7 @@ export async function insertAccountOutcomes(sql: Sql, outcomes: readonly Account
       row.runningAttempt,
       row.outcome,
       row.scopeCount,
+      // Both texts are cut to the size of their columns.
       row.errorCode?.slice(0, 40) ?? null,
       row.errorMessage?.slice(0, 1000) ?? null,
     ]),

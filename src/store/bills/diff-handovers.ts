@@ -1,6 +1,9 @@
 /**
  * Statements on `income_diff_handover`: stations whose bills are written and must now be compared (STA-16, STA-17). A
  * message is a task of the comparison stage, for several of these stations.
+ *
+ * A hand-over is open until it is assigned to a message. New hand-overs may stay in the transaction's memory for a
+ * while (`withDeferred`), so the functions look there first, and query the table for the rest.
  */
 import { compareIds } from '../../domain/compare-ids.ts';
 import { Place } from '../../domain/place.ts';
@@ -22,6 +25,9 @@ const r = alias(PushedRow, 'r');
 const tasks = alias(Task);
 const w = alias(PushedRowPlace, 'w');
 
+/** The `messageTaskId` of an open hand-over. */
+export const NO_MESSAGE = '0';
+
 export type Handover = RowOf<typeof LOCK_OF_TASKS>;
 
 const INSERT = `INSERT INTO ${tableName(DiffHandover)}
@@ -40,7 +46,7 @@ const NEW_HANDOVERS: DeferredKind<NewHandover> = {
 export async function insertHandovers(sql: Sql, handovers: readonly Handover[]): Promise<void> {
   await sql.withDeferred(NEW_HANDOVERS, async (deferred) => {
     for (const handover of handovers)
-      deferred.set(handover.stationTaskId, { ...handover, messageTaskId: '0' });
+      deferred.set(handover.stationTaskId, { ...handover, messageTaskId: NO_MESSAGE });
   });
 }
 
@@ -65,7 +71,7 @@ async function writeHandovers(sql: Sql, handovers: readonly NewHandover[]): Prom
 }
 
 const PUSHES_TO_SEGMENT = typed`SELECT DISTINCT ${pick(h, 'pushId')} FROM ${h} FORCE INDEX (idx_handover_open)
-  WHERE ${h.partnerOrgId} = ? AND ${h.messageTaskId} = 0 ORDER BY ${h.pushId}`;
+  WHERE ${h.partnerOrgId} = ? AND ${h.messageTaskId} = ${NO_MESSAGE} ORDER BY ${h.pushId}`;
 
 /** The partner's pushes with hand-overs that are in no message yet, oldest first. */
 export async function listPushesToSegment(sql: Sql, partnerOrgId: string): Promise<string[]> {
@@ -86,17 +92,19 @@ export async function isAnyStationInFirstAttempt(sql: Sql, pushId: string): Prom
 const HANDOVER = typed`${pick(h, 'stationTaskId', 'partnerOrgId', 'pushId', 'partnerStationNo', 'platformStationId')},
     ${pick(h, 'firstRowNo', 'lastRowNo', 'billCount', 'batchDeduction')}`;
 const LOCK_OF_TASKS = typed`SELECT ${HANDOVER} FROM ${h} FORCE INDEX (PRIMARY)
-  WHERE ${h.stationTaskId} IN (?) AND ${h.messageTaskId} = 0 ORDER BY ${h.stationTaskId} FOR UPDATE`;
+  WHERE ${h.stationTaskId} IN (?) AND ${h.messageTaskId} = ${NO_MESSAGE} ORDER BY ${h.stationTaskId} FOR UPDATE`;
 
 /** Locks the open hand-overs of these stations' tasks, in the order of the tasks. */
 export async function lockHandoversOf(sql: Sql, stationTaskIds: readonly string[]): Promise<Handover[]> {
   return sql.withDeferred(NEW_HANDOVERS, async (deferred) => {
-    const own = stationTaskIds
+    const inMemory = stationTaskIds
       .flatMap((id) => deferred.get(id) ?? [])
-      .filter((one) => one.messageTaskId === '0');
+      .filter((handover) => handover.messageTaskId === NO_MESSAGE);
     const others = stationTaskIds.filter((id) => !deferred.has(id));
     const stored = others.length === 0 ? [] : await sql.many(LOCK_OF_TASKS, [others]);
-    return [...own, ...stored].sort((left, right) => compareIds(left.stationTaskId, right.stationTaskId));
+    return [...inMemory, ...stored].sort((left, right) =>
+      compareIds(left.stationTaskId, right.stationTaskId),
+    );
   });
 }
 
@@ -106,7 +114,7 @@ export type OpenHandover = Handover & { readonly waitedMs: number };
 const OPEN = typed`SELECT ${HANDOVER},
     CAST(ABS(TIMESTAMPDIFF(MICROSECOND, ${h.createTime}, NOW(3))) / 1000 AS DOUBLE) ${AS.number('waitedMs')}
   FROM ${h} FORCE INDEX (idx_handover_open)
-  WHERE ${h.partnerOrgId} = ? AND ${h.messageTaskId} = 0 AND ${h.pushId} = ?
+  WHERE ${h.partnerOrgId} = ? AND ${h.messageTaskId} = ${NO_MESSAGE} AND ${h.pushId} = ?
   ORDER BY ${h.stationTaskId}`;
 
 /** Locks hand-overs of whole stations, in the order of their tasks. Skips those that another process has locked. */
@@ -132,8 +140,8 @@ export async function assignToMessage(
   await sql.withDeferred(NEW_HANDOVERS, async (deferred) => {
     const stored: string[] = [];
     for (const id of stationTaskIds) {
-      const own = deferred.get(id);
-      if (own?.messageTaskId === fromTaskId) deferred.set(id, { ...own, messageTaskId: toTaskId });
+      const inMemory = deferred.get(id);
+      if (inMemory?.messageTaskId === fromTaskId) deferred.set(id, { ...inMemory, messageTaskId: toTaskId });
       else stored.push(id);
     }
     if (stored.length === 0) return;
@@ -148,7 +156,7 @@ export async function assignToMessage(
 const RANGES_OF_MESSAGE = typed`SELECT ${pick(h, 'pushId', 'firstRowNo', 'lastRowNo')} FROM ${h}
   WHERE ${h.partnerOrgId} = ? AND ${h.messageTaskId} = ?`;
 
-/** The pushed rows of a message's stations. For messages whose own data does not list them. */
+/** The pushed rows of a message's stations. Used if the data of the message's task is unreadable. */
 export async function listRangesOfMessage(
   sql: Sql,
   message: { readonly id: string; readonly partnerOrgId: string },
@@ -171,7 +179,10 @@ const HANDED_OVER_BILLS = typed`SELECT ${pick(w, 'pushId', 'rowNo', 'place', 'bi
   JOIN ${p} ON ${p.pushId} = ${w.pushId}
   JOIN ${pa} ON ${pa.partnerOrgId} = ${p.partnerOrgId}`;
 
-/** Uses literal ranges of the rows' key. A join with the hand-overs would read the whole push for each of them. */
+/**
+ * Lists the bills of these stations that wait for the comparison. The statement names the ranges of row numbers itself,
+ * because a join with the hand-overs would read the whole push for each of them.
+ */
 export async function listHandedOverBills(
   sql: Sql,
   handovers: readonly Handover[],
@@ -186,14 +197,19 @@ export async function listHandedOverBills(
       const { rowNo, place, billId } = moved.get(placeKey(row)) ?? row;
       if (place !== Place.DIFF_PENDING) return [];
       return [
-        { rowNo, billId: billId!, dataVersion: row.dataVersion, stationTaskId: ownerOf(handovers, rowNo) },
+        {
+          rowNo,
+          billId: billId!,
+          dataVersion: row.dataVersion,
+          stationTaskId: stationTaskOf(handovers, rowNo),
+        },
       ];
     });
   });
 }
 
 /** All hand-overs of one call belong to one push, so a row number identifies its station. */
-function ownerOf(handovers: readonly Handover[], rowNo: number): string {
+function stationTaskOf(handovers: readonly Handover[], rowNo: number): string {
   const owner = handovers.find(({ firstRowNo, lastRowNo }) => rowNo >= firstRowNo && rowNo <= lastRowNo);
   assert(owner !== undefined, `row ${rowNo} was read for one of these hand-overs`);
   return owner.stationTaskId;

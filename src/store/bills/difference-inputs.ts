@@ -1,4 +1,8 @@
-/** Reads what the comparison needs, in the order of DIF-5: partner's settings, then both sides' accounts and bills. */
+/**
+ * Reads what the comparison of bills needs (DIF-5): the partner's terms, and the accounts and bills of both sides. One
+ * side is the partner; the other is the platform, which means us. Our tables call the platform station
+ * `smallStationId`.
+ */
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
 import { PartnerTable } from '../entities/partner.ts';
 import type { Sql } from '../sql.ts';
@@ -49,6 +53,7 @@ const PARTNER_BILLS = typed`SELECT ${PARTNER_BILL_SIDE}
   FROM ${b}
   LEFT JOIN ${a} ON ${a.id} = ${b.customerAccountId} AND ${a.delFlag} = 0
   WHERE ${b.id} IN (?)`;
+/** The account is joined twice: `owner` finds the bills even if it is deleted, and then `a` makes `accountId` null. */
 const PARTNER_BILLS_OF_MONTHS = typed`SELECT ${PARTNER_BILL_SIDE}, ${pick(owner, 'partnerStationNo')}
   FROM ${owner}
   JOIN ${b} ON ${b.customerAccountId} = ${owner.id} AND ${b.delFlag} = 0

@@ -1,4 +1,11 @@
-/** Statements on `fi_monthly_income_difference` and the monthly summary `fi_project_income_difference`. */
+/**
+ * Statements on differences (`fi_monthly_income_difference`), and on their monthly summaries for each project company
+ * (`fi_project_income_difference`). A difference compares the partner's bill with our own; its key is the partner, the
+ * platform station (`stationId`) and the bill month (`shareMonth`).
+ *
+ * New differences are inserted at once, because their ids are needed. Updates may stay in the transaction's memory
+ * (`CHANGED_DIFFERENCES`), so that the payable amounts can be added before the row is written.
+ */
 
 import type { DifferenceStatus, SideAmounts } from '../../domain/difference.ts';
 import { differenceKey, faultOfReadBack } from '../../domain/read-back.ts';
@@ -24,12 +31,13 @@ export interface DifferenceRow {
   readonly difference: SideAmounts;
   readonly status: DifferenceStatus;
   readonly bothSidesReady: boolean;
+  /** The verification status of the partner's bill; null without such a bill. */
   readonly partnerQueryStatus: string | null;
   readonly acceptNo: string;
   readonly dataVersion: string;
 }
 
-const amountsOf = (side: 'partner' | 'platform' | 'diff') => [
+const amountColumnsOf = (side: 'partner' | 'platform' | 'diff') => [
   d[`${side}Settlement`],
   d[`${side}Rent`],
   d[`${side}PreRent`],
@@ -43,9 +51,9 @@ const VALUE_COLUMNS = [
   d.platformBillId,
   d.partnerAccountId,
   d.platformAccountId,
-  ...amountsOf('partner'),
-  ...amountsOf('platform'),
-  ...amountsOf('diff'),
+  ...amountColumnsOf('partner'),
+  ...amountColumnsOf('platform'),
+  ...amountColumnsOf('diff'),
   d.status,
   d.bothSidesReady,
   d.partnerQueryStatus,
@@ -53,6 +61,7 @@ const VALUE_COLUMNS = [
   d.dataVersion,
 ];
 
+/** In the order of `KEY` and `VALUE_COLUMNS`. */
 function valuesOf(row: DifferenceRow): SqlValue[] {
   const amounts = (side: SideAmounts) => [
     side.settlement,
@@ -114,10 +123,10 @@ export function saveDifferences(
   return sql.withDeferred(CHANGED_DIFFERENCES, async (changed) => {
     const before = await listStored(sql, rows);
     const storedOf = new Map(before.map((row) => [differenceKey(row), row]));
-    const fresh = rows.filter((row) => !storedOf.has(differenceKey(row)));
+    const newRows = rows.filter((row) => !storedOf.has(differenceKey(row)));
     const after = await upsertAndReadBack(
       sql,
-      fresh.map((row) => ({ id: null, row, preRentCheck: NO_CHECK })),
+      newRows.map((row) => ({ id: null, row, preRentCheck: NO_CHECK })),
     );
     for (const row of rows) {
       const stored = storedOf.get(differenceKey(row));
@@ -143,9 +152,9 @@ const UNCHANGED = VALUE_COLUMNS.map((column) => `${column} <=> VALUES(${column})
  * Rows that exist are given with their ids. Otherwise the database would insert each row, find its key taken, and
  * remove it again before it updates the existing one.
  *
- * `financial_version` grows only if a compared value changes. Otherwise the snapshots would stay behind it forever,
- * because the task that updates them has already run (DEC-15). MySQL assigns from left to right, so this column
- * comes first.
+ * A snapshot is outdated if its `financial_version` is lower than that of its difference. The version grows only if a
+ * compared value changes, because a repeated comparison is not followed by a new snapshot (DEC-15). MySQL assigns from
+ * left to right, so this column comes first, while the others still have their old values.
  *
  * @param writes either all have `payment`, or none
  */

@@ -1,8 +1,11 @@
-/** Statements on `fi_customer_account_partner` and its log. */
+/**
+ * Statements on the partners' accounts (`fi_customer_account_partner`) and their log. An account holds the bills of one
+ * station. Its header fields, such as the household's name, are copied from pushed rows.
+ */
 
 import { PartnerAccount, PartnerAccountLog } from '../entities/income.ts';
 import { Push, PushedRow } from '../entities/push.ts';
-import { ACCEPTED_ROWS, ITS_ACCOUNT, ROW_VERSION } from '../pushes/station-units.ts';
+import { ACCOUNT_OF_ROW, ROW_VERSION, ROWS_WITH_PARTNER } from '../pushes/station-units.ts';
 import { inRanges, type RowRange } from '../row-ranges.ts';
 import type { Sql } from '../sql.ts';
 import { alias, type Column, columnNames, pick, picked, type RowOf, tableName, typed } from '../statement.ts';
@@ -14,16 +17,19 @@ const r = alias(PushedRow, 'r');
 const h = picked(PushedRow, 'h');
 
 const stored = (column: Column<unknown>) => `${accounts}.${column}`;
-/** True if the row to be written is the later one (STA-11). Both MySQL and MariaDB support VALUES(). */
+/**
+ * True if the new row, `VALUES(…)`, has a higher order number (`dataVersion`, `acceptNo`) than the stored one (STA-11).
+ */
 const IS_LATER = `(VALUES(${accounts.dataVersion}) > ${stored(accounts.dataVersion)}
   OR (VALUES(${accounts.dataVersion}) = ${stored(accounts.dataVersion)}
       AND VALUES(${accounts.acceptNo}) > ${stored(accounts.acceptNo)}))`;
 const setIfLater = (column: Column<unknown>) =>
   `${column} = IF(${IS_LATER}, VALUES(${column}), ${stored(column)})`;
 
+/** For each station: the position of its first accepted row in the request, and its highest data version. */
 const HEADERS = `SELECT ${pick(r, 'pushId', 'partnerStationNo')}, MIN(${r.receiptIndex}) firstIndex,
     MAX(${ROW_VERSION}) dataVersion
-  FROM ${ACCEPTED_ROWS}`;
+  FROM ${ROWS_WITH_PARTNER}`;
 const INSERT = `INSERT INTO ${tableName(PartnerAccount)}
   (${columnNames(PartnerAccount, 'id', 'partnerOrgId', 'partnerStationNo', 'partnerStationId', 'householdName')},
    ${columnNames(PartnerAccount, 'rentPayMethod', 'pushId', 'acceptNo', 'dataVersion')})
@@ -50,7 +56,7 @@ export async function upsertPartnerAccounts(sql: Sql, ranges: readonly RowRange[
        FROM (${headers}) h
        JOIN ${r} ON ${r.pushId} = ${h.pushId} AND ${r.receiptIndex} = h.firstIndex
        JOIN ${p} ON ${p.pushId} = ${r.pushId}
-       LEFT JOIN ${ITS_ACCOUNT}
+       LEFT JOIN ${ACCOUNT_OF_ROW}
       ORDER BY ${r.partnerStationNo}
      ${OR_UPDATE}`,
     where.values,

@@ -1,9 +1,19 @@
-/** Statements on `fi_customer_bill_partner`. */
+/**
+ * Statements on the partners' bills (`fi_customer_bill_partner`). Bills are copied from pushed rows inside the
+ * database. The last push wins: each bill stores its order number (`dataVersion`, then `acceptNo`) and the row that
+ * wrote it.
+ */
 import type { LostVerification } from '../../domain/verification.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
 import { Push, PushedRow } from '../entities/push.ts';
-import { ACCEPTED_ROWS, ITS_ACCOUNT, ITS_BILL, ROW_VERSION } from '../pushes/station-units.ts';
+import {
+  ACCOUNT_OF_ROW,
+  BILL_OF_ROW,
+  ROW_VERSION,
+  ROWS_WITH_PARTNER,
+  wroteBill,
+} from '../pushes/station-units.ts';
 import { inRanges, type RowRange } from '../row-ranges.ts';
 import type { Sql } from '../sql.ts';
 import { AS, alias, type Column, columnNames, pick, tableName, typed } from '../statement.ts';
@@ -43,6 +53,7 @@ const WRITTEN = [
   ['stationId', r.partnerStationId],
   ...COPIED.map((name) => [name, r[name]] as const),
   ['lastPushTime', 'NOW(3)'],
+  // 0: changed by the system, not by a user.
   ['updateUserId', '0'],
   ['pushId', r.pushId],
   ['pushRowNo', r.rowNo],
@@ -60,13 +71,14 @@ export async function upsertPartnerBills(sql: Sql, ranges: readonly RowRange[]):
   if (updated < rows) await insertMissingBills(sql, ranges);
 }
 
+/** Whether the partner sends a `dataVersion` with its bills. If not, all its bills have the version 0. */
 const VERSIONED = typed`SELECT DISTINCT ${pick(pa, 'versioned')} FROM ${p}
   JOIN ${pa} ON ${pa.partnerOrgId} = ${p.partnerOrgId}
   WHERE ${p.pushId} IN (?)`;
 const UPDATE = `UPDATE ${p}
   STRAIGHT_JOIN ${r} ON ${r.pushId} = ${p.pushId}
-  STRAIGHT_JOIN ${ITS_ACCOUNT}
-  STRAIGHT_JOIN ${ITS_BILL}
+  STRAIGHT_JOIN ${ACCOUNT_OF_ROW}
+  STRAIGHT_JOIN ${BILL_OF_ROW}
   SET ${WRITTEN.map(([name, source]) => `${b[name]} = ${source}`).join(', ')}, ${b.updateTime} = NOW(3),
       ${b.acceptNo} = ${p.acceptNo}`;
 
@@ -92,7 +104,7 @@ const INSERT = `INSERT INTO ${tableName(PartnerBill)}
    ${columnNames(PartnerBill, ...WRITTEN.map(([name]) => name))})
   SELECT ${a.id}, ${p.partnerOrgId}, ${r.billYearMonth}, ${p.acceptNo}, ${ROW_VERSION},
          ${WRITTEN.map(([, source]) => source).join(', ')}
-    FROM ${ACCEPTED_ROWS} JOIN ${ITS_ACCOUNT} LEFT JOIN ${ITS_BILL}`;
+    FROM ${ROWS_WITH_PARTNER} JOIN ${ACCOUNT_OF_ROW} LEFT JOIN ${BILL_OF_ROW}`;
 
 async function insertMissingBills(sql: Sql, ranges: readonly RowRange[]): Promise<void> {
   const where = inRanges(r, ranges);
@@ -114,8 +126,8 @@ export interface WrittenBill {
 }
 
 const WRITTEN_BILLS = typed`SELECT ${b.id.as('billId')}, ${a.id.as('customerAccountId')},
-    ${pick(r, 'partnerStationNo')}, (${b.pushId} = ${r.pushId} AND ${b.pushRowNo} = ${r.rowNo}) ${AS.numeric('won')}
-  FROM ${ACCEPTED_ROWS} JOIN ${ITS_ACCOUNT} JOIN ${ITS_BILL}`;
+    ${pick(r, 'partnerStationNo')}, ${wroteBill(r)} ${AS.numeric('won')}
+  FROM ${ROWS_WITH_PARTNER} JOIN ${ACCOUNT_OF_ROW} JOIN ${BILL_OF_ROW}`;
 
 /** Reads the bills' ids from the database; ids in the input are never used (STA-12). */
 export async function readBackBills(sql: Sql, ranges: readonly RowRange[]): Promise<WrittenBill[]> {

@@ -1,4 +1,7 @@
-/** Lists all accounts of a partner page by page, by platform station (ACC-14). */
+/**
+ * Lists all accounts of a partner page by page, by platform station, for a refresh of all of them (ACC-14). The columns
+ * `smallStationId`, `stationId` and `platformStationId` all hold the id of the platform station.
+ */
 import { IncomeDifference } from '../entities/difference.ts';
 import { PartnerAccount, PlatformAccount } from '../entities/income.ts';
 import { StationMappingTable } from '../entities/partner.ts';
@@ -17,10 +20,11 @@ export interface AccountStation {
   readonly scopeCount: number;
 }
 
-export interface AccountWalk {
+export interface AccountPage {
   readonly partnerOrgId: string;
   /** The last station of the previous page; '0' for the first page. */
   readonly afterStationId: string;
+  /** The last month that is refreshed. */
   readonly cutOffMonth: string;
   readonly limit: number;
 }
@@ -30,8 +34,8 @@ export interface AccountWalk {
  * ascending order. Each of the three is read in the order of an index and limited to the page's size, so every page
  * costs the same.
  */
-export async function listAccountStations(sql: Sql, walk: AccountWalk): Promise<AccountStation[]> {
-  const { partnerOrgId, afterStationId, cutOffMonth, limit } = walk;
+export async function listAccountStations(sql: Sql, page: AccountPage): Promise<AccountStation[]> {
+  const { partnerOrgId, afterStationId, cutOffMonth, limit } = page;
   const cursorValues = [partnerOrgId, afterStationId];
   const rows = await sql.many(
     typed`SELECT s.stationId ${AS.text('platformStationId')},

@@ -1,4 +1,8 @@
-/** Statements on our own accounts and bills: `fi_customer_account`, `fi_customer_bill` (DEC-7, DEC-15). */
+/**
+ * Statements on our own accounts and bills: `fi_customer_account`, `fi_customer_bill` (DEC-7, DEC-15).
+ *
+ * `smallStationId` is the platform station, and `partnerQueryStatus` is the verification status of a partner's bill.
+ */
 import type { PlatformBillAmounts } from '../../domain/platform-bill.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
 import { PropStation, StationMappingTable } from '../entities/partner.ts';
@@ -61,6 +65,7 @@ export type StoredPlatformBill = PlatformBillAmounts & {
   readonly billId: string;
   readonly customerAccountId: string;
   readonly billYearMonth: string;
+  /** 1 if the bill is marked as deleted, otherwise 0. */
   readonly deleted: number;
 };
 

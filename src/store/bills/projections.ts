@@ -1,4 +1,10 @@
-/** Writes what is payable to our bill, the partner's bill and their difference (ACC-7), and the accounts' totals. */
+/**
+ * Writes projections and the totals of accounts. A projection is the payment status, the paid and the payable amount of
+ * a station's month. It is stored three times: in our bill, the partner's bill and their difference (ACC-7).
+ *
+ * To update many rows with one statement, their values are sent as a JSON array of arrays. `JSON_TABLE` turns it into
+ * the table `v`; the first value of each row is its id.
+ */
 
 import { compareIds } from '../../domain/compare-ids.ts';
 import { IncomeDifference } from '../entities/difference.ts';
@@ -16,7 +22,7 @@ const platformBill = alias(PlatformBill);
 const t = alias(IncomeDifference, 't');
 
 /** The payment status and amounts that a refresh has calculated for one station and month. */
-export interface ProjectedScope {
+export interface ProjectionToWrite {
   readonly diffId: string;
   readonly partnerBillId: string | null;
   readonly platformBillId: string | null;
@@ -30,31 +36,38 @@ export interface ProjectedScope {
   readonly preRentCheck?: { readonly result: string; readonly reason: string | null } | undefined;
 }
 
-const VALUES = `id BIGINT UNSIGNED PATH '$[0]', paymentStatus VARCHAR(24) CHARACTER SET utf8mb4 PATH '$[1]',
+const JSON_COLUMNS = `id BIGINT UNSIGNED PATH '$[0]', paymentStatus VARCHAR(24) CHARACTER SET utf8mb4 PATH '$[1]',
   paidAmount DECIMAL(18, 2) PATH '$[2]', currentPayable DECIMAL(18, 2) PATH '$[3]'`;
-const BILLS = [
-  { update: updateOf(alias(PartnerBill, 't')), idOf: (scope: ProjectedScope) => scope.partnerBillId },
-  { update: updateOf(alias(PlatformBill, 't')), idOf: (scope: ProjectedScope) => scope.platformBillId },
+const BILL_TABLES = [
+  {
+    update: updateOf(alias(PartnerBill, 't')),
+    idOf: (projection: ProjectionToWrite) => projection.partnerBillId,
+  },
+  {
+    update: updateOf(alias(PlatformBill, 't')),
+    idOf: (projection: ProjectionToWrite) => projection.platformBillId,
+  },
 ];
-const UPDATE_DIFFERENCES = `UPDATE JSON_TABLE(?, '$[*]' COLUMNS (${VALUES}, checked INT PATH '$[4]',
+const UPDATE_DIFFERENCES = `UPDATE JSON_TABLE(?, '$[*]' COLUMNS (${JSON_COLUMNS}, checked INT PATH '$[4]',
                      result VARCHAR(8) PATH '$[5]', reason VARCHAR(255) PATH '$[6]')) v
    STRAIGHT_JOIN ${t} ON ${t.id} = v.id
-    SET ${projected(t)},
+    SET ${assignProjection(t)},
         ${t.preRentCheckResult} = IF(v.checked = 1, v.result, ${t.preRentCheckResult}),
         ${t.preRentCheckReason} = IF(v.checked = 1, v.reason, ${t.preRentCheckReason})`;
 
 /** Writes in the lock order: bills before differences, and each table by primary key (ENG-17). */
-export async function writeProjections(sql: Sql, scopes: readonly ProjectedScope[]): Promise<void> {
-  for (const { update, idOf } of BILLS) {
-    const rows = byId(scopes.flatMap((scope) => valuesOf(idOf(scope), scope)));
+export async function writeProjections(sql: Sql, projections: readonly ProjectionToWrite[]): Promise<void> {
+  for (const { update, idOf } of BILL_TABLES) {
+    const rows = sortById(projections.flatMap((projection) => valuesOf(idOf(projection), projection)));
     if (rows.length > 0) await sql.change(update, [JSON.stringify(rows)]);
   }
+  // If the update of a difference is still in the transaction's memory, the projection is added there.
   await sql.withDeferred(CHANGED_DIFFERENCES, async (deferred) => {
     await updateDifferences(
       sql,
-      scopes.filter((scope) => !deferred.has(scope.diffId)),
+      projections.filter((projection) => !deferred.has(projection.diffId)),
     );
-    for (const payment of scopes) {
+    for (const payment of projections) {
       const row = deferred.get(payment.diffId);
       if (row !== undefined)
         deferred.set(payment.diffId, {
@@ -66,37 +79,39 @@ export async function writeProjections(sql: Sql, scopes: readonly ProjectedScope
   });
 }
 
-async function updateDifferences(sql: Sql, scopes: readonly ProjectedScope[]): Promise<void> {
-  const differences = scopes.flatMap((scope) =>
-    valuesOf(scope.diffId, scope).map((values) => {
-      const { preRentCheck: check } = scope;
+async function updateDifferences(sql: Sql, projections: readonly ProjectionToWrite[]): Promise<void> {
+  const differences = projections.flatMap((projection) =>
+    valuesOf(projection.diffId, projection).map((values) => {
+      const { preRentCheck: check } = projection;
       return [...values, check === undefined ? 0 : 1, check?.result ?? null, check?.reason ?? null];
     }),
   );
-  if (differences.length > 0) await sql.change(UPDATE_DIFFERENCES, [JSON.stringify(byId(differences))]);
+  if (differences.length > 0) await sql.change(UPDATE_DIFFERENCES, [JSON.stringify(sortById(differences))]);
 }
 
-type Projected = Readonly<Record<'paymentStatus' | 'paidAmount' | 'currentPayable', Column<unknown>>>;
+type ProjectionColumns = Readonly<Record<'paymentStatus' | 'paidAmount' | 'currentPayable', Column<unknown>>>;
 
 /** Most pushes leave these values as they are. The WHERE clause skips such bills. */
-function updateOf(bill: Statement & Projected & { readonly id: Column<unknown> }): string {
-  return `UPDATE JSON_TABLE(?, '$[*]' COLUMNS (${VALUES})) v
+function updateOf(bill: Statement & ProjectionColumns & { readonly id: Column<unknown> }): string {
+  return `UPDATE JSON_TABLE(?, '$[*]' COLUMNS (${JSON_COLUMNS})) v
    STRAIGHT_JOIN ${bill.text} ON ${bill.id} = v.id
-    SET ${projected(bill)}
+    SET ${assignProjection(bill)}
   WHERE ${bill.paymentStatus} <> v.paymentStatus COLLATE utf8mb4_bin OR ${bill.paidAmount} <> v.paidAmount
      OR ${bill.currentPayable} <> v.currentPayable`;
 }
 
-function projected(row: Projected): string {
+function assignProjection(row: ProjectionColumns): string {
   return `${row.paymentStatus} = v.paymentStatus, ${row.paidAmount} = v.paidAmount,
         ${row.currentPayable} = v.currentPayable`;
 }
 
-function valuesOf(id: string | null, scope: ProjectedScope): (string | null)[][] {
-  return id === null ? [] : [[id, scope.paymentStatus, scope.paidAmount, scope.currentPayable]];
+function valuesOf(id: string | null, projection: ProjectionToWrite): (string | null)[][] {
+  return id === null
+    ? []
+    : [[id, projection.paymentStatus, projection.paidAmount, projection.currentPayable]];
 }
 
-function byId<Row extends readonly unknown[]>(rows: readonly Row[]): Row[] {
+function sortById<Row extends readonly unknown[]>(rows: readonly Row[]): Row[] {
   return rows.toSorted((left, right) => compareIds(left[0] as string, right[0] as string));
 }
 
@@ -133,17 +148,22 @@ const SUMS = [
 
 const ACCOUNTS = {
   partner: {
-    sum: sumsOf(partnerBill),
+    sum: selectSumsOf(partnerBill),
     // The deduction of this account alone (STA-15). The deduction of a station is the sum over all partners (STA-13).
-    write: totalsOf(partnerAccount, `${partnerAccount.cumulativeDeduction} = COALESCE(v.deduction, 0),`),
+    write: updateTotalsOf(
+      partnerAccount,
+      `${partnerAccount.cumulativeDeduction} = COALESCE(v.deduction, 0),`,
+    ),
   },
-  platform: { sum: sumsOf(platformBill), write: totalsOf(platformAccount, '') },
+  platform: { sum: selectSumsOf(platformBill), write: updateTotalsOf(platformAccount, '') },
 } as const;
+
+/** As `currentMonth`: the account's current month and the rent of this month stay as they are. */
+export const KEEP_CURRENT_MONTH = null;
 
 /**
  * Recalculates an account's totals from its bills, including the payable and the paid amount (DEC-5, ACC-3, STA-15).
- * The fields of the current month follow `currentMonth` and never go back to an earlier month. Null leaves them
- * unchanged.
+ * The fields of the current month follow `currentMonth` and never go back to an earlier month.
  *
  * The caller must hold the guards of the accounts' stations, so that no bill changes between the two statements (ENG-16).
  * A single statement would lock every bill that it reads. In a small table the database also reads the bills of other
@@ -186,11 +206,14 @@ const TOTALS = [
   totals.lastBillMonth,
 ];
 
-/** Ids of partner accounts. Many statements join these accounts, but do not need their totals. */
+/**
+ * Ids of partner accounts whose totals must still be recalculated. This is done before the commit, or before a
+ * statement names one of the totals. Many statements join the accounts without needing them.
+ */
 const OUTDATED_TOTALS: DeferredKind<string> = {
   isNeededBy: (statement) =>
     statement.includes(totals.text) && TOTALS.some(({ text }) => statement.includes(text)),
-  write: (sql, accountIds) => writeTotals(sql, 'partner', accountIds, null),
+  write: (sql, accountIds) => writeTotals(sql, 'partner', accountIds, KEEP_CURRENT_MONTH),
 };
 
 async function writeTotals(
@@ -203,10 +226,10 @@ async function writeTotals(
   const found = await sql.many(sum, [currentMonth ?? '', accountIds]);
   const byAccount = new Map(found.map((sums) => [sums.accountId, sums]));
   const rows = accountIds.map((id) => [id, ...SUMS.map((name) => byAccount.get(id)?.[name] ?? null)]);
-  await sql.change(write, [JSON.stringify(byId(rows)), currentMonth, currentMonth, currentMonth]);
+  await sql.change(write, [JSON.stringify(sortById(rows)), currentMonth, currentMonth, currentMonth]);
 }
 
-function sumsOf(bills: typeof partnerBill | typeof platformBill) {
+function selectSumsOf(bills: typeof partnerBill | typeof platformBill) {
   return typed`SELECT ${bills.customerAccountId.as('accountId')}, COUNT(*) ${AS.text('billCount')},
                       SUM(${bills.rent}) ${AS.text('rent')},
        SUM(COALESCE(${bills.preRent}, 0)) ${AS.text('preRent')},
@@ -219,8 +242,12 @@ function sumsOf(bills: typeof partnerBill | typeof platformBill) {
  GROUP BY ${bills.customerAccountId}`;
 }
 
-/** @param besides further columns to set */
-function totalsOf(a: typeof partnerAccount | typeof platformAccount, extraAssignments: string): string {
+/**
+ * The parameters are the rows as JSON, and three times the current month. A comparison with a null month is never true,
+ * so the fields of the current month then keep their values.
+ * @param extraAssignments empty, or ending with a comma
+ */
+function updateTotalsOf(a: typeof partnerAccount | typeof platformAccount, extraAssignments: string): string {
   return `UPDATE JSON_TABLE(?, '$[*]' COLUMNS (id BIGINT UNSIGNED PATH '$[0]', billCount INT UNSIGNED PATH '$[1]',
          rent DECIMAL(30, 2) PATH '$[2]', preRent DECIMAL(30, 2) PATH '$[3]', freeze DECIMAL(30, 2) PATH '$[4]',
          deduction DECIMAL(30, 2) PATH '$[5]', payable DECIMAL(30, 2) PATH '$[6]', paid DECIMAL(30, 2) PATH '$[7]',

@@ -15,7 +15,7 @@ export interface SnapshotTaskRow
   readonly taskData: SnapshotTaskData;
 }
 
-/** The trace is that of the latest request. */
+/** The data of a snapshot task. It combines all unfinished requests; trace id and `source` are those of the latest. */
 export interface SnapshotTaskData extends Traced {
   readonly partnerOrgId: string;
   readonly platformStationId: string;
@@ -23,6 +23,7 @@ export interface SnapshotTaskData extends Traced {
   readonly mode: 'EXISTING_ONLY_REFRESH' | 'CREATE';
   /** Missing snapshots of these months are created. Those of other months are only refreshed (SNP-3). */
   readonly createMonths?: readonly string[];
+  /** The cause of the request, such as `PAYMENT_SESSION`. */
   readonly source: string;
 }
 
@@ -38,18 +39,18 @@ export async function lockSnapshotTasks(sql: Sql, codes: readonly string[]): Pro
   return sql.many<SnapshotTaskRow>(LOCK_TASKS, [codes]);
 }
 
-const RESET_TRIES = `UPDATE ${tasks} SET ${tasks.retryCount} = 0, ${tasks.updateTime} = NOW(3)
+const RESET_RETRIES = `UPDATE ${tasks} SET ${tasks.retryCount} = 0, ${tasks.updateTime} = NOW(3)
   WHERE ${tasks.id} = ? AND ${tasks.status} = ${TaskStatus.RUNNING} AND ${tasks.runningAttempt} = ?
     AND ${tasks.requestGeneration} > ?`;
 
 /**
- * For a run that failed: if there was a newer request in the meantime, it gets all its attempts (SNP-2).
+ * Called after a run has failed. If the task was requested again during the run, its retries count from 0 (SNP-2).
  * @returns whether there was a newer request
  */
 export async function resetRetriesIfRenewed(
   sql: Sql,
   run: { readonly id: string; readonly runningAttempt: number; readonly requestGeneration: number },
 ): Promise<boolean> {
-  const hit = await sql.change(RESET_TRIES, [run.id, run.runningAttempt, run.requestGeneration]);
-  return hit === 1;
+  const changedRows = await sql.change(RESET_RETRIES, [run.id, run.runningAttempt, run.requestGeneration]);
+  return changedRows === 1;
 }

@@ -1,4 +1,10 @@
-/** Statements on the bill snapshots, from which bills are selected for payment (DEC-9, SNP-3, SNP-4). */
+/**
+ * Statements on the bill snapshots, from which bills are selected for payment (DEC-9, SNP-3, SNP-4).
+ *
+ * A snapshot is a copy of the figures of one difference: one partner, platform station and month. `financialVersion`
+ * counts the changes of the difference, so it shows which state was copied. The stations and months to work on are sent
+ * as JSON, which `JSON_TABLE` turns into the table `v`.
+ */
 import { BillSnapshot, IncomeDifference } from '../entities/difference.ts';
 import { PartnerBill, PlatformAccount } from '../entities/income.ts';
 import type { Sql } from '../sql.ts';
@@ -12,12 +18,14 @@ const snapshots = alias(BillSnapshot);
 
 export interface SnapshotRefresh {
   readonly taskId: string;
+  /** The number of the task's request that this refresh fulfils. */
   readonly generation: number;
   readonly partnerOrgId: string;
   readonly platformStationId: string;
   readonly months: readonly string[];
 }
 
+/** The `ON DUPLICATE KEY` clause changes nothing; it only skips existing snapshots. */
 const INSERT_MISSING = `INSERT INTO ${tableName(BillSnapshot)}
   (${columnNames(BillSnapshot, 'partnerOrgId', 'platformStationId', 'billYearMonth')})
   SELECT ${d.partnerOrgId}, ${d.stationId}, ${d.shareMonth}

@@ -1,4 +1,7 @@
-/** Finds bills with a deduction but without a pre-rent check, although the work of their own push is over (ACC-16). */
+/**
+ * Finds bills whose pre-rent check is missing (ACC-16). A bill with a deduction cannot be paid without this check. It
+ * is normally made when the bill's account is refreshed after the push, so bills that still wait for that are left out.
+ */
 import { IncomeDifference } from '../entities/difference.ts';
 import { PartnerBill } from '../entities/income.ts';
 import { PartnerTable } from '../entities/partner.ts';
@@ -15,14 +18,16 @@ const p = alias(PartnerTable, 'p');
 const w = alias(PushedRowPlace, 'w');
 
 /**
- * True if the push that wrote bill `b` will not refresh it any more; `w` is the place of its row. If that refresh
- * failed or was cancelled, a later verification has refreshed the bill.
+ * True if bill `b` should have been refreshed since its last push. `w` is the place of the pushed row that wrote it.
+ * - The row was removed because of its age, or
+ * - the row is not in a place before the refresh (`NOT_REFRESHED`), or
+ * - the row no longer waits, for example after a failure, and the bill was verified, which refreshes it too.
  */
 export const OWN_REFRESH_OVER = `(${w.place} IS NULL OR ${w.place} NOT IN (${NOT_REFRESHED})
   OR (${b.partnerQueryStatus} = 'VERIFIED'
       AND ${w.place} NOT IN (${placesNamed(['DIFF_PENDING', 'ACCOUNT_PENDING'])})))`;
 
-/** The partners with payments enabled that have such bills among these differences. */
+/** The partners with payments enabled that have such bills. @param range the ids of the differences to examine */
 export async function listPartnersWithUncheckedBills(sql: Sql, range: KeyRange): Promise<string[]> {
   const where = inRange([d.id], range);
   const rows = await sql.many(

@@ -1,4 +1,8 @@
-/** Statements for verifying a bill: they read it with its difference, and write the result to both (DEC-8). */
+/**
+ * Statements for verifying a bill: they read it with its difference, and write the result to both (DEC-8).
+ *
+ * The result (the verdict) is VERIFIED or UNQUALIFIED. Its column is `partnerQueryStatus`.
+ */
 
 import { IncomeDifference } from '../entities/difference.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
@@ -25,13 +29,14 @@ export interface VerifiableBill
   /** CNY. */
   readonly rent: string;
   readonly paymentFlow: 'ENABLED' | 'DISABLED' | null;
+  /** This and the next three values come from the difference. All are null if the bill was not compared yet. */
   readonly diffId: string | null;
   readonly diffAcceptNo: string | null;
   readonly diffStatus: string | null;
   readonly bothSidesReady: number | null;
-  /** See `STATE_HASH`. */
+  /** A hash of the values that a user is shown; see `STATE_HASH`. */
   readonly shown: string;
-  /** True if an unfinished comparison task names our own bill of this station and month. */
+  /** 1 if an unfinished comparison task names our own bill of this station and month. */
   readonly platformChangeDue: number | string;
 }
 

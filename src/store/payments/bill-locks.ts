@@ -1,11 +1,14 @@
-/** Reads the bill locks that payments hold on the months of stations (DEC-4). */
+/**
+ * Reads bill locks (DEC-4). A bill lock reserves one month of a station for a payment order. It is live while it is
+ * RESERVED (during the submit) or ACTIVE (after publishing), and ends as RELEASED.
+ */
 
 import { LIVE_LOCK_STATUSES } from '../../domain/lock-release.ts';
 import { BillLock } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
 import { AS, alias, type Columns, type Statement, typed, verbatim } from '../statement.ts';
 
-const held = alias(BillLock, 'held');
+const locks = alias(BillLock, 'held');
 
 const LIVE = LIVE_LOCK_STATUSES.map((status) => `'${status}'`).join(', ');
 
@@ -27,18 +30,21 @@ export interface StationMonthLock extends StationMonth {
  * Tells for each station and month whether a live lock (RESERVED or ACTIVE) holds it. The answer has a row for each of
  * them, so that a missing row is never taken for "free" (ING-4).
  */
-export async function listLocksOf(sql: Sql, asked: readonly StationMonth[]): Promise<StationMonthLock[]> {
-  if (asked.length === 0) return [];
+export async function listLocksOf(
+  sql: Sql,
+  stationMonths: readonly StationMonth[],
+): Promise<StationMonthLock[]> {
+  if (stationMonths.length === 0) return [];
   const rows = await sql.many(
     typed`SELECT asked.platformStationId ${AS.text('platformStationId')}, asked.billYearMonth ${AS.text('month')},
-            EXISTS (SELECT 1 FROM ${held}
-                     WHERE ${held.platformStationId} = asked.platformStationId
-                       AND ${held.billYearMonth} = asked.billYearMonth
-                       AND ${isLive(held)}) ${AS.number('locked')}
+            EXISTS (SELECT 1 FROM ${locks}
+                     WHERE ${locks.platformStationId} = asked.platformStationId
+                       AND ${locks.billYearMonth} = asked.billYearMonth
+                       AND ${isLive(locks)}) ${AS.number('locked')}
        FROM JSON_TABLE(?, '$[*]' COLUMNS (
               platformStationId BIGINT UNSIGNED PATH '$[0]',
               billYearMonth CHAR(7) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin PATH '$[1]')) asked`,
-    [JSON.stringify(asked.map((one) => [one.platformStationId, one.month]))],
+    [JSON.stringify(stationMonths.map((one) => [one.platformStationId, one.month]))],
   );
   return rows.map((row) => ({ ...row, locked: Number(row.locked) === 1 }));
 }

@@ -1,6 +1,9 @@
 /**
  * Finds months of a station that were paid to more than one partner, and stores approvals of a second payment (PAY-8).
  * Payments are found by the order bills that were paid, so later changes of the station mapping do not matter.
+ *
+ * The column `liveBillId` of an approval is its bill's id until it is withdrawn, then null. It is unique, so a bill has
+ * at most one valid approval.
  */
 import { payableValueOf } from '../bills/partner-bills.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
@@ -25,7 +28,7 @@ const m = alias(StationMappingTable, 'm');
 const paidBill = alias(OrderBill, 'paid_bill');
 const payment = alias(PaymentFact, 'payment');
 
-/** Columns of the surrounding statement that identify a bill. */
+/** Columns of the surrounding statement, as SQL text: the ids of partner, platform station and bill, and the month. */
 export interface BillColumns {
   readonly partner: string;
   readonly station: string;
@@ -34,24 +37,25 @@ export interface BillColumns {
 }
 
 /** The amount that other partners were paid for the month, CNY, minus reversals; null if nothing was paid. */
-export function paidToOthers(of: Omit<BillColumns, 'bill'>): string {
+export function paidToOthers(columns: Omit<BillColumns, 'bill'>): string {
   return `(SELECT SUM(${payment.amount})
      FROM ${paidBill} FORCE INDEX (idx_order_bill_station)
      JOIN ${payment} FORCE INDEX (idx_payment_partner_bill)
        ON ${payment.partnerBillId} = ${paidBill.partnerBillId} AND ${payment.orderBillId} = ${paidBill.id}
-    WHERE ${paidBill.platformStationId} = ${of.station} AND ${paidBill.billYearMonth} = ${of.month}
-      AND ${paidBill.partnerOrgId} <> ${of.partner})`;
+    WHERE ${paidBill.platformStationId} = ${columns.station} AND ${paidBill.billYearMonth} = ${columns.month}
+      AND ${paidBill.partnerOrgId} <> ${columns.partner})`;
 }
 
 /**
  * True if a bill must not be paid: another partner was paid for its month, and no approval covers the bill. An approval
- * covers the bill's amount and the other payments up to the values that the operator saw.
+ * covers the bill's amount and the other payments up to the values that the clerk saw. The right side of the
+ * comparison is the approved amount of other payments, or 0 without such an approval.
  */
-export function isPaidToOther(of: BillColumns): string {
-  return `COALESCE(${paidToOthers(of)}, 0) > COALESCE((
+export function isPaidToOther(columns: BillColumns): string {
+  return `COALESCE(${paidToOthers(columns)}, 0) > COALESCE((
     SELECT ${approval.paidToOthers} FROM ${approval}
       JOIN ${approvedBill} ON ${approvedBill.id} = ${approval.liveBillId}
-     WHERE ${approval.liveBillId} = ${of.bill} AND ${approval.amount} >= ${payableValueOf(approvedBill)}),
+     WHERE ${approval.liveBillId} = ${columns.bill} AND ${approval.amount} >= ${payableValueOf(approvedBill)}),
            0)`;
 }
 
@@ -65,11 +69,15 @@ export interface BillToApprove extends Picked<typeof b, 'partnerOrgId' | 'billYe
 }
 
 export function findBillToApprove(sql: Sql, partnerBillId: string): Promise<BillToApprove | null> {
-  const of = { partner: b.partnerOrgId.text, station: m.platformStationId.text, month: b.billYearMonth.text };
+  const columns = {
+    partner: b.partnerOrgId.text,
+    station: m.platformStationId.text,
+    month: b.billYearMonth.text,
+  };
   return sql.maybeOne(
     typed`SELECT ${b.id.as('partnerBillId')}, ${pick(b, 'partnerOrgId')}, ${pick(m, 'platformStationId')},
             ${pick(b, 'billYearMonth')}, ${payableValueOf(b)} ${AS.text('amount')},
-            ${paidToOthers(of)} ${AS.textOrNull('paidToOthers')}
+            ${paidToOthers(columns)} ${AS.textOrNull('paidToOthers')}
        FROM ${b}
        JOIN ${a} ON ${a.id} = ${b.customerAccountId}
        LEFT JOIN ${m} ON ${m.partnerOrgId} = ${a.partnerOrgId}
@@ -79,6 +87,7 @@ export function findBillToApprove(sql: Sql, partnerBillId: string): Promise<Bill
   );
 }
 
+/** USED: an order has reserved the bill. The approval is then still valid. */
 export type ApprovalStatus = 'OPEN' | 'USED' | 'WITHDRAWN';
 
 export interface ApprovalRow
@@ -108,12 +117,14 @@ const COLUMNS = typed`${pick(approvals, 'id', 'partnerOrgId', 'platformStationId
                  ${pick(approvals, 'createdBy', 'createTime', 'paymentOrderId', 'usedTime')},
                  ${pick(approvals, 'withdrawnBy', 'withdrawnTime', 'withdrawalReason')}`;
 
+/** Null: any. */
 export interface ApprovalFilter {
   readonly partnerOrgId: string | null;
   readonly platformStationId: string | null;
   readonly billYearMonth: string | null;
   readonly partnerBillId: string | null;
   readonly status: string | null;
+  /** The id of a list of stations that the user has pasted. */
   readonly stationSelection: string | null;
 }
 

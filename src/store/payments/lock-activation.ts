@@ -1,13 +1,14 @@
 /**
- * Gives bill locks to a published version (PAY-5): new locks change from RESERVED to ACTIVE, and the locks of kept
- * bills get the new version's ids.
+ * Gives bill locks to a newly published version of a payment order (PAY-5). Its own new locks change from RESERVED to
+ * ACTIVE. Kept bills, which the version published before contains too, are locked already; their locks move to the new
+ * version. `dataVersion` and `targetDataVersion` are the number of a version within its order.
  */
 import { BillLock, OrderBill } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
 import { alias, type Picked, pick, picked, typed } from '../statement.ts';
 import { isLive } from './bill-locks.ts';
 import type { VersionRow } from './payment-orders.ts';
-import { LIVE_KEY, OF_SUBMIT, submitOf } from './reservations.ts';
+import { LIVE_LOCK_KEY, OF_SUBMIT, submitValuesOf } from './reservations.ts';
 
 const bills = alias(OrderBill);
 const l = alias(BillLock, 'l');
@@ -21,7 +22,7 @@ export async function activateReserved(sql: Sql, version: VersionRow, locksMax: 
     typed`SELECT ${pick(l, 'id')} FROM ${l} FORCE INDEX (idx_bill_lock_version)
       WHERE ${l.paymentOrderVersionId} = ? AND ${l.lockStatus} = 'RESERVED' AND ${OF_SUBMIT}
       ORDER BY ${l.id} LIMIT ${locksMax}`,
-    [version.id, ...submitOf(version)],
+    [version.id, ...submitValuesOf(version)],
   );
   if (rows.length === 0) return 0;
   await sql.changeExactly(
@@ -37,12 +38,16 @@ export async function activateReserved(sql: Sql, version: VersionRow, locksMax: 
 /** A bill that a version took over from the previously published one, with the live lock of its station and month. */
 export interface KeptBill extends Picked<typeof o, 'platformStationId' | 'billYearMonth'> {
   readonly orderBillId: string;
+  /** This and the next two values are null if there is no live lock. */
   readonly lockId: string | null;
   readonly lockOrderId: string | null;
   readonly lockDataVersion: string | null;
 }
 
-/** The next kept bills by station and month. All bills of a station are returned together. */
+/**
+ * The next kept bills by station and month. The subquery finds the stations of the next `billsMax` bills. All kept
+ * bills of these stations are returned, so there may be more than `billsMax`.
+ */
 export async function listKeptBills(
   sql: Sql,
   versionId: string,
@@ -61,7 +66,7 @@ export async function listKeptBills(
        JOIN ${o}
          ON ${o.paymentOrderVersionId} = ? AND ${o.platformStationId} = ${station.platformStationId}
         AND ${o.kept} = 1
-       LEFT JOIN ${l} ON ${l.lockKey} = ${LIVE_KEY}
+       LEFT JOIN ${l} ON ${l.lockKey} = ${LIVE_LOCK_KEY}
       ORDER BY ${o.platformStationId}, ${o.billYearMonth}`,
     [versionId, afterStationId, versionId],
   );
@@ -104,7 +109,7 @@ export async function listHeldOrderBills(sql: Sql, version: VersionRow): Promise
     typed`SELECT ${pick(l, 'orderBillId')} FROM ${l}
       WHERE ${OF_SUBMIT} AND ${isLive(l)} AND ${l.orderBillId} IS NOT NULL
       ORDER BY ${l.id}`,
-    submitOf(version),
+    submitValuesOf(version),
   );
   return rows.map((row) => row.orderBillId);
 }

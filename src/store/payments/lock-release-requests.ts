@@ -1,4 +1,7 @@
-/** Statements for accepting a lock release: they read what it concerns, and record that it was accepted (LCK-2). */
+/**
+ * Statements for a request to release bill locks (LCK-2). They read the state of the payment order's version, so that
+ * the reason of the request can be checked, and they log that it was accepted.
+ */
 import {
   AsyncOperationLog,
   OrderBill,
@@ -10,13 +13,13 @@ import {
 import type { Sql } from '../sql.ts';
 import { AS, alias, columnNames, type Picked, pick, tableName, typed } from '../statement.ts';
 
-const l = alias(AsyncOperationLog);
+const log = alias(AsyncOperationLog);
 const ob = alias(OrderBill);
 const v = alias(PaymentOrderVersionTable, 'v');
 const o = alias(PaymentOrderTable, 'o');
 const s = alias(SelectionSessionTable, 's');
-const b = alias(SubmitBatchTable, 'b');
-const c = alias(PaymentOrderVersionTable, 'c');
+const batch = alias(SubmitBatchTable, 'b');
+const published = alias(PaymentOrderVersionTable, 'c');
 
 /** The version whose locks are to be released, with the state of its order and session. */
 export interface ReleaseSubjectRow
@@ -25,13 +28,16 @@ export interface ReleaseSubjectRow
   readonly versionId: string;
   readonly versionStatus: string;
   readonly paymentOrderId: string;
+  /** The status of the phase LOCK_ACTIVATE of the order's published version; null if none is published. */
   readonly currentActivation: string | null;
   readonly orderStatus: string;
   readonly orderCreateUserId: string;
+  /** This and the following values are null if the version's session does not exist. */
   readonly sessionMode: string | null;
   readonly sessionTargetOrderId: string | null;
   readonly sessionCreatorUserId: string | null;
   readonly sessionStatus: string | null;
+  /** The version that the session has submitted, if any. */
   readonly sessionSubmitId: string | null;
 }
 
@@ -49,11 +55,11 @@ export async function findReleaseSubject(sql: Sql, versionId: string): Promise<R
             ${s.targetPaymentOrderId.as('sessionTargetOrderId')},
             ${s.creatorUserId.as('sessionCreatorUserId')}, ${s.status.as('sessionStatus')},
             ${s.activeSubmitId.as('sessionSubmitId')},
-            (SELECT ${b.batchStatus}
-               FROM ${c}
-               JOIN ${b} ON ${b.paymentOrderVersionId} = ${c.id} AND ${b.batchPhase} = 'LOCK_ACTIVATE'
-              WHERE ${c.paymentOrderId} = ${o.id} AND ${c.targetDataVersion} = ${o.currentPublishVersion}
-              ORDER BY ${b.batchNo}, ${b.id} LIMIT 1) ${AS.textOrNull('currentActivation')}
+            (SELECT ${batch.batchStatus}
+               FROM ${published}
+               JOIN ${batch} ON ${batch.paymentOrderVersionId} = ${published.id} AND ${batch.batchPhase} = 'LOCK_ACTIVATE'
+              WHERE ${published.paymentOrderId} = ${o.id} AND ${published.targetDataVersion} = ${o.currentPublishVersion}
+              ORDER BY ${batch.batchNo}, ${batch.id} LIMIT 1) ${AS.textOrNull('currentActivation')}
        FROM ${v}
        JOIN ${o} ON ${o.id} = ${v.paymentOrderId}
        LEFT JOIN ${s} ON ${s.id} = ${v.sessionId}
@@ -85,7 +91,7 @@ export async function recordAcceptance(sql: Sql, audit: AcceptanceAudit): Promis
        (${columnNames(AsyncOperationLog, 'eventId', 'operation', 'targetType', 'targetId')},
         ${columnNames(AsyncOperationLog, 'fromStatus', 'toStatus', 'detail')})
      VALUES (?, 'COMPENSATE', 'PAYMENT_ORDER_VERSION', ?, 'RELEASE_REQUIRED', 'LOCK_RELEASE_PENDING', ?)
-     ON DUPLICATE KEY UPDATE ${l.eventId} = ${l.eventId}`,
+     ON DUPLICATE KEY UPDATE ${log.eventId} = ${log.eventId}`,
     [audit.eventId, audit.paymentOrderVersionId, JSON.stringify(audit.detail)],
   );
 }

@@ -1,6 +1,7 @@
 /**
- * Statements that release bill locks (LCK-12 to LCK-20). Four columns together say to which submit a lock belongs; the
- * version id or the token alone is not enough (LCK-14). Released locks are updated, never deleted (LCK-17).
+ * Statements that release bill locks (LCK-12 to LCK-20). The locks of a submit are found by order, session, attempt and
+ * version number together (`OF_SUBMIT`, LCK-14). A released lock is never deleted (LCK-17). It gets another `lockKey`,
+ * so that the unique key of its station and month is free for the next lock.
  */
 import type { LiveLockStatus, LockReleaseReason } from '../../domain/lock-release.ts';
 import { releasedLockKey } from '../../domain/payment-submit.ts';
@@ -11,7 +12,7 @@ import type { Sql, SqlValue } from '../sql.ts';
 import { AS, alias, pick, typed } from '../statement.ts';
 import { textInSql } from '../text-in-sql.ts';
 import type { SubmitIdentity } from './payment-orders.ts';
-import { OF_SUBMIT, submitOf } from './reservations.ts';
+import { OF_SUBMIT, submitValuesOf } from './reservations.ts';
 
 const l = alias(BillLock, 'l');
 const t = alias(Task);
@@ -45,6 +46,7 @@ export async function isRunUnderWay(sql: Sql, taskId: string, attempt: number): 
 export interface ReleaseScope {
   readonly version: SubmitIdentity & { readonly id: string };
   readonly statuses: readonly LiveLockStatus[];
+  /** Null: all bills of the submit. */
   readonly orderBillIds: readonly string[] | null;
 }
 
@@ -52,7 +54,7 @@ export interface ReleaseScope {
  * For a whole submit, its own index is forced. For a few bills, the database chooses the right index by itself: with
  * the forced one, each payment of a single bill would read the whole submit.
  */
-function indexOf({ orderBillIds }: ReleaseScope): string {
+function indexHintOf({ orderBillIds }: ReleaseScope): string {
   return orderBillIds === null ? 'FORCE INDEX (idx_bill_lock_submit)' : '';
 }
 
@@ -61,7 +63,7 @@ function locksOf(scope: ReleaseScope): { condition: string; values: SqlValue[] }
   const selected = orderBillIds === null ? '' : ` AND ${l.orderBillId} IN (?)`;
   return {
     condition: `${OF_SUBMIT} AND ${l.lockStatus} IN (?)${selected}`,
-    values: [...submitOf(version), statuses, ...(orderBillIds === null ? [] : [orderBillIds])],
+    values: [...submitValuesOf(version), statuses, ...(orderBillIds === null ? [] : [orderBillIds])],
   };
 }
 
@@ -74,7 +76,7 @@ export async function listNextLockIds(
 ): Promise<string[]> {
   const { condition, values } = locksOf(scope);
   const rows = await sql.many(
-    typed`SELECT ${pick(l, 'id')} FROM ${l} ${indexOf(scope)}
+    typed`SELECT ${pick(l, 'id')} FROM ${l} ${indexHintOf(scope)}
       WHERE ${condition} AND ${l.id} > ? ORDER BY ${l.id} LIMIT ${limit}`,
     [...values, cursor],
   );
@@ -85,28 +87,28 @@ const UNPUBLISHED = `AND ${v.versionBuildStatus} <> 'PUBLISHED' AND ${o.deleted}
          AND (${o.currentPublishVersion} IS NULL OR ${o.currentPublishVersion} <> ${v.targetDataVersion})`;
 
 /**
- * Releases the scope's locks in `(after, upTo]` (LCK-16, LCK-17). With `boundary`, the statement itself checks that the
- * version is not published (LCK-13). It is a joined UPDATE, because that locks the rows of version and order that it
- * reads; a subquery would not.
+ * Releases the scope's locks with ids in `(after, upTo]` (LCK-16, LCK-17). With `onlyIfUnpublished`, the statement
+ * itself checks that the version is not published (LCK-13). It is a joined UPDATE, because that locks the rows of
+ * version and order that it reads; a subquery would not.
  * @returns the number of released locks
  */
 export async function releaseRange(
   sql: Sql,
   scope: ReleaseScope,
   range: { readonly after: string; readonly upTo: string },
-  release: { readonly reason: LockReleaseReason; readonly boundary: boolean },
+  release: { readonly reason: LockReleaseReason; readonly onlyIfUnpublished: boolean },
 ): Promise<number> {
   const { condition, values } = locksOf(scope);
   return sql.change(
     `UPDATE ${v}
        STRAIGHT_JOIN ${o} ON ${o.id} = ${v.paymentOrderId}
-       STRAIGHT_JOIN ${l} ${indexOf(scope)}
+       STRAIGHT_JOIN ${l} ${indexHintOf(scope)}
           ON ${l.paymentOrderId} = ${v.paymentOrderId}
         SET ${l.lockStatus} = 'RELEASED',
             ${l.lockKey} = ${textInSql(releasedLockKey, l.platformStationId.text, l.billYearMonth.text, l.id.text)},
             ${l.releaseTime} = NOW(3), ${l.releaseReason} = ?, ${l.updateTime} = NOW(3)
       WHERE ${v.id} = ? AND ${condition} AND ${l.id} > ? AND ${l.id} <= ?
-        ${release.boundary ? UNPUBLISHED : ''}`,
+        ${release.onlyIfUnpublished ? UNPUBLISHED : ''}`,
     [release.reason, scope.version.id, ...values, range.after, range.upTo],
   );
 }
@@ -115,7 +117,7 @@ export async function releaseRange(
 export async function countLocks(sql: Sql, scope: ReleaseScope): Promise<number> {
   const { condition, values } = locksOf(scope);
   const row = await sql.one(
-    typed`SELECT COUNT(*) ${AS.text('locks')} FROM ${l} ${indexOf(scope)}
+    typed`SELECT COUNT(*) ${AS.text('locks')} FROM ${l} ${indexHintOf(scope)}
       WHERE ${condition}`,
     values,
   );

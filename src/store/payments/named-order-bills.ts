@@ -1,4 +1,7 @@
-/** Finds the order bills that a file names, by id or by station and month, and whether the version still holds them. */
+/**
+ * Finds the bills of a payment order's version that a file of payment results names, by their ids or by station
+ * numbers. Each is returned with its paid amount and the status of its bill lock.
+ */
 import { PartnerAccount } from '../entities/income.ts';
 import { StationMappingTable } from '../entities/partner.ts';
 import { BillLock, OrderBill, PaymentFact } from '../entities/payment.ts';
@@ -15,7 +18,9 @@ export interface FoundOrderBill extends Picked<typeof o, 'billYearMonth' | 'amou
   readonly orderBillId: string;
   readonly partnerStationNo: string | null;
   readonly householdName: string | null;
+  /** CNY, minus reversals. */
   readonly paid: string;
+  /** Null if the bill has no lock in this version, for example because the lock has moved to a later one. */
   readonly lockStatus: string | null;
   readonly releaseReason: string | null;
 }
@@ -60,6 +65,7 @@ export function listOrderBillsByStation(
   );
 }
 
+/** @param from must join the order bill `o` and its station mapping `m` */
 function read(db: Sql, from: Statement, condition: Statement): Promise<FoundOrderBill[]> {
   return db.many<FoundOrderBill>(
     typed`SELECT ${COLUMNS} FROM ${from.text} ${JOINS} WHERE ${condition.text} ORDER BY ${o.id}`,

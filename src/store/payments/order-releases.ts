@@ -1,4 +1,7 @@
-/** Lock releases of an order's versions. The business key of a release begins with the id of its version (LCK-1). */
+/**
+ * Counts the tasks that release bill locks of a payment order's versions. They are found by their business keys, which
+ * begin with `LOCK_RELEASE:<version id>:` (LCK-1).
+ */
 import { wholeReleaseKey } from '../../domain/lock-release.ts';
 import { Task } from '../entities/engine.ts';
 import type { Sql } from '../sql.ts';
@@ -16,6 +19,7 @@ export async function countUnfinishedReleases(sql: Sql, versionIds: readonly str
       WHERE (${versionIds.map(() => `${t.businessKey} LIKE ?`).join(' OR ')})
         AND ${t.stage} = 'lock-release'
         AND ${isUnfinished(t)}`,
+    // With an empty reason, the key is the beginning that all releases of the version share.
     versionIds.map((id) => beginningWith(wholeReleaseKey(id, ''))),
   );
   return Number(row.releases);

@@ -1,4 +1,9 @@
-/** Statements on payment results, and on the events that reported them or an order's audit (DEC-13, DEC-26). */
+/**
+ * Statements on the results of a payment order (DEC-13, DEC-26). There are three kinds of rows:
+ * - A payment (`PaymentFact`) of an order bill. It is never changed: a reversal is another row, with a negative amount.
+ * - A failed payment (`PaymentFailure`).
+ * - An event (`PaymentEvent`): the report of a payment or audit result, with the answer that it got.
+ */
 import { hitsUniqueKey } from '../duplicate-key.ts';
 import { IncomeDifference } from '../entities/difference.ts';
 import { BillLock, OrderBill, PaymentEvent, PaymentFact, PaymentFailure } from '../entities/payment.ts';
@@ -6,7 +11,7 @@ import type { Sql } from '../sql.ts';
 import { AS, alias, columnNames, type Picked, pick, type RowOf, tableName, typed } from '../statement.ts';
 import { isLive } from './bill-locks.ts';
 import type { VersionRow } from './payment-orders.ts';
-import { LIVE_KEY, OF_SUBMIT, submitOf } from './reservations.ts';
+import { LIVE_LOCK_KEY, OF_SUBMIT, submitValuesOf } from './reservations.ts';
 
 const d = alias(IncomeDifference, 'd');
 const e = alias(PaymentEvent, 'e');
@@ -14,27 +19,27 @@ const f = alias(PaymentFact);
 const l = alias(BillLock, 'l');
 const o = alias(OrderBill, 'o');
 
-export type PayableOrderBill = RowOf<typeof ORDER_BILL>;
+export type BillOfOrder = RowOf<typeof ORDER_BILL>;
 
 const ORDER_BILL = typed`SELECT ${o.id.as('orderBillId')},
                            ${pick(o, 'partnerBillId', 'platformStationId', 'billYearMonth', 'amount')}
   FROM ${o} WHERE ${o.paymentOrderId} = ? AND ${o.id} IN (?) ORDER BY ${o.id}`;
 
 /** Bills of this order, from any of its versions. */
-export async function listPayableBills(
+export async function listBillsOfOrder(
   sql: Sql,
   orderId: string,
   ids: readonly string[],
-): Promise<PayableOrderBill[]> {
+): Promise<BillOfOrder[]> {
   return ids.length === 0 ? [] : sql.many(ORDER_BILL, [orderId, ids]);
 }
 
 /** Locks the order bills, so that results for the same bill are processed one after the other (DEC-13). */
-export async function lockPayableBills(
+export async function lockBillsOfOrder(
   sql: Sql,
   orderId: string,
   ids: readonly string[],
-): Promise<PayableOrderBill[]> {
+): Promise<BillOfOrder[]> {
   return ids.length === 0 ? [] : sql.many(typed`${ORDER_BILL} FOR UPDATE`, [orderId, ids]);
 }
 
@@ -49,15 +54,17 @@ export async function listLockedOrderBills(
     typed`SELECT ${pick(l, 'orderBillId')}
        FROM ${o}
        JOIN ${l}
-         ON ${l.lockKey} = ${LIVE_KEY} AND ${l.orderBillId} = ${o.id}
+         ON ${l.lockKey} = ${LIVE_LOCK_KEY} AND ${l.orderBillId} = ${o.id}
         AND ${isLive(l)} AND ${OF_SUBMIT}
       WHERE ${o.id} IN (?) AND ${o.paymentOrderVersionId} = ?`,
-    [...submitOf(version), ids, version.id],
+    [...submitValuesOf(version), ids, version.id],
   );
   return new Set(rows.map((row) => row.orderBillId));
 }
 
-/** Returns those of these order bills that the audit has excluded (DEC-14). */
+/**
+ * Returns those of these order bills that the audit has excluded. The stored answer of its event lists them (DEC-14).
+ */
 export async function listExcludedOrderBills(
   sql: Sql,
   orderId: string,
@@ -75,27 +82,26 @@ export async function listExcludedOrderBills(
   return rows.map((row) => row.orderBillId);
 }
 
-export type FactRow = Picked<
+export type StoredPayment = Picked<
   typeof f,
   'eventId' | 'orderBillId' | 'partnerBillId' | 'paymentOrderVersionId' | 'amount' | 'reversedEventId'
 >;
 
-const FACT = typed`SELECT ${pick(f, 'eventId', 'orderBillId', 'partnerBillId', 'paymentOrderVersionId')},
+const PAYMENTS = typed`SELECT ${pick(f, 'eventId', 'orderBillId', 'partnerBillId', 'paymentOrderVersionId')},
                      ${pick(f, 'amount', 'reversedEventId')}
   FROM ${f} WHERE ${f.paymentOrderId} = ?`;
 
 /** These payments of the order, and their reversals. */
-export async function listFactsOf(
+export async function listPaymentsAndReversals(
   sql: Sql,
   orderId: string,
   eventIds: readonly string[],
-): Promise<FactRow[]> {
+): Promise<StoredPayment[]> {
   if (eventIds.length === 0) return [];
-  return sql.many(typed`${FACT} AND (${f.eventId} IN (?) OR ${f.reversedEventId} IN (?)) ORDER BY ${f.id}`, [
-    orderId,
-    eventIds,
-    eventIds,
-  ]);
+  return sql.many(
+    typed`${PAYMENTS} AND (${f.eventId} IN (?) OR ${f.reversedEventId} IN (?)) ORDER BY ${f.id}`,
+    [orderId, eventIds, eventIds],
+  );
 }
 
 export async function sumPaidByOrderBill(
@@ -118,7 +124,7 @@ export async function hasAnyPayment(sql: Sql, orderId: string): Promise<boolean>
   );
 }
 
-export interface NewFact {
+export interface NewPayment {
   readonly eventId: string;
   readonly paymentOrderVersionId: string;
   readonly orderBillId: string;
@@ -130,27 +136,36 @@ export interface NewFact {
   readonly paidTime: string;
 }
 
-export async function insertFacts(sql: Sql, orderId: string, facts: readonly NewFact[]): Promise<void> {
-  if (facts.length === 0) return;
+export async function insertPayments(
+  sql: Sql,
+  orderId: string,
+  payments: readonly NewPayment[],
+): Promise<void> {
+  if (payments.length === 0) return;
   await sql.changeExactly(
-    facts.length,
+    payments.length,
     'writing payment facts',
     `INSERT INTO ${tableName(PaymentFact)}
        (${columnNames(PaymentFact, 'eventId', 'paymentOrderId', 'paymentOrderVersionId')},
         ${columnNames(PaymentFact, 'orderBillId', 'partnerBillId', 'amount', 'reversedEventId')},
         ${columnNames(PaymentFact, 'paidTime')})
-     VALUES ${facts.map(() => '(?, ?, ?, ?, ?, ?, ?, ?)').join(', ')}`,
-    facts.flatMap((fact) => [
-      fact.eventId,
+     VALUES ${payments.map(() => '(?, ?, ?, ?, ?, ?, ?, ?)').join(', ')}`,
+    payments.flatMap((payment) => [
+      payment.eventId,
       orderId,
-      fact.paymentOrderVersionId,
-      fact.orderBillId,
-      fact.partnerBillId,
-      fact.amount,
-      fact.reversedEventId,
-      fact.paidTime.replace('T', ' ').replace('Z', ''),
+      payment.paymentOrderVersionId,
+      payment.orderBillId,
+      payment.partnerBillId,
+      payment.amount,
+      payment.reversedEventId,
+      toDatetime(payment.paidTime),
     ]),
   );
+}
+
+/** `2026-06-01T08:00:00.000Z` becomes `2026-06-01 08:00:00.000`. */
+function toDatetime(iso: string): string {
+  return iso.replace('T', ' ').replace('Z', '');
 }
 
 export interface NewFailure {
@@ -183,7 +198,7 @@ export async function insertFailures(
       partnerBillId,
       billYearMonth,
       reason,
-      failedTime?.replace('T', ' ').replace('Z', '') ?? null,
+      failedTime === null ? null : toDatetime(failedTime),
     ]),
   );
 }
@@ -206,7 +221,7 @@ export async function listEvents(sql: Sql, ids: readonly string[]): Promise<Map<
 /** Returns false if one of the events was stored for another order in the meantime. */
 export async function insertEventsIfNew(sql: Sql, events: readonly EventRow[]): Promise<boolean> {
   if (events.length === 0) return true;
-  const taken = await hitsUniqueKey(() =>
+  const isDuplicate = await hitsUniqueKey(() =>
     sql.change(
       `INSERT INTO ${tableName(PaymentEvent)}
          (${columnNames(PaymentEvent, 'eventId', 'kind', 'paymentOrderId', 'contentDigest', 'answer')})
@@ -220,7 +235,7 @@ export async function insertEventsIfNew(sql: Sql, events: readonly EventRow[]): 
       ]),
     ),
   );
-  return !taken;
+  return !isDuplicate;
 }
 
 /** The difference of a partner's station and month, which must be refreshed after a payment. */
@@ -231,7 +246,7 @@ export interface DifferenceOfBill extends Picked<typeof d, 'stationId' | 'shareM
 export async function listDifferencesOfBills(
   sql: Sql,
   partnerOrgId: string,
-  bills: readonly Pick<PayableOrderBill, 'platformStationId' | 'billYearMonth'>[],
+  bills: readonly Pick<BillOfOrder, 'platformStationId' | 'billYearMonth'>[],
 ): Promise<DifferenceOfBill[]> {
   if (bills.length === 0) return [];
   return sql.many(

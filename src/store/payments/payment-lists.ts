@@ -1,4 +1,8 @@
-/** Lists of payment sessions and orders, for people. */
+/**
+ * Lists of selection sessions, payment orders, their versions and their bills, for the operators' API. Sessions and
+ * orders are read in two steps: `findIdPage` finds the ids of a page, newest first, and `loadRows` reads their details.
+ * An order names its published version by number: `currentPublishVersion` equals the version's `targetDataVersion`.
+ */
 import type { VersionStatus } from '../../domain/payment-submit.ts';
 import {
   AuditPlanTable,
@@ -43,7 +47,7 @@ import { isLive } from './bill-locks.ts';
 
 const b = alias(OrderBill, 'b');
 const f = alias(PaymentFact, 'f');
-const facts = alias(PaymentFact);
+const payments = alias(PaymentFact);
 const failure = alias(PaymentFailure, 'failure');
 const l = alias(BillLock, 'l');
 
@@ -51,6 +55,7 @@ const l = alias(BillLock, 'l');
 export interface PaymentFilter {
   readonly partnerOrgId: string | null;
   readonly status: string | null;
+  /** The id of a list of stations that the user has pasted. */
   readonly stationSelection: string | null;
 }
 
@@ -69,6 +74,7 @@ export async function listSessions(db: Sql, filter: PaymentFilter, page: IdPageR
     partnerOrgId === null ? null : sql`${s.partnerOrgId} = ${partnerOrgId}`,
     status === null ? null : sql`${s.status} = ${status}`,
   ];
+  // `idx_session_invalidated` begins with the status.
   const index =
     status === null ? chooseIndex(partnerOrgId, 'idx_session_partner') : 'idx_session_invalidated';
   const from =
@@ -80,8 +86,8 @@ export async function listSessions(db: Sql, filter: PaymentFilter, page: IdPageR
   return { items: await loadSessions(db, ids), nextCursor };
 }
 
-function chooseIndex(partnerOrgId: string | null, ofPartner: string): string {
-  return partnerOrgId === null ? 'PRIMARY' : ofPartner;
+function chooseIndex(partnerOrgId: string | null, partnerIndex: string): string {
+  return partnerOrgId === null ? 'PRIMARY' : partnerIndex;
 }
 
 function loadSessions(db: Sql, ids: readonly string[]) {
@@ -153,10 +159,13 @@ export async function findListedOrder(db: Sql, id: string): Promise<ListedOrder 
   return (await loadOrders(db, [id]))[0] ?? null;
 }
 
-/** Totals of an order over all its bills, locks and payments. */
+/**
+ * The paid amount and the locks of all versions of an order, the months of its published version, and the session that
+ * is working on it, if any.
+ */
 export async function readOrderFigures(db: Sql, orderId: string) {
   const { openSessionId, ...figures } = await db.one(
-    typed`SELECT COALESCE((SELECT SUM(${facts.amount}) FROM ${facts} WHERE ${facts.paymentOrderId} = ${o.id}),
+    typed`SELECT COALESCE((SELECT SUM(${payments.amount}) FROM ${payments} WHERE ${payments.paymentOrderId} = ${o.id}),
                      0.00) ${AS.text('paidAmount')},
             COALESCE(SUM(${isLive(l)}), 0) ${AS.text('held')},
                    COALESCE(SUM(${l.lockStatus} = 'RELEASED'), 0) ${AS.text('released')},

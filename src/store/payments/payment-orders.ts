@@ -1,4 +1,10 @@
-/** Reads payment orders and their versions (DEC-10, PAY-2). To change one, lock it: `tx.lock(PaymentOrderVersion, id)`. */
+/**
+ * Reads payment orders and their versions (DEC-10, PAY-2). To change one, lock it: `tx.lock(PaymentOrderVersion, id)`.
+ *
+ * Each submit of a selection session creates a version. `targetDataVersion` numbers the versions of an order, and
+ * `submitAttempt` those of a session. The order's `currentPublishVersion` is the number of its published version, or
+ * null.
+ */
 import { assert } from '../../errors.ts';
 import {
   OrderBill,
@@ -120,9 +126,9 @@ export async function addNextVersion(tx: Transaction, version: NewVersion): Prom
       version.submitToken,
     ],
   );
-  const made = await tx.lock(PaymentOrderVersion, id);
-  assert(made !== null, `version ${id} was just made`);
-  return made;
+  const created = await tx.lock(PaymentOrderVersion, id);
+  assert(created !== null, `version ${id} was just made`);
+  return created;
 }
 
 /** The number of bills in a version, and their sum. */

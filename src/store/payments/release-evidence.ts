@@ -1,4 +1,8 @@
-/** Reads payment results and audits of a version's bills, to check the reason given for a lock release (LCK-3). */
+/**
+ * Checks the reason that an operator gives for releasing bill locks, such as "was paid" (LCK-3). It counts the bills
+ * whose payment or audit result confirms the reason. The results are read from the stored answers (JSON) of the events
+ * that reported them.
+ */
 import { OrderBill, PaymentEvent, PaymentFact, PaymentOrderVersionTable } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
 import { AS, alias, typed } from '../statement.ts';
@@ -14,19 +18,19 @@ export type PaymentReason = 'PAYMENT_SUCCESS' | 'PARTIAL_PAYMENT' | 'PAYMENT_FAI
 /** The number of order bills, and how many of them have a result that confirms the reason. */
 export interface BillEvidence {
   readonly bills: number;
-  readonly backed: number;
+  readonly confirmed: number;
 }
 
-/** The payments of a bill must also add up to this, because a payment may have been reversed since. */
-const PAID_AS: Readonly<Record<PaymentReason, string>> = {
+/** The sum of a bill's payments must fit the reason too, because a payment may have been reversed since. */
+const PAID_CONDITIONS: Readonly<Record<PaymentReason, string>> = {
   PAYMENT_SUCCESS: 'paid >= amount',
   PARTIAL_PAYMENT: 'paid > 0 AND paid < amount',
   PAYMENT_FAIL: 'paid < amount',
 };
 
 /**
- * Only the latest result that released a bill counts, because a payment of the bill may fail while its first payment is
- * still being released. A reversal releases nothing.
+ * A bill may have several results, for example a payment, its reversal, and then a failure. Only the latest one that
+ * requested a release counts (`recency` 1). A reversal requests none.
  * @param orderBillIds null for all bills of the version
  */
 export async function readPaymentEvidence(
@@ -37,7 +41,7 @@ export async function readPaymentEvidence(
 ): Promise<BillEvidence> {
   const { condition, values } = billsOf(versionId, orderBillIds);
   const row = await sql.one(
-    typed`SELECT COUNT(*) ${AS.text('bills')}, SUM(reason = ? AND ${PAID_AS[reason]}) ${AS.textOrNull('backed')}
+    typed`SELECT COUNT(*) ${AS.text('bills')}, SUM(reason = ? AND ${PAID_CONDITIONS[reason]}) ${AS.textOrNull('confirmed')}
        FROM (SELECT ${ob.amount} amount, last_result.reason,
                     (SELECT COALESCE(SUM(${f.amount}), 0) FROM ${f}
                       WHERE ${f.partnerBillId} = ${ob.partnerBillId} AND ${f.orderBillId} = ${ob.id}) paid
@@ -45,13 +49,13 @@ export async function readPaymentEvidence(
                LEFT JOIN (SELECT CAST(${memberText(e.answer.text, 'orderBillId')} AS UNSIGNED) orderBillId,
                                  ${memberText(e.answer.text, 'lockReleaseReason')} reason,
                                  ROW_NUMBER() OVER (PARTITION BY ${memberText(e.answer.text, 'orderBillId')}
-                                                    ORDER BY ${e.createTime} DESC, ${e.eventId} DESC) back
+                                                    ORDER BY ${e.createTime} DESC, ${e.eventId} DESC) recency
                             FROM ${v}
                             JOIN ${e} ON ${e.paymentOrderId} = ${v.paymentOrderId}
                            WHERE ${v.id} = ? AND ${e.kind} = 'PAYMENT_RESULT'
                              AND ${memberText(e.answer.text, 'lockReleaseReason')} IS NOT NULL) last_result
-                 ON last_result.orderBillId = ${ob.id} AND last_result.back = 1
-              WHERE ${condition}) own`,
+                 ON last_result.orderBillId = ${ob.id} AND last_result.recency = 1
+              WHERE ${condition}) bill_result`,
     [reason, versionId, ...values],
   );
   return evidenceOf(row);
@@ -68,7 +72,7 @@ export async function readAuditEvidence(
 ): Promise<BillEvidence> {
   const { condition, values } = billsOf(versionId, orderBillIds);
   const row = await sql.one(
-    typed`SELECT COUNT(*) ${AS.text('bills')}, COUNT(found.id) ${AS.textOrNull('backed')}
+    typed`SELECT COUNT(*) ${AS.text('bills')}, COUNT(found.id) ${AS.textOrNull('confirmed')}
        FROM ${ob}
        LEFT JOIN (SELECT DISTINCT named.id
                     FROM ${v}
@@ -91,6 +95,6 @@ function billsOf(versionId: string, orderBillIds: readonly string[] | null) {
     : { condition: `${ob.paymentOrderVersionId} = ? AND ${ob.id} IN (?)`, values: [versionId, orderBillIds] };
 }
 
-function evidenceOf(row: { bills: string; backed: string | null }): BillEvidence {
-  return { bills: Number(row.bills), backed: Number(row.backed ?? 0) };
+function evidenceOf(row: { bills: string; confirmed: string | null }): BillEvidence {
+  return { bills: Number(row.bills), confirmed: Number(row.confirmed ?? 0) };
 }

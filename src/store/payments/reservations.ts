@@ -1,4 +1,9 @@
-/** Reads the selected bills that a submit must reserve, and writes its order bills and bill locks (PAY-3, DEC-11). */
+/**
+ * Reads the selected bills that a submit must reserve, and writes its order bills and bill locks (PAY-3, DEC-11).
+ *
+ * A submit builds a new version of a payment order. Each of its bills is either reserved, with a new lock, or kept: the
+ * order's published version holds the lock already. `dataVersion` is the number of a version within its order.
+ */
 import { liveLockKey } from '../../domain/payment-submit.ts';
 import { IncomeDifference } from '../entities/difference.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
@@ -13,17 +18,20 @@ import type { SubmitIdentity, VersionRow } from './payment-orders.ts';
 
 const a = alias(PartnerAccount, 'a');
 const b = alias(PartnerBill, 'b');
-const billTable = alias(SelectionSessionBill);
-const c = alias(SelectionSessionBill, 'c');
+const sessionBills = alias(SelectionSessionBill);
+const selected = alias(SelectionSessionBill, 'c');
 const d = alias(IncomeDifference, 'd');
 const l = alias(BillLock, 'l');
 const o = alias(OrderBill, 'o');
 const p = alias(PartnerTable, 'p');
 const nextBills = picked(SelectionSessionBill);
 
-/** A selected bill, read while its guard is held. The values come from bills and payments, not from the snapshots. */
+/**
+ * A selected bill, read while its guard is held. The values come from bills and payments, not from the snapshots.
+ * `named` is 1 if the bill was selected by its id, and 0 otherwise.
+ */
 export interface ReservableBill
-  extends Picked<typeof c, 'platformStationId' | 'billYearMonth' | 'partnerBillId' | 'named'> {
+  extends Picked<typeof selected, 'platformStationId' | 'billYearMonth' | 'partnerBillId' | 'named'> {
   readonly partnerStationNo: string | null;
   /** Null if the bill no longer exists, or has no difference any more. */
   readonly diffId: string | null;
@@ -33,18 +41,19 @@ export interface ReservableBill
   readonly partnerQueryStatus: string | null;
   readonly preRentCheckResult: string | null;
   readonly paymentFlow: 'ENABLED' | 'DISABLED' | null;
+  /** The live lock on the station's month, with its order and version number; all null if the month is free. */
   readonly lockId: string | null;
   readonly lockOrderId: string | null;
   readonly lockDataVersion: string | null;
-  /** True if another partner was paid for the month and no approval covers this bill (PAY-8). */
+  /** 1 if another partner was paid for the month and no approval covers this bill (PAY-8). */
   readonly paidToOther: number | string;
 }
 
 const PAID_TO_OTHER = isPaidToOther({
   partner: b.partnerOrgId.text,
-  station: c.platformStationId.text,
-  month: c.billYearMonth.text,
-  bill: c.partnerBillId.text,
+  station: selected.platformStationId.text,
+  month: selected.billYearMonth.text,
+  bill: selected.partnerBillId.text,
 });
 
 /**
@@ -59,9 +68,9 @@ export async function listStationsToReserve(
 ): Promise<string[]> {
   const rows = await sql.many(
     typed`SELECT DISTINCT ${pick(nextBills, 'platformStationId')}
-       FROM (SELECT ${pick(billTable, 'platformStationId')} FROM ${billTable}
-              WHERE ${billTable.sessionId} = ? AND ${billTable.platformStationId} > ?
-              ORDER BY ${billTable.platformStationId}, ${billTable.billYearMonth}
+       FROM (SELECT ${pick(sessionBills, 'platformStationId')} FROM ${sessionBills}
+              WHERE ${sessionBills.sessionId} = ? AND ${sessionBills.platformStationId} > ?
+              ORDER BY ${sessionBills.platformStationId}, ${sessionBills.billYearMonth}
               LIMIT ${billsMax}) next_bills
       ORDER BY ${nextBills.platformStationId}`,
     [sessionId, afterStationId],
@@ -76,25 +85,25 @@ export async function listReservableBills(
 ): Promise<ReservableBill[]> {
   if (stationIds.length === 0) return [];
   return sql.many<ReservableBill>(
-    typed`SELECT ${pick(c, 'platformStationId', 'billYearMonth', 'partnerBillId', 'named')},
+    typed`SELECT ${pick(selected, 'platformStationId', 'billYearMonth', 'partnerBillId', 'named')},
             ${pick(a, 'partnerStationNo')}, ${d.id.as('diffId')}, ${pick(b, 'rent')},
             ${b.deductionAmount.as('deduction')},
             ${b.freezeAmount.as('freeze')}, ${pick(b, 'partnerQueryStatus')},
             ${pick(d, 'preRentCheckResult')}, ${pick(p, 'paymentFlow')}, ${l.id.as('lockId')},
             ${l.paymentOrderId.as('lockOrderId')}, ${l.dataVersion.as('lockDataVersion')},
             ${PAID_TO_OTHER} ${AS.numeric('paidToOther')}
-       FROM ${c}
-       LEFT JOIN ${b} ON ${b.id} = ${c.partnerBillId} AND ${b.delFlag} = 0
+       FROM ${selected}
+       LEFT JOIN ${b} ON ${b.id} = ${selected.partnerBillId} AND ${b.delFlag} = 0
        LEFT JOIN ${a} ON ${a.id} = ${b.customerAccountId}
        LEFT JOIN ${p} ON ${p.partnerOrgId} = ${b.partnerOrgId}
        LEFT JOIN ${d}
-         ON ${d.partnerOrgId} = ${b.partnerOrgId} AND ${d.stationId} = ${c.platformStationId}
-        AND ${d.shareMonth} = ${c.billYearMonth} AND ${d.partnerBillId} = ${b.id}
+         ON ${d.partnerOrgId} = ${b.partnerOrgId} AND ${d.stationId} = ${selected.platformStationId}
+        AND ${d.shareMonth} = ${selected.billYearMonth} AND ${d.partnerBillId} = ${b.id}
        LEFT JOIN ${l}
-         ON ${l.platformStationId} = ${c.platformStationId} AND ${l.billYearMonth} = ${c.billYearMonth}
+         ON ${l.platformStationId} = ${selected.platformStationId} AND ${l.billYearMonth} = ${selected.billYearMonth}
         AND ${isLive(l)}
-      WHERE ${c.sessionId} = ? AND ${c.platformStationId} IN (?)
-      ORDER BY ${c.platformStationId}, ${c.billYearMonth}`,
+      WHERE ${selected.sessionId} = ? AND ${selected.platformStationId} IN (?)
+      ORDER BY ${selected.platformStationId}, ${selected.billYearMonth}`,
     [sessionId, stationIds],
   );
 }
@@ -153,7 +162,7 @@ export async function insertReservedLocks(
         ${columnNames(BillLock, 'partnerOrgId', 'partnerBillId', 'paymentOrderId')},
         ${columnNames(BillLock, 'paymentOrderVersionId', 'orderBillId', 'sessionId', 'submitAttempt')},
         ${columnNames(BillLock, 'submitToken', 'dataVersion')})
-     SELECT ${LIVE_KEY}, 'RESERVED', ${o.platformStationId}, ${o.billYearMonth},
+     SELECT ${LIVE_LOCK_KEY}, 'RESERVED', ${o.platformStationId}, ${o.billYearMonth},
             ${o.partnerOrgId}, ${o.partnerBillId}, ${o.paymentOrderId}, ${o.paymentOrderVersionId}, ${o.id},
             ?, ?, ?, ${o.dataVersion}
        FROM ${o}
@@ -194,11 +203,11 @@ export async function insertKeptBills(
 }
 
 /** The key of the live lock of an order bill `o`. */
-export const LIVE_KEY = textInSql(liveLockKey, o.platformStationId.text, o.billYearMonth.text);
+export const LIVE_LOCK_KEY = textInSql(liveLockKey, o.platformStationId.text, o.billYearMonth.text);
 
-/** The columns that say to which submit a lock belongs (LCK-14). */
+/** The condition that lock `l` belongs to a submit (LCK-14). `submitValuesOf` gives its parameters. */
 export const OF_SUBMIT = `${l.paymentOrderId} = ? AND ${l.sessionId} = ? AND ${l.submitAttempt} = ? AND ${l.dataVersion} = ?`;
-export const submitOf = (version: SubmitIdentity) => [
+export const submitValuesOf = (version: SubmitIdentity) => [
   version.paymentOrderId,
   version.sessionId,
   version.submitAttempt,
@@ -210,7 +219,7 @@ export async function holdsLiveLocks(sql: Sql, version: VersionRow): Promise<boo
   const lock = await sql.maybeOne(
     `SELECT ${l.id} FROM ${l}
       WHERE ${OF_SUBMIT} AND ${isLive(l)} LIMIT 1`,
-    submitOf(version),
+    submitValuesOf(version),
   );
   return lock !== null;
 }
@@ -238,9 +247,9 @@ export async function countHeldBills(
                          AND ${l.dataVersion} = ?), 0) ${AS.text('kept')}
        FROM ${o}
        LEFT JOIN ${l}
-         ON ${l.lockKey} = ${LIVE_KEY} AND ${isLive(l)}
+         ON ${l.lockKey} = ${LIVE_LOCK_KEY} AND ${isLive(l)}
       WHERE ${o.paymentOrderVersionId} = ?`,
-    [...submitOf(version), publishedVersion, version.id],
+    [...submitValuesOf(version), publishedVersion, version.id],
   );
   return { bills: Number(row.bills), reserved: Number(row.reserved), kept: Number(row.kept) };
 }

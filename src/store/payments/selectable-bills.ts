@@ -1,4 +1,7 @@
-/** Defines which bills a session may select. Selecting, listing and adding up use the same rule (DEC-11, PAY-8). */
+/**
+ * Defines which bills a clerk may select for payment, as SQL conditions on a bill's snapshot. Selecting, listing and
+ * adding up use the same rule (DEC-11, PAY-8).
+ */
 import { PAYABLE_STATUSES } from '../../domain/payment-status.ts';
 import { StationSelectionItem } from '../entities/console.ts';
 import { BillSnapshot } from '../entities/difference.ts';
@@ -16,6 +19,7 @@ export interface SelectingSession {
   readonly ownLocks: OwnLocks | null;
 }
 
+/** The order that is revised, and the number of its published version. Its locks do not prevent a selection. */
 export interface OwnLocks {
   readonly paymentOrderId: string;
   readonly dataVersion: string;
@@ -48,7 +52,10 @@ export function heldByOther(own: OwnLocks | null): Statement {
       AND ${isLive(held)} ${notOwn})`;
 }
 
-/** True or false, never null. */
+/**
+ * A bill is selectable if it is payable and verified, has passed the pre-rent check or has no deduction that needs one,
+ * is not locked by another order, and was not paid to another partner. `IS TRUE` turns NULL into false.
+ */
 export function isSelectable(own: OwnLocks | null): Statement {
   return sql`((${s.paymentStatus} IN (${PAYABLE_STATUSES}) AND ${s.partnerQueryStatus} = 'VERIFIED'
     AND (${s.preRentCheckResult} = 'PASS' OR (${s.preRentCheckResult} IS NULL AND ${s.deductionAmount} <= 0))

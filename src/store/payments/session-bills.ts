@@ -1,8 +1,13 @@
-/** Statements on the bills that were selected in a session (DEC-11). Their values are read from the snapshots. */
+/**
+ * Statements on the bills that a clerk has selected for payment in a session (DEC-11), and on the snapshots that are
+ * still missing for selecting. A selected bill has no amounts of its own; they are read from its snapshot.
+ * - `named` is 1 if the bill was selected by its id. The submit then fails if the bill cannot be paid.
+ * - Any other bill that cannot be paid is dropped from the submit, and `dropReason` says why.
+ */
 import type { BillToSelect } from '../../domain/reservation.ts';
 import { snapshotTaskCode } from '../../domain/task-codes.ts';
 import { TaskStatus } from '../../domain/task-status.ts';
-import { BillSnapshot, IncomeDifference } from '../entities/difference.ts';
+import { IncomeDifference } from '../entities/difference.ts';
 import { Task } from '../entities/engine.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { StationMappingTable } from '../entities/partner.ts';
@@ -22,16 +27,16 @@ import {
 
 const a = alias(PartnerAccount, 'a');
 const b = alias(PartnerBill, 'b');
-const billTable = alias(SelectionSessionBill);
+const sessionBills = alias(SelectionSessionBill);
 const d = alias(IncomeDifference, 'd');
 const l = alias(BillLock, 'l');
 const locks = alias(BillLock);
 const m = alias(StationMappingTable, 'm');
-const s = alias(BillSnapshot, 's');
+
 const t = alias(Task, 't');
 
 const LIVE_LOCK = `${l}
-  ON ${l.platformStationId} = ${s.platformStationId} AND ${l.billYearMonth} = ${s.billYearMonth}
+  ON ${l.platformStationId} = ${snapshot.platformStationId} AND ${l.billYearMonth} = ${snapshot.billYearMonth}
  AND ${isLive(l)}`;
 
 const c = alias(SelectionSessionBill, 'c');
@@ -44,7 +49,7 @@ export interface BillsOfFilter {
 }
 
 export async function clearSelection(sql: Sql, sessionId: string): Promise<void> {
-  await sql.change(`DELETE FROM ${billTable} WHERE ${billTable.sessionId} = ?`, [sessionId]);
+  await sql.change(`DELETE FROM ${sessionBills} WHERE ${sessionBills.sessionId} = ?`, [sessionId]);
 }
 
 /** Adds all selectable bills that match the filter to the selection. */
@@ -66,7 +71,7 @@ export async function selectFiltered(
       isInSelection(snapshot.platformStationId, partnerOrgId, stationSelection),
       isSelectable(ownLocks),
     ])}
-    ON DUPLICATE KEY UPDATE ${billTable.dropReason} = NULL`;
+    ON DUPLICATE KEY UPDATE ${sessionBills.dropReason} = NULL`;
   await db.change(selected.text, selected.values);
 }
 
@@ -79,7 +84,7 @@ export async function selectHeld(db: Sql, sessionId: string, own: OwnLocks): Pro
      SELECT ?, ${locks.platformStationId}, ${locks.billYearMonth}, ${locks.partnerBillId}, 0 FROM ${locks}
       WHERE ${locks.paymentOrderId} = ? AND ${locks.dataVersion} = ?
         AND ${isLive(locks)}
-         ON DUPLICATE KEY UPDATE ${billTable.dropReason} = NULL`,
+         ON DUPLICATE KEY UPDATE ${sessionBills.dropReason} = NULL`,
     [sessionId, own.paymentOrderId, own.dataVersion],
   );
 }
@@ -116,13 +121,15 @@ export async function deselectNamed(
   partnerBillIds: readonly string[],
 ): Promise<void> {
   await db.change(
-    `DELETE FROM ${billTable} WHERE ${billTable.sessionId} = ? AND ${billTable.partnerBillId} IN (?)`,
+    `DELETE FROM ${sessionBills} WHERE ${sessionBills.sessionId} = ? AND ${sessionBills.partnerBillId} IN (?)`,
     [sessionId, partnerBillIds],
   );
 }
 
 /** A bill named in a request, with its snapshot and the order that has locked its station and month. */
-export interface NamedBill extends BillToSelect, Picked<typeof s, 'platformStationId' | 'billYearMonth'> {
+export interface NamedBill
+  extends BillToSelect,
+    Picked<typeof snapshot, 'platformStationId' | 'billYearMonth'> {
   readonly partnerBillId: string;
 }
 
@@ -134,17 +141,17 @@ export async function listNamedBills(
   if (partnerBillIds.length === 0) return [];
   return sql.many<NamedBill>(
     typed`SELECT ${b.id.as('partnerBillId')},
-            ${pick(s, 'platformStationId', 'billYearMonth', 'paymentStatus', 'partnerQueryStatus')},
-            ${pick(s, 'preRentCheckResult')}, ${s.deductionAmount.as('deduction')},
+            ${pick(snapshot, 'platformStationId', 'billYearMonth', 'paymentStatus', 'partnerQueryStatus')},
+            ${pick(snapshot, 'preRentCheckResult')}, ${snapshot.deductionAmount.as('deduction')},
             ${l.paymentOrderId.as('lockOrderId')},
             ${l.dataVersion.as('lockDataVersion')},
             ${paidToOther.text} ${AS.numeric('paidToOther')}
        FROM ${b}
        JOIN ${a} ON ${a.id} = ${b.customerAccountId}
        JOIN ${m} ON ${m.partnerOrgId} = ${a.partnerOrgId} AND ${m.partnerStationNo} = ${a.partnerStationNo}
-       JOIN ${s}
-         ON ${s.partnerOrgId} = ${b.partnerOrgId} AND ${s.platformStationId} = ${m.platformStationId}
-        AND ${s.billYearMonth} = ${b.billYearMonth} AND ${s.partnerBillId} = ${b.id}
+       JOIN ${snapshot}
+         ON ${snapshot.partnerOrgId} = ${b.partnerOrgId} AND ${snapshot.platformStationId} = ${m.platformStationId}
+        AND ${snapshot.billYearMonth} = ${b.billYearMonth} AND ${snapshot.partnerBillId} = ${b.id}
        LEFT JOIN ${LIVE_LOCK}
       WHERE ${b.id} IN (?) AND ${b.partnerOrgId} = ? AND ${b.delFlag} = 0 ORDER BY ${b.id}`,
     [partnerBillIds, partnerOrgId],
@@ -171,7 +178,7 @@ export async function selectNamed(
          (${columnNames(SelectionSessionBill, 'sessionId', 'platformStationId', 'billYearMonth')},
           ${columnNames(SelectionSessionBill, 'partnerBillId', 'named')})
        VALUES ${chunk.map(() => '(?, ?, ?, ?, 1)').join(', ')}
-       ON DUPLICATE KEY UPDATE ${billTable.named} = 1, ${billTable.dropReason} = NULL`,
+       ON DUPLICATE KEY UPDATE ${sessionBills.named} = 1, ${sessionBills.dropReason} = NULL`,
       chunk.flatMap((bill) => [sessionId, bill.platformStationId, bill.billYearMonth, bill.partnerBillId]),
     );
   }
@@ -218,10 +225,10 @@ export async function countSelection(sql: Sql, sessionId: string): Promise<Selec
       WHERE ${c.sessionId} = ? GROUP BY ${c.dropReason} ORDER BY ${c.dropReason}`,
     [sessionId],
   );
-  const kept = rows.find((row) => row.reason === null);
+  const notDropped = rows.find((row) => row.reason === null);
   return {
-    selected: Number(kept?.bills ?? 0),
-    named: Number(kept?.named ?? 0),
+    selected: Number(notDropped?.bills ?? 0),
+    named: Number(notDropped?.named ?? 0),
     dropped: rows.flatMap(({ reason, bills }) => (reason === null ? [] : [{ reason, bills: Number(bills) }])),
   };
 }
@@ -241,10 +248,10 @@ export async function countMissingSnapshots(
 
 /** Leaves out stations whose snapshot task a person has cancelled, because it accepts no request (SNP-1). */
 const MISSING_SNAPSHOTS = `FROM ${d}
-  LEFT JOIN ${s}
-    ON ${s.partnerOrgId} = ${d.partnerOrgId} AND ${s.platformStationId} = ${d.stationId}
-   AND ${s.billYearMonth} = ${d.shareMonth}
- WHERE ${d.partnerOrgId} = ? AND ${d.shareMonth} IN (?) AND ${s.id} IS NULL
+  LEFT JOIN ${snapshot}
+    ON ${snapshot.partnerOrgId} = ${d.partnerOrgId} AND ${snapshot.platformStationId} = ${d.stationId}
+   AND ${snapshot.billYearMonth} = ${d.shareMonth}
+ WHERE ${d.partnerOrgId} = ? AND ${d.shareMonth} IN (?) AND ${snapshot.id} IS NULL
    AND COALESCE((SELECT ${t.status} FROM ${t} FORCE INDEX (uk_task_code_business)
                   WHERE ${t.taskCode} = ${textInSql(snapshotTaskCode, d.partnerOrgId.text, d.stationId.text)}),
                         0) <> ${TaskStatus.CANCELLED}`;

@@ -1,4 +1,7 @@
-/** Statements for the clean-up of invalidated REVISE sessions (SES-1). */
+/**
+ * Statements for cancelling a session whose revision of a payment order became invalid (SES-1). Such a session is first
+ * closed out: its bill locks are released and its submit is detached. It is cancelled once no obstacle is left.
+ */
 import { wholeReleaseKey } from '../../domain/lock-release.ts';
 import { CLOSED_OUT, submitTaskKey } from '../../domain/payment-submit.ts';
 import { sessionCleanupCode } from '../../domain/task-codes.ts';
@@ -39,10 +42,11 @@ export async function listClosedOutSessions(db: Sql, limit: number) {
 /** Something that still belongs to the session, so that it cannot end yet. Only one of each kind is reported. */
 export interface SessionObstacle {
   readonly kind: 'task' | 'operation' | 'version' | 'batch' | 'lease' | 'lock';
+  /** Identifies the obstacle for people, for example by a task's code. */
   readonly what: string;
 }
 
-/** In the order of the rule: task, operation, version, batch, lease, lock. */
+/** Returns at most one obstacle of each kind; none if the session can be cancelled. */
 export async function listSessionObstacles(
   sql: Sql,
   session: { readonly id: string; readonly partnerOrgId: string },
@@ -75,7 +79,9 @@ async function findFirstObstacle(
   return row === null ? null : { kind, what: String(row.what) };
 }
 
-/** The beginnings of the business keys of a submit's tasks and lock releases. */
+/**
+ * LIKE patterns for the business keys of the versions' tasks. An empty phase or reason gives their common beginning.
+ */
 function keyPatterns(versionIds: readonly string[]): string[] {
   return versionIds.flatMap((id) => [submitTaskKey(id, ''), wholeReleaseKey(id, '')].map(beginningWith));
 }

@@ -1,4 +1,7 @@
-/** Reads `selection_session`. To change a session, lock it: `tx.lock(SelectionSession, id)`. */
+/**
+ * Reads a selection session: a clerk's selection of bills for a payment order. To change a session, lock it:
+ * `tx.lock(SelectionSession, id)`.
+ */
 import { type SelectionSession, SelectionSessionTable } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
 import { alias, pick, sql } from '../statement.ts';

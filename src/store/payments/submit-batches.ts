@@ -1,4 +1,7 @@
-/** Reads and creates rows of `selection_submit_batch`: the progress of each phase of a submit (PAY-2, LCK-28). */
+/**
+ * Statements on `selection_submit_batch`. Despite its name, such a batch is the row with the status and progress of one
+ * phase of a payment submit, such as BUILD or PUBLISH (PAY-2, LCK-28).
+ */
 import { BATCH_PHASES, type BatchPhase } from '../../domain/payment-submit.ts';
 import { SubmitBatch, SubmitBatchTable } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
@@ -14,7 +17,10 @@ const NEW_BATCH = columnNames(
   'batchSize',
 );
 
-/** Creates the rows of all phases with the status INIT (PAY-2). */
+/**
+ * Creates the rows of all phases with the status INIT (PAY-2). `batchSize` is the number of bills or locks for one
+ * transaction; with null, each phase uses its default.
+ */
 export async function insertSubmitBatches(
   sql: Sql,
   submit: { versionId: string; sessionId: string; batchSize: number | null },
@@ -26,7 +32,7 @@ export async function insertSubmitBatches(
   );
 }
 
-/** The phase's first batch by number (LCK-12). */
+/** A phase normally has one row. If there are several, the one with the lowest `batchNo` counts (LCK-12). */
 export async function lockBatch(
   tx: Transaction,
   paymentOrderVersionId: string,

@@ -15,14 +15,15 @@ import { AS, alias, type Picked, pick, picked, type Statement, sql, verbatim } f
 const account = alias(PartnerAccount, 'account');
 const bill = alias(PartnerBill, 'bill');
 const completion = alias(PushCompletion, 'done');
-const place = alias(PushedRowPlace, 'held');
-const itsMonth = alias(PushMonth, 'its_month');
+const place = alias(PushedRowPlace, 'row_place');
+const pushMonth = alias(PushMonth, 'its_month');
 const mapping = alias(StationMappingTable, 'mapping');
-const opened = alias(OpenPush);
+const openPushes = alias(OpenPush);
 const push = alias(Push, 'push');
 const sent = alias(PushedRow, 'sent');
 const task = alias(Task, 'task');
 const unwrittenPush = picked(Push, 'unwritten_push');
+/** The table `unwritten` has columns of two entities, so it needs two typed aliases. */
 const unwrittenOwner = picked(Push, 'unwritten');
 const unwritten = picked(PushedRow, 'unwritten');
 
@@ -50,9 +51,11 @@ export interface ExpectedStation
 }
 
 /**
- * Every station whose mapping is active in the month, with the rent of its accepted bill. All counts and lists use this
- * definition (COV-6). The rent of a written bill comes from the bill itself. Accepted rows that are not written yet, or
- * could not be, are found in the pushes that still have station tasks.
+ * A WITH clause that all counts and lists begin with (COV-6). It defines two tables:
+ * - `unwritten`: the rents of accepted rows that are not written as bills yet, or could not be. They count as received.
+ *   They are searched only in pushes with a station task that has not succeeded.
+ * - `expected`: every station whose mapping is active in the month. Its `rent` comes from its bill, or else from
+ *   `unwritten`, and is null if the station is missing.
  *
  * @param partnerOrgId null for all partners
  */
@@ -63,11 +66,11 @@ export function expectedStations(partnerOrgId: string | null, month: string): St
     WITH unwritten AS (
       SELECT ${unwrittenPush.partnerOrgId}, ${pick(sent, 'partnerStationNo')}, MAX(${place.rent}) rent
         FROM (SELECT ${pick(push, 'pushId', 'partnerOrgId')}
-                FROM (${mayBeUnwritten(month)}) its
-                JOIN ${push} ON ${push.pushId} = its.pushId AND ${ofPartner(push.partnerOrgId)}
+                FROM (${mayBeUnwritten(month)}) candidate
+                JOIN ${push} ON ${push.pushId} = candidate.pushId AND ${ofPartner(push.partnerOrgId)}
                WHERE EXISTS (SELECT 1 FROM ${task} FORCE INDEX (idx_task_push)
                               WHERE ${task.pushId} = ${push.pushId} AND ${task.stage} = 'bill-station'
-                                AND ${task.status} IN (${OPEN_STATUSES}))) unwritten_push
+                                AND ${task.status} IN (${NOT_SUCCEEDED}))) unwritten_push
         STRAIGHT_JOIN ${place} ON ${place.pushId} = ${unwrittenPush.pushId}
          AND ${place.place} IN (${UNWRITTEN_PLACES})
         STRAIGHT_JOIN ${sent} ON ${sent.pushId} = ${place.pushId} AND ${sent.rowNo} = ${place.rowNo}
@@ -91,13 +94,13 @@ export function expectedStations(partnerOrgId: string | null, month: string): St
 
 /** Pushes that are in progress or ended with exceptions. These are few among all pushes. */
 const mayBeUnwritten = (month: string): Statement => sql`
-  SELECT ${opened.pushId.as('pushId')} FROM ${opened}
+  SELECT ${openPushes.pushId.as('pushId')} FROM ${openPushes}
    UNION
-  SELECT ${itsMonth.pushId} FROM ${itsMonth}
-    JOIN ${completion} ON ${completion.pushId} = ${itsMonth.pushId} AND ${completion.exceptionCount} > 0
-   WHERE ${itsMonth.billYearMonth} = ${month}`;
+  SELECT ${pushMonth.pushId} FROM ${pushMonth}
+    JOIN ${completion} ON ${completion.pushId} = ${pushMonth.pushId} AND ${completion.exceptionCount} > 0
+   WHERE ${pushMonth.billYearMonth} = ${month}`;
 
-const OPEN_STATUSES = [TaskStatus.PENDING, TaskStatus.RUNNING, TaskStatus.FAILED, TaskStatus.CANCELLED];
+const NOT_SUCCEEDED = [TaskStatus.PENDING, TaskStatus.RUNNING, TaskStatus.FAILED, TaskStatus.CANCELLED];
 const UNWRITTEN_PLACES = [Place.STATION_PENDING, Place.STATION_FAILED, Place.CANCELLED];
 
 export async function readCompleteness(db: Sql, partnerOrgId: string, month: string): Promise<Completeness> {
@@ -137,5 +140,5 @@ export async function listExpectedStations(
            WHERE ${EXPECTED.partnerStationNo} > ${filter.afterStationNo} AND ${verbatim(received)}
            ORDER BY ${EXPECTED.partnerStationNo} LIMIT ${verbatim(filter.limit)}`,
   );
-  return rows.map((one) => ({ ...one, received: one.rent !== null }));
+  return rows.map((station) => ({ ...station, received: station.rent !== null }));
 }

@@ -1,4 +1,8 @@
-/** The numbered completions of pushes (COV-4). */
+/**
+ * A completion records that no bill of a push is in progress any more, with the push's totals at that time (COV-4). Its
+ * exceptions are the bills that were refused, have failed or were cancelled. A retry opens the push again, so a push
+ * can have several completions, which are numbered.
+ */
 import type { Completion } from '../../domain/completion.ts';
 import type { PlaceGroup } from '../../domain/funnel.ts';
 import type { StationTaskCounts } from '../../domain/station-outcome.ts';
@@ -10,7 +14,7 @@ import { AS, alias, columnNames, type Picked, pick, tableName, typed } from '../
 const completions = alias(PushCompletion);
 const done = alias(PushCompletion, 'done');
 const later = alias(PushCompletion, 'later');
-const opened = alias(OpenPush);
+const openPushes = alias(OpenPush);
 const push = alias(Push, 'push');
 
 export interface NumberedCompletion extends Completion {
@@ -53,8 +57,8 @@ export async function insertCompletion(
 }
 
 /**
- * Returns the final coverage of a push from a single row. This is possible for a push that was completed without
- * exceptions, because its rows and stations never change again. Returns null if the push's rows must be added up.
+ * Returns the coverage that the push's last completion has stored, if it had no exceptions (state COMPLETE): then the
+ * push's rows and stations never change again. Returns null otherwise, and once the removal of the old push has begun.
  */
 export async function findFinalCoverage(
   sql: Sql,
@@ -64,7 +68,7 @@ export async function findFinalCoverage(
     typed`SELECT NOW(3) ${AS.text('asOf')}, ${pick(done, 'coverage')} FROM ${done}
        JOIN ${push} ON ${push.pushId} = ${done.pushId} AND ${push.retiredAt} IS NULL
       WHERE ${done.pushId} = ? AND ${done.state} = 'COMPLETE' AND ${done.coverage} IS NOT NULL
-        AND NOT EXISTS (SELECT 1 FROM ${opened} WHERE ${opened.pushId} = ${done.pushId})
+        AND NOT EXISTS (SELECT 1 FROM ${openPushes} WHERE ${openPushes.pushId} = ${done.pushId})
         AND NOT EXISTS (SELECT 1 FROM ${later}
                          WHERE ${later.pushId} = ${done.pushId}
                            AND ${later.completionNo} > ${done.completionNo})`,
@@ -72,7 +76,8 @@ export async function findFinalCoverage(
   );
   if (row === null) return null;
   const { groups, stations } = row.coverage;
-  // If a later push replaced all bills of a station, the station's task may not have found that out yet.
+  // The stored counts of station tasks are final only if all had succeeded. A task can still be open although all its
+  // bills have ended, if a later push has replaced them.
   return stations.succeeded === stations.total ? { groups, stations, asOf: isoInstant(row.asOf) } : null;
 }
 

@@ -1,4 +1,6 @@
-/** Counts the rows of a push by place, and its station tasks by progress, for the push's coverage. */
+/**
+ * Reads the coverage of a push, which shows what became of it: its rows by place, and its station tasks by progress.
+ */
 import type { PlaceGroup } from '../../domain/funnel.ts';
 import type { StationTaskCounts } from '../../domain/station-outcome.ts';
 import { TaskStatus } from '../../domain/task-status.ts';
@@ -18,14 +20,17 @@ export interface PlaceReading {
   readonly asOf: string;
 }
 
-/** Uses a single statement, so that all figures are from the same moment (COV-2). */
+/**
+ * Uses a single statement, so that all figures are from the same moment (COV-2). The left join with a constant row
+ * returns the time even if the push has no rows.
+ */
 export async function readPlaces(sql: Sql, pushId: string): Promise<PlaceReading> {
   const rows = await sql.many<FlatGroup>(
-    typed`SELECT NOW(3) ${AS.text('asOf')}, held.* FROM (SELECT 1 one) always
+    typed`SELECT NOW(3) ${AS.text('asOf')}, grouped.* FROM (SELECT 1 one) always
        LEFT JOIN (SELECT ${pick(places, 'place', 'leftAt', 'reason')}, COUNT(*) ${AS.text('rowCount')},
                          SUM(${places.rent}) ${AS.text('amount')}
                     FROM ${places} WHERE ${places.pushId} = ?
-                   GROUP BY ${places.place}, ${places.leftAt}, ${places.reason}) held ON TRUE`,
+                   GROUP BY ${places.place}, ${places.leftAt}, ${places.reason}) grouped ON TRUE`,
     [pushId],
   );
   const groups = rows
@@ -44,6 +49,7 @@ export async function readPlaces(sql: Sql, pushId: string): Promise<PlaceReading
 interface FlatGroup {
   readonly asOf: string;
   readonly place: number | null;
+  /** The number of the funnel step that the rows did not reach, if they ended early. */
   readonly leftAt: number | null;
   readonly reason: string | null;
   readonly rowCount: string | null;

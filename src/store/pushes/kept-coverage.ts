@@ -1,4 +1,7 @@
-/** The coverage of a push, stored when the removal of its rows begins, and shown from then on (RET-1). */
+/**
+ * The rows of an old push are removed (RET-1). Before that, the push is marked as retired, and its coverage is stored
+ * with it: the counts of its rows by place, and of its station tasks. This copy is shown from then on.
+ */
 
 import { Push } from '../entities/push.ts';
 import { isoInstant } from '../instant.ts';

@@ -2,6 +2,9 @@
  * The table `open_push` lists the pushes that may still be in progress (COV-4). Accepting or reopening a push adds it
  * in the same transaction, and numbering its completion removes it. So the search for completed pushes never reads the
  * others.
+ *
+ * To keep that search cheap, an open push remembers one of its rows that was in progress (`waitsForRow`). While this
+ * row still is, the push cannot be complete, and its other rows are not read.
  */
 
 import { compareIds } from '../../domain/compare-ids.ts';
@@ -12,18 +15,18 @@ import { AS, alias, columnNames, pick, picked, tableName, typed } from '../state
 import { placesNamed } from './place-lists.ts';
 
 const c = alias(PushCompletion, 'c');
-const l = alias(PushCompletion, 'l');
+const latest = alias(PushCompletion, 'l');
 const o = alias(OpenPushTable, 'o');
 const opened = alias(OpenPushTable);
 const places = alias(PushedRowPlace);
 const pushes = alias(Push);
-const rowOf = alias(PushedRowPlace, 'row_of');
+const awaitedRow = alias(PushedRowPlace, 'row_of');
 const p = picked(Push, 'p');
-const open = picked(OpenPushTable, 'open');
+const page = picked(OpenPushTable, 'open');
 
 const UNDER_WAY = placesNamed(placesOf('under way'));
 
-/** Adds pushes that were accepted, or whose rows continue. A push that is already open stays as it is. */
+/** Adds pushes that were accepted, or whose failed rows are retried. A push that is already open stays as it is. */
 export async function openPushes(sql: Sql, pushIds: readonly string[]): Promise<void> {
   const ascending = [...new Set(pushIds)].sort(compareIds);
   if (ascending.length === 0) return;
@@ -47,7 +50,9 @@ export async function openPushesThatWaitFor(sql: Sql, snapshotTaskId: string): P
   );
 }
 
-/** A push that is not open, but perhaps should be. */
+/**
+ * A push that is missing in `open_push` although it may be in progress, for example after an older program accepted it.
+ */
 export interface UnopenedPush {
   readonly pushId: string;
   /** True: its latest completion had exceptions, whose rows may have continued since. False: it has no completion. */
@@ -69,21 +74,21 @@ export async function listUnopenedPushes(
   beforePushId: string | null,
   limit: number,
 ): Promise<UnopenedPushes> {
-  const rows = await sql.many<{ pushId: string; state: string | null; done: number | string }>(
+  const rows = await sql.many<{ pushId: string; state: string | null; needsNoCheck: number | string }>(
     typed`SELECT ${pick(p, 'pushId')}, ${pick(c, 'state')},
             (${p.retiredAt} IS NOT NULL OR ${o.pushId} IS NOT NULL
-             OR COALESCE(${c.state} = 'COMPLETE', FALSE)) ${AS.numeric('done')}
+             OR COALESCE(${c.state} = 'COMPLETE', FALSE)) ${AS.numeric('needsNoCheck')}
        FROM (SELECT ${pick(pushes, 'pushId', 'retiredAt')}
                FROM ${pushes} ${beforePushId === null ? '' : `WHERE ${pushes.pushId} < ?`}
               ORDER BY ${pushes.pushId} DESC LIMIT ${limit}) p
        LEFT JOIN ${o} ON ${o.pushId} = ${p.pushId}
        LEFT JOIN ${c} ON ${c.pushId} = ${p.pushId}
-        AND ${c.completionNo} = (SELECT MAX(${l.completionNo}) FROM ${l} WHERE ${l.pushId} = ${p.pushId})
+        AND ${c.completionNo} = (SELECT MAX(${latest.completionNo}) FROM ${latest} WHERE ${latest.pushId} = ${p.pushId})
       ORDER BY ${p.pushId} DESC`,
     beforePushId === null ? [] : [beforePushId],
   );
   const unopened = rows
-    .filter(({ done }) => Number(done) === 0)
+    .filter(({ needsNoCheck }) => Number(needsNoCheck) === 0)
     .map(({ pushId, state }) => ({ pushId, hadExceptions: state !== null }));
   return { unopened, lastPushId: rows.length < limit ? null : rows.at(-1)!.pushId };
 }
@@ -99,12 +104,12 @@ export interface OpenPush {
 /** In ascending order, after the given push. */
 export async function listOpenPushes(sql: Sql, afterPushId: string, limit: number): Promise<OpenPush[]> {
   const rows = await sql.many(
-    typed`SELECT ${pick(open, 'pushId', 'waitsForRow')}, ${rowOf.pushId} IS NOT NULL ${AS.numeric('waits')}
+    typed`SELECT ${pick(page, 'pushId', 'waitsForRow')}, ${awaitedRow.pushId} IS NOT NULL ${AS.numeric('waits')}
        FROM (SELECT ${pick(opened, 'pushId', 'waitsForRow')} FROM ${opened} WHERE ${opened.pushId} > ?
               ORDER BY ${opened.pushId} LIMIT ${limit}) open
-       LEFT JOIN ${rowOf} ON ${rowOf.pushId} = ${open.pushId} AND ${rowOf.rowNo} = ${open.waitsForRow}
-        AND ${rowOf.place} IN (${UNDER_WAY})
-      ORDER BY ${open.pushId}`,
+       LEFT JOIN ${awaitedRow} ON ${awaitedRow.pushId} = ${page.pushId} AND ${awaitedRow.rowNo} = ${page.waitsForRow}
+        AND ${awaitedRow.place} IN (${UNDER_WAY})
+      ORDER BY ${page.pushId}`,
     [afterPushId],
   );
   return rows.map((row) => ({ ...row, waits: Number(row.waits) === 1 }));

@@ -1,4 +1,4 @@
-/** Turns names of places into the list of numbers for `place IN (…)`. */
+/** Turns names of places (how far a pushed bill has come) into their stored numbers, for `place IN (…)`. */
 import { Place, type PlaceName } from '../../domain/place.ts';
 
 export function placesNamed(names: readonly PlaceName[]): string {

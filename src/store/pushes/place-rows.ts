@@ -1,6 +1,9 @@
 /**
  * Reads and writes the rows that `places.ts` moves in memory. If one transaction takes a pushed bill through several
  * stages, only its last place is written (ENG-20).
+ *
+ * `withDeferred(MOVED_PLACES, …)` gives the map of rows that were moved but not written yet. They are written at the
+ * latest before the commit, or before another statement names their table.
  */
 import { Place, type PlaceName } from '../../domain/place.ts';
 import { PushedRowPlace } from '../entities/push.ts';
@@ -40,7 +43,7 @@ export const MOVED_PLACES: DeferredKind<PlaceRow> = {
   },
 };
 
-const CHANGED = [
+const WRITTEN_COLUMNS = [
   'place',
   'leftAt',
   'reason',
@@ -62,7 +65,7 @@ async function writePlaces(sql: Sql, ofPush: readonly PlaceRow[]): Promise<void>
     // INTERVAL finds the row's position in the sorted numbers, and ELT takes the value at this position.
     return statement`ELT(INTERVAL(${w.rowNo}, ${rowNos}), ${all})`;
   };
-  const assignments = CHANGED.map((name) => statement`${w[name]} = ${valueByRow(name)}`);
+  const assignments = WRITTEN_COLUMNS.map((name) => statement`${w[name]} = ${valueByRow(name)}`);
   const { text, values } = statement`UPDATE ${w} SET ${joined(assignments, ', ')}
     WHERE ${w.pushId} = ${rows[0]!.pushId} AND ${w.rowNo} IN (${rowNos}) AND ${w.place} = ${valueByRow('storedPlace')}`;
   await sql.changeExactly(rows.length, 'moving pushed rows', text, values);

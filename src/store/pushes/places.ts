@@ -1,6 +1,11 @@
 /**
  * Moves pushed rows from place to place (COV-2), in the transaction that makes the new place true. Each move names the
  * places from which it takes rows, so a row that has reached a final place stays there.
+ *
+ * A place says how far a pushed bill has come. The usual way is STATION_PENDING, DIFF_PENDING, ACCOUNT_PENDING,
+ * SNAPSHOT_PENDING, CURRENT. These moves are collected in memory (`MOVED_PLACES`, `changePlaces`), because one
+ * transaction may make several of them. Moves after a failure, cancellation or retry are plain UPDATEs. A retry also
+ * marks the push as in progress again (`openPushes`).
  */
 
 import {
@@ -15,20 +20,24 @@ import { PartnerBill } from '../entities/income.ts';
 import { PushedRow, PushedRowPlace } from '../entities/push.ts';
 import { inRanges, type RowRange } from '../row-ranges.ts';
 import type { Sql } from '../sql.ts';
-import { AS, alias, pick, type RowOf, typed } from '../statement.ts';
+import { AS, alias, pick, picked, typed } from '../statement.ts';
 import { openPushes, openPushesThatWaitFor } from './open-pushes.ts';
 import { placesNamed } from './place-lists.ts';
 import { changePlaces, isAt, MOVED_PLACES, PLACE_COLUMNS, type PlaceRow, placeKey } from './place-rows.ts';
-import { ITS_ACCOUNT, ITS_BILL, ROWS_WITH_PUSH } from './station-units.ts';
+import { ACCOUNT_OF_ROW, BILL_OF_ROW, ROWS_WITH_PUSH, wroteBill } from './station-units.ts';
 
 const b = alias(PartnerBill, 'b');
 const d = alias(IncomeDifference, 'd');
 const places = alias(PushedRowPlace);
 const r = alias(PushedRow, 'r');
 const s = alias(BillSnapshot, 's');
+const v = picked(PushedRowPlace, 'v');
 const w = alias(PushedRowPlace, 'w');
 
-const BILL_WRITER = typed`${b.pushId.as('billPushId')}, ${b.pushRowNo.as('billRowNo')}`;
+/** Selects the push that wrote the bill `b` last; null if it was this row. */
+function otherWriter(row: Parameters<typeof wroteBill>[0]) {
+  return typed`IF(${wroteBill(row)}, NULL, ${b.pushId}) ${AS.textOrNull('otherPushId')}`;
+}
 
 /**
  * After a station was written: rows whose bill is stored move on to the comparison. The other rows become STALE, with
@@ -38,8 +47,8 @@ const BILL_WRITER = typed`${b.pushId.as('billPushId')}, ${b.pushRowNo.as('billRo
 export async function moveCommittedRows(sql: Sql, ranges: readonly RowRange[]): Promise<void> {
   const where = inRanges(r, ranges);
   const waiting = await sql.many(
-    typed`SELECT ${PLACE_COLUMNS}, ${b.id.as('writtenBillId')}, ${BILL_WRITER}
-       FROM ${ROWS_WITH_PUSH} JOIN ${ITS_ACCOUNT} JOIN ${ITS_BILL}
+    typed`SELECT ${PLACE_COLUMNS}, ${b.id.as('writtenBillId')}, ${otherWriter(r)}
+       FROM ${ROWS_WITH_PUSH} JOIN ${ACCOUNT_OF_ROW} JOIN ${BILL_OF_ROW}
        JOIN ${w} ON ${w.pushId} = ${r.pushId} AND ${w.rowNo} = ${r.rowNo}
       WHERE ${where.condition} AND ${r.accepted} = 1
         AND ${w.place} IN (${Place.STATION_PENDING}, ${Place.STATION_FAILED})`,
@@ -47,20 +56,16 @@ export async function moveCommittedRows(sql: Sql, ranges: readonly RowRange[]): 
   );
   await sql.withDeferred(MOVED_PLACES, async (moved) => {
     for (const row of waiting) {
-      const supersededByPushId = findOtherWriter(row, row);
-      const next = supersededByPushId === null ? at('DIFF_PENDING') : at('STALE', 'committed');
+      const supersededByPushId = row.otherPushId;
+      const next =
+        supersededByPushId === null ? placeValues('DIFF_PENDING') : placeValues('STALE', 'committed');
       moved.set(placeKey(row), { ...row, ...next, billId: row.writtenBillId, supersededByPushId });
     }
   });
 }
 
-/** The push that wrote the bill last; null if it was this row. */
-function findOtherWriter(row: PlaceRow, bill: RowOf<typeof BILL_WRITER>): string | null {
-  return bill.billPushId === row.pushId && bill.billRowNo === row.rowNo ? null : bill.billPushId;
-}
-
 /** The columns of a row that is in this place. */
-function at(place: PlaceName, leftAt: FunnelStage | null = null, reason: string | null = null) {
+function placeValues(place: PlaceName, leftAt: FunnelStage | null = null, reason: string | null = null) {
   return { place: Place[place], leftAt: leftAt === null ? null : funnelStageNumber(leftAt), reason };
 }
 
@@ -91,7 +96,7 @@ function setClause(move: PlaceMove): string {
 }
 
 function fromPlaces(move: PlaceMove): string {
-  return `${places.place} IN (${move.from.map((name) => Place[name]).join(', ')})`;
+  return `${places.place} IN (${placesNamed(move.from)})`;
 }
 
 /** Moves all rows of these ranges, when their station's task fails, is cancelled, or continues. */
@@ -124,7 +129,7 @@ export async function moveRows(
   if (moved > 0 && isReopening(move)) await openPushes(sql, [pushId]);
 }
 
-/** Moves all rows that name this account task. For tasks whose own data does not list their rows. */
+/** Moves all rows that name this account task. Used if the task's data is unreadable. */
 export async function moveRowsOfAccountTask(
   sql: Sql,
   task: { readonly id: string; readonly pushId: string },
@@ -167,7 +172,7 @@ export async function moveIntoDifference(
   rows: readonly RowInDifference[],
   move: PlaceMove,
 ): Promise<void> {
-  const next = at(move.to, move.leftAt, move.reason);
+  const next = placeValues(move.to, move.leftAt, move.reason);
   await changePlaces(
     sql,
     pushId,
@@ -184,7 +189,7 @@ export async function markSuperseded(
   from: readonly PlaceName[],
   leftAt: FunnelStage,
 ): Promise<void> {
-  const next = at('SUPERSEDED', leftAt);
+  const next = placeValues('SUPERSEDED', leftAt);
   const changes = rows.map(({ rowNo, byPushId }) => ({ rowNo, supersededByPushId: byPushId, ...next }));
   await changePlaces(sql, pushId, from, changes);
 }
@@ -210,7 +215,7 @@ export async function moveToSnapshot(
   pushId: string,
   rows: readonly { rowNo: number; snapshotTaskId: string; generation: number }[],
 ): Promise<void> {
-  const next = at('SNAPSHOT_PENDING');
+  const next = placeValues('SNAPSHOT_PENDING');
   const changes = rows.map(({ rowNo, snapshotTaskId, generation }) => ({
     rowNo,
     snapshotTaskId,
@@ -223,9 +228,12 @@ export async function moveToSnapshot(
 const WAITING_FOR_SNAPSHOT: readonly PlaceName[] = ['SNAPSHOT_PENDING', 'SNAPSHOT_FAILED'];
 const LOCK_SNAPSHOT_WAITERS = typed`SELECT ${PLACE_COLUMNS} FROM ${w} FORCE INDEX (idx_place_snapshot_task)
   WHERE ${w.snapshotTaskId} IN (?) AND ${w.place} IN (${placesNamed(WAITING_FOR_SNAPSHOT)}) FOR UPDATE`;
-const BILLS_AND_SNAPSHOTS = typed`SELECT v.n ${AS.numeric('ordinal')}, ${BILL_WRITER}, ${s.id} ${AS.textOrNull('snapshotId')}
+/** The rows are sent as JSON, because they may exist only in memory. `ordinal` is their position in it, from 1. */
+const BILLS_AND_SNAPSHOTS = typed`SELECT v.n ${AS.numeric('ordinal')}, ${otherWriter(v)},
+    ${s.id} ${AS.textOrNull('snapshotId')}
   FROM JSON_TABLE(?, '$[*]' COLUMNS (n FOR ORDINALITY, diffId BIGINT UNSIGNED PATH '$[0]',
-                                     billId BIGINT UNSIGNED PATH '$[1]')) v
+                                     billId BIGINT UNSIGNED PATH '$[1]', pushId BIGINT UNSIGNED PATH '$[2]',
+                                     rowNo INT UNSIGNED PATH '$[3]')) v
   STRAIGHT_JOIN ${d} ON ${d.id} = v.diffId
   STRAIGHT_JOIN ${b} ON ${b.id} = v.billId
   LEFT JOIN ${s} ON ${s.partnerOrgId} = ${d.partnerOrgId} AND ${s.platformStationId} = ${d.stationId}
@@ -242,19 +250,26 @@ export async function endSnapshotRows(
 ): Promise<void> {
   if (tasks.length === 0) return;
   const generations = new Map(tasks.map((task) => [task.taskId, task.generation]));
-  const isAnswered = (row: PlaceRow) =>
-    isAt(row, WAITING_FOR_SNAPSHOT) &&
-    (row.snapshotGeneration ?? Infinity) <= (generations.get(row.snapshotTaskId ?? '') ?? -1);
+  const isFulfilled = (row: PlaceRow) => {
+    if (!isAt(row, WAITING_FOR_SNAPSHOT) || row.snapshotTaskId === null || row.snapshotGeneration === null)
+      return false;
+    const claimedGeneration = generations.get(row.snapshotTaskId);
+    return claimedGeneration !== undefined && row.snapshotGeneration <= claimedGeneration;
+  };
   await sql.withDeferred(MOVED_PLACES, async (moved) => {
     const stored = await sql.many(LOCK_SNAPSHOT_WAITERS, [[...generations.keys()]]);
-    const rows = [...stored.filter((row) => !moved.has(placeKey(row))), ...moved.values()].filter(isAnswered);
+    // A row in memory is newer than the same row in the table.
+    const rows = [...stored.filter((row) => !moved.has(placeKey(row))), ...moved.values()].filter(
+      isFulfilled,
+    );
     if (rows.length === 0) return;
-    const ids = JSON.stringify(rows.map((row) => [row.diffId, row.billId]));
+    const ids = JSON.stringify(rows.map((row) => [row.diffId, row.billId, row.pushId, row.rowNo]));
     for (const found of await sql.many(BILLS_AND_SNAPSHOTS, [ids])) {
       const row = rows[Number(found.ordinal) - 1]!;
-      const supersededByPushId = findOtherWriter(row, found);
-      const own = found.snapshotId === null ? at('NO_SNAPSHOT', 'snapshotCurrent') : at('CURRENT');
-      const next = supersededByPushId === null ? own : at('SUPERSEDED', 'snapshotCurrent');
+      const supersededByPushId = found.otherPushId;
+      const finished =
+        found.snapshotId === null ? placeValues('NO_SNAPSHOT', 'snapshotCurrent') : placeValues('CURRENT');
+      const next = supersededByPushId === null ? finished : placeValues('SUPERSEDED', 'snapshotCurrent');
       moved.set(placeKey(row), { ...row, ...next, supersededByPushId, snapshotTaskId: null });
     }
   });

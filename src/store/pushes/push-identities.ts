@@ -17,6 +17,7 @@ const pushes = alias(Push);
 
 export interface PushIdentityRow {
   readonly pushId: string;
+  /** A hash of the push's content. It tells a repeated request from another one with the same key. */
   readonly contentDigest: string;
   /**
    * An expired identity is replaced. It counts as expired by the database's clock, and only if this process's clock
@@ -41,6 +42,7 @@ export async function lockIdentity(
           AND ${CLOCKS_AGREE} ${AS.number('expired')}
          FROM ${identities} WHERE ${identities.partnerOrgId} = ? AND ${identities.idempotencyKey} = ?
           FOR UPDATE NOWAIT`,
+      // The first value is the parameter of `CLOCKS_AGREE`.
       [Date.now(), partnerOrgId, key],
     );
     return row === null ? null : { ...row, expired: Number(row.expired) === 1 };

@@ -1,4 +1,4 @@
-/** The months for which a push contains bills. They are kept when the push's rows are removed. */
+/** The months for which a push contains bills. They are kept when the push is retired, which removes its rows. */
 import { Push, PushedRow, PushMonth } from '../entities/push.ts';
 import type { Sql } from '../sql.ts';
 import { alias, columnNames, pick, picked, tableName, typed } from '../statement.ts';
@@ -43,6 +43,7 @@ export async function addMissingPushMonths(
     beforePushId === null ? [] : [beforePushId],
   );
   if (pushes.length === 0) return;
+  // The pattern leaves out the invalid months of refused rows. The last line skips months that were added meanwhile.
   await db.change(
     `INSERT INTO ${tableName(PushMonth)} (${columnNames(PushMonth, 'pushId', 'billYearMonth')})
      SELECT DISTINCT ${sentRows.pushId}, ${sentRows.billYearMonth} FROM ${sentRows}

@@ -1,4 +1,4 @@
-/** Reads the position of a push in its partner's order, with the database's time. */
+/** Reads what a new comparison task needs from its push: partner, trace id and order number, and the current time. */
 import { monthTimeMs } from '../../domain/clocks.ts';
 import { Push } from '../entities/push.ts';
 import type { Sql } from '../sql.ts';
@@ -7,8 +7,12 @@ import { AS, alias, type Picked, pick, typed } from '../statement.ts';
 const pushes = alias(Push);
 
 export interface PushOrder extends Picked<typeof pushes, 'pushId' | 'partnerOrgId' | 'traceId'> {
+  /** The position of the push among the pushes of its partner. A later push has a higher number. */
   readonly acceptNo: string;
-  /** The current time for working out months, in ms since 1970. If the two clocks do not agree, the earlier time. */
+  /**
+   * The database's time in ms since 1970. If the clock of this process is far behind it, the time of this process, so
+   * that a wrong clock never gives a future month.
+   */
   readonly nowMs: string;
 }
 

@@ -1,4 +1,7 @@
-/** Finds the pauses that a push waits for: of its partner, and of the stages at which its rows are due (ENG-14). */
+/**
+ * An operator can pause a partner or a stage. This finds the pauses that hold up a push: those of its partner, and of
+ * the stages that its rows wait for (ENG-14).
+ */
 import { placesOf } from '../../domain/funnel.ts';
 import { type PlaceName, WAITS_FOR_STAGE } from '../../domain/place.ts';
 import type { Sql } from '../sql.ts';
@@ -18,6 +21,7 @@ export async function listPushPauses(
   const stages = places.flatMap(({ place, rows }) => (rows > 0 ? (WAITS_FOR_STAGE[place] ?? []) : []));
   if (stages.length === 0) return [];
   const pauses = await listPauses(sql, partnerOrgId);
+  // A pause without a stage applies to all stages.
   return pauses.filter(({ stage }) => stage === null || stages.includes(stage));
 }
 

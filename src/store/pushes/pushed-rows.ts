@@ -12,9 +12,13 @@ import { alias, columnNames, type Picked, pick, tableName, typed } from '../stat
 const sentRows = alias(PushedRow);
 
 export interface NewPushedRow {
+  /** Rows are numbered by station and month, so that the rows of one station form a range. */
   readonly rowNo: number;
+  /** The position of the bill in the request, from 0. */
   readonly receiptIndex: number;
+  /** Null if the bill is accepted. */
   readonly refusal: Refusal | null;
+  /** The `shown…` values are for the receipt: as they were sent, even if invalid; null if missing or too long. */
   readonly shownStationNo: string | null;
   readonly shownMonth: string | null;
   readonly shownRowId: string | null;

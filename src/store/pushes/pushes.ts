@@ -23,10 +23,15 @@ export interface NewPush {
   readonly counts: PushCounts;
   readonly amounts: PushAmounts;
   readonly ignoredFieldCount: number;
+  /** For how many days a request with the same idempotency key counts as a repetition. */
   readonly identityDays: number;
 }
 
-/** If the database's clock is behind, the idempotency key still does not expire too early (RET-1). */
+/**
+ * The key's lifetime counts from the database's time. If that is far behind the clock of this process, it counts from
+ * this clock minus the allowed deviation, so that the key does not expire too early (RET-1).
+ * @returns the push's id
+ */
 export async function insertPush(sql: Sql, push: NewPush): Promise<string> {
   return sql.insert(
     `INSERT INTO ${tableName(Push)}
@@ -59,8 +64,10 @@ export async function insertPush(sql: Sql, push: NewPush): Promise<string> {
  * Gives the push its number in the order of its partner's pushes (ING-6). The partner's row stays locked until the
  * commit, so the numbers are in the order of the commits. This must be the last statement of the transaction.
  *
- * After a restore, the numbers continue above all that were assigned before, because partners know them and
- * verifications refer to them (IDS-1).
+ * After a restore from a backup, the numbers continue above `idsAbove`, and so above all that were assigned before:
+ * partners know them, and verifications refer to them (IDS-1).
+ *
+ * `LAST_INSERT_ID(value)` keeps the new number in the connection, where the second statement reads it.
  */
 export async function takeAcceptNo(sql: Sql, partnerOrgId: string, pushId: string): Promise<void> {
   await sql.changeExactly(

@@ -13,11 +13,12 @@ const nonces = alias(RequestNonce);
  * How long a nonce is kept after its time is over. A statement compares the time when it begins, and may then wait for
  * locks. If none waits longer than this, no nonce is deleted while a request that came in time still needs it.
  */
-const KEPT_BEYOND_S = 3_600;
+const KEPT_AFTER_EXPIRY_S = 3_600;
 
 /**
  * Checks the time by the database's clock and stores the nonce, in one statement that is committed at once.
- * @returns `used` if the nonce was used before, `late` if `untilMs` has passed
+ * @param nonce `untilMs` is the time at which the request's signature expires
+ * @returns `spent` on success, `used` if an earlier request had this nonce, `late` if `untilMs` has passed
  */
 export async function spendNonce(
   sql: Sql,
@@ -36,13 +37,13 @@ export async function spendNonce(
 }
 
 /**
- * @param now a time that the caller has checked
+ * @param now the database's time, which the caller has compared with its own clock
  * @returns how many were deleted; if fewer than `limit`, there are no more for now
  */
 export async function forgetStaleNonces(sql: Sql, now: string, limit: number): Promise<number> {
   const stale = await sql.many(
     typed`SELECT ${pick(nonces, 'id')} FROM ${nonces}
-      WHERE ${nonces.expiresAt} < CAST(? AS DATETIME(3)) - INTERVAL ${KEPT_BEYOND_S} SECOND
+      WHERE ${nonces.expiresAt} < CAST(? AS DATETIME(3)) - INTERVAL ${KEPT_AFTER_EXPIRY_S} SECOND
       ORDER BY ${nonces.expiresAt} LIMIT ${limit}`,
     [now],
   );

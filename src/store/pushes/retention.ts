@@ -1,11 +1,17 @@
 /**
  * Statements that remove old rows (RET-1). `findKeepReason` alone decides which pushes may be removed. Each removal has
  * a limit, finds its rows with an index and deletes them by primary key.
+ *
+ * A push is removed in this order, some time after its idempotency key (its identity) has expired: `listExpiredPushes`,
+ * `findKeepReason`, `retirePush`, each of `PUSH_REMOVALS` until nothing is left, `endPushRemoval`. Its own row stays.
+ * `now` is always the database's time, which the caller has compared with its own clock.
  */
 
+import { NO_PUSH } from '../../domain/account-refresh.ts';
 import { compareIds } from '../../domain/compare-ids.ts';
 import { type KeepReason, PLACES_THAT_EXPLAIN, PLACES_THAT_MAY_GO_ON } from '../../domain/retention.ts';
 import { TaskStatus } from '../../domain/task-status.ts';
+import { NO_MESSAGE } from '../bills/diff-handovers.ts';
 import { OperationAudit, Task, TaskStopRequest } from '../entities/engine.ts';
 import { PartnerAccount, PartnerAccountLog, PartnerBill } from '../entities/income.ts';
 import {
@@ -21,6 +27,7 @@ import type { Sql } from '../sql.ts';
 import { AS, alias, type Column, type Picked, pick, type Statement, typed } from '../statement.ts';
 import { countStationTasks, readPlaces } from './coverage.ts';
 import { placesNamed } from './place-lists.ts';
+import { wroteBill } from './station-units.ts';
 
 const a = alias(PartnerAccount, 'a');
 const b = alias(PartnerBill, 'b');
@@ -50,7 +57,7 @@ export interface ExpiredPush
 
 export type Position = Pick<ExpiredPush, 'expiresAt' | 'pushId'>;
 
-/** Pushes in the order in which they expired, after the given position. `now` is a time that the caller has checked. */
+/** Pushes in the order in which they expired, after the given position. */
 export async function listExpiredPushes(
   sql: Sql,
   where: {
@@ -74,7 +81,10 @@ export async function listExpiredPushes(
   return rows.map((row) => ({ ...row, retired: Number(row.retired) === 1 }));
 }
 
-/** The only parameter of each statement is the push's id. IDENTITY_LIVE has the current time as a second one. */
+/**
+ * A reason holds if its statement finds a row; `domain/retention.ts` explains each. The only parameter is the push's
+ * id. IDENTITY_LIVE has the current time as a second one.
+ */
 const KEEP_REASON_QUERIES: Readonly<Record<KeepReason, string>> = {
   IDENTITY_LIVE: `SELECT 1 FROM ${p} JOIN ${i}
       ON ${i.partnerOrgId} = ${p.partnerOrgId} AND ${i.idempotencyKey} = ${p.idempotencyKey}
@@ -83,10 +93,11 @@ const KEEP_REASON_QUERIES: Readonly<Record<KeepReason, string>> = {
   TASK_UNFINISHED: `SELECT 1 FROM ${tasks}
      WHERE ${tasks.pushId} = ? AND ${tasks.status} NOT IN (${TaskStatus.SUCCESS}, ${TaskStatus.CANCELLED})`,
   HANDOVER_OPEN: `SELECT 1 FROM ${p} JOIN ${h} FORCE INDEX (idx_handover_open)
-      ON ${h.partnerOrgId} = ${p.partnerOrgId} AND ${h.messageTaskId} = 0 AND ${h.pushId} = ${p.pushId}
+      ON ${h.partnerOrgId} = ${p.partnerOrgId} AND ${h.messageTaskId} = ${NO_MESSAGE} AND ${h.pushId} = ${p.pushId}
      WHERE ${p.pushId} = ?`,
   ROW_MAY_GO_ON: `SELECT 1 FROM ${placesTable}
      WHERE ${placesTable.pushId} = ? AND ${placesTable.place} IN (${placesNamed(PLACES_THAT_MAY_GO_ON)})`,
+  // A cancelled or skipped row is the only record of why its bill is missing or was not processed.
   ROW_EXPLAINS: `SELECT 1 FROM ${w}
       JOIN ${r} ON ${r.pushId} = ${w.pushId} AND ${r.rowNo} = ${w.rowNo}
       JOIN ${p} ON ${p.pushId} = ${w.pushId}
@@ -94,7 +105,7 @@ const KEEP_REASON_QUERIES: Readonly<Record<KeepReason, string>> = {
         ON ${a.partnerOrgId} = ${p.partnerOrgId} AND ${a.partnerStationNo} = ${r.partnerStationNo}
       LEFT JOIN ${b} ON ${b.customerAccountId} = ${a.id} AND ${b.billYearMonth} = ${r.billYearMonth}
      WHERE ${w.pushId} = ? AND ${w.place} IN (${placesNamed(PLACES_THAT_EXPLAIN)})
-       AND (${b.id} IS NULL OR (${b.pushId} = ${w.pushId} AND ${b.pushRowNo} = ${w.rowNo}))`,
+       AND (${b.id} IS NULL OR ${wroteBill(w)})`,
 };
 
 /** The first reason to keep the push's rows. Null if nothing can create them again or refer to them any more. */
@@ -150,6 +161,7 @@ async function removeRows(sql: Sql, pushId: string, limit: number): Promise<Remo
       LIMIT 1 OFFSET ${limit - 1}`,
     [pushId],
   );
+  // No row at this offset: fewer than `limit` are left, and all are deleted. Both tables have the column `rowNo`.
   const upTo = last === null ? '' : `AND ${placesTable.rowNo} <= ?`;
   const values = last === null ? [pushId] : [pushId, last.rowNo];
   const places = await sql.change(
@@ -192,7 +204,7 @@ async function removeEndedTasks(
   found: readonly { readonly id: string }[],
   limit: number,
 ): Promise<Removal> {
-  const ids = ascending(found);
+  const ids = sortedIds(found);
   if (ids.length === 0) return { removed: {}, more: false };
   const requests = await sql.change(`DELETE FROM ${stopRequests} WHERE ${stopRequests.taskId} IN (?)`, [ids]);
   await sql.changeExactly(
@@ -212,7 +224,7 @@ async function removeByKey(
   found: readonly { readonly id: string }[],
   limit: number,
 ): Promise<Removal> {
-  const ids = ascending(found);
+  const ids = sortedIds(found);
   if (ids.length === 0) return { removed: {}, more: false };
   await sql.changeExactly(
     ids.length,
@@ -223,7 +235,7 @@ async function removeByKey(
   return { removed: { [table.text]: ids.length }, more: ids.length === limit };
 }
 
-function ascending(found: readonly { readonly id: string }[]): string[] {
+function sortedIds(found: readonly { readonly id: string }[]): string[] {
   return found.map((row) => row.id).sort(compareIds);
 }
 
@@ -262,8 +274,8 @@ export async function removeAged(
       WHERE ${table.createTime} <= ? ORDER BY ${table.id} LIMIT ${limit}`,
     [now, days, now],
   );
-  const young = oldest.findIndex((row) => Number(row.aged) === 0);
-  return removeByKey(sql, table, table.id, young === -1 ? oldest : oldest.slice(0, young), limit);
+  const firstYoung = oldest.findIndex((row) => Number(row.aged) === 0);
+  return removeByKey(sql, table, table.id, firstYoung === -1 ? oldest : oldest.slice(0, firstYoung), limit);
 }
 
 /**
@@ -287,7 +299,7 @@ export async function removeAgedTasks(
             COALESCE(${tasks.finishedTime}, ${tasks.updateTime})
               < CAST(? AS DATETIME(3)) - INTERVAL ? DAY ${AS.numeric('aged')}
        FROM ${tasks} FORCE INDEX (idx_task_push)
-      WHERE ${tasks.pushId} = 0 AND ${tasks.stage} = ? AND ${tasks.status} = ${TaskStatus.SUCCESS}
+      WHERE ${tasks.pushId} = ${NO_PUSH} AND ${tasks.stage} = ? AND ${tasks.status} = ${TaskStatus.SUCCESS}
       ORDER BY ${tasks.id} LIMIT ${limit}`,
     [now, days, stage],
   );
@@ -298,6 +310,7 @@ export async function removeAgedTasks(
             FROM ${outcomesTable} WHERE ${outcomesTable.taskId} IN (?) LIMIT ${limit}`,
     [aged.map((row) => row.id)],
   );
+  // The outcomes go first. The tasks are deleted by a later call, which finds no outcome any more.
   if (outcomes.length === 0) return removeEndedTasks(sql, aged, limit);
   return { ...(await removeByKey(sql, outcomesTable, outcomesTable.id, outcomes, limit)), more: true };
 }

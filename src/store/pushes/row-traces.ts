@@ -1,4 +1,7 @@
-/** Reads a page of a push's rows together with their bills, differences and tasks, for row traces (COV-3). */
+/**
+ * Reads a page of row traces (COV-3). A trace shows what became of one pushed bill: its place, and the task that
+ * handled it at each of the four stages, with that task's error. It has nothing to do with distributed tracing.
+ */
 
 import { type FunnelStage, funnelStageNumber, Place, placesThatReached } from '../../domain/place.ts';
 import type { TracedRow } from '../../domain/row-trace.ts';
@@ -13,22 +16,22 @@ import type { Sql, SqlValue } from '../sql.ts';
 import { alias, pick, typed } from '../statement.ts';
 import { textInSql } from '../text-in-sql.ts';
 
-const account = alias(Task, 'account');
+const accountTask = alias(Task, 'account');
 const bill = alias(PartnerBill, 'bill');
 const difference = alias(IncomeDifference, 'difference');
 const handover = alias(DiffHandover, 'handover');
-const placed = alias(PushedRowPlace, 'held');
+const rowPlace = alias(PushedRowPlace, 'row_place');
 const latest = alias(AccountOutcome, 'latest');
-const message = alias(Task, 'message');
+const differenceTask = alias(Task, 'message');
 const outcome = alias(AccountOutcome, 'outcome');
 const places = alias(PushedRowPlace);
 const push = alias(Push, 'push');
 const selected = alias(StationSelectionItem);
 const sent = alias(PushedRow, 'sent');
-const snapshot = alias(Task, 'snapshot');
-const station = alias(Task, 'station');
-const wanted = alias(StationMappingTable, 'wanted');
-const wantedRow = alias(PushedRow, 'wanted_row');
+const snapshotTask = alias(Task, 'snapshot');
+const stationTask = alias(Task, 'station');
+const mapping = alias(StationMappingTable, 'wanted');
+const rowOfStation = alias(PushedRow, 'wanted_row');
 
 export interface TracePage {
   /** Null: any. */
@@ -36,6 +39,7 @@ export interface TracePage {
   readonly reason: string | null;
   /** Rows that reached this stage of the funnel. Null: any. */
   readonly reached: FunnelStage | null;
+  /** The id of a list of stations that the user has pasted. Null: any. */
   readonly stationSelection: string | null;
   /** Rows after this number. */
   readonly afterRowNo: number;
@@ -43,17 +47,19 @@ export interface TracePage {
 }
 
 const OF_STATIONS = `AND ${places.rowNo} IN
-  (SELECT ${wantedRow.rowNo} FROM ${push}
-     JOIN ${wanted} ON ${wanted.partnerOrgId} = ${push.partnerOrgId}
-     JOIN ${wantedRow} ON ${wantedRow.pushId} = ${push.pushId}
-       AND ${wantedRow.partnerStationNo} = ${wanted.partnerStationNo}
-    WHERE ${push.pushId} = ? AND ${wanted.id} IN (SELECT ${selected.stationMappingId} FROM ${selected}
+  (SELECT ${rowOfStation.rowNo} FROM ${push}
+     JOIN ${mapping} ON ${mapping.partnerOrgId} = ${push.partnerOrgId}
+     JOIN ${rowOfStation} ON ${rowOfStation.pushId} = ${push.pushId}
+       AND ${rowOfStation.partnerStationNo} = ${mapping.partnerStationNo}
+    WHERE ${push.pushId} = ? AND ${mapping.id} IN (SELECT ${selected.stationMappingId} FROM ${selected}
                                                    WHERE ${selected.selectionId} = ?))`;
 
 /** Ascending by row number. The page is selected in the small table of places first; the rest is found by key. */
 export async function listTracedRows(sql: Sql, pushId: string, page: TracePage): Promise<TracedRow[]> {
   const placeFilter = page.places === null ? '' : `AND ${places.place} IN (?)`;
   const reasonFilter = page.reason === null ? '' : `AND ${places.reason} = ?`;
+  // A row that ended early has `leftAt`, the first step that it missed. For the others, the place says how far they
+  // are.
   const reached =
     page.reached === null
       ? ''
@@ -70,41 +76,41 @@ export async function listTracedRows(sql: Sql, pushId: string, page: TracePage):
     ...(page.stationSelection === null ? [] : [pushId, page.stationSelection]),
   ];
   const rows = await sql.many<FlatTrace>(
-    typed`SELECT ${pick(placed, 'pushId', 'rowNo')}, ${pick(sent, 'receiptIndex', 'accepted')},
+    typed`SELECT ${pick(rowPlace, 'pushId', 'rowNo')}, ${pick(sent, 'receiptIndex', 'accepted')},
             ${pick(sent, 'partnerStationNo', 'billYearMonth', 'rowId')},
-            ${pick(placed, 'rent')}, ${pick(sent, 'pointer', 'message', 'messageZh')},
-            ${pick(placed, 'place', 'leftAt', 'reason')},
-            ${pick(placed, 'billId', 'diffId', 'snapshotGeneration', 'supersededByPushId')},
+            ${pick(rowPlace, 'rent')}, ${pick(sent, 'pointer', 'message', 'messageZh')},
+            ${pick(rowPlace, 'place', 'leftAt', 'reason')},
+            ${pick(rowPlace, 'billId', 'diffId', 'snapshotGeneration', 'supersededByPushId')},
             ${bill.pushId.as('billPushId')},
-            ${station.taskCode.as('stationCode')}, ${station.errorCode.as('stationErrorCode')},
-            ${station.errorMessage.as('stationError')},
-            ${message.taskCode.as('differenceCode')}, ${message.errorCode.as('differenceErrorCode')},
-            ${message.errorMessage.as('differenceError')},
-            ${account.taskCode.as('accountCode')}, ${account.errorCode.as('accountErrorCode')},
-            ${account.errorMessage.as('accountError')},
+            ${stationTask.taskCode.as('stationCode')}, ${stationTask.errorCode.as('stationErrorCode')},
+            ${stationTask.errorMessage.as('stationError')},
+            ${differenceTask.taskCode.as('differenceCode')}, ${differenceTask.errorCode.as('differenceErrorCode')},
+            ${differenceTask.errorMessage.as('differenceError')},
+            ${accountTask.taskCode.as('accountCode')}, ${accountTask.errorCode.as('accountErrorCode')},
+            ${accountTask.errorMessage.as('accountError')},
             ${pick(outcome, 'outcome')}, ${outcome.errorCode.as('outcomeErrorCode')},
             ${outcome.errorMessage.as('outcomeError')},
-            ${snapshot.taskCode.as('snapshotCode')}, ${snapshot.errorCode.as('snapshotErrorCode')},
-            ${snapshot.errorMessage.as('snapshotError')}
+            ${snapshotTask.taskCode.as('snapshotCode')}, ${snapshotTask.errorCode.as('snapshotErrorCode')},
+            ${snapshotTask.errorMessage.as('snapshotError')}
        FROM (SELECT * FROM ${places} WHERE ${places.pushId} = ?
                 AND ${places.rowNo} > ? ${placeFilter} ${reasonFilter} ${reached} ${ofStations} ORDER BY ${places.rowNo}
-              LIMIT ${page.limit}) held
-       JOIN ${sent} ON ${sent.pushId} = ${placed.pushId} AND ${sent.rowNo} = ${placed.rowNo}
-       LEFT JOIN ${bill} ON ${bill.id} = ${placed.billId}
-       LEFT JOIN ${station}
-              ON ${station.taskCode} = ${textInSql(stationTaskCode, placed.pushId.text, sent.partnerStationNo.text)}
+              LIMIT ${page.limit}) row_place
+       JOIN ${sent} ON ${sent.pushId} = ${rowPlace.pushId} AND ${sent.rowNo} = ${rowPlace.rowNo}
+       LEFT JOIN ${bill} ON ${bill.id} = ${rowPlace.billId}
+       LEFT JOIN ${stationTask}
+              ON ${stationTask.taskCode} = ${textInSql(stationTaskCode, rowPlace.pushId.text, sent.partnerStationNo.text)}
              AND ${sent.accepted} = 1
-       LEFT JOIN ${difference} ON ${difference.id} = ${placed.diffId}
-       LEFT JOIN ${handover} ON ${handover.stationTaskId} = ${station.id}
-       LEFT JOIN ${message} ON ${message.id} = ${handover.messageTaskId}
-       LEFT JOIN ${account} ON ${account.id} = ${placed.accountTaskId}
+       LEFT JOIN ${difference} ON ${difference.id} = ${rowPlace.diffId}
+       LEFT JOIN ${handover} ON ${handover.stationTaskId} = ${stationTask.id}
+       LEFT JOIN ${differenceTask} ON ${differenceTask.id} = ${handover.messageTaskId}
+       LEFT JOIN ${accountTask} ON ${accountTask.id} = ${rowPlace.accountTaskId}
        LEFT JOIN ${outcome}
               ON ${outcome.id} = (SELECT MAX(${latest.id}) FROM ${latest}
-                                WHERE ${latest.taskId} = ${placed.accountTaskId}
+                                WHERE ${latest.taskId} = ${rowPlace.accountTaskId}
                                   AND ${latest.platformStationId} =
                                       COALESCE(${difference.stationId}, ${handover.platformStationId}))
-       LEFT JOIN ${snapshot} ON ${snapshot.id} = ${placed.snapshotTaskId}
-      ORDER BY ${placed.rowNo}`,
+       LEFT JOIN ${snapshotTask} ON ${snapshotTask.id} = ${rowPlace.snapshotTaskId}
+      ORDER BY ${rowPlace.rowNo}`,
     values,
   );
   return rows.map(toTracedRow);

@@ -1,4 +1,9 @@
-/** Reads what the station stage needs before it writes: station mappings, and bill locks on the months concerned. */
+/**
+ * Reads what the station stage needs before it writes: station mappings, and bill locks on the months concerned.
+ *
+ * It also has the SQL fragments that lead from a pushed row to its bill. A statement that uses them must use the same
+ * aliases: `r` pushed row, `p` push, `pa` partner, `a` account, `b` bill.
+ */
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
 import { BillLock } from '../entities/payment.ts';
@@ -6,7 +11,7 @@ import { Push, PushedRow } from '../entities/push.ts';
 import { isLive } from '../payments/bill-locks.ts';
 import { inRanges, type RowRange } from '../row-ranges.ts';
 import type { Sql } from '../sql.ts';
-import { AS, alias, type Picked, pick, typed } from '../statement.ts';
+import { AS, alias, type Picked, pick, type Statement, typed } from '../statement.ts';
 
 const a = alias(PartnerAccount, 'a');
 const b = alias(PartnerBill, 'b');
@@ -23,7 +28,15 @@ export interface MappedStation
   readonly platformStationId: string | null;
 }
 
-/** The index is forced, because for a large batch the database would read all of the partner's mappings. */
+/** Stands in for a mapping that does not exist: it has no station id, no platform station and no project company. */
+export function unmappedStation(partnerStationNo: string): MappedStation {
+  return { partnerStationNo, partnerStationId: '', platformStationId: null, projectCompanyId: '0' };
+}
+
+/**
+ * By the partner's station number. The index is forced, because for a large batch the database would read all of the
+ * partner's mappings.
+ */
 export async function listMappedStations(
   sql: Sql,
   partnerOrgId: string,
@@ -58,21 +71,25 @@ export async function listStationsMappedTo(
   return new Map(rows.map((row) => [row.platformStationId, row]));
 }
 
-/**
- * Joins for an accepted row (r): its push (p), its partner (pa), its account (a), and the bill (b) that already exists
- * for its month. Account and bill may not exist yet. `dataVersion` counts only for versioned partners (STA-11).
- *
- * An UPDATE must not join the partner. It locks each row that it reads until the commit, so requests that accept a
- * push or change the partner's slots would wait for it, or end in a deadlock.
- */
 export const ROWS_WITH_PUSH = `${r} JOIN ${p} ON ${p.pushId} = ${r.pushId}`;
-export const ACCEPTED_ROWS = `${ROWS_WITH_PUSH}
+/**
+ * Not for an UPDATE, which locks each row that it reads until the commit. Requests that accept a push or change the
+ * partner's slots would wait for the partner's row, or end in a deadlock.
+ */
+export const ROWS_WITH_PARTNER = `${ROWS_WITH_PUSH}
   JOIN ${pa} ON ${pa.partnerOrgId} = ${p.partnerOrgId}`;
+/** The row's `dataVersion`; 0 unless the partner is set up to send versions (STA-11). */
 export const ROW_VERSION = `IF(${pa.versioned} = 1, COALESCE(${r.dataVersion}, 0), 0)`;
-export const ITS_ACCOUNT = `${a} ON ${a.partnerOrgId} = ${p.partnerOrgId}
+/** This and `BILL_OF_ROW` follow a JOIN keyword. Before the station is written, account and bill may not exist. */
+export const ACCOUNT_OF_ROW = `${a} ON ${a.partnerOrgId} = ${p.partnerOrgId}
                             AND ${a.partnerStationNo} = ${r.partnerStationNo}`;
-export const ITS_BILL = `${b} ON ${b.customerAccountId} = ${a.id}
+export const BILL_OF_ROW = `${b} ON ${b.customerAccountId} = ${a.id}
                          AND ${b.billYearMonth} = ${r.billYearMonth}`;
+
+/** The SQL condition that this pushed row is the last one that wrote the bill `b` (STA-12). */
+export function wroteBill(row: Readonly<Record<'pushId' | 'rowNo', Statement>>): string {
+  return `(${b.pushId} = ${row.pushId.text} AND ${b.pushRowNo} = ${row.rowNo.text})`;
+}
 
 export interface LockedMonth {
   readonly partnerStationNo: string;
@@ -87,13 +104,13 @@ export async function listLockedMonths(sql: Sql, ranges: readonly RowRange[]): P
   const where = inRanges(r, ranges);
   return sql.many<LockedMonth>(
     typed`SELECT DISTINCT ${pick(r, 'partnerStationNo', 'billYearMonth')}
-       FROM ${ACCEPTED_ROWS}
+       FROM ${ROWS_WITH_PARTNER}
        JOIN ${m} ON ${m.partnerOrgId} = ${p.partnerOrgId} AND ${m.partnerStationNo} = ${r.partnerStationNo}
        JOIN ${l}
          ON ${l.platformStationId} = ${m.platformStationId} AND ${l.billYearMonth} = ${r.billYearMonth}
         AND ${isLive(l)}
-       LEFT JOIN ${ITS_ACCOUNT}
-       LEFT JOIN ${ITS_BILL}
+       LEFT JOIN ${ACCOUNT_OF_ROW}
+       LEFT JOIN ${BILL_OF_ROW}
       WHERE ${where.condition} AND ${r.accepted} = 1
         AND (${b.id} IS NULL OR ${b.dataVersion} < ${ROW_VERSION}
              OR (${b.dataVersion} = ${ROW_VERSION} AND ${b.acceptNo} <= ${p.acceptNo}))`,

@@ -1,7 +1,12 @@
-/** Finds unfinished work on bills: pushed rows in progress, and refreshes that name their differences (DEC-24). */
+/**
+ * Finds unfinished work that may still change the amounts of bills, so that they must not be paid yet (DEC-24): pushed
+ * rows in progress, and account or snapshot tasks for their differences.
+ */
 
+import { NO_PUSH } from '../../domain/account-refresh.ts';
 import { Place } from '../../domain/place.ts';
 import { stationTaskCode } from '../../domain/task-codes.ts';
+import { NO_MESSAGE } from '../bills/diff-handovers.ts';
 import { Task } from '../entities/engine.ts';
 import { DiffHandover, Push, PushedRow, PushedRowPlace } from '../entities/push.ts';
 import { inRanges, type RowRange } from '../row-ranges.ts';
@@ -20,7 +25,10 @@ const UNFINISHED = isUnfinished(t);
 /** A row whose comparison has failed counts too: its task is unfinished and may still change the difference. */
 const IN_PROGRESS = [Place.STATION_PENDING, Place.DIFF_PENDING, Place.DIFF_FAILED, Place.ACCOUNT_PENDING];
 
-/** The partner's pushes with unfinished work. Needs one index lookup for each push that is not retired (RET-1). */
+/**
+ * The partner's pushes with an unfinished task, or with written stations that have no comparison task yet. Needs one
+ * index lookup for each push whose rows are not removed yet (RET-1).
+ */
 export async function listUnfinishedPushes(sql: Sql, partnerOrgId: string): Promise<string[]> {
   const rows = await sql.many(
     typed`SELECT ${pick(p, 'pushId')} FROM ${p}
@@ -29,7 +37,7 @@ export async function listUnfinishedPushes(sql: Sql, partnerOrgId: string): Prom
              WHERE ${t.pushId} = ${p.pushId}
                AND ${t.stage} IN ('bill-station', 'income-diff', 'account-shard') AND ${UNFINISHED})
      UNION
-     SELECT ${h.pushId} FROM ${h} WHERE ${h.partnerOrgId} = ? AND ${h.messageTaskId} = 0`,
+     SELECT ${h.pushId} FROM ${h} WHERE ${h.partnerOrgId} = ? AND ${h.messageTaskId} = ${NO_MESSAGE}`,
     [partnerOrgId, partnerOrgId],
   );
   return rows.map((row) => row.pushId);
@@ -91,8 +99,8 @@ export async function listDifferencesAwaitingSnapshot(
 }
 
 /**
- * Returns those of these differences that an unfinished account task names. Push '0' stands for tasks that came from no
- * push, for example from a verification or a payment.
+ * Returns those of these differences that an unfinished account task names. It searches the tasks of these pushes, and
+ * those that came from no push, for example from a verification or a payment.
  */
 export async function listDifferencesToRefresh(
   sql: Sql,
@@ -107,7 +115,7 @@ export async function listDifferencesToRefresh(
        JOIN JSON_TABLE(${t.taskData}, '$.differenceFactIds[*]' COLUMNS (diffId BIGINT UNSIGNED PATH '$')) f
       WHERE ${t.pushId} IN (?) AND ${t.stage} = 'account-shard' AND ${UNFINISHED} AND ${t.partnerOrgId} = ?
         AND f.diffId IN (?)`,
-    [['0', ...pushIds], partnerOrgId, diffIds],
+    [[NO_PUSH, ...pushIds], partnerOrgId, diffIds],
   );
   return rows.map((row) => row.diffId);
 }

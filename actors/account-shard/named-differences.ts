@@ -1,6 +1,11 @@
 /**
- * The refresh of certain differences (`EXACT_FACT_CHANGE`): a task names at most 25 accounts, and for each account the
- * differences to refresh (DIF-12, ACC-4 to ACC-6, ACC-8).
+ * The strategy of the stage `account-shard`: a task names at most 25 accounts, and for each account the differences to
+ * refresh (DIF-12, ACC-4 to ACC-6, ACC-8). `strategy.ts` says when each function is called.
+ *
+ * The task's data has one `AccountScope` for each platform station:
+ * - `factIds` are the ids of the differences.
+ * - `rowNos` are the pushed bills that wait for them, in the same order; empty if no push caused the refresh.
+ * - The canonical account is our own account of the station, or the partner's if we have none.
  */
 import {
   type AccountRefresh,
@@ -17,9 +22,9 @@ import { isMonth } from '../../src/domain/month.ts';
 import { Failure } from '../../src/errors.ts';
 import type { RequestedSnapshot } from '../../src/ledger/request-snapshots.ts';
 import {
+  type DifferenceWithBill,
+  listDifferencesWithBills,
   listExistingAccounts,
-  listScopeFacts,
-  type ScopeFact,
 } from '../../src/store/bills/account-scopes.ts';
 import type { PartnerTerms } from '../../src/store/bills/difference-inputs.ts';
 import { clearPaymentConclusions } from '../../src/store/bills/differences.ts';
@@ -36,18 +41,18 @@ import type { Transaction } from '../../src/store/transaction.ts';
 import type { StatusChange } from '../../src/tasks/stage-handler.ts';
 import { unreadableTask } from '../../src/tasks/unreadable-task.ts';
 import { checkMonths } from './check-months.ts';
-import type { AccountFacts, ScopeStrategy } from './strategy.ts';
+import type { AccountToRefresh, RefreshStrategy } from './strategy.ts';
 
-type ExactUnit = AccountScope & AccountUnit;
+type NamedAccount = AccountScope & AccountUnit;
 
-export const exactFacts: ScopeStrategy<ExactUnit> = {
+export const namedDifferences: RefreshStrategy<NamedAccount> = {
   stage: 'account-shard',
-  auditsAccounts: true,
+  storesSuccesses: true,
   currentMonth: (task) => refreshOf(task).currentMonth,
   next,
   check,
   read,
-  conclude,
+  afterWrite,
   moveRows: moveWaitingRows,
   onSkip,
   onStatusChange,
@@ -59,7 +64,7 @@ export const exactFacts: ScopeStrategy<ExactUnit> = {
  */
 async function next(_tx: Transaction, task: TaskRow, after: RefreshProgress, limit: number) {
   const refresh = refreshOf(task);
-  if (!refresh.platformAccountScopes.every(hasPlatformKey)) {
+  if (!refresh.platformAccountScopes.every(hasPlatformStation)) {
     const text = `Task ${task.taskCode} has an account without a platform station`;
     throw new Failure('BAD_ACCOUNT_SCOPE', text, { retryable: false, affects: 'partner' });
   }
@@ -68,40 +73,46 @@ async function next(_tx: Transaction, task: TaskRow, after: RefreshProgress, lim
   return { accounts, more: remaining.length > limit };
 }
 
-/** An account without a platform station cannot be refreshed (ACC-4). */
-function hasPlatformKey({ platformStationId }: AccountScope): boolean {
+/** The id 0 means that there is no platform station. Such an account cannot be refreshed (ACC-4). */
+function hasPlatformStation({ platformStationId }: AccountScope): boolean {
   return BigInt(platformStationId) > 0n;
 }
 
 /** Checks the task's month and accounts (ACC-3, ACC-4). @throws Failure `BAD_CURRENT_MONTH`, `PARTNER_ONLY_SCOPE` */
-function check(task: TaskRow, accounts: readonly ExactUnit[]): void {
+function check(task: TaskRow, accounts: readonly NamedAccount[]): void {
   const { currentMonth } = refreshOf(task);
   if (!isMonth(currentMonth)) throw new Failure('BAD_CURRENT_MONTH', `${currentMonth} is not a valid month`);
   for (const account of accounts) {
     const partnerOnly = account.platformAccountId === null;
-    const current = account.scopeVersion >= SCOPE_VERSION;
-    if (partnerOnly && (!current || account.canonicalAccountId !== account.partnerAccountId)) {
+    // Only the current format of the task's data can describe a station without an account of ours.
+    const isComplete =
+      account.scopeVersion >= SCOPE_VERSION && account.canonicalAccountId === account.partnerAccountId;
+    if (partnerOnly && !isComplete) {
       const text = `The account of platform station ${account.platformStationId} exists only on the partner's side and is not complete`;
       throw new Failure('PARTNER_ONLY_SCOPE', text);
     }
   }
 }
 
-async function read(tx: Transaction, task: TaskRow, accounts: readonly ExactUnit[]): Promise<AccountFacts[]> {
+async function read(
+  tx: Transaction,
+  task: TaskRow,
+  accounts: readonly NamedAccount[],
+): Promise<AccountToRefresh[]> {
   await requireAccounts(tx, accounts);
-  return readFacts(tx, task, accounts);
+  return readDifferences(tx, task, accounts);
 }
 
 /** @throws Failure `ACCOUNT_MISSING` if an account no longer exists (ACC-4) */
 async function requireAccounts(tx: Transaction, accounts: readonly AccountScope[]): Promise<void> {
   for (const side of ['PLATFORM', 'PARTNER'] as const) {
-    const own = accounts.filter((account) => account.canonicalSide === side);
+    const ofSide = accounts.filter((account) => account.canonicalSide === side);
     const existing = await listExistingAccounts(
       tx,
       side,
-      own.map((account) => account.canonicalAccountId),
+      ofSide.map((account) => account.canonicalAccountId),
     );
-    const missing = own.find((account) => !existing.has(account.canonicalAccountId));
+    const missing = ofSide.find((account) => !existing.has(account.canonicalAccountId));
     if (missing !== undefined) {
       throw new Failure(
         'ACCOUNT_MISSING',
@@ -115,44 +126,50 @@ async function requireAccounts(tx: Transaction, accounts: readonly AccountScope[
  * Reads the differences that the task names for each account. If one is missing, the account fails. It never falls back
  * to all months (ACC-5).
  */
-async function readFacts(
+async function readDifferences(
   tx: Transaction,
   task: TaskRow,
-  accounts: readonly ExactUnit[],
-): Promise<AccountFacts[]> {
+  accounts: readonly NamedAccount[],
+): Promise<AccountToRefresh[]> {
   const { pushId, acceptNo } = refreshOf(task);
-  const found = await listScopeFacts(
+  const stored = await listDifferencesWithBills(
     tx,
     task.partnerOrgId,
     accounts.map((account) => account.platformStationId),
     accounts.flatMap((account) => account.factIds),
   );
-  const byStation = Map.groupBy(found, (fact) => fact.stationId);
+  const byStation = Map.groupBy(stored, (difference) => difference.stationId);
   return accounts.map((account) => {
     const { platformStationId, partnerAccountId, platformAccountId } = account;
     const requestedIds = new Set(account.factIds);
-    const facts = (byStation.get(platformStationId) ?? []).filter((fact) => requestedIds.has(fact.diffId));
-    requireAll(account, facts);
-    checkMonths(facts);
-    const batch = pushId === NO_PUSH ? null : { acceptNo, deduction: account.batchDeduction };
-    return { platformStationId, partnerAccountId, platformAccountId, batch, facts };
+    const differences = (byStation.get(platformStationId) ?? []).filter((difference) =>
+      requestedIds.has(difference.diffId),
+    );
+    requireAllFound(account, differences);
+    checkMonths(differences);
+    const push = pushId === NO_PUSH ? null : { acceptNo, deduction: account.batchDeduction };
+    return { platformStationId, partnerAccountId, platformAccountId, push, differences };
   });
 }
 
-function requireAll(account: AccountScope, facts: readonly ScopeFact[]): void {
-  if (facts.length === account.factIds.length && facts.length > 0) return;
-  const text = `Platform station ${account.platformStationId}: ${facts.length} of the ${account.factIds.length} differences that this refresh is for are in the ledger`;
+function requireAllFound(account: AccountScope, differences: readonly DifferenceWithBill[]): void {
+  if (differences.length === account.factIds.length && differences.length > 0) return;
+  const text = `Platform station ${account.platformStationId}: ${differences.length} of the ${account.factIds.length} differences that this refresh is for are in the ledger`;
   throw new Failure('FACTS_MISSING', text);
 }
 
 /**
  * If the partner's payment flow is disabled, its differences keep neither a verification nor a pre-rent check (DIF-6).
  */
-async function conclude(tx: Transaction, found: readonly AccountFacts[], terms: PartnerTerms): Promise<void> {
+async function afterWrite(
+  tx: Transaction,
+  loaded: readonly AccountToRefresh[],
+  terms: PartnerTerms,
+): Promise<void> {
   if (terms.paymentFlow === 'ENABLED') return;
   await clearPaymentConclusions(
     tx,
-    found.flatMap(({ facts }) => facts.map((fact) => fact.diffId)),
+    loaded.flatMap(({ differences }) => differences.map((difference) => difference.diffId)),
   );
 }
 
@@ -163,8 +180,8 @@ async function conclude(tx: Transaction, found: readonly AccountFacts[], terms: 
 async function moveWaitingRows(
   tx: Transaction,
   task: TaskRow,
-  accounts: readonly ExactUnit[],
-  found: readonly AccountFacts[],
+  accounts: readonly NamedAccount[],
+  loaded: readonly AccountToRefresh[],
   requested: readonly RequestedSnapshot[],
 ): Promise<void> {
   const refresh = refreshOf(task);
@@ -172,23 +189,23 @@ async function moveWaitingRows(
   const superseded: { rowNo: number; byPushId: string }[] = [];
   const snapshotOf = new Map(requested.map((request) => [request.platformStationId, request]));
   accounts.forEach((account, index) => {
-    const byId = new Map(found[index]!.facts.map((fact) => [fact.diffId, fact]));
+    const byId = new Map(loaded[index]!.differences.map((difference) => [difference.diffId, difference]));
     const snapshot = snapshotOf.get(account.platformStationId)!;
-    account.rowNos.forEach((rowNo, row) => {
-      const fact = byId.get(account.factIds[row]!);
-      if (fact?.acceptNo === refresh.acceptNo)
+    account.rowNos.forEach((rowNo, position) => {
+      const difference = byId.get(account.factIds[position]!);
+      if (difference?.acceptNo === refresh.acceptNo)
         waiting.push({ rowNo, snapshotTaskId: snapshot.taskId, generation: snapshot.generation });
-      else superseded.push({ rowNo, byPushId: fact?.billPushId ?? '0' });
+      else superseded.push({ rowNo, byPushId: difference?.billPushId ?? NO_PUSH });
     });
   });
   await moveToSnapshot(tx, refresh.pushId, waiting);
   await markSuperseded(tx, refresh.pushId, superseded, ['ACCOUNT_PENDING', 'ACCOUNT_FAILED'], 'refreshed');
 }
 
-async function onSkip(tx: Transaction, task: TaskRow, account: ExactUnit, reason: string): Promise<void> {
+async function onSkip(tx: Transaction, task: TaskRow, account: NamedAccount, reason: string): Promise<void> {
   const { pushId } = refreshOf(task);
-  const overtaken = await listSupersededRows(tx, pushId, account.rowNos);
-  await markSuperseded(tx, pushId, overtaken, ['ACCOUNT_PENDING'], 'refreshed');
+  const superseded = await listSupersededRows(tx, pushId, account.rowNos);
+  await markSuperseded(tx, pushId, superseded, ['ACCOUNT_PENDING'], 'refreshed');
   const move: PlaceMove = { from: ['ACCOUNT_PENDING'], to: 'SKIPPED', leftAt: 'refreshed', reason };
   await moveRows(tx, pushId, account.rowNos, move);
 }
@@ -211,8 +228,10 @@ async function onStatusChange(
     REOPENED: { from: ['ACCOUNT_FAILED'], to: 'ACCOUNT_PENDING', leftAt: null, reason: null },
   };
   const refresh = readRefresh(task.taskData);
+  // If the task's data is unreadable, its pushed bills are found by the task's id.
   if (refresh === null) return moveRowsOfAccountTask(tx, task, moves[change]);
-  const withoutStation = refresh.platformAccountScopes.filter((scope) => !hasPlatformKey(scope));
+  // The cursor begins at 0, so `remainingScopes` never returns an account with this station id.
+  const withoutStation = refresh.platformAccountScopes.filter((scope) => !hasPlatformStation(scope));
   const waiting = [...withoutStation, ...remainingScopes(refresh, progress)];
   const rowNos = waiting.flatMap((scope) => scope.rowNos);
   await moveRows(tx, refresh.pushId, rowNos, moves[change]);
