@@ -5,6 +5,8 @@
  *     await store.many(sql`SELECT ${pick(o, 'id', 'amount')} FROM ${o} WHERE ${o.paymentOrderId} = ${orderId}`);
  */
 
+import { compareIds } from '../domain/compare-ids.ts';
+
 /** Names in rows that SQL accepts only in quotes. */
 const RESERVED_WORDS = new Set(['after', 'before', 'trigger']);
 
@@ -192,17 +194,23 @@ export function joined<Row extends object = object>(
 }
 
 /**
- * A value that may differ from row to row: `CASE id WHEN 7 THEN ? WHEN 8 THEN ? END`. The ids are written as numbers.
- * In quotes, MySQL would compare them as floating-point numbers, and different ids above 2^53 could be equal.
+ * A value that may differ from row to row: `ELT(INTERVAL(id, 7,8), ?, ?)`. INTERVAL finds the position of the row's id
+ * in the sorted ids, and ELT takes the value at this position. The statement must be limited to these ids, because any
+ * other row would get the value of its neighbour.
+ *
+ * The ids are written as numbers. In quotes, MySQL would compare them as floating-point numbers, and different ids
+ * above 2^53 could be equal.
  */
 export function valueById<Row extends { readonly id: string }>(
-  id: Column<string>,
+  id: Column<string> | Column<number>,
   rows: readonly Row[],
   pickValue: (row: Row) => SqlValue,
 ): Statement {
   const values = rows.map(pickValue);
   if (new Set(values).size <= 1) return sql`${values[0] ?? null}`;
-  return { text: `CASE ${id} ${rows.map((one) => `WHEN ${BigInt(one.id)} THEN ?`).join(' ')} END`, values };
+  const sorted = rows.toSorted((left, right) => compareIds(left.id, right.id));
+  const ids = verbatim(sorted.map((row) => BigInt(row.id)).join(','));
+  return sql`ELT(INTERVAL(${id}, ${ids}), ${sorted.map(pickValue)})`;
 }
 
 /** `WHERE a AND b`, or empty text if there are no conditions. */

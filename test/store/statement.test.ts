@@ -18,8 +18,8 @@ describe('store: typed statements', () => {
   it('values by id keep large ids exact, and a common value is sent once', () => {
     const rows = [{ id: '9007199254740993' }, { id: '2' }];
     expect(valueById(t.id, rows, ({ id }) => id.length)).to.deep.equal({
-      text: 'CASE t.id WHEN 9007199254740993 THEN ? WHEN 2 THEN ? END',
-      values: [16, 1],
+      text: 'ELT(INTERVAL(t.id, 2,9007199254740993), ?)',
+      values: [[1, 16]],
     });
     expect(valueById(t.id, rows, () => 0)).to.deep.equal({ text: '?', values: [0] });
   });

@@ -1,7 +1,7 @@
 import { expect } from 'chai';
 import { BusyError } from '../../src/errors.ts';
 import type { DeferredKind } from '../../src/store/sql.ts';
-import { AS, sql, valueById } from '../../src/store/statement.ts';
+import { AS, sql, valueById, verbatim } from '../../src/store/statement.ts';
 import type { Store, Transaction } from '../../src/store/transaction.ts';
 import type { TestStore } from '../support/database.ts';
 import {
@@ -49,11 +49,18 @@ describe('store: transactions', () => {
   const generation = async (code: string) => (await readTask(other, code)).requestGeneration;
 
   it('ENG-10 IDS-1 a value for each row is found also for neighbouring ids above 2^53', async () => {
-    const rows = [{ id: '9007199254740992' }, { id: '9007199254740993' }];
-    const { found } =
-      await store.one(sql`SELECT ${valueById(Tasks.id, rows, ({ id }) => id)} ${AS.text('found')}
-     FROM (SELECT 9007199254740993 ${Tasks.id}) large`);
-    expect(found).to.equal('9007199254740993');
+    // The database searches short and long lists in different ways.
+    for (const length of [2, 3, 20]) {
+      const rows = Array.from({ length }, (_, index) => ({
+        id: String(2n ** 53n + BigInt(index)),
+      })).reverse();
+      for (const row of rows) {
+        const { found } =
+          await store.one(sql`SELECT ${valueById(Tasks.id, rows, ({ id }) => id)} ${AS.text('found')}
+          FROM (SELECT ${verbatim(row.id)} ${Tasks.id}) large`);
+        expect(found).to.equal(row.id);
+      }
+    }
   });
 
   describe('deferred writes', () => {

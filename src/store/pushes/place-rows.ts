@@ -16,6 +16,7 @@ import {
   sql as statement,
   tableName,
   typed,
+  valueById,
   verbatim,
 } from '../statement.ts';
 
@@ -57,17 +58,12 @@ const WRITTEN_COLUMNS = [
 
 /** For rows of one push. Most columns have the same value in all rows, so this is cheaper than a join with a list. */
 async function writePlaces(sql: Sql, ofPush: readonly PlaceRow[]): Promise<void> {
-  const rows = ofPush.toSorted((left, right) => left.rowNo - right.rowNo);
-  const rowNos = verbatim(rows.map((row) => row.rowNo).join(','));
-  const valueByRow = (name: keyof PlaceRow) => {
-    const all = rows.map((row) => row[name]);
-    if (all.every((value) => value === all[0])) return statement`${all[0] ?? null}`;
-    // INTERVAL finds the row's position in the sorted numbers, and ELT takes the value at this position.
-    return statement`ELT(INTERVAL(${w.rowNo}, ${rowNos}), ${all})`;
-  };
-  const assignments = WRITTEN_COLUMNS.map((name) => statement`${w[name]} = ${valueByRow(name)}`);
+  const rows = ofPush.map((row) => ({ id: String(row.rowNo), row }));
+  const rowNos = verbatim(rows.map(({ id }) => id).join(','));
+  const columnValue = (name: keyof PlaceRow) => valueById(w.rowNo, rows, ({ row }) => row[name]);
+  const assignments = WRITTEN_COLUMNS.map((name) => statement`${w[name]} = ${columnValue(name)}`);
   const { text, values } = statement`UPDATE ${w} SET ${joined(assignments, ', ')}
-    WHERE ${w.pushId} = ${rows[0]!.pushId} AND ${w.rowNo} IN (${rowNos}) AND ${w.place} = ${valueByRow('storedPlace')}`;
+    WHERE ${w.pushId} = ${ofPush[0]!.pushId} AND ${w.rowNo} IN (${rowNos}) AND ${w.place} = ${columnValue('storedPlace')}`;
   await sql.changeExactly(rows.length, 'moving pushed rows', text, values);
 }
 

@@ -13,7 +13,7 @@ import type { TaskRow } from './tasks.ts';
 
 const t = alias(Task);
 
-/** `valueById` builds a CASE with a branch for each row, which gets slow with more rows. */
+/** Limits the size of a statement, which contains the data of each task. */
 const CHUNK_SIZE_MAX = 200;
 
 export type Renewal = Pick<TaskRow, 'id' | 'taskData' | 'traceparent'>;
