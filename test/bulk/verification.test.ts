@@ -22,6 +22,7 @@ import {
   removeOldPreviews,
   removePreview,
 } from '../../src/store/people/bulk-actions.ts';
+import { findTaskByCode } from '../../src/store/tasks/tasks.ts';
 import { Store, type Transaction } from '../../src/store/transaction.ts';
 import { withProcessClock } from '../support/clock.ts';
 import { listAudit } from '../support/control-plane.ts';
@@ -540,6 +541,38 @@ describe('bulk: verification', () => {
       await world.step('bulk-action', NOBODY);
       expect((await show(id)).done.items).to.equal(done);
     }
+  });
+
+  it('BLK-2 a failed step is halved; a single item is left out with its code; without items the task fails', async () => {
+    const { id } = await preview();
+    await start(id);
+    await changeTasks(world.store, { taskCode: `BULK:${id}` }, { result: { stepSize: 2 } });
+    const claimed = await claim(world.stages, 'bulk-action', NOBODY);
+    const actor = bulkActionActor({ handlers: () => new Map() });
+    const failure = new Failure('X'.repeat(41), 'refused');
+    const steps: unknown[] = [];
+    for (let failures = 0; failures < 5; failures++) {
+      const { kind } = await world.store.transaction('test', (tx) =>
+        actor.onFailure!(tx, claimed.tasks[0]!, failure),
+      );
+      steps.push([kind, (await listPendingItems(world.store, id, 9)).length]);
+    }
+    await unclaim(world.store, claimed);
+    expect(steps).to.deep.equal([
+      ['continues', 3],
+      ['continues', 2],
+      ['continues', 1],
+      ['continues', 0],
+      ['failed', 0],
+    ]);
+    await work();
+    expect((await show(id)).leftOutReasons).to.deep.equal([
+      { reason: 'X'.repeat(40), items: 3, amount: '360.00' },
+    ]);
+    expect(await findTaskByCode(world.store, `BULK:${id}`)).to.deep.include({
+      finalResult: 'FULL_SUCCESS',
+      result: await sumItems(world.store, id),
+    });
   });
 
   it('BLK-3 the verdict UNQUALIFIED also removes the reason, and only that of its own bill', async () => {

@@ -15,6 +15,7 @@ import { startMappingImport } from '../../src/mappings/start-import.ts';
 import type { Sql } from '../../src/store/sql.ts';
 import { findTaskByCode } from '../../src/store/tasks/tasks.ts';
 import { failNewTask, markManuallyDue } from '../../src/store/tasks/waiting-tasks.ts';
+import type { StageHandler } from '../../src/tasks/stage-handler.ts';
 import { takeTurn } from '../../src/tasks/take-turn.ts';
 import { type ControlPlane, listAudit, startControlPlane } from '../support/control-plane.ts';
 import type { TestStore } from '../support/database.ts';
@@ -62,10 +63,10 @@ describe('control: imports of station mappings', () => {
     (await rowsOf(id)).map((row: { outcome: string; code: string | null }) => row.code ?? row.outcome);
   const start = (id: string) =>
     plane.ask('POST', `/station-mapping-imports/${id}/start`, { reason: 'Takeover' });
-  const work = () =>
+  const work = (actor = mappingImportActor()) =>
     takeTurn(
       worker.engine,
-      mappingImportActor(),
+      actor,
       { stage: 'mapping-import', partnerOrgId: '0', slotNo: 1 },
       { contended: false },
     );
@@ -258,6 +259,35 @@ describe('control: imports of station mappings', () => {
     expect(again.body.rows).to.deep.equal({ CREATED: 0, CHANGED: 0, UNCHANGED: count, REFUSED: 0 });
     await carryOut(again.body.id);
     expect(await mappings()).to.deep.equal(made);
+  });
+
+  it('one transaction imports 100 rows and stores the last one as its progress', async () => {
+    const { store } = testStore;
+    const lines = Array.from(
+      { length: 101 },
+      (_, index) => `S-${index},SID-${index},,Sunny project,77,2026-01,`,
+    );
+    const { id } = (await check(lines)).body;
+    await start(id);
+    const steps: unknown[] = [];
+    const actor = mappingImportActor();
+    const watched: StageHandler = {
+      ...actor,
+      async work(tx, tasks, slot) {
+        const results = await actor.work(tx, tasks, slot);
+        const task = (await findTaskByCode(tx, mappingImportTaskCode(id)))!;
+        if (results.has(task.id)) steps.push([results.get(task.id), task.result]);
+        return results;
+      },
+    };
+    while ((await findTaskByCode(store, mappingImportTaskCode(id)))!.status === TaskStatus.PENDING)
+      await work(watched);
+    // Row 1 of the file has the headings.
+    expect(steps).to.deep.equal([
+      [{ kind: 'continues' }, { rowNo: 101 }],
+      [{ kind: 'continues' }, { rowNo: 102 }],
+      [{ kind: 'succeeded', finalResult: 'FULL_SUCCESS' }, { rowNo: 102 }],
+    ]);
   });
 
   it('CON-42 a mapping that was changed after the check is left out', async () => {

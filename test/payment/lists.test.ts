@@ -1,5 +1,20 @@
 /** The lists of selection sessions and payment orders, page by page (PAY-1, PAY-6). */
 import { expect } from 'chai';
+import { noSuchPartner } from '../../src/ledger/refusals.ts';
+import { noSuchOrder, noSuchSession, orderNotOpen } from '../../src/payment/refusals.ts';
+import { listPlatformChangesDue } from '../../src/store/bills/platform-changes.ts';
+import { listOrderBillsById, listOrderBillsByStation } from '../../src/store/payments/named-order-bills.ts';
+import {
+  findListedOrder,
+  findListedSession,
+  listOrderBills,
+  listOrders,
+  listOrderVersions,
+  listSessions,
+  readOrderFigures,
+} from '../../src/store/payments/payment-lists.ts';
+import type { OrderRow } from '../../src/store/payments/payment-orders.ts';
+import type { Sql } from '../../src/store/sql.ts';
 import {
   makePaidRoofs,
   openPayments,
@@ -8,6 +23,7 @@ import {
   type Payments,
   submitAll,
 } from '../support/payments.ts';
+import { EARLIER, expectCases, expectFound, FIRST_PAGE, LATER, OTHER } from '../support/row-cases.ts';
 import { PartnerBills } from '../support/tables.ts';
 
 describe('payment: lists', () => {
@@ -62,5 +78,206 @@ describe('payment: lists', () => {
     expect((await get('/payment-orders?status=PAID')).status).to.equal(400);
     for (const path of ['/payment-orders/999999', '/payment-orders/x', '/payment-sessions/999999'])
       expect((await get(path)).status, path).to.equal(404);
+  });
+
+  it('a refusal names what was not found in both languages, with at most 40 characters of its id', () => {
+    const id = '7'.repeat(40);
+    const refusals = [
+      ...[noSuchPartner, noSuchSession, noSuchOrder].map((refusal) => refusal(`${id}8`)),
+      orderNotOpen({ id: '3', orderStatus: 'VOID' } as OrderRow),
+    ];
+    expect(refusals.map(({ kind, code, detail }) => [kind, code, detail.en, detail.zh])).to.deep.equal([
+      ['not-found', 'NO_SUCH_PARTNER', `There is no partner ${id}.`, `合作方 ${id} 不存在。`],
+      ['not-found', 'NO_SUCH_SESSION', `There is no selection session ${id}.`, `选单会话 ${id} 不存在。`],
+      ['not-found', 'NO_SUCH_ORDER', `There is no payment order ${id}.`, `付款单 ${id} 不存在。`],
+      [
+        'conflict',
+        'ORDER_NOT_OPEN',
+        'Payment order 3 is not open: its status is VOID.',
+        '付款单 3 的状态为 VOID，不能操作。',
+      ],
+    ]);
+  });
+
+  describe('each condition', () => {
+    const ofStations = { partnerOrgId: null, status: null, stationSelection: '1' };
+    const selection = { selected: {}, mapping: {} };
+
+    it('a list of stations finds only the sessions, orders and order bills of the same partner and station', async () => {
+      await expectFound(
+        world.store,
+        { ...selection, session: {}, chosen: {} },
+        async (db) => (await listSessions(db, ofStations, FIRST_PAGE)).items,
+        { notFound: [{ session: OTHER.partner }, { session: { id: 2 } }, { chosen: OTHER.station }] },
+      );
+      await expectFound(
+        world.store,
+        { ...selection, order: {}, orderBill: {} },
+        async (db) => (await listOrders(db, ofStations, FIRST_PAGE)).items,
+        { notFound: [{ orderBill: OTHER.order }, { orderBill: OTHER.station }] },
+      );
+      await expectFound(
+        world.store,
+        { ...selection, orderBill: {} },
+        (db) => listOrderBills(db, { versionId: '1', stationSelection: '1' }, { afterId: '0', limit: 5 }),
+        { notFound: [{ orderBill: OTHER.partner }, { orderBill: OTHER.station }] },
+      );
+    });
+
+    it('a deleted order takes no room on a page', () =>
+      expectFound(
+        world.store,
+        { order: {} },
+        async (db) =>
+          (
+            await listOrders(
+              db,
+              { partnerOrgId: '1', status: 'OPEN', stationSelection: null },
+              { ...FIRST_PAGE, limit: 1 },
+            )
+          ).items,
+        {
+          found: [{ order: [{}, { id: 2, order_no: 'PO2', deleted: 1 }] }],
+          notFound: [{ order: OTHER.partner }, { order: { order_status: 'VOID' } }],
+        },
+      ));
+
+    it('a session shows its own partner, order and submit', () =>
+      expectCases(
+        world.store,
+        {
+          partner: {},
+          order: { id: 3 },
+          session: { id: 2, target_payment_order_id: 3, active_submit_id: 4 },
+        },
+        async (db) => {
+          const session = (await findListedSession(db, '2'))!;
+          return [
+            session.partnerName,
+            session.paymentOrderId,
+            session.orderNo,
+            session.paymentOrderVersionId,
+          ];
+        },
+        [
+          [{}, ['Sun', '3', 'PO1', '4']],
+          [{ order: { id: 2 } }, ['Sun', '3', null, '4']],
+        ],
+      ));
+
+    it('an order shows its creator, and the audit plan of its published version only', () =>
+      expectCases(
+        world.store,
+        {
+          partner: {},
+          order: { id: 2 },
+          version: { id: 3, ...OTHER.order },
+          plan: { payment_order_version_id: 3 },
+        },
+        async (db) => {
+          const order = (await findListedOrder(db, '2'))!;
+          return [order.partnerName, order.creatorUserId, order.amount];
+        },
+        [
+          [{}, ['Sun', 'Lin', '10.00']],
+          [{ version: { target_data_version: 2 } }, ['Sun', 'Lin', null]],
+          [{ plan: { payment_order_version_id: 2 } }, ['Sun', 'Lin', null]],
+        ],
+      ));
+
+    it('an order shows each of its months once, the earliest first, and its newest open session', () =>
+      expectCases(
+        world.store,
+        { order: {}, version: {}, orderBill: {} },
+        async (db) => {
+          const { months, openSessionId } = await readOrderFigures(db, '1');
+          return [months, openSessionId];
+        },
+        [
+          [
+            {
+              orderBill: [{}, { id: 2, ...OTHER.month }, { id: 3, ...OTHER.station }],
+              session: [{}, { id: 2 }],
+            },
+            [['2026-09', '2026-10'], '2'],
+          ],
+          [{ version: OTHER.order, session: OTHER.partner }, [[], null]],
+          [{ orderBill: { payment_order_version_id: 2 } }, [[], null]],
+        ],
+      ));
+
+    it('an order shows its 50 newest versions, the newest first', () => {
+      const numbers = Array.from({ length: 51 }, (_, index) => 51 - index);
+      const version = numbers.map((no) => ({
+        id: 100 + no,
+        target_data_version: no,
+        submit_attempt: no,
+        submit_token: `T${no}`,
+      }));
+      return expectCases(
+        world.store,
+        {},
+        async (db) => (await listOrderVersions(db, '1')).map((one) => Number(one.paymentOrderVersionId)),
+        [
+          [{ version }, version.slice(0, 50).map(({ id }) => id)],
+          [{ version: OTHER.order }, []],
+        ],
+      );
+    });
+
+    it('a page of order bills begins after the cursor; each bill has the time of its last payment', () =>
+      expectCases(
+        world.store,
+        { payment: { order_bill_id: 2 } },
+        async (db) =>
+          (
+            await listOrderBills(db, { versionId: '1', stationSelection: null }, { afterId: '1', limit: 2 })
+          ).map((bill) => [bill.orderBillId, bill.paidTime]),
+        [
+          [
+            {
+              orderBill: [1, 2, 3, 4].map((id) => ({ id, platform_station_id: 9 - id })),
+              payment: [{ paid_time: EARLIER }, { event_id: 'E2', amount: '0.01', paid_time: LATER }],
+            },
+            [
+              ['2', LATER],
+              ['3', null],
+            ],
+          ],
+        ],
+      ));
+
+    it('a file finds only the order bills that it names; by id also those without a mapping', async () => {
+      const find = async (db: Sql) =>
+        [
+          await listOrderBillsById(db, '1', ['1']),
+          await listOrderBillsByStation(db, { id: '1', partnerOrgId: '1' }, ['S1']),
+        ].map((bills) => bills.map((bill) => bill.partnerStationNo));
+      await expectCases(world.store, { mapping: {}, orderBill: {} }, find, [
+        [{}, [['S1'], ['S1']]],
+        [{ orderBill: { id: 2 } }, [[], ['S1']]],
+        [{ mapping: OTHER.stationNo }, [['S2'], []]],
+        [{ mapping: OTHER.station }, [[null], []]],
+        [{ mapping: OTHER.partner }, [[null], []]],
+      ]);
+    });
+
+    it('a change of our bill is due only in a comparison task that came from no push', () => {
+      const stations = [
+        { platformStationId: '3', bills: [{ billYearMonth: '2026-09' }, { billYearMonth: '2026-10' }] },
+      ];
+      return expectCases(
+        world.store,
+        { task: { stage: 'income-diff', task_data: JSON.stringify({ requestparams: { stations } }) } },
+        async (db) => [
+          ...(await listPlatformChangesDue(db, '1', [{ platformStationId: '3', month: '2026-10' }])),
+        ],
+        [
+          [{}, ['3/2026-10']],
+          [{ task: OTHER.push }, []],
+          [{ task: { stage: 'account-shard' } }, []],
+        ],
+      );
+    });
   });
 });

@@ -16,8 +16,11 @@ import {
   moveToSnapshot,
   type PlaceMove,
 } from '../../src/store/pushes/places.ts';
+import { addMissingPushMonths } from '../../src/store/pushes/push-months.ts';
+import { readPushOrder } from '../../src/store/pushes/push-order.ts';
 import type { Sql } from '../../src/store/sql.ts';
 import { pick } from '../../src/store/statement.ts';
+import { withProcessClock } from '../support/clock.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import {
   type Columns,
@@ -27,6 +30,7 @@ import {
   insertRows,
   makePartner,
 } from '../support/factory.ts';
+import { expectCases, OTHER } from '../support/row-cases.ts';
 import {
   Differences,
   OpenPushes,
@@ -35,6 +39,7 @@ import {
   Places,
   PushedRows,
   Pushes,
+  PushMonths,
   Snapshots,
 } from '../support/tables.ts';
 
@@ -487,6 +492,45 @@ describe('store: places of pushed rows', () => {
         reason: null,
       },
     ]);
+  });
+
+  it('the time for a new comparison is that of the database, unless the clock of the process is far behind', async () => {
+    const minutesAhead = async (processMinutes: number) => {
+      const { nowMs } = await withProcessClock(processMinutes * 60_000, () =>
+        readPushOrder(database.store, pushId),
+      );
+      return (Number(nowMs) - Date.now()) / 60_000;
+    };
+    expect(await minutesAhead(-3)).to.be.closeTo(0, 1);
+    expect(await minutesAhead(60)).to.be.closeTo(0, 1);
+    expect(await minutesAhead(-60)).to.be.closeTo(-60, 1);
+  });
+
+  it('missing months are added to at most 20 pushes at once, and only from their own rows with valid months', () => {
+    const ids = Array.from({ length: 21 }, (_, index) => index + 1);
+    const sentFor = (...months: string[]) =>
+      months.map((bill_year_month, index) => ({ bill_year_month, row_no: index + 1, receipt_index: index }));
+    return expectCases(
+      database.store,
+      { push: { accepted_count: 1 }, sent: {} },
+      async (db) => {
+        await addMissingPushMonths(db, null, 30);
+        return (await db.many(`SELECT 1 FROM ${PushMonths}`)).length;
+      },
+      [
+        [
+          {
+            push: ids.map((id) => ({ push_id: id, accept_no: id })),
+            sent: ids.map((id) => ({ push_id: id })),
+          },
+          20,
+        ],
+        [{ sent: sentFor('2026-01', '2026-09', '2026-09') }, 2],
+        [{ sent: sentFor('2026-00', '12026-01', '2026-011', '226-01') }, 0],
+        [{ sent: OTHER.push }, 0],
+        [{ pushMonth: OTHER.push }, 2],
+      ],
+    );
   });
 
   it('COV-2 a row that another transaction has moved since it was read is not overwritten', async () => {
