@@ -161,7 +161,7 @@ interface Parts {
 /** Runs migrations on connections of their own, whose statements may take as long as a large table needs. */
 async function migrateFirst({ databaseUrl, databaseTls }: Config, log: Logger): Promise<void> {
   const options = mikroOrmOptions({ databaseUrl, databaseTls, poolMax: MIGRATION_CONNECTIONS });
-  const store = await openStore(options, {}, { patienceMs: DATABASE_START_TIMEOUT_MS });
+  const store = await openStore(options, {}, { retryForMs: DATABASE_START_TIMEOUT_MS });
   try {
     const onTableInUse = () => log.warn('a migration waits for a table that a long statement or backup uses');
     for (const name of await migrate(store, { onTableInUse })) log.info({ migration: name }, 'migrated');

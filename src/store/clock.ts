@@ -3,21 +3,26 @@ import { CLOCKS_APART_MAX_MS, clocksAgree, LEASE_MAX_MS, monthTimeMs } from '../
 import type { Sql } from './sql.ts';
 import type { Column } from './statement.ts';
 
-/** A condition whose parameter is this process's time, `Date.now()`. */
+/** SQL condition: the two clocks are close enough to each other. Pass `Date.now()` for its `?`. */
 export const CLOCKS_AGREE = `ABS(TIMESTAMPDIFF(MICROSECOND, FROM_UNIXTIME(? / 1000), NOW(3))) < ${CLOCKS_APART_MAX_MS * 1_000}`;
 
 /** Several commits in quick succession each extend the lease a little, so it may end slightly after the maximum. */
 const LEASE_TOLERANCE_MS = 1_000;
 
-/** For rows with a holder. `SYSDATE` is the current time; `NOW` is the time before the statement waited for a lock. */
+/**
+ * SQL condition for a lease that is held: it ends later than any lease may, so the clock was ahead when it was written.
+ * `SYSDATE` is the current time; `NOW` would be the time before the statement waited for a lock.
+ */
 export const isLeaseTooLong = (leaseEnd: Column<string | null>) =>
   `${leaseEnd} > SYSDATE(3) + INTERVAL ${(LEASE_MAX_MS + LEASE_TOLERANCE_MS) * 1_000} MICROSECOND`;
+/** A lease that is too long counts as expired. Otherwise a dead process would keep it until that wrong time. */
 export const hasLeaseExpired = (leaseEnd: Column<string | null>) =>
   `(${leaseEnd} <= SYSDATE(3) OR ${isLeaseTooLong(leaseEnd)})`;
 
 export interface ClockReading {
-  /** Text in UTC. A decision based on this reading uses it instead of `NOW(3)`. */
+  /** The database's time, as text in UTC. A decision based on this reading uses it instead of `NOW(3)`. */
   readonly now: string;
+  /** Whether the two clocks are within `CLOCKS_APART_MAX_MS` of each other. */
   readonly agrees: boolean;
   /** The database's time minus this process's. */
   readonly aheadMs: number;

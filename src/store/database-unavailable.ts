@@ -26,8 +26,8 @@ const CONNECTION_CODES: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * The server uses lower numbers for its own problems with files and memory. For example, 3 is "Error writing file (OS
- * errno 28 - No space left on device)".
+ * MySQL's regular error numbers begin here. Lower numbers are the server's problems with files and memory, so they all
+ * count as temporary. For example, 3 is "Error writing file (OS errno 28 - No space left on device)".
  */
 const SERVER_ERRNO_MIN = 1000;
 
@@ -53,6 +53,7 @@ const TEMPORARY_ERRNOS: ReadonlySet<number> = new Set([
   // Access that was revoked or changed while the process was running.
   1044, 1045, 1130, 1142, 1143, 1227, 1698, 1820, 1862, 3118, 3159,
 ]);
+/** How many errors of a `cause` chain are checked. The chain may be circular. */
 const CAUSES_MAX = 5;
 
 /** Also true if one of the error's causes is such a problem. */

@@ -10,12 +10,16 @@
 import { assert } from '../errors.ts';
 import type { DeferredKind, Sql } from './sql.ts';
 
+/** The inner map has the last state of each row, by a key that the caller chooses. It is replaced, never changed. */
 type RowsByKind = Map<DeferredKind<unknown>, ReadonlyMap<string, unknown>>;
 
 /** The deferred rows of one transaction, shared with its savepoints. */
 export class DeferredWrites {
   #rows: RowsByKind = new Map();
-  /** A write that has failed is not sent again. It might wait for the same lock until the slot's lease is over. */
+  /**
+   * The error of each kind whose write has failed. It is thrown again instead of repeating the write, which might wait
+   * for the same lock until the slot's lease is over.
+   */
   readonly #errors = new Map<DeferredKind<unknown>, unknown>();
 
   /** Lets `work` read and change the rows of one kind. If it throws, they stay as they were. */
@@ -42,7 +46,7 @@ export class DeferredWrites {
     for (const kind of this.#rows.keys()) await this.#write(sql, kind);
   }
 
-  /** @returns a function that restores the present rows */
+  /** Called before a savepoint. @returns a function that restores the present rows after its rollback */
   save(): () => void {
     const saved = new Map(this.#rows);
     return () => {

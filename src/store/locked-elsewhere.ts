@@ -1,4 +1,6 @@
-/** Errors of `NOWAIT` on a locked row: MySQL reports 3572, MariaDB a lock wait timeout (1205). */
+/** Recognises that `SELECT … FOR UPDATE NOWAIT` has failed because another transaction has locked the row. */
+
+/** MySQL reports 3572, MariaDB a lock wait timeout (1205). */
 const NOWAIT_ERRNOS: ReadonlySet<number> = new Set([3572, 1205]);
 
 export function isLockedElsewhere(error: unknown): boolean {

@@ -6,13 +6,13 @@ import { textOf } from '../error-text.ts';
 import { Failure } from '../errors.ts';
 import { tlsFaultOf } from '../tls-fault.ts';
 import { isDatabaseUnavailable } from './database-unavailable.ts';
-import { unsuitableProduct } from './row-locks.ts';
+import { findProductFault } from './row-locks.ts';
 import { AS, typed } from './statement.ts';
 import { Store, type StoreHooks } from './transaction.ts';
 
 export interface OpenOptions {
   /** How long to retry while the database does not answer, since it may still be starting. Default: no retry. */
-  readonly patienceMs?: number;
+  readonly retryForMs?: number;
 }
 
 const RETRY_INTERVAL_MS = 500;
@@ -24,11 +24,11 @@ const RETRY_INTERVAL_MS = 500;
 export async function openStore(
   ormOptions: Options,
   hooks: StoreHooks = {},
-  { patienceMs = 0 }: OpenOptions = {},
+  { retryForMs = 0 }: OpenOptions = {},
 ): Promise<Store> {
   const store = new Store(await MikroORM.init({ ...ormOptions, logger: () => {} }), hooks);
   try {
-    await waitUntilReachable(store, patienceMs);
+    await waitUntilReachable(store, retryForMs);
   } catch (error) {
     await closeStore(store);
     throw error;
@@ -36,8 +36,8 @@ export async function openStore(
   return store;
 }
 
-async function waitUntilReachable(store: Store, patienceMs: number): Promise<void> {
-  const endMs = monotonicMs() + patienceMs;
+async function waitUntilReachable(store: Store, retryForMs: number): Promise<void> {
+  const endMs = monotonicMs() + retryForMs;
   for (;;) {
     try {
       await store.many('SELECT 1 alive');
@@ -58,6 +58,7 @@ function isRefusal(error: unknown): boolean {
   return error instanceof Error && 'errno' in error && REFUSAL_ERRNOS.has(error.errno);
 }
 
+/** The settings that the advice for a TLS error names. */
 const TLS_SETTINGS = {
   howToEnable: 'set ROOFTALLY_DATABASE_TLS=required',
   caFile: 'ROOFTALLY_DATABASE_CA_FILE',
@@ -82,7 +83,9 @@ const MIGRATION_LOCK_WAIT_S = 300;
 /** One connection holds the lock, another one migrates. With a single connection, the migration would wait forever. */
 export const MIGRATION_CONNECTIONS = 2;
 /** The session that holds the lock sends nothing during the migration, so the server's idle timeout must be longer. */
-const MIGRATION_SESSION_S = 3600;
+const MIGRATION_IDLE_TIMEOUT_S = 3600;
+/** The default of config/mikro-orm.config.ts. The session gets it back before it returns to the pool. */
+const USUAL_IDLE_TIMEOUT_S = 25;
 
 /** If a table is in use, the migration is retried after a pause, in which waiting statements can use the table. */
 const TABLE_ATTEMPTS_MAX = 12;
@@ -108,11 +111,12 @@ export async function migrate(store: Store, options: MigrateOptions = {}): Promi
     const text = `Migrating needs ${MIGRATION_CONNECTIONS} connections, the pool has ${poolMax}; set ROOFTALLY_DATABASE_POOL to ${MIGRATION_CONNECTIONS} or more`;
     throw new Failure('DATABASE_NOT_READY', text, { retryable: false, affects: 'platform' });
   }
-  const unsuitable = await unsuitableProduct(store);
-  if (unsuitable !== null)
-    throw new Failure('DATABASE_NOT_READY', unsuitable, { retryable: false, affects: 'platform' });
+  const productFault = await findProductFault(store);
+  if (productFault !== null)
+    throw new Failure('DATABASE_NOT_READY', productFault, { retryable: false, affects: 'platform' });
+  // `GET_LOCK` belongs to a connection. The transaction only keeps these statements on the same one.
   return store.transaction('migrate', async (tx) => {
-    await tx.change(`SET SESSION wait_timeout = ${MIGRATION_SESSION_S}`);
+    await tx.change(`SET SESSION wait_timeout = ${MIGRATION_IDLE_TIMEOUT_S}`);
     const { locked } = await tx.one(
       typed`SELECT GET_LOCK(?, ${MIGRATION_LOCK_WAIT_S}) ${AS.numericOrNull('locked')}`,
       [MIGRATION_LOCK],
@@ -127,12 +131,12 @@ export async function migrate(store: Store, options: MigrateOptions = {}): Promi
       return await runMigrations(store, options);
     } finally {
       await tx.many('SELECT RELEASE_LOCK(?)', [MIGRATION_LOCK]);
-      await tx.change('SET SESSION wait_timeout = 25');
+      await tx.change(`SET SESSION wait_timeout = ${USUAL_IDLE_TIMEOUT_S}`);
     }
   });
 }
 
-/** Each migration can be run again from its beginning. */
+/** Retries while a table is in use. This is safe, because each migration can be run again from its beginning. */
 async function runMigrations(
   store: Store,
   { onTableInUse, attemptsMax = TABLE_ATTEMPTS_MAX, pauseMs = TABLE_PAUSE_MS }: MigrateOptions,

@@ -6,22 +6,28 @@
 import type { Sql } from './sql.ts';
 import { isLockWait, type Store } from './transaction.ts';
 
-/** This table has rows as soon as the schema exists. */
-export const PROBED_TABLE = 'schema_migration';
+/** The check locks a row of this table, because it has rows as soon as the schema exists. */
+export const LOCK_PROBE_TABLE = 'schema_migration';
 
 const ADVICE = 'work would be done twice. Use MySQL 8.4 or later, or MariaDB 10.11 or later';
 
-/** Checked before the schema exists; `findRowLockFaults` finds other products later. @returns null if it is suitable */
-export async function unsuitableProduct(sql: Sql): Promise<string | null> {
+/**
+ * Recognises TiDB by its version text, which works before any table exists.
+ * @returns why the database cannot be used, or null
+ */
+export async function findProductFault(sql: Sql): Promise<string | null> {
   const { version } = await sql.one<{ version: string }>('SELECT VERSION() version');
   return /tidb/i.test(version) ? `TiDB (${version}) ignores SKIP LOCKED: ${ADVICE}` : null;
 }
 
-/** Locks a row on one connection and looks for it on another. Changes nothing. Needs two connections of the pool. */
+/**
+ * Locks a row on one connection and looks for it on another. Changes nothing. Needs two connections of the pool.
+ * @returns why the database cannot be used; empty if the locked row was skipped
+ */
 export async function findRowLockFaults(store: Store): Promise<string[]> {
   return store.transaction('check row locks', async (tx) => {
     const first = await tx.maybeOne<{ id: string }>(
-      `SELECT id FROM ${PROBED_TABLE} ORDER BY id LIMIT 1 FOR UPDATE`,
+      `SELECT id FROM ${LOCK_PROBE_TABLE} ORDER BY id LIMIT 1 FOR UPDATE`,
     );
     if (first === null || (await isSkipped(store, first.id))) return [];
     return [`SKIP LOCKED does not skip a locked row, as on TiDB: ${ADVICE}`];
@@ -31,9 +37,10 @@ export async function findRowLockFaults(store: Store): Promise<string[]> {
 async function isSkipped(store: Store, id: string): Promise<boolean> {
   return store.transaction('look for locked row', async (other) => {
     try {
-      const found = await other.many(`SELECT id FROM ${PROBED_TABLE} WHERE id = ? FOR UPDATE SKIP LOCKED`, [
-        id,
-      ]);
+      const found = await other.many(
+        `SELECT id FROM ${LOCK_PROBE_TABLE} WHERE id = ? FOR UPDATE SKIP LOCKED`,
+        [id],
+      );
       return found.length === 0;
     } catch (error) {
       // The statement waited for the lock instead of skipping the row. Without this catch, the transaction would be

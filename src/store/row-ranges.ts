@@ -1,12 +1,13 @@
 /**
- * Selects pushed rows by ranges. The rows of a station are next to each other, so a batch needs only a few literal
- * ranges. A join with BETWEEN would read too many rows.
+ * Selects the rows of pushes by ranges of row numbers. The rows of a station have consecutive numbers, so a few literal
+ * ranges cover many stations. A join with BETWEEN would read too many rows.
  */
 
 import { compareIds } from '../domain/compare-ids.ts';
 import type { SqlValue } from './sql.ts';
 import type { Column } from './statement.ts';
 
+/** Both ends are included. */
 export interface RowRange {
   readonly pushId: string;
   readonly firstRowNo: number;
@@ -26,6 +27,7 @@ export function inRanges(
   };
 }
 
+/** Sorts the ranges, and merges those of one push that touch or overlap: 1–2, 3–5, 7–7 become 1–5, 7–7. */
 export function mergeAdjacent(ranges: readonly RowRange[]): RowRange[] {
   const sorted = [...ranges].sort(compareRanges);
   const merged: RowRange[] = [];
@@ -47,16 +49,16 @@ export function compareRanges(left: RowRange, right: RowRange): number {
 /** Splits the ranges into chunks of at most `rowsMax` rows. A longer range is cut. */
 export function chunkRanges(ranges: readonly RowRange[], rowsMax: number): RowRange[][] {
   const chunks: RowRange[][] = [];
-  let room = 0;
+  let roomInChunk = 0;
   for (const { pushId, firstRowNo, lastRowNo } of ranges) {
     for (let first = firstRowNo; first <= lastRowNo; ) {
-      if (room === 0) {
+      if (roomInChunk === 0) {
         chunks.push([]);
-        room = rowsMax;
+        roomInChunk = rowsMax;
       }
-      const last = Math.min(lastRowNo, first + room - 1);
+      const last = Math.min(lastRowNo, first + roomInChunk - 1);
       chunks.at(-1)?.push({ pushId, firstRowNo: first, lastRowNo: last });
-      room -= last - first + 1;
+      roomInChunk -= last - first + 1;
       first = last + 1;
     }
   }

@@ -5,14 +5,15 @@
  */
 import { Failure } from '../errors.ts';
 import { StageControlTable } from './entities/engine.ts';
-import { findRowLockFaults, PROBED_TABLE as LOCKED_TABLE } from './row-locks.ts';
+import { findRowLockFaults, LOCK_PROBE_TABLE } from './row-locks.ts';
 import type { Sql } from './sql.ts';
 import { alias } from './statement.ts';
 import type { Store } from './transaction.ts';
 
-const PROBE = 'schema-check';
+/** `findRowCountFaults` writes a row with this key into a small table, and rolls it back. */
+const PROBE_KEY = 'schema-check';
 const probed = alias(StageControlTable);
-const PROBED_TABLE = probed.text;
+const COUNT_PROBE_TABLE = probed.text;
 
 /** @throws Failure `DATABASE_NOT_READY`, whose text names all faults together */
 export async function checkDatabase(store: Store): Promise<void> {
@@ -20,8 +21,8 @@ export async function checkDatabase(store: Store): Promise<void> {
   const faults = [
     ...keyFaults,
     ...(await findSessionFaults(store)),
-    ...(tables.has(PROBED_TABLE) ? await findRowCountFaults(store) : []),
-    ...(tables.has(LOCKED_TABLE) ? await findRowLockFaults(store) : []),
+    ...(tables.has(COUNT_PROBE_TABLE) ? await findRowCountFaults(store) : []),
+    ...(tables.has(LOCK_PROBE_TABLE) ? await findRowLockFaults(store) : []),
   ];
   if (faults.length === 0) return;
   const text = `The database cannot be used:\n${faults.map((fault) => `  - ${fault}`).join('\n')}`;
@@ -93,6 +94,7 @@ interface Session {
 /** SQL modes in which a quoted value could end its quotes, or a statement would have a different meaning. */
 const WRONG_MODES = ['NO_BACKSLASH_ESCAPES', 'ANSI_QUOTES', 'PIPES_AS_CONCAT', 'HIGH_NOT_PRECEDENCE'];
 const STRICT_MODE = 'STRICT_TRANS_TABLES';
+const LOCK_WAIT_MAX_S = 5;
 
 async function findSessionFaults(sql: Sql): Promise<string[]> {
   const { timeZone, lockWait, sqlMode, charset } = await sql.one<Session>(
@@ -107,7 +109,7 @@ async function findSessionFaults(sql: Sql): Promise<string[]> {
   if (isolation.some((row) => row.Value !== 'READ-COMMITTED'))
     faults.push(`sessions run ${isolation[0]?.Value} instead of READ-COMMITTED`);
   if (timeZone !== '+00:00') faults.push(`sessions run in the time zone ${timeZone} instead of +00:00`);
-  if (Number(lockWait) > 5)
+  if (Number(lockWait) > LOCK_WAIT_MAX_S)
     faults.push(`innodb_lock_wait_timeout is ${lockWait} s; it must stay below a slot's lease`);
   const modes = sqlMode.split(',');
   const wrongModes = WRONG_MODES.filter((mode) => modes.includes(mode));
@@ -120,19 +122,22 @@ async function findSessionFaults(sql: Sql): Promise<string[]> {
 /** Thrown to roll a transaction back on purpose. */
 class Rollback extends Error {}
 
-/** The conditional updates rely on the number of matched rows, not of changed rows (FOUND_ROWS, ENG-10). */
+/**
+ * Conditional updates rely on the number of matched rows, not of changed rows (FOUND_ROWS, ENG-10). So an UPDATE that
+ * sets a column to its own value must report one row.
+ */
 async function findRowCountFaults(store: Store): Promise<string[]> {
   let matched = 0;
   await store
     .transaction('check row count', async (tx) => {
       await tx.change(
-        `INSERT INTO ${PROBED_TABLE} (${probed.stage}) VALUES (?)
+        `INSERT INTO ${COUNT_PROBE_TABLE} (${probed.stage}) VALUES (?)
             ON DUPLICATE KEY UPDATE ${probed.stage} = ${probed.stage}`,
-        [PROBE],
+        [PROBE_KEY],
       );
       matched = await tx.change(
-        `UPDATE ${PROBED_TABLE} SET ${probed.stage} = ${probed.stage} WHERE ${probed.stage} = ?`,
-        [PROBE],
+        `UPDATE ${COUNT_PROBE_TABLE} SET ${probed.stage} = ${probed.stage} WHERE ${probed.stage} = ?`,
+        [PROBE_KEY],
       );
       throw new Rollback();
     })

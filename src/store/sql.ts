@@ -6,6 +6,7 @@ import type { SqlText, SqlValue, Statement, WithColumnsOf } from './statement.ts
 
 export type { SqlValue };
 
+/** Plain text, or `typed` text that selects at least the columns of `Row`. */
 type TextFor<Row extends object> = SqlText<Row | NoInfer<WithColumnsOf<Row>>>;
 
 /**
@@ -26,7 +27,7 @@ export interface Sql {
   one<Row extends object>(statement: TextFor<Row>, values?: readonly SqlValue[]): Promise<Row>;
   /** The number of rows that an UPDATE or DELETE matched. INSERT … ON DUPLICATE KEY UPDATE counts differently. */
   change(statement: string, values?: readonly SqlValue[]): Promise<number>;
-  /** Must change exactly `expected` rows. @throws RowCountError (ENG-10) */
+  /** Must match exactly `expected` rows. @param what names the change in the error @throws RowCountError (ENG-10) */
   changeExactly(
     expected: number,
     what: string,
@@ -54,6 +55,7 @@ interface RunResult {
   readonly insertId?: number | null;
 }
 
+/** Implements `Sql` with MikroORM. `Store` and `Transaction` extend it. */
 export class SqlRunner implements Sql {
   readonly #em: EntityManager;
 
@@ -61,7 +63,7 @@ export class SqlRunner implements Sql {
     this.#em = em;
   }
 
-  /** Every statement goes through this method. */
+  /** Every statement goes through this method. @param answer 'all' returns the rows, 'run' a `RunResult` */
   protected async run(
     statement: string,
     values: readonly SqlValue[],
@@ -117,8 +119,8 @@ export class SqlRunner implements Sql {
     const { insertId } = (await this.run(statement, values, 'run')) as RunResult;
     if (insertId === undefined || insertId === null) throw new RowCountError(headOf(statement), 1, 0);
     if (Number.isSafeInteger(insertId)) return String(insertId);
-    // The ORM has rounded this large id, but the session still knows it. Outside a transaction, the next statement
-    // could run in another session.
+    // The ORM has rounded this large id, but the session still knows it. `Store.insert` uses a transaction, so this
+    // statement runs in the same session.
     const { id } = await this.one<{ id: string }>('SELECT LAST_INSERT_ID() id');
     return id;
   }

@@ -3,6 +3,10 @@
  *
  *     const o = alias(OrderBill, 'o');
  *     await store.many(sql`SELECT ${pick(o, 'id', 'amount')} FROM ${o} WHERE ${o.paymentOrderId} = ${orderId}`);
+ *
+ * At run time, every piece (table, column, condition) is a `Statement`: text with `?`, and the values for them. For the
+ * compiler, a piece that selects columns also has their names and types in `'~row'`. The tags `sql` and `typed` merge
+ * these into the row type of the whole statement: `{ id: string; amount: string }` in the example.
  */
 
 import { compareIds } from '../domain/compare-ids.ts';
@@ -109,6 +113,7 @@ export function picked<Entity>(table: Table<Entity>, subquery?: string): Columns
   return Object.fromEntries(columns);
 }
 
+/** Creates a member of `AS`. Its text is only the name, because the word AS is optional in SQL. */
 function naming<Value>() {
   return <Name extends string>(name: Name) => row<{ readonly [Key in Name]: Value }>(verbatim(name));
 }
@@ -128,7 +133,10 @@ export const AS = {
 };
 
 type Part = SqlValue | Statement;
-/** The row type that all columns in a statement form together. */
+/**
+ * Merges the row types of all parts: `{ id }` and `{ amount }` give `{ id } & { amount }`. Each row type is made the
+ * parameter of a function, because TypeScript infers an intersection for the parameter of a union of functions.
+ */
 type RowOfParts<Parts extends readonly unknown[]> = {
   [Index in keyof Parts]: '~row' extends keyof Parts[Index]
     ? (row: NonNullable<Parts[Index][keyof Parts[Index] & '~row']>) => void
@@ -137,6 +145,7 @@ type RowOfParts<Parts extends readonly unknown[]> = {
   ? All
   : object;
 
+/** A template tag. Tables, columns and other statements become text; any other value becomes a `?` parameter. */
 export function sql<const Parts extends readonly Part[]>(
   texts: TemplateStringsArray,
   ...parts: Parts
@@ -213,7 +222,7 @@ export function valueById<Row extends { readonly id: string }>(
   return sql`ELT(INTERVAL(${id}, ${ids}), ${sorted.map(pickValue)})`;
 }
 
-/** `WHERE a AND b`, or empty text if there are no conditions. */
+/** `WHERE a AND b`. Conditions that are null are left out. Without any condition, the text is empty. */
 export function where(conditions: readonly (Statement | null)[]): Statement {
   const given = conditions.filter((condition) => condition !== null);
   return given.length === 0 ? verbatim('') : sql`WHERE ${joined(given, ' AND ')}`;

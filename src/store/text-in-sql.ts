@@ -1,21 +1,29 @@
 /**
- * Texts in SQL statements. Codes and keys are built from columns with the functions of `domain`, so that each format is
- * defined only once.
+ * Helps to build and match texts in SQL. Formats such as that of a task code are defined once, by a function in
+ * `domain`; `textInSql` turns such a function into an SQL expression.
  */
 
-/** A placeholder in the built text, to be replaced by a column. */
-const mark = (index: number) => `\u0001${index}\u0001`;
+/** A control character that no format contains. */
+const SEPARATOR = '\u0001';
 
-/** `textInSql(stationTaskCode, 'sent.push_id', 'sent.station_no')` gives `CONCAT('PSB:', sent.push_id, ':', …)` */
-export function textInSql(make: (...values: string[]) => string, ...columns: readonly string[]): string {
-  const made = make(...columns.map((_, index) => mark(index)));
-  const parts = made
-    .split('\u0001')
-    .map((part, index) => (index % 2 === 0 ? part && `'${part}'` : columns[Number(part)]));
-  return `CONCAT(${parts.filter((part) => part !== '').join(', ')})`;
+/**
+ * `textInSql(stationTaskCode, 'sent.push_id', 'sent.station_no')` gives `CONCAT('PSB:', sent.push_id, ':', …)`.
+ *
+ * `format` is called with each column's index between two separators. After splitting its result there, fixed texts and
+ * indexes alternate: `['PSB:', '0', ':', '1', '']`.
+ */
+export function textInSql(format: (...values: string[]) => string, ...columns: readonly string[]): string {
+  const placeholders = columns.map((_, index) => `${SEPARATOR}${index}${SEPARATOR}`);
+  const pieces = format(...placeholders).split(SEPARATOR);
+  const operands = pieces.flatMap((piece, position) => {
+    const isColumnIndex = position % 2 === 1;
+    if (isColumnIndex) return [columns[Number(piece)]];
+    return piece === '' ? [] : [`'${piece}'`];
+  });
+  return `CONCAT(${operands.join(', ')})`;
 }
 
-/** A LIKE pattern for texts that begin with this text. */
+/** A LIKE pattern for texts that begin with this text. Wildcards in the text are taken literally. */
 export function beginningWith(text: string): string {
   return `${text.replace(/[\\%_]/g, '\\$&')}%`;
 }

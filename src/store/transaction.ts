@@ -50,9 +50,9 @@ export interface StageWaker {
 
 /** State that an outermost transaction shares with its savepoints. */
 interface Outermost {
-  /** Set when an error has ended the transaction in the database, even if the work caught the error. */
-  lost: Error | null;
-  /** Null for transactions that need no check of their new ids. */
+  /** The error that has ended the transaction in the database, even if the work caught it. Null while it is open. */
+  abortedBy: Error | null;
+  /** Checks that new ids were not assigned before a restore. Null in the transaction that raises the id counters. */
   readonly ids: IdWatch | null;
   /** Set while the transaction defers its writes. */
   deferred?: DeferredWrites | undefined;
@@ -67,17 +67,17 @@ export class Transaction extends SqlRunner implements Sql {
   readonly #atEnd: AtEnd[] = [];
   readonly #outermost: Outermost;
   /** Tables of which rows were locked as entities. */
-  readonly #tables = new Set<string>();
+  readonly #lockedTables = new Set<string>();
   /**
-   * The fences of the guards that this transaction has locked, by the guards' names. A savepoint has its own copy: if it
-   * rolls back, the database releases the locks of the rows that it had inserted.
+   * The station guards that this transaction has locked: the fence of each, by the guard's name. A savepoint has its
+   * own copy: if it rolls back, the database releases the locks of the rows that it had inserted.
    */
   readonly lockedGuards: Map<string, bigint>;
 
   constructor(
     em: EntityManager,
     afterCommit: (AfterCommit | NewWork)[],
-    outermost: Outermost = { lost: null, ids: null },
+    outermost: Outermost = { abortedBy: null, ids: null },
     lockedGuards: ReadonlyMap<string, bigint> = new Map(),
   ) {
     super(em);
@@ -102,7 +102,7 @@ export class Transaction extends SqlRunner implements Sql {
     const meta = this.em.getMetadata(entity);
     const found = await this.maybeOne(lockingSelect(meta as never, key, firstBy));
     if (found === null) return null;
-    this.#tables.add(meta.tableName);
+    this.#lockedTables.add(meta.tableName);
     const { lockedTime, ...row } = found;
     return markAsLocked(this.em.map(entity, row as never), lockedTime);
   }
@@ -114,19 +114,19 @@ export class Transaction extends SqlRunner implements Sql {
   ): Promise<Entity> {
     const meta = this.em.getMetadata(entity);
     const { text, values } = insertOf(meta as never, data);
-    const given = (data as Record<string, string | undefined>)[meta.primaryKeys[0]!];
-    if (given !== undefined) await this.changeExactly(1, `adding a ${meta.className}`, text, values);
-    const added = await this.lock(entity, given ?? (await this.insert(text, values)));
+    const givenId = (data as Record<string, string | undefined>)[meta.primaryKeys[0]!];
+    if (givenId !== undefined) await this.changeExactly(1, `adding a ${meta.className}`, text, values);
+    const added = await this.lock(entity, givenId ?? (await this.insert(text, values)));
     assert(added !== null, 'a row that was just made is there');
     return added;
   }
 
   /** Writes the changes of locked entities. This happens automatically; call it only where an error must be seen. */
   async writeChanges(): Promise<void> {
-    if (this.#tables.size === 0) return;
+    if (this.#lockedTables.size === 0) return;
     const changed = this.#listChangedTables();
     if (changed.length === 0) return;
-    await this.#runUnlessLost(() =>
+    await this.#runUnlessAborted(() =>
       traceStatement(`UPDATE ${changed.join(', ')}`, () => this.em.flush()).catch((error) => {
         if (!(error instanceof OptimisticLockError)) throw error;
         throw new RowCountError(`changing ${changed.join(', ')}`, 1, 0);
@@ -137,22 +137,23 @@ export class Transaction extends SqlRunner implements Sql {
   /**
    * Some errors end the whole transaction in the database: a full lock table, a proxy that has lost its server, or a
    * lock wait timeout with `innodb_rollback_on_timeout`. Each further statement would then commit by itself. MikroORM
-   * hides that its rollback to the savepoint has failed, so it is repeated here.
+   * hides that its rollback to the savepoint has failed, so it is repeated here: if the savepoint is gone, so is the
+   * transaction.
    */
-  async #noteIfLost(savepoint: string | undefined, error: Error): Promise<void> {
-    if (this.#outermost.lost !== null) return;
+  async #noteIfAborted(savepoint: string | undefined, error: Error): Promise<void> {
+    if (this.#outermost.abortedBy !== null) return;
     const savepointExists =
       savepoint !== undefined &&
       (await super.run(`ROLLBACK TO SAVEPOINT ${savepoint}`, [], 'run').then(
         () => true,
         () => false,
       ));
-    if (!savepointExists) this.#outermost.lost = error;
+    if (!savepointExists) this.#outermost.abortedBy = error;
   }
 
   /** Entities keep the changes of a savepoint that was rolled back, and the outer transaction would write them. */
   #refuseOuterChanges(): void {
-    const changed = this.#tables.size === 0 ? [] : this.#listChangedTables();
+    const changed = this.#lockedTables.size === 0 ? [] : this.#listChangedTables();
     assert(changed.length === 0, `a savepoint changed rows of ${changed} that were locked outside of it`);
   }
 
@@ -168,12 +169,12 @@ export class Transaction extends SqlRunner implements Sql {
     answer: 'all' | 'run',
   ): Promise<unknown> {
     await this.#outermost.deferred?.writeNeededBy(this, statement);
-    for (const table of this.#tables) {
+    for (const table of this.#lockedTables) {
       if (!statement.includes(table)) continue;
       await this.writeChanges();
       break;
     }
-    return this.#runUnlessLost(async () => {
+    return this.#runUnlessAborted(async () => {
       const [, table] = INSERTED_TABLE.exec(statement) ?? [];
       if (table !== undefined) await this.#outermost.ids?.beforeInsert(this, table);
       return super.run(statement, values, answer);
@@ -181,12 +182,12 @@ export class Transaction extends SqlRunner implements Sql {
   }
 
   /** After a deadlock the session has no transaction any more, and would commit each further statement by itself. */
-  async #runUnlessLost<T>(work: () => Promise<T>): Promise<T> {
-    if (this.#outermost.lost !== null) throw this.#outermost.lost;
+  async #runUnlessAborted<T>(work: () => Promise<T>): Promise<T> {
+    if (this.#outermost.abortedBy !== null) throw this.#outermost.abortedBy;
     try {
       return await work();
     } catch (error) {
-      if (error instanceof DeadlockException) this.#outermost.lost = error;
+      if (error instanceof DeadlockException) this.#outermost.abortedBy = error;
       throw error;
     }
   }
@@ -266,7 +267,7 @@ export class Transaction extends SqlRunner implements Sql {
     };
     const result = await this.em.transactional(runInside, options).catch(async (error) => {
       restoreDeferred?.();
-      await this.#noteIfLost(savepoint, error);
+      await this.#noteIfAborted(savepoint, error);
       this.#refuseOuterChanges();
       throw error;
     });
@@ -303,7 +304,7 @@ export class Store extends SqlRunner implements Sql {
     this.#waker = waker;
   }
 
-  /** A new EntityManager, for control rows. */
+  /** A new EntityManager, outside any transaction. */
   get em(): EntityManager {
     return this.orm.em.fork();
   }
@@ -340,13 +341,13 @@ export class Store extends SqlRunner implements Sql {
   ): Promise<T> {
     for (let attempt = 0; ; attempt++) {
       const followUps: (AfterCommit | NewWork)[] = [];
-      const outermost: Outermost = { lost: null, ids: watchIds() };
+      const outermost: Outermost = { abortedBy: null, ids: watchIds() };
       try {
         const result = await traceTransaction(name, () => this.#runOnce(work, followUps, outermost));
         await this.#runAfterCommit(followUps);
         return result;
       } catch (thrown) {
-        const error = outermost.lost ?? thrown;
+        const error = outermost.abortedBy ?? thrown;
         if (attempt >= CONFLICT_RETRIES_MAX) throw error;
         if (error instanceof OldCountersError) {
           await this.#ids.raiseIfOld();
@@ -370,7 +371,7 @@ export class Store extends SqlRunner implements Sql {
         const result = await work(tx);
         await tx.writeChanges();
         await tx.finish();
-        if (outermost.lost !== null) throw outermost.lost;
+        if (outermost.abortedBy !== null) throw outermost.abortedBy;
         await outermost.ids?.beforeCommit(tx);
         return result;
       },

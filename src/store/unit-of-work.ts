@@ -29,7 +29,10 @@ export function markAsLocked<Entity extends LockedRow>(entity: Entity, lockedTim
   return entity;
 }
 
-/** Refuses changes to rows that were not locked, since another transaction may have changed them in the meantime. */
+/**
+ * Runs before MikroORM writes changed entities, and sets their `stateVersion` and `updateTime`. Refuses changes to rows
+ * that were not locked, since another transaction may have changed them in the meantime.
+ */
 export const lockedRowsOnly: EventSubscriber = {
   onFlush({ uow }) {
     for (const { entity, meta } of uow.getChangeSets()) {
@@ -44,19 +47,20 @@ export const lockedRowsOnly: EventSubscriber = {
 
 type AnyMetadata = EntityMetadata<object>;
 
-const selects = new WeakMap<AnyMetadata, string>();
+const cachedSelects = new WeakMap<AnyMetadata, string>();
 
 /** `SYSDATE` is the time when the row was locked. `NOW` is the time when the statement began to wait for the lock. */
 function selectOf(meta: AnyMetadata): string {
-  let text = selects.get(meta);
+  let text = cachedSelects.get(meta);
   if (text === undefined) {
     const columns = meta.props.filter((prop) => prop.persist !== false).map((prop) => prop.fieldNames[0]);
     text = `SELECT ${columns.join(', ')}, SYSDATE(3) lockedTime FROM ${meta.tableName}`;
-    selects.set(meta, text);
+    cachedSelects.set(meta, text);
   }
   return text;
 }
 
+/** `SELECT … FOR UPDATE` of one row. @param key a `RowKey` @param firstBy the order, if several rows may match */
 export function lockingSelect(
   meta: AnyMetadata,
   key: string | object,

@@ -14,6 +14,7 @@ export async function isWritable(sql: Sql): Promise<boolean> {
     await sql.change(`UPDATE ${pushes} SET ${pushes.pushId} = ${pushes.pushId} WHERE ${pushes.pushId} = 0`);
     return true;
   } catch {
+    // If reading works, only writes are refused. Otherwise this throws, too.
     await sql.many('SELECT 1 alive');
     return false;
   }

@@ -6,8 +6,8 @@ import { closeStore, openStore } from '../../src/store/open-store.ts';
 import { type Link, openLink } from '../support/link.ts';
 
 const given = () => new URL(process.env.DATABASE_URL!);
-const open = (url: URL, patienceMs = 0) =>
-  openStore(mikroOrmOptions({ databaseUrl: url.href, poolMax: 2 }), {}, { patienceMs });
+const open = (url: URL, retryForMs = 0) =>
+  openStore(mikroOrmOptions({ databaseUrl: url.href, poolMax: 2 }), {}, { retryForMs });
 const refusalOf = (url: URL): Promise<Failure> =>
   open(url).then(
     () => expect.fail('it was opened'),

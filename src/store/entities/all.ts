@@ -14,6 +14,7 @@ import * as payment from './payment.ts';
 import * as push from './push.ts';
 import * as user from './user.ts';
 
+/** The modules also export entity classes; only the table definitions are kept. */
 export const entities = [
   ...Object.values(engine),
   ...Object.values(installation),

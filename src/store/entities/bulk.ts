@@ -1,4 +1,9 @@
-/** Bulk actions: changes of many bills or tasks at once, with the result of each item. */
+/**
+ * Bulk actions: changes of many bills or tasks at once, with the result of each item.
+ *
+ * An action begins as a preview, which stores its items with the values that the user sees. After the user has
+ * confirmed it, a task changes the items that still have these values.
+ */
 import { defineEntity, p } from '@mikro-orm/core';
 import { code, createdAt, digest, flag, id, instant, json, money, month, text } from './columns.ts';
 
@@ -8,6 +13,7 @@ export const BulkAction = defineEntity({
   indexes: [{ name: 'idx_bulk_action_started', properties: ['startTime'] }],
   properties: {
     id: id().primary(),
+    /** VERIFY (bills) or RETRY (failed tasks). */
     kind: text(16),
     /** The filter that selected the items, as it was requested. */
     chosenBy: json(),
@@ -18,6 +24,7 @@ export const BulkAction = defineEntity({
     /** Null: a preview that nobody has confirmed. */
     startedBy: text(80).nullable(),
     startTime: instant().nullable(),
+    /** Why the user started the action. */
     reason: text(500).nullable(),
   },
 });
@@ -32,6 +39,7 @@ export const BulkActionItem = defineEntity({
   properties: {
     actionId: id().primary(),
     itemNo: p.integer().unsigned().primary(),
+    /** An `ItemState`; 0 is PENDING. */
     state: code().default(0),
     /** Why the item was left out. */
     reason: text(40).nullable(),
@@ -40,7 +48,7 @@ export const BulkActionItem = defineEntity({
     billYearMonth: month().nullable(),
     /** The rent that the preview showed, in CNY. */
     amount: money(),
-    /** For a bill: its state in the preview. The bill is changed only if it still has this state. */
+    /** For VERIFY: the bill, and the order number of the push that had written it at the time of the preview. */
     partnerBillId: id().nullable(),
     acceptNo: id().nullable(),
     dataVersion: id().nullable(),
@@ -48,7 +56,7 @@ export const BulkActionItem = defineEntity({
     shown: digest().nullable(),
     /** The result of the comparison with our own bill. */
     differenceStatus: text(16).nullable(),
-    /** For a failed task: its id and attempt, and the pushed row that waits for it. */
+    /** For RETRY: the failed task, its attempt, and the pushed row that waits for it. */
     taskId: id().nullable(),
     taskAttempt: p.integer().nullable(),
     pushId: id().nullable(),

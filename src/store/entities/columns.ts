@@ -11,15 +11,20 @@ export const sumOfMoney = () => p.decimal('string').precision(30).scale(2);
 export const month = () => p.string().columnType('char(7)');
 /** An instant in UTC, to the millisecond, by the database's clock. */
 export const instant = () => p.datetime().columnType('datetime(3)');
+/** An instant that defaults to the time of the INSERT. Also used for `updateTime`, which UPDATEs set themselves. */
 export const createdAt = () => instant().defaultRaw('CURRENT_TIMESTAMP(3)');
 export const text = (length: number) => p.string().length(length);
-/** A generated column with the text reversed. Its index finds texts by how they end. */
+/**
+ * A generated column with the text of another one reversed. Its index finds texts by how they end.
+ * @param column gives the other column's name; a function, because its table is still being defined
+ */
 export const backwards = (column: () => string) =>
   text(64)
     .nullable()
     .generated(() => `(reverse(${column()})) virtual`);
 /** One of a few fixed values, stored as a number. */
 export const code = () => p.tinyint();
+/** 1 for yes, 0 for no. */
 export const flag = (fallback: 0 | 1 = 0) => p.tinyint().default(fallback);
 export const counter = () => p.integer().default(0);
 /** Counts the changes of a row that is changed as an entity. Each UPDATE is conditional on it (`unit-of-work.ts`). */
@@ -28,7 +33,10 @@ export const stateVersion = () => counter().concurrencyCheck();
 export const digest = () => p.string().columnType('char(64)');
 export const json = () => p.json();
 
-/** These columns stand beside a `paused` flag. They say since when, by whom and why it is set (ENG-14). */
+/**
+ * These columns stand beside a `paused` flag. They say since when, by whom and why it is set (ENG-14).
+ * `strictNullable` is MikroORM's `nullable` without `undefined` in the property's type.
+ */
 export const pauseColumns = () => ({
   pausedSince: instant().strictNullable(),
   pausedBy: text(80).strictNullable(),
@@ -45,7 +53,7 @@ export const billAmounts = () => ({
 });
 
 /** The payment status and amounts that an account refresh writes on both bills and on the difference (ACC-7). */
-export const projection = () => ({
+export const paymentFigures = () => ({
   paymentStatus: text(24).default('NOT_VERIFIED'),
   paidAmount: money().default('0.00'),
   currentPayable: money().default('0.00'),

@@ -23,13 +23,16 @@ export const StationSelection = defineEntity({
   tableName: 'station_selection',
   properties: {
     id: id().primary(),
+    /** How many numbers were pasted. */
     numberCount: p.integer(),
+    /** The pasted numbers for which no station was found. */
     unknownNumbers: json(),
     createdBy: text(80),
     createTime: createdAt(),
   },
 });
 
+/** A station that was found for one of the pasted numbers. */
 export const StationSelectionItem = defineEntity({
   name: 'StationSelectionItem',
   tableName: 'station_selection_item',

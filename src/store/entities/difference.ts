@@ -10,12 +10,13 @@ import {
   instant,
   money,
   month,
-  projection,
+  paymentFigures,
   sumOfMoney,
   text,
 } from './columns.ts';
 
-const side = <Prefix extends 'partner' | 'platform' | 'diff'>(prefix: Prefix) =>
+/** The five amounts of a bill, with a prefix: `partnerSettlement`, `partnerRent`, and so on. */
+const amountColumns = <Prefix extends 'partner' | 'platform' | 'diff'>(prefix: Prefix) =>
   Object.fromEntries(
     ['Settlement', 'Rent', 'PreRent', 'Freeze', 'Deduction'].map((name) => [
       `${prefix}${name}`,
@@ -26,6 +27,7 @@ const side = <Prefix extends 'partner' | 'platform' | 'diff'>(prefix: Prefix) =>
     ReturnType<typeof money>
   >;
 
+/** The partner's bill and our own ("platform") bill of one station and month. The id of a missing bill is null. */
 export const IncomeDifference = defineEntity({
   name: 'IncomeDifference',
   tableName: 'fi_monthly_income_difference',
@@ -42,34 +44,40 @@ export const IncomeDifference = defineEntity({
     partnerOrgId: id(),
     /** The platform station. */
     stationId: id(),
+    /** The bill month. */
     shareMonth: month(),
     projectCompanyId: id(),
     partnerBillId: id().nullable(),
     platformBillId: id().nullable(),
     partnerAccountId: id().nullable(),
     platformAccountId: id().nullable(),
-    ...side('partner'),
-    ...side('platform'),
-    ...side('diff'),
+    ...amountColumns('partner'),
+    ...amountColumns('platform'),
+    ...amountColumns('diff'),
     /** `diffRent` without its sign. */
     rentDifference: money()
       .nullable()
       .generated((): string => `(abs(${alias(IncomeDifference).diffRent})) virtual`),
+    /** MATCHED, MISMATCHED, PARTNER_ONLY or PLATFORM_ONLY. */
     status: text(16),
+    /** 1: both bills exist. */
     bothSidesReady: flag(),
+    /** The verification of the partner's bill. */
     partnerQueryStatus: text(16).nullable(),
     preRentCheckResult: text(8).nullable(),
     preRentCheckReason: text(255).nullable(),
-    ...projection(),
-    /** The `accept_no` of the push that wrote the partner's bill (DIF-5). */
+    ...paymentFigures(),
+    /** With `dataVersion`: the order number of the push that wrote the partner's bill (DIF-5). */
     acceptNo: id().defaultRaw('0'),
     dataVersion: id().defaultRaw('0'),
+    /** Grows when the figures or the verification change. A snapshot with a lower number is out of date. */
     financialVersion: p.integer().default(1),
     createTime: createdAt(),
     updateTime: createdAt(),
   },
 });
 
+/** The differences of one project company and month, added up. */
 export const ProjectIncomeDifference = defineEntity({
   name: 'ProjectIncomeDifference',
   tableName: 'fi_project_income_difference',
@@ -104,17 +112,19 @@ export const BillSnapshot = defineEntity({
     partnerBillId: id().nullable(),
     platformBillId: id().nullable(),
     diffId: id().nullable(),
+    /** Our own account of the station, or else the partner's. */
     canonicalAccountId: id().nullable(),
     partnerRent: money().default('0.00'),
     platformRent: money().default('0.00'),
     deductionAmount: money().default('0.00'),
     freezeAmount: money().default('0.00'),
-    ...projection(),
+    ...paymentFigures(),
     partnerQueryStatus: text(16).nullable(),
     preRentCheckResult: text(8).nullable(),
     acceptNo: id().defaultRaw('0'),
     dataVersion: id().defaultRaw('0'),
     financialVersion: p.integer().default(0),
+    /** The task that last wrote the snapshot, and its generation at that time. */
     taskId: id().defaultRaw('0'),
     requestGeneration: p.integer().default(0),
     snapshotTime: instant().nullable(),

@@ -1,4 +1,9 @@
-/** The tables of the task engine: tasks, slots, station guards, pauses and the scheduler's lease. Also the audit. */
+/**
+ * The tables of the task engine: tasks, slots, station guards, pauses and the scheduler's lease. Also the audit.
+ *
+ * A definition named `…Table` has a class for rows that are loaded with `Transaction.lock`. Its `lockedTime` is no
+ * column: it is the database's time at that lock, and serves as "now".
+ */
 
 import { defineEntity, p } from '@mikro-orm/core';
 import { Activation, TaskStatus } from '../../domain/task-status.ts';
@@ -35,27 +40,37 @@ export const Task = defineEntity({
   properties: {
     id: id().primary(),
     taskType: text(64),
+    /** Built from the subject of the work, so that the same request cannot create a second task. */
     taskCode: text(160),
     businessKey: text(400),
     taskData: json(),
+    /** A `TaskStatus`; 0 is PENDING. */
     status: code().default(0),
     finalResult: text(16).nullable(),
+    /** An `Activation`; 1 is ACTIVE. Other tasks, such as stopped ones, are not claimed. */
     activation: flag(1),
     retryCount: counter(),
     maxRetryCount: p.integer(),
     nextExecuteTime: instant(),
+    /** Grows with each claim. A worker may write its result only while the task has its number. */
     runningAttempt: counter(),
+    /** Grows with each renewal, that is, each new request for this task. */
     requestGeneration: p.integer().default(1),
+    /** How often in a row a worker has died while it ran the task. */
     crashCount: counter(),
     /** Claims since the task last ended or recorded a step (INV-1). Claims that found a busy guard do not count. */
     claimsWithoutProgress: counter(),
     stage: text(32),
+    /** 0: the task belongs to no single partner. */
     partnerOrgId: id().defaultRaw('0'),
+    /** 0: the task belongs to no push. */
     pushId: id().defaultRaw('0'),
     slotNo: p.integer().unsigned().nullable(),
     slotFence: id().nullable(),
     worker: text(80).nullable(),
+    /** 1: a person has requested another attempt. It runs even if no retries are left. */
     manuallyDue: flag(),
+    /** Since when the task has been postponed because other work holds something that it needs. */
     busySince: instant().nullable(),
     /** Since when an outage has kept the task from its work (ENG-13). */
     outageSince: instant().nullable(),
@@ -69,6 +84,7 @@ export const Task = defineEntity({
     finishedTime: instant().nullable(),
     createTime: createdAt(),
     updateTime: createdAt(),
+    /** 1 if a worker may claim the task when it is due, otherwise null. */
     claimable: p
       .tinyint()
       .nullable()
@@ -94,6 +110,7 @@ export const StageSlot = defineEntity({
     stage: text(32).primary(),
     partnerOrgId: id().primary(),
     slotNo: p.integer().unsigned().primary(),
+    /** The worker that holds the slot. Null: the slot is free. */
     holder: text(80).nullable(),
     fence: id().defaultRaw('0'),
     leaseEnd: instant().nullable(),
@@ -105,7 +122,10 @@ export const StageSlot = defineEntity({
   },
 });
 
-/** Guards (ENG-16). Kind 1 stands for a partner's station number, kind 2 for a platform station. */
+/**
+ * Guards (ENG-16). Kind 1 stands for a partner's station number, kind 2 for a platform station. The key columns of the
+ * other kind are 0 or empty.
+ */
 export const StationGuard = defineEntity({
   name: 'StationGuard',
   tableName: 'station_guard',
@@ -116,11 +136,12 @@ export const StationGuard = defineEntity({
     platformStationId: id().primary(),
     partnerStationNo: text(64).primary(),
     fence: id().defaultRaw('0'),
-    /** The period of five minutes in which the guard was last locked, counted since 1970. */
+    /** When the guard was last locked, in periods of five minutes since 1970. The inspection finds changes by it. */
     lastPeriod: p.integer().unsigned().default(0),
   },
 });
 
+/** Whether a stage is paused. */
 export const StageControlTable = defineEntity({
   name: 'StageControl',
   tableName: 'stage_control',
@@ -181,6 +202,7 @@ export const SchedulerLeader = defineEntity({
   },
 });
 
+/** A change that a person requested: who (`actor`) did what (`action`) to which id or key (`target`). */
 export const OperationAudit = defineEntity({
   name: 'OperationAudit',
   tableName: 'operation_audit',

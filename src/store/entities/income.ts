@@ -1,4 +1,11 @@
-/** The accounts and bills of the partners and our own. The table names are those of the company's documents. */
+/**
+ * Accounts and bills: those that partners push ("partner"), and our own ("platform"). An account is one station of one
+ * partner, with the totals of its bills.
+ *
+ * The names are those of the company's documents: `customerAccountId` is the bill's account, `smallStationId` the
+ * platform station, and `partnerQueryStatus` the verification. `acceptNo` and `dataVersion` are the order number of the
+ * push that wrote the row.
+ */
 
 import { defineEntity, p } from '@mikro-orm/core';
 import { alias } from '../statement.ts';
@@ -13,7 +20,7 @@ import {
   instant,
   json,
   month,
-  projection,
+  paymentFigures,
   sumOfMoney,
   text,
 } from './columns.ts';
@@ -47,6 +54,7 @@ export const PartnerAccount = defineEntity({
   },
 });
 
+/** Records the changes that pushes made to an account. */
 export const PartnerAccountLog = defineEntity({
   name: 'PartnerAccountLog',
   tableName: 'fi_customer_account_partner_log',
@@ -95,7 +103,7 @@ export const PartnerBill = defineEntity({
     reason: text(255).nullable(),
     settlementBatchNo: text(64).nullable(),
     isSupplement: flag(),
-    ...projection(),
+    ...paymentFigures(),
     partnerQueryStatus: text(16).nullable().default('NOT_VERIFIED'),
     unqualifiedFlag: flag(),
     unqualifiedReason: text(255).nullable(),
@@ -167,7 +175,7 @@ export const PlatformBill = defineEntity({
     smallStationId: id(),
     billYearMonth: month(),
     ...billAmounts(),
-    ...projection(),
+    ...paymentFigures(),
     partnerQueryStatus: text(16).nullable(),
     /** 1: the bill is deleted. Its row stays (DEC-7). */
     delFlag: flag(),

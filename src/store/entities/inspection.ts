@@ -7,12 +7,12 @@ export const InspectionRun = defineEntity({
   tableName: 'inspection_run',
   properties: {
     id: id().primary(),
-    /** SCHEDULE, HAND or VERIFY. */
+    /** What started the run: SCHEDULE, or HAND for a person's request. */
     trigger: text(16).fieldName('run_trigger'),
     startedTime: createdAt(),
     endedTime: instant().nullable(),
     checkedRules: counter(),
-    /** EVERYTHING or CHANGES. */
+    /** EVERYTHING, or CHANGES: only the data that has changed since the previous run. */
     scope: text(12).default('EVERYTHING'),
   },
 });
@@ -31,6 +31,7 @@ export const InspectionResult = defineEntity({
   },
 });
 
+/** A violation of a rule. The target is the thing that violates it, such as a task or a bill. */
 export const InspectionFinding = defineEntity({
   name: 'InspectionFinding',
   tableName: 'inspection_finding',

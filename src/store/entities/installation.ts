@@ -8,8 +8,12 @@ export const Installation = defineEntity({
   tableName: 'installation',
   properties: {
     id: p.tinyint().unsigned().primary().autoincrement(false),
+    /** Decides the range of the ids that this database assigns. */
     number: p.smallint().unsigned().default(0),
-    /** Changes if the database is restored from a backup (`unique-ids.ts`). Null: the id counters must be raised. */
+    /**
+     * A fingerprint of the server and its tables at the time when the AUTO_INCREMENT counters were last raised. After a
+     * restore from a backup it no longer matches, and they are raised again (`unique-ids.ts`). Null: not raised yet.
+     */
     incarnation: text(160).nullable(),
     /** All ids that were assigned since the counters were last raised are greater. */
     idsAbove: id().defaultRaw('0'),

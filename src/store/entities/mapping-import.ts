@@ -1,4 +1,9 @@
-/** Imports of station mappings: a file with a partner's stations, and the result of each row. */
+/**
+ * Imports of station mappings: a file with a partner's stations, and the result of each row.
+ *
+ * An import has two steps. The upload checks the file and stores its rows. After a user has started the import, a task
+ * saves the mappings.
+ */
 import { defineEntity, p } from '@mikro-orm/core';
 import { createdAt, flag, id, instant, json, text } from './columns.ts';
 
@@ -10,12 +15,14 @@ export const MappingImport = defineEntity({
     partnerOrgId: id(),
     /** 1: all rows are stored. Until then the import is not shown. */
     isComplete: flag(),
+    /** The headings of the file's columns that the import does not use. */
     ignoredHeadings: json(),
     createdBy: text(80),
     createTime: createdAt(),
     /** Null: the file was only checked. */
     startedBy: text(80).nullable(),
     startTime: instant().nullable(),
+    /** Why the user started the import. */
     reason: text(500).nullable(),
   },
 });

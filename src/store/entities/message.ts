@@ -1,4 +1,9 @@
-/** Messages for people, sent to webhooks by the scheduler (MSG-1). */
+/**
+ * Messages for people, sent to webhooks by the scheduler (MSG-1).
+ *
+ * Several pieces of news are sent together in one message, called a batch. If the receiver refuses a batch, it is set
+ * aside for some time, so that later ones can be sent.
+ */
 import { defineEntity } from '@mikro-orm/core';
 import { counter, createdAt, flag, id, instant, json, text } from './columns.ts';
 
@@ -12,6 +17,7 @@ export const WebhookMessage = defineEntity({
   ],
   properties: {
     id: id().primary(),
+    /** The webhook's name in the configuration. */
     webhook: text(32),
     kind: text(16),
     news: json(),
@@ -19,11 +25,11 @@ export const WebhookMessage = defineEntity({
     batchNo: id().nullable(),
     createTime: createdAt(),
     sentTime: instant().nullable(),
-    /** How often the message was postponed because the receiver refused it. */
+    /** How often the message was set aside because the receiver refused it. */
     refusals: counter(),
-    /** For a postponed message. 1: an attempt got no answer, so the message may have arrived. */
+    /** For a message that was set aside. 1: an attempt got no answer, so the message may have arrived. */
     inDoubt: flag(),
-    /** For a postponed message: when it is sent again. */
+    /** For a message that was set aside: when it is sent again. */
     againTime: instant().nullable(),
   },
 });
@@ -34,12 +40,14 @@ export const WebhookTurn = defineEntity({
   tableName: 'webhook_turn',
   properties: {
     webhook: text(32).primary(),
+    /** The current or last batch; 0 before the first one. */
     batchNo: id().defaultRaw('0'),
-    /** The attempts to send the message so far. 0: it was delivered or postponed. */
+    /** The attempts to send the message so far. 0: it was delivered or set aside. */
     attempts: counter(),
     /** 1: an attempt got no answer, so the message may have arrived. */
     inDoubt: flag(),
     nextTime: createdAt(),
+    /** Why the last attempt failed. Null after a delivery. */
     lastAnswer: text(300).nullable(),
   },
 });

@@ -1,4 +1,9 @@
-/** Partners, their API keys, and the mappings of their stations to our platform stations (ING-1, DEC-3). */
+/**
+ * Partners, their API keys, and the mappings of their stations to our platform stations (ING-1, DEC-3).
+ *
+ * A definition named `…Table` has a class for rows that are loaded with `Transaction.lock`. Its `lockedTime` is no
+ * column: it is the database's time at that lock, and serves as "now".
+ */
 
 import { defineEntity, p } from '@mikro-orm/core';
 import type { StageName } from '../../domain/stage.ts';
@@ -18,7 +23,9 @@ import {
   text,
 } from './columns.ts';
 
+/** Whether we pay the partner's bills. DISABLED: they are compared, but never become payable. */
 export type PaymentFlow = 'ENABLED' | 'DISABLED';
+/** A partner's number of slots, by stage. */
 export type Caps = Partial<Record<StageName, number>>;
 
 export const PartnerTable = defineEntity({
@@ -34,6 +41,7 @@ export const PartnerTable = defineEntity({
     paymentFlow: text(16).$type<PaymentFlow>().strictNullable(),
     /** 1: each pushed bill must have a `dataVersion` (STA-11). */
     versioned: flag(),
+    /** In CNY: how far the partner's bill may differ from our own and still match. */
     tolerance: money().default('0.00'),
     /** The `accept_no` of the partner's last accepted push (ING-6). */
     acceptSeq: id().defaultRaw('0'),
@@ -115,6 +123,7 @@ export const RequestNonce = defineEntity({
   },
 });
 
+/** A platform station. The name is that of the company's table. */
 export const PropStation = defineEntity({
   name: 'PropStation',
   tableName: 'prop_station',
@@ -150,6 +159,7 @@ export const StationMappingTable = defineEntity({
     projectCompanyId: id(),
     projectCompanyName: text(120),
     activeFromMonth: month(),
+    /** The last month of the mapping. Null: it has no end. */
     activeToMonth: month().strictNullable(),
     /** Null: the name in the last push is used. */
     householdName: text(64).strictNullable(),

@@ -1,4 +1,12 @@
-/** Payments: selection sessions, orders and versions, phases of a submit, bill locks, results (DEC-10 to DEC-14). */
+/**
+ * Payments: selection sessions, orders and versions, phases of a submit, bill locks, results (DEC-10 to DEC-14).
+ *
+ * A clerk selects bills in a session. Submitting it creates a version of an order, so a submit is identified by its
+ * version's id. The version is built (its bills are copied and locked), published, audited, and then paid.
+ *
+ * A definition named `…Table` has a class for rows that are loaded with `Transaction.lock`. Its `lockedTime` is no
+ * column: it is the database's time at that lock, and serves as "now".
+ */
 import { defineEntity, p } from '@mikro-orm/core';
 import {
   type BatchPhase,
@@ -49,14 +57,19 @@ export const SelectionSessionTable = defineEntity({
     months: p.json<readonly string[]>(),
     /** The version of the current or last submit. */
     activeSubmitId: id().strictNullable(),
+    /**
+     * Both keys are unique and are set only in an open REVISE session. So an order is revised by one session at a time.
+     */
     activeReviseKey: text(80).strictNullable(),
     activeScopeKey: text(120).strictNullable(),
+    /** 1: a lock release has ended the session's submit, and the session cannot be submitted again. */
     invalidatedFlag: flag(),
     invalidatedReason: text(64).strictNullable(),
     failurePhase: text(80).strictNullable(),
     failureReason: text(1000).strictNullable(),
     stateVersion: stateVersion(),
     workerId: text(80).strictNullable(),
+    /** The time of the last activity. */
     heartbeatTime: instant().strictNullable(),
     createTime: createdAt(),
     updateTime: createdAt(),
@@ -82,7 +95,7 @@ export class SelectionSession extends SelectionSessionTable.class {
   move(version: PaymentOrderVersion, from: SessionStatus, to: SessionStatus): void {
     this.requireSubmit(version, [from]);
     this.status = to;
-    if (to === 'PUBLISHED') this.free();
+    if (to === 'PUBLISHED') this.clearReviseKeys();
     this.heartbeatTime = this.lockedTime;
   }
 
@@ -101,7 +114,7 @@ export class SelectionSession extends SelectionSessionTable.class {
       takesSelection(this.status) || this.status === 'SUBMITTING' || this.status === 'PUBLISHING';
     assert(isOpen, `session ${this.id} cannot be cancelled: it is ${this.status}`);
     this.status = 'CANCELLED';
-    this.free();
+    this.clearReviseKeys();
     this.heartbeatTime = this.lockedTime;
   }
 
@@ -110,7 +123,10 @@ export class SelectionSession extends SelectionSessionTable.class {
     this.heartbeatTime = this.lockedTime;
   }
 
-  /** Returns false if the session has changed since `seenVersion`, or if its failed submit was not closed (SES-1). */
+  /**
+   * Cancels a session whose failed submit was cleared by `detachSubmit` ("closed out", SES-1).
+   * @returns false if it was not, or if the session's `stateVersion` is no longer `seenVersion`
+   */
   cancelIfClosedOut(seenVersion: number): boolean {
     if (this.stateVersion !== seenVersion || !isClosedOut(this)) return false;
     this.cancel();
@@ -128,11 +144,14 @@ export class SelectionSession extends SelectionSessionTable.class {
     this.invalidate(reason, phase);
   }
 
-  /** Called when a lock release finds that the submit was published (LCK-20). `activeSubmitId` and the keys stay. */
-  markPublishIncident(reason: string, phase: string, continueCloseout: boolean): void {
-    const isBehind =
+  /**
+   * Called when a lock release finds that the submit was published (LCK-20). `activeSubmitId` and the keys stay.
+   * @param isCurrentVersion the submit's version is the order's published one, so the session's status catches up
+   */
+  markPublishIncident(reason: string, phase: string, isCurrentVersion: boolean): void {
+    const looksUnpublished =
       this.status === 'SUBMITTING' || this.status === 'SUBMIT_FAILED' || this.status === 'PUBLISHING';
-    if (continueCloseout && isBehind) this.status = 'PUBLISHED_LOCK_SYNCING';
+    if (isCurrentVersion && looksUnpublished) this.status = 'PUBLISHED_LOCK_SYNCING';
     this.invalidate(reason, phase);
     this.heartbeatTime = this.lockedTime;
   }
@@ -151,8 +170,8 @@ export class SelectionSession extends SelectionSessionTable.class {
     );
   }
 
-  /** Clears the unique keys, so that the order can be revised in another session. */
-  private free(): void {
+  /** Afterwards, the order can be revised in another session. */
+  private clearReviseKeys(): void {
     this.activeReviseKey = null;
     this.activeScopeKey = null;
   }
@@ -243,6 +262,7 @@ export const PaymentOrderVersionTable = defineEntity({
     sessionId: id(),
     targetDataVersion: id(),
     submitAttempt: p.integer(),
+    /** A random value that the submit's tasks carry, too. It proves that a task belongs to this submit. */
     submitToken: text(64),
     /** BUILDING, BUILD_FAILED, BUILT, PUBLISHED or CANCELLED (DEC-10). */
     versionBuildStatus: text(16).$type<VersionStatus>(),
@@ -308,11 +328,12 @@ export const SubmitBatchTable = defineEntity({
     batchStatus: text(16).$type<BatchStatus>().default('INIT'),
     /** Null: the default of the phase. */
     batchSize: p.integer().strictNullable(),
-    /** The last platform station, bill lock or order bill that the phase has processed. */
+    /** The last platform station, bill lock or order bill that the phase has processed; 0 at its beginning. */
     lastItemId: id().defaultRaw('0'),
     processedCount: p.integer().default(0),
     payableCount: p.integer().default(0),
     unqualifiedCount: p.integer().default(0),
+    /** How often the phase was begun or continued. */
     leaseVersion: p.integer().default(0),
     workerId: text(80).strictNullable(),
     /** The task and attempt that own the batch while it is RUNNING (LCK-16). */
@@ -414,6 +435,7 @@ export const OrderBill = defineEntity({
     id: id().primary(),
     paymentOrderId: id(),
     paymentOrderVersionId: id(),
+    /** The `targetDataVersion` of the version, not the `dataVersion` of a pushed bill. */
     dataVersion: id(),
     partnerOrgId: id(),
     partnerBillId: id(),
@@ -428,7 +450,7 @@ export const OrderBill = defineEntity({
 
 /**
  * A lock on one month of a platform station. The unique `lock_key` is `station:month` while the lock stands. When the
- * lock is released, its id is added to the key (LCK-17, PAY-3).
+ * lock is released, its id is added to the key, so that the month can be locked again (LCK-17, PAY-3).
  */
 export const BillLock = defineEntity({
   name: 'BillLock',
@@ -448,7 +470,7 @@ export const BillLock = defineEntity({
   properties: {
     id: id().primary(),
     lockKey: text(120),
-    /** RESERVED, ACTIVE or RELEASED. */
+    /** RESERVED during the submit, ACTIVE after the version is published, then RELEASED. */
     lockStatus: text(16),
     platformStationId: id(),
     billYearMonth: month(),
@@ -460,6 +482,7 @@ export const BillLock = defineEntity({
     sessionId: id(),
     submitAttempt: p.integer(),
     submitToken: text(64).nullable(),
+    /** The `targetDataVersion` of the version that holds the lock. */
     dataVersion: id(),
     releaseTime: instant().nullable(),
     releaseReason: text(40).nullable(),

@@ -30,6 +30,7 @@ export const Push = defineEntity({
     traceId: text(32),
     /** The push's number in the order of the partner's pushes. The accepting transaction writes it last (ING-6). */
     acceptNo: id().nullable(),
+    /** The result in the answer to the partner, such as ACCEPTED. */
     code: text(24),
     stationCount: counter(),
     requestedCount: counter(),
@@ -41,8 +42,11 @@ export const Push = defineEntity({
     ignoredFieldCount: counter(),
     acceptedAt: createdAt(),
     expiresAt: instant(),
-    /** How far the push's bills had come when the removal of its rows began, and when that was (RET-1). */
+    /**
+     * The rows of an old push are removed (RET-1). This summary of how far its bills had come is stored before that.
+     */
     keptCoverage: json().nullable(),
+    /** When the removal of the rows began. `rowsRemovedAt` is when it ended. */
     retiredAt: instant().nullable(),
     rowsRemovedAt: instant().nullable(),
   },
@@ -56,17 +60,21 @@ export const PushMonth = defineEntity({
   properties: { pushId: id().primary(), billYearMonth: month().primary() },
 });
 
-/** A push that may not be complete yet, and the row that was still being processed at the last check (COV-4). */
+/** A push that may not be complete yet. The scheduler checks these pushes regularly (COV-4). */
 export const OpenPush = defineEntity({
   name: 'OpenPush',
   tableName: 'open_push',
   properties: {
     pushId: id().primary().autoincrement(false),
+    /** A row that was still being processed at the last check. The next check looks at this row first. */
     waitsForRow: p.integer().unsigned().default(0),
   },
 });
 
-/** A completion of a push, with its result. If a push is reopened, its next completion has the next number (COV-4). */
+/**
+ * Written when no bill of a push is being processed any more. Exceptions are bills that were refused or have failed. A
+ * retry reopens the push, and its next completion has the next number (COV-4).
+ */
 export const PushCompletion = defineEntity({
   name: 'PushCompletion',
   tableName: 'push_completion',
@@ -80,7 +88,7 @@ export const PushCompletion = defineEntity({
     exceptionCount: p.integer(),
     exceptionAmount: sumOfMoney(),
     completedAt: instant(),
-    /** Null in rows that an older version wrote. */
+    /** The summary of how far the bills have come. Null in rows that an older version wrote. */
     coverage: json().nullable(),
   },
 });
@@ -108,10 +116,12 @@ export const PushedRow = defineEntity({
   properties: {
     pushId: id().primary(),
     rowNo: p.integer().unsigned().primary(),
+    /** The bill's position in the request, from 0. */
     receiptIndex: p.integer().unsigned(),
     /** 0: the row was refused, and `refusalReason`, `pointer` and `message` say why (ING-3). */
     accepted: flag(),
     refusalReason: text(40).nullable(),
+    /** A JSON pointer to the wrong part of the request. */
     pointer: text(200).nullable(),
     message: text(500).nullable(),
     /** The message in Chinese. Null in rows that are older than this column. */
@@ -140,7 +150,7 @@ export const PushedRow = defineEntity({
   },
 });
 
-/** The place of each pushed row (COV-2). The table has few columns and no index on `place`. */
+/** How far each pushed row has come (COV-2). It changes often, so it has few columns and no index on `place`. */
 export const PushedRowPlace = defineEntity({
   name: 'PushedRowPlace',
   tableName: 'pushed_row_place',
@@ -149,8 +159,11 @@ export const PushedRowPlace = defineEntity({
     pushId: id().primary(),
     rowNo: p.integer().unsigned().primary(),
     rent: money().default('0.00'),
+    /** A `Place`. */
     place: code(),
-    /** The step that the row did not reach (COV-1). Null while the row is being processed, and if it is `CURRENT`. */
+    /**
+     * The step of the funnel that the row did not reach (COV-1). Null while it is processed, and if it is `CURRENT`.
+     */
     leftAt: code().nullable(),
     reason: text(40).nullable(),
     billId: id().nullable(),

@@ -1,4 +1,9 @@
-/** People who sign in to the console. */
+/**
+ * People who sign in to the console.
+ *
+ * A definition named `…Table` has a class for rows that are loaded with `Transaction.lock`. Its `lockedTime` is no
+ * column: it is the database's time at that lock, and serves as "now".
+ */
 import { defineEntity, p } from '@mikro-orm/core';
 import type { UserRole } from '../../domain/user-role.ts';
 import { counter, createdAt, digest, id, instant, stateVersion, text } from './columns.ts';
@@ -11,11 +16,11 @@ export const ConsoleUserTable = defineEntity({
   properties: {
     id: id().primary(),
     name: text(40),
-    /** The name without differences of case and width. */
+    /** The normalised name: "Lin", "LIN" and the full-width "Ｌｉｎ" have the same key. */
     nameKey: text(160),
     passwordHash: text(200),
     roles: p.json<readonly UserRole[]>(),
-    /** A sign-in is valid as long as this number stays the same. A new password raises it. */
+    /** The session cookie has a copy of this number. Raising it signs the user out in all browsers. */
     signInNumber: p.integer().default(1),
     disabledTime: instant().strictNullable(),
     lastSignInTime: instant().strictNullable(),
@@ -56,13 +61,13 @@ export const ConsoleSession = defineEntity({
   },
 });
 
-/** Counts the wrong passwords for each user name and address. */
+/** Counts the wrong passwords for each user name and IP address. */
 export const WrongPassword = defineEntity({
   name: 'WrongPassword',
   tableName: 'wrong_password',
   indexes: [{ name: 'idx_wrong_password_time', properties: ['updateTime'] }],
   properties: {
-    /** A digest of user name and address. */
+    /** A digest of user name and IP address. */
     attemptKey: digest().primary(),
     wrongCount: counter(),
     /** Before this time no password is checked. */

@@ -5,8 +5,9 @@ import { listIdTables } from './id-tables.ts';
 import { findHighestId, findInstallation, lockInstallation, setInstallationNumber } from './installations.ts';
 
 /**
- * Runs at every start, after the migrations. An empty database takes the number.
- * @throws Failure `OTHER_INSTALLATION` if the database has another number
+ * Runs at every start, after the migrations. An empty database takes the number. Then the AUTO_INCREMENT counters are
+ * raised into the id range of this number, if that is needed.
+ * @throws Failure `OTHER_INSTALLATION` if the database has data and another number
  */
 export async function claimInstallation(store: Store, number: number): Promise<void> {
   if ((await findInstallation(store))?.number !== number) await takeNumber(store, number);
@@ -17,8 +18,8 @@ async function takeNumber(store: Store, number: number): Promise<void> {
   await store.transaction('claim installation', async (tx) => {
     const installation = await lockInstallation(tx, number);
     if (installation.number === number) return;
-    if ((await findHighestId(tx, listIdTables(store.orm))) > 0n)
-      throw otherInstallation(installation.number, number);
+    const hasData = (await findHighestId(tx, listIdTables(store.orm))) > 0n;
+    if (hasData) throw otherInstallation(installation.number, number);
     await setInstallationNumber(tx, number);
   });
 }

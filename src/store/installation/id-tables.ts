@@ -4,7 +4,10 @@ import type { MikroORM } from '@mikro-orm/mysql';
 export interface IdTable {
   readonly name: string;
   readonly idColumn: string;
-  /** JSON columns that must get a value: MariaDB refuses its own default, because that is not valid JSON. */
+  /**
+   * The JSON columns that are NOT NULL. `unique-ids.ts` raises a counter by inserting a dummy row, and must give these
+   * columns a value: MariaDB's implicit default is not valid JSON.
+   */
   readonly jsonColumns: readonly string[];
 }
 

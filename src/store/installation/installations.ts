@@ -1,4 +1,9 @@
-/** Statements on the row `installation`, and on what identifies an incarnation of the database (IDS-1, IDS-2). */
+/**
+ * Statements on the only row of the table `installation`, and on the database's incarnation (IDS-1, IDS-2).
+ *
+ * The incarnation is a fingerprint of the server and its tables. It changes whenever the database may have been
+ * restored from a backup. `unique-ids.ts` then raises the AUTO_INCREMENT counters, so that no id is assigned twice.
+ */
 import { Installation } from '../entities/installation.ts';
 import type { Sql } from '../sql.ts';
 import { AS, alias, columnNames, pick, tableName, typed } from '../statement.ts';
@@ -22,22 +27,25 @@ export async function findInstallation(sql: Sql): Promise<InstallationRow | null
   return row === null ? null : toRow(row);
 }
 
-/** @param number used if the row is missing; such a database is not new, so its incarnation is empty and not null */
+/**
+ * If the row is missing, it is created again with `number`. Its incarnation is then '', which matches no real one. Null
+ * would mean a new database, but this one was emptied and may have assigned ids.
+ */
 export async function lockInstallation(sql: Sql, number: number): Promise<InstallationRow> {
   await sql.change(
-    `INSERT INTO ${tableName(Installation)} (${columnNames(Installation, 'id', 'number', 'incarnation')}) VALUES (1,
-        ?, '')
+    `INSERT INTO ${tableName(Installation)} (${columnNames(Installation, 'id', 'number', 'incarnation')})
+     VALUES (1, ?, '')
      ON DUPLICATE KEY UPDATE ${i.id} = ${i.id}`,
     [number],
   );
   return toRow(await sql.one(typed`${ROW} FOR UPDATE`));
 }
 
-interface FlatRow extends Omit<InstallationRow, 'idsAbove'> {
+interface StoredRow extends Omit<InstallationRow, 'idsAbove'> {
   readonly idsAbove: string;
 }
 
-const toRow = (row: FlatRow): InstallationRow => ({ ...row, idsAbove: BigInt(row.idsAbove) });
+const toRow = (row: StoredRow): InstallationRow => ({ ...row, idsAbove: BigInt(row.idsAbove) });
 
 export async function recordIncarnation(sql: Sql, incarnation: string): Promise<void> {
   await sql.changeExactly(
@@ -71,7 +79,8 @@ export async function setInstallationNumber(sql: Sql, number: number): Promise<v
 // MySQL executes only the first of these comments, and MariaDB only the second.
 const SERVER_ID = '/*!80000 @@server_uuid *//*M! @@server_uid */';
 const GLOBAL_STATUS = '/*!80000 performance_schema.global_status *//*M! information_schema.global_status */';
-const STARTED = "MAX(IF(variable_name = 'Uptime', UNIX_TIMESTAMP() - CAST(variable_value AS SIGNED), NULL))";
+const SERVER_START_TIME =
+  "MAX(IF(variable_name = 'Uptime', UNIX_TIMESTAMP() - CAST(variable_value AS SIGNED), NULL))";
 
 /**
  * Identifies the server, its start, and the state of its tables. A restore from files needs a new start. A restore from
@@ -79,7 +88,7 @@ const STARTED = "MAX(IF(variable_name = 'Uptime', UNIX_TIMESTAMP() - CAST(variab
  */
 export async function readIncarnation(sql: Sql, tables: readonly IdTable[]): Promise<string> {
   const { server } = await sql.one(
-    typed`SELECT CONCAT_WS('/', ${SERVER_ID}, ${STARTED}) ${AS.text('server')} FROM ${GLOBAL_STATUS}
+    typed`SELECT CONCAT_WS('/', ${SERVER_ID}, ${SERVER_START_TIME}) ${AS.text('server')} FROM ${GLOBAL_STATUS}
       WHERE variable_name = 'Uptime'`,
   );
   const { created } = await sql.one<{ created: string }>(
@@ -95,9 +104,9 @@ export async function readIncarnation(sql: Sql, tables: readonly IdTable[]): Pro
  * A cheaper check: it costs a third of `readIncarnation`, and its value changes at least whenever the incarnation does.
  * This is because a table that was created or emptied must be opened again before a row can be written.
  */
-export async function readMark(sql: Sql): Promise<string> {
+export async function readQuickFingerprint(sql: Sql): Promise<string> {
   const { mark } = await sql.one(
-    typed`SELECT CONCAT_WS('/', ${SERVER_ID}, ${STARTED},
+    typed`SELECT CONCAT_WS('/', ${SERVER_ID}, ${SERVER_START_TIME},
               MAX(IF(variable_name = 'Opened_table_definitions', variable_value, NULL)),
               (SELECT ${i.incarnation} FROM ${i} WHERE ${i.id} = 1)) ${AS.text('mark')}
        FROM ${GLOBAL_STATUS} WHERE variable_name IN ('Uptime', 'Opened_table_definitions')`,
@@ -105,7 +114,7 @@ export async function readMark(sql: Sql): Promise<string> {
   return mark;
 }
 
-/** Skips tables that cannot be read. */
+/** The highest id in all these tables, or 0 if they are empty. Skips tables that cannot be read. */
 export async function findHighestId(sql: Sql, tables: readonly IdTable[]): Promise<bigint> {
   let highest = 0n;
   for (const { name, idColumn } of tables) {

@@ -19,7 +19,7 @@ import {
   findInstallation,
   lockInstallation,
   readIncarnation,
-  readMark,
+  readQuickFingerprint,
   recordIdsAbove,
   recordIncarnation,
 } from './installations.ts';
@@ -36,9 +36,10 @@ interface VerifiedState {
   readonly incarnation: string;
   /** The incarnation in the installation's row at that time. It differs if some table's counter could not be raised. */
   readonly recorded: string | null;
+  /** The tables whose counters are correct. */
   readonly tables: ReadonlySet<string>;
-  /** The last result of `readMark` in this state. While it stays the same, the full check is skipped. */
-  mark: string | null;
+  /** The last result of `readQuickFingerprint` in this state. While it stays the same, the full check is skipped. */
+  quickFingerprint: string | null;
 }
 
 /** The methods of a transaction that are needed here. */
@@ -50,17 +51,17 @@ type RunTransaction = (work: (tx: Transaction) => Promise<VerifiedState>) => Pro
 
 export class UniqueIds {
   readonly #tables: readonly IdTable[];
-  readonly #names: ReadonlySet<string>;
-  readonly #begin: RunTransaction;
+  readonly #tableNames: ReadonlySet<string>;
+  readonly #runTransaction: RunTransaction;
   #verified: VerifiedState | null = null;
   /** The number of the installation, as last read from the database. */
   #installation = 0;
   #raising: Promise<VerifiedState> | null = null;
 
-  constructor(orm: MikroORM, begin: RunTransaction) {
+  constructor(orm: MikroORM, runTransaction: RunTransaction) {
     this.#tables = listIdTables(orm);
-    this.#names = new Set(this.#tables.map(({ name }) => name));
-    this.#begin = begin;
+    this.#tableNames = new Set(this.#tables.map(({ name }) => name));
+    this.#runTransaction = runTransaction;
   }
 
   /** Creates the check for one transaction. */
@@ -70,7 +71,7 @@ export class UniqueIds {
 
   /** Whether rows of this table get their ids from a counter. */
   isAssignedIn(table: string): boolean {
-    return this.#names.has(table);
+    return this.#tableNames.has(table);
   }
 
   /** Null if the counters must be raised first. */
@@ -86,18 +87,18 @@ export class UniqueIds {
 
   /** Whether the database is still in that state. */
   async isUnchanged(sql: Sql, verified: VerifiedState): Promise<boolean> {
-    const mark = await readMark(sql);
-    if (mark === verified.mark) return true;
+    const quickFingerprint = await readQuickFingerprint(sql);
+    if (quickFingerprint === verified.quickFingerprint) return true;
     const installation = await findInstallation(sql);
     if (installation?.incarnation !== verified.recorded) return false;
     if ((await readIncarnation(sql, this.#tables)) !== verified.incarnation) return false;
-    verified.mark = mark;
+    verified.quickFingerprint = quickFingerprint;
     return true;
   }
 
   /** Raises the counters unless they are up to date. Calls at the same time share one attempt. */
   async raiseIfOld(): Promise<void> {
-    this.#raising ??= this.#begin((tx) => this.#raiseIfOld(tx)).finally(() => {
+    this.#raising ??= this.#runTransaction((tx) => this.#raiseIfOld(tx)).finally(() => {
       this.#raising = null;
     });
     this.#verified = await this.#raising;
@@ -114,16 +115,18 @@ export class UniqueIds {
     const highestId = await findHighestId(tx, this.#tables);
     const isNew = installation.incarnation === null && highestId === 0n;
     const above = isNew ? baseOfInstallation(number) : await idAboveAll(tx, number, [highestId, idsAbove]);
-    const tables = above === 0n ? this.#names : await raiseCounters(tx, this.#tables, String(above));
+    // A new database of installation 0 begins with id 1, so its counters are already correct.
+    const tables = above === 0n ? this.#tableNames : await raiseCounters(tx, this.#tables, String(above));
     await recordIdsAbove(tx, String(above));
-    if (tables.size < this.#names.size)
-      return { incarnation, recorded: installation.incarnation, tables, mark: null };
+    // If a table was skipped, the incarnation is not recorded, so that the next call tries again.
+    if (tables.size < this.#tableNames.size)
+      return { incarnation, recorded: installation.incarnation, tables, quickFingerprint: null };
     await recordIncarnation(tx, incarnation);
     return this.#fullyVerified(incarnation);
   }
 
   #fullyVerified(incarnation: string): VerifiedState {
-    return { incarnation, recorded: incarnation, tables: this.#names, mark: null };
+    return { incarnation, recorded: incarnation, tables: this.#tableNames, quickFingerprint: null };
   }
 }
 
@@ -140,6 +143,7 @@ export class IdWatch {
   async beforeInsert(sql: Sql, table: string): Promise<void> {
     if (!this.#ids.isAssignedIn(table) || this.#verified === null) return;
     this.#verified ??= await this.#ids.findVerifiedState(sql);
+    // This table's counter could not be raised, so the commit will be refused.
     // The statement is sent anyway: if the table is broken, the database's error says why.
     if (this.#verified?.tables.has(table) === false) this.#verified = null;
   }
@@ -152,6 +156,7 @@ export class IdWatch {
   }
 }
 
+/** An id above all that may have been assigned, including lost ones. It is derived from the current time. */
 async function idAboveAll(sql: Sql, installation: number, highestIds: readonly bigint[]): Promise<bigint> {
   const { aheadMs } = await readClock(sql);
   const processMs = Date.now();

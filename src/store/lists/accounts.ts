@@ -1,4 +1,8 @@
-/** The list of accounts with their totals, either the partners' accounts or our own. */
+/**
+ * The list of accounts with their totals, either the partners' accounts or our own.
+ *
+ * An account is one station of one partner. A page is read in two steps: first its ids, then their complete rows.
+ */
 import { PartnerAccount, PlatformAccount } from '../entities/income.ts';
 import type { Sql } from '../sql.ts';
 import { AS, alias, narrowed, pick, type Statement, sql, verbatim } from '../statement.ts';
@@ -15,6 +19,7 @@ export interface AccountFilter {
   readonly partnerStationNo: string | null;
   /** Filters only our own accounts. */
   readonly platformStationId: string | null;
+  /** The id of a stored list of stations: only their accounts. Null: all stations. */
   readonly stationSelection: string | null;
 }
 
@@ -38,12 +43,14 @@ const a = alias(PartnerAccount, 'a');
 const ca = alias(PlatformAccount, 'ca');
 
 export async function listAccounts(db: Sql, filter: AccountFilter, page: IdPageRequest) {
-  return filter.side === 'PARTNER' ? partnerSide(db, filter, page) : platformSide(db, filter, page);
+  return filter.side === 'PARTNER'
+    ? listPartnerAccounts(db, filter, page)
+    : listPlatformAccounts(db, filter, page);
 }
 
-async function partnerSide(db: Sql, filter: AccountFilter, page: IdPageRequest) {
+async function listPartnerAccounts(db: Sql, filter: AccountFilter, page: IdPageRequest) {
   const { partnerOrgId, partnerStationNo, stationSelection } = filter;
-  const from = fromOf(
+  const from = fromClause(
     a,
     'uk_partner_account',
     filter,
@@ -76,9 +83,9 @@ async function partnerSide(db: Sql, filter: AccountFilter, page: IdPageRequest) 
   return { items, nextCursor };
 }
 
-async function platformSide(db: Sql, filter: AccountFilter, page: IdPageRequest) {
+async function listPlatformAccounts(db: Sql, filter: AccountFilter, page: IdPageRequest) {
   const { partnerOrgId, platformStationId, stationSelection } = filter;
-  const from = fromOf(
+  const from = fromClause(
     ca,
     'idx_platform_account',
     filter,
@@ -101,17 +108,20 @@ async function platformSide(db: Sql, filter: AccountFilter, page: IdPageRequest)
   return { items, nextCursor };
 }
 
-/** The indexes do not have `del_flag`. It is read from the rows, and few accounts are deleted. */
-function fromOf(
+/**
+ * With a station selection, the search begins with its stations: the subquery `wanted`, which also applies the partner
+ * filter. Otherwise it reads an index. The indexes do not have `del_flag`, but few accounts are deleted.
+ */
+function fromClause(
   table: Statement,
-  index: string,
+  partnerIndex: string,
   filter: AccountFilter,
-  ofWanted: Statement,
+  joinCondition: Statement,
 ): IdSource['from'] {
   if (filter.stationSelection !== null) {
-    const wanted = wantedStations({ ...filter, platformStationId: null });
-    return sql`(${wanted}) wanted STRAIGHT_JOIN ${table} ON ${ofWanted}`;
+    const stations = wantedStations({ ...filter, platformStationId: null });
+    return sql`(${stations}) wanted STRAIGHT_JOIN ${table} ON ${joinCondition}`;
   }
-  const isNarrow = filter.partnerOrgId !== null;
-  return sql`${table} FORCE INDEX (${verbatim(isNarrow ? index : 'PRIMARY')})`;
+  const isOfOnePartner = filter.partnerOrgId !== null;
+  return sql`${table} FORCE INDEX (${verbatim(isOfOnePartner ? partnerIndex : 'PRIMARY')})`;
 }

@@ -1,4 +1,9 @@
-/** Who released a bill lock, and why (LCK-2). Either a person requested the release, or a task of the submit did. */
+/**
+ * Who released a bill lock, and why (LCK-2). Either a person requested the release, or a task of the submit did.
+ *
+ * A lock stores only the reason and time of its release. The request is looked up in the log of asynchronous
+ * operations, where a release is called COMPENSATE.
+ */
 import { OperationAudit, Task } from '../entities/engine.ts';
 import {
   AsyncOperationLog,
@@ -18,6 +23,7 @@ const tasks = alias(Task);
 const v = alias(PaymentOrderVersionTable, 'v');
 const o = alias(PaymentOrderTable, 'o');
 
+/** Properties that are null do not filter. */
 export interface LockReleaseFilter {
   readonly orderBillId: string | null;
   readonly platformStationId: string | null;
@@ -35,7 +41,9 @@ interface ReleasedLock
 }
 
 export interface ListedRelease extends Omit<ReleasedLock, 'versionId'> {
+  /** Null: unknown. */
   readonly releasedBy: string | null;
+  /** True: a task requested the release, and `releasedBy` is the person who started its submit. */
   readonly automatic: boolean;
   readonly note: string | null;
 }
@@ -73,11 +81,15 @@ function listReleasedLocks(db: Sql, filter: LockReleaseFilter): Promise<Released
 }
 
 interface Request {
+  /** A person's name, or the code of a task. */
   readonly actor: string;
   readonly note: string | null;
 }
 
-/** Finds the first request that covers the lock. Later requests did not release it. */
+/**
+ * Finds the first request with the lock's release reason that covers the lock: it is for the whole submit, or its task
+ * names the lock's bill. Later requests found the lock already released.
+ */
 function findRequest(
   db: Sql,
   versionId: string,

@@ -4,6 +4,9 @@
  * Each such table has one narrow index with the month, partner, id and all columns that its list can filter by. The ids
  * of a page are found in this index alone, and only these rows are then read completely. So an old page is as fast as a
  * new one. If a list shows only some stations, their rows are found by station and sorted.
+ *
+ * `findKeys` chooses one of three ways: for some stations, for one partner, or for all rows. In all functions, `filter`
+ * is what these lists have in common, and `ownConditions` are the further SQL conditions of one list (null is skipped).
  */
 import { addMonths } from '../../domain/month.ts';
 import { StationSelectionItem } from '../entities/console.ts';
@@ -32,10 +35,11 @@ export interface BillFilter {
   readonly platformStationId: string | null;
   readonly monthFrom: string | null;
   readonly monthTo: string | null;
+  /** The id of a stored list of stations. */
   readonly stationSelection: string | null;
 }
 
-/** The row after which a page begins. */
+/** The sort key of a row. As a cursor, it is the last row of the previous page. */
 export interface BillCursor {
   readonly month: string;
   readonly partnerOrgId: string;
@@ -55,8 +59,8 @@ export interface BillTable<Row extends object> {
   readonly id: Column<string>;
   /** The index on (month, partner, id, …). */
   readonly listIndex: string;
-  /** Joins the table to the stations in `wanted` (partnerOrgId, partnerStationNo, platformStationId). */
-  readonly ofWanted: Statement;
+  /** The JOIN from the subquery `wanted` (see `wantedStations`) to the table. */
+  readonly joinToWanted: Statement;
   /** Set if the table has an index that begins with the platform station. */
   readonly ofPlatformStation?: { readonly index: string; readonly column: Column<string> };
   /** Reads the complete rows, in any order. */
@@ -66,15 +70,15 @@ export interface BillTable<Row extends object> {
 /** The input for finding the ids of a page. */
 type BillKeys = Omit<BillTable<object>, 'rowsOf'>;
 
-/** @param filters use only columns of `listIndex` @returns the rows, and the cursor of the next page or null */
+/** @param ownConditions use only columns of `listIndex` @returns the rows, and the cursor of the next page or null */
 export async function readBillPage<Row extends { readonly id: string }>(
   db: Sql,
   source: BillTable<Row>,
   filter: BillFilter,
-  filters: readonly (Statement | null)[],
+  ownConditions: readonly (Statement | null)[],
   page: BillPageRequest,
 ): Promise<{ readonly rows: readonly Row[]; readonly next: BillCursor | null }> {
-  const { ids, next } = await readBillIds(db, source, filter, filters, page);
+  const { ids, next } = await readBillIds(db, source, filter, ownConditions, page);
   return { rows: await loadRows(db, ids, source.rowsOf(ids)), next };
 }
 
@@ -83,10 +87,10 @@ export async function readBillIds(
   db: Sql,
   source: BillKeys,
   filter: BillFilter,
-  filters: readonly (Statement | null)[],
+  ownConditions: readonly (Statement | null)[],
   page: BillPageRequest,
 ): Promise<{ readonly ids: readonly string[]; readonly next: BillCursor | null }> {
-  const keys = await findKeys(db, source, filter, filters, page);
+  const keys = await findKeys(db, source, filter, ownConditions, page);
   const pageKeys = keys.slice(0, page.limit);
   return { ids: pageKeys.map((key) => key.id), next: keys.length > page.limit ? pageKeys.at(-1)! : null };
 }
@@ -96,18 +100,19 @@ function findKeys(
   db: Sql,
   source: BillKeys,
   filter: BillFilter,
-  filters: readonly (Statement | null)[],
+  ownConditions: readonly (Statement | null)[],
   page: BillPageRequest,
 ): Promise<BillCursor[]> {
   if (filter.platformStationId !== null || filter.stationSelection !== null)
-    return db.many(selectKeysOfStations(source, filter, filters, page));
-  if (filter.partnerOrgId !== null) return ofPartner(db, source, filter.partnerOrgId, filter, filters, page);
+    return db.many(selectKeysOfStations(source, filter, ownConditions, page));
+  if (filter.partnerOrgId !== null)
+    return findKeysOfPartner(db, source, filter.partnerOrgId, filter, ownConditions, page);
   return db.many(sql`
-    SELECT ${keyOf(source)} FROM ${source.table} FORCE INDEX (${verbatim(source.listIndex)})
-    ${where([...monthRange(source, filter), after(source, page.after), ...filters])} ${newestFirst(source, page.limit)}`);
+    SELECT ${keyColumns(source)} FROM ${source.table} FORCE INDEX (${verbatim(source.listIndex)})
+    ${where([...monthRange(source, filter), afterCursor(source, page.after), ...ownConditions])} ${newestFirst(source, page.limit)}`);
 }
 
-const keyOf = ({ month, partnerOrgId, id }: BillKeys): Statement<BillCursor> =>
+const keyColumns = ({ month, partnerOrgId, id }: BillKeys): Statement<BillCursor> =>
   sql`${month.as('month')}, ${partnerOrgId.as('partnerOrgId')}, ${id.as('id')}`;
 
 const newestFirst = ({ month, partnerOrgId, id }: BillKeys, limit: number): Statement =>
@@ -121,7 +126,7 @@ function monthRange({ month }: BillKeys, { monthFrom, monthTo }: BillFilter): (S
   ];
 }
 
-function after({ month, partnerOrgId, id }: BillKeys, cursor: BillCursor | null): Statement | null {
+function afterCursor({ month, partnerOrgId, id }: BillKeys, cursor: BillCursor | null): Statement | null {
   if (cursor === null) return null;
   return sql`(${month} < ${cursor.month}
     OR (${month} = ${cursor.month} AND ${partnerOrgId} < ${cursor.partnerOrgId})
@@ -135,18 +140,19 @@ async function listMonths(
   filter: BillFilter,
   cursor: BillCursor | null,
 ): Promise<string[]> {
-  const end = (order: 'ASC' | 'DESC') =>
+  const firstMonth = (order: 'ASC' | 'DESC') =>
     sql`(SELECT ${month} FROM ${table} FORCE INDEX (${verbatim(listIndex)})
           ORDER BY ${month} ${verbatim(order)} LIMIT 1)`;
-  const known = await db.one(
-    sql`SELECT ${end('ASC')} ${AS.textOrNull('oldest')}, ${end('DESC')} ${AS.textOrNull('newest')}`,
+  const stored = await db.one(
+    sql`SELECT ${firstMonth('ASC')} ${AS.textOrNull('oldest')}, ${firstMonth('DESC')} ${AS.textOrNull('newest')}`,
   );
-  const given = (texts: readonly (string | null | undefined)[]) =>
+  const sortedMonths = (texts: readonly (string | null | undefined)[]) =>
     texts.filter((text) => text !== null && text !== undefined).sort();
-  const newest = given([known.newest, filter.monthTo, cursor?.month])[0];
-  const oldest = given([known.oldest, filter.monthFrom]).at(-1);
+  // The narrowest range: the earliest of the upper limits, and the latest of the lower limits.
+  const newest = sortedMonths([stored.newest, filter.monthTo, cursor?.month])[0];
+  const oldest = sortedMonths([stored.oldest, filter.monthFrom]).at(-1);
   const months: string[] = [];
-  if (known.newest === null || newest === undefined || oldest === undefined) return months;
+  if (stored.newest === null || newest === undefined || oldest === undefined) return months;
   for (let at = newest; at >= oldest; at = addMonths(at, -1)) months.push(at);
   return months;
 }
@@ -155,12 +161,12 @@ async function listMonths(
  * Reads one range of the index for each month, several months in a statement. With one range for all months, MySQL
  * would also read the rows of all other partners.
  */
-async function ofPartner(
+async function findKeysOfPartner(
   db: Sql,
   source: BillKeys,
   partner: string,
   filter: BillFilter,
-  filters: readonly (Statement | null)[],
+  ownConditions: readonly (Statement | null)[],
   { after: cursor, limit }: BillPageRequest,
 ): Promise<BillCursor[]> {
   const { table, month, partnerOrgId, id, listIndex } = source;
@@ -169,8 +175,13 @@ async function ofPartner(
   for (let from = 0; from < months.length && found.length <= limit; from += MONTHS_AT_ONCE) {
     const ofMonths = months.slice(from, from + MONTHS_AT_ONCE).map((one) => {
       const before = cursor?.month === one ? sql`${id} < ${cursor.id}` : null;
-      const conditions = [sql`${month} = ${one}`, sql`${partnerOrgId} = ${partner}`, before, ...filters];
-      return sql`(SELECT ${keyOf(source)} FROM ${table} FORCE INDEX (${verbatim(listIndex)})
+      const conditions = [
+        sql`${month} = ${one}`,
+        sql`${partnerOrgId} = ${partner}`,
+        before,
+        ...ownConditions,
+      ];
+      return sql`(SELECT ${keyColumns(source)} FROM ${table} FORCE INDEX (${verbatim(listIndex)})
         ${where(conditions)} ORDER BY ${id} DESC LIMIT ${verbatim(limit + 1)})`;
     });
     const rows = await db.many(
@@ -185,21 +196,21 @@ async function ofPartner(
 function selectKeysOfStations(
   source: BillKeys,
   filter: BillFilter,
-  filters: readonly (Statement | null)[],
+  ownConditions: readonly (Statement | null)[],
   page: BillPageRequest,
 ): Statement<BillCursor> {
-  const conditions = [...monthRange(source, filter), after(source, page.after), ...filters];
+  const conditions = [...monthRange(source, filter), afterCursor(source, page.after), ...ownConditions];
   const { ofPlatformStation } = source;
   if (filter.stationSelection === null && ofPlatformStation !== undefined) {
     const { index, column } = ofPlatformStation;
     const { partnerOrgId, platformStationId } = filter;
     const ofPartner = partnerOrgId === null ? null : sql`${source.partnerOrgId} = ${partnerOrgId}`;
     return sql`
-      SELECT ${keyOf(source)} FROM ${source.table} FORCE INDEX (${verbatim(index)})
+      SELECT ${keyColumns(source)} FROM ${source.table} FORCE INDEX (${verbatim(index)})
       ${where([sql`${column} = ${platformStationId}`, ofPartner, ...conditions])} ${newestFirst(source, page.limit)}`;
   }
   return sql`
-    SELECT ${keyOf(source)} FROM (${wantedStations(filter)}) wanted ${source.ofWanted}
+    SELECT ${keyColumns(source)} FROM (${wantedStations(filter)}) wanted ${source.joinToWanted}
     ${where(conditions)} ${newestFirst(source, page.limit)}`;
 }
 
@@ -226,6 +237,8 @@ export function wantedStations(
         platformStationId === null ? null : sql`${m.platformStationId} = ${platformStationId}`,
       ])}`;
   }
+  // One platform station, with a row for each partner in question. The join is outer, because a partner may have rows
+  // of this station without having a mapping to it.
   const partners =
     partnerOrgId === null ? p : sql`(SELECT ${partnerOrgId} ${columnNames(PartnerTable, 'partnerOrgId')}) p`;
   return sql`

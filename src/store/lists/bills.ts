@@ -1,4 +1,10 @@
-/** The lists that have a row for each partner's station and month: differences, both sides' bills, snapshots and locks. */
+/**
+ * The lists that have a row for each partner's station and month: differences, both sides' bills, snapshots and locks.
+ *
+ * Each list describes its table for `readBillPage`, which finds the ids of a page in `listIndex` and then loads them
+ * with `rowsOf`. If only some stations are shown, they form the subquery `wanted`, and `joinToWanted` finds their rows.
+ * A filter that is null is not applied. The "holder" of a row is the payment order that has locked its month.
+ */
 import { type BillPart, billsOfPart } from '../../domain/today.ts';
 import { BillSnapshot, IncomeDifference } from '../entities/difference.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
@@ -6,7 +12,7 @@ import { BillLock, PaymentOrderTable } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
 import { alias, outerAlias, pick, type Statement, sql } from '../statement.ts';
 import { type BillFilter, type BillPageRequest, readBillIds, readBillPage, wanted } from './bill-page.ts';
-import { hasFailedPayment, isHeld } from './bills-apart.ts';
+import { hasFailedPayment, isHeld } from './held-or-failed.ts';
 import { holderColumns, joinHolder } from './holders.ts';
 import {
   itsPlatformStation,
@@ -29,7 +35,7 @@ const DIFFERENCES = {
   partnerOrgId: d.partnerOrgId,
   id: d.id,
   listIndex: 'idx_difference_list',
-  ofWanted: sql`STRAIGHT_JOIN ${d} FORCE INDEX (uk_income_difference)
+  joinToWanted: sql`STRAIGHT_JOIN ${d} FORCE INDEX (uk_income_difference)
     ON ${d.partnerOrgId} = ${wanted.partnerOrgId} AND ${d.stationId} = ${wanted.platformStationId}`,
   rowsOf: (ids: readonly string[]) => sql`
     SELECT ${pick(d, 'id', 'partnerOrgId', 'projectCompanyId', 'partnerBillId', 'platformBillId')},
@@ -70,7 +76,7 @@ const PARTNER_BILLS = {
   partnerOrgId: b.partnerOrgId,
   id: b.id,
   listIndex: 'idx_partner_bill_list',
-  ofWanted: sql`
+  joinToWanted: sql`
     STRAIGHT_JOIN ${a} ON ${a.partnerOrgId} = ${wanted.partnerOrgId}
        AND ${a.partnerStationNo} = ${wanted.partnerStationNo}
     STRAIGHT_JOIN ${b} FORCE INDEX (uk_partner_bill) ON ${b.customerAccountId} = ${a.id}`,
@@ -84,9 +90,12 @@ const PARTNER_BILLS = {
 };
 
 export interface PartnerBillFilter extends BillFilter {
+  /** Stored in `partnerQueryStatus`. */
   readonly verification: string | null;
   readonly paymentStatus: string | null;
+  /** Only bills that have lost their verification for this reason, and have had no new one since. */
   readonly lostVerification: string | null;
+  /** Only the bills behind one figure of the page "Today", such as PAID or IN_PAYMENT. */
   readonly part: BillPart | null;
 }
 
@@ -113,12 +122,12 @@ function partnerBillFilters(filter: PartnerBillFilter) {
 
 function filtersOfPart(part: BillPart) {
   const { statuses, held, failed } = billsOfPart(part);
-  const only = (wanted: boolean, condition: Statement) => (wanted ? condition : sql`NOT ${condition}`);
+  const mustBe = (isTrue: boolean, condition: Statement) => (isTrue ? condition : sql`NOT ${condition}`);
   return [
     sql`${b.paymentStatus} IN (${statuses})`,
     // Few payments fail, so this condition comes first.
-    failed === null ? null : only(failed, hasFailedPayment(b.id)),
-    held === null ? null : only(held, isHeld(b.id)),
+    failed === null ? null : mustBe(failed, hasFailedPayment(b.id)),
+    held === null ? null : mustBe(held, isHeld(b.id)),
   ];
 }
 
@@ -131,7 +140,7 @@ const PLATFORM_BILLS = {
   partnerOrgId: c.partnerOrgId,
   id: c.id,
   listIndex: 'idx_platform_bill_list',
-  ofWanted: sql`
+  joinToWanted: sql`
     STRAIGHT_JOIN ${ca} ON ${ca.partnerOrgId} = ${wanted.partnerOrgId}
        AND ${ca.smallStationId} = ${wanted.platformStationId}
     STRAIGHT_JOIN ${c} FORCE INDEX (uk_platform_bill) ON ${c.customerAccountId} = ${ca.id}`,
@@ -160,7 +169,7 @@ export const SNAPSHOT_KEYS = {
   partnerOrgId: s.partnerOrgId,
   id: s.id,
   listIndex: 'idx_snapshot_list',
-  ofWanted: sql`STRAIGHT_JOIN ${s} FORCE INDEX (uk_bill_snapshot)
+  joinToWanted: sql`STRAIGHT_JOIN ${s} FORCE INDEX (uk_bill_snapshot)
     ON ${s.partnerOrgId} = ${wanted.partnerOrgId} AND ${s.platformStationId} = ${wanted.platformStationId}`,
 };
 const SNAPSHOTS = {
@@ -194,7 +203,7 @@ const LOCKS = {
   partnerOrgId: l.partnerOrgId,
   id: l.id,
   listIndex: 'idx_bill_lock_list',
-  ofWanted: sql`STRAIGHT_JOIN ${l} FORCE INDEX (idx_bill_lock_station)
+  joinToWanted: sql`STRAIGHT_JOIN ${l} FORCE INDEX (idx_bill_lock_station)
     ON ${l.platformStationId} = ${wanted.platformStationId} AND ${l.partnerOrgId} = ${wanted.partnerOrgId}`,
   ofPlatformStation: { index: 'idx_bill_lock_station', column: l.platformStationId },
   rowsOf: (ids: readonly string[]) => sql`

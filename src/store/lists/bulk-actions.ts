@@ -1,4 +1,9 @@
-/** The list of bulk actions: the progress of each, in items and in CNY, and the result of each item. */
+/**
+ * The list of bulk actions: the progress of each, in items and in CNY, and the result of each item.
+ *
+ * An item is one bill to verify or to retry. It is pending, done, or left out for a reason. A started action has one
+ * task, which gives it its status; a preview has none.
+ */
 import {
   bulkActionTaskCode,
   ITEM_STATES,
@@ -34,7 +39,8 @@ export interface ItemSums extends Readonly<Record<ItemStateName, ItemSum>> {
   readonly leftOut: readonly (ItemSum & { readonly reason: string })[];
 }
 
-interface ReasonSum extends ItemSum {
+/** The sum of the items that are equal in these four properties. */
+interface GroupSum extends ItemSum {
   readonly actionId: string;
   readonly state: ItemStateName;
   readonly reason: string | null;
@@ -43,10 +49,10 @@ interface ReasonSum extends ItemSum {
 
 /** The sums of each state, and of each reason why items were left out. */
 export async function sumItems(db: Sql, actionId: string): Promise<ItemSums> {
-  return sumsOf(await listSums(db, [actionId]));
+  return addUpGroups(await listGroupSums(db, [actionId]));
 }
 
-async function listSums(db: Sql, actionIds: readonly string[]): Promise<ReasonSum[]> {
+async function listGroupSums(db: Sql, actionIds: readonly string[]): Promise<GroupSum[]> {
   if (actionIds.length === 0) return [];
   const rows = await db.many(
     sql`SELECT ${pick(i, 'actionId', 'state', 'reason')},
@@ -63,7 +69,7 @@ async function listSums(db: Sql, actionIds: readonly string[]): Promise<ReasonSu
   }));
 }
 
-function sumsOf(sums: readonly ReasonSum[]): ItemSums {
+function addUpGroups(sums: readonly GroupSum[]): ItemSums {
   const byState = Object.fromEntries(
     ITEM_STATES.map((state) => [state, sumOfItems(sums.filter((sum) => sum.state === state))]),
   );
@@ -74,7 +80,7 @@ function sumsOf(sums: readonly ReasonSum[]): ItemSums {
   return {
     ...(byState as Record<ItemStateName, ItemSum>),
     differing: sumOfItems(sums.filter((sum) => sum.differs && sum.state !== 'LEFT_OUT')),
-    leftOut: [...ofReason].map(([reason, own]) => ({ reason, ...sumOfItems(own) })),
+    leftOut: [...ofReason].map(([reason, groups]) => ({ reason, ...sumOfItems(groups) })),
   };
 }
 
@@ -111,13 +117,13 @@ async function loadActions(db: Sql, ids: readonly string[]) {
   );
   // A finished action has its sums in the result of its task.
   const hasEnded = (action: (typeof rows)[number]) => action.status === TaskStatus.SUCCESS;
-  const sums = await listSums(
+  const sums = await listGroupSums(
     db,
     rows.filter((action) => !hasEnded(action)).map((action) => action.id),
   );
   return rows.map((action) => ({
     ...action,
-    sums: hasEnded(action) ? action.result! : sumsOf(sums.filter((sum) => sum.actionId === action.id)),
+    sums: hasEnded(action) ? action.result! : addUpGroups(sums.filter((sum) => sum.actionId === action.id)),
   }));
 }
 
@@ -146,10 +152,12 @@ export async function listStartedActions(
 export interface ItemFilter {
   readonly state: ItemStateName | null;
   readonly reason: string | null;
+  /** The id of a stored list of stations. */
   readonly stationSelection: string | null;
 }
 
 export interface ItemPageRequest {
+  /** The last item of the previous page; 0 for the first page. */
   readonly afterItemNo: number;
   readonly limit: number;
 }

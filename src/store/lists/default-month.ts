@@ -7,7 +7,7 @@ import { AS, alias, sql } from '../statement.ts';
 
 const b = alias(PartnerBill, 'b');
 
-/** The latest past month for which any partner has sent bills. Without such bills it is the last month. */
+/** The latest past month for which any partner has sent bills. Without such bills, the month before the current one. */
 export async function findDefaultMonth(db: Sql): Promise<string> {
   const lastEnded = addMonths(shanghaiMonth(await readMonthTimeMs(db)), -1);
   return (await findLatestBillMonth(db, lastEnded)) ?? lastEnded;

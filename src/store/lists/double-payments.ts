@@ -25,7 +25,8 @@ export interface HeldBackBill extends StationNames, Picked<typeof b, 'partnerOrg
   readonly paidToOthers: string;
 }
 
-const of = {
+/** Tells the subqueries for other partners' payments which columns describe the bill. */
+const BILL_COLUMNS = {
   partner: b.partnerOrgId.text,
   station: m.platformStationId.text,
   month: b.billYearMonth.text,
@@ -34,7 +35,8 @@ const of = {
 
 /**
  * Bills that could be paid if no other partner had been paid for their month, newest first. Only platform stations with
- * several mappings are searched. This is enough, because mappings are never deleted.
+ * several mappings (`shared`) are searched. This is enough, because mappings are never deleted. A filter that is null
+ * is not applied.
  */
 export function listHeldBackBills(
   db: Sql,
@@ -50,7 +52,7 @@ export function listHeldBackBills(
        HAVING COUNT(*) > 1)
      SELECT ${b.id.as('partnerBillId')}, ${pick(b, 'partnerOrgId')}, ${pick(m, 'platformStationId')},
             ${pick(b, 'billYearMonth')}, ${payableValueOf(b)} ${AS.text('amount')},
-            ${paidToOthers(of)} ${AS.text('paidToOthers')},
+            ${paidToOthers(BILL_COLUMNS)} ${AS.text('paidToOthers')},
             ${p.name.as('partnerName')}, ${m.id.as('stationId')}, ${pick(m, 'partnerStationNo')},
             COALESCE(${m.householdName}, ${a.householdName}) ${AS.textOrNull('householdName')},
             ${s.stationNo.as('platformStationNo')},
@@ -65,7 +67,7 @@ export function listHeldBackBills(
         AND ${b.currentPayable} > 0
         AND (? IS NULL OR ${m.partnerOrgId} = ?)
         AND (? IS NULL OR ${m.id} IN (SELECT ${i.stationMappingId} FROM ${i} WHERE ${i.selectionId} = ?))
-        AND (? IS NULL OR ${b.id} < ?) AND ${isPaidToOther(of)}
+        AND (? IS NULL OR ${b.id} < ?) AND ${isPaidToOther(BILL_COLUMNS)}
       ORDER BY ${b.id} DESC LIMIT ${page.limit}`,
     [
       PAYABLE_STATUSES,

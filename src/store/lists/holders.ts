@@ -1,4 +1,9 @@
-/** Adds to the rows of a list which payment order holds the month of the platform station now (DEC-12). */
+/**
+ * Adds to the rows of a list which payment order holds the month of the platform station now (DEC-12).
+ *
+ * An order holds a month while it has a bill lock on it that is not released. A list selects `holderColumns`, adds
+ * `joinHolder` to its FROM clause, and passes each row to `withHolder`.
+ */
 import { StationMappingTable } from '../entities/partner.ts';
 import { BillLock, PaymentOrderTable } from '../entities/payment.ts';
 import { isoInstant } from '../instant.ts';
@@ -29,6 +34,7 @@ export const holderColumns: Statement<HolderColumns> = sql`
   ${lock.paymentOrderId.as('holderId')}, ${order.orderNo.as('holderNo')}, ${order.createUserId.as('holderUserId')},
   ${lock.createTime.as('heldSince')}`;
 
+/** Until its release, a lock has the unique key `station:month`. So the join finds at most one. */
 export function joinHolder(platformStationId: Statement, month: Statement): Statement {
   return sql`
     LEFT JOIN ${lock} ON ${lock.lockKey} = CONCAT(${platformStationId}, ':', ${month})
@@ -36,7 +42,7 @@ export function joinHolder(platformStationId: Statement, month: Statement): Stat
     LEFT JOIN ${order} ON ${order.id} = ${lock.paymentOrderId}`;
 }
 
-/** Replaces the columns above with `heldBy`. */
+/** Replaces `holderColumns` with `heldBy`, which is null if no order holds the month. */
 export function withHolder<Row extends HolderColumns>({
   holderId,
   holderNo,

@@ -13,6 +13,7 @@ export interface IdPageRequest {
 
 export interface IdPage {
   readonly ids: readonly string[];
+  /** The `beforeId` of the next page. Null: this is the last page. */
   readonly nextCursor: string | null;
 }
 
@@ -22,6 +23,7 @@ export interface IdSource {
   readonly id: Column<string>;
 }
 
+/** Reads one id more than `limit`, to find out whether there is a next page. Filters that are null are skipped. */
 export async function findIdPage(
   db: Sql,
   { from, id }: IdSource,

@@ -22,12 +22,17 @@ const task = alias(Task, 'task');
 const i = alias(MappingImport, 'i');
 const r = alias(MappingImportRow, 'r');
 
-const TASK = narrowed<{ status: number | null; activation: number | null; hasGivenUp: number | null }>(
+/** An import's state follows from the task that saves its rows. All columns are null until the import is started. */
+const TASK_COLUMNS = narrowed<{
+  status: number | null;
+  activation: number | null;
+  hasGivenUp: number | null;
+}>(
   sql`${pick(task, 'status', 'activation')},
       NOT ${verbatim(mayBeAttempted(task))} ${AS.numberOrNull('hasGivenUp')}`,
 );
 
-/** Newest first. */
+/** Newest first, without uploads whose rows are not all stored yet. @param partnerOrgId null for all partners */
 export async function listImports(db: Sql, partnerOrgId: string | null, page: IdPageRequest) {
   const conditions = [
     sql`${i.isComplete} = 1`,
@@ -46,10 +51,9 @@ async function readImports(db: Sql, ids: readonly string[]) {
   const rows = await db.many(
     sql`SELECT ${pick(i, 'id', 'partnerOrgId', 'createdBy', 'createTime', 'startedBy', 'startTime', 'reason')},
                ${narrowed<{ ignoredHeadings: string[] }>(i.ignoredHeadings.as('ignoredHeadings'))}, ${partnerName},
-               ${TASK}
+               ${TASK_COLUMNS}
           FROM ${i} ${joinPartner(i.partnerOrgId)}
-          LEFT
-          JOIN ${task}
+          LEFT JOIN ${task}
             ON ${task.taskCode} = ${verbatim(textInSql(mappingImportTaskCode, i.id.text))} COLLATE utf8mb4_bin
          WHERE ${i.id} IN (${ids}) AND ${i.isComplete} = 1 ORDER BY ${i.id} DESC`,
   );
@@ -61,28 +65,30 @@ async function readImports(db: Sql, ids: readonly string[]) {
     ),
   );
   return rows.map(({ status, activation, hasGivenUp, ...one }) => {
-    const own = counted.filter((group) => group.importId === one.id);
-    const sum = (fits: (group: (typeof own)[number]) => boolean) =>
-      own.filter(fits).reduce((total, group) => total + Number(group.count), 0);
+    const groups = counted.filter((group) => group.importId === one.id);
+    const countRows = (fits: (group: (typeof groups)[number]) => boolean) =>
+      groups.filter(fits).reduce((total, group) => total + Number(group.count), 0);
     return {
       ...one,
       state: stateOfImport(
         status === null ? null : { status, activation: activation!, hasGivenUp: Number(hasGivenUp) === 1 },
       ),
       rows: Object.fromEntries(
-        ROW_OUTCOMES.map((outcome) => [outcome, sum((group) => group.outcome === outcome)]),
+        ROW_OUTCOMES.map((outcome) => [outcome, countRows((group) => group.outcome === outcome)]),
       ) as Record<RowOutcome, number>,
-      pendingRows: sum((group) => group.isDone === 0 && ['CREATED', 'CHANGED'].includes(group.outcome)),
+      // Unchanged and refused rows need not be saved.
+      pendingRows: countRows((group) => group.isDone === 0 && ['CREATED', 'CHANGED'].includes(group.outcome)),
     };
   });
 }
 
-/** In the order of the file. */
+/** In the order of the file. A filter that is null is not applied. */
 export async function listImportRows(
   db: Sql,
   filter: {
     readonly importId: string;
     readonly outcome: string | null;
+    /** The id of a stored list of stations. */
     readonly stationSelection: string | null;
   },
   page: { readonly afterRowNo: number; readonly limit: number },

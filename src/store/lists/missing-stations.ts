@@ -1,4 +1,9 @@
-/** Stations that should have sent a month's bill and did not, of one partner or of all. */
+/**
+ * Stations that should have sent a month's bill and did not, of one partner or of all.
+ *
+ * `expectedStations` defines the table `expected`: each station whose mapping is active in the month, with the rent
+ * that was received for it. A station is missing if that rent is null. A station's id is the id of its mapping.
+ */
 import { monthSpellings } from '../../domain/month.ts';
 import { StationSelectionItem } from '../entities/console.ts';
 import { PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
@@ -16,6 +21,7 @@ export interface MissingFilter {
   readonly month: string;
   /** Null: all partners. */
   readonly partnerOrgId: string | null;
+  /** The id of a stored list of stations. */
   readonly stationSelection: string | null;
 }
 
@@ -24,6 +30,7 @@ const last = outerAlias(PartnerBill, 'last_bill');
 const ownAccount = outerAlias(PlatformAccount, 'own_account');
 const own = outerAlias(PlatformBill, 'own_bill');
 
+/** Columns of the surrounding statement. `lastMonth` is the month of the newest bill in the partner's account. */
 interface StationColumns {
   readonly accountId: Statement;
   readonly lastMonth: Statement;
@@ -31,16 +38,17 @@ interface StationColumns {
   readonly platformStationId: Statement;
 }
 
-/** Joins the bills with the expected rent of a missing bill: our own bill, or else the partner's last one. */
-export function joinExpectedRent(month: string, of: StationColumns): Statement {
+/** Joins the two bills that `EXPECTED_RENT` reads. */
+export function joinExpectedRent(month: string, station: StationColumns): Statement {
   return sql`
-    LEFT JOIN ${last} ON ${last.customerAccountId} = ${of.accountId}
-     AND ${last.billYearMonth} = ${of.lastMonth}
-    LEFT JOIN ${ownAccount} ON ${ownAccount.partnerOrgId} = ${of.partnerOrgId}
-          AND ${ownAccount.smallStationId} = ${of.platformStationId} AND ${ownAccount.delFlag} = 0
+    LEFT JOIN ${last} ON ${last.customerAccountId} = ${station.accountId}
+     AND ${last.billYearMonth} = ${station.lastMonth}
+    LEFT JOIN ${ownAccount} ON ${ownAccount.partnerOrgId} = ${station.partnerOrgId}
+          AND ${ownAccount.smallStationId} = ${station.platformStationId} AND ${ownAccount.delFlag} = 0
     LEFT JOIN ${own} ON ${own.customerAccountId} = ${ownAccount.id} AND ${own.billYearMonth} = ${month}
      AND ${own.delFlag} = 0`;
 }
+/** An estimate for a missing bill: the rent of our own bill for the month, or else of the partner's last bill. */
 export const EXPECTED_RENT = sql`COALESCE(${own.rent}, ${last.rent})`;
 
 /** In the order of partner and station number. @param afterStationId the last station of the previous page */
@@ -91,7 +99,10 @@ export async function listMissingStations(
 const r = alias(PushedRow, 'r');
 const push = alias(Push, 'push');
 
-/** The last refused bill of the month, by partner and station number. */
+/**
+ * The last refused bill of each station: later rows overwrite earlier ones in the map. A refused bill keeps its month
+ * as it was sent, so spellings such as `2026/10` are searched, too.
+ */
 async function findRefusedPushes(db: Sql, month: string, stationNos: readonly string[]) {
   const rows = await db.many(
     sql`SELECT ${pick(r, 'partnerStationNo', 'pushId', 'message', 'messageZh')},
@@ -105,6 +116,7 @@ async function findRefusedPushes(db: Sql, month: string, stationNos: readonly st
   return new Map(rows.map((one) => [`${one.partnerOrgId} ${one.partnerStationNo}`, one]));
 }
 
+/** The condition for the stations after this one; null for the first page. */
 async function afterStation(db: Sql, stationId: string | null): Promise<Statement | null> {
   if (stationId === null) return null;
   const station = await db.maybeOne(

@@ -1,4 +1,10 @@
-/** Columns and joins that add a station's names and notes to the rows of a list. */
+/**
+ * Columns and joins that add a station's names and notes to the rows of a list.
+ *
+ * A list selects `stationNames`, and adds `joinByPlatformStation` or `joinByStationNo` to its FROM clause. All joins
+ * are outer, so a name may be null. The prefix "its" means "of the list's row", and keeps the aliases apart from the
+ * list's own.
+ */
 import { StationNote } from '../entities/console.ts';
 import { PartnerAccount } from '../entities/income.ts';
 import { PartnerTable, PropStation, StationMappingTable } from '../entities/partner.ts';
@@ -7,6 +13,7 @@ import { AS, outerAlias, type Statement, sql } from '../statement.ts';
 
 export interface StationNames {
   readonly partnerName: string | null;
+  /** The id of the station mapping. */
   readonly stationId: string | null;
   readonly partnerStationNo: string | null;
   readonly householdName: string | null;

@@ -1,4 +1,7 @@
-/** Notes about months of stations. */
+/**
+ * Notes that people write about a month of a station. A `stationId` here is the id of the station mapping; only in the
+ * table of differences is it the platform station.
+ */
 import { StationNote, StationSelectionItem } from '../entities/console.ts';
 import { IncomeDifference } from '../entities/difference.ts';
 import { StationMappingTable } from '../entities/partner.ts';
@@ -52,12 +55,13 @@ export function getNote(db: Sql, id: string) {
   return db.one(sql`${NOTE} WHERE ${n.id} = ${id}` as typeof NOTE);
 }
 
-/** Newest first. */
+/** Newest first. A filter that is null is not applied. */
 export async function listNotes(
   db: Sql,
   filter: {
     readonly stationId: string | null;
     readonly billYearMonth: string | null;
+    /** The id of a stored list of stations. */
     readonly stationSelection: string | null;
   },
   page: IdPageRequest,

@@ -2,6 +2,9 @@
  * Subqueries that find everything about the stations of a stored selection. A list that is filtered by stations is
  * joined with one of them. They begin with the stations, so their cost depends on the number of stations and not on the
  * size of the list. Their results include the partner, because two partners may use the same station number.
+ *
+ * A selection is a list of stations that a user has pasted; the parameter `selection` is its id. STRAIGHT_JOIN makes
+ * MySQL read the tables in the written order.
  */
 import { snapshotTaskCode, stationTaskCode } from '../../domain/task-codes.ts';
 import { Task } from '../entities/engine.ts';
@@ -17,14 +20,15 @@ import { wanted, wantedStations } from './bill-page.ts';
 const r = alias(PushedRow, 'r');
 const w = alias(PushedRowPlace, 'w');
 const h = alias(DiffHandover, 'h');
-const station = alias(Task, 'station');
-const snapshot = alias(Task, 'snapshot');
+const stationTask = alias(Task, 'station');
+const snapshotTask = alias(Task, 'snapshot');
 const ob = alias(OrderBill, 'ob');
 const sb = alias(SelectionSessionBill, 'sb');
 const a = alias(PartnerAccount, 'a');
 const b = alias(PartnerBill, 'b');
 const ca = alias(PlatformAccount, 'ca');
 const c = alias(PlatformBill, 'c');
+/** `sent` and `sender` both name columns of the subquery `sent` in `tasksOfStations`. */
 const sent = picked(PushedRow, 'sent');
 const sender = picked(StationMappingTable, 'sent');
 
@@ -40,30 +44,33 @@ export const stationsOfSelection = (stationSelection: string): Statement =>
   sql`(${wantedStations({ partnerOrgId: null, platformStationId: null, stationSelection })}) wanted`;
 
 /** The pushed rows of these stations. Old rows may have been removed (RET-1). */
-const withRows = (selection: string): Statement =>
+const pushedRowsOf = (selection: string): Statement =>
   sql`${stationsOfSelection(selection)} STRAIGHT_JOIN ${r} FORCE INDEX (idx_pushed_row_station)
       ON ${r.partnerStationNo} = ${wanted.partnerStationNo}`;
 
 /** Selects (id, partnerOrgId). */
 export function pushesOfStations(selection: string): Statement {
-  return sql`SELECT DISTINCT ${r.pushId.as('id')}, ${wanted.partnerOrgId} FROM ${withRows(selection)}`;
+  return sql`SELECT DISTINCT ${r.pushId.as('id')}, ${wanted.partnerOrgId} FROM ${pushedRowsOf(selection)}`;
 }
 
-/** Selects (id, partnerOrgId) of the tasks that processed the stations' pushed bills, and of their snapshot tasks. */
+/**
+ * Selects (id, partnerOrgId) of the stations' tasks. The UNION has one part for each stage: writing the bills,
+ * comparing them, refreshing the account, and the snapshot.
+ */
 export function tasksOfStations(selection: string): Statement {
-  const ofPushes = sql`(SELECT DISTINCT ${pick(r, 'pushId', 'partnerStationNo')}, ${wanted.partnerOrgId}
-                          FROM ${withRows(selection)}) sent
-    STRAIGHT_JOIN ${station} FORCE INDEX (uk_task_code_business)
-               ON ${station.taskCode} = ${verbatim(textInSql(stationTaskCode, sent.pushId.text, sent.partnerStationNo.text))}`;
+  const stationTasks = sql`(SELECT DISTINCT ${pick(r, 'pushId', 'partnerStationNo')}, ${wanted.partnerOrgId}
+                          FROM ${pushedRowsOf(selection)}) sent
+    STRAIGHT_JOIN ${stationTask} FORCE INDEX (uk_task_code_business)
+               ON ${stationTask.taskCode} = ${verbatim(textInSql(stationTaskCode, sent.pushId.text, sent.partnerStationNo.text))}`;
   return sql`
-    SELECT ${station.id.as('id')}, ${sender.partnerOrgId} FROM ${ofPushes}
-    UNION SELECT ${h.messageTaskId}, ${sender.partnerOrgId} FROM ${ofPushes}
-    STRAIGHT_JOIN ${h} ON ${h.stationTaskId} = ${station.id}
-    UNION SELECT ${w.accountTaskId}, ${wanted.partnerOrgId} FROM ${withRows(selection)}
+    SELECT ${stationTask.id.as('id')}, ${sender.partnerOrgId} FROM ${stationTasks}
+    UNION SELECT ${h.messageTaskId}, ${sender.partnerOrgId} FROM ${stationTasks}
+    STRAIGHT_JOIN ${h} ON ${h.stationTaskId} = ${stationTask.id}
+    UNION SELECT ${w.accountTaskId}, ${wanted.partnerOrgId} FROM ${pushedRowsOf(selection)}
           STRAIGHT_JOIN ${w} ON ${w.pushId} = ${r.pushId} AND ${w.rowNo} = ${r.rowNo}
-    UNION SELECT ${snapshot.id}, ${wanted.partnerOrgId} FROM ${stationsOfSelection(selection)}
-          STRAIGHT_JOIN ${snapshot} FORCE INDEX (uk_task_code_business)
-                     ON ${snapshot.taskCode} = ${verbatim(textInSql(snapshotTaskCode, wanted.partnerOrgId.text, wanted.platformStationId.text))}`;
+    UNION SELECT ${snapshotTask.id}, ${wanted.partnerOrgId} FROM ${stationsOfSelection(selection)}
+          STRAIGHT_JOIN ${snapshotTask} FORCE INDEX (uk_task_code_business)
+                     ON ${snapshotTask.taskCode} = ${verbatim(textInSql(snapshotTaskCode, wanted.partnerOrgId.text, wanted.platformStationId.text))}`;
 }
 
 /** Selects (id). */
@@ -82,7 +89,11 @@ export function sessionsOfStations(selection: string): Statement {
         ON ${sb.platformStationId} = ${wanted.platformStationId}`;
 }
 
-/** Selects (target, is_bill): how the audit names the stations' mappings and the bills of both sides. */
+/**
+ * Selects (target, is_bill): the targets under which the audit records changes of these stations. A mapping is
+ * `partner:station number`, our own bill is `partner:platform station:month`, and a partner's bill is its id. Only the
+ * last has `is_bill` 1, because a plain id may also belong to something else.
+ */
 export function targetsOfStations(selection: string): Statement {
   return sql`
     SELECT CONCAT(${wanted.partnerOrgId}, ':', ${wanted.partnerStationNo}) target, 0 is_bill
@@ -98,7 +109,10 @@ export function targetsOfStations(selection: string): Statement {
           STRAIGHT_JOIN ${b} ON ${b.customerAccountId} = ${a.id}`;
 }
 
-/** Selects the stations' guards as (kind, partnerOrgId, platformStationId, partnerStationNo). */
+/**
+ * Selects the keys of the stations' guards as (kind, partnerOrgId, platformStationId, partnerStationNo). Columns that a
+ * kind of guard does not use are 0 or ''.
+ */
 export function guardsOfStations(selection: string): Statement {
   return sql`
     SELECT ${kindOf('PARTNER_STATION')}, ${wanted.partnerOrgId}, 0, ${wanted.partnerStationNo}

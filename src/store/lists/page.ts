@@ -1,6 +1,6 @@
 /** One page of a list with cursor pagination. */
 export interface Page<Row> {
   readonly items: readonly Row[];
-  /** The next page has the rows before this key; null at the end. */
+  /** The key of the last row. Pass it to get the next page. Null: this is the last page. */
   readonly nextCursor: string | null;
 }

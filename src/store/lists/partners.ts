@@ -5,6 +5,7 @@ import { type PartnerRow, type StoredPartner, toPartner } from '../partners/part
 import type { Sql } from '../sql.ts';
 import { AS, alias, joined, pick, type Statement, sql, verbatim, where } from '../statement.ts';
 import { pauseColumns } from '../tasks/pauses.ts';
+import { beginningWith } from '../text-in-sql.ts';
 
 /** Properties that are null do not filter. */
 export interface PartnerFilter {
@@ -17,8 +18,9 @@ export interface ListedPartner extends PartnerRow {
   readonly stationCount: number;
   /** Stations without a platform station. */
   readonly incompleteStationCount: number;
+  /** API keys that are not revoked. */
   readonly liveKeyCount: number;
-  /** In the format of the database. */
+  /** In UTC, such as `2026-11-30 10:42:07.123`. Null: the partner has no push. */
   readonly lastPushAt: string | null;
 }
 
@@ -68,17 +70,17 @@ export async function findListedPartner(db: Sql, partnerOrgId: string): Promise<
 
 /** This needs no index, because there are at most some thousand partners. */
 function matches(search: string): Statement {
-  const pattern = `%${search.toLowerCase().replace(/[|%_]/g, '|$&')}%`;
-  return sql`(LOWER(${p.name}) LIKE ${pattern} ESCAPE '|' OR LOWER(${p.orgCode}) LIKE ${pattern} ESCAPE '|'
+  const containing = `%${beginningWith(search.toLowerCase())}`;
+  return sql`(LOWER(${p.name}) LIKE ${containing} OR LOWER(${p.orgCode}) LIKE ${containing}
     OR CAST(${p.partnerOrgId} AS CHAR) = ${search})`;
 }
 
-async function readPartners(db: Sql, rest: Statement): Promise<ListedPartner[]> {
+async function readPartners(db: Sql, clausesAfterFrom: Statement): Promise<ListedPartner[]> {
   const rows = await db.many(
     sql`SELECT ${pick(p, 'partnerOrgId', 'orgCode', 'name', 'versioned', 'tolerance', 'createTime')},
                ${pick(p, 'updateTime', 'caps')}, ${p.paymentFlow.as('paymentFlow')},
                ${pauseColumns(p)}, ${FIGURES}
-          FROM ${p} ${rest}`,
+          FROM ${p} ${clausesAfterFrom}`,
   );
   return rows.map((one) => ({
     ...toPartner(one as unknown as StoredPartner),

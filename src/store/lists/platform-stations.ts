@@ -1,7 +1,8 @@
 /** Search for platform stations, used to choose the one that belongs to a partner's station. */
 import { PartnerTable, PropStation, StationMappingTable } from '../entities/partner.ts';
 import type { Sql } from '../sql.ts';
-import { alias, type Column, pick, type Statement, sql, verbatim } from '../statement.ts';
+import { alias, pick, type Statement, sql, verbatim } from '../statement.ts';
+import { beginningWith } from '../text-in-sql.ts';
 
 const s = alias(PropStation, 's');
 const m = alias(StationMappingTable, 'm');
@@ -9,9 +10,12 @@ const p = alias(PartnerTable, 'p');
 
 const ID = /^[0-9]{1,19}$/;
 
-/** By number. @param search the station's number or its beginning, or its whole id */
+/**
+ * The station with `search` as its id comes first, then those whose number begins with it, sorted by number. Each comes
+ * with the partners' stations that are already mapped to it.
+ */
 export async function findPlatformStations(db: Sql, search: string, limit: number) {
-  const byNumber = await readStations(db, beginsWith(s.stationNo, search), limit);
+  const byNumber = await readStations(db, sql`${s.stationNo} LIKE ${beginningWith(search)}`, limit);
   const byId = ID.test(search) ? await readStations(db, sql`${s.id} = ${search}`, 1) : [];
   const found = [...byId, ...byNumber.filter((station) => station.id !== byId[0]?.id)].slice(0, limit);
   const ids = found.map((station) => station.id);
@@ -37,8 +41,4 @@ function readStations(db: Sql, condition: Statement, limit: number) {
     sql`SELECT ${pick(s, 'id', 'stationNo', 'name')} FROM ${s} WHERE ${condition}
          ORDER BY ${s.stationNo}, ${s.id} LIMIT ${verbatim(limit)}`,
   );
-}
-
-function beginsWith(column: Column<string>, text: string): Statement {
-  return sql`${column} LIKE ${`${text.replace(/[|%_]/g, '|$&')}%`} ESCAPE '|'`;
 }

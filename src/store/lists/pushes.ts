@@ -1,4 +1,10 @@
-/** The list of all partners' pushes: how far each has come, and how many of its bills need attention. */
+/**
+ * The list of all partners' pushes: how far each has come, and how many of its bills need attention.
+ *
+ * A completion is a row that is written when no bill of a push is being processed any more. It counts the exceptions:
+ * bills that were refused or have failed. These need attention. A retry opens the push again, so it may have several
+ * completions.
+ */
 import type { PushState } from '../../domain/funnel.ts';
 import { Place } from '../../domain/place.ts';
 import { PartnerTable } from '../entities/partner.ts';
@@ -16,36 +22,41 @@ export interface AnyPushFilter {
   /** Only pushes with bills of this month. */
   readonly month: string | null;
   readonly needsAttention: boolean | null;
+  /** The result in the answer to the partner, such as ACCEPTED. */
   readonly code: string | null;
   readonly idempotencyKey: string | null;
+  /** The id of a stored list of stations. */
   readonly stationSelection: string | null;
 }
 
 const p = alias(Push, 'p');
 const open = outerAlias(OpenPush, 'open_one');
-const completion = outerAlias(PushCompletion, 'done');
-const later = alias(PushCompletion, 'later');
-const place = alias(PushedRowPlace, 'held');
+const completion = outerAlias(PushCompletion, 'last_completion');
+const anyCompletion = alias(PushCompletion, 'any_completion');
+const place = alias(PushedRowPlace, 'its_place');
 const inMonth = alias(PushMonth, 'in_month');
 const pushed = alias(PushedRow, 'sent');
 
 /** Joins the last completion of a push. A push is in progress if it is open, or if it has no completion. */
-const PROGRESS = sql`
+const JOIN_PROGRESS = sql`
   LEFT JOIN ${open} ON ${open.pushId} = ${p.pushId}
   LEFT JOIN ${completion} ON ${completion.pushId} = ${p.pushId} AND ${completion.completionNo} =
-    (SELECT MAX(${later.completionNo}) FROM ${later} WHERE ${later.pushId} = ${p.pushId})`;
+    (SELECT MAX(${anyCompletion.completionNo}) FROM ${anyCompletion} WHERE ${anyCompletion.pushId} = ${p.pushId})`;
 const STATE = narrowed<{ state: PushState }>(
   sql`IF(${open.pushId} IS NOT NULL OR ${completion.state} IS NULL, 'IN_PROGRESS', ${completion.state})
     ${AS.unknown('state')}`,
 );
-/** Whether all bills of the push are `STALE`. If the first one is not, MySQL does not read the others. */
+/**
+ * Whether all bills of the push are `STALE`: they were not written, because newer data was already stored. The first
+ * bill is checked separately, so that MySQL usually need not read the others.
+ */
 const IS_STALE = sql`
   (SELECT ${place.place} FROM ${place} WHERE ${place.pushId} = ${p.pushId} ORDER BY ${place.rowNo}
     LIMIT 1) = ${Place.STALE}
   AND NOT EXISTS (SELECT 1 FROM ${place}
                    WHERE ${place.pushId} = ${p.pushId} AND ${place.place} <> ${Place.STALE})
                        ${AS.numberOrNull('isStale')}`;
-/** The exceptions of a completion include the refused rows. */
+/** The exceptions of a completion include the refused rows. Before the first completion, only these are known. */
 const ATTENTION = sql`
   GREATEST(${p.refusedCount}, COALESCE(${completion.exceptionCount}, 0)) ${AS.text('attentionRows')},
   GREATEST(${p.refusedAmount}, COALESCE(${completion.exceptionAmount}, 0)) ${AS.text('attentionAmount')}`;
@@ -53,7 +64,7 @@ const ATTENTION = sql`
 export async function listAnyPushes(db: Sql, filter: AnyPushFilter, page: IdPageRequest) {
   const { ids, nextCursor } = await findIdPage(
     db,
-    { from: fromOf(filter), id: p.pushId },
+    { from: fromClause(filter), id: p.pushId },
     filtersOf(filter),
     page,
   );
@@ -64,7 +75,7 @@ export async function listAnyPushes(db: Sql, filter: AnyPushFilter, page: IdPage
 export async function countPushes(db: Sql, filter: AnyPushFilter): Promise<ReadonlyMap<string, number>> {
   const rows = await db.many(
     sql`SELECT ${pick(p, 'partnerOrgId')}, COUNT(*) ${AS.text('pushes')}
-            FROM ${fromOf(filter)} ${where(filtersOf(filter))}
+            FROM ${fromClause(filter)} ${where(filtersOf(filter))}
            GROUP BY ${p.partnerOrgId}`,
   );
   return new Map(rows.map(({ partnerOrgId, pushes }) => [partnerOrgId, Number(pushes)]));
@@ -94,11 +105,11 @@ export function loadPushes(db: Sql, ids: readonly string[]) {
       'acceptedAt',
       'expiresAt',
     )}, ${partnerName}, ${STATE}, ${ATTENTION}, ${IS_STALE}
-      FROM ${p} ${joinPartner(p.partnerOrgId)} ${PROGRESS} WHERE ${p.pushId} IN (${ids})`,
+      FROM ${p} ${joinPartner(p.partnerOrgId)} ${JOIN_PROGRESS} WHERE ${p.pushId} IN (${ids})`,
   );
 }
 
-function fromOf({ partnerOrgId, needsAttention, stationSelection }: AnyPushFilter): Statement {
+function fromClause({ partnerOrgId, needsAttention, stationSelection }: AnyPushFilter): Statement {
   const index = verbatim(partnerOrgId === null ? 'PRIMARY' : 'idx_push_partner');
   const table =
     stationSelection === null
@@ -106,7 +117,7 @@ function fromOf({ partnerOrgId, needsAttention, stationSelection }: AnyPushFilte
       : sql`(${pushesOfStations(stationSelection)}) of_stations
             STRAIGHT_JOIN ${p} ON ${p.pushId} = ${OF_STATIONS.id}
                AND ${p.partnerOrgId} = ${OF_STATIONS.partnerOrgId}`;
-  return needsAttention === null ? table : sql`${table} ${PROGRESS}`;
+  return needsAttention === null ? table : sql`${table} ${JOIN_PROGRESS}`;
 }
 
 function filtersOf(filter: AnyPushFilter): (Statement | null)[] {

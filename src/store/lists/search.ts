@@ -1,4 +1,7 @@
-/** The console's search for stations, pushes and payment orders. Each way to find one reads a single index. */
+/**
+ * The console's search for stations, pushes and payment orders. `SearchTerms` has the parts of the typed text that may
+ * be a number, a name or an id.
+ */
 import type { SearchTerms } from '../../domain/search-terms.ts';
 import { PartnerAccount } from '../entities/income.ts';
 import { PropStation, StationMappingTable } from '../entities/partner.ts';
@@ -16,6 +19,7 @@ import {
   sql,
   verbatim,
 } from '../statement.ts';
+import { beginningWith } from '../text-in-sql.ts';
 import { loadRows } from './load-rows.ts';
 import { joinByStationNo, joinPartner, partnerName, stationNames } from './names.ts';
 
@@ -45,8 +49,9 @@ const byStation = sql`${s} JOIN ${m} ON ${m.platformStationId} = ${s.id}`;
 const byAccount = sql`${a} JOIN ${m} ON ${m.partnerOrgId} = ${a.partnerOrgId}
   AND ${m.partnerStationNo} = ${a.partnerStationNo} AND ${m.householdName} IS NULL`;
 
-/** The ways to find a station, in the order of the results. Whole names and numbers come before parts of them. */
+/** The ways to find a station, in the order of the results. For each column, exact matches come before partial ones. */
 function lookupsFor({ numbers, words, names, ids }: SearchTerms): Lookup[] {
+  // An index finds only beginnings. So the end of a name is searched as the beginning of the reversed name.
   const backwards = words.map((word) => [...word].reverse().join(''));
   const byNumber = (by: MatchedBy, from: Statement, column: Column<string>): Lookup[] => [
     { by, from, where: sql`${column} IN (${numbers})` },
@@ -70,29 +75,29 @@ function lookupsFor({ numbers, words, names, ids }: SearchTerms): Lookup[] {
 }
 
 function beginsWith(column: Statement, texts: readonly string[]): Statement {
-  const patterns = texts.map((text) => `${text.replace(/[|%_]/g, '|$&')}%`);
-  return sql`(${joined(
-    patterns.map((pattern) => sql`${column} LIKE ${pattern} ESCAPE '|'`),
-    ' OR ',
-  )})`;
+  const conditions = texts.map((text) => sql`${column} LIKE ${beginningWith(text)}`);
+  return sql`(${joined(conditions, ' OR ')})`;
 }
 
+/** Runs all lookups in one statement. A station that several of them find is ranked by the first one. */
 export async function searchStations(db: Sql, terms: SearchTerms, limit: number) {
   const lookups = lookupsFor(terms);
   const found = await db.many(
     joined(
       lookups.map(
-        ({ from, where }, way) =>
-          sql`(SELECT ${m.id.as('id')}, ${verbatim(way)} ${AS.text('way')} FROM ${from} WHERE ${where}
+        ({ from, where }, lookupNo) =>
+          sql`(SELECT ${m.id.as('id')}, ${verbatim(lookupNo)} ${AS.text('lookupNo')} FROM ${from} WHERE ${where}
                   LIMIT ${verbatim(limit + 1)})`,
       ),
       ' UNION ALL ',
     ),
   );
-  const best = new Map<string, number>();
-  for (const { id, way } of found.toSorted((one, other) => Number(one.way) - Number(other.way)))
-    if (!best.has(id)) best.set(id, Number(way));
-  const ids = [...best.keys()].slice(0, limit);
+  const firstLookupById = new Map<string, number>();
+  for (const { id, lookupNo } of found.toSorted(
+    (one, other) => Number(one.lookupNo) - Number(other.lookupNo),
+  ))
+    if (!firstLookupById.has(id)) firstLookupById.set(id, Number(lookupNo));
+  const ids = [...firstLookupById.keys()].slice(0, limit);
   const rows = await loadRows(
     db,
     ids,
@@ -103,8 +108,11 @@ export async function searchStations(db: Sql, terms: SearchTerms, limit: number)
                 AND ${account.partnerStationNo} = ${m.partnerStationNo}
          WHERE ${m.id} IN (${ids})`,
   );
-  const stations = rows.map(({ id, ...station }) => ({ ...station, matchedBy: lookups[best.get(id)!]!.by }));
-  return { stations, moreStations: best.size > limit };
+  const stations = rows.map(({ id, ...station }) => ({
+    ...station,
+    matchedBy: lookups[firstLookupById.get(id)!]!.by,
+  }));
+  return { stations, moreStations: firstLookupById.size > limit };
 }
 
 /** Finds pushes by push id or trace id. */

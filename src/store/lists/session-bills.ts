@@ -1,4 +1,10 @@
-/** Lists for a clerk who selects bills for a payment: the bills of the partner, the selected bills, and their sums. */
+/**
+ * Lists for a clerk who selects bills for a payment in a selection session, and their sums.
+ *
+ * Candidates are the snapshots (alias `s`) of the partner's bills in the session's months. A candidate is selectable if
+ * it may be paid now, and chosen if the clerk has added it to the session. `session.ownLocks` are the locks of the
+ * order that is being revised; they do not keep a bill from being selected.
+ */
 
 import { StationSelectionItem } from '../entities/console.ts';
 import { BillSnapshot } from '../entities/difference.ts';
@@ -22,6 +28,7 @@ import { joinByPlatformStation, stationNames } from './names.ts';
 
 export interface CandidateFilter {
   readonly months: readonly string[];
+  /** The id of a stored list of stations, which only filters the view. Null: all stations. */
   readonly stationSelection: string | null;
 }
 
@@ -48,8 +55,7 @@ export function listCandidates(
       SELECT ${pick(s, 'id', 'partnerOrgId', 'platformStationId', 'billYearMonth', 'partnerBillId', 'partnerRent')},
              ${pick(s, 'paymentStatus', 'paidAmount', 'currentPayable', 'partnerQueryStatus', 'preRentCheckResult')},
              ${s.deductionAmount.as('deduction')}, ${stationNames}, ${holderColumns},
-             
-               ${heldByOther(session.ownLocks)} ${AS.text('held')}, ${paidToOther} ${AS.text('paidToOther')},
+             ${heldByOther(session.ownLocks)} ${AS.text('held')}, ${paidToOther} ${AS.text('paidToOther')},
                ${chosen.sessionId} IS NOT NULL ${AS.text('isChosen')}
         FROM ${s} ${joinByPlatformStation(s.partnerOrgId, s.platformStationId)} ${joinHolder(s.platformStationId, s.billYearMonth)}
         LEFT JOIN ${chosen} ON ${chosen.sessionId} = ${session.sessionId}
@@ -81,6 +87,7 @@ export function listCandidates(
 /** The sum of bills that are alike in everything that decides whether a bill can be selected. */
 export type CandidateGroup = Awaited<ReturnType<typeof sumCandidates>>[number];
 
+/** Groups by the first six columns. `deduction`, `held` and `paidToOther` are 1 for yes and 0 for no. */
 export function sumCandidates(
   db: Sql,
   session: SelectingSession,
@@ -88,8 +95,7 @@ export function sumCandidates(
 ) {
   return db.many(
     sql`SELECT ${pick(s, 'paymentStatus', 'partnerQueryStatus', 'preRentCheckResult')},
-               
-                 IF(${s.deductionAmount} > 0, 1, 0) ${AS.text('deduction')},
+               IF(${s.deductionAmount} > 0, 1, 0) ${AS.text('deduction')},
                  ${heldByOther(session.ownLocks)} ${AS.text('held')},
                  ${paidToOther} ${AS.text('paidToOther')}, COUNT(*) ${AS.text('bills')},
                SUM(${s.currentPayable}) ${AS.text('payable')}, SUM(${s.partnerRent}) ${AS.text('rent')}
@@ -129,7 +135,10 @@ export interface ChosenCursor {
   readonly month: string;
 }
 
-/** In the order in which a submit reserves them. @param dropped true: only bills that the last submit left out */
+/**
+ * In the order in which a submit reserves them. Returns one row more than `limit` if there is a next page.
+ * @param dropped true: the bills that the last submit left out; false: all others
+ */
 export function listChosen(
   db: Sql,
   { sessionId, partnerOrgId }: SelectingSession,
@@ -160,12 +169,14 @@ export function listChosen(
   );
 }
 
-/** The sum of the selected bills (`reason` null), and the sums of those that the last submit left out, by reason. */
+/**
+ * The sum of the chosen bills (`reason` null), and the sums of those that the last submit left out, by reason. `named`
+ * counts the bills that were chosen one by one, not by a filter.
+ */
 export function sumChosen(db: Sql, sessionId: string, partnerOrgId: string) {
   return db.many(
     sql`SELECT ${c.dropReason.as('reason')},
-               
-                 COUNT(*) ${AS.text('bills')}, SUM(${c.named}) ${AS.text('named')},
+               COUNT(*) ${AS.text('bills')}, SUM(${c.named}) ${AS.text('named')},
                  COALESCE(SUM(${snapshot.currentPayable}), 0.00) ${AS.text('amount')}
           FROM ${c}
           LEFT JOIN ${snapshot} ON ${snapshot.partnerOrgId} = ${partnerOrgId}

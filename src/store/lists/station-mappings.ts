@@ -14,8 +14,9 @@ export interface MappingFilter {
   readonly partnerOrgId: string | null;
   readonly partnerStationNo: string | null;
   readonly platformStationId: string | null;
-  /** True: only those without a platform station. */
+  /** True: only those without a platform station. False does not filter. */
   readonly incomplete: boolean | null;
+  /** The id of a stored list of stations. */
   readonly stationSelection: string | null;
 }
 

@@ -33,6 +33,7 @@ const n = alias(StationNote, 'n');
 
 export type ShownStation = NonNullable<Awaited<ReturnType<typeof findStation>>>;
 
+/** @param stationId the id of the station mapping */
 export async function findStation(db: Sql, stationId: string) {
   return db.maybeOne(
     sql`SELECT ${pick(
@@ -85,6 +86,7 @@ export async function readStationMonths(db: Sql, station: ShownStation, months: 
 type OurSide = Awaited<ReturnType<typeof readOurSide>>;
 const EMPTY_SIDE: OurSide = { platformBills: [], differences: [], locks: [] };
 
+/** Reads what is stored under the platform station: our own bills, the differences, and unreleased bill locks. */
 async function readOurSide(
   db: Sql,
   where: { readonly partnerOrgId: string; readonly platformStationId: string },
@@ -140,7 +142,10 @@ async function listFailedPayments(db: Sql, partnerBillIds: readonly string[]) {
   );
 }
 
-/** The newest push comes first, and within a push the accepted row. */
+/**
+ * The newest push comes first, and within a push the accepted row. A refused row keeps its month as it was sent, so
+ * spellings such as `2026/10` are searched too, and returned as `2026-10`.
+ */
 async function listPushesOf(db: Sql, station: ShownStation, months: readonly string[]) {
   const monthBySpelling = new Map(
     months.flatMap((month) => monthSpellings(month).map((written) => [written, month])),

@@ -9,10 +9,13 @@ const a = outerAlias(PartnerAccount, 'a');
 
 export interface NamedStationNo {
   readonly partnerStationNo: string;
+  /** The id of the station mapping. */
   readonly stationId: string;
+  /** The name in the mapping, or else the one that the partner has pushed. */
   readonly householdName: string | null;
 }
 
+/** The key is the station number. Numbers without a mapping are left out. */
 export async function listNamesOfStations(
   db: Sql,
   partnerOrgId: string,

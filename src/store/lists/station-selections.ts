@@ -1,4 +1,8 @@
-/** Stored selections of stations, made from pasted lists of station numbers. */
+/**
+ * Stored selections of stations, made from pasted lists of station numbers.
+ *
+ * The console's lists take the id of a selection as a filter, so thousands of stations fit into a short link.
+ */
 import { spellingsOf } from '../../domain/search-terms.ts';
 import { readClock } from '../clock.ts';
 import { StationSelection, StationSelectionItem } from '../entities/console.ts';
@@ -31,6 +35,7 @@ const stored = alias(StationSelection, 'kept');
 interface Lookup {
   readonly number: Column<string> | Column<string | null>;
   readonly from: Statement;
+  /** The column is an integer. Only digits are searched in it, because MySQL would take '12abc' for 12. */
   readonly isNumeric: boolean;
 }
 
@@ -43,10 +48,13 @@ const LOOKUPS: readonly Lookup[] = [
 ];
 
 export interface FoundStations {
+  /** Ids of station mappings. */
   readonly stationIds: readonly string[];
+  /** The numbers for which no station was found. */
   readonly unknown: readonly string[];
 }
 
+/** Each number is searched in several spellings, such as capital and small letters. */
 export async function findStationsByNumber(db: Sql, numbers: readonly string[]): Promise<FoundStations> {
   const stationIds = new Set<string>();
   let remaining = numbers;

@@ -1,4 +1,9 @@
-/** Names for the entries of the audit, such as the partner's name or the order's number. */
+/**
+ * Names for the entries of the audit, such as the partner's name or the order's number.
+ *
+ * An entry stores only its `action` and its `target`, an id or key. The action says which kind of thing the target is.
+ * The subject is this thing as the console shows it: with a name and a link.
+ */
 import { versionOfReleaseKey } from '../../domain/lock-release.ts';
 import { type SubjectKind, subjectKind } from '../../domain/operation-subject.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
@@ -18,8 +23,9 @@ const v = alias(PaymentOrderVersionTable, 'v');
 
 export interface Subject {
   readonly kind: SubjectKind;
-  /** The id in the address of its console page, or null. */
+  /** The id for the link. A bill links to its station, a session or lock release to its order. Null: no link. */
   readonly id: string | null;
+  /** Null if the thing was not found, or if its kind has no names. */
   readonly name: string | null;
 }
 
@@ -34,7 +40,7 @@ interface TargetName {
   readonly name: string | null;
 }
 
-/** One statement for each kind. `IN (?)` gets the targets of that kind. */
+/** One statement for each kind whose target is a plain id. `IN (?)` gets these ids. */
 const STATEMENTS: Partial<Record<SubjectKind, SqlText<TargetName>>> = {
   PARTNER: typed`SELECT ${p.partnerOrgId.as('target')}, ${p.partnerOrgId.as('id')}, ${p.name.as('name')} FROM ${p}
              WHERE ${p.partnerOrgId} IN (?)`,
@@ -101,7 +107,7 @@ function listStations(db: Sql, targets: readonly string[]): Promise<TargetName[]
   );
 }
 
-/** Each target is the business key of a lock release. */
+/** Each target is the key of a lock release, which contains the id of an order's version. */
 async function listReleases(db: Sql, targets: readonly string[]): Promise<TargetName[]> {
   const versionOf = new Map(targets.map((target) => [target, versionOfReleaseKey(target)]));
   const versions = [...versionOf.values()].filter((version) => version !== undefined);

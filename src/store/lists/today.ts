@@ -1,4 +1,7 @@
-/** The figures of the console's first page: one month of all partners. */
+/**
+ * The figures of the console's first page, "Today": one month of all partners. Most are a number of bills with their
+ * amount. `domain/today.ts` combines them.
+ */
 import { Place, placesOf } from '../../domain/place.ts';
 import type { BillGroup, Bills, LockedOrFailed } from '../../domain/today.ts';
 import { IncomeDifference } from '../entities/difference.ts';
@@ -11,13 +14,13 @@ import { isLive } from '../payments/bill-locks.ts';
 import { EXPECTED, expectedStations } from '../pushes/completeness.ts';
 import type { Sql } from '../sql.ts';
 import { AS, alias, narrowed, pick, picked, sql, verbatim } from '../statement.ts';
-import { hasFailedPayment, isHeld } from './bills-apart.ts';
+import { hasFailedPayment, isHeld } from './held-or-failed.ts';
 import { EXPECTED_RENT, joinExpectedRent } from './missing-stations.ts';
 
 const account = alias(PartnerAccount, 'account');
 const bill = alias(PartnerBill, 'bill');
-const completion = alias(PushCompletion, 'done');
-const placed = alias(PushedRowPlace, 'held');
+const completion = alias(PushCompletion, 'its_completion');
+const placed = alias(PushedRowPlace, 'its_place');
 const itsMonth = alias(PushMonth, 'its_month');
 const o = alias(OpenPush);
 const push = alias(Push, 'push');
@@ -31,8 +34,8 @@ const p = alias(PartnerTable, 'p');
 const s = alias(SelectionSessionTable, 's');
 const x = alias(PaymentFailure, 'x');
 const unbilled = picked(StationMappingTable, 'unbilled');
-const once = picked(PaymentFailure, 'once');
-const troubled = picked(Push);
+const failedBills = picked(PaymentFailure, 'failed_bills');
+const ofStation = picked(Push);
 
 interface Counted {
   readonly partnerOrgId: string;
@@ -55,7 +58,10 @@ export async function listNamedPartners(db: Sql) {
   );
 }
 
-/** This LIMIT cuts nothing off. It keeps MySQL from looking up the expected rent of stations that have a bill. */
+/**
+ * The largest possible LIMIT. It cuts nothing off, but makes MySQL finish the subquery before the joins. Otherwise it
+ * would also look up the expected rent of stations that have a bill.
+ */
 const ALL_ROWS = '18446744073709551615';
 const UNBILLED = {
   accountId: verbatim('unbilled.accountId'),
@@ -64,7 +70,11 @@ const UNBILLED = {
   platformStationId: unbilled.platformStationId,
 };
 
-/** Stations that have not sent a bill, and accepted bills that are not written yet. */
+/**
+ * Counts the stations that should have a bill for the month, but have no stored one (`unbilled`). If a bill was
+ * accepted and only waits to be written, it has an `unwrittenRent` and is `processing`. The others are `missing`, with
+ * an estimated rent.
+ */
 export async function readExpected(
   db: Sql,
   month: string,
@@ -86,6 +96,7 @@ export async function readExpected(
   };
 }
 
+/** The month's stored bills, added up by partner and payment status. */
 export async function listBillGroups(
   db: Sql,
   month: string,
@@ -101,6 +112,7 @@ export async function listBillGroups(
   return rows.map((one) => ({ ...one, bills: Number(one.bills) }));
 }
 
+/** Payable bills that a payment order has locked, and the other payable bills whose last payment failed. */
 export async function readLockedOrFailed(db: Sql, month: string): Promise<LockedOrFailed> {
   return { inPayment: await readInPayment(db, month), paymentFailed: await readFailedPayments(db, month) };
 }
@@ -108,8 +120,8 @@ export async function readLockedOrFailed(db: Sql, month: string): Promise<Locked
 async function readFailedPayments(db: Sql, month: string): Promise<Bills> {
   const { bills, amount } = await db.one(
     sql`SELECT COUNT(*) ${AS.text('bills')}, SUM(${b.currentPayable}) ${AS.textOrNull('amount')}
-            FROM (SELECT DISTINCT ${pick(x, 'partnerBillId')} FROM ${x} WHERE ${x.billYearMonth} = ${month}) once
-            JOIN ${b} ON ${b.id} = ${once.partnerBillId}
+            FROM (SELECT DISTINCT ${pick(x, 'partnerBillId')} FROM ${x} WHERE ${x.billYearMonth} = ${month}) failed_bills
+            JOIN ${b} ON ${b.id} = ${failedBills.partnerBillId}
            WHERE ${b.currentPayable} > 0 AND ${hasFailedPayment(b.id)} AND NOT ${isHeld(b.id)}`,
   );
   return { bills: Number(bills), amount: amount ?? '0.00' };
@@ -131,14 +143,21 @@ const REFUSED = [Place.INVALID, Place.LOCKED];
 
 /**
  * Bills of the month that are being processed, and bills that were refused or have failed and were not replaced by a
- * later push. Only pushes that are open or have exceptions are read.
+ * later push. A station counts once, and as under way if any of its pushed rows is.
  */
 export async function readUnfinishedBills(
   db: Sql,
   month: string,
 ): Promise<{ readonly underWay: BillsOfPartners; readonly failed: BillsOfPartners }> {
+  const mayHaveUnfinishedRows = sql`(${push.refusedCount} > 0
+    OR EXISTS (SELECT 1 FROM ${o} WHERE ${o.pushId} = ${push.pushId})
+    OR EXISTS (SELECT 1 FROM ${completion}
+                WHERE ${completion.pushId} = ${push.pushId} AND ${completion.exceptionCount} > 0))`;
+  // The stored bill is from a later push, or this row was refused and another row of its push wrote the bill.
+  const isReplaced = sql`COALESCE(${bill.acceptNo} > ${push.acceptNo}
+    OR (${bill.acceptNo} = ${push.acceptNo} AND ${placed.place} IN (${REFUSED})), FALSE)`;
   const rows = await db.many(
-    sql`SELECT ${pick(troubled, 'partnerOrgId')}, stations.isUnderWay ${AS.numeric('isUnderWay')},
+    sql`SELECT ${pick(ofStation, 'partnerOrgId')}, stations.isUnderWay ${AS.numeric('isUnderWay')},
                COUNT(*) ${AS.text('bills')}, SUM(rent) ${AS.textOrNull('amount')} FROM (
             SELECT ${pick(push, 'partnerOrgId')}, ${sent.partnerStationNo} stationNo,
                    MAX(${placed.place} IN (${UNDER_WAY})) isUnderWay, MAX(${placed.rent}) rent
@@ -153,16 +172,9 @@ export async function readUnfinishedBills(
                     AND ${account.partnerStationNo} = ${sent.partnerStationNo}
               LEFT JOIN ${bill}
                      ON ${bill.customerAccountId} = ${account.id} AND ${bill.billYearMonth} = ${month}
-             WHERE ${itsMonth.billYearMonth} = ${month}
-               AND (${push.refusedCount} > 0
-                    OR EXISTS (SELECT 1 FROM ${o} WHERE ${o.pushId} = ${push.pushId})
-                    OR EXISTS (SELECT 1 FROM ${completion}
-                                WHERE ${completion.pushId} = ${push.pushId} AND ${completion.exceptionCount} > 0))
-               AND NOT COALESCE(${bill.acceptNo} > ${push.acceptNo}
-                                OR (${bill.acceptNo} = ${push.acceptNo} AND ${placed.place} IN (${REFUSED})),
-                                   FALSE)
+             WHERE ${itsMonth.billYearMonth} = ${month} AND ${mayHaveUnfinishedRows} AND NOT ${isReplaced}
              GROUP BY ${push.partnerOrgId}, ${sent.partnerStationNo}) stations
-           GROUP BY ${troubled.partnerOrgId}, isUnderWay`,
+           GROUP BY ${ofStation.partnerOrgId}, isUnderWay`,
   );
   return {
     underWay: byPartner(rows.filter((one) => Number(one.isUnderWay) === 1)),
@@ -170,10 +182,13 @@ export async function readUnfinishedBills(
   };
 }
 
+/** Things that need a person's attention. Only the first two depend on the month. */
 export interface OpenMatters {
+  /** Bills that differ from our own. The amount is the sum of the differences, without their signs. */
   readonly mismatched: Bills;
   /** Bills that were pushed again after they had been verified. */
   readonly pushedAgain: Bills;
+  /** Mappings without a platform station. */
   readonly incompleteMappings: number;
   readonly failedSubmits: number;
   readonly failedTasks: number;

@@ -13,19 +13,27 @@ import { textInSql } from '../text-in-sql.ts';
 const account = alias(PartnerAccount, 'account');
 const bill = alias(PartnerBill, 'bill');
 const handover = alias(DiffHandover, 'handover');
-const place = alias(PushedRowPlace, 'held');
+const place = alias(PushedRowPlace, 'its_place');
 const mapping = alias(StationMappingTable, 'mapping');
-const message = alias(Task, 'message');
+const comparisonTask = alias(Task, 'comparison_task');
 const push = alias(Push, 'push');
 const sent = alias(PushedRow, 'sent');
-const station = alias(Task, 'station');
+const stationTask = alias(Task, 'station_task');
 
-/** @param stationId the id of the station mapping */
+/**
+ * Without a mapping, a row is refused (`UNKNOWN_STATION`). With a mapping that has no platform station, it is written,
+ * but its comparison fails (the other two reasons).
+ *
+ * `taskCode` names the comparison task to retry. It is found through the task that wrote the station's bills, and its
+ * hand-over. `billAcceptNo` is the order number of the stored bill; it shows whether a later push has replaced the row.
+ *
+ * @param stationId the id of the station mapping
+ */
 export async function listRowsWaitingForMapping(db: Sql, stationId: string): Promise<WaitingRow[]> {
   const rows = await db.many<Omit<WaitingRow, 'accepted'> & { readonly accepted: number }>(
     typed`SELECT ${pick(sent, 'billYearMonth')}, ${pick(place, 'rent')}, ${pick(push, 'acceptNo')},
             ${pick(sent, 'accepted')},
-            ${bill.acceptNo.as('billAcceptNo')}, ${pick(message, 'taskCode')}
+            ${bill.acceptNo.as('billAcceptNo')}, ${pick(comparisonTask, 'taskCode')}
        FROM ${mapping}
        JOIN ${sent} FORCE INDEX (idx_pushed_row_station)
          ON ${sent.partnerStationNo} = ${mapping.partnerStationNo}
@@ -36,10 +44,10 @@ export async function listRowsWaitingForMapping(db: Sql, stationId: string): Pro
              AND ${account.partnerStationNo} = ${mapping.partnerStationNo}
        LEFT JOIN ${bill}
               ON ${bill.customerAccountId} = ${account.id} AND ${bill.billYearMonth} = ${sent.billYearMonth}
-       LEFT JOIN ${station}
-              ON ${station.taskCode} = ${textInSql(stationTaskCode, sent.pushId.text, sent.partnerStationNo.text)} COLLATE utf8mb4_bin
-       LEFT JOIN ${handover} ON ${handover.stationTaskId} = ${station.id}
-       LEFT JOIN ${message} ON ${message.id} = ${handover.messageTaskId}
+       LEFT JOIN ${stationTask}
+              ON ${stationTask.taskCode} = ${textInSql(stationTaskCode, sent.pushId.text, sent.partnerStationNo.text)} COLLATE utf8mb4_bin
+       LEFT JOIN ${handover} ON ${handover.stationTaskId} = ${stationTask.id}
+       LEFT JOIN ${comparisonTask} ON ${comparisonTask.id} = ${handover.messageTaskId}
       WHERE ${mapping.id} = ?
         AND ((${place.place} = ${Place.DIFF_FAILED}
               AND ${place.reason} IN ('NO_PLATFORM_STATION', 'NO_BATCH_DEDUCTION'))

@@ -1,4 +1,4 @@
-/** How much work is running and how much waits, for each stage and partner. The counts stop at a limit. */
+/** How much work is running and how much waits in each lane. A lane is one partner at one stage. */
 import type { StageName } from '../../domain/stage.ts';
 import { StageSlot, Task } from '../entities/engine.ts';
 import type { Sql } from '../sql.ts';
@@ -7,12 +7,12 @@ import { AS, alias, pick, typed } from '../statement.ts';
 const s = alias(StageSlot, 's');
 const t = alias(Task, 't');
 
-/** The work of one partner at one stage. */
 export interface LaneLoad {
   readonly stage: StageName;
   readonly partnerOrgId: string;
   readonly slots: number;
   readonly heldSlots: number;
+  /** The number of tasks in the slots that workers hold. */
   readonly running: number;
   /** For how many seconds the oldest due task has been due. Null: no task is due. */
   readonly waitingS: number | null;
@@ -45,6 +45,7 @@ export async function listLaneLoads(sql: Sql): Promise<LaneLoad[]> {
   }));
 }
 
+/** Counting stops at this number of tasks in a lane, so that a large backlog does not make it slow. */
 export const LANE_COUNT_MAX = 10_000;
 
 /** The number of due tasks, in the order of the lanes. `LANE_COUNT_MAX` means that many or more. */
@@ -53,13 +54,14 @@ export async function countDueTasks(
   lanes: readonly Pick<LaneLoad, 'stage' | 'partnerOrgId'>[],
 ): Promise<number[]> {
   if (lanes.length === 0) return [];
-  const one = `(SELECT COUNT(*) due FROM (SELECT 1 FROM ${t} FORCE INDEX (idx_task_claim)
+  const countInLane = (laneNo: number) => `(SELECT COUNT(*) due, ${laneNo} laneNo
+    FROM (SELECT 1 FROM ${t} FORCE INDEX (idx_task_claim)
     WHERE ${t.claimable} = 1 AND ${t.stage} = ? AND ${t.partnerOrgId} = ? AND ${t.nextExecuteTime} <= NOW(3)
     LIMIT ${LANE_COUNT_MAX}) lane)`;
-  const counts = await sql.many<{ due: string; at: number }>(
-    lanes.map((_, at) => one.replace('COUNT(*) due', `COUNT(*) due, ${at} at`)).join(' UNION ALL '),
+  const counts = await sql.many<{ due: string; laneNo: number }>(
+    lanes.map((_, laneNo) => countInLane(laneNo)).join(' UNION ALL '),
     lanes.flatMap(({ stage, partnerOrgId }) => [stage, partnerOrgId]),
   );
-  const byLane = new Map(counts.map(({ at, due }) => [Number(at), Number(due)]));
-  return lanes.map((_, at) => byLane.get(at) ?? 0);
+  const byLane = new Map(counts.map(({ laneNo, due }) => [Number(laneNo), Number(due)]));
+  return lanes.map((_, laneNo) => byLane.get(laneNo) ?? 0);
 }

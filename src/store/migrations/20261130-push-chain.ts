@@ -1,6 +1,7 @@
 /**
- * The first schema. Tables that are named `fi_…`, and their columns, have the names of the company's documents. Keys
- * that a rule depends on are checked at each start (`store/schema-check.ts`).
+ * The first schema: the task engine, partners, and the tables that a pushed bill passes on its way to its snapshot.
+ * `store/entities/` explains the columns. Tables that are named `fi_…`, and their columns, have the names of the
+ * company's documents. Unique keys are checked at each start (`store/schema-check.ts`).
  */
 import { Migration } from '@mikro-orm/migrations';
 

@@ -1,4 +1,8 @@
-/** The tables for payments, bill locks and their release, and for the findings of the inspection. */
+/**
+ * The tables for payments, bill locks and their release, and for the findings of the inspection.
+ *
+ * `store/entities/payment.ts` and `inspection.ts` explain the columns.
+ */
 import { Migration } from '@mikro-orm/migrations';
 
 const TABLE_OPTIONS = 'default character set utf8mb4 collate utf8mb4_bin engine = InnoDB';

@@ -1,6 +1,7 @@
 /** How often a task was claimed without progress. The inspection finds stuck tasks by it (INV-1). */
 import { Migration } from '@mikro-orm/migrations';
 
+/** Returns a row if this change has already been made. */
 const IS_THERE = `select 1 from information_schema.columns where table_schema = database()
   and table_name = 'fi_async_task' and column_name = 'claims_without_progress'`;
 

@@ -1,6 +1,7 @@
 /** Signed requests (ING-10): the signing secret of each API key, and the nonces that were used. */
 import { Migration } from '@mikro-orm/migrations';
 
+/** Returns a row if this change has already been made. */
 const IS_THERE = `select 1 from information_schema.columns where table_schema = database()
   and table_name = 'partner_credential' and column_name = 'signing'`;
 

@@ -1,8 +1,15 @@
-/** Numbered completions of pushes (COV-4), and the figures of pushes whose old rows are removed (RET-1). */
+/**
+ * Adds the completions of pushes (COV-4). The scheduler checks each push in `open_push`, and writes a row of
+ * `push_completion` when none of its bills is being processed any more.
+ *
+ * Also prepares the removal of old pushed rows (RET-1): a push keeps their summary in `kept_coverage`, and people can
+ * pause the removal in `job_control`.
+ */
 import { Migration } from '@mikro-orm/migrations';
 
 const TABLE_OPTIONS = 'default character set utf8mb4 collate utf8mb4_bin engine = InnoDB';
 
+/** Returns a row if this change has already been made. */
 const IS_THERE = `select 1 from information_schema.columns where table_schema = database()
   and table_name = 'partner_push' and column_name = 'retired_at'`;
 

@@ -3,6 +3,7 @@ import { Migration } from '@mikro-orm/migrations';
 
 const TABLE = 'fi_resident_income_payment_event';
 const INDEX = 'idx_payment_event_order';
+/** Returns a row if this change has already been made. */
 const IS_THERE = `select 1 from information_schema.statistics
   where table_schema = database() and table_name = '${TABLE}' and index_name = '${INDEX}' limit 1`;
 

@@ -76,7 +76,10 @@ const ITEM = `
   key idx_bulk_item_state (action_id, state, item_no),
   key idx_bulk_item_task (action_id, task_id)`;
 
-/** Finds the reason in the audit, which has the last verification of each bill and the push that was verified. */
+/**
+ * Fills the new column for bills that are not verified now, although their last audit entry says VERIFIED. If the bill
+ * is still from the push that was verified (`acceptNo`), our own bill has changed. Otherwise it was pushed again.
+ */
 const KNOWN_LOSSES = `update ${BILLS} b
     join (select cast(target as unsigned) bill_id, max(id) audit_id from operation_audit
            where action = 'BILL_VERIFICATION' group by target) latest on latest.bill_id = b.id

@@ -1,4 +1,7 @@
-/** The figures of a push at each of its completions, so that its rows need not be added up again (COV-4). */
+/**
+ * Adds `coverage`: a summary of how far a push's bills had come when its processing ended. So its rows need not be
+ * added up again (COV-4).
+ */
 import { Migration } from '@mikro-orm/migrations';
 
 export class Migration20261217CompletionCoverage extends Migration {

@@ -66,7 +66,7 @@ const TABLES: Record<string, string> = {
     primary key (selection_id, station_mapping_id)`,
 };
 
-/** Months of the pushes whose rows are still there. */
+/** Fills `push_month` for earlier pushes from their rows. The pattern skips malformed months of refused rows. */
 const KNOWN_MONTHS = `insert into push_month (push_id, bill_year_month)
   select distinct push_id, bill_year_month from pushed_row
    where bill_year_month regexp '^[0-9]{4}-(0[1-9]|1[0-2])$'
@@ -90,6 +90,7 @@ const key = (table: string, name: string, columns: string): Change => ({
   change: `add key ${name} (${columns})`,
 });
 
+/** The reversed name. Its index finds names by how they end. */
 const BACKWARDS = 'varchar(64) generated always as (reverse(household_name)) virtual';
 const SNAPSHOT = 'fi_resident_income_payment_bill_dimension_snapshot';
 

@@ -3,8 +3,10 @@ import { Migration } from '@mikro-orm/migrations';
 
 const ORDER_BILLS = 'fi_resident_income_payment_order_bill';
 const INDEX = 'idx_order_bill_station';
+/** Returns a row if this change has already been made. */
 const INDEX_IS_THERE = `select 1 from information_schema.statistics
   where table_schema = database() and table_name = '${ORDER_BILLS}' and index_name = '${INDEX}' limit 1`;
+/** Returns a row if this change has already been made. */
 const COLUMN_IS_THERE = `select 1 from information_schema.columns where table_schema = database()
   and table_name = 'station_mapping' and column_name = 'overlap_reason'`;
 

@@ -1,14 +1,20 @@
-/** Columns and indexes with which the inspection finds what has changed since the previous run (INV-1). */
+/**
+ * Columns and indexes with which the inspection finds what has changed since the previous run (INV-1).
+ *
+ * `last_period` says when a station was last written to, in periods of five minutes. `scope` says whether a run checked
+ * everything or only the changes.
+ */
 import { Migration } from '@mikro-orm/migrations';
 
 interface Change {
   readonly table: string;
+  /** The table of `information_schema` that shows whether `name` exists. Indexes are in `statistics`. */
   readonly kind: 'columns' | 'statistics';
   readonly name: string;
   readonly change: string;
 }
 
-/** One statement for each: MySQL then adds a column at once, and an index while other transactions write. */
+/** One statement for each: MySQL then adds a column instantly, and an index while other transactions write. */
 const CHANGES: readonly Change[] = [
   {
     table: 'station_guard',

@@ -1,4 +1,9 @@
-/** The installation that a database belongs to, and the state of its id counters (IDS-1, IDS-2). */
+/**
+ * The installation that a database belongs to, and the state of its id counters (IDS-1, IDS-2).
+ *
+ * The table has one row. `number` decides the range of the ids. `incarnation` is a fingerprint of the server, by which
+ * a restore from a backup is noticed. The counters are then raised above `ids_above`, so that no id is assigned twice.
+ */
 import { Migration } from '@mikro-orm/migrations';
 
 export class Migration20261217Installation extends Migration {

@@ -1,4 +1,4 @@
-/** Indexes for lists (CON-2). */
+/** An index that finds the selection sessions of a station, for the station filter of their list (CON-2). */
 import { Migration } from '@mikro-orm/migrations';
 
 const KEYS: readonly (readonly [table: string, name: string, columns: string])[] = [

@@ -1,4 +1,10 @@
-/** Messages for people, which are sent to webhooks (MSG-1). */
+/**
+ * Messages for people, which are sent to webhooks (MSG-1).
+ *
+ * `webhook_message` has the news to send; rows with the same `batch_no` are sent together. `webhook_turn` has the
+ * current attempt for each webhook; `in_doubt` means that it may have arrived without an answer. `told_finding` has the
+ * findings of the inspection that were already reported.
+ */
 import { Migration } from '@mikro-orm/migrations';
 
 const TABLE_OPTIONS = 'default character set utf8mb4 collate utf8mb4_bin engine = InnoDB';

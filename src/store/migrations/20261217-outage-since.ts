@@ -16,7 +16,7 @@ export class Migration20261217OutageSince extends Migration {
   }
 
   /**
-   * Two statements: MySQL then adds the column at once, and the index while other transactions write. Processes of an
+   * Two statements: MySQL then adds the column instantly, and the index while other transactions write. Processes of an
    * older version never set the column, and do not clear it when they finish a task. So readers also check the status.
    */
   override async up(): Promise<void> {

@@ -1,4 +1,7 @@
-/** Counts the changes of partners, API keys, station mappings, pauses and users, which are changed as entities, too. */
+/**
+ * Adds `state_version` to partners, API keys, station mappings, pauses and users. It counts the changes of a row, for
+ * optimistic locking: each UPDATE is conditional on the count that was read.
+ */
 import { Migration } from '@mikro-orm/migrations';
 
 const TABLES = [

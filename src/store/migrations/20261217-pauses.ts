@@ -16,7 +16,7 @@ export class Migration20261217Pauses extends Migration {
   }
 
   /**
-   * Columns at the end of a table are added at once. A process of an older version changes only `paused`; readers then
+   * Columns at the end of a table are added instantly. A process of an older version changes only `paused`; readers then
    * use the time of the row's last change.
    */
   override async up(): Promise<void> {

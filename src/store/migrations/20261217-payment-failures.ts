@@ -8,6 +8,7 @@ const TABLE = 'fi_resident_income_payment_failure';
 
 const LOCKS = 'fi_resident_income_payment_bill_lock';
 const LOCK_INDEX = 'idx_bill_lock_bill';
+/** Returns a row if this change has already been made. */
 const INDEX_IS_THERE = `select 1 from information_schema.statistics
   where table_schema = database() and table_name = '${LOCKS}' and index_name = '${LOCK_INDEX}' limit 1`;
 
@@ -35,6 +36,7 @@ export class Migration20261217PaymentFailures extends Migration {
       key idx_payment_failure_bill (partner_bill_id),
       key idx_payment_failure_month (bill_year_month, partner_bill_id)
     ) default character set utf8mb4 collate utf8mb4_bin engine = InnoDB`);
+    // Copies earlier failures from the stored answers to payment results.
     this.addSql(`insert ignore into ${TABLE}
         (event_id, payment_order_id, order_bill_id, partner_bill_id, bill_year_month, failed_time, create_time)
       select event.event_id, event.payment_order_id, bill.id, bill.partner_bill_id, bill.bill_year_month,

@@ -1,4 +1,7 @@
-/** Messages that a receiver refuses are postponed, so that later ones can be sent (MSG-1). */
+/**
+ * Messages that a webhook refuses are set aside until `again_time`, so that later ones can be sent (MSG-1). `in_doubt`
+ * means that an earlier attempt got no answer, so the message may have arrived.
+ */
 import { Migration } from '@mikro-orm/migrations';
 
 const COLUMNS = {

@@ -1,4 +1,7 @@
-/** Counts the changes of rows that are changed as entities. Each UPDATE is conditional on the count that was read. */
+/**
+ * Adds `state_version` to the tables of payments. It counts the changes of a row, for optimistic locking: each UPDATE
+ * is conditional on the count that was read.
+ */
 import { Migration } from '@mikro-orm/migrations';
 
 const TABLES = [

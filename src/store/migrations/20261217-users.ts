@@ -1,4 +1,8 @@
-/** People who sign in to the console, with their roles. */
+/**
+ * People who sign in to the console, with their roles.
+ *
+ * `name_key` is the normalised name. Raising `sign_in_number` signs the user out in all browsers.
+ */
 import { Migration } from '@mikro-orm/migrations';
 
 export class Migration20261217Users extends Migration {

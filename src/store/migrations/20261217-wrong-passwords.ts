@@ -1,4 +1,8 @@
-/** Counts wrong passwords for each user name and address, for all processes together. */
+/**
+ * Counts wrong passwords for each user name and address, for all processes together.
+ *
+ * `attempt_key` is a hash of name and IP address. No password is checked before `next_time`.
+ */
 import { Migration } from '@mikro-orm/migrations';
 
 export class Migration20261217WrongPasswords extends Migration {

@@ -1,7 +1,7 @@
 /** Changes three indexes, so that a push and the scan for due work read and write fewer rows. */
 import { Migration } from '@mikro-orm/migrations';
 
-/** An index without columns is removed. */
+/** The columns that each index must have afterwards, written as `group_concat` returns them. Null: it is removed. */
 const INDEXES = [
   {
     table: 'fi_customer_bill',

@@ -13,6 +13,7 @@ export interface CredentialOwner
   readonly credentialId: string;
   /** Encrypted, as it is stored. */
   readonly signingSecret: string | null;
+  /** Whether each bill that the partner pushes must have a `dataVersion`. */
   readonly versioned: boolean;
   /** Milliseconds since 1970 by the database's clock. */
   readonly nowMs: number;

@@ -1,4 +1,9 @@
-/** Statements on imports of station mappings. */
+/**
+ * Statements on imports of station mappings.
+ *
+ * The upload of a file stores each row with its expected outcome: `insertImport`, `insertImportRows`, `completeImport`.
+ * A user confirms it with `startImport`. A task then repeats `listPendingRows` and `endImportRows`.
+ */
 import type { ImportRow, RowOutcome, RowRefusal } from '../../domain/mapping-import.ts';
 import type { MappingRequest } from '../../domain/station-mapping.ts';
 import { readClock } from '../clock.ts';
@@ -122,16 +127,14 @@ export interface RowEnd {
 /** Each row ends once, in the transaction that changes its mapping. */
 export async function endImportRows(sql: Sql, importId: string, ends: readonly RowEnd[]): Promise<void> {
   const refused = ends.filter((end) => end.refusal !== null);
-  for (const [outcome, own] of Map.groupBy(
-    ends.filter((end) => end.refusal === null),
-    (end) => end.outcome,
-  ))
+  const accepted = ends.filter((end) => end.refusal === null);
+  for (const [outcome, group] of Map.groupBy(accepted, (end) => end.outcome))
     await sql.changeExactly(
-      own.length,
+      group.length,
       'ending rows of an import',
       `UPDATE ${r} SET ${r.outcome} = ?, ${r.isDone} = 1
         WHERE ${r.importId} = ? AND ${r.rowNo} IN (?) AND ${PENDING}`,
-      [outcome, importId, own.map((end) => end.rowNo)],
+      [outcome, importId, group.map((end) => end.rowNo)],
     );
   for (const { rowNo, refusal } of refused)
     await sql.changeExactly(
@@ -146,6 +149,7 @@ export async function endImportRows(sql: Sql, importId: string, ends: readonly R
 
 const MESSAGE_LENGTH_MAX = 1000;
 
+/** The values of `code`, `message` and `messageZh`. */
 function refusalColumns(refusal: RowRefusal | null): (string | null)[] {
   if (refusal === null) return [null, null, null];
   const { code, message } = refusal;
@@ -187,8 +191,8 @@ const REMOVED_AT_ONCE = 5_000;
 const REMOVALS_MAX = 10;
 
 /**
- * Removes somewhat more rows than a new import can add. Removes nothing while the clocks disagree, because ages are
- * unknown then (RET-1).
+ * Removes old imports, a limited number of rows at a time. The limit is higher than the rows of one import, so a call
+ * for each new import is enough. Removes nothing while the clocks of database and process disagree (RET-1).
  */
 export async function removeOldImports(sql: Sql): Promise<void> {
   if (!(await readClock(sql)).agrees) return;

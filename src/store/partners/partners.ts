@@ -6,9 +6,11 @@ import { type Pause, pauseColumns, type StoredPause, toPause } from '../tasks/pa
 
 export interface PartnerRow
   extends Readonly<Pick<Partner, 'partnerOrgId' | 'orgCode' | 'name' | 'paymentFlow' | 'tolerance'>> {
+  /** Null: the partner is not paused. */
   readonly pause: Pause | null;
+  /** Whether each bill that the partner pushes must have a `dataVersion`. */
   readonly versioned: boolean;
-  /** Only the caps that differ from the stages' defaults. */
+  /** The partner's number of slots, for the stages where it differs from the default. */
   readonly caps: Caps;
   readonly createTime: string;
   readonly updateTime: string;

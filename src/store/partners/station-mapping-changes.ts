@@ -41,17 +41,17 @@ export async function listMappingsOfStations(
   );
 }
 
-const WRITTEN = ['partnerOrgId', 'partnerStationNo', ...MAPPING_FIELDS] as const;
+const INSERTED_FIELDS = ['partnerOrgId', 'partnerStationNo', ...MAPPING_FIELDS] as const;
 
-/** The caller must hold the guards of the partner's and of the platform stations, as for every change of a mapping. */
+/** The caller must hold the guards of both stations of each mapping: the partner's and the platform station. */
 export async function insertMappings(sql: Sql, mappings: readonly MappingFields[]): Promise<void> {
   if (mappings.length === 0) return;
   await sql.changeExactly(
     mappings.length,
     'making station mappings',
-    `INSERT INTO ${tableName(StationMappingTable)} (${columnNames(StationMappingTable, ...WRITTEN)})
-     VALUES ${mappings.map(() => `(${WRITTEN.map(() => '?').join(', ')})`).join(', ')}`,
-    mappings.flatMap((mapping) => WRITTEN.map((field) => mapping[field])),
+    `INSERT INTO ${tableName(StationMappingTable)} (${columnNames(StationMappingTable, ...INSERTED_FIELDS)})
+     VALUES ${mappings.map(() => `(${INSERTED_FIELDS.map(() => '?').join(', ')})`).join(', ')}`,
+    mappings.flatMap((mapping) => INSERTED_FIELDS.map((field) => mapping[field])),
   );
 }
 

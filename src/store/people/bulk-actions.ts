@@ -1,4 +1,9 @@
-/** Statements on bulk actions and their items. The lists for people are in `lists/bulk-actions.ts`. */
+/**
+ * Statements on bulk actions and their items. The lists for people are in `lists/bulk-actions.ts`.
+ *
+ * An action begins as a preview: `insertPreview`, `insertItems`, `completePreview`. A user confirms it with
+ * `startAction`. A task then repeats `listPendingItems` and `endItems` until no item is pending.
+ */
 import { type BulkActionKind, ItemState } from '../../domain/bulk-action.ts';
 import { readClock } from '../clock.ts';
 import { BulkAction, BulkActionItem } from '../entities/bulk.ts';
@@ -49,10 +54,13 @@ export async function removeOldPreviews(db: Sql): Promise<void> {
 /** Does not remove an action that was started. */
 export async function removePreview(db: Sql, id: string): Promise<void> {
   // Hide the preview first, so that it cannot be started any more.
-  const hidden = `UPDATE ${a} SET ${a.isComplete} = 0 WHERE ${a.id} = ? AND ${a.startTime} IS NULL`;
-  if ((await db.change(hidden, [id])) === 0) return;
-  const items = `DELETE FROM ${itemTable} WHERE ${itemTable.actionId} = ? LIMIT ${ITEMS_REMOVED_AT_ONCE}`;
-  while ((await db.change(items, [id])) === ITEMS_REMOVED_AT_ONCE);
+  const hide = `UPDATE ${a} SET ${a.isComplete} = 0 WHERE ${a.id} = ? AND ${a.startTime} IS NULL`;
+  if ((await db.change(hide, [id])) === 0) return;
+  const deleteSomeItems = `DELETE FROM ${itemTable} WHERE ${itemTable.actionId} = ? LIMIT ${ITEMS_REMOVED_AT_ONCE}`;
+  let removed: number;
+  do {
+    removed = await db.change(deleteSomeItems, [id]);
+  } while (removed === ITEMS_REMOVED_AT_ONCE);
   await db.change(`DELETE FROM ${actions} WHERE ${actions.id} = ? AND ${actions.startTime} IS NULL`, [id]);
 }
 
@@ -65,7 +73,9 @@ export interface NewItem {
   readonly billYearMonth: string | null;
   /** CNY. */
   readonly amount: string;
+  /** Set in a bulk verification. */
   readonly bill?: ShownBill;
+  /** Set in a bulk retry. */
   readonly task?: ShownTask;
 }
 
@@ -73,6 +83,7 @@ export interface ShownBill {
   readonly partnerBillId: string;
   readonly acceptNo: string;
   readonly dataVersion: string;
+  /** A hash of the verification and comparison that the preview showed. */
   readonly shown: string;
   readonly diffStatus: string | null;
 }
@@ -84,7 +95,7 @@ export interface ShownTask {
   readonly pushRowNo: number | null;
 }
 
-/** @param firstItemNo items are numbered from there on */
+/** The items get consecutive numbers, beginning with `firstItemNo`. */
 export async function insertItems(
   db: Sql,
   actionId: string,
@@ -127,19 +138,22 @@ export async function insertItems(
 export interface StoredAction {
   readonly id: string;
   readonly kind: string;
+  /** Null: still a preview. */
   readonly startedBy: string | null;
   readonly reason: string | null;
 }
 
-const STORED = pick(a, 'id', 'kind', 'startedBy', 'reason');
+const ACTION_COLUMNS = pick(a, 'id', 'kind', 'startedBy', 'reason');
 
 export async function findBulkAction(db: Sql, actionId: string): Promise<StoredAction | null> {
-  return db.maybeOne(sql`SELECT ${STORED} FROM ${a} WHERE ${a.id} = ${actionId} AND ${a.isComplete} = 1`);
+  return db.maybeOne(
+    sql`SELECT ${ACTION_COLUMNS} FROM ${a} WHERE ${a.id} = ${actionId} AND ${a.isComplete} = 1`,
+  );
 }
 
 export async function lockBulkAction(db: Sql, actionId: string): Promise<StoredAction | null> {
   return db.maybeOne(
-    sql`SELECT ${STORED} FROM ${a} WHERE ${a.id} = ${actionId} AND ${a.isComplete} = 1 FOR UPDATE`,
+    sql`SELECT ${ACTION_COLUMNS} FROM ${a} WHERE ${a.id} = ${actionId} AND ${a.isComplete} = 1 FOR UPDATE`,
   );
 }
 
@@ -158,6 +172,7 @@ export async function startAction(
   );
 }
 
+/** Has the values of either `ShownBill` or `ShownTask`; the others are null. */
 export interface PendingItem {
   readonly itemNo: number;
   readonly pushId: string | null;
@@ -169,7 +184,7 @@ export interface PendingItem {
   readonly taskAttempt: number | null;
 }
 
-const PENDING = pick(
+const ITEM_COLUMNS = pick(
   i,
   'itemNo',
   'partnerBillId',
@@ -184,7 +199,7 @@ const PENDING = pick(
 /** The next items to be changed, in their order. */
 export async function listPendingItems(db: Sql, actionId: string, limit: number): Promise<PendingItem[]> {
   return db.many(
-    sql`SELECT ${PENDING}
+    sql`SELECT ${ITEM_COLUMNS}
           FROM ${i} FORCE INDEX (idx_bulk_item_state)
          WHERE ${i.actionId} = ${actionId} AND ${i.state} = ${ItemState.PENDING}
          ORDER BY ${i.itemNo} LIMIT ${verbatim(limit)}`,
@@ -198,7 +213,7 @@ export async function listPendingItemsOfTasks(
   taskIds: readonly string[],
 ): Promise<PendingItem[]> {
   return db.many(
-    sql`SELECT ${PENDING} FROM ${i} FORCE INDEX (idx_bulk_item_task)
+    sql`SELECT ${ITEM_COLUMNS} FROM ${i} FORCE INDEX (idx_bulk_item_task)
          WHERE ${i.actionId} = ${actionId} AND ${i.taskId} IN (${taskIds})
            AND ${i.state} = ${ItemState.PENDING}
          ORDER BY ${i.itemNo}`,
@@ -213,9 +228,9 @@ export interface ItemEnd {
 
 /** Each item ends once, in the transaction that makes its change. */
 export async function endItems(db: Sql, actionId: string, ends: readonly ItemEnd[]): Promise<void> {
-  for (const [obstacle, own] of Map.groupBy(ends, (end) => end.obstacle))
+  for (const [obstacle, group] of Map.groupBy(ends, (end) => end.obstacle))
     await db.changeExactly(
-      own.length,
+      group.length,
       'ending items of a bulk action',
       `UPDATE ${i} SET ${i.state} = ?, ${i.reason} = ?, ${i.endTime} = NOW(3)
         WHERE ${i.actionId} = ? AND ${i.itemNo} IN (?) AND ${i.state} = ${ItemState.PENDING}`,
@@ -223,7 +238,7 @@ export async function endItems(db: Sql, actionId: string, ends: readonly ItemEnd
         obstacle === null ? ItemState.DONE : ItemState.LEFT_OUT,
         obstacle,
         actionId,
-        own.map((end) => end.itemNo),
+        group.map((end) => end.itemNo),
       ],
     );
 }

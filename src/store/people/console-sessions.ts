@@ -1,4 +1,4 @@
-/** Statements on users' sessions. Only a hash of the secret in the cookie is stored. */
+/** Statements on users' sign-ins at the console. Only a hash of the secret in the cookie is stored. */
 import { createHash } from 'node:crypto';
 import { ConsoleSession } from '../entities/user.ts';
 import type { Sql } from '../sql.ts';

@@ -5,6 +5,9 @@
  * `webhook_turn` has a row for each webhook, with the current batch and attempt. Only the process that made this
  * attempt may write its result. A batch that the receiver refuses is set aside for some time, and others are sent
  * meanwhile.
+ *
+ * `takeTurn` begins an attempt. It ends with `finishBatch` (delivered), `postponeBatch` (the same batch is tried again
+ * next) or `setBatchAside`. In all three, `pauseMs` is the time until the webhook's next attempt.
  */
 import { WebhookMessage, WebhookTurn } from '../entities/message.ts';
 import type { Sql } from '../sql.ts';
@@ -16,7 +19,7 @@ const t = alias(WebhookTurn);
 
 /** Rows in one message; further rows wait for the next one. */
 const BATCH_ROWS_MAX = 500;
-/** The longest pause. A time further ahead was written by a clock that was ahead (ENG-19). */
+/** The longest pause. A time further ahead was written by a wrong clock, and counts as due (ENG-19). */
 const PAUSE_MAX_MS = 3_600_000;
 
 export interface NewMessage {
@@ -96,10 +99,12 @@ export async function takeTurn(tx: Transaction, webhook: string, leaseMs: number
     [webhook],
   );
   if (row === null) return null;
-  const begun = row.attempts > 0 ? row : await beginBatch(tx, webhook, row.batchNo);
+  const hasUnfinishedBatch = row.attempts > 0;
+  const begun = hasUnfinishedBatch ? row : await beginBatch(tx, webhook, row.batchNo);
   if (begun === null) return null;
   const { batchNo, inDoubt } = begun;
   const attempt = row.attempts + 1;
+  // `inDoubt` is set in advance, because the process may die after sending. The attempt's result overwrites it.
   await tx.changeExactly(
     1,
     'taking the turn of a webhook',
@@ -149,8 +154,9 @@ async function beginBatch(tx: Transaction, webhook: string, lastBatchNo: string)
     typed`SELECT MAX(${m.batchNo}) ${AS.textOrNull('highest')} FROM ${m} WHERE ${m.webhook} = ?`,
     [webhook],
   );
-  const [one, other] = [BigInt(lastBatchNo), BigInt(highest ?? 0)];
-  const batchNo = String((one > other ? one : other) + 1n);
+  // Either may be higher: sent rows are removed, and the last batch may be an old one that was set aside.
+  const [lastNo, highestNo] = [BigInt(lastBatchNo), BigInt(highest ?? 0)];
+  const batchNo = String((lastNo > highestNo ? lastNo : highestNo) + 1n);
   await tx.change(
     `UPDATE ${m} SET ${m.batchNo} = ? WHERE ${m.webhook} = ? AND ${m.batchNo} IS NULL AND ${m.kind} = ?
       ORDER BY ${m.id} LIMIT ${BATCH_ROWS_MAX}`,
@@ -180,7 +186,10 @@ export async function postponeBatch(
   await endAttempt(sql, turn, `${t.inDoubt} = ?, ${t.lastAnswer} = ?`, [inDoubt ? 1 : 0, answer], pauseMs);
 }
 
-/** Other batches are sent in the meantime. @throws RowCountError if another process has begun a new attempt */
+/**
+ * The batch is due again after `againMs`. Other batches are sent in the meantime.
+ * @throws RowCountError if another process has begun a new attempt
+ */
 export async function setBatchAside(
   tx: Transaction,
   turn: Turn,
@@ -219,6 +228,7 @@ function endAttempt(
 export interface WaitingMessages {
   readonly webhook: string;
   readonly waiting: string;
+  /** The age of the oldest one, in seconds. */
   readonly oldestS: string;
 }
 

@@ -9,6 +9,7 @@ const a = alias(OperationAudit);
 export interface Operation {
   readonly actor: string;
   readonly action: OperationAction;
+  /** The id or key of the changed thing. Its kind follows from the action. */
   readonly target: string;
   readonly before: object | null;
   readonly after: object | null;
@@ -43,7 +44,7 @@ export async function recordOperations(sql: Sql, operations: readonly Operation[
   );
 }
 
-/** Null if there was none, or if it was removed because of its age. */
+/** The newest entry with this action and target. Null if there is none; old entries are removed. */
 export function findLastOperation(
   sql: Sql,
   { action, target }: Pick<Operation, 'action' | 'target'>,

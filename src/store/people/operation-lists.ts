@@ -1,4 +1,7 @@
-/** Reads the operation audit for people. */
+/**
+ * The list of the audit, newest first. An entry says who (`actor`) did what (`action`) to which id or key (`target`).
+ * Its `subject` is the target in readable form: its kind, such as a partner or an order, and its name.
+ */
 
 import { wholeReleaseKey } from '../../domain/lock-release.ts';
 import { actionsOn, type SubjectKind } from '../../domain/operation-subject.ts';
@@ -23,13 +26,14 @@ const CHANGES_OF_BILLS: readonly OperationAction[] = [
   'DOUBLE_PAYMENT_WITHDRAW',
 ];
 
-/** Null: any. */
+/** Properties that are null do not filter. */
 export interface OperationFilter {
   readonly actor: string | null;
   readonly action: string | null;
   readonly target: string | null;
   /** Used together with `target`, because different things can have the same number. */
   readonly subjectKind: SubjectKind | null;
+  /** The id of a stored list of stations. */
   readonly stationSelection: string | null;
   /** From this time on; ISO 8601 in UTC. */
   readonly from: string | null;
@@ -46,12 +50,10 @@ export async function listOperations(db: Sql, filter: OperationFilter, page: IdP
     action === null ? null : sql`${a.action} = ${action}`,
     actor === null ? null : sql`${a.actor} = ${actor}`,
   ];
-  const index =
-    target !== null ? 'idx_audit_target' : action !== null ? 'idx_audit_action' : 'idx_audit_actor';
-  const isAny = actor === null && action === null && target === null;
+  // `of_stations` has the targets that belong to the selected stations; `is_bill` marks the ids of partners' bills.
   const from =
     stationSelection === null
-      ? sql`${a} FORCE INDEX (${verbatim(isAny ? 'PRIMARY' : index)})`
+      ? sql`${a} FORCE INDEX (${verbatim(chooseIndex(filter))})`
       : sql`(${targetsOfStations(stationSelection)}) of_stations
             STRAIGHT_JOIN ${a} FORCE INDEX (idx_audit_target)
                        ON ${a.target} = ${OF_STATIONS.target}
@@ -70,6 +72,13 @@ export async function listOperations(db: Sql, filter: OperationFilter, page: IdP
   return { items: rows.map((row) => ({ ...row, subject: subjects.get(row)! })), nextCursor };
 }
 
+function chooseIndex({ target, action, actor }: OperationFilter): string {
+  if (target !== null) return 'idx_audit_target';
+  if (action !== null) return 'idx_audit_action';
+  return actor === null ? 'PRIMARY' : 'idx_audit_actor';
+}
+
+/** The condition for one target. An order also has the entries of its selection sessions and lock releases. */
 async function onTarget(db: Sql, target: string, kind: SubjectKind | null): Promise<Statement> {
   if (kind === null) return sql`${a.target} = ${target}`;
   const itself = sql`${a.target} = ${target} AND ${a.action} IN (${actionsOn(kind)})`;
@@ -79,7 +88,7 @@ async function onTarget(db: Sql, target: string, kind: SubjectKind | null): Prom
   );
   if (versions.length === 0) return itself;
   const sessions = [...new Set(versions.map(({ sessionId }) => sessionId))];
-  // The key without a reason is the beginning of the keys of all releases of the version.
+  // The target of a release is a key of version and reason. With an empty reason, it is the prefix of all of them.
   const releases = versions.map(({ id }) => sql`${a.target} LIKE ${beginningWith(wholeReleaseKey(id, ''))}`);
   const ofSessions = sql`${a.target} IN (${sessions}) AND ${a.action} IN (${actionsOn('SESSION')})`;
   return sql`(${joined([itself, ofSessions, ...releases], ' OR ')})`;
@@ -89,7 +98,7 @@ async function onTarget(db: Sql, target: string, kind: SubjectKind | null): Prom
 async function sinceTime(db: Sql, from: string | null): Promise<Statement | null> {
   if (from === null) return null;
   const first = await findFirstSince(db, from);
-  return first === null ? sql`1 = 0` : sql`${a.id} >= ${first}`;
+  return first === null ? sql`FALSE` : sql`${a.id} >= ${first}`;
 }
 
 async function beforeTime(db: Sql, to: string | null): Promise<Statement | null> {
@@ -97,6 +106,7 @@ async function beforeTime(db: Sql, to: string | null): Promise<Statement | null>
   return first === null ? null : sql`${a.id} < ${first}`;
 }
 
+/** The id of the first entry at or after this time. Null: all entries are older. */
 async function findFirstSince(db: Sql, instant: string): Promise<string | null> {
   const found = await db.maybeOne(
     sql`SELECT ${pick(a, 'id')} FROM ${a}

@@ -10,11 +10,13 @@ export interface UserRights {
   readonly id: string;
   readonly name: string;
   readonly roles: readonly UserRole[];
+  /** A session is valid only while its cookie has this number. */
   readonly signInNumber: number;
 }
 
 export interface NewUser {
   readonly name: string;
+  /** The normalised name, which is unique: "Lin" and "LIN" have the same key. */
   readonly nameKey: string;
   readonly passwordHash: string;
   readonly roles: readonly UserRole[];
@@ -86,7 +88,7 @@ export async function recordSignInTime(db: Sql, id: string): Promise<void> {
 const LISTED = sql`${pick(u, 'id', 'name', 'disabledTime', 'lastSignInTime', 'createTime')},
                    ${narrowed<{ roles: UserRole[] }>(sql`${pick(u, 'roles')}`)}`;
 
-/** By name. */
+/** Sorted by name. `afterKey` is the last `nameKey` of the previous page, or '' for the first page. */
 export async function listUsers(
   db: Sql,
   page: { readonly afterKey: string; readonly limit: number },

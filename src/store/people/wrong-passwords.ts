@@ -1,4 +1,7 @@
-/** Counts wrong passwords. Neither names nor addresses are stored, only a hash of both. */
+/**
+ * Slows down the guessing of passwords: after several wrong ones, each further attempt must wait longer. Attempts are
+ * counted for each `key`, a hash of user name and IP address.
+ */
 import { delayAfter } from '../../domain/sign-in-delay.ts';
 import { WrongPassword } from '../entities/user.ts';
 import type { Sql } from '../sql.ts';
@@ -17,6 +20,7 @@ const FORGOTTEN_AFTER_S = 3_600;
  */
 export function beginAttempt(store: Store, key: string): Promise<number | null> {
   return store.transaction('count sign-in attempt', async (tx) => {
+    // Creates the row if it is missing, so that there is one to lock.
     await tx.change(
       `INSERT INTO ${tableName(WrongPassword)} (${columnNames(WrongPassword, 'attemptKey')}) VALUES (?)
        ON DUPLICATE KEY UPDATE ${p.attemptKey} = ${p.attemptKey}`,

@@ -1,6 +1,9 @@
 /**
- * Conditions for payable bills that are shown apart from the others: a payment order holds the bill, or its last
- * payment failed. Each condition is checked bill by bill through an index, so a list stops as soon as its page is full.
+ * SQL conditions on a partner's bill: a payment order holds a lock on it, or its last payment failed. The console shows
+ * such bills separately from the other payable ones.
+ *
+ * The hint `SUBQUERY(INTOEXISTS)` makes MySQL check bill by bill through an index, instead of reading the whole
+ * subquery first. So a list stops as soon as its page is full.
  */
 import { BillLock, PaymentFact, PaymentFailure } from '../entities/payment.ts';
 import { isLive } from '../payments/bill-locks.ts';
@@ -10,13 +13,16 @@ const l = alias(BillLock, 'live_lock');
 const x = alias(PaymentFailure, 'failure');
 const f = alias(PaymentFact, 'later_payment');
 
-/** @param billId a column of the surrounding statement */
+/** The bill has a lock that is not released. @param billId a column of the surrounding statement */
 export function isHeld(billId: Statement): Statement {
   return sql`EXISTS (SELECT /*+ SUBQUERY(INTOEXISTS) */ 1 FROM ${l} FORCE INDEX (idx_bill_lock_bill)
     WHERE ${l.partnerBillId} = ${billId} AND ${isLive(l)})`;
 }
 
-/** A failure does not count after a later payment of the bill. @param billId a column of the surrounding statement */
+/**
+ * A failure does not count after a later payment of the bill. A negative amount is a reversal, not a payment.
+ * @param billId a column of the surrounding statement
+ */
 export function hasFailedPayment(billId: Statement): Statement {
   return sql`EXISTS (SELECT /*+ SUBQUERY(INTOEXISTS) */ 1 FROM ${x} FORCE INDEX (idx_payment_failure_bill)
     WHERE ${x.partnerBillId} = ${billId}
