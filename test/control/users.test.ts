@@ -4,11 +4,21 @@ import { checkPassword } from '../../src/control/check-password.ts';
 import { hashPassword } from '../../src/control/password.ts';
 import { changeUser, createUser, getUserId } from '../../src/control/user-accounts.ts';
 import { USER_ROLES } from '../../src/domain/user-role.ts';
-import { ConsoleUser } from '../../src/store/entities/user.ts';
+import { ConsoleSession, ConsoleUser } from '../../src/store/entities/user.ts';
+import { isLockedElsewhere } from '../../src/store/locked-elsewhere.ts';
 import { endSession, findSessionUser, insertSession } from '../../src/store/people/console-sessions.ts';
-import { findActiveUser, findUserPassword, hasActiveAdmin } from '../../src/store/people/users.ts';
+import {
+  findActiveUser,
+  findUser,
+  findUserByName,
+  findUserPassword,
+  hasActiveAdmin,
+  listUsers,
+  lockUsers,
+  recordSignInTime,
+} from '../../src/store/people/users.ts';
 import { beginAttempt, forgetAttempts, forgetOldAttempts } from '../../src/store/people/wrong-passwords.ts';
-import { pick } from '../../src/store/statement.ts';
+import { alias, pick, typed } from '../../src/store/statement.ts';
 import { withProcessClock } from '../support/clock.ts';
 import {
   ADMIN_TOKEN,
@@ -19,6 +29,7 @@ import {
   startControlPlane,
 } from '../support/control-plane.ts';
 import type { TestStore } from '../support/database.ts';
+import { withRollback } from '../support/database.ts';
 import { holdRows, makeEngine, openToyStore, untilWaiting } from '../support/engine.ts';
 import { changeRow, insertRow } from '../support/factory.ts';
 import { EARLIER, expectCases } from '../support/row-cases.ts';
@@ -642,6 +653,95 @@ describe('control: users', () => {
         },
         [[{}, [true, false, false]]],
       );
+    });
+
+    it('users are paged by name, disabled ones are found too, and a sign-in marks only its own user', async () => {
+      const user = ['d', 'c', 'b', 'a'].map((name, at) => ({
+        id: at + 1,
+        name_key: name,
+        disabled_time: EARLIER,
+      }));
+      await expectCases(
+        testStore.store,
+        {},
+        async (db) => {
+          await recordSignInTime(db, '2');
+          const page = await listUsers(db, { afterKey: 'a', limit: 2 });
+          return [
+            page.flatMap((one) => [one.id, one.lastSignInTime !== null]),
+            (await findUser(db, '3'))?.id,
+            (await findUserByName(db, 'a'))?.id,
+          ];
+        },
+        [[{ user }, [['3', false, '2', true], '3', '4']]],
+      );
+    });
+
+    it('a new password, disabling and enabling each end the sign-ins', async () => {
+      await expectCases(
+        testStore.store,
+        { user: {} },
+        async (tx) => {
+          const user = (await tx.lock(ConsoleUser, '1'))!;
+          return [
+            () => user.changePassword('b'),
+            () => user.setDisabled(true),
+            () => user.setDisabled(false),
+          ].map((change) => {
+            change();
+            return `${user.signInNumber} ${user.passwordHash} ${user.disabledTime === user.lockedTime}`;
+          });
+        },
+        [[{}, ['2 b false', '3 b true', '4 b false']]],
+      );
+    });
+
+    it('locking the users locks the last one too', async () => {
+      const { store } = testStore;
+      await addUser(store, 'First', []);
+      const id = await addUser(store, 'Last', []);
+      await withRollback(store, async (tx) => {
+        await lockUsers(tx);
+        const locking = store.many(`SELECT 1 FROM ${Users} WHERE ${Users.id} = ? FOR UPDATE NOWAIT`, [id]);
+        expect(await locking.catch(isLockedElsewhere)).to.equal(true);
+      });
+    });
+
+    it('a session is stored as a hash with its duration, and replaces only the expired ones of its user', async () => {
+      const s = alias(ConsoleSession);
+      await withRollback(testStore.store, async (tx) => {
+        await tx.change(`DELETE FROM ${s}`);
+        await insertSession(tx, { secret: 'expired', userId: '1', lastsMs: 0 });
+        await insertSession(tx, { secret: 'of another user', userId: '2', lastsMs: 0 });
+        await insertSession(tx, { secret: 'abc', userId: '1', lastsMs: 90_000 });
+        const rows = await tx.many(
+          typed`SELECT ${pick(s, 'sessionDigest', 'createTime', 'expiresTime')} FROM ${s} ORDER BY ${s.userId}`,
+        );
+        expect(
+          rows.map((row) => Date.parse(`${row.expiresTime}Z`) - Date.parse(`${row.createTime}Z`)),
+        ).to.deep.equal([90_000, 0]);
+        expect(rows[0]!.sessionDigest, 'SHA-256').to.match(/^ba7816bf/);
+      });
+    });
+
+    it('an attempt restarts the hour, and one that is too early gets the seconds to wait and is not counted', async () => {
+      const { store } = testStore;
+      const startMs = Date.now();
+      await insertRow(store, WrongPasswords, {
+        attempt_key: 'early',
+        wrong_count: 6,
+        update_time: new Date(startMs - 600_000),
+      });
+      await beginAttempt(store, 'early');
+      await forgetAttempts(store, 'another key');
+      const waitS = await beginAttempt(store, 'early');
+      expect(waitS).to.be.within(40 - (Date.now() - startMs) / 1000, 40);
+      const row = await store.one(
+        typed`SELECT ${pick(WrongPasswords, 'wrongCount', 'updateTime')} FROM ${WrongPasswords} WHERE ${WrongPasswords.attemptKey} = 'early'`,
+      );
+      expect(row.wrongCount).to.equal(7);
+      expect(Date.parse(`${row.updateTime}Z`)).to.be.above(startMs - 60_000);
+      await forgetAttempts(store, 'early');
     });
 
     it('wrong passwords are forgotten after an hour', async () => {

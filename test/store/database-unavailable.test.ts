@@ -2,6 +2,7 @@
  * Distinguishes outages of a real MySQL server from errors in a statement. The errors pass through the ORM, as in
  * production. The test has its own server, because it changes the settings.
  */
+import { ConnectionException } from '@mikro-orm/mysql';
 import { expect } from 'chai';
 import type { Stack } from '../../src/stack/embedded-stack.ts';
 import { isDatabaseUnavailable } from '../../src/store/database-unavailable.ts';
@@ -196,13 +197,15 @@ describe('store: errors that mean an outage of the database', () => {
       const isOutage = (errno: number) => isDatabaseUnavailable(failing({ errno, sqlState: 'HY000' }));
       const outages = {
         disk: [1, 3, 999, 1021, 1026, 1030, 1180],
-        memory: [1037, 1041, 1135, 1206],
+        files: [1004, 1014, 1015, 1016, 1023, 1024, 1028, 1598, 1878, 3019, 3675],
+        memory: [1037, 1038, 1041, 1135, 1206, 1637, 3015, 3170],
+        network: [1042, 1043, 1158, 1159, 1160, 1161],
         readOnly: [1036, 1836, 1874, 3989],
         replication: [1047, 3100, 3781, 3782],
         proxy: [2002, 2003, 2005, 2006, 2013, 9001],
         connections: [1129, 1203, 1226, 4031],
-        ended: [1053, 1317, 1927, 1969],
-        access: [1044, 1045, 1130, 1142, 1698],
+        ended: [1053, 1077, 1079, 1152, 1184, 1317, 1927, 1969, 3168, 3169],
+        access: [1044, 1045, 1130, 1142, 1143, 1227, 1698, 1820, 1862, 3118, 3159],
       };
       for (const errno of Object.values(outages).flat())
         expect(isOutage(errno), String(errno)).to.equal(true);
@@ -220,9 +223,16 @@ describe('store: errors that mean an outage of the database', () => {
         'ENOTFOUND',
         'EAI_AGAIN',
         'EMFILE',
+        'ENFILE',
+        'ENOENT',
+        'ECONNREFUSED',
+        'EADDRNOTAVAIL',
+        'PROTOCOL_SEQUENCE_TIMEOUT',
         'PROTOCOL_CONNECTION_LOST',
       ])
         expect(isDatabaseUnavailable(failing({ code, fatal: true })), code).to.equal(true);
+      expect(isDatabaseUnavailable(failing({ code: 'OTHER', fatal: true }))).to.equal(false);
+      expect(isDatabaseUnavailable(new ConnectionException(new Error('x')))).to.equal(true);
       for (const said of ['connection is in closed state', 'Connection lost', 'Pool is closed.']) {
         const wrapped = [2, 3, 4, 5].reduce((cause) => failing({ cause }), new Error(said));
         expect(isDatabaseUnavailable(wrapped), said).to.equal(true);

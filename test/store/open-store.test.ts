@@ -1,8 +1,13 @@
+import { mock } from 'node:test';
 import { expect } from 'chai';
 import { mikroOrmOptions } from '../../config/mikro-orm.config.ts';
 import { Failure } from '../../src/errors.ts';
 import { findFreePort } from '../../src/stack/ports.ts';
 import { closeStore, openStore } from '../../src/store/open-store.ts';
+import { readPoolFigures } from '../../src/store/pool-figures.ts';
+import { SqlRunner } from '../../src/store/sql.ts';
+import type { Store } from '../../src/store/transaction.ts';
+import { eventually } from '../support/engine.ts';
 import { type Link, openLink } from '../support/link.ts';
 
 const given = () => new URL(process.env.DATABASE_URL!);
@@ -45,5 +50,38 @@ describe('store: connecting', () => {
     const store = await opening;
     expect(await store.many('SELECT 1 one')).to.have.length(1);
     await closeStore(store);
+  });
+
+  it('RUN-3 a refusal is never retried, an outage only on request, and the store is closed after both', async () => {
+    const options = mikroOrmOptions({ databaseUrl: given().href, poolMax: 2, entities: [] });
+    const tooManyConnections = 1040;
+    for (const errno of [tooManyConnections, 1044, 1045, 1049, 1130, 1698]) {
+      const isOutage = errno === tooManyConnections;
+      const close = mock.fn(async () => {});
+      const query = mock.method(SqlRunner.prototype, 'many', async function (this: Store) {
+        this.orm.close = close;
+        throw Object.assign(new Error('refused'), { errno, sqlState: 'HY000' });
+      });
+      const refusal = await openStore(options, {}, isOutage ? {} : { retryForMs: 2_000 }).catch(
+        (error) => error,
+      );
+      const found = [refusal.retryable, query.mock.callCount(), close.mock.callCount()];
+      query.mock.restore();
+      expect(found, String(errno)).to.deep.equal([isOutage, 1, 1]);
+    }
+  });
+
+  it('statements that find the pool full count as waiting', async () => {
+    const store = await openStore(mikroOrmOptions({ databaseUrl: given().href, poolMax: 1, entities: [] }));
+    try {
+      const statements = await store.transaction('test', async () => {
+        const waiting = [store.many('SELECT 1'), store.many('SELECT 2')];
+        await eventually('both to wait', async () => (await readPoolFigures(store)).waiting === 2);
+        return waiting;
+      });
+      await Promise.all(statements);
+    } finally {
+      await closeStore(store);
+    }
   });
 });

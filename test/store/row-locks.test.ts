@@ -1,4 +1,6 @@
 /** Databases that accept SKIP LOCKED but ignore it. The test simulates them by removing words from the statements. */
+
+import { mock } from 'node:test';
 import { expect } from 'chai';
 import { mikroOrmOptions } from '../../config/mikro-orm.config.ts';
 import type { Failure } from '../../src/errors.ts';
@@ -7,7 +9,9 @@ import { checkDatabase } from '../../src/store/schema-check.ts';
 import type { SqlValue } from '../../src/store/sql.ts';
 import type { Statement } from '../../src/store/statement.ts';
 import { Store, type Transaction } from '../../src/store/transaction.ts';
+import { isWritable } from '../../src/store/writable.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
+import { expectCases } from '../support/row-cases.ts';
 
 class RewritingStore extends Store {
   rewrite: (statement: string) => string = (statement) => statement;
@@ -73,6 +77,35 @@ describe('store: row locks', () => {
   it('RUN-3 TiDB is refused before a schema is created', async () => {
     store.rewrite = (statement) => statement.replace('VERSION()', "'8.0.11-TiDB-v8.5.6'");
     const refusal = await refusalOf(migrate(store));
+    expect(refusal).to.include({ code: 'DATABASE_NOT_READY', retryable: false });
     expect(refusal.message).to.match(/TiDB.*SKIP LOCKED.*MySQL 8\.4/);
+  });
+
+  it('a migration gives up after waiting five minutes for another one', async () => {
+    // The wait ends at once, with the result for a timeout.
+    store.rewrite = (statement) => statement.replace('GET_LOCK(?, 300)', '? IS NULL');
+    expect((await refusalOf(migrate(store))).code).to.equal('MIGRATION_BUSY');
+  });
+
+  it('the session of a migration may be idle for an hour, and releases its lock at the end', async () => {
+    store.rewrite = (statement) =>
+      statement.replace('GET_LOCK(', '@@session.wait_timeout >= 3600 AND GET_LOCK(');
+    await migrate(store);
+    const holders = await store.many(
+      "SELECT 1 FROM information_schema.processlist WHERE db = DATABASE() AND id = IS_USED_LOCK('rooftally-migration')",
+    );
+    expect(holders).to.deep.equal([]);
+  });
+
+  it('the check for writes matches no row, so that it locks none', async () => {
+    await expectCases(
+      store,
+      { push: {} },
+      async (tx) => {
+        const change = mock.method(tx, 'change');
+        return [await isWritable(tx), await change.mock.calls[0]!.result];
+      },
+      [[{}, [true, 0]]],
+    );
   });
 });

@@ -1,4 +1,6 @@
 import { randomBytes } from 'node:crypto';
+import { readdirSync } from 'node:fs';
+import { mock } from 'node:test';
 import type { Options } from '@mikro-orm/mysql';
 import { expect } from 'chai';
 import { mikroOrmOptions } from '../../config/mikro-orm.config.ts';
@@ -6,11 +8,14 @@ import { Failure } from '../../src/errors.ts';
 import { migrations } from '../../src/store/migrations/all.ts';
 import { closeStore, listPendingMigrations, migrate, openStore } from '../../src/store/open-store.ts';
 import { checkDatabase } from '../../src/store/schema-check.ts';
+import type { Sql } from '../../src/store/sql.ts';
+import { pick, typed } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { eventually, holdRows } from '../support/engine.ts';
 import { insertRow } from '../support/factory.ts';
-import { PushedRows } from '../support/tables.ts';
+import { EARLIER, expectCases, LATER, type RowCase } from '../support/row-cases.ts';
+import { OpenPushes, PartnerBills, PaymentFailures, PushedRows, PushMonths } from '../support/tables.ts';
 
 describe('store: schema', () => {
   let testStore: TestStore;
@@ -78,6 +83,56 @@ describe('store: schema', () => {
   describe('migrations', () => {
     it('the migrated schema matches the entities, table by table and column by column', async () => {
       expect((await store.orm.schema.getUpdateSchemaSQL({ wrap: false })).trim()).to.equal('');
+    });
+
+    it('tables made from the entities have exactly the migrated types, defaults, generated columns and keys', async () => {
+      // The ORM's own comparison overlooks some differences, so the server describes both tables.
+      const other = await open(emptyDatabase);
+      const schema = await store.orm.schema.getCreateSchemaSQL({ wrap: false });
+      const tables = (await tablesOf(store)).filter((table) => table !== 'schema_migration');
+      const describeTables = async (db: Sql) => {
+        const lines: string[] = [];
+        for (const table of tables) {
+          const shown = await db.one<{ 'Create Table': string }>(`SHOW CREATE TABLE ${table}`);
+          const columnsAndKeys = shown['Create Table'].split(/,?\n/).slice(1, -1);
+          lines.push(
+            ...columnsAndKeys.map((line) => table + line.replace(/ (CHARACTER SET|COLLATE) \w+/g, '')),
+          );
+        }
+        return lines.sort();
+      };
+      const ofEntities = await other.transaction('test', async (tx) => {
+        for (const statement of schema.trim().split(/;\n+/))
+          await tx.change(statement.replace('create table', 'create temporary table'));
+        return describeTables(tx);
+      });
+      expect(await describeTables(store)).to.deep.equal(ofEntities);
+    });
+
+    it('each migration has the name of its file, runs without a transaction, and rebuilds no index again', async () => {
+      const all = migrations.map((Class) => new Class(store.orm.driver, store.orm.config));
+      expect([...all.map(({ name }) => `${name}.ts`), 'all.ts']).to.have.members(
+        readdirSync('src/store/migrations'),
+      );
+      for (const migration of all) {
+        await migration.up();
+        expect(migration.isTransactional(), migration.name).to.equal(false);
+        expect(migration.getQueries().join(), migration.name).to.not.match(/(add|drop) key/);
+      }
+    });
+
+    it('a migration is attempted twelve times while a table is in use, and once after any other error', async () => {
+      const own = await open(testStore.databaseUrl, 2);
+      for (const [errno, attempts, expected] of [
+        [1205, 12, { code: 'TABLE_IN_USE', retryable: true }],
+        [1213, 1, { message: 'failed' }],
+      ] as const) {
+        const cause = Object.assign(new Error('cause'), { errno });
+        const up = mock.method(own.orm.migrator, 'up', () => Promise.reject(new Error('failed', { cause })));
+        const onTableInUse = mock.fn();
+        expect(await migrate(own, { onTableInUse, pauseMs: 0 }).catch((error) => error)).to.include(expected);
+        expect([up.mock.callCount(), onTableInUse.mock.callCount()]).to.deep.equal([attempts, attempts - 1]);
+      }
     });
 
     it('an empty database is migrated once, and then nothing is left to do', async () => {
@@ -190,6 +245,103 @@ describe('store: schema', () => {
       expect((outcome as Failure).message)
         .to.include('ROOFTALLY_DATABASE_POOL')
         .and.to.include('2');
+    });
+  });
+
+  describe('rows that migrations fill in', () => {
+    /** Runs the INSERT and UPDATE statements of a migration, and then the query. */
+    async function readAfter(name: string, query: string) {
+      const migration = migrations
+        .map((Class) => new Class(store.orm.driver, store.orm.config))
+        .find((one) => one.name === name)!;
+      await migration.up();
+      const writes = migration
+        .getQueries()
+        .map(String)
+        .filter((text) => /^(insert|update)/.test(text));
+      return async (db: Sql) => {
+        for (const write of writes) await db.change(write);
+        return (await db.many(query)).flatMap(Object.values);
+      };
+    }
+
+    it('the reason for a lost verification follows from the last verification in the audit', async () => {
+      const verdict = (partnerQueryStatus: string) => ({
+        after_state: JSON.stringify({ partnerQueryStatus, acceptNo: '5' }),
+      });
+      await expectCases(
+        store,
+        { bill: {}, audit: { id: 7, action: 'BILL_VERIFICATION', ...verdict('VERIFIED') } },
+        await readAfter(
+          '20261217-bulk-actions',
+          `SELECT ${PartnerBills.lostVerification} FROM ${PartnerBills}`,
+        ),
+        [
+          [{}, ['PLATFORM_BILL_CHANGED']],
+          [{ bill: { accept_no: 6 } }, ['PUSHED_AGAIN']],
+          [{ bill: { lost_verification: 'PUSHED_AGAIN' } }, ['PUSHED_AGAIN']],
+          [{ bill: { partner_query_status: 'VERIFIED' } }, [null]],
+          [{ audit: { target: '2' } }, [null]],
+          [{ audit: { action: 'PARTNER_CHANGE' } }, [null]],
+          [{ audit: [{}, { id: 8, ...verdict('UNQUALIFIED') }] }, [null]],
+        ],
+      );
+    });
+
+    it('earlier failed payments are copied from their events, once', async () => {
+      const answer = (outcome: string, orderBillId = '3') => ({
+        answer: JSON.stringify({ outcome, orderBillId }),
+      });
+      const columns = pick(
+        PaymentFailures,
+        'paymentOrderId',
+        'orderBillId',
+        'partnerBillId',
+        'billYearMonth',
+        'failedTime',
+        'createTime',
+      );
+      await expectCases(
+        store,
+        {
+          event: { payment_order_id: 2, create_time: LATER, ...answer('FAILED') },
+          orderBill: { id: 3, partner_bill_id: 4 },
+        },
+        await readAfter('20261217-payment-failures', typed`SELECT ${columns} FROM ${PaymentFailures}`),
+        [
+          [{}, ['2', '3', '4', '2026-10', LATER, LATER]],
+          [{ failure: {} }, ['1', '1', '1', '2026-10', EARLIER, EARLIER]],
+          [{ event: answer('PAID') }, []],
+          [{ event: answer('FAILED', '4') }, []],
+          [{ event: { kind: 'AUDIT_RESULT' } }, []],
+        ],
+      );
+    });
+
+    it('earlier pushes get their well-formed months, and are open unless they have a completion', async () => {
+      const sent = (month: string) => ({ sent: { bill_year_month: month } });
+      await expectCases(
+        store,
+        {},
+        await readAfter('20261217-console', `SELECT ${PushMonths.billYearMonth} FROM ${PushMonths}`),
+        [
+          ...['2026-01', '2026-09', '2026-10', '2026-12'].map((month): RowCase => [sent(month), [month]]),
+          ...['2026-00', '2026-13', '2026-101', '12026-10'].map((month): RowCase => [sent(month), []]),
+        ],
+      );
+      await expectCases(
+        store,
+        { push: {} },
+        await readAfter(
+          '20261207-completions-and-retention',
+          `SELECT ${OpenPushes.pushId} FROM ${OpenPushes}`,
+        ),
+        [
+          [{}, ['1']],
+          [{ open: {} }, ['1']],
+          [{ completion: {} }, []],
+        ],
+      );
     });
   });
 

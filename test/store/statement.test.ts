@@ -1,9 +1,23 @@
 import { expect } from 'chai';
 import { hitsUniqueKey } from '../../src/store/duplicate-key.ts';
 import { Task } from '../../src/store/entities/engine.ts';
+import { instantOrNull } from '../../src/store/instant.ts';
 import type { Sql } from '../../src/store/sql.ts';
-import { AS, alias, matches, narrowed, pick, picked, typed, valueById } from '../../src/store/statement.ts';
-import { beginningWith } from '../../src/store/text-in-sql.ts';
+import {
+  AS,
+  alias,
+  joined,
+  matches,
+  narrowed,
+  pick,
+  picked,
+  sql,
+  typed,
+  valueById,
+  where,
+} from '../../src/store/statement.ts';
+import { beginningWith, textInSql } from '../../src/store/text-in-sql.ts';
+import { isWritable } from '../../src/store/writable.ts';
 
 const t = alias(Task, 't');
 const COUNTS = typed`SELECT ${pick(t, 'pushId')}, COUNT(*) ${AS.text('tasks')} FROM ${t}`;
@@ -34,8 +48,40 @@ describe('store: typed statements', () => {
 
   it('a duplicate key is an answer, and any other error is thrown', async () => {
     const failing = (errno: number) => () => Promise.reject(Object.assign(new Error('x'), { errno }));
+    expect(await hitsUniqueKey(async () => {})).to.equal(false);
     expect(await hitsUniqueKey(failing(1062))).to.equal(true);
     expect(await hitsUniqueKey(failing(1213)).catch((error) => error.errno)).to.equal(1213);
+  });
+
+  it('values keep their order in nested conditions, and reserved names are quoted', () => {
+    const time = new Date(0);
+    expect(
+      where([null, sql`${t.id} IN (${[1, 2]})`, joined([sql`${time}`, sql`${null}`], ' <=> ')]),
+    ).to.deep.equal({
+      text: 'WHERE t.id IN (?) AND ? <=> ?',
+      values: [[1, 2], time, null],
+    });
+    expect(where([null]).text).to.equal('');
+    for (const name of ['before', 'after', 'trigger'])
+      expect(t.id.as(name).text).to.equal(`t.id \`${name}\``);
+    expect(valueById(t.id, [], () => 0)).to.deep.equal({ text: '?', values: [null] });
+  });
+
+  it('a format may use its columns in any order, and a stored time is in UTC', () => {
+    expect(textInSql((first, second) => `${second}:${first}${second}`, 'a', 'b')).to.equal(
+      "CONCAT(b, ':', a, b)",
+    );
+    expect([null, '2026-11-30 10:42:07.123'].map(instantOrNull)).to.deep.equal([
+      null,
+      '2026-11-30T10:42:07.123Z',
+    ]);
+  });
+
+  it('a database that refuses writes is not writable, and one that refuses reads too is an error', async () => {
+    const refuse = () => Promise.reject('refused');
+    const check = (many: () => Promise<unknown>) =>
+      isWritable({ change: refuse, many } as unknown as Sql).catch(String);
+    expect([await check(async () => []), await check(refuse)]).to.deep.equal([false, 'refused']);
   });
 });
 

@@ -182,6 +182,13 @@ const KINDS = {
     data_version: 1,
   }),
   payment: kind(tables.PaymentFacts, { ...result, ...ofOrder, amount: 3, paid_time: EARLIER }),
+  event: kind(tables.PaymentEvents, {
+    event_id: 'E1',
+    kind: 'PAYMENT_RESULT',
+    payment_order_id: 1,
+    content_digest: 'a',
+    answer: '{}',
+  }),
   failure: kind(tables.PaymentFailures, { ...result, ...month, reason: 'closed', failed_time: EARLIER }),
   action: kind(tables.BulkActions, {
     id: 1,
@@ -246,6 +253,15 @@ export async function expectCases(
     }
   });
   expect(found).to.deep.equal(cases);
+}
+
+/** Runs assertions that see only these rows. The database is left unchanged. */
+export function withRows(
+  store: Store,
+  rows: Variant,
+  check: (tx: Transaction) => Promise<void>,
+): Promise<void> {
+  return expectCases(store, {}, check, [[rows, undefined]]);
 }
 
 /** Expects one result for `rows` and for each variant in `found`, and none for each in `notFound`. */
