@@ -1,5 +1,5 @@
 /**
- * Checks the addresses of MySQL and Redis, and reads the certificates that prove them.
+ * Zod schemas for the addresses of MySQL and Redis, and for the certificate files of their TLS connections.
  *
  * A parameter of an address that would have no effect is refused, and the message names the setting to use instead.
  * Otherwise an operator could write `?ssl-mode=REQUIRED` and believe that it works. An address contains a password, so
@@ -10,7 +10,7 @@ import { readFileSync } from 'node:fs';
 import { z } from 'zod';
 
 export function databaseAddress() {
-  return addressOf(/^mysql:\/\//, 'must look like mysql://user:password@host:3306/rooftally', (url) => [
+  return addressSchema(/^mysql:\/\//, 'must look like mysql://user:password@host:3306/rooftally', (url) => [
     ...(/^\/[^/]+$/.test(url.pathname)
       ? []
       : ['must end with the name of one database, as in mysql://…/rooftally']),
@@ -20,21 +20,23 @@ export function databaseAddress() {
 
 const REDIS_FORMS =
   'must look like redis://host:6379/0, rediss://host:6380/0 (TLS) or redis+sentinel://host:26379/name';
-const SENTINEL =
+/** `redis+sentinel://[user:password@]host[:port][,host[:port]…]/name-of-the-primary[/database]` */
+const SENTINEL_ADDRESS =
   /^redis\+sentinel:\/\/(?:[^/@]*@)?[^/@:,?#]+(?::\d+)?(?:,[^/@:,?#]+(?::\d+)?)*\/[\w.-]+(?:\/\d+)?$/;
 
 export function redisAddress() {
-  const server = addressOf(/^rediss?:\/\//, REDIS_FORMS, (url) => [
+  const server = addressSchema(/^rediss?:\/\//, REDIS_FORMS, (url) => [
     ...(/^(\/\d*)?$/.test(url.pathname)
       ? []
       : ['must end with the number of a database, as in redis://host:6379/0']),
     ...[...url.searchParams.keys()]
+      // `family` has an effect: it chooses IPv4 or IPv6.
       .filter((name) => name !== 'family')
       .map((name) => noEffectMessage(name, redisAdvice(name))),
   ]);
   const sentinel = z
     .string()
-    .regex(SENTINEL, 'must look like redis+sentinel://:password@host1:26379,host2:26379/name');
+    .regex(SENTINEL_ADDRESS, 'must look like redis+sentinel://:password@host1:26379,host2:26379/name');
   // The URL parser does not accept several hosts, so addresses of sentinels are checked separately.
   return z.string().superRefine((text, context) => {
     const parsed = (text.startsWith('redis+sentinel:') ? sentinel : server).safeParse(text);
@@ -42,16 +44,22 @@ export function redisAddress() {
   });
 }
 
-/** @param faultsOf finds mistakes in an address with the right scheme */
-function addressOf(scheme: RegExp, form: string, faultsOf: (url: URL) => string[]) {
+/**
+ * @param formMessage the error for a text that is not a URL with this scheme
+ * @param faultsOf returns a message for each mistake that is specific to this kind of server
+ */
+function addressSchema(scheme: RegExp, formMessage: string, faultsOf: (url: URL) => string[]) {
   return z.string().superRefine((text, context) => {
-    const faults = !scheme.test(text) || !URL.canParse(text) ? [form] : faultsIn(new URL(text), faultsOf);
+    const faults =
+      !scheme.test(text) || !URL.canParse(text)
+        ? [formMessage]
+        : [...faultsOf(new URL(text)), ...faultsOfAnyAddress(new URL(text))];
     for (const message of faults) context.addIssue({ code: 'custom', message });
   });
 }
 
-function faultsIn(url: URL, faultsOf: (url: URL) => string[]): string[] {
-  const faults = faultsOf(url);
+function faultsOfAnyAddress(url: URL): string[] {
+  const faults: string[] = [];
   if (url.hostname === '') faults.push('names no host');
   if (![url.username, url.password, url.pathname].every(isDecodable))
     faults.push('has a "%" that begins no code; write a "%" of the password as %25');
@@ -72,6 +80,7 @@ function noEffectMessage(name: string, advice: string): string {
   return `the parameter "${name.slice(0, 60)}" has no effect there; ${advice}`;
 }
 
+/** Recognises the parameters of other database clients, such as `ssl-ca`, `sslmode` and `connectionLimit`. */
 function databaseAdvice(name: string): string {
   if (/ca$|ca[-_]?(file|path)|rootcert/i.test(name)) return 'set ROOFTALLY_DATABASE_CA_FILE instead';
   if (/ssl|tls/i.test(name)) return 'set ROOFTALLY_DATABASE_TLS=required instead';
@@ -94,14 +103,14 @@ export function certificateFile() {
   return z.string().transform((file, context) => {
     try {
       const text = readFileSync(file, 'utf8');
+      // Throws if the text is not a certificate.
       new X509Certificate(text);
       return text;
     } catch (error) {
       const { code } = error as NodeJS.ErrnoException;
-      const why =
-        code?.startsWith('E') && !code.startsWith('ERR_')
-          ? `cannot be read (${code})`
-          : 'holds no certificate in PEM';
+      // The file system has codes such as ENOENT; those of the certificate parser begin with ERR_.
+      const isFileError = code?.startsWith('E') && !code.startsWith('ERR_');
+      const why = isFileError ? `cannot be read (${code})` : 'holds no certificate in PEM';
       context.addIssue({ code: 'custom', message: `the file ${file} ${why}` });
       return z.NEVER;
     }

@@ -1,6 +1,7 @@
 /**
- * Reads and checks the settings in the environment. The result is frozen. One error names all mistakes, so that an
- * operator can correct them together.
+ * Reads and checks the settings in the environment. `environmentSchema` checks each variable and has its default,
+ * `toConfig` groups the values by subject, and `crossChecks` finds settings that contradict each other. One error names
+ * all mistakes ("faults"), so that an operator can correct them together. The result is frozen.
  */
 import { createSecretKey } from 'node:crypto';
 import { isIP } from 'node:net';
@@ -11,24 +12,21 @@ import { nearestName } from './nearest-name.ts';
 import { tracingFaults, tracingOf, tracingVariables } from './tracing.ts';
 import { publicAddress, secretFaults, webhookAddresses, webhookSecrets } from './webhooks.ts';
 
-const positive = (fallback: number) => z.coerce.number().int().positive().default(fallback);
-const atLeast = (min: number, fallback: number, why: string) =>
-  z.coerce.number().int().min(min, `must be at least ${min}: ${why}`).default(fallback);
+const positive = (defaultValue: number) => z.coerce.number().int().positive().default(defaultValue);
+const atLeast = (min: number, defaultValue: number, why: string) =>
+  z.coerce.number().int().min(min, `must be at least ${min}: ${why}`).default(defaultValue);
 /** The same value as in `src/domain/clocks.ts`; a test compares the two. */
 const LEASE_MAX_MS = 60_000;
-const leaseOf = (min: number, fallback: number, why: string) =>
-  atLeast(min, fallback, why).pipe(
+const leaseDuration = (min: number, defaultValue: number, why: string) =>
+  atLeast(min, defaultValue, why).pipe(
     z
       .number()
-      .max(
-        LEASE_MAX_MS,
-        `must be at most ${LEASE_MAX_MS}: a longer lease is taken for the mistake of a clock`,
-      ),
+      .max(LEASE_MAX_MS, `must be at most ${LEASE_MAX_MS}: a longer lease would be treated as a clock error`),
   );
-const flag = (fallback: boolean) =>
+const flag = (defaultValue: boolean) =>
   z
     .enum(['true', 'false', '1', '0'])
-    .default(fallback ? 'true' : 'false')
+    .default(defaultValue ? 'true' : 'false')
     .transform((text) => text === 'true' || text === '1');
 
 /** The keys are the names of the environment variables. */
@@ -52,16 +50,16 @@ const environmentSchema = z.object({
     .regex(/^[a-z0-9-]+$/)
     .default('rooftally'),
   ROOFTALLY_DATABASE_POOL: atLeast(2, 32, 'one connection holds the lock while another migrates'),
-  ROOFTALLY_SLOT_LEASE_MS: leaseOf(
+  ROOFTALLY_SLOT_LEASE_MS: leaseDuration(
     5_000,
     30_000,
-    'a shorter lease counts a mere lock wait as a crash (ENG-12)',
+    'with a shorter lease, waiting for a lock would be treated as a crash (ENG-12)',
   ),
   ROOFTALLY_SLICE_MS: positive(200),
   ROOFTALLY_SLICE_CONTENDED_MS: positive(60),
   ROOFTALLY_COMBINE_STAGES: flag(true),
   ROOFTALLY_SCAN_INTERVAL_MS: positive(1_000),
-  ROOFTALLY_LEADER_LEASE_MS: leaseOf(1, 5_000, 'a lease must last'),
+  ROOFTALLY_LEADER_LEASE_MS: leaseDuration(1, 5_000, 'the lease would expire at once'),
   ROOFTALLY_INSPECT_INTERVAL_MS: positive(600_000),
   ROOFTALLY_FIGURES_INTERVAL_MS: positive(5_000),
   ROOFTALLY_RETENTION_ENABLED: flag(true),
@@ -69,15 +67,15 @@ const environmentSchema = z.object({
   ROOFTALLY_RETENTION_GRACE_DAYS: atLeast(
     1,
     30,
-    'the answer to a last repeat may still be on its way when an identity expires',
+    'a repeated push may still be in progress when its idempotency key expires',
   ),
-  ROOFTALLY_RETENTION_AUDIT_DAYS: atLeast(90, 1095, 'who changed what is asked for long after'),
+  ROOFTALLY_RETENTION_AUDIT_DAYS: atLeast(90, 1095, 'the audit log is needed long after a change'),
   ROOFTALLY_RETENTION_PIECE_ROWS: z.coerce.number().int().min(1).max(5_000).default(500),
   ROOFTALLY_RETENTION_PAUSE_MS: z.coerce.number().int().min(0).max(60_000).default(20),
-  ROOFTALLY_STATION_LEASE_MS: leaseOf(
+  ROOFTALLY_STATION_LEASE_MS: leaseDuration(
     1_000,
     20_000,
-    'a shorter lease is over before work begins on it (ENG-19)',
+    'a shorter lease could expire before the work begins (ENG-19)',
   ),
   ROOFTALLY_ACCOUNT_TIME_LIMIT_MS: positive(300_000),
   ROOFTALLY_JOB_LOCK_MS: positive(5_000),
@@ -125,8 +123,8 @@ function trustedProxies() {
 /** Whether the text is an IP address or a network such as `10.0.0.0/8`. */
 function isNetwork(text: string): boolean {
   const [address, prefix, ...rest] = text.split('/');
-  const bits = { 0: 0, 4: 32, 6: 128 }[isIP(address!)] ?? 0;
-  if (bits === 0 || rest.length > 0) return false;
+  if (!isIP(address!) || rest.length > 0) return false;
+  const bits = isIP(address!) === 4 ? 32 : 128;
   return prefix === undefined || (/^\d{1,3}$/.test(prefix) && Number(prefix) >= 1 && Number(prefix) <= bits);
 }
 
@@ -141,7 +139,9 @@ function secretKeys() {
       return { name, secret };
     });
     const names = new Set(keys.map(({ name }) => name));
-    if (names.has(undefined) || names.size < keys.length) {
+    const hasMalformedKey = names.has(undefined);
+    const hasRepeatedName = names.size < keys.length;
+    if (hasMalformedKey || hasRepeatedName) {
       // The text is secret, so the message does not repeat it.
       context.addIssue({ code: 'custom', message: fault });
       return z.NEVER;
@@ -219,13 +219,16 @@ function toConfig(env: z.infer<typeof environmentSchema>) {
     redisSentinelPassword: env.ROOFTALLY_REDIS_SENTINEL_PASSWORD,
     /** The braces make it a hash tag: all our keys are in the same slot of a Redis Cluster. */
     redisPrefix: `{${env.ROOFTALLY_REDIS_PREFIX}}`,
+    /** The number with which the ids of this database begin. */
     installation: env.ROOFTALLY_INSTALLATION,
     workerName: env.ROOFTALLY_WORKER_NAME ?? `${hostname().slice(0, 40)}:${process.pid}`,
     logLevel: env.ROOFTALLY_LOG_LEVEL,
+    /** How long an API process keeps serving after SIGTERM, so that load balancers can notice the stop. */
     drainMs: env.ROOFTALLY_DRAIN_MS,
     shutdownTimeoutMs: env.ROOFTALLY_SHUTDOWN_TIMEOUT_MS,
     http: {
       host: env.ROOFTALLY_HOST,
+      /** 0 means any free port. */
       port: env.ROOFTALLY_PORT,
       /** Undefined if metrics are served on the same port as everything else. */
       metricsPort: env.ROOFTALLY_METRICS_PORT,
@@ -234,12 +237,19 @@ function toConfig(env: z.infer<typeof environmentSchema>) {
     },
     tasks: {
       slotLeaseMs: env.ROOFTALLY_SLOT_LEASE_MS,
+      /** How long a worker works for one partner before others get their turn. */
       sliceMs: env.ROOFTALLY_SLICE_MS,
+      /** The same, while other work is waiting. */
       sliceContendedMs: env.ROOFTALLY_SLICE_CONTENDED_MS,
+      /** Whether a transaction may also run the tasks that it creates for the next stages. */
       combineStages: env.ROOFTALLY_COMBINE_STAGES,
+      /** BullMQ's `lockDuration`. */
       jobLockMs: env.ROOFTALLY_JOB_LOCK_MS,
+      /** How many BullMQ jobs a process runs at once, for each stage. */
       actorConcurrency: env.ROOFTALLY_ACTOR_CONCURRENCY,
+      /** Whether new tasks wake a worker at once. Otherwise they wait for the scheduler's scan. */
       wakeEnabled: env.ROOFTALLY_WAKE_ENABLED,
+      /** The share of these wakes that are sent, from 0 to 1. */
       wakeShare: env.ROOFTALLY_WAKE_SHARE,
     },
     scheduler: {
@@ -253,8 +263,10 @@ function toConfig(env: z.infer<typeof environmentSchema>) {
     retention: {
       enabled: env.ROOFTALLY_RETENTION_ENABLED,
       everyMs: env.ROOFTALLY_RETENTION_INTERVAL_MS,
+      /** How long a push is kept after its idempotency key has expired. */
       graceDays: env.ROOFTALLY_RETENTION_GRACE_DAYS,
       auditDays: env.ROOFTALLY_RETENTION_AUDIT_DAYS,
+      /** How many rows of a table one transaction removes. */
       pieceRows: env.ROOFTALLY_RETENTION_PIECE_ROWS,
       pauseMs: env.ROOFTALLY_RETENTION_PAUSE_MS,
     },
@@ -265,7 +277,9 @@ function toConfig(env: z.infer<typeof environmentSchema>) {
       bytesMax: env.ROOFTALLY_PUSH_BYTES_MAX,
       receiveTimeoutMs: env.ROOFTALLY_PUSH_RECEIVE_TIMEOUT_MS,
       ratePerMinute: env.ROOFTALLY_PUSH_RATE_PER_MINUTE,
+      /** The folder for the temporary files of uploads. Undefined: that of the system. */
       spoolDir: env.ROOFTALLY_SPOOL_DIR,
+      /** How long the idempotency key of a push is valid. */
       identityDays: env.ROOFTALLY_IDENTITY_DAYS,
     },
     signing: { secretKeys: env.ROOFTALLY_SECRET_KEYS ?? [], windowMs: env.ROOFTALLY_SIGNATURE_WINDOW_MS },
@@ -299,14 +313,13 @@ function messageFaults(env: MessageSettings): string[] {
   return secretFaults(env.ROOFTALLY_WEBHOOKS ?? [], env.ROOFTALLY_WEBHOOK_SECRETS ?? new Map());
 }
 
-/** A certificate file turns TLS on, even without `ROOFTALLY_DATABASE_TLS`. */
+/** Returns null if TLS is off. A certificate file turns it on, even without `ROOFTALLY_DATABASE_TLS`. */
 function databaseTlsOf(
   env: Pick<z.infer<typeof environmentSchema>, 'ROOFTALLY_DATABASE_TLS' | 'ROOFTALLY_DATABASE_CA_FILE'>,
 ): { readonly ca: string | undefined } | null {
   const ca = env.ROOFTALLY_DATABASE_CA_FILE;
-  return (env.ROOFTALLY_DATABASE_TLS ?? (ca === undefined ? 'off' : 'required')) === 'required'
-    ? { ca }
-    : null;
+  const mode = env.ROOFTALLY_DATABASE_TLS ?? (ca === undefined ? 'off' : 'required');
+  return mode === 'required' ? { ca } : null;
 }
 
 function crossChecks(config: Config, env: z.infer<typeof environmentSchema>): string[] {
@@ -335,7 +348,7 @@ function crossChecks(config: Config, env: z.infer<typeof environmentSchema>): st
 
 const PREFIX = 'ROOFTALLY_';
 /**
- * For a service named "rooftally", Kubernetes sets `ROOFTALLY_PORT` to an address like this. It is not our setting of
+ * For a service named "rooftally", Kubernetes sets `ROOFTALLY_PORT` to `tcp://10.0.0.1:8080`. It is not our setting of
  * the same name, so it is ignored, and the default port applies.
  */
 const SERVICE_ADDRESS = /^(tcp|udp|sctp):\/\//;
@@ -366,8 +379,8 @@ function unknownNames(given: readonly string[]): string[] {
     .filter((name) => name.startsWith(PREFIX) && !known.includes(name))
     .filter((name) => !SERVICE_LINK.test(name) && !name.startsWith(TEST_PREFIX))
     .map((name) => {
-      const near = nearestName(name, known);
-      return `${name} is not known${near === null ? '; remove it' : `; did you mean ${near}?`}`;
+      const suggestion = nearestName(name, known);
+      return `${name} is not known${suggestion === null ? '; remove it' : `; did you mean ${suggestion}?`}`;
     });
 }
 

@@ -1,7 +1,7 @@
 /** Reads the environment for commands that start their own MySQL and Redis, unless an address for them is given. */
 import { type Config, readConfig, settingsIn } from './config.ts';
 
-/** The addresses of servers that exist already. The command starts the missing ones. */
+/** The addresses of servers that exist already. If one is undefined, the command starts this server itself. */
 export interface GivenServers {
   readonly databaseUrl: string | undefined;
   readonly redisUrl: string | undefined;

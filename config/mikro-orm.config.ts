@@ -23,8 +23,8 @@ const LOCK_WAIT_TIMEOUT_S = 2;
  */
 export const SERVER_SILENCE_TIMEOUT_MS = 60_000;
 /**
- * This value has no effect: without a minimum, the pool closes every free connection once a second. That is wanted.
- * After a planned switch of the MySQL primary, a kept connection would lead to the old one, which refuses to write.
+ * Idle connections are closed much earlier than this: with `min: 0`, the pool closes all of them once a second. That is
+ * intended. After a planned switch of the MySQL primary, a kept connection would lead to the old, read-only one.
  */
 const POOL_IDLE_TIMEOUT_MS = 15_000;
 /**
@@ -39,6 +39,8 @@ const SQL_MODE = [
   'NO_ZERO_DATE',
   'NO_ENGINE_SUBSTITUTION',
 ].join(',');
+
+const NO_TIMEOUT = 0;
 
 export interface DatabaseOptions {
   readonly databaseUrl: string;
@@ -61,8 +63,9 @@ export function mikroOrmOptions(options: DatabaseOptions) {
     entities: [...(options.entities ?? entities)],
     discovery: { warnWhenNoEntities: false },
     extensions: [Migrator],
+    // Refuses to write a changed entity whose row was not locked first.
     subscribers: [lockedRowsOnly],
-    // MikroORM counts the row of a single UPDATE, not those of a batch.
+    // MikroORM checks that an UPDATE has found its row only if it sends each UPDATE separately.
     useBatchUpdates: false,
     charset: 'utf8mb4',
     collate: 'utf8mb4_bin',
@@ -78,7 +81,7 @@ export function mikroOrmOptions(options: DatabaseOptions) {
       // Close free connections properly; otherwise the server counts them as aborted.
       gracefulEnd: true,
       queryFormat: skipFormatting,
-      stream: openSocket(options.silenceMaxMs ?? 0),
+      stream: socketFactory(options.silenceMaxMs ?? NO_TIMEOUT),
       ...(options.databaseTls ? { ssl: { ca: options.databaseTls.ca, verifyIdentity: true } } : {}),
     },
     onCreateConnection: (connection: unknown) => prepareConnection(connection as RawConnection, options),
@@ -107,10 +110,10 @@ interface DriverConnection {
 }
 
 /**
- * Closes the connection if the database sends nothing for `silenceMaxMs` (0: never). Its statement then fails, and the
+ * Closes the connection if the database sends nothing for `silenceMaxMs`. Its statement then fails, and the
  * pool opens a new connection.
  */
-function openSocket(silenceMaxMs: number) {
+function socketFactory(silenceMaxMs: number) {
   return ({ config }: DriverConnection): Socket => {
     const socket = connect({ port: config.port, host: config.host, noDelay: true, keepAlive: true });
     // For an IP address the driver passes no name to TLS. Node then takes `_host` from the socket, or else "localhost".
@@ -134,19 +137,20 @@ interface RawConnection {
   killSession(endStatement: () => Promise<void>): Promise<void>;
 }
 
-/**
- * If the server refuses one of these statements but keeps the connection, the query layer neither uses the connection
- * again nor returns it, until the pool has none left. So such a connection is closed.
- */
-const MUST_SUCCEED = /^(SET|begin|rollback)\b(?! to\b)/;
+/** Matches SET, BEGIN and ROLLBACK, but not the rollback to a savepoint. */
+const SESSION_STATEMENT = /^(SET|begin|rollback)\b(?! to\b)/;
 
-function closeIfRefused(connection: RawConnection): void {
+/**
+ * If the server refuses such a statement but keeps the connection open, the ORM's query layer never returns the
+ * connection to the pool, and in the end the pool is empty. Closing the connection lets the pool open a new one.
+ */
+function closeWhenSessionStatementFails(connection: RawConnection): void {
   const execute = connection.executeQuery.bind(connection);
   connection.executeQuery = async (query) => {
     try {
       return await execute(query);
     } catch (error) {
-      if (MUST_SUCCEED.test(query.sql)) await connection.killSession(async () => {});
+      if (SESSION_STATEMENT.test(query.sql)) await connection.killSession(async () => {});
       throw error;
     }
   };
@@ -157,7 +161,8 @@ async function prepareConnection(connection: RawConnection, options: DatabaseOpt
   const { waitTimeoutS = WAIT_TIMEOUT_S, lockWaitTimeoutS = LOCK_WAIT_TIMEOUT_S } = options;
   const statements = [
     'SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED',
-    // A server may ignore the character set that the driver requests, and in some others a backslash does not quote.
+    // A server may ignore the character set that the driver requests. In a character set such as GBK, an escaping
+    // backslash can become part of the preceding character.
     'SET NAMES utf8mb4 COLLATE utf8mb4_unicode_ci',
     `SET SESSION sql_mode = '${SQL_MODE}'`,
     // A statement waits no longer for a locked table than for a locked row. That includes migrations: while one waits for its
@@ -165,6 +170,6 @@ async function prepareConnection(connection: RawConnection, options: DatabaseOpt
     `SET SESSION time_zone = '+00:00', SESSION wait_timeout = ${waitTimeoutS},
          SESSION lock_wait_timeout = ${lockWaitTimeoutS}, SESSION innodb_lock_wait_timeout = ${lockWaitTimeoutS}`,
   ];
-  closeIfRefused(connection);
+  closeWhenSessionStatementFails(connection);
   for (const sql of statements) await connection.executeQuery({ sql, parameters: [] });
 }

@@ -6,6 +6,7 @@ import { z } from 'zod';
 
 const PROTOCOLS = ['http/protobuf', 'http/json'] as const;
 type Protocol = (typeof PROTOCOLS)[number];
+const DEFAULT_PROTOCOL: Protocol = 'http/protobuf';
 
 export const tracingVariables = {
   OTEL_SDK_DISABLED: z.string().optional(),
@@ -30,7 +31,8 @@ export interface TracingConfig {
 export function tracingOf(env: Variables): TracingConfig | null {
   if (!isOn(env)) return null;
   const protocol = PROTOCOLS.find((name) => name === protocolIn(env));
-  return { protocol: protocol ?? PROTOCOLS[0], share: shareOf(env) ?? 1 };
+  // Invalid values get a default here. `tracingFaults` reports them, so the process does not start with them.
+  return { protocol: protocol ?? DEFAULT_PROTOCOL, share: shareOf(env) ?? 1 };
 }
 
 function isOn(env: Variables): boolean {
@@ -41,11 +43,12 @@ function isOn(env: Variables): boolean {
 }
 
 function protocolIn(env: Variables): string {
-  return env.OTEL_EXPORTER_OTLP_TRACES_PROTOCOL ?? env.OTEL_EXPORTER_OTLP_PROTOCOL ?? PROTOCOLS[0];
+  return env.OTEL_EXPORTER_OTLP_TRACES_PROTOCOL ?? env.OTEL_EXPORTER_OTLP_PROTOCOL ?? DEFAULT_PROTOCOL;
 }
 
 /** @returns null if the sampler or the share is not valid */
 function shareOf(env: Variables): number | null {
+  // The prefix makes no difference, because the decision of a parent span is always followed.
   const sampler = (env.OTEL_TRACES_SAMPLER ?? 'always_on').replace(/^parentbased_/, '');
   if (sampler === 'always_on') return 1;
   if (sampler === 'always_off') return 0;
@@ -53,6 +56,7 @@ function shareOf(env: Variables): number | null {
   return sampler === 'traceidratio' && share >= 0 && share <= 1 ? share : null;
 }
 
+/** Returns an error message for each invalid setting. */
 export function tracingFaults(env: Variables): string[] {
   if (!isOn(env)) return [];
   const faults: string[] = [];

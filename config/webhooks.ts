@@ -5,13 +5,16 @@
 import { BlockList, isIP } from 'node:net';
 import { z } from 'zod';
 
+/** The robots of three group-chat products, or `json` for any other program. */
 export type WebhookKind = 'dingtalk' | 'wecom' | 'feishu' | 'json';
 
 interface Receiver {
   readonly product: string;
   /** The form of an address of this product. */
   readonly form: string;
-  readonly fits: (url: URL) => boolean;
+  /** Whether the address contains the robot's key where this product puts it. */
+  readonly hasAccessKey: (url: URL) => boolean;
+  /** Used to notice an address that was given with the wrong kind. Other hosts, such as proxies, are allowed. */
   readonly hosts: readonly string[];
 }
 
@@ -19,19 +22,19 @@ const RECEIVERS: Readonly<Record<Exclude<WebhookKind, 'json'>, Receiver>> = {
   dingtalk: {
     product: 'DingTalk',
     form: 'https://oapi.dingtalk.com/robot/send?access_token=…',
-    fits: ({ searchParams }) => Boolean(searchParams.get('access_token')),
+    hasAccessKey: ({ searchParams }) => Boolean(searchParams.get('access_token')),
     hosts: ['oapi.dingtalk.com', 'api.dingtalk.com'],
   },
   wecom: {
     product: 'WeCom',
     form: 'https://qyapi.weixin.qq.com/cgi-bin/webhook/send?key=…',
-    fits: ({ searchParams }) => Boolean(searchParams.get('key')),
+    hasAccessKey: ({ searchParams }) => Boolean(searchParams.get('key')),
     hosts: ['qyapi.weixin.qq.com'],
   },
   feishu: {
     product: 'Feishu',
     form: 'https://open.feishu.cn/open-apis/bot/v2/hook/…',
-    fits: ({ pathname }) => /\/bot\/v2\/hook\/[^/]+$/.test(pathname),
+    hasAccessKey: ({ pathname }) => /\/bot\/v2\/hook\/[^/]+$/.test(pathname),
     hosts: ['open.feishu.cn', 'open.larksuite.com'],
   },
 };
@@ -43,8 +46,9 @@ export interface WebhookAddress {
   readonly url: string;
 }
 
+/** `name=kind:address` */
 const ENTRY = /^([a-z0-9][a-z0-9-]{0,31})=([a-z]+):(.+)$/;
-const FORM =
+const ENTRY_FORM_MESSAGE =
   'must look like finance=dingtalk:https://…, several with blanks or commas between them (a comma in an address is %2C)';
 
 /** Reads `name=kind:address`, several with blanks or commas between them. */
@@ -57,20 +61,22 @@ export function webhookAddresses() {
       .flatMap((entry) => {
         const [, name, kind, address] = ENTRY.exec(entry) ?? [];
         if (name === undefined || kind === undefined || address === undefined) {
-          faults.push(FORM);
+          faults.push(ENTRY_FORM_MESSAGE);
           return [];
         }
         faults.push(...faultsOf(kind, address).map((fault) => `the webhook "${name}" ${fault}`));
         return [{ name, kind: kind as WebhookKind, url: address }];
       });
     const names = webhooks.map(({ name }) => name);
-    for (const name of new Set(names.filter((one, at) => names.indexOf(one) !== at)))
+    const repeatedNames = names.filter((name, index) => names.indexOf(name) !== index);
+    for (const name of repeatedNames)
       faults.push(`the name "${name}" occurs twice; give each webhook its own`);
     for (const message of new Set(faults)) context.addIssue({ code: 'custom', message });
     return faults.length > 0 ? z.NEVER : webhooks;
   });
 }
 
+/** Returns the mistakes of one webhook. Each text continues the sentence 'the webhook "finance" …'. */
 function faultsOf(kind: string, address: string): string[] {
   if (!KINDS.includes(kind)) return [`has an unknown kind; use one of ${KINDS.join(', ')}`];
   if (!URL.canParse(address) || !/^https?:\/\//.test(address))
@@ -90,9 +96,9 @@ FORBIDDEN_ADDRESSES.addSubnet('ff00::', 8, 'ipv6');
 
 function faultsOfAnyAddress(url: URL, kind: string): string[] {
   const faults: string[] = [];
+  // In a URL, an IPv6 address stands in brackets.
   const host = url.hostname.replace(/^\[|\]$/g, '');
-  const family = isIP(host);
-  if (family !== 0 && FORBIDDEN_ADDRESSES.check(host, family === 4 ? 'ipv4' : 'ipv6'))
+  if (isIP(host) && FORBIDDEN_ADDRESSES.check(host, isIP(host) === 4 ? 'ipv4' : 'ipv6'))
     faults.push('has an address at which no receiver can be');
   if (url.protocol === 'http:' && kind !== 'json' && !isLoopback(host))
     faults.push('must begin with https://, or others can read its key');
@@ -111,7 +117,7 @@ function faultsOfReceiver(url: URL, kind: WebhookKind): string[] {
   for (const [other, { product, hosts }] of Object.entries(RECEIVERS))
     if (other !== kind && hosts.includes(url.hostname))
       return [`has an address of ${product}; write ${other}: in front of it`];
-  if (kind === 'json' || RECEIVERS[kind].fits(url)) return [];
+  if (kind === 'json' || RECEIVERS[kind].hasAccessKey(url)) return [];
   return [`must have an address as ${RECEIVERS[kind].product} gives it, like ${RECEIVERS[kind].form}`];
 }
 

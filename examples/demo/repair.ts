@@ -4,10 +4,10 @@
  */
 import { countOf, grouped, shanghaiTime } from '../../src/cli/figures.ts';
 import type { PushReport } from '../../src/cli/push-report.ts';
-import { readTraces } from '../../src/cli/read-notes.ts';
+import { readBillsAt } from '../../src/cli/read-notes.ts';
 import { say as inLanguage } from '../../src/cli/say.ts';
 import { runTasks } from '../../src/cli/tasks.ts';
-import { nothingUnderWay, readReport, watchPushes } from '../../src/cli/watch-pushes.ts';
+import { areAllComplete, readReport, watchPushes } from '../../src/cli/watch-pushes.ts';
 import { releaseExampleLock } from '../store/example-locks.ts';
 import type { DemoContext } from './demo-context.ts';
 import type { Expectation } from './expectation.ts';
@@ -30,7 +30,7 @@ export async function repairStation(
   const { lockedMeanwhile } = expectation;
   const index = sent.findIndex(({ expected }) => expected.file === lockedMeanwhile.file);
   const push = sent[index]!;
-  const [failed] = await readTraces(push, 'STATION_FAILED');
+  const [failed] = await readBillsAt(push, 'STATION_FAILED');
   // Without a failed station, there is nothing to repair. The check of the results reports this later.
   if (failed?.taskCode === undefined || failed.taskCode === null) return { after: before };
 
@@ -50,7 +50,7 @@ export async function repairStation(
   });
   const [repaired] = await watchPushes({
     pushes: [push],
-    until: nothingUnderWay,
+    until: areAllComplete,
     what: 'the repaired station to be complete',
     deadlineMs: REPAIR_DEADLINE_MS,
     lines,

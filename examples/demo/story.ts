@@ -9,7 +9,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { type PushReport, rowsAt } from '../../src/cli/push-report.ts';
 import { receiptText } from '../../src/cli/receipt-text.ts';
-import { nothingUnderWay, watchPushes } from '../../src/cli/watch-pushes.ts';
+import { areAllComplete, watchPushes } from '../../src/cli/watch-pushes.ts';
 import type { Text } from '../../src/domain/text.ts';
 import { releaseExampleLock, reserveExampleLock } from '../store/example-locks.ts';
 import type { DemoContext } from './demo-context.ts';
@@ -118,7 +118,7 @@ async function waitForStations({ lines }: DemoContext, sent: readonly SentPush[]
 
 function waitForAllRows({ lines }: DemoContext, sent: readonly SentPush[]): Promise<PushReport[]> {
   const what = 'all rows to be complete';
-  return watchPushes({ pushes: sent, until: nothingUnderWay, what, deadlineMs: END_DEADLINE_MS, lines });
+  return watchPushes({ pushes: sent, until: areAllComplete, what, deadlineMs: END_DEADLINE_MS, lines });
 }
 
 /** Resumes all stages that the demo pauses. Also needed after an error, because a pause remains in the database. */

@@ -5,6 +5,7 @@ import type { RequestSigner } from './request-signer.ts';
 import { say } from './say.ts';
 
 const TIMEOUT_MS = 120_000;
+const TITLE_LENGTH_MAX = 200;
 
 type Content = string | Blob;
 
@@ -29,7 +30,10 @@ export class ApiClient {
   readonly #token: string;
   readonly #signer: RequestSigner | null;
 
-  /** @param signer signs every request */
+  /**
+   * @param token a partner's API key, or the admin token
+   * @param signer signs every request; null if the key needs no signatures
+   */
   constructor(url: string, token: string, signer: RequestSigner | null = null) {
     this.url = url.replace(/\/+$/, '');
     this.#token = token;
@@ -65,13 +69,14 @@ export class ApiClient {
       ...languageHeader(),
       ...extraHeaders,
     };
+    const signedHeaders = await this.#signer?.sign({ method, url: this.url + path, headers, ...content });
     const response = await this.#fetch(path, {
       method,
-      headers: (await this.#signer?.sign({ method, url: this.url + path, headers, ...content })) ?? headers,
+      headers: signedHeaders ?? headers,
       signal: AbortSignal.timeout(TIMEOUT_MS),
       ...content,
     });
-    const answer = parse(await response.text());
+    const answer = parseAnswer(await response.text());
     if (!response.ok) throw new ApiError(`${method} ${path}`, response.status, answer as Problem);
     return { status: response.status, body: answer as Body };
   }
@@ -80,6 +85,7 @@ export class ApiClient {
     try {
       return await fetch(this.url + path, init);
     } catch (error) {
+      // `fetch` itself only says "fetch failed". The reason is in the cause.
       const why = textOf((error as Error).cause ?? error);
       throw new Failure(
         'UNREACHABLE',
@@ -109,11 +115,12 @@ export class ApiError extends Failure {
   }
 }
 
-function parse(text: string): unknown {
+/** An answer that is not JSON, such as the error page of a proxy, becomes the title of a problem. */
+function parseAnswer(text: string): unknown {
   if (text === '') return {};
   try {
     return JSON.parse(text);
   } catch {
-    return { title: text.slice(0, 200) };
+    return { title: text.slice(0, TITLE_LENGTH_MAX) };
   }
 }

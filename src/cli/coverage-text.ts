@@ -1,4 +1,8 @@
-/** A push's coverage in words: how many rows and how much money are done, and why the others are not (COV-0, COV-1). */
+/**
+ * Summarises what became of a push (its coverage): how many rows and how much money are done, and why the others are
+ * not (COV-0, COV-1). A row is a pushed bill, and its place says how far it has come; `CURRENT` means done. Each place
+ * gets a line with its rows and their amount, followed by an indented line for each reason.
+ */
 import type { PlaceName } from '../domain/place.ts';
 import type { Words } from '../domain/words/words.ts';
 import { countOf, grouped, shanghaiTime, share } from './figures.ts';
@@ -10,14 +14,16 @@ import { say } from './say.ts';
 export interface PlaceNote {
   readonly place: PlaceName;
   readonly rows: number;
-  /** Names the rows if there are only a few; otherwise empty. */
-  readonly where: string;
-  /** The reason, as a sentence. */
-  readonly why: string;
+  /** Text such as "2 bills of QG1-0001". Null if there are too many stations to name. */
+  readonly rowNames: string;
+  /** A sentence for people. */
+  readonly reason: string;
 }
 
 const AMOUNT_WIDTH = 12;
 const ROWS_WIDTH = 11;
+/** Notes begin below the explanation of their place. */
+const NOTE_INDENT = ' '.repeat(ROWS_WIDTH + ' '.length + AMOUNT_WIDTH + ' CNY  '.length);
 
 export function coverageText(report: PushReport, notes: readonly PlaceNote[]): string[] {
   const requested = report.funnel.find((step) => step.stage === 'requested') ?? NO_ROWS;
@@ -59,13 +65,13 @@ const STATE_WORDS: Words<PushReport['state']> = {
 function placeLine(sum: PlaceSum): string {
   const rows = grouped(sum.rows).padStart(ROWS_WIDTH - ' rows'.length);
   const amount = grouped(sum.amount).padStart(AMOUNT_WIDTH);
+  // The trailing spaces give the words the same width on a terminal.
   const unit = say({ en: sum.rows === 1 ? 'row ' : 'rows', zh: '张  ' });
   return `${rows} ${unit} ${amount} ${say({ en: 'CNY', zh: '元 ' })}  ${say(PLACE_EXPLANATIONS[sum.place])} (${sum.place})`;
 }
 
 function noteLines(sum: PlaceSum, notes: readonly PlaceNote[]): string[] {
-  const indent = ' '.repeat(ROWS_WIDTH + AMOUNT_WIDTH + 7);
   return notes
     .filter((note) => note.place === sum.place)
-    .map((note) => `${indent}- ${note.where === '' ? countOf(note.rows) : note.where}: ${note.why}`);
+    .map((note) => `${NOTE_INDENT}- ${note.rowNames ?? countOf(note.rows)}: ${note.reason}`);
 }

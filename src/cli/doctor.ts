@@ -1,9 +1,13 @@
-/** `rooftally doctor`: checks everything that Rooftally needs, and prints a line for each check. */
+/**
+ * `rooftally doctor`: checks Node, the configuration, the database, its migrations and Redis, and prints a line for
+ * each check. If a check fails, the exit code is 1. The servers are checked only if the configuration is valid.
+ */
 import { Command } from 'commander';
 import { type Config, readConfig } from '../../config/config.ts';
 import { Failure } from '../errors.ts';
 import { checkRedis, openRedis } from '../leases/redis.ts';
 import { listPendingMigrations } from '../store/open-store.ts';
+import { reportFailed, reportPassed } from './check-result.ts';
 import { withStore } from './database.ts';
 import { errorLine } from './error-line.ts';
 import { say } from './say.ts';
@@ -18,34 +22,37 @@ export function doctorCommand(): Command {
         zh: '检查本机、配置和所配置的服务器',
       }),
     )
-    .action(async () => {
-      const faults = await runChecks();
-      if (faults > 0) process.exitCode = 1;
-    });
+    .action(runChecks);
 }
 
-async function runChecks(): Promise<number> {
-  let faults = 0;
-  const check = async <T>(name: string, probe: () => T | Promise<T>, describe: (found: T) => string) => {
-    try {
-      const found = await probe();
-      console.log(`${say({ en: 'ok   ', zh: '正常' })} ${name}: ${describe(found)}`);
-      return found;
-    } catch (error) {
-      faults++;
-      console.log(`${say({ en: 'WRONG', zh: '错误' })} ${name}: ${errorLine(error)}`);
-      return null;
-    }
-  };
-  await check('Node', nodeVersion, String);
+async function runChecks(): Promise<void> {
+  await check('Node', nodeVersion);
   const config = await check(say({ en: 'configuration', zh: '配置' }), readConfig, () =>
     say({ en: 'complete', zh: '完整' }),
   );
-  if (config === null) return faults;
-  await check(say({ en: 'database', zh: '数据库' }), () => databaseVersion(config), String);
-  await check(say({ en: 'schema', zh: '数据库结构' }), () => schemaState(config), String);
-  await check('Redis', () => redisState(config), String);
-  return faults;
+  if (config === null) return;
+  await check(say({ en: 'database', zh: '数据库' }), () => databaseVersion(config));
+  await check(say({ en: 'schema', zh: '数据库结构' }), () => schemaState(config));
+  await check('Redis', () => redisState(config));
+}
+
+/**
+ * Prints the result of `probe`, or the error that it throws.
+ * @returns the result, or null after an error
+ */
+async function check<T>(
+  name: string,
+  probe: () => T | Promise<T>,
+  describe: (result: T) => string = String,
+): Promise<T | null> {
+  try {
+    const result = await probe();
+    reportPassed(name, describe(result));
+    return result;
+  } catch (error) {
+    reportFailed(name, errorLine(error));
+    return null;
+  }
 }
 
 function nodeVersion(): string {
@@ -75,6 +82,7 @@ async function schemaState(config: Config): Promise<string> {
 }
 
 async function redisState(config: Config): Promise<string> {
+  // Connection errors are ignored here, because `checkRedis` reports them.
   const redis = openRedis(config, () => {});
   try {
     return await checkRedis(redis);

@@ -1,5 +1,6 @@
 /**
- * Formats errors for the terminal: what to do, or where the error was thrown. Values of SQL statements are never shown.
+ * Formats errors for the terminal. An expected error has a message that says what to do; any other error is shown with
+ * its stack trace. Passwords in addresses and values of SQL statements are removed.
  */
 import { ConfigError } from '../../config/config.ts';
 import { hideCredentials, reportError, textOf } from '../error-text.ts';

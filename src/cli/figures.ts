@@ -2,12 +2,14 @@
 import type { RowsAndAmount } from './push-report.ts';
 import { say } from './say.ts';
 
+/** Separates thousands: "1234567.80" becomes "1,234,567.80". It works on the text, so amounts are never rounded. */
 export function grouped(digits: string | number): string {
   const [whole = '', fraction] = String(digits).split('.');
   const groups = whole.replace(/\B(?=(\d{3})+$)/g, ',');
   return fraction === undefined ? groups : `${groups}.${fraction}`;
 }
 
+/** Returns text such as "1 row" or "12,000 rows". */
 export function countOf(rows: number): string {
   return say({ en: `${grouped(rows)} ${rows === 1 ? 'row' : 'rows'}`, zh: `${grouped(rows)} 张账单` });
 }
@@ -20,6 +22,7 @@ export function share(part: RowsAndAmount, whole: RowsAndAmount): string {
   });
 }
 
+/** The Swedish locale is used because it writes dates as YYYY-MM-DD. */
 const SHANGHAI = new Intl.DateTimeFormat('sv-SE', {
   timeZone: 'Asia/Shanghai',
   dateStyle: 'short',

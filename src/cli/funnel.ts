@@ -1,4 +1,7 @@
-/** The funnel of pushes as text: a column for each push, a line for each stage (COV-1). Pure functions. */
+/**
+ * Draws the funnel of pushes: how many of their rows (bills) have reached each stage of processing (COV-1). Each push
+ * is a column, and each stage a line. A cell has the number of rows, and a bar for their share of all rows sent.
+ */
 import { FUNNEL_STAGES, type FunnelStage } from '../domain/place.ts';
 import type { Words } from '../domain/words/words.ts';
 import { grouped } from './figures.ts';
@@ -29,14 +32,15 @@ const BAR_WIDTH_MAX = 12;
 /** Shorter bars would not be readable, so they are left out. */
 const BAR_WIDTH_MIN = 3;
 const GAP = 2;
+/** The last character of a bar, by how many eighths of it are filled. */
 const EIGHTHS = ['', '▏', '▎', '▍', '▌', '▋', '▊', '▉'];
 
 /** @param width of the terminal, in characters. If it is narrow, the bars are left out first, then the last columns. */
 export function drawFunnel(columns: readonly FunnelColumn[], width: number): string[] {
   const barWidth = barWidthFor(columns.length, width);
-  const cellWidth = Math.max(barWidth + NUMBER_WIDTH, NUMBER_WIDTH);
-  const fitting = Math.max(1, Math.floor((width - TITLE_WIDTH) / (cellWidth + GAP)));
-  const shown = columns.slice(0, fitting);
+  const cellWidth = barWidth + NUMBER_WIDTH;
+  const columnsThatFit = Math.max(1, Math.floor((width - TITLE_WIDTH) / (cellWidth + GAP)));
+  const shown = columns.slice(0, columnsThatFit);
   const line = (title: string, cells: readonly string[]) =>
     [padEnd(title, TITLE_WIDTH), ...cells.map((cell) => cell.padStart(cellWidth + GAP))].join('').trimEnd();
   return [
@@ -71,9 +75,10 @@ export function progressLine(column: FunnelColumn): string {
   });
 }
 
+/** Returns 0 if there is no room for bars. */
 function barWidthFor(columnCount: number, width: number): number {
-  const spare = Math.floor((width - TITLE_WIDTH) / Math.max(1, columnCount)) - GAP - NUMBER_WIDTH;
-  return spare < BAR_WIDTH_MIN ? 0 : Math.min(BAR_WIDTH_MAX, spare);
+  const spareWidth = Math.floor((width - TITLE_WIDTH) / Math.max(1, columnCount)) - GAP - NUMBER_WIDTH;
+  return spareWidth < BAR_WIDTH_MIN ? 0 : Math.min(BAR_WIDTH_MAX, spareWidth);
 }
 
 function cell(report: PushReport | null, stage: FunnelStage, barWidth: number): string {

@@ -11,7 +11,7 @@ export function isInstalled(folder: InstalledFolder): boolean {
   return existsSync(join(PROJECT_FOLDER, folder));
 }
 
-/** Replaces a command that cannot work in this installation. It says why. */
+/** Replaces a command whose folder is missing. It accepts any arguments, so that every call gets the explanation. */
 export function refusalCommand(name: string, folder: InstalledFolder): Command {
   return new Command(name)
     .helpOption(false)

@@ -11,16 +11,21 @@ const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
  */
 const SAME_SIGNAL_MS = 3_000;
 
+/** The exit code with which a shell reports that this signal ended a process. */
+export function exitCodeOf(signal: NodeJS.Signals): number {
+  return 128 + constants.signals[signal];
+}
+
 /**
  * Resolves at the first signal. A later signal ends the process at once. The code must call `process.exit` for this,
  * because a signal with the default handling does not end the first process of a container.
  */
 export function untilInterrupted(): Promise<NodeJS.Signals> {
   const { promise, resolve } = Promise.withResolvers<NodeJS.Signals>();
-  let firstMs: number | null = null;
+  let firstSignalMs: number | null = null;
   const listener = (signal: NodeJS.Signals) => {
-    firstMs ??= monotonicMs();
-    if (monotonicMs() - firstMs > SAME_SIGNAL_MS) process.exit(128 + constants.signals[signal]);
+    firstSignalMs ??= monotonicMs();
+    if (monotonicMs() - firstSignalMs > SAME_SIGNAL_MS) process.exit(exitCodeOf(signal));
     resolve(signal);
   };
   for (const name of SIGNALS) process.on(name, listener);

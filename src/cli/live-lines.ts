@@ -11,6 +11,11 @@ export interface Screen {
 
 const COLUMNS_DEFAULT = 100;
 
+// ANSI escape sequences.
+const ERASE_LINE = '\u001b[2K';
+const ERASE_BELOW = '\u001b[0J';
+const cursorUp = (lines: number) => `\u001b[${lines}A`;
+
 export class LiveLines {
   readonly #screen: Screen;
   #shown: readonly string[] = [];
@@ -19,10 +24,12 @@ export class LiveLines {
     this.#screen = screen;
   }
 
+  /** Whether the output is a terminal, on which lines can be rewritten. */
   get isLive(): boolean {
     return this.#screen.isTTY === true;
   }
 
+  /** The last column stays free, because a line that wraps would break the counting of lines. */
   get width(): number {
     return (this.#screen.columns ?? COLUMNS_DEFAULT) - 1;
   }
@@ -40,8 +47,8 @@ export class LiveLines {
   }
 
   #rewrite(lines: readonly string[]): void {
-    const up = this.#shown.length > 0 ? `\u001b[${this.#shown.length}A` : '';
-    const text = lines.map((line) => `\u001b[2K${line.slice(0, this.width)}\n`).join('');
-    this.#screen.write(`${up}${text}\u001b[0J`);
+    const up = this.#shown.length > 0 ? cursorUp(this.#shown.length) : '';
+    const text = lines.map((line) => `${ERASE_LINE}${line.slice(0, this.width)}\n`).join('');
+    this.#screen.write(`${up}${text}${ERASE_BELOW}`);
   }
 }

@@ -5,17 +5,17 @@ import { errorText } from './error-line.ts';
 import { type InstalledFolder, isInstalled, refusalCommand } from './installed-folders.ts';
 import { say } from './say.ts';
 
-interface Entry {
+interface CommandLoader {
   readonly load: () => Promise<Command>;
   /** A folder without which the command cannot work. */
-  readonly needs?: InstalledFolder;
+  readonly requiredFolder?: InstalledFolder;
 }
 
 /** In the order in which the help shows them. */
-const COMMANDS: Readonly<Record<string, Entry>> = {
+const COMMANDS: Readonly<Record<string, CommandLoader>> = {
   demo: {
     load: async () => (await import('../../examples/demo/demo-command.ts')).demoCommand(),
-    needs: 'examples',
+    requiredFolder: 'examples',
   },
   serve: { load: async () => (await import('./serve.ts')).serveCommand() },
   migrate: { load: async () => (await import('./migrate.ts')).migrateCommand() },
@@ -28,13 +28,17 @@ const COMMANDS: Readonly<Record<string, Entry>> = {
   verify: { load: async () => (await import('./verify.ts')).verifyCommand() },
   doctor: { load: async () => (await import('./doctor.ts')).doctorCommand() },
   'test-webhooks': { load: async () => (await import('./test-webhooks.ts')).testWebhooksCommand() },
-  bench: { load: async () => (await import('../../bench/bench-command.ts')).benchCommand(), needs: 'bench' },
+  bench: {
+    load: async () => (await import('../../bench/bench-command.ts')).benchCommand(),
+    requiredFolder: 'bench',
+  },
   'load-example': {
     load: async () => (await import('../../examples/demo/load-example-command.ts')).loadExampleCommand(),
-    needs: 'examples',
+    requiredFolder: 'examples',
   },
 };
 
+/** @param called the first argument: the name of a command, or something else such as `--help` */
 async function buildProgram(called: string | undefined): Promise<Command> {
   const program = new Command('rooftally')
     .description(
@@ -43,9 +47,9 @@ async function buildProgram(called: string | undefined): Promise<Command> {
     .showHelpAfterError();
   const isKnown = called !== undefined && Object.hasOwn(COMMANDS, called);
   for (const name of isKnown ? [called] : Object.keys(COMMANDS)) {
-    const { load, needs } = COMMANDS[name]!;
-    if (needs === undefined || isInstalled(needs)) program.addCommand(await load());
-    else program.addCommand(refusalCommand(name, needs), { hidden: true });
+    const { load, requiredFolder } = COMMANDS[name]!;
+    if (requiredFolder === undefined || isInstalled(requiredFolder)) program.addCommand(await load());
+    else program.addCommand(refusalCommand(name, requiredFolder), { hidden: true });
   }
   localise(program);
   return program;
@@ -57,7 +61,7 @@ function localise(command: Command): void {
   command.helpOption('-h, --help', say({ en: 'display help for command', zh: '显示帮助' }));
   if (command.commands.length === 0) return;
   command.helpCommand('help [command]', say({ en: 'display help for command', zh: '显示命令的帮助' }));
-  for (const one of command.commands) localise(one);
+  for (const subcommand of command.commands) localise(subcommand);
 }
 
 const HELP_TITLES: Readonly<Record<string, Text>> = {
@@ -67,7 +71,7 @@ const HELP_TITLES: Readonly<Record<string, Text>> = {
   'Commands:': { en: 'Commands:', zh: '命令：' },
 };
 
-// Node would print such an error with all its fields, including statements and passwords.
+// Node would print an uncaught error with all its fields, including statements and passwords.
 process.on('uncaughtException', (error) => {
   console.error(`rooftally: ${errorText(error)}`);
   process.exit(1);

@@ -15,6 +15,7 @@ export function migrateCommand(): Command {
       const config = readConfig();
       const names = await withStore(config, async (store) => {
         const migrated = await migrate(store);
+        // An empty database gets the number in ROOFTALLY_INSTALLATION. One with data and another number is refused.
         await claimInstallation(store, config.installation);
         return migrated;
       });

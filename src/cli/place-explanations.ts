@@ -1,4 +1,7 @@
-/** Explains each place to people who are responsible for the money. No text says that anything was paid out (COV-4). */
+/**
+ * Explains each place (how far a pushed bill has come) to people who are responsible for the money. No text says that
+ * anything was paid out (COV-4).
+ */
 import type { PlaceName } from '../domain/place.ts';
 import type { Words } from '../domain/words/words.ts';
 
@@ -44,6 +47,7 @@ export const PLACE_EXPLANATIONS: Words<PlaceName> = {
   },
 };
 
+/** The order of the lines in the summary of a push. */
 export const PLACE_ORDER: readonly PlaceName[] = [
   // Done or replaced.
   'CURRENT',

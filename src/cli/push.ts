@@ -1,13 +1,14 @@
 /** `rooftally push <file>`: sends a file as a partner does, and shows the receipts. */
 import { randomUUID } from 'node:crypto';
 import { Command } from 'commander';
+import { type PartnerOptions, partnerClient, withPartnerOptions } from './choose-client.ts';
 import { receiptText } from './receipt-text.ts';
 import { say } from './say.ts';
 import { sendPush } from './send-push.ts';
 import { watchToTheEnd } from './watch.ts';
-import { type PartnerOptions, partnerClient, withPartnerOptions } from './where-to.ts';
 
 interface PushOptions extends PartnerOptions {
+  /** The value of the header `Idempotency-Key`. */
   readonly identity?: string;
   readonly watch?: boolean;
 }
@@ -40,6 +41,7 @@ async function push(file: string, options: PushOptions): Promise<void> {
   const client = partnerClient(options, file);
   const reply = await sendPush(client, file, options.identity ?? `cli-${randomUUID()}`);
   for (const line of receiptText(reply)) console.log(line);
+  // REJECTED means that every bill was refused, so there is nothing to watch.
   if (reply.code === 'REJECTED') process.exitCode = 1;
   else if (options.watch === true) await watchToTheEnd(client, reply.pushId);
 }

@@ -1,4 +1,7 @@
-/** Explains why rows are at their places. Rows with the same reason are combined in one note (COV-3). */
+/**
+ * Reads from the API why rows (pushed bills) were not processed to the end. Rows with the same place and reason are
+ * combined in one note, which `coverage-text.ts` prints (COV-3).
+ */
 import { PLACE_MEANINGS, type PlaceName } from '../domain/place.ts';
 import type { ApiClient } from './api-client.ts';
 import type { PlaceNote } from './coverage-text.ts';
@@ -6,18 +9,21 @@ import type { PushReport } from './push-report.ts';
 import { say } from './say.ts';
 
 /** A pushed bill with its place, as the API returns it. */
-export interface RowTrace {
+export interface PlacedBill {
   readonly index: number;
   readonly partnerStationNo: string | null;
   readonly billYearMonth: string | null;
   readonly place: PlaceName;
+  /** A code such as `PAYMENT_LOCKED`, which `message` explains. */
   readonly reason: string | null;
   readonly message: string | null;
   /** Code of the station's task. */
   readonly taskCode: string | null;
+  /** The later push that replaced this bill, if any. */
   readonly supersededByPushId: string | null;
 }
 
+/** Only the first rows of each place are read, so its notes may add up to fewer rows than the place has. */
 const ROWS_READ_MAX = 200;
 const STATIONS_NAMED_MAX = 3;
 
@@ -27,16 +33,16 @@ export async function readNotes(
   report: PushReport,
 ): Promise<PlaceNote[]> {
   const places = report.places.filter(({ place, rows }) => rows > 0 && needsExplanation(place));
-  const notes = await Promise.all(places.map(async ({ place }) => notesOf(await readTraces(push, place))));
+  const notes = await Promise.all(places.map(async ({ place }) => notesOf(await readBillsAt(push, place))));
   return notes.flat();
 }
 
-export async function readTraces(
+export async function readBillsAt(
   push: { readonly client: ApiClient; readonly pushId: string },
   place: PlaceName,
-): Promise<RowTrace[]> {
+): Promise<PlacedBill[]> {
   const path = `/api/v1/pushes/${push.pushId}/bills?place=${place}&limit=${ROWS_READ_MAX}`;
-  return (await push.client.get<{ items: RowTrace[] }>(path)).items;
+  return (await push.client.get<{ items: PlacedBill[] }>(path)).items;
 }
 
 function needsExplanation(place: PlaceName): boolean {
@@ -44,38 +50,39 @@ function needsExplanation(place: PlaceName): boolean {
   return kind === 'exception' || place === 'SUPERSEDED' || place === 'STALE';
 }
 
-export function notesOf(traces: readonly RowTrace[]): PlaceNote[] {
-  const groups = Map.groupBy(traces, explain);
+/** @param bills of one place */
+export function notesOf(bills: readonly PlacedBill[]): PlaceNote[] {
+  const groups = Map.groupBy(bills, explain);
   return [...groups].map(([explanation, group]) => ({
     place: group[0]!.place,
     rows: group.length,
-    where: describeRows(group),
-    why: explanation,
+    rowNames: describeRows(group),
+    reason: explanation,
   }));
 }
 
-function explain(trace: RowTrace): string {
-  if (trace.supersededByPushId !== null)
-    return say({ en: `by push ${trace.supersededByPushId}`, zh: `被推送 ${trace.supersededByPushId} 替换` });
-  const explanation = trace.message ?? say({ en: 'no reason was given', zh: '未说明原因' });
-  return trace.reason === null || explanation.startsWith(trace.reason)
+function explain(bill: PlacedBill): string {
+  if (bill.supersededByPushId !== null)
+    return say({ en: `by push ${bill.supersededByPushId}`, zh: `被推送 ${bill.supersededByPushId} 替换` });
+  const explanation = bill.message ?? say({ en: 'no reason was given', zh: '未说明原因' });
+  return bill.reason === null || explanation.startsWith(bill.reason)
     ? explanation
-    : `${explanation} (${trace.reason})`;
+    : `${explanation} (${bill.reason})`;
 }
 
-/** Names a single bill by its row number, and a few stations by their station numbers. */
-function describeRows(traces: readonly RowTrace[]): string {
-  const [first] = traces;
-  if (traces.length === 1)
+/** Names a single bill by its row number, and a few stations by their numbers. Returns null for more stations. */
+function describeRows(bills: readonly PlacedBill[]): string | null {
+  const [first] = bills;
+  if (bills.length === 1)
     return say({
       en: `row ${first!.index}, ${first!.partnerStationNo} ${first!.billYearMonth}`,
       zh: `第 ${first!.index} 行，${first!.partnerStationNo} ${first!.billYearMonth}`,
     });
-  const stations = [...new Set(traces.map((trace) => trace.partnerStationNo))];
+  const stations = [...new Set(bills.map((bill) => bill.partnerStationNo))];
   return stations.length <= STATIONS_NAMED_MAX
     ? say({
-        en: `${traces.length} bills of ${stations.join(', ')}`,
-        zh: `${stations.join('、')} 的 ${traces.length} 张账单`,
+        en: `${bills.length} bills of ${stations.join(', ')}`,
+        zh: `${stations.join('、')} 的 ${bills.length} 张账单`,
       })
-    : '';
+    : null;
 }

@@ -5,6 +5,7 @@
 import { createInterface } from 'node:readline/promises';
 import { Writable } from 'node:stream';
 import { Failure } from '../errors.ts';
+import { exitCodeOf } from './interruption.ts';
 import { say } from './say.ts';
 
 export async function readPassword(): Promise<string> {
@@ -29,10 +30,11 @@ async function readFirstLine(): Promise<string> {
   });
 }
 
+/** Readline repeats typed characters on its output. That output is discarded, so the question is printed separately. */
 async function askHidden(question: string): Promise<string> {
-  const nowhere = new Writable({ write: (_chunk, _encoding, done) => done() });
-  const terminal = createInterface({ input: process.stdin, output: nowhere, terminal: true });
-  terminal.once('SIGINT', () => process.exit(130));
+  const discardedEcho = new Writable({ write: (_chunk, _encoding, done) => done() });
+  const terminal = createInterface({ input: process.stdin, output: discardedEcho, terminal: true });
+  terminal.once('SIGINT', () => process.exit(exitCodeOf('SIGINT')));
   process.stderr.write(question);
   try {
     return await terminal.question('');

@@ -8,6 +8,7 @@ const REFUSED_SHOWN_MAX = 20;
 export function receiptText(reply: PushReply): string[] {
   const { counts, amounts } = reply;
   const refused = reply.receipts.filter((receipt) => receipt.receipt === 'REFUSED');
+  const notShown = refused.length - REFUSED_SHOWN_MAX;
   return [
     say({
       en:
@@ -22,11 +23,11 @@ export function receiptText(reply: PushReply): string[] {
       .map((receipt) =>
         say({ en: `  refused ${refusalLine(receipt)}`, zh: `  拒收 ${refusalLine(receipt)}` }),
       ),
-    ...(refused.length > REFUSED_SHOWN_MAX
+    ...(notShown > 0
       ? [
           say({
-            en: `  … and ${refused.length - REFUSED_SHOWN_MAX} more`,
-            zh: `  … 另有 ${refused.length - REFUSED_SHOWN_MAX} 条`,
+            en: `  … and ${notShown} more`,
+            zh: `  … 另有 ${notShown} 条`,
           }),
         ]
       : []),

@@ -1,4 +1,7 @@
-/** `rooftally renumber`: gives a copied database its own installation number (IDS-2). */
+/**
+ * `rooftally renumber`: gives a copied database its own installation number. New ids begin with this number, so the
+ * copy and the original never assign the same id (IDS-2).
+ */
 import { Command, InvalidArgumentError } from 'commander';
 import { readDatabaseConfig } from '../../config/config.ts';
 import { renumberInstallation } from '../store/installation/claim-installation.ts';
@@ -24,11 +27,13 @@ export function renumberCommand(): Command {
       parseNumber,
     )
     .action(async (number: number) => {
-      const before = await withStore(readDatabaseConfig(), (store) => renumberInstallation(store, number));
+      const previousNumber = await withStore(readDatabaseConfig(), (store) =>
+        renumberInstallation(store, number),
+      );
       console.log(
         say({
-          en: `installation ${before} is now installation ${number}; start it with ROOFTALLY_INSTALLATION=${number}`,
-          zh: `安装 ${before} 已改为安装 ${number}；请以 ROOFTALLY_INSTALLATION=${number} 启动`,
+          en: `installation ${previousNumber} is now installation ${number}; start it with ROOFTALLY_INSTALLATION=${number}`,
+          zh: `安装 ${previousNumber} 已改为安装 ${number}；请以 ROOFTALLY_INSTALLATION=${number} 启动`,
         }),
       );
     });

@@ -5,7 +5,7 @@ import { contentDigestField } from '../domain/body-digest.ts';
 import { signRequest } from '../domain/request-signature.ts';
 import { Failure } from '../errors.ts';
 
-export interface Outgoing {
+export interface OutgoingRequest {
   readonly method: string;
   readonly url: string;
   /** The names are in lower case. */
@@ -23,12 +23,12 @@ export class RequestSigner {
   }
 
   /** Returns the headers of the request and adds `content-digest`, `signature-input` and `signature`. */
-  async sign({ method, url, headers, body }: Outgoing): Promise<Record<string, string>> {
+  async sign({ method, url, headers, body }: OutgoingRequest): Promise<Record<string, string>> {
     const { pathname, search } = new URL(url);
     const digest = body === undefined ? {} : { 'content-digest': contentDigestField(await sha256(body)) };
-    const all: Record<string, string> = { ...headers, ...digest };
+    const signedHeaders: Record<string, string> = { ...headers, ...digest };
     const signature = signRequest(
-      { method, target: pathname + search, field: (name) => all[name] ?? null },
+      { method, target: pathname + search, field: (name) => signedHeaders[name] ?? null },
       {
         keyId: this.#keyId,
         secret: this.#secret,
@@ -36,12 +36,13 @@ export class RequestSigner {
         nonce: randomUUID(),
       },
     );
-    return { ...all, ...signature };
+    return { ...signedHeaders, ...signature };
   }
 }
 
 /** A key with its signing secret, from the API's answer to the creation of the key. */
 export interface CredentialFile {
+  /** The API key. Undefined if the file does not contain it; it can then be given with `--key`. */
   readonly key: string | undefined;
   readonly signer: RequestSigner;
 }
@@ -52,7 +53,7 @@ export interface CredentialFile {
  * @throws Failure if the file is not such an answer
  */
 export function readCredentialFile(file: string): CredentialFile {
-  const { id, key, signingSecret } = parse(file);
+  const { id, key, signingSecret } = readJsonObject(file);
   if (typeof id !== 'string' || typeof signingSecret !== 'string')
     throw new Failure('CREDENTIAL_FILE', {
       en: `${file} has no "id" and "signingSecret". Use the answer to the creation of the key`,
@@ -64,8 +65,9 @@ export function readCredentialFile(file: string): CredentialFile {
   };
 }
 
-function parse(file: string): Record<string, unknown> {
+function readJsonObject(file: string): Record<string, unknown> {
   try {
+    // `Object` turns JSON such as `null` into an object without our fields.
     return Object(JSON.parse(readFileSync(file, 'utf8')));
   } catch (error) {
     throw new Failure(

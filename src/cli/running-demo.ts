@@ -1,8 +1,13 @@
-/** Finds the demo that is running, so that `rooftally push …` in a second terminal needs neither address nor key. */
+/**
+ * Finds the demo that is running, so that `rooftally push …` in a second terminal needs neither address nor key. The
+ * demo writes them into a state file, together with its process id.
+ */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { isAlive } from '../stack/process-table.ts';
 
 export const PROJECT_FOLDER = join(import.meta.dirname, '../..');
+/** Contains the programs and data of the embedded MySQL and Redis. */
 export const STACK_FOLDER = join(PROJECT_FOLDER, '.stack');
 export const DEMO_FOLDER = join(STACK_FOLDER, 'demo');
 export const DEMO_STATE = 'state.json';
@@ -15,7 +20,7 @@ export interface DemoState {
   /** The password of all example users. */
   readonly userPassword: string;
   readonly partners: readonly { readonly orgCode: string; readonly key: string }[];
-  /** Which partner each example file belongs to, by file name. */
+  /** The `orgCode` of the partner to which each example file belongs, by file name. */
   readonly files: Readonly<Record<string, string>>;
 }
 
@@ -26,14 +31,5 @@ export function findDemoState(): DemoState | null {
     return isAlive(state.pid) ? state : null;
   } catch {
     return null;
-  }
-}
-
-function isAlive(pid: number): boolean {
-  try {
-    process.kill(pid, 0);
-    return true;
-  } catch (error) {
-    return (error as NodeJS.ErrnoException).code === 'EPERM';
   }
 }

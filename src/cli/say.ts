@@ -2,9 +2,10 @@
 import { terminalLanguage } from '../../config/terminal-language.ts';
 import type { Text } from '../domain/text.ts';
 
+/** Returns the English or the Chinese version of the text. It prints nothing. */
 export function say(text: Text): string {
   return text[terminalLanguage()];
 }
 
-/** Prints a text in the terminal's language, or a line that is the same in both languages. */
+/** A callback with which the demo prints a line. A plain string is the same in both languages. */
 export type Say = (line: string | Text) => void;

@@ -16,11 +16,12 @@ const CONTENT_TYPES: readonly (readonly [extension: string, contentType: string]
  * @returns the reply, even if every row was refused (ING-5)
  * @throws ApiError if the push was refused as a whole
  */
-export async function sendPush(client: ApiClient, file: string, identity: string): Promise<PushReply> {
-  const headers = { ...contentHeaders(file), 'idempotency-key': identity };
+export async function sendPush(client: ApiClient, file: string, idempotencyKey: string): Promise<PushReply> {
+  const headers = { ...contentHeaders(file), 'idempotency-key': idempotencyKey };
   try {
     return (await client.send<PushReply>('/api/v1/pushes', await openAsBlob(file), headers)).body;
   } catch (error) {
+    // If every row was refused, the error answer also has the fields of a reply, with the receipts.
     if (error instanceof ApiError && error.code === 'REJECTED') return error.problem as unknown as PushReply;
     throw error;
   }
@@ -30,12 +31,12 @@ export function contentHeaders(file: string): Record<string, string> {
   const name = basename(file).toLowerCase();
   const isZipped = name.endsWith('.gz');
   const plainName = isZipped ? name.slice(0, -'.gz'.length) : name;
-  const known = CONTENT_TYPES.find(([extension]) => plainName.endsWith(extension));
-  if (known === undefined) {
+  const [, contentType] = CONTENT_TYPES.find(([extension]) => plainName.endsWith(extension)) ?? [];
+  if (contentType === undefined) {
     throw new Failure('FILE_KIND', {
       en: `${file}: unknown file type. Use .json, .ndjson or .csv, also with .gz`,
       zh: `${file}：无法识别的文件类型。请使用 .json、.ndjson 或 .csv，也可加 .gz`,
     });
   }
-  return { 'content-type': known[1], ...(isZipped ? { 'content-encoding': 'gzip' } : {}) };
+  return { 'content-type': contentType, ...(isZipped ? { 'content-encoding': 'gzip' } : {}) };
 }

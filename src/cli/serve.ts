@@ -1,12 +1,12 @@
 /** `rooftally serve`: runs one process with the given roles until SIGTERM or Ctrl-C. */
 import { Command, Option } from 'commander';
 import { readConfig } from '../../config/config.ts';
-import { startRooftally } from '../main.ts';
+import { type Role, startRooftally } from '../main.ts';
 import { untilInterrupted } from './interruption.ts';
 import { say } from './say.ts';
 
-const ROLES = ['api', 'worker', 'scheduler'] as const;
-type Role = (typeof ROLES)[number];
+/** `api` answers HTTP requests, `worker` runs tasks, and `scheduler` runs the periodic jobs of the cluster. */
+const ROLES: readonly Role[] = ['api', 'worker', 'scheduler'];
 
 interface ServeOptions {
   readonly role: readonly (Role | 'all')[];
@@ -30,10 +30,11 @@ export function serveCommand(): Command {
 
 async function serve(options: ServeOptions): Promise<void> {
   const roles = options.role.includes('all') ? ROLES : ROLES.filter((role) => options.role.includes(role));
+  // Listen first, so that a signal during the start also leads to an orderly stop.
   const interrupted = untilInterrupted();
   const running = await startRooftally({ config: readConfig(), roles });
   await interrupted;
   await running.stop();
-  // Work that did not end within the time limit must not keep the process alive.
+  // Work that did not end within ROOFTALLY_SHUTDOWN_TIMEOUT_MS must not keep the process alive.
   process.exit();
 }

@@ -1,13 +1,14 @@
 /** `rooftally status`: shows whether the server is ready, and the latest pushes. */
 import { Command } from 'commander';
+import { type AdminOptions, adminClient, withAdminOptions } from './choose-client.ts';
 import { shanghaiTime } from './figures.ts';
 import { say } from './say.ts';
 import { table } from './table.ts';
-import { type AdminOptions, adminClient } from './where-to.ts';
 
 interface PushItem {
   readonly pushId: string;
   readonly partnerOrgId: string;
+  /** The result of the push, such as `PARTIALLY_ACCEPTED`. */
   readonly code: string;
   readonly requestedCount: number;
   readonly acceptedCount: number;
@@ -16,15 +17,13 @@ interface PushItem {
 }
 
 export function statusCommand(): Command {
-  return new Command('status')
+  return withAdminOptions(new Command('status'))
     .description(
       say({
         en: 'Show the server state and the latest pushes. Uses the running demo unless --url is given',
         zh: '显示服务器状态和最近的推送。未指定 --url 时使用正在运行的演示环境',
       }),
     )
-    .option('--url <url>', say({ en: 'address of the server', zh: '服务器地址' }))
-    .option('--token <token>', say({ en: 'admin token', zh: '管理令牌' }))
     .action(showStatus);
 }
 

@@ -2,9 +2,9 @@
 import { Command } from 'commander';
 import type { Text } from '../domain/text.ts';
 import type { ApiClient } from './api-client.ts';
+import { type AdminOptions, adminClient, withAdminOptions } from './choose-client.ts';
 import { say } from './say.ts';
 import { table } from './table.ts';
-import { type AdminOptions, adminClient } from './where-to.ts';
 
 interface TaskItem {
   readonly taskCode: string;
@@ -17,6 +17,7 @@ interface TaskItem {
 }
 
 export interface TaskRunReply {
+  /** How many tasks were chosen for this run. */
   readonly selected: number;
   readonly succeeded: number;
   readonly failed: number;
@@ -29,8 +30,8 @@ export interface TaskRunReply {
   }[];
 }
 
-const TASKS = '/admin/api/v1/tasks';
-const ERROR_SHOWN_MAX = 70;
+const TASKS_PATH = '/admin/api/v1/tasks';
+const ERROR_LENGTH_MAX = 70;
 
 export function tasksCommand(): Command {
   const command = new Command('tasks').description(
@@ -78,13 +79,13 @@ export function tasksCommand(): Command {
     .option('--reason <reason>', say({ en: 'reason for the audit log', zh: '原因（记入操作记录）' }))
     .action(refresh);
   for (const verb of ['stop', 'resume', 'cancel'] as const) {
-    const sub = addSubcommand(command, verb, say(CONTROL_DESCRIPTIONS[verb])).argument('<taskCode>');
+    const subcommand = addSubcommand(command, verb, say(CONTROL_DESCRIPTIONS[verb])).argument('<taskCode>');
     if (verb === 'cancel')
-      sub.requiredOption(
+      subcommand.requiredOption(
         '--reason <reason>',
         say({ en: 'reason for the audit log', zh: '原因（记入操作记录）' }),
       );
-    sub.action((taskCode: string, options: AdminOptions & { reason?: string }) =>
+    subcommand.action((taskCode: string, options: AdminOptions & { reason?: string }) =>
       controlTask(verb, taskCode, options),
     );
   }
@@ -110,11 +111,7 @@ const CONTROL_CONFIRMATIONS = {
 };
 
 function addSubcommand(command: Command, name: string, description: string): Command {
-  return command
-    .command(name)
-    .description(description)
-    .option('--url <url>', say({ en: 'address of the server', zh: '服务器地址' }))
-    .option('--token <token>', say({ en: 'admin token', zh: '管理令牌' }));
+  return withAdminOptions(command.command(name).description(description));
 }
 
 interface ListOptions extends AdminOptions {
@@ -131,7 +128,7 @@ async function list(options: ListOptions): Promise<void> {
   const query = new URLSearchParams();
   for (const [name, value] of filters) if (value !== undefined) query.set(name, value);
   const page = await adminClient(options).get<{ items: TaskItem[]; nextCursor: string | null }>(
-    `${TASKS}?${query}`,
+    `${TASKS_PATH}?${query}`,
   );
   const rows = page.items.map((task) => [
     task.taskCode,
@@ -139,7 +136,7 @@ async function list(options: ListOptions): Promise<void> {
     task.partnerOrgId,
     task.status,
     String(task.retryCount),
-    (task.errorMessage ?? '').slice(0, ERROR_SHOWN_MAX),
+    (task.errorMessage ?? '').slice(0, ERROR_LENGTH_MAX),
   ]);
   const head = say({
     en: 'task,stage,partner,status,retries,error',
@@ -151,7 +148,7 @@ async function list(options: ListOptions): Promise<void> {
 }
 
 async function show(taskCode: string, options: AdminOptions): Promise<void> {
-  const task = await adminClient(options).get(`${TASKS}/${encodeURIComponent(taskCode)}`);
+  const task = await adminClient(options).get(`${TASKS_PATH}/${encodeURIComponent(taskCode)}`);
   console.log(JSON.stringify(task, null, 2));
 }
 
@@ -180,7 +177,7 @@ async function run(stage: string, taskCodes: readonly string[], options: RunOpti
   if (failed > 0) process.exitCode = 1;
 }
 
-/** In English the codes of the API, which scripts look for. */
+/** The English words are the API's codes, because scripts search the output for them. */
 const OUTCOME_WORDS: Readonly<Record<string, Text>> = {
   SUCCEEDED: { en: 'SUCCEEDED', zh: '成功' },
   FAILED: { en: 'FAILED', zh: '失败' },
@@ -199,6 +196,7 @@ async function refresh(partnerOrgId: string, options: RefreshOptions): Promise<v
   const accepted = await adminClient(options).post<{
     taskCode: string;
     cutOffMonth: string;
+    /** The codes of earlier refresh tasks that the new one replaces. */
     replaced: readonly string[];
   }>('/admin/api/v1/full-refreshes', { partnerOrgId, cutOffMonth: cutOff, reason });
   for (const code of accepted.replaced) console.log(say({ en: `replaced: ${code}`, zh: `已替换：${code}` }));
@@ -218,7 +216,7 @@ export interface TaskRunRequest {
 }
 
 export function runTasks(client: ApiClient, request: TaskRunRequest): Promise<TaskRunReply> {
-  return client.post<TaskRunReply>(`${TASKS}/run`, request);
+  return client.post<TaskRunReply>(`${TASKS_PATH}/run`, request);
 }
 
 async function controlTask(
@@ -227,6 +225,6 @@ async function controlTask(
   options: AdminOptions & { reason?: string },
 ) {
   const body = options.reason === undefined ? {} : { reason: options.reason };
-  await adminClient(options).post(`${TASKS}/${encodeURIComponent(taskCode)}/${verb}`, body);
+  await adminClient(options).post(`${TASKS_PATH}/${encodeURIComponent(taskCode)}/${verb}`, body);
   console.log(say(CONTROL_CONFIRMATIONS[verb](taskCode)));
 }

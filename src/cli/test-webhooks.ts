@@ -3,6 +3,7 @@ import { Command } from 'commander';
 import { readMessageConfig } from '../../config/config.ts';
 import { Failure } from '../errors.ts';
 import { deliverTest } from '../messages/deliver.ts';
+import { reportFailed, reportPassed } from './check-result.ts';
 import { say } from './say.ts';
 
 export function testWebhooksCommand(): Command {
@@ -15,18 +16,17 @@ export function testWebhooksCommand(): Command {
     )
     .argument('[names...]', say({ en: 'only the webhooks of these names', zh: '仅限这些名称的 Webhook' }))
     .action(async (names: readonly string[]) => {
-      const messages = readMessageConfig();
-      for (const webhook of choose(messages.webhooks, names)) {
-        const { outcome, answer } = await deliverTest(webhook, messages);
-        console.log(
-          `${outcome === 'delivered' ? say({ en: 'ok   ', zh: '正常' }) : say({ en: 'WRONG', zh: '错误' })} ${webhook.name} (${webhook.kind}): ${answer}`,
-        );
-        if (outcome !== 'delivered') process.exitCode = 1;
+      const config = readMessageConfig();
+      for (const webhook of chooseWebhooks(config.webhooks, names)) {
+        const { outcome, answer } = await deliverTest(webhook, config);
+        const report = outcome === 'delivered' ? reportPassed : reportFailed;
+        report(`${webhook.name} (${webhook.kind})`, answer);
       }
     });
 }
 
-function choose<T extends { readonly name: string }>(
+/** Returns the webhooks with these names, or all if no name is given. */
+function chooseWebhooks<T extends { readonly name: string }>(
   webhooks: readonly T[],
   names: readonly string[],
 ): readonly T[] {

@@ -9,9 +9,10 @@ import { readPassword } from './read-password.ts';
 import { say } from './say.ts';
 import { table } from './table.ts';
 
-const LISTED_MAX = 1_000;
-/** The audit shows changes by this command under this name. */
-const CHANGE = { actor: 'command-line', reason: null };
+/** Only one page of users is listed. Every name sorts after the empty text. */
+const FIRST_PAGE = { afterKey: '', limit: 1_000 };
+/** The audit log shows this actor for all changes that this command makes. */
+const AUDITED_AS = { actor: 'command-line', reason: null };
 
 export function usersCommand(): Command {
   return new Command('users')
@@ -25,8 +26,8 @@ export function usersCommand(): Command {
     .addCommand(listCommand())
     .addCommand(rolesCommand())
     .addCommand(passwordCommand())
-    .addCommand(disableCommand('disable', true))
-    .addCommand(disableCommand('enable', false));
+    .addCommand(accessCommand('disable'))
+    .addCommand(accessCommand('enable'));
 }
 
 function addCommand(): Command {
@@ -44,10 +45,10 @@ function addCommand(): Command {
       parseRoles,
       ['admin'],
     )
-    .addHelpText('after', PASSWORD_HELP)
+    .addHelpText('after', passwordHelp('add li --roles admin,operator'))
     .action(async (name: string, { roles }: { roles: readonly UserRole[] }) => {
       const password = await readPassword();
-      await onStore((store) => createUser(store, { name, password, roles }, CHANGE));
+      await withDatabase((store) => createUser(store, { name, password, roles }, AUDITED_AS));
       console.log(
         say({
           en: `${name} can sign in now, as ${roles.join(', ')}`,
@@ -57,25 +58,28 @@ function addCommand(): Command {
     });
 }
 
-const PASSWORD_HELP = say({
-  en: '\nType the password when asked, or send it to standard input:',
-  zh: '\n密码会在终端询问，也可从标准输入读取：',
-}).concat('\n  npx rooftally users add li --roles admin,operator < password.txt');
+function passwordHelp(exampleArguments: string): string {
+  const advice = say({
+    en: '\nType the password when asked, or send it to standard input:',
+    zh: '\n密码会在终端询问，也可从标准输入读取：',
+  });
+  return `${advice}\n  npx rooftally users ${exampleArguments} < password.txt`;
+}
 
 function listCommand(): Command {
   return new Command('list').description(say({ en: 'List the users', zh: '列出用户' })).action(async () => {
-    const users = await onStore((store) => listUsers(store, { afterKey: '', limit: LISTED_MAX }));
+    const users = await withDatabase((store) => listUsers(store, FIRST_PAGE));
     const rows = users.map(({ name, roles, disabledTime, lastSignInTime }) => [
       name,
       roles.join(', '),
       disabledTime === null ? say({ en: 'active', zh: '可以登录' }) : say({ en: 'disabled', zh: '已停用' }),
-      lastSignInTime === null ? say({ en: 'never', zh: '从未登录' }) : `${lastSignInTime.slice(0, 16)} UTC`,
+      lastSignInTime === null
+        ? say({ en: 'never', zh: '从未登录' })
+        : `${lastSignInTime.slice(0, 'YYYY-MM-DD hh:mm'.length)} UTC`,
     ]);
-    for (const line of table(
-      say({ en: 'name,roles,,last sign-in', zh: '用户名,角色,,最近登录' }).split(','),
-      rows,
-    ))
-      console.log(line);
+    // The third column has no title.
+    const head = say({ en: 'name,roles,,last sign-in', zh: '用户名,角色,,最近登录' }).split(',');
+    for (const line of table(head, rows)) console.log(line);
   });
 }
 
@@ -97,7 +101,9 @@ function rolesCommand(): Command {
       parseRoles,
     )
     .action(async (name: string, roles: readonly UserRole[]) => {
-      await onStore(async (store) => changeUser(store, await getUserId(store, name), { roles }, CHANGE));
+      await withDatabase(async (store) =>
+        changeUser(store, await getUserId(store, name), { roles }, AUDITED_AS),
+      );
       console.log(
         say({ en: `${name} is ${roles.join(', ')} now`, zh: `${name} 现在的角色：${roles.join(', ')}` }),
       );
@@ -113,15 +119,18 @@ function passwordCommand(): Command {
       }),
     )
     .argument('<name>')
-    .addHelpText('after', PASSWORD_HELP.replace('add li --roles admin,operator', 'password li'))
+    .addHelpText('after', passwordHelp('password li'))
     .action(async (name: string) => {
       const password = await readPassword();
-      await onStore(async (store) => changePassword(store, await getUserId(store, name), password, CHANGE));
+      await withDatabase(async (store) =>
+        changePassword(store, await getUserId(store, name), password, AUDITED_AS),
+      );
       console.log(say({ en: `${name} has a new password`, zh: `${name} 的密码已更新` }));
     });
 }
 
-function disableCommand(command: 'disable' | 'enable', disabled: boolean): Command {
+function accessCommand(command: 'disable' | 'enable'): Command {
+  const disabled = command === 'disable';
   return new Command(command)
     .description(
       disabled
@@ -130,12 +139,19 @@ function disableCommand(command: 'disable' | 'enable', disabled: boolean): Comma
     )
     .argument('<name>')
     .action(async (name: string) => {
-      await onStore(async (store) => changeUser(store, await getUserId(store, name), { disabled }, CHANGE));
-      console.log(say({ en: `${name} is ${command}d`, zh: `${name} 已${disabled ? '停用' : '启用'}` }));
+      await withDatabase(async (store) =>
+        changeUser(store, await getUserId(store, name), { disabled }, AUDITED_AS),
+      );
+      console.log(
+        say({
+          en: `${name} is ${disabled ? 'disabled' : 'enabled'}`,
+          zh: `${name} 已${disabled ? '停用' : '启用'}`,
+        }),
+      );
     });
 }
 
-function onStore<T>(work: (store: Store) => Promise<T>): Promise<T> {
+function withDatabase<T>(work: (store: Store) => Promise<T>): Promise<T> {
   return withStore(chooseDatabase(), work);
 }
 

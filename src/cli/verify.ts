@@ -1,4 +1,8 @@
-/** `rooftally verify`: checks the database with the rules of the inspection. It only reads. The exit code is 0 or 1. */
+/**
+ * `rooftally verify`: checks the consistency of the database with the rules of the inspection. It only reads. The
+ * outcome of a rule is `OK`, `FINDINGS` (some rows violate it) or `BROKEN` (the check itself failed). The exit code is
+ * 0 only if all outcomes are `OK`.
+ */
 import { Command } from 'commander';
 import { isClean, type RuleResult, type RuleText } from '../domain/inspection.ts';
 import type { Text } from '../domain/text.ts';
@@ -38,15 +42,17 @@ function inspectDatabase(): Promise<readonly RuleResult[]> {
 }
 
 /** Returns a line for each rule, then the findings of each rule, and the verdict at the end. */
-export function verifyText(all: readonly RuleText[], results: readonly RuleResult[]): string[] {
-  const textOf = new Map(all.map((rule) => [rule.code, rule]));
+export function verifyText(ruleTexts: readonly RuleText[], results: readonly RuleResult[]): string[] {
+  const ruleByCode = new Map(ruleTexts.map((rule) => [rule.code, rule]));
   const rows = results.map((result) => [
     outcomeText(result),
     result.code,
-    sayIfKnown(textOf.get(result.code)?.title),
+    sayIfKnown(ruleByCode.get(result.code)?.title),
   ]);
-  const details = results.flatMap((result) => describeResult(textOf.get(result.code), result));
-  return [...table(['', say({ en: 'rule', zh: '规则' }), ''], rows), ...details, '', verdict(results)];
+  const details = results.flatMap((result) => describeResult(ruleByCode.get(result.code), result));
+  // Only the column of the codes has a title.
+  const head = ['', say({ en: 'rule', zh: '规则' }), ''];
+  return [...table(head, rows), ...details, '', verdict(results)];
 }
 
 function outcomeText({ outcome, findingCount }: RuleResult): string {
@@ -81,17 +87,16 @@ function describeResult(
 }
 
 function verdict(results: readonly RuleResult[]): string {
-  const found = results.filter((result) => result.outcome === 'FINDINGS').length;
+  const withFindings = results.filter((result) => result.outcome === 'FINDINGS').length;
   const broken = results.filter((result) => result.outcome === 'BROKEN').length;
-  const rules = `${results.length} rules`;
   if (isClean(results))
     return say({
-      en: `VERIFIED: ${rules}, no findings`,
+      en: `VERIFIED: ${results.length} rules, no findings`,
       zh: `VERIFIED：${results.length} 条规则，没有发现问题`,
     });
   return say({
-    en: `NOT VERIFIED: ${rules}, ${found} with findings, ${broken} that could not be checked`,
-    zh: `NOT VERIFIED：${results.length} 条规则，${found} 条有发现，${broken} 条无法检查`,
+    en: `NOT VERIFIED: ${results.length} rules, ${withFindings} with findings, ${broken} that could not be checked`,
+    zh: `NOT VERIFIED：${results.length} 条规则，${withFindings} 条有发现，${broken} 条无法检查`,
   });
 }
 

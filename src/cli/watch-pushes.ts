@@ -1,4 +1,7 @@
-/** Watches pushes until a condition is met, and shows their funnel in the meantime. */
+/**
+ * Polls the reports of pushes until a condition is met, and shows their progress in the meantime: as a chart on a
+ * terminal, otherwise as lines for a log.
+ */
 import { setTimeout as pause } from 'node:timers/promises';
 import { Failure } from '../errors.ts';
 import type { ApiClient } from './api-client.ts';
@@ -15,9 +18,11 @@ export interface WatchedPush {
 export interface Watch {
   readonly pushes: readonly WatchedPush[];
   readonly until: (reports: readonly PushReport[]) => boolean;
-  /** Describes the condition, for the error message if it is not met in time. */
+  /** Completes the error message "Waited 600 s for …". */
   readonly what: string;
+  /** The longest time to wait. */
   readonly deadlineMs: number;
+  /** Where the progress is shown. */
   readonly lines: LiveLines;
 }
 
@@ -42,7 +47,7 @@ export function readReport(push: WatchedPush): Promise<PushReport> {
   return push.client.get<PushReport>(`/api/v1/pushes/${push.pushId}`);
 }
 
-export function nothingUnderWay(reports: readonly PushReport[]): boolean {
+export function areAllComplete(reports: readonly PushReport[]): boolean {
   return reports.every((report) => report.state !== 'IN_PROGRESS');
 }
 
@@ -57,17 +62,17 @@ function draw(watch: Watch, reports: readonly PushReport[]): string[] {
 function timedOut(watch: Watch, reports: readonly PushReport[]): Failure {
   const unfinished = watch.pushes.flatMap(({ label, pushId }, index) => {
     const places = reports[index]!.places.filter(({ place, rows }) => place.endsWith('_PENDING') && rows > 0);
-    const at = places.map(({ place, rows }) => `${place} ${rows}`).join(', ');
-    return rowsInProgress(reports[index]!) > 0 ? [`${label} (${pushId}): ${at}`] : [];
+    const rowsByPlace = places.map(({ place, rows }) => `${place} ${rows}`).join(', ');
+    return rowsInProgress(reports[index]!) > 0 ? [`${label} (${pushId}): ${rowsByPlace}`] : [];
   });
   const listed = unfinished.join('; ');
   const progress =
     unfinished.length > 0
       ? { en: `still in progress: ${listed}`, zh: `仍在处理：${listed}` }
       : { en: 'nothing is in progress', zh: '没有处理中的账单' };
-  const waited = Math.round(watch.deadlineMs / 1000);
+  const waitedS = Math.round(watch.deadlineMs / 1000);
   return new Failure('TIMED_OUT', {
-    en: `Waited ${waited} s for ${watch.what}; ${progress.en}`,
-    zh: `已等待${watch.what} ${waited} 秒；${progress.zh}`,
+    en: `Waited ${waitedS} s for ${watch.what}; ${progress.en}`,
+    zh: `已等待${watch.what} ${waitedS} 秒；${progress.zh}`,
   });
 }

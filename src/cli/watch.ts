@@ -1,16 +1,17 @@
-/** `rooftally watch [pushId]`: shows the funnel of a push until it is complete, then its coverage in words. */
+/** `rooftally watch [pushId]`: shows the progress of a push until it is complete, then what became of its bills. */
 import { Command } from 'commander';
 import type { ApiClient } from './api-client.ts';
+import { clientForPush, findLatestPush, type PartnerOptions, withPartnerOptions } from './choose-client.ts';
 import { coverageText } from './coverage-text.ts';
 import { LiveLines } from './live-lines.ts';
 import { readNotes } from './read-notes.ts';
 import { say } from './say.ts';
-import { nothingUnderWay, watchPushes } from './watch-pushes.ts';
-import { clientForPush, findLatestPush, type PartnerOptions, withPartnerOptions } from './where-to.ts';
+import { areAllComplete, watchPushes } from './watch-pushes.ts';
 
 const DEADLINE_DEFAULT_S = '600';
 
 interface WatchOptions extends PartnerOptions {
+  /** In seconds, as it was typed. */
   readonly deadline: string;
 }
 
@@ -29,11 +30,11 @@ export function watchCommand(): Command {
       say({ en: 'stop waiting after this time', zh: '最长等待时间（秒）' }),
       DEADLINE_DEFAULT_S,
     )
-    .action(async (given: string | undefined, options: WatchOptions) => {
+    .action(async (givenPushId: string | undefined, options: WatchOptions) => {
       const { client, pushId } =
-        given === undefined
+        givenPushId === undefined
           ? await findLatestPush(options)
-          : { client: await clientForPush(options, given), pushId: given };
+          : { client: await clientForPush(options, givenPushId), pushId: givenPushId };
       await watchToTheEnd(client, pushId, Number(options.deadline) * 1000);
     });
 }
@@ -46,7 +47,7 @@ export async function watchToTheEnd(
   const push = { label: say({ en: `push ${pushId}`, zh: `推送 ${pushId}` }), client, pushId };
   const [report] = await watchPushes({
     pushes: [push],
-    until: nothingUnderWay,
+    until: areAllComplete,
     what: say({ en: 'the push to complete', zh: '推送处理完成' }),
     deadlineMs,
     lines: new LiveLines(process.stdout),

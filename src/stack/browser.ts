@@ -1,23 +1,23 @@
 // Finds Chromium and a Chinese font for the browser tests and the screenshots. If the machine has none, they are
-// unpacked from Debian's packages into the stack's own folder. Nothing is installed.
+// unpacked from Debian's packages into the folder `.stack`. Nothing is installed.
 
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { unpackPackages } from './debian-packages.ts';
+import { MACHINE_SUITE, unpackPackages } from './debian-packages.ts';
 import { waitForLock } from './folder-lock.ts';
-import { isExecutable } from './locate.ts';
+import { findOnPath } from './locate.ts';
 import { libraryFoldersIn } from './unpacked-root.ts';
 
 const CHROMIUM_PACKAGE = {
   name: 'chromium',
   label: 'Chromium',
-  suite: null,
+  suite: MACHINE_SUITE,
   packages: ['chromium-headless-shell'],
 };
 const FONT_PACKAGE = {
   name: 'chinese-font',
   label: 'a Chinese font',
-  suite: null,
+  suite: MACHINE_SUITE,
   packages: ['fonts-wqy-microhei'],
 };
 const COMMANDS = ['chromium', 'chromium-browser', 'google-chrome'];
@@ -39,7 +39,7 @@ interface BrowserOptions {
 
 export async function findBrowser({
   root,
-  environment: given,
+  environment: callerEnvironment,
   log,
 }: BrowserOptions): Promise<BrowserProgram> {
   const folder = resolve(root, 'browser');
@@ -48,19 +48,18 @@ export async function findBrowser({
     onWait: (owner) => log(`waiting for process ${owner}, which is installing a browser`),
   });
   try {
-    const environment = { ...given, ...(await fontEnvironment(root, folder, log)) } as Record<string, string>;
-    const installed = onPath(given.PATH ?? '');
-    if (installed !== null) return { executablePath: installed, env: environment };
+    const environment = { ...callerEnvironment, ...(await fontEnvironment(root, folder, log)) } as Record<
+      string,
+      string
+    >;
+    const [installed] = COMMANDS.flatMap(
+      (command) => findOnPath(command, callerEnvironment.PATH ?? '') ?? [],
+    );
+    if (installed !== undefined) return { executablePath: installed, env: environment };
     return await unpackedChromium(root, environment, log);
   } finally {
     lock.release();
   }
-}
-
-function onPath(path: string): string | null {
-  const folders = path.split(':').filter(Boolean);
-  const candidates = COMMANDS.flatMap((command) => folders.map((folder) => join(folder, command)));
-  return candidates.find(isExecutable) ?? null;
 }
 
 /**
@@ -74,6 +73,7 @@ async function unpackedChromium(
 ): Promise<BrowserProgram> {
   const unpacked = await unpackPackages(CHROMIUM_PACKAGE, resolve(root, 'packages'), log);
   const unpackedLibraries = libraryFoldersIn(unpacked);
+  // The same paths without the prefix, such as /usr/lib/x86_64-linux-gnu.
   const systemLibraries = unpackedLibraries.map((folder) => folder.slice(unpacked.length));
   const audioLibraries = unpackedLibraries.map((folder) => join(folder, 'pulseaudio'));
   return {
@@ -91,10 +91,11 @@ async function fontEnvironment(
   folder: string,
   log: (line: string) => void,
 ): Promise<Record<string, string>> {
-  if (await hasChineseFont()) return {};
+  if (hasChineseFont()) return {};
   const unpacked = await unpackPackages(FONT_PACKAGE, resolve(root, 'packages'), log);
   const configuration = join(folder, 'fonts.conf');
   mkdirSync(dirname(configuration), { recursive: true });
+  // This configuration adds the unpacked font to the machine's fonts, as the fallback of every font family.
   writeFileSync(
     configuration,
     `<?xml version="1.0"?><!DOCTYPE fontconfig SYSTEM "fonts.dtd"><fontconfig>
@@ -105,7 +106,8 @@ async function fontEnvironment(
   return { FONTCONFIG_FILE: configuration };
 }
 
-async function hasChineseFont(): Promise<boolean> {
+/** Recognises the usual Chinese fonts by their file names: Noto, WenQuanYi (wqy) and Source Han. */
+function hasChineseFont(): boolean {
   const fonts = '/usr/share/fonts';
   if (!existsSync(fonts)) return false;
   return readdirSync(fonts, { recursive: true }).some((file) =>

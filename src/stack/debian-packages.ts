@@ -1,4 +1,4 @@
-// Downloads Debian packages with server programs and unpacks them into the stack's own folder. Nothing is installed.
+// Downloads Debian packages with their dependencies and unpacks them into a folder. Nothing is installed.
 //
 // Packages are unpacked into a temporary folder, which gets its final name when it is complete. A lock prevents two
 // processes from doing this at the same time.
@@ -16,18 +16,22 @@ const UNPACK_CONCURRENCY = 4;
 const PROGRESS_STEPS = 4;
 const MEGABYTE = 1_000_000;
 
+/** Stands for the release that this machine runs, whatever its name is. */
+export const MACHINE_SUITE = null;
+
 export interface PackageSet {
   /** Name of the folder into which the packages are unpacked. */
   name: string;
   /** Names the packages in messages. */
   label: string;
-  /** The Debian suite. Null: the machine's own suite. */
-  suite: string | null;
+  /** The Debian release ("suite") from which the packages are taken, such as `sid`. */
+  suite: string | typeof MACHINE_SUITE;
   packages: readonly string[];
   /** The downloaded packages that are unpacked. Default: all. */
-  unpacked?: readonly string[];
+  unpackOnly?: readonly string[];
 }
 
+/** Packages that contain both a database server and Redis. */
 export interface PackageSource extends PackageSet {
   database: DatabaseFlavour;
 }
@@ -44,7 +48,7 @@ export const PACKAGE_SOURCES: readonly PackageSource[] = [
   {
     name: 'own-suite',
     label: "MariaDB and Redis from this machine's own packages",
-    suite: null,
+    suite: MACHINE_SUITE,
     database: 'mariadb',
     packages: ['mariadb-server-core', 'redis-server'],
   },
@@ -83,68 +87,80 @@ export async function unpackPackages(
     onWait: (owner) => log(`waiting for process ${owner}, which is unpacking ${source.label}`),
   });
   try {
+    // Another process may have finished while this one waited for the lock.
     if (existsSync(root)) return root;
-    const work = join(packagesFolder, `${source.name}.unfinished`);
-    rmSync(work, { recursive: true, force: true });
-    mkdirSync(work, { recursive: true });
-    const archives = await download(source, work, log);
-    const unpacked = await unpackAll(archives, join(work, 'root'), source, log);
+    const workFolder = join(packagesFolder, `${source.name}.unfinished`);
+    rmSync(workFolder, { recursive: true, force: true });
+    mkdirSync(workFolder, { recursive: true });
+    const archivesFolder = await download(source, workFolder, log);
+    const unpacked = await unpackAll(archivesFolder, join(workFolder, 'root'), source, log);
     renameSync(unpacked, root);
-    rmSync(work, { recursive: true, force: true });
+    rmSync(workFolder, { recursive: true, force: true });
     return root;
   } finally {
     lock.release();
   }
 }
 
-async function download(source: PackageSet, work: string, log: (line: string) => void): Promise<string> {
+/** @returns the folder with the downloaded files */
+async function download(
+  source: PackageSet,
+  workFolder: string,
+  log: (line: string) => void,
+): Promise<string> {
   log(`searching this machine's package mirror for ${source.label}`);
-  const apt = await preparePrivateApt(join(work, 'apt'), await repositoryOf(source, work));
+  const apt = await preparePrivateApt(join(workFolder, 'apt'), await repositoryOf(source, workFolder));
   await apt.update();
   const { count, bytes } = await apt.listDownloads(source.packages);
   log(`downloading ${count} packages, ${Math.round(bytes / MEGABYTE)} MB`);
-  return apt.download(source.packages, progressIn(count, log));
+  return apt.download(source.packages, progressLogger(count, log));
 }
 
-async function repositoryOf(source: PackageSet, work: string): Promise<Repository> {
-  const own = await findOwnRepository(work);
-  return source.suite === null ? own : { uri: own.uri, suite: source.suite, components: ['main'] };
+async function repositoryOf(source: PackageSet, workFolder: string): Promise<Repository> {
+  const own = await findOwnRepository(workFolder);
+  return source.suite === MACHINE_SUITE ? own : { uri: own.uri, suite: source.suite, components: ['main'] };
 }
 
-function progressIn(count: number, log: (line: string) => void): () => void {
+/** Returns a function to call for each package. It logs only `PROGRESS_STEPS` times, at equal distances. */
+function progressLogger(count: number, log: (line: string) => void): () => void {
   let done = 0;
   return () => {
-    const before = Math.floor((done * PROGRESS_STEPS) / count);
+    const stepBefore = Math.floor((done * PROGRESS_STEPS) / count);
     done += 1;
-    const now = Math.floor((done * PROGRESS_STEPS) / count);
-    if (now > before) log(`downloading: ${done} of ${count} packages`);
+    const stepNow = Math.floor((done * PROGRESS_STEPS) / count);
+    if (stepNow > stepBefore) log(`downloading: ${done} of ${count} packages`);
   };
 }
 
 async function unpackAll(
-  archives: string,
+  archivesFolder: string,
   root: string,
-  { unpacked }: PackageSet,
+  { unpackOnly }: PackageSet,
   log: (line: string) => void,
 ): Promise<string> {
-  const files = readdirSync(archives)
+  const files = readdirSync(archivesFolder)
     .filter((name) => name.endsWith('.deb'))
-    .filter((name) => unpacked?.includes(name.split('_')[0]!) ?? true);
+    .filter((name) => unpackOnly === undefined || unpackOnly.includes(packageNameOf(name)));
   log(`unpacking ${files.length} packages`);
   mkdirSync(root, { recursive: true });
-  const waiting = files.map((name) => join(archives, name));
+  const waiting = files.map((name) => join(archivesFolder, name));
   const unpackNext = async () => {
     for (let file = waiting.pop(); file !== undefined; file = waiting.pop()) {
       await promisify(execFile)('dpkg-deb', ['--extract', file, root]);
     }
   };
   await Promise.all(Array.from({ length: UNPACK_CONCURRENCY }, unpackNext));
-  prune(root);
-  nameRedisServer(root);
+  removeUnneededFiles(root);
+  linkRedisServer(root);
   return root;
 }
 
-function prune(root: string): void {
+/** A package file has a name such as `libc6_2.36-9_amd64.deb`. */
+function packageNameOf(file: string): string {
+  return file.split('_')[0]!;
+}
+
+function removeUnneededFiles(root: string): void {
   for (const folder of FOLDERS_DROPPED) rmSync(join(root, folder), { recursive: true, force: true });
   for (const folder of ['usr/bin', 'usr/sbin', 'bin', 'sbin'].filter((name) =>
     existsSync(join(root, name)),
@@ -159,7 +175,7 @@ function prune(root: string): void {
  * redis-server and redis-check-rdb are the same program, which looks at its own name to know what to do. The package
  * `redis-tools` only contains redis-check-rdb.
  */
-function nameRedisServer(root: string): void {
+function linkRedisServer(root: string): void {
   if (!existsSync(join(root, 'usr/bin/redis-check-rdb'))) return;
   const server = join(root, 'usr/bin/redis-server');
   rmSync(server, { force: true });

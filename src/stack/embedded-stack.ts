@@ -1,8 +1,8 @@
-// Starts a private MySQL and Redis for a demo, the tests or a benchmark. Their programs are found on the machine or
-// downloaded. The servers listen on loopback only, and end when the process that started them ends.
+// Starts a "stack": a private MySQL and Redis for a demo, the tests or a benchmark. Their programs are found on the
+// machine or downloaded. The servers listen on loopback only, and end when the process that started them ends.
 //
-// Everything is stored below one folder, `.stack` by default: `packages/` (unpacked programs), `templates/` (empty
-// data folders), and one folder with data for each purpose, so that a demo and the tests can run at the same time.
+// Everything is stored below one folder, `.stack` by default: `packages/` (unpacked programs), `templates/` (empty data
+// folders), and one folder with data for each purpose, so that a demo and the tests can run at the same time.
 
 import { join, resolve } from 'node:path';
 import { PACKAGE_SOURCES } from './debian-packages.ts';
@@ -10,11 +10,11 @@ import { type FolderLock, lockOwner, tryLock } from './folder-lock.ts';
 import { connectGivenDatabase, connectGivenRedis } from './given-servers.ts';
 import { locatePrograms, type Programs } from './locate.ts';
 import { type MysqlOptions, startMysql } from './mysql.ts';
-import type { Origin, StackServer } from './part.ts';
 import { pollUntil } from './poll.ts';
-import { type DatabaseFlavour, describe } from './programs.ts';
+import { type DatabaseFlavour, nameWithVersion } from './programs.ts';
 import { startRedis } from './redis.ts';
 import type { Server } from './server.ts';
+import type { Origin, StackServer } from './stack-server.ts';
 
 const DEFAULT_FOLDER = '.stack';
 /** A process that was just killed releases the folder after a moment. A living process keeps it. */
@@ -69,10 +69,11 @@ export async function startStack(options: StackOptions): Promise<Stack> {
   const { databaseUrl, redisUrl } = options;
   const nothingToStart = databaseUrl !== undefined && redisUrl !== undefined;
   const lock = nothingToStart ? null : await lockFolder(workspace.folder);
+  // Each server is added as soon as it runs, so that it is also stopped if the other one fails to start.
   const started: Server[] = [];
   try {
     const programs = await findPrograms(options, workspace);
-    const [database, redis] = await allOrFirstFault([
+    const [database, redis] = await waitForBoth([
       databaseUrl === undefined
         ? startDatabase(options, programs, workspace, started)
         : connectGivenDatabase(databaseUrl),
@@ -98,7 +99,9 @@ export async function startStack(options: StackOptions): Promise<Stack> {
 }
 
 interface Workspace {
+  /** Shared by all stacks. */
   root: string;
+  /** The data of this stack, such as `.stack/demo`. */
   folder: string;
   log: (line: string) => void;
 }
@@ -114,7 +117,7 @@ async function lockFolder(folder: string): Promise<FolderLock> {
   return pollUntil(() => tryLock(file), {
     everyMs: POLL_MS,
     timeoutMs: FOLDER_WAIT_MS,
-    otherwise: () =>
+    timeoutMessage: () =>
       `process ${lockOwner(file)} already runs the servers in ${folder}; stop it, then try again`,
   });
 }
@@ -137,7 +140,7 @@ async function startDatabase(
   started: Server[],
 ): Promise<StackServer> {
   const program = required(programs.database);
-  workspace.log(`starting ${describe(program)}`);
+  workspace.log(`starting ${nameWithVersion(program)}`);
   try {
     const { server, url } = await startMysql({
       program,
@@ -148,13 +151,14 @@ async function startDatabase(
       log: workspace.log,
     });
     started.push(server);
-    return { url, server, version: describe(program), origin: program.origin };
+    return { url, server, version: nameWithVersion(program), origin: program.origin };
   } catch (error) {
     if (program.origin !== 'path' || options.mayDownload === false) throw error;
     // An installed server may only have access to the machine's own data folder (because of AppArmor on Ubuntu).
     workspace.log(
       `${program.executable} does not work here, so another is looked for: ${(error as Error).message}`,
     );
+    // With an empty search path, only downloaded packages are used.
     const withoutPath = { ...options, searchPath: '' };
     return startDatabase(withoutPath, await findPrograms(withoutPath, workspace), workspace, started);
   }
@@ -167,7 +171,7 @@ async function startRedisServer(
   started: Server[],
 ): Promise<StackServer> {
   const program = required(programs.redis);
-  workspace.log(`starting ${describe(program)}`);
+  workspace.log(`starting ${nameWithVersion(program)}`);
   const { server, url } = await startRedis({
     program,
     folder: join(workspace.folder, 'redis'),
@@ -175,7 +179,7 @@ async function startRedisServer(
     log: workspace.log,
   });
   started.push(server);
-  return { url, server, version: describe(program), origin: program.origin };
+  return { url, server, version: nameWithVersion(program), origin: program.origin };
 }
 
 function required<T>(program: T | undefined): T {
@@ -183,11 +187,10 @@ function required<T>(program: T | undefined): T {
   return program;
 }
 
-/** Waits for all promises even if one fails, because every server that was started must be known to be stopped. */
-async function allOrFirstFault<T>(work: readonly Promise<T>[]): Promise<[T, T]> {
-  const settled = await Promise.allSettled(work);
-  for (const result of settled) if (result.status === 'rejected') throw result.reason;
-  return settled.map((result) => (result as PromiseFulfilledResult<T>).value) as [T, T];
+/** Like `Promise.all`, but fails only after both starts have ended. A server that started later would not be stopped. */
+async function waitForBoth<T>(starts: readonly [Promise<T>, Promise<T>]): Promise<[T, T]> {
+  await Promise.allSettled(starts);
+  return Promise.all(starts);
 }
 
 async function stopAll(servers: readonly Server[], lock: FolderLock | null): Promise<void> {

@@ -46,7 +46,7 @@ export async function waitForLock(
   return pollUntil(() => tryLock(file), {
     everyMs: POLL_MS,
     timeoutMs: options.timeoutMs,
-    otherwise: () => `process ${lockOwner(file)} still holds ${file}`,
+    timeoutMessage: () => `process ${lockOwner(file)} still holds ${file}`,
   });
 }
 

@@ -6,10 +6,10 @@ import { findCommandLine, isAlive, signalIfAlive } from './process-table.ts';
 import { StackError } from './stack-error.ts';
 
 const POLL_MS = 50;
-/** How long to wait for the server to end by itself, then after SIGTERM, then after SIGKILL. */
-const OWN_END_MS = 10_000;
-const TERM_MS = 30_000;
-const KILL_MS = 5_000;
+/** The server is usually stopping already, so it first gets time to end by itself. */
+const WAIT_BEFORE_SIGNALS_MS = 10_000;
+const WAIT_AFTER_SIGTERM_MS = 30_000;
+const WAIT_AFTER_SIGKILL_MS = 5_000;
 
 /**
  * Makes sure that no server of an earlier run uses this folder. It only ends a process whose command line contains
@@ -35,11 +35,11 @@ function findFormerServer({ pidFile, folder }: { pidFile: string; folder: string
 }
 
 async function endWithEscalation(pid: number, options: { pidFile: string; folder: string }): Promise<void> {
-  if (await endsWithin(pid, OWN_END_MS, options)) return;
+  if (await endsWithin(pid, WAIT_BEFORE_SIGNALS_MS, options)) return;
   signalOrExplain(pid, 'SIGTERM');
-  if (await endsWithin(pid, TERM_MS, options)) return;
+  if (await endsWithin(pid, WAIT_AFTER_SIGTERM_MS, options)) return;
   signalOrExplain(pid, 'SIGKILL');
-  if (await endsWithin(pid, KILL_MS, options)) return;
+  if (await endsWithin(pid, WAIT_AFTER_SIGKILL_MS, options)) return;
   throw new StackError(
     `process ${pid} still uses ${options.folder} and does not end; stop it, then try again`,
   );
@@ -50,9 +50,10 @@ async function endsWithin(
   timeoutMs: number,
   options: { pidFile: string; folder: string },
 ): Promise<boolean> {
-  const gone = () => findFormerServer(options) !== pid && !findCommandLine(pid)?.includes(options.folder);
+  // The pid file alone is not enough: it may have been removed while the process still runs.
+  const hasEnded = () => findFormerServer(options) !== pid && !findCommandLine(pid)?.includes(options.folder);
   try {
-    return await pollUntil(gone, { everyMs: POLL_MS, timeoutMs, otherwise: () => '' });
+    return await pollUntil(hasEnded, { everyMs: POLL_MS, timeoutMs, timeoutMessage: () => 'still running' });
   } catch {
     return false;
   }
@@ -74,6 +75,7 @@ function signalOrExplain(pid: number, signal: NodeJS.Signals): void {
 function readPidFile(pidFile: string): number | null {
   try {
     const pid = Number(readFileSync(pidFile, 'utf8').trim());
+    // 1 is the init process, and a signal to 0 or less would go to a whole group of processes.
     return Number.isInteger(pid) && pid > 1 ? pid : null;
   } catch {
     return null;

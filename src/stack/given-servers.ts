@@ -1,11 +1,11 @@
-// Servers that the caller gave by their address. Rooftally asks for their version and uses them as they are. It never
-// empties or stops them.
+// Uses a MySQL or Redis that already runs, at the address in DATABASE_URL or REDIS_URL, instead of an embedded one.
+// Asking for its version shows that it answers. It is never emptied or stopped.
 
 import { readGreeting } from './mysql-greeting.ts';
-import type { StackServer } from './part.ts';
 import { readRedisVersion } from './redis-protocol.ts';
 import type { Server } from './server.ts';
 import { StackError } from './stack-error.ts';
+import type { StackServer } from './stack-server.ts';
 
 const ANSWER_TIMEOUT_MS = 10_000;
 const MYSQL_PORT = 3306;
@@ -17,7 +17,7 @@ export async function connectGivenDatabase(url: string): Promise<StackServer> {
     const version = await readGreeting({ host: hostname, port, timeoutMs: ANSWER_TIMEOUT_MS });
     return { url, version, origin: 'given', server: uncontrollableServer('database', port) };
   } catch (error) {
-    throw unusable('DATABASE_URL', hostname, port, error);
+    throw connectionError('DATABASE_URL', hostname, port, error);
   }
 }
 
@@ -27,19 +27,19 @@ export async function connectGivenRedis(url: string): Promise<StackServer> {
     const version = await readRedisVersion({ url, timeoutMs: ANSWER_TIMEOUT_MS });
     return { url, version, origin: 'given', server: uncontrollableServer('Redis', port) };
   } catch (error) {
-    throw unusable('REDIS_URL', hostname, port, error);
+    throw connectionError('REDIS_URL', hostname, port, error);
   }
 }
 
-function parseAddress(name: string, url: string, usualPort: number): { hostname: string; port: number } {
+function parseAddress(name: string, url: string, defaultPort: number): { hostname: string; port: number } {
   if (!URL.canParse(url))
-    throw new StackError(`${name} is no address of the form scheme://user:password@host:port/…`);
+    throw new StackError(`${name} is not an address of the form scheme://user:password@host:port/…`);
   const { hostname, port } = new URL(url);
-  return { hostname, port: Number(port || usualPort) };
+  return { hostname, port: Number(port || defaultPort) };
 }
 
 /** The message does not contain the whole address, because that may include a password. */
-function unusable(name: string, hostname: string, port: number, cause: unknown): StackError {
+function connectionError(name: string, hostname: string, port: number, cause: unknown): StackError {
   return new StackError(`the server given in ${name} (${hostname}:${port}): ${(cause as Error).message}`, {
     cause,
   });
@@ -53,15 +53,16 @@ function uncontrollableServer(name: string, port: number): Server {
   const refuse = (): never => {
     throw new StackError(`the ${name} was given by its address, so it is not ours to start or stop`);
   };
-  const refuseLater = async () => refuse();
+  const refuseAsync = async () => refuse();
   return {
     pid: null,
     port,
+    // The location of its log is not known.
     logFile: '',
-    start: refuseLater,
-    stop: refuseLater,
-    kill: refuseLater,
-    restart: refuseLater,
+    start: refuseAsync,
+    stop: refuseAsync,
+    kill: refuseAsync,
+    restart: refuseAsync,
     freeze: refuse,
     thaw: refuse,
   };

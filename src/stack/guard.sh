@@ -12,6 +12,7 @@ grace_seconds=30
 pid_file=$1
 shift
 
+# Move the pipe to descriptor 4, because background jobs do not inherit standard input. The server gets neither 3 nor 4.
 exec 4<&0 </dev/null
 "$@" 3>&- 4<&- &
 server=$!
@@ -19,6 +20,8 @@ echo "$server" >"$pid_file"
 echo "$server" >&3
 exec 3>&-
 
+# The watcher blocks in `read` until the pipe is closed, and then stops the server. CONT lets a suspended server handle
+# TERM. `kill -0` only tests whether the server still runs.
 (
   read -r _ <&4
   kill -TERM "$server"

@@ -1,4 +1,6 @@
-// Starts a child process that cannot outlive this process: a guard stops it, even after kill -9.
+// Starts a server that cannot outlive this process, even after kill -9. The server is the child of a small shell
+// script, its guard (`guard.sh`). The guard's standard input is a pipe from this process. When this process ends, the
+// operating system closes the pipe, and the guard stops the server.
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -14,7 +16,9 @@ const GUARD_SCRIPT = fileURLToPath(new URL('guard.sh', import.meta.url));
 export interface GuardedProcess {
   /** Process id of the server itself, not of its guard. */
   readonly pid: number;
-  /** Resolves when the server has ended, with the exit code as a shell reports it (128 + signal). */
+  /**
+   * Resolves when the server has ended, with its exit code (128 + number for a signal); null if the guard was killed.
+   */
   readonly ended: Promise<number | null>;
 }
 
@@ -23,6 +27,7 @@ export interface GuardedCommand {
   args: readonly string[];
   pidFile: string;
   logFile: string;
+  /** The working directory. */
   folder: string;
 }
 
@@ -33,10 +38,11 @@ export async function startGuarded(command: GuardedCommand): Promise<GuardedProc
     cwd: command.folder,
     env: SERVER_ENVIRONMENT,
     detached: true,
+    // The guard writes the server's process id to the last pipe, descriptor 3.
     stdio: ['pipe', log, log, 'pipe'],
   });
   closeSync(log);
-  const guardEnded = endOf(guard);
+  const guardEnded = waitForExitCode(guard);
   const pid = await readPid(guard.stdio[3] as Readable);
   if (pid === null) {
     throw new StackError(`${command.executable} could not be started, see ${command.logFile}`);
@@ -45,21 +51,21 @@ export async function startGuarded(command: GuardedCommand): Promise<GuardedProc
 }
 
 /** Sends SIGTERM, and SIGKILL after the grace time (at once if it is 0). Returns when the process has ended. */
-export async function stopGuarded(process: GuardedProcess, graceMs: number): Promise<void> {
+export async function stopGuarded(server: GuardedProcess, graceMs: number): Promise<void> {
   if (graceMs === 0) {
-    signalIfAlive(process.pid, 'SIGKILL');
-    await process.ended;
+    signalIfAlive(server.pid, 'SIGKILL');
+    await server.ended;
     return;
   }
-  signalIfAlive(process.pid, 'SIGTERM');
-  // A frozen process handles SIGTERM only after it is resumed.
-  signalIfAlive(process.pid, 'SIGCONT');
-  const force = setTimeout(() => signalIfAlive(process.pid, 'SIGKILL'), graceMs);
-  await process.ended;
-  clearTimeout(force);
+  signalIfAlive(server.pid, 'SIGTERM');
+  // A suspended process (SIGSTOP) handles SIGTERM only after it is resumed.
+  signalIfAlive(server.pid, 'SIGCONT');
+  const killTimer = setTimeout(() => signalIfAlive(server.pid, 'SIGKILL'), graceMs);
+  await server.ended;
+  clearTimeout(killTimer);
 }
 
-async function endOf(guard: ChildProcess): Promise<number | null> {
+async function waitForExitCode(guard: ChildProcess): Promise<number | null> {
   try {
     const [code] = (await once(guard, 'exit')) as [number | null];
     return code;

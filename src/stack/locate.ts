@@ -1,4 +1,5 @@
-// Finds the server programs: on the PATH, or else in packages unpacked into the stack's own folder.
+// Finds the programs of MySQL and Redis: on the PATH, or else in Debian packages, which are downloaded and unpacked.
+// The reason why each candidate was not usable is collected in `rejections`, for the error if nothing is found.
 
 import { accessSync, constants, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -7,9 +8,10 @@ import {
   askVersion,
   type DatabaseFlavour,
   type DatabaseProgram,
-  describe,
   type Invocation,
   isSupported,
+  nameWithVersion,
+  type ProgramVersion,
   type RedisProgram,
   VERSION_MIN,
 } from './programs.ts';
@@ -42,35 +44,39 @@ export interface LocateRequest {
 
 /** Finds the programs that `needs` asks for. The others may be missing from the result. */
 export async function locatePrograms(request: LocateRequest): Promise<Partial<Programs>> {
-  const found: Partial<Programs> = {};
-  const rejected: string[] = [];
-  if (request.needs.database) Object.assign(found, await databaseOnPath(request, rejected));
-  if (request.needs.redis) Object.assign(found, await redisOnPath(request, rejected));
+  let found: Partial<Programs> = {};
+  const rejections: string[] = [];
+  if (request.needs.database) found = { ...found, ...(await databaseOnPath(request, rejections)) };
+  if (request.needs.redis) found = { ...found, ...(await redisOnPath(request, rejections)) };
   for (const source of request.sources) {
-    if (isEnough(found, request)) break;
+    if (hasAllNeeded(found, request)) break;
     if (request.flavour !== null && request.flavour !== source.database) continue;
     try {
       const unpacked = await programsOf(source, request);
-      Object.assign(found, { ...unpacked, ...found });
+      // A program that was found earlier is kept.
+      found = { ...unpacked, ...found };
     } catch (error) {
-      rejected.push(`${source.label}: ${(error as Error).message}`);
+      rejections.push(`${source.label}: ${(error as Error).message}`);
       request.log(`no ${source.label}: ${(error as Error).message}`);
     }
   }
-  if (!isEnough(found, request)) throw new StackError(notFoundMessage(found, request, rejected));
+  if (!hasAllNeeded(found, request)) throw new StackError(notFoundMessage(found, request, rejections));
   return found;
 }
 
-function isEnough(found: Partial<Programs>, { needs }: LocateRequest): boolean {
+function hasAllNeeded(found: Partial<Programs>, { needs }: LocateRequest): boolean {
   return (!needs.database || found.database !== undefined) && (!needs.redis || found.redis !== undefined);
 }
 
 async function databaseOnPath(
   request: LocateRequest,
-  rejected: string[],
+  rejections: string[],
 ): Promise<Pick<Programs, 'database'> | null> {
-  for (const [invocation, known] of await supportedOnPath(DATABASE_COMMANDS, request, rejected)) {
-    const { flavour, version } = known;
+  for (const [invocation, { flavour, version }] of await supportedOnPath(
+    DATABASE_COMMANDS,
+    request,
+    rejections,
+  )) {
     if (flavour !== 'mysql' && flavour !== 'mariadb') continue;
     if (request.flavour !== null && request.flavour !== flavour) continue;
     return { database: { ...invocation, flavour, version, installation: null, origin: 'path' } };
@@ -80,51 +86,54 @@ async function databaseOnPath(
 
 async function redisOnPath(
   request: LocateRequest,
-  rejected: string[],
+  rejections: string[],
 ): Promise<Pick<Programs, 'redis'> | null> {
-  for (const [invocation, { flavour, version }] of await supportedOnPath(REDIS_COMMANDS, request, rejected)) {
+  for (const [invocation, { flavour, version }] of await supportedOnPath(
+    REDIS_COMMANDS,
+    request,
+    rejections,
+  )) {
     if (flavour !== 'redis' && flavour !== 'valkey') continue;
     return { redis: { ...invocation, flavour, version, origin: 'path' } };
   }
   return null;
 }
 
-type ProgramVersion = NonNullable<Awaited<ReturnType<typeof askVersion>>>;
-
 async function supportedOnPath(
   commands: readonly string[],
   request: LocateRequest,
-  rejected: string[],
+  rejections: string[],
 ): Promise<[Invocation, ProgramVersion][]> {
-  const known: [Invocation, ProgramVersion][] = [];
+  const supported: [Invocation, ProgramVersion][] = [];
   for (const executable of executablesOnPath(commands, request.searchPath)) {
-    const invocation = { executable, before: [] };
+    const invocation = { executable, leadingArgs: [] };
     const version = await askVersion(invocation);
     if (version && isSupported(version)) {
-      known.push([invocation, version]);
+      supported.push([invocation, version]);
       continue;
     }
     const fault = version
-      ? `${describe(version)} is older than ${VERSION_MIN[version.flavour]}`
+      ? `${nameWithVersion(version)} is older than ${VERSION_MIN[version.flavour]}`
       : 'does not say its version';
-    rejected.push(`${executable}: ${fault}`);
+    rejections.push(`${executable}: ${fault}`);
     request.log(`${executable} cannot be used: ${fault}`);
   }
-  return known;
+  return supported;
 }
 
 function executablesOnPath(commands: readonly string[], searchPath: string): string[] {
   if (searchPath === '') return [];
-  const folders = new Set([...searchPath.split(':').filter(Boolean), ...ADMINISTRATION_FOLDERS]);
-  return commands.flatMap((command) =>
-    [...folders]
-      .map((folder) => join(folder, command))
-      .filter(isExecutable)
-      .slice(0, 1),
-  );
+  const extendedPath = [searchPath, ...ADMINISTRATION_FOLDERS].join(':');
+  return commands.flatMap((command) => findOnPath(command, extendedPath) ?? []);
 }
 
-export function isExecutable(file: string): boolean {
+/** Returns the first executable file of this name in the folders of `searchPath`, as a shell would. */
+export function findOnPath(command: string, searchPath: string): string | null {
+  const folders = searchPath.split(':').filter(Boolean);
+  return folders.map((folder) => join(folder, command)).find(isExecutable) ?? null;
+}
+
+function isExecutable(file: string): boolean {
   try {
     accessSync(file, constants.X_OK);
     return statSync(file).isFile();
@@ -157,15 +166,15 @@ async function runnableIn(
 ): Promise<{ invocation: Invocation; version: string }> {
   const invocation = findInRoot(root, command);
   if (!invocation) throw new StackError(`there is no ${command} in ${root}`);
-  const known = await askVersion(invocation);
-  if (!known) throw new StackError(`${command} in ${root} does not run on this machine`);
-  if (!isSupported(known)) {
-    throw new StackError(`${describe(known)} is older than ${VERSION_MIN[known.flavour]}`);
+  const reported = await askVersion(invocation);
+  if (!reported) throw new StackError(`${command} in ${root} does not run on this machine`);
+  if (!isSupported(reported)) {
+    throw new StackError(`${nameWithVersion(reported)} is older than ${VERSION_MIN[reported.flavour]}`);
   }
-  return { invocation, version: known.version };
+  return { invocation, version: reported.version };
 }
 
-function notFoundMessage(found: Partial<Programs>, request: LocateRequest, rejected: string[]): string {
+function notFoundMessage(found: Partial<Programs>, request: LocateRequest, rejections: string[]): string {
   const { needs } = request;
   const missing = [
     ...(needs.database && !found.database ? [request.flavour === 'mariadb' ? 'MariaDB' : 'MySQL'] : []),
@@ -178,7 +187,7 @@ function notFoundMessage(found: Partial<Programs>, request: LocateRequest, rejec
     request.sources.length > 0
       ? `  3. packages, with apt: ${request.sources.map((source) => source.label).join('; ')}`
       : '  3. packages, with apt: not asked for',
-    ...rejected.map((line) => `     - ${line}`),
+    ...rejections.map((line) => `     - ${line}`),
     'Any one of these helps:',
     '  - docker compose up -d mysql redis',
     '    and DATABASE_URL=mysql://root:rooftally@127.0.0.1:3306/rooftally REDIS_URL=redis://127.0.0.1:6379/0',

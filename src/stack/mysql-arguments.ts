@@ -1,4 +1,4 @@
-// Arguments for calls of the database program.
+// Command-line arguments for `mysqld` and `mariadbd`.
 
 import { join } from 'node:path';
 import type { DatabaseProgram } from './programs.ts';
@@ -7,17 +7,21 @@ import type { DatabaseProgram } from './programs.ts';
 export function mysqlArguments(program: DatabaseProgram, dataFolder: string): string[] {
   const installation = program.installation;
   return [
-    ...program.before,
+    ...program.leadingArgs,
+    // Ignores the machine's my.cnf. It must be the server's first argument.
     '--no-defaults',
+    // A program that was only unpacked must be told where its files are.
     ...(installation
       ? [
           `--basedir=${installation.baseFolder}`,
           `--lc-messages-dir=${installation.shareFolder}`,
           `--character-sets-dir=${join(installation.shareFolder, 'charsets')}`,
           `--plugin-dir=${installation.pluginFolder}`,
+          // The default names a folder that exists only after a real installation.
           '--secure-file-priv=',
         ]
       : []),
+    // The server refuses to run as root unless this is requested.
     ...(process.getuid?.() === 0 ? ['--user=root'] : []),
     `--datadir=${dataFolder}`,
   ];

@@ -3,11 +3,15 @@
 // A server sends it only after its start-up statements have run. So the greeting also shows that the server is ready.
 
 import { connect } from 'node:net';
-import { type DatabaseFlavour, describe } from './programs.ts';
+import { type DatabaseFlavour, nameWithVersion } from './programs.ts';
 
 const PROTOCOL_VERSION = 10;
 const ERROR_PACKET = 0xff;
-const HEADER_BYTES = 4;
+/** A packet begins with the length of its content and one byte for a sequence number. */
+const LENGTH_BYTES = 3;
+const HEADER_BYTES = LENGTH_BYTES + 1;
+/** In an error packet, the message follows the marker (1 byte) and the error number (2 bytes). */
+const ERROR_MESSAGE_OFFSET = HEADER_BYTES + 3;
 
 /** Resolves to text such as "MySQL 9.7.0". Rejects if nothing answers or another kind of server does. */
 export function readGreeting(target: {
@@ -29,7 +33,7 @@ export function readGreeting(target: {
     target.signal?.addEventListener('abort', () => fail(new Error('given up')), { once: true });
     socket.on('data', (chunk) => {
       received = Buffer.concat([received, chunk]);
-      if (!isWhole(received)) return;
+      if (!isCompletePacket(received)) return;
       socket.destroy();
       try {
         resolve(parseGreeting(received));
@@ -40,20 +44,20 @@ export function readGreeting(target: {
   });
 }
 
-function isWhole(packet: Buffer): boolean {
-  return packet.length >= HEADER_BYTES && packet.length >= HEADER_BYTES + packet.readUIntLE(0, 3);
+function isCompletePacket(packet: Buffer): boolean {
+  return packet.length >= HEADER_BYTES && packet.length >= HEADER_BYTES + packet.readUIntLE(0, LENGTH_BYTES);
 }
 
 /** The handshake packet: length (3), sequence (1), protocol (1), version as text ending in a zero byte, … */
 export function parseGreeting(packet: Buffer): string {
   const kind = packet[HEADER_BYTES];
   if (kind === ERROR_PACKET)
-    throw new Error(`refused: ${packet.subarray(HEADER_BYTES + 3).toString('utf8')}`);
-  if (kind !== PROTOCOL_VERSION) throw new Error('what answers there is neither MySQL nor MariaDB');
+    throw new Error(`refused: ${packet.subarray(ERROR_MESSAGE_OFFSET).toString('utf8')}`);
+  if (kind !== PROTOCOL_VERSION) throw new Error('the server is neither MySQL nor MariaDB');
   const end = packet.indexOf(0, HEADER_BYTES + 1);
   const text = packet.subarray(HEADER_BYTES + 1, end).toString('latin1');
   const flavour: DatabaseFlavour = /mariadb/i.test(text) ? 'mariadb' : 'mysql';
   // MariaDB puts "5.5.5-" before its version, for old replicas that cannot read a version number with two digits.
   const version = /^(?:5\.5\.5-)?(\d+\.\d+\.\d+)/.exec(text)?.[1] ?? text;
-  return describe({ flavour, version });
+  return nameWithVersion({ flavour, version });
 }

@@ -1,4 +1,5 @@
-// Creates an empty data folder once for each server version. Creating one takes five seconds, copying it one.
+// Creates a template for each version of MySQL or MariaDB: a data folder with only the system tables. A new server
+// starts from a copy, because creating such a folder takes five seconds, and copying it takes one.
 
 import { execFile } from 'node:child_process';
 import {
@@ -14,7 +15,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { waitForLock } from './folder-lock.ts';
 import { mysqlArguments } from './mysql-arguments.ts';
-import { type DatabaseProgram, describe, SERVER_ENVIRONMENT } from './programs.ts';
+import { type DatabaseProgram, nameWithVersion, SERVER_ENVIRONMENT } from './programs.ts';
 import { StackError } from './stack-error.ts';
 
 const MAKE_TIMEOUT_MS = 180_000;
@@ -29,6 +30,7 @@ const MARIADB_SYSTEM_TABLES = [
   ['mariadb_sys_schema.sql', 'mysql_sys_schema.sql'],
 ];
 
+/** Returns the template's folder, and creates it if it is missing. It gets its final name only when it is complete. */
 export async function prepareTemplate(
   program: DatabaseProgram,
   templatesFolder: string,
@@ -42,8 +44,9 @@ export async function prepareTemplate(
     onWait: (owner) => log(`waiting for process ${owner}, which is preparing the database`),
   });
   try {
+    // Another process may have finished while this one waited for the lock.
     if (existsSync(template)) return template;
-    log(`preparing an empty ${describe(program)} data folder`);
+    log(`preparing an empty ${nameWithVersion(program)} data folder`);
     const unfinished = `${template}.unfinished`;
     rmSync(unfinished, { recursive: true, force: true });
     await makeDataFolder(program, unfinished);
@@ -60,6 +63,7 @@ export async function prepareTemplate(
 export function copyTemplate(template: string, dataFolder: string): void {
   const unfinished = `${dataFolder}.unfinished`;
   rmSync(unfinished, { recursive: true, force: true });
+  // FICLONE uses copy-on-write if the file system supports it.
   cpSync(template, unfinished, { recursive: true, mode: fileConstants.COPYFILE_FICLONE });
   renameSync(unfinished, dataFolder);
 }
@@ -70,9 +74,12 @@ async function makeDataFolder(program: DatabaseProgram, folder: string): Promise
     else await bootstrapMariadb(program, folder);
   } catch (error) {
     const output = String((error as { stderr?: unknown }).stderr ?? '').trim();
-    throw new StackError(`${describe(program)} could not make a data folder:\n${output || String(error)}`, {
-      cause: error,
-    });
+    throw new StackError(
+      `${nameWithVersion(program)} could not make a data folder:\n${output || String(error)}`,
+      {
+        cause: error,
+      },
+    );
   }
 }
 
@@ -86,6 +93,7 @@ async function bootstrapMariadb(program: DatabaseProgram, folder: string): Promi
   const shareFolder = program.installation?.shareFolder ?? MARIADB_SHARE_FOLDERS.find(existsSync);
   if (!shareFolder)
     throw new StackError(`its system tables are in none of ${MARIADB_SHARE_FOLDERS.join(', ')}`);
+  // MariaDB's SQL files read the variable: with NULL, root is not tied to a user of the operating system.
   const statements = ['CREATE DATABASE mysql;', 'USE mysql;', 'SET @auth_root_socket = NULL;'];
   for (const names of MARIADB_SYSTEM_TABLES) {
     const file = names.map((name) => join(shareFolder, name)).find(existsSync);
@@ -93,6 +101,7 @@ async function bootstrapMariadb(program: DatabaseProgram, folder: string): Promi
     statements.push(readFileSync(file, 'utf8'));
   }
   mkdirSync(folder, { recursive: true, mode: 0o700 });
+  // With --bootstrap, the server runs the statements on its standard input and exits.
   const args = [...mysqlArguments(program, folder), '--bootstrap', '--max-allowed-packet=8M'];
   const running = promisify(execFile)(program.executable, args, {
     timeout: MAKE_TIMEOUT_MS,

@@ -1,4 +1,5 @@
-// Starts the database server of the stack. Its data folder is created at the first start.
+// Starts the embedded MySQL or MariaDB. At the first start, its data folder is copied from a template. The server
+// itself creates our database and user, from a file of statements, so no client program is needed.
 
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -50,7 +51,9 @@ export interface MysqlRequest {
   folder: string;
   /** Folder with the empty data folders that are copied. */
   templatesFolder: string;
+  /** Whether the data of earlier runs is deleted first. */
   fresh: boolean;
+  /** These override the settings above. */
   options: MysqlOptions;
   log: (line: string) => void;
 }
@@ -69,8 +72,8 @@ export async function startMysql(request: MysqlRequest): Promise<{ server: Serve
     copyTemplate(template, dataFolder);
   }
   const password = readOrMakePassword(join(folder, 'mysql.password'));
-  const startStatements = join(folder, 'start.sql');
-  writeFileSync(startStatements, startStatementsFor(password), { mode: 0o600 });
+  const initFile = join(folder, 'start.sql');
+  writeFileSync(initFile, startStatementsFor(password), { mode: 0o600 });
 
   const settings = { ...COMMON_OPTIONS, ...FLAVOUR_OPTIONS[program.flavour], ...request.options };
   const server = await startOnFreePort((port) => ({
@@ -83,7 +86,7 @@ export async function startMysql(request: MysqlRequest): Promise<{ server: Serve
         ...mysqlArguments(program, dataFolder),
         `--port=${port}`,
         `--tmpdir=${scratchFolder}`,
-        `--init-file=${startStatements}`,
+        `--init-file=${initFile}`,
         ...Object.entries(settings).map(([name, value]) => `--${name}=${value}`),
       ],
       pidFile,
@@ -116,6 +119,10 @@ async function whenServing(port: number, signal: AbortSignal): Promise<void> {
         return null;
       }
     },
-    { everyMs: POLL_MS, timeoutMs: READY_TIMEOUT_MS, otherwise: () => 'the database did not begin to serve' },
+    {
+      everyMs: POLL_MS,
+      timeoutMs: READY_TIMEOUT_MS,
+      timeoutMessage: () => 'the database did not begin to serve',
+    },
   );
 }

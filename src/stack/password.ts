@@ -1,4 +1,4 @@
-// The passwords of the stack's own servers.
+// The passwords of the embedded MySQL and Redis. Each is kept in a file that only its owner can read.
 
 import { randomBytes } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';

@@ -7,21 +7,21 @@ export interface PollOptions {
   everyMs: number;
   timeoutMs: number;
   /** Returns the error message for a missed deadline. */
-  otherwise: () => string;
+  timeoutMessage: () => string;
 }
 
-/** Calls `ask` repeatedly until it returns something other than null, false or undefined. */
+/** Calls `probe` repeatedly until it returns something other than null, false or undefined. */
 export async function pollUntil<T>(
-  ask: () => T | Promise<T>,
+  probe: () => T | Promise<T>,
   options: PollOptions,
 ): Promise<Exclude<T, null | false | undefined>> {
   const deadline = performance.now() + options.timeoutMs;
   for (;;) {
-    const answer = await ask();
+    const answer = await probe();
     if (answer !== null && answer !== false && answer !== undefined) {
       return answer as Exclude<T, null | false | undefined>;
     }
-    if (performance.now() >= deadline) throw new StackError(options.otherwise());
+    if (performance.now() >= deadline) throw new StackError(options.timeoutMessage());
     await pause(options.everyMs);
   }
 }

@@ -1,4 +1,6 @@
-// Runs apt in a separate folder, so that any user may run it and the machine's own apt is not affected.
+// Runs apt in a separate folder, so that any user may run it and the machine's own apt is not affected. This apt has
+// its own configuration and an empty list of installed packages. So it downloads all dependencies of a package, even
+// the C library. It never installs anything.
 
 import { execFile, spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -8,9 +10,9 @@ import { promisify } from 'node:util';
 import { StackError } from './stack-error.ts';
 
 const OUTPUT_BYTES_MAX = 16 * 1024 * 1024;
-const FAULT_LINES_MAX = 6;
+const ERROR_LINES_MAX = 6;
 
-/** A mirror, one of its suites, and components of that suite. */
+/** A mirror, one of its suites (a release such as `bookworm`), and components of that suite (such as `main`). */
 export interface Repository {
   uri: string;
   suite: string;
@@ -29,6 +31,7 @@ export interface PrivateApt {
 export async function findOwnRepository(workFolder: string): Promise<Repository> {
   const lists = join(workFolder, 'machine-lists');
   mkdirSync(join(lists, 'partial'), { recursive: true });
+  // With --print-uris, apt only prints the addresses that it would download.
   const uris = await run('apt-get', ['-o', `Dir::State::Lists=${lists}`, '--print-uris', 'update']);
   const repository = chooseOwnRepository(uris, readOsRelease().codename);
   if (!repository) throw new StackError('apt on this machine names no mirror of its own suite');
@@ -44,45 +47,48 @@ export function chooseOwnRepository(printedUris: string, codename: string): Repo
     if (!repository.components.includes(component)) repository.components.push(component);
     found.set(`${uri} ${suite}`, repository);
   }
-  const suites = [codename, 'stable', 'testing', 'unstable', 'sid'];
-  for (const suite of suites) {
+  const suitesByPreference = [codename, 'stable', 'testing', 'unstable', 'sid'];
+  for (const suite of suitesByPreference) {
     for (const repository of found.values()) if (repository.suite === suite) return repository;
   }
   return null;
 }
 
 export async function preparePrivateApt(folder: string, repository: Repository): Promise<PrivateApt> {
-  const at = (name: string) => join(folder, name);
-  for (const name of ['lists/partial', 'archives/partial', 'log']) mkdirSync(at(name), { recursive: true });
-  writeFileSync(at('status'), '');
-  writeFileSync(at('sources.list'), sourceLine(repository));
-  writeFileSync(at('apt.conf'), await configurationFor(folder));
-  // `env` sets this one variable and keeps the others, because they may configure a proxy.
-  const apt = (...args: string[]) =>
-    ['env', [`APT_CONFIG=${at('apt.conf')}`, 'LC_ALL=C', 'apt-get', ...args]] as const;
+  const inFolder = (name: string) => join(folder, name);
+  for (const name of ['lists/partial', 'archives/partial', 'log'])
+    mkdirSync(inFolder(name), { recursive: true });
+  writeFileSync(inFolder('status'), '');
+  writeFileSync(inFolder('sources.list'), sourceLine(repository));
+  writeFileSync(inFolder('apt.conf'), await configurationFor(folder));
+  // `env` sets these two variables and keeps the others, because they may configure a proxy.
+  const aptCommand = (...args: string[]) =>
+    ['env', [`APT_CONFIG=${inFolder('apt.conf')}`, 'LC_ALL=C', 'apt-get', ...args]] as const;
 
   return {
     update: async () => {
-      await run(...apt('update'));
+      await run(...aptCommand('update'));
     },
     listDownloads: async (packages) => {
-      const uris = await run(...apt('--print-uris', '--download-only', 'install', ...packages));
+      const uris = await run(...aptCommand('--print-uris', '--download-only', 'install', ...packages));
+      // Each line has the form: 'address' file-name size checksum
       const sizes = [...uris.matchAll(/^'[^']+' \S+ (\d+) /gm)].map((match) => Number(match[1]));
       return { count: sizes.length, bytes: sizes.reduce((sum, size) => sum + size, 0) };
     },
     download: async (packages, onPackage) => {
-      await runWithLineOutput(apt('--download-only', 'install', ...packages), (line) => {
+      await runWithLineOutput(aptCommand('--download-only', 'install', ...packages), (line) => {
         if (line.startsWith('Get:')) onPackage();
       });
-      return at('archives');
+      return inFolder('archives');
     },
   };
 }
 
+/** Returns a line of `sources.list`, such as `deb [signed-by=…] http://mirror/debian sid main`. */
 function sourceLine(repository: Repository): string {
   const { id } = readOsRelease();
   const keyring = ['pgp', 'gpg']
-    .map((result) => `/usr/share/keyrings/${id}-archive-keyring.${result}`)
+    .map((extension) => `/usr/share/keyrings/${id}-archive-keyring.${extension}`)
     .find((file) => existsSync(file));
   const options = keyring ? ` [signed-by=${keyring}]` : '';
   return `deb${options} ${repository.uri} ${repository.suite} ${repository.components.join(' ')}\n`;
@@ -90,8 +96,10 @@ function sourceLine(repository: Repository): string {
 
 /** Keeps only the machine's settings for mirrors. Others, such as hooks, could change the machine. */
 async function configurationFor(folder: string): Promise<string> {
-  const machine = await run('apt-config', ['dump', '--format', '%F "%v";%n', 'Acquire']);
-  const network = machine.split('\n').filter((line) => /^Acquire::(http|https|ftp|Force|Check)/.test(line));
+  const machineSettings = await run('apt-config', ['dump', '--format', '%F "%v";%n', 'Acquire']);
+  const network = machineSettings
+    .split('\n')
+    .filter((line) => /^Acquire::(http|https|ftp|Force|Check)/.test(line));
   const architecture = (await run('dpkg', ['--print-architecture'])).trim();
   const nowhere = '/dev/null';
   const settings: Record<string, string> = {
@@ -129,7 +137,7 @@ function readOsRelease(): { id: string; codename: string } {
   return { id: value('ID') || 'debian', codename: value('VERSION_CODENAME') };
 }
 
-export async function run(command: string, args: readonly string[]): Promise<string> {
+async function run(command: string, args: readonly string[]): Promise<string> {
   try {
     const { stdout } = await promisify(execFile)(command, args, { maxBuffer: OUTPUT_BYTES_MAX });
     return stdout;
@@ -144,9 +152,9 @@ async function runWithLineOutput(
   onLine: (line: string) => void,
 ): Promise<void> {
   const child = spawn(command, args, { stdio: ['ignore', 'pipe', 'pipe'] });
-  let faults = '';
+  let errorOutput = '';
   child.stderr.on('data', (chunk) => {
-    faults += String(chunk);
+    errorOutput += String(chunk);
   });
   const lines = createInterface({ input: child.stdout }).on('line', onLine);
   const code = await new Promise<number | null>((resolve, reject) => {
@@ -154,7 +162,7 @@ async function runWithLineOutput(
     child.once('close', resolve);
   });
   lines.close();
-  if (code !== 0) throw commandFailed(command, args, faults || `exit code ${code}`);
+  if (code !== 0) throw commandFailed(command, args, errorOutput || `exit code ${code}`);
 }
 
 function commandFailed(
@@ -163,8 +171,9 @@ function commandFailed(
   output: string,
   cause?: unknown,
 ): StackError {
+  // Only apt-get is called through `env`. Its warnings begin with "W:".
   const name = command === 'env' ? 'apt-get' : command;
-  const faults = output.split('\n').filter((line) => line.trim() !== '' && !line.startsWith('W:'));
+  const errorOutput = output.split('\n').filter((line) => line.trim() !== '' && !line.startsWith('W:'));
   const step = args.find((arg) => arg === 'update' || arg === 'install') ?? '';
-  return new StackError(`${name} ${step}: ${faults.slice(0, FAULT_LINES_MAX).join(' · ')}`, { cause });
+  return new StackError(`${name} ${step}: ${errorOutput.slice(0, ERROR_LINES_MAX).join(' · ')}`, { cause });
 }

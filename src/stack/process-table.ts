@@ -6,6 +6,7 @@ import { readFileSync } from 'node:fs';
 /** Whether a process with this id runs, no matter who owns it. A zombie does not count. */
 export function isAlive(pid: number): boolean {
   try {
+    // Signal 0 only tests whether the process exists. EPERM means that it does, but belongs to another user.
     process.kill(pid, 0);
   } catch (error) {
     return (error as NodeJS.ErrnoException).code === 'EPERM';
@@ -13,7 +14,7 @@ export function isAlive(pid: number): boolean {
   return !isZombie(pid);
 }
 
-/** Some containers have a first process that never removes zombies. Their ids then remain in use. */
+/** A zombie has ended, but keeps its id until its parent collects it. In some containers this never happens. */
 function isZombie(pid: number): boolean {
   try {
     // The format is "<pid> (<name>) <state> …". The name itself may contain brackets and spaces.
@@ -43,6 +44,7 @@ export function findCommandLine(pid: number): string | null {
   }
 }
 
+/** For systems without /proc, such as macOS. */
 function askPs(pid: number): string | null {
   try {
     const flags = ['-ww', '-o', 'command=', '-p', String(pid)];

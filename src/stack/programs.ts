@@ -6,10 +6,20 @@ import { promisify } from 'node:util';
 export type DatabaseFlavour = 'mysql' | 'mariadb';
 export type RedisFlavour = 'redis' | 'valkey';
 
-/** How to call a program. `before` stands between the executable and the program's own arguments. */
+export interface ProgramVersion {
+  flavour: DatabaseFlavour | RedisFlavour;
+  /** Three numbers, such as "9.7.0". */
+  version: string;
+}
+
+/**
+ * How to call a program: `executable`, then `leadingArgs`, then the program's own arguments. An installed program has
+ * no leading arguments. For an unpacked one, `executable` is the dynamic loader, and the leading arguments name the
+ * libraries and the program (see `unpacked-root.ts`).
+ */
 export interface Invocation {
   executable: string;
-  before: readonly string[];
+  leadingArgs: readonly string[];
 }
 
 export interface DatabaseProgram extends Invocation {
@@ -36,29 +46,25 @@ export const VERSION_MIN = { mysql: '8.4.0', mariadb: '10.11.0', redis: '6.2.0',
 const LABEL = { mysql: 'MySQL', mariadb: 'MariaDB', redis: 'Redis', valkey: 'Valkey' } as const;
 
 /** Returns text such as "MySQL 9.7.0". */
-export function describe(program: { flavour: DatabaseFlavour | RedisFlavour; version: string }): string {
+export function nameWithVersion(program: ProgramVersion): string {
   return `${LABEL[program.flavour]} ${program.version}`;
 }
 
 /** Reads `--version`: "mysqld  Ver 9.7.0 for Linux…", "… Ver 10.11.11-MariaDB-…", "Redis server v=8.0.6 …". */
-export function parseVersion(
-  text: string,
-): { flavour: DatabaseFlavour | RedisFlavour; version: string } | null {
-  const server = /^(Redis|Valkey) server v=(\d+\.\d+\.\d+)/i.exec(text);
-  if (server) {
-    const flavour = server[1]?.toLowerCase() === 'valkey' ? 'valkey' : 'redis';
-    return { flavour, version: server[2] as string };
-  }
-  const database = /\bVer (\d+\.\d+\.\d+)(\S*)/.exec(text);
-  if (!database) return null;
-  const flavour = /mariadb/i.test(`${database[2]}`) ? 'mariadb' : 'mysql';
-  return { flavour, version: database[1] as string };
+export function parseVersion(text: string): ProgramVersion | null {
+  const [, product = '', redisVersion] = /^(Redis|Valkey) server v=(\d+\.\d+\.\d+)/i.exec(text) ?? [];
+  if (redisVersion !== undefined)
+    return { flavour: /valkey/i.test(product) ? 'valkey' : 'redis', version: redisVersion };
+  const [, version, suffix = ''] = /\bVer (\d+\.\d+\.\d+)(\S*)/.exec(text) ?? [];
+  if (version === undefined) return null;
+  return { flavour: /mariadb/i.test(suffix) ? 'mariadb' : 'mysql', version };
 }
 
-export function isSupported(program: { flavour: DatabaseFlavour | RedisFlavour; version: string }): boolean {
+export function isSupported(program: ProgramVersion): boolean {
   return compareVersions(program.version, VERSION_MIN[program.flavour]) >= 0;
 }
 
+/** Negative if `left` is older, 0 if both are equal, positive if `left` is newer. */
 export function compareVersions(left: string, right: string): number {
   const [a, b] = [left.split('.').map(Number), right.split('.').map(Number)];
   for (let part = 0; part < 3; part++) {
@@ -69,10 +75,8 @@ export function compareVersions(left: string, right: string): number {
 }
 
 /** Asks a program for its kind and version. Returns null if it does not run on this machine. */
-export async function askVersion(
-  invocation: Invocation,
-): Promise<{ flavour: DatabaseFlavour | RedisFlavour; version: string } | null> {
-  const flags = [...invocation.before, '--version'];
+export async function askVersion(invocation: Invocation): Promise<ProgramVersion | null> {
+  const flags = [...invocation.leadingArgs, '--version'];
   try {
     const { stdout } = await promisify(execFile)(invocation.executable, flags, {
       timeout: 20_000,

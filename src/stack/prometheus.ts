@@ -1,11 +1,11 @@
 // Finds and starts Prometheus and promtool for the tests of dashboards and alerts. If they are not on the PATH, they
-// are unpacked from Debian's package into the stack's own folder. Nothing is installed.
+// are unpacked from Debian's package into the folder `.stack`. Nothing is installed.
 
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
-import { delimiter, join, resolve } from 'node:path';
-import { unpackPackages } from './debian-packages.ts';
+import { join, resolve } from 'node:path';
+import { MACHINE_SUITE, type PackageSet, unpackPackages } from './debian-packages.ts';
 import { endFormerServer } from './former-server.ts';
-import { isExecutable } from './locate.ts';
+import { findOnPath } from './locate.ts';
 import { pollUntil } from './poll.ts';
 import { LOOPBACK } from './ports.ts';
 import type { Invocation } from './programs.ts';
@@ -13,13 +13,13 @@ import { type Server, startOnFreePort } from './server.ts';
 import { StackError } from './stack-error.ts';
 import { findInRoot } from './unpacked-root.ts';
 
-const PACKAGE = {
+const PACKAGE: PackageSet = {
   name: 'prometheus',
   label: 'Prometheus',
-  suite: null,
+  suite: MACHINE_SUITE,
   packages: ['prometheus'],
   // The other downloaded packages are for Prometheus' old web pages and its system user.
-  unpacked: ['prometheus', 'libc6'],
+  unpackOnly: ['prometheus', 'libc6'],
 };
 const READY_TIMEOUT_MS = 60_000;
 const POLL_MS = 50;
@@ -39,10 +39,9 @@ interface LocateOptions {
 }
 
 export async function findPrometheus(options: LocateOptions): Promise<PrometheusPrograms> {
-  const folders = options.searchPath.split(delimiter).filter(Boolean);
   const onPath = (name: string): Invocation | null => {
-    const executable = folders.map((folder) => join(folder, name)).find(isExecutable);
-    return executable === undefined ? null : { executable, before: [] };
+    const executable = findOnPath(name, options.searchPath);
+    return executable === null ? null : { executable, leadingArgs: [] };
   };
   const [prometheus, promtool] = [onPath('prometheus'), onPath('promtool')];
   if (prometheus !== null && promtool !== null) return { prometheus, promtool };
@@ -67,12 +66,11 @@ export interface PrometheusOptions {
 export async function startPrometheus(options: PrometheusOptions): Promise<{ server: Server; url: string }> {
   const { program, folder } = options;
   const pidFile = join(folder, 'prometheus.pid');
-  mkdirSync(folder, { recursive: true });
   await endFormerServer({ pidFile, folder, log: options.log });
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true });
-  const configuration = join(folder, 'prometheus.yml');
-  writeFileSync(configuration, options.configuration);
+  const configurationFile = join(folder, 'prometheus.yml');
+  writeFileSync(configurationFile, options.configuration);
   const urlAt = (port: number) => `http://${LOOPBACK}:${port}`;
   const server = await startOnFreePort((port) => ({
     name: 'Prometheus',
@@ -81,8 +79,8 @@ export async function startPrometheus(options: PrometheusOptions): Promise<{ ser
     command: {
       executable: program.executable,
       args: [
-        ...program.before,
-        `--config.file=${configuration}`,
+        ...program.leadingArgs,
+        `--config.file=${configurationFile}`,
         `--storage.tsdb.path=${join(folder, 'data')}`,
         `--web.listen-address=${LOOPBACK}:${port}`,
         '--log.level=warn',
@@ -101,8 +99,12 @@ async function whenReady(url: string, signal: AbortSignal): Promise<void> {
     async () => {
       signal.throwIfAborted();
       const answer = await fetch(url, { signal }).catch(() => null);
-      return answer?.ok ? true : null;
+      return answer?.ok;
     },
-    { everyMs: POLL_MS, timeoutMs: READY_TIMEOUT_MS, otherwise: () => 'Prometheus did not begin to serve' },
+    {
+      everyMs: POLL_MS,
+      timeoutMs: READY_TIMEOUT_MS,
+      timeoutMessage: () => 'Prometheus did not begin to serve',
+    },
   );
 }

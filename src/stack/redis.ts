@@ -1,4 +1,4 @@
-// Starts the Redis server of the stack.
+// Starts the embedded Redis or Valkey on a free loopback port, with a generated configuration file.
 
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -16,7 +16,9 @@ const POLL_MS = 20;
 
 export interface RedisRequest {
   program: RedisProgram;
+  /** Folder of this server. It contains the data, the log and the password. */
   folder: string;
+  /** Whether the data of earlier runs is deleted first. */
   fresh: boolean;
   log: (line: string) => void;
 }
@@ -41,7 +43,7 @@ export async function startRedis(request: RedisRequest): Promise<{ server: Serve
       log: request.log,
       command: {
         executable: program.executable,
-        args: [...program.before, configuration],
+        args: [...program.leadingArgs, configuration],
         pidFile,
         logFile: join(folder, 'redis.log'),
         folder,
@@ -62,6 +64,7 @@ function configurationFor(values: { port: number; password: string; dataFolder: 
     'databases 16',
     // Redis must not remove keys of queues to free memory (BullMQ requires it).
     'maxmemory-policy noeviction',
+    // Data survives a restart through the append-only file. `save ""` turns snapshots off.
     'appendonly yes',
     'appendfsync everysec',
     'save ""',
@@ -81,6 +84,6 @@ async function whenServing(url: string, signal: AbortSignal): Promise<void> {
         return null;
       }
     },
-    { everyMs: POLL_MS, timeoutMs: READY_TIMEOUT_MS, otherwise: () => 'Redis did not begin to serve' },
+    { everyMs: POLL_MS, timeoutMs: READY_TIMEOUT_MS, timeoutMessage: () => 'Redis did not begin to serve' },
   );
 }

@@ -1,4 +1,5 @@
-// One running server of the stack. It can be stopped, killed and started again, and always uses the same port.
+// Controls the process of an embedded server, such as MySQL or Redis. It can be stopped, killed and started again, and
+// always uses the same port. The process is "guarded": it ends when this process ends (`guarded-process.ts`).
 
 import { readFileSync } from 'node:fs';
 import { type GuardedCommand, type GuardedProcess, startGuarded, stopGuarded } from './guarded-process.ts';
@@ -6,6 +7,7 @@ import { findFreePort, isFree } from './ports.ts';
 import { signalIfAlive } from './process-table.ts';
 import { StackError } from './stack-error.ts';
 
+/** How long a server may take to shut down before it is killed. */
 const STOP_GRACE_MS = 30_000;
 const KILL_GRACE_MS = 0;
 const LOG_TAIL_LINES = 15;
@@ -25,6 +27,7 @@ export interface Server {
   restart(): Promise<void>;
   /** Stops the process without ending it (SIGSTOP): connections stay open, but nothing answers. */
   freeze(): void;
+  /** Lets a frozen process continue (SIGCONT). */
   thaw(): void;
 }
 
@@ -40,23 +43,23 @@ export interface ServerSpecification {
 
 async function startServer(specification: ServerSpecification): Promise<Server> {
   let running: GuardedProcess | null = null;
-  let isEnding = false;
+  let isEndExpected = false;
   const { logFile } = specification.command;
 
   const start = async () => {
     if (running) return;
     const started = await startGuarded(specification.command);
     running = started;
-    isEnding = false;
+    isEndExpected = false;
     started.ended.then((code) => {
       running = null;
-      if (!isEnding)
+      if (!isEndExpected)
         specification.log(`${specification.name} ended unexpectedly (code ${code}), see ${logFile}`);
     });
-    await becomeReady(started, specification);
+    await waitUntilReady(started, specification);
   };
   const end = async (graceMs: number) => {
-    isEnding = true;
+    isEndExpected = true;
     if (running) await stopGuarded(running, graceMs);
   };
   const signal = (name: NodeJS.Signals) => {
@@ -85,33 +88,37 @@ async function startServer(specification: ServerSpecification): Promise<Server> 
 }
 
 /** Starts the server on a free port. If another process takes the port first, it tries another one. */
-export async function startOnFreePort(specify: (port: number) => ServerSpecification): Promise<Server> {
+export async function startOnFreePort(
+  specificationFor: (port: number) => ServerSpecification,
+): Promise<Server> {
   for (let attempt = 1; ; attempt++) {
     const port = await findFreePort();
     try {
-      return await startServer(specify(port));
+      return await startServer(specificationFor(port));
     } catch (error) {
+      // If the port is still free, the start failed for another reason, and another port would not help.
       if (attempt === PORT_ATTEMPTS_MAX || (await isFree(port))) throw error;
     }
   }
 }
 
-async function becomeReady(server: GuardedProcess, specification: ServerSpecification): Promise<void> {
-  const giveUp = new AbortController();
-  const endedFirst = server.ended.then((code) => {
+async function waitUntilReady(server: GuardedProcess, specification: ServerSpecification): Promise<void> {
+  const stopWaiting = new AbortController();
+  const failsWhenEnded = server.ended.then((code) => {
     throw new StackError(
       `${specification.name} ended while it started (code ${code}). The end of ${specification.command.logFile}:\n` +
         tailOf(specification.command.logFile),
     );
   });
   try {
-    await Promise.race([specification.whenReady(giveUp.signal), endedFirst]);
+    await Promise.race([specification.whenReady(stopWaiting.signal), failsWhenEnded]);
   } catch (error) {
-    await stopGuarded(server, 0);
+    await stopGuarded(server, KILL_GRACE_MS);
     throw error;
   } finally {
-    giveUp.abort();
-    endedFirst.catch(() => {});
+    stopWaiting.abort();
+    // After a successful start, the end of the server is no longer an error of this function.
+    failsWhenEnded.catch(() => {});
   }
 }
 

@@ -1,4 +1,4 @@
-// The error class of the embedded stack. Its messages are written for the person at the terminal.
+// An error in finding or starting an embedded server. The command line shows its message without a stack trace.
 
 export class StackError extends Error {
   readonly code = 'STACK';

@@ -3,7 +3,7 @@ import { coverageText } from '../../src/cli/coverage-text.ts';
 import { grouped, shanghaiTime } from '../../src/cli/figures.ts';
 import { PLACE_EXPLANATIONS, PLACE_ORDER } from '../../src/cli/place-explanations.ts';
 import type { PushReport } from '../../src/cli/push-report.ts';
-import { notesOf, type RowTrace } from '../../src/cli/read-notes.ts';
+import { notesOf, type PlacedBill } from '../../src/cli/read-notes.ts';
 import { Place } from '../../src/domain/place.ts';
 
 const REPORT: PushReport = {
@@ -25,7 +25,7 @@ function NOTHING() {
   return { rows: 0, amount: '0.00' };
 }
 
-function trace(fields: Partial<RowTrace>): RowTrace {
+function bill(fields: Partial<PlacedBill>): PlacedBill {
   return {
     index: 4,
     partnerStationNo: 'QG1-0001',
@@ -41,8 +41,8 @@ function trace(fields: Partial<RowTrace>): RowTrace {
 
 describe('the summary of a push as text', () => {
   const lines = coverageText(REPORT, [
-    { place: 'SUPERSEDED', rows: 11, where: '', why: 'by push 8' },
-    { place: 'STATION_FAILED', rows: 1, where: 'row 4, QG1-0001 2026-10', why: 'A payment occupies 2026-09' },
+    { place: 'SUPERSEDED', rows: 11, rowNames: null, reason: 'by push 8' },
+    { place: 'STATION_FAILED', rows: 1, rowNames: 'row 4, QG1-0001 2026-10', reason: 'A payment occupies 2026-09' },
   ]);
 
   it('COV-0 it gives rows and amounts with their totals, and the time of the figures', () => {
@@ -79,29 +79,29 @@ describe('the summary of a push as text', () => {
   });
 
   it('COV-3 rows with the same message are grouped', () => {
-    const traces = [
-      trace({ index: 1 }),
-      trace({ index: 2, billYearMonth: '2026-09' }),
-      trace({ index: 3, place: 'SUPERSEDED', reason: null, message: null, supersededByPushId: '8' }),
+    const bills = [
+      bill({ index: 1 }),
+      bill({ index: 2, billYearMonth: '2026-09' }),
+      bill({ index: 3, place: 'SUPERSEDED', reason: null, message: null, supersededByPushId: '8' }),
     ];
-    expect(notesOf(traces)).to.deep.equal([
+    expect(notesOf(bills)).to.deep.equal([
       {
         place: 'STATION_FAILED',
         rows: 2,
-        where: '2 bills of QG1-0001',
-        why: 'A payment occupies 2026-09 (PAYMENT_LOCKED)',
+        rowNames: '2 bills of QG1-0001',
+        reason: 'A payment occupies 2026-09 (PAYMENT_LOCKED)',
       },
-      { place: 'SUPERSEDED', rows: 1, where: 'row 3, QG1-0001 2026-10', why: 'by push 8' },
+      { place: 'SUPERSEDED', rows: 1, rowNames: 'row 3, QG1-0001 2026-10', reason: 'by push 8' },
     ]);
   });
 
   it('COV-3 a group names up to three stations, and its reason only once', () => {
     const noteOf = (stations: string) =>
       notesOf(
-        [...stations].map((partnerStationNo) => trace({ partnerStationNo, message: 'PAYMENT_LOCKED: wait' })),
+        [...stations].map((partnerStationNo) => bill({ partnerStationNo, message: 'PAYMENT_LOCKED: wait' })),
       )[0];
-    expect(noteOf('ABCC')).to.include({ where: '4 bills of A, B, C', why: 'PAYMENT_LOCKED: wait' });
-    expect(noteOf('ABCD')).to.include({ where: '', rows: 4 });
+    expect(noteOf('ABCC')).to.include({ rowNames: '4 bills of A, B, C', reason: 'PAYMENT_LOCKED: wait' });
+    expect(noteOf('ABCD')).to.include({ rowNames: null, rows: 4 });
   });
 });
 

@@ -26,7 +26,7 @@ describe('programs in unpacked packages', () => {
     const loader = create('lib/aarch64-linux-gnu/ld-linux-aarch64.so.1');
     expect(findInRoot(root, 'redis-server')).to.deep.equal({
       executable: loader,
-      before: ['--library-path', `${dirname(library)}:${dirname(loader)}`, program],
+      leadingArgs: ['--library-path', `${dirname(library)}:${dirname(loader)}`, program],
     });
     expect(findInRoot(root, 'mysqld')).to.equal(null);
   });

@@ -12,7 +12,7 @@ const PACKAGE = {
   // Debian's stable suite has the first version, which reads another format.
   suite: 'sid',
   packages: ['docker-compose'],
-  unpacked: ['docker-compose'],
+  unpackOnly: ['docker-compose'],
 };
 
 async function findCompose(): Promise<readonly [program: string, ...args: string[]]> {

@@ -26,9 +26,9 @@ export function programs(): Promise<PrometheusPrograms> {
 
 /** @throws Error with the whole output if the exit code is not 0 */
 export async function promtool(...args: readonly string[]): Promise<string> {
-  const { executable, before } = (await programs()).promtool;
+  const { executable, leadingArgs } = (await programs()).promtool;
   try {
-    const { stdout } = await promisify(execFile)(executable, [...before, ...args]);
+    const { stdout } = await promisify(execFile)(executable, [...leadingArgs, ...args]);
     return stdout;
   } catch (error) {
     const { stdout, stderr } = error as { stdout: string; stderr: string };

@@ -47,7 +47,7 @@ export async function startRedisProcess(
       log: () => {},
       command: {
         executable: program!.executable,
-        args: [...program!.before, configuration, ...flags],
+        args: [...program!.leadingArgs, configuration, ...flags],
         pidFile: join(folder, 'redis.pid'),
         logFile: join(folder, 'redis.log'),
         folder,
@@ -58,7 +58,7 @@ export async function startRedisProcess(
         await pollUntil(() => ask().catch(() => null), {
           everyMs: 20,
           timeoutMs: 30_000,
-          otherwise: () => 'Redis did not begin to serve',
+          timeoutMessage: () => 'Redis did not begin to serve',
         });
       },
     };

@@ -1,4 +1,7 @@
-/** Chooses a command's server and key: from its options, or else from the demo that is running on this machine. */
+/**
+ * Creates the API client of a command. Address and key come from the command's options. Missing ones are taken from the
+ * demo that is running on this machine.
+ */
 import { basename } from 'node:path';
 import type { Command } from 'commander';
 import { Failure } from '../errors.ts';
@@ -18,8 +21,7 @@ export interface PartnerOptions {
 
 /** Adds the options of `PartnerOptions` to a command. */
 export function withPartnerOptions(command: Command): Command {
-  return command
-    .option('--url <url>', say({ en: 'address of the server', zh: '服务器地址' }))
+  return withUrlOption(command)
     .option('--key <key>', say({ en: 'API key of the partner', zh: '合作方密钥' }))
     .option(
       '--sign <file>',
@@ -39,7 +41,19 @@ export interface AdminOptions {
   readonly token?: string;
 }
 
-/** @param file the file to send. If it belongs to the example, it determines the partner */
+/** Adds the options of `AdminOptions` to a command. */
+export function withAdminOptions(command: Command): Command {
+  return withUrlOption(command).option('--token <token>', say({ en: 'admin token', zh: '管理令牌' }));
+}
+
+function withUrlOption(command: Command): Command {
+  return command.option('--url <url>', say({ en: 'address of the server', zh: '服务器地址' }));
+}
+
+/**
+ * Uses the first key that exists: `--key`, the key in the file of `--sign`, or the key of a demo partner.
+ * @param file the file to send. Without `--partner`, an example file is sent as the partner to which it belongs.
+ */
 export function partnerClient(options: PartnerOptions, file?: string): ApiClient {
   const credential = options.sign === undefined ? null : readCredentialFile(options.sign);
   const key = options.key ?? credential?.key;
@@ -58,10 +72,13 @@ export function partnerClient(options: PartnerOptions, file?: string): ApiClient
   });
 }
 
-/** Returns a client for the demo partner who sent this push. For other partners the push does not exist (ING-1). */
+/**
+ * Returns a client that can read this push. If the options name no partner, each partner of the demo is tried, because
+ * the API shows a push only to its sender (ING-1).
+ */
 export async function clientForPush(options: PartnerOptions, pushId: string): Promise<ApiClient> {
   if (isPartnerNamed(options)) return partnerClient(options);
-  for (const client of clientsOfDemo(options)) if (await exists(client, pushId)) return client;
+  for (const client of clientsOfDemo(options)) if (await hasPush(client, pushId)) return client;
   throw new Failure('NOT_FOUND', {
     en: `No partner of the demo has a push with the id ${pushId}`,
     zh: `演示环境的合作方没有编号为 ${pushId} 的推送`,
@@ -75,7 +92,7 @@ export async function findLatestPush(
   const clients = isPartnerNamed(options) ? [partnerClient(options)] : clientsOfDemo(options);
   const found = await Promise.all(
     clients.map(async (client) => {
-      const { items } = await client.get<{ items: OwnPush[] }>('/api/v1/pushes?limit=1');
+      const { items } = await client.get<{ items: ListedPush[] }>('/api/v1/pushes?limit=1');
       return items.map((push) => ({ ...push, client }));
     }),
   );
@@ -85,7 +102,7 @@ export async function findLatestPush(
   return latest;
 }
 
-interface OwnPush {
+interface ListedPush {
   readonly pushId: string;
   readonly acceptedAt: string;
 }
@@ -106,16 +123,16 @@ export function adminClient(options: AdminOptions): ApiClient {
   return new ApiClient(options.url ?? demo.url, options.token ?? demo.adminToken);
 }
 
-function requireDemo(otherwise: string): DemoState {
+function requireDemo(alternativeOptions: string): DemoState {
   const demo = findDemoState();
   if (demo !== null) return demo;
   throw new Failure('WHERE', {
-    en: `No demo is running. Start it with npm run demo, or use ${otherwise}`,
-    zh: `演示环境没有运行。请用 npm run demo 启动，或使用 ${otherwise}`,
+    en: `No demo is running. Start it with npm run demo, or use ${alternativeOptions}`,
+    zh: `演示环境没有运行。请用 npm run demo 启动，或使用 ${alternativeOptions}`,
   });
 }
 
-async function exists(client: ApiClient, pushId: string): Promise<boolean> {
+async function hasPush(client: ApiClient, pushId: string): Promise<boolean> {
   try {
     await client.get(`/api/v1/pushes/${encodeURIComponent(pushId)}`);
     return true;
