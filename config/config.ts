@@ -365,9 +365,11 @@ export function settingsIn(environment: NodeJS.ProcessEnv): Record<string, strin
   );
 }
 
-/** Variables that Kubernetes sets for a service whose name begins with "rooftally". They are not settings. */
-const SERVICE_LINK =
-  /_SERVICE_(HOST|PORT)(_[A-Z0-9_]+)?$|_PORT(_[0-9]+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?)?$/;
+/**
+ * Variables that Kubernetes sets for a service whose name begins with "rooftally", such as `ROOFTALLY_API_SERVICE_HOST`
+ * and `ROOFTALLY_API_PORT_8080_TCP_ADDR`. They are not settings.
+ */
+const SERVICE_LINK = /_SERVICE_(HOST|PORT)(_[A-Z0-9_]+)?$|_PORT_[0-9]+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?$/;
 
 /** The prefix of the test suite's own variables. The processes that it starts inherit them, but do not read them. */
 const TEST_PREFIX = 'ROOFTALLY_TEST_';

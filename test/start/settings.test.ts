@@ -1,6 +1,7 @@
 /** Each setting has its own place in the configuration, and the program uses each of these places. */
 
 import { randomBytes } from 'node:crypto';
+import { hostname } from 'node:os';
 import { expect } from 'chai';
 import { type Config, readConfig } from '../../config/config.ts';
 import { nearestName } from '../../config/nearest-name.ts';
@@ -120,6 +121,22 @@ describe('settings', () => {
       ['ADMIN_TOKEN', 'x'.repeat(16), 'x'.repeat(15)],
       ['WORKER_NAME', 'x'.repeat(60), 'x'.repeat(61)],
       ['PORT', 65_535, 65_536],
+      ['PORT', 0, -1],
+      ['METRICS_PORT', 65_535, 65_536],
+      ['METRICS_PORT', 0, -1],
+      ['SLOT_LEASE_MS', 5_000, 4_999],
+      ['STATION_LEASE_MS', 60_000, 60_001],
+      ['LEADER_LEASE_MS', 60_000, 60_001],
+      ['LEADER_LEASE_MS', 1, 0],
+      ['RETENTION_PIECE_ROWS', 1, 0],
+      ['RETENTION_PAUSE_MS', 0, -1],
+      ['DRAIN_MS', 0, -1],
+      ['WAKE_SHARE', 0, -0.01],
+      ['TRUST_PROXY', 9, 10],
+      ['TRUST_PROXY', '::1/128', '::1/129'],
+      ['TRUST_PROXY', '10.0.0.0/1', '10.0.0.0/0'],
+      ['TRUST_PROXY', 'linklocal,uniquelocal', 'linklocal,other'],
+      ['REDIS_PREFIX', 'a-1', 'a}1'],
       ['METRICS_PORT', 8_081, 8_080],
       ['DATABASE_POOL', 2, 1],
       ['ACTOR_CONCURRENCY', 1, 0],
@@ -139,6 +156,28 @@ describe('settings', () => {
       expect(read(last), name).to.not.throw();
       expect(read(beyond), name).to.throw(`ROOFTALLY_${name}`);
     }
+  });
+
+  it('RUN-3 no count, duration or port may be negative or have a fraction', () => {
+    for (const [, name, text] of SETTINGS.filter(([, , example]) => /^\d+$/.test(example)))
+      for (const wrong of ['-1', `${Number(text) - 1}.5`])
+        expect(() => readConfig({ ...SERVERS, [name]: wrong }), `${name}=${wrong}`).to.throw(name);
+  });
+
+  it('RUN-3 a misspelt name of a port is not mistaken for a variable of Kubernetes', () => {
+    expect(() => readConfig({ ...SERVERS, ROOFTALLY_METRIC_PORT: '9464' })).to.throw(
+      'did you mean ROOFTALLY_METRICS_PORT?',
+    );
+  });
+
+  it('RUN-3 both ports may be 0, names without our prefix are ignored, and the result is frozen', () => {
+    const config = readConfig({
+      ...SERVERS,
+      ROOFTALLY_PORT: '0',
+      ROOFTALLY_METRICS_PORT: '0',
+      MY_ROOFTALLY_X: '1',
+    });
+    for (const part of [config, config.http, config.messages.webhooks]) expect(part).to.be.frozen;
   });
 
   it('RUN-3 a flag is true, false, 1 or 0; an empty one has its default', () => {
@@ -161,6 +200,9 @@ describe('settings', () => {
       'retention.everyMs': 600_000,
       'retention.pauseMs': 20,
       'messages.language': 'zh',
+      'messages.publicUrl': null,
+      'signing.windowMs': 300_000,
+      workerName: `${hostname().slice(0, 40)}:${process.pid}`,
     });
   });
 
