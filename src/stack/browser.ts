@@ -111,6 +111,6 @@ function hasChineseFont(): boolean {
   const fonts = '/usr/share/fonts';
   if (!existsSync(fonts)) return false;
   return readdirSync(fonts, { recursive: true }).some((file) =>
-    /cjk|wqy|sourcehan|noto.*sc/i.test(String(file)),
+    /cjk|wqy|sourcehan|noto(sans|serif)sc/i.test(String(file)),
   );
 }

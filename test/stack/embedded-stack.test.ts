@@ -1,10 +1,10 @@
-import { writeFileSync } from 'node:fs';
+import { globSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { MikroORM } from '@mikro-orm/mysql';
 import { expect } from 'chai';
 import { Redis } from 'ioredis';
 import type { Stack } from '../../src/stack/embedded-stack.ts';
-import { isAlive } from '../../src/stack/process-table.ts';
+import { findCommandLine, isAlive } from '../../src/stack/process-table.ts';
 import { askRedis } from '../../src/stack/redis-protocol.ts';
 import { eventually } from '../support/engine.ts';
 import { removeSmallStack, startSmallStack } from '../support/small-stack.ts';
@@ -45,6 +45,7 @@ describe('stack: a private stack', () => {
     const [settings] = await query(
       stack,
       `SELECT @@log_bin logBin, @@sync_binlog syncBinlog, @@innodb_flush_log_at_trx_commit flush,
+        @@global.time_zone timeZone, @@binlog_format logFormat, @@collation_server serverCollation,
         @@bind_address bindAddress, @@max_connections connections, DEFAULT_COLLATION_NAME collation
         FROM information_schema.schemata WHERE schema_name = 'rooftally'`,
     );
@@ -52,6 +53,9 @@ describe('stack: a private stack', () => {
       logBin: 1,
       syncBinlog: 1,
       flush: 1,
+      timeZone: '+00:00',
+      logFormat: 'ROW',
+      serverCollation: 'utf8mb4_bin',
       bindAddress: '127.0.0.1',
       connections: 300,
       collation: 'utf8mb4_bin',
@@ -60,13 +64,29 @@ describe('stack: a private stack', () => {
 
   it('Redis evicts nothing and writes its changes to a log file', async () => {
     const settings = await withRedis(stack, async (redis) =>
-      redis.config('GET', 'maxmemory-policy', 'appendonly', 'bind'),
+      redis.config('GET', 'maxmemory-policy', 'appendonly', 'appendfsync', 'save', 'bind'),
     );
     expect(Object.fromEntries(pairs(settings as string[]))).to.deep.equal({
       'maxmemory-policy': 'noeviction',
       appendonly: 'yes',
+      appendfsync: 'everysec',
+      save: '',
       bind: '127.0.0.1',
     });
+  });
+
+  it('settings of the caller override the defaults', async () => {
+    const [row] = await query(stack, 'SELECT @@innodb_buffer_pool_size < 512 * 1024 * 1024 isSmaller');
+    expect(row).to.deep.equal({ isSmaller: 1 });
+  });
+
+  it('other users cannot read the folders of the servers or the files with their passwords', () => {
+    const paths = globSync(['{mysql,mariadb,redis}', '*/start.sql', '*/redis.conf'], { cwd: stack.folder! });
+    expect(paths.map((path) => statSync(join(stack.folder!, path)).mode & 0o077)).to.deep.equal([0, 0, 0, 0]);
+  });
+
+  it('the command line of each server names its folder, by which a later run recognises it', () => {
+    for (const { pid } of [stack.mysql, stack.redis]) expect(findCommandLine(pid!)).to.include(stack.folder);
   });
 
   it('all servers require the password', async () => {

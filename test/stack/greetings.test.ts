@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Server } from 'node:net';
 import { expect } from 'chai';
+import { connectGivenDatabase, connectGivenRedis } from '../../src/stack/given-servers.ts';
 import { parseGreeting, readGreeting } from '../../src/stack/mysql-greeting.ts';
 import { LOOPBACK } from '../../src/stack/ports.ts';
 import { askRedis, readRedisVersion } from '../../src/stack/redis-protocol.ts';
@@ -18,7 +19,7 @@ describe('stack: detecting the type of a server', () => {
 
   it('if a database refuses the connection, its reason is shown', () => {
     expect(() => parseGreeting(packet(0xff, '\x10\x04Too many connections'))).to.throw(
-      'Too many connections',
+      'refused: Too many connections',
     );
   });
 
@@ -34,6 +35,7 @@ describe('stack: detecting the type of a server', () => {
   });
 
   it('a server of another type is reported as such', async () => {
+    expect(() => parseGreeting(packet(9, '3.20.0'))).to.throw('neither MySQL nor MariaDB');
     await withServer('HTTP/1.1 400 Bad Request\r\n\r\n', async (port) => {
       const refusal = await readGreeting({ host: LOOPBACK, port, timeoutMs: 300 }).catch(
         (error: Error) => error.message,
@@ -69,6 +71,39 @@ describe('stack: detecting the type of a server', () => {
         'without a greeting',
       );
     });
+  });
+
+  it('the login to Redis has the decoded user and password', async () => {
+    let received = '';
+    const server = createServer((socket) =>
+      socket.once('data', (chunk) => {
+        received = String(chunk);
+        socket.end('+OK\r\n');
+      }),
+    ).listen(0, LOOPBACK);
+    await once(server, 'listening');
+    const url = `redis://a%40b:%C3%BC@${LOOPBACK}:${(server.address() as AddressInfo).port}`;
+    await askRedis({ url, timeoutMs: 5_000 }, []).finally(() => server.close());
+    expect(received.split('\r\n').join(' ')).to.equal('*3 $4 AUTH $3 a@b $2 ü ');
+  });
+
+  it('a configured server has the usual port by default, and errors name its setting', async () => {
+    // A TCP connection to a multicast address fails at once.
+    for (const [connect, name, port] of [
+      [connectGivenDatabase, 'DATABASE_URL', 3306],
+      [connectGivenRedis, 'REDIS_URL', 6379],
+    ] as const) {
+      expect(await connect('any://224.0.0.1').catch(String)).to.include(`${name} (224.0.0.1:${port})`);
+      expect(await connect('nothing').catch(String)).to.include(`${name} is not an address`);
+    }
+  });
+
+  it('a configured server cannot be controlled in any way', async () => {
+    const { origin, server } = await connectGivenRedis(getStack().redisUrl);
+    expect([origin, server.pid]).to.deep.equal(['given', null]);
+    for (const control of [server.start, server.stop, server.kill, server.restart])
+      expect(await control().catch(String)).to.include('not ours');
+    for (const control of [server.freeze, server.thaw]) expect(control).to.throw('not ours');
   });
 });
 

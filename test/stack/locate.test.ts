@@ -1,6 +1,6 @@
 import { chmodSync, existsSync, mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { expect } from 'chai';
 import { startStack } from '../../src/stack/embedded-stack.ts';
 import { type LocateRequest, locatePrograms } from '../../src/stack/locate.ts';
@@ -134,6 +134,38 @@ describe('stack: finding the servers', () => {
     expect(refusal).to.include('DATABASE_URL and REDIS_URL');
     expect(refusal).to.include('mysqld, mariadbd, redis-server, valkey-server');
     expect(refusal).to.include('docker compose up -d');
+  });
+
+  it('if the installed database does not work, one from packages is tried, unless downloads are forbidden', async () => {
+    const failingServer = (version: string) =>
+      `#!/bin/sh\ncase "$*" in *--version) echo 'Ver ${version}';; *) exit 1;; esac`;
+    writeFileSync(join(bin, 'mysqld'), failingServer('8.4.1'), { mode: 0o755 });
+    for (const path of ['bin/mysqld', 'bin/redis-server', 'lib/any-linux-gnu/ld-linux.so.2']) {
+      const file = join(folder, 'packages/debian-sid/usr', path);
+      mkdirSync(dirname(file), { recursive: true });
+      writeFileSync(file, failingServer('9.1.0'), { mode: 0o755 });
+    }
+    const options = {
+      purpose: 'test',
+      root: folder,
+      fresh: true,
+      searchPath: bin,
+      redisUrl: process.env.REDIS_URL,
+    } as const;
+    expect(await refusalOf(startStack({ ...options, mayDownload: false }))).to.include(
+      'MySQL 8.4.1 could not',
+    );
+    expect(await refusalOf(startStack(options))).to.include('MySQL 9.1.0 could not');
+  });
+
+  it('the error names only the server that is missing', async () => {
+    for (const [database, name] of [
+      [true, 'MariaDB'],
+      [false, 'Redis'],
+    ] as const) {
+      const search = request({ searchPath: '', flavour: 'mariadb', needs: { database, redis: !database } });
+      expect(await refusalOf(locatePrograms(search))).to.include(`No ${name} was found`);
+    }
   });
 
   it('afterwards the folder is not locked', async () => {

@@ -28,4 +28,13 @@ describe('stack: the package mirror of the machine', () => {
   it('there is none if apt has no configured mirror', () => {
     expect(chooseOwnRepository('', 'bookworm')).to.equal(null);
   });
+
+  it('the release of this machine is preferred to the usual names, in whatever order apt lists them', () => {
+    const printed = ['sid', 'testing', 'stable', 'bookworm']
+      .map((suite) => PRINTED.replaceAll('/bookworm/', `/${suite}/`))
+      .join('');
+    expect(
+      ['bookworm', 'other'].map((codename) => chooseOwnRepository(printed, codename)?.suite),
+    ).to.deep.equal(['bookworm', 'stable']);
+  });
 });

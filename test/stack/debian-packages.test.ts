@@ -1,0 +1,349 @@
+/** Downloading and unpacking packages. Shell scripts stand in for apt and dpkg, so no network is needed. */
+import fs, {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { mock } from 'node:test';
+import { expect } from 'chai';
+import { findBrowser } from '../../src/stack/browser.ts';
+import {
+  MACHINE_SUITE,
+  PACKAGE_SOURCES,
+  type PackageSet,
+  unpackPackages,
+} from '../../src/stack/debian-packages.ts';
+import { locatePrograms } from '../../src/stack/locate.ts';
+import { mysqlArguments } from '../../src/stack/mysql-arguments.ts';
+import { copyTemplate, prepareTemplate } from '../../src/stack/mysql-template.ts';
+import type { DatabaseProgram } from '../../src/stack/programs.ts';
+import { findPrometheus } from '../../src/stack/prometheus.ts';
+
+const LIBRARIES = 'usr/lib/x86_64-linux-gnu';
+const LOADER = `${LIBRARIES}/ld-linux-x86-64.so.2`;
+
+describe('stack: programs from packages', () => {
+  const { env } = process;
+  let folder: string;
+  let logged: string[];
+  const log = (line: string) => void logged.push(line);
+  const pathOf = (name: string) => join(folder, name);
+  const read = (name: string) => readFileSync(pathOf(name), 'utf8');
+  const list = (name: string) => readdirSync(pathOf(name)).sort();
+
+  function writeScript(name: string, script = ''): string {
+    mkdirSync(dirname(pathOf(name)), { recursive: true });
+    writeFileSync(pathOf(name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
+    return pathOf(name);
+  }
+
+  beforeEach(() => {
+    folder = mkdtempSync(join(tmpdir(), 'rooftally-packages-'));
+    logged = [];
+    process.env = { PATH: `${folder}/bin:/usr/bin:/bin` };
+    writeScript('bin/dpkg', 'echo riscv64');
+    writeScript(
+      'bin/apt-config',
+      `echo 'Acquire::http::Proxy "proxy";'; echo 'Acquire::cdrom::mount "/media";'`,
+    );
+    // Each package contains a file with its own name, two programs and documents.
+    writeScript(
+      'bin/dpkg-deb',
+      `cd "$3" && mkdir -p usr/bin usr/share/doc usr/share/mysql &&
+      touch "$(basename "$2")" usr/bin/redis-check-rdb usr/bin/perl`,
+    );
+    writeScript(
+      'bin/apt-get',
+      `own=$(dirname "$APT_CONFIG")
+      case "$*" in
+        "$FAILING_CALL") printf 'W: warning\\n\\n1\\n2\\n3\\n4\\n5\\n6\\n7\\n' >&2; exit 100;;
+        *"--print-uris update") for part in main contrib; do echo "'http://mirror/dists/stable/$part/binary-all/P'"; done;;
+        update) cp "$APT_CONFIG" "$own/sources.list" "$own/status" '${folder}';;
+        "--print-uris --download-only install a b") for name in a aa b c d; do echo "'http://x' $name 9920000 MD5"; done;;
+        "--download-only install a b") echo Reading; echo Building
+          for name in a aa b c d; do echo Get:; : > "$own/archives/$name"_1.deb; done;;
+        *) exit 1;;
+      esac`,
+    );
+  });
+  afterEach(() => {
+    process.env = env;
+    mock.reset();
+    syncBuiltinESMExports();
+    rmSync(folder, { recursive: true });
+  });
+
+  describe('downloads', () => {
+    const unpack = (changes: Partial<PackageSet> = {}) =>
+      unpackPackages(
+        { name: 'set', label: 'A and B', suite: MACHINE_SUITE, packages: ['a', 'b'], ...changes },
+        folder,
+        log,
+      );
+
+    it('two callers share one download; documents, unused programs and the rest of a crashed attempt are removed', async () => {
+      writeScript('set.unfinished/root/left-over');
+      expect(await Promise.all([unpack(), unpack()])).to.deep.equal([pathOf('set'), pathOf('set')]);
+      expect(logged).to.deep.equal([
+        `waiting for process ${process.pid}, which is unpacking A and B`,
+        "searching this machine's package mirror for A and B",
+        'downloading 5 packages, 50 MB',
+        ...[2, 3, 4, 5].map((done) => `downloading: ${done} of 5 packages`),
+        'unpacking 5 packages',
+      ]);
+      expect(list('set')).to.deep.equal(['a_1.deb', 'aa_1.deb', 'b_1.deb', 'c_1.deb', 'd_1.deb', 'usr']);
+      expect(list('set/usr/share')).to.deep.equal(['mysql']);
+      expect(list('set/usr/bin')).to.deep.equal(['redis-check-rdb', 'redis-server']);
+      expect(readlinkSync(pathOf('set/usr/bin/redis-server'))).to.equal('redis-check-rdb');
+      expect(existsSync(pathOf('set.unfinished'))).to.equal(false);
+      expect(read('sources.list')).to.match(/^deb .*http:\/\/mirror stable main contrib\n$/);
+    });
+
+    it('another suite comes from the same mirror, and only the requested packages are unpacked', async () => {
+      await unpack({ suite: 'sid', unpackOnly: ['a', 'c'] });
+      expect(read('sources.list')).to.match(/ http:\/\/mirror sid main\n$/);
+      expect(list('set')).to.deep.equal(['a_1.deb', 'c_1.deb', 'usr']);
+    });
+
+    it('apt uses the proxy of the machine, but none of its folders, hooks or installed packages, and asks nothing', async () => {
+      await unpack({ unpackOnly: [] });
+      const settings = Object.fromEntries(
+        [...read('apt.conf').matchAll(/^(\S+) "(.*)";$/gm)].map(([, name, value]) => [name, value]),
+      );
+      for (const name of [
+        'State::Lists',
+        'State::status',
+        'Cache',
+        'Cache::archives',
+        'Log',
+        'Etc::sourcelist',
+      ])
+        expect(settings[`Dir::${name}`], name).to.include(folder);
+      for (const name of ['main', 'parts', 'sourceparts', 'preferences', 'preferencesparts'])
+        expect(settings[`Dir::Etc::${name}`], name).to.equal('/dev/null');
+      expect(settings)
+        .to.include({
+          'Acquire::http::Proxy': 'proxy',
+          'APT::Architecture': 'riscv64',
+          'APT::Install-Recommends': 'false',
+          'APT::Get::Assume-Yes': 'true',
+          'APT::Update::Error-Mode': 'any',
+        })
+        .and.not.have.property('Acquire::cdrom::mount');
+      expect(read('status')).to.equal('');
+    });
+
+    it('if apt fails, its first six errors are shown without warnings, and the packages do not count as unpacked', async () => {
+      for (const [call, step] of [
+        ['update', 'update'],
+        ['--download-only install a b', 'install'],
+      ]) {
+        process.env.FAILING_CALL = call;
+        expect(await unpack().catch(String)).to.equal(`StackError: apt-get ${step}: 1 · 2 · 3 · 4 · 5 · 6`);
+        expect(existsSync(pathOf('set'))).to.equal(false);
+      }
+      writeScript('bin/apt-get');
+      expect(await unpack().catch(String)).to.include('names no mirror');
+    });
+  });
+
+  /** Creates unpacked packages whose programs print the given texts. */
+  function writeUnpacked(name: string, programs: Record<string, string>): void {
+    writeScript(`packages/${name}/${LOADER}`, 'exec "$3"');
+    for (const [program, text] of Object.entries(programs))
+      writeScript(`packages/${name}/usr/bin/${program}`, `echo '${text}'`);
+  }
+
+  it('MySQL is preferred to MariaDB, unless MariaDB is requested or MySQL is too old or does not run', async () => {
+    const redis = { 'redis-server': 'Redis server v=7.0.1' };
+    writeUnpacked('own-suite', { ...redis, mariadbd: 'Ver 11.4.2-MariaDB' });
+    for (const [mysqld, flavour, expected] of [
+      ['Ver 9.1.0', null, 'mysql 9.1.0'],
+      ['Ver 9.1.0', 'mariadb', 'mariadb 11.4.2'],
+      ['Ver 8.0.0', null, 'mariadb 11.4.2'],
+      ['', null, 'mariadb 11.4.2'],
+    ] as const) {
+      writeUnpacked('debian-sid', { ...redis, mysqld });
+      const needs = { database: true, redis: true };
+      const found = await locatePrograms({
+        searchPath: '',
+        packagesFolder: pathOf('packages'),
+        sources: PACKAGE_SOURCES,
+        flavour,
+        needs,
+        log,
+      });
+      expect(`${found.database?.flavour} ${found.database?.version}`).to.equal(expected);
+      expect(found.database?.origin).to.equal('unpacked');
+      expect(found.redis).to.include({ flavour: 'redis', version: '7.0.1', origin: 'unpacked' });
+    }
+  });
+
+  it('an installed database is kept if only Redis must come from packages, and no further source is tried', async () => {
+    writeScript('bin/mysqld', 'echo Ver 8.4.1');
+    writeUnpacked('debian-sid', { mysqld: 'Ver 9.1.0', 'redis-server': 'Redis server v=7.0.1' });
+    const needs = { database: true, redis: true };
+    const { database } = await locatePrograms({
+      searchPath: pathOf('bin'),
+      packagesFolder: pathOf('packages'),
+      sources: PACKAGE_SOURCES,
+      flavour: null,
+      needs,
+      log,
+    });
+    expect(database).to.include({ version: '8.4.1', installation: null });
+    expect(list('packages')).to.deep.equal(['debian-sid']);
+  });
+
+  it('an installed Prometheus is used only together with an executable promtool', async () => {
+    const find = () =>
+      findPrometheus({ root: folder, searchPath: `${folder}/bin:${folder}/second:${folder}/third`, log });
+    const installed = writeScript('bin/prometheus');
+    writeScript('second/prometheus');
+    writeFileSync(pathOf('bin/promtool'), 'not executable');
+    mkdirSync(pathOf('second/promtool'));
+    writeUnpacked('prometheus', { prometheus: '' });
+    expect(await find().catch(String)).to.include('there is no promtool');
+    writeUnpacked('prometheus', { promtool: '' });
+    for (const [name, { leadingArgs }] of Object.entries(await find()))
+      expect(leadingArgs.at(-1)).to.equal(pathOf(`packages/prometheus/usr/bin/${name}`));
+    const promtool = writeScript('third/promtool');
+    expect(await find()).to.deep.equal({
+      prometheus: { executable: installed, leadingArgs: [] },
+      promtool: { executable: promtool, leadingArgs: [] },
+    });
+  });
+
+  describe('the browser', () => {
+    const find = () => findBrowser({ root: folder, environment: { PATH: pathOf('bin') }, log });
+    beforeEach(() => {
+      writeUnpacked('chromium', {});
+      writeUnpacked('chinese-font', {});
+      // The folder `fonts` stands in for the fonts of the machine.
+      for (const name of ['existsSync', 'readdirSync'] as const) {
+        const real = fs[name];
+        mock.method(fs, name, (path: string, ...rest: unknown[]) =>
+          Reflect.apply(real, fs, [path === '/usr/share/fonts' ? pathOf('fonts') : path, ...rest]),
+        );
+      }
+      syncBuiltinESMExports();
+    });
+
+    it('an unpacked Chromium gets the libraries of the machine before its own, and the unpacked font', async () => {
+      const root = pathOf('packages/chromium');
+      expect(await find()).to.deep.equal({
+        executablePath: `${root}/usr/lib/chromium/chromium-headless-shell`,
+        env: {
+          PATH: pathOf('bin'),
+          LD_LIBRARY_PATH: `/${LIBRARIES}:${root}/${LIBRARIES}:${root}/${LIBRARIES}/pulseaudio`,
+          FONTCONFIG_FILE: pathOf('browser/fonts.conf'),
+        },
+      });
+      expect(read('browser/fonts.conf')).to.include(
+        `<dir>${folder}/packages/chinese-font/usr/share/fonts</dir>`,
+      );
+    });
+
+    it('an installed browser is preferred, and Chromium is preferred to Chrome', async () => {
+      for (const name of ['google-chrome', 'chromium-browser', 'chromium']) {
+        const installed = writeScript(`bin/${name}`);
+        const browser = await find();
+        expect(browser.executablePath).to.equal(installed);
+        expect(browser.env).to.have.keys('PATH', 'FONTCONFIG_FILE');
+      }
+    });
+
+    it('a font is added only if the machine has no Chinese one', async () => {
+      for (const [font, isAdded] of [
+        ['NotoSerifCJK.ttc', false],
+        ['NotoSansSC.otf', false],
+        ['wqy-zenhei.ttc', false],
+        ['SourceHanSans.otf', false],
+        ['DejaVuSans.ttf', true],
+        ['NotoSansCherokee.ttf', true],
+      ] as const) {
+        const file = writeScript(`fonts/truetype/${font}`);
+        expect('FONTCONFIG_FILE' in (await find()).env, font).to.equal(isAdded);
+        rmSync(file);
+      }
+    });
+  });
+
+  describe('the template of a data folder', () => {
+    /** A server that runs the script in its data folder. */
+    const programOf = (flavour: DatabaseProgram['flavour'], script = ''): DatabaseProgram => ({
+      flavour,
+      version: '1.2.3',
+      executable: writeScript(
+        'server',
+        `data=$(printf '%s\\n' "$@" | sed -n s/^--datadir=//p)
+        mkdir -p "$data" && cd "$data" || exit
+        ${script}`,
+      ),
+      leadingArgs: ['first'],
+      installation: { baseFolder: '/base', shareFolder: pathOf('share'), pluginFolder: '/plugins' },
+    });
+    const prepare = (program: DatabaseProgram) => prepareTemplate(program, folder, log);
+
+    it('it is made once for a version, without the identity of the server or files of failed attempts', async () => {
+      expect(
+        await prepare(programOf('mysql', 'touch half; echo disk full >&2; exit 1')).catch(String),
+      ).to.equal('StackError: MySQL 1.2.3 could not make a data folder:\ndisk full');
+      const program = programOf('mysql', 'touch auto.cnf tables; echo "$@" >> ../calls');
+      const [template] = await Promise.all([prepare(program), prepare(program)]);
+      expect(template).to.equal(pathOf('mysql-1.2.3'));
+      expect(read('calls')).to.match(/^first .* --initialize-insecure\n$/);
+      writeScript('data.unfinished/half');
+      copyTemplate(template, pathOf('data'));
+      expect(list('data')).to.deep.equal(['tables']);
+    });
+
+    for (const prefix of ['mariadb', 'mysql'])
+      it(`MariaDB gets its SQL files in order, if their names begin with ${prefix}`, async () => {
+        const program = programOf('mariadb', 'cat > ../input; echo "$@" > ../calls');
+        expect(await prepare(program).catch(String)).to.include(`${prefix}_system_tables.sql`);
+        const names = [
+          `${prefix}_system_tables`,
+          `${prefix}_performance_tables`,
+          `${prefix}_system_tables_data`,
+          'maria_add_gis_sp_bootstrap',
+          `${prefix}_sys_schema`,
+        ];
+        mkdirSync(pathOf('share'));
+        for (const name of names) writeFileSync(pathOf(`share/${name}.sql`), name);
+        await prepare(program);
+        expect(read('input'))
+          .to.match(/^CREATE DATABASE mysql;\nUSE mysql;/)
+          .and.include(names.join('\n'));
+        expect(read('calls')).to.include(' --bootstrap ');
+      });
+
+    it('only an unpacked server is told its folders, and only root asks to run as root', () => {
+      const program = programOf('mysql');
+      let userId = 0;
+      mock.method(process as { getuid(): number }, 'getuid', () => userId);
+      expect(mysqlArguments({ ...program, installation: null }, '/data')).to.deep.equal([
+        'first',
+        '--no-defaults',
+        '--user=root',
+        '--datadir=/data',
+      ]);
+      userId = 1_000;
+      expect(mysqlArguments(program, '/data').slice(2, -1)).to.have.members([
+        '--basedir=/base',
+        `--lc-messages-dir=${folder}/share`,
+        `--character-sets-dir=${folder}/share/charsets`,
+        '--plugin-dir=/plugins',
+        '--secure-file-priv=',
+      ]);
+    });
+  });
+});
