@@ -7,6 +7,7 @@ import { type Config, readConfig } from '../../config/config.ts';
 import { Failure } from '../errors.ts';
 import { checkRedis, openRedis } from '../leases/redis.ts';
 import { listPendingMigrations } from '../store/open-store.ts';
+import { readIsolationLevel } from '../store/schema-check.ts';
 import { reportFailed, reportPassed } from './check-result.ts';
 import { withStore } from './database.ts';
 import { errorLine } from './error-line.ts';
@@ -63,13 +64,11 @@ function nodeVersion(): string {
   });
 }
 
-async function databaseVersion(config: Config): Promise<string> {
-  const row = await withStore(config, (store) =>
-    store.one<{ version: string; isolation: string }>(
-      'SELECT VERSION() version, @@SESSION.transaction_isolation isolation',
-    ),
-  );
-  return `${row.version}, ${row.isolation}`;
+function databaseVersion(config: Config): Promise<string> {
+  return withStore(config, async (store) => {
+    const { version } = await store.one<{ version: string }>('SELECT VERSION() version');
+    return `${version}, ${await readIsolationLevel(store)}`;
+  });
 }
 
 async function schemaState(config: Config): Promise<string> {

@@ -101,13 +101,9 @@ async function findSessionFaults(sql: Sql): Promise<string[]> {
     `SELECT @@session.time_zone timeZone, @@session.innodb_lock_wait_timeout lockWait,
             @@session.sql_mode sqlMode, @@session.character_set_client charset`,
   );
-  // MariaDB calls it tx_isolation before 11.1.
-  const isolation = await sql.many<{ Value: string }>(
-    "SHOW SESSION VARIABLES WHERE Variable_name IN ('transaction_isolation', 'tx_isolation')",
-  );
+  const isolation = await readIsolationLevel(sql);
   const faults: string[] = [];
-  if (isolation.some((row) => row.Value !== 'READ-COMMITTED'))
-    faults.push(`sessions run ${isolation[0]?.Value} instead of READ-COMMITTED`);
+  if (isolation !== 'READ-COMMITTED') faults.push(`sessions run ${isolation} instead of READ-COMMITTED`);
   if (timeZone !== '+00:00') faults.push(`sessions run in the time zone ${timeZone} instead of +00:00`);
   if (Number(lockWait) > LOCK_WAIT_MAX_S)
     faults.push(`innodb_lock_wait_timeout is ${lockWait} s; it must stay below a slot's lease`);
@@ -117,6 +113,14 @@ async function findSessionFaults(sql: Sql): Promise<string[]> {
   if (!modes.includes(STRICT_MODE)) faults.push(`sessions run without the SQL mode ${STRICT_MODE}`);
   if (charset !== 'utf8mb4') faults.push(`sessions run in the character set ${charset} instead of utf8mb4`);
   return faults;
+}
+
+/** Returns text such as `READ-COMMITTED`. MariaDB calls the variable `tx_isolation` before 11.1. */
+export async function readIsolationLevel(sql: Sql): Promise<string | undefined> {
+  const [variable] = await sql.many<{ Value: string }>(
+    "SHOW SESSION VARIABLES WHERE Variable_name IN ('transaction_isolation', 'tx_isolation')",
+  );
+  return variable?.Value;
 }
 
 /** Thrown to roll a transaction back on purpose. */

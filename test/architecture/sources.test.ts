@@ -77,6 +77,17 @@ describe('architecture: source files', () => {
     ).to.deep.equal([]);
   });
 
+  it('the Chinese texts of the command line show the same values as the English ones', () => {
+    const valuesIn = (text = '') =>
+      [...text.matchAll(/\$\{([\w.!()]+)\}/g)].map(([, value]) => value!.replace(/\.(en|zh)$/, '')).sort();
+    const pairs = list(['src/cli/*.ts']).flatMap((file) => [
+      ...withoutComments(file).matchAll(/\ben:\s+(`.*?`),\s+zh:\s+(`.*?`)(?:,| \})/gs),
+    ]);
+    expect(pairs).to.not.be.empty;
+    for (const [, english, chinese] of pairs)
+      expect(valuesIn(chinese), english).to.deep.equal(valuesIn(english));
+  });
+
   it('no SQL operator is used that MariaDB does not have', () => {
     expect(filesThatSay(/->>?\s*'\$/, PRODUCTION)).to.deep.equal([]);
   });

@@ -56,7 +56,22 @@ describe('the rooftally command', () => {
   it('--help lists its commands', async () => {
     const { code, out } = await rooftally(['--help']);
     expect(code).to.equal(0);
-    for (const name of ['demo', 'serve', 'migrate', 'push', 'watch', 'status', 'tasks', 'bench', 'doctor'])
+    for (const name of [
+      'demo',
+      'serve',
+      'migrate',
+      'push',
+      'watch',
+      'status',
+      'tasks',
+      'bench',
+      'doctor',
+      'renumber',
+      'users',
+      'verify',
+      'test-webhooks',
+      'load-example',
+    ])
       expect(out).to.match(new RegExp(`^  ${name} `, 'm'));
   });
 
@@ -178,5 +193,11 @@ describe('the rooftally command', () => {
     expect(err)
       .to.match(/^rooftally: /)
       .and.not.to.contain('    at ');
+  });
+
+  it('the help of a subcommand is in the language of the terminal', async () => {
+    const { code, out } = await rooftally(['tasks', 'run', '--help'], { LC_ALL: 'zh_CN.UTF-8' });
+    expect(code).to.equal(0);
+    expect(out).to.match(/^用法：.*\n参数：.*\n选项：.*--help +显示帮助/s);
   });
 });

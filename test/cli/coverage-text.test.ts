@@ -2,7 +2,7 @@ import { expect } from 'chai';
 import { coverageText } from '../../src/cli/coverage-text.ts';
 import { grouped, shanghaiTime } from '../../src/cli/figures.ts';
 import { PLACE_EXPLANATIONS, PLACE_ORDER } from '../../src/cli/place-explanations.ts';
-import type { PushReport } from '../../src/cli/push-report.ts';
+import { type PushReport, rowsAt, rowsThatReached } from '../../src/cli/push-report.ts';
 import { notesOf, type PlacedBill } from '../../src/cli/read-notes.ts';
 import { Place } from '../../src/domain/place.ts';
 
@@ -42,7 +42,12 @@ function bill(fields: Partial<PlacedBill>): PlacedBill {
 describe('the summary of a push as text', () => {
   const lines = coverageText(REPORT, [
     { place: 'SUPERSEDED', rows: 11, rowNames: null, reason: 'by push 8' },
-    { place: 'STATION_FAILED', rows: 1, rowNames: 'row 4, QG1-0001 2026-10', reason: 'A payment occupies 2026-09' },
+    {
+      place: 'STATION_FAILED',
+      rows: 1,
+      rowNames: 'row 4, QG1-0001 2026-10',
+      reason: 'A payment occupies 2026-09',
+    },
   ]);
 
   it('COV-0 it gives rows and amounts with their totals, and the time of the figures', () => {
@@ -63,6 +68,23 @@ describe('the summary of a push as text', () => {
   it('ENG-14 it shows since when the bills have been waiting because of a pause', () => {
     const paused = coverageText({ ...REPORT, pausedSince: '2026-11-30T16:00:00.000Z' }, []);
     expect(paused[1]).to.contain('paused since 2026-12-01 00:00:00 (Shanghai)');
+  });
+
+  it('it says in words whether the push is complete', () => {
+    for (const [state, words] of [
+      ['IN_PROGRESS', /: in progress$/],
+      ['COMPLETE', /: complete$/],
+      ['COMPLETE_WITH_EXCEPTIONS', /: complete, but some/],
+    ] as const)
+      expect(coverageText({ ...REPORT, state }, [])[0]).to.match(words);
+  });
+
+  it('a place or stage that the report does not list has no rows', () => {
+    expect([
+      rowsAt(REPORT, 'SUPERSEDED'),
+      rowsAt(REPORT, 'STALE'),
+      rowsThatReached(REPORT, 'valid'),
+    ]).to.deep.equal([11, 0, 0]);
   });
 
   it('every place has a text and a position in the order', () => {

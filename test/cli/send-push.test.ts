@@ -15,8 +15,11 @@ import { readNotes } from '../../src/cli/read-notes.ts';
 import { contentHeaders, sendPush } from '../../src/cli/send-push.ts';
 import { statusCommand } from '../../src/cli/status.ts';
 import { tasksCommand } from '../../src/cli/tasks.ts';
+import { testWebhooksCommand } from '../../src/cli/test-webhooks.ts';
 import { watchCommand } from '../../src/cli/watch.ts';
+import { areAllComplete } from '../../src/cli/watch-pushes.ts';
 import { Failure } from '../../src/errors.ts';
+import { runCommand } from '../support/commands.ts';
 
 describe('sending a file', () => {
   const kinds = [
@@ -94,24 +97,10 @@ describe('requests of the command line', () => {
   });
 
   /** Runs a command in this process; the server gives `body` as its answer. Columns are separated by one space. */
-  async function run(command: Command, args: string, body: object) {
+  async function run(command: Command, args: string, body: object, environment = {}) {
     answer = { status: 200, body };
-    const lines: string[] = [];
-    const log = mock.method(console, 'log', (line: string) => lines.push(line.replace(/ +/g, ' ')));
-    try {
-      await command.parseAsync(`${args} --url ${client.url} --token the-token`.trim().split(' '), {
-        from: 'user',
-      });
-      return {
-        lines,
-        exitCode: process.exitCode ?? 0,
-        path: seen.request.url,
-        sent: JSON.parse(seen.body || 'null'),
-      };
-    } finally {
-      log.mock.restore();
-      process.exitCode = 0;
-    }
+    const result = await runCommand(command, `${args} --url ${client.url} --token the-token`, environment);
+    return { ...result, path: seen.request.url, sent: JSON.parse(seen.body || 'null') };
   }
 
   it('tasks list sends each filter, and shows each column and the next page', async () => {
@@ -188,6 +177,7 @@ describe('requests of the command line', () => {
       acceptedAt: '2026-01-31T16:00:00Z',
     };
     const { lines } = await run(statusCommand(), '', { status: 'ready', items: [push] });
+    expect(lines[1]).to.equal('push partner code accepted rows accepted CNY received (Shanghai)');
     expect(lines.at(-1)).to.equal('5 7 PARTIALLY_ACCEPTED 3 of 4 9.00 2026-02-01 00:00:00');
   });
 
@@ -252,5 +242,35 @@ describe('requests of the command line', () => {
     expect([...keys])
       .to.have.length(3)
       .and.include('mine');
+  });
+
+  it('tasks run shows each outcome, and asks for answers, in the language of the terminal', async () => {
+    const outcomes = ['SUCCEEDED', 'FAILED', 'SKIPPED', 'CANCELLED', 'STILL_WAITING', 'NEW'];
+    const items = outcomes.map((outcome) => ({ taskCode: 'T', outcome, reason: null }));
+    for (const [LANG, words] of [
+      ['en', outcomes],
+      ['zh-CN', ['成功', '失败', '跳过', '已取消', '仍在等待', 'NEW']],
+    ] as const) {
+      const { lines } = await run(tasksCommand(), 'run income-diff', { items }, { LANG });
+      expect(lines.slice(0, -1)).to.deep.equal(words.map((word) => `T ${word}`));
+      expect(seen.request.headers['accept-language']).to.equal(LANG);
+    }
+  });
+
+  it('tasks offers no page after the last, encodes the code to show, and cancels only with a reason', async () => {
+    expect((await run(tasksCommand(), 'list', { items: [], nextCursor: null })).lines).to.have.length(1);
+    expect((await run(tasksCommand(), 'show a/b', {})).path).to.equal('/admin/api/v1/tasks/a%2Fb');
+    expect(await run(tasksCommand(), 'cancel a', {}).catch(String)).to.include("required option '--reason");
+  });
+
+  it('test-webhooks fails if no webhook is configured', async () => {
+    expect(await runCommand(testWebhooksCommand()).catch(String)).to.include('Set ROOFTALLY_WEBHOOKS');
+  });
+
+  it('watching ends when no push is in progress, even if some bills failed', () => {
+    const isOver = (...states: PushReport['state'][]) =>
+      areAllComplete(states.map((state) => ({ state }) as PushReport));
+    expect(isOver('COMPLETE', 'COMPLETE_WITH_EXCEPTIONS')).to.equal(true);
+    expect(isOver('COMPLETE', 'IN_PROGRESS')).to.equal(false);
   });
 });

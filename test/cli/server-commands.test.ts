@@ -1,19 +1,32 @@
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
+import { mock } from 'node:test';
 import { promisify } from 'node:util';
 import { expect } from 'chai';
+import { doctorCommand } from '../../src/cli/doctor.ts';
+import { migrateCommand } from '../../src/cli/migrate.ts';
+import { serveCommand } from '../../src/cli/serve.ts';
+import { findFreePort, isFree } from '../../src/stack/ports.ts';
+import { renumberInstallation } from '../../src/store/installation/claim-installation.ts';
 import { findInstallation } from '../../src/store/installation/installations.ts';
+import { Store } from '../../src/store/transaction.ts';
+import { runCommand } from '../support/commands.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
+import { eventually } from '../support/engine.ts';
 import { BARE_ENVIRONMENT } from '../support/served.ts';
 
 const PROGRAM = join(import.meta.dirname, '../../src/cli/main.ts');
 
-describe('the command rooftally renumber', () => {
+describe('the commands renumber, migrate, doctor and serve', () => {
   let testStore: TestStore;
   before(async () => {
     testStore = await openTestStore();
   });
   after(() => testStore.drop());
+  afterEach(async () => {
+    mock.reset();
+    await renumberInstallation(testStore.store, 0);
+  });
 
   const renumber = (number: string) =>
     promisify(execFile)(process.execPath, [PROGRAM, 'renumber', number], {
@@ -27,5 +40,80 @@ describe('the command rooftally renumber', () => {
       expect(stderr, wrong).to.include('It must be a number from 0 to 999.');
     }
     expect(await findInstallation(testStore.store)).to.include({ number: 999 });
+  });
+
+  const servers = () => ({ DATABASE_URL: testStore.databaseUrl, REDIS_URL: process.env.REDIS_URL });
+
+  it('doctor names a missing migration and continues; migrate runs it, and numbers an empty database', async () => {
+    const { name } = (await testStore.store.orm.migrator.getExecuted()).at(-1)!;
+    await testStore.store.change('DELETE FROM schema_migration WHERE name = ?', [name]);
+    const { lines, exitCode } = await runCommand(doctorCommand(), '', servers());
+    const migrated = await runCommand(migrateCommand(), '', { ...servers(), ROOFTALLY_INSTALLATION: '7' });
+    expect(lines.map((line) => line.replace(/: \d+\.\d+\S*,/, ': VERSION,'))).to.deep.equal([
+      `ok Node: ${process.version}`,
+      'ok configuration: complete',
+      'ok database: VERSION, READ-COMMITTED',
+      `WRONG schema: ${name} not applied yet. Run: rooftally migrate`,
+      'ok Redis: VERSION, noeviction',
+    ]);
+    expect(exitCode).to.equal(1);
+    expect(migrated).to.deep.equal({ lines: [`migrated ${name}`], exitCode: 0 });
+    expect(await findInstallation(testStore.store)).to.include({ number: 7 });
+  });
+
+  it('doctor accepts a database without the variable transaction_isolation, such as MariaDB 10.11', async () => {
+    const { many } = Store.prototype;
+    mock.method(Store.prototype, 'many', function (this: Store, statement: unknown, values: unknown) {
+      if (/@@\S*transaction_isolation/.test(JSON.stringify(statement)))
+        throw new Error('Unknown system variable');
+      return Reflect.apply(many, this, [statement, values]);
+    });
+    expect((await runCommand(doctorCommand(), '', servers())).exitCode).to.equal(0);
+  });
+
+  it('doctor requires Node 24, and checks no server without a configuration', async () => {
+    const { node } = process.versions;
+    try {
+      for (const [value, result] of [
+        ['23.99.0', 'WRONG'],
+        ['24.0.0', 'ok'],
+      ]) {
+        Object.defineProperty(process.versions, 'node', { value });
+        const { lines } = await runCommand(doctorCommand());
+        expect(lines.map((line) => line.split(':')[0])).to.deep.equal([
+          `${result} Node`,
+          'WRONG configuration',
+        ]);
+      }
+    } finally {
+      Object.defineProperty(process.versions, 'node', { value: node });
+    }
+  });
+
+  it('serve starts only the given roles, and ends the process after it has stopped', async () => {
+    expect(serveCommand().opts()).to.deep.equal({ role: ['all'] });
+    expect(await runCommand(serveCommand(), '--role api boss').catch(String)).to.include(
+      'choices are api, worker, scheduler, all',
+    );
+    const listeners = new Map<string, (signal: string) => void>();
+    mock.method(process, 'on', listeners.set.bind(listeners));
+    const exit = mock.method(process, 'exit', () => {});
+    const port = await findFreePort();
+    const served = runCommand(serveCommand(), '--role worker', {
+      ...servers(),
+      ROOFTALLY_PORT: String(port),
+      ROOFTALLY_REDIS_PREFIX: `test-serve-${port}`,
+      ROOFTALLY_LOG_LEVEL: 'silent',
+    });
+    try {
+      const answer = await eventually('the server', () =>
+        fetch(`http://127.0.0.1:${port}/api/v1/pushes`).catch(() => undefined),
+      );
+      expect([answer?.status, exit.mock.callCount()]).to.deep.equal([404, 0]);
+    } finally {
+      listeners.get('SIGTERM')!('SIGTERM');
+      await served;
+    }
+    expect([await isFree(port), exit.mock.callCount()]).to.deep.equal([true, 1]);
   });
 });

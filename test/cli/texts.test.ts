@@ -1,10 +1,16 @@
 import { expect } from 'chai';
 import { benchText } from '../../bench/bench-command.ts';
+import { ConfigError } from '../../config/config.ts';
 import { terminalLanguage } from '../../config/terminal-language.ts';
 import { invitation } from '../../examples/demo/invitation.ts';
+import { errorLine, errorText } from '../../src/cli/error-line.ts';
 import { countOf } from '../../src/cli/figures.ts';
 import { receiptText } from '../../src/cli/receipt-text.ts';
 import { table } from '../../src/cli/table.ts';
+import { verifyText } from '../../src/cli/verify.ts';
+import { Failure } from '../../src/errors.ts';
+import { rules } from '../../src/invariants/all.ts';
+import { StackError } from '../../src/stack/stack-error.ts';
 
 describe('texts for the terminal', () => {
   it('ING-3 the message of each refused row is shown, up to twenty', () => {
@@ -60,6 +66,8 @@ describe('texts for the terminal', () => {
         ['', 'zh', 'C', 'zh'],
         ['', '', 'zh_TW', 'zh'],
         ['', '', '', 'en'],
+        ['', '', 'ZH-cn', 'zh'],
+        ['', '', 'lzh_TW', 'en'],
       ]) {
         process.env = { LC_ALL, LC_MESSAGES, LANG };
         expect(terminalLanguage()).to.equal(language);
@@ -71,6 +79,7 @@ describe('texts for the terminal', () => {
 
   it('the columns of a table are as wide as their widest cells', () => {
     expect(table(['a', 'bb'], [['xxx', 'y']])).to.deep.equal(['a    bb', 'xxx  y']);
+    expect(table(['a', 'b'], [['（元）。', 'y']])).to.deep.equal(['a         b', '（元）。  y']);
   });
 
   it('the demo only lists pages that the server has', () => {
@@ -114,5 +123,40 @@ describe('texts for the terminal', () => {
     expect(chains).to.have.length(2);
     expect(chains[0]).to.match(/^whole chain +1,200 \(1,000 to 1,300\) +0\.4 \(0\.3 to 0\.5\) +0\.4 +0\.8 /);
     expect(lines.at(-1)).to.equal('MySQL with 200 partners and nothing to do: 5 % of a processor');
+  });
+
+  it('only an unexpected error is shown with its stack trace', () => {
+    for (const error of [
+      new Failure('X', "use 'a'"),
+      new ConfigError(["use 'a'"]),
+      new StackError("use 'a'"),
+    ])
+      expect(errorText(error)).to.equal(error.message);
+    expect(errorText(new Error('bug'))).to.match(/\n +at /);
+    expect(errorLine(new Error('bug'))).to.equal('bug');
+  });
+
+  it('verify lists all rules, and explains only those with findings or a failed check', () => {
+    const [a, b, c] = [rules[0]!, rules[1]!, rules[2]!];
+    const clean = { outcome: 'OK', findingCount: 0, findings: [], tookMs: 1, error: null } as const;
+    const findings = ['7', '8'].map((targetId) => ({ targetType: 'BILL', targetId, detail: { rent: '1' } }));
+    const lines = verifyText(rules, [
+      { ...clean, code: a.code },
+      { ...clean, code: b.code, outcome: 'FINDINGS', findingCount: 2, findings },
+      { ...clean, code: c.code, outcome: 'BROKEN', error: 'timeout' },
+    ]);
+    expect(lines.filter(Boolean).map((line) => line.trim().replace(/ +/g, ' '))).to.deep.equal([
+      'rule',
+      `OK ${a.code} ${a.title.en}`,
+      `2 findings ${b.code} ${b.title.en}`,
+      `BROKEN ${c.code} ${c.title.en}`,
+      `${b.code}: ${b.looksFor.en}`,
+      'BILL 7 {"rent":"1"}',
+      'BILL 8 {"rent":"1"}',
+      `what to do: ${b.whatToDo.en}`,
+      `${c.code}: ${c.looksFor.en}`,
+      'the check failed: timeout',
+      'NOT VERIFIED: 3 rules, 1 with findings, 1 that could not be checked',
+    ]);
   });
 });

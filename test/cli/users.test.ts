@@ -1,12 +1,17 @@
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
+import { Readable } from 'node:stream';
+import { mock } from 'node:test';
 import { expect } from 'chai';
+import { usersCommand } from '../../src/cli/users.ts';
 import { isPassword } from '../../src/control/password.ts';
 import { findUserByName } from '../../src/store/people/users.ts';
+import { runCommand, withDemoState } from '../support/commands.ts';
 import { listAudit } from '../support/control-plane.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { BARE_ENVIRONMENT } from '../support/served.ts';
-import { PASSWORD } from '../support/users.ts';
+import { Users } from '../support/tables.ts';
+import { addUser, PASSWORD } from '../support/users.ts';
 
 const PROGRAM = join(import.meta.dirname, '../../src/cli/main.ts');
 
@@ -17,6 +22,8 @@ describe('the command rooftally users', () => {
     testStore = await openTestStore();
   });
   after(() => testStore.drop());
+  beforeEach(() => testStore.store.change(`DELETE FROM ${Users}`));
+  afterEach(() => mock.reset());
 
   /** With the password on standard input. */
   async function users(...args: string[]): Promise<{ code: number | null; out: string; err: string }> {
@@ -35,6 +42,7 @@ describe('the command rooftally users', () => {
   }
 
   it('USR-5 USR-6 the first user is an admin, and the password comes from standard input', async () => {
+    const auditedBefore = (await listAudit(testStore.store)).length;
     const refused = await users('add', '林会计', '--roles', 'clerk');
     expect([refused.code, refused.err]).to.deep.equal([
       1,
@@ -46,27 +54,65 @@ describe('the command rooftally users', () => {
     expect(user.roles).to.deep.equal(['viewer', 'operator', 'admin']);
     expect(await isPassword(PASSWORD, user.passwordHash)).to.equal(true);
     expect(
-      (await listAudit(testStore.store)).map(({ actor, action, target }) => [actor, action, target]),
+      (await listAudit(testStore.store))
+        .slice(auditedBefore)
+        .map(({ actor, action, target }) => [actor, action, target]),
     ).to.deep.equal([['command-line', 'USER_CREATE', 'Zhao']]);
   });
 
+  /** Runs the command in this process, and returns its output or the message of its error. */
+  function outputOf(
+    args: string,
+    environment: NodeJS.ProcessEnv = { DATABASE_URL: testStore.databaseUrl },
+  ): Promise<string> {
+    return runCommand(usersCommand(), args, environment).then(
+      ({ lines, exitCode }) => {
+        expect(exitCode).to.equal(0);
+        return lines.join('\n');
+      },
+      (error: Error) => `failed: ${error.message}`,
+    );
+  }
+
   it('USR-5 roles, passwords and access can be changed, but not for the last admin', async () => {
-    for (const command of [
-      ['roles', 'zhao', 'clerk'],
-      ['disable', 'zhao'],
-    ]) {
-      const { code, err } = await users(...command);
-      expect([code, err]).to.deep.equal([
-        1,
-        'rooftally: This is the last admin. Give another user the role "admin" first.\n',
-      ]);
-    }
-    expect((await users('add', '林会计', '--roles', 'clerk')).code).to.equal(0);
-    expect((await users('roles', '林会计', 'clerk,admin')).code).to.equal(0);
-    expect((await users('disable', 'zhao')).code).to.equal(0);
-    expect((await users('password', '林会计')).code).to.equal(0);
-    const { out } = await users('list');
-    expect(out).to.match(/^Zhao +viewer, operator, admin +disabled +never$/m);
-    expect(out).to.match(/^林会计 +viewer, clerk, admin +active +never$/m);
+    await addUser(testStore.store, 'Zhao', ['admin', 'operator']);
+    mock.getter(process, 'stdin', () => Readable.from(['eight yellow roofs\n']));
+    const lastAdmin = 'failed: This is the last admin. Give another user the role "admin" first.';
+    for (const [args, output] of [
+      ['roles zhao clerk', lastAdmin],
+      ['disable zhao', lastAdmin],
+      ['add 林会计 --roles clerk', '林会计 can sign in now, as clerk'],
+      ['roles 林会计 clerk,\tadmin', '林会计 is clerk, admin now'],
+      ['disable zhao', 'zhao is disabled'],
+      [
+        'list',
+        'name roles last sign-in\nZhao viewer, operator, admin disabled never\n林会计 viewer, clerk, admin active never',
+      ],
+      ['enable zhao', 'zhao is enabled'],
+      ['password zhao', 'zhao has a new password'],
+    ] as const)
+      expect(await outputOf(args), args).to.equal(output);
+    const user = (await findUserByName(testStore.store, 'zhao'))!;
+    expect(user.disabledTime).to.equal(null);
+    expect(await isPassword('eight yellow roofs', user.passwordHash)).to.equal(true);
+  });
+
+  it('a new user is an admin by default, an unknown role is refused, and the last sign-in is listed to the minute', async () => {
+    mock.getter(process, 'stdin', () => Readable.from([`${PASSWORD}\n`]));
+    expect(await outputOf('add Li --roles admin,boss')).to.match(/^failed: .*The roles are viewer, /);
+    await outputOf('add Li');
+    await testStore.store.change(`UPDATE ${Users} SET ${Users.lastSignInTime} = '2026-01-02 03:04:05'`);
+    expect(await outputOf('list')).to.match(/^Li viewer, admin active 2026-01-02 03:04 UTC$/m);
+  });
+
+  it('the database of the running demo is used only without DATABASE_URL', async () => {
+    const emptyList = 'name roles last sign-in';
+    await withDemoState({ databaseUrl: testStore.databaseUrl }, async () =>
+      expect(await outputOf('list', {})).to.equal(emptyList),
+    );
+    await withDemoState({ databaseUrl: 'mysql://127.0.0.1:1/demo' }, async () =>
+      expect(await outputOf('list')).to.equal(emptyList),
+    );
+    await withDemoState(null, async () => expect(await outputOf('list', {})).to.include('Set DATABASE_URL'));
   });
 });
