@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect } from 'chai';
-import { ConfigError, readConfig } from '../../config/config.ts';
+import { ConfigError, readConfig, readDatabaseConfig } from '../../config/config.ts';
 import { givenServers, readLocalConfig } from '../../config/local-config.ts';
 import { type Authority, makeAuthority } from '../support/certificates.ts';
 
@@ -35,10 +35,17 @@ describe('addresses of MySQL and Redis', () => {
     ['DATABASE_URL', 'tls=true', 'ROOFTALLY_DATABASE_TLS=required'],
     ['DATABASE_URL', 'ssl-ca=/ca.pem', 'ROOFTALLY_DATABASE_CA_FILE'],
     ['DATABASE_URL', 'connectionLimit=5', 'ROOFTALLY_DATABASE_POOL'],
+    ['DATABASE_URL', 'sslrootcert=/ca.pem', 'ROOFTALLY_DATABASE_CA_FILE'],
+    ['DATABASE_URL', 'tlsCAFile=/ca.pem', 'ROOFTALLY_DATABASE_CA_FILE'],
+    ['DATABASE_URL', 'poolSize=5', 'ROOFTALLY_DATABASE_POOL'],
     ['DATABASE_URL', 'charset=latin1', 'remove it'],
     ['DATABASE_URL', 'schema=other', 'remove it'],
     ['REDIS_URL', 'tls=true', 'rediss://'],
     ['REDIS_URL', 'ssl_ca_certs=/ca.pem', 'ROOFTALLY_REDIS_CA_FILE'],
+    ['REDIS_URL', 'ssl=true', 'rediss://'],
+    ['REDIS_URL', 'ca=/ca.pem', 'ROOFTALLY_REDIS_CA_FILE'],
+    ['REDIS_URL', 'username=u', 'redis://user:password@host'],
+    ['REDIS_URL', 'auth=secret-3', 'redis://user:password@host'],
     ['REDIS_URL', 'db=3', 'redis://host:6379/2'],
     ['REDIS_URL', 'keyPrefix=x', 'ROOFTALLY_REDIS_PREFIX'],
     ['REDIS_URL', 'maxRetriesPerRequest=3', 'remove it'],
@@ -162,6 +169,21 @@ describe('addresses of MySQL and Redis', () => {
       });
     } finally {
       process.env = env;
+    }
+  });
+
+  it('RUN-3 commands that need only the database check its address and use its TLS settings too', () => {
+    expect(() => readDatabaseConfig({ DATABASE_URL: `${DATABASE_URL}?ssl=1` })).to.throw(
+      ConfigError,
+      '"ssl"',
+    );
+    for (const tls of [
+      {},
+      { ROOFTALLY_DATABASE_TLS: 'required' },
+      { ROOFTALLY_DATABASE_CA_FILE: authority.caFile },
+    ]) {
+      const { databaseUrl, databaseTls } = readConfig({ DATABASE_URL, REDIS_URL, ...tls });
+      expect(readDatabaseConfig({ DATABASE_URL, ...tls })).to.deep.equal({ databaseUrl, databaseTls });
     }
   });
 });

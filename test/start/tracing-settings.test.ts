@@ -4,7 +4,7 @@ import { tracingFaults, tracingOf } from '../../config/tracing.ts';
 describe('settings of tracing', () => {
   const ON = { OTEL_EXPORTER_OTLP_ENDPOINT: 'https://collector' };
 
-  it('an endpoint or an exporter turns tracing on; while it is off, its settings are not checked', () => {
+  it('RUN-10 an endpoint or an exporter turns tracing on; while it is off, its settings are not checked', () => {
     for (const env of [
       ON,
       { OTEL_EXPORTER_OTLP_TRACES_ENDPOINT: 'http://c' },
@@ -19,7 +19,7 @@ describe('settings of tracing', () => {
       expect([tracingOf(env), tracingFaults({ ...env, OTEL_TRACES_SAMPLER: 'x' })]).to.deep.equal([null, []]);
   });
 
-  it('the protocol for traces overrides the general one', () => {
+  it('RUN-10 the protocol for traces overrides the general one', () => {
     const env = {
       ...ON,
       OTEL_EXPORTER_OTLP_PROTOCOL: 'grpc',
@@ -28,7 +28,7 @@ describe('settings of tracing', () => {
     expect(tracingOf(env)?.protocol).to.equal('http/json');
   });
 
-  it('the sampler gives a share from 0 to 1, or is refused', () => {
+  it('RUN-3 RUN-10 the sampler gives a share from 0 to 1, or is refused', () => {
     for (const [sampler, argument, share] of [
       ['always_on', '0.5', 1],
       ['parentbased_always_off', '0.5', 0],
@@ -44,7 +44,7 @@ describe('settings of tracing', () => {
     }
   });
 
-  it('each wrong setting is named', () => {
+  it('RUN-3 RUN-10 each wrong setting is named', () => {
     const env = {
       OTEL_TRACES_EXPORTER: 'zipkin',
       OTEL_EXPORTER_OTLP_PROTOCOL: 'grpc',

@@ -84,4 +84,18 @@ describe('store: connecting', () => {
       await closeStore(store);
     }
   });
+
+  it('RUN-4 a session gets its character set even if the connection began with another one', async () => {
+    const options = mikroOrmOptions({ databaseUrl: given().href, poolMax: 1, entities: [] });
+    const store = await openStore({
+      ...options,
+      driverOptions: { ...options.driverOptions, charset: 'GBK_CHINESE_CI' },
+    });
+    const session = await store
+      .one(
+        'SELECT @@character_set_client sent, @@character_set_results received, @@collation_connection compared',
+      )
+      .finally(() => closeStore(store));
+    expect(session).to.deep.equal({ sent: 'utf8mb4', received: 'utf8mb4', compared: 'utf8mb4_unicode_ci' });
+  });
 });

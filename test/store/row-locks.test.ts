@@ -108,4 +108,25 @@ describe('store: row locks', () => {
       [[{}, [true, 0]]],
     );
   });
+
+  for (const [variable, value, message] of [
+    ['character_set_client', 'gbk', 'character set gbk instead of utf8mb4'],
+    ['sql_mode', 'STRICT_TRANS_TABLES,HIGH_NOT_PRECEDENCE', 'with the SQL mode HIGH_NOT_PRECEDENCE'],
+  ])
+    it(`RUN-3 RUN-4 a database whose sessions keep ${value} is refused`, async () => {
+      store.rewrite = (statement) => statement.replace(`@@session.${variable}`, `'${value}'`);
+      expect((await refusalOf(checkDatabase(store))).message).to.include(message);
+    });
+
+  it('RUN-3 sessions in another time zone, or that wait more than five seconds for a lock, are refused', async () => {
+    for (const seconds of [5, 6]) {
+      store.rewrite = (statement) =>
+        statement
+          .replace('@@session.time_zone', "'+08:00'")
+          .replace('@@session.innodb_lock_wait_timeout', String(seconds));
+      const { message } = await refusalOf(checkDatabase(store));
+      expect(message).to.include('time zone +08:00');
+      expect(message.includes(`is ${seconds} s`)).to.equal(seconds === 6);
+    }
+  });
 });

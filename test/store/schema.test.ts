@@ -238,7 +238,7 @@ describe('store: schema', () => {
       expect(timeouts.map(({ s }) => Number(s))).to.deep.equal([25, 25, 25, 25]);
     });
 
-    it('a pool of one connection is refused with an explanation, because a migration would wait for itself forever', async () => {
+    it('RUN-3 a pool of one connection is refused with an explanation, because a migration would wait for itself forever', async () => {
       const lone = await open(emptyDatabase, 1);
       const outcome = await migrate(lone).catch((error: Failure) => error);
       expect(outcome).to.be.instanceOf(Failure).with.property('code', 'DATABASE_NOT_READY');
@@ -389,7 +389,7 @@ describe('store: schema', () => {
       ['a primary key that is missing', 'income_diff_handover', 'DROP PRIMARY KEY'],
     ];
     for (const [what, table, change] of mendable) {
-      it(`${what} is refused, and the statement in the error message repairs it`, async () => {
+      it(`RUN-3 ${what} is refused, and the statement in the error message repairs it`, async () => {
         const broken = await open(await sharedDatabase());
         await broken.change(`ALTER TABLE ${table} ${change}`);
         const statement = /ALTER TABLE [^;]*;/.exec((await refusalOf(broken)).message)?.[0];
@@ -399,21 +399,21 @@ describe('store: schema', () => {
       });
     }
 
-    it('for a database without any of our tables, the error says to migrate it', async () => {
+    it('RUN-3 for a database without any of our tables, the error says to migrate it', async () => {
       const empty = await open(emptyDatabase);
       const refusal = await refusalOf(empty);
       expect(refusal.code).to.equal('DATABASE_NOT_READY');
       expect(refusal.message).to.match(/tables are missing .*fi_async_task.*run "rooftally migrate"/);
     });
 
-    it('ENG-10 a driver that counts changed instead of matched rows is refused', async () => {
+    it('ENG-10 RUN-3 a driver that counts changed instead of matched rows is refused', async () => {
       const wrong = await open(testStore.databaseUrl, 2, {
         driverOptions: { bigNumberStrings: true, flags: ['-FOUND_ROWS'] },
       });
       expect((await refusalOf(wrong)).message).to.include('FOUND_ROWS');
     });
 
-    it('STA-1 sessions with another isolation level, and ENG-12 with a long lock timeout, are refused', async () => {
+    it('RUN-3 STA-1 sessions with another isolation level, and ENG-12 with a long lock timeout, are refused', async () => {
       const wrong = await open(testStore.databaseUrl, 2, { onCreateConnection: async () => {} });
       const { message } = await refusalOf(wrong);
       expect(message).to.include('REPEATABLE-READ instead of READ-COMMITTED');

@@ -1,6 +1,9 @@
 /** Spans of tasks that share a transaction, and of failed work (RUN-10). */
+import { EventEmitter } from 'node:events';
 import { expect } from 'chai';
+import type { Request, Response } from 'express';
 import { textOf } from '../../src/error-text.ts';
+import { traceRequests } from '../../src/http/trace-requests.ts';
 import { startTracing } from '../../src/tracing/opentelemetry.ts';
 import {
   traceparentFor,
@@ -9,8 +12,7 @@ import {
   traceTasks,
   traceTransaction,
 } from '../../src/tracing/spans.ts';
-import type { CollectedSpan } from '../support/collector.ts';
-import { type Collector, startCollector } from '../support/collector.ts';
+import { type CollectedSpan, type Collector, startCollector } from '../support/collector.ts';
 import { PushedRows } from '../support/tables.ts';
 
 const [A, B] = ['a'.repeat(32), 'b'.repeat(32)];
@@ -168,5 +170,42 @@ describe('spans', () => {
     await traceTasks('income-diff', [taskOf(A, null), { taskData: {}, traceparent: null }], async () => {});
     await stopTracing();
     expect(collector.spans.map(({ traceId }) => traceId === A)).to.deep.equal([true, false]);
+  });
+
+  it('RUN-10 a shared statement belongs to the first trace, the others link to it, and its failure marks all', async () => {
+    const withoutTrace = { taskData: {}, traceparent: null };
+    await traceTasks('income-diff', [taskOf(A, null), taskOf(B, null), withoutTrace], () =>
+      traceStatement('UPDATE one', () => Promise.reject(new Error('failed'))),
+    ).catch(() => {});
+    await stopTracing();
+    const [statement, first, , third] = collector.spans;
+    expect(statement).to.include({ name: 'UPDATE one', parentSpanId: first!.spanId });
+    expect(third!.traceId).to.not.be.oneOf([A, B]);
+    expect(third!.links!.map(({ traceId }) => traceId)).to.deep.equal([A]);
+    expect(collector.spans.map(({ status }) => status)).to.deep.equal(
+      Array(4).fill({ code: 2, message: 'failed' }),
+    );
+  });
+
+  it('RUN-10 the share applies only to new traces, and OTEL_SERVICE_NAME replaces the name of the service', async () => {
+    await stopTracing();
+    process.env.OTEL_SERVICE_NAME = 'renamed';
+    stopTracing = await startTracing({ protocol: 'http/json', share: 0, worker: 'w', onWarning: () => {} });
+    delete process.env.OTEL_SERVICE_NAME;
+    await traceTasks('income-diff', [taskOf(A, null), taskOf(B, '1'.repeat(16))], async () => {});
+    await stopTracing();
+    expect(collector.spans.map(({ traceId }) => traceId)).to.deep.equal([B]);
+    expect(collector.bodies.join()).to.include('"renamed"');
+  });
+
+  it('RUN-10 health checks are not traced; other requests are, with the status of their answer', async () => {
+    for (const path of ['/healthz', '/readyz', '/page']) {
+      const response = new EventEmitter() as Response;
+      traceRequests()({ method: 'GET', path, headers: {} } as Request, response, () => {});
+      response.statusCode = 503;
+      response.emit('close');
+    }
+    await stopTracing();
+    expect(collector.spans.map(({ status }) => status.code)).to.deep.equal([2]);
   });
 });

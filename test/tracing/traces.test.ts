@@ -5,7 +5,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { ConfigError, readConfig } from '../../config/config.ts';
+import { insertTaskIfNew } from '../../src/store/tasks/tasks.ts';
+import { setTracer, type Tracer } from '../../src/tracing/spans.ts';
 import { type CollectedSpan, type Collector, startCollector } from '../support/collector.ts';
+import { withRollback } from '../support/database.ts';
 import { makeRoofs, type Roofs } from '../support/roofs.ts';
 import { startTestSystem, type TestSystem, untilDone } from '../support/rooftally.ts';
 import { listTasks } from '../support/tasks.ts';
@@ -95,6 +98,7 @@ describe('traces for OpenTelemetry', function () {
       ).to.equal(true);
     }
     expect(spans.filter((span) => ancestors(span).length === 0)).to.deep.equal([request]);
+    expect(spans.filter(({ name }) => name.startsWith('TRANSACTION '))).to.not.be.empty;
     const all = collector.bodies.join('\n');
     for (const secret of [
       '4711.47',
@@ -165,4 +169,36 @@ describe('traces for OpenTelemetry', function () {
       }),
     ).to.deep.equal({ protocol: 'http/json', share: 0 });
   });
+
+  it('RUN-10 a task that is created outside its trace continues the request of its own push', () =>
+    withRollback(system.store, async (tx) => {
+      const partnerOrgId = '987654';
+      const data = { parentTraceId: 'a'.repeat(32) };
+      for (const [taskCode, stage, pushId, activeSpan] of [
+        ['a', 'bill-station', '9001', 'other push'],
+        ['b', 'account-shard', '9002', 'other stage'],
+        ['c', 'bill-station', '9002', 'request'],
+        ['d', 'income-diff', '9002', null],
+      ] as const) {
+        setTracer({ traceparent: (_traceId) => activeSpan, statement: (_text, work) => work() } as Tracer);
+        const seed = {
+          taskCode,
+          stage,
+          pushId,
+          partnerOrgId,
+          data,
+          taskType: 'TEST',
+          businessKey: taskCode,
+          maxRetryCount: 1,
+        };
+        await insertTaskIfNew(tx, seed).finally(() => setTracer(null));
+      }
+      const tasks = await listTasks(tx, { partnerOrgId });
+      expect(tasks.map(({ traceparent }) => traceparent)).to.deep.equal([
+        'other push',
+        'other stage',
+        'request',
+        'request',
+      ]);
+    }));
 });
