@@ -15,7 +15,7 @@ export interface PlaceNote {
   readonly place: PlaceName;
   readonly rows: number;
   /** Text such as "2 bills of QG1-0001". Null if there are too many stations to name. */
-  readonly rowNames: string;
+  readonly rowNames: string | null;
   /** A sentence for people. */
   readonly reason: string;
 }
