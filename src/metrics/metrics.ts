@@ -26,13 +26,25 @@ export interface MetricsOptions {
   readonly onWarning: Observer['warn'];
 }
 
+/**
+ * Memory, garbage collection and event loop of this process. Their timers cannot be stopped, so they are created only
+ * once, even if Rooftally is started several times in a process, as in tests and the benchmark.
+ */
+let processMetrics: Registry | undefined;
+
 export function createMetrics({ readLeadership, onWarning }: MetricsOptions): Metrics {
-  const registry = new Registry();
+  processMetrics ??= createProcessMetrics();
+  const registry = Registry.merge([processMetrics]);
   const figures = new ClusterFigures<FigureParts>(readLeadership);
-  collectDefaultMetrics({ register: registry });
-  registerEventLoopLag(registry);
   registerClusterGauges(registry, figures);
   return { registry, observer: createObserver(registry, figures, onWarning), figures };
+}
+
+function createProcessMetrics(): Registry {
+  const registry = new Registry();
+  collectDefaultMetrics({ register: registry });
+  registerEventLoopLag(registry);
+  return registry;
 }
 
 function registerEventLoopLag(registry: Registry): void {

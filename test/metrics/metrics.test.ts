@@ -332,6 +332,17 @@ describe('metrics: figures of one process', () => {
     ]);
   });
 
+  it('metrics that are created again in a process start no further timers for the event loop', async () => {
+    const enable = mock.method(Object.getPrototypeOf(monitorEventLoopDelay()), 'enable');
+    try {
+      const { registry } = createMetrics({ readLeadership: async () => 'own', onWarning: () => {} });
+      expect(enable.mock.callCount()).to.equal(0);
+      expect(await registry.metrics()).to.match(/^process_resident_memory_bytes \d+$/m);
+    } finally {
+      mock.reset();
+    }
+  });
+
   it('the delay of the event loop is its 99th percentile in seconds, since the last scrape', async () => {
     const histogram = Object.getPrototypeOf(monitorEventLoopDelay());
     mock.getter(histogram, 'mean', () => 1);
