@@ -41,6 +41,7 @@ import {
   type PushedRows,
   Tasks,
 } from './tables.ts';
+import { countTasks, UNFINISHED } from './tasks.ts';
 
 const a = alias(PartnerAccount, 'a');
 const b = alias(PartnerBill, 'b');
@@ -106,7 +107,10 @@ export async function openPayments(options: TestStoreOptions = {}): Promise<Paym
       ),
     settle: async (partnerOrgId) => {
       for (let round = 0; round < SETTLE_ROUNDS; round++)
-        for (const stage of AFTER_PAYMENT) await turn(stage, partnerOrgId);
+        for (const stage of AFTER_PAYMENT) {
+          const unfinished = await countTasks(stages.store, { stage, partnerOrgId, status: UNFINISHED });
+          if (unfinished > 0) await turn(stage, partnerOrgId);
+        }
     },
     close: async () => {
       await plane.close();
