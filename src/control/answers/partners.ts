@@ -144,11 +144,9 @@ export const mappingImport = namedSchema(
     partnerOrgId: id,
     partnerName,
     state: z.enum(IMPORT_STATES).meta({ description: 'CHECKED: nothing has been changed yet.' }),
-    rows: z
-      .strictObject({ CREATED: count, CHANGED: count, UNCHANGED: count, REFUSED: count })
-      .meta({
-        description: 'The number of rows by outcome: expected before the import, and actual after it.',
-      }),
+    rows: z.strictObject({ CREATED: count, CHANGED: count, UNCHANGED: count, REFUSED: count }).meta({
+      description: 'The number of rows by outcome: expected before the import, and actual after it.',
+    }),
     pendingRows: count.meta({ description: 'Rows that are still to be carried out.' }),
     ignoredHeadings: z.array(text).meta({ description: 'Columns of the file that are not imported.' }),
     createdBy: text,

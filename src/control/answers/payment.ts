@@ -164,12 +164,10 @@ const orderFields = {
     description: 'Includes the result of the submit if no version has been published.',
   }),
   auditStatus: text.nullable(),
-  billCount: count
-    .nullable()
-    .meta({
-      description:
-        'The number of bills in the published version. Null until the submit has prepared its audit.',
-    }),
+  billCount: count.nullable().meta({
+    description:
+      'The number of bills in the published version. Null until the submit has prepared its audit.',
+  }),
   amount: money.nullable(),
   ...times,
 };
