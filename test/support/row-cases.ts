@@ -280,7 +280,10 @@ export function expectFound(
 async function insertVariant(db: Sql, rows: Rows, variant: Variant): Promise<void> {
   for (const name of Object.keys({ ...rows, ...variant }) as Kind[]) {
     const { table, defaults } = KINDS[name];
-    for (const changes of [variant[name] ?? {}].flat())
-      await insertRow(db, table, { ...defaults, ...rows[name], ...changes } as never);
+    for (const changes of [variant[name] ?? {}].flat()) {
+      // With spread syntax, the compiler would work out every combination of three tables, which takes half a minute.
+      const layers: unknown[] = [defaults, rows[name], changes];
+      await insertRow(db, table, Object.assign({}, ...layers));
+    }
   }
 }
