@@ -13,7 +13,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { launch, PROJECT_FOLDER } from './launch.mjs';
-import { deal, filesOf, runInLanes } from './test-lanes.mjs';
+import { distribute, filesOf, runInLanes } from './test-lanes.mjs';
 import { reportOf } from './test-report.mjs';
 
 const TYPES = { heading: 'Types', script: 'types' };
@@ -76,7 +76,7 @@ async function runFull(mochaArgs) {
   if (mochaArgs.length > 0 || areServersGiven())
     return runAll([...filesOf([...FULL_LANES.flat(), ...FULL_ALONE]), ...mochaArgs]);
   const startedMs = Date.now();
-  const run = await runInLanes(TESTS.script, { lanes: FULL_LANES.map(filesOf), alone: filesOf(FULL_ALONE) });
+  const run = await runInLanes({ lanes: FULL_LANES.map(filesOf), alone: filesOf(FULL_ALONE) });
   writeFileSync(join(PROJECT_FOLDER, FULL_REPORT), reportOf(run, Date.now() - startedMs));
   return run.code;
 }
@@ -109,7 +109,7 @@ async function runStep({ heading, script }, mochaArgs) {
 /** If addresses of running servers are given, all tests use those servers, one test after the other. */
 async function runTests(mocha, mochaArgs) {
   if (mochaArgs.length === 0 && !areServersGiven())
-    return (await runInLanes(mocha, { lanes: deal(filesOf(ALL_TESTS), LANES) })).code;
+    return (await runInLanes({ lanes: distribute(filesOf(ALL_TESTS), LANES) })).code;
   const files = namesFiles(mochaArgs) ? [] : [ALL_TESTS];
   return launch(mocha, [...mochaArgs, ...files], { folder: PROJECT_FOLDER });
 }

@@ -10,6 +10,18 @@ import { globSync, statSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { forwardSignals, PROGRAMS_FOLDER, PROJECT_FOLDER } from './launch.mjs';
 
+const MOCHA = join(PROJECT_FOLDER, 'node_modules', 'mocha', 'bin', 'mocha.js');
+/**
+ * A lane loads many modules and keeps them to its end, so each full garbage collection is expensive and frees little.
+ * With these options of Node, a lane uses more memory and less processor time.
+ */
+const FEWER_COLLECTIONS = [
+  '--min-semi-space-size=16',
+  '--initial-old-space-size=768',
+  '--single-threaded-gc',
+  '--no-flush-bytecode',
+];
+
 /** Approximate seconds of the slowest files. Each lane prints its slowest files at its end. */
 const SECONDS = {
   'test/console/console.test.ts': 190,
@@ -72,19 +84,19 @@ export function filesOf(patterns) {
  * @param alone the files that run after the lanes
  * @returns the exit code of the first run that failed or else 0, the numbers of tests, and all output
  */
-export async function runInLanes(mocha, { lanes, alone = [] }) {
-  const first = startLane(mocha, lanes[0], { lane: 1, quiet: false });
+export async function runInLanes({ lanes, alone = [] }) {
+  const first = startLane(lanes[0], { lane: 1, quiet: false });
   await first.started;
-  const others = lanes.slice(1).map((files, at) => startLane(mocha, files, { lane: at + 2, quiet: true }));
+  const others = lanes.slice(1).map((files, at) => startLane(files, { lane: at + 2, quiet: true }));
   const ofLanes = [await first.result];
   for (const { result } of others) {
     ofLanes.push(await result);
     console.log(`\n── Lane ${ofLanes.length}\n${ofLanes.at(-1).output}`);
   }
-  const results = await runAgain(mocha, ofLanes);
+  const results = await runAgain(ofLanes);
   if (alone.length > 0) {
     console.log('\n── Tests that measure time or memory, run alone');
-    results.push(await startLane(mocha, alone, { lane: 1, quiet: false }).result);
+    results.push(await startLane(alone, { lane: 1, quiet: false, nodeOptions: [] }).result);
   }
   return {
     code: results.find(({ code }) => code !== 0)?.code ?? 0,
@@ -102,16 +114,16 @@ function failedFilesOf({ output }) {
  * Runs the failed test files once more, alone.
  * @returns the lanes and the second run. A lane that failed without naming a file has crashed, and stays failed.
  */
-async function runAgain(mocha, lanes) {
+async function runAgain(lanes) {
   const files = lanes.flatMap(failedFilesOf);
   if (files.length === 0) return lanes;
   console.log(`\n── Running failed files again, without the other lanes: ${files.join(', ')}`);
-  const again = await startLane(mocha, files, { lane: 1, quiet: false }).result;
+  const again = await startLane(files, { lane: 1, quiet: false }).result;
   return [...lanes.map((lane) => (failedFilesOf(lane).length > 0 ? { ...lane, code: 0 } : lane)), again];
 }
 
 /** Distributes the files, the heaviest first. Each goes to the lane that has the least weight so far. */
-export function deal(files, count) {
+export function distribute(files, count) {
   const lanes = Array.from({ length: count }, () => ({ weight: 0, files: [] }));
   const weighed = files.map((file) => ({ file, weight: weightOf(file) }));
   for (const { file, weight } of weighed.toSorted((a, b) => b.weight - a.weight)) {
@@ -132,8 +144,8 @@ function weightOf(file) {
   return SECONDS[file] ?? (statSync(join(PROJECT_FOLDER, file)).size / 1_000) * perKb;
 }
 
-function startLane(mocha, files, { lane, quiet }) {
-  const child = spawn(mocha, files, {
+function startLane(files, { lane, quiet, nodeOptions = FEWER_COLLECTIONS }) {
+  const child = spawn(process.execPath, [...nodeOptions, MOCHA, ...files], {
     cwd: PROJECT_FOLDER,
     stdio: ['ignore', 'pipe', 'pipe'],
     env: {
@@ -145,13 +157,13 @@ function startLane(mocha, files, { lane, quiet }) {
   });
   const stopForwarding = forwardSignals(child);
   let output = '';
-  let tellStarted = () => {};
+  let resolveStarted = () => {};
   const started = new Promise((resolve) => {
-    tellStarted = resolve;
+    resolveStarted = resolve;
   });
   const listen = (target) => (chunk) => {
     output += chunk;
-    if (output.includes(STARTED)) tellStarted();
+    if (output.includes(STARTED)) resolveStarted();
     if (!quiet) target.write(chunk);
   };
   child.stdout.on('data', listen(process.stdout));
@@ -160,7 +172,7 @@ function startLane(mocha, files, { lane, quiet }) {
     child.once('error', reject);
     child.once('close', (code) => {
       stopForwarding();
-      tellStarted();
+      resolveStarted();
       resolve({ code: code ?? 1, output });
     });
   });

@@ -50,6 +50,7 @@ export const QUICK_MYSQL: MysqlOptions = FULL_RUN
       'innodb-doublewrite': 'OFF',
       // The lanes share few cores, so a thread that spins only delays the thread that it waits for.
       'innodb-sync-spin-loops': '0',
+      'loose-innodb-log-writer-threads': 'OFF',
       'performance-schema-instrument': 'memory/%=OFF',
     };
 
