@@ -1,4 +1,4 @@
-/** Claiming account tasks: a worker that has lost its task or slot writes nothing (ACC-1, ACC-2, ENG-9). */
+/** Claims of account tasks. A worker that has lost its task or slot writes nothing (ACC-1, ACC-2, ENG-9). */
 
 import { expect } from 'chai';
 import type { AccountRefresh } from '../../src/domain/account-refresh.ts';

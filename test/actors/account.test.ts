@@ -70,7 +70,7 @@ describe('actors: account', () => {
   after(() => stages.close());
 
   const push = (world: World, bills: readonly Columns<typeof PushedRows>[]) => pushBills(store, world, bills);
-  /** Pushed and compared: the account task waits. */
+  /** Pushes and compares the bills, so that their account task is due. */
   async function compared(world: World, bills: readonly Columns<typeof PushedRows>[]): Promise<AcceptedPush> {
     const made = await push(world, bills);
     await stages.turnsUpTo('income-diff', world.partnerOrgId);
@@ -319,9 +319,9 @@ describe('actors: account', () => {
       const world = await makeWorld(store, { stations: 3, ...OURS });
       await compared(world, [bill('2026-01')]);
       await verify(world);
-      const hurried = accountActor({ timeLimitMs: 0 });
+      const withoutTime = accountActor({ timeLimitMs: 0 });
       const slot = { stage: STAGE, partnerOrgId: world.partnerOrgId, slotNo: 1 } as const;
-      await takeTurn(stages.engine, hurried, slot, { contended: false });
+      await takeTurn(stages.engine, withoutTime, slot, { contended: false });
       const task = await taskOf(world);
       expect(task).to.include({ status: TaskStatus.PENDING, errorCode: 'ACCOUNT_TOO_SLOW', retryCount: 0 });
       expect(task.errorMessage).to.include('0 ms');
@@ -874,8 +874,8 @@ describe('actors: account', () => {
   });
 
   describe('failures', () => {
-    /** Whatever the task does with this station fails until `mend`. */
-    async function spoil(world: World, index: number): Promise<() => Promise<unknown>> {
+    /** Makes this station's refresh fail, by giving its difference to another partner. @returns the repair */
+    async function breakAccount(world: World, index: number): Promise<() => Promise<unknown>> {
       const row = (await ledgerOf(world)).find(
         ({ station }) => station === world.stations[index]!.platformStationId,
       )!;
@@ -892,7 +892,7 @@ describe('actors: account', () => {
       const world = await makeWorld(store, { stations: 3, ourMonths: ['2026-01', '2026-02'] });
       const made = await compared(world, [bill('2026-01'), bill('2026-02')]);
       const [first, second, third] = world.stations.map((station) => station.platformStationId!);
-      const mend = await spoil(world, 1);
+      const repair = await breakAccount(world, 1);
       const runs: {
         retries: number;
         due: number;
@@ -959,7 +959,7 @@ describe('actors: account', () => {
         'SNAPSHOT_PENDING',
         'SNAPSHOT_PENDING',
       ]);
-      await mend();
+      await repair();
       const faults = (await checkPlaces(store)).filter((fault) => fault.startsWith(`push ${made.pushId} `));
       expect(faults).to.deep.equal([]);
     });
@@ -969,13 +969,13 @@ describe('actors: account', () => {
       const old = await compared(world, [bill('2026-01'), bill('2026-02')]);
       await push(world, [bill('2026-02')]);
       await stages.turn('bill-station', world.partnerOrgId);
-      const mend = await spoil(world, 0);
+      const repair = await breakAccount(world, 0);
       for (let run = 0; run < 3; run++) {
         await turn(world);
         await makeDue(world);
       }
       expect(await placesByRow(store, old.pushId)).to.deep.equal(['SKIPPED', 'SUPERSEDED']);
-      await mend();
+      await repair();
       const step = funnelOf((await readPlaces(store, old.pushId)).groups).find(
         ({ stage }) => stage === 'refreshed',
       );
@@ -985,14 +985,14 @@ describe('actors: account', () => {
     it('ACC-10 ENG-15 ACC-1 ACC-12 a single failing account is found within one run, wherever it is in the group; no other account fails', async () => {
       const world = await makeWorld(store, { stations: 9, ...OURS });
       await compared(world, [bill('2026-01')]);
-      const mend = await spoil(world, 6);
+      const repair = await breakAccount(world, 6);
       await turn(world);
       const outcomes = await outcomesOf(world);
       expect(outcomes.filter((row) => row.outcome === 'FAILED').map((row) => row.station)).to.deep.equal([
         world.stations[6]!.platformStationId,
       ]);
       expect(outcomes.filter((row) => row.outcome === 'REFRESHED')).to.have.length(6);
-      await mend();
+      await repair();
       await makeDue(world);
       await turn(world);
       const task = await taskOf(world);
@@ -1007,9 +1007,9 @@ describe('actors: account', () => {
     it('ACC-10 ACC-1 a failed account is retried alone; the other accounts are processed together', async () => {
       const world = await makeWorld(store, { stations: 4, ...OURS });
       await compared(world, [bill('2026-01')]);
-      const mend = await spoil(world, 0);
+      const repair = await breakAccount(world, 0);
       await turn(world);
-      await mend();
+      await repair();
       await makeDue(world);
       const claimed = await claim(stages, STAGE, world.partnerOrgId);
       const processed: number[] = [];
@@ -1042,7 +1042,7 @@ describe('actors: account', () => {
     it('ACC-1 ACC-10 a group of two is halved too, and the last account is not forgotten', async () => {
       const world = await makeWorld(store, { stations: 2 });
       await compared(world, [bill('2026-01')]);
-      await spoil(world, 1);
+      await breakAccount(world, 1);
       await turn(world);
       expect((await outcomesOf(world)).map((row) => row.outcome)).to.deep.equal(['REFRESHED', 'FAILED']);
     });

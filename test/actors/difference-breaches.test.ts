@@ -83,7 +83,7 @@ describe('actors: difference, special cases', () => {
     (await listTasks<AccountRefresh>(store, { partnerOrgId, stage: 'account-shard' })).map(
       ({ taskData }) => taskData.currentMonth,
     );
-  /** Closes what is open into messages, and claims them. */
+  /** Creates the messages (comparison tasks) for all written stations, and claims the first. */
   async function claimMessages(): Promise<Claimed> {
     const closer = await claim(stages, STAGE, partnerOrgId);
     await stages.handlerOf(STAGE).prepare!(closer.right);
@@ -236,9 +236,9 @@ describe('actors: difference, special cases', () => {
       stations: number,
       ending: string,
     ][] = [
-      ['what broke unexpectedly', {}, 3, 'SPLIT'],
+      ['an unexpected error', {}, 3, 'SPLIT'],
       ['an error of a single station', {}, 1, 'failed'],
-      ['what would break again in each half', { retryable: false }, 3, 'failed'],
+      ['an error that a retry cannot solve', { retryable: false }, 3, 'failed'],
       ['an unavailable database', { affects: 'platform' }, 3, 'failed'],
       ['terms of the partner that are not decided', { affects: 'partner' }, 3, 'failed'],
     ];

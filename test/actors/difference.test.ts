@@ -135,7 +135,7 @@ describe('actors: difference', () => {
   const outcomesOf = async (world: World) =>
     (await messagesOf(world)).map((task) => task.errorCode ?? task.finalResult);
 
-  /** Closes what is open into messages and claims the first of them. */
+  /** Claims a message (comparison task). If there is none, it is first created from the written stations. */
   async function claimMessage(world: World): Promise<Claimed> {
     const first = await claim(stages, STAGE, world.partnerOrgId);
     if (first.tasks.length > 0) return first;
@@ -559,7 +559,7 @@ describe('actors: difference', () => {
 
     it('DIF-11 account tasks name the platform’s account, or the partner’s if there is no other', async () => {
       const world = await makeWorld(store, { stations: 2 });
-      // A number that no partner account has, or either would do.
+      // No partner account has this id, so the two sides cannot be confused.
       const accountId = await makePlatformAccount(store, whereIs(world, 0), { id: '700001' });
       await pushed(world, [bill('2026-01')]);
       const partnerAccounts = await store.many<{ id: string }>(
@@ -601,7 +601,7 @@ describe('actors: difference', () => {
       const second = await push(world, [bill('2026-01', { rent: '2.00' })]);
       await commitStations(world);
       await unclaim(store, await claimMessage(world));
-      // The differences are there already, so the task that the message will ask for is known; its code is taken.
+      // The differences exist, so the code of the next account task is predictable. Another task takes it first.
       const message = (await messagesOf(world)).at(-1)!;
       const [{ platformAccountScopes, currentMonth }] = (await refreshesOf(world)) as [AccountRefresh];
       const [wanted] = buildRefreshes(

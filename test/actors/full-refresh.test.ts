@@ -84,7 +84,7 @@ describe('actors: full refresh', () => {
   interface RefreshedWorld extends World {
     readonly push: AcceptedPush;
   }
-  /** Stations whose bills of three months have passed all stages; of the first `ours` we have bills, too. */
+  /** Creates stations with three processed bills each. `ours` says how many of them also have bills of our own. */
   async function makeRefreshedWorld(
     size: { stations?: number; ours?: number } = {},
   ): Promise<RefreshedWorld> {
@@ -98,7 +98,7 @@ describe('actors: full refresh', () => {
     await stages.turnsUpTo('bill-snapshot', world.partnerOrgId);
     return { ...world, push };
   }
-  /** Stations of ours alone, each with so many differences, none of which came from a push. */
+  /** Creates stations without partner accounts. Their differences are inserted directly, without a push. */
   async function makeOwnStations(partnerOrgId: string, count: number, months: number): Promise<string[]> {
     const made: string[] = [];
     for (let index = 0; index < count; index++) {
@@ -146,7 +146,7 @@ describe('actors: full refresh', () => {
   const stationsOf = (world: World) => world.stations.map((station) => station.platformStationId!);
   const monthOf = (table: string) =>
     table === 'fi_monthly_income_difference' ? `${Differences.shareMonth}` : `${PartnerBills.billYearMonth}`;
-  /** Status and payable by month, each once. */
+  /** The distinct combinations of month, payment status and payable amount. */
   const projectionsOf = async (table: string, partnerOrgId: string) => {
     const rows = await store.many<{ text: string }>(
       `SELECT DISTINCT CONCAT(${monthOf(table)}, ' ', ${PartnerBills.paymentStatus}, ' ',
@@ -562,7 +562,7 @@ describe('actors: full refresh', () => {
     it('ACC-11 ACC-14 a stop request ends the refresh after the current account; when resumed, it continues with the next one', async () => {
       const { partnerOrgId } = await makeStagedPartner(store);
       const stations = await makeOwnStations(partnerOrgId, 3, 240);
-      // 240 differences each: two of them are a step, the third another.
+      // A step takes up to 500 differences. With 240 each, the third account needs a second step.
       const asked = await ask(partnerOrgId, '2099-12');
       await makeGuards(stations);
       const held = await holdRows(

@@ -115,7 +115,7 @@ describe('actors: difference, platform bills', () => {
     await markManuallyDue(store, [task.id]);
     await turn();
   };
-  /** All that is due is done, and everything is as both sides' bills say. */
+  /** Runs all due tasks, then checks that the stored results follow from the bills of both sides. */
   async function assertSettled(): Promise<void> {
     await own.settle();
     expect(await listLedgerFaults(store, own.partnerOrgId)).to.deep.equal([]);
@@ -312,7 +312,7 @@ describe('actors: difference, platform bills', () => {
       const made = await push([JANUARY], { rent: '100.00' });
       await world.turn('bill-station', own.partnerOrgId);
       await own.send({ bills: [own.bill(0, JANUARY)] });
-      // The hand-over is closed into a message, which waits while the platform's is worked on.
+      // The message of the push is created, but waits until the message about our own bill is done.
       const closer = await claimOne();
       await world.stages.handlerOf(STAGE).prepare!(closer.right);
       await unclaim(store, closer);
@@ -524,7 +524,7 @@ describe('actors: difference, platform bills', () => {
       await own.settle();
       const before = { ledger: await ledger(), summaries: await summaries('903') };
       await own.send({ bills: [own.bill(0, JANUARY, { rent: '2.00' })] });
-      // The difference is there already, so the task that the message will ask for is known; its code is taken.
+      // The difference exists, so the code of the next account task is predictable. Another task takes it first.
       const message = (await tasksOf(STAGE)).at(-1)!;
       const [{ platformAccountScopes }] = (await refreshes()) as [AccountRefresh];
       const startMonth = new Date(Number((message.taskData as Message).startTime) + 8 * 3_600_000)
@@ -772,7 +772,7 @@ describe('actors: difference, platform bills', () => {
       const first = own;
       await first.send({ bills: [first.bill(0, JANUARY)] });
       await first.settle();
-      // One after the other: mappings that share months are a finding of their own (DEC-28).
+      // The mappings share no month, because the inspection would report that (DEC-28).
       await store.change(
         `UPDATE ${Mappings} SET ${Mappings.activeToMonth} = '2025-12' WHERE ${Mappings.partnerOrgId} = ?`,
         [first.partnerOrgId],

@@ -65,7 +65,7 @@ describe('actors: automatic retries', () => {
   });
 
   const push = (world: World) => pushBills(store, world, [bill('2026-01')]);
-  /** The partner's latest task there. */
+  /** The partner's latest task at this stage. */
   async function taskOf({ partnerOrgId }: World, stage: StageName) {
     return (await listTasks(store, { partnerOrgId, stage })).at(-1)!;
   }
@@ -82,10 +82,10 @@ describe('actors: automatic retries', () => {
     await stages.handlerOf(stage).prepare?.(claimed.right);
     await unclaim(store, claimed);
   }
-  /** As time would. */
+  /** Skips the pause before the next attempt. */
   const makeDue = (world: World, stage: StageName) =>
     makeTasksDue(store, { partnerOrgId: world.partnerOrgId, stage });
-  const goOn = async (world: World) => {
+  const runAllStages = async (world: World) => {
     for (const [stage] of CHAIN) await stages.turn(stage, world.partnerOrgId);
   };
   /** The task is never retried automatically, only when a person requests it. */
@@ -103,7 +103,7 @@ describe('actors: automatic retries', () => {
   }
   async function runByHand(world: World, stage: StageName): Promise<void> {
     await markManuallyDue(store, [(await taskOf(world, stage)).id]);
-    await goOn(world);
+    await runAllStages(world);
   }
 
   for (const [stage] of CHAIN) {
@@ -127,7 +127,7 @@ describe('actors: automatic retries', () => {
         retryCount: 0,
         crashCount: 0,
       });
-      await goOn(world);
+      await runAllStages(world);
       expect(await placesByRow(store, made.pushId)).to.deep.equal(['NO_SNAPSHOT']);
     });
   }
@@ -154,7 +154,7 @@ describe('actors: automatic retries', () => {
       });
       await flow('ENABLED');
       await makeDue(world, stage);
-      await goOn(world);
+      await runAllStages(world);
       expect(await placesByRow(store, made.pushId)).to.deep.equal(['NO_SNAPSHOT']);
     });
   }
@@ -184,7 +184,7 @@ describe('actors: automatic retries', () => {
       const { world, made, lockId } = await lockedWorld();
       await releaseBillLock(store, lockId);
       const again = await push(world);
-      await goOn(world);
+      await runAllStages(world);
       expect(await placesByRow(store, again.pushId)).to.deep.equal(['NO_SNAPSHOT']);
       expect(await placesByRow(store, made.pushId)).to.deep.equal(['STATION_FAILED']);
     });
@@ -193,7 +193,7 @@ describe('actors: automatic retries', () => {
   it('DEC-18 DEC-3 CON-43 DIF-16 DIF-17 COV-3 NO_PLATFORM_STATION waits for a person, who completes the mapping and sees which bills are waiting', async () => {
     const world = await makeWorld(store, { mapping: { platform_station_id: null } });
     const made = await push(world);
-    await goOn(world);
+    await runAllStages(world);
     await waitsForAPerson(world, 'income-diff', 'NO_PLATFORM_STATION');
     expect(await placesByRow(store, made.pushId)).to.deep.equal(['DIFF_FAILED']);
     const { rent } = bill('2026-01');
@@ -238,7 +238,7 @@ describe('actors: automatic retries', () => {
       `SELECT ${Mappings.id} FROM ${Mappings} WHERE ${Mappings.partnerOrgId} = ? AND ${Mappings.partnerStationNo} = 'LATE'`,
       [partner.partnerOrgId],
     );
-    // Completed between writing and comparing, so the bill waits with NO_BATCH_DEDUCTION.
+    // The mapping is completed between writing and comparing, so the bill waits with NO_BATCH_DEDUCTION.
     await store.change(`UPDATE ${Mappings} SET ${Mappings.platformStationId} = ? WHERE ${Mappings.id} = ?`, [
       await makePropStation(store),
       id,
@@ -261,16 +261,16 @@ describe('actors: automatic retries', () => {
       const failed = { partnerOrgId: world.partnerOrgId, stage: 'income-diff', status: TaskStatus.FAILED };
       const [oldest] = await listTasks(store, failed);
       await markManuallyDue(store, [oldest!.id]);
-      await goOn(world);
+      await runAllStages(world);
       return oldest!.taskCode;
     }
 
     it('DIF-5 DEC-3 DEC-21 without a platform station: the row is SUPERSEDED by the newer push, and nothing needs a retry', async () => {
       const world = await makeWorld(store, { mapping: { platform_station_id: null } });
       const old = await pushMonths(world, '2026-01');
-      await goOn(world);
+      await runAllStages(world);
       const newer = await pushMonths(world, '2026-01');
-      await goOn(world);
+      await runAllStages(world);
       const code = await runOldestByHand(world);
       expect(await placesByRow(store, old.pushId)).to.deep.equal(['SUPERSEDED']);
       expect(await placesByRow(store, newer.pushId)).to.deep.equal(['DIFF_FAILED']);
@@ -286,9 +286,9 @@ describe('actors: automatic retries', () => {
       await makePlatformAccount(store, where);
       await makePlatformAccount(store, where);
       const old = await pushMonths(world, '2026-01', '2026-02');
-      await goOn(world);
+      await runAllStages(world);
       await pushMonths(world, '2026-01');
-      await goOn(world);
+      await runAllStages(world);
       await runOldestByHand(world);
       expect(await placesByRow(store, old.pushId)).to.deep.equal(['SUPERSEDED', 'DIFF_FAILED']);
     });
@@ -303,7 +303,7 @@ describe('actors: automatic retries', () => {
     await makePlatformAccount(store, where);
     const second = await makePlatformAccount(store, where);
     const made = await push(world);
-    await goOn(world);
+    await runAllStages(world);
     await waitsForAPerson(world, 'income-diff', 'DUPLICATE_ACCOUNT');
     await store.change(
       `UPDATE ${PlatformAccounts} SET ${PlatformAccounts.delFlag} = 1 WHERE ${PlatformAccounts.id} = ?`,

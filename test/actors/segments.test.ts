@@ -97,7 +97,7 @@ describe('actors: messages from pushes to the comparison', () => {
     );
     return { partnerOrgId, pushId };
   }
-  /** A station of the push that has not handed anything over. */
+  /** Adds the task of a station that is not written yet. */
   const openStation = ({ pushId, partnerOrgId }: Handed, columns: Columns<typeof Tasks> = {}) =>
     makeTask(store, `open-${pushId}-${Math.random()}`, {
       stage: 'bill-station',

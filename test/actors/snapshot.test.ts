@@ -72,7 +72,7 @@ describe('actors: snapshot', () => {
   }
   const push = (world: SnapshotWorld, bills: readonly Columns<typeof PushedRows>[]) =>
     pushBills(store, world, bills);
-  /** Pushed and refreshed: the snapshot task waits. */
+  /** Pushes the bills and refreshes their account, so that the snapshot task is due. */
   async function refreshed(
     world: SnapshotWorld,
     bills: readonly Columns<typeof PushedRows>[],
@@ -82,7 +82,7 @@ describe('actors: snapshot', () => {
     return made;
   }
   const turn = (world: SnapshotWorld) => stages.turn(STAGE, world.partnerOrgId);
-  async function askIn(
+  async function requestSnapshotsIn(
     tx: Transaction,
     { partnerOrgId, platformStationId }: SnapshotWorld,
     months: readonly string[],
@@ -90,8 +90,8 @@ describe('actors: snapshot', () => {
     const request = { partnerOrgId, platformStationId, months, source: 'TEST' };
     return submitSnapshotRequests(tx, await planSnapshotRequests(tx, [request]));
   }
-  const ask = (world: SnapshotWorld, months: readonly string[]) =>
-    store.transaction('test', (tx) => askIn(tx, world, months));
+  const requestSnapshots = (world: SnapshotWorld, months: readonly string[]) =>
+    store.transaction('test', (tx) => requestSnapshotsIn(tx, world, months));
   const whileTurnWaits = (world: SnapshotWorld, act: (tx: Transaction) => Promise<unknown>) =>
     whileWaiting(stages, world.platformStationId, () => turn(world), act);
   const taskOf = async (world: SnapshotWorld) => {
@@ -121,13 +121,13 @@ describe('actors: snapshot', () => {
   describe('requesting a snapshot', () => {
     it('SNP-1 there is one task for each station, with generation 1 and due now; a repeated request reuses it', async () => {
       const world = await makeSnapshotWorld();
-      const [first] = await ask(world, ['2026-02', '2026-01', '2026-02']);
+      const [first] = await requestSnapshots(world, ['2026-02', '2026-01', '2026-02']);
       const task = await taskOf(world);
       expect(first).to.include({ taskId: task.id, generation: 1 });
       expect(task).to.include({ status: TaskStatus.PENDING, requestGeneration: 1, retryCount: 0 });
       expect(task.months).to.deep.equal(['2026-01', '2026-02']);
       expect(await dueInMs(store, world.code)).to.be.at.most(0);
-      const [second] = await ask(world, ['2026-03']);
+      const [second] = await requestSnapshots(world, ['2026-03']);
       expect(second).to.include({ taskId: task.id, generation: 2 });
     });
 
@@ -173,9 +173,9 @@ describe('actors: snapshot', () => {
     for (const [what, state, after, months] of states) {
       it(`SNP-1 SNP-2 a new request increases the generation of a task that ${what}`, async () => {
         const world = await makeSnapshotWorld();
-        await ask(world, ['2026-01']);
+        await requestSnapshots(world, ['2026-01']);
         await set(world, state);
-        await ask(world, ['2026-02']);
+        await requestSnapshots(world, ['2026-02']);
         const task = await taskOf(world);
         expect(task).to.include({ requestGeneration: 2, ...after });
         expect(task.months).to.deep.equal(months);
@@ -185,16 +185,16 @@ describe('actors: snapshot', () => {
 
     it('SNP-1 a request fails if the task was cancelled, and leaves the task unchanged until it is resumed', async () => {
       const world = await makeSnapshotWorld();
-      await ask(world, ['2026-01']);
+      await requestSnapshots(world, ['2026-01']);
       await cancelTask(stages.engine, { taskCode: world.code, actor: 'test', reason: 'not needed' });
-      const code = await ask(world, ['2026-02']).then(
+      const code = await requestSnapshots(world, ['2026-02']).then(
         () => 'asked',
         (error: { code: string }) => error.code,
       );
       expect(code).to.equal('SNAPSHOT_TASK_CANCELLED');
       expect(await taskOf(world)).to.include({ status: TaskStatus.CANCELLED, requestGeneration: 1 });
       await resumeTask(stages.engine, { taskCode: world.code, actor: 'test' });
-      await ask(world, ['2026-03']);
+      await requestSnapshots(world, ['2026-03']);
       expect(await taskOf(world)).to.deep.include({
         status: TaskStatus.PENDING,
         months: ['2026-01', '2026-03'],
@@ -206,15 +206,15 @@ describe('actors: snapshot', () => {
       const months = Array.from({ length: 240 }, (_, index) =>
         new Date(Date.UTC(2000, index)).toISOString().slice(0, 7),
       );
-      await ask(world, months);
-      expect(await ask(world, ['2026-01']).catch((error: { code: string }) => error.code)).to.equal(
+      await requestSnapshots(world, months);
+      expect(await requestSnapshots(world, ['2026-01']).catch((error: { code: string }) => error.code)).to.equal(
         'SNAPSHOT_CAPACITY',
       );
       const task = await taskOf(world);
       expect(task.requestGeneration).to.equal(1);
       expect(task.months).to.have.length(240);
-      await ask(world, [months[0]!]);
-      expect((await taskOf(world)).requestGeneration, 'months that it has already are no more').to.equal(2);
+      await requestSnapshots(world, [months[0]!]);
+      expect((await taskOf(world)).requestGeneration, 'a month that the task has is not counted twice').to.equal(2);
     });
   });
 
@@ -227,7 +227,7 @@ describe('actors: snapshot', () => {
         { taskCode: world.code },
         { taskData: verbatim(`JSON_SET(${Tasks.taskData}, '$.months', JSON_ARRAY('2026-01'))`) },
       );
-      await whileTurnWaits(world, (tx) => askIn(tx, world, ['2026-02']));
+      await whileTurnWaits(world, (tx) => requestSnapshotsIn(tx, world, ['2026-02']));
       expect(await taskOf(world)).to.include({
         status: TaskStatus.SUCCESS,
         requestGeneration: 2,
@@ -274,7 +274,7 @@ describe('actors: snapshot', () => {
         const made = await refreshed(world, [bill('2026-01')]);
         await set(world, { retryCount });
         await whileTurnWaits(world, async (tx) => {
-          await askIn(tx, world, ['2026-01']);
+          await requestSnapshotsIn(tx, world, ['2026-01']);
           await refuseWrites(store, Places, { ...UNKNOWN_REFUSAL, when: IN_FIRST_RUN });
         }).finally(() => acceptWrites(store));
         expect(await taskOf(world)).to.include({
@@ -292,7 +292,7 @@ describe('actors: snapshot', () => {
       const made = await refreshed(world, [bill('2026-01')]);
       await set(world, { crashCount: 2 });
       await claim(stages, STAGE, world.partnerOrgId);
-      await ask(world, ['2026-01']);
+      await requestSnapshots(world, ['2026-01']);
       // The worker crashes: its slot expires, and the next worker returns its tasks.
       await store.change(
         `UPDATE ${Slots} SET ${Slots.leaseEnd} = SYSDATE(3)
@@ -340,7 +340,7 @@ describe('actors: snapshot', () => {
       const world = await makeSnapshotWorld();
       await refreshed(world, [bill('2026-01'), bill('2026-02'), bill('2026-03')]);
       await createSnapshots(store, { partnerOrgId: world.partnerOrgId, months: ['2026-02'], source: 'TEST' });
-      await ask(world, ['2026-03']);
+      await requestSnapshots(world, ['2026-03']);
       await turn(world);
       expect((await snapshotsOf(world)).map(({ month, rent }) => [month, rent])).to.deep.equal([
         ['2026-02', '120.00'],
@@ -395,7 +395,7 @@ describe('actors: snapshot', () => {
     it('SNP-4 DEC-9 a snapshot contains the values of the difference and its bill, and the task, generation and version that wrote it', async () => {
       const world = await makeSnapshotWorld(['2026-01']);
       const made = await refreshed(world, [bill('2026-01', { rent: '77.00', freeze_amount: '3.00' })]);
-      await ask(world, ['2026-01']);
+      await requestSnapshots(world, ['2026-01']);
       await turn(world);
       const [row] = await snapshotsOf(world);
       const task = await taskOf(world);
@@ -487,7 +487,7 @@ describe('actors: snapshot', () => {
   describe('renewed tasks', () => {
     it('SNP-1 SNP-2 a new request clears the history of a waiting task; a running task keeps its error', async () => {
       const world = await makeSnapshotWorld();
-      await ask(world, ['2026-01']);
+      await requestSnapshots(world, ['2026-01']);
       const history = { claimsWithoutProgress: 4, errorCode: 'X', errorMessage: 'x' };
       for (const [status, expected] of [
         [TaskStatus.FAILED, { claimsWithoutProgress: 0 }],
@@ -495,7 +495,7 @@ describe('actors: snapshot', () => {
       ] as const) {
         await set(world, { ...history, status, crashCount: 2, outageSince: '2026-01-01' });
         stages.wake.woken.length = 0;
-        await ask(world, ['2026-01']);
+        await requestSnapshots(world, ['2026-01']);
         expect(await getTask(store, { taskCode: world.code })).to.include({
           ...expected,
           crashCount: 0,
@@ -560,13 +560,13 @@ describe('actors: snapshot', () => {
         stages.handlerOf(STAGE).onStatusChange!(tx, task, 'FAILED', 'X'),
       );
       expect(await placesByRow(store, made.pushId)).to.deep.equal(['SNAPSHOT_FAILED']);
-      await ask(world, ['2026-02']);
+      await requestSnapshots(world, ['2026-02']);
       expect(await placesByRow(store, made.pushId)).to.deep.equal(['SNAPSHOT_PENDING']);
     });
 
     it('SNP-2 only the present run of a task with a newer request resets the retries', async () => {
       const world = await makeSnapshotWorld();
-      await ask(world, ['2026-01']);
+      await requestSnapshots(world, ['2026-01']);
       const run = { id: (await taskOf(world)).id, runningAttempt: 3, requestGeneration: 1 };
       for (const [change, isReset] of [
         [{ status: TaskStatus.FAILED }, false],
@@ -591,9 +591,9 @@ describe('actors: snapshot', () => {
       const world = await makeSnapshotWorld();
       await refreshed(world, [bill('2026-01')]);
       for (const month of ['2026-01', '2026-02'])
-        await ask({ ...world, platformStationId: '99999' }, [month]);
+        await requestSnapshots({ ...world, platformStationId: '99999' }, [month]);
       await set(world, { retryCount: 5 });
-      await whileTurnWaits(world, (tx) => askIn(tx, world, ['2026-02']));
+      await whileTurnWaits(world, (tx) => requestSnapshotsIn(tx, world, ['2026-02']));
       const tasks = await listTasks(store, {
         partnerOrgId: world.partnerOrgId,
         stage: STAGE,

@@ -87,14 +87,14 @@ describe('actors: station', () => {
       stations: [await makeMapping(store, partnerOrgId, { platform_station_id: platformStationId })],
     };
   }
-  /** All stations of the world with these bills each. */
+  /** Pushes these bills for each station of the partner. */
   const push = (
     world: World,
     bills: readonly Columns<typeof PushedRows>[],
     header: Columns<typeof PushedRows> = {},
   ) => pushBills(store, world, bills, header);
   const turn = (world: World) => stages.turn(STAGE, world.partnerOrgId);
-  /** Claims all that is due, does this push's work alone and commits it; the task ends as the engine would end it. */
+  /** Writes only the stations of this push, so that a test can choose the order of pushes. */
   async function workOnly(world: World, pushed: AcceptedPush) {
     const claimed = await claim(stages, STAGE, world.partnerOrgId);
     const tasks = claimed.tasks.filter((task) => pushed.taskIds.includes(task.id));
@@ -173,7 +173,7 @@ describe('actors: station', () => {
       const { statements } = await workDirectly(store, stages.handlerOf(STAGE), claimed);
       expect(stepsOf(statements)).to.deep.equal([
         'guards',
-        // An early look, which sets blocked stations aside by name before anything is written (ENG-15).
+        // This extra check leaves out locked stations before the first write, so that the batch need not fail (ENG-15).
         'payment check',
         'account',
         'account log',
@@ -325,7 +325,7 @@ describe('actors: station', () => {
         ]);
       await pushHeader('SID-1', { household_name: 'Li', rent_pay_method: 'MONTHLY' });
       await turn(world);
-      const late = await pushHeader('SID-2', { household_name: 'Zhao', rent_pay_method: 'QUARTERLY' });
+      const older = await pushHeader('SID-2', { household_name: 'Zhao', rent_pay_method: 'QUARTERLY' });
       await workOnly(world, await pushHeader('SID-3', { household_name: 'Wang', rent_pay_method: 'YEARLY' }));
       const header = () =>
         store.one(
@@ -336,7 +336,7 @@ describe('actors: station', () => {
         );
       const newest = { stationId: 'SID-3', household: 'Wang', method: 'YEARLY' };
       expect(await header()).to.deep.equal(newest);
-      await workOnly(world, late);
+      await workOnly(world, older);
       expect(await header()).to.deep.equal(newest);
     });
 
@@ -612,16 +612,16 @@ describe('actors: station', () => {
 
     it('STA-10 STA-11 a push that arrives too late changes nothing, not even a time', async () => {
       const world = await makeWorld(store);
-      const late = await push(world, [{ bill_year_month: '2026-01', ...full }], headerOf);
-      const early = await push(world, [{ bill_year_month: '2026-01', ...other }], headerOf);
-      await workOnly(world, early);
+      const older = await push(world, [{ bill_year_month: '2026-01', ...full }], headerOf);
+      const newer = await push(world, [{ bill_year_month: '2026-01', ...other }], headerOf);
+      await workOnly(world, newer);
       await store.change(
         `UPDATE ${PartnerBills} SET ${PartnerBills.updateTime} = '2020-01-01'
           WHERE ${PartnerBills.partnerOrgId} = ?`,
         [world.partnerOrgId],
       );
       const before = await columnsOf(world);
-      await workOnly(world, late);
+      await workOnly(world, older);
       expect(await columnsOf(world)).to.deep.equal(before);
     });
 
@@ -636,9 +636,9 @@ describe('actors: station', () => {
 
     it('STA-14 STA-11 DEC-25 the push that wins resets the verification, even with equal amounts; a push that loses does not', async () => {
       const world = await makeWorld(store);
-      const late = await push(world, [bill('2026-01'), bill('2026-02')]);
-      const early = await push(world, [bill('2026-01')]);
-      await workOnly(world, early);
+      const older = await push(world, [bill('2026-01'), bill('2026-02')]);
+      const newer = await push(world, [bill('2026-01')]);
+      await workOnly(world, newer);
       const verdict = `${PartnerBills.partnerQueryStatus} = 'UNQUALIFIED', ${PartnerBills.unqualifiedFlag} = 1, ${PartnerBills.unqualifiedReason} = 'roof gone',
         ${PartnerBills.lastUnqualifiedTime} = NOW(3), ${PartnerBills.reverifyFlag} = 0`;
       const write = () =>
@@ -657,7 +657,7 @@ describe('actors: station', () => {
       const unqualified = { status: 'UNQUALIFIED', flag: 1, reason: 'roof gone', reverify: 0 };
       const reset = { status: 'NOT_VERIFIED', flag: 0, reason: null, reverify: 1 };
       await write();
-      await workOnly(world, late);
+      await workOnly(world, older);
       const [lost, won] = await read();
       expect(lost, 'the month that lost').to.include({ month: '2026-01', ...unqualified });
       expect(Number(lost!.cleared)).to.equal(0);
@@ -871,7 +871,7 @@ describe('actors: station', () => {
       const other = await stages.testStore.openAnother();
       await workDirectly(store, stages.handlerOf(STAGE), claimed, {
         before: async (statement) => {
-          // A mapping is not the guards' to keep: it may go between the second look at it and the computation.
+          // The mapping's row is not locked, so it can be deleted just before the deduction is summed up.
           if (!/^SELECT .*SUM\(.* FROM station_mapping/.test(statement)) return;
           await other.change(`DELETE FROM ${Mappings} WHERE ${Mappings.partnerOrgId} = ?`, [
             world.partnerOrgId,
@@ -940,7 +940,7 @@ describe('actors: station', () => {
     });
 
     const between: [when: string, step: RegExp][] = [
-      ['after the early look, before the account', /^INSERT INTO fi_customer_account_partner \(/],
+      ['just before the account is written', /^INSERT INTO fi_customer_account_partner \(/],
       ['between the two checks', /^INSERT INTO fi_customer_bill_partner/],
     ];
     for (const [when, step] of between) {
@@ -1052,15 +1052,15 @@ describe('actors: station', () => {
 
     it('DEC-19 STA-9 a row that will lose against a later push does not block its station if its month is locked; the other month is written', async () => {
       const world = await makeWorld(store);
-      const late = await push(world, [bill('2026-01', { rent: '1.00' }), bill('2026-02', { rent: '1.00' })]);
-      const early = await push(world, [bill('2026-01', { rent: '2.00' })]);
-      await workOnly(world, early);
+      const older = await push(world, [bill('2026-01', { rent: '1.00' }), bill('2026-02', { rent: '1.00' })]);
+      const newer = await push(world, [bill('2026-01', { rent: '2.00' })]);
+      await workOnly(world, newer);
       await makeBillLock(store, {
         platformStationId: world.stations[0]!.platformStationId!,
         month: '2026-01',
       });
       await turn(world);
-      expect(await placesByRow(store, late.pushId)).to.deep.equal(['STALE', 'DIFF_PENDING']);
+      expect(await placesByRow(store, older.pushId)).to.deep.equal(['STALE', 'DIFF_PENDING']);
       expect((await billsOf(world)).map((one) => one.rent)).to.deep.equal(['2.00', '1.00']);
     });
 
@@ -1184,14 +1184,14 @@ describe('actors: station', () => {
 
     it('STA-16 STA-12 a station whose rows have all lost is complete and passes nothing on', async () => {
       const world = await makeWorld(store);
-      const late = await push(world, [bill('2026-01')]);
+      const older = await push(world, [bill('2026-01')]);
       await workOnly(world, await push(world, [bill('2026-01')]));
       await turn(world);
-      expect(await handoversOf(late)).to.deep.equal([]);
-      expect(await statusOf(store, late.taskCodes[0]!)).to.equal('SUCCESS');
+      expect(await handoversOf(older)).to.deep.equal([]);
+      expect(await statusOf(store, older.taskCodes[0]!)).to.equal('SUCCESS');
       const rows = await store.many<{ leftAt: number; reason: string | null }>(
         `SELECT ${pick(Places, 'leftAt')}, ${Places.reason} FROM ${Places} WHERE ${Places.pushId} = ?`,
-        [late.pushId],
+        [older.pushId],
       );
       expect(rows).to.deep.equal([{ leftAt: funnelStageNumber('committed'), reason: null }]);
     });
@@ -1220,7 +1220,7 @@ describe('actors: station', () => {
       const before = await read();
       expect(await turn(world), 'a finished task is never due').to.equal('IDLE');
       expect(await read()).to.deep.equal(before);
-      // A task row that was set back by hand, against all rules.
+      // Only a manual change in the database can make a finished task run again.
       await changeTasks(store, { id: pushed.taskIds[0]! }, { status: TaskStatus.PENDING });
       await turn(world);
       expect(await read()).to.deep.equal(before);
@@ -1390,14 +1390,14 @@ describe('actors: station', () => {
     it('STA-3 ENG-19 if a lease is confirmed so late that it may have expired, the station waits instead of starting', async () => {
       const world = await makeWorld(store);
       const pushed = await push(world, [bill('2026-01')]);
-      const hasty = stationActor({
+      const withShortLease = stationActor({
         store,
         leases: { ...stages.leases, leaseMs: 200 },
       });
       const slot: SlotKey = { stage: STAGE, partnerOrgId: world.partnerOrgId, slotNo: 1 };
       // Redis does not answer for longer than the lease.
       await stages.leases.redis.client('PAUSE', 400);
-      await takeTurn(stages.engine, hasty, slot, { contended: false });
+      await takeTurn(stages.engine, withShortLease, slot, { contended: false });
       expect(await billsOf(world)).to.deep.equal([]);
       const task = await readTask(store, pushed.taskCodes[0]!);
       expect(task).to.include({ status: TaskStatus.PENDING, retryCount: 0, crashCount: 0 });
@@ -1451,7 +1451,7 @@ describe('actors: station', () => {
         },
       ],
       [
-        'a later lease has been at its guards',
+        'a later lease has raised the fences of its guards',
         3,
         ({ guards }) => store.transaction('test', (tx) => lockGuards(tx, guards)),
       ],

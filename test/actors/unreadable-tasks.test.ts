@@ -44,13 +44,13 @@ describe('actors: tasks with unreadable data', () => {
     bulkActionActor({ handlers: () => stages.engine.handlers }),
     mappingImportActor(),
   ];
-  /** A turn begins with it. */
+  /** Creates the comparison tasks for all written stations, as a turn does first. */
   async function closeMessages(partnerOrgId: string): Promise<void> {
     const claimed = await claim(stages, 'income-diff', partnerOrgId);
     await stages.handlerOf('income-diff').prepare!(claimed.right);
     await unclaim(store, claimed);
   }
-  /** All that are due at a stage. */
+  /** Runs the due tasks of a stage. */
   async function turn(stage: StageName, partnerOrgId: string): Promise<void> {
     const handler = others.find((one) => one.stage === stage) ?? stages.handlerOf(stage);
     const engine = { ...stages.engine, handlers: new Map([[stage, handler]]) };

@@ -67,7 +67,7 @@ describe('GET /api/v1/pushes/{pushId}', () => {
     await setTask(pushId, { status: TaskStatus.SUCCESS });
     const { asOf: _then, completions: _none, ...counted } = await coverage(pushId);
     await database.store.transaction('test', (tx) => completePush(tx, pushId));
-    // Nobody reads them any more.
+    // This change shows in the answer only if the rows are counted again.
     await database.store.change(`UPDATE ${Places} SET ${Places.rent} = 1 WHERE ${Places.pushId} = ?`, [
       pushId,
     ]);
@@ -168,7 +168,7 @@ describe('GET /api/v1/pushes/{pushId}', () => {
 
   describe('a push with a row at each place', () => {
     /** For each step, the places of rows that were lost before it, and of rows that are still on the way to it. */
-    const ROAD: readonly (readonly [stage: string, ended: PlaceName[], underWay: PlaceName[]])[] = [
+    const STEPS: readonly (readonly [stage: string, ended: PlaceName[], underWay: PlaceName[]])[] = [
       ['valid', ['INVALID'], []],
       ['unlocked', ['LOCKED'], []],
       ['committed', ['STATION_FAILED', 'STALE', 'CANCELLED'], ['STATION_PENDING']],
@@ -196,7 +196,7 @@ describe('GET /api/v1/pushes/{pushId}', () => {
       }));
       pushId = (await client.push({ stations: [{ partnerStationNo, bills }] })).body.pushId;
       for (const [at, place] of names.entries()) {
-        const leftAt = ROAD.find(([, ended]) => ended.includes(place))?.[0] ?? null;
+        const leftAt = STEPS.find(([, ended]) => ended.includes(place))?.[0] ?? null;
         await move(pushId, at + 1, place, leftAt);
       }
     });
@@ -205,7 +205,7 @@ describe('GET /api/v1/pushes/{pushId}', () => {
       const { funnel } = await coverage(pushId);
       let reached = names;
       expect(funnel[0]).to.deep.include({ stage: 'requested', ...shareOf(reached) });
-      for (const [at, [stage, ended, underWay]] of ROAD.entries()) {
+      for (const [at, [stage, ended, underWay]] of STEPS.entries()) {
         reached = reached.filter((place) => !ended.includes(place) && !underWay.includes(place));
         const { dropped, ...step } = funnel[at + 1];
         expect(step).to.deep.equal({ stage, ...shareOf(reached), pending: shareOf(underWay) });

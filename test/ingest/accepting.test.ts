@@ -45,7 +45,7 @@ describe('accepting a push', () => {
     api.woken.length = 0;
   });
 
-  /** Rows by table, those of transactions that are not committed yet too. */
+  /** Counts the rows of each table, including uncommitted ones. */
   function countDirty(): Promise<Record<string, number>> {
     return database.store.orm.em.fork().transactional(
       async (em) => {
@@ -77,7 +77,7 @@ describe('accepting a push', () => {
 
   it('ING-6 so order numbers follow the commits: a push that takes long to write its rows does not delay a later one', async () => {
     const first = await makeMapping(database.store, partner.partnerOrgId);
-    // As a large push does that is still writing its rows.
+    // Simulates a large push that is still writing its rows.
     await database.store.change('CREATE TABLE slow_rows (id BIGINT UNSIGNED PRIMARY KEY)');
     await database.store.change(
       `CREATE TRIGGER slow_rows BEFORE INSERT ON ${PushedRows} FOR EACH ROW

@@ -20,7 +20,7 @@ const TWO = gzipSync('two\n');
 const EMPTY = gzipSync('');
 const zeros = (count: number) => Buffer.alloc(count);
 
-/** However the network cuts a body. */
+/** The network can split a body anywhere. */
 const CUTS: Readonly<Record<string, (parts: readonly Buffer[]) => readonly Buffer[]>> = {
   'in one piece': (parts) => [Buffer.concat(parts)],
   'part by part': (parts) => parts,

@@ -29,14 +29,14 @@ const MAPPING = {
   activeToMonth: null,
 };
 
-/** How a body is written and sent; each choice is used again and again, in turn. */
+/** How a body is written and sent; each list of choices is repeated as often as needed. */
 interface Manner {
   readonly choices: readonly number[];
   readonly pieceBytes: number;
   readonly zipped: boolean;
 }
 
-/** CSV has no empty text, and no format a NUL or half a character. */
+/** CSV cannot express an empty text, and no format accepts NUL or half of a surrogate pair. */
 const text = fc
   .oneof(
     fc.string({ minLength: 1, maxLength: 12, unit: 'binary' }),
@@ -108,7 +108,7 @@ function ndjsonText(stations: readonly StationToSend[], { choices }: Manner): st
 const jsonText = (stations: readonly StationToSend[], { choices }: Manner): string =>
   JSON.stringify({ stations }, null, choices[0]);
 
-/** As it is received, then read in pieces that end anywhere. */
+/** Receives the body like the server, then reads it in pieces of arbitrary length. */
 async function readAs(source: StationSource, body: string, { zipped, pieceBytes }: Manner) {
   await using spool = await SpoolFile.open(undefined);
   using sink = bodySink(zipped ? 'gzip' : 'identity', spool, LIMITS);

@@ -101,18 +101,18 @@ describe('the formats of a push', () => {
 
   it('ING-3 a receipt is the same in every format, except for its pointer', async () => {
     const pointers: Record<string, string[]> = {};
-    const told: unknown[] = [];
+    const receiptsByFormat: unknown[] = [];
     for (const form of FORMS) {
       const { body } = await send(form, bodyIn(form, everyKind()), { query: '?dryRun=true' });
       pointers[form.name] = body.receipts.map((receipt: { pointer: string | null }) => receipt.pointer);
-      told.push(
+      receiptsByFormat.push(
         body.receipts.map(({ pointer: _pointer, message, ...receipt }: Record<string, string | null>) => ({
           ...receipt,
           message: message?.replace(/\/(lines|stations)\/\S+/, '…'),
         })),
       );
     }
-    for (const one of told) expect(one).to.deep.equal(told[0]);
+    for (const one of receiptsByFormat) expect(one).to.deep.equal(receiptsByFormat[0]);
     expect(pointers.json).to.deep.equal([
       null,
       '/stations/0/bills/1',

@@ -71,11 +71,11 @@ describe('idempotency of pushes', () => {
     const mixed = { stations: [stationOf('zzz', ['2026-02']), stationOf(station!.partnerStationNo, months)] };
     const first = await client.push(mixed, { identity: 'mixed' });
     const second = await client.push(mixed, { identity: 'mixed' });
-    const told = second.body.receipts.map((one: { index: number; reason: string }) => [
+    const reasons = second.body.receipts.map((one: { index: number; reason: string }) => [
       one.index,
       one.reason,
     ]);
-    expect(told).to.deep.equal([
+    expect(reasons).to.deep.equal([
       [0, 'UNKNOWN_STATION'],
       [1, null],
       [2, null],
@@ -190,7 +190,7 @@ describe('idempotency of pushes', () => {
     const third = await api
       .as(await makePartner(database.store))
       .push({ stations: [], totalCount: 0 }, { identity: 'very-same' });
-    expect([third.status, third.body.code], 'other content is no matter of theirs').to.deep.equal([
+    expect([third.status, third.body.code], 'another partner may use the key for other content').to.deep.equal([
       202,
       'SKIPPED',
     ]);
@@ -357,18 +357,18 @@ describe('idempotency of pushes', () => {
       const link = await openLink(database.databaseUrl);
       const remote = await startPartnerApi(await database.openAnother({}, link.url));
       try {
-        const there = remote.as(partner);
-        expect((await there.push(body, { identity: 'before' })).status).to.equal(202);
+        const remoteClient = remote.as(partner);
+        expect((await remoteClient.push(body, { identity: 'before' })).status).to.equal(202);
         link.cut();
         for (let at = 0; at < 3; at++) {
-          const answer = await there.push(body, { identity: 'away' });
+          const answer = await remoteClient.push(body, { identity: 'away' });
           expect([answer.status, answer.body.code]).to.deep.equal([503, 'DATABASE_UNAVAILABLE']);
           expect(Number(answer.headers.get('retry-after'))).to.be.greaterThan(0);
         }
         expect((await remote.ask('/readyz')).status).to.equal(503);
         expect((await remote.ask('/healthz')).status).to.equal(200);
         link.mend();
-        const answer = await there.push(body, { identity: 'away' });
+        const answer = await remoteClient.push(body, { identity: 'away' });
         expect([answer.status, answer.body.code]).to.deep.equal([202, 'PARTIALLY_ACCEPTED']);
         expect((await remote.ask('/readyz')).status).to.equal(200);
       } finally {

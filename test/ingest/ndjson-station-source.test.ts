@@ -5,7 +5,7 @@ import { noteFigure } from '../support/figures.ts';
 import { FULL_RUN, sizeOf } from '../support/full-run.ts';
 import { eventsOf, problemOf } from '../support/source-events.ts';
 
-/** Reading the line as text takes ten times as long, looking at its bytes less than half. Checked by the full run. */
+/** Microseconds for a blank line; decoding it as text would take ten times as long. Checked only in the full run. */
 const BLANK_LINE_US_MAX = 0.15;
 
 const read = (body: string | Uint8Array, pieceBytes?: number) =>

@@ -216,9 +216,9 @@ describe('POST /api/v1/pushes', () => {
 
     it('ING-3 DEC-16 errors in the fields of a station are reported before errors in its bills', async () => {
       const entry = stationOf(await station(), ['2026-05'], { rent: '-1' });
-      const told = async (body: object) => (await client.push({ stations: [body] })).body.receipts[0].pointer;
-      expect(await told({ ...entry, colour: 'red' })).to.equal('/stations/0/colour');
-      expect(await told(entry)).to.equal('/stations/0/bills/0/rent');
+      const pointerOf = async (body: object) => (await client.push({ stations: [body] })).body.receipts[0].pointer;
+      expect(await pointerOf({ ...entry, colour: 'red' })).to.equal('/stations/0/colour');
+      expect(await pointerOf(entry)).to.equal('/stations/0/bills/0/rent');
     });
 
     it('ING-5 no row accepted: 422 REJECTED with receipts, nothing is stored, and the key can be used again', async () => {
@@ -529,10 +529,10 @@ describe('POST /api/v1/pushes', () => {
       const dry = await client.push({ stations }, { identity: 'dry', query: '?dryRun=true' });
       expect([dry.status, dry.body.code, dry.body.dryRun]).to.deep.equal([200, 'PARTIALLY_ACCEPTED', true]);
       expect(await pushes()).to.deep.equal([]);
-      const wet = await client.push({ stations }, { identity: 'dry' });
-      expect([wet.status, wet.body.code]).to.deep.equal([202, 'PARTIALLY_ACCEPTED']);
-      expect(wet.body.receipts).to.deep.equal(dry.body.receipts);
-      expect(wet.body.amounts).to.deep.equal(dry.body.amounts);
+      const real = await client.push({ stations }, { identity: 'dry' });
+      expect([real.status, real.body.code]).to.deep.equal([202, 'PARTIALLY_ACCEPTED']);
+      expect(real.body.receipts).to.deep.equal(dry.body.receipts);
+      expect(real.body.amounts).to.deep.equal(dry.body.amounts);
       const other = await client.push({ stations: [] }, { identity: 'dry', query: '?dryRun=true' });
       expect(other.status, 'it does not even look the identity up').to.equal(200);
     });

@@ -35,7 +35,7 @@ describe('receiving a push', () => {
   const good = () => ({ stations: [stationOf(no, ['2026-05'])] });
   const expectAlive = async () => expect((await api.as(partner).push(good())).status).to.equal(202);
 
-  /** A raw connection: what is written is the request, what comes back the whole answer. */
+  /** Opens a TCP connection, so that a test controls each byte of the request. */
   async function exchange(
     write: (socket: Socket) => void,
     whole = /\r\n\r\n[\s\S]*[}\]]\s*(\r\n0\r\n\r\n)?$/,

@@ -169,7 +169,7 @@ describe('store: places of pushed rows', () => {
     expect(await rowsOf(otherPushId)).to.deep.equal(numbers.map((rowNo) => untouched(rowNo, OTHER_TASK)));
   }
 
-  /** The bill of the row's station-month, as which push and row wrote it. */
+  /** Creates the bill of the row's station and month, with the push and row that wrote it. */
   const makeBill = (rowNo: number, columns: Columns<typeof PartnerBills> = {}) =>
     insertNumberedRow(database.store, PartnerBills, {
       customer_account_id: accountId,

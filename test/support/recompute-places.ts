@@ -49,7 +49,7 @@ interface Task {
 
 /** @returns a sentence for each error; empty if there are none */
 export async function checkPlaces(store: Store): Promise<string[]> {
-  const world = await readPlatformBillState(store);
+  const world = await readWorld(store);
   const faults: string[] = [];
   for (const row of world.rows) {
     const allowed = expectedPlaces(world, row);
@@ -69,7 +69,7 @@ export async function checkPlaces(store: Store): Promise<string[]> {
   ];
 }
 
-async function readPlatformBillState(store: Store) {
+async function readWorld(store: Store) {
   const rows = await store.many<Row>(
     `SELECT ${pick(r, 'pushId', 'rowNo')}, ${r.accepted}, ${pick(r, 'refusalReason', 'partnerStationNo')},
             ${pick(r, 'billYearMonth')}, ${pick(p, 'partnerOrgId')}, ${pick(pa, 'paymentFlow')},
@@ -121,7 +121,7 @@ async function readPlatformBillState(store: Store) {
   };
 }
 
-type World = Awaited<ReturnType<typeof readPlatformBillState>>;
+type World = Awaited<ReturnType<typeof readWorld>>;
 
 /**
  * Finds the message of each row. If a message was split or a station set aside, the row is also in a later message.
