@@ -263,7 +263,7 @@ async function openParts(
   return { store, redis, waker, monitoring, engine };
 }
 
-function buildActors(config: Config, store: Store, redis: Redis): HandlerRegistry {
+export function buildActors(config: Config, store: Store, redis: Redis): HandlerRegistry {
   const leases = { redis, prefix: config.redisPrefix, leaseMs: config.leases.stationLeaseMs };
   const actors: readonly StageHandler[] = [
     stationActor({ store, leases }),

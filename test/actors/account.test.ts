@@ -1,11 +1,17 @@
 import { randomUUID } from 'node:crypto';
 import { expect } from 'chai';
+import { upToCutOff } from '../../actors/account-shard/up-to-cut-off.ts';
 import { accountActor } from '../../actors/account-shard.ts';
 import type { AccountRefresh, RefreshProgress } from '../../src/domain/account-refresh.ts';
 import { funnelOf } from '../../src/domain/funnel.ts';
+import { addMonths } from '../../src/domain/month.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { Failure, FencedOutError } from '../../src/errors.ts';
+import { refreshAccounts } from '../../src/ledger/refresh-accounts.ts';
+import { requestFullRefresh } from '../../src/ledger/request-full-refresh.ts';
+import { buildActors } from '../../src/main.ts';
 import { insertAccountOutcomes } from '../../src/store/bills/account-scopes.ts';
+import { payableValueOf } from '../../src/store/bills/partner-bills.ts';
 import { recalculateAccounts } from '../../src/store/bills/projections.ts';
 import { AccountOutcome } from '../../src/store/entities/push.ts';
 import { readPlaces } from '../../src/store/pushes/coverage.ts';
@@ -13,14 +19,15 @@ import type { Sql } from '../../src/store/sql.ts';
 import { alias, verbatim } from '../../src/store/statement.ts';
 import { requestStop } from '../../src/store/tasks/stage-control.ts';
 import { listAccountOutcomes } from '../../src/store/tasks/task-lists.ts';
-import type { Store } from '../../src/store/transaction.ts';
+import type { Store, Transaction } from '../../src/store/transaction.ts';
 import { takeTurn } from '../../src/tasks/take-turn.ts';
 import { withStoppedClock } from '../support/clock.ts';
 import { dueInMs, holdRows, makeTask } from '../support/engine.ts';
-import { type Columns, changeRow, insertNumberedRow } from '../support/factory.ts';
+import { type Columns, changeRow, insertNumberedRow, makeMappings } from '../support/factory.ts';
+import { countLockedGuards } from '../support/locked-guards.ts';
 import { spreadIds } from '../support/payment-factory.ts';
 import { checkPlaces } from '../support/recompute-places.ts';
-import { expectCases } from '../support/row-cases.ts';
+import { expectCases, OTHER } from '../support/row-cases.ts';
 import {
   type AcceptedPush,
   acceptPush,
@@ -114,9 +121,9 @@ describe('actors: account', () => {
       [world.partnerOrgId],
     );
   const ledgerOf = (world: World) =>
-    store.many<{ id: string; station: string; result: string | null; reason: string | null }>(
+    store.many<{ id: string; station: string; month: string; result: string | null; reason: string | null }>(
       `SELECT ${Differences.id}, ${Differences.stationId} station, ${Differences.preRentCheckResult} result,
-              ${Differences.preRentCheckReason} reason
+              ${Differences.preRentCheckReason} reason, ${Differences.shareMonth} month
          FROM ${Differences}
         WHERE ${Differences.partnerOrgId} = ? ORDER BY ${Differences.stationId}, ${Differences.shareMonth}`,
       [world.partnerOrgId],
@@ -337,6 +344,25 @@ describe('actors: account', () => {
       expect(await taskOf(world)).to.include({ status: TaskStatus.SUCCESS, finalResult: 'FULL_SUCCESS' });
     });
 
+    it('ACC-3 the configured time limit applies to both kinds of refresh', async () => {
+      const world = await makeWorld(store);
+      const { partnerOrgId } = world;
+      await compared(world, [bill('2026-01')]);
+      await store.transaction('test', (tx) =>
+        requestFullRefresh(tx, { partnerOrgId, cutOffMonth: null, actor: 'test', reason: null }),
+      );
+      const config = { accounts: { timeLimitMs: 0 }, leases: {} };
+      const handlers = buildActors(config as never, store, stages.leases.redis);
+      for (const stage of [STAGE, 'account-full'] as const) {
+        const claimed = await claim(stages, stage, partnerOrgId);
+        const outcome = await workDirectly(store, handlers.get(stage)!, claimed).catch(
+          (error: Failure) => error.code,
+        );
+        expect(outcome, stage).to.equal('ACCOUNT_TOO_SLOW');
+        await unclaim(store, claimed);
+      }
+    });
+
     it('ACC-3 an account may take exactly 300 seconds, including the wait for its guard', async () => {
       const world = await makeWorld(store);
       await compared(world, [bill('2026-01')]);
@@ -459,15 +485,9 @@ describe('actors: account', () => {
       await compared({ ...world, stations: world.stations.slice(1) }, [bill('2026-01')]);
       await turn(world);
       const made = await compared(world, [bill('2026-02')]);
-      const freeGuards = () =>
-        store.many(
-          `SELECT ${Guards.fence} FROM ${Guards} WHERE ${Guards.platformStationId} IN (?) FOR UPDATE SKIP LOCKED`,
-          [world.stations.map((station) => station.platformStationId!)],
-        );
-      expect(await freeGuards()).to.have.length(2);
       await work(world, {
         beforeCommit: async () => {
-          expect(await freeGuards()).to.deep.equal([]);
+          expect(await countLockedGuards(store, world)).to.equal(2);
         },
       });
       const [renewed, created] = await listTaskIds(store, {
@@ -483,6 +503,81 @@ describe('actors: account', () => {
         { task: created, generation: 1 },
         { task: renewed, generation: 2 },
       ]);
+    });
+
+    for (const [months, accounts] of [
+      [20, 25],
+      [21, 23],
+    ] as const)
+      it(`ACC-1 ACC-5 DIF-12 of a task with 25 accounts and ${months} differences each, one group takes ${accounts} accounts`, async () => {
+        const { partnerOrgId } = await makeWorld(store, { stations: 0 });
+        const world = { partnerOrgId, stations: await makeMappings(store, partnerOrgId, 25) };
+        await compared(
+          world,
+          Array.from({ length: months }, (_, index) => bill(addMonths('2020-01', index))),
+        );
+        // A push is compared in parts of 500 bills. Only a verification or a payment names more in one task.
+        await changeTasks(store, { partnerOrgId, stage: STAGE }, { nextExecuteTime: '2099-01-01' });
+        const differences = (await ledgerOf(world)).map(({ id, station, month }) => ({
+          diffId: id,
+          stationId: station,
+          shareMonth: month,
+        }));
+        await store.transaction('test', (tx) => refreshAccounts(tx, 'TEST', partnerOrgId, differences));
+        await work(world);
+        expect((await outcomesOf(world)).map((row) => row.scopes)).to.deep.equal(
+          Array(accounts).fill(months),
+        );
+      });
+
+    it('ACC-9 ACC-13 SNP-1 two tasks of the same station in one transaction each add their month to the snapshot task', async () => {
+      const world = await makeWorld(store);
+      const { partnerOrgId } = world;
+      const months = ['2026-01', '2026-02'];
+      const claims: Claimed[] = [];
+      for (const [index, month] of months.entries()) {
+        await compared(world, [bill(month)]);
+        claims.push(await claim(stages, STAGE, partnerOrgId, index + 1));
+      }
+      await workDirectly(store, stages.handlerOf(STAGE), {
+        ...claims[0]!,
+        tasks: claims.flatMap(({ tasks }) => tasks),
+      });
+      for (const claimed of claims) await endClaimed(store, claimed);
+      const [snapshotTask] = await listTasks(store, { partnerOrgId, stage: 'bill-snapshot' });
+      expect(snapshotTask!.taskData).to.deep.include({ months });
+      expect(await outcomesOf(world)).to.have.length(2);
+    });
+
+    it('ACC-3 ACC-4 ACC-9 ACC-13 tasks of different stations in one transaction each get all their results', async () => {
+      const world = await makeWorld(store, { stations: 2 });
+      const { partnerOrgId } = world;
+      const claims: Claimed[] = [];
+      const pushes: AcceptedPush[] = [];
+      for (const [index, station] of world.stations.entries()) {
+        pushes.push(await compared({ partnerOrgId, stations: [station] }, [bill('2026-01')]));
+        claims.push(await claim(stages, STAGE, partnerOrgId, index + 1));
+      }
+      await verify(world);
+      await workDirectly(
+        store,
+        stages.handlerOf(STAGE),
+        { ...claims[0]!, tasks: claims.flatMap(({ tasks }) => tasks) },
+        {
+          beforeCommit: async () => {
+            expect(await countLockedGuards(store, world)).to.equal(2);
+          },
+        },
+      );
+      for (const claimed of claims) await endClaimed(store, claimed);
+      const totals = await store.many(
+        `SELECT ${PartnerAccounts.totalPayable} payable FROM ${PartnerAccounts} WHERE ${PartnerAccounts.partnerOrgId} = ?`,
+        [partnerOrgId],
+      );
+      expect(totals).to.deep.equal(Array(2).fill({ payable: '110.00' }));
+      for (const { pushId } of pushes)
+        expect(await placesByRow(store, pushId)).to.deep.equal(['SNAPSHOT_PENDING']);
+      expect(await outcomesOf(world)).to.have.length(2);
     });
 
     it('ACC-3 a task with an invalid month refreshes nothing', async () => {
@@ -1127,6 +1222,41 @@ describe('actors: account', () => {
       expect(await outcomesOf(world)).to.deep.equal([]);
       expect(await placesByRow(store, made.pushId)).to.deep.equal(['ACCOUNT_PENDING']);
     });
+  });
+
+  it('ACC-8 in SQL too, a bill is worth its rent minus deduction and frozen amount, but at least 0', async () => {
+    const readValue = async (sql: Sql) =>
+      Number(
+        (
+          await sql.one<{ worth: string }>(
+            `SELECT ${payableValueOf(PartnerBills)} worth FROM ${PartnerBills}`,
+          )
+        ).worth,
+      );
+    await expectCases(store, { bill: { rent: 10, pre_rent: 4 } }, readValue, [
+      [{}, 10],
+      [{ bill: { deduction_amount: 1, freeze_amount: 2 } }, 7],
+      [{ bill: { freeze_amount: 11 } }, 0],
+    ]);
+  });
+
+  it('DIF-11 ACC-14 a full refresh uses the only account of each side, and fails if neither has one', async () => {
+    const task = { partnerOrgId: '1', taskData: { cutOffMonth: '2026-10' } } as never;
+    const readAccountIds = (tx: Transaction) =>
+      upToCutOff.read(tx, task, [{ platformStationId: '1', scopeCount: 0 }]).then(
+        ([account]) => [account!.partnerAccountId, account!.platformAccountId],
+        (error: Failure) => error.code,
+      );
+    await expectCases(store, { mapping: {}, account: { id: 2 }, ownAccount: { id: 3 } }, readAccountIds, [
+      [{}, ['2', '3']],
+      [{ account: { del_flag: 1 } }, [null, '3']],
+      [{ account: OTHER.partner }, [null, '3']],
+      [{ account: OTHER.stationNo }, [null, '3']],
+      [{ account: OTHER.partner, mapping: OTHER.partner }, [null, '3']],
+      [{ ownAccount: { del_flag: 1 } }, ['2', null]],
+      [{ ownAccount: OTHER.partner }, ['2', null]],
+      [{ account: [], ownAccount: [] }, 'ACCOUNT_MISSING'],
+    ]);
   });
 
   it('DEC-5 each total of a partner’s account adds up its own amount over all months, without deleted bills and other accounts', async () => {

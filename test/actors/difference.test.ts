@@ -6,8 +6,11 @@ import {
   refreshTaskCode,
 } from '../../src/domain/account-refresh.ts';
 import { compareSides } from '../../src/domain/difference.ts';
-import { type DifferenceMessage, requestIdOf } from '../../src/domain/difference-message.ts';
+import { type DifferenceMessage, newTaskMainId, requestIdOf } from '../../src/domain/difference-message.ts';
+import { snapshotTaskCode } from '../../src/domain/task-codes.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
+import { acceptMessage } from '../../src/ledger/accept-message.ts';
+import { moveToCompanies } from '../../src/ledger/move-to-companies.ts';
 import { listScopes } from '../../src/ledger/refresh-accounts.ts';
 import { listDifferencesWithBills } from '../../src/store/bills/account-scopes.ts';
 import {
@@ -43,11 +46,13 @@ import {
   makePlatformBill,
   makePropStation,
 } from '../support/factory.ts';
+import { countLockedGuards } from '../support/locked-guards.ts';
 import { spreadIds } from '../support/payment-factory.ts';
 import { checkPlaces } from '../support/recompute-places.ts';
 import { expectCases } from '../support/row-cases.ts';
 import {
   type AcceptedPush,
+  acceptPush,
   bill,
   type Claimed,
   claim,
@@ -357,6 +362,29 @@ describe('actors: difference', () => {
       expect(await checkPlaces(store)).to.deep.equal([]);
     });
 
+    it('DIF-9 all messages of one transaction change the summaries', async () => {
+      const world = await makeWorld(store, { mapping: { project_company_id: '610' } });
+      for (const month of ['2026-01', '2026-02']) await push(world, [bill(month)]);
+      await commitStations(world);
+      const first = await claimMessage(world);
+      const second = await claim(stages, STAGE, world.partnerOrgId, 2);
+      await work({ ...first, tasks: [...first.tasks, ...second.tasks] });
+      for (const claimed of [first, second]) await endClaimed(store, claimed);
+      expect((await summariesOf('610')).map((row) => row.rent)).to.deep.equal(['120.00', '120.00']);
+    });
+
+    it('DIF-9 if several mappings change together, each station with a new company takes its sums along', async () => {
+      const world = await makeWorld(store, { stations: 3, mapping: { project_company_id: '620' } });
+      await pushed(world, [bill('2026-01')]);
+      const changes = ['620', '621', '621'].map((projectCompanyId, index) => ({
+        before: { ...whereIs(world, index), projectCompanyId: '620' },
+        after: { ...whereIs(world, index), projectCompanyId },
+      }));
+      await store.transaction('test', (tx) => moveToCompanies(tx, changes as never));
+      expect((await summariesOf('620'))[0]).to.include({ n: 1, rent: '120.00' });
+      expect((await summariesOf('621'))[0]).to.include({ n: 2, rent: '240.00' });
+    });
+
     it('DIF-9 ENG-17 monthly summaries are written after the differences, in one statement sorted by company and month', async () => {
       const world = await makeWorld(store);
       const second = await makeMapping(store, world.partnerOrgId, { project_company_id: '30' });
@@ -407,8 +435,53 @@ describe('actors: difference', () => {
       await endClaimed(store, claimed);
     });
 
+    for (const cause of ['a push', 'a change of our bills'])
+      it(`DIF-4 DIF-5 DIF-7 after ${cause}, each station is locked, and is compared in its own months`, async () => {
+        const monthsByStation = [['2026-01'], ['2026-02', '2026-03']];
+        const world = await makeWorld(store, { stations: 2, ourMonths: monthsByStation.flat() });
+        const { partnerOrgId } = world;
+        await acceptPush(
+          store,
+          partnerOrgId,
+          world.stations.map((mapping, index) => ({
+            mapping,
+            bills: monthsByStation[index]!.map((month) => bill(month, { rent: `12${month.at(-1)}.00` })),
+          })),
+        );
+        await commitStations(world);
+        if (cause !== 'a push') {
+          const stations = monthsByStation.map((months, index) => ({
+            platformStationId: whereIs(world, index).platformStationId,
+            bills: months.map((billYearMonth) => ({ billId: '1', billYearMonth })),
+          }));
+          const nowMs = Date.now();
+          await store.transaction('test', (tx) =>
+            acceptMessage(tx, partnerOrgId, {
+              taskMainId: newTaskMainId(nowMs),
+              parentTraceId: 'trace',
+              startTime: String(nowMs),
+              recordTimestamp: String(nowMs),
+              requestparams: { entry: 'PLATFORM_CHANGED', stations },
+            }),
+          );
+        }
+        const claimed = await claimMessage(world);
+        await work(claimed, {
+          beforeCommit: async () => {
+            expect(await countLockedGuards(store, world)).to.equal(2);
+          },
+        });
+        await endClaimed(store, claimed);
+        // Each of our bills has a rent of 120.00.
+        expect((await ledgerOf(world)).map(({ month, rent }) => [month, rent])).to.deep.equal([
+          ['2026-01', '1.00'],
+          ['2026-02', '2.00'],
+          ['2026-03', '3.00'],
+        ]);
+      });
+
     it('DIF-5 ENG-16 if the mapping changes before the guards are locked, the new mapping is used', async () => {
-      const world = await makeWorld(store);
+      const world = await makeWorld(store, { stations: 2 });
       await push(world, [bill('2026-01')]);
       await commitStations(world);
       const claimed = await claimMessage(world);
@@ -421,13 +494,16 @@ describe('actors: difference', () => {
           guards.push(statement);
           if (guards.length === 1)
             await other.change(
-              `UPDATE ${Mappings} SET ${Mappings.platformStationId} = ? WHERE ${Mappings.partnerOrgId} = ?`,
-              [moved, world.partnerOrgId],
+              `UPDATE ${Mappings} SET ${Mappings.platformStationId} = ? WHERE ${Mappings.platformStationId} = ?`,
+              [moved, whereIs(world, 1).platformStationId],
             );
         },
       });
       expect(guards).to.have.length(2);
-      expect((await ledgerOf(world)).map((row) => row.stationId)).to.deep.equal([moved]);
+      expect((await ledgerOf(world)).map((row) => row.stationId)).to.deep.equal([
+        whereIs(world).platformStationId,
+        moved,
+      ]);
       await endClaimed(store, claimed);
     });
 
@@ -815,6 +891,38 @@ describe('actors: difference', () => {
   });
 
   describe('a partner without payment', () => {
+    it('DIF-6 DIF-9 DIF-15 ACC-15 every station and month gets its status, its summary and its snapshot request', async () => {
+      const months = ['2026-01', '2026-02'];
+      const world = await makeWorld(store, {
+        stations: 2,
+        partner: { payment_flow: 'DISABLED' },
+        mapping: { project_company_id: '630' },
+      });
+      await pushed(
+        world,
+        months.map((month) => bill(month)),
+      );
+      const statuses = await store.many(
+        `SELECT ${Differences.paymentStatus} status FROM ${Differences} WHERE ${Differences.partnerOrgId} = ?`,
+        [world.partnerOrgId],
+      );
+      expect(statuses).to.deep.equal(Array(4).fill({ status: 'NOT_APPLICABLE' }));
+      expect((await summariesOf('630')).map((row) => row.rent)).to.deep.equal(['240.00', '240.00']);
+      const snapshotTasks = await tasksOf(world, 'bill-snapshot');
+      expect(snapshotTasks).to.have.length(2);
+      for (const { taskData } of snapshotTasks) expect(taskData).to.deep.include({ months });
+    });
+
+    it('DIF-15 SNP-1 if the snapshot cannot be requested, the difference is rolled back', async () => {
+      const world = await makeWorld(store, { partner: { payment_flow: 'DISABLED' } });
+      await pushed(world, [bill('2026-01')]);
+      const taskCode = snapshotTaskCode(world.partnerOrgId, whereIs(world).platformStationId);
+      await cancelTask(stages.engine, { taskCode, actor: 'test', reason: 'not needed' });
+      await pushed(world, [bill('2026-02')]);
+      expect(await outcomesOf(world)).to.deep.equal(['FULL_SUCCESS', 'SNAPSHOT_TASK_CANCELLED']);
+      expect((await ledgerOf(world)).map((row) => row.month)).to.deep.equal(['2026-01']);
+    });
+
     it('DIF-6 DEC-13 ACC-7 ACC-15 paid amounts are kept on all three tables, and nothing is payable any more', async () => {
       const world = await makeWorld(store);
       const accountId = await makePlatformAccount(store, whereIs(world));

@@ -39,7 +39,7 @@ import {
   unclaim,
   type World,
 } from '../support/stages.ts';
-import { Mappings, Partners, PlatformAccounts } from '../support/tables.ts';
+import { Mappings, Partners, Places, PlatformAccounts } from '../support/tables.ts';
 import { listTasks, makeTasksDue } from '../support/tasks.ts';
 import { assertVerified } from '../support/verify.ts';
 import { killWaiting, whileTurnWaits } from '../support/while-waiting.ts';
@@ -82,6 +82,12 @@ describe('actors: automatic retries', () => {
     await stages.handlerOf(stage).prepare?.(claimed.right);
     await unclaim(store, claimed);
   }
+  /** The steps of the funnel at which bills of the push were lost, each with its reason. */
+  const lossesOf = async (pushId: string) =>
+    funnelOf((await readPlaces(store, pushId)).groups).flatMap((step) =>
+      step.dropped.map(({ reason }) => `${step.stage} ${reason}`),
+    );
+
   /** Skips the pause before the next attempt. */
   const makeDue = (world: World, stage: StageName) =>
     makeTasksDue(store, { partnerOrgId: world.partnerOrgId, stage });
@@ -313,6 +319,39 @@ describe('actors: automatic retries', () => {
     expect(await placesByRow(store, made.pushId)).to.deep.equal(['NO_SNAPSHOT']);
   });
 
+  it('COV-1 COV-2 DEC-22 the comparison records at which step, and why, a bill is not processed further', async () => {
+    const mapped = await makeWorld(store, { partner: { payment_flow: 'DISABLED' } });
+    const unmapped = await makeMapping(store, mapped.partnerOrgId, { platform_station_id: null });
+    const world = { ...mapped, stations: [...mapped.stations, unmapped] };
+    const [older, newer] = [await push(world), await push(world)];
+    await runAllStages(world);
+    expect(await lossesOf(older.pushId)).to.deep.equal(['inDifference SUPERSEDED']);
+    expect(await lossesOf(newer.pushId)).to.deep.equal([
+      'inDifference NO_PLATFORM_STATION',
+      'paymentEnabled PAYMENT_DISABLED',
+    ]);
+  });
+
+  for (const [stage, loss] of [
+    ['bill-station', 'inDifference SUPERSEDED'],
+    ['income-diff', 'refreshed SUPERSEDED'],
+    ['account-shard', 'snapshotCurrent SUPERSEDED'],
+  ] as const)
+    it(`COV-1 COV-2 COV-3 DEC-22 a bill that is replaced after ${stage} is lost at the next step, and names the newer push`, async () => {
+      const world = await makeWorld(store);
+      const older = await push(world);
+      await stages.turnsUpTo(stage, world.partnerOrgId);
+      const newer = await push(world);
+      await runAllStages(world);
+      expect(await lossesOf(older.pushId)).to.deep.equal([loss]);
+      expect(await lossesOf(newer.pushId)).to.deep.equal(['snapshotCurrent NO_SNAPSHOT']);
+      const replacedBy = await store.one(
+        `SELECT ${Places.supersededByPushId} pushId FROM ${Places} WHERE ${Places.pushId} = ?`,
+        [older.pushId],
+      );
+      expect(replacedBy).to.deep.equal({ pushId: newer.pushId });
+    });
+
   for (const [index, [stage]] of CHAIN.entries()) {
     it(`DEC-18 ENG-11 COV-2 DEC-21 CRASHED at ${stage} waits for a person`, async () => {
       const world = await makeWorld(store);
@@ -355,9 +394,7 @@ describe('actors: automatic retries', () => {
             await store.transaction('test', (tx) =>
               stages.handlerOf(stage).onStatusChange!(tx, task, change, change),
             );
-          const losses = funnelOf((await readPlaces(store, pushId)).groups).flatMap((one) =>
-            one.dropped.map(({ reason }) => `${one.stage} ${reason}`),
-          );
+          const losses = await lossesOf(pushId);
           expect([...(await placesByRow(store, pushId)), ...losses]).to.deep.equal(expected[change]);
         }
       }

@@ -19,6 +19,7 @@ import {
   makePlatformAccount,
   makeSnapshot,
 } from '../support/factory.ts';
+import { countLockedGuards } from '../support/locked-guards.ts';
 import { spreadIds } from '../support/payment-factory.ts';
 import { checkPlaces } from '../support/recompute-places.ts';
 import { acceptWrites, refuseWrites, UNKNOWN_REFUSAL } from '../support/refused-writes.ts';
@@ -70,11 +71,10 @@ describe('actors: snapshot', () => {
     for (const month of months) await makeSnapshot(store, { partnerOrgId, platformStationId, month });
     return { ...world, platformStationId, code: `BDS:${partnerOrgId}:${platformStationId}` };
   }
-  const push = (world: SnapshotWorld, bills: readonly Columns<typeof PushedRows>[]) =>
-    pushBills(store, world, bills);
+  const push = (world: World, bills: readonly Columns<typeof PushedRows>[]) => pushBills(store, world, bills);
   /** Pushes the bills and refreshes their account, so that the snapshot task is due. */
   async function refreshed(
-    world: SnapshotWorld,
+    world: World,
     bills: readonly Columns<typeof PushedRows>[],
   ): Promise<AcceptedPush> {
     const made = await push(world, bills);
@@ -207,14 +207,17 @@ describe('actors: snapshot', () => {
         new Date(Date.UTC(2000, index)).toISOString().slice(0, 7),
       );
       await requestSnapshots(world, months);
-      expect(await requestSnapshots(world, ['2026-01']).catch((error: { code: string }) => error.code)).to.equal(
-        'SNAPSHOT_CAPACITY',
-      );
+      expect(
+        await requestSnapshots(world, ['2026-01']).catch((error: { code: string }) => error.code),
+      ).to.equal('SNAPSHOT_CAPACITY');
       const task = await taskOf(world);
       expect(task.requestGeneration).to.equal(1);
       expect(task.months).to.have.length(240);
       await requestSnapshots(world, [months[0]!]);
-      expect((await taskOf(world)).requestGeneration, 'a month that the task has is not counted twice').to.equal(2);
+      expect(
+        (await taskOf(world)).requestGeneration,
+        'a month that the task has is not counted twice',
+      ).to.equal(2);
     });
   });
 
@@ -475,10 +478,14 @@ describe('actors: snapshot', () => {
     });
 
     it('SNP-4 ENG-15 ENG-16 ENG-17 the tasks of one batch lock all their guards first', async () => {
-      const world = await makeSnapshotWorld(['2026-01']);
+      const world = await makeWorld(store, { stations: 2 });
       await refreshed(world, [bill('2026-01')]);
       const claimed = await claim(stages, STAGE, world.partnerOrgId);
-      const { statements } = await workDirectly(store, stages.handlerOf(STAGE), claimed);
+      const { statements } = await workDirectly(store, stages.handlerOf(STAGE), claimed, {
+        beforeCommit: async () => {
+          expect(await countLockedGuards(store, world)).to.equal(2);
+        },
+      });
       expect(statements[0]).to.match(/^INSERT INTO station_guard/);
       await endClaimed(store, claimed);
     });

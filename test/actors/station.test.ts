@@ -26,12 +26,14 @@ import {
   type ColumnName,
   type Columns,
   changeRow,
+  insertRow,
   type MadeMapping,
   makeBillLock,
   makeMapping,
   makePropStation,
   releaseBillLock,
 } from '../support/factory.ts';
+import { countLockedGuards } from '../support/locked-guards.ts';
 import { spreadIds } from '../support/payment-factory.ts';
 import { ScriptedStore } from '../support/scripted-store.ts';
 import {
@@ -166,6 +168,19 @@ describe('actors: station', () => {
     const stepOf = (statement: string) => steps.find(([, pattern]) => pattern.test(statement))?.[0];
     const stepsOf = (statements: readonly string[]) => statements.flatMap((text) => stepOf(text) ?? []);
 
+    it('STA-3 STA-4 STA-9 both guards of every station in a batch are locked until the commit', async () => {
+      const world = await makeWorld(store, { stations: 2 });
+      await workOnly(world, await push(world, [bill('2026-01')]));
+      await push(world, [bill('2026-02')]);
+      const claimed = await claim(stages, STAGE, world.partnerOrgId);
+      await workDirectly(store, stages.handlerOf(STAGE), claimed, {
+        beforeCommit: async () => {
+          expect(await countLockedGuards(store, world)).to.equal(4);
+        },
+      });
+      await unclaim(store, claimed);
+    });
+
     it('STA-5 STA-9 ENG-17 STA-13 STA-15 ENG-16 the steps have a fixed order, and all guards are locked before the first write', async () => {
       const world = await makeWorld(store, { stations: 2 });
       await push(world, [bill('2026-01'), bill('2026-02')]);
@@ -260,6 +275,32 @@ describe('actors: station', () => {
     const many = Array.from({ length: 120 }, (_, index) =>
       new Date(Date.UTC(2012, index)).toISOString().slice(0, 7),
     );
+    it('STA-7 STA-8 account ids are sorted as numbers', async () => {
+      const world = await makeWorld(store, { stations: 2 });
+      const [lower, higher] = ['999999999', '1000000000'];
+      for (const [index, id] of [higher, lower].entries())
+        await insertRow(store, PartnerAccounts, {
+          id,
+          partner_org_id: world.partnerOrgId,
+          partner_station_no: world.stations[index]!.partnerStationNo,
+          push_id: 0,
+          accept_no: 0,
+        });
+      await workOnly(
+        world,
+        await push(
+          world,
+          many.map((month) => bill(month)),
+        ),
+      );
+      const rows = await store.many<{ accountId: string }>(
+        `SELECT ${PartnerBills.customerAccountId} accountId FROM ${PartnerBills}
+          WHERE ${PartnerBills.partnerOrgId} = ? ORDER BY ${PartnerBills.id}`,
+        [world.partnerOrgId],
+      );
+      expect(rows.findIndex((row) => row.accountId === higher)).to.equal(many.length);
+    });
+
     for (const [what, months] of [
       ['whatever the order of the rows', ['2026-03', '2026-01', '2026-02']],
       ['across chunks too', many],
@@ -945,7 +986,7 @@ describe('actors: station', () => {
     ];
     for (const [when, step] of between) {
       it(`STA-9 STA-1 STA-5 a lock that appears ${when} is detected, and nothing of the station is saved`, async () => {
-        const world = await makeWorld(store);
+        const world = await makeWorld(store, { stations: 2 });
         const pushed = await push(world, [bill('2026-01')]);
         const claimed = await claim(stages, STAGE, world.partnerOrgId);
         const other = await stages.testStore.openAnother();
@@ -954,7 +995,7 @@ describe('actors: station', () => {
           before: async (statement) => {
             if (lockId !== null || !step.test(statement)) return;
             // A real reservation locks the guard first; this one does not.
-            const { platformStationId } = world.stations[0]!;
+            const { platformStationId } = world.stations[1]!;
             lockId = await makeBillLock(other, { platformStationId: platformStationId!, month: '2026-01' });
           },
         }).then(
@@ -964,7 +1005,7 @@ describe('actors: station', () => {
         expect(outcome).to.equal('PAYMENT_LOCKED');
         expect(await billsOf(world)).to.deep.equal([]);
         expect(await accountsOf(world)).to.deep.equal([]);
-        expect(await placesByRow(store, pushed.pushId)).to.deep.equal(['STATION_PENDING']);
+        expect(await placesByRow(store, pushed.pushId)).to.deep.equal(['STATION_PENDING', 'STATION_PENDING']);
         await unclaim(store, claimed);
       });
     }
@@ -1405,7 +1446,7 @@ describe('actors: station', () => {
     });
 
     it('STA-1 ENG-17 STA-4 if the mapping changes before the guards are locked, the station waits and writes nothing', async () => {
-      const world = await makeWorld(store);
+      const world = await makeWorld(store, { stations: 2 });
       const pushed = await push(world, [bill('2026-01')]);
       const moved = await makePropStation(store);
       const claimed: Claimed = await claim(stages, STAGE, world.partnerOrgId);
@@ -1416,8 +1457,8 @@ describe('actors: station', () => {
           if (changed || !statement.startsWith(`INSERT INTO ${Guards}`)) return;
           changed = true;
           await other.change(
-            `UPDATE ${Mappings} SET ${Mappings.platformStationId} = ? WHERE ${Mappings.partnerOrgId} = ?`,
-            [moved, world.partnerOrgId],
+            `UPDATE ${Mappings} SET ${Mappings.platformStationId} = ? WHERE ${Mappings.platformStationId} = ?`,
+            [moved, world.stations[1]!.platformStationId],
           );
         },
       }).catch((error: Error) => error.name);
@@ -1425,7 +1466,7 @@ describe('actors: station', () => {
       expect(await billsOf(world)).to.deep.equal([]);
       await unclaim(store, claimed);
       await turn(world);
-      expect(await placesByRow(store, pushed.pushId)).to.deep.equal(['DIFF_PENDING']);
+      expect(await placesByRow(store, pushed.pushId)).to.deep.equal(['DIFF_PENDING', 'DIFF_PENDING']);
     });
   });
 

@@ -70,6 +70,12 @@ describe('control: full refreshes', () => {
       expect([status, body.cutOffMonth]).to.deep.equal([202, '2010-01']);
     });
 
+    it('DIF-14 of several requests at the same time, only one refresh is left waiting', async () => {
+      const answers = await Promise.all([1, 2, 3].map(() => ask(REQUEST)));
+      const statuses = await Promise.all(answers.map(({ body }) => statusOf(testStore.store, body.taskCode)));
+      expect(statuses.sort()).to.deep.equal(['CANCELLED', 'CANCELLED', 'PENDING']);
+    });
+
     it('DIF-14 a new full refresh replaces an older waiting one; the response and the audit name it', async () => {
       const first = (await ask(REQUEST)).body;
       const second = (await ask(REQUEST)).body;

@@ -279,6 +279,18 @@ describe('GET /api/v1/pushes/{pushId}', () => {
     expect((await coverage(pushId)).state, 'a retry may reopen it').to.equal('IN_PROGRESS');
   });
 
+  it('COV-0 ING-8 a push shows its trace id, and its accepted and refused bills with their amounts', async () => {
+    const { partnerStationNo } = await makeMapping(database.store, partner.partnerOrgId);
+    const { body } = await client.push({
+      stations: [stationOf(partnerStationNo, ['2026-01', '2026-02', '2026-13'])],
+    });
+    expect(await coverage(body.pushId)).to.deep.include({
+      traceId: body.traceId,
+      counts: { requested: 3, accepted: 2, refused: 1 },
+      amounts: { requested: '300.00', accepted: '200.00', refused: '100.00' },
+    });
+  });
+
   it('COV-1 STA-18 an empty push has no rows and is complete', async () => {
     const { pushId } = (await client.push({ stations: [] })).body;
     const body = await coverage(pushId);

@@ -281,13 +281,13 @@ describe('signed requests', () => {
       'SIGNATURE_OUT_OF_TIME',
     ],
     [
-      'a time that is to come',
+      'a time in the future',
       // This table is made when the file is loaded, long before its tests run.
       { deviation: { created: new Date(Date.now() + WINDOW_MS + DAY_MS) } },
       'SIGNATURE_OUT_OF_TIME',
     ],
     [
-      'an end that is over',
+      'an expiry time in the past',
       {
         deviation: {
           params: ['created', 'expires', 'nonce', 'keyid'],
@@ -317,7 +317,7 @@ describe('signed requests', () => {
     await expectRefused(await send(partner, { by: other }), 'SIGNATURE_KEY_UNKNOWN', before);
   });
 
-  /** The text that follows a part's name in the parameters of the base. */
+  /** Replaces a parameter of Signature-Input after the request was signed. */
   const parameter = (name: string, value: string): NonNullable<Sending['tamper']> => {
     return ({ headers }) => {
       const given = Object.keys(headers).find((header) => header.toLowerCase() === 'signature-input')!;
@@ -379,6 +379,15 @@ describe('signed requests', () => {
       );
       expect(kept.map(({ untilS }) => Number(untilS) * 1000 - created.getTime())).to.deep.equal(
         status === 202 ? [WINDOW_MS] : [],
+      );
+    }
+  });
+
+  it('ING-10 a nonce may have 8 or 64 characters; if it is used again, the response shows what was signed', async () => {
+    for (const nonce of ['s'.repeat(8), 'l'.repeat(64)]) {
+      expect((await send(partner, { deviation: { nonce } })).status).to.equal(202);
+      expect((await send(partner, { deviation: { nonce } })).body.signatureBase).to.contain(
+        `nonce="${nonce}"`,
       );
     }
   });
@@ -456,7 +465,7 @@ describe('signed requests', () => {
       });
     });
     await new Promise((resolve) => sending.write(changed.slice(0, -1), resolve));
-    // Another request goes all its way meanwhile.
+    // Another request is answered meanwhile, so the server had time to answer this one.
     expect((await send(other)).status).to.equal(202);
     expect(answered).to.equal(false);
     sending.end(changed.slice(-1));

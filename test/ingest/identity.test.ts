@@ -8,10 +8,18 @@ import { lockIdentity } from '../../src/store/pushes/push-identities.ts';
 import { alias, pick } from '../../src/store/statement.ts';
 import { withProcessClock } from '../support/clock.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
-import { insertRow, type MadePartner, makeBillLock, makeMapping, makePartner } from '../support/factory.ts';
+import {
+  insertRow,
+  type MadePartner,
+  makeBillLock,
+  makeCredential,
+  makeMapping,
+  makePartner,
+} from '../support/factory.ts';
 import { openLink } from '../support/link.ts';
 import { type PartnerApi, type PartnerClient, startPartnerApi, stationOf } from '../support/partner-api.ts';
 import { type AnyTable, Mappings, Pushes, PushIdentities, Tasks } from '../support/tables.ts';
+import { WatchedStore } from '../support/watched-store.ts';
 
 const kept = alias(PushIdentity, 'kept');
 const push = alias(Push, 'push');
@@ -190,10 +198,25 @@ describe('idempotency of pushes', () => {
     const third = await api
       .as(await makePartner(database.store))
       .push({ stations: [], totalCount: 0 }, { identity: 'very-same' });
-    expect([third.status, third.body.code], 'another partner may use the key for other content').to.deep.equal([
-      202,
-      'SKIPPED',
-    ]);
+    expect(
+      [third.status, third.body.code],
+      'another partner may use the key for other content',
+    ).to.deep.equal([202, 'SKIPPED']);
+  });
+
+  it('ING-2 ING-10 all API keys of a partner share its idempotency keys and its rate limit; reading does not count', async () => {
+    const key = await makeCredential(database.store, partner.partnerOrgId);
+    const limited = await startPartnerApi(await database.openAnother(), { limits: { ratePerMinute: 2 } });
+    try {
+      const codes: string[] = [];
+      for (const sender of [partner, { key }, { key }]) {
+        codes.push((await limited.as(sender).push(body, { identity: 'one' })).body.code);
+        expect((await limited.as(sender).get('/api/v1/pushes')).status).to.equal(200);
+      }
+      expect(codes).to.deep.equal(['PARTIALLY_ACCEPTED', 'IDEMPOTENCY', 'RATE_LIMITED']);
+    } finally {
+      await limited.close();
+    }
   });
 
   it('ING-2 keys are case-sensitive', async () => {
@@ -324,6 +347,47 @@ describe('idempotency of pushes', () => {
       await database.store.transaction('test', async (tx) => {
         await lockIdentity(tx, partner.partnerOrgId, 'one');
         expect((await client.push(body, { identity: 'one' })).status).to.equal(409);
+      });
+    });
+
+    /** Sends `body` with the key "one". `act` runs once, before the accepting transaction first uses the table. */
+    async function pushInterrupted(table: AnyTable, act: () => Promise<unknown>) {
+      const watched = new WatchedStore(database.store.orm);
+      watched.before = async (statement) => {
+        if (!statement.includes(table.text)) return;
+        watched.before = () => {};
+        await act();
+      };
+      const interrupted = await startPartnerApi(watched);
+      return interrupted
+        .as(partner)
+        .push(body, { identity: 'one' })
+        .finally(() => interrupted.close());
+    }
+
+    for (const [when, table] of [
+      ['before its transaction', PushIdentities],
+      ['after its transaction has found the key unused', Pushes],
+    ] as const)
+      for (const [totals, code] of [
+        [{}, 'IDEMPOTENCY'],
+        [{ totalCount: 3 }, 'IDENTITY_REUSED'],
+      ] as const)
+        it(`ING-2 ING-6 a request that another one with its key overtakes ${when} stores nothing: ${code}`, async () => {
+          const answer = await pushInterrupted(table, () =>
+            client.push({ ...body, ...totals }, { identity: 'one' }),
+          );
+          expect(answer.body.code).to.equal(code);
+          expect([await countOf(Pushes), await countOf(Tasks)]).to.deep.equal([1, 1]);
+        });
+
+    it('ING-2 a request also gets 409 if the other one begins to be accepted after the first check of the key', async () => {
+      await database.store.transaction('test', async (tx) => {
+        const answer = await pushInterrupted(PushIdentities, async () => {
+          await client.push(body, { identity: 'one' });
+          await lockIdentity(tx, partner.partnerOrgId, 'one');
+        });
+        expect([answer.status, answer.body.code]).to.deep.equal([409, 'IDENTITY_RUNNING']);
       });
     });
 

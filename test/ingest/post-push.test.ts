@@ -216,7 +216,8 @@ describe('POST /api/v1/pushes', () => {
 
     it('ING-3 DEC-16 errors in the fields of a station are reported before errors in its bills', async () => {
       const entry = stationOf(await station(), ['2026-05'], { rent: '-1' });
-      const pointerOf = async (body: object) => (await client.push({ stations: [body] })).body.receipts[0].pointer;
+      const pointerOf = async (body: object) =>
+        (await client.push({ stations: [body] })).body.receipts[0].pointer;
       expect(await pointerOf({ ...entry, colour: 'red' })).to.equal('/stations/0/colour');
       expect(await pointerOf(entry)).to.equal('/stations/0/bills/0/rent');
     });
@@ -535,6 +536,30 @@ describe('POST /api/v1/pushes', () => {
       expect(real.body.amounts).to.deep.equal(dry.body.amounts);
       const other = await client.push({ stations: [] }, { identity: 'dry', query: '?dryRun=true' });
       expect(other.status, 'it does not even look the identity up').to.equal(200);
+    });
+
+    it('ING-4 ING-5 ING-8 ING-9 a dry run checks payment locks and unknown fields too, and answers like the rejected push', async () => {
+      const mapped = await makeMapping(database.store, partner.partnerOrgId);
+      await makeBillLock(database.store, { platformStationId: mapped.platformStationId!, month: '2026-05' });
+      const stations = [
+        stationOf(mapped.partnerStationNo, ['2026-05']),
+        stationOf(mapped.partnerStationNo, ['2026-06'], { colour: 'red' }),
+      ];
+      const traceId = 'ab'.repeat(16);
+      const headers = { traceparent: `00-${traceId}-${'1'.repeat(16)}-01` };
+      for (const query of ['?dryRun=true', '?dryRun=false']) {
+        const { status, body } = await client.push({ stations }, { query, headers });
+        expect(status).to.equal(query === '?dryRun=true' ? 200 : 422);
+        expect(body).to.deep.include({
+          traceId,
+          code: 'REJECTED',
+          amounts: { requested: '200.00', accepted: '0.00', refused: '200.00' },
+        });
+        expect(body.receipts.map((one: { reason: string }) => one.reason)).to.deep.equal([
+          'PAYMENT_LOCKED',
+          'INVALID_FIELD',
+        ]);
+      }
     });
 
     it('DEC-16 ING-9 a dry run answers 200 even if rows are refused, but needs a key and matching totals', async () => {

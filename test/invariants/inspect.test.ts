@@ -15,6 +15,8 @@ import { partnerAccountTotals } from '../../src/invariants/partner-account-total
 import { placeDoesNotFit } from '../../src/invariants/place-does-not-fit.ts';
 import { platformAccountTotals } from '../../src/invariants/platform-account-totals.ts';
 import { platformBillGivenUp } from '../../src/invariants/platform-bill-given-up.ts';
+import { preRentNotChecked } from '../../src/invariants/pre-rent-not-checked.ts';
+import { projectionTablesDiffer } from '../../src/invariants/projection-tables-differ.ts';
 import type { InvariantRule } from '../../src/invariants/rule.ts';
 import { runRules } from '../../src/invariants/run-rules.ts';
 import { snapshotBehind } from '../../src/invariants/snapshot-behind.ts';
@@ -68,6 +70,7 @@ import {
   OpenPushes,
   Orders,
   Partners,
+  ProjectDifferences,
   PushCompletions,
   Tasks,
   Versions,
@@ -699,6 +702,91 @@ describe('inspection: a run', () => {
             { task: { stage: 'account-full' } },
           ],
         },
+      );
+    });
+
+    it('INV-1 ACC-16 PRE_RENT_NOT_CHECKED: the bill has a deduction, and is payable or held by its own live lock', async () => {
+      const notPayable = { bill: { current_payable: 0 } };
+      await expectFound(
+        store,
+        {
+          partner: { payment_flow: 'ENABLED' },
+          bill: { deduction_amount: '0.01', current_payable: '0.01' },
+          difference: {},
+        },
+        findings(preRentNotChecked),
+        {
+          found: [
+            { place: {} },
+            { ...notPayable, difference: { current_payable: 1 } },
+            { ...notPayable, lock: {} },
+          ],
+          notFound: [
+            notPayable,
+            { bill: { deduction_amount: 0 } },
+            { partner: { payment_flow: 'DISABLED' } },
+            { partner: { payment_flow: null } },
+            { place: { place: Place.ACCOUNT_PENDING } },
+            ...[OTHER.month, OTHER.station, { partner_bill_id: 2 }, { lock_status: 'RELEASED' }].map(
+              (lock) => ({ ...notPayable, lock }),
+            ),
+          ],
+        },
+      );
+    });
+
+    it('INV-1 ACC-7 PROJECTION_TABLES_DIFFER: one differing bill is enough, unless it is deleted or will be refreshed', async () => {
+      await expectFound(
+        store,
+        { bill: {}, ownBill: { paid_amount: 1 }, difference: { platform_bill_id: 1 } },
+        findings(projectionTablesDiffer),
+        {
+          found: [{ place: {} }, { bill: [] }, { ownBill: [], bill: { paid_amount: 1 } }],
+          notFound: [
+            { ownBill: { del_flag: 1 } },
+            { place: { place: Place.ACCOUNT_PENDING } },
+            { task: { stage: 'account-full' } },
+          ],
+        },
+      );
+    });
+
+    it('INV-1 DIF-9 SUMMARY_TOTALS: each status and rent is compared with its own column, in its own company and month', async () => {
+      const statuses = ['MATCHED', 'MISMATCHED', 'PARTNER_ONLY', 'PLATFORM_ONLY'].flatMap((status, index) =>
+        Array<string>(index + 1).fill(status),
+      );
+      const differences = (change: Rows['difference']): Variant => ({
+        difference: statuses.map((status, index) => ({
+          id: index + 1,
+          station_id: index + 1,
+          status,
+          ...change,
+        })),
+      });
+      const findWithSummary = async (db: Sql) => {
+        await insertRow(db, ProjectDifferences, {
+          project_company_id: 1,
+          share_month: '2026-10',
+          difference_count: 10,
+          matched_count: 1,
+          mismatched_count: 2,
+          partner_only_count: 3,
+          platform_only_count: 4,
+          partner_rent: 70,
+          platform_rent: 20,
+          diff_rent: 50,
+        });
+        return (await summaryTotals.find(db)).rows.map((row) => row.targetId);
+      };
+      await expectCases(
+        store,
+        { difference: { partner_rent: 7, platform_rent: 2, diff_rent: 5 } },
+        findWithSummary,
+        [
+          [differences({}), []],
+          [differences({ project_company_id: 2 }), ['1/2026-10', '2/2026-10']],
+          [differences({ share_month: '2026-09' }), ['1/2026-09', '1/2026-10']],
+        ],
       );
     });
 
