@@ -171,7 +171,7 @@ describe('actors: account', () => {
       expect(statements[firstWrite], 'the first write is the guards').to.match(/^INSERT INTO station_guard/);
     });
 
-    it('ACC-7 ACC-15 platform bill, partner bill and difference get the same values', async () => {
+    it('ACC-7 ACC-15 ACC-8 platform bill, partner bill and difference get the same values', async () => {
       const world = await makeWorld(store, { ourMonths: ['2026-01', '2026-02'] });
       await compared(world, [
         bill('2026-01'),
@@ -427,7 +427,7 @@ describe('actors: account', () => {
       }
     });
 
-    it('DIF-6 a refresh after payment was disabled leaves nothing payable, and no verdict on the difference', async () => {
+    it('DIF-6 ACC-8 a refresh after payment was disabled leaves nothing payable, and no verdict on the difference', async () => {
       const world = await makeWorld(store);
       await compared(world, [bill('2026-01')]);
       await verify(world);
@@ -616,7 +616,7 @@ describe('actors: account', () => {
       ['does not exceed', '100.00', 'PASS'],
       ['exceeds', '9.99', 'FAIL'],
     ] as const) {
-      it(`ACC-8 DEC-20 a batch deduction that ${what} the cumulative pre-rent: ${result}, and the payment status does not change`, async () => {
+      it(`ACC-8 DEC-20 ACC-16 a batch deduction that ${what} the cumulative pre-rent: ${result}, and the payment status does not change`, async () => {
         const world = await makeWorld(store, OURS);
         await compared(world, [bill('2026-01', { pre_rent: preRent })]);
         await verify(world);
@@ -648,7 +648,7 @@ describe('actors: account', () => {
       expect((await ledgerOf(world))[0]!.result).to.equal('FAIL');
     });
 
-    it('STA-13 DIF-10 ACC-8 the check uses the deduction of its own push, although a later push has added to it', async () => {
+    it('STA-13 DIF-10 ACC-8 ACC-16 the check uses the deduction of its own push, although a later push has added to it', async () => {
       const world = await makeWorld(store);
       await push(world, [bill('2026-01')]);
       await push(world, [bill('2026-02', { deduction_amount: '190.01' })]);
@@ -656,7 +656,7 @@ describe('actors: account', () => {
       expect((await ledgerOf(world)).map((row) => row.result)).to.deep.equal(['PASS', 'FAIL']);
     });
 
-    it('ACC-8 COV-2 a difference of a later push does not take the result of an earlier one; the row is SUPERSEDED, which is no failure', async () => {
+    it('ACC-8 COV-2 ACC-16 a difference of a later push does not take the result of an earlier one; the row is SUPERSEDED, which is no failure', async () => {
       const world = await makeWorld(store, { ourMonths: ['2026-01', '2026-02'] });
       const first = await compared(world, [
         bill('2026-01', { pre_rent: '0.00' }),
@@ -806,7 +806,7 @@ describe('actors: account', () => {
     }
 
     for (const ours of [false, true]) {
-      it(`ACC-4 an account without a platform station, ${ours ? 'of both sides' : 'on the partner’s side alone'}, fails its task permanently and is not skipped silently`, async () => {
+      it(`ACC-4 COV-2 an account without a platform station, ${ours ? 'of both sides' : 'on the partner’s side alone'}, fails its task permanently and is not skipped silently`, async () => {
         const world = await makeWorld(store, { stations: 2, ...(ours ? OURS : {}) });
         const made = await compared(world, [bill('2026-01')]);
         await changeData(world, (refresh) => {
@@ -870,7 +870,7 @@ describe('actors: account', () => {
     const snapshotsOf = (world: World) =>
       listTasks<{ months: string[] }>(store, { partnerOrgId: world.partnerOrgId, stage: 'bill-snapshot' });
 
-    it('ACC-9 one snapshot task for each station is created in the account’s transaction; the rows wait for it, and its stage is woken after the commit', async () => {
+    it('ACC-9 SNP-3 one snapshot task for each station is created in the account’s transaction; the rows wait for it, and its stage is woken after the commit', async () => {
       const world = await makeWorld(store, { ourMonths: ['2026-01', '2026-02'] });
       const made = await compared(world, [bill('2026-01'), bill('2026-02')]);
       const other = await stages.testStore.openAnother();
@@ -1059,7 +1059,7 @@ describe('actors: account', () => {
       expect(faults).to.deep.equal([]);
     });
 
-    it('ACC-10 DIF-5 COV-1 if a later push has replaced a bill, its row is SUPERSEDED when the account is skipped', async () => {
+    it('ACC-10 DIF-5 COV-1 COV-2 if a later push has replaced a bill, its row is SUPERSEDED when the account is skipped', async () => {
       const world = await makeWorld(store, { ourMonths: ['2026-01', '2026-02'] });
       const old = await compared(world, [bill('2026-01'), bill('2026-02')]);
       await push(world, [bill('2026-02')]);

@@ -599,7 +599,7 @@ describe('actors: difference', () => {
   });
 
   describe('the account tasks', () => {
-    it('DIF-12 DIF-13 DIF-4 DIF-10 account tasks contain accounts with differences, batch deduction and rows; the month is that of the message', async () => {
+    it('DIF-12 DIF-13 DIF-4 DIF-10 DIF-2 STA-13 account tasks contain accounts with differences, batch deduction and rows; the month is that of the message', async () => {
       const world = await makeWorld(store, { stations: 2 });
       const made = await pushed(world, [bill('2026-01'), bill('2026-02')]);
       const [refresh, ...others] = await refreshesOf(world);
@@ -749,7 +749,7 @@ describe('actors: difference', () => {
       expect(await placesByRow(store, second.pushId)).to.deep.equal(['ACCOUNT_PENDING', 'DIFF_FAILED']);
     });
 
-    it('DIF-10 DIF-16 DEC-18 if only one difference of a message has no batch deduction, only this one fails; in a message without any, it does not fail', async () => {
+    it('DIF-10 DIF-16 DEC-18 STA-13 if only one difference of a message has no batch deduction, only this one fails; in a message without any, it does not fail', async () => {
       const world = await makeWorld(store, { stations: 2 });
       const made = await push(world, [bill('2026-01')]);
       await commitStations(world);
@@ -839,7 +839,7 @@ describe('actors: difference', () => {
       expect(await placesByRow(store, made.pushId)).to.deep.equal(['ACCOUNT_PENDING']);
     });
 
-    it('DIF-5 DIF-16 after an unexpected error the message is split until the failing station is alone', async () => {
+    it('DIF-5 DIF-16 COV-3 after an unexpected error the message is split until the failing station is alone', async () => {
       const world = await makeWorld(store, { stations: 4 });
       const made = await push(world, [bill('2026-01')]);
       await commitStations(world);
@@ -969,7 +969,7 @@ describe('actors: difference', () => {
       }
     });
 
-    it('DIF-6 DEC-20 if payment is disabled, the results of the payment status are cleared, and the snapshots are updated', async () => {
+    it('DIF-6 DEC-20 SNP-3 if payment is disabled, the results of the payment status are cleared, and the snapshots are updated', async () => {
       const world = await makeWorld(store);
       await pushed(world, [bill('2026-01')]);
       await store.change(
@@ -1257,7 +1257,7 @@ describe('actors: difference', () => {
       ).to.deep.equal([{ dataVersion: '4' }]);
     });
 
-    it('DIF-5 DIF-16 without a platform station, replaced bills are SUPERSEDED, and only the others fail', async () => {
+    it('DIF-5 DIF-16 COV-2 without a platform station, replaced bills are SUPERSEDED, and only the others fail', async () => {
       const world = await makeWorld(store, { mapping: { platform_station_id: null } });
       const replaced = await push(world, [bill('2026-01')]);
       const partly = await push(world, [bill('2026-02'), bill('2026-03')]);
@@ -1273,7 +1273,7 @@ describe('actors: difference', () => {
       ]);
     });
 
-    it('DIF-6 DIF-17 a failed bill that is retried after payment was disabled ends as PAYMENT_DISABLED', async () => {
+    it('DIF-6 DIF-17 COV-2 a failed bill that is retried after payment was disabled ends as PAYMENT_DISABLED', async () => {
       const world = await makeWorld(store, { ourMonths: ['2026-01'] });
       const duplicate = await makePlatformAccount(store, whereIs(world));
       const made = await pushed(world, [bill('2026-01')]);
@@ -1303,7 +1303,7 @@ describe('actors: difference', () => {
       ]);
     });
 
-    it('DIF-10 DIF-12 DIF-15 each of 26 bills waits for the task that contains its account', async () => {
+    it('DIF-10 DIF-12 DIF-15 COV-3 each of 26 bills waits for the task that contains its account', async () => {
       const { partnerOrgId } = await makeWorld(store, { stations: 0 });
       const world = { partnerOrgId, stations: (await makeMappings(store, partnerOrgId, 26)).toReversed() };
       const made = await pushed(world, [bill('2026-01', { deduction_amount: '0.00' })]);

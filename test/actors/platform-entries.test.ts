@@ -493,7 +493,7 @@ describe('actors: difference, platform bills', () => {
       expect(await tasksOf('account-shard')).to.have.length(3);
     });
 
-    it('DEC-20 account tasks do not change the pre-rent check, and no pushed row moves', async () => {
+    it('DEC-20 ACC-8 account tasks do not change the pre-rent check, and no pushed row moves', async () => {
       const made = await pushed([JANUARY]);
       await store.change(
         `UPDATE ${Differences}

@@ -448,7 +448,7 @@ describe('actors: messages from pushes to the comparison', () => {
     expect(message, 'claimed in the same turn').to.not.include({ status: TaskStatus.PENDING });
   });
 
-  it('STA-11 STA-12 STA-13 STA-16 each station of a message has its own deduction and bills, with versions only if the partner sends them', async () => {
+  it('STA-11 STA-12 STA-13 STA-16 DIF-1 DIF-10 each station of a message has its own deduction and bills, with versions only if the partner sends them', async () => {
     for (const versioned of [0, 1]) {
       const handed = await handOver((await makeStagedPartner(store, { versioned })).partnerOrgId, [1, 1]);
       await changeRow(store, PushedRows, { push_id: handed.pushId, row_no: 2 }, { data_version: 7 });

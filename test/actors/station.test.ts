@@ -568,7 +568,7 @@ describe('actors: station', () => {
       expect(rows.map((row) => row.rowNo)).to.deep.equal([1, 2]);
     });
 
-    it('STA-10 STA-12 ING-3 ING-4 a refused row changes neither the existing bill of its month nor its verification', async () => {
+    it('STA-10 STA-12 ING-3 ING-4 STA-14 a refused row changes neither the existing bill of its month nor its verification', async () => {
       const world = await makeWorld(store);
       await push(world, [bill('2026-01')]);
       await turn(world);
@@ -762,7 +762,7 @@ describe('actors: station', () => {
 
     for (const versioned of [0, 1] as const) {
       const what = versioned === 1 ? '(dataVersion, accept number)' : 'accept number';
-      it(`STA-11 STA-12 STA-16 the winner is decided by ${what}, in any order of processing; rows that lost are STALE and name the winner`, async () => {
+      it(`STA-11 STA-12 STA-16 COV-3 the winner is decided by ${what}, in any order of processing; rows that lost are STALE and name the winner`, async () => {
         const run = fc.asyncProperty(fc.array(step, { minLength: 2, maxLength: 5 }), async (script) => {
           const world = await makeWorld(store, { partner: { versioned } });
           const pushes: { months: readonly string[]; pushed: AcceptedPush; order: Pushed; at: number }[] = [];
@@ -1223,7 +1223,7 @@ describe('actors: station', () => {
       await unclaim(store, claimed);
     });
 
-    it('STA-16 STA-12 a station whose rows have all lost is complete and passes nothing on', async () => {
+    it('STA-16 STA-12 COV-1 a station whose rows have all lost is complete and passes nothing on', async () => {
       const world = await makeWorld(store);
       const older = await push(world, [bill('2026-01')]);
       await workOnly(world, await push(world, [bill('2026-01')]));

@@ -76,7 +76,7 @@ describe('the funnel as text', () => {
     expect(lines.join('')).not.to.contain('█');
   });
 
-  it('without a terminal, the same information is in one line', () => {
+  it('COV-1 without a terminal, the same information is in one line', () => {
     expect(progressLine(columns[0]!)).to.equal(
       'QINGGENG: requested 719 > valid 717 > unlocked 716 > committed 704 > in difference 600 > ' +
         'payment-enabled 600 > refreshed 100 > snapshot current 50; 669 in progress',

@@ -203,7 +203,7 @@ describe('requests of the command line', () => {
     }
   });
 
-  it('reasons are read for failed and replaced rows, and for no others', async () => {
+  it('COV-3 reasons are read for failed and replaced rows, and for no others', async () => {
     answer = { status: 200, body: { items: [{ supersededByPushId: '8' }] } };
     for (const [place, rows, notes] of [
       ['CURRENT', 1, 0],

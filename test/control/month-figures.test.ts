@@ -65,7 +65,7 @@ describe('control: a month with bills in every state', () => {
     items.map((item) => `${item.partnerOrgId}/${item.partnerStationNo}`);
   const share = (bills: number, yuan: number) => ({ bills, amount: yuan.toFixed(2) });
 
-  it('CON-4 CON-6 each part and each partner has its own bills and amount', async () => {
+  it('CON-4 CON-6 COV-6 ACC-8 each part and each partner has its own bills and amount', async () => {
     const today = await get(`/today?month=${MAY}`);
     expect(linesOf(today.parts, 'code', 'bills', 'amount')).to.deep.equal([
       'PAID 1 120.00',
@@ -98,7 +98,7 @@ describe('control: a month with bills in every state', () => {
     });
   });
 
-  it('CON-6 CON-9 bills of a push that is being processed are received, and lead to the pushes of their month', async () => {
+  it('CON-6 CON-9 COV-5 bills of a push that is being processed are received, and lead to the pushes of their month', async () => {
     const month = '2026-02';
     await acceptPush(test.store, '7', [{ mapping: mappings.get('7/settled')!, bills: [bill(month)] }]);
     const { parts, partners } = await get(`/today?month=${month}`);
@@ -108,7 +108,7 @@ describe('control: a month with bills in every state', () => {
     expect(partners[0].received).to.deep.equal(share(1, 120));
   });
 
-  it('CON-9 each number that needs attention has its amount, and is the length of its list', async () => {
+  it('CON-9 COV-6 each number that needs attention has its amount, and is the length of its list', async () => {
     await makeTask(test.store, 'failed', { status: TaskStatus.FAILED, retry_count: 8 });
     await test.store.change(`UPDATE ${Sessions} SET ${Sessions.status} = 'SUBMIT_FAILED' LIMIT 2`);
     const { attention } = await get(`/today?month=${MAY}`);
@@ -187,7 +187,7 @@ describe('control: a month with bills in every state', () => {
       await expectSameInPages(plane, path);
   });
 
-  it('CON-7 a missing station shows its expected amount and its own refused push', async () => {
+  it('CON-7 COV-5 a missing station shows its expected amount and its own refused push', async () => {
     const { items } = await get(`/missing-stations?month=${MAY}`);
     expect(linesOf(items, 'householdName', 'expectedAmount')).to.deep.equal([
       'Family-7/silent 61.00',
@@ -202,7 +202,7 @@ describe('control: a month with bills in every state', () => {
     ]);
   });
 
-  it('CON-7 a bill shows the order that holds it, but none that has released it', async () => {
+  it('CON-7 ACC-8 a bill shows the order that holds it, but none that has released it', async () => {
     for (const list of ['partner-bills', 'differences']) {
       const held = (await get(`/${list}`)).items.filter((item: Item) => item.heldBy !== null);
       expect(stationsOf(held), list).to.deep.equal(['7/active', '7/reserved', '7/paid', '7/silent']);
@@ -679,7 +679,7 @@ describe('control: a month with bills in every state', () => {
       );
     });
 
-    it('CON-7 a missing bill is expected with our rent, or else with the last one, and shows its last refusal', async () => {
+    it('CON-7 COV-5 a missing bill is expected with our rent, or else with the last one, and shows its last refusal', async () => {
       const first = async (db: Sql) =>
         (
           await listMissingStations(

@@ -108,7 +108,7 @@ describe('control: platform bills', () => {
   }
 
   describe('what a request writes', () => {
-    it('DEC-15 the first bill creates the account with the station’s number, and the next bill uses it', async () => {
+    it('DEC-15 DIF-11 the first bill creates the account with the station’s number, and the next bill uses it', async () => {
       const { status, body } = await own.send({ bills: [own.bill(0, JANUARY)] });
       expect([status, body.created, body.changed, body.deleted, body.unchanged]).to.deep.equal([
         200, 1, 0, 0, 0,
@@ -148,7 +148,7 @@ describe('control: platform bills', () => {
       });
     }
 
-    it('DEC-15 the account is kept when its bills are deleted, and is used again for new bills', async () => {
+    it('DEC-15 DIF-11 the account is kept when its bills are deleted, and is used again for new bills', async () => {
       await own.send({ bills: [own.bill(0, JANUARY)] });
       const [first] = await storedBills();
       await own.send({ deletions: [own.deletion(0, JANUARY)] });
@@ -449,7 +449,7 @@ describe('control: platform bills', () => {
       await world.store.change(`DELETE FROM ${Locks}`);
     });
 
-    it('DEC-3 DEC-7 DEC-15 each error has its pointer: unknown station, station of another partner, nothing to delete, two accounts', async () => {
+    it('DEC-3 DEC-7 DEC-15 DIF-11 each error has its pointer: unknown station, station of another partner, nothing to delete, two accounts', async () => {
       const unmapped = await makePropStation(world.store);
       const where = {
         partnerOrgId: own.partnerOrgId,

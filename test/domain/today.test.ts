@@ -23,7 +23,7 @@ describe('domain: the parts of a month', () => {
       expect(linesOf(partsOf([group], nothingHeld, none))).to.deep.equal(lines);
     });
 
-  it('bills in payment and failed payments are taken out of the payable ones; bills without rent are shown', () => {
+  it('ACC-8 bills in payment and failed payments are taken out of the payable ones; bills without rent are shown', () => {
     const group = {
       paymentStatus: 'PAYABLE',
       bills: 7,

@@ -8,7 +8,7 @@ import { ReadStations } from '../../src/ingest/read-stations.ts';
 const RULES = { strict: true, versioned: false, currentMonth: '2026-11' };
 
 describe('checked rows of a push', () => {
-  it('a bill is read from its line with all values, the month as it was sent, and its refusal', () => {
+  it('ING-3 a bill is read from its line with all values, the month as it was sent, and its refusal', () => {
     for (const billYearMonth of ['2026-05', '2026/05']) {
       const fields = { billYearMonth, rent: '1', remark: '', rowId: 'R"1' };
       const bill = checkBill(new Map(Object.entries(fields)), '/lines/2', RULES);
@@ -21,7 +21,7 @@ describe('checked rows of a push', () => {
     }
   });
 
-  it('equal stations are stored once, but each entry has its own pointer', () => {
+  it('ING-3 equal stations are stored once, but each entry has its own pointer', () => {
     const stations = new ReadStations(jsonStations.pointers);
     const invalid = { partnerStationNo: '电站😀', householdName: true };
     const valid = { partnerStationNo: '电站😀', partnerStationId: 'ID' };

@@ -140,7 +140,7 @@ describe('a push of 100,000 rows', () => {
     return sent;
   }
 
-  it('ING-7 the push is accepted with a fixed amount of memory, each row with its receipt in order; repeating it, too', async function () {
+  it('ING-7 ING-3 the push is accepted with a fixed amount of memory, each row with its receipt in order; repeating it, too', async function () {
     this.timeout(240_000);
     const { body, answer: first, restRss, peakRss } = await firstPush();
     expect([first.status, first.body.code]).to.deep.equal([202, 'PARTIALLY_ACCEPTED']);

@@ -44,7 +44,7 @@ describe('the payment lock check when a push is accepted', () => {
   }
 
   for (const status of ['RESERVED', 'ACTIVE']) {
-    it(`ING-4 DEC-4 a month with a lock that is ${status} is refused; the other months of the station are accepted`, async () => {
+    it(`ING-4 DEC-4 COV-1 COV-2 a month with a lock that is ${status} is refused; the other months of the station are accepted`, async () => {
       const mapped = await makeMapping(database.store, partner.partnerOrgId);
       await makeBillLock(
         database.store,

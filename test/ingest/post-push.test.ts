@@ -673,7 +673,7 @@ describe('POST /api/v1/pushes', () => {
     }
   });
 
-  it('ING-6 STA-1 STA-7 a push is stored as open, with its valid months, and with one task for each station that has an accepted row', async () => {
+  it('ING-6 STA-1 STA-7 COV-4 a push is stored as open, with its valid months, and with one task for each station that has an accepted row', async () => {
     const { store } = database;
     for (const partner_station_no of ['A', 'B']) await station({ partner_station_no });
     const stations = [

@@ -574,7 +574,7 @@ describe('inspection: each rule', () => {
       const billId = () => (side === 'partner' ? bill.billId : bill.platformBillId);
       for (const [ledger, column] of AMOUNTS) {
         const amountOf = (part: 'partner' | 'platform' | 'diff') => Differences[`${part}${ledger}`];
-        it(`INV-1 LEDGER_SIDES: a ${side} bill is found if its ${column} is not that of its difference`, async () => {
+        it(`INV-1 DIF-7 LEDGER_SIDES: a ${side} bill is found if its ${column} is not that of its difference`, async () => {
           const found = await foundAfter((tx) => change(tx, table, billId(), { [column]: '7.77' }));
           expect(found).to.include(`LEDGER_SIDES ${bill.diffId}`);
           const other = await foundAfter((tx) =>
@@ -602,18 +602,18 @@ describe('inspection: each rule', () => {
       { platform_bill_id: null },
       { accept_no: '0' },
     ] satisfies Columns<typeof Differences>[]) {
-      it(`INV-1 LEDGER_SIDES: a difference with ${JSON.stringify(columns)} is found if its bills have other values`, async () => {
+      it(`INV-1 DIF-7 LEDGER_SIDES: a difference with ${JSON.stringify(columns)} is found if its bills have other values`, async () => {
         const found = await foundAfter((tx) => change(tx, Differences, bill.diffId, columns));
         expect(found).to.include(`LEDGER_SIDES ${bill.diffId}`);
       });
     }
 
-    it('INV-1 LEDGER_SIDES: a deleted bill of ours is found while the difference still contains it', async () => {
+    it('INV-1 DIF-7 LEDGER_SIDES: a deleted bill of ours is found while the difference still contains it', async () => {
       const found = await foundAfter((tx) => change(tx, PlatformBills, bill.platformBillId, { del_flag: 1 }));
       expect(found).to.include(`LEDGER_SIDES ${bill.diffId}`);
     });
 
-    it('INV-1 LEDGER_SIDES: an outdated difference is found if the message about our bill was cancelled, but not while it is open', async () => {
+    it('INV-1 DIF-7 LEDGER_SIDES: an outdated difference is found if the message about our bill was cancelled, but not while it is open', async () => {
       const plant = (columns: Columns<typeof Tasks>, month?: string) => async (tx: Transaction) => {
         await change(tx, PlatformBills, bill.platformBillId, { settlement_amount: '7.77' });
         await platformMessage(tx, columns, month);
@@ -631,7 +631,7 @@ describe('inspection: each rule', () => {
       );
     });
 
-    it('INV-1 LEDGER_SIDES: a partner’s bill is not found while its row waits for the comparison, or if its message was cancelled', async () => {
+    it('INV-1 DIF-7 LEDGER_SIDES: a partner’s bill is not found while its row waits for the comparison, or if its message was cancelled', async () => {
       const plant = (place: Columns<typeof Places>) => async (tx: Transaction) => {
         await change(tx, PartnerBills, bill.billId, { settlement_amount: '7.77' });
         await changePlace(tx, place);
@@ -676,7 +676,7 @@ describe('inspection: each rule', () => {
       expect(ofIt(await foundAfter(deleted))).to.deep.equal([]);
     });
 
-    it('INV-1 DIFFERENCE_WITHOUT_TASK: a difference is found if its bill names no account task, or a missing one', async () => {
+    it('INV-1 DIF-15 DIFFERENCE_WITHOUT_TASK: a difference is found if its bill names no account task, or a missing one', async () => {
       const place = `PLACE_DOES_NOT_FIT ${bill.pushId}/${bill.rowNo}`;
       expect(await foundAfter((tx) => changePlace(tx, { account_task_id: null }))).to.deep.equal([
         `DIFFERENCE_WITHOUT_TASK ${bill.diffId}`,
@@ -693,7 +693,7 @@ describe('inspection: each rule', () => {
       ]);
     });
 
-    it('INV-1 DIFFERENCE_WITHOUT_TASK: a difference is not found if another task contains it', async () => {
+    it('INV-1 DIF-15 DIFFERENCE_WITHOUT_TASK: a difference is not found if another task contains it', async () => {
       const found = await foundAfter(async (tx) => {
         await changePlace(tx, { account_task_id: null });
         await makeTask(tx, {
@@ -724,7 +724,7 @@ describe('inspection: each rule', () => {
       });
     }
 
-    it('INV-1 PARTNER_ACCOUNT_TOTALS: the partner account’s own total deduction is checked, too', async () => {
+    it('INV-1 STA-15 PARTNER_ACCOUNT_TOTALS: the partner account’s own total deduction is checked, too', async () => {
       const found = await foundAfter((tx) =>
         change(tx, PartnerAccounts, bill.accountId, { cumulative_deduction: '7.00' }),
       );
@@ -789,7 +789,7 @@ describe('inspection: each rule', () => {
       typeof PartnerBills
     >;
 
-    it('INV-1 PROJECTION_NOT_FACTS: paid and payable amounts that match bill and payments cause no finding', async () => {
+    it('INV-1 ACC-8 PROJECTION_NOT_FACTS: paid and payable amounts that match bill and payments cause no finding', async () => {
       const plant =
         (columns: Columns<typeof PartnerBills>, paid: readonly string[]) => async (tx: Transaction) => {
           await verify(tx);
@@ -802,7 +802,7 @@ describe('inspection: each rule', () => {
       expect(await foundAfter(plant(IN_PART, ['110.00', '-60.00']))).to.deep.equal([]);
     });
 
-    it('INV-1 PROJECTION_NOT_FACTS: a payment that is not included in the paid amount is found', async () => {
+    it('INV-1 ACC-8 PROJECTION_NOT_FACTS: a payment that is not included in the paid amount is found', async () => {
       const plant = (columns: Columns<typeof PartnerBills>) => async (tx: Transaction) => {
         await verify(tx);
         await pay(tx, '50.00');
@@ -817,13 +817,13 @@ describe('inspection: each rule', () => {
         expect(await foundAfter(plant(columns))).to.deep.equal([`PROJECTION_NOT_FACTS ${bill.diffId}`]);
     });
 
-    it('INV-1 PROJECTION_NOT_FACTS: a payable bill without a verification is found', async () => {
+    it('INV-1 ACC-8 PROJECTION_NOT_FACTS: a payable bill without a verification is found', async () => {
       expect(await foundAfter((tx) => project(tx, PAYABLE))).to.deep.equal([
         `PROJECTION_NOT_FACTS ${bill.diffId}`,
       ]);
     });
 
-    it('INV-1 PROJECTION_NOT_FACTS: amounts can be outdated while a refresh of the difference or of the partner is open', async () => {
+    it('INV-1 ACC-8 PROJECTION_NOT_FACTS: amounts can be outdated while a refresh of the difference or of the partner is open', async () => {
       const plant = (task: Columns<typeof Tasks>) => async (tx: Transaction) => {
         await verify(tx);
         await makeTask(tx, { business_key: 'refresh', ...task });
@@ -859,7 +859,7 @@ describe('inspection: each rule', () => {
         { current_payable: '1.00' },
       ]) {
         const [column] = Object.keys(columns);
-        it(`INV-1 PROJECTION_TABLES_DIFFER: a ${side} is found if its ${column} is not that of its difference`, async () => {
+        it(`INV-1 ACC-7 PROJECTION_TABLES_DIFFER: a ${side} is found if its ${column} is not that of its difference`, async () => {
           const id = table === PlatformBills ? bill.platformBillId : bill.billId;
           const found = await foundAfter((tx) => change(tx, table, id, columns));
           expect(found).to.include(`PROJECTION_TABLES_DIFFER ${bill.diffId}`);
@@ -1086,20 +1086,20 @@ describe('inspection: each rule', () => {
       ['CURRENT and waiting for a snapshot', { snapshot_task_id: '1' }],
     ];
     for (const [what, columns] of misfits) {
-      it(`INV-1 PLACE_DOES_NOT_FIT: a row that is ${what} is found`, async () => {
+      it(`INV-1 COV-2 PLACE_DOES_NOT_FIT: a row that is ${what} is found`, async () => {
         const found = await foundAfter((tx) => changePlace(tx, columns));
         expect(found).to.include(`PLACE_DOES_NOT_FIT ${bill.pushId}/${bill.rowNo}`);
       });
     }
 
-    it('INV-1 PLACE_DOES_NOT_FIT: a row that is CURRENT without a snapshot is found', async () => {
+    it('INV-1 COV-2 PLACE_DOES_NOT_FIT: a row that is CURRENT without a snapshot is found', async () => {
       const found = await foundAfter((tx) =>
         tx.change(`DELETE FROM ${Snapshots} WHERE ${Snapshots.id} = ?`, [bill.snapshotId]),
       );
       expect(found).to.deep.equal([`PLACE_DOES_NOT_FIT ${bill.pushId}/${bill.rowNo}`]);
     });
 
-    it('INV-1 COVERAGE_CONSERVED: a pushed row without a place is found, because the totals of its push do not match', async () => {
+    it('INV-1 COV-2 COVERAGE_CONSERVED: a pushed row without a place is found, because the totals of its push do not match', async () => {
       const found = await foundAfter((tx) =>
         tx.change(`DELETE FROM ${Places} WHERE ${Places.pushId} = ? AND ${Places.rowNo} = ?`, [
           bill.pushId,
@@ -1112,7 +1112,7 @@ describe('inspection: each rule', () => {
       ]);
     });
 
-    it('INV-1 COVERAGE_CONSERVED: an amount that was lost during processing is found', async () => {
+    it('INV-1 COV-2 COVERAGE_CONSERVED: an amount that was lost during processing is found', async () => {
       const found = await foundAfter((tx) => changePlace(tx, { rent: '1.00' }));
       expect(found).to.deep.equal([
         `COVERAGE_CONSERVED ${bill.pushId}/${bill.rowNo}`,
@@ -1123,7 +1123,7 @@ describe('inspection: each rule', () => {
     for (const column of ['requested_count', 'accepted_amount', 'refused_count'] satisfies ColumnName<
       typeof Pushes
     >[]) {
-      it(`INV-1 PUSH_TOTALS: a push is found if its ${column} does not match its rows`, async () => {
+      it(`INV-1 COV-2 PUSH_TOTALS: a push is found if its ${column} does not match its rows`, async () => {
         const found = await foundAfter((tx) =>
           tx.changeExactly(
             1,

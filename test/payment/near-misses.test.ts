@@ -481,7 +481,7 @@ describe('payment: rows that miss one condition', () => {
         });
       }));
 
-    it('PAY-1 a snapshot is missing unless this partner has it for this station and month', async () => {
+    it('PAY-1 SNP-3 a snapshot is missing unless this partner has it for this station and month', async () => {
       const missing = (tx: Transaction) => countMissingSnapshots(tx, rows.partnerOrgId, [MONTH]);
       expect(await readAfter(unchanged, missing)).to.equal(0);
       for (const given of otherSnapshots)
@@ -591,7 +591,7 @@ describe('payment: rows that miss one condition', () => {
         });
     });
 
-    it('DEC-9 a snapshot is refreshed from its own difference, also without a bill of the partner, but never to an older version', () =>
+    it('DEC-9 SNP-4 a snapshot is refreshed from its own difference, also without a bill of the partner, but never to an older version', () =>
       expectFound(
         (tx) => refreshExistingSnapshots(tx, [{ ...rows, taskId: '1', generation: 1, months: [MONTH] }]),
         {

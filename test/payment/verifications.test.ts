@@ -73,7 +73,7 @@ describe('payment: verification', () => {
     expect((await world.plane.ask('POST', '/verifications', verdictOf(0))).body.verified).to.equal(1);
   });
 
-  it('DEC-20 the account task of a verification belongs to no push: no row moves, and the pre-rent check does not change', async () => {
+  it('DEC-20 ACC-8 the account task of a verification belongs to no push: no row moves, and the pre-rent check does not change', async () => {
     const rows = () =>
       world.store.many(`SELECT ${Places.pushId}, ${Places.rowNo}, ${Places.place}
            FROM ${Places} ORDER BY ${Places.pushId}, ${Places.rowNo}`);

@@ -233,7 +233,7 @@ describe('tasks: failures', () => {
     expect(await readTask(store, 'breaks')).to.include({ status: TaskStatus.FAILED, busySince: null });
   });
 
-  it('ENG-12 ENG-13 a locked guard delays only its own station; waiting longer than the lease costs no slot and counts no crash', async () => {
+  it('ENG-12 ENG-13 STA-3 a locked guard delays only its own station; waiting longer than the lease costs no slot and counts no crash', async () => {
     made = makeEngine(store, { limits: { slotLeaseMs: 2_500 } });
     await makeTasks(store, ['waits', 'a', 'b', 'c']);
     const held = await holdRows(
@@ -279,7 +279,7 @@ describe('tasks: failures', () => {
     expect(await dueInMs(store, 'account')).to.equal(10_000);
   });
 
-  it('ENG-13 a task with many steps continues after a failure with a smaller step, even if the time of the turn is over', async () => {
+  it('ENG-13 ACC-10 a task with many steps continues after a failure with a smaller step, even if the time of the turn is over', async () => {
     made = makeEngine(store, { limits: { sliceMs: 0 } });
     await makeTask(store, 'steps');
     let size = 8;
@@ -295,7 +295,7 @@ describe('tasks: failures', () => {
     expect(await readTask(store, 'steps')).to.include({ status: TaskStatus.SUCCESS, retryCount: 0 });
   });
 
-  it('ENG-13 a failure that cannot be recorded does not delay other tasks: the task waits without a counted failure, and shows it', async () => {
+  it('ENG-13 STA-2 a failure that cannot be recorded does not delay other tasks: the task waits without a counted failure, and shows it', async () => {
     await makeTasks(store, ['before', 'bad', 'after']);
     fails('bad', new Failure('BAD', 'bad', { retryable: false }));
     made.toy.changeWith = async () => {
@@ -430,7 +430,7 @@ describe('tasks: failures', () => {
       expect(await readTask(store, code)).to.include({ status: TaskStatus.SUCCESS, retryCount: 0 });
   });
 
-  it('ENG-9 ENG-11 if the lease of a slot has expired but no other worker took the slot, it is released without counting a crash', async () => {
+  it('ENG-9 ENG-11 STA-2 ACC-11 if the lease of a slot has expired but no other worker took the slot, it is released without counting a crash', async () => {
     await makeTasks(store, ['first', 'second']);
     made.toy.serialKey = () => 'same';
     made.toy.script('first', async (tx) => {
@@ -497,7 +497,7 @@ describe('tasks: failures', () => {
         });
     });
 
-    it('ENG-1 ENG-13 an outage counts neither as an attempt nor as a claim without progress', async () => {
+    it('ENG-1 ENG-13 ACC-10 an outage counts neither as an attempt nor as a claim without progress', async () => {
       const { nextExecuteTime, ...others } = await columnsWrittenBy(store, (task) =>
         postponeForOutageIfRunning(store, [task], error),
       );
@@ -588,7 +588,7 @@ describe('tasks: failures', () => {
       ).to.deep.equal({ result: end.result, crashCount: 0, claimsWithoutProgress: 0 });
     });
 
-    it('ENG-14 a stop keeps progress, failures and the manual request', async () => {
+    it('ENG-14 ACC-11 a stop keeps progress, failures and the manual request', async () => {
       expect(await columnsWrittenBy(store, (task) => stopIfRunning(store, [task]))).to.deep.equal({
         status: TaskStatus.PENDING,
         activation: Activation.STOPPED,

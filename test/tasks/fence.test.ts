@@ -102,7 +102,7 @@ describe('tasks: the fence', () => {
     expect(old.toy.calls).to.deep.equal([['first']]);
   });
 
-  it('ENG-9 LCK-10 a lease that expires at this moment is lost, even if no other worker has taken the slot', async () => {
+  it('ENG-9 LCK-10 ACC-2 a lease that expires at this moment is lost, even if no other worker has taken the slot', async () => {
     await makeTasks(store, ['first', 'second']);
     const outcome = await overtakenBetweenRounds(() => endLease(other, slotOf(), 'now'));
     expect(outcome).to.equal('FENCED');
@@ -304,7 +304,7 @@ describe('tasks: the fence', () => {
     }
   });
 
-  it('ENG-5 ENG-9 LCK-10 a slot is locked, extended and released only with its exact key, holder and fence', async () => {
+  it('ENG-5 ENG-9 LCK-10 ACC-2 a slot is locked, extended and released only with its exact key, holder and fence', async () => {
     const id = await makeTask(store, 'a');
     const { right } = (await takeSlot(old.engine, slotOf()))!;
     for (const change of [
@@ -356,7 +356,7 @@ describe('tasks: the fence', () => {
     expect(await leaseEndMs()).to.equal(beforeMs + 1);
   });
 
-  it('ENG-9 ENG-10 ENG-13 a stage is not asked about the failure of a task that has a later attempt', async () => {
+  it('ENG-9 ENG-10 ENG-13 ACC-2 a stage is not asked about the failure of a task that has a later attempt', async () => {
     const id = await makeTask(store, 'a');
     const { claim } = (await takeSlot(old.engine, slotOf()))!;
     await changeTasks(store, { id }, { runningAttempt: 2 });

@@ -119,7 +119,7 @@ describe('tasks: continuing at the next stages', () => {
   });
 
   for (const change of [{ runningAttempt: 4 }, { requestGeneration: 2 }, { status: TaskStatus.CANCELLED }])
-    it(`ENG-10 ENG-20 its work is undone if its ${Object.keys(change)} changes before it is finished`, async () => {
+    it(`ENG-10 ENG-20 ACC-2 its work is undone if its ${Object.keys(change)} changes before it is finished`, async () => {
       second.script('second', async (tx) => {
         await changeTasks(tx, { taskCode: 'second' }, change);
       });
@@ -159,7 +159,7 @@ describe('tasks: continuing at the next stages', () => {
     expect(woken()).to.deep.equal([`${THIRD}/${PARTNER}`]);
   });
 
-  it('ENG-20 if the last write of a later stage fails just before the commit, the first stage is repeated alone and counts no failure', async () => {
+  it('ENG-20 DIF-15 if the last write of a later stage fails just before the commit, the first stage is repeated alone and counts no failure', async () => {
     second.script('second', async (tx) => {
       tx.atEnd(async () => {
         throw new Failure('BROKEN', 'it breaks');
@@ -217,7 +217,7 @@ describe('tasks: continuing at the next stages', () => {
     expect(second.calls).to.deep.equal([['second']]);
   });
 
-  it('ENG-20 if a later stage returns a failure, its work is rolled back and no attempt is counted', async () => {
+  it('ENG-20 DIF-15 if a later stage returns a failure, its work is rolled back and no attempt is counted', async () => {
     second.script('second', async () => ({ kind: 'failed', failure: new Failure('BROKEN', 'it breaks') }));
     await turn();
     expect(await effectKeys(store)).to.deep.equal(['first']);
@@ -328,7 +328,7 @@ describe('tasks: continuing at the next stages', () => {
     expect([await effectKeys(store), woken()]).to.deep.equal([['first', 'failed'], [`${SECOND}/${PARTNER}`]]);
   });
 
-  it('ENG-7 ENG-20 if other transactions have left work for the next stage, it is still woken', async () => {
+  it('ENG-7 ENG-20 STA-17 if other transactions have left work for the next stage, it is still woken', async () => {
     Object.assign(made.toy, {
       createNextTasks: async (tx: Transaction) => ({
         next: await listTaskIds(tx, { stage: SECOND }),

@@ -278,7 +278,7 @@ describe('tasks: stop, resume, cancel', () => {
     });
   }
 
-  it('ENG-14 a snapshot task that a person has cancelled is resumed with all its attempts, and wakes its stage', async () => {
+  it('ENG-14 SNP-1 a snapshot task that a person has cancelled is resumed with all its attempts, and wakes its stage', async () => {
     const cancelled = {
       stage: 'bill-snapshot',
       status: TaskStatus.CANCELLED,
@@ -339,7 +339,7 @@ describe('tasks: stop, resume, cancel', () => {
     ]);
   });
 
-  it('ENG-14 a task that is claimed while it is being stopped gets a stop request', async () => {
+  it('ENG-14 ACC-11 a task that is claimed while it is being stopped gets a stop request', async () => {
     const id = await makeTask(store, 'a');
     const scripted = new ScriptedStore(other.orm);
     scripted.beforeBegin = async () => {
@@ -351,7 +351,7 @@ describe('tasks: stop, resume, cancel', () => {
     expect(await requests()).to.have.length(1);
   });
 
-  it('ENG-14 a stop request is honoured if the task would continue after a failed step', async () => {
+  it('ENG-14 ACC-11 a stop request is honoured if the task would continue after a failed step', async () => {
     const id = await makeTask(store, 'a');
     made.toy.onFailure = async () => ({ kind: 'continues' });
     made.toy.script('a', async () => {

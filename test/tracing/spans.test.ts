@@ -43,7 +43,7 @@ describe('spans', () => {
     await collector.close();
   });
 
-  it('RUN-10 if a transaction has tasks of two traces, each trace contains the stage, and later work stays in its own trace', async () => {
+  it('RUN-10 ING-8 if a transaction has tasks of two traces, each trace contains the stage, and later work stays in its own trace', async () => {
     const created = await traceTasks(
       'bill-station',
       [taskOf(A, '1'.repeat(16)), taskOf(A, '1'.repeat(16)), taskOf(B, null)],
@@ -84,7 +84,7 @@ describe('spans', () => {
     expect(collector.bodies.join()).to.include('VALUES (?, ?), …').and.to.not.include('4711');
   });
 
-  it('RUN-10 a request without a parent keeps its trace id, contains its transactions and their statements, and fails from status 500 on', async () => {
+  it('RUN-10 ING-8 a request without a parent keeps its trace id, contains its transactions and their statements, and fails from status 500 on', async () => {
     for (const status of [499, 500]) {
       let work: Promise<void> | undefined;
       const end = traceRequest({ method: 'GET', traceId: A, traceparent: '' }, () => {
@@ -166,7 +166,7 @@ describe('spans', () => {
     });
   });
 
-  it('RUN-10 a task without a trace does not join the trace of the task before it', async () => {
+  it('RUN-10 ING-8 a task without a trace does not join the trace of the task before it', async () => {
     await traceTasks('income-diff', [taskOf(A, null), { taskData: {}, traceparent: null }], async () => {});
     await stopTracing();
     expect(collector.spans.map(({ traceId }) => traceId === A)).to.deep.equal([true, false]);
