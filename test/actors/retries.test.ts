@@ -28,6 +28,7 @@ import { startPartnerApi, stationOf } from '../support/partner-api.ts';
 import { checkPlaces } from '../support/recompute-places.ts';
 import {
   ALL_ROWS,
+  acceptPush,
   bill,
   claim,
   makeStagedPartner,
@@ -40,7 +41,7 @@ import {
   type World,
 } from '../support/stages.ts';
 import { Mappings, Partners, Places, PlatformAccounts } from '../support/tables.ts';
-import { listTasks, makeTasksDue } from '../support/tasks.ts';
+import { getTask, listTasks, makeTasksDue } from '../support/tasks.ts';
 import { assertVerified } from '../support/verify.ts';
 import { killWaiting, whileTurnWaits } from '../support/while-waiting.ts';
 
@@ -280,6 +281,7 @@ describe('actors: automatic retries', () => {
       const code = await runOldestByHand(world);
       expect(await placesByRow(store, old.pushId)).to.deep.equal(['SUPERSEDED']);
       expect(await placesByRow(store, newer.pushId)).to.deep.equal(['DIFF_FAILED']);
+      expect(await lossesOf(old.pushId)).to.deep.equal(['inDifference SUPERSEDED']);
       expect(await readTask(store, code)).to.include({ status: TaskStatus.SUCCESS });
     });
 
@@ -399,5 +401,45 @@ describe('actors: automatic retries', () => {
         }
       }
     });
+  }
+
+  for (const [stage, step] of [
+    ['bill-station', 'inDifference'],
+    ['income-diff', 'refreshed'],
+  ] as const)
+    it(`COV-1 DEC-22 a bill that is replaced after ${stage} is lost at "${step}"`, async () => {
+      const world = await makeWorld(store);
+      const { pushId } = await push(world);
+      await stages.turnsUpTo(stage, world.partnerOrgId);
+      await push(world);
+      await goOn(world);
+      expect(await lossesOf(pushId)).to.deep.equal([`${step} SUPERSEDED`]);
+    });
+
+  it('COV-1 DEC-18 DEC-22 a station that is set aside waits for a person; its bill is lost one step before a bill without payment', async () => {
+    const world = await makeWorld(store, { partner: { payment_flow: 'DISABLED' } });
+    const { partnerOrgId } = world;
+    const mappings = [
+      world.stations[0]!,
+      await makeMapping(store, partnerOrgId, { platform_station_id: null }),
+    ];
+    const { pushId } = await acceptPush(
+      store,
+      partnerOrgId,
+      mappings.map((mapping) => ({ mapping, bills: [bill('2026-01')] })),
+    );
+    await goOn(world);
+    expect(await lossesOf(pushId)).to.deep.equal([
+      'inDifference NO_PLATFORM_STATION',
+      'paymentEnabled PAYMENT_DISABLED',
+    ]);
+    expect(await getTask(store, { partnerOrgId, status: TaskStatus.FAILED })).to.include({ claimable: null });
+  });
+
+  /** The steps of the funnel at which bills of the push were lost, each with the reason. */
+  async function lossesOf(pushId: string): Promise<string[]> {
+    return funnelOf((await readPlaces(store, pushId)).groups).flatMap((step) =>
+      step.dropped.map(({ reason }) => `${step.stage} ${reason}`),
+    );
   }
 });

@@ -6,6 +6,7 @@ import { findRetryObstacle } from '../../src/bulk/retry-obstacle.ts';
 import type { AccountRefresh } from '../../src/domain/account-refresh.ts';
 import { parentTraceOf } from '../../src/domain/parent-trace.ts';
 import { Place } from '../../src/domain/place.ts';
+import { STAGES } from '../../src/domain/stage.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { completePush } from '../../src/scheduler/number-completions.ts';
 import { readPushOrder } from '../../src/store/pushes/push-order.ts';
@@ -181,6 +182,43 @@ describe('bulk: retry', () => {
         (await readTask(world.store, code)).manuallyDue,
       ]).to.deep.equal(['FAILED', 0]);
     await removeTasks(world.store, { taskType: 'TOY' });
+  });
+
+  it('BLK-4 tasks of all stages but submits and bulk actions are found; a retry wakes each stage, and leaves out a task that was stopped since the preview', async () => {
+    const { store } = world;
+    for (const stage of STAGES)
+      await makeTask(store, stage, {
+        stage,
+        status: TaskStatus.FAILED,
+        retry_count: 8,
+        partner_org_id: partnerOrgId,
+      });
+    const retriable = STAGES.filter((stage) => stage !== 'payment-submit' && stage !== 'bulk-action');
+    expect((await preview({ partnerOrgId })).total.items).to.equal(retriable.length);
+    expect((await preview({ partnerOrgId, stage: 'payment-submit' })).total).to.equal(undefined);
+    // These stages would look for the pushed bills of their tasks.
+    await removeTasks(store, { taskCode: ['bill-station', 'income-diff', 'account-shard', 'bill-snapshot'] });
+    const { id } = await preview({ partnerOrgId });
+    await changeTasks(store, { taskCode: 'account-full' }, { activation: Activation.STOPPED });
+    await ask(world, `/bulk-retries/${id}/start`, { reason: 'repaired' });
+    await work();
+    await removeTasks(store, { taskType: 'TOY' });
+    expect(world.wake.woken.filter((wake) => wake.endsWith(`/${partnerOrgId}`))).to.have.members(
+      ['lock-release', 'session-cleanup', 'mapping-import'].map((stage) => `${stage}/${partnerOrgId}`),
+    );
+    expect((await world.plane.ask('GET', `/bulk-actions/${id}`)).body.leftOutReasons).to.deep.equal([
+      { reason: 'TASK_STOPPED', items: 1, amount: '0.00' },
+    ]);
+  });
+
+  it('BLK-4 the failed bills of a station are found in all its pushes', async () => {
+    const mapping = await makeMapping(world.store, partnerOrgId);
+    await makeBillLock(world.store, { platformStationId: mapping.platformStationId!, month: JANUARY });
+    for (let pushes = 0; pushes < 2; pushes++) await push([mapping]);
+    await world.turn('bill-station', partnerOrgId);
+    const { items } = (await world.plane.ask('GET', `/station-mappings?partnerOrgId=${partnerOrgId}`)).body;
+    for (const choice of [{ stationId: items[0].id }, { partnerOrgId }])
+      expect((await preview(choice)).total).to.deep.equal({ items: 2, amount: '240.00' });
   });
 
   it('BLK-4 each filter selects only its own failed work', async () => {

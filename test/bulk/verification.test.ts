@@ -129,6 +129,24 @@ describe('bulk: verification', () => {
     ]);
   });
 
+  it('BLK-1 BLK-2 a waiting push of another month leaves no bill out, nor does the longest reason', async () => {
+    const { id } = await preview();
+    await acceptPush(world.store, roofs.partnerOrgId, [
+      { mapping: roofs.mappings[0]!, bills: [bill(FEBRUARY)] },
+    ]);
+    await start(id, 'x'.repeat(500));
+    await work();
+    expect(await verdicts()).to.deep.equal(Array(3).fill('VERIFIED'));
+  });
+
+  it('BLK-1 a bill that was compared is verified, although its account is not refreshed yet', async () => {
+    await pushAgain(0);
+    await world.stages.turnsUpTo('income-diff', roofs.partnerOrgId);
+    await start((await preview()).id);
+    await work();
+    expect(await verdicts()).to.deep.equal(Array(3).fill('VERIFIED'));
+  });
+
   it('BLK-1 a bill is also left out if another person has verified it since, or if our own bill has changed', async () => {
     const { id } = await preview();
     await verify(world, roofs.bills.slice(0, 1), 'UNQUALIFIED');

@@ -33,6 +33,7 @@ const WORDS = [
     partner: '合作方',
     next: '下一步：选择账单',
     all: /选择全部 6 张/,
+    unfinished: '另有 1 张账单尚未处理完',
     sum: /已选 5 张账单，共 ¥/,
     submit: '提交付款',
     dialog: /付款 5 张账单/,
@@ -99,6 +100,7 @@ const WORDS = [
     void: 'Void',
     reason: 'Reason',
     toPay: /audit was passed/,
+    unfinished: 'has not ended or has failed: 1',
     passes: 'Passed',
     rejects: 'Not passed',
     noReason: 'Please give a reason.',
@@ -203,7 +205,13 @@ describe('console: payments', () => {
       this.timeout(STORY_TIMEOUT_MS);
       const { page, context, complaints } = await world.visit(words);
       const some = mine(0, BILLS_OF_STORY);
+      await page.route(/candidate-totals/, async (route) => {
+        const totals = await (await route.fetch()).json();
+        await route.fulfill({ json: { ...totals, unfinishedBills: 1 } });
+      });
       await begin(page, some);
+      await page.getByText(words.unfinished).waitFor();
+      await page.unrouteAll({ behavior: 'wait' });
       await page.getByRole('button', { name: words.all }).click();
       const first = page.getByRole('checkbox', {
         name: `${words.select} ${some[0]!.householdName} ${MONTH}`,

@@ -1,5 +1,8 @@
 import { expect } from 'chai';
 import fc from 'fast-check';
+import { platformBillsBody } from '../../src/control/change-platform-bills.ts';
+import { tolerance } from '../../src/control/partner-fields.ts';
+import { paymentResultsBody } from '../../src/control/payment-orders.ts';
 import {
   AMOUNT_PATTERN,
   centsText,
@@ -88,5 +91,35 @@ describe('decimals as written', () => {
         expect(toDecimals(`${padded}.${tenth}`, 2)).to.equal(toDecimals(`${whole}.${tenth}0`, 2));
       }),
     );
+  });
+
+  it('DEC-1 DEC-6 DEC-17 our own bills, payments and tolerances have the same limits as pushed amounts', () => {
+    const bill = { platformStationId: '1', billYearMonth: '2026-01' };
+    const payment = { eventId: 'paid', outcome: 'PAID', orderBillId: '1', paidTime: '2026-02-01T00:00:00Z' };
+    const read = (amount: string) => {
+      const [paid] =
+        paymentResultsBody.safeParse({ paymentOrderVersionId: '1', results: [{ ...payment, amount }] }).data
+          ?.results ?? [];
+      const ofOurBill = (
+        ['rent', 'settlementAmount', 'preRent', 'freezeAmount', 'deductionAmount'] as const
+      ).map(
+        (name) =>
+          platformBillsBody.safeParse({ partnerOrgId: '1', bills: [{ ...bill, rent: '1', [name]: amount }] })
+            .data?.bills[0]?.[name],
+      );
+      return [
+        ...ofOurBill,
+        tolerance.safeParse(amount).data,
+        paid?.outcome === 'PAID' ? paid.amount : undefined,
+      ];
+    };
+    for (const [text, stored] of [
+      ['100', '100.00'],
+      ['0.01', '0.01'],
+      ['9999999999999999.99', '9999999999999999.99'],
+    ] as const)
+      expect(read(text)).to.deep.equal(Array(7).fill(stored));
+    for (const text of ['10000000000000000', '0.001', '-1', '+1', '1e2', ' 1'])
+      expect(read(text), text).to.deep.equal(Array(7).fill(undefined));
   });
 });

@@ -1,5 +1,6 @@
 import { expect } from 'chai';
 import { faultOfState, type ReleaseSubject } from '../../src/domain/implied-state.ts';
+import { VERSION_STATUSES } from '../../src/domain/payment-submit.ts';
 
 describe('domain: conditions for the reason of a release', () => {
   const subject = (targetDataVersion: string, currentPublishVersion: string): ReleaseSubject => ({
@@ -47,4 +48,21 @@ describe('domain: conditions for the reason of a release', () => {
       ]);
       expect(isFault('INVALID_REVISE_SESSION')).to.equal(overtaken || own === current);
     });
+
+  it('LCK-3 LCK-27 DEC-27 each reason fits only its own statuses of the version', () => {
+    for (const [reason, statuses] of [
+      ['BUILD_FAILED', ['BUILD_FAILED']],
+      ['REVISE_FAILED', ['BUILD_FAILED']],
+      ['INVALID_REVISE_SESSION', ['BUILD_FAILED']],
+      ['SUBMIT_CANCEL', ['CANCELLED']],
+      ['COMPENSATION_RELEASE', ['BUILD_FAILED', 'PUBLISHED', 'CANCELLED']],
+      ['ORDER_VOID', []],
+      ['REVISE_REMOVED', []],
+    ] as const) {
+      const fitting = VERSION_STATUSES.filter(
+        (versionStatus) => faultOfState(reason, { ...subject('2', '1'), versionStatus }) === null,
+      );
+      expect(fitting, reason).to.deep.equal(statuses);
+    }
+  });
 });

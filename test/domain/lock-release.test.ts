@@ -228,6 +228,12 @@ describe('domain: parameters of a manual run', () => {
     'a list': { data: ['one'] },
     null: { data: null },
     'a number': { data: 7 },
+    'a member that is repeated with the same value': { maxTaskCount: 0, data: { maxTaskCount: 0 } },
+    'a second member that is repeated as JSON text': {
+      stage: 'a',
+      taskCode: 'one',
+      data: '{"taskCode": "two"}',
+    },
     'the same member twice': { taskCode: 'one', data: { taskCode: 'two' } },
   };
   for (const [what, body] of Object.entries(unreadable)) {

@@ -9,14 +9,20 @@ import { snapshotTaskCode, stationTaskCode } from '../../src/domain/task-codes.t
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { rules } from '../../src/invariants/all.ts';
 import { billWithoutDifference } from '../../src/invariants/bill-without-difference.ts';
+import { failedVersionWithoutRelease } from '../../src/invariants/failed-version-without-release.ts';
 import { guardWithoutStation } from '../../src/invariants/guard-without-station.ts';
 import { chooseScheduledScope, inspect } from '../../src/invariants/inspect.ts';
+import { mappingsOverlap } from '../../src/invariants/mappings-overlap.ts';
+import { monthPaidTwice } from '../../src/invariants/month-paid-twice.ts';
+import { overpaid } from '../../src/invariants/overpaid.ts';
 import { partnerAccountTotals } from '../../src/invariants/partner-account-totals.ts';
 import { placeDoesNotFit } from '../../src/invariants/place-does-not-fit.ts';
 import { platformAccountTotals } from '../../src/invariants/platform-account-totals.ts';
 import { platformBillGivenUp } from '../../src/invariants/platform-bill-given-up.ts';
 import { preRentNotChecked } from '../../src/invariants/pre-rent-not-checked.ts';
+import { projectionNotFacts } from '../../src/invariants/projection-not-facts.ts';
 import { projectionTablesDiffer } from '../../src/invariants/projection-tables-differ.ts';
+import { publishedLockReleased } from '../../src/invariants/published-lock-released.ts';
 import type { InvariantRule } from '../../src/invariants/rule.ts';
 import { runRules } from '../../src/invariants/run-rules.ts';
 import { snapshotBehind } from '../../src/invariants/snapshot-behind.ts';
@@ -590,6 +596,116 @@ describe('inspection: a run', () => {
           { difference: {}, mapping: OTHER.partner },
         ],
         notFound: [{ difference: {} }, { bill: { del_flag: 1 } }, { place: { place: Place.DIFF_PENDING } }],
+      });
+    });
+
+    it('INV-1 LCK-13 LCK-14 PUBLISHED_LOCK_RELEASED: only a released lock of the published submit counts', () =>
+      expectFound(
+        store,
+        { version: {}, lock: { lock_status: 'RELEASED', release_reason: 'BUILD_FAILED' } },
+        findings(publishedLockReleased),
+        {
+          notFound: [
+            OTHER.order,
+            { session_id: 2 },
+            { submit_attempt: 2 },
+            { data_version: 2 },
+            { lock_status: 'ACTIVE' },
+          ].map((lock) => ({ lock })),
+        },
+      ));
+
+    it('INV-1 LCK-1 FAILED_VERSION_WITHOUT_RELEASE: a release of this version counts, with any reason', () =>
+      expectFound(
+        store,
+        { version: { version_build_status: 'BUILD_FAILED' } },
+        findings(failedVersionWithoutRelease),
+        {
+          found: [{ task: { business_key: 'LOCK_RELEASE:12:BUILD_FAILED' } }],
+          notFound: [{ task: { business_key: 'LOCK_RELEASE:1:COMPENSATION_RELEASE' } }],
+        },
+      ));
+
+    it('INV-1 DEC-4 OVERPAID: only the bill’s own payments count, from all orders', () =>
+      expectFound(store, { bill: { rent: 2 }, payment: {} }, findings(overpaid), {
+        found: [{ bill: { rent: 5 }, payment: [{}, { event_id: 'E2', order_bill_id: 2, ...OTHER.order }] }],
+        notFound: [
+          { payment: { partner_bill_id: 2 } },
+          { bill: { deduction_amount: 5 }, payment: { amount: 0 } },
+        ],
+      }));
+
+    it('INV-1 PAY-8 MONTH_PAID_TWICE: two partners were paid for the same station and month', () => {
+      const withSecond = (orderBill: object, payment: object = {}) => ({
+        orderBill: [
+          {},
+          { id: 2, payment_order_version_id: 2, partner_bill_id: 2, ...OTHER.partner, ...orderBill },
+        ],
+        payment: [{}, { event_id: 'E2', order_bill_id: 2, partner_bill_id: 2, amount: '0.01', ...payment }],
+      });
+      return expectCases(store, {}, async (db) => (await findings(monthPaidTwice)(db)).length, [
+        [withSecond({}), 1],
+        [withSecond(OTHER.month), 0],
+        [withSecond(OTHER.station), 0],
+        [withSecond({ partner_org_id: 1 }), 0],
+        [withSecond({}, { order_bill_id: 3 }), 0],
+      ]);
+    });
+
+    it('INV-1 DEC-28 MAPPINGS_OVERLAP: one shared month is enough, also if the newer mapping ends first', () => {
+      const withSecond = (mapping: object) => ({
+        mapping: [{ active_from_month: '2026-03' }, { id: 2, ...OTHER.partner, ...mapping }],
+      });
+      return expectCases(store, {}, async (db) => (await findings(mappingsOverlap)(db)).length, [
+        [withSecond({ active_to_month: '2026-03' }), 1],
+        [withSecond({ active_to_month: '2026-02' }), 0],
+        [withSecond(OTHER.station), 0],
+      ]);
+    });
+
+    /** A verified bill of 10.00 whose difference has a wrong payable amount. */
+    const wronglyPayable = {
+      partner: { payment_flow: 'ENABLED' },
+      bill: { partner_query_status: 'VERIFIED' },
+      difference: { current_payable: 99 },
+    };
+
+    it('INV-1 DEC-20 PROJECTION_NOT_FACTS: the first status that applies is expected', () =>
+      expectCases(
+        store,
+        wronglyPayable,
+        async (db) => (await runRules(db, [projectionNotFacts]))[0]!.findings[0]?.detail.expectedStatus,
+        [
+          [{ partner: { payment_flow: 'DISABLED' }, bill: [] }, 'NOT_APPLICABLE'],
+          [{ bill: { partner_query_status: 'UNQUALIFIED', rent: 0 } }, 'UNQUALIFIED'],
+          [{ bill: { partner_query_status: 'NOT_VERIFIED', rent: 0 } }, 'NOT_VERIFIED'],
+          [{ bill: [] }, 'NOT_VERIFIED'],
+          [{ bill: { deduction_amount: 4, freeze_amount: 4 }, payment: {} }, 'PAID'],
+          [{ bill: { deduction_amount: 10 } }, 'SETTLED'],
+          [{ bill: { deduction_amount: '0.01' }, payment: {} }, 'PRE_RENT_NOT_CHECKED'],
+          [{ bill: { deduction_amount: 0 }, payment: {} }, 'PARTIALLY_PAID'],
+          [{ bill: { deduction_amount: 1 }, difference: { pre_rent_check_result: 'FAIL' } }, 'PAYABLE'],
+        ],
+      ));
+
+    it('INV-1 DEC-24 PROJECTION_NOT_FACTS: only unfinished work on this difference excuses wrong amounts', () => {
+      const refresh = { stage: 'account-shard', task_data: '{"differenceFactIds": ["1"]}' };
+      const fullRefresh = { stage: 'account-full' };
+      const stations = [{ platformStationId: '1', bills: [{ billYearMonth: '2026-10' }] }];
+      const comparison = { stage: 'income-diff', task_data: JSON.stringify({ requestparams: { stations } }) };
+      const tasks = [refresh, fullRefresh, comparison];
+      return expectFound(store, wronglyPayable, findings(projectionNotFacts), {
+        found: [
+          ...tasks.map((task) => ({ task: { ...task, ...SUCCEEDED } })),
+          { task: refresh, difference: { id: 2 } },
+          { task: { ...fullRefresh, ...OTHER.partner } },
+        ],
+        notFound: [
+          ...tasks.flatMap((task) => [{ task }, { task: { ...task, ...GIVEN_UP } }]),
+          ...[Place.DIFF_FAILED, Place.ACCOUNT_PENDING, Place.ACCOUNT_FAILED, Place.SKIPPED].map((place) => ({
+            place: { place },
+          })),
+        ],
       });
     });
 

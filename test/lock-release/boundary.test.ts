@@ -11,10 +11,12 @@ import { TaskStatus } from '../../src/domain/task-status.ts';
 import { listNextLockIds, releaseRange } from '../../src/store/payments/lock-releases.ts';
 import { lockRunningTasks } from '../../src/store/tasks/running-tasks.ts';
 import type { TaskRow } from '../../src/store/tasks/tasks.ts';
+import { reopenIfCancelled } from '../../src/store/tasks/waiting-tasks.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { readTask, statusOf } from '../support/engine.ts';
 import {
+  CREATOR,
   lockStatuses,
   type MadeSubmit,
   makeLocks,
@@ -23,6 +25,7 @@ import {
   readBatch,
   readSession,
   spreadIds,
+  versionStatus,
 } from '../support/payment-factory.ts';
 import { forgetTasks, makeRelease, makeReleaseSlots, makeWorker } from '../support/release-world.ts';
 import { Batches, Orders, Sessions, Versions } from '../support/tables.ts';
@@ -68,6 +71,32 @@ describe('lock release: published versions', () => {
       });
     }
   }
+
+  for (const published of ['1', '3'])
+    it(`LCK-13 LCK-20 a failed version 2 is released, and its selection is not marked, if version ${published} is published`, async () => {
+      const { store } = testStore;
+      const submit = await makeRevise(store, { order: { current_publish_version: published } });
+      const ids = await makeLocks(store, submit, 1);
+      await makeRelease(store, submit, 'BUILD_FAILED');
+      await makeWorker(store).work();
+      expect(await lockStatuses(store, ids)).to.deep.equal(['RELEASED']);
+      expect((await readSession(store, submit.sessionId)).invalidatedFlag).to.equal(0);
+    });
+
+  it('LCK-20 LCK-23 a revision that is published between two groups is marked, and its release cannot be reopened', async () => {
+    const { store } = testStore;
+    const submit = await makeRevise(store, {
+      order: { create_user_id: CREATOR, current_publish_version: '2' },
+      version: { version_build_status: 'PUBLISHED' },
+    });
+    const result = JSON.stringify({ cursor: '1', releasedCount: 1, batchCount: 1 });
+    const code = await makeRelease(store, submit, 'BUILD_FAILED', { result });
+    await makeWorker(store).work();
+    expect((await readSession(store, submit.sessionId)).invalidatedFlag).to.equal(1);
+    expect(await versionStatus(store, submit.versionId)).to.equal('PUBLISHED');
+    expect(await statusOf(store, code)).to.equal('CANCELLED');
+    expect(await reopenIfCancelled(store, (await readTask(store, code)).id)).to.equal(false);
+  });
 
   it('LCK-13 reasons that apply to published versions are not refused because of this', async () => {
     const { store } = testStore;
@@ -228,8 +257,8 @@ describe('lock release: published versions', () => {
       });
 
     for (const reason of FAILURES) {
-      for (const status of ['SUBMITTING', 'SUBMIT_FAILED', 'PUBLISHING', 'PUBLISHED']) {
-        const moves = status !== 'PUBLISHED';
+      for (const status of ['SUBMITTING', 'SUBMIT_FAILED', 'PUBLISHING', 'PUBLISHED', 'CANCELLED']) {
+        const isFinal = status === 'PUBLISHED' || status === 'CANCELLED';
         it(`LCK-20 if ${reason} of a revision is refused, its selection with the status ${status} is marked`, async () => {
           const { store } = testStore;
           const submit = await makeRevise(store, { session: { status, state_version: 7 } });
@@ -237,7 +266,7 @@ describe('lock release: published versions', () => {
           await makeRelease(store, submit, reason);
           await makeWorker(store).work();
           expect(await readSession(store, submit.sessionId)).to.deep.equal({
-            status: moves ? 'PUBLISHED_LOCK_SYNCING' : status,
+            status: isFinal ? status : 'PUBLISHED_LOCK_SYNCING',
             activeSubmitId: submit.versionId,
             activeReviseKey: `REVISE:${submit.orderId}`,
             activeScopeKey: `7:REVISE:${submit.orderId}`,

@@ -1,6 +1,8 @@
 import { expect } from 'chai';
 import { lockReleaseActor } from '../../actors/lock-release.ts';
+import { paymentSubmitActor } from '../../actors/payment-submit.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
+import { beginPhase, lockSubmit } from '../../src/payment/submit-context.ts';
 import {
   PaymentOrderTable,
   PaymentOrderVersionTable,
@@ -9,7 +11,7 @@ import {
 import { listBatches, lockBatch } from '../../src/store/payments/submit-batches.ts';
 import { alias, verbatim } from '../../src/store/statement.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
-import { dueInMs, readTask, statusOf, type TaskColumns } from '../support/engine.ts';
+import { dueInMs, makeTask, readTask, statusOf, type TaskColumns } from '../support/engine.ts';
 import { insertNumberedRow } from '../support/factory.ts';
 import {
   lockStatuses,
@@ -19,6 +21,7 @@ import {
   makeSubmit,
   readBatch,
   spreadIds,
+  versionStatus,
 } from '../support/payment-factory.ts';
 import { acceptWrites, refuseWrites, UNKNOWN_REFUSAL } from '../support/refused-writes.ts';
 import {
@@ -29,7 +32,7 @@ import {
   type ReleaseWorker,
 } from '../support/release-world.ts';
 import { Batches, Locks, Sessions, Tasks, Versions } from '../support/tables.ts';
-import { changeTasks, getTask, makeTasksDue } from '../support/tasks.ts';
+import { changeTasks, getTask, listTasks, makeTasksDue } from '../support/tasks.ts';
 
 const o = alias(PaymentOrderTable, 'o');
 const s = alias(SelectionSessionTable, 's');
@@ -593,4 +596,55 @@ describe('lock release: failures', () => {
       }
     });
   });
+
+  it('LCK-11 an old REVIEW_REJECTED task leaves existing locks and their phase unchanged', async () => {
+    const { store } = testStore;
+    const submit = await makeSubmit(store);
+    const ids = await makeLocks(store, submit, 1);
+    const phases = await listBatches(store, submit.versionId);
+    const code = await makeRelease(store, submit, 'REVIEW_REJECTED');
+    await makeWorker(store).work();
+    expect(await statusOf(store, code)).to.equal('CANCELLED');
+    expect(await lockStatuses(store, ids)).to.deep.equal(['RESERVED']);
+    expect(await listBatches(store, submit.versionId)).to.deep.equal(phases);
+  });
+
+  it('LCK-28 a cancelled phase neither begins nor ends again, even with nothing to do', async () => {
+    const { store } = testStore;
+    const submit = await makeSubmit(store);
+    await cancelBatch(submit.versionId);
+    const code = await makeRelease(store, submit, 'BUILD_FAILED');
+    await makeWorker(store).work();
+    const release = await readTask(store, code);
+    expect(release.errorCode).to.equal('RELEASE_BATCH_CANCELLED');
+    const build = { ...release, taskData: { paymentOrderVersionId: submit.versionId, phase: 'BUILD' } };
+    const begun = store.transaction('test', async (tx) => beginPhase(build, await lockSubmit(tx, build)));
+    expect(await begun.catch((error) => error)).to.include({ code: 'BATCH_CANCELLED' });
+  });
+
+  for (const [phase, change, version, session, fails] of [
+    ['BUILD', 'FAILED', 'BUILDING', 'SUBMITTING', true],
+    ['PUBLISH', 'CANCELLED', 'BUILT', 'PUBLISHING', true],
+    ['BUILD', 'REOPENED', 'BUILDING', 'SUBMITTING', false],
+    ['BUILD', 'FAILED', 'BUILT', 'PUBLISHING', false],
+    ['LOCK_ACTIVATE', 'FAILED', 'PUBLISHED', 'PUBLISHED_LOCK_SYNCING', false],
+    ['AUDIT_PLAN', 'FAILED', 'PUBLISHED', 'PUBLISHED', false],
+  ] as const)
+    it(`LCK-3 LCK-13 LCK-27 DEC-10 a revision that is ${version} ${fails ? 'is released as BUILD_FAILED' : 'keeps its locks'} if the task of ${phase} is ${change}`, async () => {
+      const { store } = testStore;
+      const { versionId } = await makeRevise(store, {
+        session: { status: session },
+        version: { version_build_status: version },
+      });
+      await makeTask(store, 'phase', {
+        task_data: JSON.stringify({ paymentOrderVersionId: versionId, phase }),
+      });
+      const task = await readTask(store, 'phase');
+      await store.transaction('test', (tx) => paymentSubmitActor().onStatusChange!(tx, task, change, 'WHY'));
+      const releases = await listTasks(store, { stage: 'lock-release' });
+      expect(releases.map(({ businessKey }) => businessKey)).to.deep.equal(
+        fails ? [`LOCK_RELEASE:${versionId}:BUILD_FAILED`] : [],
+      );
+      expect(await versionStatus(store, versionId)).to.equal(fails ? 'BUILD_FAILED' : version);
+    });
 });

@@ -34,7 +34,7 @@ import {
 } from '../support/payment-factory.ts';
 import { forgetTasks, makeRelease, makeReleaseSlots, makeWorker } from '../support/release-world.ts';
 import { ScriptedStore } from '../support/scripted-store.ts';
-import { Batches, Locks, Orders, Sessions, Tasks, Versions } from '../support/tables.ts';
+import { Batches, Locks, Orders, Sessions, Slots, Tasks, Versions } from '../support/tables.ts';
 import { changeTasks, makeTasksDue } from '../support/tasks.ts';
 import { WatchedStore } from '../support/watched-store.ts';
 
@@ -409,5 +409,24 @@ describe('lock release: two transactions at the same time', () => {
       RefusedError,
     );
     expectLocked(Orders, Sessions);
+  });
+
+  it('LCK-10 slot and task are locked while a group of locks is released', async () => {
+    const { store } = testStore;
+    const submit = await makeSubmit(store);
+    const ids = await makeLocks(store, submit, 1);
+    await makeRelease(store, submit, 'BUILD_FAILED');
+    const held = await holdRows(other, `SELECT 1 FROM ${Locks} WHERE ${Locks.id} = ? FOR UPDATE`, ids);
+    const turn = makeWorker(store).work();
+    try {
+      await untilWaiting(store);
+      for (const rows of [`${Tasks}`, `${Slots} WHERE ${Slots.holder} IS NOT NULL`]) {
+        expect(await store.many(`SELECT * FROM ${rows}`), rows).to.have.length(1);
+        expect(await store.many(`SELECT * FROM ${rows} FOR SHARE SKIP LOCKED`), rows).to.have.length(0);
+      }
+    } finally {
+      await held.release();
+      await turn;
+    }
   });
 });

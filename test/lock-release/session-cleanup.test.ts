@@ -432,4 +432,17 @@ describe('session clean-up', () => {
     );
     expect(await listSessionObstacles(store, { ...submit, id: submit.sessionId })).to.deep.equal([]);
   });
+
+  it('SES-1 the task names all parts that are still active, but no slot without a holder', async () => {
+    const { store } = testStore;
+    const submit = await makeInvalid();
+    const { id, code } = await makeSubmitTask(submit);
+    const [lockId] = await makeLocks(store, submit, 1);
+    await store.change(heldSlot, [id, 'payment-submit']);
+    await store.change(`UPDATE ${Slots} SET ${Slots.holder} = NULL`);
+    await (await find()).cleanUp();
+    expect((await readTask(store, `RIPSC:${submit.sessionId}`)).errorMessage).to.equal(
+      `Session ${submit.sessionId} still has: task ${code}; lock ${lockId} RESERVED`,
+    );
+  });
 });

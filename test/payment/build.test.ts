@@ -37,6 +37,7 @@ import {
   Batches,
   Differences,
   Locks,
+  OrderBills,
   PartnerBills,
   Partners,
   SessionBills,
@@ -540,6 +541,17 @@ describe('payment: build', () => {
         locks: { RELEASED: 1 },
         releases: { BUILD_FAILED: 2 },
       });
+    });
+
+    it('PAY-3 a build fails if a selected bill is missing from its version', async () => {
+      const roofs = await makePaidRoofs(world);
+      const submit = await submitAll(world, roofs);
+      await world.step('payment-submit', roofs.partnerOrgId);
+      await world.store.change(`DELETE FROM ${OrderBills} WHERE ${OrderBills.partnerBillId} = ?`, [
+        roofs.bills[0]!.partnerBillId,
+      ]);
+      await build(roofs);
+      expect((await buildTask(submit)).errorCode).to.equal('RESERVED_LOCK_INCOMPLETE');
     });
 
     it('PAY-3 LCK-3 RESERVED_LOCK_INCOMPLETE ends the submit immediately', async () => {

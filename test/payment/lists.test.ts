@@ -1,8 +1,11 @@
 /** The lists of selection sessions and payment orders, page by page (PAY-1, PAY-6). */
 import { expect } from 'chai';
+import { listCandidatesRoute, showCandidateTotals } from '../../src/control/session-bills.ts';
 import { noSuchPartner } from '../../src/ledger/refusals.ts';
 import { noSuchOrder, noSuchSession, orderNotOpen } from '../../src/payment/refusals.ts';
 import { listPlatformChangesDue } from '../../src/store/bills/platform-changes.ts';
+import { listHeldBackBills } from '../../src/store/lists/double-payments.ts';
+import { listHoldersOfStations } from '../../src/store/lists/holders.ts';
 import { listOrderBillsById, listOrderBillsByStation } from '../../src/store/payments/named-order-bills.ts';
 import {
   findListedOrder,
@@ -15,6 +18,7 @@ import {
 } from '../../src/store/payments/payment-lists.ts';
 import type { OrderRow } from '../../src/store/payments/payment-orders.ts';
 import type { Sql } from '../../src/store/sql.ts';
+import { callRoute } from '../support/call-route.ts';
 import {
   makePaidRoofs,
   openPayments,
@@ -23,7 +27,15 @@ import {
   type Payments,
   submitAll,
 } from '../support/payments.ts';
-import { EARLIER, expectCases, expectFound, FIRST_PAGE, LATER, OTHER } from '../support/row-cases.ts';
+import {
+  EARLIER,
+  expectCases,
+  expectFound,
+  FIRST_PAGE,
+  LATER,
+  OTHER,
+  type Variant,
+} from '../support/row-cases.ts';
 import { PartnerBills } from '../support/tables.ts';
 
 describe('payment: lists', () => {
@@ -247,6 +259,111 @@ describe('payment: lists', () => {
         ],
       ));
 
+    /** Partner 2 was paid for the station and month. */
+    const paidToOther = {
+      orderBill: { ...OTHER.partner, partner_bill_id: 2 },
+      payment: { partner_bill_id: 2 },
+    };
+
+    it('PAY-8 only a payable bill whose month was paid to another partner is listed as held back', () => {
+      const mapping = [{}, { id: 2, ...OTHER.partner }];
+      const held = (variant: Variant, bills: number) => [{ mapping, ...variant }, bills] as const;
+      return expectCases(
+        world.store,
+        {
+          ...paidToOther,
+          partner: {},
+          selected: {},
+          account: {},
+          bill: { payment_status: 'PAYABLE', current_payable: '0.01' },
+        },
+        async (db) =>
+          (
+            await listHeldBackBills(
+              db,
+              { partnerOrgId: '1', stationSelection: '1' },
+              { beforeId: '3', limit: 5 },
+            )
+          ).length,
+        [
+          held({}, 1),
+          held({ bill: { payment_status: 'PARTIALLY_PAID' } }, 1),
+          ...[
+            { del_flag: 1 },
+            { payment_status: 'NOT_VERIFIED' },
+            { current_payable: 0 },
+            { id: 3 },
+            OTHER.month,
+            OTHER.account,
+          ].map((bill) => held({ bill }, 0)),
+          held({ account: OTHER.stationNo }, 0),
+          held({ account: OTHER.partner }, 0),
+          held({ selected: { selection_id: 2 } }, 0),
+          held({ payment: [] }, 0),
+        ],
+      );
+    });
+
+    it('PAY-8 PAY-9 DEC-11 the list and the totals of a revision give the same reason against a bill', () =>
+      expectCases(
+        world.store,
+        {
+          partner: {},
+          order: {},
+          session: { months: '["2026-10"]' },
+          snapshot: { payment_status: 'PAYABLE', partner_query_status: 'VERIFIED' },
+        },
+        async (db) => {
+          const request = { params: { id: '1' } };
+          const [{ reason }] = (await callRoute(listCandidatesRoute(db), request)).items;
+          const { notSelectable } = await callRoute(showCandidateTotals(db), request);
+          expect(notSelectable[0]?.reason ?? null).to.equal(reason);
+          const selectable = await callRoute(listCandidatesRoute(db), {
+            ...request,
+            query: { selectable: 'true' },
+          });
+          expect(selectable.items).to.have.length(reason === null ? 1 : 0);
+          return reason;
+        },
+        [
+          [{ lock: {} }, null],
+          [{ lock: OTHER.order }, 'LOCKED_BY_ORDER'],
+          [paidToOther, 'MONTH_PAID_TO_OTHER_PARTNER'],
+          [{ snapshot: { deduction_amount: '0.01' } }, 'PRE_RENT_NOT_CHECKED'],
+          [{ snapshot: { pre_rent_check_result: 'FAIL' } }, 'PRE_RENT_FAILED'],
+        ],
+      ));
+
+    it('DEC-12 a month is shown as held by the live lock of any partner', () =>
+      expectFound(
+        world.store,
+        { mapping: {}, lock: {} },
+        async (db) => [...(await listHoldersOfStations(db, '1', ['S1']))],
+        {
+          found: [{ lock: OTHER.partner }, { lock: { lock_status: 'ACTIVE' } }],
+          notFound: [
+            { lock: { lock_status: 'RELEASED' } },
+            { lock: OTHER.station },
+            { mapping: OTHER.partner },
+            { mapping: OTHER.stationNo },
+          ],
+        },
+      ));
+
+    it('PAY-10 a row is checked against the payments and the last lock of its own order bill', () =>
+      expectCases(
+        world.store,
+        { orderBill: {}, payment: {}, lock: {} },
+        async (db) =>
+          (await listOrderBillsById(db, '1', ['1'])).map((bill) => `${bill.paid} ${bill.lockStatus}`),
+        [
+          [{}, ['3.00 RESERVED']],
+          [{ payment: { order_bill_id: 2 }, lock: { order_bill_id: 2 } }, ['0.00 null']],
+          [{ payment: [{}, { event_id: 'E2', amount: -3 }] }, ['0.00 RESERVED']],
+          [{ lock: [{}, { id: 2, lock_key: 'L2', lock_status: 'RELEASED' }] }, ['3.00 RELEASED']],
+        ],
+      ));
+
     it('a file finds only the order bills that it names; by id also those without a mapping', async () => {
       const find = async (db: Sql) =>
         [
@@ -256,6 +373,7 @@ describe('payment: lists', () => {
       await expectCases(world.store, { mapping: {}, orderBill: {} }, find, [
         [{}, [['S1'], ['S1']]],
         [{ orderBill: { id: 2 } }, [[], ['S1']]],
+        [{ orderBill: { payment_order_version_id: 2 } }, [[], []]],
         [{ mapping: OTHER.stationNo }, [['S2'], []]],
         [{ mapping: OTHER.station }, [[null], []]],
         [{ mapping: OTHER.partner }, [[null], []]],

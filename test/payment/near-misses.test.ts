@@ -20,7 +20,9 @@ import {
 } from '../../src/payment/import-payment-results.ts';
 import { requireApproved, requireSecondPerson } from '../../src/payment/second-person.ts';
 import { acceptPhase } from '../../src/payment/submit-task.ts';
-import { takePaymentResults } from '../../src/payment/take-payment-results.ts';
+import { takeAuditResult } from '../../src/payment/take-audit-result.ts';
+import { type PaymentResult, takePaymentResults } from '../../src/payment/take-payment-results.ts';
+import { voidOrder } from '../../src/payment/void-order.ts';
 import {
   listJudgedBills,
   listNamedStations,
@@ -62,10 +64,11 @@ import {
 import { cancelOpenPhases, listBatches } from '../../src/store/payments/submit-batches.ts';
 import { listLockedMonths } from '../../src/store/pushes/station-units.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
+import { listAudit } from '../support/control-plane.ts';
 import { withRollback } from '../support/database.ts';
 import { makeSlots } from '../support/engine.ts';
 import type { Columns } from '../support/factory.ts';
-import { changeRow } from '../support/factory.ts';
+import { changeRow, insertRow, insertRows } from '../support/factory.ts';
 import {
   CREATOR,
   endPublished,
@@ -73,14 +76,17 @@ import {
   makeBillWithLock,
   makeEvent,
   makeFact,
+  makeLocks,
   makeRevise,
   makeSubmit,
   PAYMENT_PARTNER,
+  readLocks,
 } from '../support/payment-factory.ts';
 import { openPayments, type Payments, stateOf } from '../support/payments.ts';
 import { makeRelatedRows, type RelatedRows, STATION_NO } from '../support/related-rows.ts';
 import {
   type AnyTable,
+  AuditPlans,
   Batches,
   Differences,
   DoublePaymentApprovals,
@@ -105,7 +111,7 @@ import {
   Tasks,
   Versions,
 } from '../support/tables.ts';
-import { getTask, removeTasks } from '../support/tasks.ts';
+import { countTasks, getTask, removeTasks } from '../support/tasks.ts';
 
 describe('payment: rows that miss one condition', () => {
   let world: Payments;
@@ -682,6 +688,7 @@ describe('payment: rows that miss one condition', () => {
           payment({ amount: '0.01' }),
           all(approved, payment({ amount: '0.41' })),
           all(approved, bill({ rent: '1.01' })),
+          all(approved, approval({ live_bill_id: null })),
         ],
         misses: [
           approved,
@@ -965,6 +972,106 @@ describe('payment: rows that miss one condition', () => {
       ]);
     });
 
+    const record = (result: PaymentResult, requester = BANK, paymentOrderVersionId = submit.versionId) =>
+      takePaymentResults(
+        world.store,
+        { paymentOrderId: submit.orderId, paymentOrderVersionId, results: [result] },
+        requester,
+      ).catch(({ code }) => code);
+    const makeFailure = async () =>
+      ({ eventId: `failed-${submit.orderId}`, outcome: 'FAILED', orderBillId: await makeBill() }) as const;
+    const voidIt = () => voidOrder(world.store, submit.orderId, { actor: 'Lin', reason: null });
+
+    it('PAY-12 a person cannot record a failed payment before the approval either', async () => {
+      expect(await record(await makeFailure(), { name: 'Lin', isProgram: false })).to.equal(
+        'AUDIT_NOT_APPROVED',
+      );
+    });
+
+    it('PAY-7 an order cannot be voided while its revision activates its locks', async () => {
+      await changeRow(world.store, Sessions, { id: submit.sessionId }, { status: 'PUBLISHED_LOCK_SYNCING' });
+      expect(await voidIt().catch(({ code }) => code)).to.equal('SUBMIT_UNDER_WAY');
+    });
+
+    it('DEC-13 DEC-26 a reversal must name a version of its order, and requests no release', async () => {
+      const reversedEventId = `paid-${submit.orderId}`;
+      await makeFact(world.store, await makeBill(), reversedEventId, '1.00');
+      const reversal = {
+        eventId: `reversed-${submit.orderId}`,
+        outcome: 'REVERSED',
+        reversedEventId,
+        paidTime: '2026-06-01T00:00:00.000Z',
+      } as const;
+      const releases = await countTasks(world.store, { stage: 'lock-release' });
+      expect(await record(reversal, BANK, (await makeSubmit(world.store)).versionId)).to.equal(
+        'OTHER_VERSION',
+      );
+      expect((await record(reversal))[0]).to.include({ amount: '-1.00' });
+      expect(await countTasks(world.store, { stage: 'lock-release' })).to.equal(releases);
+    });
+
+    it('PAY-6 repeated results get their first answers after the order was voided, and are not audited again', async () => {
+      const { store } = world;
+      const { orderId, versionId } = submit;
+      await insertRow(store, AuditPlans, {
+        payment_order_id: orderId,
+        payment_order_version_id: versionId,
+        bill_count: 1,
+        amount: '100.00',
+        status: 'PENDING',
+      });
+      const approval = {
+        eventId: `approved-${orderId}`,
+        paymentOrderId: orderId,
+        result: 'APPROVED',
+        unqualifiedBills: [],
+        reason: null,
+      } as const;
+      const approve = (paymentOrderVersionId: string) =>
+        takeAuditResult(store, { ...approval, paymentOrderVersionId }, BANK);
+      const failure = await makeFailure();
+      const answers = [await approve(versionId), await record(failure)];
+      await voidIt();
+      const audit = await listAudit(store);
+      expect([await approve(versionId), await record(failure)]).to.deep.equal(answers);
+      expect(await listAudit(store)).to.deep.equal(audit);
+      const later = await makeSubmit(store, { orderId, version: { target_data_version: '3' } });
+      expect(await approve(later.versionId).catch(({ code }) => code)).to.equal('EVENT_CONFLICT');
+    });
+
+    it('PAY-10 all rows of a file are recorded, although they do not fit into one transaction', async () => {
+      const { store } = world;
+      const locks = await readLocks(store, await makeLocks(store, submit, 501));
+      // Each order bill gets the id of its platform station.
+      const ids = locks.map((lock) => lock.platformStationId);
+      await insertRows(
+        store,
+        OrderBills,
+        ids.map((id) => ({
+          id,
+          payment_order_id: submit.orderId,
+          payment_order_version_id: submit.versionId,
+          data_version: submit.dataVersion,
+          partner_org_id: submit.partnerOrgId,
+          partner_bill_id: id,
+          platform_station_id: id,
+          bill_year_month: '2026-05',
+          amount: '100.00',
+        })),
+      );
+      await store.change(
+        `UPDATE ${Locks} SET ${Locks.orderBillId} = ${Locks.platformStationId} WHERE ${Locks.paymentOrderId} = ?`,
+        [submit.orderId],
+      );
+      await importPaymentRows(
+        store,
+        await published(),
+        fileOf(ids.map((orderBillId) => ({ orderBillId }))),
+        BANK,
+      );
+      expect((await readOrderFigures(store, submit.orderId)).paidAmount).to.equal('50100.00');
+    });
+
     it('PAY-10 a payment that did not come from a file counts as recorded while its bill is still locked', async () => {
       const orderBillId = await makeBill();
       await makeFact(world.store, orderBillId, `paid-${orderBillId}`, '1.00');
@@ -980,12 +1087,7 @@ describe('payment: rows that miss one condition', () => {
       const head = { eventId: `paid-${submit.orderId}`, outcome: 'PAID' } as const;
       const content = { orderBillId: await makeBill(), amount: '1.00', paidTime: '2026-06-01T00:00:00.000Z' };
       const result = { ...head, ...content };
-      const send = (sent: typeof result, paymentOrderVersionId = submit.versionId) =>
-        takePaymentResults(
-          world.store,
-          { paymentOrderId: submit.orderId, paymentOrderVersionId, results: [sent] },
-          BANK,
-        ).catch(({ code }) => code);
+      const send = (sent: typeof result, versionId?: string) => record(sent, BANK, versionId);
       const first = await send(result);
       expect(await send({ ...content, ...head }))
         .to.deep.equal(first)

@@ -194,6 +194,16 @@ describe('payment: a month that was paid to another partner', () => {
       expect(body.items.map(({ status }: { status: string }) => status)).to.deep.equal(['OPEN', 'WITHDRAWN']);
     });
 
+    it('PAY-8 an approval stays when the bill becomes smaller, and none is needed after a reversal', async () => {
+      const { submit, eventIds } = await payAll(world, first);
+      await approve(second);
+      await setFreeze('0.01');
+      expect((await approve(second)).status).to.equal(200);
+      expect((await approve(second, ' ')).status).to.equal(400);
+      await reverse(submit, eventIds[0]!);
+      expect((await approve(second)).body.code).to.equal('NOTHING_TO_APPROVE');
+    });
+
     it('PAY-8 an approval does not cover later payments to other partners', async () => {
       await payAll(world, first, '30.00');
       await approve(second);

@@ -5,6 +5,7 @@
 
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/task-status.ts';
+import { listBatches } from '../../src/store/payments/submit-batches.ts';
 import { readTask } from '../support/engine.ts';
 import {
   ask,
@@ -18,6 +19,7 @@ import {
   stateOf,
   submitAll,
 } from '../support/payments.ts';
+import { makeRelease } from '../support/release-world.ts';
 import { PartnerBills } from '../support/tables.ts';
 import { getTask, makeTasksDue } from '../support/tasks.ts';
 
@@ -173,6 +175,39 @@ describe('payment: revising an order', () => {
       id: kept!.id,
       lockStatus: 'ACTIVE',
       versionId: submit.versionId,
+    });
+  });
+
+  it('PAY-2 PAY-3 PAY-5 LCK-16 a revision keeps, adds and removes months of one station; all phases have its group size', async () => {
+    roofs = await makePaidRoofs(world, {
+      stations: 1,
+      months: ['2026-01', '2026-02', '2026-03', '2026-04', '2026-05'],
+    });
+    first = await submitAll(world, roofs, {
+      session: { creatorUserId: CREATOR },
+      selection: { partnerBillIds: ids([0, 1, 2, 3]) },
+    });
+    await world.turn('payment-submit', roofs.partnerOrgId);
+    const { versionId } = await revise({ partnerBillIds: ids([2, 3, 4]) }, 1);
+    for (const stage of ['payment-submit', 'lock-release'] as const)
+      await world.turn(stage, roofs.partnerOrgId);
+    expect((await locks()).map((lock) => [lock.lockStatus, lock.versionId])).to.deep.equal([
+      ...Array(2).fill(['RELEASED', first.versionId]),
+      ...Array(3).fill(['ACTIVE', versionId]),
+    ]);
+    expect((await listBatches(world.store, versionId)).map(({ batchSize }) => batchSize)).to.deep.equal(
+      Array(5).fill(1),
+    );
+  });
+
+  it('PAY-3 a revision keeps no bill while a release of the published version is unfinished', async () => {
+    const { versionId } = await revise({ partnerBillIds: ids([0]) });
+    await makeRelease(world.store, first, 'COMPENSATION_RELEASE');
+    await world.turn('payment-submit', roofs.partnerOrgId);
+    expect(await bills(versionId)).to.deep.equal([]);
+    expect(await readTask(world.store, `RIPPS:${versionId}:BUILD`)).to.include({
+      status: TaskStatus.PENDING,
+      retryCount: 0,
     });
   });
 

@@ -3,6 +3,7 @@ import { expect } from 'chai';
 import { pick } from '../../src/store/statement.ts';
 import { listAudit } from '../support/control-plane.ts';
 import { makeBillLock } from '../support/factory.ts';
+import { CREATOR, makeOrder } from '../support/payment-factory.ts';
 import {
   ask,
   FEBRUARY,
@@ -88,6 +89,20 @@ describe('payment: sessions and their bills', () => {
       expect((await revise('lin')).status).to.equal(201);
       const second = await revise('lin');
       expect([second.status, second.body.code]).to.deep.equal([409, 'REVISE_LIVE']);
+    });
+
+    it('PAY-1 two orders of a partner can be revised at the same time, each only once, whatever the months', async () => {
+      for (let made = 0; made < 2; made++) {
+        const { partnerOrgId } = roofs;
+        const paymentOrderId = await makeOrder(world.store, {
+          partner_org_id: partnerOrgId,
+          current_publish_version: '1',
+        });
+        const revision = { mode: 'REVISE', partnerOrgId, paymentOrderId, creatorUserId: CREATOR };
+        const revise = async (month: string) =>
+          (await world.plane.ask('POST', '/payment-sessions', { ...revision, months: [month] })).status;
+        expect([await revise(JANUARY), await revise(FEBRUARY)]).to.deep.equal([201, 409]);
+      }
     });
 
     it('PAY-1 an order of another partner cannot be revised', async () => {

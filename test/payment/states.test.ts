@@ -209,4 +209,18 @@ describe('payment: states', () => {
     session.move(second, 'PUBLISHED_LOCK_SYNCING', 'PUBLISHED');
     expect(session).to.include({ activeReviseKey: null, activeScopeKey: null });
   });
+
+  it('DEC-10 PAY-7 LCK-19 a version is given up only before it is published, and closed only after it has failed', () => {
+    const failure = { code: 'WHY', phase: 'BUILD', message: 'why' };
+    const steps: readonly [(version: PaymentOrderVersion) => void, VersionStatus[]][] = [
+      [(version) => version.giveUp('CANCELLED', failure), ['BUILDING', 'BUILT']],
+      [(version) => version.closeOut(failure), ['BUILD_FAILED']],
+    ];
+    for (const [step, allowed] of steps)
+      for (const status of VERSION_STATUSES) {
+        const run = () => step(Object.assign(new PaymentOrderVersion(), { versionBuildStatus: status }));
+        if (allowed.includes(status)) expect(run, status).not.to.throw();
+        else expect(run, status).to.throw(status);
+      }
+  });
 });

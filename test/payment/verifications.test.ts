@@ -6,6 +6,7 @@ import { alias } from '../../src/store/statement.ts';
 import { kindOf } from '../../src/store/tasks/guards.ts';
 import { listAudit } from '../support/control-plane.ts';
 import { holdRows, untilWaiting } from '../support/engine.ts';
+import { changeRow } from '../support/factory.ts';
 import {
   JANUARY,
   makePaidRoofs,
@@ -231,5 +232,27 @@ describe('payment: verification', () => {
     await verify(world, roofs.bills);
     await verify(world, roofs.bills.slice(0, 1), 'UNQUALIFIED');
     expect(await stored(0)).to.include({ status: 'UNQUALIFIED', payable: '0.00' });
+  });
+
+  it('DEC-8 a request with bills of two partners refreshes the accounts of both', async () => {
+    const other = await makePaidRoofs(world, { stations: 1, verified: false });
+    const { partnerBillId, acceptNo } = other.bills[0]!;
+    const { body } = await send(verdictOf(0, { partnerBillId, acceptNo }), verdictOf(0), verdictOf(1));
+    expect(body.taskCodes).to.have.length(2);
+    await world.turn('account-shard', roofs.partnerOrgId);
+    for (const index of [0, 1]) expect((await stored(index)).status).to.equal('PAYABLE');
+  });
+
+  it('DEC-8 DEC-25 a request needs the number of the push, and a reason that is not blank if one side is missing', async () => {
+    await changeRow(
+      world.store,
+      Differences,
+      { partner_bill_id: roofs.bills[0]!.partnerBillId },
+      { both_sides_ready: 0 },
+    );
+    await refused(send(verdictOf(0)), 422, 'REASON_NEEDED');
+    await refused(send(verdictOf(0, { reason: ' ' })), 400, 'MALFORMED_BODY');
+    await refused(send(verdictOf(1, { acceptNo: undefined })), 400, 'MALFORMED_BODY');
+    expect((await send(verdictOf(1))).status).to.equal(200);
   });
 });
