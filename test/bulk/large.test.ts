@@ -27,8 +27,8 @@ const MONTHS = Array.from({ length: 10 }, (_, index) => `2025-${String(index + 1
 const STATIONS = sizeOf({ short: 200, full: 2_000 });
 const OTHER_STATIONS = sizeOf({ short: 200, full: 48_000 });
 const ITEMS = STATIONS * MONTHS.length;
-/** As the console does it, where the time that others wait is measured. */
-const LOOK_EVERY_MS = sizeOf({ short: 0, full: 1_500 });
+/** The full run measures waiting times, so it polls only as often as the console does. */
+const POLL_EVERY_MS = sizeOf({ short: 0, full: 1_500 });
 const PUSHES = sizeOf({ short: 2, full: 20 });
 const STATIONS_OF_PUSH = 20;
 const DEADLINE_MS = sizeOf({ short: 300_000, full: 3_600_000 });
@@ -65,7 +65,7 @@ describe('a bulk verification of many bills', function () {
   const ask = (method: string, path: string, body?: object) => askControlWell(system.url, method, path, body);
   const untilSeen = (id: string, what: string, isSeen: (action: Action) => boolean) =>
     until(`the action to be ${what}`, DEADLINE_MS, async () => {
-      await pause(LOOK_EVERY_MS);
+      await pause(POLL_EVERY_MS);
       const action: Action = await ask('GET', `/bulk-actions/${id}`);
       return isSeen(action) ? action : null;
     });

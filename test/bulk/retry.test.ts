@@ -38,7 +38,8 @@ import {
 } from '../support/tables.ts';
 import { changeTasks, listTasks, makeTasksDue, removeTasks } from '../support/tasks.ts';
 
-const NOBODY = '0';
+/** The partner id of tasks that belong to no partner, such as those of bulk actions. */
+const NO_PARTNER = '0';
 
 describe('bulk: retry', () => {
   let world: Payments;
@@ -55,7 +56,7 @@ describe('bulk: retry', () => {
   });
   after(() => world.close());
 
-  const work = () => world.turn('bulk-action', NOBODY);
+  const work = () => world.turn('bulk-action', NO_PARTNER);
   const chain = () => world.stages.turnsUpTo('bill-snapshot', partnerOrgId);
   const preview = async (choice: object) => (await world.plane.ask('POST', '/bulk-retries', choice)).body;
   const retry = async (choice: object) => {

@@ -41,7 +41,8 @@ import { acceptPush, bill, claim, unclaim } from '../support/stages.ts';
 import { Audits, BulkActionItems, BulkActions, Differences, PartnerBills, Tasks } from '../support/tables.ts';
 import { changeTasks } from '../support/tasks.ts';
 
-const NOBODY = '0';
+/** The partner id of tasks that belong to no partner, such as those of bulk actions. */
+const NO_PARTNER = '0';
 const REASON = 'checked against the list of October';
 
 describe('bulk: verification', () => {
@@ -66,7 +67,7 @@ describe('bulk: verification', () => {
   const show = async (id: string) => (await world.plane.ask('GET', `/bulk-actions/${id}`)).body;
   const itemsOf = async (id: string, query = '') =>
     (await world.plane.ask('GET', `/bulk-actions/${id}/items${query}`)).body.items;
-  const work = () => world.turn('bulk-action', NOBODY);
+  const work = () => world.turn('bulk-action', NO_PARTNER);
   const verdicts = async () => {
     const rows = await world.store.many<{ verdict: string }>(
       `SELECT ${PartnerBills.partnerQueryStatus} verdict FROM ${PartnerBills}
@@ -274,7 +275,7 @@ describe('bulk: verification', () => {
     const { id, total } = await preview({ partnerOrgId: many.partnerOrgId });
     expect(total.items).to.equal(90);
     await start(id);
-    await world.step('bulk-action', NOBODY);
+    await world.step('bulk-action', NO_PARTNER);
     expect((await post(`/${id}/stop`)).status).to.equal(200);
     await work();
     expect(await show(id)).to.deep.include({ state: 'STOPPED', done: { items: 50, amount: '6000.00' } });
@@ -548,7 +549,7 @@ describe('bulk: verification', () => {
     const { id } = await preview();
     await start(id);
     await changeTasks(world.store, { taskCode: `BULK:${id}` }, { result: { stepSize: 1 } });
-    const claimed = await claim(world.stages, 'bulk-action', NOBODY);
+    const claimed = await claim(world.stages, 'bulk-action', NO_PARTNER);
     const actor = bulkActionActor({ handlers: () => new Map() });
     const failure = new Failure('OUTAGE', 'no database', { affects: 'platform' });
     expect(
@@ -556,7 +557,7 @@ describe('bulk: verification', () => {
     ).to.deep.equal({ kind: 'failed', failure });
     await unclaim(world.store, claimed);
     for (const done of [1, 3]) {
-      await world.step('bulk-action', NOBODY);
+      await world.step('bulk-action', NO_PARTNER);
       expect((await show(id)).done.items).to.equal(done);
     }
   });
@@ -565,7 +566,7 @@ describe('bulk: verification', () => {
     const { id } = await preview();
     await start(id);
     await changeTasks(world.store, { taskCode: `BULK:${id}` }, { result: { stepSize: 2 } });
-    const claimed = await claim(world.stages, 'bulk-action', NOBODY);
+    const claimed = await claim(world.stages, 'bulk-action', NO_PARTNER);
     const actor = bulkActionActor({ handlers: () => new Map() });
     const failure = new Failure('X'.repeat(41), 'refused');
     const steps: unknown[] = [];

@@ -1,3 +1,4 @@
+/** Which requests to release bill locks are accepted, and which task and audit entry they create. */
 import { expect } from 'chai';
 import {
   type LockReleaseReason,
@@ -86,9 +87,9 @@ describe('lock release: requests', () => {
     expect(await accept(store, request)).to.equal(code);
     expect(await readTask(store, code)).to.deep.equal(before);
     expect(wake.woken).to.deep.equal(['lock-release/7', 'lock-release/7']);
-    const told = await audits();
-    expect(told.map((row) => row.detail.reused)).to.deep.equal([false, true]);
-    expect(told[0]).to.deep.include({
+    const entries = await audits();
+    expect(entries.map((row) => row.detail.reused)).to.deep.equal([false, true]);
+    expect(entries[0]).to.deep.include({
       operation: 'COMPENSATE',
       targetType: 'PAYMENT_ORDER_VERSION',
       targetId: versionId,
@@ -270,7 +271,7 @@ describe('lock release: requests', () => {
         await accept(testStore.store, requestOf(reason, versionId));
         expect(await taskCount()).to.equal(1);
       });
-      // Until then the later version's kept locks still bear this one's label, and would go with it.
+      // Until the activation is done, the locks of kept bills belong to the earlier version and would be released too.
       for (const activation of ['INIT', 'RUNNING', 'FAILED'])
         it(`LCK-3 LCK-27 DEC-27 ${reason} is refused while the activation of the later version is ${activation}`, async () => {
           const { versionId } = await makeOvertaken(testStore.store, activation);
@@ -318,7 +319,7 @@ describe('lock release: requests', () => {
       'an order whose published version came later': { order: { current_publish_version: '3' } },
       'a session that has ended': { session: { status: 'CANCELLED' } },
       'a session whose submit is running': { session: { status: 'SUBMITTING' } },
-      'a session over another submit': { session: { active_submit_id: '424242' } },
+      'a session with another submit': { session: { active_submit_id: '424242' } },
       'a session without a submit': { session: { active_submit_id: null } },
     };
     for (const [what, parts] of Object.entries(notInvalid)) {

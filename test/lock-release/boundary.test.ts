@@ -1,3 +1,7 @@
+/**
+ * A failed submit never releases locks of a published version. `makeRelease` creates such releases directly, because a
+ * request for them would be refused.
+ */
 import { expect } from 'chai';
 import { lockContext } from '../../actors/lock-release/context.ts';
 import { progressOf } from '../../actors/lock-release/progress.ts';
@@ -108,8 +112,8 @@ describe('lock release: published versions', () => {
   });
 
   describe('each of the three checks is sufficient alone', () => {
-    /** A task that this test runs itself, and what it would work on, read while the version was not published yet. */
-    async function readBeforePublishing(): Promise<{ submit: MadeSubmit; ids: string[]; code: string }> {
+    /** Creates an unpublished submit with three locks, and a running release whose steps the test calls itself. */
+    async function makeRunningRelease(): Promise<{ submit: MadeSubmit; ids: string[]; code: string }> {
       const { store } = testStore;
       const submit = await makeSubmit(store);
       const ids = await makeLocks(store, submit, 3);
@@ -144,9 +148,9 @@ describe('lock release: published versions', () => {
     for (const how of Object.keys(PUBLISHED) as (keyof typeof PUBLISHED)[]) {
       it(`LCK-13 the first check comes before everything else, even before the owner of the phase is read, if ${how}`, async () => {
         const { store } = testStore;
-        const { submit, ids, code } = await readBeforePublishing();
+        const { submit, ids, code } = await makeRunningRelease();
         await changeTasks(store, { taskCode: code }, { status: TaskStatus.PENDING });
-        // Another release has the batch under way: without the first check this one would wait for it.
+        // Another release owns the phase. Without the first check this one would wait for it.
         const owner = await makeRelease(store, submit, 'ORDER_VOID', {
           status: TaskStatus.RUNNING,
           running_attempt: 1,
@@ -165,7 +169,7 @@ describe('lock release: published versions', () => {
 
       it(`LCK-13 LCK-16 when a group of locks is released, the state is read again: nothing is released if ${how}`, async () => {
         const { store } = testStore;
-        const { submit, ids, code } = await readBeforePublishing();
+        const { submit, ids, code } = await makeRunningRelease();
         const outcome = await store.transaction('test', async (tx) => {
           const { task, context } = await contextOf(tx, code);
           await publishNow(tx, submit, how);
@@ -178,7 +182,7 @@ describe('lock release: published versions', () => {
 
       it(`LCK-13 the UPDATE statement itself changes no row if ${how}`, async () => {
         const { store } = testStore;
-        const { submit, ids, code } = await readBeforePublishing();
+        const { submit, ids, code } = await makeRunningRelease();
         const released = await store.transaction('test', async (tx) => {
           const { context } = await contextOf(tx, code);
           expect(await listNextLockIds(tx, context.scope, '0', 10)).to.deep.equal(ids);
@@ -193,7 +197,7 @@ describe('lock release: published versions', () => {
 
     it('LCK-13 the UPDATE statement also requires that the order is not deleted', async () => {
       const { store } = testStore;
-      const { submit, ids, code } = await readBeforePublishing();
+      const { submit, ids, code } = await makeRunningRelease();
       await store.change(`UPDATE ${Orders} SET ${Orders.deleted} = 1 WHERE ${Orders.id} = ?`, [
         submit.orderId,
       ]);
@@ -227,7 +231,7 @@ describe('lock release: published versions', () => {
     const submit = await makeSubmit(store, { batch: { batch_size: 2 } });
     const ids = await makeLocks(store, submit, 4);
     const code = await makeRelease(store, submit, 'BUILD_FAILED');
-    // The slice ends after the first batch.
+    // Without any time for its turn, the worker stops after the first group.
     await makeWorker(store, { limits: { sliceMs: 0 } }).work();
     expect((await readTask(store, code)).result).to.deep.include({ releasedCount: 2 });
     await store.change(

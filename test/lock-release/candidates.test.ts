@@ -1,3 +1,4 @@
+/** Which release tasks a worker or a manual run takes, and in which order. */
 import { expect } from 'chai';
 import type { LockReleaseReason } from '../../src/domain/lock-release.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';

@@ -1,3 +1,7 @@
+/**
+ * What a release does to the version and the session of an invalid revision. A revision from `makeRevise` is invalid by
+ * default: user-1 opened it, but its order belongs to user-2.
+ */
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { cancelOpenPhases, listBatches } from '../../src/store/payments/submit-batches.ts';
@@ -127,7 +131,7 @@ describe('lock release: cancelling an invalid revision', () => {
     'a REVISE that is valid': { order: { create_user_id: 'user-1' } },
     'a version that is not BUILD_FAILED': { version: { version_build_status: 'CANCELLED' } },
     'a session that is not in SUBMIT_FAILED': { session: { status: 'SUBMITTING' } },
-    'a session over another submit': { session: { active_submit_id: '424242' } },
+    'a session with another submit': { session: { active_submit_id: '424242' } },
   };
   for (const [what, parts] of Object.entries(others)) {
     it(`LCK-19 ${what} is not cancelled`, async () => {

@@ -1,3 +1,4 @@
+/** A worker dies, or loses the response of the database, at each commit of a release in turn. */
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
@@ -18,7 +19,7 @@ import { ScriptedStore } from '../support/scripted-store.ts';
 import { assertVerified } from '../support/verify.ts';
 
 const LOCKS = 5;
-/** The claim, three batches of two, the end, the slot given back. */
+/** One commit claims the task, three release up to two locks each, one ends the task, and one frees the slot. */
 const COMMITS = 6;
 
 describe('lock release: a crash between every two commits', () => {
@@ -28,7 +29,7 @@ describe('lock release: a crash between every two commits', () => {
     await makeReleaseSlots(testStore.store);
   });
   after(() => testStore.drop());
-  afterEach('the database keeps its promises', () => assertVerified(testStore.store));
+  afterEach('the inspection finds nothing', () => assertVerified(testStore.store));
 
   async function makeWork() {
     const { store } = testStore;
@@ -70,7 +71,7 @@ describe('lock release: a crash between every two commits', () => {
       const work = await makeWork();
       await makeWorker(new DyingStore(store.orm).dieAfter(commits), { worker: 'dying' }).work();
       await endLease(store, slotOf(1, PAYMENT_PARTNER, 'lock-release'));
-      await makeWorker(store, { worker: 'heir' }).work();
+      await makeWorker(store, { worker: 'successor' }).work();
       await expectAllDoneOnce(work);
     });
   }
@@ -79,12 +80,12 @@ describe('lock release: a crash between every two commits', () => {
     it(`ENG-10 if the response to commit ${commits} of ${COMMITS} is lost, everything is still done once`, async () => {
       const { store } = testStore;
       const work = await makeWork();
-      const deaf = new ScriptedStore(store.orm);
-      deaf.losesAnswerOf = (number) => number === commits;
-      await makeWorker(deaf, { worker: 'deaf' })
+      const disconnected = new ScriptedStore(store.orm);
+      disconnected.losesAnswerOf = (number) => number === commits;
+      await makeWorker(disconnected, { worker: 'disconnected' })
         .work()
         .catch(() => undefined);
-      await makeWorker(store, { worker: 'heir' }).work();
+      await makeWorker(store, { worker: 'successor' }).work();
       await expectAllDoneOnce(work);
     });
   }

@@ -1,3 +1,7 @@
+/**
+ * Releases that fail, and what their task and phase show afterwards. A "batch" is the row with the progress of a phase.
+ * A worker with `sliceMs: 0` stops after one group of locks.
+ */
 import { expect } from 'chai';
 import { lockReleaseActor } from '../../actors/lock-release.ts';
 import { paymentSubmitActor } from '../../actors/payment-submit.ts';
@@ -51,7 +55,7 @@ describe('lock release: failures', () => {
   beforeEach(() => forgetTasks(testStore.store));
 
   const dueNow = (code: string) => makeTasksDue(testStore.store, { taskCode: code });
-  const byHand = (code: string) =>
+  const requestManualRun = (code: string) =>
     changeTasks(testStore.store, { taskCode: code }, { manuallyDue: 1, nextExecuteTime: verbatim('NOW(3)') });
   const cancelBatch = (versionId: string) =>
     testStore.store.change(
@@ -82,7 +86,7 @@ describe('lock release: failures', () => {
     await makeWorker(store).work();
     expect((await readTask(store, code)).runningAttempt).to.equal(3);
 
-    await byHand(code);
+    await requestManualRun(code);
     await makeWorker(store).work();
     expect(await readTask(store, code)).to.deep.include({
       status: TaskStatus.FAILED,
@@ -95,7 +99,7 @@ describe('lock release: failures', () => {
       `UPDATE ${Batches} SET ${Batches.batchStatus} = 'INIT' WHERE ${Batches.paymentOrderVersionId} = ?`,
       [submit.versionId],
     );
-    await byHand(code);
+    await requestManualRun(code);
     await makeWorker(store).work();
     expect(await readTask(store, code)).to.deep.include({ status: TaskStatus.SUCCESS, retryCount: 4 });
   });
@@ -199,28 +203,31 @@ describe('lock release: failures', () => {
     ]);
   });
 
-  /** Each is wrong in one thing alone, in a task that is that version's otherwise; and what its failure says of it. */
-  const right = { lockReleaseReason: 'BUILD_FAILED', taskScene: 'LOCK_RELEASE' };
-  const breaches: Record<string, [columns: (versionId: string) => TaskColumns, fault: string]> = {
+  /** Each case below makes one part of a valid task wrong, and has the text that the error must contain. */
+  const validData = { lockReleaseReason: 'BUILD_FAILED', taskScene: 'LOCK_RELEASE' };
+  const invalidTasks: Record<string, [columns: (versionId: string) => TaskColumns, fault: string]> = {
     'data that is not an object': [() => ({ task_data: '"BUILD_FAILED"' }), 'the data cannot be read'],
-    'no version': [() => ({ task_data: JSON.stringify(right) }), 'paymentOrderVersionId is not a valid id'],
+    'no version': [
+      () => ({ task_data: JSON.stringify(validData) }),
+      'paymentOrderVersionId is not a valid id',
+    ],
     'version 0': [
       () => ({
-        task_data: JSON.stringify({ ...right, paymentOrderVersionId: '0' }),
+        task_data: JSON.stringify({ ...validData, paymentOrderVersionId: '0' }),
         business_key: 'LOCK_RELEASE:0:BUILD_FAILED',
       }),
       'paymentOrderVersionId is not a valid id',
     ],
     'an unknown reason': [
       (paymentOrderVersionId) => ({
-        task_data: JSON.stringify({ ...right, paymentOrderVersionId, lockReleaseReason: 'WHATEVER' }),
+        task_data: JSON.stringify({ ...validData, paymentOrderVersionId, lockReleaseReason: 'WHATEVER' }),
         business_key: `LOCK_RELEASE:${paymentOrderVersionId}:WHATEVER`,
       }),
       'the reason is not known',
     ],
     'another scene': [
       (paymentOrderVersionId) => ({
-        task_data: JSON.stringify({ ...right, paymentOrderVersionId, taskScene: 'lock_release' }),
+        task_data: JSON.stringify({ ...validData, paymentOrderVersionId, taskScene: 'lock_release' }),
       }),
       'taskScene is not LOCK_RELEASE',
     ],
@@ -233,7 +240,7 @@ describe('lock release: failures', () => {
       'the task code does not match the business key',
     ],
   };
-  for (const [what, [columnsOf, fault]] of Object.entries(breaches)) {
+  for (const [what, [columnsOf, fault]] of Object.entries(invalidTasks)) {
     it(`LCK-9 ${what}: this is an ordinary failure; nothing is cancelled or released`, async () => {
       const { store } = testStore;
       const submit = await makeSubmit(store);
@@ -266,7 +273,7 @@ describe('lock release: failures', () => {
     const ended = await readTask(store, code);
     expect(ended).to.deep.include({ retryCount: 3, errorCode: 'REVIEW_REJECTED' });
     expect(ended.nextExecuteTime, 'the due time is kept').to.equal(due);
-    await byHand(code);
+    await requestManualRun(code);
     await makeWorker(store).work();
     expect((await readTask(store, code)).runningAttempt, 'and it never comes back').to.equal(1);
   });
@@ -352,7 +359,7 @@ describe('lock release: failures', () => {
   });
 
   describe('an error that affects one task', () => {
-    /** The database refuses what the condition says of a row of this task. */
+    /** During `work`, the database refuses updates of this task that meet the SQL condition. */
     const refusing = async (code: string, condition: string, work: () => Promise<unknown>) => {
       const { store } = testStore;
       await refuseWrites(store, Tasks, {
@@ -367,7 +374,7 @@ describe('lock release: failures', () => {
         await acceptWrites(store);
       }
     };
-    /** The middle one of three, in the order in which they are claimed. */
+    /** Creates three releases, and returns their codes in the order in which they are claimed. */
     const makeThree = async () => {
       const { store } = testStore;
       const codes = [];
@@ -378,7 +385,7 @@ describe('lock release: failures', () => {
       }
       return codes as [string, string, string];
     };
-    const told = (worker: ReleaseWorker) => JSON.stringify(worker.observed.of('warn').map(String));
+    const warningsOf = (worker: ReleaseWorker) => JSON.stringify(worker.observed.of('warn').map(String));
 
     it('LCK-25 an error while claiming a task is reported, and the run continues with the others', async () => {
       const { store } = testStore;
@@ -395,11 +402,11 @@ describe('lock release: failures', () => {
         errorCode: 'NOT_CLAIMED',
       });
       expect(await dueInMs(store, broken)).to.be.greaterThan(MINUTE_MS);
-      expect(told(worker)).to.contain('this task breaks').and.to.contain(broken);
+      expect(warningsOf(worker)).to.contain('this task breaks').and.to.contain(broken);
 
       await dueNow(broken);
       await makeWorker(store).work();
-      expect(await statusOf(store, broken), 'and it goes on where it can be claimed').to.equal('SUCCESS');
+      expect(await statusOf(store, broken), 'after the error has gone').to.equal('SUCCESS');
     });
 
     it('LCK-25 an error while recording a failure is reported, and the run continues with the others', async () => {
@@ -419,7 +426,7 @@ describe('lock release: failures', () => {
         retryCount: 0,
         errorCode: 'NOT_RECORDED',
       });
-      expect(told(worker)).to.contain('this task breaks').and.to.contain(broken);
+      expect(warningsOf(worker)).to.contain('this task breaks').and.to.contain(broken);
 
       await dueNow(broken);
       await makeWorker(store).work();
@@ -443,7 +450,7 @@ describe('lock release: failures', () => {
       expect((await readBatch(store, submit.versionId)).status).to.equal('DONE');
       return { submit, ids, last: ids.at(-1) ?? reserved.at(-1)! };
     };
-    const goesOn = async (code: string, submit: MadeSubmit) => {
+    const expectRetrySucceeds = async (code: string, submit: MadeSubmit) => {
       await dueNow(code);
       await makeWorker(testStore.store).work();
       expect(await statusOf(testStore.store, code)).to.equal('SUCCESS');
@@ -475,7 +482,7 @@ describe('lock release: failures', () => {
         ownerAttempt: 1,
         lastErrorCode: task.errorCode,
       });
-      await goesOn(code, submit);
+      await expectRetrySucceeds(code, submit);
     });
 
     it('LCK-22 LCK-18 if the final count finds remaining locks, this is recorded as a failure of the phase', async () => {
@@ -488,7 +495,7 @@ describe('lock release: failures', () => {
         status: 'FAILED',
         lastErrorCode: 'LOCKS_LEFT',
       });
-      await goesOn(code, submit);
+      await expectRetrySucceeds(code, submit);
     });
 
     it('LCK-22 LCK-18 after another failure, the phase stays DONE if no lock is left', async () => {

@@ -1,3 +1,7 @@
+/**
+ * A release and another transaction run in a forced order: one is held at a row lock or a signal while the other
+ * continues. The first transaction of a worker claims the task; each further one releases a group of locks.
+ */
 import { expect } from 'chai';
 import { lockContext } from '../../actors/lock-release/context.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
@@ -52,7 +56,7 @@ describe('lock release: two transactions at the same time', () => {
   after(() => testStore.drop());
   beforeEach(() => forgetTasks(testStore.store));
 
-  /** Never a published version without its locks. */
+  /** Expects that the locks are kept if the version is published, and released if not. @returns whether it is */
   async function expectConsistent(submit: MadeSubmit, ids: readonly string[]) {
     const { store } = testStore;
     const published = (await versionStatus(store, submit.versionId)) === 'PUBLISHED';
@@ -110,7 +114,7 @@ describe('lock release: two transactions at the same time', () => {
       const submit = await makeSubmit(store, { version: { version_build_status: 'BUILT' } });
       const ids = await makeLocks(store, submit, 3);
       await makeRelease(store, submit, 'SUBMIT_CANCEL');
-      // The last lock is held elsewhere, so that the release stands still in its UPDATE, with the version row in hand.
+      // Another transaction locks the last row, so the release waits in its UPDATE while it has locked the version.
       const held = await holdRows(
         await testStore.openAnother(),
         `SELECT ${Locks.id} FROM ${Locks} WHERE ${Locks.id} = ? FOR UPDATE`,
@@ -186,17 +190,17 @@ describe('lock release: two transactions at the same time', () => {
         const submit = await makeSubmit(store);
         const ids = await makeLocks(store, submit, 3);
         const code = await makeRelease(store, submit, 'BUILD_FAILED');
-        // The page is read without locks and names it; the UPDATE waits for it, and looks again.
+        // The release still reads the old state. Its UPDATE waits for this change, and checks the row again.
         const changing = await holdRows(other, `UPDATE ${Locks} SET ${change} WHERE ${Locks.id} = ?`, [
           ids[1]!,
         ]);
         const turn = makeWorker(store).work();
         await untilWaiting(store);
-        const before = `SELECT * FROM ${Locks} WHERE ${Locks.id} = ?`;
+        const selectLock = `SELECT * FROM ${Locks} WHERE ${Locks.id} = ?`;
         await changing.release();
-        const changed = await other.one(before, [ids[1]!]);
+        const changed = await other.one(selectLock, [ids[1]!]);
         await turn;
-        expect(await store.one(before, [ids[1]!])).to.deep.equal(changed);
+        expect(await store.one(selectLock, [ids[1]!])).to.deep.equal(changed);
         expect(await lockStatuses(store, [ids[0]!, ids[2]!])).to.deep.equal(['RELEASED', 'RELEASED']);
         expect((await readTask(store, code)).result).to.deep.include({ releasedCount: 2, batchCount: 1 });
         expect((await readBatch(store, submit.versionId)).processedCount).to.equal(2);
@@ -209,36 +213,36 @@ describe('lock release: two transactions at the same time', () => {
       const submit = await makeSubmit(store, { batch: { batch_size: 1 } });
       const ids = await makeLocks(store, submit, 3);
       const code = await makeRelease(store, submit, 'BUILD_FAILED');
-      // The zombie stands still in its second batch, and the slot is gone when it wakes up.
-      const zombieStore = await testStore.openAnother();
-      const asleep = signal();
-      const wakeUp = signal();
-      const zombie = makeWorker(zombieStore, { worker: 'zombie' });
-      const transaction = zombieStore.transaction.bind(zombieStore);
+      // The first worker pauses before its second group, and has lost its slot when it continues.
+      const stalledStore = await testStore.openAnother();
+      const paused = signal();
+      const mayContinue = signal();
+      const stalled = makeWorker(stalledStore, { worker: 'stalled' });
+      const transaction = stalledStore.transaction.bind(stalledStore);
       let begun = 0;
-      zombieStore.transaction = async (options, work) => {
+      stalledStore.transaction = async (options, work) => {
         begun += 1;
         if (begun === 3) {
-          asleep.give();
-          await wakeUp.given;
+          paused.give();
+          await mayContinue.given;
         }
         return transaction(options, work);
       };
-      const zombieTurn = zombie.work();
-      await asleep.given;
+      const stalledTurn = stalled.work();
+      await paused.given;
       expect(await lockStatuses(store, ids)).to.deep.equal(['RELEASED', 'RESERVED', 'RESERVED']);
       await endLease(store, slotOf(1, PAYMENT_PARTNER, 'lock-release'));
-      await makeWorker(store, { worker: 'heir' }).work();
+      await makeWorker(store, { worker: 'successor' }).work();
       const done = await readTask(store, code);
       expect(done).to.deep.include({
         status: TaskStatus.SUCCESS,
-        worker: 'heir',
+        worker: 'successor',
         runningAttempt: 2,
         crashCount: 0,
         retryCount: 0,
       });
-      wakeUp.give();
-      expect(await zombieTurn).to.equal('FENCED');
+      mayContinue.give();
+      expect(await stalledTurn).to.equal('FENCED');
       expect(await readTask(store, code)).to.deep.equal(done);
       expect(done.result).to.deep.include({ releasedCount: 3, batchCount: 3 });
       expect(await readBatch(store, submit.versionId)).to.deep.include({ status: 'DONE', processedCount: 3 });
@@ -247,7 +251,7 @@ describe('lock release: two transactions at the same time', () => {
     for (const [what, change] of [
       ['under another attempt', { runningAttempt: sql`${Tasks.runningAttempt} + 1` }],
       ['ended', { status: TaskStatus.SUCCESS }],
-      ['in the hands of another worker', { worker: 'heir' }],
+      ['with another worker', { worker: 'successor' }],
       ['in another slot', { slotNo: sql`${Tasks.slotNo} + 1` }],
       ['under a later holder of the slot', { slotFence: sql`${Tasks.slotFence} + 1` }],
     ] as const)
@@ -279,7 +283,7 @@ describe('lock release: two transactions at the same time', () => {
       const scripted = new ScriptedStore((await testStore.openAnother()).orm);
       const worker = makeWorker(scripted);
       scripted.beforeBegin = async (transaction) => {
-        // Its second batch breaks; what comes then is to write that down.
+        // Transaction 3, the second group, fails. Transaction 4 would record this failure.
         if (transaction === 3)
           await store.change(`DELETE FROM ${Sessions} WHERE ${Sessions.id} = ?`, [submit.sessionId]);
         if (transaction === 4)
@@ -305,13 +309,13 @@ describe('lock release: two transactions at the same time', () => {
       const code = await makeRelease(store, submit, 'BUILD_FAILED');
       const slowStore = new ScriptedStore((await testStore.openAnother()).orm);
       const slow = makeWorker(slowStore, { worker: 'slow', limits: { slotLeaseMs: SHORT_LEASE_MS } });
-      const asleep = signal();
-      const wakeUp = signal();
+      const paused = signal();
+      const mayContinue = signal();
       slowStore.beforeBegin = async (transaction) => {
-        // The claim, the first batch, then the second.
+        // Transaction 3 would release the second group.
         if (transaction !== 3) return;
-        asleep.give();
-        await wakeUp.given;
+        paused.give();
+        await mayContinue.given;
       };
       const held = await holdRows(
         other,
@@ -324,8 +328,8 @@ describe('lock release: two transactions at the same time', () => {
         'its lease has run out',
         async () => ((await readSlot(store, slot))?.leaseMs ?? 1) < 0,
       );
-      const taker = makeWorker(await testStore.openAnother(), { worker: 'taker' });
-      expect(await taker.work()).to.equal('NOT_TAKEN');
+      const successor = makeWorker(await testStore.openAnother(), { worker: 'successor' });
+      expect(await successor.work()).to.equal('NOT_TAKEN');
       expect(await readTask(store, code)).to.deep.include({
         status: TaskStatus.RUNNING,
         worker: 'slow',
@@ -333,21 +337,21 @@ describe('lock release: two transactions at the same time', () => {
       });
 
       await held.release();
-      await asleep.given;
+      await paused.given;
       expect(await lockStatuses(store, ids), 'its batch is committed').to.deep.equal([
         'RELEASED',
         'RESERVED',
       ]);
       await endLease(store, slot);
-      expect(await taker.work()).to.equal('IDLE');
+      expect(await successor.work()).to.equal('IDLE');
       const done = await readTask(store, code);
       expect(done).to.deep.include({
         status: TaskStatus.SUCCESS,
-        worker: 'taker',
+        worker: 'successor',
         runningAttempt: 2,
         retryCount: 0,
       });
-      wakeUp.give();
+      mayContinue.give();
       expect(await slowTurn).to.equal('FENCED');
       expect(await readTask(store, code)).to.deep.equal(done);
       expect(done.errorMessage).to.contain('2 locks released in 2 batches');

@@ -1,3 +1,4 @@
+/** A release of many locks, whose worker dies halfway. MySQL’s own statistics count the rows that it reads. */
 import { expect } from 'chai';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { DyingStore } from '../support/dying-store.ts';
@@ -14,7 +15,7 @@ const LOCKS = BATCHES * BATCH_SIZE;
 const BATCHES_BEFORE_DEATH = BATCHES / 2;
 /** A lock is read to find it, to release it, and when what is left is counted. */
 const READS_PER_LOCK_MAX = 5;
-const COMPARED = 20;
+const BATCHES_COMPARED = 20;
 const SLOWER_AT_MOST = 1.3;
 
 describe('lock release: many locks of one submit', function () {
@@ -66,7 +67,7 @@ describe('lock release: many locks of one submit', function () {
         WHERE schema_name = DATABASE() AND digest_text LIKE '%bill_lock%'`,
     );
     expect(Number(rowsRead) / LOCKS, 'how often each lock was read').to.be.within(1, READS_PER_LOCK_MAX);
-    // Each batch is one statement, so its rows carry one time, and no time more rows than a batch has.
+    // All locks of one statement get the same release time. So the locks with equal times show the size of a batch.
     const { most } = await store.one<{ most: string }>(
       `SELECT MAX(locks) most FROM (SELECT COUNT(*) locks FROM ${Locks}
          WHERE ${Locks.paymentOrderId} = ? AND ${Locks.lockStatus} = 'RELEASED'
@@ -81,25 +82,25 @@ describe('lock release: many locks of one submit', function () {
   });
 
   async function expectAsQuickAsFirst(times: readonly number[]): Promise<void> {
-    const early = median(times.slice(0, COMPARED));
-    const late = median(times.slice(-COMPARED));
-    // A machine that slowed down meanwhile slows the first batches of a fresh submit as well, made right afterwards.
+    const early = median(times.slice(0, BATCHES_COMPARED));
+    const late = median(times.slice(-BATCHES_COMPARED));
+    // If the last batches were slower, the machine may have become busy. Then compare with a new submit instead.
     const fresh = late <= early * SLOWER_AT_MOST ? early : await timeFirstBatches();
-    const told = `first batches ${early.toFixed(1)} ms, last ${late.toFixed(1)} ms, first of a fresh one ${fresh.toFixed(1)} ms`;
-    noteFigure('a release batch of 1000 locks', told);
-    expect(late, told).to.be.at.most(fresh * SLOWER_AT_MOST);
+    const figures = `first batches ${early.toFixed(1)} ms, last ${late.toFixed(1)} ms, first of a fresh one ${fresh.toFixed(1)} ms`;
+    noteFigure('a release batch of 1000 locks', figures);
+    expect(late, figures).to.be.at.most(fresh * SLOWER_AT_MOST);
   }
 
   /** @returns the median time of the first batches of another submit, in ms */
   async function timeFirstBatches(): Promise<number> {
     const { store } = testStore;
     const submit = await makeSubmit(store, { batch: { batch_size: BATCH_SIZE } });
-    await makeLocks(store, submit, COMPARED * BATCH_SIZE);
+    await makeLocks(store, submit, BATCHES_COMPARED * BATCH_SIZE);
     await makeRelease(store, submit, 'BUILD_FAILED');
     const worker = makeWorker(store, { worker: 'third', limits: { sliceMs: 600_000 } });
     await worker.work();
     const times = continuedMs(worker);
-    expect(times).to.have.length(COMPARED);
+    expect(times).to.have.length(BATCHES_COMPARED);
     return median(times);
   }
 });

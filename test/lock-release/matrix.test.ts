@@ -1,3 +1,4 @@
+/** Each reason of a release with each status of a lock, and the progress that a release stores. */
 import { expect } from 'chai';
 import { LOCK_RELEASE_REASONS, type LockReleaseReason } from '../../src/domain/lock-release.ts';
 import { SubmitBatchTable } from '../../src/store/entities/payment.ts';
@@ -140,30 +141,33 @@ describe('lock release: which reason releases which locks', () => {
     const ids = await makeLocks(store, submit, 5);
     const code = await makeRelease(store, submit, 'BUILD_FAILED');
     const { id } = await readTask(store, code);
-    const long = '2026-01-01 00:00:00.000';
+    const longAgo = '2026-01-01 00:00:00.000';
     const seen: object[] = [];
-    const look = async () => {
+    const recordProgress = async () => {
       const { result } = await readTask(store, code);
       const { status, lastItemId, processedCount, ownerTaskId, ownerAttempt, workerId, leaseVersion } =
         await readBatch(store, submit.versionId);
       const { batchBeats } = await store.one<{ batchBeats: string }>(
         `SELECT ${b.heartbeatTime} > ? batchBeats FROM ${b}
           WHERE ${b.paymentOrderVersionId} = ? AND ${b.batchPhase} = 'LOCK_RELEASE'`,
-        [long, submit.versionId],
+        [longAgo, submit.versionId],
       );
-      const fresh = { taskTouched: await countTasks(store, { id, updateTime: sql`> ${long}` }), batchBeats };
+      const fresh = {
+        taskTouched: await countTasks(store, { id, updateTime: sql`> ${longAgo}` }),
+        batchBeats,
+      };
       const batch = { status, lastItemId, processedCount, ownerTaskId, ownerAttempt, workerId, leaseVersion };
       seen.push({ result, batch, fresh });
     };
-    const age = async () => {
-      await changeTasks(store, {}, { updateTime: long });
-      await store.change(`UPDATE ${Batches} SET ${Batches.heartbeatTime} = ?`, [long]);
+    const backdateTimes = async () => {
+      await changeTasks(store, {}, { updateTime: longAgo });
+      await store.change(`UPDATE ${Batches} SET ${Batches.heartbeatTime} = ?`, [longAgo]);
     };
     const scripted = new ScriptedStore(store.orm);
     scripted.beforeBegin = async (transaction) => {
-      // The claim is the first; then each batch, and what the one before it left.
-      if (transaction === 3 || transaction === 4) await look();
-      await age();
+      // Transaction 1 claims the task. So before transactions 3 and 4, one and two groups are committed.
+      if (transaction === 3 || transaction === 4) await recordProgress();
+      await backdateTimes();
     };
     await makeWorker(scripted).work();
     const stateAfter = (batches: number) => ({

@@ -18,9 +18,9 @@ import { Tasks } from '../support/tables.ts';
 import { getTask } from '../support/tasks.ts';
 
 /** The tables that a release may change: its locks, its phase and its slot. Tasks are compared without its own row. */
-const OF_A_RELEASE = ['fi_resident_income_payment_bill_lock', 'selection_submit_batch', 'stage_slot'];
+const CHANGEABLE_TABLES = ['fi_resident_income_payment_bill_lock', 'selection_submit_batch', 'stage_slot'];
 
-/** A comparison of nothing with nothing would prove nothing. */
+/** These tables must have rows, or comparing them before and after would prove nothing. */
 const FILLED = [
   'fi_customer_account',
   'fi_customer_account_partner',
@@ -63,7 +63,7 @@ describe('lock release: no other effects', () => {
     return { roofs, submit };
   }
 
-  /** Fact, release and account task; all but the release is then carried out. */
+  /** Records a payment, and does all the work that follows except the release. */
   async function payFirstBill({ roofs, submit }: Published): Promise<void> {
     const [lock] = await locksOf(world.store, submit.orderId);
     await ask(world, `/payment-orders/${submit.orderId}/payment-results`, {
@@ -123,7 +123,7 @@ describe('lock release: no other effects', () => {
       expect(await everythingBut(code)).to.deep.equal(before);
     });
 
-  /** Every row of every table, but for what a release works with and its own task. */
+  /** Reads all rows, except this task and the tables that a release may change. */
   async function everythingBut(taskCode: string): Promise<Record<string, unknown[]>> {
     const tables = await world.store.many<{ name: string }>(
       `SELECT table_name name FROM information_schema.tables
@@ -131,7 +131,7 @@ describe('lock release: no other effects', () => {
     );
     const rows: Record<string, unknown[]> = {};
     for (const { name } of tables) {
-      if (OF_A_RELEASE.includes(name)) continue;
+      if (CHANGEABLE_TABLES.includes(name)) continue;
       const own = name === Tasks.text ? `WHERE ${Tasks.taskCode} <> ?` : '';
       rows[name] = await world.store.many(
         `SELECT * FROM ${name} ${own} ORDER BY 1, 2`,

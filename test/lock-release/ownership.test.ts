@@ -1,3 +1,7 @@
+/**
+ * A release changes only the locks of its own submit and bills. All releases of a version share one progress row (the
+ * "batch" of the phase LOCK_RELEASE), which one task owns at a time.
+ */
 import { expect } from 'chai';
 import type { LockReleaseReason } from '../../src/domain/lock-release.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
@@ -147,7 +151,7 @@ describe('lock release: only the locks of its submit', () => {
     };
     const seen: number[][] = [];
     scripted.beforeBegin = async (transaction) => {
-      // The claim, the first batch, the second, the end.
+      // Transaction 1 claims the task, 2 and 3 release one lock each, and 4 ends the task.
       if (transaction === 3) {
         const old = '2020-01-01 00:00:00';
         await store.change(

@@ -1,3 +1,7 @@
+/**
+ * The session of an invalid revision is cancelled once none of its parts is active (SES-1). The scheduler finds the
+ * session and creates its task, whose code is `RIPSC:<session id>`.
+ */
 import { expect } from 'chai';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { acceptSessionCleanup } from '../../src/payment/accept-session-cleanup.ts';
@@ -60,7 +64,7 @@ describe('session clean-up', () => {
     await findInvalidSessions().runOnce(worker.engine);
     return worker;
   };
-  const lookAgain = (code: string) => makeTasksDue(testStore.store, { taskCode: code });
+  const makeDue = (code: string) => makeTasksDue(testStore.store, { taskCode: code });
 
   it('SES-1 an invalid session is found and cancelled, and its keys can be used again', async () => {
     const { store } = testStore;
@@ -99,7 +103,7 @@ describe('session clean-up', () => {
     expect(await statusOf(store, `RIPSC:${failing.sessionId}`)).to.equal('PENDING');
   });
 
-  const notMeant: Record<string, Columns<typeof Sessions>> = {
+  const ineligible: Record<string, Columns<typeof Sessions>> = {
     'that is not a REVISE': { mode: 'NEW' },
     'that is SUBMITTING': { status: 'SUBMITTING' },
     'that is not invalidated': { invalidated_flag: 0 },
@@ -108,19 +112,19 @@ describe('session clean-up', () => {
     },
     'that still has its submit': { active_submit_id: '5' },
   };
-  for (const [what, columns] of Object.entries(notMeant)) {
+  for (const [what, columns] of Object.entries(ineligible)) {
     it(`SES-1 a session ${what} is not cleaned up`, async () => {
       await makeInvalid(columns);
       expect((await find()).wake.woken).to.deep.equal([]);
     });
   }
 
-  const heldSlot = `UPDATE ${Slots} SET ${Slots.holder} = 'somebody', ${Slots.leaseEnd} = NOW(3) + INTERVAL 1 HOUR,
+  const holdSlot = `UPDATE ${Slots} SET ${Slots.holder} = 'somebody', ${Slots.leaseEnd} = NOW(3) + INTERVAL 1 HOUR,
     ${Slots.taskIds} = JSON_ARRAY(?)
     WHERE ${Slots.stage} = ? AND ${Slots.slotNo} = 2`;
   const freeSlot = `UPDATE ${Slots} SET ${Slots.holder} = NULL, ${Slots.taskIds} = NULL WHERE ${Slots.slotNo} = 2`;
 
-  /** A release task of the session in this state, whose acceptance is over. */
+  /** An obstacle: a release task in this state, without an entry in the log of operations. */
   function release(columns: TaskColumns) {
     return async (submit: MadeSubmit) => {
       const code = await makeRelease(testStore.store, submit, 'BUILD_FAILED', columns);
@@ -175,7 +179,7 @@ describe('session clean-up', () => {
     };
   }
 
-  /** Each puts one thing in the way and says how to take it away again. */
+  /** Each function creates one obstacle, and returns a function that removes it. A key begins with the kind. */
   const obstacles: Record<string, (submit: MadeSubmit) => Promise<() => Promise<unknown>>> = {
     task: async (submit) => {
       const { store } = testStore;
@@ -226,23 +230,23 @@ describe('session clean-up', () => {
     lease: async (submit) => {
       const { store } = testStore;
       const code = await makeRelease(store, submit, 'SUBMIT_CANCEL', { status: TaskStatus.SUCCESS });
-      await store.change(heldSlot, [await listTaskIds(store, { taskCode: code }), 'lock-release']);
+      await store.change(holdSlot, [await listTaskIds(store, { taskCode: code }), 'lock-release']);
       return () => store.change(freeSlot);
     },
     'lease of the submit itself': async (submit) => {
       const { store } = testStore;
       const { code } = await makeSubmitTask(submit, { status: TaskStatus.SUCCESS });
-      await store.change(heldSlot, [await listTaskIds(store, { taskCode: code }), 'payment-submit']);
+      await store.change(holdSlot, [await listTaskIds(store, { taskCode: code }), 'payment-submit']);
       return () => store.change(freeSlot);
     },
     lock: liveLock('RESERVED'),
     'lock that is ACTIVE': liveLock('ACTIVE'),
   };
-  for (const [kind, putInTheWay] of Object.entries(obstacles)) {
+  for (const [kind, createObstacle] of Object.entries(obstacles)) {
     it(`SES-1 a session with a remaining ${kind} is kept with this reason, checked again, and cancelled when nothing remains`, async () => {
       const { store } = testStore;
       const submit = await makeInvalid();
-      const takeAway = await putInTheWay(submit);
+      const removeObstacle = await createObstacle(submit);
       const worker = await find();
       await worker.cleanUp();
       const code = `RIPSC:${submit.sessionId}`;
@@ -263,8 +267,8 @@ describe('session clean-up', () => {
         activeReviseKey: `REVISE:${submit.orderId}`,
       });
 
-      await takeAway();
-      await lookAgain(code);
+      await removeObstacle();
+      await makeDue(code);
       await worker.cleanUp();
       expect(await statusOf(store, code)).to.equal('SUCCESS');
       expect((await readSession(store, submit.sessionId)).status).to.equal('CANCELLED');
@@ -275,7 +279,7 @@ describe('session clean-up', () => {
     const { store } = testStore;
     const submit = await makeInvalid({ state_version: 4 });
     const worker = await find();
-    // Changed by another, who has not committed: the clean-up reads the session as it was, and waits to write it.
+    // This change is not committed yet. So the clean-up reads the old session, and then waits for its row lock.
     const changing = await holdRows(
       await testStore.openAnother(),
       `UPDATE ${Sessions} SET ${Sessions.stateVersion} = ${Sessions.stateVersion} + 1 WHERE ${Sessions.id} = ?`,
@@ -297,7 +301,7 @@ describe('session clean-up', () => {
       activeReviseKey: `REVISE:${submit.orderId}`,
       stateVersion: 5,
     });
-    await lookAgain(code);
+    await makeDue(code);
     await worker.cleanUp();
     expect(await readSession(store, submit.sessionId)).to.deep.include({
       status: 'CANCELLED',
@@ -305,7 +309,7 @@ describe('session clean-up', () => {
     });
   });
 
-  for (const [what, columns] of Object.entries(notMeant)) {
+  for (const [what, columns] of Object.entries(ineligible)) {
     it(`SES-1 a session ${what} when its clean-up runs is kept with this reason and checked again`, async () => {
       const { store } = testStore;
       const submit = await makeInvalid();
@@ -363,7 +367,7 @@ describe('session clean-up', () => {
     await makeLocks(store, submit, 1, { lock_status: 'ACTIVE', session_id: '900002', data_version: '1' });
     const other = await makeRevise(store, { batch: { batch_status: 'RUNNING' } });
     await makeOperation(other, 'RIPLR:of-another');
-    await store.change(heldSlot, [(await makeSubmitTask(other)).code, 'payment-submit']);
+    await store.change(holdSlot, [(await makeSubmitTask(other)).code, 'payment-submit']);
     await (await find()).cleanUp();
     expect((await readSession(store, submit.sessionId)).status).to.equal('CANCELLED');
   });
@@ -410,7 +414,7 @@ describe('session clean-up', () => {
     await submitAgain(3, 'INIT');
     const { id, code } = await makeSubmitTask(second, { activation: Activation.STOPPED });
     await makeOperation(second, code);
-    await store.change(heldSlot, [id, 'payment-submit']);
+    await store.change(holdSlot, [id, 'payment-submit']);
     await makeLocks(store, { ...second, sessionId }, 1);
     expect(
       (await listSessionObstacles(store, { id: sessionId, partnerOrgId })).map(({ kind }) => kind),
@@ -423,7 +427,7 @@ describe('session clean-up', () => {
     await makeSubmitTask(submit, { status: TaskStatus.SUCCESS });
     const longer = { ...submit, versionId: `${submit.versionId}0` };
     await makeRelease(store, longer, 'BUILD_FAILED');
-    await store.change(heldSlot, [(await makeSubmitTask(longer)).id, 'payment-submit']);
+    await store.change(holdSlot, [(await makeSubmitTask(longer)).id, 'payment-submit']);
     await changeRow(
       store,
       OperationLogs,
@@ -438,7 +442,7 @@ describe('session clean-up', () => {
     const submit = await makeInvalid();
     const { id, code } = await makeSubmitTask(submit);
     const [lockId] = await makeLocks(store, submit, 1);
-    await store.change(heldSlot, [id, 'payment-submit']);
+    await store.change(holdSlot, [id, 'payment-submit']);
     await store.change(`UPDATE ${Slots} SET ${Slots.holder} = NULL`);
     await (await find()).cleanUp();
     expect((await readTask(store, `RIPSC:${submit.sessionId}`)).errorMessage).to.equal(

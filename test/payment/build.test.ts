@@ -63,7 +63,7 @@ describe('payment: build', () => {
   const build = (roofs: PaidRoofs) => world.turn('payment-submit', roofs.partnerOrgId);
   const selectionOf = async (submit: OpenSubmit) =>
     (await world.plane.ask('GET', `/payment-sessions/${submit.sessionId}`)).body.selection;
-  const byName = (roofs: PaidRoofs, indexes: readonly number[]) => ({
+  const selectedById = (roofs: PaidRoofs, indexes: readonly number[]) => ({
     selection: { partnerBillIds: indexes.map((index) => roofs.bills[index]!.partnerBillId) },
   });
   const buildTask = (submit: OpenSubmit) => readTask(world.store, `RIPPS:${submit.versionId}:BUILD`);
@@ -206,7 +206,7 @@ describe('payment: build', () => {
       it(`DEC-11 LCK-3 ${title}: fails the build if it was selected by its id`, async () => {
         const roofs = await makePaidRoofs(world);
         const session = await openSession(world, roofs);
-        await ask(world, `/payment-sessions/${session.id}/bills`, byName(roofs, [0, 1]).selection);
+        await ask(world, `/payment-sessions/${session.id}/bills`, selectedById(roofs, [0, 1]).selection);
         await spoil(roofs);
         const submitted = await ask(world, `/payment-sessions/${session.id}/submit`);
         await build(roofs);
@@ -220,11 +220,13 @@ describe('payment: build', () => {
           session: 'SUBMIT_FAILED',
           version: 'BUILD_FAILED',
           failureCode: 'NAMED_BILL_NOT_PAYABLE',
-          releases: { BUILD_FAILED: 0 },
+          releases: { BUILD_FAILED: TaskStatus.PENDING },
         });
         expect((await buildTask(submit)).errorMessage).to.contain(reason);
         await world.settle(roofs.partnerOrgId);
-        expect((await stateOf(world.store, submit)).releases).to.deep.equal({ BUILD_FAILED: 2 });
+        expect((await stateOf(world.store, submit)).releases).to.deep.equal({
+          BUILD_FAILED: TaskStatus.SUCCESS,
+        });
       });
     }
 
@@ -234,7 +236,7 @@ describe('payment: build', () => {
     ] as const)
       it(`DEC-11 if the payment flow is disabled after the bills ${how}, no bill of the partner is reserved`, async () => {
         const roofs = await makePaidRoofs(world);
-        const submit = await submitAll(world, roofs, selection === null ? byName(roofs, [0, 1]) : {});
+        const submit = await submitAll(world, roofs, selection === null ? selectedById(roofs, [0, 1]) : {});
         await world.store.changeExactly(
           1,
           'switching the payment flow off',
@@ -297,7 +299,7 @@ describe('payment: build', () => {
   describe('conflicts', () => {
     it('PAY-3 DEC-12 DEC-11 a bill that another order has already locked is left out, and the reason names that order', async () => {
       const roofs = await makePaidRoofs(world);
-      const first = await submitAll(world, roofs, byName(roofs, [0]));
+      const first = await submitAll(world, roofs, selectedById(roofs, [0]));
       const second = await submitAll(world, roofs);
       await build(roofs);
       const states = await Promise.all([first, second].map((one) => stateOf(world.store, one)));
@@ -311,13 +313,15 @@ describe('payment: build', () => {
 
     it('PAY-3 DEC-11 if it was selected by its id, the build fails at once and names that order', async () => {
       const roofs = await makePaidRoofs(world);
-      const first = await submitAll(world, roofs, byName(roofs, [0]));
-      const second = await submitAll(world, roofs, byName(roofs, [0, 1]));
+      const first = await submitAll(world, roofs, selectedById(roofs, [0]));
+      const second = await submitAll(world, roofs, selectedById(roofs, [0, 1]));
       await build(roofs);
       const { errorCode, errorMessage, retryCount, maxRetryCount } = await buildTask(second);
       expect([errorCode, retryCount]).to.deep.equal(['BILL_LOCK_CONFLICT', maxRetryCount]);
       expect(errorMessage).to.contain(`LOCKED_BY_ORDER:${first.orderId}`);
-      expect((await stateOf(world.store, second)).releases).to.deep.equal({ BUILD_FAILED: 0 });
+      expect((await stateOf(world.store, second)).releases).to.deep.equal({
+        BUILD_FAILED: TaskStatus.PENDING,
+      });
     });
 
     it('DEC-12 two partners that share a station cannot both reserve the same month', async () => {
@@ -483,7 +487,7 @@ describe('payment: build', () => {
 
     it('DEC-11 DEC-24 if a bill that was selected by its id is being processed, the build fails and succeeds after a retry', async () => {
       const roofs = await makePaidRoofs(world, { stations: 1 });
-      const submit = await submitAll(world, roofs, byName(roofs, [0]));
+      const submit = await submitAll(world, roofs, selectedById(roofs, [0]));
       await acceptPush(world.store, roofs.partnerOrgId, [
         { mapping: roofs.mappings[0]!, bills: [bill(JANUARY)] },
       ]);
@@ -513,7 +517,7 @@ describe('payment: build', () => {
   describe('failed builds', () => {
     it('LCK-3 LCK-27 a build releases nothing while it can be retried; after the last attempt it releases its bills', async () => {
       const roofs = await makePaidRoofs(world, { stations: 2 });
-      const submit = await submitAll(world, roofs, { ...byName(roofs, [0, 1]), batchSize: 1 });
+      const submit = await submitAll(world, roofs, { ...selectedById(roofs, [0, 1]), batchSize: 1 });
       await acceptPush(world.store, roofs.partnerOrgId, [
         { mapping: roofs.mappings[1]!, bills: [bill(JANUARY)] },
       ]);
@@ -534,12 +538,12 @@ describe('payment: build', () => {
         session: 'SUBMIT_FAILED',
         failureCode: 'NAMED_BILL_NOT_PAYABLE',
         locks: { RESERVED: 1 },
-        releases: { BUILD_FAILED: 0 },
+        releases: { BUILD_FAILED: TaskStatus.PENDING },
       });
       await world.settle(roofs.partnerOrgId);
       expect(await stateOf(world.store, submit)).to.deep.include({
         locks: { RELEASED: 1 },
-        releases: { BUILD_FAILED: 2 },
+        releases: { BUILD_FAILED: TaskStatus.SUCCESS },
       });
     });
 
@@ -574,10 +578,10 @@ describe('payment: build', () => {
       expect(state).to.deep.include({
         version: 'BUILD_FAILED',
         session: 'SUBMIT_FAILED',
-        releases: { BUILD_FAILED: 0 },
+        releases: { BUILD_FAILED: TaskStatus.PENDING },
       });
       expect(phases.BUILD, 'the batch says what broke, and so do version and session').to.equal('FAILED');
-      const told = await world.store.one<Record<string, string>>(
+      const messages = await world.store.one<Record<string, string>>(
         `SELECT ${b.lastErrorMessage} batch, ${v.failureMessage} version, ${s.failureReason} session
            FROM ${b}
            JOIN ${v} ON ${v.id} = ${b.paymentOrderVersionId}
@@ -585,7 +589,7 @@ describe('payment: build', () => {
           WHERE ${b.paymentOrderVersionId} = ? AND ${b.batchPhase} = 'BUILD'`,
         [submit.versionId],
       );
-      for (const [where, text] of Object.entries(told))
+      for (const [where, text] of Object.entries(messages))
         expect(text, where).to.contain('Of 2 bills 2 are built, 1 reserved and 0 kept');
     });
 
@@ -603,7 +607,7 @@ describe('payment: build', () => {
         version: 'BUILD_FAILED',
         failureCode: 'CRASHED',
         session: 'SUBMIT_FAILED',
-        releases: { BUILD_FAILED: 0 },
+        releases: { BUILD_FAILED: TaskStatus.PENDING },
       });
     });
 
@@ -614,7 +618,7 @@ describe('payment: build', () => {
       expect(await stateOf(world.store, submit)).to.deep.include({
         version: 'BUILD_FAILED',
         failureCode: 'CANCELLED',
-        releases: { BUILD_FAILED: 0 },
+        releases: { BUILD_FAILED: TaskStatus.PENDING },
       });
     });
 

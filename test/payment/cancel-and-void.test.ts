@@ -1,5 +1,6 @@
 /** Cancelling a submit and voiding an order (PAY-7, DEC-13): the state changes first, then the locks are released. */
 import { expect } from 'chai';
+import { TaskStatus } from '../../src/domain/task-status.ts';
 import { sql } from '../../src/store/statement.ts';
 import { cancelIfWaiting } from '../../src/store/tasks/waiting-tasks.ts';
 import { listAudit } from '../support/control-plane.ts';
@@ -72,7 +73,7 @@ describe('payment: cancelling and voiding', () => {
           session: 'CANCELLED',
           version: 'CANCELLED',
           locks: locked === 0 ? {} : { RESERVED: locked },
-          releases: { SUBMIT_CANCEL: 0 },
+          releases: { SUBMIT_CANCEL: TaskStatus.PENDING },
           phases: {
             BUILD: steps === 3 ? 'DONE' : 'CANCELLED',
             PUBLISH: 'CANCELLED',
@@ -84,7 +85,11 @@ describe('payment: cancelling and voiding', () => {
         await world.settle(roofs.partnerOrgId);
         const { version, locks, releases, phases, published: pointer } = await stateOf(world.store, submit);
         expect(phases.LOCK_RELEASE).to.equal('DONE');
-        expect([version, pointer, releases]).to.deep.equal(['CANCELLED', null, { SUBMIT_CANCEL: 2 }]);
+        expect([version, pointer, releases]).to.deep.equal([
+          'CANCELLED',
+          null,
+          { SUBMIT_CANCEL: TaskStatus.SUCCESS },
+        ]);
         expect(locks).to.deep.equal(locked === 0 ? {} : { RELEASED: locked });
         expect(
           (await locksOf(world.store, submit.orderId)).every(
@@ -121,7 +126,7 @@ describe('payment: cancelling and voiding', () => {
       expect(await stateOf(world.store, submit)).to.deep.include({
         session: 'CANCELLED',
         version: 'BUILD_FAILED',
-        releases: { BUILD_FAILED: 2 },
+        releases: { BUILD_FAILED: TaskStatus.SUCCESS },
       });
     });
 
@@ -154,7 +159,7 @@ describe('payment: cancelling and voiding', () => {
       await world.settle(roofs.partnerOrgId);
       expect(await stateOf(world.store, submit)).to.deep.include({
         locks: { RELEASED: 2 },
-        releases: { ORDER_VOID: 2 },
+        releases: { ORDER_VOID: TaskStatus.SUCCESS },
       });
       const audit = (await listAudit(world.store)).filter((one) => one.action === 'PAYMENT_ORDER_VOID');
       expect(audit.at(-1)).to.include({ target: submit.orderId, reason: 'wrong account' });
@@ -200,9 +205,11 @@ describe('payment: cancelling and voiding', () => {
         await world.settle(roofs.partnerOrgId);
         expect(await stateOf(world.store, first)).to.deep.include({
           locks: { RELEASED: 2 },
-          releases: { REVISE_REMOVED: 4, ORDER_VOID: 2 },
+          releases: { REVISE_REMOVED: TaskStatus.CANCELLED, ORDER_VOID: TaskStatus.SUCCESS },
         });
-        expect((await stateOf(world.store, second)).releases).to.deep.equal({ ORDER_VOID: 2 });
+        expect((await stateOf(world.store, second)).releases).to.deep.equal({
+          ORDER_VOID: TaskStatus.SUCCESS,
+        });
       });
 
       it('PAY-7 voiding also releases the locks of a failed submit, and requests nothing for versions without locks', async () => {
@@ -220,15 +227,17 @@ describe('payment: cancelling and voiding', () => {
         expect(await stateOf(world.store, failed)).to.deep.include({
           version: 'BUILD_FAILED',
           locks: { ACTIVE: 1, RESERVED: 1 },
-          releases: { BUILD_FAILED: 4 },
+          releases: { BUILD_FAILED: TaskStatus.CANCELLED },
         });
         expect((await voiding(first)).status).to.equal(200);
         await world.settle(roofs.partnerOrgId);
         expect(await stateOf(world.store, failed)).to.deep.include({
           locks: { RELEASED: 2 },
-          releases: { BUILD_FAILED: 4, ORDER_VOID: 2 },
+          releases: { BUILD_FAILED: TaskStatus.CANCELLED, ORDER_VOID: TaskStatus.SUCCESS },
         });
-        expect((await stateOf(world.store, empty)).releases).to.deep.equal({ SUBMIT_CANCEL: 2 });
+        expect((await stateOf(world.store, empty)).releases).to.deep.equal({
+          SUBMIT_CANCEL: TaskStatus.SUCCESS,
+        });
       });
 
       it('PAY-7 an order that was never published can be voided, too', async () => {
@@ -241,7 +250,7 @@ describe('payment: cancelling and voiding', () => {
         expect(await stateOf(world.store, submit)).to.deep.include({
           published: null,
           locks: { RELEASED: 2 },
-          releases: { BUILD_FAILED: 4, ORDER_VOID: 2 },
+          releases: { BUILD_FAILED: TaskStatus.CANCELLED, ORDER_VOID: TaskStatus.SUCCESS },
         });
       });
 

@@ -26,7 +26,8 @@ import {
 import { acceptPush, bill, claim, unclaim } from '../support/stages.ts';
 import { listTasks, makeTasksDue } from '../support/tasks.ts';
 
-const NOBODY = '0';
+/** The partner id of tasks that belong to no partner, such as those of bulk actions. */
+const NO_PARTNER = '0';
 const CREATOR = 'lin';
 
 interface Case {
@@ -166,7 +167,7 @@ describe('tasks of every stage that an operator cancels', () => {
       afterwards: async () => {
         await pushUpTo('bill-snapshot');
         await verifyAll();
-        await world.turn('bulk-action', NOBODY);
+        await world.turn('bulk-action', NO_PARTNER);
       },
     },
     {
@@ -175,7 +176,7 @@ describe('tasks of every stage that an operator cancels', () => {
       arrange: async () => void (await importMappings()),
       afterwards: async () => {
         const id = await importMappings();
-        const slot = { stage: 'mapping-import', partnerOrgId: NOBODY, slotNo: 1 } as const;
+        const slot = { stage: 'mapping-import', partnerOrgId: NO_PARTNER, slotNo: 1 } as const;
         await takeTurn(world.engine, mappingImportActor(), slot, { contended: false });
         expect((await world.plane.ask('GET', `/station-mapping-imports/${id}`)).body.state).to.equal('DONE');
       },
@@ -186,7 +187,7 @@ describe('tasks of every stage that an operator cancels', () => {
     ask(world, '/full-refreshes', { partnerOrgId: roofs.partnerOrgId, reason: 'a changed tolerance' });
 
   /** Checks that the same bills can be pushed, verified, submitted and published again. */
-  const goesOn = async () => {
+  const expectBillsPayable = async () => {
     await pushUpTo('bill-snapshot');
     await verify(world, await listPushedBills(world.store, roofs.partnerOrgId));
     const next = await submitAll(world, roofs);
@@ -204,7 +205,7 @@ describe('tasks of every stage that an operator cancels', () => {
       await arrange();
       const [task, ...more] = await listTasks(world.store, {
         stage,
-        partnerOrgId: [roofs.partnerOrgId, NOBODY],
+        partnerOrgId: [roofs.partnerOrgId, NO_PARTNER],
         status: [TaskStatus.PENDING, TaskStatus.FAILED],
       });
       expect(more).to.deep.equal([]);
@@ -232,6 +233,6 @@ describe('tasks of every stage that an operator cancels', () => {
       }
       await afterwards?.();
       await world.settle(roofs.partnerOrgId);
-      await goesOn();
+      await expectBillsPayable();
     });
 });

@@ -197,7 +197,7 @@ describe('payment: two operations at the same time', () => {
         version: 'PUBLISHED',
         published: '1',
         locks: { RESERVED: 2 },
-        releases: { BUILD_FAILED: 4 },
+        releases: { BUILD_FAILED: TaskStatus.CANCELLED },
       });
       await world.settle(roofs.partnerOrgId);
       expect((await stateOf(world.store, submit)).locks).to.deep.equal({ ACTIVE: 2 });

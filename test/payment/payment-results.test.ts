@@ -147,9 +147,9 @@ describe('payment: results of payments', () => {
       const kept = (await listAudit(world.store)).filter((one) => one.action === 'PAYMENT_RESULTS');
       expect(kept.at(-1)?.after.results).to.have.length(3);
       expect((await stateOf(world.store, submit)).releases).to.deep.equal({
-        PAYMENT_SUCCESS: 0,
-        PARTIAL_PAYMENT: 0,
-        PAYMENT_FAIL: 0,
+        PAYMENT_SUCCESS: TaskStatus.PENDING,
+        PARTIAL_PAYMENT: TaskStatus.PENDING,
+        PAYMENT_FAIL: TaskStatus.PENDING,
       });
       await world.settle(roofs.partnerOrgId);
       expect(await lockReasons()).to.deep.equal(['PAYMENT_SUCCESS', 'PARTIAL_PAYMENT', 'PAYMENT_FAIL']);

@@ -69,7 +69,7 @@ describe('payment: pre-rent check', () => {
     return (body.faults ?? []).map((fault: { reason: string }) => fault.reason);
   };
   /** Verifies bills that differ from our own bills, or for which we have no bill. This needs a reason. */
-  const verifyAlone = async (partnerOrgId: string) => {
+  const verifyWithReason = async (partnerOrgId: string) => {
     const verifications = (await listPushedBills(world.store, partnerOrgId)).map(
       ({ partnerBillId, acceptNo }) => ({
         partnerBillId,
@@ -131,7 +131,7 @@ describe('payment: pre-rent check', () => {
         );
         await world.stages.turnsUpTo('bill-snapshot', partnerOrgId);
         expect((await checksOf(partnerOrgId))[0]!.result).to.equal(result);
-        await verifyAlone(partnerOrgId);
+        await verifyWithReason(partnerOrgId);
         expect(await reasonsAgainst({ partnerOrgId, months: [JANUARY] })).to.deep.equal(reasons);
       });
     }
@@ -232,7 +232,7 @@ describe('payment: pre-rent check', () => {
     });
     await ask(world, `/tasks/${encodeURIComponent(task!.taskCode)}/cancel`, { reason: 'not wanted' });
     expect((await checksOf(partnerOrgId))[0]!.result).to.equal(null);
-    await verifyAlone(partnerOrgId);
+    await verifyWithReason(partnerOrgId);
     expect((await checksOf(partnerOrgId))[0]!.result).to.equal('FAIL');
   });
 });

@@ -69,7 +69,9 @@ describe('payment: revising an order', () => {
     const items = await bills(submit.versionId);
     expect(items.map((item: { kept: boolean }) => item.kept).sort()).to.deep.equal([false, true]);
     expect(items.map((item: { orderBillId: string }) => item.orderBillId)).to.include(kept?.orderBillId);
-    expect((await stateOf(world.store, first)).releases).to.deep.equal({ REVISE_REMOVED: 0 });
+    expect((await stateOf(world.store, first)).releases).to.deep.equal({
+      REVISE_REMOVED: TaskStatus.PENDING,
+    });
     await world.settle(roofs.partnerOrgId);
     expect((await locks())[0]).to.include({ lockStatus: 'RELEASED', releaseReason: 'REVISE_REMOVED' });
     expect(await stateOf(world.store, submit)).to.deep.include({
@@ -130,13 +132,15 @@ describe('payment: revising an order', () => {
     });
 
   it('PAY-5 the activation waits while a release of an earlier version is unfinished', async () => {
-    const given = await revise({ partnerBillIds: ids([0]) });
-    await ask(world, `/payment-sessions/${given.sessionId}/cancel`);
+    const cancelled = await revise({ partnerBillIds: ids([0]) });
+    await ask(world, `/payment-sessions/${cancelled.sessionId}/cancel`);
     await world.settle(roofs.partnerOrgId);
     const submit = await revise({ partnerBillIds: ids([1, 2]) });
     await publishOnly();
     expect((await stateOf(world.store, submit)).version).to.equal('PUBLISHED');
-    const asked = await release(given.versionId, 'COMPENSATION_RELEASE', { note: 'once more, to be sure' });
+    const asked = await release(cancelled.versionId, 'COMPENSATION_RELEASE', {
+      note: 'once more, to be sure',
+    });
     expect(asked.status).to.equal(202);
     await world.turn('payment-submit', roofs.partnerOrgId);
     const waiting = await readTask(world.store, `RIPPS:${submit.versionId}:LOCK_ACTIVATE`);
@@ -145,7 +149,9 @@ describe('payment: revising an order', () => {
       0,
       true,
     ]);
-    expect((await locks())[1]?.versionId, 'kept locks bear the earlier label').to.equal(first.versionId);
+    expect((await locks())[1]?.versionId, 'kept locks still belong to the earlier version').to.equal(
+      first.versionId,
+    );
     await world.turn('lock-release', roofs.partnerOrgId);
     await makeTasksDue(world.store, { id: waiting.id });
     await world.turn('payment-submit', roofs.partnerOrgId);
@@ -248,7 +254,7 @@ describe('payment: revising an order', () => {
           session: 'SUBMIT_FAILED',
           version: 'BUILD_FAILED',
           failureCode: 'INVALID_REVISE_SESSION',
-          releases: { INVALID_REVISE_SESSION: 0 },
+          releases: { INVALID_REVISE_SESSION: TaskStatus.PENDING },
           published: '1',
         });
         const phase = steps < 3 ? 'BUILD' : 'PUBLISH';
