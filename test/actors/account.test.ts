@@ -246,7 +246,7 @@ describe('actors: account', () => {
       ['unqualified', 'UNQUALIFIED', [], 'UNQUALIFIED', '0.00'],
     ];
     for (const [what, verification, paid, status, payable] of projections) {
-      it(`ACC-8 ${what}: ${status}, ${payable} payable`, async () => {
+      it(`ACC-8 DEC-20 ${what}: ${status}, ${payable} payable`, async () => {
         const world = await makeWorld(store, OURS);
         await compared(world, [bill('2026-01')]);
         await verify(world, verification);
@@ -427,7 +427,7 @@ describe('actors: account', () => {
       }
     });
 
-    it('DIF-6 ACC-8 a refresh after payment was disabled leaves nothing payable, and no verdict on the difference', async () => {
+    it('DIF-6 ACC-8 DEC-20 a refresh after payment was disabled leaves nothing payable, and no verdict on the difference', async () => {
       const world = await makeWorld(store);
       await compared(world, [bill('2026-01')]);
       await verify(world);
@@ -451,7 +451,7 @@ describe('actors: account', () => {
       } satisfies Columns<typeof Differences>);
     });
 
-    it('ACC-8 ACC-16 a push checks each station with its own amounts, also where a result exists or the bill has no deduction', async () => {
+    it('ACC-8 ACC-16 DEC-20 DEC-5 a push checks each station with its own amounts, also where a result exists or the bill has no deduction', async () => {
       const world = await makeWorld(store, { stations: 2 });
       await acceptPush(
         store,
@@ -1059,7 +1059,7 @@ describe('actors: account', () => {
       expect(faults).to.deep.equal([]);
     });
 
-    it('ACC-10 DIF-5 COV-1 COV-2 if a later push has replaced a bill, its row is SUPERSEDED when the account is skipped', async () => {
+    it('ACC-10 DIF-5 COV-1 COV-2 DEC-22 if a later push has replaced a bill, its row is SUPERSEDED when the account is skipped', async () => {
       const world = await makeWorld(store, { ourMonths: ['2026-01', '2026-02'] });
       const old = await compared(world, [bill('2026-01'), bill('2026-02')]);
       await push(world, [bill('2026-02')]);

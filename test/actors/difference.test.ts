@@ -802,7 +802,7 @@ describe('actors: difference', () => {
       expect(await placesByRow(store, made.pushId)).to.deep.equal(['DIFF_FAILED', 'DIFF_FAILED']);
     });
 
-    it('DIF-6 DIF-16 DIF-17 COV-2 if the payment flow is not decided, the message fails as a whole, is never split, and is retried', async () => {
+    it('DIF-6 DIF-16 DIF-17 COV-2 DEC-18 if the payment flow is not decided, the message fails as a whole, is never split, and is retried', async () => {
       const world = await makeWorld(store, { stations: 2, partner: { payment_flow: null } });
       const made = await pushed(world, [bill('2026-01')]);
       expect(await outcomesOf(world)).to.deep.equal(['PAYMENT_FLOW_UNRESOLVED']);
@@ -1058,7 +1058,7 @@ describe('actors: difference', () => {
       });
     });
 
-    it('DIF-7 SNP-4 a change of any single value counts one version, and a repetition none', async () => {
+    it('DIF-7 SNP-4 DEC-15 a change of any single value counts one version, and a repetition none', async () => {
       const changes: Partial<DifferenceRow>[] = [
         {},
         { projectCompanyId: '9' },
@@ -1207,7 +1207,7 @@ describe('actors: difference', () => {
   });
 
   describe('deleted and changed inputs', () => {
-    it('DIF-4 DIF-5 DIF-7 DIF-11 missing amounts of the partner count as 0; deleted bills and accounts are not used', async () => {
+    it('DIF-4 DIF-5 DIF-7 DIF-11 DEC-7 missing amounts of the partner count as 0; deleted bills and accounts are not used', async () => {
       const world = await makeWorld(store);
       const { partnerOrgId } = world;
       const empty = { settlement_amount: null, pre_rent: null, freeze_amount: null, deduction_amount: null };
@@ -1273,7 +1273,7 @@ describe('actors: difference', () => {
       ]);
     });
 
-    it('DIF-6 DIF-17 COV-2 a failed bill that is retried after payment was disabled ends as PAYMENT_DISABLED', async () => {
+    it('DIF-6 DIF-17 COV-2 DEC-21 a failed bill that is retried after payment was disabled ends as PAYMENT_DISABLED', async () => {
       const world = await makeWorld(store, { ourMonths: ['2026-01'] });
       const duplicate = await makePlatformAccount(store, whereIs(world));
       const made = await pushed(world, [bill('2026-01')]);
@@ -1324,7 +1324,7 @@ describe('actors: difference', () => {
       ).to.have.deep.members(expected);
     });
 
-    it('DIF-17 the bills of a failed message wait again when it is reopened, and end when it is cancelled', async () => {
+    it('DIF-17 DEC-21 the bills of a failed message wait again when it is reopened, and end when it is cancelled', async () => {
       const world = await makeWorld(store, { mapping: { platform_station_id: null } });
       const made = await pushed(world, [bill('2026-01')]);
       const [task] = await messagesOf(world);

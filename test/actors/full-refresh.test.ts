@@ -216,7 +216,7 @@ describe('actors: full refresh', () => {
       ).to.deep.equal(MONTHS.map((month) => `${month} NOT_VERIFIED 0.00`));
     });
 
-    it('ACC-14 payable amounts are included in the totals of both sides’ accounts', async () => {
+    it('ACC-14 DEC-5 payable amounts are included in the totals of both sides’ accounts', async () => {
       const world = await makeRefreshedWorld({ stations: 1 });
       await verify(world.partnerOrgId);
       await ask(world.partnerOrgId);

@@ -272,7 +272,7 @@ describe('actors: automatic retries', () => {
       return oldest!.taskCode;
     }
 
-    it('DIF-5 DEC-3 DEC-21 without a platform station: the row is SUPERSEDED by the newer push, and nothing needs a retry', async () => {
+    it('DIF-5 DEC-3 DEC-21 DEC-22 without a platform station: the row is SUPERSEDED by the newer push, and nothing needs a retry', async () => {
       const world = await makeWorld(store, { mapping: { platform_station_id: null } });
       const old = await pushMonths(world, '2026-01');
       await runAllStages(world);

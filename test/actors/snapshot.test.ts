@@ -558,7 +558,7 @@ describe('actors: snapshot', () => {
         expect(taskCode).to.equal(`BDS:${partnerOrgId}:${taskData.platformStationId}`);
     });
 
-    it('SNP-1 COV-2 bills that failed with their task wait again after a new request', async () => {
+    it('SNP-1 COV-2 DEC-21 bills that failed with their task wait again after a new request', async () => {
       const world = await makeSnapshotWorld();
       const made = await refreshed(world, [bill('2026-01')]);
       await set(world, { status: TaskStatus.FAILED, retryCount: 8 });
@@ -642,7 +642,7 @@ describe('actors: snapshot', () => {
         [neighbours.map((where) => where.partnerOrgId)],
       );
 
-    it('SNP-3 SNP-4 only a requested month with a difference is created; a second creation keeps its values', async () => {
+    it('SNP-3 SNP-4 DEC-9 only a requested month with a difference is created; a second creation keeps its values', async () => {
       const create = () => insertMissingSnapshots(store, [{ ...own, months: [month, '2026-03'] }]);
       await create();
       await refresh();
@@ -660,7 +660,7 @@ describe('actors: snapshot', () => {
       expect((await stored()).map((row) => row.diffId)).to.deep.equal([null, null, null, diffId]);
     });
 
-    it('DIF-11 SNP-4 a snapshot names our present account if there is exactly one, else that of the difference', async () => {
+    it('DIF-11 SNP-4 DEC-9 a snapshot names our present account if there is exactly one, else that of the difference', async () => {
       await makeSnapshot(store, own);
       for (const where of neighbours.slice(0, 2)) await makePlatformAccount(store, where);
       await makePlatformAccount(store, own, { del_flag: 1 });

@@ -586,7 +586,7 @@ describe('actors: station', () => {
       expect(added).to.include({ month: '2026-02' });
     });
 
-    it('STA-14 only a verified bill records that a push has reset it, and further pushes keep this', async () => {
+    it('STA-14 BLK-3 only a verified bill records that a push has reset it, and further pushes keep this', async () => {
       const world = await makeWorld(store);
       const pushAgain = async () => {
         await push(world, [bill('2026-01')]);

@@ -95,7 +95,7 @@ describe('bulk: retry', () => {
     expect(await placesByRow(world.store, pushId)).to.deep.equal(['NO_SNAPSHOT', 'NO_SNAPSHOT']);
   });
 
-  it('BLK-4 all failed work of a push is retried, at every stage; work that was retried since the preview is left out', async () => {
+  it('BLK-4 BLK-1 all failed work of a push is retried, at every stage; work that was retried since the preview is left out', async () => {
     const mappings = [];
     for (let index = 0; index < 3; index++) mappings.push(await makeMapping(world.store, partnerOrgId));
     const locks = [];
@@ -127,7 +127,7 @@ describe('bulk: retry', () => {
     ]);
   });
 
-  it('BLK-4 ACC-10 ING-8 COV-2 COV-4 skipped accounts are refreshed again, although their task has ended', async () => {
+  it('BLK-4 ACC-10 ING-8 COV-2 COV-4 DEC-21 skipped accounts are refreshed again, although their task has ended', async () => {
     const { pushId } = await push([await makeMapping(world.store, partnerOrgId)]);
     for (const stage of ['bill-station', 'income-diff'] as const) await world.turn(stage, partnerOrgId);
     const setMonth = (month: string) =>

@@ -95,7 +95,7 @@ describe('bulk: verification', () => {
     expect(await verdicts()).to.deep.equal(['NOT_VERIFIED', 'NOT_VERIFIED', 'NOT_VERIFIED']);
   });
 
-  it('BLK-1 BLK-2 a bill that is pushed again between preview and start is left out and listed, and the others are verified', async () => {
+  it('BLK-1 BLK-2 DEC-8 a bill that is pushed again between preview and start is left out and listed, and the others are verified', async () => {
     const { id } = await preview();
     await pushAgain(1);
     await world.stages.turnsUpTo('bill-snapshot', roofs.partnerOrgId);
@@ -166,7 +166,7 @@ describe('bulk: verification', () => {
     ]);
   });
 
-  it('BLK-1 bills that cannot be verified are shown in the preview, by the same rules as for single verifications', async () => {
+  it('BLK-1 DEC-25 bills that cannot be verified are shown in the preview, by the same rules as for single verifications', async () => {
     await verify(world, roofs.bills.slice(0, 1));
     await world.store.change(`DELETE FROM ${Differences} WHERE ${Differences.partnerBillId} = ?`, [
       roofs.bills[1]!.partnerBillId,
@@ -198,7 +198,7 @@ describe('bulk: verification', () => {
     expect((await post('', choice)).body.code).to.equal('NOTHING_CHOSEN');
   });
 
-  it('BLK-3 only a verified bill can lose its verification; the first reason is kept until the next verdict', async () => {
+  it('BLK-3 BLK-1 only a verified bill can lose its verification; the first reason is kept until the next verdict', async () => {
     const { partnerOrgId } = roofs;
     const reasons = async (query = '') => {
       const { body } = await world.plane.ask('GET', `/partner-bills?partnerOrgId=${partnerOrgId}${query}`);

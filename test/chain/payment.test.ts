@@ -40,7 +40,7 @@ describe('a complete payment', () => {
       return session.status === status ? session : null;
     });
 
-  it('PAY-1 PAY-2 PAY-3 PAY-4 PAY-5 PAY-6 DEC-13 bills are pushed, verified, submitted, published, audited and paid, and can then be pushed again', async () => {
+  it('PAY-1 PAY-2 PAY-3 PAY-4 PAY-5 PAY-6 DEC-13 DEC-4 bills are pushed, verified, submitted, published, audited and paid, and can then be pushed again', async () => {
     const roofs = await makeRoofs(system.store, { stations: 5, months: [MONTH] });
     const { partnerOrgId, key } = roofs.partner;
     await untilDone(system.url, key, (await push(system.url, key, roofs.pushOf())).body.pushId);

@@ -201,7 +201,7 @@ describe('console: payments', () => {
       await dialog.waitFor({ state: 'hidden' });
     };
 
-    it(`PAY-11 "Pay these bills": published, the order holds them until they are paid, in ${words.locale}`, async function () {
+    it(`PAY-11 PAY-9 "Pay these bills": published, the order holds them until they are paid, in ${words.locale}`, async function () {
       this.timeout(STORY_TIMEOUT_MS);
       const { page, context, complaints } = await world.visit(words);
       const some = mine(0, BILLS_OF_STORY);
@@ -263,7 +263,7 @@ describe('console: payments', () => {
       await context.close();
     });
 
-    it(`PAY-11 a submit that fails releases its bills and says which one to remove; the order is revised and voided, in ${words.locale}`, async function () {
+    it(`PAY-11 PAY-9 a submit that fails releases its bills and says which one to remove; the order is revised and voided, in ${words.locale}`, async function () {
       this.timeout(STORY_TIMEOUT_MS);
       const { page, context, complaints } = await world.visit(words);
       const some = mine(BILLS_OF_STORY, 2);

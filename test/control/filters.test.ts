@@ -241,7 +241,7 @@ describe('control: filters', () => {
         expect((await plane.ask('GET', path)).status, path).to.equal(400);
     });
 
-    it('a session has no candidates outside its months, and an unknown selection is refused', async () => {
+    it('PAY-1 PAY-9 a session has no candidates outside its months, and an unknown selection is refused', async () => {
       const session = await insertNumberedRow(test.store, Sessions, {
         partner_org_id: rows.partnerOrgId,
         mode: 'NEW',
@@ -407,7 +407,7 @@ describe('control: filters', () => {
       );
     });
 
-    it('a lost verification counts only until the bill is verified again', async () => {
+    it('BLK-3 a lost verification counts only until the bill is verified again', async () => {
       const rows = {
         account: {},
         bill: { partner_query_status: 'NOT_VERIFIED', lost_verification: 'PUSHED_AGAIN' },
@@ -746,7 +746,7 @@ describe('control: filters', () => {
         expect(items[0]).to.deep.include(change);
       }));
 
-    it('a bill that waits for a mapping names the comparison task of its own station', () =>
+    it('DEC-3 a bill that waits for a mapping names the comparison task of its own station', () =>
       withRows(
         test.store,
         {
@@ -976,7 +976,7 @@ describe('control: filters', () => {
         },
       ));
 
-    it('candidates are added up by what decides their selection, and chosen bills by their reason', () =>
+    it('PAY-9 candidates are added up by what decides their selection, and chosen bills by their reason', () =>
       withRows(
         test.store,
         {
@@ -1028,7 +1028,7 @@ describe('control: filters', () => {
         },
       ));
 
-    it('a bulk action adds up its items by state, reason and place, and keeps its sums when it has ended', () =>
+    it('BLK-1 BLK-2 a bulk action adds up its items by state, reason and place, and keeps its sums when it has ended', () =>
       withRows(
         test.store,
         {
@@ -1200,7 +1200,7 @@ describe('control: filters', () => {
       );
     });
 
-    it('a bill waits for a mapping only if it failed or was refused because of the mapping', async () => {
+    it('DEC-3 a bill waits for a mapping only if it failed or was refused because of the mapping', async () => {
       const rows = {
         mapping: {},
         push: {},
@@ -1241,7 +1241,7 @@ describe('control: filters', () => {
     const MONTHS = { months: ['2026-10', '2026-08'], stationSelection: '1' };
     const RELEASED = { lock_status: 'RELEASED' };
 
-    it('candidates are the partner’s bills in the months of the session and on the selected stations', async () => {
+    it('PAY-9 candidates are the partner’s bills in the months of the session and on the selected stations', async () => {
       const rows = { mapping: {}, selected: {}, snapshot: {} };
       const notFound = [
         { snapshot: OTHER.partner },
@@ -1285,7 +1285,7 @@ describe('control: filters', () => {
       );
     });
 
-    it('a selected bill has the amount of its own snapshot, and pages continue within a station', async () => {
+    it('PAY-9 a selected bill has the amount of its own snapshot, and pages continue within a station', async () => {
       const list = (db: Sql) =>
         listChosen(
           db,
@@ -1315,7 +1315,7 @@ describe('control: filters', () => {
       );
     });
 
-    it('a session counts only its own locks', async () => {
+    it('PAY-11 a session counts only its own locks', async () => {
       await expectCases(test.store, { lock: {} }, (db) => countSessionLocks(db, '1', '1'), [
         [{}, { held: 1, released: 0 }],
         [{ lock: RELEASED }, { held: 0, released: 1 }],
@@ -1323,7 +1323,7 @@ describe('control: filters', () => {
       ]);
     });
 
-    it('an order shows the figures of its published version, and the session that is still open', async () => {
+    it('PAY-11 an order shows the figures of its published version, and the session that is still open', async () => {
       const figures = {
         months: ['2026-10'],
         paidAmount: '3.00',
@@ -1367,7 +1367,7 @@ describe('control: filters', () => {
       );
     });
 
-    it('an order bill shows its own payments, failures and lock, not those of the bill in another order', async () => {
+    it('PAY-11 an order bill shows its own payments, failures and lock, not those of the bill in another order', async () => {
       const rows = { mapping: {}, orderBill: {}, payment: {}, failure: {}, lock: {} };
       const other = { order_bill_id: 2 };
       const inOtherOrder = { payment: other, failure: other, lock: other };
@@ -1413,7 +1413,7 @@ describe('control: filters', () => {
   });
 
   describe('each condition of the lists of bulk actions, imports and operations', () => {
-    it('bulk actions are listed when they are complete and started, each with its own sums and stop request', async () => {
+    it('BLK-2 bulk actions are listed when they are complete and started, each with its own sums and stop request', async () => {
       const list = async (db: Sql) =>
         (await listStartedActions(db, { kind: 'VERIFY', startedBy: 'Lin' }, FIRST_PAGE)).items;
       await expectFound(test.store, { action: {} }, list, {
@@ -1447,7 +1447,7 @@ describe('control: filters', () => {
       );
     });
 
-    it('items are filtered by action, state, reason and station, and only retried ones have a place', async () => {
+    it('BLK-1 BLK-4 items are filtered by action, state, reason and station, and only retried ones have a place', async () => {
       const rows = {
         mapping: {},
         selected: {},

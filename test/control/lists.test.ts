@@ -593,7 +593,7 @@ describe('control: lists', () => {
         ],
       ));
 
-    it('the most frequent reason against candidates comes first, and no count is negative', () => {
+    it('PAY-9 the most frequent reason against candidates comes first, and no count is negative', () => {
       const snapshotsOf = (...verdicts: string[]) => ({
         snapshot: verdicts.map((verdict, at) => ({
           id: at + 1,

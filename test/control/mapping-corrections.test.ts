@@ -113,7 +113,7 @@ describe('control: corrections of station mappings', () => {
     await setStatus('PAYABLE');
   });
 
-  it('DEC-23 a mapping cannot be ended before a month that is being processed; a bill accepted in the meantime is processed completely', async () => {
+  it('DEC-23 DEC-24 a mapping cannot be ended before a month that is being processed; a bill accepted in the meantime is processed completely', async () => {
     const push = await acceptPush(world.store, roofs.partnerOrgId, [
       { mapping: roofs.mappings[0]!, bills: [bill('2026-03'), bill('2026-04')] },
     ]);

@@ -82,7 +82,7 @@ describe('control: imports of station mappings', () => {
     }
   };
 
-  it('CON-42 the check shows the effect of each row and changes nothing', async () => {
+  it('CON-42 DEC-3 the check shows the effect of each row and changes nothing', async () => {
     const { store } = testStore;
     const other = await makePartner(store);
     const shared = await makePropStation(store, { station_no: 'ROOF-SHARED' });
@@ -149,7 +149,7 @@ describe('control: imports of station mappings', () => {
     }
   });
 
-  it('CON-42 a row may name its partner by code, write months as a spreadsheet does, and allow an overlap', async () => {
+  it('CON-42 DEC-28 a row may name its partner by code, write months as a spreadsheet does, and allow an overlap', async () => {
     const { store } = testStore;
     const { platformStationId } = await makeMapping(store, (await makePartner(store)).partnerOrgId);
     const { orgCode } = (await plane.ask('GET', `/partners/${partnerOrgId}`)).body;
@@ -436,7 +436,7 @@ describe('control: imports of station mappings', () => {
       await removeTasks(store, { taskCode: mappingImportTaskCode(id) });
     });
 
-  it('CON-42 a platform station that one row takes or gives up is taken or free for the next rows', async () => {
+  it('CON-42 DEC-23 a platform station that one row takes or gives up is taken or free for the next rows', async () => {
     const { store } = testStore;
     const [old, next] = [await makePropStation(store), await makePropStation(store)];
     await makeMapping(store, partnerOrgId, { partner_station_no: 'A', platform_station_id: old });

@@ -148,7 +148,7 @@ describe('control: platform bills', () => {
       });
     }
 
-    it('DEC-15 DIF-11 the account is kept when its bills are deleted, and is used again for new bills', async () => {
+    it('DEC-15 DIF-11 DEC-7 the account is kept when its bills are deleted, and is used again for new bills', async () => {
       await own.send({ bills: [own.bill(0, JANUARY)] });
       const [first] = await storedBills();
       await own.send({ deletions: [own.deletion(0, JANUARY)] });
@@ -552,7 +552,7 @@ describe('control: platform bills', () => {
   });
 
   describe('the list', () => {
-    it('our bills are listed by partner, station and month, newest first; deleted ones only on request', async () => {
+    it('DEC-7 our bills are listed by partner, station and month, newest first; deleted ones only on request', async () => {
       await own.send({ bills: [own.bill(0, JANUARY), own.bill(1, JANUARY), own.bill(0, FEBRUARY)] });
       await own.send({ deletions: [own.deletion(1, JANUARY)] });
       const list = async (query: string) =>

@@ -109,7 +109,7 @@ describe('control: table files', () => {
     }
   });
 
-  it('CON-21 numbers and dates of a spreadsheet are converted back to the original amounts, months and times', async () => {
+  it('CON-21 PAY-10 numbers and dates of a spreadsheet are converted back to the original amounts, months and times', async () => {
     const { rows } = await read(
       await sheet(
         '<row r="3"><c r="A3"><v>860101</v></c><c r="B3"><f>0.1+0.2</f><v>0.30000000000000004</v></c>' +
@@ -228,7 +228,7 @@ describe('control: table files', () => {
     }
   });
 
-  it('CON-21 a file can have 5 MiB and as many rows as allowed, and is read for at most 30 seconds', async () => {
+  it('CON-21 PAY-10 a file can have 5 MiB and as many rows as allowed, and is read for at most 30 seconds', async () => {
     expect(TABLE_FILE_BYTES_MAX).to.equal(5 * 1_024 * 1_024);
     const timers = mock.method(globalThis, 'setTimeout');
     const { rows } = await read('*Order bill\n7\n\n8\n', 2).finally(() => timers.mock.restore());

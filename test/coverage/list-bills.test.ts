@@ -267,7 +267,7 @@ describe('GET /api/v1/pushes/{pushId}/bills', () => {
     });
   });
 
-  it('COV-1 COV-6 a row that was replaced or cancelled late is counted and listed at all steps before', async () => {
+  it('COV-1 COV-6 DEC-22 a row that was replaced or cancelled late is counted and listed at all steps before', async () => {
     await move(1, 'SUPERSEDED', { left_at: funnelStageNumber('snapshotCurrent') });
     await move(3, 'CANCELLED', { left_at: funnelStageNumber('refreshed') });
     const { funnel } = (await client.get(`/api/v1/pushes/${pushId}`)).body;

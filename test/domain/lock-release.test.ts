@@ -67,7 +67,7 @@ describe('domain: lock release', () => {
     ]);
   });
 
-  it('LCK-4 five reasons require a selection of bills', () => {
+  it('LCK-4 DEC-27 five reasons require a selection of bills', () => {
     expect(LOCK_RELEASE_REASONS.filter(needsSelection)).to.deep.equal([
       'REVIEW_APPROVED_UNQUALIFIED',
       'PAYMENT_SUCCESS',
@@ -167,7 +167,7 @@ describe('domain: lock release', () => {
     ]);
   });
 
-  it('LCK-3 LCK-27 a note of blanks is no reason for a compensation', () => {
+  it('LCK-3 LCK-27 DEC-27 a note of blanks is no reason for a compensation', () => {
     expect(
       judgeIdentity({
         paymentOrderVersionId: '1',

@@ -56,7 +56,7 @@ describe('domain: requests about platform bills', () => {
       'invalid STATION_NOT_MAPPED',
     ],
     [
-      'DIF-11 a station with two accounts is refused',
+      'DIF-11 DEC-15 a station with two accounts is refused',
       write,
       { accountCount: 2, locked: true },
       'conflict DUPLICATE_ACCOUNT',

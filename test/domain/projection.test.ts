@@ -137,7 +137,7 @@ describe('calculating what is payable', () => {
     expect(project(null, false).paymentStatus).to.equal('NOT_APPLICABLE');
   });
 
-  it('ACC-16 only a bill with a deduction waits for its pre-rent check, and any result ends the waiting', () => {
+  it('ACC-16 DEC-20 only a bill with a deduction waits for its pre-rent check, and any result ends the waiting', () => {
     const verified = { rent: '9.00', freeze: '1.00', paid: '2.00', partnerQueryStatus: 'VERIFIED' };
     for (const [deduction, preRentCheckResult, currentPayable] of [
       ['0.01', null, '0.00'],

@@ -75,12 +75,12 @@ describe('domain: which bills can be reserved for payment', () => {
       refused('PRE_RENT_FAILED'),
     ],
     [
-      'ACC-16 a bill with a deduction is refused without a pre-rent check',
+      'ACC-16 DEC-11 DEC-20 a bill with a deduction is refused without a pre-rent check',
       based({ preRentCheckResult: null }),
       refused('PRE_RENT_NOT_CHECKED'),
     ],
     [
-      'ACC-16 a bill without a deduction needs no pre-rent check',
+      'ACC-16 DEC-11 DEC-20 a bill without a deduction needs no pre-rent check',
       based({ preRentCheckResult: null, deduction: '0.00', freeze: '10.00' }),
       { kind: 'reserve', amount: '110.00' },
     ],

@@ -87,7 +87,7 @@ describe('the last error of a row', () => {
     expect(at('CURRENT', { billPushId: null }).replacedByPushId).to.equal(null);
   });
 
-  it('COV-3 only a failed or skipped row names a failed task', () => {
+  it('COV-3 BLK-4 only a failed or skipped row names a failed task', () => {
     const failed: Partial<Record<PlaceName, string>> = {
       STATION_FAILED: 'STATION',
       DIFF_FAILED: 'DIFF',

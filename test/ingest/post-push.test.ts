@@ -155,7 +155,7 @@ describe('POST /api/v1/pushes', () => {
       expect(api.woken).to.deep.equal([['bill-station', partner.partnerOrgId]]);
     });
 
-    it('ING-3 ING-5 ING-6 COV-1 COV-2 some rows accepted: 202 PARTIALLY_ACCEPTED, receipts for all rows in order, other rows not affected', async () => {
+    it('ING-3 ING-5 ING-6 COV-1 COV-2 DEC-22 some rows accepted: 202 PARTIALLY_ACCEPTED, receipts for all rows in order, other rows not affected', async () => {
       const no = await station();
       const answer = await client.push({
         stations: [
@@ -260,7 +260,7 @@ describe('POST /api/v1/pushes', () => {
       expect(tasks[0]!.taskData).to.include({ firstRowNo: 1, lastRowNo: 3 });
     });
 
-    it('ING-3 the same month of two stations, and of two years, is no duplicate', async () => {
+    it('ING-3 DEC-16 the same month of two stations, and of two years, is no duplicate', async () => {
       const stations = [
         stationOf(await station(), ['2025-05', '2026-05']),
         stationOf(await station(), ['2026-05']),
@@ -455,7 +455,7 @@ describe('POST /api/v1/pushes', () => {
   describe('control totals', () => {
     const body = async () => ({ stations: [stationOf(await station(), ['2026-05', '2026-06'])] });
 
-    it('ING-9 totals that match are accepted, as text or as numbers', async () => {
+    it('ING-9 DEC-17 totals that match are accepted, as text or as numbers', async () => {
       expect(
         (await client.push({ ...(await body()), totalCount: 2, totalAmount: '200.00' })).status,
       ).to.equal(202);
@@ -485,7 +485,7 @@ describe('POST /api/v1/pushes', () => {
       expect(answer.body.code).to.equal('PARTIALLY_ACCEPTED');
     });
 
-    it('ING-9 the rent of a bill with an invalid field counts; a total that is too low, too high or 0 is refused', async () => {
+    it('ING-9 DEC-17 the rent of a bill with an invalid field counts; a total that is too low, too high or 0 is refused', async () => {
       const stations = [stationOf(await station(), ['2026-05', '2026-13'], { settlementAmount: '7.00' })];
       expect((await client.push({ stations, totalCount: 2, totalAmount: '200.00' })).status).to.equal(202);
       for (const totals of [
@@ -637,7 +637,7 @@ describe('POST /api/v1/pushes', () => {
     });
   });
 
-  it('ING-2 ING-3 ING-4 ING-5 mappings, locks, duplicates and receipts are right across the groups in which a push is processed', async () => {
+  it('ING-2 ING-3 ING-4 ING-5 DEC-3 DEC-4 DEC-16 mappings, locks, duplicates and receipts are right across the groups in which a push is processed', async () => {
     const mappings = (await makeMappings(database.store, partner.partnerOrgId, 502)).sort((a, b) =>
       a.partnerStationNo < b.partnerStationNo ? -1 : 1,
     );
@@ -744,7 +744,7 @@ describe('POST /api/v1/pushes', () => {
       );
   });
 
-  it('ING-9 if the totals do not match, all unreadable rents are counted, and the first hundred are listed', async () => {
+  it('ING-9 DEC-17 if the totals do not match, all unreadable rents are counted, and the first hundred are listed', async () => {
     const stations = [stationOf('A', Array(101).fill('2026-01'), { rent: 'x' })];
     const { count, pointers } = (await client.push({ stations, totalAmount: '1' })).body.unreadableRents;
     expect([count, pointers.length, pointers.at(-1)]).to.deep.equal([101, 100, '/stations/0/bills/99']);

@@ -906,7 +906,7 @@ describe('inspection: a run', () => {
       );
     });
 
-    it('INV-1 TWO_LOCKS_FOR_ONE_MONTH: both locks are live, whichever partners they belong to', async () => {
+    it('INV-1 DEC-12 TWO_LOCKS_FOR_ONE_MONTH: both locks are live, whichever partners they belong to', async () => {
       const second = { id: 2, lock_key: 'L2' };
       const released = { lock_status: 'RELEASED' };
       await expectCases(

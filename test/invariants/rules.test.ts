@@ -260,7 +260,7 @@ describe('inspection: each rule', () => {
       'submit_attempt',
       'data_version',
     ] satisfies ColumnName<typeof Locks>[]) {
-      it(`INV-1 LOCK_WITHOUT_SUBMIT: a lock whose ${column} matches no submit is found`, async () => {
+      it(`INV-1 LCK-14 LOCK_WITHOUT_SUBMIT: a lock whose ${column} matches no submit is found`, async () => {
         let lockId = '';
         const found = await foundAfter(async (tx) => {
           lockId = await lockIt(tx);
@@ -325,7 +325,7 @@ describe('inspection: each rule', () => {
       });
     }
 
-    it('INV-1 LOCK_WITHOUT_SUBMIT: a lock of an earlier version is valid while a new version takes over its locks, and not afterwards', async () => {
+    it('INV-1 PAY-5 LOCK_WITHOUT_SUBMIT: a lock of an earlier version is valid while a new version takes over its locks, and not afterwards', async () => {
       let lockId = '';
       const plant = (batchStatus: string) => async (tx: Transaction) => {
         lockId = await lockIt(tx, { lock_status: 'ACTIVE' });
@@ -382,7 +382,7 @@ describe('inspection: each rule', () => {
     });
 
     for (const status of ['BUILD_FAILED', 'CANCELLED']) {
-      it(`INV-1 FAILED_VERSION_WITHOUT_RELEASE: a version that is ${status} is found if it has no release`, async () => {
+      it(`INV-1 LCK-1 FAILED_VERSION_WITHOUT_RELEASE: a version that is ${status} is found if it has no release`, async () => {
         let version = '';
         const plant = (withRelease: boolean) => async (tx: Transaction) => {
           const lockId = await lockIt(tx);
@@ -400,7 +400,7 @@ describe('inspection: each rule', () => {
       ['BUILDING', 'BUILD'],
       ['BUILT', 'PUBLISH'],
     ] as const) {
-      it(`INV-1 SUBMIT_WITHOUT_TASK: a version that is ${versionStatus} is found if it has no open task for ${phase}`, async () => {
+      it(`INV-1 LCK-3 SUBMIT_WITHOUT_TASK: a version that is ${versionStatus} is found if it has no open task for ${phase}`, async () => {
         let versionId = '';
         const plant =
           (task: Columns<typeof Tasks> | null, status: string = versionStatus) =>
@@ -440,7 +440,7 @@ describe('inspection: each rule', () => {
       });
     }
 
-    it('INV-1 SUBMIT_WITHOUT_TASK: a published version with locks to activate or an audit to plan is found if it has no open task; a failed task waits for a person', async () => {
+    it('INV-1 PAY-5 LCK-3 SUBMIT_WITHOUT_TASK: a published version with locks to activate or an audit to plan is found if it has no open task; a failed task waits for a person', async () => {
       let versionId = '';
       const plant =
         (batches: Record<string, string>, tasks: Record<string, Columns<typeof Tasks>>) =>
@@ -483,7 +483,7 @@ describe('inspection: each rule', () => {
         expect(await foundAfter(plant(batches, tasks)), JSON.stringify([batches, tasks])).to.deep.equal([]);
     });
 
-    it('INV-1 TWO_LOCKS_FOR_ONE_MONTH: two locks for the same station and month are found, but not if one of them is released', async () => {
+    it('INV-1 DEC-12 TWO_LOCKS_FOR_ONE_MONTH: two locks for the same station and month are found, but not if one of them is released', async () => {
       let second = '';
       const plant = (status: string) => async (tx: Transaction) => {
         await lockIt(tx, { lock_status: status });
@@ -602,13 +602,13 @@ describe('inspection: each rule', () => {
       { platform_bill_id: null },
       { accept_no: '0' },
     ] satisfies Columns<typeof Differences>[]) {
-      it(`INV-1 DIF-7 LEDGER_SIDES: a difference with ${JSON.stringify(columns)} is found if its bills have other values`, async () => {
+      it(`INV-1 DIF-7 DEC-6 LEDGER_SIDES: a difference with ${JSON.stringify(columns)} is found if its bills have other values`, async () => {
         const found = await foundAfter((tx) => change(tx, Differences, bill.diffId, columns));
         expect(found).to.include(`LEDGER_SIDES ${bill.diffId}`);
       });
     }
 
-    it('INV-1 DIF-7 LEDGER_SIDES: a deleted bill of ours is found while the difference still contains it', async () => {
+    it('INV-1 DIF-7 DEC-7 LEDGER_SIDES: a deleted bill of ours is found while the difference still contains it', async () => {
       const found = await foundAfter((tx) => change(tx, PlatformBills, bill.platformBillId, { del_flag: 1 }));
       expect(found).to.include(`LEDGER_SIDES ${bill.diffId}`);
     });
@@ -712,7 +712,7 @@ describe('inspection: each rule', () => {
       'total_payable',
       'total_paid',
     ] satisfies ColumnName<typeof PartnerAccounts>[]) {
-      it(`INV-1 …_ACCOUNT_TOTALS: an account of either side is found if its ${column} does not match its bills`, async () => {
+      it(`INV-1 DEC-5 …_ACCOUNT_TOTALS: an account of either side is found if its ${column} does not match its bills`, async () => {
         const partner = await foundAfter((tx) =>
           change(tx, PartnerAccounts, bill.accountId, { [column]: 7 }),
         );
@@ -724,7 +724,7 @@ describe('inspection: each rule', () => {
       });
     }
 
-    it('INV-1 STA-15 PARTNER_ACCOUNT_TOTALS: the partner account’s own total deduction is checked, too', async () => {
+    it('INV-1 STA-15 DEC-5 PARTNER_ACCOUNT_TOTALS: the partner account’s own total deduction is checked, too', async () => {
       const found = await foundAfter((tx) =>
         change(tx, PartnerAccounts, bill.accountId, { cumulative_deduction: '7.00' }),
       );

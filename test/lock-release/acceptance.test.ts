@@ -368,7 +368,7 @@ describe('lock release: requests', () => {
     ]);
   });
 
-  it('LCK-1 the unfinished releases of versions are found by the whole id in their key', async () => {
+  it('LCK-1 PAY-4 the unfinished releases of versions are found by the whole id in their key', async () => {
     const { store } = testStore;
     await makeTaskVariants(
       store,

@@ -63,7 +63,7 @@ describe('lock release: failures', () => {
       [versionId],
     );
 
-  it('LCK-22 the retries wait 10, 15 and 20 minutes; after the third failure only a manual run is possible, and it is counted, too', async () => {
+  it('LCK-22 LCK-24 the retries wait 10, 15 and 20 minutes; after the third failure only a manual run is possible, and it is counted, too', async () => {
     const { store } = testStore;
     const submit = await makeSubmit(store);
     await makeLocks(store, submit, 1);

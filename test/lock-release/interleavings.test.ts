@@ -384,7 +384,7 @@ describe('lock release: two transactions at the same time', () => {
     });
   });
 
-  it('ENG-17 LCK-16 releases, submits and results lock version, order, session and phase in this order', async () => {
+  it('ENG-17 LCK-16 PAY-3 releases, submits and results lock version, order, session and phase in this order', async () => {
     const { store } = testStore;
     const submit = await makeSubmit(store);
     const { versionId: paymentOrderVersionId } = submit;

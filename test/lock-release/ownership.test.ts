@@ -171,7 +171,7 @@ describe('lock release: only the locks of its submit', () => {
   });
 
   describe('a selection of bills', () => {
-    it('LCK-4 reading, releasing and counting only include the selected bills', async () => {
+    it('LCK-4 LCK-18 reading, releasing and counting only include the selected bills', async () => {
       const { store } = testStore;
       const submit = await makeSubmit(store, {
         version: { version_build_status: 'PUBLISHED' },

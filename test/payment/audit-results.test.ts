@@ -79,7 +79,7 @@ describe('payment: results of audits', () => {
     expect(await lockedBy(create)).to.have.deep.members(stations);
   });
 
-  it('DEC-14 DEC-15 excluded bills become UNQUALIFIED on bill and difference, are released, and are not payable any more', async () => {
+  it('DEC-14 DEC-15 LCK-27 LCK-4 excluded bills become UNQUALIFIED on bill and difference, are released, and are not payable any more', async () => {
     const { body } = await send({ unqualifiedBills: [unqualified(0)] });
     expect(body.unqualified).to.equal(1);
     const read = () =>
@@ -180,7 +180,7 @@ describe('payment: results of audits', () => {
     expect(await release([0, 2])).to.equal(409);
   });
 
-  it('DEC-14 a rejection releases nothing and names no bills', async () => {
+  it('DEC-14 LCK-27 a rejection releases nothing and names no bills', async () => {
     const naming = await send({ result: 'REJECTED', unqualifiedBills: [unqualified(0)] });
     expect([naming.status, naming.body.code]).to.deep.equal([422, 'REJECTION_NAMES_BILLS']);
     expect((await send({ result: 'REJECTED' })).status).to.equal(200);
@@ -206,7 +206,7 @@ describe('payment: results of audits', () => {
     expect((await send({ result: 'REJECTED' })).body.code).to.equal('NO_OPEN_AUDIT');
   });
 
-  it('DEC-14 a rejected order can be revised and audited again', async () => {
+  it('DEC-14 DEC-26 a rejected order can be revised and audited again', async () => {
     await send({ result: 'REJECTED' });
     const again = await submitAll(world, roofs, {
       session: { mode: 'REVISE', paymentOrderId: submit.orderId },

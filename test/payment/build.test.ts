@@ -132,7 +132,7 @@ describe('payment: build', () => {
       ]);
     });
 
-    it('DEC-11 the amount is calculated from the bill, not taken from the stored column, and is fixed', async () => {
+    it('DEC-11 PAY-3 the amount is calculated from the bill, not taken from the stored column, and is fixed', async () => {
       const roofs = await makePaidRoofs(world, { stations: 1 });
       const submit = await submitAll(world, roofs);
       await setBill(roofs.bills[0]!.partnerBillId, { freeze_amount: '15.00', current_payable: '999.00' });
@@ -234,7 +234,7 @@ describe('payment: build', () => {
       ['a filter picked', {}, 'NOTHING_TO_PAY'],
       ['were named', null, 'NAMED_BILL_NOT_PAYABLE'],
     ] as const)
-      it(`DEC-11 if the payment flow is disabled after the bills ${how}, no bill of the partner is reserved`, async () => {
+      it(`DEC-11 DEC-20 if the payment flow is disabled after the bills ${how}, no bill of the partner is reserved`, async () => {
         const roofs = await makePaidRoofs(world);
         const submit = await submitAll(world, roofs, selection === null ? selectedById(roofs, [0, 1]) : {});
         await world.store.changeExactly(
@@ -297,7 +297,7 @@ describe('payment: build', () => {
   });
 
   describe('conflicts', () => {
-    it('PAY-3 DEC-12 DEC-11 a bill that another order has already locked is left out, and the reason names that order', async () => {
+    it('PAY-3 DEC-12 DEC-11 PAY-9 a bill that another order has already locked is left out, and the reason names that order', async () => {
       const roofs = await makePaidRoofs(world);
       const first = await submitAll(world, roofs, selectedById(roofs, [0]));
       const second = await submitAll(world, roofs);
@@ -381,7 +381,7 @@ describe('payment: build', () => {
     });
 
     for (const stage of ['bill-station', 'income-diff', 'account-shard'] as const)
-      it(`DEC-24 a new push that has passed ${stage} is still being processed`, async () => {
+      it(`DEC-24 DEC-11 a new push that has passed ${stage} is still being processed`, async () => {
         const roofs = await makePaidRoofs(world, { stations: 1 });
         const submit = await submitAll(world, roofs);
         await acceptPush(world.store, roofs.partnerOrgId, [
@@ -451,7 +451,7 @@ describe('payment: build', () => {
       expect((await selectionOf(submit)).dropped).to.deep.equal([{ reason: 'WORK_UNDER_WAY', bills: 1 }]);
     });
 
-    it('DEC-24 a push, a change of our bill and a refresh count while their task waits, runs or has failed, and only for their month', async () => {
+    it('DEC-24 DEC-11 a push, a change of our bill and a refresh count while their task waits, runs or has failed, and only for their month', async () => {
       const { store } = world;
       const roofs = await makePaidRoofs(world, { stations: 1, months: [JANUARY, FEBRUARY] });
       const { partnerOrgId } = roofs;
@@ -611,7 +611,7 @@ describe('payment: build', () => {
       });
     });
 
-    it('LCK-3 a build that an operator cancels fails permanently, and its bills are released', async () => {
+    it('LCK-3 DEC-10 LCK-27 a build that an operator cancels fails permanently, and its bills are released', async () => {
       const roofs = await makePaidRoofs(world, { stations: 1 });
       const submit = await submitAll(world, roofs);
       await ask(world, `/tasks/RIPPS:${submit.versionId}:BUILD/cancel`, { reason: 'wrong month' });

@@ -65,7 +65,7 @@ describe('payment: cancelling and voiding', () => {
       ['after the last batch', 2, 2],
       ['when it is built', 3, 2],
     ] as const)
-      it(`PAY-7 DEC-10 ${title}: the version is CANCELLED, its locks are released, nothing is published`, async () => {
+      it(`PAY-7 DEC-10 LCK-3 LCK-27 LCK-28 ${title}: the version is CANCELLED, its locks are released, nothing is published`, async () => {
         const submit = await submitAll(world, roofs, { batchSize: 1 });
         await step(steps);
         expect((await cancel(submit)).status).to.equal(200);
@@ -152,7 +152,7 @@ describe('payment: cancelling and voiding', () => {
   });
 
   describe('voided', () => {
-    it('PAY-7 voiding an order releases all its locks with ORDER_VOID, and records the person and the reason', async () => {
+    it('PAY-7 LCK-3 LCK-27 voiding an order releases all its locks with ORDER_VOID, and records the person and the reason', async () => {
       const submit = await published();
       const { status, body } = await voiding(submit);
       expect([status, body.orderStatus]).to.deep.equal([200, 'VOID']);

@@ -241,7 +241,7 @@ describe('payment: two operations at the same time', () => {
       expect(lock?.lockKey).to.equal(`${roofs.bills[1]!.platformStationId}:${JANUARY}`);
     });
 
-    it('STA-9 PAY-3 reservation before station: the station finds the lock and writes nothing', async () => {
+    it('STA-9 PAY-3 DEC-4 reservation before station: the station finds the lock and writes nothing', async () => {
       await hidePush();
       const first = await stopWork('payment-submit');
       await showPush();
@@ -334,7 +334,7 @@ describe('payment: two operations at the same time', () => {
       });
     });
 
-    it('DEC-13 PAY-4 a payment that arrives while a revision is published is refused if it names the replaced version', async () => {
+    it('DEC-13 PAY-4 DEC-26 a payment that arrives while a revision is published is refused if it names the replaced version', async () => {
       await world.settle(roofs.partnerOrgId);
       await submitAll(world, roofs, { session: { mode: 'REVISE', paymentOrderId: submit.orderId } });
       await steps(2);

@@ -177,7 +177,7 @@ describe('payment: lists', () => {
         ],
       ));
 
-    it('an order shows its creator, and the audit plan of its published version only', () =>
+    it('PAY-11 an order shows its creator, and the audit plan of its published version only', () =>
       expectCases(
         world.store,
         {
@@ -237,7 +237,7 @@ describe('payment: lists', () => {
       );
     });
 
-    it('a page of order bills begins after the cursor; each bill has the time of its last payment', () =>
+    it('PAY-11 a page of order bills begins after the cursor; each bill has the time of its last payment', () =>
       expectCases(
         world.store,
         { payment: { order_bill_id: 2 } },
@@ -364,7 +364,7 @@ describe('payment: lists', () => {
         ],
       ));
 
-    it('a file finds only the order bills that it names; by id also those without a mapping', async () => {
+    it('PAY-10 a file finds only the order bills that it names; by id also those without a mapping', async () => {
       const find = async (db: Sql) =>
         [
           await listOrderBillsById(db, '1', ['1']),
@@ -380,7 +380,7 @@ describe('payment: lists', () => {
       ]);
     });
 
-    it('a change of our bill is due only in a comparison task that came from no push', () => {
+    it('DEC-24 DEC-25 a change of our bill is due only in a comparison task that came from no push', () => {
       const stations = [
         { platformStationId: '3', bills: [{ billYearMonth: '2026-09' }, { billYearMonth: '2026-10' }] },
       ];

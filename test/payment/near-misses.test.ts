@@ -416,7 +416,7 @@ describe('payment: rows that miss one condition', () => {
       });
     });
 
-    it('DEC-11 PAY-9 a bill stays selected only while its own snapshot meets each condition', () =>
+    it('DEC-11 PAY-9 DEC-12 DEC-20 PAY-8 a bill stays selected only while its own snapshot meets each condition', () =>
       expectFound(
         async (tx) => {
           await deselectUnpayable(tx, selecting());
@@ -549,7 +549,7 @@ describe('payment: rows that miss one condition', () => {
         },
       ));
 
-    it('DEC-25 a change of our bill ends the verification of the matching bill only, also if it is unqualified', () =>
+    it('DEC-25 BLK-3 a change of our bill ends the verification of the matching bill only, also if it is unqualified', () =>
       expectFound((tx) => listJudgedBills(tx, rows.partnerOrgId, [stationMonth()]), {
         hits: [bill({ partner_query_status: 'UNQUALIFIED' })],
         misses: [
@@ -680,7 +680,7 @@ describe('payment: rows that miss one condition', () => {
       });
     });
 
-    it('PAY-8 one cent to another partner blocks the month, unless a valid approval covers both amounts to the cent', () => {
+    it('PAY-8 DEC-11 one cent to another partner blocks the month, unless a valid approval covers both amounts to the cent', () => {
       const approved = approval({ live_bill_id: rows.billId, paid_to_others: '0.40' });
       return expectFound(async (tx) => Number((await reservable(tx))[0]!.paidToOther), {
         given: orderBill({ partner_org_id: OTHER }),
@@ -723,7 +723,7 @@ describe('payment: rows that miss one condition', () => {
         expect(await rowOf(tx, DoublePaymentApprovals)).to.include({ status: 'WITHDRAWN' });
       }));
 
-    it('PAY-5 PAY-7 DEC-26 revising, voiding and paying see only the live locks of their own submit', async () => {
+    it('PAY-5 PAY-7 DEC-26 LCK-14 revising, voiding and paying see only the live locks of their own submit', async () => {
       const cases = {
         hits: [reserved],
         misses: [released, ...foreignLocks, lock({ session_id: OTHER }), lock({ submit_attempt: 2 })],
@@ -751,7 +751,7 @@ describe('payment: rows that miss one condition', () => {
       });
     });
 
-    it('DEC-14 DEC-26 DEC-27 a bill is excluded only if the audit of its order names it, at any position', async () => {
+    it('DEC-14 DEC-26 DEC-27 LCK-3 LCK-27 a bill is excluded only if the audit of its order names it, at any position', async () => {
       const audit = (answer: object) =>
         event({
           kind: 'AUDIT_RESULT',
@@ -777,7 +777,7 @@ describe('payment: rows that miss one condition', () => {
       });
     });
 
-    it('DEC-13 DEC-27 the paid amount must fit the reason of a release to the cent', async () => {
+    it('DEC-13 DEC-27 LCK-3 LCK-27 the paid amount must fit the reason of a release to the cent', async () => {
       for (const [reason, fitting, others] of [
         ['PAYMENT_SUCCESS', '1.00', ['0.99']],
         ['PARTIAL_PAYMENT', '0.01', ['0.00', '1.00']],
@@ -874,7 +874,7 @@ describe('payment: rows that miss one condition', () => {
     });
   });
 
-  it('PAY-7 DEC-10 cancelling ends the waiting, running and failed phases of its own submit, except the release', async () => {
+  it('PAY-7 DEC-10 LCK-28 cancelling ends the waiting, running and failed phases of its own submit, except the release', async () => {
     const { store } = world;
     const [own, other] = [await makeSubmit(store), await makeSubmit(store)];
     for (const [phase, status] of Object.entries({

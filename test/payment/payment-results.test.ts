@@ -135,7 +135,7 @@ describe('payment: results of payments', () => {
   describe('recorded', () => {
     beforeEach(arrange);
 
-    it('DEC-13 ACC-15 full, partial and failed payments are recorded, with one release for each reason and one refresh, and lead to the right statuses', async () => {
+    it('DEC-13 ACC-15 LCK-27 DEC-20 full, partial and failed payments are recorded, with one release for each reason and one refresh, and lead to the right statuses', async () => {
       const { status, body } = await send([paid(0, '110.00'), paid(1, '30.00'), failed(2)]);
       expect(status).to.equal(200);
       expect(body.results.map((one: { lockReleaseReason: string }) => one.lockReleaseReason)).to.deep.equal([
@@ -199,7 +199,7 @@ describe('payment: results of payments', () => {
       });
     });
 
-    it('DEC-13 each release names its order bills', async () => {
+    it('DEC-13 LCK-4 each release names its order bills', async () => {
       await send([paid(0, '110.00'), paid(1, '110.00')]);
       const { taskData } = await getTask<{ orderBillIds: string[] }>(world.store, {
         stage: 'lock-release',

@@ -136,7 +136,7 @@ describe('payment: pre-rent check', () => {
       });
     }
 
-    it('ACC-16 after a verification, if the bill has no result yet; an existing result is kept', async () => {
+    it('ACC-16 DEC-20 after a verification, if the bill has no result yet; an existing result is kept', async () => {
       const roofs = await makePaidRoofs(world, { verified: false, bill: TOO_LITTLE });
       await world.store.change(
         `UPDATE ${Differences}
@@ -178,7 +178,7 @@ describe('payment: pre-rent check', () => {
       await world.turn('bill-snapshot', roofs.partnerOrgId);
     });
 
-    it('ACC-16 DEC-11 a bill without the check cannot be selected: a filter leaves it out, and by its id it is refused', async () => {
+    it('ACC-16 DEC-11 DEC-20 a bill without the check cannot be selected: a filter leaves it out, and by its id it is refused', async () => {
       const roofs = await makePaidRoofs(world, { stations: 2 });
       const session = await openSession(world, roofs);
       await world.store.change(
@@ -196,7 +196,7 @@ describe('payment: pre-rent check', () => {
       );
     });
 
-    it('ACC-16 DEC-11 a selected bill without the check cannot be reserved', async () => {
+    it('ACC-16 DEC-11 DEC-20 a selected bill without the check cannot be reserved', async () => {
       const roofs = await makePaidRoofs(world, { stations: 2 });
       const submit = await submitAll(world, roofs);
       await world.store.change(

@@ -86,7 +86,7 @@ describe('payment: publishing and activating', () => {
       });
 
     for (const status of ['BUILDING', 'BUILD_FAILED', 'CANCELLED', 'PUBLISHED'])
-      it(`PAY-4 a version that is ${status} is not published`, async () => {
+      it(`PAY-4 DEC-10 a version that is ${status} is not published`, async () => {
         const { versionId } = await makeSubmit(world.store, { version: { version_build_status: status } });
         const published = await world.store
           .transaction('test', async (tx) =>
@@ -125,7 +125,7 @@ describe('payment: publishing and activating', () => {
       });
   });
 
-  it('PAY-4 a version is not published if its order is not open any more, and the reason is shown', async () => {
+  it('PAY-4 DEC-10 LCK-3 a version is not published if its order is not open any more, and the reason is shown', async () => {
     roofs = await makePaidRoofs(world, { stations: 1 });
     const submit = await submitAll(world, roofs);
     await steps(2);
@@ -256,7 +256,7 @@ describe('payment: publishing and activating', () => {
       expect([first.versionId, submit.versionId]).not.to.include('2');
     });
 
-    it('PAY-5 kept locks are taken over from the last published version, with new session, attempt, token and order bill', async () => {
+    it('PAY-5 LCK-14 kept locks are taken over from the last published version, with new session, attempt, token and order bill', async () => {
       await revise([0, 1]);
       await world.settle(roofs.partnerOrgId);
       const third = await revise([0, 1, 2]);
@@ -352,7 +352,7 @@ describe('payment: publishing and activating', () => {
         expect(await read()).to.deep.equal(before);
       });
 
-    it('PAY-5 the statement that takes over locks only changes reserved or active locks of the earlier version', async () => {
+    it('PAY-5 LCK-14 the statement that takes over locks only changes reserved or active locks of the earlier version', async () => {
       const submit = await revise([0, 1]);
       await steps(3);
       const [lock] = await locksOf(world.store, first.orderId);

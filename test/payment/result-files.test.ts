@@ -136,7 +136,7 @@ describe('payment: results from a file', () => {
     }
   });
 
-  it('PAY-10 a failed payment keeps the bank’s reason', async () => {
+  it('PAY-10 DEC-13 a failed payment keeps the bank’s reason', async () => {
     const file = [`${HEADINGS},付款失败原因,Colour`, line(0, '', '退票', '2026-02-01', '户名不符')].join(
       '\n',
     );

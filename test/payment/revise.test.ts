@@ -82,7 +82,7 @@ describe('payment: revising an order', () => {
     });
   });
 
-  it('PAY-5 the release with REVISE_REMOVED names the order bills of the earlier version', async () => {
+  it('PAY-5 LCK-4 LCK-27 the release with REVISE_REMOVED names the order bills of the earlier version', async () => {
     await revise({ partnerBillIds: ids([1]) });
     await world.turn('payment-submit', roofs.partnerOrgId);
     const [removed] = await locks();
@@ -109,7 +109,7 @@ describe('payment: revising an order', () => {
     expect(new Set((await locks()).map((lock) => lock.versionId))).to.deep.equal(new Set([submit.versionId]));
   });
 
-  it('PAY-3 the amount of a kept bill does not change', async () => {
+  it('PAY-3 DEC-11 the amount of a kept bill does not change', async () => {
     await world.store.change(
       `UPDATE ${PartnerBills} SET ${PartnerBills.freezeAmount} = 50 WHERE ${PartnerBills.id} = ?`,
       ids([0]),
@@ -245,7 +245,7 @@ describe('payment: revising an order', () => {
       ['between two batches of its build', 1],
       ['between build and publish', 3],
     ] as const)
-      it(`LCK-3 LCK-29 PAY-1 a revision that becomes invalid ${title} fails, its bills are released, and its selection is cancelled`, async () => {
+      it(`LCK-3 LCK-29 PAY-1 LCK-27 SES-1 a revision that becomes invalid ${title} fails, its bills are released, and its selection is cancelled`, async () => {
         const submit = await revise({ partnerBillIds: ids([0, 2]) }, 1);
         for (let step = 0; step < steps; step++) await world.step('payment-submit', roofs.partnerOrgId);
         await handOver();
@@ -269,7 +269,7 @@ describe('payment: revising an order', () => {
         ]);
       });
 
-    it('PAY-7 LCK-29 after an order was handed over, a failed revision cannot be cancelled manually, neither before nor after its clean-up', async () => {
+    it('PAY-7 LCK-29 SES-1 after an order was handed over, a failed revision cannot be cancelled manually, neither before nor after its clean-up', async () => {
       const submit = await revise({ partnerBillIds: ids([0]) });
       await handOver();
       const cancelled = async () => {

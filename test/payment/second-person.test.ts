@@ -85,7 +85,7 @@ describe('payment: a second person', () => {
     expect((await showOrder()).audited).to.include({ actor: 'Wang', reason: null });
   });
 
-  it('PAY-12 CON-4 a person who submitted an earlier version cannot either, even after the order was handed over', async () => {
+  it('PAY-12 CON-4 PAY-1 a person who submitted an earlier version cannot either, even after the order was handed over', async () => {
     expect(
       await codeOf(as('Lin', `/payment-orders/${submit.orderId}/creator`, { creatorUserId: 'Wang' })),
     ).to.equal(200);

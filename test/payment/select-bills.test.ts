@@ -129,7 +129,7 @@ describe('payment: selecting bills', () => {
     expect(candidates.map((item: { chosen: boolean }) => item.chosen)).to.deep.equal([false, false, false]);
   });
 
-  it('PAY-9 totals, lists and removals concern only their own selection, partner, months and stations', async () => {
+  it('PAY-9 PAY-1 DEC-11 totals, lists and removals concern only their own selection, partner, months and stations', async () => {
     const roofs = await makePaidRoofs(world, { months: [JANUARY, FEBRUARY] });
     const platformStationIds = [roofs.bills[0]!.platformStationId];
     await openSession(world, await makePaidRoofs(world, { platformStationIds }));

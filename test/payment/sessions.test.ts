@@ -146,7 +146,7 @@ describe('payment: sessions and their bills', () => {
   });
 
   describe('bills', () => {
-    it('DEC-11 a filter selects all bills of its months that can be paid', async () => {
+    it('DEC-11 PAY-1 PAY-9 a filter selects all bills of its months that can be paid', async () => {
       const session = await open();
       const all = await select(session.id);
       expect(all.body.selection).to.deep.equal({ chosen: 6, amount: '660.00', named: 0, dropped: [] });
@@ -303,7 +303,7 @@ describe('payment: sessions and their bills', () => {
         expect(named.status).to.equal(chosen === 6 ? 200 : 422);
       });
 
-    it('DEC-11 a revision can select bills that its published version holds, but not those of other versions of the order', async () => {
+    it('DEC-11 PAY-3 a revision can select bills that its published version holds, but not those of other versions of the order', async () => {
       const paid = await makePaidRoofs(world);
       const { orderId } = await submitAll(world, paid);
       await world.settle(paid.partnerOrgId);

@@ -75,7 +75,7 @@ describe('payment: several months of a station in one request', () => {
     await world.settle(ours.partnerOrgId);
   };
 
-  it('DIF-11 DEC-5 with both bills verified, our account has the payable amount of our bill, and the partner’s account that of both', async () => {
+  it('DIF-11 DEC-5 DEC-8 with both bills verified, our account has the payable amount of our bill, and the partner’s account that of both', async () => {
     await verifyAll();
     expect(await totalsOf('fi_customer_account')).to.deep.equal({ payable: '120.00', paid: '0.00' });
     expect(await totalsOf('fi_customer_account_partner')).to.deep.equal({ payable: '240.00', paid: '0.00' });

@@ -52,7 +52,7 @@ describe('payment: who released a bill lock', () => {
     return body.items;
   };
 
-  it('USR-8 the lock shows the person who voided the order, and the reason', async () => {
+  it('USR-8 LCK-2 the lock shows the person who voided the order, and the reason', async () => {
     const submit = await submitAll(world, roofs);
     await world.settle(roofs.partnerOrgId);
     await asClerk(`/payment-orders/${submit.orderId}/void`, { reason: 'wrong account' });
@@ -72,7 +72,7 @@ describe('payment: who released a bill lock', () => {
     expect(body.items[0]).to.include({ releasedBy: CLERK, note: 'wrong account' });
   });
 
-  it('USR-8 the lock shows the person who cancelled the submit, and the reason', async () => {
+  it('USR-8 LCK-2 the lock shows the person who cancelled the submit, and the reason', async () => {
     const submit = await submitAll(world, roofs);
     await world.step('payment-submit', roofs.partnerOrgId);
     await asClerk(`/payment-sessions/${submit.sessionId}/cancel`, { reason: 'not this month' });
@@ -81,7 +81,7 @@ describe('payment: who released a bill lock', () => {
     expect(release).to.include({ releasedBy: CLERK, note: 'not this month', releaseReason: 'SUBMIT_CANCEL' });
   });
 
-  it('USR-8 the lock shows who recorded the payment that released the bill', async () => {
+  it('USR-8 LCK-2 the lock shows who recorded the payment that released the bill', async () => {
     const { submit } = await payAll(world, roofs);
     const [release] = await releasesOf(submit);
     expect(release).to.include({
@@ -92,7 +92,7 @@ describe('payment: who released a bill lock', () => {
     });
   });
 
-  it('USR-8 of several requests, a lock shows the first one that has its reason and includes its bill', async () => {
+  it('USR-8 LCK-2 of several requests, a lock shows the first one that has its reason and includes its bill', async () => {
     const submit = await submitAll(world, roofs);
     await world.settle(roofs.partnerOrgId);
     const bills = (await locksOf(world.store, submit.orderId)).map((lock) => lock.orderBillId);
@@ -117,7 +117,7 @@ describe('payment: who released a bill lock', () => {
     expect(await Promise.all(bills.map(shown))).to.deep.equal([['Li'], ['Wu']]);
   });
 
-  it('USR-8 after a failed submit, the lock shows the person who submitted', async () => {
+  it('USR-8 LCK-2 after a failed submit, the lock shows the person who submitted', async () => {
     const [first, second] = roofs.bills.map(({ partnerBillId }) => partnerBillId);
     const session = await openSession(world, roofs, { creatorUserId: CLERK });
     await ask(world, `/payment-sessions/${session.id}/bills`, { partnerBillIds: [first, second] });

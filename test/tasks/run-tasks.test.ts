@@ -175,7 +175,7 @@ describe('tasks: a manual run', () => {
     expect(result.items.map((item) => item.taskCode)).to.deep.equal(['a', 'b']);
   });
 
-  it('ENG-4 without selectors, no other task is selected, and the longest due comes first', async () => {
+  it('ENG-4 LCK-5 without selectors, no other task is selected, and the longest due comes first', async () => {
     asleep();
     await makeTask(store, 'due');
     await makeTask(store, 'due longer', { due_in_s: -600 });
@@ -185,7 +185,7 @@ describe('tasks: a manual run', () => {
     expect((await run({}, 0)).items.map((item) => item.taskCode)).to.deep.equal(['due longer', 'due']);
   });
 
-  it('ENG-4 a business key alone selects only its task', async () => {
+  it('ENG-4 LCK-6 a business key alone selects only its task', async () => {
     asleep();
     await makeTasks(store, ['a', 'b']);
     const { items } = await run({ businessKeys: ['key of b'] }, 0);
@@ -296,7 +296,7 @@ describe('tasks: a manual run', () => {
     expect(codesOf(await lockTasksToRun(store, ids))).to.deep.equal(['PENDING', 'FAILED']);
   });
 
-  it('ENG-4 only a task that had failed permanently is reopened', async () => {
+  it('ENG-4 DEC-21 only a task that had failed permanently is reopened', async () => {
     asleep();
     const tasks = {
       'used up': {},
