@@ -12,7 +12,7 @@ const thrownBy = (work: () => unknown): unknown => {
   }
   return expect.fail('it did not throw');
 };
-/** As the driver makes it, and the ORM passes it on. */
+/** An error of the MySQL driver. Its message contains the statement with its values. */
 const fromDatabase = (errno: number, sqlMessage: string) =>
   Object.assign(new Error(`insert into t values (12.50, 'Zhang') - ${sqlMessage}`), {
     errno,

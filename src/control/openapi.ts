@@ -23,7 +23,7 @@ import { takesFile } from './read-body.ts';
 import { COOKIE_NAME } from './session.ts';
 
 /** The document lists the operations in this order. */
-const OPERATIONS: Operations = {
+export const OPERATIONS: Operations = {
   ...peopleOperations,
   ...overviewOperations,
   ...engineOperations,

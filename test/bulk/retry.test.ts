@@ -95,6 +95,18 @@ describe('bulk: retry', () => {
     expect(await placesByRow(world.store, pushId)).to.deep.equal(['NO_SNAPSHOT', 'NO_SNAPSHOT']);
   });
 
+  it('ENG-7 BLK-4 a retry wakes the stage of its tasks', async () => {
+    const { pushId } = await push([
+      await makeMapping(world.store, partnerOrgId, { platform_station_id: null }),
+    ]);
+    await chain();
+    const { woken } = world.stages.wake;
+    woken.length = 0;
+    await retry({ pushId });
+    expect(woken).to.include(`income-diff/${partnerOrgId}`);
+    await chain();
+  });
+
   it('BLK-4 BLK-1 all failed work of a push is retried, at every stage; work that was retried since the preview is left out', async () => {
     const mappings = [];
     for (let index = 0; index < 3; index++) mappings.push(await makeMapping(world.store, partnerOrgId));

@@ -25,7 +25,7 @@ describe('the command rooftally users', () => {
   beforeEach(() => testStore.store.change(`DELETE FROM ${Users}`));
   afterEach(() => mock.reset());
 
-  /** With the password on standard input. */
+  /** Runs the command, with the password on standard input. */
   async function users(...args: string[]): Promise<{ code: number | null; out: string; err: string }> {
     const env = { ...BARE_ENVIRONMENT, DATABASE_URL: testStore.databaseUrl };
     const child = spawn(process.execPath, [PROGRAM, 'users', ...args], { env });

@@ -257,6 +257,62 @@ describe('console', () => {
       await context.close();
     });
 
+    it('CON-3 CON-11 each list asks for the pasted stations, and its downloads have the same filters and the page’s language', async function () {
+      this.timeout(PAGES_TIMEOUT_MS);
+      const { stationSelection } = await askControlWell(world.system.url, 'POST', '/station-selections', {
+        text: 'HG411425-0022',
+      });
+      const { page, context, moveTo } = await world.visit({ locale: 'en-GB' });
+      for (const [path, list = path] of [
+        ['bills', 'partner-bills'],
+        ['missing', 'missing-stations'],
+        ['audit', 'operations'],
+        ['payment-orders/1', 'payment-orders/1/bills'],
+        ['differences'],
+        ['pushes'],
+        ['tasks'],
+        ['findings'],
+        ['station-mappings'],
+        ['payment-orders'],
+        ['payment-sessions'],
+        ['double-payment-approvals'],
+      ]) {
+        const filtered = new RegExp(`/api/v1/${list}\\?.*stationSelection=${stationSelection}`);
+        await Promise.all([
+          page.waitForRequest(filtered),
+          moveTo(`/${path}?stationSelection=${stationSelection}`),
+        ]);
+        for (const [name, format] of [
+          ['Export to Excel', 'xlsx'],
+          ['CSV', 'csv'],
+        ] as const)
+          expect(await page.getByRole('link', { name }).last().getAttribute('href'))
+            .to.match(filtered)
+            .and.contain(`format=${format}&lang=en`);
+      }
+      await context.close();
+    });
+
+    it('CON-5 the search leads to a push and to a payment order, and its text is in no address', async () => {
+      const { page, context, moveTo } = await world.visit({ locale: 'en-GB' });
+      const pushId = world.pushIds.get('HEGUANG main')!;
+      const { traceId } = await askControlWell(world.system.url, 'GET', `/pushes/${pushId}`);
+      const { orderNo } = await askControlWell(world.system.url, 'GET', '/payment-orders/1');
+      const addresses: string[] = [];
+      page.on('request', (request) => addresses.push(request.url()));
+      await moveTo('/today');
+      for (const [text, option, path] of [
+        [traceId, `Push ${pushId}`, `/pushes/${pushId}`],
+        [orderNo, orderNo, '/payment-orders/1'],
+      ]) {
+        await page.getByRole('combobox', { name: /Search/ }).fill(text);
+        await optionWith(page, option).click();
+        await page.waitForURL(`**/console${path}`);
+        expect(addresses.join()).not.to.contain(text);
+      }
+      await context.close();
+    });
+
     it('CON-9 a number of a push’s funnel leads to its list, with the heading in view', async () => {
       const { page, context, open } = await world.visit({ locale: 'en-GB' });
       await open(`/pushes/${world.pushIds.get('HEGUANG main')}`);

@@ -1,6 +1,7 @@
 /** What an engineer on call does in the console and in Bull Board, in a real browser on running workers. */
 import { expect } from 'chai';
 import type { Page } from 'playwright-core';
+import { workload } from '../../src/control/answers/workload.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { rules } from '../../src/invariants/all.ts';
 import { barriersOf } from '../support/barriers.ts';
@@ -197,6 +198,61 @@ describe('console: operations', function () {
       });
     });
   }
+
+  it('CON-62 CON-9 the page shows each figure in its column, marks pauses, and links to what needs attention', async () => {
+    const idle = { running: 0, heldSlots: 0, slots: 4, due: 0, later: 0, failed: 0, inOutage: 0 };
+    const busy = { running: 1, heldSlots: 2, slots: 3, due: 4, later: 6, failed: 7, inOutage: 8 };
+    const pause = {
+      stage: null,
+      partnerOrgId: null,
+      partnerName: null,
+      since: '2026-01-01T00:00:00.000Z',
+      by: 'Li',
+      reason: REASON,
+    };
+    const json = workload.parse({
+      stages: [
+        { stage: 'bill-station', ...busy, waitingS: 300 },
+        { stage: 'income-diff', ...idle, failed: 2, waitingS: 299 },
+        { stage: 'account-shard', ...idle, running: 1, waitingS: 600 },
+      ],
+      partners: [
+        { partnerOrgId: '7', partnerName: 'Green', running: 1, due: 10_000, dueIsMore: true, waitingS: 30 },
+        { partnerOrgId: null, partnerName: null, running: 2, due: 0, dueIsMore: false, waitingS: null },
+      ],
+      pauses: [
+        { ...pause, kind: 'STAGE', stage: 'account-shard' },
+        { ...pause, kind: 'PARTNER', partnerOrgId: '7', partnerName: 'Green' },
+      ],
+    });
+    const { page, context, open } = await world.visit({ locale: 'en-GB' });
+    await page.route('**/v1/workload', (route) => route.fulfill({ json }));
+    await open('/operations');
+    const cellsOf = async (name: string) => {
+      const rows = await page.getByRole('region', { name }).locator('.ant-table-row').all();
+      return Promise.all(rows.map((row) => row.getByRole('cell').allTextContents()));
+    };
+    const summary = page.getByRole('alert').filter({ hasText: 'Needs attention' });
+    await summary.waitFor();
+    expect((await cellsOf('Stages')).map((cells) => cells.slice(1))).to.deep.equal([
+      ['Working', '1', '2 of 3', '4', '5 min', '6', '7', 'Pause'],
+      ['Idle', '–', '0 of 4', '–', '4 min', '–', '2', 'Pause'],
+      ['Paused', '1', '0 of 4', '–', '10 min', '–', '–', 'Resume'],
+    ]);
+    expect(await cellsOf('Work by partner')).to.deep.equal([
+      ['GreenPaused', '1', '10,000+', '30 s', 'Resume'],
+      ['No partner', '2', '0', '–', ''],
+    ]);
+    for (const [name, path] of [
+      [/^8 tasks wait/, '/tasks'],
+      [/^A task has waited/, '/tasks?stage=bill-station'],
+      [/^9 failed tasks/, '/tasks?status=FAILED'],
+      [/^7$/, '/tasks?status=FAILED&stage=bill-station'],
+    ] as const)
+      expect(await page.getByRole('link', { name }).getAttribute('href')).to.equal(`/console${path}`);
+    await page.getByRole('alert').filter({ hasText: REASON }).first().waitFor();
+    await context.close();
+  });
 
   it('CON-61 a viewer sees the pauses and the tasks, and changes nothing: by no button, address or call', async () => {
     const { partner } = await makeRoofs(world.system.store, { stations: 1, months: MONTHS });

@@ -291,6 +291,29 @@ describe('console: partners', () => {
       });
     });
   }
+
+  it('CON-41 CON-43 the list shows the stations, keys and last push of a partner, and a station its refused bills', async function () {
+    this.timeout(TEST_TIMEOUT_MS);
+    const { store, url } = world.system;
+    const { partnerOrgId, key } = await createPartner(url, '930');
+    const { partnerStationNo, partnerStationId } = await makeMapping(store, partnerOrgId);
+    await push(url, key, [
+      { partnerStationNo, partnerStationId, bills: [billOf(MONTHS[0]!)] },
+      { partnerStationNo: 'LATE', partnerStationId: 'LATE', bills: MONTHS.map((month) => billOf(month)) },
+    ]);
+    await makeMapping(store, partnerOrgId, { partner_station_no: 'LATE', partner_station_id: 'LATE' });
+    const { page, context, open, moveTo } = await world.visit({ locale: 'en-GB' });
+    await open('/partners');
+    const row = page.getByRole('row').filter({ hasText: 'Partner 930' });
+    await row.waitFor();
+    const [stations, keys, lastPush] = (await row.getByRole('cell').allTextContents()).slice(-3);
+    expect([stations, keys]).to.deep.equal(['2', '1']);
+    expect(lastPush).to.match(/\d:\d\d/);
+    const { items } = await askControlWell(url, 'GET', `/station-mappings?partnerOrgId=${partnerOrgId}`);
+    await moveTo(`/stations/${items[0].id}`);
+    await page.getByText('2 bills (¥240.00) were refused because the station was not registered.').waitFor();
+    await context.close();
+  });
 });
 
 /** Creates a partner through the API, which also creates its slots, so that its pushes are processed immediately. */

@@ -38,13 +38,13 @@ describe('control: authentication', () => {
     plane.askBare('/admin/login', { method: 'POST', body: new URLSearchParams(form), headers });
   const pauseAs = (headers: Record<string, string>) =>
     plane.askBare(PAUSE, { method: 'POST', headers, body: '{"reason":"the bank is closed"}' });
-  const isProblem = (answer: Answer, status: number, code: string) => {
+  const expectProblem = (answer: Answer, status: number, code: string) => {
     expect(answer.status).to.equal(status);
     expect(answer.headers.get('content-type')).to.match(/^application\/problem\+json/);
     expect(answer.body).to.include({ status, code });
   };
   const cookieOf = (answer: Answer) => answer.headers.get('set-cookie')!.split(';', 1)[0]!;
-  const nothingChanged = async () => expect(await listAudit(testStore.store)).to.deep.equal([]);
+  const expectEmptyAudit = async () => expect(await listAudit(testStore.store)).to.deep.equal([]);
 
   describe('by bearer token', () => {
     it('USR-2 a request with the admin token is accepted', async () => {
@@ -61,9 +61,9 @@ describe('control: authentication', () => {
     })) {
       it(`USR-2 the bearer token is refused if it is wrong: ${what}`, async () => {
         const answer = await pauseAs({ authorization });
-        isProblem(answer, 401, 'UNAUTHENTICATED');
+        expectProblem(answer, 401, 'UNAUTHENTICATED');
         expect(answer.headers.get('www-authenticate')).to.equal('Bearer');
-        await nothingChanged();
+        await expectEmptyAudit();
       });
     }
 
@@ -72,10 +72,10 @@ describe('control: authentication', () => {
     });
 
     it('requests without credentials are refused, for reading, for changes and for unknown routes', async () => {
-      isProblem(await pauseAs({}), 401, 'UNAUTHENTICATED');
-      isProblem(await plane.askBare('/admin/api/v1/tasks'), 401, 'UNAUTHENTICATED');
-      isProblem(await plane.askBare('/admin/api/v1/nowhere'), 401, 'UNAUTHENTICATED');
-      await nothingChanged();
+      expectProblem(await pauseAs({}), 401, 'UNAUTHENTICATED');
+      expectProblem(await plane.askBare('/admin/api/v1/tasks'), 401, 'UNAUTHENTICATED');
+      expectProblem(await plane.askBare('/admin/api/v1/nowhere'), 401, 'UNAUTHENTICATED');
+      await expectEmptyAudit();
     });
 
     it('USR-2 if the token is wrong, a valid session is not used instead', async () => {
@@ -84,16 +84,16 @@ describe('control: authentication', () => {
         cookie: sealed('', Date.now() + HOUR_MS),
         'sec-fetch-site': 'same-origin',
       });
-      isProblem(answer, 401, 'UNAUTHENTICATED');
+      expectProblem(answer, 401, 'UNAUTHENTICATED');
     });
 
     it('the credentials are checked before the body, so that others cannot learn about the format', async () => {
       const answer = await plane.askBare('/admin/api/v1/tasks/run', { method: 'POST', body: '{' });
-      isProblem(answer, 401, 'UNAUTHENTICATED');
+      expectProblem(answer, 401, 'UNAUTHENTICATED');
     });
 
     it('unknown routes are answered with 404, and responses are never cached', async () => {
-      isProblem(await plane.ask('GET', '/nowhere'), 404, 'NO_SUCH_ROUTE');
+      expectProblem(await plane.ask('GET', '/nowhere'), 404, 'NO_SUCH_ROUTE');
       expect((await plane.ask('GET', '/stages')).headers.get('cache-control')).to.equal('no-store');
     });
   });
@@ -106,13 +106,13 @@ describe('control: authentication', () => {
     for (const path of ['/admin/api/v1/tasks', '/admin/login', '/admin/board', '/admin', PAUSE]) {
       for (const headers of [{}, { authorization: 'Bearer ' }, { authorization: 'Bearer undefined' }]) {
         const answer = await closed.askBare(path, { method: path === PAUSE ? 'POST' : 'GET', headers });
-        isProblem(answer, 403, 'CONTROL_PLANE_CLOSED');
+        expectProblem(answer, 403, 'CONTROL_PLANE_CLOSED');
         expect(answer.body.detail).to.contain('ROOFTALLY_ADMIN_TOKEN');
         expect(answer.body.variable).to.equal('ROOFTALLY_ADMIN_TOKEN');
       }
     }
     await closed.close();
-    await nothingChanged();
+    await expectEmptyAudit();
   });
 
   describe('by signing in', () => {
@@ -168,7 +168,7 @@ describe('control: authentication', () => {
       expect(answer.headers.get('set-cookie')).to.equal(null);
       expect(answer.text).to.contain('That is not the admin token').and.to.contain('value="/admin/board"');
       expect(answer.text).not.to.contain('wrong');
-      await nothingChanged();
+      await expectEmptyAudit();
     });
 
     it('USR-2 a refused sign-in is explained in the language of the browser', async () => {
@@ -185,7 +185,7 @@ describe('control: authentication', () => {
       expect(refused.text).to.contain('too many wrong ones');
       expect((await signIn({ token: ADMIN_TOKEN })).status).to.equal(303);
       // Wrong tokens at the API and at the sign-in page are counted together.
-      isProblem(await pauseAs({ authorization: 'Bearer wrong' }), 429, 'TOO_MANY_WRONG_TOKENS');
+      expectProblem(await pauseAs({ authorization: 'Bearer wrong' }), 429, 'TOO_MANY_WRONG_TOKENS');
       expect((await pauseAs({ authorization: `Bearer ${ADMIN_TOKEN}` })).status).to.equal(200);
     });
 
@@ -281,7 +281,7 @@ describe('control: authentication', () => {
         expect([status, headers.get('location')]).to.deep.equal([303, '/admin/login']);
       }
       const foreign = { method: 'POST', headers: { 'sec-fetch-site': 'cross-site' } };
-      isProblem(await plane.askBare('/admin/logout', foreign), 403, 'FOREIGN_ORIGIN');
+      expectProblem(await plane.askBare('/admin/logout', foreign), 403, 'FOREIGN_ORIGIN');
     });
 
     it('over plain HTTP the cookie is not marked as secure, and reading needs no proof of origin', async () => {
@@ -329,7 +329,7 @@ describe('control: authentication', () => {
       'without end': sealed('', Number.NaN),
     })) {
       it(`USR-1 a session is refused if it is invalid: one ${what}`, async () => {
-        isProblem(await reads(cookie), 401, 'UNAUTHENTICATED');
+        expectProblem(await reads(cookie), 401, 'UNAUTHENTICATED');
       });
     }
 
@@ -352,8 +352,8 @@ describe('control: authentication', () => {
         it(`RUN-8 changes are refused from ${what}`, async () => {
           const given: Record<string, string> = { ...headers };
           if (given.origin === 'ours') given.origin = plane.url;
-          isProblem(await pauseAs({ cookie, ...given }), 403, 'FOREIGN_ORIGIN');
-          await nothingChanged();
+          expectProblem(await pauseAs({ cookie, ...given }), 403, 'FOREIGN_ORIGIN');
+          await expectEmptyAudit();
         });
       }
     });
@@ -362,7 +362,7 @@ describe('control: authentication', () => {
   it('RUN-8 every method that changes something must come from our own pages', async () => {
     const headers = { cookie: sealed('Li', Date.now() + HOUR_MS), 'sec-fetch-site': 'cross-site' };
     for (const method of ['PUT', 'PATCH', 'DELETE'])
-      isProblem(await plane.askBare('/admin/api/v1/users/1', { method, headers }), 403, 'FOREIGN_ORIGIN');
+      expectProblem(await plane.askBare('/admin/api/v1/users/1', { method, headers }), 403, 'FOREIGN_ORIGIN');
   });
 
   it('RUN-8 an origin is ours if its host and port are those of the request or of the first proxy', () => {

@@ -331,6 +331,24 @@ describe('control: Bull Board', () => {
     expect(classNames.filter((name) => !installed.includes(`.${name}`))).to.deep.equal([]);
   });
 
+  it('RUN-8 another site cannot retry a task with the session of a person', async () => {
+    const id = await makeTask(testStore.store, 'failed', FAILED);
+    const headers = { ...session(), 'sec-fetch-site': 'cross-site' };
+    for (const path of [`${id}/retry`, 'retry/failed']) {
+      const answer = await plane.askBare(`/admin/board/api/queues/bill-station/${path}`, {
+        method: 'PUT',
+        headers,
+      });
+      expect(answer.body.code, path).to.equal('FOREIGN_ORIGIN');
+    }
+  });
+
+  it('CON-10 the requested page of the board keeps its query', async () => {
+    const page = '/admin/board/queue/bill-station?status=failed';
+    const { headers } = await plane.askBare(page, { headers: { accept: 'text/html' } });
+    expect(headers.get('location')).to.equal(`/admin/login?next=${encodeURIComponent(page)}`);
+  });
+
   it('a change without a session is refused, and not redirected to the sign-in page', async () => {
     const answer = await plane.askBare('/admin/board/api/queues/bill-station/retry/failed', {
       method: 'PUT',

@@ -1,4 +1,5 @@
 import { expect } from 'chai';
+import { changeMappings } from '../../src/mappings/change-mappings.ts';
 import {
   kindOf,
   lockGuards,
@@ -169,6 +170,20 @@ describe('control: station mappings', () => {
     await makePlatformBill(store, { ...where, accountId });
     await held.release();
     expect((await answer).body.code).to.equal('MAPPING_HAS_BILLS');
+  });
+
+  it('ENG-16 ENG-17 a change locks the partner’s station, and then the old and the new platform station', async () => {
+    await put(requested);
+    const newId = await makePropStation(testStore.store);
+    const locked = await testStore.store.transaction('test', async (tx) => {
+      await changeMappings(tx, partnerOrgId, [{ partnerStationNo: 'S-1', platformStationId: newId }], 'Li');
+      return [...tx.lockedGuards.keys()];
+    });
+    expect(locked).to.deep.equal([
+      `partner:${partnerOrgId}:S-1`,
+      `platform:${platformStationId}`,
+      `platform:${newId}`,
+    ]);
   });
 
   it('repeating a change has no effect and is not audited again', async () => {

@@ -30,7 +30,7 @@ import {
 } from '../support/control-plane.ts';
 import type { TestStore } from '../support/database.ts';
 import { withRollback } from '../support/database.ts';
-import { holdRows, makeEngine, openToyStore, untilWaiting } from '../support/engine.ts';
+import { holdRows, makeEngine, makeTask, openToyStore, untilWaiting } from '../support/engine.ts';
 import { changeRow, insertRow } from '../support/factory.ts';
 import { EARLIER, expectCases } from '../support/row-cases.ts';
 import { ConsoleSessions, Users, WrongPasswords } from '../support/tables.ts';
@@ -98,9 +98,11 @@ describe('control: users', () => {
       .and.to.contain('12 hours. An admin');
   });
 
-  it('USR-1 an unknown name costs one password hash, like a wrong password, so that the time does not show the difference', async () => {
+  it('USR-1 an unknown or disabled user costs one password hash, like a wrong password, so that the time does not show the difference', async () => {
     await addUser(testStore.store, 'Li', ['admin']);
-    for (const name of ['Li', 'Nobody']) {
+    const id = await addUser(testStore.store, 'Disabled', []);
+    await changeRow(testStore.store, Users, { id }, { disabled_time: EARLIER });
+    for (const name of ['Li', 'Nobody', 'Disabled']) {
       const started: string[] = [];
       const hook = createHook({ init: (_id, type) => void started.push(type) }).enable();
       await signIn({ name, password: 'wrong' }).finally(() => hook.disable());
@@ -146,6 +148,13 @@ describe('control: users', () => {
       );
       expect((await me(cookieOf(answer))).status).to.equal(status);
     }
+  });
+
+  it('USR-1 USR-2 a session that was opened with the admin token ends after 12 hours, too', async () => {
+    const cookie = cookieOf(await signIn({ token: ADMIN_TOKEN }));
+    const statusAfter = async (minutes: number) =>
+      (await withProcessClock(minutes * 60_000, () => me(cookie))).status;
+    expect([await statusAfter(719), await statusAfter(720)]).to.deep.equal([200, 401]);
   });
 
   it('USR-2 USR-4 the admin token can be used to sign in to the console only while there are no users', async () => {
@@ -539,6 +548,14 @@ describe('control: users', () => {
       }
     });
 
+    it('USR-3 USR-5 a new password from an admin ends the sessions of this user, but not that of the admin', async () => {
+      const userId = await addUser(testStore.store, 'Li', ['clerk']);
+      const session = signedInAs(ADMIN_TOKEN, userId);
+      expect((await me(session, other)).status).to.equal(200);
+      await ask('POST', `/users/${userId}/password`, { password: 'eight blue roofs' });
+      expect([(await me(session, other)).status, (await me(browser)).status]).to.deep.equal([401, 200]);
+    });
+
     it('USR-5 invalid names and passwords are refused with the reason', async () => {
       const account = { name: 'Wang', password: PASSWORD, roles: [] };
       for (const [wrong, pointer] of [
@@ -565,8 +582,78 @@ describe('control: users', () => {
       expect(answer.status).to.equal(200);
       expect((await me(browser)).status).to.equal(401);
       expect((await me(cookieOf(answer))).body.name).to.equal('Zhao');
+      expect((await listAudit(testStore.store)).at(-1)).to.deep.equal({
+        actor: 'Zhao',
+        action: 'USER_PASSWORD',
+        target: 'Zhao',
+        before: null,
+        after: null,
+        reason: null,
+      });
       const { body } = await ask('POST', '/me/password', change, { authorization: `Bearer ${ADMIN_TOKEN}` });
       expect(body).to.include({ status: 409, code: 'NOT_A_USER' });
+    });
+  });
+
+  it('USR-8 CON-4 changes of partners, keys, pauses and tasks are audited with the signed-in person and the reason', async () => {
+    const { store } = testStore;
+    const headers = signedInAs(ADMIN_TOKEN, await addUser(store, 'Qian', USER_ROLES));
+    const expectAudited = async (
+      route: string,
+      action: string,
+      target: string,
+      body: Record<string, unknown> = {},
+    ) => {
+      const [method, path] = route.split(' ') as [string, string];
+      const answer = await plane.ask(method, path, body, { headers });
+      expect(answer.status, answer.text).to.be.below(300);
+      expect((await listAudit(store)).at(-1), route).to.include({
+        actor: 'Qian',
+        action,
+        target,
+        reason: body.reason ?? null,
+      });
+      return answer.body;
+    };
+    const reason = 'agreed by phone';
+    const partnerOrgId = '55';
+    await expectAudited('POST /partners', 'PARTNER_CREATE', '55', {
+      partnerOrgId,
+      orgCode: 'A',
+      name: 'A',
+      paymentFlow: 'ENABLED',
+    });
+    await expectAudited('PUT /partners/55', 'PARTNER_CHANGE', '55', { tolerance: '1', reason });
+    const key = await expectAudited('POST /partners/55/credentials', 'CREDENTIAL_CREATE', '55');
+    await expectAudited(`POST /partners/55/credentials/${key.id}/revoke`, 'CREDENTIAL_REVOKE', '55', {
+      reason,
+    });
+    await expectAudited('POST /snapshots', 'SNAPSHOT_CREATE', '55', {
+      partnerOrgId,
+      months: ['2026-01'],
+      mode: 'CREATE',
+    });
+    await expectAudited('POST /full-refreshes', 'FULL_REFRESH', '55', { partnerOrgId, reason });
+    for (const [path, subject, target] of [
+      ['/partners/55', 'PARTNER', '55'],
+      ['/stages/income-diff', 'STAGE', 'income-diff'],
+      ['/retention', 'RETENTION', 'retention'],
+    ] as const) {
+      await expectAudited(`POST ${path}/pause`, `${subject}_PAUSE`, target, { reason });
+      await expectAudited(`POST ${path}/resume`, `${subject}_RESUME`, target, { reason });
+      expect((await listAudit(store)).at(-1)).to.deep.include({
+        before: { paused: true },
+        after: { paused: false },
+      });
+    }
+    await makeTask(store, 'T');
+    await expectAudited('POST /tasks/T/stop', 'TASK_STOP', 'T');
+    await expectAudited('POST /tasks/T/resume', 'TASK_RESUME', 'T');
+    await expectAudited('POST /tasks/T/cancel', 'TASK_CANCEL', 'T', { reason });
+    await expectAudited('POST /tasks/run', 'TASK_RUN', 'bill-station T', {
+      stage: 'bill-station',
+      taskCode: 'T',
+      reason,
     });
   });
 

@@ -1,3 +1,4 @@
+import { mock } from 'node:test';
 import { expect } from 'chai';
 import { pino } from 'pino';
 import { openTestStore, type TestStore } from '../support/database.ts';
@@ -155,6 +156,19 @@ describe('the HTTP server', () => {
     expect(lines.join()).not.to.contain(partner.key).and.not.to.contain('strict');
   });
 
+  it('MON-4 each push is counted once, also if it is a dry run, invalid, or fails', async () => {
+    const client = api.as(partner);
+    const empty = { stations: [] };
+    api.results.length = 0;
+    await client.push(empty, { query: '?dryRun=true' });
+    await client.push('{');
+    await client.push(empty, { identity: 'counted' });
+    await client.push(empty, { identity: 'counted' });
+    const broken = mock.method(database.store, 'transaction', () => Promise.reject(new Error('broken')));
+    await client.push(empty).finally(() => broken.mock.restore());
+    expect(api.results).to.deep.equal(['DRY_RUN', 'INVALID', 'SKIPPED', 'REPEATED', 'FAILED']);
+  });
+
   it('responses do not show which software the server uses', async () => {
     const { headers } = await api.ask('/healthz');
     expect([headers.get('x-powered-by'), headers.get('x-content-type-options')]).to.deep.equal([
@@ -169,7 +183,7 @@ describe('the HTTP server', () => {
       checks: { database: 'ok', spool: 'ok', redis: 'ok' },
     });
     redisAnswers = false;
-    // A check that went well is not made again at once.
+    // The result of a successful check is used for a second.
     const { status, body } = await eventually('the check to be made again', async () => {
       const answer = await api.ask('/readyz');
       return answer.body.status === 'ready' ? null : answer;

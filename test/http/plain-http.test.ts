@@ -21,7 +21,7 @@ describe('plain HTTP with another host name than localhost', () => {
   });
   after(() => system.stop());
 
-  /** `fetch` sends the host that it connects to. */
+  /** Uses `node:http`, because `fetch` does not allow another `Host` header. */
   async function ask(
     path: string,
     headers: Readonly<Record<string, string>> = {},

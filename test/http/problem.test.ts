@@ -5,7 +5,7 @@ import { jsonIn } from '../../src/http/language.ts';
 import { Problem, problemHead, toProblem } from '../../src/http/problem.ts';
 import { Partners } from '../support/tables.ts';
 
-/** As the driver makes them: of a broken connection, and of the server's answer. */
+/** Errors as the MySQL driver creates them: for a broken connection, and for a refusal by the server. */
 const connectionError = (code: string) => Object.assign(new Error(code), { code, fatal: true });
 const serverError = (errno: number) => Object.assign(new Error('x'), { errno, sqlState: 'HY000' });
 const clientFault = (status: number) => Object.assign(new Error('the message of a parser'), { status });
@@ -45,7 +45,7 @@ describe('errors as problem documents', () => {
       'NO_PLATFORM_STATION',
     ],
     ['a failure that may pass', new Failure('SOMETHING', 'x'), 500, 'INTERNAL'],
-    ['a lost right', new FencedOutError('x'), 500, 'INTERNAL'],
+    ['a lost slot', new FencedOutError('x'), 500, 'INTERNAL'],
     ['an error', new TypeError('x is not a function'), 500, 'INTERNAL'],
     ['a text', 'oops', 500, 'INTERNAL'],
     ['nothing', undefined, 500, 'INTERNAL'],

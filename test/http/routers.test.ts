@@ -7,6 +7,7 @@ import express, { type RequestHandler } from 'express';
 import { pino } from 'pino';
 import { consoleRouter } from '../../src/console/serve-console.ts';
 import { AdminToken } from '../../src/control/admin-token.ts';
+import { listLeasesRoute } from '../../src/control/list-leases.ts';
 import { sealTokenSession } from '../../src/control/signed-in.ts';
 import { answerErrors, answerUnknownRoutes } from '../../src/http/answer-errors.ts';
 import { docsRouter } from '../../src/http/docs-router.ts';
@@ -70,6 +71,19 @@ describe('probes, headers and files', () => {
       const fail = () => Promise.reject(new Problem(status, 'X', { en: '', zh: '' }));
       expect(await get(fail, '/')).to.deep.include({ status, levels });
     }
+  });
+
+  it('RUN-5 while Redis is unavailable, the list of leases is answered with 503 and Retry-After', async () => {
+    const redis = new Proxy(
+      {},
+      {
+        get: () => () => {
+          throw new Error('Connection is closed');
+        },
+      },
+    ) as never;
+    const { status, headers, text } = await get(listLeasesRoute({ redis, prefix: 'test' }), '/');
+    expect([status, headers['retry-after'], JSON.parse(text).code]).to.deep.equal([503, '5', 'REDIS_AWAY']);
   });
 
   it('RUN-8 the headers that need HTTPS are sent only with it', async () => {

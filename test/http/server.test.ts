@@ -41,7 +41,7 @@ describe('stopping the server', () => {
     socket.write(ask);
     const response = await begun.given;
     const closed = server.close(GRACE_MS);
-    // Sent on behind the first, it gets no answer here: its sender asks again elsewhere.
+    // A second request on the same connection gets no answer. Its client must send it to another server.
     socket.write(ask);
     response.end('done');
     await closed;
@@ -116,7 +116,7 @@ describe('a client that stops reading a response', () => {
   it('RUN-9 a client that waits for a slow response is not disconnected', async () => {
     const timeoutMs = 50;
     const server = await listen(
-      // The connection is silent for several of these times; it is the route that takes them.
+      // The route answers only after the timeout has passed three times.
       (_request, response) => {
         let silences = 0;
         response.on('timeout', () => {

@@ -42,7 +42,7 @@ describe('wrong API keys', () => {
     expect((await askFrom('192.0.2.1', partner.key)).status).to.equal(200);
     const fresh = await makeCredential(database.store, partner.partnerOrgId);
     expect((await askFrom('192.0.2.1', fresh)).status, 'a key that was never seen here').to.equal(200);
-    expect((await askFrom('192.0.2.1')).status, 'a correct key is no pardon').to.equal(429);
+    expect((await askFrom('192.0.2.1')).status, 'a correct key does not reset the count').to.equal(429);
     expect((await askFrom('192.0.2.2')).status, 'another address').to.equal(401);
   });
 

@@ -8,7 +8,7 @@ import { assertVerified } from '../support/verify.ts';
 
 const MONTHS = ['2026-01', '2026-02'];
 
-/** Where the rows of a push wait while a stage is held. */
+/** Where the rows of a push wait while a stage is paused. */
 const WAITING: readonly [StageName, string][] = [
   ['bill-station', 'STATION_PENDING'],
   ['income-diff', 'DIFF_PENDING'],

@@ -82,11 +82,17 @@ import {
   Versions,
 } from '../support/tables.ts';
 
-const SAID = { en: 'said', zh: '说明' };
+const PLACEHOLDER = { en: 'said', zh: '说明' };
 
-/** A rule with a code of its own, which finds so many of them. */
+/** An inspection rule with this code and query, and placeholder texts. */
 function ruleOf(code: string, find: InvariantRule['find']): InvariantRule {
-  const texts = { shortName: SAID, title: SAID, looksFor: SAID, why: SAID, whatToDo: SAID };
+  const texts = {
+    shortName: PLACEHOLDER,
+    title: PLACEHOLDER,
+    looksFor: PLACEHOLDER,
+    why: PLACEHOLDER,
+    whatToDo: PLACEHOLDER,
+  };
   return { code, targetType: 'THING', ...texts, find };
 }
 const finds = (code: string, ...ids: string[]) =>
@@ -118,6 +124,11 @@ describe('inspection: a run', () => {
       ['CLEAN', 'OK'],
     ]);
     expect(results[0]!.error).to.match(/nowhere/);
+  });
+
+  it('RUN-1 the error of a broken rule is reported without its values', async () => {
+    const rule = ruleOf('BREAKS', () => Promise.reject(new Error("Incorrect value 'Zhang'")));
+    expect((await runRules(store, [rule]))[0]!.error).to.equal("Incorrect value '…'");
   });
 
   it('INV-1 MON-1 a run stores its trigger, its end, a result for each rule, and each finding with details', async () => {

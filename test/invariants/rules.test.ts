@@ -76,7 +76,7 @@ const REFERENCES: Readonly<Record<string, FindingReference[]>> = {
 
 const AT_NIGHT = new Set(rules.flatMap(({ code, onlyAtNight }) => (onlyAtNight ? [code] : [])));
 
-/** A bill that came all the way, and the rows that it became. */
+/** A bill that has passed all stages, with the rows that they wrote for it. */
 interface Travelled {
   readonly pushId: string;
   readonly rowNo: number;
@@ -97,7 +97,7 @@ describe('inspection: each rule', () => {
   let roofs: Roofs;
   let pushId: string;
   let bill: Travelled;
-  /** Everything here is a change since then. */
+  /** All test data was written after this time, so it counts as changed. */
   let startedAt: string;
 
   before(async () => {
@@ -135,7 +135,7 @@ describe('inspection: each rule', () => {
   type Plant = (tx: Transaction) => Promise<unknown>;
 
   /**
-   * What all rules find of the fault that is planted: `CODE id`, in the order of the rules; nothing of it stays. An
+   * Writes a fault, returns the findings as `CODE id` in the order of the rules, and rolls the fault back. An
    * inspection in the daytime, which looks at changes alone, must find the same.
    */
   async function foundAfter(plant: Plant): Promise<string[]> {
@@ -207,7 +207,7 @@ describe('inspection: each rule', () => {
       partner_org_id: bill.partnerOrgId,
       ...columns,
     });
-  /** With the submit that holds it, which is being built. */
+  /** Creates a bill lock together with its submit, which is still being built. */
   const lockIt = (tx: Transaction, columns: Columns<typeof Locks> = {}) =>
     makeBillLock(
       tx,
@@ -544,7 +544,7 @@ describe('inspection: each rule', () => {
       ]);
     });
 
-    /** A message of our bill of this station-month; `status` as a task has it. */
+    /** Creates a comparison task with this status for our own bill of this station and month. */
     const platformMessage = (tx: Transaction, columns: Columns<typeof Tasks>, month = bill.month) =>
       makeTask(tx, {
         stage: 'income-diff',

@@ -7,7 +7,7 @@ import { openRedis } from '../../src/leases/redis.ts';
 import { withStoppedClock } from '../support/clock.ts';
 import { eventually } from '../support/engine.ts';
 
-/** A database of its own on the run's Redis, so that it can be emptied without harm to anybody. */
+/** A separate Redis database, so that emptying it does not affect other tests. */
 const OWN_DATABASE = 9;
 const LONG_MS = 60_000;
 

@@ -25,7 +25,7 @@ function openLog(): Log & { readonly lines: Line[] } {
   return { ...log, lines };
 }
 
-const away = (port: number) =>
+const connectionError = (port: number) =>
   Object.assign(new Error(`connect ECONNREFUSED 127.0.0.1:${port}`), { code: 'ECONNREFUSED' });
 
 describe('the log', () => {
@@ -38,7 +38,7 @@ describe('the log', () => {
   it('RUN-2 equal errors are logged once; later lines give their number, places and traces', () => {
     for (let time = 0; time < 481; time++)
       log.logger.warn(
-        { err: away(6379), where: `a turn of task ${time % 3}`, traceId: `t${time % 2}` },
+        { err: connectionError(6379), where: `a turn of task ${time % 3}`, traceId: `t${time % 2}` },
         'recoverable error',
       );
     expect(log.lines).to.have.length(1);
@@ -54,25 +54,25 @@ describe('the log', () => {
   });
 
   it('RUN-2 an error that continues is only counted; an error that returns after a pause is logged at once', () => {
-    const tell = () => log.logger.warn({ err: away(6379), where: 'redis' }, 'recoverable error');
-    tell();
-    tell();
+    const warn = () => log.logger.warn({ err: connectionError(6379), where: 'redis' }, 'recoverable error');
+    warn();
+    warn();
     log.writeCounts();
-    tell();
+    warn();
     log.writeCounts();
     expect(log.lines.map(({ times }) => times)).to.deep.equal([undefined, 1, 1]);
     log.writeCounts();
-    tell();
+    warn();
     expect(log.lines).to.have.length(4);
     expect(log.lines[3]!.msg).to.equal('recoverable error');
   });
 
   it('RUN-2 all other lines are logged: different warnings, errors, and lines without an error', () => {
     for (const where of ['redis', 'a commit'])
-      log.logger.warn({ err: away(6379), where }, 'recoverable error');
+      log.logger.warn({ err: connectionError(6379), where }, 'recoverable error');
     log.logger.warn({ err: new Error('another'), where: 'redis' }, 'recoverable error');
     for (let time = 0; time < 2; time++) {
-      log.logger.error({ err: away(6379), code: 'INTERNAL' }, 'request failed');
+      log.logger.error({ err: connectionError(6379), code: 'INTERNAL' }, 'request failed');
       log.logger.info({ path: '/' }, 'request');
       log.logger.warn('a text');
     }
@@ -80,7 +80,7 @@ describe('the log', () => {
   });
 
   it('RUN-2 the latest counts are logged when the log is closed', () => {
-    for (let time = 0; time < 3; time++) log.logger.warn({ err: away(6379) }, 'recoverable error');
+    for (let time = 0; time < 3; time++) log.logger.warn({ err: connectionError(6379) }, 'recoverable error');
     log.close();
     expect(log.lines.map(({ times }) => times)).to.deep.equal([undefined, 2]);
   });
@@ -92,7 +92,7 @@ describe('the log', () => {
       try {
         log = openLog();
         for (const minute of [1, 2]) {
-          for (let time = 0; time < 3; time++) log.logger.warn({ err: away(6379) }, 'away');
+          for (let time = 0; time < 3; time++) log.logger.warn({ err: connectionError(6379) }, 'away');
           mock.timers.tick(59_999);
           expect(log.lines).to.have.length(minute);
           setMs(minute * 60_000);

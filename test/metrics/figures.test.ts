@@ -317,7 +317,7 @@ describe('metrics: queries', () => {
           const rows = await tx.many<{ Value: string }>("SHOW SESSION STATUS LIKE 'Handler_read%'");
           return rows.reduce((sum, { Value }) => sum + Number(Value), 0);
         };
-        // The first time, the server reads what it knows of the tables.
+        // The first run is not counted, because the server also reads the definitions of the tables then.
         await read(tx);
         const idle = -(await count()) + (await count());
         const before = await count();

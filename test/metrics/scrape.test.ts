@@ -42,27 +42,27 @@ describe('metrics: several processes', () => {
   });
 
   const addresses = () => [system.url, ...others.map(({ address }) => address)];
-  const tellers = async () => {
+  const exportingProcesses = async () => {
     const scrapes = await Promise.all(addresses().map(scrape));
-    return scrapes.flatMap((samples, index) => ([...samples.keys()].some(isOfAll) ? [index] : []));
+    return scrapes.flatMap((samples, index) => ([...samples.keys()].some(isClusterSeries) ? [index] : []));
   };
   const untilOneExports = () =>
     until('one process to export tasks', DEADLINE_MS, async () =>
-      (await tellers()).length === 1 ? true : null,
+      (await exportingProcesses()).length === 1 ? true : null,
     );
-  const isOfAll = (series: string) => series.startsWith('rooftally_tasks{');
+  const isClusterSeries = (series: string) => series.startsWith('rooftally_tasks{');
 
   it('MON-1 of three processes one exports the waiting work, and another one continues when it is gone', async () => {
     await until('one process to export tasks', DEADLINE_MS, async () =>
-      (await tellers()).join() === '0' ? true : null,
+      (await exportingProcesses()).join() === '0' ? true : null,
     );
     const [, , scheduler] = addresses();
     await system.restart(async () => {
       await until('the other scheduler to export tasks', DEADLINE_MS, async () =>
-        [...(await scrape(scheduler!)).keys()].some(isOfAll) ? true : null,
+        [...(await scrape(scheduler!)).keys()].some(isClusterSeries) ? true : null,
       );
     });
-    expect(await tellers()).to.deep.equal([2]);
+    expect(await exportingProcesses()).to.deep.equal([2]);
   });
 
   it('MON-1 a scheduler that is alive but has lost the lead stops exporting the waiting work', async () => {
@@ -73,7 +73,7 @@ describe('metrics: several processes', () => {
     );
     try {
       await until('no process to export tasks', DEADLINE_MS, async () =>
-        (await tellers()).length === 0 ? true : null,
+        (await exportingProcesses()).length === 0 ? true : null,
       );
     } finally {
       await stepDown(system.store, LEADER_NAME, 'elsewhere');

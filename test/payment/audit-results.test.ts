@@ -1,5 +1,6 @@
 /** Audit results, through HTTP (PAY-6, DEC-14). */
 import { expect } from 'chai';
+import { takeAuditResult } from '../../src/payment/take-audit-result.ts';
 import { IncomeDifference } from '../../src/store/entities/difference.ts';
 import { PartnerBill } from '../../src/store/entities/income.ts';
 import { alias, pick } from '../../src/store/statement.ts';
@@ -15,7 +16,16 @@ import {
   stateOf,
   submitAll,
 } from '../support/payments.ts';
-import { Guards, OperationLogs, Snapshots } from '../support/tables.ts';
+import {
+  Differences,
+  Guards,
+  OperationLogs,
+  Orders,
+  PartnerBills,
+  Snapshots,
+  Versions,
+} from '../support/tables.ts';
+import { WatchedStore } from '../support/watched-store.ts';
 
 const b = alias(PartnerBill, 'b');
 const d = alias(IncomeDifference, 'd');
@@ -77,6 +87,29 @@ describe('payment: results of audits', () => {
     const create = () =>
       ask(world, '/snapshots', { partnerOrgId: roofs.partnerOrgId, months: roofs.months, mode: 'CREATE' });
     expect(await lockedBy(create)).to.have.deep.members(stations);
+  });
+
+  it('ENG-16 ENG-17 an audit result locks version, order, guards, bills and differences in this order', async () => {
+    const watched = new WatchedStore(world.store.orm);
+    const tables = [Versions, Orders, Guards, PartnerBills, Differences].map(String);
+    const locked = new Set<string>();
+    watched.before = (statement) => {
+      if (!/\b(INSERT|UPDATE)\b/i.test(statement)) return;
+      for (const word of statement.split(/\W+/)) if (tables.includes(word)) locked.add(word);
+    };
+    await takeAuditResult(
+      watched,
+      {
+        eventId: 'in order',
+        paymentOrderId: submit.orderId,
+        paymentOrderVersionId: submit.versionId,
+        result: 'APPROVED',
+        unqualifiedBills: [{ orderBillId: orderBills[0]!, reason: 'wrong roof' }],
+        reason: null,
+      },
+      { name: 'admin-token', isProgram: true },
+    );
+    expect([...locked]).to.deep.equal(tables);
   });
 
   it('DEC-14 DEC-15 LCK-27 LCK-4 excluded bills become UNQUALIFIED on bill and difference, are released, and are not payable any more', async () => {

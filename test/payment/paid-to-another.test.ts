@@ -239,6 +239,14 @@ describe('payment: a month that was paid to another partner', () => {
       const submit = await submitAll(world, second);
       const withdrawn = await withdraw(body.id);
       expect([withdrawn.status, withdrawn.body.status]).to.deep.equal([200, 'WITHDRAWN']);
+      expect((await listAudit(world.store)).at(-1)).to.deep.equal({
+        actor: 'admin-token',
+        action: 'DOUBLE_PAYMENT_WITHDRAW',
+        target: body.partnerBillId,
+        before: { approvalId: body.id, status: 'OPEN' },
+        after: { approvalId: body.id, status: 'WITHDRAWN' },
+        reason: 'It was a mistake',
+      });
       expect((await withdraw(body.id)).body, 'said again').to.deep.equal(withdrawn.body);
       await world.settle(second.partnerOrgId);
       expect((await selectionOf(submit.sessionId)).dropped).to.deep.equal([{ reason: REASON, bills: 1 }]);

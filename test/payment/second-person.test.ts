@@ -105,6 +105,27 @@ describe('payment: a second person', () => {
     expect(await codeOf(audit('Wang'))).to.equal(200);
   });
 
+  it('USR-8 CON-4 each step of a payment is audited with the person who did it', async () => {
+    await as('Lin', `/payment-orders/${submit.orderId}/creator`, { creatorUserId: 'Zhao' });
+    expect((await listAudit(world.store)).at(-1)).to.deep.include({
+      before: { creatorUserId: 'Lin' },
+      after: { creatorUserId: 'Zhao' },
+    });
+    await audit('Wang');
+    await pay('Zhao');
+    const entries = (await listAudit(world.store)).slice(-6);
+    expect(entries.map(({ actor, action, target, reason }) => [actor, action, target, reason])).to.deep.equal(
+      [
+        ['Lin', 'PAYMENT_SESSION_OPEN', submit.sessionId, null],
+        ['Lin', 'PAYMENT_SESSION_SELECT', submit.sessionId, null],
+        ['Lin', 'PAYMENT_SESSION_SUBMIT', submit.sessionId, null],
+        ['Lin', 'PAYMENT_ORDER_HAND_OVER', submit.orderId, null],
+        ['Wang', 'PAYMENT_AUDIT_RESULT', submit.orderId, null],
+        ['Zhao', 'PAYMENT_RESULTS', submit.orderId, null],
+      ],
+    );
+  });
+
   it('PAY-12 a person whose version was never published can audit the order', async () => {
     await makeSubmit(world.store, {
       orderId: submit.orderId,

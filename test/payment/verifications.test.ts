@@ -131,6 +131,7 @@ describe('payment: verification', () => {
     await send(verdictOf(0, { partnerQueryStatus: 'UNQUALIFIED', reason: 'wrong roof' }));
     const [audit] = await listAudit(world.store);
     expect(audit).to.include({
+      actor: 'admin-token',
       action: 'BILL_VERIFICATION',
       target: roofs.bills[0]!.partnerBillId,
       reason: 'wrong roof',

@@ -3,7 +3,7 @@
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { pick } from '../../src/store/statement.ts';
-import { ADMIN_TOKEN } from '../support/control-plane.ts';
+import { ADMIN_TOKEN, listAudit } from '../support/control-plane.ts';
 import {
   ask,
   locksOf,
@@ -56,6 +56,12 @@ describe('payment: who released a bill lock', () => {
     const submit = await submitAll(world, roofs);
     await world.settle(roofs.partnerOrgId);
     await asClerk(`/payment-orders/${submit.orderId}/void`, { reason: 'wrong account' });
+    expect((await listAudit(world.store)).at(-1)).to.include({
+      actor: CLERK,
+      action: 'PAYMENT_ORDER_VOID',
+      target: submit.orderId,
+      reason: 'wrong account',
+    });
     await world.settle(roofs.partnerOrgId);
     const [release, ...others] = await releasesOf(submit);
     expect(others).to.deep.equal([]);
@@ -76,6 +82,12 @@ describe('payment: who released a bill lock', () => {
     const submit = await submitAll(world, roofs);
     await world.step('payment-submit', roofs.partnerOrgId);
     await asClerk(`/payment-sessions/${submit.sessionId}/cancel`, { reason: 'not this month' });
+    expect((await listAudit(world.store)).at(-1)).to.include({
+      actor: CLERK,
+      action: 'PAYMENT_SESSION_CANCEL',
+      target: submit.sessionId,
+      reason: 'not this month',
+    });
     await world.settle(roofs.partnerOrgId);
     const [release] = await releasesOf(submit);
     expect(release).to.include({ releasedBy: CLERK, note: 'not this month', releaseReason: 'SUBMIT_CANCEL' });

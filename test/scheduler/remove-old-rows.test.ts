@@ -124,7 +124,7 @@ describe('scheduler: removing old rows', () => {
     await store.change(`DELETE FROM ${JobControls}`);
     await store.change(`DELETE FROM ${Leaders}`);
   });
-  /** RET-1: what is left is as the rules of inspection say, and every row that is left is where it must be. */
+  /** The remaining data must pass the inspection, and each remaining row must have the correct place (RET-1). */
   const verify = async () => {
     expect(await checkPlaces(store)).to.deep.equal([]);
     await assertVerified(store);
@@ -140,7 +140,7 @@ describe('scheduler: removing old rows', () => {
     const stations = [stationOf(mapping.partnerStationNo, months)];
     return (await client.push({ stations }, { identity })).body.pushId;
   }
-  /** As long ago as this, seen from its expiry. */
+  /** Moves the expiry of a push this far into the past. */
   const age = async (pushId: string, days: number) => {
     for (const table of ['partner_push', 'push_identity'])
       await store.change(
@@ -148,7 +148,7 @@ describe('scheduler: removing old rows', () => {
         [Math.round(days * 86_400), pushId],
       );
   };
-  /** A push that went the whole way, with its identity expired 31 days ago. */
+  /** Creates a push that has passed all stages, and whose idempotency key expired 31 days ago. */
   async function oldPush(mapping?: MadeMapping, months = MONTHS): Promise<string> {
     const pushId = await pushOf(mapping ?? (await makeMapping(store, partner.partnerOrgId)), months);
     await work();
@@ -231,7 +231,7 @@ describe('scheduler: removing old rows', () => {
       const pushId = await oldPush();
       let pieces = 0;
       const real = Date.now;
-      // The first look is made before the run, the second in the first piece.
+      // The clock is read once before the run, and again in its first step.
       Date.now = () => real() - (++pieces > 2 ? 3_600_000 : 0);
       try {
         expect(await run()).to.deep.include({ end: 'CLOCKS_DIFFER' });
@@ -253,7 +253,7 @@ describe('scheduler: removing old rows', () => {
       const pushId = await oldPush();
       await place(pushId, 1, 'SUPERSEDED', 'refreshed');
       await place(pushId, 2, 'NO_SNAPSHOT', 'snapshotCurrent');
-      // As an older version completed it: its rows are read for the answer.
+      // Simulate a completion by an older version, for which the answer is computed from the rows.
       await store.change(
         `UPDATE ${PushCompletions} SET ${PushCompletions.coverage} = NULL WHERE ${PushCompletions.pushId} = ?`,
         [pushId],
@@ -529,7 +529,7 @@ describe('scheduler: removing old rows', () => {
     it('RET-1 CON-4 a pause takes effect between two steps, and the inspection finds nothing wrong', async () => {
       const pushId = await oldPush(undefined, ['2025-10', '2025-11', '2025-12', '2026-01']);
       const before = await coverage(pushId);
-      // Retired, one row removed, held.
+      // Step 1 retires the push, step 2 removes one row, and step 3 finds the pause.
       const engine = await processThat({
         before: async (piece) => piece === 3 && (await plane.ask('POST', '/retention/pause')),
       });
@@ -682,7 +682,7 @@ describe('scheduler: removing old rows', () => {
 
     it('RET-1 the same applies to the log of accounts, and the account keeps its number', async () => {
       const pushId = await oldPush();
-      // With all before it: keys and times grow alike.
+      // Earlier entries are made old too, because the removal expects times to grow with the ids.
       await store.change(`UPDATE ${PartnerAccountLogs} SET ${PartnerAccountLogs.createTime} = ?`, [
         await ago(366),
       ]);

@@ -52,7 +52,7 @@ describe('scheduler: election', () => {
   });
 
   it('ENG-7 a scheduler that stops gives up its role, and another one is elected within one lease', async () => {
-    // Its lease alone would keep the place until long after this test.
+    // The lease outlasts the test, so another scheduler is elected only if this one gives up its role.
     const first = start('a', [job()], store, NEVER_MS);
     await eventually('a leads', () => runsBy('a') > 0);
     start('b');

@@ -13,7 +13,7 @@ const STATIONS = 20;
 /** The number of rows in the statistics of every table: more than in a batch, and fewer than there are. */
 const ROWS_AT_FIRST = 100;
 const MONTH = '2026-01';
-/** A statement may read some rows for each station that it is about (here up to 420), never all that are there. */
+/** A statement may read a few rows for each of its stations (here up to 420), but never the whole table. */
 const ROWS_PER_CALL_MAX = 500;
 
 describe('store: table statistics from a time when the tables were small', function () {
@@ -53,7 +53,7 @@ describe('store: table statistics from a time when the tables were small', funct
   });
 });
 
-/** From here on the optimizer believes that every table and every key of this database has so many rows. */
+/** Sets the statistics of every table and index of this database to this number of rows. */
 async function setStatistics(sql: Sql, rows: number): Promise<void> {
   const tables = await sql.many<{ name: string }>(
     "SELECT table_name name FROM information_schema.tables WHERE table_schema = DATABASE() AND table_type = 'BASE TABLE'",

@@ -40,7 +40,7 @@ describe('store: schema', () => {
     await Promise.all(opened.splice(0).map(closeStore));
   });
 
-  /** A database in which nothing is yet. @returns its address */
+  /** Creates an empty database. @returns its address */
   async function makeDatabase(collation = 'utf8mb4_bin'): Promise<string> {
     const name = `rooftally_test_${randomBytes(6).toString('hex')}`;
     await store.change(`CREATE DATABASE ${name} DEFAULT CHARACTER SET utf8mb4 COLLATE ${collation}`);
@@ -50,7 +50,7 @@ describe('store: schema', () => {
     return url.href;
   }
 
-  /** As production opens it; `change` says what is wrong with it. */
+  /** Opens a store with the options of production, except for those in `change`. */
   async function open(databaseUrl: string, poolMax = 4, change: Partial<Options> = {}): Promise<Store> {
     const another = await openStore({ ...mikroOrmOptions({ databaseUrl, poolMax }), ...change });
     opened.push(another);
@@ -65,7 +65,7 @@ describe('store: schema', () => {
   }
 
   let shared: Promise<string> | null = null;
-  /** A migrated database that tests break and mend. */
+  /** A migrated database that tests damage and repair. */
   function sharedDatabase(): Promise<string> {
     shared ??= makeDatabase().then(async (databaseUrl) => {
       await migrate(await open(databaseUrl));

@@ -16,7 +16,7 @@ import { removeSmallStack, startSmallStack } from '../support/small-stack.ts';
 import { PushedRows } from '../support/tables.ts';
 
 const INSTANCE = 'sql-mode';
-/** As some administrators set it for all clients. */
+/** Server-wide settings that some administrators use. */
 const SERVER_OPTIONS = {
   'sql-mode': 'NO_BACKSLASH_ESCAPES,ANSI_QUOTES,PIPES_AS_CONCAT,IGNORE_SPACE',
   'character-set-server': 'gbk',
@@ -84,7 +84,8 @@ describe('store: a server with another SQL mode and character set', function () 
   });
 
   /**
-   * Each ends the quotes if a backslash does not quote; the second also where a byte before it takes the backslash in.
+   * Both texts end an SQL string if backslashes do not escape. The second also does so in GBK, where a backslash can
+   * be the second byte of a character.
    */
   const ATTACKS = [`x', (SELECT 1)) -- `, `뽜' || "y" -- 縗'`];
   const STATION_FIELDS = ['householdName', 'rentPayMethod'];

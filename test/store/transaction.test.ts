@@ -219,7 +219,7 @@ describe('store: transactions', () => {
       await bump(tx, 'b');
       otherHoldsB.give();
       await bothHoldOne.given;
-      // Heavier than its opponent, so that the database picks the other one.
+      // In a deadlock, MySQL rolls back the smaller transaction. These rows make this one the larger.
       for (const weight of [1, 2, 3]) await makeTask(tx, `weight-${weight}-${Math.random()}`);
       await bump(tx, 'a');
     });
@@ -300,7 +300,7 @@ describe('store: transactions', () => {
   });
 
   it('if a session is lost during a transaction, the transaction is rolled back, and the pool still works', async () => {
-    // Twice as many as the pool has connections: one that is lost each time would leave none.
+    // Twice the size of the pool: if each round leaked a connection, none would be left.
     for (let round = 0; round < 24; round++) {
       const failure = await inTransaction(async (tx) => {
         await bump(tx, 'a');

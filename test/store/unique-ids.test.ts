@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { expect } from 'chai';
 import { claimInstallation, renumberInstallation } from '../../src/store/installation/claim-installation.ts';
 import { listIdTables } from '../../src/store/installation/id-tables.ts';
+import { recordOperation } from '../../src/store/people/operation-audit.ts';
 import type { Sql } from '../../src/store/sql.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { withProcessClock } from '../support/clock.ts';
@@ -11,7 +12,7 @@ import { changeRow, insertNumberedRow } from '../support/factory.ts';
 import { Audits, Credentials, Installations } from '../support/tables.ts';
 
 const TABLE = Credentials;
-/** Far above all that a test inserts, far below what the time of day leads to. */
+/** A higher id shows that the counters were raised: raised counters follow the clock, and tests insert few rows. */
 const RAISED = 1_000_000_000n;
 
 describe('store: unique ids', () => {
@@ -77,7 +78,7 @@ describe('store: unique ids', () => {
     });
   }
 
-  /** The server knows to the second when a table was created. A backup takes longer. */
+  /** Creation times of tables have whole seconds, so a replacement is noticed only from the next second on. */
   const untilLaterThanCreated = () =>
     eventually('the second after the table was created', async () => {
       const { later } = await store.one<{ later: string }>(
@@ -119,6 +120,21 @@ describe('store: unique ids', () => {
     });
     expect(ids[0], 'of the old counter').to.equal(1n);
     expect(ids.slice(1).map((id) => id > RAISED)).to.deep.equal([true]);
+  });
+
+  it('IDS-1 an audit entry that is written outside a transaction gets no id of an old counter', async () => {
+    await create();
+    await store.change(`TRUNCATE ${Audits}`);
+    await recordOperation(store, {
+      actor: 'Li',
+      action: 'SIGN_IN',
+      target: 'console',
+      before: null,
+      after: null,
+      reason: null,
+    });
+    const { id } = await store.one<{ id: string }>(`SELECT ${Audits.id} FROM ${Audits}`);
+    expect(BigInt(id) > RAISED).to.equal(true);
   });
 
   it('IDS-1 if one table refuses rows, the others still get new ids', async () => {

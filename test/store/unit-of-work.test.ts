@@ -105,7 +105,7 @@ describe('store: unit of work', () => {
     const failure = await inTransaction(async (tx) => {
       const order = (await lockOrder(tx, id))!;
       order.createUserId = 'another';
-      // Past the transaction, which would have written the change first.
+      // This statement bypasses `tx`, which would write the change of the entity first.
       await tx.em.execute(`UPDATE ${Orders} SET ${Orders.stateVersion} = 5 WHERE ${Orders.id} = ?`, [id]);
     }).catch((error: Error) => error);
     expect(failure).to.be.instanceOf(Error).with.property('name', 'RowCountError');
@@ -133,7 +133,7 @@ describe('store: unit of work', () => {
         bothHoldOne.give();
         await untilWaiting(other);
       }
-      // Whatever the work makes of the error, nothing more is written.
+      // Even if the work catches the error, the transaction writes nothing more.
       const second = await lockOrder(tx, b).catch(() => null);
       if (second !== null) second.createUserId = `run ${runs}`;
     });

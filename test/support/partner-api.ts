@@ -7,6 +7,7 @@ import { listen } from '../../src/http/server.ts';
 import type { SigningSettings } from '../../src/http/verify-signature.ts';
 import type { IngestLimits } from '../../src/ingest/limits.ts';
 import type { PaymentLockCheck } from '../../src/ingest/payment-lock-check.ts';
+import type { PushResult } from '../../src/metrics/pushes.ts';
 import type { Store } from '../../src/store/transaction.ts';
 
 export const LIMITS: IngestLimits = {
@@ -45,6 +46,8 @@ export interface PartnerApi {
   readonly url: string;
   /** The stages that were woken, each with the partner. */
   readonly woken: [StageName, string][];
+  /** The result of each push, as it is counted in the metrics. */
+  readonly results: PushResult[];
   as(partner: { readonly key: string }): PartnerClient;
   ask(path: string, init?: RequestInit): Promise<Answer>;
   close(): Promise<void>;
@@ -64,8 +67,10 @@ let lastIdentity = 0;
 export async function startPartnerApi(store: Store, parts: PartnerApiParts = {}): Promise<PartnerApi> {
   const woken: [StageName, string][] = [];
   store.waker = { wakeStage: (stage, partnerOrgId) => woken.push([stage, partnerOrgId]) };
+  const results: PushResult[] = [];
   const app = createApp({
     store,
+    onResult: ({ result }) => results.push(result),
     limits: { ...LIMITS, ...parts.limits },
     signing: parts.signing ?? { secretKeys: [], windowMs: 300_000 },
     redis: parts.redis ?? { ping: async () => 'PONG' },
@@ -88,6 +93,7 @@ export async function startPartnerApi(store: Store, parts: PartnerApiParts = {})
   return {
     url: server.url,
     woken,
+    results,
     ask,
     as: (partner) => clientOf(ask, partner.key),
     close: () => server.close(0),

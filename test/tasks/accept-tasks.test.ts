@@ -5,6 +5,7 @@ import type { TaskSeed } from '../../src/store/tasks/tasks.ts';
 import { insertTaskIfNew } from '../../src/store/tasks/tasks.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { acceptTasks } from '../../src/tasks/accept-tasks.ts';
+import { setTracer } from '../../src/tracing/spans.ts';
 import type { TestStore } from '../support/database.ts';
 import {
   dueInMs,
@@ -88,6 +89,32 @@ describe('tasks: accepting', () => {
     expect(await listTasks(store)).to.deep.equal(before);
   });
 
+  it('RUN-10 a task that is created outside any span continues the trace of its own push', async () => {
+    await makeTask(store, 'other push', { push_id: '11', traceparent: 'of another push' });
+    await makeTask(store, 'other stage', {
+      push_id: '12',
+      stage: 'account-shard',
+      traceparent: 'of another stage',
+    });
+    await makeTask(store, 'station', { push_id: '12', traceparent: 'of the request' });
+    const untraced = (_name: string, work: () => Promise<unknown>) => work();
+    setTracer({ statement: untraced, transaction: untraced, traceparent: () => null } as never);
+    const seed = seedOf('message', {
+      stage: 'income-diff',
+      pushId: '12',
+      data: { parentTraceId: 'a'.repeat(32) },
+    });
+    await insertTaskIfNew(store, seed).finally(() => setTracer(null));
+    expect(await getTask(store, { taskCode: 'message' })).to.include({ traceparent: 'of the request' });
+  });
+
+  it('ENG-3 one call that uses a code for two kinds of work fails', async () => {
+    const refusal = await accept([seedOf('a'), seedOf('a', { businessKey: 'other' })]).catch(
+      (error) => error,
+    );
+    expect([refusal.code, await countTasks(store)]).to.deep.equal(['TASK_IDENTITY_CONFLICT', 0]);
+  });
+
   it('ENG-17 new tasks are written in the order of their codes', async () => {
     await accept(['b', 'c', 'a'].map((code) => seedOf(code)));
     expect((await listTasks(store)).map(({ taskCode }) => taskCode)).to.deep.equal(['a', 'b', 'c']);
@@ -127,13 +154,13 @@ describe('tasks: accepting', () => {
     expect(await readTask(store, 'a')).to.deep.equal(before);
   });
 
-  for (const [what, other_] of [
+  for (const [what, difference] of [
     ['business key', { businessKey: 'of other work' }],
     ['type', { taskType: 'OTHER' }],
   ] as const) {
     it(`ENG-3 if a code exists with another ${what}, the call fails and nothing is written`, async () => {
       await accept([seedOf('a')]);
-      const outcome = await accept([seedOf('before'), seedOf('a', other_)]).catch((error) => error);
+      const outcome = await accept([seedOf('before'), seedOf('a', difference)]).catch((error) => error);
       expect(outcome).to.be.instanceOf(Failure).with.property('code', 'TASK_IDENTITY_CONFLICT');
       expect(outcome.retryable).to.equal(false);
       expect(await countTasks(store)).to.equal(1);

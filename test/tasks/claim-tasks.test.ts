@@ -128,7 +128,7 @@ describe('tasks: claiming', () => {
   });
 
   describe('rows that the database refuses to update', () => {
-    /** @param condition of the row as it would become */
+    /** @param condition SQL on the new values of the row */
     const refuse = (condition: string) =>
       refuseWrites(store, Tasks, {
         ...UNKNOWN_REFUSAL,
@@ -137,13 +137,13 @@ describe('tasks: claiming', () => {
         message: 'not this one',
       });
     afterEach(() => acceptWrites(store));
-    const told = () => made.observed.of('warn').map(([where]) => where);
+    const warnings = () => made.observed.of('warn').map(([where]) => where);
 
     it('LCK-25 ENG-8 such tasks are postponed and reported, and the rest of the batch is claimed without them', async () => {
       await makeTasks(store, ['a', 'b', 'c', 'd']);
       await refuse(`NEW.${Tasks.status} = ${TaskStatus.RUNNING} AND NEW.${Tasks.taskCode} IN ('a', 'c')`);
       expect(codes(await claim())).to.deep.equal(['b', 'd']);
-      expect(told()).to.deep.equal(['claiming a', 'claiming c']);
+      expect(warnings()).to.deep.equal(['claiming a', 'claiming c']);
       for (const code of ['a', 'c'])
         expect(await readTask(store, code)).to.include({
           status: TaskStatus.PENDING,

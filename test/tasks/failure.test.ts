@@ -170,7 +170,7 @@ describe('tasks: failures', () => {
     const theirsHolds = signal();
     const opponent = other.transaction('test', async (tx) => {
       await lockGuards(tx, [platform('2')]);
-      // Heavier than the work, so that the database picks the work.
+      // In a deadlock, MySQL rolls back the smaller transaction. These rows make the task’s the smaller one.
       for (let weight = 100; weight < 160; weight++) await lockGuards(tx, [platform(String(weight))]);
       theirsHolds.give();
       await mineHolds.given;
@@ -243,7 +243,7 @@ describe('tasks: failures', () => {
        VALUES (${kindOf('PLATFORM_STATION')}, 0, 5, '')
        ON DUPLICATE KEY UPDATE ${Guards.fence} = ${Guards.fence}`,
     );
-    // Halved twice before anything commits, each time after a wait of a second: three in all.
+    // The batch is halved twice, so three waits of a second pass before any work is committed.
     made.toy.script('waits', async (tx) => {
       await tx.change('SET SESSION innodb_lock_wait_timeout = 1');
       await lockGuards(tx, [{ key: platformStationGuard('5') }]);
@@ -309,7 +309,7 @@ describe('tasks: failures', () => {
       errorCode: 'NOT_RECORDED',
       errorMessage: 'Its failure could not be recorded: places do not add up',
     });
-    expect(await dueInMs(store, 'bad'), 'as long as its type ever waits').to.be.above(100_000);
+    expect(await dueInMs(store, 'bad'), 'the longest pause of its stage').to.be.above(100_000);
     made.toy.changeWith = null;
     await makeTasksDue(store);
     await turn();
@@ -318,6 +318,19 @@ describe('tasks: failures', () => {
       retryCount: 8,
       errorCode: 'BAD',
     });
+  });
+
+  it('RUN-1 the error of a task is stored without its values, also if recording the failure fails', async () => {
+    const error = new Error("Incorrect value 'Zhang'");
+    await makeTask(store, 'recorded');
+    await makeTask(store, 'not recorded', { max_retry_count: 1 });
+    made.toy.always(() => Promise.reject(error));
+    made.toy.changeWith = () => Promise.reject(error);
+    await turn();
+    expect((await listTasks(store)).map((task) => task.errorMessage)).to.deep.equal([
+      "Incorrect value '…'",
+      "Its failure could not be recorded: Incorrect value '…'",
+    ]);
   });
 
   it('ENG-2 if a handler returns no result for a task, only this task fails, and the error names it', async () => {
@@ -379,7 +392,7 @@ describe('tasks: failures', () => {
     const lossy = new ScriptedStore(store.orm);
     made = makeEngine(lossy);
     await makeTasks(store, ['a', 'b', 'c']);
-    // 1 takes; from 2 on nothing can be begun, until the third try to give back.
+    // Transaction 1 takes the slot. The work (2) and two attempts to return the slot (3, 4) cannot begin.
     lossy.beforeBegin = (transaction) => {
       if (transaction >= 2 && transaction <= 4) throw new Error('connect ECONNREFUSED');
     };

@@ -71,7 +71,7 @@ describe('tasks: the fence', () => {
 
   const turnOf = ({ engine, toy }: TestEngine) => takeTurn(engine, toy, slotOf(), { contended: false });
 
-  /** Lets `old` claim, then be overtaken before its work begins: the second round of its batch comes too late. */
+  /** Runs a turn of `old` with one transaction for each task, and calls `whenOvertaken` after the first commit. */
   const overtakenBetweenRounds = async (whenOvertaken: () => Promise<void>) => {
     old.toy.serialKey = () => 'same';
     old.toy.script('first', async (tx) => {
@@ -108,6 +108,25 @@ describe('tasks: the fence', () => {
     expect(outcome).to.equal('FENCED');
     expect(await effectKeys(store)).to.deep.equal(['first']);
     expect(await readTask(store, 'second')).to.include({ status: TaskStatus.PENDING, crashCount: 0 });
+  });
+
+  it('ENG-9 a worker whose lease ends while it prepares its turn claims nothing', async () => {
+    old.toy.prepare = async () => {
+      await makeTask(store, 'prepared');
+      await endLease(other, slotOf());
+    };
+    expect(await turnOf(old)).to.equal('FENCED');
+    expect(await readTask(store, 'prepared')).to.include({ status: TaskStatus.PENDING, runningAttempt: 0 });
+  });
+
+  it('ENG-9 a worker whose lease has ended after a failure neither records it nor renews the lease', async () => {
+    await makeTask(store, 'fails');
+    old.toy.withLeases = async () => {
+      await endLease(other, slotOf());
+      throw new Error('broken');
+    };
+    expect(await turnOf(old)).to.equal('FENCED');
+    expect(await readTask(store, 'fails')).to.include({ status: TaskStatus.PENDING, retryCount: 0 });
   });
 
   it('ENG-9 LCK-10 the same process with a later fence counts as another holder', async () => {

@@ -90,7 +90,7 @@ describe('tasks: continuing at the next stages', () => {
       const slot = await readSlot(store, slotOf(1, PARTNER, stage));
       expect(slot).to.include({ holder: null, fence: '1' });
     }
-    expect(woken(), 'nobody need look for it').to.deep.equal([]);
+    expect(woken(), 'no later stage is woken').to.deep.equal([]);
     expect(made.observed.of('ended').map(([stage, end]) => [stage, end])).to.deep.include.members([
       [SECOND, 'succeeded'],
       [THIRD, 'succeeded'],
@@ -340,7 +340,7 @@ describe('tasks: continuing at the next stages', () => {
   });
 });
 
-/** Creates one task of the next stage, as a handler does, and says so. */
+/** Creates one task of the next stage, and returns its id in `next`, as a handler does. */
 function creating(taskCode: string, stage: StageName): Script {
   return async (tx) => {
     const accepted = await acceptTasks(tx, [seedOf(taskCode, { stage })]);

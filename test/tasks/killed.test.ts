@@ -64,7 +64,9 @@ describe('tasks: killed and frozen processes', () => {
     const deaths: unknown[] = [];
     for (let child = 1; child <= 3; child++) {
       deaths.push(await start().ended());
-      expect(await readSlot(store, slotOf()), 'held by the dead').to.include({ holder: `child-${child}` });
+      expect(await readSlot(store, slotOf()), 'still held by the killed process').to.include({
+        holder: `child-${child}`,
+      });
       await eventually('the database has noticed the death', async () => {
         const lost = await store.maybeOne(
           sql`${lockStatement({ taskCode: 'killer', status: TaskStatus.RUNNING })} SKIP LOCKED`,
@@ -88,7 +90,7 @@ describe('tasks: killed and frozen processes', () => {
     expect((await effectKeys(store)).toSorted()).to.deep.equal(neighbours);
     for (const code of neighbours)
       expect(await readTask(store, code)).to.include({ status: TaskStatus.SUCCESS, retryCount: 0 });
-    // Claimed together with the killer once, then never again: only the first death touched them.
+    // The other tasks shared a batch with the crashing one only once, so none was claimed more than twice.
     expect(
       Math.max(
         ...(await Promise.all(neighbours.map(async (code) => (await readTask(store, code)).runningAttempt))),
@@ -103,9 +105,7 @@ describe('tasks: killed and frozen processes', () => {
     await child.reported('work');
     child.process.kill('SIGSTOP');
     const taker = makeEngine(store, { worker: 'taker' });
-    expect(await takeSlot(taker.engine, slotOf()), 'its lock is its right, as long as it has it').to.equal(
-      null,
-    );
+    expect(await takeSlot(taker.engine, slotOf()), 'the frozen process still locks the slot').to.equal(null);
 
     await eventually('the server has ended the silent session, and the slot can be taken', async () => {
       const outcome = await takeTurn(taker.engine, taker.toy, slotOf(), { contended: false });
@@ -134,7 +134,7 @@ describe('tasks: killed and frozen processes', () => {
     await makeTask(store, 'first', { task_data: '{"do": "wait"}' });
     const child = start();
     await child.reported('work');
-    // Its session dies while it sleeps, as a network that is cut does it; its slot is taken over meanwhile.
+    // While the process is frozen, its session is ended, as by a network failure, and another worker takes its slot.
     child.process.kill('SIGSTOP');
     const sessions = await store.many<{ id: string }>(
       `SELECT p.id FROM information_schema.processlist p JOIN information_schema.innodb_trx t ON t.trx_mysql_thread_id = p.id

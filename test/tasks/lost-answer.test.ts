@@ -40,7 +40,7 @@ describe('tasks: a commit whose response is lost', () => {
   });
 
   const turn = () => takeTurn(made.engine, made.toy, slotOf(), { contended: false });
-  const allSucceededOnce = async (codes: readonly string[]) => {
+  const expectAllSucceededOnce = async (codes: readonly string[]) => {
     expect((await effectKeys(store)).toSorted()).to.deep.equal([...codes].toSorted());
     for (const code of codes)
       expect(await readTask(store, code), code).to.include({
@@ -63,7 +63,7 @@ describe('tasks: a commit whose response is lost', () => {
       lossy.losesAnswerOf = (transaction) => transaction === number;
       // Whether the last claim found everything is not known, so a successor may be queued to look.
       expect(await turn()).to.equal(number === 4 ? 'MORE' : 'IDLE');
-      await allSucceededOnce(codes);
+      await expectAllSucceededOnce(codes);
       expect(made.toy.calls.map((call) => call.length)).to.deep.equal([50, 50, 20]);
     });
   }
@@ -76,17 +76,17 @@ describe('tasks: a commit whose response is lost', () => {
     expect(
       await takeTurn(made.engine, made.toy, slotOf(1, '7', 'account-shard'), { contended: false }),
     ).to.equal('IDLE');
-    await allSucceededOnce(['a', 'b', 'c']);
+    await expectAllSucceededOnce(['a', 'b', 'c']);
     expect(made.toy.calls).to.deep.equal([['a'], ['b'], ['c']]);
   });
 
   it('ENG-2 the response of every transaction with work', async () => {
     const codes = codesUpTo(120);
     await makeTasks(store, codes);
-    // 1 takes; 2, 4 and 6 work; 3, 5 and 7 ask what became of them; 8 gives back.
+    // Transaction 1 takes the slot; 2, 4 and 6 work; 3, 5 and 7 check whether these committed; 8 returns the slot.
     lossy.losesAnswerOf = (transaction) => [2, 4, 6].includes(transaction);
     await turn();
-    await allSucceededOnce(codes);
+    await expectAllSucceededOnce(codes);
     expect(lossy.transactions).to.equal(8);
   });
 
@@ -96,7 +96,7 @@ describe('tasks: a commit whose response is lost', () => {
     lossy.losesAnswerOf = (transaction) => transaction === 2;
     expect(await turn()).to.equal('IDLE');
     expect(made.toy.calls).to.deep.equal([['a1', 'b1'], ['a2'], ['a3']]);
-    await allSucceededOnce(['a1', 'b1', 'a2', 'a3']);
+    await expectAllSucceededOnce(['a1', 'b1', 'a2', 'a3']);
   });
 
   it('ENG-2 the response for a step of a task: the step is not repeated, and the task continues', async () => {
@@ -120,7 +120,8 @@ describe('tasks: a commit whose response is lost', () => {
       throw new Error('bad');
     });
     await changeTasks(store, { taskCode: 'bad' }, { crashCount: 1 });
-    // 1 takes (the suspect alone), 2 works and fails, 3 asks what became of it, 4 records the failure and claims on.
+    // Transaction 1 claims the crashed task alone, 2 fails, 3 checks whether 2 committed, and 4 records the failure
+    // and claims the next batch.
     lossy.losesAnswerOf = (transaction) => transaction === 4;
     await turn().catch(() => undefined);
     expect(await readTask(store, 'bad')).to.include({ status: TaskStatus.FAILED, retryCount: 1 });
@@ -138,13 +139,13 @@ describe('tasks: a commit whose response is lost', () => {
     expect(await readSlot(store, slotOf())).to.include({ holder: null });
     expect(await readTask(store, 'a')).to.include({ status: TaskStatus.PENDING, crashCount: 0 });
     expect(await turn()).to.equal('IDLE');
-    await allSucceededOnce(['a', 'b']);
+    await expectAllSucceededOnce(['a', 'b']);
   });
 
   it('ENG-2 the response for releasing a slot: the slot is still released', async () => {
     await makeTasks(store, ['a']);
     lossy.losesAnswerOf = (transaction) => transaction === 3;
     await turn().catch(() => undefined);
-    await allSucceededOnce(['a']);
+    await expectAllSucceededOnce(['a']);
   });
 });

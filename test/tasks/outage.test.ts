@@ -61,10 +61,7 @@ describe('tasks: outages', () => {
       await makeTasks(store, codes, { retry_count: 1 });
       await refuseWrites(store, 'toy_effect', refusal);
       expect(await turn()).to.equal('IDLE');
-      expect(made.toy.calls, 'once more in case it was one connection, and never halved').to.deep.equal([
-        codes,
-        codes,
-      ]);
+      expect(made.toy.calls, 'tried twice, and not halved').to.deep.equal([codes, codes]);
       expect(made.wake.slots, 'the scan wakes it').to.deep.equal([]);
       for (const code of codes) {
         const task = await readTask(store, code);
@@ -104,7 +101,7 @@ describe('tasks: outages', () => {
       await makeAllDue();
       await turn();
       expect(await dueInMs(store, 'waits')).to.be.within(earliestMs, latestMs);
-      expect(await outageSince('waits'), 'since when is kept').to.equal(since);
+      expect(await outageSince('waits'), 'the start of the outage is kept').to.equal(since);
     });
   }
 

@@ -34,7 +34,7 @@ describe('tasks: a manual run while another person changes the task', () => {
     made = makeEngine(store);
   });
 
-  /** The run has chosen the task and waits for its row, which meanwhile becomes something else. */
+  /** Applies the change after a manual run has selected the task, while the run waits for its row lock. */
   async function runWhile(taskCode: string, change: TaskChanges) {
     let running: ReturnType<typeof runTasks> | null = null;
     await other.transaction('test', async (tx) => {

@@ -51,7 +51,7 @@ describe('tasks: a manual run', () => {
 
   const run = (selectors: Partial<ManualRun>, waitMaxMs?: number) =>
     runTasks(made.engine, { stage: STAGE, taskCodes: null, businessKeys: null, ...selectors }, waitMaxMs);
-  const asleep = () => {
+  const ignoreWakes = () => {
     made.wake.wakeStage = () => {};
   };
 
@@ -99,7 +99,7 @@ describe('tasks: a manual run', () => {
   });
 
   it('ENG-4 LCK-8 LCK-23 LCK-25 ended tasks, stopped tasks and tasks of an active worker are skipped, each with its reason', async () => {
-    asleep();
+    ignoreWakes();
     await makeTask(store, 'succeeded', { status: TaskStatus.SUCCESS });
     await makeTask(store, 'cancelled', { status: TaskStatus.CANCELLED });
     await makeTask(store, 'stopped', { activation: Activation.STOPPED });
@@ -129,7 +129,7 @@ describe('tasks: a manual run', () => {
   });
 
   it('ENG-4 LCK-25 tasks that have not ended in time are reported as still waiting, not as failed', async () => {
-    asleep();
+    ignoreWakes();
     await makeTask(store, 'slow', { status: TaskStatus.FAILED, retry_count: 8 });
     const result = await run({ taskCodes: ['slow'] }, 50);
     expect(result.items).to.deep.equal([{ taskCode: 'slow', outcome: 'STILL_WAITING', reason: null }]);
@@ -176,7 +176,7 @@ describe('tasks: a manual run', () => {
   });
 
   it('ENG-4 LCK-5 without selectors, no other task is selected, and the longest due comes first', async () => {
-    asleep();
+    ignoreWakes();
     await makeTask(store, 'due');
     await makeTask(store, 'due longer', { due_in_s: -600 });
     await makeTask(store, 'later', { due_in_s: 600 });
@@ -186,7 +186,7 @@ describe('tasks: a manual run', () => {
   });
 
   it('ENG-4 LCK-6 a business key alone selects only its task', async () => {
-    asleep();
+    ignoreWakes();
     await makeTasks(store, ['a', 'b']);
     const { items } = await run({ businessKeys: ['key of b'] }, 0);
     expect(items.map((item) => item.taskCode)).to.deep.equal(['b']);
@@ -270,7 +270,7 @@ describe('tasks: a manual run', () => {
   });
 
   it('a process that is stopping does not wait for the tasks', async () => {
-    asleep();
+    ignoreWakes();
     await makeTask(store, 'a');
     const waiting = run({ taskCodes: ['a'] });
     made.stopping.abort();
@@ -297,7 +297,7 @@ describe('tasks: a manual run', () => {
   });
 
   it('ENG-4 DEC-21 only a task that had failed permanently is reopened', async () => {
-    asleep();
+    ignoreWakes();
     const tasks = {
       'used up': {},
       'one attempt left': { retry_count: 7 },
@@ -340,7 +340,7 @@ describe('tasks: a manual run', () => {
   });
 
   it('ENG-4 tasks with the same due time are selected by their failures, then by id', async () => {
-    asleep();
+    ignoreWakes();
     await makeTaskVariants(
       store,
       { next_execute_time: '2020-01-01' },

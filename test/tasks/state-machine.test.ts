@@ -9,7 +9,7 @@ import { assertProperty } from '../support/properties.ts';
 import { TaskModel } from '../support/task-model.ts';
 import { taskSteps } from '../support/task-steps.ts';
 
-/** Many of them are not possible where they come, and are left out. */
+/** Events in one sequence. Many are skipped, because they are not possible in the current state. */
 const STEPS_MAX = 120;
 const RUNS = { short: 40, full: 2_000 };
 const LIMIT_MS = { short: 12_000, full: 300_000 };

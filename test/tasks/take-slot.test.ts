@@ -75,7 +75,7 @@ describe('tasks: taking a slot', () => {
     const turn = takeTurn(first.engine, first.toy, slotOf(), { contended: false });
     await atWork.given;
     await eventually('the lease is over', async () => ((await readSlot(store, slotOf()))?.leaseMs ?? 1) <= 0);
-    // Passed over: a statement that waited for the row would fail, since the holder ends only afterwards.
+    // The locked row must be skipped. Waiting for it would time out, because the holder commits only afterwards.
     expect(await takeSlot(second.engine, slotOf())).to.equal(null);
     mayEnd.give();
     expect(await turn).to.equal('IDLE');
