@@ -26,9 +26,8 @@ export async function recordOperation(sql: Sql, operation: Operation): Promise<v
  */
 export async function recordOperations(sql: Sql, operations: readonly Operation[]): Promise<void> {
   if (operations.length === 0) return;
-  await sql.changeExactly(
-    operations.length,
-    'recording operations',
+  // `insert` checks the id counters even if the caller has no transaction, as at a sign-in (IDS-1).
+  await sql.insert(
     `INSERT INTO ${tableName(OperationAudit)}
        (${columnNames(OperationAudit, 'actor', 'action', 'target', 'beforeState', 'afterState')},
         ${columnNames(OperationAudit, 'reason')})
