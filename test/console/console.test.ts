@@ -263,7 +263,7 @@ describe('console', () => {
         text: 'HG411425-0022',
       });
       const { page, context, moveTo } = await world.visit({ locale: 'en-GB' });
-      for (const [path, list = path] of [
+      const lists = [
         ['bills', 'partner-bills'],
         ['missing', 'missing-stations'],
         ['audit', 'operations'],
@@ -276,7 +276,8 @@ describe('console', () => {
         ['payment-orders'],
         ['payment-sessions'],
         ['double-payment-approvals'],
-      ]) {
+      ];
+      for (const [path, list = path] of FULL_RUN ? lists : lists.slice(0, 3)) {
         const filtered = new RegExp(`/api/v1/${list}\\?.*stationSelection=${stationSelection}`);
         await Promise.all([
           page.waitForRequest(filtered),
