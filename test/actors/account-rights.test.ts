@@ -86,7 +86,7 @@ describe('actors: claiming account tasks', () => {
   };
 
   describe('a claim', () => {
-    it('ACC-1 after finishing a task, a worker claims the next one with the same slot in the same transaction', async () => {
+    it('ACC-1 ENG-8 after finishing a task, a worker claims the next one with the same slot in the same transaction', async () => {
       const world = await makeComparedWorld(26);
       const [first, second] = world.codes;
       expect(world.codes).to.have.length(2);
@@ -272,7 +272,7 @@ describe('actors: claiming account tasks', () => {
       expect(await outcomeCount(world)).to.equal(1);
     });
 
-    it('ACC-2 ACC-3 while a refresh waits for a guard, its slot and its task are locked; the partner’s terms are read afterwards', async () => {
+    it('ACC-2 ACC-3 ENG-9 while a refresh waits for a guard, its slot and its task are locked; the partner’s terms are read afterwards', async () => {
       const world = await makeComparedWorld();
       const { id } = await readTask(store, world.codes[0]!);
       await whileTurnWaits(

@@ -480,7 +480,7 @@ describe('actors: account', () => {
       ]);
     });
 
-    it('ACC-4 ACC-9 each account of a group locks its own guard, and its bills wait for its own snapshot request', async () => {
+    it('ACC-4 ACC-9 ENG-16 each account of a group locks its own guard, and its bills wait for its own snapshot request', async () => {
       const world = await makeWorld(store, { stations: 2 });
       await compared({ ...world, stations: world.stations.slice(1) }, [bill('2026-01')]);
       await turn(world);
@@ -870,7 +870,7 @@ describe('actors: account', () => {
     const snapshotsOf = (world: World) =>
       listTasks<{ months: string[] }>(store, { partnerOrgId: world.partnerOrgId, stage: 'bill-snapshot' });
 
-    it('ACC-9 SNP-3 one snapshot task for each station is created in the account’s transaction; the rows wait for it, and its stage is woken after the commit', async () => {
+    it('ACC-9 SNP-3 ENG-2 ENG-7 one snapshot task for each station is created in the account’s transaction; the rows wait for it, and its stage is woken after the commit', async () => {
       const world = await makeWorld(store, { ourMonths: ['2026-01', '2026-02'] });
       const made = await compared(world, [bill('2026-01'), bill('2026-02')]);
       const other = await stages.testStore.openAnother();

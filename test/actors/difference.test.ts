@@ -670,7 +670,7 @@ describe('actors: difference', () => {
       expect(await tasksOf(world, 'account-shard')).to.have.length(2);
     });
 
-    it('DIF-15 DIF-9 DIF-17 if the account tasks cannot be created, all differences are rolled back, and the committed bills are kept', async () => {
+    it('DIF-15 DIF-9 DIF-17 ENG-2 ENG-3 if the account tasks cannot be created, all differences are rolled back, and the committed bills are kept', async () => {
       const world = await makeWorld(store, { mapping: { project_company_id: '700' } });
       await pushed(world, [bill('2026-01', { rent: '1.00' })]);
       const before = { ledger: await ledgerOf(world), summaries: await summariesOf('700') };

@@ -518,7 +518,7 @@ describe('actors: difference, platform bills', () => {
       ).to.deep.equal(places);
     });
 
-    it('DIF-15 if the account tasks cannot be created, all differences are rolled back, and the written bills are kept', async () => {
+    it('DIF-15 ENG-2 if the account tasks cannot be created, all differences are rolled back, and the written bills are kept', async () => {
       await make(1, { mapping: { project_company_id: '903' } });
       await own.send({ bills: [own.bill(0, JANUARY, { rent: '1.00' })] });
       await own.settle();
@@ -559,7 +559,7 @@ describe('actors: difference, platform bills', () => {
   });
 
   describe('what cannot be compared', () => {
-    it('DIF-11 DIF-16 a station with two platform accounts gets a message with this reason; neither account is chosen, and other stations continue', async () => {
+    it('DIF-11 DIF-16 ENG-1 a station with two platform accounts gets a message with this reason; neither account is chosen, and other stations continue', async () => {
       await make(3);
       await own.send({ bills: own.stations.map((_, index) => own.bill(index, JANUARY)) });
       const platformStationId = own.stations[1]!.platformStationId!;

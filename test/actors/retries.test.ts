@@ -178,7 +178,7 @@ describe('actors: automatic retries', () => {
       return { world, made, lockId };
     }
 
-    it('DEC-18 STA-9 DEC-21 a station with PAYMENT_LOCKED waits for a person', async () => {
+    it('DEC-18 STA-9 DEC-21 ENG-13 a station with PAYMENT_LOCKED waits for a person', async () => {
       const { world, made, lockId } = await lockedWorld();
       await waitsForAPerson(world, 'bill-station', 'PAYMENT_LOCKED');
       await releaseBillLock(store, lockId);

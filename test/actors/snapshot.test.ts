@@ -492,7 +492,7 @@ describe('actors: snapshot', () => {
   });
 
   describe('renewed tasks', () => {
-    it('SNP-1 SNP-2 a new request clears the history of a waiting task; a running task keeps its error', async () => {
+    it('SNP-1 SNP-2 ENG-7 a new request clears the history of a waiting task; a running task keeps its error', async () => {
       const world = await makeSnapshotWorld();
       await requestSnapshots(world, ['2026-01']);
       const history = { claimsWithoutProgress: 4, errorCode: 'X', errorMessage: 'x' };

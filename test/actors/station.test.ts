@@ -609,7 +609,7 @@ describe('actors: station', () => {
       }
     });
 
-    it('STA-4 STA-5 STA-10 STA-13 STA-15 STA-16 stations of one batch, and stations of two partners with the same number, share no data', async () => {
+    it('STA-4 STA-5 STA-10 STA-13 STA-15 STA-16 ENG-15 stations of one batch, and stations of two partners with the same number, share no data', async () => {
       const mapping = { partner_station_no: 'TWIN' };
       const worlds = [await makeWorld(store, { mapping }), await makeWorld(store, { mapping })];
       for (const [at, world] of [...worlds.entries()].reverse()) {
@@ -818,7 +818,7 @@ describe('actors: station', () => {
       });
     }
 
-    it('STA-11 STA-3 two pushes of a station in one claim are processed one after the other', async () => {
+    it('STA-11 STA-3 ENG-15 two pushes of a station in one claim are processed one after the other', async () => {
       const world = await makeWorld(store);
       const first = await push(world, [bill('2026-01', { rent: '1.00' })]);
       const second = await push(world, [bill('2026-01', { rent: '2.00' })]);
@@ -955,7 +955,7 @@ describe('actors: station', () => {
   describe('payment locks', () => {
     const failed = (code: string) => readTask(store, code);
 
-    it('STA-2 STA-9 STA-1 one locked month rolls back its whole station, including the account; other stations continue, and this one waits for a person', async () => {
+    it('STA-2 STA-9 STA-1 ENG-15 one locked month rolls back its whole station, including the account; other stations continue, and this one waits for a person', async () => {
       const world = await makeWorld(store, { stations: 3 });
       const pushed = await push(world, [bill('2026-01'), bill('2026-02')]);
       await makeBillLock(store, {
@@ -1121,7 +1121,7 @@ describe('actors: station', () => {
       expect((await billsOf(world)).map((one) => one.month)).to.deep.equal(['2026-02']);
     });
 
-    it('STA-17 COV-2 STA-2 a station that fails permanently shows the stage and the reason, and wakes the comparison, which may be waiting for it', async () => {
+    it('STA-17 COV-2 STA-2 ENG-7 a station that fails permanently shows the stage and the reason, and wakes the comparison, which may be waiting for it', async () => {
       const world = await makeWorld(store);
       const pushed = await push(world, [bill('2026-01')]);
       await makeBillLock(store, {
@@ -1185,7 +1185,7 @@ describe('actors: station', () => {
   });
 
   describe('hand-overs', () => {
-    it('STA-12 STA-16 exactly the committed bills are passed to the comparison, in the station’s own transaction', async () => {
+    it('STA-12 STA-16 ENG-2 exactly the committed bills are passed to the comparison, in the station’s own transaction', async () => {
       const world = await makeWorld(store, { stations: 2 });
       const pushed = await push(world, [bill('2026-01'), bill('2026-02', { accepted: 0 }), bill('2026-03')]);
       const other = await stages.testStore.openAnother();
@@ -1209,7 +1209,7 @@ describe('actors: station', () => {
       await unclaim(store, claimed);
     });
 
-    it('STA-17 STA-16 the comparison is woken after the commit, not before', async () => {
+    it('STA-17 STA-16 ENG-7 the comparison is woken after the commit, not before', async () => {
       const world = await makeWorld(store);
       await push(world, [bill('2026-01')]);
       const claimed = await claim(stages, STAGE, world.partnerOrgId);
@@ -1292,7 +1292,7 @@ describe('actors: station', () => {
   describe('leases', () => {
     const requestFor = (name: string) => [{ name, floor: '0' }];
 
-    it('STA-3 STA-4 if another worker has the lease of a station, the station waits without a failure; the others of its batch continue', async () => {
+    it('STA-3 STA-4 ENG-13 ENG-18 if another worker has the lease of a station, the station waits without a failure; the others of its batch continue', async () => {
       const world = await makeWorld(store, { stations: 3 });
       const pushed = await push(world, [bill('2026-01')]);
       const names = [
@@ -1344,7 +1344,7 @@ describe('actors: station', () => {
       ['commit', false],
       ['rollback', true],
     ] as const) {
-      it(`STA-4 STA-3 the leases are held during the transaction and released after the ${what}`, async () => {
+      it(`STA-4 STA-3 ENG-18 the leases are held during the transaction and released after the ${what}`, async () => {
         const world = await makeWorld(store);
         await push(world, [bill('2026-01')]);
         const names = [
@@ -1445,7 +1445,7 @@ describe('actors: station', () => {
       expect(task.busySince).to.be.a('string');
     });
 
-    it('STA-1 ENG-17 STA-4 if the mapping changes before the guards are locked, the station waits and writes nothing', async () => {
+    it('STA-1 ENG-17 STA-4 ENG-16 if the mapping changes before the guards are locked, the station waits and writes nothing', async () => {
       const world = await makeWorld(store, { stations: 2 });
       const pushed = await push(world, [bill('2026-01')]);
       const moved = await makePropStation(store);

@@ -81,7 +81,7 @@ describe('bulk: verification', () => {
       { mapping: roofs.mappings[index]!, bills: [bill(JANUARY, { rent })] },
     ]);
 
-  it('BLK-1 a preview shows the number of bills and the amount, and changes nothing', async () => {
+  it('BLK-1 CON-4 a preview shows the number of bills and the amount, and changes nothing', async () => {
     const { status, body } = await post('', { partnerOrgId: roofs.partnerOrgId, billYearMonth: JANUARY });
     expect(status).to.equal(201);
     expect(body).to.deep.include({
@@ -226,7 +226,7 @@ describe('bulk: verification', () => {
     expect(await reasons()).to.deep.equal([null, 'PUSHED_AGAIN', null]);
   });
 
-  it('BLK-2 an action starts only with a reason and as its own kind; bills are verified in the name of who started it', async () => {
+  it('BLK-2 USR-8 an action starts only with a reason and as its own kind; bills are verified in the name of who started it', async () => {
     const { id } = await preview();
     for (const body of [{}, { reason: ' ' }]) expect((await post(`/${id}/start`, body)).status).to.equal(400);
     expect((await world.plane.ask('POST', `/bulk-retries/${id}/start`, { reason: REASON })).status).to.equal(
@@ -238,7 +238,7 @@ describe('bulk: verification', () => {
     expect((await listAudit(world.store)).map(({ actor }) => actor)).to.deep.equal(Array(4).fill('Lin'));
   });
 
-  it('BLK-2 the audit has one entry for the action with user, reason and counts, and one for each bill', async () => {
+  it('BLK-2 USR-8 the audit has one entry for the action with user, reason and counts, and one for each bill', async () => {
     const { id } = await preview();
     await start(id);
     await work();
@@ -305,7 +305,7 @@ describe('bulk: verification', () => {
     expect((await post(`/${id}/resume`)).status).to.equal(409);
   });
 
-  it('BLK-2 resuming a failed action wakes its stage, but is refused while its task has attempts left', async () => {
+  it('BLK-2 USR-8 ENG-7 resuming a failed action wakes its stage, but is refused while its task has attempts left', async () => {
     const { id } = await preview();
     await start(id);
     const taskCode = `BULK:${id}`;
@@ -496,7 +496,7 @@ describe('bulk: verification', () => {
       expect((await show(await createPreview(counting, request, pages()))).state).to.equal('PREVIEW');
     });
 
-    it('BLK-1 an incomplete preview can neither be seen nor started; an old one is removed with more than 5,000 items', async () => {
+    it('BLK-1 RET-1 an incomplete preview can neither be seen nor started; an old one is removed with more than 5,000 items', async () => {
       const { store } = world;
       const id = await insertPreview(store, request);
       expect(await findBulkAction(store, id)).to.equal(null);

@@ -123,7 +123,7 @@ describe('requests of the command line', () => {
     });
   });
 
-  it('LCK-25 tasks run sends its selectors and limit, shows each count, and exits with 1 only if a task failed', async () => {
+  it('LCK-25 ENG-4 tasks run sends its selectors and limit, shows each count, and exits with 1 only if a task failed', async () => {
     const reply = {
       selected: 10,
       succeeded: 4,

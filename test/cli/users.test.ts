@@ -41,7 +41,7 @@ describe('the command rooftally users', () => {
     return { code, ...texts };
   }
 
-  it('USR-5 USR-6 the first user is an admin, and the password comes from standard input', async () => {
+  it('USR-5 USR-6 USR-8 the first user is an admin, and the password comes from standard input', async () => {
     const auditedBefore = (await listAudit(testStore.store)).length;
     const refused = await users('add', '林会计', '--roles', 'clerk');
     expect([refused.code, refused.err]).to.deep.equal([
@@ -74,7 +74,7 @@ describe('the command rooftally users', () => {
     );
   }
 
-  it('USR-5 roles, passwords and access can be changed, but not for the last admin', async () => {
+  it('USR-5 USR-6 roles, passwords and access can be changed, but not for the last admin', async () => {
     await addUser(testStore.store, 'Zhao', ['admin', 'operator']);
     mock.getter(process, 'stdin', () => Readable.from(['eight yellow roofs\n']));
     const lastAdmin = 'failed: This is the last admin. Give another user the role "admin" first.';

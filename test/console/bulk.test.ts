@@ -112,7 +112,7 @@ describe('console: bulk actions', () => {
         await dialog.waitFor({ state: 'hidden' });
       };
 
-      it('BLK-1 BLK-2 "These 300 bills lost their verification. Verify them again.": not the one that is pushed again meanwhile', async function () {
+      it('BLK-1 BLK-2 CON-8 "These 300 bills lost their verification. Verify them again.": not the one that is pushed again meanwhile', async function () {
         this.timeout(ERRAND_TIMEOUT_MS);
         const partner = await makePartner(world.system.store);
         const mappings = await makeMappings(world.system.store, partner.partnerOrgId, BILLS);

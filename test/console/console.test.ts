@@ -124,7 +124,7 @@ describe('console', () => {
         await settle(page);
       };
 
-      it('CON-7 "Where is my rent for September?": one sentence, to be copied', async () => {
+      it('CON-7 CON-1 CON-5 "Where is my rent for September?": one sentence, to be copied', async () => {
         const fromMs = performance.now();
         await searchFor(HOUSEHOLD);
         await month(speech.september).getByRole('button', { name: speech.copy }).click();
@@ -138,7 +138,7 @@ describe('console', () => {
         expect(tookMs).to.be.below(RENT_ANSWER_MAX_MS);
       });
 
-      it('CON-7 "Did the partner’s last push get through?": the search leads to the partner, whose page says it', async () => {
+      it('CON-7 CON-5 "Did the partner’s last push get through?": the search leads to the partner, whose page says it', async () => {
         await page.keyboard.press('/');
         await page.keyboard.type(PARTNER.slice(0, 4));
         await optionWith(page, PARTNER).waitFor();
@@ -174,7 +174,7 @@ describe('console', () => {
         await page.getByRole('row').filter({ hasText: '张立新' }).getByText('"2026/10"').waitFor();
       });
 
-      it('CON-7 "Send me all differences over 100 yuan as Excel": the right rows, numbers of stations as text', async () => {
+      it('CON-7 CON-3 "Send me all differences over 100 yuan as Excel": the right rows, numbers of stations as text', async () => {
         await go(speech.differences);
         await page.getByText(speech.hundred, { exact: true }).click();
         const download = page.waitForEvent('download');
@@ -415,7 +415,7 @@ describe('console', () => {
       await context.close();
     });
 
-    it('CON-41 partners are searched without the search term in the address', async () => {
+    it('CON-41 CON-5 partners are searched without the search term in the address', async () => {
       const { page, context, open } = await world.visit({ locale: 'en-GB' });
       await open('/partners');
       await page.getByLabel('Name, code or id').fill('HEGUANG');
@@ -476,7 +476,7 @@ describe('console', () => {
       await context.close();
     });
 
-    it('CON-10 who is no longer signed in signs in again and comes back to the same page', async () => {
+    it('CON-10 CON-8 who is no longer signed in signs in again and comes back to the same page', async () => {
       const { page, context, open } = await world.visit({ locale: 'zh-CN' });
       await open('/today');
       await context.clearCookies();

@@ -108,7 +108,7 @@ describe('console: addresses', () => {
       expect(subjectPath({ kind, id }, 'A&1'), `${kind}`).to.equal(path);
   });
 
-  it('links keep their filters and months', async () => {
+  it('CON-9 links keep their filters and months', async () => {
     const { listPath, orderHistoryPath, stationPath } = await load('links');
     expect(listPath({ list: 'tasks', filter: {} })).to.equal('/tasks');
     expect(listPath({ list: 'partner-bills', filter: { a: '1', b: '&' } })).to.equal('/bills?a=1&b=%26');
@@ -152,7 +152,7 @@ describe('console: requests and texts', () => {
     ]);
   });
 
-  it('nouns follow their number, and durations change their unit after a minute and after two hours', async () => {
+  it('CON-62 nouns follow their number, and durations change their unit after a minute and after two hours', async () => {
     const [{ en }, { zh }] = [await load('texts/en'), await load('texts/zh')];
     expect([en.today.bills('1'), en.today.bills('0'), en.today.pushes('1,001')]).to.deep.equal([
       '1 bill',

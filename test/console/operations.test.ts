@@ -89,7 +89,7 @@ describe('console: operations', function () {
         await dialog.waitFor({ state: 'detached' });
       }
 
-      it('ENG-14 "Pause this partner." Its next push waits and says so. "Resume." It completes', async () => {
+      it('ENG-14 USR-9 "Pause this partner." Its next push waits and says so. "Resume." It completes', async () => {
         const roofs = await makeRoofs(world.system.store, {
           stations: 2,
           months: MONTHS,
@@ -181,7 +181,7 @@ describe('console: operations', function () {
         expect(done.state).to.equal('COMPLETE');
       });
 
-      it('CON-62 the page for whoever is on call and the findings have no serious fault', async () => {
+      it('CON-62 CON-8 the page for whoever is on call and the findings have no serious fault', async () => {
         for (const path of ['/operations', '/findings', '/tasks?status=FAILED']) {
           await visit.moveTo(path);
           expect(await barriersOf(page)).to.deep.equal([]);
@@ -254,7 +254,7 @@ describe('console: operations', function () {
     await context.close();
   });
 
-  it('CON-61 a viewer sees the pauses and the tasks, and changes nothing: by no button, address or call', async () => {
+  it('CON-61 USR-4 a viewer sees the pauses and the tasks, and changes nothing: by no button, address or call', async () => {
     const { partner } = await makeRoofs(world.system.store, { stations: 1, months: MONTHS });
     await askControlWell(world.system.url, 'POST', `/partners/${partner.partnerOrgId}/pause`, {
       reason: REASON,

@@ -111,7 +111,7 @@ describe('console: partners', () => {
         expect(await barriersOf(page), page.url()).to.deep.equal([]);
       };
 
-      it('CON-41 a partner is created, gets a key that is shown once, and can push with it until it is revoked', async () => {
+      it('CON-41 CON-8 a partner is created, gets a key that is shown once, and can push with it until it is revoked', async () => {
         const partnerOrgId = `90${run}`;
         await visit.open('/partners');
         await button(speech.createPartner).click();
@@ -243,7 +243,7 @@ describe('console: partners', () => {
         ]);
       });
 
-      it('CON-42 station mappings are imported from a file, after its rows were shown', async () => {
+      it('CON-42 CON-8 station mappings are imported from a file, after its rows were shown', async () => {
         const { store } = world.system;
         const { partnerOrgId } = await makePartner(store);
         await makePropStation(store, { station_no: `FILE-${partnerOrgId}` });

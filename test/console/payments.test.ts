@@ -201,7 +201,7 @@ describe('console: payments', () => {
       await dialog.waitFor({ state: 'hidden' });
     };
 
-    it(`PAY-11 PAY-9 "Pay these bills": published, the order holds them until they are paid, in ${words.locale}`, async function () {
+    it(`PAY-11 PAY-9 CON-8 "Pay these bills": published, the order holds them until they are paid, in ${words.locale}`, async function () {
       this.timeout(STORY_TIMEOUT_MS);
       const { page, context, complaints } = await world.visit(words);
       const some = mine(0, BILLS_OF_STORY);

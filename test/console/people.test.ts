@@ -192,7 +192,7 @@ describe('console: people', () => {
       ] as const,
       'zh-CN',
     )) {
-      it(`USR-8 "Who released this lock, and why?" takes one click, in ${words.locale}`, async () => {
+      it(`USR-8 CON-8 "Who released this lock, and why?" takes one click, in ${words.locale}`, async () => {
         const { page, context, open, complaints } = await world.visit({ locale: words.locale, roles: [] });
         await open(`/payment-orders/${submit.orderId}`);
         await page

@@ -71,7 +71,7 @@ describe('control: authentication', () => {
       expect((await pauseAs({ authorization: `bearer  ${ADMIN_TOKEN}` })).status).to.equal(200);
     });
 
-    it('requests without credentials are refused, for reading, for changes and for unknown routes', async () => {
+    it('USR-1 requests without credentials are refused, for reading, for changes and for unknown routes', async () => {
       expectProblem(await pauseAs({}), 401, 'UNAUTHENTICATED');
       expectProblem(await plane.askBare('/admin/api/v1/tasks'), 401, 'UNAUTHENTICATED');
       expectProblem(await plane.askBare('/admin/api/v1/nowhere'), 401, 'UNAUTHENTICATED');
@@ -125,7 +125,7 @@ describe('control: authentication', () => {
       expect(page.text).not.to.contain('<script');
     });
 
-    it('CON-10 the cookie cannot be read by scripts or sent by other sites, and the browser returns to the requested page', async () => {
+    it('CON-10 RUN-8 the cookie cannot be read by scripts or sent by other sites, and the browser returns to the requested page', async () => {
       const answer = await signIn({ token: ADMIN_TOKEN, name: 'Li Wei', next: '/admin/board' });
       expect(answer.status).to.equal(303);
       expect(answer.headers.get('location')).to.equal('/admin/board');
@@ -224,7 +224,7 @@ describe('control: authentication', () => {
       expect(answer.headers.get('location')).to.equal('/console');
     });
 
-    it('a name beside the token is optional, and an invalid one is left out of the audit', async () => {
+    it('USR-8 a name beside the token is optional, and an invalid one is left out of the audit', async () => {
       const longest = 'a'.repeat(40);
       for (const name of [{}, { name: '<b>' }, { name: `${longest}a` }, { name: longest }])
         await signIn({ token: ` ${ADMIN_TOKEN} `, ...name });
@@ -284,7 +284,7 @@ describe('control: authentication', () => {
       expectProblem(await plane.askBare('/admin/logout', foreign), 403, 'FOREIGN_ORIGIN');
     });
 
-    it('over plain HTTP the cookie is not marked as secure, and reading needs no proof of origin', async () => {
+    it('RUN-8 over plain HTTP the cookie is not marked as secure, and reading needs no proof of origin', async () => {
       const answer = await signIn({ token: ADMIN_TOKEN });
       expect(answer.headers.get('set-cookie')).to.contain('; Path=/;').and.not.to.contain('; Secure');
       for (const method of ['HEAD', 'OPTIONS']) {

@@ -71,7 +71,7 @@ describe('control: Bull Board', () => {
     );
   });
 
-  it('without a session, neither queues nor scripts are served', async () => {
+  it('USR-1 without a session, neither queues nor scripts are served', async () => {
     for (const path of ['/admin/board/api/queues', '/admin/board/static/images/logo.svg', '/admin/board']) {
       const answer = await plane.askBare(path);
       expect(answer.status, path).to.equal(401);
@@ -123,7 +123,7 @@ describe('control: Bull Board', () => {
     expect(Object.values(other.counts)).to.deep.equal([0, 0, 0, 0, 0]);
   });
 
-  it('CON-61 the reason of a failed task is shown, and the task can be retried', async () => {
+  it('CON-61 USR-8 the reason of a failed task is shown, and the task can be retried', async () => {
     const id = await makeTask(testStore.store, 'failed', { ...FAILED, push_id: '12' });
     const [job] = (await queue('failed')).jobs;
     expect(job).to.include({ id, name: 'TOY · Green roofs · push 12', isFailed: true, attempts: 8 });
@@ -252,7 +252,7 @@ describe('control: Bull Board', () => {
     });
   });
 
-  it('CON-61 a retry runs only the chosen task, and is recorded with the name of the signed-in person', async () => {
+  it('CON-61 USR-8 a retry runs only the chosen task, and is recorded with the name of the signed-in person', async () => {
     const [id] = await makeTasks(testStore.store, ['chosen', 'other'], FAILED);
     await plane.askBare(`/admin/board/api/queues/bill-station/${id}/retry`, {
       method: 'PUT',

@@ -214,7 +214,7 @@ describe('control: filters', () => {
   }
 
   describe('the edges of routes', () => {
-    it('the place of a pushed bill and its need for attention must both fit', async () => {
+    it('CON-9 the place of a pushed bill and its need for attention must both fit', async () => {
       for (const [query, count] of [
         ['false', 1],
         ['false&place=STALE', 1],
@@ -294,7 +294,7 @@ describe('control: filters', () => {
     const ANY_BILL = { ...ANY, verification: null, paymentStatus: null, lostVerification: null, part: null };
     const stationRows = { partner: {}, mapping: {}, selected: {} };
 
-    it('accounts are those of the selected stations, without deleted ones', async () => {
+    it('CON-11 accounts are those of the selected stations, without deleted ones', async () => {
       const list = (side: 'PARTNER' | 'PLATFORM') => async (db: Sql) =>
         (
           await listAccounts(
@@ -321,7 +321,7 @@ describe('control: filters', () => {
       });
     });
 
-    it('a station has the rows of its own partner only, in the months that were asked for', async () => {
+    it('CON-11 a station has the rows of its own partner only, in the months that were asked for', async () => {
       for (const stationSelection of [null, '1']) {
         const filter = {
           ...ANY_BILL,
@@ -386,7 +386,7 @@ describe('control: filters', () => {
       }
     });
 
-    it('a page of a partner that is full after twelve months still leads to older bills', async () => {
+    it('CON-2 a page of a partner that is full after twelve months still leads to older bills', async () => {
       await expectCases(
         test.store,
         { snapshot: {} },
@@ -452,7 +452,7 @@ describe('control: filters', () => {
         );
     });
 
-    it('a change of a household’s name is audited, and the same name is not', async () => {
+    it('USR-8 a change of a household’s name is audited, and the same name is not', async () => {
       const mapping = {
         id: '1',
         partnerOrgId: '1',
@@ -501,7 +501,7 @@ describe('control: filters', () => {
       ]);
     });
 
-    it('a search takes wildcards literally, and ignores a name that the mapping has replaced', async () => {
+    it('CON-5 a search takes wildcards literally, and ignores a name that the mapping has replaced', async () => {
       await expectCases(
         test.store,
         { mapping: {}, account: {}, station: {} },
@@ -546,7 +546,7 @@ describe('control: filters', () => {
       });
     });
 
-    it('a partner counts its own stations and live keys, and shows its last push', async () => {
+    it('CON-41 a partner counts its own stations and live keys, and shows its last push', async () => {
       await expectCases(
         test.store,
         { partner: {}, mapping: {}, key: {}, push: {} },
@@ -622,7 +622,7 @@ describe('control: filters', () => {
       upload: partner,
     };
 
-    it('each list shows the names of its station, the order that holds the month, and the last note', () =>
+    it('CON-7 each list shows the names of its station, the order that holds the month, and the last note', () =>
       withRows(test.store, ONE_BILL, async (db) => {
         const names = {
           partnerName: 'Sun',
@@ -702,7 +702,7 @@ describe('control: filters', () => {
           expect(one).to.include({ partnerOrgId: '2', partnerName: 'Sun' });
       }));
 
-    it('each kind of audit entry links to its own subject', () =>
+    it('USR-8 each kind of audit entry links to its own subject', () =>
       withRows(test.store, ONE_BILL, async (db) => {
         for (const [action, target, id, name] of [
           ['PARTNER_CHANGE', '2', '2', 'Sun'],
@@ -726,7 +726,7 @@ describe('control: filters', () => {
         }
       }));
 
-    it('the audit of a station has the changes of its bill, but not those of a partner with the same id', () =>
+    it('USR-8 CON-11 the audit of a station has the changes of its bill, but not those of a partner with the same id', () =>
       withRows(test.store, ONE_BILL, async (db) => {
         const actions = [
           'PARTNER_CHANGE',
@@ -746,7 +746,7 @@ describe('control: filters', () => {
         expect(items[0]).to.deep.include(change);
       }));
 
-    it('DEC-3 a bill that waits for a mapping names the comparison task of its own station', () =>
+    it('DEC-3 CON-43 a bill that waits for a mapping names the comparison task of its own station', () =>
       withRows(
         test.store,
         {
@@ -773,7 +773,7 @@ describe('control: filters', () => {
         },
       ));
 
-    it('bills are sorted by month, partner and id, and a full last page has no next one', () =>
+    it('CON-2 bills are sorted by month, partner and id, and a full last page has no next one', () =>
       withRows(
         test.store,
         {
@@ -812,7 +812,7 @@ describe('control: filters', () => {
         },
       ));
 
-    it('missing stations are sorted by partner and number, and an unknown cursor gives none', () =>
+    it('CON-2 missing stations are sorted by partner and number, and an unknown cursor gives none', () =>
       withRows(
         test.store,
         {
@@ -843,7 +843,7 @@ describe('control: filters', () => {
       ]);
     });
 
-    it('pushes are counted by partner, and found by id before the newest twenty of a trace', () =>
+    it('CON-5 pushes are counted by partner, and found by id before the newest twenty of a trace', () =>
       withRows(
         test.store,
         {
@@ -874,7 +874,7 @@ describe('control: filters', () => {
         },
       ));
 
-    it('a search ranks whole names, beginnings, endings, pushed names, numbers and ids in this order', () =>
+    it('CON-5 a search ranks whole names, beginnings, endings, pushed names, numbers and ids in this order', () =>
       withRows(
         test.store,
         {
@@ -921,7 +921,7 @@ describe('control: filters', () => {
         },
       ));
 
-    it('partners come by id with their terms, and their own keys newest first', () =>
+    it('CON-41 partners come by id with their terms, and their own keys newest first', () =>
       withRows(
         test.store,
         {
@@ -1077,7 +1077,7 @@ describe('control: filters', () => {
         },
       ));
 
-    it('an import has the state of its task, and an incomplete one takes no room in a page', async () => {
+    it('CON-42 an import has the state of its task, and an incomplete one takes no room in a page', async () => {
       await expectCases(
         test.store,
         { upload: {}, task: { task_code: mappingImportTaskCode('1') } },
@@ -1091,7 +1091,7 @@ describe('control: filters', () => {
       );
     });
 
-    it('open matters count only mismatches of the month, incomplete mappings, and failed submits and tasks', async () => {
+    it('CON-9 open matters count only mismatches of the month, incomplete mappings, and failed submits and tasks', async () => {
       const mismatched = { status: 'MISMATCHED', diff_rent: -3 };
       const none = {
         mismatched: { bills: 0, amount: '0.00' },
@@ -1129,7 +1129,7 @@ describe('control: filters', () => {
       stationSelection: null,
     };
 
-    it('a push needs attention for refused rows, or for the exceptions of its last completion', async () => {
+    it('CON-7 CON-9 a push needs attention for refused rows, or for the exceptions of its last completion', async () => {
       await expectFound(
         test.store,
         { push: {}, completion: { exception_count: 1 } },
@@ -1200,7 +1200,7 @@ describe('control: filters', () => {
       );
     });
 
-    it('DEC-3 a bill waits for a mapping only if it failed or was refused because of the mapping', async () => {
+    it('DEC-3 CON-43 a bill waits for a mapping only if it failed or was refused because of the mapping', async () => {
       const rows = {
         mapping: {},
         push: {},
@@ -1241,7 +1241,7 @@ describe('control: filters', () => {
     const MONTHS = { months: ['2026-10', '2026-08'], stationSelection: '1' };
     const RELEASED = { lock_status: 'RELEASED' };
 
-    it('PAY-9 candidates are the partner’s bills in the months of the session and on the selected stations', async () => {
+    it('PAY-9 CON-11 candidates are the partner’s bills in the months of the session and on the selected stations', async () => {
       const rows = { mapping: {}, selected: {}, snapshot: {} };
       const notFound = [
         { snapshot: OTHER.partner },
@@ -1447,7 +1447,7 @@ describe('control: filters', () => {
       );
     });
 
-    it('BLK-1 BLK-4 items are filtered by action, state, reason and station, and only retried ones have a place', async () => {
+    it('BLK-1 BLK-4 CON-11 items are filtered by action, state, reason and station, and only retried ones have a place', async () => {
       const rows = {
         mapping: {},
         selected: {},
@@ -1482,7 +1482,7 @@ describe('control: filters', () => {
       });
     });
 
-    it('a complete import counts its own rows that are still to be saved, and its rows can be filtered', async () => {
+    it('CON-42 a complete import counts its own rows that are still to be saved, and its rows can be filtered', async () => {
       await expectCases(
         test.store,
         { upload: {}, uploadRow: {} },
@@ -1519,7 +1519,7 @@ describe('control: filters', () => {
       );
     });
 
-    it('the operations of an order include its sessions and releases, from the first time and before the second', async () => {
+    it('USR-8 the operations of an order include its sessions and releases, from the first time and before the second', async () => {
       const filter = {
         actor: 'Lin',
         action: null,
@@ -1587,7 +1587,7 @@ describe('control: filters', () => {
       );
     });
 
-    it('the subject of an operation has the best name that is known', async () => {
+    it('USR-8 the subject of an operation has the best name that is known', async () => {
       const entries = [
         { action: 'BILL_VERIFICATION', target: '1' },
         { action: 'STATION_MAPPING_NAME', target: '1:S1' },

@@ -31,7 +31,7 @@ describe('control: full refreshes', () => {
   const tasks = () => listTasks<Record<string, unknown>>(testStore.store, { stage: 'account-full' });
 
   describe('requested by an operator', () => {
-    it('ACC-14 CON-4 a full refresh is a task of its own stage; it is audited, and the stage is woken', async () => {
+    it('ACC-14 CON-4 USR-8 ENG-1 a full refresh is a task of its own stage; it is audited, and the stage is woken', async () => {
       const { status, body } = await ask(REQUEST);
       expect(status).to.equal(202);
       expect(body).to.deep.include({
@@ -124,7 +124,7 @@ describe('control: full refreshes', () => {
       return row.month;
     };
 
-    it('DIF-6 ACC-14 each change of the payment flow requests a refresh up to the current month, and replaces the one before', async () => {
+    it('DIF-6 ACC-14 USR-8 each change of the payment flow requests a refresh up to the current month, and replaces the one before', async () => {
       for (const paymentFlow of ['DISABLED', 'ENABLED']) await change({ paymentFlow });
       const [first, second] = await tasks();
       expect(await statusOf(testStore.store, first!.taskCode)).to.equal('CANCELLED');
@@ -159,7 +159,7 @@ describe('control: full refreshes', () => {
       });
     }
 
-    it('DIF-6 payment flow and task are written in one transaction: if the task cannot be created, the flow is not changed', async () => {
+    it('DIF-6 ENG-2 payment flow and task are written in one transaction: if the task cannot be created, the flow is not changed', async () => {
       const { store } = testStore;
       await refuseWrites(store, Tasks, { ...UNKNOWN_REFUSAL, events: ['INSERT'] });
       try {

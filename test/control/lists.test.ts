@@ -173,7 +173,7 @@ describe('control: lists', () => {
   });
 
   for (const [path, make] of Object.entries(tables)) {
-    it(`CON-2 ${path} returns pages from the newest to the oldest row, without gaps or repetitions`, async () => {
+    it(`CON-2 CON-4 ${path} returns pages from the newest to the oldest row, without gaps or repetitions`, async () => {
       const made: string[] = [];
       for (let count = 0; count < 7; count++) made.push(await make());
       const seen = await walk(path, 3);
@@ -415,7 +415,7 @@ describe('control: lists', () => {
       await isMalformed(`/stations/1/months?${query}`);
   });
 
-  it('a selection may have 10,000 station numbers', async () => {
+  it('CON-11 a selection may have 10,000 station numbers', async () => {
     const select = (length: number) =>
       plane.ask('POST', '/station-selections', { text: Array.from({ length }, (_, at) => at).join(' ') });
     expect((await select(10_000)).status).to.equal(201);
@@ -559,7 +559,7 @@ describe('control: lists', () => {
       ],
     ];
     for (const [subject, route, rows, expected, query = {}] of cases)
-      it(`${subject} is listed with its own values`, () =>
+      it(`CON-4 ${subject} is listed with its own values`, () =>
         expectCases(
           testStore.store,
           { ...station, ...rows },
@@ -615,7 +615,7 @@ describe('control: lists', () => {
       );
     });
 
-    it('a search shows at most five partners, and a push with its accepted bills', () => {
+    it('CON-5 a search shows at most five partners, and a push with its accepted bills', () => {
       const push = {
         pushId: '9',
         partnerOrgId: '1',

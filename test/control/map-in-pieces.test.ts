@@ -2,7 +2,7 @@ import { expect } from 'chai';
 import { mapInPieces } from '../../src/control/map-in-pieces.ts';
 
 describe('control: very many items', () => {
-  it('other work runs after every 250 items, up to the last item', async () => {
+  it('CON-42 other work runs after every 250 items, up to the last item', async () => {
     let inARow = 0;
     const counts = await mapInPieces(Array.from({ length: 1_000 }), () => {
       setImmediate(() => {

@@ -81,7 +81,7 @@ describe('control: corrections of station mappings', () => {
     await refused({ activeFromMonth: FEBRUARY }, 409, 'MAPPING_HAS_OPEN_BILLS');
   });
 
-  it('DEC-23 a mapping can be ended before paid or unqualified months if a reason is given, which is stored', async () => {
+  it('DEC-23 USR-8 a mapping can be ended before paid or unqualified months if a reason is given, which is stored', async () => {
     await payAll(world, { ...roofs, months: [JANUARY] });
     await verify(world, roofs.bills.slice(1), 'UNQUALIFIED');
     await refused({ activeToMonth: '2025-12' }, 422, 'REASON_NEEDED');

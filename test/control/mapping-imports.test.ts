@@ -149,7 +149,7 @@ describe('control: imports of station mappings', () => {
     }
   });
 
-  it('CON-42 DEC-28 a row may name its partner by code, write months as a spreadsheet does, and allow an overlap', async () => {
+  it('CON-42 DEC-28 CON-21 a row may name its partner by code, write months as a spreadsheet does, and allow an overlap', async () => {
     const { store } = testStore;
     const { platformStationId } = await makeMapping(store, (await makePartner(store)).partnerOrgId);
     const { orgCode } = (await plane.ask('GET', `/partners/${partnerOrgId}`)).body;
@@ -188,7 +188,7 @@ describe('control: imports of station mappings', () => {
     expect((await rowsOf(body.id))[0].changes.projectCompanyId).to.deep.equal([null, '501']);
   });
 
-  it('an upload needs a partner that exists, and removes old imports', async () => {
+  it('RET-1 an upload needs a partner that exists, and removes old imports', async () => {
     const unknown = await plane.ask('POST', '/partners/999/station-mappings/imports', 'partnerStationNo\nA');
     expect(unknown.body.code).to.equal('NO_SUCH_PARTNER');
     const old = await insertNumberedRow(testStore.store, MappingImports, {
@@ -261,7 +261,7 @@ describe('control: imports of station mappings', () => {
     expect(await mappings()).to.deep.equal(made);
   });
 
-  it('one transaction imports 100 rows and stores the last one as its progress', async () => {
+  it('CON-42 one transaction imports 100 rows and stores the last one as its progress', async () => {
     const { store } = testStore;
     const lines = Array.from(
       { length: 101 },
@@ -345,7 +345,7 @@ describe('control: imports of station mappings', () => {
     expect(file.rows).to.have.length(2);
   });
 
-  it('CON-42 an exported list can be imported without changes', async () => {
+  it('CON-42 CON-21 an exported list can be imported without changes', async () => {
     const { store } = testStore;
     await makeMapping(store, partnerOrgId);
     await makeMapping(store, partnerOrgId, { platform_station_id: null, active_to_month: '2026-03' });
@@ -397,7 +397,7 @@ describe('control: imports of station mappings', () => {
       expect(stateOfImport({ ...task, ...change })).to.equal(state);
   });
 
-  it('CON-42 an import runs in the name of who started it, and another person cannot start it again', async () => {
+  it('CON-42 USR-8 an import runs in the name of who started it, and another person cannot start it again', async () => {
     const { id } = (await check(['S-1,SID-1,,Sunny project,77,2026-01,'])).body;
     await startMappingImport(testStore.store, { importId: id, actor: 'Li', reason: 'Takeover' });
     expect((await start(id)).body.code).to.equal('STARTED_ALREADY');
@@ -451,7 +451,7 @@ describe('control: imports of station mappings', () => {
     expect(owners()).to.deep.equal([null, null, 'A', null]);
   });
 
-  it('CON-42 starting creates one task without partner and push, and one audit entry; an unknown import is not found', async () => {
+  it('CON-42 ENG-1 starting creates one task without partner and push, and one audit entry; an unknown import is not found', async () => {
     const { store } = testStore;
     const { id } = (await check(['S-1,SID-1,,Sunny project,77,2026-01,'])).body;
     await start(id);

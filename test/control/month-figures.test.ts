@@ -419,7 +419,7 @@ describe('control: a month with bills in every state', () => {
       });
     };
 
-    it('CON-1 a month shows each of its records, and the month before shows none of them', () => {
+    it('CON-1 CON-4 a month shows each of its records, and the month before shows none of them', () => {
       const order = { paymentOrderId: '1', orderNo: 'PO1' };
       const october = {
         month: OCTOBER,
@@ -543,7 +543,7 @@ describe('control: a month with bills in every state', () => {
         ],
       ));
 
-    it('CON-1 without any bill, the months end with the current month of Shanghai, which is not due yet', () =>
+    it('CON-1 CON-12 without any bill, the months end with the current month of Shanghai, which is not due yet', () =>
       expectCases(
         test.store,
         station,
@@ -556,7 +556,7 @@ describe('control: a month with bills in every state', () => {
         [[{}, ['2026-01-31T17', '2026-02', 'NOT_DUE_YET', 'NOT_SENT']]],
       ));
 
-    it('CON-6 CON-9 the overview shows pauses, bills under way, and the findings of all rules', () =>
+    it('CON-6 CON-9 CON-4 the overview shows pauses, bills under way, and the findings of all rules', () =>
       expectCases(
         test.store,
         {
@@ -622,7 +622,7 @@ describe('control: a month with bills in every state', () => {
   });
 
   describe('each condition of the figures', () => {
-    it('a failed payment counts while its bill is payable, not held, and not paid since', async () => {
+    it('CON-6 CON-9 a failed payment counts while its bill is payable, not held, and not paid since', async () => {
       await expectCases(
         test.store,
         { bill: { current_payable: 7 }, failure: {} },
@@ -646,7 +646,7 @@ describe('control: a month with bills in every state', () => {
       );
     });
 
-    it('a pushed bill counts as failed until a later push replaces it', async () => {
+    it('CON-9 a pushed bill counts as failed until a later push replaces it', async () => {
       const later = { accept_no: 6 };
       await expectFound(
         test.store,
@@ -679,7 +679,7 @@ describe('control: a month with bills in every state', () => {
       );
     });
 
-    it('CON-7 COV-5 a missing bill is expected with our rent, or else with the last one, and shows its last refusal', async () => {
+    it('CON-7 COV-5 CON-6 a missing bill is expected with our rent, or else with the last one, and shows its last refusal', async () => {
       const first = async (db: Sql) =>
         (
           await listMissingStations(
@@ -725,7 +725,7 @@ describe('control: a month with bills in every state', () => {
       );
     });
 
-    it('the latest month with bills includes the given month, and no later one', async () => {
+    it('CON-1 the latest month with bills includes the given month, and no later one', async () => {
       await expectCases(test.store, { bill: {} }, (db) => findLatestBillMonth(db, '2026-10'), [
         [{ bill: [{}, { id: 2, ...OTHER.month }, { id: 3, bill_year_month: '2026-11' }] }, '2026-10'],
       ]);

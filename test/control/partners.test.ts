@@ -66,7 +66,7 @@ describe('control: partners', () => {
   };
 
   describe('creating a partner', () => {
-    it('ENG-5 CON-4 a new partner has the configured number of slots at each stage', async () => {
+    it('ENG-5 CON-4 USR-8 a new partner has the configured number of slots at each stage', async () => {
       const { status, body } = await plane.ask('POST', '/partners', {
         ...NEW_PARTNER,
         paymentFlow: 'ENABLED',
@@ -146,7 +146,7 @@ describe('control: partners', () => {
     });
     const change = (body: unknown) => plane.ask('PUT', '/partners/7', body);
 
-    it('CON-41 DEC-6 CON-4 only the given fields change; the values before and after are audited', async () => {
+    it('CON-41 DEC-6 CON-4 USR-8 only the given fields change; the values before and after are audited', async () => {
       const { status, body } = await change({ tolerance: '1.5', paymentFlow: 'DISABLED' });
       expect(status).to.equal(200);
       expect(body).to.include({ tolerance: '1.50', paymentFlow: 'DISABLED', paused: false });
@@ -166,7 +166,7 @@ describe('control: partners', () => {
       expect((await change({ paymentFlow: null })).body).to.include({ paymentFlow: null, tolerance: '1.50' });
     });
 
-    it('CON-41 the reason of a change is stored; a request with only a reason changes nothing', async () => {
+    it('CON-41 USR-8 the reason of a change is stored; a request with only a reason changes nothing', async () => {
       expect((await change({ reason: 'Agreed by phone' })).body.code).to.equal('MALFORMED_BODY');
       await change({ tolerance: '2', reason: 'Agreed by phone' });
       const audited = await listAudit(testStore.store);
@@ -201,7 +201,7 @@ describe('control: partners', () => {
       expect(await slotCount('bill-station', '7')).to.equal(4);
     });
 
-    it('ENG-14 no work of a paused partner is claimed until it is resumed, which wakes the stages with due work', async () => {
+    it('ENG-14 ENG-7 no work of a paused partner is claimed until it is resumed, which wakes the stages with due work', async () => {
       const { store } = testStore;
       await makeTask(store, 'one');
       await change({ paused: true });
@@ -313,7 +313,7 @@ describe('control: partners', () => {
     const owner = (key: string) =>
       findCredentialOwner(testStore.store, createHash('sha256').update(key).digest('hex'));
 
-    it('ING-1 CON-41 CON-4 a key is shown once and stored as a hash: database, list and audit do not contain it', async () => {
+    it('ING-1 CON-41 CON-4 USR-8 a key is shown once and stored as a hash: database, list and audit do not contain it', async () => {
       const { status, body } = await make();
       expect(status).to.equal(201);
       expect(body.key).to.match(/^rt_[A-Za-z0-9_-]{43}$/);
@@ -344,7 +344,7 @@ describe('control: partners', () => {
       expect(answers.map(({ status }) => status).sort()).to.deep.equal([201, 201, 409, 409, 409]);
     });
 
-    it('ING-1 CON-41 CON-4 a revoked key is refused immediately and permanently; revoking it twice has no further effect', async () => {
+    it('ING-1 CON-41 CON-4 USR-8 a revoked key is refused immediately and permanently; revoking it twice has no further effect', async () => {
       const { body } = await make();
       await testStore.store.change(`DELETE FROM ${Audits}`);
       const first = await plane.ask('POST', `/partners/70001/credentials/${body.id}/revoke`, {
@@ -391,7 +391,7 @@ describe('control: partners', () => {
       ]);
     });
 
-    it('ING-10 CON-4 signatures can be made required and optional again; each change is audited', async () => {
+    it('ING-10 CON-4 USR-8 signatures can be made required and optional again; each change is audited', async () => {
       const { body } = await plane.ask('POST', '/partners/70001/credentials', {
         label: 'l',
         signing: 'OPTIONAL',

@@ -61,7 +61,7 @@ describe('control: pauses', () => {
     expect(await statusOf(testStore.store, 'mine')).to.equal('SUCCESS');
   });
 
-  it('ENG-14 CON-4 each pause shows its time, user and reason, and one list contains them all', async () => {
+  it('ENG-14 CON-4 CON-62 each pause shows its time, user and reason, and one list contains them all', async () => {
     await plane.ask('POST', '/stages/income-diff/pause', { reason: 'New rules tonight' });
     await plane.ask('POST', '/partners/7/pause', { reason: 'Wrong rents' });
     const items = await pauses();
@@ -113,7 +113,7 @@ describe('control: pauses', () => {
     expect(pause.since).to.match(/^\d{4}-/);
   });
 
-  it('ENG-14 CON-4 the audit has the users who paused and resumed, and the reasons', async () => {
+  it('ENG-14 CON-4 USR-8 the audit has the users who paused and resumed, and the reasons', async () => {
     await plane.ask('POST', '/partners/7/pause', { reason: 'Wrong rents' });
     await plane.ask('POST', '/partners/7/resume', { reason: 'Corrected' });
     await plane.ask('POST', '/stages/income-diff/pause', { reason: 'New rules' });

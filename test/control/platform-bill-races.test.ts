@@ -139,7 +139,7 @@ describe('control: platform bills, two changes at the same time', () => {
     await assertEnds({ ours: '90.00', theirs: '120.00', verdict: 'NOT_VERIFIED' });
   });
 
-  it('DEC-15 if two first bills of a station are created at the same time, they share one account', async () => {
+  it('DEC-15 ENG-16 if two first bills of a station are created at the same time, they share one account', async () => {
     own = await makePlatformWorld(world);
     const { platformStationId } = own.stations[0]!;
     await lockGuards(world.store, [{ key: platformStationGuard(platformStationId!) }]);

@@ -172,7 +172,7 @@ describe('control: platform bills', () => {
       expect(anew, 'nothing of the deleted one').to.deep.equal({ status: 'NOT_VERIFIED', payable: '0.00' });
     });
 
-    it('DIF-1 DIF-4 CON-4 many bills and deletions in one request: one message for each entry, with its bills and its origin', async () => {
+    it('DIF-1 DIF-4 CON-4 ENG-2 ENG-7 many bills and deletions in one request: one message for each entry, with its bills and its origin', async () => {
       await own.send({ bills: [own.bill(0, JANUARY), own.bill(1, JANUARY)] });
       const traceId = 'a'.repeat(32);
       const before = (await messages()).length;
@@ -222,7 +222,7 @@ describe('control: platform bills', () => {
       expect(world.wake.woken.some((wake) => wake === `income-diff/${own.partnerOrgId}`)).to.equal(true);
     });
 
-    it('the audit has the user and the change, with the amounts before and after', async () => {
+    it('USR-8 the audit has the user and the change, with the amounts before and after', async () => {
       await own.send({ bills: [own.bill(0, JANUARY)] });
       await own.send({ bills: [own.bill(0, JANUARY, { rent: '1.00' })] });
       await own.send({ deletions: [own.deletion(0, JANUARY)] });

@@ -39,7 +39,7 @@ describe('control: releasing locks', () => {
     expect(wake.woken).to.deep.equal([]);
   };
 
-  it('LCK-2, LCK-26 CON-4 a request returns the task, wakes its stage, and is audited with user and reason; a repeated request returns the task as it is', async () => {
+  it('LCK-2, LCK-26 CON-4 USR-8 a request returns the task, wakes its stage, and is audited with user and reason; a repeated request returns the task as it is', async () => {
     const { store } = testStore;
     const submit = await makeSubmit(store);
     const ids = await makeLocks(store, submit, 2, { lock_status: 'ACTIVE' });
@@ -140,7 +140,7 @@ describe('control: releasing locks', () => {
       }),
     };
     for (const [form, wrap] of Object.entries(forms)) {
-      it(`LCK-6, LCK-7, LCK-25 parameters ${form}: exactly the named tasks run, and the result of each is reported`, async () => {
+      it(`LCK-6, LCK-7, LCK-25 ENG-4 parameters ${form}: exactly the named tasks run, and the result of each is reported`, async () => {
         const { store } = testStore;
         const good = await makeSubmit(store);
         const published = await makeSubmit(store, { version: { version_build_status: 'PUBLISHED' } });
@@ -185,7 +185,7 @@ describe('control: releasing locks', () => {
       'no stage': { data: {} },
     };
     for (const [what, body] of Object.entries(unreadable)) {
-      it(`LCK-7 ${what}: the request is refused, and nothing runs`, async () => {
+      it(`LCK-7 ENG-4 ${what}: the request is refused, and nothing runs`, async () => {
         const { store } = testStore;
         const code = await makeRelease(store, await makeSubmit(store), 'BUILD_FAILED');
         expect((await run(body)).status).to.equal(400);

@@ -105,7 +105,7 @@ describe('control: the parts of a request', () => {
       expect(() => billPage({ cursor, limit: 1 }), cursor).to.throw();
   });
 
-  it('a sign-in leads only to our own pages', () => {
+  it('CON-10 a sign-in leads only to our own pages', () => {
     const ours = ['/admin', '/console/bills?a=1&b=%20', `/console/${letters(491)}`];
     const others = [
       `/console/${letters(492)}`,
@@ -122,7 +122,7 @@ describe('control: the parts of a request', () => {
     expect(loginAddress('/console?a&b')).to.equal('/admin/login?next=%2Fconsole%3Fa%26b');
   });
 
-  it('a request is ours only if it comes from the same host and port', () => {
+  it('RUN-8 a request is ours only if it comes from the same host and port', () => {
     const origin = 'https://a.example';
     for (const [headers, provenance] of [
       [{}, 'unknown'],
@@ -140,7 +140,7 @@ describe('control: the parts of a request', () => {
       );
   });
 
-  it('a cookie is valid only unchanged, with its own key, and before it expires', () => {
+  it('USR-1 USR-10 a cookie is valid only unchanged, with its own key, and before it expires', () => {
     const { sessionKey, userSessionKey } = new AdminToken('one');
     const sealed = sealSession(sessionKey, '林', 1000);
     expect(

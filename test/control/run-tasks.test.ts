@@ -96,7 +96,7 @@ describe('control: running tasks manually', () => {
     expect(body.items).to.deep.equal([{ taskCode: 'slow', outcome: 'STILL_WAITING', reason: null }]);
   });
 
-  it('the audit has the user who requested a run', async () => {
+  it('USR-8 the audit has the user who requested a run', async () => {
     await makeTask(testStore.store, 'one');
     await run({ stage: 'bill-station', taskCodes: ['one'] });
     expect(await listAudit(testStore.store)).to.deep.equal([

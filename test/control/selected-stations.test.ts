@@ -166,7 +166,7 @@ describe('control: lists by pasted station numbers', () => {
     }
   });
 
-  it('USR-8 the audit names the station, bill, partner or order of each entry', async () => {
+  it('USR-8 CON-4 the audit names the station, bill, partner or order of each entry', async () => {
     const { partnerOrgId, orderId, sessionId, billId } = other;
     const [{ id: stationId }] = (await plane.ask('GET', `/station-mappings?partnerOrgId=${partnerOrgId}`))
       .body.items;

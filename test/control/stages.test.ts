@@ -60,7 +60,7 @@ describe('control: pausing stages', () => {
     expect(worker.wake.woken).to.deep.equal(['bill-station/7']);
   });
 
-  it('ENG-14 the list shows which stages are paused, and by whom', async () => {
+  it('ENG-14 CON-4 the list shows which stages are paused, and by whom', async () => {
     await plane.ask('POST', '/stages/income-diff/pause');
     const { body } = await plane.ask('GET', '/stages');
     const held = body.items.filter((stage: { paused: boolean }) => stage.paused);
@@ -81,7 +81,7 @@ describe('control: pausing stages', () => {
     ]);
   });
 
-  it('ENG-14 the audit has the user and the state before, also if a stage is paused twice', async () => {
+  it('ENG-14 USR-8 the audit has the user and the state before, also if a stage is paused twice', async () => {
     await plane.ask('POST', '/stages/bill-station/pause');
     await plane.ask('POST', '/stages/bill-station/pause');
     await plane.ask('POST', '/stages/bill-station/resume');

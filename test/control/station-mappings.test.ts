@@ -90,7 +90,7 @@ describe('control: station mappings', () => {
     expect(await listAudit(testStore.store)).to.deep.equal([]);
   };
 
-  it('DEC-3 a mapping can be created with or without a platform station', async () => {
+  it('DEC-3 USR-8 CON-4 a mapping can be created with or without a platform station', async () => {
     const { status, body } = await put({ ...requested, activeToMonth: '2030-12' });
     expect(status).to.equal(201);
     expect(body).to.deep.include({ ...requested, activeToMonth: '2030-12' });
@@ -107,7 +107,7 @@ describe('control: station mappings', () => {
     expect(audited!.after).to.deep.include({ platformStationId, activeToMonth: '2030-12' });
   });
 
-  it('DEC-3 DEC-23 a missing platform station can be added, whether there are bills or not', async () => {
+  it('DEC-3 DEC-23 USR-8 a missing platform station can be added, whether there are bills or not', async () => {
     await put({ ...requested, platformStationId: null });
     await makeBill('S-1');
     const { status, body } = await put({ partnerOrgId, partnerStationNo: 'S-1', platformStationId });

@@ -153,7 +153,7 @@ describe('control: stopping, resuming and cancelling tasks', () => {
     ['an incomplete body', 'resume', '{"a'],
   ];
   for (const [what, verb, body] of unreadable) {
-    it(`ENG-14 the API refuses ${what}, and nothing changes`, async () => {
+    it(`ENG-14 USR-9 the API refuses ${what}, and nothing changes`, async () => {
       await makeTask(testStore.store, 'one');
       const answer = await steer(verb, 'one', body);
       expect(answer.status).to.equal(400);

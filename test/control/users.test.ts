@@ -65,7 +65,7 @@ describe('control: users', () => {
   const cookieOf = (answer: Answer) => ({ cookie: answer.headers.get('set-cookie')!.split(';', 1)[0]! });
   const me = (headers: Record<string, string>, at = plane) => at.askBare('/admin/api/v1/me', { headers });
 
-  it('USR-1 USR-4 a user signs in with name and password, and every process recognises the session', async () => {
+  it('USR-1 USR-4 USR-8 a user signs in with name and password, and every process recognises the session', async () => {
     const userId = await addUser(testStore.store, 'Li Wei', ['clerk']);
     const answer = await signIn({ name: ' li  WEI ', password: PASSWORD, next: '/console/bills' });
     expect([answer.status, answer.headers.get('location')]).to.deep.equal([303, '/console/bills']);
@@ -183,7 +183,7 @@ describe('control: users', () => {
     expect((await me(headers)).status).to.equal(401);
   });
 
-  it('USR-3 new roles, a new password and disabling a user are effective immediately in every process', async () => {
+  it('USR-3 USR-4 new roles, a new password and disabling a user are effective immediately in every process', async () => {
     const userId = await addUser(testStore.store, 'Li', ['operator']);
     const browser = signedInAs(ADMIN_TOKEN, userId);
     const pause = () =>
@@ -376,7 +376,7 @@ describe('control: users', () => {
     await expectSameInPages(plane, '/users?');
   });
 
-  it('USR-6 the first user must be an admin, and each refusal says what to do first', async () => {
+  it('USR-6 USR-8 USR-5 the first user must be an admin, and each refusal says what to do first', async () => {
     const account = { name: ' Ｌi  Wei ', password: PASSWORD, reason: 'new colleague' };
     expect((await plane.ask('POST', '/users', { ...account, roles: [] })).body.detail).to.contain(
       'no admin yet',
@@ -709,7 +709,7 @@ describe('control: users', () => {
   });
 
   describe('each condition of the statements on users', () => {
-    it('a disabled user has no rights and no password, and does not count as an admin', async () => {
+    it('USR-3 USR-6 a disabled user has no rights and no password, and does not count as an admin', async () => {
       await expectCases(
         testStore.store,
         { user: {} },
@@ -725,7 +725,7 @@ describe('control: users', () => {
       );
     });
 
-    it('a session ends when it expires or is ended, and the user’s other sessions stay', async () => {
+    it('USR-1 USR-10 a session ends when it expires or is ended, and the user’s other sessions stay', async () => {
       await expectCases(
         testStore.store,
         { user: {} },
@@ -742,7 +742,7 @@ describe('control: users', () => {
       );
     });
 
-    it('users are paged by name, disabled ones are found too, and a sign-in marks only its own user', async () => {
+    it('USR-5 users are paged by name, disabled ones are found too, and a sign-in marks only its own user', async () => {
       const user = ['d', 'c', 'b', 'a'].map((name, at) => ({
         id: at + 1,
         name_key: name,
@@ -764,7 +764,7 @@ describe('control: users', () => {
       );
     });
 
-    it('a new password, disabling and enabling each end the sign-ins', async () => {
+    it('USR-3 a new password, disabling and enabling each end the sign-ins', async () => {
       await expectCases(
         testStore.store,
         { user: {} },
@@ -783,7 +783,7 @@ describe('control: users', () => {
       );
     });
 
-    it('locking the users locks the last one too', async () => {
+    it('USR-6 locking the users locks the last one too', async () => {
       const { store } = testStore;
       await addUser(store, 'First', []);
       const id = await addUser(store, 'Last', []);
@@ -794,7 +794,7 @@ describe('control: users', () => {
       });
     });
 
-    it('a session is stored as a hash with its duration, and replaces only the expired ones of its user', async () => {
+    it('USR-1 a session is stored as a hash with its duration, and replaces only the expired ones of its user', async () => {
       const s = alias(ConsoleSession);
       await withRollback(testStore.store, async (tx) => {
         await tx.change(`DELETE FROM ${s}`);
@@ -811,7 +811,7 @@ describe('control: users', () => {
       });
     });
 
-    it('an attempt restarts the hour, and one that is too early gets the seconds to wait and is not counted', async () => {
+    it('USR-7 an attempt restarts the hour, and one that is too early gets the seconds to wait and is not counted', async () => {
       const { store } = testStore;
       const startMs = Date.now();
       await insertRow(store, WrongPasswords, {
@@ -831,7 +831,7 @@ describe('control: users', () => {
       await forgetAttempts(store, 'early');
     });
 
-    it('wrong passwords are forgotten after an hour', async () => {
+    it('USR-7 wrong passwords are forgotten after an hour', async () => {
       const ago = (minutes: number) => ({ update_time: new Date(Date.now() - minutes * 60_000) });
       await expectCases(testStore.store, { attempt: {} }, (db) => forgetOldAttempts(db, 1), [
         [{ attempt: ago(58) }, 0],

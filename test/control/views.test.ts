@@ -78,7 +78,7 @@ describe('control: views of a task', () => {
     expect(job({ partnerName: null, partnerOrgId: '0', pushId: '0' }).name).to.equal('TEST');
   });
 
-  it('the API shows each time and number of a task under its own name', () => {
+  it('ENG-1 the API shows each time and number of a task under its own name', () => {
     const stored = {
       id: '1',
       businessKey: 'K',
@@ -107,7 +107,7 @@ describe('control: views of a task', () => {
     });
   });
 
-  it('a cancelled snapshot task can be resumed, and a task that cannot be cancelled says why', () => {
+  it('ENG-14 a cancelled snapshot task can be resumed, and a task that cannot be cancelled says why', () => {
     const cancelled: Task = {
       ...task,
       stage: 'bill-snapshot',
@@ -121,7 +121,7 @@ describe('control: views of a task', () => {
     expect(taskView({ ...task, stage: 'lock-release' }, 'zh').cannotCancel).to.match(/\p{Script=Han}/u);
   });
 
-  it('a pending or failed task can be resumed only if it was stopped', () => {
+  it('ENG-14 a pending or failed task can be resumed only if it was stopped', () => {
     for (const status of [TaskStatus.PENDING, TaskStatus.FAILED]) {
       expect(taskView({ ...task, status }, 'en')).to.include({
         ...counts,
@@ -138,7 +138,7 @@ describe('control: views of a task', () => {
 });
 
 describe('control: the cells and the output of an export', () => {
-  it('zero and false are values, and the words of a list come before the common ones', () => {
+  it('CON-3 zero and false are values, and the words of a list come before the common ones', () => {
     expect(readCell({ attention: { rows: 0 } }, 'attention.rows', 'en')).to.equal(0);
     expect(readCell({ attention: null }, 'attention.rows', 'en')).to.equal(null);
     expect(readCell({ paused: false }, 'paused', 'zh')).to.equal('否');
@@ -146,7 +146,7 @@ describe('control: the cells and the output of an export', () => {
     expect(readCell({ state: ['IN_PROGRESS', 'other'] }, 'state', 'en', words)).to.equal('Own word, other');
   });
 
-  it('writing waits for a slow client, and fails when the client has gone', async () => {
+  it('CON-3 writing waits for a slow client, and fails when the client has gone', async () => {
     const output = new PassThrough({ highWaterMark: 1 });
     const first = write(output, 'first');
     output.read();

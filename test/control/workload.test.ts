@@ -81,7 +81,7 @@ describe('control: current work', () => {
     expect(body.pauses.map(({ reason }: { reason: string }) => reason)).to.deep.equal(['Wrong rents']);
   });
 
-  it('CON-62 later work is not waiting, a retry is not a failure, and a partner whose work is all running comes last', async () => {
+  it('CON-62 CON-4 later work is not waiting, a retry is not a failure, and a partner whose work is all running comes last', async () => {
     const { store } = testStore;
     await clearTasks(store);
     for (const partner of ['0', '7', '8']) await makeSlots(store, 1, partner);

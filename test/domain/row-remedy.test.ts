@@ -17,7 +17,7 @@ describe('domain: the remedy for a pushed bill', () => {
     ['DIFF_FAILED', 'NO_PLATFORM_STATION', 'COMPLETE_MAPPING_AND_RETRY', 'OPERATOR'],
     ['SKIPPED', null, 'RETRY_TASK', 'OPERATOR'],
   ] as const)
-    it(`${place} with the reason ${reason}: ${code}, ${actor}`, () => {
+    it(`CON-1 ${place} with the reason ${reason}: ${code}, ${actor}`, () => {
       expect(remedyOf(place, reason)).to.deep.equal({ code, actor });
     });
 });

@@ -2,24 +2,24 @@ import { expect } from 'chai';
 import { searchTerms, spellingsOf, splitNumbers } from '../../src/domain/search-terms.ts';
 
 describe('domain: the terms of a search', () => {
-  it('pasted numbers are split at white space, quotes, and English or Chinese separators', () => {
+  it('CON-11 pasted numbers are split at white space, quotes, and English or Chinese separators', () => {
     expect(splitNumbers(` a\tb\nc,d;e，f；g、h"i'j-1 a`)).to.deep.equal([...'abcdefghi', 'j-1']);
   });
 
-  it('a number is also searched with ordinary letters and hyphens, in upper and lower case', () => {
+  it('CON-5 a number is also searched with ordinary letters and hyphens, in upper and lower case', () => {
     for (const typed of ['Ａb\u2010１', 'Ab\u20151', 'Ab\u22121'])
       expect(spellingsOf(typed)).to.deep.equal([typed, 'AB-1', 'ab-1', 'Ab-1']);
   });
 
-  it('a name is also searched in both kinds of title case', () => {
+  it('CON-5 a name is also searched in both kinds of title case', () => {
     expect(searchTerms('MA XIU-LAN').words).to.include.members(['Ma Xiu-Lan', 'Ma Xiu-lan', 'Ma']);
   });
 
-  it('the whole text and its first seven words are searched', () => {
+  it('CON-5 the whole text and its first seven words are searched', () => {
     expect(searchTerms(' 1 2 3 4 5 6 7 8 ').numbers).to.deep.equal(['1 2 3 4 5 6 7 8', ...'1234567']);
   });
 
-  it('the whole text, or any part of 2 to 12 characters, may be a name', () => {
+  it('CON-5 the whole text, or any part of 2 to 12 characters, may be a name', () => {
     expect(searchTerms('王𠮷明').names).to.have.members(['王𠮷明', '王𠮷', '𠮷明']);
     const lengths = searchTerms('王'.repeat(14)).names.map((name) => name.length);
     expect(lengths.filter((length) => length > 10)).to.have.members([11, 12, 14]);

@@ -18,12 +18,12 @@ describe('domain: the parts of a month', () => {
     ['SETTLED', '0.00', ['PAID 0 10.00', 'WITHHELD 3 90.00']],
     ['PRE_RENT_NOT_CHECKED', '0.00', ['PAID 0 10.00', 'WITHHELD 3 90.00']],
   ] as const)
-    it(`${paymentStatus}: the bills count in one part, and their rent is divided`, () => {
+    it(`CON-6 ${paymentStatus}: the bills count in one part, and their rent is divided`, () => {
       const group = { paymentStatus, bills: 3, rent: '100.00', paid: '10.00', payable };
       expect(linesOf(partsOf([group], nothingHeld, none))).to.deep.equal(lines);
     });
 
-  it('ACC-8 bills in payment and failed payments are taken out of the payable ones; bills without rent are shown', () => {
+  it('ACC-8 CON-6 bills in payment and failed payments are taken out of the payable ones; bills without rent are shown', () => {
     const group = {
       paymentStatus: 'PAYABLE',
       bills: 7,
@@ -40,7 +40,7 @@ describe('domain: the parts of a month', () => {
     ]);
   });
 
-  it('only payable bills are divided further by their lock and their last payment', () => {
+  it('CON-9 only payable bills are divided further by their lock and their last payment', () => {
     const statuses = ['PAYABLE', 'PARTIALLY_PAID'];
     expect(BILL_PARTS.slice(0, 4).map(billsOfPart)).to.deep.equal([
       { statuses: ['PAID'], held: null, failed: null },
@@ -50,7 +50,7 @@ describe('domain: the parts of a month', () => {
     ]);
   });
 
-  it('the parts of all statuses have a fixed order, and add up to what was received', () => {
+  it('CON-6 the parts of all statuses have a fixed order, and add up to what was received', () => {
     const groups = PAYMENT_STATUSES.map((paymentStatus) => ({
       paymentStatus,
       bills: 2,

@@ -22,7 +22,7 @@ describe('domain: names of users', () => {
     expect(isSamePerson('console:Li', 'console:Lin')).to.equal(false);
   });
 
-  it('every user is a viewer, no other role implies another, and roles have a fixed order', () => {
+  it('USR-4 every user is a viewer, no other role implies another, and roles have a fixed order', () => {
     expect(completeRoles(['admin', 'admin'])).to.deep.equal(['viewer', 'admin']);
     expect(completeRoles(['admin', 'operator', 'clerk'])).to.deep.equal([
       'viewer',

@@ -54,7 +54,7 @@ describe('the HTTP server', () => {
     }
   });
 
-  it('ING-1 if a key is revoked while the body is being sent, the push is refused', async () => {
+  it('ING-1 CON-41 if a key is revoked while the body is being sent, the push is refused', async () => {
     const leaked = await makePartner(database.store);
     const { store } = database;
     const looked = signal();
@@ -138,7 +138,7 @@ describe('the HTTP server', () => {
     expect(lines.join()).to.not.contain('/healthz');
   });
 
-  it('ING-8 a push is logged with its trace id, without its content or its key', async () => {
+  it('ING-8 RUN-1 a push is logged with its trace id, without its content or its key', async () => {
     const traceId = '5bf92f3577b34da6a3ce929d0e0e4737';
     const { body } = await asPartner('/api/v1/pushes?strict=true', {
       method: 'POST',

@@ -62,7 +62,7 @@ describe('probes, headers and files', () => {
       expect(results).to.deep.equal(['200 ok', '200 ok', '503 not writable', '503 unreachable', '200 ok']);
     }));
 
-  it('a 500 is logged as an error, a 503 as a warning, and an error of the client not at all', async () => {
+  it('RUN-2 a 500 is logged as an error, a 503 as a warning, and an error of the client not at all', async () => {
     for (const [status, levels] of [
       [429, []],
       [500, ['error']],

@@ -14,7 +14,7 @@ import { signal } from '../support/engine.ts';
 const GRACE_MS = 30_000;
 
 describe('stopping the server', () => {
-  it('an answer that does not end is cut off after the grace time, which is five seconds by default', async () => {
+  it('RUN-7 an answer that does not end is cut off after the grace time, which is five seconds by default', async () => {
     const options = { host: '127.0.0.1', port: 0, requestTimeoutMs: GRACE_MS };
     const busy = await listen((_request, response) => response.write('begun'), options);
     const answer = await fetch(busy.url);
@@ -24,7 +24,7 @@ describe('stopping the server', () => {
     expect(delaysOf('setTimeout', () => idle.close())).to.deep.equal([5_000]);
   });
 
-  it('ING-6 ENG-11 a connection ends after its current response, and then the server is closed', async () => {
+  it('ING-6 ENG-11 RUN-7 a connection ends after its current response, and then the server is closed', async () => {
     const begun = signal<ServerResponse>();
     const server = await listen((_request, response) => begun.give(response), {
       host: '127.0.0.1',

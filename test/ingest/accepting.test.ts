@@ -111,7 +111,7 @@ describe('accepting a push', () => {
   });
 
   for (const table of [...Object.keys(WRITTEN), 'partner']) {
-    it(`ING-6 ING-2 ING-5 acceptance is one transaction: if ${table} cannot be written, nothing is stored, the response is not 202, and the key can be used again`, async () => {
+    it(`ING-6 ING-2 ING-5 ENG-2 acceptance is one transaction: if ${table} cannot be written, nothing is stored, the response is not 202, and the key can be used again`, async () => {
       const event = table === 'partner' ? 'UPDATE' : 'INSERT';
       await database.store.change(
         `CREATE TRIGGER refused BEFORE ${event} ON ${table} FOR EACH ROW SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = 'full'`,

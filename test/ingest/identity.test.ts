@@ -417,7 +417,7 @@ describe('idempotency of pushes', () => {
   });
 
   describe('without a database', () => {
-    it('ING-2 the response is 503 with Retry-After, and nothing is processed; later the same request is accepted once', async () => {
+    it('ING-2 RUN-5 the response is 503 with Retry-After, and nothing is processed; later the same request is accepted once', async () => {
       const link = await openLink(database.databaseUrl);
       const remote = await startPartnerApi(await database.openAnother({}, link.url));
       try {

@@ -77,7 +77,7 @@ describe('POST /api/v1/pushes', () => {
       }
     });
 
-    it('ING-1 two keys can be valid at the same time, so that one can replace the other', async () => {
+    it('ING-1 CON-41 two keys can be valid at the same time, so that one can replace the other', async () => {
       const second = await makeCredential(database.store, partner.partnerOrgId);
       const body = { stations: [stationOf(await station(), ['2026-05'])] };
       expect((await client.push(body)).status).to.equal(202);
@@ -95,7 +95,7 @@ describe('POST /api/v1/pushes', () => {
   });
 
   describe('accepted pushes', () => {
-    it('ING-5 ING-6 ING-8 STA-7 all rows accepted: 202 ACCEPTED, rows and station tasks are stored, and the station stage is woken', async () => {
+    it('ING-5 ING-6 ING-8 STA-7 ENG-1 ENG-2 ENG-7 ENG-13 all rows accepted: 202 ACCEPTED, rows and station tasks are stored, and the station stage is woken', async () => {
       const [a, b] = [await station(), await station()];
       const answer = await client.push({
         stations: [stationOf(b, ['2026-06', '2026-05']), stationOf(a, ['2026-05'])],
@@ -427,7 +427,7 @@ describe('POST /api/v1/pushes', () => {
       expect(numbers).to.deep.equal(['1', '2', '3']);
     });
 
-    it('ING-6 ING-5 if the last statement fails, nothing of the push is stored, and the response is not 202', async () => {
+    it('ING-6 ING-5 ENG-2 if the last statement fails, nothing of the push is stored, and the response is not 202', async () => {
       const no = await station();
       const setSequence = (value: string) =>
         database.store.change(

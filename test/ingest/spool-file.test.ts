@@ -51,7 +51,7 @@ describe('the temporary file of a body', () => {
     expect([...modes], 'only the owner may read the file').to.deep.equal([0o600]);
   });
 
-  it('reading too far or after closing is an error of the program, not an unavailable disk', async () => {
+  it('RUN-5 reading too far or after closing is an error of the program, not an unavailable disk', async () => {
     const file = await SpoolFile.open(undefined);
     expect(await file.read(0, 1).catch(String)).to.contain('shorter');
     await file[Symbol.asyncDispose]();
@@ -59,7 +59,7 @@ describe('the temporary file of a body', () => {
     expect(await SpoolFile.open('\0').catch((error) => error.code)).to.equal('ERR_INVALID_ARG_VALUE');
   });
 
-  it('a folder counts as writable only if 64 KB can be written, and the file is closed again', async () => {
+  it('RUN-7 a folder counts as writable only if 64 KB can be written, and the file is closed again', async () => {
     const append = mock.method(SpoolFile.prototype, 'append');
     expect(await isSpoolWritable(undefined)).to.equal(true);
     const probe = append.mock.calls[0]!.this as SpoolFile;

@@ -436,7 +436,7 @@ describe('inspection: a run', () => {
 
     const findingsOf = ({ body }: Answer): { targetId: string; rule: Record<string, string> }[] => body.items;
 
-    it('INV-1 CON-4 an inspection on request returns a result for each rule and an overall result, and is audited', async () => {
+    it('INV-1 CON-4 USR-8 an inspection on request returns a result for each rule and an overall result, and is audited', async () => {
       expect([answer.status, answer.headers.get('preference-applied')]).to.deep.equal([201, null]);
       expect(answer.body).to.include({ trigger: 'HAND', verdict: 'NOT_VERIFIED' });
       expect(answer.body.results).to.have.length(rules.length);
@@ -476,7 +476,7 @@ describe('inspection: a run', () => {
     });
   });
 
-  it('INV-1 a run is shown with its times and the texts of its rules; a broken rule is not verified', () =>
+  it('INV-1 CON-4 a run is shown with its times and the texts of its rules; a broken rule is not verified', () =>
     withRollback(store, async (tx) => {
       const text = (name: string) => ({ en: 'English', zh: name });
       const rule = {
@@ -546,7 +546,7 @@ describe('inspection: a run', () => {
       expect((await readFindings({ runId: earlier })).items).to.deep.equal([]);
     }));
 
-  it('an inspection in the background that cannot begin is answered with its error, and reported', async () => {
+  it('INV-1 an inspection in the background that cannot begin is answered with its error, and reported', async () => {
     const failure = new Error('cannot begin');
     const reported: unknown[] = [];
     const observer = {
@@ -561,7 +561,7 @@ describe('inspection: a run', () => {
     expect([await answered.catch((error) => error), ...reported]).to.deep.equal([failure, failure]);
   });
 
-  it('INV-1 an inspection in the background returns immediately and shows how many rules it has checked', async () => {
+  it('INV-1 CON-4 an inspection in the background returns immediately and shows how many rules it has checked', async () => {
     const gate = Promise.withResolvers<void>();
     const waits = ruleOf('WAITS', () => gate.promise.then(() => ({ count: 0, rows: [] })));
     const slowRules = [finds('FIRST'), waits];
@@ -1311,7 +1311,7 @@ describe('inspection: a run', () => {
       }
     });
 
-    it('each rule limits its statement by the columns from which its ranges were taken', async () => {
+    it('INV-1 each rule limits its statement by the columns from which its ranges were taken', async () => {
       for (const rule of rules) {
         let key: string[] = [];
         const reader = {
@@ -1330,7 +1330,7 @@ describe('inspection: a run', () => {
       }
     });
 
-    it('the findings of all ranges are counted, and the first 200 are kept', async () => {
+    it('INV-1 the findings of all ranges are counted, and the first 200 are kept', async () => {
       const many = Array.from({ length: 150 }, () => ({ targetId: '1', total: 500 }));
       let ranges = 0;
       await expectCases(
@@ -1346,7 +1346,7 @@ describe('inspection: a run', () => {
       );
     });
 
-    it('a finding is new again only when its rule has not found it for a day', async () => {
+    it('MSG-1 a finding is new again only when its rule has not found it for a day', async () => {
       const ago = (hours: number) => ({ last_found_time: new Date(Date.now() - hours * 3_600_000) });
       const countNew = async (db: Sql) => {
         await removeOldReportedFindings(db);

@@ -106,7 +106,7 @@ describe('connections to Redis', () => {
     expect(optionsOf({ redisUrl: 'redis+sentinel://127.0.0.1:1/main' }).db).to.equal(0);
   });
 
-  it('the health check writes a key under the prefix, which expires after a second', async () => {
+  it('RUN-7 the health check writes a key under the prefix, which expires after a second', async () => {
     const redis = { set: async (...command: unknown[]) => command } as unknown as Redis;
     expect(await pingByWriting(redis, 'p').ping()).to.deep.equal(['p:ping', '', 'PX', 1_000]);
   });

@@ -46,7 +46,7 @@ describe('lock release: requests', () => {
     );
   const taskCount = () => countTasks(testStore.store);
 
-  it('LCK-1 LCK-22 a new task has key, code, type and data, is PENDING and due now with three attempts, and belongs to the order’s partner', async () => {
+  it('LCK-1 LCK-22 ENG-1 a new task has key, code, type and data, is PENDING and due now with three attempts, and belongs to the order’s partner', async () => {
     const { store } = testStore;
     const { versionId } = await makeSubmit(store, { order: { partner_org_id: '44' } });
     const code = await accept(store, { paymentOrderVersionId: versionId, lockReleaseReason: 'BUILD_FAILED' });
@@ -71,7 +71,7 @@ describe('lock release: requests', () => {
     });
   });
 
-  it('LCK-2 LCK-1 an existing task is not changed, but the request is audited and wakes a worker', async () => {
+  it('LCK-2 LCK-1 ENG-3 an existing task is not changed, but the request is audited and wakes a worker', async () => {
     const { store } = testStore;
     const { versionId } = await makeSubmit(store);
     const request = { paymentOrderVersionId: versionId, lockReleaseReason: 'BUILD_FAILED' };
@@ -127,7 +127,7 @@ describe('lock release: requests', () => {
     expect(await audits()).to.have.length(2);
   });
 
-  it('LCK-26 LCK-2 if the requesting transaction is rolled back, there is no task and no audit, and no worker is woken', async () => {
+  it('LCK-26 LCK-2 ENG-2 if the requesting transaction is rolled back, there is no task and no audit, and no worker is woken', async () => {
     const { store } = testStore;
     const { versionId } = await makeSubmit(store);
     const wake = new RecordingWake();
@@ -355,7 +355,7 @@ describe('lock release: requests', () => {
     expect(await audits()).to.have.length(4);
   });
 
-  it('LCK-2 the audit has the task, reason, selection, user and note of the first request', async () => {
+  it('LCK-2 USR-8 the audit has the task, reason, selection, user and note of the first request', async () => {
     const { store } = testStore;
     const submit = await makeSubmit(store);
     const selection = { orderBillIds: [(await makeBillWithLock(store, submit)).orderBillId] };

@@ -208,7 +208,7 @@ describe('lock release: two transactions at the same time', () => {
   });
 
   describe('two workers with the same task', () => {
-    it('LCK-8, LCK-10 a worker that lost its slot between two groups writes nothing; there is one release with one summary', async () => {
+    it('LCK-8, LCK-10 ENG-9 a worker that lost its slot between two groups writes nothing; there is one release with one summary', async () => {
       const { store } = testStore;
       const submit = await makeSubmit(store, { batch: { batch_size: 1 } });
       const ids = await makeLocks(store, submit, 3);
@@ -301,7 +301,7 @@ describe('lock release: two transactions at the same time', () => {
       });
     });
 
-    it('LCK-8 a worker whose lease expires during its transaction can finish it; another worker does the rest, with one summary', async () => {
+    it('LCK-8 ENG-9 a worker whose lease expires during its transaction can finish it; another worker does the rest, with one summary', async () => {
       const { store } = testStore;
       const slot = slotOf(1, PAYMENT_PARTNER, 'lock-release');
       const submit = await makeSubmit(store, { batch: { batch_size: 1 } });

@@ -45,7 +45,7 @@ describe('payment: cancelling and voiding', () => {
   };
 
   describe('cancelled', () => {
-    it('PAY-7 DEC-10 CON-4 a selection that was never submitted is just cancelled', async () => {
+    it('PAY-7 DEC-10 CON-4 USR-8 a selection that was never submitted is just cancelled', async () => {
       const session = await openSession(world, roofs);
       const { status, body } = await cancel({ sessionId: session.id });
       expect([status, body.status]).to.deep.equal([200, 'CANCELLED']);

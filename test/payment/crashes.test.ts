@@ -72,7 +72,7 @@ describe('payment: crashes', () => {
     expect([bills, plans, processed].map(Number)).to.deep.equal([2, 1, 8]);
   }
 
-  it('PAY-2 if the last write of a submit fails, nothing is created and the selection is unchanged', async () => {
+  it('PAY-2 ENG-2 if the last write of a submit fails, nothing is created and the selection is unchanged', async () => {
     const roofs = await makePaidRoofs(world);
     const session = await openSession(world, roofs);
     await ask(world, `/payment-sessions/${session.id}/bills`);

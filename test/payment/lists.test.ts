@@ -66,7 +66,7 @@ describe('payment: lists', () => {
     ]);
   });
 
-  it('PAY-6 orders are listed with their versions; a failed version shows the reason', async () => {
+  it('PAY-6 CON-4 orders are listed with their versions; a failed version shows the reason', async () => {
     const submit = await submitAll(world, roofs);
     await world.store.change(
       `UPDATE ${PartnerBills} SET ${PartnerBills.delFlag} = 1 WHERE ${PartnerBills.partnerOrgId} = ?`,
@@ -115,7 +115,7 @@ describe('payment: lists', () => {
     const ofStations = { partnerOrgId: null, status: null, stationSelection: '1' };
     const selection = { selected: {}, mapping: {} };
 
-    it('a list of stations finds only the sessions, orders and order bills of the same partner and station', async () => {
+    it('CON-11 a list of stations finds only the sessions, orders and order bills of the same partner and station', async () => {
       await expectFound(
         world.store,
         { ...selection, session: {}, chosen: {} },
@@ -136,7 +136,7 @@ describe('payment: lists', () => {
       );
     });
 
-    it('a deleted order takes no room on a page', () =>
+    it('CON-2 a deleted order takes no room on a page', () =>
       expectFound(
         world.store,
         { order: {} },

@@ -895,7 +895,7 @@ describe('payment: rows that miss one condition', () => {
     expect(await statuses(other)).to.deep.equal(Array(5).fill('INIT'));
   });
 
-  it('PAY-2 PAY-5 a phase has three attempts before publishing, and eight afterwards', async () => {
+  it('PAY-2 PAY-5 ENG-13 a phase has three attempts before publishing, and eight afterwards', async () => {
     const { versionId, partnerOrgId } = await makeSubmit(world.store);
     const version = (await findVersion(world.store, versionId))!;
     const attempts: number[] = [];

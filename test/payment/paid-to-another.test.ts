@@ -136,7 +136,7 @@ describe('payment: a month that was paid to another partner', () => {
         [freeze, second.bills[0]!.partnerBillId],
       );
 
-    it('PAY-8 an approval allows the payment of the bill, names the order that used it, and is audited', async () => {
+    it('PAY-8 USR-8 CON-4 an approval allows the payment of the bill, names the order that used it, and is audited', async () => {
       await payAll(world, first);
       const { status, body } = await approve(second);
       expect(status).to.equal(201);
@@ -233,7 +233,7 @@ describe('payment: a month that was paid to another partner', () => {
       expect(silent.status, 'without a reason').to.equal(400);
     });
 
-    it('PAY-8 CON-4 an approval can be withdrawn while no order uses it, and is then not valid any more', async () => {
+    it('PAY-8 CON-4 USR-8 an approval can be withdrawn while no order uses it, and is then not valid any more', async () => {
       await payAll(world, first);
       const { body } = await approve(second);
       const submit = await submitAll(world, second);

@@ -135,7 +135,7 @@ describe('payment: results of payments', () => {
   describe('recorded', () => {
     beforeEach(arrange);
 
-    it('DEC-13 ACC-15 LCK-27 DEC-20 full, partial and failed payments are recorded, with one release for each reason and one refresh, and lead to the right statuses', async () => {
+    it('DEC-13 ACC-15 LCK-27 DEC-20 CON-4 full, partial and failed payments are recorded, with one release for each reason and one refresh, and lead to the right statuses', async () => {
       const { status, body } = await send([paid(0, '110.00'), paid(1, '30.00'), failed(2)]);
       expect(status).to.equal(200);
       expect(body.results.map((one: { lockReleaseReason: string }) => one.lockReleaseReason)).to.deep.equal([

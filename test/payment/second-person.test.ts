@@ -149,7 +149,7 @@ describe('payment: a second person', () => {
     expect(await codeOf(pay('Lin'))).to.equal(200);
   });
 
-  it('PAY-12 a person who rejects an order must give a reason; the order shows the person and the reason', async () => {
+  it('PAY-12 USR-8 a person who rejects an order must give a reason; the order shows the person and the reason', async () => {
     expect(await codeOf(audit('Wang', { result: 'REJECTED' }))).to.equal('400 REASON_REQUIRED');
     const reason = 'the bank account is closed';
     expect(await codeOf(audit('Wang', { result: 'REJECTED', reason }))).to.equal(200);

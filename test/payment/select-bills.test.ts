@@ -53,7 +53,7 @@ describe('payment: selecting bills', () => {
     expect(await get(`${totals}?stationSelection=${some}`)).to.include({ unfinishedBills: 2 });
   });
 
-  it('PAY-9 each bill of the months is listed with its payable amount, or with the reason and the order that holds it', async () => {
+  it('PAY-9 CON-4 each bill of the months is listed with its payable amount, or with the reason and the order that holds it', async () => {
     const roofs = await makePaidRoofs(world, { stations: 4, verified: false });
     await verify(world, roofs.bills.slice(0, 3));
     const holder = await submitAll(world, roofs, {
@@ -168,7 +168,7 @@ describe('payment: selecting bills', () => {
     expect((await get(`/payment-sessions/${other.id}`)).selection.chosen).to.equal(4);
   });
 
-  it('PAY-11 an order and its selection count their held and released bills, and the order lists each lock', async () => {
+  it('PAY-11 CON-4 an order and its selection count their held and released bills, and the order lists each lock', async () => {
     const submit = await makeSubmit(world.store, { order: { current_publish_version: '1' } });
     const statuses = ['RESERVED', 'ACTIVE', 'RELEASED'];
     for (const lock_status of statuses)
@@ -201,7 +201,7 @@ describe('payment: selecting bills', () => {
     expect((await get(path)).items).to.deep.equal([]);
   });
 
-  it('PAY-9 PAY-11 a submit that left out bills lists them with the reason', async () => {
+  it('PAY-9 PAY-11 CON-4 a submit that left out bills lists them with the reason', async () => {
     const roofs = await makePaidRoofs(world, { stations: 2 });
     const submit = await submitAll(world, roofs);
     await verify(world, roofs.bills.slice(0, 1), 'UNQUALIFIED');

@@ -127,7 +127,7 @@ describe('payment: verification', () => {
     });
   });
 
-  it('DEC-8 the audit has the user, the change and the reason', async () => {
+  it('DEC-8 USR-8 CON-4 the audit has the user, the change and the reason', async () => {
     await send(verdictOf(0, { partnerQueryStatus: 'UNQUALIFIED', reason: 'wrong roof' }));
     const [audit] = await listAudit(world.store);
     expect(audit).to.include({

@@ -52,7 +52,7 @@ describe('payment: who released a bill lock', () => {
     return body.items;
   };
 
-  it('USR-8 LCK-2 the lock shows the person who voided the order, and the reason', async () => {
+  it('USR-8 LCK-2 CON-4 the lock shows the person who voided the order, and the reason', async () => {
     const submit = await submitAll(world, roofs);
     await world.settle(roofs.partnerOrgId);
     await asClerk(`/payment-orders/${submit.orderId}/void`, { reason: 'wrong account' });
@@ -129,7 +129,7 @@ describe('payment: who released a bill lock', () => {
     expect(await Promise.all(bills.map(shown))).to.deep.equal([['Li'], ['Wu']]);
   });
 
-  it('USR-8 LCK-2 after a failed submit, the lock shows the person who submitted', async () => {
+  it('USR-8 LCK-2 CON-4 after a failed submit, the lock shows the person who submitted', async () => {
     const [first, second] = roofs.bills.map(({ partnerBillId }) => partnerBillId);
     const session = await openSession(world, roofs, { creatorUserId: CLERK });
     await ask(world, `/payment-sessions/${session.id}/bills`, { partnerBillIds: [first, second] });

@@ -526,7 +526,7 @@ describe('scheduler: completed pushes', () => {
         expect(await findFinalCoverage(store, pushId), what).to.equal(null);
     });
 
-    it('COV-4 the highest number of exceptions is that of earlier completions of the same push', async () => {
+    it('COV-4 MSG-1 the highest number of exceptions is that of earlier completions of the same push', async () => {
       await completed(9);
       const pushId = await completed(3, 2, 5);
       expect(

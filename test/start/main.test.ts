@@ -17,7 +17,7 @@ describe('the jobs of a scheduler process', () => {
     return Object.fromEntries(jobs.map(({ name, everyMs }) => [name, everyMs]));
   }
 
-  it('every job is scheduled, at its own interval', () => {
+  it('MON-3 MSG-1 INV-1 RET-1 ENG-7 ENG-19 every job is scheduled, at its own interval', () => {
     expect(
       intervalsOf({
         ROOFTALLY_SCAN_INTERVAL_MS: '101',
@@ -43,7 +43,7 @@ describe('the jobs of a scheduler process', () => {
     });
   });
 
-  it('the removal of old rows can be turned off, and jobs for messages need a webhook', () => {
+  it('RET-1 the removal of old rows can be turned off, and jobs for messages need a webhook', () => {
     expect(intervalsOf({ ROOFTALLY_RETENTION_ENABLED: 'false' })).to.not.have.any.keys(
       'remove-old-rows',
       'send-messages',
@@ -104,7 +104,7 @@ describe('the steps of a stop', () => {
     ],
     [['worker'], ['close within 1000 at 1000']],
   ] satisfies [Role[], string[]][])
-    it(`with the roles ${roles}, work stops first and connections are closed last`, async () => {
+    it(`RUN-7 with the roles ${roles}, work stops first and connections are closed last`, async () => {
       const config = configOf({ ROOFTALLY_DRAIN_MS: '300', ROOFTALLY_SHUTDOWN_TIMEOUT_MS: '1000' });
       const stopping = new AbortController();
       stopping.signal.addEventListener('abort', part('not ready').step);

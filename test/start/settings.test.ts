@@ -240,7 +240,7 @@ describe('settings', () => {
       );
   });
 
-  it('ENG-12 the lease of a slot cannot be shorter than five seconds', () => {
+  it('ENG-12 RUN-3 the lease of a slot cannot be shorter than five seconds', () => {
     const withLease = (ms: string) => () => readConfig({ ...SERVERS, ROOFTALLY_SLOT_LEASE_MS: ms });
     expect(withLease('4999')).to.throw('must be at least 5000');
     expect(withLease('5000')).to.not.throw();

@@ -115,7 +115,7 @@ describe('starting and stopping', () => {
       }
     });
 
-    it('an address that is already in use is refused, and no connection stays open', async () => {
+    it('RUN-3 an address that is already in use is refused, and no connection stays open', async () => {
       const first = await start(['scheduler']);
       const before = await connections();
       const outcome = await refusalOf(
@@ -194,7 +194,7 @@ describe('starting and stopping', () => {
       ).to.deep.equal([]);
     });
 
-    it('RUN-6 proxies can be a number, addresses or networks; a value that trusts every address is refused', () => {
+    it('RUN-6 RUN-3 proxies can be a number, addresses or networks; a value that trusts every address is refused', () => {
       const trusted = (text: string) =>
         readConfig(environment({ ROOFTALLY_TRUST_PROXY: text })).http.trustProxy;
       expect(trusted('1')).to.equal(1);
@@ -208,7 +208,7 @@ describe('starting and stopping', () => {
         expect(() => trusted(wrong), wrong).to.throw(ConfigError, 'ROOFTALLY_TRUST_PROXY');
     });
 
-    it('ENG-6 the shorter turn of busy stages cannot be longer than the normal one', () => {
+    it('ENG-6 RUN-3 the shorter turn of busy stages cannot be longer than the normal one', () => {
       const contended = { ...environment(), ROOFTALLY_SLICE_CONTENDED_MS: '500', ROOFTALLY_SLICE_MS: '100' };
       expect(() => readConfig(contended)).to.throw(ConfigError, 'ROOFTALLY_SLICE_CONTENDED_MS');
     });
@@ -221,7 +221,7 @@ describe('starting and stopping', () => {
   });
 
   for (const role of ['worker', 'scheduler'] as const) {
-    it(`a ${role} only serves /healthz, /readyz and /metrics`, async () => {
+    it(`RUN-7 a ${role} only serves /healthz, /readyz and /metrics`, async () => {
       const running = await start([role]);
       try {
         const get = (path: string) => fetch(`${running.address}${path}`);
@@ -298,7 +298,7 @@ describe('starting and stopping', () => {
       await running.stop();
     });
 
-    it('each stage has a worker with the configured limits, which waits for Redis', () => {
+    it('ENG-6 each stage has a worker with the configured limits, which waits for Redis', () => {
       expect(workers.map(({ name }) => name)).to.have.members([...STAGES]);
       for (const { opts } of workers)
         expect(opts).to.nested.include({
@@ -308,7 +308,7 @@ describe('starting and stopping', () => {
         });
     });
 
-    it('a request has a minute more than its body, proxies are trusted, and `/` leads to the console', async () => {
+    it('RUN-6 a request has a minute more than its body, proxies are trusted, and `/` leads to the console', async () => {
       expect(servers.map(({ requestTimeout }) => requestTimeout)).to.deep.equal([60_000, 71_000]);
       const app = servers[1]!.listeners('request').at(-1) as Express;
       expect(app.get('trust proxy')).to.equal(2);
@@ -316,7 +316,7 @@ describe('starting and stopping', () => {
       expect(home.headers.get('location')).to.equal('/console/');
     });
 
-    it('the scheduler leads under the name of its process, with the configured lease', async () => {
+    it('ENG-7 the scheduler leads under the name of its process, with the configured lease', async () => {
       const { leftS } = await eventually('the election', () =>
         testStore.store.maybeOne<{ leftS: string }>(
           `SELECT TIMESTAMPDIFF(SECOND, NOW(3), ${Leaders.leaseEnd}) leftS FROM ${Leaders}
@@ -340,7 +340,7 @@ describe('starting and stopping', () => {
       expect(JSON.stringify(await askControlWell(running.address, 'GET', '/leases'))).to.include('999999');
     });
 
-    it('without wakes a push completes under leases of the configured length, and a skipped job does not run', async () => {
+    it('ENG-7 ENG-18 without wakes a push completes under leases of the configured length, and a skipped job does not run', async () => {
       const scripts = mock.method(Redis.prototype, 'eval');
       const roofs = await makeRoofs(testStore.store, { stations: 1, months: ['2026-01'] });
       await push(running.address, roofs.partner.key, roofs.pushOf());

@@ -28,7 +28,7 @@ describe('advice after a failed TLS connection', () => {
         expect(tlsFaultOf(new Error(message), settings), message).to.contain(advice);
     });
 
-  it('up to four causes of an error are searched', () => {
+  it('RUN-3 up to four causes of an error are searched', () => {
     const wrapped = (depth: number): Error =>
       depth === 0 ? new Error('certificate has expired') : new Error('failed', { cause: wrapped(depth - 1) });
     expect(tlsFaultOf(wrapped(4), settings)).to.contain('renew');

@@ -231,7 +231,7 @@ describe('store: guards', () => {
     expect(await readFences(store, [])).to.deep.equal(new Map());
   });
 
-  it('ENG-17 STA-3 STA-4 if there are more guards than fit into one statement, they are locked in the same order', async () => {
+  it('ENG-17 STA-3 STA-4 ENG-16 if there are more guards than fit into one statement, they are locked in the same order', async () => {
     const many = Array.from({ length: 1_201 }, (_, index) => platformStationGuard(String(index + 1)));
     await inTransaction(store, bare(...many), nothing);
     const row = await store.one<{ guards: string }>(`SELECT COUNT(*) guards FROM ${Guards}`);

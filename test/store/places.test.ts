@@ -494,7 +494,7 @@ describe('store: places of pushed rows', () => {
     ]);
   });
 
-  it('the time for a new comparison is that of the database, unless the clock of the process is far behind', async () => {
+  it('ENG-19 the time for a new comparison is that of the database, unless the clock of the process is far behind', async () => {
     const minutesAhead = async (processMinutes: number) => {
       const { nowMs } = await withProcessClock(processMinutes * 60_000, () =>
         readPushOrder(database.store, pushId),

@@ -77,7 +77,7 @@ describe('store: typed statements', () => {
     ]);
   });
 
-  it('a database that refuses writes is not writable, and one that refuses reads too is an error', async () => {
+  it('RUN-7 MON-2 a database that refuses writes is not writable, and one that refuses reads too is an error', async () => {
     const refuse = () => Promise.reject('refused');
     const check = (many: () => Promise<unknown>) =>
       isWritable({ change: refuse, many } as unknown as Sql).catch(String);

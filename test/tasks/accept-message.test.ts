@@ -33,7 +33,7 @@ describe('actors: a new difference message', () => {
   const accept = (message: DifferenceMessage) =>
     store.transaction('test', (tx) => acceptMessage(tx, '7', message));
 
-  it('DIF-1 if the id of a message is already in use, another one is drawn, and both messages keep their stations', async () => {
+  it('DIF-1 ENG-3 if the id of a message is already in use, another one is drawn, and both messages keep their stations', async () => {
     const taskMainId = newTaskMainId(1_772_323_200_000);
     const first = await accept(messageFor(taskMainId, '11'));
     const second = await accept(messageFor(taskMainId, '12'));
@@ -52,7 +52,7 @@ describe('actors: a new difference message', () => {
     ]);
   });
 
-  it('ENG-2 a new message wakes the difference stage, unless its caller turns this off', async () => {
+  it('ENG-2 ENG-7 a new message wakes the difference stage, unless its caller turns this off', async () => {
     const woken: string[] = [];
     store.waker = { wakeStage: (stage, partnerOrgId) => woken.push(`${stage}/${partnerOrgId}`) };
     const message = messageFor(newTaskMainId(1_772_323_200_000), '13');

@@ -411,7 +411,7 @@ describe('tasks: batches', () => {
     });
   });
 
-  it('ENG-2 accepting a finished task again changes nothing', async () => {
+  it('ENG-2 ENG-3 accepting a finished task again changes nothing', async () => {
     await makeTask(store, 'done', { status: TaskStatus.SUCCESS, final_result: 'FULL_SUCCESS' });
     const before = await readTask(store, 'done');
     await store.transaction('test', (tx) => acceptTasks(tx, [seedOf('done')]));

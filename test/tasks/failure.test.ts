@@ -374,7 +374,7 @@ describe('tasks: failures', () => {
     expect(made.observed.of('warn')[0]?.[0]).to.equal(`preparing a turn at ${STAGE}`);
   });
 
-  it('STA-17 tasks that the preparation made due are claimed in the same turn, and the next slot is woken if there are more', async () => {
+  it('STA-17 ENG-6 tasks that the preparation made due are claimed in the same turn, and the next slot is woken if there are more', async () => {
     made = makeEngine(store, { stage: 'account-shard' });
     await makeSlots(store, 1, '7', 'account-shard');
     made.toy.prepare = async () => {

@@ -147,7 +147,7 @@ describe('tasks: continuing at the next stages', () => {
     expect(woken()).to.deep.equal([`${SECOND}/${PARTNER}`]);
   });
 
-  it('ENG-20 DIF-15 if a later stage fails, the first one is committed; no failure is counted, and the task waits for its own stage', async () => {
+  it('ENG-20 DIF-15 ENG-7 if a later stage fails, the first one is committed; no failure is counted, and the task waits for its own stage', async () => {
     third.always(async () => {
       throw new Failure('BROKEN', 'it breaks');
     });

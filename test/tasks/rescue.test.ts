@@ -215,7 +215,7 @@ describe('tasks: recovery after a crash', () => {
     expect(next.observed.of('rescued')).to.deep.equal([]);
   });
 
-  it('ENG-4 ENG-11 a manual run of a task without attempts is not lost after a crash: the task runs, or ends as failed', async () => {
+  it('ENG-4 ENG-11 ENG-8 a manual run of a task without attempts is not lost after a crash: the task runs, or ends as failed', async () => {
     await makeTask(store, 'by hand', { status: TaskStatus.FAILED, retry_count: 8, manually_due: 1 });
     const lost = await dieInTurn();
     expect(lost.claim.tasks).to.have.length(1);
@@ -270,7 +270,7 @@ describe('tasks: recovery after a crash', () => {
       });
     });
 
-    it('ENG-9 ENG-11 ENG-15 LCK-8 a slot has only the tasks that run with its number and fence, in the order of its list', async () => {
+    it('ENG-9 ENG-11 ENG-15 LCK-8 ENG-10 a slot has only the tasks that run with its number and fence, in the order of its list', async () => {
       for (const write of [handBackHeld, rescueTasks]) {
         await removeTasks(store);
         const ids = await makeTaskVariants(

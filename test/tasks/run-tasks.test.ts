@@ -117,7 +117,7 @@ describe('tasks: a manual run', () => {
     expect(await readTask(store, 'at work')).to.include({ manuallyDue: 0, status: TaskStatus.RUNNING });
   });
 
-  it('ENG-4 LCK-8 tasks of a crashed worker are not skipped: the slot is woken, and the task runs', async () => {
+  it('ENG-4 LCK-8 ENG-7 tasks of a crashed worker are not skipped: the slot is woken, and the task runs', async () => {
     await makeTask(store, 'orphan');
     await takeSlot(makeEngine(store, { worker: 'worker-dead' }).engine, slotOf());
     await endLease(store, slotOf());
@@ -269,7 +269,7 @@ describe('tasks: a manual run', () => {
     expect(made.wake.woken).to.deep.equal([`${STAGE}/${PARTNER}`, `${STAGE}/8`]);
   });
 
-  it('a process that is stopping does not wait for the tasks', async () => {
+  it('ENG-4 a process that is stopping does not wait for the tasks', async () => {
     ignoreWakes();
     await makeTask(store, 'a');
     const waiting = run({ taskCodes: ['a'] });

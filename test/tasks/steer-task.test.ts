@@ -79,7 +79,7 @@ describe('tasks: stop, resume, cancel', () => {
     ['a failed task that would be tried again', { status: TaskStatus.FAILED, retry_count: 1 }],
     ['a task that is due later', { due_in_s: 60 }],
   ] as const) {
-    it(`ENG-14 ${what} stops immediately, is not claimed until it is resumed, and then continues`, async () => {
+    it(`ENG-14 ENG-7 ${what} stops immediately, is not claimed until it is resumed, and then continues`, async () => {
       await makeTask(store, 'a', columns);
       expect(await stop('a')).to.deep.equal({ kind: 'done' });
       expect(await readTask(store, 'a')).to.include({ activation: Activation.STOPPED, claimable: null });
@@ -239,7 +239,7 @@ describe('tasks: stop, resume, cancel', () => {
       expect(await steer('nothing')).to.deep.equal({ kind: 'not-found' });
   });
 
-  it('ENG-14 each change is audited with user and reason, but refused ones are not', async () => {
+  it('ENG-14 USR-8 each change is audited with user and reason, but refused ones are not', async () => {
     await makeTask(store, 'a');
     await stop('a');
     await resume('a');
@@ -254,7 +254,7 @@ describe('tasks: stop, resume, cancel', () => {
 
   for (const [name, status] of Object.entries(TaskStatus)) {
     const waits = name === 'PENDING' || name === 'FAILED';
-    it(`ENG-14 the statements that stop, resume and cancel ${waits ? 'change' : 'do not change'} a task that is ${name}`, async () => {
+    it(`ENG-14 ENG-10 the statements that stop, resume and cancel ${waits ? 'change' : 'do not change'} a task that is ${name}`, async () => {
       const written = [
         await columnsWrittenBy(store, ({ id }) => stopIfWaiting(store, id), { status }),
         await columnsWrittenBy(store, ({ id }) => resumeIfStopped(store, id), {
@@ -278,7 +278,7 @@ describe('tasks: stop, resume, cancel', () => {
     });
   }
 
-  it('ENG-14 SNP-1 a snapshot task that a person has cancelled is resumed with all its attempts, and wakes its stage', async () => {
+  it('ENG-14 SNP-1 ENG-7 a snapshot task that a person has cancelled is resumed with all its attempts, and wakes its stage', async () => {
     const cancelled = {
       stage: 'bill-snapshot',
       status: TaskStatus.CANCELLED,
