@@ -177,13 +177,22 @@ describe('kill -9 of a scheduler', function () {
   const slotsOf = (partnerOrgId: string, stage: StageName) =>
     count(`${Slots} WHERE ${Slots.partnerOrgId} = ? AND ${Slots.stage} = ?`, [partnerOrgId, stage]);
 
+  /** The test itself records the completion, so the push leaves no work for a scheduler. */
+  async function makeCompletedPush(): Promise<Pushed> {
+    const pushed = await pushAndWork();
+    await system.store.transaction('test', (tx) => completePush(tx, pushed.pushId));
+    return pushed;
+  }
+
+  /** Requests the stop of a task that has already succeeded. */
   async function makeStaleStopRequest(): Promise<void> {
+    const { pushId } = await makeCompletedPush();
     await system.store.changeExactly(
       1,
       'a request that came too late',
       `INSERT INTO ${StopRequests} (${StopRequests.taskId}, ${StopRequests.requestedBy})
        VALUES (?, 'an-operator')`,
-      [(await listTaskIds(system.store, { status: TaskStatus.SUCCESS }))[0]!],
+      [(await listTaskIds(system.store, { pushId, status: TaskStatus.SUCCESS }))[0]!],
     );
   }
 
@@ -227,8 +236,7 @@ describe('kill -9 of a scheduler', function () {
 
   /** A push that went the whole way and is numbered, whose identity expired long ago. */
   async function makeExpired(): Promise<Pushed> {
-    const pushed = await pushAndWork();
-    await system.store.transaction('test', (tx) => completePush(tx, pushed.pushId));
+    const pushed = await makeCompletedPush();
     for (const table of ['partner_push', 'push_identity'])
       await system.store.change(
         `UPDATE ${table} SET ${Pushes.expiresAt} = NOW(3) - INTERVAL 31 DAY WHERE ${Pushes.pushId} = ?`,
