@@ -6,7 +6,8 @@ import { join } from 'node:path';
 import { FOLLOWING_US, findNode, LESS_MEMORY, launch, PROGRAMS_FOLDER, PROJECT_FOLDER } from './launch.mjs';
 import { ensurePackages, InstallError } from './packages.mjs';
 
-const STEPS = {
+/** For each command: the script that it runs, and the first arguments of this script. */
+const COMMANDS = {
   demo: ['src/cli/main.ts', 'demo'],
   bench: ['src/cli/main.ts', 'bench'],
   cli: ['src/cli/main.ts'],
@@ -17,15 +18,15 @@ const STEPS = {
   'test-quick': ['bin/run-tests.mjs', '--quick'],
 };
 
-/** Before these steps the web console is built, if it changed. */
+/** Before these commands the web console is built, if it has changed. */
 const WITH_CONSOLE = ['demo', 'screenshots'];
 
-// Under npm, the parent is npm or its shell. Any other parent may end first, which must not end this process.
+// Only under npm does this process end with its parent. Another parent, such as a login shell, may well end first.
 if (process.env.npm_lifecycle_event) await import('./follow-parent.mjs');
 
 async function main([name, ...args]) {
-  const step = STEPS[name];
-  if (!step) return fail(`there is no "${name ?? ''}"; known are ${Object.keys(STEPS).join(', ')}`);
+  const command = COMMANDS[name];
+  if (!command) return fail(`there is no "${name ?? ''}"; known are ${Object.keys(COMMANDS).join(', ')}`);
   await ensurePackages();
   const node = findNode();
   if (!node) {
@@ -39,8 +40,8 @@ async function main([name, ...args]) {
     const code = await launch(node, [...FOLLOWING_US, join(PROJECT_FOLDER, 'bin', 'build-console.mjs')]);
     if (code !== 0) return code;
   }
-  const [script, ...first] = step;
-  return launch(node, [...LESS_MEMORY, ...FOLLOWING_US, join(PROJECT_FOLDER, script), ...first, ...args]);
+  const [script, ...fixedArgs] = command;
+  return launch(node, [...LESS_MEMORY, ...FOLLOWING_US, join(PROJECT_FOLDER, script), ...fixedArgs, ...args]);
 }
 
 function fail(message) {

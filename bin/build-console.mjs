@@ -22,19 +22,25 @@ const SOURCES = [
   'bin/build-console.mjs',
   'package-lock.json',
 ];
-const GENERATED = join(PROJECT_FOLDER, 'console', 'src', 'api', 'generated');
-const BUILT = join(PROJECT_FOLDER, 'console', 'dist');
-const MARKER = join(BUILT, '.fingerprint');
+const CLIENT_FOLDER = join(PROJECT_FOLDER, 'console', 'src', 'api', 'generated');
+const DIST_FOLDER = join(PROJECT_FOLDER, 'console', 'dist');
+/** Contains the hash of the sources from which the console was last built. */
+const FINGERPRINT_FILE = join(DIST_FOLDER, '.fingerprint');
 
 export async function buildConsole({ force = false, log = console.log } = {}) {
   const current = fingerprint();
-  if (!force && existsSync(MARKER) && readFileSync(MARKER, 'utf8') === current && existsSync(GENERATED))
+  if (
+    !force &&
+    existsSync(FINGERPRINT_FILE) &&
+    readFileSync(FINGERPRINT_FILE, 'utf8') === current &&
+    existsSync(CLIENT_FOLDER)
+  )
     return;
   log('building the web console (only needed when its sources have changed)');
   await generateClient();
   const { build } = await import('vite');
   await build({ configFile: join(PROJECT_FOLDER, 'console', 'vite.config.ts'), logLevel: 'warn' });
-  writeFileSync(MARKER, current);
+  writeFileSync(FINGERPRINT_FILE, current);
 }
 
 /** Generates the API's types and client without building the console, for the type check. */
@@ -48,7 +54,7 @@ export async function generateClient() {
   writeFileSync(document, JSON.stringify(adminOpenApiDocument()));
   await createClient({
     input: document,
-    output: GENERATED,
+    output: CLIENT_FOLDER,
     plugins: ['@hey-api/client-fetch', '@tanstack/react-query'],
     logs: { level: 'silent', file: false },
   });

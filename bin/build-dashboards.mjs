@@ -8,7 +8,7 @@ import { PROJECT_FOLDER } from './launch.mjs';
 
 const FOLDER = join(PROJECT_FOLDER, 'deploy', 'grafana', 'dashboards');
 
-function readIfThere(file) {
+function readIfExists(file) {
   try {
     return readFileSync(file, 'utf8');
   } catch {
@@ -21,7 +21,7 @@ const stale = Object.entries(dashboards)
     file: join(FOLDER, `${name}.json`),
     text: `${JSON.stringify(dashboard, null, 2)}\n`,
   }))
-  .filter(({ file, text }) => readIfThere(file) !== text);
+  .filter(({ file, text }) => readIfExists(file) !== text);
 
 if (process.argv.includes('--check')) {
   for (const { file } of stale) console.error(`${file} does not match its source: run npm run dashboards`);

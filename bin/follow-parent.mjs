@@ -4,6 +4,7 @@ const POLL_MS = 500;
 
 const parent = process.ppid;
 const timer = setInterval(() => {
+  // A process whose parent has ended gets another parent.
   if (process.ppid === parent) return;
   clearInterval(timer);
   process.kill(process.pid, 'SIGTERM');

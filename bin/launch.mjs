@@ -46,6 +46,7 @@ export function launch(program, args, options = {}) {
     child.once('error', reject);
     child.once('exit', (code, signal) => {
       stopForwarding();
+      // As in a shell, a program that a signal has ended has the exit code 128 + the signal's number.
       resolve(code ?? 128 + constants.signals[signal]);
     });
   });

@@ -3,9 +3,9 @@
 
 import { registerHooks } from 'node:module';
 
-const ASKED = /^typescript(?=$|\/)/;
-const STAND_IN = '@typescript/typescript6';
+const TYPESCRIPT_IMPORT = /^typescript(?=$|\/)/;
+const REPLACEMENT = '@typescript/typescript6';
 
 registerHooks({
-  resolve: (specifier, context, next) => next(specifier.replace(ASKED, STAND_IN), context),
+  resolve: (specifier, context, next) => next(specifier.replace(TYPESCRIPT_IMPORT, REPLACEMENT), context),
 });

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { PROJECT_FOLDER } from './launch.mjs';
 
+/** Written after an installation: the hash of package-lock.json, followed by `MACHINE`. */
 const MARKER = join(PROJECT_FOLDER, 'node_modules', '.rooftally-installed');
 const MACHINE = `${process.platform}-${process.arch}`;
 const LOCK = join(PROJECT_FOLDER, '.stack', 'install.lock');
@@ -27,11 +28,12 @@ export function arePackagesCurrent() {
 
 /** Recognises an `npm install` by hand. npm writes the list of installed packages as its last step. */
 function isInstalledAsLocked() {
-  const noted = readPackages(join('node_modules', '.package-lock.json'));
-  if (!noted) return false;
+  const installed = readPackages(join('node_modules', '.package-lock.json'));
+  if (!installed) return false;
   const locked = Object.entries(readPackages('package-lock.json'));
+  // The entry with the empty path is the project itself.
   return locked.every(
-    ([path, entry]) => path === '' || entry.optional || noted[path]?.version === entry.version,
+    ([path, entry]) => path === '' || entry.optional || installed[path]?.version === entry.version,
   );
 }
 
@@ -59,7 +61,10 @@ function install() {
   // because they only say that packages need a newer Node than this one, and that Node is being installed.
   const args = ['ci', '--include=dev', '--no-audit', '--no-fund', '--loglevel=error'];
   const npm = npmCommand();
-  const result = spawnSync(npm.program, [...npm.before, ...args], { cwd: PROJECT_FOLDER, stdio: 'inherit' });
+  const result = spawnSync(npm.program, [...npm.leadingArgs, ...args], {
+    cwd: PROJECT_FOLDER,
+    stdio: 'inherit',
+  });
   if (result.error || result.status !== 0) {
     const fault = result.error?.message ?? `it ended with code ${result.status ?? result.signal}`;
     throw new InstallError(
@@ -73,9 +78,9 @@ function install() {
 
 /** Prefers the npm that started this process, because npm may not be on the PATH. */
 function npmCommand() {
-  const running = process.env.npm_execpath;
-  if (running?.endsWith('npm-cli.js')) return { program: process.execPath, before: [running] };
-  return { program: 'npm', before: [] };
+  const npmScript = process.env.npm_execpath;
+  if (npmScript?.endsWith('npm-cli.js')) return { program: process.execPath, leadingArgs: [npmScript] };
+  return { program: 'npm', leadingArgs: [] };
 }
 
 function fingerprint() {
@@ -107,6 +112,7 @@ function isOwnerGone() {
     const owner = Number(readFileSync(LOCK, 'utf8'));
     // The file was just created and has no process id yet, so its owner is alive.
     if (!owner) return false;
+    // Signal 0 is not delivered. It only checks that the process exists.
     process.kill(owner, 0);
     return false;
   } catch (error) {

@@ -12,21 +12,21 @@ import { PROJECT_FOLDER } from './launch.mjs';
 const TABLE = 'docs/rules.md';
 const HEADING = /^### ([A-Z]{3}-\d+): (.+)$/gm;
 const ID = /\b[A-Z]{3}-\d+\b/g;
-const GROUPS = new Set(['describe', 'context', 'suite']);
-const TESTS = new Set(['it', 'specify', 'test']);
+const SUITE_FUNCTIONS = new Set(['describe', 'context', 'suite']);
+const TEST_FUNCTIONS = new Set(['it', 'specify', 'test']);
 
 function main(args) {
   const folder = args.find((arg) => !arg.startsWith('--')) ?? PROJECT_FOLDER;
   const rules = readRules(folder);
-  const tests = readTests(folder, new Set(rules.map(({ id }) => groupOf(id))));
+  const tests = readTests(folder, new Set(rules.map(({ id }) => prefixOf(id))));
   const byRule = Map.groupBy(
     tests.flatMap((test) => test.rules.map((rule) => ({ rule, test }))),
     ({ rule }) => rule,
   );
   const table = tableOf(rules, byRule);
-  const faults = [...repeatedRules(rules), ...unknownRules(rules, tests), ...untested(rules, byRule)];
+  const faults = [...repeatedRules(rules), ...unknownRules(rules, tests), ...untestedRules(rules, byRule)];
   if (!args.includes('--check')) writeFileSync(join(folder, TABLE), table);
-  else if (readIfThere(join(folder, TABLE)) !== table)
+  else if (readIfExists(join(folder, TABLE)) !== table)
     faults.push(`${TABLE} is not what the titles of the rules and tests say: run npm run rules`);
   for (const fault of faults) console.error(fault);
   return faults.length === 0 ? 0 : 1;
@@ -69,7 +69,7 @@ function unknownRules(rules, tests) {
   );
 }
 
-function untested(rules, byRule) {
+function untestedRules(rules, byRule) {
   return rules
     .filter(({ id }) => !byRule.has(id))
     .map(({ id }) => `${id} has no test: name it in the title of one`);
@@ -111,39 +111,40 @@ function fileCell(file, titles) {
 }
 
 /**
- * Returns every test with the rules named in its own title or in the titles of its groups, in the order of the files.
+ * Returns every test with the rules named in its own title or in the titles of its suites, in the order of the files.
  */
-function readTests(folder, groups) {
+function readTests(folder, knownPrefixes) {
   return globSync('test/**/*.test.ts', { cwd: folder })
     .sort()
     .flatMap((file) =>
-      testsOfFile(file.replaceAll('\\', '/'), readFileSync(join(folder, file), 'utf8'), groups),
+      testsOfFile(file.replaceAll('\\', '/'), readFileSync(join(folder, file), 'utf8'), knownPrefixes),
     );
 }
 
-function testsOfFile(file, text, groups) {
-  const rulesIn = (title) => (title.match(ID) ?? []).filter((id) => groups.has(groupOf(id)));
+function testsOfFile(file, text, knownPrefixes) {
+  const rulesIn = (title) => (title.match(ID) ?? []).filter((id) => knownPrefixes.has(prefixOf(id)));
   const source = ts.createSourceFile(file, text, ts.ScriptTarget.Latest, true, ts.ScriptKind.TS);
   const found = [];
   const visit = (node, inherited) => {
     const call = mochaCall(node);
     const title = call === null ? null : titleOf(call.title);
-    if (title !== null && TESTS.has(call.name))
+    if (title !== null && TEST_FUNCTIONS.has(call.name))
       found.push(testOf(file, title, [...inherited, ...rulesIn(title)]));
-    const own = title !== null && GROUPS.has(call.name) ? [...inherited, ...rulesIn(title)] : inherited;
-    ts.forEachChild(node, (child) => visit(child, own));
+    const rulesForChildren =
+      title !== null && SUITE_FUNCTIONS.has(call.name) ? [...inherited, ...rulesIn(title)] : inherited;
+    ts.forEachChild(node, (child) => visit(child, rulesForChildren));
   };
   visit(source, []);
   return found;
 }
 
 function testOf(file, title, rules) {
-  const bare = title.replace(/^(?:[A-Z]{3}-\d+\s+)+/, '');
-  return { file, title: bare, rules: [...new Set(rules)] };
+  const titleWithoutIds = title.replace(/^(?:[A-Z]{3}-\d+\s+)+/, '');
+  return { file, title: titleWithoutIds, rules: [...new Set(rules)] };
 }
 
-/** Returns `ENG` for `ENG-5`. Other text of this form, such as SHA-256, results in a group that no rule has. */
-function groupOf(id) {
+/** Returns `ENG` for `ENG-5`. Other text of this form, such as SHA-256, results in a prefix that no rule has. */
+function prefixOf(id) {
   return id.slice(0, id.indexOf('-'));
 }
 
@@ -153,7 +154,8 @@ function mochaCall(node) {
   const callee = ts.isPropertyAccessExpression(node.expression)
     ? node.expression.expression
     : node.expression;
-  if (!ts.isIdentifier(callee) || !(GROUPS.has(callee.text) || TESTS.has(callee.text))) return null;
+  if (!ts.isIdentifier(callee) || !(SUITE_FUNCTIONS.has(callee.text) || TEST_FUNCTIONS.has(callee.text)))
+    return null;
   return { name: callee.text, title: node.arguments[0] };
 }
 
@@ -164,7 +166,7 @@ function titleOf(node) {
   return node.head.text + node.templateSpans.map((span) => `…${span.literal.text}`).join('');
 }
 
-function readIfThere(file) {
+function readIfExists(file) {
   try {
     return readFileSync(file, 'utf8');
   } catch {

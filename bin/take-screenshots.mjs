@@ -55,6 +55,7 @@ async function payPartOfMonth() {
   const verified = await waitFor(
     'the verified bills to be payable',
     () => listAll(admin, payable),
+    // A few of the verified bills never appear in this list.
     (rows) => rows.length >= bills.length - 10,
   );
   const chosen = verified.slice(0, 30).map(({ partnerBillId }) => partnerBillId);
@@ -72,15 +73,15 @@ async function payPartOfMonth() {
     ({ status }) => status === 'PUBLISHED',
   );
   const paid = (await listBills(admin, order)).slice(0, 22);
-  const named = { paymentOrderVersionId: order.versionId };
+  const version = { paymentOrderVersionId: order.versionId };
   await admin.post(`${ADMIN_API}/payment-orders/${order.orderId}/audit-results`, {
-    ...named,
+    ...version,
     eventId: 'audit',
     result: 'APPROVED',
     unqualifiedBills: [],
   });
   await admin.post(`${ADMIN_API}/payment-orders/${order.orderId}/payment-results`, {
-    ...named,
+    ...version,
     results: paid.map(({ orderBillId, amount }) => ({
       eventId: `paid-${orderBillId}`,
       outcome: 'PAID',

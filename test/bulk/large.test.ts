@@ -28,7 +28,7 @@ const STATIONS = sizeOf({ short: 200, full: 2_000 });
 const OTHER_STATIONS = sizeOf({ short: 200, full: 48_000 });
 const ITEMS = STATIONS * MONTHS.length;
 /** The full run measures waiting times, so it polls only as often as the console does. */
-const POLL_EVERY_MS = sizeOf({ short: 0, full: 1_500 });
+const POLL_MS = sizeOf({ short: 0, full: 1_500 });
 const PUSHES = sizeOf({ short: 2, full: 20 });
 const STATIONS_OF_PUSH = 20;
 const DEADLINE_MS = sizeOf({ short: 300_000, full: 3_600_000 });
@@ -50,8 +50,8 @@ describe('a bulk verification of many bills', function () {
     system = await startTestSystem({ roles: ['api', 'scheduler'] });
     const { store } = system;
     chosen = await makeRoofs(store, { stations: STATIONS, months: MONTHS });
-    const beside = await makeRoofs(store, { stations: OTHER_STATIONS, months: MONTHS });
-    const bills = (await makeComparedBills(store, chosen)) + (await makeComparedBills(store, beside));
+    const notChosen = await makeRoofs(store, { stations: OTHER_STATIONS, months: MONTHS });
+    const bills = (await makeComparedBills(store, chosen)) + (await makeComparedBills(store, notChosen));
     expect(bills).to.equal((STATIONS + OTHER_STATIONS) * MONTHS.length);
     others = await makeRoofs(store, { stations: STATIONS_OF_PUSH, months: ['2026-01'] });
     workers = [await startWorkerProcess(system, 'worker-a'), await startWorkerProcess(system, 'worker-b')];
@@ -63,11 +63,11 @@ describe('a bulk verification of many bills', function () {
   });
 
   const ask = (method: string, path: string, body?: object) => askControlWell(system.url, method, path, body);
-  const untilSeen = (id: string, what: string, isSeen: (action: Action) => boolean) =>
+  const untilAction = (id: string, what: string, isReached: (action: Action) => boolean) =>
     until(`the action to be ${what}`, DEADLINE_MS, async () => {
-      await pause(POLL_EVERY_MS);
+      await pause(POLL_MS);
       const action: Action = await ask('GET', `/bulk-actions/${id}`);
-      return isSeen(action) ? action : null;
+      return isReached(action) ? action : null;
     });
   const pushOthers = async (): Promise<string[]> => {
     const pushIds: string[] = [];
@@ -80,7 +80,7 @@ describe('a bulk verification of many bills', function () {
   };
 
   it('BLK-1 BLK-2 the preview has all bills; after a stop and after kill -9 it continues, does not delay other work, and verifies each bill once', async () => {
-    const alone: Waits | null = FULL_RUN ? await waitsOf(system.store, await pushOthers()) : null;
+    const waitsBefore: Waits | null = FULL_RUN ? await waitsOf(system.store, await pushOthers()) : null;
     const chosenAtMs = performance.now();
     const preview = await ask('POST', '/bulk-verifications', { partnerOrgId: chosen.partner.partnerOrgId });
     const previewMs = performance.now() - chosenAtMs;
@@ -89,10 +89,10 @@ describe('a bulk verification of many bills', function () {
     const startedAtMs = performance.now();
     await ask('POST', `/bulk-verifications/${id}/start`, { reason: 'the list of the year' });
 
-    await untilSeen(id, 'under way', ({ done }) => done.items > 0);
-    const beside: Waits | null = FULL_RUN ? await waitsOf(system.store, await pushOthers()) : null;
+    await untilAction(id, 'under way', ({ done }) => done.items > 0);
+    const waitsDuring: Waits | null = FULL_RUN ? await waitsOf(system.store, await pushOthers()) : null;
     await ask('POST', `/bulk-verifications/${id}/stop`);
-    const stopped = await untilSeen(id, 'stopped', ({ state }) => state === 'STOPPED');
+    const stopped = await untilAction(id, 'stopped', ({ state }) => state === 'STOPPED');
     await ask('POST', `/bulk-verifications/${id}/resume`);
 
     const { victim } = await killOneWhileRunning(system, workers, DEADLINE_MS, 'bulk-action');
@@ -101,7 +101,7 @@ describe('a bulk verification of many bills', function () {
       ...workers.filter((worker) => worker !== victim),
       await startWorkerProcess(system, 'worker-c'),
     ];
-    const done = await untilSeen(id, 'done', ({ state }) => state === 'DONE');
+    const done = await untilAction(id, 'done', ({ state }) => state === 'DONE');
     const tookMs = performance.now() - startedAtMs;
 
     expect([stopped.done.items, atKill.done.items]).to.satisfy((counts: number[]) =>
@@ -122,17 +122,17 @@ describe('a bulk verification of many bills', function () {
       );
       return Number(payable) === ITEMS ? true : null;
     });
-    // The bills were made without monthly sums.
-    if (alone === null || beside === null) return assertVerified(system.store, ['SUMMARY_TOTALS']);
+    // `npm test` measures nothing and ends here. SUMMARY_TOTALS has findings, because the bills have no monthly sums.
+    if (waitsBefore === null || waitsDuring === null) return assertVerified(system.store, ['SUMMARY_TOTALS']);
 
     noteFigure(
       `preview of ${ITEMS} among ${ITEMS + OTHER_STATIONS * MONTHS.length} bills, s`,
       seconds(previewMs),
     );
     noteFigure(`bulk verification of ${ITEMS} bills, with a stop and a kill -9, s`, seconds(tookMs));
-    noteFigure('a push of others alone, ms (median, 95th percentile, longest)', figuresOf(alone));
-    noteFigure('a push of others beside the bulk verification, ms', figuresOf(beside));
-    expect(beside.p95).to.be.at.most(promised(alone));
+    noteFigure('a push of others alone, ms (median, 95th percentile, longest)', figuresOf(waitsBefore));
+    noteFigure('a push of others beside the bulk verification, ms', figuresOf(waitsDuring));
+    expect(waitsDuring.p95).to.be.at.most(promised(waitsBefore));
   });
 });
 

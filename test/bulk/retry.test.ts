@@ -38,7 +38,7 @@ import {
 } from '../support/tables.ts';
 import { changeTasks, listTasks, makeTasksDue, removeTasks } from '../support/tasks.ts';
 
-/** The partner id of tasks that belong to no partner, such as those of bulk actions. */
+/** The task of a bulk action belongs to no partner. It uses the slots of this id. */
 const NO_PARTNER = '0';
 
 describe('bulk: retry', () => {
@@ -51,18 +51,18 @@ describe('bulk: retry', () => {
     ({ partnerOrgId } = await makeStagedPartner(world.store));
   });
   afterEach(async () => {
-    await work();
+    await runBulkActions();
     expect(await checkPlaces(world.store)).to.deep.equal([]);
   });
   after(() => world.close());
 
-  const work = () => world.turn('bulk-action', NO_PARTNER);
-  const chain = () => world.stages.turnsUpTo('bill-snapshot', partnerOrgId);
+  const runBulkActions = () => world.turn('bulk-action', NO_PARTNER);
+  const runAllStages = () => world.stages.turnsUpTo('bill-snapshot', partnerOrgId);
   const preview = async (choice: object) => (await world.plane.ask('POST', '/bulk-retries', choice)).body;
   const retry = async (choice: object) => {
     const { id } = await preview(choice);
     await ask(world, `/bulk-retries/${id}/start`, { reason: 'mended' });
-    await work();
+    await runBulkActions();
     return (await world.plane.ask('GET', `/bulk-actions/${id}`)).body;
   };
   const push = (mappings: Parameters<typeof acceptPush>[2][number]['mapping'][]) =>
@@ -75,7 +75,7 @@ describe('bulk: retry', () => {
   it('BLK-4 CON-4 "Complete this station’s mapping and retry its bills"', async () => {
     const incomplete = await makeMapping(world.store, partnerOrgId, { platform_station_id: null });
     const { pushId } = await push([incomplete, await makeMapping(world.store, partnerOrgId)]);
-    await chain();
+    await runAllStages();
     expect(await placesByRow(world.store, pushId)).to.deep.equal(['DIFF_FAILED', 'NO_SNAPSHOT']);
     const { id: stationId } = await world.store.one<{ id: string }>(
       `SELECT ${Mappings.id} FROM ${Mappings}
@@ -91,7 +91,7 @@ describe('bulk: retry', () => {
       done: { items: 1, amount: '120.00' },
       retriedPlaces: [{ place: 'DIFF_PENDING', items: 1, amount: '120.00' }],
     });
-    await chain();
+    await runAllStages();
     expect(await placesByRow(world.store, pushId)).to.deep.equal(['NO_SNAPSHOT', 'NO_SNAPSHOT']);
   });
 
@@ -114,7 +114,7 @@ describe('bulk: retry', () => {
     for (const { platformStationId } of mappings.slice(0, 2))
       locks.push(await makeBillLock(world.store, { platformStationId: platformStationId!, month: JANUARY }));
     const { pushId, taskCodes } = await push(mappings);
-    await chain();
+    await runAllStages();
     expect(await placesByRow(world.store, pushId)).to.deep.equal([
       'STATION_FAILED',
       'STATION_FAILED',
@@ -125,13 +125,13 @@ describe('bulk: retry', () => {
     expect(total).to.deep.equal({ items: 2, amount: '240.00' });
     await world.plane.ask('POST', '/tasks/run', { stage: 'bill-station', taskCode: taskCodes[0] });
     await ask(world, `/bulk-retries/${id}/start`, { reason: 'paid' });
-    await work();
+    await runBulkActions();
     const { done, leftOutReasons } = (await world.plane.ask('GET', `/bulk-actions/${id}`)).body;
     expect([done.items, leftOutReasons]).to.deep.equal([
       1,
       [{ reason: 'CHANGED_SINCE', items: 1, amount: '120.00' }],
     ]);
-    await chain();
+    await runAllStages();
     expect(await placesByRow(world.store, pushId)).to.deep.equal([
       'NO_SNAPSHOT',
       'NO_SNAPSHOT',
@@ -147,6 +147,7 @@ describe('bulk: retry', () => {
         `UPDATE ${Differences} SET ${Differences.shareMonth} = ? WHERE ${Differences.partnerOrgId} = ?`,
         [month, partnerOrgId],
       );
+    // An invalid month makes the refresh fail. After three failures the account is skipped.
     await setMonth('2026-99');
     for (let tries = 0; tries < 3; tries++) {
       await makeTasksDue(world.store, { partnerOrgId, stage: 'account-shard' });
@@ -161,7 +162,7 @@ describe('bulk: retry', () => {
     const { traceId } = await readPushOrder(world.store, pushId);
     const refreshes = await listTasks(world.store, { pushId, stage: 'account-shard' });
     expect(refreshes.map((task) => parentTraceOf(task.taskData))).to.deep.equal([traceId, traceId]);
-    await chain();
+    await runAllStages();
     expect(await complete()).to.include({ number: 2, state: 'COMPLETE' });
     expect(await placesByRow(world.store, pushId)).to.deep.equal(['NO_SNAPSHOT']);
     expect((await preview({ partnerOrgId })).code).to.equal('NOTHING_CHOSEN');
@@ -214,7 +215,7 @@ describe('bulk: retry', () => {
     const { id } = await preview({ partnerOrgId });
     await changeTasks(store, { taskCode: 'account-full' }, { activation: Activation.STOPPED });
     await ask(world, `/bulk-retries/${id}/start`, { reason: 'repaired' });
-    await work();
+    await runBulkActions();
     await removeTasks(store, { taskType: 'TOY' });
     expect(world.wake.woken.filter((wake) => wake.endsWith(`/${partnerOrgId}`))).to.have.members(
       ['lock-release', 'session-cleanup', 'mapping-import'].map((stage) => `${stage}/${partnerOrgId}`),
@@ -239,7 +240,7 @@ describe('bulk: retry', () => {
     const locked = await makeMapping(world.store, partnerOrgId);
     await makeBillLock(world.store, { platformStationId: locked.platformStationId!, month: JANUARY });
     const { pushId } = await push([unmapped, locked]);
-    await chain();
+    await runAllStages();
     const failed = {
       status: TaskStatus.FAILED,
       retry_count: 8,
@@ -271,18 +272,19 @@ describe('bulk: retry', () => {
     it(`BLK-4 bills that failed at ${stage} are retried, unless their task has run again since the preview`, async () => {
       const { pushId } = await push([await makeMapping(world.store, partnerOrgId)]);
       await world.stages.turnsUpTo(stage === 'account-shard' ? 'income-diff' : 'account-shard', partnerOrgId);
-      const which = { partnerOrgId, stage };
-      await changeTasks(world.store, which, { crashCount: 2 });
+      const taskFilter = { partnerOrgId, stage };
+      // Simulates the third crash of the task, after which it has failed permanently.
+      await changeTasks(world.store, taskFilter, { crashCount: 2 });
       const slot = slotOf(1, partnerOrgId, stage);
       await takeSlot(world.stages.engine, slot);
       await endLease(world.store, slot);
-      await chain();
+      await runAllStages();
       const { id } = await preview({ pushId });
-      await changeTasks(world.store, which, { runningAttempt: 9 });
+      await changeTasks(world.store, taskFilter, { runningAttempt: 9 });
       await ask(world, `/bulk-retries/${id}/start`, { reason: 'too late' });
-      await work();
+      await runBulkActions();
       expect((await retry({ pushId })).done).to.deep.equal({ items: 1, amount: '120.00' });
-      await chain();
+      await runAllStages();
       expect(await placesByRow(world.store, pushId)).to.deep.equal(['NO_SNAPSHOT']);
     });
 
@@ -317,7 +319,7 @@ describe('bulk: retry', () => {
     expect(await listPushesWithFailures(store, null)).to.include(pushId);
     for (const other of [{ partnerOrgId: '1' }, { partnerStationNo: 'other' }])
       expect(await listPushesOfStation(store, { ...station, ...other })).to.deep.equal([]);
-    await chain();
+    await runAllStages();
     await store.change(`DELETE FROM ${OpenPushes} WHERE ${OpenPushes.pushId} = ?`, [pushId]);
     await insertRow(store, PushCompletions, {
       push_id: pushId,
@@ -384,9 +386,9 @@ describe('bulk: retry', () => {
     );
     await world.stages.turnsUpTo('income-diff', partnerOrgId);
     await changeRow(store, PlatformAccounts, { id: deleted }, { del_flag: 1 });
-    const which = { partnerOrgId, stage: 'account-shard' };
+    const taskFilter = { partnerOrgId, stage: 'account-shard' };
     for (let tries = 0; tries < 3; tries++) {
-      await makeTasksDue(store, which);
+      await makeTasksDue(store, taskFilter);
       await world.turn('account-shard', partnerOrgId);
     }
     const present = await makePlatformAccount(store, where);
@@ -394,12 +396,12 @@ describe('bulk: retry', () => {
     const late = await preview({ pushId });
     await retry({ pushId });
     await ask(world, `/bulk-retries/${late.id}/start`, { reason: 'too late' });
-    await work();
+    await runBulkActions();
     expect((await world.plane.ask('GET', `/bulk-actions/${late.id}`)).body).to.deep.include({
       leftOutReasons: [{ reason: 'CHANGED_SINCE', items: 2, amount: '240.00' }],
       retriedPlaces: [],
     });
-    const [first, ...again] = await listTasks<AccountRefresh>(store, which);
+    const [first, ...again] = await listTasks<AccountRefresh>(store, taskFilter);
     const skipped = first!.taskData.platformAccountScopes[1]!;
     expect(again.map((task) => task.taskData.platformAccountScopes)).to.deep.equal([
       [{ ...skipped, canonicalAccountId: present, platformAccountId: present }],

@@ -41,7 +41,7 @@ import { acceptPush, bill, claim, unclaim } from '../support/stages.ts';
 import { Audits, BulkActionItems, BulkActions, Differences, PartnerBills, Tasks } from '../support/tables.ts';
 import { changeTasks } from '../support/tasks.ts';
 
-/** The partner id of tasks that belong to no partner, such as those of bulk actions. */
+/** The task of a bulk action belongs to no partner. It uses the slots of this id. */
 const NO_PARTNER = '0';
 const REASON = 'checked against the list of October';
 
@@ -58,7 +58,7 @@ describe('bulk: verification', () => {
   });
 
   /** Waits until all work of a test has ended, so that the next one is not affected. */
-  afterEach(() => work());
+  afterEach(() => runBulkActions());
 
   const post = (path: string, body?: object) => world.plane.ask('POST', `/bulk-verifications${path}`, body);
   const preview = async (choice: object = { partnerOrgId: roofs.partnerOrgId }) =>
@@ -67,7 +67,7 @@ describe('bulk: verification', () => {
   const show = async (id: string) => (await world.plane.ask('GET', `/bulk-actions/${id}`)).body;
   const itemsOf = async (id: string, query = '') =>
     (await world.plane.ask('GET', `/bulk-actions/${id}/items${query}`)).body.items;
-  const work = () => world.turn('bulk-action', NO_PARTNER);
+  const runBulkActions = () => world.turn('bulk-action', NO_PARTNER);
   const verdicts = async () => {
     const rows = await world.store.many<{ verdict: string }>(
       `SELECT ${PartnerBills.partnerQueryStatus} verdict FROM ${PartnerBills}
@@ -91,7 +91,7 @@ describe('bulk: verification', () => {
       pending: { items: 3, amount: '360.00' },
       startedBy: null,
     });
-    await work();
+    await runBulkActions();
     expect(await verdicts()).to.deep.equal(['NOT_VERIFIED', 'NOT_VERIFIED', 'NOT_VERIFIED']);
   });
 
@@ -100,7 +100,7 @@ describe('bulk: verification', () => {
     await pushAgain(1);
     await world.stages.turnsUpTo('bill-snapshot', roofs.partnerOrgId);
     expect((await start(id)).status).to.equal(202);
-    await work();
+    await runBulkActions();
     expect(await verdicts()).to.deep.equal(['VERIFIED', 'NOT_VERIFIED', 'VERIFIED']);
     expect(await show(id)).to.deep.include({
       state: 'DONE',
@@ -109,8 +109,8 @@ describe('bulk: verification', () => {
       leftOutReasons: [{ reason: 'PUSHED_AGAIN', items: 1, amount: '120.00' }],
       reason: REASON,
     });
-    const [left] = await itemsOf(id, '?state=LEFT_OUT');
-    expect(left).to.include({
+    const [leftOut] = await itemsOf(id, '?state=LEFT_OUT');
+    expect(leftOut).to.include({
       reason: 'PUSHED_AGAIN',
       partnerStationNo: roofs.mappings[1]!.partnerStationNo,
       billYearMonth: JANUARY,
@@ -122,7 +122,7 @@ describe('bulk: verification', () => {
     const { id } = await preview();
     await pushAgain(0);
     await start(id);
-    await work();
+    await runBulkActions();
     expect(await verdicts()).to.deep.equal(['NOT_VERIFIED', 'VERIFIED', 'VERIFIED']);
     await world.stages.turnsUpTo('bill-snapshot', roofs.partnerOrgId);
     expect((await show(id)).leftOutReasons).to.deep.equal([
@@ -136,7 +136,7 @@ describe('bulk: verification', () => {
       { mapping: roofs.mappings[0]!, bills: [bill(FEBRUARY)] },
     ]);
     await start(id, 'x'.repeat(500));
-    await work();
+    await runBulkActions();
     expect(await verdicts()).to.deep.equal(Array(3).fill('VERIFIED'));
   });
 
@@ -144,7 +144,7 @@ describe('bulk: verification', () => {
     await pushAgain(0);
     await world.stages.turnsUpTo('income-diff', roofs.partnerOrgId);
     await start((await preview()).id);
-    await work();
+    await runBulkActions();
     expect(await verdicts()).to.deep.equal(Array(3).fill('VERIFIED'));
   });
 
@@ -157,10 +157,10 @@ describe('bulk: verification', () => {
       [roofs.bills[1]!.partnerBillId],
     );
     await start(id);
-    await work();
+    await runBulkActions();
     expect(await verdicts()).to.deep.equal(['UNQUALIFIED', 'NOT_VERIFIED', 'VERIFIED']);
-    const left = await itemsOf(id, '?state=LEFT_OUT');
-    expect(left.map((item: { reason: string }) => item.reason)).to.deep.equal([
+    const leftOut = await itemsOf(id, '?state=LEFT_OUT');
+    expect(leftOut.map((item: { reason: string }) => item.reason)).to.deep.equal([
       'CHANGED_SINCE',
       'CHANGED_SINCE',
     ]);
@@ -183,7 +183,7 @@ describe('bulk: verification', () => {
     await verify(world, roofs.bills);
     await pushAgain(2);
     await world.stages.turnsUpTo('bill-snapshot', roofs.partnerOrgId);
-    // A second push of a bill that is not verified takes nothing away, and does not hide the loss.
+    // The bill is not verified now. Another push must keep the record that it has lost its verification.
     await pushAgain(2);
     await world.stages.turnsUpTo('bill-snapshot', roofs.partnerOrgId);
     const choice = { partnerOrgId: roofs.partnerOrgId, lostVerification: 'PUSHED_AGAIN' };
@@ -193,7 +193,7 @@ describe('bulk: verification', () => {
     const { id, total } = await preview(choice);
     expect(total.items).to.equal(1);
     await start(id);
-    await work();
+    await runBulkActions();
     expect(await verdicts()).to.deep.equal(['VERIFIED', 'VERIFIED', 'VERIFIED']);
     expect((await post('', choice)).body.code).to.equal('NOTHING_CHOSEN');
   });
@@ -222,11 +222,11 @@ describe('bulk: verification', () => {
     });
     expect([total, differing]).to.deep.equal(Array(2).fill({ items: 1, amount: '90.00' }));
     await start(id);
-    await work();
+    await runBulkActions();
     expect(await reasons()).to.deep.equal([null, 'PUSHED_AGAIN', null]);
   });
 
-  it('BLK-2 USR-8 an action starts only with a reason and as its own kind; bills are verified in the name of who started it', async () => {
+  it('BLK-2 USR-8 an action starts only with a reason and as its own kind; bills are verified in the name of the user who started it', async () => {
     const { id } = await preview();
     for (const body of [{}, { reason: ' ' }]) expect((await post(`/${id}/start`, body)).status).to.equal(400);
     expect((await world.plane.ask('POST', `/bulk-retries/${id}/start`, { reason: REASON })).status).to.equal(
@@ -234,14 +234,14 @@ describe('bulk: verification', () => {
     );
     await startBulkAction(world.store, { actionId: id, kind: 'VERIFY', actor: 'Lin', reason: REASON });
     expect((await start(id)).body.code).to.equal('STARTED_ALREADY');
-    await work();
+    await runBulkActions();
     expect((await listAudit(world.store)).map(({ actor }) => actor)).to.deep.equal(Array(4).fill('Lin'));
   });
 
   it('BLK-2 USR-8 the audit has one entry for the action with user, reason and counts, and one for each bill', async () => {
     const { id } = await preview();
     await start(id);
-    await work();
+    await runBulkActions();
     const audit = await listAudit(world.store);
     expect(audit.filter((entry) => entry.action === 'BULK_VERIFY')).to.deep.equal([
       {
@@ -277,10 +277,10 @@ describe('bulk: verification', () => {
     await start(id);
     await world.step('bulk-action', NO_PARTNER);
     expect((await post(`/${id}/stop`)).status).to.equal(200);
-    await work();
+    await runBulkActions();
     expect(await show(id)).to.deep.include({ state: 'STOPPED', done: { items: 50, amount: '6000.00' } });
     expect((await post(`/${id}/resume`)).body.state).to.equal('RUNNING');
-    await work();
+    await runBulkActions();
     expect(await show(id)).to.deep.include({ state: 'DONE', done: { items: 90, amount: '10800.00' } });
   });
 
@@ -296,11 +296,11 @@ describe('bulk: verification', () => {
         errorCode: 'INFRASTRUCTURE',
       },
     );
-    await work();
+    await runBulkActions();
     expect((await show(id)).state).to.equal('FAILED');
     expect((await post(`/${id}/resume`)).body.state).to.equal('RUNNING');
     expect((await listAudit(world.store)).at(-1)).to.include({ actor: 'admin-token', action: 'TASK_RUN' });
-    await work();
+    await runBulkActions();
     expect(await show(id)).to.deep.include({ state: 'DONE', done: { items: 3, amount: '360.00' } });
     expect((await post(`/${id}/resume`)).status).to.equal(409);
   });
@@ -338,7 +338,7 @@ describe('bulk: verification', () => {
     try {
       const { id } = await preview();
       await start(id);
-      await work();
+      await runBulkActions();
       expect(await show(id)).to.deep.include({
         state: 'DONE',
         done: { items: 2, amount: '240.00' },
@@ -403,12 +403,12 @@ describe('bulk: verification', () => {
   it('RET-1 BLK-1 a preview that is not confirmed within a day is removed with its items; newer ones and started actions are kept', async () => {
     const { id: forgotten } = await preview();
     const { id: started } = await preview();
-    const { id: young } = await preview();
+    const { id: recent } = await preview();
     await start(started);
     await world.store.change(
       `UPDATE ${BulkActions}
           SET ${BulkActions.createTime} = NOW(3) - INTERVAL IF(${BulkActions.id} = ?, 23, 25) HOUR`,
-      [young],
+      [recent],
     );
     const actions = () => world.store.many(`SELECT ${BulkActions.id} FROM ${BulkActions}`);
     await withProcessClock(-6 * 60_000, () => removeOldPreviews(world.store));
@@ -418,9 +418,9 @@ describe('bulk: verification', () => {
     const kept = await world.store.many<{ id: string }>(
       `SELECT DISTINCT ${BulkActionItems.actionId} id FROM ${BulkActionItems}
         WHERE ${BulkActionItems.actionId} IN (?) ORDER BY id`,
-      [[forgotten, started, young]],
+      [[forgotten, started, recent]],
     );
-    expect(kept).to.deep.equal([{ id: started }, { id: young }]);
+    expect(kept).to.deep.equal([{ id: started }, { id: recent }]);
   });
 
   it('BLK-2 CON-4 started actions are listed with user and reason, and previews are not', async () => {
@@ -584,7 +584,7 @@ describe('bulk: verification', () => {
       ['continues', 0],
       ['failed', 0],
     ]);
-    await work();
+    await runBulkActions();
     expect((await show(id)).leftOutReasons).to.deep.equal([
       { reason: 'X'.repeat(40), items: 3, amount: '360.00' },
     ]);

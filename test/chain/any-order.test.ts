@@ -11,20 +11,20 @@ import { assertConserved } from '../support/rooftally.ts';
 import { openStages, type Stages } from '../support/stages.ts';
 
 const PARTNERS = 2;
-/** Fewer than would end a task as CRASHED (ENG-11). */
+/** A third crash could end a task as CRASHED (ENG-11), which the model does not know. */
 const KILLS_MAX = 2;
 const RUNS = { short: 25, full: 1_000 };
 const LIMIT_MS = { short: 20_000, full: 300_000 };
 
-type Event = (world: ChainWorld) => Promise<void>;
+type Action = (world: ChainWorld) => Promise<void>;
 
-/** Named, so that a counterexample reads like a story. */
-class Happening {
+/** An action with a description, which fast-check prints in a counterexample. */
+class Step {
   readonly #text: string;
-  readonly run: Event;
+  readonly run: Action;
   readonly isKill: boolean;
 
-  constructor(text: string, run: Event, isKill = false) {
+  constructor(text: string, run: Action, isKill = false) {
     this.#text = text;
     this.run = run;
     this.isKill = isKill;
@@ -57,7 +57,7 @@ const row: fc.Arbitrary<RowPlan> = fc
     amounts,
   })
   .map(({ amounts: own, ...rest }) => ({ ...rest, ...own }));
-const table = <T>(cell: fc.Arbitrary<T>) =>
+const byStationAndMonth = <T>(cell: fc.Arbitrary<T>) =>
   fc.array(fc.array(cell, { minLength: MONTHS.length, maxLength: MONTHS.length }), {
     minLength: STATIONS,
     maxLength: STATIONS,
@@ -65,57 +65,72 @@ const table = <T>(cell: fc.Arbitrary<T>) =>
 const plan: fc.Arbitrary<PartnerPlan> = fc.record({
   enabled: fc.constantFrom(true, true, true, false),
   versioned: fc.boolean(),
-  ours: table(fc.option(amounts)),
-  snapshots: table(fc.boolean()),
+  ours: byStationAndMonth(fc.option(amounts)),
+  snapshots: byStationAndMonth(fc.boolean()),
 });
 
 const pushes = fc
   .tuple(partner, fc.array(row, { minLength: 1, maxLength: 6 }))
   .map(
-    ([who, rows]) => new Happening(`push ${who} ${JSON.stringify(rows)}`, (world) => world.push(who, rows)),
+    ([partnerIndex, rows]) =>
+      new Step(`push ${partnerIndex} ${JSON.stringify(rows)}`, (world) => world.push(partnerIndex, rows)),
   );
 const turns = fc
   .tuple(stage, partner)
-  .map(([where, who]) => new Happening(`turn ${where} ${who}`, (world) => world.turn(where, who)));
+  .map(
+    ([stageName, partnerIndex]) =>
+      new Step(`turn ${stageName} ${partnerIndex}`, (world) => world.turn(stageName, partnerIndex)),
+  );
 const kills = fc
   .tuple(stage, partner, fc.integer({ min: 1, max: 3 }))
   .map(
-    ([where, who, commits]) =>
-      new Happening(
-        `kill ${where} ${who} after commit ${commits}`,
-        (world) => world.kill(where, who, commits),
+    ([stageName, partnerIndex, commits]) =>
+      new Step(
+        `kill ${stageName} ${partnerIndex} after commit ${commits}`,
+        (world) => world.kill(stageName, partnerIndex, commits),
         true,
       ),
   );
 const locks = fc
   .tuple(partner, station, month)
-  .map(([who, at, when]) => new Happening(`lock ${who}/${at}/${when}`, (world) => world.lock(who, at, when)));
+  .map(
+    ([partnerIndex, stationIndex, monthIndex]) =>
+      new Step(`lock ${partnerIndex}/${stationIndex}/${monthIndex}`, (world) =>
+        world.lock(partnerIndex, stationIndex, monthIndex),
+      ),
+  );
 const verdicts = fc
   .tuple(fc.integer({ min: 2, max: 5 }), fc.constantFrom(true, true, false))
   .map(
-    ([but, good]) =>
-      new Happening(`${good ? 'verify' : 'disqualify'} all but every ${but}th`, (world) =>
-        world.verify(but, good),
+    ([skipEvery, isVerified]) =>
+      new Step(`${isVerified ? 'verify' : 'disqualify'} all but every ${skipEvery}th`, (world) =>
+        world.verify(skipEvery, isVerified),
       ),
   );
-const byHand = partner.map(
-  (who) => new Happening(`run failed stations of ${who} by hand`, (world) => world.runFailedByHand(who)),
+const manualRuns = partner.map(
+  (partnerIndex) =>
+    new Step(`run failed stations of ${partnerIndex} by hand`, (world) =>
+      world.runFailedByHand(partnerIndex),
+    ),
 );
 const shuffles = fc
   .tuple(partner, fc.nat(1_000))
-  .map(([who, salt]) => new Happening(`shuffle ${who} (${salt})`, (world) => world.shuffle(who, salt)));
-const repeats = fc.nat(9).map((nth) => new Happening(`repeat ${nth}`, (world) => world.repeat(nth)));
-const unlocks = fc.nat(9).map((nth) => new Happening(`unlock ${nth}`, (world) => world.unlock(nth)));
-const settles = fc.constant(new Happening('settle', (world) => world.settle()));
+  .map(
+    ([partnerIndex, salt]) =>
+      new Step(`shuffle ${partnerIndex} (${salt})`, (world) => world.shuffle(partnerIndex, salt)),
+  );
+const repeats = fc.nat(9).map((nth) => new Step(`repeat ${nth}`, (world) => world.repeat(nth)));
+const unlocks = fc.nat(9).map((nth) => new Step(`unlock ${nth}`, (world) => world.unlock(nth)));
+const settles = fc.constant(new Step('settle', (world) => world.settle()));
 
-const happening = fc.oneof(
+const anyStep = fc.oneof(
   { weight: 6, arbitrary: pushes },
   { weight: 6, arbitrary: turns },
   { weight: 2, arbitrary: kills },
   { weight: 2, arbitrary: locks },
   { weight: 1, arbitrary: unlocks },
   { weight: 4, arbitrary: verdicts },
-  { weight: 1, arbitrary: byHand },
+  { weight: 1, arbitrary: manualRuns },
   { weight: 3, arbitrary: shuffles },
   { weight: 1, arbitrary: repeats },
   { weight: 2, arbitrary: settles },
@@ -147,16 +162,16 @@ for (const combineStages of [false, true])
         { runs: RUNS, limitMs: LIMIT_MS, unbiased: true },
         fc.record({
           plans: fc.array(plan, { minLength: PARTNERS, maxLength: PARTNERS }),
-          happenings: fc.array(happening, { minLength: 3, maxLength: 24, size: 'max' }),
+          steps: fc.array(anyStep, { minLength: 3, maxLength: 24, size: 'max' }),
         }),
-        async ({ plans, happenings }) => {
+        async ({ plans, steps }) => {
           for (const name of tables) await stages.store.change(`DELETE FROM ${name}`);
           const world = await new ChainWorld(stages, api, new ChainModel(plans)).make();
           let kills = 0;
-          for (const one of happenings) if (!one.isKill || ++kills <= KILLS_MAX) await one.run(world);
+          for (const one of steps) if (!one.isKill || ++kills <= KILLS_MAX) await one.run(world);
           await world.settle();
           await world.compare();
-          // Both partners have the shared roof at once.
+          // This finding is expected: in the model, both partners are mapped to one platform station.
           await assertConserved(stages.store, ['MAPPINGS_OVERLAP']);
         },
       );

@@ -27,15 +27,16 @@ describe('snapshots that are requested again', () => {
   after(() => system.stop());
   afterEach(() => assertConserved(system.store));
 
-  const pause = (paused: boolean) => setStagePaused(system.store, 'bill-snapshot', paused, 'test');
-  const monthsOf = (roofs: Roofs, month: string) =>
+  const setSnapshotsPaused = (paused: boolean) =>
+    setStagePaused(system.store, 'bill-snapshot', paused, 'test');
+  const stationsForMonth = (roofs: Roofs, month: string) =>
     roofs.pushOf().map((station) => ({
       ...station,
       bills: station.bills.filter((bill) => (bill as { billYearMonth: string }).billYearMonth === month),
     }));
 
-  async function pushed(roofs: Roofs, month: string): Promise<string> {
-    const reply = await push(system.url, roofs.partner.key, monthsOf(roofs, month));
+  async function pushUntilSnapshotPending(roofs: Roofs, month: string): Promise<string> {
+    const reply = await push(system.url, roofs.partner.key, stationsForMonth(roofs, month));
     const { pushId } = reply.body;
     await until('the account stage', 30_000, async () =>
       (await placesOf(system.store, pushId)).SNAPSHOT_PENDING === 2 ? true : null,
@@ -43,8 +44,8 @@ describe('snapshots that are requested again', () => {
     return pushId;
   }
 
-  /** As the eighth failure leaves it. */
-  async function failForGood(roofs: Roofs, pushId: string): Promise<void> {
+  /** Puts the snapshot tasks and their rows into the state after the last failed attempt. */
+  async function failSnapshotsPermanently(roofs: Roofs, pushId: string): Promise<void> {
     const failed = await changeTasks(
       system.store,
       { stage: 'bill-snapshot', partnerOrgId: roofs.partner.partnerOrgId },
@@ -66,17 +67,17 @@ describe('snapshots that are requested again', () => {
 
   it('COV-2 SNP-1 failed rows are in progress again, with the task that will process them', async () => {
     const roofs = await makeRoofs(system.store, { stations: 2, months: MONTHS });
-    await pause(true);
-    const first = await pushed(roofs, MONTHS[0]!);
-    await failForGood(roofs, first);
+    await setSnapshotsPaused(true);
+    const first = await pushUntilSnapshotPending(roofs, MONTHS[0]!);
+    await failSnapshotsPermanently(roofs, first);
     expect((await coverageOf(system.url, roofs.partner.key, first)).state).to.equal(
       'COMPLETE_WITH_EXCEPTIONS',
     );
-    const second = await pushed(roofs, MONTHS[1]!);
+    const second = await pushUntilSnapshotPending(roofs, MONTHS[1]!);
     expect(await placesOf(system.store, first)).to.deep.equal({ SNAPSHOT_PENDING: 2 });
     const reopened = await coverageOf(system.url, roofs.partner.key, first);
     expect(reopened.state).to.equal('IN_PROGRESS');
-    await pause(false);
+    await setSnapshotsPaused(false);
     for (const pushId of [first, second]) {
       expect((await untilDone(system.url, roofs.partner.key, pushId)).state).to.equal('COMPLETE');
       expect(await placesOf(system.store, pushId)).to.deep.equal({ CURRENT: 2 });

@@ -27,16 +27,17 @@ describe('partner settings that change while bills are being processed', () => {
   after(() => system.stop());
   afterEach(() => assertConserved(system.store));
 
-  const pause = (stage: StageName, paused: boolean) => setStagePaused(system.store, stage, paused, 'test');
+  const setPaused = (stage: StageName, paused: boolean) =>
+    setStagePaused(system.store, stage, paused, 'test');
   const setFlow = (roofs: Roofs, flow: string | null) =>
     system.store.change(
       `UPDATE ${Partners} SET ${Partners.paymentFlow} = ? WHERE ${Partners.partnerOrgId} = ?`,
       [flow, roofs.partner.partnerOrgId],
     );
 
-  /** All rows of a push stand before the account stage, which is paused. */
-  async function comparedAndHeld(roofs: Roofs): Promise<string> {
-    await pause('account-shard', true);
+  /** Pauses the account stage, pushes, and waits until all rows have reached this stage. */
+  async function pushUntilAccountPending(roofs: Roofs): Promise<string> {
+    await setPaused('account-shard', true);
     const reply = await push(system.url, roofs.partner.key, roofs.pushOf());
     const { pushId } = reply.body;
     await until('the difference stage', 30_000, async () =>
@@ -57,43 +58,43 @@ describe('partner settings that change while bills are being processed', () => {
     }
     return found;
   }
-  const everywhere = (status: string) => Object.fromEntries(TABLES.map((table) => [table, [status]]));
+  const inAllTables = (status: string) => Object.fromEntries(TABLES.map((table) => [table, [status]]));
 
   it('ACC-8 DIF-6 if payment is disabled after the comparison, the refresh makes nothing payable and sets NOT_APPLICABLE', async () => {
     const roofs = await makeRoofs(system.store, { stations: 2, months: MONTHS });
-    const pushId = await comparedAndHeld(roofs);
+    const pushId = await pushUntilAccountPending(roofs);
     await setFlow(roofs, 'DISABLED');
-    await pause('account-shard', false);
+    await setPaused('account-shard', false);
     expect((await untilDone(system.url, roofs.partner.key, pushId)).state).to.equal('COMPLETE');
     expect(await placesOf(system.store, pushId)).to.deep.equal({ CURRENT: 4 });
-    expect(await statusesOf(roofs)).to.deep.equal(everywhere('NOT_APPLICABLE'));
-    const concluded = await system.store.many(
+    expect(await statusesOf(roofs)).to.deep.equal(inAllTables('NOT_APPLICABLE'));
+    const withResults = await system.store.many(
       `SELECT ${Differences.id} FROM ${Differences} WHERE ${Differences.partnerOrgId} = ?
           AND (${Differences.partnerQueryStatus} IS NOT NULL OR ${Differences.preRentCheckResult} IS NOT NULL
            OR ${Differences.preRentCheckReason} IS NOT NULL)`,
       [roofs.partner.partnerOrgId],
     );
-    expect(concluded, 'conclusions of a payment that does not exist').to.deep.equal([]);
+    expect(withResults, 'differences with a verdict or a pre-rent check').to.deep.equal([]);
   });
 
   it('DIF-6 an old refresh does not restore the payment status of a partner that was disabled since then', async () => {
     const roofs = await makeRoofs(system.store, { stations: 2, months: MONTHS });
-    const first = await comparedAndHeld(roofs);
+    const first = await pushUntilAccountPending(roofs);
     await setFlow(roofs, 'DISABLED');
     const second = await push(system.url, roofs.partner.key, roofs.pushOf());
     await untilDone(system.url, roofs.partner.key, second.body.pushId);
-    await pause('account-shard', false);
+    await setPaused('account-shard', false);
     await untilDone(system.url, roofs.partner.key, first);
     expect(await placesOf(system.store, first)).to.deep.equal({ SUPERSEDED: 4 });
     expect(await placesOf(system.store, second.body.pushId)).to.deep.equal({ PAYMENT_DISABLED: 4 });
-    expect(await statusesOf(roofs)).to.deep.equal(everywhere('NOT_APPLICABLE'));
+    expect(await statusesOf(roofs)).to.deep.equal(inAllTables('NOT_APPLICABLE'));
   });
 
   it('DIF-6 while the payment flow is not decided, the refresh waits, and it continues after the decision', async () => {
     const roofs = await makeRoofs(system.store, { stations: 2, months: MONTHS });
-    const pushId = await comparedAndHeld(roofs);
+    const pushId = await pushUntilAccountPending(roofs);
     await setFlow(roofs, null);
-    await pause('account-shard', false);
+    await setPaused('account-shard', false);
     await until('the refresh to say why it waits', 30_000, async () => {
       const [task] = await listTasks(system.store, { pushId, stage: 'account-shard' });
       return task?.errorCode === 'PAYMENT_FLOW_UNRESOLVED' ? true : null;

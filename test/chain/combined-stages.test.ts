@@ -47,7 +47,7 @@ const MONTHS = ['2026-01', '2026-02', '2026-03'];
 const STATIONS = 5;
 const UNMAPPED = STATIONS - 1;
 const ROUNDS_MAX = 40;
-/** Fewer than would end a task as CRASHED (ENG-11). */
+/** A third crash could end a task as CRASHED (ENG-11). */
 const KILLS_MAX = 2;
 
 interface Row {
@@ -60,7 +60,7 @@ type Event =
   | { readonly kind: 'push'; readonly rows: readonly Row[] }
   | { readonly kind: 'turn' | 'pause' | 'resume'; readonly stage: StageName }
   | { readonly kind: 'kill'; readonly stage: StageName; readonly commits: number }
-  /** Its account cannot be refreshed any more, and is skipped in the end (SNP-1, ACC-10). */
+  /** After this, the station's account cannot be refreshed, and is finally skipped (SNP-1, ACC-10). */
   | { readonly kind: 'cancel snapshot task'; readonly station: number };
 
 const station = fc.nat(STATIONS - 1);
@@ -74,7 +74,7 @@ const rows = fc.uniqueArray(
   }),
   { minLength: 1, maxLength: 10, selector: (row) => `${row.station}/${row.month}` },
 );
-const event: fc.Arbitrary<Event> = fc.oneof(
+const anyEvent: fc.Arbitrary<Event> = fc.oneof(
   { weight: 6, arbitrary: fc.record({ kind: fc.constant('push' as const), rows }) },
   { weight: 8, arbitrary: fc.record({ kind: fc.constant('turn' as const), stage }) },
   { weight: 2, arbitrary: fc.record({ kind: fc.constantFrom('pause' as const, 'resume' as const), stage }) },
@@ -99,10 +99,10 @@ class World {
     this.#stages = stages;
   }
 
-  async make(enabled: boolean): Promise<this> {
+  async make(isPaymentEnabled: boolean): Promise<this> {
     const { store } = this.#stages;
     await store.change(`DELETE FROM ${StageControls}`);
-    const payment_flow = enabled ? 'ENABLED' : 'DISABLED';
+    const payment_flow = isPaymentEnabled ? 'ENABLED' : 'DISABLED';
     await makeStagedPartner(store, { partner_org_id: PARTNER, payment_flow });
     for (let at = 0; at < STATIONS; at++) this.#mappings.push(await this.#makeStation(at));
     return this;
@@ -130,7 +130,7 @@ class World {
     });
   }
 
-  async happen(one: Event): Promise<void> {
+  async apply(one: Event): Promise<void> {
     const { store } = this.#stages;
     switch (one.kind) {
       case 'push': {
@@ -138,9 +138,9 @@ class World {
         await acceptPush(
           store,
           PARTNER,
-          [...byStation].map(([at, own]) => ({
+          [...byStation].map(([at, stationRows]) => ({
             mapping: this.#mappings[at]!,
-            bills: own
+            bills: stationRows
               .toSorted((left, right) => left.month - right.month)
               .map(({ month, rent, deduction }) =>
                 bill(MONTHS[month]!, { rent: `${rent}.00`, deduction_amount: `${deduction}.00` }),
@@ -180,7 +180,7 @@ class World {
     );
   }
 
-  /** Until nothing is under way; nothing stays paused. */
+  /** Resumes all stages, and works until nothing is in progress. */
   async settle(): Promise<void> {
     const { store } = this.#stages;
     for (const one of CHAIN) await setStagePaused(store, one, false, 'operator');
@@ -192,7 +192,7 @@ class World {
     throw new Error(`the chain does not come to rest in ${ROUNDS_MAX} rounds`);
   }
 
-  /** Everything that the stages write, but generated ids, times, and who did it in which attempt. */
+  /** Returns all rows that the stages write, without the columns in `IGNORED_COLUMNS`. */
   async rows(): Promise<Record<string, object[]>> {
     const found: Record<string, object[]> = {};
     for (const [table, order] of Object.entries(TABLES)) {
@@ -200,7 +200,7 @@ class World {
         `SELECT * FROM ${table} ORDER BY ${order}`,
       );
       found[table] = all.map((row) =>
-        Object.fromEntries(Object.entries(row).filter(([name]) => !VOLATILE.test(name))),
+        Object.fromEntries(Object.entries(row).filter(([name]) => !IGNORED_COLUMNS.test(name))),
       );
     }
     found.tasks = (await listTasks(this.#stages.store))
@@ -217,6 +217,7 @@ class World {
   }
 }
 
+/** The tables that are compared, each with the columns for its ORDER BY. */
 const TABLES = {
   fi_customer_bill_partner: `${PartnerBills.stationId}, ${PartnerBills.billYearMonth}`,
   fi_customer_account_partner: `${PartnerAccounts.partnerStationNo}`,
@@ -229,18 +230,18 @@ const TABLES = {
   account_refresh_outcome: `${Outcomes.platformStationId}, ${Outcomes.outcome}, ${Outcomes.scopeCount}, ${Outcomes.id}`,
 };
 /**
- * A snapshot may be made by one run for two requests, or by one for each. So the numbers of the requests can differ, and
- * with them the number that a row's place keeps.
+ * Columns that may differ between the two databases: generated ids, times, attempts and generations. Generations differ
+ * because two requests for a snapshot may be served by one run or by two.
  */
-const VOLATILE =
+const IGNORED_COLUMNS =
   /^id$|^(?!station|platform_station|small_station|project_company).*_id$|_time$|_at$|^(running_attempt|request_generation|snapshot_generation)$/;
 
 function platformOf(at: number): string | null {
   return at === UNMAPPED ? null : String(9_000 + at);
 }
 
-async function expectSameRows(one: World, other: World): Promise<void> {
-  const [rows, expected] = [await one.rows(), await other.rows()];
+async function expectSameRows(combinedWorld: World, separateWorld: World): Promise<void> {
+  const [rows, expected] = [await combinedWorld.rows(), await separateWorld.rows()];
   for (const table of Object.keys(expected)) {
     expect(rows[table]!.length, `rows of ${table}`).to.equal(expected[table]!.length);
     for (const [at, row] of rows[table]!.entries())
@@ -267,38 +268,38 @@ describe('the chain: stages in one transaction have the same result as separate 
     await separate.close();
   });
 
-  const makeWorlds = async (enabled: boolean) => {
+  const makeWorlds = async (isPaymentEnabled: boolean) => {
     const worlds: World[] = [];
     for (const stages of [combined, separate]) {
       for (const name of tables) await stages.store.change(`DELETE FROM ${name}`);
-      worlds.push(await new World(stages).make(enabled));
+      worlds.push(await new World(stages).make(isPaymentEnabled));
     }
     return worlds as [World, World];
   };
 
   it('ENG-20 STA-17 ACC-1 STA-12 a push without errors is complete after the turn of the station stage', async () => {
-    const [one, other] = await makeWorlds(true);
+    const [combinedWorld, separateWorld] = await makeWorlds(true);
     const pushed: Row[] = [0, 1, 2].map((at) => ({ station: at, month: 0, rent: 120, deduction: 10 }));
-    for (const world of [one, other]) {
-      await world.happen({ kind: 'push', rows: pushed });
-      await world.happen({ kind: 'turn', stage: 'bill-station' });
+    for (const world of [combinedWorld, separateWorld]) {
+      await world.apply({ kind: 'push', rows: pushed });
+      await world.apply({ kind: 'turn', stage: 'bill-station' });
     }
     const places = async (world: World) =>
       (await world.rows()).pushed_row_place!.map((row) => (row as { place: number }).place);
-    expect(await places(one)).to.deep.equal([Place.CURRENT, Place.CURRENT, Place.CURRENT]);
-    expect(new Set(await places(other)).size).to.equal(1);
-    expect(await places(other)).to.not.include(Place.CURRENT);
-    await other.settle();
-    await expectSameRows(one, other);
+    expect(await places(combinedWorld)).to.deep.equal([Place.CURRENT, Place.CURRENT, Place.CURRENT]);
+    expect(new Set(await places(separateWorld)).size).to.equal(1);
+    expect(await places(separateWorld)).to.not.include(Place.CURRENT);
+    await separateWorld.settle();
+    await expectSameRows(combinedWorld, separateWorld);
   });
 
   /** Both worlds have a payable bill, and an accepted correction of it. */
   const makeWorldsWithCorrection = async () => {
     const worlds = await makeWorlds(true);
     for (const world of worlds) {
-      await world.happen({ kind: 'push', rows: [{ station: 0, month: 0, rent: 120, deduction: 10 }] });
+      await world.apply({ kind: 'push', rows: [{ station: 0, month: 0, rent: 120, deduction: 10 }] });
       await world.settle();
-      await world.happen({ kind: 'push', rows: [{ station: 0, month: 0, rent: 121, deduction: 200 }] });
+      await world.apply({ kind: 'push', rows: [{ station: 0, month: 0, rent: 121, deduction: 200 }] });
     }
     for (const { store } of [combined, separate])
       await store.change(
@@ -308,7 +309,7 @@ describe('the chain: stages in one transaction have the same result as separate 
   };
 
   it('ENG-20 STA-15 STA-16 DIF-9 ACC-7 ACC-8 states between the stages are not stored: each row is updated once', async () => {
-    const [one, other] = await makeWorldsWithCorrection();
+    const [combinedWorld, separateWorld] = await makeWorldsWithCorrection();
     const { store } = combined;
     const watched = [
       [Places, "'place'"],
@@ -323,13 +324,13 @@ describe('the chain: stages in one transaction have the same result as separate 
       await store.change(
         `CREATE TRIGGER note_${table} AFTER UPDATE ON ${table} FOR EACH ROW INSERT INTO updated VALUES (${what})`,
       );
-    await one.happen({ kind: 'turn', stage: 'bill-station' });
+    await combinedWorld.apply({ kind: 'turn', stage: 'bill-station' });
     for (const [table] of watched) await store.change(`DROP TRIGGER note_${table}`);
     const updated = await store.many<{ what: string }>('SELECT what FROM updated WHERE what IS NOT NULL');
     const ofEngine = CHAIN.slice(1).flatMap((later) => [`slot ${later}`, `task ${later}`]);
     expect(updated.map(({ what }) => what)).to.have.members(['place', 'difference', 'totals', ...ofEngine]);
-    await other.settle();
-    await expectSameRows(one, other);
+    await separateWorld.settle();
+    await expectSameRows(combinedWorld, separateWorld);
   });
 
   for (const [failing, write] of [
@@ -338,37 +339,37 @@ describe('the chain: stages in one transaction have the same result as separate 
     ['bill-snapshot', `UPDATE ON ${Snapshots}`],
   ] as const)
     it(`ENG-20 DIF-15 COV-2 STA-1 STA-16 if a write of ${failing} fails, all that the stages before it have done is stored`, async () => {
-      const [one, other] = await makeWorldsWithCorrection();
+      const [combinedWorld, separateWorld] = await makeWorldsWithCorrection();
       await combined.store.change(
         `CREATE TRIGGER refuse BEFORE ${write} FOR EACH ROW SIGNAL SQLSTATE '45000'`,
       );
-      await one.happen({ kind: 'turn', stage: 'bill-station' });
+      await combinedWorld.apply({ kind: 'turn', stage: 'bill-station' });
       await combined.store.change('DROP TRIGGER refuse');
       for (const earlier of CHAIN.slice(0, CHAIN.indexOf(failing)))
-        await other.happen({ kind: 'turn', stage: earlier });
-      await expectSameRows(one, other);
+        await separateWorld.apply({ kind: 'turn', stage: earlier });
+      await expectSameRows(combinedWorld, separateWorld);
     });
 
   it('ENG-14 ENG-20 SNP-1 a stopped snapshot task is requested again, but does not run', async () => {
-    const [one, other] = await makeWorldsWithCorrection();
+    const [combinedWorld, separateWorld] = await makeWorldsWithCorrection();
     for (const { store } of [combined, separate])
       await changeTasks(store, { stage: 'bill-snapshot' }, { activation: Activation.STOPPED });
-    for (const world of [one, other]) await world.settle();
-    await expectSameRows(one, other);
-    expect((await one.rows()).pushed_row_place![1]).to.include({ place: Place.SNAPSHOT_PENDING });
+    for (const world of [combinedWorld, separateWorld]) await world.settle();
+    await expectSameRows(combinedWorld, separateWorld);
+    expect((await combinedWorld.rows()).pushed_row_place![1]).to.include({ place: Place.SNAPSHOT_PENDING });
   });
 
   it('ENG-17 ENG-20 a transaction that compares several pushes locks all their summaries in ascending order', async () => {
     const [world] = await makeWorlds(true);
-    await world.happen({ kind: 'push', rows: [{ station: 0, month: 1, rent: 120, deduction: 0 }] });
-    await world.happen({ kind: 'push', rows: [{ station: 2, month: 0, rent: 120, deduction: 0 }] });
+    await world.apply({ kind: 'push', rows: [{ station: 0, month: 1, rent: 120, deduction: 0 }] });
+    await world.apply({ kind: 'push', rows: [{ station: 2, month: 0, rent: 120, deduction: 0 }] });
     const { store } = combined;
     await store.change('CREATE TABLE locked_summary (n SERIAL, month CHAR(7))');
     await store.change(
       `CREATE TRIGGER note_summary BEFORE INSERT ON ${ProjectDifferences}
          FOR EACH ROW INSERT INTO locked_summary (month) VALUES (NEW.${ProjectDifferences.shareMonth})`,
     );
-    await world.happen({ kind: 'turn', stage: 'bill-station' });
+    await world.apply({ kind: 'turn', stage: 'bill-station' });
     await store.change('DROP TRIGGER note_summary');
     const locked = await store.many<{ month: string }>('SELECT month FROM locked_summary ORDER BY n');
     expect(locked.map(({ month }) => month)).to.deep.equal(['2026-01', '2026-02']);
@@ -380,20 +381,20 @@ describe('the chain: stages in one transaction have the same result as separate 
       { runs: { short: 25, full: 500 }, limitMs: { short: 20_000, full: 300_000 }, unbiased: true },
       fc.record({
         enabled: fc.constantFrom(true, true, true, false),
-        events: fc.array(event, { minLength: 3, maxLength: 20, size: 'max' }),
+        events: fc.array(anyEvent, { minLength: 3, maxLength: 20, size: 'max' }),
       }),
-      async ({ enabled, events }) => {
-        const [one, other] = await makeWorlds(enabled);
-        for (const world of [one, other]) {
-          for (const happening of events) {
-            // A row that a later push overtakes on its way ends as SUPERSEDED, one at its end stays CURRENT. Which it is
-            // depends on the time, not on the rules; any-order.test.ts has such pushes, in both ways of working.
-            if (happening.kind === 'push') await world.settle();
-            await world.happen(happening);
+      async ({ enabled: isPaymentEnabled, events }) => {
+        const [combinedWorld, separateWorld] = await makeWorlds(isPaymentEnabled);
+        for (const world of [combinedWorld, separateWorld]) {
+          for (const event of events) {
+            // Pushes must not overlap: whether the earlier row ends as SUPERSEDED or as CURRENT would depend on timing.
+            // any-order.test.ts tests overlapping pushes, with combined and with separate stages.
+            if (event.kind === 'push') await world.settle();
+            await world.apply(event);
           }
           await world.settle();
         }
-        await expectSameRows(one, other);
+        await expectSameRows(combinedWorld, separateWorld);
         await assertConserved(combined.store);
       },
     );

@@ -32,7 +32,7 @@ describe('a full refresh', () => {
   });
   after(() => system.stop());
   afterEach(async () => {
-    await settled();
+    await untilTasksEnded();
     await assertConserved(system.store);
   });
 
@@ -40,9 +40,10 @@ describe('a full refresh', () => {
     askControlWell(system.url, method, path, body);
   const setFlow = (paymentFlow: string) =>
     admin('PUT', `/partners/${roofs.partner.partnerOrgId}`, { paymentFlow });
-  /** Full refreshes and what follows from them are done. */
-  const settled = () =>
+  /** Waits for the full refreshes and for the tasks that they create. */
+  const untilTasksEnded = () =>
     eventually('no work is left', async () => (await countTasks(system.store, { status: UNFINISHED })) === 0);
+  /** For each table: the number of rows, the payment status and the payable sum, such as `60 PAYABLE 6600.00`. */
   async function statusesOf(): Promise<Record<string, string>> {
     const found: Record<string, string> = {};
     for (const table of TABLES) {
@@ -57,9 +58,9 @@ describe('a full refresh', () => {
     }
     return found;
   }
-  const everywhere = (text: string) => Object.fromEntries(TABLES.map((table) => [table, text]));
+  const inAllTables = (text: string) => Object.fromEntries(TABLES.map((table) => [table, text]));
 
-  /** Without the refresh that follows a verdict. */
+  /** Verifies by SQL, so that no refresh is started. */
   const verifyAll = () =>
     system.store.change(
       `UPDATE ${PartnerBills} SET ${PartnerBills.partnerQueryStatus} = 'VERIFIED'
@@ -71,27 +72,27 @@ describe('a full refresh', () => {
     await verifyAll();
     const requested = { partnerOrgId: roofs.partner.partnerOrgId, cutOffMonth: '2026-02' };
     await admin('POST', '/full-refreshes', requested);
-    await settled();
-    expect(await statusesOf()).to.deep.equal(everywhere('30 NOT_VERIFIED 0.00, 60 PAYABLE 6600.00'));
+    await untilTasksEnded();
+    expect(await statusesOf()).to.deep.equal(inAllTables('30 NOT_VERIFIED 0.00, 60 PAYABLE 6600.00'));
     await admin('POST', '/full-refreshes', { ...requested, cutOffMonth: '2026-03' });
-    await settled();
-    expect(await statusesOf()).to.deep.equal(everywhere('90 PAYABLE 9900.00'));
+    await untilTasksEnded();
+    expect(await statusesOf()).to.deep.equal(inAllTables('90 PAYABLE 9900.00'));
   });
 
   it('DIF-6 DEC-20 after payment is disabled, all tables have NOT_APPLICABLE; after it is enabled, the bills are payable again', async () => {
     await verifyAll();
     await setFlow('DISABLED');
-    await settled();
-    expect(await statusesOf()).to.deep.equal(everywhere('90 NOT_APPLICABLE 0.00'));
+    await untilTasksEnded();
+    expect(await statusesOf()).to.deep.equal(inAllTables('90 NOT_APPLICABLE 0.00'));
     await setFlow('ENABLED');
-    await settled();
-    expect(await statusesOf()).to.deep.equal(everywhere('90 PAYABLE 9900.00'));
-    expect(await placesOf(system.store, pushId), 'pushed rows have their end').to.deep.equal({ CURRENT: 90 });
+    await untilTasksEnded();
+    expect(await statusesOf()).to.deep.equal(inAllTables('90 PAYABLE 9900.00'));
+    expect(await placesOf(system.store, pushId), 'the places do not change').to.deep.equal({ CURRENT: 90 });
   });
 
   it('DIF-14 if payment is changed several times while refreshes are running and waiting, the last setting decides', async () => {
     for (const flow of ['DISABLED', 'ENABLED', 'DISABLED', 'ENABLED', 'DISABLED']) await setFlow(flow);
-    await settled();
-    expect(await statusesOf()).to.deep.equal(everywhere('90 NOT_APPLICABLE 0.00'));
+    await untilTasksEnded();
+    expect(await statusesOf()).to.deep.equal(inAllTables('90 NOT_APPLICABLE 0.00'));
   });
 });

@@ -12,7 +12,7 @@ import {
 } from '../support/rooftally.ts';
 import { Differences, ProjectDifferences } from '../support/tables.ts';
 
-/** The largest that DEC-17 lets a bill say. */
+/** The largest amount that a bill may have (DEC-17). */
 const LARGEST = '9999999999999999.99';
 const MONTHS = ['2026-01', '2026-02'];
 
@@ -23,7 +23,7 @@ describe('the largest possible amounts', () => {
   });
   after(() => system.stop());
 
-  const done = async (roofs: Roofs, stations: Parameters<typeof push>[2]) => {
+  const pushAndReadPlaces = async (roofs: Roofs, stations: Parameters<typeof push>[2]) => {
     const reply = await push(system.url, roofs.partner.key, stations);
     expect(reply.status).to.equal(202);
     await untilDone(system.url, roofs.partner.key, reply.body.pushId, 15_000);
@@ -31,8 +31,8 @@ describe('the largest possible amounts', () => {
   };
 
   it('DEC-17 DIF-9 the sums of stations, accounts and companies can store them, and other partners of the company are not delayed', async () => {
-    const generous = await makeRoofs(system.store, { stations: 3, months: MONTHS });
-    const all = {
+    const largeRoofs = await makeRoofs(system.store, { stations: 3, months: MONTHS });
+    const largestAmounts = {
       settlementAmount: LARGEST,
       preRent: LARGEST,
       freezeAmount: LARGEST,
@@ -40,13 +40,13 @@ describe('the largest possible amounts', () => {
     };
     for (const station of [0, 1, 2]) {
       for (const month of MONTHS) {
-        const [pushed] = generous.pushOf(() => ({}), [station]);
-        const bills = [billOf(month, { ...all, rent: LARGEST })];
-        expect(await done(generous, [{ ...pushed!, bills }])).to.deep.equal({ CURRENT: 1 });
+        const [pushed] = largeRoofs.pushOf(() => ({}), [station]);
+        const bills = [billOf(month, { ...largestAmounts, rent: LARGEST })];
+        expect(await pushAndReadPlaces(largeRoofs, [{ ...pushed!, bills }])).to.deep.equal({ CURRENT: 1 });
       }
     }
-    const modest = await makeRoofs(system.store, { stations: 1, months: MONTHS });
-    expect(await done(modest, modest.pushOf())).to.deep.equal({ CURRENT: 2 });
+    const normalRoofs = await makeRoofs(system.store, { stations: 1, months: MONTHS });
+    expect(await pushAndReadPlaces(normalRoofs, normalRoofs.pushOf())).to.deep.equal({ CURRENT: 2 });
     await assertConserved(system.store);
 
     const [company] = await system.store.many<{ rent: string }>(
@@ -57,13 +57,13 @@ describe('the largest possible amounts', () => {
   });
 
   it('STA-13 a batch deduction that is larger than the amount of one bill reaches the pre-rent check', async () => {
-    // Other months than above, whose sums of the company are compared.
+    // The other test checks the company's sums of its months, so this one uses different months.
     const months = ['2025-11', '2025-12'];
     const roofs = await makeRoofs(system.store, { stations: 1, months });
     for (const month of months) {
       const [pushed] = roofs.pushOf();
       const bills = [billOf(month, { deductionAmount: LARGEST })];
-      expect(await done(roofs, [{ ...pushed!, bills }])).to.deep.equal({ CURRENT: 1 });
+      expect(await pushAndReadPlaces(roofs, [{ ...pushed!, bills }])).to.deep.equal({ CURRENT: 1 });
     }
     const [last] = await system.store.many<{ result: string }>(
       `SELECT ${Differences.preRentCheckResult} result FROM ${Differences}

@@ -29,6 +29,7 @@ describe('a push without errors', () => {
     expect(await placesOf(system.store, reply.body.pushId)).to.deep.equal({ CURRENT: 21 });
     expect(done.state).to.equal('COMPLETE');
     expect(done.stationOutcome).to.equal('SUCCESS');
+    // All 21 bills of 120.00 have passed each of the funnel's eight steps.
     expect(done.funnel.map((stage) => [stage.rows, stage.amount])).to.deep.equal(
       Array(8).fill([21, '2520.00']),
     );

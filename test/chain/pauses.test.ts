@@ -28,9 +28,7 @@ describe('pauses while workers are running', () => {
   const control = (method: string, path: string, body?: object) =>
     askControlWell(system.url, method, path, body);
 
-  /**
-   * Whatever a worker could do about waiting work it has done by then: another partner's push went through after it.
-   */
+  /** Processes a push of another partner. After that, the workers have had the chance to do any earlier work. */
   async function untilAnotherIsDone(): Promise<void> {
     const other = await makeRoofs(system.store, { stations: 1, months: MONTHS });
     const { body } = await push(system.url, other.partner.key, other.pushOf());
@@ -38,7 +36,7 @@ describe('pauses while workers are running', () => {
   }
 
   /** As if Redis had been restarted without its data. */
-  async function forgetRedis(): Promise<void> {
+  async function emptyRedis(): Promise<void> {
     const redis = new Redis(process.env.REDIS_URL!);
     for await (const keys of redis.scanStream({ match: `*${system.environment.ROOFTALLY_REDIS_PREFIX}*` }))
       if (keys.length > 0) await redis.del(...keys);
@@ -53,7 +51,7 @@ describe('pauses while workers are running', () => {
     const { status, body } = await push(system.url, partner.key, pushOf(), 'while-paused');
     expect([status, body.code, body.pausedSince]).to.deep.equal([202, 'ACCEPTED', pause.since]);
     await untilAnotherIsDone();
-    await forgetRedis();
+    await emptyRedis();
     await untilAnotherIsDone();
     expect(await placesOf(system.store, body.pushId)).to.deep.equal({ STATION_PENDING: 4 });
     const waiting = await coverageOf(system.url, partner.key, body.pushId);
@@ -73,7 +71,7 @@ describe('pauses while workers are running', () => {
     const { partner, pushOf } = await makeRoofs(system.store, { stations: 1, months: MONTHS });
     await control('POST', '/stages/bill-snapshot/pause', { reason: 'New index' });
     const { body } = await push(system.url, partner.key, pushOf());
-    expect(body.pausedSince, 'its first stage works').to.equal(null);
+    expect(body.pausedSince, 'the first stage is not paused').to.equal(null);
     const waiting = await untilPaused(partner.key, body.pushId);
     expect(JSON.stringify(waiting)).not.to.match(/New index|admin-token/);
     const shown = await control('GET', `/pushes/${body.pushId}`);

@@ -46,14 +46,14 @@ describe('our own bills in the complete system', () => {
 
   const ask = (method: string, path: string, body?: object) => askControl(system.url, method, path, body);
 
-  const at = (roofs: Roofs, index: number, billYearMonth: string) => ({
+  const billKeyOf = (roofs: Roofs, index: number, billYearMonth: string) => ({
     platformStationId: roofs.stations[index]!.platformStationId!,
     billYearMonth,
   });
   const send = (roofs: Roofs, body: object) =>
     ask('POST', '/platform-bills', { partnerOrgId: roofs.partner.partnerOrgId, ...body });
 
-  /** Each task is written with the fact that makes it necessary, so there is no moment before the first one. */
+  /** This cannot return too early: each task is committed together with the change that requires it. */
   const untilTasksEnded = ({ partner }: Roofs) =>
     until('all tasks of the partner to end', DEADLINE_MS, async () => {
       const open = { partnerOrgId: partner.partnerOrgId, status: UNFINISHED };
@@ -61,10 +61,11 @@ describe('our own bills in the complete system', () => {
     });
 
   /**
-   * Until differences and read model are as both sides' bills say and nothing is on its way. @returns `station month
-   * status payment`
+   * Waits for all tasks, and checks the differences against the bills of both sides.
+   * @returns a line for each difference: station index, month, status and payment status; after "shown", our rent and
+   * the payment status in the snapshot
    */
-  async function settled(roofs: Roofs): Promise<string[]> {
+  async function readFinalState(roofs: Roofs): Promise<string[]> {
     const { partnerOrgId } = roofs.partner;
     await untilTasksEnded(roofs);
     expect(await listLedgerFaults(system.store, partnerOrgId)).to.deep.equal([]);
@@ -86,7 +87,7 @@ describe('our own bills in the complete system', () => {
     });
   }
 
-  async function pushedAndVerified(stations: number): Promise<Roofs> {
+  async function makeVerifiedRoofs(stations: number): Promise<Roofs> {
     const roofs = await makeRoofs(system.store, { stations, months: [MONTH] });
     const { pushId } = (await push(system.url, roofs.partner.key, roofs.pushOf())).body;
     await untilDone(system.url, roofs.partner.key, pushId);
@@ -97,42 +98,44 @@ describe('our own bills in the complete system', () => {
     );
     const verifications = bills.map((one) => ({ ...one, partnerQueryStatus: 'VERIFIED' }));
     expect((await ask('POST', '/verifications', { verifications })).status).to.equal(200);
-    expect(new Set((await settled(roofs)).map((text) => text.slice(2)))).to.deep.equal(
+    expect(new Set((await readFinalState(roofs)).map((text) => text.slice(2)))).to.deep.equal(
       new Set([`${MONTH} MATCHED PAYABLE, shown 120.00 PAYABLE`]),
     );
     return roofs;
   }
 
   it('DIF-4 DEC-7 DEC-25 after a change the difference is MISMATCHED and not verified, after deletion PARTNER_ONLY; other bills stay payable; then it is MATCHED again', async () => {
-    const roofs = await pushedAndVerified(2);
+    const roofs = await makeVerifiedRoofs(2);
     const neighbour = `1 ${MONTH} MATCHED PAYABLE, shown 120.00 PAYABLE`;
-    const changed = await send(roofs, { bills: [{ ...at(roofs, 0, MONTH), ...EQUAL, rent: '119.00' }] });
+    const changed = await send(roofs, {
+      bills: [{ ...billKeyOf(roofs, 0, MONTH), ...EQUAL, rent: '119.00' }],
+    });
     expect(changed.body).to.include({ changed: 1, verdictsReset: 1 });
-    expect(await settled(roofs)).to.deep.equal([
+    expect(await readFinalState(roofs)).to.deep.equal([
       `0 ${MONTH} MISMATCHED NOT_VERIFIED, shown 119.00 NOT_VERIFIED`,
       neighbour,
     ]);
-    await send(roofs, { deletions: [at(roofs, 0, MONTH)] });
-    expect(await settled(roofs)).to.deep.equal([
+    await send(roofs, { deletions: [billKeyOf(roofs, 0, MONTH)] });
+    expect(await readFinalState(roofs)).to.deep.equal([
       `0 ${MONTH} PARTNER_ONLY NOT_VERIFIED, shown 0.00 NOT_VERIFIED`,
       neighbour,
     ]);
-    await send(roofs, { bills: [{ ...at(roofs, 0, MONTH), ...EQUAL }] });
-    expect(await settled(roofs)).to.deep.equal([
+    await send(roofs, { bills: [{ ...billKeyOf(roofs, 0, MONTH), ...EQUAL }] });
+    expect(await readFinalState(roofs)).to.deep.equal([
       `0 ${MONTH} MATCHED NOT_VERIFIED, shown 120.00 NOT_VERIFIED`,
       neighbour,
     ]);
-    const again = await send(roofs, { bills: [{ ...at(roofs, 0, MONTH), ...EQUAL }] });
+    const again = await send(roofs, { bills: [{ ...billKeyOf(roofs, 0, MONTH), ...EQUAL }] });
     expect(again.body).to.deep.include({ unchanged: 1, taskCodes: [] });
   });
 
   it('DIF-4 DIF-7 a new bill of ours is PLATFORM_ONLY; when the partner pushes its bill, the same row becomes MATCHED', async () => {
     const roofs = await makeRoofs(system.store, { stations: 1, months: [MONTH] });
     const { partnerOrgId, key } = roofs.partner;
-    const { platformStationId } = at(roofs, 0, NEW_MONTH);
+    const { platformStationId } = billKeyOf(roofs, 0, NEW_MONTH);
     await makeSnapshot(system.store, { partnerOrgId, platformStationId, month: NEW_MONTH });
-    await send(roofs, { bills: [{ ...at(roofs, 0, NEW_MONTH), ...EQUAL }] });
-    expect(await settled(roofs)).to.deep.equal([
+    await send(roofs, { bills: [{ ...billKeyOf(roofs, 0, NEW_MONTH), ...EQUAL }] });
+    expect(await readFinalState(roofs)).to.deep.equal([
       `0 ${NEW_MONTH} PLATFORM_ONLY NOT_VERIFIED, shown 120.00 NOT_VERIFIED`,
     ]);
     const { items } = (await ask('GET', `/differences?partnerOrgId=${partnerOrgId}`)).body;
@@ -143,7 +146,7 @@ describe('our own bills in the complete system', () => {
     const { pushId } = (await push(system.url, key, stations)).body;
     await untilDone(system.url, key, pushId);
     expect(await placesOf(system.store, pushId)).to.deep.equal({ CURRENT: 1 });
-    expect(await settled(roofs)).to.deep.equal([
+    expect(await readFinalState(roofs)).to.deep.equal([
       `0 ${NEW_MONTH} MATCHED NOT_VERIFIED, shown 120.00 NOT_VERIFIED`,
     ]);
     const after = (await ask('GET', `/differences?partnerOrgId=${partnerOrgId}`)).body.items;
@@ -156,11 +159,11 @@ describe('our own bills in the complete system', () => {
   });
 
   it('INV-1 LEDGER_SIDES, PLATFORM_BILL_GIVEN_UP: if an operator cancelled messages, the outdated differences are found', async () => {
-    const roofs = await pushedAndVerified(1);
+    const roofs = await makeVerifiedRoofs(1);
     await setStagePaused(system.store, 'income-diff', true, 'test');
     const written = [
-      { ...at(roofs, 0, MONTH), ...EQUAL, rent: '119.00' },
-      { ...at(roofs, 0, NEW_MONTH), ...EQUAL },
+      { ...billKeyOf(roofs, 0, MONTH), ...EQUAL, rent: '119.00' },
+      { ...billKeyOf(roofs, 0, NEW_MONTH), ...EQUAL },
     ];
     const { taskCodes } = (await send(roofs, { bills: written })).body;
     await assertVerified(system.store);
@@ -172,12 +175,12 @@ describe('our own bills in the complete system', () => {
     expect(found.map(({ code, findingCount }) => `${code} ${findingCount}`)).to.deep.equal([
       'LEDGER_SIDES 1',
       'PLATFORM_BILL_GIVEN_UP 1',
-      // The verdict went with the change; what followed from it was to come with the message.
+      // The change has reset the verdict, but the cancelled task would have led to the new payment status.
       'PROJECTION_NOT_FACTS 1',
     ]);
     await setStagePaused(system.store, 'income-diff', false, 'test');
     await send(roofs, { bills: written.map((one) => ({ ...one, rent: '118.00' })) });
-    // Inspection is clean while the work is under way, too: it must be over first.
+    // The inspection also finds nothing while the work is in progress, so wait for its end.
     await untilTasksEnded(roofs);
     await assertVerified(system.store);
     const { items } = (await ask('GET', `/differences?partnerOrgId=${roofs.partner.partnerOrgId}`)).body;
@@ -188,12 +191,15 @@ describe('our own bills in the complete system', () => {
   });
 
   it('DEC-4 a request for a month that is being paid is refused, and nothing of it is written', async () => {
-    const roofs = await pushedAndVerified(2);
-    const before = await settled(roofs);
-    const { platformStationId } = at(roofs, 1, MONTH);
+    const roofs = await makeVerifiedRoofs(2);
+    const before = await readFinalState(roofs);
+    const { platformStationId } = billKeyOf(roofs, 1, MONTH);
     const lock = await makeBillLock(system.store, { platformStationId, month: MONTH });
     const body = {
-      bills: [at(roofs, 0, MONTH), at(roofs, 1, MONTH)].map((where) => ({ ...where, rent: '1.00' })),
+      bills: [billKeyOf(roofs, 0, MONTH), billKeyOf(roofs, 1, MONTH)].map((where) => ({
+        ...where,
+        rent: '1.00',
+      })),
     };
     const refused = await send(roofs, body);
     expect([refused.status, refused.body.code, refused.body.faults[0].pointer]).to.deep.equal([
@@ -201,10 +207,10 @@ describe('our own bills in the complete system', () => {
       'PAYMENT_LOCKED',
       '/bills/1',
     ]);
-    expect(await settled(roofs)).to.deep.equal(before);
+    expect(await readFinalState(roofs)).to.deep.equal(before);
     await releaseBillLock(system.store, lock);
     expect((await send(roofs, body)).status).to.equal(200);
-    expect((await settled(roofs)).map((text) => text.split(' ')[2])).to.deep.equal([
+    expect((await readFinalState(roofs)).map((text) => text.split(' ')[2])).to.deep.equal([
       'MISMATCHED',
       'MISMATCHED',
     ]);
@@ -216,9 +222,9 @@ describe('our own bills in the complete system', () => {
       partnerOrgId: roofs.partner.partnerOrgId,
       actor: 'test',
       traceId: '',
-      requests: [{ pointer: '/bills/0', ...at(roofs, 0, MONTH), amounts: { ...EQUAL, rent: '1.00' } }],
+      requests: [{ pointer: '/bills/0', ...billKeyOf(roofs, 0, MONTH), amounts: { ...EQUAL, rent: '1.00' } }],
     });
-    expect(await settled(roofs)).to.deep.equal([
+    expect(await readFinalState(roofs)).to.deep.equal([
       `0 ${MONTH} PLATFORM_ONLY NOT_VERIFIED, shown 1.00 NOT_VERIFIED`,
     ]);
   });
@@ -230,7 +236,7 @@ describe('our own bills in the complete system', () => {
       partner: { payment_flow: null },
     });
     const { partnerOrgId } = roofs.partner;
-    const sent = await send(roofs, { bills: [{ ...at(roofs, 0, MONTH), ...EQUAL, rent: '2.00' }] });
+    const sent = await send(roofs, { bills: [{ ...billKeyOf(roofs, 0, MONTH), ...EQUAL, rent: '2.00' }] });
     const [code] = sent.body.taskCodes;
     await until('the message to fail', DEADLINE_MS, async () => {
       const task = (await ask('GET', `/tasks/${encodeURIComponent(code)}`)).body;
@@ -243,12 +249,12 @@ describe('our own bills in the complete system', () => {
       [partnerOrgId],
     );
     await setStagePaused(system.store, 'income-diff', false, 'test');
-    expect(await settled(roofs)).to.deep.equal([
+    expect(await readFinalState(roofs)).to.deep.equal([
       `0 ${MONTH} PLATFORM_ONLY NOT_VERIFIED, shown 2.00 NOT_VERIFIED`,
     ]);
   });
 
-  /** All that this system has there; other tests' keys stay. */
+  /** Deletes only the keys of this system, not those of other tests. */
   async function emptyRedis(): Promise<void> {
     const redis = new Redis(process.env.REDIS_URL!);
     const keys = await redis.keys(`*${system.environment.ROOFTALLY_REDIS_PREFIX}*`);

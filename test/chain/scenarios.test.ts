@@ -1,4 +1,8 @@
-/** Failures between two stages, through HTTP and with real workers. */
+/**
+ * Failures between two stages, through HTTP and with real workers.
+ *
+ * A "message" is a task of the stage `income-diff`.
+ */
 
 import { expect } from 'chai';
 import type { StageName } from '../../src/domain/stage.ts';
@@ -32,13 +36,14 @@ describe('several stages together', () => {
   after(() => system.stop());
   afterEach(() => assertConserved(system.store));
 
-  const pause = (stage: StageName, paused: boolean) => setStagePaused(system.store, stage, paused, 'test');
+  const setPaused = (stage: StageName, paused: boolean) =>
+    setStagePaused(system.store, stage, paused, 'test');
 
   const tasksOf = (pushId: string, stage: StageName) => listTasks(system.store, { pushId, stage });
 
   it('STA-18 STA-16 if all stations fail, nothing is written or passed on, and a new push solves it', async () => {
     const roofs = await makeRoofs(system.store, { stations: 3, months: MONTHS });
-    await pause('bill-station', true);
+    await setPaused('bill-station', true);
     const first = await push(system.url, roofs.partner.key, roofs.pushOf());
     const locks: string[] = [];
     for (const { platformStationId } of roofs.stations) {
@@ -46,11 +51,11 @@ describe('several stages together', () => {
         await makeBillLock(system.store, { platformStationId: platformStationId!, month: MONTHS[1]! }),
       );
     }
-    await pause('bill-station', false);
+    await setPaused('bill-station', false);
     const failed = await untilDone(system.url, roofs.partner.key, first.body.pushId);
     expect(failed).to.include({ state: 'COMPLETE_WITH_EXCEPTIONS', stationOutcome: 'FAILED' });
     expect(await placesOf(system.store, first.body.pushId)).to.deep.equal({ STATION_FAILED: 6 });
-    expect(await tasksOf(first.body.pushId, 'income-diff'), 'no success, no message').to.deep.equal([]);
+    expect(await tasksOf(first.body.pushId, 'income-diff'), 'no bills to compare').to.deep.equal([]);
     const bills = `SELECT ${pick(PartnerBills, 'pushId')} FROM ${PartnerBills} WHERE ${PartnerBills.partnerOrgId} = ?`;
     expect(await system.store.many(bills, [roofs.partner.partnerOrgId])).to.deep.equal([]);
 
@@ -59,7 +64,7 @@ describe('several stages together', () => {
     const repaired = await untilDone(system.url, roofs.partner.key, second.body.pushId);
     expect(repaired).to.include({ state: 'COMPLETE', stationOutcome: 'SUCCESS' });
     expect(await placesOf(system.store, second.body.pushId)).to.deep.equal({ CURRENT: 6 });
-    expect(await placesOf(system.store, first.body.pushId), 'an ended row keeps its end').to.deep.equal({
+    expect(await placesOf(system.store, first.body.pushId), 'the first push is unchanged').to.deep.equal({
       STATION_FAILED: 6,
     });
   });
@@ -126,7 +131,7 @@ describe('several stages together', () => {
     expect(await tasksOf(second.body.pushId, 'account-shard')).to.have.length(1);
   });
 
-  /** DEC-8, over the control plane; returns how many bills took the verdict. */
+  /** Verifies the partner's bills through the operators' API (DEC-8), and returns how many are verified. */
   async function verifyAll(partnerOrgId: string): Promise<number> {
     const bills = await system.store.many<{ partnerBillId: string; acceptNo: string }>(
       `SELECT ${PartnerBills.id} partnerBillId, ${pick(PartnerBills, 'acceptNo')} FROM ${PartnerBills}
@@ -161,7 +166,7 @@ describe('several stages together', () => {
       );
     const before = [await tasksOf(reply.body.pushId, 'account-shard'), await differences()];
     const [message] = await tasksOf(reply.body.pushId, 'income-diff');
-    // Delivered again: the message's row as it was before its work.
+    // Simulates a second delivery: the task is reset to its state before the work.
     await changeTasks(
       system.store,
       { id: message!.id },
@@ -202,7 +207,7 @@ describe('several stages together', () => {
     );
     expect(
       verdicts.map((row) => [row.verdict, Number(row.n)]),
-      'what had gone on keeps its verdict',
+      'bills that were not sent again keep their verdict',
     ).to.deep.equal([
       ['NOT_VERIFIED', 1],
       ['VERIFIED', 3],
@@ -217,29 +222,29 @@ describe('a process crashes after the bills are committed and before they are co
     const system = await startTestSystem({ roles: ['api', 'scheduler'] });
     try {
       await setStagePaused(system.store, 'income-diff', true, 'test');
-      const doomed = await startWorkerProcess(system, 'doomed');
+      const firstWorker = await startWorkerProcess(system, 'doomed');
       const roofs = await makeRoofs(system.store, { stations: 5, months: MONTHS });
       const reply = await push(system.url, roofs.partner.key, roofs.pushOf());
       await until('all bills to be committed', 30_000, async () =>
         (await placesOf(system.store, reply.body.pushId)).DIFF_PENDING === 10 ? true : null,
       );
-      doomed.kill('SIGKILL');
-      await doomed.exited;
+      firstWorker.kill('SIGKILL');
+      await firstWorker.exited;
       const undispatched = await system.store.one<{ n: string }>(
         `SELECT COUNT(*) n FROM ${Handovers} WHERE ${Handovers.pushId} = ? AND ${Handovers.messageTaskId} = 0`,
         [reply.body.pushId],
       );
       expect(Number(undispatched.n), 'handed over, in no message yet').to.equal(5);
 
-      await startWorkerProcess(system, 'heir').then(async (heir) => {
+      await startWorkerProcess(system, 'heir').then(async (nextWorker) => {
         try {
           await setStagePaused(system.store, 'income-diff', false, 'test');
           const done = await untilDone(system.url, roofs.partner.key, reply.body.pushId, 40_000);
           expect(done.state).to.equal('COMPLETE');
           expect(await placesOf(system.store, reply.body.pushId)).to.deep.equal({ CURRENT: 10 });
         } finally {
-          heir.kill('SIGTERM');
-          await heir.exited;
+          nextWorker.kill('SIGTERM');
+          await nextWorker.exited;
         }
       });
       await assertConserved(system.store);

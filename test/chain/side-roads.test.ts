@@ -46,7 +46,8 @@ describe('exceptions in the chain', () => {
   after(() => system.stop());
   afterEach(() => assertConserved(system.store));
 
-  const pause = (stage: StageName, paused: boolean) => setStagePaused(system.store, stage, paused, 'test');
+  const setPaused = (stage: StageName, paused: boolean) =>
+    setStagePaused(system.store, stage, paused, 'test');
 
   const runByHand = (
     stage: StageName,
@@ -54,7 +55,7 @@ describe('exceptions in the chain', () => {
   ): Promise<{ succeeded: number; failed: number; items: object[] }> =>
     askControlWell(system.url, 'POST', '/tasks/run', { stage, taskCode });
 
-  const taskOf = (pushId: string, stage: StageName) => listTasks(system.store, { pushId, stage });
+  const tasksOf = (pushId: string, stage: StageName) => listTasks(system.store, { pushId, stage });
 
   it('ING-3 ING-4 only an invalid row and a locked month are refused; the other months of the station are processed', async () => {
     const roofs = await makeRoofs(system.store, { stations: 2, months: MONTHS });
@@ -100,17 +101,17 @@ describe('exceptions in the chain', () => {
 
   it('STA-1 STA-9 if a month is locked after acceptance, its station fails as a whole, others succeed, and a person can retry it', async () => {
     const roofs = await makeRoofs(system.store, { stations: 4, months: MONTHS });
-    await pause('bill-station', true);
+    await setPaused('bill-station', true);
     const reply = await push(system.url, roofs.partner.key, roofs.pushOf());
     const lockId = await makeBillLock(system.store, {
       platformStationId: roofs.stations[2]!.platformStationId!,
       month: '2026-03',
     });
-    await pause('bill-station', false);
+    await setPaused('bill-station', false);
     const done = await untilDone(system.url, roofs.partner.key, reply.body.pushId);
     expect(await placesOf(system.store, reply.body.pushId)).to.deep.equal({ STATION_FAILED: 3, CURRENT: 9 });
     expect(done.stationOutcome).to.equal('PARTIAL_SUCCESS');
-    const failed = (await taskOf(reply.body.pushId, 'bill-station')).find(
+    const failed = (await tasksOf(reply.body.pushId, 'bill-station')).find(
       (task) => task.status === TaskStatus.FAILED,
     )!;
     expect(failed.errorCode).to.equal('PAYMENT_LOCKED');
@@ -137,7 +138,7 @@ describe('exceptions in the chain', () => {
     const done = await untilDone(system.url, roofs.partner.key, reply.body.pushId);
     expect(done.state).to.equal('COMPLETE');
     expect(await placesOf(system.store, reply.body.pushId)).to.deep.equal({ PAYMENT_DISABLED: 6 });
-    expect(await taskOf(reply.body.pushId, 'account-shard')).to.deep.equal([]);
+    expect(await tasksOf(reply.body.pushId, 'account-shard')).to.deep.equal([]);
     for (const table of ['fi_monthly_income_difference', 'fi_customer_bill_partner', 'fi_customer_bill']) {
       const rows = await system.store.many<{ status: string; payable: string }>(
         `SELECT DISTINCT ${PartnerBills.paymentStatus} status, ${PartnerBills.currentPayable} payable
@@ -146,7 +147,7 @@ describe('exceptions in the chain', () => {
       );
       expect(rows, table).to.deep.equal([{ status: 'NOT_APPLICABLE', payable: '0.00' }]);
     }
-    await until('the read model to follow', 30_000, async () => {
+    await until('the snapshots to be updated', 30_000, async () => {
       const rows = await system.store.many<{ status: string }>(
         `SELECT DISTINCT ${Snapshots.paymentStatus} status FROM ${Snapshots}
           WHERE ${Snapshots.partnerOrgId} = ?`,
@@ -162,7 +163,7 @@ describe('exceptions in the chain', () => {
     const reply = await push(system.url, roofs.partner.key, roofs.pushOf());
     const done = await untilDone(system.url, roofs.partner.key, reply.body.pushId);
     expect(done.state).to.equal('COMPLETE');
-    const tasks = await taskOf(reply.body.pushId, 'account-shard');
+    const tasks = await tasksOf(reply.body.pushId, 'account-shard');
     const sizes = tasks.map(
       (task) => (task.taskData as { platformAccountScopes: object[] }).platformAccountScopes.length,
     );
@@ -172,49 +173,50 @@ describe('exceptions in the chain', () => {
 
   it('ACC-10 ACC-12 ACC-13 an account that fails three times is skipped, and the others are refreshed', async () => {
     const roofs = await makeRoofs(system.store, { stations: 3, months: MONTHS });
-    await pause('account-shard', true);
+    await setPaused('account-shard', true);
     const reply = await push(system.url, roofs.partner.key, roofs.pushOf());
     await until('the difference stage', 30_000, async () =>
       (await placesOf(system.store, reply.body.pushId)).ACCOUNT_PENDING === 9 ? true : null,
     );
-    const bad = roofs.stations[1]!.platformStationId!;
-    const [gone] = await system.store.many<{ id: string }>(
+    const failingStationId = roofs.stations[1]!.platformStationId!;
+    // One difference is moved to another partner, so that the refresh does not find it and fails.
+    const [moved] = await system.store.many<{ id: string }>(
       `SELECT ${Differences.id} FROM ${Differences} WHERE ${Differences.stationId} = ? LIMIT 1`,
-      [bad],
+      [failingStationId],
     );
     await system.store.change(
       `UPDATE ${Differences} SET ${Differences.partnerOrgId} = 1 WHERE ${Differences.id} = ?`,
-      [gone!.id],
+      [moved!.id],
     );
-    await pause('account-shard', false);
+    await setPaused('account-shard', false);
     const done = await untilDone(system.url, roofs.partner.key, reply.body.pushId, 40_000);
     expect(done.state).to.equal('COMPLETE_WITH_EXCEPTIONS');
     expect(await placesOf(system.store, reply.body.pushId)).to.deep.equal({ SKIPPED: 3, CURRENT: 6 });
-    const [task] = await taskOf(reply.body.pushId, 'account-shard');
+    const [task] = await tasksOf(reply.body.pushId, 'account-shard');
     expect(task!.status).to.equal(TaskStatus.SUCCESS);
     expect(task!.finalResult).to.equal('PARTIAL_SUCCESS');
     expect(task!.result).to.include({
       failedAttemptCount: 3,
       skippedAccountCount: 1,
       processedAccountCount: 3,
-      lastSkippedAccountId: bad,
+      lastSkippedAccountId: failingStationId,
     });
     const outcomes = await system.store.many<{ outcome: string; errorCode: string | null }>(
       `SELECT ${o.outcome}, ${pick(o, 'errorCode')} FROM ${o}
         WHERE ${o.taskId} IN (?) AND ${o.platformStationId} = ? ORDER BY ${o.id}`,
-      [await listTaskIds(system.store, { pushId: reply.body.pushId }), bad],
+      [await listTaskIds(system.store, { pushId: reply.body.pushId }), failingStationId],
     );
     expect(outcomes.map((row) => row.outcome)).to.deep.equal(['FAILED', 'FAILED', 'SKIPPED']);
     expect(outcomes[0]!.errorCode).to.equal('FACTS_MISSING');
     await system.store.change(
       `UPDATE ${Differences} SET ${Differences.partnerOrgId} = ? WHERE ${Differences.id} = ?`,
-      [roofs.partner.partnerOrgId, gone!.id],
+      [roofs.partner.partnerOrgId, moved!.id],
     );
   });
 
   it('ACC-12 a failure that succeeds after a retry does not change the result', async () => {
     const roofs = await makeRoofs(system.store, { stations: 2, months: MONTHS });
-    await pause('account-shard', true);
+    await setPaused('account-shard', true);
     const reply = await push(system.url, roofs.partner.key, roofs.pushOf());
     await until('the difference stage', 30_000, async () =>
       (await placesOf(system.store, reply.body.pushId)).ACCOUNT_PENDING === 6 ? true : null,
@@ -228,9 +230,9 @@ describe('exceptions in the chain', () => {
       `UPDATE ${Differences} SET ${Differences.partnerOrgId} = 1 WHERE ${Differences.id} = ?`,
       [moved!.id],
     );
-    await pause('account-shard', false);
+    await setPaused('account-shard', false);
     await until('the first failure', 30_000, async () => {
-      const [task] = await taskOf(reply.body.pushId, 'account-shard');
+      const [task] = await tasksOf(reply.body.pushId, 'account-shard');
       return task?.errorCode === 'FACTS_MISSING' ? true : null;
     });
     await system.store.change(
@@ -239,7 +241,7 @@ describe('exceptions in the chain', () => {
     );
     const done = await untilDone(system.url, roofs.partner.key, reply.body.pushId);
     expect(done.state).to.equal('COMPLETE');
-    const [task] = await taskOf(reply.body.pushId, 'account-shard');
+    const [task] = await tasksOf(reply.body.pushId, 'account-shard');
     expect(task!.finalResult).to.equal('FULL_SUCCESS');
     expect(task!.result).to.include({
       failedAttemptCount: 1,
@@ -250,7 +252,7 @@ describe('exceptions in the chain', () => {
 
   it('STA-11 the last push wins in any order of processing, and replaced rows name the push that replaced them', async () => {
     const roofs = await makeRoofs(system.store, { stations: 2, months: MONTHS });
-    await pause('bill-station', true);
+    await setPaused('bill-station', true);
     const first = await push(
       system.url,
       roofs.partner.key,
@@ -266,11 +268,11 @@ describe('exceptions in the chain', () => {
       { pushId: first.body.pushId, stage: 'bill-station' },
       { nextExecuteTime: verbatim('NOW(3) + INTERVAL 3 SECOND') },
     );
-    await pause('bill-station', false);
+    await setPaused('bill-station', false);
     const done = await untilDone(system.url, roofs.partner.key, second.body.pushId);
     expect(done.state).to.equal('COMPLETE');
     const overtaken = await untilDone(system.url, roofs.partner.key, first.body.pushId);
-    expect(overtaken.state, 'STALE is a named end, no exception').to.equal('COMPLETE');
+    expect(overtaken.state, 'STALE is not an exception').to.equal('COMPLETE');
     expect(await placesOf(system.store, first.body.pushId)).to.deep.equal({ STALE: 6 });
     const rents = await system.store.many<{ rent: string; pushId: string }>(
       `SELECT DISTINCT ${PartnerBills.rent}, ${pick(PartnerBills, 'pushId')} FROM ${PartnerBills}
@@ -278,16 +280,16 @@ describe('exceptions in the chain', () => {
       [roofs.partner.partnerOrgId],
     );
     expect(rents).to.deep.equal([{ rent: '200.00', pushId: second.body.pushId }]);
-    const by = await system.store.many<{ by: string }>(
+    const replacedBy = await system.store.many<{ by: string }>(
       `SELECT DISTINCT ${Places.supersededByPushId} \`by\` FROM ${Places} WHERE ${Places.pushId} = ?`,
       [first.body.pushId],
     );
-    expect(by).to.deep.equal([{ by: second.body.pushId }]);
+    expect(replacedBy).to.deep.equal([{ by: second.body.pushId }]);
   });
 
   it('DIF-5 a message that arrives after a newer push restores no old values, and its rows are SUPERSEDED', async () => {
     const roofs = await makeRoofs(system.store, { stations: 2, months: MONTHS });
-    await pause('income-diff', true);
+    await setPaused('income-diff', true);
     const first = await push(
       system.url,
       roofs.partner.key,
@@ -304,7 +306,7 @@ describe('exceptions in the chain', () => {
     await until('the second stations', 30_000, async () =>
       (await placesOf(system.store, second.body.pushId)).DIFF_PENDING === 6 ? true : null,
     );
-    await pause('income-diff', false);
+    await setPaused('income-diff', false);
     await untilDone(system.url, roofs.partner.key, first.body.pushId);
     await untilDone(system.url, roofs.partner.key, second.body.pushId);
     expect(await placesOf(system.store, first.body.pushId)).to.deep.equal({ SUPERSEDED: 6 });
@@ -319,12 +321,14 @@ describe('exceptions in the chain', () => {
 
   it('DIF-16 DEC-3 only the difference of a station without a platform station fails; it continues after the mapping is corrected', async () => {
     const roofs = await makeRoofs(system.store, { stations: 2, months: MONTHS });
-    const lone = await makeMapping(system.store, roofs.partner.partnerOrgId, { platform_station_id: null });
+    const unmapped = await makeMapping(system.store, roofs.partner.partnerOrgId, {
+      platform_station_id: null,
+    });
     const stations = [
       ...roofs.pushOf(),
       {
-        partnerStationNo: lone.partnerStationNo,
-        partnerStationId: lone.partnerStationId,
+        partnerStationNo: unmapped.partnerStationNo,
+        partnerStationId: unmapped.partnerStationId,
         bills: MONTHS.map((month) => billOf(month)),
       },
     ];
@@ -332,16 +336,16 @@ describe('exceptions in the chain', () => {
     const done = await untilDone(system.url, roofs.partner.key, reply.body.pushId);
     expect(done.state).to.equal('COMPLETE_WITH_EXCEPTIONS');
     expect(await placesOf(system.store, reply.body.pushId)).to.deep.equal({ DIFF_FAILED: 3, CURRENT: 6 });
-    const aside = (await taskOf(reply.body.pushId, 'income-diff')).find(
+    const failedTask = (await tasksOf(reply.body.pushId, 'income-diff')).find(
       (task) => task.status === TaskStatus.FAILED,
     )!;
-    expect(aside.errorCode).to.equal('NO_PLATFORM_STATION');
+    expect(failedTask.errorCode).to.equal('NO_PLATFORM_STATION');
 
     const platformStationId = '77001';
     await system.store.change(
       `UPDATE ${Mappings} SET ${Mappings.platformStationId} = ?
         WHERE ${Mappings.partnerOrgId} = ? AND ${Mappings.partnerStationNo} = ?`,
-      [platformStationId, roofs.partner.partnerOrgId, lone.partnerStationNo],
+      [platformStationId, roofs.partner.partnerOrgId, unmapped.partnerStationNo],
     );
     for (const month of MONTHS)
       await makeSnapshot(system.store, {
@@ -349,7 +353,7 @@ describe('exceptions in the chain', () => {
         platformStationId,
         month,
       });
-    expect((await runByHand('income-diff', aside.taskCode)).succeeded).to.equal(1);
+    expect((await runByHand('income-diff', failedTask.taskCode)).succeeded).to.equal(1);
     await untilDone(system.url, roofs.partner.key, reply.body.pushId);
     expect(await placesOf(system.store, reply.body.pushId)).to.deep.equal({ CURRENT: 9 });
   });
@@ -358,7 +362,7 @@ describe('exceptions in the chain', () => {
     const roofs = await makeRoofs(system.store, { stations: 2, months: MONTHS, snapshots: false });
     const reply = await push(system.url, roofs.partner.key, roofs.pushOf());
     const done = await untilDone(system.url, roofs.partner.key, reply.body.pushId);
-    expect(done.state, 'a named end, no exception').to.equal('COMPLETE');
+    expect(done.state, 'NO_SNAPSHOT is not an exception').to.equal('COMPLETE');
     expect(await placesOf(system.store, reply.body.pushId)).to.deep.equal({ NO_SNAPSHOT: 6 });
     const coverage = await coverageOf(system.url, roofs.partner.key, reply.body.pushId);
     expect(coverage.funnel.at(-1)).to.deep.include({ stage: 'snapshotCurrent', rows: 0 });

@@ -59,7 +59,7 @@ describe('the trace id of a push', () => {
       row.differenceTaskCode,
       row.accountTaskCode,
     ]);
-    // A row that has arrived waits for no snapshot task any more: they are found by partner.
+    // A finished row does not name its snapshot task, so these tasks are found by partner.
     const filter = `stage=bill-snapshot&partnerOrgId=${roofs.partner.partnerOrgId}`;
     const snapshots = (await ask(`/admin/api/v1/tasks?${filter}`, ADMIN_TOKEN)).body.items as ShownTask[];
     const codes = new Set([...ofRows, ...snapshots.map(({ taskCode }) => taskCode)]);
@@ -70,11 +70,16 @@ describe('the trace id of a push', () => {
     return (await Promise.all(tasks)).map(({ body }) => body);
   }
 
-  async function expectTraced(roofs: Roofs, pushId: string, traceId: string, stages: object): Promise<void> {
+  async function expectTraced(
+    roofs: Roofs,
+    pushId: string,
+    traceId: string,
+    taskCounts: object,
+  ): Promise<void> {
     const tasks = await tasksOf(roofs, pushId);
     const count = (stage: string) => tasks.filter((task) => task.stage === stage).length;
-    expect(Object.fromEntries(Object.keys(stages).map((stage) => [stage, count(stage)]))).to.deep.equal(
-      stages,
+    expect(Object.fromEntries(Object.keys(taskCounts).map((stage) => [stage, count(stage)]))).to.deep.equal(
+      taskCounts,
     );
     for (const task of tasks) expect(task.parentTraceId, task.taskCode).to.equal(traceId);
   }
@@ -103,20 +108,20 @@ describe('the trace id of a push', () => {
     const first = (await pushWith(roofs, {})).body;
     expect(first.traceId).to.match(/^[0-9a-f]{32}$/);
     await untilDone(system.url, roofs.partner.key, first.pushId);
-    const all = { 'bill-station': 1, 'income-diff': 1, 'account-shard': 1, 'bill-snapshot': 1 };
-    await expectTraced(roofs, first.pushId, first.traceId, all);
+    const oneAtEachStage = { 'bill-station': 1, 'income-diff': 1, 'account-shard': 1, 'bill-snapshot': 1 };
+    await expectTraced(roofs, first.pushId, first.traceId, oneAtEachStage);
     const second = (await pushWith(roofs, {})).body;
     expect(second.traceId).not.to.equal(first.traceId);
     await untilDone(system.url, roofs.partner.key, second.pushId);
-    await expectTraced(roofs, second.pushId, second.traceId, all);
+    await expectTraced(roofs, second.pushId, second.traceId, oneAtEachStage);
   });
 
   it('ING-8 a repeated request returns the trace id of the first one, even if it has its own', async () => {
     const roofs = await makeRoofs(system.store, { stations: 1, months: ['2026-01'] });
-    const again = { 'idempotency-key': 'the-same' };
-    const first = (await pushWith(roofs, again)).body;
+    const sameKey = { 'idempotency-key': 'the-same' };
+    const first = (await pushWith(roofs, sameKey)).body;
     const traceparent = `00-${newTraceId()}-${'1'.repeat(16)}-01`;
-    const repeat = (await pushWith(roofs, { ...again, traceparent })).body;
+    const repeat = (await pushWith(roofs, { ...sameKey, traceparent })).body;
     expect([repeat.code, repeat.traceId]).to.deep.equal(['IDEMPOTENCY', first.traceId]);
     await untilDone(system.url, roofs.partner.key, first.pushId);
   });

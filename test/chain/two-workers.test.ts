@@ -19,7 +19,7 @@ describe('two worker processes', function () {
     for (const worker of workers) worker.kill('SIGTERM');
     expect(
       await Promise.all(workers.map((worker) => worker.exited)),
-      'SIGTERM ends both in good order',
+      'exit codes after SIGTERM',
     ).to.deep.equal([0, 0]);
     await system.stop();
   });
@@ -28,17 +28,18 @@ describe('two worker processes', function () {
     const roofs = await Promise.all(
       [1, 2, 3].map(() => makeRoofs(system.store, { stations: 600, months: ['2026-01'] })),
     );
-    const deadlocks = await countDeadlocks(system.store);
+    const deadlocksBefore = await countDeadlocks(system.store);
     const pushes = await Promise.all(roofs.map((one) => push(system.url, one.partner.key, one.pushOf())));
     for (const [index, one] of roofs.entries()) {
       const done = await untilDone(system.url, one.partner.key, pushes[index]!.body.pushId, 60_000);
       expect(done.state).to.equal('COMPLETE');
     }
     await assertConserved(system.store);
-    expect((await countDeadlocks(system.store)) - deadlocks, 'deadlocks').to.equal(0);
+    expect((await countDeadlocks(system.store)) - deadlocksBefore, 'deadlocks').to.equal(0);
     const finished = await listTasks(system.store, { status: TaskStatus.SUCCESS });
     const byWorker = Map.groupBy(finished, (task) => task.worker);
     expect([...byWorker.keys()]).to.have.members(['worker-one', 'worker-two']);
-    for (const [worker, own] of byWorker) expect(own.length / finished.length, worker!).to.be.at.least(0.2);
+    for (const [worker, tasks] of byWorker)
+      expect(tasks.length / finished.length, worker!).to.be.at.least(0.2);
   });
 });

@@ -93,6 +93,7 @@ for (const combineStages of [false, true])
       stages = await openStages({ combineStages });
       store = stages.store;
       await spreadIds(store);
+      // With `accept_seq: 50`, the two pushes get the order numbers 51 and 52.
       partnerOrgId = (await makeStagedPartner(store, { versioned: 1, accept_seq: 50 })).partnerOrgId;
       otherId = (await makeStagedPartner(store)).partnerOrgId;
       stations = [
@@ -146,7 +147,10 @@ for (const combineStages of [false, true])
       return pushed;
     }
 
-    /** The partner's rows in the order of their creation. For bills: A January, A February, B January, B February. */
+    /**
+     * Returns each of the partner's rows as one text, with spaces between the columns, in the order of their creation.
+     * For bills, this order is: A January, A February, B January, B February.
+     */
     async function read(
       table: Statement & Record<'id' | 'partnerOrgId', Statement>,
       columns: readonly (Statement | string)[],

@@ -18,9 +18,12 @@ import { Mappings } from '../support/tables.ts';
 
 /** The first start on a machine may have to download a browser. */
 const START_TIMEOUT_MS = 10 * 60_000;
-const ERRAND_TIMEOUT_MS = 180_000;
+const TEST_TIMEOUT_MS = 180_000;
 const BILLS = 300;
 
+/**
+ * The labels and texts of the pages in each language. Each language has its own month, so that the counts stay apart.
+ */
 const LANGUAGES = [
   {
     locale: 'zh-CN',
@@ -79,7 +82,7 @@ describe('console: bulk actions', () => {
     }));
     const { url } = world.system;
     const { body } = await push(url, partner.key, stations);
-    await untilDone(url, partner.key, body.pushId, ERRAND_TIMEOUT_MS);
+    await untilDone(url, partner.key, body.pushId, TEST_TIMEOUT_MS);
   };
   const billsOf = async ({ partnerOrgId }: MadePartner, query = '') => {
     const path = `/partner-bills?partnerOrgId=${partnerOrgId}&limit=200${query}`;
@@ -91,12 +94,12 @@ describe('console: bulk actions', () => {
     return [...first.items, ...second.items];
   };
 
-  for (const speech of languagesOf(LANGUAGES, 'zh-CN')) {
-    describe(`in ${speech.locale}`, () => {
+  for (const words of languagesOf(LANGUAGES, 'zh-CN')) {
+    describe(`in ${words.locale}`, () => {
       let visit: Visit;
       let page: Page;
       before(async () => {
-        visit = await world.visit(speech);
+        visit = await world.visit(words);
         page = visit.page;
       });
       afterEach(() => expect(visit.complaints).to.deep.equal([]));
@@ -112,11 +115,11 @@ describe('console: bulk actions', () => {
         await dialog.waitFor({ state: 'hidden' });
       };
 
-      it('BLK-1 BLK-2 CON-8 "These 300 bills lost their verification. Verify them again.": not the one that is pushed again meanwhile', async function () {
-        this.timeout(ERRAND_TIMEOUT_MS);
+      it('BLK-1 BLK-2 CON-8 "These 300 bills lost their verification. Verify them again.": a bill that is pushed again after the preview is left out', async function () {
+        this.timeout(TEST_TIMEOUT_MS);
         const partner = await makePartner(world.system.store);
         const mappings = await makeMappings(world.system.store, partner.partnerOrgId, BILLS);
-        await pushBills(partner, mappings, speech.month);
+        await pushBills(partner, mappings, words.month);
         const verifications = (await billsOf(partner)).map(({ id, acceptNo }) => ({
           partnerBillId: id,
           acceptNo,
@@ -124,24 +127,24 @@ describe('console: bulk actions', () => {
           reason: 'first look',
         }));
         await askControlWell(world.system.url, 'POST', '/verifications', { verifications });
-        await pushBills(partner, mappings, speech.month);
+        await pushBills(partner, mappings, words.month);
 
-        await visit.open(`/today?month=${speech.month}`);
-        await page.getByRole('link', { name: speech.lost }).click();
+        await visit.open(`/today?month=${words.month}`);
+        await page.getByRole('link', { name: words.lost }).click();
         await settle(page);
-        await page.getByRole('button', { name: speech.verifyAll }).click();
-        await page.getByRole('heading', { level: 1, name: speech.question }).waitFor();
+        await page.getByRole('button', { name: words.verifyAll }).click();
+        await page.getByRole('heading', { level: 1, name: words.question }).waitFor();
         await settle(page);
         expect(await barriersOf(page)).to.deep.equal([]);
 
-        await pushBills(partner, mappings.slice(0, 1), speech.month, { rent: '99.00' });
-        await confirm(speech.start);
-        await page.getByText(speech.done, { exact: true }).waitFor({ timeout: ERRAND_TIMEOUT_MS });
-        await page.getByRole('alert').filter({ hasText: speech.why }).waitFor();
+        await pushBills(partner, mappings.slice(0, 1), words.month, { rent: '99.00' });
+        await confirm(words.start);
+        await page.getByText(words.done, { exact: true }).waitFor({ timeout: TEST_TIMEOUT_MS });
+        await page.getByRole('alert').filter({ hasText: words.why }).waitFor();
         await page.getByRole('combobox').last().click();
-        await page.locator('.ant-select-item-option').filter({ hasText: speech.leftOut }).click();
-        const left = page.getByRole('row').filter({ hasText: mappings[0]!.partnerStationNo });
-        await left.filter({ hasText: speech.why }).waitFor();
+        await page.locator('.ant-select-item-option').filter({ hasText: words.leftOut }).click();
+        const leftOutRow = page.getByRole('row').filter({ hasText: mappings[0]!.partnerStationNo });
+        await leftOutRow.filter({ hasText: words.why }).waitFor();
         // The row was already visible in the unfiltered list, so wait until the other rows are gone.
         await page.locator('tbody tr.ant-table-row').nth(1).waitFor({ state: 'detached' });
         await settle(page);
@@ -152,20 +155,20 @@ describe('console: bulk actions', () => {
         ]);
         expect(await billsOf(partner, '&verification=VERIFIED')).to.have.length(BILLS - 1);
 
-        await page.getByRole('navigation').getByRole('link', { name: speech.list }).click();
-        const listed = page.getByRole('row').filter({ hasText: REASON }).filter({ hasText: speech.state });
+        await page.getByRole('navigation').getByRole('link', { name: words.list }).click();
+        const listed = page.getByRole('row').filter({ hasText: REASON }).filter({ hasText: words.state });
         await listed.first().waitFor();
         await settle(page);
         expect(await barriersOf(page)).to.deep.equal([]);
       });
 
-      it('BLK-4 "Complete this station’s mapping and retry its bills": the retry', async function () {
-        this.timeout(ERRAND_TIMEOUT_MS);
+      it('BLK-4 "Complete this station’s mapping and retry its bills": the retry is started on the station’s page', async function () {
+        this.timeout(TEST_TIMEOUT_MS);
         const { store, url } = world.system;
         const partner = await makePartner(store);
         const { partnerOrgId } = partner;
         const mapping = await makeMapping(store, partnerOrgId, { platform_station_id: null });
-        await pushBills(partner, [mapping], speech.month);
+        await pushBills(partner, [mapping], words.month);
         const platformStationId = await makePropStation(store);
         const { partnerStationNo } = mapping;
         await askControlWell(url, 'POST', '/station-mappings', {
@@ -177,12 +180,12 @@ describe('console: bulk actions', () => {
           `SELECT ${Mappings.id} FROM ${Mappings} WHERE ${Mappings.partnerOrgId} = ?`,
           [partnerOrgId],
         );
-        await visit.open(`/stations/${id}#${speech.month}`);
-        await page.getByRole('button', { name: speech.retryAll }).click();
-        await page.getByRole('button', { name: speech.retry, exact: true }).waitFor();
-        await confirm(speech.retry);
-        await page.getByText(speech.retried, { exact: true }).first().waitFor();
-        await until('the bill to be compared', ERRAND_TIMEOUT_MS, async () => {
+        await visit.open(`/stations/${id}#${words.month}`);
+        await page.getByRole('button', { name: words.retryAll }).click();
+        await page.getByRole('button', { name: words.retry, exact: true }).waitFor();
+        await confirm(words.retry);
+        await page.getByText(words.retried, { exact: true }).first().waitFor();
+        await until('the bill to be compared', TEST_TIMEOUT_MS, async () => {
           const { items } = await askControlWell(url, 'GET', `/differences?partnerOrgId=${partnerOrgId}`);
           return items.length === 1 ? true : null;
         });

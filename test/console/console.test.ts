@@ -96,13 +96,13 @@ describe('console', () => {
   });
   after(() => world?.stop());
 
-  for (const speech of languagesOf(LANGUAGES, 'en-GB')) {
-    describe(`in ${speech.locale}, ${speech.byHostName ? 'by a host name over plain HTTP' : 'on this machine'}`, () => {
+  for (const words of languagesOf(LANGUAGES, 'en-GB')) {
+    describe(`in ${words.locale}, ${words.byHostName ? 'by a host name over plain HTTP' : 'on this machine'}`, () => {
       let visit: Visit;
       let page: Page;
 
       before(async () => {
-        visit = await world.visit(speech);
+        visit = await world.visit(words);
         page = visit.page;
       });
       beforeEach(() => visit.moveTo('/today'));
@@ -118,7 +118,7 @@ describe('console', () => {
         await settle(page);
       }
       const month = (name: string) => page.getByRole('article', { name });
-      const go = async (name: string) => {
+      const openFromMenu = async (name: string) => {
         await page.getByRole('navigation').getByRole('link', { name, exact: true }).click();
         await page.getByRole('heading', { level: 1, name, exact: true }).waitFor();
         await settle(page);
@@ -127,12 +127,14 @@ describe('console', () => {
       it('CON-7 CON-1 CON-5 "Where is my rent for September?": one sentence, to be copied', async () => {
         const fromMs = performance.now();
         await searchFor(HOUSEHOLD);
-        await month(speech.september).getByRole('button', { name: speech.copy }).click();
-        expect(await pasted(page, page.getByRole('combobox', { name: speech.search }))).to.equal(speech.rent);
+        await month(words.september).getByRole('button', { name: words.copy }).click();
+        expect(await readClipboard(page, page.getByRole('combobox', { name: words.search }))).to.equal(
+          words.rent,
+        );
         if (!FULL_RUN) return;
         const tookMs = performance.now() - fromMs;
         noteFigure(
-          `"Where is my rent?", from the search to the copied sentence, ${speech.locale}`,
+          `"Where is my rent?", from the search to the copied sentence, ${words.locale}`,
           `${tookMs.toFixed(0)} ms`,
         );
         expect(tookMs).to.be.below(RENT_ANSWER_MAX_MS);
@@ -144,30 +146,30 @@ describe('console', () => {
         await optionWith(page, PARTNER).waitFor();
         await page.keyboard.press('Enter');
         await page.getByRole('heading', { level: 1, name: PARTNER }).waitFor();
-        await page.locator('main').getByText(speech.staleWord, { exact: true }).waitFor();
+        await page.locator('main').getByText(words.staleWord, { exact: true }).waitFor();
         await page.locator('.facts').getByRole('link').first().click();
-        await page.getByRole('alert').filter({ hasText: speech.stale }).waitFor();
+        await page.getByRole('alert').filter({ hasText: words.stale }).waitFor();
       });
 
-      it('CON-7 "Did the partner’s last push get through?": what, how much and why', async () => {
-        await go(speech.pushes);
-        await page.getByRole('combobox', { name: speech.partner, exact: true }).click();
+      it('CON-7 "Did the partner’s last push get through?": the push’s page shows counts, amounts and reasons', async () => {
+        await openFromMenu(words.pushes);
+        await page.getByRole('combobox', { name: words.partner, exact: true }).click();
         await page.keyboard.type('屋上');
         await page.keyboard.press('Enter');
         await settle(page);
         const pushes = page.getByRole('row').filter({ hasText: PARTNER });
         await pushes.first().getByRole('link').first().click();
-        await page.getByRole('alert').filter({ hasText: speech.stale }).waitFor();
+        await page.getByRole('alert').filter({ hasText: words.stale }).waitFor();
         await page.goBack();
         await pushes.nth(1).getByRole('link').first().click();
-        await page.getByRole('alert').filter({ hasText: speech.exceptions }).waitFor();
+        await page.getByRole('alert').filter({ hasText: words.exceptions }).waitFor();
         await settle(page);
-        for (const reason of speech.whyNot)
+        for (const reason of words.whyNot)
           await page.getByRole('row').filter({ hasText: reason }).first().waitFor();
       });
 
       it('CON-7 "Which stations are missing for October?"', async () => {
-        await go(speech.missing);
+        await openFromMenu(words.missing);
         const households = await page.locator('tbody td:first-child').getByRole('link').allTextContents();
         expect(households).to.deep.equal(['张立新', '徐国栋', '曹美玲']);
         // This bill was pushed, but with the invalid month 2026/10.
@@ -175,10 +177,10 @@ describe('console', () => {
       });
 
       it('CON-7 CON-3 "Send me all differences over 100 yuan as Excel": the right rows, numbers of stations as text', async () => {
-        await go(speech.differences);
-        await page.getByText(speech.hundred, { exact: true }).click();
+        await openFromMenu(words.differences);
+        await page.getByText(words.hundred, { exact: true }).click();
         const download = page.waitForEvent('download');
-        await page.getByRole('link', { name: speech.excel }).click();
+        await page.getByRole('link', { name: words.excel }).click();
         const [sheet] = await readXlsx(await (await download).path());
         const { items } = await askControlWell(
           world.system.url,
@@ -194,20 +196,20 @@ describe('console', () => {
 
       it('CON-7 "Why can this bill not be pushed again?": which payment order holds it, whose, since when', async () => {
         await searchFor(LOCKED_HOUSEHOLD);
-        expect(await month(speech.april).textContent()).to.match(speech.locked);
+        expect(await month(words.april).textContent()).to.match(words.locked);
       });
     });
   }
 
   describe('every page', () => {
-    const looks = [
+    const appearances = [
       { locale: 'zh-CN', colorScheme: 'light', width: 1360 },
       { locale: 'en-GB', colorScheme: 'dark', width: 760 },
     ] as const;
-    for (const look of looks) {
-      it(`CON-8 is without errors and can be read and used by everybody: ${look.locale}, ${look.colorScheme}, ${look.width} wide`, async function () {
+    for (const appearance of appearances) {
+      it(`CON-8 has no errors and no accessibility problems: ${appearance.locale}, ${appearance.colorScheme}, ${appearance.width} wide`, async function () {
         this.timeout(PAGES_TIMEOUT_MS);
-        const { page, complaints, context, moveTo } = await world.visit(look);
+        const { page, complaints, context, moveTo } = await world.visit(appearance);
         const findings: string[] = [];
         for (const path of [
           ...PAGES,
@@ -215,7 +217,7 @@ describe('console', () => {
           '/stations/33#2026-04',
         ]) {
           await moveTo(path);
-          findings.push(...(await barriersOf(page)).map((barrier) => `${path}: ${barrier}`));
+          findings.push(...(await barriersOf(page)).map((problem) => `${path}: ${problem}`));
           const tooWide = await page.evaluate('document.documentElement.scrollWidth > innerWidth');
           if (tooWide) findings.push(`${path}: wider than the window`);
         }
@@ -232,7 +234,7 @@ describe('console', () => {
       for (const path of ['/today', push, '/missing', '/stations/33#2026-04', '/partners/860101']) {
         await moveTo(path);
         expect(await page.evaluate('document.documentElement.scrollWidth - innerWidth'), path).to.equal(0);
-        expect(await page.evaluate(COVERED), path).to.deep.equal([]);
+        expect(await page.evaluate(FIND_COVERED_SCRIPT), path).to.deep.equal([]);
       }
       await context.close();
     });
@@ -335,6 +337,7 @@ describe('console', () => {
         for (const { stage, rows } of funnel) {
           const list = `/pushes/${pushId}/bills?reached=${stage}&limit=200`;
           let length = 0;
+          // The cursor is empty for the first page, and null after the last one.
           for (let cursor: string | null = ''; cursor !== null; ) {
             const answer = await askControlWell(
               url,
@@ -349,15 +352,15 @@ describe('console', () => {
       }
     });
 
-    it('CON-9 each number that needs somebody leads to a list with as many rows', async function () {
+    it('CON-9 each number of items that need attention leads to a list with as many rows', async function () {
       this.timeout(PAGES_TIMEOUT_MS);
       const { page, context, open } = await world.visit({ locale: 'zh-CN' });
       await open('/today');
-      const matters = await page.locator('main ul.links a').allTextContents();
-      expect(matters.length).to.be.greaterThan(4);
-      for (const matter of matters) {
-        await page.getByRole('link', { name: matter }).click();
-        const count = Number(/^[\d,]+/.exec(matter)![0].replace(',', ''));
+      const linkTexts = await page.locator('main ul.links a').allTextContents();
+      expect(linkTexts.length).to.be.greaterThan(4);
+      for (const linkText of linkTexts) {
+        await page.getByRole('link', { name: linkText }).click();
+        const count = Number(/^[\d,]+/.exec(linkText)![0].replace(',', ''));
         const shown = count > PAGE_SIZE ? `已显示 ${PAGE_SIZE} 条` : `共 ${count} 条`;
         await page.getByText(shown, { exact: true }).waitFor();
         await page.goBack();
@@ -476,7 +479,7 @@ describe('console', () => {
       await context.close();
     });
 
-    it('CON-10 CON-8 who is no longer signed in signs in again and comes back to the same page', async () => {
+    it('CON-10 CON-8 a user whose session has ended signs in again and comes back to the same page', async () => {
       const { page, context, open } = await world.visit({ locale: 'zh-CN' });
       await open('/today');
       await context.clearCookies();
@@ -491,8 +494,8 @@ describe('console', () => {
   });
 });
 
-/** Texts and buttons in whose middle something else is shown. */
-const COVERED = `[...document.querySelectorAll('main :is(h1, h2, .sentence, .name, a, button)')].filter((one) => {
+/** Runs in the browser. Returns the texts and buttons whose centre is covered by another element. */
+const FIND_COVERED_SCRIPT = `[...document.querySelectorAll('main :is(h1, h2, .sentence, .name, a, button)')].filter((one) => {
   one.scrollIntoView({ block: 'center', behavior: 'instant' });
   const { left, top, width, height } = one.getBoundingClientRect();
   const [x, y] = [left + width / 2, top + height / 2];
@@ -507,7 +510,7 @@ function optionWith(page: Page, text: string): Locator {
 }
 
 /** Returns the text in the clipboard. It is pasted into a field, because this works at every address. */
-async function pasted(page: Page, field: Locator): Promise<string> {
+async function readClipboard(page: Page, field: Locator): Promise<string> {
   await field.click();
   await page.keyboard.press('Control+V');
   const text = await field.inputValue();

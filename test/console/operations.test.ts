@@ -17,11 +17,12 @@ import { countTasks } from '../support/tasks.ts';
 /** The first start on a machine may have to download a browser. */
 const START_TIMEOUT_MS = 10 * 60_000;
 /** Each test opens several pages. */
-const ERRAND_TIMEOUT_MS = 180_000;
+const TEST_TIMEOUT_MS = 180_000;
 const PAUSE_EFFECTIVE_MAX_MS = 2_000;
 const MONTHS = ['2026-09', '2026-10'];
 const REASON = 'Wrong rents, corrected files come tomorrow';
 
+/** The labels and texts of the pages in each language. */
 const LANGUAGES = [
   {
     locale: 'zh-CN',
@@ -60,7 +61,7 @@ const LANGUAGES = [
 ];
 
 describe('console: operations', function () {
-  this.timeout(ERRAND_TIMEOUT_MS);
+  this.timeout(TEST_TIMEOUT_MS);
   let world: ConsoleWorld;
 
   before(async function () {
@@ -69,23 +70,23 @@ describe('console: operations', function () {
   });
   after(() => world?.stop());
 
-  for (const speech of languagesOf(LANGUAGES, 'en-GB')) {
-    describe(`in ${speech.locale}`, () => {
+  for (const words of languagesOf(LANGUAGES, 'en-GB')) {
+    describe(`in ${words.locale}`, () => {
       let visit: Visit;
       let page: Page;
 
       before(async () => {
-        visit = await world.visit(speech);
+        visit = await world.visit(words);
         page = visit.page;
       });
       after(() => visit?.context.close());
 
-      const button = (name: string) => page.getByRole('button', { name: spaced(name), exact: true });
+      const button = (name: string) => page.getByRole('button', { name: buttonName(name), exact: true });
       /** Fills in the reason in the dialog of an action, then clicks the button with the action's name. */
       async function confirm(name: string, reason: string | null): Promise<void> {
         const dialog = page.getByRole('dialog');
-        if (reason !== null) await dialog.getByRole('textbox', { name: speech.reason }).fill(reason);
-        await dialog.getByRole('button', { name: spaced(name), exact: true }).click();
+        if (reason !== null) await dialog.getByRole('textbox', { name: words.reason }).fill(reason);
+        await dialog.getByRole('button', { name: buttonName(name), exact: true }).click();
         await dialog.waitFor({ state: 'detached' });
       }
 
@@ -93,27 +94,27 @@ describe('console: operations', function () {
         const roofs = await makeRoofs(world.system.store, {
           stations: 2,
           months: MONTHS,
-          partner: { name: `Roofs ${speech.locale}` },
+          partner: { name: `Roofs ${words.locale}` },
         });
         await visit.open('/operations');
-        await button(speech.pause).click();
+        await button(words.pause).click();
         const dialog = page.getByRole('dialog');
-        await dialog.getByRole('combobox', { name: speech.partner }).click();
-        await page.keyboard.type(`Roofs ${speech.locale}`);
+        await dialog.getByRole('combobox', { name: words.partner }).click();
+        await page.keyboard.type(`Roofs ${words.locale}`);
         await page.keyboard.press('Enter');
-        await dialog.getByRole('button', { name: spaced(speech.pause), exact: true }).click();
-        await dialog.getByText(speech.missing).waitFor();
-        await confirm(speech.pause, REASON);
+        await dialog.getByRole('button', { name: buttonName(words.pause), exact: true }).click();
+        await dialog.getByText(words.missing).waitFor();
+        await confirm(words.pause, REASON);
         const notice = page
           .getByRole('alert')
-          .filter({ hasText: speech.paused })
-          .filter({ hasText: `Roofs ${speech.locale}` });
+          .filter({ hasText: words.paused })
+          .filter({ hasText: `Roofs ${words.locale}` });
         await notice.filter({ hasText: REASON }).waitFor();
 
         const sent = await push(world.system.url, roofs.partner.key, roofs.pushOf());
         expect(sent.status).to.equal(202);
         await visit.open(`/pushes/${sent.body.pushId}`);
-        await notice.filter({ hasText: speech.waits }).waitFor();
+        await notice.filter({ hasText: words.waits }).waitFor();
         expect(await barriersOf(page)).to.deep.equal([]);
         const coverage = await coverageOf(world.system.url, roofs.partner.key, sent.body.pushId);
         expect(coverage.state).to.equal('IN_PROGRESS');
@@ -123,11 +124,11 @@ describe('console: operations', function () {
         }
 
         await visit.moveTo(`/pushes/${sent.body.pushId}`);
-        await notice.getByRole('button', { name: spaced(speech.resume), exact: true }).click();
-        await confirm(speech.resume, null);
+        await notice.getByRole('button', { name: buttonName(words.resume), exact: true }).click();
+        await confirm(words.resume, null);
         await notice.waitFor({ state: 'detached' });
         await untilDone(world.system.url, roofs.partner.key, sent.body.pushId);
-        await page.getByRole('alert').filter({ hasText: speech.through }).waitFor();
+        await page.getByRole('alert').filter({ hasText: words.through }).waitFor();
         expect(visit.complaints).to.deep.equal([]);
       });
 
@@ -166,14 +167,14 @@ describe('console: operations', function () {
         // Functions that tasks do not support are hidden: removing, copying and editing them, and pausing without a
         // reason.
         expect(await retry.count()).to.equal(1);
-        const ofList = page.locator('[class^=queueActions]').getByRole('button');
-        expect(await ofList.count()).to.equal(1);
+        const queueButtons = page.locator('[class^=queueActions]').getByRole('button');
+        expect(await queueButtons.count()).to.equal(1);
         const menu = page.locator("button[class*='trigger-GNtOnV']");
         expect([await menu.count(), await menu.isVisible()]).to.deep.equal([1, false]);
         await retry.hover();
-        await page.getByText(speech.retry, { exact: true }).waitFor();
+        await page.getByText(words.retry, { exact: true }).waitFor();
         await retry.click();
-        await page.getByRole('button', { name: speech.confirm, exact: true }).click();
+        await page.getByRole('button', { name: words.confirm, exact: true }).click();
         const done = await until('the push to be complete', 30_000, async () => {
           const coverage = await coverageOf(url, roofs.partner.key, body.pushId);
           return coverage.state === 'COMPLETE' ? coverage : null;
@@ -181,7 +182,7 @@ describe('console: operations', function () {
         expect(done.state).to.equal('COMPLETE');
       });
 
-      it('CON-62 CON-8 the page for whoever is on call and the findings have no serious fault', async () => {
+      it('CON-62 CON-8 the pages of operations, findings and tasks have no accessibility problems', async () => {
         for (const path of ['/operations', '/findings', '/tasks?status=FAILED']) {
           await visit.moveTo(path);
           expect(await barriersOf(page)).to.deep.equal([]);
@@ -190,11 +191,11 @@ describe('console: operations', function () {
 
       it('INV-1 an inspection is started in the console; its findings are shown when it ends', async () => {
         await visit.open('/findings');
-        await button(speech.inspect).click();
-        await confirm(speech.inspect, null);
-        await button(speech.inspect).waitFor();
+        await button(words.inspect).click();
+        await confirm(words.inspect, null);
+        await button(words.inspect).waitFor();
         await settle(page);
-        await page.getByRole('heading', { level: 1, name: speech.findings }).waitFor();
+        await page.getByRole('heading', { level: 1, name: words.findings }).waitFor();
       });
     });
   }
@@ -254,7 +255,7 @@ describe('console: operations', function () {
     await context.close();
   });
 
-  it('CON-61 USR-4 a viewer sees the pauses and the tasks, and changes nothing: by no button, address or call', async () => {
+  it('CON-61 USR-4 a viewer sees the pauses and the tasks, but has no buttons for them, and requests to change them are refused', async () => {
     const { partner } = await makeRoofs(world.system.store, { stations: 1, months: MONTHS });
     await askControlWell(world.system.url, 'POST', `/partners/${partner.partnerOrgId}/pause`, {
       reason: REASON,
@@ -347,7 +348,7 @@ describe('console: operations', function () {
       const waitingLater = await countTasks(store, { partnerOrgId, status: TaskStatus.PENDING });
       await context.close();
       await askControlWell(url, 'POST', `/partners/${partnerOrgId}/resume`);
-      await untilDone(url, key, pushId, ERRAND_TIMEOUT_MS);
+      await untilDone(url, key, pushId, TEST_TIMEOUT_MS);
 
       noteFigure('pause of a busy partner, from the click until no task runs', `${tookMs.toFixed(0)} ms`);
       expect(waiting).to.be.above(0).and.to.equal(waitingLater);
@@ -363,6 +364,6 @@ describe('console: operations', function () {
 });
 
 /** Ant Design puts a space between the two characters of a short Chinese button. */
-function spaced(name: string): string | RegExp {
+function buttonName(name: string): string | RegExp {
   return /^[\u4e00-\u9fff]{2}$/.test(name) ? new RegExp(`^${name[0]}\\s?${name[1]}$`) : name;
 }

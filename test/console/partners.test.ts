@@ -14,6 +14,7 @@ const TEST_TIMEOUT_MS = 240_000;
 const PUSH_DEADLINE_MS = 90_000;
 const MONTHS = ['2026-08', '2026-09'];
 
+/** The labels and texts of the pages in each language. */
 const LANGUAGES = [
   {
     colorScheme: 'light',
@@ -84,14 +85,14 @@ describe('console: partners', () => {
   });
   after(() => world?.stop());
 
-  for (const [run, speech] of languagesOf(LANGUAGES, 'en-GB').entries()) {
-    describe(`in ${speech.locale}`, function () {
+  for (const [languageNo, words] of languagesOf(LANGUAGES, 'en-GB').entries()) {
+    describe(`in ${words.locale}`, function () {
       this.timeout(TEST_TIMEOUT_MS);
       let visit: Visit;
       let page: Page;
 
       before(async () => {
-        visit = await world.visit(speech);
+        visit = await world.visit(words);
         page = visit.page;
       });
       after(() => visit?.context.close());
@@ -104,7 +105,7 @@ describe('console: partners', () => {
         await dialog().waitFor({ state: 'hidden' });
       };
 
-      const isUsable = async () => {
+      const expectAccessible = async () => {
         await settle(page);
         // The loading icon disappears with an animation, which stops while axe checks the page.
         await page.locator('.ant-btn-loading-icon').waitFor({ state: 'hidden' });
@@ -112,39 +113,39 @@ describe('console: partners', () => {
       };
 
       it('CON-41 CON-8 a partner is created, gets a key that is shown once, and can push with it until it is revoked', async () => {
-        const partnerOrgId = `90${run}`;
+        const partnerOrgId = `90${languageNo}`;
         await visit.open('/partners');
-        await button(speech.createPartner).click();
-        await dialog().getByLabel(speech.name, { exact: true }).fill(`Sunny roofs ${run}`);
-        await dialog().getByLabel(speech.id, { exact: true }).fill(partnerOrgId);
-        await dialog().getByLabel(speech.code, { exact: true }).fill(`SUNNY${run}`);
-        await isUsable();
-        await confirm(speech.createPartner);
-        await page.getByRole('heading', { level: 1, name: `Sunny roofs ${run}` }).waitFor();
+        await button(words.createPartner).click();
+        await dialog().getByLabel(words.name, { exact: true }).fill(`Sunny roofs ${languageNo}`);
+        await dialog().getByLabel(words.id, { exact: true }).fill(partnerOrgId);
+        await dialog().getByLabel(words.code, { exact: true }).fill(`SUNNY${languageNo}`);
+        await expectAccessible();
+        await confirm(words.createPartner);
+        await page.getByRole('heading', { level: 1, name: `Sunny roofs ${languageNo}` }).waitFor();
 
-        await button(speech.createKey).click();
-        await dialog().getByLabel(speech.label).fill('production');
-        await dialog().getByRole('button', { name: speech.createKey, exact: true }).click();
+        await button(words.createKey).click();
+        await dialog().getByLabel(words.label).fill('production');
+        await dialog().getByRole('button', { name: words.createKey, exact: true }).click();
         const key = (await page
-          .getByRole('region', { name: speech.key, exact: true })
+          .getByRole('region', { name: words.key, exact: true })
           .locator('pre')
           .textContent())!;
-        const example = await page.getByRole('region', { name: speech.example }).locator('pre').textContent();
+        const example = await page.getByRole('region', { name: words.example }).locator('pre').textContent();
         expect(key).to.match(/^rt_/);
         expect(example).to.contain(key).and.to.contain('dryRun=true');
-        await isUsable();
-        const kept = await page.evaluate(
+        await expectAccessible();
+        const browserStorage = await page.evaluate(
           'JSON.stringify([location.href, Object.entries(localStorage), Object.entries(sessionStorage)])',
         );
-        await button(speech.close).click();
-        expect(kept).not.to.contain(key);
+        await button(words.close).click();
+        expect(browserStorage).not.to.contain(key);
         expect(await page.content()).not.to.contain(key);
         expect((await push(world.system.url, key, [])).status).to.equal(202);
 
-        await button(speech.revoke).click();
-        expect(await dialog().getByLabel(speech.reason).getAttribute('required')).to.equal('');
-        await dialog().getByLabel(speech.reason).fill('Handed to the wrong person');
-        await confirm(speech.revoke);
+        await button(words.revoke).click();
+        expect(await dialog().getByLabel(words.reason).getAttribute('required')).to.equal('');
+        await dialog().getByLabel(words.reason).fill('Handed to the wrong person');
+        await confirm(words.revoke);
         expect((await push(world.system.url, key, [])).status).to.equal(401);
         const { items } = await askControlWell(
           world.system.url,
@@ -157,12 +158,12 @@ describe('console: partners', () => {
       it('CON-41 terms are changed with a reason', async () => {
         const { partnerOrgId } = await makePartner(world.system.store);
         await visit.open(`/partners/${partnerOrgId}`);
-        await button(speech.tolerance).click();
-        await dialog().getByLabel(speech.toleranceField).fill('0.5');
-        expect(await dialog().getByLabel(speech.reason).getAttribute('required')).to.equal('');
-        await dialog().getByLabel(speech.reason).fill('Agreed in the contract');
-        await isUsable();
-        await confirm(speech.tolerance);
+        await button(words.tolerance).click();
+        await dialog().getByLabel(words.toleranceField).fill('0.5');
+        expect(await dialog().getByLabel(words.reason).getAttribute('required')).to.equal('');
+        await dialog().getByLabel(words.reason).fill('Agreed in the contract');
+        await expectAccessible();
+        await confirm(words.tolerance);
         await page.getByText('¥0.50').waitFor();
         expect((await listAudit(world.system.store)).at(-1)).to.include({
           target: partnerOrgId,
@@ -172,7 +173,7 @@ describe('console: partners', () => {
 
       it('CON-43 "Complete this station’s mapping and retry its bills"', async () => {
         const { store, url } = world.system;
-        const { partnerOrgId, key } = await createPartner(url, `92${run}`);
+        const { partnerOrgId, key } = await createPartner(url, `92${languageNo}`);
         const station = await makeMapping(store, partnerOrgId, { platform_station_id: null });
         await makePropStation(store, { station_no: `ROOF-${partnerOrgId}` });
         const { partnerStationNo, partnerStationId } = station;
@@ -183,14 +184,14 @@ describe('console: partners', () => {
         );
 
         await visit.open(`/station-mappings?partnerOrgId=${partnerOrgId}&incomplete=true`);
-        await button(speech.complete).click();
-        await choose(dialog().getByLabel(speech.platformStation), `ROOF-${partnerOrgId}`);
-        await isUsable();
-        await confirm(speech.complete);
-        await page.getByText(speech.waiting).first().waitFor();
-        await button(speech.retry).click();
-        await confirm(speech.retry);
-        await page.getByText(speech.retried).waitFor();
+        await button(words.complete).click();
+        await choose(dialog().getByLabel(words.platformStation), `ROOF-${partnerOrgId}`);
+        await expectAccessible();
+        await confirm(words.complete);
+        await page.getByText(words.waiting).first().waitFor();
+        await button(words.retry).click();
+        await confirm(words.retry);
+        await page.getByText(words.retried).waitFor();
         expect((await untilDone(url, key, body.pushId, PUSH_DEADLINE_MS)).state).to.equal('COMPLETE');
       });
 
@@ -203,13 +204,13 @@ describe('console: partners', () => {
           (await askControlWell(url, 'GET', `/station-mappings?partnerOrgId=${partnerOrgId}`)).items[0];
 
         await visit.open(`/stations/${(await readMapping()).id}`);
-        await button(speech.complete).click();
-        await choose(dialog().getByLabel(speech.platformStation), `OWN-${partnerOrgId}`);
-        await confirm(speech.complete);
+        await button(words.complete).click();
+        await choose(dialog().getByLabel(words.platformStation), `OWN-${partnerOrgId}`);
+        await confirm(words.complete);
         expect(await readMapping()).to.include({ platformStationId });
       });
 
-      it('DEC-28 a platform station that another partner has: its mapping is ended on the way', async () => {
+      it('DEC-28 if another partner has the platform station, the same dialog can end that partner’s mapping', async () => {
         const { store, url } = world.system;
         const [old, next] = [await makePartner(store), await makePartner(store)];
         const platformStationId = await makePropStation(store, { station_no: `SHARED-${next.partnerOrgId}` });
@@ -220,13 +221,13 @@ describe('console: partners', () => {
         });
 
         await visit.open(`/station-mappings?partnerOrgId=${next.partnerOrgId}`);
-        await button(speech.complete).click();
-        await choose(dialog().getByLabel(speech.platformStation), `SHARED-${next.partnerOrgId}`);
-        await dialog().getByRole('button', { name: speech.complete, exact: true }).click();
-        await dialog().getByRole('alert').filter({ hasText: speech.twoPaid }).waitFor();
-        await dialog().getByRole('radio', { name: speech.endOther }).check();
-        await isUsable();
-        await confirm(speech.complete);
+        await button(words.complete).click();
+        await choose(dialog().getByLabel(words.platformStation), `SHARED-${next.partnerOrgId}`);
+        await dialog().getByRole('button', { name: words.complete, exact: true }).click();
+        await dialog().getByRole('alert').filter({ hasText: words.twoPaid }).waitFor();
+        await dialog().getByRole('radio', { name: words.endOther }).check();
+        await expectAccessible();
+        await confirm(words.complete);
         await settle(page);
         const mappings = await askControlWell(
           url,
@@ -258,15 +259,15 @@ describe('console: partners', () => {
           mimeType: 'text/csv',
           buffer: Buffer.from(lines.join('\n')),
         });
-        await isUsable();
-        await button(speech.checkFile).click();
-        await page.getByText(speech.willChange).waitFor();
+        await expectAccessible();
+        await button(words.checkFile).click();
+        await page.getByText(words.willChange).waitFor();
         await page.getByText('NO-SUCH-STATION').waitFor();
-        await isUsable();
-        await button(speech.startImport).click();
-        await dialog().getByLabel(speech.reason).fill('New stations');
-        await confirm(speech.startImport);
-        await page.getByText(speech.imported, { exact: true }).waitFor();
+        await expectAccessible();
+        await button(words.startImport).click();
+        await dialog().getByLabel(words.reason).fill('New stations');
+        await confirm(words.startImport);
+        await page.getByText(words.imported, { exact: true }).waitFor();
         const { items } = await askControlWell(
           world.system.url,
           'GET',
@@ -275,7 +276,7 @@ describe('console: partners', () => {
         expect(items.map((one: { partnerStationNo: string }) => one.partnerStationNo)).to.deep.equal(['S-1']);
       });
 
-      it('CON-8 the pages are without errors and can be used by everybody', async () => {
+      it('CON-8 the pages have no errors and no accessibility problems', async () => {
         const { partnerOrgId } = await makePartner(world.system.store);
         for (const path of [
           '/partners',
@@ -284,10 +285,10 @@ describe('console: partners', () => {
           '/double-payment-approvals',
         ]) {
           await visit.moveTo(path);
-          await isUsable();
+          await expectAccessible();
         }
         // The browser reports every answer with an error status, also the refusals that this test expects.
-        expect(visit.complaints.filter((complaint) => !/409|Conflict/.test(complaint))).to.deep.equal([]);
+        expect(visit.complaints.filter((error) => !/409|Conflict/.test(error))).to.deep.equal([]);
       });
     });
   }

@@ -10,11 +10,13 @@ import { askControlWell, until } from '../support/rooftally.ts';
 
 /** The first start on a machine may have to download a browser. */
 const START_TIMEOUT_MS = 10 * 60_000;
-const STORY_TIMEOUT_MS = 5 * 60_000;
+const TEST_TIMEOUT_MS = 5 * 60_000;
 const STEP_TIMEOUT_MS = 60_000;
 const PARTNER = '860101';
 const MONTH = '2026-10';
-const BILLS_OF_STORY = 6;
+const BILLS_TO_PAY = 6;
+/** Each language has its own bills: those to pay, and two for a submit that fails. */
+const BILLS_PER_LANGUAGE = BILLS_TO_PAY + 2;
 
 interface Bill {
   readonly partnerBillId: string;
@@ -24,7 +26,8 @@ interface Bill {
   readonly householdName: string;
 }
 
-const WORDS = [
+/** The labels and texts of the pages in each language. */
+const LANGUAGES = [
   {
     locale: 'zh-CN',
     colorScheme: 'light' as const,
@@ -116,15 +119,15 @@ describe('console: payments', () => {
   before(async function () {
     this.timeout(START_TIMEOUT_MS);
     world = await startConsoleWorld();
-    bills = await verifySome(WORDS.length * (BILLS_OF_STORY + 2));
+    bills = await makePayableBills(LANGUAGES.length * BILLS_PER_LANGUAGE);
   });
   after(() => world?.stop());
 
   const ask = (method: string, path: string, body?: object) =>
     askControlWell(world.system.url, method, path, body);
 
-  const judge = async (some: readonly Bill[], partnerQueryStatus: string) => {
-    const verifications = some.map(({ partnerBillId, acceptNo }) => ({
+  const setVerdict = async (chosen: readonly Bill[], partnerQueryStatus: string) => {
+    const verifications = chosen.map(({ partnerBillId, acceptNo }) => ({
       partnerBillId,
       acceptNo,
       partnerQueryStatus,
@@ -134,11 +137,11 @@ describe('console: payments', () => {
   };
 
   /** Verifies bills and returns some that are payable, in the order in which a submit processes them. */
-  async function verifySome(count: number): Promise<Bill[]> {
+  async function makePayableBills(count: number): Promise<Bill[]> {
     const path = `/differences?billYearMonth=${MONTH}&partnerOrgId=${PARTNER}&status=MATCHED&limit=200`;
     const { items } = (await ask('GET', path)) as { items: Bill[] };
     const payable = `/snapshots?billYearMonth=${MONTH}&partnerOrgId=${PARTNER}&paymentStatus=PAYABLE&limit=200`;
-    await judge(items, 'VERIFIED');
+    await setVerdict(items, 'VERIFIED');
     const rows = await until('verified bills to be payable', STEP_TIMEOUT_MS, async () => {
       const answer = (await ask('GET', payable)) as { items: Bill[] };
       return answer.items.length >= count ? answer.items : null;
@@ -149,11 +152,11 @@ describe('console: payments', () => {
       .sort((one, other) => Number(one.platformStationId) - Number(other.platformStationId));
   }
 
-  for (const [index, words] of languagesOf(WORDS, 'zh-CN').entries()) {
-    const mine = (from: number, count: number) =>
-      bills.slice(index * (BILLS_OF_STORY + 2) + from, index * (BILLS_OF_STORY + 2) + from + count);
+  for (const [index, words] of languagesOf(LANGUAGES, 'zh-CN').entries()) {
+    const billsOfLanguage = (from: number, count: number) =>
+      bills.slice(index * BILLS_PER_LANGUAGE + from, index * BILLS_PER_LANGUAGE + from + count);
 
-    const begin = async (page: Page, some: readonly Bill[]) => {
+    const openSelection = async (page: Page, chosen: readonly Bill[]) => {
       await page.goto('/console/today');
       await page.getByRole('navigation').getByRole('link', { name: words.orders }).click();
       await page.getByRole('link', { name: words.pay, exact: true }).click();
@@ -164,7 +167,7 @@ describe('console: payments', () => {
       await page
         .getByRole('dialog')
         .getByRole('textbox')
-        .fill(some.map((bill) => bill.partnerStationNo).join('\n'));
+        .fill(chosen.map((bill) => bill.partnerStationNo).join('\n'));
       await page.getByRole('dialog').getByRole('button', { name: words.filter }).press('Enter');
       await page.getByRole('dialog').waitFor({ state: 'hidden' });
       await page.getByRole('button', { name: words.next }).click();
@@ -201,20 +204,20 @@ describe('console: payments', () => {
       await dialog.waitFor({ state: 'hidden' });
     };
 
-    it(`PAY-11 PAY-9 CON-8 "Pay these bills": published, the order holds them until they are paid, in ${words.locale}`, async function () {
-      this.timeout(STORY_TIMEOUT_MS);
+    it(`PAY-11 PAY-9 CON-8 "Pay these bills": an order is published and locks them until they are paid, in ${words.locale}`, async function () {
+      this.timeout(TEST_TIMEOUT_MS);
       const { page, context, complaints } = await world.visit(words);
-      const some = mine(0, BILLS_OF_STORY);
+      const chosen = billsOfLanguage(0, BILLS_TO_PAY);
       await page.route(/candidate-totals/, async (route) => {
         const totals = await (await route.fetch()).json();
         await route.fulfill({ json: { ...totals, unfinishedBills: 1 } });
       });
-      await begin(page, some);
+      await openSelection(page, chosen);
       await page.getByText(words.unfinished).waitFor();
       await page.unrouteAll({ behavior: 'wait' });
       await page.getByRole('button', { name: words.all }).click();
       const first = page.getByRole('checkbox', {
-        name: `${words.select} ${some[0]!.householdName} ${MONTH}`,
+        name: `${words.select} ${chosen[0]!.householdName} ${MONTH}`,
         checked: true,
       });
       await first.click();
@@ -230,7 +233,9 @@ describe('console: payments', () => {
       await settle(page);
 
       await auditAsColleague(page);
-      await page.getByRole('checkbox', { name: `${words.tick} ${some[1]!.householdName} ${MONTH}` }).click();
+      await page
+        .getByRole('checkbox', { name: `${words.tick} ${chosen[1]!.householdName} ${MONTH}` })
+        .click();
       await page.getByRole('button', { name: words.results }).click();
       expect(await barriersOf(page)).to.deep.equal([]);
       await page.getByRole('dialog').getByRole('button', { name: words.results }).press('Enter');
@@ -242,7 +247,7 @@ describe('console: payments', () => {
       });
 
       await page.getByRole('link', { name: words.file }).click();
-      const rows = some.slice(1).map((bill) => `${bill.partnerStationNo},${MONTH}`);
+      const rows = chosen.slice(1).map((bill) => `${bill.partnerStationNo},${MONTH}`);
       const amounts = new Map(
         (await ask('GET', `/payment-orders/${orderId}/bills`)).items.map(
           (bill: { partnerStationNo: string; amount: string }) => [bill.partnerStationNo, bill.amount],
@@ -264,21 +269,21 @@ describe('console: payments', () => {
     });
 
     it(`PAY-11 PAY-9 a submit that fails releases its bills and says which one to remove; the order is revised and voided, in ${words.locale}`, async function () {
-      this.timeout(STORY_TIMEOUT_MS);
+      this.timeout(TEST_TIMEOUT_MS);
       const { page, context, complaints } = await world.visit(words);
-      const some = mine(BILLS_OF_STORY, 2);
+      const chosen = billsOfLanguage(BILLS_TO_PAY, 2);
       // Use one transaction for each bill, so that the first bill is already locked when the second is refused.
       await page.route('**/submit', (route) =>
         route.continue({ postData: JSON.stringify({ batchSize: 1 }) }),
       );
-      await begin(page, some);
-      for (const bill of some)
+      await openSelection(page, chosen);
+      for (const bill of chosen)
         await page.getByRole('checkbox', { name: `${words.select} ${bill.householdName} ${MONTH}` }).click();
-      await judge(some.slice(1), 'UNQUALIFIED');
-      await until('the verdict to be everywhere', STEP_TIMEOUT_MS, async () => {
+      await setVerdict(chosen.slice(1), 'UNQUALIFIED');
+      await until('the snapshot to have the verdict', STEP_TIMEOUT_MS, async () => {
         const { items } = await ask(
           'GET',
-          `/snapshots?platformStationId=${some[1]!.platformStationId}&billYearMonth=${MONTH}`,
+          `/snapshots?platformStationId=${chosen[1]!.platformStationId}&billYearMonth=${MONTH}`,
         );
         return items[0].paymentStatus === 'UNQUALIFIED' ? true : null;
       });

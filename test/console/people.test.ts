@@ -246,12 +246,12 @@ describe('console: people', () => {
       await open('/audit');
       const [from, to] = await page.locator('.ant-picker-range input').all();
       await from!.click();
-      const asked = page.waitForRequest(/operations\?.*from=/);
+      const request = page.waitForRequest(/operations\?.*from=/);
       for (const field of [from!, to!]) {
         await field.waitFor();
         await page.locator('.ant-picker-cell-today').first().click();
       }
-      const { searchParams } = new URL((await asked).url());
+      const { searchParams } = new URL((await request).url());
       expect(searchParams.get('from')).to.equal('2026-11-30T16:00:00.000Z');
       expect(searchParams.get('to')).to.equal('2026-12-01T16:00:00.000Z');
       await context.close();

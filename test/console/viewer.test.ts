@@ -19,7 +19,7 @@ const BUTTONS = 'main button:visible:enabled:not(tbody tr:nth-child(n + 4) butto
 const STATION_FILTER = 'Filter by station numbers';
 const LANGUAGES = [{ locale: 'zh-CN' }, { locale: 'en-GB' }];
 /** On these pages, a user with all roles must find more buttons. Otherwise there is nothing to hide from a viewer. */
-const WITH_WORK = [
+const ROUTES_WITH_ACTIONS = [
   'bills',
   'pushes/:pushId',
   'stations/:stationId',
@@ -64,17 +64,18 @@ describe('console: a viewer', () => {
     it(`USR-4 finds no button that changes anything, on any page, in ${locale}`, async function () {
       this.timeout(ALL_PAGES_TIMEOUT_MS);
       const routes = listRoutes();
-      expect(routes).to.have.length.above(15).and.to.include.members(WITH_WORK);
+      expect(routes).to.have.length.above(15).and.to.include.members(ROUTES_WITH_ACTIONS);
+      // A user without further roles is a viewer, and has the name `viewer`.
       const { page, context, moveTo } = await world.visit({ locale, roles: [] });
-      const colleague = await world.visit({ locale });
-      const asked = listenToChanges(page);
+      const withAllRoles = await world.visit({ locale });
+      const requests = collectWriteRequests(page);
       for (const route of routes) {
         const path = pathOf(route, work);
         await moveTo(path);
         const count = await page.locator(BUTTONS).count();
-        if (WITH_WORK.includes(route)) {
-          await colleague.moveTo(path);
-          expect(await colleague.page.locator(BUTTONS).count(), path).to.be.above(count);
+        if (ROUTES_WITH_ACTIONS.includes(route)) {
+          await withAllRoles.moveTo(path);
+          expect(await withAllRoles.page.locator(BUTTONS).count(), path).to.be.above(count);
         }
         for (let at = 0; at < count; at++) {
           if (!page.url().endsWith(`/console${path}`)) await moveTo(path);
@@ -86,9 +87,9 @@ describe('console: a viewer', () => {
           await confirmDialog(page);
         }
       }
-      expect(asked.filter((route) => rolesOfRoutes().get(route) !== 'viewer')).to.deep.equal([]);
+      expect(requests.filter((route) => rolesOfRoutes().get(route) !== 'viewer')).to.deep.equal([]);
       expect(await changesBy('viewer')).to.deep.equal([]);
-      await colleague.context.close();
+      await withAllRoles.context.close();
       await context.close();
     });
 
@@ -100,8 +101,8 @@ describe('console: a viewer', () => {
       const [method, template] = route.split(' ') as [string, string];
       const path = `/admin/api/v1${template.replace('{partnerOrgId}', '860101').replaceAll(/\{\w+\}/g, '1')}`;
       const answer = await page.evaluate(
-        async ([how, where]) => {
-          const response = await fetch(where!, { method: how!, body: '{"reason":"because"}' });
+        async ([httpMethod, url]) => {
+          const response = await fetch(url!, { method: httpMethod!, body: '{"reason":"because"}' });
           return { status: response.status, ...((await response.json()) as { code: string }) };
         },
         [method, path],
@@ -114,14 +115,14 @@ describe('console: a viewer', () => {
 });
 
 /** Collects all requests that are not a GET, as `METHOD /path`, which is the format of the table of roles. */
-function listenToChanges(page: Page): string[] {
-  const asked: string[] = [];
+function collectWriteRequests(page: Page): string[] {
+  const requests: string[] = [];
   page.on('request', (request) => {
     const { pathname } = new URL(request.url());
     if (request.method() !== 'GET' && pathname.startsWith('/admin/'))
-      asked.push(`${request.method()} ${pathname.replace('/admin/api/v1', '')}`);
+      requests.push(`${request.method()} ${pathname.replace('/admin/api/v1', '')}`);
   });
-  return asked;
+  return requests;
 }
 
 /** Confirms the open dialog, if there is one, and closes it. */

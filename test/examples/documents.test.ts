@@ -25,16 +25,16 @@ import { BARE_ENVIRONMENT } from '../support/served.ts';
 const PROJECT_FOLDER = join(import.meta.dirname, '../..');
 const DOCUMENTS = ['README.md', 'README.zh-CN.md', 'docs/api.md', 'docs/demo.md'];
 const RUNBOOKS = readdirSync(join(PROJECT_FOLDER, 'docs/runbooks')).map((name) => `docs/runbooks/${name}`);
-/** Says where the server is; all commands of the other pages need it. */
+/** The shell block that sets the variables which the commands of all runbooks use. */
 const [PREPARATION] = blocksOf('docs/runbooks/README.md', 'sh');
 /** These blocks start something, or need servers of the reader's own. All others talk to the demo. */
 const NOT_FOR_THE_DEMO = /^(npm |DATABASE_URL=)/;
 const COPIED = ['bin', 'src', 'config', 'queues', 'actors', 'examples', 'package.json'];
-/** Each real call of npx takes seconds; `test/start/launchers.test.ts` makes one. */
+/** A script that replaces npx, because each real call takes seconds. `test/start/launchers.test.ts` makes one. */
 const NPX = '#!/bin/sh\nshift\nexec node bin/rooftally.mjs "$@"\n';
 const HAS_CURL = spawnSync('curl', ['--version']).status === 0;
 
-/** Fenced blocks of a document: in a language, or without one if it is empty. */
+/** Returns a document's code blocks in this language. With `''`, it returns the blocks that name no language. */
 function blocksOf(document: string, language: string): string[] {
   const text = readFileSync(join(PROJECT_FOLDER, document), 'utf8');
   return [...text.matchAll(/^```(\w*)\n([\s\S]*?)^```$/gm)]
@@ -94,7 +94,7 @@ describe('the examples in the documents', () => {
     });
 
     for (const [index, block] of blocks.entries()) {
-      // On a machine without curl only those are left out that need it.
+      // On a machine without curl, the blocks that need it are skipped.
       if (block.includes('curl') && !HAS_CURL) continue;
       it(`${document}, example ${index + 1}, works without changes`, async () => {
         const { code, text } = await run(block);

@@ -15,31 +15,31 @@ import { askEveryGet, listHandlers, type Walked, walkRoutes } from '../support/r
 import { BulkActionItems, BulkActions, Pushes } from '../support/tables.ts';
 
 const PUSHES = `SELECT ${Pushes.pushId} id FROM ${Pushes}`;
-/** People quote the one when they ask for help, and have given the other themselves. */
-const STAY_CODES: readonly string[] = ['errorCode', 'orgCode'];
-/** `NOT_VERIFIED`, `PAYABLE`; numbers of stations and orders have digits. */
+/** Columns that may contain codes: users quote an error code to support, and choose organisation codes themselves. */
+const CODE_COLUMNS: readonly string[] = ['errorCode', 'orgCode'];
+/** Matches codes such as `NOT_VERIFIED` and `PAYABLE`, but not numbers of stations and orders, which have digits. */
 const CODE = /^"?[A-Z]+(_[A-Z]+)+"?$|^"?[A-Z]{5,}"?$/;
 
 describe('the operators’ API on the example data', () => {
-  let test: TestStore;
+  let database: TestStore;
   let redis: Redis;
   let plane: ControlPlane;
-  let needs: ControlDependencies;
+  let dependencies: ControlDependencies;
   before(async () => {
-    test = await openTestStore();
-    await loadExample(test.store);
+    database = await openTestStore();
+    await loadExample(database.store);
     redis = new Redis(process.env.REDIS_URL!);
-    const inspectByHand = () => inspect(test.store, rules, { trigger: 'HAND' });
+    const inspectByHand = () => inspect(database.store, rules, { trigger: 'HAND' });
     await inspectByHand();
-    needs = {
-      engine: makeEngine(test.store).engine,
+    dependencies = {
+      engine: makeEngine(database.store).engine,
       adminToken: ADMIN_TOKEN,
       leases: { redis, prefix: 'example' },
       inspection: { rules, inspectByHand },
     };
-    plane = await startControlPlane(needs);
+    plane = await startControlPlane(dependencies);
     const action = { id: 1, kind: 'VERIFY', chosen_by: '{}', is_complete: 1, created_by: 'lin' };
-    await insertRow(test.store, BulkActions, action);
+    await insertRow(database.store, BulkActions, action);
     const item = {
       action_id: 1,
       item_no: 1,
@@ -47,47 +47,50 @@ describe('the operators’ API on the example data', () => {
       reason: 'PUSHED_AGAIN',
       difference_status: 'MISMATCHED',
     };
-    await insertRow(test.store, BulkActionItems, { ...item, partner_org_id: 860101, amount: '1.00' });
+    await insertRow(database.store, BulkActionItems, { ...item, partner_org_id: 860101, amount: '1.00' });
   });
   after(async () => {
     await plane.close();
     redis.disconnect();
-    await test.drop();
+    await database.drop();
   });
 
   it('ING-10 CON-4 no GET request causes a server error, with any combination of parameters', async () => {
     const api = '/api/v1';
-    const routes = walkRoutes(createControlRouter(needs) as unknown as Walked)
+    const routes = walkRoutes(createControlRouter(dependencies) as unknown as Walked)
       .filter((route) => route.includes(api))
       .map((route) => route.replace(api, ''));
-    const answers = await askEveryGet(test.store, routes, (path) => plane.ask('GET', path));
+    const answers = await askEveryGet(database.store, routes, (path) => plane.ask('GET', path));
     expect(answers.filter(({ status }) => status >= 500)).to.deep.equal([]);
-    const well = new Set(
+    const successfulPaths = new Set(
       answers.filter(({ status }) => status === 200).map(({ path }) => path.split('?')[0]),
     );
-    expect(well.size).to.be.greaterThan(20);
+    expect(successfulPaths.size).to.be.greaterThan(20);
   });
 
   it('CON-3 no exported list contains a code where a person expects words', async () => {
-    const lists = listHandlers(createControlRouter(needs)).filter(([, handler]) => 'list' in handler);
-    let cells = 0;
+    const lists = listHandlers(createControlRouter(dependencies)).filter(([, handler]) => 'list' in handler);
+    let rowCount = 0;
     for (const [path, handler] of lists) {
       const { columns } = (handler as ListRoute).list;
-      const isCode = (cell: string, at: number) => CODE.test(cell) && !STAY_CODES.includes(columns[at]!);
-      const one = path
+      const isCode = (cell: string, at: number) => CODE.test(cell) && !CODE_COLUMNS.includes(columns[at]!);
+      const listPath = path
         .replace('/api/v1', '')
         .replace(/(payment-orders|payment-sessions|bulk-actions|station-mapping-imports)\/:id/, '$1/1');
-      const pushes = one.includes(':pushId') ? await test.store.many<{ id: string }>(PUSHES) : [{ id: '' }];
+      const pushes = listPath.includes(':pushId')
+        ? await database.store.many<{ id: string }>(PUSHES)
+        : [{ id: '' }];
       for (const { id } of pushes) {
-        const { text } = await plane.ask('GET', `${one.replace(':pushId', id)}?format=csv&lang=zh`);
+        const { text } = await plane.ask('GET', `${listPath.replace(':pushId', id)}?format=csv&lang=zh`);
+        // The first character is the byte order mark.
         const [headings, ...rows] = text.slice(1).trimEnd().split('\r\n');
-        expect(headings, one).to.match(/\p{Script=Han}/u);
+        expect(headings, listPath).to.match(/\p{Script=Han}/u);
         const codes = rows.flatMap((row) => row.split(',').filter(isCode));
-        expect(codes, one).to.deep.equal([]);
-        cells += rows.length;
+        expect(codes, listPath).to.deep.equal([]);
+        rowCount += rows.length;
       }
     }
-    expect(cells).to.be.greaterThan(100);
+    expect(rowCount).to.be.greaterThan(100);
   });
 
   it('PAY-1 the example’s own selection, which has no months, can be read', async () => {

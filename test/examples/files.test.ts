@@ -1,3 +1,4 @@
+/** The data files in `examples/` are generated. These tests check that the committed files are up to date. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';

@@ -1,3 +1,4 @@
+/** Loads the example's partners, stations and own bills into an empty database, as the demo does. */
 import { createHash } from 'node:crypto';
 import { expect } from 'chai';
 import { lockReleaseActor } from '../../actors/lock-release.ts';
@@ -38,46 +39,46 @@ const TABLES = [
 ];
 
 describe('loading the example', () => {
-  let test: TestStore;
+  let database: TestStore;
 
   before(async () => {
-    test = await openTestStore();
-    await loadExample(test.store);
+    database = await openTestStore();
+    await loadExample(database.store);
   });
-  after(() => test.drop());
+  after(() => database.drop());
 
-  /** Every row of every table that the loader writes, without the times. */
-  async function everything(): Promise<Record<string, unknown[]>> {
+  /** Every row of every table that the loader writes. */
+  async function readAllRows(): Promise<Record<string, unknown[]>> {
     const rows = await Promise.all(
-      TABLES.map(async (table) => [table, await test.store.many(`SELECT * FROM ${table}`)]),
+      TABLES.map(async (table) => [table, await database.store.many(`SELECT * FROM ${table}`)]),
     );
     return Object.fromEntries(rows);
   }
 
   it('partners, stations and bills are loaded', async () => {
     const counts = Object.fromEntries(
-      Object.entries(await everything()).map(([table, rows]) => [table, rows.length]),
+      Object.entries(await readAllRows()).map(([table, rows]) => [table, rows.length]),
     );
     expect(counts).to.include({ partner: 3, partner_credential: 3, prop_station: 120, station_mapping: 120 });
     expect(counts).to.include({ fi_customer_account: 118, fi_resident_income_payment_bill_lock: 1 });
   });
 
   it('ING-1 only the SHA-256 hash of a key is stored', async () => {
-    const { hash } = await test.store.one<{ hash: string }>(
+    const { hash } = await database.store.one<{ hash: string }>(
       `SELECT ${Credentials.keyHash} hash FROM ${Credentials} WHERE ${Credentials.partnerOrgId} = 860101`,
     );
     expect(hash).to.equal(createHash('sha256').update('demo-key-qinggeng-7f2c').digest('hex'));
   });
 
   it('ENG-5 each partner gets its slots at every stage', async () => {
-    const slots = await test.store.many<{ partnerOrgId: string }>(
+    const slots = await database.store.many<{ partnerOrgId: string }>(
       `SELECT ${pick(Slots, 'partnerOrgId')} FROM ${Slots} WHERE ${Slots.stage} = 'bill-station'`,
     );
     expect(new Set(slots.map((slot) => slot.partnerOrgId))).to.have.all.keys('860101', '860102', '860103');
   });
 
   it('DEC-5 our own accounts have the totals of their bills', async () => {
-    const { wrong } = await test.store.one<{ wrong: number }>(
+    const { wrong } = await database.store.one<{ wrong: number }>(
       `SELECT COUNT(*) wrong FROM ${account}
         WHERE ${PlatformAccounts.totalRent} <> (SELECT SUM(${PlatformBills.rent}) FROM ${PlatformBills}
         WHERE ${PlatformBills.customerAccountId} = ${account.id})`,
@@ -86,46 +87,46 @@ describe('loading the example', () => {
   });
 
   it('SNP-1 one snapshot task is cancelled', async () => {
-    const task = await getTask(test.store, { stage: 'bill-snapshot' });
+    const task = await getTask(database.store, { stage: 'bill-snapshot' });
     expect(task).to.include({ taskCode: 'BDS:860102:32000031', status: TaskStatus.CANCELLED });
   });
 
   it('INV-1 the build of one payment submit is stopped: it locks a month, and no worker processes it', async () => {
-    const tasks = (await listTasks(test.store)).filter(({ stage }) => stage !== 'bill-snapshot');
+    const tasks = (await listTasks(database.store)).filter(({ stage }) => stage !== 'bill-snapshot');
     expect(tasks).to.have.length(1);
     expect(tasks[0]).to.include({ stage: 'payment-submit', status: TaskStatus.PENDING, claimable: null });
   });
 
   it('loading the data twice adds and changes nothing', async () => {
-    const before = await everything();
-    await loadExample(test.store);
-    expect(await everything()).to.deep.equal(before);
+    const before = await readAllRows();
+    await loadExample(database.store);
+    expect(await readAllRows()).to.deep.equal(before);
   });
 
   it('data that a person has changed since is not overwritten', async () => {
-    await test.store.change(
+    await database.store.change(
       `UPDATE ${Partners} SET ${Partners.tolerance} = '1.00' WHERE ${Partners.partnerOrgId} = 860101`,
     );
-    await test.store.change(`DELETE FROM ${PropStations} WHERE ${PropStations.id} = 31000005`);
-    await loadExample(test.store);
-    const { tolerance } = await test.store.one<{ tolerance: string }>(
+    await database.store.change(`DELETE FROM ${PropStations} WHERE ${PropStations.id} = 31000005`);
+    await loadExample(database.store);
+    const { tolerance } = await database.store.one<{ tolerance: string }>(
       `SELECT ${Partners.tolerance} FROM ${Partners} WHERE ${Partners.partnerOrgId} = 860101`,
     );
     expect(tolerance, 'kept').to.equal('1.00');
-    await test.store.one(
+    await database.store.one(
       `SELECT ${PropStations.id} FROM ${PropStations} WHERE ${PropStations.id} = 31000005`,
     );
   });
 
   it('PAY-7 the payment submit can be cancelled, which releases its month', async () => {
-    const { id, partnerOrgId } = await test.store.one<{ id: string; partnerOrgId: string }>(
+    const { id, partnerOrgId } = await database.store.one<{ id: string; partnerOrgId: string }>(
       `SELECT ${Sessions.id}, ${pick(Sessions, 'partnerOrgId')} FROM ${Sessions}
         WHERE ${Sessions.status} = 'SUBMITTING'`,
     );
-    await cancelPaymentSession(test.store, id, { actor: 'test', reason: null });
+    await cancelPaymentSession(database.store, id, { actor: 'test', reason: null });
     const slot = { stage: 'lock-release', partnerOrgId, slotNo: 1 } as const;
-    await takeTurn(makeEngine(test.store).engine, lockReleaseActor(), slot, { contended: false });
-    const locks = await test.store.many(`SELECT ${Locks.lockStatus} status FROM ${Locks}`);
+    await takeTurn(makeEngine(database.store).engine, lockReleaseActor(), slot, { contended: false });
+    const locks = await database.store.many(`SELECT ${Locks.lockStatus} status FROM ${Locks}`);
     expect(locks).to.deep.equal([{ status: 'RELEASED' }]);
   });
 });

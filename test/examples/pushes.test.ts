@@ -1,3 +1,4 @@
+/** Checks, without a server, that the example's pushes agree with their expected results in `expected.json`. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
@@ -24,10 +25,10 @@ interface Station {
 const AMOUNT = /^[0-9]{1,16}(\.[0-9]{1,2})?$/;
 const AMOUNT_FIELDS = ['settlementAmount', 'rent', 'preRent', 'freezeAmount', 'deductionAmount'];
 
-/** As the API counts it: a rent that is no valid amount counts 0 (DEC-17). */
-const counted = (bill: Bill) => (AMOUNT.test(bill.rent) ? bill.rent : '0');
+/** In control totals, an invalid rent counts as 0 (DEC-17). */
+const countedRent = (bill: Bill) => (AMOUNT.test(bill.rent) ? bill.rent : '0');
 
-function faultsOf(bill: Bill): string[] {
+function invalidFieldsOf(bill: Bill): string[] {
   const faults = AMOUNT_FIELDS.filter(
     (field) => bill[field] !== undefined && !AMOUNT.test(String(bill[field])),
   );
@@ -48,7 +49,7 @@ for (const push of expected.pushes) {
 
     it('ING-9 the control totals match the rows', () => {
       expect(body.totalCount).to.equal(rows.length);
-      expect(body.totalAmount).to.equal(moneyText(sumOf(rows.map((row) => counted(row.bill)))));
+      expect(body.totalAmount).to.equal(moneyText(sumOf(rows.map((row) => countedRent(row.bill)))));
     });
 
     it('COV-0 the expected results match the total of the file, before and after the repair', () => {
@@ -60,7 +61,7 @@ for (const push of expected.pushes) {
     });
 
     it('DEC-1 DEC-2 exactly the rows that are expected to be refused have invalid fields', () => {
-      const faulty = rows.flatMap(({ bill }, index) => (faultsOf(bill).length > 0 ? [index] : []));
+      const faulty = rows.flatMap(({ bill }, index) => (invalidFieldsOf(bill).length > 0 ? [index] : []));
       const invalid = [...refused].filter(([, reason]) => reason === 'INVALID_FIELD').map(([index]) => index);
       expect(faulty).to.deep.equal(invalid);
     });
@@ -90,9 +91,9 @@ describe('examples/expected.json', () => {
 
   it('COV-2 every exception occurs at least once', () => {
     const places = new Set(expected.pushes.flatMap((push) => Object.keys(push.places)));
-    const sideRoads = ['INVALID', 'LOCKED', 'STATION_FAILED', 'STALE', 'SUPERSEDED', 'DIFF_FAILED'];
+    const exceptions = ['INVALID', 'LOCKED', 'STATION_FAILED', 'STALE', 'SUPERSEDED', 'DIFF_FAILED'];
     expect([...places]).to.include.members([
-      ...sideRoads,
+      ...exceptions,
       'PAYMENT_DISABLED',
       'SKIPPED',
       'NO_SNAPSHOT',

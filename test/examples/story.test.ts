@@ -1,3 +1,4 @@
+/** Runs the steps of `npm run demo` on a complete system: the example's pushes, the payments and the inspection. */
 import { expect } from 'chai';
 import type { DemoContext } from '../../examples/demo/demo-context.ts';
 import { loadExample } from '../../examples/demo/load-example.ts';
@@ -36,20 +37,20 @@ const STORY_TIMEOUT_MS = 120_000;
 
 describe('the demo, on a complete system', () => {
   let system: TestSystem;
-  const told: string[] = [];
+  const output: string[] = [];
   /** The differences and the output of the first run, which the other tests need. */
-  let first: { readonly differences: readonly Text[]; readonly text: string };
+  let firstRun: { readonly differences: readonly Text[]; readonly text: string };
 
   before(async function () {
     this.timeout(STORY_TIMEOUT_MS);
     system = await startTestSystem();
-    first = { differences: await tellAgain(), text: told.join('\n') };
+    firstRun = { differences: await runDemoPushes(), text: output.join('\n') };
   });
   after(() => system.stop());
 
-  async function beginTelling(): Promise<DemoContext> {
-    told.length = 0;
-    const say = (line: string | Text) => told.push(typeof line === 'string' ? line : line.en);
+  async function makeDemoContext(): Promise<DemoContext> {
+    output.length = 0;
+    const say = (line: string | Text) => output.push(typeof line === 'string' ? line : line.en);
     return {
       world: {
         url: system.url,
@@ -65,26 +66,27 @@ describe('the demo, on a complete system', () => {
     };
   }
 
-  async function tellAgain(): Promise<Text[]> {
-    return verdict(observedOf(await tellStory(await beginTelling())));
+  /** @returns where the results differ from the expected ones */
+  async function runDemoPushes(): Promise<Text[]> {
+    return verdict(observedOf(await tellStory(await makeDemoContext())));
   }
 
   it('COV-1 COV-2 every row ends at the place that the example expects, with exact counts and amounts', async () => {
-    expect(first.differences).to.deep.equal([]);
+    expect(firstRun.differences).to.deep.equal([]);
     await assertConserved(system.store);
   });
 
   it('COV-0 the output gives rows and amounts with their totals, and the time of the figures', () => {
-    const { text } = first;
+    const { text } = firstRun;
     expect(text).to.contain('current: 691 of 719 rows, 121,316.49 of 125,592.60 CNY');
     expect(text).to.match(/as of \d{4}-\d\d-\d\d \d\d:\d\d:\d\d \(Shanghai\)/);
     expect(text).to.match(/9 bills of .*: by push 4/);
   });
 
   it('PAY-2 PAY-4 PAY-6 LCK-3 LCK-19 LCK-29 SES-1 INV-1 all payment scenes end as expected, and the inspection finds nothing', async () => {
-    const context = await beginTelling();
+    const context = await makeDemoContext();
     expect(await runPaymentScenes(context)).to.deep.equal(EXPECTED_PAYMENT_SCENES);
-    expect(told.join('\n')).to.match(
+    expect(output.join('\n')).to.match(
       /Wang's submit fails permanently, BILL_LOCK_CONFLICT: .*LOCKED_BY_ORDER:\d+\./,
     );
     expect(await runInspection(context)).to.deep.equal([]);
@@ -93,7 +95,7 @@ describe('the demo, on a complete system', () => {
 
   const get = (path: string) => askControlWell(system.url, 'GET', path);
 
-  it('CON-6 CON-9 each number of the first page is the length of the list that it leads to, in every month', async () => {
+  it('CON-6 CON-9 each number of the page "Today" is the length of the list that it leads to, in every month', async () => {
     for (let month = '2025-11'; month <= '2026-10'; month = addMonths(month, 1))
       await expectTrueNumbers(get, month);
   }).timeout(STORY_TIMEOUT_MS);
@@ -112,7 +114,7 @@ describe('the demo, on a complete system', () => {
   });
 
   it('PAY-7 the bills that an interrupted run left locked are released, so that pushes are not refused', async () => {
-    const context = await beginTelling();
+    const context = await makeDemoContext();
     const { admin, example } = context.world;
     const { partnerOrgId } = example.partners[0]!;
     const [bill] = (await chooseBills(admin, partnerOrgId))!;
@@ -130,24 +132,24 @@ describe('the demo, on a complete system', () => {
       () => showSession(admin, sessionId),
       ({ status }) => status === 'PUBLISHED',
     );
-    // CON-9: a payable bill that an order holds is being paid, and in no other number.
+    // A payable bill that an order has locked counts only as IN_PAYMENT (CON-9).
     expect(await expectTrueNumbers(get, bill.billYearMonth)).to.include('IN_PAYMENT');
     await clearLeftovers(context);
     expect(locksText(await listBills(admin, order))).to.equal('1 RELEASED for ORDER_VOID');
-    expect(told).to.deep.equal([
+    expect(output).to.deep.equal([
       `Releasing 1 bill(s) of order ${order.orderId}, which an interrupted run had left open.`,
     ]);
     await clearLeftovers(context);
-    expect(told).to.have.length(1);
+    expect(output).to.have.length(1);
   }).timeout(STORY_TIMEOUT_MS);
 
   it('a second run on the same data gives the same results', async () => {
-    expect(await tellAgain()).to.deep.equal([]);
+    expect(await runDemoPushes()).to.deep.equal([]);
     await assertConserved(system.store);
   }).timeout(STORY_TIMEOUT_MS);
 
   it('a second run of the payment scenes uses other bills', async () => {
-    const context = await beginTelling();
+    const context = await makeDemoContext();
     expect(await runPaymentScenes(context)).to.deep.equal(EXPECTED_PAYMENT_SCENES);
     expect(await runInspection(context)).to.deep.equal([]);
   }).timeout(STORY_TIMEOUT_MS);

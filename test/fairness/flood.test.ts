@@ -1,8 +1,10 @@
 /**
  * One partner cannot delay the others (ENG-5). It pushes many stations, and twenty others push a hundred each at the
- * same time. There are two worker processes; one of them is killed and replaced. The test counts how much of the
- * large push is written while the others wait. The full run also measures how long they wait, and compares this with
- * the same twenty pushes without the large one.
+ * same time. There are two worker processes; one of them is killed and replaced. The test counts how much of the large
+ * push is written while the others wait. The full run also measures how long they wait, and compares this with the same
+ * twenty pushes without the large one.
+ *
+ * The large push is called the flood. The scenario runs once, before the tests; each test checks one of its results.
  */
 import { readFile } from 'node:fs/promises';
 import { expect } from 'chai';
@@ -34,15 +36,20 @@ import { killOneWhileRunning, startWorkerProcess, type WorkerProcess } from '../
 const FLOOD_STATIONS = sizeOf({ short: 5_000, full: 50_000 });
 const OTHERS = 20;
 const STATIONS_OF_OTHERS = 100;
-/** The others are twenty and the flood is one: it may not write more than all of them together. */
+/** While the other partners wait, the flood may write at most as many stations as all of them together. */
 const FLOOD_WRITTEN_MAX = OTHERS * STATIONS_OF_OTHERS;
 const MONTHS = ['2026-01'];
-const UNDER_WAY = [Place.STATION_PENDING, Place.DIFF_PENDING, Place.ACCOUNT_PENDING, Place.SNAPSHOT_PENDING];
+const PENDING_PLACES = [
+  Place.STATION_PENDING,
+  Place.DIFF_PENDING,
+  Place.ACCOUNT_PENDING,
+  Place.SNAPSHOT_PENDING,
+];
 const DEADLINE_MS = sizeOf({ short: 600_000, full: 3_600_000 });
 
-interface Story {
+interface Measurements {
   /** Null in `npm test`, which does not measure. */
-  readonly alone: Waits | null;
+  readonly withoutFlood: Waits | null;
   readonly inFlood: Waits;
   /** Stations of the flood that were written from the moment when the others pushed until the last of theirs was. */
   readonly floodWrittenMeanwhile: number;
@@ -57,9 +64,9 @@ describe('a large push of one partner', function () {
   let system: TestSystem;
   let workers: WorkerProcess[] = [];
   let jobs: JobWatch;
-  let story: Story;
-  let lanes: LaneRecord[];
-  let flooder: Roofs;
+  let measured: Measurements;
+  let slotUsage: LaneRecord[];
+  let floodRoofs: Roofs;
 
   before(async function () {
     this.timeout(DEADLINE_MS);
@@ -70,8 +77,8 @@ describe('a large push of one partner', function () {
     await watchSlots(system.store);
     jobs = watchJobs(process.env.REDIS_URL!, system.environment.ROOFTALLY_REDIS_PREFIX!);
     workers = await Promise.all(['worker-a', 'worker-b'].map((name) => startWorkerProcess(system, name)));
-    story = await tell();
-    lanes = await listLaneRecords(system.store);
+    measured = await runScenario();
+    slotUsage = await listLaneRecords(system.store);
   });
   after(async () => {
     for (const worker of workers) worker.kill('SIGTERM');
@@ -80,24 +87,24 @@ describe('a large push of one partner', function () {
     await system.stop();
   });
 
-  async function tell(): Promise<Story> {
-    const warmUp = await make(STATIONS_OF_OTHERS);
-    flooder = await make(FLOOD_STATIONS);
-    const before = FULL_RUN ? await makeOthers() : [];
-    const during = await makeOthers();
+  async function runScenario(): Promise<Measurements> {
+    const warmUp = await makePartnerWith(STATIONS_OF_OTHERS);
+    floodRoofs = await makePartnerWith(FLOOD_STATIONS);
+    const othersBefore = FULL_RUN ? await makeOthers() : [];
+    const othersDuring = await makeOthers();
 
-    const warm = [await accept(warmUp)];
-    await untilEnded(warm);
-    const alone = await pushAll(before);
-    if (FULL_RUN) await untilEnded(alone);
+    const warmUpIds = [await accept(warmUp)];
+    await untilEnded(warmUpIds);
+    const withoutFlood = await pushAll(othersBefore);
+    if (FULL_RUN) await untilEnded(withoutFlood);
 
-    const flood = await accept(flooder);
+    const flood = await accept(floodRoofs);
     await untilShareEnded(flood, 0.02);
     const floodEndedAtPush = await endedShare(flood);
-    const floodLeft = await rowsUnderWay([flood], [Place.STATION_PENDING]);
-    const inFlood = await pushAll(during);
+    const floodUnwritten = await countRowsAt([flood], [Place.STATION_PENDING]);
+    const inFlood = await pushAll(othersDuring);
     await untilStationsEnded(inFlood);
-    const floodWrittenMeanwhile = floodLeft - (await rowsUnderWay([flood], [Place.STATION_PENDING]));
+    const floodWrittenMeanwhile = floodUnwritten - (await countRowsAt([flood], [Place.STATION_PENDING]));
     const floodEndedAtKill = await endedShare(flood);
     const { victim } = await killOneWhileRunning(system, workers, DEADLINE_MS);
     workers = [
@@ -107,20 +114,20 @@ describe('a large push of one partner', function () {
     await untilEnded(inFlood);
     await untilEnded([flood]);
     return {
-      alone: FULL_RUN ? await waitsOf(system.store, alone) : null,
+      withoutFlood: FULL_RUN ? await waitsOf(system.store, withoutFlood) : null,
       inFlood: await waitsOf(system.store, inFlood),
       floodWrittenMeanwhile,
       floodEndedAtPush,
       floodEndedAtKill,
-      pushIds: [...warm, ...alone, flood, ...inFlood],
+      pushIds: [...warmUpIds, ...withoutFlood, flood, ...inFlood],
     };
   }
 
-  const make = (stations: number) => makeRoofs(system.store, { stations, months: MONTHS });
+  const makePartnerWith = (stations: number) => makeRoofs(system.store, { stations, months: MONTHS });
 
   async function makeOthers(): Promise<Roofs[]> {
     const others: Roofs[] = [];
-    for (let n = 0; n < OTHERS; n++) others.push(await make(STATIONS_OF_OTHERS));
+    for (let n = 0; n < OTHERS; n++) others.push(await makePartnerWith(STATIONS_OF_OTHERS));
     return others;
   }
 
@@ -132,7 +139,7 @@ describe('a large push of one partner', function () {
 
   const pushAll = (all: readonly Roofs[]) => Promise.all(all.map(accept));
 
-  async function rowsUnderWay(pushIds: readonly string[], places: readonly number[]): Promise<number> {
+  async function countRowsAt(pushIds: readonly string[], places: readonly number[]): Promise<number> {
     const { n } = await system.store.one<{ n: string }>(
       `SELECT COUNT(*) n FROM ${Places} WHERE ${Places.pushId} IN (?) AND ${Places.place} IN (?)`,
       [pushIds, places],
@@ -141,7 +148,7 @@ describe('a large push of one partner', function () {
   }
 
   async function endedShare(pushId: string): Promise<number> {
-    return 1 - (await rowsUnderWay([pushId], UNDER_WAY)) / (FLOOD_STATIONS * MONTHS.length);
+    return 1 - (await countRowsAt([pushId], PENDING_PLACES)) / (FLOOD_STATIONS * MONTHS.length);
   }
 
   const untilNone = (
@@ -153,12 +160,12 @@ describe('a large push of one partner', function () {
     until(
       what,
       DEADLINE_MS,
-      async () => ((await rowsUnderWay(pushIds, places)) === 0 ? true : null),
-      async () => `${await rowsUnderWay(pushIds, places)} rows under way`,
+      async () => ((await countRowsAt(pushIds, places)) === 0 ? true : null),
+      async () => `${await countRowsAt(pushIds, places)} rows under way`,
       pauseMaxMs,
     );
   const untilEnded = (pushIds: readonly string[]) =>
-    untilNone('pushes to end', pushIds, UNDER_WAY, FINAL_STATE_PAUSE_MS);
+    untilNone('pushes to end', pushIds, PENDING_PLACES, FINAL_STATE_PAUSE_MS);
   const untilStationsEnded = (pushIds: readonly string[]) =>
     untilNone('stations to end', pushIds, [Place.STATION_PENDING]);
   const untilShareEnded = (pushId: string, share: number) =>
@@ -167,7 +174,7 @@ describe('a large push of one partner', function () {
     );
 
   it('ENG-6 while other partners wait, the large push does not write more stations than they do', () => {
-    const { floodWrittenMeanwhile, floodEndedAtPush } = story;
+    const { floodWrittenMeanwhile, floodEndedAtPush } = measured;
     noteFigure(
       `stations of a flood written while ${OTHERS * STATIONS_OF_OTHERS} others were`,
       String(floodWrittenMeanwhile),
@@ -178,16 +185,17 @@ describe('a large push of one partner', function () {
 
   if (FULL_RUN)
     it('ENG-6 the other partners wait at most twice as long as without it, or half a second more', async () => {
-      const alone = story.alone!;
-      const { inFlood } = story;
-      noteFigure('waiting without the flood, ms (median, 95th percentile, longest)', figuresOf(alone));
+      const withoutFlood = measured.withoutFlood!;
+      const { inFlood } = measured;
+      noteFigure('waiting without the flood, ms (median, 95th percentile, longest)', figuresOf(withoutFlood));
       noteFigure(`waiting in a flood of ${FLOOD_STATIONS} stations, ms`, figuresOf(inFlood));
-      if (inFlood.p95 <= promised(alone)) return;
+      if (inFlood.p95 <= promised(withoutFlood)) return;
+      // The machine may have become slower since the first measurement, so measure again without the flood.
       const after = await pushAll(await makeOthers());
       await untilEnded(after);
-      const aloneAfter = await waitsOf(system.store, after);
-      noteFigure('waiting without the flood, after it, ms', figuresOf(aloneAfter));
-      expect(inFlood.p95).to.be.at.most(promised(aloneAfter));
+      const afterFlood = await waitsOf(system.store, after);
+      noteFigure('waiting without the flood, after it, ms', figuresOf(afterFlood));
+      expect(inFlood.p95).to.be.at.most(promised(afterFlood));
     });
 
   if (FULL_RUN)
@@ -200,11 +208,11 @@ describe('a large push of one partner', function () {
 
   it('ENG-5 no partner ever has more slots than allowed, in all processes together', async () => {
     const cap = routeOf('bill-station').capDefault;
-    const beyond = lanes.filter((lane) => lane.holdersMax > routeOf(lane.stage).capDefault);
-    expect(beyond).to.deep.equal([]);
-    expect(await countEarlyTakings(system.store), 'slots taken while their holder was in lease').to.equal(0);
-    const flood = lanes.find(
-      (lane) => lane.stage === 'bill-station' && lane.partnerOrgId === flooder.partner.partnerOrgId,
+    const aboveCap = slotUsage.filter((usage) => usage.holdersMax > routeOf(usage.stage).capDefault);
+    expect(aboveCap).to.deep.equal([]);
+    expect(await countEarlyTakings(system.store), 'slots taken before their lease had ended').to.equal(0);
+    const flood = slotUsage.find(
+      (usage) => usage.stage === 'bill-station' && usage.partnerOrgId === floodRoofs.partner.partnerOrgId,
     );
     expect(flood?.holdersMax, 'the flood used its whole cap').to.equal(cap);
   });
@@ -217,7 +225,7 @@ describe('a large push of one partner', function () {
   });
 
   it('ENG-11 a worker that crashes during the work leaves no slot blocked, and every row ends as CURRENT', async () => {
-    expect(story.floodEndedAtKill, 'the flood was under way at the kill').to.be.below(0.9);
+    expect(measured.floodEndedAtKill, 'the flood was under way at the kill').to.be.below(0.9);
     expect(await countTakingsFromTheDead(system.store), 'slots taken over').to.be.at.least(1);
     await until('all slots to be free', 30_000, async () => {
       const held = await system.store.many(
@@ -227,7 +235,7 @@ describe('a large push of one partner', function () {
     });
     const places = await system.store.many<{ place: number }>(
       `SELECT DISTINCT ${Places.place} FROM ${Places} WHERE ${Places.pushId} IN (?)`,
-      [story.pushIds],
+      [measured.pushIds],
     );
     expect(places.map((row) => row.place)).to.deep.equal([Place.CURRENT]);
     await assertConserved(system.store);

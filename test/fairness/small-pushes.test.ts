@@ -1,7 +1,7 @@
 /**
  * The smallest pushes, with one station each, in one worker process with the default settings (ENG-5). A large push
  * never uses all turns of a process, so a small push does not wait for it. The full run also measures this next to a
- * push with many large stations.
+ * push with many large stations (the "flood").
  */
 import { expect } from 'chai';
 import { readConfig } from '../../config/config.ts';
@@ -25,8 +25,8 @@ import { startWorkerProcess, type WorkerProcess } from '../support/worker-proces
 
 const YEAR = Array.from({ length: 12 }, (_, n) => `2026-${String(n + 1).padStart(2, '0')}`);
 const FLOOD_STATIONS = 3_500;
-/** So many that the 95th percentile is not the longest. */
-const SMALL = 21;
+/** With 21 values, the 95th percentile is the second longest, so one outlier does not matter. */
+const PUSHES_PER_MEASUREMENT = 21;
 const DEADLINE_MS = 300_000;
 
 describe('pushes with one station', function () {
@@ -43,7 +43,8 @@ describe('pushes with one station', function () {
     await system.stop();
   });
 
-  const make = (stations: number, months: readonly string[]) => makeRoofs(system.store, { stations, months });
+  const makePartnerWith = (stations: number, months: readonly string[]) =>
+    makeRoofs(system.store, { stations, months });
 
   it('ENG-6 a process has more turns at a stage than one partner has slots, so a large push never occupies all of them', () => {
     const { actorConcurrency } = readConfig({ DATABASE_URL: 'mysql://a@b/c', REDIS_URL: 'redis://a' }).tasks;
@@ -53,47 +54,53 @@ describe('pushes with one station', function () {
   it('ENG-6 they are processed while another partner uses all its slots and makes no progress', async () => {
     const { capDefault, smallTasks } = routeOf('bill-station');
     const stations = capDefault * smallTasks!.claimSizeMax;
-    const flooder = await make(stations, YEAR.slice(0, 1));
+    const floodRoofs = await makePartnerWith(stations, YEAR.slice(0, 1));
     const standstill = await stopWorkOf(system.database, {
       stage: 'bill-station',
-      partnerOrgId: flooder.partner.partnerOrgId,
+      partnerOrgId: floodRoofs.partner.partnerOrgId,
     });
-    const flood = await accept(flooder);
+    const flood = await accept(floodRoofs);
     await standstill.untilStopped(capDefault);
     for (let n = 0; n < 3; n++) {
-      const small = await make(1, YEAR.slice(0, 2));
+      const small = await makePartnerWith(1, YEAR.slice(0, 2));
       await untilDone(system.url, small.partner.key, await accept(small), DEADLINE_MS);
     }
-    expect(await written(flood), 'rows of the flood that were written meanwhile').to.equal(0);
+    expect(await countWrittenRows(flood), 'rows of the flood that were written meanwhile').to.equal(0);
     await standstill.end();
-    await untilDone(system.url, flooder.partner.key, flood, DEADLINE_MS);
-    expect(await written(flood)).to.equal(stations);
+    await untilDone(system.url, floodRoofs.partner.key, flood, DEADLINE_MS);
+    expect(await countWrittenRows(flood)).to.equal(stations);
     await assertConserved(system.store);
   });
 
   if (FULL_RUN)
     it('ENG-6 they wait at most twice as long as without a large push, or half a second more', async () => {
-      const smalls: Roofs[] = [];
-      for (let n = 0; n < 3 * SMALL + 1; n++) smalls.push(await make(1, YEAR.slice(0, 2)));
-      const flooder = await make(FLOOD_STATIONS, YEAR);
-      const take = () => smalls.splice(0, SMALL);
-      await pushInTurn(smalls.splice(0, 1));
+      const smallPartners: Roofs[] = [];
+      for (let n = 0; n < 3 * PUSHES_PER_MEASUREMENT + 1; n++)
+        smallPartners.push(await makePartnerWith(1, YEAR.slice(0, 2)));
+      const floodRoofs = await makePartnerWith(FLOOD_STATIONS, YEAR);
+      const nextPartners = () => smallPartners.splice(0, PUSHES_PER_MEASUREMENT);
+      // Warms up the process.
+      await pushOneByOne(smallPartners.splice(0, 1));
 
-      const alone = await pushInTurn(take());
-      const flood = await accept(flooder);
+      const withoutFlood = await pushOneByOne(nextPartners());
+      const flood = await accept(floodRoofs);
       await until('the flood to be under way', DEADLINE_MS, async () =>
-        (await written(flood)) > 0 ? true : null,
+        (await countWrittenRows(flood)) > 0 ? true : null,
       );
-      const inFlood = await pushInTurn(take());
-      expect(await written(flood), 'rows of the flood that were written meanwhile').to.be.below(
+      const inFlood = await pushOneByOne(nextPartners());
+      expect(await countWrittenRows(flood), 'rows of the flood that were written meanwhile').to.be.below(
         FLOOD_STATIONS * YEAR.length,
       );
-      noteFigure('a station alone, without a flood, ms (median, 95th percentile, longest)', figuresOf(alone));
+      noteFigure(
+        'a station alone, without a flood, ms (median, 95th percentile, longest)',
+        figuresOf(withoutFlood),
+      );
       noteFigure(`a station alone, beside a flood of ${FLOOD_STATIONS}, ms`, figuresOf(inFlood));
-      await untilDone(system.url, flooder.partner.key, flood, DEADLINE_MS);
+      await untilDone(system.url, floodRoofs.partner.key, flood, DEADLINE_MS);
 
-      if (inFlood.p95 > promised(alone))
-        expect(inFlood.p95).to.be.at.most(promised(await pushInTurn(take())));
+      // If the limit is exceeded, the machine may have become slower, so measure again without the flood.
+      if (inFlood.p95 > promised(withoutFlood))
+        expect(inFlood.p95).to.be.at.most(promised(await pushOneByOne(nextPartners())));
       await assertConserved(system.store);
     });
 
@@ -103,12 +110,12 @@ describe('pushes with one station', function () {
     return body.pushId;
   }
 
-  async function pushInTurn(all: readonly Roofs[]): Promise<Waits> {
+  async function pushOneByOne(all: readonly Roofs[]): Promise<Waits> {
     const pushIds: string[] = [];
     for (const roofs of all) {
       const pushId = await accept(roofs);
       await until('its station to be written', DEADLINE_MS, async () =>
-        (await written(pushId)) > 0 ? true : null,
+        (await countWrittenRows(pushId)) > 0 ? true : null,
       );
       pushIds.push(pushId);
     }
@@ -116,7 +123,7 @@ describe('pushes with one station', function () {
   }
 
   /** Rows whose station is done. */
-  async function written(pushId: string): Promise<number> {
+  async function countWrittenRows(pushId: string): Promise<number> {
     const { n } = await system.store.one<{ n: string }>(
       `SELECT COUNT(*) n FROM ${Places} WHERE ${Places.pushId} = ? AND ${Places.place} <> ?`,
       [pushId, Place.STATION_PENDING],

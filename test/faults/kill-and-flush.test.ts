@@ -22,7 +22,12 @@ const ROUNDS = sizeOf({ short: 2, full: 30 });
 const STATIONS = 100;
 const MONTHS = Array.from({ length: 12 }, (_, at) => `2025-${String(at + 1).padStart(2, '0')}`);
 const ROWS = STATIONS * MONTHS.length;
-const UNDER_WAY = [Place.STATION_PENDING, Place.DIFF_PENDING, Place.ACCOUNT_PENDING, Place.SNAPSHOT_PENDING];
+const PENDING_PLACES = [
+  Place.STATION_PENDING,
+  Place.DIFF_PENDING,
+  Place.ACCOUNT_PENDING,
+  Place.SNAPSHOT_PENDING,
+];
 
 describe('kill -9 and FLUSHALL during a push', function () {
   this.timeout(ROUNDS * 45_000);
@@ -47,14 +52,14 @@ describe('kill -9 and FLUSHALL during a push', function () {
   async function endedShare(pushId: string): Promise<number> {
     const { open } = await system.store.one<{ open: string }>(
       `SELECT COUNT(*) open FROM ${Places} WHERE ${Places.pushId} = ? AND ${Places.place} IN (?)`,
-      [pushId, UNDER_WAY],
+      [pushId, PENDING_PLACES],
     );
     return 1 - Number(open) / ROWS;
   }
 
   /**
-   * A few transactions process the whole push, so it could end before the kill. Snapshots are written last: a worker
-   * that waits for them has done all its other writes, and has not committed them.
+   * Locks the snapshots of the last quarter of the stations, so that the push cannot end before the kill. Snapshots are
+   * written last: a worker that waits for them has done all its other writes, and has not committed them.
    */
   async function holdLastQuarter({ partner, stations }: Roofs) {
     const last = stations.slice(-STATIONS / 4).map((station) => station.platformStationId);

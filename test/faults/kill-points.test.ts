@@ -28,7 +28,7 @@ const STATIONS = 3;
 const ROWS = STATIONS * MONTHS.length;
 const DEATH_DEADLINE_MS = 60_000;
 
-/** The function that commits, and the stage whose slot it holds. */
+/** Each point consists of a transaction's name, its stage, and the moment (see `test/support/kill-point.ts`). */
 const WORKER_POINTS = [
   'take slot bill-station committed',
   'run tasks bill-station before commit',
@@ -75,7 +75,7 @@ async function setPaused(system: TestSystem, { roofs }: Pushed, paused: boolean)
   );
 }
 
-const ONCE = {
+const EXPECTED_EFFECTS = {
   bills: ROWS,
   accountLogs: STATIONS,
   handedOver: STATIONS,
@@ -87,7 +87,7 @@ const ONCE = {
 /** Each effect of the push happened, and none twice. */
 async function assertDoneOnce(system: TestSystem, { roofs, pushId }: Pushed): Promise<void> {
   const { partnerOrgId } = roofs.partner;
-  expect(await workOf(system.store, { partnerOrgId, pushId })).to.include(ONCE);
+  expect(await workOf(system.store, { partnerOrgId, pushId })).to.include(EXPECTED_EFFECTS);
   expect(await listDifferenceVersions(system.store, partnerOrgId)).to.deep.equal(Array(ROWS).fill(1));
 }
 
@@ -98,7 +98,7 @@ describe('kill -9 between two commits', function () {
     [false, WORKER_POINTS],
     [true, COMBINED_POINTS],
   ] as const)
-    describe(combineStages ? 'of a worker that goes on at the next stages' : 'of a worker', () => {
+    describe(combineStages ? 'of a worker that runs all stages in one transaction' : 'of a worker', () => {
       const environment = { ROOFTALLY_COMBINE_STAGES: String(combineStages) };
       let system: TestSystem;
       const pushes: Pushed[] = [];
@@ -117,7 +117,7 @@ describe('kill -9 between two commits', function () {
           pushes.push(pushed);
           await untilKilledAt(system, point);
           await assertConserved(system.store);
-          // Left alone until the end: a task that sees three deaths would fail by ENG-11, as it must.
+          // Keeps the next killed workers away from this push: a task fails after three crashes (ENG-11).
           await setPaused(system, pushed, true);
         });
       }
@@ -125,7 +125,12 @@ describe('kill -9 between two commits', function () {
       it('ENG-2 ENG-11 STA-16 another worker finds all the work: each push is complete, and each effect happened once', async () => {
         // No worker has begun this push, so the next worker reaches every point.
         pushes.push(await accept(system));
-        const heir = await startWorkerProcess(system, 'heir', { TEST_POINTS_FILE: pointsFile }, KILLABLE);
+        const successor = await startWorkerProcess(
+          system,
+          'heir',
+          { TEST_POINTS_FILE: pointsFile },
+          KILLABLE,
+        );
         try {
           for (const pushed of pushes) await setPaused(system, pushed, false);
           for (const pushed of pushes) {
@@ -135,8 +140,8 @@ describe('kill -9 between two commits', function () {
             await assertDoneOnce(system, pushed);
           }
         } finally {
-          heir.kill('SIGTERM');
-          await heir.exited;
+          successor.kill('SIGTERM');
+          await successor.exited;
         }
         await assertConserved(system.store);
       });
@@ -145,13 +150,13 @@ describe('kill -9 between two commits', function () {
       it('ENG-2 a worker was killed at every commit of a push', async () => {
         const recorded = new Set((await readFile(pointsFile, 'utf8')).trim().split('\n'));
         // Leaves out the commits at the start of a process, and those after an error with an unknown result.
-        const ofWork = [...recorded].filter(
+        const commitsOfPush = [...recorded].filter(
           (point) =>
             point.endsWith('committed') &&
             !/^(migrate|look for locked row|check row locks|check last commit)/.test(point),
         );
-        const diedAt = WORKER_POINTS.filter((point) => point.endsWith('committed'));
-        expect(ofWork.sort()).to.deep.equal([...diedAt].sort());
+        const listedCommits = WORKER_POINTS.filter((point) => point.endsWith('committed'));
+        expect(commitsOfPush.sort()).to.deep.equal([...listedCommits].sort());
       });
     });
 
@@ -164,7 +169,7 @@ describe('kill -9 between two commits', function () {
           await untilApiKilledAt(system, point, (url) =>
             push(url, roofs.partner.key, roofs.pushOf(), 'asked-twice'),
           );
-          const again = await until('the identity to be free', 30_000, async () => {
+          const again = await until('the idempotency key to be free', 30_000, async () => {
             const reply = await push(system.url, roofs.partner.key, roofs.pushOf(), 'asked-twice');
             return reply.status === 409 ? null : reply;
           });
@@ -188,7 +193,7 @@ describe('kill -9 between two commits', function () {
       try {
         const pushed = await accept(system);
         await untilKilledAt(system, 'complete push committed', { role: 'scheduler' });
-        const heir = spawnServe(system, 'heir', { role: 'scheduler' });
+        const successor = spawnServe(system, 'heir', { role: 'scheduler' });
         try {
           const second = await accept(system);
           await until('the second push to be numbered', DEATH_DEADLINE_MS, async () =>
@@ -197,8 +202,8 @@ describe('kill -9 between two commits', function () {
           expect(await completionsOf(system, pushed.pushId)).to.deep.equal([1]);
           expect(await completionsOf(system, second.pushId)).to.deep.equal([1]);
         } finally {
-          heir.child.kill('SIGTERM');
-          await heir.exited;
+          successor.child.kill('SIGTERM');
+          await successor.exited;
         }
         await assertConserved(system.store);
       } finally {

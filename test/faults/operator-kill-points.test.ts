@@ -49,18 +49,24 @@ describe('kill -9 of an API process after it executed a request', function () {
   const ask = (method: string, path: string, body?: object, url = system.url) =>
     askControl(url, method, path, body);
 
-  /** Asked of an API that dies after the commit, then of another; in the full run, first of one that dies before it. */
-  async function askTwice(point: string, path: string, body: object, operations = 1): Promise<Answer> {
+  /**
+   * Sends the request to an API process that is killed after the commit, and repeats it at a healthy one. The full run
+   * first sends it to a process that is killed before the commit.
+   * @param point the name of the transaction, and its stage if it has one (see `test/support/kill-point.ts`)
+   * @param auditEntries how many entries the committed request must write
+   * @returns the answer to the repeated request
+   */
+  async function killAndRepeat(point: string, path: string, body: object, auditEntries = 1): Promise<Answer> {
     if (FULL_RUN)
       await untilApiKilledAt(system, `${point} before commit`, (url) => ask('POST', path, body, url));
-    const nothing = await audited();
+    const entriesBefore = await countAuditEntries();
     await untilApiKilledAt(system, `${point} committed`, (url) => ask('POST', path, body, url));
-    expect(await audited(), 'operations audited').to.equal(nothing + operations);
+    expect(await countAuditEntries(), 'operations audited').to.equal(entriesBefore + auditEntries);
     return ask('POST', path, body);
   }
 
   const count = (from: string, values?: readonly string[]) => countRows(system.store, from, values);
-  const audited = () => count('operation_audit');
+  const countAuditEntries = () => count('operation_audit');
 
   const untilWorkEnds = () =>
     until('all tasks of the partner to end', DEADLINE_MS, async () =>
@@ -73,7 +79,7 @@ describe('kill -9 of an API process after it executed a request', function () {
       billYearMonth: OTHER_MONTH,
       ...EQUAL,
     }));
-    const again = await askTwice(
+    const again = await killAndRepeat(
       'write platform bills income-diff',
       '/platform-bills',
       {
@@ -95,7 +101,9 @@ describe('kill -9 of an API process after it executed a request', function () {
   });
 
   it('ACC-14 a repeated request for a full refresh starts another refresh', async () => {
-    const again = await askTwice('request full refresh account-full', '/full-refreshes', { partnerOrgId });
+    const again = await killAndRepeat('request full refresh account-full', '/full-refreshes', {
+      partnerOrgId,
+    });
     expect(again.status).to.equal(202);
     await untilWorkEnds();
   });
@@ -107,26 +115,39 @@ describe('kill -9 of an API process after it executed a request', function () {
       [partnerOrgId],
     );
     const verifications = bills.map((bill) => ({ ...bill, partnerQueryStatus: 'VERIFIED' }));
-    const again = await askTwice('verify bills account-shard', '/verifications', { verifications }, STATIONS);
+    const again = await killAndRepeat(
+      'verify bills account-shard',
+      '/verifications',
+      { verifications },
+      STATIONS,
+    );
     expect(again.body).to.deep.include({ verified: 0, unchanged: STATIONS });
     await untilWorkEnds();
   });
 
   it('PAY-1 a selection whose response was lost is in the list and can be cancelled', async () => {
-    const again = await askTwice('open session', '/payment-sessions', { partnerOrgId, months: [MONTH] });
+    const again = await killAndRepeat('open session', '/payment-sessions', { partnerOrgId, months: [MONTH] });
     sessionId = again.body.id;
     const { items } = (await ask('GET', `/payment-sessions?partnerOrgId=${partnerOrgId}`)).body;
-    const unknown = items.filter(({ id }: { id: string }) => id !== sessionId);
-    expect(unknown.map(({ status }: { status: string }) => status)).to.deep.equal(['SELECTING']);
-    const cancelled = await askTwice('cancel session', `/payment-sessions/${unknown[0].id}/cancel`, {});
+    const lostSessions = items.filter(({ id }: { id: string }) => id !== sessionId);
+    expect(lostSessions.map(({ status }: { status: string }) => status)).to.deep.equal(['SELECTING']);
+    const cancelled = await killAndRepeat(
+      'cancel session',
+      `/payment-sessions/${lostSessions[0].id}/cancel`,
+      {},
+    );
     expect([200, 409]).to.include(cancelled.status);
-    expect((await ask('GET', `/payment-sessions/${unknown[0].id}`)).body.status).to.equal('CANCELLED');
+    expect((await ask('GET', `/payment-sessions/${lostSessions[0].id}`)).body.status).to.equal('CANCELLED');
   });
 
   it('PAY-1 PAY-2 bills are selected and submitted once; a repeated submit is refused, and the first one continues', async () => {
-    const chosen = await askTwice('select bills', `/payment-sessions/${sessionId}/bills`, {});
+    const chosen = await killAndRepeat('select bills', `/payment-sessions/${sessionId}/bills`, {});
     expect(chosen.status).to.equal(200);
-    const again = await askTwice('start submit payment-submit', `/payment-sessions/${sessionId}/submit`, {});
+    const again = await killAndRepeat(
+      'start submit payment-submit',
+      `/payment-sessions/${sessionId}/submit`,
+      {},
+    );
     expect([again.status, again.body.code]).to.deep.equal([409, 'SESSION_NOT_OPEN']);
     const session = await until('the session to be published', DEADLINE_MS, async () => {
       const { body } = await ask('GET', `/payment-sessions/${sessionId}`);
@@ -146,7 +167,7 @@ describe('kill -9 of an API process after it executed a request', function () {
   it('DEC-12 DEC-13 results of audit and bank are recorded once, and a repeated request gets the first response', async () => {
     const order = `/payment-orders/${orderId}`;
     const audit = { eventId: 'audit-1', paymentOrderVersionId: versionId, result: 'APPROVED' };
-    const audited = await askTwice('record audit result', `${order}/audit-results`, audit);
+    const audited = await killAndRepeat('record audit result', `${order}/audit-results`, audit);
     expect(audited.status).to.equal(200);
     const { items } = (await ask('GET', `${order}/bills`)).body;
     const results = items.map(({ orderBillId, amount }: { orderBillId: string; amount: string }) => ({
@@ -156,7 +177,7 @@ describe('kill -9 of an API process after it executed a request', function () {
       amount,
       paidTime: '2026-02-01T08:00:00Z',
     }));
-    const paid = await askTwice('record payment results lock-release', `${order}/payment-results`, {
+    const paid = await killAndRepeat('record payment results lock-release', `${order}/payment-results`, {
       paymentOrderVersionId: versionId,
       results,
     });

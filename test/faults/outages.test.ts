@@ -33,8 +33,8 @@ const STATIONS = 400;
 const MONTHS = ['2026-01', '2026-02', '2026-03'];
 const ROWS = STATIONS * MONTHS.length;
 const DONE_DEADLINE_MS = 120_000;
-const REDIS_AWAY_MS = 25_000;
-/** One is enough, unless the machine stands still at the wrong moment. */
+const REDIS_DOWN_MS = 25_000;
+/** The first push normally causes a deadlock. A busy machine may miss the moment, so more are tried. */
 const DEADLOCK_PUSHES_MAX = 5;
 
 describe('outages during a push', function () {
@@ -50,7 +50,7 @@ describe('outages during a push', function () {
     system = await startTestSystem({ roles: ['api', 'scheduler'], stack });
     roofs = await makeRoofs(system.store, { stations: STATIONS, months: MONTHS });
     workers = await Promise.all([startWorker('worker-a'), startWorker('worker-b')]);
-    await run(async () => {});
+    await pushWithFault(async () => {});
   });
   after(async () => {
     for (const worker of workers) worker.kill('SIGTERM');
@@ -63,8 +63,8 @@ describe('outages during a push', function () {
   const startWorker = (name: string) =>
     startWorkerProcess(system, name, { ROOFTALLY_ACTOR_CONCURRENCY: '2' });
 
-  /** Pushes everything again and runs `disturb` during the processing. The result must be the same as without it. */
-  async function run(disturb: (pushId: string) => Promise<unknown>): Promise<PushedRoofs> {
+  /** Pushes everything again and runs `causeFault` during the processing. The result must be the same as without it. */
+  async function pushWithFault(causeFault: (pushId: string) => Promise<unknown>): Promise<PushedRoofs> {
     const versions = await listDifferenceVersions(system.store, roofs.partner.partnerOrgId);
     rent += 1;
     const reply = await push(
@@ -74,7 +74,7 @@ describe('outages during a push', function () {
     );
     expect(reply.body.code).to.equal('ACCEPTED');
     const { pushId } = reply.body;
-    await disturb(pushId);
+    await causeFault(pushId);
     const done = await untilDone(system.url, roofs.partner.key, pushId, DONE_DEADLINE_MS);
     expect(done.state).to.equal('COMPLETE');
     expect(await placesOf(system.store, pushId)).to.deep.equal({ CURRENT: ROWS });
@@ -88,31 +88,31 @@ describe('outages during a push', function () {
     return pushed;
   }
 
-  /** A worker has some of the push's stations in hand. */
-  const untilUnderWay = (pushId: string) =>
+  /** Waits until a worker has claimed a task of the push. */
+  const untilTaskRuns = (pushId: string) =>
     until('some stations to be worked on', 60_000, async () => {
       const running = await countTasks(system.store, { pushId, status: TaskStatus.RUNNING });
       return running > 0 ? true : null;
     });
 
   it('ENG-7 Redis is unavailable for 25 s: current work continues or waits, and all of it is found again', async () => {
-    await run(async (pushId) => {
-      await untilUnderWay(pushId);
+    await pushWithFault(async (pushId) => {
+      await untilTaskRuns(pushId);
       await stack.redis.kill();
-      const back = performance.now() + REDIS_AWAY_MS;
-      // Accepting needs no Redis: the same rows under another identity get their receipts meanwhile.
+      const restartAtMs = performance.now() + REDIS_DOWN_MS;
+      // Accepting a push needs no Redis: an empty push is answered during the outage.
       const meanwhile = await push(system.url, roofs.partner.key, roofs.pushOf(undefined, []), 'meanwhile');
       expect(meanwhile.status).to.equal(202);
-      await until('Redis to have been away', REDIS_AWAY_MS + 5_000, async () =>
-        performance.now() >= back ? true : null,
+      await until('the end of the outage', REDIS_DOWN_MS + 5_000, async () =>
+        performance.now() >= restartAtMs ? true : null,
       );
       await stack.redis.start();
     });
   });
 
   it('ENG-2 ENG-13 MySQL is killed and restarted: no attempt is counted, and nothing is lost or done twice', async () => {
-    const pushed = await run(async (pushId) => {
-      await untilUnderWay(pushId);
+    const pushed = await pushWithFault(async (pushId) => {
+      await untilTaskRuns(pushId);
       await stack.mysql.kill();
       await stack.mysql.start();
     });
@@ -120,9 +120,9 @@ describe('outages during a push', function () {
   });
 
   it('ENG-2 ENG-13 connections are killed repeatedly: no attempt is counted, and nothing is lost or done twice', async () => {
-    const pushed = await run(async (pushId) => {
+    const pushed = await pushWithFault(async (pushId) => {
       for (let round = 0; round < 5; round++) {
-        await untilUnderWay(pushId);
+        await untilTaskRuns(pushId);
         await killOtherConnections(system);
       }
     });
@@ -133,7 +133,7 @@ describe('outages during a push', function () {
     let lost = 0;
     for (let push = 0; push < DEADLOCK_PUSHES_MAX && lost === 0; push++) {
       await setStagePaused(system.store, 'bill-station', true, 'test');
-      const pushed = await run(async () => {
+      const pushed = await pushWithFault(async () => {
         lost = await makeWorkersLoseDeadlock(system, roofs.partner.partnerOrgId);
       });
       expect(await workOf(system.store, pushed)).to.include({ attemptsSpent: 0 });
@@ -142,8 +142,8 @@ describe('outages during a push', function () {
   });
 
   it('ENG-11 ENG-14 a worker is asked to stop during its work: neither an attempt nor a crash is counted', async () => {
-    const pushed = await run(async (pushId) => {
-      await untilUnderWay(pushId);
+    const pushed = await pushWithFault(async (pushId) => {
+      await untilTaskRuns(pushId);
       const [first, ...others] = workers;
       first!.kill('SIGTERM');
       expect(await first!.exited).to.equal(0);
@@ -159,15 +159,15 @@ describe('outages during a push', function () {
           TEST_KILL_POINT: `take slot ${stage} committed`,
           TEST_KILL_SIGNAL: 'SIGSTOP',
           ROOFTALLY_ACTOR_CONCURRENCY: '2',
-          // Else the tasks of the later stages are done where they are created, and it never takes any.
+          // With combined stages, the worker would never begin a turn at a later stage.
           ROOFTALLY_COMBINE_STAGES: 'false',
         },
         nodeOptions: KILLABLE,
       });
       try {
-        // The others begin when it stands still, so that it has something in hand.
+        // The other workers are stopped until this one has frozen, so that it is the one that claims tasks.
         for (const worker of workers) worker.kill('SIGSTOP');
-        const pushed = await run(async () => {
+        const pushed = await pushWithFault(async () => {
           await untilStopped(frozen.child.pid!);
           for (const worker of workers) worker.kill('SIGCONT');
         });
@@ -187,7 +187,7 @@ describe('outages during a push', function () {
   }
 });
 
-/** Every session of the system's database but our own, as an administrator or a load balancer would. */
+/** Kills all other connections to the system's database, as an administrator or a load balancer might. */
 async function killOtherConnections(system: TestSystem): Promise<void> {
   const sessions = await system.store.many<{ id: string }>(
     "SELECT id FROM information_schema.processlist WHERE db = DATABASE() AND id <> CONNECTION_ID() AND command <> 'Killed'",
@@ -197,22 +197,23 @@ async function killOtherConnections(system: TestSystem): Promise<void> {
 }
 
 /**
- * Locks the bills of all stations first and the stations' guards afterwards, against the order that our own code keeps
- * (ENG-17). In between it waits until a worker has guards and waits for a bill, so the guards close the circle. The database
- * sacrifices the transaction that changed fewer rows: the worker's. Begins with a paused `bill-station`, and resumes it.
- * @returns how many deadlocks workers lost: none if the worker gave up its wait (2 s) before the guards were asked for
+ * Causes a deadlock by locking in the opposite order to the workers (ENG-17). `bill-station` must be paused.
+ * 1. Writes many rows to the table `weight`, because MySQL rolls back the transaction that has changed fewer rows.
+ * 2. Locks all bills, resumes the stage, and waits until a worker has its guards and waits for a bill.
+ * 3. Locks the guards.
+ * @returns how many transactions of workers were rolled back; 0 if the worker's wait (2 s) ended before step 3
  */
 async function makeWorkersLoseDeadlock(system: TestSystem, partnerOrgId: string): Promise<number> {
   let lostByUs = 0;
-  const intruder = await system.database.openAnother({
+  const otherStore = await system.database.openAnother({
     onConflict: () => {
       lostByUs += 1;
     },
   });
-  await intruder.change('CREATE TABLE IF NOT EXISTS weight (id INT PRIMARY KEY)');
+  await otherStore.change('CREATE TABLE IF NOT EXISTS weight (id INT PRIMARY KEY)');
   const values = Array.from({ length: 5_000 }, (_, id) => `(${id})`).join(', ');
   const before = await countDeadlocks(system.store);
-  await intruder.transaction('test', async (tx) => {
+  await otherStore.transaction('test', async (tx) => {
     await tx.change('DELETE FROM weight');
     await tx.change(`INSERT INTO weight VALUES ${values}`);
     await tx.many(

@@ -25,10 +25,10 @@ const MONTH = '2026-01';
 const STATIONS = 2;
 const DEADLINE_MS = 60_000;
 
-/** The build's batch and its end, publish, activation and its end, the audit's plan: each a commit. */
+/** The commits are: 1 build, 2 end of the build, 3 publish, 4 activate locks, 5 end of the activation, 6 audit plan. */
 const COMMITS_OF_A_SUBMIT = 6;
-const BUILT = 2;
-const PUBLISHED = 3;
+const COMMIT_OF_BUILT = 2;
+const COMMIT_OF_PUBLISHED = 3;
 
 describe('kill -9 between two commits of a payment submit', function () {
   this.timeout(150_000);
@@ -59,7 +59,7 @@ describe('kill -9 between two commits of a payment submit', function () {
     readonly versionId: string;
   }
 
-  /** Pushed, refreshed, verified: what a session may choose. */
+  /** Creates a partner whose bills are verified and payable, and returns its id. */
   async function makePayable(): Promise<string> {
     const roofs = await makeRoofs(system.store, { stations: STATIONS, months: [MONTH] });
     const { partnerOrgId, key } = roofs.partner;
@@ -98,7 +98,7 @@ describe('kill -9 between two commits of a payment submit', function () {
       [paused ? 1 : 0, partnerOrgId],
     );
 
-  const factsOf = async ({ orderId, versionId }: Submit) => {
+  const readOrderState = async ({ orderId, versionId }: Submit) => {
     const row = await system.store.one<Record<string, string>>(
       `SELECT (SELECT ${Versions.versionBuildStatus} FROM ${Versions} WHERE ${Versions.id} = ?) version,
               (SELECT COUNT(*) FROM ${OrderBills} WHERE ${OrderBills.paymentOrderVersionId} = ?) bills,
@@ -123,13 +123,15 @@ describe('kill -9 between two commits of a payment submit', function () {
   /** The audit plan is the last thing that a submit creates. */
   async function untilSubmitted(one: Submit): Promise<void> {
     await untilSession(one.sessionId, 'PUBLISHED');
-    await until('the audit plan', DEADLINE_MS, async () => ((await factsOf(one)).plans === 0 ? null : true));
+    await until('the audit plan', DEADLINE_MS, async () =>
+      (await readOrderState(one)).plans === 0 ? null : true,
+    );
   }
 
-  /** The version that the first test publishes and the second one releases. */
+  /** The published submits. The second test reuses those of the first, which saves the start of a process. */
   const published: Submit[] = [];
 
-  /** For the second test where the first did not run. */
+  /** Publishes more submits if there are too few, as when the second test runs alone. */
   async function publishUpTo(count: number): Promise<void> {
     if (published.length >= count) return;
     await withHealthyWorker(async () => {
@@ -142,7 +144,7 @@ describe('kill -9 between two commits of a payment submit', function () {
   }
 
   it('PAY-2 PAY-3 PAY-4 PAY-5 ENG-11 at each commit of a submit: another worker publishes it, once', async () => {
-    const payable: string[] = [];
+    const partnerIds: string[] = [];
     const submits: Submit[] = [];
     const points = pointsOf(
       [
@@ -153,16 +155,17 @@ describe('kill -9 between two commits of a payment submit', function () {
           (_, index) => ['run tasks payment-submit committed', index + 1] as const,
         ),
       ] as const,
-      ([, time]) => time === BUILT || time === PUBLISHED,
+      ([, occurrence]) => occurrence === COMMIT_OF_BUILT || occurrence === COMMIT_OF_PUBLISHED,
     );
     await withHealthyWorker(async () => {
-      for (const _ of points) payable.push(await makePayable());
+      for (const _ of points) partnerIds.push(await makePayable());
     });
-    for (const [point, time] of points) {
-      const started = await submit(payable.shift()!);
+    for (const [point, occurrence] of points) {
+      const started = await submit(partnerIds.shift()!);
       submits.push(started);
-      await untilKilledAt(system, point, { environment: { TEST_KILL_TIME: String(time) } });
+      await untilKilledAt(system, point, { environment: { TEST_KILL_TIME: String(occurrence) } });
       await assertConserved(system.store);
+      // The pause keeps the next killed worker away from this submit.
       await setPaused(started.partnerOrgId, true);
     }
     await withHealthyWorker(async () => {
@@ -170,7 +173,7 @@ describe('kill -9 between two commits of a payment submit', function () {
       for (const one of submits) await untilSubmitted(one);
     });
     for (const one of submits)
-      expect(await factsOf(one)).to.deep.equal({
+      expect(await readOrderState(one)).to.deep.equal({
         version: 'PUBLISHED',
         bills: STATIONS,
         plans: 1,
@@ -213,7 +216,7 @@ describe('kill -9 between two commits of a payment submit', function () {
     });
     for (const [index, one] of published.entries()) {
       const isVoid = index < points.length;
-      expect(await factsOf(one)).to.include({
+      expect(await readOrderState(one)).to.include({
         locks: STATIONS,
         active: isVoid ? 0 : STATIONS,
         released: isVoid ? STATIONS : 0,

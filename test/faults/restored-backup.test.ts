@@ -37,15 +37,19 @@ describe('ids after the database has lost data', function () {
   const ask = (method: string, path: string, body?: object) => askControlWell(system.url, method, path, body);
 
   /** The ids that others know after a partner's bill was pushed, verified and ordered for payment. */
-  interface Paid {
+  interface OrderedPayment {
     readonly pushId: string;
     readonly acceptNo: string;
     readonly partnerBillId: string;
     readonly order: { readonly id: string; readonly orderNo: string };
+    /** The body with which the bank would report the payment. */
     readonly results: object;
   }
 
-  async function orderPayment({ partner }: Roofs, stations: ReturnType<Roofs['pushOf']>): Promise<Paid> {
+  async function orderPayment(
+    { partner }: Roofs,
+    stations: ReturnType<Roofs['pushOf']>,
+  ): Promise<OrderedPayment> {
     const { partnerOrgId, key } = partner;
     const { pushId } = (await push(system.url, key, stations)).body;
     await untilDone(system.url, key, pushId, DEADLINE_MS);
@@ -80,7 +84,7 @@ describe('ids after the database has lost data', function () {
     };
   }
 
-  const sendResults = ({ order, results }: Paid) =>
+  const sendResults = ({ order, results }: OrderedPayment) =>
     askControl(system.url, 'POST', `/payment-orders/${order.id}/payment-results`, results);
 
   /** The payment of one household is lost, and another one is ordered afterwards. Their ids must not be mixed up. */
@@ -88,19 +92,21 @@ describe('ids after the database has lost data', function () {
     const lostRoofs = await makeRoofs(system.store, { stations: 1, months: [MONTH] });
     const otherRoofs = await makeRoofs(system.store, { stations: 1, months: [MONTH] });
     const restore = await backup();
-    const before = await listIds(system.store);
+    const idsInBackup = await listIds(system.store);
     const lost = await orderPayment(lostRoofs, lostRoofs.pushOf());
-    const given = await listIds(system.store);
+    const idsBeforeRestore = await listIds(system.store);
 
     await restore();
     const other = await orderPayment(otherRoofs, otherRoofs.pushOf());
-    const assignedTwice = [...(await listIds(system.store))].filter((id) => given.has(id) && !before.has(id));
+    const assignedTwice = [...(await listIds(system.store))].filter(
+      (id) => idsBeforeRestore.has(id) && !idsInBackup.has(id),
+    );
     expect(assignedTwice).to.deep.equal([]);
     expect(other.order.orderNo).to.not.equal(lost.order.orderNo);
 
     const key = { authorization: `Bearer ${lostRoofs.partner.key}` };
-    const asked = await fetch(`${system.url}/api/v1/pushes/${lost.pushId}`, { headers: key });
-    expect(asked.status, 'a push that was lost').to.equal(404);
+    const response = await fetch(`${system.url}/api/v1/pushes/${lost.pushId}`, { headers: key });
+    expect(response.status, 'a push that was lost').to.equal(404);
     expect((await sendResults(lost)).status, "the bank's result for a lost order").to.equal(404);
     expect((await sendResults(other)).status).to.equal(200);
 

@@ -61,10 +61,11 @@ const s = alias(InspectionResult, 's');
 const MONTHS = ['2026-01', '2026-02', '2026-03'];
 const STATIONS = 2;
 const DEADLINE_MS = 60_000;
-/** More nonces than one statement forgets, and as many inspections as are kept. */
+/** One more than a single statement deletes. */
 const NONCES = 501;
+/** The scheduler deletes the inspections beyond this number. */
 const INSPECTIONS_KEPT = 1_500;
-/** The rows of a push go in more than one piece. */
+/** Rows that one transaction removes. A push has six, so it needs two transactions. */
 const PIECE_ROWS = 4;
 const ENVIRONMENT = {
   ROOFTALLY_RETENTION_PIECE_ROWS: String(PIECE_ROWS),
@@ -114,27 +115,28 @@ describe('kill -9 of a scheduler', function () {
   this.timeout(240_000);
   let system: TestSystem;
   /** The stations of a partner whose tasks never run, so that its push waits. */
-  let idle: Roofs;
-  const left = { partners: [] as string[], pushes: [] as Pushed[], sessions: [] as string[] };
+  let pausedRoofs: Roofs;
+  /** Work that tests have created for a scheduler. The last test checks that all of it was done once. */
+  const created = { partners: [] as string[], pushes: [] as Pushed[], sessions: [] as string[] };
 
   before(async () => {
     system = await startTestSystem({ roles: ['api', 'worker'] });
     await makeReleaseSlots(system.store);
-    idle = await makeRoofs(system.store, { stations: 1, months: MONTHS });
+    pausedRoofs = await makeRoofs(system.store, { stations: 1, months: MONTHS });
     await system.store.changeExactly(
       1,
       'pausing',
       `UPDATE ${Partners} SET ${Partners.paused} = 1 WHERE ${Partners.partnerOrgId} = ?`,
-      [idle.partner.partnerOrgId],
+      [pausedRoofs.partner.partnerOrgId],
     );
   });
   after(() => system.stop());
 
-  /** A scheduler dies there; what it led is free at once, as if its leases were over. */
-  async function dieAt(point: (typeof POINTS)[number], time = 1): Promise<void> {
+  /** Starts a scheduler that is killed at this point. Then ends its leases, so that the next one is elected at once. */
+  async function killSchedulerAt(point: (typeof POINTS)[number], occurrence = 1): Promise<void> {
     await untilKilledAt(system, point, {
       role: 'scheduler',
-      environment: { ...ENVIRONMENT, TEST_KILL_TIME: String(time) },
+      environment: { ...ENVIRONMENT, TEST_KILL_TIME: String(occurrence) },
     });
     await system.store.change(`UPDATE ${Leaders} SET ${Leaders.leaseEnd} = SYSDATE(3)`);
     await assertConserved(system.store);
@@ -155,9 +157,12 @@ describe('kill -9 of a scheduler', function () {
     return body.pushId;
   }
 
-  /** By an older pod, while the database's clock was an hour ahead; it waits, since its partner is paused. */
-  async function acceptForgotten(): Promise<string> {
-    const pushId = await accept(idle);
+  /**
+   * Accepts a push that the scheduler must repair: it is missing in `open_push` and `push_month`, as if an older
+   * version had accepted it, and its tasks are due in an hour, as if the database's clock had been ahead.
+   */
+  async function acceptPushToRepair(): Promise<string> {
+    const pushId = await accept(pausedRoofs);
     await system.store.changeExactly(
       1,
       'forgetting',
@@ -171,7 +176,7 @@ describe('kill -9 of a scheduler', function () {
 
   async function makePartnerWithoutSlots(): Promise<string> {
     const { partnerOrgId } = await makePartner(system.store);
-    left.partners.push(partnerOrgId);
+    created.partners.push(partnerOrgId);
     return partnerOrgId;
   }
   const slotsOf = (partnerOrgId: string, stage: StageName) =>
@@ -206,7 +211,7 @@ describe('kill -9 of a scheduler', function () {
       invalidated_flag: 1,
       invalidated_reason: 'INVALID_REVISE_SESSION',
     });
-    left.sessions.push(sessionId);
+    created.sessions.push(sessionId);
     return sessionId;
   }
   const cleanUpsOf = (sessionId: string) => countTasks(system.store, { taskCode: `RIPSC:${sessionId}` });
@@ -234,7 +239,7 @@ describe('kill -9 of a scheduler', function () {
     return { ended: Number(run.ended) === 1, results: Number(run.results) };
   }
 
-  /** A push that went the whole way and is numbered, whose identity expired long ago. */
+  /** Creates a completed push whose idempotency key expired so long ago that its rows can be removed. */
   async function makeExpired(): Promise<Pushed> {
     const pushed = await makeCompletedPush();
     for (const table of ['partner_push', 'push_identity'])
@@ -275,7 +280,7 @@ describe('kill -9 of a scheduler', function () {
     expect(leader?.holder).to.include('killed at INSERT scheduler_leader written');
     const { pushId } = await pushAndWork();
     await withScheduler(system, async () => {
-      await until('the next one to lead', DEADLINE_MS, async () =>
+      await until('the next scheduler to be elected', DEADLINE_MS, async () =>
         (await completionsOf(pushId)).length === 1 ? true : null,
       );
     });
@@ -285,43 +290,44 @@ describe('kill -9 of a scheduler', function () {
   if (FULL_RUN) {
     it('ENG-7 at its start, while it checks the schema and the row locks', async () => {
       for (const step of ['migrate', 'look for locked row', 'check row locks'] as const)
-        for (const moment of ['before commit', 'committed'] as const) await dieAt(`${step} ${moment}`);
+        for (const moment of ['before commit', 'committed'] as const)
+          await killSchedulerAt(`${step} ${moment}`);
     });
 
     it('ENG-5 ENG-7 while it creates slots: a stage has all of them or none', async () => {
       const partnerOrgId = await makePartnerWithoutSlots();
-      await dieAt('create slots bill-station before commit');
+      await killSchedulerAt('create slots bill-station before commit');
       expect(await slotsOf(partnerOrgId, 'bill-station')).to.equal(0);
-      await dieAt('create slots bill-station committed');
+      await killSchedulerAt('create slots bill-station committed');
       expect(await slotsOf(partnerOrgId, 'bill-station')).to.equal(routeOf('bill-station').capDefault);
     });
 
     it('ENG-7 ENG-14 after it removed stop requests that came too late', async () => {
       await makeStaleStopRequest();
-      await dieAt('DELETE task_stop_request written');
+      await killSchedulerAt('DELETE task_stop_request written');
       expect(await count('task_stop_request')).to.equal(0);
     });
 
     it('ENG-19 COV-4 while it corrects the effects of a wrong clock or an older version', async () => {
-      const pushId = await acceptForgotten();
-      left.pushes.push({ roofs: idle, pushId });
-      await dieAt(`UPDATE ${Tasks} written`);
+      const pushId = await acceptPushToRepair();
+      created.pushes.push({ roofs: pausedRoofs, pushId });
+      await killSchedulerAt(`UPDATE ${Tasks} written`);
       expect(await countTasks(system.store, { pushId, nextExecuteTime: sql`> NOW(3)` })).to.equal(0);
-      await dieAt('INSERT push_month written');
+      await killSchedulerAt('INSERT push_month written');
       expect(await count(`${PushMonths} WHERE ${PushMonths.pushId} = ?`, [pushId])).to.equal(MONTHS.length);
-      await dieAt('INSERT open_push written');
+      await killSchedulerAt('INSERT open_push written');
       expect(await count(`${OpenPushes} WHERE ${OpenPushes.pushId} = ?`, [pushId])).to.equal(1);
     });
   }
 
   it('COV-4 ENG-7 while it checks pushes: a completion is numbered completely or not at all, and never twice', async () => {
-    left.pushes.push({ roofs: idle, pushId: await accept(idle) });
-    await dieAt(`UPDATE ${OpenPushes} written`);
+    created.pushes.push({ roofs: pausedRoofs, pushId: await accept(pausedRoofs) });
+    await killSchedulerAt(`UPDATE ${OpenPushes} written`);
     const pushed = await pushAndWork();
-    left.pushes.push(pushed);
-    await dieAt('complete push before commit');
+    created.pushes.push(pushed);
+    await killSchedulerAt('complete push before commit');
     expect(await completionsOf(pushed.pushId)).to.deep.equal([]);
-    await dieAt('complete push committed');
+    await killSchedulerAt('complete push committed');
     expect(await completionsOf(pushed.pushId)).to.deep.equal([1]);
     expect(await count(`${OpenPushes} WHERE ${OpenPushes.pushId} = ?`, [pushed.pushId])).to.equal(0);
   });
@@ -329,17 +335,17 @@ describe('kill -9 of a scheduler', function () {
   if (FULL_RUN) {
     it('SES-1 ENG-2 while it processes an invalid selection: there is one clean-up, or none yet', async () => {
       const sessionId = await makeInvalidSession();
-      await dieAt('request clean-up session-cleanup before commit');
+      await killSchedulerAt('request clean-up session-cleanup before commit');
       expect(await cleanUpsOf(sessionId)).to.equal(0);
-      await dieAt('request clean-up session-cleanup committed');
+      await killSchedulerAt('request clean-up session-cleanup committed');
       expect(await cleanUpsOf(sessionId)).to.equal(1);
     });
 
     it('ING-10 RET-1 between two steps of deleting nonces', async () => {
       await makeStaleNonces();
-      await dieAt('DELETE request_nonce written');
+      await killSchedulerAt('DELETE request_nonce written');
       expect(await count('request_nonce')).to.equal(1);
-      await dieAt('DELETE request_nonce written');
+      await killSchedulerAt('DELETE request_nonce written');
       expect(await count('request_nonce')).to.equal(0);
     });
 
@@ -348,7 +354,7 @@ describe('kill -9 of a scheduler', function () {
       await insertRows(system.store, WrongPasswords, [
         { attempt_key: 'a'.repeat(64), wrong_count: 9, next_time: old, update_time: old },
       ]);
-      await dieAt('DELETE wrong_password written');
+      await killSchedulerAt('DELETE wrong_password written');
       expect(await count('wrong_password')).to.equal(0);
     });
 
@@ -358,20 +364,20 @@ describe('kill -9 of a scheduler', function () {
         `UPDATE ${InspectionRuns} written`,
         'save inspection before commit',
       ] as const) {
-        await dieAt(point);
+        await killSchedulerAt(point);
         expect(await lastInspection(), point).to.deep.equal({ ended: false, results: 0 });
       }
-      await dieAt('save inspection committed');
+      await killSchedulerAt('save inspection committed');
       expect(await lastInspection()).to.deep.equal({ ended: true, results: rules.length });
       await makeOldInspections();
       for (const table of ['inspection_finding', 'inspection_result', 'inspection_run'] as const)
-        await dieAt(`DELETE ${table} written`);
+        await killSchedulerAt(`DELETE ${table} written`);
       expect(await count('inspection_run')).to.equal(INSPECTIONS_KEPT);
     });
 
     it('RET-1 COV-1 COV-2 between all steps of removing old data: the result of the push can still be read, and the next scheduler continues', async () => {
       const { roofs, pushId } = await makeExpired();
-      const cameTo = async () => {
+      const readResult = async () => {
         const coverage = await coverageOf(system.url, roofs.partner.key, pushId);
         return {
           state: coverage.state,
@@ -380,29 +386,31 @@ describe('kill -9 of a scheduler', function () {
           places: coverage.places,
         };
       };
-      const before = await cameTo();
+      const before = await readResult();
       const bills = await count(`${PartnerBills} WHERE ${PartnerBills.pushId} = ?`, [pushId]);
-      await dieAt('remove old rows before commit');
+      await killSchedulerAt('remove old rows before commit');
       expect(
         await count(`${Pushes} WHERE ${Pushes.pushId} = ? AND ${Pushes.retiredAt} IS NULL`, [pushId]),
       ).to.equal(1);
-      const seen: number[][] = [];
-      // The next run begins with what is empty by then: retired, rows, rows, outcomes, hand-overs, tasks, tasks, the end.
-      for (const piece of [1, 1, 1, 2, 3, 4, 4, 5]) {
+      const remainingRows: number[][] = [];
+      // The steps are: retire the push, remove rows (twice), outcomes, hand-overs and tasks (twice), and finish. Each
+      // new scheduler first commits once for each table that is already empty. So these numbers select the first commit
+      // that makes progress.
+      for (const commitNo of [1, 1, 1, 2, 3, 4, 4, 5]) {
         expect(await isRemoved(pushId)).to.equal(false);
-        await dieAt('remove old rows committed', piece);
-        seen.push(await rowsLeftOf(pushId));
-        expect(await cameTo()).to.deep.equal(before);
+        await killSchedulerAt('remove old rows committed', commitNo);
+        remainingRows.push(await rowsLeftOf(pushId));
+        expect(await readResult()).to.deep.equal(before);
       }
-      expect(seen.slice(0, 3).map(([rows]) => rows)).to.deep.equal([6, 2, 0]);
-      expect(seen.every(([rows, places]) => rows === places)).to.equal(true);
-      expect(seen.at(-1)).to.deep.equal([0, 0, 0, 0, 0]);
+      expect(remainingRows.slice(0, 3).map(([rows]) => rows)).to.deep.equal([6, 2, 0]);
+      expect(remainingRows.every(([rows, places]) => rows === places)).to.equal(true);
+      expect(remainingRows.at(-1)).to.deep.equal([0, 0, 0, 0, 0]);
       expect(await isRemoved(pushId)).to.equal(true);
       expect(await count(`${PartnerBills} WHERE ${PartnerBills.pushId} = ?`, [pushId])).to.equal(bills);
       for (const stage of ['income-diff', 'account-shard'] as const)
         for (const moment of ['before commit', 'committed'] as const)
-          await dieAt(`remove old rows ${stage} ${moment}`);
-      await dieAt(`UPDATE ${Leaders} written`);
+          await killSchedulerAt(`remove old rows ${stage} ${moment}`);
+      await killSchedulerAt(`UPDATE ${Leaders} written`);
     });
   }
 
@@ -414,11 +422,11 @@ describe('kill -9 of a scheduler', function () {
       await makeStaleStopRequest();
       await makeStaleNonces();
       await makeOldInspections();
-      const waiting = await acceptForgotten();
-      left.pushes.push({ roofs: idle, pushId: waiting });
-      const again = await makeInvalidSession();
+      const waiting = await acceptPushToRepair();
+      created.pushes.push({ roofs: pausedRoofs, pushId: waiting });
+      const invalidSessionId = await makeInvalidSession();
       const expired = await makeExpired();
-      left.pushes.push(await pushAndWork());
+      created.pushes.push(await pushAndWork());
       await withScheduler(
         system,
         async () => {
@@ -430,16 +438,16 @@ describe('kill -9 of a scheduler', function () {
               (await count('task_stop_request')) === 0,
               (await count('request_nonce')) === 0,
               (await count(`${Sessions} WHERE ${Sessions.id} = ? AND ${Sessions.status} = 'CANCELLED'`, [
-                again,
+                invalidSessionId,
               ])) === 1,
               (await lastInspection()).ended,
               await isRemoved(expired.pushId),
-              (await completionsOf(left.pushes.at(-1)!.pushId)).length === 1,
+              (await completionsOf(created.pushes.at(-1)!.pushId)).length === 1,
             ];
             return done.every(Boolean) ? true : null;
           });
           await system.store.change(`UPDATE ${Partners} SET ${Partners.paused} = 0`);
-          for (const { roofs, pushId } of left.pushes) {
+          for (const { roofs, pushId } of created.pushes) {
             await untilDone(system.url, roofs.partner.key, pushId, DEADLINE_MS);
             await until(`push ${pushId} to be numbered`, DEADLINE_MS, async () =>
               (await completionsOf(pushId)).length > 0 ? true : null,
@@ -448,14 +456,14 @@ describe('kill -9 of a scheduler', function () {
         },
         { ...ENVIRONMENT, TEST_POINTS_FILE: file },
       );
-      for (const partnerOrgId of left.partners)
+      for (const partnerOrgId of created.partners)
         for (const { stage, capDefault } of route)
           expect(await slotsOf(partnerOrgId, stage)).to.equal(capDefault);
-      for (const { pushId } of left.pushes) expect(await completionsOf(pushId)).to.deep.equal([1]);
-      for (const sessionId of left.sessions) expect(await cleanUpsOf(sessionId)).to.equal(1);
+      for (const { pushId } of created.pushes) expect(await completionsOf(pushId)).to.deep.equal([1]);
+      for (const sessionId of created.sessions) expect(await cleanUpsOf(sessionId)).to.equal(1);
       await assertConserved(system.store);
 
-      const recorded = new Set((await readFile(file, 'utf8')).trim().split('\n').map(asOneStage));
+      const recorded = new Set((await readFile(file, 'utf8')).trim().split('\n').map(normalizeStage));
       expect([...recorded].sort()).to.deep.equal([...POINTS].sort());
     } finally {
       await rm(folder, { recursive: true });
@@ -469,7 +477,7 @@ interface Pushed {
 }
 
 /** Slots are made for each stage in the same way. */
-function asOneStage(point: string): string {
+function normalizeStage(point: string): string {
   return point.replace(/^create slots [\w-]+/, 'create slots bill-station');
 }
 

@@ -19,7 +19,7 @@ import { removeSmallStack, startSmallStack } from '../support/small-stack.ts';
 const INSTANCE = 'temporary';
 const MONTH = '2026-01';
 
-type Asked = readonly [method: string, path: string, body?: object];
+type ApiRequest = readonly [method: string, path: string, body?: object];
 
 describe('temporary states of the platform', () => {
   let stack: Stack;
@@ -41,7 +41,7 @@ describe('temporary states of the platform', () => {
   });
 
   let lastIdentity = 0;
-  const pushAs = (identity = `temporary-${++lastIdentity}`) =>
+  const sendPush = (identity = `temporary-${++lastIdentity}`) =>
     fetch(`${system.url}/api/v1/pushes`, {
       method: 'POST',
       headers: {
@@ -51,7 +51,7 @@ describe('temporary states of the platform', () => {
       },
       body: JSON.stringify({ stations: roofs.pushOf() }),
     });
-  const askAs = (method: string, path: string, body?: object) =>
+  const send = (method: string, path: string, body?: object) =>
     fetch(system.url + path, {
       method,
       headers: {
@@ -66,7 +66,7 @@ describe('temporary states of the platform', () => {
     expect(Number(answer.headers.get('retry-after')), what).to.be.greaterThan(0);
   };
 
-  /** Every row of every table, counted. */
+  /** Returns the number of rows of each table. */
   async function countAll(): Promise<Record<string, string>> {
     const tables = await system.store.many<{ name: string }>(
       "SELECT table_name name FROM information_schema.tables WHERE table_schema = DATABASE() AND table_name <> 'filler'",
@@ -78,7 +78,7 @@ describe('temporary states of the platform', () => {
   }
 
   /** One command for each way in which operators change something. */
-  const commands = (): Asked[] => {
+  const commands = (): ApiRequest[] => {
     const { partnerOrgId } = roofs.partner;
     const [station] = roofs.stations;
     const bill = { platformStationId: station!.platformStationId, billYearMonth: MONTH, rent: '99.00' };
@@ -112,11 +112,11 @@ describe('temporary states of the platform', () => {
   it('RUN-5 RUN-7 read-only: reads are answered; pushes, commands and signing in get 503, and nothing is written', async () => {
     const before = await countAll();
     await whileSet(system.store, 'super_read_only', 'ON', async () => {
-      await expectUnavailable(await pushAs('read-only'), 'a push');
-      expect((await askAs('GET', '/api/v1/pushes')).status).to.equal(200);
-      expect((await askAs('GET', '/admin/api/v1/partners')).status).to.equal(200);
+      await expectUnavailable(await sendPush('read-only'), 'a push');
+      expect((await send('GET', '/api/v1/pushes')).status).to.equal(200);
+      expect((await send('GET', '/admin/api/v1/partners')).status).to.equal(200);
       for (const [method, path, body] of commands())
-        await expectUnavailable(await askAs(method, `/admin/api/v1${path}`, body), `${method} ${path}`);
+        await expectUnavailable(await send(method, `/admin/api/v1${path}`, body), `${method} ${path}`);
       const form = new URLSearchParams({ token: ADMIN_TOKEN });
       const signIn = await fetch(`${system.url}/admin/login`, { method: 'POST', body: form });
       await expectUnavailable(signIn, 'the sign-in');
@@ -128,18 +128,18 @@ describe('temporary states of the platform', () => {
     });
     await system.store.change('SET GLOBAL read_only = OFF');
     expect(await countAll()).to.deep.equal(before);
-    expect((await pushAs('read-only')).status).to.equal(202);
+    expect((await sendPush('read-only')).status).to.equal(202);
     expect((await fetch(`${system.url}/readyz`)).status).to.equal(200);
   });
 
   it('RUN-5 full: a push that does not fit leaves nothing behind, and is accepted when there is space', async () => {
-    const free = await fillTableSpace(system.store);
+    const freeSpace = await fillTableSpace(system.store);
     const before = await countAll();
     try {
       // The room that is left in the tables' last pages is taken by pushes that still fit.
       const refused = await eventually('a push not to fit', async () => {
         const identity = `full-${++lastIdentity}`;
-        const answer = await pushAs(identity);
+        const answer = await sendPush(identity);
         if (answer.status === 202) {
           Object.assign(before, await countAll());
           return null;
@@ -148,29 +148,29 @@ describe('temporary states of the platform', () => {
       });
       await expectUnavailable(refused.answer, 'a push');
       expect(await countAll()).to.deep.equal(before);
-      await free();
-      expect((await pushAs(refused.identity)).status).to.equal(202);
+      await freeSpace();
+      expect((await sendPush(refused.identity)).status).to.equal(202);
     } finally {
       await system.store.change('DROP TABLE IF EXISTS filler');
     }
   });
 
   it('RUN-5 too many connections: every route of both APIs gets 503, and works again afterwards', async () => {
-    const routes: Asked[] = [
+    const routes: ApiRequest[] = [
       ['GET', '/api/v1/pushes'],
       ['GET', '/api/v1/pushes/1'],
       ['GET', '/api/v1/pushes/1/bills'],
       ['GET', `/api/v1/completeness?month=${MONTH}`],
-      ...(await describedGets()).map((path): Asked => ['GET', path]),
-      ...commands().map(([method, path, body]): Asked => [method, `/admin/api/v1${path}`, body ?? {}]),
+      ...(await describedGets()).map((path): ApiRequest => ['GET', path]),
+      ...commands().map(([method, path, body]): ApiRequest => [method, `/admin/api/v1${path}`, body ?? {}]),
     ];
     expect(routes.length).to.be.greaterThan(35);
     await whileFullOfConnections(system.store, await system.database.openAnother(), async () => {
       for (const [method, path, body] of routes)
-        await expectUnavailable(await askAs(method, path, body), `${method} ${path}`);
-      await expectUnavailable(await pushAs('connections'), 'a push');
+        await expectUnavailable(await send(method, path, body), `${method} ${path}`);
+      await expectUnavailable(await sendPush('connections'), 'a push');
     });
-    expect((await pushAs('connections')).status).to.equal(202);
+    expect((await sendPush('connections')).status).to.equal(202);
   });
 
   /**
@@ -178,7 +178,7 @@ describe('temporary states of the platform', () => {
    * admin token.
    */
   async function describedGets(): Promise<string[]> {
-    const document = (await (await askAs('GET', '/admin/openapi.json')).json()) as {
+    const document = (await (await send('GET', '/admin/openapi.json')).json()) as {
       paths: Record<string, object>;
     };
     return Object.entries(document.paths)
@@ -209,7 +209,10 @@ describe('temporary states of the platform', () => {
         503,
         { status: 'not ready', checks: { database: 'ok', spool: 'not writable', redis: 'ok' } },
       ]);
-      expect((await askControl(other.url, 'GET', '/stages')).status, 'what needs no spool').to.equal(200);
+      expect(
+        (await askControl(other.url, 'GET', '/stages')).status,
+        'a request that needs no spool',
+      ).to.equal(200);
     } finally {
       await other.stop();
     }

@@ -27,7 +27,7 @@ const pushNews = (parts: Partial<PushNews> = {}): PushNews => ({
   amount: '9876.50',
   ...parts,
 });
-const parcelOf = (...news: News[]) => ({ id: 'rooftally-1', news, repeated: false });
+const batchOf = (...news: News[]) => ({ id: 'rooftally-1', news, repeated: false });
 
 describe('messages: formats', () => {
   const receivers: Receiver[] = [];
@@ -45,8 +45,8 @@ describe('messages: formats', () => {
       it('MSG-2 a signed message in Chinese and in English, with counts, amounts and a link, is accepted', async () => {
         const { webhook, taken } = await start(kind);
         for (const wording of [ZH, EN]) {
-          const verdict = await deliver(webhook, parcelOf(pushNews()), wording);
-          expect(verdict.outcome, verdict.answer).to.equal('delivered');
+          const result = await deliver(webhook, batchOf(pushNews()), wording);
+          expect(result.outcome, result.answer).to.equal('delivered');
         }
         const [zh, en] = taken.map(({ text }) => text);
         expect(zh).to.include(
@@ -64,9 +64,9 @@ describe('messages: formats', () => {
         expect(taken[0]!.text).to.include('Rooftally');
         if (webhook.secret === null) return;
         const secret = `${webhook.secret.slice(0, -2)}AA`;
-        const verdict = await deliverTest({ ...webhook, secret }, ZH);
-        expect(verdict.outcome).to.equal('refused');
-        expect(verdict.answer).to.match(
+        const result = await deliverTest({ ...webhook, secret }, ZH);
+        expect(result.outcome).to.equal('refused');
+        expect(result.answer).to.match(
           /HTTP (200, (errcode 310000: sign not match|code 19021: sign match fail)|401)/,
         );
       });
@@ -76,7 +76,7 @@ describe('messages: formats', () => {
         const pushes = Array.from({ length: 500 }, (_, at) =>
           pushNews({ pushId: String(10 ** 15 + at), partnerName: `${'很长的名字'.repeat(20)}${at}` }),
         );
-        const { outcome, answer } = await deliver(webhook, parcelOf(...pushes), ZH);
+        const { outcome, answer } = await deliver(webhook, batchOf(...pushes), ZH);
         expect(outcome, answer).to.equal('delivered');
         expect(taken[0]!.text)
           .to.include('500 次推送有异常')
@@ -108,23 +108,23 @@ describe('messages: formats', () => {
     for (const [kind, status, content, outcome] of cases) {
       const receiver = await start(kind);
       receiver.instead = answering(status, content);
-      const verdict = await deliver(receiver.webhook, parcelOf(pushNews()), ZH);
-      expect(verdict.outcome, `${kind} ${status} ${JSON.stringify(content)}`).to.equal(outcome);
+      const result = await deliver(receiver.webhook, batchOf(pushNews()), ZH);
+      expect(result.outcome, `${kind} ${status} ${JSON.stringify(content)}`).to.equal(outcome);
     }
   });
 
   it('MSG-2 RUN-1 if a response repeats the key of the address, it is stored without the key', async () => {
     const { webhook } = await start('dingtalk');
     const url = webhook.url.replace(/access_token=.*/, 'access_token=another-key-1');
-    const { outcome, answer } = await deliver({ ...webhook, url }, parcelOf(pushNews()), ZH);
+    const { outcome, answer } = await deliver({ ...webhook, url }, batchOf(pushNews()), ZH);
     expect([outcome, answer]).to.deep.equal(['refused', 'HTTP 200, errcode 300005: token is not exist: …']);
   });
 
   it('MSG-2 MSG-1 if a receiver does not exist, nothing counts as sent', async () => {
     const receiver = await startReceiver('wecom');
     await receiver.close();
-    const verdict = await deliver(receiver.webhook, parcelOf(pushNews()), ZH);
-    expect(verdict).to.deep.equal({
+    const result = await deliver(receiver.webhook, batchOf(pushNews()), ZH);
+    expect(result).to.deep.equal({
       outcome: 'refused',
       answer: 'no answer (ECONNREFUSED)',
       hasResponded: false,
@@ -134,8 +134,8 @@ describe('messages: formats', () => {
   it('MSG-3 no message contains the rent of a single bill, or a sum from which it follows', async () => {
     const { webhook, taken } = await start('json');
     const single = pushNews({ pushId: '1', exceptions: 1, amount: '135.95' });
-    await deliver(webhook, parcelOf(single), ZH);
-    await deliver(webhook, parcelOf(single, pushNews({ amount: '1000.00' })), ZH);
+    await deliver(webhook, batchOf(single), ZH);
+    await deliver(webhook, batchOf(single, pushNews({ amount: '1000.00' })), ZH);
     expect(JSON.stringify(taken.map(({ body }) => body)))
       .to.not.include('135.95')
       .and.to.not.include('1,135.95');
@@ -147,7 +147,7 @@ describe('messages: formats', () => {
 
   it('MSG-2 the name of a partner cannot create a link, a mention or a tag', async () => {
     const { webhook, taken } = await start('wecom');
-    await deliver(webhook, parcelOf(pushNews({ partnerName: '<@all>[x](http://evil.example)\n# y' })), ZH);
+    await deliver(webhook, batchOf(pushNews({ partnerName: '<@all>[x](http://evil.example)\n# y' })), ZH);
     expect(taken[0]!.text).to.not.match(/<@|\[x\]|\n# /);
   });
 
@@ -170,7 +170,7 @@ describe('messages: formats', () => {
     expect(lines[1]!.text).to.equal(`${'名'.repeat(39)}…, push 11: 13 of 1,200 bills`);
     expect(lines.at(-1)!.text).to.equal('and 2 more pushes');
     const { webhook, taken } = await start('wecom');
-    await deliver(webhook, parcelOf(...pushes), { ...ZH, publicUrl: `https://${'a'.repeat(200)}.example` });
+    await deliver(webhook, batchOf(...pushes), { ...ZH, publicUrl: `https://${'a'.repeat(200)}.example` });
     expect(Buffer.byteLength(JSON.stringify(taken[0]!.body))).to.be.within(3_600, 4_096);
     expect([FORMATS.dingtalk.bytesMax, FORMATS.feishu.bytesMax]).to.deep.equal([20_000, 20_000]);
   });
@@ -196,10 +196,10 @@ describe('messages: formats', () => {
   });
 
   it('MSG-1 findings of several inspections give one line for each rule, with a text for every rule', async () => {
-    const every = rules.map(({ code }) => ({ code, found: 1, fresh: 1, broken: false }));
+    const allChecks = rules.map(({ code }) => ({ code, found: 1, fresh: 1, broken: false }));
     for (const wording of [ZH, EN]) {
-      const { lines } = composeMessage([{ kind: 'FINDINGS', rules: every }], wording, every.length);
-      const named = lines.slice(0, every.length).map(({ text }) => text.split(/[:：]/)[0]);
+      const { lines } = composeMessage([{ kind: 'FINDINGS', rules: allChecks }], wording, allChecks.length);
+      const named = lines.slice(0, allChecks.length).map(({ text }) => text.split(/[:：]/)[0]);
       expect(new Set(named)).to.have.property('size', rules.length);
       expect(named.filter((name) => !name || rules.some(({ code }) => code === name))).to.deep.equal([]);
     }
@@ -207,7 +207,7 @@ describe('messages: formats', () => {
     const overpaid = { code: 'OVERPAID', broken: false };
     await deliver(
       webhook,
-      parcelOf(
+      batchOf(
         { kind: 'FINDINGS', rules: [{ ...overpaid, found: 2, fresh: 2 }] },
         {
           kind: 'FINDINGS',

@@ -47,12 +47,12 @@ import { Messages, OpenPushes, Places, Pushes, WebhookTurns } from '../support/t
 
 const WORDING = { language: 'en', publicUrl: 'https://rooftally.example.com' } as const;
 
-const SAID = { en: 'said', zh: '说明' };
+const ANY_TEXT = { en: 'said', zh: '说明' };
 
 describe('messages: sending', () => {
   let testStore: TestStore;
   let store: Store;
-  let test: TestEngine;
+  let testEngine: TestEngine;
   let finance: Receiver;
   let operations: Receiver;
 
@@ -64,7 +64,7 @@ describe('messages: sending', () => {
   beforeEach(async () => {
     for (const table of ['webhook_message', 'webhook_turn', 'told_finding', 'open_push'])
       await store.change(`DELETE FROM ${table}`);
-    test = makeEngine(store);
+    testEngine = makeEngine(store);
     finance = await startReceiver('dingtalk', 'finance');
     operations = await startReceiver('feishu', 'operations');
   });
@@ -74,11 +74,11 @@ describe('messages: sending', () => {
   const jobOf = (receivers = webhooks()): BackgroundJob =>
     sendMessages({ webhooks: receivers, wording: WORDING, intervalMs: 60_000 });
   async function send(job = jobOf()): Promise<void> {
-    await job.runOnce(test.engine);
+    await job.runOnce(testEngine.engine);
     await job.settled();
   }
-  /** As if the pause of each webhook were over. */
-  const passTime = () => store.change(`UPDATE ${WebhookTurns} SET ${WebhookTurns.nextTime} = NOW(3)`);
+  /** After each attempt, a webhook gets nothing for some time. This ends that time for all webhooks. */
+  const endWebhookPauses = () => store.change(`UPDATE ${WebhookTurns} SET ${WebhookTurns.nextTime} = NOW(3)`);
   const waiting = async () =>
     (await listWaitingMessages(store)).map(({ webhook, waiting: n }) => [webhook, Number(n)]);
 
@@ -95,22 +95,22 @@ describe('messages: sending', () => {
     await insertRows(
       store,
       Places,
-      places.map((place, at) => ({ push_id: pushId, row_no: at + 1, place, rent: '100.00' })),
+      places.map((moveRow, at) => ({ push_id: pushId, row_no: at + 1, place: moveRow, rent: '100.00' })),
     );
     await reopen(pushId);
     return pushId;
   }
   const reopen = (pushId: string) =>
     store.change(`INSERT INTO ${OpenPushes} (${OpenPushes.pushId}) VALUES (?)`, [pushId]);
-  const complete = () =>
+  const completePushes = () =>
     numberCompletions({
       everyMs: 1_000,
       onCompleted: () => undefined,
       announce: (tx, push) => announcePush(tx, webhooks(), push),
-    }).runOnce(test.engine);
+    }).runOnce(testEngine.engine);
   const [CURRENT, DIFF_FAILED] = [Place.CURRENT, Place.DIFF_FAILED];
 
-  /** News of pushes, without the pushes. */
+  /** Stores a waiting message for each push id. The pushes themselves do not exist. */
   const insertNews = (receiver: Receiver, ...pushIds: string[]) =>
     insertMessages(
       store,
@@ -124,10 +124,10 @@ describe('messages: sending', () => {
   it('MSG-1 a push that ends with exceptions is reported once to each webhook, and one without is not', async () => {
     const pushId = await makeEndedPush([CURRENT, DIFF_FAILED, DIFF_FAILED]);
     await makeEndedPush([CURRENT]);
-    await complete();
-    await complete();
+    await completePushes();
+    await completePushes();
     await send();
-    await passTime();
+    await endWebhookPauses();
     await send();
     const text = `Push ${pushId} of Qinggeng has ended: 2 of 3 bills have exceptions, 200.00 yuan of rent.`;
     for (const { taken } of [finance, operations]) {
@@ -139,35 +139,35 @@ describe('messages: sending', () => {
 
   it('MSG-1 after a retry, a push is reported again only if it has more exceptions than before', async () => {
     const pushId = await makeEndedPush([DIFF_FAILED, DIFF_FAILED, CURRENT]);
-    await complete();
+    await completePushes();
     expect(await waiting()).to.deep.equal([
       ['finance', 1],
       ['operations', 1],
     ]);
-    const place = (rowNo: number, to: number) =>
+    const moveRow = (rowNo: number, to: number) =>
       store.change(
         `UPDATE ${Places} SET ${Places.place} = ? WHERE ${Places.pushId} = ? AND ${Places.rowNo} = ?`,
         [to, pushId, rowNo],
       );
-    await place(1, CURRENT);
+    await moveRow(1, CURRENT);
     await reopen(pushId);
-    await complete();
-    await place(1, DIFF_FAILED);
+    await completePushes();
+    await moveRow(1, DIFF_FAILED);
     await reopen(pushId);
-    await complete();
+    await completePushes();
     expect(await waiting()).to.deep.equal([
       ['finance', 1],
       ['operations', 1],
     ]);
-    await place(3, DIFF_FAILED);
+    await moveRow(3, DIFF_FAILED);
     await reopen(pushId);
-    await complete();
+    await completePushes();
     expect(await waiting()).to.deep.equal([
       ['finance', 2],
       ['operations', 2],
     ]);
     await send();
-    expect(finance.taken[0]!.text, 'as it is now, once').to.include('3 of 3 bills');
+    expect(finance.taken[0]!.text, 'only the latest figures').to.include('3 of 3 bills');
   });
 
   it('MSG-1 a transaction that is rolled back leaves no message', async () => {
@@ -180,46 +180,49 @@ describe('messages: sending', () => {
         throw new Error('killed');
       },
     });
-    await job.runOnce(test.engine).catch(() => undefined);
+    await job.runOnce(testEngine.engine).catch(() => undefined);
     expect(await waiting()).to.deep.equal([]);
-    await complete();
+    await completePushes();
     await send();
     expect(finance.taken[0]!.text).to.include(`Push ${pushId}`);
   });
 
   it('MSG-1 INV-1 MSG-3 a finding is reported when it is new, and a check that cannot run counts as one', async () => {
+    /** A rule that finds these ids. With the id `breaks`, it throws. */
     const rule = (code: string, ...ids: string[]): InvariantRule => ({
       code,
       targetType: 'THING',
-      shortName: SAID,
-      title: SAID,
-      looksFor: SAID,
-      why: SAID,
-      whatToDo: SAID,
+      shortName: ANY_TEXT,
+      title: ANY_TEXT,
+      looksFor: ANY_TEXT,
+      why: ANY_TEXT,
+      whatToDo: ANY_TEXT,
       find: async () => {
         if (ids[0] === 'breaks') throw new Error('broken');
         return { count: ids.length, rows: ids.map((targetId) => ({ targetId, total: ids.length })) };
       },
     });
-    const look = (...rules: InvariantRule[]) =>
+    const runInspection = (...rules: InvariantRule[]) =>
       inspect(store, rules, {
         trigger: 'SCHEDULE',
         announce: (tx, results: readonly RuleResult[]) => announceFindings(tx, [finance.webhook], results),
       });
-    const told = async () => {
+    const sendAndReadLines = async () => {
       const before = finance.taken.length;
-      await passTime();
+      await endWebhookPauses();
       await send();
       return finance.taken.slice(before).map(({ text }) => text.split('\n\n').slice(1, -1));
     };
-    await look(rule('OVERPAID', 'a', 'b'), rule('TASK_STUCK'));
-    expect(await told()).to.deep.equal([['Overpaid bills: 2 (2 new)']]);
-    await look(rule('OVERPAID', 'a', 'b'), rule('TASK_STUCK'));
-    expect(await told(), 'known').to.deep.equal([]);
-    await look(rule('OVERPAID', 'b', 'c'), rule('TASK_STUCK', 'breaks'));
-    expect(await told()).to.deep.equal([['Overpaid bills: 2 (1 new)', 'Stuck tasks: this check failed']]);
-    await look(rule('OVERPAID', 'a'), rule('TASK_STUCK', 'breaks'));
-    expect(await told(), 'came and went').to.deep.equal([]);
+    await runInspection(rule('OVERPAID', 'a', 'b'), rule('TASK_STUCK'));
+    expect(await sendAndReadLines()).to.deep.equal([['Overpaid bills: 2 (2 new)']]);
+    await runInspection(rule('OVERPAID', 'a', 'b'), rule('TASK_STUCK'));
+    expect(await sendAndReadLines(), 'known').to.deep.equal([]);
+    await runInspection(rule('OVERPAID', 'b', 'c'), rule('TASK_STUCK', 'breaks'));
+    expect(await sendAndReadLines()).to.deep.equal([
+      ['Overpaid bills: 2 (1 new)', 'Stuck tasks: this check failed'],
+    ]);
+    await runInspection(rule('OVERPAID', 'a'), rule('TASK_STUCK', 'breaks'));
+    expect(await sendAndReadLines(), 'a finding that was gone only briefly').to.deep.equal([]);
   });
 
   it('MSG-1 INV-1 the scheduler’s inspection reports its findings, and after a full one checks only changes', async () => {
@@ -233,7 +236,7 @@ describe('messages: sending', () => {
     await inspect(store, [], { trigger: 'HAND' });
     for (const rule of allRules) mock.method(rule, 'find', () => Promise.reject(new Error('broken')));
     await job
-      .runOnce(test.engine)
+      .runOnce(testEngine.engine)
       .then(job.settled)
       .finally(() => mock.reset());
     expect(await waiting()).to.deep.equal([['finance', 1]]);
@@ -246,7 +249,7 @@ describe('messages: sending', () => {
     await insertNews(finance, '2', '3', '4');
     await send();
     expect(finance.taken, 'too early').to.have.length(1);
-    await passTime();
+    await endWebhookPauses();
     await send();
     expect(finance.taken).to.have.length(2);
     expect(finance.taken[1]!.text).to.include('3 pushes have exceptions').and.to.include('6 bills');
@@ -272,7 +275,7 @@ describe('messages: sending', () => {
     const setAside: number[] = [];
     for (let attempt = 0; attempt < 3; attempt++) {
       await send();
-      await passTime();
+      await endWebhookPauses();
       setAside.push(
         (
           await store.many(
@@ -288,21 +291,21 @@ describe('messages: sending', () => {
   });
 
   it('MSG-1 a finding is new for another rule, and after it was gone for a day', async () => {
-    const told = alias(ReportedFinding);
-    const newAfter = async (hours: number, rule = 'OVERPAID') => {
+    const reported = alias(ReportedFinding);
+    const countNewAfterHours = async (hours: number, rule = 'OVERPAID') => {
       await store.change(
-        `UPDATE ${told} SET ${told.lastFoundTime} = ${told.lastFoundTime} - INTERVAL ? HOUR`,
+        `UPDATE ${reported} SET ${reported.lastFoundTime} = ${reported.lastFoundTime} - INTERVAL ? HOUR`,
         [hours],
       );
       await announceFindings(store, [], []);
       return rememberReportedFindings(store, rule, ['a']);
     };
     expect([
-      await newAfter(0),
-      await newAfter(23),
-      await newAfter(23),
-      await newAfter(25),
-      await newAfter(0, 'TASK_STUCK'),
+      await countNewAfterHours(0),
+      await countNewAfterHours(23),
+      await countNewAfterHours(23),
+      await countNewAfterHours(25),
+      await countNewAfterHours(0, 'TASK_STUCK'),
     ]).to.deep.equal([1, 0, 0, 1, 1]);
   });
 
@@ -316,7 +319,7 @@ describe('messages: sending', () => {
       { ...message, create_time: daysAgo(1) },
     ]);
     const forget = async () => {
-      await forgetMessages().runOnce(test.engine);
+      await forgetMessages().runOnce(testEngine.engine);
       return store.many(`SELECT 1 FROM ${Messages}`);
     };
     expect(await withProcessClock(-6 * 60_000, forget), 'while the clocks differ').to.have.length(4);
@@ -332,16 +335,16 @@ describe('messages: sending', () => {
     await insertNews(finance, '11');
     for (let attempt = 0; attempt < 3; attempt++) {
       await send();
-      await passTime();
+      await endWebhookPauses();
     }
     await insertNews(finance, '12');
     await send();
     finance.instead = null;
-    await passTime();
+    await endWebhookPauses();
     await send();
     expect(finance.taken.at(-1)!.text).to.include('Push 12 ');
     expect(await waiting()).to.deep.equal([['finance', 1]]);
-    await passTime();
+    await endWebhookPauses();
     await send();
     expect(finance.asked, 'not before its time').to.equal(5);
     await store.change(
@@ -357,7 +360,7 @@ describe('messages: sending', () => {
     const refuse = async (times: number) => {
       for (let attempt = 0; attempt < times; attempt++) {
         await send();
-        await passTime();
+        await endWebhookPauses();
       }
     };
     await insertNews(finance, '11');
@@ -374,30 +377,30 @@ describe('messages: sending', () => {
 
   it('MSG-1 a receiver that does not answer delays neither others nor the scheduler; its message is sent again with a note', async function () {
     this.timeout(60_000);
-    let late: (() => void) | undefined;
+    let answerLate: (() => void) | undefined;
     finance.instead = (_request, response) => {
-      late = () => response.end(JSON.stringify({ errcode: 0, errmsg: 'ok' }));
+      answerLate = () => response.end(JSON.stringify({ errcode: 0, errmsg: 'ok' }));
     };
     await insertNews(finance, '1');
     await insertNews(operations, '1');
     const job = jobOf();
-    await job.runOnce(test.engine);
+    await job.runOnce(testEngine.engine);
     await eventually('the other receiver to have its message', async () => operations.taken.length === 1);
-    await eventually('the request to reach the hanging receiver', () => late !== undefined);
-    await job.runOnce(test.engine);
+    await eventually('the request to reach the hanging receiver', () => answerLate !== undefined);
+    await job.runOnce(testEngine.engine);
     expect([finance.asked, finance.taken.length], 'asked once, still hanging').to.deep.equal([1, 0]);
     await job.settled();
-    late!();
-    expect(test.observed.of('messageSent')).to.deep.include(['finance', 'unclear']);
+    answerLate!();
+    expect(testEngine.observed.of('messageSent')).to.deep.include(['finance', 'unclear']);
     finance.instead = null;
     await insertNews(finance, '2');
-    await passTime();
+    await endWebhookPauses();
     await send(job);
     expect(finance.taken[0]!.text)
       .to.include('Push 1 of')
       .and.to.include('may have been sent before')
       .and.to.not.include('Push 2');
-    await passTime();
+    await endWebhookPauses();
     await send(job);
     expect(finance.taken[1]!.text).to.include('Push 2 of').and.to.not.include('before');
   });
@@ -407,7 +410,7 @@ describe('messages: sending', () => {
     finance.instead = answering(200, { errcode: 310000, errmsg: 'keywords not in content' });
     for (let attempt = 1; attempt <= 20; attempt++) {
       await send();
-      await passTime();
+      await endWebhookPauses();
     }
     expect(finance.asked).to.equal(20);
     const turn = await store.one<{ attempts: number; answer: string }>(
@@ -444,7 +447,7 @@ describe('messages: sending', () => {
     // Two first statements at once would make two pools, of which one is never closed.
     await other.many('SELECT 1');
     const [one, two] = [jobOf(), jobOf()];
-    await Promise.all([one.runOnce(test.engine), two.runOnce({ ...test.engine, store: other })]);
+    await Promise.all([one.runOnce(testEngine.engine), two.runOnce({ ...testEngine.engine, store: other })]);
     await Promise.all([one.settled(), two.settled()]);
     expect(finance.asked).to.equal(1);
   });
@@ -456,15 +459,17 @@ describe('messages: sending', () => {
       release = () => response.end(JSON.stringify({ errcode: 0, errmsg: 'ok' }));
     };
     const [slow, next] = [jobOf([finance.webhook]), jobOf([finance.webhook])];
-    await slow.runOnce(test.engine);
+    await slow.runOnce(testEngine.engine);
     await eventually('the first to send', async () => release !== undefined);
-    await passTime();
+    await endWebhookPauses();
     finance.instead = answering(200, { errcode: 310000, errmsg: 'sign not match' });
     await send(next);
     release!();
     await slow.settled();
-    expect(test.observed.of('warn').map(([where]) => where)).to.include('scheduler: messages to finance');
-    expect(await waiting(), 'the second one knows of no success').to.deep.equal([['finance', 1]]);
+    expect(testEngine.observed.of('warn').map(([where]) => where)).to.include(
+      'scheduler: messages to finance',
+    );
+    expect(await waiting(), 'the late success is not recorded').to.deep.equal([['finance', 1]]);
   });
 
   it('MSG-1 a delivered message is not sent again, even if recording the delivery failed', async () => {
@@ -478,10 +483,10 @@ describe('messages: sending', () => {
         },
       },
     });
-    await job.runOnce({ ...test.engine, store: broken });
+    await job.runOnce({ ...testEngine.engine, store: broken });
     await job.settled();
     expect(await waiting()).to.deep.equal([['finance', 1]]);
-    await passTime();
+    await endWebhookPauses();
     await send(job);
     expect([finance.asked, await waiting()]).to.deep.equal([1, []]);
   });
@@ -550,7 +555,7 @@ describe('messages: sending', () => {
       const first = (await take())!;
       expect(await take()).to.equal(null);
       expect(Number((await readTurn()).inS)).to.be.within(15, 30);
-      await passTime();
+      await endWebhookPauses();
       const second = (await take())!;
       expect(second).to.deep.equal({ ...first, attempt: 2, inDoubt: true });
       for (const stale of [first, { ...second, batchNo: '9' }, { ...second, webhook: 'operations' }])
@@ -562,7 +567,7 @@ describe('messages: sending', () => {
       for (const status of [502, 400, 400]) {
         finance.instead = answering(status, '');
         await send();
-        await passTime();
+        await endWebhookPauses();
         await insertNews(finance, '2');
       }
       await changeRow(store, Messages, { refusals: 1 }, { again_time: '2020-01-01' });
@@ -602,15 +607,15 @@ describe('messages: sending', () => {
       await take();
       await insert(2);
       await changeRow(store, WebhookTurns, { webhook: 'finance' }, { attempts: 20 });
-      const gone = await startReceiver('dingtalk', 'finance');
-      await gone.close();
+      const unreachable = await startReceiver('dingtalk', 'finance');
+      await unreachable.close();
       for (const [receiver, status] of [
         [finance, 429],
         [finance, 502],
-        [gone, 400],
+        [unreachable, 400],
       ] as const) {
         receiver.instead = answering(status, '');
-        await passTime();
+        await endWebhookPauses();
         await send(jobOf([receiver.webhook]));
       }
       expect((await readTurn()).attempts).to.equal(23);
@@ -629,7 +634,7 @@ describe('messages: sending', () => {
     it('MSG-1 a process that is stopping begins no attempt', async () => {
       await insertNews(finance, '1');
       const job = jobOf();
-      await job.runOnce({ ...test.engine, stopping: AbortSignal.abort() });
+      await job.runOnce({ ...testEngine.engine, stopping: AbortSignal.abort() });
       await job.settled();
       expect(finance.asked).to.equal(0);
     });

@@ -21,25 +21,25 @@ describe('messages: the complete system', function () {
   this.timeout(240_000);
   let system: TestSystem;
   let finance: Receiver;
-  let own: Receiver;
+  let jsonReceiver: Receiver;
   let environment: Record<string, string>;
 
   before(async () => {
     system = await startTestSystem({ roles: ['api', 'worker'] });
     finance = await startReceiver('dingtalk', 'finance');
-    own = await startReceiver('json', 'own');
+    jsonReceiver = await startReceiver('json', 'own');
     environment = {
-      ROOFTALLY_WEBHOOKS: [finance, own]
+      ROOFTALLY_WEBHOOKS: [finance, jsonReceiver]
         .map(({ webhook }) => `${webhook.name}=${webhook.kind}:${webhook.url}`)
         .join(' '),
-      ROOFTALLY_WEBHOOK_SECRETS: [finance, own]
+      ROOFTALLY_WEBHOOK_SECRETS: [finance, jsonReceiver]
         .map(({ webhook }) => `${webhook.name}:${webhook.secret}`)
         .join(' '),
       ROOFTALLY_PUBLIC_URL: 'https://rooftally.example.com',
     };
   });
   after(async () => {
-    await Promise.all([finance.close(), own.close(), system.stop()]);
+    await Promise.all([finance.close(), jsonReceiver.close(), system.stop()]);
   });
 
   /** One of its two bills is for an unknown station. */
@@ -73,7 +73,7 @@ describe('messages: the complete system', function () {
     expect(output).to.not.include(finance.webhook.secret!).and.to.not.include('token-0123456789');
   }
 
-  const forgetLeases = async () => {
+  const endLeasesAndPauses = async () => {
     await system.store.change(`UPDATE ${Leaders} SET ${Leaders.leaseEnd} = SYSDATE(3)`);
     await system.store.change(`UPDATE ${WebhookTurns} SET ${WebhookTurns.nextTime} = NOW(3)`);
   };
@@ -84,30 +84,31 @@ describe('messages: the complete system', function () {
       role: 'scheduler',
       environment: {
         ...environment,
+        // Only the JSON receiver, whose messages have an id.
         ROOFTALLY_WEBHOOKS: environment.ROOFTALLY_WEBHOOKS!.split(' ')[1]!,
         ROOFTALLY_WEBHOOK_SECRETS: environment.ROOFTALLY_WEBHOOK_SECRETS!.split(' ')[1]!,
       },
     });
-    expect(own.taken, 'sent before the death').to.have.length(1);
-    await forgetLeases();
+    expect(jsonReceiver.taken, 'sent before the kill').to.have.length(1);
+    await endLeasesAndPauses();
     await withScheduler(async () => {
       await until('the message to come again', DEADLINE_MS, async () =>
-        own.taken.length === 2 ? true : null,
+        jsonReceiver.taken.length === 2 ? true : null,
       );
     });
-    const [first, second] = own.taken;
+    const [first, second] = jsonReceiver.taken;
     expect(first!.text).to.include(`推送 ${pushId} 已处理完：2 条账单中有 1 条异常。`);
     expect(second!.headers['webhook-id']).to.equal(first!.headers['webhook-id']);
     expect(second!.body.data).to.deep.equal(first!.body.data);
   });
 
   it('MSG-1 a push with exceptions is reported to each receiver and counted in the metrics, and no secret is logged', async () => {
-    const before = [finance.taken.length, own.taken.length];
+    const before = [finance.taken.length, jsonReceiver.taken.length];
     await pushWithException();
-    await forgetLeases();
+    await endLeasesAndPauses();
     await withScheduler(async (url) => {
       await until('both to have their message', DEADLINE_MS, async () =>
-        finance.taken.length > before[0]! && own.taken.length > before[1]! ? true : null,
+        finance.taken.length > before[0]! && jsonReceiver.taken.length > before[1]! ? true : null,
       );
       const metrics = await until('the metrics', DEADLINE_MS, async () => {
         const text = await (await fetch(`${url}/metrics`)).text();
@@ -119,7 +120,7 @@ describe('messages: the complete system', function () {
   });
 
   it('MSG-4 rooftally test-webhooks sends to each webhook, shows the responses, and fails if one was refused', async () => {
-    const test = async (settings: Record<string, string>, ...names: string[]) => {
+    const runCommand = async (settings: Record<string, string>, ...names: string[]) => {
       const env = { ...BARE_ENVIRONMENT, ...settings };
       const run = promisify(execFile)(process.execPath, [PROGRAM, 'test-webhooks', ...names], { env });
       const { stdout, stderr, code } = await run.then(
@@ -128,16 +129,16 @@ describe('messages: the complete system', function () {
       );
       return [code, stdout + stderr];
     };
-    expect(await test(environment)).to.deep.equal([
+    expect(await runCommand(environment)).to.deep.equal([
       0,
       'ok    finance (dingtalk): HTTP 200, errcode 0: ok\nok    own (json): HTTP 200\n',
     ]);
     const { ROOFTALLY_WEBHOOK_SECRETS: _, ...unsigned } = environment;
-    expect(await test(unsigned, 'finance')).to.deep.equal([
+    expect(await runCommand(unsigned, 'finance')).to.deep.equal([
       1,
       'WRONG finance (dingtalk): HTTP 200, errcode 310000: invalid timestamp\n',
     ]);
-    expect(await test(environment, 'sales')).to.deep.equal([
+    expect(await runCommand(environment, 'sales')).to.deep.equal([
       1,
       'rooftally: ROOFTALLY_WEBHOOKS has no "sales"; it has finance, own\n',
     ]);

@@ -1,5 +1,8 @@
 /**
  * Tests the alert rules with `promtool test rules` and artificial data: each cause raises its own alert and no other.
+ *
+ * The values of a series are in promtool's notation, with a sample every 30 seconds: `5x3` is 5 5 5 5, `0+2x3` is 0 2 4
+ * 6, `_` is a missing sample, and `stale` ends the series. Process `a` is the elected scheduler.
  */
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -8,10 +11,10 @@ import { expect } from 'chai';
 import { promtool, RULES_FILE } from '../support/prometheus.ts';
 
 const PROJECT_FOLDER = resolve(import.meta.dirname, '../..');
-const EVERY = '30s';
+const SAMPLE_INTERVAL = '30s';
 const SAMPLES = 400;
 const always = (value: number) => `${value}x${SAMPLES}`;
-/** So much more at each sample. */
+/** A series that grows by this amount with each sample. */
 const growing = (by: number) => `0+${by}x${SAMPLES}`;
 
 type Series = Readonly<Record<string, string>>;
@@ -19,24 +22,25 @@ type Series = Readonly<Record<string, string>>;
 const PODS = ['a', 'b', 'c'];
 const ofPods = (name: string, values: string): Series =>
   Object.fromEntries(PODS.map((pod) => [`${name}{job="rooftally",instance="${pod}"}`, values]));
-const stage = (name: string, labels = '') =>
+const stageSeries = (name: string, labels = '') =>
   `rooftally_${name}{job="rooftally",instance="a",stage="income-diff"${labels}}`;
-const leader = (name: string, labels = '') => `rooftally_${name}{job="rooftally",instance="a"${labels}}`;
+const leaderSeries = (name: string, labels = '') =>
+  `rooftally_${name}{job="rooftally",instance="a"${labels}}`;
 
-const WAITING = stage('tasks', ',status="WAITING"');
-const FAILED = stage('tasks', ',status="FAILED"');
-const OLDEST = stage('task_oldest_waiting_seconds');
-const ENDS = `rooftally_task_ends_total{job="rooftally",instance="b",stage="income-diff",end="succeeded"}`;
-const OUTAGE_S = stage('outage_waiting_seconds');
-const OUTAGE_TASKS = stage('outage_waiting_tasks');
-const PAUSED = stage('stage_paused_seconds');
-const PAUSED_PARTNER = stage('paused_partner_oldest_waiting_seconds');
-const FINDINGS = leader('inspection_findings', ',rule="OVERPAID"');
-const STUCK = leader('inspection_findings', ',rule="TASK_STUCK"');
-const BROKEN = leader('inspection_broken', ',rule="OVERPAID"');
-const INSPECTED = leader('inspection_end_timestamp_seconds');
-const REDIS_USED = leader('redis_memory_used_bytes');
-const errors = (status: number) =>
+const WAITING = stageSeries('tasks', ',status="WAITING"');
+const FAILED = stageSeries('tasks', ',status="FAILED"');
+const OLDEST = stageSeries('task_oldest_waiting_seconds');
+const SUCCEEDED_TASKS = `rooftally_task_ends_total{job="rooftally",instance="b",stage="income-diff",end="succeeded"}`;
+const OUTAGE_S = stageSeries('outage_waiting_seconds');
+const OUTAGE_TASKS = stageSeries('outage_waiting_tasks');
+const PAUSED = stageSeries('stage_paused_seconds');
+const PAUSED_PARTNER = stageSeries('paused_partner_oldest_waiting_seconds');
+const FINDINGS = leaderSeries('inspection_findings', ',rule="OVERPAID"');
+const STUCK = leaderSeries('inspection_findings', ',rule="TASK_STUCK"');
+const BROKEN = leaderSeries('inspection_broken', ',rule="OVERPAID"');
+const INSPECTED = leaderSeries('inspection_end_timestamp_seconds');
+const REDIS_USED = leaderSeries('redis_memory_used_bytes');
+const requestsWithStatus = (status: number) =>
   `rooftally_http_requests_total{job="rooftally",instance="c",route="/api/v1/pushes",status="${status}"}`;
 
 const HEALTHY: Series = {
@@ -47,7 +51,7 @@ const HEALTHY: Series = {
   [WAITING]: always(3),
   [FAILED]: always(0),
   [OLDEST]: always(0),
-  [ENDS]: growing(1),
+  [SUCCEEDED_TASKS]: growing(1),
   [OUTAGE_S]: always(0),
   [OUTAGE_TASKS]: always(0),
   [PAUSED]: always(0),
@@ -57,19 +61,19 @@ const HEALTHY: Series = {
   [BROKEN]: always(0),
   [INSPECTED]: growing(30),
   [REDIS_USED]: always(100),
-  [leader('redis_memory_max_bytes')]: always(1000),
-  [errors(202)]: growing(1),
-  [errors(500)]: always(0),
+  [leaderSeries('redis_memory_max_bytes')]: always(1000),
+  [requestsWithStatus(202)]: growing(1),
+  [requestsWithStatus(500)]: always(0),
 };
-/** The metrics of the elected scheduler, and later of the next one. */
-const followed = (series: string, values: string): Series => ({
+/** Process `a` exports the series for ten minutes. Then process `b` is elected and exports it. */
+const withLeaderChange = (series: string, values: string): Series => ({
   [series]: `${values.replace(/x\d+$/, 'x20')} stale`,
   [series.replace('instance="a"', 'instance="b"')]: `_x22 ${values}`,
 });
 
 interface Case {
   readonly what: string;
-  /** In place of the healthy ones; an empty text: no such series. */
+  /** Replaces series of `HEALTHY`. An empty text removes the series. */
   readonly series: Series;
   readonly atMinute: number;
 }
@@ -105,7 +109,7 @@ const CASES: Readonly<Record<string, AlertCases>> = {
     fires: [
       {
         what: 'one process of three cannot reach MySQL',
-        series: { [leader('database_up')]: always(0), [BROKEN]: always(1) },
+        series: { [leaderSeries('database_up')]: always(0), [BROKEN]: always(1) },
         atMinute: 16,
       },
       {
@@ -117,7 +121,7 @@ const CASES: Readonly<Record<string, AlertCases>> = {
           [WAITING]: '',
           [FAILED]: '',
           [OLDEST]: always(5_000),
-          [ENDS]: always(7),
+          [SUCCEEDED_TASKS]: always(7),
           ...ofPods('rooftally_database_connection_waits', always(40)),
         },
         atMinute: 20,
@@ -139,7 +143,7 @@ const CASES: Readonly<Record<string, AlertCases>> = {
           [OUTAGE_S]: growing(30),
           [OUTAGE_TASKS]: always(9),
           [OLDEST]: always(5_000),
-          [ENDS]: always(7),
+          [SUCCEEDED_TASKS]: always(7),
         },
         atMinute: 20,
       },
@@ -172,12 +176,16 @@ const CASES: Readonly<Record<string, AlertCases>> = {
     fires: [
       {
         what: 'one process of three cannot reach Redis',
-        series: { [leader('redis_up')]: always(0) },
+        series: { [leaderSeries('redis_up')]: always(0) },
         atMinute: 1,
       },
       {
         what: 'Redis is unavailable, and no work is done',
-        series: { ...ofPods('rooftally_redis_up', always(0)), [OLDEST]: always(5_000), [ENDS]: always(7) },
+        series: {
+          ...ofPods('rooftally_redis_up', always(0)),
+          [OLDEST]: always(5_000),
+          [SUCCEEDED_TASKS]: always(7),
+        },
         atMinute: 20,
       },
       { what: 'its memory is nearly full', series: { [REDIS_USED]: always(950) }, atMinute: 2 },
@@ -204,8 +212,8 @@ const CASES: Readonly<Record<string, AlertCases>> = {
         series: {
           [WAITING]: '',
           [FAILED]: '',
-          ...followed(WAITING, always(3)),
-          ...followed(FAILED, always(0)),
+          ...withLeaderChange(WAITING, always(3)),
+          ...withLeaderChange(FAILED, always(0)),
         },
         atMinute: 14,
       },
@@ -215,25 +223,30 @@ const CASES: Readonly<Record<string, AlertCases>> = {
     fires: [
       {
         what: 'work is due, and none is finished',
-        series: { [OLDEST]: growing(30), [ENDS]: always(7) },
+        series: { [OLDEST]: growing(30), [SUCCEEDED_TASKS]: always(7) },
         atMinute: 15,
       },
       {
-        what: 'the lead has changed meanwhile',
-        series: { [OLDEST]: '', ...followed(OLDEST, always(900)), [ENDS]: always(7) },
+        what: 'another scheduler was elected meanwhile',
+        series: { [OLDEST]: '', ...withLeaderChange(OLDEST, always(900)), [SUCCEEDED_TASKS]: always(7) },
         atMinute: 12,
       },
     ],
     silent: [
       {
         what: 'work has been due for only ten minutes',
-        series: { [OLDEST]: always(600), [ENDS]: always(7) },
+        series: { [OLDEST]: always(600), [SUCCEEDED_TASKS]: always(7) },
         atMinute: 15,
       },
       { what: 'a long queue is worked off', series: { [OLDEST]: always(5_000) }, atMinute: 30 },
       {
         what: 'the stage is paused',
-        series: { [OLDEST]: always(0), [PAUSED]: growing(30), [ENDS]: always(7), [WAITING]: always(500) },
+        series: {
+          [OLDEST]: always(0),
+          [PAUSED]: growing(30),
+          [SUCCEEDED_TASKS]: always(7),
+          [WAITING]: always(500),
+        },
         atMinute: 30,
       },
     ],
@@ -242,7 +255,7 @@ const CASES: Readonly<Record<string, AlertCases>> = {
     fires: [
       {
         what: 'a stage has been paused for more than an hour',
-        series: { [PAUSED]: growing(30), [ENDS]: always(7), [WAITING]: always(500) },
+        series: { [PAUSED]: growing(30), [SUCCEEDED_TASKS]: always(7), [WAITING]: always(500) },
         atMinute: 65,
       },
       {
@@ -309,24 +322,24 @@ const CASES: Readonly<Record<string, AlertCases>> = {
     fires: [
       {
         what: 'a request failed with an internal error',
-        series: { [errors(500)]: `0x10 ${always(1)}` },
+        series: { [requestsWithStatus(500)]: `0x10 ${always(1)}` },
         atMinute: 7,
       },
       {
         what: 'the first failed request creates the counter',
-        series: { [errors(500)]: `_x60 ${always(1)}` },
+        series: { [requestsWithStatus(500)]: `_x60 ${always(1)}` },
         atMinute: 31,
       },
     ],
     silent: [
       {
         what: 'partners make mistakes, and MySQL was unavailable for a moment',
-        series: { [errors(400)]: growing(5), [errors(503)]: growing(1) },
+        series: { [requestsWithStatus(400)]: growing(5), [requestsWithStatus(503)]: growing(1) },
         atMinute: 30,
       },
       {
         what: 'the last failure was more than ten minutes ago',
-        series: { [errors(500)]: `_x60 ${always(1)}` },
+        series: { [requestsWithStatus(500)]: `_x60 ${always(1)}` },
         atMinute: 42,
       },
     ],
@@ -343,10 +356,15 @@ const OF_STAGE = 'stage="income-diff"';
 /** The smallest cause of each alert, present from minute 0 on. */
 const SMALLEST_CAUSES: readonly [alert: string, firesAtMinute: number, labels: string, series: Series][] = [
   ['ProcessDown', 2, `${PAGE},instance="a"`, ofPods('up', always(0))],
-  ['DatabaseDown', 1, PAGE, { [leader('database_up')]: always(0) }],
+  ['DatabaseDown', 1, PAGE, { [leaderSeries('database_up')]: always(0) }],
   ['DatabaseRefusesWork', 1, `${PAGE},${OF_STAGE}`, { [OUTAGE_S]: withGap(301) }],
-  ['DatabasePoolFull', 3, `${PAGE},instance="a"`, { [leader('database_connection_waits')]: always(1) }],
-  ['RedisDown', 1, PAGE, { [REDIS_USED]: withGap(901), [leader('redis_memory_max_bytes')]: withGap(1_000) }],
+  ['DatabasePoolFull', 3, `${PAGE},instance="a"`, { [leaderSeries('database_connection_waits')]: always(1) }],
+  [
+    'RedisDown',
+    1,
+    PAGE,
+    { [REDIS_USED]: withGap(901), [leaderSeries('redis_memory_max_bytes')]: withGap(1_000) },
+  ],
   ['SchedulerMissing', 2, PAGE, { [WAITING]: '', [FAILED]: '' }],
   [
     'StageStandsStill',
@@ -354,10 +372,10 @@ const SMALLEST_CAUSES: readonly [alert: string, firesAtMinute: number, labels: s
     `${PAGE},${OF_STAGE}`,
     {
       [OLDEST]: withGap(601),
-      [ENDS]: always(7),
+      [SUCCEEDED_TASKS]: always(7),
       // None of these may hide it.
-      [ENDS.replace('succeeded', 'failed')]: growing(1),
-      [atOtherStage(ENDS)]: growing(1),
+      [SUCCEEDED_TASKS.replace('succeeded', 'failed')]: growing(1),
+      [atOtherStage(SUCCEEDED_TASKS)]: growing(1),
       [atOtherStage(OUTAGE_TASKS)]: always(1),
     },
   ],
@@ -367,7 +385,7 @@ const SMALLEST_CAUSES: readonly [alert: string, firesAtMinute: number, labels: s
   ['TotalsDoNotMatch', 1, `${PAGE},rule="OVERPAID"`, { [FINDINGS]: withGap(1) }],
   ['InspectionMissing', 15, `${TICKET},rule="OVERPAID"`, { [BROKEN]: withGap(1) }],
   ['InspectionMissing', 15.5, TICKET, { [INSPECTED]: withGap(-3_600) }],
-  ['RequestsFail', 0, `${TICKET},route="/api/v1/pushes"`, { [errors(500)]: always(1) }],
+  ['RequestsFail', 0, `${TICKET},route="/api/v1/pushes"`, { [requestsWithStatus(500)]: always(1) }],
 ];
 
 describe('alerts', () => {
@@ -383,13 +401,16 @@ describe('alerts', () => {
     const file = join(folder, 'test.yml');
     const tests = scenarios.map(({ what, series, checks }) => ({
       name: what,
-      interval: EVERY,
+      interval: SAMPLE_INTERVAL,
       input_series: Object.entries({ ...HEALTHY, ...series })
         .filter(([, values]) => values !== '')
         .map(([name, values]) => ({ series: name, values })),
       promql_expr_test: checks,
     }));
-    writeFileSync(file, JSON.stringify({ rule_files: [RULES_FILE], evaluation_interval: EVERY, tests }));
+    writeFileSync(
+      file,
+      JSON.stringify({ rule_files: [RULES_FILE], evaluation_interval: SAMPLE_INTERVAL, tests }),
+    );
     await promtool('test', 'rules', file);
   }
 
@@ -421,7 +442,7 @@ describe('alerts', () => {
   });
 
   it('MON-5 no alert fires if everything works', () =>
-    expectAlerts({ what: 'well', series: {}, atMinute: 120 }, []));
+    expectAlerts({ what: 'healthy', series: {}, atMinute: 120 }, []));
 
   for (const [name, { fires, silent }] of Object.entries(CASES)) {
     for (const one of fires)
@@ -454,18 +475,26 @@ describe('alerts', () => {
       [name, always(value)],
       [name.replace('"a"', '"b"'), always(value)],
     ]);
-    const series = { ...Object.fromEntries(twice), [ENDS]: always(7), 'up{job="other"}': always(0) };
+    const series = {
+      ...Object.fromEntries(twice),
+      [SUCCEEDED_TASKS]: always(7),
+      'up{job="other"}': always(0),
+    };
     return expectAlerts({ what: 'at the limits', series, atMinute: 3 }, []);
   });
 
   it('MON-5 if one process cannot reach Redis, the consequences raise no further alert', () => {
-    const series = { [leader('redis_up')]: always(0), [OUTAGE_S]: always(900) };
+    const series = { [leaderSeries('redis_up')]: always(0), [OUTAGE_S]: always(900) };
     return expectAlerts({ what: 'one process', series, atMinute: 3 }, ['RooftallyRedisDown']);
   });
 
   it('MON-5 a further failed request is reported for ten minutes, and a finished task shows progress for as long', () => {
     const growsAtMinute12 = `1x23 ${always(2)}`;
-    const series = { [errors(500)]: growsAtMinute12, [ENDS]: growsAtMinute12, [OLDEST]: always(900) };
+    const series = {
+      [requestsWithStatus(500)]: growsAtMinute12,
+      [SUCCEEDED_TASKS]: growsAtMinute12,
+      [OLDEST]: always(900),
+    };
     const checks = [
       firing(21, ['RooftallyRequestsFail']),
       firing(23, []),

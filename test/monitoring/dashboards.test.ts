@@ -24,10 +24,10 @@ const DEADLINE_MS = 45_000;
 const PUSH_DEADLINE_MS = 120_000;
 const ENVIRONMENT = { ROOFTALLY_FIGURES_INTERVAL_MS: '250', ROOFTALLY_INSPECT_INTERVAL_MS: '1000' };
 /** Figures that always differ between two runs: times, rates, connections, processes. */
-const OF_ITS_OWN = /rate\(|_seconds|_bytes|connection|history_length|\bup\b/;
+const NOT_COMPARABLE = /rate\(|_seconds|_bytes|connection|history_length|\bup\b/;
 /**
- * Prometheus extrapolates an increase to the ends of its range. Counted three times, it would be three times as much.
- * All other numbers must be equal.
+ * The allowed relative difference for `increase()`, which Prometheus extrapolates. It is small enough to notice a
+ * figure that each of three processes counts. All other numbers must be equal.
  */
 const TOLERANCE = 0.2;
 
@@ -61,8 +61,8 @@ async function startInstallation(processes: number): Promise<Installation> {
   return { system, addresses, prometheus, stop };
 }
 
-/** Pushes to each process in turn, one that is refused, and one that waits at a paused stage. */
-async function work({ system, addresses }: Installation): Promise<void> {
+/** Sends pushes to each process in turn, then one that is refused, and one that waits at a paused stage. */
+async function sendPushes({ system, addresses }: Installation): Promise<void> {
   const roofs = await makeRoofs(system.store, {
     stations: 4,
     months: ['2026-01'],
@@ -88,7 +88,7 @@ const panels = Object.values(dashboards).flatMap(({ title: dashboard, panels: al
   ),
 );
 
-/** By its labels, apart from those of the process. */
+/** Returns the values by their labels, without the label `instance`. */
 function byLabels(samples: readonly Sample[]): Record<string, number> {
   const entries = samples.map(({ metric: { instance, ...labels }, value }) => [
     JSON.stringify(labels),
@@ -97,25 +97,25 @@ function byLabels(samples: readonly Sample[]): Record<string, number> {
   return Object.fromEntries(entries.toSorted());
 }
 
-const areAlike = (one: Record<string, number>, other: Record<string, number>, tolerance: number) =>
-  Object.keys(one).join() === Object.keys(other).join() &&
-  Object.entries(one).every(
+const areAlike = (first: Record<string, number>, other: Record<string, number>, tolerance: number) =>
+  Object.keys(first).join() === Object.keys(other).join() &&
+  Object.entries(first).every(
     ([labels, value]) => Math.abs(value - other[labels]!) <= tolerance * Math.max(value, other[labels]!),
   );
 
 if (FULL_RUN)
   describe('dashboards', () => {
-    let one: Installation;
-    let three: Installation;
+    let single: Installation;
+    let cluster: Installation;
     before(async function () {
       this.timeout(600_000);
-      one = await startInstallation(1);
-      three = await startInstallation(3);
-      await work(one);
-      await work(three);
+      single = await startInstallation(1);
+      cluster = await startInstallation(3);
+      await sendPushes(single);
+      await sendPushes(cluster);
     });
     after(async () => {
-      await Promise.all([one?.stop(), three?.stop()]);
+      await Promise.all([single?.stop(), cluster?.stop()]);
     });
 
     it('MON-6 each dashboard has panels, and each panel has a query', () => {
@@ -130,7 +130,7 @@ if (FULL_RUN)
     for (const { name, expression } of panels)
       it(`MON-6 ${name} has data: ${expression}`, async () => {
         const ask = async ({ prometheus }: Installation) => byLabels(await prometheus.query(expression));
-        // A quantile of what has happened once is no number yet.
+        // A quantile is NaN until there are enough samples.
         const hasData = (found: Record<string, number>) =>
           Object.values(found).some((value) => !Number.isNaN(value));
         const tolerance = expression.includes('increase(') ? TOLERANCE : 0;
@@ -139,10 +139,10 @@ if (FULL_RUN)
           'both installations to give the same',
           DEADLINE_MS,
           async () => {
-            answers = await Promise.all([one, three].map(ask));
+            answers = await Promise.all([single, cluster].map(ask));
             const [ofOne, ofThree] = answers as [Record<string, number>, Record<string, number>];
             if (!hasData(ofOne) || !hasData(ofThree)) return null;
-            return OF_ITS_OWN.test(expression) || areAlike(ofOne, ofThree, tolerance) ? true : null;
+            return NOT_COMPARABLE.test(expression) || areAlike(ofOne, ofThree, tolerance) ? true : null;
           },
           async () => JSON.stringify(answers),
         );
@@ -151,7 +151,7 @@ if (FULL_RUN)
     it('MON-5 MON-6 every metric that an alert uses exists, and no alert fires', async () => {
       const names = new Set(readFileSync(RULES_FILE, 'utf8').match(/rooftally_\w+(?=[[{) ])/g));
       expect(names.size).to.be.above(10);
-      for (const { prometheus } of [one, three]) {
+      for (const { prometheus } of [single, cluster]) {
         for (const name of names) expect(await prometheus.query(`count(${name})`), name).to.have.length(1);
         expect(await prometheus.firing()).to.deep.equal([]);
       }

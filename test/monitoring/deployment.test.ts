@@ -33,7 +33,7 @@ const { services, volumes } = readYaml('compose.yaml') as {
   volumes: object;
   services: Record<string, Service>;
 };
-const OURS = ['api', 'worker', 'scheduler'];
+const OUR_SERVICES = ['api', 'worker', 'scheduler'];
 
 const prometheus = readYaml('deploy/prometheus/prometheus.yml') as {
   global: { scrape_interval: string };
@@ -87,8 +87,8 @@ describe('deployment of the monitoring', () => {
     const [job] = prometheus.scrape_configs;
     expect(job!.job_name).to.equal('rooftally');
     const [{ names, port }] = job!.dns_sd_configs as [{ names: string[]; port: number }];
-    expect(names).to.deep.equal(OURS);
-    for (const name of OURS) {
+    expect(names).to.deep.equal(OUR_SERVICES);
+    for (const name of OUR_SERVICES) {
       expect(services[name]!.environment!.ROOFTALLY_METRICS_PORT, name).to.equal(String(port));
       expect(
         (services[name]!.ports ?? []).filter((published) => published.endsWith(`:${port}`)),
@@ -98,7 +98,7 @@ describe('deployment of the monitoring', () => {
 
   it('MON-7 each of our services has its role, finds MySQL and Redis, and starts after the migration', () => {
     const { MYSQL_USER, MYSQL_PASSWORD, MYSQL_DATABASE } = services.mysql!.environment!;
-    for (const name of OURS) {
+    for (const name of OUR_SERVICES) {
       const { command, environment, depends_on } = services[name]!;
       expect(command).to.deep.equal(['serve', '--role', name]);
       expect(environment).to.include({
@@ -126,9 +126,10 @@ describe('deployment of the monitoring', () => {
       `--password=${MYSQL_PASSWORD}`,
     ]);
     expect(services.redis!.healthcheck!.test).to.include('ping');
-    for (const name of OURS) {
+    for (const name of OUR_SERVICES) {
       const { environment, depends_on, stop_grace_period } = services[name]!;
       expect(depends_on).to.deep.include({ mysql: healthy, redis: healthy });
+      // Leaves out the variables that only pass on a value of the host: `NAME: ${NAME:-}`.
       const fixed = Object.entries(environment!).filter(([key, value]) => value !== `\${${key}:-}`);
       const { drainMs, shutdownTimeoutMs } = readConfig(Object.fromEntries(fixed));
       expect(Number.parseInt(stop_grace_period!, 10) * 1_000).to.be.above(drainMs + shutdownTimeoutMs);

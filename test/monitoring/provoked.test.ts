@@ -41,7 +41,7 @@ const DELAY_MAX_S = 45;
 const PUSH_EVERY_MS = 500;
 
 /** Production's times, and those of this test: long enough for a busy machine, on which a scrape may take seconds. */
-const SHORTER: readonly (readonly [RegExp, string])[] = [
+const SHORTER_TIMES: readonly (readonly [RegExp, string])[] = [
   [/for: \dm/g, 'for: 20s'],
   [/for: 15m/g, 'for: 30s'],
   [/\[2m\]/g, '[20s]'],
@@ -53,7 +53,7 @@ const SHORTER: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** Alerts that have fired, each with what Prometheus knew at that moment. */
-type Seen = Map<string, string>;
+type FiredAlerts = Map<string, string>;
 const FIGURES_BEHIND_ALERTS =
   'up or {__name__=~"rooftally_(database_up|redis_up|outage_waiting_seconds|task_oldest_waiting_seconds)"} > 0 or {__name__=~"rooftally_(database|redis)_up"}';
 
@@ -69,16 +69,16 @@ interface Cause {
   readonly alert: string;
   /** The sum of the rule's shortened times: its range or threshold, and its `for`. */
   readonly dueAfterS: number;
-  readonly page: string;
+  readonly runbook: string;
   readonly what: string;
-  /** In what the steps of the page show. */
-  readonly finds: () => RegExp;
-  /** @returns what ends it */
+  /** The output of the runbook's section "Find the cause" must match this. */
+  readonly expectedOutput: () => RegExp;
+  /** Creates the cause, and returns a function that removes it. */
   readonly provoke: () => Promise<() => Promise<unknown>>;
 }
 
-function blocksOf(page: string, heading: string, language: string): string[] {
-  const text = readFileSync(join(PROJECT_FOLDER, 'docs/runbooks', page), 'utf8');
+function blocksOf(runbook: string, heading: string, language: string): string[] {
+  const text = readFileSync(join(PROJECT_FOLDER, 'docs/runbooks', runbook), 'utf8');
   const section = text.split(/^## /m).find((part) => part.startsWith(heading)) ?? '';
   return [...section.matchAll(/^```(\w*)\n([\s\S]*?)^```$/gm)]
     .filter(([, found]) => found === language)
@@ -97,8 +97,8 @@ if (FULL_RUN)
     let api: Process;
     let worker: Process;
     let scheduler: Process;
-    let steady: Roofs;
-    let crowd: Roofs;
+    let steadyRoofs: Roofs;
+    let otherRoofs: Roofs;
     let isOver = false;
     let pushing: Promise<void>;
 
@@ -131,11 +131,19 @@ if (FULL_RUN)
         ROOFTALLY_INSPECT_INTERVAL_MS: '3000',
       };
       [api, worker, scheduler] = await Promise.all([startApi(), startWorker(), startScheduler()]);
-      steady = await makeRoofs(store, { stations: 4, months: ['2026-01'], partner: { org_code: 'STEADY' } });
-      crowd = await makeRoofs(store, { stations: 4, months: ['2026-01'], partner: { org_code: 'CROWD' } });
-      await push(api.address, crowd.partner.key, crowd.pushOf());
+      steadyRoofs = await makeRoofs(store, {
+        stations: 4,
+        months: ['2026-01'],
+        partner: { org_code: 'STEADY' },
+      });
+      otherRoofs = await makeRoofs(store, {
+        stations: 4,
+        months: ['2026-01'],
+        partner: { org_code: 'CROWD' },
+      });
+      await push(api.address, otherRoofs.partner.key, otherRoofs.pushOf());
       pushing = pushSteadily();
-      const rules = SHORTER.reduce(
+      const rules = SHORTER_TIMES.reduce(
         (text, [from, to]) => text.replace(from, to),
         readFileSync(RULES_FILE, 'utf8'),
       );
@@ -162,18 +170,21 @@ if (FULL_RUN)
       rmSync(folder, { recursive: true });
     });
 
-    /** A cluster at work: one station after the other, each time with another amount. */
+    /** Keeps the cluster busy: pushes one station after the other, each time with another amount. */
     async function pushSteadily(): Promise<void> {
       for (let count = 0; !isOver; count++) {
-        const bills = steady.pushOf(() => ({ settlementAmount: `${200 + (count % 100)}.00` }), [count % 4]);
-        await push(api.address, steady.partner.key, bills).catch(() => null);
+        const bills = steadyRoofs.pushOf(
+          () => ({ settlementAmount: `${200 + (count % 100)}.00` }),
+          [count % 4],
+        );
+        await push(api.address, steadyRoofs.partner.key, bills).catch(() => null);
         await new Promise((resolve) => setTimeout(resolve, PUSH_EVERY_MS));
       }
     }
 
-    /** Returns the output of all commands in a section of the page. */
-    async function follow(page: string, heading: string): Promise<string> {
-      const shell = blocksOf(page, heading, 'sh').map(
+    /** Returns the output of all commands in a section of the runbook. */
+    async function runSection(runbook: string, heading: string): Promise<string> {
+      const shell = blocksOf(runbook, heading, 'sh').map(
         (block) =>
           new Promise<string>((resolve) => {
             const INSTANCE = new URL(worker.address).host;
@@ -181,15 +192,15 @@ if (FULL_RUN)
             execFile('sh', ['-e', '-c', block], { env }, (_error, out, err) => resolve(out + err));
           }),
       );
-      const sql = blocksOf(page, heading, 'sql').map((statement) => store.many(statement));
+      const sql = blocksOf(runbook, heading, 'sql').map((statement) => store.many(statement));
       return [...(await Promise.all(shell)), JSON.stringify(await Promise.all(sql))].join('\n');
     }
 
     /** Runs the commands under "What to do". The shell stops at an error, and `curl` fails if it is refused. */
-    async function repair(page: string): Promise<void> {
+    async function repair(runbook: string): Promise<void> {
       const env = { PATH: process.env.PATH, URL: api.address, TOKEN: ADMIN_TOKEN };
       const strictCurl = 'curl() { command curl --fail-with-body "$@"; }';
-      for (const block of blocksOf(page, 'What to do', 'sh'))
+      for (const block of blocksOf(runbook, 'What to do', 'sh'))
         await promisify(execFile)('sh', ['-e', '-c', `${strictCurl}\n${block}`], { env });
     }
 
@@ -221,9 +232,9 @@ if (FULL_RUN)
       {
         alert: 'RooftallyProcessDown',
         dueAfterS: 20,
-        page: 'process-down.md',
+        runbook: 'process-down.md',
         what: 'a worker hangs',
-        finds: () => /timed out/,
+        expectedOutput: () => /timed out/,
         provoke: async () => {
           worker.kill('SIGSTOP');
           return async () => worker.kill('SIGCONT');
@@ -232,9 +243,9 @@ if (FULL_RUN)
       {
         alert: 'RooftallyDatabaseDown',
         dueAfterS: 20,
-        page: 'database-down.md',
+        runbook: 'database-down.md',
         what: 'MySQL does not answer',
-        finds: () => /"database":"unreachable"/,
+        expectedOutput: () => /"database":"unreachable"/,
         provoke: async () => {
           stack.mysql.freeze();
           return async () => stack.mysql.thaw();
@@ -243,9 +254,9 @@ if (FULL_RUN)
       {
         alert: 'RooftallyDatabaseRefusesWork',
         dueAfterS: 30,
-        page: 'database-refuses-work.md',
+        runbook: 'database-refuses-work.md',
         what: 'a table is full',
-        finds: () => /"errorMessage":"[^"]+/,
+        expectedOutput: () => /"errorMessage":"[^"]+/,
         provoke: async () => {
           await refuseWrites(store, PartnerBills);
           return () => acceptWrites(store);
@@ -254,17 +265,18 @@ if (FULL_RUN)
       {
         alert: 'RooftallyDatabasePoolFull',
         dueAfterS: 40,
-        page: 'database-pool-full.md',
+        runbook: 'database-pool-full.md',
         what: 'pushes wait for a table that somebody has locked',
-        finds: () => /metadata lock/,
+        expectedOutput: () => /metadata lock/,
         provoke: async () => {
           const release = await hold((tx) => tx.change(`LOCK TABLES ${PushIdentities} WRITE`));
-          let isCrowded = true;
+          let keepsPushing = true;
           const pushes = Array.from({ length: 24 }, async () => {
-            while (isCrowded) await push(api.address, crowd.partner.key, crowd.pushOf()).catch(() => null);
+            while (keepsPushing)
+              await push(api.address, otherRoofs.partner.key, otherRoofs.pushOf()).catch(() => null);
           });
           return async () => {
-            isCrowded = false;
+            keepsPushing = false;
             await release();
             await Promise.all(pushes);
           };
@@ -273,9 +285,9 @@ if (FULL_RUN)
       {
         alert: 'RooftallyRedisDown',
         dueAfterS: 20,
-        page: 'redis-down.md',
+        runbook: 'redis-down.md',
         what: 'Redis does not answer',
-        finds: () => /"redis":"unreachable"/,
+        expectedOutput: () => /"redis":"unreachable"/,
         provoke: async () => {
           stack.redis.freeze();
           return async () => stack.redis.thaw();
@@ -284,9 +296,9 @@ if (FULL_RUN)
       {
         alert: 'RooftallySchedulerMissing',
         dueAfterS: 40,
-        page: 'scheduler-missing.md',
+        runbook: 'scheduler-missing.md',
         what: 'the only scheduler was taken away',
-        finds: () => /"name":"scheduler","holder":null/,
+        expectedOutput: () => /"name":"scheduler","holder":null/,
         provoke: async () => {
           scheduler.kill('SIGTERM');
           await scheduler.exited;
@@ -300,9 +312,9 @@ if (FULL_RUN)
       {
         alert: 'RooftallyStageStandsStill',
         dueAfterS: 60,
-        page: 'stage-stands-still.md',
+        runbook: 'stage-stands-still.md',
         what: 'somebody has locked the slots of a stage',
-        finds: () => /"trx_rows_locked":"?[1-9]/,
+        expectedOutput: () => /"trx_rows_locked":"?[1-9]/,
         provoke: () =>
           hold((tx) =>
             tx.many(`SELECT ${Slots.slotNo} FROM ${Slots} WHERE ${Slots.stage} = 'income-diff' FOR UPDATE`),
@@ -311,9 +323,9 @@ if (FULL_RUN)
       {
         alert: 'RooftallyPauseForgotten',
         dueAfterS: 60,
-        page: 'pause-forgotten.md',
+        runbook: 'pause-forgotten.md',
         what: 'a stage is paused and forgotten',
-        finds: () => /"stage":"income-diff","paused":true/,
+        expectedOutput: () => /"stage":"income-diff","paused":true/,
         provoke: async () => {
           await ask('/stages/income-diff/pause', 'POST');
           return () => repair('pause-forgotten.md');
@@ -322,11 +334,11 @@ if (FULL_RUN)
       {
         alert: 'RooftallyTasksFailed',
         dueAfterS: 30,
-        page: 'tasks-failed.md',
+        runbook: 'tasks-failed.md',
         what: 'a task cannot be understood',
-        finds: () => /nonsense/,
+        expectedOutput: () => /nonsense/,
         provoke: async () => {
-          const { partnerOrgId } = crowd.partner;
+          const { partnerOrgId } = otherRoofs.partner;
           await makeTask(store, 'nonsense', {
             stage: 'income-diff',
             partner_org_id: partnerOrgId,
@@ -338,18 +350,18 @@ if (FULL_RUN)
       {
         alert: 'RooftallyTotalsDoNotMatch',
         dueAfterS: 20,
-        page: 'totals-do-not-match.md',
+        runbook: 'totals-do-not-match.md',
         what: 'the total of an account is wrong',
-        finds: () => /"ruleCode":"PARTNER_ACCOUNT_TOTALS"/,
+        expectedOutput: () => /"ruleCode":"PARTNER_ACCOUNT_TOTALS"/,
         provoke: async () => {
           const add = (yuan: number) =>
             store.change(
               `UPDATE ${PartnerAccounts} SET ${PartnerAccounts.totalRent} = ${PartnerAccounts.totalRent} + ?
                 WHERE ${PartnerAccounts.partnerOrgId} = ?`,
-              [yuan, crowd.partner.partnerOrgId],
+              [yuan, otherRoofs.partner.partnerOrgId],
             );
           await add(1);
-          // No work has changed it, so it is found when everything is looked at, as once a night.
+          // Only a full inspection finds a change that was made by SQL. Without an earlier full one, the next is full.
           await store.change(`UPDATE ${InspectionRuns} SET ${InspectionRuns.scope} = 'CHANGES'`);
           return () => add(-1).then(() => repair('totals-do-not-match.md'));
         },
@@ -357,9 +369,9 @@ if (FULL_RUN)
       {
         alert: 'RooftallyInspectionMissing',
         dueAfterS: 90,
-        page: 'inspection-missing.md',
+        runbook: 'inspection-missing.md',
         what: 'results of the inspection cannot be written',
-        finds: () => /"ended_time":null/,
+        expectedOutput: () => /"ended_time":null/,
         provoke: async () => {
           await refuseWrites(store, InspectionResults);
           return () => acceptWrites(store).then(() => repair('inspection-missing.md'));
@@ -368,10 +380,10 @@ if (FULL_RUN)
       {
         alert: 'RooftallyRequestsFail',
         dueAfterS: 0,
-        page: 'requests-fail.md',
+        runbook: 'requests-fail.md',
         what: 'a table is missing',
-        // The page leads to the log.
-        finds: () => /"database":"ok"/,
+        // The runbook only excludes an outage and then refers to the log, which `provoke` checks.
+        expectedOutput: () => /"database":"ok"/,
         provoke: async () => {
           await store.change(`RENAME TABLE ${StationNotes} TO station_note_away`);
           const answer = await ask('/notes');
@@ -395,37 +407,37 @@ if (FULL_RUN)
       expect(CAUSES).to.have.length(readFileSync(RULES_FILE, 'utf8').match(/alert: /g)!.length);
     });
 
-    async function lookForAlerts(seen: Seen): Promise<number> {
+    async function recordAlerts(fired: FiredAlerts): Promise<number> {
       const firing = await prometheus.firing();
       for (const alert of firing) {
-        if (seen.has(alert.alertname!)) continue;
+        if (fired.has(alert.alertname!)) continue;
         const figures = await prometheus.query(FIGURES_BEHIND_ALERTS);
         const lines = [{ metric: alert, value: 1 }, ...figures].map(({ metric, value }) =>
           [...Object.entries(metric).map((label) => label.join('=')), value].join(' '),
         );
-        seen.set(alert.alertname!, lines.join('\n'));
+        fired.set(alert.alertname!, lines.join('\n'));
       }
       return firing.length;
     }
 
-    /** For so long that what had begun to be wrong would fire. */
-    async function untilQuiet(seen: Seen): Promise<void> {
-      let quiet = 0;
+    /** Waits until no alert has fired for about ten seconds. */
+    async function untilQuiet(fired: FiredAlerts): Promise<void> {
+      let quietPolls = 0;
       await until(
         'no alert to fire',
         DEADLINE_MS,
         async () => {
-          quiet = (await lookForAlerts(seen)) === 0 ? quiet + 1 : 0;
+          quietPolls = (await recordAlerts(fired)) === 0 ? quietPolls + 1 : 0;
           await new Promise((resolve) => setTimeout(resolve, 250));
-          return quiet > 40 ? true : null;
+          return quietPolls > 40 ? true : null;
         },
         async () => JSON.stringify(await prometheus.firing()),
       );
     }
 
-    for (const { alert, dueAfterS, page, what, finds, provoke } of CAUSES)
+    for (const { alert, dueAfterS, runbook, what, expectedOutput, provoke } of CAUSES)
       it(`MON-5 ${alert}: ${what}`, async () => {
-        const seen: Seen = new Map();
+        const fired: FiredAlerts = new Map();
         const startedMs = performance.now();
         const end = await provoke();
         try {
@@ -433,10 +445,10 @@ if (FULL_RUN)
             `${alert} to fire`,
             (dueAfterS + DELAY_MAX_S) * 1_000,
             async () => {
-              await lookForAlerts(seen);
-              return seen.has(alert) ? true : null;
+              await recordAlerts(fired);
+              return fired.has(alert) ? true : null;
             },
-            async () => `${[...seen.keys()]}`,
+            async () => `${[...fired.keys()]}`,
           );
           noteFigure(
             `alert ${alert}, with shorter times`,
@@ -447,16 +459,16 @@ if (FULL_RUN)
             'the steps of the page to find the cause',
             DEADLINE_MS / 4,
             async () => {
-              found = await follow(page, 'Find the cause');
-              await lookForAlerts(seen);
-              return finds().test(found) ? true : null;
+              found = await runSection(runbook, 'Find the cause');
+              await recordAlerts(fired);
+              return expectedOutput().test(found) ? true : null;
             },
             async () => found.slice(0, 3_000),
           );
         } finally {
           await end();
         }
-        await untilQuiet(seen);
-        expect([...seen.keys()], [...seen.values()].join('\n\n')).to.deep.equal([alert]);
+        await untilQuiet(fired);
+        expect([...fired.keys()], [...fired.values()].join('\n\n')).to.deep.equal([alert]);
       });
   });

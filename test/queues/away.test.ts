@@ -1,3 +1,6 @@
+/**
+ * Real BullMQ workers with a toy stage, whose connections to Redis or MySQL pass through a proxy that the test cuts.
+ */
 import { MikroORM } from '@mikro-orm/mysql';
 import { expect } from 'chai';
 import { mikroOrmOptions } from '../../config/mikro-orm.config.ts';
@@ -26,9 +29,9 @@ import { effectKeys } from '../support/toy-handler.ts';
 describe('queues: while Redis or the database is unavailable', () => {
   let testStore: TestStore;
   let store: Store;
-  let line: Line | null = null;
+  let proxy: Line | null = null;
   let bull: Bull;
-  let behindLine: MikroORM | null = null;
+  let proxiedOrm: MikroORM | null = null;
 
   before(async () => {
     testStore = await openToyStore();
@@ -40,35 +43,35 @@ describe('queues: while Redis or the database is unavailable', () => {
     await makeSlots(store, 1);
   });
   afterEach(async () => {
-    line?.mend();
+    proxy?.mend();
     await bull.close();
     // A worker that is still running would open new connections.
-    await behindLine?.close(true);
-    await line?.close();
-    behindLine = null;
-    line = null;
+    await proxiedOrm?.close(true);
+    await proxy?.close();
+    proxiedOrm = null;
+    proxy = null;
   });
 
-  const statusIs = (code: string, status: number) =>
+  const untilStatus = (code: string, status: number) =>
     eventually(`${code} has status ${status}`, async () => (await readTask(store, code)).status === status);
 
   it('ENG-7 while Redis is unavailable, the current turn is finished, and wake-ups fail immediately; afterwards the workers continue', async () => {
-    line = await openLine(requireRedisUrl());
-    bull = await openBull(line.url);
-    const made = makeEngine(store, { wake: bull.waker, limits: { sliceMs: 0, sliceContendedMs: 0 } });
+    proxy = await openLine(requireRedisUrl());
+    bull = await openBull(proxy.url);
+    const testEngine = makeEngine(store, { wake: bull.waker, limits: { sliceMs: 0, sliceContendedMs: 0 } });
     await makeTask(store, 'during');
-    const atWork = signal();
+    const workStarted = signal();
     const mayEnd = signal();
-    made.toy.script('during', async () => {
-      atWork.give();
+    testEngine.toy.script('during', async () => {
+      workStarted.give();
       await mayEnd.given;
     });
-    const actors = bull.run(made, { jobLockMs: 1_000 });
+    const actors = bull.run(testEngine, { jobLockMs: 1_000 });
     await bull.waker.wakeSlot(slotOf());
-    await atWork.given;
-    line.cut();
+    await workStarted.given;
+    proxy.cut();
     mayEnd.give();
-    await statusIs('during', 2);
+    await untilStatus('during', TaskStatus.SUCCESS);
     await eventually(
       'the slot is given back',
       async () => (await readSlot(store, slotOf()))?.holder === null,
@@ -81,7 +84,7 @@ describe('queues: while Redis or the database is unavailable', () => {
       .and.to.have.property('message')
       .that.does.not.match(/timed out/);
     await makeTask(store, 'afterwards');
-    line.mend();
+    proxy.mend();
     await eventually('a wake comes through, and a worker takes the slot', async () => {
       await bull.waker
         .wakeSlotAtFence(slotOf(), (await readSlot(store, slotOf()))!.fence)
@@ -93,27 +96,27 @@ describe('queues: while Redis or the database is unavailable', () => {
   });
 
   it('ENG-11 a process can stop gracefully while Redis is unavailable', async () => {
-    line = await openLine(requireRedisUrl());
-    bull = await openBull(line.url);
-    const made = makeEngine(store, { wake: bull.waker });
+    proxy = await openLine(requireRedisUrl());
+    bull = await openBull(proxy.url);
+    const testEngine = makeEngine(store, { wake: bull.waker });
     await makeTask(store, 'during');
-    const atWork = signal();
+    const workStarted = signal();
     const mayEnd = signal();
-    made.toy.script('during', async () => {
-      atWork.give();
+    testEngine.toy.script('during', async () => {
+      workStarted.give();
       await mayEnd.given;
     });
-    const actors = bull.run(made);
+    const actors = bull.run(testEngine);
     await bull.waker.wakeSlot(slotOf());
-    await atWork.given;
-    line.cut();
-    made.stopping.abort();
+    await workStarted.given;
+    proxy.cut();
+    testEngine.stopping.abort();
     mayEnd.give();
     let stopped = false;
     void actors.stop().then(() => {
       stopped = true;
     });
-    await statusIs('during', 2);
+    await untilStatus('during', TaskStatus.SUCCESS);
     await eventually(
       'the slot is given back',
       async () => (await readSlot(store, slotOf()))?.holder === null,
@@ -122,33 +125,33 @@ describe('queues: while Redis or the database is unavailable', () => {
   });
 
   it('ENG-11 ENG-13 if the database becomes unavailable during a turn, neither an attempt nor a crash is counted, and nothing is done twice', async () => {
-    line = await openLine(testStore.databaseUrl);
+    proxy = await openLine(testStore.databaseUrl);
     bull = await openBull();
-    behindLine = await MikroORM.init({
-      ...mikroOrmOptions({ databaseUrl: line.url, poolMax: 8 }),
+    proxiedOrm = await MikroORM.init({
+      ...mikroOrmOptions({ databaseUrl: proxy.url, poolMax: 8 }),
       logger: () => {},
     });
-    const storeBehindLine = new Store(behindLine);
-    const made = makeEngine(storeBehindLine, { wake: bull.waker });
+    const proxiedStore = new Store(proxiedOrm);
+    const testEngine = makeEngine(proxiedStore, { wake: bull.waker });
     const codes = Array.from({ length: 120 }, (_, index) => `t${String(index).padStart(3, '0')}`);
     await makeTasks(store, codes);
-    const atWork = signal();
-    const mayGoOn = signal();
+    const workStarted = signal();
+    const mayContinue = signal();
     let first = true;
-    made.toy.script('t070', async () => {
+    testEngine.toy.script('t070', async () => {
       if (!first) return;
       first = false;
-      atWork.give();
-      await mayGoOn.given;
+      workStarted.give();
+      await mayContinue.given;
     });
-    bull.run(made);
+    bull.run(testEngine);
     await bull.waker.wakeSlot(slotOf());
-    await atWork.given;
-    line.cut();
-    mayGoOn.give();
-    const databaseLine = line;
-    await eventually('the turn has noticed', () => databaseLine.refused() >= 2);
-    line.mend();
+    await workStarted.given;
+    proxy.cut();
+    mayContinue.give();
+    const databaseProxy = proxy;
+    await eventually('the turn has noticed', () => databaseProxy.refused() >= 2);
+    proxy.mend();
     await eventually(
       'the slot is given back',
       async () => (await readSlot(store, slotOf()))?.holder === null,
@@ -156,50 +159,50 @@ describe('queues: while Redis or the database is unavailable', () => {
     await bull.waker.wakeSlot(slotOf());
     await eventually('all are done', async () => (await effectKeys(store)).length === 120);
     expect((await effectKeys(store)).toSorted()).to.deep.equal(codes);
-    await statusIs('t119', 2);
+    await untilStatus('t119', TaskStatus.SUCCESS);
     for (const code of codes)
       expect(await readTask(store, code)).to.include({
         status: TaskStatus.SUCCESS,
         retryCount: 0,
         crashCount: 0,
       });
-    // The pool has recovered: as many sessions at once as it may have.
+    // The pool has recovered: it serves as many transactions at once as it has connections.
     await Promise.all(
-      Array.from({ length: 8 }, () => storeBehindLine.transaction('test', (tx) => tx.one('SELECT 1 one'))),
+      Array.from({ length: 8 }, () => proxiedStore.transaction('test', (tx) => tx.one('SELECT 1 one'))),
     );
   });
 
   it('ENG-6 workers notice a half-open connection and connect again', async () => {
-    line = await openLine(requireRedisUrl());
-    bull = await openBull(requireRedisUrl(), line.url);
-    const made = makeEngine(store, { wake: bull.waker });
-    bull.run(made, { jobLockMs: 500 });
+    proxy = await openLine(requireRedisUrl());
+    bull = await openBull(requireRedisUrl(), proxy.url);
+    const testEngine = makeEngine(store, { wake: bull.waker });
+    bull.run(testEngine, { jobLockMs: 500 });
     await makeTask(store, 'before');
     await bull.waker.wakeSlot(slotOf());
-    await statusIs('before', 2);
-    line.silence();
+    await untilStatus('before', TaskStatus.SUCCESS);
+    proxy.silence();
     await makeTask(store, 'afterwards');
     await eventually('a wake comes through', async () => {
       await bull.waker.wakeSlotAtFence(slotOf(), (await readSlot(store, slotOf()))!.fence);
       return (await readTask(store, 'afterwards')).status === TaskStatus.SUCCESS;
     });
-    expect(made.observed.of('warn').map(([where]) => where)).to.include('the workers’ Redis');
+    expect(testEngine.observed.of('warn').map(([where]) => where)).to.include('the workers’ Redis');
   });
 
   it('ENG-11 ENG-13 if the database stops answering during a turn, neither an attempt nor a crash is counted', async () => {
-    line = await openLine(testStore.databaseUrl);
+    proxy = await openLine(testStore.databaseUrl);
     bull = await openBull();
-    behindLine = await MikroORM.init({
-      ...mikroOrmOptions({ databaseUrl: line.url, poolMax: 4, silenceMaxMs: 500, waitTimeoutS: 1 }),
+    proxiedOrm = await MikroORM.init({
+      ...mikroOrmOptions({ databaseUrl: proxy.url, poolMax: 4, silenceMaxMs: 500, waitTimeoutS: 1 }),
       logger: () => {},
     });
-    const silentLine = line;
-    const made = makeEngine(new Store(behindLine), { wake: bull.waker });
+    const silentProxy = proxy;
+    const testEngine = makeEngine(new Store(proxiedOrm), { wake: bull.waker });
     await makeTasks(store, ['a', 'b']);
-    made.toy.script('a', async () => {
-      if (made.toy.calls.length === 1) silentLine.silence();
+    testEngine.toy.script('a', async () => {
+      if (testEngine.toy.calls.length === 1) silentProxy.silence();
     });
-    bull.run(made);
+    bull.run(testEngine);
     // The session holds its rows until the server ends it; then the slot is given back, and woken as the scan would.
     await eventually(
       'both are done',
@@ -209,15 +212,15 @@ describe('queues: while Redis or the database is unavailable', () => {
       },
       { deadlineMs: 20_000 },
     );
-    await statusIs('b', 2);
+    await untilStatus('b', TaskStatus.SUCCESS);
     for (const code of ['a', 'b'])
       expect(await readTask(store, code)).to.include({ retryCount: 0, crashCount: 0 });
   });
 
   it('ENG-7 wake-ups work again automatically after their connection was half-open', async () => {
-    line = await openLine(requireRedisUrl());
-    bull = await openBull(line.url, requireRedisUrl());
-    line.silence();
+    proxy = await openLine(requireRedisUrl());
+    bull = await openBull(proxy.url, requireRedisUrl());
+    proxy.silence();
     await eventually(
       'a wake is sent',
       () => {

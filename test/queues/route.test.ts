@@ -1,3 +1,4 @@
+/** The limits in the table of stages (`queues/route.ts`) are those that the rules name. */
 import { expect } from 'chai';
 import { route } from '../../queues/route.ts';
 import type { StageRoute } from '../../queues/stage-route.ts';

@@ -1,3 +1,7 @@
+/**
+ * Wakes on real BullMQ queues, with a toy stage. A wake is a job that tells a worker to take a turn with one slot. With
+ * `sliceMs: 0`, a turn ends after one batch of up to 50 tasks. No scan runs unless a test calls `scanOnce`.
+ */
 import { expect } from 'chai';
 import { Waker } from '../../queues/wake.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
@@ -30,7 +34,7 @@ describe('queues: waking workers', () => {
   let testStore: TestStore;
   let store: Store;
   let bull: Bull;
-  let made: TestEngine;
+  let testEngine: TestEngine;
 
   before(async () => {
     testStore = await openToyStore();
@@ -40,16 +44,16 @@ describe('queues: waking workers', () => {
   beforeEach(async () => {
     await clearTasks(store);
     bull = await openBull();
-    made = makeEngine(store, { wake: bull.waker });
+    testEngine = makeEngine(store, { wake: bull.waker });
   });
   afterEach(() => bull.close());
 
   const untilIdle = () =>
-    eventually('all is quiet', async () => {
+    eventually('the queue is empty', async () => {
       const { waiting, active } = await bull.counts();
       return waiting + active === 0;
     });
-  const succeeded = () => countTasks(store, { status: TaskStatus.SUCCESS });
+  const countSucceeded = () => countTasks(store, { status: TaskStatus.SUCCESS });
   /** Counts the turns that took a slot. */
   const countTurns = ({ toy }: TestEngine) => {
     const turns = { taken: 0 };
@@ -70,16 +74,16 @@ describe('queues: waking workers', () => {
   it('ENG-6 any number of wake-ups during a turn causes exactly one further turn', async () => {
     await makeSlots(store, 1);
     await makeTask(store, 'first');
-    const turns = countTurns(made);
-    const atWork = signal();
+    const turns = countTurns(testEngine);
+    const workStarted = signal();
     const mayEnd = signal();
-    made.toy.script('first', async () => {
-      atWork.give();
+    testEngine.toy.script('first', async () => {
+      workStarted.give();
       await mayEnd.given;
     });
-    bull.run(made, { concurrency: 4 });
+    bull.run(testEngine, { concurrency: 4 });
     await bull.waker.wakeSlot(slotOf());
-    await atWork.given;
+    await workStarted.given;
     for (let wake = 0; wake < 10; wake++) await bull.waker.wakeSlot(slotOf());
     expect(await bull.counts()).to.deep.equal({ waiting: 0, active: 1 });
     mayEnd.give();
@@ -89,13 +93,13 @@ describe('queues: waking workers', () => {
 
   it('ENG-6 work that is committed while the slot makes its last claim is not lost', async () => {
     await makeSlots(store, 1);
-    bull.run(made);
-    // Wakes that fall into every part of a turn: each task is woken right after its own commit, and no scan runs.
+    bull.run(testEngine);
+    // Each task is woken right after its commit, so wakes arrive at every moment of a turn.
     for (let index = 0; index < 120; index++) {
       await makeTask(store, `t${index}`);
       bull.waker.wakeStage(STAGE, PARTNER);
     }
-    await eventually('all have been worked on', async () => (await succeeded()) === 120);
+    await eventually('all have been worked on', async () => (await countSucceeded()) === 120);
     await untilIdle();
     expect(await effectKeys(store)).to.have.length(120);
   });
@@ -123,17 +127,17 @@ describe('queues: waking workers', () => {
     await inTurn.given;
     await bull.waker.wakeSlot(slotOf());
     mayFail.give();
-    await eventually('the task is done', async () => (await succeeded()) === 1);
+    await eventually('the task is done', async () => (await countSucceeded()) === 1);
     expect(other.observed.of('warn').map(([where]) => where)).to.deep.equal([`a turn at ${STAGE}`]);
   });
 
   it('ENG-6 partners take turns: a large push of one partner delays another by one turn, not by all its work', async () => {
-    made = makeEngine(store, { wake: bull.waker, limits: { sliceMs: 0, sliceContendedMs: 0 } });
+    testEngine = makeEngine(store, { wake: bull.waker, limits: { sliceMs: 0, sliceContendedMs: 0 } });
     await makeSlots(store, 1, '1');
     await makeSlots(store, 1, '2');
     await makeSlots(store, 1, '3');
     const order: string[] = [];
-    made.toy.always(async (_tx, task) => {
+    testEngine.toy.always(async (_tx, task) => {
       if (order.at(-1) !== task.partnerOrgId) order.push(task.partnerOrgId);
     });
     await makeTasks(
@@ -152,10 +156,10 @@ describe('queues: waking workers', () => {
       { partner_org_id: '3' },
     );
     for (const partner of ['1', '2', '3']) await bull.waker.wakeSlot(slotOf(1, partner));
-    bull.run(made, { concurrency: 1 });
-    await eventually('all are done', async () => (await succeeded()) === 640);
-    expect(order.slice(0, 9).join(''), 'each its slice, in turn').to.equal('123123123');
-    expect(made.toy.calls.every((call) => call.length <= 50)).to.equal(true);
+    bull.run(testEngine, { concurrency: 1 });
+    await eventually('all are done', async () => (await countSucceeded()) === 640);
+    expect(order.slice(0, 9).join(''), 'the partners alternate').to.equal('123123123');
+    expect(testEngine.toy.calls.every((call) => call.length <= 50)).to.equal(true);
   });
 
   it('ENG-6 each turn queues the next one, which is enough to finish the waiting work, even if other workers are idle', async () => {
@@ -169,12 +173,12 @@ describe('queues: waking workers', () => {
     );
     for (const engine of engines) bull.run(engine, { concurrency: 4 });
     await bull.waker.wakeSlot(slotOf());
-    await eventually('all are done, without a scan', async () => (await succeeded()) === 600);
+    await eventually('all are done, without a scan', async () => (await countSucceeded()) === 600);
     await untilIdle();
     expect(await readSlot(store, slotOf())).to.include({ holder: null });
   });
 
-  it('ENG-6 this also works if a turn was woken with the fence in the job’s id', async () => {
+  it('ENG-6 a turn also queues the next one if it was woken with the fence in the job’s id', async () => {
     const engines = ['a', 'b', 'c'].map((worker) =>
       makeEngine(store, { worker, wake: bull.waker, limits: { sliceMs: 0, sliceContendedMs: 0 } }),
     );
@@ -185,7 +189,7 @@ describe('queues: waking workers', () => {
     );
     for (const engine of engines) bull.run(engine, { concurrency: 4 });
     await bull.waker.wakeSlotAtFence(slotOf(), '0');
-    await eventually('all are done, without a scan', async () => (await succeeded()) === 600);
+    await eventually('all are done, without a scan', async () => (await countSucceeded()) === 600);
   });
 
   it('ENG-6 a full first claim wakes the next slot, and so on, so that one wake-up starts all slots', async () => {
@@ -196,14 +200,14 @@ describe('queues: waking workers', () => {
     );
     const slots = new Set<number>();
     const allAtWork = signal();
-    made.toy.always(async (_tx, _task, right) => {
+    testEngine.toy.always(async (_tx, _task, right) => {
       slots.add(right.slotNo);
       await allAtWork.given;
     });
-    bull.run(made, { concurrency: 8 });
+    bull.run(testEngine, { concurrency: 8 });
     bull.waker.wakeStage(STAGE, PARTNER);
     await eventually('all slots are at work', () => slots.size === 4).finally(() => allAtWork.give());
-    await eventually('all are done', async () => (await succeeded()) === 400);
+    await eventually('all are done', async () => (await countSucceeded()) === 400);
     expect(slots.size).to.equal(4);
   });
 
@@ -241,7 +245,7 @@ describe('queues: waking workers', () => {
     }
     for (let wake = 0; wake < 30; wake++)
       await bull.waker.wakeSlotAtFence(slotOf(1 + (wake % 3)), String(wake));
-    await eventually('all are done', async () => (await succeeded()) === 300);
+    await eventually('all are done', async () => (await countSucceeded()) === 300);
     await untilIdle();
     const overlap = 'a.began < b.ended AND b.began < a.ended AND (a.slot, a.fence) <> (b.slot, b.fence)';
     const twice = await store.many(
@@ -262,7 +266,7 @@ describe('queues: waking workers', () => {
     await makeTask(store, 'a');
     await bull.waker.wakeSlot(slotOf());
     await bull.takeJobAndDie(60_000);
-    bull.run(made);
+    bull.run(testEngine);
     await bull.waker.wakeSlot(slotOf());
     expect(await bull.counts()).to.deep.equal({ waiting: 0, active: 1 });
     expect((await readTask(store, 'a')).status).to.equal(TaskStatus.PENDING);
@@ -281,7 +285,7 @@ describe('queues: waking workers', () => {
     await makeTask(store, 'a');
     await bull.waker.wakeSlot(slotOf());
     await bull.takeJobAndDie(200);
-    bull.run(made, { jobLockMs: 300 });
+    bull.run(testEngine, { jobLockMs: 300 });
     await eventually(
       'the task is done',
       async () => (await readTask(store, 'a')).status === TaskStatus.SUCCESS,
@@ -292,17 +296,17 @@ describe('queues: waking workers', () => {
   });
 
   it('ENG-6 if Redis is emptied during a turn, no work is lost: the turn commits, and the scan wakes a worker for the rest', async () => {
-    made = makeEngine(store, { wake: bull.waker, limits: { sliceMs: 0, sliceContendedMs: 0 } });
+    testEngine = makeEngine(store, { wake: bull.waker, limits: { sliceMs: 0, sliceContendedMs: 0 } });
     await makeSlots(store, 1);
     const codes = Array.from({ length: 120 }, (_, index) => `t${String(index).padStart(3, '0')}`);
     await makeTasks(store, codes);
-    made.toy.script('t010', () => bull.forget());
-    bull.run(made);
+    testEngine.toy.script('t010', () => bull.forget());
+    bull.run(testEngine);
     await bull.waker.wakeSlot(slotOf());
-    await eventually('the first slice is committed', async () => (await succeeded()) >= 50);
+    await eventually('the first slice is committed', async () => (await countSucceeded()) >= 50);
     await eventually('the rest is worked on', async () => {
-      await scanOnce(made.engine);
-      return (await succeeded()) === 120;
+      await scanOnce(testEngine.engine);
+      return (await countSucceeded()) === 120;
     });
     expect((await effectKeys(store)).toSorted()).to.deep.equal(codes);
   });
@@ -311,22 +315,22 @@ describe('queues: waking workers', () => {
     await makeSlots(store, 1);
     const codes = Array.from({ length: 30 }, (_, index) => `t${String(index).padStart(2, '0')}`);
     await makeTasks(store, codes);
-    const atWork = signal();
+    const workStarted = signal();
     const mayEnd = signal();
-    made.toy.serialKey = (task) => String(Number(task.taskCode.slice(1)) % 10);
-    made.toy.script('t05', async () => {
-      atWork.give();
+    testEngine.toy.serialKey = (task) => String(Number(task.taskCode.slice(1)) % 10);
+    testEngine.toy.script('t05', async () => {
+      workStarted.give();
       await mayEnd.given;
     });
-    const stopping = bull.run(made);
+    const stopping = bull.run(testEngine);
     await bull.waker.wakeSlot(slotOf());
-    await atWork.given;
-    made.stopping.abort();
+    await workStarted.given;
+    testEngine.stopping.abort();
     const stopped = stopping.stop();
     mayEnd.give();
     await stopped;
     expect(
-      made.toy.calls.map((call) => call.length),
+      testEngine.toy.calls.map((call) => call.length),
       'no further round is begun',
     ).to.deep.equal([10]);
     for (const code of codes.slice(10))
@@ -338,7 +342,7 @@ describe('queues: waking workers', () => {
       });
     expect(await bull.counts()).to.deep.equal({ waiting: 1, active: 0 });
     bull.run(makeEngine(store, { worker: 'worker-b', wake: bull.waker }));
-    await eventually('another goes on', async () => (await succeeded()) === 30);
+    await eventually('another worker has done the rest', async () => (await countSucceeded()) === 30);
     expect((await effectKeys(store)).toSorted()).to.deep.equal(codes);
   });
 
@@ -353,43 +357,43 @@ describe('queues: waking workers', () => {
         onWake: (_stage, outcome) => outcomes.push(outcome),
         onError: () => {},
       });
-    /** A fact with its task. */
-    const produce = (waker: Waker, end: () => void = () => undefined) => {
+    /** Creates a task in a transaction, whose commit wakes the stage through this waker. */
+    const createTask = (waker: Waker, beforeCommit: () => void = () => undefined) => {
       store.waker = waker;
       return store.transaction('test', async (tx) => {
         await acceptTasks(tx, [seedOf('a')]);
-        end();
+        beforeCommit();
       });
     };
     beforeEach(() => outcomes.splice(0));
 
     for (const [why, wakeEnabled, wakeShare] of [
       ['switched off', false, 1],
-      ['outside the share let in', true, 0],
+      ['not among the share that is sent', true, 0],
     ] as const)
       it(`ENG-7 LCK-26 if a wake-up is ${why}, the scan finds the task`, async () => {
         await makeSlots(store, 1);
-        bull.run(made);
+        bull.run(testEngine);
         const waker = wakerWith(wakeEnabled, wakeShare);
-        await produce(waker);
+        await createTask(waker);
         await waker.close();
         expect(outcomes).to.deep.equal(['off']);
         expect(await bull.counts()).to.deep.equal({ waiting: 0, active: 0 });
         expect((await readTask(store, 'a')).status).to.equal(TaskStatus.PENDING);
-        await scanOnce(made.engine);
+        await scanOnce(testEngine.engine);
         await eventually(
-          'the scan had it done',
+          'the task is done after the scan',
           async () => (await readTask(store, 'a')).status === TaskStatus.SUCCESS,
         );
       });
 
     it('ENG-7 LCK-26 a transaction that is rolled back wakes no worker, and one that commits wakes one', async () => {
       const waker = wakerWith(true, 1);
-      const rolledBack = produce(waker, () => {
+      const rolledBack = createTask(waker, () => {
         throw new Error('rolled back');
       });
       expect(await Promise.allSettled([rolledBack])).to.have.nested.property('[0].status', 'rejected');
-      await produce(waker);
+      await createTask(waker);
       await eventually('the wake is sent', () => outcomes.length > 0);
       await waker.close();
       expect(outcomes).to.deep.equal(['sent']);
@@ -399,7 +403,7 @@ describe('queues: waking workers', () => {
     it('ENG-7 LCK-26 if only a share of wake-ups is enabled, about this share is sent', async () => {
       const waker = wakerWith(true, 0.5);
       for (let wake = 0; wake < 400; wake++) waker.wakeStage(STAGE, PARTNER);
-      await eventually('all wakes are told of', () => outcomes.length === 400);
+      await eventually('all wakes have an outcome', () => outcomes.length === 400);
       await waker.close();
       // Six standard deviations to either side.
       expect(outcomes.filter((outcome) => outcome === 'sent').length).to.be.within(140, 260);

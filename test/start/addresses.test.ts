@@ -9,9 +9,9 @@ import { type Authority, makeAuthority } from '../support/certificates.ts';
 const DATABASE_URL = 'mysql://user:secret-1@db.example:3306/rooftally';
 const REDIS_URL = 'redis://:secret-2@redis.example:6379/0';
 
-function faultsOf(more: Readonly<Record<string, string>>): readonly string[] {
+function faultsOf(settings: Readonly<Record<string, string>>): readonly string[] {
   try {
-    readConfig({ DATABASE_URL, REDIS_URL, ...more });
+    readConfig({ DATABASE_URL, REDIS_URL, ...settings });
     return [];
   } catch (error) {
     expect(error).to.be.instanceOf(ConfigError);
@@ -76,11 +76,11 @@ describe('addresses of MySQL and Redis', () => {
     ['REDIS_URL', 'redis+sentinel://host1:26379,host2:26379', 'redis+sentinel://'],
     ['REDIS_URL', 'redis+cluster://host1:6379', 'redis://host:6379/0'],
   ];
-  for (const [name, address, says] of refusedForms) {
+  for (const [name, address, expectedText] of refusedForms) {
     it(`RUN-3 ${name} ${address} is refused, and the error shows the correct form`, () => {
       expect(faultsOf({ [name]: address }).join('\n'))
         .to.include(name)
-        .and.to.include(says);
+        .and.to.include(expectedText);
     });
   }
 
@@ -119,15 +119,15 @@ describe('addresses of MySQL and Redis', () => {
       ['rediss://', { ROOFTALLY_REDIS_CA_FILE: authority.caFile }],
       ['no sentinels', { ROOFTALLY_REDIS_SENTINEL_PASSWORD: 'secret-3' }],
     ];
-    for (const [says, more] of refused) {
-      const faults = faultsOf(more);
-      expect(faults, says).to.have.length(1);
-      expect(faults[0]).to.include(says);
+    for (const [expectedText, settings] of refused) {
+      const faults = faultsOf(settings);
+      expect(faults, expectedText).to.have.length(1);
+      expect(faults[0]).to.include(expectedText);
     }
   });
 
   it('RUN-3 the variables that Kubernetes sets for a service named "rooftally" are ignored', () => {
-    const links = {
+    const kubernetesVariables = {
       ROOFTALLY_PORT: 'tcp://10.0.0.1:8080',
       ROOFTALLY_SERVICE_HOST: '10.0.0.1',
       ROOFTALLY_SERVICE_PORT: '8080',
@@ -137,8 +137,8 @@ describe('addresses of MySQL and Redis', () => {
       ROOFTALLY_PORT_8080_TCP_PORT: '8080',
       ROOFTALLY_PORT_8080_TCP_ADDR: '10.0.0.1',
     };
-    expect(readConfig({ DATABASE_URL, REDIS_URL, ...links }).http.port).to.equal(8080);
-    const inIpv6 = { ...links, ROOFTALLY_PORT: 'tcp://[fd00::1]:8080' };
+    expect(readConfig({ DATABASE_URL, REDIS_URL, ...kubernetesVariables }).http.port).to.equal(8080);
+    const inIpv6 = { ...kubernetesVariables, ROOFTALLY_PORT: 'tcp://[fd00::1]:8080' };
     expect(readConfig({ DATABASE_URL, REDIS_URL, ...inIpv6 }).http.port).to.equal(8080);
     expect(faultsOf({ ROOFTALLY_PORT: 'http://10.0.0.1:8080' })).to.have.length(1);
   });

@@ -16,7 +16,7 @@ const DOCKERFILE = readFileSync(join(PROJECT_FOLDER, 'Dockerfile'), 'utf8');
 
 const run = promisify(execFile);
 
-/** `["node", "src/cli/main.ts"]` of such a line in the Dockerfile. */
+/** Returns the JSON array of an instruction in the Dockerfile, such as `["node", "src/cli/main.ts"]`. */
 function commandOf(instruction: RegExp): string[] {
   return JSON.parse(instruction.exec(DOCKERFILE)![1]!);
 }
@@ -45,7 +45,7 @@ describe('files in the container image', () => {
       packages: Record<string, { dev?: boolean; optional?: boolean; devOptional?: boolean }>;
     };
     for (const [path, { dev, optional, devOptional }] of Object.entries(packages)) {
-      // Those inside another package come with it.
+      // A nested package is linked together with the package that contains it.
       if (path.lastIndexOf('node_modules/') !== 0 || dev || optional || devOptional) continue;
       mkdirSync(dirname(join(image, path)), { recursive: true });
       symlinkSync(join(PROJECT_FOLDER, path), join(image, path));

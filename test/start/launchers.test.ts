@@ -22,14 +22,15 @@ describe('stopping a server', () => {
   });
   afterEach(() => {
     try {
+      // A negative pid means the whole process group.
       process.kill(-launched.pid!, 'SIGKILL');
     } catch {
-      // All of them have ended.
+      // All processes of the group have already ended.
     }
   });
   after(() => system.stop());
 
-  /** @returns the exit code of what was started, after the last process that writes to its output has ended */
+  /** @returns the exit code of the launcher, after the last process that writes to its output has ended */
   async function stopAfterStart(
     launcher: readonly [string, ...string[]],
     stop: (launched: ChildProcess) => void,
@@ -39,7 +40,7 @@ describe('stopping a server', () => {
     await untilStarted(launched, launcher.join(' '));
     stop(launched);
     const [code] = await closed;
-    // A server that is killed leaves them behind.
+    // Only a server that has stopped gracefully has given up its leadership and its slots.
     const held = await system.store.many(
       `SELECT ${Leaders.name} FROM ${Leaders} WHERE ${Leaders.holder} IS NOT NULL
        UNION ALL SELECT ${Slots.stage} FROM ${Slots} WHERE ${Slots.holder} IS NOT NULL`,
@@ -75,7 +76,7 @@ describe('stopping a server', () => {
     await standstill.untilStopped(1);
 
     process.kill(-launched.pid!, 'SIGTERM');
-    await eventually('it serves no more', () =>
+    await eventually('the server refuses connections', () =>
       fetch(`${address}/healthz`).then(
         () => false,
         () => true,

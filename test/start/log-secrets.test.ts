@@ -18,13 +18,14 @@ const USER = 'served';
 const DEADLINE_MS = 60_000;
 const HOUSEHOLD = "Zhang O'Sanfeng";
 const AMOUNT = '7391.57';
+const PINO_WARN_LEVEL = 40;
 
 describe('no secrets in the log and in stored errors', function () {
   this.timeout(240_000);
-  let own: Stack;
+  let stack: Stack;
   let redis: Redis;
   let testStore: TestStore;
-  /** Every password that there was. */
+  /** All passwords that the tests have used. None of them may appear in any output. */
   const passwords: string[] = [];
   const makePassword = () => {
     const password = `pass-${randomBytes(8).toString('hex')}`;
@@ -33,21 +34,21 @@ describe('no secrets in the log and in stored errors', function () {
   };
 
   before(async () => {
-    own = await startSmallStack(INSTANCE);
-    passwords.push(new URL(own.redisUrl).password);
-    redis = new Redis(own.redisUrl);
-    testStore = await openTestStore({}, { serverUrl: own.databaseUrl });
+    stack = await startSmallStack(INSTANCE);
+    passwords.push(new URL(stack.redisUrl).password);
+    redis = new Redis(stack.redisUrl);
+    testStore = await openTestStore({}, { serverUrl: stack.databaseUrl });
     await testStore.store.change(`CREATE USER ${USER} IDENTIFIED BY '${makePassword()}'`);
     await testStore.store.change(`GRANT ALL PRIVILEGES ON *.* TO ${USER}`);
   });
   after(async () => {
     redis.disconnect();
     await testStore.drop();
-    await own.stop();
+    await stack.stop();
     removeSmallStack(INSTANCE);
   });
 
-  /** As user `served`, with the newest password. */
+  /** Gives the database user a new password, and returns the settings of a process that uses it. */
   async function environment(): Promise<Record<string, string>> {
     const url = new URL(testStore.databaseUrl);
     url.username = USER;
@@ -55,7 +56,7 @@ describe('no secrets in the log and in stored errors', function () {
     await testStore.store.change(`ALTER USER ${USER} IDENTIFIED BY '${url.password}'`);
     return {
       DATABASE_URL: url.href,
-      REDIS_URL: own.redisUrl,
+      REDIS_URL: stack.redisUrl,
       ROOFTALLY_REDIS_PREFIX: `test-${randomBytes(6).toString('hex')}`,
       ROOFTALLY_PORT: '0',
       ROOFTALLY_DRAIN_MS: '0',
@@ -67,7 +68,7 @@ describe('no secrets in the log and in stored errors', function () {
     for (const secret of [...passwords, 'Sanfeng', AMOUNT])
       expect(text.includes(secret), `${secret} in ${excerpt(text, secret)}`).to.equal(false);
   };
-  const untilSaid = (served: Served, what: RegExp) =>
+  const untilLogged = (served: Served, what: RegExp) =>
     until(`the process to say ${what}`, DEADLINE_MS, async () => (what.test(served.output()) ? true : null));
 
   for (const [name, server] of [
@@ -108,7 +109,7 @@ describe('no secrets in the log and in stored errors', function () {
     it('RUN-1 the log of a push with one bill does not contain the amount', async () => {
       const station = roofs.pushOf(() => ({ rent: AMOUNT }), [0]);
       const { body } = await push(address, roofs.partner.key, station);
-      await untilSaid(served, new RegExp(`"pushId":"${body.pushId}".*"push complete"`));
+      await untilLogged(served, new RegExp(`"pushId":"${body.pushId}".*"push complete"`));
       expectNoSecret(served.output());
     });
 
@@ -118,7 +119,7 @@ describe('no secrets in the log and in stored errors', function () {
       );
       try {
         expect((await pushHouseholds()).status).to.be.at.least(500);
-        await untilSaid(served, /Unknown column/);
+        await untilLogged(served, /Unknown column/);
       } finally {
         await testStore.store.change(
           `ALTER TABLE ${PushedRows} RENAME COLUMN gone TO ${PushedRows.householdName}`,
@@ -147,10 +148,10 @@ describe('no secrets in the log and in stored errors', function () {
       await testStore.store.change(`ALTER USER ${USER} IDENTIFIED BY '${makePassword()}'`);
       await redis.config('SET', 'requirepass', makePassword());
       await redis.call('CLIENT', 'KILL', 'TYPE', 'normal', 'SKIPME', 'yes');
-      await untilSaid(served, /WRONGPASS/);
-      await untilSaid(served, /Access denied/);
+      await untilLogged(served, /WRONGPASS/);
+      await untilLogged(served, /Access denied/);
       expectNoSecret(served.output());
-      await redis.config('SET', 'requirepass', new URL(own.redisUrl).password);
+      await redis.config('SET', 'requirepass', new URL(stack.redisUrl).password);
     });
   });
 
@@ -173,13 +174,15 @@ describe('no secrets in the log and in stored errors', function () {
       await until('twenty scans to find that work', DEADLINE_MS, async () =>
         (await countScans(address)) >= before + 20 ? true : null,
       );
-      const lines = troublesIn(served);
-      expect(lines.length, 'troubles are told').to.be.greaterThan(0);
-      expect(lines.map(textOfTrouble).filter((text, at, all) => all.indexOf(text) !== at)).to.deep.equal([]);
+      const lines = warningsAndErrorsOf(served);
+      expect(lines.length, 'logged errors').to.be.greaterThan(0);
+      expect(lines.map(textWithoutNumbers).filter((text, at, all) => all.indexOf(text) !== at)).to.deep.equal(
+        [],
+      );
       served.child.kill('SIGTERM');
       expect(await served.exited).to.equal(0);
-      const counted = troublesIn(served).filter((line) => Number(line.times) > 0);
-      expect(counted.length, 'counts are told').to.be.greaterThan(0);
+      const counted = warningsAndErrorsOf(served).filter((line) => Number(line.times) > 0);
+      expect(counted.length, 'logged repetitions').to.be.greaterThan(0);
       for (const { msg, times } of counted)
         expect(msg).to.match(new RegExp(`: ${times} more times in the last`));
     } finally {
@@ -197,16 +200,16 @@ interface LogLine {
   readonly err?: { readonly message: string };
 }
 
-function troublesIn(served: Served): LogLine[] {
+function warningsAndErrorsOf(served: Served): LogLine[] {
   const lines = served
     .output()
     .split('\n')
     .filter((line) => line.startsWith('{') && line.endsWith('}'));
-  return lines.map((line) => JSON.parse(line) as LogLine).filter(({ level }) => level >= 40);
+  return lines.map((line) => JSON.parse(line) as LogLine).filter(({ level }) => level >= PINO_WARN_LEVEL);
 }
 
-/** Equal but for numbers. */
-function textOfTrouble({ msg, where, err }: LogLine): string {
+/** Lines that differ only in numbers get the same text. */
+function textWithoutNumbers({ msg, where, err }: LogLine): string {
   return JSON.stringify([msg, where, err?.message]).replaceAll(/\d+/g, '#');
 }
 
@@ -215,7 +218,7 @@ async function countScans(address: string): Promise<number> {
   return Number(/^rooftally_scan_seconds_count (\d+)/m.exec(text)?.[1] ?? 0);
 }
 
-/** All that the tables keep of errors and reasons, as one text. */
+/** Returns the content of all columns for errors, reasons and results, as one text. */
 async function storedErrors({ store }: TestStore): Promise<string> {
   const columns = await store.many<{ table: string; column: string }>(
     `SELECT table_name \`table\`, column_name \`column\` FROM information_schema.columns

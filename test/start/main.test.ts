@@ -56,6 +56,7 @@ describe('the steps of a stop', () => {
   const events: string[] = [];
   let elapsedMs = 0;
   const hangs = () => new Promise<void>(() => {});
+  /** A part of the program that records when it is asked to stop. */
   const part = (what: string, stop = async () => {}) => ({
     what,
     step: () => {

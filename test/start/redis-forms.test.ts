@@ -43,7 +43,7 @@ describe('types of Redis servers', function () {
       }),
       roles: ['api', 'worker', 'scheduler'],
     });
-  async function expectRefusal(redisUrl: string, says: RegExp): Promise<void> {
+  async function expectRefusal(redisUrl: string, expectedMessage: RegExp): Promise<void> {
     const refusal = await start(redisUrl).then(
       async (running) => {
         await running.stop();
@@ -52,7 +52,7 @@ describe('types of Redis servers', function () {
       (error: Failure) => error,
     );
     expect(refusal).to.include({ code: 'REDIS_NOT_READY', retryable: false });
-    expect(refusal.message).to.match(says);
+    expect(refusal.message).to.match(expectedMessage);
   }
 
   it('RUN-3 a node of a cluster is refused, and the error shows the supported forms', async () => {
@@ -65,23 +65,23 @@ describe('types of Redis servers', function () {
 
   it('RUN-3 with one address for all servers, work continues after a failover to another server', async () => {
     const [former, next] = [await startRedis([]), await startRedis([])];
-    const name = await openLink(former.url);
-    const running = await start(name.url);
-    const asked = new Redis(former.url);
+    const proxy = await openLink(former.url);
+    const running = await start(proxy.url);
+    const client = new Redis(former.url);
     try {
       const roofs = await makeRoofs(testStore.store, { stations: 5, months: ['2026-01'] });
       const first = await push(running.address, roofs.partner.key, roofs.pushOf());
       await untilDone(running.address, roofs.partner.key, first.body.pushId);
-      await asked.replicaof('127.0.0.1', next.port);
-      name.leadTo(next.url);
+      await client.replicaof('127.0.0.1', next.port);
+      proxy.leadTo(next.url);
       const changed = roofs.pushOf(() => ({ rent: '121.00' }));
       const second = await push(running.address, roofs.partner.key, changed);
       const done = await untilDone(running.address, roofs.partner.key, second.body.pushId, DEADLINE_MS);
       expect(done.state).to.equal('COMPLETE');
     } finally {
-      asked.disconnect();
+      client.disconnect();
       await running.stop();
-      await name.close();
+      await proxy.close();
     }
   });
 
@@ -109,9 +109,9 @@ describe('types of Redis servers', function () {
       expectRefusal(sentinel.url, /sentinel.*redis\+sentinel:\/\/.*name/));
 
     it('RUN-3 with Sentinel, work continues after the primary has failed and the replica has taken over', async () => {
-      const asked = new Redis(sentinel.url, { enableReadyCheck: false });
+      const client = new Redis(sentinel.url, { enableReadyCheck: false });
       await until('the sentinel to know the replica', DEADLINE_MS, async () =>
-        ((await asked.call('SENTINEL', 'REPLICAS', 'ours')) as unknown[]).length === 1 ? true : null,
+        ((await client.call('SENTINEL', 'REPLICAS', 'ours')) as unknown[]).length === 1 ? true : null,
       );
       const running = await start(`redis+sentinel://127.0.0.1:${sentinel.port}/ours`);
       try {
@@ -127,10 +127,10 @@ describe('types of Redis servers', function () {
         expect(second.status).to.equal(202);
         const done = await untilDone(running.address, roofs.partner.key, second.body.pushId, DEADLINE_MS);
         expect(done.state).to.equal('COMPLETE');
-        const place = (await asked.call('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', 'ours')) as string[];
-        expect(Number(place[1])).to.equal(replica.port);
+        const primaryAddress = (await client.call('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', 'ours')) as string[];
+        expect(Number(primaryAddress[1])).to.equal(replica.port);
       } finally {
-        asked.disconnect();
+        client.disconnect();
         await running.stop();
       }
     });

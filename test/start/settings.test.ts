@@ -1,4 +1,4 @@
-/** Each setting has its own place in the configuration, and the program uses each of these places. */
+/** Each setting has its own path in the configuration, such as `http.port`, and the program reads each path. */
 
 import { randomBytes } from 'node:crypto';
 import { hostname } from 'node:os';
@@ -15,8 +15,11 @@ const SERVERS = {
   REDIS_URL: 'redis+sentinel://redis.example:26379/main',
 };
 
-/** Every value differs from the default and from the others, so that a mix-up of two settings is noticed. */
-const SETTINGS: readonly [place: string, name: string, text: string, value?: unknown][] = [
+/**
+ * Every value differs from the default and from the others, so that a mix-up of two settings is noticed. `text` is the
+ * content of the variable. `value` is the parsed result, if this is not the same text or number.
+ */
+const SETTINGS: readonly [path: string, name: string, text: string, value?: unknown][] = [
   ['accounts.timeLimitMs', 'ROOFTALLY_ACCOUNT_TIME_LIMIT_MS', '300001'],
   ['databasePoolMax', 'ROOFTALLY_DATABASE_POOL', '33'],
   ['databaseUrl', 'DATABASE_URL', 'mysql://other.example/rooftally'],
@@ -76,17 +79,17 @@ const TESTED_ELSEWHERE = [
 /** Only signed requests and stages with many waiting turns need these. */
 const READ_WHEN_NEEDED = ['signing.windowMs', 'tasks.sliceContendedMs'];
 
-/** Whether the value has parts, and is not itself a setting. */
-const isPart = (value: unknown): value is object =>
+/** Whether the value is a group of settings, such as `http`. */
+const isGroup = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === Object.prototype;
 
-/** Returns the config in a form that reports which of its places are read. */
-function watched(config: object, onRead: (place: string) => void, under = ''): object {
+/** Returns the config in a form that reports which of its paths are read. */
+function withReadTracking(config: object, onRead: (path: string) => void, prefix = ''): object {
   const properties = Object.entries(config).map(([name, value]) => {
-    const place = under + name;
+    const path = prefix + name;
     const get = () => {
-      if (isPart(value)) return watched(value, onRead, `${place}.`);
-      onRead(place);
+      if (isGroup(value)) return withReadTracking(value, onRead, `${path}.`);
+      onRead(path);
       return value;
     };
     return [name, { enumerable: true, get }];
@@ -94,30 +97,32 @@ function watched(config: object, onRead: (place: string) => void, under = ''): o
   return Object.defineProperties({}, Object.fromEntries(properties));
 }
 
-/** All places by their names, such as `http.port`. */
-function placesOf(config: object, under = ''): [string, unknown][] {
+/** Returns all values with their paths. */
+function flatten(config: object, prefix = ''): [string, unknown][] {
   return Object.entries(config).flatMap(([name, value]) =>
-    isPart(value) ? placesOf(value, `${under}${name}.`) : [[under + name, value] satisfies [string, unknown]],
+    isGroup(value)
+      ? flatten(value, `${prefix}${name}.`)
+      : [[prefix + name, value] satisfies [string, unknown]],
   );
 }
 
 describe('settings', () => {
   it('RUN-3 each setting changes only the value that belongs to it', () => {
-    const before = new Map(placesOf(readConfig(SERVERS)));
+    const before = new Map(flatten(readConfig(SERVERS)));
     const given = Object.fromEntries(SETTINGS.map(([, name, text]) => [name, text]));
-    const after = new Map(placesOf(readConfig({ ...SERVERS, ...given })));
+    const after = new Map(flatten(readConfig({ ...SERVERS, ...given })));
     expect([...after.keys()].sort()).to.deep.equal(
-      [...SETTINGS.map(([place]) => place), ...TESTED_ELSEWHERE].sort(),
+      [...SETTINGS.map(([path]) => path), ...TESTED_ELSEWHERE].sort(),
     );
-    for (const [place, name, text, value = text] of SETTINGS) {
-      expect(before.get(place), `${name}: the default`).to.not.equal(after.get(place));
-      const found = after.get(place);
+    for (const [path, name, text, value = text] of SETTINGS) {
+      expect(before.get(path), `${name}: the default`).to.not.equal(after.get(path));
+      const found = after.get(path);
       expect(typeof found === 'number' ? String(found) : found, name).to.equal(value);
     }
   });
 
   it('RUN-3 a value at the limit of its setting is accepted, and the next one is refused', () => {
-    for (const [name, last, beyond] of [
+    for (const [name, atLimit, beyond] of [
       ['ADMIN_TOKEN', 'x'.repeat(16), 'x'.repeat(15)],
       ['WORKER_NAME', 'x'.repeat(60), 'x'.repeat(61)],
       ['PORT', 65_535, 65_536],
@@ -153,7 +158,7 @@ describe('settings', () => {
     ] as const) {
       const read = (value: string | number) => () =>
         readConfig({ ...SERVERS, [`ROOFTALLY_${name}`]: String(value) });
-      expect(read(last), name).to.not.throw();
+      expect(read(atLimit), name).to.not.throw();
       expect(read(beyond), name).to.throw(`ROOFTALLY_${name}`);
     }
   });
@@ -223,9 +228,9 @@ describe('settings', () => {
       'ingest.ratePerMinute': 600,
       'accounts.timeLimitMs': 300_000,
     };
-    for (const [place, name, text] of SETTINGS.filter(([one]) => one in defaults)) {
-      const config = Object.fromEntries(placesOf(readConfig({ ...SERVERS, [name]: text })));
-      expect(config).to.include({ ...defaults, [place]: Number(text) });
+    for (const [path, name, text] of SETTINGS.filter(([one]) => one in defaults)) {
+      const config = Object.fromEntries(flatten(readConfig({ ...SERVERS, [name]: text })));
+      expect(config).to.include({ ...defaults, [path]: Number(text) });
     }
   });
 
@@ -247,12 +252,12 @@ describe('settings', () => {
   });
 
   describe('without other settings', () => {
-    /** Checks the default at each place, and that the setting of this place changes it. */
+    /** Checks the default at each path, and that the setting of this path changes it. */
     function expectDefaults(defaults: Readonly<Record<string, unknown>>): void {
       expect(readConfig(SERVERS)).to.nested.include(defaults);
-      for (const [place, name, text, value = Number(text)] of SETTINGS)
-        if (place in defaults)
-          expect(readConfig({ ...SERVERS, [name]: text })).to.nested.include({ [place]: value });
+      for (const [path, name, text, value = Number(text)] of SETTINGS)
+        if (path in defaults)
+          expect(readConfig({ ...SERVERS, [name]: text })).to.nested.include({ [path]: value });
     }
 
     it('ENG-5 the lease of a slot lasts 30 seconds', () => {
@@ -315,7 +320,7 @@ describe('settings', () => {
       });
       const read = new Set<string>();
       const running = await startRooftally({
-        config: watched(config, (place) => read.add(place)) as Config,
+        config: withReadTracking(config, (path) => read.add(path)) as Config,
         roles: ['api', 'worker', 'scheduler'],
       });
       try {
@@ -325,10 +330,10 @@ describe('settings', () => {
       } finally {
         await running.stop();
       }
-      for (const place of READ_WHEN_NEEDED) read.add(place);
+      for (const path of READ_WHEN_NEEDED) read.add(path);
       expect([...read].sort()).to.deep.equal(
-        placesOf(config)
-          .map(([place]) => place)
+        flatten(config)
+          .map(([path]) => path)
           .sort(),
       );
     } finally {

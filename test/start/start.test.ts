@@ -1,3 +1,6 @@
+/**
+ * Starts and stops Rooftally with real servers: what it refuses, what each role serves, and what a stop leaves open.
+ */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
@@ -28,34 +31,36 @@ const MAIN = fileURLToPath(new URL('../../src/cli/main.ts', import.meta.url));
 
 describe('starting and stopping', () => {
   /** A separate Redis, because the tests change its settings and count its clients. */
-  let own: Stack;
+  let stack: Stack;
   let redis: Redis;
   let testStore: TestStore;
   before(async () => {
-    own = await startSmallStack('start', { databaseUrl: process.env.DATABASE_URL });
-    redis = new Redis(own.redisUrl);
+    stack = await startSmallStack('start', { databaseUrl: process.env.DATABASE_URL });
+    redis = new Redis(stack.redisUrl);
     testStore = await openTestStore();
   });
   after(async () => {
     redis.disconnect();
     await testStore.drop();
-    await own.stop();
+    await stack.stop();
     removeSmallStack('start');
   });
 
-  const environment = (more: Readonly<Record<string, string>> = {}): Record<string, string> => ({
+  const environment = (overrides: Readonly<Record<string, string>> = {}): Record<string, string> => ({
     DATABASE_URL: testStore.databaseUrl,
-    REDIS_URL: own.redisUrl,
+    REDIS_URL: stack.redisUrl,
     ROOFTALLY_REDIS_PREFIX: `test-${randomBytes(6).toString('hex')}`,
     ROOFTALLY_PORT: '0',
     ROOFTALLY_DRAIN_MS: '0',
     ROOFTALLY_LOG_LEVEL: 'silent',
     ROOFTALLY_ADMIN_TOKEN: 'test-admin-token-0001',
     ROOFTALLY_SCAN_INTERVAL_MS: '250',
-    ...more,
+    ...overrides,
   });
-  const start = (roles: readonly Role[], more: Readonly<Record<string, string>> = {}): Promise<Running> =>
-    startRooftally({ config: readConfig(environment(more)), roles });
+  const start = (
+    roles: readonly Role[],
+    overrides: Readonly<Record<string, string>> = {},
+  ): Promise<Running> => startRooftally({ config: readConfig(environment(overrides)), roles });
   const refusalOf = (starting: Promise<Running>): Promise<Failure> =>
     starting.then(
       async (running) => {
@@ -65,8 +70,8 @@ describe('starting and stopping', () => {
       (error: Failure) => error,
     );
 
-  /** Clients of our Redis and sessions on our database, other than those that look. */
-  async function connections(
+  /** Counts the connections to Redis and to the database, without the two that this function uses. */
+  async function countConnections(
     databaseUrl = testStore.databaseUrl,
   ): Promise<[redis: number, database: number]> {
     const clients = (await redis.client('LIST')) as string;
@@ -98,7 +103,7 @@ describe('starting and stopping', () => {
       const broken = await openTestStore();
       try {
         await broken.store.change(`ALTER TABLE ${PartnerBills} DROP INDEX uk_partner_bill`);
-        const before = await connections(broken.databaseUrl);
+        const before = await countConnections(broken.databaseUrl);
         const refusal = await refusalOf(
           start(['api', 'worker', 'scheduler'], { DATABASE_URL: broken.databaseUrl }),
         );
@@ -108,7 +113,7 @@ describe('starting and stopping', () => {
         );
         expect(refusal.message).to.include(`ALTER TABLE ${PartnerBills} ADD UNIQUE KEY uk_partner_bill`);
         await eventually('its connections to be closed', async () =>
-          (await connections(broken.databaseUrl)).every((count, index) => count <= before[index]!),
+          (await countConnections(broken.databaseUrl)).every((count, index) => count <= before[index]!),
         );
       } finally {
         await broken.drop();
@@ -117,12 +122,15 @@ describe('starting and stopping', () => {
 
     it('RUN-3 an address that is already in use is refused, and no connection stays open', async () => {
       const first = await start(['scheduler']);
-      const before = await connections();
+      const before = await countConnections();
       const outcome = await refusalOf(
         start(['worker', 'scheduler'], { ROOFTALLY_PORT: new URL(first.address).port }),
       );
       expect((outcome as { code?: string }).code).to.equal('EADDRINUSE');
-      await eventually('its connections to be closed', async () => (await connections())[0] <= before[0]);
+      await eventually(
+        'its connections to be closed',
+        async () => (await countConnections())[0] <= before[0],
+      );
       await first.stop();
     });
 
@@ -183,12 +191,15 @@ describe('starting and stopping', () => {
         'ROOFTALLY_SLICE_MS: Too small: expected number to be >0',
       ]);
       expect(faultsOf({ ROOFTALLY_SCAN_INTERVALL_MS: '1' })).to.have.length(1);
-      const links = { ROOFTALLY_API_SERVICE_HOST: '10.0.0.1', ROOFTALLY_API_PORT_8080_TCP_ADDR: '10.0.0.1' };
+      const kubernetesVariables = {
+        ROOFTALLY_API_SERVICE_HOST: '10.0.0.1',
+        ROOFTALLY_API_PORT_8080_TCP_ADDR: '10.0.0.1',
+      };
       expect(
         faultsOf({
           ROOFTALLY_OLD: '',
           ROOFTALLY_TEST_LANE: '2',
-          ...links,
+          ...kubernetesVariables,
           ROOFTALLY_API_PORT: 'tcp://10.0.0.1:8080',
         }),
       ).to.deep.equal([]);
@@ -308,7 +319,7 @@ describe('starting and stopping', () => {
         });
     });
 
-    it('RUN-6 a request has a minute more than its body, proxies are trusted, and `/` leads to the console', async () => {
+    it('RUN-6 the time limit of a request is a minute longer than that of its body, proxies are trusted, and `/` leads to the console', async () => {
       expect(servers.map(({ requestTimeout }) => requestTimeout)).to.deep.equal([60_000, 71_000]);
       const app = servers[1]!.listeners('request').at(-1) as Express;
       expect(app.get('trust proxy')).to.equal(2);
@@ -379,12 +390,12 @@ describe('starting and stopping', () => {
     let openBefore: string[];
 
     beforeEach(async () => {
-      connectionsBefore = await connections();
+      connectionsBefore = await countConnections();
       openBefore = process.getActiveResourcesInfo().sort();
-      // A stop that ran into its time limit would take longer than a test may.
+      // Longer than the test's time limit, so the test fails if the stop hangs.
       running = await start(['api', 'worker', 'scheduler'], {
         ROOFTALLY_SHUTDOWN_TIMEOUT_MS: '600000',
-        // So that each stage is woken, and has figures of that.
+        // Each stage is then woken separately, and has metrics of its wakes.
         ROOFTALLY_COMBINE_STAGES: 'false',
       });
       const roofs = await makeRoofs(testStore.store, { stations: 3, months: ['2026-01', '2026-02'] });
@@ -396,7 +407,7 @@ describe('starting and stopping', () => {
     afterEach(() => running.stop());
 
     it('it migrates the database and processes work, and its metrics show this', async () => {
-      // Who leads reads what is open every few seconds.
+      // The elected scheduler updates the numbers of open tasks only every few seconds.
       const text = await eventually('the metrics to say that nothing waits', async () => {
         const found = await (await fetch(`${running.address}/metrics`)).text();
         const waiting = found.match(/^rooftally_tasks\{.*status="WAITING"\} \d+$/gm) ?? [];
@@ -417,14 +428,14 @@ describe('starting and stopping', () => {
         ['account-shard', 1],
         ['bill-snapshot', 3],
       ] as const) {
-        const of = (name: string, labels = '') =>
+        const metricOf = (name: string, labels = '') =>
           series.get(`rooftally_${name}{stage="${stage}"${labels}}`) ?? 0;
-        expect(of('task_claims_total'), `claims at ${stage}`).to.be.at.least(tasks);
-        expect(of('task_ends_total', ',end="succeeded"'), `ends at ${stage}`).to.be.at.least(tasks);
-        expect(of('task_wait_seconds_count'), `waits at ${stage}`).to.be.at.least(tasks);
-        expect(of('task_run_seconds_count'), `runs at ${stage}`).to.be.at.least(1);
-        expect(of('wakes_total', ',outcome="sent"'), `wakes of ${stage}`).to.be.at.least(1);
-        expect(of('task_oldest_waiting_seconds'), `oldest at ${stage}`).to.equal(0);
+        expect(metricOf('task_claims_total'), `claims at ${stage}`).to.be.at.least(tasks);
+        expect(metricOf('task_ends_total', ',end="succeeded"'), `ends at ${stage}`).to.be.at.least(tasks);
+        expect(metricOf('task_wait_seconds_count'), `waits at ${stage}`).to.be.at.least(tasks);
+        expect(metricOf('task_run_seconds_count'), `runs at ${stage}`).to.be.at.least(1);
+        expect(metricOf('wakes_total', ',outcome="sent"'), `wakes of ${stage}`).to.be.at.least(1);
+        expect(metricOf('task_oldest_waiting_seconds'), `oldest at ${stage}`).to.equal(0);
       }
       const waiting = [...series].filter(([name]) => /^rooftally_tasks\{.*status="WAITING"/.test(name));
       expect(waiting.length).to.be.at.least(4);
@@ -459,15 +470,15 @@ describe('starting and stopping', () => {
       expect(leaders).to.deep.equal([]);
       expect(await fetch(`${running.address}/healthz`).catch(() => 'refused')).to.equal('refused');
       await eventually('its connections to be closed', async () => {
-        const [clients] = await connections();
+        const [clients] = await countConnections();
         return clients <= connectionsBefore[0];
       });
-      // The pool of the test's own store may have grown; sockets of ours to Redis and timers may not.
-      const isOurs = (name: string) =>
+      // Sockets are not counted, because the pool of the test's own store may have grown. Timers are counted.
+      const isCounted = (name: string) =>
         !['TCPSocketWrap', 'TTYWrap', 'PipeWrap', 'ProcessWrap'].includes(name);
       await eventually('what keeps a process alive to be gone', () => {
-        const open = process.getActiveResourcesInfo().filter(isOurs);
-        return open.length <= openBefore.filter(isOurs).length;
+        const open = process.getActiveResourcesInfo().filter(isCounted);
+        return open.length <= openBefore.filter(isCounted).length;
       });
     });
   });
@@ -505,7 +516,7 @@ describe('starting and stopping', () => {
 
     for (const signal of ['SIGTERM', 'SIGINT'] as const) {
       it(`it exits with 0 after ${signal}, finishes its work, and leaves nothing behind`, async () => {
-        const before = await connections();
+        const before = await countConnections();
         const served = serve(environment({ ROOFTALLY_LOG_LEVEL: 'info' }));
         try {
           const address = await addressOf(served);
@@ -522,7 +533,7 @@ describe('starting and stopping', () => {
           `SELECT ${Slots.slotNo} FROM ${Slots} WHERE ${Slots.holder} IS NOT NULL`,
         );
         expect(heldSlots).to.deep.equal([]);
-        expect((await connections())[0]).to.be.at.most(before[0]);
+        expect((await countConnections())[0]).to.be.at.most(before[0]);
       });
     }
 

@@ -44,22 +44,22 @@ describe('stopping an API process', () => {
     try {
       await eventually('it to be ready', async () => (await readiness(url))?.[0] === 200);
       child.kill('SIGTERM');
-      const told = await eventually('it to say that it stops', async () => {
+      const reported = await eventually('it to say that it stops', async () => {
         const now = await readiness(url);
         return now?.[0] === 200 ? null : now;
       });
-      expect(told).to.deep.equal([503, 'stopping']);
+      expect(reported).to.deep.equal([503, 'stopping']);
       expect((await push(url, roofs.partner.key, roofs.pushOf())).status).to.equal(202);
       expect((await fetch(`${url}/healthz`)).status).to.equal(200);
-      // One that follows the first within three seconds is taken for the same.
-      const again = setInterval(() => child.kill('SIGTERM'), 100);
-      expect(await exited.finally(() => clearInterval(again))).to.equal(143);
+      // A signal within three seconds of the first is ignored, so it is repeated. 143 is the exit code for SIGTERM.
+      const repeatedSignals = setInterval(() => child.kill('SIGTERM'), 100);
+      expect(await exited.finally(() => clearInterval(repeatedSignals))).to.equal(143);
     } finally {
       child.kill('SIGKILL');
     }
   });
 
-  /** A push of which the first half has arrived. */
+  /** Sends the beginning of a push. `finish` sends the rest. */
   async function beginPush(url: string, identity: string) {
     const body = JSON.stringify({ stations: roofs.pushOf() });
     const sending = request(`${url}/api/v1/pushes`, {

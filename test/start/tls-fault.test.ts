@@ -1,3 +1,4 @@
+/** The error messages of TLS libraries are translated into advice about which setting to change. */
 import { expect } from 'chai';
 import { tlsFaultOf } from '../../src/tls-fault.ts';
 

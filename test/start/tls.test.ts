@@ -20,20 +20,20 @@ const INSTANCE = 'tls';
 describe('TLS to MySQL and Redis', function () {
   this.timeout(180_000);
   let authority: Authority;
-  let stranger: Authority;
+  let otherAuthority: Authority;
   /** An authority with the same name as the right one, but another key. */
-  let namesake: Authority;
-  let own: Stack;
+  let sameNameAuthority: Authority;
+  let stack: Stack;
   /** The same Redis by its TLS port. */
   let redisUrl: string;
   let redis: Redis;
 
   before(async () => {
     authority = makeAuthority();
-    stranger = makeAuthority('Another Authority');
-    namesake = makeAuthority();
+    otherAuthority = makeAuthority('Another Authority');
+    sameNameAuthority = makeAuthority();
     const { certFile, keyFile } = authority.sign('server', { ip: ['127.0.0.1'] });
-    own = await startSmallStack(INSTANCE, {
+    stack = await startSmallStack(INSTANCE, {
       mysqlOptions: {
         'ssl-ca': authority.caFile,
         'ssl-cert': certFile,
@@ -43,7 +43,7 @@ describe('TLS to MySQL and Redis', function () {
         'innodb-buffer-pool-size': '64M',
       },
     });
-    redis = new Redis(own.redisUrl);
+    redis = new Redis(stack.redisUrl);
     const port = await findFreePort();
     for (const [name, value] of [
       ['tls-cert-file', certFile],
@@ -53,21 +53,21 @@ describe('TLS to MySQL and Redis', function () {
       ['tls-port', String(port)],
     ])
       await redis.config('SET', name!, value!);
-    const url = new URL(own.redisUrl.replace('redis:', 'rediss:'));
+    const url = new URL(stack.redisUrl.replace('redis:', 'rediss:'));
     url.port = String(port);
     redisUrl = url.href;
   });
   after(async () => {
     redis?.disconnect();
-    await own?.stop();
+    await stack?.stop();
     removeSmallStack(INSTANCE);
     authority.remove();
-    stranger.remove();
-    namesake.remove();
+    otherAuthority.remove();
+    sameNameAuthority.remove();
   });
 
-  const environment = (more: Readonly<Record<string, string>> = {}) => ({
-    DATABASE_URL: own.databaseUrl,
+  const environment = (overrides: Readonly<Record<string, string>> = {}) => ({
+    DATABASE_URL: stack.databaseUrl,
     ROOFTALLY_DATABASE_CA_FILE: authority.caFile,
     REDIS_URL: redisUrl,
     ROOFTALLY_REDIS_CA_FILE: authority.caFile,
@@ -75,12 +75,12 @@ describe('TLS to MySQL and Redis', function () {
     ROOFTALLY_PORT: '0',
     ROOFTALLY_LOG_LEVEL: 'silent',
     ROOFTALLY_SCAN_INTERVAL_MS: '250',
-    ...more,
+    ...overrides,
   });
-  const start = (more?: Readonly<Record<string, string>>) =>
-    startRooftally({ config: readConfig(environment(more)), roles: ['api', 'worker', 'scheduler'] });
-  const refusalOf = (more: Readonly<Record<string, string>>): Promise<Failure> =>
-    start(more).then(
+  const start = (overrides?: Readonly<Record<string, string>>) =>
+    startRooftally({ config: readConfig(environment(overrides)), roles: ['api', 'worker', 'scheduler'] });
+  const refusalOf = (overrides: Readonly<Record<string, string>>): Promise<Failure> =>
+    start(overrides).then(
       async (running) => {
         await running.stop();
         return expect.fail('it started');
@@ -114,16 +114,16 @@ describe('TLS to MySQL and Redis', function () {
     try {
       // Two connections: one is used again, and the other one is idle and is not closed.
       await Promise.all([store.many('SELECT SLEEP(0.1)'), store.many('SELECT SLEEP(0.1)')]);
-      own.mysql.freeze();
+      stack.mysql.freeze();
       for (let time = 0; time < 2; time++)
         expect(await store.many('SELECT 1').catch((error: Error) => error)).to.be.instanceOf(Error);
-      own.mysql.thaw();
+      stack.mysql.thaw();
       await eventually(
         'the next connection to work',
         async () => (await store.many('SELECT 1')).length === 1,
       );
     } finally {
-      own.mysql.thaw();
+      stack.mysql.thaw();
       await closeStore(store);
     }
   });
@@ -141,28 +141,28 @@ describe('TLS to MySQL and Redis', function () {
 
   const refused: [what: string, more: () => Record<string, string>, says: RegExp][] = [
     [
-      'MySQL by an authority that is not the given one',
-      () => ({ ROOFTALLY_DATABASE_CA_FILE: stranger.caFile }),
+      'MySQL with a certificate of another authority',
+      () => ({ ROOFTALLY_DATABASE_CA_FILE: otherAuthority.caFile }),
       /DATABASE_URL rejected the connection.*ROOFTALLY_DATABASE_CA_FILE/,
     ],
     [
-      'MySQL without TLS where it insists on it',
+      'MySQL requires TLS, but it is turned off',
       () => ({ ROOFTALLY_DATABASE_CA_FILE: '' }),
       /DATABASE_URL rejected the connection.*ROOFTALLY_DATABASE_TLS=required/,
     ],
     [
       'MySQL under a name that its certificate does not have',
-      () => ({ DATABASE_URL: own.databaseUrl.replace('127.0.0.1', 'localhost') }),
+      () => ({ DATABASE_URL: stack.databaseUrl.replace('127.0.0.1', 'localhost') }),
       /DATABASE_URL rejected the connection.*certificate is for other names/,
     ],
     [
-      'MySQL by an authority that only has the name of the given one',
-      () => ({ ROOFTALLY_DATABASE_CA_FILE: namesake.caFile }),
+      'MySQL with a certificate of another authority that has the same name',
+      () => ({ ROOFTALLY_DATABASE_CA_FILE: sameNameAuthority.caFile }),
       /DATABASE_URL rejected the connection.*ROOFTALLY_DATABASE_CA_FILE/,
     ],
     [
-      'Redis by an authority that is not the given one',
-      () => ({ ROOFTALLY_REDIS_CA_FILE: stranger.caFile }),
+      'Redis with a certificate of another authority',
+      () => ({ ROOFTALLY_REDIS_CA_FILE: otherAuthority.caFile }),
       /REDIS_URL rejected the connection.*ROOFTALLY_REDIS_CA_FILE/,
     ],
     [
@@ -172,14 +172,14 @@ describe('TLS to MySQL and Redis', function () {
     ],
     [
       'Redis by TLS on a port without it',
-      () => ({ REDIS_URL: own.redisUrl.replace('redis:', 'rediss:') }),
+      () => ({ REDIS_URL: stack.redisUrl.replace('redis:', 'rediss:') }),
       /REDIS_URL does not answer.*redis:\/\/ if it does not speak TLS/,
     ],
   ];
-  for (const [what, more, says] of refused) {
+  for (const [what, overrides, expectedMessage] of refused) {
     it(`RUN-3 the start is refused: ${what}`, async () => {
-      const refusal = await refusalOf(more());
-      expect(refusal.message).to.match(says);
+      const refusal = await refusalOf(overrides());
+      expect(refusal.message).to.match(expectedMessage);
       expect(refusal.message).to.not.include(new URL(redisUrl).password);
     });
   }

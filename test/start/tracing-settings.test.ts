@@ -1,3 +1,4 @@
+/** How the standard `OTEL_…` variables are read. `share` is the fraction of traces that is recorded. */
 import { expect } from 'chai';
 import { tracingFaults, tracingOf } from '../../config/tracing.ts';
 

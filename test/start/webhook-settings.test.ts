@@ -87,7 +87,7 @@ describe('settings of webhooks', () => {
     expect(() => readMessageConfig({ ROOFTALLY_WEBHOOK_SECRETS: 'other:x' })).to.throw('has no webhook');
   });
 
-  it('MSG-4 a robot may be reached without TLS only on this machine', () => {
+  it('MSG-4 a chat service may be reached without TLS only on this machine', () => {
     const faultsAt = (host: string) => faultsOf({ ROOFTALLY_WEBHOOKS: `a=wecom:http://${host}/?key=k` });
     for (const host of ['localhost', '[::1]', '127.1.2.3']) expect(faultsAt(host), host).to.equal('');
     for (const host of ['10.127.0.1', '127.example.com'])

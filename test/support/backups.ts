@@ -14,6 +14,7 @@ interface DumpedTable {
   readonly isEmpty: boolean;
   /** Includes the value of the counter: `AUTO_INCREMENT=…`. */
   readonly definition: string;
+  /** The quoted names of all columns that are not generated, separated by commas. */
   readonly columns: string;
 }
 
@@ -23,17 +24,17 @@ interface DumpedTable {
  */
 export async function dumpDatabase(store: Store): Promise<Backup> {
   const { database } = await store.one<{ database: string }>('SELECT DATABASE() `database`');
-  const kept = `${database}_dump`;
+  const dumpName = `${database}_dump`;
   const names = await store.many<{ name: string }>(
     `SELECT table_name name FROM information_schema.tables WHERE table_schema = DATABASE() ORDER BY name`,
   );
-  await store.change(`CREATE DATABASE ${kept}`);
+  await store.change(`CREATE DATABASE ${dumpName}`);
   const tables: DumpedTable[] = [];
   for (const { name } of names) {
     const table = await describeTable(store, name);
     tables.push(table);
     if (!table.isEmpty)
-      await store.change(`CREATE TABLE ${kept}.${name} AS SELECT ${table.columns} FROM ${name}`);
+      await store.change(`CREATE TABLE ${dumpName}.${name} AS SELECT ${table.columns} FROM ${name}`);
   }
   return {
     restore: async () => {
@@ -41,9 +42,9 @@ export async function dumpDatabase(store: Store): Promise<Backup> {
         await store.change(`DROP TABLE ${name}`);
         await store.change(definition);
         if (isEmpty) continue;
-        await store.change(`INSERT INTO ${name} (${columns}) SELECT ${columns} FROM ${kept}.${name}`);
+        await store.change(`INSERT INTO ${name} (${columns}) SELECT ${columns} FROM ${dumpName}.${name}`);
       }
-      await store.change(`DROP DATABASE ${kept}`);
+      await store.change(`DROP DATABASE ${dumpName}`);
     },
   };
 }
@@ -81,6 +82,7 @@ export async function copyDataFolder(stack: Stack): Promise<Backup & { restoreAs
     restoreAsReplica: () =>
       whileDown(stack, () => {
         putBack();
+        // This file contains the server's UUID. Without it, the server creates a new one.
         rmSync(join(data, 'auto.cnf'), { force: true });
       }),
   };

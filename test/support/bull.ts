@@ -10,6 +10,7 @@ import { randomName, STAGE, type TestEngine } from './engine.ts';
 export interface Bull {
   readonly waker: Waker;
   readonly prefix: string;
+  /** Stage and outcome of each call of `wakeStage`, for example `bill-station sent`. */
   readonly woken: string[];
   /** Starts the workers of an engine, as one process does. */
   run(
@@ -51,7 +52,7 @@ export async function openBull(
   const running: RunningActors[] = [];
   const queue = waker.queues.find(({ name }) => name === stage) as Queue<WakeJob>;
   const forget = async () => {
-    // Connect to Redis directly, because a test may have cut the line, and wait until the connection works.
+    // Connect to Redis directly, because a test may have cut its proxy, and wait until the connection works.
     const redis = openRedis({ redisUrl: requireRedisUrl() }, () => {}, 'blocking');
     const keys: string[] = [];
     for await (const found of redis.scanStream({ match: `${prefix}*`, count: 1_000 }))

@@ -8,6 +8,8 @@ import forge from 'node-forge';
 const VALID_DAYS = 2;
 const DAY_MS = 86_400_000;
 const KEY_BITS = 2048;
+/** The numbers of RFC 5280 for the kinds of alternative names. */
+const NAME_TYPE = { dns: 2, ip: 7 };
 
 /** Paths of files, as the settings of servers and clients need them. */
 export interface ServerCertificate {
@@ -46,8 +48,8 @@ export function makeAuthority(commonName = 'Test Authority'): Authority {
     sign: (name, { dns = [], ip = [] }) => {
       const server = makeKeys();
       const altNames = [
-        ...dns.map((value) => ({ type: 2, value })),
-        ...ip.map((value) => ({ type: 7, ip: value })),
+        ...dns.map((value) => ({ type: NAME_TYPE.dns, value })),
+        ...ip.map((value) => ({ type: NAME_TYPE.ip, ip: value })),
       ];
       const signed = makeCertificate(server.publicKey, [{ name: 'commonName', value: name }], subject, [
         { name: 'subjectAltName', altNames },

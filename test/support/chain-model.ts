@@ -2,6 +2,9 @@
  * A model of the push chain in memory. It follows the rules: receipts (DEC-16), which bill wins (STA-11), what a locked
  * month blocks (STA-9, DEC-19), and finally amounts, differences, payable amounts and the place of each row. All
  * amounts are in cents.
+ *
+ * Partners, stations and months are indexes that begin with 0. `chain-world.ts` does the same steps on the real system
+ * and compares the results.
  */
 
 export const STATIONS = 3;
@@ -14,10 +17,13 @@ export interface Amounts {
 }
 
 export interface PartnerPlan {
+  /** Whether the partner's bills can be paid. */
   readonly enabled: boolean;
+  /** Whether the partner sends a `dataVersion` with each bill. */
   readonly versioned: boolean;
   /** Our own bills, by station and month; null if we have none. */
   readonly ours: readonly (readonly (Amounts | null)[])[];
+  /** Whether a snapshot exists, by station and month. */
   readonly snapshots: readonly (readonly boolean[])[];
 }
 
@@ -30,6 +36,7 @@ export function platformOf(partner: number, station: number): string | null {
   return partner === 1 && station === STATIONS - 1 ? null : `${partner}/${station}`;
 }
 
+/** One bill that a test pushes. `flaw` says why it must be refused, if at all. */
 export interface RowPlan extends Amounts {
   readonly station: number;
   readonly month: number;
@@ -43,6 +50,7 @@ export interface ModelRow extends RowPlan {
   /** Order number of its push among the partner's pushes. */
   readonly acceptNo: number;
   receipt: string;
+  /** Null unless the row was refused, has failed or is stale. `finalPlacesOf` then calculates its place. */
   place: string | null;
 }
 
@@ -66,6 +74,7 @@ export class ChainModel {
   readonly units: Unit[] = [];
   /** The keys consist of partner, station and month. */
   readonly bills = new Map<string, ModelBill>();
+  /** The locked months, as `platform station:month`. */
   readonly locks = new Set<string>();
   #acceptNos: number[];
 
@@ -80,25 +89,25 @@ export class ChainModel {
     const rows = plans.map(
       (plan): ModelRow => ({ ...plan, partner, push, acceptNo, receipt: '', place: null }),
     );
-    const taken = new Set<string>();
+    const acceptedKeys = new Set<string>();
     for (const row of rows) {
-      row.receipt = this.#judge(row, taken);
-      if (row.receipt === 'ACCEPTED') taken.add(keyOf(row));
+      row.receipt = this.#receiptOf(row, acceptedKeys);
+      if (row.receipt === 'ACCEPTED') acceptedKeys.add(keyOf(row));
       else row.place = row.receipt === 'PAYMENT_LOCKED' ? 'LOCKED' : 'INVALID';
     }
-    if (taken.size === 0) return rows.map((row) => row.receipt);
+    if (acceptedKeys.size === 0) return rows.map((row) => row.receipt);
     this.#acceptNos[partner] = acceptNo;
     this.rows.push(...rows);
     const accepted = rows.filter((row) => row.receipt === 'ACCEPTED');
-    for (const [station, own] of Map.groupBy(accepted, (row) => row.station))
-      this.units.push({ partner, station, push, rows: own, state: 'waits' });
+    for (const [station, stationRows] of Map.groupBy(accepted, (row) => row.station))
+      this.units.push({ partner, station, push, rows: stationRows, state: 'waits' });
     return rows.map((row) => row.receipt);
   }
 
-  #judge(row: ModelRow, taken: ReadonlySet<string>): string {
+  #receiptOf(row: ModelRow, acceptedKeys: ReadonlySet<string>): string {
     if (row.flaw === 'bad rent') return 'INVALID_FIELD';
     if (row.flaw === 'unknown station') return 'UNKNOWN_STATION';
-    if (taken.has(keyOf(row))) return 'DUPLICATE_IN_PUSH';
+    if (acceptedKeys.has(keyOf(row))) return 'DUPLICATE_IN_PUSH';
     return this.#isLocked(row) ? 'PAYMENT_LOCKED' : 'ACCEPTED';
   }
 
@@ -110,34 +119,34 @@ export class ChainModel {
    * Processes a station. Rows that are older than the stored bill become stale. If the month of another row is locked,
    * the whole station fails.
    */
-  work(unit: Unit): void {
-    const lost = unit.rows.filter((row) => this.#hasLost(row));
-    const written = unit.rows.filter((row) => !lost.includes(row));
+  work(task: Unit): void {
+    const stale = task.rows.filter((row) => this.#isStale(row));
+    const written = task.rows.filter((row) => !stale.includes(row));
     if (written.some((row) => this.#isLocked(row))) {
-      unit.state = 'failed';
-      for (const row of unit.rows) row.place = 'STATION_FAILED';
+      task.state = 'failed';
+      for (const row of task.rows) row.place = 'STATION_FAILED';
       return;
     }
-    unit.state = 'committed';
-    for (const row of lost) row.place = 'STALE';
+    task.state = 'committed';
+    for (const row of stale) row.place = 'STALE';
     for (const row of written) {
       row.place = null;
       this.bills.set(keyOf(row), { row, verdict: 'NOT_VERIFIED' });
     }
   }
 
-  #hasLost(row: ModelRow): boolean {
-    const standing = this.bills.get(keyOf(row))?.row;
-    if (standing === undefined) return false;
-    if (this.partners[row.partner]!.versioned && standing.dataVersion !== row.dataVersion)
-      return standing.dataVersion > row.dataVersion;
-    return standing.acceptNo > row.acceptNo;
+  #isStale(row: ModelRow): boolean {
+    const stored = this.bills.get(keyOf(row))?.row;
+    if (stored === undefined) return false;
+    if (this.partners[row.partner]!.versioned && stored.dataVersion !== row.dataVersion)
+      return stored.dataVersion > row.dataVersion;
+    return stored.acceptNo > row.acceptNo;
   }
 
   /** Makes failed stations due again, as a person does. */
   reopen(partner: number): Unit[] {
-    const failed = this.units.filter((unit) => unit.partner === partner && unit.state === 'failed');
-    for (const unit of failed) unit.state = 'waits';
+    const failed = this.units.filter((task) => task.partner === partner && task.state === 'failed');
+    for (const task of failed) task.state = 'waits';
     return failed;
   }
 
@@ -147,11 +156,11 @@ export class ChainModel {
    */
   placesAtRest(row: ModelRow): readonly string[] {
     if (row.place !== null) return [row.place];
-    const end = this.#endOf(row);
+    const end = this.#placeAfterChain(row);
     return this.bills.get(keyOf(row))?.row === row ? [end] : [end, 'SUPERSEDED'];
   }
 
-  #endOf({ partner, station, month }: ModelRow): string {
+  #placeAfterChain({ partner, station, month }: ModelRow): string {
     const plan = this.partners[partner]!;
     if (platformOf(partner, station) === null) return 'DIFF_FAILED';
     if (!plan.enabled) return 'PAYMENT_DISABLED';
@@ -163,8 +172,9 @@ export class ChainModel {
     const plan = this.partners[row.partner]!;
     if (platformOf(row.partner, row.station) === null) return null;
     const ours = plan.ours[row.station]![row.month] ?? null;
-    const differs = (name: keyof Amounts) => row[name] - (ours?.[name] ?? 0);
-    const equal = differs('rent') === 0 && differs('deduction') === 0 && differs('freeze') === 0;
+    const differenceIn = (name: keyof Amounts) => row[name] - (ours?.[name] ?? 0);
+    const equal =
+      differenceIn('rent') === 0 && differenceIn('deduction') === 0 && differenceIn('freeze') === 0;
     const remainder = Math.max(0, row.rent - row.deduction - row.freeze);
     const [paymentStatus, payable] = !plan.enabled
       ? ['NOT_APPLICABLE', 0]
@@ -174,8 +184,8 @@ export class ChainModel {
     return {
       status: ours === null ? 'PARTNER_ONLY' : equal ? 'MATCHED' : 'MISMATCHED',
       partnerRent: row.rent,
-      diffRent: differs('rent'),
-      diffDeduction: differs('deduction'),
+      diffRent: differenceIn('rent'),
+      diffDeduction: differenceIn('deduction'),
       paymentStatus,
       payable,
     };

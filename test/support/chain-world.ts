@@ -1,6 +1,8 @@
 /**
  * Does the steps of the chain model on the real system: HTTP for pushes, the real stages for their work, and workers
  * that die in between. The results are compared with the model.
+ *
+ * Partners, stations and months are the indexes of the model (`chain-model.ts`).
  */
 
 import { expect } from 'chai';
@@ -54,7 +56,7 @@ const w = alias(PushedRowPlace, 'w');
 
 export const CHAIN: readonly StageName[] = ['bill-station', 'income-diff', 'account-shard', 'bill-snapshot'];
 const ROUNDS_MAX = 40;
-const DYING = 'worker-that-dies';
+const DYING_WORKER = 'worker-that-dies';
 
 export class ChainWorld {
   readonly model: ChainModel;
@@ -95,7 +97,7 @@ export class ChainWorld {
   async #makeStation(partner: number, plan: PartnerPlan, station: number): Promise<void> {
     const { partnerOrgId } = this.#partners[partner]!;
     const name = platformOf(partner, station);
-    const platformStationId = name === null ? null : await this.#platform(name);
+    const platformStationId = name === null ? null : await this.#findOrMakePlatformStation(name);
     const mapping = await makeMapping(this.#store, partnerOrgId, { platform_station_id: platformStationId });
     this.#mappings[partner]!.push(mapping);
     if (platformStationId === null) return;
@@ -108,7 +110,7 @@ export class ChainWorld {
     }
   }
 
-  async #platform(name: string): Promise<string> {
+  async #findOrMakePlatformStation(name: string): Promise<string> {
     const id = this.#platforms.get(name) ?? (await makePropStation(this.#store));
     this.#platforms.set(name, id);
     return id;
@@ -125,7 +127,10 @@ export class ChainWorld {
     this.#sent[push] = { partner, body, answer };
   }
 
-  /** Sends the same request again. It must get the first answer and create no new work (ING-2). */
+  /**
+   * Sends the same request again. It must get the first answer and create no new work (ING-2).
+   * @param choice any number; it selects one of the accepted pushes
+   */
   async repeat(choice: number): Promise<void> {
     const accepted = [...this.#pushIds.keys()];
     const push = accepted[choice % accepted.length];
@@ -153,9 +158,9 @@ export class ChainWorld {
       bills: [
         {
           billYearMonth: MONTHS[plan.month],
-          rent: plan.flaw === 'bad rent' ? '-1' : money(plan.rent),
-          deductionAmount: money(plan.deduction),
-          freezeAmount: money(plan.freeze),
+          rent: plan.flaw === 'bad rent' ? '-1' : moneyText(plan.rent),
+          deductionAmount: moneyText(plan.deduction),
+          freezeAmount: moneyText(plan.freeze),
           ...(versioned ? { dataVersion: plan.dataVersion } : {}),
         },
       ],
@@ -168,29 +173,29 @@ export class ChainWorld {
       await this.#stages.turn(stage, this.#orgId(partner));
       return;
     }
-    const due = await this.#dueUnits(partner);
+    const due = await this.#dueStationTasks(partner);
     await this.#stages.turn(stage, this.#orgId(partner));
-    await this.#follow(due, 'all');
+    await this.#replayInModel(due, 'all');
   }
 
   /** Simulates a worker that dies after this number of commits. Then the lease of its slot ends. */
   async kill(stage: StageName, partner: number, commits: number): Promise<void> {
-    const due = stage === 'bill-station' ? await this.#dueUnits(partner) : [];
+    const due = stage === 'bill-station' ? await this.#dueStationTasks(partner) : [];
     const store = new DyingStore(this.#store.orm).dieAfter(commits);
-    const engine = { ...this.#stages.engine, store, worker: DYING };
+    const engine = { ...this.#stages.engine, store, worker: DYING_WORKER };
     const slot = { stage, partnerOrgId: this.#orgId(partner), slotNo: 1 };
     await takeTurn(engine, this.#stages.handlerOf(stage), slot, { contended: false });
     await this.#store.change(`UPDATE ${Slots} SET ${Slots.leaseEnd} = SYSDATE(3) WHERE ${Slots.holder} = ?`, [
-      DYING,
+      DYING_WORKER,
     ]);
-    await this.#follow(due, 'some');
+    await this.#replayInModel(due, 'some');
   }
 
   /**
    * Returns the due stations in the order in which they are claimed. Tasks of a dead worker are first returned, as by
    * the next worker that takes its slot.
    */
-  async #dueUnits(partner: number): Promise<Unit[]> {
+  async #dueStationTasks(partner: number): Promise<Unit[]> {
     const slot = { stage: 'bill-station', partnerOrgId: this.#orgId(partner), slotNo: 1 } as const;
     const taken = await takeSlot(this.#stages.engine, slot);
     if (taken === null) throw new Error('the slot is held');
@@ -202,36 +207,37 @@ export class ChainWorld {
         ORDER BY ${Tasks.nextExecuteTime}, ${Tasks.retryCount}, ${Tasks.id}`,
       [this.#orgId(partner)],
     );
-    return rows.map(({ pushId, stationNo }) => this.#unitOf(pushId, stationNo));
+    return rows.map(({ pushId, stationNo }) => this.#modelTaskOf(pushId, stationNo));
   }
 
-  #unitOf(pushId: string, stationNo: string): Unit {
-    const unit = this.model.units.find(
+  #modelTaskOf(pushId: string, stationNo: string): Unit {
+    const task = this.model.units.find(
       ({ partner, station, push }) =>
         this.#pushIds.get(push) === pushId &&
         this.#mappings[partner]![station]!.partnerStationNo === stationNo,
     );
-    if (unit === undefined)
+    if (task === undefined)
       throw new Error(`a task for station ${stationNo} of push ${pushId}, which nobody sent`);
-    return unit;
+    return task;
   }
 
-  async #follow(due: readonly Unit[], how: 'all' | 'some'): Promise<void> {
-    for (const unit of due) {
-      const status = await this.#statusOf(unit);
+  /** Lets the model process the tasks that the real worker has finished, and compares their statuses. */
+  async #replayInModel(due: readonly Unit[], expectedDone: 'all' | 'some'): Promise<void> {
+    for (const task of due) {
+      const status = await this.#statusOf(task);
       if (status === TaskStatus.PENDING || status === TaskStatus.RUNNING) {
-        expect(how, `station ${unit.station} of push ${unit.push} was left`).to.equal('some');
+        expect(expectedDone, `station ${task.station} of push ${task.push} was left`).to.equal('some');
         continue;
       }
-      this.model.work(unit);
-      expect(status, `station ${unit.station} of push ${unit.push}`).to.equal(
-        unit.state === 'committed' ? TaskStatus.SUCCESS : TaskStatus.FAILED,
+      this.model.work(task);
+      expect(status, `station ${task.station} of push ${task.push}`).to.equal(
+        task.state === 'committed' ? TaskStatus.SUCCESS : TaskStatus.FAILED,
       );
     }
   }
 
-  async #statusOf(unit: Unit): Promise<number> {
-    const { status } = await getTask(this.#store, { taskCode: await this.#codeOf(unit) });
+  async #statusOf(task: Unit): Promise<number> {
+    const { status } = await getTask(this.#store, { taskCode: await this.#codeOf(task) });
     return status;
   }
 
@@ -258,6 +264,7 @@ export class ChainWorld {
     this.model.locks.add(key);
   }
 
+  /** @param choice any number; it selects one of the existing locks */
   async unlock(choice: number): Promise<void> {
     const keys = [...this.#locks.keys()];
     const key = keys[choice % keys.length];
@@ -268,14 +275,17 @@ export class ChainWorld {
   }
 
   async runFailedByHand(partner: number): Promise<void> {
-    const codes = await Promise.all(this.model.reopen(partner).map((unit) => this.#codeOf(unit)));
+    const codes = await Promise.all(this.model.reopen(partner).map((task) => this.#codeOf(task)));
     if (codes.length === 0) return;
     const run = { stage: 'bill-station', taskCodes: codes, businessKeys: null } as const;
     const { items } = await runTasks(this.#stages.engine, run, 0);
     expect(items.map((item) => item.outcome)).to.deep.equal(codes.map(() => 'STILL_WAITING'));
   }
 
-  /** Changes the order of the partner's waiting work, and makes some of it due much later. */
+  /**
+   * Changes the order of the partner's waiting work, and makes some of it due much later. Each task gets a
+   * pseudo-random due time, between 700 minutes ago and 300 minutes from now.
+   */
   async shuffle(partner: number, salt: number): Promise<void> {
     await this.#store.change(
       `UPDATE ${Tasks}
@@ -286,17 +296,20 @@ export class ChainWorld {
     );
   }
 
-  async #timePasses(): Promise<void> {
+  async #makeAllDue(): Promise<void> {
     await this.#store.change(
       `UPDATE ${Tasks} SET ${Tasks.nextExecuteTime} = NOW(3)
         WHERE ${Tasks.claimable} = 1 AND ${Tasks.nextExecuteTime} > NOW(3)`,
     );
   }
 
-  /** Verifies all bills except one in every `but`. It is refused if a bill's difference is missing or out of date. */
-  async verify(but: number, verified: boolean): Promise<void> {
+  /**
+   * Gives all bills the verdict VERIFIED or UNQUALIFIED, except one in every `skipEvery`. A verdict is refused if the
+   * bill's difference is missing or out of date.
+   */
+  async verify(skipEvery: number, verified: boolean): Promise<void> {
     for (const [at, bill] of [...this.model.bills.values()].entries())
-      if (at % but !== but - 1) await this.#verifyOne(bill, verified);
+      if (at % skipEvery !== skipEvery - 1) await this.#verifyOne(bill, verified);
   }
 
   async #verifyOne(bill: ModelBill, verified: boolean): Promise<void> {
@@ -329,7 +342,7 @@ export class ChainWorld {
   /** Works until nothing is in progress. Bill locks remain. */
   async settle(): Promise<void> {
     for (let round = 0; round < ROUNDS_MAX; round++) {
-      await this.#timePasses();
+      await this.#makeAllDue();
       for (const partner of this.#partners.keys()) for (const stage of CHAIN) await this.turn(stage, partner);
       if ((await countOpenWork(this.#store)) === 0) return;
     }
@@ -359,7 +372,7 @@ export class ChainWorld {
           ...this.model.placesAtRest(row),
         ]);
       const sum = rows.reduce((total, row) => total + (row.flaw === 'bad rent' ? 0 : row.rent), 0);
-      expect(cents(found.map((row) => row.rent)), `rents of push ${push}`).to.equal(sum);
+      expect(sumOfCents(found.map((row) => row.rent)), `rents of push ${push}`).to.equal(sum);
     }
   }
 
@@ -390,11 +403,11 @@ export class ChainWorld {
     const bills = rows.map((row) => {
       const ledger = {
         status: row.status,
-        partnerRent: cent(row.partnerRent),
-        diffRent: cent(row.diffRent),
-        diffDeduction: cent(row.diffDeduction),
+        partnerRent: toCents(row.partnerRent),
+        diffRent: toCents(row.diffRent),
+        diffDeduction: toCents(row.diffDeduction),
         paymentStatus: row.paymentStatus,
-        payable: cent(row.payable),
+        payable: toCents(row.payable),
       };
       if (row.diffId !== null)
         expect([row.billStatus, row.billPayable], 'bill and difference').to.deep.equal([
@@ -403,9 +416,9 @@ export class ChainWorld {
         ]);
       return {
         key: this.#keyOf(row.partnerOrgId!, row.stationNo!, row.month!),
-        rent: cent(row.rent),
-        deduction: cent(row.deduction),
-        freeze: cent(row.freeze),
+        rent: toCents(row.rent),
+        deduction: toCents(row.deduction),
+        freeze: toCents(row.freeze),
         pushId: row.pushId!,
         verdict: row.verdict!,
         ledger: row.diffId === null ? null : ledger,
@@ -437,9 +450,9 @@ export class ChainWorld {
     const accounts = rows.map((row) => ({
       key: this.#keyOf(row.partnerOrgId!, row.stationNo!),
       bills: Number(row.bills),
-      rent: cent(row.rent!),
-      deduction: cent(row.deduction!),
-      payable: cent(row.payable!),
+      rent: toCents(row.rent!),
+      deduction: toCents(row.deduction!),
+      payable: toCents(row.payable!),
     }));
     return accounts.sort((left, right) => byKey([left.key], [right.key]));
   }
@@ -462,23 +475,23 @@ interface Receipt {
 
 function columnsOf({ rent, deduction, freeze }: Amounts) {
   return {
-    rent: money(rent),
-    deduction_amount: money(deduction),
-    freeze_amount: money(freeze),
+    rent: moneyText(rent),
+    deduction_amount: moneyText(deduction),
+    freeze_amount: moneyText(freeze),
   } satisfies Columns<typeof PushedRows>;
 }
 
-function money(centsOfIt: number): string {
-  return `${Math.trunc(centsOfIt / 100)}.${String(centsOfIt % 100).padStart(2, '0')}`;
+function moneyText(amountInCents: number): string {
+  return `${Math.trunc(amountInCents / 100)}.${String(amountInCents % 100).padStart(2, '0')}`;
 }
 
 /** Converts a decimal text to cents. */
-function cent(text: string | null | undefined): number {
+function toCents(text: string | null | undefined): number {
   return Math.round(Number(text ?? '0') * 100);
 }
 
-function cents(texts: readonly string[]): number {
-  return texts.reduce((sum, text) => sum + cent(text), 0);
+function sumOfCents(texts: readonly string[]): number {
+  return texts.reduce((sum, text) => sum + toCents(text), 0);
 }
 
 function byKey([left]: readonly [string, ...unknown[]], [right]: readonly [string, ...unknown[]]): number {

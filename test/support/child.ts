@@ -1,4 +1,4 @@
-/** Processes that a test starts, kills and freezes. */
+/** Starts `engine-child.ts`, a small worker process that a test can kill or freeze, and exchanges messages with it. */
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import type { SlotKey } from '../../src/store/tasks/slots.ts';
@@ -8,9 +8,11 @@ export interface ChildOrder {
   readonly worker: string;
   readonly slot: SlotKey;
   readonly slotLeaseMs?: number;
+  /** Seconds after which MySQL closes an idle connection, such as that of a frozen process. */
   readonly waitTimeoutS?: number;
 }
 
+/** `work`: the process waits inside the transaction of a task. `end`: its turn is over. */
 export type ChildReport =
   | { readonly at: 'work'; readonly taskCode: string }
   | { readonly at: 'end'; readonly outcome: string; readonly warnings: readonly string[] };
@@ -22,13 +24,14 @@ export interface Child {
    * @throws Error if the process ends before
    */
   reported<At extends ChildReport['at']>(at: At): Promise<Extract<ChildReport, { at: At }>>;
+  /** Lets the process continue after it has reported `work`. */
   goOn(): void;
   /** The signal that ended the process, or its exit code. */
   ended(): Promise<NodeJS.Signals | number | null>;
 }
 
-export function startChild(order: ChildOrder): Child {
-  const child = fork(new URL('./engine-child.ts', import.meta.url), [JSON.stringify(order)], {
+export function startChild(options: ChildOrder): Child {
+  const child = fork(new URL('./engine-child.ts', import.meta.url), [JSON.stringify(options)], {
     execArgv: [],
     stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
   });

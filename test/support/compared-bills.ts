@@ -23,13 +23,13 @@ const o = alias(PlatformAccount, 'o');
  * @returns the number of bills
  */
 export async function makeComparedBills(store: Store, { partner, months, stations }: Roofs): Promise<number> {
-  const own = [partner.partnerOrgId];
+  const partnerParams = [partner.partnerOrgId];
   await store.change(
     `INSERT INTO ${PartnerAccounts} (${PartnerAccounts.partnerOrgId}, ${PartnerAccounts.partnerStationNo},
             ${PartnerAccounts.partnerStationId}, ${PartnerAccounts.pushId}, ${PartnerAccounts.acceptNo})
      SELECT ${Mappings.partnerOrgId}, ${Mappings.partnerStationNo}, ${Mappings.partnerStationId}, 1, 1
        FROM ${Mappings} WHERE ${Mappings.partnerOrgId} = ?`,
-    own,
+    partnerParams,
   );
   for (const month of months) {
     await store.change(
@@ -42,7 +42,7 @@ export async function makeComparedBills(store: Store, { partner, months, station
        SELECT ${PartnerAccounts.id}, ${PartnerAccounts.partnerOrgId}, ?, 180, 120, 100, 0, 10, 1,
               ${PartnerAccounts.id}, 1, REPEAT('0', 64), NOW(3)
          FROM ${PartnerAccounts} WHERE ${PartnerAccounts.partnerOrgId} = ?`,
-      [month, ...own],
+      [month, ...partnerParams],
     );
     await store.change(
       `INSERT INTO ${Differences}
@@ -65,17 +65,17 @@ export async function makeComparedBills(store: Store, { partner, months, station
          JOIN ${o} ON ${o.partnerOrgId} = ${m.partnerOrgId} AND ${o.smallStationId} = ${m.platformStationId}
          JOIN ${c} ON ${c.customerAccountId} = ${o.id} AND ${c.billYearMonth} = ${b.billYearMonth}
         WHERE ${m.partnerOrgId} = ?`,
-      [month, ...own],
+      [month, ...partnerParams],
     );
   }
   // Mark the snapshots as up to date with their differences.
   await store.change(
     `UPDATE ${Snapshots} SET ${Snapshots.financialVersion} = 1 WHERE ${Snapshots.partnerOrgId} = ?`,
-    own,
+    partnerParams,
   );
   const accounts = await store.many<{ id: string }>(
     `SELECT ${PartnerAccounts.id} FROM ${PartnerAccounts} WHERE ${PartnerAccounts.partnerOrgId} = ?`,
-    own,
+    partnerParams,
   );
   const ids = accounts.map((account) => account.id);
   for (let from = 0; from < ids.length; from += ACCOUNTS_AT_ONCE)

@@ -57,9 +57,9 @@ export interface Visit {
 export interface ConsoleWorld {
   readonly system: TestSystem;
   readonly browser: Browser;
-  /** The keys consist of the example's partner and the kind of push. */
+  /** The keys consist of the example's partner and the kind of push. Example: `HEGUANG main`. */
   readonly pushIds: ReadonlyMap<string, string>;
-  visit(look: Look): Promise<Visit>;
+  visit(options: Look): Promise<Visit>;
   stop(): Promise<void>;
 }
 
@@ -84,7 +84,7 @@ export async function startConsoleWorld({ withPushes = true } = {}): Promise<Con
     system,
     browser,
     pushIds,
-    visit: (look) => visit(browser, system, look, signIns),
+    visit: (options) => visit(browser, system, options, signIns),
     stop: async () => {
       await browser.close();
       worker?.kill('SIGTERM');
@@ -131,24 +131,24 @@ async function makeAccountRetriesDue(sql: Sql): Promise<void> {
 async function visit(
   browser: Browser,
   { url, store }: TestSystem,
-  look: Look,
+  options: Look,
   signIns: Map<string, Cookie[]>,
 ): Promise<Visit> {
-  const name = await findOrAddUser(store, look.roles ?? USER_ROLES);
-  const base = look.byHostName ? url.replace('127.0.0.1', HOST_NAME) : url;
+  const name = await findOrAddUser(store, options.roles ?? USER_ROLES);
+  const base = options.byHostName ? url.replace('127.0.0.1', HOST_NAME) : url;
   const context = await browser.newContext({
-    locale: look.locale,
-    colorScheme: look.colorScheme ?? 'light',
+    locale: options.locale,
+    colorScheme: options.colorScheme ?? 'light',
     // Animations take time, so only the full run has them.
     reducedMotion: FULL_RUN ? 'no-preference' : 'reduce',
     baseURL: base,
-    ...(look.timezoneId === undefined ? {} : { timezoneId: look.timezoneId }),
-    viewport: { width: look.width ?? 1360, height: 900 },
-    permissions: look.byHostName ? [] : ['clipboard-read', 'clipboard-write'],
+    ...(options.timezoneId === undefined ? {} : { timezoneId: options.timezoneId }),
+    viewport: { width: options.width ?? 1360, height: 900 },
+    permissions: options.byHostName ? [] : ['clipboard-read', 'clipboard-write'],
   });
   context.setDefaultTimeout(ACTION_TIMEOUT_MS);
   const page = await context.newPage();
-  const complaints = listenToComplaints(page);
+  const complaints = collectBrowserErrors(page);
   const cookies = signIns.get(`${base} ${name}`);
   if (cookies === undefined) {
     await page.goto('/');
@@ -161,8 +161,9 @@ async function visit(
     await settle(page);
   };
   const moveTo = async (path: string) => {
-    const isElsewhere = page.url().startsWith(`${base}/console/`) && !page.url().endsWith(`/console${path}`);
-    await (isElsewhere && !FULL_RUN ? changeRoute(page, path) : open(path));
+    const isOnOtherPage =
+      page.url().startsWith(`${base}/console/`) && !page.url().endsWith(`/console${path}`);
+    await (isOnOtherPage && !FULL_RUN ? changeRoute(page, path) : open(path));
   };
   return { page, context, complaints, open, moveTo };
 }
@@ -202,7 +203,7 @@ const IDLE_WAIT_MS = 1_000;
  * Idle time begins after a frame, so one is requested. Of all animations only transitions count, because others may
  * never end.
  */
-const ACTIVITY = `new Promise((resolve) => {
+const ACTIVITY_SCRIPT = `new Promise((resolve) => {
   requestAnimationFrame(() => {});
   requestIdleCallback(resolve, { timeout: ${IDLE_WAIT_MS} });
 }).then(({ didTimeout }) => {
@@ -220,14 +221,14 @@ export async function settle(page: Page): Promise<void> {
     `${page.url()} to settle`,
     ACTION_TIMEOUT_MS,
     async () => {
-      activity = await page.evaluate<string | null>(ACTIVITY);
+      activity = await page.evaluate<string | null>(ACTIVITY_SCRIPT);
       return activity === null ? true : null;
     },
     async () => String(activity),
   );
 }
 
-function listenToComplaints(page: Page): string[] {
+function collectBrowserErrors(page: Page): string[] {
   const complaints: string[] = [];
   page.on('console', (message) => {
     if (['error', 'warning'].includes(message.type())) complaints.push(message.text());

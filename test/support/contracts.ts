@@ -24,7 +24,7 @@ export const CONTRACTS: Readonly<Record<string, () => string>> = {
   'downloads.txt': () => fileOf(describeDownloads()),
 };
 
-/** Explanations may change freely. */
+/** Keywords that only explain. They are left out, so that their texts can change freely. */
 const PROSE = new Set(['description', 'example', 'examples']);
 /** Short names for the most frequent types. */
 const TYPE_NAMES: Readonly<Record<string, string>> = {

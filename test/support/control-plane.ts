@@ -38,11 +38,14 @@ export interface ControlPlane {
 
 type Parts = Pick<ControlDependencies, 'engine'> & Partial<ControlDependencies>;
 
-/** Uses the test's admin token unless `needs` contains another. */
-export async function startControlPlane(needs: Parts, { trustProxy = false } = {}): Promise<ControlPlane> {
+/** Uses the test's admin token unless `dependencies` contains another. */
+export async function startControlPlane(
+  dependencies: Parts,
+  { trustProxy = false } = {},
+): Promise<ControlPlane> {
   const app = express();
   app.set('trust proxy', trustProxy);
-  app.use('/admin', createControlRouter({ adminToken: ADMIN_TOKEN, ...needs }));
+  app.use('/admin', createControlRouter({ adminToken: ADMIN_TOKEN, ...dependencies }));
   app.use(answerUnknownRoutes(), answerErrors(pino({ level: 'silent' })));
   const server: Server = app.listen(0, '127.0.0.1');
   await once(server, 'listening');
@@ -94,9 +97,9 @@ export interface AuditRow {
   readonly actor: string;
   readonly action: string;
   readonly target: string;
-  // biome-ignore lint/suspicious/noExplicitAny: whatever was kept
+  // biome-ignore lint/suspicious/noExplicitAny: any JSON
   readonly before: any;
-  // biome-ignore lint/suspicious/noExplicitAny: whatever was kept
+  // biome-ignore lint/suspicious/noExplicitAny: any JSON
   readonly after: any;
   readonly reason: string | null;
 }
@@ -110,7 +113,7 @@ export async function listAudit(sql: Sql): Promise<AuditRow[]> {
   );
 }
 
-/** Works in the test's own process: each wake starts a turn at once. */
+/** Replaces BullMQ: each wake of a stage starts a turn at once, in the test's own process. */
 export class WorkingWake implements Wake {
   #work: ((slot: SlotKey) => Promise<unknown>) | null = null;
   #turns: Promise<unknown>[] = [];

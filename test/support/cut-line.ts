@@ -1,10 +1,10 @@
-/** A connection to a server that a test can cut and restore, for tests of outages of the database and Redis. */
+/** A TCP proxy in front of the database or Redis. A test uses it to simulate network failures. */
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 
 export interface Line {
-  /** Address of the server through this connection. */
+  /** Address of the server through this proxy. */
   readonly url: string;
-  /** Ends every open connection. New ones are refused until `mend` is called. */
+  /** Ends every open connection. New ones are refused until `restore` is called. */
   cut(): void;
   /** Open connections stay half-open: no data arrives, and neither side is told. New connections work. */
   silence(): void;
@@ -20,26 +20,26 @@ export async function openLine(serverUrl: string): Promise<Line> {
   const silent = new WeakSet<Socket>();
   let isCut = false;
   let refused = 0;
-  const keep = (socket: Socket) => {
+  const track = (socket: Socket) => {
     sockets.add(socket);
     socket.on('close', () => sockets.delete(socket));
     socket.on('error', () => socket.destroy());
   };
-  const join = (from: Socket, to: Socket) => {
+  const forward = (from: Socket, to: Socket) => {
     from.on('data', (bytes) => silent.has(from) || to.write(bytes));
     from.on('close', () => silent.has(from) || to.destroy());
   };
-  const listener = createServer((near) => {
+  const listener = createServer((client) => {
     if (isCut) {
       refused += 1;
-      near.destroy();
+      client.destroy();
       return;
     }
-    const far = connect(Number(server.port), server.hostname);
-    keep(near);
-    keep(far);
-    join(near, far);
-    join(far, near);
+    const upstream = connect(Number(server.port), server.hostname);
+    track(client);
+    track(upstream);
+    forward(client, upstream);
+    forward(upstream, client);
   });
   await new Promise<void>((resolve) => listener.listen(0, '127.0.0.1', resolve));
   const url = new URL(serverUrl);

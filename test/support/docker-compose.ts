@@ -1,4 +1,7 @@
-/** Docker Compose, as far as it needs no Docker engine: the machine's own, or else Debian's package, unpacked into `.stack`. */
+/**
+ * Runs `docker compose config`, which needs no Docker engine. If Docker Compose is not installed, Debian's package is
+ * unpacked into `.stack`.
+ */
 import { execFile } from 'node:child_process';
 import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
@@ -9,7 +12,7 @@ const PROJECT_FOLDER = resolve(import.meta.dirname, '../..');
 const PACKAGE = {
   name: 'docker-compose',
   label: 'Docker Compose',
-  // Debian's stable suite has the first version, which reads another format.
+  // Debian's stable suite has Compose version 1, which reads another format.
   suite: 'sid',
   packages: ['docker-compose'],
   unpackOnly: ['docker-compose'],

@@ -1,4 +1,4 @@
-/** A store whose process seems to die after a number of transactions: it begins no more work and gives nothing back. */
+/** Simulates the crash of a worker: after a number of transactions no other one begins, so its slot stays taken. */
 import { FencedOutError } from '../../src/errors.ts';
 import { ScriptedStore } from './scripted-store.ts';
 

@@ -19,9 +19,11 @@ export interface PushedRoofs {
 export interface Work {
   readonly bills: number;
   readonly accountLogs: number;
+  /** Stations whose written bills were passed on to a task of `income-diff`. */
   readonly handedOver: number;
   /** Number of account refreshes. An account that was refreshed twice counts twice. */
   readonly refreshes: number;
+  /** Failed attempts of all tasks of the partner. */
   readonly attemptsSpent: number;
   readonly crashes: number;
   /** Tasks that have not succeeded. */
@@ -34,11 +36,11 @@ export async function countRows(sql: Sql, from: string, values: readonly string[
 }
 
 export async function workOf(sql: Sql, { partnerOrgId, pushId }: PushedRoofs): Promise<Work> {
-  const one = async (statement: string, values: readonly string[]) =>
+  const readNumber = async (statement: string, values: readonly string[]) =>
     Number((await sql.one<{ n: string | null }>(statement, values)).n ?? 0);
   const count = (from: string, values: readonly string[]) => countRows(sql, from, values);
-  const ofTasks = (what: string) =>
-    one(`SELECT SUM(${what}) n FROM ${Tasks} WHERE ${Tasks.partnerOrgId} = ?`, [partnerOrgId]);
+  const sumOverTasks = (expression: string) =>
+    readNumber(`SELECT SUM(${expression}) n FROM ${Tasks} WHERE ${Tasks.partnerOrgId} = ?`, [partnerOrgId]);
   return {
     bills: await count(`${PartnerBills} WHERE ${PartnerBills.partnerOrgId} = ?`, [partnerOrgId]),
     accountLogs: await count(`${PartnerAccountLogs} WHERE ${PartnerAccountLogs.pushId} = ?`, [pushId]),
@@ -50,9 +52,9 @@ export async function workOf(sql: Sql, { partnerOrgId, pushId }: PushedRoofs): P
         WHERE ${t.pushId} = ? AND ${o.outcome} = 'REFRESHED'`,
       [pushId],
     ),
-    attemptsSpent: await ofTasks(`${Tasks.retryCount}`),
-    crashes: await ofTasks(`${Tasks.crashCount}`),
-    open: await ofTasks(`${Tasks.status} <> ${TaskStatus.SUCCESS}`),
+    attemptsSpent: await sumOverTasks(`${Tasks.retryCount}`),
+    crashes: await sumOverTasks(`${Tasks.crashCount}`),
+    open: await sumOverTasks(`${Tasks.status} <> ${TaskStatus.SUCCESS}`),
   };
 }
 

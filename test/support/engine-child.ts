@@ -10,28 +10,32 @@ import { takeTurn } from '../../src/tasks/take-turn.ts';
 import type { ChildOrder, ChildReport } from './child.ts';
 import { makeEngine } from './engine.ts';
 
-const order = JSON.parse(process.argv[2] ?? '{}') as ChildOrder;
+const options = JSON.parse(process.argv[2] ?? '{}') as ChildOrder;
 const report = (message: ChildReport) => process.send?.(message);
 
 const orm = await MikroORM.init({
-  ...mikroOrmOptions({ databaseUrl: order.databaseUrl, poolMax: 4, waitTimeoutS: order.waitTimeoutS ?? 25 }),
+  ...mikroOrmOptions({
+    databaseUrl: options.databaseUrl,
+    poolMax: 4,
+    waitTimeoutS: options.waitTimeoutS ?? 25,
+  }),
   logger: () => {},
 });
 const { engine, toy, observed } = makeEngine(new Store(orm), {
-  worker: order.worker,
-  limits: { slotLeaseMs: order.slotLeaseMs ?? 30_000 },
+  worker: options.worker,
+  limits: { slotLeaseMs: options.slotLeaseMs ?? 30_000 },
 });
 
 toy.always(async (_tx, task) => {
-  const { do: what } = task.taskData as { do?: 'kill' | 'wait' };
-  if (what === 'kill') process.kill(process.pid, 'SIGKILL');
-  if (what === 'wait') {
+  const { do: action } = task.taskData as { do?: 'kill' | 'wait' };
+  if (action === 'kill') process.kill(process.pid, 'SIGKILL');
+  if (action === 'wait') {
     report({ at: 'work', taskCode: task.taskCode });
     await new Promise<void>((resolve) => process.once('message', () => resolve()));
   }
 });
 
-const outcome = await takeTurn(engine, toy, order.slot, { contended: false }).catch(
+const outcome = await takeTurn(engine, toy, options.slot, { contended: false }).catch(
   (error: Error) => error.message,
 );
 report({ at: 'end', outcome, warnings: observed.of('warn').map(([where, error]) => `${where}: ${error}`) });

@@ -20,7 +20,7 @@ import { Slots, Tasks } from './tables.ts';
 import { getTask, type StoredTask } from './tasks.ts';
 import { makeToyTables, ToyHandler } from './toy-handler.ts';
 
-/** The stage of the toy. It claims up to 50 tasks at a time. */
+/** The toy stage (`toy-handler.ts`) runs under this name, so it claims up to 50 tasks at a time. */
 export const STAGE: StageName = 'bill-station';
 export const PARTNER = '7';
 
@@ -65,12 +65,12 @@ export class RecordingObserver {
   readonly observer: Observer = Object.fromEntries(
     (Object.keys(silentObserver) as (keyof Observer)[]).map((what) => [
       what,
-      (...told: unknown[]) => this.events.push([what, ...told]),
+      (...args: unknown[]) => this.events.push([what, ...args]),
     ]),
   ) as unknown as Observer;
 
   of(what: keyof Observer): unknown[][] {
-    return this.events.filter(([name]) => name === what).map(([, ...told]) => told);
+    return this.events.filter(([name]) => name === what).map(([, ...args]) => args);
   }
 }
 
@@ -137,6 +137,7 @@ export function seedOf(taskCode: string, parts: Partial<TaskSeed> = {}): TaskSee
   };
 }
 
+/** `due_in_s` is not a column: it sets the due time, in seconds from now. */
 export type TaskColumns = Columns<typeof Tasks> & { readonly due_in_s?: number };
 
 /**
@@ -277,16 +278,16 @@ export async function holdRows(
   values: readonly SqlValue[] = [],
 ): Promise<HeldRows> {
   const held = signal();
-  const wanted = signal();
+  const releaseRequested = signal();
   const done = store.transaction('test', async (tx) => {
     await tx.many(typeof statement === 'string' ? { text: statement, values } : statement);
     held.give();
-    await wanted.given;
+    await releaseRequested.given;
   });
   await Promise.race([held.given, done]);
   return {
     release: async () => {
-      wanted.give();
+      releaseRequested.give();
       await done;
     },
   };
@@ -303,15 +304,15 @@ export function holdSlot(store: Store, slot: SlotKey): Promise<HeldRows> {
 }
 
 /** InnoDB only updates its list of transactions if nobody has read it for 100 ms. */
-const LOOK_FOR_WAITS_EVERY_MS = 110;
+const LOCK_WAIT_POLL_MS = 110;
 
 /**
- * Waits until this number of sessions of this database wait for a locked row. It pauses before the first look:
+ * Waits until this number of sessions of this database wait for a locked row. It pauses before the first query:
  * otherwise the server could answer with an old list, which still contains the waits of the previous test.
  */
 export async function untilWaiting(sql: Sql, sessions = 1): Promise<void> {
-  await new Promise((resolve) => setTimeout(resolve, LOOK_FOR_WAITS_EVERY_MS));
-  const anySessionWaits = async () => {
+  await new Promise((resolve) => setTimeout(resolve, LOCK_WAIT_POLL_MS));
+  const areEnoughWaiting = async () => {
     const row = await sql.one<{ waiting: number }>(
       `SELECT COUNT(*) waiting FROM information_schema.innodb_trx t
          JOIN information_schema.processlist p ON p.id = t.trx_mysql_thread_id
@@ -319,12 +320,12 @@ export async function untilWaiting(sql: Sql, sessions = 1): Promise<void> {
     );
     return Number(row.waiting) >= sessions;
   };
-  await eventually(`${sessions} sessions wait for a lock`, anySessionWaits, {
-    everyMs: LOOK_FOR_WAITS_EVERY_MS,
+  await eventually(`${sessions} sessions wait for a lock`, areEnoughWaiting, {
+    everyMs: LOCK_WAIT_POLL_MS,
   });
 }
 
-/** Something that happens once, and that code can wait for. */
+/** An event that happens once: one side calls `give()`, and the other side awaits `given`. */
 export interface Signal<T = void> {
   readonly given: Promise<T>;
   give(value: T): void;
@@ -336,7 +337,7 @@ export function signal<T = void>(): Signal<T> {
 }
 
 const DEADLINE_MS = 30_000;
-const LOOK_EVERY_MS = 10;
+const POLL_MS = 10;
 
 /**
  * Waits for a state, not for a time.
@@ -345,7 +346,7 @@ const LOOK_EVERY_MS = 10;
 export async function eventually<T>(
   what: string,
   condition: () => Promise<T | false | null | undefined> | T | false | null | undefined,
-  { deadlineMs = DEADLINE_MS, everyMs = LOOK_EVERY_MS } = {},
+  { deadlineMs = DEADLINE_MS, everyMs = POLL_MS } = {},
 ): Promise<T> {
   const endMs = performance.now() + deadlineMs;
   for (;;) {

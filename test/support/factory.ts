@@ -144,14 +144,17 @@ export async function makeCredential(
   return key;
 }
 
-/** @returns the platform station's id */
+/**
+ * Creates a platform station, a row of `prop_station`.
+ * @returns its id
+ */
 export async function makePropStation(sql: Sql, columns: Columns<typeof PropStations> = {}): Promise<string> {
   const id = String(columns.id ?? nextNumber());
   await insertRow(sql, PropStations, { id, station_no: `P${id}`, name: `Roof ${id}`, ...columns });
   return id;
 }
 
-/** Many in few statements. */
+/** Creates many platform stations with few statements. */
 export async function makePropStations(sql: Sql, count: number) {
   const stations = Array.from({ length: count }, nextNumber).map((id) => ({ id, stationNo: `P${id}` }));
   await insertRows(

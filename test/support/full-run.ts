@@ -12,9 +12,9 @@ export const FULL_RUN = process.env.ROOFTALLY_TEST_FULL === '1';
  */
 export function pointsOf<Point>(
   all: readonly Point[],
-  isAmongFew: (point: Point) => boolean,
+  isInShortRun: (point: Point) => boolean,
 ): readonly Point[] {
-  return FULL_RUN ? all : all.filter(isAmongFew);
+  return FULL_RUN ? all : all.filter(isInShortRun);
 }
 
 /** Returns the number of repetitions: few in `npm test`, all in the full run. */
@@ -23,8 +23,8 @@ export function sizeOf(size: { readonly short: number; readonly full: number }):
 }
 
 /**
- * Returns the languages in which the browser does an errand: one in `npm test`, both in the full run. The files of
- * `test/console` take turns, so `npm test` uses both languages.
+ * Returns the languages of a browser test: only `locale` in `npm test`, both in the full run. The files of
+ * `test/console` name different locales, so `npm test` uses both languages.
  */
 export function languagesOf<Language extends { readonly locale: string }>(
   all: readonly Language[],

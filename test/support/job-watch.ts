@@ -4,7 +4,7 @@ import { Queue } from 'bullmq';
 import { Redis } from 'ioredis';
 import { route } from '../../queues/route.ts';
 
-const LOOK_EVERY_MS = 50;
+const SAMPLE_EVERY_MS = 50;
 
 export interface JobWatch {
   readonly most: () => number;
@@ -17,28 +17,28 @@ export function watchJobs(redisUrl: string, prefix: string): JobWatch {
   const connection = new Redis(redisUrl, { maxRetriesPerRequest: null });
   const queues = route.map(({ stage }) => new Queue(stage, { connection, prefix: `{${prefix}}` }));
   const stopping = new AbortController();
-  let most = 0;
-  let looks = 0;
-  const lookOnce = async () => {
+  let peakCount = 0;
+  let sampleCount = 0;
+  const takeSample = async () => {
     const counts = await Promise.all(queues.map((queue) => queue.getJobCounts()));
-    most = Math.max(
-      most,
+    peakCount = Math.max(
+      peakCount,
       counts.flatMap((states) => Object.values(states)).reduce((sum, n) => sum + n, 0),
     );
-    looks++;
+    sampleCount++;
   };
-  const looking = (async () => {
+  const sampling = (async () => {
     while (!stopping.signal.aborted) {
-      await lookOnce();
-      await pause(LOOK_EVERY_MS);
+      await takeSample();
+      await pause(SAMPLE_EVERY_MS);
     }
   })();
   return {
-    most: () => most,
-    looks: () => looks,
+    most: () => peakCount,
+    looks: () => sampleCount,
     stop: async () => {
       stopping.abort();
-      await looking;
+      await sampling;
       await Promise.all(queues.map((queue) => queue.close()));
       connection.disconnect();
     },

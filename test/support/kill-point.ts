@@ -1,12 +1,11 @@
 /**
- * Loaded into a real process before its program (`node --import`). At one named point, it ends the process with SIGKILL
- * or freezes it with SIGSTOP. It also records all points that the process passes.
+ * Loaded into a real process before its program (`node --import`). It wraps the methods of `Store`, so the program
+ * itself contains no code for this. At the point TEST_KILL_POINT, it ends the process with SIGKILL or freezes it with
+ * SIGSTOP. If TEST_POINTS_FILE is set, all points that the process passes are written to this file.
  *
- * A point in a transaction is called by the transaction's name, the stage whose slot the transaction named, and `before
- * commit` or `committed` (before everything that follows a commit): `take slot bill-station committed`. A statement that
- * commits by itself has a point that is called by its verb and table: `DELETE request_nonce written`.
- *
- * The program itself contains no code for this.
+ * A transaction has two points, `before commit` and `committed`. Their names begin with the transaction's name and the
+ * first stage that occurs among its SQL parameters, if any: `take slot bill-station committed`.
+ * A write outside a transaction has one point, named by its verb and table: `DELETE request_nonce written`.
  */
 import { appendFileSync } from 'node:fs';
 import { flushCompileCache } from 'node:module';
@@ -17,12 +16,13 @@ import { Store, type Transaction } from '../../src/store/transaction.ts';
 const killAt = process.env.TEST_KILL_POINT ?? '';
 const signal = process.env.TEST_KILL_SIGNAL === 'SIGSTOP' ? 'SIGSTOP' : 'SIGKILL';
 /** How many times the process must reach the point before it gets the signal. */
-const time = Number(process.env.TEST_KILL_TIME ?? '1');
-let times = 0;
+const killAtPass = Number(process.env.TEST_KILL_TIME ?? '1');
+let passes = 0;
 const pointsFile = process.env.TEST_POINTS_FILE ?? '';
 
 const stageOf = new WeakMap<object, string>();
 
+/** The protected method that runs statements. `answer` is `all` for a query, and `run` for a write. */
 interface Runner {
   run(statement: string, values: readonly unknown[], answer: 'all' | 'run'): Promise<unknown>;
 }
@@ -31,7 +31,7 @@ const runStatement = runner.run;
 runner.run = async function (statement, values, answer) {
   if (this instanceof Store && answer === 'run') {
     const result = await runStatement.call(this, statement, values, answer);
-    reach(`${changeOf(statement)} written`);
+    passPoint(`${verbAndTableOf(statement)} written`);
     return result;
   }
   const stage = values.find((value) => typeof value === 'string' && isStageName(value));
@@ -42,13 +42,13 @@ runner.run = async function (statement, values, answer) {
 const insertRow = Store.prototype.insert;
 Store.prototype.insert = async function (statement, values) {
   const id = await insertRow.call(this, statement, values);
-  reach(`${changeOf(statement)} written`);
+  passPoint(`${verbAndTableOf(statement)} written`);
   return id;
 };
 
-function reach(point: string): void {
+function passPoint(point: string): void {
   if (pointsFile !== '') appendFileSync(pointsFile, `${point}\n`);
-  if (point !== killAt || ++times !== time) return;
+  if (point !== killAt || ++passes !== killAtPass) return;
   // Node writes its cache only at a normal exit. The next process would compile everything again.
   flushCompileCache();
   process.kill(process.pid, signal);
@@ -60,19 +60,19 @@ Store.prototype.transaction = function <T>(
   name: string,
   work: (tx: Transaction) => Promise<T>,
 ): Promise<T> {
-  const come = (tx: object, moment: string) =>
-    reach([name, stageOf.get(tx), moment].filter((part) => part !== undefined).join(' '));
+  const passTransactionPoint = (tx: object, moment: string) =>
+    passPoint([name, stageOf.get(tx), moment].filter((part) => part !== undefined).join(' '));
   return runTransaction.call(this, name, async (tx) => {
     // This is the first callback after the commit, so no worker has been woken yet.
-    tx.afterCommit(() => come(tx, 'committed'));
+    tx.afterCommit(() => passTransactionPoint(tx, 'committed'));
     const result = await work(tx);
-    come(tx, 'before commit');
+    passTransactionPoint(tx, 'before commit');
     return result;
   }) as Promise<T>;
 };
 
 /** `DELETE request_nonce` for `DELETE FROM request_nonce WHERE …`. */
-function changeOf(statement: string): string {
+function verbAndTableOf(statement: string): string {
   const [, verb, table] = /^\s*(INSERT|UPDATE|DELETE)\s+(?:INTO\s+|FROM\s+)?(\w+)/.exec(statement) ?? [];
   return `${verb} ${table}`;
 }

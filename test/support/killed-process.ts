@@ -20,12 +20,12 @@ export async function untilKilledAt(
     environment: { TEST_KILL_POINT: point, ...options.environment },
     nodeOptions: KILLABLE,
   });
-  let gone = false;
+  let hasExited = false;
   void exited.then(() => {
-    gone = true;
+    hasExited = true;
   });
   try {
-    await until(`a process to die at "${point}"`, DEATH_DEADLINE_MS, async () => (gone ? true : null));
+    await until(`a process to die at "${point}"`, DEATH_DEADLINE_MS, async () => (hasExited ? true : null));
     expect(child.signalCode, point).to.equal('SIGKILL');
   } finally {
     child.kill('SIGKILL');

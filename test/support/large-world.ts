@@ -48,6 +48,7 @@ const ROWS_AT_ONCE = 50_000;
 export interface LargeWorld {
   /** This partner has few bills, which are older than all others. */
   readonly oldest: string;
+  /** This partner has about half of all bills. */
   readonly largest: string;
   readonly stations: number;
 }
@@ -55,7 +56,7 @@ export interface LargeWorld {
 /** @param bills number of bills on each side */
 export async function makeLargeWorld(store: Store, bills: number): Promise<LargeWorld> {
   const stations = Math.ceil(bills / MONTHS);
-  await numberUpTo(store, Math.max(bills, 1_000));
+  await createNumberTable(store, Math.max(bills, 1_000));
   for (const { table, count, columns } of tablesOf(bills, stations)) {
     const names = Object.keys(columns).join(', ');
     const values = Object.values(columns).join(', ');
@@ -70,15 +71,17 @@ export async function makeLargeWorld(store: Store, bills: number): Promise<Large
 }
 
 /** Creates the table `a_number` with the numbers 0, 1, 2, … */
-async function numberUpTo(store: Store, count: number): Promise<void> {
+async function createNumberTable(store: Store, count: number): Promise<void> {
   await store.change('CREATE TABLE a_number (n int unsigned not null primary key)');
   await store.change('INSERT INTO a_number VALUES (0)');
-  for (let have = 1; have < count; have *= 2)
-    await store.change(`INSERT INTO a_number SELECT n + ${have} FROM a_number WHERE n + ${have} < ${count}`);
+  for (let existing = 1; existing < count; existing *= 2)
+    await store.change(
+      `INSERT INTO a_number SELECT n + ${existing} FROM a_number WHERE n + ${existing} < ${count}`,
+    );
 }
 
 /** @param columns SQL expressions on `n`, by column name */
-function filled<Table extends AnyTable, Row extends Record<string, string>>(
+function tablePlan<Table extends AnyTable, Row extends Record<string, string>>(
   table: Table,
   count: number,
   columns: OnlyColumns<Table, Row>,
@@ -90,12 +93,16 @@ function filled<Table extends AnyTable, Row extends Record<string, string>>(
 const STATION = `(n DIV ${MONTHS})`;
 const OLD_STATIONS = 100;
 
+/** Partner 1 has the old stations, partner 2 every second of the others, and further partners share the rest. */
 const partnerOf = (station: string) =>
   `IF(${station} < ${OLD_STATIONS}, 1, IF(${station} % 2 = 0, 2, 3 + ${station} % ${PARTNERS - 2}))`;
 const monthOf = (station: string, month: string) =>
   `CONCAT(IF(${station} < ${OLD_STATIONS}, '2020-', '2026-'), LPAD(${month} + 1, 2, '0'))`;
 const MONTH = monthOf(STATION, `n MOD ${MONTHS}`);
-/** Almost all rows have the first value. The others are rare, and the last one only occurs in old rows. */
+/**
+ * An SQL expression that gives almost all rows the value `common`. Each rare value occurs in one of 997 rows, but the
+ * last one only in the 20 oldest rows.
+ */
 const mostly = (common: string, ...rare: readonly string[]) =>
   `CASE WHEN n % 997 = 0 THEN '${rare[0]}' ${rare
     .slice(1, -1)
@@ -107,22 +114,23 @@ const PAYMENT = {
   partner_query_status: mostly('VERIFIED', 'NOT_VERIFIED', 'UNQUALIFIED'),
 };
 
+/** Conditions such as `n = 7` give a few rows a rare value, which the filter of a list must find among the others. */
 function tablesOf(bills: number, stations: number) {
   const pushes = Math.ceil(bills / STATIONS_OF_PUSH);
   const orders = Math.max(20, Math.ceil(bills / 1_000));
   return [
-    filled(Partners, PARTNERS, {
+    tablePlan(Partners, PARTNERS, {
       partner_org_id: 'n + 1',
       org_code: "CONCAT('P', n)",
       name: "CONCAT('Partner ', n)",
       payment_flow: "'ENABLED'",
     }),
-    filled(PropStations, stations, {
+    tablePlan(PropStations, stations, {
       id: 'n + 1',
       station_no: "CONCAT('PS', n)",
       name: "CONCAT('Roof ', n)",
     }),
-    filled(Mappings, stations, {
+    tablePlan(Mappings, stations, {
       id: 'n + 1',
       partner_org_id: partnerOf('n'),
       partner_station_no: "CONCAT('S', n)",
@@ -133,7 +141,7 @@ function tablesOf(bills: number, stations: number) {
       project_company_name: "'Company'",
       active_from_month: "'2020-01'",
     }),
-    filled(PartnerAccounts, stations, {
+    tablePlan(PartnerAccounts, stations, {
       id: 'n + 1',
       partner_org_id: partnerOf('n'),
       partner_station_no: "CONCAT('S', n)",
@@ -141,12 +149,12 @@ function tablesOf(bills: number, stations: number) {
       push_id: '1',
       accept_no: '1',
     }),
-    filled(PlatformAccounts, stations, {
+    tablePlan(PlatformAccounts, stations, {
       id: 'n + 1',
       partner_org_id: partnerOf('n'),
       small_station_id: 'n + 1',
     }),
-    filled(PartnerBills, bills, {
+    tablePlan(PartnerBills, bills, {
       customer_account_id: `${STATION} + 1`,
       partner_org_id: partnerOf(STATION),
       bill_year_month: MONTH,
@@ -158,7 +166,7 @@ function tablesOf(bills: number, stations: number) {
       last_push_time: "'2026-11-01'",
       ...PAYMENT,
     }),
-    filled(PlatformBills, bills, {
+    tablePlan(PlatformBills, bills, {
       customer_account_id: `${STATION} + 1`,
       partner_org_id: partnerOf(STATION),
       small_station_id: `${STATION} + 1`,
@@ -166,7 +174,7 @@ function tablesOf(bills: number, stations: number) {
       rent: '100.00',
       del_flag: 'n % 997 = 0',
     }),
-    filled(Differences, bills, {
+    tablePlan(Differences, bills, {
       partner_org_id: partnerOf(STATION),
       station_id: `${STATION} + 1`,
       share_month: MONTH,
@@ -175,13 +183,13 @@ function tablesOf(bills: number, stations: number) {
       diff_rent: 'IF(n % 997 = 0, 150, 0)',
       ...PAYMENT,
     }),
-    filled(Snapshots, bills, {
+    tablePlan(Snapshots, bills, {
       partner_org_id: partnerOf(STATION),
       platform_station_id: `${STATION} + 1`,
       bill_year_month: MONTH,
       ...PAYMENT,
     }),
-    filled(Locks, bills, {
+    tablePlan(Locks, bills, {
       lock_key: "CONCAT('k', n)",
       lock_status: mostly('RELEASED', 'ACTIVE', 'RESERVED'),
       release_reason: "'PAYMENT_SUCCESS'",
@@ -195,7 +203,7 @@ function tablesOf(bills: number, stations: number) {
       submit_attempt: '1',
       data_version: '1',
     }),
-    filled(Orders, orders, {
+    tablePlan(Orders, orders, {
       id: 'n + 1',
       order_no: "CONCAT('RIPO-', n)",
       partner_org_id: `IF(n < 10, 1, n % ${PARTNERS} + 1)`,
@@ -203,7 +211,7 @@ function tablesOf(bills: number, stations: number) {
       current_publish_version: '1',
       order_status: "IF(n = 3, 'VOID', 'OPEN')",
     }),
-    filled(Versions, orders, {
+    tablePlan(Versions, orders, {
       id: 'n + 1',
       payment_order_id: 'n + 1',
       session_id: 'n + 1',
@@ -212,7 +220,7 @@ function tablesOf(bills: number, stations: number) {
       submit_token: "CONCAT('t', n)",
       version_build_status: "'PUBLISHED'",
     }),
-    filled(OrderBills, bills, {
+    tablePlan(OrderBills, bills, {
       id: 'n + 1',
       payment_order_id: `n % ${orders} + 1`,
       payment_order_version_id: `n % ${orders} + 1`,
@@ -223,7 +231,7 @@ function tablesOf(bills: number, stations: number) {
       bill_year_month: MONTH,
       amount: '100.00',
     }),
-    filled(Sessions, orders, {
+    tablePlan(Sessions, orders, {
       id: 'n + 1',
       partner_org_id: `IF(n < 10, 1, n % ${PARTNERS} + 1)`,
       mode: "'NEW'",
@@ -232,13 +240,13 @@ function tablesOf(bills: number, stations: number) {
       creator_user_id: "'Lin'",
       months: "'[]'",
     }),
-    filled(SessionBills, bills, {
+    tablePlan(SessionBills, bills, {
       session_id: `n % ${orders} + 1`,
       platform_station_id: `${STATION} + 1`,
       bill_year_month: MONTH,
       partner_bill_id: 'n + 1',
     }),
-    filled(Pushes, pushes, {
+    tablePlan(Pushes, pushes, {
       push_id: 'n + 1',
       partner_org_id: `IF(n < 20, 1, n % ${PARTNERS - 1} + 2)`,
       idempotency_key: "CONCAT('key-', n)",
@@ -250,8 +258,8 @@ function tablesOf(bills: number, stations: number) {
       refused_count: 'n = 7',
       expires_at: "'2030-01-01'",
     }),
-    filled(PushMonths, pushes, { push_id: 'n + 1', bill_year_month: "IF(n < 20, '2020-01', '2026-10')" }),
-    filled(PushCompletions, pushes, {
+    tablePlan(PushMonths, pushes, { push_id: 'n + 1', bill_year_month: "IF(n < 20, '2020-01', '2026-10')" }),
+    tablePlan(PushCompletions, pushes, {
       push_id: 'n + 1',
       completion_no: '1',
       state: "IF(n = 7, 'COMPLETE_WITH_EXCEPTIONS', 'COMPLETE')",
@@ -261,7 +269,7 @@ function tablesOf(bills: number, stations: number) {
       exception_amount: '0',
       completed_at: "'2026-11-01'",
     }),
-    filled(PushedRows, bills, {
+    tablePlan(PushedRows, bills, {
       push_id: `n DIV ${STATIONS_OF_PUSH} + 1`,
       row_no: `n % ${STATIONS_OF_PUSH} + 1`,
       receipt_index: `n % ${STATIONS_OF_PUSH}`,
@@ -271,14 +279,14 @@ function tablesOf(bills: number, stations: number) {
       bill_year_month: MONTH,
       rent: '100.00',
     }),
-    filled(Places, bills, {
+    tablePlan(Places, bills, {
       push_id: `n DIV ${STATIONS_OF_PUSH} + 1`,
       row_no: `n % ${STATIONS_OF_PUSH} + 1`,
       rent: '100.00',
       place: `IF(n % 997 = 0, ${Place.DIFF_FAILED}, ${Place.CURRENT})`,
       reason: "IF(n % 997 = 0, 'NO_PLATFORM_STATION', NULL)",
     }),
-    filled(Tasks, bills, {
+    tablePlan(Tasks, bills, {
       id: 'n + 1',
       task_type: "'PARTNER_STATION_BILL'",
       task_code: textInSql(
@@ -296,13 +304,13 @@ function tablesOf(bills: number, stations: number) {
       partner_org_id: partnerOf(STATION),
       push_id: `n DIV ${STATIONS_OF_PUSH} + 1`,
     }),
-    filled(StationNotes, stations, {
+    tablePlan(StationNotes, stations, {
       station_mapping_id: 'n + 1',
       bill_year_month: "IF(n < 60, '2020-01', '2026-10')",
       note_text: "'called'",
       author: "'Lin'",
     }),
-    filled(BulkActions, 20, {
+    tablePlan(BulkActions, 20, {
       id: 'n + 1',
       kind: "IF(n = 7, 'RETRY', 'VERIFY')",
       chosen_by: "'{}'",
@@ -312,7 +320,7 @@ function tablesOf(bills: number, stations: number) {
       start_time: "'2026-11-01'",
       reason: "'checked'",
     }),
-    filled(BulkActionItems, Math.min(bills / 2, 20_000), {
+    tablePlan(BulkActionItems, Math.min(bills / 2, 20_000), {
       action_id: '1',
       item_no: 'n + 1',
       state: `IF(n = 7, ${ItemState.LEFT_OUT}, ${ItemState.DONE})`,
@@ -323,7 +331,7 @@ function tablesOf(bills: number, stations: number) {
       amount: '100.00',
       partner_bill_id: 'n + 1',
     }),
-    filled(Audits, bills, {
+    tablePlan(Audits, bills, {
       actor: "IF(n < 60, 'Chen', 'Lin')",
       action: "IF(n < 60, 'PARTNER_CREATE', 'BILL_VERIFICATION')",
       target: 'n',

@@ -1,10 +1,11 @@
-/** A connection to a server that a test can cut. Then open connections break, and new ones are refused. */
+/** A TCP proxy that a test can cut, or redirect to another server. */
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 
 export interface Link {
-  /** Address of the server, with the host and port of this connection. */
+  /** Address of the server, with the host and port of this proxy. */
   readonly url: string;
+  /** Ends every open connection. New ones are refused until `restore` is called. */
   cut(): void;
   mend(): void;
   /** New connections go to another server from now on. Open ones stay, as after a change in DNS. */

@@ -49,7 +49,7 @@ export async function makeOpenWork(system: TestSystem): Promise<OpenWork> {
   };
 }
 
-/** Verifies one of the partner's bills, whose month is already paid to another partner. */
+/** Creates a bill that needs an approval: it is verified, but its month was already paid to another partner. */
 async function holdBackBill({ store, url }: TestSystem, partnerOrgId: string): Promise<void> {
   const list = async (name: string) =>
     (await askControlWell(url, 'GET', `/${name}?partnerOrgId=${partnerOrgId}`)).items;

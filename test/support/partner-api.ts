@@ -48,6 +48,7 @@ export interface PartnerApi {
   readonly woken: [StageName, string][];
   /** The result of each push, as it is counted in the metrics. */
   readonly results: PushResult[];
+  /** Returns a client that sends this partner's API key. */
   as(partner: { readonly key: string }): PartnerClient;
   ask(path: string, init?: RequestInit): Promise<Answer>;
   close(): Promise<void>;

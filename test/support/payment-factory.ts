@@ -71,7 +71,8 @@ export async function spreadIds(sql: Sql): Promise<void> {
     Pushes,
   ];
   for (const [at, table] of tables.entries()) {
-    // ALTER TABLE would count as a restored database, and make all counters equal again (IDS-1).
+    // Inserting and deleting a row raises the table's counter. ALTER TABLE would count as a restored database, and make
+    // all counters equal again (IDS-1).
     const id = 'id' in table ? table.id : table.pushId;
     await sql.change(`INSERT IGNORE INTO ${table} (${id}) VALUES (?)`, [(at + 1) * 10_000]);
     await sql.change(`DELETE FROM ${table}`);
@@ -192,7 +193,7 @@ export async function makeOvertaken(sql: Sql, activation: string): Promise<MadeS
   return submit;
 }
 
-const LOCKS_A_STATEMENT = 5_000;
+const LOCKS_PER_STATEMENT = 5_000;
 
 /**
  * Creates locks of the submit, RESERVED by default, each on a different roof.
@@ -205,8 +206,8 @@ export async function makeLocks(
   columns: Columns<typeof Locks> = {},
 ): Promise<string[]> {
   const ids: string[] = [];
-  for (let made = 0; made < count; made += LOCKS_A_STATEMENT)
-    ids.push(...(await insertLocks(sql, submit, Math.min(LOCKS_A_STATEMENT, count - made), columns)));
+  for (let made = 0; made < count; made += LOCKS_PER_STATEMENT)
+    ids.push(...(await insertLocks(sql, submit, Math.min(LOCKS_PER_STATEMENT, count - made), columns)));
   return ids;
 }
 
@@ -406,12 +407,12 @@ export async function publish(sql: Sql, submit: MadeSubmit): Promise<boolean> {
   await sql.one(`SELECT ${Versions.id} FROM ${Versions} WHERE ${Versions.id} = ? FOR UPDATE`, [
     submit.versionId,
   ]);
-  const hit = await sql.change(
+  const changedRows = await sql.change(
     `UPDATE ${Versions} SET ${Versions.versionBuildStatus} = 'PUBLISHED'
       WHERE ${Versions.id} = ? AND ${Versions.versionBuildStatus} = 'BUILT'`,
     [submit.versionId],
   );
-  if (hit === 0) return false;
+  if (changedRows === 0) return false;
   await sql.changeExactly(
     1,
     'publishing',

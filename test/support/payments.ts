@@ -55,6 +55,7 @@ export interface Payments {
   readonly stages: Stages;
   readonly engine: Engine;
   readonly wake: RecordingWake;
+  /** The operators' API. */
   readonly plane: ControlPlane;
   turn(stage: StageName, partnerOrgId: string, slotNo?: number): Promise<TurnOutcome>;
   /** Does the work of one transaction, as the engine does, and then gives the slot back. */
@@ -119,6 +120,7 @@ export async function openPayments(options: TestStoreOptions = {}): Promise<Paym
   };
 }
 
+/** A partner with bills that can be paid. Nothing is paid yet. */
 export interface PaidRoofs {
   readonly partnerOrgId: string;
   readonly mappings: readonly MadeMapping[];
@@ -326,7 +328,9 @@ export interface SubmitState {
   readonly session: string;
   readonly version: string;
   readonly failureCode: string | null;
+  /** The number of the order's published version; null if it has none. */
   readonly published: string | null;
+  /** The status of each phase. */
   readonly phases: Readonly<Record<string, string>>;
   /** Number of locks of the order, by status. */
   readonly locks: Readonly<Record<string, number>>;

@@ -57,15 +57,15 @@ export async function makePlatformWorld(
   const stations: MadeMapping[] = [];
   for (let index = 0; index < stationCount; index++)
     stations.push(await makeMapping(world.store, partnerOrgId, mapping));
-  const at = (index: number, billYearMonth: string) => ({
+  const billKeyOf = (index: number, billYearMonth: string) => ({
     platformStationId: stations[index]!.platformStationId!,
     billYearMonth,
   });
   return {
     partnerOrgId,
     stations,
-    bill: (index, billYearMonth, amounts = EQUAL) => ({ ...at(index, billYearMonth), ...amounts }),
-    deletion: at,
+    bill: (index, billYearMonth, amounts = EQUAL) => ({ ...billKeyOf(index, billYearMonth), ...amounts }),
+    deletion: billKeyOf,
     send: (body) => world.plane.ask('POST', '/platform-bills', { partnerOrgId, ...body }),
     settle: async () => {
       for (const stage of ['income-diff', 'account-shard', 'bill-snapshot'] as const)
@@ -94,12 +94,14 @@ export async function listLedgerFaults(sql: Sql, partnerOrgId: string): Promise<
     theirs: `COALESCE(${b[AMOUNTS[name]]}, 0)`,
     ours: `COALESCE(${o[AMOUNTS[name]]}, 0)`,
   }));
-  const wrong = amounts.flatMap(({ name, theirs, ours }) => [
+  const wrongAmounts = amounts.flatMap(({ name, theirs, ours }) => [
     `${d[`partner${name}`]} <> ${theirs}`,
     `${d[`platform${name}`]} <> ${ours}`,
     `${d[`diff${name}`]} <> ${theirs} - ${ours}`,
   ]);
-  const far = amounts.map(({ theirs, ours }) => `ABS(${theirs} - ${ours}) > ${p.tolerance}`).join(' OR ');
+  const exceedsTolerance = amounts
+    .map(({ theirs, ours }) => `ABS(${theirs} - ${ours}) > ${p.tolerance}`)
+    .join(' OR ');
   return sql.many(
     `SELECT ${d.id}, ${d.stationId} station, ${d.shareMonth} month, ${d.status}
        FROM ${d}
@@ -113,13 +115,13 @@ export async function listLedgerFaults(sql: Sql, partnerOrgId: string): Promise<
         AND ${oa.delFlag} = 0
        LEFT JOIN ${o}
          ON ${o.customerAccountId} = ${oa.id} AND ${o.billYearMonth} = ${d.shareMonth} AND ${o.delFlag} = 0
-      WHERE ${d.partnerOrgId} = ? AND (${wrong.join(' OR ')}
+      WHERE ${d.partnerOrgId} = ? AND (${wrongAmounts.join(' OR ')}
          OR NOT (${d.partnerBillId} <=> ${b.id}) OR NOT (${d.platformBillId} <=> ${o.id})
          OR ${d.bothSidesReady} <> (${b.id} IS NOT NULL AND ${o.id} IS NOT NULL)
          OR ${d.acceptNo} <> COALESCE(${b.acceptNo}, 0)
          OR ${d.status} <> CASE WHEN ${b.id} IS NOT NULL AND ${o.id} IS NULL THEN 'PARTNER_ONLY'
                              WHEN ${b.id} IS NULL AND ${o.id} IS NOT NULL THEN 'PLATFORM_ONLY'
-                             WHEN ${far} THEN 'MISMATCHED' ELSE 'MATCHED' END)`,
+                             WHEN ${exceedsTolerance} THEN 'MISMATCHED' ELSE 'MATCHED' END)`,
     [partnerOrgId],
   );
 }

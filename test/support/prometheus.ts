@@ -12,16 +12,16 @@ export const RULES_FILE = join(PROJECT_FOLDER, 'deploy/prometheus/alerts.yml');
 const log = (line: string) => console.log(`  ${line}`);
 const DEADLINE_MS = 60_000;
 
-let found: Promise<PrometheusPrograms> | null = null;
+let cachedPrograms: Promise<PrometheusPrograms> | null = null;
 
 /** The first call may take a minute, because the package is downloaded. */
 export function programs(): Promise<PrometheusPrograms> {
-  found ??= findPrometheus({
+  cachedPrograms ??= findPrometheus({
     root: join(PROJECT_FOLDER, '.stack'),
     searchPath: process.env.PATH ?? '',
     log,
   });
-  return found;
+  return cachedPrograms;
 }
 
 /** @throws Error with the whole output if the exit code is not 0 */
@@ -71,9 +71,9 @@ export async function startTestPrometheus(options: ScrapeOptions): Promise<TestP
       JSON.stringify([{ targets: addresses.map((address) => new URL(address).host) }]),
     );
   writeTargets(options.addresses);
-  const every = `${options.everyS ?? 2}s`;
+  const interval = `${options.everyS ?? 2}s`;
   const configuration = {
-    global: { scrape_interval: every, scrape_timeout: every, evaluation_interval: '1s' },
+    global: { scrape_interval: interval, scrape_timeout: interval, evaluation_interval: '1s' },
     ...(options.rules === undefined ? {} : { rule_files: [options.rules] }),
     scrape_configs: [
       { job_name: 'rooftally', file_sd_configs: [{ files: [targetsFile], refresh_interval: '1s' }] },
@@ -98,8 +98,8 @@ export async function startTestPrometheus(options: ScrapeOptions): Promise<TestP
   const untilScraped = async (addresses: readonly string[]) => {
     const hosts = addresses.map((address) => new URL(address).host).toSorted();
     await until('Prometheus to scrape these processes', DEADLINE_MS, async () => {
-      const asked = (await query('up')).map(({ metric }) => metric.instance).toSorted();
-      return asked.join() === hosts.join() ? true : null;
+      const scraped = (await query('up')).map(({ metric }) => metric.instance).toSorted();
+      return scraped.join() === hosts.join() ? true : null;
     });
   };
   await untilScraped(options.addresses);

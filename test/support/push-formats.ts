@@ -9,6 +9,7 @@ export interface StationToSend {
   readonly [field: string]: unknown;
 }
 
+/** A format with or without gzip, and the headers that announce it. */
 export interface Form {
   readonly name: string;
   readonly format: Format;

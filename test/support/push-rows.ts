@@ -5,7 +5,11 @@ import type { Sql } from '../../src/store/sql.ts';
 import { type Columns, insertNumberedRow, insertRow, insertRows } from './factory.ts';
 import { Handovers, Outcomes, Places, PushedRows, Pushes } from './tables.ts';
 
-/** A push without tasks that is not open. It has a bill of station A for 2026-05 at each place. @returns its id */
+/**
+ * Creates a push without tasks and without a row in `open_push`. At each of `places` it has one bill of station A for
+ * 2026-05.
+ * @returns its id
+ */
 export async function makeBarePush(
   sql: Sql,
   places: readonly PlaceName[] = [],

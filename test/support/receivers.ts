@@ -10,7 +10,7 @@ import type { Webhook, WebhookKind } from '../../src/messages/formats.ts';
 
 export interface Taken {
   readonly headers: IncomingMessage['headers'];
-  // biome-ignore lint/suspicious/noExplicitAny: a test looks into it as it likes
+  // biome-ignore lint/suspicious/noExplicitAny: any JSON
   readonly body: any;
   /** The text that a person would read. */
   readonly text: string;
@@ -30,11 +30,11 @@ export interface Receiver {
 const HOUR_MS = 3_600_000;
 const TOKEN = 'token-0123456789';
 
-interface Rules {
+interface Protocol {
   readonly path: string;
   readonly secret: string | null;
   /** @returns null if the message is valid, or else the refusal */
-  readonly refuse: (message: {
+  readonly refusalOf: (message: {
     url: URL;
     headers: IncomingMessage['headers'];
     raw: string;
@@ -42,18 +42,18 @@ interface Rules {
     body: any;
     secret: string | null;
   }) => object | null;
-  readonly accepted: object;
+  readonly successBody: object;
   // biome-ignore lint/suspicious/noExplicitAny: as above
-  readonly read: (body: any) => string;
+  readonly textOf: (body: any) => string;
 }
 
 const hmac = (key: string | Buffer, text: string) => createHmac('sha256', key).update(text).digest('base64');
 
-const RULES: Readonly<Record<WebhookKind, Rules>> = {
+const PROTOCOLS: Readonly<Record<WebhookKind, Protocol>> = {
   dingtalk: {
     path: `/robot/send?access_token=${TOKEN}`,
     secret: 'SEC0123456789abcdef',
-    refuse: ({ url, headers, raw, body, secret }) => {
+    refusalOf: ({ url, headers, raw, body, secret }) => {
       if (url.searchParams.get('access_token') !== TOKEN)
         return { errcode: 300005, errmsg: `token is not exist: ${url.searchParams.get('access_token')}` };
       const timestamp = url.searchParams.get('timestamp');
@@ -65,39 +65,39 @@ const RULES: Readonly<Record<WebhookKind, Rules>> = {
         return { errcode: 43004, errmsg: 'invalid content type' };
       if (Buffer.byteLength(raw) > 20_000) return { errcode: 460101, errmsg: 'message too long' };
       const { title, text } = body.markdown ?? {};
-      const isRight = body.msgtype === 'markdown' && Boolean(title) && Boolean(text);
-      return isRight ? null : { errcode: 400105, errmsg: 'unsupported message' };
+      const isValid = body.msgtype === 'markdown' && Boolean(title) && Boolean(text);
+      return isValid ? null : { errcode: 400105, errmsg: 'unsupported message' };
     },
-    accepted: { errcode: 0, errmsg: 'ok' },
-    read: (body) => body.markdown.text,
+    successBody: { errcode: 0, errmsg: 'ok' },
+    textOf: (body) => body.markdown.text,
   },
   wecom: {
     path: `/cgi-bin/webhook/send?key=${TOKEN}`,
     secret: null,
-    refuse: ({ url, body }) => {
+    refusalOf: ({ url, body }) => {
       if (url.searchParams.get('key') !== TOKEN) return { errcode: 93000, errmsg: 'invalid webhook url' };
       if (body.msgtype !== 'markdown') return { errcode: 40008, errmsg: 'invalid message type' };
       const isTooLong = Buffer.byteLength(body.markdown.content) > 4_096;
       return isTooLong ? { errcode: 40058, errmsg: 'markdown.content exceed max length 4096' } : null;
     },
-    accepted: { errcode: 0, errmsg: 'ok' },
-    read: (body) => body.markdown.content,
+    successBody: { errcode: 0, errmsg: 'ok' },
+    textOf: (body) => body.markdown.content,
   },
   feishu: {
     path: `/open-apis/bot/v2/hook/${TOKEN}`,
     secret: 'feishu-secret-1',
-    refuse: ({ url, raw, body, secret }) => {
+    refusalOf: ({ url, raw, body, secret }) => {
       if (!url.pathname.endsWith(TOKEN))
         return { code: 19001, msg: 'param invalid: incoming webhook access token invalid', data: {} };
       const age = Math.abs(Date.now() - Number(body.timestamp) * 1_000);
       if (secret !== null && !(age < HOUR_MS && body.sign === hmac(`${body.timestamp}\n${secret}`, '')))
         return { code: 19021, msg: 'sign match fail or timestamp is not within one hour from current time' };
       const post = body.content?.post?.zh_cn ?? body.content?.post?.en_us;
-      const isRight = body.msg_type === 'post' && Array.isArray(post?.content) && raw.length <= 20_000;
-      return isRight ? null : { code: 9499, msg: 'Bad Request', data: {} };
+      const isValid = body.msg_type === 'post' && Array.isArray(post?.content) && raw.length <= 20_000;
+      return isValid ? null : { code: 9499, msg: 'Bad Request', data: {} };
     },
-    accepted: { code: 0, msg: 'success', data: {}, StatusCode: 0, StatusMessage: 'success' },
-    read: (body) => {
+    successBody: { code: 0, msg: 'success', data: {}, StatusCode: 0, StatusMessage: 'success' },
+    textOf: (body) => {
       const { title, content } = body.content.post.zh_cn ?? body.content.post.en_us;
       const parts = content
         .flat()
@@ -108,19 +108,19 @@ const RULES: Readonly<Record<WebhookKind, Rules>> = {
   json: {
     path: '/hooks/rooftally',
     secret: `whsec_${Buffer.from('0123456789abcdef0123456789abcdef').toString('base64')}`,
-    refuse: ({ headers, raw, secret }) => {
+    refusalOf: ({ headers, raw, secret }) => {
       const id = headers['webhook-id'];
       const key = Buffer.from((secret ?? '').slice('whsec_'.length), 'base64');
       const signature = `v1,${hmac(key, `${id}.${headers['webhook-timestamp']}.${raw}`)}`;
       return secret === null || headers['webhook-signature'] === signature ? null : { error: 'signature' };
     },
-    accepted: {},
-    read: (body) => `${body.data.title}\n${body.data.text}`,
+    successBody: {},
+    textOf: (body) => `${body.data.title}\n${body.data.text}`,
   },
 };
 
 export async function startReceiver(kind: WebhookKind, name: string = kind): Promise<Receiver> {
-  const { path, secret, refuse, accepted, read } = RULES[kind];
+  const { path, secret, refusalOf, successBody, textOf } = PROTOCOLS[kind];
   const server = createServer(async (request, response) => {
     receiver.asked++;
     const chunks: Buffer[] = [];
@@ -128,13 +128,13 @@ export async function startReceiver(kind: WebhookKind, name: string = kind): Pro
     const raw = Buffer.concat(chunks).toString();
     const url = new URL(request.url!, 'http://receiver');
     const body = JSON.parse(raw);
-    const refusal = refuse({ url, headers: request.headers, raw, body, secret });
+    const refusal = refusalOf({ url, headers: request.headers, raw, body, secret });
     if (refusal === null && receiver.instead !== null) return receiver.instead(request, response);
-    if (refusal === null) receiver.taken.push({ headers: request.headers, body, text: read(body) });
+    if (refusal === null) receiver.taken.push({ headers: request.headers, body, text: textOf(body) });
     response.writeHead(refusal !== null && kind === 'json' ? 401 : 200, {
       'Content-Type': 'application/json',
     });
-    response.end(JSON.stringify(refusal ?? accepted));
+    response.end(JSON.stringify(refusal ?? successBody));
   });
   server.listen(0, '127.0.0.1');
   await once(server, 'listening');

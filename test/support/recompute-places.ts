@@ -49,10 +49,10 @@ interface Task {
 
 /** @returns a sentence for each error; empty if there are none */
 export async function checkPlaces(store: Store): Promise<string[]> {
-  const world = await readWorld(store);
+  const state = await readStoredState(store);
   const faults: string[] = [];
-  for (const row of world.rows) {
-    const allowed = expectedPlaces(world, row);
+  for (const row of state.rows) {
+    const allowed = expectedPlaces(state, row);
     const actual = placeName(row.place);
     if (!allowed.includes(actual)) {
       faults.push(`push ${row.pushId} row ${row.rowNo}: is ${actual}, must be ${allowed.join(' or ')}`);
@@ -69,7 +69,7 @@ export async function checkPlaces(store: Store): Promise<string[]> {
   ];
 }
 
-async function readWorld(store: Store) {
+async function readStoredState(store: Store) {
   const rows = await store.many<Row>(
     `SELECT ${pick(r, 'pushId', 'rowNo')}, ${r.accepted}, ${pick(r, 'refusalReason', 'partnerStationNo')},
             ${pick(r, 'billYearMonth')}, ${pick(p, 'partnerOrgId')}, ${pick(pa, 'paymentFlow')},
@@ -121,7 +121,7 @@ async function readWorld(store: Store) {
   };
 }
 
-type World = Awaited<ReturnType<typeof readWorld>>;
+type StoredState = Awaited<ReturnType<typeof readStoredState>>;
 
 /**
  * Finds the message of each row. If a message was split or a station set aside, the row is also in a later message.
@@ -159,51 +159,56 @@ function accountsByRow(tasks: readonly Task[]): Map<string, { task: Task; statio
   return found;
 }
 
-const isFailedForGood = (task: Task) =>
+const hasFailedPermanently = (task: Task) =>
   task.status === TaskStatus.FAILED && task.retryCount >= task.maxRetryCount;
 
-function expectedPlaces(world: World, row: Row): string[] {
+/**
+ * Follows the row through the stages, and returns the places that it may have. A text in brackets is not a place: it
+ * describes an impossible state, and so appears in the error.
+ */
+function expectedPlaces(state: StoredState, row: Row): string[] {
   if (row.accepted === 0) return [row.refusalReason === 'PAYMENT_LOCKED' ? 'LOCKED' : 'INVALID'];
-  const station = world.stationTasks.get(`${row.pushId}/${row.partnerStationNo}`);
+  const station = state.stationTasks.get(`${row.pushId}/${row.partnerStationNo}`);
   if (station === undefined) return ['(no station task)'];
   if (station.status === TaskStatus.CANCELLED) return ['CANCELLED'];
-  if (isFailedForGood(station)) return ['STATION_FAILED'];
+  if (hasFailedPermanently(station)) return ['STATION_FAILED'];
   if (station.status !== TaskStatus.SUCCESS) return ['STATION_PENDING'];
 
-  const bill = world.bills.get(`${row.partnerOrgId}/${row.partnerStationNo}/${row.billYearMonth}`);
+  const bill = state.bills.get(`${row.partnerOrgId}/${row.partnerStationNo}/${row.billYearMonth}`);
   if (bill === undefined) return ['(committed without a bill)'];
-  const isOwn = bill.pushId === row.pushId && bill.rowNo === row.rowNo;
-  const message = world.messageOfRow.get(`${row.pushId}/${row.rowNo}`);
-  if (message === undefined) return isOwn ? ['DIFF_PENDING'] : ['STALE'];
+  // The stored bill comes from this row; no other push has replaced it.
+  const isLatest = bill.pushId === row.pushId && bill.rowNo === row.rowNo;
+  const message = state.messageOfRow.get(`${row.pushId}/${row.rowNo}`);
+  if (message === undefined) return isLatest ? ['DIFF_PENDING'] : ['STALE'];
   if (message.status === TaskStatus.CANCELLED) return ['CANCELLED'];
-  if (isFailedForGood(message)) return isOwn ? ['DIFF_FAILED'] : ['DIFF_FAILED', 'SUPERSEDED'];
+  if (hasFailedPermanently(message)) return isLatest ? ['DIFF_FAILED'] : ['DIFF_FAILED', 'SUPERSEDED'];
   if (message.status !== TaskStatus.SUCCESS) return ['DIFF_PENDING'];
 
-  const account = world.accountOfRow.get(`${row.pushId}/${row.rowNo}`);
+  const account = state.accountOfRow.get(`${row.pushId}/${row.rowNo}`);
   if (account === undefined) {
     if (row.paymentFlow === 'DISABLED')
-      return isOwn ? ['PAYMENT_DISABLED'] : ['PAYMENT_DISABLED', 'SUPERSEDED'];
-    return isOwn ? ['(compared without an account task)'] : ['SUPERSEDED'];
+      return isLatest ? ['PAYMENT_DISABLED'] : ['PAYMENT_DISABLED', 'SUPERSEDED'];
+    return isLatest ? ['(compared without an account task)'] : ['SUPERSEDED'];
   }
-  const outcome = world.outcomes.get(`${account.task.id}/${account.station}`);
-  if (outcome === 'SKIPPED') return isOwn ? ['SKIPPED'] : ['SKIPPED', 'SUPERSEDED'];
+  const outcome = state.outcomes.get(`${account.task.id}/${account.station}`);
+  if (outcome === 'SKIPPED') return isLatest ? ['SKIPPED'] : ['SKIPPED', 'SUPERSEDED'];
   if (outcome === undefined) {
     if (account.task.status === TaskStatus.CANCELLED) return ['CANCELLED'];
-    return isFailedForGood(account.task) ? ['ACCOUNT_FAILED'] : ['ACCOUNT_PENDING'];
+    return hasFailedPermanently(account.task) ? ['ACCOUNT_FAILED'] : ['ACCOUNT_PENDING'];
   }
-  const snapshotTask = world.snapshotTasks.get(`BDS:${row.partnerOrgId}:${account.station}`);
-  const ended = world.snapshots.has(`${row.partnerOrgId}/${account.station}/${row.billYearMonth}`)
+  const snapshotTask = state.snapshotTasks.get(`BDS:${row.partnerOrgId}:${account.station}`);
+  const finalPlace = state.snapshots.has(`${row.partnerOrgId}/${account.station}/${row.billYearMonth}`)
     ? 'CURRENT'
     : 'NO_SNAPSHOT';
   if (snapshotTask !== undefined && snapshotTask.status !== TaskStatus.SUCCESS)
-    return [waitingFor(snapshotTask), ended, 'SUPERSEDED'];
-  return isOwn ? [ended] : [ended, 'SUPERSEDED'];
+    return [waitingFor(snapshotTask), finalPlace, 'SUPERSEDED'];
+  return isLatest ? [finalPlace] : [finalPlace, 'SUPERSEDED'];
 }
 
 /** Returns the place of a row that waits for its snapshot. Rows that were finished before do not wait. */
 function waitingFor(snapshotTask: Task): string {
   if (snapshotTask.status === TaskStatus.CANCELLED) return 'CANCELLED';
-  return isFailedForGood(snapshotTask) ? 'SNAPSHOT_FAILED' : 'SNAPSHOT_PENDING';
+  return hasFailedPermanently(snapshotTask) ? 'SNAPSHOT_FAILED' : 'SNAPSHOT_PENDING';
 }
 
 /** The places of a push must have the same number of rows and the same amount as its receipts. */

@@ -15,7 +15,7 @@ export interface Refusal {
   readonly message?: string;
 }
 
-/** Not an outage: such a refusal is a failure like any other. */
+/** An error that Rooftally counts as a normal failure. The default error counts as an outage of the database. */
 export const UNKNOWN_REFUSAL = { errno: 1644, sqlState: '45000' };
 
 const EVENTS = ['INSERT', 'UPDATE'] as const;

@@ -53,11 +53,11 @@ export async function makeRelatedRows(store: Store) {
     partner_station_no: STATION_NO,
     platform_station_id: platformStationId,
   });
-  const make = <Table extends AnyTable, Row extends AnyColumns>(
+  const insertForPartner = <Table extends AnyTable, Row extends AnyColumns>(
     table: Table,
     columns: OnlyColumns<Table, Row>,
   ) => insertNumberedRow<Table, Row>(store, table, { partner_org_id: partnerOrgId, ...columns });
-  const pushId = await make(Pushes, {
+  const pushId = await insertForPartner(Pushes, {
     idempotency_key: 'one',
     trace_id: '0'.repeat(32),
     code: 'ACCEPTED',
@@ -71,14 +71,14 @@ export async function makeRelatedRows(store: Store) {
       task_data: '{}',
       max_retry_count: 1,
     };
-    return make(Tasks, { ...task, stage: 'bill-station', next_execute_time: '2030-01-01' });
+    return insertForPartner(Tasks, { ...task, stage: 'bill-station', next_execute_time: '2030-01-01' });
   };
-  const station = stationTaskCode(pushId, STATION_NO);
-  const stationTaskId = await makeTask(station);
+  const stationCode = stationTaskCode(pushId, STATION_NO);
+  const stationTaskId = await makeTask(stationCode);
   const messageId = await makeTask(`message ${pushId}`);
   const accountTaskId = await makeTask(`account ${pushId}`);
-  const snapshot = `BDS:${partnerOrgId}:${platformStationId}`;
-  await makeTask(snapshot);
+  const snapshotCode = `BDS:${partnerOrgId}:${platformStationId}`;
+  await makeTask(snapshotCode);
   await insertRow(store, Handovers, {
     station_task_id: stationTaskId,
     partner_org_id: partnerOrgId,
@@ -104,12 +104,12 @@ export async function makeRelatedRows(store: Store) {
     place: Place.CURRENT,
     account_task_id: accountTaskId,
   });
-  const accountId = await make(PartnerAccounts, {
+  const accountId = await insertForPartner(PartnerAccounts, {
     partner_station_no: STATION_NO,
     push_id: pushId,
     accept_no: 1,
   });
-  const billId = await make(PartnerBills, {
+  const billId = await insertForPartner(PartnerBills, {
     customer_account_id: accountId,
     bill_year_month: MONTH,
     rent: '1.00',
@@ -119,12 +119,12 @@ export async function makeRelatedRows(store: Store) {
     content_hash: '0'.repeat(64),
     last_push_time: '2026-11-01',
   });
-  const orderId = await make(Orders, {
+  const orderId = await insertForPartner(Orders, {
     order_no: `RIPO-${partnerOrgId}`,
     create_user_id: 'Lin',
     current_publish_version: 1,
   });
-  const sessionId = await make(Sessions, {
+  const sessionId = await insertForPartner(Sessions, {
     mode: 'NEW',
     status: 'PUBLISHED',
     creator_user_id: 'Lin',
@@ -140,14 +140,14 @@ export async function makeRelatedRows(store: Store) {
   });
   const bill = { platform_station_id: platformStationId, bill_year_month: MONTH, partner_bill_id: billId };
   await insertRow(store, SessionBills, { session_id: sessionId, ...bill });
-  await make(OrderBills, {
+  await insertForPartner(OrderBills, {
     ...bill,
     payment_order_id: orderId,
     payment_order_version_id: versionId,
     data_version: 1,
     amount: '1.00',
   });
-  await make(DoublePaymentApprovals, {
+  await insertForPartner(DoublePaymentApprovals, {
     ...bill,
     amount: '1.00',
     paid_to_others: '1.00',
@@ -159,7 +159,7 @@ export async function makeRelatedRows(store: Store) {
   await makePlatformBill(store, { ...where, accountId: platformAccountId });
   await makeSnapshot(store, where);
   await makeBillLock(store, where);
-  const differenceId = await make(Differences, {
+  const differenceId = await insertForPartner(Differences, {
     station_id: platformStationId,
     share_month: MONTH,
     project_company_id: 1,
@@ -191,7 +191,7 @@ export async function makeRelatedRows(store: Store) {
       { key: platformStationGuard(platformStationId) },
     ]),
   );
-  const taskCodes = [station, `message ${pushId}`, `account ${pushId}`, snapshot];
+  const taskCodes = [stationCode, `message ${pushId}`, `account ${pushId}`, snapshotCode];
   const platformStationNo = `P${platformStationId}`;
   return {
     partnerOrgId,

@@ -1,4 +1,4 @@
-/** Lock releases in the test's own process, on the real database: workers with names, and tasks in any state. */
+/** Workers and tasks for tests of the stages `lock-release` and `session-cleanup`, in the test's own process. */
 
 import { lockReleaseActor } from '../../actors/lock-release.ts';
 import { sessionCleanupActor } from '../../actors/session-cleanup.ts';
@@ -16,8 +16,9 @@ import { Slots } from './tables.ts';
 import { removeTasks } from './tasks.ts';
 
 export interface ReleaseWorker extends TestEngine {
-  /** Takes a turn at the stage and does all due work, as far as the time slice allows. */
+  /** Takes a turn at `lock-release` and does all due work, as far as the time slice allows. */
   work(slotNo?: number): Promise<TurnOutcome>;
+  /** Takes a turn at `session-cleanup`. */
   cleanUp(): Promise<TurnOutcome>;
 }
 

@@ -1,4 +1,7 @@
-/** A partner with roofs on our platform: mappings, our own bills and snapshots, as many as a chain test needs. */
+/**
+ * Creates a partner with its stations ("roofs"): their mappings, our own bills and snapshots. The partner's bills do
+ * not exist yet; `pushOf` returns the body that pushes them.
+ */
 import { recalculateAccounts } from '../../src/store/bills/projections.ts';
 import { PlatformAccount } from '../../src/store/entities/income.ts';
 import { alias } from '../../src/store/statement.ts';
@@ -22,6 +25,7 @@ export interface RoofsOptions {
   readonly stations: number;
   readonly months: readonly string[];
   readonly partner?: Columns<typeof Partners>;
+  /** Whether each station and month has a snapshot. Default: true. */
   readonly snapshots?: boolean;
 }
 

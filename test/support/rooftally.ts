@@ -13,7 +13,7 @@ import { assertVerified } from './verify.ts';
 
 export const ADMIN_TOKEN = 'test-admin-token-0001';
 const PAUSE_MS = 25;
-/** A final state cannot be missed, and frequent looks at a large push cost as much as processing it. */
+/** The longest pause while waiting for a final state. Polling a large push often costs as much as processing it. */
 export const FINAL_STATE_PAUSE_MS = 250;
 
 export interface TestSystem {
@@ -151,12 +151,13 @@ export async function askControl(url: string, method: string, path: string, body
  * @returns the answer's body
  * @throws Error with the answer if it is not a success
  */
-export async function askControlWell(...asked: Parameters<typeof askControl>): Promise<Answer['body']> {
-  const { status, body } = await askControl(...asked);
-  if (status >= 300) throw new Error(`${asked[1]} ${asked[2]}: ${status} ${JSON.stringify(body)}`);
+export async function askControlWell(...request: Parameters<typeof askControl>): Promise<Answer['body']> {
+  const { status, body } = await askControl(...request);
+  if (status >= 300) throw new Error(`${request[1]} ${request[2]}: ${status} ${JSON.stringify(body)}`);
   return body;
 }
 
+/** The progress of a push, as the partners' API reports it. */
 export interface Coverage {
   readonly state: 'IN_PROGRESS' | 'COMPLETE' | 'COMPLETE_WITH_EXCEPTIONS';
   readonly stationOutcome: string | null;
@@ -201,20 +202,25 @@ export async function untilDone(
   );
 }
 
-/** @param pauseMaxMs the pause between two looks is a tenth of the time waited so far, up to this limit */
+/**
+ * Calls `poll` until it returns something other than null, and returns this value.
+ * @param describeState adds the current state to the error, if the deadline passes
+ * @param pauseMaxMs the pause between two calls is a tenth of the time waited so far, up to this limit
+ */
 export async function until<T>(
   what: string,
   deadlineMs: number,
-  look: () => Promise<T | null>,
-  describe: () => Promise<string> = async () => '',
+  poll: () => Promise<T | null>,
+  describeState: () => Promise<string> = async () => '',
   pauseMaxMs = PAUSE_MS,
 ): Promise<T> {
   const fromMs = performance.now();
   for (;;) {
-    const found = await look();
+    const found = await poll();
     if (found !== null) return found;
     const waitedMs = performance.now() - fromMs;
-    if (waitedMs > deadlineMs) throw new Error(`Waited ${deadlineMs} ms for ${what}: ${await describe()}`);
+    if (waitedMs > deadlineMs)
+      throw new Error(`Waited ${deadlineMs} ms for ${what}: ${await describeState()}`);
     await pause(Math.min(Math.max(PAUSE_MS, waitedMs / 10), pauseMaxMs));
   }
 }
@@ -232,10 +238,14 @@ export async function placesOf(store: Store, pushId: string): Promise<Record<str
 
 /**
  * Checks that every row is at the place that follows from bills, messages, tasks, outcomes and snapshots, and that
- * nothing is lost or counted twice (COV-2).
+ * nothing is lost or counted twice (COV-2). Then runs the inspection.
+ * @param expectedRuleCodes rules of the inspection that may have findings
  */
-export async function assertConserved(store: Store, known: readonly string[] = []): Promise<void> {
+export async function assertConserved(
+  store: Store,
+  expectedRuleCodes: readonly string[] = [],
+): Promise<void> {
   const faults = await checkPlaces(store);
   if (faults.length > 0) throw new Error(`places do not hold:\n${faults.slice(0, 20).join('\n')}`);
-  await assertVerified(store, known);
+  await assertVerified(store, expectedRuleCodes);
 }

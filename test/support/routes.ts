@@ -13,19 +13,19 @@ import {
   Tasks,
 } from './tables.ts';
 
-interface Listed {
+interface ListedRoute {
   readonly path: string;
   readonly methods: readonly string[] | undefined;
   readonly router: Walked | undefined;
 }
-export type Walked = { listRoutes(): Listed[] };
+export type Walked = { listRoutes(): ListedRoute[] };
 
 /** Returns `GET /api/v1/pushes/{pushId}` for a route, for example. Leaves out HEAD and `all`, which every route has. */
-export function walkRoutes(router: Walked, under = ''): string[] {
+export function walkRoutes(router: Walked, prefix = ''): string[] {
   return router.listRoutes().flatMap(({ path, methods, router: mounted }) => {
-    const whole = `${under}${path === '/' ? '' : path}`;
-    if (mounted !== undefined) return walkRoutes(mounted, whole);
-    const named = (whole || '/').replaceAll(/:(\w+)/g, '{$1}');
+    const fullPath = `${prefix}${path === '/' ? '' : path}`;
+    if (mounted !== undefined) return walkRoutes(mounted, fullPath);
+    const named = (fullPath || '/').replaceAll(/:(\w+)/g, '{$1}');
     return (methods ?? [])
       .filter((method) => !['*', 'HEAD'].includes(method))
       .map((method) => `${method} ${named}`);
@@ -39,17 +39,17 @@ interface Layer {
 }
 
 /** Returns every path with the last handler of its route, including the paths of routers that are mounted below. */
-export function listHandlers(router: object, under = ''): [path: string, handler: object][] {
+export function listHandlers(router: object, prefix = ''): [path: string, handler: object][] {
   const { stack = [] } = router as { readonly stack?: readonly Layer[] };
   return stack.flatMap(({ rawPath = '', route, handle }) => {
-    if (route === undefined) return listHandlers(handle, under + rawPath);
+    if (route === undefined) return listHandlers(handle, prefix + rawPath);
     const path = route.path === '/' ? '' : route.path;
-    return [[under + path, route.stack.at(-1)!.handle] satisfies [string, object]];
+    return [[prefix + path, route.stack.at(-1)!.handle] satisfies [string, object]];
   });
 }
 
 /** SQL statements that return the possible ids for a part of a path. */
-const VALUES: readonly (readonly [route: RegExp, statement: string])[] = [
+const ID_QUERIES: readonly (readonly [route: RegExp, statement: string])[] = [
   [
     /\/tasks\/\{code\}/,
     `SELECT ${Tasks.taskCode} value FROM ${Tasks} ORDER BY ${Tasks.stage}, ${Tasks.id} LIMIT 200`,
@@ -66,10 +66,10 @@ const VALUES: readonly (readonly [route: RegExp, statement: string])[] = [
   [/\/pushes\/\{pushId\}/, `SELECT ${Pushes.pushId} value FROM ${Pushes}`],
 ];
 /** Ids that do not exist or are not valid. */
-const STRANGE = ['0', '1', '18446744073709551615', '99999999999999999999999', 'x', '%00'];
-const PARAMETERS = ['1', '2026-01', 'x'];
+const INVALID_IDS = ['0', '1', '18446744073709551615', '99999999999999999999999', 'x', '%00'];
+const FILTER_VALUES = ['1', '2026-01', 'x'];
 
-interface Answered {
+interface Answer {
   readonly status: number;
   // biome-ignore lint/suspicious/noExplicitAny: whatever JSON the answer has
   readonly body: any;
@@ -79,9 +79,9 @@ interface Answered {
 export async function askEveryGet(
   store: Store,
   routes: readonly string[],
-  get: (path: string) => Promise<Answered>,
-): Promise<(Answered & { readonly path: string })[]> {
-  const answers: (Answered & { readonly path: string })[] = [];
+  get: (path: string) => Promise<Answer>,
+): Promise<(Answer & { readonly path: string })[]> {
+  const answers: (Answer & { readonly path: string })[] = [];
   const ask = async (path: string) => {
     const answer = { path, ...(await get(path)) };
     answers.push(answer);
@@ -89,19 +89,20 @@ export async function askEveryGet(
   };
   for (const route of routes.filter((one) => one.startsWith('GET ')).map((one) => one.slice('GET '.length))) {
     for (const path of await listPaths(store, route)) await ask(path);
-    const any = route.replaceAll(/\{\w+\}/g, '1');
-    const { body } = await ask(`${any}?noSuch=1`);
+    const samplePath = route.replaceAll(/\{\w+\}/g, '1');
+    // The answer to an unknown parameter lists the known ones.
+    const { body } = await ask(`${samplePath}?noSuch=1`);
     for (const name of body?.known ?? [])
-      for (const value of PARAMETERS) await ask(`${any}?${name}=${value}`);
+      for (const value of FILTER_VALUES) await ask(`${samplePath}?${name}=${value}`);
   }
   return answers;
 }
 
 async function listPaths(store: Store, route: string): Promise<string[]> {
   if (!route.includes('{')) return [route];
-  const found = VALUES.find(([pattern]) => pattern.test(route));
-  if (found === undefined) throw new Error(`say in VALUES which table has the ids of ${route}`);
+  const found = ID_QUERIES.find(([pattern]) => pattern.test(route));
+  if (found === undefined) throw new Error(`say in ID_QUERIES which table has the ids of ${route}`);
   const rows = await store.many<{ value: string }>(found[1]);
-  const values = [...rows.map((row) => encodeURIComponent(row.value)), ...STRANGE];
+  const values = [...rows.map((row) => encodeURIComponent(row.value)), ...INVALID_IDS];
   return values.map((value) => route.replace(/\{\w+\}/, value));
 }

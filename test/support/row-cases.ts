@@ -1,6 +1,9 @@
 /**
- * Tests each condition of a statement: a few rows are varied one by one, and the statement is run on each variant.
- * By default all rows belong together: every id is 1, the station number is S1, and the month is 2026-10.
+ * Tests each condition of a statement: a few rows are varied one by one, and the statement is run on each variant. By
+ * default all rows belong together: every id is 1, the station number is S1, and the month is 2026-10.
+ *
+ * Example: with the rows `{ account: {}, bill: {} }`, the variant `{ bill: OTHER.month }` has the same account, and a
+ * bill of another month. `KINDS` lists the names of all rows.
  */
 import { expect } from 'chai';
 import { Place } from '../../src/domain/place.ts';
@@ -28,13 +31,13 @@ export const OTHER = {
 };
 
 const kind = <Table>(table: Table, defaults: Columns<Table>) => ({ table, defaults });
-const owned = { id: 1, partner_org_id: 1 };
+const ofPartner = { id: 1, partner_org_id: 1 };
 const month = { bill_year_month: '2026-10' };
 const stationNo = { partner_station_no: 'S1' };
 const ofBill = { ...month, platform_station_id: 1, partner_bill_id: 1 };
 const ofOrder = { payment_order_id: 1, payment_order_version_id: 1 };
 const ofPush = { push_id: 1, accept_no: 5 };
-const result = {
+const bankResult = {
   event_id: 'E1',
   payment_order_id: 1,
   order_bill_id: 1,
@@ -44,10 +47,10 @@ const result = {
 
 const KINDS = {
   partner: kind(tables.Partners, { partner_org_id: 1, org_code: 'ORG', name: 'Sun' }),
-  key: kind(tables.Credentials, { ...owned, key_hash: 'a', label: 'test' }),
+  key: kind(tables.Credentials, { ...ofPartner, key_hash: 'a', label: 'test' }),
   station: kind(tables.PropStations, { id: 1, station_no: 'P1', name: 'Roof' }),
   mapping: kind(tables.Mappings, {
-    ...owned,
+    ...ofPartner,
     ...stationNo,
     partner_station_id: 'ID1',
     platform_station_id: 1,
@@ -63,9 +66,9 @@ const KINDS = {
     note_text: 'note',
     author: 'Lin',
   }),
-  account: kind(tables.PartnerAccounts, { ...owned, ...stationNo, ...ofPush, household_name: 'Wang' }),
+  account: kind(tables.PartnerAccounts, { ...ofPartner, ...stationNo, ...ofPush, household_name: 'Wang' }),
   bill: kind(tables.PartnerBills, {
-    ...owned,
+    ...ofPartner,
     ...month,
     ...ofPush,
     customer_account_id: 1,
@@ -74,23 +77,23 @@ const KINDS = {
     content_hash: 'a',
     last_push_time: EARLIER,
   }),
-  ownAccount: kind(tables.PlatformAccounts, { ...owned, small_station_id: 1 }),
+  ownAccount: kind(tables.PlatformAccounts, { ...ofPartner, small_station_id: 1 }),
   ownBill: kind(tables.PlatformBills, {
-    ...owned,
+    ...ofPartner,
     ...month,
     customer_account_id: 1,
     small_station_id: 1,
     rent: 20,
   }),
   difference: kind(tables.Differences, {
-    ...owned,
+    ...ofPartner,
     station_id: 1,
     share_month: '2026-10',
     project_company_id: 1,
     partner_bill_id: 1,
     status: 'MATCHED',
   }),
-  snapshot: kind(tables.Snapshots, { ...owned, ...ofBill }),
+  snapshot: kind(tables.Snapshots, { ...ofPartner, ...ofBill }),
   push: kind(tables.Pushes, {
     ...ofPush,
     partner_org_id: 1,
@@ -132,7 +135,7 @@ const KINDS = {
     bill_count: 1,
   }),
   task: kind(tables.Tasks, {
-    ...owned,
+    ...ofPartner,
     task_type: 'TEST',
     task_code: 'T1',
     business_key: 'T1',
@@ -145,7 +148,7 @@ const KINDS = {
   slot: kind(tables.Slots, { stage: 'bill-station', partner_org_id: 1, slot_no: 1 }),
   guard: kind(tables.Guards, { ...stationNo, kind: 1, partner_org_id: 1, platform_station_id: 1 }),
   session: kind(tables.Sessions, {
-    ...owned,
+    ...ofPartner,
     mode: 'NEW',
     status: 'SUBMITTING',
     creator_user_id: 'Lin',
@@ -154,7 +157,7 @@ const KINDS = {
   }),
   chosen: kind(tables.SessionBills, { ...ofBill, session_id: 1 }),
   order: kind(tables.Orders, {
-    ...owned,
+    ...ofPartner,
     order_no: 'PO1',
     create_user_id: 'Lin',
     current_publish_version: 1,
@@ -169,9 +172,9 @@ const KINDS = {
     version_build_status: 'PUBLISHED',
   }),
   plan: kind(tables.AuditPlans, { ...ofOrder, bill_count: 1, amount: 10, status: 'CREATED' }),
-  orderBill: kind(tables.OrderBills, { ...owned, ...ofBill, ...ofOrder, data_version: 1, amount: 10 }),
+  orderBill: kind(tables.OrderBills, { ...ofPartner, ...ofBill, ...ofOrder, data_version: 1, amount: 10 }),
   lock: kind(tables.Locks, {
-    ...owned,
+    ...ofPartner,
     ...ofBill,
     ...ofOrder,
     lock_key: 'L1',
@@ -181,7 +184,7 @@ const KINDS = {
     submit_attempt: 1,
     data_version: 1,
   }),
-  payment: kind(tables.PaymentFacts, { ...result, ...ofOrder, amount: 3, paid_time: EARLIER }),
+  payment: kind(tables.PaymentFacts, { ...bankResult, ...ofOrder, amount: 3, paid_time: EARLIER }),
   event: kind(tables.PaymentEvents, {
     event_id: 'E1',
     kind: 'PAYMENT_RESULT',
@@ -189,7 +192,7 @@ const KINDS = {
     content_digest: 'a',
     answer: '{}',
   }),
-  failure: kind(tables.PaymentFailures, { ...result, ...month, reason: 'closed', failed_time: EARLIER }),
+  failure: kind(tables.PaymentFailures, { ...bankResult, ...month, reason: 'closed', failed_time: EARLIER }),
   action: kind(tables.BulkActions, {
     id: 1,
     kind: 'VERIFY',
@@ -209,7 +212,7 @@ const KINDS = {
     push_row_no: 1,
   }),
   upload: kind(tables.MappingImports, {
-    ...owned,
+    ...ofPartner,
     is_complete: 1,
     ignored_headings: '[]',
     created_by: 'Lin',

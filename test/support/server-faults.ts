@@ -11,18 +11,18 @@ export function whileSet<T>(
   store: Store,
   variable: string,
   value: string,
-  work: (held: Sql) => Promise<T>,
+  work: (connection: Sql) => Promise<T>,
 ): Promise<T> {
-  return store.transaction('test', async (held) => {
+  return store.transaction('test', async (connection) => {
     // Some variables cannot be changed in a transaction. The COMMIT ends it, but the connection stays open.
-    await held.change('COMMIT');
-    await held.change('SET SESSION wait_timeout = 600');
-    const { former } = await held.one<{ former: string }>(`SELECT @@GLOBAL.${variable} former`);
-    await held.change(`SET GLOBAL ${variable} = ${value}`);
+    await connection.change('COMMIT');
+    await connection.change('SET SESSION wait_timeout = 600');
+    const { former } = await connection.one<{ former: string }>(`SELECT @@GLOBAL.${variable} former`);
+    await connection.change(`SET GLOBAL ${variable} = ${value}`);
     try {
-      return await work(held);
+      return await work(connection);
     } finally {
-      await held.change(`SET GLOBAL ${variable} = ${former}`);
+      await connection.change(`SET GLOBAL ${variable} = ${former}`);
     }
   });
 }
@@ -33,12 +33,12 @@ export function whileFullOfConnections<T>(store: Store, spare: Store, work: () =
   return spare.transaction('test', async (tx) => {
     await tx.change('SET SESSION wait_timeout = 600');
     const { spareId } = await tx.one<{ spareId: string }>('SELECT CONNECTION_ID() spareId');
-    return whileSet(store, 'max_connections', '1', async (held) => {
-      const others = await held.many<{ id: string }>(
+    return whileSet(store, 'max_connections', '1', async (connection) => {
+      const others = await connection.many<{ id: string }>(
         "SELECT id FROM information_schema.processlist WHERE id NOT IN (CONNECTION_ID(), ?) AND command <> 'Daemon'",
         [spareId],
       );
-      for (const { id } of others) await held.change(`KILL ${Number(id)}`).catch(() => {});
+      for (const { id } of others) await connection.change(`KILL ${Number(id)}`).catch(() => {});
       return work();
     });
   });
@@ -53,6 +53,8 @@ export const SMALL_TABLE_SPACE = {
   'innodb-file-per-table': 'OFF',
 };
 
+const ER_RECORD_FILE_FULL = 1114;
+/** Large rows fill the space quickly, and smaller ones fill the rest. */
 const FILLER_BYTES = [600_000, 60_000, 6_000] as const;
 
 /**
@@ -70,7 +72,7 @@ async function fill(store: Sql, bytes: number): Promise<void> {
     try {
       await store.change('INSERT INTO filler (text) VALUES (?)', ['x'.repeat(bytes)]);
     } catch (error) {
-      if ((error as { errno?: number }).errno === 1114) return;
+      if ((error as { errno?: number }).errno === ER_RECORD_FILE_FULL) return;
       throw error;
     }
   }

@@ -21,6 +21,7 @@ export interface Deviation {
   readonly expires?: Date;
   readonly nonce?: string;
   readonly alg?: string;
+  /** Null: the request has no Content-Digest header. */
   readonly digest?: string | null;
 }
 

@@ -6,7 +6,7 @@ import type { StageName } from '../../src/domain/stage.ts';
 import type { Sql } from '../../src/store/sql.ts';
 import { Slots } from './tables.ts';
 
-const LINE = (kind: 'given' | 'taken', row: 'OLD' | 'NEW', leaseLeft: string) =>
+const insertLine = (kind: 'given' | 'taken', row: 'OLD' | 'NEW', leaseLeft: string) =>
   `INSERT INTO test_slot_line (stage, partner, slot, kind, at, lease_left_us)
    VALUES (${row}.${Slots.stage}, ${row}.${Slots.partnerOrgId}, ${row}.${Slots.slotNo},
            '${kind}', SYSDATE(6), ${leaseLeft});`;
@@ -26,21 +26,23 @@ export async function watchSlots(sql: Sql): Promise<void> {
   await sql.change(
     `CREATE TRIGGER test_slot_changed AFTER UPDATE ON ${Slots} FOR EACH ROW
      IF NOT (OLD.${Slots.holder} <=> NEW.${Slots.holder} AND OLD.${Slots.fence} = NEW.${Slots.fence}) THEN
-       IF OLD.${Slots.holder} IS NOT NULL THEN ${LINE('given', 'OLD', LEASE_LEFT)} END IF;
-       IF NEW.${Slots.holder} IS NOT NULL THEN ${LINE('taken', 'NEW', 'NULL')} END IF;
+       IF OLD.${Slots.holder} IS NOT NULL THEN ${insertLine('given', 'OLD', LEASE_LEFT)} END IF;
+       IF NEW.${Slots.holder} IS NOT NULL THEN ${insertLine('taken', 'NEW', 'NULL')} END IF;
      END IF`,
   );
   await sql.change(
     `CREATE TRIGGER test_slot_removed AFTER DELETE ON ${Slots} FOR EACH ROW
-     IF OLD.${Slots.holder} IS NOT NULL THEN ${LINE('given', 'OLD', 'NULL')} END IF`,
+     IF OLD.${Slots.holder} IS NOT NULL THEN ${insertLine('given', 'OLD', 'NULL')} END IF`,
   );
 }
 
+/** How one partner has used its slots at one stage. */
 export interface LaneRecord {
   readonly stage: StageName;
   readonly partnerOrgId: string;
   /** The highest number of holders at the same time. */
   readonly holdersMax: number;
+  /** How often a slot was taken. */
   readonly taken: number;
 }
 

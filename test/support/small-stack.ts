@@ -1,4 +1,4 @@
-// A second, small stack with its own data, for tests of the stack itself.
+// A separate MySQL and Redis (a "stack") with little memory, for tests that stop servers or change their settings.
 
 import { rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -7,7 +7,7 @@ import { QUICK_MYSQL, testDatabase } from './stack.ts';
 
 const ROOT = resolve(import.meta.dirname, '../../.stack');
 
-/** With the prefix `loose-`, the other kind of database ignores a setting that it does not know. */
+/** MySQL and MariaDB have different names for the size of the log. Each ignores an unknown `loose-` setting. */
 const SMALL = {
   'loose-innodb-redo-log-capacity': '64M',
   'loose-innodb-log-file-size': '64M',
@@ -15,7 +15,7 @@ const SMALL = {
 };
 
 interface SmallStackOptions extends Partial<StackOptions> {
-  /** Keep the stack's own settings for commits. */
+  /** Write each commit to the disk, as in production. */
   readonly durable?: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** Reads a request's body with the source of one format, without the rest of the API, in pieces of any size. */
+/** Runs the parser of one push format (a `StationSource`) without HTTP, on a body in pieces of any size. */
 import { Problem } from '../../src/http/problem.ts';
 import type { SourceEvent, StationSource } from '../../src/ingest/station-source.ts';
 
@@ -29,5 +29,5 @@ export async function problemOf(reading: Promise<unknown>): Promise<Problem> {
     (error: unknown) => error,
   );
   if (outcome instanceof Problem) return outcome;
-  throw outcome ?? new Error('It was read without a complaint');
+  throw outcome ?? new Error('The body was read without an error');
 }

@@ -26,12 +26,13 @@ export function getStack(): Stack {
 /** Commands use the language of the terminal, and the tests expect English. */
 process.env.LC_ALL = 'C.UTF-8';
 
-const asked = process.env.ROOFTALLY_TEST_DATABASE || undefined;
+const requiredDatabase = process.env.ROOFTALLY_TEST_DATABASE || undefined;
 
 /** The kind of database that ROOFTALLY_TEST_DATABASE requires, if any. */
 export function testDatabase(): DatabaseFlavour | undefined {
-  if (asked === undefined || asked === 'mysql' || asked === 'mariadb') return asked;
-  throw new Error(`ROOFTALLY_TEST_DATABASE is "${asked}"; it may be mysql or mariadb`);
+  if (requiredDatabase === undefined || requiredDatabase === 'mysql' || requiredDatabase === 'mariadb')
+    return requiredDatabase;
+  throw new Error(`ROOFTALLY_TEST_DATABASE is "${requiredDatabase}"; it may be mysql or mariadb`);
 }
 
 /** Test runs at the same time have different lanes, each with its own servers (bin/test-lanes.mjs). */
@@ -66,12 +67,12 @@ const fileTimes = new Map<string, number>();
 
 function timeFiles(runner: Runner): void {
   let startedMs = performance.now();
-  const isOfFile = ({ parent, file }: Suite) => parent?.root === true && file !== undefined;
+  const isTopLevel = ({ parent, file }: Suite) => parent?.root === true && file !== undefined;
   runner.on('suite', (suite) => {
-    if (isOfFile(suite)) startedMs = performance.now();
+    if (isTopLevel(suite)) startedMs = performance.now();
   });
   runner.on('suite end', (suite) => {
-    if (!isOfFile(suite)) return;
+    if (!isTopLevel(suite)) return;
     const file = relative(PROJECT_FOLDER, suite.file!);
     fileTimes.set(file, (fileTimes.get(file) ?? 0) + (performance.now() - startedMs) / 1_000);
   });

@@ -1,4 +1,4 @@
-/** Pauses of stages for tests, without the record and the wake of an operator's pause. */
+/** Pauses or resumes a stage. Unlike an operator's request, this writes no audit entry and wakes no worker. */
 import type { StageName } from '../../src/domain/stage.ts';
 import * as control from '../../src/store/tasks/stage-control.ts';
 import type { Store } from '../../src/store/transaction.ts';

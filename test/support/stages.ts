@@ -326,6 +326,7 @@ export class WatchedTransaction extends Transaction {
   }
 }
 
+/** A slot that the test holds (`right` has its holder and fence), and the tasks that were claimed with it. */
 export interface Claimed {
   readonly right: SlotRight;
   readonly tasks: readonly ClaimedTask[];

@@ -1,6 +1,8 @@
 /**
  * Stops the work on one partner's tasks: each transaction that would end such a task waits until the test lets it
  * continue. So a test can check what others do in the meantime, without depending on time.
+ *
+ * The test holds a named MySQL lock (`GET_LOCK`), and a trigger makes each such transaction wait for this lock.
  */
 import type { StageName } from '../../src/domain/stage.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
@@ -13,6 +15,7 @@ const WAIT_MAX_S = 3_600;
 export interface Standstill {
   /** Waits until this number of transactions have stopped. */
   untilStopped(transactions: number): Promise<void>;
+  /** Lets all transactions continue. */
   end(): Promise<void>;
 }
 
@@ -20,11 +23,11 @@ export function stopWorkOf(
   database: TestStore,
   { stage, partnerOrgId }: { readonly stage: StageName; readonly partnerOrgId: string },
 ): Promise<Standstill> {
-  const isOwn = `OLD.${Tasks.stage} = '${stage}' AND OLD.${Tasks.partnerOrgId} = ${Number(partnerOrgId)}`;
+  const isOfPartner = `OLD.${Tasks.stage} = '${stage}' AND OLD.${Tasks.partnerOrgId} = ${Number(partnerOrgId)}`;
   return stopWrites(
     database,
     `UPDATE ON ${Tasks}`,
-    `OLD.${Tasks.status} = ${TaskStatus.RUNNING} AND ${isOwn}`,
+    `OLD.${Tasks.status} = ${TaskStatus.RUNNING} AND ${isOfPartner}`,
   );
 }
 
@@ -39,13 +42,13 @@ export async function stopWrites(database: TestStore, event: string, condition: 
      END IF`,
   );
   const held = signal();
-  const wanted = signal();
+  const endRequested = signal();
   const holder = await database.openAnother();
   const holding = holder.transaction('test', async (tx) => {
     await tx.change(`SET SESSION wait_timeout = ${WAIT_MAX_S}`);
     await tx.one('SELECT GET_LOCK(?, 0) got', [name]);
     held.give();
-    await wanted.given;
+    await endRequested.given;
     await tx.one('SELECT RELEASE_LOCK(?) released', [name]);
   });
   await Promise.race([held.given, holding]);
@@ -59,7 +62,7 @@ export async function stopWrites(database: TestStore, event: string, condition: 
       });
     },
     end: async () => {
-      wanted.give();
+      endRequested.give();
       await holding;
       await store.change('DROP TRIGGER test_standstill');
     },

@@ -23,18 +23,18 @@ export async function stopStageWork(
   partnerOrgId: string,
 ): Promise<Stopped> {
   const claimed = await claim({ ...stages, engine }, stage, partnerOrgId);
-  const gate = signal();
-  const reached = signal();
+  const mayCommit = signal();
+  const workDone = signal();
   const done = workDirectly(store, engine.handlers.get(stage)!, claimed, {
     beforeCommit: async () => {
-      reached.give();
-      await gate.given;
+      workDone.give();
+      await mayCommit.given;
     },
   });
-  await Promise.race([reached.given, done]);
+  await Promise.race([workDone.given, done]);
   return {
     go: async () => {
-      gate.give();
+      mayCommit.give();
       const { results } = await done;
       await unclaim(store, claimed);
       const ended = [...results].flatMap(([id, result]) => (result.kind === 'continues' ? [] : [id]));
@@ -45,20 +45,20 @@ export async function stopStageWork(
 
 /** Runs a command and stops before the commit. */
 export async function stopCommand(store: Store, run: (store: Store) => Promise<unknown>): Promise<Stopped> {
-  const gate = signal();
-  const reached = signal();
+  const mayCommit = signal();
+  const workDone = signal();
   const transaction = (name: string, work: (tx: Transaction) => Promise<unknown>) =>
     store.transaction(name, async (tx) => {
       const result = await work(tx);
-      reached.give();
-      await gate.given;
+      workDone.give();
+      await mayCommit.given;
       return result;
     });
   const done = run({ transaction } as unknown as Store);
-  await Promise.race([reached.given, done]);
+  await Promise.race([workDone.given, done]);
   return {
     go: async () => {
-      gate.give();
+      mayCommit.give();
       await done;
     },
   };

@@ -6,7 +6,10 @@
 export const RETRIES_MAX = 3;
 const CRASHES_MAX = 3;
 
-/** The result of the work on one task. */
+/**
+ * The result of the work on one task. `fails` can be retried, `refuses` is a permanent failure, `is busy` postpones the
+ * task without counting a retry, and `gives up` cancels it.
+ */
 export type Fate = 'succeeds' | 'fails' | 'refuses' | 'is busy' | 'gives up';
 
 type Status = 'PENDING' | 'RUNNING' | 'SUCCESS' | 'FAILED' | 'CANCELLED';
@@ -18,7 +21,9 @@ export interface ModelTask {
   retries: number;
   crashes: number;
   attempt: number;
+  /** A person has requested a run, so the task can be claimed even without retries left. */
   manual: boolean;
+  /** The task was postponed, because something that it needs was in use. */
   busy: boolean;
   /** Position in the order of due times, equal if tasks became due in one statement. Null: due later. */
   due: number | null;
@@ -37,7 +42,9 @@ export interface ModelSlot {
 export class TaskModel {
   readonly tasks: ModelTask[] = [];
   readonly slots: readonly ModelSlot[] = [newSlot(), newSlot()];
+  /** The work that was committed, as `code#attempt`. */
   readonly effects: string[] = [];
+  /** The changes that the stage is notified of, as `code change reason`. */
   readonly statusChanges: string[] = [];
   paused = false;
   #lastDue = 0;
@@ -61,7 +68,14 @@ export class TaskModel {
       attempt: 0,
       manual: false,
     } as const;
-    this.tasks.push({ code, ...fresh, busy: false, due: this.#now(), error: null, stopRequested: false });
+    this.tasks.push({
+      code,
+      ...fresh,
+      busy: false,
+      due: this.#nextDuePosition(),
+      error: null,
+      stopRequested: false,
+    });
   }
 
   /** Takes a slot. If its holder has died, the holder's tasks are first returned, each with one more crash (ENG-11). */
@@ -75,7 +89,7 @@ export class TaskModel {
   }
 
   #rescue(slot: ModelSlot): void {
-    const due = this.#now();
+    const due = this.#nextDuePosition();
     for (const task of slot.tasks) {
       Object.assign(task, { status: 'PENDING', crashes: task.crashes + 1, due });
       if (task.crashes < CRASHES_MAX) continue;
@@ -90,26 +104,27 @@ export class TaskModel {
     const due = this.tasks
       .filter((task) => !this.paused && isClaimable(task) && task.due !== null)
       .sort(byDue);
-    const suspectAt = due.findIndex((task) => task.crashes > 0);
-    const chosen = suspectAt === 0 ? due.slice(0, 1) : due.slice(0, suspectAt < 0 ? due.length : suspectAt);
+    const firstCrashedAt = due.findIndex((task) => task.crashes > 0);
+    const chosen =
+      firstCrashedAt === 0 ? due.slice(0, 1) : due.slice(0, firstCrashedAt < 0 ? due.length : firstCrashedAt);
     for (const task of chosen)
       Object.assign(task, { status: 'RUNNING', attempt: task.attempt + 1, error: null });
     this.slot(slotNo).tasks = chosen;
   }
 
-  work(slotNo: number, fateOf: (task: ModelTask) => Fate): void {
+  work(slotNo: number, resultOf: (task: ModelTask) => Fate): void {
     const slot = this.slot(slotNo);
-    for (const task of slot.tasks) this.#end(task, fateOf(task));
+    for (const task of slot.tasks) this.#end(task, resultOf(task));
     slot.tasks = [];
   }
 
-  #end(task: ModelTask, fate: Fate): void {
+  #end(task: ModelTask, result: Fate): void {
     if (task.stopRequested) {
       Object.assign(task, { status: 'PENDING', stopped: true, stopRequested: false, busy: false });
       return;
     }
-    if (fate === 'succeeds' || fate === 'gives up') this.effects.push(`${task.code}#${task.attempt}`);
-    switch (fate) {
+    if (result === 'succeeds' || result === 'gives up') this.effects.push(`${task.code}#${task.attempt}`);
+    switch (result) {
       case 'succeeds':
         Object.assign(task, { status: 'SUCCESS', manual: false, busy: false, crashes: 0 });
         return;
@@ -122,7 +137,7 @@ export class TaskModel {
         Object.assign(task, { status: 'PENDING', busy: true, due: null });
         return;
       default:
-        this.#fail(task, fate === 'fails');
+        this.#fail(task, result === 'fails');
     }
   }
 
@@ -133,16 +148,16 @@ export class TaskModel {
     if (retries >= RETRIES_MAX) this.statusChanges.push(`${task.code} FAILED ${error}`);
   }
 
-  /** Returning tasks in order counts as neither a retry nor a crash (ENG-11). */
+  /** A worker frees its slot and returns its tasks. This counts as neither a retry nor a crash (ENG-11). */
   giveBack(slotNo: number): void {
     const slot = this.slot(slotNo);
-    const due = this.#now();
+    const due = this.#nextDuePosition();
     for (const task of slot.tasks) Object.assign(task, { status: 'PENDING', due });
     Object.assign(slot, { state: 'free', tasks: [] });
   }
 
   timePasses(): void {
-    for (const task of this.tasks) if (task.due === null) task.due = this.#now();
+    for (const task of this.tasks) if (task.due === null) task.due = this.#nextDuePosition();
   }
 
   stop(task: ModelTask): 'done' | 'requested' | 'refused' {
@@ -155,7 +170,7 @@ export class TaskModel {
   resume(task: ModelTask): 'done' | 'refused' {
     const wasStopped = task.stopped && !hasEnded(task) && task.status !== 'RUNNING';
     if (!wasStopped && !task.stopRequested) return 'refused';
-    if (wasStopped) Object.assign(task, { stopped: false, due: this.#now() });
+    if (wasStopped) Object.assign(task, { stopped: false, due: this.#nextDuePosition() });
     task.stopRequested = false;
     return 'done';
   }
@@ -170,9 +185,9 @@ export class TaskModel {
 
   /** @returns for each task whether it will run: it has not ended, is not stopped, and no living worker has it */
   runByHand(tasks: readonly ModelTask[]): boolean[] {
-    const due = this.#now();
+    const due = this.#nextDuePosition();
     return tasks.map((task) => {
-      if (task.status === 'RUNNING') return this.#isLost(task);
+      if (task.status === 'RUNNING') return this.#isOfDeadWorker(task);
       if (hasEnded(task) || task.stopped) return false;
       if (task.status === 'FAILED' && task.retries >= RETRIES_MAX)
         this.statusChanges.push(`${task.code} REOPENED MANUAL_RUN`);
@@ -181,11 +196,11 @@ export class TaskModel {
     });
   }
 
-  #isLost(task: ModelTask): boolean {
+  #isOfDeadWorker(task: ModelTask): boolean {
     return this.slots.some((slot) => slot.state === 'lease over' && slot.tasks.includes(task));
   }
 
-  #now(): number {
+  #nextDuePosition(): number {
     return ++this.#lastDue;
   }
 }

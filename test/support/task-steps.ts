@@ -1,4 +1,8 @@
-/** Steps in the life of a task: the engine does them on the real database, the model in memory. Both are compared. */
+/**
+ * Steps in the life of a task: the engine does them on the real database, the model in memory. Both are compared.
+ *
+ * Each step is a command for the model-based tests of fast-check, which runs them in random order.
+ */
 
 import { expect } from 'chai';
 import fc from 'fast-check';
@@ -28,7 +32,7 @@ const r = alias(TaskStopRequest, 'r');
 const t = alias(Task, 't');
 
 /** The slot and the tasks that a worker believes to have. */
-interface Hand {
+interface HeldSlot {
   readonly right: SlotRight;
   readonly tasks: readonly ClaimedTask[];
 }
@@ -37,9 +41,9 @@ export interface RealTasks {
   readonly store: Store;
   readonly made: TestEngine;
   /** By slot number. An entry remains after its lease has ended. */
-  readonly hands: Map<number, Hand>;
+  readonly hands: Map<number, HeldSlot>;
   /** The same for workers whose slots others have taken since. */
-  readonly lost: Hand[];
+  readonly lost: HeldSlot[];
 }
 
 type Act = (model: TaskModel, real: RealTasks) => Promise<void>;
@@ -70,13 +74,13 @@ class Step implements fc.AsyncCommand<TaskModel, RealTasks> {
 }
 
 const CODES = ['a', 'b', 'c', 'd', 'e'];
-const FATES: readonly Fate[] = ['succeeds', 'fails', 'refuses', 'is busy', 'gives up'];
+const RESULTS: readonly Fate[] = ['succeeds', 'fails', 'refuses', 'is busy', 'gives up'];
 const actor = 'operator-1';
 
 const anyCode = fc.constantFrom(...CODES);
 const anySlot = fc.constantFrom(1, 2);
 /** A result for each task, in the order of CODES. */
-const anyFates = fc.array(fc.constantFrom(...FATES, 'fails', 'succeeds'), {
+const anyResults = fc.array(fc.constantFrom(...RESULTS, 'fails', 'succeeds'), {
   minLength: CODES.length,
   maxLength: CODES.length,
 });
@@ -131,64 +135,65 @@ const claim = anySlot.map(
 );
 
 /** If the time slice is over, nothing more is claimed. Otherwise the same transaction claims the next batch. */
-const work = fc.tuple(anySlot, anyFates, fc.boolean()).map(([slotNo, fates, goesOn]) => {
-  const fateOf = (code: string) => fates[CODES.indexOf(code)]!;
+const work = fc.tuple(anySlot, anyResults, fc.boolean()).map(([slotNo, results, hasTimeLeft]) => {
+  const resultOf = (code: string) => results[CODES.indexOf(code)]!;
   return new Step(
-    `work in slot ${slotNo}: ${CODES.map((code) => `${code} ${fateOf(code)}`).join(', ')}${goesOn ? '; go on' : ''}`,
+    `work in slot ${slotNo}: ${CODES.map((code) => `${code} ${resultOf(code)}`).join(', ')}${hasTimeLeft ? '; go on' : ''}`,
     (model) => model.slot(slotNo).state === 'held' && model.slot(slotNo).tasks.length > 0,
     async (model, real) => {
-      const hand = real.hands.get(slotNo)!;
+      const heldSlot = real.hands.get(slotNo)!;
       // The test itself postpones tasks that are due later, after the step. So a step that claims again must leave no
       // such task.
-      const claims = goesOn && hand.tasks.every((task) => fateOf(task.taskCode) === 'succeeds');
+      const claimsAgain =
+        hasTimeLeft && heldSlot.tasks.every((task) => resultOf(task.taskCode) === 'succeeds');
       // While the stage is paused, no work begins. The worker keeps its tasks until it gives the slot back.
       const { paused } = model;
-      if (!paused) model.work(slotNo, (task) => fateOf(task.code));
-      if (!paused && claims) model.claim(slotNo);
-      const next = await runHand(real, hand, fateOf, !claims);
-      real.hands.set(slotNo, { right: hand.right, tasks: paused ? hand.tasks : next });
+      if (!paused) model.work(slotNo, (task) => resultOf(task.code));
+      if (!paused && claimsAgain) model.claim(slotNo);
+      const next = await runHeldTasks(real, heldSlot, resultOf, !claimsAgain);
+      real.hands.set(slotNo, { right: heldSlot.right, tasks: paused ? heldSlot.tasks : next });
     },
   );
 });
 
-async function runHand(
+async function runHeldTasks(
   { made }: RealTasks,
-  { right, tasks }: Hand,
-  fateOf: (code: string) => Fate,
-  over: boolean,
+  { right, tasks }: HeldSlot,
+  resultOf: (code: string) => Fate,
+  isSliceOver: boolean,
 ): Promise<readonly ClaimedTask[]> {
   const { engine, toy } = made;
   toy.effectKey = (task) => `${task.taskCode}#${task.runningAttempt}`;
   toy.always(async (_tx, task) => {
-    const fate = fateOf(task.taskCode);
-    if (fate === 'fails') throw new Failure('BROKE', 'It broke');
-    if (fate === 'refuses') throw new Failure('REFUSED', 'It never will', { retryable: false });
-    if (fate === 'is busy') throw new BusyError('something');
-    if (fate === 'gives up') return { kind: 'cancelled', code: 'GIVEN_UP', message: 'It gave up' };
+    const result = resultOf(task.taskCode);
+    if (result === 'fails') throw new Failure('BROKE', 'It broke');
+    if (result === 'refuses') throw new Failure('REFUSED', 'It never will', { retryable: false });
+    if (result === 'is busy') throw new BusyError('something');
+    if (result === 'gives up') return { kind: 'cancelled', code: 'GIVEN_UP', message: 'It gave up' };
   });
   const turn = {
     engine,
     handler: toy,
     right,
-    limits: { isOver: () => over },
+    limits: { isOver: () => isSliceOver },
     faults: { outages: 0, refusals: 0 },
   };
   return (await runBatch(turn, tasks)).tasks;
 }
 
 /** A worker that lost its slot, because the lease ended or another worker took the slot, writes nothing (ENG-9). */
-const workWithoutRight = fc.tuple(anySlot, fc.boolean()).map(
+const workAfterLosingSlot = fc.tuple(anySlot, fc.boolean()).map(
   ([slotNo, givesBack]) =>
     new Step(
       `${givesBack ? 'give back' : 'work'} without a right, in slot ${slotNo}`,
       (model) => model.slot(slotNo).state === 'lease over',
       async (_model, real) => {
-        const hands = givesBack ? real.lost : [real.hands.get(slotNo)!, ...real.lost];
-        for (const hand of hands) {
-          if (!givesBack && hand.tasks.length === 0) continue;
+        const heldSlots = givesBack ? real.lost : [real.hands.get(slotNo)!, ...real.lost];
+        for (const heldSlot of heldSlots) {
+          if (!givesBack && heldSlot.tasks.length === 0) continue;
           const done = givesBack
-            ? giveBack(real.made.engine, hand.right)
-            : runHand(real, hand, () => 'succeeds', true);
+            ? giveBack(real.made.engine, heldSlot.right)
+            : runHeldTasks(real, heldSlot, () => 'succeeds', true);
           const thrown = await done.then(
             () => null,
             (error: unknown) => error,
@@ -239,7 +244,7 @@ const timePasses = fc.constant(
   ),
 );
 
-function steer(
+function operatorStep(
   name: string,
   inModel: (model: TaskModel, task: ModelTask) => string,
   inReal: (real: RealTasks, taskCode: string) => Promise<{ kind: string }>,
@@ -257,17 +262,17 @@ function steer(
   );
 }
 
-const stop = steer(
+const stop = operatorStep(
   'stop',
   (model, task) => model.stop(task),
   ({ made }, taskCode) => stopTask(made.engine, { taskCode, actor }),
 );
-const resume = steer(
+const resume = operatorStep(
   'resume',
   (model, task) => model.resume(task),
   ({ made }, taskCode) => resumeTask(made.engine, { taskCode, actor }),
 );
-const cancel = steer(
+const cancel = operatorStep(
   'cancel',
   (model, task) => model.cancel(task),
   ({ made }, taskCode) => cancelTask(made.engine, { taskCode, actor, reason: 'no longer wanted' }),
@@ -302,6 +307,7 @@ const pause = fc.boolean().map(
     ),
 );
 
+/** A step that is listed several times is chosen more often. */
 export const taskSteps: fc.Arbitrary<fc.AsyncCommand<TaskModel, RealTasks>>[] = [
   accept,
   accept,
@@ -311,7 +317,7 @@ export const taskSteps: fc.Arbitrary<fc.AsyncCommand<TaskModel, RealTasks>>[] = 
   work,
   work,
   work,
-  workWithoutRight,
+  workAfterLosingSlot,
   giveSlotBack,
   loseSlot,
   loseSlot,

@@ -35,31 +35,31 @@ export type StoredTask<Data = unknown> = Omit<TaskRow, 'taskData'> & {
 export const UNFINISHED = [TaskStatus.PENDING, TaskStatus.RUNNING, TaskStatus.FAILED];
 
 /** In the order in which they were created. */
-export async function listTasks<Data = unknown>(db: Sql, which: Which = {}): Promise<StoredTask<Data>[]> {
+export async function listTasks<Data = unknown>(db: Sql, filter: Which = {}): Promise<StoredTask<Data>[]> {
   return db.many<StoredTask<Data>>(
     `SELECT ${TASK_COLUMNS}, ${Tasks.claimable}, ${pick(Tasks, 'claimsWithoutProgress', 'outageSince')}
-       FROM ${Tasks} ${textOf(which)} ORDER BY ${Tasks.id}`,
-    valuesOf(which),
+       FROM ${Tasks} ${whereText(filter)} ORDER BY ${Tasks.id}`,
+    whereValues(filter),
   );
 }
 
 /** @throws Error if there is no such task, or more than one */
-export async function getTask<Data = unknown>(db: Sql, which: Which): Promise<StoredTask<Data>> {
-  const [task, ...others] = await listTasks<Data>(db, which);
+export async function getTask<Data = unknown>(db: Sql, filter: Which): Promise<StoredTask<Data>> {
+  const [task, ...others] = await listTasks<Data>(db, filter);
   if (task === undefined || others.length > 0)
-    throw new Error(`${others.length + (task === undefined ? 0 : 1)} tasks are ${JSON.stringify(which)}`);
+    throw new Error(`${others.length + (task === undefined ? 0 : 1)} tasks are ${JSON.stringify(filter)}`);
   return task;
 }
 
 /** For statements on the rows that refer to tasks. */
-export async function listTaskIds(db: Sql, which: Which): Promise<string[]> {
-  return (await listTasks(db, which)).map(({ id }) => id);
+export async function listTaskIds(db: Sql, filter: Which): Promise<string[]> {
+  return (await listTasks(db, filter)).map(({ id }) => id);
 }
 
-export async function countTasks(db: Sql, which: Which = {}): Promise<number> {
+export async function countTasks(db: Sql, filter: Which = {}): Promise<number> {
   const { tasks } = await db.one<{ tasks: string }>(
-    `SELECT COUNT(*) tasks FROM ${Tasks} ${textOf(which)}`,
-    valuesOf(which),
+    `SELECT COUNT(*) tasks FROM ${Tasks} ${whereText(filter)}`,
+    whereValues(filter),
   );
   return Number(tasks);
 }
@@ -73,8 +73,8 @@ export async function countOpenWork(db: Sql): Promise<number> {
 }
 
 /** The statement that locks the rows of these tasks, for a transaction or for `holdRows`. */
-export function lockStatement(which: Which): Statement {
-  return sql`SELECT ${Tasks.id} FROM ${Tasks} ${conditionsOf(which)} FOR UPDATE`;
+export function lockStatement(filter: Which): Statement {
+  return sql`SELECT ${Tasks.id} FROM ${Tasks} ${conditionsOf(filter)} FOR UPDATE`;
 }
 
 /** A condition for triggers: the task with this id has been claimed exactly once. */
@@ -82,36 +82,39 @@ export function inFirstRun(taskId: string): string {
   return `1 = (SELECT ${Tasks.runningAttempt} FROM ${Tasks} WHERE ${Tasks.id} = ${taskId})`;
 }
 
-/** @returns how many tasks there are of this kind */
-export async function changeTasks(db: Sql, which: Which, changes: TaskChanges): Promise<number> {
+/** @returns the number of tasks that match the filter */
+export async function changeTasks(db: Sql, filter: Which, changes: TaskChanges): Promise<number> {
   const set = joined(
     Object.entries(changes).map(([name, value]) => sql`${column(name)} = ${storable(value)}`),
     ', ',
   );
-  return db.change(`UPDATE ${Tasks} SET ${set.text} ${textOf(which)}`, [...set.values, ...valuesOf(which)]);
+  return db.change(`UPDATE ${Tasks} SET ${set.text} ${whereText(filter)}`, [
+    ...set.values,
+    ...whereValues(filter),
+  ]);
 }
 
-/** As if the time had come. */
-export function makeTasksDue(db: Sql, which: Which = {}): Promise<number> {
-  return changeTasks(db, which, { nextExecuteTime: verbatim('NOW(3)') });
+/** Sets the due time of the tasks to now, so that a test need not wait for it. */
+export function makeTasksDue(db: Sql, filter: Which = {}): Promise<number> {
+  return changeTasks(db, filter, { nextExecuteTime: verbatim('NOW(3)') });
 }
 
-/** @returns how many there were */
-export function removeTasks(db: Sql, which: Which = {}): Promise<number> {
-  return db.change(`DELETE FROM ${Tasks} ${textOf(which)}`, valuesOf(which));
+/** @returns the number of removed tasks */
+export function removeTasks(db: Sql, filter: Which = {}): Promise<number> {
+  return db.change(`DELETE FROM ${Tasks} ${whereText(filter)}`, whereValues(filter));
 }
 
-function conditionsOf(which: Which): Statement {
+function conditionsOf(filter: Which): Statement {
   return where(
-    Object.entries(which).map(([name, value]) => {
+    Object.entries(filter).map(([name, value]) => {
       if (value === null) return sql`${column(name)} IS NULL`;
       if (typeof value === 'object' && 'text' in value) return sql`${column(name)} ${value}`;
       return Array.isArray(value) ? sql`${column(name)} IN (${value})` : sql`${column(name)} = ${value}`;
     }),
   );
 }
-const textOf = (which: Which): string => conditionsOf(which).text;
-const valuesOf = (which: Which): readonly SqlValue[] => conditionsOf(which).values;
+const whereText = (filter: Which): string => conditionsOf(filter).text;
+const whereValues = (filter: Which): readonly SqlValue[] => conditionsOf(filter).values;
 
 const column = (property: string): Statement => columnNames(Task, property as Property);
 

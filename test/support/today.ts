@@ -1,4 +1,7 @@
-/** The first page of the morning: its numbers add up, and each is the length of the list that it leads to (CON-6, CON-9). */
+/**
+ * Checks the data of the console's page "Today": its numbers add up, and each is the length of the list that it links
+ * to (CON-6, CON-9).
+ */
 import { expect } from 'chai';
 
 interface Bills {
@@ -9,17 +12,18 @@ interface Link {
   readonly list: string;
   readonly filter: Readonly<Record<string, string>>;
 }
-/** Answers the body of a GET of the operators' API. */
+/** Sends a GET request to the operators' API, and returns the body of the answer. */
 type Get = (
   path: string,
 ) => Promise<{ readonly items: readonly object[]; readonly nextCursor: string | null }>;
 
-/** @returns the codes of the parts that the month's money is in */
+/** @returns the codes of the parts into which the received bills are divided, such as `IN_PAYMENT` */
 export async function expectTrueNumbers(get: Get, month: string): Promise<string[]> {
   // biome-ignore lint/suspicious/noExplicitAny: the schema of the answer is checked elsewhere
   const today = (await get(`/today?month=${month}`)) as any;
   const lengthOf = async (list: string, filter: Readonly<Record<string, string>>) => {
     let length = 0;
+    // The cursor is empty for the first page, and null after the last one.
     for (let cursor: string | null = ''; cursor !== null; ) {
       const query = new URLSearchParams({ ...filter, limit: '200', ...(cursor === '' ? {} : { cursor }) });
       const page = await get(`/${list}?${query}`);
@@ -28,28 +32,28 @@ export async function expectTrueNumbers(get: Get, month: string): Promise<string
     }
     return length;
   };
-  const leadsTo = async (what: string, count: number, { list, filter }: Link) =>
+  const expectListLength = async (what: string, count: number, { list, filter }: Link) =>
     expect(await lengthOf(list, filter), `${month} ${what} ${JSON.stringify(filter)}`).to.equal(count);
 
   expectSum(today.expected, [today.received, today.missing]);
   expectSum(today.received, today.parts);
-  const of = (name: 'expected' | 'received' | 'missing') =>
+  const byPartner = (name: 'expected' | 'received' | 'missing') =>
     today.partners.map((partner: Record<string, Bills>) => partner[name]);
-  for (const name of ['expected', 'received', 'missing'] as const) expectSum(today[name], of(name));
-  await leadsTo('received', today.received.bills, {
+  for (const name of ['expected', 'received', 'missing'] as const) expectSum(today[name], byPartner(name));
+  await expectListLength('received', today.received.bills, {
     list: 'partner-bills',
     filter: { billYearMonth: month },
   });
-  await leadsTo('missing', today.missing.bills, { list: 'missing-stations', filter: { month } });
-  for (const { code, bills, link } of today.parts) await leadsTo(code, bills, link);
-  for (const { code, count, link } of today.attention) await leadsTo(code, count, link);
+  await expectListLength('missing', today.missing.bills, { list: 'missing-stations', filter: { month } });
+  for (const { code, bills, link } of today.parts) await expectListLength(code, bills, link);
+  for (const { code, count, link } of today.attention) await expectListLength(code, count, link);
   for (const { partnerOrgId, received, missing, pushesWithExceptions } of today.partners) {
     const ofPartner = { month, partnerOrgId };
     const bills = { billYearMonth: month, partnerOrgId };
     const pushes = { ...ofPartner, needsAttention: 'true' };
-    await leadsTo('received', received.bills, { list: 'partner-bills', filter: bills });
-    await leadsTo('missing', missing.bills, { list: 'missing-stations', filter: ofPartner });
-    await leadsTo('pushes', pushesWithExceptions, { list: 'pushes', filter: pushes });
+    await expectListLength('received', received.bills, { list: 'partner-bills', filter: bills });
+    await expectListLength('missing', missing.bills, { list: 'missing-stations', filter: ofPartner });
+    await expectListLength('pushes', pushesWithExceptions, { list: 'pushes', filter: pushes });
   }
   return today.parts.map((part: { code: string }) => part.code);
 }

@@ -73,7 +73,7 @@ export class ToyHandler implements StageHandler {
   readonly calls: string[][] = [];
   readonly statusChanges: string[] = [];
   readonly #scripts = new Map<string, Script>();
-  #always: Script | null = null;
+  #defaultScript: Script | null = null;
 
   // Optional parts of a handler, for tests that are about them.
   serialKey?: NonNullable<StageHandler['serialKey']>;
@@ -84,6 +84,7 @@ export class ToyHandler implements StageHandler {
    * Returns the unique key of an effect. By default this is the task's code, so that a second effect causes an error.
    */
   effectKey: (task: ClaimedTask) => string = (task) => task.taskCode;
+  /** If set, it is called by `onStatusChange`, in the same transaction. */
   changeWith:
     | ((tx: Transaction, task: TaskRow, change: StatusChange, reason: string) => Promise<void>)
     | null = null;
@@ -98,14 +99,14 @@ export class ToyHandler implements StageHandler {
 
   /** Sets the script for tasks without their own. */
   always(script: Script): void {
-    this.#always = script;
+    this.#defaultScript = script;
   }
 
   async work(tx: Transaction, tasks: readonly ClaimedTask[], right: SlotRight): Promise<TaskResults> {
     this.calls.push(tasks.map((task) => task.taskCode));
     const results = new Map<string, TaskResult>();
     for (const task of tasks) {
-      const script = this.#scripts.get(task.taskCode) ?? this.#always;
+      const script = this.#scripts.get(task.taskCode) ?? this.#defaultScript;
       await writeEffect(tx, this.effectKey(task), task, right);
       results.set(task.id, (await script?.(tx, task, right)) ?? SUCCEEDED);
     }

@@ -31,44 +31,48 @@ export const [APRIL, MAY, JUNE] = ['2026-04', '2026-05', '2026-06'];
 
 interface Bill {
   /** Partner and station number. */
-  readonly of: string;
+  readonly station: string;
   readonly month?: string;
   readonly status: string;
   readonly rent: number;
   readonly paid?: number;
   readonly payable?: number;
+  /** Why the bill has lost its verification. */
   readonly lost?: string;
+  /** The partner's rent minus ours. */
   readonly diff?: number;
+  /** The status of the bill's lock, if it has one. */
   readonly lock?: string;
   /** The bank's results on consecutive days: an amount, or the reason of a failure. */
   readonly results?: readonly (number | string)[];
 }
 
+/** The default month is May. A station's number describes its case; `silent` stations have no bill for May. */
 const BILLS: readonly Bill[] = [
-  { of: '8/paid', status: 'NOT_APPLICABLE', rent: 200 },
-  { of: '7/paid', month: JUNE, status: 'PAYABLE', rent: 80, payable: 80, results: ['closed'] },
-  { of: '7/paid', status: 'PAID', rent: 101, paid: 100, lock: 'ACTIVE', results: [60, 40] },
-  { of: '7/partly', status: 'PARTIALLY_PAID', rent: 50, paid: 20, payable: 30, results: ['closed', 20] },
-  { of: '7/payable', status: 'PAYABLE', rent: 42, payable: 40, lock: 'RELEASED' },
-  { of: '7/reserved', status: 'PAYABLE', rent: 13, payable: 11, lock: 'RESERVED' },
-  { of: '7/active', status: 'PAYABLE', rent: 12, payable: 12, lock: 'ACTIVE', results: ['closed'] },
-  { of: '7/failed', status: 'PAYABLE', rent: 17, payable: 14, results: [5, 'closed', 'frozen', -5] },
-  { of: '7/new', status: 'NOT_VERIFIED', rent: 15, diff: 3 },
-  { of: '7/again', status: 'NOT_VERIFIED', rent: 16, lost: 'PUSHED_AGAIN', results: ['closed'] },
-  { of: '7/changed', status: 'NOT_VERIFIED', rent: 21, lost: 'PLATFORM_BILL_CHANGED', diff: -4 },
-  { of: '7/unqualified', status: 'UNQUALIFIED', rent: 18 },
-  { of: '7/settled', status: 'SETTLED', rent: 19 },
-  { of: '7/unchecked', status: 'PRE_RENT_NOT_CHECKED', rent: 23 },
-  { of: '7/silent', month: APRIL, status: 'PAYABLE', rent: 60, payable: 60, lock: 'ACTIVE', diff: 9 },
-  { of: '8/silent', month: APRIL, status: 'NOT_VERIFIED', rent: 70, lost: 'PUSHED_AGAIN' },
+  { station: '8/paid', status: 'NOT_APPLICABLE', rent: 200 },
+  { station: '7/paid', month: JUNE, status: 'PAYABLE', rent: 80, payable: 80, results: ['closed'] },
+  { station: '7/paid', status: 'PAID', rent: 101, paid: 100, lock: 'ACTIVE', results: [60, 40] },
+  { station: '7/partly', status: 'PARTIALLY_PAID', rent: 50, paid: 20, payable: 30, results: ['closed', 20] },
+  { station: '7/payable', status: 'PAYABLE', rent: 42, payable: 40, lock: 'RELEASED' },
+  { station: '7/reserved', status: 'PAYABLE', rent: 13, payable: 11, lock: 'RESERVED' },
+  { station: '7/active', status: 'PAYABLE', rent: 12, payable: 12, lock: 'ACTIVE', results: ['closed'] },
+  { station: '7/failed', status: 'PAYABLE', rent: 17, payable: 14, results: [5, 'closed', 'frozen', -5] },
+  { station: '7/new', status: 'NOT_VERIFIED', rent: 15, diff: 3 },
+  { station: '7/again', status: 'NOT_VERIFIED', rent: 16, lost: 'PUSHED_AGAIN', results: ['closed'] },
+  { station: '7/changed', status: 'NOT_VERIFIED', rent: 21, lost: 'PLATFORM_BILL_CHANGED', diff: -4 },
+  { station: '7/unqualified', status: 'UNQUALIFIED', rent: 18 },
+  { station: '7/settled', status: 'SETTLED', rent: 19 },
+  { station: '7/unchecked', status: 'PRE_RENT_NOT_CHECKED', rent: 23 },
+  { station: '7/silent', month: APRIL, status: 'PAYABLE', rent: 60, payable: 60, lock: 'ACTIVE', diff: 9 },
+  { station: '8/silent', month: APRIL, status: 'NOT_VERIFIED', rent: 70, lost: 'PUSHED_AGAIN' },
 ];
 
 /** @returns the mappings, by partner and station number */
 export async function makeVariedMonth(store: Store): Promise<ReadonlyMap<string, MadeMapping>> {
   for (const id of ['7', '8']) await makePartner(store, { partner_org_id: id });
   const mappings = new Map<string, MadeMapping>();
-  for (const [of, bills] of Map.groupBy(BILLS, (bill) => bill.of))
-    mappings.set(of, await makeStation(store, of, bills));
+  for (const [station, bills] of Map.groupBy(BILLS, (bill) => bill.station))
+    mappings.set(station, await makeStation(store, station, bills));
   await makeMapping(store, '8', { partner_station_no: 'unmapped', platform_station_id: null });
   await makeMapping(store, '7', { partner_station_no: 'ended', active_to_month: APRIL });
   for (const [partnerOrgId, columns] of [
@@ -88,14 +92,14 @@ export async function makeVariedMonth(store: Store): Promise<ReadonlyMap<string,
   return mappings;
 }
 
-async function makeStation(store: Store, of: string, bills: readonly Bill[]): Promise<MadeMapping> {
-  const [partnerOrgId, stationNo] = of.split('/') as [string, string];
+async function makeStation(store: Store, station: string, bills: readonly Bill[]): Promise<MadeMapping> {
+  const [partnerOrgId, stationNo] = station.split('/') as [string, string];
   const mapping = await makeMapping(store, partnerOrgId, { partner_station_no: stationNo });
   const pushed = { partner_org_id: partnerOrgId, push_id: 0, accept_no: 2 };
   const accountId = await insertNumberedRow(store, PartnerAccounts, {
     ...pushed,
     partner_station_no: stationNo,
-    household_name: `Family-${of}`,
+    household_name: `Family-${station}`,
     last_bill_month: bills[0]!.month ?? MAY,
   });
   for (const {

@@ -7,12 +7,12 @@ import type { Store } from '../../src/store/transaction.ts';
 const SHOWN_MAX = 20;
 
 /**
- * Fails if a rule could not be checked, or if it found something and is not in `known`.
+ * Fails if a rule could not be checked, or if it found something and is not in `expectedRuleCodes`.
  * @throws Error with the findings
  */
-export async function assertVerified(store: Store, known: readonly string[] = []): Promise<void> {
+export async function assertVerified(store: Store, expectedRuleCodes: readonly string[] = []): Promise<void> {
   const faults = (await runRules(store, rules))
-    .filter(({ code, outcome }) => outcome === 'BROKEN' || !known.includes(code))
+    .filter(({ code, outcome }) => outcome === 'BROKEN' || !expectedRuleCodes.includes(code))
     .flatMap(faultsOf);
   if (faults.length > 0)
     throw new Error(`the database is not as the rules say:\n${faults.slice(0, SHOWN_MAX).join('\n')}`);

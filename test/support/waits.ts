@@ -23,8 +23,8 @@ export async function waitsOf(store: Store, pushIds: readonly string[]): Promise
     [pushIds],
   );
   const sorted = rows.map((row) => Number(row.us) / 1_000).sort((a, b) => a - b);
-  const at = (share: number) => sorted[Math.ceil(share * sorted.length) - 1]!;
-  return { p50: at(0.5), p95: at(0.95), max: at(1) };
+  const percentile = (share: number) => sorted[Math.ceil(share * sorted.length) - 1]!;
+  return { p50: percentile(0.5), p95: percentile(0.95), max: percentile(1) };
 }
 
 /** Returns the longest 95th percentile that is allowed during a large push. */

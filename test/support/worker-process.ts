@@ -48,7 +48,8 @@ type ServeRole = 'api' | 'worker' | 'scheduler' | 'all';
 export interface ServeOptions {
   readonly role?: ServeRole | readonly ServeRole[];
   /**
-   * The program and arguments before `serve …`, instead of this Node with the program. It leads its own process group.
+   * The command before `serve …`, such as `npx rooftally`. Default: this Node with `src/cli/main.ts`. A launcher gets
+   * its own process group, so that a test can send a signal to all its processes.
    */
   readonly launcher?: readonly [program: string, ...args: string[]];
   readonly environment?: Readonly<Record<string, string>>;

@@ -24,7 +24,7 @@ describe('traces for OpenTelemetry', function () {
   let system: TestSystem;
   let collector: Collector;
   before(async () => {
-    // Its own process does no work: the stages are those of the processes that the tests start.
+    // The test's own process has no workers, so all stages run in the processes that the tests start.
     system = await startTestSystem({ roles: ['api'] });
   });
   after(async () => {
@@ -37,15 +37,16 @@ describe('traces for OpenTelemetry', function () {
   afterEach(() => collector.close());
 
   /**
-   * A process with all roles takes a push, does all its work, and ends in order. @returns the push's trace id, and
-   * modules
+   * Starts a process with all roles, lets it process one push, and stops it.
+   * @returns the push's trace id, the OpenTelemetry modules that the process has loaded, and the pushed stations
    */
-  async function pushThrough(
+  async function pushInNewProcess(
     environment: Readonly<Record<string, string>>,
-    known?: Roofs,
+    existingRoofs?: Roofs,
   ): Promise<{ traceId: string; modules: string[]; roofs: Roofs }> {
     const traceId = randomBytes(16).toString('hex');
-    const roofs = known ?? (await makeRoofs(system.store, { stations: 2, months: ['2026-01', '2026-02'] }));
+    const roofs =
+      existingRoofs ?? (await makeRoofs(system.store, { stations: 2, months: ['2026-01', '2026-02'] }));
     const modulesFile = join(folder, traceId);
     writeFileSync(modulesFile, '');
     const { child, exited } = spawnServe(system, 'traced', {
@@ -75,12 +76,12 @@ describe('traces for OpenTelemetry', function () {
   }
 
   it('RUN-10 ING-8 the trace of a push contains the request and all stages, each with its statements', async () => {
-    const { traceId, roofs } = await pushThrough(collector.environment);
+    const { traceId, roofs } = await pushInNewProcess(collector.environment);
     const spans = collector.spans.filter((span) => span.traceId === traceId);
     const byId = new Map(spans.map((span) => [span.spanId, span]));
     const [request, ...more] = spans.filter(({ name }) => name === 'POST /api/v1/pushes');
     expect(more).to.deep.equal([]);
-    expect(request!.parentSpanId, 'below the sender’s').to.equal(SENDER.spanId);
+    expect(request!.parentSpanId, 'the parent is the sender’s span').to.equal(SENDER.spanId);
     const ancestors = (span: CollectedSpan): string[] => {
       const parent = byId.get(span.parentSpanId ?? '');
       return parent === undefined ? [] : [parent.name, ...ancestors(parent)];
@@ -110,8 +111,8 @@ describe('traces for OpenTelemetry', function () {
   });
 
   it('RUN-10 a later push of the same stations, which uses their snapshot tasks again, has all stages below its request', async () => {
-    const { roofs } = await pushThrough({});
-    const { traceId } = await pushThrough(collector.environment, roofs);
+    const { roofs } = await pushInNewProcess({});
+    const { traceId } = await pushInNewProcess(collector.environment, roofs);
     const spans = collector.spans.filter((span) => span.traceId === traceId);
     expect(spans.map(({ name }) => name)).to.include.members(STAGES);
     const roots = spans.filter((span) => !spans.some(({ spanId }) => spanId === span.parentSpanId));
@@ -119,7 +120,7 @@ describe('traces for OpenTelemetry', function () {
   });
 
   it('RUN-10 unless tracing is turned on, no OpenTelemetry code is loaded and nothing is sent', async () => {
-    const { modules, roofs } = await pushThrough({});
+    const { modules, roofs } = await pushInNewProcess({});
     expect(modules).to.deep.equal([]);
     const tasks = await listTasks(system.store, { partnerOrgId: roofs.partner.partnerOrgId });
     expect(tasks).to.not.deep.equal([]);
@@ -129,7 +130,7 @@ describe('traces for OpenTelemetry', function () {
   it('RUN-10 a receiver that does not answer delays neither work nor shutdown; the default format is Protobuf', async () => {
     collector.hangs = true;
     const { OTEL_EXPORTER_OTLP_ENDPOINT } = collector.environment;
-    const { modules } = await pushThrough({ OTEL_EXPORTER_OTLP_ENDPOINT: OTEL_EXPORTER_OTLP_ENDPOINT! });
+    const { modules } = await pushInNewProcess({ OTEL_EXPORTER_OTLP_ENDPOINT: OTEL_EXPORTER_OTLP_ENDPOINT! });
     expect(modules).to.not.be.empty;
     expect([...collector.contentTypes]).to.deep.equal(['application/x-protobuf']);
   });
