@@ -3,7 +3,14 @@
 // needs Node 20 or later.
 
 import { join } from 'node:path';
-import { FOLLOWING_US, findNode, LESS_MEMORY, launch, PROGRAMS_FOLDER, PROJECT_FOLDER } from './launch.mjs';
+import {
+  FOLLOW_PARENT_ARGS,
+  findNode,
+  LOW_MEMORY_ARGS,
+  launch,
+  PROGRAMS_FOLDER,
+  PROJECT_FOLDER,
+} from './launch.mjs';
 import { ensurePackages, InstallError } from './packages.mjs';
 
 /** For each command: the script that it runs, and the first arguments of this script. */
@@ -37,11 +44,20 @@ async function main([name, ...args]) {
     );
   }
   if (WITH_CONSOLE.includes(name)) {
-    const code = await launch(node, [...FOLLOWING_US, join(PROJECT_FOLDER, 'bin', 'build-console.mjs')]);
+    const code = await launch(node, [
+      ...FOLLOW_PARENT_ARGS,
+      join(PROJECT_FOLDER, 'bin', 'build-console.mjs'),
+    ]);
     if (code !== 0) return code;
   }
   const [script, ...fixedArgs] = command;
-  return launch(node, [...LESS_MEMORY, ...FOLLOWING_US, join(PROJECT_FOLDER, script), ...fixedArgs, ...args]);
+  return launch(node, [
+    ...LOW_MEMORY_ARGS,
+    ...FOLLOW_PARENT_ARGS,
+    join(PROJECT_FOLDER, script),
+    ...fixedArgs,
+    ...args,
+  ]);
 }
 
 function fail(message) {

@@ -10,13 +10,13 @@ export const PROJECT_FOLDER = dirname(dirname(fileURLToPath(import.meta.url)));
 export const PROGRAMS_FOLDER = join(PROJECT_FOLDER, 'node_modules', '.bin');
 
 /** Node arguments that make the child process end when this process is killed. */
-export const FOLLOWING_US = ['--import', new URL('follow-parent.mjs', import.meta.url).href];
+export const FOLLOW_PARENT_ARGS = ['--import', new URL('follow-parent.mjs', import.meta.url).href];
 
 /**
  * On a large machine, Node would keep up to 192 MB for short-lived objects, and let the rest of the heap grow to four
  * times its live size. With these arguments it collects garbage sooner. The Dockerfile has them too.
  */
-export const LESS_MEMORY = ['--max-semi-space-size=16', '--heap-growing-percent=50'];
+export const LOW_MEMORY_ARGS = ['--max-semi-space-size=16', '--heap-growing-percent=50'];
 
 /** From this version on, Node runs TypeScript without a build step. */
 const NODE_MAJOR_MIN = 24;

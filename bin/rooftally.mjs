@@ -3,7 +3,7 @@
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { FOLLOWING_US, findNode, LESS_MEMORY, launch, PROJECT_FOLDER } from './launch.mjs';
+import { FOLLOW_PARENT_ARGS, findNode, LOW_MEMORY_ARGS, launch, PROJECT_FOLDER } from './launch.mjs';
 
 // Under npm and npx, the parent process is a shell that ends at SIGTERM without passing the signal on.
 if (process.env.npm_lifecycle_event) await import('./follow-parent.mjs');
@@ -18,5 +18,10 @@ if (!existsSync(join(PROJECT_FOLDER, 'node_modules'))) {
   console.error(`rooftally: Node 24 or later is needed, this is ${process.version}`);
   process.exitCode = 1;
 } else {
-  process.exitCode = await launch(node, [...LESS_MEMORY, ...FOLLOWING_US, MAIN, ...process.argv.slice(2)]);
+  process.exitCode = await launch(node, [
+    ...LOW_MEMORY_ARGS,
+    ...FOLLOW_PARENT_ARGS,
+    MAIN,
+    ...process.argv.slice(2),
+  ]);
 }

@@ -27,7 +27,7 @@ import {
 } from '../support/stages.ts';
 import { Differences, Handovers, Mappings, Places } from '../support/tables.ts';
 import { changeTasks, getTask, listTasks, makeTasksDue } from '../support/tasks.ts';
-import { assertVerified } from '../support/verify.ts';
+import { assertNoFindings } from '../support/verify.ts';
 
 const a = alias(PartnerAccount, 'a');
 const b = alias(PartnerBill, 'b');
@@ -111,7 +111,7 @@ describe('actors: difference, special cases', () => {
       expect(await monthsOfRefreshes(), 'no refresh of its own').to.have.length(1);
       await stages.turnsUpTo('bill-snapshot', partnerOrgId);
       expect(await listLedgerFaults(store, partnerOrgId)).to.deep.equal([]);
-      await assertVerified(store);
+      await assertNoFindings(store);
     });
   });
 

@@ -25,7 +25,12 @@ import { withProcessClock } from '../support/clock.ts';
 import { makeTask, statusOf } from '../support/engine.ts';
 import { type Columns, makeMapping, makePlatformAccount } from '../support/factory.ts';
 import { openPayments, type Payments } from '../support/payments.ts';
-import { EQUAL, listLedgerFaults, makePlatformWorld, type PlatformWorld } from '../support/platform-bills.ts';
+import {
+  listLedgerFaults,
+  MATCHING_AMOUNTS,
+  makePlatformWorld,
+  type PlatformWorld,
+} from '../support/platform-bills.ts';
 import { checkPlaces } from '../support/recompute-places.ts';
 import {
   acceptPush,
@@ -52,7 +57,7 @@ import {
   Tasks,
 } from '../support/tables.ts';
 import { changeTasks, getTask, listTasks, makeTasksDue, removeTasks } from '../support/tasks.ts';
-import { assertVerified } from '../support/verify.ts';
+import { assertNoFindings } from '../support/verify.ts';
 
 const a = alias(PlatformAccount, 'a');
 const d = alias(IncomeDifference, 'd');
@@ -120,7 +125,7 @@ describe('actors: difference, platform bills', () => {
     await own.settle();
     expect(await listLedgerFaults(store, own.partnerOrgId)).to.deep.equal([]);
     expect(await checkPlaces(store)).to.deep.equal([]);
-    await assertVerified(store);
+    await assertNoFindings(store);
   }
   const claimOne = () => claim(world.stages, STAGE, own.partnerOrgId);
   const work = (claimed: Claimed, options: WorkOptions = {}) =>
@@ -166,7 +171,7 @@ describe('actors: difference, platform bills', () => {
           diff: '-120.00',
         },
       ]);
-      await assertVerified(store);
+      await assertNoFindings(store);
       const made = await pushed([JANUARY]);
       expect((await ledger())[0]).to.include({
         id: row!.id,
@@ -209,8 +214,8 @@ describe('actors: difference, platform bills', () => {
       const seen: unknown[] = [];
       const steps: [what: () => ReturnType<PlatformWorld['send']>][] = [
         [() => own.send({ bills: [own.bill(0, JANUARY)] })],
-        [() => own.send({ bills: [own.bill(0, JANUARY, { ...EQUAL, rent: '120.50' })] })],
-        [() => own.send({ bills: [own.bill(0, JANUARY, { ...EQUAL, rent: '120.51' })] })],
+        [() => own.send({ bills: [own.bill(0, JANUARY, { ...MATCHING_AMOUNTS, rent: '120.50' })] })],
+        [() => own.send({ bills: [own.bill(0, JANUARY, { ...MATCHING_AMOUNTS, rent: '120.51' })] })],
         [() => own.send({ deletions: [own.deletion(0, JANUARY)] })],
         [() => own.send({ bills: [own.bill(0, JANUARY)] })],
       ];

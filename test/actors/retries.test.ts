@@ -42,7 +42,7 @@ import {
 } from '../support/stages.ts';
 import { Mappings, Partners, Places, PlatformAccounts } from '../support/tables.ts';
 import { getTask, listTasks, makeTasksDue } from '../support/tasks.ts';
-import { assertVerified } from '../support/verify.ts';
+import { assertNoFindings } from '../support/verify.ts';
 import { killWaiting, whileTurnWaits } from '../support/while-waiting.ts';
 
 const CHAIN: readonly [stage: StageName, before: PlaceName][] = [
@@ -61,7 +61,7 @@ describe('actors: automatic retries', () => {
   });
   after(async () => {
     expect(await checkPlaces(store)).to.deep.equal([]);
-    await assertVerified(store);
+    await assertNoFindings(store);
     await stages.close();
   });
 

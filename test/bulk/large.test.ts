@@ -11,7 +11,7 @@ import { noteFigure } from '../support/figures.ts';
 import { FULL_RUN, sizeOf } from '../support/full-run.ts';
 import { makeRoofs, type Roofs } from '../support/roofs.ts';
 import {
-  askControlWell,
+  askControlOrThrow,
   push,
   startTestSystem,
   type TestSystem,
@@ -19,8 +19,8 @@ import {
   untilDone,
 } from '../support/rooftally.ts';
 import { Audits, PartnerBills } from '../support/tables.ts';
-import { assertVerified } from '../support/verify.ts';
-import { figuresOf, promised, type Waits, waitsOf } from '../support/waits.ts';
+import { assertNoFindings } from '../support/verify.ts';
+import { allowedP95Ms, formatWaits, type Waits, waitsOf } from '../support/waits.ts';
 import { killOneWhileRunning, startWorkerProcess, type WorkerProcess } from '../support/worker-process.ts';
 
 const MONTHS = Array.from({ length: 10 }, (_, index) => `2025-${String(index + 1).padStart(2, '0')}`);
@@ -62,7 +62,8 @@ describe('a bulk verification of many bills', function () {
     await system?.stop();
   });
 
-  const ask = (method: string, path: string, body?: object) => askControlWell(system.url, method, path, body);
+  const ask = (method: string, path: string, body?: object) =>
+    askControlOrThrow(system.url, method, path, body);
   const untilAction = (id: string, what: string, isReached: (action: Action) => boolean) =>
     until(`the action to be ${what}`, DEADLINE_MS, async () => {
       await pause(POLL_MS);
@@ -123,16 +124,17 @@ describe('a bulk verification of many bills', function () {
       return Number(payable) === ITEMS ? true : null;
     });
     // `npm test` measures nothing and ends here. SUMMARY_TOTALS has findings, because the bills have no monthly sums.
-    if (waitsBefore === null || waitsDuring === null) return assertVerified(system.store, ['SUMMARY_TOTALS']);
+    if (waitsBefore === null || waitsDuring === null)
+      return assertNoFindings(system.store, ['SUMMARY_TOTALS']);
 
     noteFigure(
       `preview of ${ITEMS} among ${ITEMS + OTHER_STATIONS * MONTHS.length} bills, s`,
       seconds(previewMs),
     );
     noteFigure(`bulk verification of ${ITEMS} bills, with a stop and a kill -9, s`, seconds(tookMs));
-    noteFigure('a push of others alone, ms (median, 95th percentile, longest)', figuresOf(waitsBefore));
-    noteFigure('a push of others beside the bulk verification, ms', figuresOf(waitsDuring));
-    expect(waitsDuring.p95).to.be.at.most(promised(waitsBefore));
+    noteFigure('a push of others alone, ms (median, 95th percentile, longest)', formatWaits(waitsBefore));
+    noteFigure('a push of others beside the bulk verification, ms', formatWaits(waitsDuring));
+    expect(waitsDuring.p95).to.be.at.most(allowedP95Ms(waitsBefore));
   });
 });
 

@@ -99,12 +99,12 @@ describe('bulk: retry', () => {
     const { pushId } = await push([
       await makeMapping(world.store, partnerOrgId, { platform_station_id: null }),
     ]);
-    await chain();
+    await runAllStages();
     const { woken } = world.stages.wake;
     woken.length = 0;
     await retry({ pushId });
     expect(woken).to.include(`income-diff/${partnerOrgId}`);
-    await chain();
+    await runAllStages();
   });
 
   it('BLK-4 BLK-1 all failed work of a push is retried, at every stage; work that was retried since the preview is left out', async () => {

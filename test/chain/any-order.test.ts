@@ -7,7 +7,7 @@ import { ChainModel, MONTHS, type PartnerPlan, type RowPlan, STATIONS } from '..
 import { CHAIN, ChainWorld } from '../support/chain-world.ts';
 import { type PartnerApi, startPartnerApi } from '../support/partner-api.ts';
 import { assertProperty } from '../support/properties.ts';
-import { assertConserved } from '../support/rooftally.ts';
+import { assertConsistent } from '../support/rooftally.ts';
 import { openStages, type Stages } from '../support/stages.ts';
 
 const PARTNERS = 2;
@@ -172,7 +172,7 @@ for (const combineStages of [false, true])
           await world.settle();
           await world.compare();
           // This finding is expected: in the model, both partners are mapped to one platform station.
-          await assertConserved(stages.store, ['MAPPINGS_OVERLAP']);
+          await assertConsistent(stages.store, ['MAPPINGS_OVERLAP']);
         },
       );
     });

@@ -4,7 +4,7 @@ import { funnelStageNumber, Place } from '../../src/domain/place.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { makeRoofs, type Roofs } from '../support/roofs.ts';
 import {
-  assertConserved,
+  assertConsistent,
   coverageOf,
   placesOf,
   push,
@@ -25,7 +25,7 @@ describe('snapshots that are requested again', () => {
     system = await startTestSystem();
   });
   after(() => system.stop());
-  afterEach(() => assertConserved(system.store));
+  afterEach(() => assertConsistent(system.store));
 
   const setSnapshotsPaused = (paused: boolean) =>
     setStagePaused(system.store, 'bill-snapshot', paused, 'test');

@@ -4,7 +4,7 @@ import { expect } from 'chai';
 import type { StageName } from '../../src/domain/stage.ts';
 import { makeRoofs, type Roofs } from '../support/roofs.ts';
 import {
-  assertConserved,
+  assertConsistent,
   placesOf,
   push,
   startTestSystem,
@@ -25,7 +25,7 @@ describe('partner settings that change while bills are being processed', () => {
     system = await startTestSystem();
   });
   after(() => system.stop());
-  afterEach(() => assertConserved(system.store));
+  afterEach(() => assertConsistent(system.store));
 
   const setPaused = (stage: StageName, paused: boolean) =>
     setStagePaused(system.store, stage, paused, 'test');

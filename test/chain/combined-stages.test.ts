@@ -20,7 +20,7 @@ import {
   makeSnapshot,
 } from '../support/factory.ts';
 import { assertProperty } from '../support/properties.ts';
-import { assertConserved } from '../support/rooftally.ts';
+import { assertConsistent } from '../support/rooftally.ts';
 import { setStagePaused } from '../support/stage-pauses.ts';
 import { acceptPush, bill, makeStagedPartner, openStages, type Stages } from '../support/stages.ts';
 import {
@@ -380,10 +380,10 @@ describe('the chain: stages in one transaction have the same result as separate 
       'stages in one transaction, against each by itself',
       { runs: { short: 25, full: 500 }, limitMs: { short: 20_000, full: 300_000 }, unbiased: true },
       fc.record({
-        enabled: fc.constantFrom(true, true, true, false),
+        isPaymentEnabled: fc.constantFrom(true, true, true, false),
         events: fc.array(anyEvent, { minLength: 3, maxLength: 20, size: 'max' }),
       }),
-      async ({ enabled: isPaymentEnabled, events }) => {
+      async ({ isPaymentEnabled, events }) => {
         const [combinedWorld, separateWorld] = await makeWorlds(isPaymentEnabled);
         for (const world of [combinedWorld, separateWorld]) {
           for (const event of events) {
@@ -395,7 +395,7 @@ describe('the chain: stages in one transaction have the same result as separate 
           await world.settle();
         }
         await expectSameRows(combinedWorld, separateWorld);
-        await assertConserved(combined.store);
+        await assertConsistent(combined.store);
       },
     );
   });

@@ -3,8 +3,8 @@ import { expect } from 'chai';
 import { eventually } from '../support/engine.ts';
 import { makeRoofs, type Roofs } from '../support/roofs.ts';
 import {
-  askControlWell,
-  assertConserved,
+  askControlOrThrow,
+  assertConsistent,
   placesOf,
   push,
   startTestSystem,
@@ -33,11 +33,11 @@ describe('a full refresh', () => {
   after(() => system.stop());
   afterEach(async () => {
     await untilTasksEnded();
-    await assertConserved(system.store);
+    await assertConsistent(system.store);
   });
 
   const admin = (method: string, path: string, body: object) =>
-    askControlWell(system.url, method, path, body);
+    askControlOrThrow(system.url, method, path, body);
   const setFlow = (paymentFlow: string) =>
     admin('PUT', `/partners/${roofs.partner.partnerOrgId}`, { paymentFlow });
   /** Waits for the full refreshes and for the tasks that they create. */

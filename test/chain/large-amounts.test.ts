@@ -2,7 +2,7 @@
 import { expect } from 'chai';
 import { makeRoofs, type Roofs } from '../support/roofs.ts';
 import {
-  assertConserved,
+  assertConsistent,
   billOf,
   placesOf,
   push,
@@ -47,7 +47,7 @@ describe('the largest possible amounts', () => {
     }
     const normalRoofs = await makeRoofs(system.store, { stations: 1, months: MONTHS });
     expect(await pushAndReadPlaces(normalRoofs, normalRoofs.pushOf())).to.deep.equal({ CURRENT: 2 });
-    await assertConserved(system.store);
+    await assertConsistent(system.store);
 
     const [company] = await system.store.many<{ rent: string }>(
       `SELECT ${ProjectDifferences.partnerRent} rent FROM ${ProjectDifferences}

@@ -5,7 +5,7 @@
 import { expect } from 'chai';
 import { makeRoofs } from '../support/roofs.ts';
 import {
-  assertConserved,
+  assertConsistent,
   placesOf,
   push,
   startTestSystem,
@@ -19,7 +19,7 @@ describe('a push without errors', () => {
     system = await startTestSystem();
   });
   after(() => system.stop());
-  afterEach(() => assertConserved(system.store));
+  afterEach(() => assertConsistent(system.store));
 
   it('COV-1 COV-4 every row becomes CURRENT, and the push COMPLETE', async () => {
     const roofs = await makeRoofs(system.store, { stations: 7, months: ['2026-01', '2026-02', '2026-03'] });

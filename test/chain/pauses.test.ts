@@ -6,7 +6,7 @@ import { expect } from 'chai';
 import { Redis } from 'ioredis';
 import { makeRoofs } from '../support/roofs.ts';
 import {
-  askControlWell,
+  askControlOrThrow,
   coverageOf,
   placesOf,
   push,
@@ -26,7 +26,7 @@ describe('pauses while workers are running', () => {
   after(() => system.stop());
 
   const control = (method: string, path: string, body?: object) =>
-    askControlWell(system.url, method, path, body);
+    askControlOrThrow(system.url, method, path, body);
 
   /** Processes a push of another partner. After that, the workers have had the chance to do any earlier work. */
   async function untilAnotherIsDone(): Promise<void> {

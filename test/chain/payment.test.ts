@@ -6,8 +6,8 @@ import { expect } from 'chai';
 import { pick } from '../../src/store/statement.ts';
 import { makeRoofs } from '../support/roofs.ts';
 import {
-  askControlWell,
-  assertConserved,
+  askControlOrThrow,
+  assertConsistent,
   push,
   startTestSystem,
   type TestSystem,
@@ -25,9 +25,10 @@ describe('a complete payment', () => {
     system = await startTestSystem();
   });
   after(() => system.stop());
-  afterEach(() => assertConserved(system.store));
+  afterEach(() => assertConsistent(system.store));
 
-  const ask = (method: string, path: string, body?: object) => askControlWell(system.url, method, path, body);
+  const ask = (method: string, path: string, body?: object) =>
+    askControlOrThrow(system.url, method, path, body);
 
   const untilAllPayable = (partnerOrgId: string, bills: number) =>
     until('all snapshots to be payable', DEADLINE_MS, async () => {

@@ -12,11 +12,11 @@ import { BillSnapshot, IncomeDifference } from '../../src/store/entities/differe
 import { alias, pick } from '../../src/store/statement.ts';
 import { Store } from '../../src/store/transaction.ts';
 import { makeBillLock, makeSnapshot, releaseBillLock } from '../support/factory.ts';
-import { EQUAL, listLedgerFaults } from '../support/platform-bills.ts';
+import { listLedgerFaults, MATCHING_AMOUNTS } from '../support/platform-bills.ts';
 import { makeRoofs, type Roofs } from '../support/roofs.ts';
 import {
   askControl,
-  assertConserved,
+  assertConsistent,
   placesOf,
   push,
   startTestSystem,
@@ -27,7 +27,7 @@ import {
 import { setStagePaused } from '../support/stage-pauses.ts';
 import { PartnerBills, Partners } from '../support/tables.ts';
 import { countTasks, UNFINISHED } from '../support/tasks.ts';
-import { assertVerified } from '../support/verify.ts';
+import { assertNoFindings } from '../support/verify.ts';
 
 const d = alias(IncomeDifference, 'd');
 const s = alias(BillSnapshot, 's');
@@ -42,7 +42,7 @@ describe('our own bills in the complete system', () => {
     system = await startTestSystem();
   });
   after(() => system.stop());
-  afterEach(() => assertConserved(system.store));
+  afterEach(() => assertConsistent(system.store));
 
   const ask = (method: string, path: string, body?: object) => askControl(system.url, method, path, body);
 
@@ -108,7 +108,7 @@ describe('our own bills in the complete system', () => {
     const roofs = await makeVerifiedRoofs(2);
     const neighbour = `1 ${MONTH} MATCHED PAYABLE, shown 120.00 PAYABLE`;
     const changed = await send(roofs, {
-      bills: [{ ...billKeyOf(roofs, 0, MONTH), ...EQUAL, rent: '119.00' }],
+      bills: [{ ...billKeyOf(roofs, 0, MONTH), ...MATCHING_AMOUNTS, rent: '119.00' }],
     });
     expect(changed.body).to.include({ changed: 1, verdictsReset: 1 });
     expect(await readFinalState(roofs)).to.deep.equal([
@@ -120,12 +120,12 @@ describe('our own bills in the complete system', () => {
       `0 ${MONTH} PARTNER_ONLY NOT_VERIFIED, shown 0.00 NOT_VERIFIED`,
       neighbour,
     ]);
-    await send(roofs, { bills: [{ ...billKeyOf(roofs, 0, MONTH), ...EQUAL }] });
+    await send(roofs, { bills: [{ ...billKeyOf(roofs, 0, MONTH), ...MATCHING_AMOUNTS }] });
     expect(await readFinalState(roofs)).to.deep.equal([
       `0 ${MONTH} MATCHED NOT_VERIFIED, shown 120.00 NOT_VERIFIED`,
       neighbour,
     ]);
-    const again = await send(roofs, { bills: [{ ...billKeyOf(roofs, 0, MONTH), ...EQUAL }] });
+    const again = await send(roofs, { bills: [{ ...billKeyOf(roofs, 0, MONTH), ...MATCHING_AMOUNTS }] });
     expect(again.body).to.deep.include({ unchanged: 1, taskCodes: [] });
   });
 
@@ -134,7 +134,7 @@ describe('our own bills in the complete system', () => {
     const { partnerOrgId, key } = roofs.partner;
     const { platformStationId } = billKeyOf(roofs, 0, NEW_MONTH);
     await makeSnapshot(system.store, { partnerOrgId, platformStationId, month: NEW_MONTH });
-    await send(roofs, { bills: [{ ...billKeyOf(roofs, 0, NEW_MONTH), ...EQUAL }] });
+    await send(roofs, { bills: [{ ...billKeyOf(roofs, 0, NEW_MONTH), ...MATCHING_AMOUNTS }] });
     expect(await readFinalState(roofs)).to.deep.equal([
       `0 ${NEW_MONTH} PLATFORM_ONLY NOT_VERIFIED, shown 120.00 NOT_VERIFIED`,
     ]);
@@ -162,11 +162,11 @@ describe('our own bills in the complete system', () => {
     const roofs = await makeVerifiedRoofs(1);
     await setStagePaused(system.store, 'income-diff', true, 'test');
     const written = [
-      { ...billKeyOf(roofs, 0, MONTH), ...EQUAL, rent: '119.00' },
-      { ...billKeyOf(roofs, 0, NEW_MONTH), ...EQUAL },
+      { ...billKeyOf(roofs, 0, MONTH), ...MATCHING_AMOUNTS, rent: '119.00' },
+      { ...billKeyOf(roofs, 0, NEW_MONTH), ...MATCHING_AMOUNTS },
     ];
     const { taskCodes } = (await send(roofs, { bills: written })).body;
-    await assertVerified(system.store);
+    await assertNoFindings(system.store);
     for (const code of taskCodes) {
       const path = `/tasks/${encodeURIComponent(code)}/cancel`;
       expect((await ask('POST', path, { reason: 'not wanted' })).status).to.equal(200);
@@ -182,7 +182,7 @@ describe('our own bills in the complete system', () => {
     await send(roofs, { bills: written.map((one) => ({ ...one, rent: '118.00' })) });
     // The inspection also finds nothing while the work is in progress, so wait for its end.
     await untilTasksEnded(roofs);
-    await assertVerified(system.store);
+    await assertNoFindings(system.store);
     const { items } = (await ask('GET', `/differences?partnerOrgId=${roofs.partner.partnerOrgId}`)).body;
     expect(items.map((item: { status: string }) => item.status)).to.deep.equal([
       'PLATFORM_ONLY',
@@ -222,7 +222,13 @@ describe('our own bills in the complete system', () => {
       partnerOrgId: roofs.partner.partnerOrgId,
       actor: 'test',
       traceId: '',
-      requests: [{ pointer: '/bills/0', ...billKeyOf(roofs, 0, MONTH), amounts: { ...EQUAL, rent: '1.00' } }],
+      requests: [
+        {
+          pointer: '/bills/0',
+          ...billKeyOf(roofs, 0, MONTH),
+          amounts: { ...MATCHING_AMOUNTS, rent: '1.00' },
+        },
+      ],
     });
     expect(await readFinalState(roofs)).to.deep.equal([
       `0 ${MONTH} PLATFORM_ONLY NOT_VERIFIED, shown 1.00 NOT_VERIFIED`,
@@ -236,7 +242,9 @@ describe('our own bills in the complete system', () => {
       partner: { payment_flow: null },
     });
     const { partnerOrgId } = roofs.partner;
-    const sent = await send(roofs, { bills: [{ ...billKeyOf(roofs, 0, MONTH), ...EQUAL, rent: '2.00' }] });
+    const sent = await send(roofs, {
+      bills: [{ ...billKeyOf(roofs, 0, MONTH), ...MATCHING_AMOUNTS, rent: '2.00' }],
+    });
     const [code] = sent.body.taskCodes;
     await until('the message to fail', DEADLINE_MS, async () => {
       const task = (await ask('GET', `/tasks/${encodeURIComponent(code)}`)).body;

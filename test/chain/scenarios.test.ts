@@ -12,8 +12,8 @@ import { makeBillLock, releaseBillLock } from '../support/factory.ts';
 import { acceptWrites, refuseWrites, UNKNOWN_REFUSAL } from '../support/refused-writes.ts';
 import { makeRoofs } from '../support/roofs.ts';
 import {
-  askControlWell,
-  assertConserved,
+  askControlOrThrow,
+  assertConsistent,
   placesOf,
   push,
   startTestSystem,
@@ -34,7 +34,7 @@ describe('several stages together', () => {
     system = await startTestSystem();
   });
   after(() => system.stop());
-  afterEach(() => assertConserved(system.store));
+  afterEach(() => assertConsistent(system.store));
 
   const setPaused = (stage: StageName, paused: boolean) =>
     setStagePaused(system.store, stage, paused, 'test');
@@ -138,7 +138,7 @@ describe('several stages together', () => {
         WHERE ${PartnerBills.partnerOrgId} = ?`,
       [partnerOrgId],
     );
-    await askControlWell(system.url, 'POST', '/verifications', {
+    await askControlOrThrow(system.url, 'POST', '/verifications', {
       verifications: bills.map((bill) => ({
         partnerBillId: bill.partnerBillId,
         acceptNo: bill.acceptNo,
@@ -247,7 +247,7 @@ describe('a process crashes after the bills are committed and before they are co
           await nextWorker.exited;
         }
       });
-      await assertConserved(system.store);
+      await assertConsistent(system.store);
     } finally {
       await system.stop();
     }

@@ -11,8 +11,8 @@ import { alias, pick, verbatim } from '../../src/store/statement.ts';
 import { makeBillLock, makeMapping, makeSnapshot, releaseBillLock } from '../support/factory.ts';
 import { makeRoofs } from '../support/roofs.ts';
 import {
-  askControlWell,
-  assertConserved,
+  askControlOrThrow,
+  assertConsistent,
   billOf,
   coverageOf,
   placesOf,
@@ -44,7 +44,7 @@ describe('exceptions in the chain', () => {
     system = await startTestSystem();
   });
   after(() => system.stop());
-  afterEach(() => assertConserved(system.store));
+  afterEach(() => assertConsistent(system.store));
 
   const setPaused = (stage: StageName, paused: boolean) =>
     setStagePaused(system.store, stage, paused, 'test');
@@ -53,7 +53,7 @@ describe('exceptions in the chain', () => {
     stage: StageName,
     taskCode: string,
   ): Promise<{ succeeded: number; failed: number; items: object[] }> =>
-    askControlWell(system.url, 'POST', '/tasks/run', { stage, taskCode });
+    askControlOrThrow(system.url, 'POST', '/tasks/run', { stage, taskCode });
 
   const tasksOf = (pushId: string, stage: StageName) => listTasks(system.store, { pushId, stage });
 

@@ -4,7 +4,7 @@ import { expect } from 'chai';
 import { makeRoofs, type Roofs } from '../support/roofs.ts';
 import {
   ADMIN_TOKEN,
-  assertConserved,
+  assertConsistent,
   startTestSystem,
   type TestSystem,
   until,
@@ -31,7 +31,7 @@ describe('the trace id of a push', () => {
     system = await startTestSystem();
   });
   after(() => system.stop());
-  afterEach(() => assertConserved(system.store));
+  afterEach(() => assertConsistent(system.store));
 
   const newTraceId = (): string => randomBytes(16).toString('hex');
 

@@ -3,7 +3,7 @@ import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { countDeadlocks } from '../support/deadlocks.ts';
 import { makeRoofs } from '../support/roofs.ts';
-import { assertConserved, push, startTestSystem, type TestSystem, untilDone } from '../support/rooftally.ts';
+import { assertConsistent, push, startTestSystem, type TestSystem, untilDone } from '../support/rooftally.ts';
 import { listTasks } from '../support/tasks.ts';
 import { startWorkerProcess, type WorkerProcess } from '../support/worker-process.ts';
 
@@ -34,7 +34,7 @@ describe('two worker processes', function () {
       const done = await untilDone(system.url, one.partner.key, pushes[index]!.body.pushId, 60_000);
       expect(done.state).to.equal('COMPLETE');
     }
-    await assertConserved(system.store);
+    await assertConsistent(system.store);
     expect((await countDeadlocks(system.store)) - deadlocksBefore, 'deadlocks').to.equal(0);
     const finished = await listTasks(system.store, { status: TaskStatus.SUCCESS });
     const byWorker = Map.groupBy(finished, (task) => task.worker);

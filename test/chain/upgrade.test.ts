@@ -7,7 +7,7 @@ import { makeRoofs } from '../support/roofs.ts';
 import { push, startTestSystem, type TestSystem, until, untilDone } from '../support/rooftally.ts';
 import { Differences } from '../support/tables.ts';
 import { listTasks } from '../support/tasks.ts';
-import { assertVerified } from '../support/verify.ts';
+import { assertNoFindings } from '../support/verify.ts';
 
 const DEADLINE_MS = 30_000;
 
@@ -34,7 +34,7 @@ describe('the first start after an upgrade', () => {
       });
       const refreshes = await listTasks(system.store, { stage: 'account-full' });
       expect(refreshes).to.have.length(1);
-      await assertVerified(system.store);
+      await assertNoFindings(system.store);
     } finally {
       await Promise.all(started.map((one) => one.stop()));
     }

@@ -2,7 +2,7 @@
 
 import { expect } from 'chai';
 import type { Page } from 'playwright-core';
-import { barriersOf } from '../support/barriers.ts';
+import { findAccessibilityProblems } from '../support/accessibility.ts';
 import { type ConsoleWorld, settle, startConsoleWorld, type Visit } from '../support/console-world.ts';
 import {
   type MadeMapping,
@@ -13,7 +13,7 @@ import {
   makePropStation,
 } from '../support/factory.ts';
 import { languagesOf } from '../support/full-run.ts';
-import { askControlWell, billOf, push, until, untilDone } from '../support/rooftally.ts';
+import { askControlOrThrow, billOf, push, until, untilDone } from '../support/rooftally.ts';
 import { Mappings } from '../support/tables.ts';
 
 /** The first start on a machine may have to download a browser. */
@@ -86,11 +86,11 @@ describe('console: bulk actions', () => {
   };
   const billsOf = async ({ partnerOrgId }: MadePartner, query = '') => {
     const path = `/partner-bills?partnerOrgId=${partnerOrgId}&limit=200${query}`;
-    const first = await askControlWell(world.system.url, 'GET', path);
+    const first = await askControlOrThrow(world.system.url, 'GET', path);
     const second =
       first.nextCursor === null
         ? { items: [] }
-        : await askControlWell(world.system.url, 'GET', `${path}&cursor=${first.nextCursor}`);
+        : await askControlOrThrow(world.system.url, 'GET', `${path}&cursor=${first.nextCursor}`);
     return [...first.items, ...second.items];
   };
 
@@ -102,7 +102,7 @@ describe('console: bulk actions', () => {
         visit = await world.visit(words);
         page = visit.page;
       });
-      afterEach(() => expect(visit.complaints).to.deep.equal([]));
+      afterEach(() => expect(visit.browserErrors).to.deep.equal([]));
       after(() => visit?.context.close());
 
       const confirm = async (start: string) => {
@@ -110,7 +110,7 @@ describe('console: bulk actions', () => {
         const dialog = page.getByRole('dialog');
         await dialog.getByRole('textbox').fill(REASON);
         await settle(page);
-        expect(await barriersOf(page)).to.deep.equal([]);
+        expect(await findAccessibilityProblems(page)).to.deep.equal([]);
         await dialog.getByRole('button', { name: start, exact: true }).click();
         await dialog.waitFor({ state: 'hidden' });
       };
@@ -126,7 +126,7 @@ describe('console: bulk actions', () => {
           partnerQueryStatus: 'VERIFIED',
           reason: 'first look',
         }));
-        await askControlWell(world.system.url, 'POST', '/verifications', { verifications });
+        await askControlOrThrow(world.system.url, 'POST', '/verifications', { verifications });
         await pushBills(partner, mappings, words.month);
 
         await visit.open(`/today?month=${words.month}`);
@@ -135,7 +135,7 @@ describe('console: bulk actions', () => {
         await page.getByRole('button', { name: words.verifyAll }).click();
         await page.getByRole('heading', { level: 1, name: words.question }).waitFor();
         await settle(page);
-        expect(await barriersOf(page)).to.deep.equal([]);
+        expect(await findAccessibilityProblems(page)).to.deep.equal([]);
 
         await pushBills(partner, mappings.slice(0, 1), words.month, { rent: '99.00' });
         await confirm(words.start);
@@ -148,7 +148,7 @@ describe('console: bulk actions', () => {
         // The row was already visible in the unfiltered list, so wait until the other rows are gone.
         await page.locator('tbody tr.ant-table-row').nth(1).waitFor({ state: 'detached' });
         await settle(page);
-        expect(await barriersOf(page)).to.deep.equal([]);
+        expect(await findAccessibilityProblems(page)).to.deep.equal([]);
         const unverified = await billsOf(partner, '&verification=NOT_VERIFIED');
         expect(unverified.map(({ partnerStationNo, rent }) => [partnerStationNo, rent])).to.deep.equal([
           [mappings[0]!.partnerStationNo, '99.00'],
@@ -159,7 +159,7 @@ describe('console: bulk actions', () => {
         const listed = page.getByRole('row').filter({ hasText: REASON }).filter({ hasText: words.state });
         await listed.first().waitFor();
         await settle(page);
-        expect(await barriersOf(page)).to.deep.equal([]);
+        expect(await findAccessibilityProblems(page)).to.deep.equal([]);
       });
 
       it('BLK-4 "Complete this station’s mapping and retry its bills": the retry is started on the station’s page', async function () {
@@ -171,7 +171,7 @@ describe('console: bulk actions', () => {
         await pushBills(partner, [mapping], words.month);
         const platformStationId = await makePropStation(store);
         const { partnerStationNo } = mapping;
-        await askControlWell(url, 'POST', '/station-mappings', {
+        await askControlOrThrow(url, 'POST', '/station-mappings', {
           partnerOrgId,
           partnerStationNo,
           platformStationId,
@@ -186,7 +186,7 @@ describe('console: bulk actions', () => {
         await confirm(words.retry);
         await page.getByText(words.retried, { exact: true }).first().waitFor();
         await until('the bill to be compared', TEST_TIMEOUT_MS, async () => {
-          const { items } = await askControlWell(url, 'GET', `/differences?partnerOrgId=${partnerOrgId}`);
+          const { items } = await askControlOrThrow(url, 'GET', `/differences?partnerOrgId=${partnerOrgId}`);
           return items.length === 1 ? true : null;
         });
       });

@@ -2,10 +2,10 @@
 import { expect } from 'chai';
 import type { Locator, Page } from 'playwright-core';
 import readXlsx from 'read-excel-file/node';
-import { barriersOf } from '../support/barriers.ts';
+import { findAccessibilityProblems } from '../support/accessibility.ts';
 import {
-  COLLEAGUE,
   type ConsoleWorld,
+  DEFAULT_USER,
   settle,
   signIn,
   startConsoleWorld,
@@ -13,7 +13,7 @@ import {
 } from '../support/console-world.ts';
 import { noteFigure } from '../support/figures.ts';
 import { FULL_RUN, languagesOf } from '../support/full-run.ts';
-import { askControlWell, until } from '../support/rooftally.ts';
+import { askControlOrThrow, until } from '../support/rooftally.ts';
 
 /** The first start on a machine may have to download a browser. */
 const START_TIMEOUT_MS = 10 * 60_000;
@@ -106,7 +106,7 @@ describe('console', () => {
         page = visit.page;
       });
       beforeEach(() => visit.moveTo('/today'));
-      afterEach(() => expect(visit.complaints).to.deep.equal([]));
+      afterEach(() => expect(visit.browserErrors).to.deep.equal([]));
       after(() => visit?.context.close());
 
       async function searchFor(text: string): Promise<void> {
@@ -182,7 +182,7 @@ describe('console', () => {
         const download = page.waitForEvent('download');
         await page.getByRole('link', { name: words.excel }).click();
         const [sheet] = await readXlsx(await (await download).path());
-        const { items } = await askControlWell(
+        const { items } = await askControlOrThrow(
           world.system.url,
           'GET',
           '/differences?diffAtLeast=100&limit=200',
@@ -209,7 +209,7 @@ describe('console', () => {
     for (const appearance of appearances) {
       it(`CON-8 has no errors and no accessibility problems: ${appearance.locale}, ${appearance.colorScheme}, ${appearance.width} wide`, async function () {
         this.timeout(PAGES_TIMEOUT_MS);
-        const { page, complaints, context, moveTo } = await world.visit(appearance);
+        const { page, browserErrors, context, moveTo } = await world.visit(appearance);
         const findings: string[] = [];
         for (const path of [
           ...PAGES,
@@ -217,12 +217,12 @@ describe('console', () => {
           '/stations/33#2026-04',
         ]) {
           await moveTo(path);
-          findings.push(...(await barriersOf(page)).map((problem) => `${path}: ${problem}`));
+          findings.push(...(await findAccessibilityProblems(page)).map((problem) => `${path}: ${problem}`));
           const tooWide = await page.evaluate('document.documentElement.scrollWidth > innerWidth');
           if (tooWide) findings.push(`${path}: wider than the window`);
         }
         expect(findings).to.deep.equal([]);
-        expect(complaints).to.deep.equal([]);
+        expect(browserErrors).to.deep.equal([]);
         await context.close();
       });
     }
@@ -261,7 +261,7 @@ describe('console', () => {
 
     it('CON-3 CON-11 each list asks for the pasted stations, and its downloads have the same filters and the page’s language', async function () {
       this.timeout(PAGES_TIMEOUT_MS);
-      const { stationSelection } = await askControlWell(world.system.url, 'POST', '/station-selections', {
+      const { stationSelection } = await askControlOrThrow(world.system.url, 'POST', '/station-selections', {
         text: 'HG411425-0022',
       });
       const { page, context, moveTo } = await world.visit({ locale: 'en-GB' });
@@ -299,8 +299,8 @@ describe('console', () => {
     it('CON-5 the search leads to a push and to a payment order, and its text is in no address', async () => {
       const { page, context, moveTo } = await world.visit({ locale: 'en-GB' });
       const pushId = world.pushIds.get('HEGUANG main')!;
-      const { traceId } = await askControlWell(world.system.url, 'GET', `/pushes/${pushId}`);
-      const { orderNo } = await askControlWell(world.system.url, 'GET', '/payment-orders/1');
+      const { traceId } = await askControlOrThrow(world.system.url, 'GET', `/pushes/${pushId}`);
+      const { orderNo } = await askControlOrThrow(world.system.url, 'GET', '/payment-orders/1');
       const addresses: string[] = [];
       page.on('request', (request) => addresses.push(request.url()));
       await moveTo('/today');
@@ -333,13 +333,13 @@ describe('console', () => {
     it('CON-9 each number of a push’s funnel is the length of its list', async () => {
       const { url } = world.system;
       for (const pushId of world.pushIds.values()) {
-        const { funnel } = await askControlWell(url, 'GET', `/pushes/${pushId}`);
+        const { funnel } = await askControlOrThrow(url, 'GET', `/pushes/${pushId}`);
         for (const { stage, rows } of funnel) {
           const list = `/pushes/${pushId}/bills?reached=${stage}&limit=200`;
           let length = 0;
           // The cursor is empty for the first page, and null after the last one.
           for (let cursor: string | null = ''; cursor !== null; ) {
-            const answer = await askControlWell(
+            const answer = await askControlOrThrow(
               url,
               'GET',
               cursor === '' ? list : `${list}&cursor=${cursor}`,
@@ -371,7 +371,11 @@ describe('console', () => {
     it('CON-6 CON-9 the parts of the month add up to what was expected, deductions included; each total leads to its bills', async () => {
       const { url } = world.system;
       const october = 'billYearMonth=2026-10&partnerOrgId=860101';
-      const { items } = await askControlWell(url, 'GET', `/differences?${october}&status=MATCHED&limit=200`);
+      const { items } = await askControlOrThrow(
+        url,
+        'GET',
+        `/differences?${october}&status=MATCHED&limit=200`,
+      );
       const verifications = items.map(
         ({ partnerBillId, acceptNo }: { partnerBillId: string; acceptNo: string }) => ({
           partnerBillId,
@@ -380,7 +384,7 @@ describe('console', () => {
           reason: null,
         }),
       );
-      await askControlWell(url, 'POST', '/verifications', { verifications });
+      await askControlOrThrow(url, 'POST', '/verifications', { verifications });
       const { page, context, open } = await world.visit({ locale: 'zh-CN' });
       await until('verified bills to be payable', 30_000, async () => {
         await open('/today');
@@ -405,7 +409,7 @@ describe('console', () => {
     });
 
     it('CON-1 a link to an old bill opens its month; earlier and later months are one click away', async () => {
-      const { page, context, open, complaints } = await world.visit({ locale: 'zh-CN' });
+      const { page, context, open, browserErrors } = await world.visit({ locale: 'zh-CN' });
       const month = (name: string) => page.getByRole('article', { name });
       await open('/stations/33#2025-11');
       await month('2025年11月').getByText('当前采用').waitFor();
@@ -414,7 +418,7 @@ describe('console', () => {
       await page.getByRole('button', { name: '更早的账期' }).click();
       await month('2025年11月').waitFor();
       expect(page.url()).to.match(/\?to=2025-11$/);
-      expect(complaints).to.deep.equal([]);
+      expect(browserErrors).to.deep.equal([]);
       await context.close();
     });
 
@@ -453,7 +457,7 @@ describe('console', () => {
       await row.getByRole('button', { name: 'Add a note' }).click();
       await page.getByRole('textbox', { name: 'Add a note' }).fill('Called, correction follows');
       await button('Save').click();
-      await row.getByText(COLLEAGUE).waitFor();
+      await row.getByText(DEFAULT_USER).waitFor();
       await page.reload();
       await row.getByText('Called, correction follows').waitFor();
       await page.getByRole('heading', { level: 1, name: 'Missing' }).waitFor();
@@ -486,7 +490,7 @@ describe('console', () => {
       await page.getByRole('navigation').getByRole('link', { name: '缺报' }).click();
       await page.waitForURL(/\/admin\/login/);
       await page.getByRole('heading', { name: '登录' }).waitFor();
-      expect(await barriersOf(page)).to.deep.equal([]);
+      expect(await findAccessibilityProblems(page)).to.deep.equal([]);
       await signIn(page);
       await page.waitForURL(/\/console\/missing/);
       await context.close();

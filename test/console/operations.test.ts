@@ -4,13 +4,13 @@ import type { Page } from 'playwright-core';
 import { workload } from '../../src/control/answers/workload.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { rules } from '../../src/invariants/all.ts';
-import { barriersOf } from '../support/barriers.ts';
+import { findAccessibilityProblems } from '../support/accessibility.ts';
 import { type ConsoleWorld, settle, startConsoleWorld, type Visit } from '../support/console-world.ts';
 import { noteFigure } from '../support/figures.ts';
 import { FULL_RUN, languagesOf } from '../support/full-run.ts';
 import { makeOpenWork } from '../support/open-work.ts';
 import { makeRoofs, type Roofs } from '../support/roofs.ts';
-import { askControlWell, coverageOf, push, until, untilDone } from '../support/rooftally.ts';
+import { askControlOrThrow, coverageOf, push, until, untilDone } from '../support/rooftally.ts';
 import { Mappings } from '../support/tables.ts';
 import { countTasks } from '../support/tasks.ts';
 
@@ -115,7 +115,7 @@ describe('console: operations', function () {
         expect(sent.status).to.equal(202);
         await visit.open(`/pushes/${sent.body.pushId}`);
         await notice.filter({ hasText: words.waits }).waitFor();
-        expect(await barriersOf(page)).to.deep.equal([]);
+        expect(await findAccessibilityProblems(page)).to.deep.equal([]);
         const coverage = await coverageOf(world.system.url, roofs.partner.key, sent.body.pushId);
         expect(coverage.state).to.equal('IN_PROGRESS');
         for (const path of ['/today', '/pushes', '/bills', '/tasks', `/stations/${await stationId(roofs)}`]) {
@@ -129,7 +129,7 @@ describe('console: operations', function () {
         await notice.waitFor({ state: 'detached' });
         await untilDone(world.system.url, roofs.partner.key, sent.body.pushId);
         await page.getByRole('alert').filter({ hasText: words.through }).waitFor();
-        expect(visit.complaints).to.deep.equal([]);
+        expect(visit.browserErrors).to.deep.equal([]);
       });
 
       const stationId = async ({ partner }: Roofs) =>
@@ -185,7 +185,7 @@ describe('console: operations', function () {
       it('CON-62 CON-8 the pages of operations, findings and tasks have no accessibility problems', async () => {
         for (const path of ['/operations', '/findings', '/tasks?status=FAILED']) {
           await visit.moveTo(path);
-          expect(await barriersOf(page)).to.deep.equal([]);
+          expect(await findAccessibilityProblems(page)).to.deep.equal([]);
         }
       });
 
@@ -257,7 +257,7 @@ describe('console: operations', function () {
 
   it('CON-61 USR-4 a viewer sees the pauses and the tasks, but has no buttons for them, and requests to change them are refused', async () => {
     const { partner } = await makeRoofs(world.system.store, { stations: 1, months: MONTHS });
-    await askControlWell(world.system.url, 'POST', `/partners/${partner.partnerOrgId}/pause`, {
+    await askControlOrThrow(world.system.url, 'POST', `/partners/${partner.partnerOrgId}/pause`, {
       reason: REASON,
     });
     const visit = await world.visit({ locale: 'en-GB', roles: ['viewer'] });
@@ -280,11 +280,11 @@ describe('console: operations', function () {
       return (await Promise.all(answers)).map(({ status }) => status);
     }, partner.partnerOrgId);
     expect(new Set(statuses)).to.deep.equal(new Set([403]));
-    const { items } = await askControlWell(world.system.url, 'GET', '/pauses');
+    const { items } = await askControlOrThrow(world.system.url, 'GET', '/pauses');
     expect(items.map(({ partnerOrgId }: { partnerOrgId: string }) => partnerOrgId)).to.deep.equal([
       partner.partnerOrgId,
     ]);
-    await askControlWell(world.system.url, 'POST', `/partners/${partner.partnerOrgId}/resume`);
+    await askControlOrThrow(world.system.url, 'POST', `/partners/${partner.partnerOrgId}/resume`);
     await visit.context.close();
   });
 
@@ -300,14 +300,14 @@ describe('console: operations', function () {
     };
     const { page, context, open, moveTo } = await world.visit({ locale: 'zh-CN' });
     for (const [stage, paths] of Object.entries(pagesOfStages)) {
-      await askControlWell(url, 'POST', `/stages/${stage}/pause`, { reason: REASON });
+      await askControlOrThrow(url, 'POST', `/stages/${stage}/pause`, { reason: REASON });
       try {
         for (const path of paths) {
           await (path === paths[0] ? open(path) : moveTo(path));
           await page.getByRole('alert').filter({ hasText: REASON }).waitFor();
         }
       } finally {
-        await askControlWell(url, 'POST', `/stages/${stage}/resume`);
+        await askControlOrThrow(url, 'POST', `/stages/${stage}/resume`);
       }
     }
     await context.close();
@@ -347,7 +347,7 @@ describe('console: operations', function () {
       await open(`/pushes/${pushId}`);
       const waitingLater = await countTasks(store, { partnerOrgId, status: TaskStatus.PENDING });
       await context.close();
-      await askControlWell(url, 'POST', `/partners/${partnerOrgId}/resume`);
+      await askControlOrThrow(url, 'POST', `/partners/${partnerOrgId}/resume`);
       await untilDone(url, key, pushId, TEST_TIMEOUT_MS);
 
       noteFigure('pause of a busy partner, from the click until no task runs', `${tookMs.toFixed(0)} ms`);

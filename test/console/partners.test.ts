@@ -1,12 +1,12 @@
 /** Admins and operators manage partners, their keys and their stations in the console, in a real browser. */
 import { expect } from 'chai';
 import type { Locator, Page } from 'playwright-core';
-import { barriersOf } from '../support/barriers.ts';
+import { findAccessibilityProblems } from '../support/accessibility.ts';
 import { type ConsoleWorld, settle, startConsoleWorld, type Visit } from '../support/console-world.ts';
 import { listAudit } from '../support/control-plane.ts';
 import { makeMapping, makePartner, makePropStation } from '../support/factory.ts';
 import { languagesOf } from '../support/full-run.ts';
-import { askControlWell, billOf, push, untilDone } from '../support/rooftally.ts';
+import { askControlOrThrow, billOf, push, untilDone } from '../support/rooftally.ts';
 
 /** The first start on a machine may have to download a browser. */
 const START_TIMEOUT_MS = 10 * 60_000;
@@ -109,7 +109,7 @@ describe('console: partners', () => {
         await settle(page);
         // The loading icon disappears with an animation, which stops while axe checks the page.
         await page.locator('.ant-btn-loading-icon').waitFor({ state: 'hidden' });
-        expect(await barriersOf(page), page.url()).to.deep.equal([]);
+        expect(await findAccessibilityProblems(page), page.url()).to.deep.equal([]);
       };
 
       it('CON-41 CON-8 a partner is created, gets a key that is shown once, and can push with it until it is revoked', async () => {
@@ -147,7 +147,7 @@ describe('console: partners', () => {
         await dialog().getByLabel(words.reason).fill('Handed to the wrong person');
         await confirm(words.revoke);
         expect((await push(world.system.url, key, [])).status).to.equal(401);
-        const { items } = await askControlWell(
+        const { items } = await askControlOrThrow(
           world.system.url,
           'GET',
           `/operations?target=${partnerOrgId}&limit=1`,
@@ -201,7 +201,7 @@ describe('console: partners', () => {
         await makeMapping(store, partnerOrgId, { platform_station_id: null });
         const platformStationId = await makePropStation(store, { station_no: `OWN-${partnerOrgId}` });
         const readMapping = async () =>
-          (await askControlWell(url, 'GET', `/station-mappings?partnerOrgId=${partnerOrgId}`)).items[0];
+          (await askControlOrThrow(url, 'GET', `/station-mappings?partnerOrgId=${partnerOrgId}`)).items[0];
 
         await visit.open(`/stations/${(await readMapping()).id}`);
         await button(words.complete).click();
@@ -229,7 +229,7 @@ describe('console: partners', () => {
         await expectAccessible();
         await confirm(words.complete);
         await settle(page);
-        const mappings = await askControlWell(
+        const mappings = await askControlOrThrow(
           url,
           'GET',
           `/station-mappings?platformStationId=${platformStationId}`,
@@ -268,7 +268,7 @@ describe('console: partners', () => {
         await dialog().getByLabel(words.reason).fill('New stations');
         await confirm(words.startImport);
         await page.getByText(words.imported, { exact: true }).waitFor();
-        const { items } = await askControlWell(
+        const { items } = await askControlOrThrow(
           world.system.url,
           'GET',
           `/station-mappings?partnerOrgId=${partnerOrgId}`,
@@ -288,7 +288,7 @@ describe('console: partners', () => {
           await expectAccessible();
         }
         // The browser reports every answer with an error status, also the refusals that this test expects.
-        expect(visit.complaints.filter((error) => !/409|Conflict/.test(error))).to.deep.equal([]);
+        expect(visit.browserErrors.filter((error) => !/409|Conflict/.test(error))).to.deep.equal([]);
       });
     });
   }
@@ -310,7 +310,7 @@ describe('console: partners', () => {
     const [stations, keys, lastPush] = (await row.getByRole('cell').allTextContents()).slice(-3);
     expect([stations, keys]).to.deep.equal(['2', '1']);
     expect(lastPush).to.match(/\d:\d\d/);
-    const { items } = await askControlWell(url, 'GET', `/station-mappings?partnerOrgId=${partnerOrgId}`);
+    const { items } = await askControlOrThrow(url, 'GET', `/station-mappings?partnerOrgId=${partnerOrgId}`);
     await moveTo(`/stations/${items[0].id}`);
     await page.getByText('2 bills (¥240.00) were refused because the station was not registered.').waitFor();
     await context.close();
@@ -320,8 +320,8 @@ describe('console: partners', () => {
 /** Creates a partner through the API, which also creates its slots, so that its pushes are processed immediately. */
 async function createPartner(url: string, partnerOrgId: string) {
   const partner = { partnerOrgId, orgCode: `P${partnerOrgId}`, name: `Partner ${partnerOrgId}` };
-  await askControlWell(url, 'POST', '/partners', { ...partner, paymentFlow: 'ENABLED' });
-  const { key } = await askControlWell(url, 'POST', `/partners/${partnerOrgId}/credentials`, {});
+  await askControlOrThrow(url, 'POST', '/partners', { ...partner, paymentFlow: 'ENABLED' });
+  const { key } = await askControlOrThrow(url, 'POST', `/partners/${partnerOrgId}/credentials`, {});
   return { partnerOrgId, key };
 }
 

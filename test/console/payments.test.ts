@@ -1,12 +1,12 @@
 /** A finance clerk pays bills in the console: selects and submits them, sees the result, and enters payment results. */
 import { expect } from 'chai';
 import type { Page } from 'playwright-core';
-import { barriersOf } from '../support/barriers.ts';
-import { COLLEAGUE, type ConsoleWorld, settle, startConsoleWorld } from '../support/console-world.ts';
+import { findAccessibilityProblems } from '../support/accessibility.ts';
+import { type ConsoleWorld, DEFAULT_USER, settle, startConsoleWorld } from '../support/console-world.ts';
 import { languagesOf } from '../support/full-run.ts';
 import { makeOpenWork } from '../support/open-work.ts';
 import { makeBillWithLock, makeSubmit } from '../support/payment-factory.ts';
-import { askControlWell, until } from '../support/rooftally.ts';
+import { askControlOrThrow, until } from '../support/rooftally.ts';
 
 /** The first start on a machine may have to download a browser. */
 const START_TIMEOUT_MS = 10 * 60_000;
@@ -124,7 +124,7 @@ describe('console: payments', () => {
   after(() => world?.stop());
 
   const ask = (method: string, path: string, body?: object) =>
-    askControlWell(world.system.url, method, path, body);
+    askControlOrThrow(world.system.url, method, path, body);
 
   const setVerdict = async (chosen: readonly Bill[], partnerQueryStatus: string) => {
     const verifications = chosen.map(({ partnerBillId, acceptNo }) => ({
@@ -188,10 +188,10 @@ describe('console: payments', () => {
       await record.press('Enter');
       await dialog.getByText(words.noReason).waitFor();
       await dialog.getByRole('radio', { name: words.passes, exact: true }).check();
-      expect(await barriersOf(colleague.page)).to.deep.equal([]);
+      expect(await findAccessibilityProblems(colleague.page)).to.deep.equal([]);
       await record.press('Enter');
       await colleague.page.getByText(words.toPay).waitFor();
-      expect(colleague.complaints).to.deep.equal([]);
+      expect(colleague.browserErrors).to.deep.equal([]);
       await colleague.context.close();
       await page.reload();
       await page.getByText(words.toPay).waitFor();
@@ -206,7 +206,7 @@ describe('console: payments', () => {
 
     it(`PAY-11 PAY-9 CON-8 "Pay these bills": an order is published and locks them until they are paid, in ${words.locale}`, async function () {
       this.timeout(TEST_TIMEOUT_MS);
-      const { page, context, complaints } = await world.visit(words);
+      const { page, context, browserErrors } = await world.visit(words);
       const chosen = billsOfLanguage(0, BILLS_TO_PAY);
       await page.route(/candidate-totals/, async (route) => {
         const totals = await (await route.fetch()).json();
@@ -223,7 +223,7 @@ describe('console: payments', () => {
       await first.click();
       await page.getByRole('status').getByText(words.sum).waitFor();
       await settle(page);
-      expect(await barriersOf(page)).to.deep.equal([]);
+      expect(await findAccessibilityProblems(page)).to.deep.equal([]);
       await page.getByRole('button', { name: words.submit }).click();
       await page.getByRole('dialog').getByText(words.dialog).waitFor();
       await page.getByRole('dialog').getByRole('button', { name: words.submit }).press('Enter');
@@ -237,7 +237,7 @@ describe('console: payments', () => {
         .getByRole('checkbox', { name: `${words.tick} ${chosen[1]!.householdName} ${MONTH}` })
         .click();
       await page.getByRole('button', { name: words.results }).click();
-      expect(await barriersOf(page)).to.deep.equal([]);
+      expect(await findAccessibilityProblems(page)).to.deep.equal([]);
       await page.getByRole('dialog').getByRole('button', { name: words.results }).press('Enter');
       await page.getByRole('dialog').waitFor({ state: 'hidden' });
       const orderId = /payment-orders\/(\d+)/.exec(page.url())![1]!;
@@ -261,16 +261,16 @@ describe('console: payments', () => {
       });
       await confirm(page, words.record);
       await page.getByText(words.recorded).waitFor();
-      expect(await barriersOf(page)).to.deep.equal([]);
+      expect(await findAccessibilityProblems(page)).to.deep.equal([]);
       const { paidAmount, amount } = await ask('GET', `/payment-orders/${orderId}`);
       expect(paidAmount).to.equal(amount);
-      expect(complaints).to.deep.equal([]);
+      expect(browserErrors).to.deep.equal([]);
       await context.close();
     });
 
     it(`PAY-11 PAY-9 a submit that fails releases its bills and says which one to remove; the order is revised and voided, in ${words.locale}`, async function () {
       this.timeout(TEST_TIMEOUT_MS);
-      const { page, context, complaints } = await world.visit(words);
+      const { page, context, browserErrors } = await world.visit(words);
       const chosen = billsOfLanguage(BILLS_TO_PAY, 2);
       // Use one transaction for each bill, so that the first bill is already locked when the second is refused.
       await page.route('**/submit', (route) =>
@@ -292,7 +292,7 @@ describe('console: payments', () => {
       await page.getByText(words.released).waitFor({ timeout: STEP_TIMEOUT_MS });
       await page.getByText(words.blocked).waitFor();
       await settle(page);
-      expect(await barriersOf(page)).to.deep.equal([]);
+      expect(await findAccessibilityProblems(page)).to.deep.equal([]);
       await page.getByRole('button', { name: words.remove }).click();
       await page.getByRole('status').getByText(words.one).waitFor();
       await confirm(page, words.again);
@@ -310,29 +310,29 @@ describe('console: payments', () => {
       await page.getByRole('dialog').getByLabel(words.reason).fill('test');
       await page.getByRole('dialog').getByRole('button', { name: words.void, exact: true }).press('Enter');
       await page.getByText(words.voided).waitFor({ timeout: STEP_TIMEOUT_MS });
-      expect(complaints).to.deep.equal([]);
+      expect(browserErrors).to.deep.equal([]);
       await context.close();
     });
   }
 
   it('PAY-8 PAY-11 a clerk approves a month that was paid to another partner, and hands over a payment order', async () => {
     const { partnerOrgId, orderId } = await makeOpenWork(world.system);
-    const { page, context, open, complaints } = await world.visit({ locale: 'en-GB' });
+    const { page, context, open, browserErrors } = await world.visit({ locale: 'en-GB' });
     const dialog = page.getByRole('dialog');
     await open(`/double-payment-approvals?partnerOrgId=${partnerOrgId}`);
     await page.getByRole('button', { name: 'Approve payment' }).click();
     await dialog.getByLabel('Reason').fill('Agreed with both');
     await dialog.getByRole('button', { name: 'Approve payment' }).press('Enter');
     await page.getByText('No bill is held back').waitFor();
-    await page.getByRole('row', { name: 'Agreed with both' }).getByText(COLLEAGUE).waitFor();
+    await page.getByRole('row', { name: 'Agreed with both' }).getByText(DEFAULT_USER).waitFor();
 
     await open(`/payment-orders/${orderId}`);
     await page.getByRole('button', { name: 'Hand over' }).click();
-    await dialog.getByLabel('New person responsible').fill(COLLEAGUE);
-    await page.locator('.ant-select-item-option').filter({ hasText: COLLEAGUE }).click();
+    await dialog.getByLabel('New person responsible').fill(DEFAULT_USER);
+    await page.locator('.ant-select-item-option').filter({ hasText: DEFAULT_USER }).click();
     await dialog.getByRole('button', { name: 'Hand over' }).press('Enter');
-    await page.locator('.ant-descriptions').getByText(COLLEAGUE).waitFor();
-    expect(complaints).to.deep.equal([]);
+    await page.locator('.ant-descriptions').getByText(DEFAULT_USER).waitFor();
+    expect(browserErrors).to.deep.equal([]);
     await context.close();
   });
 

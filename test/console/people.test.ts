@@ -2,12 +2,17 @@
 import { expect } from 'chai';
 import { shanghaiTime } from '../../src/domain/month.ts';
 import { pick } from '../../src/store/statement.ts';
-import { barriersOf } from '../support/barriers.ts';
+import { findAccessibilityProblems } from '../support/accessibility.ts';
 import { type ConsoleWorld, settle, startConsoleWorld } from '../support/console-world.ts';
 import type { Columns } from '../support/factory.ts';
 import { languagesOf } from '../support/full-run.ts';
-import { endPublished, type MadeSubmit, makeBillWithLock, makeSubmit } from '../support/payment-factory.ts';
-import { ADMIN_TOKEN, askControlWell, until } from '../support/rooftally.ts';
+import {
+  finishPublishedBatches,
+  type MadeSubmit,
+  makeBillWithLock,
+  makeSubmit,
+} from '../support/payment-factory.ts';
+import { ADMIN_TOKEN, askControlOrThrow, until } from '../support/rooftally.ts';
 import { Locks, Mappings } from '../support/tables.ts';
 import { addUser, PASSWORD, signedInAs } from '../support/users.ts';
 
@@ -63,7 +68,7 @@ describe('console: people', () => {
     'en-GB',
   )) {
     it(`USR-5 CON-8 an admin adds and disables a user by keyboard, in ${words.locale}`, async () => {
-      const { page, context, complaints, open } = await world.visit({
+      const { page, context, browserErrors, open } = await world.visit({
         locale: words.locale,
         colorScheme: words.colorScheme,
       });
@@ -78,7 +83,7 @@ describe('console: people', () => {
       await page.keyboard.type(words.person);
       await dialog.getByLabel(words.password, { exact: true }).fill(PASSWORD);
       await dialog.getByLabel(words.clerk).check();
-      expect(await barriersOf(page)).to.deep.equal([]);
+      expect(await findAccessibilityProblems(page)).to.deep.equal([]);
       await dialog.getByRole('button', { name: words.add }).click();
       const row = page.getByRole('row', { name: new RegExp(words.person) });
       await row.waitFor();
@@ -95,7 +100,7 @@ describe('console: people', () => {
       await row.getByText(words.disabled).waitFor();
       await dialog.waitFor({ state: 'hidden' });
       expect(await page.evaluate('document.activeElement.closest("tr") !== null')).to.equal(true);
-      expect(complaints).to.deep.equal([]);
+      expect(browserErrors).to.deep.equal([]);
       await context.close();
     });
 
@@ -136,7 +141,7 @@ describe('console: people', () => {
         session: { partner_org_id: PARTNER, status: 'PUBLISHED' },
         version: { version_build_status: 'PUBLISHED' },
       });
-      await endPublished(store, submit.orderId);
+      await finishPublishedBatches(store, submit.orderId);
       const platform = { platform_station_id: station.platformStationId } satisfies Columns<typeof Locks>;
       const lock = {
         ...platform,
@@ -152,7 +157,7 @@ describe('console: people', () => {
       });
       expect(answer.status, await answer.text()).to.equal(200);
       // A change by somebody else, which the filters must leave out.
-      await askControlWell(url, 'POST', `/partners/${PARTNER}/credentials`, {});
+      await askControlOrThrow(url, 'POST', `/partners/${PARTNER}/credentials`, {});
       await until('the lock to be released', 30_000, async () => {
         const locks = await store.many(
           `SELECT ${Locks.id} FROM ${Locks}
@@ -193,7 +198,7 @@ describe('console: people', () => {
       'zh-CN',
     )) {
       it(`USR-8 CON-8 "Who released this lock, and why?" takes one click, in ${words.locale}`, async () => {
-        const { page, context, open, complaints } = await world.visit({ locale: words.locale, roles: [] });
+        const { page, context, open, browserErrors } = await world.visit({ locale: words.locale, roles: [] });
         await open(`/payment-orders/${submit.orderId}`);
         await page
           .getByRole('row', { name: stationNo })
@@ -210,11 +215,11 @@ describe('console: people', () => {
           .and.to.contain('开户行有误')
           .and.to.contain(words.change);
         await settle(page);
-        expect(await barriersOf(page)).to.deep.equal([]);
+        expect(await findAccessibilityProblems(page)).to.deep.equal([]);
         const download = page.waitForEvent('download');
         await page.getByRole('link', { name: words.excel }).click();
         expect((await download).suggestedFilename()).to.equal(words.file);
-        expect(complaints).to.deep.equal([]);
+        expect(browserErrors).to.deep.equal([]);
         await context.close();
       });
     }

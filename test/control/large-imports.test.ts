@@ -14,7 +14,7 @@ import { FULL_RUN, sizeOf } from '../support/full-run.ts';
 import { makeRoofs, type Roofs } from '../support/roofs.ts';
 import {
   ADMIN_TOKEN,
-  askControlWell,
+  askControlOrThrow,
   push,
   startTestSystem,
   type TestSystem,
@@ -23,8 +23,8 @@ import {
 } from '../support/rooftally.ts';
 import { stopWrites } from '../support/standstill.ts';
 import { Audits, MappingImportRows, Mappings } from '../support/tables.ts';
-import { assertVerified } from '../support/verify.ts';
-import { figuresOf, promised, type Waits, waitsOf } from '../support/waits.ts';
+import { assertNoFindings } from '../support/verify.ts';
+import { allowedP95Ms, formatWaits, type Waits, waitsOf } from '../support/waits.ts';
 import { spawnServe, untilStarted } from '../support/worker-process.ts';
 
 const ROWS = sizeOf({ short: 600, full: 20_000 });
@@ -84,7 +84,8 @@ describe('imports of many station mappings', function () {
     server = await startServer();
   };
 
-  const ask = (method: string, path: string, body?: object) => askControlWell(server.url, method, path, body);
+  const ask = (method: string, path: string, body?: object) =>
+    askControlOrThrow(server.url, method, path, body);
   const upload = async (partnerOrgId: string, file: Buffer): Promise<ShownImport> => {
     const path = `/partners/${partnerOrgId}/station-mappings/imports`;
     const response = await fetch(`${server.url}/admin/api/v1${path}`, {
@@ -221,7 +222,7 @@ describe('imports of many station mappings', function () {
       [partnerOrgId],
     );
     expect([Number(made.stations), Number(made.platformStations)]).to.deep.equal([ROWS, ROWS]);
-    await assertVerified(system.store);
+    await assertNoFindings(system.store);
     if (alone === null || first.beside === null || second.beside === null) return;
 
     noteFigure(`check of ${ROWS} station mappings as CSV, s`, seconds(checkMs));
@@ -233,11 +234,11 @@ describe('imports of many station mappings', function () {
       `import of ${ROWS} mappings with pushes beside it and a kill -9 (CSV, XLSX), s`,
       `${seconds(first.tookMs)}, ${seconds(second.tookMs)}`,
     );
-    noteFigure('a push of others alone, ms (median, 95th percentile, longest)', figuresOf(alone));
-    noteFigure('a push of others beside the import (CSV), ms', figuresOf(first.beside));
-    noteFigure('a push of others beside the import (XLSX), ms', figuresOf(second.beside));
-    expect(first.beside.p95).to.be.at.most(promised(alone));
-    expect(second.beside.p95).to.be.at.most(promised(alone));
+    noteFigure('a push of others alone, ms (median, 95th percentile, longest)', formatWaits(alone));
+    noteFigure('a push of others beside the import (CSV), ms', formatWaits(first.beside));
+    noteFigure('a push of others beside the import (XLSX), ms', formatWaits(second.beside));
+    expect(first.beside.p95).to.be.at.most(allowedP95Ms(alone));
+    expect(second.beside.p95).to.be.at.most(allowedP95Ms(alone));
   });
 });
 

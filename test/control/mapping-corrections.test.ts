@@ -15,7 +15,7 @@ import {
 } from '../support/payments.ts';
 import { acceptPush, bill, placesByRow } from '../support/stages.ts';
 import { Credentials, Differences, Mappings, PartnerBills } from '../support/tables.ts';
-import { assertVerified } from '../support/verify.ts';
+import { assertNoFindings } from '../support/verify.ts';
 
 describe('control: corrections of station mappings', () => {
   let world: Payments;
@@ -143,7 +143,7 @@ describe('control: corrections of station mappings', () => {
       [roofs.partnerOrgId],
     );
     expect(companies).to.deep.equal([{ company: '77', months: '2' }]);
-    await assertVerified(world.store);
+    await assertNoFindings(world.store);
   });
 
   it('DEC-23 the platform station cannot be changed when there are bills; the response explains what to do instead', async () => {

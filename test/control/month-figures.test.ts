@@ -33,7 +33,7 @@ import {
   Sessions,
   StageControls,
 } from '../support/tables.ts';
-import { expectTrueNumbers } from '../support/today.ts';
+import { expectTodayMatchesLists } from '../support/today.ts';
 import { APRIL, JUNE, MAY, makeRefusedPush, makeVariedMonth } from '../support/varied-month.ts';
 
 type Item = Record<string, unknown>;
@@ -126,7 +126,7 @@ describe('control: a month with bills in every state', () => {
       'SUBMITS_FAILED 2',
       'TASKS_FAILED 1',
     ]);
-    await expectTrueNumbers(get, MAY);
+    await expectTodayMatchesLists(get, MAY);
   });
 
   it('MON-1 the metrics have the figures of the latest month that has ended', async () => {

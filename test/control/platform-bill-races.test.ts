@@ -12,12 +12,17 @@ import { alias } from '../../src/store/statement.ts';
 import { kindOf, lockGuards, platformStationGuard } from '../../src/store/tasks/guards.ts';
 import { holdRows, untilWaiting } from '../support/engine.ts';
 import { listPushedBills, openPayments, type Payments, verify } from '../support/payments.ts';
-import { EQUAL, listLedgerFaults, makePlatformWorld, type PlatformWorld } from '../support/platform-bills.ts';
+import {
+  listLedgerFaults,
+  MATCHING_AMOUNTS,
+  makePlatformWorld,
+  type PlatformWorld,
+} from '../support/platform-bills.ts';
 import { checkPlaces } from '../support/recompute-places.ts';
 import { acceptPush, bill, claim, unclaim } from '../support/stages.ts';
 import { commitInOrder, type Stopped, stopCommand, stopStageWork } from '../support/stopped-transactions.ts';
 import { Guards, PlatformAccounts } from '../support/tables.ts';
-import { assertVerified } from '../support/verify.ts';
+import { assertNoFindings } from '../support/verify.ts';
 
 const b = alias(PartnerBill, 'b');
 const d = alias(IncomeDifference, 'd');
@@ -42,7 +47,7 @@ describe('control: platform bills, two changes at the same time', () => {
     acceptPush(world.store, own.partnerOrgId, [
       { mapping: own.stations[0]!, bills: [bill(JANUARY, { rent })] },
     ]);
-  const change = (rent: string) => own.send({ bills: [own.bill(0, JANUARY, { ...EQUAL, rent })] });
+  const change = (rent: string) => own.send({ bills: [own.bill(0, JANUARY, { ...MATCHING_AMOUNTS, rent })] });
   async function settle(): Promise<void> {
     await world.turn('bill-station', own.partnerOrgId);
     await own.settle();
@@ -64,7 +69,7 @@ describe('control: platform bills, two changes at the same time', () => {
       pointer: '/bills/0',
       platformStationId: own.stations[0]!.platformStationId!,
       billYearMonth: JANUARY,
-      amounts: { ...EQUAL, rent },
+      amounts: { ...MATCHING_AMOUNTS, rent },
     };
     const order = { partnerOrgId: own.partnerOrgId, requests: [requested], actor: 'test', traceId: '' };
     return stopCommand(world.store, (store) => writePlatformBills(store, order));
@@ -81,7 +86,7 @@ describe('control: platform bills, two changes at the same time', () => {
     expect(row).to.deep.equal(expected);
     expect(await listLedgerFaults(world.store, own.partnerOrgId)).to.deep.equal([]);
     expect(await checkPlaces(world.store)).to.deep.equal([]);
-    await assertVerified(world.store);
+    await assertNoFindings(world.store);
   }
 
   it('ENG-16 DIF-5 if a station commits first, the change finds its bill, and the difference contains both', async () => {
@@ -164,7 +169,7 @@ describe('control: platform bills, two changes at the same time', () => {
     own = await makePlatformWorld(world, 3);
     await own.send({ bills: own.stations.map((_, index) => own.bill(index, JANUARY)) });
     const send = (order: readonly number[], rent: string) =>
-      own.send({ bills: order.map((index) => own.bill(index, JANUARY, { ...EQUAL, rent })) });
+      own.send({ bills: order.map((index) => own.bill(index, JANUARY, { ...MATCHING_AMOUNTS, rent })) });
     const deadlocks = () =>
       world.store.one<{ count: string }>(
         "SELECT count FROM information_schema.innodb_metrics WHERE name = 'lock_deadlocks'",
@@ -184,6 +189,6 @@ describe('control: platform bills, two changes at the same time', () => {
     expect((await Promise.all(both)).map((answer) => answer.body.changed)).to.deep.equal([3, 3]);
     expect(await deadlocks()).to.deep.equal(before);
     await settle();
-    await assertVerified(world.store);
+    await assertNoFindings(world.store);
   });
 });

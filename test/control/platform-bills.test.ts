@@ -20,7 +20,7 @@ import {
   releaseBillLock,
 } from '../support/factory.ts';
 import { openPayments, type Payments, submitAll } from '../support/payments.ts';
-import { EQUAL, makePlatformWorld, type PlatformWorld } from '../support/platform-bills.ts';
+import { MATCHING_AMOUNTS, makePlatformWorld, type PlatformWorld } from '../support/platform-bills.ts';
 import { acceptPush, bill } from '../support/stages.ts';
 import {
   Audits,
@@ -33,7 +33,7 @@ import {
   PlatformBills,
 } from '../support/tables.ts';
 import { listTasks } from '../support/tasks.ts';
-import { assertVerified } from '../support/verify.ts';
+import { assertNoFindings } from '../support/verify.ts';
 
 const a = alias(PlatformAccount, 'a');
 const b = alias(PlatformBill, 'b');
@@ -142,8 +142,10 @@ describe('control: platform bills', () => {
 
     for (const name of ['rent', 'preRent', 'deductionAmount', 'freezeAmount']) {
       it(`DEC-15 DIF-4 a bill in which only ${name} differs is not the same content`, async () => {
-        await own.send({ bills: [own.bill(0, JANUARY, EQUAL)] });
-        const { body } = await own.send({ bills: [own.bill(0, JANUARY, { ...EQUAL, [name]: '7.77' })] });
+        await own.send({ bills: [own.bill(0, JANUARY, MATCHING_AMOUNTS)] });
+        const { body } = await own.send({
+          bills: [own.bill(0, JANUARY, { ...MATCHING_AMOUNTS, [name]: '7.77' })],
+        });
         expect(body).to.include({ changed: 1, unchanged: 0 });
       });
     }
@@ -228,7 +230,7 @@ describe('control: platform bills', () => {
       await own.send({ deletions: [own.deletion(0, JANUARY)] });
       const target = `${own.partnerOrgId}:${own.stations[0]!.platformStationId}:${JANUARY}`;
       const small = {
-        ...EQUAL,
+        ...MATCHING_AMOUNTS,
         rent: '1.00',
         settlementAmount: null,
         preRent: null,
@@ -241,13 +243,13 @@ describe('control: platform bills', () => {
           action: 'PLATFORM_BILL_CREATED',
           target,
           before: null,
-          after: { ...EQUAL, verdictReset: null },
+          after: { ...MATCHING_AMOUNTS, verdictReset: null },
           reason: null,
         },
         {
           action: 'PLATFORM_BILL_CHANGED',
           target,
-          before: EQUAL,
+          before: MATCHING_AMOUNTS,
           after: { ...small, verdictReset: null },
           reason: null,
         },
@@ -279,7 +281,7 @@ describe('control: platform bills', () => {
         await times(),
       ];
       const { status, body: answer } = await own.send({
-        bills: [own.bill(0, JANUARY, { ...EQUAL, rent: '120', preRent: '100.0' })],
+        bills: [own.bill(0, JANUARY, { ...MATCHING_AMOUNTS, rent: '120', preRent: '100.0' })],
       });
       expect(status).to.equal(200);
       expect(answer).to.include({ created: 0, changed: 0, unchanged: 1, verdictsReset: 0 });
@@ -313,7 +315,7 @@ describe('control: platform bills', () => {
       it(`DEC-8 DEC-25 ${verdict} ends immediately if a compared amount of our bill changes, for this bill only`, async () => {
         await judge(verdict);
         const { body } = await own.send({
-          bills: [own.bill(0, JANUARY, { ...EQUAL, deductionAmount: '11.00' })],
+          bills: [own.bill(0, JANUARY, { ...MATCHING_AMOUNTS, deductionAmount: '11.00' })],
         });
         expect(body.verdictsReset).to.equal(1);
         const [first, second] = await verdicts();
@@ -330,11 +332,11 @@ describe('control: platform bills', () => {
           payment: 'NOT_VERIFIED',
           payable: '0.00',
         });
-        await assertVerified(world.store);
+        await assertNoFindings(world.store);
       });
 
     it('DEC-25 it is kept if no compared amount changes; a missing amount counts as 0', async () => {
-      await own.send({ bills: [own.bill(0, JANUARY, { ...EQUAL, freezeAmount: null })] });
+      await own.send({ bills: [own.bill(0, JANUARY, { ...MATCHING_AMOUNTS, freezeAmount: null })] });
       await own.settle();
       await judge('VERIFIED');
       const version = (await ledger())[0]!.version;
@@ -342,7 +344,7 @@ describe('control: platform bills', () => {
       expect(body).to.include({ changed: 1, verdictsReset: 0 });
       await own.settle();
       expect((await ledger())[0]).to.include({ verdict: 'VERIFIED', payment: 'PAYABLE', version });
-      await assertVerified(world.store);
+      await assertNoFindings(world.store);
     });
 
     it('DEC-7 DEC-25 deleting our bill always ends it', async () => {
@@ -381,7 +383,7 @@ describe('control: platform bills', () => {
       await judge('VERIFIED');
       // Change an amount that is not used for payments, so that only the pending difference keeps the bill from being
       // paid.
-      await own.send({ bills: [own.bill(0, JANUARY, { ...EQUAL, freezeAmount: null })] });
+      await own.send({ bills: [own.bill(0, JANUARY, { ...MATCHING_AMOUNTS, freezeAmount: null })] });
       const submit = await submitAll(world, { partnerOrgId: own.partnerOrgId, months: [JANUARY] });
       await world.turn('payment-submit', own.partnerOrgId);
       const reserved = await world.store.many<{ station: string }>(
@@ -502,7 +504,7 @@ describe('control: platform bills', () => {
         ],
         [
           'a third decimal',
-          () => ({ bills: [own.bill(0, JANUARY, { ...EQUAL, preRent: '1.001' })] }),
+          () => ({ bills: [own.bill(0, JANUARY, { ...MATCHING_AMOUNTS, preRent: '1.001' })] }),
           ['/bills/0/preRent'],
         ],
         [

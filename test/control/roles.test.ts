@@ -12,7 +12,7 @@ import { USER_ROLES, type UserRole } from '../../src/domain/user-role.ts';
 import { ADMIN_TOKEN, type ControlPlane, listAudit, startControlPlane } from '../support/control-plane.ts';
 import type { TestStore } from '../support/database.ts';
 import { makeEngine, openToyStore } from '../support/engine.ts';
-import { type Walked, walkRoutes } from '../support/routes.ts';
+import { type ListableRouter, walkRoutes } from '../support/routes.ts';
 import { addUser, signedInAs } from '../support/users.ts';
 
 /** Pages for everybody, or for every signed-in user. Bull Board has its own test below. */
@@ -35,7 +35,7 @@ describe('control: roles', () => {
       leases: { redis, prefix: 'roles' },
       inspection: { rules: [], inspectByHand: async () => ({ runId: '1', results: [] }) },
     };
-    routes = walkRoutes(createControlRouter(needs) as unknown as Walked);
+    routes = walkRoutes(createControlRouter(needs) as unknown as ListableRouter);
     plane = await startControlPlane(needs);
     for (const role of USER_ROLES) ids.set(role, await addUser(testStore.store, `the ${role}`, [role]));
   });
@@ -134,7 +134,7 @@ describe('control: roles', () => {
   it('USR-4 CON-61 without the role operator, nothing can be changed in Bull Board, by any route', async () => {
     const adapter = new ExpressAdapter();
     createBullBoard({ queues: [], serverAdapter: adapter });
-    const changes = walkRoutes(adapter.getRouter().router as Walked).filter(
+    const changes = walkRoutes(adapter.getRouter().router as ListableRouter).filter(
       (route) => !route.startsWith('GET'),
     );
     expect(changes.length).to.be.greaterThan(10);

@@ -11,7 +11,7 @@ import { ADMIN_TOKEN, type ControlPlane, startControlPlane } from '../support/co
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { makeEngine } from '../support/engine.ts';
 import { insertRow } from '../support/factory.ts';
-import { askEveryGet, listHandlers, type Walked, walkRoutes } from '../support/routes.ts';
+import { askEveryGet, type ListableRouter, listHandlers, walkRoutes } from '../support/routes.ts';
 import { BulkActionItems, BulkActions, Pushes } from '../support/tables.ts';
 
 const PUSHES = `SELECT ${Pushes.pushId} id FROM ${Pushes}`;
@@ -57,7 +57,7 @@ describe('the operators’ API on the example data', () => {
 
   it('ING-10 CON-4 no GET request causes a server error, with any combination of parameters', async () => {
     const api = '/api/v1';
-    const routes = walkRoutes(createControlRouter(dependencies) as unknown as Walked)
+    const routes = walkRoutes(createControlRouter(dependencies) as unknown as ListableRouter)
       .filter((route) => route.includes(api))
       .map((route) => route.replace(api, ''));
     const answers = await askEveryGet(database.store, routes, (path) => plane.ask('GET', path));

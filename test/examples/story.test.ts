@@ -24,13 +24,13 @@ import type { Text } from '../../src/domain/text.ts';
 import {
   ADMIN_TOKEN,
   askControl,
-  askControlWell,
-  assertConserved,
+  askControlOrThrow,
+  assertConsistent,
   startTestSystem,
   type TestSystem,
 } from '../support/rooftally.ts';
 import { askEveryGet } from '../support/routes.ts';
-import { expectTrueNumbers } from '../support/today.ts';
+import { expectTodayMatchesLists } from '../support/today.ts';
 
 /** An account is tried three times, 2 s and 10 s apart (ACC-10). */
 const STORY_TIMEOUT_MS = 120_000;
@@ -73,7 +73,7 @@ describe('the demo, on a complete system', () => {
 
   it('COV-1 COV-2 every row ends at the place that the example expects, with exact counts and amounts', async () => {
     expect(firstRun.differences).to.deep.equal([]);
-    await assertConserved(system.store);
+    await assertConsistent(system.store);
   });
 
   it('COV-0 the output gives rows and amounts with their totals, and the time of the figures', () => {
@@ -90,14 +90,14 @@ describe('the demo, on a complete system', () => {
       /Wang's submit fails permanently, BILL_LOCK_CONFLICT: .*LOCKED_BY_ORDER:\d+\./,
     );
     expect(await runInspection(context)).to.deep.equal([]);
-    await assertConserved(system.store);
+    await assertConsistent(system.store);
   }).timeout(STORY_TIMEOUT_MS);
 
-  const get = (path: string) => askControlWell(system.url, 'GET', path);
+  const get = (path: string) => askControlOrThrow(system.url, 'GET', path);
 
   it('CON-6 CON-9 each number of the page "Today" is the length of the list that it leads to, in every month', async () => {
     for (let month = '2025-11'; month <= '2026-10'; month = addMonths(month, 1))
-      await expectTrueNumbers(get, month);
+      await expectTodayMatchesLists(get, month);
   }).timeout(STORY_TIMEOUT_MS);
 
   it('ING-10 no GET request to the operators’ API answers with a server error', async () => {
@@ -133,7 +133,7 @@ describe('the demo, on a complete system', () => {
       ({ status }) => status === 'PUBLISHED',
     );
     // A payable bill that an order has locked counts only as IN_PAYMENT (CON-9).
-    expect(await expectTrueNumbers(get, bill.billYearMonth)).to.include('IN_PAYMENT');
+    expect(await expectTodayMatchesLists(get, bill.billYearMonth)).to.include('IN_PAYMENT');
     await clearLeftovers(context);
     expect(locksText(await listBills(admin, order))).to.equal('1 RELEASED for ORDER_VOID');
     expect(output).to.deep.equal([
@@ -145,7 +145,7 @@ describe('the demo, on a complete system', () => {
 
   it('a second run on the same data gives the same results', async () => {
     expect(await runDemoPushes()).to.deep.equal([]);
-    await assertConserved(system.store);
+    await assertConsistent(system.store);
   }).timeout(STORY_TIMEOUT_MS);
 
   it('a second run of the payment scenes uses other bills', async () => {

@@ -15,7 +15,7 @@ import { FULL_RUN, sizeOf } from '../support/full-run.ts';
 import { type JobWatch, watchJobs } from '../support/job-watch.ts';
 import { makeRoofs, type Roofs } from '../support/roofs.ts';
 import {
-  assertConserved,
+  assertConsistent,
   FINAL_STATE_PAUSE_MS,
   push,
   startTestSystem,
@@ -23,14 +23,14 @@ import {
   until,
 } from '../support/rooftally.ts';
 import {
-  countEarlyTakings,
-  countTakingsFromTheDead,
-  type LaneRecord,
-  listLaneRecords,
+  countEarlyTakeovers,
+  countTakeoversAfterExpiry,
+  listSlotUsage,
+  type SlotUsage,
   watchSlots,
 } from '../support/slot-watch.ts';
 import { Places, Slots } from '../support/tables.ts';
-import { figuresOf, promised, type Waits, waitsOf } from '../support/waits.ts';
+import { allowedP95Ms, formatWaits, type Waits, waitsOf } from '../support/waits.ts';
 import { killOneWhileRunning, startWorkerProcess, type WorkerProcess } from '../support/worker-process.ts';
 
 const FLOOD_STATIONS = sizeOf({ short: 5_000, full: 50_000 });
@@ -65,7 +65,7 @@ describe('a large push of one partner', function () {
   let workers: WorkerProcess[] = [];
   let jobs: JobWatch;
   let measured: Measurements;
-  let slotUsage: LaneRecord[];
+  let slotUsage: SlotUsage[];
   let floodRoofs: Roofs;
 
   before(async function () {
@@ -78,7 +78,7 @@ describe('a large push of one partner', function () {
     jobs = watchJobs(process.env.REDIS_URL!, system.environment.ROOFTALLY_REDIS_PREFIX!);
     workers = await Promise.all(['worker-a', 'worker-b'].map((name) => startWorkerProcess(system, name)));
     measured = await runScenario();
-    slotUsage = await listLaneRecords(system.store);
+    slotUsage = await listSlotUsage(system.store);
   });
   after(async () => {
     for (const worker of workers) worker.kill('SIGTERM');
@@ -187,15 +187,18 @@ describe('a large push of one partner', function () {
     it('ENG-6 the other partners wait at most twice as long as without it, or half a second more', async () => {
       const withoutFlood = measured.withoutFlood!;
       const { inFlood } = measured;
-      noteFigure('waiting without the flood, ms (median, 95th percentile, longest)', figuresOf(withoutFlood));
-      noteFigure(`waiting in a flood of ${FLOOD_STATIONS} stations, ms`, figuresOf(inFlood));
-      if (inFlood.p95 <= promised(withoutFlood)) return;
+      noteFigure(
+        'waiting without the flood, ms (median, 95th percentile, longest)',
+        formatWaits(withoutFlood),
+      );
+      noteFigure(`waiting in a flood of ${FLOOD_STATIONS} stations, ms`, formatWaits(inFlood));
+      if (inFlood.p95 <= allowedP95Ms(withoutFlood)) return;
       // The machine may have become slower since the first measurement, so measure again without the flood.
       const after = await pushAll(await makeOthers());
       await untilEnded(after);
       const afterFlood = await waitsOf(system.store, after);
-      noteFigure('waiting without the flood, after it, ms', figuresOf(afterFlood));
-      expect(inFlood.p95).to.be.at.most(promised(afterFlood));
+      noteFigure('waiting without the flood, after it, ms', formatWaits(afterFlood));
+      expect(inFlood.p95).to.be.at.most(allowedP95Ms(afterFlood));
     });
 
   if (FULL_RUN)
@@ -210,7 +213,7 @@ describe('a large push of one partner', function () {
     const cap = routeOf('bill-station').capDefault;
     const aboveCap = slotUsage.filter((usage) => usage.holdersMax > routeOf(usage.stage).capDefault);
     expect(aboveCap).to.deep.equal([]);
-    expect(await countEarlyTakings(system.store), 'slots taken before their lease had ended').to.equal(0);
+    expect(await countEarlyTakeovers(system.store), 'slots taken before their lease had ended').to.equal(0);
     const flood = slotUsage.find(
       (usage) => usage.stage === 'bill-station' && usage.partnerOrgId === floodRoofs.partner.partnerOrgId,
     );
@@ -219,14 +222,14 @@ describe('a large push of one partner', function () {
 
   it('ENG-6 Redis never contains more jobs than there are slots, however much work is waiting', async () => {
     const { slots } = await system.store.one<{ slots: string }>(`SELECT COUNT(*) slots FROM ${Slots}`);
-    noteFigure('most jobs in Redis, all queues and states', `${jobs.most()} of ${slots} slots`);
-    expect(jobs.looks()).to.be.above(50);
-    expect(jobs.most()).to.be.within(1, Number(slots));
+    noteFigure('most jobs in Redis, all queues and states', `${jobs.peakCount()} of ${slots} slots`);
+    expect(jobs.sampleCount()).to.be.above(50);
+    expect(jobs.peakCount()).to.be.within(1, Number(slots));
   });
 
   it('ENG-11 a worker that crashes during the work leaves no slot blocked, and every row ends as CURRENT', async () => {
     expect(measured.floodEndedAtKill, 'the flood was under way at the kill').to.be.below(0.9);
-    expect(await countTakingsFromTheDead(system.store), 'slots taken over').to.be.at.least(1);
+    expect(await countTakeoversAfterExpiry(system.store), 'slots taken over').to.be.at.least(1);
     await until('all slots to be free', 30_000, async () => {
       const held = await system.store.many(
         `SELECT ${Slots.stage} FROM ${Slots} WHERE ${Slots.holder} IS NOT NULL OR ${Slots.taskIds} IS NOT NULL`,
@@ -238,6 +241,6 @@ describe('a large push of one partner', function () {
       [measured.pushIds],
     );
     expect(places.map((row) => row.place)).to.deep.equal([Place.CURRENT]);
-    await assertConserved(system.store);
+    await assertConsistent(system.store);
   });
 });

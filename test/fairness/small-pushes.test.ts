@@ -11,7 +11,7 @@ import { noteFigure } from '../support/figures.ts';
 import { FULL_RUN } from '../support/full-run.ts';
 import { makeRoofs, type Roofs } from '../support/roofs.ts';
 import {
-  assertConserved,
+  assertConsistent,
   push,
   startTestSystem,
   type TestSystem,
@@ -20,7 +20,7 @@ import {
 } from '../support/rooftally.ts';
 import { stopWorkOf } from '../support/standstill.ts';
 import { Places } from '../support/tables.ts';
-import { figuresOf, promised, type Waits, waitsOf } from '../support/waits.ts';
+import { allowedP95Ms, formatWaits, type Waits, waitsOf } from '../support/waits.ts';
 import { startWorkerProcess, type WorkerProcess } from '../support/worker-process.ts';
 
 const YEAR = Array.from({ length: 12 }, (_, n) => `2026-${String(n + 1).padStart(2, '0')}`);
@@ -69,7 +69,7 @@ describe('pushes with one station', function () {
     await standstill.end();
     await untilDone(system.url, floodRoofs.partner.key, flood, DEADLINE_MS);
     expect(await countWrittenRows(flood)).to.equal(stations);
-    await assertConserved(system.store);
+    await assertConsistent(system.store);
   });
 
   if (FULL_RUN)
@@ -93,15 +93,15 @@ describe('pushes with one station', function () {
       );
       noteFigure(
         'a station alone, without a flood, ms (median, 95th percentile, longest)',
-        figuresOf(withoutFlood),
+        formatWaits(withoutFlood),
       );
-      noteFigure(`a station alone, beside a flood of ${FLOOD_STATIONS}, ms`, figuresOf(inFlood));
+      noteFigure(`a station alone, beside a flood of ${FLOOD_STATIONS}, ms`, formatWaits(inFlood));
       await untilDone(system.url, floodRoofs.partner.key, flood, DEADLINE_MS);
 
       // If the limit is exceeded, the machine may have become slower, so measure again without the flood.
-      if (inFlood.p95 > promised(withoutFlood))
-        expect(inFlood.p95).to.be.at.most(promised(await pushOneByOne(nextPartners())));
-      await assertConserved(system.store);
+      if (inFlood.p95 > allowedP95Ms(withoutFlood))
+        expect(inFlood.p95).to.be.at.most(allowedP95Ms(await pushOneByOne(nextPartners())));
+      await assertConsistent(system.store);
     });
 
   async function accept(roofs: Roofs): Promise<string> {

@@ -7,7 +7,7 @@ import { noteFigure } from '../support/figures.ts';
 import { sizeOf } from '../support/full-run.ts';
 import { makeRoofs, type Roofs } from '../support/roofs.ts';
 import {
-  assertConserved,
+  assertConsistent,
   placesOf,
   push,
   startTestSystem,
@@ -104,7 +104,7 @@ describe('kill -9 and FLUSHALL during a push', function () {
       const done = await untilDone(system.url, roofs.partner.key, pushId, 60_000);
       expect(done.state).to.equal('COMPLETE');
       expect(await placesOf(system.store, pushId)).to.deep.equal({ CURRENT: ROWS });
-      await assertConserved(system.store);
+      await assertConsistent(system.store);
     }
     noteFigure('rounds of kill -9 and FLUSHALL, each push complete', `${ROUNDS} of ${ROWS} rows`);
     const twice = await system.store.many(

@@ -7,12 +7,12 @@ import { readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from 'chai';
-import { listDifferenceVersions, workOf } from '../support/effects.ts';
-import { pointsOf } from '../support/full-run.ts';
+import { countEffects, listDifferenceVersions } from '../support/effects.ts';
+import { selectKillPoints } from '../support/full-run.ts';
 import { KILLABLE, untilApiKilledAt, untilKilledAt } from '../support/killed-process.ts';
 import { makeRoofs, type Roofs } from '../support/roofs.ts';
 import {
-  assertConserved,
+  assertConsistent,
   placesOf,
   push,
   startTestSystem,
@@ -87,7 +87,7 @@ const EXPECTED_EFFECTS = {
 /** Each effect of the push happened, and none twice. */
 async function assertDoneOnce(system: TestSystem, { roofs, pushId }: Pushed): Promise<void> {
   const { partnerOrgId } = roofs.partner;
-  expect(await workOf(system.store, { partnerOrgId, pushId })).to.include(EXPECTED_EFFECTS);
+  expect(await countEffects(system.store, { partnerOrgId, pushId })).to.include(EXPECTED_EFFECTS);
   expect(await listDifferenceVersions(system.store, partnerOrgId)).to.deep.equal(Array(ROWS).fill(1));
 }
 
@@ -111,12 +111,12 @@ describe('kill -9 between two commits', function () {
         await rm(pointsFile, { force: true });
       });
 
-      for (const point of pointsOf<string>(points, (one) => /^run tasks .* committed$/.test(one))) {
+      for (const point of selectKillPoints<string>(points, (one) => /^run tasks .* committed$/.test(one))) {
         it(`ENG-2 ENG-11 at "${point}": the places add up at this moment`, async () => {
           const pushed = await accept(system);
           pushes.push(pushed);
           await untilKilledAt(system, point);
-          await assertConserved(system.store);
+          await assertConsistent(system.store);
           // Keeps the next killed workers away from this push: a task fails after three crashes (ENG-11).
           await setPaused(system, pushed, true);
         });
@@ -143,7 +143,7 @@ describe('kill -9 between two commits', function () {
           successor.kill('SIGTERM');
           await successor.exited;
         }
-        await assertConserved(system.store);
+        await assertConsistent(system.store);
       });
 
       if (combineStages) return;
@@ -179,7 +179,7 @@ describe('kill -9 between two commits', function () {
           await assertDoneOnce(system, { roofs, pushId });
           const { n } = await system.store.one<{ n: string }>(`SELECT COUNT(*) n FROM ${Pushes}`);
           expect(Number(n)).to.equal(1);
-          await assertConserved(system.store);
+          await assertConsistent(system.store);
         } finally {
           await system.stop();
         }
@@ -205,7 +205,7 @@ describe('kill -9 between two commits', function () {
           successor.child.kill('SIGTERM');
           await successor.exited;
         }
-        await assertConserved(system.store);
+        await assertConsistent(system.store);
       } finally {
         await system.stop();
       }

@@ -7,12 +7,12 @@ import { pick } from '../../src/store/statement.ts';
 import { countRows } from '../support/effects.ts';
 import { FULL_RUN } from '../support/full-run.ts';
 import { untilApiKilledAt } from '../support/killed-process.ts';
-import { EQUAL } from '../support/platform-bills.ts';
+import { MATCHING_AMOUNTS } from '../support/platform-bills.ts';
 import { makeRoofs, type Roofs } from '../support/roofs.ts';
 import {
   type Answer,
   askControl,
-  assertConserved,
+  assertConsistent,
   push,
   startTestSystem,
   type TestSystem,
@@ -43,7 +43,7 @@ describe('kill -9 of an API process after it executed a request', function () {
     const { key } = roofs.partner;
     await untilDone(system.url, key, (await push(system.url, key, roofs.pushOf())).body.pushId, DEADLINE_MS);
   });
-  afterEach(() => assertConserved(system.store));
+  afterEach(() => assertConsistent(system.store));
   after(() => system.stop());
 
   const ask = (method: string, path: string, body?: object, url = system.url) =>
@@ -77,7 +77,7 @@ describe('kill -9 of an API process after it executed a request', function () {
     const bills = roofs.stations.map(({ platformStationId }) => ({
       platformStationId,
       billYearMonth: OTHER_MONTH,
-      ...EQUAL,
+      ...MATCHING_AMOUNTS,
     }));
     const again = await killAndRepeat(
       'write platform bills income-diff',

@@ -8,12 +8,12 @@ import { TaskStatus } from '../../src/domain/task-status.ts';
 import type { Stack } from '../../src/stack/embedded-stack.ts';
 import { lockGuards, platformStationGuard } from '../../src/store/tasks/guards.ts';
 import { countDeadlocks } from '../support/deadlocks.ts';
-import { listDifferenceVersions, type PushedRoofs, workOf } from '../support/effects.ts';
+import { countEffects, listDifferenceVersions, type PartnerPush } from '../support/effects.ts';
 import { untilWaiting } from '../support/engine.ts';
 import { KILLABLE } from '../support/killed-process.ts';
 import { makeRoofs, type Roofs } from '../support/roofs.ts';
 import {
-  assertConserved,
+  assertConsistent,
   placesOf,
   push,
   startTestSystem,
@@ -64,7 +64,7 @@ describe('outages during a push', function () {
     startWorkerProcess(system, name, { ROOFTALLY_ACTOR_CONCURRENCY: '2' });
 
   /** Pushes everything again and runs `causeFault` during the processing. The result must be the same as without it. */
-  async function pushWithFault(causeFault: (pushId: string) => Promise<unknown>): Promise<PushedRoofs> {
+  async function pushWithFault(causeFault: (pushId: string) => Promise<unknown>): Promise<PartnerPush> {
     const versions = await listDifferenceVersions(system.store, roofs.partner.partnerOrgId);
     rent += 1;
     const reply = await push(
@@ -79,12 +79,15 @@ describe('outages during a push', function () {
     expect(done.state).to.equal('COMPLETE');
     expect(await placesOf(system.store, pushId)).to.deep.equal({ CURRENT: ROWS });
     const pushed = { pushId, partnerOrgId: roofs.partner.partnerOrgId };
-    expect(await workOf(system.store, pushed)).to.include({ handedOver: STATIONS, accountLogs: STATIONS });
+    expect(await countEffects(system.store, pushed)).to.include({
+      handedOver: STATIONS,
+      accountLogs: STATIONS,
+    });
     expect(
       await listDifferenceVersions(system.store, pushed.partnerOrgId),
       'each written once',
     ).to.deep.equal(versions.length === 0 ? Array(ROWS).fill(1) : versions.map((version) => version + 1));
-    await assertConserved(system.store);
+    await assertConsistent(system.store);
     return pushed;
   }
 
@@ -116,7 +119,7 @@ describe('outages during a push', function () {
       await stack.mysql.kill();
       await stack.mysql.start();
     });
-    expect(await workOf(system.store, pushed)).to.include({ attemptsSpent: 0 });
+    expect(await countEffects(system.store, pushed)).to.include({ attemptsSpent: 0 });
   });
 
   it('ENG-2 ENG-13 connections are killed repeatedly: no attempt is counted, and nothing is lost or done twice', async () => {
@@ -126,7 +129,7 @@ describe('outages during a push', function () {
         await killOtherConnections(system);
       }
     });
-    expect(await workOf(system.store, pushed)).to.include({ attemptsSpent: 0 });
+    expect(await countEffects(system.store, pushed)).to.include({ attemptsSpent: 0 });
   });
 
   it('ENG-13 ENG-17 workers meet deadlocks: they repeat the transaction immediately, and no attempt is counted', async () => {
@@ -136,7 +139,7 @@ describe('outages during a push', function () {
       const pushed = await pushWithFault(async () => {
         lost = await makeWorkersLoseDeadlock(system, roofs.partner.partnerOrgId);
       });
-      expect(await workOf(system.store, pushed)).to.include({ attemptsSpent: 0 });
+      expect(await countEffects(system.store, pushed)).to.include({ attemptsSpent: 0 });
     }
     expect(lost, 'deadlocks that workers lost').to.be.greaterThan(0);
   });
@@ -149,7 +152,7 @@ describe('outages during a push', function () {
       expect(await first!.exited).to.equal(0);
       workers = [...others, await startWorker('worker-c')];
     });
-    expect(await workOf(system.store, pushed)).to.include({ attemptsSpent: 0, crashes: 0 });
+    expect(await countEffects(system.store, pushed)).to.include({ attemptsSpent: 0, crashes: 0 });
   });
 
   for (const stage of ['bill-station', 'account-shard'] as const) {
@@ -171,13 +174,13 @@ describe('outages during a push', function () {
           await untilStopped(frozen.child.pid!);
           for (const worker of workers) worker.kill('SIGCONT');
         });
-        const before = await workOf(system.store, pushed);
+        const before = await countEffects(system.store, pushed);
         frozen.child.kill('SIGCONT');
         // The process runs again and has given up its work, so it stops cleanly at once.
         frozen.child.kill('SIGTERM');
         expect(await frozen.exited).to.equal(0);
-        expect(await workOf(system.store, pushed)).to.deep.equal(before);
-        await assertConserved(system.store);
+        expect(await countEffects(system.store, pushed)).to.deep.equal(before);
+        await assertConsistent(system.store);
       } finally {
         for (const worker of workers) worker.kill('SIGCONT');
         frozen.child.kill('SIGKILL');

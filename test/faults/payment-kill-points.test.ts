@@ -5,12 +5,12 @@
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { pick } from '../../src/store/statement.ts';
-import { pointsOf } from '../support/full-run.ts';
+import { selectKillPoints } from '../support/full-run.ts';
 import { untilKilledAt } from '../support/killed-process.ts';
 import { makeRoofs } from '../support/roofs.ts';
 import {
-  askControlWell,
-  assertConserved,
+  askControlOrThrow,
+  assertConsistent,
   push,
   startTestSystem,
   type TestSystem,
@@ -40,7 +40,8 @@ describe('kill -9 between two commits of a payment submit', function () {
   });
   after(() => system.stop());
 
-  const ask = (method: string, path: string, body?: object) => askControlWell(system.url, method, path, body);
+  const ask = (method: string, path: string, body?: object) =>
+    askControlOrThrow(system.url, method, path, body);
 
   async function withHealthyWorker(work: () => Promise<void>): Promise<void> {
     healthy = await startWorkerProcess(system, 'healthy');
@@ -146,7 +147,7 @@ describe('kill -9 between two commits of a payment submit', function () {
   it('PAY-2 PAY-3 PAY-4 PAY-5 ENG-11 at each commit of a submit: another worker publishes it, once', async () => {
     const partnerIds: string[] = [];
     const submits: Submit[] = [];
-    const points = pointsOf(
+    const points = selectKillPoints(
       [
         ['take slot payment-submit committed', 1],
         ['give back slot payment-submit committed', 1],
@@ -164,7 +165,7 @@ describe('kill -9 between two commits of a payment submit', function () {
       const started = await submit(partnerIds.shift()!);
       submits.push(started);
       await untilKilledAt(system, point, { environment: { TEST_KILL_TIME: String(occurrence) } });
-      await assertConserved(system.store);
+      await assertConsistent(system.store);
       // The pause keeps the next killed worker away from this submit.
       await setPaused(started.partnerOrgId, true);
     }
@@ -182,11 +183,11 @@ describe('kill -9 between two commits of a payment submit', function () {
         released: 0,
       });
     published.push(...submits);
-    await assertConserved(system.store);
+    await assertConsistent(system.store);
   });
 
   it('LCK-16 LCK-18 ENG-11 at each commit of a release: another worker finishes it, and each lock is released once', async () => {
-    const points = pointsOf(
+    const points = selectKillPoints(
       [
         'take slot lock-release committed',
         'run tasks lock-release before commit',
@@ -201,7 +202,7 @@ describe('kill -9 between two commits of a payment submit', function () {
       const { orderId, partnerOrgId } = voided[index]!;
       await ask('POST', `/payment-orders/${orderId}/void`, { reason: 'given up' });
       await untilKilledAt(system, point);
-      await assertConserved(system.store);
+      await assertConsistent(system.store);
       await setPaused(partnerOrgId, true);
     }
     await withHealthyWorker(async () => {
@@ -222,6 +223,6 @@ describe('kill -9 between two commits of a payment submit', function () {
         released: isVoid ? STATIONS : 0,
       });
     }
-    await assertConserved(system.store);
+    await assertConsistent(system.store);
   });
 });

@@ -9,7 +9,7 @@ import { type Backup, copyDataFolder, dumpDatabase, listIds } from '../support/b
 import { makeRoofs, type Roofs } from '../support/roofs.ts';
 import {
   askControl,
-  askControlWell,
+  askControlOrThrow,
   push,
   startTestSystem,
   type TestSystem,
@@ -34,7 +34,8 @@ describe('ids after the database has lost data', function () {
     stack = null;
   });
 
-  const ask = (method: string, path: string, body?: object) => askControlWell(system.url, method, path, body);
+  const ask = (method: string, path: string, body?: object) =>
+    askControlOrThrow(system.url, method, path, body);
 
   /** The ids that others know after a partner's bill was pushed, verified and ordered for payment. */
   interface OrderedPayment {

@@ -24,7 +24,7 @@ import { CREATOR, PAYMENT_PARTNER } from '../support/payment-factory.ts';
 import { makeReleaseSlots } from '../support/release-world.ts';
 import { makeRoofs, type Roofs } from '../support/roofs.ts';
 import {
-  assertConserved,
+  assertConsistent,
   coverageOf,
   push,
   startTestSystem,
@@ -139,7 +139,7 @@ describe('kill -9 of a scheduler', function () {
       environment: { ...ENVIRONMENT, TEST_KILL_TIME: String(occurrence) },
     });
     await system.store.change(`UPDATE ${Leaders} SET ${Leaders.leaseEnd} = SYSDATE(3)`);
-    await assertConserved(system.store);
+    await assertConsistent(system.store);
   }
 
   const count = (from: string, values?: readonly string[]) => countRows(system.store, from, values);
@@ -284,7 +284,7 @@ describe('kill -9 of a scheduler', function () {
         (await completionsOf(pushId)).length === 1 ? true : null,
       );
     });
-    await assertConserved(system.store);
+    await assertConsistent(system.store);
   });
 
   if (FULL_RUN) {
@@ -461,7 +461,7 @@ describe('kill -9 of a scheduler', function () {
           expect(await slotsOf(partnerOrgId, stage)).to.equal(capDefault);
       for (const { pushId } of created.pushes) expect(await completionsOf(pushId)).to.deep.equal([1]);
       for (const sessionId of created.sessions) expect(await cleanUpsOf(sessionId)).to.equal(1);
-      await assertConserved(system.store);
+      await assertConsistent(system.store);
 
       const recorded = new Set((await readFile(file, 'utf8')).trim().split('\n').map(normalizeStage));
       expect([...recorded].sort()).to.deep.equal([...POINTS].sort());

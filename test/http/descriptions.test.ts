@@ -13,7 +13,7 @@ import { openTestStore, type TestStore } from '../support/database.ts';
 import { makeEngine } from '../support/engine.ts';
 import { type MadePartner, makePartner } from '../support/factory.ts';
 import { LIMITS } from '../support/partner-api.ts';
-import { type Walked, walkRoutes } from '../support/routes.ts';
+import { type ListableRouter, walkRoutes } from '../support/routes.ts';
 import { Audits, Pushes, Tasks } from '../support/tables.ts';
 
 /** Pages for people, and the descriptions themselves. */
@@ -59,7 +59,7 @@ describe('the OpenAPI descriptions', () => {
       log: pino({ level: 'silent' }),
       mounts: [{ path: '/admin', handler: admin }],
     });
-    routes = walkRoutes((app as unknown as { router: Router & Walked }).router).filter(
+    routes = walkRoutes((app as unknown as { router: Router & ListableRouter }).router).filter(
       (route) => !NOT_API.test(route),
     );
     const server = await listen(app, { host: '127.0.0.1', port: 0, requestTimeoutMs: 60_000 });

@@ -431,7 +431,7 @@ describe('idempotency of pushes', () => {
         }
         expect((await remote.ask('/readyz')).status).to.equal(503);
         expect((await remote.ask('/healthz')).status).to.equal(200);
-        link.mend();
+        link.restore();
         const answer = await remoteClient.push(body, { identity: 'away' });
         expect([answer.status, answer.body.code]).to.deep.equal([202, 'PARTIALLY_ACCEPTED']);
         expect((await remote.ask('/readyz')).status).to.equal(200);

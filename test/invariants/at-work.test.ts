@@ -4,7 +4,7 @@ import type { StageName } from '../../src/domain/stage.ts';
 import { makeRoofs } from '../support/roofs.ts';
 import { placesOf, push, startTestSystem, type TestSystem, until, untilDone } from '../support/rooftally.ts';
 import { setStagePaused } from '../support/stage-pauses.ts';
-import { assertVerified } from '../support/verify.ts';
+import { assertNoFindings } from '../support/verify.ts';
 
 const MONTHS = ['2026-01', '2026-02'];
 
@@ -34,10 +34,10 @@ describe('inspection during normal work', () => {
       await until(`the rows to wait at ${stage}`, 30_000, async () =>
         (await placesOf(system.store, pushId))[place] === 6 ? true : null,
       );
-      await assertVerified(system.store);
+      await assertNoFindings(system.store);
       await setStagePaused(system.store, stage, false, 'test');
       await untilDone(system.url, roofs.partner.key, pushId);
-      await assertVerified(system.store);
+      await assertNoFindings(system.store);
     });
   }
 
@@ -55,7 +55,7 @@ describe('inspection during normal work', () => {
       working = false;
     });
     while (working) {
-      await assertVerified(system.store);
+      await assertNoFindings(system.store);
       looks += 1;
     }
     await ended;

@@ -47,7 +47,7 @@ import {
   Versions,
 } from '../support/tables.ts';
 import { changeTasks, removeTasks } from '../support/tasks.ts';
-import { assertVerified } from '../support/verify.ts';
+import { assertNoFindings } from '../support/verify.ts';
 
 const b = alias(PartnerBill, 'b');
 const d = alias(IncomeDifference, 'd');
@@ -247,7 +247,7 @@ describe('inspection: each rule', () => {
       ...columns,
     });
 
-  it('INV-1 there is no finding after normal pushes', () => assertVerified(system.store));
+  it('INV-1 there is no finding after normal pushes', () => assertNoFindings(system.store));
 
   describe('locks and submits', () => {
     it('INV-1 the lock of a submit that is running causes no finding', async () => {

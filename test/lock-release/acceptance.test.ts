@@ -14,7 +14,7 @@ import { RecordingWake, readTask } from '../support/engine.ts';
 import type { Columns } from '../support/factory.ts';
 import {
   makeBillWithLock,
-  makeOvertaken,
+  makeReplacedVersion,
   makeRevise,
   makeSubmit,
   type SubmitParts,
@@ -267,20 +267,20 @@ describe('lock release: requests', () => {
 
     for (const reason of ['RESUBMIT_REFRESH', 'REVISE_REMOVED'] as const) {
       it(`LCK-3 LCK-27 ${reason} is accepted if a later version is published and its locks are active`, async () => {
-        const { versionId } = await makeOvertaken(testStore.store, 'DONE');
+        const { versionId } = await makeReplacedVersion(testStore.store, 'DONE');
         await accept(testStore.store, requestOf(reason, versionId));
         expect(await taskCount()).to.equal(1);
       });
       // Until the activation is done, the locks of kept bills belong to the earlier version and would be released too.
       for (const activation of ['INIT', 'RUNNING', 'FAILED'])
         it(`LCK-3 LCK-27 DEC-27 ${reason} is refused while the activation of the later version is ${activation}`, async () => {
-          const { versionId } = await makeOvertaken(testStore.store, activation);
+          const { versionId } = await makeReplacedVersion(testStore.store, activation);
           expect(await refusal(accept(testStore.store, requestOf(reason, versionId)))).to.equal(
             'RELEASE_NOT_IMPLIED',
           );
         });
       it(`LCK-3 LCK-27 DEC-27 ${reason} is refused for the later version, because its locks are in use`, async () => {
-        const { orderId } = await makeOvertaken(testStore.store, 'DONE');
+        const { orderId } = await makeReplacedVersion(testStore.store, 'DONE');
         const { versionId } = await testStore.store.one<{ versionId: string }>(
           `SELECT ${Versions.id} versionId FROM ${Versions}
             WHERE ${Versions.paymentOrderId} = ? AND ${Versions.targetDataVersion} = 2`,

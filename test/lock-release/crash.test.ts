@@ -5,7 +5,7 @@ import { openTestStore, type TestStore } from '../support/database.ts';
 import { DyingStore } from '../support/dying-store.ts';
 import { endLease, readTask, slotOf } from '../support/engine.ts';
 import {
-  endPublished,
+  finishPublishedBatches,
   lockStatuses,
   makeLocks,
   makeRevise,
@@ -16,7 +16,7 @@ import {
 } from '../support/payment-factory.ts';
 import { makeRelease, makeReleaseSlots, makeWorker } from '../support/release-world.ts';
 import { ScriptedStore } from '../support/scripted-store.ts';
-import { assertVerified } from '../support/verify.ts';
+import { assertNoFindings } from '../support/verify.ts';
 
 const LOCKS = 5;
 /** One commit claims the task, three release up to two locks each, one ends the task, and one frees the slot. */
@@ -29,12 +29,12 @@ describe('lock release: a crash between every two commits', () => {
     await makeReleaseSlots(testStore.store);
   });
   after(() => testStore.drop());
-  afterEach('the inspection finds nothing', () => assertVerified(testStore.store));
+  afterEach('the inspection finds nothing', () => assertNoFindings(testStore.store));
 
   async function makeWork() {
     const { store } = testStore;
     const submit = await makeRevise(store, { batch: { batch_size: 2 } });
-    await endPublished(store, submit.orderId);
+    await finishPublishedBatches(store, submit.orderId);
     const ids = await makeLocks(store, submit, LOCKS);
     const code = await makeRelease(store, submit, 'INVALID_REVISE_SESSION');
     return { submit, ids, code };

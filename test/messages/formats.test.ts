@@ -43,12 +43,12 @@ describe('messages: formats', () => {
   for (const kind of ['dingtalk', 'wecom', 'feishu', 'json'] as const) {
     describe(kind, () => {
       it('MSG-2 a signed message in Chinese and in English, with counts, amounts and a link, is accepted', async () => {
-        const { webhook, taken } = await start(kind);
+        const { webhook, received } = await start(kind);
         for (const wording of [ZH, EN]) {
           const result = await deliver(webhook, batchOf(pushNews()), wording);
           expect(result.outcome, result.answer).to.equal('delivered');
         }
-        const [zh, en] = taken.map(({ text }) => text);
+        const [zh, en] = received.map(({ text }) => text);
         expect(zh).to.include(
           '合作方「青耕」的推送 1002 已处理完：1,200 条账单中有 12 条异常，涉及租金 9,876.50 元。',
         );
@@ -59,9 +59,9 @@ describe('messages: formats', () => {
       });
 
       it('MSG-2 MSG-4 the test message is accepted, and one with a wrong signature is refused', async () => {
-        const { webhook, taken } = await start(kind);
+        const { webhook, received } = await start(kind);
         expect((await deliverTest(webhook, ZH)).outcome).to.equal('delivered');
-        expect(taken[0]!.text).to.include('Rooftally');
+        expect(received[0]!.text).to.include('Rooftally');
         if (webhook.secret === null) return;
         const secret = `${webhook.secret.slice(0, -2)}AA`;
         const result = await deliverTest({ ...webhook, secret }, ZH);
@@ -72,13 +72,13 @@ describe('messages: formats', () => {
       });
 
       it('MSG-2 500 pushes with long names fit into one message within the size limit', async () => {
-        const { webhook, taken } = await start(kind);
+        const { webhook, received } = await start(kind);
         const pushes = Array.from({ length: 500 }, (_, at) =>
           pushNews({ pushId: String(10 ** 15 + at), partnerName: `${'很长的名字'.repeat(20)}${at}` }),
         );
         const { outcome, answer } = await deliver(webhook, batchOf(...pushes), ZH);
         expect(outcome, answer).to.equal('delivered');
-        expect(taken[0]!.text)
+        expect(received[0]!.text)
           .to.include('500 次推送有异常')
           .and.to.include('共 6,000 条账单异常，涉及租金 4,938,250.00 元。')
           .and.to.match(/另有 49\d 次推送/);
@@ -107,7 +107,7 @@ describe('messages: formats', () => {
     ];
     for (const [kind, status, content, outcome] of cases) {
       const receiver = await start(kind);
-      receiver.instead = answering(status, content);
+      receiver.customHandler = answering(status, content);
       const result = await deliver(receiver.webhook, batchOf(pushNews()), ZH);
       expect(result.outcome, `${kind} ${status} ${JSON.stringify(content)}`).to.equal(outcome);
     }
@@ -132,23 +132,23 @@ describe('messages: formats', () => {
   });
 
   it('MSG-3 no message contains the rent of a single bill, or a sum from which it follows', async () => {
-    const { webhook, taken } = await start('json');
+    const { webhook, received } = await start('json');
     const single = pushNews({ pushId: '1', exceptions: 1, amount: '135.95' });
     await deliver(webhook, batchOf(single), ZH);
     await deliver(webhook, batchOf(single, pushNews({ amount: '1000.00' })), ZH);
-    expect(JSON.stringify(taken.map(({ body }) => body)))
+    expect(JSON.stringify(received.map(({ body }) => body)))
       .to.not.include('135.95')
       .and.to.not.include('1,135.95');
-    expect(taken[1]!.body.data.pushes.map(({ amount }: { amount: unknown }) => amount)).to.deep.equal([
+    expect(received[1]!.body.data.pushes.map(({ amount }: { amount: unknown }) => amount)).to.deep.equal([
       null,
       '1000.00',
     ]);
   });
 
   it('MSG-2 the name of a partner cannot create a link, a mention or a tag', async () => {
-    const { webhook, taken } = await start('wecom');
+    const { webhook, received } = await start('wecom');
     await deliver(webhook, batchOf(pushNews({ partnerName: '<@all>[x](http://evil.example)\n# y' })), ZH);
-    expect(taken[0]!.text).to.not.match(/<@|\[x\]|\n# /);
+    expect(received[0]!.text).to.not.match(/<@|\[x\]|\n# /);
   });
 
   it('MSG-2 if there are many pushes or checks, a message names some and counts the others', () => {
@@ -169,9 +169,9 @@ describe('messages: formats', () => {
     const { lines } = composeMessage(pushes, EN);
     expect(lines[1]!.text).to.equal(`${'名'.repeat(39)}…, push 11: 13 of 1,200 bills`);
     expect(lines.at(-1)!.text).to.equal('and 2 more pushes');
-    const { webhook, taken } = await start('wecom');
+    const { webhook, received } = await start('wecom');
     await deliver(webhook, batchOf(...pushes), { ...ZH, publicUrl: `https://${'a'.repeat(200)}.example` });
-    expect(Buffer.byteLength(JSON.stringify(taken[0]!.body))).to.be.within(3_600, 4_096);
+    expect(Buffer.byteLength(JSON.stringify(received[0]!.body))).to.be.within(3_600, 4_096);
     expect([FORMATS.dingtalk.bytesMax, FORMATS.feishu.bytesMax]).to.deep.equal([20_000, 20_000]);
   });
 
@@ -203,7 +203,7 @@ describe('messages: formats', () => {
       expect(new Set(named)).to.have.property('size', rules.length);
       expect(named.filter((name) => !name || rules.some(({ code }) => code === name))).to.deep.equal([]);
     }
-    const { webhook, taken } = await start('feishu');
+    const { webhook, received } = await start('feishu');
     const overpaid = { code: 'OVERPAID', broken: false };
     await deliver(
       webhook,
@@ -219,12 +219,12 @@ describe('messages: formats', () => {
       ),
       ZH,
     );
-    expect(taken[0]!.text.split('\n').slice(0, 3)).to.deep.equal([
+    expect(received[0]!.text.split('\n').slice(0, 3)).to.deep.equal([
       'Rooftally：巡检有新发现',
       '账单多付：3 处（新增 3 处）',
       '任务卡住：检查未能执行',
     ]);
-    expect(taken[0]!.text).to.include('https://rooftally.example.com/console/findings');
+    expect(received[0]!.text).to.include('https://rooftally.example.com/console/findings');
   });
 
   it('MSG-1 a message counts as not sent only if no connection was made', async () => {
@@ -302,9 +302,12 @@ describe('messages: formats', () => {
 
   it('MSG-2 a redirect is not followed', async () => {
     const [first, second] = [await start('json'), await start('json')];
-    first.instead = (_request, response) =>
+    first.customHandler = (_request, response) =>
       void response.writeHead(307, { location: second.webhook.url }).end();
-    expect([(await deliverTest(first.webhook, EN)).outcome, second.asked]).to.deep.equal(['refused', 0]);
+    expect([(await deliverTest(first.webhook, EN)).outcome, second.requestCount]).to.deep.equal([
+      'refused',
+      0,
+    ]);
   });
 
   it('MSG-2 each format has the title, all lines and the link, in the language of the message', () => {

@@ -95,7 +95,7 @@ describe('messages: sending', () => {
     await insertRows(
       store,
       Places,
-      places.map((moveRow, at) => ({ push_id: pushId, row_no: at + 1, place: moveRow, rent: '100.00' })),
+      places.map((place, at) => ({ push_id: pushId, row_no: at + 1, place, rent: '100.00' })),
     );
     await reopen(pushId);
     return pushId;
@@ -130,9 +130,9 @@ describe('messages: sending', () => {
     await endWebhookPauses();
     await send();
     const text = `Push ${pushId} of Qinggeng has ended: 2 of 3 bills have exceptions, 200.00 yuan of rent.`;
-    for (const { taken } of [finance, operations]) {
-      expect(taken).to.have.length(1);
-      expect(taken[0]!.text).to.include(text).and.to.include(`/console/pushes/${pushId}`);
+    for (const { received } of [finance, operations]) {
+      expect(received).to.have.length(1);
+      expect(received[0]!.text).to.include(text).and.to.include(`/console/pushes/${pushId}`);
     }
     expect(await waiting()).to.deep.equal([]);
   });
@@ -167,7 +167,7 @@ describe('messages: sending', () => {
       ['operations', 2],
     ]);
     await send();
-    expect(finance.taken[0]!.text, 'only the latest figures').to.include('3 of 3 bills');
+    expect(finance.received[0]!.text, 'only the latest figures').to.include('3 of 3 bills');
   });
 
   it('MSG-1 a transaction that is rolled back leaves no message', async () => {
@@ -184,7 +184,7 @@ describe('messages: sending', () => {
     expect(await waiting()).to.deep.equal([]);
     await completePushes();
     await send();
-    expect(finance.taken[0]!.text).to.include(`Push ${pushId}`);
+    expect(finance.received[0]!.text).to.include(`Push ${pushId}`);
   });
 
   it('MSG-1 INV-1 MSG-3 a finding is reported when it is new, and a check that cannot run counts as one', async () => {
@@ -208,10 +208,10 @@ describe('messages: sending', () => {
         announce: (tx, results: readonly RuleResult[]) => announceFindings(tx, [finance.webhook], results),
       });
     const sendAndReadLines = async () => {
-      const before = finance.taken.length;
+      const before = finance.received.length;
       await endWebhookPauses();
       await send();
-      return finance.taken.slice(before).map(({ text }) => text.split('\n\n').slice(1, -1));
+      return finance.received.slice(before).map(({ text }) => text.split('\n\n').slice(1, -1));
     };
     await runInspection(rule('OVERPAID', 'a', 'b'), rule('TASK_STUCK'));
     expect(await sendAndReadLines()).to.deep.equal([['Overpaid bills: 2 (2 new)']]);
@@ -248,15 +248,15 @@ describe('messages: sending', () => {
     await send();
     await insertNews(finance, '2', '3', '4');
     await send();
-    expect(finance.taken, 'too early').to.have.length(1);
+    expect(finance.received, 'too early').to.have.length(1);
     await endWebhookPauses();
     await send();
-    expect(finance.taken).to.have.length(2);
-    expect(finance.taken[1]!.text).to.include('3 pushes have exceptions').and.to.include('6 bills');
+    expect(finance.received).to.have.length(2);
+    expect(finance.received[1]!.text).to.include('3 pushes have exceptions').and.to.include('6 bills');
   });
 
   it('MSG-2 a receiver gets nothing for a minute, whether it has accepted or refused a message', async () => {
-    operations.instead = answering(200, { code: 19024, msg: 'Key Words Not Found' });
+    operations.customHandler = answering(200, { code: 19024, msg: 'Key Words Not Found' });
     for (const receiver of [finance, operations]) await insertNews(receiver, '1');
     await send();
     const turns = await store.many<{ inS: string }>(
@@ -271,7 +271,7 @@ describe('messages: sending', () => {
     await insertNews(finance, '11');
     const news = { kind: 'FINDINGS', rules: [{ code: 'OVERPAID', found: 1, fresh: 1, broken: false }] };
     await insertMessages(store, [{ webhook: 'finance', kind: 'FINDINGS', news }]);
-    finance.instead = answering(200, { errcode: 310000, errmsg: 'keywords not in content' });
+    finance.customHandler = answering(200, { errcode: 310000, errmsg: 'keywords not in content' });
     const setAside: number[] = [];
     for (let attempt = 0; attempt < 3; attempt++) {
       await send();
@@ -285,9 +285,9 @@ describe('messages: sending', () => {
       );
     }
     expect(setAside).to.deep.equal([0, 0, 1]);
-    finance.instead = null;
+    finance.customHandler = null;
     await send();
-    expect(finance.taken[0]!.text).to.include('Overpaid bills');
+    expect(finance.received[0]!.text).to.include('Overpaid bills');
   });
 
   it('MSG-1 a finding is new for another rule, and after it was gone for a day', async () => {
@@ -331,7 +331,7 @@ describe('messages: sending', () => {
   });
 
   it('MSG-1 a message that the receiver always refuses does not delay later ones, and is sent again', async () => {
-    finance.instead = answering(200, { errcode: 310000, errmsg: 'keywords not in content' });
+    finance.customHandler = answering(200, { errcode: 310000, errmsg: 'keywords not in content' });
     await insertNews(finance, '11');
     for (let attempt = 0; attempt < 3; attempt++) {
       await send();
@@ -339,24 +339,24 @@ describe('messages: sending', () => {
     }
     await insertNews(finance, '12');
     await send();
-    finance.instead = null;
+    finance.customHandler = null;
     await endWebhookPauses();
     await send();
-    expect(finance.taken.at(-1)!.text).to.include('Push 12 ');
+    expect(finance.received.at(-1)!.text).to.include('Push 12 ');
     expect(await waiting()).to.deep.equal([['finance', 1]]);
     await endWebhookPauses();
     await send();
-    expect(finance.asked, 'not before its time').to.equal(5);
+    expect(finance.requestCount, 'not before its time').to.equal(5);
     await store.change(
       `UPDATE ${Messages} SET ${Messages.againTime} = NOW(3) WHERE ${Messages.sentTime} IS NULL`,
     );
     await send();
-    expect(finance.taken.at(-1)!.text).to.include('Push 11 ');
+    expect(finance.received.at(-1)!.text).to.include('Push 11 ');
     expect(await waiting()).to.deep.equal([]);
   });
 
   it('MSG-1 a refused message lets others go first, including those that were refused before', async () => {
-    finance.instead = answering(200, { errcode: 310000, errmsg: 'keywords not in content' });
+    finance.customHandler = answering(200, { errcode: 310000, errmsg: 'keywords not in content' });
     const refuse = async (times: number) => {
       for (let attempt = 0; attempt < times; attempt++) {
         await send();
@@ -370,49 +370,51 @@ describe('messages: sending', () => {
     await store.change(
       `UPDATE ${Messages} SET ${Messages.againTime} = NOW(3) WHERE ${Messages.againTime} IS NOT NULL`,
     );
-    finance.instead = null;
+    finance.customHandler = null;
     await send();
-    expect(finance.taken[0]!.text).to.include('Push 11 ');
+    expect(finance.received[0]!.text).to.include('Push 11 ');
   });
 
   it('MSG-1 a receiver that does not answer delays neither others nor the scheduler; its message is sent again with a note', async function () {
     this.timeout(60_000);
     let answerLate: (() => void) | undefined;
-    finance.instead = (_request, response) => {
+    finance.customHandler = (_request, response) => {
       answerLate = () => response.end(JSON.stringify({ errcode: 0, errmsg: 'ok' }));
     };
     await insertNews(finance, '1');
     await insertNews(operations, '1');
     const job = jobOf();
     await job.runOnce(testEngine.engine);
-    await eventually('the other receiver to have its message', async () => operations.taken.length === 1);
+    await eventually('the other receiver to have its message', async () => operations.received.length === 1);
     await eventually('the request to reach the hanging receiver', () => answerLate !== undefined);
     await job.runOnce(testEngine.engine);
-    expect([finance.asked, finance.taken.length], 'asked once, still hanging').to.deep.equal([1, 0]);
+    expect([finance.requestCount, finance.received.length], 'asked once, still hanging').to.deep.equal([
+      1, 0,
+    ]);
     await job.settled();
     answerLate!();
     expect(testEngine.observed.of('messageSent')).to.deep.include(['finance', 'unclear']);
-    finance.instead = null;
+    finance.customHandler = null;
     await insertNews(finance, '2');
     await endWebhookPauses();
     await send(job);
-    expect(finance.taken[0]!.text)
+    expect(finance.received[0]!.text)
       .to.include('Push 1 of')
       .and.to.include('may have been sent before')
       .and.to.not.include('Push 2');
     await endWebhookPauses();
     await send(job);
-    expect(finance.taken[1]!.text).to.include('Push 2 of').and.to.not.include('before');
+    expect(finance.received[1]!.text).to.include('Push 2 of').and.to.not.include('before');
   });
 
   it('MSG-1 a refused message is sent until it is accepted, and is not marked as repeated', async () => {
     await insertNews(finance, '1');
-    finance.instead = answering(200, { errcode: 310000, errmsg: 'keywords not in content' });
+    finance.customHandler = answering(200, { errcode: 310000, errmsg: 'keywords not in content' });
     for (let attempt = 1; attempt <= 20; attempt++) {
       await send();
       await endWebhookPauses();
     }
-    expect(finance.asked).to.equal(20);
+    expect(finance.requestCount).to.equal(20);
     const turn = await store.one<{ attempts: number; answer: string }>(
       `SELECT ${WebhookTurns.attempts}, ${WebhookTurns.lastAnswer} answer FROM ${WebhookTurns}
         WHERE ${WebhookTurns.webhook} = 'finance'`,
@@ -421,15 +423,15 @@ describe('messages: sending', () => {
       attempts: 20,
       answer: 'HTTP 200, errcode 310000: keywords not in content',
     });
-    finance.instead = null;
+    finance.customHandler = null;
     await send();
-    expect(finance.taken[0]!.text).to.not.include('may have been sent before');
+    expect(finance.received[0]!.text).to.not.include('may have been sent before');
     expect(await waiting()).to.deep.equal([]);
   });
 
   it('MSG-1 MSG-2 if a receiver reports too many messages, it gets none for the time in its documentation', async () => {
     await insertNews(finance, '1');
-    finance.instead = answering(200, {
+    finance.customHandler = answering(200, {
       errcode: 130101,
       errmsg: 'send too fast, exceed 20 times per minute',
     });
@@ -449,20 +451,20 @@ describe('messages: sending', () => {
     const [one, two] = [jobOf(), jobOf()];
     await Promise.all([one.runOnce(testEngine.engine), two.runOnce({ ...testEngine.engine, store: other })]);
     await Promise.all([one.settled(), two.settled()]);
-    expect(finance.asked).to.equal(1);
+    expect(finance.requestCount).to.equal(1);
   });
 
   it('MSG-1 if another scheduler has taken over during sending, the first one writes nothing', async () => {
     await insertNews(finance, '1');
     let release: (() => void) | undefined;
-    finance.instead = (_request, response) => {
+    finance.customHandler = (_request, response) => {
       release = () => response.end(JSON.stringify({ errcode: 0, errmsg: 'ok' }));
     };
     const [slow, next] = [jobOf([finance.webhook]), jobOf([finance.webhook])];
     await slow.runOnce(testEngine.engine);
     await eventually('the first to send', async () => release !== undefined);
     await endWebhookPauses();
-    finance.instead = answering(200, { errcode: 310000, errmsg: 'sign not match' });
+    finance.customHandler = answering(200, { errcode: 310000, errmsg: 'sign not match' });
     await send(next);
     release!();
     await slow.settled();
@@ -478,7 +480,7 @@ describe('messages: sending', () => {
     const broken: Store = Object.create(store, {
       transaction: {
         value: async (name: string, work: Parameters<Store['transaction']>[1]) => {
-          if (finance.taken.length > 0) throw new Error('the database is away');
+          if (finance.received.length > 0) throw new Error('the database is away');
           return store.transaction(name, work);
         },
       },
@@ -488,7 +490,7 @@ describe('messages: sending', () => {
     expect(await waiting()).to.deep.equal([['finance', 1]]);
     await endWebhookPauses();
     await send(job);
-    expect([finance.asked, await waiting()]).to.deep.equal([1, []]);
+    expect([finance.requestCount, await waiting()]).to.deep.equal([1, []]);
   });
 
   it('MSG-1 ENG-19 a pause that was stored while the clock was ahead ends early', async () => {
@@ -498,7 +500,7 @@ describe('messages: sending', () => {
        VALUES ('finance', NOW(3) + INTERVAL 90 DAY)`,
     );
     await send();
-    expect(finance.taken).to.have.length(1);
+    expect(finance.received).to.have.length(1);
   });
 
   it('MSG-1 ENG-19 a message that was postponed while the clock was ahead is sent again', async () => {
@@ -507,7 +509,7 @@ describe('messages: sending', () => {
       `UPDATE ${Messages} SET ${Messages.batchNo} = 1, ${Messages.againTime} = NOW(3) + INTERVAL 90 DAY`,
     );
     await send();
-    expect(finance.taken).to.have.length(1);
+    expect(finance.received).to.have.length(1);
   });
 
   describe('batches', () => {
@@ -565,15 +567,15 @@ describe('messages: sending', () => {
     it('MSG-1 a message that may have arrived keeps its note when it is refused and set aside', async () => {
       await insertNews(finance, '1');
       for (const status of [502, 400, 400]) {
-        finance.instead = answering(status, '');
+        finance.customHandler = answering(status, '');
         await send();
         await endWebhookPauses();
         await insertNews(finance, '2');
       }
       await changeRow(store, Messages, { refusals: 1 }, { again_time: '2020-01-01' });
-      finance.instead = null;
+      finance.customHandler = null;
       await send();
-      expect(finance.taken[0]!.text).to.include('Push 1 of').and.to.include('may have been sent before');
+      expect(finance.received[0]!.text).to.include('Push 1 of').and.to.include('may have been sent before');
     });
 
     for (const [refusals, minutes] of [
@@ -591,7 +593,7 @@ describe('messages: sending', () => {
         );
         await insert(2);
         await insert(3, { webhook: 'operations', batch_no: 1 });
-        finance.instead = answering(400, '');
+        finance.customHandler = answering(400, '');
         await send(jobOf([finance.webhook]));
         const rows = await store.many<{ refusals: number; inS: string }>(
           `SELECT ${Messages.refusals}, TIMESTAMPDIFF(SECOND, NOW(3), ${Messages.againTime}) inS
@@ -614,7 +616,7 @@ describe('messages: sending', () => {
         [finance, 502],
         [unreachable, 400],
       ] as const) {
-        receiver.instead = answering(status, '');
+        receiver.customHandler = answering(status, '');
         await endWebhookPauses();
         await send(jobOf([receiver.webhook]));
       }
@@ -636,7 +638,7 @@ describe('messages: sending', () => {
       const job = jobOf();
       await job.runOnce({ ...testEngine.engine, stopping: AbortSignal.abort() });
       await job.settled();
-      expect(finance.asked).to.equal(0);
+      expect(finance.requestCount).to.equal(0);
     });
   });
 });

@@ -89,26 +89,26 @@ describe('messages: the complete system', function () {
         ROOFTALLY_WEBHOOK_SECRETS: environment.ROOFTALLY_WEBHOOK_SECRETS!.split(' ')[1]!,
       },
     });
-    expect(jsonReceiver.taken, 'sent before the kill').to.have.length(1);
+    expect(jsonReceiver.received, 'sent before the kill').to.have.length(1);
     await endLeasesAndPauses();
     await withScheduler(async () => {
       await until('the message to come again', DEADLINE_MS, async () =>
-        jsonReceiver.taken.length === 2 ? true : null,
+        jsonReceiver.received.length === 2 ? true : null,
       );
     });
-    const [first, second] = jsonReceiver.taken;
+    const [first, second] = jsonReceiver.received;
     expect(first!.text).to.include(`推送 ${pushId} 已处理完：2 条账单中有 1 条异常。`);
     expect(second!.headers['webhook-id']).to.equal(first!.headers['webhook-id']);
     expect(second!.body.data).to.deep.equal(first!.body.data);
   });
 
   it('MSG-1 a push with exceptions is reported to each receiver and counted in the metrics, and no secret is logged', async () => {
-    const before = [finance.taken.length, jsonReceiver.taken.length];
+    const before = [finance.received.length, jsonReceiver.received.length];
     await pushWithException();
     await endLeasesAndPauses();
     await withScheduler(async (url) => {
       await until('both to have their message', DEADLINE_MS, async () =>
-        finance.taken.length > before[0]! && jsonReceiver.taken.length > before[1]! ? true : null,
+        finance.received.length > before[0]! && jsonReceiver.received.length > before[1]! ? true : null,
       );
       const metrics = await until('the metrics', DEADLINE_MS, async () => {
         const text = await (await fetch(`${url}/metrics`)).text();
@@ -116,7 +116,7 @@ describe('messages: the complete system', function () {
       });
       expect(metrics).to.match(/rooftally_webhook_sends_total\{webhook="finance",outcome="delivered"\} 1/);
     });
-    expect(finance.taken.at(-1)!.text).to.include('https://rooftally.example.com/console/pushes');
+    expect(finance.received.at(-1)!.text).to.include('https://rooftally.example.com/console/pushes');
   });
 
   it('MSG-4 rooftally test-webhooks sends to each webhook, shows the responses, and fails if one was refused', async () => {

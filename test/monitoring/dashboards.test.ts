@@ -10,7 +10,7 @@ import { FULL_RUN } from '../support/full-run.ts';
 import { RULES_FILE, type Sample, startTestPrometheus, type TestPrometheus } from '../support/prometheus.ts';
 import { makeRoofs } from '../support/roofs.ts';
 import {
-  askControlWell,
+  askControlOrThrow,
   push,
   startTestSystem,
   type TestSystem,
@@ -75,7 +75,7 @@ async function sendPushes({ system, addresses }: Installation): Promise<void> {
     await untilDone(url, key, body.pushId, PUSH_DEADLINE_MS);
   }
   await push(addresses.at(-1)!, key, [{ ...roofs.pushOf()[0]!, partnerStationNo: 'unknown' }]);
-  await askControlWell(system.url, 'POST', '/stages/bill-station/pause');
+  await askControlOrThrow(system.url, 'POST', '/stages/bill-station/pause');
   await push(system.url, key, roofs.pushOf(undefined, [0]));
 }
 

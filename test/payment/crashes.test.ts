@@ -19,7 +19,7 @@ import {
 } from '../support/payments.ts';
 import { type Claimed, claim } from '../support/stages.ts';
 import { AuditPlans, Audits, Batches, OrderBills, Sessions, Tasks } from '../support/tables.ts';
-import { assertVerified } from '../support/verify.ts';
+import { assertNoFindings } from '../support/verify.ts';
 
 /** Two batches and the end of the build, the publish, two batches and the end of the activation, and the audit plan. */
 const STEPS_OF_A_SUBMIT = 8;
@@ -30,7 +30,7 @@ describe('payment: crashes', () => {
     world = await openPayments();
   });
   after(() => world.close());
-  afterEach('the database keeps its promises', () => assertVerified(world.store));
+  afterEach('the database keeps its promises', () => assertNoFindings(world.store));
 
   const claimNext = (roofs: PaidRoofs) =>
     claim({ ...world.stages, engine: world.engine }, 'payment-submit', roofs.partnerOrgId);

@@ -71,7 +71,7 @@ import type { Columns } from '../support/factory.ts';
 import { changeRow, insertRow, insertRows } from '../support/factory.ts';
 import {
   CREATOR,
-  endPublished,
+  finishPublishedBatches,
   type MadeSubmit,
   makeBillWithLock,
   makeEvent,
@@ -918,7 +918,7 @@ describe('payment: rows that miss one condition', () => {
         session: { status: 'PUBLISHED' },
         version: { version_build_status: 'PUBLISHED' },
       });
-      await endPublished(world.store, submit.orderId);
+      await finishPublishedBatches(world.store, submit.orderId);
     });
     const makeBill = async () => (await makeBillWithLock(world.store, submit)).orderBillId;
     const published = () => getPublishedVersion(world.store, submit.orderId, BANK);

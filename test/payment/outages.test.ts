@@ -13,7 +13,7 @@ import { acceptWrites, type Refusal, refuseWrites, UNKNOWN_REFUSAL } from '../su
 import { acceptPush, bill, makeStagedPartner, placesByRow } from '../support/stages.ts';
 import { Tasks } from '../support/tables.ts';
 import { changeTasks, countTasks } from '../support/tasks.ts';
-import { assertVerified } from '../support/verify.ts';
+import { assertNoFindings } from '../support/verify.ts';
 
 const OUTAGE_S = 300;
 /**
@@ -34,7 +34,7 @@ describe('payment: one table refuses writes for five minutes', () => {
   after(() => world.close());
   afterEach('the database keeps its promises', async () => {
     await acceptWrites(world.store);
-    await assertVerified(world.store);
+    await assertNoFindings(world.store);
   });
 
   async function outage(

@@ -24,7 +24,7 @@ import {
 import { acceptPush, bill, makeStagedPartner, placesByRow } from '../support/stages.ts';
 import { Differences, type Partners, type PushedRows, Snapshots } from '../support/tables.ts';
 import { listTasks } from '../support/tasks.ts';
-import { assertVerified } from '../support/verify.ts';
+import { assertNoFindings } from '../support/verify.ts';
 
 const d = alias(IncomeDifference, 'd');
 
@@ -38,7 +38,7 @@ describe('payment: pre-rent check', () => {
     world = await openPayments();
   });
   after(async () => {
-    await assertVerified(world.store);
+    await assertNoFindings(world.store);
     await world.close();
   });
 

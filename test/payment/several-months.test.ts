@@ -10,7 +10,7 @@ import { PlatformAccount } from '../../src/store/entities/income.ts';
 import { alias, pick } from '../../src/store/statement.ts';
 import { type Columns, changeRow, makePlatformAccount } from '../support/factory.ts';
 import { makePaidRoofs, openPayments, openSession, type Payments, verify } from '../support/payments.ts';
-import { EQUAL, makePlatformWorld, type PlatformWorld } from '../support/platform-bills.ts';
+import { MATCHING_AMOUNTS, makePlatformWorld, type PlatformWorld } from '../support/platform-bills.ts';
 import { acceptPush, bill } from '../support/stages.ts';
 import {
   Differences,
@@ -22,7 +22,7 @@ import {
   Snapshots,
 } from '../support/tables.ts';
 import { listTasks } from '../support/tasks.ts';
-import { assertVerified } from '../support/verify.ts';
+import { assertNoFindings } from '../support/verify.ts';
 
 const a = alias(PlatformAccount, 'a');
 const s = alias(BillSnapshot, 's');
@@ -30,7 +30,7 @@ const s = alias(BillSnapshot, 's');
 const EARLIER = '2024-01';
 const LATER = '2024-02';
 /** Without a deduction, no pre-rent check is needed. */
-const AMOUNTS = { ...EQUAL, deductionAmount: '0.00' };
+const AMOUNTS = { ...MATCHING_AMOUNTS, deductionAmount: '0.00' };
 const PUSHED = { deduction_amount: '0.00' } satisfies Columns<typeof PushedRows>;
 
 describe('payment: several months of a station in one request', () => {
@@ -79,7 +79,7 @@ describe('payment: several months of a station in one request', () => {
     await verifyAll();
     expect(await totalsOf('fi_customer_account')).to.deep.equal({ payable: '120.00', paid: '0.00' });
     expect(await totalsOf('fi_customer_account_partner')).to.deep.equal({ payable: '240.00', paid: '0.00' });
-    await assertVerified(world.store);
+    await assertNoFindings(world.store);
   });
 
   it('DIF-11 if we have two accounts for the station, the refresh after a verification names neither', async () => {

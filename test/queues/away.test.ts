@@ -7,7 +7,6 @@ import { mikroOrmOptions } from '../../config/mikro-orm.config.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { Store } from '../../src/store/transaction.ts';
 import { type Bull, openBull, requireRedisUrl } from '../support/bull.ts';
-import { type Line, openLine } from '../support/cut-line.ts';
 import type { TestStore } from '../support/database.ts';
 import {
   clearTasks,
@@ -24,12 +23,13 @@ import {
   signal,
   slotOf,
 } from '../support/engine.ts';
+import { startTcpProxy, type TcpProxy } from '../support/tcp-proxy.ts';
 import { effectKeys } from '../support/toy-handler.ts';
 
 describe('queues: while Redis or the database is unavailable', () => {
   let testStore: TestStore;
   let store: Store;
-  let proxy: Line | null = null;
+  let proxy: TcpProxy | null = null;
   let bull: Bull;
   let proxiedOrm: MikroORM | null = null;
 
@@ -43,7 +43,7 @@ describe('queues: while Redis or the database is unavailable', () => {
     await makeSlots(store, 1);
   });
   afterEach(async () => {
-    proxy?.mend();
+    proxy?.restore();
     await bull.close();
     // A worker that is still running would open new connections.
     await proxiedOrm?.close(true);
@@ -56,7 +56,7 @@ describe('queues: while Redis or the database is unavailable', () => {
     eventually(`${code} has status ${status}`, async () => (await readTask(store, code)).status === status);
 
   it('ENG-7 while Redis is unavailable, the current turn is finished, and wake-ups fail immediately; afterwards the workers continue', async () => {
-    proxy = await openLine(requireRedisUrl());
+    proxy = await startTcpProxy(requireRedisUrl());
     bull = await openBull(proxy.url);
     const testEngine = makeEngine(store, { wake: bull.waker, limits: { sliceMs: 0, sliceContendedMs: 0 } });
     await makeTask(store, 'during');
@@ -84,7 +84,7 @@ describe('queues: while Redis or the database is unavailable', () => {
       .and.to.have.property('message')
       .that.does.not.match(/timed out/);
     await makeTask(store, 'afterwards');
-    proxy.mend();
+    proxy.restore();
     await eventually('a wake comes through, and a worker takes the slot', async () => {
       await bull.waker
         .wakeSlotAtFence(slotOf(), (await readSlot(store, slotOf()))!.fence)
@@ -96,7 +96,7 @@ describe('queues: while Redis or the database is unavailable', () => {
   });
 
   it('ENG-11 a process can stop gracefully while Redis is unavailable', async () => {
-    proxy = await openLine(requireRedisUrl());
+    proxy = await startTcpProxy(requireRedisUrl());
     bull = await openBull(proxy.url);
     const testEngine = makeEngine(store, { wake: bull.waker });
     await makeTask(store, 'during');
@@ -125,7 +125,7 @@ describe('queues: while Redis or the database is unavailable', () => {
   });
 
   it('ENG-11 ENG-13 if the database becomes unavailable during a turn, neither an attempt nor a crash is counted, and nothing is done twice', async () => {
-    proxy = await openLine(testStore.databaseUrl);
+    proxy = await startTcpProxy(testStore.databaseUrl);
     bull = await openBull();
     proxiedOrm = await MikroORM.init({
       ...mikroOrmOptions({ databaseUrl: proxy.url, poolMax: 8 }),
@@ -151,7 +151,7 @@ describe('queues: while Redis or the database is unavailable', () => {
     mayContinue.give();
     const databaseProxy = proxy;
     await eventually('the turn has noticed', () => databaseProxy.refused() >= 2);
-    proxy.mend();
+    proxy.restore();
     await eventually(
       'the slot is given back',
       async () => (await readSlot(store, slotOf()))?.holder === null,
@@ -173,7 +173,7 @@ describe('queues: while Redis or the database is unavailable', () => {
   });
 
   it('ENG-6 workers notice a half-open connection and connect again', async () => {
-    proxy = await openLine(requireRedisUrl());
+    proxy = await startTcpProxy(requireRedisUrl());
     bull = await openBull(requireRedisUrl(), proxy.url);
     const testEngine = makeEngine(store, { wake: bull.waker });
     bull.run(testEngine, { jobLockMs: 500 });
@@ -190,7 +190,7 @@ describe('queues: while Redis or the database is unavailable', () => {
   });
 
   it('ENG-11 ENG-13 if the database stops answering during a turn, neither an attempt nor a crash is counted', async () => {
-    proxy = await openLine(testStore.databaseUrl);
+    proxy = await startTcpProxy(testStore.databaseUrl);
     bull = await openBull();
     proxiedOrm = await MikroORM.init({
       ...mikroOrmOptions({ databaseUrl: proxy.url, poolMax: 4, silenceMaxMs: 500, waitTimeoutS: 1 }),
@@ -218,7 +218,7 @@ describe('queues: while Redis or the database is unavailable', () => {
   });
 
   it('ENG-7 wake-ups work again automatically after their connection was half-open', async () => {
-    proxy = await openLine(requireRedisUrl());
+    proxy = await startTcpProxy(requireRedisUrl());
     bull = await openBull(proxy.url, requireRedisUrl());
     proxy.silence();
     await eventually(

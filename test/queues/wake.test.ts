@@ -300,7 +300,7 @@ describe('queues: waking workers', () => {
     await makeSlots(store, 1);
     const codes = Array.from({ length: 120 }, (_, index) => `t${String(index).padStart(3, '0')}`);
     await makeTasks(store, codes);
-    testEngine.toy.script('t010', () => bull.forget());
+    testEngine.toy.script('t010', () => bull.deleteKeys());
     bull.run(testEngine);
     await bull.waker.wakeSlot(slotOf());
     await eventually('the first slice is committed', async () => (await countSucceeded()) >= 50);

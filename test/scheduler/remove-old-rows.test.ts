@@ -81,7 +81,7 @@ import {
   Tasks,
 } from '../support/tables.ts';
 import { changeTasks, getTask, listTaskIds, listTasks, removeTasks } from '../support/tasks.ts';
-import { assertVerified } from '../support/verify.ts';
+import { assertNoFindings } from '../support/verify.ts';
 
 const OPTIONS: RetentionOptions = {
   everyMs: 1_000,
@@ -127,7 +127,7 @@ describe('scheduler: removing old rows', () => {
   /** The remaining data must pass the inspection, and each remaining row must have the correct place (RET-1). */
   const verify = async () => {
     expect(await checkPlaces(store)).to.deep.equal([]);
-    await assertVerified(store);
+    await assertNoFindings(store);
   };
 
   const run = (options: Partial<RetentionOptions> = {}): Promise<RetentionRun> =>
@@ -461,7 +461,7 @@ describe('scheduler: removing old rows', () => {
       const aside = await getTask(store, { pushId, status: TaskStatus.FAILED });
       await cancelTask(stages.engine, { taskCode: aside.taskCode, actor: 'a person', reason: 'sold' });
       expect(await keptFor()).to.deep.equal([['ROW_EXPLAINS', 1]]);
-      await assertVerified(store);
+      await assertNoFindings(store);
       const later = await pushOf(mapping, ['2026-01'], 'later');
       await work();
       expect([await keptFor(), await isWhole(pushId), await isWhole(later)]).to.deep.equal([[], false, true]);
@@ -535,7 +535,7 @@ describe('scheduler: removing old rows', () => {
       });
       expect((await runRetention(engine, { ...OPTIONS, pieceRows: 1 })).end).to.equal('PAUSED');
       expect(await rowsOf(pushId)).to.include({ pushed_row: 3, pushed_row_place: 3 });
-      await assertVerified(store);
+      await assertNoFindings(store);
       expect(await coverage(pushId)).to.deep.include({ state: before.state, places: before.places });
       expect((await client.get(`/api/v1/pushes/${pushId}/bills`)).status).to.equal(410);
       expect((await run()).end, 'held').to.equal('PAUSED');
@@ -588,7 +588,7 @@ describe('scheduler: removing old rows', () => {
           (error: Error) => error.message,
         );
         expect(await coverage(pushId)).to.deep.include({ state, places, stationOutcome });
-        await assertVerified(store);
+        await assertNoFindings(store);
       }
       expect(deaths).to.be.greaterThan(5);
       expect(await rowsOf(pushId)).to.include({ pushed_row: 0, [Tasks.text]: 0, income_diff_handover: 0 });

@@ -73,7 +73,7 @@ describe('types of Redis servers', function () {
       const first = await push(running.address, roofs.partner.key, roofs.pushOf());
       await untilDone(running.address, roofs.partner.key, first.body.pushId);
       await client.replicaof('127.0.0.1', next.port);
-      proxy.leadTo(next.url);
+      proxy.redirectTo(next.url);
       const changed = roofs.pushOf(() => ({ rent: '121.00' }));
       const second = await push(running.address, roofs.partner.key, changed);
       const done = await untilDone(running.address, roofs.partner.key, second.body.pushId, DEADLINE_MS);

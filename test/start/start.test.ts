@@ -21,7 +21,7 @@ import { openTestStore, type TestStore } from '../support/database.ts';
 import { eventually } from '../support/engine.ts';
 import { insertRow, makePartner } from '../support/factory.ts';
 import { makeRoofs } from '../support/roofs.ts';
-import { askControl, askControlWell, push, startTestSystem, untilDone } from '../support/rooftally.ts';
+import { askControl, askControlOrThrow, push, startTestSystem, untilDone } from '../support/rooftally.ts';
 import { BARE_ENVIRONMENT } from '../support/served.ts';
 import { removeSmallStack, startSmallStack } from '../support/small-stack.ts';
 import { Audits, Leaders, PartnerBills, Slots } from '../support/tables.ts';
@@ -343,12 +343,14 @@ describe('starting and stopping', () => {
         signing: 'REQUIRED',
       });
       expect(created.status).to.equal(201);
-      expect(await askControlWell(running.address, 'POST', '/inspections')).to.include({ trigger: 'HAND' });
+      expect(await askControlOrThrow(running.address, 'POST', '/inspections')).to.include({
+        trigger: 'HAND',
+      });
     });
 
     it('operators see the leases under the configured prefix', async () => {
       await redis.set('{configured}:lease:platform:999999', 'token', 'PX', 60_000);
-      expect(JSON.stringify(await askControlWell(running.address, 'GET', '/leases'))).to.include('999999');
+      expect(JSON.stringify(await askControlOrThrow(running.address, 'GET', '/leases'))).to.include('999999');
     });
 
     it('ENG-7 ENG-18 without wakes a push completes under leases of the configured length, and a skipped job does not run', async () => {

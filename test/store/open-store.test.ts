@@ -46,7 +46,7 @@ describe('store: connecting', () => {
     link = await openLink(process.env.DATABASE_URL!);
     link.cut();
     const opening = open(new URL(link.url), 10_000);
-    setTimeout(() => link!.mend(), 700);
+    setTimeout(() => link!.restore(), 700);
     const store = await opening;
     expect(await store.many('SELECT 1 one')).to.have.length(1);
     await closeStore(store);

@@ -22,7 +22,7 @@ export interface Bull {
   /** Simulates a worker that died: its job is active and locked for this time, but nobody works on it. */
   takeJobAndDie(lockMs: number): Promise<void>;
   /** Removes all keys of this prefix, as if Redis had been emptied. */
-  forget(): Promise<void>;
+  deleteKeys(): Promise<void>;
   close(): Promise<void>;
 }
 
@@ -51,7 +51,7 @@ export async function openBull(
   await Promise.all(waker.queues.map((queue) => queue.waitUntilReady()));
   const running: RunningActors[] = [];
   const queue = waker.queues.find(({ name }) => name === stage) as Queue<WakeJob>;
-  const forget = async () => {
+  const deleteKeys = async () => {
     // Connect to Redis directly, because a test may have cut its proxy, and wait until the connection works.
     const redis = openRedis({ redisUrl: requireRedisUrl() }, () => {}, 'blocking');
     const keys: string[] = [];
@@ -64,7 +64,7 @@ export async function openBull(
     waker,
     prefix,
     woken,
-    forget,
+    deleteKeys,
     run: ({ engine }, options = {}) => {
       const actors = runActors(engine, {
         connection: open('blocking'),
@@ -97,7 +97,7 @@ export async function openBull(
       await Promise.all(running.map((actors) => actors.stop()));
       await waker.close().catch(() => undefined);
       for (const redis of connections) redis.disconnect();
-      await forget();
+      await deleteKeys();
     },
   };
 }

@@ -31,7 +31,7 @@ export interface PartnerPlan {
  * Returns the platform station. The first station of both partners is the same roof. The last station of the second
  * partner has no platform station.
  */
-export function platformOf(partner: number, station: number): string | null {
+export function platformStationOf(partner: number, station: number): string | null {
   if (station === 0) return 'shared';
   return partner === 1 && station === STATIONS - 1 ? null : `${partner}/${station}`;
 }
@@ -55,7 +55,7 @@ export interface ModelRow extends RowPlan {
 }
 
 /** One station of one push. It is processed as a whole. */
-export interface Unit {
+export interface StationTask {
   readonly partner: number;
   readonly station: number;
   readonly push: number;
@@ -71,7 +71,7 @@ export interface ModelBill {
 export class ChainModel {
   readonly partners: readonly PartnerPlan[];
   readonly rows: ModelRow[] = [];
-  readonly units: Unit[] = [];
+  readonly stationTasks: StationTask[] = [];
   /** The keys consist of partner, station and month. */
   readonly bills = new Map<string, ModelBill>();
   /** The locked months, as `platform station:month`. */
@@ -100,7 +100,7 @@ export class ChainModel {
     this.rows.push(...rows);
     const accepted = rows.filter((row) => row.receipt === 'ACCEPTED');
     for (const [station, stationRows] of Map.groupBy(accepted, (row) => row.station))
-      this.units.push({ partner, station, push, rows: stationRows, state: 'waits' });
+      this.stationTasks.push({ partner, station, push, rows: stationRows, state: 'waits' });
     return rows.map((row) => row.receipt);
   }
 
@@ -112,14 +112,14 @@ export class ChainModel {
   }
 
   #isLocked({ partner, station, month }: ModelRow): boolean {
-    return this.locks.has(`${platformOf(partner, station)}:${month}`);
+    return this.locks.has(`${platformStationOf(partner, station)}:${month}`);
   }
 
   /**
    * Processes a station. Rows that are older than the stored bill become stale. If the month of another row is locked,
    * the whole station fails.
    */
-  work(task: Unit): void {
+  work(task: StationTask): void {
     const stale = task.rows.filter((row) => this.#isStale(row));
     const written = task.rows.filter((row) => !stale.includes(row));
     if (written.some((row) => this.#isLocked(row))) {
@@ -144,8 +144,8 @@ export class ChainModel {
   }
 
   /** Makes failed stations due again, as a person does. */
-  reopen(partner: number): Unit[] {
-    const failed = this.units.filter((task) => task.partner === partner && task.state === 'failed');
+  reopen(partner: number): StationTask[] {
+    const failed = this.stationTasks.filter((task) => task.partner === partner && task.state === 'failed');
     for (const task of failed) task.state = 'waits';
     return failed;
   }
@@ -154,7 +154,7 @@ export class ChainModel {
    * Returns the places that the row may have when nothing is in progress. There are only two if the row was committed
    * and another push has replaced its bill.
    */
-  placesAtRest(row: ModelRow): readonly string[] {
+  finalPlacesOf(row: ModelRow): readonly string[] {
     if (row.place !== null) return [row.place];
     const end = this.#placeAfterChain(row);
     return this.bills.get(keyOf(row))?.row === row ? [end] : [end, 'SUPERSEDED'];
@@ -162,7 +162,7 @@ export class ChainModel {
 
   #placeAfterChain({ partner, station, month }: ModelRow): string {
     const plan = this.partners[partner]!;
-    if (platformOf(partner, station) === null) return 'DIFF_FAILED';
+    if (platformStationOf(partner, station) === null) return 'DIFF_FAILED';
     if (!plan.enabled) return 'PAYMENT_DISABLED';
     return plan.snapshots[station]![month] ? 'CURRENT' : 'NO_SNAPSHOT';
   }
@@ -170,7 +170,7 @@ export class ChainModel {
   /** Difference and payable amount of a bill (DIF-7 with tolerance 0, ACC-8). Null if there is no platform station. */
   ledgerOf({ row, verdict }: ModelBill) {
     const plan = this.partners[row.partner]!;
-    if (platformOf(row.partner, row.station) === null) return null;
+    if (platformStationOf(row.partner, row.station) === null) return null;
     const ours = plan.ours[row.station]![row.month] ?? null;
     const differenceIn = (name: keyof Amounts) => row[name] - (ours?.[name] ?? 0);
     const equal =

@@ -25,10 +25,10 @@ import {
   MONTHS,
   type ModelBill,
   type PartnerPlan,
-  platformOf,
+  platformStationOf,
   type RowPlan,
   STATIONS,
-  type Unit,
+  type StationTask,
 } from './chain-model.ts';
 import { DyingStore } from './dying-store.ts';
 import {
@@ -96,7 +96,7 @@ export class ChainWorld {
 
   async #makeStation(partner: number, plan: PartnerPlan, station: number): Promise<void> {
     const { partnerOrgId } = this.#partners[partner]!;
-    const name = platformOf(partner, station);
+    const name = platformStationOf(partner, station);
     const platformStationId = name === null ? null : await this.#findOrMakePlatformStation(name);
     const mapping = await makeMapping(this.#store, partnerOrgId, { platform_station_id: platformStationId });
     this.#mappings[partner]!.push(mapping);
@@ -195,7 +195,7 @@ export class ChainWorld {
    * Returns the due stations in the order in which they are claimed. Tasks of a dead worker are first returned, as by
    * the next worker that takes its slot.
    */
-  async #dueStationTasks(partner: number): Promise<Unit[]> {
+  async #dueStationTasks(partner: number): Promise<StationTask[]> {
     const slot = { stage: 'bill-station', partnerOrgId: this.#orgId(partner), slotNo: 1 } as const;
     const taken = await takeSlot(this.#stages.engine, slot);
     if (taken === null) throw new Error('the slot is held');
@@ -210,8 +210,8 @@ export class ChainWorld {
     return rows.map(({ pushId, stationNo }) => this.#modelTaskOf(pushId, stationNo));
   }
 
-  #modelTaskOf(pushId: string, stationNo: string): Unit {
-    const task = this.model.units.find(
+  #modelTaskOf(pushId: string, stationNo: string): StationTask {
+    const task = this.model.stationTasks.find(
       ({ partner, station, push }) =>
         this.#pushIds.get(push) === pushId &&
         this.#mappings[partner]![station]!.partnerStationNo === stationNo,
@@ -222,7 +222,7 @@ export class ChainWorld {
   }
 
   /** Lets the model process the tasks that the real worker has finished, and compares their statuses. */
-  async #replayInModel(due: readonly Unit[], expectedDone: 'all' | 'some'): Promise<void> {
+  async #replayInModel(due: readonly StationTask[], expectedDone: 'all' | 'some'): Promise<void> {
     for (const task of due) {
       const status = await this.#statusOf(task);
       if (status === TaskStatus.PENDING || status === TaskStatus.RUNNING) {
@@ -236,12 +236,12 @@ export class ChainWorld {
     }
   }
 
-  async #statusOf(task: Unit): Promise<number> {
+  async #statusOf(task: StationTask): Promise<number> {
     const { status } = await getTask(this.#store, { taskCode: await this.#codeOf(task) });
     return status;
   }
 
-  async #codeOf({ partner, station, push }: Unit): Promise<string> {
+  async #codeOf({ partner, station, push }: StationTask): Promise<string> {
     const { code } = await this.#store.one<{ code: string }>(
       `SELECT ${Tasks.taskCode} code FROM ${Tasks}
         WHERE ${Tasks.stage} = 'bill-station' AND ${Tasks.pushId} = ?
@@ -252,7 +252,7 @@ export class ChainWorld {
   }
 
   async lock(partner: number, station: number, month: number): Promise<void> {
-    const name = platformOf(partner, station);
+    const name = platformStationOf(partner, station);
     const key = `${name}:${month}`;
     if (name === null || this.#locks.has(key)) return;
     const where = {
@@ -369,7 +369,7 @@ export class ChainWorld {
       const { placeName } = await import('../../src/domain/place.ts');
       for (const [at, row] of rows.entries())
         expect(placeName(found[at]!.place), `row ${at} of push ${push}`).to.be.oneOf([
-          ...this.model.placesAtRest(row),
+          ...this.model.finalPlacesOf(row),
         ]);
       const sum = rows.reduce((total, row) => total + (row.flaw === 'bad rent' ? 0 : row.rent), 0);
       expect(sumOfCents(found.map((row) => row.rent)), `rents of push ${push}`).to.equal(sum);

@@ -3,7 +3,7 @@ import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import type { SlotKey } from '../../src/store/tasks/slots.ts';
 
-export interface ChildOrder {
+export interface ChildOptions {
   readonly databaseUrl: string;
   readonly worker: string;
   readonly slot: SlotKey;
@@ -25,12 +25,12 @@ export interface Child {
    */
   reported<At extends ChildReport['at']>(at: At): Promise<Extract<ChildReport, { at: At }>>;
   /** Lets the process continue after it has reported `work`. */
-  goOn(): void;
+  resume(): void;
   /** The signal that ended the process, or its exit code. */
   ended(): Promise<NodeJS.Signals | number | null>;
 }
 
-export function startChild(options: ChildOrder): Child {
+export function startChild(options: ChildOptions): Child {
   const child = fork(new URL('./engine-child.ts', import.meta.url), [JSON.stringify(options)], {
     execArgv: [],
     stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
@@ -54,7 +54,7 @@ export function startChild(options: ChildOrder): Child {
           throw new Error(`The process ended (${ended.how}) before it reported ${at}`);
       }
     },
-    goOn: () => child.send('go on'),
+    resume: () => child.send('go on'),
     ended: () => exit,
   };
 }

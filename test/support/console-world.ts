@@ -27,7 +27,7 @@ const PUSHES_DEADLINE_MS = 90_000;
 const ACTION_TIMEOUT_MS = 20_000;
 const HOST_NAME = 'rooftally.example';
 
-export interface Look {
+export interface VisitOptions {
   /** `zh-CN` or `en-GB`. */
   readonly locale: string;
   readonly colorScheme?: 'light' | 'dark';
@@ -45,7 +45,7 @@ export interface Visit {
   readonly page: Page;
   readonly context: BrowserContext;
   /** Warnings and errors in the browser's console, and HTTP answers with an error status. */
-  readonly complaints: readonly string[];
+  readonly browserErrors: readonly string[];
   open(path: string): Promise<void>;
   /**
    * Goes to another route or query as a link does, which is faster than `open`. Data that was loaded before may be shown
@@ -59,7 +59,7 @@ export interface ConsoleWorld {
   readonly browser: Browser;
   /** The keys consist of the example's partner and the kind of push. Example: `HEGUANG main`. */
   readonly pushIds: ReadonlyMap<string, string>;
-  visit(options: Look): Promise<Visit>;
+  visit(options: VisitOptions): Promise<Visit>;
   stop(): Promise<void>;
 }
 
@@ -131,7 +131,7 @@ async function makeAccountRetriesDue(sql: Sql): Promise<void> {
 async function visit(
   browser: Browser,
   { url, store }: TestSystem,
-  options: Look,
+  options: VisitOptions,
   signIns: Map<string, Cookie[]>,
 ): Promise<Visit> {
   const name = await findOrAddUser(store, options.roles ?? USER_ROLES);
@@ -148,7 +148,7 @@ async function visit(
   });
   context.setDefaultTimeout(ACTION_TIMEOUT_MS);
   const page = await context.newPage();
-  const complaints = collectBrowserErrors(page);
+  const browserErrors = collectBrowserErrors(page);
   const cookies = signIns.get(`${base} ${name}`);
   if (cookies === undefined) {
     await page.goto('/');
@@ -165,7 +165,7 @@ async function visit(
       page.url().startsWith(`${base}/console/`) && !page.url().endsWith(`/console${path}`);
     await (isOnOtherPage && !FULL_RUN ? changeRoute(page, path) : open(path));
   };
-  return { page, context, complaints, open, moveTo };
+  return { page, context, browserErrors, open, moveTo };
 }
 
 async function changeRoute(page: Page, path: string): Promise<void> {
@@ -179,15 +179,15 @@ async function changeRoute(page: Page, path: string): Promise<void> {
 }
 
 /** Name of the user with all roles. */
-export const COLLEAGUE = '林会计';
+export const DEFAULT_USER = '林会计';
 
 async function findOrAddUser(sql: Sql, roles: readonly UserRole[]): Promise<string> {
-  const name = roles === USER_ROLES ? COLLEAGUE : completeRoles(roles).join('-');
+  const name = roles === USER_ROLES ? DEFAULT_USER : completeRoles(roles).join('-');
   if ((await findUserByName(sql, userNameKey(name))) === null) await addUser(sql, name, roles);
   return name;
 }
 
-export async function signIn(page: Page, name = COLLEAGUE): Promise<void> {
+export async function signIn(page: Page, name = DEFAULT_USER): Promise<void> {
   await page.locator('input[name=name]').fill(name);
   await page.locator('input[name=password]').fill(PASSWORD);
   await page.locator('button').click();
@@ -229,13 +229,13 @@ export async function settle(page: Page): Promise<void> {
 }
 
 function collectBrowserErrors(page: Page): string[] {
-  const complaints: string[] = [];
+  const browserErrors: string[] = [];
   page.on('console', (message) => {
-    if (['error', 'warning'].includes(message.type())) complaints.push(message.text());
+    if (['error', 'warning'].includes(message.type())) browserErrors.push(message.text());
   });
-  page.on('pageerror', (error) => complaints.push(error.message));
+  page.on('pageerror', (error) => browserErrors.push(error.message));
   page.on('response', (response) => {
-    if (response.status() >= 400) complaints.push(`${response.status()} ${response.url()}`);
+    if (response.status() >= 400) browserErrors.push(`${response.status()} ${response.url()}`);
   });
-  return complaints;
+  return browserErrors;
 }

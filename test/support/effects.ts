@@ -11,12 +11,12 @@ import { Differences, Handovers, PartnerAccountLogs, PartnerBills, Tasks } from 
 const o = alias(AccountOutcome, 'o');
 const t = alias(Task, 't');
 
-export interface PushedRoofs {
+export interface PartnerPush {
   readonly partnerOrgId: string;
   readonly pushId: string;
 }
 
-export interface Work {
+export interface PushEffects {
   readonly bills: number;
   readonly accountLogs: number;
   /** Stations whose written bills were passed on to a task of `income-diff`. */
@@ -35,7 +35,7 @@ export async function countRows(sql: Sql, from: string, values: readonly string[
   return Number((await sql.one<{ n: string }>(`SELECT COUNT(*) n FROM ${from}`, values)).n);
 }
 
-export async function workOf(sql: Sql, { partnerOrgId, pushId }: PushedRoofs): Promise<Work> {
+export async function countEffects(sql: Sql, { partnerOrgId, pushId }: PartnerPush): Promise<PushEffects> {
   const readNumber = async (statement: string, values: readonly string[]) =>
     Number((await sql.one<{ n: string | null }>(statement, values)).n ?? 0);
   const count = (from: string, values: readonly string[]) => countRows(sql, from, values);

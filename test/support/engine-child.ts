@@ -7,10 +7,10 @@ import { MikroORM } from '@mikro-orm/mysql';
 import { mikroOrmOptions } from '../../config/mikro-orm.config.ts';
 import { Store } from '../../src/store/transaction.ts';
 import { takeTurn } from '../../src/tasks/take-turn.ts';
-import type { ChildOrder, ChildReport } from './child.ts';
+import type { ChildOptions, ChildReport } from './child.ts';
 import { makeEngine } from './engine.ts';
 
-const options = JSON.parse(process.argv[2] ?? '{}') as ChildOrder;
+const options = JSON.parse(process.argv[2] ?? '{}') as ChildOptions;
 const report = (message: ChildReport) => process.send?.(message);
 
 const orm = await MikroORM.init({

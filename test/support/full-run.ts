@@ -10,7 +10,7 @@ export const FULL_RUN = process.env.ROOFTALLY_TEST_FULL === '1';
  * Returns the points at which a process is killed: a few in `npm test`, since each costs the start of a process, and all in
  * the full run.
  */
-export function pointsOf<Point>(
+export function selectKillPoints<Point>(
   all: readonly Point[],
   isInShortRun: (point: Point) => boolean,
 ): readonly Point[] {

@@ -7,8 +7,8 @@ import { route } from '../../queues/route.ts';
 const SAMPLE_EVERY_MS = 50;
 
 export interface JobWatch {
-  readonly most: () => number;
-  readonly looks: () => number;
+  readonly peakCount: () => number;
+  readonly sampleCount: () => number;
   stop(): Promise<void>;
 }
 
@@ -34,8 +34,8 @@ export function watchJobs(redisUrl: string, prefix: string): JobWatch {
     }
   })();
   return {
-    most: () => peakCount,
-    looks: () => sampleCount,
+    peakCount: () => peakCount,
+    sampleCount: () => sampleCount,
     stop: async () => {
       stopping.abort();
       await sampling;

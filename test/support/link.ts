@@ -7,9 +7,9 @@ export interface Link {
   readonly url: string;
   /** Ends every open connection. New ones are refused until `restore` is called. */
   cut(): void;
-  mend(): void;
+  restore(): void;
   /** New connections go to another server from now on. Open ones stay, as after a change in DNS. */
-  leadTo(serverUrl: string): void;
+  redirectTo(serverUrl: string): void;
   close(): Promise<void>;
 }
 
@@ -50,10 +50,10 @@ export async function openLink(serverUrl: string): Promise<Link> {
       isCut = true;
       breakAll();
     },
-    mend: () => {
+    restore: () => {
       isCut = false;
     },
-    leadTo: (other) => {
+    redirectTo: (other) => {
       target = new URL(other);
     },
     close: async () => {

@@ -4,11 +4,25 @@
  */
 import { expect } from 'chai';
 import type { Store } from '../../src/store/transaction.ts';
-import { COLLEAGUE } from './console-world.ts';
+import { DEFAULT_USER } from './console-world.ts';
 import { type Columns, makeMapping, makePartner } from './factory.ts';
-import { endPublished, makeBillWithLock, makeEvent, makeFact, makeSubmit } from './payment-factory.ts';
+import {
+  finishPublishedBatches,
+  makeBillWithLock,
+  makeEvent,
+  makeFact,
+  makeSubmit,
+} from './payment-factory.ts';
 import { makeRoofs } from './roofs.ts';
-import { ADMIN_TOKEN, askControlWell, billOf, push, type TestSystem, until, untilDone } from './rooftally.ts';
+import {
+  ADMIN_TOKEN,
+  askControlOrThrow,
+  billOf,
+  push,
+  type TestSystem,
+  until,
+  untilDone,
+} from './rooftally.ts';
 import type { Locks } from './tables.ts';
 
 const MONTH = '2026-10';
@@ -32,19 +46,19 @@ export async function makeOpenWork(system: TestSystem): Promise<OpenWork> {
   await holdBackBill(system, partnerOrgId);
   const order = await makePublishedOrder(store, partnerOrgId);
   await makeBillWithLock(store, order, { lock: { lock_status: 'ACTIVE' } });
-  const mappings = await askControlWell(
+  const mappings = await askControlOrThrow(
     url,
     'GET',
     `/station-mappings?partnerOrgId=${partnerOrgId}&incomplete=true`,
   );
-  const selection = { partnerOrgId, months: [MONTH], creatorUserId: COLLEAGUE };
+  const selection = { partnerOrgId, months: [MONTH], creatorUserId: DEFAULT_USER };
   return {
     partnerOrgId,
     pushId,
     stationId: mappings.items[0].id,
     orderId: order.orderId,
-    sessionId: (await askControlWell(url, 'POST', '/payment-sessions', selection)).id,
-    actionId: (await askControlWell(url, 'POST', '/bulk-verifications', { partnerOrgId })).id,
+    sessionId: (await askControlOrThrow(url, 'POST', '/payment-sessions', selection)).id,
+    actionId: (await askControlOrThrow(url, 'POST', '/bulk-verifications', { partnerOrgId })).id,
     importId: await uploadMappings(url, partnerOrgId),
   };
 }
@@ -52,7 +66,7 @@ export async function makeOpenWork(system: TestSystem): Promise<OpenWork> {
 /** Creates a bill that needs an approval: it is verified, but its month was already paid to another partner. */
 async function holdBackBill({ store, url }: TestSystem, partnerOrgId: string): Promise<void> {
   const list = async (name: string) =>
-    (await askControlWell(url, 'GET', `/${name}?partnerOrgId=${partnerOrgId}`)).items;
+    (await askControlOrThrow(url, 'GET', `/${name}?partnerOrgId=${partnerOrgId}`)).items;
   const [{ partnerBillId, acceptNo, platformStationId }] = await list('differences');
   const other = await makePartner(store);
   const station = { platform_station_id: platformStationId } satisfies Columns<typeof Locks>;
@@ -64,7 +78,7 @@ async function holdBackBill({ store, url }: TestSystem, partnerOrgId: string): P
   });
   await makeFact(store, orderBillId, await makeEvent(store, order, 'PAYMENT_RESULT', {}), '100.00');
   const verifications = [{ partnerBillId, acceptNo, partnerQueryStatus: 'VERIFIED', reason: null }];
-  await askControlWell(url, 'POST', '/verifications', { verifications });
+  await askControlOrThrow(url, 'POST', '/verifications', { verifications });
   await until(
     'the bill to be held back',
     DEADLINE_MS,
@@ -78,7 +92,7 @@ async function makePublishedOrder(store: Store, partnerOrgId: string) {
     session: { partner_org_id: partnerOrgId, status: 'PUBLISHED' },
     version: { version_build_status: 'PUBLISHED' },
   });
-  await endPublished(store, submit.orderId);
+  await finishPublishedBatches(store, submit.orderId);
   return submit;
 }
 

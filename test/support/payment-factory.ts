@@ -161,7 +161,7 @@ export async function makeRevise(sql: Sql, parts: SubmitParts = {}): Promise<Mad
 }
 
 /** Marks all batches of the order's published versions as done, except LOCK_RELEASE. */
-export async function endPublished(sql: Sql, orderId: string): Promise<void> {
+export async function finishPublishedBatches(sql: Sql, orderId: string): Promise<void> {
   await sql.change(
     `UPDATE ${b} JOIN ${Versions} v ON v.${Versions.id} = ${b.paymentOrderVersionId}
         SET ${b.batchStatus} = 'DONE'
@@ -172,7 +172,7 @@ export async function endPublished(sql: Sql, orderId: string): Promise<void> {
 }
 
 /** Creates a published version that a later one replaced. `activation`: status of the later LOCK_ACTIVATE (PAY-5). */
-export async function makeOvertaken(sql: Sql, activation: string): Promise<MadeSubmit> {
+export async function makeReplacedVersion(sql: Sql, activation: string): Promise<MadeSubmit> {
   const published = {
     session: { status: 'PUBLISHED' },
     version: { version_build_status: 'PUBLISHED' } satisfies Columns<typeof Versions>,

@@ -26,7 +26,7 @@ const oa = alias(PlatformAccount, 'oa');
 const p = alias(PartnerTable, 'p');
 
 /** The same amounts as those of `bill()` in `stages.ts` on the partner's side. */
-export const EQUAL = {
+export const MATCHING_AMOUNTS = {
   settlementAmount: '180.00',
   rent: '120.00',
   preRent: '100.00',
@@ -64,7 +64,10 @@ export async function makePlatformWorld(
   return {
     partnerOrgId,
     stations,
-    bill: (index, billYearMonth, amounts = EQUAL) => ({ ...billKeyOf(index, billYearMonth), ...amounts }),
+    bill: (index, billYearMonth, amounts = MATCHING_AMOUNTS) => ({
+      ...billKeyOf(index, billYearMonth),
+      ...amounts,
+    }),
     deletion: billKeyOf,
     send: (body) => world.plane.ask('POST', '/platform-bills', { partnerOrgId, ...body }),
     settle: async () => {

@@ -8,7 +8,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import type { AddressInfo } from 'node:net';
 import type { Webhook, WebhookKind } from '../../src/messages/formats.ts';
 
-export interface Taken {
+export interface ReceivedMessage {
   readonly headers: IncomingMessage['headers'];
   // biome-ignore lint/suspicious/noExplicitAny: any JSON
   readonly body: any;
@@ -19,11 +19,11 @@ export interface Taken {
 export interface Receiver {
   readonly webhook: Webhook;
   /** The accepted messages, in their order. */
-  readonly taken: Taken[];
+  readonly received: ReceivedMessage[];
   /** Number of requests, including those that were refused or got no answer. */
-  asked: number;
+  requestCount: number;
   /** If set, it handles the request of a valid message, which is then not accepted. */
-  instead: ((request: IncomingMessage, response: ServerResponse) => void) | null;
+  customHandler: ((request: IncomingMessage, response: ServerResponse) => void) | null;
   close(): Promise<void>;
 }
 
@@ -122,15 +122,15 @@ const PROTOCOLS: Readonly<Record<WebhookKind, Protocol>> = {
 export async function startReceiver(kind: WebhookKind, name: string = kind): Promise<Receiver> {
   const { path, secret, refusalOf, successBody, textOf } = PROTOCOLS[kind];
   const server = createServer(async (request, response) => {
-    receiver.asked++;
+    receiver.requestCount++;
     const chunks: Buffer[] = [];
     for await (const chunk of request) chunks.push(chunk);
     const raw = Buffer.concat(chunks).toString();
     const url = new URL(request.url!, 'http://receiver');
     const body = JSON.parse(raw);
     const refusal = refusalOf({ url, headers: request.headers, raw, body, secret });
-    if (refusal === null && receiver.instead !== null) return receiver.instead(request, response);
-    if (refusal === null) receiver.taken.push({ headers: request.headers, body, text: textOf(body) });
+    if (refusal === null && receiver.customHandler !== null) return receiver.customHandler(request, response);
+    if (refusal === null) receiver.received.push({ headers: request.headers, body, text: textOf(body) });
     response.writeHead(refusal !== null && kind === 'json' ? 401 : 200, {
       'Content-Type': 'application/json',
     });
@@ -141,9 +141,9 @@ export async function startReceiver(kind: WebhookKind, name: string = kind): Pro
   const { port } = server.address() as AddressInfo;
   const receiver: Receiver = {
     webhook: { name, kind, url: `http://127.0.0.1:${port}${path}`, secret },
-    taken: [],
-    asked: 0,
-    instead: null,
+    received: [],
+    requestCount: 0,
+    customHandler: null,
     close: async () => {
       server.closeAllConnections();
       server.close();
@@ -154,7 +154,7 @@ export async function startReceiver(kind: WebhookKind, name: string = kind): Pro
 }
 
 /** Answers every message with this status and content. */
-export function answering(status: number, content: object | string): NonNullable<Receiver['instead']> {
+export function answering(status: number, content: object | string): NonNullable<Receiver['customHandler']> {
   return (_request, response) => {
     response.writeHead(status);
     response.end(typeof content === 'string' ? content : JSON.stringify(content));

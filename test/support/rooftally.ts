@@ -9,7 +9,7 @@ import type { Store } from '../../src/store/transaction.ts';
 import { openTestStore, type TestStore } from './database.ts';
 import { checkPlaces } from './recompute-places.ts';
 import { Places } from './tables.ts';
-import { assertVerified } from './verify.ts';
+import { assertNoFindings } from './verify.ts';
 
 export const ADMIN_TOKEN = 'test-admin-token-0001';
 const PAUSE_MS = 25;
@@ -151,7 +151,7 @@ export async function askControl(url: string, method: string, path: string, body
  * @returns the answer's body
  * @throws Error with the answer if it is not a success
  */
-export async function askControlWell(...request: Parameters<typeof askControl>): Promise<Answer['body']> {
+export async function askControlOrThrow(...request: Parameters<typeof askControl>): Promise<Answer['body']> {
   const { status, body } = await askControl(...request);
   if (status >= 300) throw new Error(`${request[1]} ${request[2]}: ${status} ${JSON.stringify(body)}`);
   return body;
@@ -241,11 +241,11 @@ export async function placesOf(store: Store, pushId: string): Promise<Record<str
  * nothing is lost or counted twice (COV-2). Then runs the inspection.
  * @param expectedRuleCodes rules of the inspection that may have findings
  */
-export async function assertConserved(
+export async function assertConsistent(
   store: Store,
   expectedRuleCodes: readonly string[] = [],
 ): Promise<void> {
   const faults = await checkPlaces(store);
   if (faults.length > 0) throw new Error(`places do not hold:\n${faults.slice(0, 20).join('\n')}`);
-  await assertVerified(store, expectedRuleCodes);
+  await assertNoFindings(store, expectedRuleCodes);
 }

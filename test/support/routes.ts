@@ -16,12 +16,12 @@ import {
 interface ListedRoute {
   readonly path: string;
   readonly methods: readonly string[] | undefined;
-  readonly router: Walked | undefined;
+  readonly router: ListableRouter | undefined;
 }
-export type Walked = { listRoutes(): ListedRoute[] };
+export type ListableRouter = { listRoutes(): ListedRoute[] };
 
 /** Returns `GET /api/v1/pushes/{pushId}` for a route, for example. Leaves out HEAD and `all`, which every route has. */
-export function walkRoutes(router: Walked, prefix = ''): string[] {
+export function walkRoutes(router: ListableRouter, prefix = ''): string[] {
   return router.listRoutes().flatMap(({ path, methods, router: mounted }) => {
     const fullPath = `${prefix}${path === '/' ? '' : path}`;
     if (mounted !== undefined) return walkRoutes(mounted, fullPath);

@@ -37,7 +37,7 @@ export async function watchSlots(sql: Sql): Promise<void> {
 }
 
 /** How one partner has used its slots at one stage. */
-export interface LaneRecord {
+export interface SlotUsage {
   readonly stage: StageName;
   readonly partnerOrgId: string;
   /** The highest number of holders at the same time. */
@@ -47,9 +47,9 @@ export interface LaneRecord {
 }
 
 /** Evaluates the recorded times. A slot that was given back when another was taken does not overlap with it. */
-export async function listLaneRecords(sql: Sql): Promise<LaneRecord[]> {
+export async function listSlotUsage(sql: Sql): Promise<SlotUsage[]> {
   const rows = await sql.many<
-    Omit<LaneRecord, 'holdersMax' | 'taken'> & { holdersMax: string; taken: string }
+    Omit<SlotUsage, 'holdersMax' | 'taken'> & { holdersMax: string; taken: string }
   >(
     `SELECT stage, partner partnerOrgId, MAX(holders) holdersMax, SUM(kind = 'taken') taken
        FROM (SELECT stage, partner, kind,
@@ -63,13 +63,13 @@ export async function listLaneRecords(sql: Sql): Promise<LaneRecord[]> {
 /**
  * Counts slots that were taken before the lease of their holder had ended. Then two workers could work with one slot.
  */
-export async function countEarlyTakings(sql: Sql): Promise<number> {
+export async function countEarlyTakeovers(sql: Sql): Promise<number> {
   const { n } = await sql.one<{ n: string }>('SELECT COUNT(*) n FROM test_slot_line WHERE lease_left_us > 0');
   return Number(n);
 }
 
 /** Counts slots that were taken from a holder that had died. */
-export async function countTakingsFromTheDead(sql: Sql): Promise<number> {
+export async function countTakeoversAfterExpiry(sql: Sql): Promise<number> {
   const { n } = await sql.one<{ n: string }>(
     'SELECT COUNT(*) n FROM test_slot_line WHERE lease_left_us <= 0',
   );

@@ -11,7 +11,7 @@ import type { DatabaseFlavour } from '../../src/stack/programs.ts';
 import { dropTemplate } from './database.ts';
 import { printFigures } from './figures.ts';
 import { FULL_RUN } from './full-run.ts';
-import { complainIfStillOpen } from './still-open.ts';
+import { exitIfStillOpen } from './still-open.ts';
 
 const PROJECT_FOLDER = resolve(import.meta.dirname, '../..');
 
@@ -112,7 +112,7 @@ export async function mochaGlobalTeardown(this: Runner): Promise<void> {
   console.log(`Tests ran on ${ranOn}`);
   for (const file of failedFiles) console.log(`Failed in ${file}`);
   console.log(`${passes} passed, ${failures} failed`);
-  complainIfStillOpen();
+  exitIfStillOpen();
 }
 
 function describe(stack: Stack): string {

@@ -4,7 +4,7 @@ const GRACE_MS = 5_000;
 const EXIT_CODE = 97;
 
 /** The run gets a moment to end by itself. The timer does not keep the process alive. */
-export function complainIfStillOpen(): void {
+export function exitIfStillOpen(): void {
   const timer = setTimeout(() => {
     const open = process.getActiveResourcesInfo().filter((name) => !isStandardStream(name));
     console.error(

@@ -13,7 +13,7 @@ import { changeTasks } from './tasks.ts';
 
 export interface Stopped {
   /** Lets the transaction commit, and waits until it has. */
-  readonly go: () => Promise<void>;
+  readonly commit: () => Promise<void>;
 }
 
 /** Does the work of a stage and stops before the commit. */
@@ -33,7 +33,7 @@ export async function stopStageWork(
   });
   await Promise.race([workDone.given, done]);
   return {
-    go: async () => {
+    commit: async () => {
       mayCommit.give();
       const { results } = await done;
       await unclaim(store, claimed);
@@ -57,7 +57,7 @@ export async function stopCommand(store: Store, run: (store: Store) => Promise<u
   const done = run({ transaction } as unknown as Store);
   await Promise.race([workDone.given, done]);
   return {
-    go: async () => {
+    commit: async () => {
       mayCommit.give();
       await done;
     },
@@ -68,6 +68,6 @@ export async function stopCommand(store: Store, run: (store: Store) => Promise<u
 export async function commitInOrder<T>(store: Store, first: Stopped, second: () => Promise<T>): Promise<T> {
   const waiting = second();
   await untilWaiting(store);
-  await first.go();
+  await first.commit();
   return waiting;
 }

@@ -10,7 +10,7 @@ const CRASHES_MAX = 3;
  * The result of the work on one task. `fails` can be retried, `refuses` is a permanent failure, `is busy` postpones the
  * task without counting a retry, and `gives up` cancels it.
  */
-export type Fate = 'succeeds' | 'fails' | 'refuses' | 'is busy' | 'gives up';
+export type WorkResult = 'succeeds' | 'fails' | 'refuses' | 'is busy' | 'gives up';
 
 type Status = 'PENDING' | 'RUNNING' | 'SUCCESS' | 'FAILED' | 'CANCELLED';
 
@@ -112,13 +112,13 @@ export class TaskModel {
     this.slot(slotNo).tasks = chosen;
   }
 
-  work(slotNo: number, resultOf: (task: ModelTask) => Fate): void {
+  work(slotNo: number, resultOf: (task: ModelTask) => WorkResult): void {
     const slot = this.slot(slotNo);
     for (const task of slot.tasks) this.#end(task, resultOf(task));
     slot.tasks = [];
   }
 
-  #end(task: ModelTask, result: Fate): void {
+  #end(task: ModelTask, result: WorkResult): void {
     if (task.stopRequested) {
       Object.assign(task, { status: 'PENDING', stopped: true, stopRequested: false, busy: false });
       return;

@@ -24,7 +24,7 @@ import { takeSlot } from '../../src/tasks/take-slot.ts';
 import { endLease, PARTNER, STAGE, seedOf, slotOf, type TestEngine } from './engine.ts';
 import { setStagePaused } from './stage-pauses.ts';
 import { Slots, Tasks } from './tables.ts';
-import { type Fate, type ModelTask, RETRIES_MAX, type TaskModel } from './task-model.ts';
+import { type ModelTask, RETRIES_MAX, type TaskModel, type WorkResult } from './task-model.ts';
 import { listTasks } from './tasks.ts';
 import { effectKeys } from './toy-handler.ts';
 
@@ -41,9 +41,9 @@ export interface RealTasks {
   readonly store: Store;
   readonly made: TestEngine;
   /** By slot number. An entry remains after its lease has ended. */
-  readonly hands: Map<number, HeldSlot>;
+  readonly heldSlots: Map<number, HeldSlot>;
   /** The same for workers whose slots others have taken since. */
-  readonly lost: HeldSlot[];
+  readonly lostSlots: HeldSlot[];
 }
 
 type Act = (model: TaskModel, real: RealTasks) => Promise<void>;
@@ -74,7 +74,7 @@ class Step implements fc.AsyncCommand<TaskModel, RealTasks> {
 }
 
 const CODES = ['a', 'b', 'c', 'd', 'e'];
-const RESULTS: readonly Fate[] = ['succeeds', 'fails', 'refuses', 'is busy', 'gives up'];
+const RESULTS: readonly WorkResult[] = ['succeeds', 'fails', 'refuses', 'is busy', 'gives up'];
 const actor = 'operator-1';
 
 const anyCode = fc.constantFrom(...CODES);
@@ -105,13 +105,13 @@ const take = anySlot.map(
       `take slot ${slotNo}`,
       () => true,
       async (model, real) => {
-        const before = real.hands.get(slotNo);
+        const before = real.heldSlots.get(slotNo);
         const wasLost = model.slot(slotNo).state === 'lease over';
         const taken = await takeSlot(real.made.engine, slotOf(slotNo));
         expect(taken !== null, 'taken').to.equal(model.take(slotNo));
         if (taken === null) return;
-        if (wasLost && before !== undefined) real.lost.push(before);
-        real.hands.set(slotNo, { right: taken.right, tasks: taken.claim.tasks });
+        if (wasLost && before !== undefined) real.lostSlots.push(before);
+        real.heldSlots.set(slotNo, { right: taken.right, tasks: taken.claim.tasks });
       },
     ),
 );
@@ -123,13 +123,13 @@ const claim = anySlot.map(
       (model) => model.slot(slotNo).state === 'held' && model.slot(slotNo).tasks.length === 0,
       async (model, real) => {
         const { engine } = real.made;
-        const { right } = real.hands.get(slotNo)!;
+        const { right } = real.heldSlots.get(slotNo)!;
         model.claim(slotNo);
         const { tasks } = await real.store.transaction('test', async (tx) => {
           await lockSlotOrThrow(tx, right);
           return claimTasks(engine, tx, right, 50);
         });
-        real.hands.set(slotNo, { right, tasks });
+        real.heldSlots.set(slotNo, { right, tasks });
       },
     ),
 );
@@ -141,7 +141,7 @@ const work = fc.tuple(anySlot, anyResults, fc.boolean()).map(([slotNo, results, 
     `work in slot ${slotNo}: ${CODES.map((code) => `${code} ${resultOf(code)}`).join(', ')}${hasTimeLeft ? '; go on' : ''}`,
     (model) => model.slot(slotNo).state === 'held' && model.slot(slotNo).tasks.length > 0,
     async (model, real) => {
-      const heldSlot = real.hands.get(slotNo)!;
+      const heldSlot = real.heldSlots.get(slotNo)!;
       // The test itself postpones tasks that are due later, after the step. So a step that claims again must leave no
       // such task.
       const claimsAgain =
@@ -151,7 +151,7 @@ const work = fc.tuple(anySlot, anyResults, fc.boolean()).map(([slotNo, results, 
       if (!paused) model.work(slotNo, (task) => resultOf(task.code));
       if (!paused && claimsAgain) model.claim(slotNo);
       const next = await runHeldTasks(real, heldSlot, resultOf, !claimsAgain);
-      real.hands.set(slotNo, { right: heldSlot.right, tasks: paused ? heldSlot.tasks : next });
+      real.heldSlots.set(slotNo, { right: heldSlot.right, tasks: paused ? heldSlot.tasks : next });
     },
   );
 });
@@ -159,7 +159,7 @@ const work = fc.tuple(anySlot, anyResults, fc.boolean()).map(([slotNo, results, 
 async function runHeldTasks(
   { made }: RealTasks,
   { right, tasks }: HeldSlot,
-  resultOf: (code: string) => Fate,
+  resultOf: (code: string) => WorkResult,
   isSliceOver: boolean,
 ): Promise<readonly ClaimedTask[]> {
   const { engine, toy } = made;
@@ -188,7 +188,7 @@ const workAfterLosingSlot = fc.tuple(anySlot, fc.boolean()).map(
       `${givesBack ? 'give back' : 'work'} without a right, in slot ${slotNo}`,
       (model) => model.slot(slotNo).state === 'lease over',
       async (_model, real) => {
-        const heldSlots = givesBack ? real.lost : [real.hands.get(slotNo)!, ...real.lost];
+        const heldSlots = givesBack ? real.lostSlots : [real.heldSlots.get(slotNo)!, ...real.lostSlots];
         for (const heldSlot of heldSlots) {
           if (!givesBack && heldSlot.tasks.length === 0) continue;
           const done = givesBack
@@ -215,8 +215,8 @@ const giveSlotBack = anySlot.map(
       (model) => model.slot(slotNo).state !== 'free',
       async (model, real) => {
         model.giveBack(slotNo);
-        await giveBack(real.made.engine, real.hands.get(slotNo)!.right);
-        real.hands.delete(slotNo);
+        await giveBack(real.made.engine, real.heldSlots.get(slotNo)!.right);
+        real.heldSlots.delete(slotNo);
       },
     ),
 );

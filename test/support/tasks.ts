@@ -19,7 +19,7 @@ import { Handovers, Tasks } from './tables.ts';
 
 type Property = keyof (typeof Task)['~entity'] & string;
 /** A list means any of these values. A statement is the rest of a condition: `` sql`> NOW(3)` `` */
-export type Which = { readonly [Name in Property]?: SqlValue | Statement };
+export type TaskFilter = { readonly [Name in Property]?: SqlValue | Statement };
 /** An expression is given as a statement. Objects are stored as JSON. */
 export type TaskChanges = { readonly [Name in Property]?: SqlValue | Statement | object };
 
@@ -35,7 +35,10 @@ export type StoredTask<Data = unknown> = Omit<TaskRow, 'taskData'> & {
 export const UNFINISHED = [TaskStatus.PENDING, TaskStatus.RUNNING, TaskStatus.FAILED];
 
 /** In the order in which they were created. */
-export async function listTasks<Data = unknown>(db: Sql, filter: Which = {}): Promise<StoredTask<Data>[]> {
+export async function listTasks<Data = unknown>(
+  db: Sql,
+  filter: TaskFilter = {},
+): Promise<StoredTask<Data>[]> {
   return db.many<StoredTask<Data>>(
     `SELECT ${TASK_COLUMNS}, ${Tasks.claimable}, ${pick(Tasks, 'claimsWithoutProgress', 'outageSince')}
        FROM ${Tasks} ${whereText(filter)} ORDER BY ${Tasks.id}`,
@@ -44,7 +47,7 @@ export async function listTasks<Data = unknown>(db: Sql, filter: Which = {}): Pr
 }
 
 /** @throws Error if there is no such task, or more than one */
-export async function getTask<Data = unknown>(db: Sql, filter: Which): Promise<StoredTask<Data>> {
+export async function getTask<Data = unknown>(db: Sql, filter: TaskFilter): Promise<StoredTask<Data>> {
   const [task, ...others] = await listTasks<Data>(db, filter);
   if (task === undefined || others.length > 0)
     throw new Error(`${others.length + (task === undefined ? 0 : 1)} tasks are ${JSON.stringify(filter)}`);
@@ -52,11 +55,11 @@ export async function getTask<Data = unknown>(db: Sql, filter: Which): Promise<S
 }
 
 /** For statements on the rows that refer to tasks. */
-export async function listTaskIds(db: Sql, filter: Which): Promise<string[]> {
+export async function listTaskIds(db: Sql, filter: TaskFilter): Promise<string[]> {
   return (await listTasks(db, filter)).map(({ id }) => id);
 }
 
-export async function countTasks(db: Sql, filter: Which = {}): Promise<number> {
+export async function countTasks(db: Sql, filter: TaskFilter = {}): Promise<number> {
   const { tasks } = await db.one<{ tasks: string }>(
     `SELECT COUNT(*) tasks FROM ${Tasks} ${whereText(filter)}`,
     whereValues(filter),
@@ -73,7 +76,7 @@ export async function countOpenWork(db: Sql): Promise<number> {
 }
 
 /** The statement that locks the rows of these tasks, for a transaction or for `holdRows`. */
-export function lockStatement(filter: Which): Statement {
+export function lockStatement(filter: TaskFilter): Statement {
   return sql`SELECT ${Tasks.id} FROM ${Tasks} ${conditionsOf(filter)} FOR UPDATE`;
 }
 
@@ -83,7 +86,7 @@ export function inFirstRun(taskId: string): string {
 }
 
 /** @returns the number of tasks that match the filter */
-export async function changeTasks(db: Sql, filter: Which, changes: TaskChanges): Promise<number> {
+export async function changeTasks(db: Sql, filter: TaskFilter, changes: TaskChanges): Promise<number> {
   const set = joined(
     Object.entries(changes).map(([name, value]) => sql`${column(name)} = ${storable(value)}`),
     ', ',
@@ -95,16 +98,16 @@ export async function changeTasks(db: Sql, filter: Which, changes: TaskChanges):
 }
 
 /** Sets the due time of the tasks to now, so that a test need not wait for it. */
-export function makeTasksDue(db: Sql, filter: Which = {}): Promise<number> {
+export function makeTasksDue(db: Sql, filter: TaskFilter = {}): Promise<number> {
   return changeTasks(db, filter, { nextExecuteTime: verbatim('NOW(3)') });
 }
 
 /** @returns the number of removed tasks */
-export function removeTasks(db: Sql, filter: Which = {}): Promise<number> {
+export function removeTasks(db: Sql, filter: TaskFilter = {}): Promise<number> {
   return db.change(`DELETE FROM ${Tasks} ${whereText(filter)}`, whereValues(filter));
 }
 
-function conditionsOf(filter: Which): Statement {
+function conditionsOf(filter: TaskFilter): Statement {
   return where(
     Object.entries(filter).map(([name, value]) => {
       if (value === null) return sql`${column(name)} IS NULL`;
@@ -113,8 +116,8 @@ function conditionsOf(filter: Which): Statement {
     }),
   );
 }
-const whereText = (filter: Which): string => conditionsOf(filter).text;
-const whereValues = (filter: Which): readonly SqlValue[] => conditionsOf(filter).values;
+const whereText = (filter: TaskFilter): string => conditionsOf(filter).text;
+const whereValues = (filter: TaskFilter): readonly SqlValue[] => conditionsOf(filter).values;
 
 const column = (property: string): Statement => columnNames(Task, property as Property);
 

@@ -18,7 +18,7 @@ type Get = (
 ) => Promise<{ readonly items: readonly object[]; readonly nextCursor: string | null }>;
 
 /** @returns the codes of the parts into which the received bills are divided, such as `IN_PAYMENT` */
-export async function expectTrueNumbers(get: Get, month: string): Promise<string[]> {
+export async function expectTodayMatchesLists(get: Get, month: string): Promise<string[]> {
   // biome-ignore lint/suspicious/noExplicitAny: the schema of the answer is checked elsewhere
   const today = (await get(`/today?month=${month}`)) as any;
   const lengthOf = async (list: string, filter: Readonly<Record<string, string>>) => {

@@ -10,7 +10,10 @@ const SHOWN_MAX = 20;
  * Fails if a rule could not be checked, or if it found something and is not in `expectedRuleCodes`.
  * @throws Error with the findings
  */
-export async function assertVerified(store: Store, expectedRuleCodes: readonly string[] = []): Promise<void> {
+export async function assertNoFindings(
+  store: Store,
+  expectedRuleCodes: readonly string[] = [],
+): Promise<void> {
   const faults = (await runRules(store, rules))
     .filter(({ code, outcome }) => outcome === 'BROKEN' || !expectedRuleCodes.includes(code))
     .flatMap(faultsOf);

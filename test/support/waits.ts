@@ -28,10 +28,10 @@ export async function waitsOf(store: Store, pushIds: readonly string[]): Promise
 }
 
 /** Returns the longest 95th percentile that is allowed during a large push. */
-export function promised({ p95 }: Waits): number {
+export function allowedP95Ms({ p95 }: Waits): number {
   return Math.max(FACTOR_MAX * p95, p95 + ALLOWANCE_MS);
 }
 
-export function figuresOf({ p50, p95, max }: Waits): string {
+export function formatWaits({ p50, p95, max }: Waits): string {
   return [p50, p95, max].map((ms) => ms.toFixed(0)).join(', ');
 }

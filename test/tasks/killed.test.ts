@@ -4,7 +4,7 @@ import { sql } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { takeSlot } from '../../src/tasks/take-slot.ts';
 import { takeTurn } from '../../src/tasks/take-turn.ts';
-import { type Child, type ChildOrder, startChild } from '../support/child.ts';
+import { type Child, type ChildOptions, startChild } from '../support/child.ts';
 import type { TestStore } from '../support/database.ts';
 import {
   clearTasks,
@@ -44,7 +44,7 @@ describe('tasks: killed and frozen processes', () => {
     }
   });
 
-  const start = (order: Partial<ChildOrder> = {}) => {
+  const start = (order: Partial<ChildOptions> = {}) => {
     const child = startChild({
       databaseUrl: testStore.databaseUrl,
       worker: `child-${children.length + 1}`,
@@ -118,7 +118,7 @@ describe('tasks: killed and frozen processes', () => {
     });
 
     child.process.kill('SIGCONT');
-    child.goOn();
+    child.resume();
     const { outcome } = await child.reported('end');
     expect(outcome).to.equal('FENCED');
     expect(
@@ -148,7 +148,7 @@ describe('tasks: killed and frozen processes', () => {
     const taker = makeEngine(store, { worker: 'taker' });
     expect(await takeTurn(taker.engine, taker.toy, slotOf(), { contended: false })).to.equal('IDLE');
     child.process.kill('SIGCONT');
-    child.goOn();
+    child.resume();
     expect((await child.reported('end')).outcome).to.equal('FENCED');
     expect((await listEffects(store)).map((effect) => effect.worker)).to.deep.equal(['taker']);
     expect(await readTask(store, 'first')).to.include({ status: TaskStatus.SUCCESS, retryCount: 0 });

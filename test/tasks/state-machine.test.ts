@@ -26,7 +26,10 @@ describe('tasks: random sequences of events', function () {
     const { store } = testStore;
     await clearTasks(store, 'task_stop_request', 'stage_control');
     await makeSlots(store, 2);
-    return { model: new TaskModel(), real: { store, made: makeEngine(store), hands: new Map(), lost: [] } };
+    return {
+      model: new TaskModel(),
+      real: { store, made: makeEngine(store), heldSlots: new Map(), lostSlots: [] },
+    };
   }
 
   it('ENG-1 ENG-3 ENG-4 ENG-8 ENG-9 ENG-10 ENG-11 ENG-13 ENG-14 tasks, slots, effects and notifications are the same as in the model', async () => {

@@ -9,7 +9,7 @@ const LATER_ROWS = 'tbody tr:nth-child(n + 6)';
  * Returns the serious and critical problems, each with its first element. If a dialog is open, only the dialog is
  * checked, because the page behind it is greyed out on purpose.
  */
-export async function barriersOf(page: Page): Promise<string[]> {
+export async function findAccessibilityProblems(page: Page): Promise<string[]> {
   // The builder would send its megabyte of code to the page again for each check.
   const source = (await page.evaluate("'axe' in window")) ? { axeSource: '/* already loaded */' } : {};
   // The console has no frames, so axe needs no second window to join their results (legacy mode).

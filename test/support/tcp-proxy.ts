@@ -1,20 +1,20 @@
 /** A TCP proxy in front of the database or Redis. A test uses it to simulate network failures. */
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 
-export interface Line {
+export interface TcpProxy {
   /** Address of the server through this proxy. */
   readonly url: string;
   /** Ends every open connection. New ones are refused until `restore` is called. */
   cut(): void;
   /** Open connections stay half-open: no data arrives, and neither side is told. New connections work. */
   silence(): void;
-  mend(): void;
+  restore(): void;
   /** Returns how many connections were refused so far. */
   refused(): number;
   close(): Promise<void>;
 }
 
-export async function openLine(serverUrl: string): Promise<Line> {
+export async function startTcpProxy(serverUrl: string): Promise<TcpProxy> {
   const server = new URL(serverUrl);
   const sockets = new Set<Socket>();
   const silent = new WeakSet<Socket>();
@@ -55,7 +55,7 @@ export async function openLine(serverUrl: string): Promise<Line> {
     silence: () => {
       for (const socket of sockets) silent.add(socket);
     },
-    mend: () => {
+    restore: () => {
       isCut = false;
     },
     refused: () => refused,
