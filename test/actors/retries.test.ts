@@ -28,7 +28,6 @@ import { startPartnerApi, stationOf } from '../support/partner-api.ts';
 import { checkPlaces } from '../support/recompute-places.ts';
 import {
   ALL_ROWS,
-  acceptPush,
   bill,
   claim,
   makeStagedPartner,
@@ -321,7 +320,7 @@ describe('actors: automatic retries', () => {
     expect(await placesByRow(store, made.pushId)).to.deep.equal(['NO_SNAPSHOT']);
   });
 
-  it('COV-1 COV-2 DEC-22 the comparison records at which step, and why, a bill is not processed further', async () => {
+  it('COV-1 COV-2 DEC-18 DEC-22 the comparison records at which step, and why, a bill is not processed further', async () => {
     const mapped = await makeWorld(store, { partner: { payment_flow: 'DISABLED' } });
     const unmapped = await makeMapping(store, mapped.partnerOrgId, { platform_station_id: null });
     const world = { ...mapped, stations: [...mapped.stations, unmapped] };
@@ -332,6 +331,8 @@ describe('actors: automatic retries', () => {
       'inDifference NO_PLATFORM_STATION',
       'paymentEnabled PAYMENT_DISABLED',
     ]);
+    const setAside = await getTask(store, { pushId: newer.pushId, status: TaskStatus.FAILED });
+    expect(setAside.claimable, 'the unmapped station waits for a person').to.equal(null);
   });
 
   for (const [stage, loss] of [
@@ -401,45 +402,5 @@ describe('actors: automatic retries', () => {
         }
       }
     });
-  }
-
-  for (const [stage, step] of [
-    ['bill-station', 'inDifference'],
-    ['income-diff', 'refreshed'],
-  ] as const)
-    it(`COV-1 DEC-22 a bill that is replaced after ${stage} is lost at "${step}"`, async () => {
-      const world = await makeWorld(store);
-      const { pushId } = await push(world);
-      await stages.turnsUpTo(stage, world.partnerOrgId);
-      await push(world);
-      await goOn(world);
-      expect(await lossesOf(pushId)).to.deep.equal([`${step} SUPERSEDED`]);
-    });
-
-  it('COV-1 DEC-18 DEC-22 a station that is set aside waits for a person; its bill is lost one step before a bill without payment', async () => {
-    const world = await makeWorld(store, { partner: { payment_flow: 'DISABLED' } });
-    const { partnerOrgId } = world;
-    const mappings = [
-      world.stations[0]!,
-      await makeMapping(store, partnerOrgId, { platform_station_id: null }),
-    ];
-    const { pushId } = await acceptPush(
-      store,
-      partnerOrgId,
-      mappings.map((mapping) => ({ mapping, bills: [bill('2026-01')] })),
-    );
-    await goOn(world);
-    expect(await lossesOf(pushId)).to.deep.equal([
-      'inDifference NO_PLATFORM_STATION',
-      'paymentEnabled PAYMENT_DISABLED',
-    ]);
-    expect(await getTask(store, { partnerOrgId, status: TaskStatus.FAILED })).to.include({ claimable: null });
-  });
-
-  /** The steps of the funnel at which bills of the push were lost, each with the reason. */
-  async function lossesOf(pushId: string): Promise<string[]> {
-    return funnelOf((await readPlaces(store, pushId)).groups).flatMap((step) =>
-      step.dropped.map(({ reason }) => `${step.stage} ${reason}`),
-    );
   }
 });
