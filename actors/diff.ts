@@ -20,6 +20,7 @@ import {
   rowsOfMessage,
 } from '../src/domain/difference-message.ts';
 import { eventMonth } from '../src/domain/month.ts';
+import { WAITING_FOR_DIFF } from '../src/domain/place.ts';
 import { project } from '../src/domain/projection.ts';
 import type { StageName } from '../src/domain/stage.ts';
 import { assert, Failure } from '../src/errors.ts';
@@ -111,7 +112,7 @@ class DiffActor implements StageHandler {
     const message = readMessage(task.taskData);
     const moves = {
       FAILED: { from: ['DIFF_PENDING'], to: 'DIFF_FAILED', leftAt: 'inDifference', reason },
-      CANCELLED: { from: ['DIFF_PENDING', 'DIFF_FAILED'], to: 'CANCELLED', leftAt: 'inDifference', reason },
+      CANCELLED: { from: WAITING_FOR_DIFF, to: 'CANCELLED', leftAt: 'inDifference', reason },
       REOPENED: { from: ['DIFF_FAILED'], to: 'DIFF_PENDING', leftAt: null, reason: null },
     } as const;
     // If the task's data is unreadable, its pushed bills are found by their hand-overs.
@@ -175,7 +176,7 @@ class DiffActor implements StageHandler {
       for (const diffId of ofTask.flatMap((scope) => scope.factIds)) taskIdByDifference.set(diffId, id);
     const rows = pushedRowsOf(comparisons, taskIdByDifference);
     await moveIntoDifference(tx, pushId, rows, {
-      from: ['DIFF_PENDING', 'DIFF_FAILED'],
+      from: WAITING_FOR_DIFF,
       to: 'ACCOUNT_PENDING',
       leftAt: null,
       reason: null,
@@ -231,7 +232,7 @@ class DiffActor implements StageHandler {
       KEEP_CURRENT_MONTH,
     );
     await moveIntoDifference(tx, orderOf(message).pushId, pushedRowsOf(comparisons), {
-      from: ['DIFF_PENDING', 'DIFF_FAILED'],
+      from: WAITING_FOR_DIFF,
       to: 'PAYMENT_DISABLED',
       leftAt: 'paymentEnabled',
       reason: null,
@@ -281,7 +282,7 @@ async function markSupersededBills(
 ): Promise<void> {
   const superseded = sides.flatMap((side) => side.superseded);
   const { pushId } = orderOf(message);
-  await markSuperseded(tx, pushId, superseded, ['DIFF_PENDING', 'DIFF_FAILED'], 'inDifference');
+  await markSuperseded(tx, pushId, superseded, WAITING_FOR_DIFF, 'inDifference');
 }
 
 /**

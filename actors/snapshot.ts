@@ -10,6 +10,8 @@
  * Next: nothing; this is the last stage of a pushed bill.
  * Protected by: slot, guards of the platform stations, generation of the request.
  */
+
+import { WAITING_FOR_SNAPSHOT } from '../src/domain/place.ts';
 import type { StageName } from '../src/domain/stage.ts';
 import type { Failure } from '../src/errors.ts';
 import { resetRetriesIfRenewed, type SnapshotTaskData } from '../src/store/bills/snapshot-requests.ts';
@@ -63,7 +65,7 @@ async function onStatusChange(
   const moves: Record<StatusChange, PlaceMove> = {
     FAILED: { from: ['SNAPSHOT_PENDING'], to: 'SNAPSHOT_FAILED', leftAt: 'snapshotCurrent', reason },
     CANCELLED: {
-      from: ['SNAPSHOT_PENDING', 'SNAPSHOT_FAILED'],
+      from: WAITING_FOR_SNAPSHOT,
       to: 'CANCELLED',
       leftAt: 'snapshotCurrent',
       reason,

@@ -14,6 +14,7 @@
  */
 
 import { compareIds } from '../src/domain/compare-ids.ts';
+import { WAITING_FOR_STATION } from '../src/domain/place.ts';
 import type { StageName } from '../src/domain/stage.ts';
 import { assert, BusyError, Failure } from '../src/errors.ts';
 import { acquireLeases, type HeldLeases, type LeaseOptions } from '../src/leases/lease.ts';
@@ -137,7 +138,7 @@ class StationActor implements StageHandler {
     const moves: Record<StatusChange, PlaceMove> = {
       FAILED: { from: ['STATION_PENDING'], to: 'STATION_FAILED', leftAt: 'committed', reason },
       CANCELLED: {
-        from: ['STATION_PENDING', 'STATION_FAILED'],
+        from: WAITING_FOR_STATION,
         to: 'CANCELLED',
         leftAt: 'committed',
         reason,

@@ -9,6 +9,8 @@ import { type ConnectionOptions, Queue } from 'bullmq';
 import type { StageName } from '../src/domain/stage.ts';
 import { route } from './route.ts';
 
+export type WakeOutcome = 'sent' | 'failed' | 'off';
+
 export interface WakeJob {
   readonly stage: StageName;
   readonly partnerOrgId: string;
@@ -24,7 +26,7 @@ export interface WakeOptions {
   /** The share of wakes that are sent, from 0 to 1. The scan finds the work of the others. */
   readonly wakeShare: number;
   /** For metrics. 'off': not sent because of `wakeEnabled` or `wakeShare`. */
-  readonly onWake: (stage: StageName, outcome: 'sent' | 'failed' | 'off') => void;
+  readonly onWake: (stage: StageName, outcome: WakeOutcome) => void;
   readonly onError: (where: string, error: unknown) => void;
 }
 

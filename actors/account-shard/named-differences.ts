@@ -19,6 +19,7 @@ import {
   unitOf,
 } from '../../src/domain/account-refresh.ts';
 import { isMonth } from '../../src/domain/month.ts';
+import { WAITING_FOR_ACCOUNT } from '../../src/domain/place.ts';
 import { Failure } from '../../src/errors.ts';
 import type { RequestedSnapshot } from '../../src/ledger/request-snapshots.ts';
 import {
@@ -199,7 +200,7 @@ async function moveWaitingRows(
     });
   });
   await moveToSnapshot(tx, refresh.pushId, waiting);
-  await markSuperseded(tx, refresh.pushId, superseded, ['ACCOUNT_PENDING', 'ACCOUNT_FAILED'], 'refreshed');
+  await markSuperseded(tx, refresh.pushId, superseded, WAITING_FOR_ACCOUNT, 'refreshed');
 }
 
 async function onSkip(tx: Transaction, task: TaskRow, account: NamedAccount, reason: string): Promise<void> {
@@ -220,7 +221,7 @@ async function onStatusChange(
   const moves: Record<StatusChange, PlaceMove> = {
     FAILED: { from: ['ACCOUNT_PENDING'], to: 'ACCOUNT_FAILED', leftAt: 'refreshed', reason },
     CANCELLED: {
-      from: ['ACCOUNT_PENDING', 'ACCOUNT_FAILED'],
+      from: WAITING_FOR_ACCOUNT,
       to: 'CANCELLED',
       leftAt: 'refreshed',
       reason,

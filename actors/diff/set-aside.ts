@@ -14,6 +14,7 @@ import {
   rowNosOf,
   withStations,
 } from '../../src/domain/difference-message.ts';
+import { WAITING_FOR_DIFF } from '../../src/domain/place.ts';
 import { Failure } from '../../src/errors.ts';
 import { type AcceptedMessage, type AcceptOptions, acceptMessage } from '../../src/ledger/accept-message.ts';
 import { assignToMessage } from '../../src/store/bills/diff-handovers.ts';
@@ -102,7 +103,7 @@ export async function dropSupersededRows(
   const { pushId } = message.requestparams;
   const rowsOf = (exclusion: ExcludedStation) => rowNosOf([exclusion.station as MessageStation]);
   const superseded = await listSupersededRows(tx, pushId, excluded.flatMap(rowsOf));
-  await markSuperseded(tx, pushId, superseded, ['DIFF_PENDING', 'DIFF_FAILED'], 'inDifference');
+  await markSuperseded(tx, pushId, superseded, WAITING_FOR_DIFF, 'inDifference');
   const supersededRowNos = new Set(superseded.map((row) => row.rowNo));
   return excluded.filter((exclusion) => rowsOf(exclusion).some((rowNo) => !supersededRowNos.has(rowNo)));
 }
@@ -129,7 +130,7 @@ export async function setAside(
     await failNewTask(tx, accepted.id, failureOf(group));
     if (!isPartnerMessage(message)) continue;
     await moveRows(tx, message.requestparams.pushId, rowNosOf(stations as MessageStation[]), {
-      from: ['DIFF_PENDING', 'DIFF_FAILED'],
+      from: WAITING_FOR_DIFF,
       to: 'DIFF_FAILED',
       leftAt: 'inDifference',
       reason: code,

@@ -1,5 +1,8 @@
 /** The API's answers about pushes, as far as the command line reads them. A row is one pushed bill. */
+
+import type { PushState } from '../domain/funnel.ts';
 import type { FunnelStage, PlaceName } from '../domain/place.ts';
+import type { ReceiptKind } from '../domain/receipt.ts';
 
 export interface RowsAndAmount {
   readonly rows: number;
@@ -15,7 +18,7 @@ export interface Receipt {
   readonly billYearMonth: string | null;
   /** The partner's own id for the row, if it sent one. */
   readonly rowId: string | null;
-  readonly receipt: 'ACCEPTED' | 'REFUSED';
+  readonly receipt: ReceiptKind;
   /** The code of a refusal, such as `INVALID_FIELD`. */
   readonly reason: string | null;
   /** Where in the push the mistake is, such as `/stations/0`. */
@@ -54,7 +57,7 @@ export interface PlaceSum extends RowsAndAmount {
 export interface PushReport {
   readonly pushId: string;
   readonly traceId: string;
-  readonly state: 'IN_PROGRESS' | 'COMPLETE' | 'COMPLETE_WITH_EXCEPTIONS';
+  readonly state: PushState;
   readonly asOf: string;
   /** Null or missing if processing is not paused. */
   readonly pausedSince?: string | null;

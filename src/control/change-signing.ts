@@ -5,9 +5,10 @@
 
 import type { RequestHandler } from 'express';
 import { z } from 'zod';
+import type { Signing } from '../domain/partner.ts';
 import { Problem } from '../http/problem.ts';
 import { noSuchPartner } from '../ledger/refusals.ts';
-import { Partner, PartnerCredential, type Signing } from '../store/entities/partner.ts';
+import { Partner, PartnerCredential } from '../store/entities/partner.ts';
 import { getPartnerKey } from '../store/partners/partner-keys.ts';
 import { recordOperation } from '../store/people/operation-audit.ts';
 import type { Store, Transaction } from '../store/transaction.ts';

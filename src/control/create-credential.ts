@@ -8,6 +8,8 @@
 import { createHash, randomBytes } from 'node:crypto';
 import type { RequestHandler } from 'express';
 import { z } from 'zod';
+import type { Signing } from '../domain/partner.ts';
+import { SIGNINGS } from '../domain/partner.ts';
 import { Problem } from '../http/problem.ts';
 import { type SecretKey, sealSecret } from '../http/secret-box.ts';
 import { noSuchPartner } from '../ledger/refusals.ts';
@@ -26,7 +28,7 @@ const LABEL_LENGTH_MAX = 64;
 
 export const newCredentialBody = z.strictObject({
   label: z.string().trim().max(LABEL_LENGTH_MAX).default(''),
-  signing: z.enum(['NONE', 'OPTIONAL', 'REQUIRED']).default('NONE'),
+  signing: z.enum(SIGNINGS).default('NONE'),
 });
 
 /** @param secretKeys the server's own keys, with which signing secrets are encrypted */

@@ -8,19 +8,20 @@ import type { Request } from 'express';
 import { z } from 'zod';
 import { BULK_ACTION_KINDS, ITEM_STATES } from '../domain/bulk-action.ts';
 import { AMOUNT_PATTERN } from '../domain/decimal-text.ts';
-import { LOCK_STATUSES } from '../domain/lock-release.ts';
+import { DIFFERENCE_STATUSES, SIDES } from '../domain/difference.ts';
+import { GUARD_KINDS } from '../domain/engine-states.ts';
+import { LOCK_STATUSES } from '../domain/lock-status.ts';
 import { ROW_OUTCOMES } from '../domain/mapping-import.ts';
 import { isMonth } from '../domain/month.ts';
 import { SUBJECT_KINDS } from '../domain/operation-subject.ts';
 import { PAYMENT_STATUSES } from '../domain/payment-status.ts';
-import { SESSION_STATUSES } from '../domain/payment-submit.ts';
+import { ORDER_STATUSES, SESSION_STATUSES } from '../domain/payment-submit.ts';
 import { FUNNEL_STAGES, Place, type PlaceName } from '../domain/place.ts';
+import { APPROVAL_STATUSES } from '../domain/reservation.ts';
 import { BILL_PARTS } from '../domain/today.ts';
 import { LOST_VERIFICATIONS, VERIFICATIONS } from '../domain/verification.ts';
 import { asOneOf, malformed, readText, refuseOtherParameters, TRUE_OR_FALSE } from '../http/query.ts';
-import { DIFFERENCE_STATUSES } from './answers/ledger.ts';
-import { APPROVAL_STATUSES } from './answers/payment.ts';
-import { PUSH_CODES } from './answers/pushes.ts';
+import { STORED_PUSH_CODES } from './answers/pushes.ts';
 import { TASK_STATUSES } from './answers/tasks.ts';
 import { AS_ID, AS_MONTH, isId, refuseOtherFilters } from './list-parameters.ts';
 import { ROUTED_STAGES } from './refusals.ts';
@@ -98,7 +99,7 @@ export const FILTERS = {
     partnerOrgId,
     month: month('Only pushes with bills of this month.'),
     needsAttention: flag('True: only pushes with rows that were refused or failed.'),
-    code: oneOf(PUSH_CODES, 'Only pushes that were answered with this code.'),
+    code: oneOf(STORED_PUSH_CODES, 'Only pushes that were answered with this code.'),
     idempotencyKey: text('Only pushes that were sent under this key.'),
     stationSelection: id('Only pushes with bills of the stations of this selection.'),
   },
@@ -137,7 +138,7 @@ export const FILTERS = {
   snapshots: { ...bills, paymentStatus: oneOf(PAYMENT_STATUSES, 'Only bills in this payment status.') },
   locks: { ...bills, lockStatus: oneOf(LOCK_STATUSES, 'Only locks in this status.') },
   accounts: {
-    side: oneOf(['PARTNER', 'PLATFORM'], 'Whose accounts to list. Default: PARTNER.'),
+    side: oneOf(SIDES, 'Whose accounts to list. Default: PARTNER.'),
     partnerOrgId,
     partnerStationNo: text('Only this station number; with side=PARTNER.'),
     platformStationId: id('Only this platform station; with side=PLATFORM.'),
@@ -208,7 +209,7 @@ export const FILTERS = {
   },
   slots: { stage, partnerOrgId, held: flag('True: only slots that are in use.') },
   guards: {
-    kind: oneOf(['PARTNER_STATION', 'PLATFORM_STATION'], 'Only guards of this kind.'),
+    kind: oneOf(GUARD_KINDS, 'Only guards of this kind.'),
     partnerOrgId,
     platformStationId: id('Only of this station of ours.'),
     stationSelection,
@@ -240,7 +241,7 @@ export const FILTERS = {
   },
   orders: {
     partnerOrgId,
-    status: oneOf(['OPEN', 'VOID'], 'Only orders in this status.'),
+    status: oneOf(ORDER_STATUSES, 'Only orders in this status.'),
     stationSelection: id('Only orders that have had bills of the stations of this selection.'),
   },
   lockReleases: {

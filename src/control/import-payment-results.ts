@@ -7,12 +7,12 @@
  */
 import type { Request, RequestHandler } from 'express';
 import { moneyText, sumOf } from '../domain/money.ts';
+import type { ReceiptStatus } from '../domain/payment-file.ts';
 import { setLanguage } from '../http/language.ts';
 import {
   checkPaymentRows,
   getPublishedVersion,
   importPaymentRows,
-  type ReceiptStatus,
   type ResultFileRow,
   type ResultReceipt,
 } from '../payment/import-payment-results.ts';

@@ -6,6 +6,7 @@
  * that has locked the bill into `heldBy`. `partnerQueryStatus` is the verification of a bill.
  */
 import type { RequestHandler } from 'express';
+import type { Side } from '../domain/difference.ts';
 import { DIFFERENCE_STATUS_WORDS } from '../domain/words/bills.ts';
 import { malformed } from '../http/query.ts';
 import { instantOrNull, isoInstant } from '../store/instant.ts';
@@ -207,7 +208,7 @@ export function listAccountsRoute(db: Sql): RequestHandler {
   });
 }
 
-function onlyWithSide(side: 'PARTNER' | 'PLATFORM') {
+function onlyWithSide(side: Side) {
   return { en: `with side=${side} only`, zh: `仅与 side=${side} 一起使用` };
 }
 

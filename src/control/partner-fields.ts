@@ -2,6 +2,7 @@
 
 import { z } from 'zod';
 import { AMOUNT_PATTERN, toDecimals } from '../domain/decimal-text.ts';
+import { PAYMENT_FLOWS } from '../domain/partner.ts';
 import type { StageName } from '../domain/stage.ts';
 import { isId } from './list-parameters.ts';
 import { ROUTED_STAGES } from './refusals.ts';
@@ -13,7 +14,7 @@ const CAP_MAX = 64;
 export const partnerOrgId = z.string().refine((text) => isId(text) && BigInt(text) > 0n, MUST_BE_ID);
 
 /** Whether we pay the partner's bills. Null means that this is not decided yet. */
-export const paymentFlow = z.enum(['ENABLED', 'DISABLED']).nullable();
+export const paymentFlow = z.enum(PAYMENT_FLOWS).nullable();
 
 /**
  * By how many CNY the partner's bill may differ from ours and still match. A JSON number keeps its digits as they were

@@ -10,7 +10,7 @@
 import { type RequestHandler, Router } from 'express';
 import { z } from 'zod';
 import { AMOUNT_PATTERN, toDecimals } from '../domain/decimal-text.ts';
-import { orderStateOf } from '../domain/payment-submit.ts';
+import { AUDIT_DECISIONS, orderStateOf } from '../domain/payment-submit.ts';
 import type { Language } from '../domain/text.ts';
 import { PAYMENT_RESULT_WORDS } from '../domain/words/payments.ts';
 import { taskMessageIn } from '../domain/words/task-messages.ts';
@@ -188,7 +188,7 @@ function orderBillView({ hasFailed, paidTime, ...bill }: ListedOrderBill) {
 export const auditResultBody = z.strictObject({
   eventId: fields.eventId,
   paymentOrderVersionId: fields.id,
-  result: z.enum(['APPROVED', 'REJECTED']),
+  result: z.enum(AUDIT_DECISIONS),
   unqualifiedBills: z
     .array(z.strictObject({ orderBillId: fields.id, reason: fields.reason }))
     .max(BILLS_MAX)

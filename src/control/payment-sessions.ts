@@ -7,6 +7,7 @@
  */
 import { type Request, type RequestHandler, Router } from 'express';
 import { z } from 'zod';
+import { SESSION_MODES } from '../domain/payment-submit.ts';
 import { SESSION_STATUS_WORDS } from '../domain/words/payments.ts';
 import { Problem } from '../http/problem.ts';
 import { takesNoParameters } from '../http/query.ts';
@@ -75,7 +76,7 @@ function listRoute(db: Sql): RequestHandler {
 }
 
 export const openSessionBody = z.strictObject({
-  mode: z.enum(['NEW', 'REVISE']).default('NEW'),
+  mode: z.enum(SESSION_MODES).default('NEW'),
   partnerOrgId: fields.id,
   months: fields.months,
   /** The person who is responsible for the session. Default: the signed-in user. */

@@ -5,6 +5,7 @@
 
 import type { RequestHandler } from 'express';
 import { z } from 'zod';
+import { VERDICTS } from '../domain/verification.ts';
 import { verifyBills } from '../ledger/verify-bills.ts';
 import type { Engine } from '../tasks/engine.ts';
 import { operatorName } from './authenticate.ts';
@@ -19,7 +20,7 @@ const verdict = z.strictObject({
   /** The order number of the push that the clerk saw. If the bill was pushed again since, the verdict is refused. */
   acceptNo: fields.id,
   /** The verdict. */
-  partnerQueryStatus: z.enum(['VERIFIED', 'UNQUALIFIED']),
+  partnerQueryStatus: z.enum(VERDICTS),
   reason: fields.reason.nullable().default(null),
 });
 

@@ -9,6 +9,7 @@
  */
 import { createHash } from 'node:crypto';
 import { compareIds } from './compare-ids.ts';
+import type { Side } from './difference.ts';
 import { type Traced, tracedBy } from './parent-trace.ts';
 
 /** The limit counts accounts, not differences (DIF-12). */
@@ -25,7 +26,7 @@ export interface AccountScope {
   readonly scopeVersion: number;
   /** The account that represents the station; see `scopeOf`. */
   readonly canonicalAccountId: string;
-  readonly canonicalSide: 'PLATFORM' | 'PARTNER';
+  readonly canonicalSide: Side;
   /** Each of the two is null if that side has no account. */
   readonly partnerAccountId: string | null;
   readonly platformAccountId: string | null;

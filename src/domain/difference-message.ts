@@ -37,9 +37,12 @@ export interface PlatformMessageStation {
   readonly bills: readonly { readonly billId: string; readonly billYearMonth: string }[];
 }
 
+export const PLATFORM_ENTRIES = ['PLATFORM_CHANGED', 'PLATFORM_DELETED'] as const;
+export type PlatformEntryName = (typeof PLATFORM_ENTRIES)[number];
+
 /** A change and a deletion both only say which months to compare again. The comparison reads the current bills. */
 export interface PlatformEntry {
-  readonly entry: 'PLATFORM_CHANGED' | 'PLATFORM_DELETED';
+  readonly entry: PlatformEntryName;
   readonly stations: readonly PlatformMessageStation[];
 }
 
@@ -61,7 +64,7 @@ export function isPartnerMessage(message: AnyDifferenceMessage): message is Diff
   return message.requestparams.entry === 'PARTNER_BILLS';
 }
 
-const ENTRIES: readonly unknown[] = ['PARTNER_BILLS', 'PLATFORM_CHANGED', 'PLATFORM_DELETED'];
+const ENTRIES: readonly unknown[] = ['PARTNER_BILLS', ...PLATFORM_ENTRIES];
 
 /** @returns null if the data is not a valid difference message */
 export function readMessage(data: unknown): AnyDifferenceMessage | null {

@@ -43,7 +43,11 @@ export interface FunnelStep extends Share {
   readonly pending: Share;
 }
 
-export type PushState = 'IN_PROGRESS' | 'COMPLETE' | 'COMPLETE_WITH_EXCEPTIONS';
+export const COMPLETED_STATES = ['COMPLETE', 'COMPLETE_WITH_EXCEPTIONS'] as const;
+export type CompletedState = (typeof COMPLETED_STATES)[number];
+
+export const PUSH_STATES = ['IN_PROGRESS', ...COMPLETED_STATES] as const;
+export type PushState = (typeof PUSH_STATES)[number];
 
 export function funnelOf(groups: readonly PlaceGroup[]): FunnelStep[] {
   return FUNNEL_STAGES.map((stage, stageNo) => ({

@@ -4,6 +4,7 @@
  * are being paid. The code that requests a release must change the state first (LCK-3).
  */
 import type { LockReleaseReason } from './lock-release.ts';
+import { isUnpublished } from './payment-submit.ts';
 import { isInvalidRevise, type ReviseSession } from './revise.ts';
 import type { Text } from './text.ts';
 
@@ -60,7 +61,7 @@ export function faultOfState(reason: LockReleaseReason, subject: ReleaseSubject)
     case 'RESUBMIT_REFRESH':
       return faultOfSuperseded(subject);
     case 'COMPENSATION_RELEASE':
-      return versionStatus === 'BUILDING' || versionStatus === 'BUILT'
+      return isUnpublished(versionStatus)
         ? {
             en: `the version is being submitted; its status is ${versionStatus}`,
             zh: `付款版本正在提交，其状态为 ${versionStatus}`,

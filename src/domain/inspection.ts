@@ -12,7 +12,8 @@ export interface RuleText {
 }
 
 /** BROKEN: the rule itself failed, so it is not known whether there are findings. */
-export type RuleOutcome = 'OK' | 'FINDINGS' | 'BROKEN';
+export const RULE_OUTCOMES = ['OK', 'FINDINGS', 'BROKEN'] as const;
+export type RuleOutcome = (typeof RULE_OUTCOMES)[number];
 
 export interface Finding {
   /** The kind and the id of what breaks the rule. */
@@ -43,7 +44,8 @@ export interface RuleResult {
 }
 
 /** A run checks everything, or only what may have changed since the run before. */
-export type InspectionScope = 'EVERYTHING' | 'CHANGES';
+export const INSPECTION_SCOPES = ['EVERYTHING', 'CHANGES'] as const;
+export type InspectionScope = (typeof INSPECTION_SCOPES)[number];
 
 const DAY_MS = 24 * 60 * 60 * 1_000;
 /** 18:00 UTC is 02:00 in Shanghai, when partners push little. */

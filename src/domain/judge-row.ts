@@ -11,8 +11,12 @@ export interface MappedStation extends MappingPeriod {
   readonly platformStationId: string | null;
 }
 
-/** Result of the payment-lock check for a station and month; `UNKNOWN` if the check failed (ING-4). */
-export type LockAnswer = 'FREE' | 'LOCKED' | 'UNKNOWN';
+/**
+ * Results of the payment-lock check for a station and month; `UNKNOWN` if the check failed (ING-4). It must come
+ * first: a push keeps positions in this list in a typed array, which starts filled with 0.
+ */
+export const LOCK_ANSWERS = ['UNKNOWN', 'FREE', 'LOCKED'] as const;
+export type LockAnswer = (typeof LOCK_ANSWERS)[number];
 
 export interface RowToJudge {
   readonly stationNo: string;

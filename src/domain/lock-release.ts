@@ -8,6 +8,8 @@
  */
 import { createHash } from 'node:crypto';
 import { compareIds } from './compare-ids.ts';
+import type { LiveLockStatus } from './lock-status.ts';
+import { LIVE_LOCK_STATUSES } from './lock-status.ts';
 import type { Text } from './text.ts';
 
 export const LOCK_RELEASE_TASK_TYPE = 'RESIDENT_INCOME_PAYMENT_LOCK_RELEASE';
@@ -34,12 +36,6 @@ export const LOCK_RELEASE_REASONS = [
 ] as const;
 
 export type LockReleaseReason = (typeof LOCK_RELEASE_REASONS)[number];
-/** A lock is live until it is released. */
-export const LIVE_LOCK_STATUSES = ['RESERVED', 'ACTIVE'] as const;
-export type LiveLockStatus = (typeof LIVE_LOCK_STATUSES)[number];
-
-export const LOCK_STATUSES = [...LIVE_LOCK_STATUSES, 'RELEASED'] as const;
-export type LockStatus = (typeof LOCK_STATUSES)[number];
 
 /** A submit failed or was cancelled. These reasons never release locks of a published version (LCK-13). */
 const FAILURE_REASONS: ReadonlySet<LockReleaseReason> = new Set([

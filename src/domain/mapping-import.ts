@@ -29,6 +29,9 @@ export interface RowRefusal {
   readonly message: Text;
 }
 
+/** Rows with these outcomes write a mapping when the import runs. */
+export const WRITING_OUTCOMES: readonly RowOutcome[] = ['CREATED', 'CHANGED'];
+
 export const IMPORT_STATES = ['CHECKED', 'RUNNING', 'STOPPED', 'DONE', 'FAILED'] as const;
 export type ImportState = (typeof IMPORT_STATES)[number];
 

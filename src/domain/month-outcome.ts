@@ -7,6 +7,7 @@ import { type Amount, amount, moneyText, sumOf } from './money.ts';
 import type { Actor, OutcomeCode } from './month-outcome-codes.ts';
 import { PLACE_MEANINGS, type PlaceName, WAITS_FOR_STAGE } from './place.ts';
 import { remainderOf } from './projection.ts';
+import type { ReceiptKind } from './receipt.ts';
 import { remedyOf } from './row-remedy.ts';
 import type { StageName } from './stage.ts';
 
@@ -15,7 +16,7 @@ export interface MonthPush {
   readonly pushId: string;
   /** ISO 8601. */
   readonly acceptedAt: string;
-  readonly receipt: 'ACCEPTED' | 'REFUSED';
+  readonly receipt: ReceiptKind;
   readonly rent: string;
   readonly place: PlaceName;
   readonly reason: string | null;

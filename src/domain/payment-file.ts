@@ -1,6 +1,6 @@
 /** Decides what a row in a file of payment results means for the bill that it names (DEC-13, DEC-26). */
 import { amount } from './money.ts';
-import { meaningOfPayment } from './payment-result.ts';
+import { meaningOfPayment, PAYMENT_REASONS } from './payment-result.ts';
 import type { Text } from './text.ts';
 
 /** A row as it was written; null for an empty cell. */
@@ -40,23 +40,22 @@ const WORDS_FOR_PAID: ReadonlySet<string> = new Set([
   '已付',
   '已付款',
 ]);
+
+/** PAID and FAILED: the result was recorded, or would be if the file is only checked. */
+export const RECEIPT_STATUSES = ['PAID', 'FAILED', 'ALREADY_RECORDED', 'REFUSED'] as const;
+export type ReceiptStatus = (typeof RECEIPT_STATUSES)[number];
+
 /**
  * “未付” (unpaid) is left out on purpose. The bank may still pay such a bill, and recording a failure would allow a
  * second payment.
  */
 const WORDS_FOR_FAILED: ReadonlySet<string> = new Set(['failed', 'failure', '失败', '付款失败', '退票']);
-const RELEASE_REASONS_OF_RESULTS: ReadonlySet<string> = new Set([
-  'PAYMENT_SUCCESS',
-  'PARTIAL_PAYMENT',
-  'PAYMENT_FAIL',
-]);
 
 /** @param bill undefined if the version does not contain the bill */
 export function judgePaymentRow(row: PaymentRow, bill: NamedOrderBill | undefined): RowVerdict {
   if (bill === undefined) return refuse('This payment order has no such bill.', '该付款单中没有这张账单。');
   const { orderBillId } = bill;
-  const wasReleasedByResult =
-    !bill.held && bill.releaseReason !== null && RELEASE_REASONS_OF_RESULTS.has(bill.releaseReason);
+  const wasReleasedByResult = !bill.held && PAYMENT_REASONS.some((reason) => reason === bill.releaseReason);
   if (bill.hasResult || wasReleasedByResult)
     return findContradiction(row, bill) ?? { kind: 'known', orderBillId };
   if (!bill.held)

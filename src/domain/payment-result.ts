@@ -1,6 +1,14 @@
 /** Decides what a payment means for a bill of an order (DEC-13). Amounts are CNY with two decimals. */
 import { amount, moneyText } from './money.ts';
 
+/** What can be reported about the payment of a bill. */
+export const PAYMENT_OUTCOMES = ['PAID', 'FAILED'] as const;
+export type PaymentOutcome = (typeof PAYMENT_OUTCOMES)[number];
+
+/** The reasons with which a payment result releases the bill's lock. */
+export const PAYMENT_REASONS = ['PAYMENT_SUCCESS', 'PARTIAL_PAYMENT', 'PAYMENT_FAIL'] as const;
+export type PaymentReason = (typeof PAYMENT_REASONS)[number];
+
 export interface OrderBillPaid {
   /** The amount to pay. It was fixed when the bill was reserved. */
   readonly amount: string;

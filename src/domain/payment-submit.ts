@@ -6,7 +6,8 @@
  * *version* of the order, in four *phases*. A *batch* is the row that shows the progress of one phase.
  */
 
-export type SessionMode = 'NEW' | 'REVISE';
+export const SESSION_MODES = ['NEW', 'REVISE'] as const;
+export type SessionMode = (typeof SESSION_MODES)[number];
 /** A session in `SUBMIT_FAILED` can be submitted again. `PUBLISHED` and `CANCELLED` are final (DEC-10). */
 export const SESSION_STATUSES = [
   'SELECTING',
@@ -21,10 +22,25 @@ export const SESSION_STATUSES = [
 export type SessionStatus = (typeof SESSION_STATUSES)[number];
 export const VERSION_STATUSES = ['BUILDING', 'BUILD_FAILED', 'BUILT', 'PUBLISHED', 'CANCELLED'] as const;
 export type VersionStatus = (typeof VERSION_STATUSES)[number];
-export type BatchStatus = 'INIT' | 'RUNNING' | 'FAILED' | 'DONE' | 'CANCELLED';
+
+/** A version in these statuses is on its way to being published. */
+export const UNPUBLISHED_STATUSES = ['BUILDING', 'BUILT'] as const;
+export type UnpublishedStatus = (typeof UNPUBLISHED_STATUSES)[number];
+
+/** A version in these statuses will never be published. */
+export const GIVEN_UP_STATUSES = ['BUILD_FAILED', 'CANCELLED'] as const;
+export type GivenUpStatus = (typeof GIVEN_UP_STATUSES)[number];
+
+export const BATCH_STATUSES = ['INIT', 'RUNNING', 'FAILED', 'DONE', 'CANCELLED'] as const;
+export type BatchStatus = (typeof BATCH_STATUSES)[number];
+
+/** A failed batch has not ended, because its task can be retried. */
+export const ENDED_BATCH_STATUSES = ['DONE', 'CANCELLED'] as const;
+
+export const PHASES_AFTER_PUBLISH = ['LOCK_ACTIVATE', 'AUDIT_PLAN'] as const;
 
 /** The phases in their order. Each one is a task of the stage `payment-submit`. */
-export const SUBMIT_PHASES = ['BUILD', 'PUBLISH', 'LOCK_ACTIVATE', 'AUDIT_PLAN'] as const;
+export const SUBMIT_PHASES = ['BUILD', 'PUBLISH', ...PHASES_AFTER_PUBLISH] as const;
 export type SubmitPhase = (typeof SUBMIT_PHASES)[number];
 /** A submit has one batch for each of these phases. All are created together, with status INIT (LCK-12, PAY-2). */
 export const BATCH_PHASES = [...SUBMIT_PHASES, 'LOCK_RELEASE'] as const;
@@ -70,6 +86,16 @@ export function reviseKey(paymentOrderId: string): string {
   return `REVISE:${paymentOrderId}`;
 }
 
+/** How the audit of a published version can end. */
+export const AUDIT_DECISIONS = ['APPROVED', 'REJECTED'] as const;
+export type AuditDecision = (typeof AUDIT_DECISIONS)[number];
+
+export type AuditStatus = 'PENDING' | AuditDecision;
+
+/** The status that is stored with an order. */
+export const ORDER_STATUSES = ['OPEN', 'VOID'] as const;
+export type OrderStatus = (typeof ORDER_STATUSES)[number];
+
 /** The state of an order for people. An order that was never published locks no bills and pays nothing. */
 export const ORDER_STATES = ['OPEN', 'SUBMITTING', 'SUBMIT_FAILED', 'SUBMIT_CANCELLED', 'VOID'] as const;
 export type OrderState = (typeof ORDER_STATES)[number];
@@ -92,8 +118,8 @@ export function takesSelection(status: SessionStatus): boolean {
 }
 
 /** Whether the submit can still be cancelled, because it is not published (PAY-7). */
-export function isUnpublished(status: VersionStatus): status is 'BUILDING' | 'BUILT' {
-  return status === 'BUILDING' || status === 'BUILT';
+export function isUnpublished(status: VersionStatus): status is UnpublishedStatus {
+  return UNPUBLISHED_STATUSES.some((unpublished) => unpublished === status);
 }
 
 /**

@@ -79,6 +79,12 @@ export const PLACE_MEANINGS: Readonly<Record<PlaceName, PlaceMeaning>> = {
   CANCELLED: { reached: 'unlocked', kind: 'exception' },
 };
 
+/** The places of a bill that a stage has not finished: it is pending there, or has failed and can be retried. */
+export const WAITING_FOR_STATION: readonly PlaceName[] = ['STATION_PENDING', 'STATION_FAILED'];
+export const WAITING_FOR_DIFF: readonly PlaceName[] = ['DIFF_PENDING', 'DIFF_FAILED'];
+export const WAITING_FOR_ACCOUNT: readonly PlaceName[] = ['ACCOUNT_PENDING', 'ACCOUNT_FAILED'];
+export const WAITING_FOR_SNAPSHOT: readonly PlaceName[] = ['SNAPSHOT_PENDING', 'SNAPSHOT_FAILED'];
+
 /** The stage that must process a bill in this place next. */
 export const WAITS_FOR_STAGE: Readonly<Partial<Record<PlaceName, StageName>>> = {
   STATION_PENDING: 'bill-station',

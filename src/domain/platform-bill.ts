@@ -6,6 +6,9 @@
 import { amount } from './money.ts';
 import type { RefusalKind } from './refusal-kind.ts';
 
+export const PLATFORM_BILL_OUTCOMES = ['CREATED', 'CHANGED', 'DELETED', 'UNCHANGED'] as const;
+export type PlatformBillOutcome = (typeof PLATFORM_BILL_OUTCOMES)[number];
+
 const AMOUNTS = ['settlementAmount', 'rent', 'preRent', 'freezeAmount', 'deductionAmount'] as const;
 type AmountName = (typeof AMOUNTS)[number];
 
@@ -68,7 +71,7 @@ export function faultOfPlatformBill(
 }
 
 export interface PlatformBillEffect {
-  readonly outcome: 'CREATED' | 'CHANGED' | 'DELETED' | 'UNCHANGED';
+  readonly outcome: PlatformBillOutcome;
   /** Whether the partner's bill loses its verification (DEC-8). */
   readonly resetsVerdict: boolean;
 }

@@ -2,7 +2,8 @@
 import { centsText, MONEY_MAX_CENTS } from './decimal-text.ts';
 
 /** `SKIPPED`: the push has no bills. `REJECTED`: all bills were refused, and the push is not stored (ING-5). */
-export type PushCode = 'ACCEPTED' | 'PARTIALLY_ACCEPTED' | 'REJECTED' | 'SKIPPED';
+export const PUSH_CODES = ['ACCEPTED', 'PARTIALLY_ACCEPTED', 'REJECTED', 'SKIPPED'] as const;
+export type PushCode = (typeof PUSH_CODES)[number];
 
 export interface PushCounts {
   readonly requested: number;

@@ -128,3 +128,7 @@ export function isTemporaryReason(reason: string): boolean {
 function refuse(reason: string): Reservation {
   return { kind: 'refuse', reason };
 }
+
+/** Of an approval to pay a month twice. USED: an order has reserved the bill; the approval is then still valid. */
+export const APPROVAL_STATUSES = ['OPEN', 'USED', 'WITHDRAWN'] as const;
+export type ApprovalStatus = (typeof APPROVAL_STATUSES)[number];

@@ -6,6 +6,7 @@
  */
 
 import { FUNNEL_STAGES, type FunnelStage, type PlaceName, placeName } from './place.ts';
+import type { ReceiptKind } from './receipt.ts';
 import { messageIn, type StoredMessage } from './refusal.ts';
 import type { Language } from './text.ts';
 import { taskMessageIn } from './words/task-messages.ts';
@@ -63,7 +64,7 @@ export interface RowTrace {
   readonly billYearMonth: string | null;
   readonly rowId: string | null;
   readonly rent: string;
-  readonly receipt: 'ACCEPTED' | 'REFUSED';
+  readonly receipt: ReceiptKind;
   readonly place: PlaceName;
   /** The funnel stage that the row did not reach; null while it is being processed or when it reached the last one. */
   readonly leftAt: FunnelStage | null;

@@ -1,5 +1,15 @@
 /** Splits a text from the search box into the numbers, names and ids that it may contain. */
 
+/** The fields by which a search finds a station. */
+export const MATCHED_BY = [
+  'HOUSEHOLD_NAME',
+  'PARTNER_STATION_NO',
+  'PARTNER_STATION_ID',
+  'PLATFORM_STATION_NO',
+  'PLATFORM_STATION_ID',
+] as const;
+export type MatchedBy = (typeof MATCHED_BY)[number];
+
 export interface SearchTerms {
   /** Words that may be a number (such as the station number `A-17`) or its beginning, in all their spellings. */
   readonly numbers: readonly string[];

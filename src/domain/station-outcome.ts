@@ -8,7 +8,8 @@ export interface StationTaskCounts {
 }
 
 /** `SKIPPED`: the push has no station to store. */
-export type StationOutcome = 'SUCCESS' | 'PARTIAL_SUCCESS' | 'FAILED' | 'SKIPPED';
+export const STATION_OUTCOMES = ['SUCCESS', 'PARTIAL_SUCCESS', 'FAILED', 'SKIPPED'] as const;
+export type StationOutcome = (typeof STATION_OUTCOMES)[number];
 
 /** @returns null while a station is in its first attempt. Later retries may change the result (DEC-21). */
 export function stationOutcome(counts: StationTaskCounts): StationOutcome | null {

@@ -2,6 +2,9 @@
 export const TaskStatus = { PENDING: 0, RUNNING: 1, SUCCESS: 2, FAILED: 3, CANCELLED: 4 } as const;
 export type TaskStatus = (typeof TaskStatus)[keyof typeof TaskStatus];
 
+/** A task in these statuses has no work left. A failed task has, because it can be retried. */
+export const FINAL_STATUSES: readonly number[] = [TaskStatus.SUCCESS, TaskStatus.CANCELLED];
+
 /** Whether the task may run or was stopped. This is stored separately from its status. */
 export const Activation = { STOPPED: 0, ACTIVE: 1 } as const;
 

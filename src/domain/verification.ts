@@ -2,17 +2,21 @@
  * Decides whether a bill can be verified. The clerk must have seen its current data (DEC-8, DEC-25). The checks stand
  * in their order of precedence.
  */
+
+import type { PaymentFlow } from './partner.ts';
 import type { RefusalKind } from './refusal-kind.ts';
+
+/** A clerk's decision about a bill. */
+export const VERDICTS = ['VERIFIED', 'UNQUALIFIED'] as const;
+export type Verdict = (typeof VERDICTS)[number];
+
 /** The verification statuses of a partner's bill (its `partnerQueryStatus`). */
-export const VERIFICATIONS = ['NOT_VERIFIED', 'VERIFIED', 'UNQUALIFIED'] as const;
+export const VERIFICATIONS = ['NOT_VERIFIED', ...VERDICTS] as const;
 export type Verification = (typeof VERIFICATIONS)[number];
 
 /** Why a bill has lost its verification. */
 export const LOST_VERIFICATIONS = ['PUSHED_AGAIN', 'PLATFORM_BILL_CHANGED'] as const;
 export type LostVerification = (typeof LOST_VERIFICATIONS)[number];
-
-/** A clerk's decision about a bill. */
-export type Verdict = Exclude<Verification, 'NOT_VERIFIED'>;
 
 export interface VerdictRequest {
   readonly partnerBillId: string;
@@ -28,7 +32,7 @@ export interface VerdictRequest {
 export interface BillToVerify {
   readonly acceptNo: string;
   /** Whether we pay for this partner; null if that is not decided. */
-  readonly paymentFlow: 'ENABLED' | 'DISABLED' | null;
+  readonly paymentFlow: PaymentFlow | null;
   /** Our own bill has changed and was not compared again yet. */
   readonly platformChangeDue: boolean;
   readonly difference: {

@@ -3,8 +3,12 @@
  * A row is one bill of a push. After a change, run `npm run contracts`.
  */
 import { z } from 'zod';
+import { COMPLETED_STATES, PUSH_STATES } from '../domain/funnel.ts';
 import { FUNNEL_STAGES, Place, type PlaceName } from '../domain/place.ts';
+import { PUSH_CODES } from '../domain/push-outcome.ts';
+import { RECEIPT_KINDS } from '../domain/receipt.ts';
 import { REFUSAL_REASONS } from '../domain/refusal.ts';
+import { STATION_OUTCOMES } from '../domain/station-outcome.ts';
 
 const id = z
   .string()
@@ -44,7 +48,7 @@ export const receiptSchema = z.strictObject({
   billYearMonth: nullableText,
   /** The partner's own id of the bill, if it sent one. */
   rowId: nullableText,
-  receipt: z.enum(['ACCEPTED', 'REFUSED']),
+  receipt: z.enum(RECEIPT_KINDS),
   reason: z.enum(REFUSAL_REASONS).nullable(),
   pointer: nullableText.meta({ description: 'JSON Pointer (RFC 6901) to the field in the request body.' }),
   message: nullableText.meta({ description: 'What to correct, in the language of the answer.' }),
@@ -70,7 +74,7 @@ export const acceptedPushSchema = z.strictObject({
 
 export const dryRunSchema = z.strictObject({
   traceId,
-  code: z.enum(['ACCEPTED', 'PARTIALLY_ACCEPTED', 'REJECTED', 'SKIPPED']),
+  code: z.enum(PUSH_CODES),
   dryRun: z.literal(true),
   counts,
   amounts,
@@ -108,10 +112,10 @@ export const coverageSchema = z.strictObject({
   pushId: id,
   traceId,
   code: z.string(),
-  state: z.enum(['IN_PROGRESS', 'COMPLETE', 'COMPLETE_WITH_EXCEPTIONS']),
+  state: z.enum(PUSH_STATES),
   asOf: instant,
   /** The result of writing the stations' bills. Null while a station is in its first attempt. */
-  stationOutcome: z.enum(['SUCCESS', 'PARTIAL_SUCCESS', 'FAILED', 'SKIPPED']).nullable(),
+  stationOutcome: z.enum(STATION_OUTCOMES).nullable(),
   counts,
   amounts,
   acceptedAt: instant,
@@ -122,7 +126,7 @@ export const coverageSchema = z.strictObject({
   completions: z.array(
     z.strictObject({
       number: z.int().min(1),
-      state: z.enum(['COMPLETE', 'COMPLETE_WITH_EXCEPTIONS']),
+      state: z.enum(COMPLETED_STATES),
       at: instant,
       ...rowsAndAmount,
       exceptions: z.strictObject(rowsAndAmount),
@@ -145,7 +149,7 @@ export const rowTracesSchema = z.strictObject({
       billYearMonth: nullableText,
       rowId: nullableText,
       rent: money,
-      receipt: z.enum(['ACCEPTED', 'REFUSED']),
+      receipt: z.enum(RECEIPT_KINDS),
       place,
       /** The step that the row did not reach. Null while it is being processed, and if it passed all steps. */
       leftAt: stage.nullable(),

@@ -4,15 +4,13 @@
  * Refusals are not stored, only the few numbers from which `refusal` computes them again. So a push with only refused
  * rows takes no more memory than another.
  */
-import { judgeRow, type LockAnswer, type MappedStation } from '../domain/judge-row.ts';
+import { judgeRow, LOCK_ANSWERS, type LockAnswer, type MappedStation } from '../domain/judge-row.ts';
 import type { Refusal } from '../domain/refusal.ts';
 import { billPointer, hasInvalidFields, type ReadPush } from './check-rows.ts';
 
 /** Returns null if the partner has no such station. */
 export type MappingOf = (stationIndex: number) => MappedStation | null;
 
-/** `UNKNOWN` comes first, because a new typed array is filled with 0. */
-const LOCK_ANSWERS: readonly LockAnswer[] = ['UNKNOWN', 'FREE', 'LOCKED'];
 const NO_DUPLICATE = 0;
 
 export class AcceptanceResults {

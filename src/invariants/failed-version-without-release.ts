@@ -3,6 +3,7 @@
  * locks. The status of that task does not matter here; `lock-without-submit.ts` finds the locks that remain.
  */
 import { LOCK_RELEASE_REASONS, wholeReleaseKey } from '../domain/lock-release.ts';
+import { GIVEN_UP_STATUSES } from '../domain/payment-submit.ts';
 import { Task } from '../store/entities/engine.ts';
 import { BillLock, PaymentOrderVersionTable } from '../store/entities/payment.ts';
 import { findInRanges } from '../store/invariants/find-in-ranges.ts';
@@ -11,7 +12,7 @@ import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { ORDER_VERSIONS } from '../store/invariants/scan-keys.ts';
 import { isLive } from '../store/payments/bill-locks.ts';
 import { alias, pick, typed } from '../store/statement.ts';
-import { textInSql } from '../store/text-in-sql.ts';
+import { codesInSql, textInSql } from '../store/text-in-sql.ts';
 import type { InvariantRule } from './rule.ts';
 
 const l = alias(BillLock, 'l');
@@ -58,7 +59,7 @@ function listFailedVersionsWithoutRelease(reader: Reader, range: KeyRange): Prom
                 AND ${l.submitAttempt} = ${v.submitAttempt} AND ${l.dataVersion} = ${v.targetDataVersion}
                 AND ${isLive(l)}) liveLocks
        FROM ${v}
-      WHERE ${where.sql} AND ${v.versionBuildStatus} IN ('BUILD_FAILED', 'CANCELLED')
+      WHERE ${where.sql} AND ${v.versionBuildStatus} IN (${codesInSql(GIVEN_UP_STATUSES)})
         AND NOT EXISTS (
               SELECT 1 FROM JSON_TABLE(?, '$[*]' COLUMNS (reason VARCHAR(40) CHARACTER SET utf8mb4 PATH '$')) reasons
                 JOIN ${t} ON ${t.businessKey} = ${releaseKey} COLLATE utf8mb4_bin)

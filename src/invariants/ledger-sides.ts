@@ -4,6 +4,7 @@
  * task that compares the bills.
  */
 import { COMPARED_AMOUNTS, type Compared } from '../domain/difference.ts';
+import { WAITING_FOR_DIFF } from '../domain/place.ts';
 import { isPlatformChangeDue } from '../store/bills/platform-changes.ts';
 import { IncomeDifference } from '../store/entities/difference.ts';
 import { PartnerBill, PlatformAccount, PlatformBill } from '../store/entities/income.ts';
@@ -82,7 +83,7 @@ const RESULT_MATCHES = `(${forAllAmounts(({ diff, partner, platform }) => `${dif
     AND (${d.status} = 'PLATFORM_ONLY') = (${d.partnerBillId} IS NULL AND ${d.platformBillId} IS NOT NULL))`;
 
 /** The partner's bill will still be compared, or its comparison has failed and waits for a person. */
-const COMPARISON_PENDING = `COALESCE(${w.place} IN (${placesNamed(['DIFF_PENDING', 'DIFF_FAILED'])}), 0)`;
+const COMPARISON_PENDING = `COALESCE(${w.place} IN (${placesNamed(WAITING_FOR_DIFF)}), 0)`;
 
 /** Also true if the comparison was cancelled. The partner's side may then be outdated, but our side may not. */
 const PARTNER_BILL_NOT_COMPARED = `COALESCE(${w.place} IN (${NOT_COMPARED}), 0)`;

@@ -4,6 +4,7 @@
  */
 
 import { NO_PUSH } from '../domain/account-refresh.ts';
+import { ENDED_BATCH_STATUSES, UNPUBLISHED_STATUSES } from '../domain/payment-submit.ts';
 import { Task } from '../store/entities/engine.ts';
 import {
   BillLock,
@@ -18,6 +19,7 @@ import { BILL_LOCKS } from '../store/invariants/scan-keys.ts';
 import { isLive } from '../store/payments/bill-locks.ts';
 import { alias, pick, typed } from '../store/statement.ts';
 import { isOpen } from '../store/tasks/task-conditions.ts';
+import { codesInSql } from '../store/text-in-sql.ts';
 import type { InvariantRule } from './rule.ts';
 
 const l = alias(BillLock, 'l');
@@ -62,10 +64,10 @@ const IS_MOVING_LOCKS = `EXISTS (SELECT 1 FROM ${published}
       JOIN ${activation} ON ${activation.paymentOrderVersionId} = ${published.id}
         AND ${activation.batchPhase} = 'LOCK_ACTIVATE'
      WHERE ${published.paymentOrderId} = ${o.id} AND ${published.targetDataVersion} = ${o.currentPublishVersion}
-       AND ${activation.batchStatus} NOT IN ('DONE', 'CANCELLED'))`;
+       AND ${activation.batchStatus} NOT IN (${codesInSql(ENDED_BATCH_STATUSES)}))`;
 
 /** NULL or false if the order or the version does not exist. */
-const SUBMIT_NEEDS_LOCKS = `(${o.deleted} = 0 AND (${v.versionBuildStatus} IN ('BUILDING', 'BUILT')
+const SUBMIT_NEEDS_LOCKS = `(${o.deleted} = 0 AND (${v.versionBuildStatus} IN (${codesInSql(UNPUBLISHED_STATUSES)})
    OR (${v.versionBuildStatus} = 'PUBLISHED' AND ${o.orderStatus} <> 'VOID'
        AND (${o.currentPublishVersion} = ${v.targetDataVersion} OR ${IS_MOVING_LOCKS}))))`;
 

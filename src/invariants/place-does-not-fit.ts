@@ -3,7 +3,14 @@
  * that it implies: receipt, bill, difference, snapshot, and the task that must move the row on. `FAULTS` lists the
  * possible contradictions.
  */
-import { type PlaceName, placesOf } from '../domain/place.ts';
+import {
+  type PlaceName,
+  placesOf,
+  WAITING_FOR_ACCOUNT,
+  WAITING_FOR_DIFF,
+  WAITING_FOR_SNAPSHOT,
+  WAITING_FOR_STATION,
+} from '../domain/place.ts';
 import { stationTaskCode } from '../domain/task-codes.ts';
 import { BillSnapshot, IncomeDifference } from '../store/entities/difference.ts';
 import { Task } from '../store/entities/engine.ts';
@@ -88,7 +95,7 @@ const FAULTS: readonly (readonly [condition: string, fault: string])[] = [
     'where it left the funnel does not fit the place',
   ],
   [
-    `${isAt('STATION_PENDING', 'STATION_FAILED')} AND ${w.billId} IS NOT NULL`,
+    `${isAt(...WAITING_FOR_STATION)} AND ${w.billId} IS NOT NULL`,
     'it has a bill though its station has not committed',
   ],
   [
@@ -101,7 +108,7 @@ const FAULTS: readonly (readonly [condition: string, fault: string])[] = [
   ],
   [
     // A named end is an early end without an error, such as STALE.
-    `${isAt(...placesOf('named end', 'goal'), 'DIFF_PENDING', 'DIFF_FAILED')} AND ${NO_BILL}`,
+    `${isAt(...placesOf('named end', 'goal'), ...WAITING_FOR_DIFF)} AND ${NO_BILL}`,
     'it is committed, and there is no bill',
   ],
   [`${isAt('STALE', 'SUPERSEDED')} AND ${WROTE_THE_BILL}`, 'it was overtaken, and the bill is its own'],
@@ -109,7 +116,7 @@ const FAULTS: readonly (readonly [condition: string, fault: string])[] = [
     `${isAt('STALE', 'SUPERSEDED')} AND ${NAMES_NO_OTHER_PUSH}`,
     'it was overtaken, and no other push is named',
   ],
-  [`${isAt('DIFF_PENDING', 'DIFF_FAILED')} AND (${NOT_HANDED_OVER})`, 'its bill was not handed over'],
+  [`${isAt(...WAITING_FOR_DIFF)} AND (${NOT_HANDED_OVER})`, 'its bill was not handed over'],
   [
     // `messageTaskId` is 0 until a comparison task takes the hand-over.
     `${isAt('DIFF_PENDING')} AND ${h.messageTaskId} <> 0 AND (${cannotRun(diffTask)})`,
@@ -120,7 +127,7 @@ const FAULTS: readonly (readonly [condition: string, fault: string])[] = [
     'its difference failed, and the message has ended',
   ],
   [
-    `${isAt('PAYMENT_DISABLED', 'ACCOUNT_PENDING', 'ACCOUNT_FAILED', ...AFTER_ACCOUNT_TASK)}
+    `${isAt('PAYMENT_DISABLED', ...WAITING_FOR_ACCOUNT, ...AFTER_ACCOUNT_TASK)}
        AND (${NO_BILL} OR ${NO_DIFFERENCE})`,
     'it is in the ledger, and there is no difference of its bill',
   ],
@@ -156,7 +163,7 @@ const FAULTS: readonly (readonly [condition: string, fault: string])[] = [
     'it waits for a snapshot that was never asked for',
   ],
   [
-    `NOT ${isAt('SNAPSHOT_PENDING', 'SNAPSHOT_FAILED', 'CANCELLED')} AND ${w.snapshotTaskId} IS NOT NULL`,
+    `NOT ${isAt(...WAITING_FOR_SNAPSHOT, 'CANCELLED')} AND ${w.snapshotTaskId} IS NOT NULL`,
     'it does not wait for a snapshot, and names a snapshot task',
   ],
   [`${isAt('CURRENT')} AND ${s.id} IS NULL`, 'it is current, and there is no snapshot'],
@@ -174,15 +181,15 @@ function listMisplacedRows(reader: Reader, range: KeyRange): Promise<FoundRow[]>
        LEFT JOIN ${r} ON ${r.pushId} = ${w.pushId} AND ${r.rowNo} = ${w.rowNo}
        LEFT JOIN ${b} ON ${b.id} = ${w.billId}
        LEFT JOIN ${d} ON ${d.id} = ${w.diffId}
-       LEFT JOIN ${stationTask} ON ${isAt('STATION_PENDING', 'STATION_FAILED', 'DIFF_PENDING', 'DIFF_FAILED')}
+       LEFT JOIN ${stationTask} ON ${isAt(...WAITING_FOR_STATION, ...WAITING_FOR_DIFF)}
         AND ${stationTask.taskCode} = ${textInSql(stationTaskCode, w.pushId.text, r.partnerStationNo.text)}
           COLLATE utf8mb4_bin
        LEFT JOIN ${h} ON ${h.stationTaskId} = ${stationTask.id}
        LEFT JOIN ${diffTask} ON ${diffTask.id} = ${h.messageTaskId}
        LEFT JOIN ${accountTask} ON ${accountTask.id} = ${w.accountTaskId}
-        AND ${isAt('ACCOUNT_PENDING', 'ACCOUNT_FAILED')}
+        AND ${isAt(...WAITING_FOR_ACCOUNT)}
        LEFT JOIN ${snapshotTask} ON ${snapshotTask.id} = ${w.snapshotTaskId}
-         AND ${isAt('SNAPSHOT_PENDING', 'SNAPSHOT_FAILED')}
+         AND ${isAt(...WAITING_FOR_SNAPSHOT)}
        LEFT JOIN ${s} ON ${isAt('CURRENT')}
         AND ${s.partnerOrgId} = ${d.partnerOrgId} AND ${s.platformStationId} = ${d.stationId}
         AND ${s.billYearMonth} = ${d.shareMonth}

@@ -2,7 +2,7 @@
  * Inspection rule. A payment submit has four phases, each with its own task: BUILD, PUBLISH, LOCK_ACTIVATE and
  * AUDIT_PLAN. The statement works out which phase of a version is due, and looks for the task of that phase.
  */
-import { submitTaskCode } from '../domain/payment-submit.ts';
+import { ENDED_BATCH_STATUSES, PHASES_AFTER_PUBLISH, submitTaskCode } from '../domain/payment-submit.ts';
 import { TaskStatus } from '../domain/task-status.ts';
 import { Task } from '../store/entities/engine.ts';
 import { PaymentOrderVersionTable, SubmitBatchTable } from '../store/entities/payment.ts';
@@ -12,7 +12,7 @@ import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { ORDER_VERSIONS } from '../store/invariants/scan-keys.ts';
 import { alias, pick, picked, typed } from '../store/statement.ts';
 import { isOpen } from '../store/tasks/task-conditions.ts';
-import { textInSql } from '../store/text-in-sql.ts';
+import { codesInSql, textInSql } from '../store/text-in-sql.ts';
 import type { InvariantRule } from './rule.ts';
 
 const t = alias(Task, 't');
@@ -48,9 +48,9 @@ const v = alias(PaymentOrderVersionTable, 'v');
 /** For a published version, the first phase that is not done yet. */
 const PHASE_AFTER_PUBLISH = `(SELECT ${openBatch.batchPhase} FROM ${openBatch}
     WHERE ${openBatch.paymentOrderVersionId} = ${v.id}
-      AND ${openBatch.batchPhase} IN ('LOCK_ACTIVATE', 'AUDIT_PLAN')
-      AND ${openBatch.batchStatus} NOT IN ('DONE', 'CANCELLED')
-    ORDER BY FIELD(${openBatch.batchPhase}, 'LOCK_ACTIVATE', 'AUDIT_PLAN') LIMIT 1)`;
+      AND ${openBatch.batchPhase} IN (${codesInSql(PHASES_AFTER_PUBLISH)})
+      AND ${openBatch.batchStatus} NOT IN (${codesInSql(ENDED_BATCH_STATUSES)})
+    ORDER BY FIELD(${openBatch.batchPhase}, ${codesInSql(PHASES_AFTER_PUBLISH)}) LIMIT 1)`;
 
 const PHASE_DUE = `CASE ${v.versionBuildStatus} WHEN 'BUILDING' THEN 'BUILD' WHEN 'BUILT' THEN 'PUBLISH'
     WHEN 'PUBLISHED' THEN ${PHASE_AFTER_PUBLISH} END`;

@@ -8,6 +8,7 @@
 import {
   type DifferenceMessage,
   newTaskMainId,
+  PLATFORM_ENTRIES,
   type PlatformEntry,
   type PlatformMessageStation,
 } from '../domain/difference-message.ts';
@@ -185,7 +186,7 @@ async function requestComparisons(
   const byEntry = Map.groupBy(written, ({ outcome }) =>
     outcome === 'DELETED' ? 'PLATFORM_DELETED' : 'PLATFORM_CHANGED',
   );
-  for (const entry of ['PLATFORM_CHANGED', 'PLATFORM_DELETED'] as const) {
+  for (const entry of PLATFORM_ENTRIES) {
     const group = byEntry.get(entry);
     if (group === undefined) continue;
     const message: DifferenceMessage<PlatformEntry> = {

@@ -4,6 +4,7 @@
  */
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from 'prom-client';
+import { COMPLETED_STATES } from '../domain/funnel.ts';
 import { STAGES } from '../domain/stage.ts';
 import { ClusterFigures, type Leadership } from './cluster-figures.ts';
 import { type FigureParts, registerClusterGauges } from './cluster-gauges.ts';
@@ -109,7 +110,7 @@ function createObserver(
   );
   const runs = histogram('task_run_seconds', 'Time of the transaction in which tasks ended', RUN_BUCKETS_S);
   // Prometheus does not see the first event as an increase if the series begins with it. So each series begins at 0.
-  for (const state of ['COMPLETE', 'COMPLETE_WITH_EXCEPTIONS']) completions.inc({ state }, 0);
+  for (const state of COMPLETED_STATES) completions.inc({ state }, 0);
   for (const stage of STAGES) {
     for (const end of ['succeeded', 'failed', 'failed-for-good']) ends.inc({ stage, end }, 0);
     fenced.inc({ stage }, 0);

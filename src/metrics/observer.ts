@@ -2,6 +2,9 @@
  * The events that the engine reports for metrics. They are reported only after the commit, so that a reported success
  * is real.
  */
+
+import type { WakeOutcome } from '../../queues/wake.ts';
+import type { CompletedState } from '../domain/funnel.ts';
 import type { StageName } from '../domain/stage.ts';
 
 /** How a run of a task ended. */
@@ -36,11 +39,11 @@ export interface Observer {
   /** A transaction is run again after a deadlock or a lock wait timeout. */
   conflict(): void;
   /** A stage was to be woken after a commit. 'off': the settings suppressed the wake. */
-  woken(stage: StageName, outcome: 'sent' | 'failed' | 'off'): void;
+  woken(stage: StageName, outcome: WakeOutcome): void;
   /** A scan for due work ended. It woke `found` slots and found `dead` ones whose holder is gone. */
   scanned(found: number, dead: number, tookMs: number): void;
   /** A push is complete, for the first time or again after a retry (COV-4). */
-  completed(state: 'COMPLETE' | 'COMPLETE_WITH_EXCEPTIONS'): void;
+  completed(state: CompletedState): void;
   /** The number of rows that one transaction of the retention job removed, by table. */
   removed(rows: Readonly<Record<string, number>>, tookMs: number): void;
   /** Nothing was removed, because the clocks of database and process do not agree. */

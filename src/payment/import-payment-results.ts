@@ -4,7 +4,10 @@
  * can be sent again, even at the same time. The event id contains the bill's id, so a bill takes only one result from
  * files.
  */
+
+import { isLiveLockStatus } from '../domain/lock-status.ts';
 import { amount } from '../domain/money.ts';
+import type { ReceiptStatus } from '../domain/payment-file.ts';
 import { judgePaymentRow, type RowVerdict } from '../domain/payment-file.ts';
 import type { Text } from '../domain/text.ts';
 import { RefusedError } from '../errors.ts';
@@ -36,9 +39,6 @@ export interface ResultFileRow {
   readonly paidTime: string | null;
   readonly failureReason: string | null;
 }
-
-/** PAID and FAILED: the result was recorded, or would be if the file is only checked. */
-export type ReceiptStatus = 'PAID' | 'FAILED' | 'ALREADY_RECORDED' | 'REFUSED';
 
 export interface ResultReceipt {
   readonly rowNo: number;
@@ -192,7 +192,7 @@ function judge(
   if (isDuplicate) return { kind: 'refused', why: DUPLICATE_ROW };
   if (row.paymentResult === null && row.failureReason !== null)
     return { kind: 'refused', why: REASON_WITHOUT_RESULT };
-  const held = bill?.lockStatus === 'RESERVED' || bill?.lockStatus === 'ACTIVE';
+  const held = isLiveLockStatus(bill?.lockStatus);
   return judgePaymentRow(row, bill === undefined ? undefined : { ...bill, held, hasResult });
 }
 

@@ -5,6 +5,7 @@
 import { routeOf } from '../../queues/route.ts';
 import { NO_PUSH } from '../domain/account-refresh.ts';
 import {
+  PHASES_AFTER_PUBLISH,
   type SubmitPhase,
   type SubmitTaskData,
   submitTaskCode,
@@ -35,7 +36,7 @@ export async function acceptPhase(
     submitToken: version.submitToken,
   };
   const taskCode = submitTaskCode(version.id, phase);
-  const afterPublish = phase === 'LOCK_ACTIVATE' || phase === 'AUDIT_PLAN';
+  const afterPublish = PHASES_AFTER_PUBLISH.some((later) => later === phase);
   await acceptTasks(tx, [
     {
       stage,

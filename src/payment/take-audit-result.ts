@@ -2,6 +2,8 @@
  * Records the result of an audit (PAY-6, DEC-14). An approval can exclude bills. They become UNQUALIFIED, as after a
  * verification, and are released. A rejection releases nothing; the order is then revised or voided.
  */
+
+import type { AuditDecision } from '../domain/payment-submit.ts';
 import { RefusedError } from '../errors.ts';
 import { recordVerdicts } from '../ledger/record-verdicts.ts';
 import { AuditPlan } from '../store/entities/payment.ts';
@@ -31,7 +33,7 @@ export interface AuditResult {
   readonly eventId: string;
   readonly paymentOrderId: string;
   readonly paymentOrderVersionId: string;
-  readonly result: 'APPROVED' | 'REJECTED';
+  readonly result: AuditDecision;
   readonly unqualifiedBills: readonly { readonly orderBillId: string; readonly reason: string }[];
   /** The reason for the whole result. A person who rejects an order must give one. */
   readonly reason: string | null;

@@ -8,7 +8,7 @@
  */
 import type { LockReleaseReason } from '../domain/lock-release.ts';
 import { amount as money } from '../domain/money.ts';
-import { meaningOfPayment, reversalOf } from '../domain/payment-result.ts';
+import { meaningOfPayment, PAYMENT_REASONS, reversalOf } from '../domain/payment-result.ts';
 import { RefusedError } from '../errors.ts';
 import { refreshAccounts } from '../ledger/refresh-accounts.ts';
 import {
@@ -324,8 +324,6 @@ function refuseSecondPayment(bill: BillOfOrder, paid: string): RefusedError {
   return refuse('ALREADY_PAID_IN_PART', detail, { orderBillId: bill.orderBillId });
 }
 
-const RELEASES = ['PAYMENT_SUCCESS', 'PARTIAL_PAYMENT', 'PAYMENT_FAIL'] as const;
-
 /**
  * Stores payments and failures, requests one lock release for each reason, and requests the refresh of the accounts.
  */
@@ -346,7 +344,7 @@ async function writeEffects(
   );
   const changed = effects.filter(({ payment }) => payment !== null).map(({ bill }) => bill);
   const differences = await listDifferencesOfBills(tx, order.partnerOrgId, changed);
-  for (const reason of RELEASES) {
+  for (const reason of PAYMENT_REASONS) {
     const withReason = effects.filter((one) => one.release === reason);
     if (withReason.length === 0) continue;
     await acceptLockRelease(tx, {

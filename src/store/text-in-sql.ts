@@ -23,6 +23,11 @@ export function textInSql(format: (...values: string[]) => string, ...columns: r
   return `CONCAT(${operands.join(', ')})`;
 }
 
+/** Codes for an `IN (…)`: `'DONE', 'CANCELLED'`. Only for constants, because nothing is escaped. */
+export function codesInSql(codes: readonly string[]): string {
+  return codes.map((code) => `'${code}'`).join(', ');
+}
+
 /** A LIKE pattern for texts that begin with this text. Wildcards in the text are taken literally. */
 export function beginningWith(text: string): string {
   return `${text.replace(/[\\%_]/g, '\\$&')}%`;

@@ -2,6 +2,8 @@
  * Pausing and resuming a stage or a partner (ENG-14). Every claim and every round of work looks at the pause, so
  * nothing new begins once it is committed. Each change is recorded with its author and reason.
  */
+
+import type { PauseKind } from '../domain/engine-states.ts';
 import type { StageName } from '../domain/stage.ts';
 import { Partner } from '../store/entities/partner.ts';
 import { recordOperation } from '../store/people/operation-audit.ts';
@@ -39,7 +41,7 @@ export async function changePartnerPause(
 
 async function auditChange(
   tx: Transaction,
-  what: 'STAGE' | 'PARTNER',
+  what: PauseKind,
   target: string,
   wasPaused: boolean,
   { paused, actor, reason }: PauseChange,

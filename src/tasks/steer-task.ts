@@ -7,7 +7,7 @@
  */
 
 import { isReopenable, obstacleToCancel } from '../domain/cancelling.ts';
-import { Activation, TaskStatus, taskStatusName } from '../domain/task-status.ts';
+import { Activation, FINAL_STATUSES, TaskStatus, taskStatusName } from '../domain/task-status.ts';
 import type { Text } from '../domain/text.ts';
 import type { OperationAction } from '../domain/words/operations.ts';
 import { recordOperation } from '../store/people/operation-audit.ts';
@@ -46,7 +46,7 @@ export async function stopTask(engine: Engine, command: SteerCommand): Promise<S
   // the row.
   const task = await findTaskByCode(engine.store, command.taskCode);
   if (task === null) return { kind: 'not-found' };
-  if (hasEnded(task)) return REFUSED_AS_ENDED;
+  if (FINAL_STATUSES.includes(task.status)) return REFUSED_AS_ENDED;
   return engine.store.transaction('stop task', async (tx) => {
     const stopped = task.status !== TaskStatus.RUNNING && (await stopIfWaiting(tx, task.id));
     if (!stopped) {
@@ -70,7 +70,7 @@ export async function stopTask(engine: Engine, command: SteerCommand): Promise<S
  */
 async function endedMeanwhile(tx: Transaction, task: TaskRow): Promise<boolean> {
   const now = await findTaskByCode(tx, task.taskCode);
-  if (now === null || !hasEnded(now)) return false;
+  if (now === null || !FINAL_STATUSES.includes(now.status)) return false;
   await removeStopRequests(tx, [task.id]);
   return true;
 }
@@ -104,17 +104,13 @@ export async function cancelTask(
         kind: 'refused',
         reason: { en: 'The task is running. Stop it first.', zh: '该任务正在运行，请先停止。' },
       };
-    const obstacle = hasEnded(task) ? null : obstacleToCancel(task);
+    const obstacle = FINAL_STATUSES.includes(task.status) ? null : obstacleToCancel(task);
     if (obstacle !== null) return { kind: 'refused', reason: obstacle };
     if (!(await cancelIfWaiting(tx, task.id, command.reason))) return REFUSED_AS_ENDED;
     await removeStopRequests(tx, [task.id]);
     await engine.handlers.get(task.stage)?.onStatusChange?.(tx, task, 'CANCELLED', 'CANCELLED');
     return { kind: 'done' };
   });
-}
-
-function hasEnded(task: TaskRow): boolean {
-  return task.status === TaskStatus.SUCCESS || task.status === TaskStatus.CANCELLED;
 }
 
 /** @param after the task's new state, as the audit shows it if the change is made */

@@ -8,6 +8,7 @@ import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { Alert, Checkbox, Descriptions, Select } from 'antd';
 import { useState } from 'react';
 import { useParams } from 'react-router';
+import { isLiveLockStatus } from '../../../src/domain/lock-status.ts';
 import {
   listOrderBillsInfiniteOptions,
   type PaymentOrderBill,
@@ -155,7 +156,7 @@ function Bills({ order, version, acceptsResults }: BillsProps) {
   const tickColumn = {
     title: '',
     render: (_: unknown, bill: PaymentOrderBill) =>
-      bill.lockStatus === 'ACTIVE' || bill.lockStatus === 'RESERVED' ? (
+      isLiveLockStatus(bill.lockStatus) ? (
         <Checkbox
           aria-label={payments.order.select(
             bill.householdName ?? bill.partnerStationNo ?? '',

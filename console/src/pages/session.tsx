@@ -2,6 +2,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { Steps } from 'antd';
 import { useParams } from 'react-router';
+import { takesSelection } from '../../../src/domain/payment-submit.ts';
 import { type PaymentSessionDetail, showSessionOptions } from '../api/client.ts';
 import { useFormats } from '../formats.ts';
 import { Loaded } from '../parts/loaded.tsx';
@@ -75,7 +76,7 @@ function titleOf(session: PaymentSessionDetail, titles: Titles): string {
 
 /** A session that revises an order is invalidated when the order is handed over to another clerk. */
 function canSelectBills({ status, invalidatedFlag }: PaymentSessionDetail): boolean {
-  return !invalidatedFlag && (status === 'SELECTING' || status === 'SUBMIT_FAILED');
+  return !invalidatedFlag && takesSelection(status);
 }
 
 /** A text that changes whenever bills were prepared, locked or released, so that the page reloads its lists. */

@@ -1,6 +1,8 @@
 /** Dialogs to enter results of a payment order by hand: its audit result, and the payments of the selected bills. */
 import { DatePicker, Flex, Input, Radio } from 'antd';
 import { useState } from 'react';
+import type { PaymentOutcome } from '../../../src/domain/payment-result.ts';
+import type { AuditDecision } from '../../../src/domain/payment-submit.ts';
 import {
   type PaymentOrderBill,
   type PaymentOrderDetail,
@@ -24,8 +26,6 @@ interface ResultsProps {
   readonly onSaved: () => void;
 }
 
-type AuditChoice = 'APPROVED' | 'REJECTED';
-
 /** Each result has its own id, so that the server counts a repeated request only once. */
 const newEventId = () => `console-${crypto.getRandomValues(new Uint32Array(4)).join('-')}`;
 
@@ -35,7 +35,7 @@ export function AuditResult({ order, versionId, bills, onSaved }: ResultsProps) 
   const { order: words } = payments;
   const formats = useFormats();
   // No result is preselected: the auditor must decide.
-  const [result, setResult] = useState<AuditChoice | null>(null);
+  const [result, setResult] = useState<AuditDecision | null>(null);
   const [unqualifiedReason, setUnqualifiedReason] = useState('');
   const [eventId, setEventId] = useState('');
   const hasSubmitted = useHasSubmitted(order);
@@ -75,7 +75,7 @@ export function AuditResult({ order, versionId, bills, onSaved }: ResultsProps) 
           <Radio.Group
             aria-label={words.auditTitle}
             value={result}
-            onChange={({ target }) => setResult(target.value as AuditChoice)}
+            onChange={({ target }) => setResult(target.value as AuditDecision)}
             options={Object.entries(words.auditChoices).map(([value, label]) => ({ value, label }))}
           />
           {result !== 'APPROVED' ? null : unqualified.length === 0 ? (
@@ -110,7 +110,7 @@ export function useHasSubmitted({ submittedBy }: PaymentOrderDetail): boolean {
 /** The user's input for one bill. */
 interface Entry {
   readonly eventId: string;
-  readonly outcome: 'PAID' | 'FAILED';
+  readonly outcome: PaymentOutcome;
   readonly amount: string;
   /** The bank's reason for a failed payment. */
   readonly reason: string;

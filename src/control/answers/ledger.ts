@@ -5,9 +5,10 @@
  * Fields that begin with `partner` describe the partner's side; those that begin with `platform` describe ours.
  */
 import { z } from 'zod';
-import type { DifferenceStatus } from '../../domain/difference.ts';
-import { LOCK_STATUSES } from '../../domain/lock-release.ts';
+import { DIFFERENCE_STATUSES, SIDES } from '../../domain/difference.ts';
+import { LOCK_STATUSES } from '../../domain/lock-status.ts';
 import { PAYMENT_STATUSES } from '../../domain/payment-status.ts';
+import { PLATFORM_BILL_OUTCOMES } from '../../domain/platform-bill.ts';
 import { LOST_VERIFICATIONS, VERIFICATIONS } from '../../domain/verification.ts';
 import {
   count,
@@ -23,13 +24,6 @@ import {
   text,
   times,
 } from './fields.ts';
-
-export const DIFFERENCE_STATUSES = [
-  'MATCHED',
-  'MISMATCHED',
-  'PARTNER_ONLY',
-  'PLATFORM_ONLY',
-] as const satisfies readonly DifferenceStatus[];
 
 export const differenceStatus = namedSchema('DifferenceStatus', z.enum(DIFFERENCE_STATUSES));
 export const paymentStatus = namedSchema('PaymentStatus', z.enum(PAYMENT_STATUSES));
@@ -165,7 +159,7 @@ export const accounts = listOf(
     'Account',
     z.strictObject({
       id,
-      side: z.enum(['PARTNER', 'PLATFORM']),
+      side: z.enum(SIDES),
       ...stationFields,
       partnerStationId: text.nullable().optional(),
       rentPayMethod: text.nullable().optional(),
@@ -263,7 +257,7 @@ export const writtenPlatformBills = namedSchema(
       z.strictObject({
         /** The JSON pointer to the bill in the request. */
         pointer: text,
-        outcome: z.enum(['CREATED', 'CHANGED', 'DELETED', 'UNCHANGED']),
+        outcome: z.enum(PLATFORM_BILL_OUTCOMES),
         billId: id.nullable(),
       }),
     ),

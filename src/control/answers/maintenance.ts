@@ -4,6 +4,7 @@
  * The inspection checks the data against consistency rules; a finding is one violation. Retention removes old data.
  */
 import { z } from 'zod';
+import { INSPECTION_SCOPES, RULE_OUTCOMES } from '../../domain/inspection.ts';
 import { count, cursor, id, instant, namedSchema, pause, text } from './fields.ts';
 
 /** Explains an inspection rule to people. */
@@ -15,7 +16,7 @@ const runFields = {
   startedTime: instant,
   /** Null: the inspection has not ended. */
   endedTime: instant.nullable(),
-  scope: z.enum(['EVERYTHING', 'CHANGES']).meta({
+  scope: z.enum(INSPECTION_SCOPES).meta({
     description:
       'What was inspected. A scheduled inspection checks everything once a night, and otherwise what has changed. Each one checks earlier findings again.',
   }),
@@ -34,7 +35,7 @@ export const inspection = namedSchema(
       z.strictObject({
         code: text,
         /** `BROKEN`: the rule could not be checked, and `error` says why. */
-        outcome: z.enum(['OK', 'FINDINGS', 'BROKEN']),
+        outcome: z.enum(RULE_OUTCOMES),
         findingCount: count,
         tookMs: count,
         error: text.nullable(),

@@ -4,6 +4,7 @@
  */
 import { z } from 'zod';
 import { IMPORT_STATES, ROW_OUTCOMES } from '../../domain/mapping-import.ts';
+import { PAYMENT_FLOWS, SIGNINGS } from '../../domain/partner.ts';
 import { STAGES } from '../../domain/stage.ts';
 import {
   billsAndAmount,
@@ -25,7 +26,7 @@ const partnerFields = {
   partnerOrgId: id,
   orgCode: text,
   name: text,
-  paymentFlow: z.enum(['ENABLED', 'DISABLED']).nullable().meta({
+  paymentFlow: z.enum(PAYMENT_FLOWS).nullable().meta({
     description:
       'Whether we pay this partner’s households. Null: not decided yet; its bills wait until it is.',
   }),
@@ -53,7 +54,7 @@ export const listedPartner = namedSchema(
 export const partners = listOf('Partners', listedPartner);
 
 /** Whether requests with a key are signed. `NONE`: the key has no signing secret. */
-const signing = z.enum(['NONE', 'OPTIONAL', 'REQUIRED']);
+const signing = z.enum(SIGNINGS);
 
 /** A credential is an API key of a partner. */
 export const credential = namedSchema(

@@ -5,14 +5,19 @@
  * (approves or rejects) the version. Then the bank's results are recorded.
  */
 import { z } from 'zod';
+import { RECEIPT_STATUSES } from '../../domain/payment-file.ts';
+import { PAYMENT_OUTCOMES } from '../../domain/payment-result.ts';
 import {
+  AUDIT_DECISIONS,
   BATCH_PHASES,
+  BATCH_STATUSES,
   ORDER_STATES,
+  ORDER_STATUSES,
+  SESSION_MODES,
   SESSION_STATUSES,
   VERSION_STATUSES,
 } from '../../domain/payment-submit.ts';
-import { REASONS_AGAINST } from '../../domain/reservation.ts';
-import type { ApprovalStatus } from '../../store/payments/double-payments.ts';
+import { APPROVAL_STATUSES, REASONS_AGAINST } from '../../domain/reservation.ts';
 import {
   billsAndAmount,
   count,
@@ -36,7 +41,7 @@ const sessionFields = {
   partnerOrgId: id,
   partnerName,
   /** Whether the session creates an order or changes an existing one. */
-  mode: z.enum(['NEW', 'REVISE']),
+  mode: z.enum(SESSION_MODES),
   status: z.enum(SESSION_STATUSES),
   paymentOrderId: id.nullable(),
   orderNo: text.nullable(),
@@ -79,7 +84,7 @@ const sessionDetailFields = {
     z.strictObject({
       id,
       batchPhase: z.enum(BATCH_PHASES),
-      batchStatus: z.enum(['INIT', 'RUNNING', 'FAILED', 'DONE', 'CANCELLED']),
+      batchStatus: z.enum(BATCH_STATUSES),
       /** How many items one transaction processes. Null: the default of the phase. */
       batchSize: count.nullable(),
       /** The phase continues after this id. `'0'`: nothing was processed yet. */
@@ -159,7 +164,7 @@ const orderFields = {
   creatorUserId: text,
   /** The number of the published version. Null: none is published yet. */
   currentPublishVersion: id.nullable(),
-  orderStatus: z.enum(['OPEN', 'VOID']),
+  orderStatus: z.enum(ORDER_STATUSES),
   orderState: z.enum(ORDER_STATES).meta({
     description: 'Includes the result of the submit if no version has been published.',
   }),
@@ -229,7 +234,7 @@ export const orderBills = namedSchema(
           lockStatus: lockStatus.nullable(),
           releaseReason: text.nullable(),
           paymentResult: z
-            .enum(['PAID', 'FAILED'])
+            .enum(PAYMENT_OUTCOMES)
             .nullable()
             .meta({ description: 'PAID: also if it was paid in part. Null: no result was recorded.' }),
           paidTime: instant.nullable(),
@@ -246,7 +251,7 @@ export const orderBills = namedSchema(
 
 export const auditAnswer = namedSchema(
   'AuditAnswer',
-  z.looseObject({ paymentOrderId: id, paymentOrderVersionId: id, result: z.enum(['APPROVED', 'REJECTED']) }),
+  z.looseObject({ paymentOrderId: id, paymentOrderVersionId: id, result: z.enum(AUDIT_DECISIONS) }),
 );
 export const paymentAnswers = namedSchema(
   'PaymentAnswers',
@@ -268,7 +273,7 @@ export const resultReceipts = namedSchema(
         'PaymentResultReceipt',
         z.strictObject({
           rowNo: count.meta({ description: 'The row number in the file, from 1.' }),
-          status: z.enum(['PAID', 'FAILED', 'ALREADY_RECORDED', 'REFUSED']),
+          status: z.enum(RECEIPT_STATUSES),
           amount: money.nullable(),
           orderBillId: id.nullable(),
           partnerStationNo: text.nullable(),
@@ -280,8 +285,6 @@ export const resultReceipts = namedSchema(
     ),
   }),
 );
-
-export const APPROVAL_STATUSES = ['OPEN', 'USED', 'WITHDRAWN'] as const satisfies readonly ApprovalStatus[];
 
 /** The approval to pay a bill although another partner was paid for the same station and month. */
 const approvalFields = {

@@ -5,6 +5,7 @@
  * of a push. Two schemas extend those of the partner API.
  */
 import { z } from 'zod';
+import { PUSH_STATES } from '../../domain/funnel.ts';
 import { ACTORS } from '../../domain/month-outcome-codes.ts';
 import { REMEDY_CODES } from '../../domain/row-remedy.ts';
 import { coverageSchema, rowTracesSchema } from '../../http/reply-schemas.ts';
@@ -22,9 +23,8 @@ import {
 } from './fields.ts';
 import { currentPause } from './tasks.ts';
 
-export const PUSH_STATES = ['IN_PROGRESS', 'COMPLETE', 'COMPLETE_WITH_EXCEPTIONS'] as const;
 /** How a push was answered when it arrived. `SKIPPED`: it had no bills. */
-export const PUSH_CODES = ['ACCEPTED', 'PARTIALLY_ACCEPTED', 'SKIPPED'] as const;
+export const STORED_PUSH_CODES = ['ACCEPTED', 'PARTIALLY_ACCEPTED', 'SKIPPED'] as const;
 
 export const pushState = namedSchema('PushState', z.enum(PUSH_STATES));
 /** Who must act next. */
@@ -64,7 +64,7 @@ export const pushes = listOf(
       attention,
       /** The position of the push among the partner's pushes. */
       acceptNo: id.nullable(),
-      code: z.enum(PUSH_CODES),
+      code: z.enum(STORED_PUSH_CODES),
       stationCount: count,
       requestedCount: count,
       acceptedCount: count,

@@ -5,6 +5,8 @@
 import { z } from 'zod';
 import { OUTCOME_CODES } from '../../domain/month-outcome-codes.ts';
 import { Place, type PlaceName } from '../../domain/place.ts';
+import { RECEIPT_KINDS } from '../../domain/receipt.ts';
+import { MATCHED_BY } from '../../domain/search-terms.ts';
 import {
   billsAndAmount,
   count,
@@ -70,7 +72,7 @@ const monthPush = namedSchema(
     pushId: id,
     rowNo: count,
     acceptedAt: instant,
-    receipt: z.enum(['ACCEPTED', 'REFUSED']),
+    receipt: z.enum(RECEIPT_KINDS),
     rent: money,
     place: z.enum(Object.keys(Place) as [PlaceName, ...PlaceName[]]),
     /** For a refused bill: the code, the JSON pointer to the field, and the explanation. */
@@ -211,15 +213,6 @@ export const stationSelection = namedSchema(
     createTime: instant,
   }),
 );
-
-/** The field of a station in which the search text was found. */
-export const MATCHED_BY = [
-  'HOUSEHOLD_NAME',
-  'PARTNER_STATION_NO',
-  'PARTNER_STATION_ID',
-  'PLATFORM_STATION_NO',
-  'PLATFORM_STATION_ID',
-] as const;
 
 export const searchResults = namedSchema(
   'Found',

@@ -3,6 +3,7 @@
  * manual runs.
  */
 import { z } from 'zod';
+import { GUARD_KINDS, PAUSE_KINDS, SLOT_STATES } from '../../domain/engine-states.ts';
 import { TaskStatus } from '../../domain/task-status.ts';
 import {
   count,
@@ -144,7 +145,7 @@ export const stages = listOf(
 export const currentPause = namedSchema(
   'CurrentPause',
   z.strictObject({
-    kind: z.enum(['STAGE', 'PARTNER']),
+    kind: z.enum(PAUSE_KINDS),
     stage: stageName.nullable().meta({ description: 'Null: the partner is paused at all stages.' }),
     partnerOrgId: id.nullable().meta({ description: 'Null: the stage is paused for all partners.' }),
     partnerName,
@@ -164,7 +165,7 @@ export const slots = listOf(
     partnerOrgId: id,
     slotNo: count,
     /** `EXPIRED`: the holder did not renew its lease in time. */
-    state: z.enum(['FREE', 'HELD', 'EXPIRED']),
+    state: z.enum(SLOT_STATES),
     /** The partner's number of slots was lowered, and this one will be removed. */
     retired: z.boolean(),
     holder: text.nullable(),
@@ -179,7 +180,7 @@ export const guards = listOf(
   'Guards',
   z.strictObject({
     name: text,
-    kind: z.enum(['PARTNER_STATION', 'PLATFORM_STATION']),
+    kind: z.enum(GUARD_KINDS),
     partnerOrgId: id.nullable(),
     platformStationId: id.nullable(),
     partnerStationNo: text.nullable(),

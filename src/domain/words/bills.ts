@@ -1,6 +1,7 @@
 /** Words for the states of a bill: comparison, verification, payment and lock, and how far its rent has come. */
-import type { DifferenceStatus } from '../difference.ts';
-import type { LockReleaseReason, LockStatus } from '../lock-release.ts';
+import type { DifferenceStatus, Side } from '../difference.ts';
+import type { LockReleaseReason } from '../lock-release.ts';
+import type { LockStatus } from '../lock-status.ts';
 import type { PaymentStatus } from '../payment-status.ts';
 import type { ReceivedPart } from '../today.ts';
 import type { Verification } from '../verification.ts';
@@ -66,7 +67,7 @@ export const RELEASE_REASON_WORDS: Words<LockReleaseReason> = {
 };
 
 /** Which side an account belongs to. */
-export const SIDE_WORDS: Words<'PARTNER' | 'PLATFORM'> = {
+export const SIDE_WORDS: Words<Side> = {
   PARTNER: { en: 'Partner', zh: '合作方' },
   PLATFORM: { en: 'Ours', zh: '我方' },
 };

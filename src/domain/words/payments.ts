@@ -1,6 +1,15 @@
 /** Words for payment sessions and orders. */
-import type { OrderState, SessionStatus, VersionStatus } from '../payment-submit.ts';
-import type { ReasonAgainst } from '../reservation.ts';
+
+import type { PaymentFlow } from '../partner.ts';
+import type { PaymentOutcome } from '../payment-result.ts';
+import type {
+  AuditStatus,
+  OrderState,
+  OrderStatus,
+  SessionStatus,
+  VersionStatus,
+} from '../payment-submit.ts';
+import type { ApprovalStatus, ReasonAgainst } from '../reservation.ts';
 import type { Words } from './words.ts';
 
 export const SESSION_STATUS_WORDS: Words<SessionStatus> = {
@@ -13,7 +22,7 @@ export const SESSION_STATUS_WORDS: Words<SessionStatus> = {
   CANCELLED: { en: 'Cancelled', zh: '已取消' },
 };
 
-export const ORDER_STATUS_WORDS: Words<'OPEN' | 'VOID'> = {
+export const ORDER_STATUS_WORDS: Words<OrderStatus> = {
   OPEN: { en: 'Not void', zh: '未作废' },
   VOID: { en: 'Void', zh: '已作废' },
 };
@@ -26,7 +35,7 @@ export const ORDER_STATE_WORDS: Words<OrderState> = {
   VOID: { en: 'Void', zh: '已作废' },
 };
 
-export const AUDIT_STATUS_WORDS: Words<'PENDING' | 'APPROVED' | 'REJECTED'> = {
+export const AUDIT_STATUS_WORDS: Words<AuditStatus> = {
   PENDING: { en: 'In audit', zh: '审核中' },
   APPROVED: { en: 'Approved', zh: '审核通过' },
   REJECTED: { en: 'Rejected', zh: '审核未通过' },
@@ -41,20 +50,20 @@ export const VERSION_STATUS_WORDS: Words<VersionStatus> = {
 };
 
 /** The result of a payment. A file of payment results may have the same words (PAY-10). */
-export const PAYMENT_RESULT_WORDS: Words<'PAID' | 'FAILED'> = {
+export const PAYMENT_RESULT_WORDS: Words<PaymentOutcome> = {
   PAID: { en: 'Paid', zh: '成功' },
   FAILED: { en: 'Failed', zh: '失败' },
 };
 
 /** The status of an approval of a second payment for the same station and month. */
-export const APPROVAL_STATUS_WORDS: Words<'OPEN' | 'USED' | 'WITHDRAWN'> = {
+export const APPROVAL_STATUS_WORDS: Words<ApprovalStatus> = {
   OPEN: { en: 'Open', zh: '有效' },
   USED: { en: 'Used', zh: '已使用' },
   WITHDRAWN: { en: 'Withdrawn', zh: '已撤回' },
 };
 
 /** Whether we pay a partner's households. */
-export const PAYMENT_FLOW_WORDS: Words<'ENABLED' | 'DISABLED'> = {
+export const PAYMENT_FLOW_WORDS: Words<PaymentFlow> = {
   ENABLED: { en: 'Yes', zh: '是' },
   DISABLED: { en: 'No, the partner pays', zh: '否，合作方自行付款' },
 };

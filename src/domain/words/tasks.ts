@@ -1,4 +1,6 @@
 /** Words for stages, tasks, slots and guards. */
+
+import type { GuardKind, SlotState } from '../engine-states.ts';
 import type { StageName } from '../stage.ts';
 import type { TaskStatus } from '../task-status.ts';
 import type { Words } from './words.ts';
@@ -26,14 +28,14 @@ export const TASK_STATUS_WORDS: Words<TaskStatusName> = {
   CANCELLED: { en: 'Cancelled', zh: '已取消' },
 };
 
-export const SLOT_STATE_WORDS: Words<'FREE' | 'HELD' | 'EXPIRED'> = {
+export const SLOT_STATE_WORDS: Words<SlotState> = {
   FREE: { en: 'Free', zh: '空闲' },
   HELD: { en: 'In use', zh: '使用中' },
   EXPIRED: { en: 'Expired', zh: '已过期' },
 };
 
 /** The kinds of things that a guard protects. */
-export const GUARD_KIND_WORDS: Words<'PARTNER_STATION' | 'PLATFORM_STATION'> = {
+export const GUARD_KIND_WORDS: Words<GuardKind> = {
   PARTNER_STATION: { en: 'Partner’s station', zh: '合作方电站' },
   PLATFORM_STATION: { en: 'Our station', zh: '平台电站' },
 };

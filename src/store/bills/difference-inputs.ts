@@ -3,6 +3,8 @@
  * side is the partner; the other is the platform, which means us. Our tables call the platform station
  * `smallStationId`.
  */
+
+import type { PaymentFlow } from '../../domain/partner.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
 import { PartnerTable } from '../entities/partner.ts';
 import type { Sql } from '../sql.ts';
@@ -18,7 +20,7 @@ const platformBills = alias(PlatformBill);
 
 export interface PartnerTerms extends Picked<typeof partners, 'partnerOrgId' | 'tolerance'> {
   /** Null: not known. This must never be treated as DISABLED (DIF-6). */
-  readonly paymentFlow: 'ENABLED' | 'DISABLED' | null;
+  readonly paymentFlow: PaymentFlow | null;
 }
 
 const PARTNER_TERMS = typed`SELECT ${pick(partners, 'partnerOrgId', 'paymentFlow', 'tolerance')} FROM ${partners}

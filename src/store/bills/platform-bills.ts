@@ -4,11 +4,13 @@
  * `smallStationId` is the platform station, and `partnerQueryStatus` is the verification status of a partner's bill.
  */
 import type { PlatformBillAmounts } from '../../domain/platform-bill.ts';
+import { VERDICTS } from '../../domain/verification.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
 import { PropStation, StationMappingTable } from '../entities/partner.ts';
 import type { StationMonth } from '../payments/bill-locks.ts';
 import type { Sql } from '../sql.ts';
 import { alias, type Column, columnNames, pick, tableName, typed } from '../statement.ts';
+import { codesInSql } from '../text-in-sql.ts';
 
 const a = alias(PartnerAccount, 'a');
 const b = alias(PartnerBill, 'b');
@@ -155,7 +157,7 @@ const JUDGED_BILLS = typed`SELECT ${b.id.as('partnerBillId')}, ${pick(m, 'platfo
   STRAIGHT_JOIN ${b}
      ON ${b.customerAccountId} = ${a.id} AND ${b.billYearMonth} = v.billYearMonth COLLATE utf8mb4_bin
     AND ${b.delFlag} = 0
-  WHERE ${b.partnerQueryStatus} IN ('VERIFIED', 'UNQUALIFIED')
+  WHERE ${b.partnerQueryStatus} IN (${codesInSql(VERDICTS)})
   ORDER BY ${b.id}`;
 
 /** Lists the partner's bills of these stations and months that were verified or found unqualified. */

@@ -4,6 +4,7 @@
  * The result (the verdict) is VERIFIED or UNQUALIFIED. Its column is `partnerQueryStatus`.
  */
 
+import type { PaymentFlow } from '../../domain/partner.ts';
 import { IncomeDifference } from '../entities/difference.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
@@ -28,7 +29,7 @@ export interface VerifiableBill
   readonly platformStationId: string | null;
   /** CNY. */
   readonly rent: string;
-  readonly paymentFlow: 'ENABLED' | 'DISABLED' | null;
+  readonly paymentFlow: PaymentFlow | null;
   /** This and the next three values come from the difference. All are null if the bill was not compared yet. */
   readonly diffId: string | null;
   readonly diffAcceptNo: string | null;

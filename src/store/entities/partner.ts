@@ -6,6 +6,7 @@
  */
 
 import { defineEntity, p } from '@mikro-orm/core';
+import type { PaymentFlow, Signing } from '../../domain/partner.ts';
 import type { StageName } from '../../domain/stage.ts';
 import { assert } from '../../errors.ts';
 import { alias } from '../statement.ts';
@@ -23,8 +24,6 @@ import {
   text,
 } from './columns.ts';
 
-/** Whether we pay the partner's bills. DISABLED: they are compared, but never become payable. */
-export type PaymentFlow = 'ENABLED' | 'DISABLED';
 /** A partner's number of slots, by stage. */
 export type Caps = Partial<Record<StageName, number>>;
 
@@ -63,9 +62,6 @@ export class Partner extends PartnerTable.class {
   }
 }
 PartnerTable.setClass(Partner);
-
-/** Whether requests with a key may or must be signed (ING-10). */
-export type Signing = 'NONE' | 'OPTIONAL' | 'REQUIRED';
 
 export const PartnerCredentialTable = defineEntity({
   name: 'PartnerCredential',

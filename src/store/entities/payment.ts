@@ -8,6 +8,13 @@
  * column: it is the database's time at that lock, and serves as "now".
  */
 import { defineEntity, p } from '@mikro-orm/core';
+import type {
+  AuditDecision,
+  AuditStatus,
+  GivenUpStatus,
+  OrderStatus,
+  UnpublishedStatus,
+} from '../../domain/payment-submit.ts';
 import {
   type BatchPhase,
   type BatchStatus,
@@ -206,7 +213,7 @@ export const PaymentOrderTable = defineEntity({
     createUserId: text(64),
     /** The `target_data_version` of the published version. Null before the first one. */
     currentPublishVersion: id().strictNullable(),
-    orderStatus: text(16).$type<'OPEN' | 'VOID'>().default('OPEN'),
+    orderStatus: text(16).$type<OrderStatus>().default('OPEN'),
     /** PENDING, APPROVED or REJECTED. Null until the published version has an audit plan. */
     auditStatus: text(16).strictNullable(),
     deleted: flag(),
@@ -234,7 +241,7 @@ export class PaymentOrder extends PaymentOrderTable.class {
   }
 
   /** Writes the result to the audit plan of the published version and to the order, so that both agree (PAY-6). */
-  decideAudit(plan: AuditPlan, result: 'APPROVED' | 'REJECTED'): void {
+  decideAudit(plan: AuditPlan, result: AuditDecision): void {
     plan.decide(result);
     this.auditStatus = result;
   }
@@ -287,14 +294,14 @@ export interface VersionFailure {
 export class PaymentOrderVersion extends PaymentOrderVersionTable.class {
   declare lockedTime: Date;
 
-  move(from: 'BUILDING' | 'BUILT', to: 'BUILT' | 'PUBLISHED'): void {
+  move(from: UnpublishedStatus, to: 'BUILT' | 'PUBLISHED'): void {
     assert(this.versionBuildStatus === from, `version ${this.id} is ${this.versionBuildStatus}, not ${from}`);
     this.versionBuildStatus = to;
     if (to === 'PUBLISHED') this.publishedTime = this.lockedTime;
   }
 
   /** Ends a version that is not published. It can never be published afterwards (LCK-3, PAY-7). */
-  giveUp(to: 'BUILD_FAILED' | 'CANCELLED', failure: Required<VersionFailure>): void {
+  giveUp(to: GivenUpStatus, failure: Required<VersionFailure>): void {
     assert(isUnpublished(this.versionBuildStatus), `version ${this.id} is ${this.versionBuildStatus}`);
     this.versionBuildStatus = to;
     this.failureCode = failure.code.slice(0, 64);
@@ -595,7 +602,7 @@ export const AuditPlanTable = defineEntity({
     paymentOrderVersionId: id(),
     billCount: p.integer(),
     amount: money(),
-    status: text(16).$type<'PENDING' | 'APPROVED' | 'REJECTED'>(),
+    status: text(16).$type<AuditStatus>(),
     createTime: createdAt(),
     updateTime: createdAt(),
     stateVersion: stateVersion(),
@@ -606,7 +613,7 @@ export class AuditPlan extends AuditPlanTable.class {
   declare lockedTime: Date;
 
   /** An audit has one result, which never changes (PAY-6). */
-  decide(result: 'APPROVED' | 'REJECTED'): void {
+  decide(result: AuditDecision): void {
     assert(this.status === 'PENDING', `audit plan ${this.id} is ${this.status}`);
     this.status = result;
   }

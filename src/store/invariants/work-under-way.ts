@@ -4,6 +4,7 @@
  */
 
 import { NO_PUSH } from '../../domain/account-refresh.ts';
+import { WAITING_FOR_ACCOUNT, WAITING_FOR_DIFF, WAITING_FOR_SNAPSHOT } from '../../domain/place.ts';
 import { isPlatformChangeDue } from '../bills/platform-changes.ts';
 import { Task } from '../entities/engine.ts';
 import { placesNamed } from '../pushes/place-lists.ts';
@@ -14,13 +15,13 @@ const fullRefresh = alias(Task, 'full_task');
 const refresh = alias(Task, 'shard_task');
 
 /** Places of a written bill that has no difference yet: it is still being processed, has failed or was cancelled. */
-export const NOT_COMPARED = placesNamed(['DIFF_PENDING', 'DIFF_FAILED', 'CANCELLED']);
+export const NOT_COMPARED = placesNamed([...WAITING_FOR_DIFF, 'CANCELLED']);
 
 /** Places of a written bill whose account was not refreshed yet. */
-export const NOT_REFRESHED = `${NOT_COMPARED}, ${placesNamed(['ACCOUNT_PENDING', 'ACCOUNT_FAILED', 'SKIPPED'])}`;
+export const NOT_REFRESHED = `${NOT_COMPARED}, ${placesNamed([...WAITING_FOR_ACCOUNT, 'SKIPPED'])}`;
 
 /** Places of a written bill whose snapshot was not updated yet. */
-export const NOT_IN_SNAPSHOT = `${NOT_REFRESHED}, ${placesNamed(['SNAPSHOT_PENDING', 'SNAPSHOT_FAILED'])}`;
+export const NOT_IN_SNAPSHOT = `${NOT_REFRESHED}, ${placesNamed(WAITING_FOR_SNAPSHOT)}`;
 
 /** The text after JOIN that adds the place of the pushed row that wrote the partner's bill `bill`. */
 export function placeOfBill(

@@ -3,6 +3,8 @@
  *
  * An account is one station of one partner. A page is read in two steps: first its ids, then their complete rows.
  */
+
+import type { Side } from '../../domain/difference.ts';
 import { PartnerAccount, PlatformAccount } from '../entities/income.ts';
 import type { Sql } from '../sql.ts';
 import { AS, alias, narrowed, pick, type Statement, sql, verbatim } from '../statement.ts';
@@ -12,7 +14,7 @@ import { loadRows } from './load-rows.ts';
 import { itsPlatformStation, joinByPlatformStation, joinByStationNo, stationNames } from './names.ts';
 
 export interface AccountFilter {
-  readonly side: 'PARTNER' | 'PLATFORM';
+  readonly side: Side;
   /** Null: all partners. */
   readonly partnerOrgId: string | null;
   /** Filters only the partners' accounts. */

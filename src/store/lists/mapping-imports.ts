@@ -6,6 +6,7 @@ import {
   type RowOutcome,
   type ShownChanges,
   stateOfImport,
+  WRITING_OUTCOMES,
 } from '../../domain/mapping-import.ts';
 import { Task } from '../entities/engine.ts';
 import { MappingImport, MappingImportRow } from '../entities/mapping-import.ts';
@@ -77,7 +78,7 @@ async function readImports(db: Sql, ids: readonly string[]) {
         ROW_OUTCOMES.map((outcome) => [outcome, countRows((group) => group.outcome === outcome)]),
       ) as Record<RowOutcome, number>,
       // Unchanged and refused rows need not be saved.
-      pendingRows: countRows((group) => group.isDone === 0 && ['CREATED', 'CHANGED'].includes(group.outcome)),
+      pendingRows: countRows((group) => group.isDone === 0 && WRITING_OUTCOMES.includes(group.outcome)),
     };
   });
 }

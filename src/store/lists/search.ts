@@ -2,7 +2,7 @@
  * The console's search for stations, pushes and payment orders. `SearchTerms` has the parts of the typed text that may
  * be a number, a name or an id.
  */
-import type { SearchTerms } from '../../domain/search-terms.ts';
+import type { MatchedBy, SearchTerms } from '../../domain/search-terms.ts';
 import { PartnerAccount } from '../entities/income.ts';
 import { PropStation, StationMappingTable } from '../entities/partner.ts';
 import { PaymentOrderTable } from '../entities/payment.ts';
@@ -22,13 +22,6 @@ import {
 import { beginningWith } from '../text-in-sql.ts';
 import { loadRows } from './load-rows.ts';
 import { joinByStationNo, joinPartner, partnerName, stationNames } from './names.ts';
-
-export type MatchedBy =
-  | 'HOUSEHOLD_NAME'
-  | 'PARTNER_STATION_NO'
-  | 'PARTNER_STATION_ID'
-  | 'PLATFORM_STATION_NO'
-  | 'PLATFORM_STATION_ID';
 
 const m = alias(StationMappingTable, 'm');
 const a = alias(PartnerAccount, 'a');

@@ -5,12 +5,14 @@
  * A user confirms it with `startImport`. A task then repeats `listPendingRows` and `endImportRows`.
  */
 import type { ImportRow, RowOutcome, RowRefusal } from '../../domain/mapping-import.ts';
+import { WRITING_OUTCOMES } from '../../domain/mapping-import.ts';
 import type { MappingRequest } from '../../domain/station-mapping.ts';
 import { readClock } from '../clock.ts';
 import { MappingImport, MappingImportRow } from '../entities/mapping-import.ts';
 import { PropStation, StationMappingTable } from '../entities/partner.ts';
 import type { Sql } from '../sql.ts';
 import { alias, columnNames, type Picked, pick, picked, tableName, typed } from '../statement.ts';
+import { codesInSql } from '../text-in-sql.ts';
 
 const i = alias(MappingImport);
 const m = alias(StationMappingTable);
@@ -99,7 +101,7 @@ export async function startImport(
 }
 
 /** Rows that still have to create or change a mapping. Refused and unchanged rows need no work. */
-const PENDING = `${r.outcome} IN ('CREATED', 'CHANGED') AND ${r.isDone} = 0`;
+const PENDING = `${r.outcome} IN (${codesInSql(WRITING_OUTCOMES)}) AND ${r.isDone} = 0`;
 
 export interface PendingRow {
   readonly rowNo: number;

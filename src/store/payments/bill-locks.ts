@@ -3,14 +3,15 @@
  * RESERVED (during the submit) or ACTIVE (after publishing), and ends as RELEASED.
  */
 
-import { LIVE_LOCK_STATUSES } from '../../domain/lock-release.ts';
+import { LIVE_LOCK_STATUSES } from '../../domain/lock-status.ts';
 import { BillLock } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
 import { AS, alias, type Columns, type Statement, typed, verbatim } from '../statement.ts';
+import { codesInSql } from '../text-in-sql.ts';
 
 const locks = alias(BillLock, 'held');
 
-const LIVE = LIVE_LOCK_STATUSES.map((status) => `'${status}'`).join(', ');
+const LIVE = codesInSql(LIVE_LOCK_STATUSES);
 
 /** The SQL condition that a lock holds its month. */
 export function isLive(lock: Columns<'lockStatus'>): Statement {

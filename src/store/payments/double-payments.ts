@@ -5,6 +5,8 @@
  * The column `liveBillId` of an approval is its bill's id until it is withdrawn, then null. It is unique, so a bill has
  * at most one valid approval.
  */
+
+import type { ApprovalStatus } from '../../domain/reservation.ts';
 import { payableValueOf } from '../bills/partner-bills.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { StationMappingTable } from '../entities/partner.ts';
@@ -86,9 +88,6 @@ export function findBillToApprove(sql: Sql, partnerBillId: string): Promise<Bill
     [partnerBillId],
   );
 }
-
-/** USED: an order has reserved the bill. The approval is then still valid. */
-export type ApprovalStatus = 'OPEN' | 'USED' | 'WITHDRAWN';
 
 export interface ApprovalRow
   extends Picked<

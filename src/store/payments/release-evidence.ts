@@ -3,6 +3,8 @@
  * whose payment or audit result confirms the reason. The results are read from the stored answers (JSON) of the events
  * that reported them.
  */
+
+import type { PaymentReason } from '../../domain/payment-result.ts';
 import { OrderBill, PaymentEvent, PaymentFact, PaymentOrderVersionTable } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
 import { AS, alias, typed } from '../statement.ts';
@@ -12,8 +14,6 @@ const e = alias(PaymentEvent, 'e');
 const f = alias(PaymentFact, 'f');
 const ob = alias(OrderBill, 'ob');
 const v = alias(PaymentOrderVersionTable, 'v');
-
-export type PaymentReason = 'PAYMENT_SUCCESS' | 'PARTIAL_PAYMENT' | 'PAYMENT_FAIL';
 
 /** The number of order bills, and how many of them have a result that confirms the reason. */
 export interface BillEvidence {

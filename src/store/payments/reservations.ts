@@ -4,6 +4,8 @@
  * A submit builds a new version of a payment order. Each of its bills is either reserved, with a new lock, or kept: the
  * order's published version holds the lock already. `dataVersion` is the number of a version within its order.
  */
+
+import type { PaymentFlow } from '../../domain/partner.ts';
 import { liveLockKey } from '../../domain/payment-submit.ts';
 import { IncomeDifference } from '../entities/difference.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
@@ -40,7 +42,7 @@ export interface ReservableBill
   readonly freeze: string | null;
   readonly partnerQueryStatus: string | null;
   readonly preRentCheckResult: string | null;
-  readonly paymentFlow: 'ENABLED' | 'DISABLED' | null;
+  readonly paymentFlow: PaymentFlow | null;
   /** The live lock on the station's month, with its order and version number; all null if the month is free. */
   readonly lockId: string | null;
   readonly lockOrderId: string | null;

@@ -3,9 +3,8 @@
  * closed out: its bill locks are released and its submit is detached. It is cancelled once no obstacle is left.
  */
 import { wholeReleaseKey } from '../../domain/lock-release.ts';
-import { CLOSED_OUT, submitTaskKey } from '../../domain/payment-submit.ts';
+import { CLOSED_OUT, GIVEN_UP_STATUSES, submitTaskKey } from '../../domain/payment-submit.ts';
 import { sessionCleanupCode } from '../../domain/task-codes.ts';
-import { TaskStatus } from '../../domain/task-status.ts';
 import { StageSlot, Task } from '../entities/engine.ts';
 import {
   AsyncOperationLog,
@@ -16,8 +15,8 @@ import {
 } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
 import { AS, alias, matches, pick, type SqlText, sql, typed, verbatim } from '../statement.ts';
-import { isOpen } from '../tasks/task-conditions.ts';
-import { beginningWith, textInSql } from '../text-in-sql.ts';
+import { isOpen, isUnfinished } from '../tasks/task-conditions.ts';
+import { beginningWith, codesInSql, textInSql } from '../text-in-sql.ts';
 import { isLive } from './bill-locks.ts';
 
 const l = alias(BillLock, 'l');
@@ -118,7 +117,7 @@ async function findOpenOperation(sql: Sql, versionIds: readonly string[]): Obsta
     typed`SELECT ${o.eventId.as('what')} FROM ${o}
        LEFT JOIN ${t} ON ${t.taskCode} = JSON_UNQUOTE(JSON_EXTRACT(${o.detail}, '$.taskCode'))
       WHERE ${o.targetType} = 'PAYMENT_ORDER_VERSION' AND ${o.targetId} IN (?)
-        AND (${t.id} IS NULL OR ${t.status} NOT IN (${TaskStatus.SUCCESS}, ${TaskStatus.CANCELLED}))
+        AND (${t.id} IS NULL OR ${isUnfinished(t)})
       ORDER BY ${o.id}`,
     [versionIds],
   );
@@ -130,7 +129,7 @@ async function findLiveVersion(sql: Sql, sessionId: string): ObstacleLookup {
     sql,
     'version',
     typed`SELECT CONCAT(${v.id}, ' ', ${v.versionBuildStatus}) ${AS.text('what')} FROM ${v}
-      WHERE ${v.sessionId} = ? AND ${v.versionBuildStatus} NOT IN ('BUILD_FAILED', 'CANCELLED')
+      WHERE ${v.sessionId} = ? AND ${v.versionBuildStatus} NOT IN (${codesInSql(GIVEN_UP_STATUSES)})
       ORDER BY ${v.id}`,
     [sessionId],
   );

@@ -2,10 +2,11 @@
  * Statements on `selection_submit_batch`. Despite its name, such a batch is the row with the status and progress of one
  * phase of a payment submit, such as BUILD or PUBLISH (PAY-2, LCK-28).
  */
-import { BATCH_PHASES, type BatchPhase } from '../../domain/payment-submit.ts';
+import { BATCH_PHASES, type BatchPhase, ENDED_BATCH_STATUSES } from '../../domain/payment-submit.ts';
 import { SubmitBatch, SubmitBatchTable } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
 import { alias, columnNames, pick, sql, tableName } from '../statement.ts';
+import { codesInSql } from '../text-in-sql.ts';
 import type { Transaction } from '../transaction.ts';
 
 const b = alias(SubmitBatchTable, 'b');
@@ -56,7 +57,7 @@ export async function cancelOpenPhases(db: Sql, versionId: string): Promise<void
         SET ${b.batchStatus} = 'CANCELLED', ${b.stateVersion} = ${b.stateVersion} + 1,
             ${b.updateTime} = NOW(3)
       WHERE ${b.paymentOrderVersionId} = ? AND ${b.batchPhase} <> 'LOCK_RELEASE'
-        AND ${b.batchStatus} NOT IN ('DONE', 'CANCELLED')`,
+        AND ${b.batchStatus} NOT IN (${codesInSql(ENDED_BATCH_STATUSES)})`,
     [versionId],
   );
 }

@@ -14,6 +14,8 @@ import {
   isReopening,
   Place,
   type PlaceName,
+  WAITING_FOR_ACCOUNT,
+  WAITING_FOR_SNAPSHOT,
 } from '../../domain/place.ts';
 import { BillSnapshot, IncomeDifference } from '../entities/difference.ts';
 import { PartnerBill } from '../entities/income.ts';
@@ -222,10 +224,9 @@ export async function moveToSnapshot(
     snapshotGeneration: generation,
     ...next,
   }));
-  await changePlaces(sql, pushId, ['ACCOUNT_PENDING', 'ACCOUNT_FAILED'], changes);
+  await changePlaces(sql, pushId, WAITING_FOR_ACCOUNT, changes);
 }
 
-const WAITING_FOR_SNAPSHOT: readonly PlaceName[] = ['SNAPSHOT_PENDING', 'SNAPSHOT_FAILED'];
 const LOCK_SNAPSHOT_WAITERS = typed`SELECT ${PLACE_COLUMNS} FROM ${w} FORCE INDEX (idx_place_snapshot_task)
   WHERE ${w.snapshotTaskId} IN (?) AND ${w.place} IN (${placesNamed(WAITING_FOR_SNAPSHOT)}) FOR UPDATE`;
 /** The rows are sent as JSON, because they may exist only in memory. `ordinal` is their position in it, from 1. */

@@ -25,6 +25,7 @@ import {
 } from '../entities/push.ts';
 import type { Sql } from '../sql.ts';
 import { AS, alias, type Column, type Picked, pick, type Statement, typed } from '../statement.ts';
+import { isFinished, isUnfinished } from '../tasks/task-conditions.ts';
 import { countStationTasks, readPlaces } from './coverage.ts';
 import { placesNamed } from './place-lists.ts';
 import { wroteBill } from './station-units.ts';
@@ -91,7 +92,7 @@ const KEEP_REASON_QUERIES: Readonly<Record<KeepReason, string>> = {
      WHERE ${p.pushId} = ? AND ${i.pushId} = ${p.pushId} AND ${i.expiresAt} > ?`,
   OPEN: `SELECT 1 FROM ${opened} WHERE ${opened.pushId} = ?`,
   TASK_UNFINISHED: `SELECT 1 FROM ${tasks}
-     WHERE ${tasks.pushId} = ? AND ${tasks.status} NOT IN (${TaskStatus.SUCCESS}, ${TaskStatus.CANCELLED})`,
+     WHERE ${tasks.pushId} = ? AND ${isUnfinished(tasks)}`,
   HANDOVER_OPEN: `SELECT 1 FROM ${p} JOIN ${h} FORCE INDEX (idx_handover_open)
       ON ${h.partnerOrgId} = ${p.partnerOrgId} AND ${h.messageTaskId} = ${NO_MESSAGE} AND ${h.pushId} = ${p.pushId}
      WHERE ${p.pushId} = ?`,
@@ -211,7 +212,7 @@ async function removeEndedTasks(
     ids.length,
     'removing ended tasks',
     `DELETE FROM ${tasks} WHERE ${tasks.id} IN (?)
-        AND ${tasks.status} IN (${TaskStatus.SUCCESS}, ${TaskStatus.CANCELLED})`,
+        AND ${isFinished(tasks)}`,
     [ids],
   );
   return { removed: { task_stop_request: requests, fi_async_task: ids.length }, more: ids.length === limit };

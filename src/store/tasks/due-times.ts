@@ -10,6 +10,7 @@ import { Task } from '../entities/engine.ts';
 import type { Sql } from '../sql.ts';
 import { alias, pick, picked, typed } from '../statement.ts';
 import type { Lane } from './slots.ts';
+import { isPendingOrFailed } from './task-conditions.ts';
 
 const t = alias(Task);
 const selected = picked(Task);
@@ -52,7 +53,7 @@ export async function bringForward(
   if (wronglyDelayed.length === 0) return 0;
   return sql.change(
     `UPDATE ${t} SET ${t.nextExecuteTime} = NOW(3), ${t.updateTime} = NOW(3)
-      WHERE ${t.id} IN (?) AND ${t.status} IN (${TaskStatus.PENDING}, ${TaskStatus.FAILED})
+      WHERE ${t.id} IN (?) AND ${isPendingOrFailed(t)}
         AND ${t.nextExecuteTime} > NOW(3)`,
     [wronglyDelayed.map(({ id }) => id).sort(compareIds)],
   );

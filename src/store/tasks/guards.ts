@@ -4,6 +4,7 @@
  */
 
 import { compareIds } from '../../domain/compare-ids.ts';
+import type { GuardKind } from '../../domain/engine-states.ts';
 import { BusyError } from '../../errors.ts';
 import { StationGuard } from '../entities/engine.ts';
 import type { Sql } from '../sql.ts';
@@ -51,8 +52,6 @@ export function guardOfText(text: string): GuardKey | null {
   if (partnerOrgId === undefined || partnerStationNo === undefined) return null;
   return partnerStationGuard(partnerOrgId, partnerStationNo);
 }
-
-export type GuardKind = 'PARTNER_STATION' | 'PLATFORM_STATION';
 
 export function kindOf(kind: GuardKind): number {
   return kind === 'PARTNER_STATION' ? PARTNER_STATION : PLATFORM_STATION;

@@ -2,6 +2,8 @@
  * Pauses of stages, partners and the scheduler's jobs (ENG-14, RET-1): who paused what, when and why. They are rows in
  * MySQL that every claim checks, so a pause stays in force even if Redis loses its data.
  */
+
+import type { PauseKind } from '../../domain/engine-states.ts';
 import type { StageName } from '../../domain/stage.ts';
 import { assert } from '../../errors.ts';
 import { StageControlTable } from '../entities/engine.ts';
@@ -100,7 +102,7 @@ export async function listStageStates(sql: Sql): Promise<StageState[]> {
 
 /** A pause that is in force: of a stage for all partners, or of a partner at all stages. */
 export interface CurrentPause extends Pause {
-  readonly kind: 'STAGE' | 'PARTNER';
+  readonly kind: PauseKind;
   readonly stage: StageName | null;
   readonly partnerOrgId: string | null;
   readonly partnerName: string | null;

@@ -4,12 +4,12 @@
  * A stop request has its own table, because the row of a running task is locked by its worker.
  */
 import type { StageName } from '../../domain/stage.ts';
-import { TaskStatus } from '../../domain/task-status.ts';
 import { StageControl, StageControlTable, Task, TaskStopRequest } from '../entities/engine.ts';
 import type { Sql } from '../sql.ts';
 import { alias, columnNames, pick, tableName, typed } from '../statement.ts';
 import type { Transaction } from '../transaction.ts';
 import { changeControl, type PauseChange } from './pauses.ts';
+import { isFinished } from './task-conditions.ts';
 
 const c = alias(StageControlTable);
 const r = alias(TaskStopRequest, 'r');
@@ -60,7 +60,7 @@ const STALE_REQUESTS_MAX = 100;
 export async function removeStaleStopRequests(sql: Sql): Promise<number> {
   const stale = await sql.many(
     typed`SELECT ${pick(r, 'taskId')} FROM ${r} JOIN ${t} ON ${t.id} = ${r.taskId}
-      WHERE ${t.status} IN (${TaskStatus.SUCCESS}, ${TaskStatus.CANCELLED}) LIMIT ${STALE_REQUESTS_MAX}`,
+      WHERE ${isFinished(t)} LIMIT ${STALE_REQUESTS_MAX}`,
   );
   return removeStopRequests(
     sql,

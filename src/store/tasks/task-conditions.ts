@@ -2,7 +2,7 @@
  * SQL conditions on the state of a task. Each function takes an alias of the task table and returns SQL text. The
  * status FAILED is not final: such a task is retried while it has attempts left.
  */
-import { Activation, TaskStatus } from '../../domain/task-status.ts';
+import { Activation, FINAL_STATUSES, TaskStatus } from '../../domain/task-status.ts';
 import type { Columns } from '../statement.ts';
 
 export const UNFINISHED_STATUSES = [TaskStatus.PENDING, TaskStatus.RUNNING, TaskStatus.FAILED] as const;
@@ -24,6 +24,15 @@ export function isOpen(task: Columns<'status' | 'retryCount' | 'maxRetryCount' |
 /** Like `isOpen`, but also true for a task that has no attempts left and waits for a person. */
 export function isUnfinished(task: Columns<'status'>): string {
   return `${task.status} IN (${UNFINISHED_STATUSES.join(', ')})`;
+}
+
+export function isFinished(task: Columns<'status'>): string {
+  return `${task.status} IN (${FINAL_STATUSES.join(', ')})`;
+}
+
+/** True for an unfinished task that no worker holds. */
+export function isPendingOrFailed(task: Columns<'status'>): string {
+  return `${task.status} IN (${TaskStatus.PENDING}, ${TaskStatus.FAILED})`;
 }
 
 /** True if the task has had no end, retry, crash or stop yet (STA-17, STA-18). */

@@ -9,7 +9,7 @@ import { Activation, TaskStatus } from '../../domain/task-status.ts';
 import { Task } from '../entities/engine.ts';
 import type { Sql, SqlValue } from '../sql.ts';
 import { alias, pick, typed } from '../statement.ts';
-import { isUnfinished } from './task-conditions.ts';
+import { isPendingOrFailed, isUnfinished } from './task-conditions.ts';
 import { TASK_COLUMNS, type TaskRow } from './tasks.ts';
 
 const t = alias(Task);
@@ -19,7 +19,7 @@ export async function lockTasksToRun(sql: Sql, ids: readonly string[]): Promise<
   if (ids.length === 0) return [];
   return sql.many<TaskRow>(
     typed`SELECT ${TASK_COLUMNS} FROM ${t}
-      WHERE ${t.id} IN (?) AND ${t.status} IN (${TaskStatus.PENDING}, ${TaskStatus.FAILED})
+      WHERE ${t.id} IN (?) AND ${isPendingOrFailed(t)}
         AND ${t.activation} = ${Activation.ACTIVE}
       ORDER BY ${t.id} FOR UPDATE`,
     [ids],
@@ -42,7 +42,7 @@ export async function markManuallyDue(sql: Sql, ids: readonly string[]): Promise
 export async function stopIfWaiting(sql: Sql, id: string): Promise<boolean> {
   const matched = await sql.change(
     `UPDATE ${t} SET ${t.activation} = ${Activation.STOPPED}, ${t.updateTime} = NOW(3)
-      WHERE ${t.id} = ? AND ${t.status} IN (${TaskStatus.PENDING}, ${TaskStatus.FAILED})`,
+      WHERE ${t.id} = ? AND ${isPendingOrFailed(t)}`,
     [id],
   );
   return matched === 1;
@@ -53,7 +53,7 @@ export async function resumeIfStopped(sql: Sql, id: string): Promise<boolean> {
     `UPDATE ${t} SET ${t.activation} = ${Activation.ACTIVE}, ${t.nextExecuteTime} = NOW(3),
             ${t.updateTime} = NOW(3)
       WHERE ${t.id} = ? AND ${t.activation} = ${Activation.STOPPED}
-        AND ${t.status} IN (${TaskStatus.PENDING}, ${TaskStatus.FAILED})`,
+        AND ${isPendingOrFailed(t)}`,
     [id],
   );
   return matched === 1;
@@ -80,7 +80,7 @@ export async function cancelIfWaiting(sql: Sql, id: string, reason: string): Pro
         SET ${t.status} = ${TaskStatus.CANCELLED}, ${t.retryCount} = ${t.maxRetryCount},
             ${t.errorCode} = 'CANCELLED', ${t.errorMessage} = ?,
             ${t.finishedTime} = NOW(3), ${t.updateTime} = NOW(3)
-      WHERE ${t.id} = ? AND ${t.status} IN (${TaskStatus.PENDING}, ${TaskStatus.FAILED})`,
+      WHERE ${t.id} = ? AND ${isPendingOrFailed(t)}`,
     [reason.slice(0, 1000), id],
   );
   return matched === 1;
@@ -139,7 +139,7 @@ export async function lockWaitingTasks(
   sql: Sql,
   where: { stage: StageName; partnerOrgId: string },
 ): Promise<TaskRow[]> {
-  const waiting = `${t.status} IN (${TaskStatus.PENDING}, ${TaskStatus.FAILED})`;
+  const waiting = isPendingOrFailed(t);
   const candidates = await sql.many(
     typed`SELECT ${pick(t, 'id')} FROM ${t} FORCE INDEX (idx_task_push)
       WHERE ${t.pushId} = 0 AND ${t.stage} = ? AND ${waiting} AND ${t.partnerOrgId} = ?`,

@@ -4,15 +4,13 @@
  */
 import { Flex, Input, Radio } from 'antd';
 import { useState } from 'react';
+import type { Signing } from '../../../../src/domain/partner.ts';
+import { SIGNINGS } from '../../../../src/domain/partner.ts';
 import { createCredential, type NewCredential } from '../../api/client.ts';
 import { ActionButton } from '../../parts/action-button.tsx';
 import { Field } from '../../parts/field.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { NewKey } from './new-key.tsx';
-
-/** Whether the requests that use the key cannot, may or must be signed. */
-type Signing = NewCredential['signing'];
-const SIGNINGS: readonly Signing[] = ['NONE', 'OPTIONAL', 'REQUIRED'];
 
 interface CreateKeyProps {
   readonly partnerOrgId: string;

@@ -1,10 +1,12 @@
 /** Chooses who pays the households of a partner, and says what the choice means. */
 import { Radio } from 'antd';
+import type { PaymentFlow } from '../../../../src/domain/partner.ts';
+import { PAYMENT_FLOWS } from '../../../../src/domain/partner.ts';
 import { useTexts } from '../../texts/language.ts';
 
 /** ENABLED: we pay. DISABLED: the partner pays. NONE: not decided yet, which is null in the API. */
-export type Flow = 'ENABLED' | 'DISABLED' | 'NONE';
-const FLOWS: readonly Flow[] = ['ENABLED', 'DISABLED', 'NONE'];
+export type Flow = PaymentFlow | 'NONE';
+const FLOWS: readonly Flow[] = [...PAYMENT_FLOWS, 'NONE'];
 
 interface FlowFieldProps {
   readonly value: Flow;
