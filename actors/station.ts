@@ -13,7 +13,7 @@
  * Protected by: slot, station leases, station guards.
  */
 
-import { compareIds } from '../src/domain/compare-ids.ts';
+import { compareIds } from '../src/domain/ids.ts';
 import { WAITING_FOR_STATION } from '../src/domain/place.ts';
 import type { StageName } from '../src/domain/stage.ts';
 import { assert, BusyError, Failure } from '../src/errors.ts';
@@ -46,6 +46,7 @@ import {
   type GuardWithFence,
   guardText,
   lockGuards,
+  NO_FENCE,
   readFences,
 } from '../src/store/tasks/guards.ts';
 import type { TaskRow } from '../src/store/tasks/tasks.ts';
@@ -153,11 +154,11 @@ class StationActor implements StageHandler {
   /** Returns null if Redis does not answer. The tasks are then postponed, and nothing is lost (STA-3, STA-4). */
   async #acquire(units: readonly StationUnit[]): Promise<HeldLeases | null> {
     const keys = distinctKeys(units.flatMap(guardKeysOf));
-    // A new lease needs a higher fence than its guard row has, even if Redis has lost its counters. '0': no row yet.
+    // A new lease needs a higher fence than its guard row has, even if Redis has lost its counters.
     const storedFences = await readFences(this.#needs.store, keys);
     const requests = keys.map((key) => ({
       name: guardText(key),
-      floor: storedFences.get(guardText(key)) ?? '0',
+      floor: storedFences.get(guardText(key)) ?? NO_FENCE,
     }));
     return acquireLeases(this.#needs.leases, requests).catch(() => null);
   }

@@ -6,7 +6,7 @@ import { Queue, Worker } from 'bullmq';
 import type { Redis } from 'ioredis';
 import { runActors } from '../actors/run.ts';
 import { Waker } from '../queues/wake.ts';
-import { NO_PUSH } from '../src/domain/account-refresh.ts';
+import { NO_PUSH } from '../src/domain/ids.ts';
 import type { StageName } from '../src/domain/stage.ts';
 import { TaskStatus } from '../src/domain/task-status.ts';
 import { silentObserver } from '../src/metrics/observer.ts';

@@ -10,6 +10,9 @@ import { LOCK_RELEASE_ATTEMPTS_MAX, LOCK_RELEASE_TASK_TYPE } from '../src/domain
 import type { StageName } from '../src/domain/stage.ts';
 import type { StageRoute } from './stage-route.ts';
 
+/** Both stages that refresh accounts have tasks of this type. */
+const REFRESH_TASK_TYPE = 'RESIDENT_INCOME_PAYMENT_STATUS_BULK_REFRESH';
+
 /** A usual push has 12 bills for each station, one for each month of a year. At a month-end it has only one. */
 const USUAL_BILLS = 12;
 
@@ -41,7 +44,7 @@ export const route: readonly StageRoute[] = [
   {
     stage: 'account-shard',
     actor: 'account-shard',
-    taskType: 'RESIDENT_INCOME_PAYMENT_STATUS_BULK_REFRESH',
+    taskType: REFRESH_TASK_TYPE,
     capDefault: 4,
     claimSizeMax: 1,
     attemptsMax: 8,
@@ -54,7 +57,7 @@ export const route: readonly StageRoute[] = [
   {
     stage: 'account-full',
     actor: 'account-shard',
-    taskType: 'RESIDENT_INCOME_PAYMENT_STATUS_BULK_REFRESH',
+    taskType: REFRESH_TASK_TYPE,
     capDefault: 1,
     claimSizeMax: 1,
     attemptsMax: 8,

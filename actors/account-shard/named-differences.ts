@@ -11,13 +11,13 @@ import {
   type AccountRefresh,
   type AccountScope,
   type AccountUnit,
-  NO_PUSH,
   type RefreshProgress,
   readRefresh,
   remainingScopes,
   SCOPE_VERSION,
   unitOf,
 } from '../../src/domain/account-refresh.ts';
+import { NO_PUSH } from '../../src/domain/ids.ts';
 import { isMonth } from '../../src/domain/month.ts';
 import { WAITING_FOR_ACCOUNT } from '../../src/domain/place.ts';
 import { Failure } from '../../src/errors.ts';

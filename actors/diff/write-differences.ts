@@ -2,8 +2,9 @@
  * Compares the partner's bills with our own (the two sides), and writes one difference for each station and month. The
  * caller updates the monthly summaries from the old and new values (DIF-7 to DIF-9).
  */
-import { compareIds } from '../../src/domain/compare-ids.ts';
+
 import { compareSides } from '../../src/domain/difference.ts';
+import { compareIds, NO_PUSH } from '../../src/domain/ids.ts';
 import { differenceKey } from '../../src/domain/read-back.ts';
 import type { PartnerBillSide, PartnerTerms } from '../../src/store/bills/difference-inputs.ts';
 import {
@@ -49,9 +50,6 @@ export async function writeDifferences(
   }));
 }
 
-/** The order number of a difference without a partner bill. */
-const NO_ORDER_NUMBER = '0';
-
 function differenceOf(terms: PartnerTerms, side: StationSides, month: ComparedMonth): DifferenceRow {
   const { billYearMonth, bill } = month;
   const platformBill = side.platformBills.get(billYearMonth) ?? null;
@@ -67,8 +65,8 @@ function differenceOf(terms: PartnerTerms, side: StationSides, month: ComparedMo
     platformAccountId: side.platformAccountIds[0] ?? null,
     ...comparison,
     partnerQueryStatus: bill?.partnerQueryStatus ?? null,
-    acceptNo: bill?.acceptNo ?? NO_ORDER_NUMBER,
-    dataVersion: bill?.dataVersion ?? NO_ORDER_NUMBER,
+    acceptNo: bill?.acceptNo ?? NO_PUSH,
+    dataVersion: bill?.dataVersion ?? NO_PUSH,
   };
 }
 

@@ -2,6 +2,8 @@
  * The progress of a task that releases bill locks. It releases them in the order of their ids, one batch in each
  * transaction. The progress is stored in the task's `result` (LCK-16).
  */
+
+import { BEFORE_FIRST_ID } from '../../src/domain/ids.ts';
 import type { TaskRow } from '../../src/store/tasks/tasks.ts';
 
 export interface ReleaseProgress {
@@ -12,7 +14,7 @@ export interface ReleaseProgress {
   readonly batchCount: number;
 }
 
-export const NOT_STARTED: ReleaseProgress = { cursor: '0', releasedCount: 0, batchCount: 0 };
+export const NOT_STARTED: ReleaseProgress = { cursor: BEFORE_FIRST_ID, releasedCount: 0, batchCount: 0 };
 
 export function progressOf(task: TaskRow): ReleaseProgress {
   return (task.result as ReleaseProgress | null) ?? NOT_STARTED;

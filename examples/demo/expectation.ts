@@ -10,7 +10,7 @@ import type { PlaceName } from '../../src/domain/place.ts';
 import type { Text } from '../../src/domain/text.ts';
 import { EXAMPLES_FOLDER } from './load-example.ts';
 
-export interface RowsAndAmount {
+export interface Share {
   readonly rows: number;
   /** Sum of the pushed rents in CNY. */
   readonly amount: string;
@@ -24,7 +24,7 @@ export interface RefusedRow {
   readonly reason: string;
 }
 
-export type Places = Readonly<Partial<Record<PlaceName, RowsAndAmount>>>;
+export type Places = Readonly<Partial<Record<PlaceName, Share>>>;
 
 export interface ExpectedPush {
   /** File name within `examples/pushes/`. */
@@ -35,8 +35,8 @@ export interface ExpectedPush {
   /** `main` is the partner's file for the month. The other two kinds arrive while that file is being processed. */
   readonly kind: 'main' | 'correction' | 'late';
   readonly title: Text;
-  readonly requested: RowsAndAmount;
-  readonly accepted: RowsAndAmount;
+  readonly requested: Share;
+  readonly accepted: Share;
   readonly refused: readonly RefusedRow[];
   /** Expected when nothing is in progress any more, before the repair. */
   readonly places: Places;

@@ -1,6 +1,6 @@
 /** Chooses and verifies the bills for the payment scenes: six roofs of one month, neither paid nor locked. */
 import type { ApiClient } from '../../src/cli/api-client.ts';
-import { compareIds } from '../../src/domain/compare-ids.ts';
+import { compareIds } from '../../src/domain/ids.ts';
 import { ADMIN_API, listAll, waitFor } from './payment-api.ts';
 
 export interface SceneBill {

@@ -3,9 +3,10 @@ import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ApiClient } from '../../src/cli/api-client.ts';
-import type { PushReply, RowsAndAmount } from '../../src/cli/push-report.ts';
+import type { PushReply } from '../../src/cli/push-report.ts';
 import { sendPush } from '../../src/cli/send-push.ts';
 import type { WatchedPush } from '../../src/cli/watch-pushes.ts';
+import type { Share } from '../../src/domain/funnel.ts';
 import { moneyText, sumOf } from '../../src/domain/money.ts';
 import type { ExpectedPush } from './expectation.ts';
 import { EXAMPLES_FOLDER } from './load-example.ts';
@@ -15,7 +16,7 @@ export interface SentPush extends WatchedPush {
   readonly expected: ExpectedPush;
   readonly reply: PushReply;
   /** Number of rows and sum of the rents in the file itself. */
-  readonly fileTotals: RowsAndAmount;
+  readonly fileTotals: Share;
 }
 
 const LABEL_SUFFIXES = { main: '', correction: ' corr.', late: ' late' };
@@ -38,7 +39,7 @@ export async function sendExample(world: World, expected: ExpectedPush): Promise
 const AMOUNT = /^[0-9]{1,16}(\.[0-9]{1,2})?$/;
 
 /** A rent that is not a valid amount counts as 0 (DEC-17). */
-function totalsOf(file: string): RowsAndAmount {
+function totalsOf(file: string): Share {
   const { stations } = JSON.parse(readFileSync(file, 'utf8')) as {
     stations: { bills: { rent: string }[] }[];
   };

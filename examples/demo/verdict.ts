@@ -3,7 +3,8 @@
  * a fault, is a sentence. The demo reads the coverage twice: before and after it repairs a failed station.
  */
 
-import type { PushReply, PushReport, RowsAndAmount } from '../../src/cli/push-report.ts';
+import type { PushReply, PushReport } from '../../src/cli/push-report.ts';
+import type { Share } from '../../src/domain/funnel.ts';
 import { moneyText, sumOf } from '../../src/domain/money.ts';
 import type { PlaceName } from '../../src/domain/place.ts';
 import { sameText, type Text } from '../../src/domain/text.ts';
@@ -27,7 +28,7 @@ const CURRENT_SHARE_MIN = 0.9;
 
 export interface Observed {
   readonly expected: ExpectedPush;
-  readonly fileTotals: RowsAndAmount;
+  readonly fileTotals: Share;
   readonly reply: PushReply;
   readonly before: PushReport;
   readonly afterRepair: PushReport;
@@ -54,7 +55,7 @@ export function verdict(pushes: readonly Observed[]): Text[] {
 
 /** The sums of the file, of the reply and of the coverage must be equal. */
 function totalFaults({ expected, fileTotals, reply, before, afterRepair }: Observed): Text[] {
-  const totalsBySource: [Text, RowsAndAmount][] = [
+  const totalsBySource: [Text, Share][] = [
     [sameText('expected.json'), expected.requested],
     [
       { en: 'the reply', zh: '回执' },
@@ -129,20 +130,20 @@ function rowsAtCurrent(report: PushReport): number {
   return report.places.find(({ place }) => place === 'CURRENT')?.rows ?? 0;
 }
 
-const NO_ROWS: RowsAndAmount = { rows: 0, amount: '0.00' };
+const NO_ROWS: Share = { rows: 0, amount: '0.00' };
 
-function sumOfPlaces(report: PushReport): RowsAndAmount {
+function sumOfPlaces(report: PushReport): Share {
   return {
     rows: sum(report.places.map(({ rows }) => rows)),
     amount: moneyText(sumOf(report.places.map(({ amount }) => amount))),
   };
 }
 
-function isSame(left: RowsAndAmount, right: RowsAndAmount): boolean {
+function isSame(left: Share, right: Share): boolean {
   return left.rows === right.rows && sumOf([left.amount]).equals(sumOf([right.amount]));
 }
 
-function totalText({ rows, amount }: RowsAndAmount): Text {
+function totalText({ rows, amount }: Share): Text {
   return { en: `${rows} rows, ${amount} CNY`, zh: `${rows} 行（${amount} 元）` };
 }
 

@@ -5,7 +5,7 @@
  * releases the lock of `LOCKED_MEANWHILE` and retries its station.
  */
 
-import type { Expectation, ExpectedPush, RefusedRow, RowsAndAmount } from '../demo/expectation.ts';
+import type { Expectation, ExpectedPush, RefusedRow, Share } from '../demo/expectation.ts';
 import { type Fen, yuan } from './fen.ts';
 import { countedRent, type ExamplePush, examplePushes, type PushedStation } from './pushes.ts';
 import {
@@ -133,13 +133,13 @@ function refusedRow(row: Row): RefusedRow {
   };
 }
 
-function byPlace(rows: readonly Row[], placeOfRow: (row: Row) => string): Record<string, RowsAndAmount> {
+function byPlace(rows: readonly Row[], placeOfRow: (row: Row) => string): Record<string, Share> {
   const groups = Map.groupBy(rows, placeOfRow);
   return Object.fromEntries(
     [...groups].sort(([a], [b]) => (a < b ? -1 : 1)).map(([place, group]) => [place, sumOf(group)]),
   );
 }
 
-function sumOf(rows: readonly Row[]): RowsAndAmount {
+function sumOf(rows: readonly Row[]): Share {
   return { rows: rows.length, amount: yuan(rows.reduce((sum, row) => sum + row.rent, 0)) };
 }

@@ -6,7 +6,7 @@
  * always attempt 1 of version 1.
  */
 
-import { NO_PUSH } from '../../src/domain/account-refresh.ts';
+import { NO_PUSH } from '../../src/domain/ids.ts';
 import {
   liveLockKey,
   releasedLockKey,

@@ -6,6 +6,7 @@
  * A pushed row is one bill of a push. The items are yielded page by page.
  */
 
+import { BEFORE_FIRST_ID } from '../domain/ids.ts';
 import { Place } from '../domain/place.ts';
 import { failedTaskCodeOf, type TracedRow } from '../domain/row-trace.ts';
 import { STAGES, type StageName } from '../domain/stage.ts';
@@ -107,7 +108,7 @@ async function* listOtherTasks(
   listedTaskIds: ReadonlySet<string>,
 ): AsyncGenerator<NewItem[]> {
   const stages = RETRIED_STAGES.filter((one) => stage === null || one === stage);
-  let afterId = '0';
+  let afterId = BEFORE_FIRST_ID;
   while (stages.length > 0) {
     const filter = { stages, partnerOrgId, pushId, errorCode: reason };
     const tasks = await listPermanentlyFailedTasks(db, filter, { afterId, limit: PAGE_SIZE });

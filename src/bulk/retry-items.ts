@@ -5,7 +5,8 @@
  * An item is one line of the preview: a failed bill or task. Several items may share a task. The result of an item is
  * its `obstacle`: the reason why it was left out, or null if it was retried.
  */
-import { type AccountRefresh, type AccountScope, NO_PUSH } from '../domain/account-refresh.ts';
+import type { AccountRefresh, AccountScope } from '../domain/account-refresh.ts';
+import { NO_PUSH } from '../domain/ids.ts';
 import { tracedBy } from '../domain/parent-trace.ts';
 import { TaskStatus } from '../domain/task-status.ts';
 import { acceptRefreshes, listScopes } from '../ledger/refresh-accounts.ts';

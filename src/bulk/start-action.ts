@@ -1,7 +1,7 @@
 /** Starts a bulk action after its preview. Its task does the work, even if the browser is closed (BLK-2). */
 import { routeOf } from '../../queues/route.ts';
-import { NO_PUSH } from '../domain/account-refresh.ts';
 import { type BulkActionKind, bulkActionTaskCode } from '../domain/bulk-action.ts';
+import { NO_PARTNER, NO_PUSH } from '../domain/ids.ts';
 import { RefusedError } from '../errors.ts';
 import { sumItems } from '../store/lists/bulk-actions.ts';
 import { lockBulkAction, startAction } from '../store/people/bulk-actions.ts';
@@ -9,9 +9,6 @@ import { recordOperation } from '../store/people/operation-audit.ts';
 import { setSlotCount } from '../store/tasks/slots.ts';
 import type { Store } from '../store/transaction.ts';
 import { acceptTasks } from '../tasks/accept-tasks.ts';
-
-/** The tasks of bulk actions belong to no partner. */
-const NO_PARTNER = '0';
 
 export interface Start {
   readonly actionId: string;

@@ -3,11 +3,14 @@
  * not (COV-0, COV-1). A row is a pushed bill, and its place says how far it has come; `CURRENT` means done. Each place
  * gets a line with its rows and their amount, followed by an indented line for each reason.
  */
+
+import type { Share } from '../domain/funnel.ts';
+import { shanghaiTime } from '../domain/month.ts';
 import type { PlaceName } from '../domain/place.ts';
 import type { Words } from '../domain/words/words.ts';
-import { countOf, grouped, shanghaiTime, share } from './figures.ts';
+import { countOf, grouped, share } from './figures.ts';
 import { PLACE_EXPLANATIONS, PLACE_ORDER } from './place-explanations.ts';
-import type { PlaceSum, PushReport, RowsAndAmount } from './push-report.ts';
+import type { PlaceSum, PushReport } from './push-report.ts';
 import { say } from './say.ts';
 
 /** Rows at one place that are there for the same reason. */
@@ -51,7 +54,7 @@ function pauseLines({ pausedSince }: PushReport): string[] {
   ];
 }
 
-const NO_ROWS: RowsAndAmount = { rows: 0, amount: '0.00' };
+const NO_ROWS: Share = { rows: 0, amount: '0.00' };
 
 const STATE_WORDS: Words<PushReport['state']> = {
   IN_PROGRESS: { en: 'in progress', zh: '处理中' },

@@ -1,5 +1,5 @@
-/** Formats figures for people: grouped digits, unchanged decimals, Shanghai time. */
-import type { RowsAndAmount } from './push-report.ts';
+/** Formats figures for people: grouped digits and unchanged decimals. */
+import type { Share } from '../domain/funnel.ts';
 import { say } from './say.ts';
 
 /** Separates thousands: "1234567.80" becomes "1,234,567.80". It works on the text, so amounts are never rounded. */
@@ -15,21 +15,9 @@ export function countOf(rows: number): string {
 }
 
 /** Returns text such as "11,988 of 12,000 rows, 1,438,560.00 of 1,440,000.00 CNY" (COV-0). */
-export function share(part: RowsAndAmount, whole: RowsAndAmount): string {
+export function share(part: Share, whole: Share): string {
   return say({
     en: `${grouped(part.rows)} of ${countOf(whole.rows)}, ${grouped(part.amount)} of ${grouped(whole.amount)} CNY`,
     zh: `${grouped(part.rows)} / ${countOf(whole.rows)}，${grouped(part.amount)} / ${grouped(whole.amount)} 元`,
   });
-}
-
-/** The Swedish locale is used because it writes dates as YYYY-MM-DD. */
-const SHANGHAI = new Intl.DateTimeFormat('sv-SE', {
-  timeZone: 'Asia/Shanghai',
-  dateStyle: 'short',
-  timeStyle: 'medium',
-});
-
-/** Returns text such as "2026-11-30 18:42:07". */
-export function shanghaiTime(instant: string): string {
-  return SHANGHAI.format(new Date(instant));
 }

@@ -1,30 +1,9 @@
 /** The API's answers about pushes, as far as the command line reads them. A row is one pushed bill. */
 
-import type { PushState } from '../domain/funnel.ts';
+import type { FunnelStep, PushState, Share } from '../domain/funnel.ts';
 import type { FunnelStage, PlaceName } from '../domain/place.ts';
-import type { ReceiptKind } from '../domain/receipt.ts';
-
-export interface RowsAndAmount {
-  readonly rows: number;
-  /** Sum of the pushed rents in CNY, as a decimal string. */
-  readonly amount: string;
-}
-
-/** Says whether one bill was accepted. */
-export interface Receipt {
-  /** The position of the bill in the push, from 0. */
-  readonly index: number;
-  readonly partnerStationNo: string | null;
-  readonly billYearMonth: string | null;
-  /** The partner's own id for the row, if it sent one. */
-  readonly rowId: string | null;
-  readonly receipt: ReceiptKind;
-  /** The code of a refusal, such as `INVALID_FIELD`. */
-  readonly reason: string | null;
-  /** Where in the push the mistake is, such as `/stations/0`. */
-  readonly pointer: string | null;
-  readonly message: string | null;
-}
+import type { PushAmounts, PushCounts } from '../domain/push-outcome.ts';
+import type { Receipt } from '../domain/receipt.ts';
 
 /** The immediate answer to a push. */
 export interface PushReply {
@@ -32,24 +11,15 @@ export interface PushReply {
   readonly traceId: string;
   /** For example `ACCEPTED`, `PARTIALLY_ACCEPTED` or `REJECTED`. */
   readonly code: string;
-  readonly counts: { readonly requested: number; readonly accepted: number; readonly refused: number };
-  readonly amounts: { readonly requested: string; readonly accepted: string; readonly refused: string };
+  readonly counts: PushCounts;
+  readonly amounts: PushAmounts;
   /** Until then, a request with the same idempotency key counts as a repetition. */
   readonly expiresAt: string;
   readonly receipts: readonly Receipt[];
 }
 
-/** The rows that have reached one stage of processing. */
-export interface FunnelStep extends RowsAndAmount {
-  readonly stage: FunnelStage;
-  /** Rows that reached the previous stage and stopped there, by reason. */
-  readonly dropped: readonly (RowsAndAmount & { readonly reason: string })[];
-  /** Rows that reached the previous stage and are waiting for this one. */
-  readonly pending: RowsAndAmount;
-}
-
 /** The rows that are at one place now. Each row is at exactly one place. */
-export interface PlaceSum extends RowsAndAmount {
+export interface PlaceSum extends Share {
   readonly place: PlaceName;
 }
 

@@ -3,25 +3,24 @@
  * combined in one note, which `coverage-text.ts` prints (COV-3).
  */
 import { PLACE_MEANINGS, type PlaceName } from '../domain/place.ts';
+import type { RowTrace } from '../domain/row-trace.ts';
 import type { ApiClient } from './api-client.ts';
 import type { PlaceNote } from './coverage-text.ts';
 import type { PushReport } from './push-report.ts';
 import { say } from './say.ts';
 
 /** A pushed bill with its place, as the API returns it. */
-export interface PlacedBill {
-  readonly index: number;
-  readonly partnerStationNo: string | null;
-  readonly billYearMonth: string | null;
-  readonly place: PlaceName;
-  /** A code such as `PAYMENT_LOCKED`, which `message` explains. */
-  readonly reason: string | null;
-  readonly message: string | null;
-  /** Code of the station's task. */
-  readonly taskCode: string | null;
-  /** The later push that replaced this bill, if any. */
-  readonly supersededByPushId: string | null;
-}
+export type PlacedBill = Pick<
+  RowTrace,
+  | 'index'
+  | 'partnerStationNo'
+  | 'billYearMonth'
+  | 'place'
+  | 'reason'
+  | 'message'
+  | 'taskCode'
+  | 'supersededByPushId'
+>;
 
 /** Only the first rows of each place are read, so its notes may add up to fewer rows than the place has. */
 const ROWS_READ_MAX = 200;

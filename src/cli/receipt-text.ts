@@ -1,6 +1,8 @@
 /** The answer to a push as text: how much was accepted, and each refused bill with its reason. Pure functions. */
+
+import type { Receipt } from '../domain/receipt.ts';
 import { countOf, grouped } from './figures.ts';
-import type { PushReply, Receipt } from './push-report.ts';
+import type { PushReply } from './push-report.ts';
 import { say } from './say.ts';
 
 const REFUSED_SHOWN_MAX = 20;

@@ -1,7 +1,7 @@
 /** `rooftally status`: shows whether the server is ready, and the latest pushes. */
 import { Command } from 'commander';
+import { shanghaiTime } from '../domain/month.ts';
 import { type AdminOptions, adminClient, withAdminOptions } from './choose-client.ts';
-import { shanghaiTime } from './figures.ts';
 import { say } from './say.ts';
 import { table } from './table.ts';
 

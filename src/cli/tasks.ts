@@ -1,6 +1,7 @@
 /** `rooftally tasks …`: finds, shows, runs, stops, resumes and cancels tasks through the operators' API. */
 import { Command } from 'commander';
 import type { Text } from '../domain/text.ts';
+import type { ManualRunResult } from '../tasks/run-tasks.ts';
 import type { ApiClient } from './api-client.ts';
 import { type AdminOptions, adminClient, withAdminOptions } from './choose-client.ts';
 import { say } from './say.ts';
@@ -14,20 +15,6 @@ interface TaskItem {
   readonly retryCount: number;
   readonly errorCode: string | null;
   readonly errorMessage: string | null;
-}
-
-export interface TaskRunReply {
-  /** How many tasks were chosen for this run. */
-  readonly selected: number;
-  readonly succeeded: number;
-  readonly failed: number;
-  readonly skipped: number;
-  readonly cancelled: number;
-  readonly items: readonly {
-    readonly taskCode: string;
-    readonly outcome: string;
-    readonly reason: string | null;
-  }[];
 }
 
 const TASKS_PATH = '/admin/api/v1/tasks';
@@ -215,8 +202,8 @@ export interface TaskRunRequest {
   readonly businessKeys?: readonly string[];
 }
 
-export function runTasks(client: ApiClient, request: TaskRunRequest): Promise<TaskRunReply> {
-  return client.post<TaskRunReply>(`${TASKS_PATH}/run`, request);
+export function runTasks(client: ApiClient, request: TaskRunRequest): Promise<ManualRunResult> {
+  return client.post<ManualRunResult>(`${TASKS_PATH}/run`, request);
 }
 
 async function controlTask(

@@ -6,8 +6,8 @@
  * "Operator" means any authenticated sender here, not only a user with the role `operator`.
  */
 import type { Request, RequestHandler } from 'express';
-import type { Text } from '../domain/text.ts';
 import { USER_ROLES } from '../domain/user-role.ts';
+import { unauthorized } from '../http/authenticate.ts';
 import { Problem } from '../http/problem.ts';
 import type { WrongTokens } from '../http/wrong-tokens.ts';
 import type { Sql } from '../store/sql.ts';
@@ -68,14 +68,14 @@ function authenticateByToken(token: AdminToken, wrongTokens: WrongTokens, reques
   if (given !== undefined && token.matches(given)) return PROGRAM;
   throw wrongTokens.refuse(
     request,
-    unauthenticated({ en: 'The admin token is not correct.', zh: '管理员令牌不正确。' }),
+    unauthorized({ en: 'The admin token is not correct.', zh: '管理员令牌不正确。' }),
   );
 }
 
 async function authenticateBySession(db: Sql, token: AdminToken, request: Request): Promise<Operator> {
   const operator = await findSignedIn(db, token, request);
   if (operator === null) {
-    throw unauthenticated({
+    throw unauthorized({
       en: 'Sign in at /admin/login, or send Authorization: Bearer <admin token>.',
       zh: '请在 /admin/login 登录，或发送 Authorization: Bearer <管理员令牌>。',
     });
@@ -88,8 +88,4 @@ async function authenticateBySession(db: Sql, token: AdminToken, request: Reques
     throw new Problem(403, 'FOREIGN_ORIGIN', detail);
   }
   return operator;
-}
-
-function unauthenticated(detail: Text): Problem {
-  return new Problem(401, 'UNAUTHENTICATED', detail, { headers: { 'WWW-Authenticate': 'Bearer' } });
 }

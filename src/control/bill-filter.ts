@@ -2,11 +2,12 @@
  * The filters and the cursor that all lists of bills share. A filter that is null was not given. The cursor names the
  * last bill of a page as `<month>.<partner id>.<row id>`, for example `2026-10.7.4711`.
  */
+
+import { isId } from '../domain/ids.ts';
 import { isMonth } from '../domain/month.ts';
 import { AS_RETURNED, malformed } from '../http/query.ts';
 import type { BillCursor, BillFilter, BillPageRequest } from '../store/lists/bill-page.ts';
 import type { PartnerBillFilter } from '../store/lists/bills.ts';
-import { isId } from './list-parameters.ts';
 import type { PageQuery } from './serve-list.ts';
 
 interface BillQuery extends BillFilter {

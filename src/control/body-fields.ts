@@ -1,8 +1,8 @@
 /** Schemas for fields that many request bodies share, such as ids, months and reasons. */
 
 import { z } from 'zod';
+import { isId } from '../domain/ids.ts';
 import { FIRST_BILL_MONTH, isMonth } from '../domain/month.ts';
-import { isId } from './list-parameters.ts';
 import { IS_BLANK, MUST_BE_ID, MUST_BE_MONTH, message } from './schema-texts.ts';
 
 const MONTHS_MAX = 240;

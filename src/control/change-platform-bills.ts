@@ -9,6 +9,7 @@
 import type { RequestHandler } from 'express';
 import { z } from 'zod';
 import { AMOUNT_PATTERN, toDecimals } from '../domain/decimal-text.ts';
+import { isId } from '../domain/ids.ts';
 import { FIRST_BILL_MONTH, isMonth } from '../domain/month.ts';
 import { traceIdOf } from '../http/trace.ts';
 import type { RequestWithPointer } from '../ledger/platform-bill-state.ts';
@@ -16,7 +17,6 @@ import { writePlatformBills } from '../ledger/write-platform-bills.ts';
 import type { Engine } from '../tasks/engine.ts';
 import { operatorName } from './authenticate.ts';
 import * as fields from './body-fields.ts';
-import { isId } from './list-parameters.ts';
 import { readBody } from './read-body.ts';
 import { AMOUNT_NEEDED, message } from './schema-texts.ts';
 

@@ -5,11 +5,13 @@
  * stored encrypted (ING-10).
  */
 
-import { createHash, randomBytes } from 'node:crypto';
+import { randomBytes } from 'node:crypto';
 import type { RequestHandler } from 'express';
 import { z } from 'zod';
 import type { Signing } from '../domain/partner.ts';
-import { SIGNINGS } from '../domain/partner.ts';
+import { SIGNINGS, VALID_KEYS_MAX } from '../domain/partner.ts';
+import { sha256Hex } from '../domain/sha256.ts';
+import { KEY_LABEL_LENGTH_MAX } from '../domain/text-lengths.ts';
 import { Problem } from '../http/problem.ts';
 import { type SecretKey, sealSecret } from '../http/secret-box.ts';
 import { noSuchPartner } from '../ledger/refusals.ts';
@@ -21,13 +23,11 @@ import { operatorName } from './authenticate.ts';
 import { readBody } from './read-body.ts';
 import { readPathId } from './refusals.ts';
 
-const VALID_KEYS_MAX = 2;
 const KEY_BYTES = 32;
 const SIGNING_SECRET_BYTES = 32;
-const LABEL_LENGTH_MAX = 64;
 
 export const newCredentialBody = z.strictObject({
-  label: z.string().trim().max(LABEL_LENGTH_MAX).default(''),
+  label: z.string().trim().max(KEY_LABEL_LENGTH_MAX).default(''),
   signing: z.enum(SIGNINGS).default('NONE'),
 });
 
@@ -41,7 +41,7 @@ export function createCredential(
     const { label, signing } = readBody(request, newCredentialBody);
     const secret = signing === 'NONE' ? null : randomBytes(SIGNING_SECRET_BYTES);
     const key = `rt_${randomBytes(KEY_BYTES).toString('base64url')}`;
-    const keyHash = createHash('sha256').update(key).digest('hex');
+    const keyHash = sha256Hex(key);
     const encryptedSecret = secret === null ? null : encrypt(secretKeys, secret, keyHash);
     const id = await store.transaction('create key', async (tx) => {
       // Lock the partner's row, so that two requests at the same time cannot exceed the limit.

@@ -2,6 +2,7 @@
 
 import type { RequestHandler } from 'express';
 import { z } from 'zod';
+import { PARTNER_NAME_LENGTH_MAX } from '../domain/text-lengths.ts';
 import { Problem } from '../http/problem.ts';
 import { noSuchPartner } from '../ledger/refusals.ts';
 import { hitsUniqueKey } from '../store/duplicate-key.ts';
@@ -24,7 +25,7 @@ export const newPartnerBody = z.strictObject({
       /^[A-Za-z0-9_-]{1,32}$/,
       message({ en: 'must be 1 to 32 letters, digits, _ or -', zh: '必须是 1 至 32 个字母、数字、_ 或 -' }),
     ),
-  name: z.string().trim().min(1, IS_BLANK).max(120),
+  name: z.string().trim().min(1, IS_BLANK).max(PARTNER_NAME_LENGTH_MAX),
   /** Whether we pay the partner's bills. Undecided (null) by default, so that nothing is paid by mistake (DIF-6). */
   paymentFlow: fields.paymentFlow.default(null),
   /** True if each pushed bill must have a `dataVersion`. */

@@ -10,6 +10,7 @@ import { BULK_ACTION_KINDS, ITEM_STATES } from '../domain/bulk-action.ts';
 import { AMOUNT_PATTERN } from '../domain/decimal-text.ts';
 import { DIFFERENCE_STATUSES, SIDES } from '../domain/difference.ts';
 import { GUARD_KINDS } from '../domain/engine-states.ts';
+import { isId } from '../domain/ids.ts';
 import { LOCK_STATUSES } from '../domain/lock-status.ts';
 import { ROW_OUTCOMES } from '../domain/mapping-import.ts';
 import { isMonth } from '../domain/month.ts';
@@ -23,7 +24,7 @@ import { LOST_VERIFICATIONS, VERIFICATIONS } from '../domain/verification.ts';
 import { asOneOf, malformed, readText, refuseOtherParameters, TRUE_OR_FALSE } from '../http/query.ts';
 import { STORED_PUSH_CODES } from './answers/pushes.ts';
 import { TASK_STATUSES } from './answers/tasks.ts';
-import { AS_ID, AS_MONTH, isId, refuseOtherFilters } from './list-parameters.ts';
+import { AS_ID, AS_MONTH, refuseOtherFilters } from './list-parameters.ts';
 import { ROUTED_STAGES } from './refusals.ts';
 import { faultsOf, message } from './schema-texts.ts';
 

@@ -7,6 +7,7 @@
  * An inspection, also called a run, checks the data against a list of rules. A finding is one violation of a rule.
  */
 import type { RequestHandler } from 'express';
+import type { Inspection } from '../domain/inspection.ts';
 import { isClean, type RuleOutcome, type RuleResult, type RuleText } from '../domain/inspection.ts';
 import type { Language } from '../domain/text.ts';
 import { setLanguage } from '../http/language.ts';
@@ -35,12 +36,7 @@ import { emptyBody } from './steer-task.ts';
 export interface Inspector {
   readonly rules: readonly RuleText[];
   /** @param onBegun called with the run's id before anything is checked */
-  inspectByHand(onBegun: (runId: string) => void): Promise<ManualInspection>;
-}
-
-interface ManualInspection {
-  readonly runId: string;
-  readonly results: readonly RuleResult[];
+  inspectByHand(onBegun: (runId: string) => void): Promise<Inspection>;
 }
 
 export function startInspection({ store, observer }: Engine, inspector: Inspector): RequestHandler {
@@ -64,7 +60,7 @@ export function startInspection({ store, observer }: Engine, inspector: Inspecto
 }
 
 /** @returns the run's id */
-async function recordInAudit(sql: Sql, actor: string, { runId, results }: ManualInspection): Promise<string> {
+async function recordInAudit(sql: Sql, actor: string, { runId, results }: Inspection): Promise<string> {
   await recordOperation(sql, {
     actor,
     action: 'INSPECT',

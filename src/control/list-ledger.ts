@@ -7,6 +7,7 @@
  */
 import type { RequestHandler } from 'express';
 import type { Side } from '../domain/difference.ts';
+import { BILL_AMOUNTS } from '../domain/money.ts';
 import { DIFFERENCE_STATUS_WORDS } from '../domain/words/bills.ts';
 import { malformed } from '../http/query.ts';
 import { instantOrNull, isoInstant } from '../store/instant.ts';
@@ -27,13 +28,6 @@ import { FILTERS } from './filters.ts';
 import { readIdCursor } from './list-parameters.ts';
 import { serveList } from './serve-list.ts';
 
-const AMOUNTS: readonly ExportColumn[] = [
-  'settlementAmount',
-  'rent',
-  'preRent',
-  'freezeAmount',
-  'deductionAmount',
-];
 const PAYMENT: readonly ExportColumn[] = ['paymentStatus', 'paidAmount', 'currentPayable'];
 
 export function listDifferencesRoute(db: Sql): RequestHandler {
@@ -85,7 +79,7 @@ export function listPartnerBillsRoute(db: Sql): RequestHandler {
     columns: [
       'billYearMonth',
       ...STATION,
-      ...AMOUNTS,
+      ...BILL_AMOUNTS,
       'partnerQueryStatus',
       'unqualifiedReason',
       ...PAYMENT,
@@ -110,7 +104,7 @@ export function listPlatformBillsRoute(db: Sql): RequestHandler {
   return serveList(db, {
     name: 'platform-bills',
     filters: FILTERS.platformBills,
-    columns: ['billYearMonth', ...STATION, ...AMOUNTS, ...PAYMENT, 'deleted', ...LAST_NOTE],
+    columns: ['billYearMonth', ...STATION, ...BILL_AMOUNTS, ...PAYMENT, 'deleted', ...LAST_NOTE],
     read: async (given, page) => {
       const filter = { ...billFilter(given), deletedToo: given.deleted === 'all' };
       const { rows, next } = await listPlatformBills(db, filter, billPage(page));

@@ -2,15 +2,12 @@
  * Reads the parameters of paged lists. An answer is one page, `{"items","nextCursor"}`; the cursor leads to the next.
  */
 import type { Request } from 'express';
+import { isId } from '../domain/ids.ts';
 import { AS_RETURNED, asOneOf, malformed, readText, refuseOtherParameters } from '../http/query.ts';
 
 /** These texts complete the error message that says how a parameter must be given. */
 export const AS_ID = { en: 'as an id: a decimal number', zh: '编号（十进制数字）' };
 export const AS_MONTH = { en: 'as a month, YYYY-MM', zh: '账期月份，格式为 YYYY-MM' };
-
-const ID_PATTERN = /^[0-9]{1,20}$/;
-/** The largest value of MySQL's `BIGINT UNSIGNED`. */
-const ID_MAX = 2n ** 64n - 1n;
 
 /**
  * Reads the cursor of a list that is sorted by id: the last id of the page before, or null for the first page.
@@ -43,8 +40,4 @@ export function readOneOf<Value extends string>(
  */
 export function refuseOtherFilters(request: Request, names: readonly string[]): void {
   refuseOtherParameters(request, [...names, 'cursor', 'limit']);
-}
-
-export function isId(text: string): boolean {
-  return ID_PATTERN.test(text) && BigInt(text) <= ID_MAX;
 }

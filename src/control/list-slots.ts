@@ -1,5 +1,6 @@
 /** GET /admin/api/v1/slots: which process may work for which partner at which stage, and until when (ENG-5). */
 import type { RequestHandler } from 'express';
+import { isId } from '../domain/ids.ts';
 import { SLOT_STATE_WORDS } from '../domain/words/tasks.ts';
 import { AS_RETURNED, malformed } from '../http/query.ts';
 import { instantOrNull } from '../store/instant.ts';
@@ -7,7 +8,6 @@ import type { Sql } from '../store/sql.ts';
 import { listSlotsAfter } from '../store/tasks/slot-lists.ts';
 import type { SlotKey, SlotView } from '../store/tasks/slots.ts';
 import { FILTERS } from './filters.ts';
-import { isId } from './list-parameters.ts';
 import { ROUTED_STAGES } from './refusals.ts';
 import { serveList } from './serve-list.ts';
 

@@ -4,6 +4,7 @@
  */
 import express, { type Request, type RequestHandler, type Response, Router } from 'express';
 import { z } from 'zod';
+import { PASSWORD_LENGTH_MAX } from '../domain/text-lengths.ts';
 import { USER_NAME_LENGTH_MAX, userNameKey } from '../domain/user-name.ts';
 import type { WrongTokens } from '../http/wrong-tokens.ts';
 import { recordOperation } from '../store/people/operation-audit.ts';
@@ -14,7 +15,6 @@ import type { AdminToken } from './admin-token.ts';
 import { checkPassword } from './check-password.ts';
 import { LOGIN_PATH, nextPage } from './next-page.ts';
 import { escapeHtml, sendPage } from './page.ts';
-import { PASSWORD_LENGTH_MAX } from './password.ts';
 import { provenanceOf } from './same-origin.ts';
 import { SESSION_MS, setSessionCookie } from './session.ts';
 import { type SignInFault, type SignInTexts, signInTexts } from './sign-in-texts.ts';

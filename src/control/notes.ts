@@ -9,6 +9,7 @@ import type { RequestHandler } from 'express';
 import { z } from 'zod';
 import { isMonth } from '../domain/month.ts';
 import type { Text } from '../domain/text.ts';
+import { NOTE_LENGTH_MAX } from '../domain/text-lengths.ts';
 import { Problem } from '../http/problem.ts';
 import { isoInstant } from '../store/instant.ts';
 import {
@@ -28,8 +29,6 @@ import { readIdCursor } from './list-parameters.ts';
 import { readBody } from './read-body.ts';
 import { IS_BLANK, MUST_BE_MONTH } from './schema-texts.ts';
 import { serveList } from './serve-list.ts';
-
-const NOTE_LENGTH_MAX = 1000;
 
 const text = z.string().trim().min(1, IS_BLANK).max(NOTE_LENGTH_MAX);
 

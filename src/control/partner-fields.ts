@@ -2,13 +2,11 @@
 
 import { z } from 'zod';
 import { AMOUNT_PATTERN, toDecimals } from '../domain/decimal-text.ts';
-import { PAYMENT_FLOWS } from '../domain/partner.ts';
+import { isId } from '../domain/ids.ts';
+import { CAP_MAX, PAYMENT_FLOWS } from '../domain/partner.ts';
 import type { StageName } from '../domain/stage.ts';
-import { isId } from './list-parameters.ts';
 import { ROUTED_STAGES } from './refusals.ts';
 import { AMOUNT_NEEDED, MUST_BE_ID, message } from './schema-texts.ts';
-
-const CAP_MAX = 64;
 
 /** '0' is refused: it stands for work that belongs to no partner. */
 export const partnerOrgId = z.string().refine((text) => isId(text) && BigInt(text) > 0n, MUST_BE_ID);

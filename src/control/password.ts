@@ -2,9 +2,6 @@
 import { randomBytes, scrypt, timingSafeEqual } from 'node:crypto';
 import { promisify } from 'node:util';
 
-export const PASSWORD_LENGTH_MIN = 10;
-export const PASSWORD_LENGTH_MAX = 200;
-
 interface Cost {
   /** The binary logarithm of scrypt's N. */
   readonly logN: number;

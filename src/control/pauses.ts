@@ -8,7 +8,7 @@ import type { RequestHandler } from 'express';
 import { noSuchPartner } from '../ledger/refusals.ts';
 import { findPartner } from '../store/partners/partners.ts';
 import type { Sql } from '../store/sql.ts';
-import { listPauses } from '../store/tasks/pauses.ts';
+import { ALL_PARTNERS, listPauses } from '../store/tasks/pauses.ts';
 import type { Engine } from '../tasks/engine.ts';
 import { changePartnerPause, changeStagePause } from '../tasks/pause.ts';
 import { operatorName } from './authenticate.ts';
@@ -16,8 +16,6 @@ import { partnerView } from './partner-view.ts';
 import { readBody } from './read-body.ts';
 import { reasonBody } from './reason-body.ts';
 import { readPathId, requireStage } from './refusals.ts';
-
-const ALL_PARTNERS = null;
 
 export function pauseStage(
   engine: Engine,

@@ -10,6 +10,7 @@
 import { type RequestHandler, Router } from 'express';
 import { z } from 'zod';
 import { AMOUNT_PATTERN, toDecimals } from '../domain/decimal-text.ts';
+import { BEFORE_FIRST_ID } from '../domain/ids.ts';
 import { AUDIT_DECISIONS, orderStateOf } from '../domain/payment-submit.ts';
 import type { Language } from '../domain/text.ts';
 import { PAYMENT_RESULT_WORDS } from '../domain/words/payments.ts';
@@ -160,7 +161,7 @@ function billsRoute(db: Sql): RequestHandler {
       const ofVersion = { versionId, stationSelection };
       const rows = await listOrderBills(db, ofVersion, {
         // All ids are above 0, so the first page begins there.
-        afterId: readIdCursor(cursor) ?? '0',
+        afterId: readIdCursor(cursor) ?? BEFORE_FIRST_ID,
         // One row more than the limit shows whether there is a next page.
         limit: limit + 1,
       });

@@ -1,9 +1,7 @@
 /** The reason that a person gives for a change, and the body of commands that take only a reason. */
 import { z } from 'zod';
+import { REASON_LENGTH_MAX } from '../domain/text-lengths.ts';
 import { IS_BLANK } from './schema-texts.ts';
-
-/** The length of the audit's column. */
-const REASON_LENGTH_MAX = 500;
 
 export const reasonForAudit = z
   .string()

@@ -4,9 +4,9 @@
  * An error repeats only the beginning of the unknown name, because the sender decides how long that is.
  */
 import { route } from '../../queues/route.ts';
+import { isId } from '../domain/ids.ts';
 import type { StageName } from '../domain/stage.ts';
 import { Problem } from '../http/problem.ts';
-import { isId } from './list-parameters.ts';
 
 /** The stages of `queues/route.ts`, in their order. */
 export const ROUTED_STAGES: readonly StageName[] = route.map(({ stage }) => stage);

@@ -17,7 +17,7 @@ import {
   type LockReleaseRequest,
 } from '../payment/accept-lock-release.ts';
 import { requireEvidence } from '../payment/release-evidence.ts';
-import { recordOperation } from '../store/people/operation-audit.ts';
+import { AUDIT_TARGET_LENGTH_MAX, recordOperation } from '../store/people/operation-audit.ts';
 import { findTaskByCode } from '../store/tasks/tasks.ts';
 import type { Engine } from '../tasks/engine.ts';
 import { operatorName } from './authenticate.ts';
@@ -25,8 +25,7 @@ import { readBody } from './read-body.ts';
 import { noSuchTask } from './refusals.ts';
 import { taskView } from './task-view.ts';
 
-const NOTE_LENGTH_MAX = 500;
-const AUDIT_TARGET_LENGTH_MAX = 200;
+const RELEASE_NOTE_LENGTH_MAX = 500;
 
 /** Only the types are checked here. `acceptLockRelease` checks the values. */
 export const lockReleaseBody = z.strictObject({
@@ -40,7 +39,7 @@ export const lockReleaseBody = z.strictObject({
       z.strictObject({ orderBillIds: z.array(z.string()).max(ORDER_BILL_IDS_MAX) }),
     ])
     .optional(),
-  note: z.string().trim().max(NOTE_LENGTH_MAX).optional(),
+  note: z.string().trim().max(RELEASE_NOTE_LENGTH_MAX).optional(),
 });
 
 export function releaseLocksRoute(engine: Engine): RequestHandler {

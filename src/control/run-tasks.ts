@@ -12,7 +12,7 @@ import { readParameters } from '../domain/job-parameters.ts';
 import { taskMessageIn } from '../domain/words/task-messages.ts';
 import { setLanguage } from '../http/language.ts';
 import { Problem } from '../http/problem.ts';
-import { recordOperation } from '../store/people/operation-audit.ts';
+import { AUDIT_TARGET_LENGTH_MAX, recordOperation } from '../store/people/operation-audit.ts';
 import type { Engine } from '../tasks/engine.ts';
 import { type ManualRun, type ManualRunResult, runTasks } from '../tasks/run-tasks.ts';
 import { operatorName } from './authenticate.ts';
@@ -22,7 +22,6 @@ import { ROUTED_STAGES } from './refusals.ts';
 import { IS_BLANK, message } from './schema-texts.ts';
 
 const SELECTORS_MAX = 1_000;
-const AUDIT_TARGET_LENGTH_MAX = 200;
 
 const selector = (lengthMax: number) => z.string().trim().min(1, IS_BLANK).max(lengthMax);
 const code = selector(160);

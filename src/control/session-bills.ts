@@ -8,6 +8,7 @@
  */
 
 import type { Request, RequestHandler } from 'express';
+import { isId } from '../domain/ids.ts';
 import { moneyText, sumOf } from '../domain/money.ts';
 import { isMonth } from '../domain/month.ts';
 import { codeOfReason, type ReasonAgainst, reasonAgainst } from '../domain/reservation.ts';
@@ -28,7 +29,6 @@ import type { Sql } from '../store/sql.ts';
 import { billCursor, billPage } from './bill-filter.ts';
 import { STATION } from './export/headings.ts';
 import { FILTERS, readQuery } from './filters.ts';
-import { isId } from './list-parameters.ts';
 import { readPathId } from './refusals.ts';
 import { serveList } from './serve-list.ts';
 import { requireSelection } from './station-selections.ts';

@@ -9,7 +9,7 @@ import type { RequestHandler } from 'express';
 import { z } from 'zod';
 import type { DifferenceStatus } from '../domain/difference.ts';
 import { isActive } from '../domain/mapping-period.ts';
-import { addMonths, earlierMonth, isMonth, shanghaiMonth } from '../domain/month.ts';
+import { addMonths, earlierMonth, isMonth, monthsUpTo, shanghaiMonth } from '../domain/month.ts';
 import { type MonthFacts, outcomeOf } from '../domain/month-outcome.ts';
 import { placeName } from '../domain/place.ts';
 import type { StageName } from '../domain/stage.ts';
@@ -59,9 +59,11 @@ export function showStationMonths(db: Sql): RequestHandler<{ stationId: string }
     if (station === null) throw noSuchStation(stationId);
     const nowMs = await readMonthTimeMs(db);
     const currentMonth = shanghaiMonth(nowMs);
-    const defaultMonths = monthsUpTo(to ?? (await readLastMonthToShow(db, currentMonth)));
+    const defaultMonths = monthsUpTo(to ?? (await readLastMonthToShow(db, currentMonth)), MONTHS_SHOWN);
     const months =
-      including === null || defaultMonths.includes(including) ? defaultMonths : monthsUpTo(including);
+      including === null || defaultMonths.includes(including)
+        ? defaultMonths
+        : monthsUpTo(including, MONTHS_SHOWN);
     const records = await readStationMonths(db, station, months);
     const pausedStages = (await listStageStates(db)).flatMap(({ stage, pause }) =>
       pause === null ? [] : [stage],
@@ -76,11 +78,6 @@ export function showStationMonths(db: Sql): RequestHandler<{ stationId: string }
       ),
     });
   };
-}
-
-/** Twelve months, newest first. */
-function monthsUpTo(last: string): string[] {
-  return Array.from({ length: MONTHS_SHOWN }, (_, back) => addMonths(last, -back));
 }
 
 /** If no partner has sent bills for a long time, the months up to today would all be empty. */

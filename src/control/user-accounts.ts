@@ -2,6 +2,8 @@
  * Creates and changes users, for the operators' API and the command line. Each change is recorded in the audit, but no
  * password is. There is always an active admin: the first user must be one, and the last one cannot be removed.
  */
+
+import { PASSWORD_LENGTH_MAX, PASSWORD_LENGTH_MIN } from '../domain/text-lengths.ts';
 import { readUserName, userNameKey } from '../domain/user-name.ts';
 import { completeRoles, type UserRole } from '../domain/user-role.ts';
 import { Failure } from '../errors.ts';
@@ -11,7 +13,7 @@ import { recordOperation } from '../store/people/operation-audit.ts';
 import { findUserByName, hasActiveAdmin, insertUser, lockUsers } from '../store/people/users.ts';
 import type { Sql } from '../store/sql.ts';
 import type { Store } from '../store/transaction.ts';
-import { hashPassword, PASSWORD_LENGTH_MAX, PASSWORD_LENGTH_MIN } from './password.ts';
+import { hashPassword } from './password.ts';
 
 /** Who makes a change and why, for the audit. */
 export interface AuditInfo {

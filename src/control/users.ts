@@ -1,6 +1,7 @@
 /** /admin/api/v1/users and /me/password: manages the users of the console, and lets users change their own password. */
 import { type Request, type RequestHandler, Router } from 'express';
 import { z } from 'zod';
+import { PASSWORD_LENGTH_MAX, PASSWORD_LENGTH_MIN } from '../domain/text-lengths.ts';
 import { readUserName } from '../domain/user-name.ts';
 import { USER_ROLES } from '../domain/user-role.ts';
 import { Problem } from '../http/problem.ts';
@@ -12,7 +13,6 @@ import type { AdminToken } from './admin-token.ts';
 import { getOperator, operatorName } from './authenticate.ts';
 import * as fields from './body-fields.ts';
 import { checkPassword, type Verdict } from './check-password.ts';
-import { PASSWORD_LENGTH_MAX, PASSWORD_LENGTH_MIN } from './password.ts';
 import { readBody } from './read-body.ts';
 import { readPathId } from './refusals.ts';
 import { message } from './schema-texts.ts';

@@ -5,19 +5,17 @@
  * the number of seconds for which the oldest due task has waited; it is null if no task is due.
  */
 import type { RequestHandler } from 'express';
+import { NO_PARTNER } from '../domain/ids.ts';
 import { listNamedPartners } from '../store/lists/today.ts';
 import { countDueTasks, LANE_COUNT_MAX, type LaneLoad, listLaneLoads } from '../store/lists/workload.ts';
 import type { Sql } from '../store/sql.ts';
-import { listPauses } from '../store/tasks/pauses.ts';
+import { ALL_PARTNERS, listPauses } from '../store/tasks/pauses.ts';
 import { listOutageFigures } from '../store/tasks/task-figures.ts';
 import { countTaskStates } from '../store/tasks/task-states.ts';
 import { ROUTED_STAGES } from './refusals.ts';
 
 /** Only the partners whose work has waited longest are shown. */
 const PARTNERS_MAX = 20;
-const ALL_PARTNERS = null;
-/** The partner id of work that belongs to no partner. */
-const NO_PARTNER = '0';
 
 export function showWorkload(db: Sql): RequestHandler {
   return async (_request, response) => {

@@ -1,4 +1,6 @@
 /** Finds a push for the partner that requests it. A push of another partner is treated as unknown (ING-1). */
+
+import { isPositiveId } from '../domain/ids.ts';
 import { Problem } from '../http/problem.ts';
 import { findPush, type PushRow } from '../store/pushes/pushes.ts';
 import type { Sql } from '../store/sql.ts';
@@ -9,18 +11,11 @@ export async function getOwnPush(
   partnerOrgId: string,
   pushId: string | string[] | undefined,
 ): Promise<PushRow> {
-  const push = isId(pushId) ? await findPush(sql, partnerOrgId, pushId) : null;
+  const push = isPositiveId(pushId) ? await findPush(sql, partnerOrgId, pushId) : null;
   if (push === null)
     throw new Problem(404, 'NO_SUCH_PUSH', {
       en: 'You have no push with this id. Check the id.',
       zh: '您没有该编号的推送，请核对编号。',
     });
   return push;
-}
-
-/**
- * Whether the text is a number that fits into BIGINT UNSIGNED. MySQL would convert other texts before it compares them.
- */
-function isId(text: string | string[] | undefined): text is string {
-  return typeof text === 'string' && /^[1-9][0-9]{0,18}$/.test(text);
 }

@@ -7,18 +7,17 @@
  * - An *account scope* is the work for one station. In the counters (`…ScopeCount`), a scope is one difference.
  * - A *shard* is the group of up to 25 stations that one task refreshes.
  */
-import { createHash } from 'node:crypto';
-import { compareIds } from './compare-ids.ts';
+
 import type { Side } from './difference.ts';
+import { BEFORE_FIRST_ID, compareIds } from './ids.ts';
 import { type Traced, tracedBy } from './parent-trace.ts';
+import { sha256Hex } from './sha256.ts';
 
 /** The limit counts accounts, not differences (DIF-12). */
 export const ACCOUNTS_PER_TASK_MAX = 25;
 /** The versions of the stored formats of `AccountScope` and `AccountRefresh`. Both are part of the business key. */
 export const SCOPE_VERSION = 4;
 const PAYLOAD_VERSION = 1;
-/** Push id and order number of a refresh that was not caused by a push. */
-export const NO_PUSH = '0';
 
 /** The work for one platform station: its accounts, and the differences (`factIds`) to refresh. */
 export interface AccountScope {
@@ -110,7 +109,7 @@ export interface RefreshProgress {
 }
 
 export const NOT_STARTED: RefreshProgress = {
-  cursor: '0',
+  cursor: BEFORE_FIRST_ID,
   processedAccountCount: 0,
   skippedAccountCount: 0,
   skippedScopeCount: 0,
@@ -239,5 +238,5 @@ export function afterFailure(
 }
 
 function shortDigest(text: string): string {
-  return createHash('sha256').update(text).digest('hex').slice(0, 32);
+  return sha256Hex(text).slice(0, 32);
 }

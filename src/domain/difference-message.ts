@@ -5,8 +5,9 @@
  * An *entry* is the way in which bills enter the comparison: from the partner's side or from ours (the platform's).
  * Messages are stored as JSON, so their field names cannot change.
  */
-import { createHash, randomInt } from 'node:crypto';
-import { NO_PUSH } from './account-refresh.ts';
+import { randomInt } from 'node:crypto';
+import { NO_PUSH } from './ids.ts';
+import { sha256Hex } from './sha256.ts';
 
 /** A bill, with the version that it had when it was written. A message contains up to 500 bills. */
 export interface MessageBill {
@@ -96,7 +97,7 @@ export function newTaskMainId(nowMs: number): string {
 /** The identity of the message; a hash of its content if `taskMainId` is not a valid id (DIF-2). */
 export function requestIdOf(message: AnyDifferenceMessage): string {
   if (/^[1-9]\d*$/.test(message.taskMainId)) return `MONTHLY_DIFF:${message.taskMainId}`;
-  return `MONTHLY_DIFF:${createHash('sha256').update(JSON.stringify(message.requestparams)).digest('hex')}`;
+  return `MONTHLY_DIFF:${sha256Hex(JSON.stringify(message.requestparams))}`;
 }
 
 export function messageTaskCode(message: AnyDifferenceMessage): string {

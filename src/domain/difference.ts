@@ -1,12 +1,13 @@
 /** Compares the partner's bill with our own for the same station and month: amounts, tolerance, status (DIF-7). */
+
+import type { Compared } from './compared-amounts.ts';
+import { COMPARED_AMOUNTS } from './compared-amounts.ts';
 import { type Amount, amount, moneyText } from './money.ts';
 
 /** Whose bill or account it is: the partner's, or our own. */
 export const SIDES = ['PARTNER', 'PLATFORM'] as const;
 export type Side = (typeof SIDES)[number];
 
-export const COMPARED_AMOUNTS = ['settlement', 'rent', 'preRent', 'freeze', 'deduction'] as const;
-export type Compared = (typeof COMPARED_AMOUNTS)[number];
 export type SideAmounts = Readonly<Record<Compared, string>>;
 
 export const DIFFERENCE_STATUSES = ['MATCHED', 'MISMATCHED', 'PARTNER_ONLY', 'PLATFORM_ONLY'] as const;

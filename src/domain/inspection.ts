@@ -43,6 +43,11 @@ export interface RuleResult {
   readonly error: string | null;
 }
 
+export interface Inspection {
+  readonly runId: string;
+  readonly results: readonly RuleResult[];
+}
+
 /** A run checks everything, or only what may have changed since the run before. */
 export const INSPECTION_SCOPES = ['EVERYTHING', 'CHANGES'] as const;
 export type InspectionScope = (typeof INSPECTION_SCOPES)[number];

@@ -7,9 +7,10 @@
  * times in the task: as data, as a readable business key, and as a code (a hash of the key).
  */
 import { createHash } from 'node:crypto';
-import { compareIds } from './compare-ids.ts';
+import { compareIds, isPositiveId } from './ids.ts';
 import type { LiveLockStatus } from './lock-status.ts';
 import { LIVE_LOCK_STATUSES } from './lock-status.ts';
+import { sha256Hex } from './sha256.ts';
 import type { Text } from './text.ts';
 
 export const LOCK_RELEASE_TASK_TYPE = 'RESIDENT_INCOME_PAYMENT_LOCK_RELEASE';
@@ -236,16 +237,6 @@ function isIdList(ids: unknown): ids is readonly string[] {
   return Array.isArray(ids) && ids.length > 0 && ids.every(isPositiveId);
 }
 
-const ID_MAX = 2n ** 64n - 1n;
-
-function isPositiveId(text: unknown): text is string {
-  return typeof text === 'string' && /^[1-9][0-9]{0,19}$/.test(text) && BigInt(text) <= ID_MAX;
-}
-
 function ascending(ids: readonly string[]): string[] {
   return [...ids].sort(compareIds);
-}
-
-function sha256Hex(text: string): string {
-  return createHash('sha256').update(text).digest('hex');
 }

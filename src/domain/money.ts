@@ -5,6 +5,15 @@ import { Decimal as DecimalBase } from 'decimal.js';
 const Decimal = DecimalBase.clone({ precision: 40 });
 export type Amount = DecimalBase;
 
+/** The amounts that both a partner's bill and our own have. */
+export const BILL_AMOUNTS = [
+  'settlementAmount',
+  'rent',
+  'preRent',
+  'freezeAmount',
+  'deductionAmount',
+] as const;
+
 /** A missing amount counts as 0 (DEC-1, DEC-6). */
 export function amount(text: string | null | undefined): Amount {
   return new Decimal(text ?? '0');

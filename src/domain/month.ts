@@ -1,6 +1,6 @@
 /** Bill months: `YYYY-MM` in Asia/Shanghai, which has been UTC+8 without summer time since 1991 (DEC-2, DIF-3). */
 const SHANGHAI_OFFSET_MS = 8 * 60 * 60 * 1000;
-const MONTH_PATTERN = /^\d{4}-(0[1-9]|1[0-2])$/;
+export const MONTH_PATTERN = /^[0-9]{4}-(0[1-9]|1[0-2])$/;
 /** Times from 2000-01-01 until before 2100-01-01 are valid (DIF-3). */
 const VALID_FROM_MS = Date.UTC(2000, 0, 1);
 const VALID_TO_MS = Date.UTC(2100, 0, 1);
@@ -41,6 +41,11 @@ export function monthSpellings(month: string): string[] {
 export function addMonths(month: string, months: number): string {
   const [year, number] = month.split('-').map(Number) as [number, number];
   return new Date(Date.UTC(year, number - 1 + months)).toISOString().slice(0, 7);
+}
+
+/** `count` consecutive months, the newest first. */
+export function monthsUpTo(newest: string, count: number): string[] {
+  return Array.from({ length: count }, (_, monthsBack) => addMonths(newest, -monthsBack));
 }
 
 export function earlierMonth(one: string, other: string): string {

@@ -5,6 +5,9 @@
  * "paused: no → yes". `AUDIT_FIELDS` has the label of each known field. A field `results` (payment results) is summed
  * up instead.
  */
+
+import { centsText } from './decimal-text.ts';
+import { isMonth } from './month.ts';
 import type { Language, Text } from './text.ts';
 import { PAYMENT_STATUS_WORDS, RELEASE_REASON_WORDS, VERIFICATION_WORDS } from './words/bills.ts';
 import {
@@ -135,7 +138,6 @@ export const AUDIT_FIELDS: Readonly<Record<string, Field>> = {
 
 /** Fields whose names match this are technical and are hidden, unless `AUDIT_FIELDS` has a word for them. */
 const TECHNICAL = /(Id|Ids|No|Code|Codes|Keys|Count|Selection|replaced)$/;
-const MONTH = /^\d{4}-\d{2}$/;
 const INSTANT = /^\d{4}-\d{2}-\d{2}T/;
 
 export function describeChanges(
@@ -190,7 +192,7 @@ function formatValue(
   if (typeof value === 'number') return formats.count(value);
   if (typeof value === 'string') {
     if (definition?.isMoney) return formats.money(value);
-    if (MONTH.test(value)) return formats.month(value);
+    if (isMonth(value)) return formats.month(value);
     return INSTANT.test(value) ? formats.time(value) : (definition?.words?.[value]?.[language] ?? value);
   }
   if (Array.isArray(value))
@@ -221,8 +223,7 @@ function describeResults(results: unknown, language: Language, formats: Readable
 function sumOfAmounts(amounts: readonly string[]): string | null {
   if (amounts.length === 0) return null;
   const cents = amounts.reduce((sum, text) => sum + BigInt(text.replace('.', '')), 0n);
-  const digits = String(cents < 0n ? -cents : cents).padStart(3, '0');
-  return `${cents < 0n ? '-' : ''}${digits.slice(0, -2)}.${digits.slice(-2)}`;
+  return cents < 0n ? `-${centsText(-cents)}` : centsText(cents);
 }
 
 function asRecord(state: unknown): Record<string, unknown> {

@@ -1,5 +1,8 @@
 /** The trace id of the push that caused a task. Each task passes it on to the tasks that follow (ING-8). */
 
+/** The W3C header `traceparent`. Its groups are the trace id, the span id and the flags. */
+export const TRACEPARENT = /^00-([0-9a-f]{32})-([0-9a-f]{16})-([0-9a-f]{2})$/;
+
 /** Part of the data of a task; absent if the task was not caused by a push. */
 export interface Traced {
   readonly parentTraceId?: string;

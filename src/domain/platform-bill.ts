@@ -3,14 +3,13 @@
  * DEC-25).
  */
 
-import { amount } from './money.ts';
+import { amount, BILL_AMOUNTS } from './money.ts';
 import type { RefusalKind } from './refusal-kind.ts';
 
 export const PLATFORM_BILL_OUTCOMES = ['CREATED', 'CHANGED', 'DELETED', 'UNCHANGED'] as const;
 export type PlatformBillOutcome = (typeof PLATFORM_BILL_OUTCOMES)[number];
 
-const AMOUNTS = ['settlementAmount', 'rent', 'preRent', 'freezeAmount', 'deductionAmount'] as const;
-type AmountName = (typeof AMOUNTS)[number];
+type AmountName = (typeof BILL_AMOUNTS)[number];
 
 /** CNY with two decimals. Null if the amount is not given; it then counts as 0 (DEC-1). */
 export type PlatformBillAmounts = Readonly<Record<Exclude<AmountName, 'rent'>, string | null>> & {
@@ -90,9 +89,9 @@ export function effectOf(
     return { outcome: 'DELETED', resetsVerdict: true };
   }
   const after = requested.amounts;
-  const resetsVerdict = AMOUNTS.some((name) => !amount(before?.[name]).equals(amount(after[name])));
+  const resetsVerdict = BILL_AMOUNTS.some((name) => !amount(before?.[name]).equals(amount(after[name])));
   if (before === null) return { outcome: 'CREATED', resetsVerdict };
   // Stricter than the comparison above: here a missing amount differs from 0.00.
-  const same = AMOUNTS.every((name) => before[name] === after[name]);
+  const same = BILL_AMOUNTS.every((name) => before[name] === after[name]);
   return same ? { outcome: 'UNCHANGED', resetsVerdict: false } : { outcome: 'CHANGED', resetsVerdict };
 }

@@ -4,6 +4,7 @@
  */
 import { z } from 'zod';
 import { AMOUNT_PATTERN, PRICE_PATTERN, RATIO_PATTERN, toDecimals } from './decimal-text.ts';
+import { MONTH_PATTERN } from './month.ts';
 import { JsonNumber, type RawValue } from './raw-value.ts';
 import { lengthOf } from './refusal.ts';
 import type { Text } from './text.ts';
@@ -108,7 +109,7 @@ const stationNo: FieldSpec = {
 };
 
 const month: FieldSpec = {
-  schema: z.string().regex(/^[0-9]{4}-(0[1-9]|1[0-2])$/),
+  schema: z.string().regex(MONTH_PATTERN),
   required: true,
   absent: null,
   hint: {

@@ -1,4 +1,5 @@
 /** Splits a text from the search box into the numbers, names and ids that it may contain. */
+import { isId } from './ids.ts';
 
 /** The fields by which a search finds a station. */
 export const MATCHED_BY = [
@@ -24,7 +25,6 @@ export interface SearchTerms {
 const NAME_LENGTH_MIN = 2;
 const NAME_LENGTH_MAX = 12;
 const WORDS_MAX = 8;
-const ID = /^[0-9]{1,19}$/;
 const LETTER_AFTER_NON_LETTER = /(?<!\p{LC})\p{Ll}/gu;
 const FIRST_LETTER_OF_WORD = /(?<!\S)\p{Ll}/gu;
 const DASHES = /[\u2010-\u2015\u2212]/g;
@@ -36,7 +36,7 @@ export function searchTerms(typed: string): SearchTerms {
     numbers: unique(words.flatMap(spellingsOf)),
     words: unique(words.flatMap(nameSpellingsOf)),
     names: unique([text, ...substringsOf(text)].flatMap(nameSpellingsOf)),
-    ids: unique(words.flatMap(spellingsOf)).filter((word) => ID.test(word)),
+    ids: unique(words.flatMap(spellingsOf)).filter((word) => isId(word)),
   };
 }
 

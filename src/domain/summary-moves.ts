@@ -3,8 +3,8 @@
  * recalculated, but adjusted by a *move*: the new values minus the old ones (DIF-9).
  */
 
-import { compareIds } from './compare-ids.ts';
 import type { DifferenceStatus } from './difference.ts';
+import { compareIds } from './ids.ts';
 import { type Amount, amount, moneyText } from './money.ts';
 
 /** The fields of a difference that the monthly summaries add up. */

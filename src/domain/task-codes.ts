@@ -17,3 +17,8 @@ export function snapshotTaskCode(partnerOrgId: string, platformStationId: string
 export function sessionCleanupCode(sessionId: string): string {
   return `RIPSC:${sessionId}`;
 }
+
+/** The business key of that task. */
+export function sessionCleanupKey(sessionId: string): string {
+  return `SESSION_CLEANUP:${sessionId}`;
+}

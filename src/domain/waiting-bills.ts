@@ -1,7 +1,9 @@
 /**
  * Pushed bills that wait for their station's mapping: which ones can be retried, and which ones must be pushed again.
  */
+
 import { moneyText, sumOf } from './money.ts';
+import type { Bills } from './today.ts';
 
 /** A pushed bill that was refused or failed, because its station had no mapping or no platform station. */
 export interface WaitingRow {
@@ -18,15 +20,9 @@ export interface WaitingRow {
 }
 
 export interface WaitingBills {
-  readonly toRetry: BillsAndAmount;
-  readonly toPushAgain: BillsAndAmount;
+  readonly toRetry: Bills;
+  readonly toPushAgain: Bills;
   readonly taskCodes: readonly string[];
-}
-
-interface BillsAndAmount {
-  readonly bills: number;
-  /** CNY. */
-  readonly amount: string;
 }
 
 /**
@@ -53,6 +49,6 @@ function isLater(acceptNo: string | null, than: WaitingRow): boolean {
   return acceptNo !== null && BigInt(acceptNo) > BigInt(than.acceptNo);
 }
 
-function sum(rows: readonly WaitingRow[]): BillsAndAmount {
+function sum(rows: readonly WaitingRow[]): Bills {
   return { bills: rows.length, amount: moneyText(sumOf(rows.map((row) => row.rent))) };
 }

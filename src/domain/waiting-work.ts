@@ -1,4 +1,6 @@
 /** Adds up waiting tasks for monitoring: by stage and by partner. Paused work is counted separately. */
+
+import { NO_PARTNER } from './ids.ts';
 import { STAGES, type StageName } from './stage.ts';
 
 /** The waiting tasks of one partner at one stage. */
@@ -55,7 +57,7 @@ export function largestBacklogs(work: readonly WaitingWork[], limit: number): Pa
   for (const one of work) tasks.set(one.partnerOrgId, (tasks.get(one.partnerOrgId) ?? 0) + one.tasks);
   return [...tasks]
     .map(([partnerOrgId, count]) => ({ partnerOrgId, tasks: count }))
-    .filter((one) => one.partnerOrgId !== '0' && one.tasks > 0)
+    .filter((one) => one.partnerOrgId !== NO_PARTNER && one.tasks > 0)
     .toSorted((a, b) => b.tasks - a.tasks || a.partnerOrgId.localeCompare(b.partnerOrgId))
     .slice(0, limit);
 }

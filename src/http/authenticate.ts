@@ -1,6 +1,6 @@
 /** Finds the partner of a request by its API key. Nothing else in a request can name a partner (ING-1). */
-import { createHash } from 'node:crypto';
 import type { NextFunction, Request, RequestHandler, Response } from 'express';
+import { sha256Hex } from '../domain/sha256.ts';
 import type { Text } from '../domain/text.ts';
 import { type CredentialOwner, findCredentialOwner } from '../store/partners/credentials.ts';
 import type { Sql } from '../store/sql.ts';
@@ -31,7 +31,7 @@ export function authenticatePartner(sql: Sql): RequestHandler {
     const key = BEARER_KEY.exec(request.headers.authorization ?? '')?.[1];
     if (key === undefined) throw unauthorized(KEY_MISSING);
     // Only the hashes of keys are stored.
-    const owner = await lookup.find(createHash('sha256').update(key).digest('hex'));
+    const owner = await lookup.find(sha256Hex(key));
     if (owner === null) throw wrongKeys.refuse(request, unknownKey());
     owners.set(request, owner);
     next();
@@ -60,6 +60,6 @@ function unknownKey(): Problem {
   return unauthorized(KEY_INVALID);
 }
 
-function unauthorized(detail: Text): Problem {
+export function unauthorized(detail: Text): Problem {
   return new Problem(401, 'UNAUTHENTICATED', detail, { headers: { 'WWW-Authenticate': 'Bearer' } });
 }

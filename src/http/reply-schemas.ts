@@ -4,16 +4,14 @@
  */
 import { z } from 'zod';
 import { COMPLETED_STATES, PUSH_STATES } from '../domain/funnel.ts';
+import { POSITIVE_ID_PATTERN } from '../domain/ids.ts';
 import { FUNNEL_STAGES, Place, type PlaceName } from '../domain/place.ts';
 import { PUSH_CODES } from '../domain/push-outcome.ts';
 import { RECEIPT_KINDS } from '../domain/receipt.ts';
 import { REFUSAL_REASONS } from '../domain/refusal.ts';
 import { STATION_OUTCOMES } from '../domain/station-outcome.ts';
 
-const id = z
-  .string()
-  .regex(/^[1-9][0-9]{0,19}$/)
-  .meta({ description: 'A 64-bit id, as a decimal string.' });
+const id = z.string().regex(POSITIVE_ID_PATTERN).meta({ description: 'A 64-bit id, as a decimal string.' });
 const money = z
   .string()
   .regex(/^[0-9]+\.[0-9]{2}$/)

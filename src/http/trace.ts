@@ -4,9 +4,8 @@
  */
 import { randomBytes } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
+import { TRACEPARENT } from '../domain/parent-trace.ts';
 
-/** `<version>-<trace id>-<parent span id>-<flags>` */
-const TRACEPARENT = /^00-([0-9a-f]{32})-[0-9a-f]{16}-[0-9a-f]{2}$/;
 /** The standard forbids a trace id of zeros. */
 const INVALID_TRACE_ID = '0'.repeat(32);
 

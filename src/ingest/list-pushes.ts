@@ -3,6 +3,7 @@
  * find the push by its idempotency key (ING-2).
  */
 import type { RequestHandler } from 'express';
+import { ID_PATTERN } from '../domain/ids.ts';
 import { shownIdentity } from '../domain/request-identity.ts';
 import { partnerOf } from '../http/authenticate.ts';
 import { AS_RETURNED, malformed, readLimit, readText, refuseOtherParameters } from '../http/query.ts';
@@ -19,7 +20,7 @@ export function listOwnPushes(sql: Sql): RequestHandler {
     const partner = partnerOf(request);
     const cursor = readText(request, 'cursor');
     // The cursor is the id of the last push of the page before.
-    if (cursor !== null && !/^[0-9]{1,20}$/.test(cursor)) throw malformed('cursor', AS_RETURNED);
+    if (cursor !== null && !ID_PATTERN.test(cursor)) throw malformed('cursor', AS_RETURNED);
     const limit = readLimit(request, PAGE_SIZE, PAGE_SIZE_MAX);
     const pushes = await listPushes(sql, partner.partnerOrgId, {
       idempotencyKey: readText(request, 'idempotencyKey'),

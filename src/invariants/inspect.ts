@@ -3,6 +3,8 @@
  * never repairs anything. All results are stored in one transaction at the end. So an inspection whose process died has
  * no end time and no results.
  */
+
+import type { Inspection } from '../domain/inspection.ts';
 import {
   type InspectionScope,
   type InspectionTrigger,
@@ -27,11 +29,6 @@ import { type ChangesSince, runRules } from './run-rules.ts';
 
 /** About ten days, with one inspection every ten minutes. */
 const RUNS_KEPT = 1_500;
-
-export interface Inspection {
-  readonly runId: string;
-  readonly results: readonly RuleResult[];
-}
 
 export interface InspectOptions {
   readonly trigger: InspectionTrigger;

@@ -3,7 +3,9 @@
  * bill. Each side must equal its bill, and the result must be partner minus platform. In the texts, a "message" is the
  * task that compares the bills.
  */
-import { COMPARED_AMOUNTS, type Compared } from '../domain/difference.ts';
+
+import type { Compared } from '../domain/compared-amounts.ts';
+import { COMPARED_AMOUNTS } from '../domain/compared-amounts.ts';
 import { WAITING_FOR_DIFF } from '../domain/place.ts';
 import { isPlatformChangeDue } from '../store/bills/platform-changes.ts';
 import { IncomeDifference } from '../store/entities/difference.ts';

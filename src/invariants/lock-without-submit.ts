@@ -3,7 +3,7 @@
  * live (RESERVED or ACTIVE), this submit must be in progress or be the order's published version.
  */
 
-import { NO_PUSH } from '../domain/account-refresh.ts';
+import { NO_PUSH } from '../domain/ids.ts';
 import { ENDED_BATCH_STATUSES, UNPUBLISHED_STATUSES } from '../domain/payment-submit.ts';
 import { Task } from '../store/entities/engine.ts';
 import {

@@ -3,7 +3,7 @@
  * of the platform station.
  */
 
-import { NO_PUSH } from '../domain/account-refresh.ts';
+import { NO_PUSH } from '../domain/ids.ts';
 import { Task } from '../store/entities/engine.ts';
 import { PlatformAccount, PlatformBill } from '../store/entities/income.ts';
 import { findInRanges } from '../store/invariants/find-in-ranges.ts';

@@ -1,5 +1,6 @@
 /** Requests snapshots that are missing, for an operator or because a payment session was opened (SNP-3). */
 
+import { BEFORE_FIRST_ID } from '../domain/ids.ts';
 import { listMissingSnapshots } from '../store/payments/session-bills.ts';
 import { lockGuards, platformStationGuard } from '../store/tasks/guards.ts';
 import type { Store } from '../store/transaction.ts';
@@ -18,7 +19,7 @@ const PAGE_SIZE = 1000;
 /** @returns for how many platform stations snapshots were requested. The snapshot stage creates them. */
 export async function createSnapshots(store: Store, requested: SnapshotsToCreate): Promise<number> {
   let stationCount = 0;
-  let afterStationId = '0';
+  let afterStationId = BEFORE_FIRST_ID;
   for (;;) {
     const page = { afterStationId, limit: PAGE_SIZE };
     const missing = await listMissingSnapshots(store, requested.partnerOrgId, requested.months, page);

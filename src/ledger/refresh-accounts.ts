@@ -7,13 +7,13 @@ import { routeOf } from '../../queues/route.ts';
 import {
   type AccountScope,
   buildRefreshes,
-  NO_PUSH,
   type RefreshSource,
   refreshBusinessKey,
   refreshTaskCode,
   type StationRefresh,
   scopeOf,
 } from '../domain/account-refresh.ts';
+import { NO_PUSH } from '../domain/ids.ts';
 import { shanghaiMonth } from '../domain/month.ts';
 import { listPlatformAccounts, type PlatformAccountId } from '../store/bills/difference-inputs.ts';
 import { listPartnerAccountsOfStations } from '../store/bills/partner-walk.ts';

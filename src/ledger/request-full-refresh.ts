@@ -6,13 +6,14 @@
  */
 import { randomUUID } from 'node:crypto';
 import { routeOf } from '../../queues/route.ts';
-import { NO_PUSH, refreshTaskCode } from '../domain/account-refresh.ts';
+import { refreshTaskCode } from '../domain/account-refresh.ts';
 import {
   buildFullRefresh,
   type FullRefresh,
   fullRefreshBusinessKey,
   furthestCutOff,
 } from '../domain/full-refresh.ts';
+import { NO_PUSH } from '../domain/ids.ts';
 import { shanghaiMonth } from '../domain/month.ts';
 import { readMonthTimeMs } from '../store/clock.ts';
 import { recordOperation } from '../store/people/operation-audit.ts';

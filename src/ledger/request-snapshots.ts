@@ -6,7 +6,7 @@
  */
 
 import { routeOf } from '../../queues/route.ts';
-import { NO_PUSH } from '../domain/account-refresh.ts';
+import { NO_PUSH } from '../domain/ids.ts';
 import { type Traced, tracedBy } from '../domain/parent-trace.ts';
 import { snapshotTaskCode } from '../domain/task-codes.ts';
 import { TaskStatus } from '../domain/task-status.ts';

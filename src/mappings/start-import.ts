@@ -3,7 +3,7 @@
  * the rows, even if the browser is closed.
  */
 import { routeOf } from '../../queues/route.ts';
-import { NO_PUSH } from '../domain/account-refresh.ts';
+import { NO_PARTNER, NO_PUSH } from '../domain/ids.ts';
 import { mappingImportTaskCode } from '../domain/mapping-import.ts';
 import { RefusedError } from '../errors.ts';
 import { lockImport, startImport } from '../store/partners/mapping-imports.ts';
@@ -11,9 +11,6 @@ import { recordOperation } from '../store/people/operation-audit.ts';
 import { setSlotCount } from '../store/tasks/slots.ts';
 import type { Store } from '../store/transaction.ts';
 import { acceptTasks } from '../tasks/accept-tasks.ts';
-
-/** The task belongs to no partner, so that an import continues while its partner is paused. */
-const NO_PARTNER = '0';
 
 /**
  * If the same request arrives twice, the import is started only once.
@@ -35,6 +32,7 @@ export async function startMappingImport(
     await startImport(tx, importId, { startedBy: actor, reason });
     const taskCode = mappingImportTaskCode(importId);
     const task = { stage, taskType, taskCode, businessKey: taskCode, maxRetryCount: attemptsMax };
+    // The task belongs to no partner, so that an import continues while its partner is paused.
     await acceptTasks(tx, [{ ...task, data: { importId }, partnerOrgId: NO_PARTNER, pushId: NO_PUSH }]);
     // A task runs only in a slot. The scheduler would also create the slots, but only after some seconds.
     await setSlotCount(tx, stage, NO_PARTNER, capDefault);

@@ -6,9 +6,9 @@
  * always gives the same task. Each reason implies a state of the version, its order and its session (together, the
  * subject): ORDER_VOID, for example, needs a voided order. The caller must have written this state before (LCK-3).
  */
-import { createHash, randomUUID } from 'node:crypto';
+import { randomUUID } from 'node:crypto';
 import { routeOf } from '../../queues/route.ts';
-import { NO_PUSH } from '../domain/account-refresh.ts';
+import { NO_PUSH } from '../domain/ids.ts';
 import { faultOfState, type ReleaseSubject } from '../domain/implied-state.ts';
 import {
   judgeIdentity,
@@ -18,6 +18,7 @@ import {
   lockReleaseData,
   lockReleaseKey,
 } from '../domain/lock-release.ts';
+import { sha256Hex } from '../domain/sha256.ts';
 import type { Text } from '../domain/text.ts';
 import { Failure } from '../errors.ts';
 import {
@@ -177,6 +178,6 @@ const EVENT_LENGTH_MAX = 100;
 
 /** One event may request releases of several versions, for several reasons. Each of them is audited once. */
 function eventIdOf(taskCode: string, event: string): string {
-  const short = event.length <= EVENT_LENGTH_MAX ? event : createHash('sha256').update(event).digest('hex');
+  const short = event.length <= EVENT_LENGTH_MAX ? event : sha256Hex(event);
   return `LRA:${taskCode}:${short}`;
 }

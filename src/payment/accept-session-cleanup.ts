@@ -3,8 +3,8 @@
  * only one such task. If it exists, it stays as it is.
  */
 import { routeOf } from '../../queues/route.ts';
-import { NO_PUSH } from '../domain/account-refresh.ts';
-import { sessionCleanupCode } from '../domain/task-codes.ts';
+import { NO_PUSH } from '../domain/ids.ts';
+import { sessionCleanupCode, sessionCleanupKey } from '../domain/task-codes.ts';
 import type { TaskSeed } from '../store/tasks/tasks.ts';
 import type { Transaction } from '../store/transaction.ts';
 import { acceptTasks } from '../tasks/accept-tasks.ts';
@@ -29,7 +29,7 @@ function seedOf({ id, partnerOrgId }: SessionToCleanUp): TaskSeed {
     stage,
     taskType,
     taskCode: sessionCleanupCode(id),
-    businessKey: `SESSION_CLEANUP:${id}`,
+    businessKey: sessionCleanupKey(id),
     data,
     partnerOrgId,
     pushId: NO_PUSH,

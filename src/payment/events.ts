@@ -3,7 +3,8 @@
  * chooses. Its answer is stored with a hash of its content, so a repeated event gets the first answer and changes
  * nothing (PAY-6, DEC-26). The second half checks that the order's version can take a result.
  */
-import { createHash } from 'node:crypto';
+
+import { sha256Hex } from '../domain/sha256.ts';
 import { assert } from '../errors.ts';
 import { type PaymentOrder, PaymentOrderVersion } from '../store/entities/payment.ts';
 import {
@@ -76,7 +77,7 @@ function eventConflict(eventId: string) {
 }
 
 function digestOf({ content }: IncomingEvent): string {
-  return createHash('sha256').update(JSON.stringify(content)).digest('hex');
+  return sha256Hex(JSON.stringify(content));
 }
 
 /** Locks the version before its order (ENG-17). @throws RefusedError */

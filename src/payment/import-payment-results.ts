@@ -5,6 +5,7 @@
  * files.
  */
 
+import { isId } from '../domain/ids.ts';
 import { isLiveLockStatus } from '../domain/lock-status.ts';
 import { amount } from '../domain/money.ts';
 import type { ReceiptStatus } from '../domain/payment-file.ts';
@@ -162,7 +163,7 @@ async function findBills(
   rows: readonly ResultFileRow[],
 ): Promise<(row: ResultFileRow) => FoundOrderBill | undefined> {
   const ids = rows.flatMap(({ orderBillId }) =>
-    orderBillId !== null && /^[0-9]{1,19}$/.test(orderBillId) ? [String(BigInt(orderBillId))] : [],
+    orderBillId !== null && isId(orderBillId) ? [String(BigInt(orderBillId))] : [],
   );
   const stationNos = rows.flatMap((row) =>
     row.orderBillId === null && row.partnerStationNo !== null ? [row.partnerStationNo] : [],

@@ -3,7 +3,7 @@
  * transaction that starts the submit or ends the phase before (PAY-2).
  */
 import { routeOf } from '../../queues/route.ts';
-import { NO_PUSH } from '../domain/account-refresh.ts';
+import { NO_PUSH } from '../domain/ids.ts';
 import {
   PHASES_AFTER_PUBLISH,
   type SubmitPhase,

@@ -8,6 +8,7 @@
  * time opens the push again.
  */
 import { type Completion, completionOf } from '../domain/completion.ts';
+import { BEFORE_FIRST_ID } from '../domain/ids.ts';
 import { insertCompletion } from '../store/pushes/completions.ts';
 import { countStationTasks, readPlaces } from '../store/pushes/coverage.ts';
 import {
@@ -24,7 +25,6 @@ import type { SchedulerJob } from './scheduler.ts';
 const PUSHES_PER_RUN_MAX = 1_000;
 /** One run examines at most this many pushes whose remembered row has finished. */
 const EXAMINED_MAX = 50;
-const BEFORE_FIRST_PUSH = '0';
 
 export interface NumberedCompletion extends Completion {
   readonly pushId: string;
@@ -40,7 +40,7 @@ export interface CompletionOptions {
 }
 
 export function numberCompletions(options: CompletionOptions): SchedulerJob {
-  let after = BEFORE_FIRST_PUSH;
+  let after = BEFORE_FIRST_ID;
   return {
     name: 'number-completions',
     everyMs: options.everyMs,
@@ -60,7 +60,7 @@ function nextStart(
   maybeComplete: readonly { pushId: string }[],
 ): string {
   if (maybeComplete.length > EXAMINED_MAX) return maybeComplete[EXAMINED_MAX - 1]!.pushId;
-  return open.length === PUSHES_PER_RUN_MAX ? open.at(-1)!.pushId : BEFORE_FIRST_PUSH;
+  return open.length === PUSHES_PER_RUN_MAX ? open.at(-1)!.pushId : BEFORE_FIRST_ID;
 }
 
 async function completeIfFinished(

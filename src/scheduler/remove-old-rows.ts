@@ -11,6 +11,7 @@
  */
 import { setTimeout as pause } from 'node:timers/promises';
 import { monotonicMs } from '../clock.ts';
+import { BEFORE_FIRST_ID } from '../domain/ids.ts';
 import { type KeepReason, RETENTION_JOB } from '../domain/retention.ts';
 import {
   AGED_STAGES,
@@ -38,7 +39,7 @@ const PUSHES_READ_AT_ONCE = 50;
 /** Maximum number of pushes that one run looks at. The next run continues after them. */
 const PUSHES_PER_RUN_MAX = 1_000;
 const NOTHING_REMOVED: Removal = { removed: {}, more: false };
-const BEFORE_ALL: Position = { expiresAt: '1970-01-01 00:00:00.000', pushId: '0' };
+const BEFORE_ALL: Position = { expiresAt: '1970-01-01 00:00:00.000', pushId: BEFORE_FIRST_ID };
 
 export interface RetentionOptions {
   readonly everyMs: number;

@@ -3,7 +3,7 @@
  * ranges cover many stations. A join with BETWEEN would read too many rows.
  */
 
-import { compareIds } from '../domain/compare-ids.ts';
+import { compareIds } from '../domain/ids.ts';
 import type { SqlValue } from './sql.ts';
 import type { Column } from './statement.ts';
 

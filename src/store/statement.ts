@@ -9,7 +9,7 @@
  * these into the row type of the whole statement: `{ id: string; amount: string }` in the example.
  */
 
-import { compareIds } from '../domain/compare-ids.ts';
+import { compareIds } from '../domain/ids.ts';
 
 /** Names in rows that SQL accepts only in quotes. */
 const RESERVED_WORDS = new Set(['after', 'before', 'trigger']);

@@ -37,3 +37,8 @@ export function beginningWith(text: string): string {
 export function memberText(column: string, member: string): string {
   return `JSON_UNQUOTE(JSON_EXTRACT(${column}, '$.${member}'))`;
 }
+
+/** The value for a JSON column that may be NULL. */
+export function jsonOrNull(value: object | null): string | null {
+  return value === null ? null : JSON.stringify(value);
+}

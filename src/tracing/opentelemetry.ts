@@ -35,7 +35,7 @@ import {
   TraceIdRatioBasedSampler,
   TracerProvider,
 } from '@opentelemetry/sdk-trace';
-import { parentTraceOf } from '../domain/parent-trace.ts';
+import { parentTraceOf, TRACEPARENT } from '../domain/parent-trace.ts';
 import { textOf } from '../error-text.ts';
 import { type EndRequest, type RequestFacts, setTracer, type TracedTask, type Tracer } from './spans.ts';
 
@@ -207,8 +207,6 @@ function parentOf({ taskData, traceparent }: TracedTask): string {
   if (traceId === null) return '';
   return traceparent?.includes(traceId) ? traceparent : traceId;
 }
-
-const TRACEPARENT = /^00-([0-9a-f]{32})-([0-9a-f]{16})-([0-9a-f]{2})$/;
 
 function contextOf(traceparent: string): Context | null {
   const [, traceId, spanId, flags] = TRACEPARENT.exec(traceparent) ?? [];

@@ -6,7 +6,6 @@ import ts from '@typescript/typescript6';
 import { expect } from 'chai';
 import { entities } from '../../src/store/entities/all.ts';
 import { columnNames, type Table } from '../../src/store/statement.ts';
-import { Tasks } from '../support/tables.ts';
 
 const PROJECT = resolve(import.meta.dirname, '../..');
 const PRODUCTION = ['src/**/*.ts', 'queues/**/*.ts', 'actors/**/*.ts'];
@@ -86,6 +85,14 @@ describe('architecture: source files', () => {
     expect(pairs).to.not.be.empty;
     for (const [, english, chinese] of pairs)
       expect(valuesIn(chinese), english).to.deep.equal(valuesIn(english));
+  });
+
+  it('each set of three or more codes is written out once, as a list or as a type', () => {
+    const listOrUnion = /\[\s*'[A-Z_]+'(,\s*'[A-Z_]+'){2,},?\s*\]|'[A-Z_]+'(\s*\|\s*'[A-Z_]+'){2,}/g;
+    const sets = list([...PRODUCTION, 'console/src/**/*.tsx']).flatMap((file) =>
+      (withoutComments(file).match(listOrUnion) ?? []).map((text) => text.match(/\w+/g)!.sort().join()),
+    );
+    expect(sets.filter((codes, index) => sets.indexOf(codes) !== index)).to.deep.equal([]);
   });
 
   it('no SQL operator is used that MariaDB does not have', () => {

@@ -1,9 +1,10 @@
 import { expect } from 'chai';
 import { coverageText } from '../../src/cli/coverage-text.ts';
-import { grouped, shanghaiTime } from '../../src/cli/figures.ts';
+import { grouped } from '../../src/cli/figures.ts';
 import { PLACE_EXPLANATIONS, PLACE_ORDER } from '../../src/cli/place-explanations.ts';
 import { type PushReport, rowsAt, rowsThatReached } from '../../src/cli/push-report.ts';
 import { notesOf, type PlacedBill } from '../../src/cli/read-notes.ts';
+import { shanghaiTime } from '../../src/domain/month.ts';
 import { Place } from '../../src/domain/place.ts';
 
 const REPORT: PushReport = {

@@ -1,11 +1,8 @@
 import { expect } from 'chai';
 import fc from 'fast-check';
-import {
-  COMPARED_AMOUNTS,
-  type Compared,
-  compareSides,
-  type SideAmounts,
-} from '../../src/domain/difference.ts';
+import type { Compared } from '../../src/domain/compared-amounts.ts';
+import { COMPARED_AMOUNTS } from '../../src/domain/compared-amounts.ts';
+import { compareSides, type SideAmounts } from '../../src/domain/difference.ts';
 
 const side = (rest: Partial<SideAmounts> = {}): SideAmounts => ({
   settlement: '180.00',

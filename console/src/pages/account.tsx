@@ -1,10 +1,11 @@
 /** The signed-in user's own page: name, roles, and a form to change the password. */
 import { Alert, Card, Descriptions, Flex } from 'antd';
 import { useState } from 'react';
+import { PASSWORD_LENGTH_MIN } from '../../../src/domain/text-lengths.ts';
 import { changeOwnPassword } from '../api/client.ts';
 import { ActionButton } from '../parts/action-button.tsx';
 import { Page } from '../parts/page.tsx';
-import { PASSWORD_LENGTH_MIN, PasswordField } from '../parts/password-field.tsx';
+import { PasswordField } from '../parts/password-field.tsx';
 import { useTexts } from '../texts/language.ts';
 import { useMe } from '../use-has-role.ts';
 

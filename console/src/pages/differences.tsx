@@ -1,6 +1,7 @@
 /** The difference ledger: the partner's bill and our own bill, side by side. */
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { Segmented } from 'antd';
+import { AMOUNT_SUFFIXES } from '../../../src/domain/compared-amounts.ts';
 import { type Difference, listDifferencesInfiniteOptions } from '../api/client.ts';
 import { PAGED } from '../api/paged.ts';
 import { useFilters } from '../filters.ts';
@@ -18,8 +19,6 @@ import type { DifferenceStatus, Verification } from '../texts/codes.ts';
 import { useTexts } from '../texts/language.ts';
 
 const THRESHOLDS_YUAN = ['1', '10', '100'];
-/** A difference has three fields for each, such as `partnerRent`, `platformRent` (ours) and `diffRent`. */
-const COMPARED_AMOUNTS = ['Settlement', 'Rent', 'PreRent', 'Freeze', 'Deduction'] as const;
 const TONES: Readonly<Record<DifferenceStatus, Tone>> = {
   MATCHED: 'good',
   MISMATCHED: 'warn',
@@ -130,7 +129,7 @@ export function DifferencesPage() {
 function OtherAmounts({ difference }: { difference: Difference }) {
   const { differences: words } = useTexts();
   if (difference.status !== 'MISMATCHED') return null;
-  return COMPARED_AMOUNTS.filter((kind) => kind !== 'Rent' && difference[`diff${kind}`] !== '0.00').map(
+  return AMOUNT_SUFFIXES.filter((kind) => kind !== 'Rent' && difference[`diff${kind}`] !== '0.00').map(
     (kind) => (
       <div key={kind} className="soft">
         {words.rows[kind]} <Amount value={difference[`diff${kind}`]} />
@@ -153,7 +152,7 @@ function BothSides({ difference }: { difference: Difference }) {
         </tr>
       </thead>
       <tbody>
-        {COMPARED_AMOUNTS.map((kind) => (
+        {AMOUNT_SUFFIXES.map((kind) => (
           <tr key={kind}>
             <th scope="row">{words.rows[kind]}</th>
             <td>

@@ -3,6 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import { Alert, Button, Card, Flex, Table, Typography } from 'antd';
 import { useState } from 'react';
 import { Link } from 'react-router';
+import { NO_PARTNER } from '../../../src/domain/ids.ts';
 import { listFindingsOptions, pausePartner, showWorkloadOptions, type Workload } from '../api/client.ts';
 import { useFormats } from '../formats.ts';
 import { ActionButton } from '../parts/action-button.tsx';
@@ -192,7 +193,7 @@ function Partners({ workload }: { workload: Workload }) {
     <section className="wide" aria-label={words.partners}>
       <Table<PartnerLoad>
         size="small"
-        rowKey={({ partnerOrgId }) => partnerOrgId ?? '0'}
+        rowKey={({ partnerOrgId }) => partnerOrgId ?? NO_PARTNER}
         dataSource={workload.partners}
         pagination={false}
         locale={{ emptyText: <Typography.Text type="secondary">{words.nothingWaits}</Typography.Text> }}

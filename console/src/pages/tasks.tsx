@@ -2,6 +2,7 @@
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { Tag } from 'antd';
 import { Link } from 'react-router';
+import { NO_PUSH } from '../../../src/domain/ids.ts';
 import { type ListedTask, listTasksInfiniteOptions, type StageName } from '../api/client.ts';
 import { PAGED } from '../api/paged.ts';
 import { useFilters } from '../filters.ts';
@@ -26,8 +27,6 @@ const TONES: Readonly<Record<TaskStatus, Tone>> = {
   CANCELLED: 'neutral',
 };
 const REFRESH_MS = 5_000;
-/** The push id of a task that no push caused. */
-const NO_PUSH = '0';
 
 export function TasksPage() {
   const {

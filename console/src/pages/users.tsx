@@ -2,6 +2,8 @@
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { Checkbox, Flex, Input } from 'antd';
 import { useState } from 'react';
+import { PASSWORD_LENGTH_MIN } from '../../../src/domain/text-lengths.ts';
+import { USER_NAME_LENGTH_MAX } from '../../../src/domain/user-name.ts';
 import {
   changeUser,
   createUser,
@@ -17,7 +19,7 @@ import { ActionButton } from '../parts/action-button.tsx';
 import { ExportButtons } from '../parts/export-buttons.tsx';
 import { Field } from '../parts/field.tsx';
 import { Page } from '../parts/page.tsx';
-import { PASSWORD_LENGTH_MIN, PasswordField } from '../parts/password-field.tsx';
+import { PasswordField } from '../parts/password-field.tsx';
 import { RecordTable } from '../parts/record-table.tsx';
 import { StateTag } from '../parts/state-tag.tsx';
 import { useTexts } from '../texts/language.ts';
@@ -103,7 +105,7 @@ function AddUser() {
                 {...attributes}
                 autoFocus
                 autoComplete="off"
-                maxLength={40}
+                maxLength={USER_NAME_LENGTH_MAX}
                 value={name}
                 onChange={(event) => setName(event.target.value)}
               />

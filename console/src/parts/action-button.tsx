@@ -6,13 +6,11 @@ import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { App, Button, type ButtonProps, Flex, Input, Modal } from 'antd';
 import type { TextAreaRef } from 'antd/es/input/TextArea';
 import { type ReactNode, type Ref, useEffect, useId, useRef, useState } from 'react';
+import { REASON_LENGTH_MAX } from '../../../src/domain/text-lengths.ts';
 import type { UserRole } from '../api/client.ts';
 import { useTexts } from '../texts/language.ts';
 import { useHasRole } from '../use-has-role.ts';
 import { Refusal } from './refusal.tsx';
-
-/** The API's limit. */
-const REASON_LENGTH_MAX = 500;
 
 export interface ActionButtonProps {
   readonly role: UserRole;

@@ -3,6 +3,7 @@ import { EditOutlined } from '@ant-design/icons';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { Button, Flex, Input, Popover, Tooltip } from 'antd';
 import { useState } from 'react';
+import { NOTE_LENGTH_MAX } from '../../../src/domain/text-lengths.ts';
 import { createNoteMutation, type Note } from '../api/client.ts';
 import { useFormats } from '../formats.ts';
 import { useTexts } from '../texts/language.ts';
@@ -58,7 +59,7 @@ function NoteForm({ stationId, month }: { stationId: string; month: string }) {
       <Input.TextArea
         autoFocus
         rows={3}
-        maxLength={500}
+        maxLength={NOTE_LENGTH_MAX}
         aria-label={notes.add}
         placeholder={notes.placeholder}
         value={text}

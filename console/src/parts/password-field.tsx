@@ -1,11 +1,8 @@
 /** A password field of a dialog. For a new password, it shows the requirements. */
 import { Input } from 'antd';
+import { PASSWORD_LENGTH_MAX } from '../../../src/domain/text-lengths.ts';
 import { useTexts } from '../texts/language.ts';
 import { Field } from './field.tsx';
-
-/** The API's limits. */
-export const PASSWORD_LENGTH_MIN = 10;
-const PASSWORD_LENGTH_MAX = 200;
 
 interface PasswordProps {
   readonly label: string;

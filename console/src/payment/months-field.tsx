@@ -1,6 +1,6 @@
 /** Chooses the bill months of a payment, from the last three years. */
 import { Select } from 'antd';
-import { addMonths } from '../../../src/domain/month.ts';
+import { monthsUpTo } from '../../../src/domain/month.ts';
 import { useFormats } from '../formats.ts';
 import { useTexts } from '../texts/language.ts';
 
@@ -16,7 +16,7 @@ interface MonthsProps {
 export function MonthsField({ value, newest, onChange }: MonthsProps) {
   const { payments } = useTexts();
   const formats = useFormats();
-  const months = [...new Set([...value, ...monthsUpTo(newest)])].sort().reverse();
+  const months = [...new Set([...value, ...monthsUpTo(newest, MONTHS_SHOWN)])].sort().reverse();
   return (
     <Select
       mode="multiple"
@@ -28,8 +28,4 @@ export function MonthsField({ value, newest, onChange }: MonthsProps) {
       style={{ minWidth: 240 }}
     />
   );
-}
-
-function monthsUpTo(newest: string): string[] {
-  return Array.from({ length: MONTHS_SHOWN }, (_, monthsBack) => addMonths(newest, -monthsBack));
 }

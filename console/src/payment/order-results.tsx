@@ -1,6 +1,7 @@
 /** Dialogs to enter results of a payment order by hand: its audit result, and the payments of the selected bills. */
 import { DatePicker, Flex, Input, Radio } from 'antd';
 import { useState } from 'react';
+import { AMOUNT_PATTERN } from '../../../src/domain/decimal-text.ts';
 import type { PaymentOutcome } from '../../../src/domain/payment-result.ts';
 import type { AuditDecision } from '../../../src/domain/payment-submit.ts';
 import {
@@ -115,8 +116,6 @@ interface Entry {
   /** The bank's reason for a failed payment. */
   readonly reason: string;
 }
-
-const AMOUNT_PATTERN = /^[0-9]{1,16}(\.[0-9]{1,2})?$/;
 
 export function PaymentResults({ order, versionId, bills, onSaved }: ResultsProps) {
   const { payments } = useTexts();

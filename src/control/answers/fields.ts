@@ -5,6 +5,7 @@
  * from them, and the tests compare real answers with them. After a change, run `npm run contracts`.
  */
 import { z } from 'zod';
+import { ID_PATTERN } from '../../domain/ids.ts';
 import { STAGES } from '../../domain/stage.ts';
 
 /** Schemas that the OpenAPI document lists under their names. */
@@ -18,7 +19,7 @@ export function namedSchema<Schema extends z.ZodType>(id: string, schema: Schema
 
 export const id = z
   .string()
-  .regex(/^[0-9]{1,20}$/)
+  .regex(ID_PATTERN)
   .meta({ description: 'A 64-bit id, as a decimal string.', examples: ['860101'] });
 export const money = z
   .string()

@@ -3,11 +3,9 @@
  * it. Fields that tasks do not have, such as `progress`, are empty.
  */
 import type { JobState, QueueJob, QueueJobJson } from '@bull-board/api/typings/app';
+import { NO_PARTNER, NO_PUSH } from '../../domain/ids.ts';
 import { isoInstant } from '../../store/instant.ts';
 import type { OneTaskState, TaskInState } from '../../store/tasks/task-states.ts';
-
-/** The partner id or push id of a task that belongs to no partner or push. */
-const NO_ID = '0';
 
 const JOB_STATES: Readonly<Record<OneTaskState, JobState>> = {
   running: 'active',
@@ -61,8 +59,8 @@ function describe(task: TaskInState): QueueJobJson {
 
 /** `<task type> · <partner> · push <id>`, without the parts that the task does not have. */
 function nameOf({ partnerName, partnerOrgId, pushId, taskType }: TaskInState): string {
-  const partner = partnerName ?? (partnerOrgId === NO_ID ? null : partnerOrgId);
-  return [taskType, partner, pushId === NO_ID ? null : `push ${pushId}`]
+  const partner = partnerName ?? (partnerOrgId === NO_PARTNER ? null : partnerOrgId);
+  return [taskType, partner, pushId === NO_PUSH ? null : `push ${pushId}`]
     .filter((part) => part !== null)
     .join(' · ');
 }

@@ -5,6 +5,7 @@
  */
 import { BaseAdapter } from '@bull-board/api/dist/queueAdapters/base.js';
 import type { JobCounts, JobStatus, QueueJob, Status } from '@bull-board/api/typings/app';
+import { ID_PATTERN } from '../../domain/ids.ts';
 import type { StageName } from '../../domain/stage.ts';
 import { listStageStates } from '../../store/tasks/pauses.ts';
 import {
@@ -92,7 +93,7 @@ export class TaskQueue extends BaseAdapter {
   }
 
   async getJob(id: string): Promise<QueueJob | null> {
-    return /^[0-9]{1,20}$/.test(id) ? ((await this.#load([id]))[0] ?? null) : null;
+    return ID_PATTERN.test(id) ? ((await this.#load([id]))[0] ?? null) : null;
   }
 
   async isPaused(): Promise<boolean> {

@@ -2,7 +2,7 @@
  * Statements for refreshing accounts, which works out what is payable: they read the differences with the partner's
  * bills, and store the outcome for each account (ACC-5, ACC-13).
  */
-import { compareIds } from '../../domain/compare-ids.ts';
+import { compareIds } from '../../domain/ids.ts';
 import { IncomeDifference } from '../entities/difference.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount } from '../entities/income.ts';
 import { AccountOutcome } from '../entities/push.ts';

@@ -5,7 +5,7 @@
  * A hand-over is open until it is assigned to a message. New hand-overs may stay in the transaction's memory for a
  * while (`withDeferred`), so the functions look there first, and query the table for the rest.
  */
-import { compareIds } from '../../domain/compare-ids.ts';
+import { compareIds } from '../../domain/ids.ts';
 import { Place } from '../../domain/place.ts';
 import { assert } from '../../errors.ts';
 import { Task } from '../entities/engine.ts';

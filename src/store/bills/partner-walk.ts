@@ -2,6 +2,8 @@
  * Lists all accounts of a partner page by page, by platform station, for a refresh of all of them (ACC-14). The columns
  * `smallStationId`, `stationId` and `platformStationId` all hold the id of the platform station.
  */
+
+import type { AccountUnit } from '../../domain/account-refresh.ts';
 import { IncomeDifference } from '../entities/difference.ts';
 import { PartnerAccount, PlatformAccount } from '../entities/income.ts';
 import { StationMappingTable } from '../entities/partner.ts';
@@ -13,12 +15,6 @@ const d = alias(IncomeDifference, 'd');
 const differences = alias(IncomeDifference);
 const m = alias(StationMappingTable, 'm');
 const platformAccounts = alias(PlatformAccount);
-
-export interface AccountStation {
-  readonly platformStationId: string;
-  /** The number of differences up to the cut-off month. */
-  readonly scopeCount: number;
-}
 
 export interface AccountPage {
   readonly partnerOrgId: string;
@@ -34,7 +30,7 @@ export interface AccountPage {
  * ascending order. Each of the three is read in the order of an index and limited to the page's size, so every page
  * costs the same.
  */
-export async function listAccountStations(sql: Sql, page: AccountPage): Promise<AccountStation[]> {
+export async function listAccountStations(sql: Sql, page: AccountPage): Promise<AccountUnit[]> {
   const { partnerOrgId, afterStationId, cutOffMonth, limit } = page;
   const cursorValues = [partnerOrgId, afterStationId];
   const rows = await sql.many(

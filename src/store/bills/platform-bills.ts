@@ -3,12 +3,15 @@
  *
  * `smallStationId` is the platform station, and `partnerQueryStatus` is the verification status of a partner's bill.
  */
+
+import { BILL_AMOUNTS } from '../../domain/money.ts';
 import type { PlatformBillAmounts } from '../../domain/platform-bill.ts';
 import { VERDICTS } from '../../domain/verification.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
 import { PropStation, StationMappingTable } from '../entities/partner.ts';
 import type { StationMonth } from '../payments/bill-locks.ts';
 import type { Sql } from '../sql.ts';
+import type { Picked } from '../statement.ts';
 import { alias, type Column, columnNames, pick, tableName, typed } from '../statement.ts';
 import { codesInSql } from '../text-in-sql.ts';
 
@@ -73,7 +76,7 @@ export type StoredPlatformBill = PlatformBillAmounts & {
 
 const STORED_BILLS = typed`SELECT ${bills.id.as('billId')}, ${pick(bills, 'customerAccountId', 'billYearMonth')},
     ${bills.delFlag.as('deleted')},
-    ${pick(bills, 'settlementAmount', 'rent', 'preRent', 'freezeAmount', 'deductionAmount')}
+    ${pick(bills, ...BILL_AMOUNTS)}
   FROM ${bills} WHERE ${bills.customerAccountId} IN (?) AND ${bills.billYearMonth} IN (?)`;
 
 /** Includes deleted bills. */
@@ -93,7 +96,7 @@ export interface PlatformBillToWrite extends StationMonth {
 
 const INSERT = `INSERT INTO ${tableName(PlatformBill)}
   (${columnNames(PlatformBill, 'customerAccountId', 'partnerOrgId', 'smallStationId', 'billYearMonth')},
-   ${columnNames(PlatformBill, 'settlementAmount', 'rent', 'preRent', 'freezeAmount', 'deductionAmount')})`;
+   ${columnNames(PlatformBill, ...BILL_AMOUNTS)})`;
 const overwrite = (column: Column<unknown>) => `${column} = VALUES(${column})`;
 const resetIfDeleted = (column: Column<unknown>, fallback: string) =>
   `${column} = IF(${bills}.${bills.delFlag} = 1, ${fallback}, ${bills}.${column})`;
@@ -141,11 +144,9 @@ export async function markPlatformBillsDeleted(sql: Sql, billIds: readonly strin
 }
 
 /** A partner's bill that was verified or found unqualified. */
-export interface JudgedBill {
+export interface JudgedBill extends Picked<typeof b, 'billYearMonth' | 'partnerQueryStatus'> {
   readonly partnerBillId: string;
   readonly platformStationId: string;
-  readonly billYearMonth: string;
-  readonly partnerQueryStatus: string;
 }
 
 const JUDGED_BILLS = typed`SELECT ${b.id.as('partnerBillId')}, ${pick(m, 'platformStationId')},

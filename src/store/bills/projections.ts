@@ -6,7 +6,7 @@
  * the table `v`; the first value of each row is its id.
  */
 
-import { compareIds } from '../../domain/compare-ids.ts';
+import { compareIds } from '../../domain/ids.ts';
 import { IncomeDifference } from '../entities/difference.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
 import { PaymentFact } from '../entities/payment.ts';

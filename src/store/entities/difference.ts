@@ -1,6 +1,7 @@
 /** Differences, their monthly sums for each project company, and the snapshots for selecting payments (DIF, SNP). */
 
 import { defineEntity, p } from '@mikro-orm/core';
+import { AMOUNT_SUFFIXES } from '../../domain/compared-amounts.ts';
 import { alias } from '../statement.ts';
 import {
   counter,
@@ -17,13 +18,8 @@ import {
 
 /** The five amounts of a bill, with a prefix: `partnerSettlement`, `partnerRent`, and so on. */
 const amountColumns = <Prefix extends 'partner' | 'platform' | 'diff'>(prefix: Prefix) =>
-  Object.fromEntries(
-    ['Settlement', 'Rent', 'PreRent', 'Freeze', 'Deduction'].map((name) => [
-      `${prefix}${name}`,
-      money().default('0.00'),
-    ]),
-  ) as Record<
-    `${Prefix}${'Settlement' | 'Rent' | 'PreRent' | 'Freeze' | 'Deduction'}`,
+  Object.fromEntries(AMOUNT_SUFFIXES.map((name) => [`${prefix}${name}`, money().default('0.00')])) as Record<
+    `${Prefix}${(typeof AMOUNT_SUFFIXES)[number]}`,
     ReturnType<typeof money>
   >;
 

@@ -8,7 +8,7 @@
  * Other changes, such as rows that were removed, are found at night, when everything is inspected.
  */
 
-import { NO_PUSH } from '../../domain/account-refresh.ts';
+import { NO_PUSH } from '../../domain/ids.ts';
 import { TaskStatus } from '../../domain/task-status.ts';
 import { BillSnapshot, IncomeDifference } from '../entities/difference.ts';
 import { StationGuard, Task } from '../entities/engine.ts';

@@ -3,7 +3,7 @@
  * so the inspection rules use these conditions to leave them out.
  */
 
-import { NO_PUSH } from '../../domain/account-refresh.ts';
+import { NO_PUSH } from '../../domain/ids.ts';
 import { WAITING_FOR_ACCOUNT, WAITING_FOR_DIFF, WAITING_FOR_SNAPSHOT } from '../../domain/place.ts';
 import { isPlatformChangeDue } from '../bills/platform-changes.ts';
 import { Task } from '../entities/engine.ts';

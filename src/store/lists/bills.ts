@@ -5,6 +5,8 @@
  * with `rowsOf`. If only some stations are shown, they form the subquery `wanted`, and `joinToWanted` finds their rows.
  * A filter that is null is not applied. The "holder" of a row is the payment order that has locked its month.
  */
+
+import { BILL_AMOUNTS } from '../../domain/money.ts';
 import { type BillPart, billsOfPart } from '../../domain/today.ts';
 import { BillSnapshot, IncomeDifference } from '../entities/difference.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
@@ -23,7 +25,6 @@ import {
   stationNames,
 } from './names.ts';
 
-export const AMOUNTS = ['settlementAmount', 'rent', 'preRent', 'freezeAmount', 'deductionAmount'] as const;
 const PAYMENT = ['paymentStatus', 'paidAmount', 'currentPayable'] as const;
 const TIMES = ['createTime', 'updateTime'] as const;
 
@@ -81,7 +82,7 @@ const PARTNER_BILLS = {
        AND ${a.partnerStationNo} = ${wanted.partnerStationNo}
     STRAIGHT_JOIN ${b} FORCE INDEX (uk_partner_bill) ON ${b.customerAccountId} = ${a.id}`,
   rowsOf: (ids: readonly string[]) => sql`
-    SELECT ${pick(b, 'id', 'partnerOrgId', 'billYearMonth', ...AMOUNTS, ...PAYMENT, 'partnerQueryStatus')},
+    SELECT ${pick(b, 'id', 'partnerOrgId', 'billYearMonth', ...BILL_AMOUNTS, ...PAYMENT, 'partnerQueryStatus')},
            ${pick(b, 'unqualifiedReason', 'lostVerification', 'pushId', 'acceptNo', 'dataVersion', 'lastPushTime', ...TIMES)},
            ${itsPlatformStation}, ${stationNames}, ${noteOfPartnerBill.columns}, ${holderColumns}
       FROM ${b} JOIN ${a} ON ${a.id} = ${b.customerAccountId}
@@ -145,7 +146,7 @@ const PLATFORM_BILLS = {
        AND ${ca.smallStationId} = ${wanted.platformStationId}
     STRAIGHT_JOIN ${c} FORCE INDEX (uk_platform_bill) ON ${c.customerAccountId} = ${ca.id}`,
   rowsOf: (ids: readonly string[]) => sql`
-    SELECT ${pick(c, 'id', 'partnerOrgId', 'billYearMonth', ...AMOUNTS, ...PAYMENT, ...TIMES)},
+    SELECT ${pick(c, 'id', 'partnerOrgId', 'billYearMonth', ...BILL_AMOUNTS, ...PAYMENT, ...TIMES)},
            ${c.customerAccountId.as('platformAccountId')}, ${c.smallStationId.as('platformStationId')},
            ${c.delFlag.as('deleted')}, ${stationNames}, ${noteOfPlatformBill.columns}, ${holderColumns}
       FROM ${c} ${joinByPlatformStation(c.partnerOrgId, c.smallStationId)} ${joinHolder(c.smallStationId, c.billYearMonth)}

@@ -1,4 +1,6 @@
 /** Search for platform stations, used to choose the one that belongs to a partner's station. */
+
+import { isId } from '../../domain/ids.ts';
 import { PartnerTable, PropStation, StationMappingTable } from '../entities/partner.ts';
 import type { Sql } from '../sql.ts';
 import { alias, pick, type Statement, sql, verbatim } from '../statement.ts';
@@ -8,15 +10,13 @@ const s = alias(PropStation, 's');
 const m = alias(StationMappingTable, 'm');
 const p = alias(PartnerTable, 'p');
 
-const ID = /^[0-9]{1,19}$/;
-
 /**
  * The station with `search` as its id comes first, then those whose number begins with it, sorted by number. Each comes
  * with the partners' stations that are already mapped to it.
  */
 export async function findPlatformStations(db: Sql, search: string, limit: number) {
   const byNumber = await readStations(db, sql`${s.stationNo} LIKE ${beginningWith(search)}`, limit);
-  const byId = ID.test(search) ? await readStations(db, sql`${s.id} = ${search}`, 1) : [];
+  const byId = isId(search) ? await readStations(db, sql`${s.id} = ${search}`, 1) : [];
   const found = [...byId, ...byNumber.filter((station) => station.id !== byId[0]?.id)].slice(0, limit);
   const ids = found.map((station) => station.id);
   const mappings =

@@ -19,18 +19,13 @@ import {
   type SelectingSession,
   s,
 } from '../payments/selectable-bills.ts';
+import type { BillsOfFilter } from '../payments/session-bills.ts';
 import type { Sql } from '../sql.ts';
 import { AS, alias, outerAlias, pick, sql, verbatim, where } from '../statement.ts';
 import { type BillPageRequest, readBillPage } from './bill-page.ts';
 import { SNAPSHOT_KEYS } from './bills.ts';
 import { holderColumns, joinHolder } from './holders.ts';
 import { joinByPlatformStation, stationNames } from './names.ts';
-
-export interface CandidateFilter {
-  readonly months: readonly string[];
-  /** The id of a stored list of stations, which only filters the view. Null: all stations. */
-  readonly stationSelection: string | null;
-}
 
 const a = alias(PartnerAccount, 'a');
 const b = alias(PartnerBill, 'b');
@@ -45,7 +40,7 @@ const m = alias(StationMappingTable, 'm');
 export function listCandidates(
   db: Sql,
   session: SelectingSession,
-  { months, stationSelection }: CandidateFilter,
+  { months, stationSelection }: BillsOfFilter,
   { selectable, chosen: isChosen }: { readonly selectable: boolean | null; readonly chosen: boolean | null },
   page: BillPageRequest,
 ) {
@@ -91,7 +86,7 @@ export type CandidateGroup = Awaited<ReturnType<typeof sumCandidates>>[number];
 export function sumCandidates(
   db: Sql,
   session: SelectingSession,
-  { months, stationSelection }: CandidateFilter,
+  { months, stationSelection }: BillsOfFilter,
 ) {
   return db.many(
     sql`SELECT ${pick(s, 'paymentStatus', 'partnerQueryStatus', 'preRentCheckResult')},
@@ -114,7 +109,7 @@ export function sumCandidates(
 export async function countPartnerBills(
   db: Sql,
   { partnerOrgId }: SelectingSession,
-  { months, stationSelection }: CandidateFilter,
+  { months, stationSelection }: BillsOfFilter,
 ): Promise<number> {
   const accounts = sql`SELECT ${a.id} FROM ${item} JOIN ${m} ON ${m.id} = ${item.stationMappingId}
     JOIN ${a} ON ${a.partnerOrgId} = ${m.partnerOrgId} AND ${a.partnerStationNo} = ${m.partnerStationNo}

@@ -1,4 +1,6 @@
 /** Everything that the console shows about some months of one station: bills, difference, payments, pushes, notes. */
+
+import { BILL_AMOUNTS } from '../../domain/money.ts';
 import { monthSpellings } from '../../domain/month.ts';
 import { StationNote } from '../entities/console.ts';
 import { IncomeDifference } from '../entities/difference.ts';
@@ -9,7 +11,6 @@ import { Push, PushedRow, PushedRowPlace } from '../entities/push.ts';
 import { isLive } from '../payments/bill-locks.ts';
 import type { Sql } from '../sql.ts';
 import { AS, alias, outerAlias, pick, sql, verbatim } from '../statement.ts';
-import { AMOUNTS } from './bills.ts';
 import { joinByStationNo, stationNames } from './names.ts';
 
 /** If there are more pushes, only the newest are shown. */
@@ -57,7 +58,7 @@ export async function findStation(db: Sql, stationId: string) {
 export async function readStationMonths(db: Sql, station: ShownStation, months: readonly string[]) {
   const { partnerOrgId, partnerStationNo, platformStationId } = station;
   const partnerBills = await db.many(
-    sql`SELECT ${pick(b, 'id', 'billYearMonth', ...AMOUNTS, 'pushId', 'pushRowNo', 'acceptNo', 'partnerQueryStatus')},
+    sql`SELECT ${pick(b, 'id', 'billYearMonth', ...BILL_AMOUNTS, 'pushId', 'pushRowNo', 'acceptNo', 'partnerQueryStatus')},
                ${pick(b, 'unqualifiedReason', 'paymentStatus', 'paidAmount', 'currentPayable')}
           FROM ${a} JOIN ${b} ON ${b.customerAccountId} = ${a.id}
          WHERE ${a.partnerOrgId} = ${partnerOrgId} AND ${a.partnerStationNo} = ${partnerStationNo}
@@ -94,7 +95,7 @@ async function readOurSide(
 ) {
   const { partnerOrgId, platformStationId } = where;
   const platformBills = await db.many(
-    sql`SELECT ${pick(c, 'id', 'billYearMonth', ...AMOUNTS)}
+    sql`SELECT ${pick(c, 'id', 'billYearMonth', ...BILL_AMOUNTS)}
           FROM ${ca} JOIN ${c} ON ${c.customerAccountId} = ${ca.id}
          WHERE ${ca.partnerOrgId} = ${partnerOrgId} AND ${ca.smallStationId} = ${platformStationId}
            AND ${ca.delFlag} = 0

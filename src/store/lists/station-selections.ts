@@ -3,6 +3,8 @@
  *
  * The console's lists take the id of a selection as a filter, so thousands of stations fit into a short link.
  */
+
+import { isId } from '../../domain/ids.ts';
 import { spellingsOf } from '../../domain/search-terms.ts';
 import { readClock } from '../clock.ts';
 import { StationSelection, StationSelectionItem } from '../entities/console.ts';
@@ -26,7 +28,6 @@ const selections = alias(StationSelection);
 const CHUNK_SIZE_MAX = 1_000;
 const KEPT_DAYS = 90;
 const REMOVED_AT_ONCE = 20;
-const ID = /^[0-9]{1,19}$/;
 
 const m = alias(StationMappingTable, 'm');
 const s = alias(PropStation, 's');
@@ -61,7 +62,7 @@ export async function findStationsByNumber(db: Sql, numbers: readonly string[]):
   for (const lookup of LOOKUPS) {
     const known = new Set<string>();
     const spellings = [...new Set(remaining.flatMap(spellingsOf))];
-    const candidates = lookup.isNumeric ? spellings.filter((number) => ID.test(number)) : spellings;
+    const candidates = lookup.isNumeric ? spellings.filter((number) => isId(number)) : spellings;
     for (let from = 0; from < candidates.length; from += CHUNK_SIZE_MAX) {
       const chunk = candidates.slice(from, from + CHUNK_SIZE_MAX);
       const rows = await db.many(

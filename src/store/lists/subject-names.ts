@@ -4,6 +4,8 @@
  * An entry stores only its `action` and its `target`, an id or key. The action says which kind of thing the target is.
  * The subject is this thing as the console shows it: with a name and a link.
  */
+
+import { ID_PATTERN } from '../../domain/ids.ts';
 import { versionOfReleaseKey } from '../../domain/lock-release.ts';
 import { type SubjectKind, subjectKind } from '../../domain/operation-subject.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
@@ -86,7 +88,7 @@ function listTargetNames(db: Sql, kind: SubjectKind, targets: readonly string[])
   if (kind === 'STATION') return listStations(db, targets);
   if (kind === 'RELEASE') return listReleases(db, targets);
   const statement = STATEMENTS[kind];
-  const ids = targets.filter((target) => /^\d{1,20}$/.test(target));
+  const ids = targets.filter((target) => ID_PATTERN.test(target));
   return statement === undefined || ids.length === 0 ? Promise.resolve([]) : db.many(statement, [ids]);
 }
 

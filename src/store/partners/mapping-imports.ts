@@ -12,7 +12,7 @@ import { MappingImport, MappingImportRow } from '../entities/mapping-import.ts';
 import { PropStation, StationMappingTable } from '../entities/partner.ts';
 import type { Sql } from '../sql.ts';
 import { alias, columnNames, type Picked, pick, picked, tableName, typed } from '../statement.ts';
-import { codesInSql } from '../text-in-sql.ts';
+import { codesInSql, jsonOrNull } from '../text-in-sql.ts';
 
 const i = alias(MappingImport);
 const m = alias(StationMappingTable);
@@ -156,10 +156,6 @@ function refusalColumns(refusal: RowRefusal | null): (string | null)[] {
   if (refusal === null) return [null, null, null];
   const { code, message } = refusal;
   return [code, message.en.slice(0, MESSAGE_LENGTH_MAX), message.zh.slice(0, MESSAGE_LENGTH_MAX)];
-}
-
-function jsonOrNull(value: object | null): string | null {
-  return value === null ? null : JSON.stringify(value);
 }
 
 /** Platform stations with these numbers. Several stations may have the same number. */

@@ -1,5 +1,6 @@
 /** Statements on users' sign-ins at the console. Only a hash of the secret in the cookie is stored. */
-import { createHash } from 'node:crypto';
+
+import { sha256Hex } from '../../domain/sha256.ts';
 import { ConsoleSession } from '../entities/user.ts';
 import type { Sql } from '../sql.ts';
 import { alias, columnNames, pick, tableName, typed } from '../statement.ts';
@@ -19,7 +20,7 @@ export async function insertSession(
     'beginning a session',
     `INSERT INTO ${tableName(ConsoleSession)} (${columnNames(ConsoleSession, 'sessionDigest', 'userId', 'expiresTime')})
      VALUES (?, ?, NOW(3) + INTERVAL ? MICROSECOND)`,
-    [digestOf(secret), userId, lastsMs * 1000],
+    [sha256Hex(secret), userId, lastsMs * 1000],
   );
 }
 
@@ -27,16 +28,12 @@ export async function insertSession(
 export async function findSessionUser(sql: Sql, secret: string): Promise<UserRights | null> {
   const found = await sql.maybeOne(
     typed`SELECT ${pick(s, 'userId')} FROM ${s} WHERE ${s.sessionDigest} = ? AND ${s.expiresTime} > NOW(3)`,
-    [digestOf(secret)],
+    [sha256Hex(secret)],
   );
   return found === null ? null : findActiveUser(sql, found.userId);
 }
 
 /** Does nothing if the session has already ended. */
 export async function endSession(sql: Sql, secret: string): Promise<void> {
-  await sql.change(`DELETE FROM ${s} WHERE ${s.sessionDigest} = ?`, [digestOf(secret)]);
-}
-
-function digestOf(secret: string): string {
-  return createHash('sha256').update(secret).digest('hex');
+  await sql.change(`DELETE FROM ${s} WHERE ${s.sessionDigest} = ?`, [sha256Hex(secret)]);
 }

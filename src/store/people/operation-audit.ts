@@ -3,8 +3,11 @@ import type { OperationAction } from '../../domain/words/operations.ts';
 import { OperationAudit } from '../entities/engine.ts';
 import type { Sql } from '../sql.ts';
 import { alias, columnNames, pick, tableName, typed } from '../statement.ts';
+import { jsonOrNull } from '../text-in-sql.ts';
 
 const a = alias(OperationAudit);
+
+export const AUDIT_TARGET_LENGTH_MAX = 200;
 
 export interface Operation {
   readonly actor: string;
@@ -36,8 +39,8 @@ export async function recordOperations(sql: Sql, operations: readonly Operation[
       operation.actor,
       operation.action,
       operation.target,
-      jsonOf(operation.before),
-      jsonOf(operation.after),
+      jsonOrNull(operation.before),
+      jsonOrNull(operation.after),
       operation.reason,
     ]),
   );
@@ -53,8 +56,4 @@ export function findLastOperation(
       WHERE ${a.target} = ? AND ${a.action} = ? ORDER BY ${a.id} DESC LIMIT 1`,
     [target, action],
   );
-}
-
-function jsonOf(state: object | null): string | null {
-  return state === null ? null : JSON.stringify(state);
 }

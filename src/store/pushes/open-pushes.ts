@@ -7,7 +7,7 @@
  * row still is, the push cannot be complete, and its other rows are not read.
  */
 
-import { compareIds } from '../../domain/compare-ids.ts';
+import { compareIds } from '../../domain/ids.ts';
 import { placesOf } from '../../domain/place.ts';
 import { OpenPush as OpenPushTable, Push, PushCompletion, PushedRowPlace } from '../entities/push.ts';
 import type { Sql } from '../sql.ts';

@@ -7,8 +7,7 @@
  * `now` is always the database's time, which the caller has compared with its own clock.
  */
 
-import { NO_PUSH } from '../../domain/account-refresh.ts';
-import { compareIds } from '../../domain/compare-ids.ts';
+import { compareIds, NO_PUSH } from '../../domain/ids.ts';
 import { type KeepReason, PLACES_THAT_EXPLAIN, PLACES_THAT_MAY_GO_ON } from '../../domain/retention.ts';
 import { TaskStatus } from '../../domain/task-status.ts';
 import { NO_MESSAGE } from '../bills/diff-handovers.ts';

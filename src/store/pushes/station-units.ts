@@ -91,10 +91,7 @@ export function wroteBill(row: Readonly<Record<'pushId' | 'rowNo', Statement>>):
   return `(${b.pushId} = ${row.pushId.text} AND ${b.pushRowNo} = ${row.rowNo.text})`;
 }
 
-export interface LockedMonth {
-  readonly partnerStationNo: string;
-  readonly billYearMonth: string;
-}
+export type LockedMonth = Picked<typeof r, 'partnerStationNo' | 'billYearMonth'>;
 
 /**
  * Months of these rows that have a live bill lock (STA-9, DEC-4). Only rows that would change a bill are checked: an

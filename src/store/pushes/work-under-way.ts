@@ -3,7 +3,7 @@
  * rows in progress, and account or snapshot tasks for their differences.
  */
 
-import { NO_PUSH } from '../../domain/account-refresh.ts';
+import { NO_PUSH } from '../../domain/ids.ts';
 import { Place } from '../../domain/place.ts';
 import { stationTaskCode } from '../../domain/task-codes.ts';
 import { NO_MESSAGE } from '../bills/diff-handovers.ts';

@@ -4,7 +4,7 @@
  * index lookup.
  */
 
-import { compareIds } from '../../domain/compare-ids.ts';
+import { compareIds } from '../../domain/ids.ts';
 import { TaskStatus } from '../../domain/task-status.ts';
 import { Task } from '../entities/engine.ts';
 import type { Sql } from '../sql.ts';

@@ -3,8 +3,8 @@
  * Locking the row makes all writes about the station sequential, whichever stage makes them (ENG-16).
  */
 
-import { compareIds } from '../../domain/compare-ids.ts';
 import type { GuardKind } from '../../domain/engine-states.ts';
+import { compareIds, NO_PARTNER } from '../../domain/ids.ts';
 import { BusyError } from '../../errors.ts';
 import { StationGuard } from '../entities/engine.ts';
 import type { Sql } from '../sql.ts';
@@ -17,6 +17,9 @@ const g = alias(StationGuard);
 const PARTNER_STATION = 1;
 const PLATFORM_STATION = 2;
 
+/** Lower than the fence of every lease. */
+export const NO_FENCE = '0';
+
 /** Both kinds share one primary key. The columns that a kind does not use are '0' or ''. */
 export type GuardKey = Picked<typeof g, 'kind' | 'partnerOrgId' | 'platformStationId' | 'partnerStationNo'>;
 
@@ -25,7 +28,7 @@ export function partnerStationGuard(partnerOrgId: string, partnerStationNo: stri
 }
 
 export function platformStationGuard(platformStationId: string): GuardKey {
-  return { kind: PLATFORM_STATION, partnerOrgId: '0', platformStationId, partnerStationNo: '' };
+  return { kind: PLATFORM_STATION, partnerOrgId: NO_PARTNER, platformStationId, partnerStationNo: '' };
 }
 
 /** The order in which every transaction locks guards. Texts are compared by bytes, as the database does it. */
@@ -79,13 +82,13 @@ export async function lockGuards(sql: Sql, guards: readonly GuardWithFence[]): P
   const locked = sql instanceof Transaction ? sql.lockedGuards : new Map<string, bigint>();
   // Skip guards that this transaction has already locked with at least this fence. -1 stands for "not locked yet".
   const wanted = guards.filter(
-    ({ key, fence }) => (locked.get(guardText(key)) ?? -1n) < BigInt(fence ?? '0'),
+    ({ key, fence }) => (locked.get(guardText(key)) ?? -1n) < BigInt(fence ?? NO_FENCE),
   );
   const sorted = distinct(wanted);
   for (let from = 0; from < sorted.length; from += CHUNK_SIZE_MAX)
     await lockChunk(sql, sorted.slice(from, from + CHUNK_SIZE_MAX));
   await rejectStaleFences(sql, wanted);
-  for (const { key, fence } of sorted) locked.set(guardText(key), BigInt(fence ?? '0'));
+  for (const { key, fence } of sorted) locked.set(guardText(key), BigInt(fence ?? NO_FENCE));
 }
 
 async function lockChunk(sql: Sql, chunk: readonly GuardWithFence[]): Promise<void> {
@@ -103,7 +106,7 @@ async function lockChunk(sql: Sql, chunk: readonly GuardWithFence[]): Promise<vo
         key.partnerOrgId,
         key.platformStationId,
         key.partnerStationNo,
-        fence ?? '0',
+        fence ?? NO_FENCE,
       ]),
     );
   } catch (error) {
@@ -121,7 +124,7 @@ async function rejectStaleFences(sql: Sql, guards: readonly GuardWithFence[]): P
     leased.map((guard) => guard.key),
   );
   const stale = leased.filter(
-    ({ key, fence }) => BigInt(fences.get(guardText(key)) ?? '0') > BigInt(fence ?? '0'),
+    ({ key, fence }) => BigInt(fences.get(guardText(key)) ?? NO_FENCE) > BigInt(fence ?? NO_FENCE),
   );
   if (stale.length > 0)
     throw new BusyError(`a later lease on ${stale.map(({ key }) => guardText(key)).join(', ')}`);
@@ -150,7 +153,7 @@ function distinct(guards: readonly GuardWithFence[]): GuardWithFence[] {
   for (const guard of guards) {
     const text = guardText(guard.key);
     const known = byText.get(text);
-    if (known === undefined || BigInt(guard.fence ?? '0') > BigInt(known.fence ?? '0'))
+    if (known === undefined || BigInt(guard.fence ?? NO_FENCE) > BigInt(known.fence ?? NO_FENCE))
       byText.set(text, guard);
   }
   return [...byText.values()].sort((left, right) => compareGuards(left.key, right.key));

@@ -108,6 +108,9 @@ export interface CurrentPause extends Pause {
   readonly partnerName: string | null;
 }
 
+/** For `listPauses`, in place of a partner id. */
+export const ALL_PARTNERS = null;
+
 /** @param partnerOrgId only pauses that affect this partner; null for all */
 export async function listPauses(sql: Sql, partnerOrgId: string | null): Promise<CurrentPause[]> {
   const stages = (await listStageStates(sql)).flatMap(({ stage, pause }) =>

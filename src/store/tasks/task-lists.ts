@@ -2,6 +2,8 @@
  * Lists of tasks for operators, newest first. The ids are found with the index that fits the filter best; then the
  * rows of the page are loaded.
  */
+
+import { NO_PUSH } from '../../domain/ids.ts';
 import type { StageName } from '../../domain/stage.ts';
 import { TaskStatus } from '../../domain/task-status.ts';
 import { StageSlot, Task, TaskStopRequest } from '../entities/engine.ts';
@@ -109,8 +111,8 @@ interface ChosenIndex {
 function chooseIndex(filter: TaskFilter, stages: readonly StageName[]): ChosenIndex {
   if (filter.taskCode !== null) return { index: 'uk_task_code_business', condition: null };
   if (filter.businessKey !== null) return { index: 'idx_task_business_key', condition: null };
-  // '0' stands for "no push". Too many tasks have it for the index to help.
-  if (filter.pushId !== null && filter.pushId !== '0') return { index: 'idx_task_push', condition: null };
+  // Too many tasks have no push for the index to help.
+  if (filter.pushId !== null && filter.pushId !== NO_PUSH) return { index: 'idx_task_push', condition: null };
   const ofStages = sql`${t.stage} IN (${filter.stages ?? stages})`;
   if (filter.status === TaskStatus.FAILED)
     return { index: 'idx_task_failed', condition: sql`${t.failed} = 1 AND ${ofStages}` };

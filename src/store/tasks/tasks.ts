@@ -18,9 +18,9 @@ export interface TaskSeed {
   /** Names what the task is about, so that operators can search for it. Several tasks may share it. */
   readonly businessKey: string;
   readonly data: object;
-  /** '0' if the work belongs to no partner. */
+  /** `NO_PARTNER` if the work belongs to no partner. */
   readonly partnerOrgId: string;
-  /** '0' if the work comes from no push. */
+  /** `NO_PUSH` if the work comes from no push. */
   readonly pushId: string;
   readonly maxRetryCount: number;
 }

@@ -6,6 +6,7 @@ import { Flex, Input, Radio } from 'antd';
 import { useState } from 'react';
 import type { Signing } from '../../../../src/domain/partner.ts';
 import { SIGNINGS } from '../../../../src/domain/partner.ts';
+import { KEY_LABEL_LENGTH_MAX } from '../../../../src/domain/text-lengths.ts';
 import { createCredential, type NewCredential } from '../../api/client.ts';
 import { ActionButton } from '../../parts/action-button.tsx';
 import { Field } from '../../parts/field.tsx';
@@ -43,7 +44,7 @@ export function CreateKey({ partnerOrgId, isFull }: CreateKeyProps) {
           <Input
             {...field}
             autoFocus
-            maxLength={64}
+            maxLength={KEY_LABEL_LENGTH_MAX}
             value={label}
             onChange={({ target }) => setLabel(target.value)}
           />

@@ -2,6 +2,7 @@
 import { Checkbox, Flex, Input } from 'antd';
 import { useState } from 'react';
 import { useNavigate } from 'react-router';
+import { PARTNER_NAME_LENGTH_MAX } from '../../../../src/domain/text-lengths.ts';
 import { createPartner } from '../../api/client.ts';
 import { partnerPath } from '../../links.ts';
 import { ActionButton } from '../../parts/action-button.tsx';
@@ -33,7 +34,7 @@ export function CreatePartner() {
           <Input
             {...field}
             autoFocus
-            maxLength={120}
+            maxLength={PARTNER_NAME_LENGTH_MAX}
             value={partner.name}
             onChange={({ target }) => set({ name: target.value })}
           />

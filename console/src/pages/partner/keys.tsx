@@ -1,6 +1,7 @@
 /** The API keys of a partner: create, replace, revoke, and whether requests must be signed. */
 import { useQuery } from '@tanstack/react-query';
 import { Card, Flex, Table, Typography } from 'antd';
+import { VALID_KEYS_MAX } from '../../../../src/domain/partner.ts';
 import {
   type Credential,
   changeSigning,
@@ -14,9 +15,6 @@ import { Loaded } from '../../parts/loaded.tsx';
 import { StateTag } from '../../parts/state-tag.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { CreateKey } from './create-key.tsx';
-
-/** The number of valid keys that the server allows. */
-const VALID_KEYS_MAX = 2;
 
 export function Keys({ partner }: { partner: ListedPartner }) {
   const { partners: words } = useTexts();

@@ -7,6 +7,8 @@
  */
 import { Card, Flex, Input, InputNumber } from 'antd';
 import { type ReactNode, useState } from 'react';
+import { AMOUNT_PATTERN } from '../../../../src/domain/decimal-text.ts';
+import { CAP_MAX } from '../../../../src/domain/partner.ts';
 import { changePartner, type ListedPartner, type StageName } from '../../api/client.ts';
 import { optionalReason } from '../../api/optional-reason.ts';
 import { useFormats } from '../../formats.ts';
@@ -14,9 +16,6 @@ import { ActionButton } from '../../parts/action-button.tsx';
 import { Field } from '../../parts/field.tsx';
 import { useTexts } from '../../texts/language.ts';
 import { type Flow, FlowField } from './flow-field.tsx';
-
-const CAP_MAX = 64;
-const AMOUNT_PATTERN = /^[0-9]{1,12}(\.[0-9]{1,2})?$/;
 
 interface PartnerProps {
   readonly partner: ListedPartner;

@@ -1,0 +1,6 @@
+/** The digest for stored keys, and for identities that are too long to store. */
+import { createHash } from 'node:crypto';
+
+export function sha256Hex(text: string): string {
+  return createHash('sha256').update(text).digest('hex');
+}

@@ -1,0 +1,10 @@
+/** How long the texts may be that people type. The API enforces these limits, and the console's fields use them. */
+
+export const PASSWORD_LENGTH_MIN = 10;
+export const PASSWORD_LENGTH_MAX = 200;
+/** The reason for a change, which is kept in the audit. */
+export const REASON_LENGTH_MAX = 500;
+/** A note on a station's month. */
+export const NOTE_LENGTH_MAX = 1000;
+export const PARTNER_NAME_LENGTH_MAX = 120;
+export const KEY_LABEL_LENGTH_MAX = 64;
