@@ -85,6 +85,15 @@ describe('actors: claiming account tasks', () => {
     return rows.map((row) => row.status);
   };
 
+  async function expectStoppedWithoutWork(world: ComparedWorld): Promise<void> {
+    expect(await readTask(store, world.codes[0]!)).to.include({
+      status: TaskStatus.PENDING,
+      activation: Activation.STOPPED,
+      retryCount: 0,
+    });
+    expect(await outcomeCount(world)).to.equal(0);
+  }
+
   describe('a claim', () => {
     it('ACC-1 ENG-8 after finishing a task, a worker claims the next one with the same slot in the same transaction', async () => {
       const world = await makeComparedWorld(26);
@@ -147,12 +156,7 @@ describe('actors: claiming account tasks', () => {
       const { continuing } = await run({ ...workOf(claimed), failed: { thrown, recordingError: null } });
       expect(continuing).to.have.length(1);
       await run(workOf(claimed));
-      expect(await readTask(store, world.codes[0]!)).to.include({
-        status: TaskStatus.PENDING,
-        activation: Activation.STOPPED,
-        retryCount: 0,
-      });
-      expect(await outcomeCount(world)).to.equal(0);
+      await expectStoppedWithoutWork(world);
       await unclaim(store, claimed);
     });
 
@@ -165,12 +169,7 @@ describe('actors: claiming account tasks', () => {
         slot: null,
         triedNextStages: false,
       });
-      expect(await readTask(store, world.codes[0]!)).to.include({
-        status: TaskStatus.PENDING,
-        activation: Activation.STOPPED,
-        retryCount: 0,
-      });
-      expect(await outcomeCount(world)).to.equal(0);
+      await expectStoppedWithoutWork(world);
       await unclaim(store, claimed);
     });
 

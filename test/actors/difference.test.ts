@@ -32,6 +32,7 @@ import { pick } from '../../src/store/statement.ts';
 import { markManuallyDue } from '../../src/store/tasks/waiting-tasks.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { cancelTask } from '../../src/tasks/steer-task.ts';
+import { CORRUPTIONS, codeOf, corruptBeforeReadBack, stepsOf } from '../support/comparison.ts';
 import { makeTask, statusOf } from '../support/engine.ts';
 import {
   type Columns,
@@ -81,7 +82,6 @@ import {
   type PlatformBills,
   ProjectDifferences,
   type PushedRows,
-  Tasks,
 } from '../support/tables.ts';
 import { changeTasks, getTask, listTasks, makeTasksDue, removeTasks } from '../support/tasks.ts';
 
@@ -150,7 +150,6 @@ describe('actors: difference', () => {
   }
   const work = (claimed: Claimed, options: WorkOptions = {}) =>
     workDirectly(store, stages.handlerOf(STAGE), claimed, options);
-  const codeOf = (error: { code?: string; message: string }) => error.code ?? error.message;
 
   describe('the ledger', () => {
     it('DIF-7 a difference contains both sides, partner minus platform, the order number and both accounts', async () => {
@@ -412,17 +411,8 @@ describe('actors: difference', () => {
       await commitStations(world);
       const claimed = await claimMessage(world);
       const { statements } = await work(claimed);
-      const steps: [string, RegExp][] = [
-        ['mapping', /^SELECT .* FROM station_mapping/],
-        ['guards', /^INSERT INTO station_guard/],
-        ['partner’s terms', /FROM partner WHERE/],
-        ['partner side', /FROM fi_customer_bill_partner b/],
-        ['platform side', /FROM fi_customer_(account|bill) WHERE/],
-        ['ledger', /^INSERT INTO fi_monthly_income_difference/],
-        ['account tasks', new RegExp(`^INSERT INTO ${Tasks}`)],
-      ];
-      const seen = statements.flatMap((text) => steps.find(([, pattern]) => pattern.test(text))?.[0] ?? []);
-      expect(seen.filter((step, index) => step !== seen[index - 1])).to.deep.equal([
+      const steps = stepsOf(statements, { 'partner side': /FROM fi_customer_bill_partner b/ });
+      expect(steps).to.deep.equal([
         'mapping',
         'guards',
         'mapping',
@@ -528,35 +518,19 @@ describe('actors: difference', () => {
   });
 
   describe('reading back', () => {
-    const corruptions: [what: string, change: string][] = [
-      ['another partner bill', `${Differences.partnerBillId} = 1`],
-      ['no partner bill', `${Differences.partnerBillId} = NULL`],
-      ['another platform bill', `${Differences.platformBillId} = 1`],
-      ['another partner account', `${Differences.partnerAccountId} = 1`],
-      ['another platform account', `${Differences.platformAccountId} = 1`],
-      ['another organisation', `${Differences.partnerOrgId} = 1`],
-      ['another month', `${Differences.shareMonth} = '2020-01'`],
-    ];
-    for (const [what, change] of corruptions) {
+    const withoutBill = ['no partner bill', `${Differences.partnerBillId} = NULL`] as const;
+    for (const [what, change] of [...CORRUPTIONS, withoutBill]) {
       it(`DIF-8 if a difference is read back with ${what}, the whole message fails, and nothing is written`, async () => {
         const world = await makeWorld(store, { stations: 2 });
         const made = await push(world, [bill('2026-01')]);
         await commitStations(world);
         const claimed = await claimMessage(world);
-        let written = false;
-        const outcome = await work(claimed, {
-          before: async (statement, tx) => {
-            if (statement.startsWith(`INSERT INTO ${Differences}`)) written = true;
-            else if (written && /^SELECT id .* FROM fi_monthly_income_difference WHERE/.test(statement)) {
-              written = false;
-              await tx.change(
-                `UPDATE ${Differences} SET ${change}
-                  WHERE ${Differences.partnerOrgId} = ? AND ${Differences.stationId} = ?`,
-                [world.partnerOrgId, world.stations[1]!.platformStationId!],
-              );
-            }
-          },
-        }).catch(codeOf);
+        const corrupting = corruptBeforeReadBack(
+          change,
+          world.partnerOrgId,
+          world.stations[1]!.platformStationId!,
+        );
+        const outcome = await work(claimed, corrupting).catch(codeOf);
         expect(outcome).to.equal('DIFFERENCE_READ_BACK');
         expect(await ledgerOf(world)).to.deep.equal([]);
         expect(await refreshesOf(world)).to.deep.equal([]);

@@ -22,6 +22,7 @@ import { alias, pick } from '../../src/store/statement.ts';
 import { markManuallyDue } from '../../src/store/tasks/waiting-tasks.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { withProcessClock } from '../support/clock.ts';
+import { CORRUPTIONS, codeOf, corruptBeforeReadBack, stepsOf } from '../support/comparison.ts';
 import { makeTask, statusOf } from '../support/engine.ts';
 import { type Columns, makeMapping, makePlatformAccount } from '../support/factory.ts';
 import { openPayments, type Payments } from '../support/payments.ts';
@@ -54,7 +55,6 @@ import {
   PlatformAccounts,
   PlatformBills,
   ProjectDifferences,
-  Tasks,
 } from '../support/tables.ts';
 import { changeTasks, getTask, listTasks, makeTasksDue, removeTasks } from '../support/tasks.ts';
 import { assertNoFindings } from '../support/verify.ts';
@@ -130,7 +130,6 @@ describe('actors: difference, platform bills', () => {
   const claimOne = () => claim(world.stages, STAGE, own.partnerOrgId);
   const work = (claimed: Claimed, options: WorkOptions = {}) =>
     workDirectly(store, world.stages.handlerOf(STAGE), claimed, options);
-  const codeOf = (error: { code?: string; message: string }) => error.code ?? error.message;
   const summaries = (company: string) =>
     store.many(
       `SELECT ${ProjectDifferences.shareMonth} month, ${ProjectDifferences.differenceCount} n,
@@ -345,18 +344,11 @@ describe('actors: difference, platform bills', () => {
       await own.send({ bills: [own.bill(1, JANUARY), own.bill(0, JANUARY)] });
       const claimed = await claimOne();
       const { statements } = await work(claimed);
-      const steps: [string, RegExp][] = [
-        ['mapping', /^SELECT .* FROM station_mapping/],
-        ['guards', /^INSERT INTO station_guard/],
-        ['partner’s terms', /FROM partner WHERE/],
-        ['partner side', /FROM fi_customer_(account|bill)_partner/],
-        ['platform side', /FROM fi_customer_(account|bill) WHERE/],
-        ['ledger', /^INSERT INTO fi_monthly_income_difference/],
-        ['summaries', /^INSERT INTO fi_project_income_difference/],
-        ['account tasks', new RegExp(`^INSERT INTO ${Tasks}`)],
-      ];
-      const seen = statements.flatMap((text) => steps.find(([, pattern]) => pattern.test(text))?.[0] ?? []);
-      expect(seen.filter((step, index) => step !== seen[index - 1])).to.deep.equal([
+      const steps = stepsOf(statements, {
+        'partner side': /FROM fi_customer_(account|bill)_partner/,
+        summaries: /^INSERT INTO fi_project_income_difference/,
+      });
+      expect(steps).to.deep.equal([
         'guards',
         'mapping',
         'partner’s terms',
@@ -371,34 +363,18 @@ describe('actors: difference, platform bills', () => {
   });
 
   describe('reading back', () => {
-    const corruptions: [what: string, change: string][] = [
-      ['another partner bill', `${Differences.partnerBillId} = 1`],
-      ['no platform bill', `${Differences.platformBillId} = NULL`],
-      ['another platform bill', `${Differences.platformBillId} = 1`],
-      ['another partner account', `${Differences.partnerAccountId} = 1`],
-      ['another organisation', `${Differences.partnerOrgId} = 1`],
-      ['another station', `${Differences.stationId} = 1`],
-      ['another month', `${Differences.shareMonth} = '2020-01'`],
-    ];
-    for (const [what, change] of corruptions) {
+    const withoutBill = ['no platform bill', `${Differences.platformBillId} = NULL`] as const;
+    for (const [what, change] of [...CORRUPTIONS, withoutBill]) {
       it(`DIF-8 if a difference is read back with ${what}, the whole message fails, and nothing is written`, async () => {
         await make(2);
         await own.send({ bills: [own.bill(0, JANUARY), own.bill(1, JANUARY)] });
         const claimed = await claimOne();
-        let written = false;
-        const outcome = await work(claimed, {
-          before: async (statement, tx) => {
-            if (statement.startsWith(`INSERT INTO ${Differences}`)) written = true;
-            else if (written && /^SELECT id .* FROM fi_monthly_income_difference WHERE/.test(statement)) {
-              written = false;
-              await tx.change(
-                `UPDATE ${Differences} SET ${change}
-                  WHERE ${Differences.partnerOrgId} = ? AND ${Differences.stationId} = ?`,
-                [own.partnerOrgId, own.stations[1]!.platformStationId!],
-              );
-            }
-          },
-        }).catch(codeOf);
+        const corrupting = corruptBeforeReadBack(
+          change,
+          own.partnerOrgId,
+          own.stations[1]!.platformStationId!,
+        );
+        const outcome = await work(claimed, corrupting).catch(codeOf);
         expect(outcome).to.equal('DIFFERENCE_READ_BACK');
         expect(await ledger()).to.deep.equal([]);
         expect(await refreshes()).to.deep.equal([]);
