@@ -233,8 +233,12 @@ describe('control: exports', () => {
       '\rA',
       '-1.5+A1',
       '123456789012',
+      '007',
+      '00',
+      '01.50',
     ])
       expect(fieldOf(text)).to.equal(`"\t${text}"`);
+    for (const text of ['0', '0.50', '-0.50', '100', '0A7']) expect(fieldOf(text)).to.equal(text);
     expect(['12345678901', 'a,b', 'a\nb', 'a"b', null, -3].map(fieldOf)).to.deep.equal([
       '12345678901',
       '"a,b"',

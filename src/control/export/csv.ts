@@ -9,11 +9,13 @@ export type Cell = string | number | null;
 
 const BYTE_ORDER_MARK = '\ufeff';
 /** Amounts are written unchanged, so that `-150.50` stays a number although it begins like a formula. */
-const AMOUNT = /^-?[0-9]{1,15}\.[0-9]+$/;
+const AMOUNT = /^-?(0|[1-9][0-9]{0,14})\.[0-9]+$/;
 /** A spreadsheet may run such text as a formula, also with full-width signs or after control characters. */
 const FORMULA_START = /^[\s\p{Cc}]*[=+\-@＝＋－＠]|^[\t\r]/u;
 /** A spreadsheet would round these digits, or show them as 1.23E+11. */
 const LONG_NUMBER = /^[0-9]{12,}$/;
+/** A spreadsheet would show the station number `007` as 7. */
+const LEADING_ZERO = /^0[0-9]+(\.[0-9]+)?$/;
 
 /** @param rows come in pieces, so that the whole list is never in memory */
 export async function writeCsv(
@@ -34,6 +36,7 @@ export function fieldOf(cell: Cell): string {
   if (cell === null) return '';
   const text = String(cell);
   if (typeof cell !== 'string' || AMOUNT.test(text)) return text;
-  const safe = FORMULA_START.test(text) || LONG_NUMBER.test(text) ? `\t${text}` : text;
+  const isUnsafe = FORMULA_START.test(text) || LONG_NUMBER.test(text) || LEADING_ZERO.test(text);
+  const safe = isUnsafe ? `\t${text}` : text;
   return /[",\r\n\t]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
 }
