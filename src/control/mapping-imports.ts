@@ -17,6 +17,7 @@ import { instantOrNull, isoInstant } from '../store/instant.ts';
 import { listImportRows, listImports, showImport } from '../store/lists/mapping-imports.ts';
 import {
   completeImport,
+  findImport,
   insertImport,
   insertImportRows,
   removeOldImports,
@@ -191,6 +192,7 @@ export function listMappingImportRows(db: Sql): RequestHandler<{ id: string }> {
     words: { outcome: ROW_OUTCOME_WORDS },
     read: async (given, { cursor, limit }, request, language) => {
       const importId = readPathId(String(request.params.id), noSuchImport);
+      if ((await findImport(db, importId)) === null) throw noSuchImport(importId);
       // One row more than the limit shows whether there is a next page.
       const page = { afterRowNo: readRowCursor(cursor), limit: limit + 1 };
       const rows = await listImportRows(db, { importId, ...given }, page);

@@ -205,6 +205,13 @@ describe('control: imports of station mappings', () => {
     });
   });
 
+  it('the rows of an unknown import are not found, also as a file', async () => {
+    for (const query of ['', '?format=csv']) {
+      const { status, body } = await plane.ask('GET', `/station-mapping-imports/999999/rows${query}`);
+      expect([status, body.code]).to.deep.equal([404, 'NO_SUCH_IMPORT']);
+    }
+  });
+
   it('CON-42 a row that names another partner is refused', async () => {
     const other = await makePartner(testStore.store);
     const { body } = await check(
