@@ -21,7 +21,7 @@ const EN = {
     tooManyPasswords: 'Too many wrong passwords for this user. Wait a moment, then try again.',
     tooManyTokens: 'That is not the admin token, and too many wrong ones came from your address.',
     foreign:
-      'This sign-in came from a page of another site. Please type the token here. If this is our page behind a proxy, the proxy must pass on the Host header.',
+      'This sign-in came from a page of another site. Please sign in here. If this is our page behind a proxy, the proxy must pass on the Host header.',
   },
   signOut: 'Sign out',
   signedInAs: 'You are signed in as',
@@ -47,7 +47,7 @@ const ZH: SignInTexts = {
     tooManyPasswords: '该用户多次输错密码，请稍后再试。',
     tooManyTokens: '管理令牌不正确，而且您的地址已多次输错，请稍后再试。',
     foreign:
-      '这次登录来自其他网站的页面。请在这里输入令牌。如果这是代理后面的本系统页面，请让代理保留 Host 请求头。',
+      '这次登录来自其他网站的页面。请在此页面登录。如果这是代理后面的本系统页面，请让代理保留 Host 请求头。',
   },
   signOut: '退出',
   signedInAs: '当前登录：',

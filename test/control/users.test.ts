@@ -439,6 +439,18 @@ describe('control: users', () => {
     });
   });
 
+  it('the password page does not ask for a token when it refuses a sign-in from another site', async () => {
+    await addUser(testStore.store, 'Li', []);
+    for (const [language, advice] of Object.entries({ en: 'Please sign in here.', zh: '请在此页面登录。' })) {
+      const headers = { 'sec-fetch-site': 'cross-site', 'accept-language': language };
+      const { status, text } = await plane.askBare('/admin/login', { method: 'POST', headers });
+      expect(status).to.equal(403);
+      expect(text)
+        .to.contain(advice)
+        .and.not.to.match(/the token|令牌/);
+    }
+  });
+
   it('USR-10 RUN-8 neither another site nor a link can sign a user out', async () => {
     const headers = signedInAs(ADMIN_TOKEN, await addUser(testStore.store, 'Li', []));
     const foreign = { method: 'POST', headers: { ...headers, 'sec-fetch-site': 'cross-site' } };
