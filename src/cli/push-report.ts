@@ -5,6 +5,9 @@ import type { FunnelStage, PlaceName } from '../domain/place.ts';
 import type { PushAmounts, PushCounts } from '../domain/push-outcome.ts';
 import type { Receipt } from '../domain/receipt.ts';
 
+/** A receipt as the command line prints it. The reason may be any code that the server sends. */
+export type PrintedReceipt = Omit<Receipt, 'contentHash' | 'reason'> & { readonly reason: string | null };
+
 /** The immediate answer to a push. */
 export interface PushReply {
   readonly pushId: string;
@@ -15,7 +18,7 @@ export interface PushReply {
   readonly amounts: PushAmounts;
   /** Until then, a request with the same idempotency key counts as a repetition. */
   readonly expiresAt: string;
-  readonly receipts: readonly Receipt[];
+  readonly receipts: readonly PrintedReceipt[];
 }
 
 /** The rows that are at one place now. Each row is at exactly one place. */

@@ -1,8 +1,7 @@
 /** The answer to a push as text: how much was accepted, and each refused bill with its reason. Pure functions. */
 
-import type { Receipt } from '../domain/receipt.ts';
 import { countOf, grouped } from './figures.ts';
-import type { PushReply } from './push-report.ts';
+import type { PrintedReceipt, PushReply } from './push-report.ts';
 import { say } from './say.ts';
 
 const REFUSED_SHOWN_MAX = 20;
@@ -36,7 +35,7 @@ export function receiptText(reply: PushReply): string[] {
   ];
 }
 
-function refusalLine(receipt: Receipt): string {
+function refusalLine(receipt: PrintedReceipt): string {
   const bill = [receipt.partnerStationNo, receipt.billYearMonth].filter((text) => text !== null).join(' ');
   const why = `${receipt.message ?? receipt.reason} (${receipt.reason})`;
   return say({ en: `row ${receipt.index}, ${bill}: ${why}`, zh: `第 ${receipt.index} 行，${bill}：${why}` });

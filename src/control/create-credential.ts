@@ -8,7 +8,6 @@
 import { randomBytes } from 'node:crypto';
 import type { RequestHandler } from 'express';
 import { z } from 'zod';
-import type { Signing } from '../domain/partner.ts';
 import { SIGNINGS, VALID_KEYS_MAX } from '../domain/partner.ts';
 import { sha256Hex } from '../domain/sha256.ts';
 import { KEY_LABEL_LENGTH_MAX } from '../domain/text-lengths.ts';

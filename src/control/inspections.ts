@@ -7,8 +7,13 @@
  * An inspection, also called a run, checks the data against a list of rules. A finding is one violation of a rule.
  */
 import type { RequestHandler } from 'express';
-import type { Inspection } from '../domain/inspection.ts';
-import { isClean, type RuleOutcome, type RuleResult, type RuleText } from '../domain/inspection.ts';
+import {
+  type Inspection,
+  isClean,
+  type RuleOutcome,
+  type RuleResult,
+  type RuleText,
+} from '../domain/inspection.ts';
 import type { Language } from '../domain/text.ts';
 import { setLanguage } from '../http/language.ts';
 import { Problem } from '../http/problem.ts';

@@ -1,7 +1,6 @@
 /** Compares the partner's bill with our own for the same station and month: amounts, tolerance, status (DIF-7). */
 
-import type { Compared } from './compared-amounts.ts';
-import { COMPARED_AMOUNTS } from './compared-amounts.ts';
+import { COMPARED_AMOUNTS, type Compared } from './compared-amounts.ts';
 import { type Amount, amount, moneyText } from './money.ts';
 
 /** Whose bill or account it is: the partner's, or our own. */

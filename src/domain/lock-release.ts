@@ -8,8 +8,7 @@
  */
 import { createHash } from 'node:crypto';
 import { compareIds, isPositiveId } from './ids.ts';
-import type { LiveLockStatus } from './lock-status.ts';
-import { LIVE_LOCK_STATUSES } from './lock-status.ts';
+import { LIVE_LOCK_STATUSES, type LiveLockStatus } from './lock-status.ts';
 import { sha256Hex } from './sha256.ts';
 import type { Text } from './text.ts';
 

@@ -118,7 +118,7 @@ export function takesSelection(status: SessionStatus): boolean {
 }
 
 /** Whether the submit can still be cancelled, because it is not published (PAY-7). */
-export function isUnpublished(status: VersionStatus): status is UnpublishedStatus {
+export function isUnpublished(status: string): status is UnpublishedStatus {
   return UNPUBLISHED_STATUSES.some((unpublished) => unpublished === status);
 }
 

@@ -4,8 +4,8 @@
  * no end time and no results.
  */
 
-import type { Inspection } from '../domain/inspection.ts';
 import {
+  type Inspection,
   type InspectionScope,
   type InspectionTrigger,
   isEverythingDue,

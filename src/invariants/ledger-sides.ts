@@ -4,8 +4,7 @@
  * task that compares the bills.
  */
 
-import type { Compared } from '../domain/compared-amounts.ts';
-import { COMPARED_AMOUNTS } from '../domain/compared-amounts.ts';
+import { COMPARED_AMOUNTS, type Compared } from '../domain/compared-amounts.ts';
 import { WAITING_FOR_DIFF } from '../domain/place.ts';
 import { isPlatformChangeDue } from '../store/bills/platform-changes.ts';
 import { IncomeDifference } from '../store/entities/difference.ts';

@@ -8,8 +8,7 @@
 import { isId } from '../domain/ids.ts';
 import { isLiveLockStatus } from '../domain/lock-status.ts';
 import { amount } from '../domain/money.ts';
-import type { ReceiptStatus } from '../domain/payment-file.ts';
-import { judgePaymentRow, type RowVerdict } from '../domain/payment-file.ts';
+import { judgePaymentRow, type ReceiptStatus, type RowVerdict } from '../domain/payment-file.ts';
 import type { Text } from '../domain/text.ts';
 import { RefusedError } from '../errors.ts';
 import {

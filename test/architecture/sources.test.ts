@@ -6,6 +6,7 @@ import ts from '@typescript/typescript6';
 import { expect } from 'chai';
 import { entities } from '../../src/store/entities/all.ts';
 import { columnNames, type Table } from '../../src/store/statement.ts';
+import { Tasks } from '../support/tables.ts';
 
 const PROJECT = resolve(import.meta.dirname, '../..');
 const PRODUCTION = ['src/**/*.ts', 'queues/**/*.ts', 'actors/**/*.ts'];

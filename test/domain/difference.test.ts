@@ -1,7 +1,6 @@
 import { expect } from 'chai';
 import fc from 'fast-check';
-import type { Compared } from '../../src/domain/compared-amounts.ts';
-import { COMPARED_AMOUNTS } from '../../src/domain/compared-amounts.ts';
+import { COMPARED_AMOUNTS, type Compared } from '../../src/domain/compared-amounts.ts';
 import { compareSides, type SideAmounts } from '../../src/domain/difference.ts';
 
 const side = (rest: Partial<SideAmounts> = {}): SideAmounts => ({

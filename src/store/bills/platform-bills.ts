@@ -11,8 +11,7 @@ import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../e
 import { PropStation, StationMappingTable } from '../entities/partner.ts';
 import type { StationMonth } from '../payments/bill-locks.ts';
 import type { Sql } from '../sql.ts';
-import type { Picked } from '../statement.ts';
-import { alias, type Column, columnNames, pick, tableName, typed } from '../statement.ts';
+import { alias, type Column, columnNames, type Picked, pick, tableName, typed } from '../statement.ts';
 import { codesInSql } from '../text-in-sql.ts';
 
 const a = alias(PartnerAccount, 'a');

@@ -8,21 +8,19 @@
  * column: it is the database's time at that lock, and serves as "now".
  */
 import { defineEntity, p } from '@mikro-orm/core';
-import type {
-  AuditDecision,
-  AuditStatus,
-  GivenUpStatus,
-  OrderStatus,
-  UnpublishedStatus,
-} from '../../domain/payment-submit.ts';
 import {
+  type AuditDecision,
+  type AuditStatus,
   type BatchPhase,
   type BatchStatus,
+  type GivenUpStatus,
   isClosedOut,
   isUnpublished,
+  type OrderStatus,
   type SessionMode,
   type SessionStatus,
   takesSelection,
+  type UnpublishedStatus,
   type VersionStatus,
 } from '../../domain/payment-submit.ts';
 import { assert } from '../../errors.ts';

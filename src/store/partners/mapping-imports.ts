@@ -4,8 +4,12 @@
  * The upload of a file stores each row with its expected outcome: `insertImport`, `insertImportRows`, `completeImport`.
  * A user confirms it with `startImport`. A task then repeats `listPendingRows` and `endImportRows`.
  */
-import type { ImportRow, RowOutcome, RowRefusal } from '../../domain/mapping-import.ts';
-import { WRITING_OUTCOMES } from '../../domain/mapping-import.ts';
+import {
+  type ImportRow,
+  type RowOutcome,
+  type RowRefusal,
+  WRITING_OUTCOMES,
+} from '../../domain/mapping-import.ts';
 import type { MappingRequest } from '../../domain/station-mapping.ts';
 import { readClock } from '../clock.ts';
 import { MappingImport, MappingImportRow } from '../entities/mapping-import.ts';

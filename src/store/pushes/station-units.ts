@@ -91,7 +91,10 @@ export function wroteBill(row: Readonly<Record<'pushId' | 'rowNo', Statement>>):
   return `(${b.pushId} = ${row.pushId.text} AND ${b.pushRowNo} = ${row.rowNo.text})`;
 }
 
-export type LockedMonth = Picked<typeof r, 'partnerStationNo' | 'billYearMonth'>;
+/** Both columns can be null only in refused rows. */
+export type LockedMonth = Readonly<
+  Record<keyof Picked<typeof r, 'partnerStationNo' | 'billYearMonth'>, string>
+>;
 
 /**
  * Months of these rows that have a live bill lock (STA-9, DEC-4). Only rows that would change a bill are checked: an

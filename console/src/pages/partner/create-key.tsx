@@ -4,8 +4,7 @@
  */
 import { Flex, Input, Radio } from 'antd';
 import { useState } from 'react';
-import type { Signing } from '../../../../src/domain/partner.ts';
-import { SIGNINGS } from '../../../../src/domain/partner.ts';
+import { SIGNINGS, type Signing } from '../../../../src/domain/partner.ts';
 import { KEY_LABEL_LENGTH_MAX } from '../../../../src/domain/text-lengths.ts';
 import { createCredential, type NewCredential } from '../../api/client.ts';
 import { ActionButton } from '../../parts/action-button.tsx';

@@ -1,7 +1,6 @@
 /** Chooses who pays the households of a partner, and says what the choice means. */
 import { Radio } from 'antd';
-import type { PaymentFlow } from '../../../../src/domain/partner.ts';
-import { PAYMENT_FLOWS } from '../../../../src/domain/partner.ts';
+import { PAYMENT_FLOWS, type PaymentFlow } from '../../../../src/domain/partner.ts';
 import { useTexts } from '../../texts/language.ts';
 
 /** ENABLED: we pay. DISABLED: the partner pays. NONE: not decided yet, which is null in the API. */
