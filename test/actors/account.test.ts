@@ -431,7 +431,7 @@ describe('actors: account', () => {
       const world = await makeWorld(store);
       await compared(world, [bill('2026-01')]);
       await verify(world);
-      const own = { partner_org_id: world.partnerOrgId };
+      const own = { partner_org_id: world.partnerOrgId } satisfies Columns<typeof Differences>;
       await changeRow(store, Differences, own, {
         pre_rent_check_result: 'FAIL',
         pre_rent_check_reason: 'too much',
@@ -1267,13 +1267,13 @@ describe('actors: account', () => {
       deduction_amount: 3,
       current_payable: 4,
       paid_amount: 5,
-    };
+    } satisfies Columns<typeof PartnerBills>;
     const bills = [
       {},
       { id: 2, bill_year_month: '2010-01' },
       { id: 3, bill_year_month: '2026-11', del_flag: 1 },
       { id: 4, customer_account_id: 2 },
-    ];
+    ] satisfies Columns<typeof PartnerBills>[];
     const a = PartnerAccounts;
     const recalculate = async (sql: Sql) => {
       await recalculateAccounts(sql, 'partner', ['1'], '2010-01');

@@ -1184,7 +1184,12 @@ describe('actors: difference', () => {
     it('DIF-4 DIF-5 DIF-7 DIF-11 DEC-7 missing amounts of the partner count as 0; deleted bills and accounts are not used', async () => {
       const world = await makeWorld(store);
       const { partnerOrgId } = world;
-      const empty = { settlement_amount: null, pre_rent: null, freeze_amount: null, deduction_amount: null };
+      const empty = {
+        settlement_amount: null,
+        pre_rent: null,
+        freeze_amount: null,
+        deduction_amount: null,
+      } satisfies Columns<typeof PushedRows>;
       await push(world, [bill('2026-01', empty), bill('2026-02')]);
       await commitStations(world);
       await changeRow(

@@ -17,6 +17,7 @@ import { hasUnfinishedRefresh, resumeIfStopped } from '../../src/store/tasks/wai
 import type { Store } from '../../src/store/transaction.ts';
 import { dueInMs, holdRows, makeTask, readTask, statusOf, untilWaiting } from '../support/engine.ts';
 import {
+  type Columns,
   changeRow,
   insertNumberedRow,
   insertRow,
@@ -788,7 +789,7 @@ describe('actors: full refresh', () => {
         [{ status: TaskStatus.SUCCESS }, false],
         [{ status: TaskStatus.CANCELLED }, false],
         [{ status: TaskStatus.PENDING, stage: 'account-shard' }, false],
-      ] as const) {
+      ] as const satisfies [Columns<typeof Tasks>, boolean][]) {
         await changeRow(store, Tasks, { id }, columns);
         expect(await hasUnfinishedRefresh(store, partnerOrgId), JSON.stringify(columns)).to.equal(expected);
       }

@@ -610,7 +610,7 @@ describe('actors: station', () => {
     });
 
     it('STA-4 STA-5 STA-10 STA-13 STA-15 STA-16 ENG-15 stations of one batch, and stations of two partners with the same number, share no data', async () => {
-      const mapping = { partner_station_no: 'TWIN' };
+      const mapping = { partner_station_no: 'TWIN' } satisfies Columns<typeof Mappings>;
       const worlds = [await makeWorld(store, { mapping }), await makeWorld(store, { mapping })];
       for (const [at, world] of [...worlds.entries()].reverse()) {
         const stations = [

@@ -12,7 +12,15 @@ import { completePush } from '../../src/scheduler/number-completions.ts';
 import { readPushOrder } from '../../src/store/pushes/push-order.ts';
 import { listPushesOfStation, listPushesWithFailures } from '../../src/store/tasks/failed-work.ts';
 import { takeSlot } from '../../src/tasks/take-slot.ts';
-import { endLease, makeTask, makeTasks, readTask, slotOf, statusOf } from '../support/engine.ts';
+import {
+  endLease,
+  makeTask,
+  makeTasks,
+  readTask,
+  slotOf,
+  statusOf,
+  type TaskColumns,
+} from '../support/engine.ts';
 import {
   type Columns,
   changeRow,
@@ -175,7 +183,7 @@ describe('bulk: retry', () => {
       error_code: 'STORM',
       partner_org_id: partnerOrgId,
       due_in_s: -60,
-    };
+    } satisfies TaskColumns;
     await makeTask(world.store, 'refresh', { ...failed, stage: 'account-full' });
     await makeTask(world.store, 'submit', { ...failed, stage: 'payment-submit' });
     await makeTask(world.store, 'stopped', {
@@ -335,7 +343,7 @@ describe('bulk: retry', () => {
       [{ refused_count: 1 }, []],
       [{ refused_count: 0, retired_at: '2026-01-01' }, []],
       [{ retired_at: null }, [pushId]],
-    ] as const) {
+    ] as const satisfies [Columns<typeof Pushes>, unknown][]) {
       await changeRow(store, Pushes, { push_id: pushId }, columns);
       expect(await listPushesWithFailures(store, partnerOrgId)).to.deep.equal(expected);
       expect(await listPushesOfStation(store, station)).to.deep.equal(expected);

@@ -69,7 +69,7 @@ import {
 } from '../support/control-plane.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { makeEngine } from '../support/engine.ts';
-import { insertNumberedRow, insertRow, insertRows, makeMapping } from '../support/factory.ts';
+import { type Columns, insertNumberedRow, insertRow, insertRows, makeMapping } from '../support/factory.ts';
 import { makeRelatedRows, type RelatedRows, STATION_NO } from '../support/related-rows.ts';
 import {
   EARLIER,
@@ -79,20 +79,25 @@ import {
   LATER,
   OTHER,
   type RowCase,
+  type Rows,
   type Variant,
   withRows,
 } from '../support/row-cases.ts';
 import {
   BulkActionItems,
   BulkActions,
+  type Differences,
+  type Locks,
   MappingImportRows,
   MappingImports,
+  type Mappings,
   OrderBills,
   PartnerBills,
   PaymentFacts,
   Places,
   PlatformBills,
   PropStations,
+  type PushedRows,
   PushMonths,
   Sessions,
   Snapshots,
@@ -411,7 +416,7 @@ describe('control: filters', () => {
       const rows = {
         account: {},
         bill: { partner_query_status: 'NOT_VERIFIED', lost_verification: 'PUSHED_AGAIN' },
-      };
+      } satisfies Rows;
       const filter = { ...ANY_BILL, monthFrom: '2026-10', lostVerification: 'PUSHED_AGAIN' };
       await expectCases(
         test.store,
@@ -597,8 +602,8 @@ describe('control: filters', () => {
     const MONTHS = { months: ['2026-10'], stationSelection: null };
     const idsOf = (items: readonly { readonly id: string }[]) => items.map(({ id }) => Number(id));
 
-    const partner = { partner_org_id: 2 };
-    const station = { ...partner, platform_station_id: 3 };
+    const partner = { partner_org_id: 2 } satisfies Columns<typeof Mappings>;
+    const station = { ...partner, platform_station_id: 3 } satisfies Columns<typeof Mappings>;
     /** One bill with all that belongs to it. All ids differ, so that a join on a wrong column finds nothing. */
     const ONE_BILL: Variant = {
       partner,
@@ -1092,7 +1097,7 @@ describe('control: filters', () => {
     });
 
     it('CON-9 open matters count only mismatches of the month, incomplete mappings, and failed submits and tasks', async () => {
-      const mismatched = { status: 'MISMATCHED', diff_rent: -3 };
+      const mismatched = { status: 'MISMATCHED', diff_rent: -3 } satisfies Columns<typeof Differences>;
       const none = {
         mismatched: { bills: 0, amount: '0.00' },
         pushedAgain: { bills: 0, amount: '0.00' },
@@ -1207,7 +1212,7 @@ describe('control: filters', () => {
         sent: {},
         place: { place: Place.DIFF_FAILED, reason: 'NO_PLATFORM_STATION' },
       };
-      const unknown = { refusal_reason: 'UNKNOWN_STATION' };
+      const unknown = { refusal_reason: 'UNKNOWN_STATION' } satisfies Columns<typeof PushedRows>;
       await expectFound(test.store, rows, (db) => listRowsWaitingForMapping(db, '1'), {
         found: [
           { place: { reason: 'NO_BATCH_DEDUCTION' } },
@@ -1239,7 +1244,7 @@ describe('control: filters', () => {
   describe('each condition of the lists of payments', () => {
     const SESSION = { sessionId: '1', partnerOrgId: '1', ownLocks: null };
     const MONTHS = { months: ['2026-10', '2026-08'], stationSelection: '1' };
-    const RELEASED = { lock_status: 'RELEASED' };
+    const RELEASED = { lock_status: 'RELEASED' } satisfies Columns<typeof Locks>;
 
     it('PAY-9 CON-11 candidates are the partner’s bills in the months of the session and on the selected stations', async () => {
       const rows = { mapping: {}, selected: {}, snapshot: {} };
@@ -1248,7 +1253,7 @@ describe('control: filters', () => {
         { snapshot: OTHER.month },
         { snapshot: OTHER.station },
         { snapshot: { partner_bill_id: null } },
-      ];
+      ] satisfies Variant[];
       await expectFound(test.store, rows, (db) => sumCandidates(db, SESSION, MONTHS), { notFound });
       await expectFound(
         test.store,
@@ -1335,7 +1340,7 @@ describe('control: filters', () => {
         { status: 'CANCELLED' },
         { invalidated_flag: 1 },
         { target_payment_order_id: 2 },
-      ];
+      ] satisfies Columns<typeof Sessions>[];
       await expectCases(
         test.store,
         { order: {}, version: {}, orderBill: {}, lock: {}, payment: {}, session: {} },
@@ -1369,10 +1374,12 @@ describe('control: filters', () => {
 
     it('PAY-11 an order bill shows its own payments, failures and lock, not those of the bill in another order', async () => {
       const rows = { mapping: {}, orderBill: {}, payment: {}, failure: {}, lock: {} };
-      const other = { order_bill_id: 2 };
+      const other = { order_bill_id: 2 } satisfies Columns<typeof Locks>;
       const inOtherOrder = { payment: other, failure: other, lock: other };
-      const reversed = [{}, { event_id: 'E2', amount: -1, paid_time: LATER }];
-      const inOtherVersion = { orderBill: { payment_order_version_id: 2 } };
+      const reversed = [{}, { event_id: 'E2', amount: -1, paid_time: LATER }] satisfies Columns<
+        typeof PaymentFacts
+      >[];
+      const inOtherVersion = { orderBill: { payment_order_version_id: 2 } } satisfies Variant;
       await expectCases(
         test.store,
         rows,
@@ -1453,8 +1460,11 @@ describe('control: filters', () => {
         selected: {},
         place: {},
         item: { item_no: 2, state: ItemState.DONE, reason: 'A' },
-      };
-      const notFound = [{ item: { action_id: 2 } }, { item: { state: ItemState.PENDING } }];
+      } satisfies Rows;
+      const notFound = [
+        { item: { action_id: 2 } },
+        { item: { state: ItemState.PENDING } },
+      ] satisfies Variant[];
       await expectFound(
         test.store,
         rows,

@@ -41,12 +41,13 @@ import {
   makeSnapshot,
   releaseBillLock,
 } from '../support/factory.ts';
-import { EARLIER, expectCases, LATER, type Rows } from '../support/row-cases.ts';
+import { EARLIER, expectCases, LATER, type Rows, type Variant } from '../support/row-cases.ts';
 import {
   Audits,
   Differences,
   OpenPushes,
   PartnerAccounts,
+  type Partners,
   Places,
   PushCompletions,
   Pushes,
@@ -424,7 +425,7 @@ describe('control: lists', () => {
 
   describe('the fields that a route derives from stored rows', () => {
     const day = (number: number) => `2020-01-0${number}T00:00:00.000Z`;
-    const storedTimes = { create_time: EARLIER, update_time: LATER };
+    const storedTimes = { create_time: EARLIER, update_time: LATER } satisfies Columns<typeof Differences>;
     const times = { createTime: day(1), updateTime: day(2) };
     const params = { id: '1', partnerOrgId: '1', pushId: '1' };
     const station = { partner: {}, station: {}, mapping: { id: 4 }, account: {} };
@@ -437,7 +438,7 @@ describe('control: lists', () => {
       platformStationName: 'Roof',
     };
     const session = { months: '["2026-10"]' };
-    const locked = { order: {}, lock: { lock_key: liveLockKey('1', '2026-10') } };
+    const locked = { order: {}, lock: { lock_key: liveLockKey('1', '2026-10') } } satisfies Variant;
     const refused = {
       push: {},
       sent: {
@@ -447,7 +448,7 @@ describe('control: lists', () => {
         message_zh: 'rent 有误',
       },
       place: { place: Place.INVALID, reason: 'INVALID_FIELD' },
-    };
+    } satisfies Variant;
     /** The expected fields are those of the list's first item. A dot leads to a nested field. */
     const cases: [
       subject: string,
@@ -595,11 +596,14 @@ describe('control: lists', () => {
 
     it('PAY-9 the most frequent reason against candidates comes first, and no count is negative', () => {
       const snapshotsOf = (...verdicts: string[]) => ({
-        snapshot: verdicts.map((verdict, at) => ({
-          id: at + 1,
-          platform_station_id: at + 1,
-          partner_query_status: verdict,
-        })),
+        snapshot: verdicts.map(
+          (verdict, at) =>
+            ({
+              id: at + 1,
+              platform_station_id: at + 1,
+              partner_query_status: verdict,
+            }) satisfies Variant['snapshot'],
+        ),
       });
       return expectCases(
         testStore.store,
@@ -625,7 +629,9 @@ describe('control: lists', () => {
         state: 'IN_PROGRESS',
         accepted: { bills: 2, amount: '3.00' },
       };
-      const partner = [1, 2, 3, 4, 5, 6].map((id) => ({ partner_org_id: id, org_code: `ORG${id}` }));
+      const partner = [1, 2, 3, 4, 5, 6].map(
+        (id) => ({ partner_org_id: id, org_code: `ORG${id}` }) satisfies Columns<typeof Partners>,
+      );
       return expectCases(
         testStore.store,
         {

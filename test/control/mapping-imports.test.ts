@@ -29,7 +29,7 @@ import {
   makePropStation,
 } from '../support/factory.ts';
 import { sizeOf } from '../support/full-run.ts';
-import { expectCases } from '../support/row-cases.ts';
+import { expectCases, type Variant } from '../support/row-cases.ts';
 import { Audits, MappingImports, Mappings, PropStations } from '../support/tables.ts';
 import { getTask, removeTasks } from '../support/tasks.ts';
 
@@ -508,7 +508,7 @@ describe('control: imports of station mappings', () => {
         bill_year_month: `2026-1${no}`,
       })),
       place: rowNos.map((no) => ({ row_no: no, place: Place.STATION_PENDING })),
-    };
+    } satisfies Variant;
     await expectCases(testStore.store, {}, read, [
       [{ ownAccount: {}, ownBill: {} }, [true, []]],
       [{ ownAccount: { small_station_id: 2 }, ownBill: { small_station_id: 2 } }, [false, []]],

@@ -18,13 +18,29 @@ import { withProcessClock } from '../support/clock.ts';
 import { type ControlPlane, expectSameInPages, startControlPlane } from '../support/control-plane.ts';
 import { openTestStore, type TestStore, withRollback } from '../support/database.ts';
 import { makeEngine, makeTask } from '../support/engine.ts';
-import { changeRow, insertRow, type MadeMapping, makeMapping, makePropStations } from '../support/factory.ts';
-import { EARLIER, expectCases, expectFound, LATER, OTHER, type RowCase } from '../support/row-cases.ts';
+import {
+  type Columns,
+  changeRow,
+  insertRow,
+  type MadeMapping,
+  makeMapping,
+  makePropStations,
+} from '../support/factory.ts';
+import {
+  EARLIER,
+  expectCases,
+  expectFound,
+  LATER,
+  OTHER,
+  type RowCase,
+  type Variant,
+} from '../support/row-cases.ts';
 import { acceptPush, bill } from '../support/stages.ts';
 import {
   Mappings,
   OpenPushes,
   Orders,
+  type PartnerBills,
   Places,
   PlatformAccounts,
   PushCompletions,
@@ -273,7 +289,7 @@ describe('control: a month with bills in every state', () => {
   ] as const)
     it(`CON-6 CON-9 MON-1 unfinished bills ${counted === null ? 'leave out' : 'include'} a bill that is ${what}`, () =>
       withRollback(test.store, async (tx) => {
-        const push = { push_id: await makeRefusedPush(tx, '7', 'paid', 5) };
+        const push = { push_id: await makeRefusedPush(tx, '7', 'paid', 5) } satisfies Columns<typeof Pushes>;
         await changeRow(tx, Pushes, push, {
           accept_no: acceptNo,
           refused_count: state === 'refused' ? 1 : 0,
@@ -299,7 +315,8 @@ describe('control: a month with bills in every state', () => {
   it('CON-6 CON-9 refused bills count once for each station, in their own month, until a bill is under way', () =>
     withRollback(test.store, async (tx) => {
       // Only the other partner has a bill of this station number.
-      const refuse = async () => ({ push_id: await makeRefusedPush(tx, '8', 'payable', 5) });
+      const refuse = async () =>
+        ({ push_id: await makeRefusedPush(tx, '8', 'payable', 5) }) satisfies Columns<typeof PushedRows>;
       const failed = async () => (await readUnfinishedBills(tx, MAY)).failed.get('8');
       await changeRow(tx, PushedRows, await refuse(), { bill_year_month: JUNE });
       expect(await failed()).to.deep.equal(share(1, 71));
@@ -329,7 +346,7 @@ describe('control: a month with bills in every state', () => {
 
   it('CON-1 the pushes of a month are in the order of acceptance, and within a push the accepted row is first', () =>
     withRollback(test.store, async (tx) => {
-      const push = { push_id: await makeRefusedPush(tx, '7', 'new', 1) };
+      const push = { push_id: await makeRefusedPush(tx, '7', 'new', 1) } satisfies Columns<typeof Pushes>;
       await changeRow(tx, Pushes, push, { accept_no: 3 });
       await makeRefusedPush(tx, '7', 'new', 2);
       await insertRow(tx, PushedRows, {
@@ -647,7 +664,7 @@ describe('control: a month with bills in every state', () => {
     });
 
     it('CON-9 a pushed bill counts as failed until a later push replaces it', async () => {
-      const later = { accept_no: 6 };
+      const later = { accept_no: 6 } satisfies Columns<typeof PartnerBills>;
       await expectFound(
         test.store,
         {
@@ -694,7 +711,7 @@ describe('control: a month with bills in every state', () => {
         { ownBill: OTHER.month },
         { ownAccount: OTHER.partner },
         { ownAccount: { small_station_id: 2 } },
-      ];
+      ] satisfies Variant[];
       await expectCases(
         test.store,
         {

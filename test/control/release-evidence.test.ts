@@ -7,7 +7,7 @@ import { lockReleaseBody } from '../../src/control/release-locks.ts';
 import { type ControlPlane, listAudit, startControlPlane } from '../support/control-plane.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { RecordingWake } from '../support/engine.ts';
-import { changeRow } from '../support/factory.ts';
+import { type Columns, changeRow } from '../support/factory.ts';
 import {
   type MadeSubmit,
   makeBillWithLock,
@@ -17,7 +17,7 @@ import {
   spreadIds,
 } from '../support/payment-factory.ts';
 import { forgetTasks, makeWorker } from '../support/release-world.ts';
-import { Audits, PaymentEvents } from '../support/tables.ts';
+import { Audits, type OrderBills, PaymentEvents } from '../support/tables.ts';
 import { listTasks } from '../support/tasks.ts';
 
 describe('control: conditions for releasing bills', () => {
@@ -198,7 +198,7 @@ describe('control: conditions for releasing bills', () => {
 
   it('LCK-3 LCK-27 payments of the same bill in another order do not count', async () => {
     const { store } = testStore;
-    const bill = { partner_bill_id: '42' };
+    const bill = { partner_bill_id: '42' } satisfies Columns<typeof OrderBills>;
     const earlier = await makeBillWithLock(store, await makeSubmit(store), { bill });
     await makeFact(store, earlier.orderBillId, 'earlier payment', '100.00');
     const { orderBillId } = await makeBillWithLock(store, submit, { bill });

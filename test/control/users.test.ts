@@ -28,10 +28,9 @@ import {
   listAudit,
   startControlPlane,
 } from '../support/control-plane.ts';
-import type { TestStore } from '../support/database.ts';
-import { withRollback } from '../support/database.ts';
+import { type TestStore, withRollback } from '../support/database.ts';
 import { holdRows, makeEngine, makeTask, openToyStore, untilWaiting } from '../support/engine.ts';
-import { changeRow, insertRow } from '../support/factory.ts';
+import { type Columns, changeRow, insertRow } from '../support/factory.ts';
 import { EARLIER, expectCases } from '../support/row-cases.ts';
 import { ConsoleSessions, Users, WrongPasswords } from '../support/tables.ts';
 import { addUser, PASSWORD, signedInAs } from '../support/users.ts';
@@ -755,11 +754,14 @@ describe('control: users', () => {
     });
 
     it('USR-5 users are paged by name, disabled ones are found too, and a sign-in marks only its own user', async () => {
-      const user = ['d', 'c', 'b', 'a'].map((name, at) => ({
-        id: at + 1,
-        name_key: name,
-        disabled_time: EARLIER,
-      }));
+      const user = ['d', 'c', 'b', 'a'].map(
+        (name, at) =>
+          ({
+            id: at + 1,
+            name_key: name,
+            disabled_time: EARLIER,
+          }) satisfies Columns<typeof Users>,
+      );
       await expectCases(
         testStore.store,
         {},
@@ -844,7 +846,8 @@ describe('control: users', () => {
     });
 
     it('USR-7 wrong passwords are forgotten after an hour', async () => {
-      const ago = (minutes: number) => ({ update_time: new Date(Date.now() - minutes * 60_000) });
+      const ago = (minutes: number) =>
+        ({ update_time: new Date(Date.now() - minutes * 60_000) }) satisfies Columns<typeof WrongPasswords>;
       await expectCases(testStore.store, { attempt: {} }, (db) => forgetOldAttempts(db, 1), [
         [{ attempt: ago(58) }, 0],
         [{ attempt: [ago(61), { ...ago(61), attempt_key: 'b' }] }, 1],

@@ -15,8 +15,9 @@ import {
   makeTasks,
   openToyStore,
   slotOf,
+  type TaskColumns,
 } from '../support/engine.ts';
-import { changeRow, insertRows, makePartner } from '../support/factory.ts';
+import { type Columns, changeRow, insertRows, makePartner } from '../support/factory.ts';
 import { expectCases, OTHER, type RowCase } from '../support/row-cases.ts';
 import { Slots, Tasks } from '../support/tables.ts';
 
@@ -155,7 +156,7 @@ describe('control: current work', () => {
       succeeded: { status: TaskStatus.SUCCESS },
       cancelled: { status: TaskStatus.CANCELLED },
       stopped: { activation: Activation.STOPPED },
-    };
+    } satisfies Record<string, TaskColumns>;
     const ids: Record<string, string[]> = {};
     for (const stage of ['income-diff', 'bill-station'] as const) {
       for (const [state, columns] of Object.entries(states))
@@ -227,7 +228,7 @@ describe('control: current work', () => {
     await clearTasks(store);
     const ids: string[] = [];
     for (let partner = 1; partner <= 11; partner++) {
-      const own = { partner_org_id: partner };
+      const own = { partner_org_id: partner } satisfies Columns<typeof Slots>;
       await makeSlots(store, 1, String(partner));
       await changeRow(store, Slots, own, { taken_at: `2026-01-${30 - partner}`, task_ids: '["1"]' });
       ids.push(
@@ -250,7 +251,7 @@ describe('control: current work', () => {
 
   describe('each condition of a lane', () => {
     it('CON-62 a lane waits for its own due tasks, and only held slots run tasks', async () => {
-      const future = { next_execute_time: '2999-01-01' };
+      const future = { next_execute_time: '2999-01-01' } satisfies Columns<typeof Tasks>;
       await expectCases(
         testStore.store,
         { slot: { task_ids: '["8", "9"]' }, task: {} },

@@ -64,20 +64,24 @@ import {
   startControlPlane,
 } from '../support/control-plane.ts';
 import { openTestStore, type TestStore, withRollback } from '../support/database.ts';
-import { makeEngine, makeTask, type TestEngine } from '../support/engine.ts';
-import { changeRow, insertRow, makeBillLock, makeMappings } from '../support/factory.ts';
+import { makeEngine, makeTask, type TaskColumns, type TestEngine } from '../support/engine.ts';
+import { type Columns, changeRow, insertRow, makeBillLock, makeMappings } from '../support/factory.ts';
 import { until } from '../support/rooftally.ts';
 import { expectCases, expectFound, OTHER, type Rows, type Variant } from '../support/row-cases.ts';
 import {
   Guards,
   InspectionFindings,
   InspectionRuns,
+  type Locks,
   Mappings,
   OpenPushes,
   Orders,
+  type PartnerBills,
   Partners,
+  type Places,
   ProjectDifferences,
   PushCompletions,
+  type Snapshots,
   Tasks,
   Versions,
 } from '../support/tables.ts';
@@ -318,7 +322,7 @@ describe('inspection: a run', () => {
         stage: 'lock-release',
         push_id: 0,
         task_data: JSON.stringify({ paymentOrderVersionId: id }),
-      };
+      } satisfies TaskColumns;
       const task = { id: await makeTask(tx, 'release', release) };
       const changes: [string, (time: { update_time: string }) => Promise<void>, number][] = [
         ['order', (time) => changeRow(tx, Orders, { id: paymentOrderId }, time), 1],
@@ -593,7 +597,7 @@ describe('inspection: a run', () => {
   describe('each condition of a rule', () => {
     const findings = (rule: InvariantRule) => async (db: Sql) => (await rule.find(db)).rows;
     const SUCCEEDED = { status: TaskStatus.SUCCESS };
-    const GIVEN_UP = { status: TaskStatus.FAILED, retry_count: 3 };
+    const GIVEN_UP = { status: TaskStatus.FAILED, retry_count: 3 } satisfies Columns<typeof Tasks>;
 
     it('INV-1 BILL_WITHOUT_DIFFERENCE: only the bill’s own difference counts', async () => {
       await expectFound(store, { mapping: {}, account: {}, bill: {} }, findings(billWithoutDifference), {
@@ -743,10 +747,11 @@ describe('inspection: a run', () => {
 
     it('INV-1 PLATFORM_ACCOUNT_TOTALS: only an unfinished refresh of this account excuses wrong totals', async () => {
       const full = { stage: 'account-full' };
-      const shard = (platformStationId: string) => ({
-        stage: 'account-shard',
-        task_data: JSON.stringify({ platformAccountScopes: [{ platformStationId }] }),
-      });
+      const shard = (platformStationId: string) =>
+        ({
+          stage: 'account-shard',
+          task_data: JSON.stringify({ platformAccountScopes: [{ platformStationId }] }),
+        }) satisfies Columns<typeof Tasks>;
       await expectFound(store, { ownAccount: {}, ownBill: {} }, findings(platformAccountTotals), {
         found: [
           { task: {} },
@@ -804,8 +809,8 @@ describe('inspection: a run', () => {
     });
 
     it('INV-1 SNAPSHOT_BEHIND: each outdated value is found, unless work remains that will update it', async () => {
-      const same = { financial_version: 2, payment_status: 'PAYABLE' };
-      const own = { task_code: snapshotTaskCode('1', '1') };
+      const same = { financial_version: 2, payment_status: 'PAYABLE' } satisfies Columns<typeof Snapshots>;
+      const own = { task_code: snapshotTaskCode('1', '1') } satisfies Columns<typeof Tasks>;
       await expectFound(
         store,
         { bill: {}, difference: same, snapshot: { ...same, financial_version: 1 } },
@@ -833,7 +838,7 @@ describe('inspection: a run', () => {
     });
 
     it('INV-1 ACC-16 PRE_RENT_NOT_CHECKED: the bill has a deduction, and is payable or held by its own live lock', async () => {
-      const notPayable = { bill: { current_payable: 0 } };
+      const notPayable = { bill: { current_payable: 0 } } satisfies Variant;
       await expectFound(
         store,
         {
@@ -918,8 +923,8 @@ describe('inspection: a run', () => {
     });
 
     it('INV-1 DEC-12 TWO_LOCKS_FOR_ONE_MONTH: both locks are live, whichever partners they belong to', async () => {
-      const second = { id: 2, lock_key: 'L2' };
-      const released = { lock_status: 'RELEASED' };
+      const second = { id: 2, lock_key: 'L2' } satisfies Columns<typeof Locks>;
+      const released = { lock_status: 'RELEASED' } satisfies Columns<typeof Locks>;
       await expectCases(
         store,
         { lock: {} },
@@ -940,7 +945,7 @@ describe('inspection: a run', () => {
       difference: {},
       task: { task_code: stationTaskCode('1', 'S1'), request_generation: 1 },
       place: { bill_id: 1, diff_id: 1, account_task_id: 1 },
-    };
+    } satisfies Rows;
     const at = (name: PlaceName, columns: Rows['place'] = {}, others: Variant = {}): Variant => ({
       ...others,
       place: {
@@ -951,9 +956,9 @@ describe('inspection: a run', () => {
     });
 
     it('INV-1 PLACE_DOES_NOT_FIT: each contradiction is found when it is the only one', async () => {
-      const noBill = { bill_id: null };
-      const handedOver = { handover: { message_task_id: 1 } };
-      const requested = { snapshot_task_id: 1, snapshot_generation: 1 };
+      const noBill = { bill_id: null } satisfies Columns<typeof Places>;
+      const handedOver = { handover: { message_task_id: 1 } } satisfies Variant;
+      const requested = { snapshot_task_id: 1, snapshot_generation: 1 } satisfies Columns<typeof Places>;
       const waiting = [
         at('STATION_PENDING', noBill),
         at('DIFF_PENDING', {}, handedOver),
@@ -1052,7 +1057,7 @@ describe('inspection: a run', () => {
 
     describe('the stored details', () => {
       const billYearMonth = '2026-10';
-      const partner = { partner_org_id: 2 };
+      const partner = { partner_org_id: 2 } satisfies Columns<typeof PartnerBills>;
       const itStores = (
         rule: InvariantRule,
         rows: Variant,
@@ -1071,7 +1076,7 @@ describe('inspection: a run', () => {
         rowNo: 6,
         place: Place.CURRENT,
       };
-      const written = { ...partner, push_id: 5, push_row_no: 6 };
+      const written = { ...partner, push_id: 5, push_row_no: 6 } satisfies Columns<typeof PartnerBills>;
       itStores(
         billWithoutDifference,
         {
@@ -1110,8 +1115,10 @@ describe('inspection: a run', () => {
         deduction_amount: 14,
         current_payable: 15,
         paid_amount: 16,
-      };
-      const bills = [amounts, { ...amounts, id: 2, ...OTHER.month, del_flag: 1 }];
+      } satisfies Columns<typeof PartnerBills>;
+      const bills = [amounts, { ...amounts, id: 2, ...OTHER.month, del_flag: 1 }] satisfies Columns<
+        typeof PartnerBills
+      >[];
       const totals = {
         partnerOrgId: '2',
         billCount: 0,
@@ -1240,7 +1247,7 @@ describe('inspection: a run', () => {
         snapshot_task_id: 7,
         snapshot_generation: 8,
         superseded_by_push_id: 9,
-      };
+      } satisfies Columns<typeof Places>;
       const misplaced = {
         fault: 'there is no such pushed row',
         place: Place.CURRENT,
@@ -1347,7 +1354,8 @@ describe('inspection: a run', () => {
     });
 
     it('MSG-1 a finding is new again only when its rule has not found it for a day', async () => {
-      const ago = (hours: number) => ({ last_found_time: new Date(Date.now() - hours * 3_600_000) });
+      const ago = (hours: number) =>
+        ({ last_found_time: new Date(Date.now() - hours * 3_600_000) }) satisfies Variant['reported'];
       const countNew = async (db: Sql) => {
         await removeOldReportedFindings(db);
         return rememberReportedFindings(db, 'RULE', ['1', '1']);

@@ -16,6 +16,7 @@ import { readChanges } from '../../src/store/invariants/changes.ts';
 import { alias, pick, sql, verbatim } from '../../src/store/statement.ts';
 import { kindOf } from '../../src/store/tasks/guards.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
+import type { TaskColumns } from '../support/engine.ts';
 import {
   type ColumnName,
   type Columns,
@@ -287,7 +288,7 @@ describe('inspection: each rule', () => {
         { status: TaskStatus.FAILED, retry_count: 3 },
         { status: TaskStatus.SUCCESS },
         { status: TaskStatus.CANCELLED },
-      ])
+      ] satisfies TaskColumns[])
         expect(await foundAfter(plant(columns))).to.deep.equal([`LOCK_WITHOUT_SUBMIT ${lockId}`]);
     });
 
@@ -417,7 +418,7 @@ describe('inspection: each rule', () => {
           { status: TaskStatus.SUCCESS },
           { status: TaskStatus.CANCELLED },
           { status: TaskStatus.FAILED, retry_count: 3 },
-        ])
+        ] satisfies TaskColumns[])
           expect(await foundAfter(plant(ended)), JSON.stringify(ended)).to.deep.equal(missed());
         const other = phase === 'BUILD' ? 'PUBLISH' : 'BUILD';
         const code = async (tx: Transaction) => {
@@ -430,7 +431,7 @@ describe('inspection: each rule', () => {
           { activation: Activation.STOPPED },
           { status: TaskStatus.FAILED, retry_count: 2 },
           { status: TaskStatus.FAILED, retry_count: 3, manually_due: 1 },
-        ])
+        ] satisfies TaskColumns[])
           expect(await foundAfter(plant(open)), JSON.stringify(open)).to.deep.equal([]);
         const over = async (tx: Transaction) => {
           await plant(null, 'CANCELLED')(tx);
@@ -479,7 +480,7 @@ describe('inspection: each rule', () => {
         [activating, { LOCK_ACTIVATE: { status: TaskStatus.FAILED, retry_count: 3 } }],
         [planning, { AUDIT_PLAN: {} }],
         [done, {}],
-      ] as const)
+      ] as const satisfies [unknown, Record<string, TaskColumns>][])
         expect(await foundAfter(plant(batches, tasks)), JSON.stringify([batches, tasks])).to.deep.equal([]);
     });
 
@@ -813,7 +814,7 @@ describe('inspection: each rule', () => {
         ALL,
         { ...IN_PART, current_payable: '61.00' },
         { ...IN_PART, payment_status: 'PAYABLE' },
-      ])
+      ] satisfies Columns<typeof Differences>[])
         expect(await foundAfter(plant(columns))).to.deep.equal([`PROJECTION_NOT_FACTS ${bill.diffId}`]);
     });
 
@@ -857,7 +858,7 @@ describe('inspection: each rule', () => {
         { payment_status: 'PAYABLE' },
         { paid_amount: '1.00' },
         { current_payable: '1.00' },
-      ]) {
+      ] satisfies Columns<typeof Differences>[]) {
         const [column] = Object.keys(columns);
         it(`INV-1 ACC-7 PROJECTION_TABLES_DIFFER: a ${side} is found if its ${column} is not that of its difference`, async () => {
           const id = table === PlatformBills ? bill.platformBillId : bill.billId;
@@ -959,7 +960,7 @@ describe('inspection: each rule', () => {
         { status: TaskStatus.SUCCESS },
         { status: TaskStatus.CANCELLED },
         { status: TaskStatus.FAILED, retry_count: 8 },
-      ])
+      ] satisfies TaskColumns[])
         expect(await foundAfter(plant({ claims_without_progress: 9, ...columns }))).to.deep.equal([]);
     });
 

@@ -28,6 +28,7 @@ import {
   makeSubmit,
   readBatch,
   readSession,
+  type SubmitParts,
   spreadIds,
   versionStatus,
 } from '../support/payment-factory.ts';
@@ -46,7 +47,7 @@ const FAILURES: LockReleaseReason[] = [
 const PUBLISHED = {
   'the version says PUBLISHED': { version: { version_build_status: 'PUBLISHED' } },
   'the order points at it': { order: { current_publish_version: '1' } },
-};
+} satisfies Record<string, SubmitParts>;
 
 describe('lock release: published versions', () => {
   let testStore: TestStore;

@@ -16,7 +16,7 @@ import type { Store } from '../../src/store/transaction.ts';
 import { withStoppedClock } from '../support/clock.ts';
 import { openTestStore, type TestStore, withRollback } from '../support/database.ts';
 import { makeEngine, makeSlots, makeTask, makeTasks } from '../support/engine.ts';
-import { changeRow, insertRow, insertRows, makePartner } from '../support/factory.ts';
+import { type Columns, changeRow, insertRow, insertRows, makePartner } from '../support/factory.ts';
 import { setStagePaused } from '../support/stage-pauses.ts';
 import {
   Handovers,
@@ -264,7 +264,7 @@ describe('metrics: queries', () => {
     ['the lease has expired', { lease_end: '2020-01-01' }, [true, false]],
     ['this process leads only something else', { name: 'other' }, [true, false]],
     ['the database fails', null, [true, true]],
-  ] as const)
+  ] as const satisfies [string, Columns<typeof Leaders> | null, unknown][])
     it(`MON-1 MON-2 MON-6 the leader’s row decides how long figures are exported: ${who}`, () =>
       withStoppedClock(async (setMs) => {
         await store.change(`DELETE FROM ${Leaders}`);

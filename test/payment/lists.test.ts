@@ -19,6 +19,7 @@ import {
 import type { OrderRow } from '../../src/store/payments/payment-orders.ts';
 import type { Sql } from '../../src/store/sql.ts';
 import { callRoute } from '../support/call-route.ts';
+import type { Columns } from '../support/factory.ts';
 import {
   makePaidRoofs,
   openPayments,
@@ -36,7 +37,7 @@ import {
   OTHER,
   type Variant,
 } from '../support/row-cases.ts';
-import { PartnerBills } from '../support/tables.ts';
+import { PartnerBills, type Versions } from '../support/tables.ts';
 
 describe('payment: lists', () => {
   let world: Payments;
@@ -220,12 +221,15 @@ describe('payment: lists', () => {
 
     it('an order shows its 50 newest versions, the newest first', () => {
       const numbers = Array.from({ length: 51 }, (_, index) => 51 - index);
-      const version = numbers.map((no) => ({
-        id: 100 + no,
-        target_data_version: no,
-        submit_attempt: no,
-        submit_token: `T${no}`,
-      }));
+      const version = numbers.map(
+        (no) =>
+          ({
+            id: 100 + no,
+            target_data_version: no,
+            submit_attempt: no,
+            submit_token: `T${no}`,
+          }) satisfies Columns<typeof Versions>,
+      );
       return expectCases(
         world.store,
         {},

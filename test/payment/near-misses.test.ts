@@ -67,8 +67,7 @@ import type { Transaction } from '../../src/store/transaction.ts';
 import { listAudit } from '../support/control-plane.ts';
 import { withRollback } from '../support/database.ts';
 import { makeSlots } from '../support/engine.ts';
-import type { Columns } from '../support/factory.ts';
-import { changeRow, insertRow, insertRows } from '../support/factory.ts';
+import { type Columns, changeRow, insertRow, insertRows } from '../support/factory.ts';
 import {
   CREATOR,
   finishPublishedBatches,
@@ -233,9 +232,9 @@ describe('payment: rows that miss one condition', () => {
       },
     });
     const unchanged = all();
-    const ofPartner = () => ({ partner_org_id: rows.partnerOrgId });
-    const ofPush = () => ({ push_id: rows.pushId });
-    const ofOrder = () => ({ payment_order_id: submit.orderId });
+    const ofPartner = () => ({ partner_org_id: rows.partnerOrgId }) satisfies Columns<typeof PartnerAccounts>;
+    const ofPush = () => ({ push_id: rows.pushId }) satisfies Columns<typeof Handovers>;
+    const ofOrder = () => ({ payment_order_id: submit.orderId }) satisfies Columns<typeof PaymentEvents>;
     const account = changesOf(PartnerAccounts, ofPartner);
     const approval = changesOf(DoublePaymentApprovals, ofPartner);
     const bill = changesOf(PartnerBills, ofPartner);
@@ -315,7 +314,7 @@ describe('payment: rows that miss one condition', () => {
         await makeEvent(world.store, submit, 'PAYMENT_RESULT', {}),
         '0.40',
       );
-      const ofBill = { partner_bill_id: rows.billId };
+      const ofBill = { partner_bill_id: rows.billId } satisfies Columns<typeof Differences>;
       await world.store.transaction(
         'test',
         all(
@@ -571,8 +570,16 @@ describe('payment: rows that miss one condition', () => {
       ));
 
     it('DEC-7 DEC-15 writing our bill again replaces each amount, and resets its payment status only if it was deleted', async () => {
-      const paid = { payment_status: 'PARTIALLY_PAID', paid_amount: '7.00', current_payable: '8.00' };
-      const reset = { payment_status: 'NOT_VERIFIED', paid_amount: '0.00', current_payable: '0.00' };
+      const paid = {
+        payment_status: 'PARTIALLY_PAID',
+        paid_amount: '7.00',
+        current_payable: '8.00',
+      } satisfies Columns<typeof PlatformBills>;
+      const reset = {
+        payment_status: 'NOT_VERIFIED',
+        paid_amount: '0.00',
+        current_payable: '0.00',
+      } satisfies Columns<typeof PlatformBills>;
       const amounts = {
         settlementAmount: '1.00',
         rent: '2.00',

@@ -159,7 +159,7 @@ describe('after the database’s clock was ahead', () => {
         'put off': { error_code: 'NOT_RECORDED', due_in_s: 250 },
         stopped: { activation: Activation.STOPPED, due_in_s: JUMP_S },
         'used up': { status: TaskStatus.FAILED, retry_count: 8, error_code: 'X', due_in_s: JUMP_S },
-      };
+      } satisfies Record<string, TaskColumns>;
       for (const [code, columns] of Object.entries(left)) await makeTask(store, code, columns);
       await mendDueTimes().runOnce(made.engine);
       for (const code of Object.keys(left)) expect(await dueInMs(store, code), code).to.be.above(200_000);

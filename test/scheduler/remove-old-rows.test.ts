@@ -41,8 +41,9 @@ import { runTasks } from '../../src/tasks/run-tasks.ts';
 import { cancelTask } from '../../src/tasks/steer-task.ts';
 import { withProcessClock } from '../support/clock.ts';
 import { type ControlPlane, listAudit, startControlPlane } from '../support/control-plane.ts';
-import { eventually, makeTask, makeTasks } from '../support/engine.ts';
+import { eventually, makeTask, makeTasks, type TaskColumns } from '../support/engine.ts';
 import {
+  type Columns,
   changeRow,
   insertNumberedRow,
   insertRow,
@@ -884,7 +885,7 @@ describe('scheduler: removing old rows', () => {
           [{ bill_year_month: '2026-05' }, null],
           [{ push_id: pushId }, 'ROW_EXPLAINS'],
           [{ push_row_no: 2 }, null],
-        ] as const) {
+        ] as const satisfies [Columns<typeof PartnerBills>, unknown][]) {
           await changeRow(tx, PartnerBills, { id: billId }, change);
           expect(await findKeepReason(tx, pushId, NOW), JSON.stringify(change)).to.equal(reason);
         }
@@ -898,7 +899,7 @@ describe('scheduler: removing old rows', () => {
           ['expired', {}, null, 0],
           ['valid', { expires_at: '2001-01-02 00:00:00.001' }, 'IDENTITY_LIVE', 1],
           ['reused', { push_id: '0' }, null, 1],
-        ] as const) {
+        ] as const satisfies [string, Columns<typeof PushIdentities>, unknown, number][]) {
           const before = await count(tx, PushIdentities);
           const pushId = await makeBarePush(tx, [], { idempotency_key: key });
           await insertRow(tx, PushIdentities, {
@@ -925,7 +926,7 @@ describe('scheduler: removing old rows', () => {
       rolledBack(async (tx) => {
         const make = async () => {
           const pushId = await makeBarePush(tx, ['CURRENT', 'CURRENT', 'CURRENT']);
-          const ended = { push_id: pushId, status: TaskStatus.SUCCESS };
+          const ended = { push_id: pushId, status: TaskStatus.SUCCESS } satisfies TaskColumns;
           const refresh = await makeTask(tx, `refresh ${pushId}`, { ...ended, stage: 'account-shard' });
           await insertRow(tx, StopRequests, { task_id: refresh, requested_by: 'a person' });
           for (const id of await makeTasks(
@@ -968,7 +969,11 @@ describe('scheduler: removing old rows', () => {
     it(
       'RET-1 only succeeded tasks without a push are removed by age, counted from their end or else their last change',
       rolledBack(async (tx) => {
-        const old = { stage: 'account-shard', status: TaskStatus.SUCCESS, finished_time: OVER_A_DAY_AGO };
+        const old = {
+          stage: 'account-shard',
+          status: TaskStatus.SUCCESS,
+          finished_time: OVER_A_DAY_AGO,
+        } satisfies TaskColumns;
         const kept = [
           await makeTask(tx, 'of a push', { ...old, push_id: await makeBarePush(tx) }),
           await makeTask(tx, 'cancelled', { ...old, status: TaskStatus.CANCELLED }),

@@ -401,7 +401,7 @@ describe('store: places of pushed rows', () => {
         partner_org_id: partnerOrgId,
         platform_station_id: '1',
         bill_year_month: monthOf(Place.SNAPSHOT_PENDING),
-      };
+      } satisfies Columns<typeof Snapshots>;
       await insertRows(database.store, Snapshots, [
         { ...own, partner_org_id: '2' },
         { ...own, platform_station_id: '2' },

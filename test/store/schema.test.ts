@@ -13,9 +13,16 @@ import { pick, typed } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { eventually, holdRows } from '../support/engine.ts';
-import { insertRow } from '../support/factory.ts';
-import { EARLIER, expectCases, LATER, type RowCase } from '../support/row-cases.ts';
-import { OpenPushes, PartnerBills, PaymentFailures, PushedRows, PushMonths } from '../support/tables.ts';
+import { type Columns, insertRow } from '../support/factory.ts';
+import { EARLIER, expectCases, LATER, type RowCase, type Variant } from '../support/row-cases.ts';
+import {
+  type Audits,
+  OpenPushes,
+  PartnerBills,
+  PaymentFailures,
+  PushedRows,
+  PushMonths,
+} from '../support/tables.ts';
 
 describe('store: schema', () => {
   let testStore: TestStore;
@@ -266,9 +273,10 @@ describe('store: schema', () => {
     }
 
     it('the reason for a lost verification follows from the last verification in the audit', async () => {
-      const verdict = (partnerQueryStatus: string) => ({
-        after_state: JSON.stringify({ partnerQueryStatus, acceptNo: '5' }),
-      });
+      const verdict = (partnerQueryStatus: string) =>
+        ({
+          after_state: JSON.stringify({ partnerQueryStatus, acceptNo: '5' }),
+        }) satisfies Columns<typeof Audits>;
       await expectCases(
         store,
         { bill: {}, audit: { id: 7, action: 'BILL_VERIFICATION', ...verdict('VERIFIED') } },
@@ -319,7 +327,7 @@ describe('store: schema', () => {
     });
 
     it('earlier pushes get their well-formed months, and are open unless they have a completion', async () => {
-      const sent = (month: string) => ({ sent: { bill_year_month: month } });
+      const sent = (month: string) => ({ sent: { bill_year_month: month } }) satisfies Variant;
       await expectCases(
         store,
         {},

@@ -13,7 +13,7 @@ import type { Sql } from '../../src/store/sql.ts';
 import { alias } from '../../src/store/statement.ts';
 import type { Store, Transaction } from '../../src/store/transaction.ts';
 import { withRollback } from './database.ts';
-import { type Columns, insertRow } from './factory.ts';
+import { type AnyColumns, type Columns, insertRow, type OnlyColumns } from './factory.ts';
 import * as tables from './tables.ts';
 
 export const EARLIER = '2020-01-01 00:00:00.000';
@@ -28,9 +28,12 @@ export const OTHER = {
   account: { customer_account_id: 2 },
   push: { push_id: 2 },
   order: { payment_order_id: 2 },
-};
+} satisfies Record<string, Row<Kind>>;
 
-const kind = <Table>(table: Table, defaults: Columns<Table>) => ({ table, defaults });
+const kind = <Table, Defaults extends AnyColumns>(table: Table, defaults: OnlyColumns<Table, Defaults>) => ({
+  table,
+  defaults: defaults as Columns<Table>,
+});
 const ofPartner = { id: 1, partner_org_id: 1 };
 const month = { bill_year_month: '2026-10' };
 const stationNo = { partner_station_no: 'S1' };

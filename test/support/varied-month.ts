@@ -6,6 +6,7 @@ import { Place } from '../../src/domain/place.ts';
 import type { Sql } from '../../src/store/sql.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import {
+  type Columns,
   insertNumberedRow,
   insertRow,
   type MadeMapping,
@@ -22,6 +23,7 @@ import {
   PaymentFacts,
   PaymentFailures,
   Places,
+  type PlatformBills,
   PushedRows,
   Pushes,
   PushMonths,
@@ -78,7 +80,7 @@ export async function makeVariedMonth(store: Store): Promise<ReadonlyMap<string,
   for (const [partnerOrgId, columns] of [
     ['7', { rent: 61 }],
     ['8', { rent: 99, del_flag: 1 }],
-  ] as const) {
+  ] as const satisfies [string, Columns<typeof PlatformBills>][]) {
     const where = {
       partnerOrgId,
       platformStationId: mappings.get(`${partnerOrgId}/silent`)!.platformStationId!,

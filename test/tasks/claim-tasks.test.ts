@@ -23,6 +23,7 @@ import {
   readTask,
   STAGE,
   slotOf,
+  type TaskColumns,
   type TestEngine,
 } from '../support/engine.ts';
 import { type Columns, makePartner } from '../support/factory.ts';
@@ -429,7 +430,8 @@ describe('tasks: claiming', () => {
     [11, ['first'], true],
   ] as const)
     it(`ENG-8 after 2 bills, a task with ${bills} bills ${moreMayBeDue ? 'is left for the next batch' : 'still fits'} if there is room for 12`, async () => {
-      const sized = (lastRowNo: number) => ({ task_data: JSON.stringify({ firstRowNo: 1, lastRowNo }) });
+      const sized = (lastRowNo: number) =>
+        ({ task_data: JSON.stringify({ firstRowNo: 1, lastRowNo }) }) satisfies TaskColumns;
       await makeTaskVariants(store, {}, { first: sized(2), second: sized(bills) });
       const batch = await claim(1);
       expect([codes(batch), batch.moreMayBeDue]).to.deep.equal([claimed, moreMayBeDue]);

@@ -31,6 +31,7 @@ import {
   STAGE,
   signal,
   slotOf,
+  type TaskColumns,
   type TestEngine,
   untilWaiting,
 } from '../support/engine.ts';
@@ -561,7 +562,7 @@ describe('tasks: failures', () => {
       ['is corrected if it is in the future', '2090-01-01', NOW],
     ] as const)
       it(`ENG-13 ENG-19 the beginning of a wait ${what}`, async () => {
-        const columns = { busy_since: since, outage_since: since };
+        const columns = { busy_since: since, outage_since: since } satisfies TaskColumns;
         const busy = await columnsWrittenBy(
           store,
           (task) => handBackIfRunning(store, [task], { dueInMs: 0, busy: true }),

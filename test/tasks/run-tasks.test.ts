@@ -22,6 +22,7 @@ import {
   readTask,
   STAGE,
   slotOf,
+  type TaskColumns,
   type TestEngine,
 } from '../support/engine.ts';
 import { codesOf, columnsWrittenBy, EACH_STATUS, makeTaskVariants, NOW } from '../support/task-writes.ts';
@@ -302,7 +303,7 @@ describe('tasks: a manual run', () => {
       'used up': {},
       'one attempt left': { retry_count: 7 },
       postponed: { status: TaskStatus.PENDING },
-    };
+    } satisfies Record<string, TaskColumns>;
     await makeTaskVariants(store, { status: TaskStatus.FAILED, retry_count: 8 }, tasks);
     await run({ taskCodes: Object.keys(tasks) }, 0);
     expect(made.toy.statusChanges).to.deep.equal(['used up REOPENED MANUAL_RUN']);

@@ -33,6 +33,7 @@ import {
   signal,
   slotOf,
   slotText,
+  type TaskColumns,
   type TestEngine,
 } from '../support/engine.ts';
 import { makePartner } from '../support/factory.ts';
@@ -78,7 +79,7 @@ describe('tasks: stop, resume, cancel', () => {
     ['a waiting task', {}],
     ['a failed task that would be tried again', { status: TaskStatus.FAILED, retry_count: 1 }],
     ['a task that is due later', { due_in_s: 60 }],
-  ] as const) {
+  ] as const satisfies [string, TaskColumns][]) {
     it(`ENG-14 ENG-7 ${what} stops immediately, is not claimed until it is resumed, and then continues`, async () => {
       await makeTask(store, 'a', columns);
       expect(await stop('a')).to.deep.equal({ kind: 'done' });
@@ -284,7 +285,7 @@ describe('tasks: stop, resume, cancel', () => {
       status: TaskStatus.CANCELLED,
       error_code: 'CANCELLED',
       activation: Activation.STOPPED,
-    };
+    } satisfies TaskColumns;
     expect(await columnsWrittenBy(store, ({ taskCode }) => resume(taskCode), cancelled)).to.deep.equal({
       status: TaskStatus.PENDING,
       activation: Activation.ACTIVE,
@@ -296,7 +297,7 @@ describe('tasks: stop, resume, cancel', () => {
       nextExecuteTime: NOW,
     });
     expect(made.wake.woken).to.deep.equal([`bill-snapshot/${PARTNER}`]);
-    for (const change of [{ error_code: 'OTHER' }, { status: TaskStatus.FAILED }])
+    for (const change of [{ error_code: 'OTHER' }, { status: TaskStatus.FAILED }] satisfies TaskColumns[])
       expect(
         await columnsWrittenBy(store, ({ id }) => reopenIfCancelled(store, id), { ...cancelled, ...change }),
       ).to.deep.equal({});
