@@ -7,12 +7,15 @@ import { type Config, readConfig } from '../../config/config.ts';
 import { type Role, type Running, startRooftally } from '../../src/main.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { openTestStore, type TestStore } from './database.ts';
+import { sizeOf } from './full-run.ts';
 import { checkPlaces } from './recompute-places.ts';
 import { Places } from './tables.ts';
 import { assertNoFindings } from './verify.ts';
 
 export const ADMIN_TOKEN = 'test-admin-token-0001';
 const PAUSE_MS = 25;
+/** In `npm test`, long waits poll less often, which leaves the processor to the work. The full run measures times. */
+const PAUSE_MAX_MS = sizeOf({ short: 100, full: PAUSE_MS });
 /** The longest pause while waiting for a final state. Polling a large push often costs as much as processing it. */
 export const FINAL_STATE_PAUSE_MS = 250;
 
@@ -212,7 +215,7 @@ export async function until<T>(
   deadlineMs: number,
   poll: () => Promise<T | null>,
   describeState: () => Promise<string> = async () => '',
-  pauseMaxMs = PAUSE_MS,
+  pauseMaxMs = PAUSE_MAX_MS,
 ): Promise<T> {
   const fromMs = performance.now();
   for (;;) {
