@@ -20,7 +20,8 @@ import { killOneWhileRunning, startWorkerProcess, type WorkerProcess } from '../
 
 const ROUNDS = sizeOf({ short: 2, full: 30 });
 const STATIONS = 100;
-const MONTHS = Array.from({ length: 12 }, (_, at) => `2025-${String(at + 1).padStart(2, '0')}`);
+const MONTH_COUNT = sizeOf({ short: 4, full: 12 });
+const MONTHS = Array.from({ length: MONTH_COUNT }, (_, at) => `2025-${String(at + 1).padStart(2, '0')}`);
 const ROWS = STATIONS * MONTHS.length;
 const PENDING_PLACES = [
   Place.STATION_PENDING,

@@ -10,6 +10,7 @@ import { lockGuards, platformStationGuard } from '../../src/store/tasks/guards.t
 import { countDeadlocks } from '../support/deadlocks.ts';
 import { countEffects, listDifferenceVersions, type PartnerPush } from '../support/effects.ts';
 import { untilWaiting } from '../support/engine.ts';
+import { sizeOf } from '../support/full-run.ts';
 import { KILLABLE } from '../support/killed-process.ts';
 import { makeRoofs, type Roofs } from '../support/roofs.ts';
 import {
@@ -30,7 +31,7 @@ import { spawnServe, startWorkerProcess, type WorkerProcess } from '../support/w
 const INSTANCE = 'outages';
 /** So many that a worker cannot do them in one transaction. */
 const STATIONS = 400;
-const MONTHS = ['2026-01', '2026-02', '2026-03'];
+const MONTHS = ['2026-01', '2026-02', '2026-03'].slice(0, sizeOf({ short: 1, full: 3 }));
 const ROWS = STATIONS * MONTHS.length;
 const DONE_DEADLINE_MS = 120_000;
 const REDIS_DOWN_MS = 25_000;

@@ -6,6 +6,7 @@ import type { SqlValue } from '../../src/store/sql.ts';
 import { pick, sql } from '../../src/store/statement.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { type MadePartner, makeBillLock, makePartner } from '../support/factory.ts';
+import { FULL_RUN } from '../support/full-run.ts';
 import { bodyIn, FORMS, type Form, type StationToSend } from '../support/push-formats.ts';
 import { Mappings, PushedRows, Pushes } from '../support/tables.ts';
 import { listTasks } from '../support/tasks.ts';
@@ -165,7 +166,8 @@ describe('a push of 100,000 rows', () => {
   });
 
   // A repeat is read, checked and hashed like the first, and all its receipts are sent; only the inserts are saved.
-  for (const form of [NDJSON_ZIPPED, CSV_ZIPPED]) {
+  // `npm test` measures only JSON at this size, and compares the formats with small pushes.
+  for (const form of FULL_RUN ? [NDJSON_ZIPPED, CSV_ZIPPED] : []) {
     it(`ING-2 ING-7 as ${form.name} the push needs no more memory, and is recognised as the same push`, async function () {
       this.timeout(240_000);
       const { answer: first, restRss } = await firstPush();
