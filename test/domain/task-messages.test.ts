@@ -36,6 +36,12 @@ describe('messages about failed tasks', () => {
     );
   });
 
+  it('a message that an earlier version stored in other words is still translated', () => {
+    const stored =
+      'The station was handed over before it had a platform station, so without its batch deduction; run this task again: the refresh that follows checks the pre-rent by what the station adds up to then';
+    expect(taskMessageIn('zh', stored)).to.match(/^电站入账时尚无平台电站/);
+  });
+
   it('codes in a message are replaced by words', () => {
     const message =
       'Bill 359 (platform station 31000004, 2026-08) was selected by its id, but cannot be reserved: LOCKED_BY_ORDER:3';

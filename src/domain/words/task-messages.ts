@@ -8,6 +8,9 @@ import { RELEASE_REASON_WORDS } from './bills.ts';
 import { REASON_AGAINST_WORDS } from './payments.ts';
 import type { Words } from './words.ts';
 
+const NO_BATCH_DEDUCTION =
+  '电站入账时尚无平台电站，因此没有本批抵扣。请重新执行此任务，随后的刷新会按当时的累计核对预付租金';
+
 /** `{}` stands for a value. The values have the same order in both languages. The first match is used. */
 export const SENTENCES: readonly (readonly [en: string, zh: string])[] = [
   [
@@ -20,7 +23,12 @@ export const SENTENCES: readonly (readonly [en: string, zh: string])[] = [
   ],
   [
     'The total deduction is unknown, because the station had no platform station when its bills were written; run this task again to check the pre-rent with the current totals',
-    '电站入账时尚无平台电站，因此没有本批抵扣。请重新执行此任务，随后的刷新会按当时的累计核对预付租金',
+    NO_BATCH_DEDUCTION,
+  ],
+  // Earlier versions stored the same message in these words.
+  [
+    'The station was handed over before it had a platform station, so without its batch deduction; run this task again: the refresh that follows checks the pre-rent by what the station adds up to then',
+    NO_BATCH_DEDUCTION,
   ],
   [
     'Neither startTime, taskMainId nor the record timestamp is an instant between 2000 and 2100',
