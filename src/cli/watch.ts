@@ -1,5 +1,5 @@
 /** `rooftally watch [pushId]`: shows the progress of a push until it is complete, then what became of its bills. */
-import { Command } from 'commander';
+import { Command, InvalidArgumentError } from 'commander';
 import type { ApiClient } from './api-client.ts';
 import { clientForPush, findLatestPush, type PartnerOptions, withPartnerOptions } from './choose-client.ts';
 import { coverageText } from './coverage-text.ts';
@@ -8,11 +8,11 @@ import { readNotes } from './read-notes.ts';
 import { say } from './say.ts';
 import { areAllComplete, watchPushes } from './watch-pushes.ts';
 
-const DEADLINE_DEFAULT_S = '600';
+const DEADLINE_DEFAULT_S = 600;
 
 interface WatchOptions extends PartnerOptions {
-  /** In seconds, as it was typed. */
-  readonly deadline: string;
+  /** In seconds. */
+  readonly deadline: number;
 }
 
 export function watchCommand(): Command {
@@ -28,6 +28,7 @@ export function watchCommand(): Command {
     .option(
       '--deadline <seconds>',
       say({ en: 'stop waiting after this time', zh: '最长等待时间（秒）' }),
+      parseSeconds,
       DEADLINE_DEFAULT_S,
     )
     .action(async (givenPushId: string | undefined, options: WatchOptions) => {
@@ -35,14 +36,21 @@ export function watchCommand(): Command {
         givenPushId === undefined
           ? await findLatestPush(options)
           : { client: await clientForPush(options, givenPushId), pushId: givenPushId };
-      await watchToTheEnd(client, pushId, Number(options.deadline) * 1000);
+      await watchToTheEnd(client, pushId, options.deadline * 1000);
     });
+}
+
+function parseSeconds(text: string): number {
+  if (/^\d+(\.\d+)?$/.test(text)) return Number(text);
+  throw new InvalidArgumentError(
+    say({ en: 'It must be a number of seconds, such as 600.', zh: '必须是秒数，例如 600。' }),
+  );
 }
 
 export async function watchToTheEnd(
   client: ApiClient,
   pushId: string,
-  deadlineMs = Number(DEADLINE_DEFAULT_S) * 1000,
+  deadlineMs = DEADLINE_DEFAULT_S * 1000,
 ): Promise<void> {
   const push = { label: say({ en: `push ${pushId}`, zh: `推送 ${pushId}` }), client, pushId };
   const [report] = await watchPushes({

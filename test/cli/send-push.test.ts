@@ -181,6 +181,14 @@ describe('requests of the command line', () => {
     expect(lines.at(-1)).to.equal('5 7 PARTIALLY_ACCEPTED 3 of 4 9.00 2026-02-01 00:00:00');
   });
 
+  it('watch refuses a deadline that is not a number of seconds, because it would wait forever', () => {
+    const command = watchCommand()
+      .exitOverride()
+      .configureOutput({ writeErr: () => {} });
+    for (const deadline of ['abc', '10m', '-1', ''])
+      expect(() => command.parseOptions(['--deadline', deadline]), deadline).to.throw(/number of seconds/);
+  });
+
   it('watch gives up after its deadline in seconds, and says where bills are still waiting', async () => {
     const places = [
       { place: 'CURRENT', rows: 5 },
