@@ -16,9 +16,9 @@ import {
   makeMapping,
   makePartner,
 } from '../support/factory.ts';
-import { openLink } from '../support/link.ts';
 import { type PartnerApi, type PartnerClient, startPartnerApi, stationOf } from '../support/partner-api.ts';
 import { type AnyTable, Mappings, Pushes, PushIdentities, Tasks } from '../support/tables.ts';
+import { startTcpProxy } from '../support/tcp-proxy.ts';
 import { WatchedStore } from '../support/watched-store.ts';
 
 const kept = alias(PushIdentity, 'kept');
@@ -418,12 +418,12 @@ describe('idempotency of pushes', () => {
 
   describe('without a database', () => {
     it('ING-2 RUN-5 the response is 503 with Retry-After, and nothing is processed; later the same request is accepted once', async () => {
-      const link = await openLink(database.databaseUrl);
-      const remote = await startPartnerApi(await database.openAnother({}, link.url));
+      const proxy = await startTcpProxy(database.databaseUrl);
+      const remote = await startPartnerApi(await database.openAnother({}, proxy.url));
       try {
         const remoteClient = remote.as(partner);
         expect((await remoteClient.push(body, { identity: 'before' })).status).to.equal(202);
-        link.cut();
+        proxy.cut();
         for (let at = 0; at < 3; at++) {
           const answer = await remoteClient.push(body, { identity: 'away' });
           expect([answer.status, answer.body.code]).to.deep.equal([503, 'DATABASE_UNAVAILABLE']);
@@ -431,13 +431,13 @@ describe('idempotency of pushes', () => {
         }
         expect((await remote.ask('/readyz')).status).to.equal(503);
         expect((await remote.ask('/healthz')).status).to.equal(200);
-        link.restore();
+        proxy.restore();
         const answer = await remoteClient.push(body, { identity: 'away' });
         expect([answer.status, answer.body.code]).to.deep.equal([202, 'PARTIALLY_ACCEPTED']);
         expect((await remote.ask('/readyz')).status).to.equal(200);
       } finally {
         await remote.close();
-        await link.close();
+        await proxy.close();
       }
     });
   });

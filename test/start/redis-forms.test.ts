@@ -6,10 +6,10 @@ import { readConfig } from '../../config/config.ts';
 import type { Failure } from '../../src/errors.ts';
 import { startRooftally } from '../../src/main.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
-import { openLink } from '../support/link.ts';
 import { type RedisProcess, startRedisProcess } from '../support/redis-process.ts';
 import { makeRoofs } from '../support/roofs.ts';
 import { push, until, untilDone } from '../support/rooftally.ts';
+import { startTcpProxy } from '../support/tcp-proxy.ts';
 
 const DEADLINE_MS = 60_000;
 
@@ -65,7 +65,7 @@ describe('types of Redis servers', function () {
 
   it('RUN-3 with one address for all servers, work continues after a failover to another server', async () => {
     const [former, next] = [await startRedis([]), await startRedis([])];
-    const proxy = await openLink(former.url);
+    const proxy = await startTcpProxy(former.url);
     const running = await start(proxy.url);
     const client = new Redis(former.url);
     try {

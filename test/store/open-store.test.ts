@@ -8,7 +8,7 @@ import { readPoolFigures } from '../../src/store/pool-figures.ts';
 import { SqlRunner } from '../../src/store/sql.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { eventually } from '../support/engine.ts';
-import { type Link, openLink } from '../support/link.ts';
+import { startTcpProxy, type TcpProxy } from '../support/tcp-proxy.ts';
 
 const given = () => new URL(process.env.DATABASE_URL!);
 const open = (url: URL, retryForMs = 0) =>
@@ -20,8 +20,8 @@ const refusalOf = (url: URL): Promise<Failure> =>
   );
 
 describe('store: connecting', () => {
-  let link: Link | null = null;
-  after(() => link?.close());
+  let proxy: TcpProxy | null = null;
+  after(() => proxy?.close());
 
   it('RUN-3 if the database does not answer, the error explains what to do, and no connection stays open', async () => {
     const url = given();
@@ -43,10 +43,10 @@ describe('store: connecting', () => {
   });
 
   it('a database that starts a moment later is waited for', async () => {
-    link = await openLink(process.env.DATABASE_URL!);
-    link.cut();
-    const opening = open(new URL(link.url), 10_000);
-    setTimeout(() => link!.restore(), 700);
+    proxy = await startTcpProxy(process.env.DATABASE_URL!);
+    proxy.cut();
+    const opening = open(new URL(proxy.url), 10_000);
+    setTimeout(() => proxy!.restore(), 700);
     const store = await opening;
     expect(await store.many('SELECT 1 one')).to.have.length(1);
     await closeStore(store);

@@ -1,6 +1,8 @@
 /** A TCP proxy in front of the database or Redis. A test uses it to simulate network failures. */
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 
+const DEFAULT_PORTS: Readonly<Record<string, number>> = { 'mysql:': 3306, 'redis:': 6379 };
+
 export interface TcpProxy {
   /** Address of the server through this proxy. */
   readonly url: string;
@@ -9,13 +11,15 @@ export interface TcpProxy {
   /** Open connections stay half-open: no data arrives, and neither side is told. New connections work. */
   silence(): void;
   restore(): void;
+  /** New connections go to another server from now on. Open ones stay, as after a change in DNS. */
+  redirectTo(serverUrl: string): void;
   /** Returns how many connections were refused so far. */
   refused(): number;
   close(): Promise<void>;
 }
 
 export async function startTcpProxy(serverUrl: string): Promise<TcpProxy> {
-  const server = new URL(serverUrl);
+  let server = new URL(serverUrl);
   const sockets = new Set<Socket>();
   const silent = new WeakSet<Socket>();
   let isCut = false;
@@ -35,7 +39,7 @@ export async function startTcpProxy(serverUrl: string): Promise<TcpProxy> {
       client.destroy();
       return;
     }
-    const upstream = connect(Number(server.port), server.hostname);
+    const upstream = connect(Number(server.port || DEFAULT_PORTS[server.protocol]), server.hostname);
     track(client);
     track(upstream);
     forward(client, upstream);
@@ -57,6 +61,9 @@ export async function startTcpProxy(serverUrl: string): Promise<TcpProxy> {
     },
     restore: () => {
       isCut = false;
+    },
+    redirectTo: (other) => {
+      server = new URL(other);
     },
     refused: () => refused,
     close: async () => {
