@@ -21,6 +21,7 @@ import { FINDINGS_LIMIT, type FoundRow, type Reader, TOTAL_COUNT } from '../stor
 import { inRange, type KeyRange } from '../store/invariants/key-ranges.ts';
 import { PLACES } from '../store/invariants/scan-keys.ts';
 import { placesNamed } from '../store/pushes/place-lists.ts';
+import { wroteBill } from '../store/pushes/station-units.ts';
 import { AS, alias, pick, picked, typed } from '../store/statement.ts';
 import { isOpen, isUnfinished } from '../store/tasks/task-conditions.ts';
 import { textInSql } from '../store/text-in-sql.ts';
@@ -73,7 +74,7 @@ const AFTER_ACCOUNT_TASK: readonly PlaceName[] = [
 
 const NO_BILL = `${b.id} IS NULL`;
 const NO_DIFFERENCE = `${d.id} IS NULL OR NOT (${d.partnerBillId} <=> ${w.billId})`;
-const WROTE_THE_BILL = `${b.pushId} = ${w.pushId} AND ${b.pushRowNo} = ${w.rowNo}`;
+const WROTE_THE_BILL = wroteBill(w, b);
 const NAMES_NO_OTHER_PUSH = `COALESCE(${w.supersededByPushId}, 0) IN (0, ${w.pushId})`;
 /** A row that waits for a task needs one that can still run. A failed row needs one that a person can retry. */
 const cannotRun = (task: typeof stationTask) => `${task.id} IS NULL OR NOT ${isOpen(task)}`;

@@ -8,6 +8,7 @@ import { WAITING_FOR_ACCOUNT, WAITING_FOR_DIFF, WAITING_FOR_SNAPSHOT } from '../
 import { isPlatformChangeDue } from '../bills/platform-changes.ts';
 import { Task } from '../entities/engine.ts';
 import { placesNamed } from '../pushes/place-lists.ts';
+import { wroteBill } from '../pushes/station-units.ts';
 import { alias, type Columns, type Statement } from '../statement.ts';
 import { isUnfinished } from '../tasks/task-conditions.ts';
 
@@ -28,7 +29,7 @@ export function placeOfBill(
   bill: Columns<'pushId' | 'pushRowNo'>,
   place: Statement & Columns<'pushId' | 'rowNo'>,
 ): string {
-  return `${place.text} ON ${place.pushId} = ${bill.pushId} AND ${place.rowNo} = ${bill.pushRowNo}`;
+  return `${place.text} ON ${wroteBill(place, bill)}`;
 }
 
 /**

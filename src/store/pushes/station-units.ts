@@ -11,7 +11,7 @@ import { Push, PushedRow } from '../entities/push.ts';
 import { isLive } from '../payments/bill-locks.ts';
 import { inRanges, type RowRange } from '../row-ranges.ts';
 import type { Sql } from '../sql.ts';
-import { AS, alias, type Picked, pick, type Statement, typed } from '../statement.ts';
+import { AS, alias, type Columns, type Picked, pick, type Statement, typed } from '../statement.ts';
 
 const a = alias(PartnerAccount, 'a');
 const b = alias(PartnerBill, 'b');
@@ -86,9 +86,12 @@ export const ACCOUNT_OF_ROW = `${a} ON ${a.partnerOrgId} = ${p.partnerOrgId}
 export const BILL_OF_ROW = `${b} ON ${b.customerAccountId} = ${a.id}
                          AND ${b.billYearMonth} = ${r.billYearMonth}`;
 
-/** The SQL condition that this pushed row is the last one that wrote the bill `b` (STA-12). */
-export function wroteBill(row: Readonly<Record<'pushId' | 'rowNo', Statement>>): string {
-  return `(${b.pushId} = ${row.pushId.text} AND ${b.pushRowNo} = ${row.rowNo.text})`;
+/** The SQL condition that this pushed row is the last one that wrote this bill (STA-12). */
+export function wroteBill(
+  row: Readonly<Record<'pushId' | 'rowNo', Statement>>,
+  bill: Columns<'pushId' | 'pushRowNo'> = b,
+): string {
+  return `(${bill.pushId} = ${row.pushId.text} AND ${bill.pushRowNo} = ${row.rowNo.text})`;
 }
 
 /** Both columns can be null only in refused rows. */
