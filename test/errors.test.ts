@@ -42,7 +42,7 @@ describe('classifying errors', () => {
     [1366, 'HY000', 'a text in another character set'],
     [3819, 'HY000', 'a check that does not hold'],
   ] as const) {
-    it(`DIF-16 ENG-13 if the database refuses the values of one unit, it is an error of this unit: ${title}`, () => {
+    it(`DIF-16 if the database refuses the values of one unit, it is an error of this unit: ${title}`, () => {
       const failure = toFailure(fromDatabase(errno, sqlState));
       expect(failure).to.include({ code: 'DATA_REFUSED', affects: 'unit', message: `refused with ${errno}` });
     });

@@ -239,7 +239,7 @@ describe('actors: messages from pushes to the comparison', () => {
     expect(await messagesOf(handed)).to.deep.equal([]);
   });
 
-  it('STA-16 STA-17 ENG-20 stations that are compared in their own transaction do not wait, and are grouped by push and up to 500 bills', async () => {
+  it('STA-16 STA-17 stations that are compared in their own transaction do not wait, and are grouped by push and up to 500 bills', async () => {
     const partnerOrgId = await partner();
     const [large, small] = [
       await handOver(partnerOrgId, [300, 200, 1, 7]),

@@ -496,7 +496,7 @@ describe('bulk: verification', () => {
       expect((await show(await createPreview(counting, request, pages()))).state).to.equal('PREVIEW');
     });
 
-    it('BLK-1 RET-1 an incomplete preview can neither be seen nor started; an old one is removed with more than 5,000 items', async () => {
+    it('BLK-1 an incomplete preview can neither be seen nor started; an old one is removed with more than 5,000 items', async () => {
       const { store } = world;
       const id = await insertPreview(store, request);
       expect(await findBulkAction(store, id)).to.equal(null);

@@ -6,7 +6,7 @@ import { readPassword } from '../../src/cli/read-password.ts';
 describe('reading a password from standard input', () => {
   afterEach(() => mock.reset());
 
-  it('USR-5 the password is the first line, with its spaces', async () => {
+  it('the password is the first line, with its spaces', async () => {
     mock.getter(process, 'stdin', () => Readable.from([' first \r\nsecond\n']));
     expect(await readPassword()).to.equal(' first ');
   });
@@ -20,7 +20,7 @@ describe('reading a password from standard input', () => {
     ['secret', 'secret'],
     ['Secret', 'PASSWORDS_DIFFER'],
   ])
-    it(`USR-5 at a terminal it is typed twice; "secret" and "${again}" give ${result}`, async () => {
+    it(`at a terminal it is typed twice; "secret" and "${again}" give ${result}`, async () => {
       const terminal = Object.assign(new Readable({ read() {} }), { isTTY: true });
       const lines = ['secret', again];
       mock.getter(process, 'stdin', () => terminal);

@@ -71,7 +71,7 @@ describe('control: authentication', () => {
       expect((await pauseAs({ authorization: `bearer  ${ADMIN_TOKEN}` })).status).to.equal(200);
     });
 
-    it('USR-1 requests without credentials are refused, for reading, for changes and for unknown routes', async () => {
+    it('requests without credentials are refused, for reading, for changes and for unknown routes', async () => {
       expectProblem(await pauseAs({}), 401, 'UNAUTHENTICATED');
       expectProblem(await plane.askBare('/admin/api/v1/tasks'), 401, 'UNAUTHENTICATED');
       expectProblem(await plane.askBare('/admin/api/v1/nowhere'), 401, 'UNAUTHENTICATED');

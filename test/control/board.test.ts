@@ -71,7 +71,7 @@ describe('control: Bull Board', () => {
     );
   });
 
-  it('USR-1 without a session, neither queues nor scripts are served', async () => {
+  it('without a session, neither queues nor scripts are served', async () => {
     for (const path of ['/admin/board/api/queues', '/admin/board/static/images/logo.svg', '/admin/board']) {
       const answer = await plane.askBare(path);
       expect(answer.status, path).to.equal(401);

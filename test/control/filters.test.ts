@@ -219,7 +219,7 @@ describe('control: filters', () => {
   }
 
   describe('the edges of routes', () => {
-    it('CON-9 the place of a pushed bill and its need for attention must both fit', async () => {
+    it('the place of a pushed bill and its need for attention must both fit', async () => {
       for (const [query, count] of [
         ['false', 1],
         ['false&place=STALE', 1],
@@ -391,7 +391,7 @@ describe('control: filters', () => {
       }
     });
 
-    it('CON-2 a page of a partner that is full after twelve months still leads to older bills', async () => {
+    it('a page of a partner that is full after twelve months still leads to older bills', async () => {
       await expectCases(
         test.store,
         { snapshot: {} },
@@ -1134,7 +1134,7 @@ describe('control: filters', () => {
       stationSelection: null,
     };
 
-    it('CON-7 CON-9 a push needs attention for refused rows, or for the exceptions of its last completion', async () => {
+    it('a push needs attention for refused rows, or for the exceptions of its last completion', async () => {
       await expectFound(
         test.store,
         { push: {}, completion: { exception_count: 1 } },
@@ -1492,7 +1492,7 @@ describe('control: filters', () => {
       });
     });
 
-    it('CON-42 a complete import counts its own rows that are still to be saved, and its rows can be filtered', async () => {
+    it('a complete import counts its own rows that are still to be saved, and its rows can be filtered', async () => {
       await expectCases(
         test.store,
         { upload: {}, uploadRow: {} },
@@ -1597,7 +1597,7 @@ describe('control: filters', () => {
       );
     });
 
-    it('USR-8 the subject of an operation has the best name that is known', async () => {
+    it('the subject of an operation has the best name that is known', async () => {
       const entries = [
         { action: 'BILL_VERIFICATION', target: '1' },
         { action: 'STATION_MAPPING_NAME', target: '1:S1' },

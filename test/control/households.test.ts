@@ -150,7 +150,7 @@ describe('control: households', () => {
     }
   });
 
-  it('COV-5 CON-7 missing stations are listed by month, with the expected amount and the last month that was sent', async () => {
+  it('COV-5 missing stations are listed by month, with the expected amount and the last month that was sent', async () => {
     const { month, items } = await get(
       `/missing-stations?month=${OCTOBER}&partnerOrgId=${roofs.partnerOrgId}`,
     );
@@ -362,7 +362,7 @@ describe('control: households', () => {
     expect(bill.failureReason).to.equal(failure.reason);
   });
 
-  it('CON-6 a partner without stations is listed, and nothing is expected from it', async () => {
+  it('a partner without stations is listed, and nothing is expected from it', async () => {
     const { partnerOrgId } = await makePartner(world.store);
     const { partners } = await get(`/today?month=${OCTOBER}`);
     expect(

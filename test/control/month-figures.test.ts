@@ -639,7 +639,7 @@ describe('control: a month with bills in every state', () => {
   });
 
   describe('each condition of the figures', () => {
-    it('CON-6 CON-9 a failed payment counts while its bill is payable, not held, and not paid since', async () => {
+    it('CON-6 a failed payment counts while its bill is payable, not held, and not paid since', async () => {
       await expectCases(
         test.store,
         { bill: { current_payable: 7 }, failure: {} },
@@ -663,7 +663,7 @@ describe('control: a month with bills in every state', () => {
       );
     });
 
-    it('CON-9 a pushed bill counts as failed until a later push replaces it', async () => {
+    it('a pushed bill counts as failed until a later push replaces it', async () => {
       const later = { accept_no: 6 } satisfies Columns<typeof PartnerBills>;
       await expectFound(
         test.store,
@@ -696,7 +696,7 @@ describe('control: a month with bills in every state', () => {
       );
     });
 
-    it('CON-7 COV-5 CON-6 a missing bill is expected with our rent, or else with the last one, and shows its last refusal', async () => {
+    it('COV-5 a missing bill is expected with our rent, or else with the last one, and shows its last refusal', async () => {
       const first = async (db: Sql) =>
         (
           await listMissingStations(

@@ -34,7 +34,7 @@ describe('control: password hashes', () => {
     }
   });
 
-  it('USR-1 a hash is checked with the cost that is stored with it', async () => {
+  it('a hash is checked with the cost that is stored with it', async () => {
     const salt = Buffer.from('an older salt');
     const hash = scryptSync('an old password', salt, 32, { N: 16, r: 2, p: 1 });
     const storedHash = `scrypt:4:2:1:${salt.toString('base64url')}:${hash.toString('base64url')}`;

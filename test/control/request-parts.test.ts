@@ -140,7 +140,7 @@ describe('control: the parts of a request', () => {
       );
   });
 
-  it('USR-1 USR-10 a cookie is valid only unchanged, with its own key, and before it expires', () => {
+  it('USR-1 a cookie is valid only unchanged, with its own key, and before it expires', () => {
     const { sessionKey, userSessionKey } = new AdminToken('one');
     const sealed = sealSession(sessionKey, '林', 1000);
     expect(

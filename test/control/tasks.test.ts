@@ -157,7 +157,7 @@ describe('control: finding tasks', () => {
     });
   }
 
-  it('CON-2 paging continues correctly although new tasks were created in the meantime', async () => {
+  it('paging continues correctly although new tasks were created in the meantime', async () => {
     await makeTasks(testStore.store, ['a', 'b', 'c']);
     const { body } = await plane.ask('GET', '/tasks?limit=2');
     await makeTasks(testStore.store, ['d', 'e']);

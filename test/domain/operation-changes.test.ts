@@ -106,7 +106,7 @@ describe('domain: changes in an entry of the audit', () => {
       ]);
   });
 
-  it('USR-8 the action tells what kind of thing was changed', () => {
+  it('the action tells what kind of thing was changed', () => {
     for (const [action, kind] of Object.entries({
       PARTNER_CREATE: 'PARTNER',
       CREDENTIAL_REVOKE: 'PARTNER',

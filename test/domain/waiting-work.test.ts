@@ -11,7 +11,7 @@ describe('domain: waiting work', () => {
     { stage: 'income-diff', partnerOrgId: '5', tasks: 0, oldestS: 0 },
   ];
 
-  it('MON-1 paused work is counted, but does not add to the waiting time of its stage', () => {
+  it('paused work is counted, but does not add to the waiting time of its stage', () => {
     const backlogs = backlogByStage(work, { stages: new Set(['income-diff']), partners: new Set(['4']) });
     expect(backlogs).to.deep.include.members([
       { stage: 'bill-station', tasks: 5, oldestS: 20, pausedOldestS: 30 },
@@ -20,7 +20,7 @@ describe('domain: waiting work', () => {
     ]);
   });
 
-  it('MON-1 partners with work are ordered by their tasks at all stages, then by id', () => {
+  it('partners with work are ordered by their tasks at all stages, then by id', () => {
     expect(largestBacklogs(work, 9).map((one) => one.partnerOrgId)).to.deep.equal(['4', '2', '3']);
     expect(largestBacklogs(work, 1)).to.deep.equal([{ partnerOrgId: '4', tasks: 3 }]);
   });

@@ -138,7 +138,7 @@ describe('the HTTP server', () => {
     expect(lines.join()).to.not.contain('/healthz');
   });
 
-  it('ING-8 RUN-1 a push is logged with its trace id, without its content or its key', async () => {
+  it('ING-8 a push is logged with its trace id, without its content or its key', async () => {
     const traceId = '5bf92f3577b34da6a3ce929d0e0e4737';
     const { body } = await asPartner('/api/v1/pushes?strict=true', {
       method: 'POST',

@@ -44,7 +44,7 @@ describe('reading the query and the headers of a request', () => {
     expect(isHttps(withHeaders({ 'x-forwarded-proto': 'http,https' }))).to.equal(false);
   });
 
-  it('MON-7 each header of a proxy is enough to refuse a request for metrics', () => {
+  it('each header of a proxy is enough to refuse a request for metrics', () => {
     for (const name of ['x-forwarded-for', 'x-forwarded-host', 'x-real-ip', 'forwarded', 'via'])
       expect(() => refuseProxied()(withHeaders({ [name]: '' }), {} as Response, () => {}), name)
         .to.throw(Problem)

@@ -427,7 +427,7 @@ describe('POST /api/v1/pushes', () => {
       expect(numbers).to.deep.equal(['1', '2', '3']);
     });
 
-    it('ING-6 ING-5 ENG-2 if the last statement fails, nothing of the push is stored, and the response is not 202', async () => {
+    it('ING-6 ING-5 if the last statement fails, nothing of the push is stored, and the response is not 202', async () => {
       const no = await station();
       const setSequence = (value: string) =>
         database.store.change(

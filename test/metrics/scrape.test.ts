@@ -146,7 +146,7 @@ describe('metrics: several processes', () => {
     );
   });
 
-  it('ING-1 MON-7 a proxy in front of the partners’ API does not expose the metrics, which contain data of all partners', async () => {
+  it('ING-1 a proxy in front of the partners’ API does not expose the metrics, which contain data of all partners', async () => {
     for (const header of ['x-forwarded-for', 'x-forwarded-host', 'x-real-ip', 'forwarded', 'via']) {
       const answer = await fetch(`${system.url}/metrics`, { headers: { [header]: 'for=203.0.113.9' } });
       expect([answer.status, ((await answer.json()) as { code: string }).code]).to.deep.equal([

@@ -10,7 +10,7 @@ describe('scheduler: forgetting wrong passwords', () => {
     return statements;
   }
 
-  it('USR-7 once a minute, up to 100 chunks of 500 rows are removed, until one is not full', async () => {
+  it('once a minute, up to 100 chunks of 500 rows are removed, until one is not full', async () => {
     expect(forgetWrongPasswords().everyMs).to.equal(60_000);
     expect(await Promise.all([499, 500, 60_000].map((rows) => countStatements(rows)))).to.deep.equal([
       1, 2, 100,

@@ -232,7 +232,7 @@ describe('starting and stopping', () => {
   });
 
   for (const role of ['worker', 'scheduler'] as const) {
-    it(`RUN-7 a ${role} only serves /healthz, /readyz and /metrics`, async () => {
+    it(`a ${role} only serves /healthz, /readyz and /metrics`, async () => {
       const running = await start([role]);
       try {
         const get = (path: string) => fetch(`${running.address}${path}`);

@@ -20,7 +20,7 @@ describe('settings of tracing', () => {
       expect([tracingOf(env), tracingFaults({ ...env, OTEL_TRACES_SAMPLER: 'x' })]).to.deep.equal([null, []]);
   });
 
-  it('RUN-10 the protocol for traces overrides the general one', () => {
+  it('the protocol for traces overrides the general one', () => {
     const env = {
       ...ON,
       OTEL_EXPORTER_OTLP_PROTOCOL: 'grpc',
@@ -29,7 +29,7 @@ describe('settings of tracing', () => {
     expect(tracingOf(env)?.protocol).to.equal('http/json');
   });
 
-  it('RUN-3 RUN-10 the sampler gives a share from 0 to 1, or is refused', () => {
+  it('RUN-3 the sampler gives a share from 0 to 1, or is refused', () => {
     for (const [sampler, argument, share] of [
       ['always_on', '0.5', 1],
       ['parentbased_always_off', '0.5', 0],
@@ -45,7 +45,7 @@ describe('settings of tracing', () => {
     }
   });
 
-  it('RUN-3 RUN-10 each wrong setting is named', () => {
+  it('RUN-3 each wrong setting is named', () => {
     const env = {
       OTEL_TRACES_EXPORTER: 'zipkin',
       OTEL_EXPORTER_OTLP_PROTOCOL: 'grpc',

@@ -283,7 +283,7 @@ describe('tasks: the fence', () => {
       expect(locked.map((task) => task.taskCode)).to.deep.equal(['a', 'b']);
     });
 
-    it('SNP-2 ENG-10 a task that was requested again in the meantime is PENDING again; the others of its batch are finished', async () => {
+    it('SNP-2 a task that was requested again in the meantime is PENDING again; the others of its batch are finished', async () => {
       await makeTask(store, 'asked again', {
         status: TaskStatus.RUNNING,
         running_attempt: 1,
@@ -298,7 +298,7 @@ describe('tasks: the fence', () => {
     });
   });
 
-  it('LCK-10 ENG-9 ACC-2 ENG-10 a claimed task is lost if any value of its claim has changed', async () => {
+  it('LCK-10 ENG-9 ACC-2 a claimed task is lost if any value of its claim has changed', async () => {
     const id = await makeTask(store, 'a');
     const task = (await takeSlot(old.engine, slotOf()))!.claim.tasks[0]!;
     const lock = (change: object) => lockClaimedTask(store, { ...task, ...change }).catch((error) => error);
