@@ -1240,7 +1240,7 @@ describe('actors: account', () => {
     ]);
   });
 
-  it('DIF-11 ACC-14 a full refresh uses the only account of each side, and fails if neither has one', async () => {
+  it('DIF-11 a full refresh uses the only account of each side, and fails if neither has one', async () => {
     const task = { partnerOrgId: '1', taskData: { cutOffMonth: '2026-10' } } as never;
     const readAccountIds = (tx: Transaction) =>
       upToCutOff.read(tx, task, [{ platformStationId: '1', scopeCount: 0 }]).then(

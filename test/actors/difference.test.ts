@@ -723,7 +723,7 @@ describe('actors: difference', () => {
       expect(await placesByRow(store, second.pushId)).to.deep.equal(['ACCOUNT_PENDING', 'DIFF_FAILED']);
     });
 
-    it('DIF-10 DIF-16 DEC-18 STA-13 if only one difference of a message has no batch deduction, only this one fails; in a message without any, it does not fail', async () => {
+    it('DIF-10 DIF-16 DEC-18 if only one difference of a message has no batch deduction, only this one fails; in a message without any, it does not fail', async () => {
       const world = await makeWorld(store, { stations: 2 });
       const made = await push(world, [bill('2026-01')]);
       await commitStations(world);
@@ -1032,7 +1032,7 @@ describe('actors: difference', () => {
       });
     });
 
-    it('DIF-7 SNP-4 DEC-15 a change of any single value counts one version, and a repetition none', async () => {
+    it('DIF-7 SNP-4 a change of any single value counts one version, and a repetition none', async () => {
       const changes: Partial<DifferenceRow>[] = [
         {},
         { projectCompanyId: '9' },
@@ -1181,7 +1181,7 @@ describe('actors: difference', () => {
   });
 
   describe('deleted and changed inputs', () => {
-    it('DIF-4 DIF-5 DIF-7 DIF-11 DEC-7 missing amounts of the partner count as 0; deleted bills and accounts are not used', async () => {
+    it('DIF-4 DIF-5 DIF-7 DIF-11 missing amounts of the partner count as 0; deleted bills and accounts are not used', async () => {
       const world = await makeWorld(store);
       const { partnerOrgId } = world;
       const empty = {

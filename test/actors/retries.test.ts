@@ -373,7 +373,7 @@ describe('actors: automatic retries', () => {
       expect(await placesByRow(store, made.pushId)).to.deep.equal(['NO_SNAPSHOT']);
     });
 
-    it(`COV-1 COV-2 DEC-21 DEC-22 COV-4 at ${stage}, a bill follows its task when the task fails, is retried and is cancelled`, async () => {
+    it(`COV-1 COV-2 DEC-21 DEC-22 at ${stage}, a bill follows its task when the task fails, is retried and is cancelled`, async () => {
       const [, pending] = CHAIN[index]!;
       const step = ['committed', 'inDifference', 'refreshed', 'snapshotCurrent'][index];
       const expected = {

@@ -130,7 +130,7 @@ describe('bulk: verification', () => {
     ]);
   });
 
-  it('BLK-1 BLK-2 a waiting push of another month leaves no bill out, nor does the longest reason', async () => {
+  it('BLK-1 a waiting push of another month leaves no bill out, nor does the longest reason', async () => {
     const { id } = await preview();
     await acceptPush(world.store, roofs.partnerOrgId, [
       { mapping: roofs.mappings[0]!, bills: [bill(FEBRUARY)] },

@@ -277,7 +277,7 @@ describe('the chain: stages in one transaction have the same result as separate 
     return worlds as [World, World];
   };
 
-  it('ENG-20 STA-17 ACC-1 STA-12 a push without errors is complete after the turn of the station stage', async () => {
+  it('ENG-20 STA-17 ACC-1 a push without errors is complete after the turn of the station stage', async () => {
     const [combinedWorld, separateWorld] = await makeWorlds(true);
     const pushed: Row[] = [0, 1, 2].map((at) => ({ station: at, month: 0, rent: 120, deduction: 10 }));
     for (const world of [combinedWorld, separateWorld]) {
@@ -308,7 +308,7 @@ describe('the chain: stages in one transaction have the same result as separate 
     return worlds;
   };
 
-  it('ENG-20 STA-15 STA-16 DIF-9 ACC-7 ACC-8 states between the stages are not stored: each row is updated once', async () => {
+  it('ENG-20 states between the stages are not stored: each row is updated once', async () => {
     const [combinedWorld, separateWorld] = await makeWorldsWithCorrection();
     const { store } = combined;
     const watched = [
@@ -338,7 +338,7 @@ describe('the chain: stages in one transaction have the same result as separate 
     ['account-shard', `INSERT ON ${Outcomes}`],
     ['bill-snapshot', `UPDATE ON ${Snapshots}`],
   ] as const)
-    it(`ENG-20 DIF-15 COV-2 STA-1 STA-16 if a write of ${failing} fails, all that the stages before it have done is stored`, async () => {
+    it(`ENG-20 DIF-15 COV-2 STA-16 if a write of ${failing} fails, all that the stages before it have done is stored`, async () => {
       const [combinedWorld, separateWorld] = await makeWorldsWithCorrection();
       await combined.store.change(
         `CREATE TRIGGER refuse BEFORE ${write} FOR EACH ROW SIGNAL SQLSTATE '45000'`,
@@ -350,7 +350,7 @@ describe('the chain: stages in one transaction have the same result as separate 
       await expectSameRows(combinedWorld, separateWorld);
     });
 
-  it('ENG-14 ENG-20 SNP-1 a stopped snapshot task is requested again, but does not run', async () => {
+  it('ENG-14 ENG-20 a stopped snapshot task is requested again, but does not run', async () => {
     const [combinedWorld, separateWorld] = await makeWorldsWithCorrection();
     for (const { store } of [combined, separate])
       await changeTasks(store, { stage: 'bill-snapshot' }, { activation: Activation.STOPPED });

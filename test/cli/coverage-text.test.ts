@@ -56,7 +56,7 @@ describe('the summary of a push as text', () => {
     expect(lines[1]).to.equal('current: 11,988 of 12,000 rows, 1,438,560.00 of 1,440,000.00 CNY');
   });
 
-  it('COV-2 COV-1 it has a line for each place with rows, successful ones first, each with its reasons', () => {
+  it('COV-2 it has a line for each place with rows, successful ones first, each with its reasons', () => {
     expect(lines.slice(2).map((line) => line.trim())).to.deep.equal([
       `11,988 rows 1,438,560.00 CNY  ${PLACE_EXPLANATIONS.CURRENT.en} (CURRENT)`,
       `11 rows     1,320.00 CNY  ${PLACE_EXPLANATIONS.SUPERSEDED.en} (SUPERSEDED)`,
@@ -71,7 +71,7 @@ describe('the summary of a push as text', () => {
     expect(paused[1]).to.contain('paused since 2026-12-01 00:00:00 (Shanghai)');
   });
 
-  it('COV-4 it says in words whether the push is complete', () => {
+  it('it says in words whether the push is complete', () => {
     for (const [state, words] of [
       ['IN_PROGRESS', /: in progress$/],
       ['COMPLETE', /: complete$/],

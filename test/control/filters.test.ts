@@ -751,7 +751,7 @@ describe('control: filters', () => {
         expect(items[0]).to.deep.include(change);
       }));
 
-    it('DEC-3 CON-43 a bill that waits for a mapping names the comparison task of its own station', () =>
+    it('CON-43 a bill that waits for a mapping names the comparison task of its own station', () =>
       withRows(
         test.store,
         {
@@ -1033,7 +1033,7 @@ describe('control: filters', () => {
         },
       ));
 
-    it('BLK-1 BLK-2 a bulk action adds up its items by state, reason and place, and keeps its sums when it has ended', () =>
+    it('BLK-1 a bulk action adds up its items by state, reason and place, and keeps its sums when it has ended', () =>
       withRows(
         test.store,
         {
@@ -1205,7 +1205,7 @@ describe('control: filters', () => {
       );
     });
 
-    it('DEC-3 CON-43 a bill waits for a mapping only if it failed or was refused because of the mapping', async () => {
+    it('CON-43 a bill waits for a mapping only if it failed or was refused because of the mapping', async () => {
       const rows = {
         mapping: {},
         push: {},
@@ -1420,7 +1420,7 @@ describe('control: filters', () => {
   });
 
   describe('each condition of the lists of bulk actions, imports and operations', () => {
-    it('BLK-2 bulk actions are listed when they are complete and started, each with its own sums and stop request', async () => {
+    it('bulk actions are listed when they are complete and started, each with its own sums and stop request', async () => {
       const list = async (db: Sql) =>
         (await listStartedActions(db, { kind: 'VERIFY', startedBy: 'Lin' }, FIRST_PAGE)).items;
       await expectFound(test.store, { action: {} }, list, {
@@ -1454,7 +1454,7 @@ describe('control: filters', () => {
       );
     });
 
-    it('BLK-1 BLK-4 CON-11 items are filtered by action, state, reason and station, and only retried ones have a place', async () => {
+    it('BLK-1 CON-11 items are filtered by action, state, reason and station, and only retried ones have a place', async () => {
       const rows = {
         mapping: {},
         selected: {},

@@ -299,7 +299,7 @@ describe('control: households', () => {
     expect(await statusOfOld()).to.equal(404);
   });
 
-  it('CON-4 COV-3 a push is shown as its partner sees it, with names and instructions for its rows', async () => {
+  it('CON-4 a push is shown as its partner sees it, with names and instructions for its rows', async () => {
     const [push] = (await get(`/pushes?partnerOrgId=${roofs.partnerOrgId}&month=2026-08`)).items;
     const shown = await get(`/pushes/${push.pushId}`);
     expect(shown).to.include({ partnerName: '晴耕阳光', state: 'COMPLETE', pushId: push.pushId });

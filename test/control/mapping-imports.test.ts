@@ -82,7 +82,7 @@ describe('control: imports of station mappings', () => {
     }
   };
 
-  it('CON-42 DEC-3 the check shows the effect of each row and changes nothing', async () => {
+  it('CON-42 the check shows the effect of each row and changes nothing', async () => {
     const { store } = testStore;
     const other = await makePartner(store);
     const shared = await makePropStation(store, { station_no: 'ROOF-SHARED' });

@@ -81,7 +81,7 @@ describe('control: a month with bills in every state', () => {
     items.map((item) => `${item.partnerOrgId}/${item.partnerStationNo}`);
   const share = (bills: number, yuan: number) => ({ bills, amount: yuan.toFixed(2) });
 
-  it('CON-4 CON-6 COV-6 ACC-8 each part and each partner has its own bills and amount', async () => {
+  it('CON-4 CON-6 ACC-8 each part and each partner has its own bills and amount', async () => {
     const today = await get(`/today?month=${MAY}`);
     expect(linesOf(today.parts, 'code', 'bills', 'amount')).to.deep.equal([
       'PAID 1 120.00',
@@ -218,7 +218,7 @@ describe('control: a month with bills in every state', () => {
     ]);
   });
 
-  it('CON-7 ACC-8 DEC-12 a bill shows the order that holds it, but none that has released it', async () => {
+  it('CON-7 ACC-8 a bill shows the order that holds it, but none that has released it', async () => {
     for (const list of ['partner-bills', 'differences']) {
       const held = (await get(`/${list}`)).items.filter((item: Item) => item.heldBy !== null);
       expect(stationsOf(held), list).to.deep.equal(['7/active', '7/reserved', '7/paid', '7/silent']);
@@ -327,7 +327,7 @@ describe('control: a month with bills in every state', () => {
       expect(await failed()).to.deep.equal(share(1, 71));
     }));
 
-  it('CON-1 DEC-12 of a roof that two partners share, each sees its own bills and differences, but the locks of both', () =>
+  it('CON-1 of a roof that two partners share, each sees its own bills and differences, but the locks of both', () =>
     withRollback(test.store, async (tx) => {
       const { platformStationId } = mappings.get('7/silent')!;
       const recordsOf = (partnerOrgId: string) =>

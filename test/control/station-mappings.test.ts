@@ -267,7 +267,7 @@ describe('control: station mappings', () => {
     });
   }
 
-  it('DEC-3 mappings are found by partner, by station and by missing data', async () => {
+  it('mappings are found by partner, by station and by missing data', async () => {
     const { store } = testStore;
     const whole = await makeMapping(store, partnerOrgId);
     const lacking = await makeMapping(store, partnerOrgId, { platform_station_id: null });

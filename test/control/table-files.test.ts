@@ -228,7 +228,7 @@ describe('control: table files', () => {
     }
   });
 
-  it('CON-21 PAY-10 a file can have 5 MiB and as many rows as allowed, and is read for at most 30 seconds', async () => {
+  it('CON-21 a file can have 5 MiB and as many rows as allowed, and is read for at most 30 seconds', async () => {
     expect(TABLE_FILE_BYTES_MAX).to.equal(5 * 1_024 * 1_024);
     const timers = mock.method(globalThis, 'setTimeout');
     const { rows } = await read('*Order bill\n7\n\n8\n', 2).finally(() => timers.mock.restore());

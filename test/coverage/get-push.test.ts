@@ -279,7 +279,7 @@ describe('GET /api/v1/pushes/{pushId}', () => {
     expect((await coverage(pushId)).state, 'a retry may reopen it').to.equal('IN_PROGRESS');
   });
 
-  it('COV-0 ING-8 a push shows its trace id, and its accepted and refused bills with their amounts', async () => {
+  it('COV-0 a push shows its trace id, and its accepted and refused bills with their amounts', async () => {
     const { partnerStationNo } = await makeMapping(database.store, partner.partnerOrgId);
     const { body } = await client.push({
       stations: [stationOf(partnerStationNo, ['2026-01', '2026-02', '2026-13'])],
@@ -427,7 +427,7 @@ describe('GET /api/v1/pushes/{pushId}', () => {
     }
   });
 
-  it('COV-0 the stations of a push are counted only after its bills', async () => {
+  it('the stations of a push are counted only after its bills', async () => {
     const push = (await findPush(database.store, partner.partnerOrgId, await pushTo(['2026-01'])))!;
     const fail = mock.fn((_statement: unknown) => Promise.reject(new Error('unavailable')));
     await Promise.allSettled([countRows({ many: fail, one: fail } as unknown as Sql, push)]);

@@ -59,7 +59,7 @@ describe('domain: bulk actions', () => {
       expect(findRetryObstacle({ ...task, ...change }, 3, place), JSON.stringify(change)).to.equal(obstacle);
   });
 
-  it('BLK-2 the end of the task decides the state before a stop does, and a stop before a failure', () => {
+  it('the end of the task decides the state before a stop does, and a stop before a failure', () => {
     const task = {
       status: TaskStatus.FAILED,
       activation: Activation.STOPPED,

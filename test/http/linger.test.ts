@@ -42,7 +42,7 @@ describe('a client that continues to send after the response', () => {
     });
   }
 
-  it('ING-10 the rest of a body is read for ten seconds; a body that ends in time keeps its connection', () => {
+  it('the rest of a body is read for ten seconds; a body that ends in time keeps its connection', () => {
     const answered = (complete: boolean) => {
       const request = Object.assign(new PassThrough(), { complete });
       const response = new EventEmitter();

@@ -32,7 +32,7 @@ describe('encrypting secrets', () => {
     expect(() => openSecret([{ ...fresh, name: 'old' }], sealed, 'row 1')).to.throw();
   });
 
-  it('ING-10 a secret in the stored format stays readable, and an unknown format is refused', () => {
+  it('a secret in the stored format stays readable, and an unknown format is refused', () => {
     const keys = [{ name: 'a', key: createSecretKey(Buffer.alloc(32, 7)) }];
     const stored = 'v1:a:9uaQehZIUdGnHIeapdjbXqadAaRabGYv5JeVwhnIoNjLlA==';
     expect(openSecret(keys, stored, 'row 1').toString()).to.equal('secret');

@@ -77,7 +77,7 @@ describe('wrong API keys', () => {
     expect(countFrom('192.0.2.1')).to.equal(null);
   });
 
-  it('RUN-6 ING-10 many wrong keys cause one short statement at a time, and a key that has worked before does not wait', async () => {
+  it('RUN-6 many wrong keys cause one short statement at a time, and a key that has worked before does not wait', async () => {
     const store = await database.openAnother();
     const many = store.many;
     const asked: number[] = [];

@@ -135,7 +135,7 @@ describe('a JSON push as a stream', () => {
     ]);
   });
 
-  it('ING-7 a push, a station and a bill may each have 200 fields, but not 201', async () => {
+  it('a push, a station and a bill may each have 200 fields, but not 201', async () => {
     const fields = (count: number) => Array.from({ length: count }, (_, at) => `"f${at}":1`).join();
     for (const [bodyWith, pointer] of [
       [(count: number) => `{"stations":[],${fields(count - 1)}}`, ''],
@@ -147,20 +147,20 @@ describe('a JSON push as a stream', () => {
     }
   });
 
-  it('ING-10 JSON may be 32 levels deep, but not 33', async () => {
+  it('JSON may be 32 levels deep, but not 33', async () => {
     const nested = (depth: number) => `{"stations":[],"x":${'['.repeat(depth - 1)}${']'.repeat(depth - 1)}}`;
     expect(await eventsOf(nested(32))).to.have.length(1);
     expect((await problemOf(eventsOf(nested(33)))).message).to.contain('deeper than 32');
   });
 
-  it('ING-3 fields beside the stations keep their type; nested and repeated ones are marked', async () => {
+  it('fields beside the stations keep their type; nested and repeated ones are marked', async () => {
     const events = await eventsOf('{"a":true,"b":false,"c":null,"d":{"stations":[1]},"a":1,"stations":[]}');
     const [yes, no, empty, nested, repeated] = events.map((event) => 'value' in event && event.value);
     expect([yes, no, empty, nested]).to.deep.equal([true, false, null, new NestedValue('object')]);
     expect(repeated).to.be.instanceOf(RepeatedValue);
   });
 
-  it('ING-10 each station needs its own bills, which are counted from 0', async () => {
+  it('each station needs its own bills, which are counted from 0', async () => {
     const events = await eventsOf('{"stations":[{"bills":[{}]},{"bills":[7,{}]}]}');
     const bills = events.filter((event) => event.kind === 'bill');
     expect(bills.map((bill) => jsonStations.pointers.bill(bill.stationStep, bill.step))).to.deep.equal([

@@ -62,7 +62,7 @@ describe('lines in a temporary file', () => {
     }
   });
 
-  it('ING-7 the file is in the given folder, and is closed at the end', async () => {
+  it('the file is in the given folder, and is closed at the end', async () => {
     expect(await LineSpool.open(import.meta.filename).catch((error) => error.code)).to.equal(
       'STORAGE_UNAVAILABLE',
     );

@@ -485,7 +485,7 @@ describe('POST /api/v1/pushes', () => {
       expect(answer.body.code).to.equal('PARTIALLY_ACCEPTED');
     });
 
-    it('ING-9 DEC-17 the rent of a bill with an invalid field counts; a total that is too low, too high or 0 is refused', async () => {
+    it('ING-9 the rent of a bill with an invalid field counts; a total that is too low, too high or 0 is refused', async () => {
       const stations = [stationOf(await station(), ['2026-05', '2026-13'], { settlementAmount: '7.00' })];
       expect((await client.push({ stations, totalCount: 2, totalAmount: '200.00' })).status).to.equal(202);
       for (const totals of [
@@ -538,7 +538,7 @@ describe('POST /api/v1/pushes', () => {
       expect(other.status, 'it does not even look the identity up').to.equal(200);
     });
 
-    it('ING-4 ING-5 ING-8 ING-9 a dry run checks payment locks and unknown fields too, and answers like the rejected push', async () => {
+    it('ING-4 ING-5 ING-9 a dry run checks payment locks and unknown fields too, and answers like the rejected push', async () => {
       const mapped = await makeMapping(database.store, partner.partnerOrgId);
       await makeBillLock(database.store, { platformStationId: mapped.platformStationId!, month: '2026-05' });
       const stations = [
@@ -673,7 +673,7 @@ describe('POST /api/v1/pushes', () => {
     }
   });
 
-  it('ING-6 STA-1 STA-7 COV-4 a push is stored as open, with its valid months, and with one task for each station that has an accepted row', async () => {
+  it('ING-6 STA-1 STA-7 a push is stored as open, with its valid months, and with one task for each station that has an accepted row', async () => {
     const { store } = database;
     for (const partner_station_no of ['A', 'B']) await station({ partner_station_no });
     const stations = [

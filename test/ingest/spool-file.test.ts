@@ -27,7 +27,7 @@ describe('the temporary file of a body', () => {
     expect(JSON.parse(stdout)).to.deep.equal([503, 'STORAGE_UNAVAILABLE', { 'Retry-After': '5' }, 'EFBIG']);
   });
 
-  it('ING-7 bytes are read as they were appended, also if the system transfers only a few at a time', async () => {
+  it('bytes are read as they were appended, also if the system transfers only a few at a time', async () => {
     await using handle = await open(import.meta.filename);
     await using file = await SpoolFile.open(undefined);
     const methods = Object.getPrototypeOf(handle);

@@ -630,7 +630,7 @@ describe('inspection: a run', () => {
         },
       ));
 
-    it('INV-1 LCK-1 FAILED_VERSION_WITHOUT_RELEASE: a release of this version counts, with any reason', () =>
+    it('INV-1 FAILED_VERSION_WITHOUT_RELEASE: a release of this version counts, with any reason', () =>
       expectFound(
         store,
         { version: { version_build_status: 'BUILD_FAILED' } },
@@ -650,7 +650,7 @@ describe('inspection: a run', () => {
         ],
       }));
 
-    it('INV-1 PAY-8 MONTH_PAID_TWICE: two partners were paid for the same station and month', () => {
+    it('INV-1 MONTH_PAID_TWICE: two partners were paid for the same station and month', () => {
       const withSecond = (orderBill: object, payment: object = {}) => ({
         orderBill: [
           {},
@@ -667,7 +667,7 @@ describe('inspection: a run', () => {
       ]);
     });
 
-    it('INV-1 DEC-28 MAPPINGS_OVERLAP: one shared month is enough, also if the newer mapping ends first', () => {
+    it('INV-1 MAPPINGS_OVERLAP: one shared month is enough, also if the newer mapping ends first', () => {
       const withSecond = (mapping: object) => ({
         mapping: [{ active_from_month: '2026-03' }, { id: 2, ...OTHER.partner, ...mapping }],
       });
@@ -837,7 +837,7 @@ describe('inspection: a run', () => {
       );
     });
 
-    it('INV-1 ACC-16 PRE_RENT_NOT_CHECKED: the bill has a deduction, and is payable or held by its own live lock', async () => {
+    it('INV-1 PRE_RENT_NOT_CHECKED: the bill has a deduction, and is payable or held by its own live lock', async () => {
       const notPayable = { bill: { current_payable: 0 } } satisfies Variant;
       await expectFound(
         store,
@@ -867,7 +867,7 @@ describe('inspection: a run', () => {
       );
     });
 
-    it('INV-1 ACC-7 PROJECTION_TABLES_DIFFER: one differing bill is enough, unless it is deleted or will be refreshed', async () => {
+    it('INV-1 PROJECTION_TABLES_DIFFER: one differing bill is enough, unless it is deleted or will be refreshed', async () => {
       await expectFound(
         store,
         { bill: {}, ownBill: { paid_amount: 1 }, difference: { platform_bill_id: 1 } },
@@ -922,7 +922,7 @@ describe('inspection: a run', () => {
       );
     });
 
-    it('INV-1 DEC-12 TWO_LOCKS_FOR_ONE_MONTH: both locks are live, whichever partners they belong to', async () => {
+    it('INV-1 TWO_LOCKS_FOR_ONE_MONTH: both locks are live, whichever partners they belong to', async () => {
       const second = { id: 2, lock_key: 'L2' } satisfies Columns<typeof Locks>;
       const released = { lock_status: 'RELEASED' } satisfies Columns<typeof Locks>;
       await expectCases(

@@ -326,7 +326,7 @@ describe('inspection: each rule', () => {
       });
     }
 
-    it('INV-1 PAY-5 LOCK_WITHOUT_SUBMIT: a lock of an earlier version is valid while a new version takes over its locks, and not afterwards', async () => {
+    it('INV-1 LOCK_WITHOUT_SUBMIT: a lock of an earlier version is valid while a new version takes over its locks, and not afterwards', async () => {
       let lockId = '';
       const plant = (batchStatus: string) => async (tx: Transaction) => {
         lockId = await lockIt(tx, { lock_status: 'ACTIVE' });
@@ -383,7 +383,7 @@ describe('inspection: each rule', () => {
     });
 
     for (const status of ['BUILD_FAILED', 'CANCELLED']) {
-      it(`INV-1 LCK-1 FAILED_VERSION_WITHOUT_RELEASE: a version that is ${status} is found if it has no release`, async () => {
+      it(`INV-1 FAILED_VERSION_WITHOUT_RELEASE: a version that is ${status} is found if it has no release`, async () => {
         let version = '';
         const plant = (withRelease: boolean) => async (tx: Transaction) => {
           const lockId = await lockIt(tx);
@@ -401,7 +401,7 @@ describe('inspection: each rule', () => {
       ['BUILDING', 'BUILD'],
       ['BUILT', 'PUBLISH'],
     ] as const) {
-      it(`INV-1 LCK-3 SUBMIT_WITHOUT_TASK: a version that is ${versionStatus} is found if it has no open task for ${phase}`, async () => {
+      it(`INV-1 SUBMIT_WITHOUT_TASK: a version that is ${versionStatus} is found if it has no open task for ${phase}`, async () => {
         let versionId = '';
         const plant =
           (task: Columns<typeof Tasks> | null, status: string = versionStatus) =>
@@ -441,7 +441,7 @@ describe('inspection: each rule', () => {
       });
     }
 
-    it('INV-1 PAY-5 LCK-3 SUBMIT_WITHOUT_TASK: a published version with locks to activate or an audit to plan is found if it has no open task; a failed task waits for a person', async () => {
+    it('INV-1 SUBMIT_WITHOUT_TASK: a published version with locks to activate or an audit to plan is found if it has no open task; a failed task waits for a person', async () => {
       let versionId = '';
       const plant =
         (batches: Record<string, string>, tasks: Record<string, Columns<typeof Tasks>>) =>
@@ -484,7 +484,7 @@ describe('inspection: each rule', () => {
         expect(await foundAfter(plant(batches, tasks)), JSON.stringify([batches, tasks])).to.deep.equal([]);
     });
 
-    it('INV-1 DEC-12 TWO_LOCKS_FOR_ONE_MONTH: two locks for the same station and month are found, but not if one of them is released', async () => {
+    it('INV-1 TWO_LOCKS_FOR_ONE_MONTH: two locks for the same station and month are found, but not if one of them is released', async () => {
       let second = '';
       const plant = (status: string) => async (tx: Transaction) => {
         await lockIt(tx, { lock_status: status });
@@ -575,7 +575,7 @@ describe('inspection: each rule', () => {
       const billId = () => (side === 'partner' ? bill.billId : bill.platformBillId);
       for (const [ledger, column] of AMOUNTS) {
         const amountOf = (part: 'partner' | 'platform' | 'diff') => Differences[`${part}${ledger}`];
-        it(`INV-1 DIF-7 LEDGER_SIDES: a ${side} bill is found if its ${column} is not that of its difference`, async () => {
+        it(`INV-1 LEDGER_SIDES: a ${side} bill is found if its ${column} is not that of its difference`, async () => {
           const found = await foundAfter((tx) => change(tx, table, billId(), { [column]: '7.77' }));
           expect(found).to.include(`LEDGER_SIDES ${bill.diffId}`);
           const other = await foundAfter((tx) =>
@@ -603,13 +603,13 @@ describe('inspection: each rule', () => {
       { platform_bill_id: null },
       { accept_no: '0' },
     ] satisfies Columns<typeof Differences>[]) {
-      it(`INV-1 DIF-7 DEC-6 LEDGER_SIDES: a difference with ${JSON.stringify(columns)} is found if its bills have other values`, async () => {
+      it(`INV-1 LEDGER_SIDES: a difference with ${JSON.stringify(columns)} is found if its bills have other values`, async () => {
         const found = await foundAfter((tx) => change(tx, Differences, bill.diffId, columns));
         expect(found).to.include(`LEDGER_SIDES ${bill.diffId}`);
       });
     }
 
-    it('INV-1 DIF-7 DEC-7 LEDGER_SIDES: a deleted bill of ours is found while the difference still contains it', async () => {
+    it('INV-1 LEDGER_SIDES: a deleted bill of ours is found while the difference still contains it', async () => {
       const found = await foundAfter((tx) => change(tx, PlatformBills, bill.platformBillId, { del_flag: 1 }));
       expect(found).to.include(`LEDGER_SIDES ${bill.diffId}`);
     });
@@ -632,7 +632,7 @@ describe('inspection: each rule', () => {
       );
     });
 
-    it('INV-1 DIF-7 LEDGER_SIDES: a partner’s bill is not found while its row waits for the comparison, or if its message was cancelled', async () => {
+    it('INV-1 LEDGER_SIDES: a partner’s bill is not found while its row waits for the comparison, or if its message was cancelled', async () => {
       const plant = (place: Columns<typeof Places>) => async (tx: Transaction) => {
         await change(tx, PartnerBills, bill.billId, { settlement_amount: '7.77' });
         await changePlace(tx, place);
@@ -860,7 +860,7 @@ describe('inspection: each rule', () => {
         { current_payable: '1.00' },
       ] satisfies Columns<typeof Differences>[]) {
         const [column] = Object.keys(columns);
-        it(`INV-1 ACC-7 PROJECTION_TABLES_DIFFER: a ${side} is found if its ${column} is not that of its difference`, async () => {
+        it(`INV-1 PROJECTION_TABLES_DIFFER: a ${side} is found if its ${column} is not that of its difference`, async () => {
           const id = table === PlatformBills ? bill.platformBillId : bill.billId;
           const found = await foundAfter((tx) => change(tx, table, id, columns));
           expect(found).to.include(`PROJECTION_TABLES_DIFFER ${bill.diffId}`);
@@ -1087,7 +1087,7 @@ describe('inspection: each rule', () => {
       ['CURRENT and waiting for a snapshot', { snapshot_task_id: '1' }],
     ];
     for (const [what, columns] of misfits) {
-      it(`INV-1 COV-2 PLACE_DOES_NOT_FIT: a row that is ${what} is found`, async () => {
+      it(`INV-1 PLACE_DOES_NOT_FIT: a row that is ${what} is found`, async () => {
         const found = await foundAfter((tx) => changePlace(tx, columns));
         expect(found).to.include(`PLACE_DOES_NOT_FIT ${bill.pushId}/${bill.rowNo}`);
       });

@@ -109,7 +109,7 @@ describe('metrics: queries', () => {
       ]);
     });
 
-    it('MON-1 STA-17 a committed station that is in no message yet counts as waiting for the comparison', async () => {
+    it('MON-1 a committed station that is in no message yet counts as waiting for the comparison', async () => {
       const pushId = '77';
       await insertRow(store, Pushes, {
         push_id: pushId,

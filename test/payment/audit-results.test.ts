@@ -239,7 +239,7 @@ describe('payment: results of audits', () => {
     expect((await send({ result: 'REJECTED' })).body.code).to.equal('NO_OPEN_AUDIT');
   });
 
-  it('DEC-14 DEC-26 a rejected order can be revised and audited again', async () => {
+  it('DEC-14 a rejected order can be revised and audited again', async () => {
     await send({ result: 'REJECTED' });
     const again = await submitAll(world, roofs, {
       session: { mode: 'REVISE', paymentOrderId: submit.orderId },

@@ -132,7 +132,7 @@ describe('payment: build', () => {
       ]);
     });
 
-    it('DEC-11 PAY-3 the amount is calculated from the bill, not taken from the stored column, and is fixed', async () => {
+    it('DEC-11 the amount is calculated from the bill, not taken from the stored column, and is fixed', async () => {
       const roofs = await makePaidRoofs(world, { stations: 1 });
       const submit = await submitAll(world, roofs);
       await setBill(roofs.bills[0]!.partnerBillId, { freeze_amount: '15.00', current_payable: '999.00' });

@@ -178,7 +178,7 @@ describe('payment: lists', () => {
         ],
       ));
 
-    it('PAY-11 an order shows its creator, and the audit plan of its published version only', () =>
+    it('an order shows its creator, and the audit plan of its published version only', () =>
       expectCases(
         world.store,
         {
@@ -338,7 +338,7 @@ describe('payment: lists', () => {
         ],
       ));
 
-    it('DEC-12 a month is shown as held by the live lock of any partner', () =>
+    it('a month is shown as held by the live lock of any partner', () =>
       expectFound(
         world.store,
         { mapping: {}, lock: {} },

@@ -486,7 +486,7 @@ describe('payment: rows that miss one condition', () => {
         });
       }));
 
-    it('PAY-1 SNP-3 a snapshot is missing unless this partner has it for this station and month', async () => {
+    it('PAY-1 a snapshot is missing unless this partner has it for this station and month', async () => {
       const missing = (tx: Transaction) => countMissingSnapshots(tx, rows.partnerOrgId, [MONTH]);
       expect(await readAfter(unchanged, missing)).to.equal(0);
       for (const given of otherSnapshots)
@@ -881,7 +881,7 @@ describe('payment: rows that miss one condition', () => {
     });
   });
 
-  it('PAY-7 DEC-10 LCK-28 cancelling ends the waiting, running and failed phases of its own submit, except the release', async () => {
+  it('PAY-7 DEC-10 cancelling ends the waiting, running and failed phases of its own submit, except the release', async () => {
     const { store } = world;
     const [own, other] = [await makeSubmit(store), await makeSubmit(store)];
     for (const [phase, status] of Object.entries({

@@ -21,7 +21,7 @@ describe('payment: a submit without errors', () => {
   });
   after(() => world.close());
 
-  it('PAY-2 PAY-3 PAY-4 PAY-5 DEC-10 LCK-12 LCK-14 a submit reserves its bills, publishes the version, activates the locks and plans the audit', async () => {
+  it('PAY-2 PAY-3 PAY-4 PAY-5 DEC-10 a submit reserves its bills, publishes the version, activates the locks and plans the audit', async () => {
     const roofs = await makePaidRoofs(world, { stations: 3, months: [JANUARY, FEBRUARY] });
     const submit = await submitAll(world, roofs);
     expect(await stateOf(world.store, submit)).to.deep.equal({

@@ -125,7 +125,7 @@ describe('payment: publishing and activating', () => {
       });
   });
 
-  it('PAY-4 DEC-10 LCK-3 a version is not published if its order is not open any more, and the reason is shown', async () => {
+  it('PAY-4 DEC-10 a version is not published if its order is not open any more, and the reason is shown', async () => {
     roofs = await makePaidRoofs(world, { stations: 1 });
     const submit = await submitAll(world, roofs);
     await steps(2);

@@ -206,7 +206,7 @@ describe('payment: revising an order', () => {
     );
   });
 
-  it('PAY-3 a revision keeps no bill while a release of the published version is unfinished', async () => {
+  it('a revision keeps no bill while a release of the published version is unfinished', async () => {
     const { versionId } = await revise({ partnerBillIds: ids([0]) });
     await makeRelease(world.store, first, 'COMPENSATION_RELEASE');
     await world.turn('payment-submit', roofs.partnerOrgId);
@@ -269,7 +269,7 @@ describe('payment: revising an order', () => {
         ]);
       });
 
-    it('PAY-7 LCK-29 SES-1 after an order was handed over, a failed revision cannot be cancelled manually, neither before nor after its clean-up', async () => {
+    it('PAY-7 LCK-29 after an order was handed over, a failed revision cannot be cancelled manually, neither before nor after its clean-up', async () => {
       const submit = await revise({ partnerBillIds: ids([0]) });
       await handOver();
       const cancelled = async () => {

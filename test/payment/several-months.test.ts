@@ -114,7 +114,7 @@ describe('payment: several months of a station in one request', () => {
     expect(accounts).to.deep.equal([{ ours: 1 }]);
   });
 
-  it('DEC-9 SNP-1 each partner and month of a station has its own snapshot, with its own bill, account and rent', async () => {
+  it('DEC-9 each partner and month of a station has its own snapshot, with its own bill, account and rent', async () => {
     const platformStationIds = [ours.stations[0]!.platformStationId!];
     const other = await makePaidRoofs(world, {
       platformStationIds,
@@ -179,7 +179,7 @@ describe('payment: several months of a station in one request', () => {
     await ours.settle();
   });
 
-  it('DEC-5 DEC-20 ACC-16 the totals of a station for the pre-rent check cover all months and partners', async () => {
+  it('DEC-5 DEC-20 the totals of a station for the pre-rent check cover all months and partners', async () => {
     const platformStationIds = [ours.stations[0]!.platformStationId!];
     await makePaidRoofs(world, {
       platformStationIds,

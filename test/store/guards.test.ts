@@ -65,7 +65,7 @@ describe('store: guards', () => {
     expect([...keys].sort(compareGuards)).to.deep.equal(stored);
   });
 
-  it('ENG-16 STA-3 STA-4 guards that the transaction already holds are not locked again, but a later fence is written', async () => {
+  it('ENG-16 guards that the transaction already holds are not locked again, but a later fence is written', async () => {
     const [one, two] = ['1', '2'].map(platformStationGuard) as [GuardKey, GuardKey];
     const lockWithin = (tx: Transaction, guards: readonly GuardWithFence[]) =>
       countStatements(tx, () => lockGuards(tx, guards));
@@ -80,7 +80,7 @@ describe('store: guards', () => {
     expect([...(await readFences(store, [one, two])).values()]).to.deep.equal(['7', '0']);
   });
 
-  it('ENG-16 STA-3 STA-4 a guard that was created after a savepoint is locked again after the savepoint was rolled back', async () => {
+  it('ENG-16 STA-4 a guard that was created after a savepoint is locked again after the savepoint was rolled back', async () => {
     const guard = platformStationGuard('1');
     const holds = signal();
     const mayGo = signal();
@@ -231,7 +231,7 @@ describe('store: guards', () => {
     expect(await readFences(store, [])).to.deep.equal(new Map());
   });
 
-  it('ENG-17 STA-3 STA-4 ENG-16 if there are more guards than fit into one statement, they are locked in the same order', async () => {
+  it('ENG-17 ENG-16 if there are more guards than fit into one statement, they are locked in the same order', async () => {
     const many = Array.from({ length: 1_201 }, (_, index) => platformStationGuard(String(index + 1)));
     await inTransaction(store, bare(...many), nothing);
     const row = await store.one<{ guards: string }>(`SELECT COUNT(*) guards FROM ${Guards}`);

@@ -234,7 +234,7 @@ describe('tasks: failures', () => {
     expect(await readTask(store, 'breaks')).to.include({ status: TaskStatus.FAILED, busySince: null });
   });
 
-  it('ENG-12 ENG-13 STA-3 a locked guard delays only its own station; waiting longer than the lease costs no slot and counts no crash', async () => {
+  it('ENG-12 ENG-13 a locked guard delays only its own station; waiting longer than the lease costs no slot and counts no crash', async () => {
     made = makeEngine(store, { limits: { slotLeaseMs: 2_500 } });
     await makeTasks(store, ['waits', 'a', 'b', 'c']);
     const held = await holdRows(
@@ -280,7 +280,7 @@ describe('tasks: failures', () => {
     expect(await dueInMs(store, 'account')).to.equal(10_000);
   });
 
-  it('ENG-13 ACC-10 a task with many steps continues after a failure with a smaller step, even if the time of the turn is over', async () => {
+  it('ENG-13 a task with many steps continues after a failure with a smaller step, even if the time of the turn is over', async () => {
     made = makeEngine(store, { limits: { sliceMs: 0 } });
     await makeTask(store, 'steps');
     let size = 8;

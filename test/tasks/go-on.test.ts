@@ -328,7 +328,7 @@ describe('tasks: continuing at the next stages', () => {
     expect([await effectKeys(store), woken()]).to.deep.equal([['first', 'failed'], [`${SECOND}/${PARTNER}`]]);
   });
 
-  it('ENG-7 ENG-20 STA-17 if other transactions have left work for the next stage, it is still woken', async () => {
+  it('ENG-7 ENG-20 if other transactions have left work for the next stage, it is still woken', async () => {
     Object.assign(made.toy, {
       createNextTasks: async (tx: Transaction) => ({
         next: await listTaskIds(tx, { stage: SECOND }),

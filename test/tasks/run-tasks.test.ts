@@ -186,7 +186,7 @@ describe('tasks: a manual run', () => {
     expect((await run({}, 0)).items.map((item) => item.taskCode)).to.deep.equal(['due longer', 'due']);
   });
 
-  it('ENG-4 LCK-6 a business key alone selects only its task', async () => {
+  it('ENG-4 a business key alone selects only its task', async () => {
     ignoreWakes();
     await makeTasks(store, ['a', 'b']);
     const { items } = await run({ businessKeys: ['key of b'] }, 0);

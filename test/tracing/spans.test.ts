@@ -183,7 +183,7 @@ describe('spans', () => {
     });
   });
 
-  it('RUN-10 ING-8 a task without a trace does not join the trace of the task before it', async () => {
+  it('RUN-10 a task without a trace does not join the trace of the task before it', async () => {
     await traceTasks(
       'income-diff',
       [taskOf(TRACE_A, null), { taskData: {}, traceparent: null }],
