@@ -467,16 +467,14 @@ describe('console', () => {
     it('CON-10 a page whose session has ended keeps its filters after signing in again', async () => {
       const { page, context } = await world.visit({ locale: 'zh-CN' });
       const path = '/missing?partnerOrgId=860101';
-      await page.route(
-        '**/missing-stations?*',
-        async (route) => {
-          await context.clearCookies();
-          await route.fulfill({ status: 401, json: { status: 401, code: 'UNAUTHORIZED' } });
-        },
-        { times: 1 },
-      );
+      // Every request for the list is refused, because the page may cancel one and send another.
+      await page.route('**/missing-stations?*', async (route) => {
+        await context.clearCookies();
+        await route.fulfill({ status: 401, json: { status: 401, code: 'UNAUTHORIZED' } });
+      });
       await page.goto(`/console${path}`, { waitUntil: 'commit' });
       await page.waitForURL(/\/admin\/login/);
+      await page.unrouteAll({ behavior: 'wait' });
       await signIn(page);
       await page.waitForURL(/\/console\/missing/);
       expect(page.url()).to.contain(path);
