@@ -17,6 +17,7 @@ import { makeRoofs, type Roofs } from '../support/roofs.ts';
 import {
   assertConsistent,
   FINAL_STATE_PAUSE_MS,
+  PAUSE_MS,
   push,
   startTestSystem,
   type TestSystem,
@@ -167,7 +168,7 @@ describe('a large push of one partner', function () {
   const untilEnded = (pushIds: readonly string[]) =>
     untilNone('pushes to end', pushIds, PENDING_PLACES, FINAL_STATE_PAUSE_MS);
   const untilStationsEnded = (pushIds: readonly string[]) =>
-    untilNone('stations to end', pushIds, [Place.STATION_PENDING]);
+    untilNone('stations to end', pushIds, [Place.STATION_PENDING], PAUSE_MS);
   const untilShareEnded = (pushId: string, share: number) =>
     until(`${share} of the flood`, DEADLINE_MS, async () =>
       (await endedShare(pushId)) >= share ? true : null,

@@ -13,7 +13,8 @@ import { Places } from './tables.ts';
 import { assertNoFindings } from './verify.ts';
 
 export const ADMIN_TOKEN = 'test-admin-token-0001';
-const PAUSE_MS = 25;
+/** The shortest pause between two polls. */
+export const PAUSE_MS = 25;
 /** In `npm test`, long waits poll less often, which leaves the processor to the work. The full run measures times. */
 const PAUSE_MAX_MS = sizeOf({ short: 100, full: PAUSE_MS });
 /** The longest pause while waiting for a final state. Polling a large push often costs as much as processing it. */
