@@ -14,24 +14,24 @@ export type InfrastructureFault =
   /**
    * The database refused a statement for an unknown reason. The cause may be the server or this one task. It counts
    * as an attempt, because a task that always causes the error would otherwise never end. But no task fails
-   * permanently before `REFUSAL_GRACE_PERIOD_S` is over.
+   * permanently before `UNKNOWN_ERROR_GRACE_PERIOD_S` is over.
    */
-  | 'refusal';
+  | 'unknown-error';
 
 /** Infrastructure faults that one turn has met in a row. Work that commits sets them to zero. */
 export interface ConsecutiveFaults {
   outages: number;
   /** Counted only for rounds with a single task. A larger round that fails is halved first. */
-  refusals: number;
+  unknownErrors: number;
 }
 
 /**
  * The first outage error may be only a lost connection, so the round is tried once more. After the second one, or after
- * two refused statements in a row, the tasks are not the cause: the turn ends, and the scan wakes the slot again. So
+ * two unknown errors in a row, the tasks are not the cause: the turn ends, and the scan wakes the slot again. So
  * during an outage each partner and stage costs only a few transactions a second, however much work is due.
  */
 export const CONSECUTIVE_OUTAGES_MAX = 2;
-const CONSECUTIVE_REFUSALS_MAX = 2;
+const CONSECUTIVE_UNKNOWN_ERRORS_MAX = 2;
 
 /**
  * Whether the turn ends after the round that records this fault in the task rows. An outage is only recorded after
@@ -39,16 +39,25 @@ const CONSECUTIVE_REFUSALS_MAX = 2;
  * @param faults the counts before this fault
  */
 export function endsTurn(faults: ConsecutiveFaults, fault: InfrastructureFault | null): boolean {
-  return fault === 'outage' || (fault === 'refusal' && faults.refusals + 1 >= CONSECUTIVE_REFUSALS_MAX);
+  return (
+    fault === 'outage' ||
+    (fault === 'unknown-error' && faults.unknownErrors + 1 >= CONSECUTIVE_UNKNOWN_ERRORS_MAX)
+  );
+}
+
+/** Called after a round has committed. @param fault the fault that the round has recorded, if any */
+export function updateFaultCounts(faults: ConsecutiveFaults, fault: InfrastructureFault | null): void {
+  if (fault === 'unknown-error') faults.unknownErrors += 1;
+  else Object.assign(faults, { outages: 0, unknownErrors: 0 });
 }
 
 /** How long statements may be refused for an unknown reason before this can end a task. */
-export const REFUSAL_GRACE_PERIOD_S = 3_600;
+export const UNKNOWN_ERROR_GRACE_PERIOD_S = 3_600;
 
 /** @returns null if the work itself is at fault, or something else that is not the database */
 export function infrastructureFaultOf(thrown: unknown): InfrastructureFault | null {
   if (isDatabaseUnavailable(thrown)) return 'outage';
   const { affects, cause } = toFailure(thrown);
   const isDatabaseError = cause instanceof Error && 'sqlState' in cause;
-  return affects === 'platform' && isDatabaseError ? 'refusal' : null;
+  return affects === 'platform' && isDatabaseError ? 'unknown-error' : null;
 }

@@ -16,7 +16,12 @@ import { extendSlotIfHeld } from '../store/tasks/slots.ts';
 import { traceTasks } from '../tracing/spans.ts';
 import { type Claim, LEFT_TO_SCAN, NO_CLAIM_MADE } from './claim-tasks.ts';
 import { type FailedRun, faultOf } from './failed-run.ts';
-import { CONSECUTIVE_OUTAGES_MAX, endsTurn, infrastructureFaultOf } from './infrastructure-fault.ts';
+import {
+  CONSECUTIVE_OUTAGES_MAX,
+  endsTurn,
+  infrastructureFaultOf,
+  updateFaultCounts,
+} from './infrastructure-fault.ts';
 import { lockSlotOrThrow, type Round, type RoundProgress, runRound, type Turn } from './run-round.ts';
 import type { ClaimedTask, StageHandler } from './stage-handler.ts';
 
@@ -27,17 +32,24 @@ import type { ClaimedTask, StageHandler } from './stage-handler.ts';
  */
 export async function runBatch(turn: Turn, tasks: readonly ClaimedTask[]): Promise<Claim> {
   let rounds = roundsOf(turn.handler, tasks);
+  // Only the last round claims. Until then there is no next batch, although more tasks may be due.
   let next = NO_CLAIM_MADE;
   while (rounds.length > 0 && !turn.engine.stopping.aborted) {
     const [round, ...rest] = rounds as [Round, ...Round[]];
+    // `runRound` notes here how far it has come, so that this is known even if it throws.
     const progress: RoundProgress = { begun: false, slot: null, triedNextStages: false };
     try {
       const outcome = await traceTasks(turn.right.stage, round.tasks, () =>
         runRound(turn, round, tasksOf(rest), progress),
       );
-      // Unfinished tasks are returned when the slot is released.
-      if (countFault(turn, round) || progress.slot?.paused === true) return LEFT_TO_SCAN;
+      // Null unless this round has recorded an error of the database.
+      const fault = round.failed === null ? null : faultOf(round.failed);
+      const isDatabaseFailing = endsTurn(turn.faults, fault);
+      updateFaultCounts(turn.faults, fault);
+      // Waking the slot again would be useless in both cases. The scheduler's scan finds the remaining work later.
+      if (isDatabaseFailing || progress.slot?.paused === true) return LEFT_TO_SCAN;
       next = outcome.next;
+      // Tasks with more steps go first.
       rounds = outcome.continuing.length === 0 ? rest : [workRound(outcome.continuing), ...rest];
     } catch (error) {
       rounds = await planAfterError(turn, round, rest, progress, error);
@@ -46,14 +58,30 @@ export async function runBatch(turn: Turn, tasks: readonly ClaimedTask[]): Promi
   return next;
 }
 
-/** Counts the infrastructure faults of a committed round. @returns whether the turn ends with this round */
-function countFault({ faults }: Turn, { failed }: Round): boolean {
-  const fault = failed === null ? null : faultOf(failed);
-  const ends = endsTurn(faults, fault);
-  if (fault === 'refusal') faults.refusals += 1;
-  else Object.assign(faults, { outages: 0, refusals: 0 });
-  return ends;
+/** Splits tasks into rounds in which no serial key occurs twice. Tasks with the same key keep their order. */
+function roundsOf(handler: StageHandler, tasks: readonly ClaimedTask[]): Round[] {
+  const rounds: ClaimedTask[][] = [];
+  const countByKey = new Map<string, number>();
+  for (const task of tasks) {
+    const key = handler.serialKey?.(task) ?? task.id;
+    const roundIndex = countByKey.get(key) ?? 0;
+    countByKey.set(key, roundIndex + 1);
+    const tasksOfRound = rounds[roundIndex] ?? [];
+    rounds[roundIndex] = tasksOfRound;
+    tasksOfRound.push(task);
+  }
+  return rounds.map(workRound);
 }
+
+function workRound(tasks: readonly ClaimedTask[]): Round {
+  return { tasks, failed: null, mayGoOn: true };
+}
+
+function tasksOf(rounds: readonly Round[]): ClaimedTask[] {
+  return rounds.flatMap((round) => round.tasks);
+}
+
+// The rest of this file is needed only after an error.
 
 /** Returns the rounds that are still to be run after a round failed. */
 async function planAfterError(
@@ -63,7 +91,7 @@ async function planAfterError(
   progress: RoundProgress,
   error: unknown,
 ): Promise<Round[]> {
-  // Without its slot, the worker can neither retry the round nor record a failure.
+  // Locking the slot is the first statement of a round. If even that fails, no failure can be recorded either.
   const couldNotLockSlot = progress.begun && progress.slot === null;
   if (error instanceof FencedOutError || couldNotLockSlot) throw error;
 
@@ -129,32 +157,12 @@ function planAfterFailedRecording(
   return failureRound(tasks, failed.thrown, error);
 }
 
-/** Splits tasks into rounds in which no serial key occurs twice. Tasks with the same key keep their order. */
-function roundsOf(handler: StageHandler, tasks: readonly ClaimedTask[]): Round[] {
-  const rounds: ClaimedTask[][] = [];
-  const countByKey = new Map<string, number>();
-  for (const task of tasks) {
-    const key = handler.serialKey?.(task) ?? task.id;
-    const roundIndex = countByKey.get(key) ?? 0;
-    countByKey.set(key, roundIndex + 1);
-    const tasksOfRound = rounds[roundIndex] ?? [];
-    rounds[roundIndex] = tasksOfRound;
-    tasksOfRound.push(task);
-  }
-  return rounds.map(workRound);
-}
-
-function workRound(tasks: readonly ClaimedTask[]): Round {
-  return { tasks, failed: null, mayGoOn: true };
-}
-
-/** A round that does no work, and only writes the error to the rows of its tasks. */
+/**
+ * A round that does no work. It writes the error to the rows of its tasks.
+ * @param recordingError why an earlier such round has failed; if it is given, the tasks are only postponed
+ */
 function failureRound(tasks: readonly ClaimedTask[], thrown: unknown, recordingError: unknown = null): Round {
   return { tasks, failed: { thrown, recordingError }, mayGoOn: false };
-}
-
-function tasksOf(rounds: readonly Round[]): ClaimedTask[] {
-  return rounds.flatMap((round) => round.tasks);
 }
 
 function halves(tasks: readonly ClaimedTask[]): [ClaimedTask[], ClaimedTask[]] {

@@ -1,7 +1,9 @@
 /**
  * One round of a batch is one transaction. It locks the slot (ENG-9) and honours pauses and stop requests (ENG-14).
  * Then it does the tasks' work, or records why the work failed (ENG-13), and writes the results (ENG-10). If no
- * unfinished task is left, it also claims the next batch (ENG-8). `runSteps` lists these steps.
+ * unfinished task is left, it also claims the next batch (ENG-8). `runSteps` lists these steps: read it first.
+ *
+ * `runRound` is the entry. It wraps the steps in the stage's Redis leases (if it has any) and in the transaction.
  */
 import { routeOf } from '../../queues/route.ts';
 import { monotonicMs } from '../clock.ts';
@@ -77,7 +79,14 @@ interface LeasedRound extends Round {
   readonly later: readonly ClaimedTask[];
 }
 
-/** The engine's steps, in their order. All of them are in one transaction. */
+/**
+ * The engine's steps, in their order. All of them are in one transaction.
+ *
+ * Normally `failed` is null. If the work throws, the transaction is rolled back, and `runBatch` runs these steps again
+ * with the error in `failed`. That second round records the error, even if the stage was paused meanwhile.
+ * @param progress filled in for `runBatch`, which reads it if this function throws
+ * @param counts filled in for the metrics
+ */
 async function runSteps(
   turn: Turn,
   tx: Transaction,
@@ -102,7 +111,7 @@ async function runSteps(
       ? await doWork(turn, tx, tasks, nextSlots, progress)
       : await resultsOfFailedRun(handler, tx, tasks, failed);
 
-  // 4. Write the results.
+  // 4. Write the results. A task with more steps stays in the slot, unless the turn is over.
   const isOver = isTurnOver(turn, failed, results);
   await writeResults(engine, tx, tasks, isOver ? withoutContinuing(results) : results, counts);
   const continuing = isOver ? [] : tasks.filter((task) => results.get(task.id)?.kind === 'continues');
@@ -110,6 +119,7 @@ async function runSteps(
   // 5. Claim the next tasks.
   const next = await claimOrKeepTasks(turn, tx, [...continuing, ...round.later], isOver);
 
+  // See step 2.
   if (failed !== null && continuing.length === 0) await stopIfAsked(tx, tasks);
   return { next, continuing };
 }
@@ -197,7 +207,7 @@ export async function runRound(
   progress: RoundProgress,
 ): Promise<RoundOutcome> {
   const commitFor = (tasks: readonly ClaimedTask[]) =>
-    commitSteps(turn, { ...round, tasks, busy: except(round.tasks, tasks), later }, progress);
+    runInTransaction(turn, { ...round, tasks, busy: except(round.tasks, tasks), later }, progress);
   if (round.failed !== null || turn.handler.withLeases === undefined) return commitFor(round.tasks);
   // Gets one entry at the commit, so that an error after the commit can be told from one before it.
   const committed: RoundOutcome[] = [];
@@ -215,7 +225,11 @@ export async function runRound(
 }
 
 /** Reports the results only after the commit. */
-async function commitSteps(turn: Turn, round: LeasedRound, progress: RoundProgress): Promise<RoundOutcome> {
+async function runInTransaction(
+  turn: Turn,
+  round: LeasedRound,
+  progress: RoundProgress,
+): Promise<RoundOutcome> {
   const { engine, right } = turn;
   const startedMs = monotonicMs();
   const counts: ResultCounts = new Map();

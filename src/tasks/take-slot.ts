@@ -18,7 +18,7 @@ import { listTasksById, type TaskRow } from '../store/tasks/tasks.ts';
 import { isConflict, type Transaction } from '../store/transaction.ts';
 import { type Claim, claimTasks } from './claim-tasks.ts';
 import type { Engine } from './engine.ts';
-import { releaseSlotWithRetry } from './give-back.ts';
+import { releaseSlotWithRetry } from './release-slot.ts';
 
 /** A task whose process died this often fails and waits for a person (ENG-11). */
 export const CRASHES_MAX = 3;

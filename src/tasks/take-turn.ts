@@ -6,6 +6,8 @@
  *   free ──take──▶ held ──claim──▶ batch ──work, finish, claim next──▶ batch … ──nothing due──▶ released
  *                                    └─slice over─▶ successor queued ─▶ released
  *                                    └─fenced─▶ another has the slot: nothing is written
+ *
+ * Next: `runBatch` in `run-batch.ts`, then `runSteps` in `run-round.ts`.
  */
 import { routeOf } from '../../queues/route.ts';
 import { monotonicMs } from '../clock.ts';
@@ -13,7 +15,7 @@ import { FencedOutError } from '../errors.ts';
 import type { SlotKey } from '../store/tasks/slots.ts';
 import { type Claim, claimTasks } from './claim-tasks.ts';
 import type { Engine } from './engine.ts';
-import { giveBack, releaseSlotWithRetry } from './give-back.ts';
+import { releaseSlot, releaseSlotWithRetry } from './release-slot.ts';
 import { runBatch } from './run-batch.ts';
 import { lockSlotOrThrow, type Turn, type TurnLimits } from './run-round.ts';
 import type { StageHandler } from './stage-handler.ts';
@@ -44,11 +46,13 @@ export async function takeTurn(
     handler,
     right: taken.right,
     limits: sliceLimits(engine, options.contended),
-    faults: { outages: 0, refusals: 0 },
+    // Database errors in a row. Too many end the turn early (`infrastructure-fault.ts`).
+    faults: { outages: 0, unknownErrors: 0 },
   };
   try {
     return await workWhileHeld(turn, taken.claim);
   } catch (error) {
+    // The error may be an outage of the database, so releasing may need several tries.
     await releaseSlotWithRetry(engine, taken.right);
     if (!(error instanceof FencedOutError)) throw error;
     engine.observer.fenced(slot.stage);
@@ -56,16 +60,25 @@ export async function takeTurn(
   }
 }
 
+/** @param first the batch that was claimed when the slot was taken */
 async function workWhileHeld(turn: Turn, first: Claim): Promise<TurnOutcome> {
   const { engine, right } = turn;
-  if (first.moreMayBeDue) void wakeNextSlot(turn);
+
+  // 1. If more than one batch is due, ask another worker to help. This may be known at once, or only after the stage's
+  //    preparation has created tasks.
+  const hasAskedForHelp = first.moreMayBeDue;
+  if (hasAskedForHelp) void wakeNextSlot(turn);
   let claim = await prepareAndClaim(turn, first);
-  if (claim.moreMayBeDue && !first.moreMayBeDue) void wakeNextSlot(turn);
+  if (claim.moreMayBeDue && !hasAskedForHelp) void wakeNextSlot(turn);
+
+  // 2. Run batches. Each one claims the next; it claims none if nothing is due or the time slice is over.
   while (claim.tasks.length > 0 && !engine.stopping.aborted) claim = await runBatch(turn, claim.tasks);
-  const more = claim.moreMayBeDue || claim.tasks.length > 0;
-  if (more) await wakeQuietly(engine, right);
-  await giveBack(engine, right);
-  return more ? 'MORE' : 'IDLE';
+
+  // 3. Queue the successor if work is left, and release the slot.
+  const isWorkLeft = claim.moreMayBeDue || claim.tasks.length > 0;
+  if (isWorkLeft) await wakeQuietly(engine, right);
+  await releaseSlot(engine, right);
+  return isWorkLeft ? 'MORE' : 'IDLE';
 }
 
 /**

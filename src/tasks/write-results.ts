@@ -18,7 +18,7 @@ import {
 } from '../store/tasks/running-tasks.ts';
 import type { Transaction } from '../store/transaction.ts';
 import type { Engine } from './engine.ts';
-import { infrastructureFaultOf, REFUSAL_GRACE_PERIOD_S } from './infrastructure-fault.ts';
+import { infrastructureFaultOf, UNKNOWN_ERROR_GRACE_PERIOD_S } from './infrastructure-fault.ts';
 import type { ClaimedTask, TaskResult, TaskResults } from './stage-handler.ts';
 
 /** How many tasks ended with which result. Reported after the transaction has committed. */
@@ -86,18 +86,20 @@ async function writeFailures(
   counts: ResultCounts,
 ): Promise<void> {
   const { code, message, retryable } = failure;
-  const inOutage = infrastructureFaultOf(failure) !== null;
+  const isDatabaseFault = infrastructureFaultOf(failure) !== null;
   for (const task of tasks) {
     const retryCount = task.retryCount + 1;
     const dueInMs = routeOf(task.stage).backOff(retryCount, Math.random());
     const isLastAttempt = !hasAttemptsLeft({ ...task, retryCount });
-    const countsAsAttempt = !(isLastAttempt && inOutage && isInGracePeriod(task));
+    // A fault of the database may use up every attempt but the last, so that it does not end the task.
+    const keepsLastAttempt = isLastAttempt && isDatabaseFault && isInGracePeriod(task);
+    const countsAsAttempt = !keepsLastAttempt;
     await failIfRunning(tx, task, {
       code,
       message,
       retryable,
       dueInMs,
-      inOutage,
+      inOutage: isDatabaseFault,
       countsAsAttempt,
     });
     const isPermanent = !retryable || (isLastAttempt && countsAsAttempt);
@@ -112,7 +114,7 @@ async function writeFailures(
  * than an hour so far (ENG-13). This does not apply to a manual run after the last attempt.
  */
 function isInGracePeriod(task: ClaimedTask): boolean {
-  return hasAttemptsLeft(task) && Number(task.outageS ?? 0) < REFUSAL_GRACE_PERIOD_S;
+  return hasAttemptsLeft(task) && Number(task.outageS ?? 0) < UNKNOWN_ERROR_GRACE_PERIOD_S;
 }
 
 /**

@@ -64,7 +64,7 @@ describe('actors: claiming account tasks', () => {
       handler,
       right,
       limits: { isOver: () => true },
-      faults: { outages: 0, refusals: 0 },
+      faults: { outages: 0, unknownErrors: 0 },
     };
   };
   const workOf = ({ tasks }: Claimed): Round => ({ tasks, failed: null, mayGoOn: false });

@@ -15,7 +15,7 @@ import { PartnerAccount, PartnerBill } from '../../src/store/entities/income.ts'
 import { PushedRow, PushedRowPlace } from '../../src/store/entities/push.ts';
 import { alias, pick } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import { giveBack } from '../../src/tasks/give-back.ts';
+import { releaseSlot } from '../../src/tasks/release-slot.ts';
 import { runTasks } from '../../src/tasks/run-tasks.ts';
 import { takeSlot } from '../../src/tasks/take-slot.ts';
 import { takeTurn } from '../../src/tasks/take-turn.ts';
@@ -199,7 +199,7 @@ export class ChainWorld {
     const slot = { stage: 'bill-station', partnerOrgId: this.#orgId(partner), slotNo: 1 } as const;
     const taken = await takeSlot(this.#stages.engine, slot);
     if (taken === null) throw new Error('the slot is held');
-    await giveBack(this.#stages.engine, taken.right);
+    await releaseSlot(this.#stages.engine, taken.right);
     const rows = await this.#store.many<{ pushId: string; stationNo: string }>(
       `SELECT ${pick(Tasks, 'pushId')}, ${Tasks.taskData}->>'$.partnerStationNo' stationNo FROM ${Tasks}
         WHERE ${Tasks.claimable} = 1 AND ${Tasks.stage} = 'bill-station' AND ${Tasks.partnerOrgId} = ?

@@ -149,7 +149,7 @@ export class TaskModel {
   }
 
   /** A worker frees its slot and returns its tasks. This counts as neither a retry nor a crash (ENG-11). */
-  giveBack(slotNo: number): void {
+  releaseSlot(slotNo: number): void {
     const slot = this.slot(slotNo);
     const due = this.#nextDuePosition();
     for (const task of slot.tasks) Object.assign(task, { status: 'PENDING', due });

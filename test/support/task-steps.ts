@@ -14,7 +14,7 @@ import type { SlotRight } from '../../src/store/tasks/slots.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { acceptTasks } from '../../src/tasks/accept-tasks.ts';
 import { claimTasks } from '../../src/tasks/claim-tasks.ts';
-import { giveBack } from '../../src/tasks/give-back.ts';
+import { releaseSlot } from '../../src/tasks/release-slot.ts';
 import { runBatch } from '../../src/tasks/run-batch.ts';
 import { lockSlotOrThrow } from '../../src/tasks/run-round.ts';
 import { runTasks } from '../../src/tasks/run-tasks.ts';
@@ -176,7 +176,7 @@ async function runHeldTasks(
     handler: toy,
     right,
     limits: { isOver: () => isSliceOver },
-    faults: { outages: 0, refusals: 0 },
+    faults: { outages: 0, unknownErrors: 0 },
   };
   return (await runBatch(turn, tasks)).tasks;
 }
@@ -192,7 +192,7 @@ const workAfterLosingSlot = fc.tuple(anySlot, fc.boolean()).map(
         for (const heldSlot of heldSlots) {
           if (!givesBack && heldSlot.tasks.length === 0) continue;
           const done = givesBack
-            ? giveBack(real.made.engine, heldSlot.right)
+            ? releaseSlot(real.made.engine, heldSlot.right)
             : runHeldTasks(real, heldSlot, () => 'succeeds', true);
           const thrown = await done.then(
             () => null,
@@ -214,8 +214,8 @@ const giveSlotBack = anySlot.map(
       `give slot ${slotNo} back`,
       (model) => model.slot(slotNo).state !== 'free',
       async (model, real) => {
-        model.giveBack(slotNo);
-        await giveBack(real.made.engine, real.heldSlots.get(slotNo)!.right);
+        model.releaseSlot(slotNo);
+        await releaseSlot(real.made.engine, real.heldSlots.get(slotNo)!.right);
         real.heldSlots.delete(slotNo);
       },
     ),

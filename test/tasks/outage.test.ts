@@ -221,6 +221,6 @@ describe('tasks: outages', () => {
     const faults = [{ errno: 1644, sqlState: '45000' }, { errno: 1406, sqlState: '22001' }, {}].map(
       (fields) => infrastructureFaultOf(Object.assign(new Error('refused'), fields)),
     );
-    expect(faults).to.deep.equal(['refusal', null, null]);
+    expect(faults).to.deep.equal(['unknown-error', null, null]);
   });
 });

@@ -2,7 +2,7 @@ import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { lockSlotIfHeld, setSlotCount } from '../../src/store/tasks/slots.ts';
 import type { Store } from '../../src/store/transaction.ts';
-import { giveBack } from '../../src/tasks/give-back.ts';
+import { releaseSlot } from '../../src/tasks/release-slot.ts';
 import { takeSlot } from '../../src/tasks/take-slot.ts';
 import { takeTurn } from '../../src/tasks/take-turn.ts';
 import type { TestStore } from '../support/database.ts';
@@ -164,7 +164,7 @@ describe('tasks: taking a slot', () => {
     const { engine } = makeEngine(store);
     const taken = await takeSlot(engine, slotOf(2));
     await setCap(1);
-    await giveBack(engine, taken!.right);
+    await releaseSlot(engine, taken!.right);
     expect(await readSlot(store, slotOf(2))).to.equal(null);
   });
 

@@ -16,7 +16,7 @@ const TRY_EVERY_MS = 500;
 const SHUTDOWN_TIMEOUT_MS = 3_000;
 
 /** @throws FencedOutError if the slot has another holder by now */
-export async function giveBack(engine: Engine, right: SlotRight): Promise<void> {
+export async function releaseSlot(engine: Engine, right: SlotRight): Promise<void> {
   const handedBack = await engine.store.transaction('give back slot', async (tx) => {
     const slot = await lockOwnSlot(tx, right);
     if (slot === null) throw new FencedOutError(`slot at ${right.stage}, on giving it back`);
@@ -42,7 +42,7 @@ export async function releaseSlotWithRetry(engine: Engine, right: SlotRight): Pr
   const startedMs = monotonicMs();
   for (;;) {
     try {
-      await giveBack(engine, right);
+      await releaseSlot(engine, right);
       return;
     } catch (error) {
       if (error instanceof FencedOutError) return;
