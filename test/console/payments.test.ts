@@ -160,6 +160,8 @@ describe('console: payments', () => {
       await page.goto('/console/today');
       await page.getByRole('navigation').getByRole('link', { name: words.orders }).click();
       await page.getByRole('link', { name: words.pay, exact: true }).click();
+      // The list of orders has the same fields, and stays visible until the next page has loaded.
+      await page.getByRole('button', { name: words.next }).waitFor();
       await page.getByRole('combobox', { name: words.partner, exact: true }).click();
       await page.keyboard.type('晴耕');
       await page.keyboard.press('Enter');
