@@ -12,7 +12,7 @@ import { openTestStore, type TestStore } from '../support/database.ts';
 import { makeEngine } from '../support/engine.ts';
 import { insertRow } from '../support/factory.ts';
 import { askEveryGet, type ListableRouter, listHandlers, walkRoutes } from '../support/routes.ts';
-import { BulkActionItems, BulkActions, Pushes } from '../support/tables.ts';
+import { BulkActionItems, BulkActions, MappingImports, Pushes } from '../support/tables.ts';
 
 const PUSHES = `SELECT ${Pushes.pushId} id FROM ${Pushes}`;
 /** Columns that may contain codes: users quote an error code to support, and choose organisation codes themselves. */
@@ -48,6 +48,13 @@ describe('the operators’ API on the example data', () => {
       difference_status: 'MISMATCHED',
     };
     await insertRow(database.store, BulkActionItems, { ...item, partner_org_id: 860101, amount: '1.00' });
+    await insertRow(database.store, MappingImports, {
+      id: 1,
+      partner_org_id: 860101,
+      is_complete: 1,
+      ignored_headings: '[]',
+      created_by: 'Lin',
+    });
   });
   after(async () => {
     await plane.close();
