@@ -20,7 +20,7 @@ export interface TestStore {
   readonly databaseUrl: string;
   /** Opens a second store on the same database, with its own connections and, if given, another address. */
   openAnother(hooks?: StoreHooks, url?: string): Promise<Store>;
-  /** Closes every store and drops the database. */
+  /** Closes every store and drops the database (but see `leaveDatabasesOn`). */
   drop(): Promise<void>;
 }
 
@@ -59,7 +59,7 @@ export async function openTestStore(
     openAnother: (anotherHooks = {}, url = databaseUrl) => open(anotherHooks, url),
     drop: async () => {
       await Promise.all(opened.map((orm) => orm.close(true)));
-      await onServer(serverUrl, `DROP DATABASE ${name}`);
+      if (serverUrl !== disposableServerUrl) await onServer(serverUrl, `DROP DATABASE ${name}`);
     },
   };
 }
@@ -96,6 +96,13 @@ function migratedOnce(serverUrl: string): Promise<string> {
     return name;
   })();
   return template;
+}
+
+let disposableServerUrl: string | null = null;
+
+/** Saves the time of dropping each database on this server, because the next run deletes all its data anyway. */
+export function leaveDatabasesOn(serverUrl: string): void {
+  disposableServerUrl = serverUrl;
 }
 
 /** Called at the end of the run. */

@@ -8,7 +8,7 @@ import type { Runnable, Runner, Suite } from 'mocha';
 import { type Stack, startStack } from '../../src/stack/embedded-stack.ts';
 import type { MysqlOptions } from '../../src/stack/mysql.ts';
 import type { DatabaseFlavour } from '../../src/stack/programs.ts';
-import { dropTemplate } from './database.ts';
+import { dropTemplate, leaveDatabasesOn } from './database.ts';
 import { printFigures } from './figures.ts';
 import { FULL_RUN } from './full-run.ts';
 import { exitIfStillOpen } from './still-open.ts';
@@ -95,6 +95,7 @@ export async function mochaGlobalSetup(this: Runner): Promise<void> {
     mysqlOptions: FULL_RUN ? {} : { ...QUICK_MYSQL, ...CHEAP_TABLES },
     log: (line) => console.log(`  ${line}`),
   });
+  if (!FULL_RUN && running.origin !== 'given') leaveDatabasesOn(running.databaseUrl);
   process.env.DATABASE_URL = running.databaseUrl;
   process.env.REDIS_URL = running.redisUrl;
   console.log(`  Tests run on ${describe(running)}`);
