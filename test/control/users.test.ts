@@ -438,6 +438,28 @@ describe('control: users', () => {
     });
   });
 
+  it('the Chinese sign-in pages name their fields, the reason for a refusal and the length of a session', async () => {
+    const expectRefusal = async (form: Record<string, string>, phrases: readonly string[]) => {
+      const { text } = await plane.askBare('/admin/login', {
+        method: 'POST',
+        body: new URLSearchParams(form),
+        headers: { 'accept-language': 'zh' },
+      });
+      for (const phrase of phrases) expect(text).to.contain(phrase);
+    };
+    await expectRefusal({ token: 'wrong' }, [
+      '>您的姓名',
+      '管理令牌不正确。',
+      '12 小时内有效；创建第一个用户后失效',
+    ]);
+    await addUser(testStore.store, 'Li', []);
+    await expectRefusal({ name: 'Li', password: 'wrong' }, [
+      '>密码',
+      '用户名或密码不正确。',
+      '12 小时内有效。需要用户',
+    ]);
+  });
+
   it('the password page does not ask for a token when it refuses a sign-in from another site', async () => {
     await addUser(testStore.store, 'Li', []);
     for (const [language, advice] of Object.entries({ en: 'Please sign in here.', zh: '请在此页面登录。' })) {
