@@ -199,6 +199,23 @@ describe('probes, headers and files', () => {
     }
   });
 
+  it('a process without the API answers unknown and failing routes with problem documents, and logs the failure', async () => {
+    const logged: string[] = [];
+    const app = createOpsApp({
+      log: pino({}, { write: (line) => logged.push(JSON.parse(line).msg) }),
+      store: {} as never,
+      redis: { ping: async () => {} },
+      stopping: new AbortController().signal,
+      mounts: [{ path: '/metrics', handler: () => Promise.reject(new Error('broken')) }],
+    });
+    for (const [path, expected] of Object.entries({ '/nowhere': 404, '/metrics': 500 })) {
+      const { status, headers } = await get(app, path);
+      expect(status, path).to.equal(expected);
+      expect(headers['content-type'], path).to.contain('application/problem+json');
+    }
+    expect(logged).to.deep.equal(['request failed']);
+  });
+
   it('RUN-7 a check that hangs is awaited for two seconds, is not started again, and fails five seconds after the last success', () =>
     withStoppedClock(async (setMs) => {
       let checks = 0;
