@@ -264,7 +264,10 @@ describe('metrics: figures of one process', () => {
   it('MON-4 routes after the first 300 and unusual methods count as "other"; an unfinished response counts as "aborted"', async () => {
     const begin = createRequestCounter(metrics.registry);
     const count = (method: string, baseUrl: string, writableFinished = true) =>
-      begin({ method, baseUrl } as Request)({ writableFinished, statusCode: 200 } as Response, 1);
+      begin({ method, baseUrl } as Request)(
+        { headersSent: true, writableFinished, statusCode: 200 } as Response,
+        1,
+      );
     for (let route = 0; route < 302; route++) count('GET', `/${route}`);
     count('PROPFIND', '/0', false);
     expect((await counted('http_requests')).slice(300)).to.deep.equal([
