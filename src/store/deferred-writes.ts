@@ -6,6 +6,9 @@
  * statement that names their table or columns, so ordinary SQL sees current data. SQL inside `Sql.withDeferred` is the
  * exception: there, the callback must read the rows of that kind from its map. A savepoint that rolls back restores
  * them. Queries through `tx.em` are not noticed, so do not defer rows that are loaded as entities.
+ *
+ * A kind (`DeferredKind`) is one sort of deferred rows, with the function that writes them and a test for the
+ * statements that need them. What is left when `deferringWrites` ends is written then.
  */
 import { assert } from '../errors.ts';
 import type { DeferredKind, Sql } from './sql.ts';
@@ -38,6 +41,7 @@ export class DeferredWrites {
     }
   }
 
+  /** The transaction calls this before each statement. */
   async writeNeededBy(sql: Sql, statement: string): Promise<void> {
     for (const kind of this.#rows.keys()) if (kind.isNeededBy(statement)) await this.#write(sql, kind);
   }

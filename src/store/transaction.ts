@@ -114,6 +114,7 @@ export class Transaction extends SqlRunner implements Sql {
   ): Promise<Entity> {
     const meta = this.em.getMetadata(entity);
     const { text, values } = insertOf(meta as never, data);
+    // A row either brings its primary key, or gets one from the database.
     const givenId = (data as Record<string, string | undefined>)[meta.primaryKeys[0]!];
     if (givenId !== undefined) await this.changeExactly(1, `adding a ${meta.className}`, text, values);
     const added = await this.lock(entity, givenId ?? (await this.insert(text, values)));
@@ -163,6 +164,7 @@ export class Transaction extends SqlRunner implements Sql {
     return unitOfWork.getChangeSets().map(({ meta }) => meta.tableName);
   }
 
+  /** Every statement passes here: first the changes in memory that it needs are written, then it is sent. */
   protected override async run(
     statement: string,
     values: readonly SqlValue[],
@@ -235,6 +237,7 @@ export class Transaction extends SqlRunner implements Sql {
     }
   }
 
+  /** Outside of `deferringWrites`, the rows are written as soon as `work` returns. */
   override withDeferred<Row, T>(
     kind: DeferredKind<Row>,
     work: (rows: Map<string, Row>) => Promise<T>,
@@ -250,6 +253,7 @@ export class Transaction extends SqlRunner implements Sql {
   /** Runs `work` in a savepoint (NESTED). If it rolls back, its `atEnd` and `afterCommit` callbacks are dropped. */
   async nested<T>(work: (inner: Transaction) => Promise<T>): Promise<T> {
     await this.writeChanges();
+    // The savepoint collects its own callbacks and guards. They are taken over at the end, only if it succeeds.
     const followUps: (AfterCommit | NewWork)[] = [];
     let atEnd: readonly AtEnd[] = [];
     let lockedGuards: ReadonlyMap<string, bigint> = new Map();
@@ -334,6 +338,7 @@ export class Store extends SqlRunner implements Sql {
     await this.#ids.raiseIfOld();
   }
 
+  /** The retry loop. `watchIds` creates the check of new ids for each attempt; null means no check. */
   async #run<T>(
     name: string,
     work: (tx: Transaction) => Promise<T>,
@@ -349,6 +354,7 @@ export class Store extends SqlRunner implements Sql {
       } catch (thrown) {
         const error = outermost.abortedBy ?? thrown;
         if (attempt >= CONFLICT_RETRIES_MAX) throw error;
+        // The database was restored or restarted, so the new ids may have been used before.
         if (error instanceof OldCountersError) {
           await this.#ids.raiseIfOld();
           continue;

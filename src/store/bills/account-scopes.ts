@@ -1,6 +1,9 @@
 /**
  * Statements for refreshing accounts, which works out what is payable: they read the differences with the partner's
  * bills, and store the outcome for each account (ACC-5, ACC-13).
+ *
+ * In a difference, `stationId` is the platform station and `shareMonth` the bill month. `partnerQueryStatus` is the
+ * verification status of the partner's bill.
  */
 import { compareIds } from '../../domain/ids.ts';
 import { IncomeDifference } from '../entities/difference.ts';
@@ -66,7 +69,7 @@ export async function listDifferencesWithBills(
 ): Promise<DifferenceWithBill[]> {
   if (diffIds.length === 0 || stationIds.length === 0) return [];
   // Differences that this transaction has changed may exist only in memory so far (`changed`). Only the others are read
-  // from the table.
+  // from the table. Outside of `withDeferred`, this SELECT would first cause all of them to be written.
   const differences = await sql.withDeferred(CHANGED_DIFFERENCES, async (changed) => {
     const storedIds = diffIds.filter((id) => !changed.has(id));
     const stored =
@@ -83,6 +86,7 @@ export async function listDifferencesWithBills(
   );
 }
 
+/** Does for differences in memory what the join in `WITH_BILLS` does for stored ones. */
 async function withBills(sql: Sql, differences: readonly DifferenceWrite[]): Promise<DifferenceWithBill[]> {
   if (differences.length === 0) return [];
   const bills = await sql.many(BILLS, [differences.flatMap(({ row }) => row.partnerBillId ?? [])]);

@@ -1,9 +1,12 @@
 /**
- * Statements on `income_diff_handover`: stations whose bills are written and must now be compared (STA-16, STA-17). A
- * message is a task of the comparison stage, for several of these stations.
+ * Statements on hand-overs (`income_diff_handover`). A hand-over says that a station's bills of one push are written
+ * and must now be compared (STA-16, STA-17). It is open until it is assigned to a message: a task of the comparison
+ * stage, for several stations. The stations that go into one message are a segment.
  *
- * A hand-over is open until it is assigned to a message. New hand-overs may stay in the transaction's memory for a
- * while (`withDeferred`), so the functions look there first, and query the table for the rest.
+ * A transaction that runs several stages keeps its new hand-overs in memory, so that each is inserted with its message
+ * and needs no UPDATE (ENG-20). `lockHandoversOf` and `assignToMessage` work on these rows through `withDeferred`.
+ * Before any other statement on the table, and at the latest before the commit, they are inserted automatically. In
+ * other transactions, `insertHandovers` inserts them at once.
  */
 import { compareIds } from '../../domain/ids.ts';
 import { Place } from '../../domain/place.ts';
@@ -28,7 +31,14 @@ const w = alias(PushedRowPlace, 'w');
 /** The `messageTaskId` of an open hand-over. */
 export const NO_MESSAGE = '0';
 
-export type Handover = RowOf<typeof LOCK_OF_TASKS>;
+const HANDOVER_COLUMNS = typed`${pick(h, 'stationTaskId', 'partnerOrgId', 'pushId', 'partnerStationNo', 'platformStationId')},
+    ${pick(h, 'firstRowNo', 'lastRowNo', 'billCount', 'batchDeduction')}`;
+
+/**
+ * Its key is `stationTaskId`, the task that wrote the bills. They came from the push's rows `firstRowNo` to
+ * `lastRowNo`. `batchDeduction` is the station's total deduction at that time.
+ */
+export type Handover = RowOf<typeof HANDOVER_COLUMNS>;
 
 const INSERT = `INSERT INTO ${tableName(DiffHandover)}
   (${columnNames(DiffHandover, 'stationTaskId', 'partnerOrgId', 'pushId', 'partnerStationNo')},
@@ -37,7 +47,10 @@ const INSERT = `INSERT INTO ${tableName(DiffHandover)}
 
 type NewHandover = Handover & { readonly messageTaskId: string };
 
-/** Keyed by the station's task. The insert is deferred, so that it can include the message's task (ENG-20). */
+/**
+ * The hand-overs in memory, by `stationTaskId`. The transaction calls `write` before a statement for which `isNeededBy`
+ * is true: here, one whose text contains the table's name.
+ */
 const NEW_HANDOVERS: DeferredKind<NewHandover> = {
   isNeededBy: (statement) => statement.includes(h.text),
   write: writeHandovers,
@@ -83,15 +96,16 @@ const IN_FIRST_ATTEMPT = `SELECT ${tasks.id} id FROM ${tasks}
   WHERE ${tasks.pushId} = ? AND ${tasks.stage} = 'bill-station'
     AND ${isInFirstAttempt(tasks)} LIMIT 1`;
 
-/** Whether a station task of the push is in its first attempt: no end, retry, crash or stop yet (STA-17, STA-18). */
+/**
+ * Whether more hand-overs of the push are to be expected soon, because one of its station tasks is in its first
+ * attempt: no end, retry, crash or stop yet (STA-17, STA-18).
+ */
 export async function isAnyStationInFirstAttempt(sql: Sql, pushId: string): Promise<boolean> {
   const row = await sql.maybeOne(IN_FIRST_ATTEMPT, [pushId]);
   return row !== null;
 }
 
-const HANDOVER = typed`${pick(h, 'stationTaskId', 'partnerOrgId', 'pushId', 'partnerStationNo', 'platformStationId')},
-    ${pick(h, 'firstRowNo', 'lastRowNo', 'billCount', 'batchDeduction')}`;
-const LOCK_OF_TASKS = typed`SELECT ${HANDOVER} FROM ${h} FORCE INDEX (PRIMARY)
+const LOCK_OF_TASKS = typed`SELECT ${HANDOVER_COLUMNS} FROM ${h} FORCE INDEX (PRIMARY)
   WHERE ${h.stationTaskId} IN (?) AND ${h.messageTaskId} = ${NO_MESSAGE} ORDER BY ${h.stationTaskId} FOR UPDATE`;
 
 /** Locks the open hand-overs of these stations' tasks, in the order of the tasks. */
@@ -111,13 +125,13 @@ export async function lockHandoversOf(sql: Sql, stationTaskIds: readonly string[
 /** `waitedMs` is never negative: a hand-over dated by a clock that was ahead does not wait longer than others. */
 export type OpenHandover = Handover & { readonly waitedMs: number };
 
-const OPEN = typed`SELECT ${HANDOVER},
+const OPEN = typed`SELECT ${HANDOVER_COLUMNS},
     CAST(ABS(TIMESTAMPDIFF(MICROSECOND, ${h.createTime}, NOW(3))) / 1000 AS DOUBLE) ${AS.number('waitedMs')}
   FROM ${h} FORCE INDEX (idx_handover_open)
   WHERE ${h.partnerOrgId} = ? AND ${h.messageTaskId} = ${NO_MESSAGE} AND ${h.pushId} = ?
   ORDER BY ${h.stationTaskId}`;
 
-/** Locks hand-overs of whole stations, in the order of their tasks. Skips those that another process has locked. */
+/** Locks open hand-overs of one push, in the order of their tasks. Skips those that another process has locked. */
 export async function lockOpenHandovers(
   sql: Sql,
   where: { partnerOrgId: string; pushId: string; limit: number },
@@ -131,7 +145,10 @@ export async function lockOpenHandovers(
 const ASSIGN = `UPDATE ${h} SET ${h.messageTaskId} = ?
   WHERE ${h.stationTaskId} IN (?) AND ${h.messageTaskId} = ?`;
 
-/** Moves stations into a message: when a segment is closed, a message is split, or parts of it are set aside. */
+/**
+ * Moves hand-overs into the message `toTaskId`. `fromTaskId` is `NO_MESSAGE` for open ones, or their present message if
+ * that is split or some of its stations are set aside.
+ */
 export async function assignToMessage(
   sql: Sql,
   move: { stationTaskIds: readonly string[]; fromTaskId: string; toTaskId: string },
@@ -188,6 +205,8 @@ export async function listHandedOverBills(
   handovers: readonly Handover[],
 ): Promise<HandedOverBill[]> {
   const where = inRanges(w, handovers);
+  // The places of pushed rows may be in memory too: `moved` has those that this transaction has changed but not
+  // written. They are newer than the table's, so the place is tested below and not in the statement.
   return sql.withDeferred(MOVED_PLACES, async (moved) => {
     const rows = await sql.many(
       typed`${HANDED_OVER_BILLS} WHERE ${where.condition} ORDER BY ${w.pushId}, ${w.rowNo}`,

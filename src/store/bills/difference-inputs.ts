@@ -55,7 +55,10 @@ const PARTNER_BILLS = typed`SELECT ${PARTNER_BILL_SIDE}
   FROM ${b}
   LEFT JOIN ${a} ON ${a.id} = ${b.customerAccountId} AND ${a.delFlag} = 0
   WHERE ${b.id} IN (?)`;
-/** The account is joined twice: `owner` finds the bills even if it is deleted, and then `a` makes `accountId` null. */
+/**
+ * The account is joined twice: `owner` finds the bills even if it is deleted, and then `partnerAccount` makes
+ * `accountId` null.
+ */
 const PARTNER_BILLS_OF_MONTHS = typed`SELECT ${PARTNER_BILL_SIDE}, ${pick(owner, 'partnerStationNo')}
   FROM ${owner}
   JOIN ${b} ON ${b.customerAccountId} = ${owner.id} AND ${b.delFlag} = 0

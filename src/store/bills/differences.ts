@@ -4,7 +4,8 @@
  * platform station (`stationId`) and the bill month (`shareMonth`).
  *
  * New differences are inserted at once, because their ids are needed. Updates may stay in the transaction's memory
- * (`CHANGED_DIFFERENCES`), so that the payable amounts can be added before the row is written.
+ * (`CHANGED_DIFFERENCES`), so that the payable amounts can be added before the row is written. They are written before
+ * the next statement on the table outside of `withDeferred`, at the latest before the commit.
  */
 
 import type { DifferenceStatus, SideAmounts } from '../../domain/difference.ts';
@@ -104,6 +105,7 @@ export interface DifferenceWrite {
 export const CHANGED_DIFFERENCES: DeferredKind<DifferenceWrite> = {
   isNeededBy: (statement) => statement.includes(d.text),
   async write(sql, writes) {
+    // Writes with and without `payment` have different columns, so each group gets its own statement.
     for (const group of Map.groupBy(writes, ({ payment }) => payment === undefined).values())
       await upsertAndReadBack(sql, group);
   },
@@ -115,6 +117,7 @@ const NO_CHECK = { result: null, reason: null };
  * Inserts or updates differences of one partner (DIF-7, DIF-8). The rows must be sorted by key, and the caller holds
  * their stations' guards. The result of a pre-rent check belongs to one push and is cleared by the next (ACC-16).
  * Updates may be deferred. Each row is read back and checked when it is written.
+ * @returns the differences that existed before, and all differences with their new values
  */
 export function saveDifferences(
   sql: Sql,
@@ -133,6 +136,7 @@ export function saveDifferences(
       if (stored === undefined) continue;
       const { id, acceptNo, preRentCheckResult: result, preRentCheckReason: reason } = stored;
       assert(!changed.has(id), `a message names station-month ${differenceKey(row)} twice`);
+      // An equal `acceptNo` means that the same push is compared again, so its check stays valid.
       changed.set(id, { id, row, preRentCheck: acceptNo === row.acceptNo ? { result, reason } : NO_CHECK });
       after.push({
         ...row,
@@ -146,6 +150,7 @@ export function saveDifferences(
   });
 }
 
+/** True if the upsert brings the values that are already stored. `<=>` also counts two NULLs as equal. */
 const UNCHANGED = VALUE_COLUMNS.map((column) => `${column} <=> VALUES(${column})`).join(' AND ');
 
 /**
@@ -233,6 +238,7 @@ async function listStored(sql: Sql, rows: readonly DifferenceRow[]) {
     stations,
     months,
   ]);
+  // The statement finds every combination of these stations and months, which may be more than was asked for.
   return found.filter((row) => keys.has(differenceKey(row)));
 }
 

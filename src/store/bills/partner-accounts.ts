@@ -14,6 +14,7 @@ const a = alias(PartnerAccount, 'a');
 const accounts = alias(PartnerAccount);
 const p = alias(Push, 'p');
 const r = alias(PushedRow, 'r');
+/** The columns of the subquery `h`. */
 const h = picked(PushedRow, 'h');
 
 const stored = (column: Column<unknown>) => `${accounts}.${column}`;

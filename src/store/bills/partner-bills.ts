@@ -2,6 +2,9 @@
  * Statements on the partners' bills (`fi_customer_bill_partner`). Bills are copied from pushed rows inside the
  * database. The last push wins: each bill stores its order number (`dataVersion`, then `acceptNo`) and the row that
  * wrote it.
+ *
+ * A range is a run of row numbers in one push. The imported fragments (`ROWS_WITH_PARTNER`, `ACCOUNT_OF_ROW`,
+ * `BILL_OF_ROW`) join a pushed row with its push, partner, account and bill, under the same SQL aliases as below.
  */
 import type { LostVerification } from '../../domain/verification.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
@@ -68,6 +71,7 @@ const WRITTEN = [
 export async function upsertPartnerBills(sql: Sql, ranges: readonly RowRange[]): Promise<void> {
   const updated = await updateExistingBills(sql, ranges);
   const rows = ranges.reduce((sum, { firstRowNo, lastRowNo }) => sum + lastRowNo - firstRowNo + 1, 0);
+  // If every row has updated a bill, none can be missing.
   if (updated < rows) await insertMissingBills(sql, ranges);
 }
 
@@ -176,6 +180,7 @@ export function payableValueOf(
   return `GREATEST(0, ${bill.rent} - COALESCE(${bill.deductionAmount}, 0) - COALESCE(${bill.freezeAmount}, 0))`;
 }
 
+/** `partnerQueryStatus` is the verification status. `AND NOT` skips bills that already have these values. */
 const RESET_VERIFICATION = `UPDATE ${bills}
   SET ${bills.lostVerification} = IF(${bills.partnerQueryStatus} = 'VERIFIED', ?, ${bills.lostVerification}),
       ${bills.partnerQueryStatus} = 'NOT_VERIFIED', ${bills.unqualifiedFlag} = 0, ${bills.unqualifiedReason} = NULL,

@@ -97,6 +97,7 @@ const INSERT = `INSERT INTO ${tableName(PlatformBill)}
   (${columnNames(PlatformBill, 'customerAccountId', 'partnerOrgId', 'smallStationId', 'billYearMonth')},
    ${columnNames(PlatformBill, ...BILL_AMOUNTS)})`;
 const overwrite = (column: Column<unknown>) => `${column} = VALUES(${column})`;
+/** In an upsert, `table.column` is the stored value, and `VALUES(column)` the new one. */
 const resetIfDeleted = (column: Column<unknown>, fallback: string) =>
   `${column} = IF(${bills}.${bills.delFlag} = 1, ${fallback}, ${bills}.${column})`;
 const OR_UPDATE = `ON DUPLICATE KEY UPDATE
@@ -148,6 +149,7 @@ export interface JudgedBill extends Picked<typeof b, 'billYearMonth' | 'partnerQ
   readonly platformStationId: string;
 }
 
+/** The parameters are pairs of station and month as JSON, which become the table `v`, and the partner. */
 const JUDGED_BILLS = typed`SELECT ${b.id.as('partnerBillId')}, ${pick(m, 'platformStationId')},
     ${pick(b, 'billYearMonth', 'partnerQueryStatus')}
   FROM JSON_TABLE(?, '$[*]' COLUMNS (stationId BIGINT UNSIGNED PATH '$[0]',

@@ -4,6 +4,10 @@
  *
  * To update many rows with one statement, their values are sent as a JSON array of arrays. `JSON_TABLE` turns it into
  * the table `v`; the first value of each row is its id.
+ *
+ * A transaction that runs several stages keeps two things in memory, so that it writes them only once: updates of
+ * differences (`CHANGED_DIFFERENCES`), and the accounts whose totals are due (`OUTDATED_TOTALS`). `withDeferred` gives
+ * access to them. They are written before another statement needs them, at the latest before the commit.
  */
 
 import { compareIds } from '../../domain/ids.ts';
@@ -40,14 +44,15 @@ const JSON_COLUMNS = `id BIGINT UNSIGNED PATH '$[0]', paymentStatus VARCHAR(24) 
   paidAmount DECIMAL(18, 2) PATH '$[2]', currentPayable DECIMAL(18, 2) PATH '$[3]'`;
 const BILL_TABLES = [
   {
-    update: updateOf(alias(PartnerBill, 't')),
+    update: billUpdateOf(alias(PartnerBill, 't')),
     idOf: (projection: ProjectionToWrite) => projection.partnerBillId,
   },
   {
-    update: updateOf(alias(PlatformBill, 't')),
+    update: billUpdateOf(alias(PlatformBill, 't')),
     idOf: (projection: ProjectionToWrite) => projection.platformBillId,
   },
 ];
+/** `checked` is 1 if the row brings a new pre-rent check, with its `result` and `reason`. */
 const UPDATE_DIFFERENCES = `UPDATE JSON_TABLE(?, '$[*]' COLUMNS (${JSON_COLUMNS}, checked INT PATH '$[4]',
                      result VARCHAR(8) PATH '$[5]', reason VARCHAR(255) PATH '$[6]')) v
    STRAIGHT_JOIN ${t} ON ${t.id} = v.id
@@ -92,7 +97,7 @@ async function updateDifferences(sql: Sql, projections: readonly ProjectionToWri
 type ProjectionColumns = Readonly<Record<'paymentStatus' | 'paidAmount' | 'currentPayable', Column<unknown>>>;
 
 /** Most pushes leave these values as they are. The WHERE clause skips such bills. */
-function updateOf(bill: Statement & ProjectionColumns & { readonly id: Column<unknown> }): string {
+function billUpdateOf(bill: Statement & ProjectionColumns & { readonly id: Column<unknown> }): string {
   return `UPDATE JSON_TABLE(?, '$[*]' COLUMNS (${JSON_COLUMNS})) v
    STRAIGHT_JOIN ${bill.text} ON ${bill.id} = v.id
     SET ${assignProjection(bill)}
@@ -105,6 +110,7 @@ function assignProjection(row: ProjectionColumns): string {
         ${row.currentPayable} = v.currentPayable`;
 }
 
+/** One row for `JSON_COLUMNS`, or none if the bill does not exist. */
 function valuesOf(id: string | null, projection: ProjectionToWrite): (string | null)[][] {
   return id === null
     ? []
@@ -178,6 +184,7 @@ export async function recalculateAccounts(
   if (accountIds.length === 0) return;
   await sql.withDeferred(OUTDATED_TOTALS, async (outdated) => {
     await writeTotals(sql, side, accountIds, currentMonth);
+    // These totals are current now, so a deferred recalculation is no longer needed.
     if (side === 'partner') for (const id of accountIds) outdated.delete(id);
   });
 }
@@ -223,6 +230,7 @@ async function writeTotals(
   currentMonth: string | null,
 ): Promise<void> {
   const { sum, write } = ACCOUNTS[side];
+  // No bill has the month ''.
   const found = await sql.many(sum, [currentMonth ?? '', accountIds]);
   const byAccount = new Map(found.map((sums) => [sums.accountId, sums]));
   const rows = accountIds.map((id) => [id, ...SUMS.map((name) => byAccount.get(id)?.[name] ?? null)]);
@@ -247,19 +255,19 @@ function selectSumsOf(bills: typeof partnerBill | typeof platformBill) {
  * so the fields of the current month then keep their values.
  * @param extraAssignments empty, or ending with a comma
  */
-function updateTotalsOf(a: typeof partnerAccount | typeof platformAccount, extraAssignments: string): string {
+function updateTotalsOf(account: typeof partnerAccount | typeof platformAccount, extraAssignments: string): string {
   return `UPDATE JSON_TABLE(?, '$[*]' COLUMNS (id BIGINT UNSIGNED PATH '$[0]', billCount INT UNSIGNED PATH '$[1]',
          rent DECIMAL(30, 2) PATH '$[2]', preRent DECIMAL(30, 2) PATH '$[3]', freeze DECIMAL(30, 2) PATH '$[4]',
          deduction DECIMAL(30, 2) PATH '$[5]', payable DECIMAL(30, 2) PATH '$[6]', paid DECIMAL(30, 2) PATH '$[7]',
          firstMonth CHAR(7) PATH '$[8]', lastMonth CHAR(7) PATH '$[9]', monthRent DECIMAL(30, 2) PATH '$[10]')) v
-  STRAIGHT_JOIN ${a} ON ${a.id} = v.id
-    SET ${a.billCount} = COALESCE(v.billCount, 0), ${a.totalRent} = COALESCE(v.rent, 0),
-        ${a.totalPreRent} = COALESCE(v.preRent, 0), ${a.totalFreeze} = COALESCE(v.freeze, 0),
-        ${a.totalDeduction} = COALESCE(v.deduction, 0), ${a.totalPayable} = COALESCE(v.payable, 0),
-        ${a.totalPaid} = COALESCE(v.paid, 0), ${extraAssignments}
-        ${a.firstBillMonth} = v.firstMonth, ${a.lastBillMonth} = v.lastMonth,
-        ${a.currentMonthRent} =
-          IF(? >= COALESCE(${a.currentMonth}, ''), COALESCE(v.monthRent, 0), ${a.currentMonthRent}),
-        ${a.currentMonth} = IF(? >= COALESCE(${a.currentMonth}, ''), ?, ${a.currentMonth}),
-        ${a.updateTime} = NOW(3)`;
+  STRAIGHT_JOIN ${account} ON ${account.id} = v.id
+    SET ${account.billCount} = COALESCE(v.billCount, 0), ${account.totalRent} = COALESCE(v.rent, 0),
+        ${account.totalPreRent} = COALESCE(v.preRent, 0), ${account.totalFreeze} = COALESCE(v.freeze, 0),
+        ${account.totalDeduction} = COALESCE(v.deduction, 0), ${account.totalPayable} = COALESCE(v.payable, 0),
+        ${account.totalPaid} = COALESCE(v.paid, 0), ${extraAssignments}
+        ${account.firstBillMonth} = v.firstMonth, ${account.lastBillMonth} = v.lastMonth,
+        ${account.currentMonthRent} =
+          IF(? >= COALESCE(${account.currentMonth}, ''), COALESCE(v.monthRent, 0), ${account.currentMonthRent}),
+        ${account.currentMonth} = IF(? >= COALESCE(${account.currentMonth}, ''), ?, ${account.currentMonth}),
+        ${account.updateTime} = NOW(3)`;
 }

@@ -18,7 +18,7 @@ const p = alias(PartnerTable, 'p');
 const w = alias(PushedRowPlace, 'w');
 
 /**
- * True if bill `b` should have been refreshed since its last push. `w` is the place of the pushed row that wrote it.
+ * True if `bill` should have been refreshed since its last push. `rowPlace` is the place of the row that wrote it.
  * - The row was removed because of its age, or
  * - the row is not in a place before the refresh (`NOT_REFRESHED`), or
  * - the row no longer waits, for example after a failure, and the bill was verified, which refreshes it too.

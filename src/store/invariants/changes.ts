@@ -6,6 +6,9 @@
  * rows are inspected if their push is still being processed, or was completed since then. Bill locks are released, and
  * can lose their submit, without a guard. So they are also inspected if something has happened to their payment order.
  * Other changes, such as rows that were removed, are found at night, when everything is inspected.
+ *
+ * `readChanges` collects the stations (as ids of their mappings) and the pushes. `listChangedRanges` translates them
+ * for one `ScanKey`: a table with the key by which the inspection reads it in parts.
  */
 
 import { NO_PUSH } from '../../domain/ids.ts';
@@ -137,7 +140,7 @@ const JOIN_PLATFORM_ACCOUNT = `JOIN ${ownAccount}
 const PARTNER_BILL_IDS = typed`SELECT ${b.id.as('keyValue')} FROM ${m} ${JOIN_PARTNER_ACCOUNT}
   JOIN ${b} ON ${b.customerAccountId} = ${a.id}`;
 
-/** For each table with data of stations, the statement that finds its rows from the station mappings `m`. */
+/** For each table with data of stations, the statement that finds its rows from `mapping`. */
 const KEYS_BY_STATION = new Map<ScanKey, SqlText<{ keyValue: SqlValue }>>([
   [STATION_MAPPINGS, typed`SELECT ${m.id.as('keyValue')} FROM ${m}`],
   [PARTNER_ACCOUNTS, typed`SELECT ${a.id.as('keyValue')} FROM ${m} ${JOIN_PARTNER_ACCOUNT}`],
@@ -196,6 +199,7 @@ const ROW_NO_MAX = 4_294_967_295;
 
 /** All keys of these pushes. A key is a push id, or a push id and a row number. */
 function keysOfPushes({ columns }: ScanKey, { from, to }: PushSpan): KeySpan {
+  // The lower limit is exclusive, so it is the last possible key of the push before.
   const after = String(from - 1n);
   return columns.length === 1
     ? { after: [after], upTo: [String(to)] }

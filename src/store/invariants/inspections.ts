@@ -1,4 +1,11 @@
-/** Statements on inspections: their runs, the result of each rule, and the findings (INV-1). */
+/**
+ * Statements on inspections: their runs, the result of each rule, and the findings (INV-1).
+ *
+ * A run checks the consistency rules, either for all data or for recent changes (its scope). It goes through
+ * `beginInspection`, `setCheckedRules` and `saveInspectionResults`. A finding is one violation of a rule.
+ *
+ * There are two template tags: `sql` turns values into parameters, while `typed` is plain text with `?` for them.
+ */
 import type {
   Finding,
   FindingReference,
@@ -28,8 +35,10 @@ import {
   verbatim,
 } from '../statement.ts';
 
+// An alias without an SQL name writes its columns without a prefix. It is for statements on a single table.
 const earlier = alias(InspectionRun, 'earlier');
 const findings = alias(InspectionFinding);
+const f = alias(InspectionFinding, 'f');
 const itsResult = alias(InspectionResult, 'result');
 const itsRun = alias(InspectionRun, 'run');
 const results = alias(InspectionResult);
@@ -62,9 +71,9 @@ export async function setCheckedRules(sql: Sql, runId: string, count: number): P
 export async function saveInspectionResults(
   sql: Sql,
   runId: string,
-  results: readonly RuleResult[],
+  ruleResults: readonly RuleResult[],
 ): Promise<void> {
-  for (const result of results) {
+  for (const result of ruleResults) {
     await sql.change(
       `INSERT INTO ${tableName(InspectionResult)}
          (${columnNames(InspectionResult, 'runId', 'ruleCode', 'outcome')},
@@ -82,9 +91,9 @@ export async function saveInspectionResults(
   );
 }
 
-async function insertFindings(sql: Sql, runId: string, { code, findings }: RuleResult): Promise<void> {
-  for (let from = 0; from < findings.length; from += FINDINGS_PER_INSERT) {
-    const chunk = findings.slice(from, from + FINDINGS_PER_INSERT);
+async function insertFindings(sql: Sql, runId: string, result: RuleResult): Promise<void> {
+  for (let from = 0; from < result.findings.length; from += FINDINGS_PER_INSERT) {
+    const chunk = result.findings.slice(from, from + FINDINGS_PER_INSERT);
     await sql.change(
       `INSERT INTO ${tableName(InspectionFinding)}
          (${columnNames(InspectionFinding, 'runId', 'ruleCode')},
@@ -92,7 +101,7 @@ async function insertFindings(sql: Sql, runId: string, { code, findings }: RuleR
        VALUES ${chunk.map(() => '(?, ?, ?, ?, ?)').join(', ')}`,
       chunk.flatMap((finding) => [
         runId,
-        code,
+        result.code,
         finding.targetType,
         finding.targetId,
         JSON.stringify(finding.detail),
@@ -103,19 +112,19 @@ async function insertFindings(sql: Sql, runId: string, { code, findings }: RuleR
 
 /** Removes inspections older than the latest `kept` runs, a limited number of rows at a time. */
 export async function removeOldInspections(sql: Sql, kept: number): Promise<void> {
-  const oldest = await sql.maybeOne(
+  const oldestKept = await sql.maybeOne(
     typed`SELECT ${pick(runs, 'id')} FROM ${runs} ORDER BY ${runs.id} DESC LIMIT 1 OFFSET ${kept - 1}`,
   );
-  if (oldest === null) return;
+  if (oldestKept === null) return;
   const removed = await sql.change(
     `DELETE FROM ${findings} WHERE ${findings.runId} < ? ORDER BY ${findings.runId}
       LIMIT ${OLD_FINDINGS_PER_RUN_MAX}`,
-    [oldest.id],
+    [oldestKept.id],
   );
   // There may be more old findings. Their runs stay until all of them are removed.
   if (removed === OLD_FINDINGS_PER_RUN_MAX) return;
-  await sql.change(`DELETE FROM ${results} WHERE ${results.runId} < ?`, [oldest.id]);
-  await sql.change(`DELETE FROM ${runs} WHERE ${runs.id} < ?`, [oldest.id]);
+  await sql.change(`DELETE FROM ${results} WHERE ${results.runId} < ?`, [oldestKept.id]);
+  await sql.change(`DELETE FROM ${runs} WHERE ${runs.id} < ?`, [oldestKept.id]);
 }
 
 export interface InspectionRunRow
@@ -176,8 +185,6 @@ export async function listOutcomesSince(
 
 export type ListedFinding = Finding & Picked<typeof f, 'id' | 'runId' | 'ruleCode' | 'createTime'>;
 
-const f = alias(InspectionFinding, 'f');
-
 /** Findings of one run, newest first. A run stores at most some hundred findings of each rule. */
 export async function listFindings(
   db: Sql,
@@ -198,6 +205,7 @@ export async function listFindings(
   const items = await loadRows(
     db,
     ids,
+    // `narrowed` only gives the compiler more exact types, such as that of the JSON in `detail`.
     narrowed<ListedFinding>(
       sql`SELECT ${pick(f, 'id', 'runId', 'ruleCode', 'targetType', 'targetId', 'detail', 'createTime')}
             FROM ${f} WHERE ${f.id} IN (${ids})`,
@@ -212,6 +220,7 @@ export async function listFindings(
  * station by partner and number.
  */
 function isAboutSelectedStation(selection: string): Statement {
+  // Both sides are compared as text of one collation. `verbatim` inserts SQL instead of a parameter.
   const detailText = (member: FindingReference) =>
     verbatim(`CAST(JSON_VALUE(${f.detail}, '$.${member}') AS CHAR) COLLATE utf8mb4_bin`);
   return sql`(${detailText('platformStationId')} IN

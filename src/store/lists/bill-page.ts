@@ -193,6 +193,7 @@ async function findKeysOfPartner(
   return found;
 }
 
+/** One platform station is looked up directly if the table has an index for it. Otherwise `wanted` is joined. */
 function selectKeysOfStations(
   source: BillKeys,
   filter: BillFilter,
@@ -217,6 +218,7 @@ function selectKeysOfStations(
 const m = alias(StationMappingTable, 'm');
 const i = alias(StationSelectionItem, 'i');
 const p = alias(PartnerTable, 'p');
+/** Only the names of the result columns, for expressions that `pick` cannot name. */
 const output = picked(StationMappingTable);
 
 /** The columns of `wantedStations`, as the subquery `wanted`. */
@@ -239,6 +241,7 @@ export function wantedStations(
   }
   // One platform station, with a row for each partner in question. The join is outer, because a partner may have rows
   // of this station without having a mapping to it.
+  // A given partner becomes a table of one row, with the alias and the column name of the partner table.
   const partners =
     partnerOrgId === null ? p : sql`(SELECT ${partnerOrgId} ${columnNames(PartnerTable, 'partnerOrgId')}) p`;
   return sql`

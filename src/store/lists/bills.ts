@@ -4,6 +4,10 @@
  * Each list describes its table for `readBillPage`, which finds the ids of a page in `listIndex` and then loads them
  * with `rowsOf`. If only some stations are shown, they form the subquery `wanted`, and `joinToWanted` finds their rows.
  * A filter that is null is not applied. The "holder" of a row is the payment order that has locked its month.
+ *
+ * The imported fragments come in pairs: `stationNames` needs one of the `joinBy…` joins, `holderColumns` needs
+ * `joinHolder`, and `notesOf` gives both for the users' notes. In a difference, `stationId` is the platform station and
+ * `shareMonth` the bill month. In our own accounts and bills, `smallStationId` is the platform station.
  */
 
 import { BILL_AMOUNTS } from '../../domain/money.ts';
@@ -121,6 +125,7 @@ function partnerBillFilters(filter: PartnerBillFilter) {
   ];
 }
 
+/** `held`: an order has locked the bill. `failed`: its last payment failed. Null means that it does not matter. */
 function filtersOfPart(part: BillPart) {
   const { statuses, held, failed } = billsOfPart(part);
   const mustBe = (isTrue: boolean, condition: Statement) => (isTrue ? condition : sql`NOT ${condition}`);

@@ -101,7 +101,10 @@ export async function sumRetriedPlaces(
 
 const STOP_REQUESTED = sql`EXISTS (SELECT 1 FROM ${r} WHERE ${r.taskId} = ${t.id})`;
 
-/** Leaves out previews whose items are not all stored yet. */
+/**
+ * Leaves out previews whose items are not all stored yet. An action's task is found by its code, which `textInSql`
+ * builds in SQL from the action's id. `narrowed` only tells the compiler the types of the JSON columns.
+ */
 async function loadActions(db: Sql, ids: readonly string[]) {
   const rows = await loadRows(
     db,
@@ -164,6 +167,7 @@ export interface ItemPageRequest {
 
 /** In the order in which they are changed. */
 export async function listItems(db: Sql, actionId: string, filter: ItemFilter, page: ItemPageRequest) {
+  // `stationsOfSelection` is a subquery with the stations of the selection; `wanted` names its columns.
   const conditions = [
     sql`${i.actionId} = ${actionId} AND ${i.itemNo} > ${page.afterItemNo}`,
     filter.state === null ? null : sql`${i.state} = ${ItemState[filter.state]}`,
@@ -174,6 +178,7 @@ export async function listItems(db: Sql, actionId: string, filter: ItemFilter, p
           (SELECT ${wanted.partnerOrgId}, ${wanted.partnerStationNo}
              FROM ${stationsOfSelection(filter.stationSelection)})`,
   ];
+  // The page is cut before the names are joined. The subquery is named `i` like its table, so `item` fits both.
   const rows = await db.many(
     sql`SELECT ${pick(i, 'itemNo', 'state', 'reason', 'partnerOrgId', 'billYearMonth', 'amount')},
                ${pick(i, 'partnerBillId', 'differenceStatus', 'pushId', 'pushRowNo', 'endTime')},

@@ -27,6 +27,7 @@ export interface MissingFilter {
 
 const m = alias(StationMappingTable, 'm');
 const last = outerAlias(PartnerBill, 'last_bill');
+/** Our own account. Its `smallStationId` is the platform station. */
 const ownAccount = outerAlias(PlatformAccount, 'own_account');
 const own = outerAlias(PlatformBill, 'own_bill');
 
@@ -73,6 +74,7 @@ export async function listMissingStations(
   );
   const shown = found.slice(0, page.limit);
   const ids = shown.map((one) => one.id);
+  // `joinByStationNo` also joins the partner's account, from which `ITS_ACCOUNT` and `itsLastMonth` read.
   const notes = notesOf(sql`${month}`);
   const items = await loadRows(
     db,

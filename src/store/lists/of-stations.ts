@@ -1,10 +1,13 @@
 /**
  * Subqueries that find everything about the stations of a stored selection. A list that is filtered by stations is
  * joined with one of them. They begin with the stations, so their cost depends on the number of stations and not on the
- * size of the list. Their results include the partner, because two partners may use the same station number.
+ * size of the list.
  *
- * A selection is a list of stations that a user has pasted; the parameter `selection` is its id. STRAIGHT_JOIN makes
- * MySQL read the tables in the written order.
+ * Two partners may use the same station number or platform station. Where a result has `partnerOrgId`, it may contain
+ * ids of another partner, so the list must join on the partner too.
+ *
+ * A selection is a list of stations that a user has pasted; the parameter `selection` is its id. Every statement reads
+ * these stations from the subquery `wanted`. STRAIGHT_JOIN makes MySQL read the tables in the written order.
  */
 import { snapshotTaskCode, stationTaskCode } from '../../domain/task-codes.ts';
 import { Task } from '../entities/engine.ts';
@@ -26,13 +29,18 @@ const ob = alias(OrderBill, 'ob');
 const sb = alias(SelectionSessionBill, 'sb');
 const a = alias(PartnerAccount, 'a');
 const b = alias(PartnerBill, 'b');
+/** Our own account. Its `smallStationId` is the platform station. */
 const ca = alias(PlatformAccount, 'ca');
 const c = alias(PlatformBill, 'c');
-/** `sent` and `sender` both name columns of the subquery `sent` in `tasksOfStations`. */
-const sent = picked(PushedRow, 'sent');
-const sender = picked(StationMappingTable, 'sent');
 
-/** The columns of the statements below, as the subquery `of_stations`. */
+/** The columns of the subquery `sent` in `tasksOfStations`. `picked` takes a column's name and type from its table. */
+const sent = {
+  pushId: picked(PushedRow, 'sent').pushId,
+  partnerStationNo: picked(PushedRow, 'sent').partnerStationNo,
+  partnerOrgId: picked(StationMappingTable, 'sent').partnerOrgId,
+};
+
+/** A list names its subquery from this file `of_stations`, and joins on these columns of it. */
 export const OF_STATIONS = {
   id: verbatim('of_stations.id'),
   partnerOrgId: picked(StationMappingTable, 'of_stations').partnerOrgId,
@@ -48,32 +56,39 @@ const pushedRowsOf = (selection: string): Statement =>
   sql`${stationsOfSelection(selection)} STRAIGHT_JOIN ${r} FORCE INDEX (idx_pushed_row_station)
       ON ${r.partnerStationNo} = ${wanted.partnerStationNo}`;
 
-/** Selects (id, partnerOrgId). */
+/** Selects (id, partnerOrgId) of the pushes with a row of these stations. */
 export function pushesOfStations(selection: string): Statement {
   return sql`SELECT DISTINCT ${r.pushId.as('id')}, ${wanted.partnerOrgId} FROM ${pushedRowsOf(selection)}`;
 }
 
 /**
- * Selects (id, partnerOrgId) of the stations' tasks. The UNION has one part for each stage: writing the bills,
- * comparing them, refreshing the account, and the snapshot.
+ * Selects (id, partnerOrgId) of the stations' tasks. The UNION has one part for each stage:
+ * 1. Writing the bills: one task for each push and station.
+ * 2. Comparing them: the task that the hand-over of the first task names.
+ * 3. Refreshing the account: the task that the place of a pushed row names.
+ * 4. The snapshot: one task for each partner and platform station.
  */
 export function tasksOfStations(selection: string): Statement {
+  // Tasks have no station column, but these two kinds have the station in their code. `textInSql` builds the code from
+  // columns, as a CONCAT. `verbatim` inserts it as SQL instead of as a parameter.
+  const stationTaskCodeInSql = verbatim(textInSql(stationTaskCode, sent.pushId.text, sent.partnerStationNo.text));
+  const snapshotTaskCodeInSql = verbatim(textInSql(snapshotTaskCode, wanted.partnerOrgId.text, wanted.platformStationId.text));
   const stationTasks = sql`(SELECT DISTINCT ${pick(r, 'pushId', 'partnerStationNo')}, ${wanted.partnerOrgId}
                           FROM ${pushedRowsOf(selection)}) sent
     STRAIGHT_JOIN ${stationTask} FORCE INDEX (uk_task_code_business)
-               ON ${stationTask.taskCode} = ${verbatim(textInSql(stationTaskCode, sent.pushId.text, sent.partnerStationNo.text))}`;
+               ON ${stationTask.taskCode} = ${stationTaskCodeInSql}`;
   return sql`
-    SELECT ${stationTask.id.as('id')}, ${sender.partnerOrgId} FROM ${stationTasks}
-    UNION SELECT ${h.messageTaskId}, ${sender.partnerOrgId} FROM ${stationTasks}
+    SELECT ${stationTask.id.as('id')}, ${sent.partnerOrgId} FROM ${stationTasks}
+    UNION SELECT ${h.messageTaskId}, ${sent.partnerOrgId} FROM ${stationTasks}
     STRAIGHT_JOIN ${h} ON ${h.stationTaskId} = ${stationTask.id}
     UNION SELECT ${w.accountTaskId}, ${wanted.partnerOrgId} FROM ${pushedRowsOf(selection)}
           STRAIGHT_JOIN ${w} ON ${w.pushId} = ${r.pushId} AND ${w.rowNo} = ${r.rowNo}
     UNION SELECT ${snapshotTask.id}, ${wanted.partnerOrgId} FROM ${stationsOfSelection(selection)}
           STRAIGHT_JOIN ${snapshotTask} FORCE INDEX (uk_task_code_business)
-                     ON ${snapshotTask.taskCode} = ${verbatim(textInSql(snapshotTaskCode, wanted.partnerOrgId.text, wanted.platformStationId.text))}`;
+                     ON ${snapshotTask.taskCode} = ${snapshotTaskCodeInSql}`;
 }
 
-/** Selects (id). */
+/** Selects (id) of the payment orders with a bill of these stations. */
 export function ordersOfStations(selection: string): Statement {
   return sql`SELECT DISTINCT ${ob.paymentOrderId.as('id')} FROM ${stationsOfSelection(selection)}
     STRAIGHT_JOIN ${ob} FORCE INDEX (idx_order_bill_station)
@@ -81,7 +96,7 @@ export function ordersOfStations(selection: string): Statement {
               AND ${ob.partnerOrgId} = ${wanted.partnerOrgId}`;
 }
 
-/** Selects (id, partnerOrgId). */
+/** Selects (id, partnerOrgId) of the sessions in which a clerk has selected a bill of these stations for payment. */
 export function sessionsOfStations(selection: string): Statement {
   return sql`SELECT DISTINCT ${sb.sessionId.as('id')}, ${wanted.partnerOrgId}
                FROM ${stationsOfSelection(selection)}

@@ -109,6 +109,10 @@ export function loadPushes(db: Sql, ids: readonly string[]) {
   );
 }
 
+/**
+ * With a filter by stations, the search begins with the ids of their pushes (`of_stations`). The completion is joined
+ * only if the filter needs it.
+ */
 function fromClause({ partnerOrgId, needsAttention, stationSelection }: AnyPushFilter): Statement {
   const index = verbatim(partnerOrgId === null ? 'PRIMARY' : 'idx_push_partner');
   const table =

@@ -1,7 +1,7 @@
 /**
  * Lists for a clerk who selects bills for a payment in a selection session, and their sums.
  *
- * Candidates are the snapshots (alias `s`) of the partner's bills in the session's months. A candidate is selectable if
+ * Candidates are the snapshots of the partner's bills in the session's months. A candidate is selectable if
  * it may be paid now, and chosen if the clerk has added it to the session. `session.ownLocks` are the locks of the
  * order that is being revised; they do not keep a bill from being selected.
  */
@@ -44,6 +44,9 @@ export function listCandidates(
   { selectable, chosen: isChosen }: { readonly selectable: boolean | null; readonly chosen: boolean | null },
   page: BillPageRequest,
 ) {
+  // `readBillPage` finds the ids of a page with `filter` and `filters`, and loads them with `rowsOf`. `holderColumns`
+  // describe the order that has locked the month. `filter` can only name a range of months; `filters` has the exact
+  // ones.
   const source = {
     ...SNAPSHOT_KEYS,
     rowsOf: (ids: readonly string[]) => sql`
@@ -140,6 +143,7 @@ export function listChosen(
   { dropped, stationSelection }: { readonly dropped: boolean; readonly stationSelection: string | null },
   page: { readonly after: ChosenCursor | null; readonly limit: number },
 ) {
+  // The id as a piece of SQL, because `joinByPlatformStation` expects a column.
   const partner = sql`${partnerOrgId}`;
   const { after } = page;
   return db.many(

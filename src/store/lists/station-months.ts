@@ -1,4 +1,10 @@
-/** Everything that the console shows about some months of one station: bills, difference, payments, pushes, notes. */
+/**
+ * Everything that the console shows about some months of one station: bills, difference, payments, pushes, notes.
+ *
+ * The partner's bills and pushes are found by its station number; our own bills, differences and locks by the platform
+ * station. In our own accounts and bills, `smallStationId` is the platform station. In a difference, `stationId` is the
+ * platform station and `shareMonth` the bill month.
+ */
 
 import { BILL_AMOUNTS } from '../../domain/money.ts';
 import { monthSpellings } from '../../domain/month.ts';

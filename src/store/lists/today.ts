@@ -33,6 +33,7 @@ const m = alias(StationMappingTable, 'm');
 const p = alias(PartnerTable, 'p');
 const s = alias(SelectionSessionTable, 's');
 const x = alias(PaymentFailure, 'x');
+/** `picked` names the columns of a subquery. `ofStation` is for `stations` in `readUnfinishedBills`. */
 const unbilled = picked(StationMappingTable, 'unbilled');
 const failedBills = picked(PaymentFailure, 'failed_bills');
 const ofStation = picked(Push);
@@ -63,6 +64,7 @@ export async function listNamedPartners(db: Sql) {
  * would also look up the expected rent of stations that have a bill.
  */
 const ALL_ROWS = '18446744073709551615';
+/** The columns of the subquery `unbilled` with which `joinExpectedRent` finds the bills for its estimate. */
 const UNBILLED = {
   accountId: verbatim('unbilled.accountId'),
   lastMonth: verbatim('unbilled.lastMonth'),
@@ -73,7 +75,7 @@ const UNBILLED = {
 /**
  * Counts the stations that should have a bill for the month, but have no stored one (`unbilled`). If a bill was
  * accepted and only waits to be written, it has an `unwrittenRent` and is `processing`. The others are `missing`, with
- * an estimated rent.
+ * an estimated rent. `expectedStations` is the WITH clause that defines the table `expected`.
  */
 export async function readExpected(
   db: Sql,
@@ -149,6 +151,7 @@ export async function readUnfinishedBills(
   db: Sql,
   month: string,
 ): Promise<{ readonly underWay: BillsOfPartners; readonly failed: BillsOfPartners }> {
+  // Skips pushes that have ended without any problem, so that their rows are not read.
   const mayHaveUnfinishedRows = sql`(${push.refusedCount} > 0
     OR EXISTS (SELECT 1 FROM ${o} WHERE ${o.pushId} = ${push.pushId})
     OR EXISTS (SELECT 1 FROM ${completion}

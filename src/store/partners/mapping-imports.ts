@@ -22,6 +22,7 @@ const i = alias(MappingImport);
 const m = alias(StationMappingTable);
 const r = alias(MappingImportRow);
 const s = alias(PropStation);
+/** The result columns of the UNION in `listPendingRows`, for its ORDER BY. */
 const selected = picked(MappingImportRow);
 
 export interface NewImport {

@@ -21,6 +21,9 @@ import { AS, alias, columnNames, narrowed, type Picked, pick, sql, tableName, ty
 import { isLive } from './bill-locks.ts';
 
 const a = alias(PartnerAccount, 'a');
+/**
+ * `approval`, `approvedBill`, `paidBill` and `payment` have long SQL names, because they occur inside other statements.
+ */
 const approval = alias(DoublePaymentApproval, 'approval');
 const approvals = alias(DoublePaymentApproval);
 const approvedBill = alias(PartnerBill, 'approved_bill');
@@ -132,6 +135,7 @@ const v = alias(DoublePaymentApproval, 'v');
 /** Newest first. There are only few approvals. */
 export async function listApprovals(db: Sql, filter: ApprovalFilter, page: IdPageRequest) {
   const { partnerOrgId, platformStationId, billYearMonth, partnerBillId, status, stationSelection } = filter;
+  // `stationsOfSelection` is a subquery with the stations of the selection; `wanted` names its columns.
   const filters = [
     partnerOrgId === null ? null : sql`${v.partnerOrgId} = ${partnerOrgId}`,
     platformStationId === null ? null : sql`${v.platformStationId} = ${platformStationId}`,

@@ -65,7 +65,7 @@ export function listOrderBillsByStation(
   );
 }
 
-/** @param from must join the order bill `o` and its station mapping `m` */
+/** @param from must join `orderBill` and its `mapping` */
 function read(db: Sql, from: Statement, condition: Statement): Promise<FoundOrderBill[]> {
   return db.many<FoundOrderBill>(
     typed`SELECT ${COLUMNS} FROM ${from.text} ${JOINS} WHERE ${condition.text} ORDER BY ${o.id}`,

@@ -50,6 +50,8 @@ export async function listLockedOrderBills(
   ids: readonly string[],
 ): Promise<Set<string>> {
   if (ids.length === 0) return new Set();
+  // `LIVE_LOCK_KEY` builds the lock's key from the order bill. `OF_SUBMIT` requires that the version's submit owns the
+  // lock; `submitValuesOf` gives its parameters.
   const rows = await sql.many<{ orderBillId: string }>(
     typed`SELECT ${pick(l, 'orderBillId')}
        FROM ${o}
@@ -243,6 +245,7 @@ export interface DifferenceOfBill extends Picked<typeof d, 'stationId' | 'shareM
   readonly diffId: string;
 }
 
+/** The stations and months are sent as JSON, which `JSON_TABLE` turns into the table `v`. */
 export async function listDifferencesOfBills(
   sql: Sql,
   partnerOrgId: string,

@@ -2,6 +2,9 @@
  * Lists of selection sessions, payment orders, their versions and their bills, for the operators' API. Sessions and
  * orders are read in two steps: `findIdPage` finds the ids of a page, newest first, and `loadRows` reads their details.
  * An order names its published version by number: `currentPublishVersion` equals the version's `targetDataVersion`.
+ *
+ * With a filter by stations, the search begins with the subquery `of_stations`, which has the ids that concern them.
+ * `outerAlias` (a table of a LEFT JOIN) and `narrowed` (a more exact type) only inform the compiler.
  */
 import type { VersionStatus } from '../../domain/payment-submit.ts';
 import {
@@ -63,6 +66,7 @@ const s = alias(SelectionSessionTable, 's');
 const o = alias(PaymentOrderTable, 'o');
 const target = outerAlias(PaymentOrderTable, 'target_order');
 const v = outerAlias(PaymentOrderVersionTable, 'v');
+/** Has the number of bills and the amount of a published version. */
 const plan = outerAlias(AuditPlanTable, 'plan');
 
 export type ListedSession = Awaited<ReturnType<typeof loadSessions>>[number];
@@ -236,6 +240,7 @@ export async function listOrderBills(
   { versionId, stationSelection }: { readonly versionId: string; readonly stationSelection: string | null },
   page: { afterId: string; limit: number },
 ): Promise<ListedOrderBill[]> {
+  // `stationsOfSelection` is a subquery with the stations of the selection; `wanted` names its columns.
   const ofStations =
     stationSelection === null
       ? verbatim('')

@@ -26,6 +26,7 @@ const d = alias(IncomeDifference, 'd');
 const l = alias(BillLock, 'l');
 const o = alias(OrderBill, 'o');
 const p = alias(PartnerTable, 'p');
+/** The columns of the subquery `next_bills` in `listStationsToReserve`. */
 const nextBills = picked(SelectionSessionBill);
 
 /**
@@ -60,7 +61,7 @@ const PAID_TO_OTHER = isPaidToOther({
 
 /**
  * The next stations with selected bills, in ascending order. All bills of a station are taken together, so that its
- * guard is locked once.
+ * guard is locked once. So the last station may bring the number of bills above `billsMax`.
  */
 export async function listStationsToReserve(
   sql: Sql,
@@ -204,10 +205,10 @@ export async function insertKeptBills(
   );
 }
 
-/** The key of the live lock of an order bill `o`. */
+/** An SQL expression that builds the key of an order bill's live lock. The order bill must have the SQL alias `o`. */
 export const LIVE_LOCK_KEY = textInSql(liveLockKey, o.platformStationId.text, o.billYearMonth.text);
 
-/** The condition that lock `l` belongs to a submit (LCK-14). `submitValuesOf` gives its parameters. */
+/** The condition that a lock (SQL alias `l`) belongs to a submit (LCK-14). `submitValuesOf` gives its parameters. */
 export const OF_SUBMIT = `${l.paymentOrderId} = ? AND ${l.sessionId} = ? AND ${l.submitAttempt} = ? AND ${l.dataVersion} = ?`;
 export const submitValuesOf = (version: SubmitIdentity) => [
   version.paymentOrderId,

@@ -3,6 +3,9 @@
  * still missing for selecting. A selected bill has no amounts of its own; they are read from its snapshot.
  * - `named` is 1 if the bill was selected by its id. The submit then fails if the bill cannot be paid.
  * - Any other bill that cannot be paid is dropped from the submit, and `dropReason` says why.
+ *
+ * Here, `select…` and `deselect…` add bills to the session and remove them. A `stationSelection` (`isInSelection`) is
+ * something else: a pasted list of stations that serves as a filter.
  */
 import type { BillToSelect } from '../../domain/reservation.ts';
 import { snapshotTaskCode } from '../../domain/task-codes.ts';
@@ -22,7 +25,7 @@ import {
   type OwnLocks,
   paidToOther,
   type SelectingSession,
-  s as snapshot,
+  snapshot,
 } from './selectable-bills.ts';
 
 const a = alias(PartnerAccount, 'a');
@@ -32,14 +35,13 @@ const d = alias(IncomeDifference, 'd');
 const l = alias(BillLock, 'l');
 const locks = alias(BillLock);
 const m = alias(StationMappingTable, 'm');
-
+/** `DELETE c FROM` names this alias. */
+const c = alias(SelectionSessionBill, 'c');
 const t = alias(Task, 't');
 
 const LIVE_LOCK = `${l}
   ON ${l.platformStationId} = ${snapshot.platformStationId} AND ${l.billYearMonth} = ${snapshot.billYearMonth}
  AND ${isLive(l)}`;
-
-const c = alias(SelectionSessionBill, 'c');
 
 /** Bills given by month and station, not one by one. */
 export interface BillsOfFilter {
@@ -75,7 +77,7 @@ export async function selectFiltered(
   await db.change(selected.text, selected.values);
 }
 
-/** Selects the bills that the order's published version holds. */
+/** For the revision of an order: selects the bills that its published version has locked. */
 export async function selectHeld(db: Sql, sessionId: string, own: OwnLocks): Promise<void> {
   await db.change(
     `INSERT INTO ${tableName(SelectionSessionBill)}
@@ -246,7 +248,11 @@ export async function countMissingSnapshots(
   return Number(row.missing);
 }
 
-/** Leaves out stations whose snapshot task a person has cancelled, because it accepts no request (SNP-1). */
+/**
+ * The parameters are the partner and the months. Leaves out stations whose snapshot task a person has cancelled,
+ * because it accepts no request (SNP-1). `textInSql` builds the code of this task from the difference's columns;
+ * COALESCE keeps stations that have no such task.
+ */
 const MISSING_SNAPSHOTS = `FROM ${d}
   LEFT JOIN ${snapshot}
     ON ${snapshot.partnerOrgId} = ${d.partnerOrgId} AND ${snapshot.platformStationId} = ${d.stationId}

@@ -27,7 +27,10 @@ const s = alias(SelectionSessionTable, 's');
 const v = alias(PaymentOrderVersionTable, 'v');
 const b = alias(SubmitBatchTable, 'b');
 
-/** Sessions that were closed out and have no clean-up task yet. Uses the index on status and flag. */
+/**
+ * Sessions that were closed out (they have the values of `CLOSED_OUT`) and have no clean-up task yet. `textInSql`
+ * builds the code of this task in SQL from the session's id. Uses the index on status and flag.
+ */
 export async function listClosedOutSessions(db: Sql, limit: number) {
   return db.many(
     sql`SELECT ${pick(s, 'id', 'partnerOrgId')} FROM ${s}
@@ -85,6 +88,7 @@ function keyPatterns(versionIds: readonly string[]): string[] {
   return versionIds.flatMap((id) => [submitTaskKey(id, ''), wholeReleaseKey(id, '')].map(beginningWith));
 }
 
+/** The condition that a task belongs to one of these versions. `keyPatterns` gives its parameters. */
 function ofVersions(versionIds: readonly string[]): string {
   return `(${keyPatterns(versionIds)
     .map(() => `${t.businessKey} LIKE ?`)
@@ -135,6 +139,7 @@ async function findLiveVersion(sql: Sql, sessionId: string): ObstacleLookup {
   );
 }
 
+/** A phase of a submit that is still running. Its batch is the row that shows its progress. */
 async function findRunningBatch(sql: Sql, versionIds: readonly string[]): ObstacleLookup {
   if (versionIds.length === 0) return null;
   return findFirstObstacle(

@@ -10,6 +10,7 @@ import { BulkAction, BulkActionItem } from '../entities/bulk.ts';
 import type { Sql, SqlValue } from '../sql.ts';
 import { alias, columnNames, pick, sql, tableName, verbatim } from '../statement.ts';
 
+// An alias without an SQL name writes its columns without a prefix. It is for statements on a single table.
 const actions = alias(BulkAction);
 const itemTable = alias(BulkActionItem);
 const a = alias(BulkAction, 'a');

@@ -86,6 +86,7 @@ type TurnRow = Picked<typeof t, 'batchNo' | 'attempts' | 'inDoubt'>;
  * @returns null if another process is sending, it is too early, or there is nothing to send
  */
 export async function takeTurn(tx: Transaction, webhook: string, leaseMs: number): Promise<Batch | null> {
+  // Creates the webhook's row at its first use. An existing row stays as it is.
   await tx.change(
     `INSERT INTO ${tableName(WebhookTurn)} (${columnNames(WebhookTurn, 'webhook')}) VALUES (?)
      ON DUPLICATE KEY UPDATE ${t.webhook} = VALUES(${t.webhook})`,
@@ -209,6 +210,10 @@ export async function setBatchAside(
   );
 }
 
+/**
+ * `changes` are SQL assignments, and `values` their parameters. With `attempts = 0`, the next turn begins another
+ * batch.
+ */
 function endAttempt(
   sql: Sql,
   { webhook, batchNo, attempt }: Turn,

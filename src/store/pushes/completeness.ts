@@ -22,10 +22,13 @@ const openPushes = alias(OpenPush);
 const push = alias(Push, 'push');
 const sent = alias(PushedRow, 'sent');
 const task = alias(Task, 'task');
+/** The columns of the subquery `unwritten_push`: pushes with a station task that has not succeeded. */
 const unwrittenPush = picked(Push, 'unwritten_push');
-/** The table `unwritten` has columns of two entities, so it needs two typed aliases. */
-const unwrittenOwner = picked(Push, 'unwritten');
-const unwritten = picked(PushedRow, 'unwritten');
+/** The key of the table `unwritten`. `picked` takes a column's name and type from the table that it comes from. */
+const unwritten = {
+  partnerOrgId: picked(Push, 'unwritten').partnerOrgId,
+  partnerStationNo: picked(PushedRow, 'unwritten').partnerStationNo,
+};
 
 /** The columns of `expectedStations`: those picked from the mapping, and its own. */
 export const EXPECTED = {
@@ -86,7 +89,7 @@ export function expectedStations(partnerOrgId: string | null, month: string): St
                ON ${account.partnerOrgId} = ${mapping.partnerOrgId}
               AND ${account.partnerStationNo} = ${mapping.partnerStationNo}
         LEFT JOIN ${bill} ON ${bill.customerAccountId} = ${account.id} AND ${bill.billYearMonth} = ${month}
-        LEFT JOIN unwritten ON ${unwrittenOwner.partnerOrgId} = ${mapping.partnerOrgId}
+        LEFT JOIN unwritten ON ${unwritten.partnerOrgId} = ${mapping.partnerOrgId}
               AND ${unwritten.partnerStationNo} = ${mapping.partnerStationNo}
        WHERE ${ofPartner(mapping.partnerOrgId)} AND ${mapping.activeFromMonth} <= ${month}
          AND (${mapping.activeToMonth} IS NULL OR ${mapping.activeToMonth} >= ${month}))`;

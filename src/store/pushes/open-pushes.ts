@@ -21,7 +21,9 @@ const opened = alias(OpenPushTable);
 const places = alias(PushedRowPlace);
 const pushes = alias(Push);
 const awaitedRow = alias(PushedRowPlace, 'row_of');
+/** The columns of the subquery `p` in `listUnopenedPushes`. */
 const p = picked(Push, 'p');
+/** The columns of the subquery `open` in `listOpenPushes`. */
 const page = picked(OpenPushTable, 'open');
 
 const UNDER_WAY = placesNamed(placesOf('under way'));
@@ -74,6 +76,8 @@ export async function listUnopenedPushes(
   beforePushId: string | null,
   limit: number,
 ): Promise<UnopenedPushes> {
+  // A push needs no check if the removal of its rows has begun (`retiredAt`), if it is open already, or if its latest
+  // completion had no exceptions.
   const rows = await sql.many<{ pushId: string; state: string | null; needsNoCheck: number | string }>(
     typed`SELECT ${pick(p, 'pushId')}, ${pick(c, 'state')},
             (${p.retiredAt} IS NOT NULL OR ${o.pushId} IS NOT NULL

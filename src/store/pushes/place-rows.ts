@@ -3,7 +3,8 @@
  * stages, only its last place is written (ENG-20).
  *
  * `withDeferred(MOVED_PLACES, …)` gives the map of rows that were moved but not written yet. They are written at the
- * latest before the commit, or before another statement names their table.
+ * latest before the commit, or before another statement names their table (`isNeededBy`). In a transaction that runs
+ * only one stage, they are written as soon as the callback returns.
  */
 import { Place, type PlaceName } from '../../domain/place.ts';
 import { PushedRowPlace } from '../entities/push.ts';
@@ -60,6 +61,7 @@ const WRITTEN_COLUMNS = [
 async function writePlaces(sql: Sql, ofPush: readonly PlaceRow[]): Promise<void> {
   const rows = ofPush.map((row) => ({ id: String(row.rowNo), row }));
   const rowNos = verbatim(rows.map(({ id }) => id).join(','));
+  // `valueById` is an SQL expression that gives each row its own value. Here, the row number serves as the id.
   const columnValue = (name: keyof PlaceRow) => valueById(w.rowNo, rows, ({ row }) => row[name]);
   const assignments = WRITTEN_COLUMNS.map((name) => statement`${w[name]} = ${columnValue(name)}`);
   const { text, values } = statement`UPDATE ${w} SET ${joined(assignments, ', ')}

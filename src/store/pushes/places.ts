@@ -6,6 +6,10 @@
  * SNAPSHOT_PENDING, CURRENT. These moves are collected in memory (`MOVED_PLACES`, `changePlaces`), because one
  * transaction may make several of them. Moves after a failure, cancellation or retry are plain UPDATEs. A retry also
  * marks the push as in progress again (`openPushes`).
+ *
+ * Collected moves are written before the next statement on their table outside of `withDeferred`, at the latest before
+ * the commit. The funnel is the same way as a list of steps; its step `committed` means that the bill is written. A row
+ * that stops early stores the first step that it missed in `leftAt`.
  */
 
 import {
@@ -33,21 +37,23 @@ const d = alias(IncomeDifference, 'd');
 const places = alias(PushedRowPlace);
 const r = alias(PushedRow, 'r');
 const s = alias(BillSnapshot, 's');
+/** The columns of the JSON table `v` in `BILLS_AND_SNAPSHOTS`. */
 const v = picked(PushedRowPlace, 'v');
 const w = alias(PushedRowPlace, 'w');
 
-/** Selects the push that wrote the bill `b` last; null if it was this row. */
+/** Selects the push that wrote `bill` last; null if it was this row. */
 function otherWriter(row: Parameters<typeof wroteBill>[0]) {
   return typed`IF(${wroteBill(row)}, NULL, ${b.pushId}) ${AS.textOrNull('otherPushId')}`;
 }
 
 /**
  * After a station was written: rows whose bill is stored move on to the comparison. The other rows become STALE, with
- * the number of the push that holds the bill (STA-12, STA-16). The rows are read without a lock: only their station's
+ * the id of the push that holds the bill (STA-12, STA-16). The rows are read without a lock: only their station's
  * task moves them, and the write checks their place.
  */
 export async function moveCommittedRows(sql: Sql, ranges: readonly RowRange[]): Promise<void> {
   const where = inRanges(r, ranges);
+  // The imported fragments join `pushedRow` with its push, its account and its `bill`.
   const waiting = await sql.many(
     typed`SELECT ${PLACE_COLUMNS}, ${b.id.as('writtenBillId')}, ${otherWriter(r)}
        FROM ${ROWS_WITH_PUSH} JOIN ${ACCOUNT_OF_ROW} JOIN ${BILL_OF_ROW}
@@ -211,7 +217,10 @@ export async function listSupersededRows(
   );
 }
 
-/** Rows whose account has been refreshed now wait for this generation of the snapshot task, or a later one (ACC-9). */
+/**
+ * Rows whose account has been refreshed now wait for this generation of the snapshot task, or a later one (ACC-9). A
+ * station has one such task, and each request raises its generation.
+ */
 export async function moveToSnapshot(
   sql: Sql,
   pushId: string,

@@ -7,6 +7,7 @@ const m = alias(PushMonth, 'm');
 const pushMonths = alias(PushMonth);
 const pushesTable = alias(Push);
 const sentRows = alias(PushedRow);
+/** The columns of the subquery `p`. */
 const p = picked(Push, 'p');
 
 export async function insertPushMonths(db: Sql, pushId: string, months: readonly string[]): Promise<void> {

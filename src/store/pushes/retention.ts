@@ -5,6 +5,8 @@
  * A push is removed in this order, some time after its idempotency key (its identity) has expired: `listExpiredPushes`,
  * `findKeepReason`, `retirePush`, each of `PUSH_REMOVALS` until nothing is left, `endPushRemoval`. Its own row stays.
  * `now` is always the database's time, which the caller has compared with its own clock.
+ *
+ * The end of the file removes rows that belong to no push, by their age: `removeAged` and `removeAgedTasks`.
  */
 
 import { compareIds, NO_PUSH } from '../../domain/ids.ts';
@@ -29,6 +31,7 @@ import { countStationTasks, readPlaces } from './coverage.ts';
 import { placesNamed } from './place-lists.ts';
 import { wroteBill } from './station-units.ts';
 
+// An alias without an SQL name writes its columns without a prefix. It is for statements on a single table.
 const a = alias(PartnerAccount, 'a');
 const b = alias(PartnerBill, 'b');
 const h = alias(DiffHandover, 'h');
@@ -97,7 +100,8 @@ const KEEP_REASON_QUERIES: Readonly<Record<KeepReason, string>> = {
      WHERE ${p.pushId} = ?`,
   ROW_MAY_GO_ON: `SELECT 1 FROM ${placesTable}
      WHERE ${placesTable.pushId} = ? AND ${placesTable.place} IN (${placesNamed(PLACES_THAT_MAY_GO_ON)})`,
-  // A cancelled or skipped row is the only record of why its bill is missing or was not processed.
+  // A cancelled or skipped row is the only record of why its bill is missing or was not processed. It is kept
+  // while there is no bill, or while this row is the last one that wrote it.
   ROW_EXPLAINS: `SELECT 1 FROM ${w}
       JOIN ${r} ON ${r.pushId} = ${w.pushId} AND ${r.rowNo} = ${w.rowNo}
       JOIN ${p} ON ${p.pushId} = ${w.pushId}
@@ -117,7 +121,10 @@ export async function findKeepReason(sql: Sql, pushId: string, now: string): Pro
   return null;
 }
 
-/** Stores the push's final coverage and deletes its expired identity. After this, its rows may be removed. */
+/**
+ * Stores the push's final coverage (its rows and stations, counted by state) and deletes its expired identity. After
+ * this, its rows may be removed.
+ */
 export async function retirePush(sql: Sql, push: ExpiredPush, now: string): Promise<void> {
   const { groups, asOf } = await readPlaces(sql, push.pushId);
   const stations = await countStationTasks(sql, push.pushId);

@@ -46,6 +46,7 @@ export interface TracePage {
   readonly limit: number;
 }
 
+/** Keeps the rows of the selected stations. The parameters are the ids of the push and of the station selection. */
 const OF_STATIONS = `AND ${places.rowNo} IN
   (SELECT ${rowOfStation.rowNo} FROM ${push}
      JOIN ${mapping} ON ${mapping.partnerOrgId} = ${push.partnerOrgId}
@@ -75,6 +76,9 @@ export async function listTracedRows(sql: Sql, pushId: string, page: TracePage):
       : [placesThatReached(page.reached).map((place) => Place[place]), funnelStageNumber(page.reached)]),
     ...(page.stationSelection === null ? [] : [pushId, page.stationSelection]),
   ];
+  // `rowPlace` names the columns of the subquery `row_place`, which is the page. The station's task is found by its
+  // code, which `textInSql` builds in SQL; its hand-over names the task of the comparison. An account may have an
+  // outcome for each attempt, so the latest is taken.
   const rows = await sql.many<FlatTrace>(
     typed`SELECT ${pick(rowPlace, 'pushId', 'rowNo')}, ${pick(sent, 'receiptIndex', 'accepted')},
             ${pick(sent, 'partnerStationNo', 'billYearMonth', 'rowId')},
@@ -122,6 +126,7 @@ type RowColumns = Omit<
 >;
 type TaskName = 'station' | 'difference' | 'account' | 'snapshot';
 
+/** A row of the statement. Each task has three columns, such as `stationCode`, `stationErrorCode`, `stationError`. */
 type FlatTrace = RowColumns & { readonly accepted: number } & {
   readonly [Column in
     | `${TaskName}Code`

@@ -2,7 +2,7 @@
  * Reads what the station stage needs before it writes: station mappings, and bill locks on the months concerned.
  *
  * It also has the SQL fragments that lead from a pushed row to its bill. A statement that uses them must use the same
- * aliases: `r` pushed row, `p` push, `pa` partner, `a` account, `b` bill.
+ * SQL aliases: `r` pushed row, `p` push, `pa` partner, `a` account, `b` bill.
  */
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { PartnerTable, StationMappingTable } from '../entities/partner.ts';

@@ -1,6 +1,9 @@
 /**
  * Statements on `station_guard`. It has one row for each platform station, and one for each partner's station number.
  * Locking the row makes all writes about the station sequential, whichever stage makes them (ENG-16).
+ *
+ * Some stages also take a lease on the station in Redis. Its fence is a number that grows with each new lease. The row
+ * keeps the highest one, so that a worker whose lease was taken over cannot write any more.
  */
 
 import type { GuardKind } from '../../domain/engine-states.ts';

@@ -40,6 +40,7 @@ export async function finishInlineTasks(
   runs: readonly InlineRun[],
 ): Promise<void> {
   await sql.withDeferred(RENEWALS, async (renewals) => {
+    // One UPDATE for the renewed tasks, and one for the others.
     for (const group of Map.groupBy(runs, ({ id }) => renewals.has(id)).values())
       await finishGroup(
         sql,
@@ -47,6 +48,7 @@ export async function finishInlineTasks(
         group,
         group.flatMap(({ id }) => renewals.get(id) ?? []),
       );
+    // These renewals are written now. Left in the map, they would be written again before the commit.
     for (const { id } of runs) renewals.delete(id);
   });
 }
@@ -65,6 +67,8 @@ async function finishGroup(
     setSucceeded(runs),
   ];
   const storedStatuses = isRenewed ? [TaskStatus.SUCCESS] : [TaskStatus.PENDING, TaskStatus.FAILED];
+  // Each row must still have its values from before the claim and the renewal, which add 1 to the attempt and to the
+  // generation. `valueById` gives each row its own value.
   const { text, values } = statement`UPDATE ${t} SET ${joined(steps, ', ')}
     WHERE ${t.id} IN (${runs.map(({ id }) => id)}) AND ${t.status} IN (${storedStatuses})
       AND ${t.runningAttempt} = ${valueById(t.id, runs, (run) => run.runningAttempt - 1)}

@@ -19,8 +19,10 @@ const CHUNK_SIZE_MAX = 200;
 export type Renewal = Pick<TaskRow, 'id' | 'taskData' | 'traceparent'>;
 
 /**
- * Renewals of tasks that had succeeded are kept in memory, by task id. If the same transaction also runs the task, one
- * UPDATE then does both (`inline-tasks.ts`). They are written before any other statement that names the task table.
+ * In a transaction that runs several stages, renewals of tasks that had succeeded are kept in memory, by task id. If it
+ * also runs the task, one UPDATE then does both (`inline-tasks.ts`). Otherwise they are written before the next
+ * statement that names the task table (`isNeededBy`), at the latest before the commit. Other transactions write them at
+ * once.
  */
 export const RENEWALS: DeferredKind<Renewal> = {
   isNeededBy: (text) => text.includes(t.text),
@@ -69,7 +71,7 @@ const START_AGAIN = verbatim(`${t.requestGeneration} = ${t.requestGeneration} + 
   ${t.nextExecuteTime} = IF(${IS_RUNNING}, ${t.nextExecuteTime}, NOW(3)),
   ${t.status} = IF(${IS_RUNNING}, ${TaskStatus.RUNNING}, ${TaskStatus.PENDING}), ${t.updateTime} = NOW(3)`);
 
-/** The assignments of an UPDATE that renews these tasks. */
+/** The assignments of an UPDATE that renews these tasks. `valueById` gives each row its own value. */
 export function setRenewed(renewals: readonly Renewal[]): Statement {
   return statement`${t.taskData} = ${valueById(t.id, renewals, (one) => JSON.stringify(one.taskData))},
     ${t.traceparent} = ${valueById(t.id, renewals, (one) => one.traceparent)}, ${START_AGAIN}`;

@@ -1,10 +1,14 @@
 /**
- * Statements on tasks from claim to result. Each write checks that its run still owns the task (ENG-8, ENG-10).
+ * Statements on tasks from claim to result. After the claim, each write checks that its run still owns the task, and
+ * throws if not (ENG-8, ENG-10).
  *
  * - `runningAttempt` grows with each claim, and so identifies a run. `retryCount` counts only failures.
  * - `claimable` is generated: 1 if the task waits, is not stopped and may have another attempt.
  * - `claimsWithoutProgress` lets the inspection find stuck tasks. A claim that met an outage or a busy lock is taken
  * off again.
+ * - `busySince` and `outageSince` say since when the task has waited for a lock, or for the end of an outage.
+ *   `LEAST(COALESCE(since, NOW(3)), NOW(3))` keeps the first such time, unless it lies in the future.
+ * - `valueById` is an SQL expression that gives each task its own value, so that one UPDATE serves many tasks.
  * - Error codes and messages are cut to the lengths of their columns, 40 and 1,000 characters.
  */
 import { OUTAGE_PAUSE_MAX_MS, OUTAGE_PAUSE_MIN_MS, OUTAGE_PAUSE_SPREAD } from '../../domain/back-off.ts';
@@ -25,6 +29,7 @@ const t = alias(Task);
 export type DueTask = TaskRow & { readonly waitedUs: string };
 
 const IS_DUE = `(${t.claimable} = 1 AND ${t.nextExecuteTime} <= NOW(3))`;
+/** The parameter is `among.renewed` of `lockDueTasks`. */
 const IS_RENEWED = `(${t.id} IN (?) AND ${t.activation} = ${Activation.ACTIVE} AND ${t.delFlag} = 0)`;
 
 /**
@@ -133,7 +138,8 @@ export async function lockRunningTasks(sql: Sql, runs: readonly TaskRun[]): Prom
 }
 
 /**
- * Locks the task until the transaction ends (ACC-2, LCK-10).
+ * Locks one task until the transaction ends. Unlike `lockRunningTasks`, it also compares worker and slot (ACC-2,
+ * LCK-10).
  * @throws FencedOutError if a value from its claim has changed, because another worker has taken over the task
  */
 export async function lockClaimedTask(sql: Sql, task: TaskRow): Promise<TaskRow> {

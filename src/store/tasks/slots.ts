@@ -3,6 +3,13 @@
  *
  * A partner's number of slots at a stage is its cap. If the cap is lowered, surplus slots that are held are marked as
  * retired, and are deleted when they are released.
+ *
+ * A slot is used in one of two ways:
+ * - For several transactions: `lockSlotIfFree` and `takeLockedSlot`; then `lockHeldSlot` and `extendSlotIfHeld` in each
+ *   of them; at last `releaseSlotIfHeld`.
+ * - Within one transaction, without a lease: `lockAnyFreeSlot` and `useLockedSlot`.
+ *
+ * Leases use `SYSDATE`, the actual time. `NOW` is the start of the statement, which may have waited for a lock since.
  */
 import type { StageName } from '../../domain/stage.ts';
 import { hasLeaseExpired, isLeaseTooLong } from '../clock.ts';
@@ -26,15 +33,16 @@ const c = alias(StageControlTable, 'c');
 const h = alias(DiffHandover, 'h');
 const p = alias(PartnerTable, 'p');
 const partners = alias(PartnerTable);
-/** Some tables have two aliases: one with a short name for joins, one without for statements on a single table. */
+/** Some tables have two aliases: one with an SQL name for joins, one without for statements on a single table. */
 const s = alias(StageSlot, 's');
 const slots = alias(StageSlot);
 const t = alias(Task, 't');
 const tasks = alias(Task);
-/** `picked` names the columns of a subquery. */
+/** Columns in `listWakeCandidates`: of its subquery `waiting`, of its result, and of its subquery `due`. */
 const waiting = picked(Task);
 const selected = picked(StageSlot);
 const due = picked(Task, 'due');
+/** The columns of the subquery `p` in `listLanesWithoutSlots`: the partners, and partner 0. */
 const owner = picked(PartnerTable, 'p');
 
 export interface SlotKey extends Picked<typeof s, 'partnerOrgId' | 'slotNo'> {
@@ -73,7 +81,6 @@ export async function lockSlotIfFree(sql: Sql, slot: SlotKey): Promise<FreeSlot 
   return row === null ? null : { ...row, isLeaseTooLong: Number(row.isLeaseTooLong) === 1 };
 }
 
-/** Each round of work sends these statements. As constants, their text is put together only once. */
 const LOCK_ANY_FREE = typed`SELECT ${pick(s, 'slotNo', 'fence')} FROM ${s}
   WHERE ${s.stage} = ? AND ${s.partnerOrgId} = ? AND ${s.holder} IS NULL AND ${s.retired} = 0
     AND NOT EXISTS (SELECT 1 FROM ${c} WHERE ${c.stage} = ? AND ${c.paused} = 1)
@@ -122,6 +129,7 @@ export interface HeldSlot {
   readonly paused: boolean;
 }
 
+/** The slot's columns get their table's name in front, because the subqueries have columns of the same names. */
 const IS_PAUSED = typed`(
   EXISTS (SELECT 1 FROM ${c} WHERE ${c.stage} = ${slots}.${slots.stage} AND ${c.paused} = 1)
   OR EXISTS (SELECT 1 FROM ${p} WHERE ${p.partnerOrgId} = ${slots}.${slots.partnerOrgId} AND ${p.paused} = 1)
@@ -333,6 +341,7 @@ export async function listLanesWithoutSlots(
   sql: Sql,
   where: { readonly stages: readonly StageName[]; readonly withPartners: boolean; readonly limit: number },
 ): Promise<Lane[]> {
+  // `JSON_TABLE` turns the stages into the table `v`. `WHERE ?` takes all partners or none.
   const stages = JSON.stringify(where.stages);
   return sql.many<Lane>(
     typed`SELECT v.stage ${AS.unknown('stage')}, ${pick(owner, 'partnerOrgId')}

@@ -19,6 +19,7 @@ const partners = alias(PartnerTable);
 const push = alias(Push, 'push');
 const s = alias(StageSlot);
 const t = alias(Task);
+/** The columns of the subquery `pushes` in `listWaitingHandovers`. */
 const pushes = picked(Push);
 
 /** A time in the future counts as 0, because the task is planned for later and is not late. */

@@ -58,6 +58,7 @@ export async function listTasks(
     condition,
     ...filtersOf(filter),
   ];
+  // With a filter by stations, the search begins with the ids of their tasks (`of_stations`) instead of an index.
   const from =
     filter.stationSelection === null
       ? sql`${t} FORCE INDEX (${verbatim(index)})`

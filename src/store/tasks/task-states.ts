@@ -16,6 +16,7 @@ const p = alias(PartnerTable);
 const s = alias(StageSlot);
 const t = alias(Task, 't');
 const tasks = alias(Task);
+/** The columns of the subqueries `waiting` and, in the next line, `latest`. */
 const waiting = picked(Task);
 const newest = picked(Task, 'latest');
 
@@ -29,7 +30,7 @@ export const FAILED_MAX = 10_000;
 export const SUCCEEDED_MAX = 100;
 const PARTNERS_MAX = 10;
 
-/** The parameter is the stage. */
+/** Tasks that are due now or later. The parameter is the stage, as in the next two statements. */
 const WAITING = typed`SELECT ${pick(t, 'id')}, ${t.nextExecuteTime} <= NOW(3) isDue
     FROM ${t} FORCE INDEX (idx_task_claim)
   WHERE ${t.claimable} = 1 AND ${t.stage} = ? LIMIT ${WAITING_MAX}`;
