@@ -13,15 +13,15 @@ import type { Sql } from '../sql.ts';
 import { alias, columnNames, type Picked, pick, tableName, typed } from '../statement.ts';
 import { CHANGED_DIFFERENCES, type DifferenceWrite } from './differences.ts';
 
-const b = alias(PartnerBill, 'b');
-const d = alias(IncomeDifference, 'd');
+const partnerBill = alias(PartnerBill, 'b');
+const difference = alias(IncomeDifference, 'd');
 const partnerAccounts = alias(PartnerAccount);
 const platformAccounts = alias(PlatformAccount);
 
 /** A difference used in the refresh of an account, with the current amounts of its partner bill. */
 export interface DifferenceWithBill
   extends Picked<
-    typeof d,
+    typeof difference,
     | 'partnerOrgId'
     | 'stationId'
     | 'shareMonth'
@@ -41,21 +41,23 @@ export interface DifferenceWithBill
   readonly billPushId: string | null;
 }
 
-const BILL_COLUMNS = typed`${pick(b, 'rent', 'partnerQueryStatus')}, ${b.deductionAmount.as('deduction')},
-  ${b.freezeAmount.as('freeze')}, ${b.pushId.as('billPushId')}`;
+const BILL_COLUMNS = typed`${pick(partnerBill, 'rent', 'partnerQueryStatus')},
+  ${partnerBill.deductionAmount.as('deduction')},
+  ${partnerBill.freezeAmount.as('freeze')}, ${partnerBill.pushId.as('billPushId')}`;
 const NO_BILL = { rent: null, partnerQueryStatus: null, deduction: null, freeze: null, billPushId: null };
-const BILLS = typed`SELECT ${pick(b, 'id')}, ${BILL_COLUMNS} FROM ${b} WHERE ${b.id} IN (?)`;
-const WITH_BILLS = typed`SELECT ${d.id.as('diffId')},
-    ${pick(d, 'partnerOrgId', 'stationId', 'shareMonth', 'acceptNo')},
-    ${pick(d, 'partnerBillId', 'platformBillId', 'partnerAccountId', 'platformAccountId')},
-    ${BILL_COLUMNS}, ${pick(d, 'preRentCheckResult')}
-  FROM ${d}
-  LEFT JOIN ${b} ON ${b.id} = ${d.partnerBillId}`;
+const BILLS = typed`SELECT ${pick(partnerBill, 'id')}, ${BILL_COLUMNS} FROM ${partnerBill}
+  WHERE ${partnerBill.id} IN (?)`;
+const WITH_BILLS = typed`SELECT ${difference.id.as('diffId')},
+    ${pick(difference, 'partnerOrgId', 'stationId', 'shareMonth', 'acceptNo')},
+    ${pick(difference, 'partnerBillId', 'platformBillId', 'partnerAccountId', 'platformAccountId')},
+    ${BILL_COLUMNS}, ${pick(difference, 'preRentCheckResult')}
+  FROM ${difference}
+  LEFT JOIN ${partnerBill} ON ${partnerBill.id} = ${difference.partnerBillId}`;
 const BY_ID = typed`${WITH_BILLS}
-  WHERE ${d.id} IN (?) AND ${d.stationId} IN (?) AND ${d.partnerOrgId} = ?`;
+  WHERE ${difference.id} IN (?) AND ${difference.stationId} IN (?) AND ${difference.partnerOrgId} = ?`;
 const UP_TO_MONTH = typed`${WITH_BILLS}
-  WHERE ${d.partnerOrgId} = ? AND ${d.stationId} IN (?) AND ${d.shareMonth} <= ?
-  ORDER BY ${d.shareMonth}, ${d.id}`;
+  WHERE ${difference.partnerOrgId} = ? AND ${difference.stationId} IN (?) AND ${difference.shareMonth} <= ?
+  ORDER BY ${difference.shareMonth}, ${difference.id}`;
 
 /**
  * Lists those of these differences that belong to the accounts' partner and stations, by month and id (ACC-5). Without

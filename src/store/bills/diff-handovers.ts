@@ -21,18 +21,19 @@ import type { DeferredKind, Sql } from '../sql.ts';
 import { AS, alias, columnNames, pick, type RowOf, tableName, typed } from '../statement.ts';
 import { isInFirstAttempt } from '../tasks/task-conditions.ts';
 
-const h = alias(DiffHandover);
-const p = alias(Push, 'p');
-const pa = alias(PartnerTable, 'pa');
-const r = alias(PushedRow, 'r');
+const handoverTable = alias(DiffHandover);
+const push = alias(Push, 'p');
+const partner = alias(PartnerTable, 'pa');
+const pushedRow = alias(PushedRow, 'r');
 const tasks = alias(Task);
-const w = alias(PushedRowPlace, 'w');
+const rowPlace = alias(PushedRowPlace, 'w');
 
 /** The `messageTaskId` of an open hand-over. */
 export const NO_MESSAGE = '0';
 
-const HANDOVER_COLUMNS = typed`${pick(h, 'stationTaskId', 'partnerOrgId', 'pushId', 'partnerStationNo', 'platformStationId')},
-    ${pick(h, 'firstRowNo', 'lastRowNo', 'billCount', 'batchDeduction')}`;
+const HANDOVER_COLUMNS = typed`${pick(handoverTable, 'stationTaskId', 'partnerOrgId', 'pushId')},
+    ${pick(handoverTable, 'partnerStationNo', 'platformStationId')},
+    ${pick(handoverTable, 'firstRowNo', 'lastRowNo', 'billCount', 'batchDeduction')}`;
 
 /**
  * Its key is `stationTaskId`, the task that wrote the bills. They came from the push's rows `firstRowNo` to
@@ -52,7 +53,7 @@ type NewHandover = Handover & { readonly messageTaskId: string };
  * is true: here, one whose text contains the table's name.
  */
 const NEW_HANDOVERS: DeferredKind<NewHandover> = {
-  isNeededBy: (statement) => statement.includes(h.text),
+  isNeededBy: (statement) => statement.includes(tableName(DiffHandover).text),
   write: writeHandovers,
 };
 
@@ -83,8 +84,10 @@ async function writeHandovers(sql: Sql, handovers: readonly NewHandover[]): Prom
   );
 }
 
-const PUSHES_TO_SEGMENT = typed`SELECT DISTINCT ${pick(h, 'pushId')} FROM ${h} FORCE INDEX (idx_handover_open)
-  WHERE ${h.partnerOrgId} = ? AND ${h.messageTaskId} = ${NO_MESSAGE} ORDER BY ${h.pushId}`;
+const PUSHES_TO_SEGMENT = typed`SELECT DISTINCT ${pick(handoverTable, 'pushId')}
+  FROM ${handoverTable} FORCE INDEX (idx_handover_open)
+  WHERE ${handoverTable.partnerOrgId} = ? AND ${handoverTable.messageTaskId} = ${NO_MESSAGE}
+  ORDER BY ${handoverTable.pushId}`;
 
 /** The partner's pushes with hand-overs that are in no message yet, oldest first. */
 export async function listPushesToSegment(sql: Sql, partnerOrgId: string): Promise<string[]> {
@@ -105,8 +108,9 @@ export async function isAnyStationInFirstAttempt(sql: Sql, pushId: string): Prom
   return row !== null;
 }
 
-const LOCK_OF_TASKS = typed`SELECT ${HANDOVER_COLUMNS} FROM ${h} FORCE INDEX (PRIMARY)
-  WHERE ${h.stationTaskId} IN (?) AND ${h.messageTaskId} = ${NO_MESSAGE} ORDER BY ${h.stationTaskId} FOR UPDATE`;
+const LOCK_OF_TASKS = typed`SELECT ${HANDOVER_COLUMNS} FROM ${handoverTable} FORCE INDEX (PRIMARY)
+  WHERE ${handoverTable.stationTaskId} IN (?) AND ${handoverTable.messageTaskId} = ${NO_MESSAGE}
+  ORDER BY ${handoverTable.stationTaskId} FOR UPDATE`;
 
 /** Locks the open hand-overs of these stations' tasks, in the order of the tasks. */
 export async function lockHandoversOf(sql: Sql, stationTaskIds: readonly string[]): Promise<Handover[]> {
@@ -126,10 +130,11 @@ export async function lockHandoversOf(sql: Sql, stationTaskIds: readonly string[
 export type OpenHandover = Handover & { readonly waitedMs: number };
 
 const OPEN = typed`SELECT ${HANDOVER_COLUMNS},
-    CAST(ABS(TIMESTAMPDIFF(MICROSECOND, ${h.createTime}, NOW(3))) / 1000 AS DOUBLE) ${AS.number('waitedMs')}
-  FROM ${h} FORCE INDEX (idx_handover_open)
-  WHERE ${h.partnerOrgId} = ? AND ${h.messageTaskId} = ${NO_MESSAGE} AND ${h.pushId} = ?
-  ORDER BY ${h.stationTaskId}`;
+    CAST(ABS(TIMESTAMPDIFF(MICROSECOND, ${handoverTable.createTime}, NOW(3))) / 1000 AS DOUBLE) ${AS.number('waitedMs')}
+  FROM ${handoverTable} FORCE INDEX (idx_handover_open)
+  WHERE ${handoverTable.partnerOrgId} = ? AND ${handoverTable.messageTaskId} = ${NO_MESSAGE}
+    AND ${handoverTable.pushId} = ?
+  ORDER BY ${handoverTable.stationTaskId}`;
 
 /** Locks open hand-overs of one push, in the order of their tasks. Skips those that another process has locked. */
 export async function lockOpenHandovers(
@@ -142,8 +147,8 @@ export async function lockOpenHandovers(
   ]);
 }
 
-const ASSIGN = `UPDATE ${h} SET ${h.messageTaskId} = ?
-  WHERE ${h.stationTaskId} IN (?) AND ${h.messageTaskId} = ?`;
+const ASSIGN = `UPDATE ${handoverTable} SET ${handoverTable.messageTaskId} = ?
+  WHERE ${handoverTable.stationTaskId} IN (?) AND ${handoverTable.messageTaskId} = ?`;
 
 /**
  * Moves hand-overs into the message `toTaskId`. `fromTaskId` is `NO_MESSAGE` for open ones, or their present message if
@@ -170,8 +175,8 @@ export async function assignToMessage(
   });
 }
 
-const RANGES_OF_MESSAGE = typed`SELECT ${pick(h, 'pushId', 'firstRowNo', 'lastRowNo')} FROM ${h}
-  WHERE ${h.partnerOrgId} = ? AND ${h.messageTaskId} = ?`;
+const RANGES_OF_MESSAGE = typed`SELECT ${pick(handoverTable, 'pushId', 'firstRowNo', 'lastRowNo')} FROM ${handoverTable}
+  WHERE ${handoverTable.partnerOrgId} = ? AND ${handoverTable.messageTaskId} = ?`;
 
 /** The pushed rows of a message's stations. Used if the data of the message's task is unreadable. */
 export async function listRangesOfMessage(
@@ -189,12 +194,12 @@ export interface HandedOverBill {
   readonly dataVersion: string;
 }
 
-const HANDED_OVER_BILLS = typed`SELECT ${pick(w, 'pushId', 'rowNo', 'place', 'billId')},
+const HANDED_OVER_BILLS = typed`SELECT ${pick(rowPlace, 'pushId', 'rowNo', 'place', 'billId')},
   ${ROW_VERSION} ${AS.text('dataVersion')}
-  FROM ${w}
-  JOIN ${r} ON ${r.pushId} = ${w.pushId} AND ${r.rowNo} = ${w.rowNo}
-  JOIN ${p} ON ${p.pushId} = ${w.pushId}
-  JOIN ${pa} ON ${pa.partnerOrgId} = ${p.partnerOrgId}`;
+  FROM ${rowPlace}
+  JOIN ${pushedRow} ON ${pushedRow.pushId} = ${rowPlace.pushId} AND ${pushedRow.rowNo} = ${rowPlace.rowNo}
+  JOIN ${push} ON ${push.pushId} = ${rowPlace.pushId}
+  JOIN ${partner} ON ${partner.partnerOrgId} = ${push.partnerOrgId}`;
 
 /**
  * Lists the bills of these stations that wait for the comparison. The statement names the ranges of row numbers itself,
@@ -204,12 +209,12 @@ export async function listHandedOverBills(
   sql: Sql,
   handovers: readonly Handover[],
 ): Promise<HandedOverBill[]> {
-  const where = inRanges(w, handovers);
+  const where = inRanges(rowPlace, handovers);
   // The places of pushed rows may be in memory too: `moved` has those that this transaction has changed but not
   // written. They are newer than the table's, so the place is tested below and not in the statement.
   return sql.withDeferred(MOVED_PLACES, async (moved) => {
     const rows = await sql.many(
-      typed`${HANDED_OVER_BILLS} WHERE ${where.condition} ORDER BY ${w.pushId}, ${w.rowNo}`,
+      typed`${HANDED_OVER_BILLS} WHERE ${where.condition} ORDER BY ${rowPlace.pushId}, ${rowPlace.rowNo}`,
       where.values,
     );
     return rows.flatMap((row) => {

@@ -10,8 +10,8 @@ import { PartnerTable } from '../entities/partner.ts';
 import type { Sql } from '../sql.ts';
 import { AS, alias, type Picked, pick, type RowOf, typed } from '../statement.ts';
 
-const a = alias(PartnerAccount, 'a');
-const b = alias(PartnerBill, 'b');
+const partnerAccount = alias(PartnerAccount, 'a');
+const partnerBill = alias(PartnerBill, 'b');
 const owner = alias(PartnerAccount, 'owner');
 const partners = alias(PartnerTable);
 const partnerAccounts = alias(PartnerAccount);
@@ -32,7 +32,7 @@ export async function findPartnerTerms(sql: Sql, partnerOrgId: string): Promise<
 
 export interface PartnerBillSide
   extends Picked<
-    typeof b,
+    typeof partnerBill,
     'billYearMonth' | 'rent' | 'partnerQueryStatus' | 'pushId' | 'acceptNo' | 'dataVersion'
   > {
   readonly billId: string;
@@ -45,25 +45,27 @@ export interface PartnerBillSide
 }
 
 /** The current amounts. A missing amount counts as 0 (DEC-6). */
-const PARTNER_BILL_SIDE = typed`${b.id.as('billId')}, ${a.id.as('accountId')}, ${pick(b, 'billYearMonth')},
-    COALESCE(${b.settlementAmount}, 0.00) ${AS.text('settlement')}, ${pick(b, 'rent')},
-    COALESCE(${b.preRent}, 0.00) ${AS.text('preRent')},
-    COALESCE(${b.freezeAmount}, 0.00) ${AS.text('freeze')},
-    COALESCE(${b.deductionAmount}, 0.00) ${AS.text('deduction')},
-    ${pick(b, 'partnerQueryStatus', 'pushId', 'acceptNo', 'dataVersion')}`;
+const PARTNER_BILL_SIDE = typed`${partnerBill.id.as('billId')}, ${partnerAccount.id.as('accountId')},
+  ${pick(partnerBill, 'billYearMonth')},
+    COALESCE(${partnerBill.settlementAmount}, 0.00) ${AS.text('settlement')}, ${pick(partnerBill, 'rent')},
+    COALESCE(${partnerBill.preRent}, 0.00) ${AS.text('preRent')},
+    COALESCE(${partnerBill.freezeAmount}, 0.00) ${AS.text('freeze')},
+    COALESCE(${partnerBill.deductionAmount}, 0.00) ${AS.text('deduction')},
+    ${pick(partnerBill, 'partnerQueryStatus', 'pushId', 'acceptNo', 'dataVersion')}`;
 const PARTNER_BILLS = typed`SELECT ${PARTNER_BILL_SIDE}
-  FROM ${b}
-  LEFT JOIN ${a} ON ${a.id} = ${b.customerAccountId} AND ${a.delFlag} = 0
-  WHERE ${b.id} IN (?)`;
+  FROM ${partnerBill}
+  LEFT JOIN ${partnerAccount}
+    ON ${partnerAccount.id} = ${partnerBill.customerAccountId} AND ${partnerAccount.delFlag} = 0
+  WHERE ${partnerBill.id} IN (?)`;
 /**
  * The account is joined twice: `owner` finds the bills even if it is deleted, and then `partnerAccount` makes
  * `accountId` null.
  */
 const PARTNER_BILLS_OF_MONTHS = typed`SELECT ${PARTNER_BILL_SIDE}, ${pick(owner, 'partnerStationNo')}
   FROM ${owner}
-  JOIN ${b} ON ${b.customerAccountId} = ${owner.id} AND ${b.delFlag} = 0
-  LEFT JOIN ${a} ON ${a.id} = ${owner.id} AND ${a.delFlag} = 0
-  WHERE ${owner.partnerOrgId} = ? AND ${owner.partnerStationNo} IN (?) AND ${b.billYearMonth} IN (?)`;
+  JOIN ${partnerBill} ON ${partnerBill.customerAccountId} = ${owner.id} AND ${partnerBill.delFlag} = 0
+  LEFT JOIN ${partnerAccount} ON ${partnerAccount.id} = ${owner.id} AND ${partnerAccount.delFlag} = 0
+  WHERE ${owner.partnerOrgId} = ? AND ${owner.partnerStationNo} IN (?) AND ${partnerBill.billYearMonth} IN (?)`;
 
 export async function listPartnerBillSides(sql: Sql, billIds: readonly string[]): Promise<PartnerBillSide[]> {
   if (billIds.length === 0) return [];

@@ -15,7 +15,7 @@ import { IncomeDifference, ProjectIncomeDifference } from '../entities/differenc
 import type { DeferredKind, Sql, SqlValue } from '../sql.ts';
 import { alias, type Picked, pick, type RowOf, type Statement, tableName, typed } from '../statement.ts';
 
-const d = alias(IncomeDifference);
+const difference = alias(IncomeDifference);
 const summary = alias(ProjectIncomeDifference);
 
 export interface DifferenceRow {
@@ -39,27 +39,27 @@ export interface DifferenceRow {
 }
 
 const amountColumnsOf = (side: 'partner' | 'platform' | 'diff') => [
-  d[`${side}Settlement`],
-  d[`${side}Rent`],
-  d[`${side}PreRent`],
-  d[`${side}Freeze`],
-  d[`${side}Deduction`],
+  difference[`${side}Settlement`],
+  difference[`${side}Rent`],
+  difference[`${side}PreRent`],
+  difference[`${side}Freeze`],
+  difference[`${side}Deduction`],
 ];
-const KEY = [d.partnerOrgId, d.stationId, d.shareMonth];
+const KEY = [difference.partnerOrgId, difference.stationId, difference.shareMonth];
 const VALUE_COLUMNS = [
-  d.projectCompanyId,
-  d.partnerBillId,
-  d.platformBillId,
-  d.partnerAccountId,
-  d.platformAccountId,
+  difference.projectCompanyId,
+  difference.partnerBillId,
+  difference.platformBillId,
+  difference.partnerAccountId,
+  difference.platformAccountId,
   ...amountColumnsOf('partner'),
   ...amountColumnsOf('platform'),
   ...amountColumnsOf('diff'),
-  d.status,
-  d.bothSidesReady,
-  d.partnerQueryStatus,
-  d.acceptNo,
-  d.dataVersion,
+  difference.status,
+  difference.bothSidesReady,
+  difference.partnerQueryStatus,
+  difference.acceptNo,
+  difference.dataVersion,
 ];
 
 /** In the order of `KEY` and `VALUE_COLUMNS`. */
@@ -98,12 +98,12 @@ export interface DifferenceWrite {
   readonly row: DifferenceRow;
   readonly preRentCheck: { readonly result: string | null; readonly reason: string | null };
   /** Given if the account was refreshed before the difference is written. */
-  readonly payment?: Picked<typeof d, 'paymentStatus' | 'paidAmount' | 'currentPayable'>;
+  readonly payment?: Picked<typeof difference, 'paymentStatus' | 'paidAmount' | 'currentPayable'>;
 }
 
 /** Existing differences, by id. If the same transaction refreshes their accounts, each is updated only once (ENG-20). */
 export const CHANGED_DIFFERENCES: DeferredKind<DifferenceWrite> = {
-  isNeededBy: (statement) => statement.includes(d.text),
+  isNeededBy: (statement) => statement.includes(difference.text),
   async write(sql, writes) {
     // Writes with and without `payment` have different columns, so each group gets its own statement.
     for (const group of Map.groupBy(writes, ({ payment }) => payment === undefined).values())
@@ -165,8 +165,13 @@ const UNCHANGED = VALUE_COLUMNS.map((column) => `${column} <=> VALUES(${column})
  */
 async function upsertAndReadBack(sql: Sql, writes: readonly DifferenceWrite[]): Promise<StoredDifference[]> {
   if (writes.length === 0) return [];
-  const columns: Statement[] = [...VALUE_COLUMNS, d.preRentCheckResult, d.preRentCheckReason];
-  if (writes[0]!.payment !== undefined) columns.push(d.paymentStatus, d.paidAmount, d.currentPayable);
+  const columns: Statement[] = [
+    ...VALUE_COLUMNS,
+    difference.preRentCheckResult,
+    difference.preRentCheckReason,
+  ];
+  if (writes[0]!.payment !== undefined)
+    columns.push(difference.paymentStatus, difference.paidAmount, difference.currentPayable);
   const tuples = writes.map(({ id, row, preRentCheck, payment }) => [
     id,
     ...valuesOf(row),
@@ -175,9 +180,9 @@ async function upsertAndReadBack(sql: Sql, writes: readonly DifferenceWrite[]): 
     ...(payment === undefined ? [] : [payment.paymentStatus, payment.paidAmount, payment.currentPayable]),
   ]);
   await sql.change(
-    `INSERT INTO ${d} (${[d.id, ...KEY, ...columns].join(', ')}) VALUES ?
-     ON DUPLICATE KEY UPDATE ${d.financialVersion} = ${d.financialVersion} + IF(${UNCHANGED}, 0, 1),
-       ${columns.map((column) => `${column} = VALUES(${column})`).join(', ')}, ${d.updateTime} = NOW(3)`,
+    `INSERT INTO ${difference} (${[difference.id, ...KEY, ...columns].join(', ')}) VALUES ?
+     ON DUPLICATE KEY UPDATE ${difference.financialVersion} = ${difference.financialVersion} + IF(${UNCHANGED}, 0, 1),
+       ${columns.map((column) => `${column} = VALUES(${column})`).join(', ')}, ${difference.updateTime} = NOW(3)`,
     [tuples],
   );
   const rows = writes.map(({ row }) => row);
@@ -202,7 +207,7 @@ function checkReadBack(rows: readonly DifferenceRow[], found: readonly StoredDif
 /** A difference as it is stored. */
 export interface StoredDifference
   extends Picked<
-    typeof d,
+    typeof difference,
     | 'id'
     | 'partnerOrgId'
     | 'stationId'
@@ -219,13 +224,14 @@ export interface StoredDifference
   readonly status: DifferenceStatus;
 }
 
-const STORED = typed`SELECT ${pick(d, 'id', 'partnerOrgId', 'stationId', 'shareMonth', 'projectCompanyId')},
-    ${pick(d, 'partnerBillId', 'platformBillId', 'partnerAccountId', 'platformAccountId')},
-    ${pick(d, 'partnerRent', 'platformRent', 'diffRent', 'status')},
-    ${pick(d, 'acceptNo', 'preRentCheckResult', 'preRentCheckReason')}
-  FROM ${d}`;
-const OF_MONTHS = typed`${STORED} WHERE ${d.partnerOrgId} = ? AND ${d.stationId} IN (?) AND ${d.shareMonth} IN (?)`;
-const OF_STATION = typed`${STORED} WHERE ${d.partnerOrgId} = ? AND ${d.stationId} = ?`;
+const STORED = typed`SELECT ${pick(difference, 'id', 'partnerOrgId', 'stationId', 'shareMonth', 'projectCompanyId')},
+    ${pick(difference, 'partnerBillId', 'platformBillId', 'partnerAccountId', 'platformAccountId')},
+    ${pick(difference, 'partnerRent', 'platformRent', 'diffRent', 'status')},
+    ${pick(difference, 'acceptNo', 'preRentCheckResult', 'preRentCheckReason')}
+  FROM ${difference}`;
+const OF_MONTHS = typed`${STORED}
+  WHERE ${difference.partnerOrgId} = ? AND ${difference.stationId} IN (?) AND ${difference.shareMonth} IN (?)`;
+const OF_STATION = typed`${STORED} WHERE ${difference.partnerOrgId} = ? AND ${difference.stationId} = ?`;
 
 /** The stored differences with the keys of these rows, which belong to one partner. */
 async function listStored(sql: Sql, rows: readonly DifferenceRow[]) {
@@ -250,8 +256,9 @@ export function listDifferencesOfStation(
   return sql.many<StoredDifference>(OF_STATION, [partnerOrgId, stationId]);
 }
 
-const SET_PROJECT_COMPANY = `UPDATE ${d} SET ${d.projectCompanyId} = ?, ${d.updateTime} = NOW(3)
-  WHERE ${d.partnerOrgId} = ? AND ${d.stationId} = ?`;
+const SET_PROJECT_COMPANY = `UPDATE ${difference}
+  SET ${difference.projectCompanyId} = ?, ${difference.updateTime} = NOW(3)
+  WHERE ${difference.partnerOrgId} = ? AND ${difference.stationId} = ?`;
 
 /** Snapshots do not show the company, so the financial version stays. The caller must move the summaries (DIF-9). */
 export async function setProjectCompany(
@@ -263,9 +270,10 @@ export async function setProjectCompany(
   await sql.change(SET_PROJECT_COMPANY, [projectCompanyId, partnerOrgId, stationId]);
 }
 
-const CLEAR_CONCLUSIONS = `UPDATE ${d}
-    SET ${d.partnerQueryStatus} = NULL, ${d.preRentCheckResult} = NULL, ${d.preRentCheckReason} = NULL
-  WHERE ${d.id} IN (?)`;
+const CLEAR_CONCLUSIONS = `UPDATE ${difference}
+    SET ${difference.partnerQueryStatus} = NULL, ${difference.preRentCheckResult} = NULL,
+        ${difference.preRentCheckReason} = NULL
+  WHERE ${difference.id} IN (?)`;
 
 /** Differences of a partner without payments must not show results of payment checks (DIF-6). */
 export async function clearPaymentConclusions(sql: Sql, diffIds: readonly string[]): Promise<void> {

@@ -10,12 +10,12 @@ import { inRanges, type RowRange } from '../row-ranges.ts';
 import type { Sql } from '../sql.ts';
 import { alias, type Column, columnNames, pick, picked, type RowOf, tableName, typed } from '../statement.ts';
 
-const a = alias(PartnerAccount, 'a');
+const account = alias(PartnerAccount, 'a');
 const accounts = alias(PartnerAccount);
-const p = alias(Push, 'p');
-const r = alias(PushedRow, 'r');
-/** The columns of the subquery `h`. */
-const h = picked(PushedRow, 'h');
+const push = alias(Push, 'p');
+const pushedRow = alias(PushedRow, 'r');
+/** The columns of the subquery `h`, which is `HEADERS`. */
+const header = picked(PushedRow, 'h');
 
 const stored = (column: Column<unknown>) => `${accounts}.${column}`;
 /**
@@ -28,14 +28,15 @@ const setIfLater = (column: Column<unknown>) =>
   `${column} = IF(${IS_LATER}, VALUES(${column}), ${stored(column)})`;
 
 /** For each station: the position of its first accepted row in the request, and its highest data version. */
-const HEADERS = `SELECT ${pick(r, 'pushId', 'partnerStationNo')}, MIN(${r.receiptIndex}) firstIndex,
+const HEADERS = `SELECT ${pick(pushedRow, 'pushId', 'partnerStationNo')}, MIN(${pushedRow.receiptIndex}) firstIndex,
     MAX(${ROW_VERSION}) dataVersion
   FROM ${ROWS_WITH_PARTNER}`;
 const INSERT = `INSERT INTO ${tableName(PartnerAccount)}
   (${columnNames(PartnerAccount, 'id', 'partnerOrgId', 'partnerStationNo', 'partnerStationId', 'householdName')},
    ${columnNames(PartnerAccount, 'rentPayMethod', 'pushId', 'acceptNo', 'dataVersion')})
-  SELECT ${a.id}, ${p.partnerOrgId}, ${r.partnerStationNo}, ${r.partnerStationId}, ${r.householdName}, ${r.rentPayMethod},
-         ${r.pushId}, ${p.acceptNo}, h.dataVersion`;
+  SELECT ${account.id}, ${push.partnerOrgId}, ${pushedRow.partnerStationNo}, ${pushedRow.partnerStationId},
+         ${pushedRow.householdName}, ${pushedRow.rentPayMethod},
+         ${pushedRow.pushId}, ${push.acceptNo}, h.dataVersion`;
 const OR_UPDATE = `ON DUPLICATE KEY UPDATE
     ${setIfLater(accounts.partnerStationId)}, ${setIfLater(accounts.householdName)},
     ${setIfLater(accounts.rentPayMethod)}, ${setIfLater(accounts.pushId)},
@@ -49,16 +50,16 @@ const OR_UPDATE = `ON DUPLICATE KEY UPDATE
  * comparison reads them. An existing account is given with its id, so that the database does not insert a row first.
  */
 export async function upsertPartnerAccounts(sql: Sql, ranges: readonly RowRange[]): Promise<void> {
-  const where = inRanges(r, ranges);
-  const headers = `${HEADERS} WHERE ${where.condition} AND ${r.accepted} = 1
-    GROUP BY ${r.pushId}, ${r.partnerStationNo}`;
+  const where = inRanges(pushedRow, ranges);
+  const headers = `${HEADERS} WHERE ${where.condition} AND ${pushedRow.accepted} = 1
+    GROUP BY ${pushedRow.pushId}, ${pushedRow.partnerStationNo}`;
   await sql.change(
     `${INSERT}
        FROM (${headers}) h
-       JOIN ${r} ON ${r.pushId} = ${h.pushId} AND ${r.receiptIndex} = h.firstIndex
-       JOIN ${p} ON ${p.pushId} = ${r.pushId}
+       JOIN ${pushedRow} ON ${pushedRow.pushId} = ${header.pushId} AND ${pushedRow.receiptIndex} = h.firstIndex
+       JOIN ${push} ON ${push.pushId} = ${pushedRow.pushId}
        LEFT JOIN ${ACCOUNT_OF_ROW}
-      ORDER BY ${r.partnerStationNo}
+      ORDER BY ${pushedRow.partnerStationNo}
      ${OR_UPDATE}`,
     where.values,
   );

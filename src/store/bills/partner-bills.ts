@@ -21,13 +21,13 @@ import { inRanges, type RowRange } from '../row-ranges.ts';
 import type { Sql } from '../sql.ts';
 import { AS, alias, type Column, columnNames, pick, tableName, typed } from '../statement.ts';
 
-const a = alias(PartnerAccount, 'a');
-const b = alias(PartnerBill, 'b');
+const account = alias(PartnerAccount, 'a');
+const partnerBill = alias(PartnerBill, 'b');
 const bills = alias(PartnerBill);
-const m = alias(StationMappingTable, 'm');
-const p = alias(Push, 'p');
-const pa = alias(PartnerTable, 'pa');
-const r = alias(PushedRow, 'r');
+const mapping = alias(StationMappingTable, 'm');
+const push = alias(Push, 'p');
+const partner = alias(PartnerTable, 'pa');
+const pushedRow = alias(PushedRow, 'r');
 
 /** Columns that have the same name in the pushed row. */
 const COPIED = [
@@ -53,13 +53,13 @@ const COPIED = [
  * The id, the key and the creation columns never change.
  */
 const WRITTEN = [
-  ['stationId', r.partnerStationId],
-  ...COPIED.map((name) => [name, r[name]] as const),
+  ['stationId', pushedRow.partnerStationId],
+  ...COPIED.map((name) => [name, pushedRow[name]] as const),
   ['lastPushTime', 'NOW(3)'],
   // 0: changed by the system, not by a user.
   ['updateUserId', '0'],
-  ['pushId', r.pushId],
-  ['pushRowNo', r.rowNo],
+  ['pushId', pushedRow.pushId],
+  ['pushRowNo', pushedRow.rowNo],
 ] as const;
 
 /**
@@ -76,29 +76,31 @@ export async function upsertPartnerBills(sql: Sql, ranges: readonly RowRange[]):
 }
 
 /** Whether the partner sends a `dataVersion` with its bills. If not, all its bills have the version 0. */
-const VERSIONED = typed`SELECT DISTINCT ${pick(pa, 'versioned')} FROM ${p}
-  JOIN ${pa} ON ${pa.partnerOrgId} = ${p.partnerOrgId}
-  WHERE ${p.pushId} IN (?)`;
-const UPDATE = `UPDATE ${p}
-  STRAIGHT_JOIN ${r} ON ${r.pushId} = ${p.pushId}
+const VERSIONED = typed`SELECT DISTINCT ${pick(partner, 'versioned')} FROM ${push}
+  JOIN ${partner} ON ${partner.partnerOrgId} = ${push.partnerOrgId}
+  WHERE ${push.pushId} IN (?)`;
+const UPDATE = `UPDATE ${push}
+  STRAIGHT_JOIN ${pushedRow} ON ${pushedRow.pushId} = ${push.pushId}
   STRAIGHT_JOIN ${ACCOUNT_OF_ROW}
   STRAIGHT_JOIN ${BILL_OF_ROW}
-  SET ${WRITTEN.map(([name, source]) => `${b[name]} = ${source}`).join(', ')}, ${b.updateTime} = NOW(3),
-      ${b.acceptNo} = ${p.acceptNo}`;
+  SET ${WRITTEN.map(([name, source]) => `${partnerBill[name]} = ${source}`).join(', ')},
+      ${partnerBill.updateTime} = NOW(3),
+      ${partnerBill.acceptNo} = ${push.acceptNo}`;
 
 /**
  * STRAIGHT_JOIN fixes the order of the joins. Otherwise the optimizer may begin with the partner's bills, and lock
  * bills that are not in these ranges. The partner is read before, so that its row is not locked.
  */
 async function updateExistingBills(sql: Sql, ranges: readonly RowRange[]): Promise<number> {
-  const where = inRanges(r, ranges);
+  const where = inRanges(pushedRow, ranges);
   const pushIds = [...new Set(ranges.map((range) => range.pushId))];
   const { versioned } = await sql.one(VERSIONED, [pushIds]);
-  const version = versioned === 1 ? `COALESCE(${r.dataVersion}, 0)` : '0';
+  const version = versioned === 1 ? `COALESCE(${pushedRow.dataVersion}, 0)` : '0';
   return sql.change(
-    `${UPDATE}, ${b.dataVersion} = ${version}
-      WHERE ${p.pushId} IN (?) AND ${where.condition} AND ${r.accepted} = 1
-        AND (${b.dataVersion} < ${version} OR (${b.dataVersion} = ${version} AND ${b.acceptNo} < ${p.acceptNo}))`,
+    `${UPDATE}, ${partnerBill.dataVersion} = ${version}
+      WHERE ${push.pushId} IN (?) AND ${where.condition} AND ${pushedRow.accepted} = 1
+        AND (${partnerBill.dataVersion} < ${version}
+               OR (${partnerBill.dataVersion} = ${version} AND ${partnerBill.acceptNo} < ${push.acceptNo}))`,
     [pushIds, ...where.values],
   );
 }
@@ -106,16 +108,16 @@ async function updateExistingBills(sql: Sql, ranges: readonly RowRange[]): Promi
 const INSERT = `INSERT INTO ${tableName(PartnerBill)}
   (${columnNames(PartnerBill, 'customerAccountId', 'partnerOrgId', 'billYearMonth', 'acceptNo', 'dataVersion')},
    ${columnNames(PartnerBill, ...WRITTEN.map(([name]) => name))})
-  SELECT ${a.id}, ${p.partnerOrgId}, ${r.billYearMonth}, ${p.acceptNo}, ${ROW_VERSION},
+  SELECT ${account.id}, ${push.partnerOrgId}, ${pushedRow.billYearMonth}, ${push.acceptNo}, ${ROW_VERSION},
          ${WRITTEN.map(([, source]) => source).join(', ')}
     FROM ${ROWS_WITH_PARTNER} JOIN ${ACCOUNT_OF_ROW} LEFT JOIN ${BILL_OF_ROW}`;
 
 async function insertMissingBills(sql: Sql, ranges: readonly RowRange[]): Promise<void> {
-  const where = inRanges(r, ranges);
+  const where = inRanges(pushedRow, ranges);
   await sql.change(
     `${INSERT}
-      WHERE ${where.condition} AND ${r.accepted} = 1 AND ${b.id} IS NULL
-      ORDER BY ${a.id}, ${r.billYearMonth}`,
+      WHERE ${where.condition} AND ${pushedRow.accepted} = 1 AND ${partnerBill.id} IS NULL
+      ORDER BY ${account.id}, ${pushedRow.billYearMonth}`,
     where.values,
   );
 }
@@ -129,30 +131,31 @@ export interface WrittenBill {
   readonly won: boolean;
 }
 
-const WRITTEN_BILLS = typed`SELECT ${b.id.as('billId')}, ${a.id.as('customerAccountId')},
-    ${pick(r, 'partnerStationNo')}, ${wroteBill(r)} ${AS.numeric('won')}
+const WRITTEN_BILLS = typed`SELECT ${partnerBill.id.as('billId')}, ${account.id.as('customerAccountId')},
+    ${pick(pushedRow, 'partnerStationNo')}, ${wroteBill(pushedRow)} ${AS.numeric('won')}
   FROM ${ROWS_WITH_PARTNER} JOIN ${ACCOUNT_OF_ROW} JOIN ${BILL_OF_ROW}`;
 
 /** Reads the bills' ids from the database; ids in the input are never used (STA-12). */
 export async function readBackBills(sql: Sql, ranges: readonly RowRange[]): Promise<WrittenBill[]> {
-  const where = inRanges(r, ranges);
+  const where = inRanges(pushedRow, ranges);
   // To MySQL a comparison is a BIGINT, which the driver returns as text.
   const rows = await sql.many<Omit<WrittenBill, 'won'> & { won: string | number }>(
-    typed`${WRITTEN_BILLS} WHERE ${where.condition} AND ${r.accepted} = 1 ORDER BY ${r.pushId}, ${r.rowNo}`,
+    typed`${WRITTEN_BILLS} WHERE ${where.condition} AND ${pushedRow.accepted} = 1
+      ORDER BY ${pushedRow.pushId}, ${pushedRow.rowNo}`,
     where.values,
   );
   return rows.map((row) => ({ ...row, won: Number(row.won) === 1 }));
 }
 
-const STATION_AMOUNTS = typed`SELECT ${pick(m, 'platformStationId')},
-    SUM(COALESCE(${b.deductionAmount}, 0)) ${AS.text('deduction')},
-    SUM(COALESCE(${b.preRent}, 0)) ${AS.text('preRent')}
-  FROM ${m} FORCE INDEX (idx_mapping_platform)
-  STRAIGHT_JOIN ${a} FORCE INDEX (uk_partner_account)
-     ON ${a.partnerOrgId} = ${m.partnerOrgId} AND ${a.partnerStationNo} = ${m.partnerStationNo}
-  STRAIGHT_JOIN ${b} FORCE INDEX (uk_partner_bill)
-     ON ${b.customerAccountId} = ${a.id} AND ${b.delFlag} = 0
-  WHERE ${m.platformStationId} IN (?) GROUP BY ${m.platformStationId}`;
+const STATION_AMOUNTS = typed`SELECT ${pick(mapping, 'platformStationId')},
+    SUM(COALESCE(${partnerBill.deductionAmount}, 0)) ${AS.text('deduction')},
+    SUM(COALESCE(${partnerBill.preRent}, 0)) ${AS.text('preRent')}
+  FROM ${mapping} FORCE INDEX (idx_mapping_platform)
+  STRAIGHT_JOIN ${account} FORCE INDEX (uk_partner_account)
+     ON ${account.partnerOrgId} = ${mapping.partnerOrgId} AND ${account.partnerStationNo} = ${mapping.partnerStationNo}
+  STRAIGHT_JOIN ${partnerBill} FORCE INDEX (uk_partner_bill)
+     ON ${partnerBill.customerAccountId} = ${account.id} AND ${partnerBill.delFlag} = 0
+  WHERE ${mapping.platformStationId} IN (?) GROUP BY ${mapping.platformStationId}`;
 
 /**
  * Sums up deduction and pre-rent of each platform station over its bills of all partners and months (STA-13). The

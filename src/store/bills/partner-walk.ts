@@ -10,10 +10,10 @@ import { StationMappingTable } from '../entities/partner.ts';
 import type { Sql } from '../sql.ts';
 import { AS, alias, pick, type RowOf, typed } from '../statement.ts';
 
-const a = alias(PartnerAccount, 'a');
-const d = alias(IncomeDifference, 'd');
+const partnerAccount = alias(PartnerAccount, 'a');
+const difference = alias(IncomeDifference, 'd');
 const differences = alias(IncomeDifference);
-const m = alias(StationMappingTable, 'm');
+const mapping = alias(StationMappingTable, 'm');
 const platformAccounts = alias(PlatformAccount);
 
 export interface AccountPage {
@@ -35,20 +35,22 @@ export async function listAccountStations(sql: Sql, page: AccountPage): Promise<
   const cursorValues = [partnerOrgId, afterStationId];
   const rows = await sql.many(
     typed`SELECT s.stationId ${AS.text('platformStationId')},
-            (SELECT COUNT(*) FROM ${d}
-              WHERE ${d.partnerOrgId} = ? AND ${d.stationId} = s.stationId AND ${d.shareMonth} <= ?)
+            (SELECT COUNT(*) FROM ${difference}
+              WHERE ${difference.partnerOrgId} = ? AND ${difference.stationId} = s.stationId
+                AND ${difference.shareMonth} <= ?)
                   ${AS.text('scopeCount')}
        FROM ((SELECT DISTINCT ${platformAccounts.smallStationId} stationId FROM ${platformAccounts}
                WHERE ${platformAccounts.partnerOrgId} = ? AND ${platformAccounts.smallStationId} > ?
                  AND ${platformAccounts.delFlag} = 0
                ORDER BY ${platformAccounts.smallStationId} LIMIT ${limit})
              UNION
-             (SELECT ${m.platformStationId} FROM ${m}
-               WHERE ${m.partnerOrgId} = ? AND ${m.platformStationId} > ?
-                 AND EXISTS (SELECT 1 FROM ${a}
-                              WHERE ${a.partnerOrgId} = ${m.partnerOrgId}
-                                AND ${a.partnerStationNo} = ${m.partnerStationNo} AND ${a.delFlag} = 0)
-               ORDER BY ${m.platformStationId} LIMIT ${limit})
+             (SELECT ${mapping.platformStationId} FROM ${mapping}
+               WHERE ${mapping.partnerOrgId} = ? AND ${mapping.platformStationId} > ?
+                 AND EXISTS (SELECT 1 FROM ${partnerAccount}
+                              WHERE ${partnerAccount.partnerOrgId} = ${mapping.partnerOrgId}
+                                AND ${partnerAccount.partnerStationNo} = ${mapping.partnerStationNo}
+                                AND ${partnerAccount.delFlag} = 0)
+               ORDER BY ${mapping.platformStationId} LIMIT ${limit})
              UNION
              (SELECT DISTINCT ${differences.stationId} FROM ${differences}
                WHERE ${differences.partnerOrgId} = ? AND ${differences.stationId} > ?
@@ -59,9 +61,12 @@ export async function listAccountStations(sql: Sql, page: AccountPage): Promise<
   return rows.map((row) => ({ ...row, scopeCount: Number(row.scopeCount) }));
 }
 
-const ACCOUNTS_OF_STATIONS = typed`SELECT ${a.id.as('accountId')}, ${pick(m, 'platformStationId')} FROM ${m}
-  JOIN ${a} ON ${a.partnerOrgId} = ${m.partnerOrgId} AND ${a.partnerStationNo} = ${m.partnerStationNo}
-  WHERE ${m.partnerOrgId} = ? AND ${m.platformStationId} IN (?) AND ${a.delFlag} = 0 ORDER BY ${a.id}`;
+const ACCOUNTS_OF_STATIONS = typed`SELECT ${partnerAccount.id.as('accountId')}, ${pick(mapping, 'platformStationId')}
+  FROM ${mapping}
+  JOIN ${partnerAccount} ON ${partnerAccount.partnerOrgId} = ${mapping.partnerOrgId}
+   AND ${partnerAccount.partnerStationNo} = ${mapping.partnerStationNo}
+  WHERE ${mapping.partnerOrgId} = ? AND ${mapping.platformStationId} IN (?) AND ${partnerAccount.delFlag} = 0
+  ORDER BY ${partnerAccount.id}`;
 
 type MappedAccount = RowOf<typeof ACCOUNTS_OF_STATIONS> & { readonly platformStationId: string };
 

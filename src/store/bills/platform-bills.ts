@@ -14,11 +14,11 @@ import type { Sql } from '../sql.ts';
 import { alias, type Column, columnNames, type Picked, pick, tableName, typed } from '../statement.ts';
 import { codesInSql } from '../text-in-sql.ts';
 
-const a = alias(PartnerAccount, 'a');
-const b = alias(PartnerBill, 'b');
+const partnerAccount = alias(PartnerAccount, 'a');
+const partnerBill = alias(PartnerBill, 'b');
 const bills = alias(PlatformBill);
-const m = alias(StationMappingTable, 'm');
-const s = alias(PropStation, 's');
+const mapping = alias(StationMappingTable, 'm');
+const platformStation = alias(PropStation, 's');
 
 /** A platform station named in a request, and the partner's station that is mapped to it. */
 export interface NamedStation {
@@ -28,11 +28,12 @@ export interface NamedStation {
   readonly partnerStationNo: string | null;
 }
 
-const NAMED_STATIONS = typed`SELECT ${s.id.as('platformStationId')}, ${s.stationNo.as('platformStationNo')},
-    ${pick(m, 'partnerStationNo')}
-  FROM ${s}
-  LEFT JOIN ${m} ON ${m.platformStationId} = ${s.id} AND ${m.partnerOrgId} = ?
-  WHERE ${s.id} IN (?)`;
+const NAMED_STATIONS = typed`SELECT ${platformStation.id.as('platformStationId')},
+  ${platformStation.stationNo.as('platformStationNo')},
+    ${pick(mapping, 'partnerStationNo')}
+  FROM ${platformStation}
+  LEFT JOIN ${mapping} ON ${mapping.platformStationId} = ${platformStation.id} AND ${mapping.partnerOrgId} = ?
+  WHERE ${platformStation.id} IN (?)`;
 
 export async function listNamedStations(
   sql: Sql,
@@ -144,23 +145,25 @@ export async function markPlatformBillsDeleted(sql: Sql, billIds: readonly strin
 }
 
 /** A partner's bill that was verified or found unqualified. */
-export interface JudgedBill extends Picked<typeof b, 'billYearMonth' | 'partnerQueryStatus'> {
+export interface JudgedBill extends Picked<typeof partnerBill, 'billYearMonth' | 'partnerQueryStatus'> {
   readonly partnerBillId: string;
   readonly platformStationId: string;
 }
 
 /** The parameters are pairs of station and month as JSON, which become the table `v`, and the partner. */
-const JUDGED_BILLS = typed`SELECT ${b.id.as('partnerBillId')}, ${pick(m, 'platformStationId')},
-    ${pick(b, 'billYearMonth', 'partnerQueryStatus')}
+const JUDGED_BILLS = typed`SELECT ${partnerBill.id.as('partnerBillId')}, ${pick(mapping, 'platformStationId')},
+    ${pick(partnerBill, 'billYearMonth', 'partnerQueryStatus')}
   FROM JSON_TABLE(?, '$[*]' COLUMNS (stationId BIGINT UNSIGNED PATH '$[0]',
          billYearMonth CHAR(7) CHARACTER SET utf8mb4 PATH '$[1]')) v
-  STRAIGHT_JOIN ${m} ON ${m.partnerOrgId} = ? AND ${m.platformStationId} = v.stationId
-  STRAIGHT_JOIN ${a} ON ${a.partnerOrgId} = ${m.partnerOrgId} AND ${a.partnerStationNo} = ${m.partnerStationNo}
-  STRAIGHT_JOIN ${b}
-     ON ${b.customerAccountId} = ${a.id} AND ${b.billYearMonth} = v.billYearMonth COLLATE utf8mb4_bin
-    AND ${b.delFlag} = 0
-  WHERE ${b.partnerQueryStatus} IN (${codesInSql(VERDICTS)})
-  ORDER BY ${b.id}`;
+  STRAIGHT_JOIN ${mapping} ON ${mapping.partnerOrgId} = ? AND ${mapping.platformStationId} = v.stationId
+  STRAIGHT_JOIN ${partnerAccount} ON ${partnerAccount.partnerOrgId} = ${mapping.partnerOrgId}
+     AND ${partnerAccount.partnerStationNo} = ${mapping.partnerStationNo}
+  STRAIGHT_JOIN ${partnerBill}
+     ON ${partnerBill.customerAccountId} = ${partnerAccount.id}
+    AND ${partnerBill.billYearMonth} = v.billYearMonth COLLATE utf8mb4_bin
+    AND ${partnerBill.delFlag} = 0
+  WHERE ${partnerBill.partnerQueryStatus} IN (${codesInSql(VERDICTS)})
+  ORDER BY ${partnerBill.id}`;
 
 /** Lists the partner's bills of these stations and months that were verified or found unqualified. */
 export async function listJudgedBills(

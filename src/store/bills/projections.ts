@@ -23,7 +23,7 @@ const partnerBill = alias(PartnerBill);
 const payments = alias(PaymentFact);
 const platformAccount = alias(PlatformAccount, 'a');
 const platformBill = alias(PlatformBill);
-const t = alias(IncomeDifference, 't');
+const difference = alias(IncomeDifference, 't');
 
 /** The payment status and amounts that a refresh has calculated for one station and month. */
 export interface ProjectionToWrite {
@@ -55,10 +55,10 @@ const BILL_TABLES = [
 /** `checked` is 1 if the row brings a new pre-rent check, with its `result` and `reason`. */
 const UPDATE_DIFFERENCES = `UPDATE JSON_TABLE(?, '$[*]' COLUMNS (${JSON_COLUMNS}, checked INT PATH '$[4]',
                      result VARCHAR(8) PATH '$[5]', reason VARCHAR(255) PATH '$[6]')) v
-   STRAIGHT_JOIN ${t} ON ${t.id} = v.id
-    SET ${assignProjection(t)},
-        ${t.preRentCheckResult} = IF(v.checked = 1, v.result, ${t.preRentCheckResult}),
-        ${t.preRentCheckReason} = IF(v.checked = 1, v.reason, ${t.preRentCheckReason})`;
+   STRAIGHT_JOIN ${difference} ON ${difference.id} = v.id
+    SET ${assignProjection(difference)},
+        ${difference.preRentCheckResult} = IF(v.checked = 1, v.result, ${difference.preRentCheckResult}),
+        ${difference.preRentCheckReason} = IF(v.checked = 1, v.reason, ${difference.preRentCheckReason})`;
 
 /** Writes in the lock order: bills before differences, and each table by primary key (ENG-17). */
 export async function writeProjections(sql: Sql, projections: readonly ProjectionToWrite[]): Promise<void> {
@@ -255,7 +255,10 @@ function selectSumsOf(bills: typeof partnerBill | typeof platformBill) {
  * so the fields of the current month then keep their values.
  * @param extraAssignments empty, or ending with a comma
  */
-function updateTotalsOf(account: typeof partnerAccount | typeof platformAccount, extraAssignments: string): string {
+function updateTotalsOf(
+  account: typeof partnerAccount | typeof platformAccount,
+  extraAssignments: string,
+): string {
   return `UPDATE JSON_TABLE(?, '$[*]' COLUMNS (id BIGINT UNSIGNED PATH '$[0]', billCount INT UNSIGNED PATH '$[1]',
          rent DECIMAL(30, 2) PATH '$[2]', preRent DECIMAL(30, 2) PATH '$[3]', freeze DECIMAL(30, 2) PATH '$[4]',
          deduction DECIMAL(30, 2) PATH '$[5]', payable DECIMAL(30, 2) PATH '$[6]', paid DECIMAL(30, 2) PATH '$[7]',

@@ -4,16 +4,19 @@
  * A snapshot is a copy of the figures of one difference: one partner, platform station and month. `financialVersion`
  * counts the changes of the difference, so it shows which state was copied. The stations and months to work on are sent
  * as JSON, which `JSON_TABLE` turns into the table `v`.
+ *
+ * In a difference, `stationId` is the platform station and `shareMonth` the bill month. In our own account, the
+ * platform station is `smallStationId`.
  */
 import { BillSnapshot, IncomeDifference } from '../entities/difference.ts';
 import { PartnerBill, PlatformAccount } from '../entities/income.ts';
 import type { Sql } from '../sql.ts';
 import { alias, columnNames, tableName } from '../statement.ts';
 
-const a = alias(PlatformAccount, 'a');
-const b = alias(PartnerBill, 'b');
-const d = alias(IncomeDifference, 'd');
-const s = alias(BillSnapshot, 's');
+const ownAccount = alias(PlatformAccount, 'a');
+const partnerBill = alias(PartnerBill, 'b');
+const difference = alias(IncomeDifference, 'd');
+const snapshot = alias(BillSnapshot, 's');
 const snapshots = alias(BillSnapshot);
 
 export interface SnapshotRefresh {
@@ -28,13 +31,13 @@ export interface SnapshotRefresh {
 /** The `ON DUPLICATE KEY` clause changes nothing; it only skips existing snapshots. */
 const INSERT_MISSING = `INSERT INTO ${tableName(BillSnapshot)}
   (${columnNames(BillSnapshot, 'partnerOrgId', 'platformStationId', 'billYearMonth')})
-  SELECT ${d.partnerOrgId}, ${d.stationId}, ${d.shareMonth}
+  SELECT ${difference.partnerOrgId}, ${difference.stationId}, ${difference.shareMonth}
     FROM JSON_TABLE(?, '$[*]' COLUMNS (partnerOrgId BIGINT UNSIGNED PATH '$[0]', stationId BIGINT UNSIGNED PATH '$[1]',
            shareMonth CHAR(7) CHARACTER SET utf8mb4 PATH '$[2]')) v
-    STRAIGHT_JOIN ${d}
-       ON ${d.partnerOrgId} = v.partnerOrgId AND ${d.stationId} = v.stationId
-      AND ${d.shareMonth} = v.shareMonth COLLATE utf8mb4_bin
-   ORDER BY ${d.partnerOrgId}, ${d.stationId}, ${d.shareMonth}
+    STRAIGHT_JOIN ${difference}
+       ON ${difference.partnerOrgId} = v.partnerOrgId AND ${difference.stationId} = v.stationId
+      AND ${difference.shareMonth} = v.shareMonth COLLATE utf8mb4_bin
+   ORDER BY ${difference.partnerOrgId}, ${difference.stationId}, ${difference.shareMonth}
   ON DUPLICATE KEY UPDATE ${snapshots.billYearMonth} = VALUES(${snapshots.billYearMonth})`;
 
 /**
@@ -56,30 +59,37 @@ export async function insertMissingSnapshots(
  * The platform account of the station, if there is exactly one (DIF-11). The difference may be older than the account,
  * so the account is looked up again.
  */
-const ONLY_PLATFORM_ACCOUNT = `(SELECT IF(COUNT(*) = 1, MIN(${a.id}), NULL) FROM ${a}
-  WHERE ${a.partnerOrgId} = ${d.partnerOrgId} AND ${a.smallStationId} = ${d.stationId} AND ${a.delFlag} = 0)`;
+const ONLY_PLATFORM_ACCOUNT = `(SELECT IF(COUNT(*) = 1, MIN(${ownAccount.id}), NULL) FROM ${ownAccount}
+  WHERE ${ownAccount.partnerOrgId} = ${difference.partnerOrgId}
+    AND ${ownAccount.smallStationId} = ${difference.stationId} AND ${ownAccount.delFlag} = 0)`;
 
 const REFRESH = `UPDATE JSON_TABLE(?, '$[*]' COLUMNS (taskId BIGINT UNSIGNED PATH '$[0]', generation INT PATH '$[1]',
          partnerOrgId BIGINT UNSIGNED PATH '$[2]', stationId BIGINT UNSIGNED PATH '$[3]',
          shareMonth CHAR(7) CHARACTER SET utf8mb4 PATH '$[4]')) v
-  STRAIGHT_JOIN ${s}
-     ON ${s.partnerOrgId} = v.partnerOrgId AND ${s.platformStationId} = v.stationId
-    AND ${s.billYearMonth} = v.shareMonth COLLATE utf8mb4_bin
-  STRAIGHT_JOIN ${d}
-     ON ${d.partnerOrgId} = ${s.partnerOrgId} AND ${d.stationId} = ${s.platformStationId}
-    AND ${d.shareMonth} = ${s.billYearMonth}
-  LEFT JOIN ${b} ON ${b.id} = ${d.partnerBillId}
-  SET ${s.partnerBillId} = ${d.partnerBillId}, ${s.platformBillId} = ${d.platformBillId}, ${s.diffId} = ${d.id},
-      ${s.canonicalAccountId} = COALESCE(${ONLY_PLATFORM_ACCOUNT}, ${d.platformAccountId}, ${d.partnerAccountId}),
-      ${s.partnerRent} = ${d.partnerRent}, ${s.platformRent} = ${d.platformRent},
-      ${s.deductionAmount} = ${d.partnerDeduction}, ${s.freezeAmount} = ${d.partnerFreeze},
-      ${s.paymentStatus} = ${d.paymentStatus}, ${s.paidAmount} = ${d.paidAmount},
-      ${s.currentPayable} = ${d.currentPayable}, ${s.partnerQueryStatus} = ${b.partnerQueryStatus},
-      ${s.preRentCheckResult} = ${d.preRentCheckResult}, ${s.acceptNo} = ${d.acceptNo},
-      ${s.dataVersion} = ${d.dataVersion}, ${s.financialVersion} = ${d.financialVersion},
-      ${s.taskId} = v.taskId, ${s.requestGeneration} = v.generation,
-      ${s.snapshotTime} = NOW(3), ${s.updateTime} = NOW(3)
-  WHERE ${s.financialVersion} <= ${d.financialVersion}`;
+  STRAIGHT_JOIN ${snapshot}
+     ON ${snapshot.partnerOrgId} = v.partnerOrgId AND ${snapshot.platformStationId} = v.stationId
+    AND ${snapshot.billYearMonth} = v.shareMonth COLLATE utf8mb4_bin
+  STRAIGHT_JOIN ${difference}
+     ON ${difference.partnerOrgId} = ${snapshot.partnerOrgId}
+    AND ${difference.stationId} = ${snapshot.platformStationId}
+    AND ${difference.shareMonth} = ${snapshot.billYearMonth}
+  LEFT JOIN ${partnerBill} ON ${partnerBill.id} = ${difference.partnerBillId}
+  SET ${snapshot.partnerBillId} = ${difference.partnerBillId},
+      ${snapshot.platformBillId} = ${difference.platformBillId}, ${snapshot.diffId} = ${difference.id},
+      ${snapshot.canonicalAccountId} = COALESCE(${ONLY_PLATFORM_ACCOUNT}, ${difference.platformAccountId},
+              ${difference.partnerAccountId}),
+      ${snapshot.partnerRent} = ${difference.partnerRent}, ${snapshot.platformRent} = ${difference.platformRent},
+      ${snapshot.deductionAmount} = ${difference.partnerDeduction},
+      ${snapshot.freezeAmount} = ${difference.partnerFreeze},
+      ${snapshot.paymentStatus} = ${difference.paymentStatus}, ${snapshot.paidAmount} = ${difference.paidAmount},
+      ${snapshot.currentPayable} = ${difference.currentPayable},
+      ${snapshot.partnerQueryStatus} = ${partnerBill.partnerQueryStatus},
+      ${snapshot.preRentCheckResult} = ${difference.preRentCheckResult}, ${snapshot.acceptNo} = ${difference.acceptNo},
+      ${snapshot.dataVersion} = ${difference.dataVersion},
+      ${snapshot.financialVersion} = ${difference.financialVersion},
+      ${snapshot.taskId} = v.taskId, ${snapshot.requestGeneration} = v.generation,
+      ${snapshot.snapshotTime} = NOW(3), ${snapshot.updateTime} = NOW(3)
+  WHERE ${snapshot.financialVersion} <= ${difference.financialVersion}`;
 
 /**
  * Refreshes existing rows from the current differences and bills. The caller holds the stations' guards. A row accepts

@@ -12,10 +12,10 @@ import { placesNamed } from '../pushes/place-lists.ts';
 import type { Sql } from '../sql.ts';
 import { alias, pick, typed } from '../statement.ts';
 
-const b = alias(PartnerBill, 'b');
-const d = alias(IncomeDifference, 'd');
-const p = alias(PartnerTable, 'p');
-const w = alias(PushedRowPlace, 'w');
+const bill = alias(PartnerBill, 'b');
+const difference = alias(IncomeDifference, 'd');
+const partner = alias(PartnerTable, 'p');
+const rowPlace = alias(PushedRowPlace, 'w');
 
 /**
  * True if `bill` should have been refreshed since its last push. `rowPlace` is the place of the row that wrote it.
@@ -23,22 +23,23 @@ const w = alias(PushedRowPlace, 'w');
  * - the row is not in a place before the refresh (`NOT_REFRESHED`), or
  * - the row no longer waits, for example after a failure, and the bill was verified, which refreshes it too.
  */
-export const OWN_REFRESH_OVER = `(${w.place} IS NULL OR ${w.place} NOT IN (${NOT_REFRESHED})
-  OR (${b.partnerQueryStatus} = 'VERIFIED'
-      AND ${w.place} NOT IN (${placesNamed(['DIFF_PENDING', 'ACCOUNT_PENDING'])})))`;
+export const OWN_REFRESH_OVER = `(${rowPlace.place} IS NULL OR ${rowPlace.place} NOT IN (${NOT_REFRESHED})
+  OR (${bill.partnerQueryStatus} = 'VERIFIED'
+      AND ${rowPlace.place} NOT IN (${placesNamed(['DIFF_PENDING', 'ACCOUNT_PENDING'])})))`;
 
 /** The partners with payments enabled that have such bills. @param range the ids of the differences to examine */
 export async function listPartnersWithUncheckedBills(sql: Sql, range: KeyRange): Promise<string[]> {
-  const where = inRange([d.id], range);
+  const where = inRange([difference.id], range);
   const rows = await sql.many(
-    typed`SELECT DISTINCT ${pick(d, 'partnerOrgId')}
-       FROM ${d} FORCE INDEX (PRIMARY)
-       STRAIGHT_JOIN ${p} ON ${p.partnerOrgId} = ${d.partnerOrgId} AND ${p.paymentFlow} = 'ENABLED'
-       JOIN ${b} ON ${b.id} = ${d.partnerBillId}
-       LEFT JOIN ${placeOfBill(b, w)}
-      WHERE ${where.sql} AND ${d.preRentCheckResult} IS NULL AND ${d.partnerDeduction} > 0
+    typed`SELECT DISTINCT ${pick(difference, 'partnerOrgId')}
+       FROM ${difference} FORCE INDEX (PRIMARY)
+       STRAIGHT_JOIN ${partner}
+           ON ${partner.partnerOrgId} = ${difference.partnerOrgId} AND ${partner.paymentFlow} = 'ENABLED'
+       JOIN ${bill} ON ${bill.id} = ${difference.partnerBillId}
+       LEFT JOIN ${placeOfBill(bill, rowPlace)}
+      WHERE ${where.sql} AND ${difference.preRentCheckResult} IS NULL AND ${difference.partnerDeduction} > 0
         AND ${OWN_REFRESH_OVER}
-      ORDER BY ${d.partnerOrgId}`,
+      ORDER BY ${difference.partnerOrgId}`,
     where.values,
   );
   return rows.map((row) => row.partnerOrgId);

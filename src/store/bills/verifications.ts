@@ -12,15 +12,15 @@ import type { Sql } from '../sql.ts';
 import { AS, alias, type Picked, pick, typed } from '../statement.ts';
 import { isPlatformChangeDue } from './platform-changes.ts';
 
-const a = alias(PartnerAccount, 'a');
-const b = alias(PartnerBill, 'b');
-const d = alias(IncomeDifference, 'd');
-const m = alias(StationMappingTable, 'm');
-const p = alias(PartnerTable, 'p');
+const account = alias(PartnerAccount, 'a');
+const bill = alias(PartnerBill, 'b');
+const difference = alias(IncomeDifference, 'd');
+const mapping = alias(StationMappingTable, 'm');
+const partner = alias(PartnerTable, 'p');
 
 export interface VerifiableBill
   extends Picked<
-    typeof b,
+    typeof bill,
     'partnerOrgId' | 'billYearMonth' | 'acceptNo' | 'dataVersion' | 'partnerQueryStatus' | 'unqualifiedReason'
   > {
   readonly partnerBillId: string;
@@ -42,33 +42,38 @@ export interface VerifiableBill
 }
 
 const PLATFORM_CHANGE_DUE = isPlatformChangeDue({
-  partner: b.partnerOrgId.text,
-  station: m.platformStationId.text,
-  month: b.billYearMonth.text,
+  partner: bill.partnerOrgId.text,
+  station: mapping.platformStationId.text,
+  month: bill.billYearMonth.text,
 });
 
 /**
  * A hash of the values that can change without a new push: the verification, our own bill, and the status of the
  * difference. It tells whether the user saw the current values.
  */
-const STATE_HASH = `SHA2(CONCAT_WS('/', COALESCE(${b.partnerQueryStatus}, ''), ${d.status}, ${d.platformSettlement},
-    ${d.platformRent}, ${d.platformPreRent}, ${d.platformFreeze}, ${d.platformDeduction}), 256)`;
+const STATE_HASH = `SHA2(CONCAT_WS('/', COALESCE(${bill.partnerQueryStatus}, ''), ${difference.status},
+                                   ${difference.platformSettlement},
+    ${difference.platformRent}, ${difference.platformPreRent}, ${difference.platformFreeze},
+    ${difference.platformDeduction}), 256)`;
 
-const VERIFIABLE_BILLS = typed`SELECT ${b.id.as('partnerBillId')}, ${pick(b, 'partnerOrgId')},
-    ${pick(a, 'partnerStationNo')},
-    ${pick(m, 'platformStationId')}, ${pick(b, 'billYearMonth', 'rent', 'acceptNo', 'dataVersion')},
-    ${pick(b, 'partnerQueryStatus', 'unqualifiedReason')}, ${pick(p, 'paymentFlow')}, ${d.id.as('diffId')},
-    ${d.acceptNo.as('diffAcceptNo')}, ${d.status.as('diffStatus')}, ${pick(d, 'bothSidesReady')},
+const VERIFIABLE_BILLS = typed`SELECT ${bill.id.as('partnerBillId')}, ${pick(bill, 'partnerOrgId')},
+    ${pick(account, 'partnerStationNo')},
+    ${pick(mapping, 'platformStationId')}, ${pick(bill, 'billYearMonth', 'rent', 'acceptNo', 'dataVersion')},
+    ${pick(bill, 'partnerQueryStatus', 'unqualifiedReason')}, ${pick(partner, 'paymentFlow')},
+    ${difference.id.as('diffId')},
+    ${difference.acceptNo.as('diffAcceptNo')}, ${difference.status.as('diffStatus')},
+    ${pick(difference, 'bothSidesReady')},
     ${STATE_HASH} ${AS.text('shown')},
     ${PLATFORM_CHANGE_DUE} ${AS.numeric('platformChangeDue')}
-  FROM ${b}
-  JOIN ${a} ON ${a.id} = ${b.customerAccountId}
-  JOIN ${p} ON ${p.partnerOrgId} = ${b.partnerOrgId}
-  LEFT JOIN ${m} ON ${m.partnerOrgId} = ${a.partnerOrgId} AND ${m.partnerStationNo} = ${a.partnerStationNo}
-  LEFT JOIN ${d}
-    ON ${d.partnerOrgId} = ${b.partnerOrgId} AND ${d.stationId} = ${m.platformStationId}
-   AND ${d.shareMonth} = ${b.billYearMonth} AND ${d.partnerBillId} = ${b.id}
-  WHERE ${b.id} IN (?) AND ${b.delFlag} = 0 ORDER BY ${b.id}`;
+  FROM ${bill}
+  JOIN ${account} ON ${account.id} = ${bill.customerAccountId}
+  JOIN ${partner} ON ${partner.partnerOrgId} = ${bill.partnerOrgId}
+  LEFT JOIN ${mapping}
+    ON ${mapping.partnerOrgId} = ${account.partnerOrgId} AND ${mapping.partnerStationNo} = ${account.partnerStationNo}
+  LEFT JOIN ${difference}
+    ON ${difference.partnerOrgId} = ${bill.partnerOrgId} AND ${difference.stationId} = ${mapping.platformStationId}
+   AND ${difference.shareMonth} = ${bill.billYearMonth} AND ${difference.partnerBillId} = ${bill.id}
+  WHERE ${bill.id} IN (?) AND ${bill.delFlag} = 0 ORDER BY ${bill.id}`;
 
 export async function listVerifiableBills(sql: Sql, ids: readonly string[]): Promise<VerifiableBill[]> {
   if (ids.length === 0) return [];
@@ -85,15 +90,15 @@ export interface VerdictToWrite {
 const VERDICTS = `JSON_TABLE(?, '$[*]' COLUMNS (billId BIGINT UNSIGNED PATH '$[0]', diffId BIGINT UNSIGNED PATH '$[1]',
   verdict VARCHAR(16) CHARACTER SET utf8mb4 PATH '$[2]', reason VARCHAR(255) CHARACTER SET utf8mb4 PATH '$[3]')) v`;
 const UNQUALIFIED = "v.verdict = 'UNQUALIFIED'";
-const UPDATE_BILLS = `UPDATE ${VERDICTS} STRAIGHT_JOIN ${b} ON ${b.id} = v.billId
-  SET ${b.partnerQueryStatus} = v.verdict, ${b.unqualifiedFlag} = IF(${UNQUALIFIED}, 1, 0),
-      ${b.unqualifiedReason} = IF(${UNQUALIFIED}, v.reason, NULL),
-      ${b.lastUnqualifiedTime} = IF(${UNQUALIFIED}, NOW(3), ${b.lastUnqualifiedTime}), ${b.reverifyFlag} = 0,
-      ${b.lostVerification} = NULL,
-      ${b.updateTime} = NOW(3)`;
-const UPDATE_DIFFERENCES = `UPDATE ${VERDICTS} STRAIGHT_JOIN ${d} ON ${d.id} = v.diffId
-  SET ${d.partnerQueryStatus} = v.verdict, ${d.financialVersion} = ${d.financialVersion} + 1,
-      ${d.updateTime} = NOW(3)`;
+const UPDATE_BILLS = `UPDATE ${VERDICTS} STRAIGHT_JOIN ${bill} ON ${bill.id} = v.billId
+  SET ${bill.partnerQueryStatus} = v.verdict, ${bill.unqualifiedFlag} = IF(${UNQUALIFIED}, 1, 0),
+      ${bill.unqualifiedReason} = IF(${UNQUALIFIED}, v.reason, NULL),
+      ${bill.lastUnqualifiedTime} = IF(${UNQUALIFIED}, NOW(3), ${bill.lastUnqualifiedTime}), ${bill.reverifyFlag} = 0,
+      ${bill.lostVerification} = NULL,
+      ${bill.updateTime} = NOW(3)`;
+const UPDATE_DIFFERENCES = `UPDATE ${VERDICTS} STRAIGHT_JOIN ${difference} ON ${difference.id} = v.diffId
+  SET ${difference.partnerQueryStatus} = v.verdict, ${difference.financialVersion} = ${difference.financialVersion} + 1,
+      ${difference.updateTime} = NOW(3)`;
 
 /**
  * Writes to the bill first, then to the difference (ENG-17), and increases its financial version. The caller holds the

@@ -47,63 +47,64 @@ import {
   TASKS_BY_PUSH,
 } from './scan-keys.ts';
 
-const a = alias(PartnerAccount, 'a');
+const partnerAccount = alias(PartnerAccount, 'a');
 const ownAccount = alias(PlatformAccount, 'own_account');
-const b = alias(PartnerBill, 'b');
+const partnerBill = alias(PartnerBill, 'b');
 const ownBill = alias(PlatformBill, 'own_bill');
 const completions = alias(PushCompletion);
-const d = alias(IncomeDifference, 'd');
-const g = alias(StationGuard, 'g');
-const l = alias(BillLock, 'l');
-const m = alias(StationMappingTable, 'm');
+const difference = alias(IncomeDifference, 'd');
+const guard = alias(StationGuard, 'g');
+const lock = alias(BillLock, 'l');
+const mapping = alias(StationMappingTable, 'm');
 const opened = alias(OpenPush);
-const s = alias(BillSnapshot, 's');
-const t = alias(Task, 't');
+const snapshot = alias(BillSnapshot, 's');
+const task = alias(Task, 't');
 
 /** A transaction may commit this long after it has locked its guards. */
 const LONGEST_TRANSACTION = 'INTERVAL 5 MINUTE';
 
 const batch = alias(SubmitBatchTable, 'batch');
-const o = alias(PaymentOrderTable, 'o');
-const v = alias(PaymentOrderVersionTable, 'v');
+const order = alias(PaymentOrderTable, 'o');
+const version = alias(PaymentOrderVersionTable, 'v');
 
 /**
  * Payment orders with a change of the order itself, of a version or of a submit batch, or with a lock release that has
  * failed or was cancelled. Each `?` is the start of the previous inspection.
  */
 const CHANGED_ORDERS = `
-    SELECT ${o.id} orderId FROM ${o} WHERE ${o.updateTime} >= ? - ${LONGEST_TRANSACTION}
+    SELECT ${order.id} orderId FROM ${order} WHERE ${order.updateTime} >= ? - ${LONGEST_TRANSACTION}
      UNION
-    SELECT ${v.paymentOrderId} FROM ${v} WHERE ${v.updateTime} >= ? - ${LONGEST_TRANSACTION}
+    SELECT ${version.paymentOrderId} FROM ${version} WHERE ${version.updateTime} >= ? - ${LONGEST_TRANSACTION}
      UNION
-    SELECT ${v.paymentOrderId} FROM ${batch} JOIN ${v} ON ${v.id} = ${batch.paymentOrderVersionId}
+    SELECT ${version.paymentOrderId} FROM ${batch} JOIN ${version} ON ${version.id} = ${batch.paymentOrderVersionId}
      WHERE ${batch.updateTime} >= ? - ${LONGEST_TRANSACTION}
      UNION
-    SELECT ${v.paymentOrderId} FROM ${t} FORCE INDEX (idx_task_push)
-      JOIN ${v} ON ${v.id} = CAST(${memberText(t.taskData.text, 'paymentOrderVersionId')} AS UNSIGNED)
-     WHERE ${t.pushId} = ${NO_PUSH} AND ${t.stage} = 'lock-release'
-       AND ${t.status} IN (${TaskStatus.FAILED}, ${TaskStatus.CANCELLED})
-       AND ${t.updateTime} >= ? - ${LONGEST_TRANSACTION}`;
+    SELECT ${version.paymentOrderId} FROM ${task} FORCE INDEX (idx_task_push)
+      JOIN ${version} ON ${version.id} = CAST(${memberText(task.taskData.text, 'paymentOrderVersionId')} AS UNSIGNED)
+     WHERE ${task.pushId} = ${NO_PUSH} AND ${task.stage} = 'lock-release'
+       AND ${task.status} IN (${TaskStatus.FAILED}, ${TaskStatus.CANCELLED})
+       AND ${task.updateTime} >= ? - ${LONGEST_TRANSACTION}`;
 
 /** @param since when the previous inspection began, in the format of the database */
 export async function readChanges(sql: Sql, since: string): Promise<Changes> {
   // A guard stores the time of its last lock only roughly, as the number of a five-minute period.
   const period = periodOf(`? - ${LONGEST_TRANSACTION}`);
   const stations = await sql.many(
-    typed`SELECT ${pick(m, 'id')} FROM ${g} FORCE INDEX (idx_guard_period)
-       JOIN ${m} ON ${m.platformStationId} = ${g.platformStationId}
-      WHERE ${g.lastPeriod} >= ${period} AND ${g.kind} = ${kindOf('PLATFORM_STATION')}
+    typed`SELECT ${pick(mapping, 'id')} FROM ${guard} FORCE INDEX (idx_guard_period)
+       JOIN ${mapping} ON ${mapping.platformStationId} = ${guard.platformStationId}
+      WHERE ${guard.lastPeriod} >= ${period} AND ${guard.kind} = ${kindOf('PLATFORM_STATION')}
       UNION
-     SELECT ${m.id} FROM ${g} FORCE INDEX (idx_guard_period)
-       JOIN ${m} ON ${m.partnerOrgId} = ${g.partnerOrgId} AND ${m.partnerStationNo} = ${g.partnerStationNo}
-      WHERE ${g.lastPeriod} >= ${period} AND ${g.kind} = ${kindOf('PARTNER_STATION')}`,
+     SELECT ${mapping.id} FROM ${guard} FORCE INDEX (idx_guard_period)
+       JOIN ${mapping}
+         ON ${mapping.partnerOrgId} = ${guard.partnerOrgId} AND ${mapping.partnerStationNo} = ${guard.partnerStationNo}
+      WHERE ${guard.lastPeriod} >= ${period} AND ${guard.kind} = ${kindOf('PARTNER_STATION')}`,
     [since, since],
   );
   const stationsOfOrders = await sql.many(
-    typed`SELECT DISTINCT ${pick(m, 'id')} FROM (${CHANGED_ORDERS}) changed_order
-       JOIN ${l} FORCE INDEX (idx_bill_lock_submit)
-         ON ${l.paymentOrderId} = changed_order.orderId
-       JOIN ${m} ON ${m.platformStationId} = ${l.platformStationId}`,
+    typed`SELECT DISTINCT ${pick(mapping, 'id')} FROM (${CHANGED_ORDERS}) changed_order
+       JOIN ${lock} FORCE INDEX (idx_bill_lock_submit)
+         ON ${lock.paymentOrderId} = changed_order.orderId
+       JOIN ${mapping} ON ${mapping.platformStationId} = ${lock.platformStationId}`,
     [since, since, since, since],
   );
   const pushes = await sql.many(
@@ -132,42 +133,48 @@ function mergeIntoSpans(pushIds: readonly bigint[]): PushSpan[] {
   return spans;
 }
 
-const JOIN_PARTNER_ACCOUNT = `JOIN ${a}
-  ON ${a.partnerOrgId} = ${m.partnerOrgId} AND ${a.partnerStationNo} = ${m.partnerStationNo}`;
+const JOIN_PARTNER_ACCOUNT = `JOIN ${partnerAccount}
+  ON ${partnerAccount.partnerOrgId} = ${mapping.partnerOrgId}
+  AND ${partnerAccount.partnerStationNo} = ${mapping.partnerStationNo}`;
 const JOIN_PLATFORM_ACCOUNT = `JOIN ${ownAccount}
-  ON ${ownAccount.partnerOrgId} = ${m.partnerOrgId}
- AND ${ownAccount.smallStationId} = ${m.platformStationId}`;
-const PARTNER_BILL_IDS = typed`SELECT ${b.id.as('keyValue')} FROM ${m} ${JOIN_PARTNER_ACCOUNT}
-  JOIN ${b} ON ${b.customerAccountId} = ${a.id}`;
+  ON ${ownAccount.partnerOrgId} = ${mapping.partnerOrgId}
+ AND ${ownAccount.smallStationId} = ${mapping.platformStationId}`;
+const PARTNER_BILL_IDS = typed`SELECT ${partnerBill.id.as('keyValue')} FROM ${mapping} ${JOIN_PARTNER_ACCOUNT}
+  JOIN ${partnerBill} ON ${partnerBill.customerAccountId} = ${partnerAccount.id}`;
 
 /** For each table with data of stations, the statement that finds its rows from `mapping`. */
 const KEYS_BY_STATION = new Map<ScanKey, SqlText<{ keyValue: SqlValue }>>([
-  [STATION_MAPPINGS, typed`SELECT ${m.id.as('keyValue')} FROM ${m}`],
-  [PARTNER_ACCOUNTS, typed`SELECT ${a.id.as('keyValue')} FROM ${m} ${JOIN_PARTNER_ACCOUNT}`],
+  [STATION_MAPPINGS, typed`SELECT ${mapping.id.as('keyValue')} FROM ${mapping}`],
+  [
+    PARTNER_ACCOUNTS,
+    typed`SELECT ${partnerAccount.id.as('keyValue')} FROM ${mapping} ${JOIN_PARTNER_ACCOUNT}`,
+  ],
   [PARTNER_BILLS, PARTNER_BILL_IDS],
   [PAID_BILLS, PARTNER_BILL_IDS],
-  [PLATFORM_ACCOUNTS, typed`SELECT ${ownAccount.id.as('keyValue')} FROM ${m} ${JOIN_PLATFORM_ACCOUNT}`],
+  [PLATFORM_ACCOUNTS, typed`SELECT ${ownAccount.id.as('keyValue')} FROM ${mapping} ${JOIN_PLATFORM_ACCOUNT}`],
   [
     PLATFORM_BILLS,
-    typed`SELECT ${ownBill.id.as('keyValue')} FROM ${m} ${JOIN_PLATFORM_ACCOUNT}
+    typed`SELECT ${ownBill.id.as('keyValue')} FROM ${mapping} ${JOIN_PLATFORM_ACCOUNT}
        JOIN ${ownBill} ON ${ownBill.customerAccountId} = ${ownAccount.id}`,
   ],
   [
     DIFFERENCES,
-    typed`SELECT ${d.id.as('keyValue')} FROM ${m}
-       JOIN ${d} ON ${d.partnerOrgId} = ${m.partnerOrgId} AND ${d.stationId} = ${m.platformStationId}`,
+    typed`SELECT ${difference.id.as('keyValue')} FROM ${mapping}
+       JOIN ${difference} ON ${difference.partnerOrgId} = ${mapping.partnerOrgId}
+        AND ${difference.stationId} = ${mapping.platformStationId}`,
   ],
   [
     SNAPSHOTS,
-    typed`SELECT ${s.id.as('keyValue')} FROM ${m} JOIN ${s}
-         ON ${s.partnerOrgId} = ${m.partnerOrgId} AND ${s.platformStationId} = ${m.platformStationId}`,
+    typed`SELECT ${snapshot.id.as('keyValue')} FROM ${mapping} JOIN ${snapshot}
+         ON ${snapshot.partnerOrgId} = ${mapping.partnerOrgId}
+        AND ${snapshot.platformStationId} = ${mapping.platformStationId}`,
   ],
   [
     BILL_LOCKS,
-    typed`SELECT ${l.id.as('keyValue')} FROM ${m}
-       JOIN ${l} ON ${l.platformStationId} = ${m.platformStationId}`,
+    typed`SELECT ${lock.id.as('keyValue')} FROM ${mapping}
+       JOIN ${lock} ON ${lock.platformStationId} = ${mapping.platformStationId}`,
   ],
-  [ORDER_BILLS_BY_STATION, typed`SELECT ${m.platformStationId.as('keyValue')} FROM ${m}`],
+  [ORDER_BILLS_BY_STATION, typed`SELECT ${mapping.platformStationId.as('keyValue')} FROM ${mapping}`],
 ]);
 const KEYED_BY_PUSH: readonly ScanKey[] = [PUSHED_ROWS, PLACES, PUSHES_BY_ROWS, TASKS_BY_PUSH];
 
@@ -181,7 +188,7 @@ export async function* listChangedRanges(reader: Reader, key: ScanKey): AsyncGen
   const selectKeys = KEYS_BY_STATION.get(key);
   if (selectKeys !== undefined) {
     for (let from = 0; from < ids.length; from += STATIONS_AT_ONCE) {
-      const rows = await reader.many(typed`${selectKeys} WHERE ${m.id} IN (?)`, [
+      const rows = await reader.many(typed`${selectKeys} WHERE ${mapping.id} IN (?)`, [
         ids.slice(from, from + STATIONS_AT_ONCE),
       ]);
       const keys = [...new Set(rows.flatMap(({ keyValue }) => keyValue ?? []))];

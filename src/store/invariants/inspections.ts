@@ -36,11 +36,11 @@ import {
 } from '../statement.ts';
 
 // An alias without an SQL name writes its columns without a prefix. It is for statements on a single table.
-const earlier = alias(InspectionRun, 'earlier');
+const earlierRun = alias(InspectionRun, 'earlier');
 const findings = alias(InspectionFinding);
-const f = alias(InspectionFinding, 'f');
-const itsResult = alias(InspectionResult, 'result');
-const itsRun = alias(InspectionRun, 'run');
+const listedFinding = alias(InspectionFinding, 'f');
+const resultOfRun = alias(InspectionResult, 'result');
+const inspectionRun = alias(InspectionRun, 'run');
 const results = alias(InspectionResult);
 const runs = alias(InspectionRun);
 
@@ -50,11 +50,11 @@ const OLD_FINDINGS_PER_RUN_MAX = 5_000;
 
 /** @returns the run's id */
 export async function beginInspection(
-  sql: Sql,
+  db: Sql,
   trigger: InspectionTrigger,
   scope: InspectionScope,
 ): Promise<string> {
-  return sql.insert(
+  return db.insert(
     `INSERT INTO ${tableName(InspectionRun)}
        (${columnNames(InspectionRun, 'trigger', 'scope')},
         ${columnNames(InspectionRun, 'startedTime')}) VALUES (?, ?, NOW(3))`,
@@ -63,27 +63,27 @@ export async function beginInspection(
 }
 
 /** Records how many rules the run has checked so far, for the progress bar. */
-export async function setCheckedRules(sql: Sql, runId: string, count: number): Promise<void> {
-  await sql.change(`UPDATE ${runs} SET ${runs.checkedRules} = ? WHERE ${runs.id} = ?`, [count, runId]);
+export async function setCheckedRules(db: Sql, runId: string, count: number): Promise<void> {
+  await db.change(`UPDATE ${runs} SET ${runs.checkedRules} = ? WHERE ${runs.id} = ?`, [count, runId]);
 }
 
 /** Stores results and findings and ends the run. Runs in the caller's transaction. */
 export async function saveInspectionResults(
-  sql: Sql,
+  db: Sql,
   runId: string,
   ruleResults: readonly RuleResult[],
 ): Promise<void> {
   for (const result of ruleResults) {
-    await sql.change(
+    await db.change(
       `INSERT INTO ${tableName(InspectionResult)}
          (${columnNames(InspectionResult, 'runId', 'ruleCode', 'outcome')},
           ${columnNames(InspectionResult, 'findingCount', 'tookMs', 'errorMessage')})
        VALUES (?, ?, ?, ?, ?, ?)`,
       [runId, result.code, result.outcome, result.findingCount, result.tookMs, result.error],
     );
-    await insertFindings(sql, runId, result);
+    await insertFindings(db, runId, result);
   }
-  await sql.changeExactly(
+  await db.changeExactly(
     1,
     'ending an inspection',
     `UPDATE ${runs} SET ${runs.endedTime} = NOW(3) WHERE ${runs.id} = ? AND ${runs.endedTime} IS NULL`,
@@ -91,10 +91,10 @@ export async function saveInspectionResults(
   );
 }
 
-async function insertFindings(sql: Sql, runId: string, result: RuleResult): Promise<void> {
+async function insertFindings(db: Sql, runId: string, result: RuleResult): Promise<void> {
   for (let from = 0; from < result.findings.length; from += FINDINGS_PER_INSERT) {
     const chunk = result.findings.slice(from, from + FINDINGS_PER_INSERT);
-    await sql.change(
+    await db.change(
       `INSERT INTO ${tableName(InspectionFinding)}
          (${columnNames(InspectionFinding, 'runId', 'ruleCode')},
           ${columnNames(InspectionFinding, 'targetType', 'targetId', 'detail')})
@@ -111,48 +111,51 @@ async function insertFindings(sql: Sql, runId: string, result: RuleResult): Prom
 }
 
 /** Removes inspections older than the latest `kept` runs, a limited number of rows at a time. */
-export async function removeOldInspections(sql: Sql, kept: number): Promise<void> {
-  const oldestKept = await sql.maybeOne(
+export async function removeOldInspections(db: Sql, kept: number): Promise<void> {
+  const oldestKept = await db.maybeOne(
     typed`SELECT ${pick(runs, 'id')} FROM ${runs} ORDER BY ${runs.id} DESC LIMIT 1 OFFSET ${kept - 1}`,
   );
   if (oldestKept === null) return;
-  const removed = await sql.change(
+  const removed = await db.change(
     `DELETE FROM ${findings} WHERE ${findings.runId} < ? ORDER BY ${findings.runId}
       LIMIT ${OLD_FINDINGS_PER_RUN_MAX}`,
     [oldestKept.id],
   );
   // There may be more old findings. Their runs stay until all of them are removed.
   if (removed === OLD_FINDINGS_PER_RUN_MAX) return;
-  await sql.change(`DELETE FROM ${results} WHERE ${results.runId} < ?`, [oldestKept.id]);
-  await sql.change(`DELETE FROM ${runs} WHERE ${runs.id} < ?`, [oldestKept.id]);
+  await db.change(`DELETE FROM ${results} WHERE ${results.runId} < ?`, [oldestKept.id]);
+  await db.change(`DELETE FROM ${runs} WHERE ${runs.id} < ?`, [oldestKept.id]);
 }
 
 export interface InspectionRunRow
-  extends Picked<typeof itsRun, 'id' | 'trigger' | 'startedTime' | 'endedTime' | 'checkedRules'> {
+  extends Picked<typeof inspectionRun, 'id' | 'trigger' | 'startedTime' | 'endedTime' | 'checkedRules'> {
   readonly scope: InspectionScope;
   /** When the latest finished inspection of everything began, up to and including this run; null if there was none. */
   readonly everythingTime: string | null;
 }
 
 const RUN_COLUMNS = typed`
-  ${pick(itsRun, 'trigger', 'id', 'startedTime', 'endedTime', 'checkedRules', 'scope')},
-  (SELECT ${earlier.startedTime} startedTime FROM ${earlier}
-    WHERE ${earlier.id} <= ${itsRun.id} AND ${earlier.scope} = 'EVERYTHING'
-      AND ${earlier.endedTime} IS NOT NULL
-    ORDER BY ${earlier.id} DESC LIMIT 1) ${AS.textOrNull('everythingTime')}`;
+  ${pick(inspectionRun, 'trigger', 'id', 'startedTime', 'endedTime', 'checkedRules', 'scope')},
+  (SELECT ${earlierRun.startedTime} startedTime FROM ${earlierRun}
+    WHERE ${earlierRun.id} <= ${inspectionRun.id} AND ${earlierRun.scope} = 'EVERYTHING'
+      AND ${earlierRun.endedTime} IS NOT NULL
+    ORDER BY ${earlierRun.id} DESC LIMIT 1) ${AS.textOrNull('everythingTime')}`;
 
 /** The latest run that has ended; null if there is none. */
-export async function findLatestInspection(sql: Sql): Promise<InspectionRunRow | null> {
-  return sql.maybeOne<InspectionRunRow>(
-    typed`SELECT ${RUN_COLUMNS} FROM ${itsRun} WHERE ${itsRun.endedTime} IS NOT NULL ORDER BY ${itsRun.id} DESC
+export async function findLatestInspection(db: Sql): Promise<InspectionRunRow | null> {
+  return db.maybeOne<InspectionRunRow>(
+    typed`SELECT ${RUN_COLUMNS} FROM ${inspectionRun} WHERE ${inspectionRun.endedTime} IS NOT NULL
+           ORDER BY ${inspectionRun.id} DESC
       LIMIT 1`,
   );
 }
 
-export async function findInspection(sql: Sql, runId: string): Promise<InspectionRunRow | null> {
-  return sql.maybeOne<InspectionRunRow>(typed`SELECT ${RUN_COLUMNS} FROM ${itsRun} WHERE ${itsRun.id} = ?`, [
-    runId,
-  ]);
+export async function findInspection(db: Sql, runId: string): Promise<InspectionRunRow | null> {
+  return db.maybeOne<InspectionRunRow>(
+    typed`SELECT ${RUN_COLUMNS} FROM ${inspectionRun}
+    WHERE ${inspectionRun.id} = ?`,
+    [runId],
+  );
 }
 
 export interface InspectionResultRow extends Picked<typeof results, 'findingCount' | 'tookMs'> {
@@ -161,8 +164,8 @@ export interface InspectionResultRow extends Picked<typeof results, 'findingCoun
   readonly error: string | null;
 }
 
-export async function listInspectionResults(sql: Sql, runId: string): Promise<InspectionResultRow[]> {
-  return sql.many<InspectionResultRow>(
+export async function listInspectionResults(db: Sql, runId: string): Promise<InspectionResultRow[]> {
+  return db.many<InspectionResultRow>(
     typed`SELECT ${results.ruleCode.as('code')}, ${pick(results, 'outcome', 'findingCount', 'tookMs')},
             ${results.errorMessage.as('error')}
        FROM ${results} WHERE ${results.runId} = ? ORDER BY ${results.ruleCode}`,
@@ -172,18 +175,19 @@ export async function listInspectionResults(sql: Sql, runId: string): Promise<In
 
 /** The results of this run, and of all others that ended after it began. */
 export async function listOutcomesSince(
-  sql: Sql,
+  db: Sql,
   run: Pick<InspectionRunRow, 'id' | 'startedTime'>,
 ): Promise<Pick<InspectionResultRow, 'code' | 'outcome'>[]> {
-  return sql.many<Pick<InspectionResultRow, 'code' | 'outcome'>>(
-    typed`SELECT ${itsResult.ruleCode.as('code')}, ${pick(itsResult, 'outcome')} FROM ${itsRun}
-       JOIN ${itsResult} ON ${itsResult.runId} = ${itsRun.id}
-      WHERE ${itsRun.id} = ? OR ${itsRun.endedTime} > ?`,
+  return db.many<Pick<InspectionResultRow, 'code' | 'outcome'>>(
+    typed`SELECT ${resultOfRun.ruleCode.as('code')}, ${pick(resultOfRun, 'outcome')} FROM ${inspectionRun}
+       JOIN ${resultOfRun} ON ${resultOfRun.runId} = ${inspectionRun.id}
+      WHERE ${inspectionRun.id} = ? OR ${inspectionRun.endedTime} > ?`,
     [run.id, run.startedTime],
   );
 }
 
-export type ListedFinding = Finding & Picked<typeof f, 'id' | 'runId' | 'ruleCode' | 'createTime'>;
+export type ListedFinding = Finding &
+  Picked<typeof listedFinding, 'id' | 'runId' | 'ruleCode' | 'createTime'>;
 
 /** Findings of one run, newest first. A run stores at most some hundred findings of each rule. */
 export async function listFindings(
@@ -197,18 +201,23 @@ export async function listFindings(
 ): Promise<Page<ListedFinding>> {
   const { runId, ruleCode, stationSelection } = filter;
   const filters = [
-    sql`${f.runId} = ${runId}`,
-    ruleCode === null ? null : sql`${f.ruleCode} = ${ruleCode}`,
+    sql`${listedFinding.runId} = ${runId}`,
+    ruleCode === null ? null : sql`${listedFinding.ruleCode} = ${ruleCode}`,
     stationSelection === null ? null : isAboutSelectedStation(stationSelection),
   ];
-  const { ids, nextCursor } = await findIdPage(db, { from: f, id: f.id }, filters, page);
+  const { ids, nextCursor } = await findIdPage(
+    db,
+    { from: listedFinding, id: listedFinding.id },
+    filters,
+    page,
+  );
   const items = await loadRows(
     db,
     ids,
     // `narrowed` only gives the compiler more exact types, such as that of the JSON in `detail`.
     narrowed<ListedFinding>(
-      sql`SELECT ${pick(f, 'id', 'runId', 'ruleCode', 'targetType', 'targetId', 'detail', 'createTime')}
-            FROM ${f} WHERE ${f.id} IN (${ids})`,
+      sql`SELECT ${pick(listedFinding, 'id', 'runId', 'ruleCode', 'targetType', 'targetId', 'detail', 'createTime')}
+            FROM ${listedFinding} WHERE ${listedFinding.id} IN (${ids})`,
     ),
   );
   return { items, nextCursor };
@@ -222,7 +231,7 @@ export async function listFindings(
 function isAboutSelectedStation(selection: string): Statement {
   // Both sides are compared as text of one collation. `verbatim` inserts SQL instead of a parameter.
   const detailText = (member: FindingReference) =>
-    verbatim(`CAST(JSON_VALUE(${f.detail}, '$.${member}') AS CHAR) COLLATE utf8mb4_bin`);
+    verbatim(`CAST(JSON_VALUE(${listedFinding.detail}, '$.${member}') AS CHAR) COLLATE utf8mb4_bin`);
   return sql`(${detailText('platformStationId')} IN
       (SELECT CAST(${wanted.platformStationId} AS CHAR) COLLATE utf8mb4_bin FROM ${stationsOfSelection(selection)})
     OR (${detailText('partnerOrgId')}, ${detailText('partnerStationNo')}) IN
@@ -231,7 +240,7 @@ function isAboutSelectedStation(selection: string): Statement {
 }
 
 /** Results of the latest run that has ended; empty if there is none. */
-export async function listLatestResults(sql: Sql): Promise<InspectionResultRow[]> {
-  const run = await findLatestInspection(sql);
-  return run === null ? [] : listInspectionResults(sql, run.id);
+export async function listLatestResults(db: Sql): Promise<InspectionResultRow[]> {
+  const run = await findLatestInspection(db);
+  return run === null ? [] : listInspectionResults(db, run.id);
 }

@@ -15,13 +15,13 @@ import type { Sql } from '../sql.ts';
 import { AS, alias, type Picked, pick, typed } from '../statement.ts';
 import { memberText } from '../text-in-sql.ts';
 
-const a = alias(AsyncOperationLog, 'a');
-const l = alias(BillLock, 'l');
-const oa = alias(OperationAudit);
-const t = alias(Task, 't');
+const operation = alias(AsyncOperationLog, 'a');
+const billLock = alias(BillLock, 'l');
+const audit = alias(OperationAudit);
+const releaseTask = alias(Task, 't');
 const tasks = alias(Task);
-const v = alias(PaymentOrderVersionTable, 'v');
-const o = alias(PaymentOrderTable, 'o');
+const version = alias(PaymentOrderVersionTable, 'v');
+const order = alias(PaymentOrderTable, 'o');
 
 /** Properties that are null do not filter. */
 export interface LockReleaseFilter {
@@ -32,7 +32,7 @@ export interface LockReleaseFilter {
 
 interface ReleasedLock
   extends Picked<
-    typeof l,
+    typeof billLock,
     'orderBillId' | 'paymentOrderId' | 'billYearMonth' | 'releaseReason' | 'releaseTime'
   > {
   readonly lockId: string;
@@ -62,20 +62,22 @@ export async function listBillLockReleases(db: Sql, filter: LockReleaseFilter): 
 
 function listReleasedLocks(db: Sql, filter: LockReleaseFilter): Promise<ReleasedLock[]> {
   const given = [
-    { column: l.orderBillId, value: filter.orderBillId },
-    { column: l.platformStationId, value: filter.platformStationId },
-    { column: l.billYearMonth, value: filter.billYearMonth },
+    { column: billLock.orderBillId, value: filter.orderBillId },
+    { column: billLock.platformStationId, value: filter.platformStationId },
+    { column: billLock.billYearMonth, value: filter.billYearMonth },
   ].filter(({ value }) => value !== null);
   return db.many<ReleasedLock>(
-    typed`SELECT ${l.id.as('lockId')}, ${pick(l, 'orderBillId', 'paymentOrderId')}, ${v.id.as('versionId')},
-            ${pick(o, 'orderNo')}, ${pick(l, 'billYearMonth', 'releaseReason', 'releaseTime')}
-       FROM ${l}
-       LEFT JOIN ${o} ON ${o.id} = ${l.paymentOrderId}
-       LEFT JOIN ${v}
-         ON ${v.paymentOrderId} = ${l.paymentOrderId} AND ${v.sessionId} = ${l.sessionId}
-        AND ${v.submitAttempt} = ${l.submitAttempt} AND ${v.targetDataVersion} = ${l.dataVersion}
-      WHERE ${given.map(({ column }) => `${column} = ? AND `).join('')}${l.lockStatus} = 'RELEASED'
-      ORDER BY ${l.id} DESC LIMIT ${RELEASES_MAX}`,
+    typed`SELECT ${billLock.id.as('lockId')}, ${pick(billLock, 'orderBillId', 'paymentOrderId')},
+                 ${version.id.as('versionId')},
+            ${pick(order, 'orderNo')}, ${pick(billLock, 'billYearMonth', 'releaseReason', 'releaseTime')}
+       FROM ${billLock}
+       LEFT JOIN ${order} ON ${order.id} = ${billLock.paymentOrderId}
+       LEFT JOIN ${version}
+         ON ${version.paymentOrderId} = ${billLock.paymentOrderId} AND ${version.sessionId} = ${billLock.sessionId}
+        AND ${version.submitAttempt} = ${billLock.submitAttempt}
+        AND ${version.targetDataVersion} = ${billLock.dataVersion}
+      WHERE ${given.map(({ column }) => `${column} = ? AND `).join('')}${billLock.lockStatus} = 'RELEASED'
+      ORDER BY ${billLock.id} DESC LIMIT ${RELEASES_MAX}`,
     given.map(({ value }) => value),
   );
 }
@@ -95,16 +97,18 @@ function findRequest(
   versionId: string,
   { releaseReason, orderBillId }: Pick<ReleasedLock, 'releaseReason' | 'orderBillId'>,
 ): Promise<Request | null> {
+  // `memberText` reads a member of a JSON column. A JSON null arrives as the text 'null'.
   return db.maybeOne(
-    typed`SELECT ${memberText(a.detail.text, 'actor')} ${AS.text('actor')},
-            NULLIF(${memberText(a.detail.text, 'note')}, 'null') ${AS.textOrNull('note')}
-       FROM ${a}
-       LEFT JOIN ${t} ON ${t.id} = ${memberText(a.detail.text, 'taskId')}
-      WHERE ${a.targetType} = 'PAYMENT_ORDER_VERSION' AND ${a.targetId} = ? AND ${a.operation} = 'COMPENSATE'
-        AND ${memberText(a.detail.text, 'lockReleaseReason')} = ?
-        AND (${memberText(a.detail.text, 'selection')} = 'WHOLE_SUBMISSION'
-             OR JSON_CONTAINS(${t.taskData}, JSON_QUOTE(?), '$.orderBillIds'))
-      ORDER BY ${a.id} LIMIT 1`,
+    typed`SELECT ${memberText(operation.detail.text, 'actor')} ${AS.text('actor')},
+            NULLIF(${memberText(operation.detail.text, 'note')}, 'null') ${AS.textOrNull('note')}
+       FROM ${operation}
+       LEFT JOIN ${releaseTask} ON ${releaseTask.id} = ${memberText(operation.detail.text, 'taskId')}
+      WHERE ${operation.targetType} = 'PAYMENT_ORDER_VERSION' AND ${operation.targetId} = ?
+        AND ${operation.operation} = 'COMPENSATE'
+        AND ${memberText(operation.detail.text, 'lockReleaseReason')} = ?
+        AND (${memberText(operation.detail.text, 'selection')} = 'WHOLE_SUBMISSION'
+             OR JSON_CONTAINS(${releaseTask.taskData}, JSON_QUOTE(?), '$.orderBillIds'))
+      ORDER BY ${operation.id} LIMIT 1`,
     [versionId, releaseReason, orderBillId ?? ''],
   );
 }
@@ -122,8 +126,9 @@ async function findPerson(
   );
   if (task === null) return { releasedBy: request.actor, automatic: false };
   const submit = await db.maybeOne(
-    typed`SELECT ${pick(oa, 'actor')} FROM ${oa} WHERE ${oa.target} = ? AND ${oa.action} = 'PAYMENT_SESSION_SUBMIT'
-      ORDER BY ${oa.id} DESC LIMIT 1`,
+    typed`SELECT ${pick(audit, 'actor')} FROM ${audit}
+           WHERE ${audit.target} = ? AND ${audit.action} = 'PAYMENT_SESSION_SUBMIT'
+      ORDER BY ${audit.id} DESC LIMIT 1`,
     [task.sessionId],
   );
   return { releasedBy: submit?.actor ?? null, automatic: true };

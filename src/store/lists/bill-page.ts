@@ -215,9 +215,9 @@ function selectKeysOfStations(
     ${where(conditions)} ${newestFirst(source, page.limit)}`;
 }
 
-const m = alias(StationMappingTable, 'm');
-const i = alias(StationSelectionItem, 'i');
-const p = alias(PartnerTable, 'p');
+const mapping = alias(StationMappingTable, 'm');
+const selectionItem = alias(StationSelectionItem, 'i');
+const partnerTable = alias(PartnerTable, 'p');
 /** Only the names of the result columns, for expressions that `pick` cannot name. */
 const output = picked(StationMappingTable);
 
@@ -231,22 +231,24 @@ export function wantedStations(
   const { partnerOrgId, platformStationId, stationSelection } = filter;
   if (stationSelection !== null) {
     return sql`
-      SELECT ${pick(m, 'partnerOrgId', 'partnerStationNo', 'platformStationId')}
-        FROM ${i} JOIN ${m} ON ${m.id} = ${i.stationMappingId}
+      SELECT ${pick(mapping, 'partnerOrgId', 'partnerStationNo', 'platformStationId')}
+        FROM ${selectionItem} JOIN ${mapping} ON ${mapping.id} = ${selectionItem.stationMappingId}
       ${where([
-        sql`${i.selectionId} = ${stationSelection}`,
-        partnerOrgId === null ? null : sql`${m.partnerOrgId} = ${partnerOrgId}`,
-        platformStationId === null ? null : sql`${m.platformStationId} = ${platformStationId}`,
+        sql`${selectionItem.selectionId} = ${stationSelection}`,
+        partnerOrgId === null ? null : sql`${mapping.partnerOrgId} = ${partnerOrgId}`,
+        platformStationId === null ? null : sql`${mapping.platformStationId} = ${platformStationId}`,
       ])}`;
   }
   // One platform station, with a row for each partner in question. The join is outer, because a partner may have rows
   // of this station without having a mapping to it.
   // A given partner becomes a table of one row, with the alias and the column name of the partner table.
   const partners =
-    partnerOrgId === null ? p : sql`(SELECT ${partnerOrgId} ${columnNames(PartnerTable, 'partnerOrgId')}) p`;
+    partnerOrgId === null
+      ? partnerTable
+      : sql`(SELECT ${partnerOrgId} ${columnNames(PartnerTable, 'partnerOrgId')}) p`;
   return sql`
-    SELECT ${p.partnerOrgId} ${output.partnerOrgId}, ${pick(m, 'partnerStationNo')},
+    SELECT ${partnerTable.partnerOrgId} ${output.partnerOrgId}, ${pick(mapping, 'partnerStationNo')},
            CAST(${platformStationId} AS UNSIGNED) ${output.platformStationId}
-      FROM ${partners} LEFT JOIN ${m} ON ${m.partnerOrgId} = ${p.partnerOrgId}
-       AND ${m.platformStationId} = ${platformStationId}`;
+      FROM ${partners} LEFT JOIN ${mapping} ON ${mapping.partnerOrgId} = ${partnerTable.partnerOrgId}
+       AND ${mapping.platformStationId} = ${platformStationId}`;
 }

@@ -32,29 +32,33 @@ import {
 const PAYMENT = ['paymentStatus', 'paidAmount', 'currentPayable'] as const;
 const TIMES = ['createTime', 'updateTime'] as const;
 
-const d = alias(IncomeDifference, 'd');
-const noteOfDifference = notesOf(d.shareMonth);
+const difference = alias(IncomeDifference, 'd');
+const noteOfDifference = notesOf(difference.shareMonth);
 const DIFFERENCES = {
-  table: d,
-  month: d.shareMonth,
-  partnerOrgId: d.partnerOrgId,
-  id: d.id,
+  table: difference,
+  month: difference.shareMonth,
+  partnerOrgId: difference.partnerOrgId,
+  id: difference.id,
   listIndex: 'idx_difference_list',
-  joinToWanted: sql`STRAIGHT_JOIN ${d} FORCE INDEX (uk_income_difference)
-    ON ${d.partnerOrgId} = ${wanted.partnerOrgId} AND ${d.stationId} = ${wanted.platformStationId}`,
+  joinToWanted: sql`STRAIGHT_JOIN ${difference} FORCE INDEX (uk_income_difference)
+    ON ${difference.partnerOrgId} = ${wanted.partnerOrgId} AND ${difference.stationId} = ${wanted.platformStationId}`,
   rowsOf: (ids: readonly string[]) => sql`
-    SELECT ${pick(d, 'id', 'partnerOrgId', 'projectCompanyId', 'partnerBillId', 'platformBillId')},
-           ${pick(d, 'partnerAccountId', 'platformAccountId', 'status', 'bothSidesReady')},
-           ${pick(d, 'partnerSettlement', 'partnerRent', 'partnerPreRent', 'partnerFreeze', 'partnerDeduction')},
-           ${pick(d, 'platformSettlement', 'platformRent', 'platformPreRent', 'platformFreeze', 'platformDeduction')},
-           ${pick(d, 'diffSettlement', 'diffRent', 'diffPreRent', 'diffFreeze', 'diffDeduction')},
-           ${pick(d, 'partnerQueryStatus', 'preRentCheckResult', 'preRentCheckReason', ...PAYMENT)},
-           ${pick(d, 'acceptNo', 'dataVersion', 'financialVersion', ...TIMES)},
-           ${d.stationId.as('platformStationId')}, ${d.shareMonth.as('billYearMonth')}, ${stationNames},
+    SELECT ${pick(difference, 'id', 'partnerOrgId', 'projectCompanyId', 'partnerBillId', 'platformBillId')},
+           ${pick(difference, 'partnerAccountId', 'platformAccountId', 'status', 'bothSidesReady')},
+           ${pick(difference, 'partnerSettlement', 'partnerRent', 'partnerPreRent')},
+           ${pick(difference, 'partnerFreeze', 'partnerDeduction')},
+           ${pick(difference, 'platformSettlement', 'platformRent', 'platformPreRent')},
+           ${pick(difference, 'platformFreeze', 'platformDeduction')},
+           ${pick(difference, 'diffSettlement', 'diffRent', 'diffPreRent', 'diffFreeze', 'diffDeduction')},
+           ${pick(difference, 'partnerQueryStatus', 'preRentCheckResult', 'preRentCheckReason', ...PAYMENT)},
+           ${pick(difference, 'acceptNo', 'dataVersion', 'financialVersion', ...TIMES)},
+           ${difference.stationId.as('platformStationId')}, ${difference.shareMonth.as('billYearMonth')},
+           ${stationNames},
            ${noteOfDifference.columns},
            ${holderColumns}
-      FROM ${d} ${joinByPlatformStation(d.partnerOrgId, d.stationId)} ${joinHolder(d.stationId, d.shareMonth)} ${noteOfDifference.join}
-     WHERE ${d.id} IN (${ids})`,
+      FROM ${difference} ${joinByPlatformStation(difference.partnerOrgId, difference.stationId)}
+           ${joinHolder(difference.stationId, difference.shareMonth)} ${noteOfDifference.join}
+     WHERE ${difference.id} IN (${ids})`,
 };
 
 export interface DifferenceFilter extends BillFilter {
@@ -66,32 +70,36 @@ export interface DifferenceFilter extends BillFilter {
 export function listDifferences(db: Sql, filter: DifferenceFilter, page: BillPageRequest) {
   const { status, rentDifferenceMin } = filter;
   const filters = [
-    status === null ? null : sql`${d.status} = ${status}`,
-    rentDifferenceMin === null ? null : sql`${d.rentDifference} >= ${rentDifferenceMin}`,
+    status === null ? null : sql`${difference.status} = ${status}`,
+    rentDifferenceMin === null ? null : sql`${difference.rentDifference} >= ${rentDifferenceMin}`,
   ];
   return readBillPage(db, DIFFERENCES, filter, filters, page);
 }
 
-const b = alias(PartnerBill, 'b');
-const a = alias(PartnerAccount, 'a');
-const noteOfPartnerBill = notesOf(b.billYearMonth);
+const partnerBill = alias(PartnerBill, 'b');
+const partnerAccount = alias(PartnerAccount, 'a');
+const noteOfPartnerBill = notesOf(partnerBill.billYearMonth);
 const PARTNER_BILLS = {
-  table: b,
-  month: b.billYearMonth,
-  partnerOrgId: b.partnerOrgId,
-  id: b.id,
+  table: partnerBill,
+  month: partnerBill.billYearMonth,
+  partnerOrgId: partnerBill.partnerOrgId,
+  id: partnerBill.id,
   listIndex: 'idx_partner_bill_list',
   joinToWanted: sql`
-    STRAIGHT_JOIN ${a} ON ${a.partnerOrgId} = ${wanted.partnerOrgId}
-       AND ${a.partnerStationNo} = ${wanted.partnerStationNo}
-    STRAIGHT_JOIN ${b} FORCE INDEX (uk_partner_bill) ON ${b.customerAccountId} = ${a.id}`,
+    STRAIGHT_JOIN ${partnerAccount} ON ${partnerAccount.partnerOrgId} = ${wanted.partnerOrgId}
+       AND ${partnerAccount.partnerStationNo} = ${wanted.partnerStationNo}
+    STRAIGHT_JOIN ${partnerBill} FORCE INDEX (uk_partner_bill)
+        ON ${partnerBill.customerAccountId} = ${partnerAccount.id}`,
   rowsOf: (ids: readonly string[]) => sql`
-    SELECT ${pick(b, 'id', 'partnerOrgId', 'billYearMonth', ...BILL_AMOUNTS, ...PAYMENT, 'partnerQueryStatus')},
-           ${pick(b, 'unqualifiedReason', 'lostVerification', 'pushId', 'acceptNo', 'dataVersion', 'lastPushTime', ...TIMES)},
+    SELECT ${pick(partnerBill, 'id', 'partnerOrgId', 'billYearMonth')},
+           ${pick(partnerBill, ...BILL_AMOUNTS, ...PAYMENT, 'partnerQueryStatus')},
+           ${pick(partnerBill, 'unqualifiedReason', 'lostVerification', 'pushId', 'acceptNo')},
+           ${pick(partnerBill, 'dataVersion', 'lastPushTime', ...TIMES)},
            ${itsPlatformStation}, ${stationNames}, ${noteOfPartnerBill.columns}, ${holderColumns}
-      FROM ${b} JOIN ${a} ON ${a.id} = ${b.customerAccountId}
-      ${joinByStationNo(a.partnerOrgId, a.partnerStationNo)} ${joinHolder(itsPlatformStationId, b.billYearMonth)}
-      ${noteOfPartnerBill.join} WHERE ${b.id} IN (${ids})`,
+      FROM ${partnerBill} JOIN ${partnerAccount} ON ${partnerAccount.id} = ${partnerBill.customerAccountId}
+      ${joinByStationNo(partnerAccount.partnerOrgId, partnerAccount.partnerStationNo)}
+        ${joinHolder(itsPlatformStationId, partnerBill.billYearMonth)}
+      ${noteOfPartnerBill.join} WHERE ${partnerBill.id} IN (${ids})`,
 };
 
 export interface PartnerBillFilter extends BillFilter {
@@ -117,11 +125,12 @@ function partnerBillFilters(filter: PartnerBillFilter) {
   const { verification, paymentStatus, lostVerification, part } = filter;
   return [
     ...(part === null ? [] : filtersOfPart(part)),
-    verification === null ? null : sql`${b.partnerQueryStatus} = ${verification}`,
-    paymentStatus === null ? null : sql`${b.paymentStatus} = ${paymentStatus}`,
+    verification === null ? null : sql`${partnerBill.partnerQueryStatus} = ${verification}`,
+    paymentStatus === null ? null : sql`${partnerBill.paymentStatus} = ${paymentStatus}`,
     lostVerification === null
       ? null
-      : sql`${b.partnerQueryStatus} = 'NOT_VERIFIED' AND ${b.lostVerification} = ${lostVerification}`,
+      : sql`${partnerBill.partnerQueryStatus} = 'NOT_VERIFIED'
+        AND ${partnerBill.lostVerification} = ${lostVerification}`,
   ];
 }
 
@@ -130,32 +139,33 @@ function filtersOfPart(part: BillPart) {
   const { statuses, held, failed } = billsOfPart(part);
   const mustBe = (isTrue: boolean, condition: Statement) => (isTrue ? condition : sql`NOT ${condition}`);
   return [
-    sql`${b.paymentStatus} IN (${statuses})`,
+    sql`${partnerBill.paymentStatus} IN (${statuses})`,
     // Few payments fail, so this condition comes first.
-    failed === null ? null : mustBe(failed, hasFailedPayment(b.id)),
-    held === null ? null : mustBe(held, isHeld(b.id)),
+    failed === null ? null : mustBe(failed, hasFailedPayment(partnerBill.id)),
+    held === null ? null : mustBe(held, isHeld(partnerBill.id)),
   ];
 }
 
-const c = alias(PlatformBill, 'c');
-const ca = alias(PlatformAccount, 'ca');
-const noteOfPlatformBill = notesOf(c.billYearMonth);
+const ownBill = alias(PlatformBill, 'c');
+const ownAccount = alias(PlatformAccount, 'ca');
+const noteOfPlatformBill = notesOf(ownBill.billYearMonth);
 const PLATFORM_BILLS = {
-  table: c,
-  month: c.billYearMonth,
-  partnerOrgId: c.partnerOrgId,
-  id: c.id,
+  table: ownBill,
+  month: ownBill.billYearMonth,
+  partnerOrgId: ownBill.partnerOrgId,
+  id: ownBill.id,
   listIndex: 'idx_platform_bill_list',
   joinToWanted: sql`
-    STRAIGHT_JOIN ${ca} ON ${ca.partnerOrgId} = ${wanted.partnerOrgId}
-       AND ${ca.smallStationId} = ${wanted.platformStationId}
-    STRAIGHT_JOIN ${c} FORCE INDEX (uk_platform_bill) ON ${c.customerAccountId} = ${ca.id}`,
+    STRAIGHT_JOIN ${ownAccount} ON ${ownAccount.partnerOrgId} = ${wanted.partnerOrgId}
+       AND ${ownAccount.smallStationId} = ${wanted.platformStationId}
+    STRAIGHT_JOIN ${ownBill} FORCE INDEX (uk_platform_bill) ON ${ownBill.customerAccountId} = ${ownAccount.id}`,
   rowsOf: (ids: readonly string[]) => sql`
-    SELECT ${pick(c, 'id', 'partnerOrgId', 'billYearMonth', ...BILL_AMOUNTS, ...PAYMENT, ...TIMES)},
-           ${c.customerAccountId.as('platformAccountId')}, ${c.smallStationId.as('platformStationId')},
-           ${c.delFlag.as('deleted')}, ${stationNames}, ${noteOfPlatformBill.columns}, ${holderColumns}
-      FROM ${c} ${joinByPlatformStation(c.partnerOrgId, c.smallStationId)} ${joinHolder(c.smallStationId, c.billYearMonth)}
-      ${noteOfPlatformBill.join} WHERE ${c.id} IN (${ids})`,
+    SELECT ${pick(ownBill, 'id', 'partnerOrgId', 'billYearMonth', ...BILL_AMOUNTS, ...PAYMENT, ...TIMES)},
+           ${ownBill.customerAccountId.as('platformAccountId')}, ${ownBill.smallStationId.as('platformStationId')},
+           ${ownBill.delFlag.as('deleted')}, ${stationNames}, ${noteOfPlatformBill.columns}, ${holderColumns}
+      FROM ${ownBill} ${joinByPlatformStation(ownBill.partnerOrgId, ownBill.smallStationId)}
+           ${joinHolder(ownBill.smallStationId, ownBill.billYearMonth)}
+      ${noteOfPlatformBill.join} WHERE ${ownBill.id} IN (${ids})`,
 };
 
 export function listPlatformBills(
@@ -163,32 +173,36 @@ export function listPlatformBills(
   filter: BillFilter & { readonly deletedToo: boolean },
   page: BillPageRequest,
 ) {
-  const filters = [filter.deletedToo ? null : sql`${c.delFlag} = 0`];
+  const filters = [filter.deletedToo ? null : sql`${ownBill.delFlag} = 0`];
   return readBillPage(db, PLATFORM_BILLS, filter, filters, page);
 }
 
-const s = alias(BillSnapshot, 's');
+const snapshot = alias(BillSnapshot, 's');
 /** How a page of snapshots is found. Lists with different columns share it. */
 export const SNAPSHOT_KEYS = {
-  table: s,
-  month: s.billYearMonth,
-  partnerOrgId: s.partnerOrgId,
-  id: s.id,
+  table: snapshot,
+  month: snapshot.billYearMonth,
+  partnerOrgId: snapshot.partnerOrgId,
+  id: snapshot.id,
   listIndex: 'idx_snapshot_list',
-  joinToWanted: sql`STRAIGHT_JOIN ${s} FORCE INDEX (uk_bill_snapshot)
-    ON ${s.partnerOrgId} = ${wanted.partnerOrgId} AND ${s.platformStationId} = ${wanted.platformStationId}`,
+  joinToWanted: sql`STRAIGHT_JOIN ${snapshot} FORCE INDEX (uk_bill_snapshot)
+    ON ${snapshot.partnerOrgId} = ${wanted.partnerOrgId}
+   AND ${snapshot.platformStationId} = ${wanted.platformStationId}`,
 };
 const SNAPSHOTS = {
   ...SNAPSHOT_KEYS,
   rowsOf: (ids: readonly string[]) => sql`
-    SELECT ${pick(s, 'id', 'partnerOrgId', 'platformStationId', 'billYearMonth', 'partnerBillId', 'platformBillId')},
-           ${pick(s, 'diffId', 'canonicalAccountId', 'partnerRent', 'platformRent', 'deductionAmount', 'freezeAmount')},
-           ${pick(s, ...PAYMENT, 'partnerQueryStatus', 'preRentCheckResult', 'acceptNo', 'dataVersion')},
-           ${pick(s, 'financialVersion', 'taskId', 'requestGeneration', 'snapshotTime', ...TIMES)},
+    SELECT ${pick(snapshot, 'id', 'partnerOrgId', 'platformStationId')},
+           ${pick(snapshot, 'billYearMonth', 'partnerBillId', 'platformBillId')},
+           ${pick(snapshot, 'diffId', 'canonicalAccountId', 'partnerRent')},
+           ${pick(snapshot, 'platformRent', 'deductionAmount', 'freezeAmount')},
+           ${pick(snapshot, ...PAYMENT, 'partnerQueryStatus', 'preRentCheckResult', 'acceptNo', 'dataVersion')},
+           ${pick(snapshot, 'financialVersion', 'taskId', 'requestGeneration', 'snapshotTime', ...TIMES)},
            ${stationNames},
            ${holderColumns}
-      FROM ${s} ${joinByPlatformStation(s.partnerOrgId, s.platformStationId)} ${joinHolder(s.platformStationId, s.billYearMonth)}
-     WHERE ${s.id} IN (${ids})`,
+      FROM ${snapshot} ${joinByPlatformStation(snapshot.partnerOrgId, snapshot.platformStationId)}
+           ${joinHolder(snapshot.platformStationId, snapshot.billYearMonth)}
+     WHERE ${snapshot.id} IN (${ids})`,
 };
 
 export function listSnapshots(
@@ -197,29 +211,29 @@ export function listSnapshots(
   page: BillPageRequest,
 ) {
   const { paymentStatus } = filter;
-  const filters = [paymentStatus === null ? null : sql`${s.paymentStatus} = ${paymentStatus}`];
+  const filters = [paymentStatus === null ? null : sql`${snapshot.paymentStatus} = ${paymentStatus}`];
   return readBillPage(db, SNAPSHOTS, filter, filters, page);
 }
 
-const l = alias(BillLock, 'l');
-const o = outerAlias(PaymentOrderTable, 'o');
+const lock = alias(BillLock, 'l');
+const order = outerAlias(PaymentOrderTable, 'o');
 const LOCKS = {
-  table: l,
-  month: l.billYearMonth,
-  partnerOrgId: l.partnerOrgId,
-  id: l.id,
+  table: lock,
+  month: lock.billYearMonth,
+  partnerOrgId: lock.partnerOrgId,
+  id: lock.id,
   listIndex: 'idx_bill_lock_list',
-  joinToWanted: sql`STRAIGHT_JOIN ${l} FORCE INDEX (idx_bill_lock_station)
-    ON ${l.platformStationId} = ${wanted.platformStationId} AND ${l.partnerOrgId} = ${wanted.partnerOrgId}`,
-  ofPlatformStation: { index: 'idx_bill_lock_station', column: l.platformStationId },
+  joinToWanted: sql`STRAIGHT_JOIN ${lock} FORCE INDEX (idx_bill_lock_station)
+    ON ${lock.platformStationId} = ${wanted.platformStationId} AND ${lock.partnerOrgId} = ${wanted.partnerOrgId}`,
+  ofPlatformStation: { index: 'idx_bill_lock_station', column: lock.platformStationId },
   rowsOf: (ids: readonly string[]) => sql`
-    SELECT ${pick(l, 'id', 'lockKey', 'lockStatus', 'platformStationId', 'billYearMonth', 'partnerOrgId')},
-           ${pick(l, 'paymentOrderId', 'sessionId', 'submitAttempt', 'dataVersion', 'releaseTime')},
-           ${pick(l, 'releaseReason', 'createTime')}, ${pick(o, 'orderNo')},
-           ${o.createUserId.as('orderCreatorUserId')},
+    SELECT ${pick(lock, 'id', 'lockKey', 'lockStatus', 'platformStationId', 'billYearMonth', 'partnerOrgId')},
+           ${pick(lock, 'paymentOrderId', 'sessionId', 'submitAttempt', 'dataVersion', 'releaseTime')},
+           ${pick(lock, 'releaseReason', 'createTime')}, ${pick(order, 'orderNo')},
+           ${order.createUserId.as('orderCreatorUserId')},
            ${stationNames}
-      FROM ${l} ${joinByPlatformStation(l.partnerOrgId, l.platformStationId)}
-      LEFT JOIN ${o} ON ${o.id} = ${l.paymentOrderId} WHERE ${l.id} IN (${ids})`,
+      FROM ${lock} ${joinByPlatformStation(lock.partnerOrgId, lock.platformStationId)}
+      LEFT JOIN ${order} ON ${order.id} = ${lock.paymentOrderId} WHERE ${lock.id} IN (${ids})`,
 };
 
 export function listBillLocks(
@@ -228,6 +242,6 @@ export function listBillLocks(
   page: BillPageRequest,
 ) {
   const { lockStatus } = filter;
-  const filters = [lockStatus === null ? null : sql`${l.lockStatus} = ${lockStatus}`];
+  const filters = [lockStatus === null ? null : sql`${lock.lockStatus} = ${lockStatus}`];
   return readBillPage(db, LOCKS, filter, filters, page);
 }

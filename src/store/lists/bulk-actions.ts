@@ -27,11 +27,11 @@ import { loadRows } from './load-rows.ts';
 import { itsPlatformStation, joinByStationNo, stationNames } from './names.ts';
 import { stationsOfSelection } from './of-stations.ts';
 
-const r = alias(TaskStopRequest, 'r');
-const w = alias(PushedRowPlace, 'w');
-const a = alias(BulkAction, 'a');
-const i = alias(BulkActionItem, 'i');
-const t = outerAlias(Task, 't');
+const stopRequest = alias(TaskStopRequest, 'r');
+const rowPlace = alias(PushedRowPlace, 'w');
+const bulkAction = alias(BulkAction, 'a');
+const item = alias(BulkActionItem, 'i');
+const task = outerAlias(Task, 't');
 
 export interface ItemSums extends Readonly<Record<ItemStateName, ItemSum>> {
   /** Bills that differ from our own, or for which we have none. Items that were left out do not count. */
@@ -55,11 +55,12 @@ export async function sumItems(db: Sql, actionId: string): Promise<ItemSums> {
 async function listGroupSums(db: Sql, actionIds: readonly string[]): Promise<GroupSum[]> {
   if (actionIds.length === 0) return [];
   const rows = await db.many(
-    sql`SELECT ${pick(i, 'actionId', 'state', 'reason')},
-                 COALESCE(${i.differenceStatus} <> 'MATCHED', 0) ${AS.numeric('differs')}, COUNT(*) ${AS.text('items')},
-                        SUM(${i.amount}) ${AS.text('amount')}
-            FROM ${i} FORCE INDEX (PRIMARY) WHERE ${i.actionId} IN (${actionIds})
-           GROUP BY ${i.actionId}, ${i.state}, ${i.reason}, differs`,
+    sql`SELECT ${pick(item, 'actionId', 'state', 'reason')},
+                 COALESCE(${item.differenceStatus} <> 'MATCHED', 0) ${AS.numeric('differs')},
+                 COUNT(*) ${AS.text('items')},
+                        SUM(${item.amount}) ${AS.text('amount')}
+            FROM ${item} FORCE INDEX (PRIMARY) WHERE ${item.actionId} IN (${actionIds})
+           GROUP BY ${item.actionId}, ${item.state}, ${item.reason}, differs`,
   );
   return rows.map((one) => ({
     ...one,
@@ -90,16 +91,16 @@ export async function sumRetriedPlaces(
   actionId: string,
 ): Promise<(ItemSum & { readonly place: PlaceName })[]> {
   const rows = await db.many(
-    sql`SELECT ${pick(w, 'place')}, COUNT(*) ${AS.text('items')}, SUM(${i.amount}) ${AS.text('amount')}
-            FROM ${i} FORCE INDEX (idx_bulk_item_state)
-            JOIN ${w} ON ${w.pushId} = ${i.pushId} AND ${w.rowNo} = ${i.pushRowNo}
-           WHERE ${i.actionId} = ${actionId} AND ${i.state} = ${ItemState.DONE} GROUP BY ${w.place}
-           ORDER BY ${w.place}`,
+    sql`SELECT ${pick(rowPlace, 'place')}, COUNT(*) ${AS.text('items')}, SUM(${item.amount}) ${AS.text('amount')}
+            FROM ${item} FORCE INDEX (idx_bulk_item_state)
+            JOIN ${rowPlace} ON ${rowPlace.pushId} = ${item.pushId} AND ${rowPlace.rowNo} = ${item.pushRowNo}
+           WHERE ${item.actionId} = ${actionId} AND ${item.state} = ${ItemState.DONE} GROUP BY ${rowPlace.place}
+           ORDER BY ${rowPlace.place}`,
   );
   return rows.map(({ place, items, amount }) => ({ place: placeName(place), items: Number(items), amount }));
 }
 
-const STOP_REQUESTED = sql`EXISTS (SELECT 1 FROM ${r} WHERE ${r.taskId} = ${t.id})`;
+const STOP_REQUESTED = sql`EXISTS (SELECT 1 FROM ${stopRequest} WHERE ${stopRequest.taskId} = ${task.id})`;
 
 /**
  * Leaves out previews whose items are not all stored yet. An action's task is found by its code, which `textInSql`
@@ -109,14 +110,15 @@ async function loadActions(db: Sql, ids: readonly string[]) {
   const rows = await loadRows(
     db,
     ids,
-    sql`SELECT ${pick(a, 'id', 'kind', 'createdBy', 'createTime', 'startedBy', 'startTime', 'reason')},
-               ${narrowed<{ chosenBy: Record<string, string> }>(sql`${pick(a, 'chosenBy')}`)},
-               ${pick(t, 'status', 'activation', 'claimable', 'errorCode', 'errorMessage', 'finishedTime')},
+    sql`SELECT ${pick(bulkAction, 'id', 'kind', 'createdBy', 'createTime', 'startedBy', 'startTime', 'reason')},
+               ${narrowed<{ chosenBy: Record<string, string> }>(sql`${pick(bulkAction, 'chosenBy')}`)},
+               ${pick(task, 'status', 'activation', 'claimable', 'errorCode', 'errorMessage', 'finishedTime')},
                ${narrowed<{ stopRequested: string; result: ItemSums | null }>(
-                 sql`${STOP_REQUESTED} ${AS.text('stopRequested')}, ${pick(t, 'result')}`,
+                 sql`${STOP_REQUESTED} ${AS.text('stopRequested')}, ${pick(task, 'result')}`,
                )}
-          FROM ${a} LEFT JOIN ${t} ON ${t.taskCode} = ${verbatim(textInSql(bulkActionTaskCode, a.id.text))}
-         WHERE ${a.id} IN (${ids}) AND ${a.isComplete} = 1`,
+          FROM ${bulkAction}
+          LEFT JOIN ${task} ON ${task.taskCode} = ${verbatim(textInSql(bulkActionTaskCode, bulkAction.id.text))}
+         WHERE ${bulkAction.id} IN (${ids}) AND ${bulkAction.isComplete} = 1`,
   );
   // A finished action has its sums in the result of its task.
   const hasEnded = (action: (typeof rows)[number]) => action.status === TaskStatus.SUCCESS;
@@ -143,11 +145,11 @@ export async function listStartedActions(
   page: IdPageRequest,
 ) {
   const filters = [
-    sql`${a.startTime} IS NOT NULL`,
-    kind === null ? null : sql`${a.kind} = ${kind}`,
-    startedBy === null ? null : sql`${a.startedBy} = ${startedBy}`,
+    sql`${bulkAction.startTime} IS NOT NULL`,
+    kind === null ? null : sql`${bulkAction.kind} = ${kind}`,
+    startedBy === null ? null : sql`${bulkAction.startedBy} = ${startedBy}`,
   ];
-  const { ids, nextCursor } = await findIdPage(db, { from: a, id: a.id }, filters, page);
+  const { ids, nextCursor } = await findIdPage(db, { from: bulkAction, id: bulkAction.id }, filters, page);
   return { items: await loadActions(db, ids), nextCursor };
 }
 
@@ -169,23 +171,23 @@ export interface ItemPageRequest {
 export async function listItems(db: Sql, actionId: string, filter: ItemFilter, page: ItemPageRequest) {
   // `stationsOfSelection` is a subquery with the stations of the selection; `wanted` names its columns.
   const conditions = [
-    sql`${i.actionId} = ${actionId} AND ${i.itemNo} > ${page.afterItemNo}`,
-    filter.state === null ? null : sql`${i.state} = ${ItemState[filter.state]}`,
-    filter.reason === null ? null : sql`${i.reason} = ${filter.reason}`,
+    sql`${item.actionId} = ${actionId} AND ${item.itemNo} > ${page.afterItemNo}`,
+    filter.state === null ? null : sql`${item.state} = ${ItemState[filter.state]}`,
+    filter.reason === null ? null : sql`${item.reason} = ${filter.reason}`,
     filter.stationSelection === null
       ? null
-      : sql`(${i.partnerOrgId}, ${i.partnerStationNo}) IN
+      : sql`(${item.partnerOrgId}, ${item.partnerStationNo}) IN
           (SELECT ${wanted.partnerOrgId}, ${wanted.partnerStationNo}
              FROM ${stationsOfSelection(filter.stationSelection)})`,
   ];
   // The page is cut before the names are joined. The subquery is named `i` like its table, so `item` fits both.
   const rows = await db.many(
-    sql`SELECT ${pick(i, 'itemNo', 'state', 'reason', 'partnerOrgId', 'billYearMonth', 'amount')},
-               ${pick(i, 'partnerBillId', 'differenceStatus', 'pushId', 'pushRowNo', 'endTime')},
+    sql`SELECT ${pick(item, 'itemNo', 'state', 'reason', 'partnerOrgId', 'billYearMonth', 'amount')},
+               ${pick(item, 'partnerBillId', 'differenceStatus', 'pushId', 'pushRowNo', 'endTime')},
                ${stationNames}, ${itsPlatformStation}
-          FROM (SELECT * FROM ${i} ${where(conditions)} ORDER BY ${i.itemNo}
+          FROM (SELECT * FROM ${item} ${where(conditions)} ORDER BY ${item.itemNo}
                  LIMIT ${verbatim(page.limit + 1)}) i
-          ${joinByStationNo(i.partnerOrgId, i.partnerStationNo)} ORDER BY ${i.itemNo}`,
+          ${joinByStationNo(item.partnerOrgId, item.partnerStationNo)} ORDER BY ${item.itemNo}`,
   );
   const items = rows.slice(0, page.limit);
   return { items, nextCursor: rows.length > page.limit ? String(items.at(-1)!.itemNo) : null };

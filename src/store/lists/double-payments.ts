@@ -9,16 +9,16 @@ import type { Sql } from '../sql.ts';
 import { AS, alias, type Picked, pick, picked, typed } from '../statement.ts';
 import type { StationNames } from './names.ts';
 
-const a = alias(PartnerAccount, 'a');
-const b = alias(PartnerBill, 'b');
-const i = alias(StationSelectionItem);
-const m = alias(StationMappingTable, 'm');
+const account = alias(PartnerAccount, 'a');
+const bill = alias(PartnerBill, 'b');
+const selectionItem = alias(StationSelectionItem);
+const mapping = alias(StationMappingTable, 'm');
 const mappings = alias(StationMappingTable);
-const p = alias(PartnerTable, 'p');
-const s = alias(PropStation, 's');
+const partner = alias(PartnerTable, 'p');
+const platformStation = alias(PropStation, 's');
 const shared = picked(StationMappingTable, 'shared');
 
-export interface HeldBackBill extends StationNames, Picked<typeof b, 'partnerOrgId' | 'billYearMonth'> {
+export interface HeldBackBill extends StationNames, Picked<typeof bill, 'partnerOrgId' | 'billYearMonth'> {
   readonly partnerBillId: string;
   readonly platformStationId: string;
   readonly amount: string;
@@ -27,10 +27,10 @@ export interface HeldBackBill extends StationNames, Picked<typeof b, 'partnerOrg
 
 /** Tells the subqueries for other partners' payments which columns describe the bill. */
 const BILL_COLUMNS = {
-  partner: b.partnerOrgId.text,
-  station: m.platformStationId.text,
-  month: b.billYearMonth.text,
-  bill: b.id.text,
+  partner: bill.partnerOrgId.text,
+  station: mapping.platformStationId.text,
+  month: bill.billYearMonth.text,
+  bill: bill.id.text,
 };
 
 /**
@@ -50,25 +50,27 @@ export function listHeldBackBills(
          FROM ${mappings} FORCE INDEX (idx_mapping_platform)
         WHERE ${mappings.platformStationId} IS NOT NULL GROUP BY ${mappings.platformStationId}
        HAVING COUNT(*) > 1)
-     SELECT ${b.id.as('partnerBillId')}, ${pick(b, 'partnerOrgId')}, ${pick(m, 'platformStationId')},
-            ${pick(b, 'billYearMonth')}, ${payableValueOf(b)} ${AS.text('amount')},
+     SELECT ${bill.id.as('partnerBillId')}, ${pick(bill, 'partnerOrgId')}, ${pick(mapping, 'platformStationId')},
+            ${pick(bill, 'billYearMonth')}, ${payableValueOf(bill)} ${AS.text('amount')},
             ${paidToOthers(BILL_COLUMNS)} ${AS.text('paidToOthers')},
-            ${p.name.as('partnerName')}, ${m.id.as('stationId')}, ${pick(m, 'partnerStationNo')},
-            COALESCE(${m.householdName}, ${a.householdName}) ${AS.textOrNull('householdName')},
-            ${s.stationNo.as('platformStationNo')},
-            ${s.name.as('platformStationName')}
+            ${partner.name.as('partnerName')}, ${mapping.id.as('stationId')}, ${pick(mapping, 'partnerStationNo')},
+            COALESCE(${mapping.householdName}, ${account.householdName}) ${AS.textOrNull('householdName')},
+            ${platformStation.stationNo.as('platformStationNo')},
+            ${platformStation.name.as('platformStationName')}
        FROM shared
-       JOIN ${m} ON ${m.platformStationId} = ${shared.platformStationId}
-       JOIN ${p} ON ${p.partnerOrgId} = ${m.partnerOrgId}
-       JOIN ${a} ON ${a.partnerOrgId} = ${m.partnerOrgId} AND ${a.partnerStationNo} = ${m.partnerStationNo}
-       JOIN ${b} ON ${b.customerAccountId} = ${a.id}
-       LEFT JOIN ${s} ON ${s.id} = ${m.platformStationId}
-      WHERE ${b.delFlag} = 0 AND ${b.paymentStatus} IN (?)
-        AND ${b.currentPayable} > 0
-        AND (? IS NULL OR ${m.partnerOrgId} = ?)
-        AND (? IS NULL OR ${m.id} IN (SELECT ${i.stationMappingId} FROM ${i} WHERE ${i.selectionId} = ?))
-        AND (? IS NULL OR ${b.id} < ?) AND ${isPaidToOther(BILL_COLUMNS)}
-      ORDER BY ${b.id} DESC LIMIT ${page.limit}`,
+       JOIN ${mapping} ON ${mapping.platformStationId} = ${shared.platformStationId}
+       JOIN ${partner} ON ${partner.partnerOrgId} = ${mapping.partnerOrgId}
+       JOIN ${account} ON ${account.partnerOrgId} = ${mapping.partnerOrgId}
+        AND ${account.partnerStationNo} = ${mapping.partnerStationNo}
+       JOIN ${bill} ON ${bill.customerAccountId} = ${account.id}
+       LEFT JOIN ${platformStation} ON ${platformStation.id} = ${mapping.platformStationId}
+      WHERE ${bill.delFlag} = 0 AND ${bill.paymentStatus} IN (?)
+        AND ${bill.currentPayable} > 0
+        AND (? IS NULL OR ${mapping.partnerOrgId} = ?)
+        AND (? IS NULL OR ${mapping.id} IN (SELECT ${selectionItem.stationMappingId} FROM ${selectionItem}
+                WHERE ${selectionItem.selectionId} = ?))
+        AND (? IS NULL OR ${bill.id} < ?) AND ${isPaidToOther(BILL_COLUMNS)}
+      ORDER BY ${bill.id} DESC LIMIT ${page.limit}`,
     [
       PAYABLE_STATUSES,
       partnerOrgId,

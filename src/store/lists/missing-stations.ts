@@ -15,7 +15,7 @@ import { AS, alias, outerAlias, pick, type Statement, sql, verbatim, where } fro
 import { loadRows } from './load-rows.ts';
 import { ITS_ACCOUNT, itsLastMonth, joinByStationNo, notesOf, stationNames } from './names.ts';
 
-const i = alias(StationSelectionItem);
+const selectionItem = alias(StationSelectionItem);
 
 export interface MissingFilter {
   readonly month: string;
@@ -25,11 +25,11 @@ export interface MissingFilter {
   readonly stationSelection: string | null;
 }
 
-const m = alias(StationMappingTable, 'm');
-const last = outerAlias(PartnerBill, 'last_bill');
+const mapping = alias(StationMappingTable, 'm');
+const lastBill = outerAlias(PartnerBill, 'last_bill');
 /** Our own account. Its `smallStationId` is the platform station. */
 const ownAccount = outerAlias(PlatformAccount, 'own_account');
-const own = outerAlias(PlatformBill, 'own_bill');
+const ownBill = outerAlias(PlatformBill, 'own_bill');
 
 /** Columns of the surrounding statement. `lastMonth` is the month of the newest bill in the partner's account. */
 interface StationColumns {
@@ -42,15 +42,15 @@ interface StationColumns {
 /** Joins the two bills that `EXPECTED_RENT` reads. */
 export function joinExpectedRent(month: string, station: StationColumns): Statement {
   return sql`
-    LEFT JOIN ${last} ON ${last.customerAccountId} = ${station.accountId}
-     AND ${last.billYearMonth} = ${station.lastMonth}
+    LEFT JOIN ${lastBill} ON ${lastBill.customerAccountId} = ${station.accountId}
+     AND ${lastBill.billYearMonth} = ${station.lastMonth}
     LEFT JOIN ${ownAccount} ON ${ownAccount.partnerOrgId} = ${station.partnerOrgId}
           AND ${ownAccount.smallStationId} = ${station.platformStationId} AND ${ownAccount.delFlag} = 0
-    LEFT JOIN ${own} ON ${own.customerAccountId} = ${ownAccount.id} AND ${own.billYearMonth} = ${month}
-     AND ${own.delFlag} = 0`;
+    LEFT JOIN ${ownBill} ON ${ownBill.customerAccountId} = ${ownAccount.id} AND ${ownBill.billYearMonth} = ${month}
+     AND ${ownBill.delFlag} = 0`;
 }
 /** An estimate for a missing bill: the rent of our own bill for the month, or else of the partner's last bill. */
-export const EXPECTED_RENT = sql`COALESCE(${own.rent}, ${last.rent})`;
+export const EXPECTED_RENT = sql`COALESCE(${ownBill.rent}, ${lastBill.rent})`;
 
 /** In the order of partner and station number. @param afterStationId the last station of the previous page */
 export async function listMissingStations(
@@ -67,8 +67,8 @@ export async function listMissingStations(
             await afterStation(db, page.afterStationId),
             stationSelection === null
               ? null
-              : sql`${EXPECTED.stationId} IN (SELECT ${i.stationMappingId} FROM ${i}
-                                   WHERE ${i.selectionId} = ${stationSelection})`,
+              : sql`${EXPECTED.stationId} IN (SELECT ${selectionItem.stationMappingId} FROM ${selectionItem}
+                                   WHERE ${selectionItem.selectionId} = ${stationSelection})`,
           ])}
           ORDER BY ${EXPECTED.partnerOrgId}, ${EXPECTED.partnerStationNo} LIMIT ${verbatim(page.limit + 1)}`,
   );
@@ -79,13 +79,13 @@ export async function listMissingStations(
   const items = await loadRows(
     db,
     ids,
-    sql`SELECT ${pick(m, 'id', 'partnerOrgId', 'partnerStationId', 'platformStationId', 'projectCompanyName')},
+    sql`SELECT ${pick(mapping, 'id', 'partnerOrgId', 'partnerStationId', 'platformStationId', 'projectCompanyName')},
                ${itsLastMonth},
                ${EXPECTED_RENT} ${AS.textOrNull('expectedAmount')},
                ${stationNames}, ${notes.columns}
-          FROM ${m} ${joinByStationNo(m.partnerOrgId, m.partnerStationNo)} ${notes.join}
-          ${joinExpectedRent(month, { ...ITS_ACCOUNT, partnerOrgId: m.partnerOrgId, platformStationId: m.platformStationId })}
-         WHERE ${m.id} IN (${ids})`,
+          FROM ${mapping} ${joinByStationNo(mapping.partnerOrgId, mapping.partnerStationNo)} ${notes.join}
+          ${joinExpectedRent(month, { ...ITS_ACCOUNT, partnerOrgId: mapping.partnerOrgId, platformStationId: mapping.platformStationId })}
+         WHERE ${mapping.id} IN (${ids})`,
   );
   const numbers = items.flatMap((station) => station.partnerStationNo ?? []);
   const refused = numbers.length === 0 ? null : await findRefusedPushes(db, month, numbers);
@@ -98,7 +98,7 @@ export async function listMissingStations(
   };
 }
 
-const r = alias(PushedRow, 'r');
+const pushedRow = alias(PushedRow, 'r');
 const push = alias(Push, 'push');
 
 /**
@@ -107,13 +107,14 @@ const push = alias(Push, 'push');
  */
 async function findRefusedPushes(db: Sql, month: string, stationNos: readonly string[]) {
   const rows = await db.many(
-    sql`SELECT ${pick(r, 'partnerStationNo', 'pushId', 'message', 'messageZh')},
-               ${r.refusalReason.as('reason')},
+    sql`SELECT ${pick(pushedRow, 'partnerStationNo', 'pushId', 'message', 'messageZh')},
+               ${pushedRow.refusalReason.as('reason')},
                ${pick(push, 'partnerOrgId', 'acceptedAt')}
-          FROM ${r} FORCE INDEX (idx_pushed_row_station) JOIN ${push} ON ${push.pushId} = ${r.pushId}
-         WHERE ${r.partnerStationNo} IN (${stationNos}) AND ${r.billYearMonth} IN (${monthSpellings(month)})
-           AND ${r.accepted} = 0
-         ORDER BY ${push.acceptNo}, ${r.pushId}, ${r.rowNo}`,
+          FROM ${pushedRow} FORCE INDEX (idx_pushed_row_station) JOIN ${push} ON ${push.pushId} = ${pushedRow.pushId}
+         WHERE ${pushedRow.partnerStationNo} IN (${stationNos})
+           AND ${pushedRow.billYearMonth} IN (${monthSpellings(month)})
+           AND ${pushedRow.accepted} = 0
+         ORDER BY ${push.acceptNo}, ${pushedRow.pushId}, ${pushedRow.rowNo}`,
   );
   return new Map(rows.map((one) => [`${one.partnerOrgId} ${one.partnerStationNo}`, one]));
 }
@@ -122,7 +123,7 @@ async function findRefusedPushes(db: Sql, month: string, stationNos: readonly st
 async function afterStation(db: Sql, stationId: string | null): Promise<Statement | null> {
   if (stationId === null) return null;
   const station = await db.maybeOne(
-    sql`SELECT ${pick(m, 'partnerOrgId', 'partnerStationNo')} FROM ${m} WHERE ${m.id} = ${stationId}`,
+    sql`SELECT ${pick(mapping, 'partnerOrgId', 'partnerStationNo')} FROM ${mapping} WHERE ${mapping.id} = ${stationId}`,
   );
   if (station === null) return verbatim('FALSE');
   const { partnerOrgId, partnerStationNo } = station;

@@ -16,22 +16,25 @@ export interface StationMonth {
   readonly billYearMonth: string;
 }
 
-const n = alias(StationNote, 'n');
-const m = alias(StationMappingTable, 'm');
-const i = alias(StationSelectionItem, 'i');
-const d = alias(IncomeDifference, 'd');
+const noteTable = alias(StationNote, 'n');
+const mapping = alias(StationMappingTable, 'm');
+const selectionItem = alias(StationSelectionItem, 'i');
+const difference = alias(IncomeDifference, 'd');
 
 export async function hasStation(db: Sql, stationId: string): Promise<boolean> {
-  return (await db.maybeOne(sql`SELECT ${pick(m, 'id')} FROM ${m} WHERE ${m.id} = ${stationId}`)) !== null;
+  return (
+    (await db.maybeOne(sql`SELECT ${pick(mapping, 'id')} FROM ${mapping}
+    WHERE ${mapping.id} = ${stationId}`)) !== null
+  );
 }
 
 /** Null: the difference does not exist, or no station is mapped to its platform station any more. */
 export async function findMonthOfDifference(db: Sql, differenceId: string): Promise<StationMonth | null> {
   return db.maybeOne(
-    sql`SELECT ${m.id.as('stationId')}, ${d.shareMonth.as('billYearMonth')}
-          FROM ${d} JOIN ${m} ON ${m.partnerOrgId} = ${d.partnerOrgId}
-           AND ${m.platformStationId} = ${d.stationId}
-         WHERE ${d.id} = ${differenceId}`,
+    sql`SELECT ${mapping.id.as('stationId')}, ${difference.shareMonth.as('billYearMonth')}
+          FROM ${difference} JOIN ${mapping} ON ${mapping.partnerOrgId} = ${difference.partnerOrgId}
+           AND ${mapping.platformStationId} = ${difference.stationId}
+         WHERE ${difference.id} = ${differenceId}`,
   );
 }
 
@@ -48,11 +51,12 @@ export function insertNote(
   );
 }
 
-const NOTE = sql`SELECT ${pick(n, 'id', 'billYearMonth', 'author', 'createTime')}, ${n.noteText.as('text')},
-  ${n.stationMappingId.as('stationId')} FROM ${n}`;
+const NOTE = sql`SELECT ${pick(noteTable, 'id', 'billYearMonth', 'author', 'createTime')},
+  ${noteTable.noteText.as('text')},
+  ${noteTable.stationMappingId.as('stationId')} FROM ${noteTable}`;
 
 export function getNote(db: Sql, id: string) {
-  return db.one(sql`${NOTE} WHERE ${n.id} = ${id}` as typeof NOTE);
+  return db.one(sql`${NOTE} WHERE ${noteTable.id} = ${id}` as typeof NOTE);
 }
 
 /** Newest first. A filter that is null is not applied. */
@@ -68,24 +72,27 @@ export async function listNotes(
 ) {
   const { stationId, billYearMonth, stationSelection } = filter;
   const filters = [
-    stationId === null ? null : sql`${n.stationMappingId} = ${stationId}`,
-    billYearMonth === null ? null : sql`${n.billYearMonth} = ${billYearMonth}`,
+    stationId === null ? null : sql`${noteTable.stationMappingId} = ${stationId}`,
+    billYearMonth === null ? null : sql`${noteTable.billYearMonth} = ${billYearMonth}`,
   ];
   const from =
     stationSelection === null
-      ? n
-      : sql`${i} STRAIGHT_JOIN ${n} ON ${n.stationMappingId} = ${i.stationMappingId}
-        AND ${i.selectionId} = ${stationSelection}`;
-  const { ids, nextCursor } = await findIdPage(db, { from, id: n.id }, filters, page);
+      ? noteTable
+      : sql`${selectionItem}
+        STRAIGHT_JOIN ${noteTable} ON ${noteTable.stationMappingId} = ${selectionItem.stationMappingId}
+        AND ${selectionItem.selectionId} = ${stationSelection}`;
+  const { ids, nextCursor } = await findIdPage(db, { from, id: noteTable.id }, filters, page);
   const items = await loadRows(
     db,
     ids,
-    sql`SELECT ${pick(n, 'id', 'billYearMonth', 'author', 'createTime')}, ${n.noteText.as('text')},
-               ${pick(m, 'partnerOrgId', 'platformStationId')}, ${stationNames},
-               ${n.stationMappingId.as('stationId')}
-          FROM ${n}
-          JOIN ${m} ON ${m.id} = ${n.stationMappingId} ${joinByStationNo(m.partnerOrgId, m.partnerStationNo)}
-         WHERE ${n.id} IN (${ids})`,
+    sql`SELECT ${pick(noteTable, 'id', 'billYearMonth', 'author', 'createTime')}, ${noteTable.noteText.as('text')},
+               ${pick(mapping, 'partnerOrgId', 'platformStationId')}, ${stationNames},
+               ${noteTable.stationMappingId.as('stationId')}
+          FROM ${noteTable}
+          JOIN ${mapping}
+            ON ${mapping.id} = ${noteTable.stationMappingId}
+               ${joinByStationNo(mapping.partnerOrgId, mapping.partnerStationNo)}
+         WHERE ${noteTable.id} IN (${ids})`,
   );
   return { items, nextCursor };
 }

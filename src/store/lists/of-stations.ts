@@ -20,18 +20,18 @@ import { kindOf } from '../tasks/guards.ts';
 import { textInSql } from '../text-in-sql.ts';
 import { wanted, wantedStations } from './bill-page.ts';
 
-const r = alias(PushedRow, 'r');
-const w = alias(PushedRowPlace, 'w');
-const h = alias(DiffHandover, 'h');
+const pushedRow = alias(PushedRow, 'r');
+const rowPlace = alias(PushedRowPlace, 'w');
+const handover = alias(DiffHandover, 'h');
 const stationTask = alias(Task, 'station');
 const snapshotTask = alias(Task, 'snapshot');
-const ob = alias(OrderBill, 'ob');
-const sb = alias(SelectionSessionBill, 'sb');
-const a = alias(PartnerAccount, 'a');
-const b = alias(PartnerBill, 'b');
+const orderBill = alias(OrderBill, 'ob');
+const sessionBill = alias(SelectionSessionBill, 'sb');
+const partnerAccount = alias(PartnerAccount, 'a');
+const partnerBill = alias(PartnerBill, 'b');
 /** Our own account. Its `smallStationId` is the platform station. */
-const ca = alias(PlatformAccount, 'ca');
-const c = alias(PlatformBill, 'c');
+const ownAccount = alias(PlatformAccount, 'ca');
+const ownBill = alias(PlatformBill, 'c');
 
 /** The columns of the subquery `sent` in `tasksOfStations`. `picked` takes a column's name and type from its table. */
 const sent = {
@@ -53,12 +53,12 @@ export const stationsOfSelection = (stationSelection: string): Statement =>
 
 /** The pushed rows of these stations. Old rows may have been removed (RET-1). */
 const pushedRowsOf = (selection: string): Statement =>
-  sql`${stationsOfSelection(selection)} STRAIGHT_JOIN ${r} FORCE INDEX (idx_pushed_row_station)
-      ON ${r.partnerStationNo} = ${wanted.partnerStationNo}`;
+  sql`${stationsOfSelection(selection)} STRAIGHT_JOIN ${pushedRow} FORCE INDEX (idx_pushed_row_station)
+      ON ${pushedRow.partnerStationNo} = ${wanted.partnerStationNo}`;
 
 /** Selects (id, partnerOrgId) of the pushes with a row of these stations. */
 export function pushesOfStations(selection: string): Statement {
-  return sql`SELECT DISTINCT ${r.pushId.as('id')}, ${wanted.partnerOrgId} FROM ${pushedRowsOf(selection)}`;
+  return sql`SELECT DISTINCT ${pushedRow.pushId.as('id')}, ${wanted.partnerOrgId} FROM ${pushedRowsOf(selection)}`;
 }
 
 /**
@@ -71,18 +71,23 @@ export function pushesOfStations(selection: string): Statement {
 export function tasksOfStations(selection: string): Statement {
   // Tasks have no station column, but these two kinds have the station in their code. `textInSql` builds the code from
   // columns, as a CONCAT. `verbatim` inserts it as SQL instead of as a parameter.
-  const stationTaskCodeInSql = verbatim(textInSql(stationTaskCode, sent.pushId.text, sent.partnerStationNo.text));
-  const snapshotTaskCodeInSql = verbatim(textInSql(snapshotTaskCode, wanted.partnerOrgId.text, wanted.platformStationId.text));
-  const stationTasks = sql`(SELECT DISTINCT ${pick(r, 'pushId', 'partnerStationNo')}, ${wanted.partnerOrgId}
+  const stationTaskCodeInSql = verbatim(
+    textInSql(stationTaskCode, sent.pushId.text, sent.partnerStationNo.text),
+  );
+  const snapshotTaskCodeInSql = verbatim(
+    textInSql(snapshotTaskCode, wanted.partnerOrgId.text, wanted.platformStationId.text),
+  );
+  const stationTasks = sql`(SELECT DISTINCT ${pick(pushedRow, 'pushId', 'partnerStationNo')}, ${wanted.partnerOrgId}
                           FROM ${pushedRowsOf(selection)}) sent
     STRAIGHT_JOIN ${stationTask} FORCE INDEX (uk_task_code_business)
                ON ${stationTask.taskCode} = ${stationTaskCodeInSql}`;
   return sql`
     SELECT ${stationTask.id.as('id')}, ${sent.partnerOrgId} FROM ${stationTasks}
-    UNION SELECT ${h.messageTaskId}, ${sent.partnerOrgId} FROM ${stationTasks}
-    STRAIGHT_JOIN ${h} ON ${h.stationTaskId} = ${stationTask.id}
-    UNION SELECT ${w.accountTaskId}, ${wanted.partnerOrgId} FROM ${pushedRowsOf(selection)}
-          STRAIGHT_JOIN ${w} ON ${w.pushId} = ${r.pushId} AND ${w.rowNo} = ${r.rowNo}
+    UNION SELECT ${handover.messageTaskId}, ${sent.partnerOrgId} FROM ${stationTasks}
+    STRAIGHT_JOIN ${handover} ON ${handover.stationTaskId} = ${stationTask.id}
+    UNION SELECT ${rowPlace.accountTaskId}, ${wanted.partnerOrgId} FROM ${pushedRowsOf(selection)}
+          STRAIGHT_JOIN ${rowPlace}
+              ON ${rowPlace.pushId} = ${pushedRow.pushId} AND ${rowPlace.rowNo} = ${pushedRow.rowNo}
     UNION SELECT ${snapshotTask.id}, ${wanted.partnerOrgId} FROM ${stationsOfSelection(selection)}
           STRAIGHT_JOIN ${snapshotTask} FORCE INDEX (uk_task_code_business)
                      ON ${snapshotTask.taskCode} = ${snapshotTaskCodeInSql}`;
@@ -90,18 +95,18 @@ export function tasksOfStations(selection: string): Statement {
 
 /** Selects (id) of the payment orders with a bill of these stations. */
 export function ordersOfStations(selection: string): Statement {
-  return sql`SELECT DISTINCT ${ob.paymentOrderId.as('id')} FROM ${stationsOfSelection(selection)}
-    STRAIGHT_JOIN ${ob} FORCE INDEX (idx_order_bill_station)
-               ON ${ob.platformStationId} = ${wanted.platformStationId}
-              AND ${ob.partnerOrgId} = ${wanted.partnerOrgId}`;
+  return sql`SELECT DISTINCT ${orderBill.paymentOrderId.as('id')} FROM ${stationsOfSelection(selection)}
+    STRAIGHT_JOIN ${orderBill} FORCE INDEX (idx_order_bill_station)
+               ON ${orderBill.platformStationId} = ${wanted.platformStationId}
+              AND ${orderBill.partnerOrgId} = ${wanted.partnerOrgId}`;
 }
 
 /** Selects (id, partnerOrgId) of the sessions in which a clerk has selected a bill of these stations for payment. */
 export function sessionsOfStations(selection: string): Statement {
-  return sql`SELECT DISTINCT ${sb.sessionId.as('id')}, ${wanted.partnerOrgId}
+  return sql`SELECT DISTINCT ${sessionBill.sessionId.as('id')}, ${wanted.partnerOrgId}
                FROM ${stationsOfSelection(selection)}
-    STRAIGHT_JOIN ${sb} FORCE INDEX (idx_session_bill_station)
-        ON ${sb.platformStationId} = ${wanted.platformStationId}`;
+    STRAIGHT_JOIN ${sessionBill} FORCE INDEX (idx_session_bill_station)
+        ON ${sessionBill.platformStationId} = ${wanted.platformStationId}`;
 }
 
 /**
@@ -113,15 +118,15 @@ export function targetsOfStations(selection: string): Statement {
   return sql`
     SELECT CONCAT(${wanted.partnerOrgId}, ':', ${wanted.partnerStationNo}) target, 0 is_bill
       FROM ${stationsOfSelection(selection)}
-    UNION ALL SELECT CONCAT(${wanted.partnerOrgId}, ':', ${wanted.platformStationId}, ':', ${c.billYearMonth}), 0
+    UNION ALL SELECT CONCAT(${wanted.partnerOrgId}, ':', ${wanted.platformStationId}, ':', ${ownBill.billYearMonth}), 0
       FROM ${stationsOfSelection(selection)}
-          STRAIGHT_JOIN ${ca} ON ${ca.partnerOrgId} = ${wanted.partnerOrgId}
-             AND ${ca.smallStationId} = ${wanted.platformStationId}
-          STRAIGHT_JOIN ${c} ON ${c.customerAccountId} = ${ca.id}
-    UNION ALL SELECT CONCAT(${b.id}), 1 FROM ${stationsOfSelection(selection)}
-          STRAIGHT_JOIN ${a} ON ${a.partnerOrgId} = ${wanted.partnerOrgId}
-             AND ${a.partnerStationNo} = ${wanted.partnerStationNo}
-          STRAIGHT_JOIN ${b} ON ${b.customerAccountId} = ${a.id}`;
+          STRAIGHT_JOIN ${ownAccount} ON ${ownAccount.partnerOrgId} = ${wanted.partnerOrgId}
+             AND ${ownAccount.smallStationId} = ${wanted.platformStationId}
+          STRAIGHT_JOIN ${ownBill} ON ${ownBill.customerAccountId} = ${ownAccount.id}
+    UNION ALL SELECT CONCAT(${partnerBill.id}), 1 FROM ${stationsOfSelection(selection)}
+          STRAIGHT_JOIN ${partnerAccount} ON ${partnerAccount.partnerOrgId} = ${wanted.partnerOrgId}
+             AND ${partnerAccount.partnerStationNo} = ${wanted.partnerStationNo}
+          STRAIGHT_JOIN ${partnerBill} ON ${partnerBill.customerAccountId} = ${partnerAccount.id}`;
 }
 
 /**

@@ -24,19 +24,19 @@ export interface ListedPartner extends PartnerRow {
   readonly lastPushAt: string | null;
 }
 
-const p = alias(PartnerTable, 'p');
-const m = alias(StationMappingTable, 'm');
-const c = alias(PartnerCredentialTable, 'c');
+const partner = alias(PartnerTable, 'p');
+const mapping = alias(StationMappingTable, 'm');
+const credential = alias(PartnerCredentialTable, 'c');
 const push = alias(Push, 'push');
 
 const FIGURES = sql`
-  (SELECT COUNT(*) FROM ${m} WHERE ${m.partnerOrgId} = ${p.partnerOrgId}) ${AS.text('stationCount')},
-  (SELECT COUNT(*) FROM ${m} WHERE ${m.partnerOrgId} = ${p.partnerOrgId}
-      AND ${m.platformStationId} IS NULL) ${AS.text('incompleteStationCount')},
-  (SELECT COUNT(*) FROM ${c} WHERE ${c.partnerOrgId} = ${p.partnerOrgId}
-      AND ${c.revokedAt} IS NULL) ${AS.text('liveKeyCount')},
+  (SELECT COUNT(*) FROM ${mapping} WHERE ${mapping.partnerOrgId} = ${partner.partnerOrgId}) ${AS.text('stationCount')},
+  (SELECT COUNT(*) FROM ${mapping} WHERE ${mapping.partnerOrgId} = ${partner.partnerOrgId}
+      AND ${mapping.platformStationId} IS NULL) ${AS.text('incompleteStationCount')},
+  (SELECT COUNT(*) FROM ${credential} WHERE ${credential.partnerOrgId} = ${partner.partnerOrgId}
+      AND ${credential.revokedAt} IS NULL) ${AS.text('liveKeyCount')},
   (SELECT ${push.acceptedAt} FROM ${push} FORCE INDEX (idx_push_partner)
-    WHERE ${push.partnerOrgId} = ${p.partnerOrgId}
+    WHERE ${push.partnerOrgId} = ${partner.partnerOrgId}
     ORDER BY ${push.acceptNo} DESC LIMIT 1) ${AS.textOrNull('lastPushAt')}`;
 
 /** By id, ascending. */
@@ -47,40 +47,43 @@ export function listPartners(
 ): Promise<ListedPartner[]> {
   const { search, paused } = filter;
   const conditions = [
-    page.afterId === null ? null : sql`${p.partnerOrgId} > ${page.afterId}`,
+    page.afterId === null ? null : sql`${partner.partnerOrgId} > ${page.afterId}`,
     search === null ? null : matches(search),
-    paused === null ? null : sql`${p.paused} = ${paused ? 1 : 0}`,
+    paused === null ? null : sql`${partner.paused} = ${paused ? 1 : 0}`,
   ];
-  return readPartners(db, sql`${where(conditions)} ORDER BY ${p.partnerOrgId} LIMIT ${verbatim(page.limit)}`);
+  return readPartners(
+    db,
+    sql`${where(conditions)} ORDER BY ${partner.partnerOrgId} LIMIT ${verbatim(page.limit)}`,
+  );
 }
 
 /** Finds partners that any of the texts describes, as `PartnerFilter.search` does. */
 export async function searchPartners(db: Sql, texts: readonly string[], limit: number) {
   if (texts.length === 0) return [];
   return db.many(
-    sql`SELECT ${pick(p, 'partnerOrgId', 'orgCode', 'name')} FROM ${p}
-         WHERE ${joined(texts.map(matches), ' OR ')} ORDER BY ${p.partnerOrgId} LIMIT ${verbatim(limit)}`,
+    sql`SELECT ${pick(partner, 'partnerOrgId', 'orgCode', 'name')} FROM ${partner}
+         WHERE ${joined(texts.map(matches), ' OR ')} ORDER BY ${partner.partnerOrgId} LIMIT ${verbatim(limit)}`,
   );
 }
 
 export async function findListedPartner(db: Sql, partnerOrgId: string): Promise<ListedPartner | null> {
-  const [found] = await readPartners(db, sql`WHERE ${p.partnerOrgId} = ${partnerOrgId}`);
+  const [found] = await readPartners(db, sql`WHERE ${partner.partnerOrgId} = ${partnerOrgId}`);
   return found ?? null;
 }
 
 /** This needs no index, because there are at most some thousand partners. */
 function matches(search: string): Statement {
   const containing = `%${beginningWith(search.toLowerCase())}`;
-  return sql`(LOWER(${p.name}) LIKE ${containing} OR LOWER(${p.orgCode}) LIKE ${containing}
-    OR CAST(${p.partnerOrgId} AS CHAR) = ${search})`;
+  return sql`(LOWER(${partner.name}) LIKE ${containing} OR LOWER(${partner.orgCode}) LIKE ${containing}
+    OR CAST(${partner.partnerOrgId} AS CHAR) = ${search})`;
 }
 
 async function readPartners(db: Sql, clausesAfterFrom: Statement): Promise<ListedPartner[]> {
   const rows = await db.many(
-    sql`SELECT ${pick(p, 'partnerOrgId', 'orgCode', 'name', 'versioned', 'tolerance', 'createTime')},
-               ${pick(p, 'updateTime', 'caps')}, ${p.paymentFlow.as('paymentFlow')},
-               ${pauseColumns(p)}, ${FIGURES}
-          FROM ${p} ${clausesAfterFrom}`,
+    sql`SELECT ${pick(partner, 'partnerOrgId', 'orgCode', 'name', 'versioned', 'tolerance', 'createTime')},
+               ${pick(partner, 'updateTime', 'caps')}, ${partner.paymentFlow.as('paymentFlow')},
+               ${pauseColumns(partner)}, ${FIGURES}
+          FROM ${partner} ${clausesAfterFrom}`,
   );
   return rows.map((one) => ({
     ...toPartner(one as unknown as StoredPartner),

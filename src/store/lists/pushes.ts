@@ -29,7 +29,7 @@ export interface AnyPushFilter {
   readonly stationSelection: string | null;
 }
 
-const p = alias(Push, 'p');
+const push = alias(Push, 'p');
 const open = outerAlias(OpenPush, 'open_one');
 const completion = outerAlias(PushCompletion, 'last_completion');
 const anyCompletion = alias(PushCompletion, 'any_completion');
@@ -39,9 +39,9 @@ const pushed = alias(PushedRow, 'sent');
 
 /** Joins the last completion of a push. A push is in progress if it is open, or if it has no completion. */
 const JOIN_PROGRESS = sql`
-  LEFT JOIN ${open} ON ${open.pushId} = ${p.pushId}
-  LEFT JOIN ${completion} ON ${completion.pushId} = ${p.pushId} AND ${completion.completionNo} =
-    (SELECT MAX(${anyCompletion.completionNo}) FROM ${anyCompletion} WHERE ${anyCompletion.pushId} = ${p.pushId})`;
+  LEFT JOIN ${open} ON ${open.pushId} = ${push.pushId}
+  LEFT JOIN ${completion} ON ${completion.pushId} = ${push.pushId} AND ${completion.completionNo} =
+    (SELECT MAX(${anyCompletion.completionNo}) FROM ${anyCompletion} WHERE ${anyCompletion.pushId} = ${push.pushId})`;
 const STATE = narrowed<{ state: PushState }>(
   sql`IF(${open.pushId} IS NOT NULL OR ${completion.state} IS NULL, 'IN_PROGRESS', ${completion.state})
     ${AS.unknown('state')}`,
@@ -51,20 +51,20 @@ const STATE = narrowed<{ state: PushState }>(
  * bill is checked separately, so that MySQL usually need not read the others.
  */
 const IS_STALE = sql`
-  (SELECT ${place.place} FROM ${place} WHERE ${place.pushId} = ${p.pushId} ORDER BY ${place.rowNo}
+  (SELECT ${place.place} FROM ${place} WHERE ${place.pushId} = ${push.pushId} ORDER BY ${place.rowNo}
     LIMIT 1) = ${Place.STALE}
   AND NOT EXISTS (SELECT 1 FROM ${place}
-                   WHERE ${place.pushId} = ${p.pushId} AND ${place.place} <> ${Place.STALE})
+                   WHERE ${place.pushId} = ${push.pushId} AND ${place.place} <> ${Place.STALE})
                        ${AS.numberOrNull('isStale')}`;
 /** The exceptions of a completion include the refused rows. Before the first completion, only these are known. */
 const ATTENTION = sql`
-  GREATEST(${p.refusedCount}, COALESCE(${completion.exceptionCount}, 0)) ${AS.text('attentionRows')},
-  GREATEST(${p.refusedAmount}, COALESCE(${completion.exceptionAmount}, 0)) ${AS.text('attentionAmount')}`;
+  GREATEST(${push.refusedCount}, COALESCE(${completion.exceptionCount}, 0)) ${AS.text('attentionRows')},
+  GREATEST(${push.refusedAmount}, COALESCE(${completion.exceptionAmount}, 0)) ${AS.text('attentionAmount')}`;
 
 export async function listAnyPushes(db: Sql, filter: AnyPushFilter, page: IdPageRequest) {
   const { ids, nextCursor } = await findIdPage(
     db,
-    { from: fromClause(filter), id: p.pushId },
+    { from: fromClause(filter), id: push.pushId },
     filtersOf(filter),
     page,
   );
@@ -74,9 +74,9 @@ export async function listAnyPushes(db: Sql, filter: AnyPushFilter, page: IdPage
 /** The number of pushes of each partner. */
 export async function countPushes(db: Sql, filter: AnyPushFilter): Promise<ReadonlyMap<string, number>> {
   const rows = await db.many(
-    sql`SELECT ${pick(p, 'partnerOrgId')}, COUNT(*) ${AS.text('pushes')}
+    sql`SELECT ${pick(push, 'partnerOrgId')}, COUNT(*) ${AS.text('pushes')}
             FROM ${fromClause(filter)} ${where(filtersOf(filter))}
-           GROUP BY ${p.partnerOrgId}`,
+           GROUP BY ${push.partnerOrgId}`,
   );
   return new Map(rows.map(({ partnerOrgId, pushes }) => [partnerOrgId, Number(pushes)]));
 }
@@ -86,8 +86,8 @@ export function loadPushes(db: Sql, ids: readonly string[]) {
   return loadRows(
     db,
     ids,
-    sql`SELECT ${p.pushId.as('id')}, ${pick(
-      p,
+    sql`SELECT ${push.pushId.as('id')}, ${pick(
+      push,
       'pushId',
       'partnerOrgId',
       'idempotencyKey',
@@ -105,7 +105,7 @@ export function loadPushes(db: Sql, ids: readonly string[]) {
       'acceptedAt',
       'expiresAt',
     )}, ${partnerName}, ${STATE}, ${ATTENTION}, ${IS_STALE}
-      FROM ${p} ${joinPartner(p.partnerOrgId)} ${JOIN_PROGRESS} WHERE ${p.pushId} IN (${ids})`,
+      FROM ${push} ${joinPartner(push.partnerOrgId)} ${JOIN_PROGRESS} WHERE ${push.pushId} IN (${ids})`,
   );
 }
 
@@ -117,30 +117,30 @@ function fromClause({ partnerOrgId, needsAttention, stationSelection }: AnyPushF
   const index = verbatim(partnerOrgId === null ? 'PRIMARY' : 'idx_push_partner');
   const table =
     stationSelection === null
-      ? sql`${p} FORCE INDEX (${index})`
+      ? sql`${push} FORCE INDEX (${index})`
       : sql`(${pushesOfStations(stationSelection)}) of_stations
-            STRAIGHT_JOIN ${p} ON ${p.pushId} = ${OF_STATIONS.id}
-               AND ${p.partnerOrgId} = ${OF_STATIONS.partnerOrgId}`;
+            STRAIGHT_JOIN ${push} ON ${push.pushId} = ${OF_STATIONS.id}
+               AND ${push.partnerOrgId} = ${OF_STATIONS.partnerOrgId}`;
   return needsAttention === null ? table : sql`${table} ${JOIN_PROGRESS}`;
 }
 
 function filtersOf(filter: AnyPushFilter): (Statement | null)[] {
   const { partnerOrgId, month, needsAttention, code, idempotencyKey } = filter;
   return [
-    partnerOrgId === null ? null : sql`${p.partnerOrgId} = ${partnerOrgId}`,
-    code === null ? null : sql`${p.code} = ${code}`,
-    idempotencyKey === null ? null : sql`${p.idempotencyKey} = ${idempotencyKey}`,
+    partnerOrgId === null ? null : sql`${push.partnerOrgId} = ${partnerOrgId}`,
+    code === null ? null : sql`${push.code} = ${code}`,
+    idempotencyKey === null ? null : sql`${push.idempotencyKey} = ${idempotencyKey}`,
     month === null ? null : hasMonth(month),
     needsAttention === null
       ? null
-      : sql`(${p.refusedCount} > 0 OR COALESCE(${completion.exceptionCount}, 0) > 0) = ${needsAttention ? 1 : 0}`,
+      : sql`(${push.refusedCount} > 0 OR COALESCE(${completion.exceptionCount}, 0) > 0) = ${needsAttention ? 1 : 0}`,
   ];
 }
 
 /** Pushes that an older version accepted are not in `push_month`. For them, the pushed rows are searched. */
 function hasMonth(month: string): Statement {
-  const months = sql`SELECT 1 FROM ${inMonth} WHERE ${inMonth.pushId} = ${p.pushId}`;
-  const rows = sql`SELECT 1 FROM ${pushed} WHERE ${pushed.pushId} = ${p.pushId}
+  const months = sql`SELECT 1 FROM ${inMonth} WHERE ${inMonth.pushId} = ${push.pushId}`;
+  const rows = sql`SELECT 1 FROM ${pushed} WHERE ${pushed.pushId} = ${push.pushId}
                       AND ${pushed.billYearMonth} = ${month}`;
   return sql`(EXISTS (${months} AND ${inMonth.billYearMonth} = ${month})
               OR (NOT EXISTS (${months}) AND EXISTS (${rows})))`;
@@ -155,6 +155,6 @@ export async function findPushOwner(
 ): Promise<{ readonly partnerOrgId: string; readonly partnerName: string } | null> {
   return db.maybeOne(
     sql`SELECT ${pick(owner, 'partnerOrgId')}, ${owner.name.as('partnerName')}
-          FROM ${p} JOIN ${owner} ON ${owner.partnerOrgId} = ${p.partnerOrgId} WHERE ${p.pushId} = ${pushId}`,
+          FROM ${push} JOIN ${owner} ON ${owner.partnerOrgId} = ${push.partnerOrgId} WHERE ${push.pushId} = ${pushId}`,
   );
 }

@@ -23,12 +23,12 @@ import { beginningWith } from '../text-in-sql.ts';
 import { loadRows } from './load-rows.ts';
 import { joinByStationNo, joinPartner, partnerName, stationNames } from './names.ts';
 
-const m = alias(StationMappingTable, 'm');
-const a = alias(PartnerAccount, 'a');
+const mapping = alias(StationMappingTable, 'm');
+const searchedAccount = alias(PartnerAccount, 'a');
 const account = outerAlias(PartnerAccount, 'account');
-const s = alias(PropStation, 's');
-const p = alias(Push, 'p');
-const o = alias(PaymentOrderTable, 'o');
+const platformStation = alias(PropStation, 's');
+const push = alias(Push, 'p');
+const order = alias(PaymentOrderTable, 'o');
 
 /** A search for stations in one index. */
 interface Lookup {
@@ -37,10 +37,10 @@ interface Lookup {
   readonly where: Statement;
 }
 
-const byStation = sql`${s} JOIN ${m} ON ${m.platformStationId} = ${s.id}`;
+const byStation = sql`${platformStation} JOIN ${mapping} ON ${mapping.platformStationId} = ${platformStation.id}`;
 /** If the mapping has a household name, the account's name is not searched. */
-const byAccount = sql`${a} JOIN ${m} ON ${m.partnerOrgId} = ${a.partnerOrgId}
-  AND ${m.partnerStationNo} = ${a.partnerStationNo} AND ${m.householdName} IS NULL`;
+const byAccount = sql`${searchedAccount} JOIN ${mapping} ON ${mapping.partnerOrgId} = ${searchedAccount.partnerOrgId}
+  AND ${mapping.partnerStationNo} = ${searchedAccount.partnerStationNo} AND ${mapping.householdName} IS NULL`;
 
 /** The ways to find a station, in the order of the results. For each column, exact matches come before partial ones. */
 function lookupsFor({ numbers, words, names, ids }: SearchTerms): Lookup[] {
@@ -50,20 +50,24 @@ function lookupsFor({ numbers, words, names, ids }: SearchTerms): Lookup[] {
     { by, from, where: sql`${column} IN (${numbers})` },
     { by, from, where: beginsWith(column, numbers) },
   ];
-  const byName = (from: Statement, table: typeof m | typeof a): Lookup[] => [
+  const byName = (from: Statement, table: typeof mapping | typeof searchedAccount): Lookup[] => [
     { by: 'HOUSEHOLD_NAME', from, where: sql`${table.householdName} IN (${names})` },
     { by: 'HOUSEHOLD_NAME', from, where: beginsWith(table.householdName, words) },
     { by: 'HOUSEHOLD_NAME', from, where: beginsWith(table.householdNameBackwards, backwards) },
   ];
   const lookups = [
-    ...byName(m, m),
-    ...byName(byAccount, a),
-    ...byNumber('PARTNER_STATION_NO', m, m.partnerStationNo),
-    ...byNumber('PLATFORM_STATION_NO', byStation, s.stationNo),
-    ...byNumber('PARTNER_STATION_ID', m, m.partnerStationId),
+    ...byName(mapping, mapping),
+    ...byName(byAccount, searchedAccount),
+    ...byNumber('PARTNER_STATION_NO', mapping, mapping.partnerStationNo),
+    ...byNumber('PLATFORM_STATION_NO', byStation, platformStation.stationNo),
+    ...byNumber('PARTNER_STATION_ID', mapping, mapping.partnerStationId),
   ];
   if (ids.length > 0)
-    lookups.push({ by: 'PLATFORM_STATION_ID', from: m, where: sql`${m.platformStationId} IN (${ids})` });
+    lookups.push({
+      by: 'PLATFORM_STATION_ID',
+      from: mapping,
+      where: sql`${mapping.platformStationId} IN (${ids})`,
+    });
   return lookups;
 }
 
@@ -79,7 +83,7 @@ export async function searchStations(db: Sql, terms: SearchTerms, limit: number)
     joined(
       lookups.map(
         ({ from, where }, lookupNo) =>
-          sql`(SELECT ${m.id.as('id')}, ${verbatim(lookupNo)} ${AS.text('lookupNo')} FROM ${from} WHERE ${where}
+          sql`(SELECT ${mapping.id.as('id')}, ${verbatim(lookupNo)} ${AS.text('lookupNo')} FROM ${from} WHERE ${where}
                   LIMIT ${verbatim(limit + 1)})`,
       ),
       ' UNION ALL ',
@@ -94,12 +98,12 @@ export async function searchStations(db: Sql, terms: SearchTerms, limit: number)
   const rows = await loadRows(
     db,
     ids,
-    sql`SELECT ${pick(m, 'id', 'partnerOrgId', 'platformStationId', 'projectCompanyName')}, ${stationNames},
+    sql`SELECT ${pick(mapping, 'id', 'partnerOrgId', 'platformStationId', 'projectCompanyName')}, ${stationNames},
                ${account.lastBillMonth.as('lastMonth')}
-          FROM ${m} ${joinByStationNo(m.partnerOrgId, m.partnerStationNo)}
-          LEFT JOIN ${account} ON ${account.partnerOrgId} = ${m.partnerOrgId}
-                AND ${account.partnerStationNo} = ${m.partnerStationNo}
-         WHERE ${m.id} IN (${ids})`,
+          FROM ${mapping} ${joinByStationNo(mapping.partnerOrgId, mapping.partnerStationNo)}
+          LEFT JOIN ${account} ON ${account.partnerOrgId} = ${mapping.partnerOrgId}
+                AND ${account.partnerStationNo} = ${mapping.partnerStationNo}
+         WHERE ${mapping.id} IN (${ids})`,
   );
   const stations = rows.map(({ id, ...station }) => ({
     ...station,
@@ -111,20 +115,21 @@ export async function searchStations(db: Sql, terms: SearchTerms, limit: number)
 /** Finds pushes by push id or trace id. */
 export async function searchPushIds(db: Sql, { ids, numbers }: SearchTerms): Promise<string[]> {
   const byTrace = await db.many(
-    sql`SELECT ${pick(p, 'pushId')} FROM ${p} WHERE ${p.traceId} IN (${numbers}) ORDER BY ${p.pushId} DESC
+    sql`SELECT ${pick(push, 'pushId')} FROM ${push} WHERE ${push.traceId} IN (${numbers}) ORDER BY ${push.pushId} DESC
          LIMIT 20`,
   );
   const byId =
     ids.length === 0
       ? []
-      : await db.many(sql`SELECT ${pick(p, 'pushId')} FROM ${p} WHERE ${p.pushId} IN (${ids})`);
+      : await db.many(sql`SELECT ${pick(push, 'pushId')} FROM ${push} WHERE ${push.pushId} IN (${ids})`);
   return [...new Set([...byId, ...byTrace].map((one) => one.pushId))];
 }
 
 export async function searchOrders(db: Sql, { numbers }: SearchTerms) {
   return db.many(
-    sql`SELECT ${o.id.as('paymentOrderId')}, ${pick(o, 'orderNo', 'partnerOrgId', 'createTime')},
+    sql`SELECT ${order.id.as('paymentOrderId')}, ${pick(order, 'orderNo', 'partnerOrgId', 'createTime')},
                ${partnerName}
-          FROM ${o} ${joinPartner(o.partnerOrgId)} WHERE ${o.orderNo} IN (${numbers}) AND ${o.deleted} = 0`,
+          FROM ${order} ${joinPartner(order.partnerOrgId)}
+         WHERE ${order.orderNo} IN (${numbers}) AND ${order.deleted} = 0`,
   );
 }

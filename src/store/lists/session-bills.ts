@@ -17,7 +17,7 @@ import {
   isSelectable,
   paidToOther,
   type SelectingSession,
-  s,
+  snapshot,
 } from '../payments/selectable-bills.ts';
 import type { BillsOfFilter } from '../payments/session-bills.ts';
 import type { Sql } from '../sql.ts';
@@ -27,14 +27,14 @@ import { SNAPSHOT_KEYS } from './bills.ts';
 import { holderColumns, joinHolder } from './holders.ts';
 import { joinByPlatformStation, stationNames } from './names.ts';
 
-const a = alias(PartnerAccount, 'a');
-const b = alias(PartnerBill, 'b');
-const c = alias(SelectionSessionBill, 'c');
+const account = alias(PartnerAccount, 'a');
+const bill = alias(PartnerBill, 'b');
+const sessionBill = alias(SelectionSessionBill, 'c');
 const chosen = outerAlias(SelectionSessionBill, 'chosen');
-const snapshot = outerAlias(BillSnapshot, 'its_snapshot');
+const snapshotOfChosen = outerAlias(BillSnapshot, 'its_snapshot');
 const item = alias(StationSelectionItem, 'item');
-const l = alias(BillLock, 'l');
-const m = alias(StationMappingTable, 'm');
+const lock = alias(BillLock, 'l');
+const mapping = alias(StationMappingTable, 'm');
 
 /** The partner's bills of these months, newest first. If `selectable` or `chosen` is null, it does not filter. */
 export function listCandidates(
@@ -50,16 +50,19 @@ export function listCandidates(
   const source = {
     ...SNAPSHOT_KEYS,
     rowsOf: (ids: readonly string[]) => sql`
-      SELECT ${pick(s, 'id', 'partnerOrgId', 'platformStationId', 'billYearMonth', 'partnerBillId', 'partnerRent')},
-             ${pick(s, 'paymentStatus', 'paidAmount', 'currentPayable', 'partnerQueryStatus', 'preRentCheckResult')},
-             ${s.deductionAmount.as('deduction')}, ${stationNames}, ${holderColumns},
+      SELECT ${pick(snapshot, 'id', 'partnerOrgId', 'platformStationId')},
+             ${pick(snapshot, 'billYearMonth', 'partnerBillId', 'partnerRent')},
+             ${pick(snapshot, 'paymentStatus', 'paidAmount', 'currentPayable')},
+             ${pick(snapshot, 'partnerQueryStatus', 'preRentCheckResult')},
+             ${snapshot.deductionAmount.as('deduction')}, ${stationNames}, ${holderColumns},
              ${heldByOther(session.ownLocks)} ${AS.text('held')}, ${paidToOther} ${AS.text('paidToOther')},
                ${chosen.sessionId} IS NOT NULL ${AS.text('isChosen')}
-        FROM ${s} ${joinByPlatformStation(s.partnerOrgId, s.platformStationId)} ${joinHolder(s.platformStationId, s.billYearMonth)}
+        FROM ${snapshot} ${joinByPlatformStation(snapshot.partnerOrgId, snapshot.platformStationId)}
+             ${joinHolder(snapshot.platformStationId, snapshot.billYearMonth)}
         LEFT JOIN ${chosen} ON ${chosen.sessionId} = ${session.sessionId}
-         AND ${chosen.platformStationId} = ${s.platformStationId}
-         AND ${chosen.billYearMonth} = ${s.billYearMonth}
-       WHERE ${s.id} IN (${ids})`,
+         AND ${chosen.platformStationId} = ${snapshot.platformStationId}
+         AND ${chosen.billYearMonth} = ${snapshot.billYearMonth}
+       WHERE ${snapshot.id} IN (${ids})`,
   };
   const sorted = [...months].sort();
   const filter = {
@@ -70,14 +73,14 @@ export function listCandidates(
     stationSelection,
   };
   const filters = [
-    sql`${s.billYearMonth} IN (${months})`,
-    sql`${s.partnerBillId} IS NOT NULL`,
+    sql`${snapshot.billYearMonth} IN (${months})`,
+    sql`${snapshot.partnerBillId} IS NOT NULL`,
     selectable === null ? null : sql`${isSelectable(session.ownLocks)} = ${selectable ? 1 : 0}`,
     isChosen === null
       ? null
-      : sql`(SELECT COUNT(*) FROM ${c} WHERE ${c.sessionId} = ${session.sessionId}
-          AND ${c.platformStationId} = ${s.platformStationId}
-          AND ${c.billYearMonth} = ${s.billYearMonth}) = ${isChosen ? 1 : 0}`,
+      : sql`(SELECT COUNT(*) FROM ${sessionBill} WHERE ${sessionBill.sessionId} = ${session.sessionId}
+          AND ${sessionBill.platformStationId} = ${snapshot.platformStationId}
+          AND ${sessionBill.billYearMonth} = ${snapshot.billYearMonth}) = ${isChosen ? 1 : 0}`,
   ];
   return readBillPage(db, source, filter, filters, page);
 }
@@ -92,17 +95,17 @@ export function sumCandidates(
   { months, stationSelection }: BillsOfFilter,
 ) {
   return db.many(
-    sql`SELECT ${pick(s, 'paymentStatus', 'partnerQueryStatus', 'preRentCheckResult')},
-               IF(${s.deductionAmount} > 0, 1, 0) ${AS.text('deduction')},
+    sql`SELECT ${pick(snapshot, 'paymentStatus', 'partnerQueryStatus', 'preRentCheckResult')},
+               IF(${snapshot.deductionAmount} > 0, 1, 0) ${AS.text('deduction')},
                  ${heldByOther(session.ownLocks)} ${AS.text('held')},
                  ${paidToOther} ${AS.text('paidToOther')}, COUNT(*) ${AS.text('bills')},
-               SUM(${s.currentPayable}) ${AS.text('payable')}, SUM(${s.partnerRent}) ${AS.text('rent')}
-          FROM ${s}
+               SUM(${snapshot.currentPayable}) ${AS.text('payable')}, SUM(${snapshot.partnerRent}) ${AS.text('rent')}
+          FROM ${snapshot}
         ${where([
-          sql`${s.partnerOrgId} = ${session.partnerOrgId}`,
-          sql`${s.billYearMonth} IN (${months})`,
-          sql`${s.partnerBillId} IS NOT NULL`,
-          isInSelection(s.platformStationId, session.partnerOrgId, stationSelection),
+          sql`${snapshot.partnerOrgId} = ${session.partnerOrgId}`,
+          sql`${snapshot.billYearMonth} IN (${months})`,
+          sql`${snapshot.partnerBillId} IS NOT NULL`,
+          isInSelection(snapshot.platformStationId, session.partnerOrgId, stationSelection),
         ])}
          GROUP BY 1, 2, 3, 4, 5, 6`,
   );
@@ -114,15 +117,16 @@ export async function countPartnerBills(
   { partnerOrgId }: SelectingSession,
   { months, stationSelection }: BillsOfFilter,
 ): Promise<number> {
-  const accounts = sql`SELECT ${a.id} FROM ${item} JOIN ${m} ON ${m.id} = ${item.stationMappingId}
-    JOIN ${a} ON ${a.partnerOrgId} = ${m.partnerOrgId} AND ${a.partnerStationNo} = ${m.partnerStationNo}
+  const accounts = sql`SELECT ${account.id} FROM ${item} JOIN ${mapping} ON ${mapping.id} = ${item.stationMappingId}
+    JOIN ${account}
+      ON ${account.partnerOrgId} = ${mapping.partnerOrgId} AND ${account.partnerStationNo} = ${mapping.partnerStationNo}
    WHERE ${item.selectionId} = ${stationSelection}`;
   const { bills } = await db.one(
-    sql`SELECT COUNT(*) ${AS.text('bills')} FROM ${b}
+    sql`SELECT COUNT(*) ${AS.text('bills')} FROM ${bill}
         ${where([
-          sql`${b.partnerOrgId} = ${partnerOrgId}`,
-          sql`${b.billYearMonth} IN (${months})`,
-          stationSelection === null ? null : sql`${b.customerAccountId} IN (${accounts})`,
+          sql`${bill.partnerOrgId} = ${partnerOrgId}`,
+          sql`${bill.billYearMonth} IN (${months})`,
+          stationSelection === null ? null : sql`${bill.customerAccountId} IN (${accounts})`,
         ])}`,
   );
   return Number(bills);
@@ -147,24 +151,25 @@ export function listChosen(
   const partner = sql`${partnerOrgId}`;
   const { after } = page;
   return db.many(
-    sql`SELECT ${pick(c, 'platformStationId', 'billYearMonth', 'partnerBillId', 'named', 'dropReason')},
-               ${pick(snapshot, 'currentPayable', 'partnerRent')}, ${stationNames}, ${holderColumns}
-          FROM ${c}
-          LEFT JOIN ${snapshot} ON ${snapshot.partnerOrgId} = ${partner}
-           AND ${snapshot.platformStationId} = ${c.platformStationId}
-           AND ${snapshot.billYearMonth} = ${c.billYearMonth}
-          ${joinByPlatformStation(partner, c.platformStationId)} ${joinHolder(c.platformStationId, c.billYearMonth)}
+    sql`SELECT ${pick(sessionBill, 'platformStationId', 'billYearMonth', 'partnerBillId', 'named', 'dropReason')},
+               ${pick(snapshotOfChosen, 'currentPayable', 'partnerRent')}, ${stationNames}, ${holderColumns}
+          FROM ${sessionBill}
+          LEFT JOIN ${snapshotOfChosen} ON ${snapshotOfChosen.partnerOrgId} = ${partner}
+           AND ${snapshotOfChosen.platformStationId} = ${sessionBill.platformStationId}
+           AND ${snapshotOfChosen.billYearMonth} = ${sessionBill.billYearMonth}
+          ${joinByPlatformStation(partner, sessionBill.platformStationId)}
+            ${joinHolder(sessionBill.platformStationId, sessionBill.billYearMonth)}
         ${where([
-          sql`${c.sessionId} = ${sessionId}`,
-          dropped ? sql`${c.dropReason} IS NOT NULL` : sql`${c.dropReason} IS NULL`,
-          isInSelection(c.platformStationId, partnerOrgId, stationSelection),
+          sql`${sessionBill.sessionId} = ${sessionId}`,
+          dropped ? sql`${sessionBill.dropReason} IS NOT NULL` : sql`${sessionBill.dropReason} IS NULL`,
+          isInSelection(sessionBill.platformStationId, partnerOrgId, stationSelection),
           after === null
             ? null
-            : sql`(${c.platformStationId} > ${after.platformStationId}
-                OR (${c.platformStationId} = ${after.platformStationId}
-                    AND ${c.billYearMonth} > ${after.month}))`,
+            : sql`(${sessionBill.platformStationId} > ${after.platformStationId}
+                OR (${sessionBill.platformStationId} = ${after.platformStationId}
+                    AND ${sessionBill.billYearMonth} > ${after.month}))`,
         ])}
-         ORDER BY ${c.platformStationId}, ${c.billYearMonth} LIMIT ${verbatim(page.limit + 1)}`,
+         ORDER BY ${sessionBill.platformStationId}, ${sessionBill.billYearMonth} LIMIT ${verbatim(page.limit + 1)}`,
   );
 }
 
@@ -174,14 +179,15 @@ export function listChosen(
  */
 export function sumChosen(db: Sql, sessionId: string, partnerOrgId: string) {
   return db.many(
-    sql`SELECT ${c.dropReason.as('reason')},
-               COUNT(*) ${AS.text('bills')}, SUM(${c.named}) ${AS.text('named')},
-                 COALESCE(SUM(${snapshot.currentPayable}), 0.00) ${AS.text('amount')}
-          FROM ${c}
-          LEFT JOIN ${snapshot} ON ${snapshot.partnerOrgId} = ${partnerOrgId}
-           AND ${snapshot.platformStationId} = ${c.platformStationId}
-           AND ${snapshot.billYearMonth} = ${c.billYearMonth}
-         WHERE ${c.sessionId} = ${sessionId} GROUP BY ${c.dropReason} ORDER BY ${c.dropReason}`,
+    sql`SELECT ${sessionBill.dropReason.as('reason')},
+               COUNT(*) ${AS.text('bills')}, SUM(${sessionBill.named}) ${AS.text('named')},
+                 COALESCE(SUM(${snapshotOfChosen.currentPayable}), 0.00) ${AS.text('amount')}
+          FROM ${sessionBill}
+          LEFT JOIN ${snapshotOfChosen} ON ${snapshotOfChosen.partnerOrgId} = ${partnerOrgId}
+           AND ${snapshotOfChosen.platformStationId} = ${sessionBill.platformStationId}
+           AND ${snapshotOfChosen.billYearMonth} = ${sessionBill.billYearMonth}
+         WHERE ${sessionBill.sessionId} = ${sessionId} GROUP BY ${sessionBill.dropReason}
+         ORDER BY ${sessionBill.dropReason}`,
   );
 }
 
@@ -192,9 +198,9 @@ export async function countSessionLocks(
   sessionId: string,
 ): Promise<{ readonly held: number; readonly released: number }> {
   const rows = await db.many(
-    sql`SELECT ${l.lockStatus.as('status')}, COUNT(*) ${AS.text('bills')} FROM ${l}
-         WHERE ${l.paymentOrderId} = ${paymentOrderId} AND ${l.sessionId} = ${sessionId}
-         GROUP BY ${l.lockStatus}`,
+    sql`SELECT ${lock.lockStatus.as('status')}, COUNT(*) ${AS.text('bills')} FROM ${lock}
+         WHERE ${lock.paymentOrderId} = ${paymentOrderId} AND ${lock.sessionId} = ${sessionId}
+         GROUP BY ${lock.lockStatus}`,
   );
   const count = (isReleased: boolean) =>
     rows

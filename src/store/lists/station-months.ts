@@ -22,21 +22,21 @@ import { joinByStationNo, stationNames } from './names.ts';
 /** If there are more pushes, only the newest are shown. */
 const PUSHES_MAX = 500;
 
-const m = alias(StationMappingTable, 'm');
-const p = alias(PartnerTable, 'p');
-const a = alias(PartnerAccount, 'a');
-const b = alias(PartnerBill, 'b');
-const ca = alias(PlatformAccount, 'ca');
-const c = alias(PlatformBill, 'c');
-const d = alias(IncomeDifference, 'd');
-const l = alias(BillLock, 'l');
-const o = outerAlias(PaymentOrderTable, 'o');
-const f = alias(PaymentFact, 'f');
-const x = alias(PaymentFailure, 'x');
-const r = alias(PushedRow, 'r');
-const w = alias(PushedRowPlace, 'w');
+const mapping = alias(StationMappingTable, 'm');
+const partner = alias(PartnerTable, 'p');
+const partnerAccount = alias(PartnerAccount, 'a');
+const partnerBill = alias(PartnerBill, 'b');
+const ownAccount = alias(PlatformAccount, 'ca');
+const ownBill = alias(PlatformBill, 'c');
+const difference = alias(IncomeDifference, 'd');
+const lock = alias(BillLock, 'l');
+const order = outerAlias(PaymentOrderTable, 'o');
+const payment = alias(PaymentFact, 'f');
+const failure = alias(PaymentFailure, 'x');
+const pushedRow = alias(PushedRow, 'r');
+const rowPlace = alias(PushedRowPlace, 'w');
 const push = alias(Push, 'push');
-const n = alias(StationNote, 'n');
+const note = alias(StationNote, 'n');
 
 export type ShownStation = NonNullable<Awaited<ReturnType<typeof findStation>>>;
 
@@ -44,7 +44,7 @@ export type ShownStation = NonNullable<Awaited<ReturnType<typeof findStation>>>;
 export async function findStation(db: Sql, stationId: string) {
   return db.maybeOne(
     sql`SELECT ${pick(
-      m,
+      mapping,
       'partnerOrgId',
       'partnerStationId',
       'platformStationId',
@@ -52,23 +52,26 @@ export async function findStation(db: Sql, stationId: string) {
       'projectCompanyName',
       'activeFromMonth',
       'activeToMonth',
-    )}, ${stationNames}, ${m.partnerStationNo.as('partnerStationNo')}, ${p.paused.as('partnerPaused')},
-        ${m.id.as('stationId')}, ${p.name.as('partnerName')}
-      FROM ${m}
-      JOIN ${p}
-        ON ${p.partnerOrgId} = ${m.partnerOrgId} ${joinByStationNo(m.partnerOrgId, m.partnerStationNo)}
-     WHERE ${m.id} = ${stationId}`,
+    )}, ${stationNames}, ${mapping.partnerStationNo.as('partnerStationNo')}, ${partner.paused.as('partnerPaused')},
+        ${mapping.id.as('stationId')}, ${partner.name.as('partnerName')}
+      FROM ${mapping}
+      JOIN ${partner}
+        ON ${partner.partnerOrgId} = ${mapping.partnerOrgId}
+           ${joinByStationNo(mapping.partnerOrgId, mapping.partnerStationNo)}
+     WHERE ${mapping.id} = ${stationId}`,
   );
 }
 
 export async function readStationMonths(db: Sql, station: ShownStation, months: readonly string[]) {
   const { partnerOrgId, partnerStationNo, platformStationId } = station;
   const partnerBills = await db.many(
-    sql`SELECT ${pick(b, 'id', 'billYearMonth', ...BILL_AMOUNTS, 'pushId', 'pushRowNo', 'acceptNo', 'partnerQueryStatus')},
-               ${pick(b, 'unqualifiedReason', 'paymentStatus', 'paidAmount', 'currentPayable')}
-          FROM ${a} JOIN ${b} ON ${b.customerAccountId} = ${a.id}
-         WHERE ${a.partnerOrgId} = ${partnerOrgId} AND ${a.partnerStationNo} = ${partnerStationNo}
-           AND ${b.billYearMonth} IN (${months})`,
+    sql`SELECT ${pick(partnerBill, 'id', 'billYearMonth', ...BILL_AMOUNTS, 'pushId')},
+               ${pick(partnerBill, 'pushRowNo', 'acceptNo', 'partnerQueryStatus')},
+               ${pick(partnerBill, 'unqualifiedReason', 'paymentStatus', 'paidAmount', 'currentPayable')}
+          FROM ${partnerAccount} JOIN ${partnerBill} ON ${partnerBill.customerAccountId} = ${partnerAccount.id}
+         WHERE ${partnerAccount.partnerOrgId} = ${partnerOrgId}
+           AND ${partnerAccount.partnerStationNo} = ${partnerStationNo}
+           AND ${partnerBill.billYearMonth} IN (${months})`,
   );
   const ours =
     platformStationId === null
@@ -82,9 +85,9 @@ export async function readStationMonths(db: Sql, station: ShownStation, months: 
     failedPayments: await listFailedPayments(db, billIds),
     pushes: await listPushesOf(db, station, months),
     notes: await db.many(
-      sql`SELECT ${pick(n, 'id', 'billYearMonth', 'noteText', 'author', 'createTime')} FROM ${n}
-           WHERE ${n.stationMappingId} = ${station.stationId} AND ${n.billYearMonth} IN (${months})
-           ORDER BY ${n.id} DESC`,
+      sql`SELECT ${pick(note, 'id', 'billYearMonth', 'noteText', 'author', 'createTime')} FROM ${note}
+           WHERE ${note.stationMappingId} = ${station.stationId} AND ${note.billYearMonth} IN (${months})
+           ORDER BY ${note.id} DESC`,
     ),
     lastMonth: await findLastMonth(db, station),
   };
@@ -101,26 +104,27 @@ async function readOurSide(
 ) {
   const { partnerOrgId, platformStationId } = where;
   const platformBills = await db.many(
-    sql`SELECT ${pick(c, 'id', 'billYearMonth', ...BILL_AMOUNTS)}
-          FROM ${ca} JOIN ${c} ON ${c.customerAccountId} = ${ca.id}
-         WHERE ${ca.partnerOrgId} = ${partnerOrgId} AND ${ca.smallStationId} = ${platformStationId}
-           AND ${ca.delFlag} = 0
-           AND ${c.billYearMonth} IN (${months}) AND ${c.delFlag} = 0`,
+    sql`SELECT ${pick(ownBill, 'id', 'billYearMonth', ...BILL_AMOUNTS)}
+          FROM ${ownAccount} JOIN ${ownBill} ON ${ownBill.customerAccountId} = ${ownAccount.id}
+         WHERE ${ownAccount.partnerOrgId} = ${partnerOrgId} AND ${ownAccount.smallStationId} = ${platformStationId}
+           AND ${ownAccount.delFlag} = 0
+           AND ${ownBill.billYearMonth} IN (${months}) AND ${ownBill.delFlag} = 0`,
   );
   const differences = await db.many(
-    sql`SELECT ${pick(d, 'id', 'status', 'diffRent', 'preRentCheckResult', 'preRentCheckReason')},
-               ${d.shareMonth.as('billYearMonth')}
-          FROM ${d} WHERE ${d.partnerOrgId} = ${partnerOrgId} AND ${d.stationId} = ${platformStationId}
-           AND ${d.shareMonth} IN (${months})`,
+    sql`SELECT ${pick(difference, 'id', 'status', 'diffRent', 'preRentCheckResult', 'preRentCheckReason')},
+               ${difference.shareMonth.as('billYearMonth')}
+          FROM ${difference}
+         WHERE ${difference.partnerOrgId} = ${partnerOrgId} AND ${difference.stationId} = ${platformStationId}
+           AND ${difference.shareMonth} IN (${months})`,
   );
   // Locks of all partners count, because a month of a platform station can be in one payment only (DEC-12).
   const locks = await db.many(
-    sql`SELECT ${pick(l, 'billYearMonth', 'lockStatus', 'paymentOrderId', 'orderBillId')},
-               ${pick(l, 'sessionId', 'createTime')},
-               ${pick(o, 'orderNo')}, ${o.createUserId.as('orderCreatorUserId')}
-          FROM ${l} LEFT JOIN ${o} ON ${o.id} = ${l.paymentOrderId}
-         WHERE ${l.platformStationId} = ${platformStationId} AND ${l.billYearMonth} IN (${months})
-           AND ${isLive(l)}`,
+    sql`SELECT ${pick(lock, 'billYearMonth', 'lockStatus', 'paymentOrderId', 'orderBillId')},
+               ${pick(lock, 'sessionId', 'createTime')},
+               ${pick(order, 'orderNo')}, ${order.createUserId.as('orderCreatorUserId')}
+          FROM ${lock} LEFT JOIN ${order} ON ${order.id} = ${lock.paymentOrderId}
+         WHERE ${lock.platformStationId} = ${platformStationId} AND ${lock.billYearMonth} IN (${months})
+           AND ${isLive(lock)}`,
   );
   return { platformBills, differences, locks };
 }
@@ -128,10 +132,10 @@ async function readOurSide(
 async function listPayments(db: Sql, partnerBillIds: readonly string[]) {
   if (partnerBillIds.length === 0) return [];
   return db.many(
-    sql`SELECT ${pick(f, 'partnerBillId', 'eventId', 'amount', 'paidTime', 'paymentOrderId')},
-               ${pick(o, 'orderNo')}
-          FROM ${f} LEFT JOIN ${o} ON ${o.id} = ${f.paymentOrderId}
-         WHERE ${f.partnerBillId} IN (${partnerBillIds}) ORDER BY ${f.paidTime} DESC, ${f.id} DESC`,
+    sql`SELECT ${pick(payment, 'partnerBillId', 'eventId', 'amount', 'paidTime', 'paymentOrderId')},
+               ${pick(order, 'orderNo')}
+          FROM ${payment} LEFT JOIN ${order} ON ${order.id} = ${payment.paymentOrderId}
+         WHERE ${payment.partnerBillId} IN (${partnerBillIds}) ORDER BY ${payment.paidTime} DESC, ${payment.id} DESC`,
   );
 }
 
@@ -139,13 +143,14 @@ async function listPayments(db: Sql, partnerBillIds: readonly string[]) {
 async function listFailedPayments(db: Sql, partnerBillIds: readonly string[]) {
   if (partnerBillIds.length === 0) return [];
   return db.many(
-    sql`SELECT ${pick(x, 'partnerBillId', 'eventId', 'orderBillId', 'reason', 'failedTime', 'paymentOrderId')},
-                 ${pick(o, 'orderNo')},
-                 NOT EXISTS (SELECT 1 FROM ${f}
-                              WHERE ${f.partnerBillId} = ${x.partnerBillId} AND ${f.amount} > 0
-                                AND ${f.createTime} > ${x.createTime}) ${AS.number('isLast')}
-            FROM ${x} LEFT JOIN ${o} ON ${o.id} = ${x.paymentOrderId}
-           WHERE ${x.partnerBillId} IN (${partnerBillIds}) ORDER BY ${x.createTime} DESC, ${x.eventId}`,
+    sql`SELECT ${pick(failure, 'partnerBillId', 'eventId', 'orderBillId', 'reason', 'failedTime', 'paymentOrderId')},
+                 ${pick(order, 'orderNo')},
+                 NOT EXISTS (SELECT 1 FROM ${payment}
+                              WHERE ${payment.partnerBillId} = ${failure.partnerBillId} AND ${payment.amount} > 0
+                                AND ${payment.createTime} > ${failure.createTime}) ${AS.number('isLast')}
+            FROM ${failure} LEFT JOIN ${order} ON ${order.id} = ${failure.paymentOrderId}
+           WHERE ${failure.partnerBillId} IN (${partnerBillIds})
+           ORDER BY ${failure.createTime} DESC, ${failure.eventId}`,
   );
 }
 
@@ -158,23 +163,24 @@ async function listPushesOf(db: Sql, station: ShownStation, months: readonly str
     months.flatMap((month) => monthSpellings(month).map((written) => [written, month])),
   );
   const rows = await db.many(
-    sql`SELECT ${pick(r, 'pushId', 'rowNo', 'accepted', 'pointer', 'message', 'messageZh', 'billYearMonth')},
-               ${pick(w, 'rent', 'place', 'reason')}, ${pick(push, 'acceptedAt')}
-          FROM ${r} FORCE INDEX (idx_pushed_row_station) JOIN ${push} ON ${push.pushId} = ${r.pushId}
-          JOIN ${w} ON ${w.pushId} = ${r.pushId} AND ${w.rowNo} = ${r.rowNo}
-         WHERE ${r.partnerStationNo} = ${station.partnerStationNo}
-           AND ${r.billYearMonth} IN (${[...monthBySpelling.keys()]})
+    sql`SELECT ${pick(pushedRow, 'pushId', 'rowNo', 'accepted', 'pointer', 'message', 'messageZh', 'billYearMonth')},
+               ${pick(rowPlace, 'rent', 'place', 'reason')}, ${pick(push, 'acceptedAt')}
+          FROM ${pushedRow} FORCE INDEX (idx_pushed_row_station) JOIN ${push} ON ${push.pushId} = ${pushedRow.pushId}
+          JOIN ${rowPlace} ON ${rowPlace.pushId} = ${pushedRow.pushId} AND ${rowPlace.rowNo} = ${pushedRow.rowNo}
+         WHERE ${pushedRow.partnerStationNo} = ${station.partnerStationNo}
+           AND ${pushedRow.billYearMonth} IN (${[...monthBySpelling.keys()]})
            AND ${push.partnerOrgId} = ${station.partnerOrgId}
-         ORDER BY ${push.acceptNo} DESC, ${r.accepted} DESC, ${r.rowNo} LIMIT ${verbatim(PUSHES_MAX)}`,
+         ORDER BY ${push.acceptNo} DESC, ${pushedRow.accepted} DESC, ${pushedRow.rowNo} LIMIT ${verbatim(PUSHES_MAX)}`,
   );
   return rows.map((one) => ({ ...one, billYearMonth: monthBySpelling.get(one.billYearMonth ?? '') ?? null }));
 }
 
 async function findLastMonth(db: Sql, station: ShownStation): Promise<string | null> {
   const { month } = await db.one(
-    sql`SELECT MAX(${b.billYearMonth}) ${AS.textOrNull('month')} FROM ${a} JOIN ${b} ON ${b.customerAccountId} = ${a.id}
-           WHERE ${a.partnerOrgId} = ${station.partnerOrgId}
-             AND ${a.partnerStationNo} = ${station.partnerStationNo}`,
+    sql`SELECT MAX(${partnerBill.billYearMonth}) ${AS.textOrNull('month')} FROM ${partnerAccount}
+          JOIN ${partnerBill} ON ${partnerBill.customerAccountId} = ${partnerAccount.id}
+           WHERE ${partnerAccount.partnerOrgId} = ${station.partnerOrgId}
+             AND ${partnerAccount.partnerStationNo} = ${station.partnerStationNo}`,
   );
   return month;
 }

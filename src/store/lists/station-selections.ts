@@ -22,15 +22,15 @@ import {
   tableName,
 } from '../statement.ts';
 
-const i = alias(StationSelectionItem);
+const selectionItem = alias(StationSelectionItem);
 const selections = alias(StationSelection);
 
 const CHUNK_SIZE_MAX = 1_000;
 const KEPT_DAYS = 90;
 const REMOVED_AT_ONCE = 20;
 
-const m = alias(StationMappingTable, 'm');
-const s = alias(PropStation, 's');
+const mapping = alias(StationMappingTable, 'm');
+const platformStation = alias(PropStation, 's');
 const stored = alias(StationSelection, 'kept');
 
 interface Lookup {
@@ -42,10 +42,15 @@ interface Lookup {
 
 /** The kinds of station numbers, in the order of the search. Only numbers that were not found are searched further. */
 const LOOKUPS: readonly Lookup[] = [
-  { number: m.partnerStationNo, from: m, isNumeric: false },
-  { number: s.stationNo, from: sql`${s} JOIN ${m} ON ${m.platformStationId} = ${s.id}`, isNumeric: false },
-  { number: m.partnerStationId, from: m, isNumeric: false },
-  { number: m.platformStationId, from: m, isNumeric: true },
+  { number: mapping.partnerStationNo, from: mapping, isNumeric: false },
+  {
+    number: platformStation.stationNo,
+    from: sql`${platformStation}
+    JOIN ${mapping} ON ${mapping.platformStationId} = ${platformStation.id}`,
+    isNumeric: false,
+  },
+  { number: mapping.partnerStationId, from: mapping, isNumeric: false },
+  { number: mapping.platformStationId, from: mapping, isNumeric: true },
 ];
 
 export interface FoundStations {
@@ -67,7 +72,7 @@ export async function findStationsByNumber(db: Sql, numbers: readonly string[]):
       const chunk = candidates.slice(from, from + CHUNK_SIZE_MAX);
       const rows = await db.many(
         narrowed<{ id: string; number: string }>(
-          sql`SELECT ${m.id.as('id')}, ${lookup.number.as('number')} FROM ${lookup.from}
+          sql`SELECT ${mapping.id.as('id')}, ${lookup.number.as('number')} FROM ${lookup.from}
                WHERE ${lookup.number} IN (${chunk})`,
         ),
       );
@@ -120,7 +125,8 @@ export async function findSelection(db: Sql, id: string) {
       stations: string;
     }>(sql`
                ${stored.unknownNumbers.as('unknownNumbers')},
-               (SELECT COUNT(*) FROM ${i} WHERE ${i.selectionId} = ${stored.id}) ${AS.text('stations')}`)}
+               (SELECT COUNT(*) FROM ${selectionItem}
+                  WHERE ${selectionItem.selectionId} = ${stored.id}) ${AS.text('stations')}`)}
           FROM ${stored} WHERE ${stored.id} = ${id}`,
   );
 }
@@ -135,6 +141,6 @@ export async function removeOldSelections(db: Sql): Promise<void> {
   );
   if (old.length === 0) return;
   const ids = old.map((one) => one.id);
-  await db.change(`DELETE FROM ${i} WHERE ${i.selectionId} IN (?)`, [ids]);
+  await db.change(`DELETE FROM ${selectionItem} WHERE ${selectionItem.selectionId} IN (?)`, [ids]);
   await db.change(`DELETE FROM ${selections} WHERE ${selections.id} IN (?)`, [ids]);
 }

@@ -14,14 +14,14 @@ import { PaymentOrderTable, PaymentOrderVersionTable, SelectionSessionTable } fr
 import type { Sql } from '../sql.ts';
 import { AS, alias, pick, type SqlText, typed } from '../statement.ts';
 
-const a = alias(PartnerAccount, 'a');
-const b = alias(PartnerBill, 'b');
-const m = alias(StationMappingTable, 'm');
+const account = alias(PartnerAccount, 'a');
+const bill = alias(PartnerBill, 'b');
+const mapping = alias(StationMappingTable, 'm');
 const mappings = alias(StationMappingTable);
-const p = alias(PartnerTable, 'p');
-const s = alias(SelectionSessionTable, 's');
-const o = alias(PaymentOrderTable, 'o');
-const v = alias(PaymentOrderVersionTable, 'v');
+const partner = alias(PartnerTable, 'p');
+const session = alias(SelectionSessionTable, 's');
+const paymentOrder = alias(PaymentOrderTable, 'o');
+const orderVersion = alias(PaymentOrderVersionTable, 'v');
 
 export interface Subject {
   readonly kind: SubjectKind;
@@ -44,22 +44,25 @@ interface TargetName {
 
 /** One statement for each kind whose target is a plain id. `IN (?)` gets these ids. */
 const STATEMENTS: Partial<Record<SubjectKind, SqlText<TargetName>>> = {
-  PARTNER: typed`SELECT ${p.partnerOrgId.as('target')}, ${p.partnerOrgId.as('id')}, ${p.name.as('name')} FROM ${p}
-             WHERE ${p.partnerOrgId} IN (?)`,
-  ORDER: typed`SELECT ${o.id.as('target')}, ${o.id.as('id')}, ${o.orderNo.as('name')} FROM ${o} WHERE ${o.id} IN (?)`,
-  SESSION: typed`SELECT ${s.id.as('target')}, ${s.targetPaymentOrderId.as('id')},
-                        COALESCE(${o.orderNo}, ${p.name}) ${AS.text('name')}
-              FROM ${s} JOIN ${p} ON ${p.partnerOrgId} = ${s.partnerOrgId}
-              LEFT JOIN ${o} ON ${o.id} = ${s.targetPaymentOrderId}
-             WHERE ${s.id} IN (?)`,
-  BILL: typed`SELECT ${b.id.as('target')}, ${m.id.as('id')},
-                CONCAT(COALESCE(${m.householdName}, ${a.householdName}, ${a.partnerStationNo}), ' ',
-                       ${b.billYearMonth}) ${AS.text('name')}
-           FROM ${b}
-           JOIN ${a} ON ${a.id} = ${b.customerAccountId}
-           LEFT JOIN ${m}
-             ON ${m.partnerOrgId} = ${a.partnerOrgId} AND ${m.partnerStationNo} = ${a.partnerStationNo}
-          WHERE ${b.id} IN (?)`,
+  PARTNER: typed`SELECT ${partner.partnerOrgId.as('target')}, ${partner.partnerOrgId.as('id')},
+    ${partner.name.as('name')} FROM ${partner}
+             WHERE ${partner.partnerOrgId} IN (?)`,
+  ORDER: typed`SELECT ${paymentOrder.id.as('target')}, ${paymentOrder.id.as('id')}, ${paymentOrder.orderNo.as('name')}
+   FROM ${paymentOrder} WHERE ${paymentOrder.id} IN (?)`,
+  SESSION: typed`SELECT ${session.id.as('target')}, ${session.targetPaymentOrderId.as('id')},
+                        COALESCE(${paymentOrder.orderNo}, ${partner.name}) ${AS.text('name')}
+              FROM ${session} JOIN ${partner} ON ${partner.partnerOrgId} = ${session.partnerOrgId}
+              LEFT JOIN ${paymentOrder} ON ${paymentOrder.id} = ${session.targetPaymentOrderId}
+             WHERE ${session.id} IN (?)`,
+  BILL: typed`SELECT ${bill.id.as('target')}, ${mapping.id.as('id')},
+                CONCAT(COALESCE(${mapping.householdName}, ${account.householdName}, ${account.partnerStationNo}), ' ',
+                       ${bill.billYearMonth}) ${AS.text('name')}
+           FROM ${bill}
+           JOIN ${account} ON ${account.id} = ${bill.customerAccountId}
+           LEFT JOIN ${mapping}
+             ON ${mapping.partnerOrgId} = ${account.partnerOrgId}
+            AND ${mapping.partnerStationNo} = ${account.partnerStationNo}
+          WHERE ${bill.id} IN (?)`,
 };
 
 export async function findSubjects(db: Sql, entries: readonly Entry[]): Promise<Map<Entry, Subject>> {
@@ -115,10 +118,10 @@ async function listReleases(db: Sql, targets: readonly string[]): Promise<Target
   const versions = [...versionOf.values()].filter((version) => version !== undefined);
   if (versions.length === 0) return [];
   const orders = await db.many(
-    typed`SELECT ${v.id.as('versionId')}, ${pick(o, 'id')}, ${o.orderNo.as('name')}
-       FROM ${v}
-       JOIN ${o} ON ${o.id} = ${v.paymentOrderId}
-      WHERE ${v.id} IN (?)`,
+    typed`SELECT ${orderVersion.id.as('versionId')}, ${pick(paymentOrder, 'id')}, ${paymentOrder.orderNo.as('name')}
+       FROM ${orderVersion}
+       JOIN ${paymentOrder} ON ${paymentOrder.id} = ${orderVersion.paymentOrderId}
+      WHERE ${orderVersion.id} IN (?)`,
     [versions],
   );
   return targets.flatMap((target) => {

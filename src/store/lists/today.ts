@@ -18,21 +18,21 @@ import { hasFailedPayment, isHeld } from './held-or-failed.ts';
 import { EXPECTED_RENT, joinExpectedRent } from './missing-stations.ts';
 
 const account = alias(PartnerAccount, 'account');
-const bill = alias(PartnerBill, 'bill');
+const billOfRow = alias(PartnerBill, 'bill');
 const completion = alias(PushCompletion, 'its_completion');
-const placed = alias(PushedRowPlace, 'its_place');
-const itsMonth = alias(PushMonth, 'its_month');
-const o = alias(OpenPush);
+const rowPlace = alias(PushedRowPlace, 'its_place');
+const pushMonth = alias(PushMonth, 'its_month');
+const openPush = alias(OpenPush);
 const push = alias(Push, 'push');
-const sent = alias(PushedRow, 'sent');
-const t = alias(Task);
-const b = alias(PartnerBill, 'b');
-const d = alias(IncomeDifference, 'd');
-const l = alias(BillLock, 'l');
-const m = alias(StationMappingTable, 'm');
-const p = alias(PartnerTable, 'p');
-const s = alias(SelectionSessionTable, 's');
-const x = alias(PaymentFailure, 'x');
+const pushedRow = alias(PushedRow, 'sent');
+const task = alias(Task);
+const monthBill = alias(PartnerBill, 'b');
+const difference = alias(IncomeDifference, 'd');
+const lock = alias(BillLock, 'l');
+const mapping = alias(StationMappingTable, 'm');
+const partner = alias(PartnerTable, 'p');
+const session = alias(SelectionSessionTable, 's');
+const failure = alias(PaymentFailure, 'x');
 /** `picked` names the columns of a subquery. `ofStation` is for `stations` in `readUnfinishedBills`. */
 const unbilled = picked(StationMappingTable, 'unbilled');
 const failedBills = picked(PaymentFailure, 'failed_bills');
@@ -55,7 +55,7 @@ function byPartner(rows: readonly Counted[]): BillsOfPartners {
 
 export async function listNamedPartners(db: Sql) {
   return db.many(
-    sql`SELECT ${pick(p, 'partnerOrgId', 'name', 'paused')} FROM ${p} ORDER BY ${p.partnerOrgId}`,
+    sql`SELECT ${pick(partner, 'partnerOrgId', 'name', 'paused')} FROM ${partner} ORDER BY ${partner.partnerOrgId}`,
   );
 }
 
@@ -105,10 +105,11 @@ export async function listBillGroups(
 ): Promise<(BillGroup & { readonly partnerOrgId: string })[]> {
   const rows = await db.many(
     narrowed<Omit<BillGroup, 'bills'> & { bills: string; partnerOrgId: string }>(
-      sql`SELECT ${pick(b, 'partnerOrgId', 'paymentStatus')}, COUNT(*) ${AS.text('bills')},
-                 SUM(${b.rent}) ${AS.text('rent')},
-                 SUM(${b.paidAmount}) ${AS.text('paid')}, SUM(${b.currentPayable}) ${AS.text('payable')}
-            FROM ${b} WHERE ${b.billYearMonth} = ${month} GROUP BY ${b.partnerOrgId}, ${b.paymentStatus}`,
+      sql`SELECT ${pick(monthBill, 'partnerOrgId', 'paymentStatus')}, COUNT(*) ${AS.text('bills')},
+                 SUM(${monthBill.rent}) ${AS.text('rent')},
+                 SUM(${monthBill.paidAmount}) ${AS.text('paid')}, SUM(${monthBill.currentPayable}) ${AS.text('payable')}
+            FROM ${monthBill} WHERE ${monthBill.billYearMonth} = ${month}
+           GROUP BY ${monthBill.partnerOrgId}, ${monthBill.paymentStatus}`,
     ),
   );
   return rows.map((one) => ({ ...one, bills: Number(one.bills) }));
@@ -121,20 +122,21 @@ export async function readLockedOrFailed(db: Sql, month: string): Promise<Locked
 
 async function readFailedPayments(db: Sql, month: string): Promise<Bills> {
   const { bills, amount } = await db.one(
-    sql`SELECT COUNT(*) ${AS.text('bills')}, SUM(${b.currentPayable}) ${AS.textOrNull('amount')}
-            FROM (SELECT DISTINCT ${pick(x, 'partnerBillId')} FROM ${x} WHERE ${x.billYearMonth} = ${month}) failed_bills
-            JOIN ${b} ON ${b.id} = ${failedBills.partnerBillId}
-           WHERE ${b.currentPayable} > 0 AND ${hasFailedPayment(b.id)} AND NOT ${isHeld(b.id)}`,
+    sql`SELECT COUNT(*) ${AS.text('bills')}, SUM(${monthBill.currentPayable}) ${AS.textOrNull('amount')}
+            FROM (SELECT DISTINCT ${pick(failure, 'partnerBillId')} FROM ${failure}
+                    WHERE ${failure.billYearMonth} = ${month}) failed_bills
+            JOIN ${monthBill} ON ${monthBill.id} = ${failedBills.partnerBillId}
+           WHERE ${monthBill.currentPayable} > 0 AND ${hasFailedPayment(monthBill.id)} AND NOT ${isHeld(monthBill.id)}`,
   );
   return { bills: Number(bills), amount: amount ?? '0.00' };
 }
 
 async function readInPayment(db: Sql, month: string): Promise<Bills> {
   const { bills, amount } = await db.one(
-    sql`SELECT COUNT(*) ${AS.text('bills')}, SUM(${b.currentPayable}) ${AS.textOrNull('amount')}
-            FROM ${l} FORCE INDEX (idx_bill_lock_list) JOIN ${b} ON ${b.id} = ${l.partnerBillId}
-           WHERE ${l.billYearMonth} = ${month} AND ${isLive(l)}
-             AND ${b.currentPayable} > 0`,
+    sql`SELECT COUNT(*) ${AS.text('bills')}, SUM(${monthBill.currentPayable}) ${AS.textOrNull('amount')}
+            FROM ${lock} FORCE INDEX (idx_bill_lock_list) JOIN ${monthBill} ON ${monthBill.id} = ${lock.partnerBillId}
+           WHERE ${lock.billYearMonth} = ${month} AND ${isLive(lock)}
+             AND ${monthBill.currentPayable} > 0`,
   );
   return { bills: Number(bills), amount: amount ?? '0.00' };
 }
@@ -153,30 +155,30 @@ export async function readUnfinishedBills(
 ): Promise<{ readonly underWay: BillsOfPartners; readonly failed: BillsOfPartners }> {
   // Skips pushes that have ended without any problem, so that their rows are not read.
   const mayHaveUnfinishedRows = sql`(${push.refusedCount} > 0
-    OR EXISTS (SELECT 1 FROM ${o} WHERE ${o.pushId} = ${push.pushId})
+    OR EXISTS (SELECT 1 FROM ${openPush} WHERE ${openPush.pushId} = ${push.pushId})
     OR EXISTS (SELECT 1 FROM ${completion}
                 WHERE ${completion.pushId} = ${push.pushId} AND ${completion.exceptionCount} > 0))`;
   // The stored bill is from a later push, or this row was refused and another row of its push wrote the bill.
-  const isReplaced = sql`COALESCE(${bill.acceptNo} > ${push.acceptNo}
-    OR (${bill.acceptNo} = ${push.acceptNo} AND ${placed.place} IN (${REFUSED})), FALSE)`;
+  const isReplaced = sql`COALESCE(${billOfRow.acceptNo} > ${push.acceptNo}
+    OR (${billOfRow.acceptNo} = ${push.acceptNo} AND ${rowPlace.place} IN (${REFUSED})), FALSE)`;
   const rows = await db.many(
     sql`SELECT ${pick(ofStation, 'partnerOrgId')}, stations.isUnderWay ${AS.numeric('isUnderWay')},
                COUNT(*) ${AS.text('bills')}, SUM(rent) ${AS.textOrNull('amount')} FROM (
-            SELECT ${pick(push, 'partnerOrgId')}, ${sent.partnerStationNo} stationNo,
-                   MAX(${placed.place} IN (${UNDER_WAY})) isUnderWay, MAX(${placed.rent}) rent
-              FROM ${itsMonth}
-              JOIN ${push} ON ${push.pushId} = ${itsMonth.pushId}
-              JOIN ${placed} ON ${placed.pushId} = ${push.pushId}
-               AND ${placed.place} IN (${[...UNDER_WAY, ...EXCEPTIONS]})
-              JOIN ${sent} ON ${sent.pushId} = ${placed.pushId} AND ${sent.rowNo} = ${placed.rowNo}
-               AND ${sent.billYearMonth} = ${month}
+            SELECT ${pick(push, 'partnerOrgId')}, ${pushedRow.partnerStationNo} stationNo,
+                   MAX(${rowPlace.place} IN (${UNDER_WAY})) isUnderWay, MAX(${rowPlace.rent}) rent
+              FROM ${pushMonth}
+              JOIN ${push} ON ${push.pushId} = ${pushMonth.pushId}
+              JOIN ${rowPlace} ON ${rowPlace.pushId} = ${push.pushId}
+               AND ${rowPlace.place} IN (${[...UNDER_WAY, ...EXCEPTIONS]})
+              JOIN ${pushedRow} ON ${pushedRow.pushId} = ${rowPlace.pushId} AND ${pushedRow.rowNo} = ${rowPlace.rowNo}
+               AND ${pushedRow.billYearMonth} = ${month}
               LEFT JOIN ${account}
                      ON ${account.partnerOrgId} = ${push.partnerOrgId}
-                    AND ${account.partnerStationNo} = ${sent.partnerStationNo}
-              LEFT JOIN ${bill}
-                     ON ${bill.customerAccountId} = ${account.id} AND ${bill.billYearMonth} = ${month}
-             WHERE ${itsMonth.billYearMonth} = ${month} AND ${mayHaveUnfinishedRows} AND NOT ${isReplaced}
-             GROUP BY ${push.partnerOrgId}, ${sent.partnerStationNo}) stations
+                    AND ${account.partnerStationNo} = ${pushedRow.partnerStationNo}
+              LEFT JOIN ${billOfRow}
+                     ON ${billOfRow.customerAccountId} = ${account.id} AND ${billOfRow.billYearMonth} = ${month}
+             WHERE ${pushMonth.billYearMonth} = ${month} AND ${mayHaveUnfinishedRows} AND NOT ${isReplaced}
+             GROUP BY ${push.partnerOrgId}, ${pushedRow.partnerStationNo}) stations
            GROUP BY ${ofStation.partnerOrgId}, isUnderWay`,
   );
   return {
@@ -199,19 +201,21 @@ export interface OpenMatters {
 
 export async function readOpenMatters(db: Sql, month: string): Promise<OpenMatters> {
   const counted = await db.one(
-    sql`SELECT COUNT(*) ${AS.text('mismatched')}, SUM(${d.rentDifference}) ${AS.textOrNull('amount')},
-                 (SELECT COUNT(*) FROM ${m} WHERE ${m.platformStationId} IS NULL) ${AS.text('incompleteMappings')},
-                 (SELECT COUNT(*) FROM ${s} WHERE ${s.status} = 'SUBMIT_FAILED') ${AS.text('failedSubmits')},
-                 (SELECT COUNT(*) FROM ${t} FORCE INDEX (idx_task_failed) WHERE ${t.failed} = 1)
+    sql`SELECT COUNT(*) ${AS.text('mismatched')}, SUM(${difference.rentDifference}) ${AS.textOrNull('amount')},
+                 (SELECT COUNT(*) FROM ${mapping}
+                    WHERE ${mapping.platformStationId} IS NULL) ${AS.text('incompleteMappings')},
+                 (SELECT COUNT(*) FROM ${session}
+                    WHERE ${session.status} = 'SUBMIT_FAILED') ${AS.text('failedSubmits')},
+                 (SELECT COUNT(*) FROM ${task} FORCE INDEX (idx_task_failed) WHERE ${task.failed} = 1)
                          ${AS.text('failedTasks')}
-            FROM ${d} FORCE INDEX (idx_difference_list)
-           WHERE ${d.shareMonth} = ${month} AND ${d.status} = 'MISMATCHED'`,
+            FROM ${difference} FORCE INDEX (idx_difference_list)
+           WHERE ${difference.shareMonth} = ${month} AND ${difference.status} = 'MISMATCHED'`,
   );
   const pushedAgain = await db.one(
-    sql`SELECT COUNT(*) ${AS.text('bills')}, SUM(${b.rent}) ${AS.textOrNull('amount')}
-          FROM ${b} FORCE INDEX (idx_partner_bill_list)
-           WHERE ${b.billYearMonth} = ${month} AND ${b.partnerQueryStatus} = 'NOT_VERIFIED'
-             AND ${b.lostVerification} = 'PUSHED_AGAIN'`,
+    sql`SELECT COUNT(*) ${AS.text('bills')}, SUM(${monthBill.rent}) ${AS.textOrNull('amount')}
+          FROM ${monthBill} FORCE INDEX (idx_partner_bill_list)
+           WHERE ${monthBill.billYearMonth} = ${month} AND ${monthBill.partnerQueryStatus} = 'NOT_VERIFIED'
+             AND ${monthBill.lostVerification} = 'PUSHED_AGAIN'`,
   );
   return {
     pushedAgain: { bills: Number(pushedAgain.bills), amount: pushedAgain.amount ?? '0.00' },

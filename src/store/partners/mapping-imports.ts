@@ -18,10 +18,10 @@ import type { Sql } from '../sql.ts';
 import { alias, columnNames, type Picked, pick, picked, tableName, typed } from '../statement.ts';
 import { codesInSql, jsonOrNull } from '../text-in-sql.ts';
 
-const i = alias(MappingImport);
-const m = alias(StationMappingTable);
-const r = alias(MappingImportRow);
-const s = alias(PropStation);
+const imports = alias(MappingImport);
+const mapping = alias(StationMappingTable);
+const importRows = alias(MappingImportRow);
+const platformStation = alias(PropStation);
 /** The result columns of the UNION in `listPendingRows`, for its ORDER BY. */
 const selected = picked(MappingImportRow);
 
@@ -70,23 +70,27 @@ export async function completeImport(sql: Sql, importId: string): Promise<void> 
   await sql.changeExactly(
     1,
     'completing an import',
-    `UPDATE ${i} SET ${i.isComplete} = 1 WHERE ${i.id} = ?`,
+    `UPDATE ${imports} SET ${imports.isComplete} = 1 WHERE ${imports.id} = ?`,
     [importId],
   );
 }
 
-export type StoredImport = Picked<typeof i, 'id' | 'partnerOrgId' | 'startedBy' | 'reason'>;
+export type StoredImport = Picked<typeof imports, 'id' | 'partnerOrgId' | 'startedBy' | 'reason'>;
 
-const COLUMNS = typed`${pick(i, 'id', 'partnerOrgId', 'startedBy', 'reason')}`;
+const COLUMNS = typed`${pick(imports, 'id', 'partnerOrgId', 'startedBy', 'reason')}`;
 
 export function findImport(sql: Sql, id: string): Promise<StoredImport | null> {
-  return sql.maybeOne(typed`SELECT ${COLUMNS} FROM ${i} WHERE ${i.id} = ? AND ${i.isComplete} = 1`, [id]);
+  return sql.maybeOne(
+    typed`SELECT ${COLUMNS} FROM ${imports}
+    WHERE ${imports.id} = ? AND ${imports.isComplete} = 1`,
+    [id],
+  );
 }
 
 /** Locks the import until the transaction ends. */
 export function lockImport(sql: Sql, id: string): Promise<StoredImport | null> {
   return sql.maybeOne(
-    typed`SELECT ${COLUMNS} FROM ${i} WHERE ${i.id} = ? AND ${i.isComplete} = 1 FOR UPDATE`,
+    typed`SELECT ${COLUMNS} FROM ${imports} WHERE ${imports.id} = ? AND ${imports.isComplete} = 1 FOR UPDATE`,
     [id],
   );
 }
@@ -99,14 +103,14 @@ export async function startImport(
   await sql.changeExactly(
     1,
     'starting an import',
-    `UPDATE ${i} SET ${i.startedBy} = ?, ${i.startTime} = NOW(3), ${i.reason} = ?
-      WHERE ${i.id} = ? AND ${i.startTime} IS NULL`,
+    `UPDATE ${imports} SET ${imports.startedBy} = ?, ${imports.startTime} = NOW(3), ${imports.reason} = ?
+      WHERE ${imports.id} = ? AND ${imports.startTime} IS NULL`,
     [start.startedBy, start.reason, id],
   );
 }
 
 /** Rows that still have to create or change a mapping. Refused and unchanged rows need no work. */
-const PENDING = `${r.outcome} IN (${codesInSql(WRITING_OUTCOMES)}) AND ${r.isDone} = 0`;
+const PENDING = `${importRows.outcome} IN (${codesInSql(WRITING_OUTCOMES)}) AND ${importRows.isDone} = 0`;
 
 export interface PendingRow {
   readonly rowNo: number;
@@ -116,8 +120,9 @@ export interface PendingRow {
 /** Reads each outcome from its own part of the index, so that finished rows are not read again at each step. */
 export function listPendingRows(sql: Sql, importId: string, limit: number): Promise<PendingRow[]> {
   const pending = (outcome: RowOutcome) =>
-    typed`(SELECT ${pick(r, 'rowNo', 'requested')} FROM ${r} FORCE INDEX (idx_import_row_outcome)
-       WHERE ${r.importId} = ? AND ${r.outcome} = '${outcome}' AND ${r.isDone} = 0 ORDER BY ${r.rowNo}
+    typed`(SELECT ${pick(importRows, 'rowNo', 'requested')} FROM ${importRows} FORCE INDEX (idx_import_row_outcome)
+       WHERE ${importRows.importId} = ? AND ${importRows.outcome} = '${outcome}' AND ${importRows.isDone} = 0
+       ORDER BY ${importRows.rowNo}
        LIMIT ${limit})`;
   return sql.many<PendingRow>(
     typed`${pending('CREATED')} UNION ALL ${pending('CHANGED')} ORDER BY ${selected.rowNo} LIMIT ${limit}`,
@@ -139,17 +144,19 @@ export async function endImportRows(sql: Sql, importId: string, ends: readonly R
     await sql.changeExactly(
       group.length,
       'ending rows of an import',
-      `UPDATE ${r} SET ${r.outcome} = ?, ${r.isDone} = 1
-        WHERE ${r.importId} = ? AND ${r.rowNo} IN (?) AND ${PENDING}`,
+      `UPDATE ${importRows} SET ${importRows.outcome} = ?, ${importRows.isDone} = 1
+        WHERE ${importRows.importId} = ? AND ${importRows.rowNo} IN (?) AND ${PENDING}`,
       [outcome, importId, group.map((end) => end.rowNo)],
     );
   for (const { rowNo, refusal } of refused)
     await sql.changeExactly(
       1,
       'refusing a row of an import',
-      `UPDATE ${r} SET ${r.outcome} = 'REFUSED', ${r.isDone} = 1, ${r.code} = ?, ${r.message} = ?,
-              ${r.messageZh} = ?
-        WHERE ${r.importId} = ? AND ${r.rowNo} = ? AND ${PENDING}`,
+      `UPDATE ${importRows}
+          SET ${importRows.outcome} = 'REFUSED', ${importRows.isDone} = 1, ${importRows.code} = ?,
+              ${importRows.message} = ?,
+              ${importRows.messageZh} = ?
+        WHERE ${importRows.importId} = ? AND ${importRows.rowNo} = ? AND ${PENDING}`,
       [...refusalColumns(refusal), importId, rowNo],
     );
 }
@@ -169,23 +176,28 @@ export async function listPlatformStationsByNo(
   stationNos: readonly string[],
 ): Promise<{ readonly id: string; readonly stationNo: string }[]> {
   if (stationNos.length === 0) return [];
-  return sql.many(typed`SELECT ${pick(s, 'id', 'stationNo')} FROM ${s} WHERE ${s.stationNo} IN (?)`, [
-    stationNos,
-  ]);
+  return sql.many(
+    typed`SELECT ${pick(platformStation, 'id', 'stationNo')} FROM ${platformStation}
+    WHERE ${platformStation.stationNo} IN (?)`,
+    [stationNos],
+  );
 }
 
 export async function listPlatformStationNos(sql: Sql, ids: readonly string[]): Promise<Map<string, string>> {
   if (ids.length === 0) return new Map();
-  const rows = await sql.many(typed`SELECT ${pick(s, 'id', 'stationNo')} FROM ${s} WHERE ${s.id} IN (?)`, [
-    ids,
-  ]);
+  const rows = await sql.many(
+    typed`SELECT ${pick(platformStation, 'id', 'stationNo')} FROM ${platformStation}
+    WHERE ${platformStation.id} IN (?)`,
+    [ids],
+  );
   return new Map(rows.map((row) => [row.id, row.stationNo]));
 }
 
 /** The project companies named in station mappings. There is no other list of them. */
 export function listProjectCompanies(sql: Sql): Promise<{ readonly id: string; readonly name: string }[]> {
   return sql.many(
-    typed`SELECT DISTINCT ${m.projectCompanyId.as('id')}, ${m.projectCompanyName.as('name')} FROM ${m}`,
+    typed`SELECT DISTINCT ${mapping.projectCompanyId.as('id')}, ${mapping.projectCompanyName.as('name')}
+            FROM ${mapping}`,
   );
 }
 
@@ -201,15 +213,18 @@ export async function removeOldImports(sql: Sql): Promise<void> {
   if (!(await readClock(sql)).agrees) return;
   for (let removals = 0; removals < REMOVALS_MAX; removals++) {
     const old = await sql.maybeOne(
-      typed`SELECT ${pick(i, 'id')} FROM ${i} WHERE ${i.createTime} < NOW(3) - INTERVAL ${KEPT_DAYS} DAY
-                   ORDER BY ${i.id}
+      typed`SELECT ${pick(imports, 'id')} FROM ${imports}
+             WHERE ${imports.createTime} < NOW(3) - INTERVAL ${KEPT_DAYS} DAY
+                   ORDER BY ${imports.id}
         LIMIT 1`,
     );
     if (old === null) return;
     const removed = await sql.change(
-      `DELETE FROM ${r} WHERE ${r.importId} = ? ORDER BY ${r.rowNo} LIMIT ${REMOVED_AT_ONCE}`,
+      `DELETE FROM ${importRows} WHERE ${importRows.importId} = ?
+        ORDER BY ${importRows.rowNo} LIMIT ${REMOVED_AT_ONCE}`,
       [old.id],
     );
-    if (removed < REMOVED_AT_ONCE) await sql.change(`DELETE FROM ${i} WHERE ${i.id} = ?`, [old.id]);
+    if (removed < REMOVED_AT_ONCE)
+      await sql.change(`DELETE FROM ${imports} WHERE ${imports.id} = ?`, [old.id]);
   }
 }

@@ -9,23 +9,23 @@ import type { Sql } from '../sql.ts';
 import { alias, columnNames, type Picked, pick, tableName, typed } from '../statement.ts';
 import type { Transaction } from '../transaction.ts';
 
-const a = alias(PartnerAccount, 'a');
-const b = alias(PartnerBill, 'b');
-const m = alias(StationMappingTable, 'm');
-const p = alias(PartnerTable, 'p');
+const partnerAccount = alias(PartnerAccount, 'a');
+const partnerBill = alias(PartnerBill, 'b');
+const stationMapping = alias(StationMappingTable, 'm');
+const partner = alias(PartnerTable, 'p');
 const platformAccount = alias(PlatformAccount, 'a');
 const platformBill = alias(PlatformBill, 'b');
-const s = alias(PropStation);
+const platformStation = alias(PropStation);
 
-export interface MappingRow extends MappingFields, Picked<typeof m, 'id' | 'updateTime'> {
+export interface MappingRow extends MappingFields, Picked<typeof stationMapping, 'id' | 'updateTime'> {
   /** Null: the name from the last push is used. */
   readonly householdName: string | null;
 }
 
-const COLUMNS = typed`${pick(m, 'id', 'partnerOrgId', 'partnerStationNo', 'partnerStationId')},
-                 ${pick(m, 'platformStationId', 'projectCompanyId', 'projectCompanyName')},
-                 ${pick(m, 'activeFromMonth', 'activeToMonth', 'overlapReason')},
-                 ${pick(m, 'householdName', 'updateTime')}`;
+const COLUMNS = typed`${pick(stationMapping, 'id', 'partnerOrgId', 'partnerStationNo', 'partnerStationId')},
+                 ${pick(stationMapping, 'platformStationId', 'projectCompanyId', 'projectCompanyName')},
+                 ${pick(stationMapping, 'activeFromMonth', 'activeToMonth', 'overlapReason')},
+                 ${pick(stationMapping, 'householdName', 'updateTime')}`;
 
 /** Pass at most a few hundred `stationNos` at a time. */
 export async function listMappingsOfStations(
@@ -35,8 +35,8 @@ export async function listMappingsOfStations(
 ): Promise<MappingRow[]> {
   if (stationNos.length === 0) return [];
   return sql.many(
-    typed`SELECT ${COLUMNS} FROM ${m}
-      WHERE ${m.partnerOrgId} = ? AND ${m.partnerStationNo} IN (?)`,
+    typed`SELECT ${COLUMNS} FROM ${stationMapping}
+      WHERE ${stationMapping.partnerOrgId} = ? AND ${stationMapping.partnerStationNo} IN (?)`,
     [partnerOrgId, stationNos],
   );
 }
@@ -73,10 +73,10 @@ export async function listMappingsOfPlatformStations(
 ): Promise<(OtherMapping & { readonly platformStationId: string })[]> {
   if (platformStationIds.length === 0) return [];
   return sql.many<OtherMapping & { readonly platformStationId: string }>(
-    typed`SELECT ${pick(m, 'partnerOrgId')}, ${p.name.as('partnerName')},
-            ${pick(m, 'partnerStationNo', 'platformStationId', 'activeFromMonth', 'activeToMonth')}
-       FROM ${m} JOIN ${p} ON ${p.partnerOrgId} = ${m.partnerOrgId}
-      WHERE ${m.platformStationId} IN (?) ORDER BY ${m.id}`,
+    typed`SELECT ${pick(stationMapping, 'partnerOrgId')}, ${partner.name.as('partnerName')},
+            ${pick(stationMapping, 'partnerStationNo', 'platformStationId', 'activeFromMonth', 'activeToMonth')}
+       FROM ${stationMapping} JOIN ${partner} ON ${partner.partnerOrgId} = ${stationMapping.partnerOrgId}
+      WHERE ${stationMapping.platformStationId} IN (?) ORDER BY ${stationMapping.id}`,
     [platformStationIds],
   );
 }
@@ -84,7 +84,11 @@ export async function listMappingsOfPlatformStations(
 /** Returns those of these ids that exist. */
 export async function listPlatformStationIds(sql: Sql, ids: readonly string[]): Promise<string[]> {
   if (ids.length === 0) return [];
-  const rows = await sql.many(typed`SELECT ${pick(s, 'id')} FROM ${s} WHERE ${s.id} IN (?)`, [ids]);
+  const rows = await sql.many(
+    typed`SELECT ${pick(platformStation, 'id')} FROM ${platformStation}
+    WHERE ${platformStation.id} IN (?)`,
+    [ids],
+  );
   return rows.map((row) => row.id);
 }
 
@@ -96,10 +100,11 @@ export async function listBillsOfStations(
 ): Promise<(StationBill & { readonly partnerStationNo: string })[]> {
   if (stationNos.length === 0) return [];
   return sql.many(
-    typed`SELECT ${pick(a, 'partnerStationNo')}, ${pick(b, 'billYearMonth', 'paymentStatus')}
-       FROM ${a}
-       JOIN ${b} ON ${b.customerAccountId} = ${a.id}
-      WHERE ${a.partnerOrgId} = ? AND ${a.partnerStationNo} IN (?) ORDER BY ${b.billYearMonth}`,
+    typed`SELECT ${pick(partnerAccount, 'partnerStationNo')}, ${pick(partnerBill, 'billYearMonth', 'paymentStatus')}
+       FROM ${partnerAccount}
+       JOIN ${partnerBill} ON ${partnerBill.customerAccountId} = ${partnerAccount.id}
+      WHERE ${partnerAccount.partnerOrgId} = ? AND ${partnerAccount.partnerStationNo} IN (?)
+      ORDER BY ${partnerBill.billYearMonth}`,
     [partnerOrgId, stationNos],
   );
 }

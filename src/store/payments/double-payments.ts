@@ -20,16 +20,16 @@ import type { Sql } from '../sql.ts';
 import { AS, alias, columnNames, narrowed, type Picked, pick, sql, tableName, typed } from '../statement.ts';
 import { isLive } from './bill-locks.ts';
 
-const a = alias(PartnerAccount, 'a');
+const account = alias(PartnerAccount, 'a');
 /**
  * `approval`, `approvedBill`, `paidBill` and `payment` have long SQL names, because they occur inside other statements.
  */
 const approval = alias(DoublePaymentApproval, 'approval');
 const approvals = alias(DoublePaymentApproval);
 const approvedBill = alias(PartnerBill, 'approved_bill');
-const b = alias(PartnerBill, 'b');
-const l = alias(BillLock);
-const m = alias(StationMappingTable, 'm');
+const partnerBill = alias(PartnerBill, 'b');
+const lock = alias(BillLock);
+const mapping = alias(StationMappingTable, 'm');
 const paidBill = alias(OrderBill, 'paid_bill');
 const payment = alias(PaymentFact, 'payment');
 
@@ -64,7 +64,7 @@ export function isPaidToOther(columns: BillColumns): string {
            0)`;
 }
 
-export interface BillToApprove extends Picked<typeof b, 'partnerOrgId' | 'billYearMonth'> {
+export interface BillToApprove extends Picked<typeof partnerBill, 'partnerOrgId' | 'billYearMonth'> {
   readonly partnerBillId: string;
   /** Null if the partner's station is not mapped to a platform station. */
   readonly platformStationId: string | null;
@@ -73,21 +73,22 @@ export interface BillToApprove extends Picked<typeof b, 'partnerOrgId' | 'billYe
   readonly paidToOthers: string | null;
 }
 
-export function findBillToApprove(sql: Sql, partnerBillId: string): Promise<BillToApprove | null> {
+export function findBillToApprove(db: Sql, partnerBillId: string): Promise<BillToApprove | null> {
   const columns = {
-    partner: b.partnerOrgId.text,
-    station: m.platformStationId.text,
-    month: b.billYearMonth.text,
+    partner: partnerBill.partnerOrgId.text,
+    station: mapping.platformStationId.text,
+    month: partnerBill.billYearMonth.text,
   };
-  return sql.maybeOne(
-    typed`SELECT ${b.id.as('partnerBillId')}, ${pick(b, 'partnerOrgId')}, ${pick(m, 'platformStationId')},
-            ${pick(b, 'billYearMonth')}, ${payableValueOf(b)} ${AS.text('amount')},
+  return db.maybeOne(
+    typed`SELECT ${partnerBill.id.as('partnerBillId')}, ${pick(partnerBill, 'partnerOrgId')},
+                 ${pick(mapping, 'platformStationId')},
+            ${pick(partnerBill, 'billYearMonth')}, ${payableValueOf(partnerBill)} ${AS.text('amount')},
             ${paidToOthers(columns)} ${AS.textOrNull('paidToOthers')}
-       FROM ${b}
-       JOIN ${a} ON ${a.id} = ${b.customerAccountId}
-       LEFT JOIN ${m} ON ${m.partnerOrgId} = ${a.partnerOrgId}
-        AND ${m.partnerStationNo} = ${a.partnerStationNo}
-      WHERE ${b.id} = ? AND ${b.delFlag} = 0`,
+       FROM ${partnerBill}
+       JOIN ${account} ON ${account.id} = ${partnerBill.customerAccountId}
+       LEFT JOIN ${mapping} ON ${mapping.partnerOrgId} = ${account.partnerOrgId}
+        AND ${mapping.partnerStationNo} = ${account.partnerStationNo}
+      WHERE ${partnerBill.id} = ? AND ${partnerBill.delFlag} = 0`,
     [partnerBillId],
   );
 }
@@ -130,29 +131,34 @@ export interface ApprovalFilter {
   readonly stationSelection: string | null;
 }
 
-const v = alias(DoublePaymentApproval, 'v');
+const storedApproval = alias(DoublePaymentApproval, 'v');
 
 /** Newest first. There are only few approvals. */
 export async function listApprovals(db: Sql, filter: ApprovalFilter, page: IdPageRequest) {
   const { partnerOrgId, platformStationId, billYearMonth, partnerBillId, status, stationSelection } = filter;
   // `stationsOfSelection` is a subquery with the stations of the selection; `wanted` names its columns.
   const filters = [
-    partnerOrgId === null ? null : sql`${v.partnerOrgId} = ${partnerOrgId}`,
-    platformStationId === null ? null : sql`${v.platformStationId} = ${platformStationId}`,
-    billYearMonth === null ? null : sql`${v.billYearMonth} = ${billYearMonth}`,
-    partnerBillId === null ? null : sql`${v.partnerBillId} = ${partnerBillId}`,
-    status === null ? null : sql`${v.status} = ${status}`,
+    partnerOrgId === null ? null : sql`${storedApproval.partnerOrgId} = ${partnerOrgId}`,
+    platformStationId === null ? null : sql`${storedApproval.platformStationId} = ${platformStationId}`,
+    billYearMonth === null ? null : sql`${storedApproval.billYearMonth} = ${billYearMonth}`,
+    partnerBillId === null ? null : sql`${storedApproval.partnerBillId} = ${partnerBillId}`,
+    status === null ? null : sql`${storedApproval.status} = ${status}`,
     stationSelection === null
       ? null
-      : sql`(${v.partnerOrgId}, ${v.platformStationId}) IN
+      : sql`(${storedApproval.partnerOrgId}, ${storedApproval.platformStationId}) IN
             (SELECT ${wanted.partnerOrgId}, ${wanted.platformStationId} FROM ${stationsOfSelection(stationSelection)})`,
   ];
-  const { ids, nextCursor } = await findIdPage(db, { from: v, id: v.id }, filters, page);
+  const { ids, nextCursor } = await findIdPage(
+    db,
+    { from: storedApproval, id: storedApproval.id },
+    filters,
+    page,
+  );
   const items = await loadRows(
     db,
     ids,
     sql`SELECT ${pick(
-      v,
+      storedApproval,
       'id',
       'partnerOrgId',
       'platformStationId',
@@ -168,21 +174,21 @@ export async function listApprovals(db: Sql, filter: ApprovalFilter, page: IdPag
       'withdrawnBy',
       'withdrawnTime',
       'withdrawalReason',
-    )}, ${narrowed<{ status: ApprovalStatus }>(v.status.as('status'))}, ${stationNames}
-          FROM ${v} ${joinByPlatformStation(v.partnerOrgId, v.platformStationId)} WHERE ${v.id} IN (${ids})`,
+    )}, ${narrowed<{ status: ApprovalStatus }>(storedApproval.status.as('status'))}, ${stationNames}
+          FROM ${storedApproval}
+               ${joinByPlatformStation(storedApproval.partnerOrgId, storedApproval.platformStationId)}
+                 WHERE ${storedApproval.id} IN (${ids})`,
   );
   return { items, nextCursor };
 }
 
-export function findApproval(sql: Sql, id: string): Promise<ApprovalRow | null> {
-  return sql.maybeOne<ApprovalRow>(typed`SELECT ${COLUMNS} FROM ${approvals} WHERE ${approvals.id} = ?`, [
-    id,
-  ]);
+export function findApproval(db: Sql, id: string): Promise<ApprovalRow | null> {
+  return db.maybeOne<ApprovalRow>(typed`SELECT ${COLUMNS} FROM ${approvals} WHERE ${approvals.id} = ?`, [id]);
 }
 
 /** The approval that is currently valid for a bill. */
-export function findLiveApproval(sql: Sql, partnerBillId: string): Promise<ApprovalRow | null> {
-  return sql.maybeOne<ApprovalRow>(
+export function findLiveApproval(db: Sql, partnerBillId: string): Promise<ApprovalRow | null> {
+  return db.maybeOne<ApprovalRow>(
     typed`SELECT ${COLUMNS} FROM ${approvals} WHERE ${approvals.liveBillId} = ?`,
     [partnerBillId],
   );
@@ -190,11 +196,11 @@ export function findLiveApproval(sql: Sql, partnerBillId: string): Promise<Appro
 
 /** The caller must hold the guard of the platform station. This is true for all writes in this file. */
 export function insertApproval(
-  sql: Sql,
+  db: Sql,
   bill: BillToApprove,
   { reason, actor }: { readonly reason: string; readonly actor: string },
 ): Promise<string> {
-  return sql.insert(
+  return db.insert(
     `INSERT INTO ${tableName(DoublePaymentApproval)}
        (${columnNames(DoublePaymentApproval, 'partnerOrgId', 'platformStationId', 'billYearMonth')},
         ${columnNames(DoublePaymentApproval, 'partnerBillId', 'liveBillId', 'amount', 'paidToOthers')},
@@ -215,45 +221,48 @@ export function insertApproval(
 }
 
 export async function withdrawApproval(
-  sql: Sql,
+  db: Sql,
   id: string,
   { reason, actor }: { readonly reason: string | null; readonly actor: string },
 ): Promise<void> {
-  await sql.changeExactly(
+  await db.changeExactly(
     1,
     'withdrawing an approval',
-    `UPDATE ${v} SET ${v.status} = 'WITHDRAWN', ${v.liveBillId} = NULL, ${v.withdrawnBy} = ?,
-            ${v.withdrawnTime} = NOW(3),
-            ${v.withdrawalReason} = ?
-      WHERE ${v.id} = ? AND ${v.liveBillId} IS NOT NULL`,
+    `UPDATE ${storedApproval}
+        SET ${storedApproval.status} = 'WITHDRAWN', ${storedApproval.liveBillId} = NULL,
+            ${storedApproval.withdrawnBy} = ?,
+            ${storedApproval.withdrawnTime} = NOW(3),
+            ${storedApproval.withdrawalReason} = ?
+      WHERE ${storedApproval.id} = ? AND ${storedApproval.liveBillId} IS NOT NULL`,
     [actor, reason, id],
   );
 }
 
 /** For bills that an order has just reserved. */
 export async function markApprovalsUsed(
-  sql: Sql,
+  db: Sql,
   paymentOrderId: string,
   partnerBillIds: readonly string[],
 ): Promise<void> {
   if (partnerBillIds.length === 0) return;
-  await sql.change(
-    `UPDATE ${v} SET ${v.status} = 'USED', ${v.paymentOrderId} = ?, ${v.usedTime} = NOW(3)
-      WHERE ${v.liveBillId} IN (?)`,
+  await db.change(
+    `UPDATE ${storedApproval}
+        SET ${storedApproval.status} = 'USED', ${storedApproval.paymentOrderId} = ?, ${storedApproval.usedTime} = NOW(3)
+      WHERE ${storedApproval.liveBillId} IN (?)`,
     [paymentOrderId, partnerBillIds],
   );
 }
 
 /** Whether an order holds a lock on the bill, or a part of the bill is paid. */
 export async function isHeldOrPaid(
-  sql: Sql,
+  db: Sql,
   bill: Pick<ApprovalRow, 'partnerBillId' | 'platformStationId' | 'billYearMonth'>,
 ): Promise<boolean> {
-  const { held } = await sql.one(
-    typed`SELECT EXISTS (SELECT 1 FROM ${l}
-                     WHERE ${l.platformStationId} = ? AND ${l.billYearMonth} = ?
-                       AND ${isLive(l)}
-                       AND ${l.partnerBillId} = ?)
+  const { held } = await db.one(
+    typed`SELECT EXISTS (SELECT 1 FROM ${lock}
+                     WHERE ${lock.platformStationId} = ? AND ${lock.billYearMonth} = ?
+                       AND ${isLive(lock)}
+                       AND ${lock.partnerBillId} = ?)
          OR COALESCE((SELECT SUM(${payment.amount}) FROM ${payment} WHERE ${payment.partnerBillId} = ?),
                      0) > 0 ${AS.numeric('held')}`,
     [bill.platformStationId, bill.billYearMonth, bill.partnerBillId, bill.partnerBillId],

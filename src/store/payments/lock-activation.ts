@@ -2,6 +2,9 @@
  * Gives bill locks to a newly published version of a payment order (PAY-5). Its own new locks change from RESERVED to
  * ACTIVE. Kept bills, which the version published before contains too, are locked already; their locks move to the new
  * version. `dataVersion` and `targetDataVersion` are the number of a version within its order.
+ *
+ * `OF_SUBMIT` is the condition that a lock belongs to a version's submit; `submitValuesOf` gives its parameters.
+ * `LIVE_LOCK_KEY` builds the key of the live lock from an order bill's station and month.
  */
 import { BillLock, OrderBill } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
@@ -11,32 +14,33 @@ import type { VersionRow } from './payment-orders.ts';
 import { LIVE_LOCK_KEY, OF_SUBMIT, submitValuesOf } from './reservations.ts';
 
 const bills = alias(OrderBill);
-const l = alias(BillLock, 'l');
-const o = alias(OrderBill, 'o');
+const billLock = alias(BillLock, 'l');
+const orderBill = alias(OrderBill, 'o');
+/** `page` and `station` name the columns of the two subqueries in `listKeptBills`. */
 const page = picked(OrderBill);
 const station = picked(OrderBill, 'station');
 
 /** Activates the next RESERVED locks of the submit. The caller has locked the version. @returns how many */
 export async function activateReserved(sql: Sql, version: VersionRow, locksMax: number): Promise<number> {
   const rows = await sql.many(
-    typed`SELECT ${pick(l, 'id')} FROM ${l} FORCE INDEX (idx_bill_lock_version)
-      WHERE ${l.paymentOrderVersionId} = ? AND ${l.lockStatus} = 'RESERVED' AND ${OF_SUBMIT}
-      ORDER BY ${l.id} LIMIT ${locksMax}`,
+    typed`SELECT ${pick(billLock, 'id')} FROM ${billLock} FORCE INDEX (idx_bill_lock_version)
+      WHERE ${billLock.paymentOrderVersionId} = ? AND ${billLock.lockStatus} = 'RESERVED' AND ${OF_SUBMIT}
+      ORDER BY ${billLock.id} LIMIT ${locksMax}`,
     [version.id, ...submitValuesOf(version)],
   );
   if (rows.length === 0) return 0;
   await sql.changeExactly(
     rows.length,
     'activating bill locks',
-    `UPDATE ${l} SET ${l.lockStatus} = 'ACTIVE', ${l.updateTime} = NOW(3)
-      WHERE ${l.id} IN (?) AND ${l.lockStatus} = 'RESERVED'`,
+    `UPDATE ${billLock} SET ${billLock.lockStatus} = 'ACTIVE', ${billLock.updateTime} = NOW(3)
+      WHERE ${billLock.id} IN (?) AND ${billLock.lockStatus} = 'RESERVED'`,
     [rows.map((row) => row.id)],
   );
   return rows.length;
 }
 
 /** A bill that a version took over from the previously published one, with the live lock of its station and month. */
-export interface KeptBill extends Picked<typeof o, 'platformStationId' | 'billYearMonth'> {
+export interface KeptBill extends Picked<typeof orderBill, 'platformStationId' | 'billYearMonth'> {
   readonly orderBillId: string;
   /** This and the next two values are null if there is no live lock. */
   readonly lockId: string | null;
@@ -55,19 +59,20 @@ export async function listKeptBills(
   billsMax: number,
 ): Promise<KeptBill[]> {
   return sql.many<KeptBill>(
-    typed`SELECT ${o.id.as('orderBillId')}, ${pick(o, 'platformStationId', 'billYearMonth')}, ${l.id.as('lockId')},
-            ${l.paymentOrderId.as('lockOrderId')}, ${l.dataVersion.as('lockDataVersion')}
+    typed`SELECT ${orderBill.id.as('orderBillId')}, ${pick(orderBill, 'platformStationId', 'billYearMonth')},
+                 ${billLock.id.as('lockId')},
+            ${billLock.paymentOrderId.as('lockOrderId')}, ${billLock.dataVersion.as('lockDataVersion')}
        FROM (SELECT DISTINCT ${page.platformStationId}
                FROM (SELECT ${pick(bills, 'platformStationId')} FROM ${bills}
                       WHERE ${bills.paymentOrderVersionId} = ? AND ${bills.platformStationId} > ?
                         AND ${bills.kept} = 1
                       ORDER BY ${bills.platformStationId}, ${bills.billYearMonth}
                       LIMIT ${billsMax}) page) station
-       JOIN ${o}
-         ON ${o.paymentOrderVersionId} = ? AND ${o.platformStationId} = ${station.platformStationId}
-        AND ${o.kept} = 1
-       LEFT JOIN ${l} ON ${l.lockKey} = ${LIVE_LOCK_KEY}
-      ORDER BY ${o.platformStationId}, ${o.billYearMonth}`,
+       JOIN ${orderBill}
+         ON ${orderBill.paymentOrderVersionId} = ? AND ${orderBill.platformStationId} = ${station.platformStationId}
+        AND ${orderBill.kept} = 1
+       LEFT JOIN ${billLock} ON ${billLock.lockKey} = ${LIVE_LOCK_KEY}
+      ORDER BY ${orderBill.platformStationId}, ${orderBill.billYearMonth}`,
     [versionId, afterStationId, versionId],
   );
 }
@@ -85,11 +90,12 @@ export async function relabelLocks(
     'relabelling kept bill locks',
     `UPDATE JSON_TABLE(?, '$[*]' COLUMNS (id BIGINT UNSIGNED PATH '$[0]',
                                           orderBillId BIGINT UNSIGNED PATH '$[1]')) v
-       STRAIGHT_JOIN ${l} ON ${l.id} = v.id
-        SET ${l.paymentOrderVersionId} = ?, ${l.orderBillId} = v.orderBillId, ${l.sessionId} = ?,
-            ${l.submitAttempt} = ?,
-            ${l.submitToken} = ?, ${l.dataVersion} = ?, ${l.lockStatus} = 'ACTIVE', ${l.updateTime} = NOW(3)
-      WHERE ${isLive(l)} AND ${l.paymentOrderId} = ? AND ${l.dataVersion} = ?`,
+       STRAIGHT_JOIN ${billLock} ON ${billLock.id} = v.id
+        SET ${billLock.paymentOrderVersionId} = ?, ${billLock.orderBillId} = v.orderBillId, ${billLock.sessionId} = ?,
+            ${billLock.submitAttempt} = ?,
+            ${billLock.submitToken} = ?, ${billLock.dataVersion} = ?, ${billLock.lockStatus} = 'ACTIVE',
+            ${billLock.updateTime} = NOW(3)
+      WHERE ${isLive(billLock)} AND ${billLock.paymentOrderId} = ? AND ${billLock.dataVersion} = ?`,
     [
       JSON.stringify(locks.map((lock) => [lock.lockId, lock.orderBillId])),
       version.id,
@@ -106,9 +112,9 @@ export async function relabelLocks(
 /** Order bills for which the submit still holds live locks. */
 export async function listHeldOrderBills(sql: Sql, version: VersionRow): Promise<string[]> {
   const rows = await sql.many<{ orderBillId: string }>(
-    typed`SELECT ${pick(l, 'orderBillId')} FROM ${l}
-      WHERE ${OF_SUBMIT} AND ${isLive(l)} AND ${l.orderBillId} IS NOT NULL
-      ORDER BY ${l.id}`,
+    typed`SELECT ${pick(billLock, 'orderBillId')} FROM ${billLock}
+      WHERE ${OF_SUBMIT} AND ${isLive(billLock)} AND ${billLock.orderBillId} IS NOT NULL
+      ORDER BY ${billLock.id}`,
     submitValuesOf(version),
   );
   return rows.map((row) => row.orderBillId);

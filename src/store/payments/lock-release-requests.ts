@@ -14,17 +14,17 @@ import type { Sql } from '../sql.ts';
 import { AS, alias, columnNames, type Picked, pick, tableName, typed } from '../statement.ts';
 
 const log = alias(AsyncOperationLog);
-const ob = alias(OrderBill);
-const v = alias(PaymentOrderVersionTable, 'v');
-const o = alias(PaymentOrderTable, 'o');
-const s = alias(SelectionSessionTable, 's');
+const orderBill = alias(OrderBill);
+const version = alias(PaymentOrderVersionTable, 'v');
+const order = alias(PaymentOrderTable, 'o');
+const session = alias(SelectionSessionTable, 's');
 const batch = alias(SubmitBatchTable, 'b');
 const published = alias(PaymentOrderVersionTable, 'c');
 
 /** The version whose locks are to be released, with the state of its order and session. */
 export interface ReleaseSubjectRow
-  extends Picked<typeof o, 'partnerOrgId' | 'currentPublishVersion'>,
-    Picked<typeof v, 'failureCode' | 'targetDataVersion'> {
+  extends Picked<typeof order, 'partnerOrgId' | 'currentPublishVersion'>,
+    Picked<typeof version, 'failureCode' | 'targetDataVersion'> {
   readonly versionId: string;
   readonly versionStatus: string;
   readonly paymentOrderId: string;
@@ -47,23 +47,25 @@ export interface ReleaseSubjectRow
  */
 export async function findReleaseSubject(sql: Sql, versionId: string): Promise<ReleaseSubjectRow | null> {
   return sql.maybeOne<ReleaseSubjectRow>(
-    typed`SELECT ${v.id.as('versionId')}, ${pick(o, 'partnerOrgId')}, ${v.versionBuildStatus.as('versionStatus')},
-            ${pick(v, 'failureCode')},
-            ${pick(v, 'targetDataVersion')}, ${o.id.as('paymentOrderId')},
-            ${pick(o, 'currentPublishVersion', 'orderStatus')},
-            ${o.createUserId.as('orderCreateUserId')}, ${s.mode.as('sessionMode')},
-            ${s.targetPaymentOrderId.as('sessionTargetOrderId')},
-            ${s.creatorUserId.as('sessionCreatorUserId')}, ${s.status.as('sessionStatus')},
-            ${s.activeSubmitId.as('sessionSubmitId')},
+    typed`SELECT ${version.id.as('versionId')}, ${pick(order, 'partnerOrgId')},
+                 ${version.versionBuildStatus.as('versionStatus')},
+            ${pick(version, 'failureCode')},
+            ${pick(version, 'targetDataVersion')}, ${order.id.as('paymentOrderId')},
+            ${pick(order, 'currentPublishVersion', 'orderStatus')},
+            ${order.createUserId.as('orderCreateUserId')}, ${session.mode.as('sessionMode')},
+            ${session.targetPaymentOrderId.as('sessionTargetOrderId')},
+            ${session.creatorUserId.as('sessionCreatorUserId')}, ${session.status.as('sessionStatus')},
+            ${session.activeSubmitId.as('sessionSubmitId')},
             (SELECT ${batch.batchStatus}
                FROM ${published}
                JOIN ${batch} ON ${batch.paymentOrderVersionId} = ${published.id} AND ${batch.batchPhase} = 'LOCK_ACTIVATE'
-              WHERE ${published.paymentOrderId} = ${o.id} AND ${published.targetDataVersion} = ${o.currentPublishVersion}
+              WHERE ${published.paymentOrderId} = ${order.id}
+                AND ${published.targetDataVersion} = ${order.currentPublishVersion}
               ORDER BY ${batch.batchNo}, ${batch.id} LIMIT 1) ${AS.textOrNull('currentActivation')}
-       FROM ${v}
-       JOIN ${o} ON ${o.id} = ${v.paymentOrderId}
-       LEFT JOIN ${s} ON ${s.id} = ${v.sessionId}
-      WHERE ${v.id} = ?`,
+       FROM ${version}
+       JOIN ${order} ON ${order.id} = ${version.paymentOrderId}
+       LEFT JOIN ${session} ON ${session.id} = ${version.sessionId}
+      WHERE ${version.id} = ?`,
     [versionId],
   );
 }
@@ -71,8 +73,8 @@ export async function findReleaseSubject(sql: Sql, versionId: string): Promise<R
 /** Counts how many of these ids are order bills of the version. */
 export async function countOrderBills(sql: Sql, versionId: string, ids: readonly string[]): Promise<number> {
   const row = await sql.one(
-    typed`SELECT COUNT(*) ${AS.text('found')} FROM ${ob}
-      WHERE ${ob.paymentOrderVersionId} = ? AND ${ob.id} IN (?)`,
+    typed`SELECT COUNT(*) ${AS.text('found')} FROM ${orderBill}
+      WHERE ${orderBill.paymentOrderVersionId} = ? AND ${orderBill.id} IN (?)`,
     [versionId, ids],
   );
   return Number(row.found);

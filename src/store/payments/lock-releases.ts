@@ -15,19 +15,19 @@ import { textInSql } from '../text-in-sql.ts';
 import type { SubmitIdentity } from './payment-orders.ts';
 import { OF_SUBMIT, submitValuesOf } from './reservations.ts';
 
-const l = alias(BillLock, 'l');
-const t = alias(Task);
-const o = alias(PaymentOrderTable, 'o');
-const v = alias(PaymentOrderVersionTable, 'v');
+const lock = alias(BillLock, 'l');
+const task = alias(Task);
+const order = alias(PaymentOrderTable, 'o');
+const orderVersion = alias(PaymentOrderVersionTable, 'v');
 
 /** Whether the version is published: its order points at it, or its own status says so (LCK-13). */
 export async function isPublished(sql: Sql, versionId: string): Promise<boolean> {
   const row = await sql.one(
     typed`SELECT COUNT(*) ${AS.text('published')}
-       FROM ${v}
-       JOIN ${o} ON ${o.id} = ${v.paymentOrderId}
-      WHERE ${v.id} = ? AND (${v.versionBuildStatus} = 'PUBLISHED'
-                             OR ${o.currentPublishVersion} = ${v.targetDataVersion})`,
+       FROM ${orderVersion}
+       JOIN ${order} ON ${order.id} = ${orderVersion.paymentOrderId}
+      WHERE ${orderVersion.id} = ? AND (${orderVersion.versionBuildStatus} = 'PUBLISHED'
+                             OR ${order.currentPublishVersion} = ${orderVersion.targetDataVersion})`,
     [versionId],
   );
   return Number(row.published) > 0;
@@ -36,8 +36,8 @@ export async function isPublished(sql: Sql, versionId: string): Promise<boolean>
 /** Whether exactly this run of the task is still running. */
 export async function isRunUnderWay(sql: Sql, taskId: string, attempt: number): Promise<boolean> {
   const row = await sql.one(
-    typed`SELECT COUNT(*) ${AS.text('running')} FROM ${t}
-      WHERE ${t.id} = ? AND ${t.status} = ${TaskStatus.RUNNING} AND ${t.runningAttempt} = ?`,
+    typed`SELECT COUNT(*) ${AS.text('running')} FROM ${task}
+      WHERE ${task.id} = ? AND ${task.status} = ${TaskStatus.RUNNING} AND ${task.runningAttempt} = ?`,
     [taskId, attempt],
   );
   return Number(row.running) > 0;
@@ -61,9 +61,9 @@ function indexHintOf({ orderBillIds }: ReleaseScope): string {
 
 function locksOf(scope: ReleaseScope): { condition: string; values: SqlValue[] } {
   const { version, statuses, orderBillIds } = scope;
-  const selected = orderBillIds === null ? '' : ` AND ${l.orderBillId} IN (?)`;
+  const selected = orderBillIds === null ? '' : ` AND ${lock.orderBillId} IN (?)`;
   return {
-    condition: `${OF_SUBMIT} AND ${l.lockStatus} IN (?)${selected}`,
+    condition: `${OF_SUBMIT} AND ${lock.lockStatus} IN (?)${selected}`,
     values: [...submitValuesOf(version), statuses, ...(orderBillIds === null ? [] : [orderBillIds])],
   };
 }
@@ -77,15 +77,16 @@ export async function listNextLockIds(
 ): Promise<string[]> {
   const { condition, values } = locksOf(scope);
   const rows = await sql.many(
-    typed`SELECT ${pick(l, 'id')} FROM ${l} ${indexHintOf(scope)}
-      WHERE ${condition} AND ${l.id} > ? ORDER BY ${l.id} LIMIT ${limit}`,
+    typed`SELECT ${pick(lock, 'id')} FROM ${lock} ${indexHintOf(scope)}
+      WHERE ${condition} AND ${lock.id} > ? ORDER BY ${lock.id} LIMIT ${limit}`,
     [...values, cursor],
   );
   return rows.map((row) => row.id);
 }
 
-const UNPUBLISHED = `AND ${v.versionBuildStatus} <> 'PUBLISHED' AND ${o.deleted} = 0
-         AND (${o.currentPublishVersion} IS NULL OR ${o.currentPublishVersion} <> ${v.targetDataVersion})`;
+const UNPUBLISHED = `AND ${orderVersion.versionBuildStatus} <> 'PUBLISHED' AND ${order.deleted} = 0
+         AND (${order.currentPublishVersion} IS NULL
+                OR ${order.currentPublishVersion} <> ${orderVersion.targetDataVersion})`;
 
 /**
  * Releases the scope's locks with ids in `(after, upTo]` (LCK-16, LCK-17). With `onlyIfUnpublished`, the statement
@@ -100,15 +101,17 @@ export async function releaseRange(
   release: { readonly reason: LockReleaseReason; readonly onlyIfUnpublished: boolean },
 ): Promise<number> {
   const { condition, values } = locksOf(scope);
+  // `textInSql` builds each lock's new key in SQL, from its own columns.
   return sql.change(
-    `UPDATE ${v}
-       STRAIGHT_JOIN ${o} ON ${o.id} = ${v.paymentOrderId}
-       STRAIGHT_JOIN ${l} ${indexHintOf(scope)}
-          ON ${l.paymentOrderId} = ${v.paymentOrderId}
-        SET ${l.lockStatus} = 'RELEASED',
-            ${l.lockKey} = ${textInSql(releasedLockKey, l.platformStationId.text, l.billYearMonth.text, l.id.text)},
-            ${l.releaseTime} = NOW(3), ${l.releaseReason} = ?, ${l.updateTime} = NOW(3)
-      WHERE ${v.id} = ? AND ${condition} AND ${l.id} > ? AND ${l.id} <= ?
+    `UPDATE ${orderVersion}
+       STRAIGHT_JOIN ${order} ON ${order.id} = ${orderVersion.paymentOrderId}
+       STRAIGHT_JOIN ${lock} ${indexHintOf(scope)}
+          ON ${lock.paymentOrderId} = ${orderVersion.paymentOrderId}
+        SET ${lock.lockStatus} = 'RELEASED',
+            ${lock.lockKey} =
+              ${textInSql(releasedLockKey, lock.platformStationId.text, lock.billYearMonth.text, lock.id.text)},
+            ${lock.releaseTime} = NOW(3), ${lock.releaseReason} = ?, ${lock.updateTime} = NOW(3)
+      WHERE ${orderVersion.id} = ? AND ${condition} AND ${lock.id} > ? AND ${lock.id} <= ?
         ${release.onlyIfUnpublished ? UNPUBLISHED : ''}`,
     [release.reason, scope.version.id, ...values, range.after, range.upTo],
   );
@@ -118,7 +121,7 @@ export async function releaseRange(
 export async function countLocks(sql: Sql, scope: ReleaseScope): Promise<number> {
   const { condition, values } = locksOf(scope);
   const row = await sql.one(
-    typed`SELECT COUNT(*) ${AS.text('locks')} FROM ${l} ${indexHintOf(scope)}
+    typed`SELECT COUNT(*) ${AS.text('locks')} FROM ${lock} ${indexHintOf(scope)}
       WHERE ${condition}`,
     values,
   );

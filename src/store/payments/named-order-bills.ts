@@ -8,13 +8,13 @@ import { BillLock, OrderBill, PaymentFact } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
 import { AS, alias, type Picked, pick, type Statement, sql, typed } from '../statement.ts';
 
-const a = alias(PartnerAccount, 'a');
-const f = alias(PaymentFact, 'f');
-const l = alias(BillLock, 'l');
+const account = alias(PartnerAccount, 'a');
+const payment = alias(PaymentFact, 'f');
+const lock = alias(BillLock, 'l');
 const lastLock = alias(BillLock, 'last_lock');
-const m = alias(StationMappingTable, 'm');
+const mapping = alias(StationMappingTable, 'm');
 
-export interface FoundOrderBill extends Picked<typeof o, 'billYearMonth' | 'amount'> {
+export interface FoundOrderBill extends Picked<typeof orderBill, 'billYearMonth' | 'amount'> {
   readonly orderBillId: string;
   readonly partnerStationNo: string | null;
   readonly householdName: string | null;
@@ -25,19 +25,21 @@ export interface FoundOrderBill extends Picked<typeof o, 'billYearMonth' | 'amou
   readonly releaseReason: string | null;
 }
 
-const o = alias(OrderBill, 'o');
+const orderBill = alias(OrderBill, 'o');
 
 /** The lock is the last one that the version created or took over for the bill. */
-const COLUMNS = typed`${o.id.as('orderBillId')}, ${pick(m, 'partnerStationNo')},
-                 ${pick(o, 'billYearMonth')},
-  COALESCE(${m.householdName}, ${a.householdName}) ${AS.textOrNull('householdName')}, ${pick(o, 'amount')},
-  COALESCE((SELECT SUM(${f.amount}) FROM ${f}
-             WHERE ${f.partnerBillId} = ${o.partnerBillId} AND ${f.orderBillId} = ${o.id}), 0.00) ${AS.text('paid')},
-  ${pick(l, 'lockStatus', 'releaseReason')}`;
-const JOINS = `LEFT JOIN ${a}
-    ON ${a.partnerOrgId} = ${m.partnerOrgId} AND ${a.partnerStationNo} = ${m.partnerStationNo}
-  LEFT JOIN ${l} ON ${l.id} = (
-    SELECT MAX(${lastLock.id}) FROM ${lastLock} WHERE ${lastLock.orderBillId} = ${o.id})`;
+const COLUMNS = typed`${orderBill.id.as('orderBillId')}, ${pick(mapping, 'partnerStationNo')},
+                 ${pick(orderBill, 'billYearMonth')},
+  COALESCE(${mapping.householdName}, ${account.householdName}) ${AS.textOrNull('householdName')},
+  ${pick(orderBill, 'amount')},
+  COALESCE((SELECT SUM(${payment.amount}) FROM ${payment}
+             WHERE ${payment.partnerBillId} = ${orderBill.partnerBillId}
+               AND ${payment.orderBillId} = ${orderBill.id}), 0.00) ${AS.text('paid')},
+  ${pick(lock, 'lockStatus', 'releaseReason')}`;
+const JOINS = `LEFT JOIN ${account}
+    ON ${account.partnerOrgId} = ${mapping.partnerOrgId} AND ${account.partnerStationNo} = ${mapping.partnerStationNo}
+  LEFT JOIN ${lock} ON ${lock.id} = (
+    SELECT MAX(${lastLock.id}) FROM ${lastLock} WHERE ${lastLock.orderBillId} = ${orderBill.id})`;
 
 export function listOrderBillsById(
   db: Sql,
@@ -46,9 +48,9 @@ export function listOrderBillsById(
 ): Promise<FoundOrderBill[]> {
   return read(
     db,
-    sql`${o} LEFT JOIN ${m} ON ${m.partnerOrgId} = ${o.partnerOrgId}
-    AND ${m.platformStationId} = ${o.platformStationId}`,
-    sql`${o.paymentOrderVersionId} = ${versionId} AND ${o.id} IN (${ids})`,
+    sql`${orderBill} LEFT JOIN ${mapping} ON ${mapping.partnerOrgId} = ${orderBill.partnerOrgId}
+    AND ${mapping.platformStationId} = ${orderBill.platformStationId}`,
+    sql`${orderBill.paymentOrderVersionId} = ${versionId} AND ${orderBill.id} IN (${ids})`,
   );
 }
 
@@ -59,16 +61,17 @@ export function listOrderBillsByStation(
 ): Promise<FoundOrderBill[]> {
   return read(
     db,
-    sql`${m} STRAIGHT_JOIN ${o} FORCE INDEX (uk_order_bill)
-          ON ${o.paymentOrderVersionId} = ${version.id} AND ${o.platformStationId} = ${m.platformStationId}`,
-    sql`${m.partnerOrgId} = ${version.partnerOrgId} AND ${m.partnerStationNo} IN (${partnerStationNos})`,
+    sql`${mapping} STRAIGHT_JOIN ${orderBill} FORCE INDEX (uk_order_bill)
+          ON ${orderBill.paymentOrderVersionId} = ${version.id}
+         AND ${orderBill.platformStationId} = ${mapping.platformStationId}`,
+    sql`${mapping.partnerOrgId} = ${version.partnerOrgId} AND ${mapping.partnerStationNo} IN (${partnerStationNos})`,
   );
 }
 
 /** @param from must join `orderBill` and its `mapping` */
 function read(db: Sql, from: Statement, condition: Statement): Promise<FoundOrderBill[]> {
   return db.many<FoundOrderBill>(
-    typed`SELECT ${COLUMNS} FROM ${from.text} ${JOINS} WHERE ${condition.text} ORDER BY ${o.id}`,
+    typed`SELECT ${COLUMNS} FROM ${from.text} ${JOINS} WHERE ${condition.text} ORDER BY ${orderBill.id}`,
     [...from.values, ...condition.values],
   );
 }

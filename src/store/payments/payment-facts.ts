@@ -13,17 +13,17 @@ import { isLive } from './bill-locks.ts';
 import type { VersionRow } from './payment-orders.ts';
 import { LIVE_LOCK_KEY, OF_SUBMIT, submitValuesOf } from './reservations.ts';
 
-const d = alias(IncomeDifference, 'd');
-const e = alias(PaymentEvent, 'e');
-const f = alias(PaymentFact);
-const l = alias(BillLock, 'l');
-const o = alias(OrderBill, 'o');
+const difference = alias(IncomeDifference, 'd');
+const paymentEvent = alias(PaymentEvent, 'e');
+const paymentFact = alias(PaymentFact);
+const lock = alias(BillLock, 'l');
+const orderBill = alias(OrderBill, 'o');
 
 export type BillOfOrder = RowOf<typeof ORDER_BILL>;
 
-const ORDER_BILL = typed`SELECT ${o.id.as('orderBillId')},
-                           ${pick(o, 'partnerBillId', 'platformStationId', 'billYearMonth', 'amount')}
-  FROM ${o} WHERE ${o.paymentOrderId} = ? AND ${o.id} IN (?) ORDER BY ${o.id}`;
+const ORDER_BILL = typed`SELECT ${orderBill.id.as('orderBillId')},
+                           ${pick(orderBill, 'partnerBillId', 'platformStationId', 'billYearMonth', 'amount')}
+  FROM ${orderBill} WHERE ${orderBill.paymentOrderId} = ? AND ${orderBill.id} IN (?) ORDER BY ${orderBill.id}`;
 
 /** Bills of this order, from any of its versions. */
 export async function listBillsOfOrder(
@@ -53,12 +53,12 @@ export async function listLockedOrderBills(
   // `LIVE_LOCK_KEY` builds the lock's key from the order bill. `OF_SUBMIT` requires that the version's submit owns the
   // lock; `submitValuesOf` gives its parameters.
   const rows = await sql.many<{ orderBillId: string }>(
-    typed`SELECT ${pick(l, 'orderBillId')}
-       FROM ${o}
-       JOIN ${l}
-         ON ${l.lockKey} = ${LIVE_LOCK_KEY} AND ${l.orderBillId} = ${o.id}
-        AND ${isLive(l)} AND ${OF_SUBMIT}
-      WHERE ${o.id} IN (?) AND ${o.paymentOrderVersionId} = ?`,
+    typed`SELECT ${pick(lock, 'orderBillId')}
+       FROM ${orderBill}
+       JOIN ${lock}
+         ON ${lock.lockKey} = ${LIVE_LOCK_KEY} AND ${lock.orderBillId} = ${orderBill.id}
+        AND ${isLive(lock)} AND ${OF_SUBMIT}
+      WHERE ${orderBill.id} IN (?) AND ${orderBill.paymentOrderVersionId} = ?`,
     [...submitValuesOf(version), ids, version.id],
   );
   return new Set(rows.map((row) => row.orderBillId));
@@ -75,23 +75,23 @@ export async function listExcludedOrderBills(
   if (ids.length === 0) return [];
   const rows = await sql.many(
     typed`SELECT excluded.id ${AS.text('orderBillId')}
-       FROM ${e}
-       JOIN JSON_TABLE(${e.answer},
+       FROM ${paymentEvent}
+       JOIN JSON_TABLE(${paymentEvent.answer},
                        '$.unqualifiedOrderBillIds[*]' COLUMNS (id BIGINT UNSIGNED PATH '$')) excluded
-      WHERE ${e.paymentOrderId} = ? AND ${e.kind} = 'AUDIT_RESULT' AND excluded.id IN (?)`,
+      WHERE ${paymentEvent.paymentOrderId} = ? AND ${paymentEvent.kind} = 'AUDIT_RESULT' AND excluded.id IN (?)`,
     [orderId, ids],
   );
   return rows.map((row) => row.orderBillId);
 }
 
 export type StoredPayment = Picked<
-  typeof f,
+  typeof paymentFact,
   'eventId' | 'orderBillId' | 'partnerBillId' | 'paymentOrderVersionId' | 'amount' | 'reversedEventId'
 >;
 
-const PAYMENTS = typed`SELECT ${pick(f, 'eventId', 'orderBillId', 'partnerBillId', 'paymentOrderVersionId')},
-                     ${pick(f, 'amount', 'reversedEventId')}
-  FROM ${f} WHERE ${f.paymentOrderId} = ?`;
+const PAYMENTS = typed`SELECT ${pick(paymentFact, 'eventId', 'orderBillId', 'partnerBillId', 'paymentOrderVersionId')},
+                     ${pick(paymentFact, 'amount', 'reversedEventId')}
+  FROM ${paymentFact} WHERE ${paymentFact.paymentOrderId} = ?`;
 
 /** These payments of the order, and their reversals. */
 export async function listPaymentsAndReversals(
@@ -101,7 +101,8 @@ export async function listPaymentsAndReversals(
 ): Promise<StoredPayment[]> {
   if (eventIds.length === 0) return [];
   return sql.many(
-    typed`${PAYMENTS} AND (${f.eventId} IN (?) OR ${f.reversedEventId} IN (?)) ORDER BY ${f.id}`,
+    typed`${PAYMENTS} AND (${paymentFact.eventId} IN (?) OR ${paymentFact.reversedEventId} IN (?))
+      ORDER BY ${paymentFact.id}`,
     [orderId, eventIds, eventIds],
   );
 }
@@ -113,8 +114,9 @@ export async function sumPaidByOrderBill(
 ): Promise<Map<string, string>> {
   if (orderBillIds.length === 0) return new Map();
   const rows = await sql.many(
-    typed`SELECT ${pick(f, 'orderBillId')}, SUM(${f.amount}) ${AS.text('paid')} FROM ${f}
-      WHERE ${f.paymentOrderId} = ? AND ${f.orderBillId} IN (?) GROUP BY ${f.orderBillId}`,
+    typed`SELECT ${pick(paymentFact, 'orderBillId')}, SUM(${paymentFact.amount}) ${AS.text('paid')} FROM ${paymentFact}
+      WHERE ${paymentFact.paymentOrderId} = ? AND ${paymentFact.orderBillId} IN (?)
+      GROUP BY ${paymentFact.orderBillId}`,
     [orderId, orderBillIds],
   );
   return new Map(rows.map((row) => [row.orderBillId, row.paid]));
@@ -122,7 +124,11 @@ export async function sumPaidByOrderBill(
 
 export async function hasAnyPayment(sql: Sql, orderId: string): Promise<boolean> {
   return (
-    (await sql.maybeOne(`SELECT ${f.id} FROM ${f} WHERE ${f.paymentOrderId} = ? LIMIT 1`, [orderId])) !== null
+    (await sql.maybeOne(
+      `SELECT ${paymentFact.id} FROM ${paymentFact}
+      WHERE ${paymentFact.paymentOrderId} = ? LIMIT 1`,
+      [orderId],
+    )) !== null
   );
 }
 
@@ -205,7 +211,8 @@ export async function insertFailures(
   );
 }
 
-export interface EventRow extends Picked<typeof e, 'eventId' | 'paymentOrderId' | 'contentDigest'> {
+export interface EventRow
+  extends Picked<typeof paymentEvent, 'eventId' | 'paymentOrderId' | 'contentDigest'> {
   readonly kind: 'AUDIT_RESULT' | 'PAYMENT_RESULT';
   readonly answer: Record<string, unknown>;
 }
@@ -213,8 +220,8 @@ export interface EventRow extends Picked<typeof e, 'eventId' | 'paymentOrderId' 
 export async function listEvents(sql: Sql, ids: readonly string[]): Promise<Map<string, EventRow>> {
   if (ids.length === 0) return new Map();
   const rows = await sql.many<EventRow>(
-    typed`SELECT ${pick(e, 'eventId', 'kind', 'paymentOrderId', 'contentDigest', 'answer')}
-       FROM ${e} WHERE ${e.eventId} IN (?)`,
+    typed`SELECT ${pick(paymentEvent, 'eventId', 'kind', 'paymentOrderId', 'contentDigest', 'answer')}
+       FROM ${paymentEvent} WHERE ${paymentEvent.eventId} IN (?)`,
     [ids],
   );
   return new Map(rows.map((row) => [row.eventId, row]));
@@ -241,7 +248,7 @@ export async function insertEventsIfNew(sql: Sql, events: readonly EventRow[]): 
 }
 
 /** The difference of a partner's station and month, which must be refreshed after a payment. */
-export interface DifferenceOfBill extends Picked<typeof d, 'stationId' | 'shareMonth'> {
+export interface DifferenceOfBill extends Picked<typeof difference, 'stationId' | 'shareMonth'> {
   readonly diffId: string;
 }
 
@@ -253,13 +260,13 @@ export async function listDifferencesOfBills(
 ): Promise<DifferenceOfBill[]> {
   if (bills.length === 0) return [];
   return sql.many(
-    typed`SELECT ${d.id.as('diffId')}, ${pick(d, 'stationId', 'shareMonth')}
+    typed`SELECT ${difference.id.as('diffId')}, ${pick(difference, 'stationId', 'shareMonth')}
        FROM JSON_TABLE(?, '$[*]' COLUMNS (stationId BIGINT UNSIGNED PATH '$[0]',
               shareMonth CHAR(7) CHARACTER SET utf8mb4 PATH '$[1]')) v
-       STRAIGHT_JOIN ${d}
-         ON ${d.partnerOrgId} = ? AND ${d.stationId} = v.stationId
-        AND ${d.shareMonth} = v.shareMonth COLLATE utf8mb4_bin
-      ORDER BY ${d.stationId}, ${d.id}`,
+       STRAIGHT_JOIN ${difference}
+         ON ${difference.partnerOrgId} = ? AND ${difference.stationId} = v.stationId
+        AND ${difference.shareMonth} = v.shareMonth COLLATE utf8mb4_bin
+      ORDER BY ${difference.stationId}, ${difference.id}`,
     [JSON.stringify(bills.map((bill) => [bill.platformStationId, bill.billYearMonth])), partnerOrgId],
   );
 }

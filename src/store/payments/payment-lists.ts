@@ -48,11 +48,11 @@ import {
 } from '../statement.ts';
 import { isLive } from './bill-locks.ts';
 
-const b = alias(OrderBill, 'b');
-const f = alias(PaymentFact, 'f');
+const publishedBill = alias(OrderBill, 'b');
+const payment = alias(PaymentFact, 'f');
 const payments = alias(PaymentFact);
 const failure = alias(PaymentFailure, 'failure');
-const l = alias(BillLock, 'l');
+const lock = alias(BillLock, 'l');
 
 /** Null: any. */
 export interface PaymentFilter {
@@ -62,12 +62,12 @@ export interface PaymentFilter {
   readonly stationSelection: string | null;
 }
 
-const s = alias(SelectionSessionTable, 's');
-const o = alias(PaymentOrderTable, 'o');
-const target = outerAlias(PaymentOrderTable, 'target_order');
-const v = outerAlias(PaymentOrderVersionTable, 'v');
+const session = alias(SelectionSessionTable, 's');
+const order = alias(PaymentOrderTable, 'o');
+const targetOrder = outerAlias(PaymentOrderTable, 'target_order');
+const publishedVersion = outerAlias(PaymentOrderVersionTable, 'v');
 /** Has the number of bills and the amount of a published version. */
-const plan = outerAlias(AuditPlanTable, 'plan');
+const auditPlan = outerAlias(AuditPlanTable, 'plan');
 
 export type ListedSession = Awaited<ReturnType<typeof loadSessions>>[number];
 export type ListedOrder = Awaited<ReturnType<typeof loadOrders>>[number];
@@ -75,18 +75,19 @@ export type ListedOrder = Awaited<ReturnType<typeof loadOrders>>[number];
 export async function listSessions(db: Sql, filter: PaymentFilter, page: IdPageRequest) {
   const { partnerOrgId, status, stationSelection } = filter;
   const filters = [
-    partnerOrgId === null ? null : sql`${s.partnerOrgId} = ${partnerOrgId}`,
-    status === null ? null : sql`${s.status} = ${status}`,
+    partnerOrgId === null ? null : sql`${session.partnerOrgId} = ${partnerOrgId}`,
+    status === null ? null : sql`${session.status} = ${status}`,
   ];
   // `idx_session_invalidated` begins with the status.
   const index =
     status === null ? chooseIndex(partnerOrgId, 'idx_session_partner') : 'idx_session_invalidated';
   const from =
     stationSelection === null
-      ? sql`${s} FORCE INDEX (${verbatim(index)})`
+      ? sql`${session} FORCE INDEX (${verbatim(index)})`
       : sql`(${sessionsOfStations(stationSelection)}) of_stations
-            STRAIGHT_JOIN ${s} ON ${s.id} = ${OF_STATIONS.id} AND ${s.partnerOrgId} = ${OF_STATIONS.partnerOrgId}`;
-  const { ids, nextCursor } = await findIdPage(db, { from, id: s.id }, filters, page);
+            STRAIGHT_JOIN ${session}
+                ON ${session.id} = ${OF_STATIONS.id} AND ${session.partnerOrgId} = ${OF_STATIONS.partnerOrgId}`;
+  const { ids, nextCursor } = await findIdPage(db, { from, id: session.id }, filters, page);
   return { items: await loadSessions(db, ids), nextCursor };
 }
 
@@ -99,7 +100,7 @@ function loadSessions(db: Sql, ids: readonly string[]) {
     db,
     ids,
     sql`SELECT ${pick(
-      s,
+      session,
       'id',
       'partnerOrgId',
       'mode',
@@ -112,10 +113,12 @@ function loadSessions(db: Sql, ids: readonly string[]) {
       'stateVersion',
       'createTime',
       'updateTime',
-    )}, ${narrowed<{ months: string[] }>(s.months.as('months'))}, ${s.targetPaymentOrderId.as('paymentOrderId')},
-        ${s.activeSubmitId.as('paymentOrderVersionId')}, ${partnerName}, ${pick(target, 'orderNo')}
-      FROM ${s} ${joinPartner(s.partnerOrgId)} LEFT JOIN ${target} ON ${target.id} = ${s.targetPaymentOrderId}
-     WHERE ${s.id} IN (${ids})`,
+    )}, ${narrowed<{ months: string[] }>(session.months.as('months'))},
+      ${session.targetPaymentOrderId.as('paymentOrderId')},
+        ${session.activeSubmitId.as('paymentOrderVersionId')}, ${partnerName}, ${pick(targetOrder, 'orderNo')}
+      FROM ${session} ${joinPartner(session.partnerOrgId)}
+      LEFT JOIN ${targetOrder} ON ${targetOrder.id} = ${session.targetPaymentOrderId}
+     WHERE ${session.id} IN (${ids})`,
   );
 }
 
@@ -126,21 +129,22 @@ export async function findListedSession(db: Sql, id: string): Promise<ListedSess
 export async function listOrders(db: Sql, filter: PaymentFilter, page: IdPageRequest) {
   const { partnerOrgId, status, stationSelection } = filter;
   const filters: (Statement | null)[] = [
-    partnerOrgId === null ? null : sql`${o.partnerOrgId} = ${partnerOrgId}`,
-    status === null ? null : sql`${o.orderStatus} = ${status}`,
-    sql`${o.deleted} = 0`,
+    partnerOrgId === null ? null : sql`${order.partnerOrgId} = ${partnerOrgId}`,
+    status === null ? null : sql`${order.orderStatus} = ${status}`,
+    sql`${order.deleted} = 0`,
   ];
   const from =
     stationSelection === null
-      ? sql`${o} FORCE INDEX (${verbatim(chooseIndex(partnerOrgId, 'idx_payment_order_partner'))})`
-      : sql`(${ordersOfStations(stationSelection)}) of_stations STRAIGHT_JOIN ${o} ON ${o.id} = ${OF_STATIONS.id}`;
-  const { ids, nextCursor } = await findIdPage(db, { from, id: o.id }, filters, page);
+      ? sql`${order} FORCE INDEX (${verbatim(chooseIndex(partnerOrgId, 'idx_payment_order_partner'))})`
+      : sql`(${ordersOfStations(stationSelection)}) of_stations
+        STRAIGHT_JOIN ${order} ON ${order.id} = ${OF_STATIONS.id}`;
+  const { ids, nextCursor } = await findIdPage(db, { from, id: order.id }, filters, page);
   return { items: await loadOrders(db, ids), nextCursor };
 }
 
 const newest = alias(PaymentOrderVersionTable, 'newest');
 const LAST_VERSION_STATUS = narrowed<{ lastVersionStatus: VersionStatus | null }>(
-  sql`(SELECT ${newest.versionBuildStatus} FROM ${newest} WHERE ${newest.paymentOrderId} = ${o.id}
+  sql`(SELECT ${newest.versionBuildStatus} FROM ${newest} WHERE ${newest.paymentOrderId} = ${order.id}
         ORDER BY ${newest.targetDataVersion} DESC LIMIT 1) ${AS.unknown('lastVersionStatus')}`,
 );
 
@@ -148,14 +152,14 @@ function loadOrders(db: Sql, ids: readonly string[]) {
   return loadRows(
     db,
     ids,
-    sql`SELECT ${pick(o, 'id', 'orderNo', 'partnerOrgId', 'currentPublishVersion', 'orderStatus', 'auditStatus')},
-               ${pick(o, 'createTime', 'updateTime')}, ${o.createUserId.as('creatorUserId')}, ${partnerName},
-               ${pick(plan, 'billCount', 'amount')}, ${LAST_VERSION_STATUS}
-          FROM ${o} ${joinPartner(o.partnerOrgId)}
-          LEFT JOIN ${v} ON ${v.paymentOrderId} = ${o.id}
-           AND ${v.targetDataVersion} = ${o.currentPublishVersion}
-          LEFT JOIN ${plan} ON ${plan.paymentOrderVersionId} = ${v.id}
-         WHERE ${o.id} IN (${ids}) AND ${o.deleted} = 0`,
+    sql`SELECT ${pick(order, 'id', 'orderNo', 'partnerOrgId', 'currentPublishVersion', 'orderStatus', 'auditStatus')},
+               ${pick(order, 'createTime', 'updateTime')}, ${order.createUserId.as('creatorUserId')}, ${partnerName},
+               ${pick(auditPlan, 'billCount', 'amount')}, ${LAST_VERSION_STATUS}
+          FROM ${order} ${joinPartner(order.partnerOrgId)}
+          LEFT JOIN ${publishedVersion} ON ${publishedVersion.paymentOrderId} = ${order.id}
+           AND ${publishedVersion.targetDataVersion} = ${order.currentPublishVersion}
+          LEFT JOIN ${auditPlan} ON ${auditPlan.paymentOrderVersionId} = ${publishedVersion.id}
+         WHERE ${order.id} IN (${ids}) AND ${order.deleted} = 0`,
   );
 }
 
@@ -169,26 +173,28 @@ export async function findListedOrder(db: Sql, id: string): Promise<ListedOrder 
  */
 export async function readOrderFigures(db: Sql, orderId: string) {
   const { openSessionId, ...figures } = await db.one(
-    typed`SELECT COALESCE((SELECT SUM(${payments.amount}) FROM ${payments} WHERE ${payments.paymentOrderId} = ${o.id}),
+    typed`SELECT COALESCE((SELECT SUM(${payments.amount}) FROM ${payments}
+                             WHERE ${payments.paymentOrderId} = ${order.id}),
                      0.00) ${AS.text('paidAmount')},
-            COALESCE(SUM(${isLive(l)}), 0) ${AS.text('held')},
-                   COALESCE(SUM(${l.lockStatus} = 'RELEASED'), 0) ${AS.text('released')},
-            (SELECT MAX(${s.id}) FROM ${s} FORCE INDEX (idx_session_partner)
-              WHERE ${s.partnerOrgId} = ${o.partnerOrgId} AND ${s.targetPaymentOrderId} = ${o.id}
-                AND ${s.status} NOT IN ('PUBLISHED', 'CANCELLED') AND ${s.invalidatedFlag} = 0)
+            COALESCE(SUM(${isLive(lock)}), 0) ${AS.text('held')},
+                   COALESCE(SUM(${lock.lockStatus} = 'RELEASED'), 0) ${AS.text('released')},
+            (SELECT MAX(${session.id}) FROM ${session} FORCE INDEX (idx_session_partner)
+              WHERE ${session.partnerOrgId} = ${order.partnerOrgId} AND ${session.targetPaymentOrderId} = ${order.id}
+                AND ${session.status} NOT IN ('PUBLISHED', 'CANCELLED') AND ${session.invalidatedFlag} = 0)
                 ${AS.textOrNull('openSessionId')}
-       FROM ${o}
-       LEFT JOIN ${l} ON ${l.paymentOrderId} = ${o.id}
-      WHERE ${o.id} = ? GROUP BY ${o.id}`,
+       FROM ${order}
+       LEFT JOIN ${lock} ON ${lock.paymentOrderId} = ${order.id}
+      WHERE ${order.id} = ? GROUP BY ${order.id}`,
     [orderId],
   );
   const months = await db.many(
-    typed`SELECT DISTINCT ${b.billYearMonth.as('month')}
-       FROM ${o}
-       JOIN ${v}
-         ON ${v.paymentOrderId} = ${o.id} AND ${v.targetDataVersion} = ${o.currentPublishVersion}
-       JOIN ${b} ON ${b.paymentOrderVersionId} = ${v.id}
-      WHERE ${o.id} = ? ORDER BY month`,
+    typed`SELECT DISTINCT ${publishedBill.billYearMonth.as('month')}
+       FROM ${order}
+       JOIN ${publishedVersion}
+         ON ${publishedVersion.paymentOrderId} = ${order.id}
+        AND ${publishedVersion.targetDataVersion} = ${order.currentPublishVersion}
+       JOIN ${publishedBill} ON ${publishedBill.paymentOrderVersionId} = ${publishedVersion.id}
+      WHERE ${order.id} = ? ORDER BY month`,
     [orderId],
   );
   return {
@@ -252,23 +258,23 @@ export async function listOrderBills(
                  ${pick(bill, 'partnerBillId')},
             ${pick(bill, 'platformStationId', 'billYearMonth', 'amount')},
             ${pick(bill, 'kept')},
-            ${pick(l, 'lockStatus', 'releaseReason')}, ${stationNames},
+            ${pick(lock, 'lockStatus', 'releaseReason')}, ${stationNames},
             (SELECT ${failure.reason} FROM ${failure}
               WHERE ${failure.partnerBillId} = ${bill.partnerBillId} AND ${failure.orderBillId} = ${bill.id}
               ORDER BY ${failure.createTime} DESC LIMIT 1) ${AS.textOrNull('failureReason')},
             EXISTS (SELECT 1 FROM ${failure}
                      WHERE ${failure.partnerBillId} = ${bill.partnerBillId}
                        AND ${failure.orderBillId} = ${bill.id}) ${AS.numeric('hasFailed')},
-            (SELECT MAX(${f.paidTime}) FROM ${f}
-              WHERE ${f.partnerBillId} = ${bill.partnerBillId} AND ${f.orderBillId} = ${bill.id}
-                AND ${f.amount} > 0) ${AS.textOrNull('paidTime')},
-            COALESCE((SELECT SUM(${f.amount}) FROM ${f}
-                       WHERE ${f.partnerBillId} = ${bill.partnerBillId} AND ${f.orderBillId} = ${bill.id}),
+            (SELECT MAX(${payment.paidTime}) FROM ${payment}
+              WHERE ${payment.partnerBillId} = ${bill.partnerBillId} AND ${payment.orderBillId} = ${bill.id}
+                AND ${payment.amount} > 0) ${AS.textOrNull('paidTime')},
+            COALESCE((SELECT SUM(${payment.amount}) FROM ${payment}
+                       WHERE ${payment.partnerBillId} = ${bill.partnerBillId} AND ${payment.orderBillId} = ${bill.id}),
                              0.00) ${AS.text('paidAmount')}
        FROM ${bill}
-       LEFT JOIN ${l}
-         ON ${l.platformStationId} = ${bill.platformStationId} AND ${l.billYearMonth} = ${bill.billYearMonth}
-        AND ${l.orderBillId} = ${bill.id}
+       LEFT JOIN ${lock}
+         ON ${lock.platformStationId} = ${bill.platformStationId} AND ${lock.billYearMonth} = ${bill.billYearMonth}
+        AND ${lock.orderBillId} = ${bill.id}
        ${joinByPlatformStation(bill.partnerOrgId, bill.platformStationId)}
       WHERE ${bill.paymentOrderVersionId} = ${versionId} AND ${bill.id} > ${page.afterId}
         ${ofStations}

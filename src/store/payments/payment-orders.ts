@@ -18,9 +18,9 @@ import type { Sql } from '../sql.ts';
 import { AS, alias, columnNames, pick, sql, tableName, typed } from '../statement.ts';
 import type { Transaction } from '../transaction.ts';
 
-const b = alias(OrderBill);
-const v = alias(PaymentOrderVersionTable, 'v');
-const s = alias(SelectionSessionTable, 's');
+const orderBill = alias(OrderBill);
+const orderVersion = alias(PaymentOrderVersionTable, 'v');
+const session = alias(SelectionSessionTable, 's');
 const ofOrder = alias(PaymentOrderVersionTable, 'of_order');
 const ofSession = alias(PaymentOrderVersionTable, 'of_session');
 
@@ -38,22 +38,23 @@ export type OrderRow = Readonly<
   >
 >;
 
-const o = alias(PaymentOrderTable, 'o');
+const order = alias(PaymentOrderTable, 'o');
 
 export async function findOrder(db: Sql, id: string): Promise<OrderRow | null> {
   return db.maybeOne(
-    sql`SELECT ${pick(o, 'id', 'orderNo', 'partnerOrgId', 'createUserId')},
-               ${pick(o, 'currentPublishVersion', 'orderStatus', 'auditStatus')}
-          FROM ${o} WHERE ${o.id} = ${id} AND ${o.deleted} = 0`,
+    sql`SELECT ${pick(order, 'id', 'orderNo', 'partnerOrgId', 'createUserId')},
+               ${pick(order, 'currentPublishVersion', 'orderStatus', 'auditStatus')}
+          FROM ${order} WHERE ${order.id} = ${id} AND ${order.deleted} = 0`,
   );
 }
 
 /** The users who submitted the order's published versions. Only the creator of a selection can submit it (PAY-1). */
 export async function listSubmitters(db: Sql, orderId: string): Promise<string[]> {
   const rows = await db.many(
-    sql`SELECT DISTINCT ${pick(s, 'creatorUserId')} FROM ${v} JOIN ${s} ON ${s.id} = ${v.sessionId}
-         WHERE ${v.paymentOrderId} = ${orderId} AND ${v.versionBuildStatus} = 'PUBLISHED'
-         ORDER BY ${s.creatorUserId}`,
+    sql`SELECT DISTINCT ${pick(session, 'creatorUserId')} FROM ${orderVersion}
+          JOIN ${session} ON ${session.id} = ${orderVersion.sessionId}
+         WHERE ${orderVersion.paymentOrderId} = ${orderId} AND ${orderVersion.versionBuildStatus} = 'PUBLISHED'
+         ORDER BY ${session.creatorUserId}`,
   );
   return rows.map(({ creatorUserId }) => creatorUserId);
 }
@@ -72,24 +73,28 @@ export type SubmitIdentity = Readonly<
 export type VersionRow = SubmitIdentity &
   Readonly<Pick<PaymentOrderVersion, 'id' | 'submitToken' | 'versionBuildStatus' | 'failureCode'>>;
 
-const VERSION = sql`SELECT ${pick(v, 'id', 'paymentOrderId', 'sessionId', 'targetDataVersion', 'submitAttempt')},
-                           ${pick(v, 'submitToken', 'versionBuildStatus', 'failureCode')} FROM ${v}`;
+const VERSION = sql`SELECT ${pick(orderVersion, 'id', 'paymentOrderId', 'sessionId')},
+    ${pick(orderVersion, 'targetDataVersion', 'submitAttempt')},
+                           ${pick(orderVersion, 'submitToken', 'versionBuildStatus', 'failureCode')}
+                             FROM ${orderVersion}`;
 
 export async function findVersion(db: Sql, id: string): Promise<VersionRow | null> {
-  return db.maybeOne(sql`${VERSION} WHERE ${v.id} = ${id}`);
+  return db.maybeOne(sql`${VERSION} WHERE ${orderVersion.id} = ${id}`);
 }
 
 /** The version that was published before this one. This one takes over its locks (PAY-5). */
 export async function findPublishedBefore(db: Sql, version: VersionRow): Promise<VersionRow | null> {
   return db.maybeOne(
-    sql`${VERSION} WHERE ${v.paymentOrderId} = ${version.paymentOrderId}
-           AND ${v.targetDataVersion} < ${version.targetDataVersion} AND ${v.versionBuildStatus} = 'PUBLISHED'
-         ORDER BY ${v.targetDataVersion} DESC LIMIT 1`,
+    sql`${VERSION} WHERE ${orderVersion.paymentOrderId} = ${version.paymentOrderId}
+           AND ${orderVersion.targetDataVersion} < ${version.targetDataVersion}
+           AND ${orderVersion.versionBuildStatus} = 'PUBLISHED'
+         ORDER BY ${orderVersion.targetDataVersion} DESC LIMIT 1`,
   );
 }
 
 export async function listVersions(db: Sql, orderId: string): Promise<VersionRow[]> {
-  return db.many(sql`${VERSION} WHERE ${v.paymentOrderId} = ${orderId} ORDER BY ${v.targetDataVersion}`);
+  return db.many(sql`${VERSION} WHERE ${orderVersion.paymentOrderId} = ${orderId}
+    ORDER BY ${orderVersion.targetDataVersion}`);
 }
 
 export interface NewVersion {
@@ -132,10 +137,11 @@ export async function addNextVersion(tx: Transaction, version: NewVersion): Prom
 }
 
 /** The number of bills in a version, and their sum. */
-export async function sumOrderBills(sql: Sql, versionId: string): Promise<{ bills: number; amount: string }> {
-  const row = await sql.one(
-    typed`SELECT COUNT(*) ${AS.text('bills')}, COALESCE(SUM(${b.amount}), 0.00) ${AS.text('amount')} FROM ${b}
-      WHERE ${b.paymentOrderVersionId} = ?`,
+export async function sumOrderBills(db: Sql, versionId: string): Promise<{ bills: number; amount: string }> {
+  const row = await db.one(
+    typed`SELECT COUNT(*) ${AS.text('bills')}, COALESCE(SUM(${orderBill.amount}), 0.00) ${AS.text('amount')}
+            FROM ${orderBill}
+      WHERE ${orderBill.paymentOrderVersionId} = ?`,
     [versionId],
   );
   return { bills: Number(row.bills), amount: row.amount };

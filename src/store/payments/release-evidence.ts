@@ -10,10 +10,10 @@ import type { Sql } from '../sql.ts';
 import { AS, alias, typed } from '../statement.ts';
 import { memberText } from '../text-in-sql.ts';
 
-const e = alias(PaymentEvent, 'e');
-const f = alias(PaymentFact, 'f');
-const ob = alias(OrderBill, 'ob');
-const v = alias(PaymentOrderVersionTable, 'v');
+const event = alias(PaymentEvent, 'e');
+const payment = alias(PaymentFact, 'f');
+const orderBill = alias(OrderBill, 'ob');
+const version = alias(PaymentOrderVersionTable, 'v');
 
 /** The number of order bills, and how many of them have a result that confirms the reason. */
 export interface BillEvidence {
@@ -42,19 +42,20 @@ export async function readPaymentEvidence(
   const { condition, values } = billsOf(versionId, orderBillIds);
   const row = await sql.one(
     typed`SELECT COUNT(*) ${AS.text('bills')}, SUM(reason = ? AND ${PAID_CONDITIONS[reason]}) ${AS.textOrNull('confirmed')}
-       FROM (SELECT ${ob.amount} amount, last_result.reason,
-                    (SELECT COALESCE(SUM(${f.amount}), 0) FROM ${f}
-                      WHERE ${f.partnerBillId} = ${ob.partnerBillId} AND ${f.orderBillId} = ${ob.id}) paid
-               FROM ${ob}
-               LEFT JOIN (SELECT CAST(${memberText(e.answer.text, 'orderBillId')} AS UNSIGNED) orderBillId,
-                                 ${memberText(e.answer.text, 'lockReleaseReason')} reason,
-                                 ROW_NUMBER() OVER (PARTITION BY ${memberText(e.answer.text, 'orderBillId')}
-                                                    ORDER BY ${e.createTime} DESC, ${e.eventId} DESC) recency
-                            FROM ${v}
-                            JOIN ${e} ON ${e.paymentOrderId} = ${v.paymentOrderId}
-                           WHERE ${v.id} = ? AND ${e.kind} = 'PAYMENT_RESULT'
-                             AND ${memberText(e.answer.text, 'lockReleaseReason')} IS NOT NULL) last_result
-                 ON last_result.orderBillId = ${ob.id} AND last_result.recency = 1
+       FROM (SELECT ${orderBill.amount} amount, last_result.reason,
+                    (SELECT COALESCE(SUM(${payment.amount}), 0) FROM ${payment}
+                      WHERE ${payment.partnerBillId} = ${orderBill.partnerBillId}
+                        AND ${payment.orderBillId} = ${orderBill.id}) paid
+               FROM ${orderBill}
+               LEFT JOIN (SELECT CAST(${memberText(event.answer.text, 'orderBillId')} AS UNSIGNED) orderBillId,
+                                 ${memberText(event.answer.text, 'lockReleaseReason')} reason,
+                                 ROW_NUMBER() OVER (PARTITION BY ${memberText(event.answer.text, 'orderBillId')}
+                                                    ORDER BY ${event.createTime} DESC, ${event.eventId} DESC) recency
+                            FROM ${version}
+                            JOIN ${event} ON ${event.paymentOrderId} = ${version.paymentOrderId}
+                           WHERE ${version.id} = ? AND ${event.kind} = 'PAYMENT_RESULT'
+                             AND ${memberText(event.answer.text, 'lockReleaseReason')} IS NOT NULL) last_result
+                 ON last_result.orderBillId = ${orderBill.id} AND last_result.recency = 1
               WHERE ${condition}) bill_result`,
     [reason, versionId, ...values],
   );
@@ -73,16 +74,16 @@ export async function readAuditEvidence(
   const { condition, values } = billsOf(versionId, orderBillIds);
   const row = await sql.one(
     typed`SELECT COUNT(*) ${AS.text('bills')}, COUNT(found.id) ${AS.textOrNull('confirmed')}
-       FROM ${ob}
+       FROM ${orderBill}
        LEFT JOIN (SELECT DISTINCT named.id
-                    FROM ${v}
-                    JOIN ${e} ON ${e.paymentOrderId} = ${v.paymentOrderId}
-                    JOIN JSON_TABLE(${e.answer},
+                    FROM ${version}
+                    JOIN ${event} ON ${event.paymentOrderId} = ${version.paymentOrderId}
+                    JOIN JSON_TABLE(${event.answer},
                                     '$.unqualifiedOrderBillIds[*]' COLUMNS (id BIGINT UNSIGNED PATH '$')) named
-                   WHERE ${v.id} = ? AND ${e.kind} = 'AUDIT_RESULT'
-                     AND ${memberText(e.answer.text, 'result')} = 'APPROVED'
-                     AND ${memberText(e.answer.text, 'paymentOrderVersionId')} = ?) found
-                      ON found.id = ${ob.id}
+                   WHERE ${version.id} = ? AND ${event.kind} = 'AUDIT_RESULT'
+                     AND ${memberText(event.answer.text, 'result')} = 'APPROVED'
+                     AND ${memberText(event.answer.text, 'paymentOrderVersionId')} = ?) found
+                      ON found.id = ${orderBill.id}
       WHERE ${condition}`,
     [versionId, versionId, ...values],
   );
@@ -91,8 +92,12 @@ export async function readAuditEvidence(
 
 function billsOf(versionId: string, orderBillIds: readonly string[] | null) {
   return orderBillIds === null
-    ? { condition: `${ob.paymentOrderVersionId} = ?`, values: [versionId] }
-    : { condition: `${ob.paymentOrderVersionId} = ? AND ${ob.id} IN (?)`, values: [versionId, orderBillIds] };
+    ? { condition: `${orderBill.paymentOrderVersionId} = ?`, values: [versionId] }
+    : {
+        condition: `${orderBill.paymentOrderVersionId} = ?
+      AND ${orderBill.id} IN (?)`,
+        values: [versionId, orderBillIds],
+      };
 }
 
 function evidenceOf(row: { bills: string; confirmed: string | null }): BillEvidence {

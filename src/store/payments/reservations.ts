@@ -18,14 +18,14 @@ import { isLive } from './bill-locks.ts';
 import { isPaidToOther } from './double-payments.ts';
 import type { SubmitIdentity, VersionRow } from './payment-orders.ts';
 
-const a = alias(PartnerAccount, 'a');
-const b = alias(PartnerBill, 'b');
+const account = alias(PartnerAccount, 'a');
+const partnerBill = alias(PartnerBill, 'b');
 const sessionBills = alias(SelectionSessionBill);
 const selected = alias(SelectionSessionBill, 'c');
-const d = alias(IncomeDifference, 'd');
-const l = alias(BillLock, 'l');
-const o = alias(OrderBill, 'o');
-const p = alias(PartnerTable, 'p');
+const difference = alias(IncomeDifference, 'd');
+const billLock = alias(BillLock, 'l');
+const orderBill = alias(OrderBill, 'o');
+const partner = alias(PartnerTable, 'p');
 /** The columns of the subquery `next_bills` in `listStationsToReserve`. */
 const nextBills = picked(SelectionSessionBill);
 
@@ -53,7 +53,7 @@ export interface ReservableBill
 }
 
 const PAID_TO_OTHER = isPaidToOther({
-  partner: b.partnerOrgId.text,
+  partner: partnerBill.partnerOrgId.text,
   station: selected.platformStationId.text,
   month: selected.billYearMonth.text,
   bill: selected.partnerBillId.text,
@@ -89,22 +89,24 @@ export async function listReservableBills(
   if (stationIds.length === 0) return [];
   return sql.many<ReservableBill>(
     typed`SELECT ${pick(selected, 'platformStationId', 'billYearMonth', 'partnerBillId', 'named')},
-            ${pick(a, 'partnerStationNo')}, ${d.id.as('diffId')}, ${pick(b, 'rent')},
-            ${b.deductionAmount.as('deduction')},
-            ${b.freezeAmount.as('freeze')}, ${pick(b, 'partnerQueryStatus')},
-            ${pick(d, 'preRentCheckResult')}, ${pick(p, 'paymentFlow')}, ${l.id.as('lockId')},
-            ${l.paymentOrderId.as('lockOrderId')}, ${l.dataVersion.as('lockDataVersion')},
+            ${pick(account, 'partnerStationNo')}, ${difference.id.as('diffId')}, ${pick(partnerBill, 'rent')},
+            ${partnerBill.deductionAmount.as('deduction')},
+            ${partnerBill.freezeAmount.as('freeze')}, ${pick(partnerBill, 'partnerQueryStatus')},
+            ${pick(difference, 'preRentCheckResult')}, ${pick(partner, 'paymentFlow')}, ${billLock.id.as('lockId')},
+            ${billLock.paymentOrderId.as('lockOrderId')}, ${billLock.dataVersion.as('lockDataVersion')},
             ${PAID_TO_OTHER} ${AS.numeric('paidToOther')}
        FROM ${selected}
-       LEFT JOIN ${b} ON ${b.id} = ${selected.partnerBillId} AND ${b.delFlag} = 0
-       LEFT JOIN ${a} ON ${a.id} = ${b.customerAccountId}
-       LEFT JOIN ${p} ON ${p.partnerOrgId} = ${b.partnerOrgId}
-       LEFT JOIN ${d}
-         ON ${d.partnerOrgId} = ${b.partnerOrgId} AND ${d.stationId} = ${selected.platformStationId}
-        AND ${d.shareMonth} = ${selected.billYearMonth} AND ${d.partnerBillId} = ${b.id}
-       LEFT JOIN ${l}
-         ON ${l.platformStationId} = ${selected.platformStationId} AND ${l.billYearMonth} = ${selected.billYearMonth}
-        AND ${isLive(l)}
+       LEFT JOIN ${partnerBill} ON ${partnerBill.id} = ${selected.partnerBillId} AND ${partnerBill.delFlag} = 0
+       LEFT JOIN ${account} ON ${account.id} = ${partnerBill.customerAccountId}
+       LEFT JOIN ${partner} ON ${partner.partnerOrgId} = ${partnerBill.partnerOrgId}
+       LEFT JOIN ${difference}
+         ON ${difference.partnerOrgId} = ${partnerBill.partnerOrgId}
+        AND ${difference.stationId} = ${selected.platformStationId}
+        AND ${difference.shareMonth} = ${selected.billYearMonth} AND ${difference.partnerBillId} = ${partnerBill.id}
+       LEFT JOIN ${billLock}
+         ON ${billLock.platformStationId} = ${selected.platformStationId}
+        AND ${billLock.billYearMonth} = ${selected.billYearMonth}
+        AND ${isLive(billLock)}
       WHERE ${selected.sessionId} = ? AND ${selected.platformStationId} IN (?)
       ORDER BY ${selected.platformStationId}, ${selected.billYearMonth}`,
     [sessionId, stationIds],
@@ -165,12 +167,13 @@ export async function insertReservedLocks(
         ${columnNames(BillLock, 'partnerOrgId', 'partnerBillId', 'paymentOrderId')},
         ${columnNames(BillLock, 'paymentOrderVersionId', 'orderBillId', 'sessionId', 'submitAttempt')},
         ${columnNames(BillLock, 'submitToken', 'dataVersion')})
-     SELECT ${LIVE_LOCK_KEY}, 'RESERVED', ${o.platformStationId}, ${o.billYearMonth},
-            ${o.partnerOrgId}, ${o.partnerBillId}, ${o.paymentOrderId}, ${o.paymentOrderVersionId}, ${o.id},
-            ?, ?, ?, ${o.dataVersion}
-       FROM ${o}
-      WHERE ${o.paymentOrderVersionId} = ? AND ${o.platformStationId} IN (?) AND ${o.kept} = 0
-      ORDER BY ${o.platformStationId}, ${o.billYearMonth}`,
+     SELECT ${LIVE_LOCK_KEY}, 'RESERVED', ${orderBill.platformStationId}, ${orderBill.billYearMonth},
+            ${orderBill.partnerOrgId}, ${orderBill.partnerBillId}, ${orderBill.paymentOrderId},
+            ${orderBill.paymentOrderVersionId}, ${orderBill.id},
+            ?, ?, ?, ${orderBill.dataVersion}
+       FROM ${orderBill}
+      WHERE ${orderBill.paymentOrderVersionId} = ? AND ${orderBill.platformStationId} IN (?) AND ${orderBill.kept} = 0
+      ORDER BY ${orderBill.platformStationId}, ${orderBill.billYearMonth}`,
     [
       version.sessionId,
       version.submitAttempt,
@@ -195,21 +198,27 @@ export async function insertKeptBills(
        (${columnNames(OrderBill, 'paymentOrderId', 'paymentOrderVersionId', 'dataVersion')},
         ${columnNames(OrderBill, 'partnerOrgId', 'partnerBillId', 'platformStationId')},
         ${columnNames(OrderBill, 'billYearMonth', 'amount', 'kept')})
-     SELECT ${o.paymentOrderId}, ?, ?, ${o.partnerOrgId}, ${o.partnerBillId}, ${o.platformStationId},
-            ${o.billYearMonth},
-            ${o.amount}, 1
-       FROM ${l}
-       JOIN ${o} ON ${o.id} = ${l.orderBillId}
-      WHERE ${l.id} IN (?)`,
+     SELECT ${orderBill.paymentOrderId}, ?, ?, ${orderBill.partnerOrgId}, ${orderBill.partnerBillId},
+            ${orderBill.platformStationId},
+            ${orderBill.billYearMonth},
+            ${orderBill.amount}, 1
+       FROM ${billLock}
+       JOIN ${orderBill} ON ${orderBill.id} = ${billLock.orderBillId}
+      WHERE ${billLock.id} IN (?)`,
     [version.id, version.targetDataVersion, lockIds],
   );
 }
 
 /** An SQL expression that builds the key of an order bill's live lock. The order bill must have the SQL alias `o`. */
-export const LIVE_LOCK_KEY = textInSql(liveLockKey, o.platformStationId.text, o.billYearMonth.text);
+export const LIVE_LOCK_KEY = textInSql(
+  liveLockKey,
+  orderBill.platformStationId.text,
+  orderBill.billYearMonth.text,
+);
 
 /** The condition that a lock (SQL alias `l`) belongs to a submit (LCK-14). `submitValuesOf` gives its parameters. */
-export const OF_SUBMIT = `${l.paymentOrderId} = ? AND ${l.sessionId} = ? AND ${l.submitAttempt} = ? AND ${l.dataVersion} = ?`;
+export const OF_SUBMIT = `${billLock.paymentOrderId} = ? AND ${billLock.sessionId} = ?
+  AND ${billLock.submitAttempt} = ? AND ${billLock.dataVersion} = ?`;
 export const submitValuesOf = (version: SubmitIdentity) => [
   version.paymentOrderId,
   version.sessionId,
@@ -220,8 +229,8 @@ export const submitValuesOf = (version: SubmitIdentity) => [
 /** Whether the submit still holds any lock, RESERVED or ACTIVE. */
 export async function holdsLiveLocks(sql: Sql, version: VersionRow): Promise<boolean> {
   const lock = await sql.maybeOne(
-    `SELECT ${l.id} FROM ${l}
-      WHERE ${OF_SUBMIT} AND ${isLive(l)} LIMIT 1`,
+    `SELECT ${billLock.id} FROM ${billLock}
+      WHERE ${OF_SUBMIT} AND ${isLive(billLock)} LIMIT 1`,
     submitValuesOf(version),
   );
   return lock !== null;
@@ -244,14 +253,14 @@ export async function countHeldBills(
 ): Promise<HeldBills> {
   const row = await sql.one(
     typed`SELECT COUNT(*) ${AS.text('bills')},
-                 COALESCE(SUM(${o.kept} = 0 AND ${l.orderBillId} = ${o.id} AND ${OF_SUBMIT}),
+                 COALESCE(SUM(${orderBill.kept} = 0 AND ${billLock.orderBillId} = ${orderBill.id} AND ${OF_SUBMIT}),
                                      0) ${AS.text('reserved')},
-            COALESCE(SUM(${o.kept} = 1 AND ${l.paymentOrderId} = ${o.paymentOrderId}
-                         AND ${l.dataVersion} = ?), 0) ${AS.text('kept')}
-       FROM ${o}
-       LEFT JOIN ${l}
-         ON ${l.lockKey} = ${LIVE_LOCK_KEY} AND ${isLive(l)}
-      WHERE ${o.paymentOrderVersionId} = ?`,
+            COALESCE(SUM(${orderBill.kept} = 1 AND ${billLock.paymentOrderId} = ${orderBill.paymentOrderId}
+                         AND ${billLock.dataVersion} = ?), 0) ${AS.text('kept')}
+       FROM ${orderBill}
+       LEFT JOIN ${billLock}
+         ON ${billLock.lockKey} = ${LIVE_LOCK_KEY} AND ${isLive(billLock)}
+      WHERE ${orderBill.paymentOrderVersionId} = ?`,
     [...submitValuesOf(version), publishedVersion, version.id],
   );
   return { bills: Number(row.bills), reserved: Number(row.reserved), kept: Number(row.kept) };

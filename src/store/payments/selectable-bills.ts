@@ -26,17 +26,17 @@ export interface OwnLocks {
 }
 
 /** The snapshot to which the conditions refer. */
-export const s = alias(BillSnapshot, 's');
+export const snapshot = alias(BillSnapshot, 's');
 const held = alias(BillLock, 'held');
 const item = alias(StationSelectionItem, 'item');
 const chosenMapping = alias(StationMappingTable, 'chosen_mapping');
 
 export const paidToOther = verbatim(
   isPaidToOther({
-    partner: s.partnerOrgId.text,
-    station: s.platformStationId.text,
-    month: s.billYearMonth.text,
-    bill: s.partnerBillId.text,
+    partner: snapshot.partnerOrgId.text,
+    station: snapshot.platformStationId.text,
+    month: snapshot.billYearMonth.text,
+    bill: snapshot.partnerBillId.text,
   }),
 );
 
@@ -48,7 +48,8 @@ export function heldByOther(own: OwnLocks | null): Statement {
       : sql`AND NOT (${held.paymentOrderId} = ${own.paymentOrderId}
                      AND ${held.dataVersion} = ${own.dataVersion})`;
   return sql`(SELECT COUNT(*) > 0 FROM ${held}
-    WHERE ${held.platformStationId} = ${s.platformStationId} AND ${held.billYearMonth} = ${s.billYearMonth}
+    WHERE ${held.platformStationId} = ${snapshot.platformStationId}
+      AND ${held.billYearMonth} = ${snapshot.billYearMonth}
       AND ${isLive(held)} ${notOwn})`;
 }
 
@@ -57,9 +58,10 @@ export function heldByOther(own: OwnLocks | null): Statement {
  * is not locked by another order, and was not paid to another partner. `IS TRUE` turns NULL into false.
  */
 export function isSelectable(own: OwnLocks | null): Statement {
-  return sql`((${s.paymentStatus} IN (${PAYABLE_STATUSES}) AND ${s.partnerQueryStatus} = 'VERIFIED'
-    AND (${s.preRentCheckResult} = 'PASS' OR (${s.preRentCheckResult} IS NULL AND ${s.deductionAmount} <= 0))
-    AND ${s.partnerBillId} IS NOT NULL AND ${heldByOther(own)} = 0 AND NOT (${paidToOther})) IS TRUE)`;
+  return sql`((${snapshot.paymentStatus} IN (${PAYABLE_STATUSES}) AND ${snapshot.partnerQueryStatus} = 'VERIFIED'
+    AND (${snapshot.preRentCheckResult} = 'PASS'
+           OR (${snapshot.preRentCheckResult} IS NULL AND ${snapshot.deductionAmount} <= 0))
+    AND ${snapshot.partnerBillId} IS NOT NULL AND ${heldByOther(own)} = 0 AND NOT (${paidToOther})) IS TRUE)`;
 }
 
 /** The condition that a platform station is in the list of numbers that the user pasted; null without a list. */

@@ -28,20 +28,20 @@ import {
   snapshot,
 } from './selectable-bills.ts';
 
-const a = alias(PartnerAccount, 'a');
-const b = alias(PartnerBill, 'b');
+const account = alias(PartnerAccount, 'a');
+const partnerBill = alias(PartnerBill, 'b');
 const sessionBills = alias(SelectionSessionBill);
-const d = alias(IncomeDifference, 'd');
-const l = alias(BillLock, 'l');
+const difference = alias(IncomeDifference, 'd');
+const lock = alias(BillLock, 'l');
 const locks = alias(BillLock);
-const m = alias(StationMappingTable, 'm');
+const mapping = alias(StationMappingTable, 'm');
 /** `DELETE c FROM` names this alias. */
-const c = alias(SelectionSessionBill, 'c');
-const t = alias(Task, 't');
+const sessionBill = alias(SelectionSessionBill, 'c');
+const task = alias(Task, 't');
 
-const LIVE_LOCK = `${l}
-  ON ${l.platformStationId} = ${snapshot.platformStationId} AND ${l.billYearMonth} = ${snapshot.billYearMonth}
- AND ${isLive(l)}`;
+const LIVE_LOCK = `${lock}
+  ON ${lock.platformStationId} = ${snapshot.platformStationId} AND ${lock.billYearMonth} = ${snapshot.billYearMonth}
+ AND ${isLive(lock)}`;
 
 /** Bills given by month and station, not one by one. */
 export interface BillsOfFilter {
@@ -50,8 +50,8 @@ export interface BillsOfFilter {
   readonly stationSelection: string | null;
 }
 
-export async function clearSelection(sql: Sql, sessionId: string): Promise<void> {
-  await sql.change(`DELETE FROM ${sessionBills} WHERE ${sessionBills.sessionId} = ?`, [sessionId]);
+export async function clearSelection(db: Sql, sessionId: string): Promise<void> {
+  await db.change(`DELETE FROM ${sessionBills} WHERE ${sessionBills.sessionId} = ?`, [sessionId]);
 }
 
 /** Adds all selectable bills that match the filter to the selection. */
@@ -96,10 +96,10 @@ export async function deselectFiltered(
   { sessionId, partnerOrgId }: SelectingSession,
   { months, stationSelection }: BillsOfFilter,
 ): Promise<void> {
-  const deselected = sql`DELETE c FROM ${c} ${where([
-    sql`${c.sessionId} = ${sessionId}`,
-    sql`${c.billYearMonth} IN (${months})`,
-    isInSelection(c.platformStationId, partnerOrgId, stationSelection),
+  const deselected = sql`DELETE c FROM ${sessionBill} ${where([
+    sql`${sessionBill.sessionId} = ${sessionId}`,
+    sql`${sessionBill.billYearMonth} IN (${months})`,
+    isInSelection(sessionBill.platformStationId, partnerOrgId, stationSelection),
   ])}`;
   await db.change(deselected.text, deselected.values);
 }
@@ -109,11 +109,11 @@ export async function deselectUnpayable(
   db: Sql,
   { sessionId, partnerOrgId, ownLocks }: SelectingSession,
 ): Promise<void> {
-  const deselected = sql`DELETE c FROM ${c}
+  const deselected = sql`DELETE c FROM ${sessionBill}
     LEFT JOIN ${snapshot} ON ${snapshot.partnerOrgId} = ${partnerOrgId}
-     AND ${snapshot.platformStationId} = ${c.platformStationId}
-     AND ${snapshot.billYearMonth} = ${c.billYearMonth} AND ${isSelectable(ownLocks)}
-   WHERE ${c.sessionId} = ${sessionId} AND ${snapshot.id} IS NULL`;
+     AND ${snapshot.platformStationId} = ${sessionBill.platformStationId}
+     AND ${snapshot.billYearMonth} = ${sessionBill.billYearMonth} AND ${isSelectable(ownLocks)}
+   WHERE ${sessionBill.sessionId} = ${sessionId} AND ${snapshot.id} IS NULL`;
   await db.change(deselected.text, deselected.values);
 }
 
@@ -136,26 +136,29 @@ export interface NamedBill
 }
 
 export async function listNamedBills(
-  sql: Sql,
+  db: Sql,
   partnerOrgId: string,
   partnerBillIds: readonly string[],
 ): Promise<NamedBill[]> {
   if (partnerBillIds.length === 0) return [];
-  return sql.many<NamedBill>(
-    typed`SELECT ${b.id.as('partnerBillId')},
+  return db.many<NamedBill>(
+    typed`SELECT ${partnerBill.id.as('partnerBillId')},
             ${pick(snapshot, 'platformStationId', 'billYearMonth', 'paymentStatus', 'partnerQueryStatus')},
             ${pick(snapshot, 'preRentCheckResult')}, ${snapshot.deductionAmount.as('deduction')},
-            ${l.paymentOrderId.as('lockOrderId')},
-            ${l.dataVersion.as('lockDataVersion')},
+            ${lock.paymentOrderId.as('lockOrderId')},
+            ${lock.dataVersion.as('lockDataVersion')},
             ${paidToOther.text} ${AS.numeric('paidToOther')}
-       FROM ${b}
-       JOIN ${a} ON ${a.id} = ${b.customerAccountId}
-       JOIN ${m} ON ${m.partnerOrgId} = ${a.partnerOrgId} AND ${m.partnerStationNo} = ${a.partnerStationNo}
+       FROM ${partnerBill}
+       JOIN ${account} ON ${account.id} = ${partnerBill.customerAccountId}
+       JOIN ${mapping} ON ${mapping.partnerOrgId} = ${account.partnerOrgId}
+        AND ${mapping.partnerStationNo} = ${account.partnerStationNo}
        JOIN ${snapshot}
-         ON ${snapshot.partnerOrgId} = ${b.partnerOrgId} AND ${snapshot.platformStationId} = ${m.platformStationId}
-        AND ${snapshot.billYearMonth} = ${b.billYearMonth} AND ${snapshot.partnerBillId} = ${b.id}
+         ON ${snapshot.partnerOrgId} = ${partnerBill.partnerOrgId}
+        AND ${snapshot.platformStationId} = ${mapping.platformStationId}
+        AND ${snapshot.billYearMonth} = ${partnerBill.billYearMonth} AND ${snapshot.partnerBillId} = ${partnerBill.id}
        LEFT JOIN ${LIVE_LOCK}
-      WHERE ${b.id} IN (?) AND ${b.partnerOrgId} = ? AND ${b.delFlag} = 0 ORDER BY ${b.id}`,
+      WHERE ${partnerBill.id} IN (?) AND ${partnerBill.partnerOrgId} = ? AND ${partnerBill.delFlag} = 0
+      ORDER BY ${partnerBill.id}`,
     [partnerBillIds, partnerOrgId],
   );
 }
@@ -168,14 +171,10 @@ export interface SelectedBill {
 
 const CHUNK_SIZE_MAX = 1000;
 
-export async function selectNamed(
-  sql: Sql,
-  sessionId: string,
-  bills: readonly SelectedBill[],
-): Promise<void> {
+export async function selectNamed(db: Sql, sessionId: string, bills: readonly SelectedBill[]): Promise<void> {
   for (let from = 0; from < bills.length; from += CHUNK_SIZE_MAX) {
     const chunk = bills.slice(from, from + CHUNK_SIZE_MAX);
-    await sql.change(
+    await db.change(
       `INSERT INTO ${tableName(SelectionSessionBill)}
          (${columnNames(SelectionSessionBill, 'sessionId', 'platformStationId', 'billYearMonth')},
           ${columnNames(SelectionSessionBill, 'partnerBillId', 'named')})
@@ -187,26 +186,30 @@ export async function selectNamed(
 }
 
 /** A submit begins with all selected bills again, because bills that an earlier build dropped may be payable now. */
-export async function forgetDrops(sql: Sql, sessionId: string): Promise<void> {
-  await sql.change(`UPDATE ${c} SET ${c.dropReason} = NULL WHERE ${c.sessionId} = ?`, [sessionId]);
+export async function forgetDrops(db: Sql, sessionId: string): Promise<void> {
+  await db.change(
+    `UPDATE ${sessionBill} SET ${sessionBill.dropReason} = NULL
+    WHERE ${sessionBill.sessionId} = ?`,
+    [sessionId],
+  );
 }
 
 /** Marks bills that a filter had selected but a build could not take, with the reason (DEC-11). */
 export async function dropBills(
-  sql: Sql,
+  db: Sql,
   sessionId: string,
   drops: readonly (Pick<SelectedBill, 'platformStationId' | 'billYearMonth'> & { readonly reason: string })[],
 ): Promise<void> {
   if (drops.length === 0) return;
-  await sql.changeExactly(
+  await db.changeExactly(
     drops.length,
     'dropping selected bills',
     `UPDATE JSON_TABLE(?, '$[*]' COLUMNS (stationId BIGINT UNSIGNED PATH '$[0]',
                                           billMonth CHAR(7) CHARACTER SET utf8mb4 PATH '$[1]',
                                           reason VARCHAR(40) CHARACTER SET utf8mb4 PATH '$[2]')) v
-       STRAIGHT_JOIN ${c} ON ${c.sessionId} = ? AND ${c.platformStationId} = v.stationId
-        AND ${c.billYearMonth} = v.billMonth COLLATE utf8mb4_bin
-        SET ${c.dropReason} = v.reason`,
+       STRAIGHT_JOIN ${sessionBill} ON ${sessionBill.sessionId} = ? AND ${sessionBill.platformStationId} = v.stationId
+        AND ${sessionBill.billYearMonth} = v.billMonth COLLATE utf8mb4_bin
+        SET ${sessionBill.dropReason} = v.reason`,
     [
       JSON.stringify(drops.map((drop) => [drop.platformStationId, drop.billYearMonth, drop.reason])),
       sessionId,
@@ -220,11 +223,12 @@ export interface SelectionCounts {
   readonly dropped: readonly { readonly reason: string; readonly bills: number }[];
 }
 
-export async function countSelection(sql: Sql, sessionId: string): Promise<SelectionCounts> {
-  const rows = await sql.many(
-    typed`SELECT ${c.dropReason.as('reason')}, COUNT(*) ${AS.text('bills')}, SUM(${c.named}) ${AS.text('named')}
-            FROM ${c}
-      WHERE ${c.sessionId} = ? GROUP BY ${c.dropReason} ORDER BY ${c.dropReason}`,
+export async function countSelection(db: Sql, sessionId: string): Promise<SelectionCounts> {
+  const rows = await db.many(
+    typed`SELECT ${sessionBill.dropReason.as('reason')}, COUNT(*) ${AS.text('bills')},
+                 SUM(${sessionBill.named}) ${AS.text('named')}
+            FROM ${sessionBill}
+      WHERE ${sessionBill.sessionId} = ? GROUP BY ${sessionBill.dropReason} ORDER BY ${sessionBill.dropReason}`,
     [sessionId],
   );
   const notDropped = rows.find((row) => row.reason === null);
@@ -237,11 +241,11 @@ export async function countSelection(sql: Sql, sessionId: string): Promise<Selec
 
 /** Counts differences of these months that have no snapshot yet but will get one. */
 export async function countMissingSnapshots(
-  sql: Sql,
+  db: Sql,
   partnerOrgId: string,
   months: readonly string[],
 ): Promise<number> {
-  const row = await sql.one(typed`SELECT COUNT(*) ${AS.text('missing')} ${MISSING_SNAPSHOTS}`, [
+  const row = await db.one(typed`SELECT COUNT(*) ${AS.text('missing')} ${MISSING_SNAPSHOTS}`, [
     partnerOrgId,
     months,
   ]);
@@ -253,26 +257,28 @@ export async function countMissingSnapshots(
  * because it accepts no request (SNP-1). `textInSql` builds the code of this task from the difference's columns;
  * COALESCE keeps stations that have no such task.
  */
-const MISSING_SNAPSHOTS = `FROM ${d}
+const MISSING_SNAPSHOTS = `FROM ${difference}
   LEFT JOIN ${snapshot}
-    ON ${snapshot.partnerOrgId} = ${d.partnerOrgId} AND ${snapshot.platformStationId} = ${d.stationId}
-   AND ${snapshot.billYearMonth} = ${d.shareMonth}
- WHERE ${d.partnerOrgId} = ? AND ${d.shareMonth} IN (?) AND ${snapshot.id} IS NULL
-   AND COALESCE((SELECT ${t.status} FROM ${t} FORCE INDEX (uk_task_code_business)
-                  WHERE ${t.taskCode} = ${textInSql(snapshotTaskCode, d.partnerOrgId.text, d.stationId.text)}),
+    ON ${snapshot.partnerOrgId} = ${difference.partnerOrgId} AND ${snapshot.platformStationId} = ${difference.stationId}
+   AND ${snapshot.billYearMonth} = ${difference.shareMonth}
+ WHERE ${difference.partnerOrgId} = ? AND ${difference.shareMonth} IN (?) AND ${snapshot.id} IS NULL
+   AND COALESCE((SELECT ${task.status} FROM ${task} FORCE INDEX (uk_task_code_business)
+                  WHERE ${task.taskCode} =
+                        ${textInSql(snapshotTaskCode, difference.partnerOrgId.text, difference.stationId.text)}),
                         0) <> ${TaskStatus.CANCELLED}`;
 
 /** Stations in ascending order, with the months that have no snapshot. */
 export async function listMissingSnapshots(
-  sql: Sql,
+  db: Sql,
   partnerOrgId: string,
   months: readonly string[],
   page: { afterStationId: string; limit: number },
 ): Promise<{ platformStationId: string; month: string }[]> {
-  return sql.many(
-    typed`SELECT ${d.stationId.as('platformStationId')}, ${d.shareMonth.as('month')} ${MISSING_SNAPSHOTS}
-        AND ${d.stationId} > ?
-      ORDER BY ${d.stationId}, ${d.shareMonth} LIMIT ${page.limit}`,
+  return db.many(
+    typed`SELECT ${difference.stationId.as('platformStationId')},
+                 ${difference.shareMonth.as('month')} ${MISSING_SNAPSHOTS}
+        AND ${difference.stationId} > ?
+      ORDER BY ${difference.stationId}, ${difference.shareMonth} LIMIT ${page.limit}`,
     [partnerOrgId, months, page.afterStationId],
   );
 }

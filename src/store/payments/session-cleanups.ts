@@ -19,13 +19,13 @@ import { isOpen, isUnfinished } from '../tasks/task-conditions.ts';
 import { beginningWith, codesInSql, textInSql } from '../text-in-sql.ts';
 import { isLive } from './bill-locks.ts';
 
-const l = alias(BillLock, 'l');
-const o = alias(AsyncOperationLog, 'o');
+const lock = alias(BillLock, 'l');
+const operation = alias(AsyncOperationLog, 'o');
 const stageSlot = alias(StageSlot, 's');
-const t = alias(Task, 't');
-const s = alias(SelectionSessionTable, 's');
-const v = alias(PaymentOrderVersionTable, 'v');
-const b = alias(SubmitBatchTable, 'b');
+const task = alias(Task, 't');
+const selectionSession = alias(SelectionSessionTable, 's');
+const orderVersion = alias(PaymentOrderVersionTable, 'v');
+const batch = alias(SubmitBatchTable, 'b');
 
 /**
  * Sessions that were closed out (they have the values of `CLOSED_OUT`) and have no clean-up task yet. `textInSql`
@@ -33,11 +33,12 @@ const b = alias(SubmitBatchTable, 'b');
  */
 export async function listClosedOutSessions(db: Sql, limit: number) {
   return db.many(
-    sql`SELECT ${pick(s, 'id', 'partnerOrgId')} FROM ${s}
-         WHERE ${matches(s, CLOSED_OUT)}
-           AND NOT EXISTS (SELECT 1 FROM ${t}
-                            WHERE ${t.taskCode} = ${verbatim(textInSql(sessionCleanupCode, s.id.text))})
-         ORDER BY ${s.id} LIMIT ${verbatim(limit)}`,
+    sql`SELECT ${pick(selectionSession, 'id', 'partnerOrgId')} FROM ${selectionSession}
+         WHERE ${matches(selectionSession, CLOSED_OUT)}
+           AND NOT EXISTS (SELECT 1 FROM ${task}
+                            WHERE ${task.taskCode} =
+                                  ${verbatim(textInSql(sessionCleanupCode, selectionSession.id.text))})
+         ORDER BY ${selectionSession.id} LIMIT ${verbatim(limit)}`,
   );
 }
 
@@ -50,21 +51,22 @@ export interface SessionObstacle {
 
 /** Returns at most one obstacle of each kind; none if the session can be cancelled. */
 export async function listSessionObstacles(
-  sql: Sql,
+  db: Sql,
   session: { readonly id: string; readonly partnerOrgId: string },
 ): Promise<SessionObstacle[]> {
-  const versions = await sql.many(
-    typed`SELECT ${pick(v, 'id')} FROM ${v} WHERE ${v.sessionId} = ? ORDER BY ${v.id}`,
+  const versions = await db.many(
+    typed`SELECT ${pick(orderVersion, 'id')} FROM ${orderVersion} WHERE ${orderVersion.sessionId} = ?
+           ORDER BY ${orderVersion.id}`,
     [session.id],
   );
   const versionIds = versions.map((version) => version.id);
   const found = [
-    await findOpenTask(sql, versionIds),
-    await findOpenOperation(sql, versionIds),
-    await findLiveVersion(sql, session.id),
-    await findRunningBatch(sql, versionIds),
-    await findHeldSlot(sql, session.partnerOrgId, versionIds),
-    await findLiveLock(sql, session.id),
+    await findOpenTask(db, versionIds),
+    await findOpenOperation(db, versionIds),
+    await findLiveVersion(db, session.id),
+    await findRunningBatch(db, versionIds),
+    await findHeldSlot(db, session.partnerOrgId, versionIds),
+    await findLiveLock(db, session.id),
   ];
   return found.filter((obstacle) => obstacle !== null);
 }
@@ -72,12 +74,12 @@ export async function listSessionObstacles(
 type ObstacleLookup = Promise<SessionObstacle | null>;
 
 async function findFirstObstacle(
-  sql: Sql,
+  db: Sql,
   kind: SessionObstacle['kind'],
   statement: SqlText<{ what: unknown }>,
   values: readonly (string | readonly string[])[],
 ): ObstacleLookup {
-  const row = await sql.maybeOne(typed`${statement} LIMIT 1`, values);
+  const row = await db.maybeOne(typed`${statement} LIMIT 1`, values);
   return row === null ? null : { kind, what: String(row.what) };
 }
 
@@ -91,20 +93,20 @@ function keyPatterns(versionIds: readonly string[]): string[] {
 /** The condition that a task belongs to one of these versions. `keyPatterns` gives its parameters. */
 function ofVersions(versionIds: readonly string[]): string {
   return `(${keyPatterns(versionIds)
-    .map(() => `${t.businessKey} LIKE ?`)
+    .map(() => `${task.businessKey} LIKE ?`)
     .join(' OR ')})`;
 }
 
 /** A task that will still run automatically, or that is stopped and may be resumed. */
-async function findOpenTask(sql: Sql, versionIds: readonly string[]): ObstacleLookup {
+async function findOpenTask(db: Sql, versionIds: readonly string[]): ObstacleLookup {
   if (versionIds.length === 0) return null;
   return findFirstObstacle(
-    sql,
+    db,
     'task',
-    typed`SELECT ${t.taskCode.as('what')} FROM ${t}
+    typed`SELECT ${task.taskCode.as('what')} FROM ${task}
       WHERE ${ofVersions(versionIds)}
-        AND ${isOpen(t)}
-      ORDER BY ${t.id}`,
+        AND ${isOpen(task)}
+      ORDER BY ${task.id}`,
     keyPatterns(versionIds),
   );
 }
@@ -113,70 +115,73 @@ async function findOpenTask(sql: Sql, versionIds: readonly string[]): ObstacleLo
  * An accepted release that has neither succeeded nor been cancelled. A release without a retry left counts too, because
  * it waits for a person.
  */
-async function findOpenOperation(sql: Sql, versionIds: readonly string[]): ObstacleLookup {
+async function findOpenOperation(db: Sql, versionIds: readonly string[]): ObstacleLookup {
   if (versionIds.length === 0) return null;
   return findFirstObstacle(
-    sql,
+    db,
     'operation',
-    typed`SELECT ${o.eventId.as('what')} FROM ${o}
-       LEFT JOIN ${t} ON ${t.taskCode} = JSON_UNQUOTE(JSON_EXTRACT(${o.detail}, '$.taskCode'))
-      WHERE ${o.targetType} = 'PAYMENT_ORDER_VERSION' AND ${o.targetId} IN (?)
-        AND (${t.id} IS NULL OR ${isUnfinished(t)})
-      ORDER BY ${o.id}`,
+    typed`SELECT ${operation.eventId.as('what')} FROM ${operation}
+       LEFT JOIN ${task} ON ${task.taskCode} = JSON_UNQUOTE(JSON_EXTRACT(${operation.detail}, '$.taskCode'))
+      WHERE ${operation.targetType} = 'PAYMENT_ORDER_VERSION' AND ${operation.targetId} IN (?)
+        AND (${task.id} IS NULL OR ${isUnfinished(task)})
+      ORDER BY ${operation.id}`,
     [versionIds],
   );
 }
 
 /** A version that was published or may still be published. */
-async function findLiveVersion(sql: Sql, sessionId: string): ObstacleLookup {
+async function findLiveVersion(db: Sql, sessionId: string): ObstacleLookup {
   return findFirstObstacle(
-    sql,
+    db,
     'version',
-    typed`SELECT CONCAT(${v.id}, ' ', ${v.versionBuildStatus}) ${AS.text('what')} FROM ${v}
-      WHERE ${v.sessionId} = ? AND ${v.versionBuildStatus} NOT IN (${codesInSql(GIVEN_UP_STATUSES)})
-      ORDER BY ${v.id}`,
+    typed`SELECT CONCAT(${orderVersion.id}, ' ', ${orderVersion.versionBuildStatus}) ${AS.text('what')}
+            FROM ${orderVersion}
+      WHERE ${orderVersion.sessionId} = ?
+        AND ${orderVersion.versionBuildStatus} NOT IN (${codesInSql(GIVEN_UP_STATUSES)})
+      ORDER BY ${orderVersion.id}`,
     [sessionId],
   );
 }
 
 /** A phase of a submit that is still running. Its batch is the row that shows its progress. */
-async function findRunningBatch(sql: Sql, versionIds: readonly string[]): ObstacleLookup {
+async function findRunningBatch(db: Sql, versionIds: readonly string[]): ObstacleLookup {
   if (versionIds.length === 0) return null;
   return findFirstObstacle(
-    sql,
+    db,
     'batch',
-    typed`SELECT CONCAT(${b.id}, ' ', ${b.batchPhase}) ${AS.text('what')} FROM ${b}
-      WHERE ${b.paymentOrderVersionId} IN (?) AND ${b.batchStatus} = 'RUNNING' ORDER BY ${b.id}`,
+    typed`SELECT CONCAT(${batch.id}, ' ', ${batch.batchPhase}) ${AS.text('what')} FROM ${batch}
+      WHERE ${batch.paymentOrderVersionId} IN (?) AND ${batch.batchStatus} = 'RUNNING' ORDER BY ${batch.id}`,
     [versionIds],
   );
 }
 
 /** A slot that names a task of the session, whatever the task's status is. */
-async function findHeldSlot(sql: Sql, partnerOrgId: string, versionIds: readonly string[]): ObstacleLookup {
+async function findHeldSlot(db: Sql, partnerOrgId: string, versionIds: readonly string[]): ObstacleLookup {
   if (versionIds.length === 0) return null;
   return findFirstObstacle(
-    sql,
+    db,
     'lease',
     typed`SELECT CONCAT(${stageSlot.stage}, ' ', ${stageSlot.slotNo}, ' ', ${stageSlot.holder}) ${AS.text('what')}
        FROM ${stageSlot}
-       JOIN ${t} ON ${ofVersions(versionIds)}
+       JOIN ${task} ON ${ofVersions(versionIds)}
       WHERE ${stageSlot.partnerOrgId} = ? AND ${stageSlot.stage} IN ('payment-submit', 'lock-release')
         AND ${stageSlot.holder} IS NOT NULL
-        AND JSON_CONTAINS(${stageSlot.taskIds}, JSON_QUOTE(CAST(${t.id} AS CHAR)))
+        AND JSON_CONTAINS(${stageSlot.taskIds}, JSON_QUOTE(CAST(${task.id} AS CHAR)))
       ORDER BY ${stageSlot.stage}, ${stageSlot.slotNo}`,
     [...keyPatterns(versionIds), partnerOrgId],
   );
 }
 
 /** Only for REVISE sessions: all their submits belong to one order, so the index that begins with the order is used. */
-async function findLiveLock(sql: Sql, sessionId: string): ObstacleLookup {
+async function findLiveLock(db: Sql, sessionId: string): ObstacleLookup {
   return findFirstObstacle(
-    sql,
+    db,
     'lock',
-    typed`SELECT CONCAT(${l.id}, ' ', ${l.lockStatus}) ${AS.text('what')} FROM ${s}
-       JOIN ${l}
-         ON ${l.paymentOrderId} = ${s.targetPaymentOrderId} AND ${l.sessionId} = ${s.id}
-      WHERE ${s.id} = ? AND ${isLive(l)} ORDER BY ${l.id}`,
+    typed`SELECT CONCAT(${lock.id}, ' ', ${lock.lockStatus}) ${AS.text('what')} FROM ${selectionSession}
+       JOIN ${lock}
+         ON ${lock.paymentOrderId} = ${selectionSession.targetPaymentOrderId}
+        AND ${lock.sessionId} = ${selectionSession.id}
+      WHERE ${selectionSession.id} = ? AND ${isLive(lock)} ORDER BY ${lock.id}`,
     [sessionId],
   );
 }

@@ -23,10 +23,10 @@ const NEW_BATCH = columnNames(
  * transaction; with null, each phase uses its default.
  */
 export async function insertSubmitBatches(
-  sql: Sql,
+  db: Sql,
   submit: { versionId: string; sessionId: string; batchSize: number | null },
 ): Promise<void> {
-  await sql.change(
+  await db.change(
     `INSERT INTO ${tableName(SubmitBatchTable)} (${NEW_BATCH})
      VALUES ${BATCH_PHASES.map(() => '(?, ?, ?, ?)').join(', ')}`,
     BATCH_PHASES.flatMap((phase) => [submit.versionId, submit.sessionId, phase, submit.batchSize]),

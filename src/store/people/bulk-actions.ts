@@ -13,8 +13,8 @@ import { alias, columnNames, pick, sql, tableName, verbatim } from '../statement
 // An alias without an SQL name writes its columns without a prefix. It is for statements on a single table.
 const actions = alias(BulkAction);
 const itemTable = alias(BulkActionItem);
-const a = alias(BulkAction, 'a');
-const i = alias(BulkActionItem, 'i');
+const action = alias(BulkAction, 'a');
+const actionItem = alias(BulkActionItem, 'i');
 
 /** Runs in the caller's transaction. The preview stays invisible until `completePreview`. @returns its id */
 export async function insertPreview(
@@ -29,9 +29,13 @@ export async function insertPreview(
 }
 
 export async function completePreview(db: Sql, actionId: string): Promise<void> {
-  await db.changeExactly(1, 'completing a preview', `UPDATE ${a} SET ${a.isComplete} = 1 WHERE ${a.id} = ?`, [
-    actionId,
-  ]);
+  await db.changeExactly(
+    1,
+    'completing a preview',
+    `UPDATE ${action} SET ${action.isComplete} = 1
+    WHERE ${action.id} = ?`,
+    [actionId],
+  );
 }
 
 const PREVIEW_KEPT = 'INTERVAL 1 DAY';
@@ -45,8 +49,8 @@ const ITEMS_REMOVED_AT_ONCE = 5_000;
 export async function removeOldPreviews(db: Sql): Promise<void> {
   if (!(await readClock(db)).agrees) return;
   const old = await db.many(
-    sql`SELECT ${pick(a, 'id')} FROM ${a} FORCE INDEX (idx_bulk_action_started)
-         WHERE ${a.startTime} IS NULL AND ${a.createTime} < NOW(3) - ${verbatim(PREVIEW_KEPT)}
+    sql`SELECT ${pick(action, 'id')} FROM ${action} FORCE INDEX (idx_bulk_action_started)
+         WHERE ${action.startTime} IS NULL AND ${action.createTime} < NOW(3) - ${verbatim(PREVIEW_KEPT)}
          LIMIT ${verbatim(PREVIEWS_AT_ONCE)}`,
   );
   for (const { id } of old) await removePreview(db, id);
@@ -55,7 +59,7 @@ export async function removeOldPreviews(db: Sql): Promise<void> {
 /** Does not remove an action that was started. */
 export async function removePreview(db: Sql, id: string): Promise<void> {
   // Hide the preview first, so that it cannot be started any more.
-  const hide = `UPDATE ${a} SET ${a.isComplete} = 0 WHERE ${a.id} = ? AND ${a.startTime} IS NULL`;
+  const hide = `UPDATE ${action} SET ${action.isComplete} = 0 WHERE ${action.id} = ? AND ${action.startTime} IS NULL`;
   if ((await db.change(hide, [id])) === 0) return;
   const deleteSomeItems = `DELETE FROM ${itemTable} WHERE ${itemTable.actionId} = ? LIMIT ${ITEMS_REMOVED_AT_ONCE}`;
   let removed: number;
@@ -144,17 +148,18 @@ export interface StoredAction {
   readonly reason: string | null;
 }
 
-const ACTION_COLUMNS = pick(a, 'id', 'kind', 'startedBy', 'reason');
+const ACTION_COLUMNS = pick(action, 'id', 'kind', 'startedBy', 'reason');
 
 export async function findBulkAction(db: Sql, actionId: string): Promise<StoredAction | null> {
   return db.maybeOne(
-    sql`SELECT ${ACTION_COLUMNS} FROM ${a} WHERE ${a.id} = ${actionId} AND ${a.isComplete} = 1`,
+    sql`SELECT ${ACTION_COLUMNS} FROM ${action} WHERE ${action.id} = ${actionId} AND ${action.isComplete} = 1`,
   );
 }
 
 export async function lockBulkAction(db: Sql, actionId: string): Promise<StoredAction | null> {
   return db.maybeOne(
-    sql`SELECT ${ACTION_COLUMNS} FROM ${a} WHERE ${a.id} = ${actionId} AND ${a.isComplete} = 1 FOR UPDATE`,
+    sql`SELECT ${ACTION_COLUMNS} FROM ${action}
+         WHERE ${action.id} = ${actionId} AND ${action.isComplete} = 1 FOR UPDATE`,
   );
 }
 
@@ -167,8 +172,8 @@ export async function startAction(
   await db.changeExactly(
     1,
     'starting a bulk action',
-    `UPDATE ${a} SET ${a.startedBy} = ?, ${a.startTime} = NOW(3), ${a.reason} = ?
-      WHERE ${a.id} = ? AND ${a.startTime} IS NULL`,
+    `UPDATE ${action} SET ${action.startedBy} = ?, ${action.startTime} = NOW(3), ${action.reason} = ?
+      WHERE ${action.id} = ? AND ${action.startTime} IS NULL`,
     [start.startedBy, start.reason, actionId],
   );
 }
@@ -186,7 +191,7 @@ export interface PendingItem {
 }
 
 const ITEM_COLUMNS = pick(
-  i,
+  actionItem,
   'itemNo',
   'partnerBillId',
   'acceptNo',
@@ -201,9 +206,9 @@ const ITEM_COLUMNS = pick(
 export async function listPendingItems(db: Sql, actionId: string, limit: number): Promise<PendingItem[]> {
   return db.many(
     sql`SELECT ${ITEM_COLUMNS}
-          FROM ${i} FORCE INDEX (idx_bulk_item_state)
-         WHERE ${i.actionId} = ${actionId} AND ${i.state} = ${ItemState.PENDING}
-         ORDER BY ${i.itemNo} LIMIT ${verbatim(limit)}`,
+          FROM ${actionItem} FORCE INDEX (idx_bulk_item_state)
+         WHERE ${actionItem.actionId} = ${actionId} AND ${actionItem.state} = ${ItemState.PENDING}
+         ORDER BY ${actionItem.itemNo} LIMIT ${verbatim(limit)}`,
   );
 }
 
@@ -214,10 +219,10 @@ export async function listPendingItemsOfTasks(
   taskIds: readonly string[],
 ): Promise<PendingItem[]> {
   return db.many(
-    sql`SELECT ${ITEM_COLUMNS} FROM ${i} FORCE INDEX (idx_bulk_item_task)
-         WHERE ${i.actionId} = ${actionId} AND ${i.taskId} IN (${taskIds})
-           AND ${i.state} = ${ItemState.PENDING}
-         ORDER BY ${i.itemNo}`,
+    sql`SELECT ${ITEM_COLUMNS} FROM ${actionItem} FORCE INDEX (idx_bulk_item_task)
+         WHERE ${actionItem.actionId} = ${actionId} AND ${actionItem.taskId} IN (${taskIds})
+           AND ${actionItem.state} = ${ItemState.PENDING}
+         ORDER BY ${actionItem.itemNo}`,
   );
 }
 
@@ -233,8 +238,9 @@ export async function endItems(db: Sql, actionId: string, ends: readonly ItemEnd
     await db.changeExactly(
       group.length,
       'ending items of a bulk action',
-      `UPDATE ${i} SET ${i.state} = ?, ${i.reason} = ?, ${i.endTime} = NOW(3)
-        WHERE ${i.actionId} = ? AND ${i.itemNo} IN (?) AND ${i.state} = ${ItemState.PENDING}`,
+      `UPDATE ${actionItem} SET ${actionItem.state} = ?, ${actionItem.reason} = ?, ${actionItem.endTime} = NOW(3)
+        WHERE ${actionItem.actionId} = ? AND ${actionItem.itemNo} IN (?)
+          AND ${actionItem.state} = ${ItemState.PENDING}`,
       [
         obstacle === null ? ItemState.DONE : ItemState.LEFT_OUT,
         obstacle,

@@ -14,8 +14,8 @@ import type { Sql } from '../sql.ts';
 import { AS, alias, columnNames, type Picked, pick, tableName, typed } from '../statement.ts';
 import type { Transaction } from '../transaction.ts';
 
-const m = alias(WebhookMessage);
-const t = alias(WebhookTurn);
+const messageTable = alias(WebhookMessage);
+const turnTable = alias(WebhookTurn);
 
 /** Rows in one message; further rows wait for the next one. */
 const BATCH_ROWS_MAX = 500;
@@ -40,7 +40,8 @@ export async function insertMessages(sql: Sql, messages: readonly NewMessage[]):
 
 export async function hasWaitingMessages(sql: Sql, webhook: string): Promise<boolean> {
   const row = await sql.maybeOne(
-    `SELECT ${m.id} FROM ${m} WHERE ${m.webhook} = ? AND ${m.sentTime} IS NULL LIMIT 1`,
+    `SELECT ${messageTable.id} FROM ${messageTable}
+      WHERE ${messageTable.webhook} = ? AND ${messageTable.sentTime} IS NULL LIMIT 1`,
     [webhook],
   );
   return row !== null;
@@ -52,8 +53,9 @@ export async function hasOtherMessages(
   { webhook, batchNo }: Pick<Turn, 'webhook' | 'batchNo'>,
 ): Promise<boolean> {
   const row = await sql.maybeOne(
-    `SELECT ${m.id} FROM ${m}
-      WHERE ${m.sentTime} IS NULL AND ${m.webhook} = ? AND (${m.batchNo} IS NULL OR ${m.batchNo} <> ?)
+    `SELECT ${messageTable.id} FROM ${messageTable}
+      WHERE ${messageTable.sentTime} IS NULL AND ${messageTable.webhook} = ?
+        AND (${messageTable.batchNo} IS NULL OR ${messageTable.batchNo} <> ?)
       LIMIT 1`,
     [webhook, batchNo],
   );
@@ -78,7 +80,7 @@ export interface Batch extends Turn {
   readonly news: readonly unknown[];
 }
 
-type TurnRow = Picked<typeof t, 'batchNo' | 'attempts' | 'inDoubt'>;
+type TurnRow = Picked<typeof turnTable, 'batchNo' | 'attempts' | 'inDoubt'>;
 
 /**
  * Begins an attempt to send to the webhook, if one is due. No other process can begin one within `leaseMs`. If no
@@ -89,13 +91,13 @@ export async function takeTurn(tx: Transaction, webhook: string, leaseMs: number
   // Creates the webhook's row at its first use. An existing row stays as it is.
   await tx.change(
     `INSERT INTO ${tableName(WebhookTurn)} (${columnNames(WebhookTurn, 'webhook')}) VALUES (?)
-     ON DUPLICATE KEY UPDATE ${t.webhook} = VALUES(${t.webhook})`,
+     ON DUPLICATE KEY UPDATE ${turnTable.webhook} = VALUES(${turnTable.webhook})`,
     [webhook],
   );
   const row = await tx.maybeOne(
-    typed`SELECT ${pick(t, 'batchNo', 'attempts', 'inDoubt')} FROM ${t}
-      WHERE ${t.webhook} = ? AND (${t.nextTime} <= NOW(3)
-                                  OR ${t.nextTime} > NOW(3) + INTERVAL ${PAUSE_MAX_MS * 1_000} MICROSECOND)
+    typed`SELECT ${pick(turnTable, 'batchNo', 'attempts', 'inDoubt')} FROM ${turnTable}
+      WHERE ${turnTable.webhook} = ? AND (${turnTable.nextTime} <= NOW(3)
+                                  OR ${turnTable.nextTime} > NOW(3) + INTERVAL ${PAUSE_MAX_MS * 1_000} MICROSECOND)
       FOR UPDATE`,
     [webhook],
   );
@@ -109,14 +111,15 @@ export async function takeTurn(tx: Transaction, webhook: string, leaseMs: number
   await tx.changeExactly(
     1,
     'taking the turn of a webhook',
-    `UPDATE ${t} SET ${t.batchNo} = ?, ${t.attempts} = ?, ${t.inDoubt} = 1,
-            ${t.nextTime} = NOW(3) + INTERVAL ? MICROSECOND
-      WHERE ${t.webhook} = ?`,
+    `UPDATE ${turnTable} SET ${turnTable.batchNo} = ?, ${turnTable.attempts} = ?, ${turnTable.inDoubt} = 1,
+            ${turnTable.nextTime} = NOW(3) + INTERVAL ? MICROSECOND
+      WHERE ${turnTable.webhook} = ?`,
     [batchNo, attempt, leaseMs * 1_000, webhook],
   );
   const rows = await tx.many(
-    typed`SELECT ${pick(m, 'id', 'news', 'refusals')} FROM ${m} WHERE ${m.webhook} = ? AND ${m.batchNo} = ?
-      ORDER BY ${m.id}`,
+    typed`SELECT ${pick(messageTable, 'id', 'news', 'refusals')} FROM ${messageTable}
+           WHERE ${messageTable.webhook} = ? AND ${messageTable.batchNo} = ?
+      ORDER BY ${messageTable.id}`,
     [webhook, batchNo],
   );
   return {
@@ -138,29 +141,32 @@ type BegunBatch = Pick<TurnRow, 'batchNo' | 'inDoubt'>;
  */
 async function beginBatch(tx: Transaction, webhook: string, lastBatchNo: string): Promise<BegunBatch | null> {
   const again = await tx.maybeOne<BegunBatch>(
-    typed`SELECT ${pick(m, 'batchNo', 'inDoubt')} FROM ${m}
-      WHERE ${m.sentTime} IS NULL AND ${m.webhook} = ?
-        AND (${m.againTime} <= NOW(3)
-             OR ${m.againTime} > NOW(3) + INTERVAL ${PAUSE_MAX_MS * 1_000} MICROSECOND)
-      ORDER BY ${m.againTime}, ${m.id} LIMIT 1`,
+    typed`SELECT ${pick(messageTable, 'batchNo', 'inDoubt')} FROM ${messageTable}
+      WHERE ${messageTable.sentTime} IS NULL AND ${messageTable.webhook} = ?
+        AND (${messageTable.againTime} <= NOW(3)
+             OR ${messageTable.againTime} > NOW(3) + INTERVAL ${PAUSE_MAX_MS * 1_000} MICROSECOND)
+      ORDER BY ${messageTable.againTime}, ${messageTable.id} LIMIT 1`,
     [webhook],
   );
   if (again !== null) return again;
   const oldest = await tx.maybeOne(
-    typed`SELECT ${pick(m, 'kind')} FROM ${m} WHERE ${m.webhook} = ? AND ${m.batchNo} IS NULL ORDER BY ${m.id} LIMIT 1`,
+    typed`SELECT ${pick(messageTable, 'kind')} FROM ${messageTable}
+           WHERE ${messageTable.webhook} = ? AND ${messageTable.batchNo} IS NULL ORDER BY ${messageTable.id} LIMIT 1`,
     [webhook],
   );
   if (oldest === null) return null;
   const { highest } = await tx.one(
-    typed`SELECT MAX(${m.batchNo}) ${AS.textOrNull('highest')} FROM ${m} WHERE ${m.webhook} = ?`,
+    typed`SELECT MAX(${messageTable.batchNo}) ${AS.textOrNull('highest')} FROM ${messageTable}
+           WHERE ${messageTable.webhook} = ?`,
     [webhook],
   );
   // Either may be higher: sent rows are removed, and the last batch may be an old one that was set aside.
   const [lastNo, highestNo] = [BigInt(lastBatchNo), BigInt(highest ?? 0)];
   const batchNo = String((lastNo > highestNo ? lastNo : highestNo) + 1n);
   await tx.change(
-    `UPDATE ${m} SET ${m.batchNo} = ? WHERE ${m.webhook} = ? AND ${m.batchNo} IS NULL AND ${m.kind} = ?
-      ORDER BY ${m.id} LIMIT ${BATCH_ROWS_MAX}`,
+    `UPDATE ${messageTable} SET ${messageTable.batchNo} = ?
+      WHERE ${messageTable.webhook} = ? AND ${messageTable.batchNo} IS NULL AND ${messageTable.kind} = ?
+      ORDER BY ${messageTable.id} LIMIT ${BATCH_ROWS_MAX}`,
     [batchNo, webhook, oldest.kind],
   );
   return { batchNo, inDoubt: 0 };
@@ -168,11 +174,19 @@ async function beginBatch(tx: Transaction, webhook: string, lastBatchNo: string)
 
 /** @throws RowCountError if another process has begun a new attempt */
 export async function finishBatch(tx: Transaction, turn: Turn, pauseMs: number): Promise<void> {
-  await endAttempt(tx, turn, `${t.attempts} = 0, ${t.inDoubt} = 0, ${t.lastAnswer} = NULL`, [], pauseMs);
-  await tx.change(`UPDATE ${m} SET ${m.sentTime} = NOW(3) WHERE ${m.webhook} = ? AND ${m.batchNo} = ?`, [
-    turn.webhook,
-    turn.batchNo,
-  ]);
+  await endAttempt(
+    tx,
+    turn,
+    `${turnTable.attempts} = 0, ${turnTable.inDoubt} = 0,
+    ${turnTable.lastAnswer} = NULL`,
+    [],
+    pauseMs,
+  );
+  await tx.change(
+    `UPDATE ${messageTable} SET ${messageTable.sentTime} = NOW(3)
+    WHERE ${messageTable.webhook} = ? AND ${messageTable.batchNo} = ?`,
+    [turn.webhook, turn.batchNo],
+  );
 }
 
 /**
@@ -184,7 +198,14 @@ export async function postponeBatch(
   turn: Turn,
   { inDoubt, answer, pauseMs }: { inDoubt: boolean; answer: string; pauseMs: number },
 ): Promise<void> {
-  await endAttempt(sql, turn, `${t.inDoubt} = ?, ${t.lastAnswer} = ?`, [inDoubt ? 1 : 0, answer], pauseMs);
+  await endAttempt(
+    sql,
+    turn,
+    `${turnTable.inDoubt} = ?,
+    ${turnTable.lastAnswer} = ?`,
+    [inDoubt ? 1 : 0, answer],
+    pauseMs,
+  );
 }
 
 /**
@@ -201,11 +222,18 @@ export async function setBatchAside(
     againMs,
   }: { inDoubt: boolean; answer: string; pauseMs: number; againMs: number },
 ): Promise<void> {
-  await endAttempt(tx, turn, `${t.attempts} = 0, ${t.inDoubt} = 0, ${t.lastAnswer} = ?`, [answer], pauseMs);
+  await endAttempt(
+    tx,
+    turn,
+    `${turnTable.attempts} = 0, ${turnTable.inDoubt} = 0,
+    ${turnTable.lastAnswer} = ?`,
+    [answer],
+    pauseMs,
+  );
   await tx.change(
-    `UPDATE ${m} SET ${m.refusals} = ${m.refusals} + 1, ${m.inDoubt} = ?,
-            ${m.againTime} = NOW(3) + INTERVAL ? MICROSECOND
-      WHERE ${m.webhook} = ? AND ${m.batchNo} = ?`,
+    `UPDATE ${messageTable} SET ${messageTable.refusals} = ${messageTable.refusals} + 1, ${messageTable.inDoubt} = ?,
+            ${messageTable.againTime} = NOW(3) + INTERVAL ? MICROSECOND
+      WHERE ${messageTable.webhook} = ? AND ${messageTable.batchNo} = ?`,
     [inDoubt ? 1 : 0, againMs * 1_000, turn.webhook, turn.batchNo],
   );
 }
@@ -224,8 +252,8 @@ function endAttempt(
   return sql.changeExactly(
     1,
     'ending an attempt to send a message',
-    `UPDATE ${t} SET ${changes}, ${t.nextTime} = NOW(3) + INTERVAL ? MICROSECOND
-      WHERE ${t.webhook} = ? AND ${t.batchNo} = ? AND ${t.attempts} = ?`,
+    `UPDATE ${turnTable} SET ${changes}, ${turnTable.nextTime} = NOW(3) + INTERVAL ? MICROSECOND
+      WHERE ${turnTable.webhook} = ? AND ${turnTable.batchNo} = ? AND ${turnTable.attempts} = ?`,
     [...values, Math.min(pauseMs, PAUSE_MAX_MS) * 1_000, webhook, batchNo, attempt],
   );
 }
@@ -240,9 +268,9 @@ export interface WaitingMessages {
 /** Only webhooks with waiting messages. */
 export async function listWaitingMessages(sql: Sql): Promise<WaitingMessages[]> {
   return sql.many(
-    typed`SELECT ${pick(m, 'webhook')}, COUNT(*) ${AS.text('waiting')},
-            TIMESTAMPDIFF(SECOND, MIN(${m.createTime}), NOW(3)) ${AS.text('oldestS')}
-       FROM ${m} WHERE ${m.sentTime} IS NULL GROUP BY ${m.webhook}`,
+    typed`SELECT ${pick(messageTable, 'webhook')}, COUNT(*) ${AS.text('waiting')},
+            TIMESTAMPDIFF(SECOND, MIN(${messageTable.createTime}), NOW(3)) ${AS.text('oldestS')}
+       FROM ${messageTable} WHERE ${messageTable.sentTime} IS NULL GROUP BY ${messageTable.webhook}`,
   );
 }
 
@@ -254,8 +282,8 @@ export async function removeSentMessages(
   rowsMax: number,
 ): Promise<number> {
   return sql.change(
-    `DELETE FROM ${m} WHERE ${m.sentTime} < CAST(? AS DATETIME(3)) - INTERVAL ${days} DAY
-      ORDER BY ${m.sentTime} LIMIT ${rowsMax}`,
+    `DELETE FROM ${messageTable} WHERE ${messageTable.sentTime} < CAST(? AS DATETIME(3)) - INTERVAL ${days} DAY
+      ORDER BY ${messageTable.sentTime} LIMIT ${rowsMax}`,
     [now],
   );
 }

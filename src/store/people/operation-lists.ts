@@ -16,8 +16,8 @@ import type { Sql } from '../sql.ts';
 import { alias, joined, narrowed, pick, type Statement, sql, verbatim } from '../statement.ts';
 import { beginningWith } from '../text-in-sql.ts';
 
-const a = alias(OperationAudit, 'a');
-const v = alias(PaymentOrderVersionTable, 'v');
+const audit = alias(OperationAudit, 'a');
+const version = alias(PaymentOrderVersionTable, 'v');
 
 /** The target of these operations is the id of a partner's bill. Other targets may have the same number. */
 const CHANGES_OF_BILLS: readonly OperationAction[] = [
@@ -47,26 +47,26 @@ export async function listOperations(db: Sql, filter: OperationFilter, page: IdP
     await sinceTime(db, filter.from),
     await beforeTime(db, filter.to),
     target === null ? null : await onTarget(db, target, subjectKind),
-    action === null ? null : sql`${a.action} = ${action}`,
-    actor === null ? null : sql`${a.actor} = ${actor}`,
+    action === null ? null : sql`${audit.action} = ${action}`,
+    actor === null ? null : sql`${audit.actor} = ${actor}`,
   ];
   // `of_stations` has the targets that belong to the selected stations; `is_bill` marks the ids of partners' bills.
   const from =
     stationSelection === null
-      ? sql`${a} FORCE INDEX (${verbatim(chooseIndex(filter))})`
+      ? sql`${audit} FORCE INDEX (${verbatim(chooseIndex(filter))})`
       : sql`(${targetsOfStations(stationSelection)}) of_stations
-            STRAIGHT_JOIN ${a} FORCE INDEX (idx_audit_target)
-                       ON ${a.target} = ${OF_STATIONS.target}
-                      AND (is_bill = 0 OR ${a.action} IN (${CHANGES_OF_BILLS}))`;
-  const { ids, nextCursor } = await findIdPage(db, { from, id: a.id }, filters, page);
+            STRAIGHT_JOIN ${audit} FORCE INDEX (idx_audit_target)
+                       ON ${audit.target} = ${OF_STATIONS.target}
+                      AND (is_bill = 0 OR ${audit.action} IN (${CHANGES_OF_BILLS}))`;
+  const { ids, nextCursor } = await findIdPage(db, { from, id: audit.id }, filters, page);
   const rows = await loadRows(
     db,
     ids,
-    sql`SELECT ${pick(a, 'id', 'actor', 'action', 'target', 'reason', 'createTime')},
+    sql`SELECT ${pick(audit, 'id', 'actor', 'action', 'target', 'reason', 'createTime')},
                ${narrowed<{ before: object | null; after: object | null }>(
-                 sql`${a.beforeState.as('before')}, ${a.afterState.as('after')}`,
+                 sql`${audit.beforeState.as('before')}, ${audit.afterState.as('after')}`,
                )}
-          FROM ${a} WHERE ${a.id} IN (${ids})`,
+          FROM ${audit} WHERE ${audit.id} IN (${ids})`,
   );
   const subjects = await findSubjects(db, rows);
   return { items: rows.map((row) => ({ ...row, subject: subjects.get(row)! })), nextCursor };
@@ -80,17 +80,19 @@ function chooseIndex({ target, action, actor }: OperationFilter): string {
 
 /** The condition for one target. An order also has the entries of its selection sessions and lock releases. */
 async function onTarget(db: Sql, target: string, kind: SubjectKind | null): Promise<Statement> {
-  if (kind === null) return sql`${a.target} = ${target}`;
-  const itself = sql`${a.target} = ${target} AND ${a.action} IN (${actionsOn(kind)})`;
+  if (kind === null) return sql`${audit.target} = ${target}`;
+  const itself = sql`${audit.target} = ${target} AND ${audit.action} IN (${actionsOn(kind)})`;
   if (kind !== 'ORDER') return itself;
   const versions = await db.many(
-    sql`SELECT ${pick(v, 'id', 'sessionId')} FROM ${v} WHERE ${v.paymentOrderId} = ${target}`,
+    sql`SELECT ${pick(version, 'id', 'sessionId')} FROM ${version} WHERE ${version.paymentOrderId} = ${target}`,
   );
   if (versions.length === 0) return itself;
   const sessions = [...new Set(versions.map(({ sessionId }) => sessionId))];
   // The target of a release is a key of version and reason. With an empty reason, it is the prefix of all of them.
-  const releases = versions.map(({ id }) => sql`${a.target} LIKE ${beginningWith(wholeReleaseKey(id, ''))}`);
-  const ofSessions = sql`${a.target} IN (${sessions}) AND ${a.action} IN (${actionsOn('SESSION')})`;
+  const releases = versions.map(
+    ({ id }) => sql`${audit.target} LIKE ${beginningWith(wholeReleaseKey(id, ''))}`,
+  );
+  const ofSessions = sql`${audit.target} IN (${sessions}) AND ${audit.action} IN (${actionsOn('SESSION')})`;
   return sql`(${joined([itself, ofSessions, ...releases], ' OR ')})`;
 }
 
@@ -98,20 +100,20 @@ async function onTarget(db: Sql, target: string, kind: SubjectKind | null): Prom
 async function sinceTime(db: Sql, from: string | null): Promise<Statement | null> {
   if (from === null) return null;
   const first = await findFirstSince(db, from);
-  return first === null ? sql`FALSE` : sql`${a.id} >= ${first}`;
+  return first === null ? sql`FALSE` : sql`${audit.id} >= ${first}`;
 }
 
 async function beforeTime(db: Sql, to: string | null): Promise<Statement | null> {
   const first = to === null ? null : await findFirstSince(db, to);
-  return first === null ? null : sql`${a.id} < ${first}`;
+  return first === null ? null : sql`${audit.id} < ${first}`;
 }
 
 /** The id of the first entry at or after this time. Null: all entries are older. */
 async function findFirstSince(db: Sql, instant: string): Promise<string | null> {
   const found = await db.maybeOne(
-    sql`SELECT ${pick(a, 'id')} FROM ${a}
-         WHERE ${a.createTime} >= ${instant.replace('T', ' ').replace('Z', '')}
-         ORDER BY ${a.createTime}, ${a.id} LIMIT 1`,
+    sql`SELECT ${pick(audit, 'id')} FROM ${audit}
+         WHERE ${audit.createTime} >= ${instant.replace('T', ' ').replace('Z', '')}
+         ORDER BY ${audit.createTime}, ${audit.id} LIMIT 1`,
   );
   return found?.id ?? null;
 }

@@ -14,15 +14,15 @@ import type { Sql } from '../sql.ts';
 import { AS, alias, columnNames, pick, picked, tableName, typed } from '../statement.ts';
 import { placesNamed } from './place-lists.ts';
 
-const c = alias(PushCompletion, 'c');
+const completion = alias(PushCompletion, 'c');
 const latest = alias(PushCompletion, 'l');
-const o = alias(OpenPushTable, 'o');
+const openPush = alias(OpenPushTable, 'o');
 const opened = alias(OpenPushTable);
 const places = alias(PushedRowPlace);
 const pushes = alias(Push);
 const awaitedRow = alias(PushedRowPlace, 'row_of');
 /** The columns of the subquery `p` in `listUnopenedPushes`. */
-const p = picked(Push, 'p');
+const examinedPush = picked(Push, 'p');
 /** The columns of the subquery `open` in `listOpenPushes`. */
 const page = picked(OpenPushTable, 'open');
 
@@ -79,16 +79,17 @@ export async function listUnopenedPushes(
   // A push needs no check if the removal of its rows has begun (`retiredAt`), if it is open already, or if its latest
   // completion had no exceptions.
   const rows = await sql.many<{ pushId: string; state: string | null; needsNoCheck: number | string }>(
-    typed`SELECT ${pick(p, 'pushId')}, ${pick(c, 'state')},
-            (${p.retiredAt} IS NOT NULL OR ${o.pushId} IS NOT NULL
-             OR COALESCE(${c.state} = 'COMPLETE', FALSE)) ${AS.numeric('needsNoCheck')}
+    typed`SELECT ${pick(examinedPush, 'pushId')}, ${pick(completion, 'state')},
+            (${examinedPush.retiredAt} IS NOT NULL OR ${openPush.pushId} IS NOT NULL
+             OR COALESCE(${completion.state} = 'COMPLETE', FALSE)) ${AS.numeric('needsNoCheck')}
        FROM (SELECT ${pick(pushes, 'pushId', 'retiredAt')}
                FROM ${pushes} ${beforePushId === null ? '' : `WHERE ${pushes.pushId} < ?`}
               ORDER BY ${pushes.pushId} DESC LIMIT ${limit}) p
-       LEFT JOIN ${o} ON ${o.pushId} = ${p.pushId}
-       LEFT JOIN ${c} ON ${c.pushId} = ${p.pushId}
-        AND ${c.completionNo} = (SELECT MAX(${latest.completionNo}) FROM ${latest} WHERE ${latest.pushId} = ${p.pushId})
-      ORDER BY ${p.pushId} DESC`,
+       LEFT JOIN ${openPush} ON ${openPush.pushId} = ${examinedPush.pushId}
+       LEFT JOIN ${completion} ON ${completion.pushId} = ${examinedPush.pushId}
+        AND ${completion.completionNo} = (SELECT MAX(${latest.completionNo}) FROM ${latest}
+                WHERE ${latest.pushId} = ${examinedPush.pushId})
+      ORDER BY ${examinedPush.pushId} DESC`,
     beforePushId === null ? [] : [beforePushId],
   );
   const unopened = rows

@@ -32,18 +32,18 @@ import { placesNamed } from './place-lists.ts';
 import { changePlaces, isAt, MOVED_PLACES, PLACE_COLUMNS, type PlaceRow, placeKey } from './place-rows.ts';
 import { ACCOUNT_OF_ROW, BILL_OF_ROW, ROWS_WITH_PUSH, wroteBill } from './station-units.ts';
 
-const b = alias(PartnerBill, 'b');
-const d = alias(IncomeDifference, 'd');
+const bill = alias(PartnerBill, 'b');
+const difference = alias(IncomeDifference, 'd');
 const places = alias(PushedRowPlace);
-const r = alias(PushedRow, 'r');
-const s = alias(BillSnapshot, 's');
+const pushedRow = alias(PushedRow, 'r');
+const snapshot = alias(BillSnapshot, 's');
 /** The columns of the JSON table `v` in `BILLS_AND_SNAPSHOTS`. */
-const v = picked(PushedRowPlace, 'v');
-const w = alias(PushedRowPlace, 'w');
+const jsonRow = picked(PushedRowPlace, 'v');
+const rowPlace = alias(PushedRowPlace, 'w');
 
 /** Selects the push that wrote `bill` last; null if it was this row. */
 function otherWriter(row: Parameters<typeof wroteBill>[0]) {
-  return typed`IF(${wroteBill(row)}, NULL, ${b.pushId}) ${AS.textOrNull('otherPushId')}`;
+  return typed`IF(${wroteBill(row)}, NULL, ${bill.pushId}) ${AS.textOrNull('otherPushId')}`;
 }
 
 /**
@@ -52,14 +52,14 @@ function otherWriter(row: Parameters<typeof wroteBill>[0]) {
  * task moves them, and the write checks their place.
  */
 export async function moveCommittedRows(sql: Sql, ranges: readonly RowRange[]): Promise<void> {
-  const where = inRanges(r, ranges);
+  const where = inRanges(pushedRow, ranges);
   // The imported fragments join `pushedRow` with its push, its account and its `bill`.
   const waiting = await sql.many(
-    typed`SELECT ${PLACE_COLUMNS}, ${b.id.as('writtenBillId')}, ${otherWriter(r)}
+    typed`SELECT ${PLACE_COLUMNS}, ${bill.id.as('writtenBillId')}, ${otherWriter(pushedRow)}
        FROM ${ROWS_WITH_PUSH} JOIN ${ACCOUNT_OF_ROW} JOIN ${BILL_OF_ROW}
-       JOIN ${w} ON ${w.pushId} = ${r.pushId} AND ${w.rowNo} = ${r.rowNo}
-      WHERE ${where.condition} AND ${r.accepted} = 1
-        AND ${w.place} IN (${Place.STATION_PENDING}, ${Place.STATION_FAILED})`,
+       JOIN ${rowPlace} ON ${rowPlace.pushId} = ${pushedRow.pushId} AND ${rowPlace.rowNo} = ${pushedRow.rowNo}
+      WHERE ${where.condition} AND ${pushedRow.accepted} = 1
+        AND ${rowPlace.place} IN (${Place.STATION_PENDING}, ${Place.STATION_FAILED})`,
     where.values,
   );
   await sql.withDeferred(MOVED_PLACES, async (moved) => {
@@ -79,10 +79,10 @@ function placeValues(place: PlaceName, leftAt: FunnelStage | null = null, reason
 
 /** Returns those ranges in which a row still waits for its station to be written (STA-19). */
 export async function listUncommitted(sql: Sql, ranges: readonly RowRange[]): Promise<readonly RowRange[]> {
-  const where = inRanges(w, ranges);
+  const where = inRanges(rowPlace, ranges);
   const waiting = await sql.many(
-    typed`SELECT ${pick(w, 'pushId', 'rowNo')} FROM ${w}
-      WHERE ${where.condition} AND ${w.place} IN (${Place.STATION_PENDING}, ${Place.STATION_FAILED})`,
+    typed`SELECT ${pick(rowPlace, 'pushId', 'rowNo')} FROM ${rowPlace}
+      WHERE ${where.condition} AND ${rowPlace.place} IN (${Place.STATION_PENDING}, ${Place.STATION_FAILED})`,
     where.values,
   );
   return ranges.filter(({ pushId, firstRowNo, lastRowNo }) =>
@@ -109,9 +109,9 @@ function fromPlaces(move: PlaceMove): string {
 
 /** Moves all rows of these ranges, when their station's task fails, is cancelled, or continues. */
 export async function moveRanges(sql: Sql, ranges: readonly RowRange[], move: PlaceMove): Promise<void> {
-  const where = inRanges(w, ranges);
+  const where = inRanges(rowPlace, ranges);
   const moved = await sql.change(
-    `UPDATE ${w} SET ${setClause(move)} WHERE ${where.condition} AND ${fromPlaces(move)}`,
+    `UPDATE ${rowPlace} SET ${setClause(move)} WHERE ${where.condition} AND ${fromPlaces(move)}`,
     [move.reason, ...where.values],
   );
   if (moved > 0 && isReopening(move))
@@ -210,9 +210,9 @@ export async function listSupersededRows(
 ): Promise<{ rowNo: number; byPushId: string }[]> {
   if (rowNos.length === 0) return [];
   return sql.many(
-    typed`SELECT ${pick(w, 'rowNo')}, ${b.pushId.as('byPushId')} FROM ${w}
-       JOIN ${b} ON ${b.id} = ${w.billId}
-      WHERE ${w.pushId} = ? AND ${w.rowNo} IN (?) AND ${b.pushId} <> ${w.pushId}`,
+    typed`SELECT ${pick(rowPlace, 'rowNo')}, ${bill.pushId.as('byPushId')} FROM ${rowPlace}
+       JOIN ${bill} ON ${bill.id} = ${rowPlace.billId}
+      WHERE ${rowPlace.pushId} = ? AND ${rowPlace.rowNo} IN (?) AND ${bill.pushId} <> ${rowPlace.pushId}`,
     [pushId, rowNos],
   );
 }
@@ -236,18 +236,19 @@ export async function moveToSnapshot(
   await changePlaces(sql, pushId, WAITING_FOR_ACCOUNT, changes);
 }
 
-const LOCK_SNAPSHOT_WAITERS = typed`SELECT ${PLACE_COLUMNS} FROM ${w} FORCE INDEX (idx_place_snapshot_task)
-  WHERE ${w.snapshotTaskId} IN (?) AND ${w.place} IN (${placesNamed(WAITING_FOR_SNAPSHOT)}) FOR UPDATE`;
+const LOCK_SNAPSHOT_WAITERS = typed`SELECT ${PLACE_COLUMNS} FROM ${rowPlace} FORCE INDEX (idx_place_snapshot_task)
+  WHERE ${rowPlace.snapshotTaskId} IN (?) AND ${rowPlace.place} IN (${placesNamed(WAITING_FOR_SNAPSHOT)}) FOR UPDATE`;
 /** The rows are sent as JSON, because they may exist only in memory. `ordinal` is their position in it, from 1. */
-const BILLS_AND_SNAPSHOTS = typed`SELECT v.n ${AS.numeric('ordinal')}, ${otherWriter(v)},
-    ${s.id} ${AS.textOrNull('snapshotId')}
+const BILLS_AND_SNAPSHOTS = typed`SELECT v.n ${AS.numeric('ordinal')}, ${otherWriter(jsonRow)},
+    ${snapshot.id} ${AS.textOrNull('snapshotId')}
   FROM JSON_TABLE(?, '$[*]' COLUMNS (n FOR ORDINALITY, diffId BIGINT UNSIGNED PATH '$[0]',
                                      billId BIGINT UNSIGNED PATH '$[1]', pushId BIGINT UNSIGNED PATH '$[2]',
                                      rowNo INT UNSIGNED PATH '$[3]')) v
-  STRAIGHT_JOIN ${d} ON ${d.id} = v.diffId
-  STRAIGHT_JOIN ${b} ON ${b.id} = v.billId
-  LEFT JOIN ${s} ON ${s.partnerOrgId} = ${d.partnerOrgId} AND ${s.platformStationId} = ${d.stationId}
-   AND ${s.billYearMonth} = ${d.shareMonth}`;
+  STRAIGHT_JOIN ${difference} ON ${difference.id} = v.diffId
+  STRAIGHT_JOIN ${bill} ON ${bill.id} = v.billId
+  LEFT JOIN ${snapshot}
+    ON ${snapshot.partnerOrgId} = ${difference.partnerOrgId} AND ${snapshot.platformStationId} = ${difference.stationId}
+   AND ${snapshot.billYearMonth} = ${difference.shareMonth}`;
 
 /**
  * Ends the rows that waited for these snapshot tasks, up to the claimed generation (SNP-3, SNP-4). A row becomes

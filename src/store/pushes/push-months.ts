@@ -3,12 +3,12 @@ import { Push, PushedRow, PushMonth } from '../entities/push.ts';
 import type { Sql } from '../sql.ts';
 import { alias, columnNames, pick, picked, tableName, typed } from '../statement.ts';
 
-const m = alias(PushMonth, 'm');
+const pushMonth = alias(PushMonth, 'm');
 const pushMonths = alias(PushMonth);
 const pushesTable = alias(Push);
 const sentRows = alias(PushedRow);
 /** The columns of the subquery `p`. */
-const p = picked(Push, 'p');
+const push = picked(Push, 'p');
 
 export async function insertPushMonths(db: Sql, pushId: string, months: readonly string[]): Promise<void> {
   if (months.length === 0) return;
@@ -34,12 +34,12 @@ export async function addMissingPushMonths(
   limit: number,
 ): Promise<void> {
   const pushes = await db.many(
-    typed`SELECT ${pick(p, 'pushId')}
+    typed`SELECT ${pick(push, 'pushId')}
        FROM (SELECT ${pick(pushesTable, 'pushId', 'acceptedCount', 'retiredAt')} FROM ${pushesTable}
               ${beforePushId === null ? '' : `WHERE ${pushesTable.pushId} < ?`}
               ORDER BY ${pushesTable.pushId} DESC LIMIT ${limit}) p
-      WHERE ${p.acceptedCount} > 0 AND ${p.retiredAt} IS NULL
-        AND NOT EXISTS (SELECT 1 FROM ${m} WHERE ${m.pushId} = ${p.pushId})
+      WHERE ${push.acceptedCount} > 0 AND ${push.retiredAt} IS NULL
+        AND NOT EXISTS (SELECT 1 FROM ${pushMonth} WHERE ${pushMonth.pushId} = ${push.pushId})
       LIMIT ${PUSHES_AT_ONCE_MAX}`,
     beforePushId === null ? [] : [beforePushId],
   );

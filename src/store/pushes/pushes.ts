@@ -9,8 +9,8 @@ import type { Sql } from '../sql.ts';
 import { AS, alias, columnNames, type Picked, pick, tableName, typed } from '../statement.ts';
 
 const installation = alias(Installation);
-const o = alias(PartnerTable, 'o');
-const p = alias(Push, 'p');
+const partner = alias(PartnerTable, 'o');
+const storedPush = alias(Push, 'p');
 const partners = alias(PartnerTable);
 const pushes = alias(Push);
 
@@ -120,8 +120,10 @@ export async function findPartnerOfPush(
   pushId: string,
 ): Promise<{ readonly partnerOrgId: string; readonly name: string }> {
   return sql.one(
-    typed`SELECT ${pick(p, 'partnerOrgId')}, COALESCE(${o.name}, ${p.partnerOrgId}) ${AS.text('name')}
-       FROM ${p} LEFT JOIN ${o} ON ${o.partnerOrgId} = ${p.partnerOrgId} WHERE ${p.pushId} = ?`,
+    typed`SELECT ${pick(storedPush, 'partnerOrgId')},
+                 COALESCE(${partner.name}, ${storedPush.partnerOrgId}) ${AS.text('name')}
+       FROM ${storedPush} LEFT JOIN ${partner} ON ${partner.partnerOrgId} = ${storedPush.partnerOrgId}
+      WHERE ${storedPush.pushId} = ?`,
     [pushId],
   );
 }

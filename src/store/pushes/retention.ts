@@ -32,24 +32,24 @@ import { placesNamed } from './place-lists.ts';
 import { wroteBill } from './station-units.ts';
 
 // An alias without an SQL name writes its columns without a prefix. It is for statements on a single table.
-const a = alias(PartnerAccount, 'a');
-const b = alias(PartnerBill, 'b');
-const h = alias(DiffHandover, 'h');
+const account = alias(PartnerAccount, 'a');
+const bill = alias(PartnerBill, 'b');
+const handover = alias(DiffHandover, 'h');
 const handovers = alias(DiffHandover);
-const i = alias(PushIdentity, 'i');
+const identity = alias(PushIdentity, 'i');
 const identities = alias(PushIdentity);
-const o = alias(AccountOutcome, 'o');
-const opened = alias(OpenPush);
+const outcome = alias(AccountOutcome, 'o');
+const openPushes = alias(OpenPush);
 const outcomesTable = alias(AccountOutcome);
-const p = alias(Push, 'p');
+const storedPush = alias(Push, 'p');
 const placesTable = alias(PushedRowPlace);
 const pushes = alias(Push);
-const r = alias(PushedRow, 'r');
-const sentRows = alias(PushedRow);
+const pushedRow = alias(PushedRow, 'r');
+const pushedRows = alias(PushedRow);
 const stopRequests = alias(TaskStopRequest);
-const t = alias(Task, 't');
+const task = alias(Task, 't');
 const tasks = alias(Task);
-const w = alias(PushedRowPlace, 'w');
+const rowPlace = alias(PushedRowPlace, 'w');
 
 /** A push whose identity expired long enough ago, and whose rows still exist. */
 export interface ExpiredPush
@@ -89,27 +89,31 @@ export async function listExpiredPushes(
  * id. IDENTITY_LIVE has the current time as a second one.
  */
 const KEEP_REASON_QUERIES: Readonly<Record<KeepReason, string>> = {
-  IDENTITY_LIVE: `SELECT 1 FROM ${p} JOIN ${i}
-      ON ${i.partnerOrgId} = ${p.partnerOrgId} AND ${i.idempotencyKey} = ${p.idempotencyKey}
-     WHERE ${p.pushId} = ? AND ${i.pushId} = ${p.pushId} AND ${i.expiresAt} > ?`,
-  OPEN: `SELECT 1 FROM ${opened} WHERE ${opened.pushId} = ?`,
+  IDENTITY_LIVE: `SELECT 1 FROM ${storedPush} JOIN ${identity}
+      ON ${identity.partnerOrgId} = ${storedPush.partnerOrgId}
+     AND ${identity.idempotencyKey} = ${storedPush.idempotencyKey}
+     WHERE ${storedPush.pushId} = ? AND ${identity.pushId} = ${storedPush.pushId} AND ${identity.expiresAt} > ?`,
+  OPEN: `SELECT 1 FROM ${openPushes} WHERE ${openPushes.pushId} = ?`,
   TASK_UNFINISHED: `SELECT 1 FROM ${tasks}
      WHERE ${tasks.pushId} = ? AND ${isUnfinished(tasks)}`,
-  HANDOVER_OPEN: `SELECT 1 FROM ${p} JOIN ${h} FORCE INDEX (idx_handover_open)
-      ON ${h.partnerOrgId} = ${p.partnerOrgId} AND ${h.messageTaskId} = ${NO_MESSAGE} AND ${h.pushId} = ${p.pushId}
-     WHERE ${p.pushId} = ?`,
+  HANDOVER_OPEN: `SELECT 1 FROM ${storedPush} JOIN ${handover} FORCE INDEX (idx_handover_open)
+      ON ${handover.partnerOrgId} = ${storedPush.partnerOrgId} AND ${handover.messageTaskId} = ${NO_MESSAGE}
+     AND ${handover.pushId} = ${storedPush.pushId}
+     WHERE ${storedPush.pushId} = ?`,
   ROW_MAY_GO_ON: `SELECT 1 FROM ${placesTable}
      WHERE ${placesTable.pushId} = ? AND ${placesTable.place} IN (${placesNamed(PLACES_THAT_MAY_GO_ON)})`,
   // A cancelled or skipped row is the only record of why its bill is missing or was not processed. It is kept
   // while there is no bill, or while this row is the last one that wrote it.
-  ROW_EXPLAINS: `SELECT 1 FROM ${w}
-      JOIN ${r} ON ${r.pushId} = ${w.pushId} AND ${r.rowNo} = ${w.rowNo}
-      JOIN ${p} ON ${p.pushId} = ${w.pushId}
-      LEFT JOIN ${a}
-        ON ${a.partnerOrgId} = ${p.partnerOrgId} AND ${a.partnerStationNo} = ${r.partnerStationNo}
-      LEFT JOIN ${b} ON ${b.customerAccountId} = ${a.id} AND ${b.billYearMonth} = ${r.billYearMonth}
-     WHERE ${w.pushId} = ? AND ${w.place} IN (${placesNamed(PLACES_THAT_EXPLAIN)})
-       AND (${b.id} IS NULL OR ${wroteBill(w)})`,
+  ROW_EXPLAINS: `SELECT 1 FROM ${rowPlace}
+      JOIN ${pushedRow} ON ${pushedRow.pushId} = ${rowPlace.pushId} AND ${pushedRow.rowNo} = ${rowPlace.rowNo}
+      JOIN ${storedPush} ON ${storedPush.pushId} = ${rowPlace.pushId}
+      LEFT JOIN ${account}
+        ON ${account.partnerOrgId} = ${storedPush.partnerOrgId}
+       AND ${account.partnerStationNo} = ${pushedRow.partnerStationNo}
+      LEFT JOIN ${bill}
+        ON ${bill.customerAccountId} = ${account.id} AND ${bill.billYearMonth} = ${pushedRow.billYearMonth}
+     WHERE ${rowPlace.pushId} = ? AND ${rowPlace.place} IN (${placesNamed(PLACES_THAT_EXPLAIN)})
+       AND (${bill.id} IS NULL OR ${wroteBill(rowPlace)})`,
 };
 
 /** The first reason to keep the push's rows. Null if nothing can create them again or refer to them any more. */
@@ -164,7 +168,8 @@ export const PUSH_REMOVALS: readonly PushRemoval[] = [
 /** A row and its place are deleted together, because every row must have a place (COV-2). */
 async function removeRows(sql: Sql, pushId: string, limit: number): Promise<Removal> {
   const last = await sql.maybeOne(
-    typed`SELECT ${pick(sentRows, 'rowNo')} FROM ${sentRows} WHERE ${sentRows.pushId} = ? ORDER BY ${sentRows.rowNo}
+    typed`SELECT ${pick(pushedRows, 'rowNo')} FROM ${pushedRows} WHERE ${pushedRows.pushId} = ?
+           ORDER BY ${pushedRows.rowNo}
       LIMIT 1 OFFSET ${limit - 1}`,
     [pushId],
   );
@@ -175,14 +180,14 @@ async function removeRows(sql: Sql, pushId: string, limit: number): Promise<Remo
     `DELETE FROM ${placesTable} WHERE ${placesTable.pushId} = ? ${upTo}`,
     values,
   );
-  const rows = await sql.change(`DELETE FROM ${sentRows} WHERE ${sentRows.pushId} = ? ${upTo}`, values);
+  const rows = await sql.change(`DELETE FROM ${pushedRows} WHERE ${pushedRows.pushId} = ? ${upTo}`, values);
   return { removed: { pushed_row_place: places, pushed_row: rows }, more: last !== null };
 }
 
 async function removeOutcomes(sql: Sql, pushId: string, limit: number): Promise<Removal> {
   const found = await sql.many(
-    typed`SELECT ${pick(o, 'id')} FROM ${t} JOIN ${o} ON ${o.taskId} = ${t.id}
-      WHERE ${t.pushId} = ? AND ${t.stage} = 'account-shard' LIMIT ${limit}`,
+    typed`SELECT ${pick(outcome, 'id')} FROM ${task} JOIN ${outcome} ON ${outcome.taskId} = ${task.id}
+      WHERE ${task.pushId} = ? AND ${task.stage} = 'account-shard' LIMIT ${limit}`,
     [pushId],
   );
   return removeByKey(sql, outcomesTable, outcomesTable.id, found, limit);
@@ -190,8 +195,9 @@ async function removeOutcomes(sql: Sql, pushId: string, limit: number): Promise<
 
 async function removeHandovers(sql: Sql, pushId: string, limit: number): Promise<Removal> {
   const found = await sql.many(
-    typed`SELECT ${h.stationTaskId.as('id')} FROM ${t} JOIN ${h} ON ${h.stationTaskId} = ${t.id}
-      WHERE ${t.pushId} = ? AND ${t.stage} = 'bill-station' LIMIT ${limit}`,
+    typed`SELECT ${handover.stationTaskId.as('id')} FROM ${task}
+            JOIN ${handover} ON ${handover.stationTaskId} = ${task.id}
+      WHERE ${task.pushId} = ? AND ${task.stage} = 'bill-station' LIMIT ${limit}`,
     [pushId],
   );
   return removeByKey(sql, handovers, handovers.stationTaskId, found, limit);

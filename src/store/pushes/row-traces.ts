@@ -21,12 +21,12 @@ const bill = alias(PartnerBill, 'bill');
 const difference = alias(IncomeDifference, 'difference');
 const handover = alias(DiffHandover, 'handover');
 const rowPlace = alias(PushedRowPlace, 'row_place');
-const latest = alias(AccountOutcome, 'latest');
+const anyOutcome = alias(AccountOutcome, 'latest');
 const differenceTask = alias(Task, 'message');
 const outcome = alias(AccountOutcome, 'outcome');
 const places = alias(PushedRowPlace);
 const push = alias(Push, 'push');
-const selected = alias(StationSelectionItem);
+const selectionItem = alias(StationSelectionItem);
 const sent = alias(PushedRow, 'sent');
 const snapshotTask = alias(Task, 'snapshot');
 const stationTask = alias(Task, 'station');
@@ -52,8 +52,8 @@ const OF_STATIONS = `AND ${places.rowNo} IN
      JOIN ${mapping} ON ${mapping.partnerOrgId} = ${push.partnerOrgId}
      JOIN ${rowOfStation} ON ${rowOfStation.pushId} = ${push.pushId}
        AND ${rowOfStation.partnerStationNo} = ${mapping.partnerStationNo}
-    WHERE ${push.pushId} = ? AND ${mapping.id} IN (SELECT ${selected.stationMappingId} FROM ${selected}
-                                                   WHERE ${selected.selectionId} = ?))`;
+    WHERE ${push.pushId} = ? AND ${mapping.id} IN (SELECT ${selectionItem.stationMappingId} FROM ${selectionItem}
+                                                   WHERE ${selectionItem.selectionId} = ?))`;
 
 /** Ascending by row number. The page is selected in the small table of places first; the rest is found by key. */
 export async function listTracedRows(sql: Sql, pushId: string, page: TracePage): Promise<TracedRow[]> {
@@ -109,9 +109,9 @@ export async function listTracedRows(sql: Sql, pushId: string, page: TracePage):
        LEFT JOIN ${differenceTask} ON ${differenceTask.id} = ${handover.messageTaskId}
        LEFT JOIN ${accountTask} ON ${accountTask.id} = ${rowPlace.accountTaskId}
        LEFT JOIN ${outcome}
-              ON ${outcome.id} = (SELECT MAX(${latest.id}) FROM ${latest}
-                                WHERE ${latest.taskId} = ${rowPlace.accountTaskId}
-                                  AND ${latest.platformStationId} =
+              ON ${outcome.id} = (SELECT MAX(${anyOutcome.id}) FROM ${anyOutcome}
+                                WHERE ${anyOutcome.taskId} = ${rowPlace.accountTaskId}
+                                  AND ${anyOutcome.platformStationId} =
                                       COALESCE(${difference.stationId}, ${handover.platformStationId}))
        LEFT JOIN ${snapshotTask} ON ${snapshotTask.id} = ${rowPlace.snapshotTaskId}
       ORDER BY ${rowPlace.rowNo}`,

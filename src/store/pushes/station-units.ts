@@ -13,14 +13,14 @@ import { inRanges, type RowRange } from '../row-ranges.ts';
 import type { Sql } from '../sql.ts';
 import { AS, alias, type Columns, type Picked, pick, type Statement, typed } from '../statement.ts';
 
-const a = alias(PartnerAccount, 'a');
-const b = alias(PartnerBill, 'b');
-const l = alias(BillLock, 'l');
-const m = alias(StationMappingTable, 'm');
+const account = alias(PartnerAccount, 'a');
+const partnerBill = alias(PartnerBill, 'b');
+const lock = alias(BillLock, 'l');
+const mapping = alias(StationMappingTable, 'm');
 const mappings = alias(StationMappingTable);
-const p = alias(Push, 'p');
-const pa = alias(PartnerTable, 'pa');
-const r = alias(PushedRow, 'r');
+const push = alias(Push, 'p');
+const partner = alias(PartnerTable, 'pa');
+const pushedRow = alias(PushedRow, 'r');
 
 export interface MappedStation
   extends Picked<typeof mappings, 'partnerStationNo' | 'partnerStationId' | 'projectCompanyId'> {
@@ -71,32 +71,32 @@ export async function listStationsMappedTo(
   return new Map(rows.map((row) => [row.platformStationId, row]));
 }
 
-export const ROWS_WITH_PUSH = `${r} JOIN ${p} ON ${p.pushId} = ${r.pushId}`;
+export const ROWS_WITH_PUSH = `${pushedRow} JOIN ${push} ON ${push.pushId} = ${pushedRow.pushId}`;
 /**
  * Not for an UPDATE, which locks each row that it reads until the commit. Requests that accept a push or change the
  * partner's slots would wait for the partner's row, or end in a deadlock.
  */
 export const ROWS_WITH_PARTNER = `${ROWS_WITH_PUSH}
-  JOIN ${pa} ON ${pa.partnerOrgId} = ${p.partnerOrgId}`;
+  JOIN ${partner} ON ${partner.partnerOrgId} = ${push.partnerOrgId}`;
 /** The row's `dataVersion`; 0 unless the partner is set up to send versions (STA-11). */
-export const ROW_VERSION = `IF(${pa.versioned} = 1, COALESCE(${r.dataVersion}, 0), 0)`;
+export const ROW_VERSION = `IF(${partner.versioned} = 1, COALESCE(${pushedRow.dataVersion}, 0), 0)`;
 /** This and `BILL_OF_ROW` follow a JOIN keyword. Before the station is written, account and bill may not exist. */
-export const ACCOUNT_OF_ROW = `${a} ON ${a.partnerOrgId} = ${p.partnerOrgId}
-                            AND ${a.partnerStationNo} = ${r.partnerStationNo}`;
-export const BILL_OF_ROW = `${b} ON ${b.customerAccountId} = ${a.id}
-                         AND ${b.billYearMonth} = ${r.billYearMonth}`;
+export const ACCOUNT_OF_ROW = `${account} ON ${account.partnerOrgId} = ${push.partnerOrgId}
+                            AND ${account.partnerStationNo} = ${pushedRow.partnerStationNo}`;
+export const BILL_OF_ROW = `${partnerBill} ON ${partnerBill.customerAccountId} = ${account.id}
+                         AND ${partnerBill.billYearMonth} = ${pushedRow.billYearMonth}`;
 
 /** The SQL condition that this pushed row is the last one that wrote this bill (STA-12). */
 export function wroteBill(
   row: Readonly<Record<'pushId' | 'rowNo', Statement>>,
-  bill: Columns<'pushId' | 'pushRowNo'> = b,
+  bill: Columns<'pushId' | 'pushRowNo'> = partnerBill,
 ): string {
   return `(${bill.pushId} = ${row.pushId.text} AND ${bill.pushRowNo} = ${row.rowNo.text})`;
 }
 
 /** Both columns can be null only in refused rows. */
 export type LockedMonth = Readonly<
-  Record<keyof Picked<typeof r, 'partnerStationNo' | 'billYearMonth'>, string>
+  Record<keyof Picked<typeof pushedRow, 'partnerStationNo' | 'billYearMonth'>, string>
 >;
 
 /**
@@ -104,19 +104,21 @@ export type LockedMonth = Readonly<
  * outdated row in a locked month blocks nothing (DEC-19).
  */
 export async function listLockedMonths(sql: Sql, ranges: readonly RowRange[]): Promise<LockedMonth[]> {
-  const where = inRanges(r, ranges);
+  const where = inRanges(pushedRow, ranges);
   return sql.many<LockedMonth>(
-    typed`SELECT DISTINCT ${pick(r, 'partnerStationNo', 'billYearMonth')}
+    typed`SELECT DISTINCT ${pick(pushedRow, 'partnerStationNo', 'billYearMonth')}
        FROM ${ROWS_WITH_PARTNER}
-       JOIN ${m} ON ${m.partnerOrgId} = ${p.partnerOrgId} AND ${m.partnerStationNo} = ${r.partnerStationNo}
-       JOIN ${l}
-         ON ${l.platformStationId} = ${m.platformStationId} AND ${l.billYearMonth} = ${r.billYearMonth}
-        AND ${isLive(l)}
+       JOIN ${mapping} ON ${mapping.partnerOrgId} = ${push.partnerOrgId}
+        AND ${mapping.partnerStationNo} = ${pushedRow.partnerStationNo}
+       JOIN ${lock}
+         ON ${lock.platformStationId} = ${mapping.platformStationId}
+        AND ${lock.billYearMonth} = ${pushedRow.billYearMonth}
+        AND ${isLive(lock)}
        LEFT JOIN ${ACCOUNT_OF_ROW}
        LEFT JOIN ${BILL_OF_ROW}
-      WHERE ${where.condition} AND ${r.accepted} = 1
-        AND (${b.id} IS NULL OR ${b.dataVersion} < ${ROW_VERSION}
-             OR (${b.dataVersion} = ${ROW_VERSION} AND ${b.acceptNo} <= ${p.acceptNo}))`,
+      WHERE ${where.condition} AND ${pushedRow.accepted} = 1
+        AND (${partnerBill.id} IS NULL OR ${partnerBill.dataVersion} < ${ROW_VERSION}
+             OR (${partnerBill.dataVersion} = ${ROW_VERSION} AND ${partnerBill.acceptNo} <= ${push.acceptNo}))`,
     where.values,
   );
 }

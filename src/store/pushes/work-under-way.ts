@@ -14,14 +14,14 @@ import type { Sql } from '../sql.ts';
 import { AS, alias, pick, typed } from '../statement.ts';
 import { isUnfinished } from '../tasks/task-conditions.ts';
 
-const h = alias(DiffHandover, 'h');
-const p = alias(Push, 'p');
-const r = alias(PushedRow, 'r');
-const t = alias(Task, 't');
+const handover = alias(DiffHandover, 'h');
+const push = alias(Push, 'p');
+const pushedRow = alias(PushedRow, 'r');
+const task = alias(Task, 't');
 const tasks = alias(Task);
-const w = alias(PushedRowPlace, 'w');
+const rowPlace = alias(PushedRowPlace, 'w');
 
-const UNFINISHED = isUnfinished(t);
+const UNFINISHED = isUnfinished(task);
 /** A row whose comparison has failed counts too: its task is unfinished and may still change the difference. */
 const IN_PROGRESS = [Place.STATION_PENDING, Place.DIFF_PENDING, Place.DIFF_FAILED, Place.ACCOUNT_PENDING];
 
@@ -31,13 +31,14 @@ const IN_PROGRESS = [Place.STATION_PENDING, Place.DIFF_PENDING, Place.DIFF_FAILE
  */
 export async function listUnfinishedPushes(sql: Sql, partnerOrgId: string): Promise<string[]> {
   const rows = await sql.many(
-    typed`SELECT ${pick(p, 'pushId')} FROM ${p}
-      WHERE ${p.partnerOrgId} = ? AND ${p.retiredAt} IS NULL AND EXISTS (
-            SELECT 1 FROM ${t} FORCE INDEX (idx_task_push)
-             WHERE ${t.pushId} = ${p.pushId}
-               AND ${t.stage} IN ('bill-station', 'income-diff', 'account-shard') AND ${UNFINISHED})
+    typed`SELECT ${pick(push, 'pushId')} FROM ${push}
+      WHERE ${push.partnerOrgId} = ? AND ${push.retiredAt} IS NULL AND EXISTS (
+            SELECT 1 FROM ${task} FORCE INDEX (idx_task_push)
+             WHERE ${task.pushId} = ${push.pushId}
+               AND ${task.stage} IN ('bill-station', 'income-diff', 'account-shard') AND ${UNFINISHED})
      UNION
-     SELECT ${h.pushId} FROM ${h} WHERE ${h.partnerOrgId} = ? AND ${h.messageTaskId} = ${NO_MESSAGE}`,
+     SELECT ${handover.pushId} FROM ${handover}
+      WHERE ${handover.partnerOrgId} = ? AND ${handover.messageTaskId} = ${NO_MESSAGE}`,
     [partnerOrgId, partnerOrgId],
   );
   return rows.map((row) => row.pushId);
@@ -54,11 +55,12 @@ export async function listRowsInProgress(
 ): Promise<Set<string>> {
   const ranges = await listStationRanges(sql, pushIds, partnerStationNos);
   if (ranges.length === 0) return new Set();
-  const where = inRanges(w, ranges);
+  const where = inRanges(rowPlace, ranges);
   const rows = await sql.many<{ partnerStationNo: string; billYearMonth: string }>(
-    typed`SELECT DISTINCT ${pick(r, 'partnerStationNo', 'billYearMonth')}
-       FROM ${w} JOIN ${r} ON ${r.pushId} = ${w.pushId} AND ${r.rowNo} = ${w.rowNo}
-      WHERE ${where.condition} AND ${w.place} IN (${places.join(', ')})`,
+    typed`SELECT DISTINCT ${pick(pushedRow, 'partnerStationNo', 'billYearMonth')}
+       FROM ${rowPlace}
+       JOIN ${pushedRow} ON ${pushedRow.pushId} = ${rowPlace.pushId} AND ${pushedRow.rowNo} = ${rowPlace.rowNo}
+      WHERE ${where.condition} AND ${rowPlace.place} IN (${places.join(', ')})`,
     where.values,
   );
   return new Set(rows.map((row) => `${row.partnerStationNo}/${row.billYearMonth}`));
@@ -90,9 +92,9 @@ export async function listDifferencesAwaitingSnapshot(
 ): Promise<string[]> {
   if (snapshotCodes.length === 0 || diffIds.length === 0) return [];
   const rows = await sql.many<{ diffId: string }>(
-    typed`SELECT DISTINCT ${pick(w, 'diffId')} FROM ${t}
-       JOIN ${w} FORCE INDEX (idx_place_snapshot_task) ON ${w.snapshotTaskId} = ${t.id}
-      WHERE ${t.taskCode} IN (?) AND ${w.place} = ${Place.SNAPSHOT_PENDING} AND ${w.diffId} IN (?)`,
+    typed`SELECT DISTINCT ${pick(rowPlace, 'diffId')} FROM ${task}
+       JOIN ${rowPlace} FORCE INDEX (idx_place_snapshot_task) ON ${rowPlace.snapshotTaskId} = ${task.id}
+      WHERE ${task.taskCode} IN (?) AND ${rowPlace.place} = ${Place.SNAPSHOT_PENDING} AND ${rowPlace.diffId} IN (?)`,
     [snapshotCodes, diffIds],
   );
   return rows.map((row) => row.diffId);
@@ -111,9 +113,9 @@ export async function listDifferencesToRefresh(
   if (diffIds.length === 0) return [];
   const rows = await sql.many(
     typed`SELECT DISTINCT f.diffId ${AS.text('diffId')}
-       FROM ${t} FORCE INDEX (idx_task_push)
-       JOIN JSON_TABLE(${t.taskData}, '$.differenceFactIds[*]' COLUMNS (diffId BIGINT UNSIGNED PATH '$')) f
-      WHERE ${t.pushId} IN (?) AND ${t.stage} = 'account-shard' AND ${UNFINISHED} AND ${t.partnerOrgId} = ?
+       FROM ${task} FORCE INDEX (idx_task_push)
+       JOIN JSON_TABLE(${task.taskData}, '$.differenceFactIds[*]' COLUMNS (diffId BIGINT UNSIGNED PATH '$')) f
+      WHERE ${task.pushId} IN (?) AND ${task.stage} = 'account-shard' AND ${UNFINISHED} AND ${task.partnerOrgId} = ?
         AND f.diffId IN (?)`,
     [[NO_PUSH, ...pushIds], partnerOrgId, diffIds],
   );

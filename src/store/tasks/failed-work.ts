@@ -8,27 +8,28 @@ import { alias, pick, type RowOf, sql, verbatim, where } from '../statement.ts';
 import { mayBeAttempted } from './task-conditions.ts';
 import type { TaskRow } from './tasks.ts';
 
-const c = alias(PushCompletion, 'c');
-const o = alias(OpenPush, 'o');
-const p = alias(Push, 'p');
-const r = alias(PushedRow, 'r');
-const t = alias(Task, 't');
+const completion = alias(PushCompletion, 'c');
+const openPush = alias(OpenPush, 'o');
+const push = alias(Push, 'p');
+const pushedRow = alias(PushedRow, 'r');
+const task = alias(Task, 't');
 
 /**
  * Pushes that may have failed rows: those in progress, and completed ones with other exceptions than the rows that were
  * refused on arrival. A retired push is left out, because its rows are being removed or are gone.
  */
-const MAY_HAVE_FAILED = sql`${p.retiredAt} IS NULL AND (
-  EXISTS (SELECT 1 FROM ${o} WHERE ${o.pushId} = ${p.pushId})
-  OR EXISTS (SELECT 1 FROM ${c} WHERE ${c.pushId} = ${p.pushId} AND ${c.exceptionCount} > ${p.refusedCount}))`;
+const MAY_HAVE_FAILED = sql`${push.retiredAt} IS NULL AND (
+  EXISTS (SELECT 1 FROM ${openPush} WHERE ${openPush.pushId} = ${push.pushId})
+  OR EXISTS (SELECT 1 FROM ${completion}
+               WHERE ${completion.pushId} = ${push.pushId} AND ${completion.exceptionCount} > ${push.refusedCount}))`;
 
 /** @param partnerOrgId null for all partners */
 export async function listPushesWithFailures(db: Sql, partnerOrgId: string | null): Promise<string[]> {
   const index = verbatim(partnerOrgId === null ? 'PRIMARY' : 'idx_push_partner');
-  const ofPartner = partnerOrgId === null ? null : sql`${p.partnerOrgId} = ${partnerOrgId}`;
+  const ofPartner = partnerOrgId === null ? null : sql`${push.partnerOrgId} = ${partnerOrgId}`;
   const rows = await db.many(
-    sql`SELECT ${pick(p, 'pushId')} FROM ${p} FORCE INDEX (${index}) ${where([ofPartner, MAY_HAVE_FAILED])}
-         ORDER BY ${p.pushId}`,
+    sql`SELECT ${pick(push, 'pushId')} FROM ${push} FORCE INDEX (${index}) ${where([ofPartner, MAY_HAVE_FAILED])}
+         ORDER BY ${push.pushId}`,
   );
   return rows.map((row) => row.pushId);
 }
@@ -39,11 +40,11 @@ export async function listPushesOfStation(
   station: { readonly partnerOrgId: string; readonly partnerStationNo: string },
 ): Promise<string[]> {
   const rows = await db.many(
-    sql`SELECT DISTINCT ${pick(p, 'pushId')} FROM ${r} FORCE INDEX (idx_pushed_row_station)
-          JOIN ${p} ON ${p.pushId} = ${r.pushId}
-         WHERE ${r.partnerStationNo} = ${station.partnerStationNo}
-           AND ${p.partnerOrgId} = ${station.partnerOrgId}
-           AND ${MAY_HAVE_FAILED} ORDER BY ${p.pushId}`,
+    sql`SELECT DISTINCT ${pick(push, 'pushId')} FROM ${pushedRow} FORCE INDEX (idx_pushed_row_station)
+          JOIN ${push} ON ${push.pushId} = ${pushedRow.pushId}
+         WHERE ${pushedRow.partnerStationNo} = ${station.partnerStationNo}
+           AND ${push.partnerOrgId} = ${station.partnerOrgId}
+           AND ${MAY_HAVE_FAILED} ORDER BY ${push.pushId}`,
   );
   return rows.map((row) => row.pushId);
 }
@@ -52,7 +53,7 @@ export async function listPushesOfStation(
 export type RetriableTask = Pick<TaskRow, keyof RowOf<typeof RETRIABLE>>;
 
 const RETRIABLE = pick(
-  t,
+  task,
   'id',
   'taskCode',
   'partnerOrgId',
@@ -66,7 +67,7 @@ const RETRIABLE = pick(
 
 export async function listTasksByCode(db: Sql, codes: readonly string[]): Promise<RetriableTask[]> {
   if (codes.length === 0) return [];
-  const rows = await db.many(sql`SELECT ${RETRIABLE} FROM ${t} WHERE ${t.taskCode} IN (${codes})`);
+  const rows = await db.many(sql`SELECT ${RETRIABLE} FROM ${task} WHERE ${task.taskCode} IN (${codes})`);
   return rows as RetriableTask[];
 }
 
@@ -86,15 +87,15 @@ export async function listPermanentlyFailedTasks(
 ): Promise<RetriableTask[]> {
   const { stages, partnerOrgId, pushId, errorCode } = filter;
   const conditions = [
-    sql`${t.failed} = 1 AND ${t.stage} IN (${stages}) AND ${t.id} > ${page.afterId}`,
-    sql`NOT ${verbatim(mayBeAttempted(t))}`,
-    partnerOrgId === null ? null : sql`${t.partnerOrgId} = ${partnerOrgId}`,
-    pushId === null ? null : sql`${t.pushId} = ${pushId}`,
-    errorCode === null ? null : sql`${t.errorCode} = ${errorCode}`,
+    sql`${task.failed} = 1 AND ${task.stage} IN (${stages}) AND ${task.id} > ${page.afterId}`,
+    sql`NOT ${verbatim(mayBeAttempted(task))}`,
+    partnerOrgId === null ? null : sql`${task.partnerOrgId} = ${partnerOrgId}`,
+    pushId === null ? null : sql`${task.pushId} = ${pushId}`,
+    errorCode === null ? null : sql`${task.errorCode} = ${errorCode}`,
   ];
   const rows = await db.many(
-    sql`SELECT ${RETRIABLE} FROM ${t} FORCE INDEX (idx_task_failed) ${where(conditions)}
-         ORDER BY ${t.id} LIMIT ${verbatim(page.limit)}`,
+    sql`SELECT ${RETRIABLE} FROM ${task} FORCE INDEX (idx_task_failed) ${where(conditions)}
+         ORDER BY ${task.id} LIMIT ${verbatim(page.limit)}`,
   );
   return rows as RetriableTask[];
 }

@@ -21,16 +21,17 @@ import type { Sql, SqlValue } from '../sql.ts';
 import { AS, alias, type Statement, sql as statement, typed, valueById, verbatim } from '../statement.ts';
 import { TASK_COLUMNS, type TaskRow } from './tasks.ts';
 
-const c = alias(StageControlTable, 'c');
-const p = alias(PartnerTable, 'p');
-const t = alias(Task);
+const stageControl = alias(StageControlTable, 'c');
+const partner = alias(PartnerTable, 'p');
+const taskTable = alias(Task);
 
 /** A due task, and how long it has been due, in microseconds by the database's clock. */
 export type DueTask = TaskRow & { readonly waitedUs: string };
 
-const IS_DUE = `(${t.claimable} = 1 AND ${t.nextExecuteTime} <= NOW(3))`;
+const IS_DUE = `(${taskTable.claimable} = 1 AND ${taskTable.nextExecuteTime} <= NOW(3))`;
 /** The parameter is `among.renewed` of `lockDueTasks`. */
-const IS_RENEWED = `(${t.id} IN (?) AND ${t.activation} = ${Activation.ACTIVE} AND ${t.delFlag} = 0)`;
+const IS_RENEWED = `(${taskTable.id} IN (?) AND ${taskTable.activation} = ${Activation.ACTIVE}
+                       AND ${taskTable.delFlag} = 0)`;
 
 /**
  * Locks the due tasks of one partner at one stage, in the order of the claiming index (ENG-8). Skips rows that another
@@ -54,14 +55,20 @@ export async function lockDueTasks(
   const except = where.except ?? [];
   const { among } = where;
   return sql.many<DueTask>(
-    typed`SELECT ${TASK_COLUMNS}, TIMESTAMPDIFF(MICROSECOND, ${t.nextExecuteTime}, NOW(3)) ${AS.text('waitedUs')}
-       FROM ${t} FORCE INDEX (${among === undefined ? 'idx_task_claim' : 'PRIMARY'})
-      WHERE ${among === undefined ? IS_DUE : `${t.id} IN (?) AND (${IS_DUE} OR ${IS_RENEWED})`}
-        AND ${t.stage} = ? AND ${t.partnerOrgId} = ?
-        AND (SELECT COUNT(*) FROM ${c} WHERE ${c.stage} = ? AND ${c.paused} = 1) = 0
-        AND (SELECT COUNT(*) FROM ${p} WHERE ${p.partnerOrgId} = ? AND ${p.paused} = 1) = 0
-        ${except.length === 0 ? '' : `AND ${t.id} NOT IN (?)`}
-      ORDER BY ${among === undefined ? `${t.nextExecuteTime}, ${t.retryCount}, ${t.id}` : t.id}
+    typed`SELECT ${TASK_COLUMNS},
+                 TIMESTAMPDIFF(MICROSECOND, ${taskTable.nextExecuteTime}, NOW(3)) ${AS.text('waitedUs')}
+       FROM ${taskTable} FORCE INDEX (${among === undefined ? 'idx_task_claim' : 'PRIMARY'})
+      WHERE ${among === undefined ? IS_DUE : `${taskTable.id} IN (?) AND (${IS_DUE} OR ${IS_RENEWED})`}
+        AND ${taskTable.stage} = ? AND ${taskTable.partnerOrgId} = ?
+        AND (SELECT COUNT(*) FROM ${stageControl} WHERE ${stageControl.stage} = ? AND ${stageControl.paused} = 1) = 0
+        AND (SELECT COUNT(*) FROM ${partner} WHERE ${partner.partnerOrgId} = ? AND ${partner.paused} = 1) = 0
+        ${except.length === 0 ? '' : `AND ${taskTable.id} NOT IN (?)`}
+      ORDER BY ${
+        among === undefined
+          ? `${taskTable.nextExecuteTime}, ${taskTable.retryCount},
+            ${taskTable.id}`
+          : taskTable.id
+      }
       LIMIT ${where.limit} FOR UPDATE SKIP LOCKED`,
     [
       ...(among === undefined ? [] : [among.ids, among.renewed]),
@@ -74,9 +81,12 @@ export async function lockDueTasks(
   );
 }
 
-const RUNNING = `${t.status} = ${TaskStatus.RUNNING}, ${t.runningAttempt} = ${t.runningAttempt} + 1,
-  ${t.claimsWithoutProgress} = ${t.claimsWithoutProgress} + 1, ${t.slotNo} = ?, ${t.slotFence} = ?, ${t.worker} = ?,
-  ${t.errorCode} = NULL, ${t.errorMessage} = NULL, ${t.startedTime} = NOW(3), ${t.updateTime} = NOW(3)`;
+const RUNNING = `${taskTable.status} = ${TaskStatus.RUNNING},
+  ${taskTable.runningAttempt} = ${taskTable.runningAttempt} + 1,
+  ${taskTable.claimsWithoutProgress} = ${taskTable.claimsWithoutProgress} + 1, ${taskTable.slotNo} = ?,
+  ${taskTable.slotFence} = ?, ${taskTable.worker} = ?,
+  ${taskTable.errorCode} = NULL, ${taskTable.errorMessage} = NULL, ${taskTable.startedTime} = NOW(3),
+  ${taskTable.updateTime} = NOW(3)`;
 
 interface Holder {
   readonly slotNo: number;
@@ -91,7 +101,8 @@ export function setRunning({ slotNo, fence, worker }: Holder): Statement {
 
 /** Marks tasks that this transaction has locked as running (ENG-8). */
 export async function markRunning(sql: Sql, ids: readonly string[], holder: Holder): Promise<void> {
-  const { text, values } = statement`UPDATE ${t} SET ${setRunning(holder)} WHERE ${t.id} IN (${ids})`;
+  const { text, values } =
+    statement`UPDATE ${taskTable} SET ${setRunning(holder)} WHERE ${taskTable.id} IN (${ids})`;
   await sql.changeExactly(ids.length, 'claiming tasks', text, values);
 }
 
@@ -104,11 +115,11 @@ export async function postponeUnclaimed(
   await sql.changeExactly(
     1,
     'putting off a task that could not be claimed',
-    `UPDATE ${t}
-        SET ${t.errorCode} = 'NOT_CLAIMED', ${t.errorMessage} = ?,
-            ${t.nextExecuteTime} = NOW(3) + INTERVAL ? MICROSECOND,
-            ${t.updateTime} = NOW(3)
-      WHERE ${t.id} = ?`,
+    `UPDATE ${taskTable}
+        SET ${taskTable.errorCode} = 'NOT_CLAIMED', ${taskTable.errorMessage} = ?,
+            ${taskTable.nextExecuteTime} = NOW(3) + INTERVAL ? MICROSECOND,
+            ${taskTable.updateTime} = NOW(3)
+      WHERE ${taskTable.id} = ?`,
     [wait.message.slice(0, 1000), wait.dueInMs * 1000, id],
   );
 }
@@ -121,9 +132,10 @@ export interface TaskRun {
 
 /** The condition of every write that ends a run: the task is still RUNNING, with the same run number. */
 function runningAs(runs: readonly TaskRun[]): { condition: string; values: SqlValue[] } {
-  const attempt = valueById(t.id, runs, (run) => run.runningAttempt);
+  const attempt = valueById(taskTable.id, runs, (run) => run.runningAttempt);
   return {
-    condition: `${t.id} IN (?) AND ${t.status} = ${TaskStatus.RUNNING} AND ${t.runningAttempt} = ${attempt.text}`,
+    condition: `${taskTable.id} IN (?) AND ${taskTable.status} = ${TaskStatus.RUNNING}
+      AND ${taskTable.runningAttempt} = ${attempt.text}`,
     values: [runs.map((run) => run.id), ...attempt.values],
   };
 }
@@ -132,7 +144,7 @@ function runningAs(runs: readonly TaskRun[]): { condition: string; values: SqlVa
 export async function lockRunningTasks(sql: Sql, runs: readonly TaskRun[]): Promise<TaskRow[]> {
   const { condition, values } = runningAs(runs);
   return sql.many<TaskRow>(
-    typed`SELECT ${TASK_COLUMNS} FROM ${t} WHERE ${condition} ORDER BY ${t.id} FOR UPDATE`,
+    typed`SELECT ${TASK_COLUMNS} FROM ${taskTable} WHERE ${condition} ORDER BY ${taskTable.id} FOR UPDATE`,
     values,
   );
 }
@@ -144,11 +156,12 @@ export async function lockRunningTasks(sql: Sql, runs: readonly TaskRun[]): Prom
  */
 export async function lockClaimedTask(sql: Sql, task: TaskRow): Promise<TaskRow> {
   const locked = await sql.maybeOne<TaskRow>(
-    typed`SELECT ${TASK_COLUMNS} FROM ${t}
-      WHERE ${t.id} = ? AND ${t.delFlag} = 0 AND ${t.taskType} = ? AND ${t.taskCode} = ?
-        AND ${t.status} = ${TaskStatus.RUNNING} AND ${t.worker} = ?
-        AND ${t.runningAttempt} = ? AND ${t.stage} = ? AND ${t.partnerOrgId} = ? AND ${t.slotNo} = ?
-        AND ${t.slotFence} = ? FOR UPDATE`,
+    typed`SELECT ${TASK_COLUMNS} FROM ${taskTable}
+      WHERE ${taskTable.id} = ? AND ${taskTable.delFlag} = 0 AND ${taskTable.taskType} = ? AND ${taskTable.taskCode} = ?
+        AND ${taskTable.status} = ${TaskStatus.RUNNING} AND ${taskTable.worker} = ?
+        AND ${taskTable.runningAttempt} = ? AND ${taskTable.stage} = ? AND ${taskTable.partnerOrgId} = ?
+        AND ${taskTable.slotNo} = ?
+        AND ${taskTable.slotFence} = ? FOR UPDATE`,
     [
       task.id,
       task.taskType,
@@ -166,8 +179,9 @@ export async function lockClaimedTask(sql: Sql, task: TaskRow): Promise<TaskRow>
 }
 
 /** A successful run resets these: the manual request, the times of waiting, and the counts of crashes. */
-const RESET_RUN_STATE = `${t.busySince} = NULL, ${t.outageSince} = NULL, ${t.manuallyDue} = 0, ${t.crashCount} = 0,
-  ${t.claimsWithoutProgress} = 0, ${t.errorCode} = NULL`;
+const RESET_RUN_STATE = `${taskTable.busySince} = NULL, ${taskTable.outageSince} = NULL, ${taskTable.manuallyDue} = 0,
+  ${taskTable.crashCount} = 0,
+  ${taskTable.claimsWithoutProgress} = 0, ${taskTable.errorCode} = NULL`;
 
 export interface Success {
   readonly finalResult: string;
@@ -178,20 +192,23 @@ export interface Success {
 
 /** The assignments of an UPDATE that finishes these tasks. */
 export function setSucceeded(tasks: readonly (Success & { readonly id: string })[]): Statement {
-  const each = (pickValue: (end: Success) => SqlValue) => valueById(t.id, tasks, pickValue);
-  return statement`${t.status} = ${verbatim(TaskStatus.SUCCESS)}, ${t.finalResult} = ${each((end) => end.finalResult)},
-    ${t.result} = ${each((end) => end.result && JSON.stringify(end.result))}, ${verbatim(RESET_RUN_STATE)},
-    ${t.errorMessage} = ${each((end) => end.summary?.slice(0, 1000) ?? null)},
-    ${t.finishedTime} = NOW(3), ${t.updateTime} = NOW(3)`;
+  const each = (pickValue: (end: Success) => SqlValue) => valueById(taskTable.id, tasks, pickValue);
+  return statement`${taskTable.status} = ${verbatim(TaskStatus.SUCCESS)},
+    ${taskTable.finalResult} = ${each((end) => end.finalResult)},
+    ${taskTable.result} = ${each((end) => end.result && JSON.stringify(end.result))}, ${verbatim(RESET_RUN_STATE)},
+    ${taskTable.errorMessage} = ${each((end) => end.summary?.slice(0, 1000) ?? null)},
+    ${taskTable.finishedTime} = NOW(3), ${taskTable.updateTime} = NOW(3)`;
 }
 
 export async function finishIfRunning(sql: Sql, runs: readonly TaskRun[], end: Success): Promise<void> {
   const { condition, values } = runningAs(runs);
   const set = setSucceeded(runs.map(({ id }) => ({ id, ...end })));
-  await sql.changeExactly(runs.length, 'finishing tasks', `UPDATE ${t} SET ${set.text} WHERE ${condition}`, [
-    ...set.values,
-    ...values,
-  ]);
+  await sql.changeExactly(
+    runs.length,
+    'finishing tasks',
+    `UPDATE ${taskTable} SET ${set.text} WHERE ${condition}`,
+    [...set.values, ...values],
+  );
 }
 
 /**
@@ -206,9 +223,9 @@ export async function finishOrRenew(
 ): Promise<number> {
   const { condition, values } = runningAs(runs);
   const set = setSucceeded(runs.map(({ id }) => ({ id, ...end })));
-  const generation = valueById(t.id, runs, (run) => run.requestGeneration);
+  const generation = valueById(taskTable.id, runs, (run) => run.requestGeneration);
   const finished = await sql.change(
-    `UPDATE ${t} SET ${set.text} WHERE ${condition} AND ${t.requestGeneration} = ${generation.text}`,
+    `UPDATE ${taskTable} SET ${set.text} WHERE ${condition} AND ${taskTable.requestGeneration} = ${generation.text}`,
     [...set.values, ...values, ...generation.values],
   );
   const renewed = runs.length - finished;
@@ -216,9 +233,10 @@ export async function finishOrRenew(
     await sql.changeExactly(
       renewed,
       'renewing tasks that were asked for again',
-      `UPDATE ${t}
-          SET ${t.status} = ${TaskStatus.PENDING}, ${RESET_RUN_STATE}, ${t.errorMessage} = NULL, ${t.retryCount} = 0,
-              ${t.nextExecuteTime} = NOW(3), ${t.updateTime} = NOW(3)
+      `UPDATE ${taskTable}
+          SET ${taskTable.status} = ${TaskStatus.PENDING}, ${RESET_RUN_STATE}, ${taskTable.errorMessage} = NULL,
+              ${taskTable.retryCount} = 0,
+              ${taskTable.nextExecuteTime} = NOW(3), ${taskTable.updateTime} = NOW(3)
         WHERE ${condition}`,
       values,
     );
@@ -245,14 +263,20 @@ export async function failIfRunning(
   await sql.changeExactly(
     1,
     'failing a task',
-    `UPDATE ${t}
-        SET ${t.status} = ${TaskStatus.FAILED}, ${t.finalResult} = NULL,
-            ${t.retryCount} = IF(? = 1, ${t.retryCount} + ?,
-                                 GREATEST(${t.retryCount} + 1, ${t.maxRetryCount})),
-            ${t.errorCode} = ?, ${t.errorMessage} = ?, ${t.busySince} = NULL, ${t.manuallyDue} = 0,
-            ${t.outageSince} = ${failure.inOutage === true ? `LEAST(COALESCE(${t.outageSince}, NOW(3)), NOW(3))` : 'NULL'},
-            ${t.nextExecuteTime} = NOW(3) + INTERVAL ? MICROSECOND, ${t.updateTime} = NOW(3)
-      WHERE ${t.id} = ? AND ${t.status} = ${TaskStatus.RUNNING} AND ${t.runningAttempt} = ?`,
+    `UPDATE ${taskTable}
+        SET ${taskTable.status} = ${TaskStatus.FAILED}, ${taskTable.finalResult} = NULL,
+            ${taskTable.retryCount} = IF(? = 1, ${taskTable.retryCount} + ?,
+                                 GREATEST(${taskTable.retryCount} + 1, ${taskTable.maxRetryCount})),
+            ${taskTable.errorCode} = ?, ${taskTable.errorMessage} = ?, ${taskTable.busySince} = NULL,
+            ${taskTable.manuallyDue} = 0,
+            ${taskTable.outageSince} = ${
+              failure.inOutage === true
+                ? `LEAST(COALESCE(${taskTable.outageSince}, NOW(3)),
+                    NOW(3))`
+                : 'NULL'
+            },
+            ${taskTable.nextExecuteTime} = NOW(3) + INTERVAL ? MICROSECOND, ${taskTable.updateTime} = NOW(3)
+      WHERE ${taskTable.id} = ? AND ${taskTable.status} = ${TaskStatus.RUNNING} AND ${taskTable.runningAttempt} = ?`,
     [
       failure.retryable ? 1 : 0,
       failure.countsAsAttempt === false ? 0 : 1,
@@ -279,7 +303,7 @@ export interface HandBack {
 const [FACTOR_MIN, FACTOR_MAX] = OUTAGE_PAUSE_SPREAD;
 /** As long as the outage has lasted so far, within limits, times a random factor. In microseconds. */
 const OUTAGE_PAUSE_US = `(${FACTOR_MIN} + ${FACTOR_MAX - FACTOR_MIN} * RAND()) * LEAST(${OUTAGE_PAUSE_MAX_MS * 1_000},
-  GREATEST(${OUTAGE_PAUSE_MIN_MS * 1_000}, TIMESTAMPDIFF(MICROSECOND, ${t.outageSince}, NOW(3))))`;
+  GREATEST(${OUTAGE_PAUSE_MIN_MS * 1_000}, TIMESTAMPDIFF(MICROSECOND, ${taskTable.outageSince}, NOW(3))))`;
 
 /**
  * Postpones tasks during an outage; this counts as no failure (ENG-13). The pause is computed from `outage_since`, so
@@ -294,13 +318,14 @@ export async function postponeForOutageIfRunning(
   await sql.changeExactly(
     runs.length,
     'letting tasks wait for the end of an outage',
-    `UPDATE ${t}
-        SET ${t.status} = ${TaskStatus.PENDING}, ${t.busySince} = NULL,
-            ${t.outageSince} = LEAST(COALESCE(${t.outageSince}, NOW(3)), NOW(3)),
-            ${t.claimsWithoutProgress} = GREATEST(${t.claimsWithoutProgress} - 1, 0), ${t.errorCode} = ?,
-            ${t.errorMessage} = ?,
-            ${t.nextExecuteTime} = NOW(3) + INTERVAL ${OUTAGE_PAUSE_US} MICROSECOND,
-            ${t.updateTime} = NOW(3)
+    `UPDATE ${taskTable}
+        SET ${taskTable.status} = ${TaskStatus.PENDING}, ${taskTable.busySince} = NULL,
+            ${taskTable.outageSince} = LEAST(COALESCE(${taskTable.outageSince}, NOW(3)), NOW(3)),
+            ${taskTable.claimsWithoutProgress} = GREATEST(${taskTable.claimsWithoutProgress} - 1, 0),
+            ${taskTable.errorCode} = ?,
+            ${taskTable.errorMessage} = ?,
+            ${taskTable.nextExecuteTime} = NOW(3) + INTERVAL ${OUTAGE_PAUSE_US} MICROSECOND,
+            ${taskTable.updateTime} = NOW(3)
       WHERE ${condition}`,
     [error.code.slice(0, 40), error.message.slice(0, 1000), ...values],
   );
@@ -312,12 +337,24 @@ export async function handBackIfRunning(sql: Sql, runs: readonly TaskRun[], back
   await sql.changeExactly(
     runs.length,
     'handing tasks back',
-    `UPDATE ${t}
-        SET ${t.status} = ${TaskStatus.PENDING}, ${t.finalResult} = ?,
-            ${t.busySince} = ${back.busy === true ? `LEAST(COALESCE(${t.busySince}, NOW(3)), NOW(3))` : 'NULL'},
-            ${t.claimsWithoutProgress} = ${t.claimsWithoutProgress} - ${back.busy === true ? `IF(${t.claimsWithoutProgress} > 0, 1, 0)` : '0'},
-            ${t.errorCode} = ?, ${t.errorMessage} = ?, ${t.nextExecuteTime} = NOW(3) + INTERVAL ? MICROSECOND,
-            ${t.updateTime} = NOW(3)
+    `UPDATE ${taskTable}
+        SET ${taskTable.status} = ${TaskStatus.PENDING}, ${taskTable.finalResult} = ?,
+            ${taskTable.busySince} = ${
+              back.busy === true
+                ? `LEAST(COALESCE(${taskTable.busySince}, NOW(3)),
+                    NOW(3))`
+                : 'NULL'
+            },
+            ${taskTable.claimsWithoutProgress} =
+              ${taskTable.claimsWithoutProgress} - ${
+                back.busy === true
+                  ? `IF(${taskTable.claimsWithoutProgress} > 0,
+                      1, 0)`
+                  : '0'
+              },
+            ${taskTable.errorCode} = ?, ${taskTable.errorMessage} = ?,
+            ${taskTable.nextExecuteTime} = NOW(3) + INTERVAL ? MICROSECOND,
+            ${taskTable.updateTime} = NOW(3)
       WHERE ${condition}`,
     [
       back.finalResult ?? null,
@@ -335,9 +372,9 @@ export async function stopIfRunning(sql: Sql, runs: readonly TaskRun[]): Promise
   await sql.changeExactly(
     runs.length,
     'stopping tasks',
-    `UPDATE ${t}
-        SET ${t.status} = ${TaskStatus.PENDING}, ${t.activation} = ${Activation.STOPPED},
-            ${t.busySince} = NULL, ${t.updateTime} = NOW(3)
+    `UPDATE ${taskTable}
+        SET ${taskTable.status} = ${TaskStatus.PENDING}, ${taskTable.activation} = ${Activation.STOPPED},
+            ${taskTable.busySince} = NULL, ${taskTable.updateTime} = NOW(3)
       WHERE ${condition}`,
     values,
   );
@@ -352,11 +389,13 @@ export async function cancelIfRunning(
   await sql.changeExactly(
     1,
     'cancelling a running task',
-    `UPDATE ${t}
-        SET ${t.status} = ${TaskStatus.CANCELLED}, ${t.retryCount} = ${t.maxRetryCount}, ${t.errorCode} = ?,
-            ${t.errorMessage} = ?,
-            ${t.busySince} = NULL, ${t.manuallyDue} = 0, ${t.finishedTime} = NOW(3), ${t.updateTime} = NOW(3)
-      WHERE ${t.id} = ? AND ${t.status} = ${TaskStatus.RUNNING} AND ${t.runningAttempt} = ?`,
+    `UPDATE ${taskTable}
+        SET ${taskTable.status} = ${TaskStatus.CANCELLED}, ${taskTable.retryCount} = ${taskTable.maxRetryCount},
+            ${taskTable.errorCode} = ?,
+            ${taskTable.errorMessage} = ?,
+            ${taskTable.busySince} = NULL, ${taskTable.manuallyDue} = 0, ${taskTable.finishedTime} = NOW(3),
+            ${taskTable.updateTime} = NOW(3)
+      WHERE ${taskTable.id} = ? AND ${taskTable.status} = ${TaskStatus.RUNNING} AND ${taskTable.runningAttempt} = ?`,
     [reason.code.slice(0, 40), reason.message.slice(0, 1000), run.id, run.runningAttempt],
   );
 }
@@ -366,9 +405,10 @@ export async function recordProgressIfRunning(sql: Sql, run: TaskRun, progress: 
   await sql.changeExactly(
     1,
     'recording progress',
-    `UPDATE ${t} SET ${t.result} = ?, ${t.crashCount} = 0, ${t.claimsWithoutProgress} = 0,
-            ${t.updateTime} = NOW(3)
-      WHERE ${t.id} = ? AND ${t.status} = ${TaskStatus.RUNNING} AND ${t.runningAttempt} = ?`,
+    `UPDATE ${taskTable}
+        SET ${taskTable.result} = ?, ${taskTable.crashCount} = 0, ${taskTable.claimsWithoutProgress} = 0,
+            ${taskTable.updateTime} = NOW(3)
+      WHERE ${taskTable.id} = ? AND ${taskTable.status} = ${TaskStatus.RUNNING} AND ${taskTable.runningAttempt} = ?`,
     [JSON.stringify(progress), run.id, run.runningAttempt],
   );
 }

@@ -29,14 +29,14 @@ import {
   typed,
 } from '../statement.ts';
 
-const c = alias(StageControlTable, 'c');
-const h = alias(DiffHandover, 'h');
-const p = alias(PartnerTable, 'p');
+const stageControl = alias(StageControlTable, 'c');
+const handover = alias(DiffHandover, 'h');
+const partner = alias(PartnerTable, 'p');
 const partners = alias(PartnerTable);
 /** Some tables have two aliases: one with an SQL name for joins, one without for statements on a single table. */
-const s = alias(StageSlot, 's');
+const stageSlot = alias(StageSlot, 's');
 const slots = alias(StageSlot);
-const t = alias(Task, 't');
+const task = alias(Task, 't');
 const tasks = alias(Task);
 /** Columns in `listWakeCandidates`: of its subquery `waiting`, of its result, and of its subquery `due`. */
 const waiting = picked(Task);
@@ -45,7 +45,7 @@ const due = picked(Task, 'due');
 /** The columns of the subquery `p` in `listLanesWithoutSlots`: the partners, and partner 0. */
 const owner = picked(PartnerTable, 'p');
 
-export interface SlotKey extends Picked<typeof s, 'partnerOrgId' | 'slotNo'> {
+export interface SlotKey extends Picked<typeof stageSlot, 'partnerOrgId' | 'slotNo'> {
   readonly stage: StageName;
 }
 
@@ -81,10 +81,11 @@ export async function lockSlotIfFree(sql: Sql, slot: SlotKey): Promise<FreeSlot 
   return row === null ? null : { ...row, isLeaseTooLong: Number(row.isLeaseTooLong) === 1 };
 }
 
-const LOCK_ANY_FREE = typed`SELECT ${pick(s, 'slotNo', 'fence')} FROM ${s}
-  WHERE ${s.stage} = ? AND ${s.partnerOrgId} = ? AND ${s.holder} IS NULL AND ${s.retired} = 0
-    AND NOT EXISTS (SELECT 1 FROM ${c} WHERE ${c.stage} = ? AND ${c.paused} = 1)
-  ORDER BY ${s.slotNo} DESC LIMIT 1 FOR UPDATE SKIP LOCKED`;
+const LOCK_ANY_FREE = typed`SELECT ${pick(stageSlot, 'slotNo', 'fence')} FROM ${stageSlot}
+  WHERE ${stageSlot.stage} = ? AND ${stageSlot.partnerOrgId} = ? AND ${stageSlot.holder} IS NULL
+    AND ${stageSlot.retired} = 0
+    AND NOT EXISTS (SELECT 1 FROM ${stageControl} WHERE ${stageControl.stage} = ? AND ${stageControl.paused} = 1)
+  ORDER BY ${stageSlot.slotNo} DESC LIMIT 1 FOR UPDATE SKIP LOCKED`;
 
 /**
  * Locks a free slot of the partner, to be used and given back within this transaction; null if there is none, or if the
@@ -131,8 +132,10 @@ export interface HeldSlot {
 
 /** The slot's columns get their table's name in front, because the subqueries have columns of the same names. */
 const IS_PAUSED = typed`(
-  EXISTS (SELECT 1 FROM ${c} WHERE ${c.stage} = ${slots}.${slots.stage} AND ${c.paused} = 1)
-  OR EXISTS (SELECT 1 FROM ${p} WHERE ${p.partnerOrgId} = ${slots}.${slots.partnerOrgId} AND ${p.paused} = 1)
+  EXISTS (SELECT 1 FROM ${stageControl}
+            WHERE ${stageControl.stage} = ${slots}.${slots.stage} AND ${stageControl.paused} = 1)
+  OR EXISTS (SELECT 1 FROM ${partner}
+               WHERE ${partner.partnerOrgId} = ${slots}.${slots.partnerOrgId} AND ${partner.paused} = 1)
 ) ${AS.numeric('paused')}`;
 
 const BY_HOLDER = `${BY_KEY} AND ${slots.holder} = ? AND ${slots.fence} = ?`;
@@ -245,7 +248,8 @@ export async function setSlotCount(
   cap: number,
 ): Promise<void> {
   const existing = await sql.many(
-    typed`SELECT ${pick(s, 'slotNo', 'retired')} FROM ${s} WHERE ${s.stage} = ? AND ${s.partnerOrgId} = ?`,
+    typed`SELECT ${pick(stageSlot, 'slotNo', 'retired')} FROM ${stageSlot}
+           WHERE ${stageSlot.stage} = ? AND ${stageSlot.partnerOrgId} = ?`,
     [stage, partnerOrgId],
   );
   const inUse = new Set(existing.filter((slot) => slot.retired === 0).map((slot) => slot.slotNo));
@@ -309,17 +313,20 @@ export async function listWakeCandidates(sql: Sql): Promise<WakeCandidate[]> {
                 ${tasks.partnerOrgId}) waiting
         WHERE first_due <= NOW(3)
        UNION
-       SELECT 'income-diff', ${h.partnerOrgId} FROM ${h} FORCE INDEX (idx_handover_open)
-        WHERE ${h.messageTaskId} = 0 GROUP BY ${h.messageTaskId}, ${h.partnerOrgId})
-     SELECT ${pick(s, 'stage', 'partnerOrgId', 'slotNo', 'fence')}, 1 ${AS.numeric('dead')}
-       FROM ${s} FORCE INDEX (idx_slot_holder)
-      WHERE ${s.holder} IS NOT NULL AND ${hasLeaseExpired(s.leaseEnd)}
+       SELECT 'income-diff', ${handover.partnerOrgId} FROM ${handover} FORCE INDEX (idx_handover_open)
+        WHERE ${handover.messageTaskId} = 0 GROUP BY ${handover.messageTaskId}, ${handover.partnerOrgId})
+     SELECT ${pick(stageSlot, 'stage', 'partnerOrgId', 'slotNo', 'fence')}, 1 ${AS.numeric('dead')}
+       FROM ${stageSlot} FORCE INDEX (idx_slot_holder)
+      WHERE ${stageSlot.holder} IS NOT NULL AND ${hasLeaseExpired(stageSlot.leaseEnd)}
       UNION ALL
-     SELECT ${s.stage}, ${s.partnerOrgId}, ${s.slotNo}, ${s.fence}, 0
-       FROM due STRAIGHT_JOIN ${s} ON ${s.stage} = ${due.stage} AND ${s.partnerOrgId} = ${due.partnerOrgId}
-      WHERE ${s.holder} IS NULL
-        AND NOT EXISTS (SELECT 1 FROM ${c} WHERE ${c.stage} = ${s.stage} AND ${c.paused} = 1)
-        AND NOT EXISTS (SELECT 1 FROM ${p} WHERE ${p.partnerOrgId} = ${s.partnerOrgId} AND ${p.paused} = 1)
+     SELECT ${stageSlot.stage}, ${stageSlot.partnerOrgId}, ${stageSlot.slotNo}, ${stageSlot.fence}, 0
+       FROM due STRAIGHT_JOIN ${stageSlot}
+         ON ${stageSlot.stage} = ${due.stage} AND ${stageSlot.partnerOrgId} = ${due.partnerOrgId}
+      WHERE ${stageSlot.holder} IS NULL
+        AND NOT EXISTS (SELECT 1 FROM ${stageControl}
+                          WHERE ${stageControl.stage} = ${stageSlot.stage} AND ${stageControl.paused} = 1)
+        AND NOT EXISTS (SELECT 1 FROM ${partner}
+                          WHERE ${partner.partnerOrgId} = ${stageSlot.partnerOrgId} AND ${partner.paused} = 1)
       ORDER BY ${selected.stage}, ${selected.partnerOrgId}, ${selected.slotNo}`,
   );
   return rows.map(({ dead, ...slot }) => ({ ...slot, dead: Number(dead) === 1 }));
@@ -347,13 +354,13 @@ export async function listLanesWithoutSlots(
     typed`SELECT v.stage ${AS.unknown('stage')}, ${pick(owner, 'partnerOrgId')}
        FROM (SELECT ${pick(partners, 'partnerOrgId')} FROM ${partners} WHERE ? UNION ALL SELECT 0) p
        JOIN JSON_TABLE(?, '$[*]' COLUMNS (stage VARCHAR(32) CHARACTER SET utf8mb4 PATH '$')) v
-      WHERE NOT EXISTS (SELECT 1 FROM ${s}
-                         WHERE ${s.stage} = v.stage COLLATE utf8mb4_bin
-                           AND ${s.partnerOrgId} = ${owner.partnerOrgId})
+      WHERE NOT EXISTS (SELECT 1 FROM ${stageSlot}
+                         WHERE ${stageSlot.stage} = v.stage COLLATE utf8mb4_bin
+                           AND ${stageSlot.partnerOrgId} = ${owner.partnerOrgId})
         AND (${owner.partnerOrgId} > 0
-             OR EXISTS (SELECT 1 FROM ${t} FORCE INDEX (idx_task_claim)
-                         WHERE ${t.claimable} = 1 AND ${t.stage} = v.stage COLLATE utf8mb4_bin
-                           AND ${t.partnerOrgId} = 0))
+             OR EXISTS (SELECT 1 FROM ${task} FORCE INDEX (idx_task_claim)
+                         WHERE ${task.claimable} = 1 AND ${task.stage} = v.stage COLLATE utf8mb4_bin
+                           AND ${task.partnerOrgId} = 0))
       LIMIT ${where.limit}`,
     [where.withPartners, stages],
   );

@@ -12,13 +12,13 @@ import { DiffHandover, OpenPush, Push } from '../entities/push.ts';
 import type { Sql } from '../sql.ts';
 import { AS, alias, type Column, pick, picked, typed } from '../statement.ts';
 
-const c = alias(StageControlTable);
+const stageControl = alias(StageControlTable);
 const handover = alias(DiffHandover, 'handover');
 const open = alias(OpenPush, 'open');
 const partners = alias(PartnerTable);
 const push = alias(Push, 'push');
-const s = alias(StageSlot);
-const t = alias(Task);
+const slot = alias(StageSlot);
+const task = alias(Task);
 /** The columns of the subquery `pushes` in `listWaitingHandovers`. */
 const pushes = picked(Push);
 
@@ -36,9 +36,10 @@ interface WaitingWorkRow {
 /** Waiting tasks by stage and partner. */
 export async function listWaitingWork(sql: Sql): Promise<WaitingWork[]> {
   const rows = await sql.many<WaitingWorkRow>(
-    typed`SELECT ${pick(t, 'stage', 'partnerOrgId')}, COUNT(*) ${AS.text('tasks')},
-            ${secondsSince(`MIN(${t.nextExecuteTime})`)} ${AS.text('oldestS')}
-       FROM ${t} FORCE INDEX (idx_task_claim) WHERE ${t.claimable} = 1 GROUP BY ${t.stage}, ${t.partnerOrgId}`,
+    typed`SELECT ${pick(task, 'stage', 'partnerOrgId')}, COUNT(*) ${AS.text('tasks')},
+            ${secondsSince(`MIN(${task.nextExecuteTime})`)} ${AS.text('oldestS')}
+       FROM ${task} FORCE INDEX (idx_task_claim) WHERE ${task.claimable} = 1
+      GROUP BY ${task.stage}, ${task.partnerOrgId}`,
   );
   return rows.map(toWork);
 }
@@ -72,8 +73,8 @@ export type TasksByStage = ReadonlyMap<StageName, number>;
 export async function countRunningTasks(sql: Sql): Promise<TasksByStage> {
   return byStage(
     await sql.many<Counted>(
-      typed`SELECT ${pick(s, 'stage')}, SUM(JSON_LENGTH(COALESCE(${s.taskIds}, JSON_ARRAY()))) ${AS.text('tasks')}
-         FROM ${s} FORCE INDEX (idx_slot_holder) WHERE ${s.holder} IS NOT NULL GROUP BY ${s.stage}`,
+      typed`SELECT ${pick(slot, 'stage')}, SUM(JSON_LENGTH(COALESCE(${slot.taskIds}, JSON_ARRAY()))) ${AS.text('tasks')}
+         FROM ${slot} FORCE INDEX (idx_slot_holder) WHERE ${slot.holder} IS NOT NULL GROUP BY ${slot.stage}`,
     ),
   );
 }
@@ -82,9 +83,9 @@ export async function countRunningTasks(sql: Sql): Promise<TasksByStage> {
 export async function countFailedTasks(sql: Sql): Promise<TasksByStage> {
   return byStage(
     await sql.many<Counted>(
-      typed`SELECT ${pick(t, 'stage')}, COUNT(*) ${AS.text('tasks')}
-              FROM ${t} FORCE INDEX (idx_task_failed) WHERE ${t.failed} = 1 AND ${t.claimable} IS NULL
-        GROUP BY ${t.stage}`,
+      typed`SELECT ${pick(task, 'stage')}, COUNT(*) ${AS.text('tasks')}
+              FROM ${task} FORCE INDEX (idx_task_failed) WHERE ${task.failed} = 1 AND ${task.claimable} IS NULL
+        GROUP BY ${task.stage}`,
     ),
   );
 }
@@ -107,11 +108,11 @@ export interface OutageFigures {
 /** Tasks that an outage keeps from their work, by stage (ENG-13). Stages without such tasks are left out. */
 export async function listOutageFigures(sql: Sql): Promise<OutageFigures[]> {
   return sql.many<OutageFigures>(
-    typed`SELECT ${pick(t, 'stage')}, COUNT(*) ${AS.text('tasks')},
-            GREATEST(0, MAX(TIMESTAMPDIFF(SECOND, ${t.outageSince}, NOW(3)))) ${AS.text('oldestS')}
-       FROM ${t} FORCE INDEX (idx_task_outage)
-      WHERE ${t.outageSince} IS NOT NULL AND (${t.claimable} = 1 OR ${t.status} = ${TaskStatus.RUNNING})
-      GROUP BY ${t.stage}`,
+    typed`SELECT ${pick(task, 'stage')}, COUNT(*) ${AS.text('tasks')},
+            GREATEST(0, MAX(TIMESTAMPDIFF(SECOND, ${task.outageSince}, NOW(3)))) ${AS.text('oldestS')}
+       FROM ${task} FORCE INDEX (idx_task_outage)
+      WHERE ${task.outageSince} IS NOT NULL AND (${task.claimable} = 1 OR ${task.status} = ${TaskStatus.RUNNING})
+      GROUP BY ${task.stage}`,
   );
 }
 
@@ -121,10 +122,10 @@ export interface StagePauseFigures {
 }
 
 export async function listPausedStages(sql: Sql): Promise<StagePauseFigures[]> {
-  const since = `COALESCE(${c.pausedSince}, ${c.updateTime})`;
+  const since = `COALESCE(${stageControl.pausedSince}, ${stageControl.updateTime})`;
   return sql.many<StagePauseFigures>(
-    typed`SELECT ${pick(c, 'stage')}, ${secondsSince(since)} ${AS.text('pausedS')}
-            FROM ${c} WHERE ${c.paused} = 1`,
+    typed`SELECT ${pick(stageControl, 'stage')}, ${secondsSince(since)} ${AS.text('pausedS')}
+            FROM ${stageControl} WHERE ${stageControl.paused} = 1`,
   );
 }
 

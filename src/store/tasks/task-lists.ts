@@ -16,9 +16,9 @@ import type { Sql } from '../sql.ts';
 import { alias, type Picked, pick, type Statement, sql, typed, verbatim } from '../statement.ts';
 import type { TaskRow } from './tasks.ts';
 
-const o = alias(AccountOutcome);
-const r = alias(TaskStopRequest);
-const s = alias(StageSlot);
+const outcome = alias(AccountOutcome);
+const stopRequest = alias(TaskStopRequest);
+const stageSlot = alias(StageSlot);
 
 /** A field that is null does not restrict the list. */
 export interface TaskFilter {
@@ -37,7 +37,7 @@ export interface TaskFilter {
 /** A task without its long columns. */
 export type ListedTask = Omit<TaskRow, 'taskData' | 'result'>;
 
-const t = alias(Task, 't');
+const task = alias(Task, 't');
 
 /** @param stages all stages; an index that begins with the stage is read stage by stage */
 export async function listTasks(
@@ -54,22 +54,23 @@ export async function listTasks(
   const { index, condition } =
     runningIds === null ? chooseIndex(filter, stages) : { index: 'PRIMARY', condition: null };
   const filters = [
-    runningIds === null ? null : sql`${t.id} IN (${runningIds})`,
+    runningIds === null ? null : sql`${task.id} IN (${runningIds})`,
     condition,
     ...filtersOf(filter),
   ];
   // With a filter by stations, the search begins with the ids of their tasks (`of_stations`) instead of an index.
   const from =
     filter.stationSelection === null
-      ? sql`${t} FORCE INDEX (${verbatim(index)})`
+      ? sql`${task} FORCE INDEX (${verbatim(index)})`
       : sql`(${tasksOfStations(filter.stationSelection)}) of_stations
-            STRAIGHT_JOIN ${t} ON ${t.id} = ${OF_STATIONS.id} AND ${t.partnerOrgId} = ${OF_STATIONS.partnerOrgId}`;
-  const { ids, nextCursor } = await findIdPage(db, { from, id: t.id }, filters, page);
+            STRAIGHT_JOIN ${task}
+                ON ${task.id} = ${OF_STATIONS.id} AND ${task.partnerOrgId} = ${OF_STATIONS.partnerOrgId}`;
+  const { ids, nextCursor } = await findIdPage(db, { from, id: task.id }, filters, page);
   const items = await loadRows(
     db,
     ids,
     sql`SELECT ${pick(
-      t,
+      task,
       'id',
       'taskType',
       'taskCode',
@@ -97,7 +98,7 @@ export async function listTasks(
       'finishedTime',
       'createTime',
       'updateTime',
-    )}, ${partnerName} FROM ${t} ${joinPartner(t.partnerOrgId)} WHERE ${t.id} IN (${ids})`,
+    )}, ${partnerName} FROM ${task} ${joinPartner(task.partnerOrgId)} WHERE ${task.id} IN (${ids})`,
   );
   return { items: items as (ListedTask & { readonly partnerName: string | null })[], nextCursor };
 }
@@ -114,14 +115,14 @@ function chooseIndex(filter: TaskFilter, stages: readonly StageName[]): ChosenIn
   if (filter.businessKey !== null) return { index: 'idx_task_business_key', condition: null };
   // Too many tasks have no push for the index to help.
   if (filter.pushId !== null && filter.pushId !== NO_PUSH) return { index: 'idx_task_push', condition: null };
-  const ofStages = sql`${t.stage} IN (${filter.stages ?? stages})`;
+  const ofStages = sql`${task.stage} IN (${filter.stages ?? stages})`;
   if (filter.status === TaskStatus.FAILED)
-    return { index: 'idx_task_failed', condition: sql`${t.failed} = 1 AND ${ofStages}` };
+    return { index: 'idx_task_failed', condition: sql`${task.failed} = 1 AND ${ofStages}` };
   if (filter.partnerOrgId !== null || filter.stages !== null)
     return {
       index: 'idx_task_claim',
       // These are the only two values of the index's first column. Naming them lets MySQL use the next columns.
-      condition: sql`(${t.claimable} = 1 OR ${t.claimable} IS NULL) AND ${ofStages}`,
+      condition: sql`(${task.claimable} = 1 OR ${task.claimable} IS NULL) AND ${ofStages}`,
     };
   // For a rare status, scanning an index that contains the status is cheaper than scanning the table.
   const isCommon = filter.status === null || filter.status === TaskStatus.SUCCESS;
@@ -131,28 +132,29 @@ function chooseIndex(filter: TaskFilter, stages: readonly StageName[]): ChosenIn
 function filtersOf(filter: TaskFilter): (Statement | null)[] {
   const { taskCode, businessKey, pushId, status, stages, partnerOrgId, taskType } = filter;
   return [
-    taskCode === null ? null : sql`${t.taskCode} = ${taskCode}`,
-    businessKey === null ? null : sql`${t.businessKey} = ${businessKey}`,
-    pushId === null ? null : sql`${t.pushId} = ${pushId}`,
-    status === null ? null : sql`${t.status} = ${status}`,
-    stages === null ? null : sql`${t.stage} IN (${stages})`,
-    taskType === null ? null : sql`${t.taskType} = ${taskType}`,
-    partnerOrgId === null ? null : sql`${t.partnerOrgId} = ${partnerOrgId}`,
+    taskCode === null ? null : sql`${task.taskCode} = ${taskCode}`,
+    businessKey === null ? null : sql`${task.businessKey} = ${businessKey}`,
+    pushId === null ? null : sql`${task.pushId} = ${pushId}`,
+    status === null ? null : sql`${task.status} = ${status}`,
+    stages === null ? null : sql`${task.stage} IN (${stages})`,
+    taskType === null ? null : sql`${task.taskType} = ${taskType}`,
+    partnerOrgId === null ? null : sql`${task.partnerOrgId} = ${partnerOrgId}`,
   ];
 }
 
 /** Each held slot lists the ids of its running tasks (ENG-5), so no index on the status is needed. */
 async function listRunningIds(db: Sql, { stages, partnerOrgId }: TaskFilter): Promise<string[]> {
   const slots = await db.many<{ taskIds: readonly string[] | null }>(
-    typed`SELECT ${pick(s, 'taskIds')} FROM ${s} WHERE ${s.holder} IS NOT NULL
-       ${stages === null ? '' : `AND ${s.stage} IN (?)`} ${partnerOrgId === null ? '' : `AND ${s.partnerOrgId} = ?`}`,
+    typed`SELECT ${pick(stageSlot, 'taskIds')} FROM ${stageSlot} WHERE ${stageSlot.holder} IS NOT NULL
+       ${stages === null ? '' : `AND ${stageSlot.stage} IN (?)`}
+       ${partnerOrgId === null ? '' : `AND ${stageSlot.partnerOrgId} = ?`}`,
     [...(stages === null ? [] : [stages]), ...(partnerOrgId === null ? [] : [partnerOrgId])],
   );
   return slots.flatMap((slot) => slot.taskIds ?? []);
 }
 
 export type ListedOutcome = Picked<
-  typeof o,
+  typeof outcome,
   | 'platformStationId'
   | 'runningAttempt'
   | 'outcome'
@@ -163,16 +165,22 @@ export type ListedOutcome = Picked<
 >;
 
 /** The outcome of each account in a refresh (ACC-13). */
-export async function listAccountOutcomes(sql: Sql, taskId: string, limit: number): Promise<ListedOutcome[]> {
-  return sql.many(
-    typed`SELECT ${pick(o, 'platformStationId', 'runningAttempt', 'outcome', 'scopeCount', 'errorCode')},
-            ${pick(o, 'errorMessage', 'createTime')}
-       FROM ${o} WHERE ${o.taskId} = ? ORDER BY ${o.platformStationId}, ${o.id} LIMIT ${limit}`,
+export async function listAccountOutcomes(db: Sql, taskId: string, limit: number): Promise<ListedOutcome[]> {
+  return db.many(
+    typed`SELECT ${pick(outcome, 'platformStationId', 'runningAttempt', 'outcome', 'scopeCount', 'errorCode')},
+            ${pick(outcome, 'errorMessage', 'createTime')}
+       FROM ${outcome} WHERE ${outcome.taskId} = ? ORDER BY ${outcome.platformStationId}, ${outcome.id} LIMIT ${limit}`,
     [taskId],
   );
 }
 
 /** Whether a stop was requested that the worker has not carried out yet (ENG-14). */
-export async function isStopRequested(sql: Sql, taskId: string): Promise<boolean> {
-  return (await sql.maybeOne(`SELECT ${r.taskId} FROM ${r} WHERE ${r.taskId} = ?`, [taskId])) !== null;
+export async function isStopRequested(db: Sql, taskId: string): Promise<boolean> {
+  return (
+    (await db.maybeOne(
+      `SELECT ${stopRequest.taskId} FROM ${stopRequest}
+    WHERE ${stopRequest.taskId} = ?`,
+      [taskId],
+    )) !== null
+  );
 }

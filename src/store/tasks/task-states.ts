@@ -12,9 +12,9 @@ import type { Sql, SqlValue } from '../sql.ts';
 import { AS, alias, type Picked, pick, picked, type SqlText, typed } from '../statement.ts';
 import { TASK_COLUMNS, type TaskRow } from './tasks.ts';
 
-const p = alias(PartnerTable);
-const s = alias(StageSlot);
-const t = alias(Task, 't');
+const partner = alias(PartnerTable);
+const stageSlot = alias(StageSlot);
+const task = alias(Task, 't');
 const tasks = alias(Task);
 /** The columns of the subqueries `waiting` and, in the next line, `latest`. */
 const waiting = picked(Task);
@@ -31,19 +31,19 @@ export const SUCCEEDED_MAX = 100;
 const PARTNERS_MAX = 10;
 
 /** Tasks that are due now or later. The parameter is the stage, as in the next two statements. */
-const WAITING = typed`SELECT ${pick(t, 'id')}, ${t.nextExecuteTime} <= NOW(3) isDue
-    FROM ${t} FORCE INDEX (idx_task_claim)
-  WHERE ${t.claimable} = 1 AND ${t.stage} = ? LIMIT ${WAITING_MAX}`;
+const WAITING = typed`SELECT ${pick(task, 'id')}, ${task.nextExecuteTime} <= NOW(3) isDue
+    FROM ${task} FORCE INDEX (idx_task_claim)
+  WHERE ${task.claimable} = 1 AND ${task.stage} = ? LIMIT ${WAITING_MAX}`;
 /** Stops reading as soon as the page is full. */
-const DUE = typed`SELECT ${pick(t, 'id')} FROM ${t} FORCE INDEX (idx_task_claim)
-  WHERE ${t.claimable} = 1 AND ${t.stage} = ? AND ${t.nextExecuteTime} <= NOW(3)`;
-const FAILED = typed`SELECT ${pick(t, 'id')} FROM ${t} FORCE INDEX (idx_task_failed)
-  WHERE ${t.failed} = 1 AND ${t.stage} = ? AND ${t.claimable} IS NULL ORDER BY ${t.id} DESC`;
+const DUE = typed`SELECT ${pick(task, 'id')} FROM ${task} FORCE INDEX (idx_task_claim)
+  WHERE ${task.claimable} = 1 AND ${task.stage} = ? AND ${task.nextExecuteTime} <= NOW(3)`;
+const FAILED = typed`SELECT ${pick(task, 'id')} FROM ${task} FORCE INDEX (idx_task_failed)
+  WHERE ${task.failed} = 1 AND ${task.stage} = ? AND ${task.claimable} IS NULL ORDER BY ${task.id} DESC`;
 
 export async function countTaskStates(sql: Sql, stage: StageName): Promise<TaskStateCounts> {
   const row = await sql.one(
-    typed`SELECT (SELECT COALESCE(SUM(JSON_LENGTH(${s.taskIds})), 0) FROM ${s}
-              WHERE ${s.stage} = ? AND ${s.holder} IS NOT NULL) ${AS.text('running')},
+    typed`SELECT (SELECT COALESCE(SUM(JSON_LENGTH(${stageSlot.taskIds})), 0) FROM ${stageSlot}
+              WHERE ${stageSlot.stage} = ? AND ${stageSlot.holder} IS NOT NULL) ${AS.text('running')},
             COALESCE(SUM(waiting.isDue), 0) ${AS.text('due')}, COALESCE(SUM(1 - waiting.isDue), 0) ${AS.text('later')},
             (SELECT COUNT(*) FROM (${FAILED} LIMIT ${FAILED_MAX}) failed) ${AS.text('failed')}
        FROM (${WAITING}) waiting`,
@@ -80,7 +80,8 @@ export async function listTaskIdsInState(
 /** Each held slot lists the ids of its running tasks (ENG-5). */
 async function listRunning(sql: Sql, stage: StageName): Promise<string[]> {
   const slots = await sql.many<{ taskIds: readonly string[] | null }>(
-    typed`SELECT ${pick(s, 'taskIds')} FROM ${s} WHERE ${s.stage} = ? AND ${s.holder} IS NOT NULL`,
+    typed`SELECT ${pick(stageSlot, 'taskIds')} FROM ${stageSlot}
+           WHERE ${stageSlot.stage} = ? AND ${stageSlot.holder} IS NOT NULL`,
     [stage],
   );
   return slots.flatMap((slot) => slot.taskIds ?? []);
@@ -89,19 +90,21 @@ async function listRunning(sql: Sql, stage: StageName): Promise<string[]> {
 /** Reads the latest unclaimable tasks of each recently active partner, and keeps those that have succeeded. */
 export async function listSucceeded(sql: Sql, stage: StageName): Promise<string[]> {
   const partners = await sql.many(
-    typed`SELECT ${pick(s, 'partnerOrgId')} FROM ${s} WHERE ${s.stage} = ? AND ${s.takenAt} IS NOT NULL
-      GROUP BY ${s.partnerOrgId} ORDER BY MAX(${s.takenAt}) DESC LIMIT ${PARTNERS_MAX}`,
+    typed`SELECT ${pick(stageSlot, 'partnerOrgId')} FROM ${stageSlot}
+           WHERE ${stageSlot.stage} = ? AND ${stageSlot.takenAt} IS NOT NULL
+      GROUP BY ${stageSlot.partnerOrgId} ORDER BY MAX(${stageSlot.takenAt}) DESC LIMIT ${PARTNERS_MAX}`,
     [stage],
   );
   if (partners.length === 0) return [];
-  const latest = typed`(SELECT ${pick(t, 'id')}, ${t.nextExecuteTime} dueTime FROM ${t} FORCE INDEX (idx_task_claim)
-    WHERE ${t.claimable} IS NULL AND ${t.stage} = ? AND ${t.partnerOrgId} = ?
-    ORDER BY ${t.nextExecuteTime} DESC LIMIT ${SUCCEEDED_MAX})`;
+  const latest = typed`(SELECT ${pick(task, 'id')}, ${task.nextExecuteTime} dueTime
+                          FROM ${task} FORCE INDEX (idx_task_claim)
+    WHERE ${task.claimable} IS NULL AND ${task.stage} = ? AND ${task.partnerOrgId} = ?
+    ORDER BY ${task.nextExecuteTime} DESC LIMIT ${SUCCEEDED_MAX})`;
   return selectIds(
     sql,
-    typed`SELECT ${pick(t, 'id')} FROM (${partners.map(() => latest).join(' UNION ALL ')}) latest
-       JOIN ${t} ON ${t.id} = ${newest.id}
-      WHERE ${t.status} = ${TaskStatus.SUCCESS} ORDER BY latest.dueTime DESC, ${t.id} DESC
+    typed`SELECT ${pick(task, 'id')} FROM (${partners.map(() => latest).join(' UNION ALL ')}) latest
+       JOIN ${task} ON ${task.id} = ${newest.id}
+      WHERE ${task.status} = ${TaskStatus.SUCCESS} ORDER BY latest.dueTime DESC, ${task.id} DESC
       LIMIT ${SUCCEEDED_MAX}`,
     partners.flatMap(({ partnerOrgId }) => [stage, partnerOrgId]),
   );
@@ -126,7 +129,7 @@ export async function listTasksInState(sql: Sql, wanted: readonly string[]): Pro
                  WHEN ${tasks.status} = ${CANCELLED} THEN 'cancelled'
                  WHEN ${tasks.claimable} = 1 THEN IF(${tasks.nextExecuteTime} <= NOW(3), 'due', 'later')
                  WHEN ${tasks.status} = ${FAILED_STATUS} THEN 'failed' ELSE 'stopped' END ${AS.unknown('state')},
-            (SELECT ${p.name} FROM ${p} WHERE ${p.partnerOrgId} = ${tasks}.${tasks.partnerOrgId})
+            (SELECT ${partner.name} FROM ${partner} WHERE ${partner.partnerOrgId} = ${tasks}.${tasks.partnerOrgId})
                     ${AS.textOrNull('partnerName')}
        FROM ${tasks} WHERE ${tasks.id} IN (?)`,
     [wanted],
@@ -137,7 +140,7 @@ export async function listTasksInState(sql: Sql, wanted: readonly string[]): Pro
 
 async function selectIds(
   sql: Sql,
-  statement: SqlText<Picked<typeof t, 'id'>>,
+  statement: SqlText<Picked<typeof task, 'id'>>,
   values: readonly SqlValue[],
 ): Promise<string[]> {
   return (await sql.many(statement, values)).map(({ id }) => id);
