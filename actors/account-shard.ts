@@ -1,16 +1,20 @@
 /**
- * Account stage: works out what is payable for the accounts of a task (ACC rules). It updates both bills, the
- * difference and the account totals, and requests new snapshots. Several accounts share a transaction. If it fails,
- * fewer accounts are tried together, until the account that fails stands alone. This account is retried, and skipped if
- * it keeps failing.
+ * Account stage: works out what is payable (ACC rules). For a verified bill this is rent − deduction − frozen amount −
+ * paid, and otherwise 0; the formula is `project` in `src/domain/projection.ts`. The stage writes the result to both
+ * bills, the difference and the account totals, and requests new snapshots. Read `#refreshAccounts` first.
  *
- * A task refreshes either exactly the differences that it names (stage `account-shard`), or all up to a given month
- * (stage `account-full`); a `RefreshStrategy` contains what differs. Here, an account means both sides' accounts of
- * one platform station. Each call of `work` does one step: the next accounts after the task's stored progress.
+ * - An *account* here means both sides' accounts of one platform station. Before it is read, it is a `Unit`: at least
+ *   the station's id and the number of its differences (`scopeCount`). After reading, it is an `AccountToRefresh`.
+ * - A *step* is those accounts of a task that one transaction refreshes. After a push, that is normally all of them.
+ * - The *strategy* says which differences are refreshed: those that the task names (stage `account-shard`, as after a
+ *   push), or all up to a given month (stage `account-full`).
+ *
+ * If a step fails, it is halved until the account that fails stands alone. This account is retried, and skipped if it
+ * keeps failing (`onFailure`).
  *
  * Reads: the partner's terms, differences, partner bills, payments.
  * Writes: both bills, differences, both accounts, progress, the result of each account, places.
- * Next: snapshot tasks.
+ * Next: `work` in `snapshot.ts`.
  * Protected by: slot, task row, guards of the platform stations.
  */
 import { monotonicMs } from '../src/clock.ts';
@@ -45,9 +49,9 @@ import type {
   TaskResults,
 } from '../src/tasks/stage-handler.ts';
 import { namedDifferences } from './account-shard/named-differences.ts';
-import { refreshTables, writeAccountTotals } from './account-shard/refresh-tables.ts';
 import type { AccountToRefresh, NextAccounts, RefreshStrategy } from './account-shard/strategy.ts';
 import { upToCutOff } from './account-shard/up-to-cut-off.ts';
+import { writeAccountTotals, writePayable } from './account-shard/write-payable.ts';
 import { requireTerms } from './partner-terms.ts';
 
 /** After this many failures, an account is skipped (ACC-10). */
@@ -86,20 +90,78 @@ class AccountActor<Unit extends AccountUnit> implements StageHandler {
     this.#strategy = strategy;
   }
 
-  /** Several tasks are processed together, unless two of them concern the same station (ENG-15). */
+  /** Does one step of each task. */
   async work(tx: Transaction, tasks: readonly ClaimedTask[]): Promise<TaskResults> {
+    // Find the next accounts of each task, after its stored progress.
     const steps: Step<Unit>[] = [];
     for (const task of tasks) steps.push(await this.#readStep(tx, task));
-    const stations = steps.flatMap(({ accounts }) => accounts.map((account) => account.platformStationId));
-    const shareStation = new Set(stations).size < stations.length;
-    const groups = shareStation ? steps.map((step) => [step]) : [steps];
+
+    // Refresh them, normally all in one call.
     const snapshotTaskIds = new Map<string, string>();
-    for (const group of groups)
+    for (const group of groupSteps(steps))
       for (const snapshot of await this.#refreshAccounts(tx, group))
         snapshotTaskIds.set(snapshot.platformStationId, snapshot.taskId);
+
+    // Store the progress. A task without further accounts has succeeded.
     const results = new Map<string, TaskResult>();
     for (const step of steps) results.set(step.task.id, await endStep(tx, step, snapshotTaskIds));
     return results;
+  }
+
+  /** The work of the stage (ACC-3). @returns the snapshots that it has requested */
+  async #refreshAccounts(
+    tx: Transaction,
+    steps: readonly Step<Unit>[],
+  ): Promise<readonly RequestedSnapshot[]> {
+    const startedMs = monotonicMs();
+    const nonEmpty = steps.filter(({ accounts }) => accounts.length > 0);
+    if (nonEmpty.length === 0) return [];
+
+    // 1. Check the tasks' data, and lock the guards of the stations.
+    for (const { task, accounts } of nonEmpty) this.#strategy.check(task, accounts);
+    await lockGuards(
+      tx,
+      nonEmpty.flatMap(({ accounts }) =>
+        accounts.map((account) => ({ key: platformStationGuard(account.platformStationId) })),
+      ),
+    );
+
+    // 2. Read the differences of each account, with the amounts of their bills.
+    const terms = await requireTerms(tx, nonEmpty[0]!.task.partnerOrgId);
+    const loadedSteps: LoadedStep<Unit>[] = [];
+    for (const step of nonEmpty)
+      loadedSteps.push({ ...step, loaded: await this.#strategy.read(tx, step.task, step.accounts) });
+    const allAccounts = loadedSteps.flatMap((step) => step.loaded);
+
+    // 3. Plan the snapshot requests. This may refuse a request, so it comes before the first write.
+    const planned = await planSnapshotRequests(
+      tx,
+      loadedSteps.flatMap((step) => snapshotRequestsOf(step.task, step.loaded)),
+    );
+
+    // 4. Work out what is payable, and write it to both bills and the difference.
+    await writePayable(tx, allAccounts, terms);
+    await this.#strategy.afterWrite(tx, allAccounts, terms);
+
+    // 5. Request the snapshots, and add up the account totals. The totals depend on the task's current month.
+    const requested = await submitSnapshotRequests(tx, planned);
+    for (const [month, ofMonth] of Map.groupBy(loadedSteps, ({ task }) => this.#strategy.currentMonth(task)))
+      await writeAccountTotals(
+        tx,
+        ofMonth.flatMap((step) => step.loaded),
+        month,
+      );
+
+    // 6. Move the pushed bills to SNAPSHOT_PENDING, and record which accounts were refreshed.
+    for (const step of loadedSteps)
+      await this.#strategy.moveRows(tx, step.task, step.accounts, step.loaded, requested);
+    if (this.#strategy.storesSuccesses)
+      await insertAccountOutcomes(
+        tx,
+        loadedSteps.flatMap((step) => refreshedOutcomes(step.task, step.loaded)),
+      );
+    this.#requireInTime(startedMs);
+    return requested;
   }
 
   /**
@@ -128,51 +190,6 @@ class AccountActor<Unit extends AccountUnit> implements StageHandler {
     const task = await lockTask(tx, claimed);
     requireMatchingCode(task);
     return { task, ...(await this.#nextStep(tx, claimed, task)) };
-  }
-
-  /** Checks the accounts, locks their guards, reads them, and writes the results (ACC-3). */
-  async #refreshAccounts(
-    tx: Transaction,
-    steps: readonly Step<Unit>[],
-  ): Promise<readonly RequestedSnapshot[]> {
-    const startedMs = monotonicMs();
-    const nonEmpty = steps.filter(({ accounts }) => accounts.length > 0);
-    if (nonEmpty.length === 0) return [];
-    for (const { task, accounts } of nonEmpty) this.#strategy.check(task, accounts);
-    await lockGuards(
-      tx,
-      nonEmpty.flatMap(({ accounts }) =>
-        accounts.map((account) => ({ key: platformStationGuard(account.platformStationId) })),
-      ),
-    );
-    const terms = await requireTerms(tx, nonEmpty[0]!.task.partnerOrgId);
-    const loadedSteps: (Step<Unit> & { readonly loaded: readonly AccountToRefresh[] })[] = [];
-    for (const step of nonEmpty)
-      loadedSteps.push({ ...step, loaded: await this.#strategy.read(tx, step.task, step.accounts) });
-    const loaded = loadedSteps.flatMap((step) => step.loaded);
-    // Planning may refuse a request, so it comes before the first write.
-    const planned = await planSnapshotRequests(
-      tx,
-      loadedSteps.flatMap((step) => snapshotRequestsOf(step.task, step.loaded)),
-    );
-    await refreshTables(tx, loaded, terms);
-    await this.#strategy.afterWrite(tx, loaded, terms);
-    const requested = await submitSnapshotRequests(tx, planned);
-    for (const [month, ofMonth] of Map.groupBy(loadedSteps, ({ task }) => this.#strategy.currentMonth(task)))
-      await writeAccountTotals(
-        tx,
-        ofMonth.flatMap((step) => step.loaded),
-        month,
-      );
-    for (const step of loadedSteps)
-      await this.#strategy.moveRows(tx, step.task, step.accounts, step.loaded, requested);
-    if (this.#strategy.storesSuccesses)
-      await insertAccountOutcomes(
-        tx,
-        loadedSteps.flatMap((step) => refreshedOutcomes(step.task, step.loaded)),
-      );
-    this.#requireInTime(startedMs);
-    return requested;
   }
 
   /**
@@ -219,6 +236,21 @@ class AccountActor<Unit extends AccountUnit> implements StageHandler {
 /** The accounts of a task that are refreshed now. */
 interface Step<Unit extends AccountUnit> extends NextAccounts<Unit> {
   readonly task: ClaimedTask;
+}
+
+interface LoadedStep<Unit extends AccountUnit> extends Step<Unit> {
+  /** The same accounts as `accounts`, in the same order, now with their differences and the amounts of their bills. */
+  readonly loaded: readonly AccountToRefresh[];
+}
+
+/**
+ * Returns the groups of steps that can be refreshed together: normally one group with all steps. If two steps have the
+ * same station, each step runs alone, because the second must see what the first has written (ENG-15).
+ */
+function groupSteps<Unit extends AccountUnit>(steps: Step<Unit>[]): Step<Unit>[][] {
+  const stations = steps.flatMap(({ accounts }) => accounts.map((account) => account.platformStationId));
+  const shareStation = new Set(stations).size < stations.length;
+  return shareStation ? steps.map((step) => [step]) : [steps];
 }
 
 /**

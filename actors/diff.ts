@@ -4,10 +4,11 @@
  *
  * The data of a task is a message, which names the bills to compare. It is done completely or not at all. The written
  * stations of a push are grouped into segments of up to 500 bills, and each segment becomes one message.
+ * `#workMessage` lists the steps: read it first. The two *sides* are the partner's bills and our own (the platform's).
  *
  * Reads: station mapping, accounts and bills of both sides, the partner's terms.
  * Writes: differences, summaries, places.
- * Next: account tasks; for partners with a disabled payment flow, snapshot tasks.
+ * Next: `#refreshAccounts` in `account-shard.ts`; for partners with a disabled payment flow, `work` in `snapshot.ts`.
  * Protected by: slot, guards of the platform stations.
  */
 import { type AccountScope, scopeOf } from '../src/domain/account-refresh.ts';
@@ -84,16 +85,58 @@ class DiffActor implements StageHandler {
     this.#needs = needs;
   }
 
+  /** Creates tasks for written stations that were not compared in their own transaction (`diff/close-segments.ts`). */
   async prepare(right: SlotRight): Promise<void> {
     await closeSegments(this.#needs.store, right);
   }
 
   async work(tx: Transaction, tasks: readonly ClaimedTask[]): Promise<TaskResults> {
     const results = new Map<string, TaskResult>();
+    // Each message adds its old and new differences to `written`. The monthly summaries are updated once, from all.
     const written: WrittenDifferences = { before: [], after: [] };
     for (const task of tasks) results.set(task.id, await this.#workMessage(tx, task, written));
     moveSummariesAtEnd(tx, written);
     return results;
+  }
+
+  async #workMessage(tx: Transaction, task: ClaimedTask, written: WrittenDifferences): Promise<TaskResult> {
+    // 1. Lock the guards of the stations, and read both sides as they are now.
+    const message = messageOf(task);
+    const month = requireEventMonth(message);
+    const { stations, sides: allSides, terms } = await lockAndReadSides(tx, task.partnerOrgId, message);
+
+    // Rare: some stations cannot be compared, for example without a mapping. They are set aside into a failed task, for
+    // a person to retry. A station whose bills were all replaced by a later push needs no retry, so `toSetAside` is
+    // `notComparable` without such stations. Normally both lists are empty.
+    const notComparable = [...findUnmappedStations(stations), ...findInconsistentStations(allSides, message)];
+    const toSetAside = await dropSupersededRows(tx, message, notComparable);
+    // If all stations fail for one reason, this task fails itself. Setting them aside would only create a copy of it.
+    if (notComparable.length === stations.length && toSetAside.length > 0 && haveSameReason(toSetAside))
+      return { kind: 'failed', failure: failureOf(toSetAside) };
+    await setAside(tx, task, message, toSetAside);
+    const sides = allSides.filter(
+      (side) => !notComparable.some((exclusion) => exclusion.station === side.station.entry),
+    );
+
+    // 2. Write one difference for each station and month: the partner's amounts minus ours (`compareSides` in
+    //    `src/domain/difference.ts`).
+    const comparisons = await writeDifferences(tx, terms, sides, written);
+
+    // Rare: bills that a later push has replaced were not compared, and end as SUPERSEDED. This call is for the
+    // comparable stations; `dropSupersededRows` above has done the same for the others.
+    await markSupersededBills(tx, message, sides);
+
+    // 3. Create the account tasks, and move the pushed bills to ACCOUNT_PENDING. If the partner pays its households
+    //    itself (DISABLED), the bills end here instead.
+    let next: readonly string[] = [];
+    if (terms.paymentFlow === 'DISABLED') await this.#finishWithoutPayment(tx, message, sides, comparisons);
+    else next = await this.#submitRefreshes(tx, task, message, month, sides, comparisons);
+    return {
+      kind: 'succeeded',
+      finalResult: 'FULL_SUCCESS',
+      result: { differences: comparisons.length, setAside: toSetAside.length },
+      next,
+    };
   }
 
   /**
@@ -108,6 +151,7 @@ class DiffActor implements StageHandler {
     return { kind: 'succeeded', finalResult: 'SPLIT', result: { parts, reason: failure.code } };
   }
 
+  /** The task's pushed bills follow its status. `leftAt` is the first step of the funnel that they did not reach. */
   async onStatusChange(tx: Transaction, task: TaskRow, change: StatusChange, reason: string): Promise<void> {
     const message = readMessage(task.taskData);
     const moves = {
@@ -118,33 +162,6 @@ class DiffActor implements StageHandler {
     // If the task's data is unreadable, its pushed bills are found by their hand-overs.
     if (message === null) await moveRanges(tx, await listRangesOfMessage(tx, task), moves[change]);
     else await moveRows(tx, orderOf(message).pushId, rowsOfMessage(message), moves[change]);
-  }
-
-  async #workMessage(tx: Transaction, task: ClaimedTask, written: WrittenDifferences): Promise<TaskResult> {
-    const message = messageOf(task);
-    const month = requireEventMonth(message);
-    const { stations, sides: allSides, terms } = await lockAndReadSides(tx, task.partnerOrgId, message);
-    const notComparable = [...findUnmappedStations(stations), ...findInconsistentStations(allSides, message)];
-    const excluded = await dropSupersededRows(tx, message, notComparable);
-    // If all stations fail for one reason, this task fails itself. Setting them aside would only create a copy of it.
-    if (notComparable.length === stations.length && excluded.length > 0 && haveSameReason(excluded))
-      return { kind: 'failed', failure: failureOf(excluded) };
-    await setAside(tx, task, message, excluded);
-
-    const sides = allSides.filter(
-      (side) => !notComparable.some((exclusion) => exclusion.station === side.station.entry),
-    );
-    const comparisons = await writeDifferences(tx, terms, sides, written);
-    await markSupersededBills(tx, message, sides);
-    let next: readonly string[] = [];
-    if (terms.paymentFlow === 'DISABLED') await this.#finishWithoutPayment(tx, message, sides, comparisons);
-    else next = await this.#submitRefreshes(tx, task, message, month, sides, comparisons);
-    return {
-      kind: 'succeeded',
-      finalResult: 'FULL_SUCCESS',
-      result: { differences: comparisons.length, setAside: excluded.length },
-      next,
-    };
   }
 
   /**
@@ -197,6 +214,7 @@ class DiffActor implements StageHandler {
     const partnerOrgId = comparisons[0]?.difference.partnerOrgId;
     if (partnerOrgId === undefined) return;
     const byStation = Map.groupBy(comparisons, (comparison) => comparison.difference.stationId);
+    // Planning may refuse a request, so it comes before the writes below. The requests are stored at the end.
     const planned = await planSnapshotRequests(
       tx,
       [...byStation].map(([platformStationId, group]) => ({

@@ -56,20 +56,28 @@ async function work(tx: Transaction, tasks: readonly ClaimedTask[]): Promise<Tas
 
 /** One transaction: releases the next locks, or ends the task if no lock is left. */
 async function workStep(tx: Transaction, claimed: ClaimedTask): Promise<TaskResult> {
+  // 1. Read from the task which locks to release, and lock the rows of the order's version.
   const task = await lockClaimedTask(tx, claimed);
   const identity = requireIdentity(task);
   if (identity.lockReleaseReason === 'REVIEW_REJECTED') return cancelHistoricalRejection(identity);
   const context = await lockContext(tx, identity);
   const progress = progressOf(task);
+
+  // Rare: the version was published after all and needs its locks, or another of its releases is running.
   if (isBeyondBoundary(context)) return refuseAtBoundary(tx, context, progress);
   if (await isBatchOwnedByOther(tx, task, context.batch))
     return { kind: 'postponed', dueInMs: OTHER_RELEASE_WAIT_MS, busy: true };
+  // Rare: the session was not allowed to revise its order. Its version must not have ACTIVE locks.
   const isInvalidRevision = identity.lockReleaseReason === 'INVALID_REVISE_SESSION';
   const isFirstStep = progress.batchCount === 0;
   if (isInvalidRevision && isFirstStep) await refuseActiveLocks(tx, context);
+
+  // 2. Release the next group of locks. If there was one, the engine calls this function again.
   const outcome = await releaseNextBatch(tx, task, context, progress);
   if (outcome.kind === 'released') return { kind: 'continues' };
   if (outcome.kind === 'published') return refuseAtBoundary(tx, context, progress);
+
+  // 3. No lock is left: end the release. An invalid revision also has its version and session closed.
   await finishBatch(tx, task, context, progress);
   if (isInvalidRevision) {
     await closeOut(tx, context);

@@ -1,6 +1,9 @@
 /**
  * Connects BullMQ with the actors, which run the stages. Each stage has one BullMQ worker. A job (a wake) contains
  * no work. It only starts a turn, in which the engine takes one slot of a partner and runs its due tasks (ENG-6).
+ *
+ * `runJob` handles one job; the rest starts, watches and stops the workers. Next: `takeTurn` in
+ * `src/tasks/take-turn.ts`.
  */
 
 import { setTimeout as pause } from 'node:timers/promises';

@@ -37,13 +37,20 @@ export function snapshotActor(): StageHandler {
 }
 
 async function work(tx: Transaction, tasks: readonly ClaimedTask[]): Promise<TaskResults> {
+  // 1. Lock the guards of the stations.
   const refreshes = tasks.map(refreshOf);
   await lockGuards(
     tx,
     refreshes.map(({ platformStationId }) => ({ key: platformStationGuard(platformStationId) })),
   );
+
+  // Not for a push: create missing snapshots. Opening a selection session requests this.
   await insertMissingSnapshots(tx, tasks.map(creationOf));
+
+  // 2. Copy the present figures into the snapshots that exist.
   await refreshExistingSnapshots(tx, refreshes);
+
+  // 3. Move the pushed bills to their last place: CURRENT, or NO_SNAPSHOT if their month has no snapshot yet.
   await endSnapshotRows(tx, refreshes);
   const result: TaskResult = { kind: 'succeeded-unless-renewed' };
   return new Map(tasks.map((task) => [task.id, result]));

@@ -3,13 +3,11 @@
  * station is written completely or not at all, and then the reason is shown (STA rules). Many stations share a
  * transaction, with the same result as one after the other (ENG-15).
  *
- * A unit is one station of one push, with its task. The engine first calls `withLeases`, which takes a Redis lease for
- * each guard, so that busy stations are postponed without waiting for a row lock. Then `work` locks the guard rows and
- * writes.
+ * A unit is one station of one push, with its task. `work` lists the steps: read it first.
  *
  * Reads: pushed rows, station mapping, bill locks.
  * Writes: the partner's account and its log, partner bills, the hand-over, places.
- * Next: the difference stage, which reads `income_diff_handover`.
+ * Next: `#workMessage` in `diff.ts`. Its tasks are made from the hand-overs (`diff/close-segments.ts`).
  * Protected by: slot, station leases, station guards.
  */
 
@@ -91,6 +89,39 @@ class StationActor implements StageHandler {
     this.#needs = needs;
   }
 
+  async work(tx: Transaction, tasks: readonly ClaimedTask[]): Promise<TaskResults> {
+    // 1. Lock the guards, so that no other transaction writes about these stations.
+    const units = await this.#lockUnits(tx, tasks);
+
+    // Rare: leave out stations that an earlier run has written, and those with a month that a payment has locked.
+    const unwritten = await withoutCommitted(tx, units);
+    const blocked = await findBlockedStations(tx, unwritten);
+    const writable = unwritten.filter((unit) => !blocked.has(unit.data.partnerStationNo));
+
+    if (writable.length > 0) {
+      // 2. Write the partner's accounts and bills. A bill that a later push has written already stays as it is.
+      const accounts = await writeAccounts(tx, writable);
+      const bills = await writeBills(tx, writable, accounts);
+
+      // 3. Reset the verifications, update the totals, and write a hand-over ("compare these bills") for each station.
+      await updateLedgerAndHandOver(tx, writable, bills);
+
+      // 4. Move the written bills from STATION_PENDING to DIFF_PENDING.
+      await moveCommittedRows(tx, writable.map(rangeOf));
+      this.#wakeDifferenceStage(tx, writable);
+    }
+    return resultsOf(units, blocked);
+  }
+
+  /**
+   * Turns the hand-overs of `work` into comparison tasks. The engine calls this if the same transaction can also run
+   * these tasks, which is the normal case. Otherwise the hand-overs wait for `prepare` in `diff.ts`.
+   */
+  async createNextTasks(tx: Transaction, tasks: readonly ClaimedTask[]): Promise<NextTasks> {
+    const ids = tasks.map((task) => task.id);
+    return closeOwnSegments(tx, tasks[0]!.partnerOrgId, ids);
+  }
+
   /**
    * Two pushes of the same station never share a transaction, because the second must see what the first has written.
    */
@@ -98,7 +129,10 @@ class StationActor implements StageHandler {
     return dataOf(task).partnerStationNo;
   }
 
-  /** Runs the tasks whose leases it gets. The engine postpones the others. */
+  /**
+   * The engine calls this around the transaction of `work`. It takes a Redis lease for each guard, and runs the tasks
+   * whose leases it gets. The engine postpones the others, so a busy station causes no wait for a row lock.
+   */
   async withLeases(
     tasks: readonly ClaimedTask[],
     run: (leased: readonly ClaimedTask[]) => Promise<void>,
@@ -115,26 +149,10 @@ class StationActor implements StageHandler {
     }
   }
 
-  async work(tx: Transaction, tasks: readonly ClaimedTask[]): Promise<TaskResults> {
-    const units = await this.#lockUnits(tx, tasks);
-    const unwritten = await withoutCommitted(tx, units);
-    const blocked = await findBlockedStations(tx, unwritten);
-    const writable = unwritten.filter((unit) => !blocked.has(unit.data.partnerStationNo));
-    if (writable.length > 0) {
-      const accounts = await writeAccounts(tx, writable);
-      const bills = await writeBills(tx, writable, accounts);
-      await updateLedgerAndHandOver(tx, writable, bills);
-      await moveCommittedRows(tx, writable.map(rangeOf));
-      this.#wakeDifferenceStage(tx, writable);
-    }
-    return resultsOf(units, blocked);
-  }
-
-  async createNextTasks(tx: Transaction, tasks: readonly ClaimedTask[]): Promise<NextTasks> {
-    const ids = tasks.map((task) => task.id);
-    return closeOwnSegments(tx, tasks[0]!.partnerOrgId, ids);
-  }
-
+  /**
+   * Rare: the task has failed permanently, was cancelled, or is retried by a person. Its pushed bills follow it.
+   * `leftAt` is the first step of the push's funnel that they did NOT reach; this stage's step is called `committed`.
+   */
   async onStatusChange(tx: Transaction, task: TaskRow, change: StatusChange, reason: string): Promise<void> {
     const moves: Record<StatusChange, PlaceMove> = {
       FAILED: { from: ['STATION_PENDING'], to: 'STATION_FAILED', leftAt: 'committed', reason },
@@ -182,6 +200,7 @@ class StationActor implements StageHandler {
     return units;
   }
 
+  /** Each guard gets the fence of its lease, so that it can refuse a worker whose lease has passed to another one. */
   #guardsOf(unit: StationUnit): GuardWithFence[] {
     const leases = this.#leasesOf.get(unit.task);
     return guardKeysOf(unit).map((key) => {
@@ -214,8 +233,9 @@ async function withoutCommitted(
 }
 
 /**
- * Finds stations with locked months before the first write (STA-9). They are set aside, so that the others are
- * committed (ENG-15).
+ * Finds the stations that have a bill lock on a pushed month. It runs before the first write, so that only these
+ * stations fail, and the others are committed (STA-9, ENG-15).
+ * @returns the locked months by station number
  */
 async function findBlockedStations(
   tx: Transaction,
@@ -246,9 +266,11 @@ async function writeAccounts(tx: Transaction, units: readonly StationUnit[]): Pr
 }
 
 /**
- * Writes the bills and reads them back. Bill locks are checked before and after the write (STA-5).
- * If a month is locked now that was free before the first write, the whole batch is rolled back. It is then
- * halved until the station stands alone (STA-9).
+ * Writes the bills and reads them back.
+ *
+ * The two checks of bill locks are a safety net, required by STA-9. Normally they find nothing: `findBlockedStations`
+ * has left out the locked stations, and a payment needs the same guards to lock a bill. If a lock appears nevertheless,
+ * they throw. The engine then rolls back, and halves the batch until that station fails alone.
  */
 async function writeBills(
   tx: Transaction,
@@ -307,6 +329,7 @@ async function updateLedgerAndHandOver(
     const billCount = wonByStation.get(unit.data.partnerStationNo)?.length ?? 0;
     if (billCount === 0) return [];
     const { platformStationId } = unit.station;
+    // The station's total deduction after this push. The account stage uses it for the pre-rent check.
     const batchDeduction =
       platformStationId === null ? null : (amounts.get(platformStationId)?.deduction ?? '0.00');
     return [handoverOf(unit, billCount, batchDeduction)];

@@ -6,6 +6,9 @@
  * - `factIds` are the ids of the differences.
  * - `rowNos` are the pushed bills that wait for them, in the same order; empty if no push caused the refresh.
  * - The canonical account is our own account of the station, or the partner's if we have none.
+ *
+ * Accounts are done in the order of their platform station's id. The task's *cursor* is the last id that is done. When
+ * a pushed bill ends here, `'refreshed'` names the step of the funnel that it did not reach.
  */
 import {
   type AccountRefresh,
@@ -189,6 +192,7 @@ async function moveWaitingRows(
   const waiting: { rowNo: number; snapshotTaskId: string; generation: number }[] = [];
   const superseded: { rowNo: number; byPushId: string }[] = [];
   const snapshotOf = new Map(requested.map((request) => [request.platformStationId, request]));
+  // `loaded[index]` is the same account after reading, and `factIds[position]` is the difference of `rowNos[position]`.
   accounts.forEach((account, index) => {
     const byId = new Map(loaded[index]!.differences.map((difference) => [difference.diffId, difference]));
     const snapshot = snapshotOf.get(account.platformStationId)!;
@@ -203,6 +207,7 @@ async function moveWaitingRows(
   await markSuperseded(tx, refresh.pushId, superseded, WAITING_FOR_ACCOUNT, 'refreshed');
 }
 
+/** The pushed bills of a skipped account become SKIPPED, except those that a later push has replaced. */
 async function onSkip(tx: Transaction, task: TaskRow, account: NamedAccount, reason: string): Promise<void> {
   const { pushId } = refreshOf(task);
   const superseded = await listSupersededRows(tx, pushId, account.rowNos);

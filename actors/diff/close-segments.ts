@@ -1,11 +1,15 @@
 /**
- * Groups the written stations of a push into segments, and creates a comparison task (a message) for each. This is
- * called closing a segment (STA-17). A worker does it each time it has taken a slot of the difference stage. Each
- * written station has a hand-over row, which is open until it is assigned to a message.
+ * The link between the station stage and the comparison. Each written station has a hand-over row, which is open until
+ * it is assigned to a comparison task (a message). A segment is the stations of one message: whole stations of one
+ * push, with up to 500 bills. Creating its message is called closing the segment (STA-17).
  *
- * A segment has whole stations of one push, up to 500 bills. A segment that is not full is closed once every station of
- * the push had its first attempt, or once its oldest station has waited ten seconds. So a stopped or waiting station
- * does not hold up the others.
+ * There are two routes, and both end in `writeMessage`:
+ * - Normal: `closeOwnSegments`. The transaction that has written the stations closes their segments and compares them
+ *   at once (`createNextTasks` in `../station.ts`).
+ * - Fallback: `closeSegments`. If that was not possible, for example without a free slot, the hand-overs are committed
+ *   as open. A worker of the difference stage collects them when it has taken a slot (`prepare` in `../diff.ts`).
+ *
+ * Next: `#workMessage` in `../diff.ts`.
  */
 import {
   type DifferenceMessage,
@@ -35,6 +39,29 @@ const SEGMENT_WAIT_MAX_MS = 10_000;
 const SEGMENTS_PER_TURN_MAX = 20;
 
 /**
+ * Puts stations into messages in the transaction that has written them, so that it can compare them itself (ENG-20).
+ * Stations of other transactions are left alone, because their guards are not locked here.
+ */
+export async function closeOwnSegments(
+  tx: Transaction,
+  partnerOrgId: string,
+  stationTaskIds: readonly string[],
+): Promise<NextTasks> {
+  const handovers = await lockHandoversOf(tx, stationTaskIds);
+  const next: string[] = [];
+  for (const [pushId, ofPush] of Map.groupBy(handovers, (station) => station.pushId)) {
+    const push = await readPushOrder(tx, pushId);
+    for (let open = ofPush; open.length > 0; ) {
+      const segment = takeSegment(open);
+      open = open.slice(segment.length);
+      next.push(await writeMessage(tx, push, segment));
+    }
+  }
+  // `othersWait`: other transactions have left open hand-overs, so the difference stage must still be woken.
+  return { next, othersWait: (await listPushesToSegment(tx, partnerOrgId)).length > 0 };
+}
+
+/**
  * An error in one push does not stop the others: the first error is thrown at the end. An outage or the loss of the
  * slot is thrown at once.
  */
@@ -45,14 +72,22 @@ export async function closeSegments(store: Store, slot: SlotRight): Promise<void
     try {
       while (closed < SEGMENTS_PER_TURN_MAX && (await closeOneSegment(store, slot, pushId))) closed += 1;
     } catch (error) {
-      if (error instanceof FencedOutError || toFailure(error).affects === 'platform') throw error;
+      if (error instanceof FencedOutError) throw error;
+      // Here `platform` means the whole system, not our side of a comparison.
+      const isOutage = toFailure(error).affects === 'platform';
+      if (isOutage) throw error;
       errors.push(error);
     }
   }
   if (errors.length > 0) throw errors[0];
 }
 
-/** Closes a segment and creates its message, in one transaction. @returns false if the push has nothing to close now */
+/**
+ * Closes a segment and creates its message, in one transaction. A segment that is not full is closed once every station
+ * of the push had its first attempt, or once its oldest station has waited ten seconds. So a stopped or waiting station
+ * does not hold up the others.
+ * @returns false if the push has nothing to close now
+ */
 async function closeOneSegment(store: Store, slot: SlotRight, pushId: string): Promise<boolean> {
   return store.transaction('close segment', async (tx) => {
     if (!(await lockSlotIfHeld(tx, slot)))
@@ -74,28 +109,6 @@ async function closeOneSegment(store: Store, slot: SlotRight, pushId: string): P
     await writeMessage(tx, await readPushOrder(tx, pushId), segment);
     return true;
   });
-}
-
-/**
- * Puts stations into messages in the transaction that has written them, so that it can compare them itself (ENG-20).
- * Stations of other transactions are left alone, because their guards are not locked here.
- */
-export async function closeOwnSegments(
-  tx: Transaction,
-  partnerOrgId: string,
-  stationTaskIds: readonly string[],
-): Promise<NextTasks> {
-  const handovers = await lockHandoversOf(tx, stationTaskIds);
-  const next: string[] = [];
-  for (const [pushId, ofPush] of Map.groupBy(handovers, (station) => station.pushId)) {
-    const push = await readPushOrder(tx, pushId);
-    for (let open = ofPush; open.length > 0; ) {
-      const segment = takeSegment(open);
-      open = open.slice(segment.length);
-      next.push(await writeMessage(tx, push, segment));
-    }
-  }
-  return { next, othersWait: (await listPushesToSegment(tx, partnerOrgId)).length > 0 };
 }
 
 /** Takes whole stations in their order, up to the limit. A single station above the limit goes alone. */
@@ -129,8 +142,10 @@ async function writeMessage(tx: Transaction, push: PushOrder, segment: readonly 
     })),
   }));
   const message: DifferenceMessage = {
+    // The message's own id, not the id of its task's row.
     taskMainId: newTaskMainId(Number(push.nowMs)),
     parentTraceId: push.traceId,
+    // The format of a message has two times. The second is only a fallback for an invalid `startTime` (DIF-3).
     startTime: push.nowMs,
     recordTimestamp: push.nowMs,
     requestparams: { entry: 'PARTNER_BILLS', pushId: push.pushId, acceptNo: push.acceptNo, stations },

@@ -2,6 +2,9 @@
  * Releases the next bill locks of a payment order's version, and stores the progress in the same transaction (LCK-16,
  * LCK-17, LCK-28). The progress goes to the task, and to `batch`: the row that all releases of the version share. This
  * row also names its owner, the one run of a task that may release locks now.
+ *
+ * In `releaseNextBatch`, `afterBatch` and `batchSize`, a batch is instead the group of locks that one transaction
+ * releases. `scope` says which locks belong to the release, and the cursor is the id of the last one that is done.
  */
 import { stopsAtPublishBoundary } from '../../src/domain/lock-release.ts';
 import { Failure } from '../../src/errors.ts';

@@ -8,6 +8,8 @@
  *
  * So a row has two numbers: its `index` in the request (from 0) and its `rowNo` (from 1). The request's *identity* is
  * its partner and idempotency key; the *accept number* decides which of two pushes is the later one.
+ *
+ * `writePush` lists the writes. Next: `work` in `actors/station.ts`.
  */
 
 import { routeOf } from '../../queues/route.ts';
@@ -79,7 +81,8 @@ async function accept(tx: Transaction, acceptance: Acceptance): Promise<AcceptOu
   const { partnerOrgId, idempotencyKey } = acceptance;
   const earlier = await lockIdentity(tx, partnerOrgId, idempotencyKey);
   if (earlier !== null && !earlier.expired) return { kind: 'earlier', identity: earlier };
-  const pushId = await writePush(tx, acceptance, earlier !== null);
+  const replacesExpired = earlier !== null;
+  const pushId = await writePush(tx, acceptance, replacesExpired);
   return { kind: 'accepted', pushId };
 }
 
@@ -135,6 +138,10 @@ async function writeRows(tx: Transaction, acceptance: Acceptance, pushId: string
   await insertPushMonths(tx, pushId, [...months].filter(isBillMonth));
 }
 
+/**
+ * Reads the checked rows back from the push's temporary file (`push.lines`), in groups. `order` lists their indexes,
+ * sorted by station and month. A row's position in it gives its `rowNo`.
+ */
 async function* rowsToWrite({ push, order, verdicts }: Acceptance): AsyncGenerator<NewPushedRow[]> {
   for (let from = 0; from < order.length; from += ROWS_READ_AT_ONCE_MAX) {
     const indexes = [...order.subarray(from, from + ROWS_READ_AT_ONCE_MAX)];

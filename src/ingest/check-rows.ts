@@ -4,6 +4,9 @@
  *
  * The spool file is a temporary file. In every format, a station's own fields are reported after its bills. So a row's
  * hash first covers only the bill, and is completed when the station ends. `index` is a row's position in the request.
+ *
+ * `source` parses the format (JSON, NDJSON or CSV) into events: a bill, a station, or a top field such as a control
+ * total. A *step* is the position by which an error points to a bill or station, such as its array index.
  */
 import { hash } from 'node:crypto';
 import { checkBill, checkStation, type RowRules } from '../domain/check-row.ts';
@@ -136,6 +139,7 @@ class PushReader {
     const rentCents = bill.rentReadable ? toCents(bill.values.rent as string) : null;
     this.#rows.push({
       line: this.#lines.append(writeRowLine(bill)),
+      // The bill's station is not stored yet. This is the index that it will get.
       stationIndex: this.#stations.length,
       billStep: event.step,
       month: bill.values.billYearMonth as string | null,
@@ -159,6 +163,7 @@ class PushReader {
     }
     this.#firstRowOfStation = this.#rows.length;
     this.#ignoredCount += station.ignoredCount;
+    // The callback writes the fields to the spool file. It is not called if an equal station is stored already.
     this.#stations.push(event.step, station, () => this.#lines.append(JSON.stringify(station.values)));
   }
 

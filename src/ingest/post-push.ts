@@ -3,7 +3,7 @@
  *
  * - Reads: identities, station mappings, bill locks.
  * - Writes, in one transaction: the identity, the push, its rows with their places, one task for each station.
- * - Next stage: `bill-station`.
+ * - Next: `work` in `actors/station.ts` runs these tasks.
  * - Protected by: the lock on the identity row.
  *
  * `answerPush` lists the steps. A request's *identity* is its partner and idempotency key: a repeated request gets the
@@ -66,6 +66,7 @@ interface JudgedPush {
   readonly verdicts: AcceptanceResults;
 }
 
+/** Wraps `answerPush`, so that `onResult` is also called for a request that ends with an error. */
 export function postPush(dependencies: IngestDependencies): RequestHandler {
   const shared = {
     ...dependencies,
@@ -91,8 +92,11 @@ export function postPush(dependencies: IngestDependencies): RequestHandler {
 }
 
 async function answerPush(request: Request, response: Response, ingest: Ingest): Promise<void> {
+  // 1. Receive the body, and check the fields of each bill. The checked bills are kept in a temporary file.
   const options = readPushOptions(request);
   await using push = await readPush(request, options, ingest);
+
+  // Special case: a repeated request gets its first answer again.
   const requestIdentity = {
     ...partnerOf(request),
     key: options.identityKey,
@@ -101,8 +105,11 @@ async function answerPush(request: Request, response: Response, ingest: Ingest):
   const earlier = options.dryRun ? null : await findEarlierPush(ingest.store, requestIdentity);
   if (earlier !== null) return await replay(response, ingest, requestIdentity, earlier);
 
+  // 2. Check the partner's control totals. Then accept or refuse each bill, by its station mapping and bill lock.
   checkTotals(push);
   const { order, verdicts } = await judge(push, requestIdentity, ingest);
+
+  // Special cases that store nothing: a dry run, and a push whose bills are all refused.
   if (options.dryRun) {
     ingest.onResult({ result: 'DRY_RUN' });
     return await replyDryRun(request, response, push, verdicts);
@@ -111,6 +118,9 @@ async function answerPush(request: Request, response: Response, ingest: Ingest):
     ingest.onResult(countedPush(push, verdicts));
     return await replyRejected(request, response, push, verdicts);
   }
+
+  // 3. Store the push, its bills (place STATION_PENDING, unless refused) and one task for each station, in one
+  //    transaction (`accept-push.ts`). Answer 202 with a receipt for each bill.
   await acceptAndReply(response, ingest, requestIdentity, {
     traceId: traceIdOf(request),
     push,
@@ -162,6 +172,7 @@ async function acceptAndReply(
   judged: JudgedPush,
 ): Promise<void> {
   const outcome = await refuseWhileRunning(requestIdentity, () => accept(ingest, requestIdentity, judged));
+  // Rare: a request with the same identity was accepted while this one was being checked.
   if (outcome.kind === 'earlier') {
     return replay(
       response,

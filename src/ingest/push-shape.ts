@@ -4,6 +4,10 @@
  * This is a state machine. Its state, the *level*, says where in `{"stations":[{"bills":[{…}]}]}` the reader is:
  * document → push → stations → station → bills → bill. An opening bracket goes one level down, a closing one goes up.
  * Any other object or array is passed over at the level `skipped`, and reported as a `NestedValue`.
+ *
+ * The output is a list of events: `bill` and `station` when such an object ends, and `top` for any other field of the
+ * outermost object, such as a control total. A *step* is a number in a JSON pointer: `/stations/2/bills/0` has the
+ * station step 2 and the bill step 0. A field that occurs twice gets a `RepeatedValue`.
  */
 import type { Token } from 'stream-json/parser.js';
 import { JsonNumber, NestedValue, type RawValue, RepeatedValue } from '../domain/raw-value.ts';
@@ -48,6 +52,7 @@ export class PushShape {
     this.#stationStep = step;
   }
 
+  /** Reads the next tokens of the body. @returns the events that they complete */
   take(tokens: readonly Token[]): readonly SourceEvent[] {
     this.#events = [];
     for (const token of tokens) this.#readToken(token);

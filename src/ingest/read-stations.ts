@@ -71,6 +71,7 @@ export class ReadStations {
     return this.#contents[contentIndex]!.line;
   }
 
+  /** Like `shownStationNo`, but takes the index of a content instead of that of an entry. */
   shownStationNoOf(contentIndex: number): string | null {
     return this.#contents[contentIndex]!.shownStationNo;
   }

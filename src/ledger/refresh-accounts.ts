@@ -1,6 +1,9 @@
 /**
  * Creates the tasks that refresh accounts. Only such a refresh works out payment status, paid and payable amounts
  * (ACC-15). A task has one scope for each station: its accounts, and the ids of the differences to refresh (`factIds`).
+ *
+ * The comparison knows its scopes, and calls `acceptRefreshes` directly. `refreshAccounts` first looks them up. Next:
+ * `#refreshAccounts` in `actors/account-shard.ts` does the work.
  */
 import { randomUUID } from 'node:crypto';
 import { routeOf } from '../../queues/route.ts';

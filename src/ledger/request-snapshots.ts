@@ -3,6 +3,8 @@
  * station of a partner has one snapshot task. If it exists, the request adds its months and raises the task's
  * generation, which counts its requests. Planning and submitting are two functions, because a request that is too large
  * must be refused before anything is changed (ACC-3).
+ *
+ * Next: `work` in `actors/snapshot.ts`.
  */
 
 import { routeOf } from '../../queues/route.ts';
@@ -94,6 +96,9 @@ function dataOf(
   return { ...common, mode: 'CREATE', createMonths };
 }
 
+/**
+ * Creates the tasks that do not exist yet, and renews the others: they get the planned data and the next generation.
+ */
 export async function submitSnapshotRequests(
   tx: Transaction,
   planned: readonly PlannedRequest[],

@@ -5,6 +5,9 @@
  *
  * A request contains the clerk's verdict, VERIFIED or UNQUALIFIED (`partnerQueryStatus`), and the push's number
  * (`acceptNo`).
+ *
+ * `verifyBills` refuses all bills if one has a *fault*. `verifyPossibleBills`, for bulk actions, leaves out each bill
+ * with an *obstacle*: a fault, the same verdict as before, or a new push that is not written yet.
  */
 
 import { Place } from '../domain/place.ts';
@@ -91,6 +94,7 @@ export function findObstacles(
     const bill = bills.get(requested.partnerBillId);
     return bill !== undefined && bill.acceptNo === requested.acceptNo && alreadyHasVerdict(bill, requested);
   });
+  // If a bill is in both lists, the later entry wins.
   return new Map([
     ...listFaults(requests, bills).map((fault) => [fault.partnerBillId, fault.code] as const),
     ...alreadyVerified.map((requested) => [requested.partnerBillId, 'ALREADY_GIVEN'] as const),
@@ -178,6 +182,10 @@ const FAULT_TEXTS: Readonly<Record<VerdictFault['code'], Text>> = {
   },
 };
 
+/**
+ * The data from which `faultOfVerdict` decides; null if there is no such bill. `platformChangeDue`: our own bill has
+ * changed and is not compared yet. `shown` tells whether the bill is still as the clerk has seen it.
+ */
 function stateOf(bill: VerifiableBill | undefined) {
   if (bill === undefined) return null;
   const { acceptNo, paymentFlow, diffId } = bill;

@@ -3,6 +3,9 @@
  * bills, resets verifications that no longer hold, and creates the tasks that compare the bills again (DIF-4). The
  * stage `income-diff` runs these tasks in its own transactions. Until then the old difference stays, but no
  * verification or payment may rely on it (DEC-24).
+ *
+ * "Platform" means our own side. A *verdict* is the result of a clerk's verification, and a *judged* bill is a
+ * partner's bill that has one. Next: `#workMessage` in `actors/diff.ts`.
  */
 
 import {
@@ -70,11 +73,14 @@ export async function writePlatformBills(
 ): Promise<PlatformBillsWritten> {
   return store.transaction('write platform bills', async (tx) => {
     if ((await findPartner(tx, command.partnerOrgId)) === null) throw noSuchPartner(command.partnerOrgId);
-    // The guards are locked before anything is read on which the changes are based (ENG-16).
+
+    // 1. Lock the guards, before anything is read on which the changes are based (ENG-16).
     await lockGuards(
       tx,
       command.requests.map((requested) => ({ key: platformStationGuard(requested.platformStationId) })),
     );
+
+    // 2. Decide for each bill whether it is created, changed, deleted or unchanged. One fault refuses all.
     const nowMs = await readMonthTimeMs(tx);
     const state = await readPlatformBillState(tx, command, shanghaiMonth(nowMs));
     refuseFaults(command.requests, state);
@@ -83,9 +89,13 @@ export async function writePlatformBills(
       ...effectOf(requested, state.factsOf(requested)),
     }));
     const effective = planned.filter(({ outcome }) => outcome !== 'UNCHANGED');
+
+    // 3. Write the accounts and bills, and reset the verifications of the partner's bills.
     const accounts = await ensureAccounts(tx, command, state, effective);
     const ids = await writeBills(tx, command, state, accounts, effective);
     const resetBills = await resetVerdicts(tx, command, effective);
+
+    // 4. Create the comparison tasks, and record who has changed what.
     const written = effective.map((plan) => ({ ...plan, billId: ids.get(keyOf(plan.requested))! }));
     const taskCodes = await requestComparisons(tx, command, written, nowMs);
     await audit(tx, command, state, resetBills, written);
@@ -96,7 +106,7 @@ export async function writePlatformBills(
 type Planned = PlatformBillEffect & { readonly requested: RequestWithPointer };
 type Written = Planned & { readonly billId: string };
 
-/** Creates the accounts of stations that get their first bill (DEC-15). */
+/** Creates the accounts of stations that get their first bill (DEC-15). @returns account ids by station */
 async function ensureAccounts(
   tx: Transaction,
   { partnerOrgId }: PlatformBillCommand,
@@ -140,6 +150,7 @@ async function writeBills(
   );
   const accountIds = [...new Set(planned.map(({ requested }) => accounts.get(requested.platformStationId)!))];
   await recalculateAccounts(tx, 'platform', accountIds.sort(), KEEP_CURRENT_MONTH);
+  // New bills have got their ids only now, so the bills are read back.
   const stationOf = new Map([...accounts].map(([station, account]) => [account, station]));
   const stored = await listStoredPlatformBills(
     tx,
@@ -190,8 +201,10 @@ async function requestComparisons(
     const group = byEntry.get(entry);
     if (group === undefined) continue;
     const message: DifferenceMessage<PlatformEntry> = {
+      // The message's own id, not the id of its task's row.
       taskMainId: newTaskMainId(nowMs),
       parentTraceId: command.traceId,
+      // The format of a message has two times. The second is only a fallback for an invalid `startTime` (DIF-3).
       startTime: String(nowMs),
       recordTimestamp: String(nowMs),
       requestparams: { entry, stations: stationsOf(group) },

@@ -5,6 +5,8 @@
  * The identity of a release is the payment order's version, the reason, and perhaps a list of bills. The same identity
  * always gives the same task. Each reason implies a state of the version, its order and its session (together, the
  * subject): ORDER_VOID, for example, needs a voided order. The caller must have written this state before (LCK-3).
+ *
+ * Next: `workStep` in `actors/lock-release.ts`.
  */
 import { randomUUID } from 'node:crypto';
 import { routeOf } from '../../queues/route.ts';

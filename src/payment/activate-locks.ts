@@ -4,6 +4,7 @@
  * removed are released from the version published before. The phase waits while a release of another version of the
  * order is unfinished.
  *
+ * Next: `planAudit` in `plan-audit.ts`.
  * Protected by: the rows of both versions. The earlier one is locked first, so that its releases cannot run during a
  * step.
  */
@@ -27,7 +28,7 @@ import { acceptLockRelease } from './accept-lock-release.ts';
 import type { Submit } from './submit-context.ts';
 import { beginPhase } from './submit-context.ts';
 import { acceptPhase } from './submit-task.ts';
-import { requireNoRelease } from './unfinished-releases.ts';
+import { postponeWhileReleasing } from './unfinished-releases.ts';
 
 /** About how many locks one transaction changes. The kept bills of a station stay together. */
 const LOCKS_PER_STEP = 500;
@@ -46,14 +47,16 @@ export async function lockEarlierVersion(tx: Transaction, data: SubmitTaskData):
 export async function activateLocks(tx: Transaction, task: ClaimedTask, submit: Submit): Promise<TaskResult> {
   const { version, batch } = submit;
   const earlier = await findPublishedBefore(tx, version);
-  await requireNoRelease(tx, version);
+  await postponeWhileReleasing(tx, version);
   beginPhase(task, submit);
   const locksMax = batch.batchSize ?? LOCKS_PER_STEP;
-  // Activating needs no cursor, because it takes locks that are still RESERVED. `lastItemId` is the cursor for kept
-  // bills: the last platform station that is done.
+
+  // 1. While locks are RESERVED, make the next ones ACTIVE. This needs no cursor, so `lastItemId` stays as it is.
   const activated = await activateReserved(tx, version, locksMax);
   if (activated > 0)
     return saveProgress(tx, task, submit, { lastItemId: batch.lastItemId, processed: activated });
+
+  // Only in a revision: move the locks of kept bills. `lastItemId` is the last platform station that is done.
   const kept = await listKeptBills(tx, version.id, batch.lastItemId, locksMax);
   if (kept.length > 0) {
     await moveKeptLocks(tx, version, earlier, kept);
@@ -62,6 +65,8 @@ export async function activateLocks(tx: Transaction, task: ClaimedTask, submit: 
       processed: kept.length,
     });
   }
+
+  // 2. No lock is left: the session is PUBLISHED, and the last phase gets its task.
   return finish(tx, task, submit, earlier);
 }
 

@@ -2,6 +2,8 @@
  * A clerk approves that a bill is paid although another partner was paid for the same station and month (PAY-8). An
  * approval covers the amounts at that time: the bill's own amount, and what the others were paid. If either grows, the
  * bill needs a new approval. Approving and reserving a bill lock the same guard, that of the platform station.
+ *
+ * An approval can also be withdrawn, unless an order has used it and still locks the bill or has paid it.
  */
 import { amount } from '../domain/money.ts';
 import { assert, RefusedError } from '../errors.ts';

@@ -5,7 +5,7 @@
  *
  * Reads: selected bills, partner bills, differences, payments, work that is not finished.
  * Writes: order bills, bill locks, the reasons of bills that are left out.
- * Next: the publish phase.
+ * Next: `publishOrder` in `publish-order.ts`.
  * Protected by: the version's row, then the guards of the platform stations.
  */
 
@@ -31,7 +31,7 @@ import { findWorkUnderWay } from './find-work-under-way.ts';
 import type { Submit } from './submit-context.ts';
 import { beginPhase } from './submit-context.ts';
 import { acceptPhase } from './submit-task.ts';
-import { requireNoRelease } from './unfinished-releases.ts';
+import { postponeWhileReleasing } from './unfinished-releases.ts';
 
 /** About how many bills one transaction reserves. The bills of a station stay together. */
 const BILLS_PER_STEP = 200;
@@ -41,6 +41,8 @@ const BILLS_PER_STEP = 200;
  */
 export async function buildOrder(tx: Transaction, task: ClaimedTask, submit: Submit): Promise<TaskResult> {
   const { session, batch } = submit;
+
+  // 1. Take the next stations of the selection, and lock their guards.
   const billsMax = batch.batchSize ?? BILLS_PER_STEP;
   const stations = await listStationsToReserve(tx, session.id, batch.lastItemId, billsMax);
   await lockGuards(
@@ -48,8 +50,14 @@ export async function buildOrder(tx: Transaction, task: ClaimedTask, submit: Sub
     stations.map((station) => ({ key: platformStationGuard(station) })),
   );
   beginPhase(task, submit);
+
+  // 2. If none is left, the version is BUILT, and the publish phase gets its task.
   if (stations.length === 0) return finishBuild(tx, task, submit);
+
+  // 3. Otherwise give each payable bill an order bill with its amount, and a RESERVED bill lock.
   const reserved = await reserve(tx, submit, stations);
+
+  // 4. Store the progress. The engine calls this function again, in a new transaction.
   batch.advance(task, stations.at(-1)!, reserved);
   await recordProgressIfRunning(tx, task, { phase: batch.batchPhase, processed: batch.processedCount });
   return { kind: 'continues' };
@@ -63,10 +71,14 @@ interface CheckedBill {
 /** Reserves the bills of these stations, as they are now under the guards. @returns how many were reserved or kept */
 async function reserve(tx: Transaction, submit: Submit, stations: readonly string[]): Promise<number> {
   const { order, session, version, partnerOrgId } = submit;
-  if (order.currentPublishVersion !== null) await requireNoRelease(tx, version);
+  const isRevision = order.currentPublishVersion !== null;
+  if (isRevision) await postponeWhileReleasing(tx, version);
   const bills = await listReservableBills(tx, session.id, stations);
   const checked = await checkBills(tx, submit, bills);
   requireExplicitBillsReservable(checked);
+
+  // Normally each bill is reserved. A bill is kept if the order's published version has locked it already, and dropped
+  // from the selection if it cannot be paid now.
   const reserved = checked.flatMap(({ bill, verdict }) =>
     verdict.kind === 'reserve' ? [{ ...bill, amount: verdict.amount }] : [],
   );
@@ -77,6 +89,7 @@ async function reserve(tx: Transaction, submit: Submit, stations: readonly strin
   await insertReservedBills(tx, partnerOrgId, version, reserved);
   await insertKeptBills(tx, version, kept);
   await insertReservedLocks(tx, version, reserved);
+  // Rare: a bill was reserved with the approval of a second payment, which this order now uses.
   await markApprovalsUsed(
     tx,
     order.id,
@@ -86,6 +99,11 @@ async function reserve(tx: Transaction, submit: Submit, stations: readonly strin
   return reserved.length + kept.length;
 }
 
+/**
+ * Decides for each bill whether it can be reserved, and with which amount. `paidToOther`: another partner was paid for
+ * this station and month. `underWay`: unfinished work may still change the bill.
+ * @throws BusyError, which postpones the task
+ */
 async function checkBills(
   tx: Transaction,
   submit: Submit,
@@ -121,6 +139,10 @@ function basisOf(bill: ReservableBill, paid: string) {
   return { rent, deduction, freeze, partnerQueryStatus, preRentCheckResult, paid };
 }
 
+/**
+ * The live lock on the bill's station and month, if there is one. Its `dataVersion` is the number (1, 2, …) of the
+ * order's version that holds it. It has nothing to do with the `dataVersion` of a pushed bill.
+ */
 function lockOf({ lockId, lockOrderId, lockDataVersion }: ReservableBill) {
   if (lockId === null || lockOrderId === null || lockDataVersion === null) return null;
   return { lockId, paymentOrderId: lockOrderId, dataVersion: lockDataVersion };

@@ -3,6 +3,8 @@
  * Good rows are recorded in groups. If a group is refused, it is halved until the refused row is found. The same file
  * can be sent again, even at the same time. The event id contains the bill's id, so a bill takes only one result from
  * files.
+ *
+ * A row's verdict is `paid` or `failed` (the bank's result, to be recorded), `known` (recorded before), or `refused`.
  */
 
 import { isId } from '../domain/ids.ts';
@@ -99,6 +101,7 @@ export async function importPaymentRows(
   requester: Requester,
 ): Promise<ResultReceipt[]> {
   const judged = await judgeRows(store, version, rows);
+  // By row number. `record` adds the rows that passed the check, but were refused when they were recorded.
   const revisedVerdicts = new Map<number, RowVerdict>();
   const recordable = judged.filter(({ verdict }) => verdict.kind === 'paid' || verdict.kind === 'failed');
   const record = async (chunk: readonly JudgedRow[]): Promise<void> => {
@@ -147,6 +150,7 @@ async function judgeRows(
       const bill = billOf(row);
       const isDuplicate = bill !== undefined && earlierBillIds.has(bill.orderBillId);
       if (bill !== undefined) earlierBillIds.add(bill.orderBillId);
+      // A result from a file is found by its event id. A payment that came another way shows in the paid amount.
       const hasResult =
         bill !== undefined && (knownEvents.has(eventIdOf(bill.orderBillId)) || !amount(bill.paid).isZero());
       judged.push({ row, bill: bill ?? null, verdict: judge(row, bill, { isDuplicate, hasResult }) });
@@ -192,6 +196,7 @@ function judge(
   if (isDuplicate) return { kind: 'refused', why: DUPLICATE_ROW };
   if (row.paymentResult === null && row.failureReason !== null)
     return { kind: 'refused', why: REASON_WITHOUT_RESULT };
+  // Whether the order still holds the lock of this bill.
   const held = isLiveLockStatus(bill?.lockStatus);
   return judgePaymentRow(row, bill === undefined ? undefined : { ...bill, held, hasResult });
 }

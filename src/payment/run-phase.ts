@@ -10,10 +10,17 @@ import { buildOrder } from './build-order.ts';
 import { endInvalidRevise } from './fail-submit.ts';
 import { planAudit } from './plan-audit.ts';
 import { publishOrder } from './publish-order.ts';
-import { endIfGivenUp, isInvalidRevision, lockSubmit, type Submit, submitDataOf } from './submit-context.ts';
+import {
+  endIfGivenUp,
+  hasLostRightToRevise,
+  lockSubmit,
+  type Submit,
+  submitDataOf,
+} from './submit-context.ts';
 
 type Phase = (tx: Transaction, task: ClaimedTask, submit: Submit) => Promise<TaskResult>;
 
+/** In their order. When a phase ends, it creates the task of the next one. */
 const PHASES: Readonly<Record<SubmitPhase, Phase>> = {
   BUILD: buildOrder,
   PUBLISH: publishOrder,
@@ -23,11 +30,17 @@ const PHASES: Readonly<Record<SubmitPhase, Phase>> = {
 
 export async function runPhase(tx: Transaction, task: ClaimedTask): Promise<TaskResult> {
   const data = submitDataOf(task);
-  // This phase also takes over locks of the previous version, whose row must be locked first to avoid deadlocks.
+
+  // 1. Lock version, order, session and progress row. LOCK_ACTIVATE also takes over bill locks of the previous version,
+  //    whose row must be locked first to avoid deadlocks.
   if (data.phase === 'LOCK_ACTIVATE') await lockEarlierVersion(tx, data);
   const submit = await lockSubmit(tx, task);
+
+  // Rare: the submit was given up, or its session may no longer revise the order.
   const givenUp = endIfGivenUp(task, submit);
   if (givenUp !== null) return givenUp;
-  if (isInvalidRevision(submit)) return endInvalidRevise(tx, data.phase, submit, task.taskCode);
+  if (hasLostRightToRevise(submit)) return endInvalidRevise(tx, data.phase, submit, task.taskCode);
+
+  // 2. Do one step of the phase.
   return PHASES[data.phase](tx, task, submit);
 }

@@ -1,5 +1,9 @@
 /**
  * Selects bills for payment in a session (DEC-11): by a filter, by their ids, or because the revised order has them.
+ *
+ * A request replaces the selection, adds to it or removes from it. Selecting locks no bill; the submit does that
+ * (`start-submit.ts`). In the names of the store's functions, *named* bills are given by id, and *held* bills are those
+ * that the revised order has locked.
  */
 
 import { takesSelection } from '../domain/payment-submit.ts';
@@ -135,6 +139,7 @@ export async function getSelectingSession(
 async function selectingSession(db: Sql, session: SessionRow): Promise<SelectingSession> {
   const { id: sessionId, partnerOrgId, targetPaymentOrderId } = session;
   const order = targetPaymentOrderId === null ? null : await findOrder(db, targetPaymentOrderId);
+  // The number (1, 2, …) of the order's version, not the `dataVersion` of a pushed bill.
   const dataVersion = order?.currentPublishVersion ?? null;
   const ownLocks = order === null || dataVersion === null ? null : { paymentOrderId: order.id, dataVersion };
   return { sessionId, partnerOrgId, ownLocks };

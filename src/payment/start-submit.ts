@@ -2,6 +2,8 @@
  * Starts the submit of a selection session (PAY-2). One transaction creates the payment order if it is new, its next
  * version, a progress row (batch) for each phase, and the task of the first phase. The session becomes SUBMITTING. The
  * stage `payment-submit` does the rest.
+ *
+ * Next: `runPhase` in `run-phase.ts`, which calls `buildOrder` in `build-order.ts`.
  */
 import { randomUUID } from 'node:crypto';
 import { takesSelection } from '../domain/payment-submit.ts';
@@ -30,15 +32,21 @@ export async function submitSession(
   options: { readonly batchSize?: number } = {},
 ): Promise<StartedSubmit> {
   return store.transaction('start submit', async (tx) => {
+    // 1. Lock and check the session. `order` is null at the first submit of a new order.
     const { session, order } = await lockForSubmit(tx, sessionId);
     await requireSubmittable(tx, session, order);
+
+    // 2. Create the order, its next version (BUILDING), and the progress rows.
     const { id: paymentOrderId } = order ?? (await createOrder(tx, session));
     const version = await addNextVersion(tx, { paymentOrderId, sessionId, submitToken: randomUUID() });
     const { id: versionId } = version;
     const before = { status: session.status };
     session.startSubmit(version);
     await insertSubmitBatches(tx, { versionId, sessionId, batchSize: options.batchSize ?? null });
+    // If an earlier submit of this session has left out (dropped) bills, they are tried again.
     await forgetDrops(tx, sessionId);
+
+    // 3. Create the task of the first phase, and record who has submitted.
     const { partnerOrgId } = session;
     const taskCode = await acceptPhase(tx, 'BUILD', { version, partnerOrgId });
     const started = { paymentOrderId, paymentOrderVersionId: versionId, taskCode };

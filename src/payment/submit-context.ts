@@ -85,9 +85,10 @@ export function endIfGivenUp(task: ClaimedTask, { version }: Submit): TaskResult
 
 /**
  * Whether the session may no longer change its order, for example because the order was handed over to another person.
- * This applies only to an unpublished version of an order that was published before (LCK-29, DEC-27).
+ * This applies only to an unpublished version of an order that was published before (LCK-29, DEC-27). The rule
+ * itself is `isInvalidRevise`, which the session has passed when the submit started.
  */
-export function isInvalidRevision({ version, order, session }: Submit): boolean {
+export function hasLostRightToRevise({ version, order, session }: Submit): boolean {
   if (version.versionBuildStatus === 'PUBLISHED' || order.currentPublishVersion === null) return false;
   return isInvalidRevise({
     session,

@@ -1,6 +1,9 @@
 /**
  * Records the result of an audit (PAY-6, DEC-14). An approval can exclude bills. They become UNQUALIFIED, as after a
  * verification, and are released. A rejection releases nothing; the order is then revised or voided.
+ *
+ * The audit is the review of a payment order before it is paid. Each result has an event id: a repeated event gets its
+ * first answer again, and changes nothing.
  */
 
 import type { AuditDecision } from '../domain/payment-submit.ts';
@@ -46,12 +49,15 @@ export async function takeAuditResult(
   requester: Requester,
 ): Promise<Record<string, unknown>> {
   const { eventId, paymentOrderId, paymentOrderVersionId, result, unqualifiedBills, reason } = audit;
+  // A repeated event must have the same content.
   const content = [paymentOrderVersionId, result, unqualifiedBills, ...(reason === null ? [] : [reason])];
   const event = { eventId, kind: 'AUDIT_RESULT' as const, paymentOrderId, content };
   return store.transaction('record audit result', async (tx) => {
     const { version, order } = await lockVersionAndOrder(tx, paymentOrderId, paymentOrderVersionId);
     const earlierAnswer = (await findAnswers(tx, [event])).get(eventId);
     if (earlierAnswer !== undefined) return earlierAnswer;
+
+    // 1. Check that this person may decide this version now, and lock the bills to exclude.
     if (result === 'REJECTED' && unqualifiedBills.length > 0)
       throw new RefusedError('invalid', 'REJECTION_NAMES_BILLS', {
         en: 'A rejection applies to the whole order. Do not name any bills.',
@@ -66,9 +72,13 @@ export async function takeAuditResult(
         en: `Version ${version.id} has no open audit.`,
         zh: `付款版本 ${version.id} 没有待处理的审核。`,
       });
+
+    // 2. Record the decision, and exclude the bills.
     const before = { auditStatus: order.auditStatus };
     order.decideAudit(plan, result);
     await disqualify(tx, order, audit, bills, requester.name);
+
+    // 3. Store the answer, and record who has decided.
     const answer = {
       eventId,
       paymentOrderId,

@@ -3,6 +3,7 @@
  * requests the release of the bills and the refresh of their accounts.
  *
  * Each result has an event id. A result that was recorded before gets its first answer again, and changes nothing.
+ * `recordNewResults` lists the steps for the others.
  *
  * Protected by: version and order, guards of the platform stations, rows of the order bills.
  */
@@ -139,10 +140,13 @@ async function recordNewResults(
   context: OrderContext,
   results: readonly PaymentResult[],
 ): Promise<Map<string, PaymentAnswer>> {
-  const reversible = await findReversible(tx, context.order, results);
+  // 1. Find the order bill of each result, and lock its row. A reversal names a payment, which names the bill.
+  const reversible = await getPaymentsToReverse(tx, context.order, results);
   const billIds = requireDistinctBills(results.map((result) => orderBillOf(result, reversible)));
-  const bills = await lockBills(tx, context.order, billIds);
-  // A payment or failure needs a bill that the published version still locks. A reversal may come after the release.
+  const bills = await lockOrderBillRows(tx, context.order, billIds);
+
+  // 2. Check the bills. A payment or failure needs a bill lock of the published version. A reversal does not, because
+  //    it may come after the release.
   const paidOrFailedIds = results.flatMap((result) =>
     result.outcome === 'REVERSED' ? [] : [result.orderBillId],
   );
@@ -152,6 +156,8 @@ async function recordNewResults(
   }
   await requireLocked(tx, context.version, paidOrFailedIds);
   await refuseExcluded(tx, context.order, paidOrFailedIds);
+
+  // 3. Decide what each result means, and then write all of them.
   const paid = await sumPaidByOrderBill(tx, context.order.id, billIds);
   const effects = results.map((result) => {
     const bill = bills.get(orderBillOf(result, reversible))!;
@@ -162,7 +168,7 @@ async function recordNewResults(
 }
 
 /** Returns the payments that are to be reversed, by event id. @throws RefusedError */
-async function findReversible(
+async function getPaymentsToReverse(
   tx: Transaction,
   order: OrderRow,
   results: readonly PaymentResult[],
@@ -202,7 +208,8 @@ function requireDistinctBills(ids: readonly string[]): string[] {
   });
 }
 
-async function lockBills(
+/** Takes database locks, not bill locks. The first read only finds the stations, whose guards must be locked first. */
+async function lockOrderBillRows(
   tx: Transaction,
   order: OrderRow,
   ids: readonly string[],
@@ -235,6 +242,11 @@ async function refuseExcluded(tx: Transaction, order: OrderRow, ids: readonly st
   });
 }
 
+/**
+ * Writes nothing. A failure releases the bill. A reversal adds a negative payment and releases nothing. A payment
+ * releases the bill, even if it covers only a part of the amount.
+ * @param paid the sum that is recorded for this order bill so far
+ */
 function planEffects(
   context: OrderContext,
   result: PaymentResult,
@@ -342,6 +354,7 @@ async function writeEffects(
     order.id,
     effects.flatMap(({ failure }) => failure ?? []),
   );
+  // A failure changes no amount, so only payments and reversals need a refresh.
   const changed = effects.filter(({ payment }) => payment !== null).map(({ bill }) => bill);
   const differences = await listDifferencesOfBills(tx, order.partnerOrgId, changed);
   for (const reason of PAYMENT_REASONS) {

@@ -8,9 +8,10 @@ import { listVersions } from '../store/payments/payment-orders.ts';
 import type { Transaction } from '../store/transaction.ts';
 
 /**
- * @throws BusyError if a release of another version of this order has not ended. The caller's task is then postponed.
+ * Returns at once if no other version of this order has an unfinished release.
+ * @throws BusyError otherwise. The engine then rolls back and runs the caller's task again later; this is no failure.
  */
-export async function requireNoRelease(
+export async function postponeWhileReleasing(
   tx: Transaction,
   version: { readonly id: string; readonly paymentOrderId: string },
 ): Promise<void> {

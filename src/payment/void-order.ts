@@ -2,6 +2,9 @@
  * Voids an order (PAY-7, DEC-13). Nothing of it may have been paid, and no submit of it may be running. Then the locks
  * of all its versions are released. An older version may still hold locks, because their own release has failed or was
  * cancelled.
+ *
+ * Two kinds of locks occur here. `lockWithVersions` locks database rows for this transaction. `releaseAll` creates the
+ * tasks that release bill locks.
  */
 
 import { isUnpublished } from '../domain/payment-submit.ts';
@@ -91,6 +94,7 @@ async function refuseRunningSubmit(
       en: `Payment order ${order.id} is being submitted. Cancel session ${unpublished.sessionId} first.`,
       zh: `付款单 ${order.id} 正在提交。请先取消选单会话 ${unpublished.sessionId}。`,
     });
+  // A submit also runs for a while after publishing, until its bill locks are active.
   const published = versions.find((version) => version.targetDataVersion === order.currentPublishVersion);
   const session = published === undefined ? null : await findSession(tx, published.sessionId);
   if (session?.status === 'PUBLISHED_LOCK_SYNCING')

@@ -1,6 +1,8 @@
 /**
  * Writes what is payable: to both bills and the difference, with the pre-rent checks, and to the totals of both sides'
  * accounts (ACC-3, ACC-7, ACC-8, ACC-16).
+ *
+ * The formula is `project` in `src/domain/projection.ts`. This file collects its inputs and stores its results.
  */
 import { project } from '../../src/domain/projection.ts';
 import type { DifferenceWithBill } from '../../src/store/bills/account-scopes.ts';
@@ -14,7 +16,7 @@ import type { AccountToRefresh } from './strategy.ts';
  * Writes payment status and amounts to both bills and the difference (ACC-7, ACC-8). This uses the partner's present
  * terms: if payment was disabled after the comparison, a late refresh must not make anything payable again (DIF-6).
  */
-export async function refreshTables(
+export async function writePayable(
   tx: Transaction,
   accounts: readonly AccountToRefresh[],
   terms: PartnerTerms,
