@@ -27,8 +27,8 @@ export interface LineBlock {
 }
 
 /**
- * Removes a byte order mark. An empty body has no blocks.
- * @throws Problem 400 if the text is not UTF-8, 413 if a line is longer than `LINE_BYTES_MAX`
+ * Removes a byte order mark. An empty body is refused, because it is more likely a lost file than a push without bills.
+ * @throws Problem 400 if the text is not UTF-8 or the body is empty, 413 if a line is longer than `LINE_BYTES_MAX`
  */
 export async function* lineBlocks(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<LineBlock> {
   let partialLine: Buffer[] = [];
