@@ -2,6 +2,8 @@
  * An inspection runs all rules and stores their findings (INV-1). It reads the data with many short statements and
  * never repairs anything. All results are stored in one transaction at the end. So an inspection whose process died has
  * no end time and no results.
+ *
+ * Once a night, everything is checked. By day, a rule that was OK last time checks only the data that has changed.
  */
 
 import {
@@ -69,16 +71,19 @@ export async function inspect(
 export async function chooseScheduledScope(store: Store): Promise<InspectionScope> {
   const latest = await findLatestInspection(store);
   const lastFullRunTime = latest?.everythingTime ?? null;
-  const isDue = isEverythingDue(
-    lastFullRunTime === null ? null : Date.parse(isoInstant(lastFullRunTime)),
-    await readMonthTimeMs(store),
-  );
-  return isDue ? 'EVERYTHING' : 'CHANGES';
+  const lastFullRunMs = lastFullRunTime === null ? null : Date.parse(isoInstant(lastFullRunTime));
+  // The current time. If the clocks of database and process disagree, it is the earlier of the two.
+  const nowMs = await readMonthTimeMs(store);
+  return isEverythingDue(lastFullRunMs, nowMs) ? 'EVERYTHING' : 'CHANGES';
 }
 
 /**
- * Inspections can overlap, because an inspection of everything takes minutes. So a rule counts as OK only if it was
- * OK in all inspections that ended since the latest one began. Otherwise the findings of the long one would be lost.
+ * Reads which data has changed since the latest inspection began, and the last outcome of each rule. A rule that was
+ * not OK checks all data again, so that its findings are reported until they are corrected.
+ *
+ * Inspections can overlap. Example: A checks everything from 3:00 to 3:15 and has a finding. B checks only changes at
+ * 3:10 and has none. B is the latest, because it began last, but its OK must not hide A's finding. So the outcomes of
+ * all inspections that ended after B began count too.
  */
 async function readChangesSince(store: Store, latest: InspectionRunRow): Promise<ChangesSince> {
   const outcomes = await listOutcomesSince(store, latest);

@@ -19,11 +19,12 @@ import { placesNamed } from '../store/pushes/place-lists.ts';
 import { alias, pick, typed } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
 
-const a = alias(PlatformAccount, 'a');
-const b = alias(PartnerBill, 'b');
-const d = alias(IncomeDifference, 'd');
+const ourAccount = alias(PlatformAccount, 'a');
+const partnerBill = alias(PartnerBill, 'b');
+const difference = alias(IncomeDifference, 'd');
 const ours = alias(PlatformBill, 'ours');
-const w = alias(PushedRowPlace, 'w');
+/** How far the pushed row has come that wrote the partner's bill. */
+const rowPlace = alias(PushedRowPlace, 'w');
 
 export const ledgerSides: InvariantRule = {
   code: 'LEDGER_SIDES',
@@ -48,23 +49,33 @@ export const ledgerSides: InvariantRule = {
 /** For each compared amount (DIF-7): its three columns in a difference, and its property in a bill. */
 const AMOUNTS = {
   settlement: {
-    partner: d.partnerSettlement,
-    platform: d.platformSettlement,
-    diff: d.diffSettlement,
+    partner: difference.partnerSettlement,
+    platform: difference.platformSettlement,
+    diff: difference.diffSettlement,
     ofBill: 'settlementAmount',
   },
-  rent: { partner: d.partnerRent, platform: d.platformRent, diff: d.diffRent, ofBill: 'rent' },
-  preRent: { partner: d.partnerPreRent, platform: d.platformPreRent, diff: d.diffPreRent, ofBill: 'preRent' },
+  rent: {
+    partner: difference.partnerRent,
+    platform: difference.platformRent,
+    diff: difference.diffRent,
+    ofBill: 'rent',
+  },
+  preRent: {
+    partner: difference.partnerPreRent,
+    platform: difference.platformPreRent,
+    diff: difference.diffPreRent,
+    ofBill: 'preRent',
+  },
   freeze: {
-    partner: d.partnerFreeze,
-    platform: d.platformFreeze,
-    diff: d.diffFreeze,
+    partner: difference.partnerFreeze,
+    platform: difference.platformFreeze,
+    diff: difference.diffFreeze,
     ofBill: 'freezeAmount',
   },
   deduction: {
-    partner: d.partnerDeduction,
-    platform: d.platformDeduction,
-    diff: d.diffDeduction,
+    partner: difference.partnerDeduction,
+    platform: difference.platformDeduction,
+    diff: difference.diffDeduction,
     ofBill: 'deductionAmount',
   },
 } as const satisfies Readonly<Record<Compared, object>>;
@@ -72,54 +83,63 @@ const forAllAmounts = (condition: (amount: (typeof AMOUNTS)[Compared]) => string
   COMPARED_AMOUNTS.map((name) => condition(AMOUNTS[name])).join(' AND ');
 
 /** True if this side of the difference has the amounts of the bill, or only zeros without a bill (DEC-6, DEC-7). */
-const sideMatches = (side: 'partner' | 'platform', bill: typeof b | typeof ours) =>
-  `(${d[`${side}BillId`]} <=> ${bill.id}
+const sideMatches = (side: 'partner' | 'platform', bill: typeof partnerBill | typeof ours) =>
+  `(${difference[`${side}BillId`]} <=> ${bill.id}
     AND ${forAllAmounts((amount) => `${amount[side]} = COALESCE(${bill[amount.ofBill]}, 0)`)})`;
 
 /** The partner's side must also come from the push that last wrote the bill (`acceptNo`). */
-const PARTNER_MATCHES = `(${sideMatches('partner', b)} AND (${b.id} IS NULL OR ${d.acceptNo} = ${b.acceptNo}))`;
+const PARTNER_MATCHES = `(${sideMatches('partner', partnerBill)}
+    AND (${partnerBill.id} IS NULL OR ${difference.acceptNo} = ${partnerBill.acceptNo}))`;
+/** Each amount is partner minus platform, and flag and status agree with which of the two bills exist. */
 const RESULT_MATCHES = `(${forAllAmounts(({ diff, partner, platform }) => `${diff} = ${partner} - ${platform}`)}
-    AND ${d.bothSidesReady} = (${d.partnerBillId} IS NOT NULL AND ${d.platformBillId} IS NOT NULL)
-    AND (${d.status} = 'PARTNER_ONLY') = (${d.partnerBillId} IS NOT NULL AND ${d.platformBillId} IS NULL)
-    AND (${d.status} = 'PLATFORM_ONLY') = (${d.partnerBillId} IS NULL AND ${d.platformBillId} IS NOT NULL))`;
+    AND ${difference.bothSidesReady}
+      = (${difference.partnerBillId} IS NOT NULL AND ${difference.platformBillId} IS NOT NULL)
+    AND (${difference.status} = 'PARTNER_ONLY')
+      = (${difference.partnerBillId} IS NOT NULL AND ${difference.platformBillId} IS NULL)
+    AND (${difference.status} = 'PLATFORM_ONLY')
+      = (${difference.partnerBillId} IS NULL AND ${difference.platformBillId} IS NOT NULL))`;
 
 /** The partner's bill will still be compared, or its comparison has failed and waits for a person. */
-const COMPARISON_PENDING = `COALESCE(${w.place} IN (${placesNamed(WAITING_FOR_DIFF)}), 0)`;
+const COMPARISON_PENDING = `COALESCE(${rowPlace.place} IN (${placesNamed(WAITING_FOR_DIFF)}), 0)`;
 
 /** Also true if the comparison was cancelled. The partner's side may then be outdated, but our side may not. */
-const PARTNER_BILL_NOT_COMPARED = `COALESCE(${w.place} IN (${NOT_COMPARED}), 0)`;
+const PARTNER_BILL_NOT_COMPARED = `COALESCE(${rowPlace.place} IN (${NOT_COMPARED}), 0)`;
 
 /** Our own bill was changed and will still be compared. */
 const PLATFORM_CHANGE_DUE = isPlatformChangeDue({
-  partner: d.partnerOrgId.text,
-  station: d.stationId.text,
-  month: d.shareMonth.text,
+  partner: difference.partnerOrgId.text,
+  station: difference.stationId.text,
+  month: difference.shareMonth.text,
 });
 
 /**
  * Differences that do not have the amounts of the current bills, or whose result does not follow from the two sides,
  * although no comparison is still to come. `MATCHED` and `MISMATCHED` are not checked against the amounts, because the
  * tolerance that was used is not stored.
+ *
+ * Our bill is found by station and month, not by the id in the difference, so that a missing or wrong id is noticed.
+ * `smallStationId` is the platform station, and `shareMonth` the bill month.
  */
 function listWrongDifferences(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
-  const where = inRange([d.id], range);
+  const where = inRange([difference.id], range);
   return reader.many<FoundRow>(
-    typed`SELECT ${d.id.as('targetId')}, ${TOTAL_COUNT},
-            ${d.partnerOrgId} partnerOrgId, ${d.stationId} platformStationId,
-            ${d.shareMonth} billYearMonth, ${pick(d, 'status', 'partnerBillId', 'partnerRent')},
-            ${b.rent} partnerBillRent, ${pick(d, 'platformBillId', 'platformRent')},
-            ${ours.id} platformBillNow, ${ours.rent} platformBillRent, ${pick(w, 'pushId', 'rowNo', 'place')}
-       FROM ${d}
-       LEFT JOIN ${b} ON ${b.id} = ${d.partnerBillId} AND ${b.delFlag} = 0
-       LEFT JOIN ${placeOfBill(b, w)}
-       LEFT JOIN (${a} JOIN ${ours} ON ${ours.customerAccountId} = ${a.id} AND ${ours.delFlag} = 0)
-         ON ${a.partnerOrgId} = ${d.partnerOrgId} AND ${a.smallStationId} = ${d.stationId} AND ${a.delFlag} = 0
-        AND ${ours.billYearMonth} = ${d.shareMonth}
+    typed`SELECT ${difference.id.as('targetId')}, ${TOTAL_COUNT},
+            ${difference.partnerOrgId} partnerOrgId, ${difference.stationId} platformStationId,
+            ${difference.shareMonth} billYearMonth, ${pick(difference, 'status', 'partnerBillId', 'partnerRent')},
+            ${partnerBill.rent} partnerBillRent, ${pick(difference, 'platformBillId', 'platformRent')},
+            ${ours.id} platformBillNow, ${ours.rent} platformBillRent, ${pick(rowPlace, 'pushId', 'rowNo', 'place')}
+       FROM ${difference}
+       LEFT JOIN ${partnerBill} ON ${partnerBill.id} = ${difference.partnerBillId} AND ${partnerBill.delFlag} = 0
+       LEFT JOIN ${placeOfBill(partnerBill, rowPlace)}
+       LEFT JOIN (${ourAccount} JOIN ${ours} ON ${ours.customerAccountId} = ${ourAccount.id} AND ${ours.delFlag} = 0)
+         ON ${ourAccount.partnerOrgId} = ${difference.partnerOrgId}
+        AND ${ourAccount.smallStationId} = ${difference.stationId} AND ${ourAccount.delFlag} = 0
+        AND ${ours.billYearMonth} = ${difference.shareMonth}
       WHERE ${where.sql} AND NOT ${COMPARISON_PENDING}
         AND (NOT ${sideMatches('platform', ours)} OR NOT ${RESULT_MATCHES}
              OR (NOT ${PARTNER_MATCHES} AND NOT ${PARTNER_BILL_NOT_COMPARED}))
         AND NOT ${PLATFORM_CHANGE_DUE}
-      ORDER BY ${d.id} ${FINDINGS_LIMIT}`,
+      ORDER BY ${difference.id} ${FINDINGS_LIMIT}`,
     where.values,
   );
 }

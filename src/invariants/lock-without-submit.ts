@@ -22,8 +22,8 @@ import { isOpen } from '../store/tasks/task-conditions.ts';
 import { codesInSql } from '../store/text-in-sql.ts';
 import type { InvariantRule } from './rule.ts';
 
-const l = alias(BillLock, 'l');
-const t = alias(Task, 't');
+const lock = alias(BillLock, 'l');
+const task = alias(Task, 't');
 
 export const lockWithoutSubmit: InvariantRule = {
   code: 'LOCK_WITHOUT_SUBMIT',
@@ -50,45 +50,50 @@ export const lockWithoutSubmit: InvariantRule = {
 
 const activation = alias(SubmitBatchTable, 'activation');
 const published = alias(PaymentOrderVersionTable, 'published');
-const o = alias(PaymentOrderTable, 'o');
-const v = alias(PaymentOrderVersionTable, 'v');
+const order = alias(PaymentOrderTable, 'o');
+const version = alias(PaymentOrderVersionTable, 'v');
 
 /** Versions with a lock release that can still run. Such a task belongs to no push. */
 const PENDING_RELEASES = `
-  SELECT CAST(JSON_UNQUOTE(JSON_EXTRACT(${t.taskData}, '$.paymentOrderVersionId')) AS UNSIGNED) versionId
-    FROM ${t} FORCE INDEX (idx_task_push)
-   WHERE ${t.pushId} = ${NO_PUSH} AND ${t.stage} = 'lock-release' AND ${isOpen(t)} GROUP BY 1`;
+  SELECT CAST(JSON_UNQUOTE(JSON_EXTRACT(${task.taskData}, '$.paymentOrderVersionId')) AS UNSIGNED) versionId
+    FROM ${task} FORCE INDEX (idx_task_push)
+   WHERE ${task.pushId} = ${NO_PUSH} AND ${task.stage} = 'lock-release' AND ${isOpen(task)} GROUP BY 1`;
 
 /** The order's published version is still taking over or releasing the locks of the version before it (PAY-5). */
 const IS_MOVING_LOCKS = `EXISTS (SELECT 1 FROM ${published}
       JOIN ${activation} ON ${activation.paymentOrderVersionId} = ${published.id}
         AND ${activation.batchPhase} = 'LOCK_ACTIVATE'
-     WHERE ${published.paymentOrderId} = ${o.id} AND ${published.targetDataVersion} = ${o.currentPublishVersion}
+     WHERE ${published.paymentOrderId} = ${order.id} AND ${published.targetDataVersion} = ${order.currentPublishVersion}
        AND ${activation.batchStatus} NOT IN (${codesInSql(ENDED_BATCH_STATUSES)}))`;
 
-/** NULL or false if the order or the version does not exist. */
-const SUBMIT_NEEDS_LOCKS = `(${o.deleted} = 0 AND (${v.versionBuildStatus} IN (${codesInSql(UNPUBLISHED_STATUSES)})
-   OR (${v.versionBuildStatus} = 'PUBLISHED' AND ${o.orderStatus} <> 'VOID'
-       AND (${o.currentPublishVersion} = ${v.targetDataVersion} OR ${IS_MOVING_LOCKS}))))`;
+/**
+ * True if the version is still being submitted, is the current version of an order that is not void, or is just being
+ * replaced by the next one. NULL or false if the order or the version does not exist. `targetDataVersion` and a lock's
+ * `dataVersion` are the number of the version within its order.
+ */
+const SUBMIT_NEEDS_LOCKS = `(${order.deleted} = 0
+  AND (${version.versionBuildStatus} IN (${codesInSql(UNPUBLISHED_STATUSES)})
+       OR (${version.versionBuildStatus} = 'PUBLISHED' AND ${order.orderStatus} <> 'VOID'
+           AND (${order.currentPublishVersion} = ${version.targetDataVersion} OR ${IS_MOVING_LOCKS}))))`;
 
 /** Bill locks whose submit has ended (LCK-14), and which no task will release. */
 function listLocksWithoutSubmit(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
-  const where = inRange([l.id], range);
+  const where = inRange([lock.id], range);
   return reader.many<FoundRow>(
-    typed`SELECT ${l.id.as('targetId')}, ${TOTAL_COUNT},
-            ${pick(l, 'lockStatus', 'platformStationId', 'billYearMonth')},
-            ${pick(l, 'paymentOrderId', 'sessionId', 'submitAttempt', 'dataVersion')},
-            ${v.id} paymentOrderVersionId, ${v.versionBuildStatus} versionStatus,
-            ${pick(o, 'orderStatus', 'currentPublishVersion')}
-       FROM ${l}
-       LEFT JOIN ${o} ON ${o.id} = ${l.paymentOrderId}
-       LEFT JOIN ${v} ON ${v.paymentOrderId} = ${l.paymentOrderId}
-         AND ${v.targetDataVersion} = ${l.dataVersion} AND ${v.sessionId} = ${l.sessionId}
-         AND ${v.submitAttempt} = ${l.submitAttempt}
-       LEFT JOIN (${PENDING_RELEASES}) releasing ON releasing.versionId = ${v.id}
-      WHERE ${where.sql} AND ${isLive(l)} AND releasing.versionId IS NULL
+    typed`SELECT ${lock.id.as('targetId')}, ${TOTAL_COUNT},
+            ${pick(lock, 'lockStatus', 'platformStationId', 'billYearMonth')},
+            ${pick(lock, 'paymentOrderId', 'sessionId', 'submitAttempt', 'dataVersion')},
+            ${version.id} paymentOrderVersionId, ${version.versionBuildStatus} versionStatus,
+            ${pick(order, 'orderStatus', 'currentPublishVersion')}
+       FROM ${lock}
+       LEFT JOIN ${order} ON ${order.id} = ${lock.paymentOrderId}
+       LEFT JOIN ${version} ON ${version.paymentOrderId} = ${lock.paymentOrderId}
+         AND ${version.targetDataVersion} = ${lock.dataVersion} AND ${version.sessionId} = ${lock.sessionId}
+         AND ${version.submitAttempt} = ${lock.submitAttempt}
+       LEFT JOIN (${PENDING_RELEASES}) releasing ON releasing.versionId = ${version.id}
+      WHERE ${where.sql} AND ${isLive(lock)} AND releasing.versionId IS NULL
         AND NOT COALESCE(${SUBMIT_NEEDS_LOCKS}, 0)
-      ORDER BY ${l.id} ${FINDINGS_LIMIT}`,
+      ORDER BY ${lock.id} ${FINDINGS_LIMIT}`,
     where.values,
   );
 }

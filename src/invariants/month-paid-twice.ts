@@ -7,10 +7,11 @@ import { ORDER_BILLS_BY_STATION } from '../store/invariants/scan-keys.ts';
 import { AS, alias, pick, picked, typed } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
 
-const a = alias(DoublePaymentApproval, 'a');
-const b = alias(OrderBill, 'b');
-const f = alias(PaymentFact, 'f');
+const approval = alias(DoublePaymentApproval, 'a');
+const sharedBill = alias(OrderBill, 'b');
+const payment = alias(PaymentFact, 'f');
 const orderBills = alias(OrderBill);
+// Typed names for the columns of the two subqueries in `listMonthsPaidTwice`.
 const paid = picked(OrderBill, 'paid');
 const shared = picked(OrderBill, 'shared');
 
@@ -37,6 +38,9 @@ export const monthPaidTwice: InvariantRule = {
  * 1. `shared`: the months for which payment orders contain bills of several partners.
  * 2. `paid`: the bills of these months that were paid. A reversal is a negative payment, so the sum decides.
  * 3. The months with paid bills of several partners. A month is `approved` if all its bills but one have an approval.
+ *
+ * STRAIGHT_JOIN keeps this order, so that payments are read only for the few shared months. An approval names its bill
+ * in `liveBillId`, unless it was withdrawn.
  */
 async function listMonthsPaidTwice(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([orderBills.platformStationId], range);
@@ -46,20 +50,23 @@ async function listMonthsPaidTwice(reader: Reader, range: KeyRange): Promise<Fou
             JSON_ARRAYAGG(JSON_OBJECT('partnerOrgId', CAST(${paid.partnerOrgId} AS CHAR), 'partnerBillId',
               CAST(${paid.partnerBillId} AS CHAR), 'amount', CAST(paid.amount AS CHAR), 'approvalId',
               CAST(paid.approvalId AS CHAR))) payments
-       FROM (SELECT ${pick(b, 'platformStationId', 'billYearMonth', 'partnerOrgId', 'partnerBillId')},
-                    SUM(${f.amount}) amount, MAX(${a.id}) approvalId, MAX(${a.id}) IS NOT NULL approved
+       FROM (SELECT ${pick(sharedBill, 'platformStationId', 'billYearMonth', 'partnerOrgId', 'partnerBillId')},
+                    SUM(${payment.amount}) amount, MAX(${approval.id}) approvalId,
+                    MAX(${approval.id}) IS NOT NULL approved
                FROM (SELECT ${pick(orderBills, 'platformStationId', 'billYearMonth')}
                        FROM ${orderBills} FORCE INDEX (idx_order_bill_station)
                       WHERE ${where.sql} GROUP BY ${orderBills.platformStationId}, ${orderBills.billYearMonth}
                      HAVING MIN(${orderBills.partnerOrgId}) <> MAX(${orderBills.partnerOrgId})) shared
-               STRAIGHT_JOIN ${b} FORCE INDEX (idx_order_bill_station)
-                 ON ${b.platformStationId} = ${shared.platformStationId}
-                AND ${b.billYearMonth} = ${shared.billYearMonth}
-               STRAIGHT_JOIN ${f} FORCE INDEX (idx_payment_partner_bill)
-                 ON ${f.partnerBillId} = ${b.partnerBillId} AND ${f.orderBillId} = ${b.id}
-               LEFT JOIN ${a} ON ${a.liveBillId} = ${b.partnerBillId} AND ${a.status} = 'USED'
-              GROUP BY ${b.platformStationId}, ${b.billYearMonth}, ${b.partnerOrgId}, ${b.partnerBillId}
-             HAVING SUM(${f.amount}) > 0) paid
+               STRAIGHT_JOIN ${sharedBill} FORCE INDEX (idx_order_bill_station)
+                 ON ${sharedBill.platformStationId} = ${shared.platformStationId}
+                AND ${sharedBill.billYearMonth} = ${shared.billYearMonth}
+               STRAIGHT_JOIN ${payment} FORCE INDEX (idx_payment_partner_bill)
+                 ON ${payment.partnerBillId} = ${sharedBill.partnerBillId} AND ${payment.orderBillId} = ${sharedBill.id}
+               LEFT JOIN ${approval} ON ${approval.liveBillId} = ${sharedBill.partnerBillId}
+                AND ${approval.status} = 'USED'
+              GROUP BY ${sharedBill.platformStationId}, ${sharedBill.billYearMonth}, ${sharedBill.partnerOrgId},
+                       ${sharedBill.partnerBillId}
+             HAVING SUM(${payment.amount}) > 0) paid
       GROUP BY ${paid.platformStationId}, ${paid.billYearMonth}
      HAVING COUNT(DISTINCT ${paid.partnerOrgId}) > 1
       ORDER BY ${paid.platformStationId}, ${paid.billYearMonth} ${FINDINGS_LIMIT}`,

@@ -28,15 +28,16 @@ import { textInSql } from '../store/text-in-sql.ts';
 import type { InvariantRule } from './rule.ts';
 
 const accountTask = alias(Task, 'ac');
-const b = alias(PartnerBill, 'b');
-const d = alias(IncomeDifference, 'd');
-const h = alias(DiffHandover, 'h');
+const partnerBill = alias(PartnerBill, 'b');
+const difference = alias(IncomeDifference, 'd');
+const handover = alias(DiffHandover, 'h');
 const diffTask = alias(Task, 'm');
-const r = alias(PushedRow, 'r');
-const s = alias(BillSnapshot, 's');
+const pushedRow = alias(PushedRow, 'r');
+const snapshot = alias(BillSnapshot, 's');
 const snapshotTask = alias(Task, 'sn');
 const stationTask = alias(Task, 'st');
-const w = alias(PushedRowPlace, 'w');
+const rowPlace = alias(PushedRowPlace, 'w');
+/** The columns of the subquery `rowsWithFault`, under the names that `pick` gives them there. */
 const j = picked(PushedRowPlace, 'j');
 
 export const placeDoesNotFit: InvariantRule = {
@@ -62,7 +63,8 @@ export const placeDoesNotFit: InvariantRule = {
   find: (reader) => findInRanges(reader, PLACES, listMisplacedRows),
 };
 
-const isAt = (...names: PlaceName[]) => `${w.place} IN (${placesNamed(names)})`;
+/** SQL condition: the row is at one of these places. */
+const isAt = (...names: PlaceName[]) => `${rowPlace.place} IN (${placesNamed(names)})`;
 
 const AFTER_ACCOUNT_TASK: readonly PlaceName[] = [
   'SKIPPED',
@@ -72,15 +74,16 @@ const AFTER_ACCOUNT_TASK: readonly PlaceName[] = [
   'CURRENT',
 ];
 
-const NO_BILL = `${b.id} IS NULL`;
-const NO_DIFFERENCE = `${d.id} IS NULL OR NOT (${d.partnerBillId} <=> ${w.billId})`;
-const WROTE_THE_BILL = wroteBill(w, b);
-const NAMES_NO_OTHER_PUSH = `COALESCE(${w.supersededByPushId}, 0) IN (0, ${w.pushId})`;
+const NO_BILL = `${partnerBill.id} IS NULL`;
+const NO_DIFFERENCE = `${difference.id} IS NULL OR NOT (${difference.partnerBillId} <=> ${rowPlace.billId})`;
+const WROTE_THE_BILL = wroteBill(rowPlace, partnerBill);
+const NAMES_NO_OTHER_PUSH = `COALESCE(${rowPlace.supersededByPushId}, 0) IN (0, ${rowPlace.pushId})`;
 /** A row that waits for a task needs one that can still run. A failed row needs one that a person can retry. */
 const cannotRun = (task: typeof stationTask) => `${task.id} IS NULL OR NOT ${isOpen(task)}`;
 const cannotBeRetried = (task: typeof stationTask) => `${task.id} IS NULL OR NOT ${isUnfinished(task)}`;
-const NOT_HANDED_OVER = `${h.stationTaskId} IS NULL OR ${w.rowNo} < ${h.firstRowNo}
-                        OR ${w.rowNo} > ${h.lastRowNo}`;
+/** The hand-over of a station names the range of its rows that are to be compared. */
+const NOT_HANDED_OVER = `${handover.stationTaskId} IS NULL OR ${rowPlace.rowNo} < ${handover.firstRowNo}
+                        OR ${rowPlace.rowNo} > ${handover.lastRowNo}`;
 
 /**
  * Conditions that must not be true, with the text that is stored in the finding. The first one that is true is
@@ -88,15 +91,15 @@ const NOT_HANDED_OVER = `${h.stationTaskId} IS NULL OR ${w.rowNo} < ${h.firstRow
  * task that compares the bill.
  */
 const FAULTS: readonly (readonly [condition: string, fault: string])[] = [
-  [`${r.pushId} IS NULL`, 'there is no such pushed row'],
-  [`(${r.accepted} = 0) <> (${isAt('INVALID', 'LOCKED')})`, 'the place is not what the receipt says'],
+  [`${pushedRow.pushId} IS NULL`, 'there is no such pushed row'],
+  [`(${pushedRow.accepted} = 0) <> (${isAt('INVALID', 'LOCKED')})`, 'the place is not what the receipt says'],
   [
     // `leftAt` is the step of the funnel at which a row stopped. Rows in progress and CURRENT rows have none.
-    `(${w.leftAt} IS NULL) <> (${isAt(...placesOf('under way', 'goal'))})`,
+    `(${rowPlace.leftAt} IS NULL) <> (${isAt(...placesOf('under way', 'goal'))})`,
     'where it left the funnel does not fit the place',
   ],
   [
-    `${isAt(...WAITING_FOR_STATION)} AND ${w.billId} IS NOT NULL`,
+    `${isAt(...WAITING_FOR_STATION)} AND ${rowPlace.billId} IS NOT NULL`,
     'it has a bill though its station has not committed',
   ],
   [
@@ -120,7 +123,7 @@ const FAULTS: readonly (readonly [condition: string, fault: string])[] = [
   [`${isAt(...WAITING_FOR_DIFF)} AND (${NOT_HANDED_OVER})`, 'its bill was not handed over'],
   [
     // `messageTaskId` is 0 until a comparison task takes the hand-over.
-    `${isAt('DIFF_PENDING')} AND ${h.messageTaskId} <> 0 AND (${cannotRun(diffTask)})`,
+    `${isAt('DIFF_PENDING')} AND ${handover.messageTaskId} <> 0 AND (${cannotRun(diffTask)})`,
     'it waits for its difference, and no message is on its way',
   ],
   [
@@ -133,12 +136,12 @@ const FAULTS: readonly (readonly [condition: string, fault: string])[] = [
     'it is in the ledger, and there is no difference of its bill',
   ],
   [
-    `${isAt('PAYMENT_DISABLED')} AND ${w.accountTaskId} IS NOT NULL`,
+    `${isAt('PAYMENT_DISABLED')} AND ${rowPlace.accountTaskId} IS NOT NULL`,
     'its partner takes no part in payment, and it has an account task',
   ],
   [
     `${isAt(...AFTER_ACCOUNT_TASK)}
-     AND ${w.accountTaskId} IS NULL`,
+     AND ${rowPlace.accountTaskId} IS NULL`,
     'its account was refreshed or skipped, and no account task is named',
   ],
   [
@@ -160,40 +163,45 @@ const FAULTS: readonly (readonly [condition: string, fault: string])[] = [
   [
     // Each request for a snapshot task raises its generation. The row names the request that it waits for.
     `${isAt('SNAPSHOT_PENDING')}
-     AND COALESCE(${w.snapshotGeneration}, 0) NOT BETWEEN 1 AND ${snapshotTask.requestGeneration}`,
+     AND COALESCE(${rowPlace.snapshotGeneration}, 0) NOT BETWEEN 1 AND ${snapshotTask.requestGeneration}`,
     'it waits for a snapshot that was never asked for',
   ],
   [
-    `NOT ${isAt(...WAITING_FOR_SNAPSHOT, 'CANCELLED')} AND ${w.snapshotTaskId} IS NOT NULL`,
+    `NOT ${isAt(...WAITING_FOR_SNAPSHOT, 'CANCELLED')} AND ${rowPlace.snapshotTaskId} IS NOT NULL`,
     'it does not wait for a snapshot, and names a snapshot task',
   ],
-  [`${isAt('CURRENT')} AND ${s.id} IS NULL`, 'it is current, and there is no snapshot'],
+  [`${isAt('CURRENT')} AND ${snapshot.id} IS NULL`, 'it is current, and there is no snapshot'],
 ];
 
 const FAULT = `CASE ${FAULTS.map(([condition, fault]) => `WHEN ${condition} THEN '${fault}'`).join('\n ')} END`;
 
-/** Pushed rows whose place does not fit their bill, difference and tasks, or that no task will process further. */
+/**
+ * Pushed rows whose place does not fit their bill, difference and tasks, or that no task will process further. Each
+ * task is joined only at the places that need it. A row does not store the id of its station task, so `textInSql`
+ * builds the task's code in SQL, from push and station number.
+ */
 function listMisplacedRows(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
-  const where = inRange([w.pushId, w.rowNo], range);
+  const where = inRange([rowPlace.pushId, rowPlace.rowNo], range);
+  const codeOfStationTask = textInSql(stationTaskCode, rowPlace.pushId.text, pushedRow.partnerStationNo.text);
   const rowsWithFault = `
-     SELECT ${pick(w, 'pushId', 'rowNo', 'place', 'leftAt', 'billId', 'diffId', 'accountTaskId')},
-            ${pick(w, 'snapshotTaskId', 'snapshotGeneration', 'supersededByPushId')}, ${FAULT} fault
-       FROM ${w}
-       LEFT JOIN ${r} ON ${r.pushId} = ${w.pushId} AND ${r.rowNo} = ${w.rowNo}
-       LEFT JOIN ${b} ON ${b.id} = ${w.billId}
-       LEFT JOIN ${d} ON ${d.id} = ${w.diffId}
+     SELECT ${pick(rowPlace, 'pushId', 'rowNo', 'place', 'leftAt', 'billId', 'diffId', 'accountTaskId')},
+            ${pick(rowPlace, 'snapshotTaskId', 'snapshotGeneration', 'supersededByPushId')}, ${FAULT} fault
+       FROM ${rowPlace}
+       LEFT JOIN ${pushedRow} ON ${pushedRow.pushId} = ${rowPlace.pushId} AND ${pushedRow.rowNo} = ${rowPlace.rowNo}
+       LEFT JOIN ${partnerBill} ON ${partnerBill.id} = ${rowPlace.billId}
+       LEFT JOIN ${difference} ON ${difference.id} = ${rowPlace.diffId}
        LEFT JOIN ${stationTask} ON ${isAt(...WAITING_FOR_STATION, ...WAITING_FOR_DIFF)}
-        AND ${stationTask.taskCode} = ${textInSql(stationTaskCode, w.pushId.text, r.partnerStationNo.text)}
-          COLLATE utf8mb4_bin
-       LEFT JOIN ${h} ON ${h.stationTaskId} = ${stationTask.id}
-       LEFT JOIN ${diffTask} ON ${diffTask.id} = ${h.messageTaskId}
-       LEFT JOIN ${accountTask} ON ${accountTask.id} = ${w.accountTaskId}
+        AND ${stationTask.taskCode} = ${codeOfStationTask} COLLATE utf8mb4_bin
+       LEFT JOIN ${handover} ON ${handover.stationTaskId} = ${stationTask.id}
+       LEFT JOIN ${diffTask} ON ${diffTask.id} = ${handover.messageTaskId}
+       LEFT JOIN ${accountTask} ON ${accountTask.id} = ${rowPlace.accountTaskId}
         AND ${isAt(...WAITING_FOR_ACCOUNT)}
-       LEFT JOIN ${snapshotTask} ON ${snapshotTask.id} = ${w.snapshotTaskId}
+       LEFT JOIN ${snapshotTask} ON ${snapshotTask.id} = ${rowPlace.snapshotTaskId}
          AND ${isAt(...WAITING_FOR_SNAPSHOT)}
-       LEFT JOIN ${s} ON ${isAt('CURRENT')}
-        AND ${s.partnerOrgId} = ${d.partnerOrgId} AND ${s.platformStationId} = ${d.stationId}
-        AND ${s.billYearMonth} = ${d.shareMonth}
+       LEFT JOIN ${snapshot} ON ${isAt('CURRENT')}
+        AND ${snapshot.partnerOrgId} = ${difference.partnerOrgId}
+        AND ${snapshot.platformStationId} = ${difference.stationId}
+        AND ${snapshot.billYearMonth} = ${difference.shareMonth}
       WHERE ${where.sql}`;
   return reader.many<FoundRow>(
     typed`SELECT CONCAT(${j.pushId}, '/', ${j.rowNo}) ${AS.text('targetId')}, ${TOTAL_COUNT},

@@ -16,15 +16,17 @@ import { isRefreshDue, NOT_REFRESHED, placeOfBill } from '../store/invariants/wo
 import { alias, typed } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
 
-const b = alias(PartnerBill, 'b');
-const d = alias(IncomeDifference, 'd');
-const f = alias(PaymentFact, 'f');
-/** A subquery: a difference with the facts of its bill. */
+const partnerBill = alias(PartnerBill, 'b');
+const difference = alias(IncomeDifference, 'd');
+const payment = alias(PaymentFact, 'f');
+// `q` and `j` are subqueries. They keep the column names of a difference, so these columns are typed: `${q.id}`. The
+// columns that they add are plain text: `q.paid`.
+/** The subquery `withFacts`: a difference with the facts of its bill. */
 const q = alias(IncomeDifference, 'q');
-/** A subquery: the same, with the expected status. */
+/** The subquery `withExpectedStatus`: the same, with the expected status. */
 const j = alias(IncomeDifference, 'j');
-const p = alias(PartnerTable, 'p');
-const w = alias(PushedRowPlace, 'w');
+const partner = alias(PartnerTable, 'p');
+const rowPlace = alias(PushedRowPlace, 'w');
 
 export const projectionNotFacts: InvariantRule = {
   code: 'PROJECTION_NOT_FACTS',
@@ -64,23 +66,28 @@ const EXPECTED_STATUS = `CASE
 
 /**
  * Differences whose payment status or amounts do not follow from the bill and its payments. Partners whose payment flow
- * is not decided yet are left out.
+ * is not decided yet are left out. So are bills whose account is still to be refreshed, after a push
+ * (`NOT_REFRESHED`) or for another reason (`isRefreshDue`).
  */
 function listWrongPaymentStates(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
-  const where = inRange([d.id], range);
-  const paid = `SELECT COALESCE(SUM(${f.amount}), 0) FROM ${f} WHERE ${f.partnerBillId} = ${b.id}`;
+  const where = inRange([difference.id], range);
+  const paid = `SELECT COALESCE(SUM(${payment.amount}), 0) FROM ${payment}
+                 WHERE ${payment.partnerBillId} = ${partnerBill.id}`;
   const withFacts = `
-     SELECT ${d.id}, ${d.partnerOrgId}, ${d.stationId}, ${d.shareMonth}, ${d.paymentStatus}, ${d.paidAmount},
-            ${d.currentPayable}, ${d.preRentCheckResult}, ${p.paymentFlow} paymentFlow, ${b.id} billId,
-            ${b.rent} rent, ${b.deductionAmount} deduction, ${b.partnerQueryStatus} verification, (${paid}) paid,
-            GREATEST(0, ${b.rent} - COALESCE(${b.deductionAmount}, 0) - COALESCE(${b.freezeAmount}, 0)
-                        - (${paid})) remainder
-       FROM ${d}
-       JOIN ${p} ON ${p.partnerOrgId} = ${d.partnerOrgId}
-       LEFT JOIN ${b} ON ${b.id} = ${d.partnerBillId}
-       LEFT JOIN ${placeOfBill(b, w)}
-      WHERE ${where.sql} AND ${p.paymentFlow} IS NOT NULL
-        AND (${w.place} IS NULL OR ${w.place} NOT IN (${NOT_REFRESHED}))`;
+     SELECT ${difference.id}, ${difference.partnerOrgId}, ${difference.stationId}, ${difference.shareMonth},
+            ${difference.paymentStatus}, ${difference.paidAmount},
+            ${difference.currentPayable}, ${difference.preRentCheckResult}, ${partner.paymentFlow} paymentFlow,
+            ${partnerBill.id} billId,
+            ${partnerBill.rent} rent, ${partnerBill.deductionAmount} deduction,
+            ${partnerBill.partnerQueryStatus} verification, (${paid}) paid,
+            GREATEST(0, ${partnerBill.rent} - COALESCE(${partnerBill.deductionAmount}, 0)
+                        - COALESCE(${partnerBill.freezeAmount}, 0) - (${paid})) remainder
+       FROM ${difference}
+       JOIN ${partner} ON ${partner.partnerOrgId} = ${difference.partnerOrgId}
+       LEFT JOIN ${partnerBill} ON ${partnerBill.id} = ${difference.partnerBillId}
+       LEFT JOIN ${placeOfBill(partnerBill, rowPlace)}
+      WHERE ${where.sql} AND ${partner.paymentFlow} IS NOT NULL
+        AND (${rowPlace.place} IS NULL OR ${rowPlace.place} NOT IN (${NOT_REFRESHED}))`;
   const withExpectedStatus = `SELECT q.*, ${EXPECTED_STATUS} expectedStatus FROM (${withFacts}) q`;
   return reader.many<FoundRow>(
     typed`SELECT ${j.id.as('targetId')}, ${TOTAL_COUNT},

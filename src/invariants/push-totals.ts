@@ -13,9 +13,9 @@ import { PUSHES_BY_ROWS } from '../store/invariants/scan-keys.ts';
 import { alias, type Column, typed } from '../store/statement.ts';
 import type { InvariantRule } from './rule.ts';
 
-const p = alias(Push, 'p');
+const push = alias(Push, 'p');
 const unretired = alias(Push, 'unretired');
-const w = alias(PushedRowPlace, 'w');
+const rowPlace = alias(PushedRowPlace, 'w');
 const retired = alias(Push, 'retired');
 
 export const pushTotals: InvariantRule = {
@@ -44,25 +44,28 @@ const isRefused = (place: Column<unknown> | 'kept.place') =>
 /**
  * Pushes whose number of bills or amount is not the sum over the places of their rows. For a push whose rows were
  * removed, the sums that were stored before are used (RET-1).
+ *
+ * The subquery `sums` has one row for each push. Its first half adds up the rows of pushes that still have them. Its
+ * second half adds up the JSON of retired pushes, which JSON_TABLE turns into one row for each stored group (`kept`).
  */
 function listPushesWithWrongTotals(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
-  const pushes = inRange([p.pushId], range);
-  const places = inRange([w.pushId], range);
+  const pushes = inRange([push.pushId], range);
+  const places = inRange([rowPlace.pushId], range);
   const retiredPushes = inRange([retired.pushId], range);
   return reader.many<FoundRow>(
-    typed`SELECT ${p.pushId.as('targetId')}, ${TOTAL_COUNT},
-            ${p.partnerOrgId} partnerOrgId, ${p.requestedCount} requestedRows,
-            COALESCE(sums.requested, 0) rowsInPlaces, ${p.requestedAmount} requestedAmount,
+    typed`SELECT ${push.pushId.as('targetId')}, ${TOTAL_COUNT},
+            ${push.partnerOrgId} partnerOrgId, ${push.requestedCount} requestedRows,
+            COALESCE(sums.requested, 0) rowsInPlaces, ${push.requestedAmount} requestedAmount,
             COALESCE(sums.amount, 0) amountInPlaces,
-            ${p.acceptedCount} acceptedRows, COALESCE(sums.requested - sums.refused, 0) acceptedRowsInPlaces,
-            ${p.acceptedAmount} acceptedAmount, COALESCE(sums.amount - sums.refusedAmount, 0) acceptedAmountInPlaces
-       FROM ${p}
-       LEFT JOIN (SELECT ${w.pushId} pushId, COUNT(*) requested, SUM(${w.rent}) amount,
-                         SUM(${isRefused(w.place)}) refused,
-                         SUM(IF(${isRefused(w.place)}, ${w.rent}, 0)) refusedAmount
-                    FROM ${w} JOIN ${unretired}
-                      ON ${unretired.pushId} = ${w.pushId} AND ${unretired.retiredAt} IS NULL
-                   WHERE ${places.sql} GROUP BY ${w.pushId}
+            ${push.acceptedCount} acceptedRows, COALESCE(sums.requested - sums.refused, 0) acceptedRowsInPlaces,
+            ${push.acceptedAmount} acceptedAmount, COALESCE(sums.amount - sums.refusedAmount, 0) acceptedAmountInPlaces
+       FROM ${push}
+       LEFT JOIN (SELECT ${rowPlace.pushId} pushId, COUNT(*) requested, SUM(${rowPlace.rent}) amount,
+                         SUM(${isRefused(rowPlace.place)}) refused,
+                         SUM(IF(${isRefused(rowPlace.place)}, ${rowPlace.rent}, 0)) refusedAmount
+                    FROM ${rowPlace} JOIN ${unretired}
+                      ON ${unretired.pushId} = ${rowPlace.pushId} AND ${unretired.retiredAt} IS NULL
+                   WHERE ${places.sql} GROUP BY ${rowPlace.pushId}
                    UNION ALL
                   SELECT ${retired.pushId}, SUM(bills) requested, SUM(amount) amount,
                          SUM(IF(${isRefused('kept.place')}, bills, 0)) refused,
@@ -72,14 +75,15 @@ function listPushesWithWrongTotals(reader: Reader, range: KeyRange): Promise<Fou
                            COLUMNS (place TINYINT PATH '$.place', bills INT PATH '$.rows',
                                     amount DECIMAL(30,2) PATH '$.amount')) kept
                    WHERE ${retiredPushes.sql} AND ${retired.retiredAt} IS NOT NULL
-                   GROUP BY ${retired.pushId}) sums ON sums.pushId = ${p.pushId}
+                   GROUP BY ${retired.pushId}) sums ON sums.pushId = ${push.pushId}
       WHERE ${pushes.sql}
-        AND (${p.requestedCount} <> COALESCE(sums.requested, 0) OR ${p.requestedAmount} <> COALESCE(sums.amount, 0)
-             OR ${p.refusedCount} <> COALESCE(sums.refused, 0)
-             OR ${p.refusedAmount} <> COALESCE(sums.refusedAmount, 0)
-             OR ${p.acceptedCount} <> COALESCE(sums.requested - sums.refused, 0)
-             OR ${p.acceptedAmount} <> COALESCE(sums.amount - sums.refusedAmount, 0))
-      ORDER BY ${p.pushId} ${FINDINGS_LIMIT}`,
+        AND (${push.requestedCount} <> COALESCE(sums.requested, 0)
+             OR ${push.requestedAmount} <> COALESCE(sums.amount, 0)
+             OR ${push.refusedCount} <> COALESCE(sums.refused, 0)
+             OR ${push.refusedAmount} <> COALESCE(sums.refusedAmount, 0)
+             OR ${push.acceptedCount} <> COALESCE(sums.requested - sums.refused, 0)
+             OR ${push.acceptedAmount} <> COALESCE(sums.amount - sums.refusedAmount, 0))
+      ORDER BY ${push.pushId} ${FINDINGS_LIMIT}`,
     [...places.values, ...retiredPushes.values, ...pushes.values],
   );
 }

@@ -15,8 +15,8 @@ import { isOpen } from '../store/tasks/task-conditions.ts';
 import { codesInSql, textInSql } from '../store/text-in-sql.ts';
 import type { InvariantRule } from './rule.ts';
 
-const t = alias(Task, 't');
-/** A subquery: a version with the phase that is due, which is null after the last phase. */
+const task = alias(Task, 't');
+/** The subquery `versionsWithPhase`: a version with the phase that is due, which is null after the last phase. */
 const d = picked(PaymentOrderVersionTable, 'd');
 
 export const submitWithoutTask: InvariantRule = {
@@ -43,36 +43,38 @@ export const submitWithoutTask: InvariantRule = {
 };
 
 const openBatch = alias(SubmitBatchTable, 'open_batch');
-const v = alias(PaymentOrderVersionTable, 'v');
+const version = alias(PaymentOrderVersionTable, 'v');
 
+// A submit batch is the row that shows the progress of one phase. FIELD sorts the batches in the order of the phases.
 /** For a published version, the first phase that is not done yet. */
 const PHASE_AFTER_PUBLISH = `(SELECT ${openBatch.batchPhase} FROM ${openBatch}
-    WHERE ${openBatch.paymentOrderVersionId} = ${v.id}
+    WHERE ${openBatch.paymentOrderVersionId} = ${version.id}
       AND ${openBatch.batchPhase} IN (${codesInSql(PHASES_AFTER_PUBLISH)})
       AND ${openBatch.batchStatus} NOT IN (${codesInSql(ENDED_BATCH_STATUSES)})
     ORDER BY FIELD(${openBatch.batchPhase}, ${codesInSql(PHASES_AFTER_PUBLISH)}) LIMIT 1)`;
 
-const PHASE_DUE = `CASE ${v.versionBuildStatus} WHEN 'BUILDING' THEN 'BUILD' WHEN 'BUILT' THEN 'PUBLISH'
+const PHASE_DUE = `CASE ${version.versionBuildStatus} WHEN 'BUILDING' THEN 'BUILD' WHEN 'BUILT' THEN 'PUBLISH'
     WHEN 'PUBLISHED' THEN ${PHASE_AFTER_PUBLISH} END`;
 
 /**
  * Versions whose next phase no task will run. A task that finally fails before the version is published also ends the
  * version (LCK-3). After the version is published, a failed task waits for a person, and is no finding.
+ * The task is found by its code, which `textInSql` builds in SQL from version and phase.
  */
 function listSubmitsWithoutTask(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
-  const where = inRange([v.id], range);
-  const versionsWithPhase = `SELECT ${pick(v, 'id', 'paymentOrderId', 'sessionId', 'submitAttempt')},
-            ${v.versionBuildStatus} versionStatus, ${PHASE_DUE} phase
-       FROM ${v}
-      WHERE ${where.sql} AND ${v.versionBuildStatus} IN ('BUILDING', 'BUILT', 'PUBLISHED')`;
+  const where = inRange([version.id], range);
+  const versionsWithPhase = `SELECT ${pick(version, 'id', 'paymentOrderId', 'sessionId', 'submitAttempt')},
+            ${version.versionBuildStatus} versionStatus, ${PHASE_DUE} phase
+       FROM ${version}
+      WHERE ${where.sql} AND ${version.versionBuildStatus} IN ('BUILDING', 'BUILT', 'PUBLISHED')`;
   return reader.many<FoundRow>(
     typed`SELECT ${d.id.as('targetId')}, ${TOTAL_COUNT},
             ${d.paymentOrderId}, ${d.sessionId}, ${d.submitAttempt},
-            d.versionStatus, d.phase, ${t.taskCode} taskCode, ${t.status} taskStatus
+            d.versionStatus, d.phase, ${task.taskCode} taskCode, ${task.status} taskStatus
        FROM (${versionsWithPhase}) d
-       LEFT JOIN ${t} ON ${t.taskCode} = ${textInSql(submitTaskCode, d.id.text, 'd.phase')} COLLATE utf8mb4_bin
-      WHERE d.phase IS NOT NULL AND NOT COALESCE(${isOpen(t)}, 0)
-        AND NOT (d.versionStatus = 'PUBLISHED' AND ${t.status} <=> ${TaskStatus.FAILED})
+       LEFT JOIN ${task} ON ${task.taskCode} = ${textInSql(submitTaskCode, d.id.text, 'd.phase')} COLLATE utf8mb4_bin
+      WHERE d.phase IS NOT NULL AND NOT COALESCE(${isOpen(task)}, 0)
+        AND NOT (d.versionStatus = 'PUBLISHED' AND ${task.status} <=> ${TaskStatus.FAILED})
       ORDER BY ${d.id} ${FINDINGS_LIMIT}`,
     where.values,
   );

@@ -11,9 +11,9 @@ import type { InvariantRule } from './rule.ts';
 
 const differences = alias(IncomeDifference);
 const summaries = alias(ProjectIncomeDifference);
-/** A subquery: the deviations of each company and month. */
+/** The outer subquery: the deviations of each company and month. `picked` only gives typed names to its columns. */
 const t = picked(IncomeDifference, 't');
-/** A subquery: the computed totals, and the stored ones with a minus sign. */
+/** The inner subquery: the computed totals, and the stored ones with a minus sign. */
 const u = picked(IncomeDifference, 'u');
 
 export const summaryTotals: InvariantRule = {
@@ -56,7 +56,8 @@ const NAMES = TOTALS.map(([, , name]) => name);
 
 /**
  * Summaries that are not the sums of their differences, and differences without a summary. The statement subtracts each
- * summary from the sums of its differences; the result must be 0.
+ * summary from the sums of its differences; the result must be 0. It uses UNION ALL and SUM instead of a join, so
+ * that a month is also found if one of the two sides is missing. `shareMonth` is the bill month.
  */
 function listWrongSummaries(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const ofDifferences = inRange([differences.projectCompanyId], range);
