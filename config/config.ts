@@ -12,10 +12,11 @@ import { nearestName } from './nearest-name.ts';
 import { tracingFaults, tracingOf, tracingVariables } from './tracing.ts';
 import { publicAddress, secretFaults, webhookAddresses, webhookSecrets } from './webhooks.ts';
 
+// Schemas for kinds of variables. `why` is the explanation that an operator gets for a value below `min`.
 const positive = (defaultValue: number) => z.coerce.number().int().positive().default(defaultValue);
 const atLeast = (min: number, defaultValue: number, why: string) =>
   z.coerce.number().int().min(min, `must be at least ${min}: ${why}`).default(defaultValue);
-/** The same value as in `src/domain/clocks.ts`; a test compares the two. */
+/** The longest allowed lease. It is the same value as in `src/domain/clocks.ts`; a test compares the two. */
 const LEASE_MAX_MS = 60_000;
 const leaseDuration = (min: number, defaultValue: number, why: string) =>
   atLeast(min, defaultValue, why).pipe(
@@ -249,7 +250,10 @@ function toConfig(env: z.infer<typeof environmentSchema>) {
       actorConcurrency: env.ROOFTALLY_ACTOR_CONCURRENCY,
       /** Whether new tasks wake a worker at once. Otherwise they wait for the scheduler's scan. */
       wakeEnabled: env.ROOFTALLY_WAKE_ENABLED,
-      /** The share of these wakes that are sent, from 0 to 1. */
+      /**
+       * The share of these wakes that are sent, from 0 to 1. It lets an operator turn wakes on or off gradually.
+       * No work is lost: the scan finds the tasks whose wake was not sent (ENG-7).
+       */
       wakeShare: env.ROOFTALLY_WAKE_SHARE,
     },
     scheduler: {

@@ -1,6 +1,9 @@
 /**
  * Configures MikroORM: entities, migrations, TLS, and the settings of every MySQL session (READ COMMITTED, short
  * timeouts, UTC, and the SQL mode that our quoting of values needs).
+ *
+ * It also replaces broken connections: those on which the server is silent (`socketFactory`), and those that the ORM
+ * would never return to the pool (`closeWhenSessionStatementFails`).
  */
 import { connect, type Socket } from 'node:net';
 import { Migrator } from '@mikro-orm/migrations';

@@ -2,7 +2,9 @@
  * The map of the system: the stages in the order in which a bill passes them. Everything that works for all stages
  * (queues, workers, slots, scan, metrics, board) is built from this list.
  *
- * `stage-route.ts` explains the fields. Abbreviations such as STA name groups of rules in docs/rules/.
+ * `actor` names the file in `actors/`. `capDefault` is the number of slots of each partner, `claimSizeMax` the size of
+ * a batch, and `goesOnAt` lists the stages that may follow in the same transaction. `stage-route.ts` has the details.
+ * Abbreviations such as STA name groups of rules in docs/rules/.
  */
 
 import { exponentialBackOff, lockReleaseBackOff } from '../src/domain/back-off.ts';

@@ -30,12 +30,12 @@ const FAILED_PLACES = [
   Place.SKIPPED,
   Place.SNAPSHOT_FAILED,
 ];
-/** A failed payment submit is revised or submitted again, and a bulk action is resumed. */
+/** These have their own remedy: a failed payment submit is revised or submitted again, and a bulk action is resumed. */
 const NOT_RETRIED: readonly StageName[] = ['payment-submit', 'bulk-action'];
 const RETRIED_STAGES = STAGES.filter((stage) => !NOT_RETRIED.includes(stage));
 
-/** The filter. Null accepts any value. */
-export interface FailedWork {
+/** Which failed work the user wants to retry. Null accepts any value. */
+export interface FailedWorkFilter {
   readonly partnerOrgId: string | null;
   readonly pushId: string | null;
   readonly station: { readonly partnerOrgId: string; readonly partnerStationNo: string } | null;
@@ -44,20 +44,21 @@ export interface FailedWork {
   readonly stage: StageName | null;
 }
 
-export async function* findFailedWork(db: Sql, selection: FailedWork): AsyncGenerator<NewItem[]> {
+export async function* findFailedWork(db: Sql, filter: FailedWorkFilter): AsyncGenerator<NewItem[]> {
   const listedTaskIds = new Set<string>();
-  for (const pushId of await listPushes(db, selection))
-    for await (const rows of listFailedRows(db, pushId, selection)) {
-      const items = await withTheirTasks(db, rows, selection);
+  for (const pushId of await listPushes(db, filter))
+    for await (const rows of listFailedRows(db, pushId, filter)) {
+      const items = await withTheirTasks(db, rows, filter);
       for (const item of items) listedTaskIds.add(item.task!.taskId);
       yield items;
     }
-  if (selection.station === null) yield* listOtherTasks(db, selection, listedTaskIds);
+  // A task is matched to a station only through its pushed rows.
+  if (filter.station === null) yield* listOtherTasks(db, filter, listedTaskIds);
 }
 
 async function listPushes(
   db: Sql,
-  { pushId, station, partnerOrgId }: FailedWork,
+  { pushId, station, partnerOrgId }: FailedWorkFilter,
 ): Promise<readonly string[]> {
   if (pushId !== null) return [pushId];
   return station === null ? listPushesWithFailures(db, partnerOrgId) : listPushesOfStation(db, station);
@@ -66,7 +67,7 @@ async function listPushes(
 async function* listFailedRows(
   db: Sql,
   pushId: string,
-  { reason, station }: FailedWork,
+  { reason, station }: FailedWorkFilter,
 ): AsyncGenerator<TracedRow[]> {
   let afterRowNo = 0;
   for (;;) {
@@ -84,10 +85,11 @@ async function* listFailedRows(
   }
 }
 
+/** Makes an item of each row and the task in which it failed. Drops rows whose task is gone or fails the filter. */
 async function withTheirTasks(
   db: Sql,
   rows: readonly TracedRow[],
-  { partnerOrgId, stage }: FailedWork,
+  { partnerOrgId, stage }: FailedWorkFilter,
 ): Promise<NewItem[]> {
   const codes = [...new Set(rows.flatMap((row) => failedTaskCodeOf(row) ?? []))];
   const tasks = new Map((await listTasksByCode(db, codes)).map((task) => [task.taskCode, task]));
@@ -104,14 +106,15 @@ async function withTheirTasks(
 /** Permanently failed tasks that were not already listed with one of their rows. */
 async function* listOtherTasks(
   db: Sql,
-  { partnerOrgId, pushId, reason, stage }: FailedWork,
+  { partnerOrgId, pushId, reason, stage }: FailedWorkFilter,
   listedTaskIds: ReadonlySet<string>,
 ): AsyncGenerator<NewItem[]> {
   const stages = RETRIED_STAGES.filter((one) => stage === null || one === stage);
+  if (stages.length === 0) return;
   let afterId = BEFORE_FIRST_ID;
-  while (stages.length > 0) {
-    const filter = { stages, partnerOrgId, pushId, errorCode: reason };
-    const tasks = await listPermanentlyFailedTasks(db, filter, { afterId, limit: PAGE_SIZE });
+  for (;;) {
+    const taskFilter = { stages, partnerOrgId, pushId, errorCode: reason };
+    const tasks = await listPermanentlyFailedTasks(db, taskFilter, { afterId, limit: PAGE_SIZE });
     const others = tasks.filter((task) => !listedTaskIds.has(task.id));
     const noBill = { partnerStationNo: null, billYearMonth: null, amount: '0.00' };
     yield others.map((task) => itemOf(task, noBill, { pushId: null, pushRowNo: null }, null));

@@ -25,6 +25,7 @@ import { makeTasksDue } from '../tasks/run-tasks.ts';
 import type { HandlerRegistry } from '../tasks/stage-handler.ts';
 import { findRetryObstacle } from './retry-obstacle.ts';
 
+/** The obstacle of an item whose task is no longer as the preview showed it. */
 const CHANGED_SINCE = 'CHANGED_SINCE';
 
 interface Dependencies {
@@ -44,6 +45,7 @@ export async function retryItems(
     (await listTasksById(tx, [...itemsByTask.keys()])).map((task) => [task.id, task]),
   );
   const succeeded = [...tasksById.values()].filter((task) => task.status === TaskStatus.SUCCESS);
+  // By task id. This first check is made without locks; the two loops below correct its results.
   const obstacles = new Map(
     [...itemsByTask].map(([taskId, [item]]) => {
       const task = tasksById.get(taskId);
@@ -52,7 +54,9 @@ export async function retryItems(
   );
   const retriableIds = [...obstacles].flatMap(([taskId, obstacle]) => (obstacle === null ? [taskId] : []));
   const retried = new Set(await retryTasks(tx, retriableIds, dependencies));
+  // A task may have changed between the first check and its lock.
   for (const taskId of retriableIds) if (!retried.has(taskId)) obstacles.set(taskId, CHANGED_SINCE);
+  // The first check refuses every task that has succeeded. But its items count as retried if it had skipped accounts.
   for (const task of succeeded) {
     const isRefreshed = await refreshSkippedAccounts(tx, actionId, task, itemsByTask.get(task.id)!);
     obstacles.set(task.id, isRefreshed ? null : CHANGED_SINCE);
@@ -118,6 +122,7 @@ async function refreshSkippedAccounts(
   return true;
 }
 
+/** Pairs each pushed row with its difference: they have the same position in `rowNos` and `factIds`. */
 function rowsOf(scopes: readonly AccountScope[], accountTaskId: string) {
   return scopes.flatMap(({ rowNos, factIds }) =>
     rowNos.map((rowNo, index) => ({ rowNo, diffId: factIds[index]!, accountTaskId })),

@@ -20,7 +20,8 @@ export function findRetryObstacle(
   if (task.runningAttempt !== shownAttempt || task.manuallyDue === 1) return 'CHANGED_SINCE';
   if (task.status === TaskStatus.CANCELLED) return 'TASK_CANCELLED';
   if (task.activation === Activation.STOPPED) return 'TASK_STOPPED';
-  // If an account is skipped, its task continues with the other accounts and succeeds.
+  // Usually a failed bill has a FAILED task. SKIPPED is the exception: the task gave up on this bill's account,
+  // refreshed its other accounts and ended with SUCCESS. Then the retry creates a new task (`retry-items.ts`).
   const expectedStatus = place === Place.SKIPPED ? TaskStatus.SUCCESS : TaskStatus.FAILED;
   return task.status === expectedStatus ? null : 'CHANGED_SINCE';
 }

@@ -144,6 +144,7 @@ function startRoute({ store }: Engine, kind: BulkActionKind): ActionRoute {
 function stopOrResumeRoute(engine: Engine, kind: BulkActionKind, stopOrResume: typeof stopTask): ActionRoute {
   return async (request, response) => {
     const actionId = readPathId(request.params.id, noSuchAction);
+    // Only refuses a body with content.
     readBody(request, emptyBody);
     const action = await findBulkAction(engine.store, actionId);
     if (action === null || action.kind !== kind) throw noSuchAction(actionId);
@@ -205,6 +206,7 @@ function actionView({ sums, ...action }: ListedAction, language: Language) {
     done: sums.DONE,
     leftOut: sums.LEFT_OUT,
     leftOutReasons: sums.leftOut,
+    // Bills that are not left out, although they do not match our own bills.
     differing: sums.differing,
     createdBy: action.createdBy,
     createTime: isoInstant(action.createTime),

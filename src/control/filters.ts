@@ -64,6 +64,7 @@ const flag = (description: string) =>
     .transform((value) => value === 'true')
     .meta({ description });
 
+// Filters that several lists share. A cast such as `as [Name]` only tells Zod that a list of values is not empty.
 const stage = oneOf(ROUTED_STAGES as [(typeof ROUTED_STAGES)[number]], 'Only of this stage.');
 const partnerOrgId = id('Only of this partner.');
 const stationSelection = id('Only the stations of this selection; see POST /station-selections.');
@@ -126,6 +127,8 @@ export const FILTERS = {
     ...bills,
     verification: oneOf(VERIFICATIONS, 'Only bills with this verification.'),
     paymentStatus: oneOf(PAYMENT_STATUSES, 'Only bills in this payment status.'),
+    // The start page divides a month's money into parts, such as paid, payable and not verified, and links to this
+    // list. A bill is "held" while a payment order has locked it.
     part: oneOf(
       BILL_PARTS,
       'Only bills that this part of the month’s money counts; see GET /today. Held bills are in IN_PAYMENT, not in PAYABLE.',
@@ -253,7 +256,8 @@ export const FILTERS = {
 } satisfies Record<string, Filters>;
 
 /**
- * Reads the filters of a list. Refuses other parameters, except those for paging and those named in `others`.
+ * Reads the filters of a list. Also allows `cursor`, `limit` and the parameters in `others`, which the caller reads
+ * itself. Refuses all other parameters.
  * @throws Problem 400 that names the parameter
  */
 export function readFilters<Spec extends Filters>(
@@ -266,7 +270,7 @@ export function readFilters<Spec extends Filters>(
 }
 
 /**
- * Reads the parameters of a route that is not a list, and refuses all others.
+ * Like `readFilters`, for a route without pages: `cursor` and `limit` are refused too.
  * @throws Problem 400 that names the parameter
  */
 export function readQuery<Spec extends Filters>(request: Request, spec: Spec): FilterValues<Spec> {

@@ -117,6 +117,7 @@ async function openUserSession(
   const found = await findUserByName(db, userNameKey(name));
   const user = found === null || found.disabledTime !== null ? null : found;
   const passwordHash = user?.passwordHash ?? null;
+  // Also called for an unknown user, so that the answer does not reveal which names exist.
   const verdict = await checkPassword(db, request, { name, password, passwordHash });
   if (verdict.kind === 'too many') return { kind: 'refused', retryAfterS: verdict.retryAfterS };
   if (verdict.kind === 'wrong' || user === null) return REFUSED;

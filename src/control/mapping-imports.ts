@@ -68,6 +68,7 @@ export function checkMappingImport(store: Store): RequestHandler<{ partnerOrgId:
     const createdBy = operatorName(request);
     const importId = await insertImport(store, { partnerOrgId, ignoredHeadings, createdBy });
     const requests = await mapInPieces(rows, (row) => readRow(partner, row));
+    // `checkImport` compares the rows with the stored mappings, and yields their receipts in groups.
     const check = { partnerOrgId, rows: requests, describe: toRowRefusal };
     for await (const checked of checkImport(store, check)) await insertImportRows(store, importId, checked);
     // The receipts were stored in several statements. Only now does the import become visible.

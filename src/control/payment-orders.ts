@@ -151,6 +151,7 @@ function billsRoute(db: Sql): RequestHandler {
       language,
     ) => {
       const order = await showOrder(db, readPathId(String(request.params.id), noSuchOrder), language);
+      // `targetDataVersion` and `currentPublishVersion` are version numbers within the order, not ids.
       const version = order.versions.find((one) =>
         requestedId === null
           ? one.targetDataVersion === order.currentPublishVersion
@@ -180,6 +181,7 @@ function orderBillView({ hasFailed, paidTime, ...bill }: ListedOrderBill) {
   const resultIfUnpaid = Number(hasFailed) === 1 ? 'FAILED' : null;
   return {
     ...bill,
+    // True if the bill was taken over from the order's previous version.
     kept: bill.kept === 1,
     paymentResult: isPaid ? 'PAID' : resultIfUnpaid,
     paidTime: isPaid ? instantOrNull(paidTime) : null,
@@ -229,6 +231,7 @@ const paidTime = z.iso
     message({ en: 'must be between the years 2000 and 2100', zh: '必须在 2000 年至 2100 年之间' }),
   );
 
+/** The sender chooses the `eventId`, so that a repeated result counts once. A reversal names the payment's event. */
 const resultSchema = z.discriminatedUnion('outcome', [
   z.strictObject({
     eventId: fields.eventId,

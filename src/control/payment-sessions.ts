@@ -111,8 +111,8 @@ function creatorOf(request: Request, requestedCreator: string | undefined): stri
   });
 }
 
-/** A selection belongs to the person who opened it (PAY-1). Other people can only cancel it. */
-async function requireOwnSelection(db: Sql, request: object, id: string): Promise<void> {
+/** A session belongs to the person who opened it (PAY-1). Other people can only cancel it. */
+async function requireOwnSession(db: Sql, request: object, id: string): Promise<void> {
   const { name, userId } = getOperator(request);
   const usesAdminToken = userId === null;
   if (usesAdminToken) return;
@@ -185,7 +185,8 @@ function selectRoute({ store }: Engine): SessionRoute {
   return async (request, response) => {
     const id = readPathId(request.params.id, noSuchSession);
     const choice = readBody(request, selectBillsBody);
-    await requireOwnSelection(store, request, id);
+    await requireOwnSession(store, request, id);
+    // A station selection is a saved list of stations, not the session's selection of bills. It must still exist.
     if ('stationSelection' in choice.bills && choice.bills.stationSelection !== null)
       await requireSelection(store, choice.bills.stationSelection);
     await selectBills(store, id, choice, operatorName(request));
@@ -199,7 +200,7 @@ function submitRoute({ store }: Engine): SessionRoute {
   return async (request, response) => {
     const id = readPathId(request.params.id, noSuchSession);
     const { batchSize } = readBody(request, submitSessionBody);
-    await requireOwnSelection(store, request, id);
+    await requireOwnSession(store, request, id);
     const options = batchSize === undefined ? {} : { batchSize };
     response.status(202).json(await submitSession(store, id, operatorName(request), options));
   };

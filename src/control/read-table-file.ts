@@ -69,6 +69,7 @@ export async function readTableFile<Columns extends TableColumns>(
   const rowCount = body.filter(hasContent).length;
   if (rowCount === 0) throw refuse('NO_ROWS', NO_ROWS);
   if (rowCount > table.rowsMax) throw tooManyRows(rowCount, table.rowsMax);
+  // `mapInPieces` lets other requests run in between. Empty rows are dropped afterwards, to keep the row numbers.
   const read = await mapInPieces(body, (cells, at) =>
     hasContent(cells) ? readRow(cells, headings.rowNo + at + 1, table.columns, headings.positions) : null,
   );
@@ -138,6 +139,7 @@ function findHeadings(rows: readonly (readonly FileCell[])[], columns: TableColu
   // For the error message: the required columns that the best row so far lacks.
   let missing: readonly ExportColumn[] = required;
   for (const [at, cells] of rows.slice(0, LINES_ABOVE_HEADINGS_MAX + 1).entries()) {
+    // For each cell, the column that it names, or null.
     const headings = cells.map((cell) => (typeof cell === 'string' ? findColumn(cell, names) : null));
     const lacking = required.filter((name) => !headings.includes(name));
     if (lacking.length < missing.length) missing = lacking;

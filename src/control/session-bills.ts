@@ -80,7 +80,7 @@ export function showCandidateTotals(db: Sql): RequestHandler<{ id: string }> {
       notSelectable: [...byReason]
         .map(([reason, ofReason]) => ({ reason, ...totalOf(ofReason, 'rent') }))
         .sort((one, other) => other.bills - one.bills),
-      // Bills that have no snapshot yet. The two counts are read at different moments, so the result may be negative.
+      // Bills that have no snapshot yet. The two counts are read at different moments, so 0 is the lower limit.
       unfinishedBills: Math.max(0, billCount - totalOf(groups, 'rent').bills),
     });
   };
@@ -124,6 +124,7 @@ function selectingSession(db: Sql, request: Request) {
   return getSelectingSession(db, readPathId(String(request.params.id), noSuchSession));
 }
 
+/** A filter by month can only narrow the session's months. Any other month gives an empty list. */
 function filterOf(
   { months }: { readonly months: readonly string[] },
   given: { readonly billYearMonth: string | null; readonly stationSelection: string | null },

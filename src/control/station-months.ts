@@ -80,7 +80,7 @@ export function showStationMonths(db: Sql): RequestHandler<{ stationId: string }
   };
 }
 
-/** If no partner has sent bills for a long time, the months up to today would all be empty. */
+/** The current month, or an earlier one if no partner has sent bills for a long time: the page would be empty. */
 async function readLastMonthToShow(db: Sql, currentMonth: string): Promise<string> {
   const latest = await findLatestBillMonth(db, currentMonth);
   const last = addMonths(latest ?? currentMonth, MONTHS_AFTER_LATEST_BILL);
@@ -103,6 +103,7 @@ function monthView(context: StationContext, month: string) {
   const platformBill = records.platformBills.find(ofMonth) ?? null;
   const difference = records.differences.find(ofMonth) ?? null;
   const lock = records.locks.find(ofMonth) ?? null;
+  // These parts are needed twice: in the answer, and to decide the outcome.
   const history = {
     // A bill is expected in the months for which the station mapping is valid.
     expected: isActive(station, month),

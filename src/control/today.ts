@@ -43,7 +43,8 @@ export function showToday(db: Sql): RequestHandler {
     const asOf = new Date(await readMonthTimeMs(db)).toISOString();
     // `groups` sums up the stored bills by partner and payment status. The four maps are by partner id:
     // `missing` was not received, `processing` is accepted but not stored yet, `underWay` has not passed all stages
-    // yet, and `failed` was refused or has failed.
+    // yet, and `failed` was refused or has failed. `lockedOrFailed` is about payments: bills that are in a payment
+    // order, or whose payment has failed.
     const [groups, { missing, processing }, lockedOrFailed, { underWay, failed }] = await Promise.all([
       listBillGroups(db, month),
       readExpected(db, month),

@@ -125,6 +125,7 @@ export async function getUserId(db: Sql, name: string): Promise<string> {
   return user.id;
 }
 
+/** `work` changes the entity in memory. The transaction writes these changes, at the latest before it commits. */
 function withLockedUser<Result>(
   store: Store,
   id: string,

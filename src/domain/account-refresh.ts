@@ -63,6 +63,7 @@ export interface AccountRefresh extends Traced {
   readonly pushId: string;
   /** The order number of the push that `batchDeduction` and the pre-rent check belong to (ACC-8). */
   readonly acceptNo: string;
+  /** One for each platform station, with the accounts of both sides. */
   readonly platformAccountScopes: readonly AccountScope[];
   /** The `factIds` of all scopes together. */
   readonly differenceFactIds: readonly string[];
@@ -99,6 +100,7 @@ export interface RefreshProgress {
   readonly processedAccountCount: number;
   readonly skippedAccountCount: number;
   readonly skippedScopeCount: number;
+  /** These two grow with every failed attempt, even if the account succeeds later. */
   readonly failedAttemptCount: number;
   readonly failedScopeCount: number;
   /** The account that has failed and is tried again next; null if there is none. */
@@ -143,7 +145,7 @@ export interface RefreshSource extends Traced {
   readonly acceptNo: string;
 }
 
-/** Builds the tasks that follow one difference message. Their numbers in `changeId` start at 1. */
+/** Builds the data of the tasks for one change, one for each shard. Their numbers in `changeId` start at 1. */
 export function buildRefreshes(source: RefreshSource, scopes: readonly AccountScope[]): AccountRefresh[] {
   return shardScopes(scopes).map((shard, index) => ({
     bulkType: 'ACCOUNT_STAT_RECALCULATE',
@@ -159,7 +161,7 @@ export function buildRefreshes(source: RefreshSource, scopes: readonly AccountSc
   }));
 }
 
-/** The same message always gives the same key, and a new push gives a new one (DIF-13). At most 400 characters. */
+/** The same change always gives the same key, and a new push gives a new one (DIF-13). At most 400 characters. */
 export function refreshBusinessKey(partnerOrgId: string, refresh: AccountRefresh): string {
   const scopes = refresh.platformAccountScopes.map((scope) => [
     scope.platformStationId,

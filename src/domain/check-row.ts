@@ -28,7 +28,10 @@ export interface RowRules {
   readonly currentMonth: string;
 }
 
-/** `values`, `refusal`, `ignoredCount` and `content` are described at `CheckedFields`. No refusal means valid. */
+/**
+ * Here and in `CheckedBill`, `refusal` is null if all fields are valid, `ignoredCount` counts the unknown fields that
+ * were ignored, and `content` is the text from which the content hash is made.
+ */
 export interface CheckedStation {
   readonly values: StationValues;
   /** The station number for the receipt, as it was sent; null if it is missing or cannot be stored. */

@@ -80,6 +80,7 @@ function notBuildFailed(status: string): Text {
 }
 
 /**
+ * This reason implies that the submit failed because its session was no valid revision of the order.
  * A revision can only be invalid if another version was published before it (DEC-27). The failure must already be
  * stored in version and session, because closing the revision requires it, too (LCK-19).
  */
@@ -96,6 +97,7 @@ function faultOfInvalidRevise(subject: ReleaseSubject): Text | null {
 }
 
 /**
+ * These reasons imply that a later version has replaced this one.
  * Until the later version has activated its locks, the locks that it keeps still belong to this version and would be
  * released too.
  */

@@ -119,6 +119,7 @@ function refuseTaken({ platformStationId }: MappingFields, { takenBy }: MappingF
 }
 
 /**
+ * Months that are shared with another partner's mapping need a reason.
  * An overlap that exists already needs no new reason, so that it can be made smaller (DEC-28).
  * @returns the reason to store with the mapping, or the refusal
  */
@@ -135,6 +136,7 @@ function judgeOverlap(
     return period === null ? [] : [{ other, period }];
   });
   if (shared.length === 0) return { overlapReason: null };
+  // The old months count only if the mapping stays with the same platform station.
   const previous = before?.platformStationId === platformStationId ? before : null;
   const newlyShared = shared.filter(({ period }) => previous === null || reachesBeyond(period, previous));
   if (newlyShared.length === 0) return { overlapReason: previous?.overlapReason ?? null };
@@ -226,7 +228,7 @@ function refuseMove(
 /** Bills with these statuses need no further payment. */
 const CLOSED_STATUSES = new Set(['PAID', 'SETTLED', 'UNQUALIFIED', 'NOT_APPLICABLE']);
 
-/** The partner could no longer correct a bill outside the mapping's months, but it could still be paid. */
+/** Refuses to drop months with unpaid bills: they could still be paid, but the partner could not correct them. */
 function refuseOpenBills(
   before: MappingFields,
   after: MappingFields,

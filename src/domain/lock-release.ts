@@ -19,6 +19,7 @@ export const LOCK_RELEASE_ATTEMPTS_MAX = 3;
 /** The maximum number of order bills in one task. For more bills, several tasks are created. */
 export const ORDER_BILL_IDS_MAX = 20_000;
 
+/** REVIEW is the audit of an order. COMPENSATION_RELEASE is a repair that an operator requests. */
 export const LOCK_RELEASE_REASONS = [
   'BUILD_FAILED',
   'INVALID_REVISE_SESSION',
@@ -45,7 +46,7 @@ const FAILURE_REASONS: ReadonlySet<LockReleaseReason> = new Set([
   'REVISE_FAILED',
 ]);
 
-/** These reasons concern only some of the bills, so the request must name them (LCK-4). */
+/** These reasons may concern only some bills, so the request must name them or say WHOLE_SUBMISSION (LCK-4). */
 const SELECTIVE_REASONS: ReadonlySet<LockReleaseReason> = new Set([
   'REVIEW_APPROVED_UNQUALIFIED',
   'PAYMENT_SUCCESS',
@@ -111,6 +112,7 @@ export function lockReleaseKey({
   return orderBillIds === null ? whole : `${whole}:${sha256Hex(ascending(orderBillIds).join(','))}`;
 }
 
+/** The prefix is the initials of the task type. */
 export function lockReleaseCode(businessKey: string): string {
   return `RIPLR:${createHash('md5').update(businessKey).digest('hex')}`;
 }
@@ -136,6 +138,7 @@ export interface RequestedRelease {
 /** Either what is wrong with the request, or the identity of the release (LCK-2, LCK-4, DEC-27). */
 export type JudgedIdentity = { readonly fault: Text } | { readonly identity: LockReleaseIdentity };
 
+/** Checks a request for a new release. `readIdentity` checks a task that is stored already. */
 export function judgeIdentity(requested: RequestedRelease): JudgedIdentity {
   const { paymentOrderVersionId, lockReleaseReason: reason, selection } = requested;
   if (!isPositiveId(paymentOrderVersionId))

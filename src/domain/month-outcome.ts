@@ -118,6 +118,7 @@ function unpaidOf(bill: MonthBill): Amount {
   return remainderOf({ ...bill, paid: bill.paidAmount });
 }
 
+/** Applies only if something was paid and nothing is left to pay. */
 function outcomeIfPaid({ bill, payments }: MonthFacts): MonthOutcome | null {
   const paidAmount = bill === null ? sumOf(payments.map((one) => one.amount)) : amount(bill.paidAmount);
   if (!paidAmount.greaterThan(0)) return null;
@@ -157,6 +158,7 @@ function outcomeOfLatestPush(facts: MonthFacts): MonthOutcome | null {
   if (latest === undefined) return null;
   const { place, pushId, acceptedAt: at } = latest;
   const reason = latest.reason ?? undefined;
+  // The place says how far the pushed bill has come. An exception is a refused, failed, skipped or cancelled bill.
   const { kind } = PLACE_MEANINGS[place];
   if (kind === 'under way') return outcomeInProgress(facts, latest);
   if (kind !== 'exception') return null;
@@ -200,6 +202,7 @@ function outcomeOfBill(facts: MonthFacts, bill: MonthBill): MonthOutcome {
       });
     case 'PRE_RENT_NOT_CHECKED':
       return outcome('PRE_RENT_NOT_CHECKED', 'NOBODY', { amount: moneyText(unpaidOf(bill)) });
+    // For example, deductions use up the rent. A bill that was really paid has been answered by `outcomeIfPaid`.
     case 'SETTLED':
     case 'PAID':
       return outcome('NOTHING_DUE', 'NOBODY', { amount: bill.rent });

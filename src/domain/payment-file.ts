@@ -55,6 +55,7 @@ const WORDS_FOR_FAILED: ReadonlySet<string> = new Set(['failed', 'failure', '失
 export function judgePaymentRow(row: PaymentRow, bill: NamedOrderBill | undefined): RowVerdict {
   if (bill === undefined) return refuse('This payment order has no such bill.', '该付款单中没有这张账单。');
   const { orderBillId } = bill;
+  // `PAYMENT_REASONS` are the release reasons that follow from a payment result.
   const wasReleasedByResult = !bill.held && PAYMENT_REASONS.some((reason) => reason === bill.releaseReason);
   if (bill.hasResult || wasReleasedByResult)
     return findContradiction(row, bill) ?? { kind: 'known', orderBillId };

@@ -1,7 +1,7 @@
 /**
  * Signed requests (ING-10): HTTP Message Signatures (RFC 9421) with hmac-sha256 over method, path, query, time, nonce
- * and the `Content-Digest` of the body. This file only reads and creates signatures. The caller checks the key, the
- * time and the nonce, because that needs a clock and the database.
+ * and the `Content-Digest` of the body. This file reads, compares and creates signatures. The caller checks the key,
+ * the time and the nonce, because that needs a clock and the database.
  *
  * A signed request has two headers, which are linked by a label (here `sig1`):
  * - `Signature-Input: sig1=("@method" "@path" "@query");created=1767225600;nonce="…";keyid="…"`
@@ -124,6 +124,7 @@ function readDictionary(name: string, field: string): Dictionary {
   }
 }
 
+/** Finds the one entry of `Signature-Input` with this `keyid`. Its "inner list" is the part in parentheses. */
 function inputOfKey(inputs: Dictionary, keyId: string): [label: string, list: InnerList] {
   const matching: [string, InnerList][] = [];
   for (const [label, member] of inputs) {
@@ -176,7 +177,10 @@ function isInstant(value: unknown): value is number {
   return typeof value === 'number' && Number.isInteger(value) && value >= 0;
 }
 
-/** @returns the names of the signed components, in the order of the signature */
+/**
+ * Checks that the signature covers all required components, and only ones that are supported and were sent.
+ * @returns their names, in the order of the signature
+ */
 function coveredBy(list: InnerList, message: SignedMessage, requirements: SignatureRequirements): string[] {
   const names = list[0].map(([name, parameters]) => {
     if (typeof name !== 'string' || parameters.size > 0)

@@ -18,6 +18,7 @@ export interface LiveLockOwner {
 
 /** The current state of a selected bill. `basis` is null if the bill or its difference no longer exists. */
 export interface BillToReserve {
+  /** The amounts, verification and payments from which `project` works out the status and the payable amount. */
   readonly basis: ProjectionBasis | null;
   readonly paymentEnabled: boolean;
   /** Another partner was paid for the same station and month, and no approval covers this bill (PAY-8). */

@@ -3,6 +3,8 @@
  *
  * A bill passes through four tasks: station, difference, account and snapshot. Its place tells which of them matters
  * now. Ids and codes are null for steps that the bill has not reached. This "trace" is not a distributed trace.
+ *
+ * `traceOf` turns the database's form (`TracedRow`) into the API's form (`RowTrace`).
  */
 
 import { FUNNEL_STAGES, type FunnelStage, type PlaceName, placeName } from './place.ts';
@@ -35,11 +37,14 @@ export interface TracedRow extends StoredMessage {
   readonly accepted: boolean;
   readonly partnerStationNo: string | null;
   readonly billYearMonth: string | null;
+  /** The partner's own id of the bill, if it sent one. */
   readonly rowId: string | null;
   /** CNY. The amount with which the row counts in all sums. */
   readonly rent: string;
+  /** For a refused row: the JSON pointer to the error in the request. */
   readonly pointer: string | null;
   readonly place: number;
+  /** The step that the row did not reach, as an index of `FUNNEL_STAGES`. */
   readonly leftAt: number | null;
   readonly reason: string | null;
   readonly billId: string | null;

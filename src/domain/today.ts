@@ -108,6 +108,7 @@ export interface BillsOfPart {
   readonly failed: boolean | null;
 }
 
+/** Payable bills are in one of three parts: IN_PAYMENT if locked, else PAYMENT_FAILED after a failure, else PAYABLE. */
 export function billsOfPart(part: BillPart): BillsOfPart {
   const basePart = part === 'IN_PAYMENT' || part === 'PAYMENT_FAILED' ? 'PAYABLE' : part;
   const statuses = Object.entries(PART_OF_STATUS).flatMap(([status, statusPart]) =>

@@ -140,7 +140,7 @@ export const coverageSchema = z.strictObject({
 export const rowTracesSchema = z.strictObject({
   items: z.array(
     z.strictObject({
-      /** The position in the push: `index` counts from 0, `rowNo` from 1. */
+      /** `index` is the position in the request, from 0. `rowNo` counts from 1, sorted by station and month. */
       index: count,
       rowNo: z.int().min(1),
       partnerStationNo: nullableText,

@@ -3,7 +3,9 @@
  * must be valid; some API keys require one.
  *
  * The signature is verified before the body arrives, and its time is compared with the database's clock. It covers the
- * body's digest, which is compared after the last byte. A valid signature uses up its nonce at once, in a commit of its
+ * body's digest, which the reader of the body compares after the last byte.
+ *
+ * A valid signature uses up its nonce at once, in a commit of its
  * own, so that the same request is never accepted twice, even if the process dies afterwards.
  */
 import type { NextFunction, Request, RequestHandler, Response } from 'express';

@@ -18,6 +18,7 @@ const TRUST_MARGIN_MS = 1_000;
 const TRUST_MARGIN_SHARE = 1 / 4;
 const RENEWALS_PER_LEASE = 3;
 
+/** Loads a Lua script. The end of its name says how many keys it takes for n leases. */
 const script = (name: string) => readFileSync(new URL(`./lua/${name}.lua`, import.meta.url), 'utf8');
 const ACQUIRE = script('acquire-leases-2n');
 const RENEW = script('renew-leases-n');
@@ -40,6 +41,7 @@ export interface LeaseOptions {
 /** The leases that one holder has requested together. */
 export class HeldLeases {
   readonly #options: LeaseOptions;
+  /** A random value that Redis stores in each lease, so that only this holder can renew or release it. */
   readonly #token: string;
   readonly #fences: ReadonlyMap<string, string>;
   readonly #timer: NodeJS.Timeout;
@@ -131,6 +133,7 @@ export function leaseKey(prefix: string, name: string): string {
   return `${prefix}:lease:${name}`;
 }
 
+/** The key of the counter from which the fences of a lease are taken. */
 function counterKey(prefix: string, name: string): string {
   return `${prefix}:lease-fence:${name}`;
 }

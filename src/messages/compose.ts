@@ -151,6 +151,7 @@ const SHORT_NAMES = new Map(inspectionRules.map(({ code, shortName }) => [code, 
 
 function composeFindingsMessage(rules: readonly RuleNews[], wording: Wording, listedMax: number): Message {
   const { translate, link } = wordsOf(wording);
+  // `found` counts all findings of a rule, and `fresh` the new ones. `broken`: the rule could not be checked.
   const listed = rules.slice(0, listedMax).map(({ code, found, fresh, broken }) => {
     const { en, zh } = SHORT_NAMES.get(code) ?? { en: code, zh: code };
     return broken

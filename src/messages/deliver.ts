@@ -64,6 +64,7 @@ async function send(webhook: Webhook, { url, headers, body }: Request): Promise<
     const { outcome, answer } = FORMATS[webhook.kind].judge(response.status, await readStartOfBody(response));
     return { outcome, answer: redactAnswer(answer, webhook), hasResponded: true };
   } catch (error) {
+    // `refused`: the message has certainly not arrived. `unclear`: it may have.
     const outcome = wasNeverSent(error) ? 'refused' : 'unclear';
     return { outcome, answer: redactAnswer(reasonOf(error), webhook), hasResponded: false };
   }

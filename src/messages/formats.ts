@@ -51,6 +51,12 @@ interface Format {
   judge(status: number, body: string): Verdict;
 }
 
+/** The error codes with which the receivers report too many messages. */
+const RATE_LIMIT_CODES = {
+  dingtalk: new Set([130101, 410100]),
+  wecom: new Set([45009]),
+  feishu: new Set([11232, 11233]),
+};
 const MINUTE_MS = 60_000;
 
 export const FORMATS: Readonly<Record<WebhookKind, Format>> = {
@@ -67,7 +73,7 @@ export const FORMATS: Readonly<Record<WebhookKind, Format>> = {
         markdown: { title: message.title, text },
       });
     },
-    judge: judgeByCode('errcode', 'errmsg', new Set([130101, 410100])),
+    judge: judgeByCode('errcode', 'errmsg', RATE_LIMIT_CODES.dingtalk),
   },
   wecom: {
     // WeCom limits only the content, which is slightly shorter than the body.
@@ -79,7 +85,7 @@ export const FORMATS: Readonly<Record<WebhookKind, Format>> = {
       );
       return post(url, { msgtype: 'markdown', markdown: { content } });
     },
-    judge: judgeByCode('errcode', 'errmsg', new Set([45009])),
+    judge: judgeByCode('errcode', 'errmsg', RATE_LIMIT_CODES.wecom),
   },
   feishu: {
     bytesMax: 20_000,
@@ -93,7 +99,7 @@ export const FORMATS: Readonly<Record<WebhookKind, Format>> = {
       const signature = secret === null ? {} : signatureInBody(secret, nowMs);
       return post(url, { ...signature, msg_type: 'post', content: { post: words } });
     },
-    judge: judgeByCode('code', 'msg', new Set([11232, 11233])),
+    judge: judgeByCode('code', 'msg', RATE_LIMIT_CODES.feishu),
   },
   json: {
     bytesMax: 1_000_000,

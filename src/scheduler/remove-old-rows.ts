@@ -39,6 +39,7 @@ const PUSHES_READ_AT_ONCE = 50;
 /** Maximum number of pushes that one run looks at. The next run continues after them. */
 const PUSHES_PER_RUN_MAX = 1_000;
 const NOTHING_REMOVED: Removal = { removed: {}, more: false };
+/** A position is a cursor in the list of expired pushes. This one is before the first push. */
 const BEFORE_ALL: Position = { expiresAt: '1970-01-01 00:00:00.000', pushId: BEFORE_FIRST_ID };
 
 export interface RetentionOptions {
@@ -102,20 +103,22 @@ export async function runRetention(
   after: Position = BEFORE_ALL,
 ): Promise<RetentionRun> {
   const { store, worker, observer } = engine;
-  const run = { kept: new Map<KeepReason, number>(), next: after };
+  // `planOf` updates this after each push, so that it is also correct if the run ends early.
+  const progress = { kept: new Map<KeepReason, number>(), next: after };
   if (!(await tryLead(store, RETENTION_JOB, worker, options.leaseMs)))
-    return { ...run, end: 'LED_BY_ANOTHER' };
+    return { ...progress, end: 'LED_BY_ANOTHER' };
   try {
     const now = await findRemovalTime(engine, store, RETENTION_JOB);
     const end =
-      now === null ? 'CLOCKS_DIFFER' : await runPlan(engine, options, planOf(store, options, run, now));
-    observer.retentionRan(end, run.kept);
-    return { ...run, end };
+      now === null ? 'CLOCKS_DIFFER' : await runPlan(engine, options, planOf(store, options, progress, now));
+    observer.retentionRan(end, progress.kept);
+    return { ...progress, end };
   } finally {
     await stepDown(store, RETENTION_JOB, worker);
   }
 }
 
+/** Runs the pieces one by one, with a pause between them, and passes each result back to the plan. */
 async function runPlan(engine: Engine, options: RetentionOptions, plan: Plan): Promise<RetentionEnd> {
   let next = await plan.next();
   while (next.done !== true) {
@@ -149,7 +152,7 @@ async function runPiece(
 async function* planOf(
   store: Store,
   options: RetentionOptions,
-  run: { kept: Map<KeepReason, number>; next: Position },
+  progress: { kept: Map<KeepReason, number>; next: Position },
   now: string,
 ): Plan {
   for (let looked = 0; looked < PUSHES_PER_RUN_MAX; looked += PUSHES_READ_AT_ONCE) {
@@ -157,15 +160,16 @@ async function* planOf(
     const pushes = await listExpiredPushes(store, {
       now,
       graceDays,
-      after: run.next,
+      after: progress.next,
       limit: PUSHES_READ_AT_ONCE,
     });
     for (const push of pushes) {
-      yield* pushPlan(push, options, run.kept);
-      run.next = push;
+      yield* pushPlan(push, options, progress.kept);
+      progress.next = push;
     }
-    if (pushes.length < PUSHES_READ_AT_ONCE) run.next = BEFORE_ALL;
-    if (run.next === BEFORE_ALL) break;
+    // All expired pushes were seen. The next run begins again with the oldest, which may no longer be needed by then.
+    if (pushes.length < PUSHES_READ_AT_ONCE) progress.next = BEFORE_ALL;
+    if (progress.next === BEFORE_ALL) break;
   }
   for (const table of AGED_TABLES)
     yield* repeat((sql, time) =>
@@ -177,8 +181,10 @@ async function* planOf(
     );
 }
 
+/** Retires a push and removes its rows, table by table. A push that is still needed is only counted in `kept`. */
 async function* pushPlan(push: ExpiredPush, options: RetentionOptions, kept: Map<KeepReason, number>): Plan {
   if (!push.retired) {
+    // The piece below fills this in. Its transaction has ended when `yield` returns.
     const judged: { reason: KeepReason | null } = { reason: null };
     yield async (sql, now) => {
       judged.reason = await findKeepReason(sql, push.pushId, now);

@@ -2,10 +2,15 @@
  * Finds work whose wake was lost (ENG-7): slots whose holder died, and free slots whose partner has due work. It wakes
  * a worker for them. An unnecessary wake is harmless.
  *
- * A free slot is first woken by a job whose id only names the slot. BullMQ ignores the job if one with this id is
- * queued already. With a new id at each scan, jobs would fill Redis behind a long queue. But the wake is lost if the
- * job of a dead worker still has this id. So the next scan wakes another free slot of the same partner and stage, and
- * after some seconds the job's id also contains the slot's fence. A slot whose holder died gets such an id at once.
+ * A wake is a BullMQ job, and BullMQ ignores a job whose id exists already. There are two kinds of ids:
+ * - A plain id names only the slot. So repeated scans do not fill Redis while the queue is long. But the job of a dead
+ *   worker may still have this id, and then the wake is ignored.
+ * - An id "at the fence" also has the slot's fence, which grows whenever the slot is taken. So it differs from that id.
+ *
+ * A slot whose holder died is woken at its fence. The free slots of a partner and stage get plain wakes in turn, one
+ * slot in each scan. A slot that is still free ten seconds later is woken at its fence too.
+ *
+ * The scan also removes stop requests that are no longer needed.
  */
 import { monotonicMs } from '../clock.ts';
 import { listWakeCandidates, type SlotKey, type WakeCandidate } from '../store/tasks/slots.ts';

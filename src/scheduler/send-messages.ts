@@ -92,7 +92,15 @@ async function sendNext(
   await store.transaction('finish messages', (tx) => finishBatch(tx, batch, intervalMs));
 }
 
-/** Plans the next attempt. `inDoubt` records that this or an earlier attempt may have arrived. */
+/**
+ * Plans the next attempt, in one of two ways:
+ * - Usually the whole webhook pauses, and then the same batch is sent again.
+ * - A batch that is refused repeatedly is set aside for `againMs`, so that the messages behind it can be sent.
+ *   `batch.refusals` counts how often this has happened.
+ *
+ * The outcome `limited` means that the receiver's rate limit was reached. After `unclear`, the message may have
+ * arrived, which `inDoubt` records.
+ */
 async function postpone(
   { store, observer }: Engine,
   webhook: Webhook,

@@ -1,6 +1,10 @@
 /**
  * Claims due tasks for a slot, in batches (ENG-8). Claiming sets a task to RUNNING and counts the attempt. A task whose
  * process has died before is claimed alone: it may crash this process too, and other tasks with it (ENG-11).
+ *
+ * A batch of small tasks is filled up with more tasks (`lockDue`). A task whose row the database refuses to change is
+ * postponed, so that it does not block the others (`setAside`). `claimInline` is for tasks that begin and end in one
+ * transaction; they are never stored as RUNNING.
  */
 
 import { routeOf } from '../../queues/route.ts';
@@ -50,7 +54,8 @@ export async function claimTasks(
   let due: Due;
   let candidates: readonly DueTask[];
   let claimed: readonly DueTask[];
-  // If the database refuses to mark any of the candidates as running, the tasks behind them are tried.
+  // `markAllRunning` adds each refused task to `unclaimableIds`. If all candidates were refused, the loop tries the
+  // tasks behind them.
   do {
     due = await lockDue(tx, { stage, partnerOrgId, limit, except: unclaimableIds });
     candidates = untilFirstCrashed(due.tasks);
@@ -120,6 +125,7 @@ async function lockDue(tx: Transaction, where: Parameters<typeof lockDueTasks>[1
     limit: count,
     except: [...except, ...tasks.map((task) => task.id)],
   });
+  // Keeps the tasks before the first one that does not fit.
   const fitting = others.filter((task) => {
     room -= sizeOf(task);
     return room >= 0;
@@ -200,6 +206,7 @@ function untilFirstCrashed(due: readonly DueTask[]): readonly DueTask[] {
   return crashedAt > 0 ? due.slice(0, crashedAt) : due;
 }
 
+/** The task as it is after the claim, without reading its row again. */
 function asClaimed(task: DueTask, right: SlotRight): ClaimedTask {
   return {
     ...task,

@@ -7,7 +7,8 @@
  *   lock slot ─ lock next slots ─ work ─┬─ savepoint: lock the tasks, work, end them ────┬─ … ─ end, claim next, commit
  *                                       └─ anything unusual: back to the savepoint ──────┘
  *
- * States between the stages are not stored: see `store/deferred-writes.ts` and `store/tasks/inline-tasks.ts`.
+ * Rows that several stages change are kept in memory, and their last state is written before the commit ("deferred
+ * writes", `store/deferred-writes.ts`). Tasks that run here are "inline" (`store/tasks/inline-tasks.ts`).
  *
  * This is only a shortcut. A task that it does not finish stays PENDING, and its stage is woken after the commit. So
  * failures, pauses, stops and retries are handled by that stage alone. If a later stage throws, its savepoint is rolled
@@ -47,6 +48,7 @@ export async function lockNextSlots(
     const { partnerOrgId } = right;
     const free = await lockAnyFreeSlot(tx, { stage, partnerOrgId });
     if (free === null) break;
+    // The new fence is stored only if the slot is really used (`useLockedSlot`).
     const fence = String(BigInt(free.fence) + 1n);
     slots.push({ stage, partnerOrgId, slotNo: free.slotNo, holder: engine.worker, fence });
   }
@@ -96,6 +98,7 @@ async function tryNextStage(
       const { next, othersWait } = await collectNextTasks(inner, previous);
       if (next.length === 0) return null;
       const work = await runInline(engine, inner, slot, next);
+      // Work is left if other transactions have left some for this stage, or if not all tasks could be claimed.
       return { ...work, isWorkLeft: othersWait || work.results.size !== next.length };
     });
   } catch (error) {
@@ -117,6 +120,7 @@ async function runInline(
   const { stage } = slot;
   const handler = engine.handlers.get(stage)!;
   const startedMs = monotonicMs();
+  // Takes and releases the slot in one write. The row lock keeps other workers away until the commit.
   await useLockedSlot(tx, slot);
   const tasks = await claimInline(engine, tx, slot, taskIds);
   if (tasks.length === 0) throw new InlineRunAborted(stage, 'waits');

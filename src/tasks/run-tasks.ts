@@ -72,7 +72,8 @@ export async function runTasks(
   );
   const skipReasons = new Map(selected.map((task) => [task.id, reasonToSkip(task, lost.has(task.id))]));
   const runnable = selected.filter((task) => skipReasons.get(task.id) === null);
-  await markDue(
+  // Lost tasks are still marked as running. They become due when a worker takes over their slot.
+  await lockAndMakeDue(
     engine,
     runnable.filter((task) => !lost.has(task.id)),
   );
@@ -145,7 +146,7 @@ function reasonToSkip(task: TaskRow, lost: boolean): string | null {
 }
 
 /** Locks the tasks and checks them again: a task that was stopped after it was selected must stay stopped. */
-async function markDue({ store, handlers }: Engine, chosen: readonly TaskRow[]): Promise<void> {
+async function lockAndMakeDue({ store, handlers }: Engine, chosen: readonly TaskRow[]): Promise<void> {
   if (chosen.length === 0) return;
   const ids = chosen.map((task) => task.id);
   await store.transaction('make tasks due', async (tx) =>
@@ -183,6 +184,7 @@ async function waitUntilEnded(
   lost: ReadonlyMap<string, LostTask>,
   waitMaxMs: number,
 ): Promise<ReadonlyMap<string, TaskRow>> {
+  // One less for a lost task, so that the end of its current attempt counts too.
   const attemptsBefore = new Map(
     tasks.map((task) => [task.id, task.runningAttempt - (lost.has(task.id) ? 1 : 0)]),
   );
@@ -190,8 +192,9 @@ async function waitUntilEnded(
   const deadlineMs = monotonicMs() + waitMaxMs;
   while (ended.size < tasks.length && monotonicMs() < deadlineMs && !engine.stopping.aborted) {
     const open = tasks.filter((task) => !ended.has(task.id)).map((task) => task.id);
-    for (const now of await listTasksById(engine.store, open)) {
-      if (now.runningAttempt > (attemptsBefore.get(now.id) ?? 0) && hasEnded(now)) ended.set(now.id, now);
+    for (const current of await listTasksById(engine.store, open)) {
+      if (current.runningAttempt > (attemptsBefore.get(current.id) ?? 0) && hasEnded(current))
+        ended.set(current.id, current);
     }
     if (ended.size < tasks.length) await pause(POLL_EVERY_MS);
   }

@@ -76,8 +76,8 @@ async function endedMeanwhile(tx: Transaction, task: TaskRow): Promise<boolean> 
 }
 
 /**
- * Also withdraws a stop request that no worker has honoured yet. A cancelled task that other work needs is started
- * again.
+ * Lets a stopped task run again, or withdraws a stop request that no worker has carried out yet. It also starts a
+ * cancelled task again, if other work cannot end without it (`isReopenable`).
  */
 export async function resumeTask(engine: Engine, command: SteerCommand): Promise<SteerOutcome> {
   return changeAndAudit(engine, command, 'TASK_RESUME', { activation: 'ACTIVE' }, async (tx, task) => {
@@ -108,6 +108,7 @@ export async function cancelTask(
     if (obstacle !== null) return { kind: 'refused', reason: obstacle };
     if (!(await cancelIfWaiting(tx, task.id, command.reason))) return REFUSED_AS_ENDED;
     await removeStopRequests(tx, [task.id]);
+    // The stage updates its own data, such as the places of pushed bills. The last argument is the reason code.
     await engine.handlers.get(task.stage)?.onStatusChange?.(tx, task, 'CANCELLED', 'CANCELLED');
     return { kind: 'done' };
   });

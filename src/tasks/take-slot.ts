@@ -1,6 +1,6 @@
 /**
  * Takes a slot that is free or whose lease has expired (ENG-5). This raises the fence and starts a new lease by the
- * database's clock. If the last holder died, its tasks are returned first (ENG-11), and then new tasks are claimed. All
+ * database's clock. If the last holder died, its tasks are made due again (ENG-11), and then new tasks are claimed. All
  * this is one transaction, so at every moment a process is responsible for the tasks.
  */
 import { routeOf } from '../../queues/route.ts';
@@ -52,6 +52,7 @@ interface Attempt {
 
 function tryTake(engine: Engine, slot: SlotKey, attempt: Attempt): Promise<TakenSlot | null> {
   return engine.store.transaction('take slot', async (tx) => {
+    // The transaction may run again after a deadlock, so the values of an earlier run are cleared.
     attempt.rescued = 0;
     attempt.right = null;
     const found = await lockSlotIfFree(tx, slot);
@@ -71,7 +72,7 @@ function tryTake(engine: Engine, slot: SlotKey, attempt: Attempt): Promise<Taken
 
 /**
  * Takes back the tasks of the previous holder, and returns their number. A lease that ends impossibly far in the future
- * was written while the clock was ahead. It counts as expired, but does not prove a crash.
+ * was written while the clock was ahead. It counts as expired, but does not prove a crash, so none is counted.
  */
 function recoverTasks(engine: Engine, tx: Transaction, slot: SlotKey, found: FreeSlot): Promise<number> {
   const ids = found.taskIds ?? [];
@@ -79,7 +80,7 @@ function recoverTasks(engine: Engine, tx: Transaction, slot: SlotKey, found: Fre
   return rescueLost(engine, tx, slot, found.fence, ids);
 }
 
-/** Returns the tasks of a holder that died. A task that has crashed too often fails, and its stage is informed. */
+/** Takes back the tasks of a holder that died, counts a crash for each, and returns their number. */
 async function rescueLost(
   engine: Engine,
   tx: Transaction,
@@ -90,6 +91,7 @@ async function rescueLost(
   const lost = { ids: taskIds, slotNo: slot.slotNo, fence };
   const running = await listHeldTasks(tx, lost);
   const rescued = await rescueTasks(tx, { ...lost, crashesMax: CRASHES_MAX });
+  // `rescueTasks` has failed the tasks with too many crashes. `running` was read before, so its counts lack this crash.
   for (const task of running) if (task.crashCount + 1 >= CRASHES_MAX) await failCrashed(engine, tx, task);
   return rescued;
 }

@@ -121,6 +121,7 @@ function PersonField({ value, onChange }: FieldProps) {
       allowClear
       aria-label={words.who}
       placeholder={words.who}
+      // The field keeps its own text while the user types. A new key resets it when the filter changes.
       key={value ?? ''}
       defaultValue={value ?? ''}
       options={names.map((name) => ({ value: name, label: words.actorName(name) }))}
@@ -154,7 +155,7 @@ function ActionField({ value, onChange }: FieldProps) {
 
 /**
  * Returns the filters that show the history of an operation's subject. Selections and releases belong to the history of
- * their payment order, if they have one.
+ * their payment order, if they have one. Their `id` is then that of the order.
  */
 function historyOf({ subject: { kind, id }, target }: Operation) {
   const isOfOrder = id !== null && (kind === 'SESSION' || kind === 'RELEASE');

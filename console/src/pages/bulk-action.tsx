@@ -55,7 +55,10 @@ export function BulkActionPage() {
     refetchInterval: ({ state }) => (isUnderWay(state.data) ? REFRESH_MS : false),
   });
   const action = query.data;
-  useReloadOnChange(action === undefined ? null : `${action.state} ${action.pending.items === 0}`);
+  // Reloads the list of items when the state changes, and when the last item is done. The text is only compared with
+  // its previous value.
+  const workState = action === undefined ? null : `${action.state} ${action.pending.items === 0}`;
+  useReloadOnChange(workState);
   return (
     <Page
       title={action === undefined ? words.title : titleOf(action)}
@@ -137,7 +140,7 @@ function ControlButton({ action }: { action: BulkAction }) {
   return null;
 }
 
-/** The page on which the user chose the items. */
+/** The page on which the user chose the items. `chosenBy` has the filters that were set there. */
 function sourcePagePath({ kind, chosenBy }: BulkAction): string {
   const { pushId, stationId, partnerOrgId } = chosenBy;
   if (kind === 'VERIFY') return `/bills?${new URLSearchParams(chosenBy)}`;
@@ -146,6 +149,7 @@ function sourcePagePath({ kind, chosenBy }: BulkAction): string {
   return `/tasks?status=FAILED${partnerOrgId === undefined ? '' : `&partnerOrgId=${partnerOrgId}`}`;
 }
 
+/** Says that nothing has changed yet, and warns of bills that do not match our own (`differing`). */
 function Preview({ action }: { action: BulkAction }) {
   const { bulk: words } = useTexts();
   const formats = useFormats();

@@ -115,6 +115,7 @@ function HealthSummary({ workload }: { workload: Workload }) {
         ))}
       />
     );
+  // During a pause, the page shows the pause instead of "all is well".
   return workload.pauses.length > 0 ? null : <Alert type="success" showIcon title={words.allWell} />;
 }
 

@@ -41,14 +41,14 @@ export function OrderResultsPage() {
   const check = useMutation({
     mutationFn: async (file: File) => ({
       file,
-      answer: (await checkPaymentResultFile<true>({ path, body: file })).data,
+      answer: (await checkPaymentResultFile({ path, body: file, throwOnError: true })).data,
     }),
     onMutate: () => setRecorded(null),
   });
   // The receipts of the check are a preview. Those of the import replace them.
   const answer = recorded ?? check.data?.answer;
   const record = async (file: File) =>
-    setRecorded((await importPaymentResults<true>({ path, body: file })).data);
+    setRecorded((await importPaymentResults({ path, body: file, throwOnError: true })).data);
   return (
     <Page
       title={words.title}
@@ -92,6 +92,7 @@ interface OutcomeProps {
   readonly record: () => Promise<unknown>;
 }
 
+/** The sums and receipts of the file. After the check, it offers to record them, which uploads the file again. */
 function Outcome({ answer, isRecorded, record }: OutcomeProps) {
   const { payments } = useTexts();
   const { file: words } = payments;

@@ -57,6 +57,7 @@ export function OrderPage() {
       state.data !== undefined && isReleasing(state.data) ? REFRESH_MS : false,
   });
   const order = query.data;
+  // Reloads the list of bills whenever the status or the number of locks changes.
   useReloadOnChange(order === undefined ? null : `${order.orderStatus} ${order.locks.held}`);
   return (
     <Page
@@ -78,6 +79,7 @@ function Order({ order }: { order: PaymentOrderDetail }) {
   const { orders: words, payments, filters: labels, orderStates, auditStatus } = useTexts();
   const formats = useFormats();
   const [{ version: chosen }, change] = useFilters(['version']);
+  // `targetDataVersion` and `currentPublishVersion` are version numbers within the order, not ids.
   const published = order.versions.find(
     ({ targetDataVersion }) => targetDataVersion === order.currentPublishVersion,
   );

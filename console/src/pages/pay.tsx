@@ -46,7 +46,8 @@ function NewSelection() {
   const defaultMonth = filters.billYearMonth ?? newest;
   const months = chosenMonths ?? (defaultMonth === undefined ? [] : [defaultMonth]);
   const begin = useMutation({
-    mutationFn: (partner: string) => openSession<true>({ body: { partnerOrgId: partner, months } }),
+    mutationFn: (partner: string) =>
+      openSession({ throwOnError: true, body: { partnerOrgId: partner, months } }),
     onSuccess: ({ data }) => {
       const query = stationSelection === undefined ? '' : `?stationSelection=${stationSelection}`;
       return navigate(`${sessionPath(data.id)}${query}`);

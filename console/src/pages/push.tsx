@@ -47,6 +47,7 @@ export function PushPage() {
     refetchInterval: ({ state }) => (state.data?.state === 'IN_PROGRESS' ? REFRESH_MS : false),
   });
   const { data } = query;
+  // Reloads the list of rows when the push completes or is reopened.
   useReloadOnChange(data?.state ?? null);
   return (
     <Page
@@ -96,6 +97,7 @@ function Summary({ push }: { push: Push }) {
   const reached = [formats.count(lastStep.rows), formats.money(lastStep.amount)] as const;
   const losses = push.funnel.flatMap((step) => step.dropped);
   if (losses.length === 0) return <Alert type="success" showIcon title={words.allThrough(...reached)} />;
+  // From here on, bills have stopped early, but without an error. STALE: a newer push had written the bill already.
   const areAllStale = losses.length === 1 && losses[0]!.reason === 'STALE' && lastStep.rows === 0;
   const nothingNew = areAllStale ? words.allStale : words.nothingNew;
   return (

@@ -149,7 +149,7 @@ function Paging({ answer: { months, asOf } }: { answer: StationMonths }) {
   );
 }
 
-/** Formats the values of an outcome for its sentence. */
+/** Formats the values of an outcome for its sentence. A difference is shown without its sign. */
 function formatOutcome(month: StationMonth, formats: Formats): OutcomeParameters {
   const { parameters } = month.outcome;
   return {
@@ -237,7 +237,7 @@ interface MonthHistoryProps {
   readonly platformStationId: string | null;
 }
 
-/** Everything that is known about the month, in the order in which it happened. */
+/** Everything that is known about the month: its pushes, amounts, bill lock and payments. */
 function MonthHistory({ month, platformStationId }: MonthHistoryProps) {
   const { station: words, differences, verifications } = useTexts();
   const { partnerBill, platformBill, difference, verification, lock, payments, failedPayments } = month;

@@ -104,7 +104,8 @@ function Total({ title, amount, children }: { title: string; amount: string; chi
 }
 
 /**
- * Splits the expected amount into its parts. The widths of the bar are rounded; the list below has the exact amounts.
+ * Splits the expected amount into parts by the state of the bills, such as paid, payable or missing.
+ * The widths of the bar are rounded; the list below has the exact amounts.
  */
 function Parts({ answer }: { answer: Today }) {
   const { parts: names, today } = useTexts();

@@ -38,7 +38,8 @@ function Revise({ order }: { order: PaymentOrderDetail }) {
   const begin = useMutation({
     mutationFn: async () => {
       const { partnerOrgId, months } = order;
-      const { data } = await openSession<true>({
+      const { data } = await openSession({
+        throwOnError: true,
         body: { mode: 'REVISE', partnerOrgId, months, paymentOrderId: order.id },
       });
       await selectBills({ path: { id: data.id }, body: { change: 'ADD', orderBills: true } });

@@ -27,7 +27,7 @@ interface ResultsProps {
   readonly onSaved: () => void;
 }
 
-/** Each result has its own id, so that the server counts a repeated request only once. */
+/** A result gets its id when the dialog opens. So the server counts it once, even if the user confirms it twice. */
 const newEventId = () => `console-${crypto.getRandomValues(new Uint32Array(4)).join('-')}`;
 
 /** Approves or rejects the whole order. With an approval, the ticked bills are unqualified and leave the order. */
@@ -117,6 +117,7 @@ interface Entry {
   readonly reason: string;
 }
 
+/** Records for each ticked bill whether the bank has paid it. One date applies to all of them. */
 export function PaymentResults({ order, versionId, bills, onSaved }: ResultsProps) {
   const { payments } = useTexts();
   const { order: words } = payments;

@@ -3,6 +3,9 @@
  *
  * The candidates are the partner's bills of the session's months. The selection is stored on the server, so each click
  * is a request.
+ *
+ * The API calls selected bills `chosen`. `stationSelection` is something else: a saved list of stations that filters
+ * the candidates.
  */
 import {
   useInfiniteQuery,
@@ -49,7 +52,8 @@ type SelectionChange = NonNullable<Parameters<typeof selectBills>[0]['body']>;
 
 /**
  * Changes the selection and reloads the page's data.
- * @param extent whether one bill is changed, or all bills of a filter
+ * @param extent whether one bill is changed, or many. It is part of the mutation's key, by which `BillCheckbox` notices
+ * that a change of many bills is running.
  */
 function useSelect(sessionId: string, extent: 'one' | 'all') {
   const queries = useQueryClient();
@@ -240,13 +244,14 @@ function SelectionSummary({ session }: { session: PaymentSessionDetail }) {
   const formats = useFormats();
   const { chosen, amount } = session.selection;
   const maySelect = useMaySelect(session);
-  const sum = [formats.count(chosen), formats.money(amount)] as const;
+  const countText = formats.count(chosen);
+  const amountText = formats.money(amount);
   const path = { id: session.id };
   return (
     <Card size="small" className="payment-sum">
       <Flex justify="space-between" align="center" gap={12} wrap>
         <Typography.Text strong role="status">
-          {chosen === 0 ? words.nothing : words.sum(...sum)}
+          {chosen === 0 ? words.nothing : words.sum(countText, amountText)}
         </Typography.Text>
         <Flex gap={8}>
           <ActionButton
@@ -260,8 +265,8 @@ function SelectionSummary({ session }: { session: PaymentSessionDetail }) {
           <ActionButton
             role="clerk"
             label={session.status === 'SUBMIT_FAILED' ? submit.again : submit.label}
-            title={submit.title(sum[0])}
-            about={submit.about(session.partnerName ?? session.partnerOrgId, ...sum)}
+            title={submit.title(countText)}
+            about={submit.about(session.partnerName ?? session.partnerOrgId, countText, amountText)}
             reason="none"
             button={{ type: 'primary', disabled: chosen === 0 || !maySelect }}
             run={() => submitSession({ path, body: {} })}
@@ -272,6 +277,7 @@ function SelectionSummary({ session }: { session: PaymentSessionDetail }) {
   );
 }
 
+/** Why bills cannot be paid, with their number and amount for each reason. */
 function Reasons({ totals }: { totals: PaymentCandidateTotals | undefined }) {
   const { payments } = useTexts();
   const formats = useFormats();

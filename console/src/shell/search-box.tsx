@@ -77,6 +77,7 @@ function useOptions(found: Found | undefined, searchText: string): { label: stri
   const pushStateText = usePushStateText();
   const formats = useFormats();
   if (found === undefined) return [];
+  // If the search text names a month, the link to a station opens this month.
   const month = findMonth(searchText);
   const groups = [
     {

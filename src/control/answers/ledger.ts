@@ -2,7 +2,14 @@
  * Schemas for the OpenAPI document of the operators' API: the answers about bills, their differences, accounts,
  * snapshots and locks.
  *
- * Fields that begin with `partner` describe the partner's side; those that begin with `platform` describe ours.
+ * Where two fields form a pair, such as `partnerRent` and `platformRent`, "platform" is our own side. Two names are
+ * easy to misread:
+ * - `partnerQueryStatus` is our clerk's verification of the partner's bill.
+ * - `dataVersion` beside `acceptNo` is the version that the partner sent with a bill; together they decide which push
+ *   is the last. In a bill lock, it is the version number of the payment order.
+ *
+ * `namedSchema` gives a schema its name in the document, and `listOf` describes one page of a list. `heldBy` is the
+ * payment order that has locked the bill.
  */
 import { z } from 'zod';
 import { DIFFERENCE_STATUSES, SIDES } from '../../domain/difference.ts';
@@ -71,7 +78,6 @@ export const difference = namedSchema(
     status: differenceStatus,
     /** Whether both the partner's bill and ours exist. */
     bothSidesReady: z.boolean(),
-    /** The clerk's verification of the partner's bill. The field has this meaning in all answers. */
     partnerQueryStatus: verification.nullable(),
     /** `PASS`, or `FAIL` if the station's total deduction exceeds its total pre-rent. Null: not checked. */
     preRentCheckResult: text.nullable(),
@@ -242,6 +248,7 @@ export const locks = listOf(
   ),
 );
 
+/** The answer to a change of our own bills. */
 export const writtenPlatformBills = namedSchema(
   'WrittenPlatformBills',
   z.strictObject({
@@ -264,6 +271,7 @@ export const writtenPlatformBills = namedSchema(
   }),
 );
 
+/** The answer to a verification: numbers of bills, and the tasks that refresh their accounts. */
 export const verified = namedSchema(
   'Verified',
   z.strictObject({ verified: count, unchanged: count, taskCodes: z.array(text) }),

@@ -56,6 +56,7 @@ export function boardRouter({ engine, token, authenticate }: BoardDependencies):
     response.set('Content-Security-Policy', CONTENT_SECURITY);
     const { name, roles } = getOperator(request);
     const board = roles.includes('operator') ? operatorBoard : readOnlyBoard;
+    // Bull Board does not pass the request to `TaskQueue`, which needs the user's name for the audit.
     runAsBoardUser({ operator: name }, () => board(request, response, next));
   });
   return router;

@@ -35,6 +35,7 @@ export async function writeXlsx(
   const sending = pipeline(zip.outputStream, output);
   // This is awaited at the end. An earlier failure must not count as an unhandled rejection.
   sending.catch(() => {});
+  // The pages are read by hand, because each sheet continues where the one before has stopped.
   const pages = rows[Symbol.asyncIterator]();
   let sheets = 0;
   try {

@@ -1,4 +1,9 @@
-/** Dialogs that change an existing station mapping: complete it, correct it, or end it. */
+/**
+ * Dialogs that change an existing station mapping: complete it, correct it, or end it.
+ *
+ * The server refuses months in which another partner is mapped to the same platform station. `useSavingMapping` keeps
+ * these overlaps, and `OverlapChoiceField` then asks the user how to resolve them.
+ */
 import { Flex, Input } from 'antd';
 import { useState } from 'react';
 import type { WrittenStationMapping } from '../../api/client.ts';
@@ -147,6 +152,7 @@ export function CorrectMapping({ mapping, onSaved }: ChangeProps) {
     <Flex vertical gap={12}>
       <span>{words.correctAbout}</span>
       <PlatformStationField
+        // The field shows only a new choice. While it is empty, the stored station stays and is its placeholder.
         value={draft.platformStationId === mapping.platformStationId ? null : draft.platformStationId}
         placeholder={mapping.platformStationNo}
         onChange={(id) => set({ platformStationId: id ?? mapping.platformStationId })}
