@@ -87,8 +87,8 @@ export function orderOf(message: AnyDifferenceMessage): { pushId: string; accept
 const RANDOM_BITS = 21n;
 
 /**
- * A positive 63-bit id that grows with time: milliseconds, followed by 21 random bits. It is far too large to be mistaken
- * for a time by `eventMonth`, which looks for the message's time in several fields, including this one (DIF-3).
+ * A positive 63-bit id that grows with time: milliseconds, followed by 21 random bits. It is far too large to be
+ * mistaken for a time by `eventMonth`, which looks for the message's time in several fields, also this one (DIF-3).
  */
 export function newTaskMainId(nowMs: number): string {
   return String((BigInt(nowMs) << RANDOM_BITS) | BigInt(randomInt(1 << Number(RANDOM_BITS))));
