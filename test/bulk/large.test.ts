@@ -3,6 +3,9 @@
  * resumed, its worker is killed, and other partners push at the same time. In the end each bill was verified once.
  * The full run has 500,000 bills and an action of 20,000; it also measures how long the pushes of other partners
  * wait.
+ *
+ * There are three partners: the bills of `chosen` are verified, those of `notChosen` only fill the tables, and `others`
+ * pushes, in the full run only. Each bill has a rent of 120.00.
  */
 import { setTimeout as pause } from 'node:timers/promises';
 import { expect } from 'chai';
@@ -105,6 +108,7 @@ describe('a bulk verification of many bills', function () {
     const done = await untilAction(id, 'done', ({ state }) => state === 'DONE');
     const tookMs = performance.now() - startedAtMs;
 
+    // Both the stop and the kill must have come in the middle of the action.
     expect([stopped.done.items, atKill.done.items]).to.satisfy((counts: number[]) =>
       counts.every((count) => count > 0 && count < ITEMS),
     );

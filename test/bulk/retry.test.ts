@@ -1,4 +1,14 @@
-/** Retrying all failed work of a push, a partner, a station or a reason, through HTTP (BLK-1, BLK-4). */
+/**
+ * Retrying all failed work of a push, a partner, a station or a reason, through HTTP (BLK-1, BLK-4).
+ *
+ * Each test has a new partner. `push` accepts one bill with a rent of 120.00 for each mapping. No worker runs by
+ * itself: `retry` previews, starts and runs a bulk retry, which only makes the work due, and `runAllStages` then does
+ * it. An item of a retry is a failed bill, or a failed task without bills (0.00).
+ *
+ * A bill lock makes a bill fail at `bill-station`, and a mapping without a platform station at `income-diff`. A bill
+ * that succeeds ends at NO_SNAPSHOT. `makeTask` inserts a task of the type TOY with eight attempts; tests remove these
+ * tasks again, because no real stage can run them.
+ */
 
 import { expect } from 'chai';
 import { findFailedWork } from '../../src/bulk/find-failed-work.ts';
@@ -131,6 +141,7 @@ describe('bulk: retry', () => {
     for (const lock of locks) await releaseBillLock(world.store, lock);
     const { id, total } = await preview({ pushId });
     expect(total).to.deep.equal({ items: 2, amount: '240.00' });
+    // One of the two failed stations is retried by hand after the preview.
     await world.plane.ask('POST', '/tasks/run', { stage: 'bill-station', taskCode: taskCodes[0] });
     await ask(world, `/bulk-retries/${id}/start`, { reason: 'paid' });
     await runBulkActions();
@@ -264,6 +275,8 @@ describe('bulk: retry', () => {
       'GET',
       `/station-mappings?partnerStationNo=${locked.partnerStationNo}`,
     );
+    // Each case: the filter, and the number of items (undefined: the preview is refused, because it finds nothing). The
+    // partner has three: the two bills and the task "without a push".
     for (const [choice, items] of [
       [{ partnerOrgId }, 3],
       [{ pushId }, 2],
@@ -288,6 +301,7 @@ describe('bulk: retry', () => {
       await endLease(world.store, slot);
       await runAllStages();
       const { id } = await preview({ pushId });
+      // The task seems to have run since the preview. So this action leaves the bill out, and the next one retries it.
       await changeTasks(world.store, taskFilter, { runningAttempt: 9 });
       await ask(world, `/bulk-retries/${id}/start`, { reason: 'too late' });
       await runBulkActions();
@@ -303,6 +317,8 @@ describe('bulk: retry', () => {
       runningAttempt: 2,
       manuallyDue: 0,
     } as const;
+    // The preview showed attempt 2. Each case: how the task has changed, the place of its bill if that matters, and why
+    // it is left out (null: it is retried).
     for (const [change, place, obstacle] of [
       [{}, null, null],
       [{ runningAttempt: 3 }, null, 'CHANGED_SINCE'],
@@ -328,6 +344,7 @@ describe('bulk: retry', () => {
     for (const other of [{ partnerOrgId: '1' }, { partnerStationNo: 'other' }])
       expect(await listPushesOfStation(store, { ...station, ...other })).to.deep.equal([]);
     await runAllStages();
+    // Complete the push by hand, with one exception. The changes in the loop build on each other.
     await store.change(`DELETE FROM ${OpenPushes} WHERE ${OpenPushes.pushId} = ?`, [pushId]);
     await insertRow(store, PushCompletions, {
       push_id: pushId,
@@ -361,6 +378,7 @@ describe('bulk: retry', () => {
       { status: TaskStatus.FAILED, retryCount: 8, errorCode: 'X' },
     );
     const [task] = await listTasks(world.store, { pushId });
+    // Move the bills to their failed place, as the engine does after the last attempt.
     await world.store.transaction('test', (tx) =>
       world.stages.handlerOf('bill-station').onStatusChange!(tx, task!, 'FAILED', 'X'),
     );
@@ -393,6 +411,7 @@ describe('bulk: retry', () => {
       mappings.map((mapping) => ({ mapping, bills: [bill(JANUARY), bill('2026-02')] })),
     );
     await world.stages.turnsUpTo('income-diff', partnerOrgId);
+    // The refresh names an account that is now deleted. After three failures it skips the second station.
     await changeRow(store, PlatformAccounts, { id: deleted }, { del_flag: 1 });
     const taskFilter = { partnerOrgId, stage: 'account-shard' };
     for (let tries = 0; tries < 3; tries++) {
@@ -400,6 +419,7 @@ describe('bulk: retry', () => {
       await world.turn('account-shard', partnerOrgId);
     }
     const present = await makePlatformAccount(store, where);
+    // The push counts as completed. Of the two previews, `late` is started after the other has done the work.
     await store.change(`DELETE FROM ${OpenPushes} WHERE ${OpenPushes.pushId} = ?`, [pushId]);
     const late = await preview({ pushId });
     await retry({ pushId });

@@ -1,6 +1,13 @@
 /**
  * Verifying many bills together, through HTTP: the preview, the changed bills, and the bills that are left out
  * (BLK-1, BLK-2).
+ *
+ * Each test has a new partner with three stations and one unverified bill each for January. Amounts are sums of rents:
+ * 120.00 for each bill, or 90.00 after `pushAgain`. `preview()` selects all bills of the partner.
+ *
+ * No worker runs by itself: `runBulkActions` runs the started actions to their end, and `world.step` runs one step of
+ * at most 50 bills. The task of an action has the code `BULK:<id>` and eight attempts. `verify` gives verdicts without
+ * a bulk action.
  */
 
 import { expect } from 'chai';
@@ -204,6 +211,7 @@ describe('bulk: verification', () => {
       const { body } = await world.plane.ask('GET', `/partner-bills?partnerOrgId=${partnerOrgId}${query}`);
       return body.items.map((item: { lostVerification: unknown }) => item.lostVerification).reverse();
     };
+    // Bills 0 and 1 are verified, and bill 2 is unqualified. Our side of bill 0 changes; then all are pushed again.
     await verify(world, roofs.bills.slice(0, 2));
     await verify(world, roofs.bills.slice(2), 'UNQUALIFIED');
     const changed = {
@@ -235,6 +243,7 @@ describe('bulk: verification', () => {
     await startBulkAction(world.store, { actionId: id, kind: 'VERIFY', actor: 'Lin', reason: REASON });
     expect((await start(id)).body.code).to.equal('STARTED_ALREADY');
     await runBulkActions();
+    // One entry for the action, and one for each bill.
     expect((await listAudit(world.store)).map(({ actor }) => actor)).to.deep.equal(Array(4).fill('Lin'));
   });
 
@@ -309,6 +318,7 @@ describe('bulk: verification', () => {
     const { id } = await preview();
     await start(id);
     const taskCode = `BULK:${id}`;
+    // `makeEngine` and this test replace the store's waker, so it is restored at the end.
     const { waker } = world.store;
     const { engine } = makeEngine(world.store);
     const woken: string[] = [];
@@ -411,8 +421,10 @@ describe('bulk: verification', () => {
       [recent],
     );
     const actions = () => world.store.many(`SELECT ${BulkActions.id} FROM ${BulkActions}`);
+    // Nothing is removed while the clock of the process is six minutes behind that of the database.
     await withProcessClock(-6 * 60_000, () => removeOldPreviews(world.store));
     expect(await actions(), 'while the clocks differ').to.deep.include({ id: forgotten });
+    // Creating a preview removes the old ones.
     await preview();
     expect((await start(forgotten)).body.code).to.equal('NO_SUCH_BULK_ACTION');
     const kept = await world.store.many<{ id: string }>(
@@ -435,6 +447,7 @@ describe('bulk: verification', () => {
 
   describe('stored items', () => {
     const request = { kind: 'VERIFY', chosenBy: {}, createdBy: 'test' } as const;
+    /** An `obstacle` is the reason why an item is left out; null if there is none. */
     const item = (amount: string, diffStatus: string, obstacle: string | null = null): NewItem => ({
       obstacle,
       partnerOrgId: '1',
@@ -444,6 +457,9 @@ describe('bulk: verification', () => {
       bill: { partnerBillId: '1', acceptNo: '1', dataVersion: '0', shown: 'a'.repeat(64), diffStatus },
       task: { taskId: '1', taskAttempt: 1, pushId: null, pushRowNo: null },
     });
+    /**
+     * Items 1 to 5, of which item 2 is already left out. Each amount is a power of two, so a sum identifies its items.
+     */
     async function* threePages() {
       yield [item('1.00', 'MATCHED'), item('2.00', 'MISMATCHED', 'FIRST')];
       yield [item('4.00', 'PARTNER_ONLY')];
@@ -455,6 +471,7 @@ describe('bulk: verification', () => {
       const { store } = world;
       const other = await createPreview(store, request, threePages());
       const id = await createPreview(store, request, threePages());
+      // Item 3 is done and item 5 is left out, so items 1 and 4 are still pending.
       await endItems(store, id, [
         { itemNo: 3, obstacle: null },
         { itemNo: 5, obstacle: 'SECOND' },
@@ -466,6 +483,7 @@ describe('bulk: verification', () => {
       expect(numbersOf(await listPendingItems(store, other, 3))).to.deep.equal([1, 3, 4]);
       expect(numbersOf(await listPendingItemsOfTasks(store, id, ['1']))).to.deep.equal([1, 4]);
       expect(await listPendingItemsOfTasks(store, id, ['2'])).to.deep.equal([]);
+      // Items 3 and 4 (4.00 + 8.00) are neither MATCHED nor left out.
       expect((await sumItems(store, id)).differing).to.deep.equal({ items: 2, amount: '12.00' });
       for (const [filter, afterItemNo, numbers, cursor] of [
         [{}, 2, [3, 4], '4'],
@@ -556,6 +574,7 @@ describe('bulk: verification', () => {
       await world.store.transaction('test', (tx) => actor.onFailure!(tx, claimed.tasks[0]!, failure)),
     ).to.deep.equal({ kind: 'failed', failure });
     await unclaim(world.store, claimed);
+    // The first step has one item, and the second has the other two.
     for (const done of [1, 3]) {
       await world.step('bulk-action', NO_PARTNER);
       expect((await show(id)).done.items).to.equal(done);
@@ -568,6 +587,7 @@ describe('bulk: verification', () => {
     await changeTasks(world.store, { taskCode: `BULK:${id}` }, { result: { stepSize: 2 } });
     const claimed = await claim(world.stages, 'bulk-action', NO_PARTNER);
     const actor = bulkActionActor({ handlers: () => new Map() });
+    // The code is one character longer than the reason of an item may be.
     const failure = new Failure('X'.repeat(41), 'refused');
     const steps: unknown[] = [];
     for (let failures = 0; failures < 5; failures++) {
@@ -577,6 +597,7 @@ describe('bulk: verification', () => {
       steps.push([kind, (await listPendingItems(world.store, id, 9)).length]);
     }
     await unclaim(world.store, claimed);
+    // The outcome and the pending items after each failure. The first one only halves the step from 2 to 1.
     expect(steps).to.deep.equal([
       ['continues', 3],
       ['continues', 2],
@@ -617,6 +638,7 @@ describe('bulk: verification', () => {
 
   it('BLK-1 each amount of our bill and the status of the comparison belong to what a preview has shown', async () => {
     const { partnerBillId } = roofs.bills[0]!;
+    /** A digest of the values that a preview shows for the bill. */
     const shown = async () => (await listVerifiableBills(world.store, [partnerBillId]))[0]!.shown;
     const changes: Columns<typeof Differences>[] = [
       { status: 'PLATFORM_ONLY' },

@@ -1,4 +1,11 @@
-/** Which requests to release bill locks are accepted, and which task and audit entry they create. */
+/**
+ * Which requests to release bill locks are accepted, and which task and audit entry they create.
+ *
+ * `accept` requests a release with the production code and returns the code of its task; no release runs here.
+ * `makeSubmit` inserts an order of partner 7 with a session (SUBMIT_FAILED) and a version 1 (BUILD_FAILED).
+ * `makeRevise` inserts a failed version 2 of an order whose version 1 is published. This revision is invalid by
+ * default: user-1 opened it, but the order belongs to user-2.
+ */
 import { expect } from 'chai';
 import {
   type LockReleaseReason,
@@ -142,6 +149,7 @@ describe('lock release: requests', () => {
     expect([await taskCount(), (await audits()).length, wake.woken.length]).to.deep.equal([0, 0, 0]);
   });
 
+  /** Expects that the request fails permanently and creates no task, and returns the code of the failure. */
   async function refusal(work: Promise<unknown>): Promise<string> {
     const error = await work.then(
       () => null,
@@ -204,6 +212,9 @@ describe('lock release: requests', () => {
     const version = (version_build_status: string, more: Columns<typeof Versions> = {}): SubmitParts => ({
       version: { version_build_status, ...more },
     });
+    // Each case: the reason, the states in which it is accepted, and those in which it is refused. A state is a title
+    // with the columns that differ from the defaults of `makeSubmit`. "Closed out" is an invalid revision that its
+    // release has cancelled. The accepted states of RESUBMIT_REFRESH and REVISE_REMOVED are tested further below.
     const states: [LockReleaseReason, Record<string, SubmitParts>, Record<string, SubmitParts>][] = [
       [
         'BUILD_FAILED',
@@ -352,6 +363,7 @@ describe('lock release: requests', () => {
           lockReleaseReason,
           eventId: end.padStart(200, 'e'),
         });
+    // 2 reasons × 2 event ids, which differ only in their last character.
     expect(await audits()).to.have.length(4);
   });
 
@@ -370,6 +382,7 @@ describe('lock release: requests', () => {
 
   it('LCK-1 PAY-4 the unfinished releases of versions are found by the whole id in their key', async () => {
     const { store } = testStore;
+    // One task for each named variant of the common columns.
     await makeTaskVariants(
       store,
       { stage: 'lock-release', business_key: 'LOCK_RELEASE:1:ORDER_VOID', retry_count: 8 },
@@ -380,6 +393,7 @@ describe('lock release: requests', () => {
         'other stage': { stage: 'payment-submit' },
       },
     );
+    // The PENDING, RUNNING and FAILED tasks of version 1, and `second`.
     expect(await countUnfinishedReleases(store, ['1', '2'])).to.equal(4);
     expect(await countUnfinishedReleases(store, [])).to.equal(0);
     expect(['LOCK_RELEASE:12:ORDER_VOID', 'PAYMENT_SUBMIT:12:BUILD'].map(versionOfReleaseKey)).to.deep.equal([

@@ -1,6 +1,15 @@
 /**
  * A failed submit never releases locks of a published version. `makeRelease` creates such releases directly, because a
  * request for them would be refused.
+ *
+ * `makeSubmit` inserts an order of partner 7 with a session (SUBMIT_FAILED) and a version 1 (BUILD_FAILED).
+ * `makeRevise` inserts a failed version 2 of an order whose version 1 is published. `makeLocks` adds RESERVED locks,
+ * and `makeWorker(store).work()` runs the due releases. `batch` and `readBatch` mean the progress row of the phase
+ * LOCK_RELEASE. Locks are released in groups of its `batch_size`, one transaction each; the task's `result` has the
+ * number of groups (`batchCount`) and the last lock id (`cursor`).
+ *
+ * An order's "pointer" is the number of its published version. If the release of a published revision is refused, its
+ * selection is "marked": it gets `invalidatedFlag` and a reason that records the incident.
  */
 import { expect } from 'chai';
 import { lockContext } from '../../actors/lock-release/context.ts';
@@ -69,6 +78,7 @@ describe('lock release: published versions', () => {
         await makeWorker(store).work();
         const task = await readTask(store, code);
         expect(await statusOf(store, code)).to.equal('CANCELLED');
+        // A permanent cancellation uses up all three attempts.
         expect(task).to.deep.include({ errorCode: 'PUBLISHED', retryCount: 3, maxRetryCount: 3 });
         expect(task.nextExecuteTime).to.not.equal(null);
         expect(await lockStatuses(store, ids)).to.deep.equal(['RESERVED', 'RESERVED']);
@@ -94,6 +104,7 @@ describe('lock release: published versions', () => {
       order: { create_user_id: CREATOR, current_publish_version: '2' },
       version: { version_build_status: 'PUBLISHED' },
     });
+    // The stored progress says that one group was already released.
     const result = JSON.stringify({ cursor: '1', releasedCount: 1, batchCount: 1 });
     const code = await makeRelease(store, submit, 'BUILD_FAILED', { result });
     await makeWorker(store).work();
@@ -112,6 +123,7 @@ describe('lock release: published versions', () => {
     expect(await lockStatuses(store, ids)).to.deep.equal(['RELEASED', 'RELEASED']);
   });
 
+  // The state is checked when the task's transaction begins, before a group is released, and in the UPDATE itself.
   describe('each of the three checks is sufficient alone', () => {
     /** Creates an unpublished submit with three locks, and a running release whose steps the test calls itself. */
     async function makeRunningRelease(): Promise<{ submit: MadeSubmit; ids: string[]; code: string }> {
@@ -137,6 +149,7 @@ describe('lock release: published versions', () => {
         ]);
     };
 
+    /** Locks and reads the task and its submit, as a release does first. A test then publishes behind this read. */
     const contextOf = async (tx: Transaction, code: string) => {
       const { id } = await readTask(tx, code);
       const [task] = (await lockRunningTasks(tx, [{ id, runningAttempt: 1 }])) as [TaskRow];
@@ -320,6 +333,7 @@ describe('lock release: published versions', () => {
            FROM ${Sessions} WHERE ${Sessions.id} = ?`,
         [submit.sessionId],
       );
+      // '1' is MySQL's true.
       expect(now).to.deep.equal({ beats: '1', touched: '1' });
     });
 

@@ -1,4 +1,11 @@
-/** Which release tasks a worker or a manual run takes, and in which order. */
+/**
+ * Which release tasks a worker or a manual run takes, and in which order.
+ *
+ * `makeSubmit` inserts a failed submit of partner 7, and `makeRelease` a release task for it, with three attempts. The
+ * reasons differ only because reason and version make up a task's code. `makeWorker(store).work()` runs the due
+ * releases. `runTasks(engine, request, 0)` is a manual run that does not wait for the tasks; its "selectors" are
+ * `taskCodes` and `businessKeys`.
+ */
 import { expect } from 'chai';
 import type { LockReleaseReason } from '../../src/domain/lock-release.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
@@ -81,6 +88,7 @@ describe('lock release: claiming tasks', () => {
     const failed = await make(submit, 'SUBMIT_CANCEL', { status: TaskStatus.FAILED, retry_count: 1 });
     const first = await make(submit, 'ORDER_VOID', {});
     const second = await make(submit, 'RESUBMIT_REFRESH', {});
+    // None of the following tasks may be selected, although most of them have an earlier due time.
     const earlier = { next_execute_time: '2025-01-01 00:00:00.000' } satisfies Columns<typeof Tasks>;
     await make(other, 'BUILD_FAILED', { ...earlier, status: TaskStatus.RUNNING, slot_no: 1 });
     await make(other, 'SUBMIT_CANCEL', { ...earlier, status: TaskStatus.FAILED, retry_count: 3 });
@@ -158,6 +166,7 @@ describe('lock release: claiming tasks', () => {
   it('LCK-8 a running release is not taken over while the lease of its slot lasts', async () => {
     const { store } = testStore;
     const code = await makeRelease(store, await makeSubmit(store), 'BUILD_FAILED');
+    // The first worker dies after its first commit, which claims the task.
     await makeWorker(new DyingStore(store.orm).dieAfter(1), { worker: 'first' }).work();
     const second = makeWorker(store, { worker: 'second' });
     for (const slotNo of [1, 2]) await second.work(slotNo);
@@ -173,6 +182,7 @@ describe('lock release: claiming tasks', () => {
     await makeRelease(store, await makeSubmit(store), 'BUILD_FAILED');
     const { engine, wake } = makeWorker(store);
     await scanOnce(engine);
+    // The wakes of single slots, each of which begins with "<stage>/<partner>/".
     expect([...wake.slots, ...wake.atFence].join()).to.contain('lock-release/7/');
   });
 });

@@ -1,6 +1,10 @@
 /**
  * What a release does to the version and the session of an invalid revision. A revision from `makeRevise` is invalid by
  * default: user-1 opened it, but its order belongs to user-2.
+ *
+ * Its version is BUILD_FAILED, its session SUBMIT_FAILED, and its partner is 7. `makeWorker(store).work()` runs the due
+ * releases; with `sliceMs: 0` it stops after one group of `batch_size` locks. A "batch" is the progress row of a phase.
+ * The session itself is cancelled later, by the clean-up task `RIPSC:<session id>` (SES-1).
  */
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/task-status.ts';
@@ -33,7 +37,8 @@ describe('lock release: cancelling an invalid revision', () => {
   after(() => testStore.drop());
   beforeEach(() => forgetTasks(testStore.store));
 
-  async function release(
+  /** Creates a revision with three RESERVED locks and a waiting release for the reason INVALID_REVISE_SESSION. */
+  async function arrangeRelease(
     parts: SubmitParts = {},
   ): Promise<{ submit: MadeSubmit; ids: string[]; code: string }> {
     const { store } = testStore;
@@ -56,7 +61,7 @@ describe('lock release: cancelling an invalid revision', () => {
 
   it('LCK-19 the release cancels phases and version and removes the submit from the selection; status and keys are left to SES-1', async () => {
     const { store } = testStore;
-    const { submit, ids, code } = await release({ session: { state_version: 4 } });
+    const { submit, ids, code } = await arrangeRelease({ session: { state_version: 4 } });
     await store.change(
       `UPDATE ${Batches} SET ${Batches.batchStatus} = 'DONE'
         WHERE ${Batches.paymentOrderVersionId} = ? AND ${Batches.batchPhase} = 'BUILD'`,
@@ -99,7 +104,7 @@ describe('lock release: cancelling an invalid revision', () => {
 
   it('LCK-19 if the submit has an active lock, the release fails before the first group, and nothing is released', async () => {
     const { store } = testStore;
-    const made = await release();
+    const made = await arrangeRelease();
     const [active] = await makeLocks(store, made.submit, 1, { lock_status: 'ACTIVE' });
     await makeWorker(store).work();
     await expectRefused(made, 'ACTIVE_LOCKS_LEFT');
@@ -113,7 +118,7 @@ describe('lock release: cancelling an invalid revision', () => {
 
   it('LCK-19 if an active lock appears during the release, the task fails at the end; groups that were committed stay released', async () => {
     const { store } = testStore;
-    const made = await release({ batch: { batch_size: 2 } });
+    const made = await arrangeRelease({ batch: { batch_size: 2 } });
     await makeWorker(store, { limits: { sliceMs: 0 } }).work();
     const [active] = await makeLocks(store, made.submit, 1, { lock_status: 'ACTIVE' });
     await makeWorker(store).work();
@@ -135,7 +140,7 @@ describe('lock release: cancelling an invalid revision', () => {
   };
   for (const [what, parts] of Object.entries(others)) {
     it(`LCK-19 ${what} is not cancelled`, async () => {
-      const made = await release(parts);
+      const made = await arrangeRelease(parts);
       await makeWorker(testStore.store).work();
       await expectRefused(made, 'CLOSEOUT_REFUSED');
       expect(await readTask(testStore.store, made.code)).to.deep.include({ status: TaskStatus.FAILED });
@@ -149,7 +154,7 @@ describe('lock release: cancelling an invalid revision', () => {
   };
   for (const [what, parts] of Object.entries(invalid)) {
     it(`LCK-29 LCK-19 ${what} makes a revision invalid`, async () => {
-      const { code } = await release(parts);
+      const { code } = await arrangeRelease(parts);
       await makeWorker(testStore.store).work();
       expect(await statusOf(testStore.store, code)).to.equal('SUCCESS');
     });

@@ -1,4 +1,9 @@
-/** A worker dies, or loses the response of the database, at each commit of a release in turn. */
+/**
+ * A worker dies, or loses the response of the database, at each commit of a release in turn.
+ *
+ * The release belongs to an invalid revision, so it also cancels the version and changes the session. The session's
+ * `stateVersion` counts these changes, and must end at 1. `endLease` lets the next worker take the slot at once.
+ */
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
@@ -34,6 +39,7 @@ describe('lock release: a crash between every two commits', () => {
   async function makeWork() {
     const { store } = testStore;
     const submit = await makeRevise(store, { batch: { batch_size: 2 } });
+    // The inspection after each test expects that the phases of the published version are done.
     await finishPublishedBatches(store, submit.orderId);
     const ids = await makeLocks(store, submit, LOCKS);
     const code = await makeRelease(store, submit, 'INVALID_REVISE_SESSION');

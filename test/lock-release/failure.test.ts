@@ -1,6 +1,12 @@
 /**
  * Releases that fail, and what their task and phase show afterwards. A "batch" is the row with the progress of a phase.
  * A worker with `sliceMs: 0` stops after one group of locks.
+ *
+ * `makeSubmit` inserts an order of partner 7 with a session (SUBMIT_FAILED) and a version 1 (BUILD_FAILED).
+ * `makeRevise` does the same for version 2 of a published order. `makeLocks` adds locks, RESERVED by default.
+ * `makeRelease` inserts a due release task with three attempts, without the checks of a request, and
+ * `makeWorker(store).work()` runs the due releases. The task's `result` has its progress: the id of the last lock
+ * (`cursor`, the "position"), and the numbers of locks and groups.
  */
 import { expect } from 'chai';
 import { lockReleaseActor } from '../../actors/lock-release.ts';
@@ -38,9 +44,9 @@ import {
 import { Batches, Locks, Sessions, Tasks, Versions } from '../support/tables.ts';
 import { changeTasks, getTask, listTasks, makeTasksDue } from '../support/tasks.ts';
 
-const o = alias(PaymentOrderTable, 'o');
-const s = alias(SelectionSessionTable, 's');
-const v = alias(PaymentOrderVersionTable, 'v');
+const orders = alias(PaymentOrderTable, 'o');
+const sessions = alias(SelectionSessionTable, 's');
+const versions = alias(PaymentOrderVersionTable, 'v');
 
 const MINUTE_MS = 60_000;
 
@@ -67,6 +73,7 @@ describe('lock release: failures', () => {
     const { store } = testStore;
     const submit = await makeSubmit(store);
     await makeLocks(store, submit, 1);
+    // With a cancelled phase, every attempt fails.
     await cancelBatch(submit.versionId);
     const code = await makeRelease(store, submit, 'BUILD_FAILED');
     for (const [failures, minutes] of [
@@ -82,6 +89,7 @@ describe('lock release: failures', () => {
       });
       expect(await dueInMs(store, code)).to.be.closeTo(minutes * MINUTE_MS, 5_000);
     }
+    // No attempts are left, so the task does not run, although it is due.
     await dueNow(code);
     await makeWorker(store).work();
     expect((await readTask(store, code)).runningAttempt).to.equal(3);
@@ -142,6 +150,7 @@ describe('lock release: failures', () => {
 
     const failing = await makeSubmit(store);
     await makeRelease(store, failing, 'BUILD_FAILED');
+    // Without its session, the release fails.
     await store.change(`DELETE FROM ${Sessions} WHERE ${Sessions.id} = ?`, [failing.sessionId]);
     await makeWorker(store).work();
     const retry = await store.one(
@@ -155,10 +164,10 @@ describe('lock release: failures', () => {
 
   const missing: Record<string, string> = {
     version: `DELETE FROM ${Versions} WHERE ${Versions.id} = ?`,
-    order: `DELETE o FROM ${o}
-              JOIN ${v} ON ${v.paymentOrderId} = ${o.id} WHERE ${v.id} = ?`,
-    session: `DELETE s FROM ${s}
-                JOIN ${v} ON ${v.sessionId} = ${s.id} WHERE ${v.id} = ?`,
+    order: `DELETE o FROM ${orders}
+              JOIN ${versions} ON ${versions.paymentOrderId} = ${orders.id} WHERE ${versions.id} = ?`,
+    session: `DELETE s FROM ${sessions}
+                JOIN ${versions} ON ${versions.sessionId} = ${sessions.id} WHERE ${versions.id} = ?`,
     batch: `DELETE FROM ${Batches}
         WHERE ${Batches.paymentOrderVersionId} = ? AND ${Batches.batchPhase} = 'LOCK_RELEASE'`,
   };
@@ -282,6 +291,7 @@ describe('lock release: failures', () => {
     const { store } = testStore;
     const submit = await makeSubmit(store, { batch: { batch_size: 2 } });
     const [behind, ...ids] = await makeLocks(store, submit, 3);
+    // BUILD_FAILED skips an ACTIVE lock. It becomes RESERVED again after the position has passed it.
     await store.change(`UPDATE ${Locks} SET ${Locks.lockStatus} = 'ACTIVE' WHERE ${Locks.id} = ?`, [behind!]);
     const code = await makeRelease(store, submit, 'BUILD_FAILED');
     await makeWorker(store, { limits: { sliceMs: 0 } }).work();
@@ -413,6 +423,7 @@ describe('lock release: failures', () => {
       const { store } = testStore;
       const [first, broken, last] = await makeThree();
       const { taskData } = await getTask<{ paymentOrderVersionId: string }>(store, { taskCode: broken });
+      // Without its phase, the release fails. The database then refuses to record this failure.
       await store.change(`DELETE FROM ${Batches} WHERE ${Batches.paymentOrderVersionId} = ?`, [
         taskData.paymentOrderVersionId,
       ]);
@@ -488,6 +499,7 @@ describe('lock release: failures', () => {
     it('LCK-22 LCK-18 if the final count finds remaining locks, this is recorded as a failure of the phase', async () => {
       const { store } = testStore;
       const { submit, last } = await makeDone(1);
+      // The task begins behind the last lock, so it releases nothing.
       const result = JSON.stringify({ cursor: last, releasedCount: 0, batchCount: 0 });
       const code = await makeRelease(store, submit, 'COMPENSATION_RELEASE', { result });
       await makeWorker(store).work();
@@ -502,6 +514,7 @@ describe('lock release: failures', () => {
       const { store } = testStore;
       const { submit } = await makeDone(0);
       const done = await readBatch(store, submit.versionId);
+      // This release fails at its end, because the session is SUBMITTING instead of SUBMIT_FAILED.
       const code = await makeRelease(store, submit, 'INVALID_REVISE_SESSION');
       await makeWorker(store).work();
       expect(await readTask(store, code)).to.deep.include({
@@ -512,6 +525,7 @@ describe('lock release: failures', () => {
     });
   });
 
+  // Each case: what happens to a task, the phase's status before, whether the task owns it, and its status after.
   for (const [change, before, isOwner, after] of [
     ['FAILED', 'RUNNING', true, 'FAILED'],
     ['CANCELLED', 'RUNNING', true, 'FAILED'],
@@ -533,6 +547,7 @@ describe('lock release: failures', () => {
       });
     });
 
+  // The one lock belongs to neither release: BUILD_FAILED leaves ACTIVE locks, and PAYMENT_FAIL names another bill.
   for (const [reason, orderBillIds] of [
     ['BUILD_FAILED', null],
     ['PAYMENT_FAIL', ['1']],
@@ -571,6 +586,7 @@ describe('lock release: failures', () => {
           processed_count: 5,
         },
       });
+      // Without locks, the position is '0', the beginning.
       const [lastItemId = '0'] = await makeLocks(store, submit, locks);
       await makeRelease(store, submit, 'BUILD_FAILED');
       await makeWorker(store, { limits: { sliceMs: 0 } }).work();
@@ -599,6 +615,7 @@ describe('lock release: failures', () => {
           expect(() => batch.finish(other)).to.throw('is not at attempt');
         }
         batch.finish(run);
+        // LOCK_RELEASE can begin again after it is DONE, for another reason.
         expect([batch.isOwnedBy(run), batch.isFinal()]).to.deep.equal([false, phase === 'BUILD']);
       }
     });
@@ -624,11 +641,13 @@ describe('lock release: failures', () => {
     await makeWorker(store).work();
     const release = await readTask(store, code);
     expect(release.errorCode).to.equal('RELEASE_BATCH_CANCELLED');
+    // The same for the phase BUILD, with the release's row in place of a build task.
     const build = { ...release, taskData: { paymentOrderVersionId: submit.versionId, phase: 'BUILD' } };
     const begun = store.transaction('test', async (tx) => beginPhase(build, await lockSubmit(tx, build)));
     expect(await begun.catch((error) => error)).to.include({ code: 'BATCH_CANCELLED' });
   });
 
+  // Each case: a phase, what happens to its task, the statuses of version and session, and whether the submit fails.
   for (const [phase, change, version, session, fails] of [
     ['BUILD', 'FAILED', 'BUILDING', 'SUBMITTING', true],
     ['PUBLISH', 'CANCELLED', 'BUILT', 'PUBLISHING', true],

@@ -1,6 +1,17 @@
 /**
  * A release and another transaction run in a forced order: one is held at a row lock or a signal while the other
  * continues. The first transaction of a worker claims the task; each further one releases a group of locks.
+ *
+ * `makeSubmit` inserts an order of partner 7 with a session (SUBMIT_FAILED) and a version 1 (BUILD_FAILED). `makeLocks`
+ * adds locks, RESERVED by default. `makeRelease` inserts a due release task with three attempts, without the checks of
+ * a request, and `makeWorker(store).work()` runs the due releases. `batch` and `readBatch` mean the progress row of the
+ * phase LOCK_RELEASE. Locks are released in groups of its `batch_size`, one transaction each; the task's `result` has
+ * the number of groups (`batchCount`) and the last lock id (`cursor`).
+ *
+ * `other` is a second store on the same database. `holdRows` keeps the row locks of a statement until `release()`
+ * commits it, and `untilWaiting` waits until transactions are blocked. `beforeBegin` runs before each transaction of a
+ * `ScriptedStore`, with its number. A turn ends as IDLE (no work is left), NOT_TAKEN (it did not get the slot) or
+ * FENCED (it has lost its slot or task).
  */
 import { expect } from 'chai';
 import { lockContext } from '../../actors/lock-release/context.ts';
@@ -139,6 +150,7 @@ describe('lock release: two transactions at the same time', () => {
       expect(await expectConsistent(submit, ids)).to.equal(false);
     });
 
+    // Two parts of a release, by title. Each must lock the row of the version without the help of the other.
     const holders: Record<string, (tx: Transaction, submit: MadeSubmit) => Promise<unknown>> = {
       'LCK-16 the release holds the version row from before it looks at anything': (tx, submit) =>
         lockContext(tx, {
@@ -317,6 +329,7 @@ describe('lock release: two transactions at the same time', () => {
         paused.give();
         await mayContinue.given;
       };
+      // Block the slow worker inside its first group until its lease has expired.
       const held = await holdRows(
         other,
         `SELECT ${Locks.id} FROM ${Locks} WHERE ${Locks.id} = ? FOR UPDATE`,
@@ -329,6 +342,7 @@ describe('lock release: two transactions at the same time', () => {
         async () => ((await readSlot(store, slot))?.leaseMs ?? 1) < 0,
       );
       const successor = makeWorker(await testStore.openAnother(), { worker: 'successor' });
+      // The open transaction still locks the row of the slot.
       expect(await successor.work()).to.equal('NOT_TAKEN');
       expect(await readTask(store, code)).to.deep.include({
         status: TaskStatus.RUNNING,
@@ -397,6 +411,7 @@ describe('lock release: two transactions at the same time', () => {
     watched.before = (statement) => {
       locked.push(...(/FROM `?(\w+).*FOR UPDATE/i.exec(statement)?.slice(1) ?? []));
     };
+    /** Checks the tables that were read with FOR UPDATE since the last check. */
     const expectLocked = (...tables: readonly object[]) =>
       expect(locked.splice(0)).to.deep.equal(tables.map(String));
 
@@ -424,6 +439,7 @@ describe('lock release: two transactions at the same time', () => {
     const turn = makeWorker(store).work();
     try {
       await untilWaiting(store);
+      // A row that exists, but that SKIP LOCKED leaves out, is locked.
       for (const rows of [`${Tasks}`, `${Slots} WHERE ${Slots.holder} IS NOT NULL`]) {
         expect(await store.many(`SELECT * FROM ${rows}`), rows).to.have.length(1);
         expect(await store.many(`SELECT * FROM ${rows} FOR SHARE SKIP LOCKED`), rows).to.have.length(0);

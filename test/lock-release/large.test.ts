@@ -1,4 +1,9 @@
-/** A release of many locks, whose worker dies halfway. MySQL’s own statistics count the rows that it reads. */
+/**
+ * A release of many locks, whose worker dies halfway. MySQL’s own statistics count the rows that it reads.
+ *
+ * A batch is here the group of locks that one transaction releases; only `readBatch` and `batch` mean the progress row
+ * of the phase. The long `sliceMs` lets a worker do all batches in one turn.
+ */
 import { expect } from 'chai';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { DyingStore } from '../support/dying-store.ts';
@@ -15,6 +20,7 @@ const LOCKS = BATCHES * BATCH_SIZE;
 const BATCHES_BEFORE_DEATH = BATCHES / 2;
 /** A lock is read to find it, to release it, and when what is left is counted. */
 const READS_PER_LOCK_MAX = 5;
+/** The full run compares the median times of this many first and last batches, and allows the factor below. */
 const BATCHES_COMPARED = 20;
 const SLOWER_AT_MOST = 1.3;
 

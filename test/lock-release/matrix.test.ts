@@ -1,4 +1,12 @@
-/** Each reason of a release with each status of a lock, and the progress that a release stores. */
+/**
+ * Each reason of a release with each status of a lock, and the progress that a release stores.
+ *
+ * `makeSubmit` inserts an order of partner 7 with a session (SUBMIT_FAILED) and a version 1 (BUILD_FAILED). `makeLocks`
+ * adds locks, RESERVED by default. `makeRelease` inserts a due release task with three attempts, without the checks of
+ * a request, and `makeWorker(store).work()` runs the due releases. `batch` and `readBatch` mean the progress row of the
+ * phase LOCK_RELEASE. Locks are released in groups of its `batch_size`, one transaction each; the task's `result` has
+ * the number of groups (`batchCount`) and the last lock id (`cursor`).
+ */
 import { expect } from 'chai';
 import { LOCK_RELEASE_REASONS, type LockReleaseReason } from '../../src/domain/lock-release.ts';
 import { SubmitBatchTable } from '../../src/store/entities/payment.ts';
@@ -19,7 +27,7 @@ import { ScriptedStore } from '../support/scripted-store.ts';
 import { Batches, Locks } from '../support/tables.ts';
 import { changeTasks, countTasks } from '../support/tasks.ts';
 
-const b = alias(SubmitBatchTable, 'b');
+const phase = alias(SubmitBatchTable, 'b');
 
 /** LCK-15 in full, written down once more: what each reason does to a lock of each status. */
 const FREED_BY: Record<LockReleaseReason, readonly string[]> = {
@@ -72,7 +80,7 @@ describe('lock release: which reason releases which locks', () => {
     }
   }
 
-  it('LCK-17 a released lock has no key any more, but keeps its owner, and has the time and reason of the release', async () => {
+  it('LCK-17 a released lock frees its key, but keeps its owner, and has the time and reason of the release', async () => {
     const { store } = testStore;
     const submit = await makeSubmit(store);
     const { lockId: id } = await makeBillWithLock(store, submit, { lock: { partner_bill_id: '5' } });
@@ -142,14 +150,15 @@ describe('lock release: which reason releases which locks', () => {
     const code = await makeRelease(store, submit, 'BUILD_FAILED');
     const { id } = await readTask(store, code);
     const longAgo = '2026-01-01 00:00:00.000';
+    // Before each transaction the times are set to `longAgo`. So `fresh` shows that the last group wrote them again.
     const seen: object[] = [];
     const recordProgress = async () => {
       const { result } = await readTask(store, code);
       const { status, lastItemId, processedCount, ownerTaskId, ownerAttempt, workerId, leaseVersion } =
         await readBatch(store, submit.versionId);
       const { batchBeats } = await store.one<{ batchBeats: string }>(
-        `SELECT ${b.heartbeatTime} > ? batchBeats FROM ${b}
-          WHERE ${b.paymentOrderVersionId} = ? AND ${b.batchPhase} = 'LOCK_RELEASE'`,
+        `SELECT ${phase.heartbeatTime} > ? batchBeats FROM ${phase}
+          WHERE ${phase.paymentOrderVersionId} = ? AND ${phase.batchPhase} = 'LOCK_RELEASE'`,
         [longAgo, submit.versionId],
       );
       const fresh = {

@@ -1,4 +1,9 @@
-/** A release changes only locks, in a database with real bills, payments and snapshots (LCK-21). */
+/**
+ * A release changes only locks, in a database with real bills, payments and snapshots (LCK-21).
+ *
+ * Each order has two bills of 110.00. No worker runs by itself, so a test can read the whole database just before and
+ * after `world.turn` runs the release.
+ */
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { sql } from '../../src/store/statement.ts';
@@ -82,6 +87,7 @@ describe('lock release: no other effects', () => {
       await world.turn(stage, roofs.partnerOrgId);
   }
 
+  /** For each reason, a function that creates an order with a waiting release of this reason. */
   const releases: Record<string, () => Promise<Published>> = {
     PAYMENT_SUCCESS: async () => {
       const made = await publish();
@@ -96,6 +102,7 @@ describe('lock release: no other effects', () => {
     SUBMIT_CANCEL: async () => {
       const roofs = await makePaidRoofs(world);
       const submit = await submitAll(world, roofs);
+      // The first step of the submit reserves the bills.
       await world.step('payment-submit', roofs.partnerOrgId);
       await ask(world, `/payment-sessions/${submit.sessionId}/cancel`);
       return { roofs, submit };

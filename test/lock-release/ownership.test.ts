@@ -1,6 +1,13 @@
 /**
  * A release changes only the locks of its own submit and bills. All releases of a version share one progress row (the
  * "batch" of the phase LOCK_RELEASE), which one task owns at a time.
+ *
+ * `makeSubmit` inserts an order of partner 7 with a session (SUBMIT_FAILED) and a version 1 (BUILD_FAILED). `makeLocks`
+ * adds locks, RESERVED by default. `makeRelease` inserts a due release task with three attempts, without the checks of
+ * a request, and `makeWorker(store).work()` runs the due releases. BUILD_FAILED releases only RESERVED locks,
+ * COMPENSATION_RELEASE also ACTIVE ones. Locks are released in groups of `batch_size`, which is 1,000 unless it is
+ * positive. The task's `result` has the number of groups (`batchCount`) and the last lock id (`cursor`, the
+ * "position").
  */
 import { expect } from 'chai';
 import type { LockReleaseReason } from '../../src/domain/lock-release.ts';
@@ -26,7 +33,7 @@ import { ScriptedStore } from '../support/scripted-store.ts';
 import { Batches, type Locks, Sessions } from '../support/tables.ts';
 import { changeTasks, countTasks, makeTasksDue } from '../support/tasks.ts';
 
-const b = alias(SubmitBatchTable, 'b');
+const batch = alias(SubmitBatchTable, 'b');
 
 describe('lock release: only the locks of its submit', () => {
   let testStore: TestStore;
@@ -55,6 +62,7 @@ describe('lock release: only the locks of its submit', () => {
           version: { submit_attempt: 2, target_data_version: '5' },
           batch: { batch_size: 2 },
         });
+        // The foreign locks lie between the submit's own, inside the id range of its second group.
         const own = await makeLocks(store, submit, 2);
         const foreign = await makeLocks(store, submit, 2, difference);
         const last = await makeLocks(store, submit, 1);
@@ -139,11 +147,12 @@ describe('lock release: only the locks of its submit', () => {
     await makeLocks(store, submit, 2);
     const code = await makeRelease(store, submit, 'BUILD_FAILED');
     const scripted = new ScriptedStore((await testStore.openAnother()).orm);
+    /** Returns 1 (recent) or 0 (old) for the phase's heartbeat, its update time, and the task's update time. */
     const recent = async () => {
       const row = await store.one<Record<string, string>>(
-        `SELECT ${b.heartbeatTime} > NOW(3) - INTERVAL 1 HOUR beat,
-                ${b.updateTime} > NOW(3) - INTERVAL 1 HOUR batch
-           FROM ${b} WHERE ${b.paymentOrderVersionId} = ? AND ${b.batchPhase} = 'LOCK_RELEASE'`,
+        `SELECT ${batch.heartbeatTime} > NOW(3) - INTERVAL 1 HOUR beat,
+                ${batch.updateTime} > NOW(3) - INTERVAL 1 HOUR batch
+           FROM ${batch} WHERE ${batch.paymentOrderVersionId} = ? AND ${batch.batchPhase} = 'LOCK_RELEASE'`,
         [submit.versionId],
       );
       const task = await countTasks(store, { taskCode: code, updateTime: sql`> NOW(3) - INTERVAL 1 HOUR` });
@@ -319,6 +328,7 @@ describe('lock release: only the locks of its submit', () => {
           WHERE ${Batches.paymentOrderVersionId} = ? AND ${Batches.batchPhase} = 'LOCK_RELEASE'`,
         [(await readTask(store, owner)).id, submit.versionId],
       );
+      // Without its session, the next release fails.
       await store.change(`DELETE FROM ${Sessions} WHERE ${Sessions.id} = ?`, [submit.sessionId]);
       const before = await readBatch(store, submit.versionId);
       const code = await makeRelease(store, submit, 'BUILD_FAILED');
@@ -344,6 +354,7 @@ describe('lock release: only the locks of its submit', () => {
       { payment_order_version_id: submit.versionId, batch_phase: 'LOCK_RELEASE' },
       { batch_size: 2 },
     );
+    // With `sliceMs: 0`, the worker stops after one group.
     await makeWorker(store, { limits: { sliceMs: 0 } }).work();
     expect(await lockStatuses(store, ids)).to.deep.equal(['RESERVED', 'RELEASED', 'RELEASED', 'RESERVED']);
   });

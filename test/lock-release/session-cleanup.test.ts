@@ -1,6 +1,11 @@
 /**
  * The session of an invalid revision is cancelled once none of its parts is active (SES-1). The scheduler finds the
  * session and creates its task, whose code is `RIPSC:<session id>`.
+ *
+ * A part that is still active is an "obstacle". The kinds are: task, operation (a logged release request whose task has
+ * not ended), version, batch (a running phase), lease (a slot that holds one of the tasks) and lock. With an obstacle,
+ * the clean-up is due again in 30 seconds. All rows belong to partner 7. A release task has three attempts, and a task
+ * of the submit eight.
  */
 import { expect } from 'chai';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
@@ -54,12 +59,14 @@ describe('session clean-up', () => {
     await testStore.store.change(`DELETE FROM ${OperationLogs}`);
   });
 
+  /** Creates an invalid revision as its release leaves it: ready for the clean-up, and without obstacles. */
   const makeInvalid = (session: Columns<typeof Sessions> = {}): Promise<MadeSubmit> =>
     makeRevise(testStore.store, {
       version: { version_build_status: 'CANCELLED' },
       session: { ...INVALIDATED, ...session },
     });
-  const find = async () => {
+  /** Runs the scheduler's search once. Returns a worker with the recorded wakes, whose `cleanUp` runs the tasks. */
+  const requestCleanups = async () => {
     const worker = makeWorker(testStore.store);
     await findInvalidSessions().runOnce(worker.engine);
     return worker;
@@ -69,7 +76,7 @@ describe('session clean-up', () => {
   it('SES-1 an invalid session is found and cancelled, and its keys can be used again', async () => {
     const { store } = testStore;
     const submit = await makeInvalid({ state_version: 9 });
-    const worker = await find();
+    const worker = await requestCleanups();
     expect(worker.wake.woken).to.deep.equal(['session-cleanup/7']);
     await worker.cleanUp();
     expect(await statusOf(store, `RIPSC:${submit.sessionId}`)).to.equal('SUCCESS');
@@ -83,8 +90,8 @@ describe('session clean-up', () => {
 
   it('SES-1 a session that already has a clean-up task is not found again', async () => {
     await makeInvalid();
-    await find();
-    expect((await find()).wake.woken).to.deep.equal([]);
+    await requestCleanups();
+    expect((await requestCleanups()).wake.woken).to.deep.equal([]);
   });
 
   it('SES-1 if the clean-up of one session cannot be requested, the others are still requested', async () => {
@@ -115,17 +122,18 @@ describe('session clean-up', () => {
   for (const [what, columns] of Object.entries(ineligible)) {
     it(`SES-1 a session ${what} is not cleaned up`, async () => {
       await makeInvalid(columns);
-      expect((await find()).wake.woken).to.deep.equal([]);
+      expect((await requestCleanups()).wake.woken).to.deep.equal([]);
     });
   }
 
+  /** Lets another worker hold slot 2. The parameters are the id of its task and the stage. */
   const holdSlot = `UPDATE ${Slots} SET ${Slots.holder} = 'somebody', ${Slots.leaseEnd} = NOW(3) + INTERVAL 1 HOUR,
     ${Slots.taskIds} = JSON_ARRAY(?)
     WHERE ${Slots.stage} = ? AND ${Slots.slotNo} = 2`;
   const freeSlot = `UPDATE ${Slots} SET ${Slots.holder} = NULL, ${Slots.taskIds} = NULL WHERE ${Slots.slotNo} = 2`;
 
   /** An obstacle: a release task in this state, without an entry in the log of operations. */
-  function release(columns: TaskColumns) {
+  function liveRelease(columns: TaskColumns) {
     return async (submit: MadeSubmit) => {
       const code = await makeRelease(testStore.store, submit, 'BUILD_FAILED', columns);
       return () => changeTasks(testStore.store, { taskCode: code }, { status: TaskStatus.CANCELLED });
@@ -198,13 +206,13 @@ describe('session clean-up', () => {
     version: liveVersion('BUILDING'),
     'version that is PUBLISHED': liveVersion('PUBLISHED'),
     'version that is BUILT': liveVersion('BUILT'),
-    'task that is RUNNING': release({ status: TaskStatus.RUNNING }),
-    'task that failed and has attempts left': release({
+    'task that is RUNNING': liveRelease({ status: TaskStatus.RUNNING }),
+    'task that failed and has attempts left': liveRelease({
       status: TaskStatus.FAILED,
       retry_count: 2,
       due_in_s: 3600,
     }),
-    'task that failed permanently and is started manually': release({
+    'task that failed permanently and is started manually': liveRelease({
       status: TaskStatus.FAILED,
       retry_count: 3,
       manually_due: 1,
@@ -247,7 +255,7 @@ describe('session clean-up', () => {
       const { store } = testStore;
       const submit = await makeInvalid();
       const removeObstacle = await createObstacle(submit);
-      const worker = await find();
+      const worker = await requestCleanups();
       await worker.cleanUp();
       const code = `RIPSC:${submit.sessionId}`;
       const waiting = await readTask(store, code);
@@ -278,7 +286,7 @@ describe('session clean-up', () => {
   it('SES-1 a session that changed during the check is kept with this reason and checked again', async () => {
     const { store } = testStore;
     const submit = await makeInvalid({ state_version: 4 });
-    const worker = await find();
+    const worker = await requestCleanups();
     // This change is not committed yet. So the clean-up reads the old session, and then waits for its row lock.
     const changing = await holdRows(
       await testStore.openAnother(),
@@ -313,7 +321,7 @@ describe('session clean-up', () => {
     it(`SES-1 a session ${what} when its clean-up runs is kept with this reason and checked again`, async () => {
       const { store } = testStore;
       const submit = await makeInvalid();
-      const worker = await find();
+      const worker = await requestCleanups();
       const [column, value] = Object.entries(columns)[0]!;
       await store.change(`UPDATE ${Sessions} SET ${column} = ? WHERE ${Sessions.id} = ?`, [
         value,
@@ -350,7 +358,7 @@ describe('session clean-up', () => {
     const other = await makeRevise(store);
     await makeLocks(store, other, 1);
     await makeRelease(store, other, 'BUILD_FAILED', { due_in_s: 3600 });
-    const worker = await find();
+    const worker = await requestCleanups();
     await worker.cleanUp();
     expect((await readSession(store, submit.sessionId)).status).to.equal('CANCELLED');
     expect((await readSession(store, other.sessionId)).status).to.equal('SUBMIT_FAILED');
@@ -368,7 +376,7 @@ describe('session clean-up', () => {
     const other = await makeRevise(store, { batch: { batch_status: 'RUNNING' } });
     await makeOperation(other, 'RIPLR:of-another');
     await store.change(holdSlot, [(await makeSubmitTask(other)).code, 'payment-submit']);
-    await (await find()).cleanUp();
+    await (await requestCleanups()).cleanUp();
     expect((await readSession(store, submit.sessionId)).status).to.equal('CANCELLED');
   });
 
@@ -390,6 +398,7 @@ describe('session clean-up', () => {
   it('SES-1 the clean-up of a cancelled session succeeds, and that of a missing one is cancelled', async () => {
     const { store } = testStore;
     const { sessionId } = await makeInvalid({ status: 'CANCELLED' });
+    // There is no session 1.
     for (const id of [sessionId, '1'])
       await store.transaction('test', (tx) =>
         acceptSessionCleanup(tx, { id, partnerOrgId: PAYMENT_PARTNER }),
@@ -425,6 +434,7 @@ describe('session clean-up', () => {
     const { store } = testStore;
     const submit = await makeInvalid();
     await makeSubmitTask(submit, { status: TaskStatus.SUCCESS });
+    // Its id begins with that of the session's version, so a careless prefix search would find its tasks.
     const longer = { ...submit, versionId: `${submit.versionId}0` };
     await makeRelease(store, longer, 'BUILD_FAILED');
     await store.change(holdSlot, [(await makeSubmitTask(longer)).id, 'payment-submit']);
@@ -444,7 +454,7 @@ describe('session clean-up', () => {
     const [lockId] = await makeLocks(store, submit, 1);
     await store.change(holdSlot, [id, 'payment-submit']);
     await store.change(`UPDATE ${Slots} SET ${Slots.holder} = NULL`);
-    await (await find()).cleanUp();
+    await (await requestCleanups()).cleanUp();
     expect((await readTask(store, `RIPSC:${submit.sessionId}`)).errorMessage).to.equal(
       `Session ${submit.sessionId} still has: task ${code}; lock ${lockId} RESERVED`,
     );

@@ -1,4 +1,14 @@
-/** Audit results, through HTTP (PAY-6, DEC-14). */
+/**
+ * Audit results, through HTTP (PAY-6, DEC-14).
+ *
+ * Each test begins with a published order of three stations with one bill each; its locks are ACTIVE and its audit is
+ * PENDING. Each bill has 110.00 to pay (rent 120.00 - deduction 10.00). `roofs.bills` and `orderBills` (ids) have the
+ * same order. No worker runs by itself: `world.settle` runs all due work of submits, releases, accounts and snapshots.
+ * `stateOf` counts the locks of the whole order by status, and gives the status of the version's release tasks by
+ * reason.
+ *
+ * "Audit" has two meanings here: the review of an order, and the record of who did what (`listAudit`, `OperationLogs`).
+ */
 import { expect } from 'chai';
 import { takeAuditResult } from '../../src/payment/take-audit-result.ts';
 import { IncomeDifference } from '../../src/store/entities/difference.ts';
@@ -27,8 +37,8 @@ import {
 } from '../support/tables.ts';
 import { WatchedStore } from '../support/watched-store.ts';
 
-const b = alias(PartnerBill, 'b');
-const d = alias(IncomeDifference, 'd');
+const bill = alias(PartnerBill, 'b');
+const diff = alias(IncomeDifference, 'd');
 
 describe('payment: results of audits', () => {
   let world: Payments;
@@ -47,6 +57,7 @@ describe('payment: results of audits', () => {
   });
 
   let lastEvent = 0;
+  /** Sends an audit result for the order: by default an approval with a new event id. */
   const send = (body: object, eventId = `audit-${++lastEvent}`) =>
     world.plane.ask('POST', `/payment-orders/${submit.orderId}/audit-results`, {
       eventId,
@@ -54,6 +65,7 @@ describe('payment: results of audits', () => {
       result: 'APPROVED',
       ...body,
     });
+  /** The entry of `unqualifiedBills` that excludes the bill with this index. */
   const unqualified = (index: number) => ({ orderBillId: orderBills[index]!, reason: 'wrong roof' });
   const auditStatus = async () =>
     (await world.plane.ask('GET', `/payment-orders/${submit.orderId}`)).body.auditStatus;
@@ -68,7 +80,7 @@ describe('payment: results of audits', () => {
   });
 
   it('ENG-16 audit results, payment results and new snapshots lock the guards of their stations', async () => {
-    /** Locking a guard creates its row. */
+    /** Returns the stations whose guards `work` locks. Locking a guard creates its row, so all are deleted first. */
     const lockedBy = async (work: () => Promise<unknown>) => {
       await world.store.change(`DELETE FROM ${Guards}`);
       await work();
@@ -93,6 +105,7 @@ describe('payment: results of audits', () => {
     const watched = new WatchedStore(world.store.orm);
     const tables = [Versions, Orders, Guards, PartnerBills, Differences].map(String);
     const locked = new Set<string>();
+    // Collects the tables in the order of their first locking statement. The pattern also matches `FOR UPDATE`.
     watched.before = (statement) => {
       if (!/\b(INSERT|UPDATE)\b/i.test(statement)) return;
       for (const word of statement.split(/\W+/)) if (tables.includes(word)) locked.add(word);
@@ -117,11 +130,11 @@ describe('payment: results of audits', () => {
     expect(body.unqualified).to.equal(1);
     const read = () =>
       world.store.one<Record<string, unknown>>(
-        `SELECT ${b.partnerQueryStatus} bill, ${b.unqualifiedFlag} flag, ${b.unqualifiedReason} reason,
-                ${b.lastUnqualifiedTime} IS NOT NULL timed, ${d.partnerQueryStatus} difference,
-                ${b.paymentStatus} status,
-                ${b.currentPayable} payable
-           FROM ${b} JOIN ${d} ON ${d.partnerBillId} = ${b.id} WHERE ${b.id} = ?`,
+        `SELECT ${bill.partnerQueryStatus} bill, ${bill.unqualifiedFlag} flag, ${bill.unqualifiedReason} reason,
+                ${bill.lastUnqualifiedTime} IS NOT NULL timed, ${diff.partnerQueryStatus} difference,
+                ${bill.paymentStatus} status,
+                ${bill.currentPayable} payable
+           FROM ${bill} JOIN ${diff} ON ${diff.partnerBillId} = ${bill.id} WHERE ${bill.id} = ?`,
         [roofs.bills[0]!.partnerBillId],
       );
     expect(await read()).to.include({
@@ -148,9 +161,9 @@ describe('payment: results of audits', () => {
       expect((await send({ unqualifiedBills: [{ ...unqualified(1), reason }] })).status).to.equal(400);
     await send({ unqualifiedBills: [{ ...unqualified(2), reason: 'wrong month' }, unqualified(1)] });
     const bills = await world.store.many(
-      `SELECT ${b.unqualifiedReason} reason, ${d.partnerQueryStatus} difference
-         FROM ${b} JOIN ${d} ON ${d.partnerBillId} = ${b.id}
-        WHERE ${b.partnerOrgId} = ? ORDER BY ${b.billYearMonth}`,
+      `SELECT ${bill.unqualifiedReason} reason, ${diff.partnerQueryStatus} difference
+         FROM ${bill} JOIN ${diff} ON ${diff.partnerBillId} = ${bill.id}
+        WHERE ${bill.partnerOrgId} = ? ORDER BY ${bill.billYearMonth}`,
       [roofs.partnerOrgId],
     );
     expect(bills).to.deep.equal([

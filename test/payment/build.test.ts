@@ -1,6 +1,16 @@
 /**
  * Building a payment submit: which bills are reserved, dropped or refused, and what a failure leaves behind (PAY-3,
  * DEC-11, DEC-24, LCK-3).
+ *
+ * `makePaidRoofs` creates a partner with verified bills of which nothing is paid yet: by default two stations with one
+ * bill each for January 2026. Each bill has 110.00 to pay (rent 120.00 - deduction 10.00). `roofs.bills` is ordered by
+ * station and month. `submitAll` opens a selection, selects all payable bills (or those of `selection`) and submits it,
+ * without building anything.
+ *
+ * No worker runs by itself: `world.step` runs one transaction of a stage, `world.turn` all its due work, and
+ * `world.settle` all due work of submits, releases, accounts and snapshots. `stateOf` counts the locks of the whole
+ * order by status, and gives the status of the version's release tasks by reason. `RIPPS:<version id>:<phase>` is the
+ * code of a phase's task.
  */
 
 import { expect } from 'chai';
@@ -47,11 +57,11 @@ import {
 } from '../support/tables.ts';
 import { changeTasks, getTask, makeTasksDue } from '../support/tasks.ts';
 
-const b = alias(SubmitBatchTable, 'b');
-const p = alias(Push, 'p');
-const s = alias(SelectionSessionTable, 's');
-const v = alias(PaymentOrderVersionTable, 'v');
-const w = alias(PushedRowPlace, 'w');
+const batch = alias(SubmitBatchTable, 'b');
+const pushes = alias(Push, 'p');
+const sessions = alias(SelectionSessionTable, 's');
+const versionTable = alias(PaymentOrderVersionTable, 'v');
+const places = alias(PushedRowPlace, 'w');
 
 describe('payment: build', () => {
   let world: Payments;
@@ -60,7 +70,9 @@ describe('payment: build', () => {
   });
   after(() => world.close());
 
+  /** Runs all due phases of the partner's submits. So a build that succeeds is also published, with ACTIVE locks. */
   const build = (roofs: PaidRoofs) => world.turn('payment-submit', roofs.partnerOrgId);
+  /** Counts the bills that are selected (`chosen`), selected by their id (`named`), and left out (`dropped`). */
   const selectionOf = async (submit: OpenSubmit) =>
     (await world.plane.ask('GET', `/payment-sessions/${submit.sessionId}`)).body.selection;
   const selectedById = (roofs: PaidRoofs, indexes: readonly number[]) => ({
@@ -92,12 +104,14 @@ describe('payment: build', () => {
           WHERE ${Batches.paymentOrderVersionId} = ? AND ${Batches.batchPhase} = 'BUILD'`,
         [submit.versionId],
       );
+      // 3 stations × 2 months are 6 bills. The phase is begun 4 times: once for each station, and once to end it.
       expect([processed, leases]).to.deep.equal([6, 4]);
     });
 
     it('PAY-3 a group has 200 bills, unless the submit was given another size', async () => {
       const roofs = await makePaidRoofs(world, { stations: 1 });
       const submit = await submitAll(world, roofs);
+      // 200 selected bills that do not exist. The first group has the one real bill and 199 of these.
       const gone = Array.from({ length: 200 }, (_, at) => ({
         session_id: submit.sessionId,
         platform_station_id: 900_000 + at,
@@ -139,6 +153,7 @@ describe('payment: build', () => {
       await world.settle(roofs.partnerOrgId);
       await setBill(roofs.bills[0]!.partnerBillId, { freeze_amount: '0.00' });
       const { body } = await world.plane.ask('GET', `/payment-orders/${submit.orderId}/bills`);
+      // 110.00 less the 15.00 that were frozen during the build.
       expect(body.items.map((item: { amount: string }) => item.amount)).to.deep.equal(['95.00']);
     });
 
@@ -156,6 +171,7 @@ describe('payment: build', () => {
   });
 
   describe('a bill that is not payable any more', () => {
+    // Each case: title, a change that makes the first of two bills unpayable, and the reason that the build gives.
     const spoilers: readonly [string, (roofs: PaidRoofs) => Promise<unknown>, string][] = [
       [
         'unqualified meanwhile',
@@ -230,11 +246,12 @@ describe('payment: build', () => {
       });
     }
 
+    // Each case: title, the selection (`{}` by filter, `null` by ids), and the code with which the build fails.
     for (const [how, selection, failureCode] of [
-      ['a filter picked', {}, 'NOTHING_TO_PAY'],
-      ['were named', null, 'NAMED_BILL_NOT_PAYABLE'],
+      ['by a filter', {}, 'NOTHING_TO_PAY'],
+      ['by their ids', null, 'NAMED_BILL_NOT_PAYABLE'],
     ] as const)
-      it(`DEC-11 DEC-20 if the payment flow is disabled after the bills ${how}, no bill of the partner is reserved`, async () => {
+      it(`DEC-11 DEC-20 if the payment flow is disabled after the bills were selected ${how}, no bill of the partner is reserved`, async () => {
         const roofs = await makePaidRoofs(world);
         const submit = await submitAll(world, roofs, selection === null ? selectedById(roofs, [0, 1]) : {});
         await world.store.changeExactly(
@@ -396,7 +413,8 @@ describe('payment: build', () => {
 
     /**
      * After a new push, the row's place and the unfinished task each keep the bill from being paid, even without the
-     * other.
+     * other. The push runs through the stage `upTo`. Then its row is moved from the place `from` to the place `to`, and
+     * the waiting task of `stage` gets the `changes`.
      */
     for (const [title, upTo, from, to, stage, changes] of [
       [
@@ -413,6 +431,7 @@ describe('payment: build', () => {
         Place.ACCOUNT_PENDING,
         Place.CURRENT,
         'account-shard',
+        // This changes nothing that matters: the task stays PENDING.
         { updateTime: sql`NOW(3)` },
       ],
     ] as const)
@@ -427,8 +446,8 @@ describe('payment: build', () => {
         await world.store.changeExactly(
           1,
           'moving a row',
-          `UPDATE ${w} JOIN ${p} ON ${p.pushId} = ${w.pushId} SET ${w.place} = ?
-            WHERE ${p.partnerOrgId} = ? AND ${w.place} = ?`,
+          `UPDATE ${places} JOIN ${pushes} ON ${pushes.pushId} = ${places.pushId} SET ${places.place} = ?
+            WHERE ${pushes.partnerOrgId} = ? AND ${places.place} = ?`,
           [to, roofs.partnerOrgId, from],
         );
         await changeTasks(
@@ -445,6 +464,7 @@ describe('payment: build', () => {
       const submit = await submitAll(world, roofs);
       const { partnerBillId, acceptNo } = roofs.bills[0]!;
       const verdict = { partnerBillId, acceptNo, partnerQueryStatus: 'VERIFIED' };
+      // Only a verification that changes the verdict requests an account task.
       await setBill(partnerBillId, { partner_query_status: 'NOT_VERIFIED' });
       await ask(world, '/verifications', verdict);
       await build(roofs);
@@ -458,6 +478,7 @@ describe('payment: build', () => {
       const { sessionId } = await submitAll(world, roofs);
       const { platformStationId, partnerBillId, acceptNo } = roofs.bills[0]!;
       const bills = await listReservableBills(store, sessionId, [platformStationId]);
+      // For each stage, a request that creates a task of this stage for the bill of January.
       const causes = {
         'account-shard': () =>
           ask(world, '/verifications', {
@@ -502,6 +523,7 @@ describe('payment: build', () => {
         version: 'BUILDING',
         session: 'SUBMITTING',
       });
+      // Finish the push, and verify the bill again, because the push has ended its verification.
       await world.stages.turnsUpTo('bill-snapshot', roofs.partnerOrgId);
       const { acceptNo } = await world.store.one<{ acceptNo: string }>(
         `SELECT ${pick(PartnerBills, 'acceptNo')} FROM ${PartnerBills} WHERE ${PartnerBills.id} = ?`,
@@ -518,6 +540,7 @@ describe('payment: build', () => {
     it('LCK-3 LCK-27 a build releases nothing while it can be retried; after the last attempt it releases its bills', async () => {
       const roofs = await makePaidRoofs(world, { stations: 2 });
       const submit = await submitAll(world, roofs, { ...selectedById(roofs, [0, 1]), batchSize: 1 });
+      // The first station is reserved. This unfinished push makes each of the three attempts fail at the second one.
       await acceptPush(world.store, roofs.partnerOrgId, [
         { mapping: roofs.mappings[1]!, bills: [bill(JANUARY)] },
       ]);
@@ -582,11 +605,11 @@ describe('payment: build', () => {
       });
       expect(phases.BUILD, 'the batch says what broke, and so do version and session').to.equal('FAILED');
       const messages = await world.store.one<Record<string, string>>(
-        `SELECT ${b.lastErrorMessage} batch, ${v.failureMessage} version, ${s.failureReason} session
-           FROM ${b}
-           JOIN ${v} ON ${v.id} = ${b.paymentOrderVersionId}
-           JOIN ${s} ON ${s.id} = ${v.sessionId}
-          WHERE ${b.paymentOrderVersionId} = ? AND ${b.batchPhase} = 'BUILD'`,
+        `SELECT ${batch.lastErrorMessage} batch, ${versionTable.failureMessage} version, ${sessions.failureReason} session
+           FROM ${batch}
+           JOIN ${versionTable} ON ${versionTable.id} = ${batch.paymentOrderVersionId}
+           JOIN ${sessions} ON ${sessions.id} = ${versionTable.sessionId}
+          WHERE ${batch.paymentOrderVersionId} = ? AND ${batch.batchPhase} = 'BUILD'`,
         [submit.versionId],
       );
       for (const [where, text] of Object.entries(messages))
@@ -597,6 +620,7 @@ describe('payment: build', () => {
       const roofs = await makePaidRoofs(world, { stations: 1 });
       const submit = await submitAll(world, roofs);
       const stages = { ...world.stages, engine: world.engine };
+      // A task that is still claimed when the lease of its slot ends counts as crashed.
       for (let crash = 0; crash < 3; crash++) {
         const { right } = await claim(stages, 'payment-submit', roofs.partnerOrgId);
         await endLease(world.store, right);
@@ -628,6 +652,7 @@ describe('payment: build', () => {
       await setBill(roofs.bills[0]!.partnerBillId, { partner_query_status: 'UNQUALIFIED' });
       await build(roofs);
       await setBill(roofs.bills[0]!.partnerBillId, { partner_query_status: 'VERIFIED' });
+      // Make the failed task due, as a manual run does.
       await changeTasks(
         world.store,
         { taskCode: `RIPPS:${submit.versionId}:BUILD` },

@@ -1,4 +1,15 @@
-/** Cancelling a submit and voiding an order (PAY-7, DEC-13): the state changes first, then the locks are released. */
+/**
+ * Cancelling a submit and voiding an order (PAY-7, DEC-13): the state changes first, then the locks are released.
+ *
+ * Each test has a new partner (`roofs`) with two stations and one payable bill each. `submitAll` opens a selection,
+ * selects all payable bills (or those of `selection`) and submits it, without building anything. `stateOf` counts the
+ * locks of the whole order by status, and gives the status of the version's release tasks by reason.
+ *
+ * No worker runs by itself: `world.step` runs one transaction of a stage, `world.turn` all its due work, and
+ * `world.settle` all due work of submits, releases, accounts and snapshots. The steps of a submit are: reserve the
+ * bills (one step, or one for each station with `batchSize: 1`), end the build, publish, activate the locks (also in
+ * groups), end the activation, plan the audit. `RIPPS:<version id>:<phase>` is the code of a phase's task.
+ */
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { sql } from '../../src/store/statement.ts';
@@ -36,9 +47,9 @@ describe('payment: cancelling and voiding', () => {
   };
   const cancel = (submit: Pick<OpenSubmit, 'sessionId'>) =>
     world.plane.ask('POST', `/payment-sessions/${submit.sessionId}/cancel`, { reason: 'not this month' });
-  const voiding = (submit: OpenSubmit) =>
+  const voidOrder = (submit: OpenSubmit) =>
     world.plane.ask('POST', `/payment-orders/${submit.orderId}/void`, { reason: 'wrong account' });
-  const published = async () => {
+  const publishOrder = async () => {
     const submit = await submitAll(world, roofs);
     await world.settle(roofs.partnerOrgId);
     return submit;
@@ -59,6 +70,7 @@ describe('payment: cancelling and voiding', () => {
       expect((await cancel({ sessionId: session.id })).body.code).to.equal('SESSION_ENDED');
     });
 
+    // Each case: title, the steps that run before the cancellation, and the bills that are reserved by then.
     for (const [title, steps, locked] of [
       ['before the first batch', 0, 0],
       ['between two batches', 1, 1],
@@ -114,6 +126,7 @@ describe('payment: cancelling and voiding', () => {
 
     it('PAY-7 a failed submit can be cancelled while its release continues', async () => {
       const submit = await submitAll(world, roofs);
+      // With no payable bill left, the build fails at its end.
       await world.store.change(
         `UPDATE ${PartnerBills} SET ${PartnerBills.partnerQueryStatus} = 'UNQUALIFIED'
           WHERE ${PartnerBills.partnerOrgId} = ?`,
@@ -153,8 +166,8 @@ describe('payment: cancelling and voiding', () => {
 
   describe('voided', () => {
     it('PAY-7 LCK-3 LCK-27 voiding an order releases all its locks with ORDER_VOID, and records the person and the reason', async () => {
-      const submit = await published();
-      const { status, body } = await voiding(submit);
+      const submit = await publishOrder();
+      const { status, body } = await voidOrder(submit);
       expect([status, body.orderStatus]).to.deep.equal([200, 'VOID']);
       await world.settle(roofs.partnerOrgId);
       expect(await stateOf(world.store, submit)).to.deep.include({
@@ -163,11 +176,11 @@ describe('payment: cancelling and voiding', () => {
       });
       const audit = (await listAudit(world.store)).filter((one) => one.action === 'PAYMENT_ORDER_VOID');
       expect(audit.at(-1)).to.include({ target: submit.orderId, reason: 'wrong account' });
-      expect((await voiding(submit)).body.code).to.equal('ORDER_NOT_OPEN');
+      expect((await voidOrder(submit)).body.code).to.equal('ORDER_NOT_OPEN');
     });
 
     it('PAY-7 USR-9 CON-4 a program can void an order without a reason', async () => {
-      const submit = await published();
+      const submit = await publishOrder();
       expect((await ask(world, `/payment-orders/${submit.orderId}/void`)).orderStatus).to.equal('VOID');
     });
 
@@ -177,9 +190,9 @@ describe('payment: cancelling and voiding', () => {
           session: { mode: 'REVISE', paymentOrderId: first.orderId },
           selection: { partnerBillIds: [partnerBillId] },
         });
-      const giveUp = (code: string) => ask(world, `/tasks/${code}/cancel`, { reason: 'by mistake' });
+      const cancelTask = (code: string) => ask(world, `/tasks/${code}/cancel`, { reason: 'by mistake' });
       /** Cancels a release, as operators could in an older version of the software. Its locks stay. */
-      const giveUpRelease = async (submit: OpenSubmit) => {
+      const cancelRelease = async (submit: OpenSubmit) => {
         const { id } = await getTask(world.store, {
           businessKey: sql`LIKE CONCAT('LOCK_RELEASE:', ${submit.versionId}, ':%')`,
         });
@@ -187,10 +200,10 @@ describe('payment: cancelling and voiding', () => {
       };
       /** Creates an order whose version 1 still holds the lock of a bill that version 2 has removed. */
       const makeRevised = async () => {
-        const first = await published();
+        const first = await publishOrder();
         const second = await revise(first, roofs.bills[1]!.partnerBillId);
         await world.turn('payment-submit', roofs.partnerOrgId);
-        await giveUpRelease(first);
+        await cancelRelease(first);
         expect((await stateOf(world.store, second)).session).to.equal('PUBLISHED');
         return { first, second };
       };
@@ -201,7 +214,7 @@ describe('payment: cancelling and voiding', () => {
           first.versionId,
           second.versionId,
         ]);
-        expect((await voiding(first)).status).to.equal(200);
+        expect((await voidOrder(first)).status).to.equal(200);
         await world.settle(roofs.partnerOrgId);
         expect(await stateOf(world.store, first)).to.deep.include({
           locks: { RELEASED: 2 },
@@ -217,19 +230,20 @@ describe('payment: cancelling and voiding', () => {
           selection: { partnerBillIds: [roofs.bills[0]!.partnerBillId] },
         });
         await world.settle(roofs.partnerOrgId);
+        // Version 2 is cancelled before it has a lock. Version 3 reserves a bill, fails, and is left with its lock.
         const empty = await revise(first, roofs.bills[1]!.partnerBillId);
         await ask(world, `/payment-sessions/${empty.sessionId}/cancel`);
         await world.settle(roofs.partnerOrgId);
         const failed = await revise(first, roofs.bills[1]!.partnerBillId);
         await step(1);
-        await giveUp(`RIPPS:${failed.versionId}:BUILD`);
-        await giveUpRelease(failed);
+        await cancelTask(`RIPPS:${failed.versionId}:BUILD`);
+        await cancelRelease(failed);
         expect(await stateOf(world.store, failed)).to.deep.include({
           version: 'BUILD_FAILED',
           locks: { ACTIVE: 1, RESERVED: 1 },
           releases: { BUILD_FAILED: TaskStatus.CANCELLED },
         });
-        expect((await voiding(first)).status).to.equal(200);
+        expect((await voidOrder(first)).status).to.equal(200);
         await world.settle(roofs.partnerOrgId);
         expect(await stateOf(world.store, failed)).to.deep.include({
           locks: { RELEASED: 2 },
@@ -243,9 +257,9 @@ describe('payment: cancelling and voiding', () => {
       it('PAY-7 an order that was never published can be voided, too', async () => {
         const submit = await submitAll(world, roofs);
         await step(1);
-        await giveUp(`RIPPS:${submit.versionId}:BUILD`);
-        await giveUpRelease(submit);
-        expect((await voiding(submit)).status).to.equal(200);
+        await cancelTask(`RIPPS:${submit.versionId}:BUILD`);
+        await cancelRelease(submit);
+        expect((await voidOrder(submit)).status).to.equal(200);
         await world.settle(roofs.partnerOrgId);
         expect(await stateOf(world.store, submit)).to.deep.include({
           published: null,
@@ -265,14 +279,16 @@ describe('payment: cancelling and voiding', () => {
               () => true,
               () => false,
             );
+        /** Whether the rows of the first version, the second version and the order are unlocked. */
         const free = async () => [
           await isFree(VERSION, first.versionId),
           await isFree(VERSION, second.versionId),
           await isFree(ORDER, first.orderId),
         ];
+        // The test holds the row that voiding needs next, and checks that voiding has not locked any later row yet.
         const holdsFirst = await holdRows(world.store, VERSION, [first.versionId]);
         const holdsSecond = await holdRows(world.store, VERSION, [second.versionId]);
-        const voided = voiding(first);
+        const voided = voidOrder(first);
         await untilWaiting(world.store);
         await holdsSecond.release();
         expect(await free(), 'it waits for the first').to.deep.equal([false, true, true]);
@@ -293,29 +309,31 @@ describe('payment: cancelling and voiding', () => {
         ['begins and ends', true, [503, 'BUSY']],
       ] as const)
         it(`PAY-7 voiding takes account of a submit that ${title} at the same time`, async () => {
-          const submit = await published();
+          const submit = await publishOrder();
           const session = await openSession(world, roofs, { mode: 'REVISE', paymentOrderId: submit.orderId });
           await ask(world, `/payment-sessions/${session.id}/bills`, {
             partnerBillIds: [roofs.bills[1]!.partnerBillId],
           });
+          // Voiding has listed the versions when it waits for this row. The submit then adds one that is not in the
+          // list.
           const held = await holdRows(
             world.store,
             `SELECT ${Versions.id} FROM ${Versions} WHERE ${Versions.id} = ? FOR UPDATE`,
             [submit.versionId],
           );
-          const voided = voiding(submit);
+          const voided = voidOrder(submit);
           await untilWaiting(world.store);
           await ask(world, `/payment-sessions/${session.id}/submit`);
           if (cancelled) await ask(world, `/payment-sessions/${session.id}/cancel`);
           await held.release();
           const { status, body } = await voided;
           expect([status, body.code]).to.deep.equal(refusal);
-          if (cancelled) expect((await voiding(submit)).status).to.equal(200);
+          if (cancelled) expect((await voidOrder(submit)).status).to.equal(200);
         });
     });
 
     it('DEC-13 PAY-7 an order with a payment cannot be voided, even if the payment was reversed', async () => {
-      const submit = await published();
+      const submit = await publishOrder();
       const [lock] = await locksOf(world.store, submit.orderId);
       const results = `/payment-orders/${submit.orderId}/payment-results`;
       const common = { paymentOrderVersionId: submit.versionId };
@@ -328,7 +346,7 @@ describe('payment: cancelling and voiding', () => {
         paidTime,
       };
       await ask(world, results, { ...common, results: [paid] });
-      expect((await voiding(submit)).body.code).to.equal('ORDER_PAID');
+      expect((await voidOrder(submit)).body.code).to.equal('ORDER_PAID');
       const back = {
         eventId: `back-${submit.orderId}`,
         outcome: 'REVERSED',
@@ -336,34 +354,34 @@ describe('payment: cancelling and voiding', () => {
         paidTime,
       };
       await ask(world, results, { ...common, results: [back] });
-      expect((await voiding(submit)).body.code).to.equal('ORDER_PAID');
+      expect((await voidOrder(submit)).body.code).to.equal('ORDER_PAID');
     });
 
     it('DEC-26 PAY-7 an order with only a failed payment can be voided', async () => {
-      const submit = await published();
+      const submit = await publishOrder();
       const [lock] = await locksOf(world.store, submit.orderId);
       await ask(world, `/payment-orders/${submit.orderId}/payment-results`, {
         paymentOrderVersionId: submit.versionId,
         results: [{ eventId: `fail-${submit.orderId}`, outcome: 'FAILED', orderBillId: lock!.orderBillId }],
       });
-      expect((await voiding(submit)).status).to.equal(200);
+      expect((await voidOrder(submit)).status).to.equal(200);
     });
 
     it('PAY-7 an order cannot be voided while a submit is running or its locks are being activated', async () => {
       const submit = await submitAll(world, roofs);
-      expect((await voiding(submit)).body.code).to.equal('SUBMIT_UNDER_WAY');
+      expect((await voidOrder(submit)).body.code).to.equal('SUBMIT_UNDER_WAY');
       await step(2);
-      expect((await voiding(submit)).body.code, 'built').to.equal('SUBMIT_UNDER_WAY');
+      expect((await voidOrder(submit)).body.code, 'built').to.equal('SUBMIT_UNDER_WAY');
       await step(1);
-      expect((await voiding(submit)).body.code).to.equal('SUBMIT_UNDER_WAY');
+      expect((await voidOrder(submit)).body.code).to.equal('SUBMIT_UNDER_WAY');
       await world.settle(roofs.partnerOrgId);
-      expect((await voiding(submit)).status).to.equal(200);
+      expect((await voidOrder(submit)).status).to.equal(200);
     });
 
     it('PAY-7 DEC-26 PAY-1 a voided order accepts no results, no revision and no other creator', async () => {
-      const submit = await published();
+      const submit = await publishOrder();
       const [lock] = await locksOf(world.store, submit.orderId);
-      await voiding(submit);
+      await voidOrder(submit);
       const common = { paymentOrderVersionId: submit.versionId };
       const asked: readonly [string, object][] = [
         [

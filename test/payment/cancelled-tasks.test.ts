@@ -1,6 +1,12 @@
 /**
  * An operator cancels a task of every kind. Afterwards, work on the same stations and payment orders continues
  * (ENG-14).
+ *
+ * Each case has a new partner with one payable bill. The one test body at the end of the file runs `arrange`, cancels
+ * the waiting task, checks the `outcome`, runs `afterwards`, and finally submits the bill in a new order. A case that
+ * has published an order voids it, so that the bill is free for this. No worker runs by itself: `world.step` runs one
+ * transaction of a stage, `world.turn` all its due work, and `world.settle` all due work of submits, releases, accounts
+ * and snapshots.
  */
 
 import { expect } from 'chai';
@@ -78,6 +84,7 @@ describe('tasks of every stage that an operator cancels', () => {
   };
   const voidOrder = () => ask(world, `/payment-orders/${submit.orderId}/void`, { reason: 'wrong account' });
   const importMappings = async () => {
+    // The headings: station number, partner's station id, project company, its id, first month.
     const file =
       '合作方电站编码,合作方电站编号,项目公司,项目公司编号,生效月份\nNEW,SID,Sunny project,77,2026-01';
     const path = `/partners/${roofs.partnerOrgId}/station-mappings/imports`;
@@ -145,6 +152,7 @@ describe('tasks of every stage that an operator cancels', () => {
         await world.settle(roofs.partnerOrgId);
         const revision = { mode: 'REVISE', paymentOrderId: submit.orderId, creatorUserId: CREATOR };
         await submitAll(world, roofs, { session: revision });
+        // Handing the order over makes the revision invalid. It fails, and its release requests the clean-up.
         await ask(world, `/payment-orders/${submit.orderId}/creator`, { creatorUserId: 'wang' });
         await world.turn('payment-submit', roofs.partnerOrgId);
         await world.turn('lock-release', roofs.partnerOrgId);

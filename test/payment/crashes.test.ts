@@ -2,6 +2,11 @@
  * A process dies at every point between two commits of a submit: before the commit, so that its work is lost, and after
  * it. Another process takes the slot and continues. The result is always the same, and everything has happened exactly
  * once (PAY-2 to PAY-5, ENG-11).
+ *
+ * `makePaidRoofs` creates a partner with verified bills of which nothing is paid yet: by default two stations with one
+ * bill each for January 2026. With `batchSize: 1`, each bill is a batch of its own. No worker runs by itself:
+ * `world.step` runs one transaction of a stage, `world.turn` all its due work, and `world.settle` all due work of
+ * submits, releases, accounts and snapshots.
  */
 import { expect } from 'chai';
 import { endLease } from '../support/engine.ts';
@@ -69,6 +74,7 @@ describe('payment: crashes', () => {
         WHERE ${Batches.paymentOrderVersionId} = ?) processed`,
       [submit.versionId, submit.versionId, submit.versionId],
     );
+    // Two order bills and one audit plan. Each of the four phases has counted both bills once: 4 × 2 = 8.
     expect([bills, plans, processed].map(Number)).to.deep.equal([2, 1, 8]);
   }
 
@@ -88,6 +94,7 @@ describe('payment: crashes', () => {
     const readSession = () =>
       world.store.one(`SELECT * FROM ${Sessions} WHERE ${Sessions.id} = ?`, [session.id]);
     const before = [await countAll(), await readSession()];
+    // The audit entry is the last write of the request.
     await world.store.change(
       `CREATE TRIGGER refuse_submit BEFORE INSERT ON ${Audits} FOR EACH ROW
        BEGIN IF NEW.${Audits.action} = 'PAYMENT_SESSION_SUBMIT' THEN
@@ -130,6 +137,7 @@ describe('payment: crashes', () => {
     const named = (...indexes: number[]) => ({
       partnerBillIds: indexes.map((index) => roofs.bills[index]!.partnerBillId),
     });
+    // The revision removes bill 0, keeps bill 1 and adds bill 2.
     const first = await submitAll(world, roofs, { selection: named(0, 1) });
     await world.settle(roofs.partnerOrgId);
     const revise = await submitAll(world, roofs, {

@@ -2,6 +2,16 @@
  * Two transactions run at the same time, in a forced order: the first stops just before its commit, and the second
  * waits for it (ENG-16, PAY-3, PAY-4, PAY-7, STA-9). In the end, there is never a published version without its locks,
  * and never a lock without a submit.
+ *
+ * Each test begins with a submit of two stations with one bill each (rent 120.00), of which no step has run. Step 1
+ * reserves both bills, step 2 ends the build, and step 3 publishes. No worker runs by itself: `world.step` runs one
+ * transaction of a stage, `world.turn` all its due work, and `world.settle` all due work of submits, releases, accounts
+ * and snapshots. `stateOf` counts the locks of the whole order by status, and gives the status of the version's release
+ * tasks by reason.
+ *
+ * `stopWork` (the next transaction of a stage) and `stopCommand` (a request) start the first transaction and hold it
+ * before its commit. `inOrder` starts the second, waits until it is blocked, commits the first, and returns the result
+ * of the second.
  */
 
 import { expect } from 'chai';
@@ -102,7 +112,7 @@ describe('payment: two operations at the same time', () => {
   });
 
   describe('a submit and a cancel', () => {
-    const openAgain = async () => {
+    const openOtherSelection = async () => {
       const session = await openSession(world, roofs);
       await ask(world, `/payment-sessions/${session.id}/bills`);
       return session.id as string;
@@ -116,9 +126,10 @@ describe('payment: two operations at the same time', () => {
       submitSession(store, sessionId, 'test').then(() => undefined);
 
     it('PAY-2 PAY-7 submit before cancel: the cancel must wait, and then also cancels the version', async () => {
-      const sessionId = await openAgain();
+      const sessionId = await openOtherSelection();
       const first = await stopCommand(world.store, submitting(sessionId));
       const cancelIt = () => cancelPaymentSession(world.store, sessionId, command);
+      // The new version appeared while the cancel waited, so the cancel has to be repeated.
       expect(await inOrder(first, () => codeOf(cancelIt()))).to.equal('BusyError');
       await cancelIt();
       const [version, ...others] = await versionsOf(sessionId);
@@ -127,7 +138,7 @@ describe('payment: two operations at the same time', () => {
     });
 
     it('PAY-2 PAY-7 cancel before submit: there is nothing to submit any more', async () => {
-      const sessionId = await openAgain();
+      const sessionId = await openOtherSelection();
       const first = await stopCommand(world.store, (store) =>
         cancelPaymentSession(store, sessionId, command),
       );
@@ -146,6 +157,7 @@ describe('payment: two operations at the same time', () => {
     );
     const cancelled = cancel();
     await untilWaiting(world.store);
+    // NOWAIT would fail if the waiting cancel had already locked the selection.
     await world.store.transaction('test', (tx) =>
       tx.one(`SELECT ${Sessions.id} FROM ${Sessions} WHERE ${Sessions.id} = ? FOR UPDATE NOWAIT`, [
         submit.sessionId,
@@ -236,6 +248,7 @@ describe('payment: two operations at the same time', () => {
     it('STA-9 PAY-3 station before reservation: no reservation is possible between the station’s second check and its commit', async () => {
       const first = await stopWork('bill-station');
       await inOrder(first, () => world.step('payment-submit', roofs.partnerOrgId));
+      // The build has seen the new push of the first station, so it has reserved only the second one.
       const [lock, ...others] = await locksOf(world.store, submit.orderId);
       expect(others).to.deep.equal([]);
       expect(lock?.lockKey).to.equal(`${roofs.bills[1]!.platformStationId}:${JANUARY}`);
@@ -261,6 +274,7 @@ describe('payment: two operations at the same time', () => {
     it('PAY-3 DEC-12 ENG-16 the second submit waits for the guards, and its reason names the first order', async () => {
       const other = await submitAll(world, roofs);
       const first = await stopWork('payment-submit');
+      // The second submit runs in slot 2, because the first one holds slot 1.
       await inOrder(first, () => world.turn('payment-submit', roofs.partnerOrgId, 2));
       await world.settle(roofs.partnerOrgId);
       expect((await stateOf(world.store, submit)).locks).to.deep.equal({ ACTIVE: 2 });
@@ -278,6 +292,7 @@ describe('payment: two operations at the same time', () => {
 
   describe('a second attempt and the release of the first', () => {
     it('PAY-3 a build waits until its order has released the bills, and this does not count as a failure', async () => {
+      // The first attempt reserves both bills and is cancelled. Its release has not run when the second one begins.
       await steps(1);
       const code = `RIPPS:${submit.versionId}:BUILD`;
       await ask(world, `/tasks/${code}/cancel`, { reason: 'start again' });

@@ -1,4 +1,16 @@
-/** The lists of selection sessions and payment orders, page by page (PAY-1, PAY-6). */
+/**
+ * The lists of selection sessions and payment orders, page by page (PAY-1, PAY-6).
+ *
+ * The first tests use the API, with a new partner that has two payable bills. The tests under "each condition" call one
+ * query on a few inserted rows (see `row-cases.ts`). `{ order: {} }` is an order with default columns, and a list gives
+ * several rows of a kind. By default all rows belong together: every id is 1, the partner is Sun, the creator Lin, the
+ * order PO1, the station S1 and the month 2026-10. An audit plan has 10.00, a payment 3.00, and a lock is RESERVED.
+ * `OTHER.x` gives a row the id 2, the station S2 or the month 2026-09.
+ *
+ * Both helpers take the base rows, a query, and variants that each change the base rows. In `expectCases`, a case is
+ * `[variant, expected result]`. `expectFound` expects one result for the base rows and for each variant in `found`, and
+ * none for those in `notFound`.
+ */
 import { expect } from 'chai';
 import { listCandidatesRoute, showCandidateTotals } from '../../src/control/session-bills.ts';
 import { noSuchPartner } from '../../src/ledger/refusals.ts';
@@ -69,6 +81,7 @@ describe('payment: lists', () => {
 
   it('PAY-6 CON-4 orders are listed with their versions; a failed version shows the reason', async () => {
     const submit = await submitAll(world, roofs);
+    // With all bills deleted, the build fails.
     await world.store.change(
       `UPDATE ${PartnerBills} SET ${PartnerBills.delFlag} = 1 WHERE ${PartnerBills.partnerOrgId} = ?`,
       [roofs.partnerOrgId],
@@ -114,6 +127,7 @@ describe('payment: lists', () => {
 
   describe('each condition', () => {
     const ofStations = { partnerOrgId: null, status: null, stationSelection: '1' };
+    /** Station selection 1, which contains the station. (`chosen`, below, is a bill of a selection session.) */
     const selection = { selected: {}, mapping: {} };
 
     it('CON-11 a list of stations finds only the sessions, orders and order bills of the same partner and station', async () => {
@@ -252,6 +266,7 @@ describe('payment: lists', () => {
         [
           [
             {
+              // The stations are in reverse order, so that only sorting by id gives the expected page.
               orderBill: [1, 2, 3, 4].map((id) => ({ id, platform_station_id: 9 - id })),
               payment: [{ paid_time: EARLIER }, { event_id: 'E2', amount: '0.01', paid_time: LATER }],
             },
@@ -271,6 +286,7 @@ describe('payment: lists', () => {
 
     it('PAY-8 only a payable bill whose month was paid to another partner is listed as held back', () => {
       const mapping = [{}, { id: 2, ...OTHER.partner }];
+      /** A case in which both partners have a mapping of the station, with the expected number of listed bills. */
       const held = (variant: Variant, bills: number) => [{ mapping, ...variant }, bills] as const;
       return expectCases(
         world.store,
@@ -330,6 +346,7 @@ describe('payment: lists', () => {
           return reason;
         },
         [
+          // The lock of the revised order itself is no reason against the bill.
           [{ lock: {} }, null],
           [{ lock: OTHER.order }, 'LOCKED_BY_ORDER'],
           [paidToOther, 'MONTH_PAID_TO_OTHER_PARTNER'],
@@ -374,6 +391,7 @@ describe('payment: lists', () => {
           await listOrderBillsById(db, '1', ['1']),
           await listOrderBillsByStation(db, { id: '1', partnerOrgId: '1' }, ['S1']),
         ].map((bills) => bills.map((bill) => bill.partnerStationNo));
+      // Each result: the station numbers of the bills found by id, and of those found by station.
       await expectCases(world.store, { mapping: {}, orderBill: {} }, find, [
         [{}, [['S1'], ['S1']]],
         [{ orderBill: { id: 2 } }, [[], ['S1']]],

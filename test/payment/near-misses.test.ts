@@ -1,4 +1,13 @@
-/** The conditions on which payments depend. Each case begins with rows that meet all of them, and changes one. */
+/**
+ * The conditions on which payments depend. Each case begins with rows that meet all of them, and changes one.
+ *
+ * Rows are inserted directly, and most tests call one query or check. There are three groups, each with its own rows
+ * and helpers, which are described above the group.
+ *
+ * `makeSubmit` inserts an order of partner 7 with a session (SUBMIT_FAILED) and a version 1 (BUILD_FAILED).
+ * `makeRevise` inserts a failed version 2 of an order whose version 1 is published. `makeBillWithLock` adds an order
+ * bill of 100.00 with a RESERVED lock.
+ */
 
 import { expect } from 'chai';
 import { SUBMIT_PHASES } from '../../src/domain/payment-submit.ts';
@@ -207,9 +216,16 @@ describe('payment: rows that miss one condition', () => {
       });
   });
 
+  /**
+   * All tests share one bill of `MONTH` with a row in every table that refers to it. Its rent is 1.00 and its
+   * `accept_no` is 1. Version 1 of an order that Lin submitted holds it with an ACTIVE lock and has paid 0.40 of 1.00.
+   * Its pushed row is CURRENT. A `Change` such as `lock({ lock_status: 'RELEASED' })` describes an update of one of
+   * these rows. `readAfter` and `expectFound` apply it and roll it back, so the tests do not affect each other.
+   */
   describe('a verified bill that a published order holds and has paid in part', () => {
     const MONTH = '2026-10';
     const OTHER_MONTH = '2026-09';
+    /** An id or station number that none of the rows has. */
     const OTHER = '999999';
     let rows: RelatedRows;
     let submit: MadeSubmit;
@@ -219,6 +235,7 @@ describe('payment: rows that miss one condition', () => {
       readonly title: string;
       apply(tx: Transaction): Promise<void>;
     }
+    /** Returns a function that describes changes of one row. `key` is called later, when the rows exist. */
     const changesOf =
       <Table extends AnyTable>(table: Table, key: () => Columns<Table>) =>
       (columns: Columns<Table>): Change => ({
@@ -255,6 +272,7 @@ describe('payment: rows that miss one condition', () => {
     const selected = changesOf(SessionBills, () => ({ platform_station_id: rows.platformStationId }));
     const session = changesOf(Sessions, () => ({ id: submit.sessionId }));
     const snapshot = changesOf(Snapshots, ofPartner);
+    // The bill's waiting tasks. A test gives `laterTask` the stage and data that it needs.
     const stationTask = changesOf(Tasks, () => ({ task_code: rows.taskCodes[0]! }));
     const laterTask = changesOf(Tasks, () => ({ task_code: rows.taskCodes[1]! }));
     const snapshotTask = changesOf(Tasks, () => ({ task_code: rows.taskCodes[3]! }));
@@ -262,6 +280,7 @@ describe('payment: rows that miss one condition', () => {
 
     const released = lock({ lock_status: 'RELEASED' });
     const reserved = lock({ lock_status: 'RESERVED' });
+    // After each change in these lists, the row no longer applies to the bill or its order.
     const freeMonths = [
       released,
       lock({ platform_station_id: OTHER }),
@@ -291,6 +310,7 @@ describe('payment: rows that miss one condition', () => {
       billYearMonth: MONTH,
     });
     const rowRange = () => ({ pushId: rows.pushId, firstRowNo: 1, lastRowNo: 1 });
+    /** The selection as a revision of the order, for which the locks of version 1 are no obstacle. */
     const selecting = () => ({ ...rows, ownLocks: { paymentOrderId: submit.orderId, dataVersion: '1' } });
     const reservable = (tx: Transaction) => listReservableBills(tx, rows.sessionId, [rows.platformStationId]);
     const isSelected = async (tx: Transaction) => (await countSelection(tx, rows.sessionId)).selected === 1;
@@ -315,6 +335,7 @@ describe('payment: rows that miss one condition', () => {
         '0.40',
       );
       const ofBill = { partner_bill_id: rows.billId } satisfies Columns<typeof Differences>;
+      // Verify the bill, and connect its difference, snapshot, lock and task with it. Only these changes are committed.
       await world.store.transaction(
         'test',
         all(
@@ -360,6 +381,7 @@ describe('payment: rows that miss one condition', () => {
       }
     }
 
+    /** Turns a check that throws a refusal into a query for `expectFound`. */
     const isAllowed = (check: (tx: Transaction) => Promise<unknown>) => (tx: Transaction) =>
       check(tx).then(
         () => true,
@@ -382,6 +404,7 @@ describe('payment: rows that miss one condition', () => {
       );
       await expectFound((tx) => listLockedMonths(tx, [rowRange()]), {
         ...cases,
+        // A lock matters only to a push that is newer than the stored bill.
         given: push({ accept_no: 2 }),
       });
       await expectFound(async (tx) => {
@@ -392,6 +415,7 @@ describe('payment: rows that miss one condition', () => {
 
     it('DEC-4 DEC-19 a lock stops only a pushed row that would be written', async () => {
       const locked = (tx: Transaction) => listLockedMonths(tx, [rowRange()]);
+      // The push has number 5, so it would not overwrite a bill of push 6, unless that is a different bill.
       const later = bill({ accept_no: 6 });
       await expectFound(locked, {
         given: all(push({ accept_no: 5 }), pushedRow({ data_version: 3 })),
@@ -403,6 +427,7 @@ describe('payment: rows that miss one condition', () => {
         ],
         misses: [later, pushedRow({ accepted: 0 }), pushedRow({ row_no: 2 }), ...otherMappings],
       });
+      // If the partner sends versions, they decide first, and the number of the push only between equal versions.
       await expectFound(locked, {
         given: all(
           partner({ versioned: 1 }),
@@ -435,6 +460,7 @@ describe('payment: rows that miss one condition', () => {
             snapshot({ deduction_amount: '0.01' }),
             snapshot({ pre_rent_check_result: 'FAIL' }),
             snapshot({ partner_bill_id: null }),
+            // The month was paid to another partner.
             orderBill({ partner_org_id: OTHER }),
           ],
         },
@@ -453,6 +479,7 @@ describe('payment: rows that miss one condition', () => {
           await selectHeld(tx, rows.sessionId, selecting().ownLocks);
           return isSelected(tx);
         },
+        // `given` takes the bill out of the selection first.
         { given: selected({ session_id: OTHER }), hits: [reserved], misses: [released, ...foreignLocks] },
       ));
 
@@ -508,6 +535,7 @@ describe('payment: rows that miss one condition', () => {
     });
 
     it('DEC-8 DEC-25 a verification notices each value that has changed since the clerk saw it', async () => {
+      // `shown` is a digest of the values that the clerk sees.
       const seen = await readAfter(unchanged, verifiable);
       await expectFound(async (tx) => (await verifiable(tx))!.shown === seen!.shown, {
         misses: [
@@ -640,6 +668,7 @@ describe('payment: rows that miss one condition', () => {
           ),
           stationTask({ stage: 'income-diff' }),
           stationTask({ stage: 'account-shard' }),
+          // Between two stages: the station is written, and its hand-over has no comparison task yet (id 0).
           all(stationTask({ status: TaskStatus.SUCCESS }), handover({ message_task_id: 0 })),
         ],
         misses: [
@@ -688,6 +717,8 @@ describe('payment: rows that miss one condition', () => {
     });
 
     it('PAY-8 DEC-11 one cent to another partner blocks the month, unless a valid approval covers both amounts to the cent', () => {
+      // With `given`, the 0.40 were paid to another partner. The approval covers these 0.40 and a bill of 1.00; it is
+      // valid while it has a `live_bill_id`. Each of the `hits` blocks the month.
       const approved = approval({ live_bill_id: rows.billId, paid_to_others: '0.40' });
       return expectFound(async (tx) => Number((await reservable(tx))[0]!.paidToOther), {
         given: orderBill({ partner_org_id: OTHER }),
@@ -699,6 +730,7 @@ describe('payment: rows that miss one condition', () => {
         ],
         misses: [
           approved,
+          // 3.00 - 1.00 - 1.00 is still the approved amount.
           all(approved, bill({ rent: '3.00', deduction_amount: '1.00', freeze_amount: '1.00' })),
           orderBill(ofPartner()),
           orderBill({ platform_station_id: OTHER }),
@@ -785,6 +817,7 @@ describe('payment: rows that miss one condition', () => {
     });
 
     it('DEC-13 DEC-27 LCK-3 LCK-27 the paid amount must fit the reason of a release to the cent', async () => {
+      // Each case: the reason, a payment of the bill of 1.00 that fits it, and payments that do not.
       for (const [reason, fitting, others] of [
         ['PAYMENT_SUCCESS', '1.00', ['0.99']],
         ['PARTIAL_PAYMENT', '0.01', ['0.00', '1.00']],
@@ -842,6 +875,7 @@ describe('payment: rows that miss one condition', () => {
         },
       );
       const mayAudit = isAllowed(async (tx) => requireSecondPerson(tx, await orderOf(tx), person));
+      // Lin may not audit after the `hits`, and may audit after the `misses`.
       await expectFound(async (tx) => !(await mayAudit(tx)), {
         hits: [order({ create_user_id: 'Wang', current_publish_version: 2 })],
         misses: [
@@ -898,6 +932,7 @@ describe('payment: rows that miss one condition', () => {
     await cancelOpenPhases(store, own.versionId);
     const statuses = async ({ versionId }: MadeSubmit) =>
       (await listBatches(store, versionId)).map((batch) => batch.batchStatus);
+    // The phases are BUILD, PUBLISH, LOCK_ACTIVATE, AUDIT_PLAN and LOCK_RELEASE.
     expect(await statuses(own)).to.deep.equal(['DONE', 'CANCELLED', 'CANCELLED', 'CANCELLED', 'INIT']);
     expect(await statuses(other)).to.deep.equal(Array(5).fill('INIT'));
   });
@@ -916,6 +951,7 @@ describe('payment: rows that miss one condition', () => {
     expect(attempts).to.deep.equal([3, 3, 8, 8]);
   });
 
+  /** Each test has a new order whose version 2 is published, but has no bills and no audit result yet. */
   describe('results for the second version of an order', () => {
     const BANK = { name: 'bank', isProgram: true };
     let submit: MadeSubmit;
@@ -929,6 +965,7 @@ describe('payment: rows that miss one condition', () => {
     });
     const makeBill = async () => (await makeBillWithLock(world.store, submit)).orderBillId;
     const published = () => getPublishedVersion(world.store, submit.orderId, BANK);
+    /** The parsed rows of a file, whose row 1 has the headings. A row without a `paymentResult` reports a payment. */
     const fileOf = (rows: Partial<ResultFileRow>[]): ResultFileRow[] =>
       rows.map((row, at) => ({
         rowNo: at + 2,
@@ -945,6 +982,7 @@ describe('payment: rows that miss one condition', () => {
 
     it('PAY-10 each row of a long file gets its receipt, and a repeated bill is found 1,000 rows later', async () => {
       const [first, last] = [await makeBill(), await makeBill()];
+      // Row 2 has the first bill, and row 1002 repeats it. Row 1003 has the last bill, with leading zeros.
       const file = fileOf(
         [first, ...Array(999).fill(null), first, `00${last}`].map((orderBillId) => ({ orderBillId })),
       );
@@ -979,6 +1017,7 @@ describe('payment: rows that miss one condition', () => {
       ]);
     });
 
+    /** Records one result. Returns the answers, or the code of the refusal. */
     const record = (result: PaymentResult, requester = BANK, paymentOrderVersionId = submit.versionId) =>
       takePaymentResults(
         world.store,
@@ -1048,6 +1087,7 @@ describe('payment: rows that miss one condition', () => {
 
     it('PAY-10 all rows of a file are recorded, although they do not fit into one transaction', async () => {
       const { store } = world;
+      // One transaction records 500 rows. The file pays 501 × 100.00.
       const locks = await readLocks(store, await makeLocks(store, submit, 501));
       // Each order bill gets the id of its platform station.
       const ids = locks.map((lock) => lock.platformStationId);

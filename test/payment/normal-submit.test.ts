@@ -1,6 +1,9 @@
 /**
  * The normal course of a payment submit, through HTTP and the real stages: bills are selected, a version is built and
  * published, its locks are activated, and its audit is planned.
+ *
+ * The partner has 3 stations × 2 months = 6 verified bills. Each bill has 110.00 to pay (rent 120.00 - deduction
+ * 10.00). `submitAll` selects and submits them, and `world.settle` runs the tasks that follow.
  */
 import { expect } from 'chai';
 import {

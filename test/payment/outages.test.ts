@@ -1,6 +1,9 @@
 /**
  * One table refuses writes for five minutes while a stage is working, and then accepts them again. No task fails
  * permanently, and all work completes automatically (ENG-13).
+ *
+ * The time is simulated by moving the start of the outage back. `world.turn` runs the due work of one stage.
+ * `makePaidRoofs` creates a partner with two payable bills.
  */
 
 import { expect } from 'chai';
@@ -37,6 +40,7 @@ describe('payment: one table refuses writes for five minutes', () => {
     await assertNoFindings(world.store);
   });
 
+  /** Runs `turn` again and again while the table refuses writes, and expects that no task has failed permanently. */
   async function outage(
     { table, ...refusal }: Refusal & { table: string },
     partnerOrgId: string,
@@ -45,7 +49,7 @@ describe('payment: one table refuses writes for five minutes', () => {
     await refuseWrites(world.store, table, refusal);
     for (let round = 0; round < ROUNDS; round++) {
       await turn();
-      await pass(partnerOrgId, OUTAGE_S / ROUNDS);
+      await passTime(partnerOrgId, OUTAGE_S / ROUNDS);
     }
     const failed = await countTasks(world.store, {
       partnerOrgId,
@@ -57,13 +61,14 @@ describe('payment: one table refuses writes for five minutes', () => {
   }
 
   /** Lets time pass, and makes the waiting tasks due. */
-  const pass = (partnerOrgId: string, seconds: number) =>
+  const passTime = (partnerOrgId: string, seconds: number) =>
     changeTasks(
       world.store,
       { partnerOrgId, status: [TaskStatus.PENDING, TaskStatus.FAILED] },
       { nextExecuteTime: sql`NOW(3)`, outageSince: sql`${Tasks.outageSince} - INTERVAL ${seconds} SECOND` },
     );
 
+  /** The stages of a push in their order, each with a table that it writes. */
   const CHAIN: readonly [StageName, string][] = [
     ['bill-station', 'fi_customer_bill_partner'],
     ['income-diff', 'fi_monthly_income_difference'],
@@ -85,6 +90,7 @@ describe('payment: one table refuses writes for five minutes', () => {
           await world.turn(earlier, partnerOrgId);
         await outage({ table, ...refusal }, partnerOrgId, () => world.turn(stage, partnerOrgId));
         await world.stages.turnsUpTo('bill-snapshot', partnerOrgId);
+        // NO_SNAPSHOT is the normal last place of a bill whose month was never opened for payment.
         expect(await placesByRow(world.store, pushId)).to.deep.equal(Array(3).fill('NO_SNAPSHOT'));
       });
 

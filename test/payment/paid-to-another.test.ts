@@ -1,5 +1,11 @@
 /**
  * If a month of a roof was paid to one partner, it is not paid to another partner unless a person approves it (PAY-8).
+ *
+ * In each test, two partners (`first`, `second`) have a verified, unpaid bill for the same platform station and January
+ * 2026. Each bill has 110.00 to pay (rent 120.00 - deduction 10.00). Both mappings begin in 2010-01 and have no end.
+ * `submitAll` only submits an order; `payAll` also publishes and pays it, by default in full. No worker runs by itself:
+ * `world.step` runs one transaction of a stage, `world.turn` all its due work, and `world.settle` all due work of
+ * submits, releases, accounts and snapshots.
  */
 import { expect } from 'chai';
 import { rules } from '../../src/invariants/all.ts';
@@ -27,8 +33,8 @@ import {
 } from '../support/payments.ts';
 import { DoublePaymentApprovals, Guards, Mappings, PartnerBills, Versions } from '../support/tables.ts';
 
-const f = alias(PaymentFact, 'f');
-const o = alias(OrderBill, 'o');
+const fact = alias(PaymentFact, 'f');
+const orderBill = alias(OrderBill, 'o');
 
 const REASON = 'MONTH_PAID_TO_OTHER_PARTNER';
 
@@ -48,26 +54,26 @@ describe('payment: a month that was paid to another partner', () => {
 
   const selectionOf = async (sessionId: string) =>
     (await world.plane.ask('GET', `/payment-sessions/${sessionId}`)).body.selection;
-  const nameBill = async (roofs: PaidRoofs) => {
+  const selectById = async (roofs: PaidRoofs) => {
     const session = await openSession(world, roofs);
     return world.plane.ask('POST', `/payment-sessions/${session.id}/bills`, {
       partnerBillIds: [roofs.bills[0]!.partnerBillId],
     });
   };
-  const chooseAll = async (roofs: PaidRoofs): Promise<number> => {
+  const countSelectedByFilter = async (roofs: PaidRoofs): Promise<number> => {
     const session = await openSession(world, roofs);
     await ask(world, `/payment-sessions/${session.id}/bills`);
     return (await selectionOf(session.id)).chosen;
   };
-  const isRefused = async (roofs: PaidRoofs) => {
-    expect(await chooseAll(roofs), 'chosen by month').to.equal(0);
-    const { status, body } = await nameBill(roofs);
+  const expectRefused = async (roofs: PaidRoofs) => {
+    expect(await countSelectedByFilter(roofs), 'chosen by month').to.equal(0);
+    const { status, body } = await selectById(roofs);
     expect([status, body.code]).to.deep.equal([422, 'BILLS_NOT_SELECTABLE']);
     expect(body.faults).to.deep.equal([{ partnerBillId: roofs.bills[0]!.partnerBillId, reason: REASON }]);
   };
-  const isSelectable = async (roofs: PaidRoofs) => {
-    expect(await chooseAll(roofs), 'chosen by month').to.equal(1);
-    expect((await nameBill(roofs)).status).to.equal(200);
+  const expectSelectable = async (roofs: PaidRoofs) => {
+    expect(await countSelectedByFilter(roofs), 'chosen by month').to.equal(1);
+    expect((await selectById(roofs)).status).to.equal(200);
   };
   const reverse = (submit: OpenSubmit, eventId: string) =>
     ask(world, `/payment-orders/${submit.orderId}/payment-results`, {
@@ -84,24 +90,24 @@ describe('payment: a month that was paid to another partner', () => {
 
   describe('selection', () => {
     it('PAY-8 DEC-11 the same month of another partner is refused, with a filter and by id', async () => {
-      await isSelectable(second);
+      await expectSelectable(second);
       await payAll(world, first);
-      await isRefused(second);
+      await expectRefused(second);
     });
 
     it('PAY-8 a partial payment counts, too; only the partner that got it can be paid the remainder', async () => {
       await payAll(world, first, '30.00');
-      await isRefused(second);
-      await isSelectable(first);
+      await expectRefused(second);
+      await expectSelectable(first);
     });
 
     it('PAY-8 a reversed payment does not count any more', async () => {
       const { submit, eventIds } = await payAll(world, first);
       await reverse(submit, eventIds[0]!);
-      await isSelectable(second);
+      await expectSelectable(second);
       await payAll(world, second);
       await world.settle(first.partnerOrgId);
-      await isRefused(first);
+      await expectRefused(first);
     });
 
     it('PAY-8 a payment counts after the mapping of the first partner has ended, but only for its month', async () => {
@@ -110,13 +116,13 @@ describe('payment: a month that was paid to another partner', () => {
         `UPDATE ${Mappings} SET ${Mappings.activeToMonth} = ? WHERE ${Mappings.partnerOrgId} = ?`,
         ['2025-12', first.partnerOrgId],
       );
-      await isRefused(second);
+      await expectRefused(second);
       const { platformStationId } = first.bills[0]!;
       const later = await makePaidRoofs(world, {
         platformStationIds: [platformStationId],
         months: ['2026-02'],
       });
-      await isSelectable(later);
+      await expectSelectable(later);
     });
   });
 
@@ -128,6 +134,7 @@ describe('payment: a month that was paid to another partner', () => {
       });
     const withdraw = (id: string) =>
       world.plane.ask('POST', `/double-payment-approvals/${id}/withdraw`, { reason: 'It was a mistake' });
+    /** Freezes a part of the second partner's bill, which lowers its 110.00 by this amount. */
     const setFreeze = (freeze: string) =>
       world.store.changeExactly(
         1,
@@ -152,7 +159,7 @@ describe('payment: a month that was paid to another partner', () => {
         createdBy: 'admin-token',
         paymentOrderId: null,
       });
-      await isSelectable(second);
+      await expectSelectable(second);
       const { submit } = await payAll(world, second);
       const list = await world.plane.ask(
         'GET',
@@ -181,12 +188,12 @@ describe('payment: a month that was paid to another partner', () => {
       const { body: old } = await approve(second);
       expect(old.amount).to.equal('100.00');
       await setFreeze('20.00');
-      await isSelectable(second);
+      await expectSelectable(second);
       await setFreeze('0.00');
-      await isRefused(second);
+      await expectRefused(second);
       const again = await approve(second);
       expect([again.status, again.body.amount]).to.deep.equal([201, '110.00']);
-      await isSelectable(second);
+      await expectSelectable(second);
       const { body } = await world.plane.ask(
         'GET',
         `/double-payment-approvals?partnerBillId=${second.bills[0]!.partnerBillId}`,
@@ -198,6 +205,7 @@ describe('payment: a month that was paid to another partner', () => {
       const { submit, eventIds } = await payAll(world, first);
       await approve(second);
       await setFreeze('0.01');
+      // 200 returns the existing approval; a new one would be 201.
       expect((await approve(second)).status).to.equal(200);
       expect((await approve(second, ' ')).status).to.equal(400);
       await reverse(submit, eventIds[0]!);
@@ -207,12 +215,12 @@ describe('payment: a month that was paid to another partner', () => {
     it('PAY-8 an approval does not cover later payments to other partners', async () => {
       await payAll(world, first, '30.00');
       await approve(second);
-      await isSelectable(second);
+      await expectSelectable(second);
       await payAll(world, first, '80.00');
-      await isRefused(second);
+      await expectRefused(second);
       const { status, body } = await approve(second);
       expect([status, body.paidToOthers]).to.deep.equal([201, '110.00']);
-      await isSelectable(second);
+      await expectSelectable(second);
     });
 
     it('PAY-8 a repeated approval changes nothing; a bill that needs no approval cannot be approved', async () => {
@@ -336,9 +344,9 @@ describe('payment: a month that was paid to another partner', () => {
       await world.settle(second.partnerOrgId);
       expect((await selectionOf(theirs.sessionId)).dropped).to.deep.equal([{ reason: REASON, bills: 1 }]);
       const paid = await world.store.many(
-        `SELECT ${f.id} FROM ${f}
-           JOIN ${o} ON ${o.id} = ${f.orderBillId}
-          WHERE ${o.platformStationId} = ? AND ${o.billYearMonth} = ?`,
+        `SELECT ${fact.id} FROM ${fact}
+           JOIN ${orderBill} ON ${orderBill.id} = ${fact.orderBillId}
+          WHERE ${orderBill.platformStationId} = ? AND ${orderBill.billYearMonth} = ?`,
         [first.bills[0]!.platformStationId, JANUARY],
       );
       expect(paid).to.have.length(1);
@@ -414,7 +422,7 @@ describe('payment: a month that was paid to another partner', () => {
     const { store } = world;
     await payAll(world, first);
     const { partnerBillId, platformStationId } = second.bills[0]!;
-    // Locking a guard creates its row.
+    // Locking a guard creates its row. So if there is a row to delete, the guard was locked since the last deletion.
     const removeGuard = () =>
       store.change(`DELETE FROM ${Guards} WHERE ${Guards.platformStationId} = ?`, [platformStationId]);
     await removeGuard();

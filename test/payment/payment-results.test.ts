@@ -1,6 +1,14 @@
 /**
  * Payment results, through HTTP: payment facts, releases, refreshes, repeated requests, reversals and every refusal
  * (PAY-6, DEC-13, DEC-26).
+ *
+ * `arrange` publishes an order of three stations with one bill each. Each bill has 110.00 to pay (rent 120.00 -
+ * deduction 10.00). `paid` and `failed` build a result for the bill with an index from 0 to 2, `reversed` for an
+ * earlier payment, each with a new event id. `send` posts results.
+ *
+ * A result only requests the release of its lock, so the bill stays locked until the test runs that work. No worker
+ * runs by itself: `world.step` runs one transaction of a stage, `world.turn` all its due work, and `world.settle` all
+ * due work of submits, releases, accounts and snapshots.
  */
 
 import { expect } from 'chai';
@@ -30,11 +38,11 @@ import {
 } from '../support/tables.ts';
 import { countTasks, getTask, makeTasksDue } from '../support/tasks.ts';
 
-const a = alias(PartnerAccount, 'a');
-const b = alias(PartnerBill, 'b');
-const d = alias(IncomeDifference, 'd');
-const o = alias(PlatformBill, 'o');
-const s = alias(BillSnapshot, 's');
+const account = alias(PartnerAccount, 'a');
+const bill = alias(PartnerBill, 'b');
+const diff = alias(IncomeDifference, 'd');
+const ourBill = alias(PlatformBill, 'o');
+const snapshot = alias(BillSnapshot, 's');
 
 const PAID_TIME = '2026-02-01T08:00:00.000Z';
 
@@ -55,20 +63,20 @@ describe('payment: results of payments', () => {
   };
 
   let lastEvent = 0;
-  const event = () => `event-${++lastEvent}`;
-  const paid = (index: number, amount: string, eventId = event()) => ({
+  const nextEventId = () => `event-${++lastEvent}`;
+  const paid = (index: number, amount: string, eventId = nextEventId()) => ({
     eventId,
     outcome: 'PAID',
     orderBillId: orderBills[index]!,
     amount,
     paidTime: PAID_TIME,
   });
-  const failed = (index: number, eventId = event()) => ({
+  const failed = (index: number, eventId = nextEventId()) => ({
     eventId,
     outcome: 'FAILED',
     orderBillId: orderBills[index]!,
   });
-  const reversed = (reversedEventId: string, eventId = event()) => ({
+  const reversed = (reversedEventId: string, eventId = nextEventId()) => ({
     eventId,
     outcome: 'REVERSED',
     reversedEventId,
@@ -79,7 +87,7 @@ describe('payment: results of payments', () => {
       paymentOrderVersionId: versionId,
       results,
     });
-  const refused = async (answer: ReturnType<typeof send>, status: number, code: string) => {
+  const expectRefused = async (answer: ReturnType<typeof send>, status: number, code: string) => {
     const { status: got, body } = await answer;
     expect([got, body.code]).to.deep.equal([status, code]);
   };
@@ -99,25 +107,26 @@ describe('payment: results of payments', () => {
          FROM ${PaymentFacts} WHERE ${PaymentFacts.paymentOrderId} = ? ORDER BY ${PaymentFacts.id}`,
       [submit.orderId],
     );
+  /** For each lock of the order: why it was released, or its status if it is still live. */
   const lockReasons = async () =>
     (await locksOf(world.store, submit.orderId)).map((lock) => lock.releaseReason ?? lock.lockStatus);
   /**
-   * Returns the payment status and amounts that are stored with the bill on both sides, its difference, account and
-   * snapshot.
+   * Returns "<status> <paid> <payable>" of five rows: the partner's bill, the difference, our bill, the partner's
+   * account (which has no status), and the snapshot.
    */
   const projection = async (index: number) => {
     const { partnerBillId } = roofs.bills[index]!;
     const rows = await world.store.many<{ status: string; paid: string; payable: string }>(
-      `SELECT ${b.paymentStatus} status, ${b.paidAmount} paid, ${b.currentPayable} payable FROM ${b}
-        WHERE ${b.id} = ?
-       UNION ALL SELECT ${d.paymentStatus}, ${d.paidAmount}, ${d.currentPayable} FROM ${d}
-        WHERE ${d.partnerBillId} = ?
-       UNION ALL SELECT ${o.paymentStatus}, ${o.paidAmount}, ${o.currentPayable} FROM ${o}
-         JOIN ${d} ON ${d.platformBillId} = ${o.id} WHERE ${d.partnerBillId} = ?
-       UNION ALL SELECT 'account', ${a.totalPaid}, ${a.totalPayable} FROM ${a}
-         JOIN ${b} ON ${b.customerAccountId} = ${a.id} WHERE ${b.id} = ?
-       UNION ALL SELECT ${s.paymentStatus}, ${s.paidAmount}, ${s.currentPayable}
-         FROM ${s} WHERE ${s.partnerBillId} = ?`,
+      `SELECT ${bill.paymentStatus} status, ${bill.paidAmount} paid, ${bill.currentPayable} payable FROM ${bill}
+        WHERE ${bill.id} = ?
+       UNION ALL SELECT ${diff.paymentStatus}, ${diff.paidAmount}, ${diff.currentPayable} FROM ${diff}
+        WHERE ${diff.partnerBillId} = ?
+       UNION ALL SELECT ${ourBill.paymentStatus}, ${ourBill.paidAmount}, ${ourBill.currentPayable} FROM ${ourBill}
+         JOIN ${diff} ON ${diff.platformBillId} = ${ourBill.id} WHERE ${diff.partnerBillId} = ?
+       UNION ALL SELECT 'account', ${account.totalPaid}, ${account.totalPayable} FROM ${account}
+         JOIN ${bill} ON ${bill.customerAccountId} = ${account.id} WHERE ${bill.id} = ?
+       UNION ALL SELECT ${snapshot.paymentStatus}, ${snapshot.paidAmount}, ${snapshot.currentPayable}
+         FROM ${snapshot} WHERE ${snapshot.partnerBillId} = ?`,
       Array(5).fill(partnerBillId),
     );
     return rows.map(({ status, paid: sum, payable }) => `${status} ${sum} ${payable}`);
@@ -172,7 +181,7 @@ describe('payment: results of payments', () => {
     it('DEC-13 a recorded payment cannot be reported as failed; if the bank returned the money, it is reversed', async () => {
       const payment = paid(0, '110.00');
       await send([payment]);
-      await refused(send([failed(0)]), 409, 'ALREADY_PAID');
+      await expectRefused(send([failed(0)]), 409, 'ALREADY_PAID');
       expect((await send([reversed(payment.eventId)])).status).to.equal(200);
       expect((await send([failed(0)])).status).to.equal(200);
     });
@@ -182,9 +191,9 @@ describe('payment: results of payments', () => {
         paid(0, '0.01'),
         { ...failed(1), reason: 'account closed', failedTime: '2026-02-03T08:00:00+08:00' },
       ]);
-      await refused(send([failed(0)]), 409, 'ALREADY_PAID');
-      await refused(send([paid(0, '109.99')]), 409, 'ALREADY_PAID_IN_PART');
-      await refused(send([{ ...paid(2, '1.00'), paidTime: undefined }]), 400, 'MALFORMED_BODY');
+      await expectRefused(send([failed(0)]), 409, 'ALREADY_PAID');
+      await expectRefused(send([paid(0, '109.99')]), 409, 'ALREADY_PAID_IN_PART');
+      await expectRefused(send([{ ...paid(2, '1.00'), paidTime: undefined }]), 400, 'MALFORMED_BODY');
       const failure = await world.store.one(
         `SELECT ${PaymentFailures.orderBillId} orderBillId, ${PaymentFailures.partnerBillId} partnerBillId,
                 ${PaymentFailures.reason}, ${PaymentFailures.failedTime} time
@@ -257,6 +266,7 @@ describe('payment: results of payments', () => {
     });
 
     it('LCK-3 an operator can request the release of bills with such a result, and of no other bill', async () => {
+      /** Returns 202 for a new release task, 200 for an existing one, and 409 for a refusal. */
       const release = async (lockReleaseReason: string, indexes: readonly number[]) =>
         (
           await world.plane.ask('POST', '/lock-releases', {
@@ -309,6 +319,7 @@ describe('payment: results of payments', () => {
     it('DEC-17 DEC-26 PAY-6 in a repeated event, the amount can have another form, such as text or a number', async () => {
       const result = paid(0, '30.00');
       const first = await send([result]);
+      // The amount replaces 'HERE' in the JSON text, because `JSON.stringify` cannot write a number as 30.0.
       for (const text of ['"30"', '"030.0"', '30', '30.0', '30.00']) {
         const body = JSON.stringify({
           paymentOrderVersionId: submit.versionId,
@@ -332,9 +343,9 @@ describe('payment: results of payments', () => {
     it('DEC-26 PAY-6 the same event id with other content is refused', async () => {
       const result = paid(0, '30.00');
       await send([result]);
-      await refused(send([{ ...result, paidTime: '2026-02-02T08:00:00.000Z' }]), 409, 'EVENT_CONFLICT');
-      await refused(send([{ ...result, amount: '31.00' }]), 409, 'EVENT_CONFLICT');
-      await refused(send([{ ...result, orderBillId: orderBills[1] }]), 409, 'EVENT_CONFLICT');
+      await expectRefused(send([{ ...result, paidTime: '2026-02-02T08:00:00.000Z' }]), 409, 'EVENT_CONFLICT');
+      await expectRefused(send([{ ...result, amount: '31.00' }]), 409, 'EVENT_CONFLICT');
+      await expectRefused(send([{ ...result, orderBillId: orderBills[1] }]), 409, 'EVENT_CONFLICT');
     });
 
     it('DEC-26 PAY-6 the same event id for another order is refused', async () => {
@@ -342,7 +353,7 @@ describe('payment: results of payments', () => {
       await send([result]);
       const other = await otherOrder();
       const elsewhere = { ...result, orderBillId: other.orderBillId };
-      await refused(send([elsewhere], other.versionId, other.orderId), 409, 'EVENT_CONFLICT');
+      await expectRefused(send([elsewhere], other.versionId, other.orderId), 409, 'EVENT_CONFLICT');
     });
 
     it('DEC-26 PAY-6 the same event sent ten times at the same time is one payment', async () => {
@@ -380,7 +391,7 @@ describe('payment: results of payments', () => {
       const payment = paid(0, '30.00');
       await send([payment]);
       const audit = await world.plane.ask('POST', `/payment-orders/${submit.orderId}/audit-results`, {
-        eventId: event(),
+        eventId: nextEventId(),
         paymentOrderVersionId: submit.versionId,
         result: 'APPROVED',
         unqualifiedBills: [{ orderBillId: payment.orderBillId, reason: 'wrong roof' }],
@@ -442,7 +453,7 @@ describe('payment: results of payments', () => {
       await send([reversed(payment.eventId)]);
       const { status, body } = await send([paid(0, '110.00')]);
       expect([status, body.results?.[0].paidAmount]).to.deep.equal([200, '110.00']);
-      await refused(send([paid(0, '0.01')]), 422, 'MORE_THAN_THE_BILL');
+      await expectRefused(send([paid(0, '0.01')]), 422, 'MORE_THAN_THE_BILL');
     });
 
     it('DEC-13 a payment can be reversed only once', async () => {
@@ -451,26 +462,27 @@ describe('payment: results of payments', () => {
       const back = reversed(payment.eventId);
       const first = await send([back]);
       expect((await send([back])).body).to.deep.equal(first.body);
-      await refused(send([reversed(payment.eventId)]), 409, 'ALREADY_REVERSED');
+      await expectRefused(send([reversed(payment.eventId)]), 409, 'ALREADY_REVERSED');
     });
 
     it('DEC-13 only payments of this order can be reversed, and reversals cannot', async () => {
-      await refused(send([reversed('never-came')]), 409, 'NO_SUCH_PAYMENT');
+      await expectRefused(send([reversed('never-came')]), 409, 'NO_SUCH_PAYMENT');
       const payment = paid(0, '30.00');
       await send([payment]);
       const other = await otherOrder();
-      await refused(
+      await expectRefused(
         send([reversed(payment.eventId)], other.versionId, other.orderId),
         409,
         'NO_SUCH_PAYMENT',
       );
       const back = reversed(payment.eventId);
       await send([back]);
-      await refused(send([reversed(back.eventId)]), 409, 'NO_SUCH_PAYMENT');
+      await expectRefused(send([reversed(back.eventId)]), 409, 'NO_SUCH_PAYMENT');
     });
   });
 
   describe('refused without any effect', () => {
+    // These tests share one order, because a refused request changes nothing.
     before(arrange);
 
     afterEach(async () => {
@@ -478,9 +490,10 @@ describe('payment: results of payments', () => {
     });
 
     it('DEC-13 more than the amount of the bill is refused', () =>
-      refused(send([paid(1, '1.00'), paid(0, '110.01')]), 422, 'MORE_THAN_THE_BILL'));
+      expectRefused(send([paid(1, '1.00'), paid(0, '110.01')]), 422, 'MORE_THAN_THE_BILL'));
     it('DEC-13 an amount of 0 is refused', () =>
-      refused(send([paid(0, '0.00')]), 422, 'AMOUNT_NOT_POSITIVE'));
+      expectRefused(send([paid(0, '0.00')]), 422, 'AMOUNT_NOT_POSITIVE'));
+    // Raw JSON values, which replace 'HERE' in the text of the body.
     for (const text of [
       '"1e2"',
       '1e2',
@@ -509,25 +522,26 @@ describe('payment: results of payments', () => {
           '/results/0/amount',
         ]);
       });
-    it('DEC-13 a negative amount is refused', () => refused(send([paid(0, '-1.00')]), 400, 'MALFORMED_BODY'));
+    it('DEC-13 a negative amount is refused', () =>
+      expectRefused(send([paid(0, '-1.00')]), 400, 'MALFORMED_BODY'));
     it('DEC-26 the same order bill twice in one request is refused', () =>
-      refused(send([paid(0, '1.00'), failed(0)]), 422, 'ORDER_BILL_TWICE'));
+      expectRefused(send([paid(0, '1.00'), failed(0)]), 422, 'ORDER_BILL_TWICE'));
     it('DEC-26 PAY-6 the same event twice in one request is refused', () =>
-      refused(send([paid(0, '1.00', 'twice'), paid(1, '1.00', 'twice')]), 400, 'MALFORMED_BODY'));
-    it('DEC-26 an order bill of another order is refused', () =>
-      refused(send([{ ...paid(0, '1.00'), orderBillId: '999999' }]), 409, 'OTHER_ORDER_BILL'));
+      expectRefused(send([paid(0, '1.00', 'twice'), paid(1, '1.00', 'twice')]), 400, 'MALFORMED_BODY'));
+    it('DEC-26 an unknown order bill is refused', () =>
+      expectRefused(send([{ ...paid(0, '1.00'), orderBillId: '999999' }]), 409, 'OTHER_ORDER_BILL'));
     it('DEC-26 an order bill that belongs to another order is refused', async () => {
       const { orderBillId } = await otherOrder();
-      await refused(send([{ ...paid(0, '1.00'), orderBillId }]), 409, 'OTHER_ORDER_BILL');
+      await expectRefused(send([{ ...paid(0, '1.00'), orderBillId }]), 409, 'OTHER_ORDER_BILL');
     });
-    it('DEC-26 a version of another order is refused', () =>
-      refused(send([paid(0, '1.00')], '999999'), 409, 'OTHER_VERSION'));
+    it('DEC-26 an unknown version is refused', () =>
+      expectRefused(send([paid(0, '1.00')], '999999'), 409, 'OTHER_VERSION'));
     it('DEC-26 a version that belongs to another order is refused', async () => {
       const { versionId } = await otherOrder();
-      await refused(send([paid(0, '1.00')], versionId), 409, 'OTHER_VERSION');
+      await expectRefused(send([paid(0, '1.00')], versionId), 409, 'OTHER_VERSION');
     });
     it('PAY-6 an unknown order is refused', () =>
-      refused(send([paid(0, '1.00')], submit.versionId, '999999'), 404, 'NO_SUCH_ORDER'));
+      expectRefused(send([paid(0, '1.00')], submit.versionId, '999999'), 404, 'NO_SUCH_ORDER'));
 
     it('DEC-13 DEC-26 a version that is not published yet is refused', async () => {
       const other = await makePaidRoofs(world, { stations: 1 });
@@ -535,7 +549,7 @@ describe('payment: results of payments', () => {
       await world.step('payment-submit', other.partnerOrgId);
       const [lock] = await locksOf(world.store, open.orderId);
       const result = { ...paid(0, '1.00'), orderBillId: lock!.orderBillId };
-      await refused(send([result], open.versionId, open.orderId), 409, 'OTHER_VERSION');
+      await expectRefused(send([result], open.versionId, open.orderId), 409, 'OTHER_VERSION');
     });
 
     describe('after a change of the order', () => {
@@ -545,7 +559,7 @@ describe('payment: results of payments', () => {
         await send([failed(0)]);
         await world.settle(roofs.partnerOrgId);
         for (const result of [paid(0, '1.00'), failed(0)])
-          await refused(send([paid(1, '1.00'), result]), 409, 'BILL_NOT_LOCKED');
+          await expectRefused(send([paid(1, '1.00'), result]), 409, 'BILL_NOT_LOCKED');
       });
 
       for (const column of [`${Locks.sessionId}`, `${Locks.submitAttempt}`, `${Locks.dataVersion}`])
@@ -554,7 +568,7 @@ describe('payment: results of payments', () => {
             `UPDATE ${Locks} SET ${column} = ${column} + 7 WHERE ${Locks.orderBillId} = ?`,
             [orderBills[0]!],
           );
-          await refused(send([paid(0, '1.00')]), 409, 'BILL_NOT_LOCKED');
+          await expectRefused(send([paid(0, '1.00')]), 409, 'BILL_NOT_LOCKED');
         });
 
       it('DEC-13 DEC-26 the earlier version is refused after a later one was published', async () => {
@@ -562,8 +576,8 @@ describe('payment: results of payments', () => {
           session: { mode: 'REVISE', paymentOrderId: submit.orderId },
         });
         await world.settle(roofs.partnerOrgId);
-        await refused(send([paid(0, '1.00')]), 409, 'OTHER_VERSION');
-        await refused(send([paid(0, '1.00')], again.versionId), 409, 'BILL_NOT_LOCKED');
+        await expectRefused(send([paid(0, '1.00')]), 409, 'OTHER_VERSION');
+        await expectRefused(send([paid(0, '1.00')], again.versionId), 409, 'BILL_NOT_LOCKED');
       });
     });
   });

@@ -1,5 +1,11 @@
 /**
  * A bill with a deduction is paid only after its pre-rent check, whatever the reason for a missing check is (ACC-16).
+ *
+ * The check passes if a station's pre-rent covers its deduction. `makePaidRoofs` creates a partner with verified bills
+ * of which nothing is paid yet: by default two stations with one bill each for January 2026. Each bill has 110.00 to
+ * pay (rent 120.00 - deduction 10.00). Its default pre-rent is 100.00. No worker runs by itself: `world.settle` runs
+ * all due work of submits, releases, accounts and snapshots. The whole database is inspected after the last test, so a
+ * test that damages rows repairs them at its end.
  */
 
 import { expect } from 'chai';
@@ -26,7 +32,7 @@ import { Differences, type Partners, type PushedRows, Snapshots } from '../suppo
 import { listTasks } from '../support/tasks.ts';
 import { assertNoFindings } from '../support/verify.ts';
 
-const d = alias(IncomeDifference, 'd');
+const diff = alias(IncomeDifference, 'd');
 
 /** Each bill has a deduction of 10.00. */
 const ENOUGH = { pre_rent: '10.00' } satisfies Columns<typeof PushedRows>;
@@ -44,8 +50,8 @@ describe('payment: pre-rent check', () => {
 
   const checksOf = (partnerOrgId: string) =>
     world.store.many<{ result: string | null; status: string; payable: string }>(
-      `SELECT ${d.preRentCheckResult} result, ${d.paymentStatus} status, ${d.currentPayable} payable
-         FROM ${d} WHERE ${d.partnerOrgId} = ? ORDER BY ${d.stationId}, ${d.shareMonth}`,
+      `SELECT ${diff.preRentCheckResult} result, ${diff.paymentStatus} status, ${diff.currentPayable} payable
+         FROM ${diff} WHERE ${diff.partnerOrgId} = ? ORDER BY ${diff.stationId}, ${diff.shareMonth}`,
       [partnerOrgId],
     );
   /**
@@ -58,6 +64,7 @@ describe('payment: pre-rent check', () => {
         WHERE ${Differences.partnerOrgId} = ?`,
       [partnerOrgId],
     );
+  /** Selects all bills of the partner by their ids, and returns the reason for each one that is refused. */
   const reasonsAgainst = async (roofs: Pick<PaidRoofs, 'partnerOrgId' | 'months'>) => {
     const session = await openSession(world, roofs);
     const partnerBillIds = (await listPushedBills(world.store, roofs.partnerOrgId)).map(
@@ -138,6 +145,7 @@ describe('payment: pre-rent check', () => {
 
     it('ACC-16 DEC-20 after a verification, if the bill has no result yet; an existing result is kept', async () => {
       const roofs = await makePaidRoofs(world, { verified: false, bill: TOO_LITTLE });
+      // Both bills would fail the check. The first gets a stored PASS, and the second no result.
       await world.store.change(
         `UPDATE ${Differences}
             SET ${Differences.preRentCheckResult} = IF(${Differences.stationId} = ?, 'PASS', NULL)
@@ -164,7 +172,7 @@ describe('payment: pre-rent check', () => {
   });
 
   describe('without a pre-rent check', () => {
-    it('ACC-16 a verified bill is PRE_RENT_NOT_CHECKED and not payable on all three tables until the refresh', async () => {
+    it('ACC-16 after the payment flow is enabled again, a verified bill cannot be selected until the refresh has made the check', async () => {
       const roofs = await makePaidRoofs(world, { stations: 1 });
       await forgetChecks(roofs.partnerOrgId);
       await setFlow(roofs.partnerOrgId, 'DISABLED');
@@ -207,6 +215,7 @@ describe('payment: pre-rent check', () => {
       expect((await stateOf(world.store, submit)).locks).to.deep.equal({ ACTIVE: 1 });
       const { body } = await world.plane.ask('GET', `/payment-sessions/${submit.sessionId}`);
       expect(body.selection.dropped).to.deep.equal([{ reason: 'PRE_RENT_NOT_CHECKED', bills: 1 }]);
+      // The refresh after this verdict makes the missing check again.
       await verify(world, [roofs.bills[0]!], 'UNQUALIFIED');
     });
 

@@ -1,6 +1,15 @@
 /**
  * Publishing a version, and the steps after it: in which states a version can be published and its order's pointer
  * moves (PAY-4), how locks are activated and taken over, in which steps, and which audit is planned (PAY-5).
+ *
+ * The "pointer" is the number of the order's published version. `makePaidRoofs` creates a partner with one payable bill
+ * of 110.00 for each station. `submitAll` opens a selection, selects all payable bills (or those of `selection`) and
+ * submits it, without building anything. `makeSubmit` and `makeOrder` insert rows directly instead.
+ *
+ * `steps(n)` runs n transactions of the submit, and `turn()` all that are due. The steps of a submit are: reserve the
+ * bills (one step, or one for each station with `batchSize: 1`), end the build, publish, activate the locks (also in
+ * groups), end the activation, plan the audit. So by default a version is BUILT after two steps and PUBLISHED after
+ * three. `RIPPS:<version id>:<phase>` is the code of a phase's task.
  */
 
 import { expect } from 'chai';
@@ -31,8 +40,8 @@ import { makeRelease } from '../support/release-world.ts';
 import { AuditPlans, Locks, Orders, Versions } from '../support/tables.ts';
 import { changeTasks, makeTasksDue, type TaskChanges } from '../support/tasks.ts';
 
-const l = alias(BillLock, 'l');
-const o = alias(OrderBill, 'o');
+const billLock = alias(BillLock, 'l');
+const orderBill = alias(OrderBill, 'o');
 
 describe('payment: publishing and activating', () => {
   let world: Payments;
@@ -97,6 +106,7 @@ describe('payment: publishing and activating', () => {
         expect(await versionStatus(world.store, versionId)).to.equal(status);
       });
 
+    // Each case: title, the order's columns before version 3 is published, and whether the pointer moves to 3.
     const orders: readonly [string, Record<string, string | number>, boolean][] = [
       ['to a later version', { current_publish_version: '2' }, true],
       ['to the first', {}, true],
@@ -149,6 +159,7 @@ describe('payment: publishing and activating', () => {
     const held = await holdRows(await world.stages.testStore.openAnother(), LOCK_VERSION, [submit.versionId]);
     const publishing = turn();
     await untilWaiting(world.store);
+    // NOWAIT would fail if the waiting transaction had already locked the order or the session.
     await world.store.transaction('test', async (tx) => {
       for (const [table, id] of [
         ['fi_resident_income_payment_order', submit.orderId],
@@ -165,6 +176,7 @@ describe('payment: publishing and activating', () => {
   it('PAY-5 a batch activates only as many locks as it has remaining bills', async () => {
     roofs = await makePaidRoofs(world, { stations: 3 });
     const submit = await submitAll(world, roofs, { batchSize: 1 });
+    // Three groups, the end of the build, and the publish.
     await steps(5);
     expect(await stateOf(world.store, submit)).to.deep.include({
       version: 'PUBLISHED',
@@ -186,6 +198,7 @@ describe('payment: publishing and activating', () => {
     const submit = await submitAll(world, roofs);
     await steps(3);
     const locks = await locksOf(world.store, submit.orderId);
+    // Each of the first three locks gets another owner by one column. The fourth is unchanged.
     const LOCK = `UPDATE ${Locks} SET`;
     for (const [index, column] of [
       `${Locks.sessionId}`,
@@ -221,14 +234,17 @@ describe('payment: publishing and activating', () => {
     /** Returns the columns that connect the live locks of these bills with a version, ordered by bill. */
     const labels = (indexes: readonly number[]) =>
       world.store.many(
-        `SELECT ${pick(l, 'lockStatus')}, ${l.paymentOrderVersionId} versionId, ${pick(l, 'sessionId')},
-                ${pick(l, 'submitAttempt', 'submitToken', 'dataVersion')},
-                ${o.paymentOrderVersionId} billOf, ${o.partnerBillId} = ${l.partnerBillId} sameBill
-           FROM ${l}
-           JOIN ${o} ON ${o.id} = ${l.orderBillId}
-          WHERE ${l.partnerBillId} IN (?) AND ${l.lockStatus} <> 'RELEASED' ORDER BY ${l.partnerBillId}`,
+        `SELECT ${pick(billLock, 'lockStatus')}, ${billLock.paymentOrderVersionId} versionId,
+                ${pick(billLock, 'sessionId')},
+                ${pick(billLock, 'submitAttempt', 'submitToken', 'dataVersion')},
+                ${orderBill.paymentOrderVersionId} billOf, ${orderBill.partnerBillId} = ${billLock.partnerBillId} sameBill
+           FROM ${billLock}
+           JOIN ${orderBill} ON ${orderBill.id} = ${billLock.orderBillId}
+          WHERE ${billLock.partnerBillId} IN (?) AND ${billLock.lockStatus} <> 'RELEASED'
+          ORDER BY ${billLock.partnerBillId}`,
         [ids(indexes)],
       );
+    /** What `labels` returns for an active lock of this version. `sameBill: '1'` is MySQL's true. */
     const labelOf = async ({ versionId }: Pick<OpenSubmit, 'versionId'>) => {
       const version = (await findVersion(world.store, versionId))!;
       return {
@@ -257,6 +273,7 @@ describe('payment: publishing and activating', () => {
     });
 
     it('PAY-5 LCK-14 kept locks are taken over from the last published version, with new session, attempt, token and order bill', async () => {
+      // Version 2 is published, version 3 fails, and version 4 is the second attempt of the same selection.
       await revise([0, 1]);
       await world.settle(roofs.partnerOrgId);
       const third = await revise([0, 1, 2]);
@@ -277,6 +294,7 @@ describe('payment: publishing and activating', () => {
           number,
           first.orderId,
         ]);
+      // The locks now name an unknown version, so they cannot be taken over. The ninth round must find nothing to run.
       await setVersion(9);
       for (let round = 0; round < 9; round++) {
         await makeDue(activationOf(submit));
@@ -313,6 +331,7 @@ describe('payment: publishing and activating', () => {
 
     it('PAY-5 a batch takes over only as many locks as it has remaining bills', async () => {
       const submit = await revise([0, 1], 1);
+      // Two groups, the end of the build, and the publish.
       await steps(4);
       const [before, after] = [await labelOf(first), await labelOf(submit)];
       expect((await stateOf(world.store, submit)).version).to.equal('PUBLISHED');
@@ -358,7 +377,7 @@ describe('payment: publishing and activating', () => {
       const [lock] = await locksOf(world.store, first.orderId);
       const version = (await findVersion(world.store, submit.versionId))!;
       const earlier = (await findVersion(world.store, first.versionId))!;
-      const took = (from: VersionRow) =>
+      const takesOverFrom = (from: VersionRow) =>
         relabelLocks(world.store, version, from, [{ lockId: lock!.id, orderBillId: lock!.orderBillId }]).then(
           () => true,
           () => false,
@@ -368,13 +387,13 @@ describe('payment: publishing and activating', () => {
           status,
           lock!.id,
         ]);
-      expect(await took({ ...earlier, targetDataVersion: '9' })).to.equal(false);
-      expect(await took({ ...earlier, paymentOrderId: '1' })).to.equal(false);
+      expect(await takesOverFrom({ ...earlier, targetDataVersion: '9' })).to.equal(false);
+      expect(await takesOverFrom({ ...earlier, paymentOrderId: '1' })).to.equal(false);
       await set('RELEASED');
-      expect(await took(earlier)).to.equal(false);
+      expect(await takesOverFrom(earlier)).to.equal(false);
       await set('ACTIVE');
       expect(await labels([0])).to.deep.equal([await labelOf(first)]);
-      expect(await took(earlier)).to.equal(true);
+      expect(await takesOverFrom(earlier)).to.equal(true);
     });
 
     it('PAY-5 the activation waits while a release of the earlier version is waiting, running or failed', async () => {
@@ -456,18 +475,19 @@ describe('payment: publishing and activating', () => {
   it('PAY-5 if a version was replaced before its audit was planned, no audit of the order is opened', async () => {
     roofs = await makePaidRoofs(world, { stations: 1 });
     const first = await submitAll(world, roofs);
+    // All steps except the last one, which plans the audit.
     await steps(5);
     const plan = `RIPPS:${first.versionId}:AUDIT_PLAN`;
     const inAnHour = { nextExecuteTime: sql`NOW(3) + INTERVAL 1 HOUR` };
-    const later = async (taskCode: string) =>
+    const postpone = async (taskCode: string) =>
       expect(await changeTasks(world.store, { taskCode }, inAnHour)).to.equal(1);
-    await later(plan);
+    await postpone(plan);
     const second = await submitAll(world, roofs, {
       session: { mode: 'REVISE', paymentOrderId: first.orderId },
     });
     await steps(3);
     expect((await stateOf(world.store, second)).published).to.equal('2');
-    await later(activationOf(second));
+    await postpone(activationOf(second));
     await makeDue(plan);
     await turn();
     expect(await plans(first)).to.have.length(1);

@@ -1,4 +1,13 @@
-/** Imports payment results from a file: each row gets a receipt, and no result is recorded twice. */
+/**
+ * Imports payment results from a file: each row gets a receipt, and no result is recorded twice.
+ *
+ * Each test begins with a published order of four stations with one bill of 110.00 each for January 2026. A recorded
+ * result requests the release of its lock, and `world.settle` runs it.
+ *
+ * The files are Chinese: 成功 is "paid", 失败 "failed", 退票 "returned by the bank" (also a failure), and 未付 "not paid"
+ * (unclear). An empty result means "paid". 付款失败原因 is the column for the reason of a failure, such as 户名不符 (wrong
+ * account name). Times in a file are Shanghai time, UTC+8.
+ */
 
 import { expect } from 'chai';
 import { ADMIN_TOKEN } from '../support/control-plane.ts';
@@ -42,9 +51,11 @@ describe('payment: results from a file', () => {
     expect(status, text).to.equal(200);
     return body;
   };
-  const figures = async () => (await world.plane.ask('GET', `/payment-orders/${submit.orderId}`)).body;
+  const showOrder = async () => (await world.plane.ask('GET', `/payment-orders/${submit.orderId}`)).body;
+  /** A row for January of the station with this index. `cells` begins with amount, result and time. */
   const line = (index: number, ...cells: string[]) =>
     [roofs.mappings[index]!.partnerStationNo, '2026-01', ...cells].join(',');
+  /** Station number, bill month, amount, payment result, payment time. */
   const HEADINGS = '合作方电站编码,账期,金额,付款结果,付款时间';
 
   it('PAY-10 CON-4 each row gets a receipt; checking a file records nothing, and sending it again changes nothing', async () => {
@@ -64,7 +75,7 @@ describe('payment: results from a file', () => {
       alreadyRecorded: 0,
       refused: 4,
     });
-    expect((await figures()).paidAmount).to.equal('0.00');
+    expect((await showOrder()).paidAmount).to.equal('0.00');
     const { paymentOrderVersionId, items } = (
       await world.plane.ask('GET', `/payment-orders/${submit.orderId}/bills`)
     ).body;
@@ -77,6 +88,7 @@ describe('payment: results from a file', () => {
       billYearMonth: '2026-01',
       amount: '110.00',
     });
+    // The row of the unknown station.
     expect(checked.receipts[4]).to.include({
       orderBillId: null,
       partnerStationNo: null,
@@ -93,6 +105,7 @@ describe('payment: results from a file', () => {
       [6, 'REFUSED'],
       [7, 'REFUSED'],
     ]);
+    // Each message is compared up to its first colon or full stop, which may be a decimal point.
     expect(
       receipts.slice(2).map((receipt: { message: string }) => receipt.message.split(/[:.]/)[0]),
     ).to.deep.equal([
@@ -101,23 +114,23 @@ describe('payment: results from a file', () => {
       'This payment order has no such bill',
       'Amount must be an amount with at most two decimals, such as 1234',
     ]);
-    expect((await figures()).paidAmount).to.equal('110.00');
+    expect((await showOrder()).paidAmount).to.equal('110.00');
     await world.settle(roofs.partnerOrgId);
     const again = await upload('imports', file, 'zh');
     expect(again).to.deep.include({ paid: { bills: 0, amount: '0.00' }, failed: 0, alreadyRecorded: 2 });
     expect(again.receipts[4].message).to.equal('该付款单中没有这张账单。');
-    expect((await figures()).paidAmount).to.equal('110.00');
-    expect((await figures()).locks).to.deep.equal({ held: 2, released: 2 });
+    expect((await showOrder()).paidAmount).to.equal('110.00');
+    expect((await showOrder()).locks).to.deep.equal({ held: 2, released: 2 });
   });
 
   it('PAY-10 CON-4 a partial payment is recorded once, although the file is sent twice at the same time and again before the release', async () => {
     const file = [HEADINGS, line(0, '40.00', '', ''), line(1, '', '失败', '')].join('\n');
     const both = await Promise.all([upload('imports', file), upload('imports', file)]);
     expect(both.map(({ refused }) => refused)).to.deep.equal([0, 0]);
-    expect((await figures()).paidAmount).to.equal('40.00');
+    expect((await showOrder()).paidAmount).to.equal('40.00');
     const again = await upload('imports', file);
     expect(again).to.deep.include({ failed: 0, alreadyRecorded: 2, refused: 0 });
-    expect((await figures()).paidAmount).to.equal('40.00');
+    expect((await showOrder()).paidAmount).to.equal('40.00');
   });
 
   it('PAY-10 a row that contradicts the recorded result is refused, before and after the release', async () => {
@@ -131,7 +144,7 @@ describe('payment: results from a file', () => {
         'The file says that the payment failed, but 110.00 is recorded as paid. If the money came back, the payment must be reversed.',
         'The file says that the bill was paid, but its payment is recorded as failed or reversed. Ask the bank before you pay the bill again.',
       ]);
-      expect((await figures()).paidAmount, moment).to.equal('110.00');
+      expect((await showOrder()).paidAmount, moment).to.equal('110.00');
       await world.settle(roofs.partnerOrgId);
     }
   });
@@ -191,7 +204,7 @@ describe('payment: results from a file', () => {
     const { refused, receipts } = await upload('imports', file);
     expect(refused, JSON.stringify(receipts)).to.equal(2);
     expect(receipts[0].message).to.contain('Write “failed”');
-    expect(await figures()).to.deep.include({ paidAmount: '0.00', locks: { held: 4, released: 0 } });
+    expect(await showOrder()).to.deep.include({ paidAmount: '0.00', locks: { held: 4, released: 0 } });
   });
 
   it('PAY-10 the exported bills of an order can be uploaded without changes', async () => {

@@ -1,6 +1,15 @@
 /**
  * Revising an order: which bills are kept, added and removed, and what happens to a revision that is no longer allowed
  * because the order was handed over (PAY-1, PAY-3, PAY-5, LCK-29).
+ *
+ * Each test begins with three payable bills of 110.00, of which bills 0 and 1 are in a published order (`first`). So
+ * `revise` with `ids([1, 2])` submits a revision that removes bill 0, keeps bill 1 and adds bill 2. `locks()` lists the
+ * order's locks, the oldest first.
+ *
+ * No worker runs by itself: `world.step` runs one transaction of a stage, `world.turn` all its due work, and
+ * `world.settle` all due work of submits, releases, accounts and snapshots. `stateOf` counts the locks of the whole
+ * order by status, and gives the status of the version's release tasks by reason. `RIPPS:<version id>:<phase>` is the
+ * code of a phase's task.
  */
 
 import { expect } from 'chai';
@@ -124,7 +133,7 @@ describe('payment: revising an order', () => {
   const publishOnly = async () => {
     for (let step = 0; step < 3; step++) await world.step('payment-submit', roofs.partnerOrgId);
   };
-  const release = (versionId: string, lockReleaseReason: string, more: object = {}) =>
+  const requestRelease = (versionId: string, lockReleaseReason: string, more: object = {}) =>
     world.plane.ask('POST', '/lock-releases', {
       paymentOrderVersionId: versionId,
       lockReleaseReason,
@@ -132,13 +141,14 @@ describe('payment: revising an order', () => {
     });
 
   it('PAY-5 the activation waits while a release of an earlier version is unfinished', async () => {
+    // A cancelled revision provides an earlier version for which a release can be requested later.
     const cancelled = await revise({ partnerBillIds: ids([0]) });
     await ask(world, `/payment-sessions/${cancelled.sessionId}/cancel`);
     await world.settle(roofs.partnerOrgId);
     const submit = await revise({ partnerBillIds: ids([1, 2]) });
     await publishOnly();
     expect((await stateOf(world.store, submit)).version).to.equal('PUBLISHED');
-    const asked = await release(cancelled.versionId, 'COMPENSATION_RELEASE', {
+    const asked = await requestRelease(cancelled.versionId, 'COMPENSATION_RELEASE', {
       note: 'once more, to be sure',
     });
     expect(asked.status).to.equal(202);
@@ -163,10 +173,10 @@ describe('payment: revising an order', () => {
     await publishOnly();
     const [removed, kept] = await locks();
     const askAll = async () => [
-      (await release(first.versionId, 'RESUBMIT_REFRESH')).status,
-      (await release(first.versionId, 'REVISE_REMOVED', { selection: 'WHOLE_SUBMISSION' })).status,
+      (await requestRelease(first.versionId, 'RESUBMIT_REFRESH')).status,
+      (await requestRelease(first.versionId, 'REVISE_REMOVED', { selection: 'WHOLE_SUBMISSION' })).status,
       (
-        await release(first.versionId, 'REVISE_REMOVED', {
+        await requestRelease(first.versionId, 'REVISE_REMOVED', {
           selection: { orderBillIds: [kept!.orderBillId] },
         })
       ).status,
@@ -240,6 +250,7 @@ describe('payment: revising an order', () => {
       expect(await stateOf(world.store, submit)).to.include({ session: 'PUBLISHED', published: '2' });
     });
 
+    // The steps that run before the order is handed over. The build has three: one for each bill, and its end.
     for (const [title, steps] of [
       ['before its build', 0],
       ['between two batches of its build', 1],

@@ -1,4 +1,11 @@
-/** A payment needs two people (PAY-12). Clerks try to get around this, with a session and with direct requests. */
+/**
+ * A payment needs two people (PAY-12). Clerks try to get around this, with a session and with direct requests.
+ *
+ * Lin, Wang and Zhao are clerks. Each test begins with a published order of two bills of 110.00, which Lin has
+ * submitted and whose audit is pending. `postAs` sends a request as a signed-in clerk; `world.plane.ask` and
+ * `submitAll` use the admin token, as a program does. `audit` records the audit result of the order, by default an
+ * approval, while `listAudit` reads the record of who did what.
+ */
 
 import { expect } from 'chai';
 import { ADMIN_TOKEN, type Answer, listAudit } from '../support/control-plane.ts';
@@ -20,6 +27,7 @@ describe('payment: a second person', () => {
   let world: Payments;
   let roofs: PaidRoofs;
   let submit: OpenSubmit;
+  /** The request headers of each signed-in clerk. */
   const browsers = new Map<string, Record<string, string>>();
 
   before(async () => {
@@ -29,7 +37,7 @@ describe('payment: a second person', () => {
   });
   after(() => world.close());
 
-  const as = (name: string, path: string, body: object): Promise<Answer> =>
+  const postAs = (name: string, path: string, body: object): Promise<Answer> =>
     world.plane.ask('POST', path, body, {
       headers: { ...browsers.get(name)!, 'content-type': 'application/json' },
     });
@@ -40,17 +48,17 @@ describe('payment: a second person', () => {
   /** One person selects and submits the bills, through the routes that the console uses. */
   const submitAs = async (name: string, session: object = {}, selection: object = {}) => {
     const { partnerOrgId } = roofs;
-    const opened = await as(name, '/payment-sessions', { partnerOrgId, months: [JANUARY], ...session });
+    const opened = await postAs(name, '/payment-sessions', { partnerOrgId, months: [JANUARY], ...session });
     const { id } = opened.body;
     await world.turn('bill-snapshot', partnerOrgId);
-    expect(await codeOf(as(name, `/payment-sessions/${id}/bills`, selection))).to.equal(200);
-    const { body } = await as(name, `/payment-sessions/${id}/submit`, {});
+    expect(await codeOf(postAs(name, `/payment-sessions/${id}/bills`, selection))).to.equal(200);
+    const { body } = await postAs(name, `/payment-sessions/${id}/submit`, {});
     await world.settle(partnerOrgId);
     return { sessionId: id, orderId: body.paymentOrderId, versionId: body.paymentOrderVersionId };
   };
   let lastEvent = 0;
   const audit = (name: string, body: object = {}) =>
-    as(name, `/payment-orders/${submit.orderId}/audit-results`, {
+    postAs(name, `/payment-orders/${submit.orderId}/audit-results`, {
       eventId: `second-person-${++lastEvent}`,
       paymentOrderVersionId: submit.versionId,
       result: 'APPROVED',
@@ -59,7 +67,7 @@ describe('payment: a second person', () => {
   const pay = async (name: string, amount = '110.00', index = 0) => {
     const { orderBillId } = (await locksOf(world.store, submit.orderId))[index]!;
     const result = { outcome: 'PAID', orderBillId, amount, paidTime: '2026-02-01T08:00:00.000Z' };
-    return as(name, `/payment-orders/${submit.orderId}/payment-results`, {
+    return postAs(name, `/payment-orders/${submit.orderId}/payment-results`, {
       paymentOrderVersionId: submit.versionId,
       results: [{ eventId: `second-person-${++lastEvent}`, ...result }],
     });
@@ -87,7 +95,7 @@ describe('payment: a second person', () => {
 
   it('PAY-12 CON-4 PAY-1 a person who submitted an earlier version cannot either, even after the order was handed over', async () => {
     expect(
-      await codeOf(as('Lin', `/payment-orders/${submit.orderId}/creator`, { creatorUserId: 'Wang' })),
+      await codeOf(postAs('Lin', `/payment-orders/${submit.orderId}/creator`, { creatorUserId: 'Wang' })),
     ).to.equal(200);
     const revision = { mode: 'REVISE', paymentOrderId: submit.orderId };
     submit = await submitAs('Wang', revision, { orderBills: true, change: 'ADD' });
@@ -106,7 +114,7 @@ describe('payment: a second person', () => {
   });
 
   it('USR-8 CON-4 each step of a payment is audited with the person who did it', async () => {
-    await as('Lin', `/payment-orders/${submit.orderId}/creator`, { creatorUserId: 'Zhao' });
+    await postAs('Lin', `/payment-orders/${submit.orderId}/creator`, { creatorUserId: 'Zhao' });
     expect((await listAudit(world.store)).at(-1)).to.deep.include({
       before: { creatorUserId: 'Lin' },
       after: { creatorUserId: 'Zhao' },
@@ -127,6 +135,7 @@ describe('payment: a second person', () => {
   });
 
   it('PAY-12 a person whose version was never published can audit the order', async () => {
+    // Inserts a version 2 whose build has failed.
     await makeSubmit(world.store, {
       orderId: submit.orderId,
       session: { creator_user_id: 'Wang' },
@@ -138,6 +147,7 @@ describe('payment: a second person', () => {
   it('PAY-12 people can record payments only after the audit has approved the order', async () => {
     expect(await codeOf(pay('Lin'))).to.equal('409 AUDIT_NOT_APPROVED');
     expect(await codeOf(pay('Wang'))).to.equal('409 AUDIT_NOT_APPROVED');
+    // The headings are "order bill id" and "amount".
     const file = `明细编号,金额\n${(await locksOf(world.store, submit.orderId))[0]!.orderBillId},110.00`;
     for (const action of ['import-checks', 'imports']) {
       const path = `/payment-orders/${submit.orderId}/payment-results/${action}`;
@@ -183,18 +193,18 @@ describe('payment: a second person', () => {
   it('PAY-1 only the person who opened a selection can change and submit it; others can cancel it', async () => {
     const free = await makePaidRoofs(world, { stations: 1 });
     const body = { partnerOrgId: free.partnerOrgId, months: [JANUARY] };
-    const { id } = (await as('Lin', '/payment-sessions', body)).body;
+    const { id } = (await postAs('Lin', '/payment-sessions', body)).body;
     await world.turn('bill-snapshot', free.partnerOrgId);
-    expect(await codeOf(as('Lin', `/payment-sessions/${id}/bills`, {}))).to.equal(200);
+    expect(await codeOf(postAs('Lin', `/payment-sessions/${id}/bills`, {}))).to.equal(200);
     for (const [path, requested] of [
       ['bills', { change: 'REMOVE' }],
       ['submit', {}],
     ] as const)
-      expect(await codeOf(as('Wang', `/payment-sessions/${id}/${path}`, requested)), path).to.equal(
+      expect(await codeOf(postAs('Wang', `/payment-sessions/${id}/${path}`, requested)), path).to.equal(
         '403 OTHER_CREATOR',
       );
     expect((await world.plane.ask('GET', `/payment-sessions/${id}`)).body.selection.chosen).to.equal(1);
-    expect(await codeOf(as('Wang', `/payment-sessions/${id}/cancel`, { reason: 'Lin is ill' }))).to.equal(
+    expect(await codeOf(postAs('Wang', `/payment-sessions/${id}/cancel`, { reason: 'Lin is ill' }))).to.equal(
       200,
     );
   });
@@ -208,11 +218,11 @@ describe('payment: a second person', () => {
     expect(results).to.have.members([200, '409 NO_OPEN_AUDIT']);
     const free = await makePaidRoofs(world, { stations: 1 });
     const body = { partnerOrgId: free.partnerOrgId, months: [JANUARY] };
-    const { id } = (await as('Lin', '/payment-sessions', body)).body;
+    const { id } = (await postAs('Lin', '/payment-sessions', body)).body;
     await world.turn('bill-snapshot', free.partnerOrgId);
-    await as('Lin', `/payment-sessions/${id}/bills`, {});
+    await postAs('Lin', `/payment-sessions/${id}/bills`, {});
     const submits = await Promise.all(
-      [1, 2, 3].map(() => codeOf(as('Lin', `/payment-sessions/${id}/submit`, {}))),
+      [1, 2, 3].map(() => codeOf(postAs('Lin', `/payment-sessions/${id}/submit`, {}))),
     );
     expect(submits.filter((answer) => answer === 202)).to.have.length(1);
     expect(submits.filter((answer) => answer === '409 SESSION_NOT_OPEN')).to.have.length(2);

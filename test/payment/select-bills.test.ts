@@ -1,4 +1,11 @@
-/** How a clerk selects bills for a payment order: candidates with reasons, sums, and one action for many bills. */
+/**
+ * How a clerk selects bills for a payment order: candidates with reasons, sums, and one action for many bills.
+ *
+ * `makePaidRoofs` creates a partner with verified bills of which nothing is paid yet: by default two stations with one
+ * bill each for January 2026. Each bill has 110.00 to pay (rent 120.00 - deduction 10.00). `roofs.bills` is ordered by
+ * station and month. No worker runs by itself: `world.settle` runs all due work of submits, releases, accounts and
+ * snapshots.
+ */
 
 import { expect } from 'chai';
 import { ADMIN_TOKEN } from '../support/control-plane.ts';
@@ -31,9 +38,11 @@ describe('payment: selecting bills', () => {
     expect(status, text).to.equal(200);
     return body;
   };
+  /** Changes the selection. Without `change` the bills replace it, and without a filter all payable bills are meant. */
   const select = (sessionId: string, body: object) =>
     ask(world, `/payment-sessions/${sessionId}/bills`, body);
-  const stations = async (roofs: PaidRoofs, indexes: readonly number[]) =>
+  /** Stores a list of the stations with these indexes, and returns its id for use as a filter. */
+  const makeStationList = async (roofs: PaidRoofs, indexes: readonly number[]) =>
     (
       await ask(world, '/station-selections', {
         text: indexes.map((index) => roofs.mappings[index]!.partnerStationNo).join('\n'),
@@ -49,11 +58,12 @@ describe('payment: selecting bills', () => {
     );
     const totals = `/payment-sessions/${id}/candidate-totals`;
     expect(await get(totals)).to.include({ unfinishedBills: 3 });
-    const some = await stations(roofs, [1, 2, 3]);
+    const some = await makeStationList(roofs, [1, 2, 3]);
     expect(await get(`${totals}?stationSelection=${some}`)).to.include({ unfinishedBills: 2 });
   });
 
   it('PAY-9 CON-4 each bill of the months is listed with its payable amount, or with the reason and the order that holds it', async () => {
+    // Another order holds bill 0, bills 1 and 2 can be paid, and bill 3 is not verified.
     const roofs = await makePaidRoofs(world, { stations: 4, verified: false });
     await verify(world, roofs.bills.slice(0, 3));
     const holder = await submitAll(world, roofs, {
@@ -70,6 +80,7 @@ describe('payment: selecting bills', () => {
     expect(heldBy.paymentOrderId).to.equal(holder.orderId);
     expect(await get(`/payment-sessions/${id}/candidate-totals`)).to.deep.equal({
       selectable: { bills: 2, amount: '220.00' },
+      // Bills that cannot be selected are counted with their rent.
       notSelectable: [
         { reason: 'LOCKED_BY_ORDER', bills: 1, amount: '120.00' },
         { reason: 'NOT_VERIFIED', bills: 1, amount: '120.00' },
@@ -90,6 +101,7 @@ describe('payment: selecting bills', () => {
     const { id } = await openSession(world, roofs);
     const seen: string[] = [];
     const months: string[] = [];
+    // The cursor is empty for the first page, and null after the last one.
     for (let cursor: string | null = ''; cursor !== null; ) {
       const page = await get(
         `/payment-sessions/${id}/candidates?limit=2${cursor === '' ? '' : `&cursor=${cursor}`}`,
@@ -107,7 +119,8 @@ describe('payment: selecting bills', () => {
   it('PAY-9 bills can be added and removed by filter or one by one, and the selection shows its sum', async () => {
     const roofs = await makePaidRoofs(world, { stations: 3, months: [JANUARY, FEBRUARY] });
     const { id } = await openSession(world, roofs);
-    const some = await stations(roofs, [0, 1]);
+    const some = await makeStationList(roofs, [0, 1]);
+    // Each step builds on the one before: the request, then the number and the sum of the selected bills.
     const steps: readonly [object, number, string][] = [
       [{ change: 'ADD', stationSelection: some, months: [JANUARY] }, 2, '220.00'],
       [{ change: 'ADD', stationSelection: some }, 4, '440.00'],
@@ -131,6 +144,7 @@ describe('payment: selecting bills', () => {
 
   it('PAY-9 PAY-1 DEC-11 totals, lists and removals concern only their own selection, partner, months and stations', async () => {
     const roofs = await makePaidRoofs(world, { months: [JANUARY, FEBRUARY] });
+    // Neither another partner of the first station nor a second selection of the same four bills may interfere.
     const platformStationIds = [roofs.bills[0]!.platformStationId];
     await openSession(world, await makePaidRoofs(world, { platformStationIds }));
     const [own, other] = [await openSession(world, roofs), await openSession(world, roofs)];
@@ -141,7 +155,8 @@ describe('payment: selecting bills', () => {
       notSelectable: [],
       unfinishedBills: 0,
     });
-    await select(own.id, { change: 'REMOVE', stationSelection: await stations(roofs, [1]) });
+    // Remove the second station, then February of the first one.
+    await select(own.id, { change: 'REMOVE', stationSelection: await makeStationList(roofs, [1]) });
     const { selection } = await select(own.id, {
       change: 'REMOVE',
       partnerBillIds: [roofs.bills[1]!.partnerBillId],
@@ -232,6 +247,7 @@ describe('payment: selecting bills', () => {
       chosen: 2,
       amount: '220.00',
     });
+    // Another clerk can neither open a revision in the creator's name, nor change or submit this one.
     const clerk = signedInAs(ADMIN_TOKEN, await addUser(world.store, '王会计', ['clerk']));
     const asAnother = await world.plane.ask(
       'POST',
@@ -256,6 +272,7 @@ describe('payment: selecting bills', () => {
       expect([answer.status, answer.body.code], path).to.deep.equal([403, 'OTHER_CREATOR']);
     }
     expect((await get(`/payment-sessions/${id}`)).selection.chosen).to.equal(2);
+    // A selection for a new order has no order bills to begin with.
     const fresh = await openSession(world, roofs);
     const { status, body } = await world.plane.ask('POST', `/payment-sessions/${fresh.id}/bills`, {
       orderBills: true,

@@ -1,4 +1,13 @@
-/** Opening selection sessions and selecting bills, through HTTP (PAY-1, DEC-11). */
+/**
+ * Opening selection sessions and selecting bills, through HTTP (PAY-1, DEC-11).
+ *
+ * The tests share one partner (`roofs`) with 3 stations × 2 months = 6 verified bills. Each bill has 110.00 to pay
+ * (rent 120.00 - deduction 10.00). A test that submits bills creates its own partner with `makePaidRoofs`, whose bills
+ * are payable, not paid. `submitAll` selects and submits all bills, and `world.settle` publishes the order.
+ *
+ * `select` without a body selects all payable bills by filter. In its answer, `chosen` counts the selected bills, and
+ * `named` those of them that were selected by their id.
+ */
 import { expect } from 'chai';
 import { pick } from '../../src/store/statement.ts';
 import { listAudit } from '../support/control-plane.ts';
@@ -51,6 +60,7 @@ describe('payment: sessions and their bills', () => {
       expect(body.months).to.deep.equal([JANUARY, FEBRUARY]);
     });
 
+    // Each case: title, the fields that differ from a valid request, and the status and code of the answer.
     const refusals: readonly [string, () => object, number, string][] = [
       ['an unknown partner', () => ({ partnerOrgId: '999999999' }), 404, 'NO_SUCH_PARTNER'],
       ['no months', () => ({ months: [] }), 400, 'MALFORMED_BODY'],
@@ -192,6 +202,7 @@ describe('payment: sessions and their bills', () => {
     });
 
     it('DEC-11 DEC-20 unverified, unqualified, failed and unknown bills cannot be selected', async () => {
+      // Bill 0 is not verified, bill 1 is unqualified, bill 2 fails the pre-rent check, and bill 3 can be paid.
       const paid = await makePaidRoofs(world, { stations: 4, verified: false });
       await verify(world, paid.bills.slice(1, 2), 'UNQUALIFIED');
       await verify(world, paid.bills.slice(2));
@@ -202,6 +213,7 @@ describe('payment: sessions and their bills', () => {
         [paid.bills[2]!.partnerBillId],
       );
       expect((await select(session.id)).body.selection.chosen).to.equal(1);
+      // The last id is a bill of another partner, for which this partner has no snapshot.
       const ids = [...paid.bills.map((bill) => bill.partnerBillId), roofs.bills[0]!.partnerBillId];
       const { body } = await select(session.id, { partnerBillIds: ids });
       expect(body.faults.map((fault: { reason: string }) => fault.reason)).to.deep.equal([
@@ -237,6 +249,7 @@ describe('payment: sessions and their bills', () => {
       it(`DEC-11 PAY-9 a bill ${what} ${reason === null ? 'can' : 'cannot'} be selected, by filter or by id`, async () => {
         const { partnerBillId } = roofs.bills[0]!;
 
+        // The snapshot exists because earlier tests have opened a selection. It is shared, so it is restored below.
         const before = await world.store.one<Record<string, string | null>>(
           `SELECT ${Snapshots.id}, ${Snapshots.paymentStatus}, ${Snapshots.partnerQueryStatus},
                   ${Snapshots.preRentCheckResult}, ${Snapshots.partnerBillId} FROM ${Snapshots}

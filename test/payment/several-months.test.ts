@@ -1,5 +1,10 @@
 /**
  * One request changes several months of a station. Our own bills begin later than the partner's bills (DIF-11, DEC-5).
+ *
+ * Each test has a new partner with one station. The partner has pushed bills for `EARLIER` and `LATER`; we have a bill
+ * for `LATER` only. Each has a rent of 120.00, a pre-rent of 100.00 and no deduction, and none is verified. `ours.send`
+ * writes our own bills through the API; the 0 in `ours.bill(0, …)` is the index of the station. `makePaidRoofs` adds a
+ * second partner to the same platform station.
  */
 
 import { expect } from 'chai';
@@ -24,8 +29,8 @@ import {
 import { listTasks } from '../support/tasks.ts';
 import { assertNoFindings } from '../support/verify.ts';
 
-const a = alias(PlatformAccount, 'a');
-const s = alias(BillSnapshot, 's');
+const ourAccount = alias(PlatformAccount, 'a');
+const snapshot = alias(BillSnapshot, 's');
 
 const EARLIER = '2024-01';
 const LATER = '2024-02';
@@ -54,6 +59,7 @@ describe('payment: several months of a station in one request', () => {
     ]);
     await world.stages.turnsUpTo('bill-snapshot', ours.partnerOrgId);
   }
+  /** Reads our account (`fi_customer_account`) or the partner's. Both tables have the same names for these columns. */
   const totalsOf = (table: string) =>
     world.store.one<{ payable: string; paid: string }>(
       `SELECT ${PartnerAccounts.totalPayable} payable, ${PartnerAccounts.totalPaid} paid FROM ${table}
@@ -98,6 +104,7 @@ describe('payment: several months of a station in one request', () => {
   });
 
   it('DIF-11 DEC-9 the snapshots of both months name the same account, ours', async () => {
+    // Insert empty snapshots, which the refresh after the verification fills.
     await world.store.change(
       `INSERT INTO ${Snapshots} (${Snapshots.partnerOrgId}, ${Snapshots.platformStationId},
               ${Snapshots.billYearMonth})
@@ -107,8 +114,8 @@ describe('payment: several months of a station in one request', () => {
     );
     await verifyAll();
     const accounts = await world.store.many(
-      `SELECT DISTINCT ${s.canonicalAccountId} = ${a.id} ours FROM ${s}
-         JOIN ${a} ON ${a.partnerOrgId} = ${s.partnerOrgId} WHERE ${s.partnerOrgId} = ?`,
+      `SELECT DISTINCT ${snapshot.canonicalAccountId} = ${ourAccount.id} ours FROM ${snapshot}
+         JOIN ${ourAccount} ON ${ourAccount.partnerOrgId} = ${snapshot.partnerOrgId} WHERE ${snapshot.partnerOrgId} = ?`,
       [ours.partnerOrgId],
     );
     expect(accounts).to.deep.equal([{ ours: 1 }]);
@@ -138,6 +145,7 @@ describe('payment: several months of a station in one request', () => {
   });
 
   it('DEC-5 DEC-7 each total of our account is the sum of its own amount, without deleted bills', async () => {
+    /** Returns the number of bills, rent, pre-rent, frozen amount, deduction and last month. */
     const totals = async () =>
       Object.values(
         await world.store.one<object>(
@@ -188,6 +196,7 @@ describe('payment: several months of a station in one request', () => {
       verified: false,
     });
     const totals = await sumStationAmounts(world.store, platformStationIds);
+    // The deduction is 2 × 2.00. The pre-rent is 2 × 100.00 of the first partner + 2 × 3.00 of the second.
     expect([...totals.values()]).to.deep.equal([{ deduction: '4.00', preRent: '206.00' }]);
   });
 

@@ -1,6 +1,10 @@
 /**
  * Missing snapshots are created when a session is opened or an operator requests them, never by a refresh (PAY-1,
  * SNP-3).
+ *
+ * Each test has a new partner with three stations and one verified bill each. The bills were refreshed, but have no
+ * snapshots. Each bill has 110.00 to pay (rent 120.00 - deduction 10.00). `world.turn` runs the due work of a stage.
+ * Each station has one snapshot task, `BDS:<partner id>:<platform station id>`, which every request renews.
  */
 
 import { expect } from 'chai';
@@ -20,9 +24,9 @@ import {
 import { Differences, Snapshots } from '../support/tables.ts';
 import { getTask, listTasks } from '../support/tasks.ts';
 
-const p = alias(Push, 'p');
-const s = alias(BillSnapshot, 's');
-const w = alias(PushedRowPlace, 'w');
+const push = alias(Push, 'p');
+const snapshot = alias(BillSnapshot, 's');
+const rowPlace = alias(PushedRowPlace, 'w');
 
 describe('payment: missing snapshots', () => {
   let world: Payments;
@@ -35,10 +39,12 @@ describe('payment: missing snapshots', () => {
     roofs = await makePaidRoofs(world, { stations: 3 });
   });
 
+  /** Returns the partner's snapshots, each with the mode of the task that wrote it. */
   const snapshots = async () => {
     const rows = await world.store.many<{ status: string; payable: string; billId: string; taskId: string }>(
-      `SELECT ${s.paymentStatus} status, ${s.currentPayable} payable, ${s.partnerBillId} billId, ${s.taskId} taskId
-         FROM ${s} WHERE ${s.partnerOrgId} = ? ORDER BY ${s.platformStationId}`,
+      `SELECT ${snapshot.paymentStatus} status, ${snapshot.currentPayable} payable,
+              ${snapshot.partnerBillId} billId, ${snapshot.taskId} taskId
+         FROM ${snapshot} WHERE ${snapshot.partnerOrgId} = ? ORDER BY ${snapshot.platformStationId}`,
       [roofs.partnerOrgId],
     );
     const tasks = await listTasks<{ mode: string }>(world.store, { id: rows.map(({ taskId }) => taskId) });
@@ -126,6 +132,7 @@ describe('payment: missing snapshots', () => {
   it('SNP-3 after a task has created snapshots, it refreshes them', async () => {
     await ask(world, '/snapshots', { partnerOrgId: roofs.partnerOrgId, months: [JANUARY], mode: 'CREATE' });
     await world.turn('bill-snapshot', roofs.partnerOrgId);
+    // If the task were still in the mode CREATE, the refresh after the verdict would bring a snapshot back.
     await world.store.change(`DELETE FROM ${Snapshots} WHERE ${Snapshots.partnerOrgId} = ?`, [
       roofs.partnerOrgId,
     ]);
@@ -143,8 +150,8 @@ describe('payment: missing snapshots', () => {
   it('DEC-21 a row without a snapshot stays at NO_SNAPSHOT if a snapshot is created later', async () => {
     const places = () =>
       world.store.many<{ place: number }>(
-        `SELECT ${w.place} FROM ${w} JOIN ${p} ON ${p.pushId} = ${w.pushId}
-          WHERE ${p.partnerOrgId} = ? ORDER BY ${w.rowNo}`,
+        `SELECT ${rowPlace.place} FROM ${rowPlace} JOIN ${push} ON ${push.pushId} = ${rowPlace.pushId}
+          WHERE ${push.partnerOrgId} = ? ORDER BY ${rowPlace.rowNo}`,
         [roofs.partnerOrgId],
       );
     const stays = Array(3).fill({ place: Place.NO_SNAPSHOT });

@@ -1,4 +1,10 @@
-/** DEC-10: the closed sets of states and phases, in the code, and in the database during complete submits. */
+/**
+ * DEC-10: the closed sets of states and phases, in the code, and in the database during complete submits.
+ *
+ * Triggers record each state that any test of this file writes, and `seen` reads them. `roofs` is a partner with three
+ * payable bills. `submitAll` opens a selection, selects all payable bills (or those of `selection`) and submits it,
+ * without building anything. `world.step` runs one transaction of a stage, and `world.turn` all its due work.
+ */
 
 import { expect } from 'chai';
 import {
@@ -77,11 +83,11 @@ describe('payment: states', () => {
     return rows.map((row) => row.value);
   }
 
-  const named = (index: number) => ({ partnerBillIds: [roofs.bills[index]!.partnerBillId] });
+  const selectionOfBill = (index: number) => ({ partnerBillIds: [roofs.bills[index]!.partnerBillId] });
   const reviseOf = (first: OpenSubmit, index: number) =>
     submitAll(world, roofs, {
       session: { mode: 'REVISE', paymentOrderId: first.orderId },
-      selection: named(index),
+      selection: selectionOfBill(index),
     });
 
   it('DEC-10 selections, versions and phases have exactly these states', () => {
@@ -111,6 +117,7 @@ describe('payment: states', () => {
   it('DEC-10 selection and version change their states together, step by step', async () => {
     const own = await makePaidRoofs(world, { stations: 1 });
     const submit = await submitAll(world, own);
+    // The states after each step: reserve, end the build, publish, activate the locks, end the activation.
     for (const [session, version] of [
       ['SUBMITTING', 'BUILDING'],
       ['PUBLISHING', 'BUILT'],
@@ -126,11 +133,13 @@ describe('payment: states', () => {
 
   it('DEC-10 complete submits go through all of these states, and no others', async () => {
     const { store } = world;
-    const first = await submitAll(world, roofs, { selection: named(0) });
+    // Five submits: one is published, one fails because its build task is cancelled, one is cancelled by the clerk, one
+    // revises the first, and one becomes invalid because the order is handed over.
+    const first = await submitAll(world, roofs, { selection: selectionOfBill(0) });
     await world.turn('payment-submit', roofs.partnerOrgId);
-    const failed = await submitAll(world, roofs, { selection: named(1) });
+    const failed = await submitAll(world, roofs, { selection: selectionOfBill(1) });
     await ask(world, `/tasks/RIPPS:${failed.versionId}:BUILD/cancel`, { reason: 'by mistake' });
-    const cancelled = await submitAll(world, roofs, { selection: named(2) });
+    const cancelled = await submitAll(world, roofs, { selection: selectionOfBill(2) });
     await ask(world, `/payment-sessions/${cancelled.sessionId}/cancel`);
     const revised = await reviseOf(first, 0);
     await world.turn('payment-submit', roofs.partnerOrgId);
@@ -138,8 +147,8 @@ describe('payment: states', () => {
     await ask(world, `/payment-orders/${first.orderId}/creator`, { creatorUserId: 'wang' });
     for (const stage of ['payment-submit', 'lock-release', 'session-cleanup'] as const)
       await world.turn(stage, roofs.partnerOrgId);
-    const alone = await openSession(world, roofs);
-    await ask(world, `/payment-sessions/${alone.id}/cancel`);
+    const neverSubmitted = await openSession(world, roofs);
+    await ask(world, `/payment-sessions/${neverSubmitted.id}/cancel`);
     const ends = await store.many<{ status: string }>(
       `SELECT ${Sessions.status} FROM ${Sessions} WHERE ${Sessions.id} IN (?) ORDER BY ${Sessions.id}`,
       [[first, failed, cancelled, revised, invalid].map((submit) => submit.sessionId)],
@@ -173,6 +182,7 @@ describe('payment: states', () => {
 
   it('DEC-10 PAY-2 PAY-7 each step of a selection is possible only in its own states', () => {
     const version = Object.assign(new PaymentOrderVersion(), { id: '1' });
+    // Each case: a step, and the states in which it is allowed.
     const steps: readonly [(session: SelectionSession) => void, SessionStatus[]][] = [
       [(session) => session.startSubmit(version), ['SELECTING', 'SUBMIT_FAILED']],
       [(session) => session.move(version, 'SUBMITTING', 'PUBLISHING'), ['SUBMITTING']],
@@ -190,6 +200,7 @@ describe('payment: states', () => {
   });
 
   it('DEC-10 PAY-1 PAY-2 a new submit clears the last failure, and a revision stays open until its locks are active', () => {
+    // While a session has these unique keys, no other revision of its order can be opened.
     const keys = { activeReviseKey: 'REVISE:5', activeScopeKey: '7:REVISE:5' };
     const session = Object.assign(new SelectionSession(), {
       ...keys,

@@ -1,4 +1,10 @@
-/** Verifying bills, through HTTP: the verdicts, their effects, and every refusal (DEC-8, DEC-15, DEC-20, DEC-25). */
+/**
+ * Verifying bills, through HTTP: the verdicts, their effects, and every refusal (DEC-8, DEC-15, DEC-20, DEC-25).
+ *
+ * Each test has a new partner with two stations and one unverified bill each, which matches our own bill. Once it is
+ * verified and refreshed, it has 110.00 to pay (rent 120.00 - deduction 10.00). `verdictOf(index)` builds the verdict
+ * VERIFIED for a bill, and `send` posts verdicts. The refresh runs only with `world.settle`; `verify` does both.
+ */
 import { expect } from 'chai';
 import { IncomeDifference } from '../../src/store/entities/difference.ts';
 import { PartnerBill } from '../../src/store/entities/income.ts';
@@ -19,8 +25,8 @@ import { acceptPush, bill } from '../support/stages.ts';
 import { Audits, Differences, Guards, PartnerBills, Partners, Places } from '../support/tables.ts';
 import { getTask } from '../support/tasks.ts';
 
-const b = alias(PartnerBill, 'b');
-const d = alias(IncomeDifference, 'd');
+const partnerBill = alias(PartnerBill, 'b');
+const diff = alias(IncomeDifference, 'd');
 
 describe('payment: verification', () => {
   let world: Payments;
@@ -39,16 +45,21 @@ describe('payment: verification', () => {
     return { partnerBillId, acceptNo, partnerQueryStatus: 'VERIFIED', ...change };
   };
   const send = (...verifications: object[]) => world.plane.ask('POST', '/verifications', { verifications });
+  /**
+   * Reads a bill with its difference. `bill` and `difference` are their verdicts. `timed` is '1' if the bill was marked
+   * as unqualified within the last hour, and null if it never was.
+   */
   const stored = (index: number) =>
     world.store.one<Record<string, unknown>>(
-      `SELECT ${b.partnerQueryStatus} bill, ${d.partnerQueryStatus} difference, ${d.financialVersion} version,
-              ${b.unqualifiedFlag} flag, ${b.unqualifiedReason} reason,
-              ${b.lastUnqualifiedTime} > NOW(3) - INTERVAL 1 HOUR timed, ${b.reverifyFlag} reverify,
-              ${d.paymentStatus} status, ${d.currentPayable} payable
-         FROM ${b} JOIN ${d} ON ${d.partnerBillId} = ${b.id} WHERE ${b.id} = ?`,
+      `SELECT ${partnerBill.partnerQueryStatus} bill, ${diff.partnerQueryStatus} difference,
+              ${diff.financialVersion} version,
+              ${partnerBill.unqualifiedFlag} flag, ${partnerBill.unqualifiedReason} reason,
+              ${partnerBill.lastUnqualifiedTime} > NOW(3) - INTERVAL 1 HOUR timed, ${partnerBill.reverifyFlag} reverify,
+              ${diff.paymentStatus} status, ${diff.currentPayable} payable
+         FROM ${partnerBill} JOIN ${diff} ON ${diff.partnerBillId} = ${partnerBill.id} WHERE ${partnerBill.id} = ?`,
       [roofs.bills[index]!.partnerBillId],
     );
-  const refused = async (answer: ReturnType<typeof send>, status: number, code: string) => {
+  const expectRefused = async (answer: ReturnType<typeof send>, status: number, code: string) => {
     const { status: got, body } = await answer;
     expect([got, body.code]).to.deep.equal([status, code]);
     expect(await listAudit(world.store)).to.deep.equal([]);
@@ -84,6 +95,7 @@ describe('payment: verification', () => {
     const before = [await rows(), await checks()];
     const { body } = await send(verdictOf(0), verdictOf(1));
     const task = await getTask<{ acceptNo: string }>(world.store, { taskCode: body.taskCodes });
+    // '0' stands for "no push".
     expect([task.pushId, task.taskData.acceptNo]).to.deep.equal(['0', '0']);
     await world.settle(roofs.partnerOrgId);
     expect([await rows(), await checks()]).to.deep.equal(before);
@@ -144,7 +156,7 @@ describe('payment: verification', () => {
         { mapping: roofs.mappings[0]!, bills: [bill(JANUARY, { rent: '90.00' })] },
       ]);
       await world.turn('bill-station', roofs.partnerOrgId);
-      await refused(send(verdictOf(0), verdictOf(1)), 409, 'PUSHED_AGAIN');
+      await expectRefused(send(verdictOf(0), verdictOf(1)), 409, 'PUSHED_AGAIN');
       expect((await stored(1)).bill).to.equal('NOT_VERIFIED');
     });
 
@@ -153,7 +165,7 @@ describe('payment: verification', () => {
         `UPDATE ${PartnerBills} SET ${PartnerBills.delFlag} = 1 WHERE ${PartnerBills.id} = ?`,
         [roofs.bills[0]!.partnerBillId],
       );
-      await refused(send(verdictOf(0)), 404, 'NO_SUCH_BILL');
+      await expectRefused(send(verdictOf(0)), 404, 'NO_SUCH_BILL');
     });
 
     it('DEC-8 DEC-25 a bill whose difference belongs to an earlier push is refused', async () => {
@@ -161,7 +173,7 @@ describe('payment: verification', () => {
         { mapping: roofs.mappings[0]!, bills: [bill(JANUARY)] },
       ]);
       await world.turn('bill-station', roofs.partnerOrgId);
-      await refused(send(verdictOf(0, { acceptNo: push.acceptNo })), 409, 'DIFFERENCE_BEHIND');
+      await expectRefused(send(verdictOf(0, { acceptNo: push.acceptNo })), 409, 'DIFFERENCE_BEHIND');
     });
 
     it('DEC-25 a mismatch needs a reason', async () => {
@@ -169,7 +181,7 @@ describe('payment: verification', () => {
         `UPDATE ${Differences} SET ${Differences.status} = 'MISMATCHED' WHERE ${Differences.partnerBillId} = ?`,
         [roofs.bills[0]!.partnerBillId],
       );
-      await refused(send(verdictOf(0)), 422, 'REASON_NEEDED');
+      await expectRefused(send(verdictOf(0)), 422, 'REASON_NEEDED');
       expect((await send(verdictOf(0, { reason: 'seen on site' }))).status).to.equal(200);
     });
 
@@ -177,7 +189,7 @@ describe('payment: verification', () => {
       await world.store.change(`DELETE FROM ${Differences} WHERE ${Differences.partnerBillId} = ?`, [
         roofs.bills[0]!.partnerBillId,
       ]);
-      await refused(send(verdictOf(0)), 409, 'NO_DIFFERENCE');
+      await expectRefused(send(verdictOf(0)), 409, 'NO_DIFFERENCE');
     });
 
     it('DEC-25 a bill of a partner without payment is refused', async () => {
@@ -185,7 +197,7 @@ describe('payment: verification', () => {
         `UPDATE ${Partners} SET ${Partners.paymentFlow} = 'DISABLED' WHERE ${Partners.partnerOrgId} = ?`,
         [roofs.partnerOrgId],
       );
-      await refused(send(verdictOf(0)), 409, 'PAYMENT_NOT_ENABLED');
+      await expectRefused(send(verdictOf(0)), 409, 'PAYMENT_NOT_ENABLED');
     });
 
     it('DEC-8 if several bills are refused, the message names one and counts the others, and each has its own error', async () => {
@@ -200,9 +212,9 @@ describe('payment: verification', () => {
     });
 
     it('DEC-25 an unknown bill, a bill that occurs twice, and an invalid result are refused', async () => {
-      await refused(send(verdictOf(0, { partnerBillId: '999999' })), 404, 'NO_SUCH_BILL');
-      await refused(send(verdictOf(0), verdictOf(0)), 400, 'MALFORMED_BODY');
-      await refused(send(verdictOf(0, { partnerQueryStatus: 'NOT_VERIFIED' })), 400, 'MALFORMED_BODY');
+      await expectRefused(send(verdictOf(0, { partnerBillId: '999999' })), 404, 'NO_SUCH_BILL');
+      await expectRefused(send(verdictOf(0), verdictOf(0)), 400, 'MALFORMED_BODY');
+      await expectRefused(send(verdictOf(0, { partnerQueryStatus: 'NOT_VERIFIED' })), 400, 'MALFORMED_BODY');
     });
   });
 
@@ -251,9 +263,9 @@ describe('payment: verification', () => {
       { partner_bill_id: roofs.bills[0]!.partnerBillId },
       { both_sides_ready: 0 },
     );
-    await refused(send(verdictOf(0)), 422, 'REASON_NEEDED');
-    await refused(send(verdictOf(0, { reason: ' ' })), 400, 'MALFORMED_BODY');
-    await refused(send(verdictOf(1, { acceptNo: undefined })), 400, 'MALFORMED_BODY');
+    await expectRefused(send(verdictOf(0)), 422, 'REASON_NEEDED');
+    await expectRefused(send(verdictOf(0, { reason: ' ' })), 400, 'MALFORMED_BODY');
+    await expectRefused(send(verdictOf(1, { acceptNo: undefined })), 400, 'MALFORMED_BODY');
     expect((await send(verdictOf(1))).status).to.equal(200);
   });
 });

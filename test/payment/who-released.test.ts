@@ -1,4 +1,10 @@
-/** Who released a bill lock, and why: the answer for each kind of release (USR-8). */
+/**
+ * Who released a bill lock, and why: the answer for each kind of release (USR-8).
+ *
+ * Each test has a new partner with two payable bills. `asClerk` sends a request as a signed-in person; all other
+ * requests use the admin token. No worker runs by itself: `world.step` runs one transaction of a stage, `world.turn`
+ * all its due work, and `world.settle` all due work of submits, releases, accounts and snapshots.
+ */
 
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/task-status.ts';
@@ -42,6 +48,7 @@ describe('payment: who released a bill lock', () => {
     const { status, text } = await world.plane.ask('POST', path, body, { headers: browser });
     expect(status, text).to.be.lessThan(300);
   };
+  /** Returns what the API shows for the first released lock of the order. */
   const releasesOf = async ({ orderId }: Pick<OpenSubmit, 'orderId'>) => {
     const [lock] = await world.store.many<{ orderBillId: string }>(
       `SELECT ${pick(Locks, 'orderBillId')} FROM ${Locks}
@@ -119,6 +126,7 @@ describe('payment: who released a bill lock', () => {
       (await world.plane.ask('GET', `/lock-releases?orderBillId=${orderBillId}`)).body.items.map(
         (item: { releasedBy: string }) => item.releasedBy,
       );
+    // Zhao's request has another reason and never runs. Qian only repeats the request of Wu.
     const taskCode = await request('Zhao', 'PARTIAL_PAYMENT', bills[0]!);
     await changeTasks(world.store, { taskCode }, { status: TaskStatus.CANCELLED });
     await request('Li', 'PAYMENT_FAIL', bills[0]!);
@@ -133,6 +141,7 @@ describe('payment: who released a bill lock', () => {
     const [first, second] = roofs.bills.map(({ partnerBillId }) => partnerBillId);
     const session = await openSession(world, roofs, { creatorUserId: CLERK });
     await ask(world, `/payment-sessions/${session.id}/bills`, { partnerBillIds: [first, second] });
+    // Another order takes the second bill. So the clerk's submit reserves the first bill, and then fails.
     await submitAll(world, roofs, { selection: { partnerBillIds: [second] } });
     await world.settle(roofs.partnerOrgId);
     await asClerk(`/payment-sessions/${session.id}/submit`, { batchSize: 1 });

@@ -1,5 +1,14 @@
 /**
  * Real BullMQ workers with a toy stage, whose connections to Redis or MySQL pass through a proxy that the test cuts.
+ *
+ * `proxy.cut()` ends all connections and refuses new ones until `restore()`. `proxy.silence()` leaves the open ones
+ * half-open: no data arrives, and neither side notices. `openBull` takes the Redis address for sending wakes, and
+ * optionally another for the workers; `bull.run` starts the workers.
+ *
+ * The stage is a toy that runs as `bill-station` and claims up to 50 tasks at a time. For each task it writes one row
+ * (the "effect"), whose key is unique and by default the task's code. Then it runs the task's `script`, if any; without
+ * a result from it, the task succeeds. `wakeSlotAtFence` is the wake of the scheduler's scan, which a stuck job of the
+ * same slot cannot block.
  */
 import { MikroORM } from '@mikro-orm/mysql';
 import { expect } from 'chai';
@@ -138,6 +147,7 @@ describe('queues: while Redis or the database is unavailable', () => {
     const workStarted = signal();
     const mayContinue = signal();
     let first = true;
+    // The connection is cut in the middle of the second of three batches.
     testEngine.toy.script('t070', async () => {
       if (!first) return;
       first = false;

@@ -1,6 +1,15 @@
 /**
  * Wakes on real BullMQ queues, with a toy stage. A wake is a job that tells a worker to take a turn with one slot. With
  * `sliceMs: 0`, a turn ends after one batch of up to 50 tasks. No scan runs unless a test calls `scanOnce`.
+ *
+ * The stage is a toy that runs as `bill-station` and claims up to 50 tasks at a time. For each task it writes one row
+ * (the "effect"), whose key is unique and by default the task's code. Then it runs the task's `script`, if any; without
+ * a result from it, the task succeeds. `slotOf()` is slot 1 of partner 7, and a lease lasts 30 seconds. Jobs wait until
+ * `bull.run` starts workers.
+ *
+ * There are three kinds of wakes. `wakeSlot` wakes one slot, and is merged with an existing job of this slot.
+ * `wakeStage` does this for slot 1 without waiting, as a commit does. `wakeSlotAtFence` has the fence in the job's id,
+ * so that an ordinary job of the slot cannot block it.
  */
 import { expect } from 'chai';
 import { Waker } from '../../queues/wake.ts';
@@ -111,6 +120,7 @@ describe('queues: waking workers', () => {
     const mayFail = signal();
     let broken = true;
     const transaction = store.transaction.bind(store);
+    // A store whose first transaction waits for the signal and then fails.
     const failing = Object.assign(await testStore.openAnother(), {});
     failing.transaction = async (options, work) => {
       if (broken) {
@@ -158,6 +168,7 @@ describe('queues: waking workers', () => {
     for (const partner of ['1', '2', '3']) await bull.waker.wakeSlot(slotOf(1, partner));
     bull.run(testEngine, { concurrency: 1 });
     await eventually('all are done', async () => (await countSucceeded()) === 640);
+    // Partners 2 and 3 need three turns each: 50 + 50 + 20 tasks.
     expect(order.slice(0, 9).join(''), 'the partners alternate').to.equal('123123123');
     expect(testEngine.toy.calls.every((call) => call.length <= 50)).to.equal(true);
   });
@@ -243,6 +254,7 @@ describe('queues: waking workers', () => {
       };
       bull.run(engine, { concurrency: 4 });
     }
+    // Each wake has another fence, so none is merged, and 16 workers compete for the three slots.
     for (let wake = 0; wake < 30; wake++)
       await bull.waker.wakeSlotAtFence(slotOf(1 + (wake % 3)), String(wake));
     await eventually('all are done', async () => (await countSucceeded()) === 300);
@@ -252,6 +264,7 @@ describe('queues: waking workers', () => {
       `SELECT a.slot FROM toy_interval a JOIN toy_interval b ON a.slot = b.slot AND ${overlap}`,
     );
     expect(twice, 'one slot, one holder at a time').to.deep.equal([]);
+    // At the beginning of each turn, count the turns that are running.
     const { most } = await store.one<{ most: string }>(
       `SELECT MAX(at_once) most FROM (
          SELECT COUNT(*) at_once FROM toy_interval a JOIN toy_interval b ON b.began <= a.began AND a.began < b.ended
@@ -317,6 +330,8 @@ describe('queues: waking workers', () => {
     await makeTasks(store, codes);
     const workStarted = signal();
     const mayEnd = signal();
+    // Tasks with the same `serialKey` run in separate transactions. Ten keys split the batch into three rounds of ten
+    // tasks.
     testEngine.toy.serialKey = (task) => String(Number(task.taskCode.slice(1)) % 10);
     testEngine.toy.script('t05', async () => {
       workStarted.give();

@@ -1,3 +1,8 @@
+/**
+ * Storing a difference message as a task of the stage `income-diff`. The task's code is made from the message's
+ * `taskMainId`, which is partly random, so two messages may get the same one. The first test expects an empty table.
+ */
+
 import { expect } from 'chai';
 import {
   type DifferenceMessage,
@@ -43,12 +48,12 @@ describe('actors: a new difference message', () => {
     const rows = tasks.map(({ id, taskCode, businessKey, taskData }) => ({
       id,
       code: taskCode,
-      own: businessKey,
+      businessKey,
       station: taskData.requestparams.stations[0]?.stationTaskId,
     }));
     expect(rows).to.deep.equal([
-      { id: first.id, code: first.taskCode, own: first.taskCode, station: '11' },
-      { id: second.id, code: second.taskCode, own: second.taskCode, station: '12' },
+      { id: first.id, code: first.taskCode, businessKey: first.taskCode, station: '11' },
+      { id: second.id, code: second.taskCode, businessKey: second.taskCode, station: '12' },
     ]);
   });
 

@@ -1,3 +1,9 @@
+/**
+ * `acceptTasks` creates each task once, however often and by however many transactions it is requested (ENG-3). A
+ * "seed" describes a requested task; `seedOf(code)` is one for `bill-station` and partner 7, with eight attempts and
+ * the business key "key of <code>". `store` and `other` use the same database.
+ */
+
 import { expect } from 'chai';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { Failure } from '../../src/errors.ts';
@@ -22,6 +28,7 @@ describe('tasks: accepting', () => {
   let testStore: TestStore;
   let store: Store;
   let other: Store;
+  /** Counts the transactions that had to be repeated, for example after a deadlock. */
   let conflicts = 0;
 
   before(async () => {
@@ -97,6 +104,7 @@ describe('tasks: accepting', () => {
       traceparent: 'of another stage',
     });
     await makeTask(store, 'station', { push_id: '12', traceparent: 'of the request' });
+    // Tracing is on, but no span is active.
     const untraced = (_name: string, work: () => Promise<unknown>) => work();
     setTracer({ statement: untraced, transaction: untraced, traceparent: () => null } as never);
     const seed = seedOf('message', {
@@ -146,9 +154,9 @@ describe('tasks: accepting', () => {
     const before = await readTask(store, 'a');
     const accepted = await accept([seedOf('a', { data: { new: 1 } }), seedOf('b'), seedOf('b')]);
     expect(accepted.map((task) => [task.id === id, task.status])).to.deep.equal([
-      [true, 3],
-      [false, 0],
-      [false, 0],
+      [true, TaskStatus.FAILED],
+      [false, TaskStatus.PENDING],
+      [false, TaskStatus.PENDING],
     ]);
     expect(accepted[1]!.id).to.equal(accepted[2]!.id);
     expect(await readTask(store, 'a')).to.deep.equal(before);
@@ -170,6 +178,7 @@ describe('tasks: accepting', () => {
   it('ENG-3 codes are compared byte by byte, including case and trailing spaces', async () => {
     await accept([seedOf('Code'), seedOf('code')]);
     expect(await countTasks(store)).to.equal(2);
+    // MySQL's unique key ignores trailing spaces. The call must fail instead of returning the task "code".
     const outcome = await accept([seedOf('code ')]).catch((error: Failure) => error.code);
     expect(outcome).to.equal('TASK_IDENTITY_CONFLICT');
   });
@@ -227,6 +236,7 @@ describe('tasks: accepting', () => {
       );
     }
     expect(conflicts).to.equal(0);
+    // 4 rounds × 40 codes.
     expect(await countTasks(store)).to.equal(160);
   });
 

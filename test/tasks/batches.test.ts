@@ -1,3 +1,18 @@
+/**
+ * How a turn runs its batches: one transaction for many tasks, halving after an error, the end of the time slice, and
+ * tasks that need leases (ENG-6, ENG-15, ENG-18).
+ *
+ * The stage is a toy that runs as `bill-station` and claims up to 50 tasks at a time. For each task it writes one row
+ * (the "effect"), whose key is unique and by default the task's code. Then it runs the task's `script`, if any; without
+ * a result from it, the task succeeds. `toy.calls` has the task codes of each call, even if it was rolled back.
+ * `toy.statusChanges` has "<code> <change> <reason>" for each task that has failed permanently, was cancelled or was
+ * reopened.
+ *
+ * By default a task is PENDING, due, of partner 7, and has eight attempts. `slotOf()` is slot 1 of partner 7, and a
+ * lease lasts 30 seconds. With `sliceMs: 0`, a turn ends after one batch. It returns IDLE if no due task is left, and
+ * MORE if it has queued another turn. `made.wake` and `made.observed` record wakes and events.
+ */
+
 import { expect } from 'chai';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { BusyError, Failure } from '../../src/errors.ts';
@@ -68,6 +83,7 @@ describe('tasks: batches', () => {
       );
     expect(await readTask(store, 't37')).to.include({ retryCount: 1, errorMessage: 't37 breaks' });
     expect(made.toy.calls.filter((call) => call.length === 1 && call[0] === 't37')).to.have.length(1);
+    // Fifty tasks are halved five or six times until one is alone.
     expect(made.observed.of('batchHalved')).to.have.length.within(5, 6);
     expect(await readSlot(store, slotOf())).to.include({ holder: null });
   });
@@ -143,6 +159,7 @@ describe('tasks: batches', () => {
   it('ENG-15 ENG-1 ENG-2 the tasks of one batch can have different results', async () => {
     const codes = ['succeeds', 'fails', 'waits', 'is busy', 'is cancelled', 'goes on'];
     await makeTasks(store, codes);
+    // "goes on" runs three times, so each call needs its own effect key.
     made.toy.effectKey = (task) => `${task.taskCode} ${made.toy.calls.length}`;
     made.toy.script('succeeds', async () => ({
       kind: 'succeeded',
@@ -233,6 +250,7 @@ describe('tasks: batches', () => {
     await makeTasks(store, ['first', 'last']);
     made.toy.serialKey = () => 'same';
     const leasesMs: unknown[] = [];
+    // Each task ends the lease inside its transaction. So any time that is left after the commit was added by it.
     made.toy.always(async (tx) => {
       await endLease(tx, slotOf());
       tx.afterCommit(async () => void leasesMs.push((await readSlot(store, slotOf()))?.leaseMs));
@@ -256,6 +274,7 @@ describe('tasks: batches', () => {
     };
     expect(await turn()).to.equal('MORE');
     expect(await readSlot(store, slotOf())).to.include({ holder: null });
+    // One for the wake of the next slot, and one for that of its own.
     expect(made.observed.of('warn')).to.have.length(2);
   });
 
@@ -290,6 +309,7 @@ describe('tasks: batches', () => {
   });
 
   describe('tasks that need leases', () => {
+    /** The codes of the tasks whose leases another worker holds. These leases belong to the work, not to the slot. */
     const busy = new Set<string>();
     let log: string[];
 

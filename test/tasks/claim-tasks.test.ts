@@ -1,3 +1,16 @@
+/**
+ * Which tasks a slot claims, in which order and how many, and what a claim writes (ENG-8).
+ *
+ * Before each test, worker-a takes slot 1 of partner 7 at `bill-station`, with a lease of 30 seconds; `claim` claims
+ * for this slot. Slot 2 is free for tests of whole turns, in which `toy.calls` has the task codes of each batch. By
+ * default a task is PENDING, due, of partner 7, and has eight attempts. `makeTasks` makes tasks due in the given order.
+ * `makeTaskVariants` creates one task for each key, with the common columns and its own; `EACH_STATUS` gives one for
+ * each status, named after it.
+ *
+ * The limit of a claim counts usual stations of 12 bills, so a limit of 50 has room for 600 bills. Smaller tasks are
+ * added while there is room. A task without row numbers counts as a usual one.
+ */
+
 import { expect } from 'chai';
 import { routeOf } from '../../queues/route.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
@@ -90,6 +103,7 @@ describe('tasks: claiming', () => {
       worker: 'worker-before',
       busy_since: '2026-01-01',
     });
+    // Only 10 seconds of the lease are left, so more than 15 afterwards prove the extension.
     await store.change(`UPDATE ${Slots} SET ${Slots.leaseEnd} = ${Slots.leaseEnd} - INTERVAL 20 SECOND`);
     await changeTasks(store, {}, { updateTime: '2026-01-01' });
     const { tasks } = await claim();
@@ -219,6 +233,8 @@ describe('tasks: claiming', () => {
       tasks.filter((task) => task.taskCode.startsWith('month-end')).length,
       moreMayBeDue,
     ]);
+    // The "year" tasks are due first. The second claim begins with 10 × 12 + 40 × 1 = 160 bills in 50 tasks. At this
+    // average, 137 more tasks fit into the remaining 440 bills: 40 + 137 = 177.
     expect(sizes).to.deep.equal([
       [50, 0, true],
       [10, 177, true],
@@ -268,6 +284,7 @@ describe('tasks: claiming', () => {
       const row = await tx.one<{ locked: string }>(
         `SELECT trx_rows_locked locked FROM information_schema.innodb_trx WHERE trx_mysql_thread_id = CONNECTION_ID()`,
       );
+      // InnoDB also counts index entries, so five tasks are more than five locked rows.
       expect(Number(row.locked)).to.be.below(30);
     });
   });
@@ -352,6 +369,9 @@ describe('tasks: claiming', () => {
     expect(batches).to.deep.equal([['a'], ['suspect 1'], ['suspect 2'], ['b'], []]);
   });
 
+  // `columnsWrittenBy` runs a write on one task and returns only the columns that changed, with times as milliseconds
+  // after the write (`NOW` is 0). Unless its last argument says otherwise, the task is RUNNING in attempt 4 (slot 1,
+  // fence 5), with 2 failures, 1 crash, 3 claims without progress, a manual request, an error, and waits since 2020.
   it('ENG-1 ENG-8 a claim keeps the progress, waits, failures and crashes of a task', async () => {
     expect(
       await columnsWrittenBy(
@@ -383,6 +403,7 @@ describe('tasks: claiming', () => {
   });
 
   it('ENG-8 ENG-14 ENG-20 of the tasks that a transaction has requested, it claims the due and the renewed ones, unless they are stopped', async () => {
+    // A renewed task counts as due although its row still says SUCCESS.
     const renewed = await makeTaskVariants(
       store,
       { status: TaskStatus.SUCCESS },

@@ -1,3 +1,18 @@
+/**
+ * What the engine does when work fails, is busy or loses the database, and which columns the end of a run writes
+ * (ENG-13).
+ *
+ * The stage is a toy that runs as `bill-station` and claims up to 50 tasks at a time. For each task it writes one row
+ * (the "effect"), whose key is unique and by default the task's code. Then it runs the task's `script`, if any; without
+ * a result from it, the task succeeds. `toy.calls` has the task codes of each call, even if it was rolled back.
+ * `toy.statusChanges` has "<code> <change> <reason>" for each task that has failed permanently, was cancelled or was
+ * reopened. `toy.changeWith` runs when the toy is informed of such a change.
+ *
+ * By default a task is PENDING, due, of partner 7, and has eight attempts. Its `claimable` is 1 if a worker may claim
+ * it when it is due, and otherwise null. `turn()` runs all due tasks in slot 1, and returns IDLE, or FENCED if it has
+ * lost the slot. `other` is a second store on the same database.
+ */
+
 import { expect } from 'chai';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { BusyError, Failure } from '../../src/errors.ts';
@@ -45,6 +60,7 @@ describe('tasks: failures', () => {
   let testStore: TestStore;
   let store: Store;
   let other: Store;
+  /** Counts the transactions of `store` that were repeated after a deadlock. */
   let conflicts = 0;
   let made: TestEngine;
 
@@ -88,6 +104,7 @@ describe('tasks: failures', () => {
     expect(await readSlot(store, slotOf())).to.include({ holder: null, taskIds: null });
   });
 
+  // The pause is 2 seconds, doubled for each earlier failure, ± 20%.
   for (const [failures, earliestMs, latestMs] of [
     [0, 1_600, 2_400],
     [1, 3_200, 4_800],
@@ -166,6 +183,7 @@ describe('tasks: failures', () => {
   it('ENG-13 after a deadlock the work is repeated immediately, and no failure is counted', async () => {
     await makeTasks(store, ['mine', 'theirs']);
     await changeTasks(store, { taskCode: 'theirs' }, { activation: Activation.STOPPED });
+    // The task locks the guards 1 and 2, and the opponent locks them in the opposite order.
     const platform = (id: string) => ({ key: platformStationGuard(id) });
     const mineHolds = signal();
     const theirsHolds = signal();
@@ -237,6 +255,7 @@ describe('tasks: failures', () => {
   it('ENG-12 ENG-13 a locked guard delays only its own station; waiting longer than the lease costs no slot and counts no crash', async () => {
     made = makeEngine(store, { limits: { slotLeaseMs: 2_500 } });
     await makeTasks(store, ['waits', 'a', 'b', 'c']);
+    // Another transaction locks the guard of platform station 5.
     const held = await holdRows(
       other,
       `INSERT INTO ${Guards} (${Guards.kind}, ${Guards.partnerOrgId}, ${Guards.platformStationId},
@@ -251,6 +270,7 @@ describe('tasks: failures', () => {
     });
     expect(await turn()).to.equal('IDLE');
     await held.release();
+    // All four, then "waits" with a, "waits" alone, a alone, and b with c.
     expect(made.toy.calls.map((call) => call.length)).to.deep.equal([4, 2, 1, 1, 2]);
     for (const code of ['a', 'b', 'c'])
       expect(await readTask(store, code)).to.include({ status: TaskStatus.SUCCESS, crashCount: 0 });
@@ -292,6 +312,7 @@ describe('tasks: failures', () => {
       return { kind: 'continues' };
     };
     await turn();
+    // With the sizes 8, 4, 2 and 1.
     expect(made.toy.calls).to.have.length(4);
     expect(await readTask(store, 'steps')).to.include({ status: TaskStatus.SUCCESS, retryCount: 0 });
   });
@@ -376,6 +397,7 @@ describe('tasks: failures', () => {
   });
 
   it('STA-17 ENG-6 tasks that the preparation made due are claimed in the same turn, and the next slot is woken if there are more', async () => {
+    // This stage claims one task at a time, so two tasks are more than one claim.
     made = makeEngine(store, { stage: 'account-shard' });
     await makeSlots(store, 1, '7', 'account-shard');
     made.toy.prepare = async () => {
@@ -446,6 +468,7 @@ describe('tasks: failures', () => {
 
   it('ENG-9 ENG-11 STA-2 ACC-11 if the lease of a slot has expired but no other worker took the slot, it is released without counting a crash', async () => {
     await makeTasks(store, ['first', 'second']);
+    // Tasks with the same `serialKey` run in separate transactions. The lease ends between the two.
     made.toy.serialKey = () => 'same';
     made.toy.script('first', async (tx) => {
       tx.afterCommit(() => endLease(other, slotOf()));
@@ -456,6 +479,11 @@ describe('tasks: failures', () => {
     expect(await readSlot(store, slotOf())).to.include({ holder: null });
   });
 
+  /**
+   * `columnsWrittenBy` runs a write on one task and returns only the columns that changed, with times as milliseconds
+   * after the write (`NOW` is 0). Unless its last argument says otherwise, the task is RUNNING in attempt 4 (slot 1,
+   * fence 5), with 2 failures, 1 crash, 3 claims without progress, a manual request, an error, and waits since 2020.
+   */
   describe('the columns that the end of a run writes', () => {
     const error = { code: 'C'.repeat(41), message: 'm'.repeat(1_001) };
     const storedError = { errorCode: 'C'.repeat(40), errorMessage: 'm'.repeat(1_000) };
@@ -492,6 +520,7 @@ describe('tasks: failures', () => {
     });
 
     it('ENG-1 ENG-4 ENG-13 LCK-22 a failure is counted, ends the waits and the manual request, and keeps the progress', async () => {
+      // Each case: whether the error can be retried, and the number of failures before and after it.
       for (const [retryable, retry_count, retryCount] of [
         [true, 2, 3],
         [false, 2, 8],
@@ -521,6 +550,7 @@ describe('tasks: failures', () => {
         busySince: null,
         claimsWithoutProgress: 2,
       });
+      // The outage began long ago, so the pause is the longest one: 60 seconds ± 50%.
       expect(nextExecuteTime).to.be.within(30_000, 90_000);
     });
 
@@ -534,6 +564,7 @@ describe('tasks: failures', () => {
       const pausesMs = (await listTasks(store)).map(
         (task) => Date.parse(`${task.nextExecuteTime}Z`) - Date.parse(`${task.updateTime}Z`),
       );
+      // At the beginning of an outage, the pause is 2 seconds ± 50%.
       expect(Math.min(...pausesMs)).to.be.within(1_000, 1_250);
       expect(Math.max(...pausesMs)).to.be.within(2_750, 3_000);
     });
@@ -556,6 +587,7 @@ describe('tasks: failures', () => {
         });
     });
 
+    // Each case: title, the stored beginning, and the written one (undefined: the column does not change).
     for (const [what, since, written] of [
       ['is set if there is none', null, NOW],
       ['is kept', '2020-01-01', undefined],

@@ -1,3 +1,14 @@
+/**
+ * A worker that has lost its slot or its task writes nothing (ENG-9, ENG-10). A "right" is a slot's key with the holder
+ * and the fence under which it was taken. The fence of a new slot is 0, and grows by one each time it is taken.
+ *
+ * `old` and `taker` are two workers that compete for one slot; `endLease` lets its lease expire. The stage is a toy
+ * that runs as `bill-station` and claims up to 50 tasks at a time. For each task it writes one row (the "effect"),
+ * whose key is unique and by default the task's code. Then it runs the task's `script`, if any; without a result from
+ * it, the task succeeds. A turn ends as IDLE (no due task is left), MORE (another turn is queued), NOT_TAKEN (it did
+ * not get the slot) or FENCED (it has lost the slot).
+ */
+
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { FencedOutError, RowCountError } from '../../src/errors.ts';
@@ -121,6 +132,7 @@ describe('tasks: the fence', () => {
 
   it('ENG-9 a worker whose lease has ended after a failure neither records it nor renews the lease', async () => {
     await makeTask(store, 'fails');
+    // This hook runs outside the transaction, while the row of the slot is not locked.
     old.toy.withLeases = async () => {
       await endLease(other, slotOf());
       throw new Error('broken');
@@ -176,7 +188,10 @@ describe('tasks: the fence', () => {
   });
 
   describe('final writes', () => {
-    const run = async (code: string): Promise<TaskRun & { requestGeneration: number; taskCode: string }> => {
+    /** Reads a task. Its id and attempt identify the run for which a write is meant. */
+    const readRun = async (
+      code: string,
+    ): Promise<TaskRun & { requestGeneration: number; taskCode: string }> => {
       const task = await readTask(store, code);
       return { ...task, taskCode: code };
     };
@@ -202,8 +217,8 @@ describe('tasks: the fence', () => {
       it(`ENG-10 ACC-2 ${name} of another attempt, another state or no task changes no row, and everything is rolled back`, async () => {
         await makeTask(store, 'mine', { status: TaskStatus.RUNNING, running_attempt: 4 });
         await makeTask(store, 'ended', { status: TaskStatus.SUCCESS, running_attempt: 4 });
-        const mine = await run('mine');
-        const ended = await run('ended');
+        const mine = await readRun('mine');
+        const ended = await readRun('ended');
         const refused = [
           [{ ...mine, runningAttempt: 3 }],
           [{ ...mine, runningAttempt: 5 }],
@@ -225,6 +240,7 @@ describe('tasks: the fence', () => {
           errorCode: null,
         });
         expect(await countTasks(store, { taskCode: 'written before' })).to.equal(0);
+        // With the right attempt, the same write succeeds.
         await store.transaction('test', (tx) => write(tx, [mine]));
       });
     }
@@ -236,13 +252,13 @@ describe('tasks: the fence', () => {
         ['c', 3],
       ] as const)
         await makeTask(store, code, { status: TaskStatus.RUNNING, running_attempt: attempt });
-      const runs = [await run('a'), { ...(await run('b')), runningAttempt: 3 }, await run('c')];
+      const runs = [await readRun('a'), { ...(await readRun('b')), runningAttempt: 3 }, await readRun('c')];
       const outcome = await store
         .transaction('test', (tx) => finishIfRunning(tx, runs, end))
         .catch((error: Error) => error.message);
       expect(outcome).to.equal('finishing tasks: expected 3 rows, hit 2');
       expect((await readTask(store, 'a')).status).to.equal(TaskStatus.RUNNING);
-      runs[1] = await run('b');
+      runs[1] = await readRun('b');
       await store.transaction('test', (tx) => finishIfRunning(tx, runs, end));
       expect((await readTask(store, 'b')).status).to.equal(TaskStatus.SUCCESS);
     });
@@ -250,7 +266,7 @@ describe('tasks: the fence', () => {
     it('ENG-10 an ended task in a batch with different attempts prevents all writes', async () => {
       await makeTask(store, 'a', { status: TaskStatus.RUNNING, running_attempt: 1 });
       await makeTask(store, 'b', { status: TaskStatus.CANCELLED, running_attempt: 2 });
-      const runs = [await run('a'), await run('b')];
+      const runs = [await readRun('a'), await readRun('b')];
       const outcome = await store
         .transaction('test', (tx) => finishIfRunning(tx, runs, end))
         .catch((error) => error);
@@ -267,7 +283,8 @@ describe('tasks: the fence', () => {
 
     it('ENG-10 a write counts the row even if the row already has the new values', async () => {
       await makeTask(store, 'same', { status: TaskStatus.RUNNING, running_attempt: 1 });
-      const [same] = [await run('same')];
+      const [same] = [await readRun('same')];
+      // The second write would throw if the row were not counted.
       await store.transaction('test', async (tx) => {
         await recordProgressIfRunning(tx, same!, {});
         await recordProgressIfRunning(tx, same!, {});
@@ -278,7 +295,7 @@ describe('tasks: the fence', () => {
       await makeTask(store, 'a', { status: TaskStatus.RUNNING, running_attempt: 1 });
       await makeTask(store, 'b', { status: TaskStatus.RUNNING, running_attempt: 2 });
       await makeTask(store, 'c', { status: TaskStatus.SUCCESS, running_attempt: 1 });
-      const runs = [await run('c'), await run('b'), await run('a')];
+      const runs = [await readRun('c'), await readRun('b'), await readRun('a')];
       const locked = await store.transaction('test', (tx) => lockRunningTasks(tx, runs));
       expect(locked.map((task) => task.taskCode)).to.deep.equal(['a', 'b']);
     });
@@ -290,7 +307,7 @@ describe('tasks: the fence', () => {
         request_generation: 2,
       });
       await makeTask(store, 'asked once', { status: TaskStatus.RUNNING, running_attempt: 1 });
-      const runs = [{ ...(await run('asked again')), requestGeneration: 1 }, await run('asked once')];
+      const runs = [{ ...(await readRun('asked again')), requestGeneration: 1 }, await readRun('asked once')];
       const renewed = await store.transaction('test', (tx) => finishOrRenew(tx, runs, end));
       expect(renewed).to.equal(1);
       expect(await readTask(store, 'asked again')).to.include({ status: TaskStatus.PENDING, claimable: 1 });
@@ -303,6 +320,7 @@ describe('tasks: the fence', () => {
     const task = (await takeSlot(old.engine, slotOf()))!.claim.tasks[0]!;
     const lock = (change: object) => lockClaimedTask(store, { ...task, ...change }).catch((error) => error);
     expect(await lock({})).to.include({ id });
+    // The real claim has attempt 1 and fence 1.
     for (const change of [
       { id: '999999999' },
       { taskType: 'OTHER' },
@@ -371,6 +389,7 @@ describe('tasks: the fence', () => {
     const { right } = (await takeSlot(old.engine, slotOf()))!;
     const leaseEndMs = async () => Date.parse(`${(await lockOwnSlot(store, right))!.leaseEnd}Z`);
     const beforeMs = await leaseEndMs();
+    // A lease of 1 ms would end before the present one. The end still moves forward, by 1 ms.
     await extendSlotIfHeld(store, right, 1, []);
     expect(await leaseEndMs()).to.equal(beforeMs + 1);
   });

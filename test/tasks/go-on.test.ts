@@ -1,6 +1,13 @@
 /**
  * Continuing with the next stages in one transaction (ENG-20), with simple test stages: which worker does the work,
  * and what remains if this is not possible.
+ *
+ * Each test begins with a waiting task "first". Its work creates "second" at the next stage, whose work creates
+ * "third". Their handlers are `made.toy`, `second` and `third`, and each stage has one free slot with the fence 0.
+ * `turn()` takes a turn at the first stage only, so a later task that is done was run inline.
+ *
+ * A handler writes one row for each task (`effectKeys`) and then runs its `script`. A test that replaces the script of
+ * "second" thereby leaves out the creation of "third". `always` is the script for tasks without their own.
  */
 
 import { expect } from 'chai';
@@ -80,6 +87,7 @@ describe('tasks: continuing at the next stages', () => {
       third: await stateOf('third'),
     };
   };
+  /** The wakes of the later stages, as "<stage>/<partner>". */
   const woken = () => made.wake.woken.filter((whom) => !whom.startsWith(FIRST));
 
   it('ENG-20 tasks that a transaction creates are processed in the same transaction, each with a slot of its stage', async () => {
@@ -272,6 +280,7 @@ describe('tasks: continuing at the next stages', () => {
   });
 
   it('ENG-20 one task that has failed or crashed keeps its whole batch at its own stage', async () => {
+    // This batch runs at `bill-station`, the default of `slotOf`, which all three stages follow.
     await makeSlots(store, 1);
     const task = await readTask(store, 'first');
     const right = { ...slotOf(), holder: engine.worker, fence: '1' };

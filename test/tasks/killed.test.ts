@@ -1,3 +1,12 @@
+/**
+ * Real worker processes are killed or frozen in the middle of a transaction, and another worker takes over their slot
+ * (ENG-9, ENG-11, ENG-12).
+ *
+ * `start` runs a child process that takes one turn with a toy stage, which writes one row (the "effect") for each task.
+ * In a child, the task data `{"do": "kill"}` kills the process, and `{"do": "wait"}` reports "work" and waits for
+ * `child.resume()`. Workers in the test's own process ignore this data. A turn that has lost its slot ends as FENCED.
+ */
+
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { sql } from '../../src/store/statement.ts';
@@ -57,6 +66,7 @@ describe('tasks: killed and frozen processes', () => {
 
   it('ENG-11 a task that crashes its process three times ends as FAILED with CRASHED; the other tasks succeed, each once', async () => {
     const neighbours = Array.from({ length: 20 }, (_, index) => `n${String(index).padStart(2, '0')}`);
+    // Ten tasks are due before the killer, and ten after it.
     await makeTasks(store, neighbours.slice(0, 10));
     await makeTask(store, 'killer', { task_data: '{"do": "kill"}', due_in_s: -600 });
     await makeTasks(store, neighbours.slice(10), { due_in_s: -300 });
@@ -130,7 +140,7 @@ describe('tasks: killed and frozen processes', () => {
     expect(await readSlot(store, slotOf())).to.include({ holder: null });
   });
 
-  it('ENG-9 if a process was frozen between transactions and replaced, it writes nothing when it continues', async () => {
+  it('ENG-9 if a frozen process has lost its session and was replaced, it writes nothing when it continues', async () => {
     await makeTask(store, 'first', { task_data: '{"do": "wait"}' });
     const child = start();
     await child.reported('work');

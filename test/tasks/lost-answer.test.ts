@@ -1,3 +1,14 @@
+/**
+ * The database commits, but the worker gets an error instead of the response. The worker must find out what happened,
+ * and neither repeat nor lose work (ENG-2). `lossy.losesAnswerOf` selects such transactions by their number, from 1.
+ *
+ * The stage is a toy that runs as `bill-station` and claims up to 50 tasks at a time. For each task it writes one row
+ * (the "effect"), whose key is unique and by default the task's code. Then it runs the task's `script`, if any; without
+ * a result from it, the task succeeds. `toy.calls` has the task codes of each call, even if it was rolled back. Tasks
+ * with the same `serialKey` run in separate transactions. A turn returns IDLE if no due task is left, and MORE if it
+ * has queued another turn.
+ */
+
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import type { Store } from '../../src/store/transaction.ts';
@@ -69,6 +80,7 @@ describe('tasks: a commit whose response is lost', () => {
   }
 
   it('ENG-2 the response for a batch of one task, with the next batch claimed', async () => {
+    // This stage claims one task at a time.
     made = makeEngine(lossy, { stage: 'account-shard' });
     await makeSlots(store, 1, '7', 'account-shard');
     await makeTasks(store, ['a', 'b', 'c'], { stage: 'account-shard' });

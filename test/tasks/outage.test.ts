@@ -1,4 +1,17 @@
-/** Outages during the work of a stage: a table that refuses writes, a full disk, a read-only database (ENG-13). */
+/**
+ * Outages during the work of a stage: a table that refuses writes, a full disk, a read-only database (ENG-13).
+ *
+ * The stage is a toy that runs as `bill-station` and claims up to 50 tasks at a time. For each task it writes one row
+ * (the "effect"), whose key is unique and by default the task's code. Then it runs the task's `script`, if any; without
+ * a result from it, the task succeeds. `refuseWrites` on `toy_effect` makes this work fail: by default with an error
+ * that is known as an outage, or with `UNKNOWN_REFUSAL`, whose cause could also be the task. `toy.statusChanges` has
+ * "<code> <change> <reason>" for each task that has failed permanently, was cancelled or was reopened. `toy.changeWith`
+ * runs when the toy is informed of such a change.
+ *
+ * By default a task is PENDING, due, of partner 7, and has eight attempts. Its `claimable` is 1 if a worker may claim
+ * it when it is due, and otherwise null. In an outage it waits as long as the outage has lasted, but between 2 and 60
+ * seconds, ± 50%.
+ */
 
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/task-status.ts';
@@ -46,7 +59,8 @@ describe('tasks: outages', () => {
 
   const turn = () => takeTurn(made.engine, made.toy, slotOf(), { contended: false });
   const makeAllDue = () => makeTasksDue(store, { claimable: 1 });
-  const hasWaited = (seconds: number) =>
+  /** Moves the beginning of the outage this far into the past. */
+  const backdateOutage = (seconds: number) =>
     changeTasks(store, {}, { outageSince: sql`NOW(3) - INTERVAL ${seconds} SECOND` });
 
   const outages: [string, Refusal][] = [
@@ -93,7 +107,7 @@ describe('tasks: outages', () => {
       await makeTask(store, 'waits');
       await refuseWrites(store, 'toy_effect');
       await turn();
-      await hasWaited(waitedS);
+      await backdateOutage(waitedS);
       const [figures] = await listOutageFigures(store);
       expect(figures).to.deep.include({ stage: STAGE, tasks: '1' });
       expect(Number(figures!.oldestS)).to.be.within(waitedS, waitedS + 60);
@@ -121,11 +135,11 @@ describe('tasks: outages', () => {
         await makeAllDue();
       }
       expect(made.toy.statusChanges).to.deep.equal([]);
-      await hasWaited(3_540);
+      await backdateOutage(3_540);
       await turn();
       expect(await readTask(store, 'refused'), 'after 59 minutes').to.include({ claimable: 1 });
       await makeAllDue();
-      await hasWaited(3_601);
+      await backdateOutage(3_601);
       await turn();
       expect(await readTask(store, 'refused')).to.include({
         status: TaskStatus.FAILED,
@@ -149,6 +163,7 @@ describe('tasks: outages', () => {
       await refuseWrites(store, 'toy_effect', unknown);
       expect(await turn()).to.equal('IDLE');
       const tried = await Promise.all(codes.map(async (code) => (await readTask(store, code)).retryCount));
+      // The turn ends after two tasks in a row were refused.
       expect(tried).to.deep.equal([1, 1, ...Array(14).fill(0)]);
       expect(await readTask(store, 't15')).to.include({ status: TaskStatus.PENDING, errorCode: null });
       expect(await readSlot(store, slotOf())).to.include({ holder: null });
@@ -168,6 +183,7 @@ describe('tasks: outages', () => {
     made.toy.script('bad', async () => {
       throw new Error('bad');
     });
+    // Recording the failure now needs a write that is refused. Any table would do.
     made.toy.changeWith = async (tx) => {
       await tx.change(`INSERT INTO ${StageControls} (${StageControls.stage}) VALUES ('changed')`);
     };
@@ -218,6 +234,7 @@ describe('tasks: outages', () => {
   });
 
   it('ENG-13 only an error of the database that is not about the values counts as an unknown refusal', () => {
+    // An error raised by a trigger, "Data too long", and an error that is not from the database.
     const faults = [{ errno: 1644, sqlState: '45000' }, { errno: 1406, sqlState: '22001' }, {}].map(
       (fields) => infrastructureFaultOf(Object.assign(new Error('refused'), fields)),
     );

@@ -1,3 +1,16 @@
+/**
+ * The next holder of a slot recovers the tasks of a crashed worker, and counts the crash (ENG-11). A task with a crash
+ * is a "suspect": it is claimed alone, and fails permanently after its third crash.
+ *
+ * `dead` and `next` are two workers for one slot. `takeSlot` recovers and claims tasks; `turn()` also runs them. The
+ * stage is a toy that runs as `bill-station` and claims up to 50 tasks at a time. For each task it writes one row (the
+ * "effect"), whose key is unique and by default the task's code. Then it runs the task's `script`, if any; without a
+ * result from it, the task succeeds. `toy.statusChanges` has "<code> <change> <reason>" for each task that has failed
+ * permanently, was cancelled or was reopened. `toy.changeWith` runs when the toy is informed of such a change. By
+ * default a task is PENDING, due, of partner 7, and has eight attempts. Its `claimable` is 1 if a worker may claim it
+ * when it is due, and otherwise null.
+ */
+
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { Failure } from '../../src/errors.ts';
@@ -54,7 +67,7 @@ describe('tasks: recovery after a crash', () => {
   };
   const turn = () => takeTurn(next.engine, next.toy, slotOf(), { contended: false });
 
-  it('ENG-11 STA-2 ACC-11 tasks of a lost slot are PENDING again with one more crash; attempts and failures do not change', async () => {
+  it('ENG-11 STA-2 ACC-11 tasks of a lost slot are claimed again with one more crash; no failure is counted', async () => {
     await makeTask(store, 'a', {
       status: TaskStatus.FAILED,
       retry_count: 2,
@@ -67,6 +80,7 @@ describe('tasks: recovery after a crash', () => {
       status: TaskStatus.RUNNING,
       crashCount: 1,
       retryCount: 2,
+      // 5, plus one claim by each of the two workers.
       runningAttempt: 7,
       worker: 'worker-next',
       slotFence: taken!.right.fence,
@@ -171,6 +185,7 @@ describe('tasks: recovery after a crash', () => {
 
   it('ENG-11 STA-2 returning tasks at the end of a turn or process is not a crash', async () => {
     await makeTasks(store, ['a', 'b', 'c']);
+    // Tasks with the same `serialKey` run in separate transactions. The process begins to stop during the first.
     next.toy.serialKey = () => 'same';
     next.toy.script('a', async () => next.stopping.abort());
     expect(await turn()).to.equal('MORE');
@@ -223,6 +238,13 @@ describe('tasks: recovery after a crash', () => {
     expect(await readTask(store, 'by hand')).to.include({ status: TaskStatus.SUCCESS, manuallyDue: 0 });
   });
 
+  /**
+   * `columnsWrittenBy` runs a write on one task and returns only the columns that changed, with times as milliseconds
+   * after the write (`NOW` is 0). Unless its last argument says otherwise, the task is RUNNING in attempt 4 (slot 1,
+   * fence 5), with 2 failures, 1 crash, 3 claims without progress, a manual request, an error, and waits since 2020.
+   * `makeTaskVariants` creates one task for each key, with the common columns and its own; `EACH_STATUS` gives one for
+   * each status, named after it.
+   */
   describe('the statements on the tasks of a slot', () => {
     const inSlot = (...ids: string[]) => ({ ids, slotNo: 1, fence: '5', crashesMax: 3 });
 

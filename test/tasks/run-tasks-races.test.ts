@@ -1,3 +1,9 @@
+/**
+ * A manual run decides on the state that a task has under its row lock, not on the state in which it was selected
+ * (ENG-4). A task has eight attempts. No worker runs here; `toy.statusChanges` shows whether the stage was told to
+ * reopen the work of a task.
+ */
+
 import { expect } from 'chai';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import type { Store } from '../../src/store/transaction.ts';

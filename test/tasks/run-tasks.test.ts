@@ -1,3 +1,17 @@
+/**
+ * A manual run selects tasks, makes them due, wakes their stage and waits for their results (ENG-4). Its "selectors"
+ * are task codes and business keys. The second argument of `run` is the longest wait in milliseconds.
+ *
+ * The stage is a toy that runs as `bill-station` and claims up to 50 tasks at a time. For each task it writes one row
+ * (the "effect"), whose key is unique and by default the task's code. Then it runs the task's `script`, if any; without
+ * a result from it, the task succeeds. `toy.statusChanges` has "<code> <change> <reason>" for each task that has failed
+ * permanently, was cancelled or was reopened.
+ *
+ * By default a task is PENDING, due, of partner 7, and has eight attempts. Its business key is "key of <code>". Its
+ * `claimable` is 1 if a worker may claim it when it is due, and otherwise null. `makeTaskVariants` creates one task for
+ * each key, with the common columns and its own; `EACH_STATUS` gives one for each status, named after it.
+ */
+
 import { mock } from 'node:test';
 import { expect } from 'chai';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
@@ -205,6 +219,7 @@ describe('tasks: a manual run', () => {
         });
       await run({ taskCodes: ['slow'] }).finally(() => mock.restoreAll());
     });
+    // The run has looked again after 29,999 ms, but not after 30,000 ms, so the last time is unused.
     expect(timesMs).to.deep.equal([3_600_000]);
   });
 
@@ -279,6 +294,7 @@ describe('tasks: a manual run', () => {
   });
 
   it('ENG-4 LCK-6 a manual request changes only the due time and its own mark', async () => {
+    // `columnsWrittenBy` returns only the columns that the write has changed.
     expect(
       await columnsWrittenBy(store, ({ id }) => markManuallyDue(store, [id]), {
         status: TaskStatus.FAILED,

@@ -1,6 +1,9 @@
 /**
  * Random events in the life of a task: the engine with a real database must give the same result as a simple model of
  * the rules.
+ *
+ * The events are in `task-steps.ts`. Each is applied to both sides, and then compares them. `short` is the size for
+ * `npm test`, and `full` that for the full run.
  */
 import fc from 'fast-check';
 import type { TestStore } from '../support/database.ts';

@@ -1,3 +1,15 @@
+/**
+ * An operator stops, resumes or cancels a task, or pauses a stage or partner (ENG-14). A waiting task is stopped at
+ * once. For a running one a stop request is stored, which its worker follows before the next transaction's work.
+ *
+ * The stage is a toy that runs as `bill-station` and claims up to 50 tasks at a time. For each task it writes one row
+ * (the "effect"), whose key is unique and by default the task's code. Then it runs the task's `script`, if any; without
+ * a result from it, the task succeeds. `toy.statusChanges` has "<code> <change> <reason>" for each task that has failed
+ * permanently, was cancelled or was reopened. `toy.changeWith` runs when the toy is informed of such a change. By
+ * default a task is PENDING, due, of partner 7, and has eight attempts. A cancellation uses up all of them. Its
+ * `claimable` is 1 if a worker may claim it when it is due, and otherwise null.
+ */
+
 import { expect } from 'chai';
 import { isReopenable, obstacleToCancel } from '../../src/domain/cancelling.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
@@ -68,12 +80,12 @@ describe('tasks: stop, resume, cancel', () => {
   const resume = (taskCode: string) => resumeTask(made.engine, { taskCode, actor });
   const cancel = (taskCode: string, reason = 'no longer wanted') =>
     cancelTask(made.engine, { taskCode, actor, reason });
-  const operations = () =>
+  const auditEntries = () =>
     store.many<{ actor: string; action: string; target: string; reason: string | null }>(
       `SELECT ${Audits.actor}, ${Audits.action}, ${Audits.target}, ${Audits.reason}
          FROM ${Audits} ORDER BY ${Audits.id}`,
     );
-  const requests = () => store.many(`SELECT * FROM ${StopRequests}`);
+  const stopRequests = () => store.many(`SELECT * FROM ${StopRequests}`);
 
   for (const [what, columns] of [
     ['a waiting task', {}],
@@ -123,7 +135,7 @@ describe('tasks: stop, resume, cancel', () => {
       retryCount: 0,
       crashCount: 0,
     });
-    expect(await requests()).to.deep.equal([]);
+    expect(await stopRequests()).to.deep.equal([]);
     expect(made.observed.of('ended').map(([, label]) => label)).to.deep.equal(['continued', 'stopped']);
   });
 
@@ -146,7 +158,7 @@ describe('tasks: stop, resume, cancel', () => {
     await makeTask(store, 'a', { status: TaskStatus.RUNNING, running_attempt: 1 });
     await stop('a');
     await stop('a');
-    expect(await requests()).to.have.length(1);
+    expect(await stopRequests()).to.have.length(1);
   });
 
   it('ENG-14 if a task fails after it was asked to stop, the failure is recorded and the task is not retried', async () => {
@@ -165,28 +177,29 @@ describe('tasks: stop, resume, cancel', () => {
       activation: Activation.STOPPED,
       claimable: null,
     });
-    expect(await requests()).to.deep.equal([]);
+    expect(await stopRequests()).to.deep.equal([]);
   });
 
   it('ENG-14 if a task ends while it is asked to stop, no stop request is left for its next run', async () => {
     const id = await makeTask(store, 'a', { status: TaskStatus.RUNNING, running_attempt: 1 });
     const scripted = new ScriptedStore(other.orm);
+    // The task ends after `stopTask` has read it, just before its transaction begins.
     scripted.beforeBegin = async () => {
       await changeTasks(store, { id }, { status: TaskStatus.SUCCESS });
     };
-    const result = { ...made.engine, store: scripted };
-    expect(await stopTask(result, { taskCode: 'a', actor })).to.deep.equal({
+    const engine = { ...made.engine, store: scripted };
+    expect(await stopTask(engine, { taskCode: 'a', actor })).to.deep.equal({
       kind: 'refused',
       reason: { en: 'The task has ended.', zh: '该任务已结束。' },
     });
-    expect(await requests()).to.deep.equal([]);
+    expect(await stopRequests()).to.deep.equal([]);
   });
 
   it('ENG-14 resuming withdraws a stop request that no worker has followed yet', async () => {
     await makeTask(store, 'a', { status: TaskStatus.RUNNING, running_attempt: 1 });
     await stop('a');
     expect(await resume('a')).to.deep.equal({ kind: 'done' });
-    expect(await requests()).to.deep.equal([]);
+    expect(await stopRequests()).to.deep.equal([]);
     expect(await resume('a')).to.include({ kind: 'refused' });
   });
 
@@ -232,7 +245,7 @@ describe('tasks: stop, resume, cancel', () => {
     };
     expect(await cancel('a').catch((error: Error) => error.message)).to.equal('places do not add up');
     expect((await readTask(store, 'a')).status).to.equal(TaskStatus.PENDING);
-    expect(await operations()).to.deep.equal([]);
+    expect(await auditEntries()).to.deep.equal([]);
   });
 
   it('ENG-14 an unknown task is not found', async () => {
@@ -246,13 +259,16 @@ describe('tasks: stop, resume, cancel', () => {
     await resume('a');
     await resume('a');
     await cancel('a', 'x'.repeat(700));
-    expect(await operations()).to.deep.equal([
+    expect(await auditEntries()).to.deep.equal([
       { actor, action: 'TASK_STOP', target: 'a', reason: null },
       { actor, action: 'TASK_RESUME', target: 'a', reason: null },
       { actor, action: 'TASK_CANCEL', target: 'a', reason: 'x'.repeat(500) },
     ]);
   });
 
+  // `columnsWrittenBy` runs a write on one task and returns only the columns that changed, with times as milliseconds
+  // after the write (`NOW` is 0). Unless its last argument says otherwise, the task is RUNNING in attempt 4 (slot 1,
+  // fence 5), with 2 failures, 1 crash, 3 claims without progress, a manual request, an error, and waits since 2020.
   for (const [name, status] of Object.entries(TaskStatus)) {
     const waits = name === 'PENDING' || name === 'FAILED';
     it(`ENG-14 ENG-10 the statements that stop, resume and cancel ${waits ? 'change' : 'do not change'} a task that is ${name}`, async () => {
@@ -303,6 +319,7 @@ describe('tasks: stop, resume, cancel', () => {
       ).to.deep.equal({});
   });
 
+  // The first case shows that a phase in the key matters only at `payment-submit`.
   for (const [stage, businessKey, cancellable, reopenable] of [
     ['bill-station', 'STATION:AUDIT_PLAN', true, false],
     ['bill-snapshot', 'key', true, true],
@@ -349,7 +366,7 @@ describe('tasks: stop, resume, cancel', () => {
     expect(await stopTask({ ...made.engine, store: scripted }, { taskCode: 'a', actor })).to.deep.equal({
       kind: 'requested',
     });
-    expect(await requests()).to.have.length(1);
+    expect(await stopRequests()).to.have.length(1);
   });
 
   it('ENG-14 ACC-11 a stop request is honoured if the task would continue after a failed step', async () => {
@@ -369,6 +386,7 @@ describe('tasks: stop, resume, cancel', () => {
 
   it('ENG-7 ENG-14 a pause concerns the slots of its stage or partner, and its end wakes each of their queues once', async () => {
     const [one, two] = [(await makePartner(store)).partnerOrgId, (await makePartner(store)).partnerOrgId];
+    // Three queues (pairs of partner and stage), each with a due task, one held slot and two free ones.
     const rights = [
       slotOf(1, one, 'income-diff'),
       slotOf(1, one, 'lock-release'),
@@ -385,13 +403,17 @@ describe('tasks: stop, resume, cancel', () => {
 
     await changeStagePause(made.engine, 'income-diff', change(true));
     expect(await arePaused()).to.deep.equal([true, false, true]);
-    expect(await listWakeCandidates(store), 'the free slots of the third queue').to.have.length(2);
+    expect(await listWakeCandidates(store), 'the free slots of the queue that is not paused').to.have.length(
+      2,
+    );
     await changeStagePause(made.engine, 'income-diff', change(false));
     expect(made.wake.woken.splice(0)).to.have.members([`income-diff/${one}`, `income-diff/${two}`]);
 
     await changePartnerPause(made.engine, one, change(true));
     expect(await arePaused()).to.deep.equal([true, true, false]);
-    expect(await listWakeCandidates(store), 'the free slots of the third queue').to.have.length(2);
+    expect(await listWakeCandidates(store), 'the free slots of the queue that is not paused').to.have.length(
+      2,
+    );
     await changePartnerPause(made.engine, one, change(false));
     expect(made.wake.woken).to.have.members([`income-diff/${one}`, `lock-release/${one}`]);
   });

@@ -1,3 +1,12 @@
+/**
+ * Who can take a slot, and what happens when the number of slots changes (ENG-5). A held slot above the new number is
+ * "retired": it is removed when its holder returns it.
+ *
+ * `slotOf()` is slot 1 of partner 7, and a lease lasts 30 seconds. `takeSlot` returns null, or the "right" (slot,
+ * holder and fence) with the first claim. The default worker is worker-a. `holdSlot` locks the row of a slot as a
+ * working holder does, and `endLease` lets a lease expire. `toy.script` runs inside the transaction of a task.
+ */
+
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { lockSlotIfHeld, setSlotCount } from '../../src/store/tasks/slots.ts';
@@ -40,7 +49,8 @@ describe('tasks: taking a slot', () => {
     await makeSlots(store, 1);
   });
 
-  const setCap = (cap: number) => other.transaction('test', (tx) => setSlotCount(tx, STAGE, PARTNER, cap));
+  const setNumberOfSlots = (cap: number) =>
+    other.transaction('test', (tx) => setSlotCount(tx, STAGE, PARTNER, cap));
 
   it('ENG-5 taking a free slot writes holder, higher fence, lease by the database’s clock, and the claimed batch', async () => {
     const { engine } = makeEngine(store);
@@ -122,7 +132,7 @@ describe('tasks: taking a slot', () => {
   });
 
   it('ENG-5 if the number of slots is lowered, a held slot is retired; its holder continues and removes it at the end', async () => {
-    await setCap(2);
+    await setNumberOfSlots(2);
     const { engine, toy } = makeEngine(store);
     const atWork = signal();
     const mayEnd = signal();
@@ -133,7 +143,7 @@ describe('tasks: taking a slot', () => {
     });
     const turn = takeTurn(engine, toy, slotOf(2), { contended: false });
     await atWork.given;
-    const lowered = setCap(1);
+    const lowered = setNumberOfSlots(1);
     mayEnd.give();
     await lowered;
     expect(await turn).to.be.oneOf(['IDLE', 'MORE']);
@@ -142,10 +152,10 @@ describe('tasks: taking a slot', () => {
   });
 
   it('ENG-5 if the number is lowered, free slots are removed immediately; if it is raised, they are created again', async () => {
-    await setCap(3);
-    await setCap(1);
+    await setNumberOfSlots(3);
+    await setNumberOfSlots(1);
     expect(await readSlot(store, slotOf(2))).to.equal(null);
-    await setCap(2);
+    await setNumberOfSlots(2);
     expect((await readSlot(store, slotOf(2)))?.retired).to.equal(0);
     expect(await readSlot(store, slotOf(3))).to.equal(null);
   });
@@ -153,17 +163,17 @@ describe('tasks: taking a slot', () => {
   it('ENG-5 a lower number changes no slot of another partner or stage', async () => {
     await makeSlots(store, 2, '8');
     await makeSlots(store, 2, PARTNER, 'income-diff');
-    await setCap(2);
-    await setCap(1);
+    await setNumberOfSlots(2);
+    await setNumberOfSlots(1);
     for (const slot of [slotOf(1), slotOf(2, '8'), slotOf(2, PARTNER, 'income-diff')])
       expect(await readSlot(store, slot)).to.include({ retired: 0 });
   });
 
   it('ENG-5 a retired slot is removed when its holder returns it', async () => {
-    await setCap(2);
+    await setNumberOfSlots(2);
     const { engine } = makeEngine(store);
     const taken = await takeSlot(engine, slotOf(2));
-    await setCap(1);
+    await setNumberOfSlots(1);
     await releaseSlot(engine, taken!.right);
     expect(await readSlot(store, slotOf(2))).to.equal(null);
   });
@@ -172,16 +182,17 @@ describe('tasks: taking a slot', () => {
     const { engine } = makeEngine(store, { limits: { slotLeaseMs: 60_000 } });
     await takeSlot(engine, slotOf());
     expect(await takeSlot(engine, slotOf())).to.equal(null);
+    // No lease is this long, unless the clock of the database was set back.
     await store.change(`UPDATE ${Slots} SET ${Slots.leaseEnd} = SYSDATE(3) + INTERVAL 75 SECOND`);
     expect(await takeSlot(engine, slotOf())).to.not.equal(null);
   });
 
   it('ENG-5 if the holder of a retired slot crashed, the next worker recovers its tasks, removes the slot and holds nothing', async () => {
-    await setCap(2);
+    await setNumberOfSlots(2);
     await makeTask(store, 'a');
     const lost = await takeSlot(makeEngine(store).engine, slotOf(2));
     expect(lost?.claim.tasks).to.have.length(1);
-    await setCap(1);
+    await setNumberOfSlots(1);
     expect((await readSlot(store, slotOf(2)))?.retired).to.equal(1);
     await endLease(store, slotOf(2));
     expect(await takeSlot(makeEngine(other, { worker: 'worker-b' }).engine, slotOf(2))).to.equal(null);
@@ -190,10 +201,10 @@ describe('tasks: taking a slot', () => {
   });
 
   it('ENG-5 if the number is raised again before the slot was removed, slot and holder are kept', async () => {
-    await setCap(2);
+    await setNumberOfSlots(2);
     const taken = await takeSlot(makeEngine(store).engine, slotOf(2));
-    await setCap(1);
-    await setCap(2);
+    await setNumberOfSlots(1);
+    await setNumberOfSlots(2);
     expect(await readSlot(store, slotOf(2))).to.include({
       retired: 0,
       holder: 'worker-a',
@@ -202,12 +213,13 @@ describe('tasks: taking a slot', () => {
   });
 
   it('ENG-9 the fence also grows if a slot was removed and created again, so an old holder is never accepted', async () => {
-    await setCap(2);
+    await setNumberOfSlots(2);
     const old = (await takeSlot(makeEngine(store).engine, slotOf(2)))!.right;
-    await setCap(1);
+    await setNumberOfSlots(1);
     await endLease(store, slotOf(2));
+    // This removes the retired slot.
     await takeSlot(makeEngine(other, { worker: 'worker-b' }).engine, slotOf(2));
-    await setCap(2);
+    await setNumberOfSlots(2);
     const anew = (await takeSlot(makeEngine(store).engine, slotOf(2)))!.right;
     expect(anew.holder).to.equal(old.holder);
     expect(BigInt(anew.fence) > BigInt(old.fence)).to.equal(true);
@@ -216,9 +228,10 @@ describe('tasks: taking a slot', () => {
   });
 
   it('ENG-5 creating existing slots does not wait for a holder at work', async () => {
+    // The test fails with a timeout if a call waits for the locked row.
     const held = await holdSlot(store, slotOf());
-    await setCap(1);
-    await setCap(4);
+    await setNumberOfSlots(1);
+    await setNumberOfSlots(4);
     await held.release();
   });
 });
