@@ -828,6 +828,20 @@ describe('actors: station', () => {
       expect(await placesByRow(store, second.pushId)).to.deep.equal(['DIFF_PENDING']);
     });
 
+    it('ENG-15 two pushes of a station in one claim do not share a transaction, also if its bill exists', async () => {
+      const world = await makeWorld(store);
+      await push(world, [bill('2026-01')]);
+      await turn(world);
+      const first = await push(world, [bill('2026-01', { rent: '1.00' })]);
+      const second = await push(world, [bill('2026-01', { rent: '2.00' })]);
+      const halvings = stages.observed.of('batchHalved').length;
+      await turn(world);
+      for (const { pushId } of [first, second])
+        expect(await placesByRow(store, pushId)).to.deep.equal(['DIFF_PENDING']);
+      expect((await billsOf(world)).map((one) => one.rent)).to.deep.equal(['2.00']);
+      expect(stages.observed.of('batchHalved')).to.have.length(halvings);
+    });
+
     it('STA-10 STA-11 for bill and account, the version decides first, and the order number among equal versions', async () => {
       const world = await makeWorld(store, { partner: { versioned: 1 } });
       const pushes: AcceptedPush[] = [];
