@@ -1,4 +1,10 @@
-/** Claims of account tasks. A worker that has lost its task or slot writes nothing (ACC-1, ACC-2, ENG-9). */
+/**
+ * Claims of account tasks. A worker that has lost its task or slot writes nothing (ACC-1, ACC-2, ENG-9).
+ *
+ * `turn` lets the real engine run all due tasks. To change something between the claim and the work, a test calls
+ * `claim`, and then the engine's `runRound`, which is one transaction for the claimed tasks. Its last two arguments do
+ * not matter here: no other claimed tasks, and the initial state of the round.
+ */
 
 import { expect } from 'chai';
 import type { AccountRefresh } from '../../src/domain/account-refresh.ts';
@@ -27,7 +33,7 @@ import { Differences, PartnerBills, Partners, Slots, Tasks } from '../support/ta
 import { changeTasks, getTask, listTaskIds, listTasks, lockStatement } from '../support/tasks.ts';
 import { whileTurnWaits } from '../support/while-waiting.ts';
 
-const o = alias(AccountOutcome, 'o');
+const Outcomes = alias(AccountOutcome, 'o');
 
 const STAGE = 'account-shard';
 
@@ -41,9 +47,10 @@ describe('actors: claiming account tasks', () => {
   after(() => stages.close());
 
   interface ComparedWorld extends World {
+    /** The codes of the account tasks. A task has up to 25 accounts, so 26 stations give two. */
     readonly codes: readonly string[];
   }
-  /** The bills are compared, and the account tasks wait. */
+  /** The bills are compared and verified, and the account tasks wait. A refresh would make the bills PAYABLE. */
   async function makeComparedWorld(stations = 1): Promise<ComparedWorld> {
     const world = await makeWorld(store, { stations });
     const { partnerOrgId } = world;
@@ -57,6 +64,7 @@ describe('actors: claiming account tasks', () => {
     const tasks = await listTasks(store, { partnerOrgId, stage: STAGE });
     return { ...world, codes: tasks.map((task) => task.taskCode) };
   }
+  /** The engine's state for a turn with this slot. Its time is over, so it claims no further tasks. */
   const turnOf = ({ right }: Claimed): Turn => {
     const handler = stages.handlerOf(STAGE);
     return {
@@ -67,11 +75,12 @@ describe('actors: claiming account tasks', () => {
       faults: { outages: 0, unknownErrors: 0 },
     };
   };
-  const workOf = ({ tasks }: Claimed): Round => ({ tasks, failed: null, mayGoOn: false });
+  /** A round that does the work. With `failed`, it records the failure of the round before it instead. */
+  const roundOf = ({ tasks }: Claimed): Round => ({ tasks, failed: null, mayGoOn: false });
   const turn = (world: World) => stages.turn(STAGE, world.partnerOrgId);
   const outcomeCount = async (world: World) => {
     const row = await store.one<{ count: string }>(
-      `SELECT COUNT(*) count FROM ${o} WHERE ${o.taskId} IN (?)`,
+      `SELECT COUNT(*) count FROM ${Outcomes} WHERE ${Outcomes.taskId} IN (?)`,
       [await listTaskIds(store, { partnerOrgId: world.partnerOrgId })],
     );
     return Number(row.count);
@@ -101,6 +110,7 @@ describe('actors: claiming account tasks', () => {
       expect(world.codes).to.have.length(2);
       stages.wake.woken.length = 0;
       const { taskData } = await readTask(store, second!);
+      // Looks at the tasks while the second one waits for the guard of its account.
       await whileTurnWaits(
         stages,
         (taskData as AccountRefresh).platformAccountScopes[0]!.platformStationId,
@@ -153,9 +163,10 @@ describe('actors: claiming account tasks', () => {
         runRound(turnOf(claimed), round, [], { begun: false, slot: null, triedNextStages: false });
       await requestStop(store, claimed.tasks[0]!.id, 'test');
       const thrown = new Failure('FACTS_MISSING', 'a failure of one of the accounts');
-      const { continuing } = await run({ ...workOf(claimed), failed: { thrown, recordingError: null } });
+      const { continuing } = await run({ ...roundOf(claimed), failed: { thrown, recordingError: null } });
+      // The task continues, with half of its accounts.
       expect(continuing).to.have.length(1);
-      await run(workOf(claimed));
+      await run(roundOf(claimed));
       await expectStoppedWithoutWork(world);
       await unclaim(store, claimed);
     });
@@ -164,7 +175,7 @@ describe('actors: claiming account tasks', () => {
       const world = await makeComparedWorld();
       const claimed = await claim(stages, STAGE, world.partnerOrgId);
       await requestStop(store, claimed.tasks[0]!.id, 'test');
-      await runRound(turnOf(claimed), workOf(claimed), [], {
+      await runRound(turnOf(claimed), roundOf(claimed), [], {
         begun: false,
         slot: null,
         triedNextStages: false,
@@ -183,6 +194,7 @@ describe('actors: claiming account tasks', () => {
       });
     });
 
+    // A task's code is a hash of its business key. After either change, the two do not match.
     for (const [what, column, value] of [
       ['business key', 'businessKey', 'ACCOUNT_STAT_RECALCULATE|of another'],
       ['code', 'taskCode', 'RIPSBR:0123'],
@@ -205,6 +217,7 @@ describe('actors: claiming account tasks', () => {
   });
 
   describe('a write', () => {
+    // Each case changes the task's or the slot's row after the claim.
     const ofTask: [what: string, columns: Columns<typeof Tasks>][] = [
       ['is deleted', { del_flag: 1 }],
       ['is of another type', { task_type: 'ANOTHER' }],
@@ -261,7 +274,7 @@ describe('actors: claiming account tasks', () => {
     it('ACC-2 the result is written if the slot and the task are unchanged since the claim', async () => {
       const world = await makeComparedWorld();
       const claimed = await claim(stages, STAGE, world.partnerOrgId);
-      await runRound(turnOf(claimed), workOf(claimed), [], {
+      await runRound(turnOf(claimed), roundOf(claimed), [], {
         begun: false,
         slot: null,
         triedNextStages: false,
@@ -279,6 +292,7 @@ describe('actors: claiming account tasks', () => {
         world.stations[0]!.platformStationId!,
         () => turn(world),
         async (tx) => {
+          // SKIP LOCKED returns no row if another transaction has locked it.
           expect(await store.many(sql`${lockStatement({ id })} SKIP LOCKED`)).to.deep.equal([]);
           const slot = `SELECT * FROM ${Slots} WHERE ${Slots.stage} = ? AND ${Slots.partnerOrgId} = ?
                            AND ${Slots.slotNo} = 1 FOR UPDATE SKIP LOCKED`;

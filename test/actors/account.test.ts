@@ -1,8 +1,23 @@
+/**
+ * The account stage: it works out what is payable, checks the pre-rent, updates the totals and requests snapshots. One
+ * task has several accounts. Those that are refreshed in one transaction are a "group".
+ *
+ * Each test has its own partner with one or more stations (a "world"). By default, `bill()` has a rent of 120.00, a
+ * pre-rent of 100.00 and a deduction of 10.00. So 110.00 is payable once it is verified. Our own bills (`ourMonths`)
+ * have a rent of 120.00.
+ *
+ * `turn` lets the real engine run all due tasks and record their failures. `claim` and `workDirectly` run one
+ * transaction of the stage without the engine, so that a test can watch its statements or catch its error.
+ */
 import { randomUUID } from 'node:crypto';
 import { expect } from 'chai';
 import { upToCutOff } from '../../actors/account-shard/up-to-cut-off.ts';
 import { accountActor } from '../../actors/account-shard.ts';
-import type { AccountRefresh, RefreshProgress } from '../../src/domain/account-refresh.ts';
+import {
+  type AccountRefresh,
+  type RefreshProgress,
+  SCOPE_VERSION,
+} from '../../src/domain/account-refresh.ts';
 import { funnelOf } from '../../src/domain/funnel.ts';
 import { addMonths } from '../../src/domain/month.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
@@ -60,7 +75,7 @@ import {
 } from '../support/tables.ts';
 import { changeTasks, listTaskIds, listTasks, makeTasksDue } from '../support/tasks.ts';
 
-const o = alias(AccountOutcome, 'o');
+const Outcomes = alias(AccountOutcome, 'o');
 
 const STAGE = 'account-shard';
 /** We have a bill of our own for the month that most tests use. */
@@ -72,13 +87,17 @@ describe('actors: account', () => {
   before(async () => {
     stages = await openStages();
     store = stages.store;
+    // Gives each table its own range of ids, so that mixed-up ids are noticed.
     await spreadIds(store);
   });
   after(() => stages.close());
 
   const push = (world: World, bills: readonly Columns<typeof PushedRows>[]) => pushBills(store, world, bills);
   /** Pushes and compares the bills, so that their account task is due. */
-  async function compared(world: World, bills: readonly Columns<typeof PushedRows>[]): Promise<AcceptedPush> {
+  async function pushAndCompare(
+    world: World,
+    bills: readonly Columns<typeof PushedRows>[],
+  ): Promise<AcceptedPush> {
     const made = await push(world, bills);
     await stages.turnsUpTo('income-diff', world.partnerOrgId);
     return made;
@@ -91,28 +110,33 @@ describe('actors: account', () => {
         WHERE ${PartnerBills.partnerOrgId} = ?`,
       [status, world.partnerOrgId],
     );
+  /** The partner's latest account task. Its `progress.cursor` is the platform station of the last processed account. */
   async function taskOf(world: World) {
     const task = (await listTasks(store, { partnerOrgId: world.partnerOrgId, stage: STAGE })).at(-1)!;
     return { ...task, progress: task.result as RefreshProgress | null };
   }
+  /** Rewrites the stored data of the latest account task. */
   async function changeData(world: World, change: (refresh: AccountRefresh) => object): Promise<void> {
     const task = await taskOf(world);
     await changeTasks(store, { id: task.id }, { taskData: change(task.taskData as AccountRefresh) });
   }
-  const work = async (world: World, options: WorkOptions = {}) => {
+  /** Claims the due task, refreshes one group, and marks the task as successful. */
+  const workWithoutEngine = async (world: World, options: WorkOptions = {}) => {
     const claimed = await claim(stages, STAGE, world.partnerOrgId);
     const done = await workDirectly(store, stages.handlerOf(STAGE), claimed, options);
     await endClaimed(store, claimed);
     return done;
   };
+  /** The recorded result of each attempt at an account, oldest first. `scopes` counts the account's differences. */
   const outcomesOf = async (world: World) =>
     store.many<{ station: string; outcome: string; code: string | null; attempt: number; scopes: number }>(
-      `SELECT ${o.platformStationId} station, ${o.outcome}, ${o.errorCode} code, ${o.runningAttempt} attempt,
-              ${o.scopeCount} scopes
-         FROM ${o} WHERE ${o.taskId} IN (?) ORDER BY ${o.id}`,
+      `SELECT ${Outcomes.platformStationId} station, ${Outcomes.outcome}, ${Outcomes.errorCode} code, ${Outcomes.runningAttempt} attempt,
+              ${Outcomes.scopeCount} scopes
+         FROM ${Outcomes} WHERE ${Outcomes.taskId} IN (?) ORDER BY ${Outcomes.id}`,
       [await listTaskIds(store, { partnerOrgId: world.partnerOrgId })],
     );
-  const TABLES = ['fi_customer_bill', 'fi_customer_bill_partner', 'fi_monthly_income_difference'];
+  /** Our bills, the partner's bills and the differences. The columns read below have the same names in all three. */
+  const PROJECTION_TABLES = ['fi_customer_bill', 'fi_customer_bill_partner', 'fi_monthly_income_difference'];
   const projectionsOf = (table: string, world: World) =>
     store.many<{ status: string; paid: string; payable: string }>(
       `SELECT ${PartnerBills.paymentStatus} status, ${PartnerBills.paidAmount} paid,
@@ -120,6 +144,7 @@ describe('actors: account', () => {
         WHERE ${PartnerBills.partnerOrgId} = ? ORDER BY ${PartnerBills.id}`,
       [world.partnerOrgId],
     );
+  /** The partner's differences, with result and reason of their pre-rent check. */
   const ledgerOf = (world: World) =>
     store.many<{ id: string; station: string; month: string; result: string | null; reason: string | null }>(
       `SELECT ${Differences.id}, ${Differences.stationId} station, ${Differences.preRentCheckResult} result,
@@ -128,6 +153,7 @@ describe('actors: account', () => {
         WHERE ${Differences.partnerOrgId} = ? ORDER BY ${Differences.stationId}, ${Differences.shareMonth}`,
       [world.partnerOrgId],
     );
+  /** Records payments of the partner's first bill. A negative amount is a reversal. */
   async function pay(world: World, amounts: readonly string[]): Promise<void> {
     const [row] = await store.many<{ id: string }>(
       `SELECT ${PartnerBills.id} FROM ${PartnerBills}
@@ -149,8 +175,8 @@ describe('actors: account', () => {
   describe('refreshing one account', () => {
     it('ACC-3 ACC-9 ENG-17 ENG-16 writes follow a fixed order: task row, guards, differences, snapshot capacity, three tables, snapshot task, totals, rows, progress', async () => {
       const world = await makeWorld(store, { stations: 2, ...OURS });
-      await compared(world, [bill('2026-01')]);
-      const { statements } = await work(world);
+      await pushAndCompare(world, [bill('2026-01')]);
+      const { statements } = await workWithoutEngine(world);
       const steps: [string, RegExp][] = [
         ['task row', new RegExp(`^SELECT .* FROM ${Tasks} WHERE ${Tasks.id} .*FOR UPDATE$`)],
         ['guards', /^INSERT INTO station_guard/],
@@ -164,6 +190,7 @@ describe('actors: account', () => {
         ['progress', new RegExp(`^UPDATE ${Tasks} SET ${Tasks.result}`)],
       ];
       const seen = statements.flatMap((text) => steps.find(([, pattern]) => pattern.test(text))?.[0] ?? []);
+      // Consecutive statements of the same step count once.
       expect(seen.filter((step, index) => step !== seen[index - 1])).to.deep.equal(
         steps.map(([step]) => step),
       );
@@ -173,16 +200,18 @@ describe('actors: account', () => {
 
     it('ACC-7 ACC-15 ACC-8 platform bill, partner bill and difference get the same values', async () => {
       const world = await makeWorld(store, { ourMonths: ['2026-01', '2026-02'] });
-      await compared(world, [
+      await pushAndCompare(world, [
         bill('2026-01'),
         bill('2026-02', { rent: '200.00', deduction_amount: '20.00', freeze_amount: '5.00' }),
       ]);
       await verify(world);
       await pay(world, ['30.00', '20.00', '-20.00']);
       await turn(world);
-      for (const table of TABLES)
+      for (const table of PROJECTION_TABLES)
         expect(await projectionsOf(table, world), table).to.deep.equal([
+          // Paid: 30 + 20 - 20. Payable: 120 - 10 - 30.
           { status: 'PARTIALLY_PAID', paid: '30.00', payable: '80.00' },
+          // Payable: 200 - 20 - 5.
           { status: 'PAYABLE', paid: '0.00', payable: '175.00' },
         ]);
     });
@@ -190,10 +219,10 @@ describe('actors: account', () => {
     it('ACC-7 a change of only the status, or of only one amount, reaches both bills and the difference', async () => {
       const world = await makeWorld(store, OURS);
       const expectRefreshed = async (rent: string, verification: string, expected: object) => {
-        await compared(world, [bill('2026-01', { rent, deduction_amount: null })]);
+        await pushAndCompare(world, [bill('2026-01', { rent, deduction_amount: null })]);
         await verify(world, verification);
         await turn(world);
-        for (const table of TABLES)
+        for (const table of PROJECTION_TABLES)
           expect(await projectionsOf(table, world), String(table)).to.deep.equal([expected]);
       };
       await expectRefreshed('120.00', 'UNQUALIFIED', {
@@ -212,7 +241,7 @@ describe('actors: account', () => {
     it('ACC-15 the comparison does not change what is payable; the refresh that follows does', async () => {
       const world = await makeWorld(store, OURS);
       const expectEverywhere = async (status: string, payable: string) => {
-        for (const table of TABLES)
+        for (const table of PROJECTION_TABLES)
           expect(await projectionsOf(table, world), String(table)).to.deep.equal([
             { status, paid: '0.00', payable },
           ]);
@@ -248,7 +277,7 @@ describe('actors: account', () => {
     for (const [what, verification, paid, status, payable] of projections) {
       it(`ACC-8 DEC-20 ${what}: ${status}, ${payable} payable`, async () => {
         const world = await makeWorld(store, OURS);
-        await compared(world, [bill('2026-01')]);
+        await pushAndCompare(world, [bill('2026-01')]);
         await verify(world, verification);
         await pay(world, paid);
         await turn(world);
@@ -259,7 +288,7 @@ describe('actors: account', () => {
 
     it('ACC-3 DEC-5 payable and paid amounts are included in the totals of both sides’ accounts', async () => {
       const world = await makeWorld(store, { ourMonths: ['2026-01', '2026-02'] });
-      await compared(world, [bill('2026-01'), bill('2026-02', { freeze_amount: '7.00' })]);
+      await pushAndCompare(world, [bill('2026-01'), bill('2026-02', { freeze_amount: '7.00' })]);
       await verify(world);
       await pay(world, ['30.00']);
       await turn(world);
@@ -274,6 +303,7 @@ describe('actors: account', () => {
       const expected = {
         bills: 2,
         rent: '240.00',
+        // January: 110 - 30 paid. February: 110 - 7 frozen.
         payable: '183.00',
         paid: '30.00',
         first: '2026-01',
@@ -298,7 +328,10 @@ describe('actors: account', () => {
         ['2026-01', { month: '2026-02', rent: '120.00' }],
         ['2026-03', { month: '2026-03', rent: '0.00' }],
       ] as const) {
-        await compared(world, [bill('2026-01', { rent: '120.00' }), bill('2026-02', { rent: '120.00' })]);
+        await pushAndCompare(world, [
+          bill('2026-01', { rent: '120.00' }),
+          bill('2026-02', { rent: '120.00' }),
+        ]);
         await changeData(world, (refresh) => ({ ...refresh, currentMonth: month }));
         await turn(world);
         expect(await current(), month).to.deep.equal([expected, expected]);
@@ -307,7 +340,7 @@ describe('actors: account', () => {
 
     it('ACC-2 ENG-9 a task that now runs under another attempt is not changed', async () => {
       const world = await makeWorld(store, OURS);
-      await compared(world, [bill('2026-01')]);
+      await pushAndCompare(world, [bill('2026-01')]);
       const claimed = await claim(stages, STAGE, world.partnerOrgId);
       await changeTasks(
         store,
@@ -324,7 +357,7 @@ describe('actors: account', () => {
 
     it('ACC-3 an account that exceeds the time limit fails alone; if a group exceeds it, its accounts are tried one by one', async () => {
       const world = await makeWorld(store, { stations: 3, ...OURS });
-      await compared(world, [bill('2026-01')]);
+      await pushAndCompare(world, [bill('2026-01')]);
       await verify(world);
       const withoutTime = accountActor({ timeLimitMs: 0 });
       const slot = { stage: STAGE, partnerOrgId: world.partnerOrgId, slotNo: 1 } as const;
@@ -347,7 +380,7 @@ describe('actors: account', () => {
     it('ACC-3 the configured time limit applies to both kinds of refresh', async () => {
       const world = await makeWorld(store);
       const { partnerOrgId } = world;
-      await compared(world, [bill('2026-01')]);
+      await pushAndCompare(world, [bill('2026-01')]);
       await store.transaction('test', (tx) =>
         requestFullRefresh(tx, { partnerOrgId, cutOffMonth: null, actor: 'test', reason: null }),
       );
@@ -365,9 +398,10 @@ describe('actors: account', () => {
 
     it('ACC-3 an account may take exactly 300 seconds, including the wait for its guard', async () => {
       const world = await makeWorld(store);
-      await compared(world, [bill('2026-01')]);
+      await pushAndCompare(world, [bill('2026-01')]);
       const claimed = await claim(stages, STAGE, world.partnerOrgId);
-      const take = (durationMs: number) =>
+      /** Runs the task with a clock that jumps ahead by this time when the guard is locked. */
+      const refreshTaking = (durationMs: number) =>
         withStoppedClock(async (setMs) => {
           await workDirectly(store, stages.handlerOf(STAGE), claimed, {
             before: (statement) => {
@@ -375,8 +409,8 @@ describe('actors: account', () => {
             },
           });
         });
-      expect(await take(300_001).catch((error: Failure) => error.code)).to.equal('ACCOUNT_TOO_SLOW');
-      await take(300_000);
+      expect(await refreshTaking(300_001).catch((error: Failure) => error.code)).to.equal('ACCOUNT_TOO_SLOW');
+      await refreshTaking(300_000);
       await endClaimed(store, claimed);
     });
 
@@ -388,19 +422,23 @@ describe('actors: account', () => {
           [partnerOrgId],
         );
       const { id } = await account();
+      // Each step changes one of our three bills of 120.00, and recalculates the account. The changes add up.
       const steps: [
         billMonth: string,
-        Columns<typeof PlatformBills>,
+        billChange: Columns<typeof PlatformBills>,
         currentMonth: string | null,
-        Columns<typeof PlatformAccounts>,
+        expectedAccount: Columns<typeof PlatformAccounts>,
       ][] = [
+        // March is deleted, which leaves two bills.
         [
           '2026-03',
           { del_flag: 1 },
           '2026-02',
           { bill_count: 2, last_bill_month: '2026-02', current_month_rent: '120.00' },
         ],
+        // The rent of the current month changes. The total is 120 + 5.
         ['2026-02', { rent: '5.00' }, '2026-02', { total_rent: '125.00', current_month_rent: '5.00' }],
+        // January is given as the current month, but the account keeps February and its rent.
         [
           '2026-01',
           { pre_rent: '1.00', freeze_amount: '2.00', deduction_amount: '3.00' },
@@ -412,7 +450,9 @@ describe('actors: account', () => {
             current_month_rent: '5.00',
           },
         ],
+        // Without a current month (null), the account keeps February too.
         ['2026-01', { del_flag: 1 }, null, { current_month: '2026-02', current_month_rent: '5.00' }],
+        // The last bill is deleted.
         [
           '2026-02',
           { del_flag: 1 },
@@ -429,7 +469,7 @@ describe('actors: account', () => {
 
     it('DIF-6 ACC-8 DEC-20 a refresh after payment was disabled leaves nothing payable, and no verdict on the difference', async () => {
       const world = await makeWorld(store);
-      await compared(world, [bill('2026-01')]);
+      await pushAndCompare(world, [bill('2026-01')]);
       await verify(world);
       const own = { partner_org_id: world.partnerOrgId } satisfies Columns<typeof Differences>;
       await changeRow(store, Differences, own, {
@@ -459,12 +499,14 @@ describe('actors: account', () => {
         world.stations.map((mapping, index) => ({
           mapping,
           bills: [
+            // Each station deducts 10.00 in all, which exceeds the pre-rent of the first station only.
             bill('2026-01', { pre_rent: index === 0 ? '9.99' : '10.00' }),
             bill('2026-02', { pre_rent: null, deduction_amount: null }),
           ],
         })),
       );
       await stages.turnsUpTo('income-diff', world.partnerOrgId);
+      // A wrong earlier result at the first station, which the check must replace.
       await changeRow(
         store,
         Differences,
@@ -482,10 +524,11 @@ describe('actors: account', () => {
 
     it('ACC-4 ACC-9 ENG-16 each account of a group locks its own guard, and its bills wait for its own snapshot request', async () => {
       const world = await makeWorld(store, { stations: 2 });
-      await compared({ ...world, stations: world.stations.slice(1) }, [bill('2026-01')]);
+      // Only the second station gets a snapshot task beforehand, so that the two generations differ.
+      await pushAndCompare({ ...world, stations: world.stations.slice(1) }, [bill('2026-01')]);
       await turn(world);
-      const made = await compared(world, [bill('2026-02')]);
-      await work(world, {
+      const made = await pushAndCompare(world, [bill('2026-02')]);
+      await workWithoutEngine(world, {
         beforeCommit: async () => {
           expect(await countLockedGuards(store, world)).to.equal(2);
         },
@@ -505,6 +548,7 @@ describe('actors: account', () => {
       ]);
     });
 
+    // A group has at most 500 differences: 25 × 20 fit, and 23 × 21 = 483, but not 24 × 21 = 504.
     for (const [months, accounts] of [
       [20, 25],
       [21, 23],
@@ -512,11 +556,12 @@ describe('actors: account', () => {
       it(`ACC-1 ACC-5 DIF-12 of a task with 25 accounts and ${months} differences each, one group takes ${accounts} accounts`, async () => {
         const { partnerOrgId } = await makeWorld(store, { stations: 0 });
         const world = { partnerOrgId, stations: await makeMappings(store, partnerOrgId, 25) };
-        await compared(
+        await pushAndCompare(
           world,
           Array.from({ length: months }, (_, index) => bill(addMonths('2020-01', index))),
         );
         // A push is compared in parts of 500 bills. Only a verification or a payment names more in one task.
+        // So the tasks of the push are postponed, and one task is requested for all differences.
         await changeTasks(store, { partnerOrgId, stage: STAGE }, { nextExecuteTime: '2099-01-01' });
         const differences = (await ledgerOf(world)).map(({ id, station, month }) => ({
           diffId: id,
@@ -524,7 +569,7 @@ describe('actors: account', () => {
           shareMonth: month,
         }));
         await store.transaction('test', (tx) => refreshAccounts(tx, 'TEST', partnerOrgId, differences));
-        await work(world);
+        await workWithoutEngine(world);
         expect((await outcomesOf(world)).map((row) => row.scopes)).to.deep.equal(
           Array(accounts).fill(months),
         );
@@ -536,7 +581,8 @@ describe('actors: account', () => {
       const months = ['2026-01', '2026-02'];
       const claims: Claimed[] = [];
       for (const [index, month] of months.entries()) {
-        await compared(world, [bill(month)]);
+        await pushAndCompare(world, [bill(month)]);
+        // A claim takes one task, so each task is claimed with another slot.
         claims.push(await claim(stages, STAGE, partnerOrgId, index + 1));
       }
       await workDirectly(store, stages.handlerOf(STAGE), {
@@ -555,7 +601,8 @@ describe('actors: account', () => {
       const claims: Claimed[] = [];
       const pushes: AcceptedPush[] = [];
       for (const [index, station] of world.stations.entries()) {
-        pushes.push(await compared({ partnerOrgId, stations: [station] }, [bill('2026-01')]));
+        pushes.push(await pushAndCompare({ partnerOrgId, stations: [station] }, [bill('2026-01')]));
+        // A claim takes one task, so each task is claimed with another slot.
         claims.push(await claim(stages, STAGE, partnerOrgId, index + 1));
       }
       await verify(world);
@@ -582,7 +629,7 @@ describe('actors: account', () => {
 
     it('ACC-3 a task with an invalid month refreshes nothing', async () => {
       const world = await makeWorld(store, OURS);
-      await compared(world, [bill('2026-01')]);
+      await pushAndCompare(world, [bill('2026-01')]);
       await changeData(world, (refresh) => ({ ...refresh, currentMonth: '2026-13' }));
       await turn(world);
       expect((await outcomesOf(world)).map((row) => row.code)).to.deep.equal(['BAD_CURRENT_MONTH']);
@@ -590,9 +637,10 @@ describe('actors: account', () => {
 
     it('ACC-3 an account that was already processed is a duplicate, and is not processed again', async () => {
       const world = await makeWorld(store, { stations: 3, ...OURS });
-      const made = await compared(world, [bill('2026-01')]);
+      const made = await pushAndCompare(world, [bill('2026-01')]);
       const [first, second, third] = world.stations.map((station) => station.platformStationId!);
       const task = await taskOf(world);
+      // The stored progress says that the first account is done, although its row has not moved.
       const progress = {
         cursor: first,
         processedAccountCount: 1,
@@ -618,7 +666,7 @@ describe('actors: account', () => {
     ] as const) {
       it(`ACC-8 DEC-20 ACC-16 a batch deduction that ${what} the cumulative pre-rent: ${result}, and the payment status does not change`, async () => {
         const world = await makeWorld(store, OURS);
-        await compared(world, [bill('2026-01', { pre_rent: preRent })]);
+        await pushAndCompare(world, [bill('2026-01', { pre_rent: preRent })]);
         await verify(world);
         await turn(world);
         const [row] = await ledgerOf(world);
@@ -631,7 +679,7 @@ describe('actors: account', () => {
 
     it('ACC-8 DEC-20 a task without batch deductions does not change the result of the pre-rent check', async () => {
       const world = await makeWorld(store, OURS);
-      await compared(world, [bill('2026-01')]);
+      await pushAndCompare(world, [bill('2026-01')]);
       await store.change(
         `UPDATE ${Differences} SET ${Differences.preRentCheckResult} = 'FAIL'
           WHERE ${Differences.partnerOrgId} = ?`,
@@ -651,6 +699,7 @@ describe('actors: account', () => {
     it('STA-13 DIF-10 ACC-8 ACC-16 the check uses the deduction of its own push, although a later push has added to it', async () => {
       const world = await makeWorld(store);
       await push(world, [bill('2026-01')]);
+      // The two bills have a pre-rent of 200.00. The batch deduction is first 10.00, and then 10.00 + 190.01.
       await push(world, [bill('2026-02', { deduction_amount: '190.01' })]);
       await stages.turnsUpTo(STAGE, world.partnerOrgId);
       expect((await ledgerOf(world)).map((row) => row.result)).to.deep.equal(['PASS', 'FAIL']);
@@ -658,13 +707,15 @@ describe('actors: account', () => {
 
     it('ACC-8 COV-2 ACC-16 a difference of a later push does not take the result of an earlier one; the row is SUPERSEDED, which is no failure', async () => {
       const world = await makeWorld(store, { ourMonths: ['2026-01', '2026-02'] });
-      const first = await compared(world, [
+      const first = await pushAndCompare(world, [
         bill('2026-01', { pre_rent: '0.00' }),
         bill('2026-02', { pre_rent: '0.00' }),
       ]);
+      // The first push's task is claimed and returned without any work, so it still waits when January is pushed again.
       const held = await claim(stages, STAGE, world.partnerOrgId);
       await unclaim(store, held);
-      const second = await compared(world, [bill('2026-01', { pre_rent: '1.00' })]);
+      const second = await pushAndCompare(world, [bill('2026-01', { pre_rent: '1.00' })]);
+      // Runs only the older task, that of the first push. Its deduction of 20.00 exceeds the pre-rent.
       const done = await workDirectly(store, stages.handlerOf(STAGE), {
         ...(await claim(stages, STAGE, world.partnerOrgId)),
       }).then(
@@ -737,7 +788,7 @@ describe('actors: account', () => {
     for (const [what, code, breakIt] of broken) {
       it(`ACC-5 ACC-6 ${what}: the account fails with ${code}, and nothing is written for it`, async () => {
         const world = await makeWorld(store, { ourMonths: ['2026-01', '2026-02'] });
-        await compared(world, [bill('2026-01'), bill('2026-02')]);
+        await pushAndCompare(world, [bill('2026-01'), bill('2026-02')]);
         await verify(world);
         await breakIt(world, (await ledgerOf(world))[0]!.id);
         await turn(world);
@@ -753,7 +804,7 @@ describe('actors: account', () => {
 
     it('ACC-5 two accounts in the same task never use each other’s differences', async () => {
       const world = await makeWorld(store, { stations: 2, ...OURS });
-      await compared(world, [bill('2026-01')]);
+      await pushAndCompare(world, [bill('2026-01')]);
       await changeData(world, (refresh) => {
         const [one, other] = refresh.platformAccountScopes;
         return {
@@ -774,7 +825,7 @@ describe('actors: account', () => {
   describe('accounts', () => {
     it('ACC-4 ACC-7 an account that only the partner has is refreshed without writing a bill of ours', async () => {
       const world = await makeWorld(store);
-      const made = await compared(world, [bill('2026-01')]);
+      const made = await pushAndCompare(world, [bill('2026-01')]);
       await verify(world);
       await turn(world);
       expect(await placesByRow(store, made.pushId)).to.deep.equal(['SNAPSHOT_PENDING']);
@@ -783,14 +834,15 @@ describe('actors: account', () => {
       ]);
     });
 
+    // Such an account must be stored in the present format, and its main (canonical) id must be the partner's account.
     const incomplete: [what: string, change: object, code: string][] = [
-      ['of an older scope version', { scopeVersion: 3 }, 'PARTNER_ONLY_SCOPE'],
-      ['under another account id', { canonicalAccountId: '1' }, 'PARTNER_ONLY_SCOPE'],
+      ['has an older scope version', { scopeVersion: SCOPE_VERSION - 1 }, 'PARTNER_ONLY_SCOPE'],
+      ['has another account id', { canonicalAccountId: '1' }, 'PARTNER_ONLY_SCOPE'],
     ];
     for (const [what, change, code] of incomplete) {
       it(`ACC-4 an account that only the partner has and that ${what} fails with ${code}`, async () => {
         const world = await makeWorld(store);
-        await compared(world, [bill('2026-01')]);
+        await pushAndCompare(world, [bill('2026-01')]);
         await changeData(world, (refresh) => ({
           ...refresh,
           platformAccountScopes: refresh.platformAccountScopes.map((scope) => ({ ...scope, ...change })),
@@ -808,7 +860,7 @@ describe('actors: account', () => {
     for (const ours of [false, true]) {
       it(`ACC-4 COV-2 an account without a platform station, ${ours ? 'of both sides' : 'on the partner’s side alone'}, fails its task permanently and is not skipped silently`, async () => {
         const world = await makeWorld(store, { stations: 2, ...(ours ? OURS : {}) });
-        const made = await compared(world, [bill('2026-01')]);
+        const made = await pushAndCompare(world, [bill('2026-01')]);
         await changeData(world, (refresh) => {
           const [one, other] = refresh.platformAccountScopes;
           return { ...refresh, platformAccountScopes: [{ ...one!, platformStationId: '0' }, other!] };
@@ -817,6 +869,7 @@ describe('actors: account', () => {
         expect(await taskOf(world)).to.include({
           status: TaskStatus.FAILED,
           errorCode: 'BAD_ACCOUNT_SCOPE',
+          // The task is not retried automatically.
           claimable: null,
         });
         expect(await placesByRow(store, made.pushId)).to.deep.equal(['ACCOUNT_FAILED', 'ACCOUNT_FAILED']);
@@ -826,7 +879,7 @@ describe('actors: account', () => {
 
     it('ACC-4 ENG-13 ENG-16 if another transaction holds the guard of an account, the task waits half a second, and no failure is counted', async () => {
       const world = await makeWorld(store, OURS);
-      await compared(world, [bill('2026-01')]);
+      await pushAndCompare(world, [bill('2026-01')]);
       const held = await holdRows(
         await stages.testStore.openAnother(),
         `SELECT ${Guards.fence} FROM ${Guards} WHERE ${Guards.platformStationId} = ? FOR UPDATE`,
@@ -855,7 +908,7 @@ describe('actors: account', () => {
 
     it('ACC-4 a missing account fails', async () => {
       const world = await makeWorld(store, OURS);
-      await compared(world, [bill('2026-01')]);
+      await pushAndCompare(world, [bill('2026-01')]);
       await store.change(
         `UPDATE ${PlatformAccounts} SET ${PlatformAccounts.delFlag} = 1
           WHERE ${PlatformAccounts.partnerOrgId} = ?`,
@@ -872,10 +925,10 @@ describe('actors: account', () => {
 
     it('ACC-9 SNP-3 ENG-2 ENG-7 one snapshot task for each station is created in the account’s transaction; the rows wait for it, and its stage is woken after the commit', async () => {
       const world = await makeWorld(store, { ourMonths: ['2026-01', '2026-02'] });
-      const made = await compared(world, [bill('2026-01'), bill('2026-02')]);
+      const made = await pushAndCompare(world, [bill('2026-01'), bill('2026-02')]);
       const other = await stages.testStore.openAnother();
       const wake = `bill-snapshot/${world.partnerOrgId}`;
-      await work(world, {
+      await workWithoutEngine(world, {
         beforeCommit: async () => {
           expect(
             await listTasks(other, { partnerOrgId: world.partnerOrgId, stage: 'bill-snapshot' }),
@@ -924,7 +977,7 @@ describe('actors: account', () => {
     for (const [what, columns, code] of refused) {
       it(`SNP-1 ACC-3 a snapshot task ${what} lets the account fail before any of its data is changed`, async () => {
         const world = await makeWorld(store, OURS);
-        const made = await compared(world, [bill('2026-01')]);
+        const made = await pushAndCompare(world, [bill('2026-01')]);
         await verify(world);
         await makeTask(store, `BDS:${world.partnerOrgId}:${world.stations[0]!.platformStationId}`, {
           stage: 'bill-snapshot',
@@ -949,8 +1002,9 @@ describe('actors: account', () => {
 
     it('SNP-1 240 months in a snapshot task are allowed', async () => {
       const world = await makeWorld(store, OURS);
-      await compared(world, [bill('2026-01')]);
+      await pushAndCompare(world, [bill('2026-01')]);
       const code = `BDS:${world.partnerOrgId}:${world.stations[0]!.platformStationId}`;
+      // The pushed month will be the 240th.
       const months = Array.from({ length: 239 }, (_, index) =>
         new Date(Date.UTC(1990, index)).toISOString().slice(0, 7),
       );
@@ -985,12 +1039,12 @@ describe('actors: account', () => {
 
     it('ACC-10 ACC-12 ACC-13 COV-2 an account that fails three times is skipped; the other accounts are refreshed, and the task is a partial success', async () => {
       const world = await makeWorld(store, { stations: 3, ourMonths: ['2026-01', '2026-02'] });
-      const made = await compared(world, [bill('2026-01'), bill('2026-02')]);
+      const made = await pushAndCompare(world, [bill('2026-01'), bill('2026-02')]);
       const [first, second, third] = world.stations.map((station) => station.platformStationId!);
       const repair = await breakAccount(world, 1);
       const runs: {
         retries: number;
-        due: number;
+        dueInS: number;
         status: number;
         result: string | null;
         error: string | null;
@@ -998,10 +1052,10 @@ describe('actors: account', () => {
       for (let run = 0; run < 3; run++) {
         await turn(world);
         const task = await taskOf(world);
-        const due = task.status === TaskStatus.PENDING ? await dueInMs(store, task.taskCode) : 0;
+        const dueInS = task.status === TaskStatus.PENDING ? await dueInMs(store, task.taskCode) : 0;
         runs.push({
           retries: task.retryCount,
-          due: Math.ceil(due / 1_000),
+          dueInS: Math.ceil(dueInS / 1_000),
           status: task.status,
           result: task.finalResult,
           error: task.errorCode,
@@ -1023,9 +1077,9 @@ describe('actors: account', () => {
         await makeDue(world);
       }
       expect(runs).to.deep.equal([
-        { retries: 0, due: 2, status: TaskStatus.PENDING, result: 'RUNNING', error: 'FACTS_MISSING' },
-        { retries: 0, due: 10, status: TaskStatus.PENDING, result: 'RUNNING', error: 'FACTS_MISSING' },
-        { retries: 0, due: 0, status: TaskStatus.SUCCESS, result: 'PARTIAL_SUCCESS', error: null },
+        { retries: 0, dueInS: 2, status: TaskStatus.PENDING, result: 'RUNNING', error: 'FACTS_MISSING' },
+        { retries: 0, dueInS: 10, status: TaskStatus.PENDING, result: 'RUNNING', error: 'FACTS_MISSING' },
+        { retries: 0, dueInS: 0, status: TaskStatus.SUCCESS, result: 'PARTIAL_SUCCESS', error: null },
       ]);
       expect((await taskOf(world)).progress).to.deep.equal({
         cursor: third,
@@ -1033,6 +1087,7 @@ describe('actors: account', () => {
         skippedAccountCount: 1,
         skippedScopeCount: 2,
         failedAttemptCount: 3,
+        // Three attempts with two differences each.
         failedScopeCount: 6,
         currentAccountId: null,
         currentAccountRetryCount: 0,
@@ -1061,7 +1116,7 @@ describe('actors: account', () => {
 
     it('ACC-10 DIF-5 COV-1 COV-2 DEC-22 if a later push has replaced a bill, its row is SUPERSEDED when the account is skipped', async () => {
       const world = await makeWorld(store, { ourMonths: ['2026-01', '2026-02'] });
-      const old = await compared(world, [bill('2026-01'), bill('2026-02')]);
+      const old = await pushAndCompare(world, [bill('2026-01'), bill('2026-02')]);
       await push(world, [bill('2026-02')]);
       await stages.turn('bill-station', world.partnerOrgId);
       const repair = await breakAccount(world, 0);
@@ -1079,7 +1134,7 @@ describe('actors: account', () => {
 
     it('ACC-10 ENG-15 ACC-1 ACC-12 a single failing account is found within one run, wherever it is in the group; no other account fails', async () => {
       const world = await makeWorld(store, { stations: 9, ...OURS });
-      await compared(world, [bill('2026-01')]);
+      await pushAndCompare(world, [bill('2026-01')]);
       const repair = await breakAccount(world, 6);
       await turn(world);
       const outcomes = await outcomesOf(world);
@@ -1101,7 +1156,7 @@ describe('actors: account', () => {
 
     it('ACC-10 ACC-1 a failed account is retried alone; the other accounts are processed together', async () => {
       const world = await makeWorld(store, { stations: 4, ...OURS });
-      await compared(world, [bill('2026-01')]);
+      await pushAndCompare(world, [bill('2026-01')]);
       const repair = await breakAccount(world, 0);
       await turn(world);
       await repair();
@@ -1122,7 +1177,7 @@ describe('actors: account', () => {
 
     it('ACC-4 ACC-10 ACC-12 if the last account is skipped, because the partner’s account is deleted, the task is a partial success', async () => {
       const world = await makeWorld(store);
-      await compared(world, [bill('2026-01')]);
+      await pushAndCompare(world, [bill('2026-01')]);
       await changeRow(store, PartnerAccounts, { partner_org_id: world.partnerOrgId }, { del_flag: 1 });
       for (let run = 0; run < 3; run++) {
         await makeDue(world);
@@ -1136,7 +1191,7 @@ describe('actors: account', () => {
 
     it('ACC-1 ACC-10 a group of two is halved too, and the last account is not forgotten', async () => {
       const world = await makeWorld(store, { stations: 2 });
-      await compared(world, [bill('2026-01')]);
+      await pushAndCompare(world, [bill('2026-01')]);
       await breakAccount(world, 1);
       await turn(world);
       expect((await outcomesOf(world)).map((row) => row.outcome)).to.deep.equal(['REFRESHED', 'FAILED']);
@@ -1152,6 +1207,7 @@ describe('actors: account', () => {
       } as const;
       await insertAccountOutcomes(
         store,
+        // The index serves as the attempt number, by which the rows are recognised below.
         ['10', '9', '9', '11'].map((platformStationId, runningAttempt) => ({
           ...outcome,
           platformStationId,
@@ -1159,6 +1215,7 @@ describe('actors: account', () => {
         })),
       );
       const listed = await listAccountOutcomes(store, outcome.taskId, 3);
+      // The limit of 3 leaves both rows of station 9, and that of station 10.
       expect(listed.map((row) => row.runningAttempt)).to.deep.equal([1, 2, 0]);
       expect(listed[0]).to.include({
         scopeCount: 7,
@@ -1170,17 +1227,18 @@ describe('actors: account', () => {
 
     it('ACC-1 a group that fails is halved, and no account is marked as failed', async () => {
       const world = await makeWorld(store, { stations: 7 });
-      await compared(world, [bill('2026-01')]);
+      await pushAndCompare(world, [bill('2026-01')]);
       const claimed = await claim(stages, STAGE, world.partnerOrgId);
       await fail(claimed, new Failure('BROKEN', 'for the test'));
       await workDirectly(store, stages.handlerOf(STAGE), claimed);
+      // Half of the seven accounts, rounded up.
       expect((await outcomesOf(world)).map((row) => row.outcome)).to.deep.equal(Array(4).fill('REFRESHED'));
       await unclaim(store, claimed);
     });
 
     it('ACC-10 ACC-13 a failure of an account is kept with its reason; an outage is not counted', async () => {
       const world = await makeWorld(store);
-      await compared(world, [bill('2026-01')]);
+      await pushAndCompare(world, [bill('2026-01')]);
       const claimed = await claim(stages, STAGE, world.partnerOrgId);
       await fail(claimed, new Failure('OUTAGE', 'no database', { affects: 'platform' }));
       expect(await fail(claimed, new Failure('BROKEN', 'the reason'))).to.include({ dueInMs: 2_000 });
@@ -1193,7 +1251,7 @@ describe('actors: account', () => {
 
     it('ACC-10 ENG-13 an error of the task itself counts as a retry of the task, not as a failure of an account', async () => {
       const world = await makeWorld(store, OURS);
-      await compared(world, [bill('2026-01')]);
+      await pushAndCompare(world, [bill('2026-01')]);
       await store.change(
         `UPDATE ${Partners} SET ${Partners.paymentFlow} = NULL WHERE ${Partners.partnerOrgId} = ?`,
         [world.partnerOrgId],
@@ -1209,7 +1267,7 @@ describe('actors: account', () => {
 
     it('ACC-11 a stop request ends the run after the current account and does not count as a failure', async () => {
       const world = await makeWorld(store, OURS);
-      const made = await compared(world, [bill('2026-01')]);
+      const made = await pushAndCompare(world, [bill('2026-01')]);
       const { id } = await taskOf(world);
       await requestStop(store, id, 'operator');
       await turn(world);
@@ -1233,6 +1291,7 @@ describe('actors: account', () => {
           )
         ).worth,
       );
+    // Each case is [changes to the stored bill, its expected value].
     await expectCases(store, { bill: { rent: 10, pre_rent: 4 } }, readValue, [
       [{}, 10],
       [{ bill: { deduction_amount: 1, freeze_amount: 2 } }, 7],
@@ -1247,6 +1306,8 @@ describe('actors: account', () => {
         ([account]) => [account!.partnerAccountId, account!.platformAccountId],
         (error: Failure) => error.code,
       );
+    // Platform station 1 has the partner's account 2 and our account 3. Each case changes these rows (`[]` removes
+    // one), and expects [the partner's account, our account] or an error code.
     await expectCases(store, { mapping: {}, account: { id: 2 }, ownAccount: { id: 3 } }, readAccountIds, [
       [{}, ['2', '3']],
       [{ account: { del_flag: 1 } }, [null, '3']],
@@ -1268,6 +1329,7 @@ describe('actors: account', () => {
       current_payable: 4,
       paid_amount: 5,
     } satisfies Columns<typeof PartnerBills>;
+    // Four bills with these amounts. The first two count; `{}` is a bill of account 1 for 2026-10.
     const bills = [
       {},
       { id: 2, bill_year_month: '2010-01' },
@@ -1284,6 +1346,7 @@ describe('actors: account', () => {
       );
       return Object.values(totals);
     };
+    // One case: [the stored rows, the expected values in the order of the SELECT]. Each total is twice the amount.
     await expectCases(store, { account: {}, bill }, recalculate, [
       [
         { bill: bills },

@@ -1,3 +1,7 @@
+/**
+ * Failures of `closeSegments`, which puts the hand-overs of written stations into messages (comparison tasks), push by
+ * push. A hand-over whose `messageTaskId` is 0 is in no message yet. `segments.test.ts` has the normal cases.
+ */
 import { expect } from 'chai';
 import { closeSegments } from '../../actors/diff/close-segments.ts';
 import { pick } from '../../src/store/statement.ts';
@@ -19,6 +23,7 @@ describe('actors: creating messages for the comparison', () => {
   });
   after(() => testStore.drop());
 
+  /** Stores a slot that worker-a holds with fence 5, and returns this worker's right to it. */
   async function heldSlot(partnerOrgId: string): Promise<SlotRight> {
     await store.change(
       `INSERT INTO ${Slots} (${Slots.stage}, ${Slots.partnerOrgId}, ${Slots.slotNo}, ${Slots.holder},
@@ -29,7 +34,8 @@ describe('actors: creating messages for the comparison', () => {
     return { ...RIGHT, partnerOrgId };
   }
 
-  async function handedOver(partnerOrgId: string, stationTaskId: number, acceptNo: number | null) {
+  /** Creates a push with one written station, and returns the push's id. */
+  async function makeHandedOverPush(partnerOrgId: string, stationTaskId: number, acceptNo: number | null) {
     const pushId = await insertNumberedRow(store, Pushes, {
       partner_org_id: partnerOrgId,
       idempotency_key: `key-${stationTaskId}`,
@@ -52,8 +58,9 @@ describe('actors: creating messages for the comparison', () => {
 
   it('STA-17 a push whose message cannot be created does not delay other pushes, and the error is reported', async () => {
     const { partnerOrgId } = await makePartner(store);
-    const broken = await handedOver(partnerOrgId, 901, 1);
-    const sound = await handedOver(partnerOrgId, 902, 2);
+    const broken = await makeHandedOverPush(partnerOrgId, 901, 1);
+    const sound = await makeHandedOverPush(partnerOrgId, 902, 2);
+    // A message needs the row of its push.
     await store.change(`DELETE FROM ${Pushes} WHERE ${Pushes.pushId} = ?`, [broken]);
     const right = await heldSlot(partnerOrgId);
     const outcome = await closeSegments(store, right).then(
@@ -73,8 +80,8 @@ describe('actors: creating messages for the comparison', () => {
 
   it('ENG-9 a worker that has lost its slot creates no message and tries no further push', async () => {
     const { partnerOrgId } = await makePartner(store);
-    await handedOver(partnerOrgId, 911, 1);
-    await handedOver(partnerOrgId, 912, 2);
+    await makeHandedOverPush(partnerOrgId, 911, 1);
+    await makeHandedOverPush(partnerOrgId, 912, 2);
     const right = await heldSlot(partnerOrgId);
     const outcome = await closeSegments(store, { ...right, fence: '4' }).then(
       () => 'closed',

@@ -1,6 +1,9 @@
 /**
  * Special cases of the comparison: late messages, stations that are moved to separate messages, and errors that do
  * not split a message.
+ *
+ * A "message" is a comparison task, and the "ledger" is the table of differences. Each test starts with a new partner
+ * with one station; `makeStations` replaces it. `turn` lets the real engine create and run the messages.
  */
 
 import { expect } from 'chai';
@@ -29,8 +32,8 @@ import { Differences, Handovers, Mappings, Places } from '../support/tables.ts';
 import { changeTasks, getTask, listTasks, makeTasksDue } from '../support/tasks.ts';
 import { assertNoFindings } from '../support/verify.ts';
 
-const a = alias(PartnerAccount, 'a');
-const b = alias(PartnerBill, 'b');
+const accounts = alias(PartnerAccount, 'a');
+const partnerBills = alias(PartnerBill, 'b');
 
 const STAGE = 'income-diff';
 const JANUARY = '2026-01';
@@ -53,7 +56,8 @@ describe('actors: difference, special cases', () => {
     for (let index = 0; index < count; index++) stations.push(await makeMapping(store, partnerOrgId));
   }
 
-  const commit = async (bills: readonly object[]) => {
+  /** Pushes these bills for each station, and runs the station stage. */
+  const pushAndWrite = async (bills: readonly object[]) => {
     const made = await acceptPush(
       store,
       partnerOrgId,
@@ -83,21 +87,21 @@ describe('actors: difference, special cases', () => {
     (await listTasks<AccountRefresh>(store, { partnerOrgId, stage: 'account-shard' })).map(
       ({ taskData }) => taskData.currentMonth,
     );
-  /** Creates the messages (comparison tasks) for all written stations, and claims the first. */
+  /** Creates the messages (comparison tasks) for all written stations, and claims the first. `unclaim` returns it. */
   async function claimMessages(): Promise<Claimed> {
-    const closer = await claim(stages, STAGE, partnerOrgId);
-    await stages.handlerOf(STAGE).prepare!(closer.right);
-    await unclaim(store, closer);
+    const held = await claim(stages, STAGE, partnerOrgId);
+    await stages.handlerOf(STAGE).prepare!(held.right);
+    await unclaim(store, held);
     return claim(stages, STAGE, partnerOrgId);
   }
 
   describe('late messages', () => {
     it('DIF-5 a message that arrives after the message of a later push restores no old values and counts no new version', async () => {
-      const old = await commit([bill(JANUARY, { rent: '1.00' })]);
+      const old = await pushAndWrite([bill(JANUARY, { rent: '1.00' })]);
       await unclaim(store, await claimMessages());
       const [first] = await messages();
       await changeTasks(store, { id: first!.id }, { nextExecuteTime: '2099-01-01' });
-      const late = await commit([bill(JANUARY, { rent: '2.00' })]);
+      const late = await pushAndWrite([bill(JANUARY, { rent: '2.00' })]);
       await turn();
       const after = await ledger();
       expect(after).to.have.length(1);
@@ -118,6 +122,8 @@ describe('actors: difference, special cases', () => {
   describe('the month of the event', () => {
     const JANUARY_MS = String(Date.UTC(2026, 0, 10));
     const MAY_MS = String(Date.UTC(2025, 4, 10));
+    // The account task gets the month of the first of these fields that holds a valid time in milliseconds:
+    // `startTime`, `taskMainId`, `recordTimestamp`. A generated `taskMainId` is no such time.
     const table: [what: string, fields: object, month: string][] = [
       [
         'startTime before all else',
@@ -134,7 +140,7 @@ describe('actors: difference, special cases', () => {
     ];
     for (const [what, fields, month] of table)
       it(`DIF-3 ${what}`, async () => {
-        await commit([bill(JANUARY)]);
+        await pushAndWrite([bill(JANUARY)]);
         await unclaim(store, await claimMessages());
         const [message] = await messages();
         await setData(message!.id, { ...message!.data, ...fields });
@@ -165,13 +171,20 @@ describe('actors: difference, special cases', () => {
 
     it('DIF-16 COV-2 there is one message for each reason, with its stations and hand-overs; the other stations continue', async () => {
       await makeStations(6);
-      const made = await commit([bill(JANUARY)]);
+      const made = await pushAndWrite([bill(JANUARY)]);
       await dropPlatformStation(1);
       await dropPlatformStation(4);
       await doubleAccount(2);
       await turn();
-      const none = 'NO_PLATFORM_STATION';
-      expect(await reasons(made.pushId)).to.deep.equal([null, none, 'DUPLICATE_ACCOUNT', null, none, null]);
+      const noStation = 'NO_PLATFORM_STATION';
+      expect(await reasons(made.pushId)).to.deep.equal([
+        null,
+        noStation,
+        'DUPLICATE_ACCOUNT',
+        null,
+        noStation,
+        null,
+      ]);
       expect(await placesByRow(store, made.pushId)).to.deep.equal(
         [0, 1, 1, 0, 1, 0].map((aside) => (aside === 1 ? 'DIFF_FAILED' : 'ACCOUNT_PENDING')),
       );
@@ -181,10 +194,10 @@ describe('actors: difference, special cases', () => {
         outcome,
         data.requestparams.stations.map((station) => station.partnerStationNo),
       ]);
-      const no = (index: number) => stations[index]!.partnerStationNo;
+      const stationNo = (index: number) => stations[index]!.partnerStationNo;
       expect(named).to.deep.equal([
-        [none, [no(1), no(4)]],
-        ['DUPLICATE_ACCOUNT', [no(2)]],
+        [noStation, [stationNo(1), stationNo(4)]],
+        ['DUPLICATE_ACCOUNT', [stationNo(2)]],
       ]);
       const handed = await store.many<{ task: string; message: string }>(
         `SELECT ${Handovers.stationTaskId} task, ${Handovers.messageTaskId} message FROM ${Handovers}
@@ -202,7 +215,7 @@ describe('actors: difference, special cases', () => {
 
     it('DIF-16 stations with the same problem share a message that names each of them', async () => {
       await makeStations(3);
-      await commit([bill(JANUARY)]);
+      await pushAndWrite([bill(JANUARY)]);
       await doubleAccount(0);
       await doubleAccount(2);
       await turn();
@@ -214,7 +227,7 @@ describe('actors: difference, special cases', () => {
 
     it('DIF-16 if all stations have problems, but different ones, each reason gets its own message', async () => {
       await makeStations(2);
-      const made = await commit([bill(JANUARY)]);
+      const made = await pushAndWrite([bill(JANUARY)]);
       await dropPlatformStation(0);
       await doubleAccount(1);
       await turn();
@@ -245,7 +258,7 @@ describe('actors: difference, special cases', () => {
     for (const [what, options, count, expected] of table)
       it(`DIF-16 ${what}: ${expected}`, async () => {
         await makeStations(count);
-        const made = await commit([bill(JANUARY)]);
+        const made = await pushAndWrite([bill(JANUARY)]);
         const claimed = await claimMessages();
         const [task] = claimed.tasks;
         const handler = stages.handlerOf(STAGE);
@@ -258,6 +271,7 @@ describe('actors: difference, special cases', () => {
         expect(sizes).to.deep.equal(expected === 'SPLIT' ? [2, 1] : []);
         const named = parts.flatMap((part) => part.data.requestparams.stations);
         if (expected === 'SPLIT') expect(named).to.deep.equal(parent!.data.requestparams.stations);
+        // Only `onFailure` was called, so the test sets the task's status itself. No bill may be lost in either case.
         await unclaim(store, claimed);
         await changeTasks(
           store,
@@ -269,17 +283,17 @@ describe('actors: difference, special cases', () => {
       });
   });
 
-  it('DIF-8 a bill without a month fails the message, and nothing is written', async () => {
+  it('DIF-8 a bill without a month fails the message of its station, and nothing is written for this station', async () => {
     await makeStations(2);
-    await commit([bill(JANUARY)]);
-    const blank = (from: string, to: string) =>
+    await pushAndWrite([bill(JANUARY)]);
+    const changeMonthOfSecondStation = (from: string, to: string) =>
       store.change(
-        `UPDATE ${b} JOIN ${a} ON ${a.id} = ${b.customerAccountId}
-            SET ${b.billYearMonth} = ?
-          WHERE ${a.partnerOrgId} = ? AND ${a.partnerStationNo} = ? AND ${b.billYearMonth} = ?`,
+        `UPDATE ${partnerBills} JOIN ${accounts} ON ${accounts.id} = ${partnerBills.customerAccountId}
+            SET ${partnerBills.billYearMonth} = ?
+          WHERE ${accounts.partnerOrgId} = ? AND ${accounts.partnerStationNo} = ? AND ${partnerBills.billYearMonth} = ?`,
         [to, partnerOrgId, stations[1]!.partnerStationNo, from],
       );
-    await blank(JANUARY, '');
+    await changeMonthOfSecondStation(JANUARY, '');
     await turn();
     expect((await messages()).map((message) => message.outcome).sort()).to.deep.equal([
       'DIFFERENCE_READ_BACK',
@@ -287,6 +301,6 @@ describe('actors: difference, special cases', () => {
       'SPLIT',
     ]);
     expect((await ledger()).map((row) => row.station)).to.deep.equal([stations[0]!.platformStationId]);
-    await blank('', JANUARY);
+    await changeMonthOfSecondStation('', JANUARY);
   });
 });

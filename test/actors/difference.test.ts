@@ -1,3 +1,15 @@
+/**
+ * The comparison stage for pushed bills: it writes the differences (the "ledger") and the monthly summaries, and
+ * requests account tasks. A "message" is a task of this stage, which names the bills to compare.
+ *
+ * Each test has its own partner with one or more stations (a "world"). By default, `bill()` has a rent of 120.00, a
+ * pre-rent of 100.00 and a deduction of 10.00. Its settlement amount is 180.00. Summaries belong to a project company,
+ * so tests of them use a company of their own.
+ *
+ * A push takes three steps: `push` stores it, `commitStations` writes its bills, and `turn` lets the real engine create
+ * and run the messages. `pushAndCompare` does all three. `claimMessage` and `work` run one message without the engine,
+ * so that a test can watch its statements or catch its error. `markManuallyDue` is a person's retry.
+ */
 import { expect } from 'chai';
 import {
   type AccountRefresh,
@@ -93,11 +105,12 @@ describe('actors: difference', () => {
   before(async () => {
     stages = await openStages();
     store = stages.store;
+    // Gives each table its own range of ids, so that mixed-up ids are noticed.
     await spreadIds(store);
   });
   after(() => stages.close());
 
-  const whereIs = ({ partnerOrgId, stations }: World, index = 0) => ({
+  const stationKeyOf = ({ partnerOrgId, stations }: World, index = 0) => ({
     partnerOrgId,
     platformStationId: stations[index]!.platformStationId!,
   });
@@ -106,7 +119,10 @@ describe('actors: difference', () => {
   const turn = (world: World) => stages.turn(STAGE, world.partnerOrgId);
   const makeDue = (world: World) =>
     makeTasksDue(store, { partnerOrgId: world.partnerOrgId, stage: 'income-diff' });
-  async function pushed(world: World, bills: readonly Columns<typeof PushedRows>[]): Promise<AcceptedPush> {
+  async function pushAndCompare(
+    world: World,
+    bills: readonly Columns<typeof PushedRows>[],
+  ): Promise<AcceptedPush> {
     const made = await push(world, bills);
     await commitStations(world);
     await turn(world);
@@ -118,7 +134,9 @@ describe('actors: difference', () => {
     readonly stationId: string;
     readonly month: string;
     readonly status: string;
+    /** The partner's rent minus ours. */
     readonly rent: string;
+    /** 1 if both sides have a bill. */
     readonly ready: number;
     readonly version: number;
     readonly acceptNo: string;
@@ -135,6 +153,7 @@ describe('actors: difference', () => {
   const tasksOf = (world: World, stage: string) =>
     listTasks(store, { partnerOrgId: world.partnerOrgId, stage });
   const messagesOf = (world: World) => tasksOf(world, STAGE);
+  /** The data of the account tasks that the comparison has requested. */
   const refreshesOf = async (world: World) =>
     (await tasksOf(world, 'account-shard')).map((task) => task.taskData as AccountRefresh);
   const outcomesOf = async (world: World) =>
@@ -148,16 +167,18 @@ describe('actors: difference', () => {
     await unclaim(store, first);
     return claim(stages, STAGE, world.partnerOrgId);
   }
+  /** Creates the messages for the written stations without running them, so that a test can change something first. */
+  const createMessages = async (world: World) => unclaim(store, await claimMessage(world));
   const work = (claimed: Claimed, options: WorkOptions = {}) =>
     workDirectly(store, stages.handlerOf(STAGE), claimed, options);
 
   describe('the ledger', () => {
     it('DIF-7 a difference contains both sides, partner minus platform, the order number and both accounts', async () => {
       const world = await makeWorld(store);
-      const accountId = await makePlatformAccount(store, whereIs(world));
+      const accountId = await makePlatformAccount(store, stationKeyOf(world));
       const billId = await makePlatformBill(
         store,
-        { ...whereIs(world), accountId, month: '2026-01' },
+        { ...stationKeyOf(world), accountId, month: '2026-01' },
         {
           settlement_amount: '200.00',
           rent: '119.50',
@@ -166,7 +187,7 @@ describe('actors: difference', () => {
           deduction_amount: '10.00',
         },
       );
-      const made = await pushed(world, [bill('2026-01')]);
+      const made = await pushAndCompare(world, [bill('2026-01')]);
       const row = await store.one<Record<string, unknown>>(
         `SELECT * FROM ${Differences} WHERE ${Differences.partnerOrgId} = ?`,
         [world.partnerOrgId],
@@ -202,6 +223,7 @@ describe('actors: difference', () => {
       } satisfies Columns<typeof Differences>);
     });
 
+    /** Our bill with the same amounts as `bill()`. */
     const equal: Columns<typeof PlatformBills> = {
       settlement_amount: '180.00',
       rent: '120.00',
@@ -231,10 +253,10 @@ describe('actors: difference', () => {
     for (const [what, tolerance, ours, status, ready] of table) {
       it(`DIF-7 DIF-9 DEC-6 DEC-7 ${what}: ${status}, ${ready === 1 ? 'ready' : 'not ready'}`, async () => {
         const world = await makeWorld(store, { partner: { tolerance } });
-        const accountId = await makePlatformAccount(store, whereIs(world));
+        const accountId = await makePlatformAccount(store, stationKeyOf(world));
         if (ours !== null)
-          await makePlatformBill(store, { ...whereIs(world), accountId, month: '2026-01' }, ours);
-        await pushed(world, [bill('2026-01')]);
+          await makePlatformBill(store, { ...stationKeyOf(world), accountId, month: '2026-01' }, ours);
+        await pushAndCompare(world, [bill('2026-01')]);
         const [row] = await ledgerOf(world);
         expect([row!.status, row!.ready]).to.deep.equal([status, ready]);
       });
@@ -242,19 +264,20 @@ describe('actors: difference', () => {
 
     it('DIF-5 a missing platform account is treated as an empty one', async () => {
       const world = await makeWorld(store);
-      await pushed(world, [bill('2026-01')]);
+      await pushAndCompare(world, [bill('2026-01')]);
       expect((await ledgerOf(world))[0]).to.include({ status: 'PARTNER_ONLY', rent: '120.00' });
     });
 
     it('DIF-7 a difference with only our bill becomes MATCHED when the partner’s bill arrives: the same row with the next version', async () => {
       const world = await makeWorld(store, { mapping: { project_company_id: '501' } });
-      const { partnerOrgId, platformStationId } = whereIs(world);
+      const { partnerOrgId, platformStationId } = stationKeyOf(world);
       const accountId = await makePlatformAccount(store, { partnerOrgId, platformStationId });
       const platformBillId = await makePlatformBill(
         store,
         { partnerOrgId, platformStationId, accountId, month: '2026-01' },
         equal,
       );
+      // The difference and the summary, as an earlier comparison of our bill would have left them.
       const id = await insertNumberedRow(store, Differences, {
         partner_org_id: partnerOrgId,
         station_id: platformStationId,
@@ -274,7 +297,7 @@ describe('actors: difference', () => {
         platform_rent: '120.00',
         diff_rent: '-120.00',
       });
-      await pushed(world, [bill('2026-01')]);
+      await pushAndCompare(world, [bill('2026-01')]);
       expect((await ledgerOf(world))[0]).to.include({
         id,
         status: 'MATCHED',
@@ -289,9 +312,9 @@ describe('actors: difference', () => {
 
     it('DIF-7 each push of a station and month updates the same row and its version, and stores its order number', async () => {
       const world = await makeWorld(store);
-      await pushed(world, [bill('2026-01', { rent: '1.00' })]);
+      await pushAndCompare(world, [bill('2026-01', { rent: '1.00' })]);
       const [first] = await ledgerOf(world);
-      const second = await pushed(world, [bill('2026-01', { rent: '2.00' })]);
+      const second = await pushAndCompare(world, [bill('2026-01', { rent: '2.00' })]);
       const [row, ...others] = await ledgerOf(world);
       expect(others).to.deep.equal([]);
       expect(row).to.include({ id: first!.id, version: 2, rent: '2.00', acceptNo: second.acceptNo });
@@ -301,7 +324,7 @@ describe('actors: difference', () => {
       const world = await makeWorld(store);
       const first = await push(world, [bill('2026-01', { rent: '1.00' }), bill('2026-02', { rent: '1.00' })]);
       await commitStations(world);
-      await claimMessage(world).then((claimed) => unclaim(store, claimed));
+      await createMessages(world);
       const second = await push(world, [bill('2026-01', { rent: '2.00' })]);
       await commitStations(world);
       await turn(world);
@@ -351,6 +374,7 @@ describe('actors: difference', () => {
       expect(await summariesOf('600')).to.deep.equal(
         ['2026-01', '2026-02'].map((month) => ({
           month,
+          // 6 partners × 3 stations, each with the rent of the second push: 18 × 20.20. We have no bills.
           n: 18,
           matched: 0,
           platformOnly: 0,
@@ -366,6 +390,7 @@ describe('actors: difference', () => {
       for (const month of ['2026-01', '2026-02']) await push(world, [bill(month)]);
       await commitStations(world);
       const first = await claimMessage(world);
+      // A claim takes one message, so the second is claimed with slot 2.
       const second = await claim(stages, STAGE, world.partnerOrgId, 2);
       await work({ ...first, tasks: [...first.tasks, ...second.tasks] });
       for (const claimed of [first, second]) await endClaimed(store, claimed);
@@ -374,10 +399,10 @@ describe('actors: difference', () => {
 
     it('DIF-9 if several mappings change together, each station with a new company takes its sums along', async () => {
       const world = await makeWorld(store, { stations: 3, mapping: { project_company_id: '620' } });
-      await pushed(world, [bill('2026-01')]);
+      await pushAndCompare(world, [bill('2026-01')]);
       const changes = ['620', '621', '621'].map((projectCompanyId, index) => ({
-        before: { ...whereIs(world, index), projectCompanyId: '620' },
-        after: { ...whereIs(world, index), projectCompanyId },
+        before: { ...stationKeyOf(world, index), projectCompanyId: '620' },
+        after: { ...stationKeyOf(world, index), projectCompanyId },
       }));
       await store.transaction('test', (tx) => moveToCompanies(tx, changes as never));
       expect((await summariesOf('620'))[0]).to.include({ n: 1, rent: '120.00' });
@@ -435,13 +460,15 @@ describe('actors: difference', () => {
           partnerOrgId,
           world.stations.map((mapping, index) => ({
             mapping,
+            // 121.00 for January, 122.00 for February, 123.00 for March.
             bills: monthsByStation[index]!.map((month) => bill(month, { rent: `12${month.at(-1)}.00` })),
           })),
         );
         await commitStations(world);
         if (cause !== 'a push') {
+          // This message is claimed below, so none is created for the push.
           const stations = monthsByStation.map((months, index) => ({
-            platformStationId: whereIs(world, index).platformStationId,
+            platformStationId: stationKeyOf(world, index).platformStationId,
             bills: months.map((billYearMonth) => ({ billId: '1', billYearMonth })),
           }));
           const nowMs = Date.now();
@@ -485,13 +512,14 @@ describe('actors: difference', () => {
           if (guards.length === 1)
             await other.change(
               `UPDATE ${Mappings} SET ${Mappings.platformStationId} = ? WHERE ${Mappings.platformStationId} = ?`,
-              [moved, whereIs(world, 1).platformStationId],
+              [moved, stationKeyOf(world, 1).platformStationId],
             );
         },
       });
+      // The guards are locked a second time, for the new platform station.
       expect(guards).to.have.length(2);
       expect((await ledgerOf(world)).map((row) => row.stationId)).to.deep.equal([
-        whereIs(world).platformStationId,
+        stationKeyOf(world).platformStationId,
         moved,
       ]);
       await endClaimed(store, claimed);
@@ -519,6 +547,7 @@ describe('actors: difference', () => {
 
   describe('reading back', () => {
     const withoutBill = ['no partner bill', `${Differences.partnerBillId} = NULL`] as const;
+    // Each case damages the second station's difference between its write and the read that checks it.
     for (const [what, change] of [...CORRUPTIONS, withoutBill]) {
       it(`DIF-8 if a difference is read back with ${what}, the whole message fails, and nothing is written`, async () => {
         const world = await makeWorld(store, { stations: 2 });
@@ -543,7 +572,7 @@ describe('actors: difference', () => {
       const world = await makeWorld(store);
       await push(world, [bill('2026-01')]);
       await commitStations(world);
-      await unclaim(store, await claimMessage(world));
+      await createMessages(world);
       const [message] = await messagesOf(world);
       const data = message!.taskData as DifferenceMessage;
       const { stations } = data.requestparams;
@@ -562,7 +591,7 @@ describe('actors: difference', () => {
       const world = await makeWorld(store);
       const first = await push(world, [bill('2026-01')]);
       await commitStations(world);
-      await unclaim(store, await claimMessage(world));
+      await createMessages(world);
       await push(world, [bill('2026-01')]);
       await commitStations(world);
       await turn(world);
@@ -575,7 +604,7 @@ describe('actors: difference', () => {
   describe('the account tasks', () => {
     it('DIF-12 DIF-13 DIF-4 DIF-10 DIF-2 STA-13 account tasks contain accounts with differences, batch deduction and rows; the month is that of the message', async () => {
       const world = await makeWorld(store, { stations: 2 });
-      const made = await pushed(world, [bill('2026-01'), bill('2026-02')]);
+      const made = await pushAndCompare(world, [bill('2026-01'), bill('2026-02')]);
       const [refresh, ...others] = await refreshesOf(world);
       expect(others).to.deep.equal([]);
       const ledger = await ledgerOf(world);
@@ -584,6 +613,7 @@ describe('actors: difference', () => {
       expect(refresh).to.include({
         scopeStatusStrategy: 'EXACT_FACT_CHANGE',
         bulkType: 'ACCOUNT_STAT_RECALCULATE',
+        // The month in Shanghai (UTC+8).
         currentMonth: new Date(Number(startTime) + 8 * 3_600_000).toISOString().slice(0, 7),
         pushId: made.pushId,
         acceptNo: made.acceptNo,
@@ -600,6 +630,7 @@ describe('actors: difference', () => {
       ).to.deep.equal(
         world.stations.map(({ platformStationId }, index) => ({
           platformStationId,
+          // Two bills with a deduction of 10.00 each.
           batchDeduction: '20.00',
           factIds: ledger.filter((row) => row.stationId === platformStationId).map((row) => row.id),
           rowNos: [index * 2 + 1, index * 2 + 2],
@@ -610,8 +641,8 @@ describe('actors: difference', () => {
     it('DIF-11 account tasks name the platform’s account, or the partner’s if there is no other', async () => {
       const world = await makeWorld(store, { stations: 2 });
       // No partner account has this id, so the two sides cannot be confused.
-      const accountId = await makePlatformAccount(store, whereIs(world, 0), { id: '700001' });
-      await pushed(world, [bill('2026-01')]);
+      const accountId = await makePlatformAccount(store, stationKeyOf(world, 0), { id: '700001' });
+      await pushAndCompare(world, [bill('2026-01')]);
       const partnerAccounts = await store.many<{ id: string }>(
         `SELECT ${PartnerAccounts.id} FROM ${PartnerAccounts}
           WHERE ${PartnerAccounts.partnerOrgId} = ? ORDER BY ${PartnerAccounts.partnerStationNo}`,
@@ -633,24 +664,24 @@ describe('actors: difference', () => {
 
     it('DIF-13 the same message reuses its task; a new push with the same amounts creates another one', async () => {
       const world = await makeWorld(store);
-      await pushed(world, [bill('2026-01')]);
+      await pushAndCompare(world, [bill('2026-01')]);
       const [message] = await messagesOf(world);
       const [first] = await tasksOf(world, 'account-shard');
       await changeTasks(store, { id: message!.id }, { status: TaskStatus.PENDING });
       await turn(world);
       expect(await statusOf(store, message!.taskCode)).to.equal('SUCCESS');
       expect((await tasksOf(world, 'account-shard')).map((task) => task.id)).to.deep.equal([first!.id]);
-      await pushed(world, [bill('2026-01')]);
+      await pushAndCompare(world, [bill('2026-01')]);
       expect(await tasksOf(world, 'account-shard')).to.have.length(2);
     });
 
     it('DIF-15 DIF-9 DIF-17 ENG-2 ENG-3 if the account tasks cannot be created, all differences are rolled back, and the committed bills are kept', async () => {
       const world = await makeWorld(store, { mapping: { project_company_id: '700' } });
-      await pushed(world, [bill('2026-01', { rent: '1.00' })]);
+      await pushAndCompare(world, [bill('2026-01', { rent: '1.00' })]);
       const before = { ledger: await ledgerOf(world), summaries: await summariesOf('700') };
       const second = await push(world, [bill('2026-01', { rent: '2.00' })]);
       await commitStations(world);
-      await unclaim(store, await claimMessage(world));
+      await createMessages(world);
       // The differences exist, so the code of the next account task is predictable. Another task takes it first.
       const message = (await messagesOf(world)).at(-1)!;
       const [{ platformAccountScopes, currentMonth }] = (await refreshesOf(world)) as [AccountRefresh];
@@ -689,14 +720,15 @@ describe('actors: difference', () => {
   describe('what cannot be compared', () => {
     it('DIF-11 DIF-16 a station with two platform accounts gets a message with this reason; neither account is chosen, and other stations continue', async () => {
       const world = await makeWorld(store, { stations: 3 });
-      const first = await makePlatformAccount(store, whereIs(world, 1));
-      await makePlatformAccount(store, whereIs(world, 1));
-      const made = await pushed(world, [bill('2026-01')]);
+      const first = await makePlatformAccount(store, stationKeyOf(world, 1));
+      await makePlatformAccount(store, stationKeyOf(world, 1));
+      const made = await pushAndCompare(world, [bill('2026-01')]);
       expect(await placesByRow(store, made.pushId)).to.deep.equal([
         'ACCOUNT_PENDING',
         'DIFF_FAILED',
         'ACCOUNT_PENDING',
       ]);
+      // The station was set aside: it got a message of its own, which waits for a person.
       const aside = (await messagesOf(world)).find((task) => task.status === TaskStatus.FAILED)!;
       expect(aside).to.include({ errorCode: 'DUPLICATE_ACCOUNT', retryCount: aside.maxRetryCount });
       await store.change(
@@ -713,11 +745,11 @@ describe('actors: difference', () => {
       const world = await makeWorld(store, { stations: 2 });
       const first = await push(world, [bill('2026-01')]);
       await commitStations(world);
-      await unclaim(store, await claimMessage(world));
+      await createMessages(world);
       const second = await push(world, [bill('2026-01')]);
       await commitStations(world);
-      await makePlatformAccount(store, whereIs(world, 1));
-      await makePlatformAccount(store, whereIs(world, 1));
+      await makePlatformAccount(store, stationKeyOf(world, 1));
+      await makePlatformAccount(store, stationKeyOf(world, 1));
       await turn(world);
       expect(await placesByRow(store, first.pushId)).to.deep.equal(['SUPERSEDED', 'SUPERSEDED']);
       expect(await placesByRow(store, second.pushId)).to.deep.equal(['ACCOUNT_PENDING', 'DIFF_FAILED']);
@@ -736,6 +768,7 @@ describe('actors: difference', () => {
       const aside = (await messagesOf(world)).find((task) => task.status === TaskStatus.FAILED)!;
       expect(aside.errorCode).to.equal('NO_BATCH_DEDUCTION');
       expect((await getTask(store, { id: aside.id })).claimable, 'waits for a person').to.equal(null);
+      // The station is now alone in its message, which therefore has no batch deduction at all.
       await markManuallyDue(store, [aside.id]);
       await turn(world);
       expect(await placesByRow(store, made.pushId)).to.deep.equal(['ACCOUNT_PENDING', 'ACCOUNT_PENDING']);
@@ -756,7 +789,7 @@ describe('actors: difference', () => {
     for (const platformStationId of [null, '0']) {
       it(`DEC-3 DIF-10 with the invalid platform station ${platformStationId}, no difference is written: NO_PLATFORM_STATION`, async () => {
         const world = await makeWorld(store, { mapping: { platform_station_id: platformStationId } });
-        const made = await pushed(world, [bill('2026-01')]);
+        const made = await pushAndCompare(world, [bill('2026-01')]);
         expect(await outcomesOf(world)).to.deep.equal(['NO_PLATFORM_STATION']);
         expect(await placesByRow(store, made.pushId)).to.deep.equal(['DIFF_FAILED']);
         expect(await ledgerOf(world)).to.deep.equal([]);
@@ -767,7 +800,7 @@ describe('actors: difference', () => {
       const world = await makeWorld(store, { stations: 2 });
       const made = await push(world, [bill('2026-01')]);
       await commitStations(world);
-      await unclaim(store, await claimMessage(world));
+      await createMessages(world);
       const [message] = await messagesOf(world);
       const data = { ...(message!.taskData as DifferenceMessage), startTime: '5', recordTimestamp: '' };
       await changeTasks(store, { id: message!.id }, { taskData: data });
@@ -778,7 +811,7 @@ describe('actors: difference', () => {
 
     it('DIF-6 DIF-16 DIF-17 COV-2 DEC-18 if the payment flow is not decided, the message fails as a whole, is never split, and is retried', async () => {
       const world = await makeWorld(store, { stations: 2, partner: { payment_flow: null } });
-      const made = await pushed(world, [bill('2026-01')]);
+      const made = await pushAndCompare(world, [bill('2026-01')]);
       expect(await outcomesOf(world)).to.deep.equal(['PAYMENT_FLOW_UNRESOLVED']);
       expect((await messagesOf(world))[0]).to.include({ status: TaskStatus.FAILED, retryCount: 1 });
       expect(await ledgerOf(world)).to.deep.equal([]);
@@ -794,7 +827,7 @@ describe('actors: difference', () => {
 
     it('DIF-17 COV-2 a message is tried eight times; only then its bills have failed, until a person retries it', async () => {
       const world = await makeWorld(store, { partner: { payment_flow: null } });
-      const made = await pushed(world, [bill('2026-01')]);
+      const made = await pushAndCompare(world, [bill('2026-01')]);
       const places: string[] = [];
       for (let attempt = 1; attempt <= 8; attempt++) {
         places.push(...(await placesByRow(store, made.pushId)));
@@ -830,6 +863,7 @@ describe('actors: difference', () => {
         'ACCOUNT_PENDING',
       ]);
       const messages = await messagesOf(world);
+      // Stations 0–3 are split; 0–1 succeed; 2–3 are split again; 2 fails; 3 succeeds.
       expect(messages.map((task) => task.errorCode ?? task.finalResult)).to.have.members([
         'SPLIT',
         'FULL_SUCCESS',
@@ -872,7 +906,7 @@ describe('actors: difference', () => {
         partner: { payment_flow: 'DISABLED' },
         mapping: { project_company_id: '630' },
       });
-      await pushed(
+      await pushAndCompare(
         world,
         months.map((month) => bill(month)),
       );
@@ -889,19 +923,19 @@ describe('actors: difference', () => {
 
     it('DIF-15 SNP-1 if the snapshot cannot be requested, the difference is rolled back', async () => {
       const world = await makeWorld(store, { partner: { payment_flow: 'DISABLED' } });
-      await pushed(world, [bill('2026-01')]);
-      const taskCode = snapshotTaskCode(world.partnerOrgId, whereIs(world).platformStationId);
+      await pushAndCompare(world, [bill('2026-01')]);
+      const taskCode = snapshotTaskCode(world.partnerOrgId, stationKeyOf(world).platformStationId);
       await cancelTask(stages.engine, { taskCode, actor: 'test', reason: 'not needed' });
-      await pushed(world, [bill('2026-02')]);
+      await pushAndCompare(world, [bill('2026-02')]);
       expect(await outcomesOf(world)).to.deep.equal(['FULL_SUCCESS', 'SNAPSHOT_TASK_CANCELLED']);
       expect((await ledgerOf(world)).map((row) => row.month)).to.deep.equal(['2026-01']);
     });
 
     it('DIF-6 DEC-13 ACC-7 ACC-15 paid amounts are kept on all three tables, and nothing is payable any more', async () => {
       const world = await makeWorld(store);
-      const accountId = await makePlatformAccount(store, whereIs(world));
-      await makePlatformBill(store, { ...whereIs(world), accountId, month: '2026-01' });
-      await pushed(world, [bill('2026-01')]);
+      const accountId = await makePlatformAccount(store, stationKeyOf(world));
+      await makePlatformBill(store, { ...stationKeyOf(world), accountId, month: '2026-01' });
+      await pushAndCompare(world, [bill('2026-01')]);
       const { id: partnerBillId } = await store.one<{ id: string }>(
         `SELECT ${PartnerBills.id} FROM ${PartnerBills} WHERE ${PartnerBills.partnerOrgId} = ?`,
         [world.partnerOrgId],
@@ -923,7 +957,7 @@ describe('actors: difference', () => {
         `UPDATE ${Partners} SET ${Partners.paymentFlow} = 'DISABLED' WHERE ${Partners.partnerOrgId} = ?`,
         [world.partnerOrgId],
       );
-      const made = await pushed(world, [bill('2026-01')]);
+      const made = await pushAndCompare(world, [bill('2026-01')]);
       expect(await placesByRow(store, made.pushId)).to.deep.equal(['PAYMENT_DISABLED']);
       for (const table of ['fi_monthly_income_difference', 'fi_customer_bill_partner', 'fi_customer_bill']) {
         const rows = await store.many(
@@ -945,7 +979,7 @@ describe('actors: difference', () => {
 
     it('DIF-6 DEC-20 SNP-3 if payment is disabled, the results of the payment status are cleared, and the snapshots are updated', async () => {
       const world = await makeWorld(store);
-      await pushed(world, [bill('2026-01')]);
+      await pushAndCompare(world, [bill('2026-01')]);
       await store.change(
         `UPDATE ${Differences}
             SET ${Differences.preRentCheckResult} = 'FAIL', ${Differences.preRentCheckReason} = 'too much'
@@ -957,7 +991,7 @@ describe('actors: difference', () => {
         [world.partnerOrgId],
       );
       const accountTasks = (await tasksOf(world, 'account-shard')).length;
-      await pushed(world, [bill('2026-01')]);
+      await pushAndCompare(world, [bill('2026-01')]);
       const rows = await store.many(
         `SELECT ${Differences.partnerQueryStatus} verification, ${Differences.preRentCheckResult} result,
                 ${Differences.preRentCheckReason} reason
@@ -972,6 +1006,7 @@ describe('actors: difference', () => {
     });
   });
 
+  // These tests call the store directly. Each begins with one saved difference (`row`, `id`), whose values all differ.
   describe('stored differences', () => {
     const theirs = {
       settlement: '11.00',
@@ -1034,6 +1069,7 @@ describe('actors: difference', () => {
 
     it('DIF-7 SNP-4 a change of any single value counts one version, and a repetition none', async () => {
       const changes: Partial<DifferenceRow>[] = [
+        // No change: the version stays 1. Each further change is added to those before it.
         {},
         { projectCompanyId: '9' },
         { partnerBillId: null },
@@ -1084,6 +1120,7 @@ describe('actors: difference', () => {
       await expectStored({ pre_rent_check_result: null, pre_rent_check_reason: null });
     });
 
+    // With `isCombined`, the differences are saved in the same transaction, so their write is still deferred.
     for (const isCombined of [false, true]) {
       const when = isCombined ? 'in the transaction of the comparison' : 'in its own transaction';
 
@@ -1129,6 +1166,7 @@ describe('actors: difference', () => {
             ['2025-12', null, null],
             ['2026-01', null, 'FAIL'],
           ]);
+          // Partner 1 is another partner.
           expect(await listDifferencesWithBills(tx, '1', ['1'], ids)).to.deep.equal([]);
         });
       });
@@ -1142,6 +1180,7 @@ describe('actors: difference', () => {
       for (const [partner, station, company] of [
         [row.partnerOrgId, '1', '9'],
         [row.partnerOrgId, '2', '2'],
+        // `makeDifference` uses company 1.
         [other, '1', '1'],
       ] as const) {
         const found = await listDifferencesOfStation(store, partner, station);
@@ -1219,7 +1258,7 @@ describe('actors: difference', () => {
         ['2026-01', '2026-02'].map((month) => bill(month, { data_version: '4' })),
       );
       await commitStations(world);
-      await unclaim(store, await claimMessage(world));
+      await createMessages(world);
       await changeRow(
         store,
         PartnerBills,
@@ -1241,8 +1280,8 @@ describe('actors: difference', () => {
       const replaced = await push(world, [bill('2026-01')]);
       const partly = await push(world, [bill('2026-02'), bill('2026-03')]);
       await commitStations(world);
-      await unclaim(store, await claimMessage(world));
-      await pushed(world, [bill('2026-01'), bill('2026-02')]);
+      await createMessages(world);
+      await pushAndCompare(world, [bill('2026-01'), bill('2026-02')]);
       expect(await placesByRow(store, replaced.pushId)).to.deep.equal(['SUPERSEDED']);
       expect(await placesByRow(store, partly.pushId)).to.deep.equal(['SUPERSEDED', 'DIFF_FAILED']);
       expect(await outcomesOf(world)).to.deep.equal([
@@ -1254,8 +1293,9 @@ describe('actors: difference', () => {
 
     it('DIF-6 DIF-17 COV-2 DEC-21 a failed bill that is retried after payment was disabled ends as PAYMENT_DISABLED', async () => {
       const world = await makeWorld(store, { ourMonths: ['2026-01'] });
-      const duplicate = await makePlatformAccount(store, whereIs(world));
-      const made = await pushed(world, [bill('2026-01')]);
+      // A second account of ours makes the comparison fail.
+      const duplicate = await makePlatformAccount(store, stationKeyOf(world));
+      const made = await pushAndCompare(world, [bill('2026-01')]);
       await changeRow(store, PlatformAccounts, { id: duplicate }, { del_flag: 1 });
       await changeRow(store, Partners, { partner_org_id: world.partnerOrgId }, { payment_flow: 'DISABLED' });
       await markManuallyDue(store, [(await messagesOf(world))[0]!.id]);
@@ -1265,10 +1305,12 @@ describe('actors: difference', () => {
 
     it('DIF-11 a refresh without a comparison names our only account, and never one of two', async () => {
       const world = await makeWorld(store, { stations: 4 });
+      // Stations 0 and 1 get the partner's account. We have one account at station 0, and two each at 1 and 2. So
+      // stations 2 and 3 have no usable account, and are left out.
       await push({ ...world, stations: world.stations.slice(0, 2) }, [bill('2026-01')]);
       await commitStations(world);
-      const only = await makePlatformAccount(store, whereIs(world, 0));
-      for (const index of [1, 1, 2, 2]) await makePlatformAccount(store, whereIs(world, index));
+      const only = await makePlatformAccount(store, stationKeyOf(world, 0));
+      for (const index of [1, 1, 2, 2]) await makePlatformAccount(store, stationKeyOf(world, index));
       const stations = world.stations.map(({ platformStationId }) => ({
         platformStationId: platformStationId!,
         batchDeduction: null,
@@ -1284,8 +1326,9 @@ describe('actors: difference', () => {
 
     it('DIF-10 DIF-12 DIF-15 COV-3 each of 26 bills waits for the task that contains its account', async () => {
       const { partnerOrgId } = await makeWorld(store, { stations: 0 });
+      // A task takes 25 accounts. The stations are reversed, so that rows and accounts have different orders.
       const world = { partnerOrgId, stations: (await makeMappings(store, partnerOrgId, 26)).toReversed() };
-      const made = await pushed(world, [bill('2026-01', { deduction_amount: '0.00' })]);
+      const made = await pushAndCompare(world, [bill('2026-01', { deduction_amount: '0.00' })]);
       const tasks = await listTasks<AccountRefresh>(store, { pushId: made.pushId, stage: 'account-shard' });
       const expected = tasks.flatMap(({ id, taskData }) =>
         taskData.platformAccountScopes.map((scope) => ({
@@ -1305,7 +1348,7 @@ describe('actors: difference', () => {
 
     it('DIF-17 DEC-21 the bills of a failed message wait again when it is reopened, and end when it is cancelled', async () => {
       const world = await makeWorld(store, { mapping: { platform_station_id: null } });
-      const made = await pushed(world, [bill('2026-01')]);
+      const made = await pushAndCompare(world, [bill('2026-01')]);
       const [task] = await messagesOf(world);
       await store.transaction('test', (tx) =>
         stages.handlerOf(STAGE).onStatusChange!(tx, task!, 'REOPENED', ''),
@@ -1326,6 +1369,7 @@ describe('actors: difference', () => {
       ];
       return sides.flatMap((side) => [side.settlement, side.preRent, side.freeze, side.deduction]);
     };
+    // One case: a bill of each side that has only a rent. The other four amounts of both must be read as 0.
     await expectCases(store, { bill: {}, ownBill: {} }, read, [[{}, Array(8).fill('0.00')]]);
   });
 });

@@ -1,4 +1,13 @@
-/** The refresh of a whole partner, by the account stage (ACC-14, DIF-14, DEC-20). */
+/**
+ * The refresh of a whole partner, by the account stage (ACC-14, DIF-14, DEC-20).
+ *
+ * Each test has its own partner with one or more stations (a "world"). By default, `bill()` has a rent of 120.00, a
+ * pre-rent of 100.00 and a deduction of 10.00. So 110.00 is payable once it is verified and refreshed. Most tests have
+ * bills for January to March, and refresh up to February (`CUT_OFF`).
+ *
+ * `turn` lets the real engine run all due tasks. `claim` and `workDirectly` run a single step (one transaction) without
+ * the engine. A step takes up to 25 accounts and 500 differences. Counters call a difference a "scope".
+ */
 
 import { expect } from 'chai';
 import type { RefreshProgress } from '../../src/domain/account-refresh.ts';
@@ -11,6 +20,7 @@ import { PartnerBill } from '../../src/store/entities/income.ts';
 import { Partner } from '../../src/store/entities/partner.ts';
 import { AccountOutcome } from '../../src/store/entities/push.ts';
 import { alias, verbatim } from '../../src/store/statement.ts';
+import { kindOf } from '../../src/store/tasks/guards.ts';
 import { requestStop } from '../../src/store/tasks/stage-control.ts';
 import { isStopRequested } from '../../src/store/tasks/task-lists.ts';
 import { hasUnfinishedRefresh, resumeIfStopped } from '../../src/store/tasks/waiting-tasks.ts';
@@ -64,19 +74,21 @@ import {
 } from '../support/tasks.ts';
 import { whileTurnWaits } from '../support/while-waiting.ts';
 
-const b = alias(PartnerBill, 'b');
-const d = alias(IncomeDifference, 'd');
-const o = alias(AccountOutcome, 'o');
+const partnerBill = alias(PartnerBill, 'b');
+const difference = alias(IncomeDifference, 'd');
+const Outcomes = alias(AccountOutcome, 'o');
 
 const STAGE = 'account-full';
 const MONTHS = ['2026-01', '2026-02', '2026-03'];
 const CUT_OFF = '2026-02';
+/** Our bills, the partner's bills and the differences. Their payment columns have the same names. */
 const TABLES = ['fi_customer_bill', 'fi_customer_bill_partner', 'fi_monthly_income_difference'] as const;
 
 describe('actors: full refresh', () => {
   let stages: Stages;
   let store: Store;
   before(async () => {
+    // Some tests keep a turn waiting for a guard.
     stages = await openStages({ lockWaitTimeoutS: 30 });
     store = stages.store;
   });
@@ -99,7 +111,10 @@ describe('actors: full refresh', () => {
     await stages.turnsUpTo('bill-snapshot', world.partnerOrgId);
     return { ...world, push };
   }
-  /** Creates stations without partner accounts. Their differences are inserted directly, without a push. */
+  /**
+   * Creates `count` stations with an account of ours only, and `months` differences each, from 2010-01 on. Returns the
+   * ids of the platform stations.
+   */
   async function makeOwnStations(partnerOrgId: string, count: number, months: number): Promise<string[]> {
     const made: string[] = [];
     for (let index = 0; index < count; index++) {
@@ -123,16 +138,23 @@ describe('actors: full refresh', () => {
     return made;
   }
 
-  const ask = (partnerOrgId: string, cutOffMonth: string | null = CUT_OFF): Promise<RequestedFullRefresh> =>
+  const requestRefresh = (
+    partnerOrgId: string,
+    cutOffMonth: string | null = CUT_OFF,
+  ): Promise<RequestedFullRefresh> =>
     store.transaction('test', async (tx) => {
       await tx.lock(Partner, partnerOrgId);
       return requestFullRefresh(tx, { partnerOrgId, cutOffMonth, actor: 'test', reason: null });
     });
   const turn = (partnerOrgId: string) => stages.turn(STAGE, partnerOrgId);
+  /** The task of a refresh. Its `progress.cursor` is the platform station of the last processed account. */
   const taskOf = async ({ taskCode }: RequestedFullRefresh) => {
     const task = await readTask(store, taskCode);
     return { ...task, progress: task.result as RefreshProgress };
   };
+  /**
+   * Marks the bills as verified without refreshing them. They become payable only if the tested refresh reaches them.
+   */
   const verify = (partnerOrgId: string) =>
     store.change(
       `UPDATE ${PartnerBills} SET ${PartnerBills.partnerQueryStatus} = ?
@@ -159,17 +181,17 @@ describe('actors: full refresh', () => {
   };
   const verdictsOf = (partnerOrgId: string) =>
     store.many(
-      `SELECT ${d.id}, ${d.partnerQueryStatus} verdict, ${d.preRentCheckResult} result,
-              ${d.preRentCheckReason} reason,
-              ${b.partnerQueryStatus} billVerdict, ${d.financialVersion} version
-         FROM ${d} LEFT JOIN ${b} ON ${b.id} = ${d.partnerBillId}
-        WHERE ${d.partnerOrgId} = ? ORDER BY ${d.id}`,
+      `SELECT ${difference.id}, ${difference.partnerQueryStatus} verdict, ${difference.preRentCheckResult} result,
+              ${difference.preRentCheckReason} reason,
+              ${partnerBill.partnerQueryStatus} billVerdict, ${difference.financialVersion} version
+         FROM ${difference} LEFT JOIN ${partnerBill} ON ${partnerBill.id} = ${difference.partnerBillId}
+        WHERE ${difference.partnerOrgId} = ? ORDER BY ${difference.id}`,
       [partnerOrgId],
     );
   const outcomesOf = async ({ taskCode }: RequestedFullRefresh) =>
     store.many<{ station: string; outcome: string; code: string; scopes: number }>(
-      `SELECT ${o.platformStationId} station, ${o.outcome}, ${o.errorCode} code, ${o.scopeCount} scopes
-         FROM ${o} WHERE ${o.taskId} IN (?) ORDER BY ${o.id}`,
+      `SELECT ${Outcomes.platformStationId} station, ${Outcomes.outcome}, ${Outcomes.errorCode} code, ${Outcomes.scopeCount} scopes
+         FROM ${Outcomes} WHERE ${Outcomes.taskId} IN (?) ORDER BY ${Outcomes.id}`,
       [await listTaskIds(store, { taskCode })],
     );
   const snapshotTasks = async (partnerOrgId: string) => {
@@ -197,10 +219,10 @@ describe('actors: full refresh', () => {
       const bystander = await makeRefreshedWorld({ stations: 1 });
       await verify(partnerOrgId);
       await verify(bystander.partnerOrgId);
-      const asked = await ask(partnerOrgId);
+      const requested = await requestRefresh(partnerOrgId);
       await turn(partnerOrgId);
-      expect(await taskOf(asked)).to.include({ status: TaskStatus.SUCCESS, finalResult: 'FULL_SUCCESS' });
-      expect((await taskOf(asked)).progress).to.include({
+      expect(await taskOf(requested)).to.include({ status: TaskStatus.SUCCESS, finalResult: 'FULL_SUCCESS' });
+      expect((await taskOf(requested)).progress).to.include({
         processedAccountCount: 4,
         skippedAccountCount: 0,
         cursor: own,
@@ -220,7 +242,7 @@ describe('actors: full refresh', () => {
     it('ACC-14 DEC-5 payable amounts are included in the totals of both sides’ accounts', async () => {
       const world = await makeRefreshedWorld({ stations: 1 });
       await verify(world.partnerOrgId);
-      await ask(world.partnerOrgId);
+      await requestRefresh(world.partnerOrgId);
       await turn(world.partnerOrgId);
       const totals = await store.many(
         `SELECT ${PartnerAccounts.totalPayable} payable FROM ${PartnerAccounts}
@@ -229,6 +251,7 @@ describe('actors: full refresh', () => {
           WHERE ${PlatformAccounts.partnerOrgId} = ?`,
         [world.partnerOrgId, world.partnerOrgId],
       );
+      // January and February, 110.00 each.
       expect(totals).to.deep.equal([{ payable: '220.00' }, { payable: '220.00' }]);
     });
 
@@ -236,7 +259,7 @@ describe('actors: full refresh', () => {
       const world = await makeRefreshedWorld({ stations: 2, ours: 1 });
       const { partnerOrgId } = world;
       await makeOwnStations(partnerOrgId, 1, 0);
-      await ask(partnerOrgId);
+      await requestRefresh(partnerOrgId);
       stages.wake.woken.length = 0;
       await turn(partnerOrgId);
       expect(stages.wake.woken).to.include(`bill-snapshot/${partnerOrgId}`);
@@ -248,6 +271,7 @@ describe('actors: full refresh', () => {
       );
       for (const task of tasks)
         expect(task).to.deep.include({
+          // The push made the first request.
           generation: 2,
           status: TaskStatus.PENDING,
           months: ['2026-01', '2026-02'],
@@ -262,8 +286,8 @@ describe('actors: full refresh', () => {
       const { now } = await store.one<{ now: string }>(
         "SELECT DATE_FORMAT(NOW(3) + INTERVAL 8 HOUR, '%Y-%m') now",
       );
-      const asked = await ask(world.partnerOrgId, null);
-      expect(asked.cutOffMonth).to.equal(now);
+      const requested = await requestRefresh(world.partnerOrgId, null);
+      expect(requested.cutOffMonth).to.equal(now);
       await turn(world.partnerOrgId);
       expect(await projectionsOf('fi_monthly_income_difference', world.partnerOrgId)).to.deep.equal(
         MONTHS.map((month) => `${month} PAYABLE 110.00`),
@@ -273,8 +297,8 @@ describe('actors: full refresh', () => {
     it('ACC-14 DIF-6 ACC-1 the task contains no list of accounts; they are read page by page', async () => {
       const { partnerOrgId } = await makeStagedPartner(store);
       const stations = await makeOwnStations(partnerOrgId, 27, 1);
-      const asked = await ask(partnerOrgId);
-      const { taskData } = await taskOf(asked);
+      const requested = await requestRefresh(partnerOrgId);
+      const { taskData } = await taskOf(requested);
       expect(Object.keys(taskData as FullRefresh).sort()).to.deep.equal([
         'bulkType',
         'changeId',
@@ -286,31 +310,39 @@ describe('actors: full refresh', () => {
       const claimed = await claim(stages, STAGE, partnerOrgId);
       const first = await workDirectly(store, stages.handlerOf(STAGE), claimed);
       expect([...first.results.values()]).to.deep.equal([{ kind: 'continues' }]);
-      expect((await taskOf(asked)).progress).to.include({ processedAccountCount: 25, cursor: stations[24] });
+      expect((await taskOf(requested)).progress).to.include({
+        processedAccountCount: 25,
+        cursor: stations[24],
+      });
       const second = await workDirectly(store, stages.handlerOf(STAGE), claimed);
       expect([...second.results.values()][0]).to.deep.include({
         kind: 'succeeded',
         finalResult: 'FULL_SUCCESS',
       });
-      expect((await taskOf(asked)).progress).to.include({ processedAccountCount: 27, cursor: stations[26] });
+      expect((await taskOf(requested)).progress).to.include({
+        processedAccountCount: 27,
+        cursor: stations[26],
+      });
       await unclaim(store, claimed);
     });
 
     it('ACC-14 ENG-15 ACC-1 a step processes at most 500 differences; an account with more is processed alone', async () => {
       const { partnerOrgId } = await makeStagedPartner(store);
       for (const months of [200, 240, 60, 1, 600]) await makeOwnStations(partnerOrgId, 1, months);
-      const asked = await ask(partnerOrgId, '2099-12');
+      const requested = await requestRefresh(partnerOrgId, '2099-12');
       const claimed = await claim(stages, STAGE, partnerOrgId);
       const processed: number[] = [];
       for (let step = 0; step < 2; step++) {
         await workDirectly(store, stages.handlerOf(STAGE), claimed);
-        processed.push((await taskOf(asked)).progress.processedAccountCount);
+        processed.push((await taskOf(requested)).progress.processedAccountCount);
       }
+      // The first step takes three accounts (200 + 240 + 60 = 500). The second takes one, because 1 + 600 is too many.
       expect(processed).to.deep.equal([3, 4]);
+      // The third step takes the last account, and fails because a snapshot task holds at most 240 months.
       const outcome = await workDirectly(store, stages.handlerOf(STAGE), claimed).catch(
         (error: { code: string }) => error.code,
       );
-      expect(outcome, 'tried, and not taken for the end').to.equal('SNAPSHOT_CAPACITY');
+      expect(outcome, 'the large account is not left out').to.equal('SNAPSHOT_CAPACITY');
       await unclaim(store, claimed);
     });
 
@@ -318,11 +350,11 @@ describe('actors: full refresh', () => {
       const { partnerOrgId } = await makeStagedPartner(store);
       const { partnerOrgId: other } = await makeStagedPartner(store);
       const mappings = await makeMappings(store, partnerOrgId, 9);
-      const at = (index: number, partner = partnerOrgId) => ({
+      const stationAt = (index: number, partner = partnerOrgId) => ({
         partnerOrgId: partner,
         platformStationId: mappings[index]!.platformStationId!,
       });
-      const makeTheirs = (index: number, partner: string, del_flag: number) =>
+      const makePartnerAccount = (index: number, partner: string, del_flag: number) =>
         insertRow(store, PartnerAccounts, {
           partner_org_id: partner,
           partner_station_no: mappings[index]!.partnerStationNo,
@@ -330,16 +362,22 @@ describe('actors: full refresh', () => {
           accept_no: '1',
           del_flag,
         });
-      await makePlatformAccount(store, at(0), { del_flag: 1 });
-      await makeTheirs(0, partnerOrgId, 1);
-      await makePlatformAccount(store, at(1, other));
-      await makeTheirs(1, other, 0);
-      for (const index of [1, 4]) await makeDifference(store, { ...at(index, other), month: CUT_OFF });
-      for (const index of [2, 2, 3]) await makePlatformAccount(store, at(index));
+      // Not listed: station 0 has only deleted accounts, station 1 only rows of the other partner, station 8 nothing.
+      await makePlatformAccount(store, stationAt(0), { del_flag: 1 });
+      await makePartnerAccount(0, partnerOrgId, 1);
+      await makePlatformAccount(store, stationAt(1, other));
+      await makePartnerAccount(1, other, 0);
+      // The other partner's difference at station 4 must not be counted either.
+      for (const index of [1, 4]) await makeDifference(store, { ...stationAt(index, other), month: CUT_OFF });
+      // Stations 2 and 3 have accounts of ours. Station 2 has two, and must be listed once.
+      for (const index of [2, 2, 3]) await makePlatformAccount(store, stationAt(index));
+      // Stations 4 and 5 have only differences, two of them up to the cut-off month.
       for (const index of [4, 5])
-        for (const month of MONTHS) await makeDifference(store, { ...at(index), month });
-      for (const index of [6, 7]) await makeTheirs(index, partnerOrgId, 0);
+        for (const month of MONTHS) await makeDifference(store, { ...stationAt(index), month });
+      // Stations 6 and 7 have only the partner's account.
+      for (const index of [6, 7]) await makePartnerAccount(index, partnerOrgId, 0);
       let afterStationId = '0';
+      // The expected pages: [their stations, the number of differences of each station].
       for (const [indexes, scopeCount] of [
         [[2, 3], 0],
         [[4, 5], 2],
@@ -353,7 +391,7 @@ describe('actors: full refresh', () => {
           limit: 2,
         });
         expect(page).to.deep.equal(
-          indexes.map((index) => ({ platformStationId: at(index).platformStationId, scopeCount })),
+          indexes.map((index) => ({ platformStationId: stationAt(index).platformStationId, scopeCount })),
         );
         afterStationId = page.at(-1)?.platformStationId ?? afterStationId;
       }
@@ -366,7 +404,7 @@ describe('actors: full refresh', () => {
       await makeDifference(store, where, {
         platform_bill_id: await makePlatformBill(store, { ...where, accountId }),
       });
-      const { currentMonth } = (await taskOf(await ask(partnerOrgId))).taskData as FullRefresh;
+      const { currentMonth } = (await taskOf(await requestRefresh(partnerOrgId))).taskData as FullRefresh;
       await turn(partnerOrgId);
       for (const table of [PlatformBills, Differences])
         expect(await projectionsOf(table.text, partnerOrgId)).to.deep.equal(['2026-02 NOT_APPLICABLE 0.00']);
@@ -383,29 +421,29 @@ describe('actors: full refresh', () => {
       const world = await makeWorld(store, { partner: { payment_flow: 'DISABLED' } });
       await pushBills(store, world, [bill(CUT_OFF)]);
       await stages.turnsUpTo('income-diff', world.partnerOrgId);
-      await ask(world.partnerOrgId);
+      await requestRefresh(world.partnerOrgId);
       await turn(world.partnerOrgId);
       expect((await verdictsOf(world.partnerOrgId))[0]).to.include({ result: null });
     });
 
     it('ACC-14 an invalid current month fails the task', async () => {
       const { partnerOrgId } = await makeWorld(store, { ourMonths: [CUT_OFF] });
-      const asked = await ask(partnerOrgId);
-      const { id, taskData } = await taskOf(asked);
+      const requested = await requestRefresh(partnerOrgId);
+      const { id, taskData } = await taskOf(requested);
       await changeTasks(
         store,
         { id },
         { taskData: { ...(taskData as FullRefresh), currentMonth: '2026-13' } },
       );
       await turn(partnerOrgId);
-      expect(await taskOf(asked)).to.include({ errorCode: 'BAD_CUT_OFF_MONTH' });
+      expect(await taskOf(requested)).to.include({ errorCode: 'BAD_CUT_OFF_MONTH' });
     });
 
     it('ACC-14 a partner without accounts is refreshed immediately', async () => {
       const { partnerOrgId } = await makeStagedPartner(store);
-      const asked = await ask(partnerOrgId);
+      const requested = await requestRefresh(partnerOrgId);
       await turn(partnerOrgId);
-      expect(await taskOf(asked)).to.include({ status: TaskStatus.SUCCESS, finalResult: 'FULL_SUCCESS' });
+      expect(await taskOf(requested)).to.include({ status: TaskStatus.SUCCESS, finalResult: 'FULL_SUCCESS' });
     });
 
     it('ACC-6 ACC-14 the refresh leaves out another partner with the same platform station and station number', async () => {
@@ -417,17 +455,19 @@ describe('actors: full refresh', () => {
       await pushBills(store, other, [bill('2025-12')]);
       await stages.turnsUpTo('bill-snapshot', other.partnerOrgId);
       await verify(other.partnerOrgId);
-      const asked = await ask(world.partnerOrgId);
+      const requested = await requestRefresh(world.partnerOrgId);
       await turn(world.partnerOrgId);
-      expect(await statusOf(store, asked.taskCode)).to.equal('SUCCESS');
-      expect(await projectionsOf(TABLES[2], other.partnerOrgId)).to.deep.equal(['2025-12 NOT_VERIFIED 0.00']);
+      expect(await statusOf(store, requested.taskCode)).to.equal('SUCCESS');
+      expect(await projectionsOf('fi_monthly_income_difference', other.partnerOrgId)).to.deep.equal([
+        '2025-12 NOT_VERIFIED 0.00',
+      ]);
     });
 
     it('ACC-14 ENG-16 a difference that is created while the refresh waits for the account’s guard is refreshed, too', async () => {
       const world = await makeRefreshedWorld({ stations: 1 });
       const { partnerOrgId } = world;
       const [station] = stationsOf(world);
-      const asked = await ask(partnerOrgId, '2026-12');
+      const requested = await requestRefresh(partnerOrgId, '2026-12');
       await whileTurnWaits(
         stages,
         station!,
@@ -439,10 +479,11 @@ describe('actors: full refresh', () => {
             share_month: '2026-04',
             project_company_id: '1',
             status: 'PLATFORM_ONLY',
+            // A wrong status, which shows whether the refresh has seen this row.
             payment_status: 'NOT_APPLICABLE',
           }),
       );
-      expect(await statusOf(store, asked.taskCode)).to.equal('SUCCESS');
+      expect(await statusOf(store, requested.taskCode)).to.equal('SUCCESS');
       expect(await projectionsOf('fi_monthly_income_difference', partnerOrgId)).to.include(
         '2026-04 NOT_VERIFIED 0.00',
       );
@@ -454,13 +495,14 @@ describe('actors: full refresh', () => {
     const mapping = await makeMapping(store, partnerOrgId);
     await acceptPush(store, partnerOrgId, [{ mapping, bills: [bill('2026-01')] }]);
     await stages.turn('bill-station', partnerOrgId);
-    const asked = await ask(partnerOrgId);
+    const requested = await requestRefresh(partnerOrgId);
     const station = mapping.platformStationId!;
     await whileTurnWaits(
       stages,
       station,
       () => turn(partnerOrgId),
-      // A message that read the partner's terms before they changed.
+      // While the refresh waits for the guard, the difference appears with an outdated status, as if its comparison had
+      // begun while payment was still disabled.
       (tx) =>
         insertNumberedRow(tx, Differences, {
           partner_org_id: partnerOrgId,
@@ -471,7 +513,7 @@ describe('actors: full refresh', () => {
           payment_status: 'NOT_APPLICABLE',
         }),
     );
-    expect((await taskOf(asked)).progress).to.include({ processedAccountCount: 1, cursor: station });
+    expect((await taskOf(requested)).progress).to.include({ processedAccountCount: 1, cursor: station });
     expect(await projectionsOf('fi_monthly_income_difference', partnerOrgId)).to.deep.equal([
       '2026-01 NOT_VERIFIED 0.00',
     ]);
@@ -491,7 +533,7 @@ describe('actors: full refresh', () => {
         );
         const before = await verdictsOf(partnerOrgId);
         await setFlow(partnerOrgId, flow);
-        await ask(partnerOrgId);
+        await requestRefresh(partnerOrgId);
         await turn(partnerOrgId);
         expect(await verdictsOf(partnerOrgId)).to.deep.equal(before);
       });
@@ -500,7 +542,7 @@ describe('actors: full refresh', () => {
     it('ACC-14 the refresh does not move pushed rows to another place', async () => {
       const world = await makeRefreshedWorld({ stations: 2 });
       const before = await placesByRow(store, world.push.pushId);
-      await ask(world.partnerOrgId);
+      await requestRefresh(world.partnerOrgId);
       await turn(world.partnerOrgId);
       await stages.turn('bill-snapshot', world.partnerOrgId);
       expect(await placesByRow(store, world.push.pushId)).to.deep.equal(before);
@@ -510,10 +552,10 @@ describe('actors: full refresh', () => {
 
     it('ACC-14 ACC-13 successful accounts are counted, but not listed one by one', async () => {
       const world = await makeRefreshedWorld({ stations: 2 });
-      const asked = await ask(world.partnerOrgId);
+      const requested = await requestRefresh(world.partnerOrgId);
       await turn(world.partnerOrgId);
-      expect((await taskOf(asked)).progress.processedAccountCount).to.equal(2);
-      expect(await outcomesOf(asked)).to.deep.equal([]);
+      expect((await taskOf(requested)).progress.processedAccountCount).to.equal(2);
+      expect(await outcomesOf(requested)).to.deep.equal([]);
     });
   });
 
@@ -523,7 +565,7 @@ describe('actors: full refresh', () => {
       const { partnerOrgId } = world;
       await makeOwnStations(partnerOrgId, 1, 0);
       await verify(partnerOrgId);
-      await ask(partnerOrgId, null);
+      await requestRefresh(partnerOrgId, null);
       await turn(partnerOrgId);
       const payable = MONTHS.map((month) => `${month} PAYABLE 110.00`);
       for (const [flow, expected] of [
@@ -531,7 +573,7 @@ describe('actors: full refresh', () => {
         ['ENABLED', payable],
       ] as const) {
         await setFlow(partnerOrgId, flow);
-        await ask(partnerOrgId, null);
+        await requestRefresh(partnerOrgId, null);
         await turn(partnerOrgId);
         for (const table of TABLES)
           expect(await projectionsOf(table, partnerOrgId), `${flow} ${table}`).to.deep.equal(expected);
@@ -541,19 +583,19 @@ describe('actors: full refresh', () => {
     it('DIF-6 DEC-18 while the payment flow is not decided, the task fails and is retried', async () => {
       const world = await makeRefreshedWorld({ stations: 1 });
       const { partnerOrgId } = world;
-      const asked = await ask(partnerOrgId);
+      const requested = await requestRefresh(partnerOrgId);
       await store.change(
         `UPDATE ${Partners} SET ${Partners.paymentFlow} = NULL WHERE ${Partners.partnerOrgId} = ?`,
         [partnerOrgId],
       );
       await turn(partnerOrgId);
-      expect(await taskOf(asked)).to.include({
+      expect(await taskOf(requested)).to.include({
         status: TaskStatus.FAILED,
         retryCount: 1,
         errorCode: 'PAYMENT_FLOW_UNRESOLVED',
         claimable: 1,
       });
-      expect(await outcomesOf(asked)).to.deep.equal([]);
+      expect(await outcomesOf(requested)).to.deep.equal([]);
     });
   });
 
@@ -564,7 +606,8 @@ describe('actors: full refresh', () => {
       const { partnerOrgId } = await makeStagedPartner(store);
       const stations = await makeOwnStations(partnerOrgId, 3, 240);
       // A step takes up to 500 differences. With 240 each, the third account needs a second step.
-      const asked = await ask(partnerOrgId, '2099-12');
+      const requested = await requestRefresh(partnerOrgId, '2099-12');
+      // A locked guard keeps the first step waiting until the stop has been requested.
       await makeGuards(stations);
       const held = await holdRows(
         await stages.testStore.openAnother(),
@@ -573,10 +616,10 @@ describe('actors: full refresh', () => {
       );
       const running = turn(partnerOrgId);
       await untilWaiting(store);
-      await requestStop(store, (await taskOf(asked)).id, 'operator');
+      await requestStop(store, (await taskOf(requested)).id, 'operator');
       await held.release();
       await running;
-      const stopped = await taskOf(asked);
+      const stopped = await taskOf(requested);
       expect(stopped).to.include({
         status: TaskStatus.PENDING,
         activation: Activation.STOPPED,
@@ -586,15 +629,18 @@ describe('actors: full refresh', () => {
       });
       expect(stopped.progress).to.include({ cursor: stations[1], processedAccountCount: 2 });
       await turn(partnerOrgId);
-      expect((await taskOf(asked)).runningAttempt, 'stopped is not claimed').to.equal(1);
+      expect((await taskOf(requested)).runningAttempt, 'stopped is not claimed').to.equal(1);
       await resumeIfStopped(store, stopped.id);
       await turn(partnerOrgId);
-      expect(await taskOf(asked)).to.include({
+      expect(await taskOf(requested)).to.include({
         status: TaskStatus.SUCCESS,
         finalResult: 'FULL_SUCCESS',
         runningAttempt: 2,
       });
-      expect((await taskOf(asked)).progress).to.include({ cursor: stations[2], processedAccountCount: 3 });
+      expect((await taskOf(requested)).progress).to.include({
+        cursor: stations[2],
+        processedAccountCount: 3,
+      });
     });
 
     it('ACC-10 ACC-12 ACC-14 ACC-13 an account that fails three times is skipped and listed; the other accounts are refreshed', async () => {
@@ -612,11 +658,11 @@ describe('actors: full refresh', () => {
           WHERE ${PartnerAccounts.partnerOrgId} = ? AND ${PartnerAccounts.partnerStationNo} = ?`,
         [partnerOrgId, world.stations[1]!.partnerStationNo],
       );
-      const asked = await ask(partnerOrgId);
+      const requested = await requestRefresh(partnerOrgId);
       const waits: number[] = [];
       for (let run = 0; run < 2; run++) {
         await turn(partnerOrgId);
-        const task = await taskOf(asked);
+        const task = await taskOf(requested);
         expect(task).to.include({
           status: TaskStatus.PENDING,
           retryCount: 0,
@@ -628,12 +674,12 @@ describe('actors: full refresh', () => {
           currentAccountId: second,
           currentAccountRetryCount: run + 1,
         });
-        waits.push(Math.ceil((await dueInMs(store, asked.taskCode)) / 1_000));
-        await makeDue(asked);
+        waits.push(Math.ceil((await dueInMs(store, requested.taskCode)) / 1_000));
+        await makeDue(requested);
       }
       expect(waits).to.deep.equal([2, 10]);
       await turn(partnerOrgId);
-      const task = await taskOf(asked);
+      const task = await taskOf(requested);
       expect(task).to.include({ status: TaskStatus.SUCCESS, finalResult: 'PARTIAL_SUCCESS' });
       expect(task.progress).to.include({
         cursor: third,
@@ -641,11 +687,12 @@ describe('actors: full refresh', () => {
         skippedAccountCount: 1,
         skippedScopeCount: 2,
         failedAttemptCount: 3,
+        // Three attempts with two differences each.
         failedScopeCount: 6,
         lastSkippedAccountId: second,
         currentAccountId: null,
       });
-      expect(await outcomesOf(asked)).to.deep.equal([
+      expect(await outcomesOf(requested)).to.deep.equal([
         { station: second, outcome: 'FAILED', code: 'ACCOUNT_MISSING', scopes: 2 },
         { station: second, outcome: 'FAILED', code: 'ACCOUNT_MISSING', scopes: 2 },
         { station: second, outcome: 'SKIPPED', code: 'ACCOUNT_MISSING', scopes: 2 },
@@ -664,9 +711,9 @@ describe('actors: full refresh', () => {
         partnerOrgId: world.partnerOrgId,
         platformStationId: stationsOf(world)[0]!,
       });
-      const asked = await ask(world.partnerOrgId);
+      const requested = await requestRefresh(world.partnerOrgId);
       await turn(world.partnerOrgId);
-      expect((await outcomesOf(asked)).map((row) => row.code)).to.deep.equal(['DUPLICATE_ACCOUNT']);
+      expect((await outcomesOf(requested)).map((row) => row.code)).to.deep.equal(['DUPLICATE_ACCOUNT']);
     });
 
     it('ACC-6 ACC-14 an invalid month fails its account', async () => {
@@ -676,33 +723,35 @@ describe('actors: full refresh', () => {
           WHERE ${Differences.partnerOrgId} = ? AND ${Differences.shareMonth} = '2026-01'`,
         [world.partnerOrgId],
       );
-      const asked = await ask(world.partnerOrgId);
+      const requested = await requestRefresh(world.partnerOrgId);
       await turn(world.partnerOrgId);
-      expect((await outcomesOf(asked)).map((row) => row.code)).to.deep.equal(['BAD_SHARE_MONTH']);
+      expect((await outcomesOf(requested)).map((row) => row.code)).to.deep.equal(['BAD_SHARE_MONTH']);
     });
 
     it('ACC-14 if the given month is invalid, the task fails once, and not for each account', async () => {
       const world = await makeRefreshedWorld({ stations: 1 });
-      const asked = await ask(world.partnerOrgId);
+      const requested = await requestRefresh(world.partnerOrgId);
       await changeTasks(
         store,
-        { taskCode: asked.taskCode },
+        { taskCode: requested.taskCode },
         { taskData: verbatim(`JSON_SET(${Tasks.taskData}, '$.cutOffMonth', '2026-13')`) },
       );
       await turn(world.partnerOrgId);
-      expect(await taskOf(asked)).to.include({
+      expect(await taskOf(requested)).to.include({
         status: TaskStatus.FAILED,
         errorCode: 'BAD_CUT_OFF_MONTH',
+        // The task is not retried automatically.
         claimable: null,
       });
-      expect(await outcomesOf(asked)).to.deep.equal([]);
+      expect(await outcomesOf(requested)).to.deep.equal([]);
     });
 
+    /** Inserts the guards of these platform stations. Such a guard has no partner (0) and no station number (''). */
     async function makeGuards(stations: readonly string[]): Promise<void> {
       await store.change(
         `INSERT INTO ${Guards} (${Guards.kind}, ${Guards.partnerOrgId}, ${Guards.platformStationId},
                 ${Guards.partnerStationNo})
-         VALUES ${stations.map(() => "(2, 0, ?, '')").join(', ')}`,
+         VALUES ${stations.map(() => `(${kindOf('PLATFORM_STATION')}, 0, ?, '')`).join(', ')}`,
         [...stations],
       );
     }
@@ -718,9 +767,9 @@ describe('actors: full refresh', () => {
     for (const [what, columns] of waiting) {
       it(`DIF-14 a full refresh cancels an older one of the same partner that ${what}, and records this`, async () => {
         const { partnerOrgId } = await makeStagedPartner(store);
-        const older = await ask(partnerOrgId);
+        const older = await requestRefresh(partnerOrgId);
         await changeTasks(store, { taskCode: older.taskCode }, columns);
-        const newer = await ask(partnerOrgId);
+        const newer = await requestRefresh(partnerOrgId);
         expect(newer.replaced).to.deep.equal([older.taskCode]);
         const cancelled = await taskOf(older);
         expect(cancelled).to.include({
@@ -736,8 +785,9 @@ describe('actors: full refresh', () => {
     it('DIF-14 a running full refresh is not cancelled, and its worker can write until the end', async () => {
       const world = await makeRefreshedWorld({ stations: 1 });
       const { partnerOrgId } = world;
-      const older = await ask(partnerOrgId);
+      const older = await requestRefresh(partnerOrgId);
       const [station] = stationsOf(world);
+      // A locked guard keeps the older refresh running while the newer one is requested.
       const held = await holdRows(
         await stages.testStore.openAnother(),
         `SELECT ${Guards.fence} FROM ${Guards} WHERE ${Guards.platformStationId} = ? FOR UPDATE`,
@@ -745,7 +795,7 @@ describe('actors: full refresh', () => {
       );
       const running = turn(partnerOrgId);
       await untilWaiting(store);
-      const newer = await ask(partnerOrgId);
+      const newer = await requestRefresh(partnerOrgId);
       expect(newer.replaced).to.deep.equal([]);
       await held.release();
       await running;
@@ -755,9 +805,9 @@ describe('actors: full refresh', () => {
 
     it('DIF-14 a full refresh between two of its steps is not cancelled either, although its row is not locked', async () => {
       const { partnerOrgId } = await makeStagedPartner(store);
-      const older = await ask(partnerOrgId);
+      const older = await requestRefresh(partnerOrgId);
       const claimed = await claim(stages, STAGE, partnerOrgId);
-      expect((await ask(partnerOrgId)).replaced).to.deep.equal([]);
+      expect((await requestRefresh(partnerOrgId)).replaced).to.deep.equal([]);
       expect(await statusOf(store, older.taskCode)).to.equal('RUNNING');
       await unclaim(store, claimed);
     });
@@ -770,17 +820,18 @@ describe('actors: full refresh', () => {
           partner_org_id: partnerOrgId,
           push_id: '0',
         });
-      const older = await ask(partnerOrgId);
+      const older = await requestRefresh(partnerOrgId);
       expect(older.replaced).to.deep.equal([]);
       const { id } = await taskOf(older);
       await requestStop(store, id, 'test');
-      await ask(partnerOrgId);
+      await requestRefresh(partnerOrgId);
       expect(await isStopRequested(store, id)).to.equal(false);
     });
 
     it('ACC-14 ACC-16 a full refresh is unfinished while it waits, runs or has failed', async () => {
       const { partnerOrgId } = await makeStagedPartner(store);
-      const { id } = await taskOf(await ask(partnerOrgId));
+      const { id } = await taskOf(await requestRefresh(partnerOrgId));
+      // Partner 1 is another partner.
       expect(await hasUnfinishedRefresh(store, '1')).to.equal(false);
       for (const [columns, expected] of [
         [{ status: TaskStatus.PENDING }, true],
@@ -797,9 +848,9 @@ describe('actors: full refresh', () => {
 
     it('DIF-14 a full refresh that has ended is not changed', async () => {
       const { partnerOrgId } = await makeStagedPartner(store);
-      const older = await ask(partnerOrgId);
+      const older = await requestRefresh(partnerOrgId);
       await turn(partnerOrgId);
-      expect((await ask(partnerOrgId)).replaced).to.deep.equal([]);
+      expect((await requestRefresh(partnerOrgId)).replaced).to.deep.equal([]);
       expect(await statusOf(store, older.taskCode)).to.equal('SUCCESS');
     });
 
@@ -808,59 +859,73 @@ describe('actors: full refresh', () => {
       const mapping = await makeMapping(store, one.partnerOrgId);
       await acceptPush(store, one.partnerOrgId, [{ mapping, bills: [bill('2026-01')] }]);
       await stages.turnsUpTo('income-diff', one.partnerOrgId);
-      const exact = await getTask(store, { partnerOrgId: one.partnerOrgId, stage: 'account-shard' });
-      const others = await ask(other.partnerOrgId);
-      const asked = await ask(one.partnerOrgId);
-      expect(asked.replaced).to.deep.equal([]);
+      const ofCertainBills = await getTask(store, { partnerOrgId: one.partnerOrgId, stage: 'account-shard' });
+      const others = await requestRefresh(other.partnerOrgId);
+      const requested = await requestRefresh(one.partnerOrgId);
+      expect(requested.replaced).to.deep.equal([]);
       expect(await statusOf(store, others.taskCode)).to.equal('PENDING');
-      expect(await statusOf(store, exact.taskCode)).to.equal('PENDING');
+      expect(await statusOf(store, ofCertainBills.taskCode)).to.equal('PENDING');
     });
 
     it('DIF-14 a refresh of certain bills cancels no other refresh', async () => {
       const { partnerOrgId } = await makeStagedPartner(store);
       const mapping = await makeMapping(store, partnerOrgId);
-      const full = await ask(partnerOrgId);
+      const full = await requestRefresh(partnerOrgId);
       for (const rent of ['100.00', '101.00']) {
         await acceptPush(store, partnerOrgId, [{ mapping, bills: [bill('2026-01', { rent })] }]);
         await stages.turnsUpTo('income-diff', partnerOrgId);
       }
-      const exact = await listTasks<{ bulkType: string }>(store, { partnerOrgId, stage: 'account-shard' });
+      const ofCertainBills = await listTasks<{ bulkType: string }>(store, {
+        partnerOrgId,
+        stage: 'account-shard',
+      });
       const pending = [TaskStatus.PENDING, 'ACCOUNT_STAT_RECALCULATE'];
-      expect(exact.map((task) => [task.status, task.taskData.bulkType])).to.deep.equal([pending, pending]);
+      expect(ofCertainBills.map((task) => [task.status, task.taskData.bulkType])).to.deep.equal([
+        pending,
+        pending,
+      ]);
       expect(await statusOf(store, full.taskCode)).to.equal('PENDING');
     });
 
     it('DIF-14 the new full refresh includes the remaining months of the cancelled ones', async () => {
       const { partnerOrgId } = await makeStagedPartner(store);
-      await ask(partnerOrgId, '2026-05');
-      expect((await ask(partnerOrgId, '2026-02')).cutOffMonth).to.equal('2026-05');
-      expect((await ask(partnerOrgId, '2026-08')).cutOffMonth).to.equal('2026-08');
+      await requestRefresh(partnerOrgId, '2026-05');
+      expect((await requestRefresh(partnerOrgId, '2026-02')).cutOffMonth).to.equal('2026-05');
+      expect((await requestRefresh(partnerOrgId, '2026-08')).cutOffMonth).to.equal('2026-08');
       await turn(partnerOrgId);
-      expect((await ask(partnerOrgId, '2026-02')).cutOffMonth, 'done is done').to.equal('2026-02');
+      expect(
+        (await requestRefresh(partnerOrgId, '2026-02')).cutOffMonth,
+        'a finished refresh adds no months',
+      ).to.equal('2026-02');
     });
 
     it('DIF-14 a full refresh replaces all waiting ones, and stores the latest of their months', async () => {
       const { partnerOrgId } = await makeStagedPartner(store);
-      const first = await ask(partnerOrgId, '2026-03');
+      const first = await requestRefresh(partnerOrgId, '2026-03');
+      // The first is running while the second is requested, so it is not replaced. Afterwards both wait.
       const claimed = await claim(stages, STAGE, partnerOrgId);
-      const second = await ask(partnerOrgId, '2026-05');
+      const second = await requestRefresh(partnerOrgId, '2026-05');
       await unclaim(store, claimed);
-      const third = await ask(partnerOrgId, '2026-01');
+      const third = await requestRefresh(partnerOrgId, '2026-01');
       for (const { taskCode } of [first, second])
         expect(await statusOf(store, taskCode)).to.equal('CANCELLED');
       expect((await taskOf(third)).taskData).to.include({ cutOffMonth: '2026-05' });
     });
 
-    it('DIF-14 of two full refreshes requested at the same time, one replaces the other', async () => {
+    it('DIF-14 of three full refreshes requested at the same time, one remains and two are replaced', async () => {
       const { partnerOrgId } = await makeStagedPartner(store);
-      const asked = await Promise.all([ask(partnerOrgId), ask(partnerOrgId), ask(partnerOrgId)]);
+      const requested = await Promise.all([
+        requestRefresh(partnerOrgId),
+        requestRefresh(partnerOrgId),
+        requestRefresh(partnerOrgId),
+      ]);
       const open = await listTasks(store, {
         partnerOrgId,
         stage: 'account-full',
         status: TaskStatus.PENDING,
       });
       expect(open).to.have.length(1);
-      expect(asked.flatMap((one) => one.replaced)).to.have.length(2);
+      expect(requested.flatMap((one) => one.replaced)).to.have.length(2);
     });
   });
 });

@@ -1,6 +1,14 @@
 /**
  * The comparison of our own bills after they were created, changed or deleted (DIF-4). It has the same steps as for a
  * push.
+ *
+ * A "message" is a comparison task; one about our bills has no push, so its `pushId` is '0'. The "ledger" is the table
+ * of differences.
+ *
+ * Each test starts with a new partner with one station (`own`). `own.send` changes our bills over the API, which
+ * creates a message. `own.bill(0, JANUARY)` is our bill for the first station, by default with the same amounts as a
+ * pushed bill (a rent of 120.00). `turn` runs the due messages, and `own.settle` the following stages too. `claimOne`
+ * and `work` run one message without the engine, so that a test can watch its statements or catch its error.
  */
 
 import { expect } from 'chai';
@@ -59,8 +67,8 @@ import {
 import { changeTasks, getTask, listTasks, makeTasksDue, removeTasks } from '../support/tasks.ts';
 import { assertNoFindings } from '../support/verify.ts';
 
-const a = alias(PlatformAccount, 'a');
-const d = alias(IncomeDifference, 'd');
+const ourAccounts = alias(PlatformAccount, 'a');
+const differences = alias(IncomeDifference, 'd');
 
 const STAGE = 'income-diff';
 const JANUARY = '2026-01';
@@ -77,12 +85,13 @@ describe('actors: difference, platform bills', () => {
   });
   after(() => world.close());
 
-  const make = async (
+  /** Replaces `own` by a new partner. Takes the number of stations, and optional columns of partner and mappings. */
+  const useNewPartner = async (
     ...args: Parameters<typeof makePlatformWorld> extends [unknown, ...infer Rest] ? Rest : never
   ) => {
     own = await makePlatformWorld(world, ...args);
   };
-  beforeEach(() => make(1));
+  beforeEach(() => useNewPartner(1));
 
   const push = (months: readonly string[], columns = {}, stations = own.stations) =>
     acceptPush(
@@ -90,13 +99,14 @@ describe('actors: difference, platform bills', () => {
       own.partnerOrgId,
       stations.map((mapping) => ({ mapping, bills: months.map((month) => bill(month, columns)) })),
     );
-  async function pushed(...args: Parameters<typeof push>) {
+  async function pushAndProcess(...args: Parameters<typeof push>) {
     const made = await push(...args);
     await world.stages.turnsUpTo('bill-snapshot', own.partnerOrgId);
     return made;
   }
   const turn = () => world.turn(STAGE, own.partnerOrgId);
 
+  /** `ours` is our rent, `diff` the partner's rent minus ours, and `ready` is 1 if both sides have a bill. */
   const ledger = () =>
     store.many<Record<string, unknown>>(
       `SELECT ${Differences.id}, ${Differences.stationId} station, ${Differences.shareMonth} month,
@@ -144,7 +154,7 @@ describe('actors: difference, platform bills', () => {
 
   describe('the ledger', () => {
     it('DIF-4 DIF-7 if only we have a bill, the difference is PLATFORM_ONLY and not payable; with the partner’s bill the same row becomes MATCHED', async () => {
-      await make(1, { mapping: { project_company_id: '901' } });
+      await useNewPartner(1, { mapping: { project_company_id: '901' } });
       await own.send({ bills: [own.bill(0, JANUARY)] });
       await own.settle();
       const [row] = await ledger();
@@ -171,7 +181,7 @@ describe('actors: difference, platform bills', () => {
         },
       ]);
       await assertNoFindings(store);
-      const made = await pushed([JANUARY]);
+      const made = await pushAndProcess([JANUARY]);
       expect((await ledger())[0]).to.include({
         id: row!.id,
         status: 'MATCHED',
@@ -208,8 +218,8 @@ describe('actors: difference, platform bills', () => {
     });
 
     it('DIF-4 DIF-7 DIF-9 DEC-7 if our bill is created, changed, deleted and created again, status and monthly summary are updated each time', async () => {
-      await make(1, { mapping: { project_company_id: '902' }, partner: { tolerance: '0.50' } });
-      await pushed([JANUARY]);
+      await useNewPartner(1, { mapping: { project_company_id: '902' }, partner: { tolerance: '0.50' } });
+      await pushAndProcess([JANUARY]);
       const seen: unknown[] = [];
       const steps: [what: () => ReturnType<PlatformWorld['send']>][] = [
         [() => own.send({ bills: [own.bill(0, JANUARY)] })],
@@ -271,17 +281,18 @@ describe('actors: difference, platform bills', () => {
     it('DIF-7 the difference names the accounts of both sides that exist', async () => {
       await own.send({ bills: [own.bill(0, JANUARY)] });
       await own.settle();
-      await pushed([FEBRUARY]);
+      await pushAndProcess([FEBRUARY]);
       await own.send({ bills: [own.bill(0, FEBRUARY)] });
       await own.settle();
       const rows = await store.many(
-        `SELECT ${d.shareMonth} month, ${d.partnerAccountId} IS NULL noPartner,
-                ${d.platformAccountId} = ${a.id} ours
-           FROM ${d}
-           JOIN ${a} ON ${a.partnerOrgId} = ${d.partnerOrgId}
-          WHERE ${d.partnerOrgId} = ? ORDER BY ${d.shareMonth}`,
+        `SELECT ${differences.shareMonth} month, ${differences.partnerAccountId} IS NULL noPartner,
+                ${differences.platformAccountId} = ${ourAccounts.id} ours
+           FROM ${differences}
+           JOIN ${ourAccounts} ON ${ourAccounts.partnerOrgId} = ${differences.partnerOrgId}
+          WHERE ${differences.partnerOrgId} = ? ORDER BY ${differences.shareMonth}`,
         [own.partnerOrgId],
       );
+      // [month, names no partner account, names our account]. January was compared before the partner had an account.
       expect(rows.map((row) => Object.values(row).map(String))).to.deep.equal([
         [JANUARY, '1', '1'],
         [FEBRUARY, '0', '1'],
@@ -291,12 +302,13 @@ describe('actors: difference, platform bills', () => {
 
   describe('order of messages and pushes', () => {
     it('DIF-5 an old message after newer ones restores no old values; if it changes nothing, it counts no version', async () => {
-      await pushed([JANUARY]);
+      await pushAndProcess([JANUARY]);
       await own.send({ bills: [own.bill(0, JANUARY, { rent: '1.00' })] });
       await own.send({ bills: [own.bill(0, JANUARY, { rent: '2.00' })] });
       await own.send({ deletions: [own.deletion(0, JANUARY)] });
       const messages = (await tasksOf(STAGE)).filter((task) => task.pushId === '0');
       expect(messages).to.have.length(3);
+      // The first two messages are held back until the deletion and a fourth change have been compared.
       const held = { id: messages.slice(0, 2).map(({ id }) => id) };
       await changeTasks(store, held, { nextExecuteTime: '2099-01-01' });
       await turn();
@@ -307,19 +319,20 @@ describe('actors: difference, platform bills', () => {
       await makeTasksDue(store, held);
       await turn();
       expect((await ledger())[0]).to.include({ status: 'MISMATCHED', ours: '3.00', version: 3 });
+      // One message of the push, and four about our bill.
       expect(await outcomes()).to.deep.equal(Array(5).fill('FULL_SUCCESS'));
       await assertSettled();
     });
 
     it('DIF-5 STA-17 if our bill changes after a push was written but not compared, the pushed bill is compared, too; the push’s message then still finds its data', async () => {
-      await pushed([JANUARY]);
+      await pushAndProcess([JANUARY]);
       const made = await push([JANUARY], { rent: '100.00' });
       await world.turn('bill-station', own.partnerOrgId);
       await own.send({ bills: [own.bill(0, JANUARY)] });
       // The message of the push is created, but waits until the message about our own bill is done.
-      const closer = await claimOne();
-      await world.stages.handlerOf(STAGE).prepare!(closer.right);
-      await unclaim(store, closer);
+      const claimed = await claimOne();
+      await world.stages.handlerOf(STAGE).prepare!(claimed.right);
+      await unclaim(store, claimed);
       const [platform] = (await tasksOf(STAGE)).filter((task) => task.pushId === '0');
       await changeTasks(
         store,
@@ -340,7 +353,7 @@ describe('actors: difference, platform bills', () => {
     });
 
     it('DIF-5 ENG-16 ENG-17 the guards are locked before mapping, terms and both sides are read, and before differences and tasks are written', async () => {
-      await make(2);
+      await useNewPartner(2);
       await own.send({ bills: [own.bill(1, JANUARY), own.bill(0, JANUARY)] });
       const claimed = await claimOne();
       const { statements } = await work(claimed);
@@ -364,9 +377,10 @@ describe('actors: difference, platform bills', () => {
 
   describe('reading back', () => {
     const withoutBill = ['no platform bill', `${Differences.platformBillId} = NULL`] as const;
+    // Each case damages the second station's difference between its write and the read that checks it.
     for (const [what, change] of [...CORRUPTIONS, withoutBill]) {
       it(`DIF-8 if a difference is read back with ${what}, the whole message fails, and nothing is written`, async () => {
-        await make(2);
+        await useNewPartner(2);
         await own.send({ bills: [own.bill(0, JANUARY), own.bill(1, JANUARY)] });
         const claimed = await claimOne();
         const corrupting = corruptBeforeReadBack(
@@ -401,9 +415,10 @@ describe('actors: difference, platform bills', () => {
 
   describe('the account tasks', () => {
     it('DIF-10 DIF-12 DIF-13 DEC-20 DIF-4 account tasks name exact differences, with the identity and month of the message, without push and batch deduction', async () => {
-      await make(2);
+      await useNewPartner(2);
       await own.send({ bills: [own.bill(0, JANUARY), own.bill(0, FEBRUARY), own.bill(1, JANUARY)] });
       const [message] = await tasksOf(STAGE);
+      // At this moment February begins in Shanghai (UTC+8).
       const data = { ...(message!.taskData as Message), startTime: String(Date.UTC(2026, 0, 31, 16)) };
       await changeTasks(store, { id: message!.id }, { taskData: data });
       await turn();
@@ -443,7 +458,7 @@ describe('actors: difference, platform bills', () => {
     });
 
     it('DIF-12 26 accounts with two differences each give two tasks: 25 accounts and 1, in ascending order', async () => {
-      await make(26);
+      await useNewPartner(26);
       const bills = own.stations.flatMap((_, index) => [own.bill(index, FEBRUARY), own.bill(index, JANUARY)]);
       await own.send({ bills: bills.reverse() });
       await turn();
@@ -475,7 +490,7 @@ describe('actors: difference, platform bills', () => {
     });
 
     it('DEC-20 ACC-8 account tasks do not change the pre-rent check, and no pushed row moves', async () => {
-      const made = await pushed([JANUARY]);
+      const made = await pushAndProcess([JANUARY]);
       await store.change(
         `UPDATE ${Differences}
             SET ${Differences.preRentCheckResult} = 'FAIL', ${Differences.preRentCheckReason} = 'too much'
@@ -500,7 +515,7 @@ describe('actors: difference, platform bills', () => {
     });
 
     it('DIF-15 ENG-2 if the account tasks cannot be created, all differences are rolled back, and the written bills are kept', async () => {
-      await make(1, { mapping: { project_company_id: '903' } });
+      await useNewPartner(1, { mapping: { project_company_id: '903' } });
       await own.send({ bills: [own.bill(0, JANUARY, { rent: '1.00' })] });
       await own.settle();
       const before = { ledger: await ledger(), summaries: await summaries('903') };
@@ -508,6 +523,7 @@ describe('actors: difference, platform bills', () => {
       // The difference exists, so the code of the next account task is predictable. Another task takes it first.
       const message = (await tasksOf(STAGE)).at(-1)!;
       const [{ platformAccountScopes }] = (await refreshes()) as [AccountRefresh];
+      // The month in Shanghai (UTC+8).
       const startMonth = new Date(Number((message.taskData as Message).startTime) + 8 * 3_600_000)
         .toISOString()
         .slice(0, 7);
@@ -541,7 +557,7 @@ describe('actors: difference, platform bills', () => {
 
   describe('what cannot be compared', () => {
     it('DIF-11 DIF-16 ENG-1 a station with two platform accounts gets a message with this reason; neither account is chosen, and other stations continue', async () => {
-      await make(3);
+      await useNewPartner(3);
       await own.send({ bills: own.stations.map((_, index) => own.bill(index, JANUARY)) });
       const platformStationId = own.stations[1]!.platformStationId!;
       const second = await makePlatformAccount(store, { partnerOrgId: own.partnerOrgId, platformStationId });
@@ -574,8 +590,8 @@ describe('actors: difference, platform bills', () => {
     });
 
     it('DIF-11 DIF-16 DEC-18 a station without any account fails with this reason; if only the partner has an account, it is used', async () => {
-      await make(2);
-      await pushed([FEBRUARY], {}, own.stations.slice(1));
+      await useNewPartner(2);
+      await pushAndProcess([FEBRUARY], {}, own.stations.slice(1));
       await own.send({ bills: [own.bill(0, JANUARY), own.bill(1, JANUARY)] });
       await store.change(
         `UPDATE ${PlatformAccounts} SET ${PlatformAccounts.delFlag} = 1
@@ -595,6 +611,7 @@ describe('actors: difference, platform bills', () => {
           one.canonicalAccountId === one.partnerAccountId,
         ]);
       expect(scope).to.deep.equal([[own.stations[1]!.platformStationId, 'PARTNER', null, true]]);
+      // Repairs the data and compares both stations again, because `assertSettled` inspects the whole database.
       await store.change(
         `UPDATE ${PlatformAccounts} SET ${PlatformAccounts.delFlag} = 0
           WHERE ${PlatformAccounts.partnerOrgId} = ?`,
@@ -626,18 +643,19 @@ describe('actors: difference, platform bills', () => {
     });
 
     it('DIF-5 DIF-16 if the partner account of a bill is missing, the message is split until the failing station is alone', async () => {
-      await make(4);
-      await pushed([JANUARY]);
+      await useNewPartner(4);
+      await pushAndProcess([JANUARY]);
       await own.send({ bills: own.stations.map((_, index) => own.bill(index, JANUARY)) });
-      const account = (deleted: number) =>
+      const setAccountDeleted = (deleted: number) =>
         store.change(
           `UPDATE ${PartnerAccounts} SET ${PartnerAccounts.delFlag} = ?
             WHERE ${PartnerAccounts.partnerOrgId} = ? AND ${PartnerAccounts.partnerStationNo} = ?`,
           [deleted, own.partnerOrgId, own.stations[2]!.partnerStationNo],
         );
-      await account(1);
+      await setAccountDeleted(1);
       await turn();
       const parts = (await tasksOf(STAGE)).filter((task) => task.pushId === '0');
+      // Stations 0–3 are split; 0–1 succeed; 2–3 are split again; 2 fails; 3 succeeds.
       expect(parts.map((task) => task.outcome).sort()).to.deep.equal([
         'FULL_SUCCESS',
         'FULL_SUCCESS',
@@ -654,7 +672,7 @@ describe('actors: difference, platform bills', () => {
         'PARTNER_ONLY',
         'MATCHED',
       ]);
-      await account(0);
+      await setAccountDeleted(0);
       await runAgain(culprit);
       expect((await ledger()).map((row) => row.status)).to.deep.equal(Array(4).fill('MATCHED'));
       await assertSettled();
@@ -688,7 +706,7 @@ describe('actors: difference, platform bills', () => {
 
   describe('the partner’s terms', () => {
     it('DIF-6 DIF-17 if the payment flow is not decided, the message fails as a whole, and is retried from the database', async () => {
-      await make(2, { partner: { payment_flow: null } });
+      await useNewPartner(2, { partner: { payment_flow: null } });
       await own.send({ bills: [own.bill(0, JANUARY), own.bill(1, JANUARY)] });
       await turn();
       expect(await outcomes()).to.deep.equal(['PAYMENT_FLOW_UNRESOLVED']);
@@ -718,8 +736,8 @@ describe('actors: difference, platform bills', () => {
     });
 
     it('DIF-6 DEC-20 ACC-15 for a partner without payment, the status is NOT_APPLICABLE and 0 is payable, whichever sides exist; snapshots are updated', async () => {
-      await make(2, { partner: { payment_flow: 'DISABLED' } });
-      const made = await pushed([JANUARY], {}, own.stations.slice(1));
+      await useNewPartner(2, { partner: { payment_flow: 'DISABLED' } });
+      const made = await pushAndProcess([JANUARY], {}, own.stations.slice(1));
       await own.send({ bills: [own.bill(0, JANUARY), own.bill(1, JANUARY)] });
       await turn();
       const rows = await store.many(
@@ -745,6 +763,7 @@ describe('actors: difference, platform bills', () => {
       expect(await placesByRow(store, made.pushId)).to.deep.equal(['PAYMENT_DISABLED']);
       await own.send({ deletions: [own.deletion(0, JANUARY), own.deletion(1, JANUARY)] });
       await assertSettled();
+      // A difference without a bill on either side counts as MATCHED.
       expect((await ledger()).map((row) => row.status)).to.deep.equal(['MATCHED', 'PARTNER_ONLY']);
     });
 
@@ -758,7 +777,9 @@ describe('actors: difference, platform bills', () => {
         `UPDATE ${Mappings} SET ${Mappings.activeToMonth} = '2025-12' WHERE ${Mappings.partnerOrgId} = ?`,
         [first.partnerOrgId],
       );
-      await make(1, { mapping: { platform_station_id: platformStationId, active_from_month: JANUARY } });
+      await useNewPartner(1, {
+        mapping: { platform_station_id: platformStationId, active_from_month: JANUARY },
+      });
       await own.send({ bills: [own.bill(0, JANUARY, { rent: '1.00' })] });
       await assertSettled();
       await own.send({ deletions: [own.deletion(0, JANUARY)] });

@@ -1,6 +1,13 @@
 /**
  * Failures that are retried automatically, and failures that wait for a person or a new push (DEC-18, ENG-11,
  * ENG-13).
+ *
+ * Each test has its own partner with one or more stations (a "world"). The stations have no snapshots, so a bill that
+ * has passed all stages ends as NO_SNAPSHOT. A task with `claimable: null` is not retried automatically; "by hand" is a
+ * person's retry.
+ *
+ * A loss names the step of the funnel that a bill has not reached. The four stages lead to the steps `committed`,
+ * `inDifference`, `refreshed` and `snapshotCurrent`.
  */
 
 import { expect } from 'chai';
@@ -44,6 +51,7 @@ import { getTask, listTasks, makeTasksDue } from '../support/tasks.ts';
 import { assertNoFindings } from '../support/verify.ts';
 import { killWaiting, whileTurnWaits } from '../support/while-waiting.ts';
 
+/** Each stage, and the place at which a bill waits for it. */
 const CHAIN: readonly [stage: StageName, before: PlaceName][] = [
   ['bill-station', 'STATION_PENDING'],
   ['income-diff', 'DIFF_PENDING'],
@@ -69,6 +77,7 @@ describe('actors: automatic retries', () => {
   async function taskOf({ partnerOrgId }: World, stage: StageName) {
     return (await listTasks(store, { partnerOrgId, stage })).at(-1)!;
   }
+  /** The bills that depend on a correction of the partner's only mapping: those to retry, and those to push again. */
   async function waitingBills({ partnerOrgId }: World) {
     const { id } = await store.one<{ id: string }>(
       `SELECT ${Mappings.id} FROM ${Mappings} WHERE ${Mappings.partnerOrgId} = ?`,
@@ -95,7 +104,7 @@ describe('actors: automatic retries', () => {
     for (const [stage] of CHAIN) await stages.turn(stage, world.partnerOrgId);
   };
   /** The task is never retried automatically, only when a person requests it. */
-  async function waitsForAPerson(world: World, stage: StageName, code: string): Promise<void> {
+  async function expectWaitsForPerson(world: World, stage: StageName, code: string): Promise<void> {
     const task = await taskOf(world, stage);
     expect(task).to.include({
       status: TaskStatus.FAILED,
@@ -121,6 +130,7 @@ describe('actors: automatic retries', () => {
         CHAIN.findIndex(([name]) => name === stage),
       );
       for (const [name] of earlier) await stages.turn(name, world.partnerOrgId);
+      // The turn's connection is killed while it waits for the station's guard.
       await whileTurnWaits(
         stages,
         world.stations[0]!.platformStationId!,
@@ -142,14 +152,14 @@ describe('actors: automatic retries', () => {
     it(`DEC-18 DIF-6 if the payment flow is not decided at ${stage}, the task is retried, and continues after the decision`, async () => {
       const world = await makeWorld(store);
       const made = await push(world);
-      const flow = (to: string | null) =>
+      const setFlow = (to: string | null) =>
         store.change(
           `UPDATE ${Partners} SET ${Partners.paymentFlow} = ? WHERE ${Partners.partnerOrgId} = ?`,
           [to, world.partnerOrgId],
         );
       await stages.turn('bill-station', world.partnerOrgId);
       if (stage === 'account-shard') await stages.turn('income-diff', world.partnerOrgId);
-      await flow(null);
+      await setFlow(null);
       await stages.turn(stage, world.partnerOrgId);
       const failed = await taskOf(world, stage);
       expect(failed).to.include({
@@ -158,7 +168,7 @@ describe('actors: automatic retries', () => {
         retryCount: 1,
         claimable: 1,
       });
-      await flow('ENABLED');
+      await setFlow('ENABLED');
       await makeDue(world, stage);
       await runAllStages(world);
       expect(await placesByRow(store, made.pushId)).to.deep.equal(['NO_SNAPSHOT']);
@@ -179,9 +189,9 @@ describe('actors: automatic retries', () => {
 
     it('DEC-18 STA-9 DEC-21 ENG-13 a station with PAYMENT_LOCKED waits for a person', async () => {
       const { world, made, lockId } = await lockedWorld();
-      await waitsForAPerson(world, 'bill-station', 'PAYMENT_LOCKED');
+      await expectWaitsForPerson(world, 'bill-station', 'PAYMENT_LOCKED');
       await releaseBillLock(store, lockId);
-      await waitsForAPerson(world, 'bill-station', 'PAYMENT_LOCKED');
+      await expectWaitsForPerson(world, 'bill-station', 'PAYMENT_LOCKED');
       await runByHand(world, 'bill-station');
       expect(await placesByRow(store, made.pushId)).to.deep.equal(['NO_SNAPSHOT']);
     });
@@ -200,7 +210,7 @@ describe('actors: automatic retries', () => {
     const world = await makeWorld(store, { mapping: { platform_station_id: null } });
     const made = await push(world);
     await runAllStages(world);
-    await waitsForAPerson(world, 'income-diff', 'NO_PLATFORM_STATION');
+    await expectWaitsForPerson(world, 'income-diff', 'NO_PLATFORM_STATION');
     expect(await placesByRow(store, made.pushId)).to.deep.equal(['DIFF_FAILED']);
     const { rent } = bill('2026-01');
     const { taskCode } = await taskOf(world, 'income-diff');
@@ -211,7 +221,7 @@ describe('actors: automatic retries', () => {
       `UPDATE ${Mappings} SET ${Mappings.platformStationId} = ? WHERE ${Mappings.partnerOrgId} = ?`,
       [await makePropStation(store), world.partnerOrgId],
     );
-    await waitsForAPerson(world, 'income-diff', 'NO_PLATFORM_STATION');
+    await expectWaitsForPerson(world, 'income-diff', 'NO_PLATFORM_STATION');
     await runByHand(world, 'income-diff');
     expect(await placesByRow(store, made.pushId)).to.deep.equal(['NO_SNAPSHOT']);
     expect((await waitingBills(world)).toRetry).to.deep.equal(none);
@@ -228,13 +238,16 @@ describe('actors: automatic retries', () => {
       await api.as(sender).push({ stations: [stationOf(partnerStationNo, ['2026-01']), ...stations] });
       await stages.turn('bill-station', sender.partnerOrgId);
     };
+    /** Bills of the station LATE, whose mapping is created late. The rents show which bills a sum contains. */
     const late = (rent: string, ...months: string[]) => stationOf('LATE', months, { rent });
     try {
+      // All of these are refused, because there is no mapping yet. May has an invalid rent too.
       await send(partner, late('1.00', '2026-01', '2026-02', '2026-03'), stationOf('UNKNOWN', ['2026-04']));
       await send(partner, late('2.00', '2026-01'), late('-1', '2026-05'));
       await send(other, late('4.00', '2026-06'));
       for (const { partnerOrgId } of [partner, other])
         await makeMapping(store, partnerOrgId, { partner_station_no: 'LATE', platform_station_id: null });
+      // These are accepted, although the mapping has no platform station.
       await send(partner, late('8.00', '2026-02'));
       await send(other, late('16.00', '2026-02', '2026-03'));
     } finally {
@@ -252,6 +265,7 @@ describe('actors: automatic retries', () => {
     await stages.turn('income-diff', partner.partnerOrgId);
     expect(sumWaitingBills(await listRowsWaitingForMapping(store, id))).to.deep.include({
       toRetry: { bills: 1, amount: '8.00' },
+      // January (2.00, from its last push) and March (1.00). February was accepted later.
       toPushAgain: { bills: 2, amount: '3.00' },
     });
   });
@@ -311,7 +325,7 @@ describe('actors: automatic retries', () => {
     const second = await makePlatformAccount(store, where);
     const made = await push(world);
     await runAllStages(world);
-    await waitsForAPerson(world, 'income-diff', 'DUPLICATE_ACCOUNT');
+    await expectWaitsForPerson(world, 'income-diff', 'DUPLICATE_ACCOUNT');
     await store.change(
       `UPDATE ${PlatformAccounts} SET ${PlatformAccounts.delFlag} = 1 WHERE ${PlatformAccounts.id} = ?`,
       [second],
@@ -361,13 +375,14 @@ describe('actors: automatic retries', () => {
       const made = await push(world);
       for (const [name] of CHAIN.slice(0, index)) await stages.turn(name, world.partnerOrgId);
       await prepare(world, stage);
+      // A crash is a claim whose lease ends without a result. The turn after the third one gives up.
       for (let crash = 0; crash < 3; crash++) {
         const claimed = await claim(stages, stage, world.partnerOrgId);
         expect(claimed.tasks, 'taken once more').to.have.length(1);
         await endLease(store, claimed.right);
       }
       await stages.turn(stage, world.partnerOrgId);
-      await waitsForAPerson(world, stage, 'CRASHED');
+      await expectWaitsForPerson(world, stage, 'CRASHED');
       expect((await placesByRow(store, made.pushId))[0]).to.match(/_FAILED$/);
       await runByHand(world, stage);
       expect(await placesByRow(store, made.pushId)).to.deep.equal(['NO_SNAPSHOT']);
@@ -376,6 +391,7 @@ describe('actors: automatic retries', () => {
     it(`COV-1 COV-2 DEC-21 DEC-22 at ${stage}, a bill follows its task when the task fails, is retried and is cancelled`, async () => {
       const [, pending] = CHAIN[index]!;
       const step = ['committed', 'inDifference', 'refreshed', 'snapshotCurrent'][index];
+      // After each change: the bill's place, and its loss if it has one.
       const expected = {
         FAILED: [pending.replace('PENDING', 'FAILED'), `${step} FAILED`],
         REOPENED: [pending],
@@ -395,6 +411,7 @@ describe('actors: automatic retries', () => {
             await cancelTask(stages.engine, { taskCode: task.taskCode, actor: 'test', reason: 'not needed' });
           else
             await store.transaction('test', (tx) =>
+              // The name of the change also serves as the reason.
               stages.handlerOf(stage).onStatusChange!(tx, task, change, change),
             );
           const losses = await lossesOf(pushId);

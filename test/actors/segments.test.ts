@@ -1,3 +1,11 @@
+/**
+ * How the hand-overs of written stations are grouped into messages (comparison tasks) of up to 500 bills. Such a group
+ * is a segment; to "close" it is to create its message. A group that is not full waits for up to ten seconds while
+ * other stations of its push are in their first attempt.
+ *
+ * The tests insert the rows directly: `handOver(partner, [3, 2])` is a push with two written stations of three and two
+ * bills. A hand-over whose `messageTaskId` is 0 is in no message yet.
+ */
 import { expect } from 'chai';
 import { closeOwnSegments, closeSegments, takeSegment } from '../../actors/diff/close-segments.ts';
 import type { DifferenceMessage } from '../../src/domain/difference-message.ts';
@@ -29,6 +37,9 @@ import { WatchedStore } from '../support/watched-store.ts';
 
 const STAGE = 'income-diff';
 
+/** The id that `handOver` gives to the task of the station with this index. */
+const stationTaskIdOf = (pushId: string, index: number) => Number(pushId) * 10_000 + index;
+
 describe('actors: messages from pushes to the comparison', () => {
   let stages: Stages;
   let store: Store;
@@ -43,7 +54,10 @@ describe('actors: messages from pushes to the comparison', () => {
     readonly partnerOrgId: string;
     readonly pushId: string;
   }
-  /** Creates a push with committed stations: one hand-over for each, with the given numbers of bills. */
+  /**
+   * Creates a push with committed stations: one hand-over for each, with the given numbers of bills, written `waitedS`
+   * seconds ago. Bill ids count from 1000, and each batch deduction is 1.00.
+   */
   async function handOver(partnerOrgId: string, billCounts: readonly number[], waitedS = 0): Promise<Handed> {
     const acceptNo = ++lastPush;
     const pushId = await insertNumberedRow(store, Pushes, {
@@ -66,7 +80,7 @@ describe('actors: messages from pushes to the comparison', () => {
           bill_id: rows.length + 1000,
         });
       handovers.push({
-        station_task_id: Number(pushId) * 10_000 + index,
+        station_task_id: stationTaskIdOf(pushId, index),
         partner_org_id: partnerOrgId,
         push_id: pushId,
         partner_station_no: `S${index}`,
@@ -98,14 +112,15 @@ describe('actors: messages from pushes to the comparison', () => {
     return { partnerOrgId, pushId };
   }
   /** Adds the task of a station that is not written yet. */
-  const openStation = ({ pushId, partnerOrgId }: Handed, columns: Columns<typeof Tasks> = {}) =>
+  const addUnwrittenStation = ({ pushId, partnerOrgId }: Handed, columns: Columns<typeof Tasks> = {}) =>
     makeTask(store, `open-${pushId}-${Math.random()}`, {
       stage: 'bill-station',
       push_id: pushId,
       partner_org_id: partnerOrgId,
       ...columns,
     });
-  const partner = async () => (await makeStagedPartner(store)).partnerOrgId;
+  const newPartner = async () => (await makeStagedPartner(store)).partnerOrgId;
+  /** Creates the messages that are due, for all pushes of this push's partner. */
   const close = async ({ partnerOrgId }: Handed) => {
     const held = await claim(stages, STAGE, partnerOrgId);
     await closeSegments(store, held.right);
@@ -114,13 +129,14 @@ describe('actors: messages from pushes to the comparison', () => {
 
   const messagesOf = ({ pushId }: Handed) =>
     listTasks<DifferenceMessage>(store, { pushId, stage: 'income-diff' });
+  /** The number of bills in each message of the push. */
   const sizesOf = async (handed: Handed) =>
     (await messagesOf(handed)).map(({ taskData }) =>
       taskData.requestparams.stations
         .map((station) => station.bills.length)
         .reduce((sum, count) => sum + count, 0),
     );
-  const openOf = async ({ pushId }: Handed) =>
+  const countWaitingHandovers = async ({ pushId }: Handed) =>
     Number(
       (
         await store.one<{ n: string }>(
@@ -132,6 +148,7 @@ describe('actors: messages from pushes to the comparison', () => {
     );
 
   describe('grouping of stations', () => {
+    // `bills` has the number of bills of each waiting station; `taken` is how many stations the first group gets.
     const table: [what: string, bills: readonly number[], taken: number][] = [
       ['nothing', [], 0],
       ['less than the limit', [12, 12], 2],
@@ -149,7 +166,7 @@ describe('actors: messages from pushes to the comparison', () => {
 
   it('STA-17 STA-16 the bills of a push are sent in messages of up to 500, as complete stations, in order and without omission', async () => {
     const handed = await handOver(
-      await partner(),
+      await newPartner(),
       Array.from({ length: 90 }, () => 12),
     );
     await close(handed);
@@ -159,11 +176,11 @@ describe('actors: messages from pushes to the comparison', () => {
       taskData.requestparams.stations.map((station) => station.partnerStationNo),
     );
     expect(stations).to.deep.equal(Array.from({ length: 90 }, (_, index) => `S${index}`));
-    expect(await openOf(handed)).to.equal(0);
+    expect(await countWaitingHandovers(handed)).to.equal(0);
   });
 
   it('DIF-3 ENG-19 if the database’s clock is a month ahead, a message gets the time of the process', async () => {
-    const handed = await handOver(await partner(), [1]);
+    const handed = await handOver(await newPartner(), [1]);
     await withProcessClock(-31 * 86_400_000, async () => {
       const beforeMs = Date.now();
       await close(handed);
@@ -173,7 +190,7 @@ describe('actors: messages from pushes to the comparison', () => {
   });
 
   it('DIF-1 DIF-3 a message has its own id, the trace and order number of its push, and its creation time', async () => {
-    const handed = await handOver(await partner(), [2, 1]);
+    const handed = await handOver(await newPartner(), [2, 1]);
     await close(handed);
     const [message] = await messagesOf(handed);
     const { id, taskData: data } = message!;
@@ -200,7 +217,7 @@ describe('actors: messages from pushes to the comparison', () => {
   });
 
   it('STA-12 STA-17 STA-16 a row that lost against a later push is in no message, even if it is between other rows of its station', async () => {
-    const handed = await handOver(await partner(), [3]);
+    const handed = await handOver(await newPartner(), [3]);
     await store.change(
       `UPDATE ${Places} SET ${Places.place} = ?, ${Places.supersededByPushId} = 1
         WHERE ${Places.pushId} = ? AND ${Places.rowNo} = 2`,
@@ -216,8 +233,8 @@ describe('actors: messages from pushes to the comparison', () => {
   });
 
   it('STA-16 each hand-over is in one message only, and a message is written completely or not at all', async () => {
-    const handed = await handOver(await partner(), [1, 1]);
-    const [first, second] = [0, 1].map((index) => String(Number(handed.pushId) * 10_000 + index));
+    const handed = await handOver(await newPartner(), [1, 1]);
+    const [first, second] = [0, 1].map((index) => String(stationTaskIdOf(handed.pushId, index)));
     await assignToMessage(store, { stationTaskIds: [first!], fromTaskId: '0', toTaskId: '77' });
     const outcome = await store
       .transaction('test', (tx) =>
@@ -234,40 +251,42 @@ describe('actors: messages from pushes to the comparison', () => {
   });
 
   it('STA-17 without bills there is no message', async () => {
-    const handed = await handOver(await partner(), []);
+    const handed = await handOver(await newPartner(), []);
     await close(handed);
     expect(await messagesOf(handed)).to.deep.equal([]);
   });
 
   it('STA-16 STA-17 stations that are compared in their own transaction do not wait, and are grouped by push and up to 500 bills', async () => {
-    const partnerOrgId = await partner();
+    const partnerOrgId = await newPartner();
     const [large, small] = [
       await handOver(partnerOrgId, [300, 200, 1, 7]),
       await handOver(partnerOrgId, [2]),
     ];
-    await openStation(large);
-    const taskOf = ({ pushId }: Handed, index: number) => String(Number(pushId) * 10_000 + index);
+    await addUnwrittenStation(large);
+    const taskOf = ({ pushId }: Handed, index: number) => String(stationTaskIdOf(pushId, index));
+    // The transaction has written all stations except that with 7 bills, which therefore still waits.
     const own = [...[0, 1, 2].map((index) => taskOf(large, index)), taskOf(small, 0)];
     const { othersWait } = await store.transaction('test', (tx) => closeOwnSegments(tx, partnerOrgId, own));
     expect([await sizesOf(large), await sizesOf(small), othersWait]).to.deep.equal([[500, 1], [2], true]);
   });
 
   it('STA-17 a waiting task of a later stage does not delay a group', async () => {
-    const handed = await handOver(await partner(), [1]);
-    await openStation(handed, { stage: 'account-shard' });
+    const handed = await handOver(await newPartner(), [1]);
+    await addUnwrittenStation(handed, { stage: 'account-shard' });
     await close(handed);
     expect(await sizesOf(handed)).to.deep.equal([1]);
   });
 
   it('STA-17 an incomplete group waits while a station of its push is in its first attempt; a full one does not', async () => {
     const handed = await handOver(
-      await partner(),
+      await newPartner(),
       Array.from({ length: 50 }, () => 12),
     );
-    const open = await openStation(handed);
+    const open = await addUnwrittenStation(handed);
     await close(handed);
+    // 41 stations fill the first group. The other 9 have 108 bills.
     expect(await sizesOf(handed)).to.deep.equal([492]);
-    expect(await openOf(handed)).to.equal(9);
+    expect(await countWaitingHandovers(handed)).to.equal(9);
     await changeTasks(store, { id: open }, { status: TaskStatus.SUCCESS });
     await close(handed);
     expect(await sizesOf(handed)).to.deep.equal([492, 108]);
@@ -279,10 +298,10 @@ describe('actors: messages from pushes to the comparison', () => {
     ['of one station with more than 500 bills', [501]],
   ] as const) {
     it(`STA-17 a group ${what} is full and does not wait`, async () => {
-      const handed = await handOver(await partner(), bills);
-      await openStation(handed);
+      const handed = await handOver(await newPartner(), bills);
+      await addUnwrittenStation(handed);
       await close(handed);
-      expect(await openOf(handed)).to.equal(0);
+      expect(await countWaitingHandovers(handed)).to.equal(0);
     });
   }
 
@@ -295,20 +314,20 @@ describe('actors: messages from pushes to the comparison', () => {
     ['was cancelled', { status: TaskStatus.CANCELLED }],
   ];
   it(`STA-17 STA-18 a station that ${notFirst.map(([what]) => what).join(', ')} does not delay the others`, async () => {
-    const handed = await handOver(await partner(), [1]);
-    for (const [, columns] of notFirst) await openStation(handed, columns);
+    const handed = await handOver(await newPartner(), [1]);
+    for (const [, columns] of notFirst) await addUnwrittenStation(handed, columns);
     await close(handed);
     expect(await sizesOf(handed)).to.deep.equal([1]);
   });
 
   for (const [status, name] of [
-    [0, 'waits for its turn or for a lease'],
-    [1, 'runs'],
+    [TaskStatus.PENDING, 'waits for its turn or for a lease'],
+    [TaskStatus.RUNNING, 'runs'],
   ] as const) {
     it(`STA-17 a station that ${name} delays the others for ten seconds at most`, async () => {
-      const partnerOrgId = await partner();
+      const partnerOrgId = await newPartner();
       const young = await handOver(partnerOrgId, [1], 9);
-      await openStation(young, { status });
+      await addUnwrittenStation(young, { status });
       await close(young);
       expect(await sizesOf(young)).to.deep.equal([]);
       await store.change(
@@ -322,20 +341,20 @@ describe('actors: messages from pushes to the comparison', () => {
   }
 
   it('STA-17 the ten seconds begin with the oldest hand-over', async () => {
-    const handed = await handOver(await partner(), [1, 1]);
-    await openStation(handed);
+    const handed = await handOver(await newPartner(), [1, 1]);
+    await addUnwrittenStation(handed);
     await store.change(
       `UPDATE ${Handovers} SET ${Handovers.createTime} = NOW(3) - INTERVAL 11 SECOND
         WHERE ${Handovers.stationTaskId} = ?`,
-      [Number(handed.pushId) * 10_000 + 1],
+      [stationTaskIdOf(handed.pushId, 1)],
     );
     await close(handed);
     expect(await sizesOf(handed)).to.deep.equal([2]);
   });
 
   it('STA-17 ENG-19 if the database’s clock was ahead when a hand-over was written, it still waits for ten seconds at most', async () => {
-    const handed = await handOver(await partner(), [1]);
-    await openStation(handed);
+    const handed = await handOver(await newPartner(), [1]);
+    await addUnwrittenStation(handed);
     await store.change(
       `UPDATE ${Handovers} SET ${Handovers.createTime} = NOW(3) + INTERVAL 1 HOUR
         WHERE ${Handovers.pushId} = ?`,
@@ -346,10 +365,11 @@ describe('actors: messages from pushes to the comparison', () => {
   });
 
   it('STA-17 if the last station commits between the two reads, it still counts as open and joins the others', async () => {
-    const handed = await handOver(await partner(), [1, 1]);
-    const last = Number(handed.pushId) * 10_000 + 1;
-    const lastTask = await openStation(handed, { status: TaskStatus.RUNNING });
+    const handed = await handOver(await newPartner(), [1, 1]);
+    const last = stationTaskIdOf(handed.pushId, 1);
+    const lastTask = await addUnwrittenStation(handed, { status: TaskStatus.RUNNING });
     // Other transactions cannot see the hand-over of a station before its commit.
+    // The test imitates this by assigning the hand-over to an invented message 1.
     const show = (seen: boolean) =>
       store.change(
         `UPDATE ${Handovers} SET ${Handovers.messageTaskId} = ? WHERE ${Handovers.stationTaskId} = ?`,
@@ -358,6 +378,7 @@ describe('actors: messages from pushes to the comparison', () => {
     await show(false);
     const held = await claim(stages, STAGE, handed.partnerOrgId);
     const watched = new WatchedStore((await stages.testStore.openAnother()).orm);
+    // `closeSegments` reads the unwritten stations and the hand-overs. The station commits just before the second read.
     let reads = 0;
     watched.before = async (statement) => {
       if (!new RegExp(`FROM (income_diff_handover|${Tasks}) .*(SKIP LOCKED|'bill-station')`).test(statement))
@@ -376,16 +397,16 @@ describe('actors: messages from pushes to the comparison', () => {
   });
 
   it('STA-17 a station of another push does not delay the group, and two pushes never share a message', async () => {
-    const partnerOrgId = await partner();
+    const partnerOrgId = await newPartner();
     const first = await handOver(partnerOrgId, [1, 1]);
     const second = await handOver(partnerOrgId, [1]);
-    await openStation(second);
+    await addUnwrittenStation(second);
     await close(first);
     expect([await sizesOf(first), await sizesOf(second)]).to.deep.equal([[2], []]);
   });
 
   it('STA-16 STA-17 several workers at the same time put each station into exactly one message', async () => {
-    const partnerOrgId = await partner();
+    const partnerOrgId = await newPartner();
     const handed = await Promise.all(
       [1, 2].map(() =>
         handOver(
@@ -417,14 +438,15 @@ describe('actors: messages from pushes to the comparison', () => {
   });
 
   it('STA-17 a station that another worker is processing is skipped without waiting', async () => {
-    const handed = await handOver(await partner(), [3, 2, 1]);
+    const handed = await handOver(await newPartner(), [3, 2, 1]);
     const other = await stages.testStore.openAnother();
     const held = await holdRows(
       other,
       `SELECT ${Handovers.stationTaskId} FROM ${Handovers} WHERE ${Handovers.stationTaskId} = ? FOR UPDATE`,
-      [Number(handed.pushId) * 10_000 + 1],
+      [stationTaskIdOf(handed.pushId, 1)],
     );
     await close(handed);
+    // 3 + 1 bills, without the locked second station.
     expect(await sizesOf(handed)).to.deep.equal([4]);
     await held.release();
     await close(handed);
@@ -432,17 +454,17 @@ describe('actors: messages from pushes to the comparison', () => {
   });
 
   it('STA-17 ENG-9 a worker that has lost its slot creates no message', async () => {
-    const handed = await handOver(await partner(), [1]);
+    const handed = await handOver(await newPartner(), [1]);
     const held: Claimed = await claim(stages, STAGE, handed.partnerOrgId);
     const lost: SlotRight = { ...held.right, fence: String(BigInt(held.right.fence) - 1n) };
     const outcome = await closeSegments(store, lost).catch((error: Error) => error);
     expect(outcome).to.be.instanceOf(FencedOutError);
-    expect(await openOf(handed)).to.equal(1);
+    expect(await countWaitingHandovers(handed)).to.equal(1);
     await unclaim(store, held);
   });
 
   it('STA-17 a turn first creates the messages and then processes them', async () => {
-    const handed = await handOver(await partner(), [1]);
+    const handed = await handOver(await newPartner(), [1]);
     await stages.turn(STAGE, handed.partnerOrgId);
     const [message] = await messagesOf(handed);
     expect(message, 'claimed in the same turn').to.not.include({ status: TaskStatus.PENDING });
@@ -470,11 +492,12 @@ describe('actors: messages from pushes to the comparison', () => {
   });
 
   it('STA-16 STA-17 a station that is in a message is not passed on again, and only open stations of the same partner count as waiting', async () => {
-    await handOver(await partner(), [1]);
-    const partnerOrgId = await partner();
+    // A waiting station of another partner.
+    await handOver(await newPartner(), [1]);
+    const partnerOrgId = await newPartner();
     const pushIds = [(await handOver(partnerOrgId, [2])).pushId, (await handOver(partnerOrgId, [1])).pushId];
     expect(await listPushesToSegment(store, partnerOrgId)).to.deep.equal(pushIds);
-    const own = pushIds.map((pushId) => String(Number(pushId) * 10_000));
+    const own = pushIds.map((pushId) => String(stationTaskIdOf(pushId, 0)));
     const closeOwn = () => store.transaction('test', (tx) => closeOwnSegments(tx, partnerOrgId, own));
     const { next } = await closeOwn();
     expect(next).to.have.length(2);
@@ -485,9 +508,9 @@ describe('actors: messages from pushes to the comparison', () => {
   });
 
   it('STA-17 a group of 499 bills waits, and does not delay a later push', async () => {
-    const partnerOrgId = await partner();
+    const partnerOrgId = await newPartner();
     const [waiting, later] = [await handOver(partnerOrgId, [499]), await handOver(partnerOrgId, [1])];
-    await openStation(waiting);
+    await addUnwrittenStation(waiting);
     await close(waiting);
     expect([await sizesOf(waiting), await sizesOf(later)]).to.deep.equal([[], [1]]);
   });

@@ -1,3 +1,13 @@
+/**
+ * The snapshot stage: it copies a station's differences into its snapshots. A station has a single snapshot task. Each
+ * new request renews this task, and raises its generation.
+ *
+ * Each test has its own partner with one or more stations (a "world"). By default, `bill()` has a rent of 120.00, a
+ * pre-rent of 100.00 and a deduction of 10.00. A snapshot that a test creates has amounts of 0 until it is refreshed.
+ *
+ * `turn` lets the real engine run all due tasks. `claim` and `workDirectly` run one transaction of the stage without
+ * the engine, so that a test can watch its statements or catch its error.
+ */
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { createSnapshots } from '../../src/ledger/create-snapshots.ts';
@@ -41,11 +51,12 @@ import { Differences, Places, type PushedRows, Slots, Snapshots, Tasks } from '.
 import { changeTasks, getTask, inFirstRun, listTasks, type TaskChanges } from '../support/tasks.ts';
 import { whileTurnWaits as whileWaiting } from '../support/while-waiting.ts';
 
-const d = alias(IncomeDifference, 'd');
-const s = alias(BillSnapshot, 's');
+const differences = alias(IncomeDifference, 'd');
+const snapshots = alias(BillSnapshot, 's');
 
 const STAGE = 'bill-snapshot';
 
+/** A condition for the trigger of `refuseWrites`: the written row's snapshot task is in its first attempt. */
 const IN_FIRST_RUN = inFirstRun(`NEW.${Places.snapshotTaskId}`);
 
 describe('actors: snapshot', () => {
@@ -54,6 +65,7 @@ describe('actors: snapshot', () => {
   before(async () => {
     stages = await openStages({ lockWaitTimeoutS: 30 });
     store = stages.store;
+    // Gives each table its own range of ids, so that mixed-up ids are noticed.
     await spreadIds(store);
   });
   after(() => stages.close());
@@ -73,7 +85,7 @@ describe('actors: snapshot', () => {
   }
   const push = (world: World, bills: readonly Columns<typeof PushedRows>[]) => pushBills(store, world, bills);
   /** Pushes the bills and refreshes their account, so that the snapshot task is due. */
-  async function refreshed(
+  async function pushAndRefresh(
     world: World,
     bills: readonly Columns<typeof PushedRows>[],
   ): Promise<AcceptedPush> {
@@ -92,13 +104,14 @@ describe('actors: snapshot', () => {
   }
   const requestSnapshots = (world: SnapshotWorld, months: readonly string[]) =>
     store.transaction('test', (tx) => requestSnapshotsIn(tx, world, months));
+  /** Takes a turn, and runs `act` after the task was claimed, while it waits for the station's guard. */
   const whileTurnWaits = (world: SnapshotWorld, act: (tx: Transaction) => Promise<unknown>) =>
     whileWaiting(stages, world.platformStationId, () => turn(world), act);
   const taskOf = async (world: SnapshotWorld) => {
     const task = await readTask(store, world.code);
     return { ...task, months: (task.taskData as { months: string[] }).months };
   };
-  const set = async (world: SnapshotWorld, changes: TaskChanges) =>
+  const changeTask = async (world: SnapshotWorld, changes: TaskChanges) =>
     expect(await changeTasks(store, { taskCode: world.code }, changes)).to.equal(1);
   interface Snapshot {
     readonly month: string;
@@ -131,6 +144,7 @@ describe('actors: snapshot', () => {
       expect(second).to.include({ taskId: task.id, generation: 2 });
     });
 
+    // January is requested, the task is put into `state`, and February is requested. `after` and `months` are expected.
     const states: [what: string, state: TaskChanges, after: object, months: string[]][] = [
       [
         'waits',
@@ -174,7 +188,7 @@ describe('actors: snapshot', () => {
       it(`SNP-1 SNP-2 a new request increases the generation of a task that ${what}`, async () => {
         const world = await makeSnapshotWorld();
         await requestSnapshots(world, ['2026-01']);
-        await set(world, state);
+        await changeTask(world, state);
         await requestSnapshots(world, ['2026-02']);
         const task = await taskOf(world);
         expect(task).to.include({ requestGeneration: 2, ...after });
@@ -224,7 +238,8 @@ describe('actors: snapshot', () => {
   describe('running a snapshot task', () => {
     it('SNP-2 a request that arrives during a run is processed by another run', async () => {
       const world = await makeSnapshotWorld(['2026-01', '2026-02']);
-      const made = await refreshed(world, [bill('2026-01'), bill('2026-02')]);
+      const made = await pushAndRefresh(world, [bill('2026-01'), bill('2026-02')]);
+      // Takes February out of the task, so that only the new request can refresh it.
       await changeTasks(
         store,
         { taskCode: world.code },
@@ -245,7 +260,7 @@ describe('actors: snapshot', () => {
 
     it('SNP-2 without a new request during the run, there is no second run', async () => {
       const world = await makeSnapshotWorld(['2026-01']);
-      await refreshed(world, [bill('2026-01')]);
+      await pushAndRefresh(world, [bill('2026-01')]);
       await whileTurnWaits(world, async () => {});
       expect(await taskOf(world)).to.include({
         status: TaskStatus.SUCCESS,
@@ -256,9 +271,9 @@ describe('actors: snapshot', () => {
 
     it('SNP-2 a run completes only the rows of the generation that it claimed; rows of a newer request wait for the next run', async () => {
       const world = await makeSnapshotWorld(['2026-01']);
-      const first = await refreshed(world, [bill('2026-01', { rent: '1.00' })]);
+      const first = await pushAndRefresh(world, [bill('2026-01', { rent: '1.00' })]);
       const claimed = await claim(stages, STAGE, world.partnerOrgId);
-      const second = await refreshed(world, [bill('2026-01', { rent: '2.00' })]);
+      const second = await pushAndRefresh(world, [bill('2026-01', { rent: '2.00' })]);
       await workDirectly(store, stages.handlerOf(STAGE), claimed);
       expect(await placesByRow(store, first.pushId)).to.deep.equal(['SUPERSEDED']);
       expect(await placesByRow(store, second.pushId)).to.deep.equal(['SNAPSHOT_PENDING']);
@@ -274,10 +289,11 @@ describe('actors: snapshot', () => {
     ] as const) {
       it(`SNP-2 if a run ${what} after a new request, this request is processed later with all its attempts`, async () => {
         const world = await makeSnapshotWorld(['2026-01']);
-        const made = await refreshed(world, [bill('2026-01')]);
-        await set(world, { retryCount });
+        const made = await pushAndRefresh(world, [bill('2026-01')]);
+        await changeTask(world, { retryCount });
         await whileTurnWaits(world, async (tx) => {
           await requestSnapshotsIn(tx, world, ['2026-01']);
+          // The first run fails when it moves the pushed row; the second succeeds.
           await refuseWrites(store, Places, { ...UNKNOWN_REFUSAL, when: IN_FIRST_RUN });
         }).finally(() => acceptWrites(store));
         expect(await taskOf(world)).to.include({
@@ -292,8 +308,8 @@ describe('actors: snapshot', () => {
 
     it('SNP-2 ENG-11 a third crash after a new request does not discard this request', async () => {
       const world = await makeSnapshotWorld(['2026-01']);
-      const made = await refreshed(world, [bill('2026-01')]);
-      await set(world, { crashCount: 2 });
+      const made = await pushAndRefresh(world, [bill('2026-01')]);
+      await changeTask(world, { crashCount: 2 });
       await claim(stages, STAGE, world.partnerOrgId);
       await requestSnapshots(world, ['2026-01']);
       // The worker crashes: its slot expires, and the next worker returns its tasks.
@@ -313,7 +329,7 @@ describe('actors: snapshot', () => {
 
     it('SNP-2 ENG-13 a run that fails without a new request is an ordinary failure', async () => {
       const world = await makeSnapshotWorld(['2026-01']);
-      const made = await refreshed(world, [bill('2026-01')]);
+      const made = await pushAndRefresh(world, [bill('2026-01')]);
       await refuseWrites(store, Places, UNKNOWN_REFUSAL);
       try {
         await turn(world);
@@ -330,7 +346,7 @@ describe('actors: snapshot', () => {
 
     it('SNP-3 a refresh updates existing snapshots and creates none; a month without a snapshot ends as NO_SNAPSHOT', async () => {
       const world = await makeSnapshotWorld(['2026-02']);
-      const made = await refreshed(world, [bill('2026-01'), bill('2026-02')]);
+      const made = await pushAndRefresh(world, [bill('2026-01'), bill('2026-02')]);
       await turn(world);
       expect((await snapshotsOf(world)).map((row) => row.month)).to.deep.equal(['2026-02']);
       expect(await placesByRow(store, made.pushId)).to.deep.equal(['NO_SNAPSHOT', 'CURRENT']);
@@ -341,7 +357,7 @@ describe('actors: snapshot', () => {
 
     it('SNP-1 SNP-3 a creation between two refreshes of the same task creates exactly its own months', async () => {
       const world = await makeSnapshotWorld();
-      await refreshed(world, [bill('2026-01'), bill('2026-02'), bill('2026-03')]);
+      await pushAndRefresh(world, [bill('2026-01'), bill('2026-02'), bill('2026-03')]);
       await createSnapshots(store, { partnerOrgId: world.partnerOrgId, months: ['2026-02'], source: 'TEST' });
       await requestSnapshots(world, ['2026-03']);
       await turn(world);
@@ -352,7 +368,7 @@ describe('actors: snapshot', () => {
 
     it('DEC-9 SNP-3 SNP-4 each amount and id of a snapshot comes from its own column of the difference', async () => {
       const world = await makeSnapshotWorld(['2026-01']);
-      await refreshed(world, [bill('2026-01')]);
+      await pushAndRefresh(world, [bill('2026-01')]);
       // All values differ, so that two exchanged columns cannot give the same snapshot.
       await store.change(
         `UPDATE ${Differences}
@@ -391,13 +407,14 @@ describe('actors: snapshot', () => {
         preRent: 'FAIL',
         version: 7,
         status: 'PARTIALLY_PAID',
+        // The verdict comes from the bill, not from the difference.
         verification: 'NOT_VERIFIED',
       });
     });
 
     it('SNP-4 DEC-9 a snapshot contains the values of the difference and its bill, and the task, generation and version that wrote it', async () => {
       const world = await makeSnapshotWorld(['2026-01']);
-      const made = await refreshed(world, [bill('2026-01', { rent: '77.00', freeze_amount: '3.00' })]);
+      const made = await pushAndRefresh(world, [bill('2026-01', { rent: '77.00', freeze_amount: '3.00' })]);
       await requestSnapshots(world, ['2026-01']);
       await turn(world);
       const [row] = await snapshotsOf(world);
@@ -410,14 +427,15 @@ describe('actors: snapshot', () => {
         acceptNo: made.acceptNo,
       });
       expect(row!.made).to.be.a('string');
+      // `diff`, `bill` and `account` are 1 if the snapshot has the same id as the difference.
       const detail = await store.one(
-        `SELECT ${s.diffId} = ${d.id} diff, ${s.partnerBillId} = ${d.partnerBillId} bill,
-                ${s.canonicalAccountId} = ${d.partnerAccountId} account,
-                ${s.deductionAmount} deduction, ${s.freezeAmount} freeze, ${s.paymentStatus} status,
-                ${s.partnerQueryStatus} verification,
-                ${s.preRentCheckResult} preRent
-           FROM ${s}
-           JOIN ${d} ON ${d.partnerOrgId} = ${s.partnerOrgId} WHERE ${s.partnerOrgId} = ?`,
+        `SELECT ${snapshots.diffId} = ${differences.id} diff, ${snapshots.partnerBillId} = ${differences.partnerBillId} bill,
+                ${snapshots.canonicalAccountId} = ${differences.partnerAccountId} account,
+                ${snapshots.deductionAmount} deduction, ${snapshots.freezeAmount} freeze, ${snapshots.paymentStatus} status,
+                ${snapshots.partnerQueryStatus} verification,
+                ${snapshots.preRentCheckResult} preRent
+           FROM ${snapshots}
+           JOIN ${differences} ON ${differences.partnerOrgId} = ${snapshots.partnerOrgId} WHERE ${snapshots.partnerOrgId} = ?`,
         [world.partnerOrgId],
       );
       expect({ ...detail, diff: undefined, bill: undefined, account: undefined }).to.deep.include({
@@ -431,6 +449,7 @@ describe('actors: snapshot', () => {
       expect([diff, billFits, account].map(Number)).to.deep.equal([1, 1, 1]);
     });
 
+    // The difference has version 1.
     for (const [what, version, taken] of [
       ['lower', 0, true],
       ['equal', 1, true],
@@ -438,7 +457,7 @@ describe('actors: snapshot', () => {
     ] as const) {
       it(`SNP-4 a snapshot whose financial version is ${what} ${taken ? 'takes' : 'does not take'} the values of the difference`, async () => {
         const world = await makeSnapshotWorld(['2026-01']);
-        await refreshed(world, [bill('2026-01', { rent: '77.00' })]);
+        await pushAndRefresh(world, [bill('2026-01', { rent: '77.00' })]);
         await store.change(
           `UPDATE ${Snapshots} SET ${Snapshots.financialVersion} = ? WHERE ${Snapshots.partnerOrgId} = ?`,
           [version, world.partnerOrgId],
@@ -451,7 +470,7 @@ describe('actors: snapshot', () => {
 
     it('SNP-4 a pushed row whose bill was replaced by a later push is SUPERSEDED by that push', async () => {
       const world = await makeSnapshotWorld(['2026-01', '2026-02']);
-      const first = await refreshed(world, [bill('2026-01'), bill('2026-02')]);
+      const first = await pushAndRefresh(world, [bill('2026-01'), bill('2026-02')]);
       const second = await push(world, [bill('2026-01')]);
       await stages.turn('bill-station', world.partnerOrgId);
       await turn(world);
@@ -466,7 +485,7 @@ describe('actors: snapshot', () => {
 
     it('SNP-4 ENG-16 the guard is locked before the data is read, so the snapshot contains the latest write', async () => {
       const world = await makeSnapshotWorld(['2026-01']);
-      await refreshed(world, [bill('2026-01')]);
+      await pushAndRefresh(world, [bill('2026-01')]);
       await whileTurnWaits(world, (tx) =>
         tx.change(
           `UPDATE ${Differences} SET ${Differences.partnerRent} = 99.00, ${Differences.financialVersion} = 5
@@ -479,7 +498,7 @@ describe('actors: snapshot', () => {
 
     it('SNP-4 ENG-15 ENG-16 ENG-17 the tasks of one batch lock all their guards first', async () => {
       const world = await makeWorld(store, { stations: 2 });
-      await refreshed(world, [bill('2026-01')]);
+      await pushAndRefresh(world, [bill('2026-01')]);
       const claimed = await claim(stages, STAGE, world.partnerOrgId);
       const { statements } = await workDirectly(store, stages.handlerOf(STAGE), claimed, {
         beforeCommit: async () => {
@@ -500,7 +519,7 @@ describe('actors: snapshot', () => {
         [TaskStatus.FAILED, { claimsWithoutProgress: 0 }],
         [TaskStatus.RUNNING, history],
       ] as const) {
-        await set(world, { ...history, status, crashCount: 2, outageSince: '2026-01-01' });
+        await changeTask(world, { ...history, status, crashCount: 2, outageSince: '2026-01-01' });
         stages.wake.woken.length = 0;
         await requestSnapshots(world, ['2026-01']);
         expect(await getTask(store, { taskCode: world.code })).to.include({
@@ -560,8 +579,8 @@ describe('actors: snapshot', () => {
 
     it('SNP-1 COV-2 DEC-21 bills that failed with their task wait again after a new request', async () => {
       const world = await makeSnapshotWorld();
-      const made = await refreshed(world, [bill('2026-01')]);
-      await set(world, { status: TaskStatus.FAILED, retryCount: 8 });
+      const made = await pushAndRefresh(world, [bill('2026-01')]);
+      await changeTask(world, { status: TaskStatus.FAILED, retryCount: 8 });
       const task = await taskOf(world);
       await store.transaction('test', (tx) =>
         stages.handlerOf(STAGE).onStatusChange!(tx, task, 'FAILED', 'X'),
@@ -575,6 +594,7 @@ describe('actors: snapshot', () => {
       const world = await makeSnapshotWorld();
       await requestSnapshots(world, ['2026-01']);
       const run = { id: (await taskOf(world)).id, runningAttempt: 3, requestGeneration: 1 };
+      // `run` is attempt 3, which claimed generation 1. Each case changes the stored task, which has generation 2.
       for (const [change, isReset] of [
         [{ status: TaskStatus.FAILED }, false],
         [{ runningAttempt: 4 }, false],
@@ -582,7 +602,7 @@ describe('actors: snapshot', () => {
         [{}, true],
         [{ requestGeneration: 3 }, true],
       ] as const) {
-        await set(world, {
+        await changeTask(world, {
           status: TaskStatus.RUNNING,
           runningAttempt: 3,
           requestGeneration: 2,
@@ -596,10 +616,11 @@ describe('actors: snapshot', () => {
 
     it('SNP-2 of the tasks of one batch, only the one with a new request runs again', async () => {
       const world = await makeSnapshotWorld();
-      await refreshed(world, [bill('2026-01')]);
+      await pushAndRefresh(world, [bill('2026-01')]);
+      // Another station's task, which is renewed before the run, but not during it.
       for (const month of ['2026-01', '2026-02'])
         await requestSnapshots({ ...world, platformStationId: '99999' }, [month]);
-      await set(world, { retryCount: 5 });
+      await changeTask(world, { retryCount: 5 });
       await whileTurnWaits(world, (tx) => requestSnapshotsIn(tx, world, ['2026-02']));
       const tasks = await listTasks(store, {
         partnerOrgId: world.partnerOrgId,
@@ -616,6 +637,7 @@ describe('actors: snapshot', () => {
   describe('snapshots of neighbouring partners, stations and months', () => {
     const month = '2026-02';
     let own: { partnerOrgId: string; platformStationId: string; month: string };
+    /** Each differs from `own` in one part of the key. All four have a difference. */
     let neighbours: (typeof own)[];
     let diffId: string;
     beforeEach(async () => {
@@ -662,6 +684,7 @@ describe('actors: snapshot', () => {
 
     it('DIF-11 SNP-4 DEC-9 a snapshot names our present account if there is exactly one, else that of the difference', async () => {
       await makeSnapshot(store, own);
+      // Accounts that do not count: of another partner, of another station, and a deleted one.
       for (const where of neighbours.slice(0, 2)) await makePlatformAccount(store, where);
       await makePlatformAccount(store, own, { del_flag: 1 });
       const only = await makePlatformAccount(store, own);

@@ -1,3 +1,15 @@
+/**
+ * The station stage: it writes a station's pushed bills and its account, and hands the bills over to the comparison. A
+ * pushed row "wins" if its order number is higher than that of the stored bill; otherwise it ends as STALE.
+ *
+ * Each test has its own partner with one or more stations (a "world"). By default, `bill()` has a rent of 120.00, a
+ * pre-rent of 100.00 and a deduction of 10.00. A row with `accepted: 0` was refused at acceptance. A partner with
+ * `versioned: 1` sends data versions.
+ *
+ * `push` only stores a push and its tasks. `turn` lets the real engine run all due tasks, and `workOnly` runs those of
+ * one push. `claim` and `workDirectly` run one transaction of the stage without the engine, so that a test can watch
+ * its statements or catch its error. `unclaim` frees the slot afterwards.
+ */
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { stationActor } from '../../actors/station.ts';
@@ -67,7 +79,7 @@ import {
 } from '../support/tables.ts';
 import { changeTasks, getTask, makeTasksDue } from '../support/tasks.ts';
 
-const l = alias(PartnerAccountLog, 'l');
+const accountLog = alias(PartnerAccountLog, 'l');
 
 const STAGE = 'bill-station';
 
@@ -77,6 +89,7 @@ describe('actors: station', () => {
   before(async () => {
     stages = await openStages();
     store = stages.store;
+    // Gives each table its own range of ids, so that mixed-up ids are noticed.
     await spreadIds(store);
   });
   after(() => stages.close());
@@ -89,7 +102,7 @@ describe('actors: station', () => {
       stations: [await makeMapping(store, partnerOrgId, { platform_station_id: platformStationId })],
     };
   }
-  /** Pushes these bills for each station of the partner. */
+  /** Pushes these bills for each station of the partner. `header` has columns for all rows, such as the household. */
   const push = (
     world: World,
     bills: readonly Columns<typeof PushedRows>[],
@@ -148,6 +161,7 @@ describe('actors: station', () => {
     );
 
   describe('the transaction', () => {
+    /** The steps of the transaction, each with a pattern by which its SQL statement is recognised. */
     const steps: [step: string, pattern: RegExp][] = [
       ['guards', /^INSERT INTO station_guard/],
       ['account', /^INSERT INTO fi_customer_account_partner \(/],
@@ -170,6 +184,7 @@ describe('actors: station', () => {
 
     it('STA-3 STA-4 STA-9 both guards of every station in a batch are locked until the commit', async () => {
       const world = await makeWorld(store, { stations: 2 });
+      // A first push creates the guards: one for the partner's station, and one for the platform station.
       await workOnly(world, await push(world, [bill('2026-01')]));
       await push(world, [bill('2026-02')]);
       const claimed = await claim(stages, STAGE, world.partnerOrgId);
@@ -247,6 +262,7 @@ describe('actors: station', () => {
         },
       });
       expect(stepsOf(statements).filter((step) => step === 'upsert')).to.have.length(3);
+      // The bills that exist before each of the three inserts, and at the end: 40 stations × 12 months.
       expect(written).to.deep.equal([0, 200, 400, 480]);
       await unclaim(store, claimed);
     });
@@ -272,11 +288,13 @@ describe('actors: station', () => {
       await unclaim(store, claimed);
     });
 
-    const many = Array.from({ length: 120 }, (_, index) =>
+    /** Two stations with these months need more than one group of 200 rows. */
+    const manyMonths = Array.from({ length: 120 }, (_, index) =>
       new Date(Date.UTC(2012, index)).toISOString().slice(0, 7),
     );
     it('STA-7 STA-8 account ids are sorted as numbers', async () => {
       const world = await makeWorld(store, { stations: 2 });
+      // Sorted as text, the higher id would come first.
       const [lower, higher] = ['999999999', '1000000000'];
       for (const [index, id] of [higher, lower].entries())
         await insertRow(store, PartnerAccounts, {
@@ -290,7 +308,7 @@ describe('actors: station', () => {
         world,
         await push(
           world,
-          many.map((month) => bill(month)),
+          manyMonths.map((month) => bill(month)),
         ),
       );
       const rows = await store.many<{ accountId: string }>(
@@ -298,12 +316,13 @@ describe('actors: station', () => {
           WHERE ${PartnerBills.partnerOrgId} = ? ORDER BY ${PartnerBills.id}`,
         [world.partnerOrgId],
       );
-      expect(rows.findIndex((row) => row.accountId === higher)).to.equal(many.length);
+      // Bill ids show the order of writing: all bills of the lower account come first.
+      expect(rows.findIndex((row) => row.accountId === higher)).to.equal(manyMonths.length);
     });
 
     for (const [what, months] of [
       ['whatever the order of the rows', ['2026-03', '2026-01', '2026-02']],
-      ['across chunks too', many],
+      ['across groups too', manyMonths],
     ] as const) {
       it(`STA-7 STA-8 bills are written by account and month, ${what}`, async () => {
         const world = await makeWorld(store, { stations: 2 });
@@ -327,6 +346,7 @@ describe('actors: station', () => {
           second.partnerStationNo,
           first.partnerStationNo,
         ]);
+        // The first row is the bill of 2010-01.
         expect(rows.slice(1)).to.deep.equal(
           accounts.flatMap(({ id }) => months.toSorted().map((month) => ({ accountId: id, month }))),
         );
@@ -427,12 +447,16 @@ describe('actors: station', () => {
       await turn(other);
       expect((await accountsOf(other))[0]).to.include({ cumulative: '3.75', bills: 3, rent: '360.00' });
       expect((await accountsOf(one))[0]).to.include({ cumulative: '10.00' });
+      // The platform station has the deductions of both partners: 10.00 + 3.75.
       expect((await handoversOf(second)).map((row) => row.deduction)).to.deep.equal(['13.75']);
     });
   });
 
   describe('the bills', () => {
-    const full: Columns<typeof PushedRows> = {
+    /**
+     * Three sets of values for the pushed columns of a bill: two that differ everywhere, and the emptiest possible one.
+     */
+    const firstValues: Columns<typeof PushedRows> = {
       settlement_amount: '181.00',
       share_ratio: '0.500000',
       period: 3,
@@ -447,7 +471,7 @@ describe('actors: station', () => {
       settlement_batch_no: 'B1',
       is_supplement: 1,
     };
-    const other: Columns<typeof PushedRows> = {
+    const otherValues: Columns<typeof PushedRows> = {
       settlement_amount: '182.00',
       share_ratio: '0.750000',
       period: 5,
@@ -462,15 +486,18 @@ describe('actors: station', () => {
       settlement_batch_no: 'B2',
       is_supplement: 0,
     };
-    const empty: Columns<typeof PushedRows> = Object.fromEntries(
-      Object.keys(full).map((name) => [name, name === 'rent' ? '0.00' : name === 'is_supplement' ? 0 : null]),
+    const emptyValues: Columns<typeof PushedRows> = Object.fromEntries(
+      Object.keys(firstValues).map((name) => [
+        name,
+        name === 'rent' ? '0.00' : name === 'is_supplement' ? 0 : null,
+      ]),
     );
     const columnsOf = async (world: World) =>
       store.one<Record<string, unknown>>(
         `SELECT * FROM ${PartnerBills} WHERE ${PartnerBills.partnerOrgId} = ?`,
         [world.partnerOrgId],
       );
-    const headerOf = { rent_pay_method: 'MONTHLY' } satisfies Columns<typeof PushedRows>;
+    const monthlyHeader = { rent_pay_method: 'MONTHLY' } satisfies Columns<typeof PushedRows>;
 
     it('STA-6 a bill keeps the station id that the partner sent, not the platform station', async () => {
       const world = await makeWorld(store);
@@ -487,16 +514,16 @@ describe('actors: station', () => {
     });
 
     for (const [what, values, method] of [
-      ['every value', other, 'YEARLY'],
-      ['nothing but nulls', empty, null],
+      ['every value', otherValues, 'YEARLY'],
+      ['nothing but nulls', emptyValues, null],
     ] as const) {
       it(`STA-10 STA-6 a later push with ${what} replaces all pushed values; it neither adds to them nor keeps old ones`, async () => {
         const world = await makeWorld(store);
-        const first = await push(world, [{ bill_year_month: '2026-01', ...full }], headerOf);
+        const first = await push(world, [{ bill_year_month: '2026-01', ...firstValues }], monthlyHeader);
         await turn(world);
         const before = await columnsOf(world);
         expect(before).to.include({
-          ...full,
+          ...firstValues,
           rent_pay_method: 'MONTHLY',
           push_id: first.pushId,
         } satisfies Columns<typeof PartnerBills>);
@@ -594,6 +621,7 @@ describe('actors: station', () => {
         return (await columnsOf(world))[PartnerBills.lostVerification.text];
       };
       await pushAgain();
+      // Consecutive steps: [the bill's verdict before the push, its `lostVerification` after it].
       for (const [partner_query_status, lost] of [
         ['UNQUALIFIED', null],
         ['VERIFIED', 'PUSHED_AGAIN'],
@@ -612,12 +640,13 @@ describe('actors: station', () => {
     it('STA-4 STA-5 STA-10 STA-13 STA-15 STA-16 ENG-15 stations of one batch, and stations of two partners with the same number, share no data', async () => {
       const mapping = { partner_station_no: 'TWIN' } satisfies Columns<typeof Mappings>;
       const worlds = [await makeWorld(store, { mapping }), await makeWorld(store, { mapping })];
-      for (const [at, world] of [...worlds.entries()].reverse()) {
+      // Each partner pushes its stations TWIN and Z. All four deductions differ: 1.10, 1.02, 0.10 and 0.02.
+      for (const [worldNo, world] of [...worlds.entries()].reverse()) {
         const stations = [
           world.stations[0]!,
           await makeMapping(store, world.partnerOrgId, { partner_station_no: 'Z' }),
         ];
-        const deductions = [`${at}.10`, `${at}.02`];
+        const deductions = [`${worldNo}.10`, `${worldNo}.02`];
         const pushed = await acceptPush(
           store,
           world.partnerOrgId,
@@ -633,9 +662,10 @@ describe('actors: station', () => {
         expect(
           handovers.map((one) => [one.platformStationId, one.batchDeduction, one.billCount]),
         ).to.deep.equal(stations.map((station, index) => [station.platformStationId, deductions[index], 1]));
-        const log = await store.many(`SELECT ${l.customerAccountId} id FROM ${l} WHERE ${l.pushId} = ?`, [
-          pushed.pushId,
-        ]);
+        const log = await store.many(
+          `SELECT ${accountLog.customerAccountId} id FROM ${accountLog} WHERE ${accountLog.pushId} = ?`,
+          [pushed.pushId],
+        );
         expect(log).to.have.deep.members(accounts.map(({ id }) => ({ id })));
       }
     });
@@ -653,8 +683,8 @@ describe('actors: station', () => {
 
     it('STA-10 STA-11 a push that arrives too late changes nothing, not even a time', async () => {
       const world = await makeWorld(store);
-      const older = await push(world, [{ bill_year_month: '2026-01', ...full }], headerOf);
-      const newer = await push(world, [{ bill_year_month: '2026-01', ...other }], headerOf);
+      const older = await push(world, [{ bill_year_month: '2026-01', ...firstValues }], monthlyHeader);
+      const newer = await push(world, [{ bill_year_month: '2026-01', ...otherValues }], monthlyHeader);
       await workOnly(world, newer);
       await store.change(
         `UPDATE ${PartnerBills} SET ${PartnerBills.updateTime} = '2020-01-01'
@@ -682,7 +712,7 @@ describe('actors: station', () => {
       await workOnly(world, newer);
       const verdict = `${PartnerBills.partnerQueryStatus} = 'UNQUALIFIED', ${PartnerBills.unqualifiedFlag} = 1, ${PartnerBills.unqualifiedReason} = 'roof gone',
         ${PartnerBills.lastUnqualifiedTime} = NOW(3), ${PartnerBills.reverifyFlag} = 0`;
-      const write = () =>
+      const markUnqualified = () =>
         store.change(`UPDATE ${PartnerBills} SET ${verdict} WHERE ${PartnerBills.partnerOrgId} = ?`, [
           world.partnerOrgId,
         ]);
@@ -697,13 +727,13 @@ describe('actors: station', () => {
         );
       const unqualified = { status: 'UNQUALIFIED', flag: 1, reason: 'roof gone', reverify: 0 };
       const reset = { status: 'NOT_VERIFIED', flag: 0, reason: null, reverify: 1 };
-      await write();
+      await markUnqualified();
       await workOnly(world, older);
       const [lost, won] = await read();
       expect(lost, 'the month that lost').to.include({ month: '2026-01', ...unqualified });
       expect(Number(lost!.cleared)).to.equal(0);
       expect(won, 'the month that won').to.include({ month: '2026-02', ...reset });
-      await write();
+      await markUnqualified();
       await push(world, [bill('2026-01')]);
       await turn(world);
       const [again] = await read();
@@ -711,6 +741,9 @@ describe('actors: station', () => {
       expect(Number(again!.cleared)).to.equal(1);
     });
 
+    /**
+     * The columns of a verification, each with an SQL value that must be reset. The test gives each to another bill.
+     */
     const verdicts = [
       [PartnerBills.partnerQueryStatus, "'VERIFIED'"],
       [PartnerBills.unqualifiedFlag, '1'],
@@ -754,19 +787,27 @@ describe('actors: station', () => {
       readonly rent: string;
     }
     const MONTHS = ['2026-01', '2026-02'];
-    const step = fc.record({
+    /** A random push. Pushes are accepted in the order of their list, and processed in the order of `sortKey`. */
+    const randomPush = fc.record({
       months: fc.subarray(MONTHS, { minLength: 1 }),
       version: fc.integer({ min: 1, max: 3 }),
-      shuffled: fc.integer(),
+      sortKey: fc.integer(),
     });
 
     for (const versioned of [0, 1] as const) {
       const what = versioned === 1 ? '(dataVersion, accept number)' : 'accept number';
       it(`STA-11 STA-12 STA-16 COV-3 the winner is decided by ${what}, in any order of processing; rows that lost are STALE and name the winner`, async () => {
-        const run = fc.asyncProperty(fc.array(step, { minLength: 2, maxLength: 5 }), async (script) => {
+        const run = fc.asyncProperty(fc.array(randomPush, { minLength: 2, maxLength: 5 }), async (script) => {
           const world = await makeWorld(store, { partner: { versioned } });
-          const pushes: { months: readonly string[]; pushed: AcceptedPush; order: Pushed; at: number }[] = [];
-          for (const [index, { months, version, shuffled }] of script.entries()) {
+          const pushes: {
+            months: readonly string[];
+            pushed: AcceptedPush;
+            order: Pushed;
+            sortKey: number;
+          }[] = [];
+          for (const [index, { months, version, sortKey }] of script.entries()) {
+            // The rent identifies the push. It is also sent as the household's name, to show which push wrote the
+            // account.
             const rent = `${index + 1}.00`;
             const dataVersion = versioned === 1 ? String(version) : '0';
             const pushed = await push(
@@ -775,18 +816,19 @@ describe('actors: station', () => {
               { household_name: rent },
             );
             const order = { pushId: pushed.pushId, rent, dataVersion, acceptNo: pushed.acceptNo };
-            pushes.push({ months, pushed, order, at: shuffled });
+            pushes.push({ months, pushed, order, sortKey });
           }
+          // The expected state: the latest processed push for each month, and for the account's own fields.
           const winnerOf = new Map<string, Pushed>();
-          let header: Pushed | null = null;
-          for (const { months, pushed, order } of pushes.toSorted((a, b) => a.at - b.at)) {
+          let accountWinner: Pushed | null = null;
+          for (const { months, pushed, order } of pushes.toSorted((a, b) => a.sortKey - b.sortKey)) {
             await workOnly(world, pushed);
             const won = months.filter((month) => {
               const holder = winnerOf.get(month);
               return holder === undefined || isLater(order, holder);
             });
             for (const month of won) winnerOf.set(month, order);
-            if (header === null || isLater(order, header)) header = order;
+            if (accountWinner === null || isLater(order, accountWinner)) accountWinner = order;
             const rows = await store.many<{ place: number; by: string | null; billId: string | null }>(
               `SELECT ${Places.place}, ${Places.supersededByPushId} \`by\`, ${pick(Places, 'billId')}
                  FROM ${Places} WHERE ${Places.pushId} = ? ORDER BY ${Places.rowNo}`,
@@ -812,7 +854,12 @@ describe('actors: station', () => {
             account!.pushId,
             account!.acceptNo,
             account!.dataVersion,
-          ]).to.deep.equal([header!.rent, header!.pushId, header!.acceptNo, header!.dataVersion]);
+          ]).to.deep.equal([
+            accountWinner!.rent,
+            accountWinner!.pushId,
+            accountWinner!.acceptNo,
+            accountWinner!.dataVersion,
+          ]);
         });
         await fc.assert(run, { numRuns: 8, endOnFailure: true });
       });
@@ -847,11 +894,14 @@ describe('actors: station', () => {
       const pushes: AcceptedPush[] = [];
       for (const version of [10, 10, 10, 9, 8, 9])
         pushes.push(await push(world, [bill('2026-01', { data_version: version })]));
+      // Indexes into `pushes`: [the push that is processed next, the push that bill and account must name then].
       for (const [processed, winner] of [
         [3, 3],
+        // Version 8 loses against 9, although it was accepted later.
         [4, 3],
         [0, 0],
         [5, 0],
+        // Pushes 0 to 2 all have version 10, so the one that was accepted last wins.
         [2, 2],
         [1, 2],
       ] as const) {
@@ -884,6 +934,7 @@ describe('actors: station', () => {
         '10.00',
         '11.50',
         '13.50',
+        // The last push replaces the 10.00 of the first: 4.00 + 1.50 + 2.00.
         '7.50',
       ]);
     });
@@ -967,7 +1018,7 @@ describe('actors: station', () => {
   });
 
   describe('payment locks', () => {
-    const failed = (code: string) => readTask(store, code);
+    const taskOf = (code: string) => readTask(store, code);
 
     it('STA-2 STA-9 STA-1 ENG-15 one locked month rolls back its whole station, including the account; other stations continue, and this one waits for a person', async () => {
       const world = await makeWorld(store, { stations: 3 });
@@ -989,7 +1040,7 @@ describe('actors: station', () => {
         'DIFF_PENDING',
         'DIFF_PENDING',
       ]);
-      const task = await failed(pushed.taskCodes[1]!);
+      const task = await taskOf(pushed.taskCodes[1]!);
       expect(task).to.include({ status: TaskStatus.FAILED, errorCode: 'PAYMENT_LOCKED', claimable: null });
       expect(task.errorMessage).to.include('2026-02').and.to.not.include('2026-01');
     });
@@ -1071,7 +1122,7 @@ describe('actors: station', () => {
       for (const month of ['2026-03', '2026-01'])
         await makeBillLock(store, { platformStationId: world.stations[0]!.platformStationId!, month });
       await turn(world);
-      expect((await failed(pushed.taskCodes[0]!)).errorMessage).to.include('2026-01, 2026-03;');
+      expect((await taskOf(pushed.taskCodes[0]!)).errorMessage).to.include('2026-01, 2026-03;');
       expect(await accountsOf(world)).to.deep.equal([]);
     });
 
@@ -1090,6 +1141,8 @@ describe('actors: station', () => {
           listLockedMonths(store, [{ pushId, firstRowNo: 1, lastRowNo: 1 }]),
         ),
       );
+      // `equal` has the version of the written bill but was accepted earlier. It will lose, so the lock does not
+      // matter.
       expect(locked.map((months) => months.length)).to.deep.equal([1, 0, 1]);
     });
 
@@ -1218,7 +1271,9 @@ describe('actors: station', () => {
           expect(Object.values(await seen(other)).map(Number), 'before the commit').to.deep.equal([0, 0, 0]);
         },
       });
+      // Two stations with two accepted bills each.
       expect(Object.values(await seen(other)).map(Number), 'after it').to.deep.equal([4, 4, 4]);
+      // '0': no comparison task has taken the hand-over yet.
       expect((await handoversOf(pushed)).map((row) => row.messageTaskId)).to.deep.equal(['0', '0']);
       await unclaim(store, claimed);
     });
@@ -1267,7 +1322,7 @@ describe('actors: station', () => {
         await store.many(`SELECT * FROM ${Handovers} WHERE ${Handovers.pushId} = ?`, [pushed.pushId]),
         await store.many(`SELECT * FROM ${Places} WHERE ${Places.pushId} = ?`, [pushed.pushId]),
         await store.many(
-          `SELECT l.* FROM ${l} JOIN ${PartnerAccounts} a ON a.${PartnerAccounts.id} = ${l.customerAccountId}
+          `SELECT l.* FROM ${accountLog} JOIN ${PartnerAccounts} a ON a.${PartnerAccounts.id} = ${accountLog.customerAccountId}
             WHERE a.${PartnerAccounts.partnerOrgId} = ?`,
           [world.partnerOrgId],
         ),
@@ -1294,6 +1349,7 @@ describe('actors: station', () => {
         bill('2026-01'),
         bill('2026-02'),
       ]);
+      // Commits only the second station, and then lets its task wait again with the others.
       await workOnly(world, { ...first, taskIds: [first.taskIds[1]!] });
       await changeTasks(store, { id: first.taskIds }, { status: TaskStatus.PENDING });
       // Not by a turn, which would hide an error by repeating the stations one by one.
@@ -1304,6 +1360,10 @@ describe('actors: station', () => {
   });
 
   describe('leases', () => {
+    /**
+     * Asks Redis for one lease, as another worker would. Its fence will be above `floor`. If the lease is taken,
+     * `fenceOf` returns undefined.
+     */
     const requestFor = (name: string) => [{ name, floor: '0' }];
 
     it('STA-3 STA-4 ENG-13 ENG-18 if another worker has the lease of a station, the station waits without a failure; the others of its batch continue', async () => {
@@ -1389,6 +1449,7 @@ describe('actors: station', () => {
         expect(others, 'what others got meanwhile').to.deep.equal([undefined, undefined]);
         for (const name of names) {
           const leases = await acquireLeases(stages.leases, requestFor(name));
+          // The stage had fence 1, and the refused request has used none.
           expect(leases.fenceOf(name), name).to.equal('2');
           await leases.release();
         }
@@ -1490,6 +1551,8 @@ describe('actors: station', () => {
       readonly slot: SlotKey;
       readonly guards: readonly GuardWithFence[];
     }
+    // The turn's transactions are numbered: 1 claims both tasks, 2 writes the first push, and 3 the second. A stop is
+    // noticed only between transactions, so transaction 2 is still completed.
     const interruptions: [
       what: string,
       beforeTransaction: number,

@@ -37,7 +37,8 @@ describe('actors: tasks with unreadable data', () => {
   });
   after(() => stages.close());
 
-  const others = [
+  /** The handlers of the stages that `openStages` does not have. */
+  const otherHandlers = [
     paymentSubmitActor(),
     lockReleaseActor(),
     sessionCleanupActor(),
@@ -52,7 +53,7 @@ describe('actors: tasks with unreadable data', () => {
   }
   /** Runs the due tasks of a stage. */
   async function turn(stage: StageName, partnerOrgId: string): Promise<void> {
-    const handler = others.find((one) => one.stage === stage) ?? stages.handlerOf(stage);
+    const handler = otherHandlers.find((one) => one.stage === stage) ?? stages.handlerOf(stage);
     const engine = { ...stages.engine, handlers: new Map([[stage, handler]]) };
     await takeTurn(engine, handler, { stage, partnerOrgId, slotNo: 1 }, { contended: false });
   }
@@ -61,6 +62,7 @@ describe('actors: tasks with unreadable data', () => {
     it(`ENG-13 at ${stage} the task ends and is not retried forever`, async () => {
       const { partnerOrgId } = await makeStagedPartner(store);
       const code = `not understood at ${stage}`;
+      // The task's data is an empty object, and it has only one attempt.
       await makeTask(store, code, { stage, partner_org_id: partnerOrgId, max_retry_count: 1 });
       await turn(stage, partnerOrgId);
       const { status, errorCode } = await readTask(store, code);
@@ -92,6 +94,7 @@ describe('actors: tasks with unreadable data', () => {
       if (stage === 'income-diff') await closeMessages(partnerOrgId);
       const task = await getTask(store, { partnerOrgId, stage });
       const write = (data: object) => changeTasks(store, { taskCode: task.taskCode }, { taskData: data });
+      // The first field is needed by a comparison, the second by an account task.
       await write({ ...Object(task.taskData), requestparams: null, platformAccountScopes: null });
       await turn(stage, partnerOrgId);
       const { status, errorCode, errorMessage } = await readTask(store, task.taskCode);
@@ -104,6 +107,7 @@ describe('actors: tasks with unreadable data', () => {
 
       await write(task.taskData as object);
       const run = { stage, taskCodes: [task.taskCode], businessKeys: null };
+      // A person's retry, without waiting for its result.
       await runTasks(stages.engine, run, 0);
       expect(await placesByRow(store, pushId)).to.deep.equal([pending]);
       await turn(stage, partnerOrgId);

@@ -1,6 +1,10 @@
 /**
  * Random pushes, crashes, locks, verifications and orders of work in the real chain. The result must be the same as
  * in a simple model in memory: the last push wins, and places and amounts add up.
+ *
+ * fast-check generates the settings of two partners (`plan`) and a list of steps. `ChainWorld` applies each step to
+ * both the real system and the model. Partners, stations and months are indexes, and amounts are in cents. A
+ * value that is repeated in `constantFrom` is chosen more often.
  */
 import fc from 'fast-check';
 import { ChainModel, MONTHS, type PartnerPlan, type RowPlan, STATIONS } from '../support/chain-model.ts';
@@ -113,14 +117,17 @@ const manualRuns = partner.map(
       world.runFailedByHand(partnerIndex),
     ),
 );
+/** Changes the order in which the partner's waiting tasks are due. */
 const shuffles = fc
   .tuple(partner, fc.nat(1_000))
   .map(
     ([partnerIndex, salt]) =>
       new Step(`shuffle ${partnerIndex} (${salt})`, (world) => world.shuffle(partnerIndex, salt)),
   );
+/** Sends an earlier request again. Here and in `unlocks`, `nth` chooses among those that exist. */
 const repeats = fc.nat(9).map((nth) => new Step(`repeat ${nth}`, (world) => world.repeat(nth)));
 const unlocks = fc.nat(9).map((nth) => new Step(`unlock ${nth}`, (world) => world.unlock(nth)));
+/** Runs all stages until no work is left. */
 const settles = fc.constant(new Step('settle', (world) => world.settle()));
 
 const anyStep = fc.oneof(

@@ -1,4 +1,8 @@
-/** A snapshot task that had failed or was cancelled, when a later push asks for the same station again. */
+/**
+ * A snapshot task that had failed permanently, when a later push asks for the same station again.
+ *
+ * The partner has two stations, and each push has one month. So there are two rows in a push, and two snapshot tasks.
+ */
 import { expect } from 'chai';
 import { funnelStageNumber, Place } from '../../src/domain/place.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';

@@ -1,4 +1,9 @@
-/** The settings of a partner change while its bills are being processed. */
+/**
+ * The settings of a partner change while its bills are being processed.
+ *
+ * Each test pushes four bills (two stations, two months), holds them before the account stage, and changes the
+ * partner's payment flow. A flow of null is not decided. `placesOf` counts the rows of a push by place.
+ */
 
 import { expect } from 'chai';
 import type { StageName } from '../../src/domain/stage.ts';
@@ -17,6 +22,7 @@ import { Differences, PartnerBills, Partners } from '../support/tables.ts';
 import { listTasks } from '../support/tasks.ts';
 
 const MONTHS = ['2026-01', '2026-02'];
+/** The differences and the bills of both sides. Their payment columns have the same names. */
 const TABLES = ['fi_monthly_income_difference', 'fi_customer_bill_partner', 'fi_customer_bill'];
 
 describe('partner settings that change while bills are being processed', () => {
@@ -29,6 +35,7 @@ describe('partner settings that change while bills are being processed', () => {
 
   const setPaused = (stage: StageName, paused: boolean) =>
     setStagePaused(system.store, stage, paused, 'test');
+  /** Changes the flow by SQL, because the API would also start a full refresh. */
   const setFlow = (roofs: Roofs, flow: string | null) =>
     system.store.change(
       `UPDATE ${Partners} SET ${Partners.paymentFlow} = ? WHERE ${Partners.partnerOrgId} = ?`,

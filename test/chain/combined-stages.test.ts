@@ -2,6 +2,8 @@
  * Compares processing in one transaction with separate stages (ENG-20): two databases get the same random pushes,
  * pauses, crashes and failures. In one of them a transaction continues with the tasks that it has created; in the
  * other each stage processes its own tasks. In the end both must contain the same rows.
+ *
+ * The last test is the random one. The tests before it check fixed cases; some use triggers to record or refuse writes.
  */
 
 import { expect } from 'chai';
@@ -50,6 +52,7 @@ const ROUNDS_MAX = 40;
 /** A third crash could end a task as CRASHED (ENG-11). */
 const KILLS_MAX = 2;
 
+/** A pushed bill. `station` and `month` are indexes. */
 interface Row {
   readonly station: number;
   readonly month: number;
@@ -170,6 +173,7 @@ class World {
     }
   }
 
+  /** Takes a turn with a worker that dies after so many commits, and lets its lease end. */
   async #kill(at: StageName, commits: number): Promise<void> {
     const store = new DyingStore(this.#stages.store.orm).dieAfter(commits);
     const engine = { ...this.#stages.engine, store, worker: 'worker-that-dies' };
@@ -311,6 +315,8 @@ describe('the chain: stages in one transaction have the same result as separate 
   it('ENG-20 states between the stages are not stored: each row is updated once', async () => {
     const [combinedWorld, separateWorld] = await makeWorldsWithCorrection();
     const { store } = combined;
+    // Triggers note each update of these tables under a label. NULL leaves out the station stage's own updates: the
+    // account's pushed fields, and its slot and task.
     const watched = [
       [Places, "'place'"],
       [Differences, "'difference'"],
@@ -361,6 +367,7 @@ describe('the chain: stages in one transaction have the same result as separate 
 
   it('ENG-17 ENG-20 a transaction that compares several pushes locks all their summaries in ascending order', async () => {
     const [world] = await makeWorlds(true);
+    // Both stations belong to the same project company. The later month is pushed first.
     await world.apply({ kind: 'push', rows: [{ station: 0, month: 1, rent: 120, deduction: 0 }] });
     await world.apply({ kind: 'push', rows: [{ station: 2, month: 0, rent: 120, deduction: 0 }] });
     const { store } = combined;

@@ -1,4 +1,9 @@
-/** A partner's payment flow is disabled and enabled again, through HTTP, with real workers (DIF-6, ACC-14, DEC-20). */
+/**
+ * A partner's payment flow is disabled and enabled again, through HTTP, with real workers (DIF-6, ACC-14, DEC-20).
+ *
+ * Each test has a new partner with 90 processed bills (30 stations, three months). Once a bill is verified and
+ * refreshed, 110.00 of it is payable: a rent of 120.00 minus a deduction of 10.00.
+ */
 import { expect } from 'chai';
 import { eventually } from '../support/engine.ts';
 import { makeRoofs, type Roofs } from '../support/roofs.ts';

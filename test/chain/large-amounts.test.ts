@@ -53,6 +53,7 @@ describe('the largest possible amounts', () => {
       `SELECT ${ProjectDifferences.partnerRent} rent FROM ${ProjectDifferences}
         WHERE ${ProjectDifferences.projectCompanyId} = 1 AND ${ProjectDifferences.shareMonth} = '2026-01'`,
     );
+    // All stations belong to company 1: 3 × LARGEST + the 120.00 of the normal partner.
     expect(company!.rent).to.equal('30000000000000119.97');
   });
 
@@ -70,6 +71,7 @@ describe('the largest possible amounts', () => {
         WHERE ${Differences.partnerOrgId} = ? AND ${Differences.shareMonth} = '2025-12'`,
       [roofs.partner.partnerOrgId],
     );
+    // The deduction of 2 × LARGEST exceeds the pre-rent.
     expect(last!.result).to.equal('FAIL');
   });
 });

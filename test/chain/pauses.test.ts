@@ -63,6 +63,7 @@ describe('pauses while workers are running', () => {
     await control('POST', `/partners/${partner.partnerOrgId}/resume`);
     const done = await untilDone(system.url, partner.key, body.pushId);
     expect(done).to.include({ state: 'COMPLETE', pausedSince: null });
+    // The same idempotency key as above, so this repeats the request.
     const again = await push(system.url, partner.key, pushOf(), 'while-paused');
     expect([again.body.code, again.body.pausedSince]).to.deep.equal(['IDEMPOTENCY', null]);
   });

@@ -1,6 +1,10 @@
 /**
  * Our own bills in the complete system: written through HTTP, then compared, refreshed and shown by real workers
  * (DIF-4).
+ *
+ * `makeRoofs` creates a partner with stations, our own bills and snapshots. `pushOf()` has a bill for each station and
+ * month, with the same amounts as ours: a rent of 120.00 and a deduction of 10.00. `MATCHING_AMOUNTS` are these amounts
+ * too. `send` changes our bills, which creates a "message" (a comparison task).
  */
 
 import { expect } from 'chai';
@@ -29,8 +33,8 @@ import { PartnerBills, Partners } from '../support/tables.ts';
 import { countTasks, UNFINISHED } from '../support/tasks.ts';
 import { assertNoFindings } from '../support/verify.ts';
 
-const d = alias(IncomeDifference, 'd');
-const s = alias(BillSnapshot, 's');
+const differences = alias(IncomeDifference, 'd');
+const snapshots = alias(BillSnapshot, 's');
 
 const MONTH = '2026-01';
 const NEW_MONTH = '2026-02';
@@ -72,13 +76,13 @@ describe('our own bills in the complete system', () => {
     const rows = await system.store.many<
       Record<'station' | 'month' | 'status' | 'payment' | 'shown', string>
     >(
-      `SELECT ${d.stationId} station, ${d.shareMonth} month, ${d.status}, ${d.paymentStatus} payment,
-              CONCAT(${s.platformRent}, ' ', ${s.paymentStatus}) shown
-         FROM ${d}
-         JOIN ${s}
-           ON ${s.partnerOrgId} = ${d.partnerOrgId} AND ${s.platformStationId} = ${d.stationId}
-          AND ${s.billYearMonth} = ${d.shareMonth}
-        WHERE ${d.partnerOrgId} = ? ORDER BY ${d.stationId}, ${d.shareMonth}`,
+      `SELECT ${differences.stationId} station, ${differences.shareMonth} month, ${differences.status}, ${differences.paymentStatus} payment,
+              CONCAT(${snapshots.platformRent}, ' ', ${snapshots.paymentStatus}) shown
+         FROM ${differences}
+         JOIN ${snapshots}
+           ON ${snapshots.partnerOrgId} = ${differences.partnerOrgId} AND ${snapshots.platformStationId} = ${differences.stationId}
+          AND ${snapshots.billYearMonth} = ${differences.shareMonth}
+        WHERE ${differences.partnerOrgId} = ? ORDER BY ${differences.stationId}, ${differences.shareMonth}`,
       [partnerOrgId],
     );
     return rows.map((row) => {
@@ -98,6 +102,7 @@ describe('our own bills in the complete system', () => {
     );
     const verifications = bills.map((one) => ({ ...one, partnerQueryStatus: 'VERIFIED' }));
     expect((await ask('POST', '/verifications', { verifications })).status).to.equal(200);
+    // Without its station index, each line is the same.
     expect(new Set((await readFinalState(roofs)).map((text) => text.slice(2)))).to.deep.equal(
       new Set([`${MONTH} MATCHED PAYABLE, shown 120.00 PAYABLE`]),
     );
@@ -179,6 +184,7 @@ describe('our own bills in the complete system', () => {
       'PROJECTION_NOT_FACTS 1',
     ]);
     await setStagePaused(system.store, 'income-diff', false, 'test');
+    // A further change of both bills has them compared again, which solves the findings.
     await send(roofs, { bills: written.map((one) => ({ ...one, rent: '118.00' })) });
     // The inspection also finds nothing while the work is in progress, so wait for its end.
     await untilTasksEnded(roofs);
@@ -218,6 +224,7 @@ describe('our own bills in the complete system', () => {
 
   it('ENG-7 DIF-17 if a process crashes between commit and wake-up, nothing is lost, because the scan finds the message', async () => {
     const roofs = await makeRoofs(system.store, { stations: 1, months: [MONTH] });
+    // A new `Store` wakes no worker after a commit, like a process that has died there.
     await writePlatformBills(new Store(system.store.orm), {
       partnerOrgId: roofs.partner.partnerOrgId,
       actor: 'test',
@@ -250,6 +257,7 @@ describe('our own bills in the complete system', () => {
       const task = (await ask('GET', `/tasks/${encodeURIComponent(code)}`)).body;
       return task.status === 'FAILED' ? true : null;
     });
+    // The pause prevents the retry until Redis is empty and the cause is solved.
     await setStagePaused(system.store, 'income-diff', true, 'test');
     await emptyRedis();
     await system.store.change(

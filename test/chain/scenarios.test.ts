@@ -2,6 +2,10 @@
  * Failures between two stages, through HTTP and with real workers.
  *
  * A "message" is a task of the stage `income-diff`.
+ *
+ * `makeRoofs` creates a partner with stations, our own bills and snapshots. `pushOf()` has a bill for each station and
+ * month, with the same amounts as ours: a rent of 120.00 and a deduction of 10.00. `placesOf` counts the rows of a push
+ * by place.
  */
 
 import { expect } from 'chai';
@@ -43,6 +47,7 @@ describe('several stages together', () => {
 
   it('STA-18 STA-16 if all stations fail, nothing is written or passed on, and a new push solves it', async () => {
     const roofs = await makeRoofs(system.store, { stations: 3, months: MONTHS });
+    // The pause lets the locks appear after the push was accepted, and before it is written.
     await setPaused('bill-station', true);
     const first = await push(system.url, roofs.partner.key, roofs.pushOf());
     const locks: string[] = [];
@@ -194,6 +199,7 @@ describe('several stages together', () => {
 
     await releaseBillLock(system.store, lockId);
     const refused = first.body.receipts.filter((receipt) => receipt.receipt === 'REFUSED');
+    // Index 1 is the second month of the first station.
     expect(refused.map((receipt) => receipt.index)).to.deep.equal([1]);
     const resent = [{ ...sent[0]!, bills: [sent[0]!.bills[1]!] }];
     const second = await push(system.url, roofs.partner.key, resent);

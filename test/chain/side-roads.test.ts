@@ -1,6 +1,10 @@
 /**
  * Exceptions in the processing of a push, through HTTP: refused, locked, replaced, disabled, failed and skipped
  * bills, with their reasons.
+ *
+ * `makeRoofs` creates a partner with stations, our own bills and snapshots. `pushOf()` has a bill for each station and
+ * month, with the same amounts as ours: a rent of 120.00 and a deduction of 10.00. `placesOf` counts the rows of a push
+ * by place. Tests pause a stage to change something before the bills reach it.
  */
 
 import { expect } from 'chai';
@@ -34,7 +38,7 @@ import {
 } from '../support/tables.ts';
 import { changeTasks, listTaskIds, listTasks } from '../support/tasks.ts';
 
-const o = alias(AccountOutcome, 'o');
+const Outcomes = alias(AccountOutcome, 'o');
 
 const MONTHS = ['2026-01', '2026-02', '2026-03'];
 
@@ -70,6 +74,7 @@ describe('exceptions in the chain', () => {
     expect(reply.status).to.equal(202);
     expect(reply.body.code).to.equal('PARTIALLY_ACCEPTED');
     const refused = reply.body.receipts.filter((receipt) => receipt.receipt === 'REFUSED');
+    // The index counts the bills of the request: 1 is February of the first station, 5 is March of the second.
     expect(refused.map((receipt) => [receipt.index, receipt.reason])).to.deep.equal([
       [1, 'PAYMENT_LOCKED'],
       [5, 'INVALID_FIELD'],
@@ -202,12 +207,13 @@ describe('exceptions in the chain', () => {
       lastSkippedAccountId: failingStationId,
     });
     const outcomes = await system.store.many<{ outcome: string; errorCode: string | null }>(
-      `SELECT ${o.outcome}, ${pick(o, 'errorCode')} FROM ${o}
-        WHERE ${o.taskId} IN (?) AND ${o.platformStationId} = ? ORDER BY ${o.id}`,
+      `SELECT ${Outcomes.outcome}, ${pick(Outcomes, 'errorCode')} FROM ${Outcomes}
+        WHERE ${Outcomes.taskId} IN (?) AND ${Outcomes.platformStationId} = ? ORDER BY ${Outcomes.id}`,
       [await listTaskIds(system.store, { pushId: reply.body.pushId }), failingStationId],
     );
     expect(outcomes.map((row) => row.outcome)).to.deep.equal(['FAILED', 'FAILED', 'SKIPPED']);
     expect(outcomes[0]!.errorCode).to.equal('FACTS_MISSING');
+    // Repairs the data for the consistency check after the test.
     await system.store.change(
       `UPDATE ${Differences} SET ${Differences.partnerOrgId} = ? WHERE ${Differences.id} = ?`,
       [roofs.partner.partnerOrgId, moved!.id],
@@ -222,6 +228,7 @@ describe('exceptions in the chain', () => {
       (await placesOf(system.store, reply.body.pushId)).ACCOUNT_PENDING === 6 ? true : null,
     );
     const { partnerOrgId } = roofs.partner;
+    // The refresh fails while one difference belongs to another partner. It is moved back before the retry.
     const [moved] = await system.store.many<{ id: string }>(
       `SELECT ${Differences.id} FROM ${Differences} WHERE ${Differences.partnerOrgId} = ? LIMIT 1`,
       [partnerOrgId],
@@ -263,6 +270,7 @@ describe('exceptions in the chain', () => {
       roofs.partner.key,
       roofs.pushOf(() => ({ rent: '200.00' })),
     );
+    // Delays the first push, so that the second is written before it.
     await changeTasks(
       system.store,
       { pushId: first.body.pushId, stage: 'bill-station' },

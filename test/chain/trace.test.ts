@@ -70,6 +70,7 @@ describe('the trace id of a push', () => {
     return (await Promise.all(tasks)).map(({ body }) => body);
   }
 
+  /** Expects so many tasks at each stage, all with this trace id. */
   async function expectTraced(
     roofs: Roofs,
     pushId: string,
@@ -87,6 +88,7 @@ describe('the trace id of a push', () => {
   it('ING-8 DIF-1 the trace id of the request is used from the response to the snapshot tasks', async () => {
     const roofs = await makeRoofs(system.store, { stations: 3, months: ['2026-01', '2026-02'] });
     const traceId = newTraceId();
+    // The W3C header: version, trace id, parent span id and flags.
     const reply = await pushWith(roofs, { traceparent: `00-${traceId}-${'1'.repeat(16)}-01` });
     expect([reply.body.traceId, reply.headers.get('x-trace-id')]).to.deep.equal([traceId, traceId]);
     await untilDone(system.url, roofs.partner.key, reply.body.pushId);

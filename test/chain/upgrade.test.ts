@@ -22,6 +22,7 @@ describe('the first start after an upgrade', () => {
     const roofs = await makeRoofs(system.store, { stations: 3, months: ['2026-01'] });
     const { pushId } = (await push(system.url, roofs.partner.key, roofs.pushOf())).body;
     await untilDone(system.url, roofs.partner.key, pushId);
+    // The differences as an older version has left them. No scheduler has run yet.
     await system.store.change(`UPDATE ${Differences} SET ${Differences.preRentCheckResult} = NULL`);
     const config = readConfig(system.environment);
     const started = await Promise.all([1, 2, 3].map(() => startRooftally({ config, roles: ['scheduler'] })));

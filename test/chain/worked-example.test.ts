@@ -2,6 +2,10 @@
  * Two pushes whose results were calculated by hand. Amounts differ from column to column, ids from table to table, and
  * another partner uses the same station numbers and one of the roofs. So a wrong column or a missing condition changes
  * a result.
+ *
+ * Everything happens once, before the tests: the first push (data version 7), the other partner's push, a verification
+ * of all bills, and the second push (version 9). The second corrects February of station A, and adds February of
+ * station B, for which we have neither a bill nor a snapshot. A "roof" is a platform station.
  */
 
 import { expect } from 'chai';
@@ -112,6 +116,7 @@ for (const combineStages of [false, true])
       first = await processPush(partnerOrgId, stations, FIRST_PUSH, 7);
       await processPush(otherId, otherStations, OF_OTHER_PARTNER, 0);
       await store.change(`UPDATE ${PartnerBills} SET ${PartnerBills.partnerQueryStatus} = 'VERIFIED'`);
+      // An old time shows later which snapshots the second push has written.
       await store.change(
         `UPDATE ${Snapshots} SET ${Snapshots.snapshotTime} = '2020-01-01', ${Snapshots.createTime} = '2020-01-01'`,
       );
@@ -186,6 +191,7 @@ for (const combineStages of [false, true])
           WHERE ${Handovers.partnerOrgId} = ? ORDER BY ${Handovers.stationTaskId}`,
         [partnerOrgId],
       );
+      // First push: A 7 + 5, and B 9. Second push: A 7 + 23, and B 9 + 11 + the other partner's 40.
       expect(rows.map((row) => row.batchDeduction)).to.deep.equal(['12.00', '9.00', '30.00', '60.00']);
     });
 
@@ -198,6 +204,7 @@ for (const combineStages of [false, true])
         'totalPreRent',
         'totalFreeze',
       );
+      // Each total is January of the first push plus February of the second, such as A's rent of 150 + 172.
       expect(await read(PartnerAccounts, [totals])).to.deep.equal([
         '30.00 30.00 322.00 74.00 25.00',
         '20.00 20.00 510.00 41.00 5.00',
@@ -262,6 +269,7 @@ for (const combineStages of [false, true])
                 ${pick(ProjectDifferences, 'partnerRent', 'platformRent', 'diffRent')}
            FROM ${ProjectDifferences} WHERE ${ProjectDifferences.projectCompanyId} IN (71, 72) ORDER BY 1, 2`,
       );
+      // Company, month; the numbers of all, matched, mismatched, partner-only and platform-only differences; the rents.
       expect(rows.map(Object.values)).to.deep.equal([
         ['71', JANUARY, 1, 1, 0, 0, 0, '150.00', '150.00', '0.00'],
         ['71', FEBRUARY, 1, 0, 1, 0, 0, '172.00', '160.00', '12.00'],
@@ -293,6 +301,7 @@ for (const combineStages of [false, true])
       expect(
         await read(Differences, [pick(Differences, 'paymentStatus', 'preRentCheckResult')]),
       ).to.deep.equal(['NOT_VERIFIED PASS', 'NOT_VERIFIED PASS', 'NOT_VERIFIED PASS', 'NOT_VERIFIED FAIL']);
+      // On roof B, the deduction of 60 exceeds the pre-rent of 20 + 21 + the other partner's 3.
       expect((await read(Differences, [Differences.preRentCheckReason]))[3]).to.match(/ 60\.00 .* 44\.00$/);
     });
 

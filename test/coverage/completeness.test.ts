@@ -1,3 +1,9 @@
+/**
+ * Which stations are expected to send a bill for a month, and which of them are missing (COV-5).
+ *
+ * Each test has a new partner. `stationOf` makes bills with a rent of 100.00; a rent of -1 gets a bill refused. No
+ * worker runs, so accepted bills stay unwritten unless a test inserts the account and the bill itself.
+ */
 import { expect } from 'chai';
 import { Place } from '../../src/domain/place.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
@@ -47,18 +53,19 @@ describe('GET /api/v1/completeness', () => {
     client = api.as(partner);
   });
 
-  const map = (partner_station_no: string, columns: Columns<typeof Mappings> = {}) =>
+  const mapStation = (partner_station_no: string, columns: Columns<typeof Mappings> = {}) =>
     makeMapping(database.store, partner.partnerOrgId, { partner_station_no, ...columns });
+  /** The answer for May 2026. Without `show`, its items are the missing stations. */
   const ask = async (query = '') => (await client.get(`/api/v1/completeness?month=2026-05${query}`)).body;
-  const numbers = (answer: { items: { partnerStationNo: string }[] }) =>
+  const stationNumbersOf = (answer: { items: { partnerStationNo: string }[] }) =>
     answer.items.map((item) => item.partnerStationNo);
 
   it('COV-5 DEC-22 active mapped stations are expected, with or without a platform station, whatever was received', async () => {
-    await map('A');
-    await map('B', { platform_station_id: null });
-    await map('C', { active_from_month: '2026-06' });
-    await map('D', { active_to_month: '2026-04' });
-    await map('E', { active_from_month: '2026-05', active_to_month: '2026-05' });
+    await mapStation('A');
+    await mapStation('B', { platform_station_id: null });
+    await mapStation('C', { active_from_month: '2026-06' });
+    await mapStation('D', { active_to_month: '2026-04' });
+    await mapStation('E', { active_from_month: '2026-05', active_to_month: '2026-05' });
     await makeMapping(database.store, (await makePartner(database.store)).partnerOrgId);
     const answer = await ask();
     expect(answer).to.deep.include({
@@ -67,11 +74,11 @@ describe('GET /api/v1/completeness', () => {
       received: { stations: 0, amount: '0.00' },
       missing: { stations: 3 },
     });
-    expect(numbers(answer)).to.deep.equal(['A', 'B', 'E']);
+    expect(stationNumbersOf(answer)).to.deep.equal(['A', 'B', 'E']);
   });
 
   it('COV-5 a station has sent its bill if a row of the month was accepted, even if it is not written yet; a refused row does not count', async () => {
-    for (const no of ['A', 'B', 'C', 'D']) await map(no);
+    for (const no of ['A', 'B', 'C', 'D']) await mapStation(no);
     await client.push({
       stations: [
         stationOf('A', ['2026-05']),
@@ -85,12 +92,12 @@ describe('GET /api/v1/completeness', () => {
       received: { stations: 1, amount: '100.00' },
       missing: { stations: 3 },
     });
-    expect(numbers(answer)).to.deep.equal(['B', 'C', 'D']);
-    expect(numbers(await ask('&show=received'))).to.deep.equal(['A']);
+    expect(stationNumbersOf(answer)).to.deep.equal(['B', 'C', 'D']);
+    expect(stationNumbersOf(await ask('&show=received'))).to.deep.equal(['A']);
   });
 
   it('COV-5 it also counts as sent if its processing failed, was cancelled or ended long ago', async () => {
-    await map('A');
+    await mapStation('A');
     const { pushId } = (await client.push({ stations: [stationOf('A', ['2026-05'])] })).body;
     for (const [status, place] of [
       [TaskStatus.FAILED, Place.STATION_FAILED],
@@ -104,6 +111,7 @@ describe('GET /api/v1/completeness', () => {
       await database.store.transaction('test', (tx) => completePush(tx, pushId));
       expect((await ask()).received.stations).to.equal(1);
     }
+    // Now the state after the station stage: the task has ended, and the bill is written.
     await changeTasks(database.store, { pushId }, { status: TaskStatus.SUCCESS });
     await database.store.change(
       `UPDATE ${Places} SET ${Places.place} = ${Place.DIFF_PENDING} WHERE ${Places.pushId} = ?`,
@@ -128,17 +136,18 @@ describe('GET /api/v1/completeness', () => {
     });
     expect((await ask()).received).to.deep.equal({ stations: 1, amount: '123.45' });
     for (const month of ['2026-04', '2026-06'])
-      expect(numbers((await client.get(`/api/v1/completeness?month=${month}`)).body), month).to.deep.equal([
-        'A',
-      ]);
-    await map('B');
-    expect(numbers(await ask())).to.deep.equal(['B']);
+      expect(
+        stationNumbersOf((await client.get(`/api/v1/completeness?month=${month}`)).body),
+        month,
+      ).to.deep.equal(['A']);
+    await mapStation('B');
+    expect(stationNumbersOf(await ask())).to.deep.equal(['B']);
   });
 
   it('COV-5 ING-1 a bill of another partner for the same station number only counts for that partner', async () => {
     const other = await makePartner(database.store);
     for (const no of ['A', 'B']) {
-      await map(no);
+      await mapStation(no);
       await makeMapping(database.store, other.partnerOrgId, { partner_station_no: no });
     }
     await api.as(other).push({ stations: [stationOf('A', ['2026-05'])] });
@@ -161,11 +170,12 @@ describe('GET /api/v1/completeness', () => {
     });
     expect(await ask()).to.deep.include({ expected: { stations: 2 }, missing: { stations: 2 } });
     const theirs = await api.as(other).get('/api/v1/completeness?month=2026-05');
+    // 100.00 pushed for A, and 123.45 written for B.
     expect(theirs.body.received).to.deep.equal({ stations: 2, amount: '223.45' });
   });
 
   it('COV-5 COV-6 a bill of 0.00 counts as sent', async () => {
-    await map('A');
+    await mapStation('A');
     await client.push({ stations: [stationOf('A', ['2026-05'], { rent: '0.00' })] });
     expect(await ask()).to.deep.include({ received: { stations: 1, amount: '0.00' }, items: [] });
     expect((await ask('&show=received')).items[0]).to.include({ partnerStationNo: 'A', received: true });
@@ -174,7 +184,7 @@ describe('GET /api/v1/completeness', () => {
   it('COV-5 a missing station is listed with the rent of our own bill and its last refusal for the month', async () => {
     const { store } = database;
     const { partnerOrgId } = partner;
-    const where = { partnerOrgId, platformStationId: (await map('A')).platformStationId! };
+    const where = { partnerOrgId, platformStationId: (await mapStation('A')).platformStationId! };
     const accountId = await makePlatformAccount(store, where);
     for (const [month, rent] of [
       ['2026-04', 4],
@@ -182,8 +192,9 @@ describe('GET /api/v1/completeness', () => {
       ['2026-06', 6],
     ] as const)
       await makePlatformBill(store, { ...where, accountId, month }, { rent });
-    await map('B');
+    await mapStation('B');
     const pushIds: string[] = [];
+    // A is refused three times. B is there because a push is stored only if one of its bills is accepted.
     for (const month of ['2026-05', '2026-05', '2026-06'])
       pushIds.push(
         (await client.push({ stations: [stationOf('A', [month], { rent: '-1' }), stationOf('B', [month])] }))
@@ -204,7 +215,7 @@ describe('GET /api/v1/completeness', () => {
   });
 
   it('COV-6 COV-0 the received amount is the sum of the rents in its list', async () => {
-    for (const no of ['A', 'B', 'C', 'D']) await map(no);
+    for (const no of ['A', 'B', 'C', 'D']) await mapStation(no);
     const rents = { A: '1.01', B: '20.20', D: '1.01' };
     await client.push({
       stations: Object.entries(rents).map(([no, rent]) => stationOf(no, ['2026-05'], { rent })),
@@ -217,7 +228,7 @@ describe('GET /api/v1/completeness', () => {
   });
 
   it('COV-6 COV-5 the counts match their lists, over all pages', async () => {
-    for (let at = 0; at < 9; at++) await map(`N${at}`);
+    for (let at = 0; at < 9; at++) await mapStation(`N${at}`);
     await client.push({ stations: ['N1', 'N4', 'N7'].map((no) => stationOf(no, ['2026-05'])) });
     const sums = await ask();
     for (const [show, count] of [
@@ -228,7 +239,7 @@ describe('GET /api/v1/completeness', () => {
       const seen: string[] = [];
       for (let cursor = ''; ; ) {
         const page = await ask(`&show=${show}&limit=2&cursor=${cursor}`);
-        seen.push(...numbers(page));
+        seen.push(...stationNumbersOf(page));
         if (page.nextCursor === null) break;
         cursor = page.nextCursor;
       }
@@ -251,7 +262,7 @@ describe('GET /api/v1/completeness', () => {
 
   it('COV-5 COV-6 a bill counts once while it is being written, also if it was pushed twice; a written bill gives the rent', async () => {
     const { store } = database;
-    const mapping = await map('A');
+    const mapping = await mapStation('A');
     const push = async () => (await client.push({ stations: [stationOf('A', ['2026-05'])] })).body.pushId;
     await changeTasks(store, { pushId: await push() }, { status: TaskStatus.RUNNING });
     expect((await ask('&show=all')).items).to.deep.equal([{ ...mapping, received: true, rent: '100.00' }]);
@@ -275,7 +286,7 @@ describe('GET /api/v1/completeness', () => {
   });
 
   it('COV-5 a bill that was refused because of a payment lock is missing', async () => {
-    const mapping = await map('A');
+    const mapping = await mapStation('A');
     const { pushId } = (await client.push({ stations: [stationOf('A', ['2026-04', '2026-05'])] })).body;
     await changeRow(database.store, Places, { push_id: pushId, row_no: 2 }, { place: Place.LOCKED });
     expect((await ask()).items).to.deep.equal([{ ...mapping, received: false, rent: null }]);
@@ -296,6 +307,7 @@ describe('GET /api/v1/completeness', () => {
 
   it('COV-5 COV-6 the pages of missing stations continue across partners, and a refusal is shown only for its own partner', async () => {
     const { store } = database;
+    // So early that the stations of other tests are not active yet.
     const month = '2005-05';
     const other = await makePartner(store);
     for (const { partnerOrgId } of [other, partner])
@@ -305,6 +317,7 @@ describe('GET /api/v1/completeness', () => {
       await client.push({ stations: [stationOf('A', [month], { rent: '-1' }), stationOf('B', ['2026-05'])] })
     ).body;
     let afterStationId: string | null = null;
+    // One station on each page: [partner, station number, the push in which it was refused].
     for (const expected of [
       [partner.partnerOrgId, 'A', pushId],
       [partner.partnerOrgId, 'B', undefined],
@@ -328,6 +341,7 @@ describe('GET /api/v1/completeness', () => {
     const { store } = database;
     const { partnerOrgId } = partner;
     const month = '2026-05';
+    // One station for each case. Only the first has a valid bill of ours, with the default rent of 120.00.
     const cases: [account: Columns<typeof PlatformAccounts>, bill: Columns<typeof PlatformBills>][] = [
       [{}, {}],
       [{}, { del_flag: 1 }],
@@ -335,7 +349,7 @@ describe('GET /api/v1/completeness', () => {
       [{ partner_org_id: '1' }, {}],
     ];
     for (const [at, [account, bill]] of cases.entries()) {
-      const where = { partnerOrgId, platformStationId: (await map(`N${at}`)).platformStationId! };
+      const where = { partnerOrgId, platformStationId: (await mapStation(`N${at}`)).platformStationId! };
       await makePlatformBill(
         store,
         { ...where, month, accountId: await makePlatformAccount(store, where, account) },

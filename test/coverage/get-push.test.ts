@@ -1,3 +1,10 @@
+/**
+ * The figures of a push: its state, its funnel, and its rows by place. Also the list of a partner's pushes.
+ *
+ * No worker runs. Pushed rows stay at STATION_PENDING until a test moves them with `move`. Each bill has a rent of
+ * 100.00, unless the test gives one. A push counts as large from 20,000 bills on; tests only pretend this size, by
+ * passing other `counts` to `countRows`.
+ */
 import { mock } from 'node:test';
 import { expect } from 'chai';
 import { countRows } from '../../src/coverage/count-rows.ts';
@@ -35,6 +42,7 @@ describe('GET /api/v1/pushes/{pushId}', () => {
 
   const MONTHS = ['2026-01', '2026-02', '2026-03', '2026-04', '2026-05', '2026-06'];
 
+  /** Pushes these months for new stations, and returns the push's id. */
   async function pushTo(months: readonly string[], stations = 1): Promise<string> {
     const entries = [];
     for (let at = 0; at < stations; at++) {
@@ -44,6 +52,7 @@ describe('GET /api/v1/pushes/{pushId}', () => {
     return (await client.push({ stations: entries })).body.pushId;
   }
   const coverage = async (pushId: string) => (await client.get(`/api/v1/pushes/${pushId}`)).body;
+  /** Sets a row's place. `leftAt` is the first step of the funnel that a lost row has not reached. */
   const move = (
     pushId: string,
     rowNo: number,
@@ -58,13 +67,13 @@ describe('GET /api/v1/pushes/{pushId}', () => {
         WHERE ${Places.pushId} = ? AND ${Places.rowNo} = ?`,
       [Place[place], leftAt === null ? null : FUNNEL_STAGES.indexOf(leftAt as never), reason, pushId, rowNo],
     );
-  const setTask = (pushId: string, change: TaskChanges) =>
+  const changeStationTasks = (pushId: string, change: TaskChanges) =>
     changeTasks(database.store, { pushId, stage: 'bill-station' }, change);
 
   it('COV-4 COV-0 a completed push without exceptions is read from one row, until it is in progress again', async () => {
     const pushId = await pushTo(MONTHS);
     for (const [at] of MONTHS.entries()) await move(pushId, at + 1, 'CURRENT');
-    await setTask(pushId, { status: TaskStatus.SUCCESS });
+    await changeStationTasks(pushId, { status: TaskStatus.SUCCESS });
     const { asOf: _then, completions: _none, ...counted } = await coverage(pushId);
     await database.store.transaction('test', (tx) => completePush(tx, pushId));
     // This change shows in the answer only if the rows are counted again.
@@ -77,6 +86,7 @@ describe('GET /api/v1/pushes/{pushId}', () => {
     expect(Date.parse(asOf)).to.be.within(askedMs, Date.now());
     expect(completions).to.have.length(1);
     await database.store.transaction('test', (tx) => openPushes(tx, [pushId]));
+    // Six rows with the changed rent of 1.00.
     expect((await coverage(pushId)).funnel[0].amount).to.equal('6.00');
   });
 
@@ -135,6 +145,7 @@ describe('GET /api/v1/pushes/{pushId}', () => {
         'committed',
         4,
         '400.00',
+        // Row 6 was not moved.
         { rows: 1, amount: '100.00' },
         [{ reason: 'STALE', rows: 1, amount: '100.00' }],
       ],
@@ -178,7 +189,7 @@ describe('GET /api/v1/pushes/{pushId}', () => {
       ['snapshotCurrent', ['SNAPSHOT_FAILED', 'NO_SNAPSHOT'], ['SNAPSHOT_PENDING']],
     ];
     const names = Object.keys(Place) as PlaceName[];
-    /** Powers of two, in fen, so that each sum shows which rows it contains. */
+    /** Powers of two, in fen (0.01 yuan), so that each sum shows which rows it contains. */
     const fenOf = (place: PlaceName) => 2 ** names.indexOf(place);
     const shareOf = (places: readonly PlaceName[]) => ({
       rows: places.length,
@@ -259,6 +270,7 @@ describe('GET /api/v1/pushes/{pushId}', () => {
       await move(mixed, 1, 'STATION_FAILED', 'committed', 'PAYMENT_LOCKED');
       await move(mixed, 2, 'STATION_FAILED', 'committed', 'CRASHED');
       await move(mixed, 3, 'STATION_FAILED', 'committed', 'CRASHED');
+      // Step 3 is `committed`.
       expect((await coverage(mixed)).funnel[3].dropped).to.deep.equal([
         { reason: 'CRASHED', rows: 2, amount: '20.35' },
         { reason: 'PAYMENT_LOCKED', rows: 1, amount: '1.00' },
@@ -306,29 +318,31 @@ describe('GET /api/v1/pushes/{pushId}', () => {
   });
 
   it('STA-18 ENG-14 the station result is empty until every station had its first attempt, and changes after later retries', async () => {
+    // A waiting station of another push must not count.
     await pushTo(['2026-05']);
     const pushId = await pushTo(['2026-05'], 3);
     const outcome = async () => (await coverage(pushId)).stationOutcome;
     expect(await outcome()).to.equal(null);
-    await setTask(pushId, { status: TaskStatus.RUNNING });
+    await changeStationTasks(pushId, { status: TaskStatus.RUNNING });
     expect(await outcome(), 'running').to.equal(null);
-    await setTask(pushId, { status: TaskStatus.SUCCESS });
+    await changeStationTasks(pushId, { status: TaskStatus.SUCCESS });
     // A task of a later stage does not count as a station.
     await makeTask(database.store, `message of ${pushId}`, { stage: 'income-diff', push_id: pushId });
     expect(await outcome()).to.equal('SUCCESS');
-    await setTask(pushId, { status: TaskStatus.FAILED, retryCount: 1 });
+    await changeStationTasks(pushId, { status: TaskStatus.FAILED, retryCount: 1 });
     expect(await outcome()).to.equal('FAILED');
     const [id] = await listTaskIds(database.store, { pushId });
     await changeTasks(database.store, { id: id! }, { status: TaskStatus.SUCCESS });
     expect(await outcome()).to.equal('PARTIAL_SUCCESS');
-    await setTask(pushId, { status: TaskStatus.PENDING, retryCount: 0, crashCount: 0 });
+    await changeStationTasks(pushId, { status: TaskStatus.PENDING, retryCount: 0, crashCount: 0 });
     expect(await outcome()).to.equal(null);
+    // A waiting station counts as failed once it has crashed, has failed, or was stopped.
     for (const change of [
       { crashCount: 1 },
       { crashCount: 0, retryCount: 1 },
       { retryCount: 0, activation: Activation.STOPPED },
     ]) {
-      await setTask(pushId, change);
+      await changeStationTasks(pushId, change);
       expect(await outcome(), JSON.stringify(change)).to.equal('FAILED');
     }
   });
@@ -411,6 +425,7 @@ describe('GET /api/v1/pushes/{pushId}', () => {
       );
     expect([
       await found(''),
+      // A page has the pushes whose ids are below its cursor.
       await found(`&cursor=${BigInt(own) + 9n}`),
       await found(`&cursor=${own}`),
     ]).to.deep.equal([[own], [own], []]);
@@ -421,6 +436,7 @@ describe('GET /api/v1/pushes/{pushId}', () => {
     const many = mock.fn(() => Promise.reject(new Error('unavailable')));
     const failing = { many } as unknown as Sql;
     const count = () => countRows(failing, { ...push, counts: { ...push.counts, accepted: 20_000 } });
+    // Two requests at once cause one statement. After it has failed, the next two cause another.
     for (const statements of [1, 2]) {
       await Promise.allSettled([count(), count()]);
       expect(many.mock.callCount()).to.equal(statements);
@@ -429,6 +445,7 @@ describe('GET /api/v1/pushes/{pushId}', () => {
 
   it('the stations of a push are counted only after its bills', async () => {
     const push = (await findPush(database.store, partner.partnerOrgId, await pushTo(['2026-01'])))!;
+    // The first statement fails, so no second one follows. The first must be that for the bills.
     const fail = mock.fn((_statement: unknown) => Promise.reject(new Error('unavailable')));
     await Promise.allSettled([countRows({ many: fail, one: fail } as unknown as Sql, push)]);
     expect(fail.mock.callCount()).to.equal(1);

@@ -1,3 +1,13 @@
+/**
+ * The list of a push's rows, each with its receipt, its place, and the tasks that have processed it (its "trace").
+ *
+ * Each test has a new push with four rows. `rowNo` follows station and month; `index` is the position in the request.
+ * - Rows 1 and 3 are accepted: April and May of a mapped station.
+ * - Rows 2 and 4 are refused: April a second time, and a bill of an unknown station.
+ *
+ * No worker runs, so the tests write the rows that the stages would write. `leftAt` is the first step of the funnel
+ * that a lost row has not reached.
+ */
 import { expect } from 'chai';
 import { funnelStageNumber, Place, type PlaceName } from '../../src/domain/place.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
@@ -165,6 +175,7 @@ describe('GET /api/v1/pushes/{pushId}/bills', () => {
       bill_count: 2,
       message_task_id: message,
     });
+    // Two attempts at the account. The last one is shown.
     for (const outcome of ['FAILED', 'SKIPPED']) {
       await insertRow(database.store, Outcomes, {
         task_id: account,
@@ -187,6 +198,7 @@ describe('GET /api/v1/pushes/{pushId}/bills', () => {
       partner_org_id: partner.partnerOrgId,
       bill_year_month: '2026-04',
       rent: 1,
+      // A later push has written the bill since.
       push_id: '77',
       push_row_no: 1,
       accept_no: 2,
@@ -244,6 +256,8 @@ describe('GET /api/v1/pushes/{pushId}/bills', () => {
       await failed('account-shard'),
       await failed('bill-snapshot'),
     ];
+    // The hand-over names platform station 2, but the difference names station 1, the default of `makeOutcome`. Only
+    // the first outcome fits: the second is of station 2, and the third of another task.
     await makeHandover(store, pushId, (await getTask(store, { pushId })).id, {
       message_task_id: message,
       platform_station_id: '2',
@@ -271,6 +285,7 @@ describe('GET /api/v1/pushes/{pushId}/bills', () => {
     await move(1, 'SUPERSEDED', { left_at: funnelStageNumber('snapshotCurrent') });
     await move(3, 'CANCELLED', { left_at: funnelStageNumber('refreshed') });
     const { funnel } = (await client.get(`/api/v1/pushes/${pushId}`)).body;
+    // The rows at each of the eight steps: two are not valid, row 3 misses the last two steps, and row 1 the last.
     for (const [at, rows] of [4, 2, 2, 2, 2, 2, 1, 0].entries()) {
       const listed = await listTracedRows(database.store, pushId, { ...ALL_ROWS, reached: funnel[at].stage });
       expect([funnel[at].rows, listed.length], funnel[at].stage).to.deep.equal([rows, rows]);

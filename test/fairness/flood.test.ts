@@ -100,6 +100,7 @@ describe('a large push of one partner', function () {
     if (FULL_RUN) await untilEnded(withoutFlood);
 
     const flood = await accept(floodRoofs);
+    // The others push once 2 % of the flood is done.
     await untilShareEnded(flood, 0.02);
     const floodEndedAtPush = await endedShare(flood);
     const floodUnwritten = await countRowsAt([flood], [Place.STATION_PENDING]);
@@ -205,6 +206,7 @@ describe('a large push of one partner', function () {
   if (FULL_RUN)
     it('ENG-6 the memory of a worker stays below 300 MB, however much work is waiting', async () => {
       const status = await readFile(`/proc/${workers[0]!.pid}/status`, 'utf8');
+      // VmHWM is the peak resident memory of a Linux process.
       const peakMb = Number(/^VmHWM:\s+(\d+) kB/m.exec(status)![1]) / 1024;
       noteFigure(`most memory of a worker in a flood of ${FLOOD_STATIONS} stations, MB`, peakMb.toFixed(0));
       expect(peakMb).to.be.below(300);

@@ -52,9 +52,12 @@ describe('pushes with one station', function () {
   });
 
   it('ENG-6 they are processed while another partner uses all its slots and makes no progress', async () => {
+    // A partner has `capDefault` slots, and a slot claims up to `claimSizeMax` stations with few bills at once. So this
+    // many stations occupy all its slots.
     const { capDefault, smallTasks } = routeOf('bill-station');
     const stations = capDefault * smallTasks!.claimSizeMax;
     const floodRoofs = await makePartnerWith(stations, YEAR.slice(0, 1));
+    // From now on, this partner's transactions at the stage hang until `standstill.end()`.
     const standstill = await stopWorkOf(system.database, {
       stage: 'bill-station',
       partnerOrgId: floodRoofs.partner.partnerOrgId,
@@ -75,6 +78,7 @@ describe('pushes with one station', function () {
   if (FULL_RUN)
     it('ENG-6 they wait at most twice as long as without a large push, or half a second more', async () => {
       const smallPartners: Roofs[] = [];
+      // Each push has its own partner: up to three measurements, and one push to warm up.
       for (let n = 0; n < 3 * PUSHES_PER_MEASUREMENT + 1; n++)
         smallPartners.push(await makePartnerWith(1, YEAR.slice(0, 2)));
       const floodRoofs = await makePartnerWith(FLOOD_STATIONS, YEAR);

@@ -2,6 +2,10 @@
  * A real process is killed between two commits, at each point that a push reaches, before anything that follows the
  * commit. Other processes find the work that it left: nothing is lost, and every effect happens once. `npm test` does
  * this at the end of each stage's work, and checks that the list of points is complete.
+ *
+ * `untilKilledAt` starts a process that kills itself at the named point. The tests of a worker depend on their order:
+ * each kill leaves an unfinished push in `pushes`; the next test lets a healthy worker finish them all, and records the
+ * points that it passes; the last compares these with `WORKER_POINTS`.
  */
 import { readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -75,6 +79,7 @@ async function setPaused(system: TestSystem, { roofs }: Pushed, paused: boolean)
   );
 }
 
+/** Each row is written once, no failed attempt is counted, and no task is left unfinished. */
 const EXPECTED_EFFECTS = {
   bills: ROWS,
   accountLogs: STATIONS,
@@ -111,6 +116,7 @@ describe('kill -9 between two commits', function () {
         await rm(pointsFile, { force: true });
       });
 
+      // The full run uses all points, and `npm test` only those that match.
       for (const point of selectKillPoints<string>(points, (one) => /^run tasks .* committed$/.test(one))) {
         it(`ENG-2 ENG-11 at "${point}": the places add up at this moment`, async () => {
           const pushed = await accept(system);
@@ -147,7 +153,7 @@ describe('kill -9 between two commits', function () {
       });
 
       if (combineStages) return;
-      it('ENG-2 a worker was killed at every commit of a push', async () => {
+      it('ENG-2 the list of kill points has every commit of a push', async () => {
         const recorded = new Set((await readFile(pointsFile, 'utf8')).trim().split('\n'));
         // Leaves out the commits at the start of a process, and those after an error with an unknown result.
         const commitsOfPush = [...recorded].filter(
@@ -169,6 +175,7 @@ describe('kill -9 between two commits', function () {
           await untilApiKilledAt(system, point, (url) =>
             push(url, roofs.partner.key, roofs.pushOf(), 'asked-twice'),
           );
+          // The answer is 409 as long as the killed request still holds the key.
           const again = await until('the idempotency key to be free', 30_000, async () => {
             const reply = await push(system.url, roofs.partner.key, roofs.pushOf(), 'asked-twice');
             return reply.status === 409 ? null : reply;

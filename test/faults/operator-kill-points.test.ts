@@ -1,6 +1,9 @@
 /**
  * A real API process is killed right after the commit of a request, before it sends the response or wakes a worker.
  * If the request is repeated, its effect happens only once, and the scan finds the work.
+ *
+ * The tests share one partner with three pushed bills. The last four follow one payment, and must run in their order:
+ * verify the bills, open a session (`sessionId`), submit it (`orderId`, `versionId`), and record the results.
  */
 import { expect } from 'chai';
 import { pick } from '../../src/store/statement.ts';
@@ -86,6 +89,7 @@ describe('kill -9 of an API process after it executed a request', function () {
         partnerOrgId,
         bills,
       },
+      // One audit entry for each bill.
       STATIONS,
     );
     expect(again.body).to.deep.include({ unchanged: STATIONS, taskCodes: [] });
@@ -100,7 +104,7 @@ describe('kill -9 of an API process after it executed a request', function () {
     ).to.equal(STATIONS);
   });
 
-  it('ACC-14 a repeated request for a full refresh starts another refresh', async () => {
+  it('ACC-14 a repeated request for a full refresh is accepted too, and all work ends', async () => {
     const again = await killAndRepeat('request full refresh account-full', '/full-refreshes', {
       partnerOrgId,
     });
@@ -119,6 +123,7 @@ describe('kill -9 of an API process after it executed a request', function () {
       'verify bills account-shard',
       '/verifications',
       { verifications },
+      // One audit entry for each bill.
       STATIONS,
     );
     expect(again.body).to.deep.include({ verified: 0, unchanged: STATIONS });
@@ -136,11 +141,14 @@ describe('kill -9 of an API process after it executed a request', function () {
       `/payment-sessions/${lostSessions[0].id}/cancel`,
       {},
     );
+    // The killed process has cancelled the session already. Only the state matters here, not whether the repetition is
+    // accepted or refused.
     expect([200, 409]).to.include(cancelled.status);
     expect((await ask('GET', `/payment-sessions/${lostSessions[0].id}`)).body.status).to.equal('CANCELLED');
   });
 
   it('PAY-1 PAY-2 bills are selected and submitted once; a repeated submit is refused, and the first one continues', async () => {
+    // A body without a filter selects all payable bills of the session.
     const chosen = await killAndRepeat('select bills', `/payment-sessions/${sessionId}/bills`, {});
     expect(chosen.status).to.equal(200);
     const again = await killAndRepeat(

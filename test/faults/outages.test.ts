@@ -1,6 +1,9 @@
 /**
  * Outages while pushes are being processed: databases restart, connections are cut, Redis is unavailable, and workers
  * freeze or are asked to stop. Afterwards all work is done, and done once.
+ *
+ * The tests share their own MySQL and Redis, two worker processes, and one partner. Each pushes the same bills with a
+ * new rent. The checks that all tests have in common are in `pushWithFault`.
  */
 import { readFile } from 'node:fs/promises';
 import { expect } from 'chai';
@@ -51,6 +54,7 @@ describe('outages during a push', function () {
     system = await startTestSystem({ roles: ['api', 'scheduler'], stack });
     roofs = await makeRoofs(system.store, { stations: STATIONS, months: MONTHS });
     workers = await Promise.all([startWorker('worker-a'), startWorker('worker-b')]);
+    // A first push without a fault creates the bills and the guards.
     await pushWithFault(async () => {});
   });
   after(async () => {
@@ -241,6 +245,7 @@ async function makeWorkersLoseDeadlock(system: TestSystem, partnerOrgId: string)
 /** Waits until the operating system shows that the process is stopped. */
 async function untilStopped(pid: number): Promise<void> {
   await until('the process to stand still', 60_000, async () =>
+    // T is the state of a stopped process. It follows the process's name, which is in brackets.
     (await readFile(`/proc/${pid}/stat`, 'utf8')).includes(') T ') ? true : null,
   );
 }

@@ -1,6 +1,10 @@
 /**
  * A real worker is killed between two commits of a payment submit and of the release of its locks. Another worker
  * continues: in the end there is one published version with exactly its locks, or no lock at all.
+ *
+ * `untilKilledAt` starts a worker that kills itself at a point: a transaction's name, its stage and the moment (see
+ * `test/support/kill-point.ts`). No other worker runs meanwhile. Each point has its own partner and order.
+ * `selectKillPoints` returns all points in the full run, and in `npm test` only those that its second argument accepts.
  */
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/task-status.ts';
@@ -147,6 +151,7 @@ describe('kill -9 between two commits of a payment submit', function () {
   it('PAY-2 PAY-3 PAY-4 PAY-5 ENG-11 at each commit of a submit: another worker publishes it, once', async () => {
     const partnerIds: string[] = [];
     const submits: Submit[] = [];
+    // Each entry is [point, n]: the worker is killed when it reaches the point for the nth time.
     const points = selectKillPoints(
       [
         ['take slot payment-submit committed', 1],

@@ -88,7 +88,10 @@ describe('ids after the database has lost data', function () {
   const sendResults = ({ order, results }: OrderedPayment) =>
     askControl(system.url, 'POST', `/payment-orders/${order.id}/payment-results`, results);
 
-  /** The payment of one household is lost, and another one is ordered afterwards. Their ids must not be mixed up. */
+  /**
+   * The payment of one household is lost, and another one is ordered afterwards. Their ids must not be mixed up.
+   * `backup` makes the backup, and returns the function that restores it.
+   */
   async function proveNothingIsAssignedAgain(backup: () => Promise<Backup['restore']>): Promise<void> {
     const lostRoofs = await makeRoofs(system.store, { stations: 1, months: [MONTH] });
     const otherRoofs = await makeRoofs(system.store, { stations: 1, months: [MONTH] });

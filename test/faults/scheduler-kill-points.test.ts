@@ -3,6 +3,11 @@
  * elected and continues: nothing is done twice or partially, and the places add up at the moment of each crash. The
  * test records all commits, so that no new one can be missed. Each crash needs the start of a process: `npm test`
  * only has those around the completion of a push, and checks that the list is complete; the full run has all.
+ *
+ * The system runs without a scheduler. Each test creates work for one of the scheduler's jobs, and starts a scheduler
+ * that kills itself at a point of this job (`test/support/kill-point.ts` explains the names). The last test creates
+ * work for all jobs, lets a healthy scheduler do it together with all that is left, and compares its points with
+ * `POINTS`.
  */
 
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
@@ -55,8 +60,8 @@ import {
 import { changeTasks, countTasks, listTaskIds } from '../support/tasks.ts';
 import { spawnServe } from '../support/worker-process.ts';
 
-const r = alias(InspectionRun, 'r');
-const s = alias(InspectionResult, 's');
+const runs = alias(InspectionRun, 'r');
+const ruleResults = alias(InspectionResult, 's');
 
 const MONTHS = ['2026-01', '2026-02', '2026-03'];
 const STATIONS = 2;
@@ -121,6 +126,7 @@ describe('kill -9 of a scheduler', function () {
 
   before(async () => {
     system = await startTestSystem({ roles: ['api', 'worker'] });
+    // Slots for the partner of `makeInvalidSession`, whose clean-ups must be able to run.
     await makeReleaseSlots(system.store);
     pausedRoofs = await makeRoofs(system.store, { stations: 1, months: MONTHS });
     await system.store.changeExactly(
@@ -214,6 +220,7 @@ describe('kill -9 of a scheduler', function () {
     created.sessions.push(sessionId);
     return sessionId;
   }
+  /** The number of clean-up tasks of the session. */
   const cleanUpsOf = (sessionId: string) => countTasks(system.store, { taskCode: `RIPSC:${sessionId}` });
 
   async function makeStaleNonces(): Promise<void> {
@@ -232,9 +239,9 @@ describe('kill -9 of a scheduler', function () {
   /** The last run, ended or not, and how many results it has. */
   async function lastInspection(): Promise<{ ended: boolean; results: number }> {
     const run = await system.store.one<{ ended: string; results: string }>(
-      `SELECT ${r.endedTime} IS NOT NULL ended,
-              (SELECT COUNT(*) FROM ${s} WHERE ${s.runId} = ${r.id}) results
-         FROM ${r} ORDER BY ${r.id} DESC LIMIT 1`,
+      `SELECT ${runs.endedTime} IS NOT NULL ended,
+              (SELECT COUNT(*) FROM ${ruleResults} WHERE ${ruleResults.runId} = ${runs.id}) results
+         FROM ${runs} ORDER BY ${runs.id} DESC LIMIT 1`,
     );
     return { ended: Number(run.ended) === 1, results: Number(run.results) };
   }
@@ -249,6 +256,7 @@ describe('kill -9 of a scheduler', function () {
       );
     return pushed;
   }
+  /** The numbers of the push's rows, places, hand-overs, tasks and idempotency keys. */
   const rowsLeftOf = async (pushId: string) => [
     await count(`${PushedRows} WHERE ${PushedRows.pushId} = ?`, [pushId]),
     await count(`${Places} WHERE ${Places.pushId} = ?`, [pushId]),
@@ -277,6 +285,7 @@ describe('kill -9 of a scheduler', function () {
       `SELECT ${Leaders.holder}, TIMESTAMPDIFF(MICROSECOND, SYSDATE(3), ${Leaders.leaseEnd}) DIV 1000 msLeft
          FROM ${Leaders} WHERE ${Leaders.name} = 'scheduler'`,
     );
+    // `untilKilledAt` names the process after its point.
     expect(leader?.holder).to.include('killed at INSERT scheduler_leader written');
     const { pushId } = await pushAndWork();
     await withScheduler(system, async () => {
@@ -321,6 +330,7 @@ describe('kill -9 of a scheduler', function () {
   }
 
   it('COV-4 ENG-7 while it checks pushes: a completion is numbered completely or not at all, and never twice', async () => {
+    // For a push that still waits, the scheduler notes the row that it waits for. This is the first point.
     created.pushes.push({ roofs: pausedRoofs, pushId: await accept(pausedRoofs) });
     await killSchedulerAt(`UPDATE ${OpenPushes} written`);
     const pushed = await pushAndWork();
@@ -402,11 +412,13 @@ describe('kill -9 of a scheduler', function () {
         remainingRows.push(await rowsLeftOf(pushId));
         expect(await readResult()).to.deep.equal(before);
       }
+      // Retiring removes nothing; then four of the six rows are removed, and then the other two.
       expect(remainingRows.slice(0, 3).map(([rows]) => rows)).to.deep.equal([6, 2, 0]);
       expect(remainingRows.every(([rows, places]) => rows === places)).to.equal(true);
       expect(remainingRows.at(-1)).to.deep.equal([0, 0, 0, 0, 0]);
       expect(await isRemoved(pushId)).to.equal(true);
       expect(await count(`${PartnerBills} WHERE ${PartnerBills.pushId} = ?`, [pushId])).to.equal(bills);
+      // The remaining points of this job. `killSchedulerAt` itself checks the consistency.
       for (const stage of ['income-diff', 'account-shard'] as const)
         for (const moment of ['before commit', 'committed'] as const)
           await killSchedulerAt(`remove old rows ${stage} ${moment}`);
@@ -414,7 +426,7 @@ describe('kill -9 of a scheduler', function () {
     });
   }
 
-  it('ENG-7 another scheduler does the remaining work once, and a scheduler was killed at every commit', async () => {
+  it('ENG-7 another scheduler does the remaining work once, and the list of kill points has every commit', async () => {
     const folder = await mkdtemp(join(tmpdir(), 'rooftally-points-'));
     const file = join(folder, 'points');
     try {
@@ -432,6 +444,7 @@ describe('kill -9 of a scheduler', function () {
         async () => {
           await until('all that was left to be done', DEADLINE_MS, async () => {
             const done = [
+              // The waiting push was repaired, and has been checked since.
               (await count(`${OpenPushes} WHERE ${OpenPushes.pushId} = ? AND ${OpenPushes.waitsForRow} > 0`, [
                 waiting,
               ])) === 1,

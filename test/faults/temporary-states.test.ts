@@ -40,14 +40,14 @@ describe('temporary states of the platform', () => {
     removeSmallStack(INSTANCE);
   });
 
-  let lastIdentity = 0;
-  const sendPush = (identity = `temporary-${++lastIdentity}`) =>
+  let lastKeyNo = 0;
+  const sendPush = (idempotencyKey = `temporary-${++lastKeyNo}`) =>
     fetch(`${system.url}/api/v1/pushes`, {
       method: 'POST',
       headers: {
         authorization: `Bearer ${roofs.partner.key}`,
         'content-type': 'application/json',
-        'idempotency-key': identity,
+        'idempotency-key': idempotencyKey,
       },
       body: JSON.stringify({ stations: roofs.pushOf() }),
     });
@@ -66,7 +66,7 @@ describe('temporary states of the platform', () => {
     expect(Number(answer.headers.get('retry-after')), what).to.be.greaterThan(0);
   };
 
-  /** Returns the number of rows of each table. */
+  /** Returns the number of rows of each table, except `filler`, with which `fillTableSpace` uses up the space. */
   async function countAll(): Promise<Record<string, string>> {
     const tables = await system.store.many<{ name: string }>(
       "SELECT table_name name FROM information_schema.tables WHERE table_schema = DATABASE() AND table_name <> 'filler'",
@@ -126,6 +126,7 @@ describe('temporary states of the platform', () => {
         { status: 'not ready', checks: { database: 'not writable', spool: 'ok', redis: 'ok' } },
       ]);
     });
+    // `super_read_only` also switches `read_only` on, but not off again.
     await system.store.change('SET GLOBAL read_only = OFF');
     expect(await countAll()).to.deep.equal(before);
     expect((await sendPush('read-only')).status).to.equal(202);
@@ -138,18 +139,18 @@ describe('temporary states of the platform', () => {
     try {
       // The room that is left in the tables' last pages is taken by pushes that still fit.
       const refused = await eventually('a push not to fit', async () => {
-        const identity = `full-${++lastIdentity}`;
-        const answer = await sendPush(identity);
+        const idempotencyKey = `full-${++lastKeyNo}`;
+        const answer = await sendPush(idempotencyKey);
         if (answer.status === 202) {
           Object.assign(before, await countAll());
           return null;
         }
-        return { identity, answer };
+        return { idempotencyKey, answer };
       });
       await expectUnavailable(refused.answer, 'a push');
       expect(await countAll()).to.deep.equal(before);
       await freeSpace();
-      expect((await sendPush(refused.identity)).status).to.equal(202);
+      expect((await sendPush(refused.idempotencyKey)).status).to.equal(202);
     } finally {
       await system.store.change('DROP TABLE IF EXISTS filler');
     }

@@ -50,15 +50,15 @@ describe('inspection during normal work', () => {
       pushes.push(reply.then(({ body }) => untilDone(system.url, roofs.partner.key, body.pushId)));
     }
     let working = true;
-    let looks = 0;
+    let inspections = 0;
     const ended = Promise.all(pushes).finally(() => {
       working = false;
     });
     while (working) {
       await assertNoFindings(system.store);
-      looks += 1;
+      inspections += 1;
     }
     await ended;
-    expect(looks).to.be.greaterThan(3);
+    expect(inspections).to.be.greaterThan(3);
   });
 });

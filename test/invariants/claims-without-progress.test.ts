@@ -44,23 +44,24 @@ describe('inspection: tasks that are claimed without progress', () => {
     const row = await getTask(store, { id });
     attempt = row.runningAttempt;
   };
-  const run = () => ({ id, runningAttempt: attempt });
+  /** Identifies the task's present attempt, which each write must name. */
+  const currentRun = () => ({ id, runningAttempt: attempt });
   const counted = async () => (await getTask(store, { id })).claimsWithoutProgress;
 
   it('INV-1 each claim after which the task is returned is counted', async () => {
     for (let claims = 1; claims <= 3; claims++) {
       await claim();
-      await handBackIfRunning(store, [run()], { dueInMs: 0 });
+      await handBackIfRunning(store, [currentRun()], { dueInMs: 0 });
       expect(await counted()).to.equal(claims);
     }
   });
 
   it('INV-1 ENG-13 a claim is not counted if the task only found a busy guard', async () => {
     await claim();
-    await handBackIfRunning(store, [run()], { dueInMs: 0 });
+    await handBackIfRunning(store, [currentRun()], { dueInMs: 0 });
     for (let claims = 0; claims < 4; claims++) {
       await claim();
-      await handBackIfRunning(store, [run()], { dueInMs: 0, busy: true });
+      await handBackIfRunning(store, [currentRun()], { dueInMs: 0, busy: true });
     }
     expect(await counted()).to.equal(1);
   });
@@ -68,10 +69,10 @@ describe('inspection: tasks that are claimed without progress', () => {
   it('INV-1 the count is reset by a recorded step and by the end of the task', async () => {
     await claim();
     await claim();
-    await recordProgressIfRunning(store, run(), { cursor: '1' });
+    await recordProgressIfRunning(store, currentRun(), { cursor: '1' });
     expect(await counted()).to.equal(0);
     await claim();
-    await finishIfRunning(store, [run()], { finalResult: 'FULL_SUCCESS', result: null });
+    await finishIfRunning(store, [currentRun()], { finalResult: 'FULL_SUCCESS', result: null });
     expect(await counted()).to.equal(0);
   });
 });

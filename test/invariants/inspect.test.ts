@@ -1,6 +1,10 @@
 /**
  * A run of the inspection: which data it stores, and that a rule that cannot be checked does not stop the others
  * (INV-1).
+ *
+ * The first part runs mostly invented rules (`ruleFinding`, `brokenRule`) on one shared database. The trigger `HAND`
+ * means that a person asked for the run. The second part, "each condition of a rule", runs the real rules on a few
+ * rows.
  */
 import { expect } from 'chai';
 import { listFindingsRoute, showInspection, startInspection } from '../../src/control/inspections.ts';
@@ -99,12 +103,13 @@ function ruleOf(code: string, find: InvariantRule['find']): InvariantRule {
   };
   return { code, targetType: 'THING', ...texts, find };
 }
-const finds = (code: string, ...ids: string[]) =>
+/** A rule that always finds these ids. */
+const ruleFinding = (code: string, ...ids: string[]) =>
   ruleOf(code, async () => ({
     count: ids.length,
     rows: ids.map((targetId) => ({ targetId, total: ids.length, colour: 'red' })),
   }));
-const breaks = ruleOf('BREAKS', (reader) =>
+const brokenRule = ruleOf('BREAKS', (reader) =>
   reader.many('SELECT nothing FROM nowhere').then(() => ({ count: 0, rows: [] })),
 );
 
@@ -121,7 +126,7 @@ describe('inspection: a run', () => {
   after(() => testStore.drop());
 
   it('INV-1 if one rule fails to run, it is reported as broken, and the others are still checked', async () => {
-    const results = await runRules(store, [breaks, finds('FINDS', 'a'), finds('CLEAN')]);
+    const results = await runRules(store, [brokenRule, ruleFinding('FINDS', 'a'), ruleFinding('CLEAN')]);
     expect(results.map(({ code, outcome }) => [code, outcome])).to.deep.equal([
       ['BREAKS', 'BROKEN'],
       ['FINDS', 'FINDINGS'],
@@ -136,7 +141,7 @@ describe('inspection: a run', () => {
   });
 
   it('INV-1 MON-1 a run stores its trigger, its end, a result for each rule, and each finding with details', async () => {
-    const { runId } = await inspect(store, [finds('FINDS', 'a', 'b'), breaks], { trigger: 'HAND' });
+    const { runId } = await inspect(store, [ruleFinding('FINDS', 'a', 'b'), brokenRule], { trigger: 'HAND' });
     const run = await findInspection(store, runId);
     expect(run).to.include({ trigger: 'HAND' });
     expect(run!.endedTime).to.be.a('string');
@@ -165,10 +170,11 @@ describe('inspection: a run', () => {
     const partner = { org_code: 'MANY', name: 'Many', payment_flow: 'ENABLED', partner_org_id: '77' };
     await insertRow(store, Partners, partner);
     const many = FINDINGS_SHOWN_MAX + 7;
+    // Guards of platform stations that do not exist. Each is a finding.
     await store.change(
       `INSERT INTO ${Guards} (${Guards.kind}, ${Guards.partnerOrgId}, ${Guards.platformStationId},
               ${Guards.partnerStationNo})
-       SELECT 2, 0, n.n + 900000, ''
+       SELECT ${kindOf('PLATFORM_STATION')}, 0, n.n + 900000, ''
          FROM (WITH RECURSIVE n (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM n WHERE n < ${many}) SELECT n
          FROM n) n`,
     );
@@ -186,7 +192,10 @@ describe('inspection: a run', () => {
       return { count: 0, rows: [] };
     });
     const before = await listLatestResults(store);
-    await inspect(store, [stops, finds('FINDS', 'a')], { trigger: 'SCHEDULE', signal: stopped.signal }).then(
+    await inspect(store, [stops, ruleFinding('FINDS', 'a')], {
+      trigger: 'SCHEDULE',
+      signal: stopped.signal,
+    }).then(
       () => expect.fail('it went on'),
       (error: Error) => expect(error.message).to.equal('shutting down'),
     );
@@ -194,7 +203,8 @@ describe('inspection: a run', () => {
   });
 
   it('INV-1 old inspections are removed with their findings, and the latest are kept', async () => {
-    for (const id of ['x', 'y', 'z']) await inspect(store, [finds('FINDS', id)], { trigger: 'SCHEDULE' });
+    for (const id of ['x', 'y', 'z'])
+      await inspect(store, [ruleFinding('FINDS', id)], { trigger: 'SCHEDULE' });
     await removeOldInspections(store, 2);
     const kept = await store.many<{ id: string }>(
       `SELECT ${InspectionFindings.targetId} id FROM ${InspectionFindings} ORDER BY id`,
@@ -205,13 +215,14 @@ describe('inspection: a run', () => {
   });
 
   it('INV-1 everything is checked once a night, otherwise only changed data; findings are checked until they are solved', async () => {
-    const looks: string[] = [];
+    const checkedByWatched: string[] = [];
     let faults = ['a'];
     const watched = ruleOf('WATCHED', async ({ changes }) => {
-      looks.push(changes === undefined ? 'everything' : 'changes');
+      checkedByWatched.push(changes === undefined ? 'everything' : 'changes');
       return { count: faults.length, rows: faults.map((targetId) => ({ targetId, total: faults.length })) };
     });
-    const nightly: InvariantRule = { ...finds('NIGHTLY'), onlyAtNight: true };
+    const nightly: InvariantRule = { ...ruleFinding('NIGHTLY'), onlyAtNight: true };
+    /** Returns the scope of the run, and the outcomes of WATCHED and NIGHTLY. */
     const inspectByClock = async () => {
       const scope = await chooseScheduledScope(store);
       const { runId, results } = await inspect(store, [watched, nightly], { trigger: 'SCHEDULE', scope });
@@ -229,17 +240,29 @@ describe('inspection: a run', () => {
     await store.change(`UPDATE ${InspectionRuns}
           SET ${InspectionRuns.startedTime} = ${InspectionRuns.startedTime} - INTERVAL 1 DAY`);
     expect(await inspectByClock()).to.deep.equal(['EVERYTHING', 'OK', 'OK']);
-    expect(looks).to.deep.equal(['everything', 'everything', 'everything', 'changes', 'everything']);
+    // In the second and third run, WATCHED still checks everything, because it had findings in the run before.
+    expect(checkedByWatched).to.deep.equal([
+      'everything',
+      'everything',
+      'everything',
+      'changes',
+      'everything',
+    ]);
   });
 
   it('INV-1 during the day, a rule that needs all data runs only if its last result was not OK', async () => {
+    // Each rule is named after its last result, and has one finding if it runs.
     const nightly = ['OK', 'FINDINGS', 'BROKEN', 'NEW'].map((code) => ({
-      ...finds(code, 'a'),
+      ...ruleFinding(code, 'a'),
       onlyAtNight: true,
     }));
-    await inspect(store, [finds('OK'), finds('FINDINGS', 'a'), { ...breaks, code: 'BROKEN' }], {
-      trigger: 'HAND',
-    });
+    await inspect(
+      store,
+      [ruleFinding('OK'), ruleFinding('FINDINGS', 'a'), { ...brokenRule, code: 'BROKEN' }],
+      {
+        trigger: 'HAND',
+      },
+    );
     const { results } = await inspect(store, nightly, { trigger: 'SCHEDULE', scope: 'CHANGES' });
     expect(results.map(({ findingCount }) => findingCount)).to.deep.equal([0, 1, 1, 1]);
     expect(rules.filter((rule) => rule.onlyAtNight).map(({ code }) => code)).to.have.members([
@@ -255,6 +278,7 @@ describe('inspection: a run', () => {
       ...own.slice(1).map(({ platformStationId }) => ({ key: platformStationGuard(platformStationId!) })),
     ];
     await lockGuards(store, guards);
+    // A guard records when it was last locked. All three are made old, and two are locked again.
     await store.change(`UPDATE ${Guards} SET ${Guards.lastPeriod} = 0`);
     await lockGuards(store, guards.slice(0, 2));
     const { now } = await readClock(store);
@@ -269,6 +293,7 @@ describe('inspection: a run', () => {
       exception_amount: 0,
       completed_at: now,
     });
+    /** The number of changed stations, and the changed pushes, if the last run began so many minutes from now. */
     const changedAfter = async (minutes: number) => {
       const { since } = await store.one<{ since: string }>('SELECT ? + INTERVAL ? MINUTE since', [
         now,
@@ -277,6 +302,8 @@ describe('inspection: a run', () => {
       const { stationIds, pushes } = await readChanges(store, since);
       return [stationIds.length, pushes.map(({ from }) => from)];
     };
+    // Changes count from five minutes before the run, and guards keep their time in periods of five minutes. An open
+    // push always counts.
     expect(await changedAfter(4)).to.deep.equal([2, [100n, 200n]]);
     expect(await changedAfter(11)).to.deep.equal([0, [100n]]);
     for (const table of [Guards, OpenPushes, PushCompletions]) await store.change(`DELETE FROM ${table}`);
@@ -324,13 +351,18 @@ describe('inspection: a run', () => {
         task_data: JSON.stringify({ paymentOrderVersionId: id }),
       } satisfies TaskColumns;
       const task = { id: await makeTask(tx, 'release', release) };
-      const changes: [string, (time: { update_time: string }) => Promise<void>, number][] = [
+      const changes: [
+        what: string,
+        change: (time: { update_time: string }) => Promise<void>,
+        stations: number,
+      ][] = [
         ['order', (time) => changeRow(tx, Orders, { id: paymentOrderId }, time), 1],
         ['version', (time) => changeRow(tx, Versions, { id }, time), 1],
         ['waiting', (time) => changeRow(tx, Tasks, task, time), 0],
         ['failed', (time) => changeRow(tx, Tasks, task, { ...time, status: TaskStatus.FAILED }), 1],
         ['cancelled', (time) => changeRow(tx, Tasks, task, { ...time, status: TaskStatus.CANCELLED }), 1],
       ];
+      // The last run began at 00:10, so changes count from 00:05 on.
       const countStations = async () =>
         (await readChanges(tx, '2037-01-01 00:10:00')).stationIdsOfLocks.length;
       for (const [what, change, stations] of changes) {
@@ -345,6 +377,7 @@ describe('inspection: a run', () => {
     withRollback(store, async (tx) => {
       for (const pushId of [9, 19, 30, 100]) await insertRow(tx, OpenPushes, { push_id: pushId });
       const { pushes } = await readChanges(tx, '2037-01-01');
+      // Push ids that are close together share a range.
       expect(pushes.map(({ from, to }) => `${from}-${to}`)).to.deep.equal(['9-19', '30-30', '100-100']);
       await makeMappings(tx, '72', 402);
       const mappings = await tx.many(sql`SELECT ${pick(Mappings, 'id')} FROM ${Mappings}`);
@@ -358,6 +391,7 @@ describe('inspection: a run', () => {
 
   it('INV-1 only a finished inspection of everything counts as that of the night', async () => {
     await store.change(`DELETE FROM ${InspectionRuns}`);
+    // The first run checks everything, whatever was requested. It is then dated back.
     const { runId } = await inspect(store, [], { trigger: 'SCHEDULE', scope: 'CHANGES' });
     await changeRow(
       store,
@@ -365,6 +399,7 @@ describe('inspection: a run', () => {
       { id: runId, scope: 'EVERYTHING' },
       { started_time: '2020-01-01' },
     );
+    // Neither an unfinished run of everything nor a finished run of changes counts.
     await beginInspection(store, 'SCHEDULE', 'EVERYTHING');
     await inspect(store, [], { trigger: 'SCHEDULE', scope: 'CHANGES' });
     expect(await chooseScheduledScope(store)).to.equal('EVERYTHING');
@@ -374,11 +409,12 @@ describe('inspection: a run', () => {
   });
 
   it('INV-1 changes count from the beginning of the inspection before, not from its end', async () => {
-    const { runId } = await inspect(store, [finds('WATCHED')], { trigger: 'HAND' });
+    const { runId } = await inspect(store, [ruleFinding('WATCHED')], { trigger: 'HAND' });
     await changeRow(store, InspectionRuns, { id: runId }, { started_time: '2020-01-01' });
     await store.change(`DELETE FROM ${InspectionRuns} WHERE ${InspectionRuns.id} < ?`, [runId]);
     const [mapping] = await makeMappings(store, '73', 1);
     await lockGuards(store, [{ key: partnerStationGuard('73', mapping!.partnerStationNo) }]);
+    // The station changed some hours ago: after that run began (2020), and before it ended (now).
     await store.change(`UPDATE ${Guards} SET ${Guards.lastPeriod} = ${Guards.lastPeriod} - 100`);
     const watched = ruleOf('WATCHED', async ({ changes }) => ({
       count: changes!.stationIds.length,
@@ -391,7 +427,7 @@ describe('inspection: a run', () => {
 
   it('INV-1 findings that need several statements are each stored once', async () => {
     const ids = Array.from({ length: 401 }, (_, at) => String(at));
-    const { runId } = await inspect(store, [finds('FINDS', ...ids)], { trigger: 'HAND' });
+    const { runId } = await inspect(store, [ruleFinding('FINDS', ...ids)], { trigger: 'HAND' });
     const stored = await store.many(
       sql`SELECT ${pick(InspectionFindings, 'targetId')} FROM ${InspectionFindings} WHERE ${InspectionFindings.runId} = ${runId}`,
     );
@@ -428,6 +464,7 @@ describe('inspection: a run', () => {
     before(async () => {
       const inspectByHand = () => inspect(store, rules, { trigger: 'HAND' });
       plane = await startControlPlane({ engine: engine.engine, inspection: { rules, inspectByHand } });
+      // Two locks of an order that does not exist give two findings.
       lockId = await makeBillLock(
         store,
         { platformStationId: '5', month: '2026-01' },
@@ -546,6 +583,7 @@ describe('inspection: a run', () => {
       });
       const latest = await readFindings();
       expect(latest.run).to.deep.equal(run);
+      // Newest first. The rule REMOVED no longer exists, so it has no texts.
       expect(latest.items.map((finding: { rule: unknown }) => finding.rule)).to.deep.equal([null, texts]);
       expect((await readFindings({ runId: earlier })).items).to.deep.equal([]);
     }));
@@ -568,7 +606,7 @@ describe('inspection: a run', () => {
   it('INV-1 CON-4 an inspection in the background returns immediately and shows how many rules it has checked', async () => {
     const gate = Promise.withResolvers<void>();
     const waits = ruleOf('WAITS', () => gate.promise.then(() => ({ count: 0, rows: [] })));
-    const slowRules = [finds('FIRST'), waits];
+    const slowRules = [ruleFinding('FIRST'), waits];
     const plane = await startControlPlane({
       engine: engine.engine,
       inspection: {
@@ -594,6 +632,13 @@ describe('inspection: a run', () => {
     }
   });
 
+  // How to read these tests (see `test/support/row-cases.ts`): the second argument names the base rows, such as `{
+  // bill: {} }`. A variant changes or adds rows; a list gives several rows of a kind, and `[]` none.
+  // - `expectFound`: the base rows and each variant in `found` give one finding, those in `notFound` none.
+  // - `expectCases`: each case is [variant, expected result].
+  // By default all rows belong together: ids are 1, the station number is S1 and the month 2026-10. `OTHER.…` separates
+  // a row from the rest. The partner's `bill` has a rent of 10, `ownBill` of 20, and a `payment` is 3. A `task` waits
+  // and has three attempts. `sent` is a pushed row, and its `place` is CURRENT.
   describe('each condition of a rule', () => {
     const findings = (rule: InvariantRule) => async (db: Sql) => (await rule.find(db)).rows;
     const SUCCEEDED = { status: TaskStatus.SUCCESS };
@@ -636,6 +681,7 @@ describe('inspection: a run', () => {
         { version: { version_build_status: 'BUILD_FAILED' } },
         findings(failedVersionWithoutRelease),
         {
+          // The release of version 12, whose id only begins like that of version 1.
           found: [{ task: { business_key: 'LOCK_RELEASE:12:BUILD_FAILED' } }],
           notFound: [{ task: { business_key: 'LOCK_RELEASE:1:COMPENSATION_RELEASE' } }],
         },
@@ -752,6 +798,7 @@ describe('inspection: a run', () => {
           stage: 'account-shard',
           task_data: JSON.stringify({ platformAccountScopes: [{ platformStationId }] }),
         }) satisfies Columns<typeof Tasks>;
+      // The account's totals are 0, although it has a bill.
       await expectFound(store, { ownAccount: {}, ownBill: {} }, findings(platformAccountTotals), {
         found: [
           { task: {} },
@@ -884,6 +931,8 @@ describe('inspection: a run', () => {
     });
 
     it('INV-1 DIF-9 SUMMARY_TOTALS: each status and rent is compared with its own column, in its own company and month', async () => {
+      // Ten differences: 1 MATCHED, 2 MISMATCHED, 3 PARTNER_ONLY and 4 PLATFORM_ONLY. A finding's id is
+      // `company/month`.
       const statuses = ['MATCHED', 'MISMATCHED', 'PARTNER_ONLY', 'PLATFORM_ONLY'].flatMap((status, index) =>
         Array<string>(index + 1).fill(status),
       );
@@ -939,6 +988,9 @@ describe('inspection: a run', () => {
       );
     });
 
+    /**
+     * A CURRENT row that lacks only its snapshot. Task 1 stands for the task of whichever stage a variant refers to.
+     */
     const PLACED_ROWS = {
       sent: {},
       bill: {},
@@ -946,7 +998,8 @@ describe('inspection: a run', () => {
       task: { task_code: stationTaskCode('1', 'S1'), request_generation: 1 },
       place: { bill_id: 1, diff_id: 1, account_task_id: 1 },
     } satisfies Rows;
-    const at = (name: PlaceName, columns: Rows['place'] = {}, others: Variant = {}): Variant => ({
+    /** The row in this place. A row that has dropped out also needs the step at which it left the funnel. */
+    const rowAt = (name: PlaceName, columns: Rows['place'] = {}, others: Variant = {}): Variant => ({
       ...others,
       place: {
         place: Place[name],
@@ -960,16 +1013,16 @@ describe('inspection: a run', () => {
       const handedOver = { handover: { message_task_id: 1 } } satisfies Variant;
       const requested = { snapshot_task_id: 1, snapshot_generation: 1 } satisfies Columns<typeof Places>;
       const waiting = [
-        at('STATION_PENDING', noBill),
-        at('DIFF_PENDING', {}, handedOver),
-        at('ACCOUNT_PENDING'),
-        at('SNAPSHOT_PENDING', requested),
+        rowAt('STATION_PENDING', noBill),
+        rowAt('DIFF_PENDING', {}, handedOver),
+        rowAt('ACCOUNT_PENDING'),
+        rowAt('SNAPSHOT_PENDING', requested),
       ];
       const failed = [
-        at('STATION_FAILED', noBill),
-        at('DIFF_FAILED', {}, handedOver),
-        at('ACCOUNT_FAILED'),
-        at('SNAPSHOT_FAILED', requested),
+        rowAt('STATION_FAILED', noBill),
+        rowAt('DIFF_FAILED', {}, handedOver),
+        rowAt('ACCOUNT_FAILED'),
+        rowAt('SNAPSHOT_FAILED', requested),
       ];
       await expectFound(store, PLACED_ROWS, findings(placeDoesNotFit), {
         found: [
@@ -981,33 +1034,33 @@ describe('inspection: a run', () => {
           { snapshot: {}, difference: { partner_bill_id: null } },
           ...waiting.map((variant) => ({ ...variant, task: GIVEN_UP })),
           ...failed.map((variant) => ({ ...variant, task: SUCCEEDED })),
-          at('STATION_PENDING'),
-          at('STATION_FAILED'),
-          at('DIFF_PENDING'),
-          at('DIFF_PENDING', noBill, handedOver),
-          at('DIFF_FAILED', noBill, handedOver),
-          at('DIFF_PENDING', {}, { handover: { first_row_no: 2 } }),
-          at('DIFF_PENDING', {}, { handover: { last_row_no: 0 } }),
-          at('STALE', {}, { bill: OTHER.push }),
-          at('SUPERSEDED', { superseded_by_push_id: 1 }, { bill: OTHER.push }),
-          at('SKIPPED', { account_task_id: null }),
-          at('NO_SNAPSHOT', { account_task_id: null }),
-          at('ACCOUNT_PENDING', { diff_id: null }),
-          at('ACCOUNT_PENDING', { account_task_id: 2 }),
-          at('ACCOUNT_FAILED', { account_task_id: 2 }),
+          rowAt('STATION_PENDING'),
+          rowAt('STATION_FAILED'),
+          rowAt('DIFF_PENDING'),
+          rowAt('DIFF_PENDING', noBill, handedOver),
+          rowAt('DIFF_FAILED', noBill, handedOver),
+          rowAt('DIFF_PENDING', {}, { handover: { first_row_no: 2 } }),
+          rowAt('DIFF_PENDING', {}, { handover: { last_row_no: 0 } }),
+          rowAt('STALE', {}, { bill: OTHER.push }),
+          rowAt('SUPERSEDED', { superseded_by_push_id: 1 }, { bill: OTHER.push }),
+          rowAt('SKIPPED', { account_task_id: null }),
+          rowAt('NO_SNAPSHOT', { account_task_id: null }),
+          rowAt('ACCOUNT_PENDING', { diff_id: null }),
+          rowAt('ACCOUNT_PENDING', { account_task_id: 2 }),
+          rowAt('ACCOUNT_FAILED', { account_task_id: 2 }),
           ...[null, 2].map((generation) =>
-            at('SNAPSHOT_PENDING', { ...requested, snapshot_generation: generation }),
+            rowAt('SNAPSHOT_PENDING', { ...requested, snapshot_generation: generation }),
           ),
         ],
         notFound: [
           { snapshot: {} },
           ...waiting,
           ...failed.map((variant) => ({ ...variant, task: GIVEN_UP })),
-          at('DIFF_PENDING', {}, { handover: {} }),
-          at('STALE', { superseded_by_push_id: 2 }, { bill: OTHER.push }),
-          at('STALE', { superseded_by_push_id: 2 }, { bill: { push_row_no: 2 } }),
-          at('CANCELLED', requested),
-          at('LOCKED', {}, { sent: { accepted: 0 } }),
+          rowAt('DIFF_PENDING', {}, { handover: {} }),
+          rowAt('STALE', { superseded_by_push_id: 2 }, { bill: OTHER.push }),
+          rowAt('STALE', { superseded_by_push_id: 2 }, { bill: { push_row_no: 2 } }),
+          rowAt('CANCELLED', requested),
+          rowAt('LOCKED', {}, { sent: { accepted: 0 } }),
         ],
       });
     });
@@ -1016,6 +1069,7 @@ describe('inspection: a run', () => {
       const compared = ['PAYMENT_DISABLED', 'ACCOUNT_PENDING', 'ACCOUNT_FAILED'] as const;
       const refreshed = ['SKIPPED', 'SNAPSHOT_PENDING', 'SNAPSHOT_FAILED', 'NO_SNAPSHOT', 'CURRENT'] as const;
       const replaced = ['STALE', 'SUPERSEDED'] as const;
+      /** Cases in which each variant is reported with this text, or not at all (null). */
       const fault = (text: string | null, ...variants: Variant[]) =>
         variants.map((variant) => [variant, text === null ? [] : [text]] as const);
       const faults = async (db: Sql) =>
@@ -1023,41 +1077,50 @@ describe('inspection: a run', () => {
       await expectCases(store, PLACED_ROWS, faults, [
         ...fault(
           'it is in the ledger, and there is no difference of its bill',
-          ...[...compared, ...refreshed].map((name) => at(name, { diff_id: 2 })),
-          at('SKIPPED', {}, { bill: [] }),
+          ...[...compared, ...refreshed].map((name) => rowAt(name, { diff_id: 2 })),
+          rowAt('SKIPPED', {}, { bill: [] }),
         ),
         ...fault(
           'its account was refreshed or skipped, and no account task is named',
-          ...refreshed.map((name) => at(name, { account_task_id: null })),
+          ...refreshed.map((name) => rowAt(name, { account_task_id: null })),
         ),
         ...fault(
           'it is committed, and there is no bill',
-          at('STALE', { bill_id: 2 }),
-          at('CURRENT', { bill_id: 2 }),
+          rowAt('STALE', { bill_id: 2 }),
+          rowAt('CURRENT', { bill_id: 2 }),
         ),
         ...fault(
           'it was overtaken, and the bill is its own',
-          ...replaced.map((name) => at(name, { superseded_by_push_id: 2 })),
+          ...replaced.map((name) => rowAt(name, { superseded_by_push_id: 2 })),
         ),
         ...fault(
           'its bill was not handed over',
-          at('DIFF_FAILED', {}, { handover: { message_task_id: 1, first_row_no: 2 } }),
-          at('DIFF_PENDING', {}, { handover: { station_task_id: 2 } }),
+          rowAt('DIFF_FAILED', {}, { handover: { message_task_id: 1, first_row_no: 2 } }),
+          rowAt('DIFF_PENDING', {}, { handover: { station_task_id: 2 } }),
         ),
         ...fault(
           'it waits for its difference, and no message is on its way',
-          at('DIFF_PENDING', {}, { handover: { message_task_id: 2 } }),
+          rowAt('DIFF_PENDING', {}, { handover: { message_task_id: 2 } }),
         ),
-        ...fault('its snapshot task failed, and has ended', at('SNAPSHOT_FAILED', { snapshot_task_id: 2 })),
+        ...fault(
+          'its snapshot task failed, and has ended',
+          rowAt('SNAPSHOT_FAILED', { snapshot_task_id: 2 }),
+        ),
         ...fault('there is no such pushed row', { sent: OTHER.push }, { sent: { row_no: 2 } }),
-        ...fault('where it left the funnel does not fit the place', at('SKIPPED', { left_at: null })),
-        ...fault(null, at('INVALID', {}, { sent: { accepted: 0 } }), at('SKIPPED'), at('NO_SNAPSHOT')),
+        ...fault('where it left the funnel does not fit the place', rowAt('SKIPPED', { left_at: null })),
+        ...fault(
+          null,
+          rowAt('INVALID', {}, { sent: { accepted: 0 } }),
+          rowAt('SKIPPED'),
+          rowAt('NO_SNAPSHOT'),
+        ),
       ]);
     });
 
     describe('the stored details', () => {
       const billYearMonth = '2026-10';
       const partner = { partner_org_id: 2 } satisfies Columns<typeof PartnerBills>;
+      /** Defines a test: with only these rows, the rule gives exactly these findings. */
       const itStores = (
         rule: InvariantRule,
         rows: Variant,
@@ -1104,6 +1167,7 @@ describe('inspection: a run', () => {
       itStores(
         guardWithoutStation,
         { guard: [5, 2].map((id) => ({ partner_org_id: id, platform_station_id: 3, fence: 4 })) },
+        // The id of a guard is `kind:partner:platform station:station number`.
         ['STATION_GUARD', '1:2:3:S1', { ...guard, kind: 1, partnerOrgId: '2' }],
         ['STATION_GUARD', '1:5:3:S1', { ...guard, kind: 1, partnerOrgId: '5' }],
       );
@@ -1119,6 +1183,7 @@ describe('inspection: a run', () => {
       const bills = [amounts, { ...amounts, id: 2, ...OTHER.month, del_flag: 1 }] satisfies Columns<
         typeof PartnerBills
       >[];
+      // The account has totals of 0. Its one bill that is not deleted has the amounts 11 to 16.
       const totals = {
         partnerOrgId: '2',
         billCount: 0,
@@ -1267,10 +1332,12 @@ describe('inspection: a run', () => {
             { ...place, row_no: 2 },
           ],
         },
+        // The id of a pushed row is `push/row number`.
         ['PUSHED_ROW', '1/2', misplaced],
         ['PUSHED_ROW', '2/1', misplaced],
       );
 
+      // No summary is stored, so the counts and sums of all six differences are missing.
       const statuses = ['MISMATCHED', 'PARTNER_ONLY', 'PARTNER_ONLY', 'MATCHED', 'MATCHED', 'MATCHED'];
       itStores(
         summaryTotals,
@@ -1321,6 +1388,8 @@ describe('inspection: a run', () => {
     it('INV-1 each rule limits its statement by the columns from which its ranges were taken', async () => {
       for (const rule of rules) {
         let key: string[] = [];
+        // A fake database. A rule first asks where its range ends (`maybeOne`), which shows the table and columns of
+        // its key. The query for findings (`many`) must then use the same ones.
         const reader = {
           maybeOne: async (text: string) => {
             const [, columns, table] = /SELECT (.*) FROM (\w+)/.exec(text)!;
@@ -1338,6 +1407,7 @@ describe('inspection: a run', () => {
     });
 
     it('INV-1 the findings of all ranges are counted, and the first 200 are kept', async () => {
+      // Each of the three locks is a range. Two ranges report 500 findings each, and return 150 of them.
       const many = Array.from({ length: 150 }, () => ({ targetId: '1', total: 500 }));
       let ranges = 0;
       await expectCases(

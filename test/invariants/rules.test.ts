@@ -2,6 +2,12 @@
  * Each rule of the inspection finds its kind of error, in a database with data from real pushes. The wrong row is
  * written in a transaction that is rolled back, and all rules run within it. So a test also shows which rules do not
  * report the error.
+ *
+ * A "plant" is a function that writes the wrong rows; `foundAfter` runs it. A plant stores the ids that it creates in
+ * variables of its test, such as `lockId`, so each call of `foundAfter` changes them.
+ *
+ * Most tests damage the rows of one pushed bill (`bill`). It is not verified, and is worth 110.00: a rent of 120.00
+ * minus a deduction of 10.00. Numbers such as 77, 7.77 and 999 are arbitrary wrong values.
  */
 import { expect } from 'chai';
 import type { FindingReference } from '../../src/domain/inspection.ts';
@@ -50,12 +56,13 @@ import {
 import { changeTasks, removeTasks } from '../support/tasks.ts';
 import { assertNoFindings } from '../support/verify.ts';
 
-const b = alias(PartnerBill, 'b');
-const d = alias(IncomeDifference, 'd');
-const s = alias(BillSnapshot, 's');
-const w = alias(PushedRowPlace, 'w');
+const bills = alias(PartnerBill, 'b');
+const differences = alias(IncomeDifference, 'd');
+const snapshots = alias(BillSnapshot, 's');
+const places = alias(PushedRowPlace, 'w');
 
 const MONTHS = ['2026-01', '2026-02'];
+/** The tables that store a bill's payment status, paid amount and payable amount (its projection). */
 const PROJECTED = [PartnerBills, PlatformBills, Differences];
 
 const OF_DIFFERENCE: FindingReference[] = ['partnerOrgId', 'platformStationId', 'billYearMonth'];
@@ -75,10 +82,11 @@ const REFERENCES: Readonly<Record<string, FindingReference[]>> = {
   COVERAGE_CONSERVED: ['pushId', 'partnerStationNo', 'billYearMonth'],
 };
 
+/** The rules that need all data, and therefore do not run in the daytime. */
 const AT_NIGHT = new Set(rules.flatMap(({ code, onlyAtNight }) => (onlyAtNight ? [code] : [])));
 
 /** A bill that has passed all stages, with the rows that they wrote for it. */
-interface Travelled {
+interface ProcessedBill {
   readonly pushId: string;
   readonly rowNo: number;
   readonly billId: string;
@@ -97,7 +105,7 @@ describe('inspection: each rule', () => {
   let system: TestSystem;
   let roofs: Roofs;
   let pushId: string;
-  let bill: Travelled;
+  let bill: ProcessedBill;
   /** All test data was written after this time, so it counts as changed. */
   let startedAt: string;
 
@@ -117,17 +125,17 @@ describe('inspection: each rule', () => {
     pushId = replies[0]!.body.pushId;
     await untilDone(system.url, roofs.partner.key, pushId);
     await untilDone(system.url, disabled.partner.key, replies[1]!.body.pushId);
-    bill = await system.store.one<Travelled>(
-      `SELECT ${pick(w, 'pushId', 'rowNo', 'billId')}, ${b.customerAccountId} accountId, ${pick(w, 'diffId')},
-              ${pick(d, 'platformBillId', 'platformAccountId')}, ${s.id} snapshotId,
-              ${pick(d, 'partnerOrgId')}, ${d.stationId} platformStationId, ${d.shareMonth} month,
-              ${pick(w, 'accountTaskId')}
-         FROM ${w} JOIN ${b} ON ${b.id} = ${w.billId}
-         JOIN ${d} ON ${d.id} = ${w.diffId}
-         JOIN ${s}
-           ON ${s.partnerOrgId} = ${d.partnerOrgId} AND ${s.platformStationId} = ${d.stationId}
-          AND ${s.billYearMonth} = ${d.shareMonth}
-        WHERE ${w.pushId} = ? ORDER BY ${w.rowNo} LIMIT 1`,
+    bill = await system.store.one<ProcessedBill>(
+      `SELECT ${pick(places, 'pushId', 'rowNo', 'billId')}, ${bills.customerAccountId} accountId, ${pick(places, 'diffId')},
+              ${pick(differences, 'platformBillId', 'platformAccountId')}, ${snapshots.id} snapshotId,
+              ${pick(differences, 'partnerOrgId')}, ${differences.stationId} platformStationId, ${differences.shareMonth} month,
+              ${pick(places, 'accountTaskId')}
+         FROM ${places} JOIN ${bills} ON ${bills.id} = ${places.billId}
+         JOIN ${differences} ON ${differences.id} = ${places.diffId}
+         JOIN ${snapshots}
+           ON ${snapshots.partnerOrgId} = ${differences.partnerOrgId} AND ${snapshots.platformStationId} = ${differences.stationId}
+          AND ${snapshots.billYearMonth} = ${differences.shareMonth}
+        WHERE ${places.pushId} = ? ORDER BY ${places.rowNo} LIMIT 1`,
       [pushId],
     );
   });
@@ -150,6 +158,7 @@ describe('inspection: each rule', () => {
         for (const { code, findings } of results.filter(({ code }) => code in REFERENCES))
           for (const { detail } of findings) expect(detail, code).to.include.keys(REFERENCES[code]!);
         found = textsOf(results);
+        // Only a rule whose last result was OK limits itself to the changes.
         const outcomes = new Map(rules.map(({ code }) => [code, 'OK' as const]));
         const changes = { changes: await readChanges(tx, startedAt), outcomes };
         foundByDay = textsOf(await runRules(tx, rules, { changes }));
@@ -174,7 +183,11 @@ describe('inspection: each rule', () => {
   ) => changeRow(tx, table, { id } as Columns<Table>, columns);
   const changePlace = (tx: Transaction, columns: Columns<typeof Places>) =>
     changeRow(tx, Places, { push_id: bill.pushId, row_no: bill.rowNo }, columns);
-  const project = async (tx: Transaction, columns: Columns<typeof PartnerBills | typeof Snapshots>) => {
+  /** Writes the same payment values to both bills, the difference, the snapshot and the totals of both accounts. */
+  const writeProjection = async (
+    tx: Transaction,
+    columns: Columns<typeof PartnerBills | typeof Snapshots>,
+  ) => {
     const ids = [bill.billId, bill.platformBillId, bill.diffId];
     for (const [index, table] of PROJECTED.entries()) await change(tx, table, ids[index]!, columns);
     await change(tx, Snapshots, bill.snapshotId, columns);
@@ -209,13 +222,14 @@ describe('inspection: each rule', () => {
       ...columns,
     });
   /** Creates a bill lock together with its submit, which is still being built. */
-  const lockIt = (tx: Transaction, columns: Columns<typeof Locks> = {}) =>
+  const lockBill = (tx: Transaction, columns: Columns<typeof Locks> = {}) =>
     makeBillLock(
       tx,
       { platformStationId: bill.platformStationId, month: bill.month, partnerOrgId: bill.partnerOrgId },
       columns,
     );
-  const phaseTask = (
+  /** Creates the task for a phase of a submit. With `retry_count: 3` it has used all its attempts. */
+  const makePhaseTask = (
     tx: Transaction,
     versionId: string,
     phase: string,
@@ -234,7 +248,8 @@ describe('inspection: each rule', () => {
         WHERE ${Locks.id} = ?`,
       [lockId],
     );
-  const releaseOf = (
+  /** Creates the task that releases a version's locks. It has three attempts too. */
+  const makeReleaseTask = (
     tx: Transaction,
     versionId: string,
     reason: string,
@@ -252,7 +267,7 @@ describe('inspection: each rule', () => {
 
   describe('locks and submits', () => {
     it('INV-1 the lock of a submit that is running causes no finding', async () => {
-      expect(await foundAfter((tx) => lockIt(tx))).to.deep.equal([]);
+      expect(await foundAfter((tx) => lockBill(tx))).to.deep.equal([]);
     });
 
     for (const column of [
@@ -264,7 +279,7 @@ describe('inspection: each rule', () => {
       it(`INV-1 LCK-14 LOCK_WITHOUT_SUBMIT: a lock whose ${column} matches no submit is found`, async () => {
         let lockId = '';
         const found = await foundAfter(async (tx) => {
-          lockId = await lockIt(tx);
+          lockId = await lockBill(tx);
           await change(tx, Locks, lockId, { [column]: 77 });
         });
         expect(found).to.deep.equal([`LOCK_WITHOUT_SUBMIT ${lockId}`]);
@@ -274,10 +289,10 @@ describe('inspection: each rule', () => {
     it('INV-1 LOCK_WITHOUT_SUBMIT: a lock of a failed submit is found if no release is waiting or running', async () => {
       let lockId = '';
       const plant = (release: Columns<typeof Tasks>) => async (tx: Transaction) => {
-        lockId = await lockIt(tx);
+        lockId = await lockBill(tx);
         const { versionId } = await submitOf(tx, lockId);
         await change(tx, Versions, versionId, { version_build_status: 'BUILD_FAILED' });
-        await releaseOf(tx, versionId, 'BUILD_FAILED', release);
+        await makeReleaseTask(tx, versionId, 'BUILD_FAILED', release);
       };
       expect(await foundAfter(plant({ status: TaskStatus.PENDING })), 'waiting').to.deep.equal([]);
       expect(
@@ -296,11 +311,12 @@ describe('inspection: each rule', () => {
       it(`INV-1 LOCK_WITHOUT_SUBMIT: a lock is also found during the day, if only the ${changed} of its submit has changed`, async () => {
         let lockId = '';
         const found = await foundAfter(async (tx) => {
+          // All parts but one get an old time, so that they do not count as changed.
           const timeOf = (part: string) =>
             part === changed
               ? {}
               : ({ update_time: '2020-01-01 00:00:00.000' } satisfies Columns<typeof Tasks>);
-          lockId = await lockIt(tx);
+          lockId = await lockBill(tx);
           const { versionId, orderId } = await submitOf(tx, lockId);
           await change(tx, Orders, orderId, { order_status: 'OPEN', ...timeOf('order') });
           await change(tx, Versions, versionId, {
@@ -319,7 +335,8 @@ describe('inspection: each rule', () => {
             retry_count: 3,
             ...timeOf('release'),
           } satisfies Columns<typeof Tasks>;
-          await releaseOf(tx, versionId, 'BUILD_FAILED', failed);
+          await makeReleaseTask(tx, versionId, 'BUILD_FAILED', failed);
+          // The station must not count as changed either. Its guard records when it was last locked.
           await tx.change(`UPDATE ${Guards} SET ${Guards.lastPeriod} = 0`);
         });
         expect(found).to.deep.equal([`LOCK_WITHOUT_SUBMIT ${lockId}`]);
@@ -329,7 +346,7 @@ describe('inspection: each rule', () => {
     it('INV-1 LOCK_WITHOUT_SUBMIT: a lock of an earlier version is valid while a new version takes over its locks, and not afterwards', async () => {
       let lockId = '';
       const plant = (batchStatus: string) => async (tx: Transaction) => {
-        lockId = await lockIt(tx, { lock_status: 'ACTIVE' });
+        lockId = await lockBill(tx, { lock_status: 'ACTIVE' });
         const { versionId, orderId } = await submitOf(tx, lockId);
         await change(tx, Versions, versionId, { version_build_status: 'PUBLISHED' });
         const later = await insertNumberedRow(tx, Versions, {
@@ -347,7 +364,7 @@ describe('inspection: each rule', () => {
           batch_phase: 'LOCK_ACTIVATE',
           batch_status: batchStatus,
         });
-        await phaseTask(tx, later, 'LOCK_ACTIVATE');
+        await makePhaseTask(tx, later, 'LOCK_ACTIVATE');
       };
       expect(await foundAfter(plant('RUNNING'))).to.deep.equal([]);
       expect(await foundAfter(plant('DONE'))).to.deep.equal([`LOCK_WITHOUT_SUBMIT ${lockId}`]);
@@ -356,7 +373,7 @@ describe('inspection: each rule', () => {
     it('INV-1 LOCK_WITHOUT_SUBMIT: a lock of a void order is found', async () => {
       let lockId = '';
       const found = await foundAfter(async (tx) => {
-        lockId = await lockIt(tx, { lock_status: 'ACTIVE' });
+        lockId = await lockBill(tx, { lock_status: 'ACTIVE' });
         const { versionId, orderId } = await submitOf(tx, lockId);
         await change(tx, Versions, versionId, { version_build_status: 'PUBLISHED' });
         await change(tx, Orders, orderId, { current_publish_version: '1', order_status: 'VOID' });
@@ -367,7 +384,7 @@ describe('inspection: each rule', () => {
     it('INV-1 LOCK_WITHOUT_SUBMIT: a lock of a deleted order is found', async () => {
       let lockId = '';
       const found = await foundAfter(async (tx) => {
-        lockId = await lockIt(tx);
+        lockId = await lockBill(tx);
         await change(tx, Orders, (await submitOf(tx, lockId)).orderId, { deleted: 1 });
       });
       expect(found).to.deep.equal([`LOCK_WITHOUT_SUBMIT ${lockId}`]);
@@ -375,9 +392,9 @@ describe('inspection: each rule', () => {
 
     it('INV-1 LOCK_WITHOUT_SUBMIT: a lock of a version that is BUILT and not yet published is valid', async () => {
       const found = await foundAfter(async (tx) => {
-        const { versionId } = await submitOf(tx, await lockIt(tx));
+        const { versionId } = await submitOf(tx, await lockBill(tx));
         await change(tx, Versions, versionId, { version_build_status: 'BUILT' });
-        await phaseTask(tx, versionId, 'PUBLISH');
+        await makePhaseTask(tx, versionId, 'PUBLISH');
       });
       expect(found).to.deep.equal([]);
     });
@@ -386,11 +403,12 @@ describe('inspection: each rule', () => {
       it(`INV-1 FAILED_VERSION_WITHOUT_RELEASE: a version that is ${status} is found if it has no release`, async () => {
         let version = '';
         const plant = (withRelease: boolean) => async (tx: Transaction) => {
-          const lockId = await lockIt(tx);
+          const lockId = await lockBill(tx);
           version = (await submitOf(tx, lockId)).versionId;
           await change(tx, Locks, lockId, { lock_status: 'RELEASED' });
           await change(tx, Versions, version, { version_build_status: status });
-          if (withRelease) await releaseOf(tx, version, 'SUBMIT_CANCEL', { status: TaskStatus.SUCCESS });
+          if (withRelease)
+            await makeReleaseTask(tx, version, 'SUBMIT_CANCEL', { status: TaskStatus.SUCCESS });
         };
         expect(await foundAfter(plant(false))).to.deep.equal([`FAILED_VERSION_WITHOUT_RELEASE ${version}`]);
         expect(await foundAfter(plant(true))).to.deep.equal([]);
@@ -406,26 +424,26 @@ describe('inspection: each rule', () => {
         const plant =
           (task: Columns<typeof Tasks> | null, status: string = versionStatus) =>
           async (tx: Transaction) => {
-            const lockId = await lockIt(tx);
+            const lockId = await lockBill(tx);
             versionId = (await submitOf(tx, lockId)).versionId;
             await change(tx, Versions, versionId, { version_build_status: status });
             await removeTasks(tx, { taskCode: sql`LIKE CONCAT('RIPPS:', ${versionId}, ':%')` });
-            if (task !== null) await phaseTask(tx, versionId, phase, task);
+            if (task !== null) await makePhaseTask(tx, versionId, phase, task);
           };
-        const missed = () => [`SUBMIT_WITHOUT_TASK ${versionId}`];
-        expect(await foundAfter(plant(null))).to.deep.equal(missed());
+        const expectedFindings = () => [`SUBMIT_WITHOUT_TASK ${versionId}`];
+        expect(await foundAfter(plant(null))).to.deep.equal(expectedFindings());
         for (const ended of [
           { status: TaskStatus.SUCCESS },
           { status: TaskStatus.CANCELLED },
           { status: TaskStatus.FAILED, retry_count: 3 },
         ] satisfies TaskColumns[])
-          expect(await foundAfter(plant(ended)), JSON.stringify(ended)).to.deep.equal(missed());
+          expect(await foundAfter(plant(ended)), JSON.stringify(ended)).to.deep.equal(expectedFindings());
         const other = phase === 'BUILD' ? 'PUBLISH' : 'BUILD';
-        const code = async (tx: Transaction) => {
+        const onlyOtherPhase = async (tx: Transaction) => {
           await plant(null)(tx);
-          await phaseTask(tx, versionId, other);
+          await makePhaseTask(tx, versionId, other);
         };
-        expect(await foundAfter(code), `only ${other}`).to.deep.equal(missed());
+        expect(await foundAfter(onlyOtherPhase), `only ${other}`).to.deep.equal(expectedFindings());
         for (const open of [
           {},
           { activation: Activation.STOPPED },
@@ -433,20 +451,21 @@ describe('inspection: each rule', () => {
           { status: TaskStatus.FAILED, retry_count: 3, manually_due: 1 },
         ] satisfies TaskColumns[])
           expect(await foundAfter(plant(open)), JSON.stringify(open)).to.deep.equal([]);
-        const over = async (tx: Transaction) => {
+        const cancelledSubmit = async (tx: Transaction) => {
           await plant(null, 'CANCELLED')(tx);
-          await releaseOf(tx, versionId, 'SUBMIT_CANCEL');
+          await makeReleaseTask(tx, versionId, 'SUBMIT_CANCEL');
         };
-        expect(await foundAfter(over), 'given up').to.deep.equal([]);
+        expect(await foundAfter(cancelledSubmit), 'given up').to.deep.equal([]);
       });
     }
 
     it('INV-1 SUBMIT_WITHOUT_TASK: a published version with locks to activate or an audit to plan is found if it has no open task; a failed task waits for a person', async () => {
       let versionId = '';
+      // Both arguments are keyed by phase: the status of its submit batch, and the columns of its task (`{}` waits).
       const plant =
         (batches: Record<string, string>, tasks: Record<string, Columns<typeof Tasks>>) =>
         async (tx: Transaction) => {
-          const lockId = await lockIt(tx, { lock_status: 'ACTIVE' });
+          const lockId = await lockBill(tx, { lock_status: 'ACTIVE' });
           const submit = await submitOf(tx, lockId);
           versionId = submit.versionId;
           await change(tx, Versions, versionId, { version_build_status: 'PUBLISHED' });
@@ -460,7 +479,7 @@ describe('inspection: each rule', () => {
             });
           }
           for (const [phase, columns] of Object.entries(tasks))
-            await phaseTask(tx, versionId, phase, columns);
+            await makePhaseTask(tx, versionId, phase, columns);
         };
       const activating = { LOCK_ACTIVATE: 'RUNNING', AUDIT_PLAN: 'INIT' };
       const planning = { LOCK_ACTIVATE: 'DONE', AUDIT_PLAN: 'INIT' };
@@ -487,8 +506,8 @@ describe('inspection: each rule', () => {
     it('INV-1 TWO_LOCKS_FOR_ONE_MONTH: two locks for the same station and month are found, but not if one of them is released', async () => {
       let second = '';
       const plant = (status: string) => async (tx: Transaction) => {
-        await lockIt(tx, { lock_status: status });
-        second = await lockIt(tx, { lock_key: 'another' });
+        await lockBill(tx, { lock_status: status });
+        second = await lockBill(tx, { lock_key: 'another' });
       };
       expect(await foundAfter(plant('ACTIVE'))).to.deep.equal([`TWO_LOCKS_FOR_ONE_MONTH ${second}`]);
       expect(await foundAfter(plant('RELEASED'))).to.deep.equal([]);
@@ -496,8 +515,8 @@ describe('inspection: each rule', () => {
 
     it('INV-1 TWO_LOCKS_FOR_ONE_MONTH: locks of different months or stations cause no finding', async () => {
       const plant = (columns: Columns<typeof Locks>) => async (tx: Transaction) => {
-        await lockIt(tx);
-        await lockIt(tx, { lock_key: 'another', ...columns });
+        await lockBill(tx);
+        await lockBill(tx, { lock_key: 'another', ...columns });
       };
       expect(await foundAfter(plant({ bill_year_month: '2010-01' }))).to.deep.equal([]);
       expect(await foundAfter(plant({ platform_station_id: '77' }))).to.deep.equal([]);
@@ -505,10 +524,10 @@ describe('inspection: each rule', () => {
 
     it('INV-1 LCK-13 PUBLISHED_LOCK_RELEASED: locks of a failed version that were released as failed cause no finding', async () => {
       const found = await foundAfter(async (tx) => {
-        const lockId = await lockIt(tx, { lock_status: 'RELEASED', release_reason: 'BUILD_FAILED' });
+        const lockId = await lockBill(tx, { lock_status: 'RELEASED', release_reason: 'BUILD_FAILED' });
         const { versionId } = await submitOf(tx, lockId);
         await change(tx, Versions, versionId, { version_build_status: 'BUILD_FAILED' });
-        await releaseOf(tx, versionId, 'BUILD_FAILED', { status: TaskStatus.SUCCESS });
+        await makeReleaseTask(tx, versionId, 'BUILD_FAILED', { status: TaskStatus.SUCCESS });
       });
       expect(found).to.deep.equal([]);
     });
@@ -516,19 +535,19 @@ describe('inspection: each rule', () => {
     it('INV-1 LCK-13 PUBLISHED_LOCK_RELEASED: a lock of a published version that was released as failed is found, but not if its order was voided', async () => {
       let lockId = '';
       const plant = (reason: string) => async (tx: Transaction) => {
-        lockId = await lockIt(tx, { lock_status: 'RELEASED', release_reason: reason });
+        lockId = await lockBill(tx, { lock_status: 'RELEASED', release_reason: reason });
         const { versionId, orderId } = await submitOf(tx, lockId);
         await change(tx, Versions, versionId, { version_build_status: 'PUBLISHED' });
         await change(tx, Orders, orderId, { current_publish_version: '1' });
       };
-      const never = [
+      const reasonsOfFailure = [
         'BUILD_FAILED',
         'INVALID_REVISE_SESSION',
         'SUBMIT_CANCEL',
         'REVISE_FAILED',
         'REVIEW_REJECTED',
       ];
-      for (const reason of never)
+      for (const reason of reasonsOfFailure)
         expect(await foundAfter(plant(reason)), reason).to.deep.equal([`PUBLISHED_LOCK_RELEASED ${lockId}`]);
       for (const reason of ['ORDER_VOID', 'PAYMENT_SUCCESS', 'COMPENSATION_RELEASE'])
         expect(await foundAfter(plant(reason)), reason).to.deep.equal([]);
@@ -560,6 +579,7 @@ describe('inspection: each rule', () => {
         }),
         ...columns,
       });
+    /** Each amount: how its properties end in a difference (`partnerRent`), and its column in a bill. */
     const AMOUNTS = [
       ['Settlement', 'settlement_amount'],
       ['Rent', 'rent'],
@@ -573,11 +593,12 @@ describe('inspection: each rule', () => {
       ['platform', PlatformBills],
     ] as const) {
       const billId = () => (side === 'partner' ? bill.billId : bill.platformBillId);
-      for (const [ledger, column] of AMOUNTS) {
-        const amountOf = (part: 'partner' | 'platform' | 'diff') => Differences[`${part}${ledger}`];
+      for (const [suffix, column] of AMOUNTS) {
+        const amountOf = (part: 'partner' | 'platform' | 'diff') => Differences[`${part}${suffix}`];
         it(`INV-1 LEDGER_SIDES: a ${side} bill is found if its ${column} is not that of its difference`, async () => {
           const found = await foundAfter((tx) => change(tx, table, billId(), { [column]: '7.77' }));
           expect(found).to.include(`LEDGER_SIDES ${bill.diffId}`);
+          // The same from the other side: the difference is changed, and stays consistent in itself.
           const other = await foundAfter((tx) =>
             tx.changeExactly(
               1,
@@ -661,20 +682,20 @@ describe('inspection: each rule', () => {
           for (const [index, columns] of messages.entries())
             await platformMessage(tx, { business_key: `platform-entry-${index}`, ...columns }, '2025-11');
         };
-      const ofIt = (found: string[]) => found.filter((one) => one.startsWith('PLATFORM_BILL_GIVEN_UP'));
-      expect(ofIt(await foundAfter(plant({ status: TaskStatus.CANCELLED })))).to.deep.equal([
+      const ofThisRule = (found: string[]) => found.filter((one) => one.startsWith('PLATFORM_BILL_GIVEN_UP'));
+      expect(ofThisRule(await foundAfter(plant({ status: TaskStatus.CANCELLED })))).to.deep.equal([
         `PLATFORM_BILL_GIVEN_UP ${billId}`,
       ]);
       expect(
-        ofIt(await foundAfter(plant({ status: TaskStatus.CANCELLED }, { status: TaskStatus.PENDING }))),
+        ofThisRule(await foundAfter(plant({ status: TaskStatus.CANCELLED }, { status: TaskStatus.PENDING }))),
       ).to.deep.equal([]);
-      expect(ofIt(await foundAfter(plant({ status: TaskStatus.PENDING })))).to.deep.equal([]);
-      expect(ofIt(await foundAfter(plant()))).to.deep.equal([]);
+      expect(ofThisRule(await foundAfter(plant({ status: TaskStatus.PENDING })))).to.deep.equal([]);
+      expect(ofThisRule(await foundAfter(plant()))).to.deep.equal([]);
       const deleted = async (tx: Transaction) => {
         await plant({ status: TaskStatus.CANCELLED })(tx);
         await change(tx, PlatformBills, billId, { del_flag: 1 });
       };
-      expect(ofIt(await foundAfter(deleted))).to.deep.equal([]);
+      expect(ofThisRule(await foundAfter(deleted))).to.deep.equal([]);
     });
 
     it('INV-1 DIF-15 DIFFERENCE_WITHOUT_TASK: a difference is found if its bill names no account task, or a missing one', async () => {
@@ -764,6 +785,7 @@ describe('inspection: each rule', () => {
             [bill.month],
           ),
         );
+        // The id of a summary is `project company/month`.
         expect(off, name).to.deep.equal([`SUMMARY_TOTALS 1/${bill.month}`]);
       }
       const gone = await foundAfter((tx) =>
@@ -795,7 +817,7 @@ describe('inspection: each rule', () => {
         (columns: Columns<typeof PartnerBills>, paid: readonly string[]) => async (tx: Transaction) => {
           await verify(tx);
           for (const amount of paid) await pay(tx, amount);
-          await project(tx, columns);
+          await writeProjection(tx, columns);
         };
       expect(await foundAfter(plant(PAYABLE, []))).to.deep.equal([]);
       expect(await foundAfter(plant(IN_PART, ['50.00']))).to.deep.equal([]);
@@ -807,7 +829,7 @@ describe('inspection: each rule', () => {
       const plant = (columns: Columns<typeof PartnerBills>) => async (tx: Transaction) => {
         await verify(tx);
         await pay(tx, '50.00');
-        await project(tx, columns);
+        await writeProjection(tx, columns);
       };
       for (const columns of [
         PAYABLE,
@@ -819,13 +841,14 @@ describe('inspection: each rule', () => {
     });
 
     it('INV-1 ACC-8 PROJECTION_NOT_FACTS: a payable bill without a verification is found', async () => {
-      expect(await foundAfter((tx) => project(tx, PAYABLE))).to.deep.equal([
+      expect(await foundAfter((tx) => writeProjection(tx, PAYABLE))).to.deep.equal([
         `PROJECTION_NOT_FACTS ${bill.diffId}`,
       ]);
     });
 
     it('INV-1 ACC-8 PROJECTION_NOT_FACTS: amounts can be outdated while a refresh of the difference or of the partner is open', async () => {
       const plant = (task: Columns<typeof Tasks>) => async (tx: Transaction) => {
+        // After the verification, the stored status NOT_VERIFIED is outdated.
         await verify(tx);
         await makeTask(tx, { business_key: 'refresh', ...task });
       };
@@ -876,11 +899,11 @@ describe('inspection: each rule', () => {
         (await foundAfter(plant)).filter((one) => one.startsWith('PRE_RENT_NOT_CHECKED'));
       const payable = (result: string | null) => async (tx: Transaction) => {
         await verify(tx);
-        await project(tx, PAYABLE);
+        await writeProjection(tx, PAYABLE);
         await checked(tx, result);
       };
       const reserved = (result: string | null) => async (tx: Transaction) => {
-        await lockIt(tx, { partner_bill_id: bill.billId });
+        await lockBill(tx, { partner_bill_id: bill.billId });
         await checked(tx, result);
       };
       const finding = [`PRE_RENT_NOT_CHECKED ${bill.diffId}`];
@@ -900,7 +923,7 @@ describe('inspection: each rule', () => {
       const plant = (paid: string) => async (tx: Transaction) => {
         await verify(tx);
         await pay(tx, paid);
-        await project(tx, { payment_status: 'PAID', paid_amount: paid, current_payable: '0.00' });
+        await writeProjection(tx, { payment_status: 'PAID', paid_amount: paid, current_payable: '0.00' });
       };
       expect(await foundAfter(plant('110.01'))).to.deep.equal([`OVERPAID ${bill.billId}`]);
       expect(await foundAfter(plant('110.00'))).to.deep.equal([]);
@@ -908,6 +931,7 @@ describe('inspection: each rule', () => {
 
     it('INV-1 DEC-4 OVERPAID: frozen amounts are not payable, and reversed payments do not count as paid', async () => {
       const plant = (payments: readonly string[]) => async (tx: Transaction) => {
+        // The bill is now worth 100.00.
         await change(tx, PartnerBills, bill.billId, { freeze_amount: '10.00' });
         for (const [index, amount] of payments.entries()) await pay(tx, amount, `event-${index}`);
       };
@@ -1011,6 +1035,7 @@ describe('inspection: each rule', () => {
       expect(await foundAfter(plant('5 SECOND'))).to.deep.equal([]);
     });
 
+    // A task without a push has the push id '0'.
     for (const push of ['0', 'its own']) {
       it(`INV-1 RUNNING_WITHOUT_SLOT: a running task is found if no slot has its fence (push ${push})`, async () => {
         const found = await foundAfter((tx) =>
@@ -1041,6 +1066,7 @@ describe('inspection: each rule', () => {
           partner_station_no: '',
         });
       });
+      // The id of a guard is `kind:partner:platform station:station number`.
       expect(found).to.deep.equal([
         `GUARD_WITHOUT_STATION 1:${bill.partnerOrgId}:0:nobody`,
         'GUARD_WITHOUT_STATION 2:0:424242:',
@@ -1049,6 +1075,8 @@ describe('inspection: each rule', () => {
   });
 
   describe('coverage', () => {
+    // Changes to the place of the bill, which is CURRENT. "Without work" means that no unfinished task exists for it.
+    // `left_at` is the step of the funnel at which a row dropped out.
     const misfits: readonly [what: string, columns: Columns<typeof Places>][] = [
       ['INVALID though it was accepted', { place: Place.INVALID, left_at: funnelStageNumber('valid') }],
       ['CURRENT and marked as lost', { left_at: funnelStageNumber('committed') }],

@@ -47,6 +47,7 @@ describe('inspection: rooftally verify', () => {
 
   it('INV-1 the exit code is 1 if a rule has findings; the output shows the finding, why it matters and what to do', async () => {
     const lock = { platformStationId: '5', month: '2026-01' };
+    // A lock of an order that does not exist. It is found by LOCK_WITHOUT_SUBMIT, which is `rules[0]`.
     const lockId = await makeBillLock(testStore.store, lock, { payment_order_id: '404' });
     const { code, output } = await verify(testStore.databaseUrl);
     expect(code).to.equal(1);
@@ -58,10 +59,10 @@ describe('inspection: rooftally verify', () => {
     );
     const json = await verify(testStore.databaseUrl, '--json');
     expect(json.code).to.equal(1);
-    const told = JSON.parse(json.output) as { verdict: string; results: RuleResult[] };
-    expect(told.verdict).to.equal('NOT_VERIFIED');
+    const report = JSON.parse(json.output) as { verdict: string; results: RuleResult[] };
+    expect(report.verdict).to.equal('NOT_VERIFIED');
     expect(
-      told.results.filter(({ outcome }) => outcome !== 'OK').map(({ code: rule }) => rule),
+      report.results.filter(({ outcome }) => outcome !== 'OK').map(({ code: rule }) => rule),
     ).to.deep.equal(['LOCK_WITHOUT_SUBMIT']);
     await testStore.store.change(`DELETE FROM ${Locks}`);
   });

@@ -1,6 +1,12 @@
 /**
  * The format, signature, limits and responses of each receiver, tested with servers that check messages like the real
  * ones (MSG-2).
+ *
+ * DingTalk, WeCom and Feishu are chat services; `json` is a plain webhook for programs. A delivery ends as `delivered`,
+ * `refused` (it has not arrived), `limited` (rate limit) or `unclear` (it may have arrived).
+ *
+ * The third argument of `composeMessage` is how many pushes or checks it names. A "check" is a rule of the inspection;
+ * `found` counts its findings, and `fresh` the new ones.
  */
 
 import { mock } from 'node:test';
@@ -62,6 +68,7 @@ describe('messages: formats', () => {
         const { webhook, received } = await start(kind);
         expect((await deliverTest(webhook, ZH)).outcome).to.equal('delivered');
         expect(received[0]!.text).to.include('Rooftally');
+        // WeCom has no signatures.
         if (webhook.secret === null) return;
         const secret = `${webhook.secret.slice(0, -2)}AA`;
         const result = await deliverTest({ ...webhook, secret }, ZH);
@@ -78,6 +85,7 @@ describe('messages: formats', () => {
         );
         const { outcome, answer } = await deliver(webhook, batchOf(...pushes), ZH);
         expect(outcome, answer).to.equal('delivered');
+        // 500 pushes, with 500 × 12 exceptions and 500 × 9,876.50 yuan; "and 49x more pushes".
         expect(received[0]!.text)
           .to.include('500 次推送有异常')
           .and.to.include('共 6,000 条账单异常，涉及租金 4,938,250.00 元。')
@@ -87,7 +95,7 @@ describe('messages: formats', () => {
   }
 
   it('MSG-2 MSG-1 refusals in a response with status 200, rate limits and unclear responses are distinguished', async () => {
-    const cases: [WebhookKind, number, object | string, string][] = [
+    const cases: [kind: WebhookKind, status: number, content: object | string, outcome: string][] = [
       ['dingtalk', 200, { errcode: 310000, errmsg: 'keywords not in content' }, 'refused'],
       ['dingtalk', 200, { errcode: -1, errmsg: 'busy' }, 'refused'],
       ['dingtalk', 200, { errcode: 130101, errmsg: 'send too fast' }, 'limited'],
@@ -154,6 +162,7 @@ describe('messages: formats', () => {
   it('MSG-2 if there are many pushes or checks, a message names some and counts the others', () => {
     const pushes = Array.from({ length: 5 }, (_, at) => pushNews({ pushId: String(at + 1) }));
     const ofPushes = composeMessage(pushes, EN, 3).lines.map(({ text }) => text);
+    // 5 × 12 bills, and 5 × 9,876.50 yuan.
     expect(ofPushes[0]).to.equal('60 bills have exceptions in total, 49,382.50 yuan of rent.');
     expect(ofPushes.slice(1)).to.have.length(4);
     expect(ofPushes.at(-1)).to.equal('and 2 more pushes');
@@ -170,6 +179,7 @@ describe('messages: formats', () => {
     expect(lines[1]!.text).to.equal(`${'名'.repeat(39)}…, push 11: 13 of 1,200 bills`);
     expect(lines.at(-1)!.text).to.equal('and 2 more pushes');
     const { webhook, received } = await start('wecom');
+    // With such long links, ten pushes exceed the 4,096 bytes that WeCom allows.
     await deliver(webhook, batchOf(...pushes), { ...ZH, publicUrl: `https://${'a'.repeat(200)}.example` });
     expect(Buffer.byteLength(JSON.stringify(received[0]!.body))).to.be.within(3_600, 4_096);
     expect([FORMATS.dingtalk.bytesMax, FORMATS.feishu.bytesMax]).to.deep.equal([20_000, 20_000]);
@@ -199,6 +209,7 @@ describe('messages: formats', () => {
     const allChecks = rules.map(({ code }) => ({ code, found: 1, fresh: 1, broken: false }));
     for (const wording of [ZH, EN]) {
       const { lines } = composeMessage([{ kind: 'FINDINGS', rules: allChecks }], wording, allChecks.length);
+      // A line begins with its rule's name. Each rule must have its own, which is not just its code.
       const named = lines.slice(0, allChecks.length).map(({ text }) => text.split(/[:：]/)[0]);
       expect(new Set(named)).to.have.property('size', rules.length);
       expect(named.filter((name) => !name || rules.some(({ code }) => code === name))).to.deep.equal([]);
@@ -219,6 +230,7 @@ describe('messages: formats', () => {
       ),
       ZH,
     );
+    // The title; "Overpaid bills: 3 (3 new)", the latest count with 2 + 1 new ones; "Stuck tasks: this check failed".
     expect(received[0]!.text.split('\n').slice(0, 3)).to.deep.equal([
       'Rooftally：巡检有新发现',
       '账单多付：3 处（新增 3 处）',

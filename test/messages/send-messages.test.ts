@@ -1,6 +1,14 @@
 /**
  * Messages are stored in the same transaction as their event, sent outside of any transaction, and never lost
  * (MSG-1).
+ *
+ * Each test starts without messages, and with two local HTTP receivers, `finance` and `operations`. A receiver accepts
+ * messages unless it has a `customHandler`. Chat services refuse with HTTP 200 and an error code in the body.
+ *
+ * - A row of `Messages` is one piece of news for one webhook. The rows that are sent as one message are a batch.
+ * - A turn is one attempt to send a batch. `WebhookTurns` has each webhook's attempts and the time of the next one.
+ * - A batch that was refused three times is set aside if other messages wait. It is due again at `againTime`: after 10
+ *   minutes, doubled each time up to an hour. The column `refusals` counts how often it was set aside.
  */
 
 import { mock } from 'node:test';
@@ -73,16 +81,18 @@ describe('messages: sending', () => {
   const webhooks = () => [finance.webhook, operations.webhook];
   const jobOf = (receivers = webhooks()): BackgroundJob =>
     sendMessages({ webhooks: receivers, wording: WORDING, intervalMs: 60_000 });
+  /** Makes one attempt for each webhook that is due, and waits for the results. */
   async function send(job = jobOf()): Promise<void> {
     await job.runOnce(testEngine.engine);
     await job.settled();
   }
   /** After each attempt, a webhook gets nothing for some time. This ends that time for all webhooks. */
   const endWebhookPauses = () => store.change(`UPDATE ${WebhookTurns} SET ${WebhookTurns.nextTime} = NOW(3)`);
+  /** Pairs of a webhook and the number of its unsent rows. */
   const waiting = async () =>
     (await listWaitingMessages(store)).map(({ webhook, waiting: n }) => [webhook, Number(n)]);
 
-  /** A push whose rows are in these places, as the stages leave it. */
+  /** A push whose rows are in these places, as the stages leave it. Each row has a rent of 100.00. */
   async function makeEndedPush(places: readonly number[]): Promise<string> {
     const { partnerOrgId } = await makePartner(store, { name: 'Qinggeng' });
     const pushId = await insertNumberedRow(store, Pushes, {
@@ -102,6 +112,7 @@ describe('messages: sending', () => {
   }
   const reopen = (pushId: string) =>
     store.change(`INSERT INTO ${OpenPushes} (${OpenPushes.pushId}) VALUES (?)`, [pushId]);
+  /** Runs the job that records the end of open pushes, and stores the messages about them. */
   const completePushes = () =>
     numberCompletions({
       everyMs: 1_000,
@@ -110,7 +121,7 @@ describe('messages: sending', () => {
     }).runOnce(testEngine.engine);
   const [CURRENT, DIFF_FAILED] = [Place.CURRENT, Place.DIFF_FAILED];
 
-  /** Stores a waiting message for each push id. The pushes themselves do not exist. */
+  /** Stores a waiting message for each push id, with two exceptions each. The pushes themselves do not exist. */
   const insertNews = (receiver: Receiver, ...pushIds: string[]) =>
     insertMessages(
       store,
@@ -149,6 +160,7 @@ describe('messages: sending', () => {
         `UPDATE ${Places} SET ${Places.place} = ? WHERE ${Places.pushId} = ? AND ${Places.rowNo} = ?`,
         [to, pushId, rowNo],
       );
+    // The exceptions go from 2 to 1 and back to 2, which is no more than was reported. Only the third is news.
     await moveRow(1, CURRENT);
     await reopen(pushId);
     await completePushes();
@@ -207,6 +219,7 @@ describe('messages: sending', () => {
         trigger: 'SCHEDULE',
         announce: (tx, results: readonly RuleResult[]) => announceFindings(tx, [finance.webhook], results),
       });
+    /** Returns the lines of each newly received message, without its heading and its link. */
     const sendAndReadLines = async () => {
       const before = finance.received.length;
       await endWebhookPauses();
@@ -233,6 +246,7 @@ describe('messages: sending', () => {
     });
     const jobs = buildJobs(config, { store, monitoring: { jobs: [] } } as never, {} as never);
     const job = jobs.find(({ name }) => name === 'inspect')!;
+    // The full inspection. After it, all real rules are made to fail, so that there is something to report.
     await inspect(store, [], { trigger: 'HAND' });
     for (const rule of allRules) mock.method(rule, 'find', () => Promise.reject(new Error('broken')));
     await job
@@ -292,11 +306,13 @@ describe('messages: sending', () => {
 
   it('MSG-1 a finding is new for another rule, and after it was gone for a day', async () => {
     const reported = alias(ReportedFinding);
+    /** Lets the hours pass since the finding was last seen, and finds it again. Returns 1 if it counts as new. */
     const countNewAfterHours = async (hours: number, rule = 'OVERPAID') => {
       await store.change(
         `UPDATE ${reported} SET ${reported.lastFoundTime} = ${reported.lastFoundTime} - INTERVAL ? HOUR`,
         [hours],
       );
+      // An inspection without results. It only forgets the findings that were not seen for a day.
       await announceFindings(store, [], []);
       return rememberReportedFindings(store, rule, ['a']);
     };
@@ -322,6 +338,7 @@ describe('messages: sending', () => {
       await forgetMessages().runOnce(testEngine.engine);
       return store.many(`SELECT 1 FROM ${Messages}`);
     };
+    // Nothing is removed while the process and the database disagree about the time, here by six minutes.
     expect(await withProcessClock(-6 * 60_000, forget), 'while the clocks differ').to.have.length(4);
     expect(await forget()).to.have.length(3);
     const [none, some] = (await readMessages(store, ['operations', 'finance'])).messages;
@@ -338,6 +355,7 @@ describe('messages: sending', () => {
       await endWebhookPauses();
     }
     await insertNews(finance, '12');
+    // Push 11 is refused a fourth time. Now another message waits, so it is set aside.
     await send();
     finance.customHandler = null;
     await endWebhookPauses();
@@ -346,6 +364,7 @@ describe('messages: sending', () => {
     expect(await waiting()).to.deep.equal([['finance', 1]]);
     await endWebhookPauses();
     await send();
+    // Four refusals of push 11 and the delivery of push 12.
     expect(finance.requestCount, 'not before its time').to.equal(5);
     await store.change(
       `UPDATE ${Messages} SET ${Messages.againTime} = NOW(3) WHERE ${Messages.sentTime} IS NULL`,
@@ -364,14 +383,17 @@ describe('messages: sending', () => {
       }
     };
     await insertNews(finance, '11');
+    // Push 11 is not set aside yet, because nothing else waits.
     await refuse(3);
     await insertNews(finance, '12');
+    // The first refusal sets push 11 aside. The other three set push 12 aside, because push 11 still waits.
     await refuse(4);
     await store.change(
       `UPDATE ${Messages} SET ${Messages.againTime} = NOW(3) WHERE ${Messages.againTime} IS NOT NULL`,
     );
     finance.customHandler = null;
     await send();
+    // Both are due at the same time, so the older one goes first.
     expect(finance.received[0]!.text).to.include('Push 11 ');
   });
 
@@ -391,6 +413,7 @@ describe('messages: sending', () => {
     expect([finance.requestCount, finance.received.length], 'asked once, still hanging').to.deep.equal([
       1, 0,
     ]);
+    // Waits until the request has timed out.
     await job.settled();
     answerLate!();
     expect(testEngine.observed.of('messageSent')).to.deep.include(['finance', 'unclear']);
@@ -440,6 +463,7 @@ describe('messages: sending', () => {
       `SELECT TIMESTAMPDIFF(SECOND, NOW(3), ${WebhookTurns.nextTime}) inS FROM ${WebhookTurns}
         WHERE ${WebhookTurns.webhook} = 'finance'`,
     );
+    // DingTalk blocks a sender for ten minutes.
     expect(Number(inS)).to.be.within(500, 600);
   });
 
@@ -463,6 +487,7 @@ describe('messages: sending', () => {
     const [slow, next] = [jobOf([finance.webhook]), jobOf([finance.webhook])];
     await slow.runOnce(testEngine.engine);
     await eventually('the first to send', async () => release !== undefined);
+    // This also ends the lease of the first scheduler.
     await endWebhookPauses();
     finance.customHandler = answering(200, { errcode: 310000, errmsg: 'sign not match' });
     await send(next);
@@ -477,6 +502,7 @@ describe('messages: sending', () => {
   it('MSG-1 a delivered message is not sent again, even if recording the delivery failed', async () => {
     await insertNews(finance, '1');
     const job = jobOf([finance.webhook]);
+    // A store whose transactions fail once the message has arrived.
     const broken: Store = Object.create(store, {
       transaction: {
         value: async (name: string, work: Parameters<Store['transaction']>[1]) => {
@@ -513,8 +539,11 @@ describe('messages: sending', () => {
   });
 
   describe('batches', () => {
+    /** Begins an attempt with a lease of 30 seconds, and returns its batch, or null if none is due. Nothing is sent. */
     const take = (webhook = 'finance') => store.transaction('test', (tx) => takeTurn(tx, webhook, 30_000));
+    /** Records the batch as delivered, without a pause before the next one. */
     const finish = (turn: Turn) => store.transaction('test', (tx) => finishBatch(tx, turn, 0));
+    /** Stores a row whose news is only a number, by which the test recognises it. */
     const insert = (news: number, columns: Columns<typeof Messages> = {}) =>
       insertRow(store, Messages, { webhook: 'finance', kind: 'PUSH', news: String(news), ...columns });
     const readTurn = () =>
@@ -523,12 +552,16 @@ describe('messages: sending', () => {
       );
 
     it('MSG-1 MSG-2 due batches go first, then new messages by kind; sent ones and those of other webhooks stay out', async () => {
+      // 1 and 2 belong to the other webhook: a new message, and a due batch with the same batch number as 5.
       await insert(1, { webhook: 'operations', kind: 'FINDINGS' });
       await insert(2, { webhook: 'operations', batch_no: 3, again_time: '2020-01-01' });
+      // 3 was sent already.
       await insert(3, { batch_no: 1, again_time: '2020-01-01', sent_time: '2020-01-02' });
+      // 4 to 6 were set aside: 5 has been due for longer than 4, and 6 is not due yet.
       await insert(4, { batch_no: 2, again_time: '2020-01-03' });
       await insert(5, { batch_no: 3, again_time: '2020-01-02' });
       await insert(6, { batch_no: 4, again_time: new Date(Date.now() + 59 * 60_000) });
+      // 7 to 9 are new: two about pushes, and one of another kind.
       await insert(7);
       await insert(8);
       await insert(9, { kind: 'FINDINGS' });
@@ -538,6 +571,7 @@ describe('messages: sending', () => {
         await finish(batch);
       }
       expect(await take()).to.equal(null);
+      // The other webhook still has both of its messages: first 2, then 1.
       await finish((await take('operations'))!);
       expect((await take('operations'))!.news).to.deep.equal([1]);
     });
@@ -566,12 +600,15 @@ describe('messages: sending', () => {
 
     it('MSG-1 a message that may have arrived keeps its note when it is refused and set aside', async () => {
       await insertNews(finance, '1');
+      // After 502 it is unclear whether the message has arrived; 400 is a refusal. Push 2 waits behind it, so the third
+      // attempt sets it aside.
       for (const status of [502, 400, 400]) {
         finance.customHandler = answering(status, '');
         await send();
         await endWebhookPauses();
         await insertNews(finance, '2');
       }
+      // Makes the row due that was set aside once: that of push 1.
       await changeRow(store, Messages, { refusals: 1 }, { again_time: '2020-01-01' });
       finance.customHandler = null;
       await send();
@@ -591,6 +628,7 @@ describe('messages: sending', () => {
           { webhook: 'finance' },
           { batch_no: 1, refusals, again_time: '2020-01-01' },
         );
+        // 2 waits behind the batch. 3 has the same batch number at another webhook, and must not change.
         await insert(2);
         await insert(3, { webhook: 'operations', batch_no: 1 });
         finance.customHandler = answering(400, '');
@@ -601,11 +639,13 @@ describe('messages: sending', () => {
         );
         expect(rows.map((row) => row.refusals)).to.deep.equal([refusals + 1, 0, 0]);
         expect(Number(rows[0]!.inS)).to.be.closeTo(minutes * 60, 20);
+        // The webhook itself only pauses for the usual minute.
         expect(Number((await readTurn()).inS)).to.be.within(40, 60);
       });
 
     it('MSG-1 a rate limit, an unclear answer and an unreachable receiver do not set a message aside', async () => {
       await insertNews(finance, '1');
+      // Push 1 becomes a batch with 20 attempts and another message behind it. One refusal would now set it aside.
       await take();
       await insert(2);
       await changeRow(store, WebhookTurns, { webhook: 'finance' }, { attempts: 20 });
@@ -614,12 +654,14 @@ describe('messages: sending', () => {
       for (const [receiver, status] of [
         [finance, 429],
         [finance, 502],
+        // This receiver is closed, so it never sends its status.
         [unreachable, 400],
       ] as const) {
         receiver.customHandler = answering(status, '');
         await endWebhookPauses();
         await send(jobOf([receiver.webhook]));
       }
+      // 20 + 3. Setting the batch aside would have reset the count.
       expect((await readTurn()).attempts).to.equal(23);
     });
 

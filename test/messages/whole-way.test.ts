@@ -53,6 +53,9 @@ describe('messages: the complete system', function () {
     return body.pushId;
   }
 
+  /**
+   * Runs `work` with the address of a scheduler process. Its log must contain neither the secret nor the URL's token.
+   */
   async function withScheduler(work: (url: string) => Promise<void>): Promise<void> {
     const { child, exited } = spawnServe(system, 'next', { role: 'scheduler', environment });
     let output = '';
@@ -73,12 +76,13 @@ describe('messages: the complete system', function () {
     expect(output).to.not.include(finance.webhook.secret!).and.to.not.include('token-0123456789');
   }
 
+  /** Lets the next scheduler be elected, and send, without waiting. */
   const endLeasesAndPauses = async () => {
     await system.store.change(`UPDATE ${Leaders} SET ${Leaders.leaseEnd} = SYSDATE(3)`);
     await system.store.change(`UPDATE ${WebhookTurns} SET ${WebhookTurns.nextTime} = NOW(3)`);
   };
 
-  it('MSG-1 if a scheduler is killed before it records a delivery, the message is sent again with a note and the same id', async () => {
+  it('MSG-1 if a scheduler is killed before it records a delivery, the message is sent again with the same id and data', async () => {
     const pushId = await pushWithException();
     await untilKilledAt(system, 'finish messages before commit', {
       role: 'scheduler',
@@ -97,6 +101,7 @@ describe('messages: the complete system', function () {
       );
     });
     const [first, second] = jsonReceiver.received;
+    // "Push … has ended: 1 of 2 bills have exceptions."
     expect(first!.text).to.include(`推送 ${pushId} 已处理完：2 条账单中有 1 条异常。`);
     expect(second!.headers['webhook-id']).to.equal(first!.headers['webhook-id']);
     expect(second!.body.data).to.deep.equal(first!.body.data);

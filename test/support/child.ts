@@ -20,7 +20,7 @@ export type ChildReport =
 export interface Child {
   readonly process: ChildProcess;
   /**
-   * Returns the next report of this kind.
+   * Waits for the first report of this kind. Further calls return the same report.
    * @throws Error if the process ends before
    */
   reported<At extends ChildReport['at']>(at: At): Promise<Extract<ChildReport, { at: At }>>;
