@@ -375,7 +375,7 @@ describe('session clean-up', () => {
     await makeLocks(store, submit, 1, { lock_status: 'ACTIVE', session_id: '900002', data_version: '1' });
     const other = await makeRevise(store, { batch: { batch_status: 'RUNNING' } });
     await makeOperation(other, 'RIPLR:of-another');
-    await store.change(holdSlot, [(await makeSubmitTask(other)).code, 'payment-submit']);
+    await store.change(holdSlot, [(await makeSubmitTask(other)).id, 'payment-submit']);
     await (await requestCleanups()).cleanUp();
     expect((await readSession(store, submit.sessionId)).status).to.equal('CANCELLED');
   });

@@ -248,15 +248,14 @@ describe('payment: sessions and their bills', () => {
     for (const [what, change, reason] of rows)
       it(`DEC-11 PAY-9 a bill ${what} ${reason === null ? 'can' : 'cannot'} be selected, by filter or by id`, async () => {
         const { partnerBillId } = roofs.bills[0]!;
-
-        // The snapshot exists because earlier tests have opened a selection. It is shared, so it is restored below.
+        const session = await open();
+        // Opening a selection has created the snapshot. Other tests share it, so it is restored below.
         const before = await world.store.one<Record<string, string | null>>(
           `SELECT ${Snapshots.id}, ${Snapshots.paymentStatus}, ${Snapshots.partnerQueryStatus},
                   ${Snapshots.preRentCheckResult}, ${Snapshots.partnerBillId} FROM ${Snapshots}
             WHERE ${Snapshots.partnerBillId} = ?`,
           [partnerBillId],
         );
-        const session = await open();
         await world.store.changeExactly(
           1,
           'changing a snapshot',

@@ -124,7 +124,6 @@ describe('tasks: recovery after a crash', () => {
 
   it('ENG-11 LCK-8 tasks that were finished, returned or claimed again are not changed by the recovery', async () => {
     await makeTasks(store, ['finished', 'elsewhere', 'before', 'after', 'stuck']);
-    await makeSlots(store, 2).catch(() => undefined);
     await dieInTurn();
     await changeTasks(store, { taskCode: 'finished' }, { status: TaskStatus.SUCCESS });
     await changeTasks(store, { taskCode: 'elsewhere' }, { slotNo: 2 });
