@@ -1,3 +1,10 @@
+/**
+ * Access to the operators' API with the admin token: as a bearer token, through the sign-in page, and with a session
+ * cookie. There are no users here; see `users.test.ts`.
+ *
+ * `plane.askBare` sends no credentials of its own. Pausing a stage (`pauseAs`) stands for any change, and an empty
+ * audit shows that nothing was changed. A successful sign-in answers 303.
+ */
 import { expect } from 'chai';
 import { AdminToken } from '../../src/control/admin-token.ts';
 import { loginAddress } from '../../src/control/next-page.ts';
@@ -16,7 +23,8 @@ import { Audits } from '../support/tables.ts';
 
 const HOUR_MS = 3_600_000;
 const PAUSE = '/admin/api/v1/stages/bill-station/pause';
-const sealed = (name: string, expiresMs: number, token = ADMIN_TOKEN) =>
+/** A session cookie, `<expiry>.<name in base64url>.<signature>`. The name is '' if the person gave none. */
+const sessionCookie = (name: string, expiresMs: number, token = ADMIN_TOKEN) =>
   `rooftally_session=${sealSession(new AdminToken(token).sessionKey, name, expiresMs)}`;
 
 describe('control: authentication', () => {
@@ -81,7 +89,7 @@ describe('control: authentication', () => {
     it('USR-2 if the token is wrong, a valid session is not used instead', async () => {
       const answer = await pauseAs({
         authorization: 'Bearer wrong',
-        cookie: sealed('', Date.now() + HOUR_MS),
+        cookie: sessionCookie('', Date.now() + HOUR_MS),
         'sec-fetch-site': 'same-origin',
       });
       expectProblem(answer, 401, 'UNAUTHENTICATED');
@@ -264,7 +272,7 @@ describe('control: authentication', () => {
     });
 
     it('the sign-out page shows the name as text, in the language of the browser', async () => {
-      const headers = { cookie: sealed(`<<&>"'`, Date.now() + HOUR_MS), 'accept-language': 'zh' };
+      const headers = { cookie: sessionCookie(`<<&>"'`, Date.now() + HOUR_MS), 'accept-language': 'zh' };
       const { status, text } = await plane.askBare('/admin/logout', { headers });
       expect(status).to.equal(200);
       for (const part of [
@@ -308,17 +316,19 @@ describe('control: authentication', () => {
   });
 
   describe('by session', () => {
-    const reads = (cookie: string) => plane.askBare('/admin/api/v1/stages', { headers: { cookie } });
+    const readWith = (cookie: string) => plane.askBare('/admin/api/v1/stages', { headers: { cookie } });
 
     it('USR-1 a valid session that has not expired is accepted', async () => {
-      expect((await reads(`other=1; ${sealed('Li', Date.now() + HOUR_MS)}; more=2`)).status).to.equal(200);
+      expect(
+        (await readWith(`other=1; ${sessionCookie('Li', Date.now() + HOUR_MS)}; more=2`)).status,
+      ).to.equal(200);
     });
 
     for (const [what, cookie] of Object.entries({
-      'that has expired': sealed('', Date.now() - 1),
-      'sealed with another token': sealed('', Date.now() + HOUR_MS, 'another-admin-token-0123'),
-      'with a later end than was sealed': sealed('', 1).replace('=1.', `=${Date.now() + HOUR_MS}.`),
-      'with another name than was sealed': sealed('Li', 9e15).replace(
+      'that has expired': sessionCookie('', Date.now() - 1),
+      'sealed with another token': sessionCookie('', Date.now() + HOUR_MS, 'another-admin-token-0123'),
+      'with a later end than was sealed': sessionCookie('', 1).replace('=1.', `=${Date.now() + HOUR_MS}.`),
+      'with another name than was sealed': sessionCookie('Li', 9e15).replace(
         Buffer.from('Li').toString('base64url'),
         Buffer.from('Wu').toString('base64url'),
       ),
@@ -326,15 +336,15 @@ describe('control: authentication', () => {
       'with an empty signature': `rooftally_session=${Date.now() + HOUR_MS}..`,
       'that is rubbish': 'rooftally_session=%00%ff...',
       'that is empty': 'rooftally_session=',
-      'without end': sealed('', Number.NaN),
+      'without end': sessionCookie('', Number.NaN),
     })) {
       it(`USR-1 a session is refused if it is invalid: one ${what}`, async () => {
-        expectProblem(await reads(cookie), 401, 'UNAUTHENTICATED');
+        expectProblem(await readWith(cookie), 401, 'UNAUTHENTICATED');
       });
     }
 
     describe('changes', () => {
-      const cookie = sealed('Li', Date.now() + HOUR_MS);
+      const cookie = sessionCookie('Li', Date.now() + HOUR_MS);
 
       it('RUN-8 changes from our own pages are accepted', async () => {
         expect((await pauseAs({ cookie, 'sec-fetch-site': 'same-origin' })).status).to.equal(200);
@@ -351,6 +361,7 @@ describe('control: authentication', () => {
       })) {
         it(`RUN-8 changes are refused from ${what}`, async () => {
           const given: Record<string, string> = { ...headers };
+          // The server's address is not known yet when the table is built.
           if (given.origin === 'ours') given.origin = plane.url;
           expectProblem(await pauseAs({ cookie, ...given }), 403, 'FOREIGN_ORIGIN');
           await expectEmptyAudit();
@@ -360,7 +371,7 @@ describe('control: authentication', () => {
   });
 
   it('RUN-8 every method that changes something must come from our own pages', async () => {
-    const headers = { cookie: sealed('Li', Date.now() + HOUR_MS), 'sec-fetch-site': 'cross-site' };
+    const headers = { cookie: sessionCookie('Li', Date.now() + HOUR_MS), 'sec-fetch-site': 'cross-site' };
     for (const method of ['PUT', 'PATCH', 'DELETE'])
       expectProblem(await plane.askBare('/admin/api/v1/users/1', { method, headers }), 403, 'FOREIGN_ORIGIN');
   });
@@ -380,7 +391,7 @@ describe('control: authentication', () => {
   });
 
   it('CON-10 the requested page may have 500 characters and encoded filters, but no encoded dots', async () => {
-    const cookie = sealed('Li', Date.now() + HOUR_MS);
+    const cookie = sessionCookie('Li', Date.now() + HOUR_MS);
     const pageAfter = async (next: string) =>
       (await plane.askBare(loginAddress(next), { headers: { cookie } })).headers.get('location');
     const longest = '/console/'.padEnd(500, 'a');

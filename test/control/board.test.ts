@@ -1,3 +1,9 @@
+/**
+ * Bull Board at `/admin/board`, which shows each stage as a queue and the tasks in MySQL as its jobs.
+ *
+ * Each test begins without tasks. `makeTask` creates a due task of type TOY for partner 7 at `bill-station`, with
+ * eight attempts. Its second argument is the task's code.
+ */
 import { globSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -48,12 +54,14 @@ describe('control: Bull Board', () => {
       headers: { ...bearer, 'content-type': 'application/json' },
       body: JSON.stringify(body),
     });
-  const queue = async (status: string, page = 1, name = 'bill-station') => {
+  /** A stage as the board shows it: its counts, and a page of ten tasks with this status. */
+  const readQueue = async (status: string, page = 1, name = 'bill-station') => {
     const query = `activeQueue=${name}&status=${status}&page=${page}&jobsPerPage=10`;
     const { body } = await plane.askBare(`/admin/board/api/queues?${query}`, { headers: bearer });
     return body.queues.find((one: { name: string }) => one.name === name);
   };
   const codesOf = (jobs: readonly { data: { taskCode: string } }[]) => jobs.map((job) => job.data.taskCode);
+  /** A task that has no attempts left. */
   const FAILED = {
     status: TaskStatus.FAILED,
     retry_count: 8,
@@ -102,13 +110,14 @@ describe('control: Bull Board', () => {
     await makeTask(testStore.store, 'cancelled', { status: TaskStatus.CANCELLED });
     await makeTask(testStore.store, 'stopped', { activation: Activation.STOPPED });
     const running = await makeTask(testStore.store, 'running', { status: TaskStatus.RUNNING });
+    // The board finds running tasks through the slots that hold them.
     await testStore.store.change(
       `UPDATE ${Slots}
           SET ${Slots.holder} = 'w', ${Slots.takenAt} = NOW(3),
               ${Slots.leaseEnd} = NOW(3) + INTERVAL 1 MINUTE, ${Slots.taskIds} = ? WHERE ${Slots.slotNo} = 1`,
       [JSON.stringify([running])],
     );
-    const { counts } = await queue('latest');
+    const { counts } = await readQueue('latest');
     expect(counts).to.deep.equal({ active: 1, waiting: 1, delayed: 2, failed: 1, completed: 1 });
     const shown = {
       active: ['running'],
@@ -118,19 +127,19 @@ describe('control: Bull Board', () => {
       completed: ['done'],
     };
     for (const [status, codes] of Object.entries(shown))
-      expect(codesOf((await queue(status)).jobs), status).to.have.members(codes);
-    const other = await queue('latest', 1, 'income-diff');
+      expect(codesOf((await readQueue(status)).jobs), status).to.have.members(codes);
+    const other = await readQueue('latest', 1, 'income-diff');
     expect(Object.values(other.counts)).to.deep.equal([0, 0, 0, 0, 0]);
   });
 
   it('CON-61 USR-8 the reason of a failed task is shown, and the task can be retried', async () => {
     const id = await makeTask(testStore.store, 'failed', { ...FAILED, push_id: '12' });
-    const [job] = (await queue('failed')).jobs;
+    const [job] = (await readQueue('failed')).jobs;
     expect(job).to.include({ id, name: 'TOY · Green roofs · push 12', isFailed: true, attempts: 8 });
     expect(job.failedReason).to.equal('NO_PLATFORM_STATION: No station');
     expect((await change(`/queues/bill-station/${id}/retry`)).status).to.equal(204);
     expect(await readTask(testStore.store, 'failed')).to.include({ manuallyDue: 1, claimable: 1 });
-    expect((await queue('failed')).jobs).to.deep.equal([]);
+    expect((await readQueue('failed')).jobs).to.deep.equal([]);
     const [audited] = await listAudit(testStore.store);
     expect(audited).to.include({
       actor: 'admin-token',
@@ -145,7 +154,7 @@ describe('control: Bull Board', () => {
     await makeTask(testStore.store, 'stopped', { ...FAILED, activation: Activation.STOPPED });
     const answer = await change('/queues/bill-station/retry/failed');
     expect(answer.body).to.deep.equal({ retried: 3, skipped: 1 });
-    expect(codesOf((await queue('waiting')).jobs)).to.have.members(['a', 'b', 'c']);
+    expect(codesOf((await readQueue('waiting')).jobs)).to.have.members(['a', 'b', 'c']);
     expect(await listAudit(testStore.store)).to.have.length(1);
     expect((await listAudit(testStore.store))[0]).to.include({ actor: 'admin-token', reason: 'Bull Board' });
   });
@@ -153,7 +162,7 @@ describe('control: Bull Board', () => {
   it('CON-61 a task that is due later can be promoted', async () => {
     const id = await makeTask(testStore.store, 'later', { due_in_s: 600 });
     expect((await change(`/queues/bill-station/${id}/promote`)).status).to.equal(204);
-    expect((await queue('waiting')).counts).to.include({ waiting: 1, delayed: 0 });
+    expect((await readQueue('waiting')).counts).to.include({ waiting: 1, delayed: 0 });
   });
 
   it('CON-61 if a task cannot run because it was stopped, the message gives this reason', async () => {
@@ -172,8 +181,8 @@ describe('control: Bull Board', () => {
     }
     expect((await plane.ask('GET', '/pauses')).body.items).to.deep.equal([]);
     await plane.ask('POST', '/stages/bill-station/pause', { reason: 'the bank is closed' });
-    expect((await queue('latest')).isPaused).to.equal(true);
-    expect((await queue('latest', 1, 'income-diff')).isPaused).to.equal(false);
+    expect((await readQueue('latest')).isPaused).to.equal(true);
+    expect((await readQueue('latest', 1, 'income-diff')).isPaused).to.equal(false);
     expect((await change('/queues/bill-station/resume')).status).to.equal(405);
     expect((await plane.ask('GET', '/pauses')).body.items).to.have.length(1);
   });
@@ -184,7 +193,7 @@ describe('control: Bull Board', () => {
       Array.from({ length: 25 }, (_, index) => `t${String(index).padStart(2, '0')}`),
       FAILED,
     );
-    const pages = [await queue('failed', 1), await queue('failed', 2), await queue('failed', 3)];
+    const pages = [await readQueue('failed', 1), await readQueue('failed', 2), await readQueue('failed', 3)];
     expect(pages.map(({ pagination }) => pagination.pageCount)).to.deep.equal([3, 3, 3]);
     const codes = pages.flatMap(({ jobs }) => codesOf(jobs));
     expect(codes).to.have.length(25);
@@ -206,6 +215,7 @@ describe('control: Bull Board', () => {
   });
 
   it('RUN-1 an error message contains no SQL statement and no values', async () => {
+    // The huge page number becomes an OFFSET that MySQL cannot parse.
     const answer = await plane.askBare(
       '/admin/board/api/queues?activeQueue=bill-station&status=failed&page=1e300',
       { headers: bearer },
@@ -242,7 +252,7 @@ describe('control: Bull Board', () => {
     const id = await makeTask(testStore.store, 'a&b', FAILED);
     for (const path of [`income-diff/${id}`, `bill-station/${id}x`, `bill-station/+${id}`])
       expect((await change(`/queues/${path}/retry`)).status, path).to.equal(404);
-    const shown = await queue('failed');
+    const shown = await readQueue('failed');
     expect(shown.jobs[0].externalUrl.href).to.equal('/console/tasks?code=a%26b');
     expect(shown).to.deep.include({
       statuses: ['latest', 'active', 'waiting', 'delayed', 'failed', 'completed'],
@@ -258,7 +268,7 @@ describe('control: Bull Board', () => {
       method: 'PUT',
       headers: { ...session(), 'sec-fetch-site': 'same-origin' },
     });
-    expect(codesOf((await queue('failed')).jobs)).to.deep.equal(['other']);
+    expect(codesOf((await readQueue('failed')).jobs)).to.deep.equal(['other']);
     expect((await listAudit(testStore.store)).map(({ actor }) => actor)).to.deep.equal(['console:Li']);
   });
 
@@ -274,7 +284,7 @@ describe('control: Bull Board', () => {
       retried: 200,
       skipped: 1,
     });
-    expect(codesOf((await queue('failed')).jobs)).to.deep.equal(['t0']);
+    expect(codesOf((await readQueue('failed')).jobs)).to.deep.equal(['t0']);
   });
 
   it('CON-61 the page has its own styles and those that hide buttons, shows nothing of Redis, and cannot be framed', async () => {

@@ -1,4 +1,11 @@
-/** Exports lists as files and reads them with a spreadsheet library. */
+/**
+ * Exports lists as files and reads them with a spreadsheet library.
+ *
+ * Tests with `download` use HTTP and one difference with awkward values: a partner's name that is a formula, a station
+ * number that a spreadsheet would round, and a name with comma and quotes. In CSV, a leading tab makes a spreadsheet
+ * treat a value as text. The other tests call the parts directly: `writeXlsx` takes pages of rows, `readCell` gives
+ * the value of one column of a list's item, and `fieldOf` gives a value as CSV.
+ */
 
 import { PassThrough } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
@@ -107,6 +114,7 @@ describe('control: exports', () => {
     async function* pages() {
       yield [['<a> &amp; b'], ['\u0001']];
       yield [[7]];
+      // A spreadsheet keeps only 15 digits of a number, so this amount stays text.
       yield [['99999999999999.99']];
     }
     const output = new PassThrough();
@@ -129,6 +137,7 @@ describe('control: exports', () => {
     const styles = parts['xl/styles.xml']!.split('<cellXfs')[1]!.match(/<xf.*?>/g)!;
     const styleOf = (cell: string) =>
       styles[Number(new RegExp(`r="${cell}"[^>]* s="(\\d)"`).exec(sheet)![1])];
+    // Font 1 is the bold one, and the built-in number format 4 is #,##0.00.
     expect(styleOf('A1')).to.contain('fontId="1"');
     expect(styleOf('A2')).to.contain('numFmtId="4"');
     expect(styleOf('B2')).to.equal('<xf/>');
@@ -271,6 +280,7 @@ describe('control: exports', () => {
   });
 
   it('CON-3 four files are written at the same time, and each that ends or fails makes room', async () => {
+    // Each export waits for its first page until the test lets it fail. The limit is shared by all lists.
     const reads: PromiseWithResolvers<never>[] = [];
     const read = () => {
       reads.push(Promise.withResolvers());

@@ -1,4 +1,21 @@
-/** Tries each filter in the API's description, so that a filter cannot be accepted and then ignored. */
+/**
+ * The filters, conditions and order of the operators' lists, in two ways.
+ *
+ * The first test and "the edges of routes" use HTTP and the rows of `before`: two partners, each with one bill of
+ * 2026-10 and a row in every related table. The first test tries each filter in the API's description, so that a
+ * filter cannot be accepted and then ignored.
+ *
+ * All other groups call the statements directly, and see only the rows that they name. `expectCases` inserts the given
+ * rows, changed by the first part of each case, and expects the second part as the result. In a change, `{}` keeps a
+ * row as it is, `[]` leaves it out, and a list gives several rows. `expectFound` expects one result for the given rows
+ * and for each change in `found`, and none for each in `notFound`. `withRows` inserts rows once, for ordinary
+ * assertions.
+ *
+ * The defaults of these rows (`support/row-cases.ts`): all ids are 1; partner Sun, station S1 of household Wang, our
+ * station P1 "Roof", month 2026-10, rent 10, `acceptNo` 5; order PO1 of 10 by Lin, a payment of 3. `OTHER.…` moves a
+ * row to id 2, station S2 or 2026-09. `sent` is a pushed row, `open` marks a push as in progress, `selected` puts a
+ * station into a station selection, `chosen` puts a bill into a selection session, and `upload` is an import.
+ */
 import { expect } from 'chai';
 import { nameHousehold } from '../../src/control/name-household.ts';
 import { adminOpenApiDocument } from '../../src/control/openapi.ts';
@@ -112,7 +129,7 @@ interface Parameter {
 const API = '/admin/api/v1';
 const PAGING = ['cursor', 'limit', 'format', 'lang'];
 /** No row has one of these: an id, a month, a time, a text. Each filter takes at least one of them. */
-const NOWHERE = [
+const UNMATCHED_VALUES = [
   '999999999999',
   '2010-01',
   '2099-01',
@@ -123,7 +140,7 @@ const NOWHERE = [
 /** The test data has no rows for these lists, so their filters are not tried here. */
 const WITHOUT_ROWS = ['/users', '/leases', '/findings'];
 
-/** The first needs the other side of the accounts; the second adds rows. */
+/** Filters that do not simply compare the field of their name: the first needs `side=PLATFORM`, the second adds rows. */
 const UNLIKE_THEIR_FIELDS = ['/accounts?platformStationId', '/platform-bills?deleted'];
 
 describe('control: filters', () => {
@@ -135,15 +152,18 @@ describe('control: filters', () => {
     plane = await startControlPlane({ engine: makeEngine(test.store).engine });
     rows = await makeRelatedRows(test.store);
     const other = await makeRelatedRows(test.store);
+    // Each list needs a row, and each filter a row that it adds or removes. First, a deleted bill of our own.
     await test.store.change(
       `UPDATE ${PlatformBills} SET ${PlatformBills.delFlag} = 1 WHERE ${PlatformBills.partnerOrgId} = ?`,
       [other.partnerOrgId],
     );
+    // Pushed rows that have left the funnel.
     await test.store.change(`UPDATE ${Places} SET ${Places.place} = ?, ${Places.leftAt} = ?`, [
       Place.STALE,
       funnelStageNumber('committed'),
     ]);
     for (const [at, made] of [rows, other].entries()) await makeActionAndImport(test.store, at + 1, made);
+    // Two stations without bills, which are listed as missing. The second shares its roof with the first partner.
     await makeMapping(test.store, rows.partnerOrgId);
     await makeMapping(test.store, other.partnerOrgId, { platform_station_id: rows.platformStationId });
     await makePaidToOther(test.store, rows, other);
@@ -157,15 +177,17 @@ describe('control: filters', () => {
     const { paths } = adminOpenApiDocument() as unknown as {
       paths: Record<string, { get?: { parameters?: readonly Parameter[] } }>;
     };
-    const none = await plane.ask('POST', '/station-selections', { text: 'NO-SUCH-ROOF' });
+    const emptySelection = await plane.ask('POST', '/station-selections', { text: 'NO-SUCH-ROOF' });
+    // These filters get ids that exist instead of `UNMATCHED_VALUES`.
     const existing: Readonly<Record<string, string[]>> = {
-      stationSelection: [none.body.stationSelection],
+      stationSelection: [emptySelection.body.stationSelection],
       differenceId: [rows.differenceId],
     };
     const ignored: string[] = [];
     const empty: string[] = [];
     for (const [path, { get }] of Object.entries(paths)) {
       const filters = (get?.parameters ?? []).filter((one) => one.in === 'query');
+      // Only lists have a cursor.
       if (!filters.some(({ name }) => name === 'cursor')) continue;
       const list = path
         .replace(API, '')
@@ -179,8 +201,8 @@ describe('control: filters', () => {
         continue;
       }
       for (const { name, schema } of filters.filter((one) => !PAGING.includes(one.name))) {
-        const values = existing[name] ?? schema?.enum ?? NOWHERE;
-        if (!(await changes(list, name, values))) ignored.push(`${list}?${name}`);
+        const values = existing[name] ?? schema?.enum ?? UNMATCHED_VALUES;
+        if (!(await hasEffect(list, name, values))) ignored.push(`${list}?${name}`);
         await expectRowsWithValue(list, name, body.items);
       }
       await expectSameInPages(plane, `${list}?`);
@@ -199,8 +221,8 @@ describe('control: filters', () => {
     );
   }
 
-  /** Whether the list is another one with at least one of these values. */
-  async function changes(list: string, name: string, values: readonly string[]): Promise<boolean> {
+  /** Whether the filter `name` changes the list's rows for at least one of these values. */
+  async function hasEffect(list: string, name: string, values: readonly string[]): Promise<boolean> {
     // These filters only work together with another one.
     const togetherWith: Readonly<Record<string, string>> = {
       '/accounts?platformStationId': 'side=PLATFORM',
@@ -220,6 +242,7 @@ describe('control: filters', () => {
 
   describe('the edges of routes', () => {
     it('the place of a pushed bill and its need for attention must both fit', async () => {
+      // The push has one bill. It is STALE, which needs no attention.
       for (const [query, count] of [
         ['false', 1],
         ['false&place=STALE', 1],
@@ -278,6 +301,7 @@ describe('control: filters', () => {
         name: 'Roof',
       }));
       await insertRows(test.store, PropStations, stations);
+      // The first search matches all 21 stations, the second exactly 20.
       for (const [search, more] of [
         ['MANY-', true],
         ['%20MANY-B%20', false],
@@ -289,14 +313,20 @@ describe('control: filters', () => {
   });
 
   describe('each condition of the lists of bills', () => {
-    const ANY = {
+    const NO_FILTER = {
       partnerOrgId: null,
       platformStationId: null,
       monthFrom: null,
       monthTo: null,
       stationSelection: null,
     };
-    const ANY_BILL = { ...ANY, verification: null, paymentStatus: null, lostVerification: null, part: null };
+    const NO_BILL_FILTER = {
+      ...NO_FILTER,
+      verification: null,
+      paymentStatus: null,
+      lostVerification: null,
+      part: null,
+    };
     const stationRows = { partner: {}, mapping: {}, selected: {} };
 
     it('CON-11 accounts are those of the selected stations, without deleted ones', async () => {
@@ -304,7 +334,7 @@ describe('control: filters', () => {
         (
           await listAccounts(
             db,
-            { ...ANY, side, partnerOrgId: '1', partnerStationNo: null, stationSelection: '1' },
+            { ...NO_FILTER, side, partnerOrgId: '1', partnerStationNo: null, stationSelection: '1' },
             FIRST_PAGE,
           )
         ).items;
@@ -329,7 +359,7 @@ describe('control: filters', () => {
     it('CON-11 a station has the rows of its own partner only, in the months that were asked for', async () => {
       for (const stationSelection of [null, '1']) {
         const filter = {
-          ...ANY_BILL,
+          ...NO_BILL_FILTER,
           partnerOrgId: '1',
           platformStationId: '1',
           monthFrom: '2026-10',
@@ -392,13 +422,15 @@ describe('control: filters', () => {
     });
 
     it('a page of a partner that is full after twelve months still leads to older bills', async () => {
+      // A partner's bills are read twelve months at a time. The older bill is just within, just before, and long
+      // before the first twelve. The result is the length of the page and the id in its cursor.
       await expectCases(
         test.store,
         { snapshot: {} },
         async (db) => {
           const { rows, next } = await listSnapshots(
             db,
-            { ...ANY_BILL, partnerOrgId: '1' },
+            { ...NO_BILL_FILTER, partnerOrgId: '1' },
             { after: null, limit: 1 },
           );
           return [rows.length, next?.id];
@@ -417,7 +449,7 @@ describe('control: filters', () => {
         account: {},
         bill: { partner_query_status: 'NOT_VERIFIED', lost_verification: 'PUSHED_AGAIN' },
       } satisfies Rows;
-      const filter = { ...ANY_BILL, monthFrom: '2026-10', lostVerification: 'PUSHED_AGAIN' };
+      const filter = { ...NO_BILL_FILTER, monthFrom: '2026-10', lostVerification: 'PUSHED_AGAIN' };
       await expectCases(
         test.store,
         rows,
@@ -443,7 +475,7 @@ describe('control: filters', () => {
         [{ mapping: [{}, { id: 2, ...OTHER.partner }] }, ['Wang']],
       ];
       const lists: ((db: Sql) => Promise<Iterable<{ householdName: string | null }>>)[] = [
-        async (db) => (await listSnapshots(db, ANY_BILL, FIRST_PAGE)).rows,
+        async (db) => (await listSnapshots(db, NO_BILL_FILTER, FIRST_PAGE)).rows,
         async (db) => (await listNamesOfStations(db, '1', ['S1'])).values(),
         (db) => listOrderBillsById(db, '1', ['1']),
         (db) => listOrderBillsByStation(db, { id: '1', partnerOrgId: '1' }, ['S1']),
@@ -489,7 +521,7 @@ describe('control: filters', () => {
         test.store,
         { mapping: {}, account: {}, bill: {}, note: {} },
         async (db) =>
-          (await listPartnerBills(db, ANY_BILL, FIRST_PAGE)).rows.flatMap((row) => [
+          (await listPartnerBills(db, NO_BILL_FILTER, FIRST_PAGE)).rows.flatMap((row) => [
             row.noteCount,
             row.noteId,
           ]),
@@ -576,7 +608,7 @@ describe('control: filters', () => {
   });
 
   describe('the values, order and pages of the lists', () => {
-    const ANY = {
+    const NO_FILTER = {
       partnerOrgId: null,
       platformStationId: null,
       partnerStationNo: null,
@@ -647,8 +679,8 @@ describe('control: filters', () => {
         const noted = { ...held, noteCount: 1, lastNote: { ...note, createTime: isoInstant(LATER) } };
         const session = { ...SESSION, partnerOrgId: '2' };
         for (const filter of [
-          { ...ANY, platformStationId: '3' },
-          { ...ANY, stationSelection: '1' },
+          { ...NO_FILTER, platformStationId: '3' },
+          { ...NO_FILTER, stationSelection: '1' },
         ]) {
           const args = [db, filter, FIRST_PAGE] as const;
           expectOne((await listDifferences(...args)).rows.map(withNotes), noted);
@@ -709,6 +741,7 @@ describe('control: filters', () => {
 
     it('USR-8 each kind of audit entry links to its own subject', () =>
       withRows(test.store, ONE_BILL, async (db) => {
+        // An entry's action and target, then the id and name of its subject in `ONE_BILL`.
         for (const [action, target, id, name] of [
           ['PARTNER_CHANGE', '2', '2', 'Sun'],
           ['PAYMENT_ORDER_VOID', '11', '11', 'PO1'],
@@ -740,6 +773,7 @@ describe('control: filters', () => {
           'DOUBLE_PAYMENT_WITHDRAW',
         ] as const;
         const change = { actor: 'Lin', target: '6', before: { rent: 1 }, after: { rent: 2 }, reason: 'why' };
+        // An empty list must write nothing.
         await recordOperations(db, []);
         await recordOperations(
           db,
@@ -806,7 +840,7 @@ describe('control: filters', () => {
             for (const id of expected) {
               const page: Awaited<ReturnType<typeof listSnapshots>> = await listSnapshots(
                 db,
-                { ...ANY, ...filter },
+                { ...NO_FILTER, ...filter },
                 { after, limit: 1 },
               );
               expect(idsOf(page.rows), JSON.stringify(filter)).to.deep.equal([id]);
@@ -824,6 +858,7 @@ describe('control: filters', () => {
           mapping: [OTHER.partner, { id: 2, ...OTHER.stationNo, ...OTHER.station }, { id: 3 }],
         },
         async (db) => {
+          // `expected` has the ids of the page, followed by the next cursor.
           for (const [afterStationId, expected] of [
             [null, ['3', '2', '2']],
             ['3', ['2', '1', null]],
@@ -832,7 +867,7 @@ describe('control: filters', () => {
           ] as const) {
             const { items, nextCursor } = await listMissingStations(
               db,
-              { ...ANY, month: '2026-10' },
+              { ...NO_FILTER, month: '2026-10' },
               { afterStationId, limit: 2 },
             );
             expect([...items.map((one) => one.stationId), nextCursor]).to.deep.equal(expected);
@@ -852,6 +887,7 @@ describe('control: filters', () => {
       withRows(
         test.store,
         {
+          // Push 1 belongs to partner 2, pushes 2 to 22 to partner 1. All have the trace id "trace".
           push: [
             { ...OTHER.partner, refused_count: 1 },
             ...Array.from({ length: 21 }, (_, at) => ({ push_id: at + 2 })),
@@ -862,18 +898,19 @@ describe('control: filters', () => {
         },
         async (db) => {
           const count = async (filter: object) =>
-            Object.fromEntries(await countPushes(db, { ...ANY, ...filter }));
+            Object.fromEntries(await countPushes(db, { ...NO_FILTER, ...filter }));
           expect(await count({})).to.deep.equal({ 1: 21, 2: 1 });
           expect(await count({ needsAttention: false })).to.deep.equal({ 1: 21 });
           expect(await count({ stationSelection: '1' })).to.deep.equal({ 1: 1 });
           const newest = Array.from({ length: 20 }, (_, at) => String(22 - at));
           expect(await searchPushIds(db, searchTerms('trace 1 22'))).to.deep.equal(['1', ...newest]);
           expect(idsOf(await loadPushes(db, ['2', '99', '3', '1']))).to.deep.equal([2, 3, 1]);
+          // `expected` has the ids of the page, followed by the next cursor.
           for (const [beforeId, expected] of [
             ['4', [3, 2, '2']],
             ['3', [2, 1, null]],
           ] as const) {
-            const { items, nextCursor } = await listAnyPushes(db, ANY, { beforeId, limit: 2 });
+            const { items, nextCursor } = await listAnyPushes(db, NO_FILTER, { beforeId, limit: 2 });
             expect([...idsOf(items), nextCursor]).to.deep.equal(expected);
           }
         },
@@ -883,6 +920,7 @@ describe('control: filters', () => {
       withRows(
         test.store,
         {
+          // Stations 1 to 9, from the worst match to the best. 3 matches through `station`, 6 through `account`.
           mapping: [
             { platform_station_id: 77 },
             { partner_station_id: '77' },
@@ -940,6 +978,7 @@ describe('control: filters', () => {
               payment_flow: 'DISABLED',
             },
           ],
+          // Keys 1 and 2 are live, 3 is revoked, and 4 belongs to the other partner.
           key: [{}, { create_time: EARLIER }, { revoked_at: LATER }, OTHER.partner].map((columns, at) => ({
             id: at + 1,
             key_hash: String(at),
@@ -985,6 +1024,7 @@ describe('control: filters', () => {
       withRows(
         test.store,
         {
+          // Stations 1 to 4, with 1.00 to 4.00 payable. Station 3 has a deduction, and station 4 is locked.
           snapshot: [{}, {}, { deduction_amount: '0.01' }, {}].map((columns, at) => ({
             id: at + 1,
             platform_station_id: at + 1,
@@ -1008,14 +1048,17 @@ describe('control: filters', () => {
               [one.deduction, one.held, one.paidToOther, one.bills, one.payable, one.rent].map(Number),
             ),
           ).to.have.deep.members([
+            // The first three values are flags. The groups are stations 1 and 2, station 3, and station 4.
             [0, 0, 0, 2, 3, 20],
             [1, 0, 0, 1, 3, 10],
             [0, 1, 0, 1, 4, 10],
           ]);
+          // Of the four bills that were not dropped, only the two of 2026-10 have a snapshot: 1.00 + 2.00.
           expect(await sumChosen(db, '1', '1')).to.deep.equal([
             { reason: null, bills: '4', named: '1', amount: '3.00' },
             { reason: 'LOCKED', bills: '1', named: '0', amount: '4.00' },
           ]);
+          // `listChosen` reads one row more than the limit, which shows that there is a next page.
           for (const [dropped, expected] of [
             [false, ['1 2026-09', '1 2026-10', '2 2026-09']],
             [true, ['4 2026-10']],
@@ -1039,6 +1082,7 @@ describe('control: filters', () => {
         {
           action: {},
           task: { task_code: bulkActionTaskCode('1'), status: TaskStatus.SUCCESS, result: '{"leftOut": []}' },
+          // The amounts are 1, 2, 4, 8, 16 and 32, so that each sum shows which items it contains.
           item: [
             { state: ItemState.DONE },
             { state: ItemState.DONE, difference_status: 'MISMATCHED' },
@@ -1066,7 +1110,9 @@ describe('control: filters', () => {
             { place: 'STALE', ...sum(1, 4) },
             { place: 'CURRENT', ...sum(2, 3) },
           ]);
+          // An action that has ended shows the stored result of its task instead.
           expect((await findListedAction(db, '1'))!.sums).to.deep.equal({ leftOut: [] });
+          // `expected` has the item numbers of the page, followed by the next cursor.
           for (const [afterItemNo, expected] of [
             [1, [2, 3, '3']],
             [4, [5, 6, null]],
@@ -1074,7 +1120,7 @@ describe('control: filters', () => {
             const { items, nextCursor } = await listItems(
               db,
               '1',
-              { ...ANY, state: null, reason: null },
+              { ...NO_FILTER, state: null, reason: null },
               { afterItemNo, limit: 2 },
             );
             expect([...items.map((one) => one.itemNo), nextCursor]).to.deep.equal(expected);
@@ -1089,6 +1135,7 @@ describe('control: filters', () => {
         async (db) => (await listImports(db, null, { beforeId: null, limit: 1 })).items[0]?.state,
         [
           [{ task: [], upload: [{}, { id: 2, is_complete: 0 }] }, 'CHECKED'],
+          // The task has three attempts.
           [{ task: { status: TaskStatus.FAILED, retry_count: 2 } }, 'RUNNING'],
           [{ task: { status: TaskStatus.FAILED, retry_count: 3 } }, 'FAILED'],
           [{ task: { activation: Activation.STOPPED } }, 'STOPPED'],
@@ -1125,7 +1172,7 @@ describe('control: filters', () => {
   });
 
   describe('each condition of the lists of pushes', () => {
-    const ANY = {
+    const NO_FILTER = {
       partnerOrgId: null,
       month: null,
       needsAttention: null,
@@ -1138,7 +1185,7 @@ describe('control: filters', () => {
       await expectFound(
         test.store,
         { push: {}, completion: { exception_count: 1 } },
-        async (db) => (await listAnyPushes(db, { ...ANY, needsAttention: true }, FIRST_PAGE)).items,
+        async (db) => (await listAnyPushes(db, { ...NO_FILTER, needsAttention: true }, FIRST_PAGE)).items,
         {
           found: [{ completion: [], push: { refused_count: 1 } }],
           notFound: [
@@ -1173,7 +1220,7 @@ describe('control: filters', () => {
       await expectFound(
         test.store,
         { push: {}, sent: {} },
-        async (db) => (await listAnyPushes(db, { ...ANY, month: '2026-10' }, FIRST_PAGE)).items,
+        async (db) => (await listAnyPushes(db, { ...NO_FILTER, month: '2026-10' }, FIRST_PAGE)).items,
         {
           found: [{ sent: [], pushMonth: {} }, { pushMonth: OTHER.push }],
           notFound: [{ sent: OTHER.month }, { sent: OTHER.push }, { pushMonth: OTHER.month }],
@@ -1186,6 +1233,7 @@ describe('control: filters', () => {
         test.store,
         { push: { accepted_count: 1 }, sent: {} },
         async (db) => {
+          // Handles at most one push, with an id below 3.
           await addMissingPushMonths(db, '3', 1);
           return db.many(`SELECT 1 FROM ${PushMonths}`);
         },
@@ -1198,6 +1246,7 @@ describe('control: filters', () => {
           notFound: [
             { push: { accepted_count: 0 } },
             { push: { retired_at: LATER } },
+            // Push 2 is handled first, and has no rows.
             { push: [{}, OTHER.push] },
             { sent: { bill_year_month: '2026-13' } },
           ],
@@ -1376,6 +1425,7 @@ describe('control: filters', () => {
       const rows = { mapping: {}, orderBill: {}, payment: {}, failure: {}, lock: {} };
       const other = { order_bill_id: 2 } satisfies Columns<typeof Locks>;
       const inOtherOrder = { payment: other, failure: other, lock: other };
+      // 3.00 was paid, and 1.00 of it was reversed later.
       const reversed = [{}, { event_id: 'E2', amount: -1, paid_time: LATER }] satisfies Columns<
         typeof PaymentFacts
       >[];
@@ -1441,6 +1491,7 @@ describe('control: filters', () => {
         async (db) => (await list(db)).map((one) => [one.sums.differing.items, Number(one.stopRequested)]),
         [
           [
+            // Newest first: action 2 has nothing, action 1 has the item and the stop request.
             { action: [{}, { id: 2 }], stop: {} },
             [
               [0, 0],

@@ -1,3 +1,7 @@
+/**
+ * Requests to refresh all accounts of a partner up to `cutOffMonth`. No worker runs, so the tasks stay pending. Each
+ * test begins with partner 7, whose payment flow is ENABLED; null means that the flow is not decided.
+ */
 import { expect } from 'chai';
 import { type ControlPlane, listAudit, startControlPlane } from '../support/control-plane.ts';
 import type { TestStore } from '../support/database.ts';
@@ -117,6 +121,7 @@ describe('control: full refreshes', () => {
 
   describe('requested by a change of the payment flow', () => {
     const change = (body: unknown) => plane.ask('PUT', '/partners/7', body);
+    /** In Shanghai, which is eight hours ahead of the database. */
     const thisMonth = async () => {
       const row = await testStore.store.one<{ month: string }>(
         "SELECT DATE_FORMAT(NOW(3) + INTERVAL 8 HOUR, '%Y-%m') month",

@@ -1,5 +1,12 @@
 /**
  * A finance clerk's questions: where is this household's rent, who has sent no bill, and where is the month's money?
+ *
+ * One partner has three stations with bills for `MONTHS`, each with a rent of 120.00 and a deduction of 10.00, so
+ * 110.00 is payable. Only October is verified. A fourth station (`silentNo`) has sent nothing. `stationId` is the
+ * first station. A station's months are listed newest first.
+ *
+ * The tests of the first group share these rows and depend on their order: October is submitted for payment near the
+ * end, and the test of the failed payment uses that payment order.
  */
 import { expect } from 'chai';
 import { funnelStageNumber, Place } from '../../src/domain/place.ts';
@@ -42,8 +49,8 @@ describe('control: households', () => {
     await post('/snapshots', { partnerOrgId, months: MONTHS, mode: 'CREATE' });
     await world.turn('bill-snapshot', partnerOrgId);
     stationId = await idOf(roofs.mappings[0]!.partnerStationNo);
-    await name(roofs.mappings[0]!.partnerStationNo, '杨桂英');
-    await name(roofs.mappings[1]!.partnerStationNo, '欧阳小明');
+    await nameHousehold(roofs.mappings[0]!.partnerStationNo, '杨桂英');
+    await nameHousehold(roofs.mappings[1]!.partnerStationNo, '欧阳小明');
   });
   after(() => world.close());
 
@@ -64,9 +71,9 @@ describe('control: households', () => {
     expect(answer.status, answer.text).to.be.within(200, 202);
     return answer.body;
   };
-  const name = (partnerStationNo: string, householdName: string) =>
+  const nameHousehold = (partnerStationNo: string, householdName: string) =>
     post('/station-mappings', { partnerOrgId: roofs.partnerOrgId, partnerStationNo, householdName });
-  const monthOf = async (month: string, station = stationId) => {
+  const readMonth = async (month: string, station = stationId) => {
     const { months } = await get(`/stations/${station}/months?to=${OCTOBER}`);
     return months.find((one: { month: string }) => one.month === month);
   };
@@ -119,12 +126,12 @@ describe('control: households', () => {
       left_at: funnelStageNumber('valid'),
       reason: 'INVALID_FIELD',
     });
-    const { outcome } = await monthOf('2026-09');
+    const { outcome } = await readMonth('2026-09');
     expect(outcome).to.deep.include({ code: 'REFUSED', actor: 'PARTNER' });
     expect(outcome.parameters).to.include({ reason: 'INVALID_FIELD', message: 'is no amount', pushId });
     await acceptPush(world.store, roofs.partnerOrgId, [{ mapping, bills: [bill('2026-09')] }]);
     await world.stages.turnsUpTo('bill-snapshot', roofs.partnerOrgId);
-    expect((await monthOf('2026-09')).outcome.code).to.equal('WAITS_FOR_VERIFICATION');
+    expect((await readMonth('2026-09')).outcome.code).to.equal('WAITS_FOR_VERIFICATION');
   });
 
   it('CON-6 COV-5 COV-6 expected is received plus missing, and received is the sum of its parts, also for each partner', async () => {
@@ -165,7 +172,7 @@ describe('control: households', () => {
     expect(all.items[0]).to.include({ lastMonth: OCTOBER, expectedAmount: '120.00' });
   });
 
-  it('CON-5 CON-4 households are found by name, by part of it or in a sentence; stations, pushes and orders by number', async () => {
+  it('CON-5 CON-4 households are found by name, by part of it or in a sentence; stations and pushes by number', async () => {
     const numbers = roofs.mappings[0]!;
     const found = async (text: string) => (await post('/search', { text })).stations;
     for (const text of ['杨桂英', '杨桂', '桂英', '请问杨桂英9月的租金', ' 杨桂英 9月']) {
@@ -228,7 +235,7 @@ describe('control: households', () => {
       expect(items[0].lastNote, list).to.include({ text: 'and again', author: 'admin-token' });
     }
     expect(
-      (await monthOf(OCTOBER, difference.stationId)).notes.map((one: { text: string }) => one.text),
+      (await readMonth(OCTOBER, difference.stationId)).notes.map((one: { text: string }) => one.text),
     ).to.deep.equal(['and again', text]);
     expect((await get(`/notes?differenceId=${difference.id}`)).items).to.have.length(2);
     expect((await world.plane.ask('POST', '/notes', { differenceId: '999999', text })).status).to.equal(404);
@@ -280,6 +287,7 @@ describe('control: households', () => {
   });
 
   it('RET-1 the next selection removes old ones, but not while the clocks of database and process differ', async () => {
+    // Selections are kept for 90 days. A difference of six minutes between the clocks stops the removal.
     const select = async () =>
       (await post('/station-selections', { text: 'NOBODY-8' })).stationSelection as string;
     const old = await select();
@@ -317,7 +325,7 @@ describe('control: households', () => {
   it('CON-1 ACC-8 CON-4 for a bill in an order, the page shows the order, the time, and that the bill cannot be pushed again', async () => {
     const submit = await submitAll(world, { partnerOrgId: roofs.partnerOrgId, months: [OCTOBER] });
     await world.settle(roofs.partnerOrgId);
-    const { outcome, lock } = await monthOf(OCTOBER);
+    const { outcome, lock } = await readMonth(OCTOBER);
     expect(outcome).to.deep.include({ code: 'IN_PAYMENT', actor: 'NOBODY' });
     expect(lock).to.deep.include({ paymentOrderId: submit.orderId, orderCreatorUserId: 'admin-token' });
     const [held] = (await get(`/locks?partnerOrgId=${roofs.partnerOrgId}`)).items;
@@ -331,7 +339,7 @@ describe('control: households', () => {
   });
 
   it('CON-1 CON-4 a failed payment shows its time, its reason and who must act, even while the order still holds the bill', async () => {
-    const { lock } = await monthOf(OCTOBER);
+    const { lock } = await readMonth(OCTOBER);
     const order = `/payment-orders/${lock.paymentOrderId}`;
     const { paymentOrderVersionId, items } = await get(`${order}/bills`);
     const { orderBillId } = items.find((one: { stationId: string }) => one.stationId === stationId);
@@ -351,9 +359,9 @@ describe('control: households', () => {
         paymentOrderId: lock.paymentOrderId,
       },
     };
-    expect((await monthOf(OCTOBER)).outcome).to.deep.equal(expected);
+    expect((await readMonth(OCTOBER)).outcome).to.deep.equal(expected);
     await world.settle(roofs.partnerOrgId);
-    const released = await monthOf(OCTOBER);
+    const released = await readMonth(OCTOBER);
     expect(released.lock).to.equal(null);
     expect(released.outcome).to.deep.equal(expected);
     const bill = (await get(`${order}/bills`)).items.find(

@@ -1,7 +1,7 @@
 /**
- * Imports very many station mappings, as CSV and as XLSX. The only server is killed twice: while it checks the file,
- * and while it carries out the import. Partners push bills at the same time. In the end, each row has its receipt and
- * each mapping was changed once. The full run has 20,000 rows and measures how long other requests wait.
+ * Imports very many station mappings, as CSV and as XLSX. The only server is killed while it checks the first file,
+ * and during each of the two imports. In the end, each row has its receipt and each mapping was changed once. The full
+ * run has 20,000 rows and measures how long requests and the pushes of another partner wait meanwhile.
  */
 import { PassThrough } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
@@ -97,6 +97,7 @@ describe('imports of many station mappings', function () {
     expect(response.status, text.slice(0, 300)).to.equal(201);
     return JSON.parse(text);
   };
+  /** Sends pushes of another partner, one after the other, and returns how long they took. */
   const pushOthers = async (): Promise<Waits> => {
     const pushIds: string[] = [];
     for (let round = 0; round < PUSHES; round++) {
@@ -130,14 +131,14 @@ describe('imports of many station mappings', function () {
   const carryOut = async (id: string) => {
     const fromMs = performance.now();
     await ask('POST', `/station-mapping-imports/${id}/start`, { reason: 'Takeover' });
-    const beside = FULL_RUN ? await pushOthers() : null;
+    const waitsDuringImport = FULL_RUN ? await pushOthers() : null;
     await untilSeen(id, 'under way', ({ pendingRows }) => pendingRows < ROWS);
     await restart();
     const atKill: ShownImport = await ask('GET', `/station-mapping-imports/${id}`);
     const done = await untilSeen(id, 'done', ({ state }) => state === 'DONE');
     expect(atKill.pendingRows, 'rows that the killed server had left').to.be.within(1, ROWS - 1);
     expect(done.pendingRows).to.equal(0);
-    return { done, beside, tookMs: performance.now() - fromMs };
+    return { done, waitsDuringImport, tookMs: performance.now() - fromMs };
   };
   const receiptsOf = async (id: string) => {
     const receipts = new Map<number, string>();
@@ -148,6 +149,7 @@ describe('imports of many station mappings', function () {
     }
     return receipts;
   };
+  /** The number of audit entries with this action, and the number of different stations in them. */
   const changesOf = async (action: string) => {
     const { changes, stations } = await system.store.one<{ changes: string; stations: string }>(
       `SELECT COUNT(*) changes, COUNT(DISTINCT ${Audits.target}) stations FROM ${Audits}
@@ -168,6 +170,7 @@ describe('imports of many station mappings', function () {
       '77',
       '2026-01',
     ]);
+    // The partner's station number and id, our station number, the project company's name and id, the first month.
     const headings = [
       '合作方电站编码',
       '合作方电站编号',
@@ -177,7 +180,7 @@ describe('imports of many station mappings', function () {
       '生效月份',
     ];
     const csv = Buffer.from([headings, ...rows].map((cells) => cells.join(',')).join('\r\n'));
-    const alone = FULL_RUN ? await pushOthers() : null;
+    const waitsWithoutImport = FULL_RUN ? await pushOthers() : null;
 
     // Kill the server while it checks the file. No import may remain.
     const lastRow = await stopWrites(
@@ -203,6 +206,7 @@ describe('imports of many station mappings', function () {
     expect([...(await receiptsOf(created.id)).values()]).to.deep.equal(Array(ROWS).fill('CREATED true'));
     expect(await changesOf('STATION_MAPPING_CREATE')).to.deep.equal([ROWS, ROWS]);
 
+    // The second file changes every mapping: it adds a last month.
     const xlsx = await sheetOf(
       [...headings, '失效月份'],
       rows.map((cells) => [...cells, '2030-12']),
@@ -223,7 +227,9 @@ describe('imports of many station mappings', function () {
     );
     expect([Number(made.stations), Number(made.platformStations)]).to.deep.equal([ROWS, ROWS]);
     await assertNoFindings(system.store);
-    if (alone === null || first.beside === null || second.beside === null) return;
+    // Only the full run has measured the pushes.
+    if (waitsWithoutImport === null || first.waitsDuringImport === null || second.waitsDuringImport === null)
+      return;
 
     noteFigure(`check of ${ROWS} station mappings as CSV, s`, seconds(checkMs));
     noteFigure(
@@ -234,11 +240,14 @@ describe('imports of many station mappings', function () {
       `import of ${ROWS} mappings with pushes beside it and a kill -9 (CSV, XLSX), s`,
       `${seconds(first.tookMs)}, ${seconds(second.tookMs)}`,
     );
-    noteFigure('a push of others alone, ms (median, 95th percentile, longest)', formatWaits(alone));
-    noteFigure('a push of others beside the import (CSV), ms', formatWaits(first.beside));
-    noteFigure('a push of others beside the import (XLSX), ms', formatWaits(second.beside));
-    expect(first.beside.p95).to.be.at.most(allowedP95Ms(alone));
-    expect(second.beside.p95).to.be.at.most(allowedP95Ms(alone));
+    noteFigure(
+      'a push of others alone, ms (median, 95th percentile, longest)',
+      formatWaits(waitsWithoutImport),
+    );
+    noteFigure('a push of others beside the import (CSV), ms', formatWaits(first.waitsDuringImport));
+    noteFigure('a push of others beside the import (XLSX), ms', formatWaits(second.waitsDuringImport));
+    expect(first.waitsDuringImport.p95).to.be.at.most(allowedP95Ms(waitsWithoutImport));
+    expect(second.waitsDuringImport.p95).to.be.at.most(allowedP95Ms(waitsWithoutImport));
   });
 });
 

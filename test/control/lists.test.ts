@@ -1,3 +1,8 @@
+/**
+ * The operators' lists: their pages, filters and fields. Rows are inserted directly, and the main tables are emptied
+ * before each test. The local `make…` functions create a row, by default of partner 7, a new station and 2024-01, and
+ * return its id.
+ */
 import { expect } from 'chai';
 import type { RequestHandler } from 'express';
 import { Redis } from 'ioredis';
@@ -57,6 +62,7 @@ import {
 } from '../support/tables.ts';
 
 const INSTANT = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/;
+/** Too large for a JavaScript number, so it only survives as text. */
 const BIG_ID = '18446744073709551610';
 
 type Item = Record<string, unknown>;
@@ -88,13 +94,13 @@ describe('control: lists', () => {
     return body.items;
   };
   const idsOf = async (path: string) => (await items(path)).map((item) => item.id);
-  const isMalformed = async (path: string) => {
+  const expectMalformed = async (path: string) => {
     const { status, body } = await plane.ask('GET', path);
     expect(status, path).to.equal(400);
     expect(body.code).to.equal('MALFORMED_QUERY');
   };
   /** Follows the cursors to the end. */
-  const walk = async (path: string, limit: number): Promise<Item[]> => {
+  const readAllPages = async (path: string, limit: number): Promise<Item[]> => {
     const seen: Item[] = [];
     for (let cursor: string | null = '', turns = 0; cursor !== null && turns < 50; turns++) {
       const at: string = cursor === '' ? '' : `&cursor=${encodeURIComponent(cursor)}`;
@@ -106,7 +112,8 @@ describe('control: lists', () => {
     return seen;
   };
 
-  const tables: Record<string, () => Promise<string>> = {
+  /** For each list, a function that creates one of its rows. */
+  const rowMakers: Record<string, () => Promise<string>> = {
     '/differences': () => makeDifference({}),
     '/accounts': () => makePartnerAccount({}),
     '/accounts?side=PLATFORM': () =>
@@ -173,18 +180,18 @@ describe('control: lists', () => {
       await testStore.store.change(`DELETE FROM ${table}`);
   });
 
-  for (const [path, make] of Object.entries(tables)) {
+  for (const [path, make] of Object.entries(rowMakers)) {
     it(`CON-2 CON-4 ${path} returns pages from the newest to the oldest row, without gaps or repetitions`, async () => {
       const made: string[] = [];
       for (let count = 0; count < 7; count++) made.push(await make());
-      const seen = await walk(path, 3);
+      const seen = await readAllPages(path, 3);
       expect(seen.map((item) => item.id ?? item.pushId)).to.deep.equal(made.reverse());
     });
 
     it(`${path} refuses unknown parameters`, async () => {
       const mark = path.includes('?') ? '&' : '?';
       for (const query of ['cursor=x', 'limit=-1', 'colour=red', 'partnerOrgId=x'])
-        await isMalformed(path + mark + query);
+        await expectMalformed(path + mark + query);
     });
   }
 
@@ -214,7 +221,7 @@ describe('control: lists', () => {
     expect(await idsOf('/differences?billYearMonth=2024-02')).to.deep.equal([other]);
     expect(await idsOf('/differences?partnerOrgId=8&status=MATCHED')).to.deep.equal([]);
     for (const query of ['status=DIFFERENT', 'billYearMonth=2024-1', 'platformStationId=P1'])
-      await isMalformed(`/differences?${query}`);
+      await expectMalformed(`/differences?${query}`);
   });
 
   it('CON-2 /accounts shows the partner’s side, or the platform’s side on request', async () => {
@@ -233,8 +240,8 @@ describe('control: lists', () => {
       side: 'PLATFORM',
       platformStationId: '55',
     });
-    await isMalformed('/accounts?side=OTHER');
-    await isMalformed('/accounts?platformStationId=55');
+    await expectMalformed('/accounts?side=OTHER');
+    await expectMalformed('/accounts?platformStationId=55');
   });
 
   it('CON-2 a partner’s pages are full and complete across years without bills, also for one station', async () => {
@@ -245,7 +252,7 @@ describe('control: lists', () => {
     }
     for (const path of ['/differences?partnerOrgId=7', '/differences?partnerOrgId=7&platformStationId=1']) {
       expect(await idsOf(path)).to.deep.equal(ids);
-      expect((await walk(path, 2)).map(({ id }) => id)).to.deep.equal(ids);
+      expect((await readAllPages(path, 2)).map(({ id }) => id)).to.deep.equal(ids);
     }
   });
 
@@ -254,7 +261,7 @@ describe('control: lists', () => {
     await makeAnySnapshot({});
     const [shown] = await items('/snapshots?paymentStatus=PAYABLE');
     expect(shown).to.include({ id: payable, currentPayable: '12.30', snapshotTime: null });
-    await isMalformed('/snapshots?paymentStatus=PAYED');
+    await expectMalformed('/snapshots?paymentStatus=PAYED');
   });
 
   it('/locks shows which order holds which month, and when it was released', async () => {
@@ -266,7 +273,7 @@ describe('control: lists', () => {
     const [shown] = await items('/locks?lockStatus=RELEASED');
     expect(shown).to.include({ id: released, lockStatus: 'RELEASED' });
     expect(shown!.releaseTime).to.match(INSTANT);
-    await isMalformed('/locks?lockStatus=HELD');
+    await expectMalformed('/locks?lockStatus=HELD');
   });
 
   it('CON-2 /pushes shows the pushes of all partners, and finds them by partner, code and idempotency key', async () => {
@@ -301,9 +308,9 @@ describe('control: lists', () => {
       await makePush({ refused_count: 1, refused_amount: 5 }),
       await makePush({}),
     ];
-    const completion = (at: number, number: number, exceptions: number) => ({
-      push_id: ids[at]!,
-      completion_no: number,
+    const completion = (pushIndex: number, completionNo: number, exceptions: number) => ({
+      push_id: ids[pushIndex]!,
+      completion_no: completionNo,
       state: exceptions > 0 ? 'COMPLETE_WITH_EXCEPTIONS' : 'COMPLETE',
       row_count: 9,
       amount: 90,
@@ -311,6 +318,8 @@ describe('control: lists', () => {
       exception_amount: 10 * exceptions,
       completed_at: '2026-01-01',
     });
+    // The first push has no exceptions in its second completion, the second push has three, and the third is open
+    // again.
     await insertRows(testStore.store, PushCompletions, [
       completion(0, 1, 2),
       completion(0, 2, 0),
@@ -379,6 +388,7 @@ describe('control: lists', () => {
       { id: '9007', session_id: '9004', target_data_version: '1', ...order },
       { id: '9008', session_id: '9005', target_data_version: '2', ...order },
     ]);
+    // Order 9003 has the sessions 9004 and 9005 and the version 9007. The action says which kind of id its target is.
     const own = [
       ['PAYMENT_SESSION_SUBMIT', '9004'],
       ['PAYMENT_SESSION_SUBMIT', '9005'],
@@ -413,7 +423,7 @@ describe('control: lists', () => {
         expect(body.detail).to.contain(id.slice(0, 40)).and.not.to.contain('x'.repeat(41));
       }
     for (const query of ['to=2026-13', 'including=2026', 'limit=1'])
-      await isMalformed(`/stations/1/months?${query}`);
+      await expectMalformed(`/stations/1/months?${query}`);
   });
 
   it('CON-11 a selection may have 10,000 station numbers', async () => {
@@ -423,6 +433,10 @@ describe('control: lists', () => {
     expect((await select(10_001)).body).to.include({ status: 422, code: 'TOO_MANY_NUMBERS' });
   });
 
+  // These tests call routes without HTTP. `expectCases` inserts the given rows, changed by the first part of each
+  // case, and expects the second part as the result. In a change, `{}` keeps a row as it is, `[]` leaves it out, and a
+  // list gives several rows. The default rows have id 1, the month 2026-10, and the values in `names`. `EARLIER` is
+  // `day(1)`, and `LATER` is `day(2)`. `sent` is a pushed row, `chosen` a bill of a selection session.
   describe('the fields that a route derives from stored rows', () => {
     const day = (number: number) => `2020-01-0${number}T00:00:00.000Z`;
     const storedTimes = { create_time: EARLIER, update_time: LATER } satisfies Columns<typeof Differences>;
@@ -589,6 +603,7 @@ describe('control: lists', () => {
                 rent: 2 ** at,
               })),
             },
+            // The first three rows: 1 + 2 + 4.
             { rows: 3, amount: '7.00', idempotencyKey: 'a' },
           ],
         ],
@@ -670,7 +685,7 @@ describe('control: lists', () => {
     );
     await insertRow(store, Slots, { ...hold, slot_no: 1, lease_end: leaseEnd });
     await insertRow(store, Slots, { ...hold, slot_no: 2, lease_end: '2020-01-01', retired: 1 });
-    const seen = await walk('/slots', 2);
+    const seen = await readAllPages('/slots', 2);
     expect(seen.map((slot) => `${slot.stage}:${slot.partnerOrgId}:${slot.slotNo}`)).to.deep.equal([
       'bill-snapshot:7:1',
       'bill-snapshot:7:2',
@@ -716,7 +731,7 @@ describe('control: lists', () => {
       'cursor=nowhere:7:1',
       'cursor=bill-station:x:1',
     ])
-      await isMalformed(`/slots?${query}`);
+      await expectMalformed(`/slots?${query}`);
   });
 
   it('ENG-16 ENG-17 /guards shows the rows that make writes about a station sequential, sorted in the order of locking', async () => {
@@ -734,7 +749,7 @@ describe('control: lists', () => {
         keys.toReversed().map((key) => ({ key, fence: '4' })),
       ),
     );
-    const seen = await walk('/guards', 2);
+    const seen = await readAllPages('/guards', 2);
     expect(seen.map(({ name }) => name)).to.deep.equal([
       'partner:7:A:1',
       'partner:7:B',
@@ -753,7 +768,7 @@ describe('control: lists', () => {
     expect(await items('/guards?kind=PLATFORM_STATION')).to.have.length(2);
     expect(await items('/guards?platformStationId=9')).to.have.length(1);
     for (const query of ['kind=nowhere', 'cursor=platform:', 'cursor=partner:7', 'stage=bill-station'])
-      await isMalformed(`/guards?${query}`);
+      await expectMalformed(`/guards?${query}`);
   });
 
   it('ENG-18 CON-4 /leases shows which worker is processing which station at this moment', async () => {

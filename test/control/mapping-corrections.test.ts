@@ -1,4 +1,8 @@
-/** A mapping can be ended or corrected after bills were pushed, as long as no open bill loses its mapping (DEC-23). */
+/**
+ * A mapping can be ended or corrected after bills were pushed, as long as no open bill loses its mapping (DEC-23).
+ *
+ * Each test has one station with verified, unpaid bills for January and February 2026.
+ */
 
 import { expect } from 'chai';
 import { listAudit } from '../support/control-plane.ts';
@@ -39,12 +43,12 @@ describe('control: corrections of station mappings', () => {
       partnerStationNo: roofs.mappings[0]!.partnerStationNo,
       ...body,
     });
-  const changed = async (body: object) => {
+  const expectChanged = async (body: object) => {
     const answer = await put(body);
     expect(answer.status, answer.text).to.equal(200);
     return answer.body;
   };
-  const refused = async (body: object, status: number, code: string) => {
+  const expectRefused = async (body: object, status: number, code: string) => {
     const answer = await put(body);
     expect([answer.status, answer.body.code], answer.text).to.deep.equal([status, code]);
     return answer.body;
@@ -66,26 +70,26 @@ describe('control: corrections of station mappings', () => {
       (await partner.push({ stations: [stationOf(partnerStationNo, ['2026-03'])] })).body;
     const expected = async (month: string) =>
       (await partner.get(`/api/v1/completeness?month=${month}`)).body.expected.stations;
-    expect((await changed({ activeToMonth: FEBRUARY })).activeToMonth).to.equal(FEBRUARY);
+    expect((await expectChanged({ activeToMonth: FEBRUARY })).activeToMonth).to.equal(FEBRUARY);
     expect((await pushMarch()).receipts[0].reason).to.equal('UNKNOWN_STATION');
     expect([await expected(FEBRUARY), await expected('2026-03')]).to.deep.equal([1, 0]);
-    await changed({ activeToMonth: null });
+    await expectChanged({ activeToMonth: null });
     expect((await pushMarch()).receipts[0].receipt).to.equal('ACCEPTED');
     expect(await expected('2026-03')).to.equal(1);
   });
 
   it('DEC-23 a mapping cannot be ended before a month whose bill is still open; the response names the months', async () => {
-    const open = await refused({ activeToMonth: '2025-12' }, 409, 'MAPPING_HAS_OPEN_BILLS');
+    const open = await expectRefused({ activeToMonth: '2025-12' }, 409, 'MAPPING_HAS_OPEN_BILLS');
     expect(open.months).to.deep.equal([JANUARY, FEBRUARY]);
     expect(open.detail).to.contain('UNQUALIFIED');
-    await refused({ activeFromMonth: FEBRUARY }, 409, 'MAPPING_HAS_OPEN_BILLS');
+    await expectRefused({ activeFromMonth: FEBRUARY }, 409, 'MAPPING_HAS_OPEN_BILLS');
   });
 
   it('DEC-23 USR-8 a mapping can be ended before paid or unqualified months if a reason is given, which is stored', async () => {
     await payAll(world, { ...roofs, months: [JANUARY] });
     await verify(world, roofs.bills.slice(1), 'UNQUALIFIED');
-    await refused({ activeToMonth: '2025-12' }, 422, 'REASON_NEEDED');
-    await changed({ activeToMonth: '2025-12', reason: 'The roof was sold' });
+    await expectRefused({ activeToMonth: '2025-12' }, 422, 'REASON_NEEDED');
+    await expectChanged({ activeToMonth: '2025-12', reason: 'The roof was sold' });
     const { action, before, after, reason } = (await listAudit(world.store)).at(-1)!;
     expect([action, before.activeToMonth, after.activeToMonth, reason]).to.deep.equal([
       'STATION_MAPPING_CHANGE',
@@ -117,7 +121,7 @@ describe('control: corrections of station mappings', () => {
     const push = await acceptPush(world.store, roofs.partnerOrgId, [
       { mapping: roofs.mappings[0]!, bills: [bill('2026-03'), bill('2026-04')] },
     ]);
-    const { months } = await refused({ activeToMonth: '2026-03' }, 409, 'MAPPING_HAS_OPEN_BILLS');
+    const { months } = await expectRefused({ activeToMonth: '2026-03' }, 409, 'MAPPING_HAS_OPEN_BILLS');
     expect(months).to.deep.equal(['2026-04']);
     // Simulate a push that was checked just before the mapping ended.
     await world.store.change(
@@ -135,8 +139,8 @@ describe('control: corrections of station mappings', () => {
       projectCompanyName: 'The right one',
     };
     for (const [field, value] of Object.entries(correction))
-      await refused({ [field]: value }, 422, 'REASON_NEEDED');
-    expect(await changed({ ...correction, reason: 'Typing error' })).to.include(correction);
+      await expectRefused({ [field]: value }, 422, 'REASON_NEEDED');
+    expect(await expectChanged({ ...correction, reason: 'Typing error' })).to.include(correction);
     const companies = await world.store.many<{ company: string; months: string }>(
       `SELECT ${Differences.projectCompanyId} company, COUNT(*) months FROM ${Differences}
         WHERE ${Differences.partnerOrgId} = ? GROUP BY ${Differences.projectCompanyId}`,
@@ -148,7 +152,7 @@ describe('control: corrections of station mappings', () => {
 
   it('DEC-23 the platform station cannot be changed when there are bills; the response explains what to do instead', async () => {
     const other = await makePaidRoofs(world, { stations: 1 });
-    const { detail } = await refused(
+    const { detail } = await expectRefused(
       { platformStationId: other.mappings[0]!.platformStationId, reason: 'Wrong roof' },
       409,
       'MAPPING_HAS_BILLS',

@@ -1,5 +1,9 @@
 /**
  * Imports many station mappings from a file: the server checks it, a worker imports it, and each row gets a receipt.
+ *
+ * Each test has a new partner. `checkFile` uploads CSV lines, `start` confirms the import, `runWorker` takes one turn,
+ * and `carryOut` starts an import and runs it to its end. `makeMapping` creates a mapping that is active since
+ * 2010-01; a platform station has the number `P<id>` by default.
  */
 
 import { expect } from 'chai';
@@ -33,6 +37,10 @@ import { expectCases, type Variant } from '../support/row-cases.ts';
 import { Audits, MappingImports, Mappings, PropStations } from '../support/tables.ts';
 import { getTask, removeTasks } from '../support/tasks.ts';
 
+/**
+ * The columns of the lines below: the partner's station number, the partner's station id, our station number, the
+ * project company's name, its id, the first month, the last month.
+ */
 const HEADINGS = '合作方电站编码,合作方电站编号,我方电站编码,项目公司,项目公司编号,生效月份,失效月份';
 
 describe('control: imports of station mappings', () => {
@@ -55,15 +63,17 @@ describe('control: imports of station mappings', () => {
     ({ partnerOrgId } = await makePartner(testStore.store));
   });
 
-  const check = (lines: readonly string[], headings = HEADINGS) =>
+  const checkFile = (lines: readonly string[], headings = HEADINGS) =>
     plane.ask('POST', `/partners/${partnerOrgId}/station-mappings/imports`, [headings, ...lines].join('\n'));
   const rowsOf = async (id: string) =>
     (await plane.ask('GET', `/station-mapping-imports/${id}/rows`)).body.items;
+  /** For each row, the code of its refusal, or else its outcome. */
   const outcomesOf = async (id: string) =>
     (await rowsOf(id)).map((row: { outcome: string; code: string | null }) => row.code ?? row.outcome);
   const start = (id: string) =>
     plane.ask('POST', `/station-mapping-imports/${id}/start`, { reason: 'Takeover' });
-  const work = (actor = mappingImportActor()) =>
+  /** Imports run in the slots of partner '0', which stands for work without a partner. */
+  const runWorker = (actor = mappingImportActor()) =>
     takeTurn(
       worker.engine,
       actor,
@@ -75,7 +85,7 @@ describe('control: imports of station mappings', () => {
   const carryOut = async (id: string) => {
     expect((await start(id)).status).to.equal(202);
     for (;;) {
-      await work();
+      await runWorker();
       const { body } = await plane.ask('GET', `/station-mapping-imports/${id}`);
       if (body.state === 'DONE') return body;
       expect(body.state).to.equal('RUNNING');
@@ -93,7 +103,7 @@ describe('control: imports of station mappings', () => {
       partner_station_no: 'OPEN',
     });
     const before = await mappings();
-    const { status, body } = await check([
+    const { status, body } = await checkFile([
       `NEW,SID-NEW,ROOF-1,Sunny project,77,2026-01,`,
       `OPEN,${open.partnerStationId},ROOF-2,,,,`,
       `OPEN,${open.partnerStationId},ROOF-3,,,,`,
@@ -125,7 +135,7 @@ describe('control: imports of station mappings', () => {
   });
 
   it('CON-42 a receipt names the wrong columns by their headings, in the requested language', async () => {
-    const { body } = await check([
+    const { body } = await checkFile([
       'A,,,Sunny project,77,,',
       'B,SID,,Sunny project,x,2026-01,',
       `${'C'.repeat(65)},SID,,,,,`,
@@ -153,7 +163,7 @@ describe('control: imports of station mappings', () => {
     const { store } = testStore;
     const { platformStationId } = await makeMapping(store, (await makePartner(store)).partnerOrgId);
     const { orgCode } = (await plane.ask('GET', `/partners/${partnerOrgId}`)).body;
-    const { body } = await check(
+    const { body } = await checkFile(
       [`A,SID,P${platformStationId},Sunny project,77,2026/1,2026/3,${orgCode},${'r'.repeat(256)},red`],
       `${HEADINGS},partnerName,overlapReason,Colour`,
     );
@@ -179,7 +189,7 @@ describe('control: imports of station mappings', () => {
     ] as const)
       await makeMapping(store, partnerOrgId, { project_company_id, project_company_name });
     for (const station_no of ['TWIN', 'TWIN']) await makePropStation(store, { station_no });
-    const { body } = await check([
+    const { body } = await checkFile([
       'A,SID-A,,Single,,2026-01,',
       'B,SID-B,,Twin,,2026-01,',
       'C,SID-C,TWIN,Single,,2026-01,',
@@ -198,7 +208,7 @@ describe('control: imports of station mappings', () => {
       created_by: 'Li',
       create_time: '2020-01-01',
     });
-    await check(['A,,,,,,']);
+    await checkFile(['A,,,,,,']);
     expect((await plane.ask('GET', `/station-mapping-imports/${old}`)).body).to.include({
       status: 404,
       code: 'NO_SUCH_IMPORT',
@@ -214,7 +224,7 @@ describe('control: imports of station mappings', () => {
 
   it('CON-42 a row that names another partner is refused', async () => {
     const other = await makePartner(testStore.store);
-    const { body } = await check(
+    const { body } = await checkFile(
       [partnerOrgId, other.partnerOrgId, ''].map(
         (named, at) => `S${at},SID${at},,Sunny project,77,2026-01,,${named}`,
       ),
@@ -224,8 +234,9 @@ describe('control: imports of station mappings', () => {
   });
 
   it('CON-42 a row without a platform station is not a duplicate of another row, whatever station numbers exist', async () => {
+    // The station's number is also the row number of B in the file.
     await makePropStation(testStore.store, { station_no: '3' });
-    const { body } = await check([
+    const { body } = await checkFile([
       'A,SID-A,3,Sunny project,77,2026-01,',
       'B,SID-B,,Sunny project,77,2026-01,',
     ]);
@@ -249,7 +260,7 @@ describe('control: imports of station mappings', () => {
       { length: count },
       (_, at) => `S-${at + 1},SID-${at + 1},F-${partnerOrgId}-${at + 1},Sunny project,77,2026-01,`,
     );
-    const first = await check(lines);
+    const first = await checkFile(lines);
     const done = await carryOut(first.body.id);
     expect(done.rows).to.deep.equal({ CREATED: count, CHANGED: 0, UNCHANGED: 0, REFUSED: 0 });
     expect(done.pendingRows).to.equal(0);
@@ -262,7 +273,7 @@ describe('control: imports of station mappings', () => {
     const audited = await listAudit(store);
     expect(audited.filter(({ action }) => action === 'STATION_MAPPING_CREATE')).to.have.length(count);
     expect(audited.at(-1)).to.include({ actor: 'admin-token', reason: 'Takeover' });
-    const again = await check(lines);
+    const again = await checkFile(lines);
     expect(again.body.rows).to.deep.equal({ CREATED: 0, CHANGED: 0, UNCHANGED: count, REFUSED: 0 });
     await carryOut(again.body.id);
     expect(await mappings()).to.deep.equal(made);
@@ -274,7 +285,7 @@ describe('control: imports of station mappings', () => {
       { length: 101 },
       (_, index) => `S-${index},SID-${index},,Sunny project,77,2026-01,`,
     );
-    const { id } = (await check(lines)).body;
+    const { id } = (await checkFile(lines)).body;
     await start(id);
     const steps: unknown[] = [];
     const actor = mappingImportActor();
@@ -288,7 +299,7 @@ describe('control: imports of station mappings', () => {
       },
     };
     while ((await findTaskByCode(store, mappingImportTaskCode(id)))!.status === TaskStatus.PENDING)
-      await work(watched);
+      await runWorker(watched);
     // Row 1 of the file has the headings.
     expect(steps).to.deep.equal([
       [{ kind: 'continues' }, { rowNo: 101 }],
@@ -301,7 +312,7 @@ describe('control: imports of station mappings', () => {
     const { store } = testStore;
     await makePropStation(store, { station_no: `M-${partnerOrgId}` });
     await makeMapping(store, partnerOrgId, { partner_station_no: 'S-1', platform_station_id: null });
-    const { body } = await check([`S-1,,M-${partnerOrgId},,,,`]);
+    const { body } = await checkFile([`S-1,,M-${partnerOrgId},,,,`]);
     await plane.ask('POST', '/station-mappings', {
       partnerOrgId,
       partnerStationNo: 'S-1',
@@ -316,8 +327,8 @@ describe('control: imports of station mappings', () => {
     const { store } = testStore;
     const roof = await makePropStation(store);
     await makeMapping(store, partnerOrgId, { partner_station_no: 'OLD', platform_station_id: null });
-    const notStarted = await check(['OTHER,SID-1,,Sunny project,77,2026-01,']);
-    const { body } = await check([
+    const notStarted = await checkFile(['OTHER,SID-1,,Sunny project,77,2026-01,']);
+    const { body } = await checkFile([
       `OLD,,P${roof},,,2026-02,2026-09`,
       `TWICE,SID-2,P${roof},Sunny project,77,2026-01,`,
       'NEW,SID-3,,Sunny project,77,2026-01,',
@@ -342,7 +353,7 @@ describe('control: imports of station mappings', () => {
   });
 
   it('CON-42 a file with more than 25,000 rows is refused; a file may have exactly as many rows as the limit', async () => {
-    const { status, body } = await check(Array(25_001).fill('S'), 'partnerStationNo');
+    const { status, body } = await checkFile(Array(25_001).fill('S'), 'partnerStationNo');
     expect([status, body.code]).to.deep.equal([413, 'TOO_MANY_ROWS']);
     expect(body.detail).to.contain('at most 25000 ');
     const file = await readTableFile(Buffer.from('partnerStationNo\nA\nB'), {
@@ -357,7 +368,7 @@ describe('control: imports of station mappings', () => {
     await makeMapping(store, partnerOrgId);
     await makeMapping(store, partnerOrgId, { platform_station_id: null, active_to_month: '2026-03' });
     const file = await plane.ask('GET', `/station-mappings?partnerOrgId=${partnerOrgId}&format=csv`);
-    const { body } = await check(
+    const { body } = await checkFile(
       [file.text.split(/\r?\n/).slice(1).join('\n')],
       file.text.split(/\r?\n/)[0]!,
     );
@@ -365,7 +376,7 @@ describe('control: imports of station mappings', () => {
   });
 
   it('CON-42 an import is started only with a reason, and only once, even if it is requested twice', async () => {
-    const { body } = await check([`S-1,SID-1,,Sunny project,77,2026-01,`]);
+    const { body } = await checkFile([`S-1,SID-1,,Sunny project,77,2026-01,`]);
     for (const without of [{}, { reason: ' ' }])
       expect((await plane.ask('POST', `/station-mapping-imports/${body.id}/start`, without)).status).to.equal(
         400,
@@ -375,13 +386,13 @@ describe('control: imports of station mappings', () => {
       reason: 'Another',
     });
     expect([other.status, other.body.code]).to.deep.equal([409, 'STARTED_ALREADY']);
-    await work();
+    await runWorker();
     expect(await mappings()).to.have.length(1);
   });
 
   it('CON-42 a failed import is shown as running as soon as its task is run manually', async () => {
     const { store } = testStore;
-    const { id } = (await check(['S-1,SID-1,,Sunny project,77,2026-01,'])).body;
+    const { id } = (await checkFile(['S-1,SID-1,,Sunny project,77,2026-01,'])).body;
     const readState = async () => (await plane.ask('GET', `/station-mapping-imports/${id}`)).body.state;
     await start(id);
     const task = (await findTaskByCode(store, mappingImportTaskCode(id)))!;
@@ -389,7 +400,7 @@ describe('control: imports of station mappings', () => {
     expect(await readState()).to.equal('FAILED');
     await markManuallyDue(store, [task.id]);
     expect(await readState()).to.equal('RUNNING');
-    await work();
+    await runWorker();
     expect(await readState()).to.equal('DONE');
   });
 
@@ -405,10 +416,10 @@ describe('control: imports of station mappings', () => {
   });
 
   it('CON-42 USR-8 an import runs in the name of who started it, and another person cannot start it again', async () => {
-    const { id } = (await check(['S-1,SID-1,,Sunny project,77,2026-01,'])).body;
+    const { id } = (await checkFile(['S-1,SID-1,,Sunny project,77,2026-01,'])).body;
     await startMappingImport(testStore.store, { importId: id, actor: 'Li', reason: 'Takeover' });
     expect((await start(id)).body.code).to.equal('STARTED_ALREADY');
-    await work();
+    await runWorker();
     const [started, created] = await listAudit(testStore.store);
     expect(started).to.include({
       action: 'STATION_MAPPING_IMPORT',
@@ -419,6 +430,8 @@ describe('control: imports of station mappings', () => {
     expect(created).to.include({ action: 'STATION_MAPPING_CREATE', actor: 'Li' });
   });
 
+  // A trigger lets row B fail with a MySQL error: 1366 is an invalid value, 1290 a read-only server. A row that is not
+  // saved yet keeps the outcome of the check.
   for (const [behaviour, errno, outcomes, saved] of [
     [
       'a row that cannot be saved is left out, and the others are imported',
@@ -430,14 +443,15 @@ describe('control: imports of station mappings', () => {
   ] as const)
     it(`CON-42 ${behaviour}`, async () => {
       const { store } = testStore;
-      const { id } = (await check(['A', 'B', 'C'].map((no) => `${no},SID-${no},,Sunny project,77,2026-01,`)))
-        .body;
+      const { id } = (
+        await checkFile(['A', 'B', 'C'].map((no) => `${no},SID-${no},,Sunny project,77,2026-01,`))
+      ).body;
       await start(id);
       await store.change(
         `CREATE TRIGGER break_one BEFORE INSERT ON ${Mappings} FOR EACH ROW
            IF NEW.${Mappings.partnerStationNo} = 'B' THEN SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = ${errno}; END IF`,
       );
-      await work().finally(() => store.change('DROP TRIGGER break_one'));
+      await runWorker().finally(() => store.change('DROP TRIGGER break_one'));
       expect(await outcomesOf(id)).to.deep.equal(outcomes);
       expect(await mappings()).to.have.length(saved);
       await removeTasks(store, { taskCode: mappingImportTaskCode(id) });
@@ -451,6 +465,7 @@ describe('control: imports of station mappings', () => {
       ({ before: null, after: { partnerStationNo, platformStationId } }) as PlannedMapping;
     const plans = [plan('A', old), plan('B', old), plan('B', next), plan('B', null)];
     const facts = await readMappingFacts(store, partnerOrgId, plans);
+    // For each plan, the other station of the partner that has its platform station, or null.
     const owners = () => plans.map((one) => facts.of(one).takenBy);
     expect(owners()).to.deep.equal([null, 'A', null, null]);
     facts.recordChange(plan('A', old).after, plan('A', next).after);
@@ -460,7 +475,7 @@ describe('control: imports of station mappings', () => {
 
   it('CON-42 ENG-1 starting creates one task without partner and push, and one audit entry; an unknown import is not found', async () => {
     const { store } = testStore;
-    const { id } = (await check(['S-1,SID-1,,Sunny project,77,2026-01,'])).body;
+    const { id } = (await checkFile(['S-1,SID-1,,Sunny project,77,2026-01,'])).body;
     await start(id);
     await start(id);
     const taskCode = mappingImportTaskCode(id);
@@ -473,7 +488,7 @@ describe('control: imports of station mappings', () => {
     expect((await listAudit(store)).map(({ before, after }) => [before, after])).to.deep.equal([
       [null, { importId: id }],
     ]);
-    await work();
+    await runWorker();
     const unknown = await start('999999');
     expect([unknown.status, unknown.body.code]).to.deep.equal([404, 'NO_SUCH_IMPORT']);
   });
@@ -509,6 +524,7 @@ describe('control: imports of station mappings', () => {
       })),
       place: rowNos.map((no) => ({ row_no: no, place: Place.STATION_PENDING })),
     } satisfies Variant;
+    // Each case has the rows to insert and the result of `read`. Our bill is on platform station 1 by default.
     await expectCases(testStore.store, {}, read, [
       [{ ownAccount: {}, ownBill: {} }, [true, []]],
       [{ ownAccount: { small_station_id: 2 }, ownBill: { small_station_id: 2 } }, [false, []]],

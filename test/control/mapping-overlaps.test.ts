@@ -30,7 +30,7 @@ describe('control: overlapping station mappings', () => {
 
   const put = (partnerOrgId: string, body: object) =>
     plane.ask('POST', '/station-mappings', { partnerOrgId, partnerStationNo: 'S-1', ...body });
-  const whole = (body: object = {}) => ({
+  const newMapping = (body: object = {}) => ({
     partnerStationId: 'SID-1',
     platformStationId,
     projectCompanyId: '3',
@@ -39,12 +39,12 @@ describe('control: overlapping station mappings', () => {
     ...body,
   });
   const make = async (partnerOrgId: string, body: object = {}) => {
-    const answer = await put(partnerOrgId, whole(body));
+    const answer = await put(partnerOrgId, newMapping(body));
     expect(answer.status, answer.text).to.equal(201);
   };
   const mappingOf = async (partnerOrgId: string) =>
     (await plane.ask('GET', `/station-mappings?partnerOrgId=${partnerOrgId}`)).body.items[0];
-  const isRefused = async (partnerOrgId: string, body: object) => {
+  const expectOverlapRefused = async (partnerOrgId: string, body: object) => {
     const before = await mappingOf(partnerOrgId);
     const answer = await put(partnerOrgId, body);
     expect([answer.status, answer.body.code], answer.text).to.deep.equal([409, 'MAPPING_OVERLAP']);
@@ -54,7 +54,10 @@ describe('control: overlapping station mappings', () => {
 
   it('DEC-28 a new overlapping mapping is refused, with the other partner, the months and instructions', async () => {
     await make(first, { activeToMonth: '2024-06' });
-    const { detail, overlaps } = await isRefused(second, whole({ activeFromMonth: '2024-05' }));
+    const { detail, overlaps } = await expectOverlapRefused(
+      second,
+      newMapping({ activeFromMonth: '2024-05' }),
+    );
     expect(overlaps).to.deep.equal([
       {
         partnerOrgId: first,
@@ -73,16 +76,19 @@ describe('control: overlapping station mappings', () => {
 
   it('DEC-28 it is accepted if the request allows the overlap and gives a reason, which is stored', async () => {
     await make(first);
-    const silent = await put(second, whole({ allowOverlap: true }));
-    expect([silent.status, silent.body.code]).to.deep.equal([400, 'MALFORMED_BODY']);
-    expect(silent.body.detail).to.contain('reason');
+    const withoutReason = await put(second, newMapping({ allowOverlap: true }));
+    expect([withoutReason.status, withoutReason.body.code]).to.deep.equal([400, 'MALFORMED_BODY']);
+    expect(withoutReason.body.detail).to.contain('reason');
     const reason = 'Both sell the power of this roof';
     await make(second, { allowOverlap: true, reason });
     expect((await mappingOf(second)).overlapReason).to.equal(reason);
     expect((await listAudit(testStore.store)).at(-1)).to.include({ target: `${second}:S-1`, reason });
-    expect((await put(second, whole())).status, 'said again').to.equal(200);
+    expect((await put(second, newMapping())).status, 'said again').to.equal(200);
   });
 
+  /**
+   * The second partner's mapping at first, and its change. The first change is filled in below, when the id is known.
+   */
   const changes: readonly [string, object, object][] = [
     ['a platform station that is added', { platformStationId: null }, {}],
     ['a later end', { activeToMonth: '2024-06' }, { activeToMonth: '2024-07' }],
@@ -94,29 +100,30 @@ describe('control: overlapping station mappings', () => {
       await make(first, { activeFromMonth: '2024-07', activeToMonth: '2025-06' });
       await make(second, before);
       const body = 'platformStationId' in before ? { platformStationId } : change;
-      await isRefused(second, body);
+      await expectOverlapRefused(second, body);
       const allowed = await put(second, { ...body, allowOverlap: true, reason: 'Agreed with both' });
       expect(allowed.status, allowed.text).to.equal(200);
       expect(allowed.body.overlapReason).to.equal('Agreed with both');
     });
 
   it('DEC-28 an existing overlap is kept and can be made smaller', async () => {
-    const there = { platform_station_id: platformStationId, partner_station_no: 'S-1' } satisfies Columns<
-      typeof Mappings
-    >;
-    await makeMapping(testStore.store, first, there);
-    await makeMapping(testStore.store, second, there);
+    const sameStation = {
+      platform_station_id: platformStationId,
+      partner_station_no: 'S-1',
+    } satisfies Columns<typeof Mappings>;
+    await makeMapping(testStore.store, first, sameStation);
+    await makeMapping(testStore.store, second, sameStation);
     expect((await put(first, { projectCompanyName: 'Renamed' })).status).to.equal(200);
     expect((await put(first, { activeToMonth: '2024-06' })).status).to.equal(200);
-    await isRefused(first, { activeToMonth: '2024-07' });
+    await expectOverlapRefused(first, { activeToMonth: '2024-07' });
     expect((await put(second, { activeFromMonth: '2024-07' })).status).to.equal(200);
   });
 
   it('DEC-28 a reason alone allows no overlap, and moving a mapping to another platform station adds all its months', async () => {
     await make(first);
     await make(second, { platformStationId: await makePropStation(testStore.store) });
-    await isRefused(second, { platformStationId, reason: 'Wrong roof' });
-    await isRefused(second, { platformStationId, reason: 'Wrong roof', allowOverlap: false });
+    await expectOverlapRefused(second, { platformStationId, reason: 'Wrong roof' });
+    await expectOverlapRefused(second, { platformStationId, reason: 'Wrong roof', allowOverlap: false });
   });
 
   it('DEC-28 the reason of an overlap is kept as long as a month is shared', async () => {
@@ -131,7 +138,7 @@ describe('control: overlapping station mappings', () => {
       const roof = await makePropStation(testStore.store);
       const partners = [await makePartner(testStore.store), await makePartner(testStore.store)];
       const answers = await Promise.all(
-        partners.map(({ partnerOrgId }) => put(partnerOrgId, whole({ platformStationId: roof }))),
+        partners.map(({ partnerOrgId }) => put(partnerOrgId, newMapping({ platformStationId: roof }))),
       );
       expect(answers.map(({ status }) => status).sort()).to.deep.equal([201, 409]);
     }

@@ -1,3 +1,21 @@
+/**
+ * The overview (`/today`), a station's months, and the search. Most tests share the rows of `makeVariedMonth`, in
+ * which "7/paid" is station "paid" of partner 7, with the household "Family-7/paid". All its bills have `acceptNo` 2.
+ *
+ * Partner 7 has twelve bills in May: paid (100 paid), partly (20 paid, 30 payable), payable (40), reserved (11),
+ * active (12), failed (14), new (15), again (16), changed (21), unqualified (18), settled (19) and unchecked (23).
+ * Deductions add 8, which makes 347. Partner 8 has one bill of 200, which we do not pay.
+ *
+ * Missing in May are 7/silent (our bill: 61), 8/silent (its bill of April: 70) and 8/unmapped (no amount). Two pushes
+ * were refused: 71 for 8/silent, and 43 for 7/payable, which a later push has replaced. Only 7/paid has a bill in
+ * June.
+ *
+ * The two groups at the end mostly use rows of their own. `expectCases` inserts the given rows, changed by the first
+ * part of each case, and expects the second part as the result. In a change, `{}` keeps a row as it is, `[]` leaves it
+ * out, and a list gives several rows. `expectFound` expects one result for the given rows and for each change in
+ * `found`, and none for each in `notFound`. By default, ids are 1, the month is 2026-10, the partner's rent is 10,
+ * ours is 20, a payment is 3, and `acceptNo` is 5. `sent` is a pushed row.
+ */
 import { expect } from 'chai';
 import { showStationMonths } from '../../src/control/station-months.ts';
 import { showToday } from '../../src/control/today.ts';
@@ -70,6 +88,7 @@ describe('control: a month with bills in every state', () => {
 
   const get = async (path: string) => (await plane.ask('GET', path)).body;
   const search = async (text: string) => (await plane.ask('POST', '/search', { text })).body;
+  /** One line for each item, with the values of the named fields. */
   const linesOf = (items: readonly Item[], ...names: string[]) =>
     items.map((item) =>
       names
@@ -84,13 +103,13 @@ describe('control: a month with bills in every state', () => {
   it('CON-4 CON-6 ACC-8 each part and each partner has its own bills and amount', async () => {
     const today = await get(`/today?month=${MAY}`);
     expect(linesOf(today.parts, 'code', 'bills', 'amount')).to.deep.equal([
-      'PAID 1 120.00',
-      'IN_PAYMENT 2 23.00',
+      'PAID 1 120.00', // 100 + 20; the partly paid bill itself counts as payable
+      'IN_PAYMENT 2 23.00', // 11 + 12
       'PAYMENT_FAILED 1 14.00',
-      'PAYABLE 2 70.00',
-      'NOT_VERIFIED 3 52.00',
+      'PAYABLE 2 70.00', // 30 + 40
+      'NOT_VERIFIED 3 52.00', // 15 + 16 + 21
       'UNQUALIFIED 1 18.00',
-      'WITHHELD 2 50.00',
+      'WITHHELD 2 50.00', // 19 + 23 + the deductions
       'NOT_PAID_BY_US 1 200.00',
     ]);
     expect(today).to.deep.include({
@@ -133,7 +152,7 @@ describe('control: a month with bills in every state', () => {
       'MISSING_STATIONS 3 131.00',
       'PUSHES_WITH_EXCEPTIONS 2 71.00',
       'MAPPINGS_INCOMPLETE 1',
-      'BILLS_MISMATCHED 2 7.00',
+      'BILLS_MISMATCHED 2 7.00', // 7/new differs by 3, 7/changed by -4
       'BILLS_NOT_VERIFIED 3 52.00',
       'VERIFICATIONS_LOST 1 16.00',
       'BILLS_UNQUALIFIED 1 18.00',
@@ -177,6 +196,7 @@ describe('control: a month with bills in every state', () => {
       ['7/ended', 'NOT_EXPECTED', {}],
     ] as const) {
       const { id } = items[stationsOf(items).indexOf(station)];
+      // The newest month comes first, so the second is May.
       const [, { outcome, platformBill }] = (await get(`/stations/${id}/months?to=${JUNE}`)).months;
       expect(outcome.code, station).to.equal(code);
       expect(outcome.parameters, station).to.include(parameters);
@@ -271,6 +291,7 @@ describe('control: a month with bills in every state', () => {
       mappings: [{ partnerOrgId: '8', partnerStationNo: 'paid', partnerName: 'Partner 8' }],
     };
     expect(await get(`/platform-stations?search=${id}`)).to.deep.equal({ items: [station], more: false });
+    // With the 16 stations of the fixture, there are more than the 20 that are shown.
     await makePropStations(test.store, 5);
     const { items, more } = await get('/platform-stations?search=P');
     expect([items.length, more]).to.deep.equal([20, true]);
@@ -278,6 +299,8 @@ describe('control: a month with bills in every state', () => {
     expect((await get('/platform-stations?search=_')).items).to.deep.equal([]);
   });
 
+  // Each case adds a push with one bill of 5.00 for 7/paid. `acceptNo` and `state` describe this push; `counted` is
+  // the sum that must contain the bill, or null for neither.
   for (const [what, place, acceptNo, state, counted] of [
     ['refused after the stored bill', Place.INVALID, 3, 'refused', 'failed'],
     ['refused in the push of the stored bill', Place.INVALID, 2, 'refused', null],
@@ -345,6 +368,7 @@ describe('control: a month with bills in every state', () => {
     }));
 
   it('CON-1 the pushes of a month are in the order of acceptance, and within a push the accepted row is first', () =>
+    // The rent identifies each row: 1 (refused) and 3 (accepted) are in the newer push, 2 is in the older one.
     withRollback(test.store, async (tx) => {
       const push = { push_id: await makeRefusedPush(tx, '7', 'new', 1) } satisfies Columns<typeof Pushes>;
       await changeRow(tx, Pushes, push, { accept_no: 3 });
@@ -399,6 +423,7 @@ describe('control: a month with bills in every state', () => {
       for (const dash of '\u2010\u2015\u2212')
         expect(stationsOf((await find(`zz${dash}1`)).stations)).to.deep.equal(['8/zz-1']);
       expect((await find('zz')).moreStations).to.equal(true);
+      // Only words of up to 19 digits are taken as ids.
       expect(searchTerms(`${'9'.repeat(20)} ${'8'.repeat(19)} "１" 2a`).ids).to.deep.equal([
         '8'.repeat(19),
         '1',
@@ -492,6 +517,7 @@ describe('control: a month with bills in every state', () => {
         outcome: {
           code: 'IN_PAYMENT',
           actor: 'NOBODY',
+          // The rent of 50, less 2 frozen, 4 deducted and 3 paid.
           parameters: { ...order, orderCreatorUserId: 'Lin', at: day(3), amount: '41.00' },
         },
       };

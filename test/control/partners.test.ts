@@ -1,3 +1,11 @@
+/**
+ * Creating, changing and listing partners and their API keys through the operators' API.
+ *
+ * Each test begins without partners and with an empty audit. `caps` are a partner's numbers of slots by stage; the
+ * default at `bill-station` and `income-diff` is 4. `makePartner` inserts a partner with one valid key and payment
+ * enabled. `makeSlots`, `slotOf` and `makeTask` refer to partner 7 at `bill-station`, where `worker.toy` stands in for
+ * the real stage.
+ */
 import { createHash, createSecretKey, randomBytes } from 'node:crypto';
 import { expect } from 'chai';
 import { findCredentialOwner } from '../../src/store/partners/credentials.ts';
@@ -55,7 +63,8 @@ describe('control: partners', () => {
     );
     return Number(row.count);
   };
-  const isRefused = async (
+  /** Also expects an empty audit, so tests clear the audit after their set-up. */
+  const expectRefused = async (
     answer: { status: number; body: { code: string } },
     status: number,
     code: string,
@@ -105,12 +114,12 @@ describe('control: partners', () => {
     it('a partner’s id and organisation code must be unique', async () => {
       await makePartner(testStore.store, { partner_org_id: '70001', org_code: 'OTHER' });
       await makePartner(testStore.store, { partner_org_id: '70002', org_code: 'GREEN' });
-      await isRefused(
+      await expectRefused(
         await plane.ask('POST', '/partners', { ...NEW_PARTNER, orgCode: 'NEW' }),
         409,
         'PARTNER_EXISTS',
       );
-      await isRefused(
+      await expectRefused(
         await plane.ask('POST', '/partners', { ...NEW_PARTNER, partnerOrgId: '9' }),
         409,
         'PARTNER_EXISTS',
@@ -133,7 +142,7 @@ describe('control: partners', () => {
       'with an unknown field': { ...NEW_PARTNER, acceptSeq: '9' },
     })) {
       it(`a new partner is refused: ${what}`, async () => {
-        await isRefused(await plane.ask('POST', '/partners', body), 400, 'MALFORMED_BODY');
+        await expectRefused(await plane.ask('POST', '/partners', body), 400, 'MALFORMED_BODY');
         expect((await plane.ask('GET', '/partners')).body.items).to.deep.equal([]);
       });
     }
@@ -151,8 +160,9 @@ describe('control: partners', () => {
       expect(status).to.equal(200);
       expect(body).to.include({ tolerance: '1.50', paymentFlow: 'DISABLED', paused: false });
       const unchanged = { paused: false, caps: {} };
-      const [audited, asked, ...others] = await listAudit(testStore.store);
-      expect(asked).to.include({ action: 'FULL_REFRESH', target: '7' });
+      // A change of the payment flow also requests a full refresh, which has its own entry.
+      const [audited, refreshEntry, ...others] = await listAudit(testStore.store);
+      expect(refreshEntry).to.include({ action: 'FULL_REFRESH', target: '7' });
       expect([audited, ...others]).to.deep.equal([
         {
           actor: 'admin-token',
@@ -197,6 +207,7 @@ describe('control: partners', () => {
       await endLease(testStore.store, slotOf(6));
       await takeTurn(worker.engine, worker.toy, slotOf(6), { contended: false });
       expect(await readSlot(testStore.store, slotOf(6))).to.equal(null);
+      // Null restores the default.
       expect((await change({ caps: { 'bill-station': null } })).body.caps).to.include({ 'bill-station': 4 });
       expect(await slotCount('bill-station', '7')).to.equal(4);
     });
@@ -237,8 +248,8 @@ describe('control: partners', () => {
     }
 
     it('a change of an unknown partner is refused', async () => {
-      await isRefused(await plane.ask('PUT', '/partners/8', { paused: true }), 404, 'NO_SUCH_PARTNER');
-      await isRefused(await plane.ask('PUT', '/partners/x', { paused: true }), 404, 'NO_SUCH_PARTNER');
+      await expectRefused(await plane.ask('PUT', '/partners/8', { paused: true }), 404, 'NO_SUCH_PARTNER');
+      await expectRefused(await plane.ask('PUT', '/partners/x', { paused: true }), 404, 'NO_SUCH_PARTNER');
     });
   });
 
@@ -309,12 +320,12 @@ describe('control: partners', () => {
       await plane.ask('POST', '/partners', NEW_PARTNER);
       await testStore.store.change(`DELETE FROM ${Audits}`);
     });
-    const make = (label = 'first') => plane.ask('POST', '/partners/70001/credentials', { label });
+    const createKey = (label = 'first') => plane.ask('POST', '/partners/70001/credentials', { label });
     const owner = (key: string) =>
       findCredentialOwner(testStore.store, createHash('sha256').update(key).digest('hex'));
 
     it('ING-1 CON-41 CON-4 USR-8 a key is shown once and stored as a hash: database, list and audit do not contain it', async () => {
-      const { status, body } = await make();
+      const { status, body } = await createKey();
       expect(status).to.equal(201);
       expect(body.key).to.match(/^rt_[A-Za-z0-9_-]{43}$/);
       expect(await owner(body.key)).to.include({ partnerOrgId: '70001' });
@@ -330,22 +341,22 @@ describe('control: partners', () => {
     });
 
     it('ING-1 CON-41 a partner can have two valid keys at most, so that one can replace the other', async () => {
-      const first = await make('first');
-      expect((await make('second')).status).to.equal(201);
-      const third = await make('third');
+      const first = await createKey('first');
+      expect((await createKey('second')).status).to.equal(201);
+      const third = await createKey('third');
       expect(third.status).to.equal(409);
       expect(third.body.code).to.equal('TOO_MANY_KEYS');
       await plane.ask('POST', `/partners/70001/credentials/${first.body.id}/revoke`);
-      expect((await make('third')).status).to.equal(201);
+      expect((await createKey('third')).status).to.equal(201);
     });
 
     it('ING-1 CON-41 there are two valid keys at most, even if several are requested at the same time', async () => {
-      const answers = await Promise.all(['a', 'b', 'c', 'd', 'e'].map(make));
+      const answers = await Promise.all(['a', 'b', 'c', 'd', 'e'].map(createKey));
       expect(answers.map(({ status }) => status).sort()).to.deep.equal([201, 201, 409, 409, 409]);
     });
 
     it('ING-1 CON-41 CON-4 USR-8 a revoked key is refused immediately and permanently; revoking it twice has no further effect', async () => {
-      const { body } = await make();
+      const { body } = await createKey();
       await testStore.store.change(`DELETE FROM ${Audits}`);
       const first = await plane.ask('POST', `/partners/70001/credentials/${body.id}/revoke`, {
         reason: 'Lost',
@@ -373,7 +384,7 @@ describe('control: partners', () => {
       expect(status).to.equal(201);
       expect(body.signing).to.equal('OPTIONAL');
       expect(Buffer.from(body.signingSecret, 'base64')).to.have.length(32);
-      expect((await make()).body).not.to.have.property('signingSecret');
+      expect((await createKey()).body).not.to.have.property('signingSecret');
       const listed = await plane.ask('GET', '/partners/70001/credentials');
       expect(listed.body.items.map((key: { signing: string }) => key.signing)).to.deep.equal([
         'NONE',
@@ -384,6 +395,8 @@ describe('control: partners', () => {
       );
       const audited = await listAudit(testStore.store);
       expect(JSON.stringify([listed.body, kept, audited])).not.to.contain(body.signingSecret.slice(0, 20));
+      // The keys are the other partner's, the one with a secret, and the plain one. A stored secret begins with the
+      // version of its format and the name of the encryption key.
       expect(kept.map((row) => row.signing_secret?.split(':', 2))).to.deep.equal([
         undefined,
         ['v1', 'a'],
@@ -412,25 +425,25 @@ describe('control: partners', () => {
     });
 
     it('ING-10 signatures cannot be required for a key that has no secret, is revoked, or belongs to another partner', async () => {
-      const plain = (await make()).body;
+      const plain = (await createKey()).body;
       const revoked = (await plane.ask('POST', '/partners/70001/credentials', { signing: 'REQUIRED' })).body;
       await plane.ask('POST', `/partners/70001/credentials/${revoked.id}/revoke`);
       await makePartner(testStore.store, { partner_org_id: '8' });
       await testStore.store.change(`DELETE FROM ${Audits}`);
       const ask = (partnerOrgId: string, id: string, signing = 'REQUIRED') =>
         plane.ask('POST', `/partners/${partnerOrgId}/credentials/${id}/signing`, { signing });
-      await isRefused(await ask('70001', plain.id), 409, 'NO_SIGNING_SECRET');
-      await isRefused(await ask('70001', revoked.id), 409, 'NO_SIGNING_SECRET');
-      await isRefused(await ask('8', plain.id), 404, 'NO_SUCH_CREDENTIAL');
-      await isRefused(await ask('9', plain.id), 404, 'NO_SUCH_PARTNER');
-      await isRefused(await ask('70001', plain.id, 'NONE'), 400, 'MALFORMED_BODY');
+      await expectRefused(await ask('70001', plain.id), 409, 'NO_SIGNING_SECRET');
+      await expectRefused(await ask('70001', revoked.id), 409, 'NO_SIGNING_SECRET');
+      await expectRefused(await ask('8', plain.id), 404, 'NO_SUCH_CREDENTIAL');
+      await expectRefused(await ask('9', plain.id), 404, 'NO_SUCH_PARTNER');
+      await expectRefused(await ask('70001', plain.id, 'NONE'), 400, 'MALFORMED_BODY');
     });
 
     it('ING-10 a key with a signing secret cannot be created if no encryption key is configured', async () => {
       const bare = await startControlPlane({ engine: worker.engine });
       try {
         const answer = await bare.ask('POST', '/partners/70001/credentials', { signing: 'REQUIRED' });
-        await isRefused(answer, 409, 'SIGNING_NOT_CONFIGURED');
+        await expectRefused(answer, 409, 'SIGNING_NOT_CONFIGURED');
         expect(answer.body.detail).to.contain('ROOFTALLY_SECRET_KEYS');
       } finally {
         await bare.close();
@@ -439,14 +452,14 @@ describe('control: partners', () => {
     });
 
     it('CON-41 a key of another partner cannot be revoked, and a key for an unknown partner cannot be created', async () => {
-      const { body } = await make();
+      const { body } = await createKey();
       await makePartner(testStore.store, { partner_org_id: '8' });
       await testStore.store.change(`DELETE FROM ${Audits}`);
       const elsewhere = await plane.ask('POST', `/partners/8/credentials/${body.id}/revoke`);
-      await isRefused(elsewhere, 404, 'NO_SUCH_CREDENTIAL');
+      await expectRefused(elsewhere, 404, 'NO_SUCH_CREDENTIAL');
       expect(await owner(body.key)).not.to.equal(null);
-      await isRefused(await plane.ask('POST', '/partners/9/credentials', {}), 404, 'NO_SUCH_PARTNER');
-      await isRefused(
+      await expectRefused(await plane.ask('POST', '/partners/9/credentials', {}), 404, 'NO_SUCH_PARTNER');
+      await expectRefused(
         await plane.ask('POST', '/partners/8/credentials', { key: 'mine' }),
         400,
         'MALFORMED_BODY',

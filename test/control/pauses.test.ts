@@ -1,3 +1,7 @@
+/**
+ * Pausing partners, and the list of all pauses. By default, a task is due, belongs to partner 7 at `bill-station`, and
+ * has eight attempts. A toy handler stands in for the real stage.
+ */
 import { expect } from 'chai';
 import { changePause, listPauses } from '../../src/store/tasks/pauses.ts';
 import { takeTurn } from '../../src/tasks/take-turn.ts';

@@ -1,7 +1,11 @@
 /**
- * Changes our own bills while other work changes the same stations, in a forced order: the first transaction stops just
- * before its commit, and the second waits for it (ENG-16, ENG-17). In either order, the difference ledger must agree
- * with the bills of both sides in the end.
+ * Changes our own bills while other work changes the same stations, in a forced order: the first transaction stops
+ * just before its commit, and the second waits for it (ENG-16, ENG-17). In either order, the difference ledger must
+ * agree with the bills of both sides in the end.
+ *
+ * Each test begins with one station whose January has a rent of 120.00 on both sides. `push` sends the partner's bill,
+ * and `change` changes ours. `inOrder` starts the second piece of work, and lets the stopped one commit when the
+ * second waits for it.
  */
 import { expect } from 'chai';
 import type { StageName } from '../../src/domain/stage.ts';
@@ -24,8 +28,8 @@ import { commitInOrder, type Stopped, stopCommand, stopStageWork } from '../supp
 import { Guards, PlatformAccounts } from '../support/tables.ts';
 import { assertNoFindings } from '../support/verify.ts';
 
-const b = alias(PartnerBill, 'b');
-const d = alias(IncomeDifference, 'd');
+const partnerBill = alias(PartnerBill, 'b');
+const difference = alias(IncomeDifference, 'd');
 
 const JANUARY = '2026-01';
 
@@ -53,7 +57,7 @@ describe('control: platform bills, two changes at the same time', () => {
     await own.settle();
   }
 
-  /** The engine prepares the stage before it claims the tasks. */
+  /** Prepares the stage as the engine would, which needs a slot. Then does its work, and stops before the commit. */
   async function stopWork(stage: StageName): Promise<Stopped> {
     const first = await claim({ ...world.stages, engine: world.engine }, stage, own.partnerOrgId);
     await world.engine.handlers.get(stage)!.prepare?.(first.right);
@@ -78,9 +82,9 @@ describe('control: platform bills, two changes at the same time', () => {
   async function assertEnds(expected: { ours: string; theirs: string; verdict: string }): Promise<void> {
     await settle();
     const row = await world.store.one(
-      `SELECT ${d.platformRent} ours, ${d.partnerRent} theirs, ${b.partnerQueryStatus} verdict
-         FROM ${d} JOIN ${b} ON ${b.id} = ${d.partnerBillId}
-        WHERE ${d.partnerOrgId} = ?`,
+      `SELECT ${difference.platformRent} ours, ${difference.partnerRent} theirs, ${partnerBill.partnerQueryStatus} verdict
+         FROM ${difference} JOIN ${partnerBill} ON ${partnerBill.id} = ${difference.partnerBillId}
+        WHERE ${difference.partnerOrgId} = ?`,
       [own.partnerOrgId],
     );
     expect(row).to.deep.equal(expected);
@@ -147,6 +151,7 @@ describe('control: platform bills, two changes at the same time', () => {
   it('DEC-15 ENG-16 if two first bills of a station are created at the same time, they share one account', async () => {
     own = await makePlatformWorld(world);
     const { platformStationId } = own.stations[0]!;
+    // Creates the guard's row, so that the test can hold it until both requests wait.
     await lockGuards(world.store, [{ key: platformStationGuard(platformStationId!) }]);
     const guard = await holdRows(
       await world.stages.testStore.openAnother(),

@@ -1,6 +1,10 @@
 /**
  * Changes our own bills through HTTP: what a request writes, what it refuses, and that a repeated request writes
  * nothing.
+ *
+ * Each test has a new partner with two stations (`own`). `own.bill(0, month)` builds our bill of the first station, by
+ * default with `MATCHING_AMOUNTS`: the same as the partner's bill (rent 120.00, pre-rent 100.00, deduction 10.00,
+ * frozen 0.00). `own.send` posts bills and deletions; `own.settle` runs the comparison and the stages after it.
  */
 
 import { expect } from 'chai';
@@ -35,8 +39,8 @@ import {
 import { listTasks } from '../support/tasks.ts';
 import { assertNoFindings } from '../support/verify.ts';
 
-const a = alias(PlatformAccount, 'a');
-const b = alias(PlatformBill, 'b');
+const ownAccount = alias(PlatformAccount, 'a');
+const ownBill = alias(PlatformBill, 'b');
 
 const JANUARY = '2026-01';
 const FEBRUARY = '2026-02';
@@ -55,13 +59,14 @@ describe('control: platform bills', () => {
 
   const storedBills = () =>
     world.store.many<Record<string, unknown>>(
-      `SELECT ${b.id}, ${b.smallStationId} station, ${b.billYearMonth} month, ${b.rent},
-              ${pick(b, 'preRent')}, ${b.delFlag} deleted,
-              ${pick(a, 'billCount', 'totalRent')}
-         FROM ${b} JOIN ${a} ON ${a.id} = ${b.customerAccountId}
-        WHERE ${b.partnerOrgId} = ? ORDER BY ${b.smallStationId}, ${b.billYearMonth}`,
+      `SELECT ${ownBill.id}, ${ownBill.smallStationId} station, ${ownBill.billYearMonth} month, ${ownBill.rent},
+              ${pick(ownBill, 'preRent')}, ${ownBill.delFlag} deleted,
+              ${pick(ownAccount, 'billCount', 'totalRent')}
+         FROM ${ownBill} JOIN ${ownAccount} ON ${ownAccount.id} = ${ownBill.customerAccountId}
+        WHERE ${ownBill.partnerOrgId} = ? ORDER BY ${ownBill.smallStationId}, ${ownBill.billYearMonth}`,
       [own.partnerOrgId],
     );
+  /** The difference messages about our own bills. Their push id is '0', because they belong to no push. */
   const messages = () =>
     listTasks<DifferenceMessage<PlatformEntry>>(world.store, {
       partnerOrgId: own.partnerOrgId,
@@ -79,7 +84,7 @@ describe('control: platform bills', () => {
       [own.partnerOrgId],
     );
   /** Pushes the partner's bill for every station and processes it at all stages. */
-  async function pushed(months: readonly string[] = [JANUARY]): Promise<void> {
+  async function pushPartnerBills(months: readonly string[] = [JANUARY]): Promise<void> {
     await acceptPush(
       world.store,
       own.partnerOrgId,
@@ -95,7 +100,7 @@ describe('control: platform bills', () => {
          FROM ${PartnerBills} WHERE ${PartnerBills.partnerOrgId} = ? ORDER BY ${PartnerBills.id}`,
       [own.partnerOrgId],
     );
-  async function judge(partnerQueryStatus: 'VERIFIED' | 'UNQUALIFIED'): Promise<void> {
+  async function setAllVerdicts(partnerQueryStatus: 'VERIFIED' | 'UNQUALIFIED'): Promise<void> {
     const bills = await world.store.many<{ partnerBillId: string; acceptNo: string }>(
       `SELECT ${PartnerBills.id} partnerBillId, ${pick(PartnerBills, 'acceptNo')} FROM ${PartnerBills}
         WHERE ${PartnerBills.partnerOrgId} = ?`,
@@ -155,6 +160,7 @@ describe('control: platform bills', () => {
       const [first] = await storedBills();
       await own.send({ deletions: [own.deletion(0, JANUARY)] });
       expect((await storedBills())[0]).to.include({ deleted: 1, billCount: 0, totalRent: '0.00' });
+      // Gives the deleted bill figures that the new one, which reuses its row, must not inherit.
       await world.store.change(
         `UPDATE ${PlatformBills}
             SET ${PlatformBills.paymentStatus} = 'PAYABLE', ${PlatformBills.currentPayable} = 5
@@ -174,7 +180,7 @@ describe('control: platform bills', () => {
       expect(anew, 'nothing of the deleted one').to.deep.equal({ status: 'NOT_VERIFIED', payable: '0.00' });
     });
 
-    it('DIF-1 DIF-4 CON-4 ENG-2 ENG-7 many bills and deletions in one request: one message for each entry, with its bills and its origin', async () => {
+    it('DIF-1 DIF-4 CON-4 ENG-2 ENG-7 many bills and deletions in one request: one message for the changes and one for the deletions, each with its bills and its origin', async () => {
       await own.send({ bills: [own.bill(0, JANUARY), own.bill(1, JANUARY)] });
       const traceId = 'a'.repeat(32);
       const before = (await messages()).length;
@@ -229,7 +235,7 @@ describe('control: platform bills', () => {
       await own.send({ bills: [own.bill(0, JANUARY, { rent: '1.00' })] });
       await own.send({ deletions: [own.deletion(0, JANUARY)] });
       const target = `${own.partnerOrgId}:${own.stations[0]!.platformStationId}:${JANUARY}`;
-      const small = {
+      const rentOnly = {
         ...MATCHING_AMOUNTS,
         rent: '1.00',
         settlementAmount: null,
@@ -250,13 +256,13 @@ describe('control: platform bills', () => {
           action: 'PLATFORM_BILL_CHANGED',
           target,
           before: MATCHING_AMOUNTS,
-          after: { ...small, verdictReset: null },
+          after: { ...rentOnly, verdictReset: null },
           reason: null,
         },
         {
           action: 'PLATFORM_BILL_DELETED',
           target,
-          before: small,
+          before: rentOnly,
           after: { verdictReset: null },
           reason: null,
         },
@@ -265,11 +271,11 @@ describe('control: platform bills', () => {
     });
 
     it('DEC-15 sending the same content again writes nothing, creates no task and counts no version', async () => {
-      await pushed();
+      await pushPartnerBills();
       const body = { bills: [own.bill(0, JANUARY)], deletions: [] };
       await own.send(body);
       await own.settle();
-      await judge('VERIFIED');
+      await setAllVerdicts('VERIFIED');
       const times = () =>
         world.store.many(`SELECT ${PlatformBills.id}, ${PlatformBills.updateTime}
            FROM ${PlatformBills} ORDER BY ${PlatformBills.id}`);
@@ -308,12 +314,12 @@ describe('control: platform bills', () => {
     const reset = { status: 'NOT_VERIFIED', flag: 0, reason: null, time: null, reverify: 1 };
     beforeEach(async () => {
       await own.send({ bills: [own.bill(0, JANUARY), own.bill(1, JANUARY)] });
-      await pushed();
+      await pushPartnerBills();
     });
 
     for (const verdict of ['VERIFIED', 'UNQUALIFIED'] as const)
       it(`DEC-8 DEC-25 ${verdict} ends immediately if a compared amount of our bill changes, for this bill only`, async () => {
-        await judge(verdict);
+        await setAllVerdicts(verdict);
         const { body } = await own.send({
           bills: [own.bill(0, JANUARY, { ...MATCHING_AMOUNTS, deductionAmount: '11.00' })],
         });
@@ -335,10 +341,10 @@ describe('control: platform bills', () => {
         await assertNoFindings(world.store);
       });
 
-    it('DEC-25 it is kept if no compared amount changes; a missing amount counts as 0', async () => {
+    it('DEC-25 the verification is kept if no compared amount changes; a missing amount counts as 0', async () => {
       await own.send({ bills: [own.bill(0, JANUARY, { ...MATCHING_AMOUNTS, freezeAmount: null })] });
       await own.settle();
-      await judge('VERIFIED');
+      await setAllVerdicts('VERIFIED');
       const version = (await ledger())[0]!.version;
       const { body } = await own.send({ bills: [own.bill(0, JANUARY)] });
       expect(body).to.include({ changed: 1, verdictsReset: 0 });
@@ -347,10 +353,11 @@ describe('control: platform bills', () => {
       await assertNoFindings(world.store);
     });
 
-    it('DEC-7 DEC-25 deleting our bill always ends it', async () => {
+    it('DEC-7 DEC-25 deleting our bill always ends the verification', async () => {
+      // All our amounts become 0, so that the deletion changes no compared amount.
       await own.send({ bills: [own.bill(0, JANUARY, { rent: '0.00' })] });
       await own.settle();
-      await judge('UNQUALIFIED');
+      await setAllVerdicts('UNQUALIFIED');
       expect((await own.send({ deletions: [own.deletion(0, JANUARY)] })).body.verdictsReset).to.equal(1);
       expect((await verdicts())[0]).to.deep.equal(reset);
     });
@@ -366,6 +373,7 @@ describe('control: platform bills', () => {
           WHERE ${PartnerBills.partnerOrgId} = ? ORDER BY ${PartnerBills.id}`,
         [own.partnerOrgId],
       );
+      // The bills are January of station 0, January of station 1, and February of station 0.
       const verdictOn = (index: number) =>
         world.plane.ask('POST', '/verifications', {
           ...bills[index],
@@ -380,7 +388,7 @@ describe('control: platform bills', () => {
     });
 
     it('DEC-24 a bill cannot be reserved for payment until its difference contains the change of our bill', async () => {
-      await judge('VERIFIED');
+      await setAllVerdicts('VERIFIED');
       // Change an amount that is not used for payments, so that only the pending difference keeps the bill from being
       // paid.
       await own.send({ bills: [own.bill(0, JANUARY, { ...MATCHING_AMOUNTS, freezeAmount: null })] });
@@ -397,7 +405,11 @@ describe('control: platform bills', () => {
 
   describe('refused requests', () => {
     /** Checks the answer's status and code, and that nothing was written. */
-    async function refused(body: Parameters<PlatformWorld['send']>[0], expected: string, pointers: string[]) {
+    async function expectRefused(
+      body: Parameters<PlatformWorld['send']>[0],
+      expected: string,
+      pointers: string[],
+    ) {
       const before = [await storedBills(), await messages(), (await listAudit(world.store)).length];
       const answer = await own.send(body);
       expect(`${answer.status} ${answer.body.code}`).to.equal(expected);
@@ -419,12 +431,12 @@ describe('control: platform bills', () => {
       });
       await world.store.change(`DELETE FROM ${Audits}`);
       const changed = own.bill(0, JANUARY, { rent: '1.00' });
-      await refused({ bills: [own.bill(1, FEBRUARY), changed] }, '409 PAYMENT_LOCKED', ['/bills/1']);
-      await refused({ deletions: [own.deletion(0, JANUARY)] }, '409 PAYMENT_LOCKED', ['/deletions/0']);
+      await expectRefused({ bills: [own.bill(1, FEBRUARY), changed] }, '409 PAYMENT_LOCKED', ['/bills/1']);
+      await expectRefused({ deletions: [own.deletion(0, JANUARY)] }, '409 PAYMENT_LOCKED', ['/deletions/0']);
       await world.store.change(`UPDATE ${Locks} SET ${Locks.lockStatus} = 'ACTIVE' WHERE ${Locks.id} = ?`, [
         lock,
       ]);
-      await refused({ bills: [changed] }, '409 PAYMENT_LOCKED', ['/bills/0']);
+      await expectRefused({ bills: [changed] }, '409 PAYMENT_LOCKED', ['/bills/0']);
       expect((await own.send({ bills: [own.bill(0, JANUARY)] })).body.unchanged, 'nothing to write').to.equal(
         1,
       );
@@ -457,11 +469,11 @@ describe('control: platform bills', () => {
         partnerOrgId: own.partnerOrgId,
         platformStationId: own.stations[1]!.platformStationId!,
       };
-      await refused({ deletions: [own.deletion(0, JANUARY)] }, '404 NO_SUCH_BILL', ['/deletions/0']);
+      await expectRefused({ deletions: [own.deletion(0, JANUARY)] }, '404 NO_SUCH_BILL', ['/deletions/0']);
       await makePlatformAccount(world.store, where);
       await makePlatformAccount(world.store, where);
       const at = (platformStationId: string) => ({ platformStationId, billYearMonth: JANUARY, rent: '1.00' });
-      const { body } = await refused(
+      const { body } = await expectRefused(
         { bills: [own.bill(0, JANUARY), at('999999999'), at(unmapped), own.bill(1, JANUARY)] },
         '422 NO_SUCH_PLATFORM_STATION',
         ['/bills/1', '/bills/2', '/bills/3'],
@@ -472,17 +484,19 @@ describe('control: platform bills', () => {
         'DUPLICATE_ACCOUNT',
       ]);
       expect(body.detail).to.match(/\(\/bills\/1 and 2 more\)\.$/);
-      await refused({ bills: [own.bill(1, JANUARY)] }, '409 DUPLICATE_ACCOUNT', ['/bills/0']);
+      await expectRefused({ bills: [own.bill(1, JANUARY)] }, '409 DUPLICATE_ACCOUNT', ['/bills/0']);
     });
 
     it('DEC-2 a month that has not begun in Shanghai is refused', async () => {
-      await refused({ bills: [own.bill(0, '2099-01')] }, '422 MONTH_IN_FUTURE', ['/bills/0']);
+      await expectRefused({ bills: [own.bill(0, '2099-01')] }, '422 MONTH_IN_FUTURE', ['/bills/0']);
       const nextMonth = addMonths(shanghaiMonth(await readMonthTimeMs(world.store)), 1);
-      await refused({ bills: [own.bill(0, nextMonth)] }, '422 MONTH_IN_FUTURE', ['/bills/0']);
+      await expectRefused({ bills: [own.bill(0, nextMonth)] }, '422 MONTH_IN_FUTURE', ['/bills/0']);
     });
 
     it('DEC-2 the first possible month is 2010-01', async () => {
-      await refused({ bills: [own.bill(0, '2009-12')] }, '400 MALFORMED_BODY', ['/bills/0/billYearMonth']);
+      await expectRefused({ bills: [own.bill(0, '2009-12')] }, '400 MALFORMED_BODY', [
+        '/bills/0/billYearMonth',
+      ]);
       expect((await own.send({ bills: [own.bill(0, '2010-01')] })).body).to.include({ created: 1 });
     });
 
@@ -492,6 +506,7 @@ describe('control: platform bills', () => {
       expect([answer.status, answer.body.code]).to.deep.equal([404, 'NO_SUCH_PARTNER']);
     });
 
+    /** The pointer '' stands for the whole body. */
     const malformed: [what: string, body: () => Parameters<PlatformWorld['send']>[0], pointers: string[]][] =
       [
         ['nothing at all', () => ({}), ['']],

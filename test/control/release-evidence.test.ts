@@ -1,5 +1,9 @@
 /**
- * LCK-3: an operator can release locks with a payment result as the reason only if each of the bills has such a result.
+ * LCK-3: an operator can release locks with a payment result as the reason only if each of the bills has such a
+ * result.
+ *
+ * The same holds for bills that the audit of the order has excluded. No worker runs: the tests only check whether the
+ * request is accepted.
  */
 
 import { expect } from 'chai';
@@ -70,33 +74,39 @@ describe('control: conditions for releasing bills', () => {
   /**
    * Stores a payment result in the same form as the API does; `test/payment/payment-results.test.ts` compares the two.
    */
-  const result = async (orderBillId: string, outcome: string, amount: string | null, reason?: string) => {
+  const storeResult = async (
+    orderBillId: string,
+    outcome: string,
+    amount: string | null,
+    reason?: string,
+  ) => {
     const answer = { outcome, orderBillId, ...(reason === undefined ? {} : { lockReleaseReason: reason }) };
     const eventId = await makeEvent(testStore.store, submit, 'PAYMENT_RESULT', answer);
     if (amount !== null) await makeFact(testStore.store, orderBillId, eventId, amount);
   };
+  /** For each reason of a release, a function that stores the payment result which justifies it. */
   const RESULTS = {
-    PAYMENT_SUCCESS: (bill: string) => result(bill, 'PAID', '100.00', 'PAYMENT_SUCCESS'),
-    PARTIAL_PAYMENT: (bill: string) => result(bill, 'PAID', '40.00', 'PARTIAL_PAYMENT'),
-    PAYMENT_FAIL: (bill: string) => result(bill, 'FAILED', null, 'PAYMENT_FAIL'),
+    PAYMENT_SUCCESS: (bill: string) => storeResult(bill, 'PAID', '100.00', 'PAYMENT_SUCCESS'),
+    PARTIAL_PAYMENT: (bill: string) => storeResult(bill, 'PAID', '40.00', 'PARTIAL_PAYMENT'),
+    PAYMENT_FAIL: (bill: string) => storeResult(bill, 'FAILED', null, 'PAYMENT_FAIL'),
   } as const;
 
-  for (const [found, happen] of Object.entries(RESULTS)) {
+  for (const [found, storeFoundResult] of Object.entries(RESULTS)) {
     for (const reason of Object.keys(RESULTS)) {
       const fits = found === reason;
       it(`LCK-3 LCK-27 ${reason} is ${fits ? 'accepted' : 'refused'} if the result was ${found}`, async () => {
-        await happen(bills[0]);
+        await storeFoundResult(bills[0]);
         await (fits ? expectAccepted : expectRefused)(reason, [bills[0]]);
       });
     }
 
     it(`LCK-3 LCK-27 DEC-27 ${found} is refused while one of its bills has no such result`, async () => {
       await expectRefused(found, bills);
-      await happen(bills[0]);
+      await storeFoundResult(bills[0]);
       await expectRefused(found, bills);
       await expectRefused(found, [bills[1]]);
       await expectRefused(found, 'WHOLE_SUBMISSION');
-      await happen(bills[1]);
+      await storeFoundResult(bills[1]);
       await expectAccepted(found, bills);
       await expectAccepted(found, 'WHOLE_SUBMISSION');
     });
@@ -107,16 +117,16 @@ describe('control: conditions for releasing bills', () => {
         orderId: submit.orderId,
         version: { target_data_version: '2', version_build_status: 'PUBLISHED' },
       });
-      await happen((await makeBillWithLock(store, earlier)).orderBillId);
+      await storeFoundResult((await makeBillWithLock(store, earlier)).orderBillId);
       await expectRefused(found, [bills[0]]);
     });
   }
 
   it('LCK-3 LCK-27 a reversed payment is neither a failed payment nor a payment', async () => {
     await RESULTS.PAYMENT_SUCCESS(bills[0]);
-    await result(bills[0], 'REVERSED', '-100.00');
+    await storeResult(bills[0], 'REVERSED', '-100.00');
     await RESULTS.PARTIAL_PAYMENT(bills[1]);
-    await result(bills[1], 'REVERSED', '-40.00');
+    await storeResult(bills[1], 'REVERSED', '-40.00');
     for (const reason of Object.keys(RESULTS)) for (const bill of bills) await expectRefused(reason, [bill]);
   });
 
@@ -182,17 +192,17 @@ describe('control: conditions for releasing bills', () => {
 
   it('LCK-3 LCK-27 a reversal does not replace the last result, but changes the paid amount', async () => {
     await RESULTS.PARTIAL_PAYMENT(bills[0]);
-    await result(bills[0], 'REVERSED', '-39.99');
+    await storeResult(bills[0], 'REVERSED', '-39.99');
     await expectAccepted('PARTIAL_PAYMENT', [bills[0]]);
     await RESULTS.PAYMENT_SUCCESS(bills[1]);
-    await result(bills[1], 'REVERSED', '-0.01');
+    await storeResult(bills[1], 'REVERSED', '-0.01');
     await expectRefused('PAYMENT_SUCCESS', [bills[1]]);
   });
 
   it('LCK-3 LCK-27 the whole amount is no partial payment, and more than it is a success', async () => {
-    await result(bills[0], 'PAID', '100.00', 'PARTIAL_PAYMENT');
+    await storeResult(bills[0], 'PAID', '100.00', 'PARTIAL_PAYMENT');
     await expectRefused('PARTIAL_PAYMENT', [bills[0]]);
-    await result(bills[0], 'PAID', '0.01', 'PAYMENT_SUCCESS');
+    await storeResult(bills[0], 'PAID', '0.01', 'PAYMENT_SUCCESS');
     await expectAccepted('PAYMENT_SUCCESS', [bills[0]]);
   });
 
@@ -225,7 +235,7 @@ describe('control: conditions for releasing bills', () => {
   it('LCK-2 LCK-3 an existing release is returned although its payment was reversed since', async () => {
     await RESULTS.PAYMENT_SUCCESS(bills[0]);
     await expectAccepted('PAYMENT_SUCCESS', [bills[0]]);
-    await result(bills[0], 'REVERSED', '-100.00');
+    await storeResult(bills[0], 'REVERSED', '-100.00');
     expect((await ask('PAYMENT_SUCCESS', [bills[0]])).status).to.equal(200);
     expect(await listAudit(testStore.store)).to.have.length(2);
   });

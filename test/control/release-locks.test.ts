@@ -1,3 +1,8 @@
+/**
+ * Requests to release bill locks, and manual runs of release tasks. Each wake starts the real stage in this process;
+ * `wake.settle()` waits for it. `makeSubmit` creates a version of partner 7 whose build has failed, unless another
+ * status is given.
+ */
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { type ControlPlane, listAudit, startControlPlane, WorkingWake } from '../support/control-plane.ts';
@@ -33,7 +38,7 @@ describe('control: releasing locks', () => {
 
   const ask = (body: unknown) => plane.ask('POST', '/lock-releases', body);
   const run = (body: unknown) => plane.ask('POST', '/tasks/run', body);
-  const nothingAccepted = async () => {
+  const expectNothingAccepted = async () => {
     expect(await listTasks(testStore.store)).to.deep.equal([]);
     expect(await listAudit(testStore.store)).to.deep.equal([]);
     expect(wake.woken).to.deep.equal([]);
@@ -65,7 +70,7 @@ describe('control: releasing locks', () => {
     });
   });
 
-  const identities: Record<string, object> = {
+  const invalidReleases: Record<string, object> = {
     'a rejected review': { lockReleaseReason: 'REVIEW_REJECTED' },
     'an unknown reason': { lockReleaseReason: 'NONE' },
     'no note for a compensation': { lockReleaseReason: 'COMPENSATION_RELEASE' },
@@ -81,12 +86,12 @@ describe('control: releasing locks', () => {
       selection: { orderBillIds: ['1'] },
     },
   };
-  for (const [what, body] of Object.entries(identities)) {
+  for (const [what, body] of Object.entries(invalidReleases)) {
     it(`DEC-27 ${what} is refused with 422`, async () => {
       const { versionId } = await makeSubmit(testStore.store);
       const answer = await ask({ paymentOrderVersionId: versionId, ...body });
       expect([answer.status, answer.body.code]).to.deep.equal([422, 'BAD_RELEASE_IDENTITY']);
-      await nothingAccepted();
+      await expectNothingAccepted();
     });
   }
 
@@ -102,7 +107,7 @@ describe('control: releasing locks', () => {
       const answer = await ask({ paymentOrderVersionId: versionId, lockReleaseReason, note: 'why not' });
       expect([answer.status, answer.body.code]).to.deep.equal([409, 'RELEASE_NOT_IMPLIED']);
     }
-    await nothingAccepted();
+    await expectNothingAccepted();
   });
 
   const malformed: Record<string, unknown> = {
@@ -123,7 +128,7 @@ describe('control: releasing locks', () => {
   for (const [what, body] of Object.entries(malformed)) {
     it(`LCK-2 ${what} is invalid: 400`, async () => {
       expect((await ask(body)).status).to.equal(400);
-      await nothingAccepted();
+      await expectNothingAccepted();
     });
   }
 
@@ -147,6 +152,8 @@ describe('control: releasing locks', () => {
         const done = await makeSubmit(store);
         const notNamed = await makeSubmit(store);
         await makeLocks(store, good, 1);
+        // In the order of the outcomes below: a valid release without attempts left, one of a published version, one
+        // of an unknown version, and one that has succeeded already.
         const codes = [
           await makeRelease(store, good, 'BUILD_FAILED', {
             status: TaskStatus.FAILED,

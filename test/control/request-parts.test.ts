@@ -21,6 +21,7 @@ const letters = (count: number) => 'a'.repeat(count);
 const requestWith = (headers: object) => ({ headers }) as Request;
 
 describe('control: the parts of a request', () => {
+  /** The accepted and the refused values of a text that is not blank and has at most `max` characters. */
   const upTo = (max: number) =>
     [
       ['a', letters(max)],
@@ -87,6 +88,7 @@ describe('control: the parts of a request', () => {
       monthFrom: '2026-03',
       monthTo: '2026-05',
     };
+    // A month outside the range gives a range that ends before it begins, and so is empty.
     for (const [billYearMonth, monthFrom, monthTo] of [
       ['2026-04', '2026-04', '2026-04'],
       ['2026-02', '2026-03', '2026-02'],
@@ -106,6 +108,7 @@ describe('control: the parts of a request', () => {
   });
 
   it('CON-10 a sign-in leads only to our own pages', () => {
+    // An address may have 500 characters, of which "/console/" takes 9.
     const ours = ['/admin', '/console/bills?a=1&b=%20', `/console/${letters(491)}`];
     const others = [
       `/console/${letters(492)}`,

@@ -1,3 +1,8 @@
+/**
+ * `POST /tasks/run`, which runs tasks and waits for their results. By default, a task is due, belongs to partner 7 at
+ * `bill-station`, and has eight attempts. Its business key is "key of <code>". A toy handler stands in for the real
+ * stage. Each wake starts it in this process, and `effectKeys` lists the tasks that it has done.
+ */
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { Failure } from '../../src/errors.ts';

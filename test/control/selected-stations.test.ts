@@ -1,4 +1,9 @@
-/** Lists can be filtered by a pasted column of station numbers, and then show only what concerns these stations. */
+/**
+ * Lists can be filtered by a pasted column of station numbers, and then show only what concerns these stations.
+ *
+ * `makeRelatedRows` creates a partner with the station ROOF-1, one bill of 2026-10, and a row in every related table.
+ * The tests share these rows; the test of `/operations` runs before others add audit entries.
+ */
 import { expect } from 'chai';
 import { adminOpenApiDocument } from '../../src/control/openapi.ts';
 import { inspect } from '../../src/invariants/inspect.ts';
@@ -69,6 +74,7 @@ describe('control: lists by pasted station numbers', () => {
     expect(without.sort()).to.deep.equal(WITHOUT_STATIONS.map((path) => `/admin/api/v1${path}`).sort());
   });
 
+  // A list, the field that identifies its items, and the values of this field for a partner's rows.
   for (const [list, key, of] of [
     ['/pushes', 'pushId', (made: RelatedRows) => [made.pushId]],
     ['/tasks', 'taskCode', (made: RelatedRows) => [...made.taskCodes]],
@@ -102,6 +108,7 @@ describe('control: lists by pasted station numbers', () => {
       inspection: { rules: [], inspectByHand: () => inspect(test.store, [], { trigger: 'HAND' }) },
     });
     const run = await inspector.ask('POST', '/inspections', {});
+    // A finding names its station by our id, by the partner's number, or not at all.
     const ours = ({ partnerOrgId, platformStationId }: RelatedRows) => ({ partnerOrgId, platformStationId });
     const theirs = ({ partnerOrgId }: RelatedRows) => ({ partnerOrgId, partnerStationNo: STATION_NO });
     for (const made of [wanted, other])
@@ -189,6 +196,7 @@ describe('control: lists by pasted station numbers', () => {
     await withRollback(test.store, async (tx) => {
       const mappings = await makeMappings(tx, '99', 2_001);
       const numbers = mappings.map((one, at) => (at % 2 === 0 ? one.partnerStationNo : one.partnerStationId));
+      // This station's id is the number of another station, so it must not be selected.
       await makeMapping(tx, '99', { partner_station_id: numbers[0]! });
       const noId = `${wanted.platformStationId}x`;
       const found = await findStationsByNumber(tx, [...numbers, noId]);

@@ -1,3 +1,7 @@
+/**
+ * Pausing and resuming a stage. By default, a task is due, belongs to partner 7 at `bill-station`, and has eight
+ * attempts. A toy handler stands in for the real stage.
+ */
 import { expect } from 'chai';
 import { takeTurn } from '../../src/tasks/take-turn.ts';
 import { type ControlPlane, listAudit, startControlPlane } from '../support/control-plane.ts';

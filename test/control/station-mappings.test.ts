@@ -1,3 +1,10 @@
+/**
+ * Creating, changing and finding single station mappings. The same POST creates a mapping (201) or changes the given
+ * fields of an existing one (200).
+ *
+ * Each test has a new partner, one platform station and no mapping. `requested` is a complete request that maps
+ * station S-1 to this platform station from 2024-01.
+ */
 import { expect } from 'chai';
 import { changeMappings } from '../../src/mappings/change-mappings.ts';
 import {
@@ -80,7 +87,7 @@ describe('control: station mappings', () => {
       last_push_time: '2024-03-01',
     });
   };
-  const isRefused = async (body: unknown, status: number, code: string) => {
+  const expectRefused = async (body: unknown, status: number, code: string) => {
     const before = await mappings();
     await testStore.store.change(`DELETE FROM ${Audits}`);
     const answer = await put(body);
@@ -128,7 +135,7 @@ describe('control: station mappings', () => {
     const corrected = await put({ partnerOrgId, partnerStationNo: 'S-1', platformStationId: right });
     expect(corrected.body.platformStationId).to.equal(right);
     await makeBill('S-1');
-    await isRefused(
+    await expectRefused(
       { partnerOrgId, partnerStationNo: 'S-1', platformStationId: third },
       409,
       'MAPPING_HAS_BILLS',
@@ -148,7 +155,7 @@ describe('control: station mappings', () => {
     await put({ ...move, platformStationId });
     const accountId = await makePlatformAccount(store, { ...where, partnerOrgId });
     await makePlatformBill(store, { ...where, partnerOrgId, accountId }, { del_flag: 1 });
-    await isRefused(move, 409, 'MAPPING_HAS_BILLS');
+    await expectRefused(move, 409, 'MAPPING_HAS_BILLS');
   });
 
   it('ENG-16 DEC-23 the platform station cannot be changed while the station is being processed', async () => {
@@ -157,6 +164,8 @@ describe('control: station mappings', () => {
     const right = await makePropStation(store);
     const where = { partnerOrgId, platformStationId, month: '2026-01' };
     const another = await testStore.openAnother();
+    // Creates the guard's row. The test then acts as a worker: it holds the guard, and writes a bill while the request
+    // waits.
     await lockGuards(store, [{ key: platformStationGuard(platformStationId) }]);
     const held = await holdRows(
       another,
@@ -196,7 +205,7 @@ describe('control: station mappings', () => {
     expect(await listAudit(testStore.store)).to.have.length(1);
   });
 
-  it('ENG-16 the platform station can be changed when no worker is processing the station', async () => {
+  it('ENG-16 a new mapping waits until no worker is processing its station', async () => {
     const guard = partnerStationGuard(partnerOrgId, 'S-1');
     await insertRow(testStore.store, Guards, {
       kind: guard.kind,
@@ -233,7 +242,7 @@ describe('control: station mappings', () => {
       'SID-1',
       'SID-9',
     ]);
-    await isRefused(
+    await expectRefused(
       { partnerOrgId, partnerStationNo: 'S-1', activeToMonth: '2024-01' },
       400,
       'MALFORMED_BODY',
@@ -242,15 +251,15 @@ describe('control: station mappings', () => {
 
   it('DEC-23 two stations of one partner cannot have the same platform station', async () => {
     await put(requested);
-    await isRefused({ ...requested, partnerStationNo: 'S-2' }, 409, 'PLATFORM_STATION_TAKEN');
+    await expectRefused({ ...requested, partnerStationNo: 'S-2' }, 409, 'PLATFORM_STATION_TAKEN');
     await put({ ...requested, partnerStationNo: 'S-3', platformStationId: null });
     const completion = { partnerOrgId, partnerStationNo: 'S-3', platformStationId };
-    await isRefused(completion, 409, 'PLATFORM_STATION_TAKEN');
+    await expectRefused(completion, 409, 'PLATFORM_STATION_TAKEN');
   });
 
   it('mappings of unknown stations and partners are refused', async () => {
-    await isRefused({ ...requested, platformStationId: '999999' }, 422, 'NO_SUCH_PLATFORM_STATION');
-    await isRefused({ ...requested, partnerOrgId: '999999' }, 404, 'NO_SUCH_PARTNER');
+    await expectRefused({ ...requested, platformStationId: '999999' }, 422, 'NO_SUCH_PLATFORM_STATION');
+    await expectRefused({ ...requested, partnerOrgId: '999999' }, 404, 'NO_SUCH_PARTNER');
   });
 
   for (const [what, change] of Object.entries({
@@ -263,7 +272,7 @@ describe('control: station mappings', () => {
     'with an unknown field': { platformStation: '1' },
   })) {
     it(`mappings are refused ${what}`, async () => {
-      await isRefused({ ...requested, ...change }, 400, 'MALFORMED_BODY');
+      await expectRefused({ ...requested, ...change }, 400, 'MALFORMED_BODY');
     });
   }
 

@@ -1,3 +1,7 @@
+/**
+ * Stopping, resuming and cancelling a task through the operators' API. By default, a task is due, belongs to partner 7
+ * at `bill-station`, and has eight attempts. A toy handler stands in for the real stage. `turn` runs the due tasks.
+ */
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { takeTurn } from '../../src/tasks/take-turn.ts';
@@ -118,7 +122,7 @@ describe('control: stopping, resuming and cancelling tasks', () => {
     expect(await statusOf(testStore.store, 'wrong')).to.equal('CANCELLED');
   });
 
-  const refusals: [string, string, object, object?][] = [
+  const refusals: [what: string, verb: string, taskColumns: object, body?: object][] = [
     [
       'cancelling a running task, which must be stopped first (ENG-14)',
       'cancel',
@@ -162,7 +166,7 @@ describe('control: stopping, resuming and cancelling tasks', () => {
     });
   }
 
-  it('ENG-4 a JSON body with another content type is read and not treated as empty', async () => {
+  it('ENG-4 a body with another content type is read and not treated as empty', async () => {
     await makeTask(testStore.store, 'one');
     const answer = await plane.ask('POST', '/tasks/one/stop', undefined, {
       headers: { authorization: `Bearer ${ADMIN_TOKEN}`, 'content-type': 'text/plain' },

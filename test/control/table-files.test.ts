@@ -1,4 +1,10 @@
-/** Reads the table files that people upload: cells as spreadsheet programs write them, and files with errors. */
+/**
+ * Reads the table files that people upload: cells as spreadsheet programs write them, and files with errors.
+ *
+ * Times without a zone are those of Shanghai, eight hours ahead of the expected UTC times. Workbooks are written as
+ * XML: `<c r="B3">` is a cell, `<v>` its value and `<f>` its formula. The type `t` is a number by default, `inlineStr`
+ * a text, `s` a shared text, `d` a date, `b` a truth value and `e` an error. Columns A to D are `COLUMNS`.
+ */
 
 import { PassThrough } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
@@ -57,6 +63,7 @@ async function sharingSheet(rows: number, length: number): Promise<Buffer> {
   );
 }
 
+/** Copies a workbook, with `changes` applied to the named files in it, and with the files of `more` added. */
 async function repack(
   xlsx: Buffer,
   changes: Record<string, (xml: string) => string>,
@@ -96,6 +103,7 @@ describe('control: table files', () => {
   });
 
   it('CON-21 a CSV file can have the encodings that Excel saves: UTF-8, GB 18030, UTF-16 with tabs', async () => {
+    // The same headings as below, in GB 18030.
     const gb = Buffer.concat([
       Buffer.from('b8b6bfeeb5a5c3f7cfb8b1e0bac5', 'hex'),
       Buffer.from(','),
@@ -160,12 +168,14 @@ describe('control: table files', () => {
     );
     const { rows } = await read(file);
     expect(rows.map((row) => row.faults.map((fault) => fault.cell))).to.deep.equal([['C2'], ['D3'], []]);
+    // Day 46326 of a spreadsheet is 2026-10-31.
     expect(rows[2]!.cells.updateTime).to.equal('2026-10-30T16:00:00.000Z');
     const csv = await read('Order bill,Changed at\n7,0000-01-01\n7,2206-02-01\n');
     expect(csv.rows.map((row) => row.faults[0]?.cell)).to.deep.equal(['B2', 'B3']);
   });
 
   it('CON-21 each form in which a spreadsheet program writes a value is read or refused', () => {
+    // The kind of column, the cell, and the value that is read; null means refused.
     const cases: [ColumnKind, NonNullable<FileCell>, string | null][] = [
       ['text', { number: '999999999999999' }, '999999999999999'],
       ['text', { number: '1E+15' }, null],
@@ -192,6 +202,7 @@ describe('control: table files', () => {
       ['month', '2026-13', null],
       ['month', '2026.10', '2026-10'],
       ['month', { number: '2026.11' }, '2026-11'],
+      // This could be January, or October without its last zero.
       ['month', { number: '2026.1' }, null],
       ['month', '2026.1', null],
       ['month', '2026-1', '2026-01'],
@@ -201,6 +212,7 @@ describe('control: table files', () => {
       ['text', '#GETTING_DATA', null],
       ['amount', '123,456', '123456.00'],
       ['amount', '1234,567', null],
+      // Times must lie in the years 2000 to 2099, in UTC.
       ['time', '2000.1.1 8:00', '2000-01-01T00:00:00.000Z'],
       ['time', '2000-01-01 7:59', null],
       ['time', '2099-12-31T23:59:59.000Z', '2099-12-31T23:59:59.000Z'],
@@ -244,6 +256,7 @@ describe('control: table files', () => {
       ['Order bill,orderBillId\n7,7\n', 'HEADING_TWICE'],
       ['Order bill,Amount\n"7,1.00\n', 'MALFORMED_CSV'],
       [`Order bill\n${'7\n'.repeat(101)}`, 'TOO_MANY_ROWS'],
+      // An old XLS file, a broken ZIP file, and a PNG image.
       [Buffer.from('d0cf11e0a1b11ae100000000', 'hex'), 'UNREADABLE_FILE'],
       [Buffer.from('PK\x03\x04 and then nothing'), 'UNREADABLE_FILE'],
       [Buffer.from([0x89, 0x50, 0x4e, 0x47, 0, 0, 0, 1]), 'UNREADABLE_FILE'],

@@ -1,3 +1,7 @@
+/**
+ * The list of tasks, newest first, and the answer for one task. No worker runs. The second argument of `makeTask` is
+ * the task's code. By default, a task is due, belongs to partner 7 at `bill-station`, and has eight attempts.
+ */
 import { expect } from 'chai';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { type ControlPlane, startControlPlane } from '../support/control-plane.ts';
@@ -120,14 +124,14 @@ describe('control: finding tasks', () => {
 
   it('ENG-5 running tasks are found by the slots that hold them', async () => {
     const { store } = testStore;
-    const id = await makeTask(store, 'in-hand', { status: TaskStatus.RUNNING });
+    const id = await makeTask(store, 'running', { status: TaskStatus.RUNNING });
     const other = await makeTask(store, 'of-another', { status: TaskStatus.RUNNING, partner_org_id: '8' });
     await makeTask(store, 'waiting');
     const slot = { stage: 'bill-station', holder: 'worker-a', slot_no: 1 };
     await insertRow(store, Slots, { ...slot, partner_org_id: '7', task_ids: JSON.stringify([id]) });
     await insertRow(store, Slots, { ...slot, partner_org_id: '8', task_ids: JSON.stringify([other]) });
-    expect(await codesOf('status=RUNNING')).to.deep.equal(['of-another', 'in-hand']);
-    expect(await codesOf('status=RUNNING&partnerOrgId=7')).to.deep.equal(['in-hand']);
+    expect(await codesOf('status=RUNNING')).to.deep.equal(['of-another', 'running']);
+    expect(await codesOf('status=RUNNING&partnerOrgId=7')).to.deep.equal(['running']);
     expect(await codesOf('status=RUNNING&stage=bill-snapshot')).to.deep.equal([]);
   });
 
@@ -140,6 +144,7 @@ describe('control: finding tasks', () => {
         await makeTask(store, code, {
           status: TaskStatus.FAILED,
           push_id: '5',
+          // The tasks are spread over two stages, unless the query asks for one.
           stage: index % 3 === 1 ? 'bill-station' : query.includes('stage=') ? 'bill-station' : 'income-diff',
         });
       const seen: string[] = [];

@@ -1,3 +1,10 @@
+/**
+ * Users of the console: signing in and out, delays after wrong passwords, roles, and the audit of their changes.
+ *
+ * Each test begins without users; `addUser` creates one with `PASSWORD`. `signIn` sends the form, which answers 303 on
+ * success. `signedInAs` gives the headers of a user's browser without the form. `plane.ask` acts as a program with the
+ * admin token, unless it gets other headers; `askBare` adds no credentials.
+ */
 import { createHook } from 'node:async_hooks';
 import { expect } from 'chai';
 import { checkPassword } from '../../src/control/check-password.ts';
@@ -62,6 +69,7 @@ describe('control: users', () => {
   const signIn = (form: Record<string, string>): Promise<Answer> =>
     plane.askBare('/admin/login', { method: 'POST', body: new URLSearchParams(form) });
   const cookieOf = (answer: Answer) => ({ cookie: answer.headers.get('set-cookie')!.split(';', 1)[0]! });
+  /** Asks who is signed in: 200 with a valid session, otherwise 401. */
   const me = (headers: Record<string, string>, at = plane) => at.askBare('/admin/api/v1/me', { headers });
 
   it('USR-1 USR-4 USR-8 a user signs in with name and password, and every process recognises the session', async () => {
@@ -137,6 +145,7 @@ describe('control: users', () => {
     const statusAfter = async (minutes: number) =>
       (await withProcessClock(minutes * 60_000, () => me(cookieOf(answer)))).status;
     expect([await statusAfter(719), await statusAfter(720)]).to.deep.equal([200, 401]);
+    // The stored expiry moves back by 719 minutes, and then by one more: 12 hours in all.
     for (const [minutes, status] of [
       [719, 200],
       [1, 401],
@@ -185,11 +194,12 @@ describe('control: users', () => {
   it('USR-3 USR-4 new roles, a new password and disabling a user are effective immediately in every process', async () => {
     const userId = await addUser(testStore.store, 'Li', ['operator']);
     const browser = signedInAs(ADMIN_TOKEN, userId);
-    const pause = () =>
+    const resumeStage = () =>
       other.askBare('/admin/api/v1/stages/bill-station/resume', { method: 'POST', headers: browser });
-    expect((await pause()).status).to.equal(200);
+    expect((await resumeStage()).status).to.equal(200);
     await testStore.store.change(`UPDATE ${Users} SET ${Users.roles} = ?`, [JSON.stringify(['viewer'])]);
-    expect((await pause()).body).to.include({ status: 403, code: 'ROLE_MISSING', role: 'operator' });
+    expect((await resumeStage()).body).to.include({ status: 403, code: 'ROLE_MISSING', role: 'operator' });
+    // A new password raises this number, and a session is only valid with the current one.
     await testStore.store.change(`UPDATE ${Users} SET ${Users.signInNumber} = 2`);
     expect((await me(browser, other)).status).to.equal(401);
     expect((await me(signedInAs(ADMIN_TOKEN, userId, 2), other)).status).to.equal(200);
@@ -211,6 +221,7 @@ describe('control: users', () => {
       });
       await untilWaiting(store);
       user!.changePassword(passwordHash);
+      // Wrapped, so that the commit does not wait for the request, which waits for this transaction's lock.
       return { change: begun };
     });
     const answer = await change;
@@ -241,6 +252,7 @@ describe('control: users', () => {
   });
 
   describe('after repeated wrong passwords', () => {
+    /** The delay begins after the fifth wrong password. */
     const FIVE = [1, 2, 3, 4, 5];
     const elsewhere = { 'x-forwarded-for': '203.0.113.9' };
     const attempt = (form: Record<string, string>, at = plane, headers: Record<string, string> = {}) =>
@@ -325,6 +337,8 @@ describe('control: users', () => {
         update_time: new Date(Date.now() - ageS * 1_000),
       });
     for (const key of ['recent', 'old']) await beginAttempt(store, key);
+    // `recent` has now failed ten times (10 s × 2⁵), `old` counts from one again, and only `unused` is still older
+    // than an hour.
     expect(await beginAttempt(store, 'recent')).to.be.within(300, 320);
     expect(await beginAttempt(store, 'old')).to.equal(null);
     expect(await forgetOldAttempts(store, 10)).to.equal(1);
@@ -350,6 +364,8 @@ describe('control: users', () => {
   });
 
   it('USR-7 ten attempts of an address may wait for the one that is checked, and failed ones make room', async () => {
+    // An attempt that reaches the database fails with "checked". Of twelve from one address, one runs, ten wait, and
+    // the last is refused.
     const broken = { transaction: () => Promise.reject(new Error('checked')) } as never;
     const check = (ip: string) =>
       checkPassword(broken, { ip } as never, { name: 'Li', password: '', passwordHash: null }).catch(
@@ -717,6 +733,7 @@ describe('control: users', () => {
       };
       expect(await codeOf(people, body), path).to.equal('REASON_REQUIRED');
       expect(await codeOf(people, { ...body, reason: ' ' }), path).to.equal('REASON_REQUIRED');
+      // The subjects do not exist. These codes show that the request has passed the check of the reason.
       for (const code of [await codeOf(people, { ...body, ...why }), await codeOf(program, body)])
         expect(code, path).to.be.oneOf([
           'NO_SUCH_SESSION',
@@ -741,6 +758,9 @@ describe('control: users', () => {
       });
   });
 
+  // `expectCases` inserts the given rows, changed by the first part of each case, and expects the second part as the
+  // result. In a change, `{}` keeps a row as it is, `[]` leaves it out, and a list gives several rows. The default
+  // user is an active admin with id 1 and sign-in number 1.
   describe('each condition of the statements on users', () => {
     it('USR-3 USR-6 a disabled user has no rights and no password, and does not count as an admin', async () => {
       await expectCases(
@@ -796,6 +816,7 @@ describe('control: users', () => {
             (await findUserByName(db, 'a'))?.id,
           ];
         },
+        // The page has b (id 3) and c (id 2, signed in). Then come the results of the two look-ups.
         [[{ user }, [['3', false, '2', true], '3', '4']]],
       );
     });
@@ -812,6 +833,7 @@ describe('control: users', () => {
             () => user.setDisabled(false),
           ].map((change) => {
             change();
+            // `lockedTime` is the database's time at which the row was locked.
             return `${user.signInNumber} ${user.passwordHash} ${user.disabledTime === user.lockedTime}`;
           });
         },
@@ -858,6 +880,7 @@ describe('control: users', () => {
       await beginAttempt(store, 'early');
       await forgetAttempts(store, 'another key');
       const waitS = await beginAttempt(store, 'early');
+      // The delay after the seventh wrong password is 10 s × 2².
       expect(waitS).to.be.within(40 - (Date.now() - startMs) / 1000, 40);
       const row = await store.one(
         typed`SELECT ${pick(WrongPasswords, 'wrongCount', 'updateTime')} FROM ${WrongPasswords} WHERE ${WrongPasswords.attemptKey} = 'early'`,

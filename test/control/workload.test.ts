@@ -1,3 +1,11 @@
+/**
+ * The current work by stage and by partner (`/workload`), and the statements that count and list tasks by state.
+ *
+ * By default, a task is due, belongs to partner 7 at `bill-station`, and has eight attempts. `due_in_s` is negative
+ * for a task that has waited; partner '0' stands for work without a partner. Work is found through slots, so tests
+ * create them, and a task counts as running if a held slot names it. `stages[0]` is `bill-station`, `stages[1]` is
+ * `income-diff`. The first test uses the slots of `before`, which later tests remove with `clearTasks`.
+ */
 import { expect } from 'chai';
 import { showWorkload } from '../../src/control/workload.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
@@ -87,6 +95,7 @@ describe('control: current work', () => {
     await clearTasks(store);
     for (const partner of ['0', '7', '8']) await makeSlots(store, 1, partner);
     await makeTasks(store, ['a', 'b', 'c']);
+    // Claims a, b and c, so all work of partner 7 is running.
     await takeSlot(makeEngine(store).engine, slotOf());
     await makeTask(store, 'retry', {
       partner_org_id: '8',
@@ -158,6 +167,7 @@ describe('control: current work', () => {
       stopped: { activation: Activation.STOPPED },
     } satisfies Record<string, TaskColumns>;
     const ids: Record<string, string[]> = {};
+    // `bill-station` comes last, so its ids remain in `ids`.
     for (const stage of ['income-diff', 'bill-station'] as const) {
       for (const [state, columns] of Object.entries(states))
         ids[state] = await makeTasks(
@@ -249,6 +259,8 @@ describe('control: current work', () => {
     expect(await countTaskStates(store, 'bill-station')).to.include({ running: 0 });
   });
 
+  // A lane is the work of one partner at one stage. Each case changes a free slot and a due task, and expects the
+  // number of running tasks, whether the lane waits, and the number of due tasks.
   describe('each condition of a lane', () => {
     it('CON-62 a lane waits for its own due tasks, and only held slots run tasks', async () => {
       const future = { next_execute_time: '2999-01-01' } satisfies Columns<typeof Tasks>;

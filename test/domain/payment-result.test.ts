@@ -2,7 +2,13 @@ import { expect } from 'chai';
 import { meaningOfPayment, reversalOf } from '../../src/domain/payment-result.ts';
 
 describe('domain: effects of a payment on its order bill', () => {
-  const cases: readonly [string, string, { amount: string; paid: string }, string][] = [
+  /** `expected` is the kind of the result, followed by the new total paid or by the code of the refusal. */
+  const cases: readonly [
+    title: string,
+    paidNow: string,
+    bill: { amount: string; paid: string },
+    expected: string,
+  ][] = [
     ['DEC-13 a full payment', '110.00', { amount: '110.00', paid: '0.00' }, 'in-full 110.00'],
     ['DEC-13 a partial payment', '0.01', { amount: '110.00', paid: '0.00' }, 'in-part 0.01'],
     [
@@ -42,9 +48,9 @@ describe('domain: effects of a payment on its order bill', () => {
       'in-full 0.30',
     ],
   ];
-  for (const [title, now, bill, expected] of cases)
+  for (const [title, paidNow, bill, expected] of cases)
     it(title, () => {
-      const meaning = meaningOfPayment(now, bill);
+      const meaning = meaningOfPayment(paidNow, bill);
       expect(`${meaning.kind} ${meaning.kind === 'refused' ? meaning.code : meaning.paid}`).to.equal(
         expected,
       );

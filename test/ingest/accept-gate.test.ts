@@ -6,6 +6,7 @@ const turn = () => new Promise((resolve) => setImmediate(resolve));
 describe('limiting the accepting transactions of a partner', () => {
   it('ING-7 only a few pushes of a partner are accepted at the same time, in order, and other partners do not wait', async () => {
     const gate = new AcceptGate(2);
+    // `events` and `ends` are in the order of starting (a1, a2, b1, a3, a4), `runs` in that of arrival (a1 to a4, b1).
     const events: string[] = [];
     const ends: (() => void)[] = [];
     const start = (partner: string, name: string) =>

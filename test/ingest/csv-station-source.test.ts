@@ -1,3 +1,8 @@
+/**
+ * The reader turns a CSV body into events: for each line a bill, and then its station. A `step` is a position for
+ * pointers: for a station its line number, for a bill its index in the station, which is always 0 in CSV. `pieceBytes`
+ * is the size of the pieces in which the body arrives.
+ */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { expect } from 'chai';
@@ -11,13 +16,14 @@ const read = (body: string | Uint8Array, options: { pieceBytes?: number; strict?
 
 const HEADER = 'partnerStationNo,billYearMonth,rent';
 
-/** A bill and its station, as a line of its own. */
+/** The two events that are expected for the line with the number `step`. */
 function line(step: number, station: Record<string, unknown>, bill: Record<string, unknown>) {
   return [
     { kind: 'bill', fields: new Map(Object.entries(bill)), stationStep: step, step: 0 },
     { kind: 'station', fields: new Map(Object.entries(station)), step },
   ];
 }
+/** The same for a line that has only the columns of `HEADER`. */
 const row = (step: number, partnerStationNo: string, billYearMonth: string, rent: string) =>
   line(step, { partnerStationNo }, { billYearMonth, rent });
 
@@ -238,6 +244,7 @@ describe('a CSV push as a stream', () => {
     for await (const batch of csvStations.read(watched(), true))
       steps.push(...batch.flatMap((event) => (event.kind === 'station' ? [event.step] : [])));
     expect(steps).to.deep.equal([3, blankCount + 4, blankCount + 7]);
+    // Less than one byte for each blank line.
     expect(keptBytes).to.be.below(blankCount);
   });
 
@@ -254,8 +261,8 @@ describe('a CSV push as a stream', () => {
     this.timeout(60_000);
     const recordCount = 700_000;
     const body = `${HEADER}\n${',,\n'.repeat(recordCount)}`;
-    let steps = 0;
-    for await (const batch of csvStations.read(piecesOf(body, body.length), true)) steps += batch.length;
-    expect(steps).to.equal(2 * recordCount);
+    let eventCount = 0;
+    for await (const batch of csvStations.read(piecesOf(body, body.length), true)) eventCount += batch.length;
+    expect(eventCount).to.equal(2 * recordCount);
   });
 });

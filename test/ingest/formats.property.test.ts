@@ -76,6 +76,7 @@ const manner: fc.Arbitrary<Manner> = fc.record({
   zipped: fc.boolean(),
 });
 
+/** Returns a repeatable random choice: `choose(3)` is true about one time in three. */
 function choosing(choices: readonly number[]): (oneIn: number) => boolean {
   let at = 0;
   return (oneIn) => choices[at++ % choices.length]! % oneIn === 0;

@@ -1,6 +1,10 @@
 /**
  * JSON, NDJSON and CSV, compressed or not, through HTTP: the same content is recognised as the same push (ING-2,
  * ING-7, ING-9).
+ *
+ * `bodyIn` writes stations in one of the `FORMS`, and `send` adds its headers. `identity` is the Idempotency-Key, a
+ * new one by default; a repeated push has the code IDEMPOTENCY. The partner has two stations: `knownNo`, and
+ * `lockedNo`, whose month 2026-05 is locked for payment.
  */
 
 import { expect } from 'chai';
@@ -23,6 +27,7 @@ import { bodyIn, FORMS, type Form, type StationToSend } from '../support/push-fo
 import { PushedRows } from '../support/tables.ts';
 import { listTasks } from '../support/tasks.ts';
 
+// In `FORMS`, each format is followed by its compressed form.
 const [JSON_FORM, , NDJSON, , CSV] = FORMS as [Form, Form, Form, Form, Form, Form];
 const HEADER = 'partnerStationNo,billYearMonth,rent';
 
@@ -31,7 +36,7 @@ describe('the formats of a push', () => {
   let api: PartnerApi;
   let partner: MadePartner;
   let client: PartnerClient;
-  let no: string;
+  let knownNo: string;
   let lockedNo: string;
 
   before(async () => {
@@ -39,7 +44,7 @@ describe('the formats of a push', () => {
     api = await startPartnerApi(database.store, { limits: { rowsMax: 20, stationsMax: 4 } });
     partner = await makePartner(database.store);
     client = api.as(partner);
-    no = (await makeMapping(database.store, partner.partnerOrgId)).partnerStationNo;
+    knownNo = (await makeMapping(database.store, partner.partnerOrgId)).partnerStationNo;
     const locked = await makeMapping(database.store, partner.partnerOrgId);
     lockedNo = locked.partnerStationNo;
     await makeBillLock(database.store, { platformStationId: locked.platformStationId!, month: '2026-05' });
@@ -52,10 +57,13 @@ describe('the formats of a push', () => {
   const send = (form: Form, body: unknown, request: PushRequest = {}): Promise<Answer> =>
     client.push(body, { ...request, headers: { ...form.headers, ...request.headers } });
 
-  /** A row of every kind that all formats can write. */
+  /**
+   * Ten rows, of every kind that all formats can write. Only those with the rents 120.5 and 7 are accepted. The
+   * readable rents add up to 120.5 + 7 + 6 × 1 = 133.50.
+   */
   const everyKind = (): StationToSend[] => [
     {
-      partnerStationNo: no,
+      partnerStationNo: knownNo,
       householdName: '王 "小明", 户主\n二',
       bills: [
         {
@@ -75,7 +83,7 @@ describe('the formats of a push', () => {
     },
     { partnerStationNo: 'nowhere', bills: [{ billYearMonth: '2026-05', rent: '1' }] },
     { partnerStationNo: lockedNo, bills: [{ billYearMonth: '2026-05', rent: '1' }] },
-    { partnerStationNo: no, bills: [{ billYearMonth: '2026-06', rent: '7' }] },
+    { partnerStationNo: knownNo, bills: [{ billYearMonth: '2026-06', rent: '7' }] },
     { bills: [{ billYearMonth: '2026-05', rent: '1' }] },
   ];
 
@@ -137,7 +145,8 @@ describe('the formats of a push', () => {
       null,
       '/lines/5/partnerStationNo',
     ]);
-    // The first two bills have quoted cells with a line feed each, the second one two.
+    // Line 1 is the header. The household's name has a line feed, so each of the first six bills takes two lines.
+    // The second takes three, because of its remark.
     expect(pointers.csv).to.deep.equal([
       null,
       '/lines/4',
@@ -154,7 +163,7 @@ describe('the formats of a push', () => {
 
   it('ING-6 STA-5 the lines of a station in a CSV file can be anywhere, and each keeps its own station fields', async () => {
     const other = (await makeMapping(database.store, partner.partnerOrgId)).partnerStationNo;
-    const [a, b] = [no, other].sort() as [string, string];
+    const [a, b] = [knownNo, other].sort() as [string, string];
     const answer = await send(
       CSV,
       [
@@ -192,6 +201,7 @@ describe('the formats of a push', () => {
         household_name,
       }) satisfies Columns<typeof PushedRows>;
     expect(rows).to.deep.equal([
+      // Rows are stored by station and month, an invalid month first. The second number is the position in the file.
       row(1, 1, a, 'no month'),
       row(2, 4, a, 'name'),
       row(3, 2, a, null),
@@ -235,20 +245,20 @@ describe('the formats of a push', () => {
 
   it('ING-2 a body that cannot be read does not use up its key, and nothing is stored', async () => {
     const identity = 'unreadable';
-    const fine = `${no},2026-01,1`;
+    const fine = `${knownNo},2026-01,1`;
     const broken = await send(CSV, `${HEADER}\n${fine}\n"x`, { identity });
     expect([broken.status, broken.body.code, broken.body.line]).to.deep.equal([400, 'MALFORMED_BODY', 3]);
-    const cut = await send(NDJSON, `{"partnerStationNo":"${no}","bills":[]}\n{`, { identity });
+    const cut = await send(NDJSON, `{"partnerStationNo":"${knownNo}","bills":[]}\n{`, { identity });
     expect([cut.status, cut.body.code, cut.body.line]).to.deep.equal([400, 'MALFORMED_BODY', 2]);
     expect((await send(CSV, `${HEADER}\n${fine}`, { identity })).body.code).to.equal('ACCEPTED');
   });
 
   it('DEC-1 an unknown column is answered with 400 in strict mode; otherwise its cells are counted like unknown JSON fields', async () => {
     const stations = [
-      { partnerStationNo: no, bills: [{ billYearMonth: '2026-01', rent: '1', colour: 'red' }] },
-      { partnerStationNo: no, bills: [{ billYearMonth: '2026-02', rent: '1' }] },
+      { partnerStationNo: knownNo, bills: [{ billYearMonth: '2026-01', rent: '1', colour: 'red' }] },
+      { partnerStationNo: knownNo, bills: [{ billYearMonth: '2026-02', rent: '1' }] },
     ];
-    const body = `colour,${HEADER}\nred,${no},2026-01,1\n,${no},2026-02,1`;
+    const body = `colour,${HEADER}\nred,${knownNo},2026-01,1\n,${knownNo},2026-02,1`;
     expect((await send(CSV, body)).body.detail).to.contain('unknown columns: "colour"');
     const identity = 'colours';
     const query = '?strict=false';
@@ -274,7 +284,7 @@ describe('the formats of a push', () => {
       bills: [{ billYearMonth: '2026-01', rent: '1' }],
     }));
     for (const form of FORMS) {
-      const many = await send(form, bodyIn(form, [{ partnerStationNo: no, bills: rows }]));
+      const many = await send(form, bodyIn(form, [{ partnerStationNo: knownNo, bills: rows }]));
       expect([many.status, many.body.limit], form.name).to.deep.equal([413, { name: 'rowsMax', value: 20 }]);
       const wide = await send(form, bodyIn(form, stations));
       expect([wide.status, wide.body.limit], form.name).to.deep.equal([
@@ -287,7 +297,7 @@ describe('the formats of a push', () => {
   describe('control totals in the query', () => {
     const stations = () => [
       {
-        partnerStationNo: no,
+        partnerStationNo: knownNo,
         bills: [
           { billYearMonth: '2026-01', rent: '100.10' },
           { billYearMonth: '2026-02', rent: 'x' },

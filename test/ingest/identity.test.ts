@@ -1,6 +1,10 @@
 /**
- * The same request sent twice is one push, also at the moments when its key is stored, expires or is replaced
- * (ING-2).
+ * The same request sent twice is one push, also at the moments when its key is stored, expires or is replaced (ING-2).
+ *
+ * "Key" and `identity` both mean the Idempotency-Key; `identity: null` sends none. Each test has a new partner and a
+ * `body` with three bills of 100.00: two of a known station and one of the unknown station "no". So a new push is
+ * PARTIALLY_ACCEPTED and creates one task; a new empty push is SKIPPED; a repeated one has the code IDEMPOTENCY.
+ * Adding the correct `totalCount: 3` gives other content that is still valid.
  */
 import { expect } from 'chai';
 import { Push, PushIdentity } from '../../src/store/entities/push.ts';
@@ -21,7 +25,7 @@ import { type AnyTable, Mappings, Pushes, PushIdentities, Tasks } from '../suppo
 import { startTcpProxy } from '../support/tcp-proxy.ts';
 import { WatchedStore } from '../support/watched-store.ts';
 
-const kept = alias(PushIdentity, 'kept');
+const storedKey = alias(PushIdentity, 'kept');
 const push = alias(Push, 'push');
 
 describe('idempotency of pushes', () => {
@@ -261,6 +265,7 @@ describe('idempotency of pushes', () => {
     it('RET-1 ENG-19 a key that only expired because the database’s clock is ahead still gives the first response after the clock is corrected', async () => {
       const old = await client.push(body, { identity: 'one' });
       await expire();
+      // Setting the process's clock back makes the database's clock appear to be ahead.
       await withProcessClock(-100 * 86_400_000, async () => {
         const again = await client.push(body, { identity: 'one' });
         expect([again.status, again.body.pushId]).to.deep.equal([old.status, old.body.pushId]);
@@ -272,6 +277,7 @@ describe('idempotency of pushes', () => {
     it('RET-1 ENG-19 a key that was stored while the database’s clock was behind is still valid for 90 days', async () => {
       const first = await withProcessClock(100 * 86_400_000, () => client.push(body, { identity: 'one' }));
       const days = (Date.parse(first.body.expiresAt) - Date.now()) / 86_400_000;
+      // The 90 days count from the later clock, which is 100 days ahead.
       expect(days).to.be.within(189, 191);
     });
 
@@ -286,9 +292,9 @@ describe('idempotency of pushes', () => {
       expect(third.body.code).to.equal('PARTIALLY_ACCEPTED');
       expect([await countOf(PushIdentities), await countOf(Pushes)]).to.deep.equal([1, 3]);
       const times = await database.store.one<Record<string, string>>(
-        `SELECT ${kept.acceptedAt} keptAt, ${pick(push, 'acceptedAt')}, ${kept.expiresAt} keptUntil
-           FROM ${kept} JOIN ${push} ON ${push.pushId} = ?
-          WHERE ${kept.partnerOrgId} = ? AND ${kept.pushId} = ${push.pushId}`,
+        `SELECT ${storedKey.acceptedAt} keptAt, ${pick(push, 'acceptedAt')}, ${storedKey.expiresAt} keptUntil
+           FROM ${storedKey} JOIN ${push} ON ${push.pushId} = ?
+          WHERE ${storedKey.partnerOrgId} = ? AND ${storedKey.pushId} = ${push.pushId}`,
         [third.body.pushId, partner.partnerOrgId],
       );
       expect(times.keptAt, 'counted from the acceptance that replaced it').to.equal(times.acceptedAt);
@@ -324,6 +330,7 @@ describe('idempotency of pushes', () => {
   describe('requests at the same time', () => {
     it('ING-2 while the first push is being accepted, a repetition is answered immediately with 409 and Retry-After', async () => {
       await database.store.transaction('test', async (tx) => {
+        // This uncommitted row stands for the first push.
         await insertRow(tx, PushIdentities, {
           partner_org_id: partner.partnerOrgId,
           idempotency_key: 'one',

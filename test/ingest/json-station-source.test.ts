@@ -1,3 +1,8 @@
+/**
+ * The reader turns a JSON body into events: `bill`, `station`, and `top` for a field beside "stations". `step` is the
+ * index of a station in the body, or of a bill in its station; `stationStep` is that of the bill's station. `fields`
+ * is null if a bill is not an object.
+ */
 import { expect } from 'chai';
 import { JsonNumber, NestedValue, RepeatedValue } from '../../src/domain/raw-value.ts';
 import { jsonStations } from '../../src/ingest/json-station-source.ts';

@@ -14,6 +14,8 @@ import { listTasks } from '../support/tasks.ts';
 const STATIONS = 8_334;
 const MONTHS = 12;
 const ROWS = 100_000;
+/** A prime, so that its multiples modulo `ROWS` reach every row once. */
+const SHUFFLE_STEP = 7_919;
 /** The body has some 30 MB of text, which would be more than 100 MB of objects. */
 const HEAP_MB = 96;
 const [JSON_FORM, , , NDJSON_ZIPPED, , CSV_ZIPPED] = FORMS as [Form, Form, Form, Form, Form, Form];
@@ -88,7 +90,7 @@ describe('a push of 100,000 rows', () => {
     };
   }
 
-  /** In the order of the months, so that no two rows of a station are near each other in the request. */
+  /** One entry for each bill, shuffled, so that the rows of a station are far apart in the request. */
   function stationsToSend(): StationToSend[] {
     const stations: StationToSend[] = [];
     for (let at = 0; at < ROWS; at++) {
@@ -99,9 +101,10 @@ describe('a push of 100,000 rows', () => {
         bills: [bill(at)],
       });
     }
-    return stations.map((_, at) => stations[(at * 7_919) % ROWS]!);
+    return stations.map((_, at) => stations[(at * SHUFFLE_STEP) % ROWS]!);
   }
 
+  /** Each row has a rent of 120.00. */
   const QUERY = `?totalCount=${ROWS}&totalAmount=12000000.00`;
 
   async function push(form: Form, body: Buffer, identity: string) {
@@ -130,11 +133,12 @@ describe('a push of 100,000 rows', () => {
   }
 
   async function sendFirst() {
+    // Causes the one refused row.
     await makeBillLock(database.store, { platformStationId: '500007', month: '2025-03' });
     const body = bodyIn(JSON_FORM, stationsToSend());
     const before = await memory();
     const answer = await push(JSON_FORM, body, 'large');
-    return { body, answer, restRss: before.rss, peakRss: (await memory()).peakRss };
+    return { body, answer, rssBefore: before.rss, peakRss: (await memory()).peakRss };
   }
   function firstPush() {
     sent ??= sendFirst();
@@ -143,18 +147,18 @@ describe('a push of 100,000 rows', () => {
 
   it('ING-7 ING-3 the push is accepted with a fixed amount of memory, each row with its receipt in order; repeating it, too', async function () {
     this.timeout(240_000);
-    const { body, answer: first, restRss, peakRss } = await firstPush();
+    const { body, answer: first, rssBefore, peakRss } = await firstPush();
     expect([first.status, first.body.code]).to.deep.equal([202, 'PARTIALLY_ACCEPTED']);
     expect(first.body.counts).to.deep.equal({ requested: ROWS, accepted: ROWS - 1, refused: 1 });
     expect(first.body.receipts).to.have.length(ROWS);
     first.body.receipts.forEach((receipt: { index: number; rowId: string }, at: number) => {
-      if (receipt.index !== at || receipt.rowId !== `r-${(at * 7_919) % ROWS}`)
+      if (receipt.index !== at || receipt.rowId !== `r-${(at * SHUFFLE_STEP) % ROWS}`)
         throw new Error(`Receipt ${at} is not in order`);
     });
     console.log(
-      `      ${first.seconds.toFixed(1)} s for ${(body.length / 1e6).toFixed(0)} MB, resident memory +${((peakRss - restRss) / 1e6).toFixed(0)} MB`,
+      `      ${first.seconds.toFixed(1)} s for ${(body.length / 1e6).toFixed(0)} MB, resident memory +${((peakRss - rssBefore) / 1e6).toFixed(0)} MB`,
     );
-    expect(peakRss - restRss).to.be.lessThan(GROWTH_BYTES_MAX);
+    expect(peakRss - rssBefore).to.be.lessThan(GROWTH_BYTES_MAX);
 
     const second = await push(JSON_FORM, body, 'large');
     expect([second.status, second.replayed]).to.deep.equal([202, 'true']);
@@ -170,7 +174,7 @@ describe('a push of 100,000 rows', () => {
   for (const form of FULL_RUN ? [NDJSON_ZIPPED, CSV_ZIPPED] : []) {
     it(`ING-2 ING-7 as ${form.name} the push needs no more memory, and is recognised as the same push`, async function () {
       this.timeout(240_000);
-      const { answer: first, restRss } = await firstPush();
+      const { answer: first, rssBefore } = await firstPush();
       const text = bodyIn(form, stationsToSend());
       const answer = await push(form, text, 'large');
       expect([answer.status, answer.replayed]).to.deep.equal([202, 'true']);
@@ -182,9 +186,9 @@ describe('a push of 100,000 rows', () => {
       ).to.equal(true);
       const { peakRss } = await memory();
       console.log(
-        `      ${answer.seconds.toFixed(1)} s for ${(text.length / 1e6).toFixed(1)} MB, resident memory +${((peakRss - restRss) / 1e6).toFixed(0)} MB`,
+        `      ${answer.seconds.toFixed(1)} s for ${(text.length / 1e6).toFixed(1)} MB, resident memory +${((peakRss - rssBefore) / 1e6).toFixed(0)} MB`,
       );
-      expect(peakRss - restRss).to.be.lessThan(GROWTH_BYTES_MAX);
+      expect(peakRss - rssBefore).to.be.lessThan(GROWTH_BYTES_MAX);
     });
   }
 

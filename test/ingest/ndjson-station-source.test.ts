@@ -1,3 +1,7 @@
+/**
+ * The reader turns each NDJSON line into events for its bills and its station. The `step` of a station, and the
+ * `stationStep` of its bills, is the line number; the `step` of a bill is its index in the station.
+ */
 import { expect } from 'chai';
 import { JsonNumber, RepeatedValue } from '../../src/domain/raw-value.ts';
 import { ndjsonStations } from '../../src/ingest/ndjson-station-source.ts';

@@ -32,6 +32,7 @@ describe('the payment lock check when a push is accepted', () => {
     partner = await makePartner(database.store);
   });
 
+  /** Pushes with this lock check (undefined: the real one). The reason of an accepted row is null. */
   async function reasonsWith(lockCheck: PaymentLockCheck | undefined, stations: object[]) {
     const api = await startPartnerApi(database.store, lockCheck === undefined ? {} : { lockCheck });
     try {
@@ -104,7 +105,7 @@ describe('the payment lock check when a push is accepted', () => {
     expect(reasons).to.deep.equal(['PAYMENT_LOCKED', 'PAYMENT_LOCKED']);
   });
 
-  const silent: [what: string, check: PaymentLockCheck][] = [
+  const unusableChecks: [what: string, check: PaymentLockCheck][] = [
     ['a failed answer', () => Promise.reject(new Error('no such table'))],
     ['an empty answer', async () => []],
     [
@@ -112,13 +113,15 @@ describe('the payment lock check when a push is accepted', () => {
       async () => [{ platformStationId: '1', month: '2026-05', locked: false }],
     ],
   ];
-  for (const [what, check] of silent) {
+  for (const [what, check] of unusableChecks) {
     it(`ING-4 DEC-16 ${what}: exactly the rows that need it are refused`, async () => {
       const mapped = await makeMapping(database.store, partner.partnerOrgId);
-      const unplaced = await makeMapping(database.store, partner.partnerOrgId, { platform_station_id: null });
+      const withoutPlatformStation = await makeMapping(database.store, partner.partnerOrgId, {
+        platform_station_id: null,
+      });
       const { answer, reasons } = await reasonsWith(check, [
         stationOf(mapped.partnerStationNo, ['2026-05']),
-        stationOf(unplaced.partnerStationNo, ['2026-05']),
+        stationOf(withoutPlatformStation.partnerStationNo, ['2026-05']),
         stationOf('nowhere', ['2026-05']),
       ]);
       expect(reasons).to.deep.equal(['PAYMENT_CHECK_UNAVAILABLE', null, 'UNKNOWN_STATION']);
@@ -134,6 +137,7 @@ describe('the payment lock check when a push is accepted', () => {
   }
 
   it('ING-4 if one lock check fails, the results of the others are still used', async () => {
+    // 101 stations × 10 months need two checks: one for 1,000 rows, and one for the last 10, which fails.
     const stations: object[] = [];
     for (let at = 0; at < 101; at++) {
       const mapped = await makeMapping(database.store, partner.partnerOrgId, {

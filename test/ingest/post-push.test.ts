@@ -1,4 +1,11 @@
-/** The responses to pushes, and the data that they leave in the database. */
+/**
+ * The responses to pushes, and the data that they leave in the database.
+ *
+ * Each test has a new partner. No stage runs, so accepted rows stay pending. `stationOf` builds a station's entry with
+ * a rent of 100.00 for each month. `identity` is the Idempotency-Key: a new one by default, none if null. Receipts are
+ * in the order of the request (`index`, from 0), and their `reason` is null if the bill was accepted. Stored rows are
+ * sorted by station and month (`rowNo`, from 1).
+ */
 
 import { hash } from 'node:crypto';
 import { expect } from 'chai';
@@ -25,7 +32,7 @@ import { type PartnerApi, type PartnerClient, startPartnerApi, stationOf } from 
 import { OpenPushes, Partners, Places, PushedRows, Pushes, PushMonths } from '../support/tables.ts';
 import { listTasks } from '../support/tasks.ts';
 
-const held = alias(PushedRowPlace, 'held');
+const rowPlace = alias(PushedRowPlace, 'rowPlace');
 
 describe('POST /api/v1/pushes', () => {
   let database: TestStore;
@@ -47,9 +54,10 @@ describe('POST /api/v1/pushes', () => {
     api.woken.length = 0;
   });
 
-  const station = async (columns = {}) =>
+  /** Maps a new station of the partner, and returns its number. */
+  const makeStation = async (columns = {}) =>
     (await makeMapping(database.store, partner.partnerOrgId, columns)).partnerStationNo;
-  const pushes = () =>
+  const storedPushes = () =>
     database.store.many(`SELECT ${Pushes.pushId} FROM ${Pushes} WHERE ${Pushes.partnerOrgId} = ?`, [
       partner.partnerOrgId,
     ]);
@@ -79,7 +87,7 @@ describe('POST /api/v1/pushes', () => {
 
     it('ING-1 CON-41 two keys can be valid at the same time, so that one can replace the other', async () => {
       const second = await makeCredential(database.store, partner.partnerOrgId);
-      const body = { stations: [stationOf(await station(), ['2026-05'])] };
+      const body = { stations: [stationOf(await makeStation(), ['2026-05'])] };
       expect((await client.push(body)).status).to.equal(202);
       expect((await api.as({ key: second }).push(body)).status).to.equal(202);
     });
@@ -96,7 +104,7 @@ describe('POST /api/v1/pushes', () => {
 
   describe('accepted pushes', () => {
     it('ING-5 ING-6 ING-8 STA-7 ENG-1 ENG-2 ENG-7 ENG-13 all rows accepted: 202 ACCEPTED, rows and station tasks are stored, and the station stage is woken', async () => {
-      const [a, b] = [await station(), await station()];
+      const [a, b] = [await makeStation(), await makeStation()];
       const answer = await client.push({
         stations: [stationOf(b, ['2026-06', '2026-05']), stationOf(a, ['2026-05'])],
       });
@@ -109,8 +117,8 @@ describe('POST /api/v1/pushes', () => {
       const rows = await database.store.many(
         `SELECT ${PushedRows.rowNo}, ${PushedRows.receiptIndex}, ${PushedRows.partnerStationNo},
                 ${PushedRows.billYearMonth}, ${PushedRows.accepted}, ${Places.place}, ${Places.leftAt},
-                ${held.reason}, ${held.rent}
-           FROM ${PushedRows} JOIN ${held} USING (${PushedRows.pushId}, ${PushedRows.rowNo})
+                ${rowPlace.reason}, ${rowPlace.rent}
+           FROM ${PushedRows} JOIN ${rowPlace} USING (${PushedRows.pushId}, ${PushedRows.rowNo})
           WHERE ${PushedRows.pushId} = ? ORDER BY ${PushedRows.rowNo}`,
         [pushId],
       );
@@ -156,7 +164,7 @@ describe('POST /api/v1/pushes', () => {
     });
 
     it('ING-3 ING-5 ING-6 COV-1 COV-2 DEC-22 some rows accepted: 202 PARTIALLY_ACCEPTED, receipts for all rows in order, other rows not affected', async () => {
-      const no = await station();
+      const no = await makeStation();
       const answer = await client.push({
         stations: [
           {
@@ -200,6 +208,8 @@ describe('POST /api/v1/pushes', () => {
           WHERE ${Places.pushId} = ? ORDER BY ${Places.rowNo}`,
         [answer.body.pushId],
       );
+      // Place 1 is INVALID, 3 is STATION_PENDING. Refused rows leave the funnel at step 1. The invalid month sorts
+      // first.
       expect(places.map((row) => Object.values(row))).to.deep.equal([
         [1, 1, 'INVALID_FIELD', '5.00'],
         [3, null, null, '100.00'],
@@ -215,7 +225,7 @@ describe('POST /api/v1/pushes', () => {
     });
 
     it('ING-3 DEC-16 errors in the fields of a station are reported before errors in its bills', async () => {
-      const entry = stationOf(await station(), ['2026-05'], { rent: '-1' });
+      const entry = stationOf(await makeStation(), ['2026-05'], { rent: '-1' });
       const pointerOf = async (body: object) =>
         (await client.push({ stations: [body] })).body.receipts[0].pointer;
       expect(await pointerOf({ ...entry, colour: 'red' })).to.equal('/stations/0/colour');
@@ -229,7 +239,7 @@ describe('POST /api/v1/pushes', () => {
       expect(answer.headers.get('content-type')).to.contain('application/problem+json');
       expect(answer.body.counts).to.deep.equal({ requested: 2, accepted: 0, refused: 2 });
       expect(answer.body.receipts).to.have.length(2);
-      expect(await pushes()).to.deep.equal([]);
+      expect(await storedPushes()).to.deep.equal([]);
       await makeMapping(database.store, partner.partnerOrgId, { partner_station_no: 'nowhere' });
       const second = await client.push({ ...body, totalCount: 2 }, { identity: 'again' });
       expect([second.status, second.body.code]).to.deep.equal([202, 'ACCEPTED']);
@@ -240,12 +250,12 @@ describe('POST /api/v1/pushes', () => {
       const answer = await client.push({ stations: [], totalCount: 0, totalAmount: '0' });
       expect([answer.status, answer.body.code]).to.deep.equal([202, 'SKIPPED']);
       expect(answer.body.receipts).to.deep.equal([]);
-      expect(await pushes()).to.have.length(1);
+      expect(await storedPushes()).to.have.length(1);
       expect(api.woken).to.deep.equal([]);
     });
 
     it('ING-3 if a station occurs twice in a push, the receipts of both entries name the same station', async () => {
-      const no = await station();
+      const no = await makeStation();
       const answer = await client.push({
         stations: [stationOf(no, ['2026-05']), stationOf(no, ['2026-06', '2026-05'])],
       });
@@ -262,14 +272,14 @@ describe('POST /api/v1/pushes', () => {
 
     it('ING-3 DEC-16 the same month of two stations, and of two years, is no duplicate', async () => {
       const stations = [
-        stationOf(await station(), ['2025-05', '2026-05']),
-        stationOf(await station(), ['2026-05']),
+        stationOf(await makeStation(), ['2025-05', '2026-05']),
+        stationOf(await makeStation(), ['2026-05']),
       ];
       expect((await client.push({ stations })).body.code).to.equal('ACCEPTED');
     });
 
     it('DEC-1 ING-3 DEC-16 a row is a duplicate only of an accepted row', async () => {
-      const no = await station();
+      const no = await makeStation();
       const bills = [
         { billYearMonth: '2026-05', rent: 'x' },
         { billYearMonth: '2026-05', rent: '1' },
@@ -330,7 +340,7 @@ describe('POST /api/v1/pushes', () => {
     });
 
     it('DEC-1 a trailing space makes a different station number', async () => {
-      const no = await station();
+      const no = await makeStation();
       const answer = await client.push({
         stations: [stationOf(`${no} `, ['2026-05']), stationOf(no, ['2026-05'])],
       });
@@ -413,7 +423,7 @@ describe('POST /api/v1/pushes', () => {
     });
 
     it('ING-6 order numbers have no gaps and follow the order of the partner’s pushes', async () => {
-      const no = await station();
+      const no = await makeStation();
       const numbers = [];
       for (let at = 0; at < 3; at++) {
         await api.as(await makePartner(database.store)).push({ stations: [] });
@@ -428,12 +438,13 @@ describe('POST /api/v1/pushes', () => {
     });
 
     it('ING-6 ING-5 if the last statement fails, nothing of the push is stored, and the response is not 202', async () => {
-      const no = await station();
+      const no = await makeStation();
       const setSequence = (value: string) =>
         database.store.change(
           `UPDATE ${Partners} SET ${Partners.acceptSeq} = ? WHERE ${Partners.partnerOrgId} = ?`,
           [value, partner.partnerOrgId],
         );
+      // The largest value of the column: taking the next order number overflows.
       await setSequence('18446744073709551615');
       const answer = await client.push(
         { stations: [stationOf(no, ['2026-05'])] },
@@ -442,7 +453,7 @@ describe('POST /api/v1/pushes', () => {
       expect([answer.status, answer.body.code]).to.deep.equal([500, 'INTERNAL']);
       expect(answer.text).to.not.contain('accept_seq');
       await setSequence('0');
-      expect(await pushes()).to.deep.equal([]);
+      expect(await storedPushes()).to.deep.equal([]);
       expect(api.woken).to.deep.equal([]);
       const again = await client.push(
         { stations: [stationOf(no, ['2026-05'])] },
@@ -453,7 +464,7 @@ describe('POST /api/v1/pushes', () => {
   });
 
   describe('control totals', () => {
-    const body = async () => ({ stations: [stationOf(await station(), ['2026-05', '2026-06'])] });
+    const body = async () => ({ stations: [stationOf(await makeStation(), ['2026-05', '2026-06'])] });
 
     it('ING-9 DEC-17 totals that match are accepted, as text or as numbers', async () => {
       expect(
@@ -469,6 +480,7 @@ describe('POST /api/v1/pushes', () => {
 
     it('ING-9 DEC-16 DEC-17 totals that do not match refuse the whole push with both numbers, before any row is checked', async () => {
       const stations = [stationOf('nowhere', ['2026-05']), stationOf('nowhere', ['2026-06'], { rent: '-5' })];
+      // A negative rent counts as unreadable, so the sum is 100.00.
       const answer = await client.push({ stations, totalCount: 3, totalAmount: '95.00' });
       expect([answer.status, answer.body.code]).to.deep.equal([422, 'TOTALS_MISMATCH']);
       expect(answer.body.mismatches).to.deep.equal([
@@ -476,17 +488,17 @@ describe('POST /api/v1/pushes', () => {
         { field: 'totalAmount', stated: '95.00', found: '100.00' },
       ]);
       expect(answer.body.unreadableRents).to.deep.equal({ count: 1, pointers: ['/stations/1/bills/0'] });
-      expect(await pushes()).to.deep.equal([]);
+      expect(await storedPushes()).to.deep.equal([]);
     });
 
     it('ING-9 DEC-17 the totals include refused rows', async () => {
-      const stations = [stationOf(await station(), ['2026-05', '2026-05'])];
+      const stations = [stationOf(await makeStation(), ['2026-05', '2026-05'])];
       const answer = await client.push({ stations, totalCount: 2, totalAmount: '200' });
       expect(answer.body.code).to.equal('PARTIALLY_ACCEPTED');
     });
 
     it('ING-9 the rent of a bill with an invalid field counts; a total that is too low, too high or 0 is refused', async () => {
-      const stations = [stationOf(await station(), ['2026-05', '2026-13'], { settlementAmount: '7.00' })];
+      const stations = [stationOf(await makeStation(), ['2026-05', '2026-13'], { settlementAmount: '7.00' })];
       expect((await client.push({ stations, totalCount: 2, totalAmount: '200.00' })).status).to.equal(202);
       for (const totals of [
         ...[0, 1, 3].map((totalCount) => ({ totalCount })),
@@ -515,7 +527,9 @@ describe('POST /api/v1/pushes', () => {
     }
 
     it('DEC-1 if the sum of the rents is too large to be stored, the whole push is refused', async () => {
-      const stations = [stationOf(await station(), ['2026-05', '2026-06'], { rent: '9999999999999999.99' })];
+      const stations = [
+        stationOf(await makeStation(), ['2026-05', '2026-06'], { rent: '9999999999999999.99' }),
+      ];
       const answer = await client.push({ stations });
       expect([answer.status, answer.body.code]).to.deep.equal([422, 'AMOUNT_TOO_LARGE']);
     });
@@ -524,12 +538,12 @@ describe('POST /api/v1/pushes', () => {
   describe('a dry run', () => {
     it('ING-9 DEC-16 a dry run makes the same checks, answers 200 with the same receipts, and stores nothing', async () => {
       const stations = [
-        stationOf(await station(), ['2026-05', '2026-05']),
+        stationOf(await makeStation(), ['2026-05', '2026-05']),
         stationOf('nowhere', ['2026-05']),
       ];
       const dry = await client.push({ stations }, { identity: 'dry', query: '?dryRun=true' });
       expect([dry.status, dry.body.code, dry.body.dryRun]).to.deep.equal([200, 'PARTIALLY_ACCEPTED', true]);
-      expect(await pushes()).to.deep.equal([]);
+      expect(await storedPushes()).to.deep.equal([]);
       const real = await client.push({ stations }, { identity: 'dry' });
       expect([real.status, real.body.code]).to.deep.equal([202, 'PARTIALLY_ACCEPTED']);
       expect(real.body.receipts).to.deep.equal(dry.body.receipts);
@@ -592,7 +606,7 @@ describe('POST /api/v1/pushes', () => {
     ];
     for (const [query, parameter] of misspelt) {
       it(`ING-9 ING-10 ${query} is refused; the response names it and the known parameters, and nothing is stored`, async () => {
-        const stations = [stationOf(await station(), ['2026-05'])];
+        const stations = [stationOf(await makeStation(), ['2026-05'])];
         const answer = await client.push({ stations }, { identity: 'misspelt', query });
         expect([answer.status, answer.body.code, answer.body.parameter]).to.deep.equal([
           400,
@@ -602,7 +616,7 @@ describe('POST /api/v1/pushes', () => {
         const known = ['dryRun', 'strict', 'totalCount', 'totalAmount'];
         expect(answer.body.known).to.deep.equal(known);
         expect(answer.body.detail).to.contain(JSON.stringify(parameter)).and.contain(known.join(', '));
-        expect(await pushes()).to.deep.equal([]);
+        expect(await storedPushes()).to.deep.equal([]);
         expect(
           (await client.push({ stations }, { identity: 'misspelt' })).status,
           'the identity is free',
@@ -613,7 +627,7 @@ describe('POST /api/v1/pushes', () => {
 
   describe('unknown fields', () => {
     it('DEC-1 DEC-17 unknown fields refuse their rows, or the whole push if they are at the top level; with strict=false they are ignored and counted', async () => {
-      const known = stationOf(await station(), ['2026-05']);
+      const known = stationOf(await makeStation(), ['2026-05']);
       const stations = [
         { ...known, owner: 'x', bills: [{ billYearMonth: '2026-05', rent: '1', colour: 'red' }] },
         known,
@@ -638,6 +652,7 @@ describe('POST /api/v1/pushes', () => {
   });
 
   it('ING-2 ING-3 ING-4 ING-5 DEC-3 DEC-4 DEC-16 mappings, locks, duplicates and receipts are right across the groups in which a push is processed', async () => {
+    // 502 stations × 2 months + 1 duplicate = 1,005 rows. The last one is locked.
     const mappings = (await makeMappings(database.store, partner.partnerOrgId, 502)).sort((a, b) =>
       a.partnerStationNo < b.partnerStationNo ? -1 : 1,
     );
@@ -675,7 +690,7 @@ describe('POST /api/v1/pushes', () => {
 
   it('ING-6 STA-1 STA-7 a push is stored as open, with its valid months, and with one task for each station that has an accepted row', async () => {
     const { store } = database;
-    for (const partner_station_no of ['A', 'B']) await station({ partner_station_no });
+    for (const partner_station_no of ['A', 'B']) await makeStation({ partner_station_no });
     const stations = [
       stationOf('B', ['2026-01', '2026-01']),
       stationOf('A', ['2026-13']),
@@ -685,6 +700,7 @@ describe('POST /api/v1/pushes', () => {
     const { pushId } = (await client.push({ stations })).body;
     const [task, ...others] = await listTasks(store, { pushId });
     expect(others).to.deep.equal([]);
+    // Row 1 has no station number, row 2 belongs to A, and rows 3 to 5 to B.
     expect(task!.taskData).to.include({ partnerStationNo: 'B', firstRowNo: 3, lastRowNo: 5 });
     const { items } = (await client.get(`/api/v1/pushes/${pushId}/bills`)).body;
     expect(items.map((item: { index: number }) => item.index)).to.deep.equal([4, 2, 3, 0, 1]);
@@ -709,7 +725,7 @@ describe('POST /api/v1/pushes', () => {
       ...[sent(0), sent(1)].map((one) =>
         stationOf(one.partnerStationNo, [one.billYearMonth], { rowId: one.rowId }),
       ),
-      stationOf(await station(), ['2026-01']),
+      stationOf(await makeStation(), ['2026-01']),
     ];
     const request = { identity: 'k'.repeat(200), headers: { 'accept-language': 'zh-CN' } };
     const { receipts } = (await client.push({ stations }, request)).body;
@@ -730,7 +746,7 @@ describe('POST /api/v1/pushes', () => {
   });
 
   it('ING-9 a total of 0 is compared like any other, and null means that there is none', async () => {
-    const stations = [stationOf(await station(), ['2026-01'])];
+    const stations = [stationOf(await makeStation(), ['2026-01'])];
     for (const [totals, query, code] of [
       [{}, 'totalCount=0', 'TOTALS_MISMATCH'],
       [{}, 'totalAmount=0', 'TOTALS_MISMATCH'],
@@ -753,6 +769,7 @@ describe('POST /api/v1/pushes', () => {
   it('ING-1 ING-10 keys that are looked up together each get their own partner, or none', async () => {
     const other = await makePartner(database.store);
     const lookup = new CredentialLookup(database.store);
+    // The first key is looked up alone. The others arrive meanwhile, and share the next statement.
     const owners = await Promise.all(
       ['first', other.key, 'wrong', partner.key, other.key].map((key) => lookup.find(hash('sha256', key))),
     );
@@ -777,7 +794,7 @@ describe('POST /api/v1/pushes', () => {
   });
 
   it('DEC-16 the first bill of a station and month is accepted, wherever its duplicates stand', async () => {
-    const [a, b] = [await station(), await station()];
+    const [a, b] = [await makeStation(), await makeStation()];
     const stations = [
       stationOf(a, ['2026-05', '2026-06']),
       stationOf(b, ['2026-06']),
@@ -795,7 +812,7 @@ describe('POST /api/v1/pushes', () => {
   });
 
   it('DEC-2 if the clocks of database and process show different months, the earlier one is the current month', async () => {
-    const stationNo = await station();
+    const stationNo = await makeStation();
     const month = shanghaiMonth(await readMonthTimeMs(database.store));
     for (const [offsetDays, tooLate] of [
       [-40, month],

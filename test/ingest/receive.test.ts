@@ -1,4 +1,9 @@
-/** Requests that are too large, too slow or interrupted (ING-7), and invalid input of any kind (ING-10). */
+/**
+ * Requests that are too large, too slow or interrupted (ING-7), and invalid input of any kind (ING-10).
+ *
+ * The server has small limits (see `before`). Tests use `api.as(partner).push` where an ordinary client is enough, and
+ * `exchange` for raw bytes. `expectAlive` shows that the server still accepts a valid push afterwards.
+ */
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { gzipSync } from 'node:zlib';
@@ -11,7 +16,7 @@ describe('receiving a push', () => {
   let database: TestStore;
   let api: PartnerApi;
   let partner: MadePartner;
-  let no: string;
+  let stationNo: string;
 
   before(async () => {
     database = await openTestStore();
@@ -25,17 +30,17 @@ describe('receiving a push', () => {
       },
     });
     partner = await makePartner(database.store);
-    no = (await makeMapping(database.store, partner.partnerOrgId)).partnerStationNo;
+    stationNo = (await makeMapping(database.store, partner.partnerOrgId)).partnerStationNo;
   });
   after(async () => {
     await api.close();
     await database.drop();
   });
 
-  const good = () => ({ stations: [stationOf(no, ['2026-05'])] });
-  const expectAlive = async () => expect((await api.as(partner).push(good())).status).to.equal(202);
+  const validBody = () => ({ stations: [stationOf(stationNo, ['2026-05'])] });
+  const expectAlive = async () => expect((await api.as(partner).push(validBody())).status).to.equal(202);
 
-  /** Opens a TCP connection, so that a test controls each byte of the request. */
+  /** Opens a TCP connection, so that a test controls each byte. Reads until it closes or the answer matches `whole`. */
   async function exchange(
     write: (socket: Socket) => void,
     whole = /\r\n\r\n[\s\S]*[}\]]\s*(\r\n0\r\n\r\n)?$/,
@@ -71,8 +76,8 @@ describe('receiving a push', () => {
 
   it('ING-7 a push that reaches every limit exactly is accepted, compressed or not; one more byte is refused', async () => {
     const stations = [
-      stationOf(no, ['2026-01', '2026-02']),
-      ...['X', 'Y', no].map((one) => stationOf(one, ['2026-03'])),
+      stationOf(stationNo, ['2026-01', '2026-02']),
+      ...['X', 'Y', stationNo].map((one) => stationOf(one, ['2026-03'])),
     ];
     const body = JSON.stringify({ stations }).padEnd(100_000);
     const compressed = (text: string) =>
@@ -110,7 +115,7 @@ describe('receiving a push', () => {
     expect(answer).to.match(/^HTTP\/1\.1 413 [\s\S]*HTTP\/1\.1 200 OK/);
   });
 
-  it('ING-7 if the sender is too slow, the response is 408 with the limit, and no database connection was in use', async () => {
+  it('ING-7 if the sender is too slow, the response is 408 with the limit, and the server continues', async () => {
     const answer = await exchange((socket) => {
       socket.write(head('Idempotency-Key: slow\r\nContent-Length: 1000\r\n\r\n{"stations":['));
     });
@@ -119,7 +124,7 @@ describe('receiving a push', () => {
     await expectAlive();
   });
 
-  it('ING-7 if the sender closes the connection, nothing is left', async () => {
+  it('ING-7 if the sender closes the connection, the server continues', async () => {
     await exchange((socket) => {
       socket.write(head('Idempotency-Key: broken\r\nContent-Length: 1000\r\n\r\n{"stations":['), () =>
         socket.destroy(),
@@ -130,12 +135,15 @@ describe('receiving a push', () => {
 
   it('ING-7 one row or station above the limit is answered with 413 and the limit', async () => {
     const months = ['2026-01', '2026-02', '2026-03', '2026-04', '2026-05', '2026-06'];
-    const rows = await api.as(partner).push({ stations: [stationOf(no, months)] });
+    const rows = await api.as(partner).push({ stations: [stationOf(stationNo, months)] });
     expect([rows.status, rows.body.limit]).to.deep.equal([413, { name: 'rowsMax', value: 5 }]);
-    expect((await api.as(partner).push({ stations: [stationOf(no, months.slice(1))] })).status).to.equal(202);
+    expect(
+      (await api.as(partner).push({ stations: [stationOf(stationNo, months.slice(1))] })).status,
+    ).to.equal(202);
     const stations = ['a', 'b', 'c', 'd'].map((name) => stationOf(name, []));
     const many = await api.as(partner).push({ stations });
     expect([many.status, many.body.limit]).to.deep.equal([413, { name: 'stationsMax', value: 3 }]);
+    // A push may have `rowsMax` + `stationsMax` = 8 entries.
     const same = Array.from({ length: 8 }, () => stationOf('a', []));
     expect(
       (await api.as(partner).push({ stations: same })).status,
@@ -185,16 +193,16 @@ describe('receiving a push', () => {
   }
   for (const [what, headers, status, code] of refused) {
     it(`ING-10 ${what}: ${status}`, async () => {
-      const answer = await api.as(partner).push(good(), { headers });
+      const answer = await api.as(partner).push(validBody(), { headers });
       expect([answer.status, answer.body.code]).to.deep.equal([status, code]);
     });
   }
 
   it('ING-10 the response lists the supported types and encodings, in the text and in headers', async () => {
-    const type = await api.as(partner).push(good(), { headers: { 'content-type': 'text/plain' } });
+    const type = await api.as(partner).push(validBody(), { headers: { 'content-type': 'text/plain' } });
     expect(type.body.detail).to.contain('application/json, application/x-ndjson, text/csv');
     expect(type.headers.get('accept')).to.equal('application/json, application/x-ndjson, text/csv');
-    const encoding = await api.as(partner).push(good(), { headers: { 'content-encoding': 'deflate' } });
+    const encoding = await api.as(partner).push(validBody(), { headers: { 'content-encoding': 'deflate' } });
     expect(encoding.body.detail).to.contain('Use gzip');
     expect(encoding.headers.get('accept-encoding')).to.equal('gzip, identity');
   });
@@ -206,13 +214,13 @@ describe('receiving a push', () => {
     'application/json;; profile=x;',
   ]) {
     it(`ING-10 ${type} is accepted as application/json in UTF-8`, async () => {
-      const answer = await api.as(partner).push(good(), { headers: { 'content-type': type } });
+      const answer = await api.as(partner).push(validBody(), { headers: { 'content-type': type } });
       expect(answer.status).to.equal(202);
     });
   }
 
   it('ING-7 a body in many small pieces is read like one piece', async () => {
-    const text = JSON.stringify(good());
+    const text = JSON.stringify(validBody());
     const answer = await exchange((socket) => {
       socket.write(head('Idempotency-Key: pieces\r\nTransfer-Encoding: chunked\r\n\r\n'));
       for (const byte of Buffer.from(text)) socket.write(`1\r\n${String.fromCharCode(byte)}\r\n`);
@@ -221,19 +229,21 @@ describe('receiving a push', () => {
     expect(answer).to.match(/^HTTP\/1\.1 202 /);
   });
 
-  const zipped = (body: Uint8Array, encoding = 'gzip') =>
+  const pushCompressed = (body: Uint8Array, encoding = 'gzip') =>
     api.as(partner).push(body, { headers: { 'content-encoding': encoding } });
+  /** Compresses each text into a gzip member of its own. */
   const zip = (...texts: string[]) => Buffer.concat(texts.map((text) => gzipSync(text)));
 
   it('ING-7 a compressed body is read correctly, also if it consists of several gzip members', async () => {
-    const text = JSON.stringify(good());
-    expect((await zipped(zip(text))).status).to.equal(202);
-    expect((await zipped(zip(text), 'X-GZIP')).status).to.equal(202);
-    expect((await zipped(zip(text.slice(0, 9), '', text.slice(9)))).status).to.equal(202);
+    const text = JSON.stringify(validBody());
+    expect((await pushCompressed(zip(text))).status).to.equal(202);
+    expect((await pushCompressed(zip(text), 'X-GZIP')).status).to.equal(202);
+    expect((await pushCompressed(zip(text.slice(0, 9), '', text.slice(9)))).status).to.equal(202);
     const answer = await exchange((socket) => {
       const more =
         'Content-Encoding: gzip\r\nIdempotency-Key: zip-in-pieces\r\nTransfer-Encoding: chunked\r\n\r\n';
       socket.write(head(more));
+      // One HTTP chunk for each byte: "1\r\n", the byte, "\r\n".
       for (const byte of zip(text)) socket.write(Buffer.from([0x31, 0x0d, 0x0a, byte, 0x0d, 0x0a]));
       socket.write('0\r\n\r\n');
     });
@@ -243,16 +253,17 @@ describe('receiving a push', () => {
   it('ING-7 decompression ends at the size limit, which the response names', async () => {
     const bomb = zip(' '.repeat(10_000_000));
     expect(bomb.length).to.be.lessThan(100_000);
-    const answer = await zipped(bomb);
+    const answer = await pushCompressed(bomb);
     expect([answer.status, answer.body.code, answer.body.limit]).to.deep.equal([
       413,
       'BODY_TOO_LARGE',
       { name: 'bytesMax', value: 100_000 },
     ]);
-    expect((await zipped(zip(JSON.stringify(good()).padEnd(100_000)))).status, 'up to the limit').to.equal(
-      202,
-    );
-    expect((await zipped(zip(JSON.stringify(good()).padEnd(100_001)))).status).to.equal(413);
+    expect(
+      (await pushCompressed(zip(JSON.stringify(validBody()).padEnd(100_000)))).status,
+      'up to the limit',
+    ).to.equal(202);
+    expect((await pushCompressed(zip(JSON.stringify(validBody()).padEnd(100_001)))).status).to.equal(413);
   });
 
   it('ING-7 an endless series of empty gzip members is refused at a limit, too', async () => {
@@ -277,31 +288,31 @@ describe('receiving a push', () => {
 
   const notWhole: [what: string, body: () => Uint8Array][] = [
     ['nothing', () => new Uint8Array()],
-    ['no gzip', () => Buffer.from(JSON.stringify(good()))],
-    ['cut off in its head', () => zip(JSON.stringify(good())).subarray(0, 5)],
-    ['cut off', () => zip(JSON.stringify(good())).subarray(0, -20)],
-    ['cut off in its check sum', () => zip(JSON.stringify(good())).subarray(0, -3)],
-    ['a wrong check sum', () => spoilt(zip(JSON.stringify(good())), -6)],
-    ['a wrong bit', () => spoilt(zip(JSON.stringify(good())), 15)],
+    ['no gzip', () => Buffer.from(JSON.stringify(validBody()))],
+    ['cut off in its head', () => zip(JSON.stringify(validBody())).subarray(0, 5)],
+    ['cut off', () => zip(JSON.stringify(validBody())).subarray(0, -20)],
+    ['cut off in its check sum', () => zip(JSON.stringify(validBody())).subarray(0, -3)],
+    ['a wrong check sum', () => withFlippedBit(zip(JSON.stringify(validBody())), -6)],
+    ['a wrong bit', () => withFlippedBit(zip(JSON.stringify(validBody())), 15)],
     [
       'a zero byte and another zip after its end',
-      () => Buffer.concat([zip(JSON.stringify(good())), Buffer.alloc(1), zip(' ')]),
+      () => Buffer.concat([zip(JSON.stringify(validBody())), Buffer.alloc(1), zip(' ')]),
     ],
-    ['more after its end', () => Buffer.concat([zip(JSON.stringify(good())), Buffer.from('more')])],
+    ['more after its end', () => Buffer.concat([zip(JSON.stringify(validBody())), Buffer.from('more')])],
     [
       'much more after its end, which comes in many pieces',
-      () => Buffer.concat([zip(JSON.stringify(good())), Buffer.alloc(99_000, 'more')]),
+      () => Buffer.concat([zip(JSON.stringify(validBody())), Buffer.alloc(99_000, 'more')]),
     ],
   ];
   for (const [what, body] of notWhole) {
     it(`ING-10 a compressed body is refused if it is incomplete or followed by other data: ${what}: 400, and nothing is stored`, async () => {
-      const answer = await zipped(body());
+      const answer = await pushCompressed(body());
       expect([answer.status, answer.body.code]).to.deep.equal([400, 'MALFORMED_ENCODING']);
       await expectAlive();
     });
   }
 
-  function spoilt(bytes: Buffer, at: number): Buffer {
+  function withFlippedBit(bytes: Buffer, at: number): Buffer {
     const copy = Buffer.from(bytes);
     const index = at < 0 ? copy.length + at : at;
     copy[index] = copy[index]! ^ 0x10;
@@ -325,6 +336,7 @@ describe('receiving a push', () => {
   });
 
   it('ING-10 of 33 pushes of a partner at the same time, exactly one is refused', async () => {
+    // A partner may have 32 pushes in progress at once.
     const allArrived = Promise.withResolvers<void>();
     let arrived = 0;
     const arrive = () => {
@@ -334,7 +346,7 @@ describe('receiving a push', () => {
     // A push has arrived when it waits in the lock check, or when it was refused.
     const waiting = await startPartnerApi(database.store, { lockCheck: () => arrive().then(() => []) });
     const answers = await Promise.all(
-      Array.from({ length: 33 }, () => waiting.as(partner).push(good()).finally(arrive)),
+      Array.from({ length: 33 }, () => waiting.as(partner).push(validBody()).finally(arrive)),
     );
     await waiting.close();
     expect(answers.filter(({ status }) => status === 429).map(({ body }) => body.code)).to.deep.equal([
@@ -372,7 +384,7 @@ describe('receiving a push', () => {
     await Promise.all(
       Array.from({ length: 20 }, (_, at) =>
         exchange((socket) => {
-          const body = JSON.stringify(good());
+          const body = JSON.stringify(validBody());
           socket.write(
             `${head(`Idempotency-Key: gone-${at}\r\nContent-Length: ${body.length}\r\n\r\n`)}${body}`,
             () => socket.destroy(),

@@ -1,3 +1,10 @@
+/**
+ * The queries behind the metrics: what they count, how often they run, and how many rows they read.
+ *
+ * Tasks are at `bill-station` and have eight attempts by default. Those of `makeTask` have been due for a minute,
+ * those of `makeTasks` for an hour. The tests share one database, and most leave their rows in it. Names that end in
+ * `S` are seconds.
+ */
 import { expect } from 'chai';
 import { STAGES } from '../../src/domain/stage.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
@@ -43,6 +50,7 @@ describe('metrics: queries', () => {
   });
   after(() => testStore.drop());
 
+  /** The monitoring of a process named "test". `own` is the connection that its scrapes use. */
   const monitor = (own: Sql, redis: MonitoringDependencies['redis']) =>
     createMonitoring({
       store,
@@ -82,6 +90,7 @@ describe('metrics: queries', () => {
       const { stages, pausedPartners } = await readWork(store);
       expect(stages.map(({ stage }) => stage)).to.deep.equal([...STAGES]);
       const { waiting, running, failed, oldestS, pausedOldestS } = await stageOf('bill-station');
+      // Waiting are a, b, c and "paused". Running tasks are counted from the two ids in the slot.
       expect({ waiting, running, failed }).to.deep.equal({ waiting: 4, running: 2, failed: 1 });
       expect(oldestS).to.be.within(HOUR_S, 2 * HOUR_S);
       expect(pausedOldestS).to.be.at.least(3 * HOUR_S);
@@ -104,6 +113,7 @@ describe('metrics: queries', () => {
 
     it('MON-1 the partners with the most waiting tasks are listed by their codes', async () => {
       expect((await readWork(store)).largestBacklogs).to.deep.equal([
+        // a, b, c and "later".
         { partner: 'BUSY', tasks: 4 },
         { partner: 'PAUSED', tasks: 1 },
       ]);
@@ -196,6 +206,7 @@ describe('metrics: queries', () => {
         largestBacklogs: intervals,
         inspection: intervals,
         messages: intervals,
+        // Read when at least three intervals have passed since the last reading, so not at 12.
         redisMemory: [0, 3, 11],
         historyLength: [0, 3, 11],
         month: [0, 12],
@@ -230,6 +241,7 @@ describe('metrics: queries', () => {
   });
 
   it('MON-1 the twenty partners with the most waiting tasks are exported, but no work without a partner', async () => {
+    // Partner 0 stands for work without a partner.
     for (let partner = 0; partner < 22; partner++)
       await makeTask(store, `of ${partner}`, { partner_org_id: partner });
     const partners = (await readWork(store)).largestBacklogs.map(({ partner }) => partner);
@@ -258,6 +270,8 @@ describe('metrics: queries', () => {
     ]);
   });
 
+  // This process leads at first, and then the leader's row changes (null: it cannot be read). `exported` says whether
+  // the figures are still there after 1 ms and after 30 s.
   for (const [who, change, exported] of [
     ['this process leads', {}, [true, true]],
     ['another process leads', { holder: 'other' }, [false, false]],
@@ -319,6 +333,7 @@ describe('metrics: queries', () => {
         };
         // The first run is not counted, because the server also reads the definitions of the tables then.
         await read(tx);
+        // The rows that reading the counter itself adds.
         const idle = -(await count()) + (await count());
         const before = await count();
         await read(tx);

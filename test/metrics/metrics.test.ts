@@ -1,3 +1,11 @@
+/**
+ * The metrics that are exported for given figures and events, without a database.
+ *
+ * Figures of the whole installation are stored with `figures.update`, and only the elected scheduler exports them.
+ * Each scrape (`registry.metrics()`, `linesOf`, `figures.read()`) asks who leads, and remembers if it is this process.
+ * So some tests scrape once only to let the process notice the value of `lead`. Events of one process come through
+ * `observer`.
+ */
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { mock } from 'node:test';
 import { expect } from 'chai';
@@ -11,6 +19,7 @@ import { registerPlatform } from '../../src/metrics/platform.ts';
 import { type CountedPush, countPushes } from '../../src/metrics/pushes.ts';
 import { withStoppedClock } from '../support/clock.ts';
 
+/** Scrapes, and returns the lines that begin with `rooftally_` and the regular expression `name`. */
 const linesOf = async (metrics: Metrics, name: string) =>
   (await metrics.registry.metrics())
     .split('\n')
@@ -213,11 +222,12 @@ describe('metrics: figures of one process', () => {
   beforeEach(() => {
     metrics = createMetrics({ readLeadership: async () => 'own', onWarning: () => {} });
   });
-  const counted = async (name: string) =>
+  const nonZeroLinesOf = async (name: string) =>
     (await linesOf(metrics, name)).filter((line) => !line.endsWith(' 0'));
 
   it('each event of the engine is added to its own counter', async () => {
     const { observer } = metrics;
+    // The counts differ, so that each is recognised below. Each 1 is a duration in ms.
     observer.claimed('bill-station', 2, [1, 1]);
     observer.ended('bill-station', 'failed', 3, 1);
     observer.rescued('bill-station', 4);
@@ -229,7 +239,7 @@ describe('metrics: figures of one process', () => {
     observer.woken('lock-release', 'off');
     observer.messageSent('finance', 'refused');
     observer.removalSkipped('nonces');
-    expect(await counted('.*_total')).to.have.members([
+    expect(await nonZeroLinesOf('.*_total')).to.have.members([
       'rooftally_task_claims_total{stage="bill-station"} 2',
       'rooftally_task_ends_total{stage="bill-station",end="failed"} 3',
       'rooftally_task_rescues_total{stage="bill-station"} 4',
@@ -270,7 +280,7 @@ describe('metrics: figures of one process', () => {
       );
     for (let route = 0; route < 302; route++) count('GET', `/${route}`);
     count('PROPFIND', '/0', false);
-    expect((await counted('http_requests')).slice(300)).to.deep.equal([
+    expect((await nonZeroLinesOf('http_requests')).slice(300)).to.deep.equal([
       'rooftally_http_requests_total{route="other",method="GET",status="200"} 2',
       'rooftally_http_requests_total{route="/0",method="other",status="aborted"} 1',
     ]);
@@ -283,7 +293,7 @@ describe('metrics: figures of one process', () => {
       count({ result: 'PARTIALLY_ACCEPTED', judged } as CountedPush);
       await metrics.registry.metrics();
     }
-    expect(await counted('push_rent')).to.deep.equal([
+    expect(await nonZeroLinesOf('push_rent')).to.deep.equal([
       'rooftally_push_rent_yuan_total{receipt="accepted"} 0.3',
       'rooftally_push_rent_yuan_total{receipt="refused"} 10',
     ]);
@@ -301,10 +311,11 @@ describe('metrics: figures of one process', () => {
     ]) {
       const request = { method, baseUrl } as Request;
       const end = begin(request);
+      // As Express does: it sets the route inside the router, and resets `baseUrl` when the request leaves it.
       request.route = { path };
       request.baseUrl = '';
       end({ writableFinished: true, statusCode: 409 } as Response, 1);
-      expect((await counted('http_requests')).at(-1)).to.include(
+      expect((await nonZeroLinesOf('http_requests')).at(-1)).to.include(
         `{route="${route}",method="${method}",status="409"} 1`,
       );
     }
@@ -327,7 +338,7 @@ describe('metrics: figures of one process', () => {
   it('waiting and running times are separate, and a negative wait counts as 0', async () => {
     metrics.observer.claimed('bill-station', 3, [-500, 1_000, 2_000]);
     metrics.observer.ended('bill-station', 'succeeded', 3, 7_000);
-    expect(await counted('task_.*_seconds_(sum|count)')).to.have.members([
+    expect(await nonZeroLinesOf('task_.*_seconds_(sum|count)')).to.have.members([
       'rooftally_task_wait_seconds_sum{stage="bill-station"} 3',
       'rooftally_task_wait_seconds_count{stage="bill-station"} 3',
       'rooftally_task_run_seconds_sum{stage="bill-station"} 7',
@@ -349,6 +360,7 @@ describe('metrics: figures of one process', () => {
   it('the delay of the event loop is its 99th percentile in seconds, since the last scrape', async () => {
     const histogram = Object.getPrototypeOf(monitorEventLoopDelay());
     mock.getter(histogram, 'mean', () => 1);
+    // The histogram counts nanoseconds, so the 99th percentile is 99 ms.
     mock.method(histogram, 'percentile', (percent: number) => percent * 1_000_000);
     const reset = mock.method(histogram, 'reset');
     try {

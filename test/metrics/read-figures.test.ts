@@ -40,6 +40,7 @@ describe('metrics: reading figures', () => {
     expect(warnings).to.deep.equal(['metrics: reading partners']);
   });
 
+  // A slow reading is followed by a pause of ten times its duration, but of at most 30 s.
   for (const [tookMs, nextMs] of [
     [100, 5_000],
     [1_000, 11_000],

@@ -1,3 +1,7 @@
+/**
+ * `/metrics` of three running instances that share one database. By their index in `addresses()`: 0 has all roles and
+ * is the elected scheduler at first, 1 is a worker, and 2 is another scheduler. The first test passes the lead to 2.
+ */
 import { expect } from 'chai';
 import { readConfig } from '../../config/config.ts';
 import { type Role, type Running, startRooftally } from '../../src/main.ts';
@@ -83,6 +87,7 @@ describe('metrics: several processes', () => {
 
   it('MON-4 requests by route and status, pushes by result, and rows and rent by receipt are exported', async () => {
     const roofs = await makeRoofs(system.store, { stations: 2, months: ['2026-01'] });
+    // Two bills of 120.00. They are accepted and repeated; then one bill of an unknown station is rejected.
     const good = roofs.pushOf();
     const { body } = await push(system.url, roofs.partner.key, good, 'first');
     await push(system.url, roofs.partner.key, good, 'first');

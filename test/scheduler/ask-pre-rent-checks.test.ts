@@ -1,6 +1,9 @@
 /**
  * Bills without a pre-rent check, because they are older than the rule or were refreshed by an older process, get
  * their check (ACC-16).
+ *
+ * The job searches the differences, and requests a full refresh (`account-full`) for each partner that it finds.
+ * `restMs` is its pause between two searches. A job remembers its requests, so `runNewJob` acts like a new process.
  */
 
 import { expect } from 'chai';
@@ -18,8 +21,8 @@ import { acceptPush, bill, makeStagedPartner, openStages, type Stages } from '..
 import { Differences, PartnerBills } from '../support/tables.ts';
 import { changeTasks, listTasks } from '../support/tasks.ts';
 
-const p = alias(Push, 'p');
-const w = alias(PushedRowPlace, 'w');
+const push = alias(Push, 'p');
+const rowPlace = alias(PushedRowPlace, 'w');
 
 const MONTHS = ['2026-01', '2026-02', '2026-03'];
 
@@ -33,7 +36,7 @@ describe('scheduler: missing pre-rent checks', () => {
   after(() => stages.close());
   beforeEach(() => store.change(`DELETE FROM ${Differences}`));
 
-  /** Bills that have gone the whole chain, or up to that stage, and have no result. */
+  /** Creates a partner with three bills, processed up to `upTo`, and removes the results of their check. */
   async function makeUnchecked(flow = 'ENABLED', upTo: 'bill-snapshot' | 'income-diff' = 'bill-snapshot') {
     const { partnerOrgId } = await makeStagedPartner(store, { payment_flow: flow });
     const mapping = await makeMapping(store, partnerOrgId);
@@ -56,17 +59,17 @@ describe('scheduler: missing pre-rent checks', () => {
         [partnerOrgId],
       )
     ).map((row) => row.result);
-  const look = (options = {}) => askPreRentChecks({ restMs: 0, ...options }).runOnce(stages.engine);
+  const runNewJob = (options = {}) => askPreRentChecks({ restMs: 0, ...options }).runOnce(stages.engine);
 
   it('ACC-16 ACC-14 one refresh is requested for their partner, even if several processes look at the same time; afterwards nothing is left to request', async () => {
     const partners = [await makeUnchecked(), await makeUnchecked()];
-    await Promise.all([look(), look(), look(), look()]);
+    await Promise.all([runNewJob(), runNewJob(), runNewJob(), runNewJob()]);
     for (const partner of partners) {
       expect(await refreshesOf(partner)).to.deep.equal([TaskStatus.PENDING]);
       await stages.turn('account-full', partner);
       expect(await resultsOf(partner)).to.deep.equal(['PASS']);
     }
-    await look();
+    await runNewJob();
     for (const partner of partners) expect(await refreshesOf(partner)).to.deep.equal([TaskStatus.SUCCESS]);
   });
 
@@ -94,7 +97,7 @@ describe('scheduler: missing pre-rent checks', () => {
     );
     await job.runOnce(stages.engine);
     expect(await refreshesOf(partner)).to.have.length(1);
-    await look();
+    await runNewJob();
     expect(await refreshesOf(partner), 'by another process').to.have.length(2);
   });
 
@@ -105,9 +108,9 @@ describe('scheduler: missing pre-rent checks', () => {
     it(`ACC-16 a bill whose refresh was skipped and that has been ${verdict} since: ${refreshes} refresh`, async () => {
       const partner = await makeUnchecked();
       await store.change(
-        `UPDATE ${w} JOIN ${p} ON ${p.pushId} = ${w.pushId}
-            SET ${w.place} = ${Place.SKIPPED}, ${w.leftAt} = ${funnelStageNumber('valid')}
-          WHERE ${p.partnerOrgId} = ?`,
+        `UPDATE ${rowPlace} JOIN ${push} ON ${push.pushId} = ${rowPlace.pushId}
+            SET ${rowPlace.place} = ${Place.SKIPPED}, ${rowPlace.leftAt} = ${funnelStageNumber('valid')}
+          WHERE ${push.partnerOrgId} = ?`,
         [partner],
       );
       await store.change(
@@ -115,13 +118,13 @@ describe('scheduler: missing pre-rent checks', () => {
           WHERE ${PartnerBills.partnerOrgId} = ?`,
         [verdict, partner],
       );
-      await look();
+      await runNewJob();
       expect(await refreshesOf(partner)).to.have.length(refreshes);
     });
 
   it('ACC-16 bills are ignored if their partner’s payment flow is not enabled, or if their own refresh is still waiting', async () => {
     const partners = [await makeUnchecked('DISABLED'), await makeUnchecked('ENABLED', 'income-diff')];
-    await look();
+    await runNewJob();
     for (const partner of partners) expect(await refreshesOf(partner)).to.deep.equal([]);
   });
 
@@ -132,11 +135,12 @@ describe('scheduler: missing pre-rent checks', () => {
       ['0.01', 1],
     ] as const) {
       await store.change(`UPDATE ${Differences} SET ${Differences.partnerDeduction} = ?`, [deduction]);
-      await look();
+      await runNewJob();
       expect(await refreshesOf(partner), deduction).to.have.length(refreshes);
     }
   });
 
+  // Each pair is the time of a run in ms, and the number of refreshes that were requested until then.
   for (const [what, options, counts] of [
     [
       'requests for a partner are ten minutes apart, then twenty',
@@ -155,6 +159,7 @@ describe('scheduler: missing pre-rent checks', () => {
       [
         [0, 1],
         [600_000, 2],
+        // This search is too early for a third request, and the next one is ten minutes later.
         [1_300_000, 2],
         [1_899_999, 2],
         [1_900_000, 3],
@@ -177,14 +182,14 @@ describe('scheduler: missing pre-rent checks', () => {
   it('ACC-16 a verified bill needs a full refresh unless its own is on the way; so does a bill whose push was removed', async () => {
     const partner = await makeUnchecked();
     const found = () => listPartnersWithUncheckedBills(store, { after: [BEFORE_ALL], upTo: null });
-    const places = `${w} JOIN ${p} ON ${p.pushId} = ${w.pushId} AND ${p.partnerOrgId} = ?`;
+    const places = `${rowPlace} JOIN ${push} ON ${push.pushId} = ${rowPlace.pushId} AND ${push.partnerOrgId} = ?`;
     await store.change(`UPDATE ${PartnerBills} SET ${PartnerBills.partnerQueryStatus} = 'VERIFIED'`);
     for (const [place, leftAt, expected] of [
       ['ACCOUNT_FAILED', funnelStageNumber('refreshed'), [partner]],
       ['DIFF_PENDING', null, []],
       ['ACCOUNT_PENDING', null, []],
     ] as const) {
-      await store.change(`UPDATE ${places} SET ${w.place} = ?, ${w.leftAt} = ?`, [
+      await store.change(`UPDATE ${places} SET ${rowPlace.place} = ?, ${rowPlace.leftAt} = ?`, [
         partner,
         Place[place],
         leftAt,

@@ -1,6 +1,11 @@
 /**
  * The database's clock was an hour ahead for a moment and is correct again. Times that were written in between are an
  * hour in the future. The work still continues, and a worker that relies on such a lease is refused (ENG-19).
+ *
+ * A time is recognised as wrong if it is later than any lease or pause could make it. `mendDueTimes` makes such tasks
+ * due at once. By default, a task is due, belongs to partner 7 at `bill-station`, and has eight attempts. The longest
+ * pause there is about 300 s. A toy handler stands in for the real stage. Its `script` runs in a task's transaction,
+ * and a common `serialKey` gives each task a transaction of its own.
  */
 import { expect } from 'chai';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
@@ -187,6 +192,7 @@ describe('after the database’s clock was ahead', () => {
         'other stage': { stage: 'lock-release' },
       },
     );
+    // A lane is one partner at one stage: the default one, "other partner" and "other stage".
     expect(await listLanesWithFutureTasks(store)).to.have.length(3);
     expect(await bringForward(store, slotOf(), { longestWaitMs: 300_000, limit: 10 })).to.equal(1);
     expect(await dueInMs(store, 'late')).to.equal(0);

@@ -1,5 +1,12 @@
 /**
  * Completions of pushes: their number, time and result, with the real stages, read through the partners' API (COV-4).
+ *
+ * A push in progress has a row in `open_push`, which remembers one unfinished bill (`waitsForRow`). The job checks the
+ * push again when this bill has finished, and checks at most 50 pushes in a run. A second job, `findForgottenPushes`,
+ * adds the rows of `open_push` that an older version has not written.
+ *
+ * Each test has a new partner. A bill has a rent of 120.00 if it comes from `accept` or `bill`, and 100.00 if it comes
+ * from `stationOf`. `makeBarePush` creates a push that is not open, with one row of 1.00 at each given place.
  */
 
 import { expect } from 'chai';
@@ -66,7 +73,8 @@ describe('scheduler: completed pushes', () => {
   let store: Store;
   let api: PartnerApi;
   let partner: MadePartner;
-  let told: NumberedCompletion[];
+  /** The completions that `job` has reported. */
+  let reported: NumberedCompletion[];
   let job: SchedulerJob;
 
   before(async () => {
@@ -81,15 +89,15 @@ describe('scheduler: completed pushes', () => {
   beforeEach(async () => {
     await store.change(`DELETE FROM ${OpenPushes}`);
     partner = await makeStagedPartner(store);
-    told = [];
-    job = jobOf(told);
+    reported = [];
+    job = jobOf(reported);
   });
 
-  const jobOf = (heard: NumberedCompletion[]) =>
-    numberCompletions({ everyMs: 1_000, onCompleted: (completion) => heard.push(completion) });
-  const look = () => job.runOnce(stages.engine);
-  const reading = async (pushId: string) => (await api.as(partner).get(`/api/v1/pushes/${pushId}`)).body;
-  const completions = async (pushId: string) => (await reading(pushId)).completions;
+  const jobOf = (reports: NumberedCompletion[]) =>
+    numberCompletions({ everyMs: 1_000, onCompleted: (completion) => reports.push(completion) });
+  const runJob = () => job.runOnce(stages.engine);
+  const readPush = async (pushId: string) => (await api.as(partner).get(`/api/v1/pushes/${pushId}`)).body;
+  const completions = async (pushId: string) => (await readPush(pushId)).completions;
   const accept = async (months: readonly string[]): Promise<AcceptedPush> =>
     acceptPush(store, partner.partnerOrgId, [
       { mapping: await makeMapping(store, partner.partnerOrgId), bills: months.map((month) => bill(month)) },
@@ -110,8 +118,9 @@ describe('scheduler: completed pushes', () => {
     await openPushes(store, ids);
     return ids;
   };
-  const work = () => stages.turnsUpTo('bill-snapshot', partner.partnerOrgId);
-  const place = (pushId: string, rowNo: number, name: PlaceName, leftAt: FunnelStage | null = null) =>
+  const runStages = () => stages.turnsUpTo('bill-snapshot', partner.partnerOrgId);
+  /** Puts a row at a place without running a stage. `leftAt` is the step at which it left the funnel. */
+  const setPlace = (pushId: string, rowNo: number, name: PlaceName, leftAt: FunnelStage | null = null) =>
     store.changeExactly(
       1,
       'placing a row',
@@ -122,16 +131,16 @@ describe('scheduler: completed pushes', () => {
 
   it('COV-0 COV-4 a push that becomes complete gets completion 1 once, with its rows and amounts', async () => {
     const { pushId } = await accept(['2026-01', '2026-02']);
-    await look();
+    await runJob();
     await stages.turnsUpTo('account-shard', partner.partnerOrgId);
-    await look();
+    await runJob();
     expect(await completions(pushId), 'under way').to.deep.equal([]);
-    await work();
-    expect((await reading(pushId)).state, 'the state is read from the places, numbered or not').to.equal(
+    await runStages();
+    expect((await readPush(pushId)).state, 'the state is read from the places, numbered or not').to.equal(
       'COMPLETE',
     );
-    await look();
-    await look();
+    await runJob();
+    await runJob();
     const [only, ...more] = await completions(pushId);
     expect(more).to.deep.equal([]);
     const { at, ...rest } = only;
@@ -146,34 +155,36 @@ describe('scheduler: completed pushes', () => {
       at.replace('T', ' ').replace('Z', ''),
     ]);
     expect(Number(clock.ago)).to.be.within(0, 60);
-    expect(told.map((one) => [one.pushId, one.number, one.state])).to.deep.equal([[pushId, 1, 'COMPLETE']]);
+    expect(reported.map((one) => [one.pushId, one.number, one.state])).to.deep.equal([
+      [pushId, 1, 'COMPLETE'],
+    ]);
   });
 
   describe('pushes of a process with an older version', () => {
-    /** Those of other tests, whose open pushes were deleted. */
+    /** Retires the pushes of earlier tests, which would otherwise be found as forgotten. */
     beforeEach(() =>
       store.change(`UPDATE ${Pushes} SET ${Pushes.retiredAt} = NOW(3) WHERE ${Pushes.retiredAt} IS NULL`),
     );
     const find = () => findForgottenPushes().runOnce(stages.engine);
-    /** An older pod writes all but this row. */
+    /** The older version stores a push without its row in `open_push`. */
     const forget = (pushId: string) =>
       store.change(`DELETE FROM ${OpenPushes} WHERE ${OpenPushes.pushId} = ?`, [pushId]);
 
     it('COV-4 a push that the older version accepted is completed like any other', async () => {
       const { pushId } = await accept(['2026-01']);
       await forget(pushId);
-      await work();
-      await look();
+      await runStages();
+      await runJob();
       expect(await completions(pushId), 'nobody knows of it').to.deep.equal([]);
       await find();
-      await look();
+      await runJob();
       expect(await completions(pushId)).to.have.length(1);
       await find();
-      await look();
+      await runJob();
       expect(await completions(pushId), 'once').to.have.length(1);
     });
 
-    it('a push that it accepted is found by its months', async () => {
+    it('a push that the older version accepted is found by its months', async () => {
       const mapping = await makeMapping(store, partner.partnerOrgId);
       const stations = [stationOf(mapping.partnerStationNo, ['2026-01', '2026-02'])];
       const { body } = await api.as(partner).push({ stations });
@@ -190,32 +201,33 @@ describe('scheduler: completed pushes', () => {
       expect(await months()).to.deep.equal(before);
     });
 
-    it('COV-4 if it retried failed rows, the push is completed again; otherwise it is not', async () => {
+    it('COV-4 if the older version retried failed rows, the push is completed again; otherwise it is not', async () => {
       const { pushId } = await accept(['2026-01', '2026-02']);
-      const { pushId: still } = await accept(['2026-03']);
-      await work();
-      for (const id of [pushId, still]) await place(id, 1, 'DIFF_FAILED', 'inDifference');
-      await look();
-      await place(pushId, 1, 'CURRENT');
+      const { pushId: notRetried } = await accept(['2026-03']);
+      await runStages();
+      for (const id of [pushId, notRetried]) await setPlace(id, 1, 'DIFF_FAILED', 'inDifference');
+      await runJob();
+      await setPlace(pushId, 1, 'CURRENT');
       await find();
       await find();
-      await look();
+      await runJob();
       expect((await completions(pushId)).map((one: { state: string }) => one.state)).to.deep.equal([
         'COMPLETE_WITH_EXCEPTIONS',
         'COMPLETE',
       ]);
-      expect(await completions(still)).to.have.length(1);
+      expect(await completions(notRetried)).to.have.length(1);
     });
   });
 
   it('COV-4 an empty push is complete from the beginning', async () => {
     const { body } = await api.as(partner).push({ stations: [] });
-    await look();
+    await runJob();
     expect(await completions(body.pushId)).to.have.length(1);
-    expect(told[0]).to.include({ state: 'COMPLETE', rows: 0, amount: '0.00' });
+    expect(reported[0]).to.include({ state: 'COMPLETE', rows: 0, amount: '0.00' });
   });
 
   it('COV-4 DEC-21 refused rows, and rows that a person cancelled, count as exceptions', async () => {
+    // Four rows: locked, accepted, of an unknown station, and cancelled with its station's task.
     const mapping = await makeMapping(store, partner.partnerOrgId);
     await makeBillLock(store, { platformStationId: mapping.platformStationId!, month: '2026-01' });
     const { body } = await api.as(partner).push({
@@ -231,8 +243,8 @@ describe('scheduler: completed pushes', () => {
       actor: 'a person',
       reason: 'not wanted',
     });
-    await work();
-    await look();
+    await runStages();
+    await runJob();
     const [only] = await completions(body.pushId);
     expect(only).to.deep.include({
       number: 1,
@@ -245,22 +257,24 @@ describe('scheduler: completed pushes', () => {
 
   it('COV-4 STALE, SUPERSEDED, PAYMENT_DISABLED and NO_SNAPSHOT are normal results, not exceptions', async () => {
     const { pushId } = await accept(['2026-01', '2026-02', '2026-03', '2026-04', '2026-05']);
-    await place(pushId, 1, 'STALE', 'committed');
-    await place(pushId, 2, 'SUPERSEDED', 'refreshed');
-    await place(pushId, 3, 'PAYMENT_DISABLED', 'paymentEnabled');
-    await place(pushId, 4, 'NO_SNAPSHOT', 'snapshotCurrent');
-    await look();
-    expect(told, 'one row is still at its station').to.deep.equal([]);
-    await place(pushId, 5, 'CURRENT');
-    await look();
-    expect(told.map(({ state, exceptions }) => [state, exceptions.rows])).to.deep.equal([['COMPLETE', 0]]);
+    await setPlace(pushId, 1, 'STALE', 'committed');
+    await setPlace(pushId, 2, 'SUPERSEDED', 'refreshed');
+    await setPlace(pushId, 3, 'PAYMENT_DISABLED', 'paymentEnabled');
+    await setPlace(pushId, 4, 'NO_SNAPSHOT', 'snapshotCurrent');
+    await runJob();
+    expect(reported, 'one row is still at its station').to.deep.equal([]);
+    await setPlace(pushId, 5, 'CURRENT');
+    await runJob();
+    expect(reported.map(({ state, exceptions }) => [state, exceptions.rows])).to.deep.equal([
+      ['COMPLETE', 0],
+    ]);
   });
 
   it('COV-4 DEC-21 after a retry the push is in progress again, and its next completion has number 2', async () => {
     const mapping = await makeMapping(store, partner.partnerOrgId, { platform_station_id: null });
     const { pushId } = await acceptPush(store, partner.partnerOrgId, [{ mapping, bills: [bill('2026-01')] }]);
-    await work();
-    await look();
+    await runStages();
+    await runJob();
     expect((await completions(pushId)).map((one: { state: string }) => one.state)).to.deep.equal([
       'COMPLETE_WITH_EXCEPTIONS',
     ]);
@@ -274,11 +288,11 @@ describe('scheduler: completed pushes', () => {
       { stage: 'income-diff', taskCodes: [failed.taskCode], businessKeys: null },
       0,
     );
-    await look();
-    expect([(await reading(pushId)).state, told.length], 'reopened').to.deep.equal(['IN_PROGRESS', 1]);
-    await work();
-    await look();
-    await look();
+    await runJob();
+    expect([(await readPush(pushId)).state, reported.length], 'reopened').to.deep.equal(['IN_PROGRESS', 1]);
+    await runStages();
+    await runJob();
+    await runJob();
     const both = await completions(pushId);
     expect(
       both.map((one: { number: number; state: string; exceptions: { rows: number } }) => [
@@ -304,14 +318,14 @@ describe('scheduler: completed pushes', () => {
       { id: snapshot.id },
       { status: TaskStatus.FAILED, retryCount: Tasks.maxRetryCount, errorCode: 'X' },
     );
-    await place(first.pushId, 1, 'SNAPSHOT_FAILED', 'snapshotCurrent');
-    await look();
-    expect(told.map((one) => one.state)).to.deep.equal(['COMPLETE_WITH_EXCEPTIONS']);
+    await setPlace(first.pushId, 1, 'SNAPSHOT_FAILED', 'snapshotCurrent');
+    await runJob();
+    expect(reported.map((one) => one.state)).to.deep.equal(['COMPLETE_WITH_EXCEPTIONS']);
     await pushOf('2026-02');
     await stages.turnsUpTo('account-shard', partner.partnerOrgId);
-    expect((await reading(first.pushId)).state).to.equal('IN_PROGRESS');
-    await work();
-    await look();
+    expect((await readPush(first.pushId)).state).to.equal('IN_PROGRESS');
+    await runStages();
+    await runJob();
     expect((await completions(first.pushId)).map((one: { state: string }) => one.state)).to.deep.equal([
       'COMPLETE_WITH_EXCEPTIONS',
       'COMPLETE',
@@ -322,26 +336,26 @@ describe('scheduler: completed pushes', () => {
     const { pushId, taskCodes } = await accept(['2026-01']);
     const command = { taskCode: taskCodes[0]!, actor: 'a person' };
     await stopTask(stages.engine, command);
-    await work();
-    await look();
-    expect([(await reading(pushId)).state, await completions(pushId)]).to.deep.equal(['IN_PROGRESS', []]);
+    await runStages();
+    await runJob();
+    expect([(await readPush(pushId)).state, await completions(pushId)]).to.deep.equal(['IN_PROGRESS', []]);
     await resumeTask(stages.engine, command);
-    await work();
-    await look();
+    await runStages();
+    await runJob();
     expect(await completions(pushId)).to.have.length(1);
   });
 
   it('COV-4 two schedulers number each completion only once', async () => {
     const pushIds = await acceptEmpty(6);
     const other = await stages.testStore.openAnother();
-    const heard: NumberedCompletion[] = [];
+    const reportedByOther: NumberedCompletion[] = [];
     for (const pushId of pushIds.slice(0, 3)) {
       const complete = (on: Store) => on.transaction('test', (tx) => completePush(tx, pushId));
       const both = await Promise.all([complete(store), complete(other)]);
       expect(both.filter((one) => one !== null)).to.have.length(1);
     }
-    await Promise.all([look(), jobOf(heard).runOnce({ ...stages.engine, store: other })]);
-    expect([...told, ...heard].map((one) => one.number)).to.deep.equal([1, 1, 1]);
+    await Promise.all([runJob(), jobOf(reportedByOther).runOnce({ ...stages.engine, store: other })]);
+    expect([...reported, ...reportedByOther].map((one) => one.number)).to.deep.equal([1, 1, 1]);
     const rows = await store.many<{ pushId: string; n: number }>(
       `SELECT ${pick(PushCompletions, 'pushId')}, MAX(${PushCompletions.completionNo}) n
          FROM ${PushCompletions} WHERE ${PushCompletions.pushId} IN (?) GROUP BY ${PushCompletions.pushId}`,
@@ -358,8 +372,8 @@ describe('scheduler: completed pushes', () => {
     });
     expect(await dying.catch((error: Error) => error.message)).to.equal('killed');
     expect(await completions(pushId)).to.deep.equal([]);
-    await look();
-    expect(told.map((one) => one.number)).to.deep.equal([1]);
+    await runJob();
+    expect(reported.map((one) => one.number)).to.deep.equal([1]);
   });
 
   it('COV-4 a completion is reported after its commit, and not if the commit fails', async () => {
@@ -374,19 +388,19 @@ describe('scheduler: completed pushes', () => {
     const lost = await job
       .runOnce({ ...stages.engine, store: losing })
       .catch((error: Error) => error.message);
-    expect([lost, told]).to.deep.equal(['the commit was lost', []]);
-    await look();
-    expect(told.map((one) => one.pushId)).to.deep.equal([pushId]);
+    expect([lost, reported]).to.deep.equal(['the commit was lost', []]);
+    await runJob();
+    expect(reported.map((one) => one.pushId)).to.deep.equal([pushId]);
   });
 
   it('COV-4 if a failed station is run again, its push is in progress again', async () => {
     const { pushId, taskCodes } = await accept(['2026-01']);
     await changeTasks(store, { pushId }, { status: TaskStatus.FAILED, retryCount: Tasks.maxRetryCount });
-    await place(pushId, 1, 'STATION_FAILED', 'committed');
-    await look();
+    await setPlace(pushId, 1, 'STATION_FAILED', 'committed');
+    await runJob();
     await runTasks(stages.engine, { stage: 'bill-station', taskCodes, businessKeys: null }, 0);
-    await work();
-    await look();
+    await runStages();
+    await runJob();
     expect((await completions(pushId)).map((one: { state: string }) => one.state)).to.deep.equal([
       'COMPLETE_WITH_EXCEPTIONS',
       'COMPLETE',
@@ -395,7 +409,7 @@ describe('scheduler: completed pushes', () => {
 
   it('COV-4 a retry during the check of a push sets it in progress again after the check', async () => {
     const { pushId } = await accept(['2026-01']);
-    await place(pushId, 1, 'DIFF_FAILED', 'inDifference');
+    await setPlace(pushId, 1, 'DIFF_FAILED', 'inDifference');
     const other = await stages.testStore.openAnother();
     const judged = signal();
     const go = signal();
@@ -412,11 +426,11 @@ describe('scheduler: completed pushes', () => {
     go.give();
     expect(await judging).to.include({ number: 1, state: 'COMPLETE_WITH_EXCEPTIONS' });
     await retry;
-    await look();
+    await runJob();
     expect(await completions(pushId), 'under way again').to.have.length(1);
-    await place(pushId, 1, 'CURRENT');
-    await look();
-    expect(told.map((one) => [one.number, one.state])).to.deep.equal([[2, 'COMPLETE']]);
+    await setPlace(pushId, 1, 'CURRENT');
+    await runJob();
+    expect(reported.map((one) => [one.number, one.state])).to.deep.equal([[2, 'COMPLETE']]);
   });
 
   it('COV-4 a push that another transaction is changing is skipped', async () => {
@@ -428,22 +442,23 @@ describe('scheduler: completed pushes', () => {
     );
     const other = await stages.testStore.openAnother();
     await job.runOnce({ ...stages.engine, store: other });
-    expect(told).to.deep.equal([]);
+    expect(reported).to.deep.equal([]);
     await held.release();
-    await look();
-    expect(told).to.have.length(1);
+    await runJob();
+    expect(reported).to.have.length(1);
   });
 
   it('COV-4 a waiting push needs one lookup by its key, whatever its size and the number of completed pushes', async () => {
     const { pushId } = await accept(['2026-01', '2026-02', '2026-03']);
     await acceptEmpty(5);
-    await place(pushId, 1, 'CURRENT');
-    await look();
+    await setPlace(pushId, 1, 'CURRENT');
+    await runJob();
     const other = await stages.testStore.openAnother();
     const statements: string[] = [];
     for (const name of ['many', 'maybeOne', 'change'] as const) {
       const run = other[name].bind(other) as (...args: unknown[]) => Promise<never>;
       other[name] = (...args: unknown[]) => {
+        // `maybeOne` calls `many`, which records the statement.
         if (name !== 'maybeOne') statements.push(String(args[0]));
         return run(...args);
       };
@@ -454,25 +469,25 @@ describe('scheduler: completed pushes', () => {
       `SELECT ${pick(OpenPushes, 'pushId')}, ${OpenPushes.waitsForRow} rowNo FROM ${OpenPushes}`,
     );
     expect(remembered).to.deep.equal([{ pushId, rowNo: 2 }]);
-    await place(pushId, 3, 'CURRENT');
-    await place(pushId, 2, 'CURRENT');
-    await place(pushId, 1, 'STATION_PENDING');
-    await look();
+    await setPlace(pushId, 3, 'CURRENT');
+    await setPlace(pushId, 2, 'CURRENT');
+    await setPlace(pushId, 1, 'STATION_PENDING');
+    await runJob();
     expect(
-      told.some((one) => one.pushId === pushId),
+      reported.some((one) => one.pushId === pushId),
       'a row before the remembered one waits',
     ).to.equal(false);
-    await place(pushId, 1, 'CURRENT');
-    await look();
-    expect(told.filter((one) => one.pushId === pushId)).to.have.length(1);
+    await setPlace(pushId, 1, 'CURRENT');
+    await runJob();
+    expect(reported.filter((one) => one.pushId === pushId)).to.have.length(1);
   });
 
-  it('COV-4 if there are more open pushes than one run reads, the next runs number the others', async () => {
+  it('COV-4 if there are more open pushes than one run checks, the next runs number the others', async () => {
     const pushIds = await acceptEmpty(120);
-    await look();
-    expect(told).to.have.length(50);
-    for (let runs = 0; runs < 2; runs++) await look();
-    expect(told.map((one) => one.pushId)).to.deep.equal(pushIds);
+    await runJob();
+    expect(reported).to.have.length(50);
+    for (let runs = 0; runs < 2; runs++) await runJob();
+    expect(reported.map((one) => one.pushId)).to.deep.equal(pushIds);
   });
 
   it('COV-4 pushes that change at every check do not delay the others', async () => {
@@ -481,15 +496,16 @@ describe('scheduler: completed pushes', () => {
       .slice(0, 50)
       .map((pushId) => ({ push_id: pushId, row_no: 1, place: Place.DIFF_PENDING }));
     await insertRows(store, Places, rows);
-    await look();
+    await runJob();
+    // Without their remembered rows, the first 50 pushes need a check again.
     await store.change(`UPDATE ${OpenPushes} SET ${OpenPushes.waitsForRow} = 0`);
-    await look();
-    expect(told.map((one) => one.pushId)).to.deep.equal(pushIds.slice(50));
+    await runJob();
+    expect(reported.map((one) => one.pushId)).to.deep.equal(pushIds.slice(50));
   });
 
   describe('single statements', () => {
     /** Each exception has 1.00 CNY. */
-    function complete(
+    function addCompletion(
       pushId: string,
       exceptions: number,
       stations = { total: 2, succeeded: 2, inFirstAttempt: 0 },
@@ -502,44 +518,55 @@ describe('scheduler: completed pushes', () => {
         { groups: [], stations },
       );
     }
-    async function completed(...exceptions: number[]): Promise<string> {
+    /** Creates a push with one completion for each argument, which is its number of exceptions. */
+    async function makeCompletedPush(...exceptions: number[]): Promise<string> {
       const pushId = await makeBarePush(store);
-      for (const rows of exceptions) await complete(pushId, rows);
+      for (const rows of exceptions) await addCompletion(pushId, rows);
       return pushId;
     }
 
     it('COV-0 COV-4 STA-18 RET-1 stored figures are final only if the last completion has no exceptions, all stations succeeded, and the rows exist', async () => {
-      const [unfinished, retired, open] = [await completed(), await completed(0), await completed(0)];
-      await complete(unfinished, 0, { total: 2, succeeded: 1, inFirstAttempt: 1 });
+      const [unfinished, retired, open] = [
+        await makeCompletedPush(),
+        await makeCompletedPush(0),
+        await makeCompletedPush(0),
+      ];
+      await addCompletion(unfinished, 0, { total: 2, succeeded: 1, inFirstAttempt: 1 });
       await changeRow(store, Pushes, { push_id: retired }, { retired_at: '2026-01-01' });
       await openPushes(store, [open]);
       const notFinal = {
         unfinished,
         retired,
         open,
-        failed: await completed(1),
-        failedLater: await completed(0, 1),
+        failed: await makeCompletedPush(1),
+        failedLater: await makeCompletedPush(0, 1),
       };
-      for (const pushId of [await completed(0), await completed(1, 0)])
+      for (const pushId of [await makeCompletedPush(0), await makeCompletedPush(1, 0)])
         expect(await findFinalCoverage(store, pushId)).to.not.equal(null);
       for (const [what, pushId] of Object.entries(notFinal))
         expect(await findFinalCoverage(store, pushId), what).to.equal(null);
     });
 
     it('COV-4 MSG-1 the highest number of exceptions is that of earlier completions of the same push', async () => {
-      await completed(9);
-      const pushId = await completed(3, 2, 5);
+      // Another push, which must not count.
+      await makeCompletedPush(9);
+      const pushId = await makeCompletedPush(3, 2, 5);
       expect(
         await Promise.all([1, 2, 3, 4].map((number) => findMostExceptions(store, pushId, number))),
       ).to.deep.equal([0, 3, 3, 5]);
     });
 
     it('COV-4 a push may be forgotten unless it is open, retired, or its last completion has no exceptions', async () => {
-      const [never, failed, failedLater] = [await completed(), await completed(1), await completed(0, 1)];
-      await completed(1, 0);
+      const [never, failed, failedLater] = [
+        await makeCompletedPush(),
+        await makeCompletedPush(1),
+        await makeCompletedPush(0, 1),
+      ];
+      await makeCompletedPush(1, 0);
       await makeBarePush(store, [], { retired_at: '2026-01-01' });
-      await openPushes(store, [await completed()]);
-      expect(await listUnopenedPushes(store, await completed(), 6)).to.deep.equal({
+      await openPushes(store, [await makeCompletedPush()]);
+      // A seventh push serves as the cursor, so that exactly the six above are read.
+      expect(await listUnopenedPushes(store, await makeCompletedPush(), 6)).to.deep.equal({
         unopened: [
           { pushId: failedLater, hadExceptions: true },
           { pushId: failed, hadExceptions: true },
@@ -552,12 +579,14 @@ describe('scheduler: completed pushes', () => {
 
     it('COV-4 a push is reopened if a row continues, or the number or amount of its exceptions has changed; three are compared in a run', async () => {
       await store.change(`UPDATE ${Pushes} SET ${Pushes.retiredAt} = NOW(3)`);
+      // The last completion of each push records one exception of 1.00. Then a rent of 0 gives `otherAmount` one
+      // exception of 0.00, and `otherCount` two of 1.00 together.
       const otherAmount = await makeBarePush(store, ['DIFF_FAILED']);
       const otherCount = await makeBarePush(store, ['DIFF_FAILED', 'DIFF_FAILED']);
       const unchanged = await makeBarePush(store, ['DIFF_FAILED']);
       const continuing = await makeBarePush(store, ['DIFF_PENDING']);
-      await complete(unchanged, 2);
-      for (const pushId of [otherAmount, otherCount, unchanged, continuing]) await complete(pushId, 1);
+      await addCompletion(unchanged, 2);
+      for (const pushId of [otherAmount, otherCount, unchanged, continuing]) await addCompletion(pushId, 1);
       for (const push_id of [otherAmount, otherCount])
         await changeRow(store, Places, { push_id, row_no: 1 }, { rent: 0 });
       const finder = findForgottenPushes();
@@ -565,6 +594,7 @@ describe('scheduler: completed pushes', () => {
         await finder.runOnce(stages.engine);
         return (await listOpenPushes(store, '0', 9)).map((push) => push.pushId);
       };
+      // The newest three are compared first.
       expect(await find()).to.deep.equal([otherCount, continuing]);
       const newest = await makeBarePush(store);
       expect(await find()).to.deep.equal([otherAmount, otherCount, continuing, newest]);

@@ -1,6 +1,13 @@
 /**
- * Which old data is removed, which is kept, and why, with the real stages (RET-1). The inspection checks the
- * remaining data.
+ * Which old data is removed, which is kept, and why, with the real stages (RET-1). The inspection checks the remaining
+ * data.
+ *
+ * A push is removed `graceDays` after its idempotency key has expired. It is first retired: its result is stored and
+ * its key is deleted. Then its rows are deleted in steps, each a transaction with at most `pieceRows` rows of a table.
+ *
+ * Each test has a new partner. Most begin with `oldPush`, by default one station with three bills that may be removed.
+ * The group "single statements" uses no stages, but `makeBarePush`: a push of partner 1 with one row of station A and
+ * 2026-05 at each given place.
  */
 
 import { expect } from 'chai';
@@ -114,6 +121,7 @@ describe('scheduler: removing old rows', () => {
     await stages.close();
   });
   beforeEach(async () => {
+    // Marks the pushes of earlier tests as removed, so that a run ignores them.
     await store.change(
       `UPDATE ${Pushes} SET ${Pushes.rowsRemovedAt} = NOW(3) WHERE ${Pushes.rowsRemovedAt} IS NULL`,
     );
@@ -133,16 +141,18 @@ describe('scheduler: removing old rows', () => {
 
   const run = (options: Partial<RetentionOptions> = {}): Promise<RetentionRun> =>
     runRetention(stages.engine, { ...OPTIONS, ...options });
-  const keptFor = async () => [...(await run()).kept];
-  const number = () => numberCompletions({ everyMs: 1_000, onCompleted: () => {} }).runOnce(stages.engine);
-  const work = () => stages.turnsUpTo('bill-snapshot', partner.partnerOrgId);
+  /** Runs the removal. Returns why expired pushes were kept, as pairs of reason and number of pushes. */
+  const runAndListKept = async () => [...(await run()).kept];
+  const recordCompletions = () =>
+    numberCompletions({ everyMs: 1_000, onCompleted: () => {} }).runOnce(stages.engine);
+  const runStages = () => stages.turnsUpTo('bill-snapshot', partner.partnerOrgId);
 
   async function pushOf(mapping: MadeMapping, months = MONTHS, identity = 'one'): Promise<string> {
     const stations = [stationOf(mapping.partnerStationNo, months)];
     return (await client.push({ stations }, { identity })).body.pushId;
   }
-  /** Moves the expiry of a push this far into the past. */
-  const age = async (pushId: string, days: number) => {
+  /** Moves the expiry of a push this far into the past. Negative days lie in the future. */
+  const setDaysExpired = async (pushId: string, days: number) => {
     for (const table of ['partner_push', 'push_identity'])
       await store.change(
         `UPDATE ${table} SET ${Pushes.expiresAt} = NOW(3) - INTERVAL ? SECOND WHERE ${Pushes.pushId} = ?`,
@@ -152,12 +162,12 @@ describe('scheduler: removing old rows', () => {
   /** Creates a push that has passed all stages, and whose idempotency key expired 31 days ago. */
   async function oldPush(mapping?: MadeMapping, months = MONTHS): Promise<string> {
     const pushId = await pushOf(mapping ?? (await makeMapping(store, partner.partnerOrgId)), months);
-    await work();
-    await number();
-    await age(pushId, 31);
+    await runStages();
+    await recordCompletions();
+    await setDaysExpired(pushId, 31);
     return pushId;
   }
-  const rowsOf = async (pushId: string) => {
+  const countRows = async (pushId: string) => {
     const counts: Record<string, number> = {};
     for (const table of [PushedRows, Places, Tasks, Handovers, PushIdentities])
       counts[table.text] = Number(
@@ -169,9 +179,10 @@ describe('scheduler: removing old rows', () => {
       );
     return counts;
   };
-  const isWhole = async (pushId: string) => (await rowsOf(pushId)).pushed_row !== 0;
+  const hasRows = async (pushId: string) => (await countRows(pushId)).pushed_row !== 0;
   const coverage = async (pushId: string) => (await client.get(`/api/v1/pushes/${pushId}`)).body;
-  const place = (pushId: string, rowNo: number, name: PlaceName, leftAt: FunnelStage | null) =>
+  /** Sets the place of a pushed row, and the step at which it left the funnel. */
+  const setPlace = (pushId: string, rowNo: number, name: PlaceName, leftAt: FunnelStage | null) =>
     store.changeExactly(
       1,
       'placing a row',
@@ -195,7 +206,7 @@ describe('scheduler: removing old rows', () => {
         ]);
       expect([bills.length, (await outcomes()).length]).to.deep.equal([3, 1]);
       expect(await run()).to.deep.include({ end: 'DONE', kept: new Map() });
-      expect(await rowsOf(pushId)).to.deep.equal({
+      expect(await countRows(pushId)).to.deep.equal({
         pushed_row: 0,
         pushed_row_place: 0,
         [Tasks.text]: 0,
@@ -209,6 +220,7 @@ describe('scheduler: removing old rows', () => {
       expect(await store.many(`SELECT ${Differences.id} FROM ${Differences}`)).to.have.length.greaterThan(0);
     });
 
+    // The offset moves the process's clock, so the database's clock differs in the opposite direction.
     for (const [title, offsetMs] of [
       ['ahead', -6 * 60_000],
       ['behind', 6 * 60_000],
@@ -218,28 +230,28 @@ describe('scheduler: removing old rows', () => {
         await withProcessClock(offsetMs, async () => {
           expect(await run()).to.deep.include({ end: 'CLOCKS_DIFFER' });
         });
-        expect(await isWhole(pushId)).to.equal(true);
+        expect(await hasRows(pushId)).to.equal(true);
         expect(stages.observed.of('removalSkipped')).to.deep.equal([[RETENTION_JOB]]);
         const [, thrown] = stages.observed.of('warn')[0]!;
         expect((thrown as Error).message).to.match(
           /Nothing is removed: the database's clock is -?36\d s ahead/,
         );
         expect(await run()).to.deep.include({ end: 'DONE' });
-        expect(await isWhole(pushId)).to.equal(false);
+        expect(await hasRows(pushId)).to.equal(false);
       });
 
     it('RET-1 ENG-19 if the clock jumps during a run, nothing more is removed', async () => {
       const pushId = await oldPush();
-      let pieces = 0;
+      let clockReads = 0;
       const real = Date.now;
       // The clock is read once before the run, and again in its first step.
-      Date.now = () => real() - (++pieces > 2 ? 3_600_000 : 0);
+      Date.now = () => real() - (++clockReads > 2 ? 3_600_000 : 0);
       try {
         expect(await run()).to.deep.include({ end: 'CLOCKS_DIFFER' });
       } finally {
         Date.now = real;
       }
-      expect(await isWhole(pushId), 'retired, and then nothing').to.equal(true);
+      expect(await hasRows(pushId), 'retired, and then nothing').to.equal(true);
       expect(await run()).to.deep.include({ end: 'DONE' });
     });
 
@@ -252,8 +264,8 @@ describe('scheduler: removing old rows', () => {
 
     it('RET-1 COV-0 the result of the push is still shown, and that its rows were removed', async () => {
       const pushId = await oldPush();
-      await place(pushId, 1, 'SUPERSEDED', 'refreshed');
-      await place(pushId, 2, 'NO_SNAPSHOT', 'snapshotCurrent');
+      await setPlace(pushId, 1, 'SUPERSEDED', 'refreshed');
+      await setPlace(pushId, 2, 'NO_SNAPSHOT', 'snapshotCurrent');
       // Simulate a completion by an older version, for which the answer is computed from the rows.
       await store.change(
         `UPDATE ${PushCompletions} SET ${PushCompletions.coverage} = NULL WHERE ${PushCompletions.pushId} = ?`,
@@ -283,7 +295,7 @@ describe('scheduler: removing old rows', () => {
       await run();
       const again = await pushOf(mapping);
       expect(again).to.not.equal(pushId);
-      await work();
+      await runStages();
       expect(
         (await coverage(again)).places.find((one: { place: string }) => one.place === 'NO_SNAPSHOT').rows,
       ).to.equal(3);
@@ -292,7 +304,7 @@ describe('scheduler: removing old rows', () => {
     it('RET-1 COV-3 pushes that a removed push has replaced still name it, and its summary can be read', async () => {
       const mapping = await makeMapping(store, partner.partnerOrgId);
       const first = await pushOf(mapping, MONTHS, 'first');
-      await work();
+      await runStages();
       const second = await oldPush(mapping);
       await run();
       const { body } = await client.get(`/api/v1/pushes/${first}/bills`);
@@ -311,19 +323,19 @@ describe('scheduler: removing old rows', () => {
     it('RET-1 ING-2 a push is kept until its key and the additional days have expired, and is then removed', async () => {
       const pushId = await oldPush();
       for (const days of [-1 / 86_400, 0, 29.99]) {
-        await age(pushId, days);
+        await setDaysExpired(pushId, days);
         await run();
-        expect(await isWhole(pushId), `${days} days after its identity expired`).to.equal(true);
+        expect(await hasRows(pushId), `${days} days after its identity expired`).to.equal(true);
       }
-      await age(pushId, 30.01);
+      await setDaysExpired(pushId, 30.01);
       await run();
-      expect(await isWhole(pushId)).to.equal(false);
+      expect(await hasRows(pushId)).to.equal(false);
     });
 
-    it('RET-1 ING-2 one second before the key expires, a repeated push gets the first response; after that, it is a new push', async () => {
+    it('RET-1 ING-2 just before the key expires, a repeated push gets the first response; after that, it is a new push', async () => {
       const mapping = await makeMapping(store, partner.partnerOrgId);
       const pushId = await oldPush(mapping);
-      await age(pushId, -2 / 86_400);
+      await setDaysExpired(pushId, -2 / 86_400);
       await run({ graceDays: 0 });
       const body = { stations: [stationOf(mapping.partnerStationNo, MONTHS)] };
       const repeat = await client.push(body, { identity: 'one' });
@@ -332,16 +344,16 @@ describe('scheduler: removing old rows', () => {
         pushId,
         3,
       ]);
-      await age(pushId, 31);
+      await setDaysExpired(pushId, 31);
       const fresh = await client.push(body, { identity: 'one' });
       expect(fresh.body.code).to.equal('ACCEPTED');
       await run();
-      expect([await isWhole(pushId), await isWhole(fresh.body.pushId)]).to.deep.equal([false, true]);
+      expect([await hasRows(pushId), await hasRows(fresh.body.pushId)]).to.deep.equal([false, true]);
       expect((await client.push(body, { identity: 'one' })).body).to.include({
         code: 'IDEMPOTENCY',
         pushId: fresh.body.pushId,
       });
-      await work();
+      await runStages();
     });
 
     it('RET-1 a push is kept while its key is valid, whatever is stored in the push itself', async () => {
@@ -351,37 +363,41 @@ describe('scheduler: removing old rows', () => {
           WHERE ${PushIdentities.pushId} = ?`,
         [pushId],
       );
-      expect(await keptFor()).to.deep.equal([['IDENTITY_LIVE', 1]]);
-      expect(await isWhole(pushId)).to.equal(true);
+      expect(await runAndListKept()).to.deep.equal([['IDENTITY_LIVE', 1]]);
+      expect(await hasRows(pushId)).to.equal(true);
     });
 
     it('RET-1 COV-4 a push whose completion is not numbered yet is kept', async () => {
       const pushId = await pushOf(await makeMapping(store, partner.partnerOrgId));
-      await work();
-      await age(pushId, 31);
-      expect(await keptFor()).to.deep.equal([['OPEN', 1]]);
-      await number();
-      expect(await keptFor()).to.deep.equal([]);
+      await runStages();
+      await setDaysExpired(pushId, 31);
+      expect(await runAndListKept()).to.deep.equal([['OPEN', 1]]);
+      await recordCompletions();
+      expect(await runAndListKept()).to.deep.equal([]);
     });
 
     it('RET-1 a push is kept if its work is waiting, was stopped, or failed and can be retried', async () => {
       const mapping = await makeMapping(store, partner.partnerOrgId, { platform_station_id: null });
       const pushId = await oldPush(mapping, ['2026-01']);
-      expect(await keptFor(), 'NO_PLATFORM_STATION waits for a person').to.deep.equal([
+      expect(await runAndListKept(), 'NO_PLATFORM_STATION waits for a person').to.deep.equal([
         ['TASK_UNFINISHED', 1],
       ]);
-      expect(await isWhole(pushId)).to.equal(true);
+      expect(await hasRows(pushId)).to.equal(true);
       await store.change(
         `UPDATE ${Mappings} SET ${Mappings.platformStationId} = ? WHERE ${Mappings.partnerStationNo} = ?`,
         [await makePropStation(store), mapping.partnerStationNo],
       );
-      const aside = await getTask(store, { pushId, status: TaskStatus.FAILED });
-      const requested = { stage: 'income-diff', taskCodes: [aside.taskCode], businessKeys: null } as const;
+      const failedTask = await getTask(store, { pushId, status: TaskStatus.FAILED });
+      const requested = {
+        stage: 'income-diff',
+        taskCodes: [failedTask.taskCode],
+        businessKeys: null,
+      } as const;
       await runTasks(stages.engine, requested, 0);
-      expect(await keptFor(), 'under way again').to.deep.equal([['OPEN', 1]]);
-      await work();
-      await number();
-      expect([await keptFor(), await isWhole(pushId)]).to.deep.equal([[], false]);
+      expect(await runAndListKept(), 'under way again').to.deep.equal([['OPEN', 1]]);
+      await runStages();
+      await recordCompletions();
+      expect([await runAndListKept(), await hasRows(pushId)]).to.deep.equal([[], false]);
     });
 
     it('RET-1 ENG-14 a push is kept if one of its tasks is waiting, stopped, running or failed, although its rows are complete', async () => {
@@ -393,7 +409,7 @@ describe('scheduler: removing old rows', () => {
         { status: TaskStatus.FAILED, retryCount: Tasks.maxRetryCount },
       ]) {
         await changeTasks(store, one, change);
-        expect(await keptFor(), JSON.stringify(change)).to.deep.equal([['TASK_UNFINISHED', 1]]);
+        expect(await runAndListKept(), JSON.stringify(change)).to.deep.equal([['TASK_UNFINISHED', 1]]);
       }
       await changeTasks(store, one, { status: TaskStatus.SUCCESS, activation: Activation.ACTIVE });
     });
@@ -409,9 +425,9 @@ describe('scheduler: removing old rows', () => {
         last_row_no: 9,
         bill_count: 1,
       });
-      expect(await keptFor()).to.deep.equal([['HANDOVER_OPEN', 1]]);
+      expect(await runAndListKept()).to.deep.equal([['HANDOVER_OPEN', 1]]);
       await store.change(`DELETE FROM ${Handovers} WHERE ${Handovers.stationTaskId} = 999999`);
-      expect(await keptFor()).to.deep.equal([]);
+      expect(await runAndListKept()).to.deep.equal([]);
     });
 
     it('RET-1 SNP-2 a push is kept if its rows wait for a snapshot or failed with it, although that task belongs to no push', async () => {
@@ -429,16 +445,16 @@ describe('scheduler: removing old rows', () => {
           WHERE ${Places.pushId} = ? AND ${Places.rowNo} = 2`,
         [Place.SNAPSHOT_FAILED, task!.id, pushId],
       );
-      expect(await keptFor()).to.deep.equal([['ROW_MAY_GO_ON', 1]]);
+      expect(await runAndListKept()).to.deep.equal([['ROW_MAY_GO_ON', 1]]);
       await changeTasks(store, { id: task!.id }, { status: TaskStatus.PENDING, retryCount: 0 });
       await store.change(
         `UPDATE ${Places} SET ${Places.place} = ?, ${Places.leftAt} = NULL
           WHERE ${Places.pushId} = ? AND ${Places.rowNo} = 2`,
         [Place.SNAPSHOT_PENDING, pushId],
       );
-      expect(await keptFor()).to.deep.equal([['ROW_MAY_GO_ON', 1]]);
-      await work();
-      expect(await keptFor()).to.deep.equal([]);
+      expect(await runAndListKept()).to.deep.equal([['ROW_MAY_GO_ON', 1]]);
+      await runStages();
+      expect(await runAndListKept()).to.deep.equal([]);
     });
 
     it('RET-1 COV-5 a cancelled row is kept until a later push has written its month, because nothing else shows what was sent', async () => {
@@ -446,40 +462,44 @@ describe('scheduler: removing old rows', () => {
       const pushId = await pushOf(mapping, ['2026-01']);
       const [task] = await listTasks(store, { pushId });
       await cancelTask(stages.engine, { taskCode: task!.taskCode, actor: 'a person', reason: 'not wanted' });
-      await number();
-      await age(pushId, 31);
+      await recordCompletions();
+      await setDaysExpired(pushId, 31);
       const missing = async () =>
         (await client.get('/api/v1/completeness?month=2026-01')).body.missing.stations;
-      expect([await keptFor(), await missing()]).to.deep.equal([[['ROW_EXPLAINS', 1]], 0]);
+      expect([await runAndListKept(), await missing()]).to.deep.equal([[['ROW_EXPLAINS', 1]], 0]);
       await pushOf(mapping, ['2026-01'], 'later');
-      await work();
-      expect([await keptFor(), await missing(), await isWhole(pushId)]).to.deep.equal([[], 0, false]);
+      await runStages();
+      expect([await runAndListKept(), await missing(), await hasRows(pushId)]).to.deep.equal([[], 0, false]);
     });
 
     it('RET-1 INV-1 a committed row that was cancelled is kept, because it explains why its bill has no difference', async () => {
       const mapping = await makeMapping(store, partner.partnerOrgId, { platform_station_id: null });
       const pushId = await oldPush(mapping, ['2026-01']);
-      const aside = await getTask(store, { pushId, status: TaskStatus.FAILED });
-      await cancelTask(stages.engine, { taskCode: aside.taskCode, actor: 'a person', reason: 'sold' });
-      expect(await keptFor()).to.deep.equal([['ROW_EXPLAINS', 1]]);
+      const failedTask = await getTask(store, { pushId, status: TaskStatus.FAILED });
+      await cancelTask(stages.engine, { taskCode: failedTask.taskCode, actor: 'a person', reason: 'sold' });
+      expect(await runAndListKept()).to.deep.equal([['ROW_EXPLAINS', 1]]);
       await assertNoFindings(store);
       const later = await pushOf(mapping, ['2026-01'], 'later');
-      await work();
-      expect([await keptFor(), await isWhole(pushId), await isWhole(later)]).to.deep.equal([[], false, true]);
+      await runStages();
+      expect([await runAndListKept(), await hasRows(pushId), await hasRows(later)]).to.deep.equal([
+        [],
+        false,
+        true,
+      ]);
     });
 
     it('RET-1 INV-1 a skipped row is kept until the bill is pushed again, because it explains why the account was not refreshed', async () => {
       const mapping = await makeMapping(store, partner.partnerOrgId);
       const pushId = await oldPush(mapping, ['2026-01']);
-      await place(pushId, 1, 'SKIPPED', 'refreshed');
+      await setPlace(pushId, 1, 'SKIPPED', 'refreshed');
       await store.change(
         `UPDATE ${Outcomes} SET ${Outcomes.outcome} = 'SKIPPED' WHERE ${Outcomes.taskId} IN (?)`,
         [await listTaskIds(store, { pushId })],
       );
-      expect(await keptFor()).to.deep.equal([['ROW_EXPLAINS', 1]]);
+      expect(await runAndListKept()).to.deep.equal([['ROW_EXPLAINS', 1]]);
       await pushOf(mapping, ['2026-01'], 'later');
-      await work();
-      expect(await keptFor()).to.deep.equal([]);
+      await runStages();
+      expect(await runAndListKept()).to.deep.equal([]);
     });
   });
 
@@ -501,7 +521,7 @@ describe('scheduler: removing old rows', () => {
         [2, 2],
         [1, 1],
       ]);
-      expect(await isWhole(pushId)).to.equal(false);
+      expect(await hasRows(pushId)).to.equal(false);
     });
 
     /**
@@ -509,18 +529,18 @@ describe('scheduler: removing old rows', () => {
      * transaction.
      */
     async function processThat(steps: {
-      before?: (piece: number) => Promise<unknown>;
-      after?: (piece: number) => void;
+      before?: (stepNo: number) => Promise<unknown>;
+      after?: (stepNo: number) => void;
     }): Promise<Engine> {
       const own = await stages.testStore.openAnother();
       const begin = own.transaction.bind(own);
-      let piece = 0;
+      let stepNo = 0;
       own.transaction = async (options, work) => {
-        piece += 1;
-        await steps.before?.(piece);
+        stepNo += 1;
+        await steps.before?.(stepNo);
         return begin(options, async (tx) => {
           const result = await work(tx);
-          steps.after?.(piece);
+          steps.after?.(stepNo);
           return result;
         });
       };
@@ -532,10 +552,10 @@ describe('scheduler: removing old rows', () => {
       const before = await coverage(pushId);
       // Step 1 retires the push, step 2 removes one row, and step 3 finds the pause.
       const engine = await processThat({
-        before: async (piece) => piece === 3 && (await plane.ask('POST', '/retention/pause')),
+        before: async (stepNo) => stepNo === 3 && (await plane.ask('POST', '/retention/pause')),
       });
       expect((await runRetention(engine, { ...OPTIONS, pieceRows: 1 })).end).to.equal('PAUSED');
-      expect(await rowsOf(pushId)).to.include({ pushed_row: 3, pushed_row_place: 3 });
+      expect(await countRows(pushId)).to.include({ pushed_row: 3, pushed_row_place: 3 });
       await assertNoFindings(store);
       expect(await coverage(pushId)).to.deep.include({ state: before.state, places: before.places });
       expect((await client.get(`/api/v1/pushes/${pushId}/bills`)).status).to.equal(410);
@@ -547,7 +567,7 @@ describe('scheduler: removing old rows', () => {
       });
       await plane.ask('POST', '/retention/resume');
       expect((await run()).end).to.equal('DONE');
-      expect(await isWhole(pushId)).to.equal(false);
+      expect(await hasRows(pushId)).to.equal(false);
       const audit = (await listAudit(store)).filter(({ target }) => target === RETENTION_JOB);
       expect(
         audit.map(({ action, before: was, after: is }) => [action, was.paused, is.paused]),
@@ -569,19 +589,20 @@ describe('scheduler: removing old rows', () => {
         { ...engine, observer, stopping: stopping.signal },
         { ...OPTIONS, pieceRows: 1 },
       );
-      expect([end, (await rowsOf(pushId)).pushed_row]).to.deep.equal(['STOPPING', 2]);
+      expect([end, (await countRows(pushId)).pushed_row]).to.deep.equal(['STOPPING', 2]);
       await run();
-      expect(await isWhole(pushId)).to.equal(false);
+      expect(await hasRows(pushId)).to.equal(false);
     });
 
     it('RET-1 if a process crashes during a step, nothing is removed partially, and the next process continues', async () => {
       const pushId = await oldPush(undefined, ['2026-01', '2026-02']);
       const { state, places, stationOutcome } = await coverage(pushId);
+      // The first process crashes in its first step, the second in its second, and so on, until one finishes.
       let deaths = 0;
       for (let end = 'killed'; end === 'killed'; ) {
-        const doomed = ++deaths;
-        const after = (piece: number) => {
-          if (piece === doomed) throw new Error('killed');
+        const fatalStepNo = ++deaths;
+        const after = (stepNo: number) => {
+          if (stepNo === fatalStepNo) throw new Error('killed');
         };
         const dying = runRetention(await processThat({ after }), { ...OPTIONS, pieceRows: 1 });
         end = await dying.then(
@@ -592,23 +613,24 @@ describe('scheduler: removing old rows', () => {
         await assertNoFindings(store);
       }
       expect(deaths).to.be.greaterThan(5);
-      expect(await rowsOf(pushId)).to.include({ pushed_row: 0, [Tasks.text]: 0, income_diff_handover: 0 });
+      expect(await countRows(pushId)).to.include({ pushed_row: 0, [Tasks.text]: 0, income_diff_handover: 0 });
     });
 
     it('RET-1 ENG-7 only one process removes data; if another one has taken over, the first writes nothing more', async () => {
       const pushId = await oldPush();
       await tryLead(store, RETENTION_JOB, 'other', OPTIONS.leaseMs);
       expect((await run()).end).to.equal('LED_BY_ANOTHER');
-      expect(await isWhole(pushId)).to.equal(true);
+      expect(await hasRows(pushId)).to.equal(true);
       for (const lost of [`${Leaders.holder} = 'other'`, `${Leaders.leaseEnd} = SYSDATE(3)`]) {
         await store.change(`DELETE FROM ${Leaders}`);
-        const left = (await rowsOf(pushId)).pushed_row!;
+        const left = (await countRows(pushId)).pushed_row!;
         const engine = await processThat({
-          before: async (piece) => piece === 3 && store.change(`UPDATE ${Leaders} SET ${lost}`),
+          before: async (stepNo) => stepNo === 3 && store.change(`UPDATE ${Leaders} SET ${lost}`),
         });
         const { end } = await runRetention(engine, { ...OPTIONS, pieceRows: 1 });
         expect(end, lost).to.equal('LED_BY_ANOTHER');
-        expect((await rowsOf(pushId)).pushed_row).to.be.within(left - 2, left - 1);
+        // Two steps ran. Each removed a row, unless it had to retire the push.
+        expect((await countRows(pushId)).pushed_row).to.be.within(left - 2, left - 1);
       }
     });
 
@@ -622,7 +644,7 @@ describe('scheduler: removing old rows', () => {
       ]);
       expect(ends.map(({ end }) => end)).to.include('DONE');
       expect(removals().reduce((sum, rows) => sum + (rows.pushed_row ?? 0), 0)).to.equal(3);
-      for (const pushId of pushIds) expect(await isWhole(pushId)).to.equal(false);
+      for (const pushId of pushIds) expect(await hasRows(pushId)).to.equal(false);
     });
 
     it('RET-1 the removal runs beside the scan, only once at a time, and stopping can wait for it', async () => {
@@ -631,7 +653,7 @@ describe('scheduler: removing old rows', () => {
       await job.runOnce(stages.engine);
       await job.runOnce(stages.engine);
       await job.settled();
-      expect(await isWhole(pushId)).to.equal(false);
+      expect(await hasRows(pushId)).to.equal(false);
       expect(stages.observed.of('retentionRan')).to.have.length(1);
       await job.runOnce(stages.engine);
       await job.settled();
@@ -640,7 +662,7 @@ describe('scheduler: removing old rows', () => {
   });
 
   describe('data that is removed by age', () => {
-    const ago = (days: number) =>
+    const daysAgo = (days: number) =>
       store.one<{ at: string }>('SELECT NOW(3) - INTERVAL ? DAY at', [days]).then((row) => row.at);
 
     it('RET-1 entries of the audit are removed after the configured number of days, oldest first, and no newer ones', async () => {
@@ -650,7 +672,7 @@ describe('scheduler: removing old rows', () => {
           actor: 'a',
           action: 'A',
           target: `${days}`,
-          create_time: await ago(days),
+          create_time: await daysAgo(days),
         });
       await run({ pieceRows: 1 });
       const left = await store.many<{ target: string }>(
@@ -672,7 +694,7 @@ describe('scheduler: removing old rows', () => {
           actor: 'a',
           action: 'A',
           target,
-          create_time: await ago(days),
+          create_time: await daysAgo(days),
         });
       await run();
       const left = await store.many<{ target: string }>(
@@ -685,7 +707,7 @@ describe('scheduler: removing old rows', () => {
       const pushId = await oldPush();
       // Earlier entries are made old too, because the removal expects times to grow with the ids.
       await store.change(`UPDATE ${PartnerAccountLogs} SET ${PartnerAccountLogs.createTime} = ?`, [
-        await ago(366),
+        await daysAgo(366),
       ]);
       await run();
       expect(
@@ -712,9 +734,9 @@ describe('scheduler: removing old rows', () => {
           max_retry_count: 8,
           partner_org_id: partner.partnerOrgId,
           stage: 'account-shard',
-          next_execute_time: await ago(400),
+          next_execute_time: await daysAgo(400),
           status: TaskStatus.SUCCESS,
-          finished_time: await ago(400),
+          finished_time: await daysAgo(400),
           ...columns,
         });
         for (const station of ['1', '2'])
@@ -728,9 +750,9 @@ describe('scheduler: removing old rows', () => {
       await make('old', {});
       await make('older', {});
       await make('message', { stage: 'income-diff' });
-      await make('young message', { stage: 'income-diff', finished_time: await ago(300) });
-      await make('young', { finished_time: await ago(300) });
-      await make('failed', { status: TaskStatus.FAILED, retry_count: 8, update_time: await ago(400) });
+      await make('young message', { stage: 'income-diff', finished_time: await daysAgo(300) });
+      await make('young', { finished_time: await daysAgo(300) });
+      await make('failed', { status: TaskStatus.FAILED, retry_count: 8, update_time: await daysAgo(400) });
       await make('release', { stage: 'lock-release' });
       await make('submit', { stage: 'payment-submit' });
       await make('full', { stage: 'account-full' });
@@ -752,13 +774,13 @@ describe('scheduler: removing old rows', () => {
     });
   });
 
-  it('RET-1 a pause remains after a restart, and after it is resumed the next run removes the data', async () => {
+  it('RET-1 a pause that is stored in the database, as after a restart, keeps a run from removing data', async () => {
     await store.transaction('test', async (tx) => {
       await setJobPaused(tx, RETENTION_JOB, { paused: true, actor: 'a person', reason: null });
     });
     const pushId = await oldPush();
     expect((await run()).end).to.equal('PAUSED');
-    expect(await isWhole(pushId)).to.equal(true);
+    expect(await hasRows(pushId)).to.equal(true);
   });
 
   it('RET-1 a run continues behind the pushes that the run before has kept, and begins again after the last one', async () => {
@@ -777,6 +799,8 @@ describe('scheduler: removing old rows', () => {
       ids.map((id) => ({ push_id: id })),
     );
     const stopping = new AbortController();
+    // All three pushes are open, so they are kept. The first run stops after one, the second sees the other two, and
+    // the third sees all three.
     const observer = { ...stages.engine.observer, removed: () => stopping.abort() };
     const job = removeOldRows(OPTIONS);
     for (const engine of [
@@ -859,6 +883,7 @@ describe('scheduler: removing old rows', () => {
       rolledBack(async (tx) => {
         const pushId = await makeBarePush(tx, ['CANCELLED', 'INVALID']);
         await changeRow(tx, PushedRows, { push_id: pushId, row_no: 2 }, { bill_year_month: '2026-09' });
+        // Three bills that differ from the cancelled row: in the partner, in the station, in the month.
         let billId = '';
         for (const [partner_org_id, partner_station_no, bill_year_month] of [
           ['2', 'A', '2026-05'],
@@ -881,6 +906,8 @@ describe('scheduler: removing old rows', () => {
           });
           expect(await findKeepReason(tx, pushId, NOW)).to.equal('ROW_EXPLAINS');
         }
+        // The changes add up. The last bill gets the row's month; then it comes from the cancelled row itself; then
+        // from another row. Null means that nothing keeps the push.
         for (const [change, reason] of [
           [{ bill_year_month: '2026-05' }, null],
           [{ push_id: pushId }, 'ROW_EXPLAINS'],
@@ -943,6 +970,7 @@ describe('scheduler: removing old rows', () => {
           Promise.all(
             [PushedRows, Places, Tasks, Handovers, Outcomes, StopRequests].map((table) => count(tx, table)),
           );
+        // The push that must lose nothing.
         await make();
         const before = await counts();
         const pushId = await make();
@@ -961,6 +989,7 @@ describe('scheduler: removing old rows', () => {
         for (const status of [TaskStatus.PENDING, TaskStatus.RUNNING, TaskStatus.FAILED]) {
           const pushId = await makeBarePush(tx);
           await makeTask(tx, `open ${status}`, { push_id: pushId, status });
+          // The last removal is that of the tasks.
           expect(await errorOf(PUSH_REMOVALS.at(-1)!(tx, pushId, 2))).to.equal('RowCountError');
         }
       }),

@@ -1,3 +1,10 @@
+/**
+ * Which slots the scan wakes. A wake is recorded as `stage/partner/slot`. A wake "at fence" (`…@fence`) has the slot's
+ * fence in its job id, so that an old job cannot block it. A slot is `dead` if its holder's lease has expired.
+ *
+ * By default, a task is due, belongs to partner 7 at `bill-station`, and has eight attempts. The event `scanned`
+ * begins with the number of slots to wake and the number of dead ones.
+ */
 import { expect } from 'chai';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { chooseWakes, type ScanMemory, scanDueWork, scanOnce } from '../../src/scheduler/scan-due-work.ts';
@@ -42,7 +49,8 @@ describe('scheduler: the scan for due work', () => {
     made = makeEngine(store);
   });
 
-  const found = async () => {
+  /** Scans once, and returns all wakes of this test so far. */
+  const scanAndListWakes = async () => {
     await scanOnce(made.engine);
     return [...made.wake.slots, ...made.wake.atFence];
   };
@@ -55,7 +63,7 @@ describe('scheduler: the scan for due work', () => {
     await makeTask(store, 'b');
     await makeTask(store, 'later', { due_in_s: 600 });
     await makeSlots(store, 1, PARTNER, 'bill-snapshot');
-    expect(await found()).to.deep.equal([`${STAGE}/${PARTNER}/1`]);
+    expect(await scanAndListWakes()).to.deep.equal([`${STAGE}/${PARTNER}/1`]);
     expect(made.observed.of('scanned')[0]?.slice(0, 2)).to.deep.equal([1, 0]);
   });
 
@@ -66,7 +74,7 @@ describe('scheduler: the scan for due work', () => {
     await makeTask(store, 'used up', { status: TaskStatus.FAILED, retry_count: 8 });
     await makeTask(store, 'ended', { status: TaskStatus.SUCCESS });
     await makeTask(store, 'running', { status: TaskStatus.RUNNING });
-    expect(await found()).to.deep.equal([]);
+    expect(await scanAndListWakes()).to.deep.equal([]);
   });
 
   it('ENG-7 a failed task whose retry is due, and a task that a person started, are due work', async () => {
@@ -79,7 +87,7 @@ describe('scheduler: the scan for due work', () => {
       manually_due: 1,
       partner_org_id: '8',
     });
-    expect(await found()).to.have.length(2);
+    expect(await scanAndListWakes()).to.have.length(2);
   });
 
   it('ENG-7 the slot of a crashed worker is woken with an id that contains its fence, whether or not work is due', async () => {
@@ -87,7 +95,7 @@ describe('scheduler: the scan for due work', () => {
     await takeSlot(made.engine, slotOf(2));
     await takeSlot(made.engine, slotOf(3));
     await endLease(store, slotOf(2), 'now');
-    expect(await found()).to.deep.equal([`${STAGE}/${PARTNER}/2@${await fenceOf(2)}`]);
+    expect(await scanAndListWakes()).to.deep.equal([`${STAGE}/${PARTNER}/2@${await fenceOf(2)}`]);
     expect(made.observed.of('scanned')[0]?.slice(0, 2)).to.deep.equal([1, 1]);
   });
 
@@ -95,7 +103,7 @@ describe('scheduler: the scan for due work', () => {
     await makeSlots(store, 2);
     await takeSlot(made.engine, slotOf(1));
     await makeTask(store, 'a');
-    expect(await found()).to.deep.equal([`${STAGE}/${PARTNER}/2`]);
+    expect(await scanAndListWakes()).to.deep.equal([`${STAGE}/${PARTNER}/2`]);
   });
 
   it('ENG-7 STA-17 hand-overs that are in no message yet are due work of the comparison', async () => {
@@ -110,10 +118,10 @@ describe('scheduler: the scan for due work', () => {
       last_row_no: 0,
       bill_count: 1,
     });
-    expect(await found()).to.deep.equal([`income-diff/${PARTNER}/1`]);
+    expect(await scanAndListWakes()).to.deep.equal([`income-diff/${PARTNER}/1`]);
     await store.change(`UPDATE ${Handovers} SET ${Handovers.messageTaskId} = 5`);
     made.wake.slots.length = 0;
-    expect(await found()).to.deep.equal([]);
+    expect(await scanAndListWakes()).to.deep.equal([]);
   });
 
   it('ENG-14 ENG-7 paused work wakes no worker, but the slot of a crashed worker is still woken', async () => {
@@ -123,15 +131,15 @@ describe('scheduler: the scan for due work', () => {
     await makeTask(store, 'of a paused stage');
     await makeTask(store, 'of a paused partner', { stage: 'bill-snapshot', partner_org_id: '8' });
     await setStagePaused(store, STAGE, true, 'ops');
-    expect(await found()).to.deep.equal([]);
+    expect(await scanAndListWakes()).to.deep.equal([]);
     await takeSlot(made.engine, slotOf(1));
     await endLease(store, slotOf(1));
-    expect(await found()).to.deep.equal([`${STAGE}/${PARTNER}/1@${await fenceOf()}`]);
+    expect(await scanAndListWakes()).to.deep.equal([`${STAGE}/${PARTNER}/1@${await fenceOf()}`]);
     await store.change(`UPDATE ${Partners} SET ${Partners.paused} = 0`);
-    expect(await found()).to.include('bill-snapshot/8/1');
+    expect(await scanAndListWakes()).to.include('bill-snapshot/8/1');
   });
 
-  it('ENG-7 if a wake-up fails, the scan wakes no others, but continues', async () => {
+  it('ENG-7 if a wake-up fails, the scan tries no further ones, and ends with a warning', async () => {
     await makeSlots(store, 1);
     await makeSlots(store, 1, '8');
     await makeTask(store, 'a');
@@ -193,6 +201,7 @@ describe('scheduler: the scan for due work', () => {
     });
 
     it('ENG-6 if a free slot is not taken within ten seconds, it is woken with a new id, which no old job can block', () => {
+      // Slot 1 with fence 5 was first woken at 1,000 ms.
       const memory: ScanMemory = new Map([[`${STAGE}/7/1/5`, { sinceMs: 1_000, times: 3 }]]);
       expect(names([slot(1)], memory, 10_999)).to.deep.equal(['7/1']);
       expect(names([slot(1)], memory, 11_000)).to.deep.equal(['7/1 at fence']);

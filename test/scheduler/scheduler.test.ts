@@ -1,3 +1,4 @@
+/** Real schedulers with jobs that only record their runs in `ran`. `start` starts one under the given name. */
 import { expect } from 'chai';
 import { type RunningScheduler, type SchedulerJob, startScheduler } from '../../src/scheduler/scheduler.ts';
 import type { Store } from '../../src/store/transaction.ts';
@@ -75,6 +76,7 @@ describe('scheduler: election', () => {
 
   it('ENG-7 a scheduler that was replaced while it was frozen runs nothing more', async () => {
     const other = await testStore.openAnother();
+    // Counts the scheduler's attempts to be elected, so that the test can wait for further ones.
     let asked = 0;
     const one = other.maybeOne.bind(other);
     other.maybeOne = async (...statement) => {

@@ -49,7 +49,8 @@ describe('store: errors that mean an outage of the database', () => {
       (error) => error as Error,
     );
   const insert = (id: number) => () => store.change("INSERT INTO thing VALUES (?, 'x')", [id]);
-  const expectAway = (error: Error & { errno?: number }, errno: number) => {
+  /** Expects this MySQL error number, and that the error counts as an outage, also as the cause of another. */
+  const expectOutage = (error: Error & { errno?: number }, errno: number) => {
     expect(error.errno, error.message).to.equal(errno);
     expect(isDatabaseUnavailable(error), error.message).to.equal(true);
     expect(isDatabaseUnavailable(new Error('x', { cause: error })), 'wrapped').to.equal(true);
@@ -57,21 +58,22 @@ describe('store: errors that mean an outage of the database', () => {
 
   it('RUN-5 ENG-13 a read-only server, outside and inside a transaction', async () => {
     await whileSet(store, 'super_read_only', 'ON', async () => {
-      expectAway(await thrownBy(insert(2)), 1290);
-      expectAway(
+      expectOutage(await thrownBy(insert(2)), 1290);
+      expectOutage(
         await thrownBy(() =>
           store.transaction('test', (tx) => tx.change("INSERT INTO thing VALUES (2, 'x')")),
         ),
         1290,
       );
     });
+    // Switching `super_read_only` on has also switched this on.
     await store.change('SET GLOBAL read_only = OFF');
   });
 
   it('RUN-5 ENG-13 a server whose new sessions are read-only', async () => {
     const other = await testStore.openAnother();
     await whileSet(store, 'transaction_read_only', 'ON', async () => {
-      expectAway(await thrownBy(() => other.change("INSERT INTO thing VALUES (2, 'x')")), 1792);
+      expectOutage(await thrownBy(() => other.change("INSERT INTO thing VALUES (2, 'x')")), 1792);
     });
   });
 
@@ -79,7 +81,7 @@ describe('store: errors that mean an outage of the database', () => {
     const { name } = await store.one<{ name: string }>('SELECT DATABASE() name');
     await store.change(`ALTER DATABASE ${name} READ ONLY = 1`);
     try {
-      expectAway(await thrownBy(insert(2)), 3989);
+      expectOutage(await thrownBy(insert(2)), 3989);
     } finally {
       await store.change(`ALTER DATABASE ${name} READ ONLY = 0`);
     }
@@ -92,7 +94,7 @@ describe('store: errors that mean an outage of the database', () => {
     url.username = url.password = 'ordinary';
     const ordinary = await testStore.openAnother({}, url.href);
     await whileSet(store, 'offline_mode', 'ON', async () => {
-      expectAway(await thrownBy(() => ordinary.many('SELECT 1 one')), 3032);
+      expectOutage(await thrownBy(() => ordinary.many('SELECT 1 one')), 3032);
     });
     expect(await ordinary.many('SELECT 1 one')).to.have.length(1);
   });
@@ -106,7 +108,7 @@ describe('store: errors that mean an outage of the database', () => {
     it(`RUN-5 ENG-13 an error from ${what}`, async () => {
       await refuseWrites(store, 'thing', { errno });
       try {
-        expectAway(await thrownBy(insert(2)), errno);
+        expectOutage(await thrownBy(insert(2)), errno);
       } finally {
         await acceptWrites(store);
       }
@@ -116,7 +118,7 @@ describe('store: errors that mean an outage of the database', () => {
   it('RUN-5 ENG-13 a server with too many connections, and a user with too many', async () => {
     const [another, refused] = [await testStore.openAnother(), await testStore.openAnother()];
     await whileFullOfConnections(store, another, async () => {
-      expectAway(await thrownBy(() => refused.many('SELECT 1 one')), 1040);
+      expectOutage(await thrownBy(() => refused.many('SELECT 1 one')), 1040);
     });
     await store.change("CREATE USER limited@'%' IDENTIFIED BY 'limited' WITH MAX_USER_CONNECTIONS 1");
     await store.change("GRANT SELECT ON *.* TO limited@'%'");
@@ -128,14 +130,14 @@ describe('store: errors that mean an outage of the database', () => {
     ];
     await first.transaction('test', async (tx) => {
       await tx.many('SELECT 1 one');
-      expectAway(await thrownBy(() => second.many('SELECT 1 one')), 1226);
+      expectOutage(await thrownBy(() => second.many('SELECT 1 one')), 1226);
     });
   });
 
   it('RUN-5 ENG-13 a full table', async () => {
     const free = await fillTableSpace(store);
     try {
-      expectAway(
+      expectOutage(
         await thrownBy(async () => {
           for (let id = 10; ; id++)
             await store.change('INSERT INTO thing VALUES (?, ?)', [id, 'x'.repeat(2_000)]);
@@ -147,7 +149,7 @@ describe('store: errors that mean an outage of the database', () => {
     }
   });
 
-  it('RUN-5 ENG-13 a statement or a session that another person ended', async () => {
+  it('RUN-5 ENG-13 a session that another person ended, and a statement that ran out of time', async () => {
     const ended = async (by: 'QUERY' | 'CONNECTION') => {
       const other = await testStore.openAnother();
       const error = thrownBy(() => other.many('SELECT SLEEP(30) FROM thing FOR UPDATE'));
@@ -165,7 +167,7 @@ describe('store: errors that mean an outage of the database', () => {
     const late = await thrownBy(() =>
       store.many('SELECT /*+ MAX_EXECUTION_TIME(10) */ COUNT(*) n FROM thing a, thing b WHERE SLEEP(1) = 0'),
     );
-    expectAway(late, 3024);
+    expectOutage(late, 3024);
   });
 
   for (const [what, statement] of [
@@ -209,6 +211,7 @@ describe('store: errors that mean an outage of the database', () => {
       };
       for (const errno of Object.values(outages).flat())
         expect(isOutage(errno), String(errno)).to.equal(true);
+      // Numbers from 1 to 999 are the server's problems with files and memory. 1205 and 1213 are lock conflicts.
       expect([-2, 0, 1000, 1205, 1213].filter(isOutage)).to.deep.equal([]);
       expect(isDatabaseUnavailable(failing({ errno: 1021 })), 'without a SQL state').to.equal(false);
     });

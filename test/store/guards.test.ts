@@ -1,3 +1,10 @@
+/**
+ * Locking guards, the rows that make all writes about a station sequential. A guard's row is created when it is first
+ * locked. A caller may give the fence of its lease: the row keeps the highest one, and a lower one is refused as busy.
+ *
+ * `store` and `other` act as two processes. `conflicts` counts their transactions that were repeated after a deadlock
+ * or a lock timeout. `untilWaiting` fails unless a transaction comes to wait for a lock.
+ */
 import { expect } from 'chai';
 import { BusyError } from '../../src/errors.ts';
 import { pick } from '../../src/store/statement.ts';
@@ -15,7 +22,7 @@ import type { TestStore } from '../support/database.ts';
 import { openToyStore, signal, untilWaiting } from '../support/engine.ts';
 import { Guards } from '../support/tables.ts';
 
-const bare = (...keys: GuardKey[]): GuardWithFence[] => keys.map((key) => ({ key }));
+const withoutFences = (...keys: GuardKey[]): GuardWithFence[] => keys.map((key) => ({ key }));
 
 describe('store: guards', () => {
   let testStore: TestStore;
@@ -37,7 +44,7 @@ describe('store: guards', () => {
     await store.change(`DELETE FROM ${Guards}`);
   });
 
-  const inTransaction = (on: Store, guards: readonly GuardWithFence[], then: () => Promise<void>) =>
+  const whileLocked = (on: Store, guards: readonly GuardWithFence[], then: () => Promise<void>) =>
     on.transaction('test', async (tx) => {
       await lockGuards(tx, guards);
       await then();
@@ -56,7 +63,7 @@ describe('store: guards', () => {
       partnerStationGuard('9', '\uff21'),
       platformStationGuard('10'),
     ];
-    await inTransaction(store, bare(...keys), nothing);
+    await whileLocked(store, withoutFences(...keys), nothing);
     const stored = await store.many<GuardKey>(
       `SELECT ${Guards.kind}, ${pick(Guards, 'partnerOrgId', 'platformStationId', 'partnerStationNo')}
          FROM ${Guards} ORDER BY ${Guards.kind}, ${Guards.partnerOrgId}, ${Guards.platformStationId},
@@ -67,15 +74,15 @@ describe('store: guards', () => {
 
   it('ENG-16 guards that the transaction already holds are not locked again, but a later fence is written', async () => {
     const [one, two] = ['1', '2'].map(platformStationGuard) as [GuardKey, GuardKey];
-    const lockWithin = (tx: Transaction, guards: readonly GuardWithFence[]) =>
+    const statementsToLock = (tx: Transaction, guards: readonly GuardWithFence[]) =>
       countStatements(tx, () => lockGuards(tx, guards));
     await store.transaction('test', async (tx) => {
-      expect(await lockWithin(tx, bare(one))).to.equal(1);
-      expect(await lockWithin(tx, bare(one))).to.equal(0);
-      expect(await lockWithin(tx, [{ key: one, fence: '7' }])).to.be.greaterThan(0);
-      expect(await lockWithin(tx, [{ key: one, fence: '7' }, { key: one }])).to.equal(0);
-      await tx.nested((inner) => lockWithin(inner, bare(one, two)));
-      expect(await lockWithin(tx, bare(one, two))).to.equal(0);
+      expect(await statementsToLock(tx, withoutFences(one))).to.equal(1);
+      expect(await statementsToLock(tx, withoutFences(one))).to.equal(0);
+      expect(await statementsToLock(tx, [{ key: one, fence: '7' }])).to.be.greaterThan(0);
+      expect(await statementsToLock(tx, [{ key: one, fence: '7' }, { key: one }])).to.equal(0);
+      await tx.nested((inner) => statementsToLock(inner, withoutFences(one, two)));
+      expect(await statementsToLock(tx, withoutFences(one, two))).to.equal(0);
     });
     expect([...(await readFences(store, [one, two])).values()]).to.deep.equal(['7', '0']);
   });
@@ -86,16 +93,16 @@ describe('store: guards', () => {
     const mayGo = signal();
     const first = store.transaction('test', async (tx) => {
       const undone = tx.nested(async (inner) => {
-        await lockGuards(inner, bare(guard));
+        await lockGuards(inner, withoutFences(guard));
         throw new Error('undo');
       });
       await undone.catch(() => {});
-      await lockGuards(tx, bare(guard));
+      await lockGuards(tx, withoutFences(guard));
       holds.give();
       await mayGo.given;
     });
     await holds.given;
-    const second = inTransaction(other, bare(guard), nothing);
+    const second = whileLocked(other, withoutFences(guard), nothing);
     await untilWaiting(store);
     mayGo.give();
     await Promise.all([first, second]);
@@ -105,12 +112,12 @@ describe('store: guards', () => {
     const some = ['3', '1', '2'].map(platformStationGuard);
     const firstHolds = signal();
     const firstMayGo = signal();
-    const first = inTransaction(store, bare(...some), async () => {
+    const first = whileLocked(store, withoutFences(...some), async () => {
       firstHolds.give();
       await firstMayGo.given;
     });
     await firstHolds.given;
-    const second = inTransaction(other, bare(...some.toReversed()), nothing);
+    const second = whileLocked(other, withoutFences(...some.toReversed()), nothing);
     await untilWaiting(store);
     firstMayGo.give();
     await Promise.all([first, second]);
@@ -123,7 +130,7 @@ describe('store: guards', () => {
       await Promise.all(
         Array.from({ length: 16 }, (_, session) => {
           const mine = stations.toSorted(() => Math.random() - 0.5).slice(0, 6);
-          return inTransaction(session % 2 === 0 ? store : other, bare(...mine), nothing);
+          return whileLocked(session % 2 === 0 ? store : other, withoutFences(...mine), nothing);
         }),
       );
     }
@@ -132,7 +139,7 @@ describe('store: guards', () => {
 
   it('ENG-16 a guard that is named twice in one call is locked once', async () => {
     const key = platformStationGuard('5');
-    await inTransaction(
+    await whileLocked(
       store,
       [
         { key, fence: '3' },
@@ -151,7 +158,7 @@ describe('store: guards', () => {
       platformStationGuard('1'),
       platformStationGuard('2'),
     ];
-    await inTransaction(store, bare(...keys), nothing);
+    await whileLocked(store, withoutFences(...keys), nothing);
     expect([...(await readFences(store, keys)).keys()]).to.have.members([
       'partner:1:A',
       'partner:1:B',
@@ -162,11 +169,11 @@ describe('store: guards', () => {
   });
 
   it('ENG-16 ENG-17 while a transaction waits for an existing guard, it holds the lower ones and no higher one', async () => {
-    const guards = bare(...['3', '2', '1'].map(platformStationGuard), partnerStationGuard('9', 'A'));
-    await inTransaction(store, guards, nothing);
+    const guards = withoutFences(...['3', '2', '1'].map(platformStationGuard), partnerStationGuard('9', 'A'));
+    await whileLocked(store, guards, nothing);
     let waiting: Promise<void> | undefined;
-    await inTransaction(store, bare(platformStationGuard('2')), async () => {
-      waiting = inTransaction(other, guards, nothing);
+    await whileLocked(store, withoutFences(platformStationGuard('2')), async () => {
+      waiting = whileLocked(other, guards, nothing);
       await untilWaiting(store);
       const free = await store.many(
         `SELECT ${Guards.platformStationId} id FROM ${Guards} FOR UPDATE SKIP LOCKED`,
@@ -180,13 +187,13 @@ describe('store: guards', () => {
     const key = platformStationGuard('6');
     const held = signal();
     const mayGo = signal();
-    const holder = inTransaction(store, bare(key), async () => {
+    const holder = whileLocked(store, withoutFences(key), async () => {
       held.give();
       await mayGo.given;
     });
     await held.given;
     const startedMs = performance.now();
-    const outcome = await inTransaction(other, bare(key), nothing).catch((error: Error) => error);
+    const outcome = await whileLocked(other, withoutFences(key), nothing).catch((error: Error) => error);
     mayGo.give();
     await holder;
     expect(outcome).to.be.instanceOf(BusyError).with.property('message').that.includes('platform:6');
@@ -196,17 +203,17 @@ describe('store: guards', () => {
 
   it('ENG-18 STA-3 a guard keeps the highest fence; a lower one shows that a later lease exists', async () => {
     const key = partnerStationGuard('9', 'S1');
-    await inTransaction(store, [{ key, fence: '7' }], nothing);
-    await inTransaction(store, [{ key, fence: '7' }], nothing);
-    const outcome = await inTransaction(store, [{ key, fence: '6' }], nothing).catch((error: Error) => error);
+    await whileLocked(store, [{ key, fence: '7' }], nothing);
+    await whileLocked(store, [{ key, fence: '7' }], nothing);
+    const outcome = await whileLocked(store, [{ key, fence: '6' }], nothing).catch((error: Error) => error);
     expect(outcome).to.be.instanceOf(BusyError).with.property('message').that.includes('partner:9:S1');
-    await inTransaction(store, bare(key), nothing);
+    await whileLocked(store, withoutFences(key), nothing);
     expect(await readFences(store, [key])).to.deep.equal(new Map([['partner:9:S1', '7']]));
   });
 
-  it('ENG-18 if one call has two fences for a guard, the higher one is written, and the lower one is outdated', async () => {
+  it('ENG-18 if one call has two fences for a guard, the lower one is outdated, and the result is "busy"', async () => {
     const key = platformStationGuard('8');
-    const outcome = await inTransaction(
+    const outcome = await whileLocked(
       store,
       [
         { key, fence: '9' },
@@ -222,7 +229,7 @@ describe('store: guards', () => {
 
   it('ENG-18 if a guard is named once with a fence and once without, the fence is written', async () => {
     const key = platformStationGuard('9');
-    await inTransaction(store, [{ key, fence: '4' }, { key }], nothing);
+    await whileLocked(store, [{ key, fence: '4' }, { key }], nothing);
     expect(await readFences(store, [key])).to.deep.equal(new Map([['platform:9', '4']]));
   });
 
@@ -231,9 +238,9 @@ describe('store: guards', () => {
     expect(await readFences(store, [])).to.deep.equal(new Map());
   });
 
-  it('ENG-17 ENG-16 if there are more guards than fit into one statement, they are locked in the same order', async () => {
+  it('ENG-17 ENG-16 if there are more guards than fit into one statement, all of them are locked', async () => {
     const many = Array.from({ length: 1_201 }, (_, index) => platformStationGuard(String(index + 1)));
-    await inTransaction(store, bare(...many), nothing);
+    await whileLocked(store, withoutFences(...many), nothing);
     const row = await store.one<{ guards: string }>(`SELECT COUNT(*) guards FROM ${Guards}`);
     expect(Number(row.guards)).to.equal(1_201);
   });
@@ -246,5 +253,6 @@ async function countStatements(tx: Transaction, work: () => Promise<void>): Prom
   };
   const before = await counted();
   await work();
+  // The second SHOW counts itself.
   return (await counted()) - before - 1;
 }

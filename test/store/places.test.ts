@@ -1,4 +1,10 @@
-/** Statements that move pushed rows only move the named rows, and only from the allowed places (COV-2). */
+/**
+ * Statements that move pushed rows only move the named rows, and only from the allowed places (COV-2).
+ *
+ * Each test has two pushes with one row in each of the 17 places. A row's number is that of its first place, so
+ * `rowNo: Place.DIFF_PENDING` names the row that begins there. A test runs a statement, usually on all rows of the
+ * first push, and `expectMoved` names the few that may have changed.
+ */
 import { expect } from 'chai';
 import { funnelStageNumber, Place, type PlaceName } from '../../src/domain/place.ts';
 import {
@@ -44,8 +50,13 @@ import {
 } from '../support/tables.ts';
 
 const PLACES = Object.keys(Place) as PlaceName[];
+/** The snapshot tasks of the first and of the second push. */
 const TASK = '70';
 const OTHER_TASK = '71';
+/**
+ * The first values of every row, which show whether a statement overwrites a column. `bill`, `diff` and `task` are the
+ * ids of bill, difference and account task; `by` is the push that has replaced the row.
+ */
 const BEFORE = {
   leftAt: funnelStageNumber('valid'),
   reason: 'BEFORE',
@@ -95,6 +106,7 @@ describe('store: places of pushed rows', () => {
     });
   });
 
+  /** A different month for each row. The statements do not mind that 2020-13 to 2020-17 do not exist. */
   const monthOf = (rowNo: number) => `2020-${String(rowNo).padStart(2, '0')}`;
   async function makePush(station: string): Promise<string> {
     const { store } = database;
@@ -184,8 +196,8 @@ describe('store: places of pushed rows', () => {
       ...columns,
     });
   const allNumbers = PLACES.map((name) => Place[name] as number);
-  const all = () => ({ pushId, firstRowNo: 1, lastRowNo: PLACES.length });
-  const opened = async () =>
+  const wholePush = () => ({ pushId, firstRowNo: 1, lastRowNo: PLACES.length });
+  const listOpenPushIds = async () =>
     (
       await database.store.many<{ pushId: string }>(`SELECT ${pick(OpenPushes, 'pushId')} FROM ${OpenPushes}`)
     ).map((row) => row.pushId);
@@ -194,7 +206,7 @@ describe('store: places of pushed rows', () => {
     it('COV-2 STA-16 DEC-21 only accepted rows that waited for their station, or had failed there, are moved', async () => {
       const bills = new Map<number, string>();
       for (const rowNo of allNumbers) bills.set(rowNo, await makeBill(rowNo));
-      await moveCommittedRows(database.store, [all()]);
+      await moveCommittedRows(database.store, [wholePush()]);
       const waiting = { place: 'DIFF_PENDING', leftAt: null, reason: null, by: null } as const;
       await expectMoved([
         { rowNo: Place.STATION_PENDING, ...waiting, bill: bills.get(Place.STATION_PENDING)! },
@@ -205,7 +217,7 @@ describe('store: places of pushed rows', () => {
     it('COV-2 STA-11 STA-12 DEC-21 DEC-22 a row whose bill another push or row has written becomes STALE and names that push', async () => {
       const byOther = await makeBill(Place.STATION_PENDING, { push_id: otherPushId });
       const byNeighbour = await makeBill(Place.STATION_FAILED, { push_row_no: 99 });
-      await moveCommittedRows(database.store, [all()]);
+      await moveCommittedRows(database.store, [wholePush()]);
       const lost = { place: 'STALE', leftAt: funnelStageNumber('committed'), reason: null } as const;
       await expectMoved([
         { rowNo: Place.STATION_PENDING, ...lost, bill: byOther, by: otherPushId },
@@ -220,9 +232,10 @@ describe('store: places of pushed rows', () => {
           WHERE ${PushedRows.pushId} = ? AND ${PushedRows.rowNo} = ?`,
         [pushId, Place.STATION_PENDING],
       );
-      await moveCommittedRows(database.store, [all()]);
+      await moveCommittedRows(database.store, [wholePush()]);
       await expectMoved([]);
       await makeBill(Place.STATION_FAILED);
+      // The range begins after the failed row, which is row 4.
       await moveCommittedRows(database.store, [{ pushId, firstRowNo: 5, lastRowNo: 17 }]);
       await expectMoved([]);
     });
@@ -247,30 +260,34 @@ describe('store: places of pushed rows', () => {
         'of an account task',
         (made) => moveRowsOfAccountTask(database.store, { id: BEFORE.task, pushId }, made),
       ],
-      ['of ranges', (made) => moveRanges(database.store, [all()], made)],
-      ['of who waits for a snapshot task', (made) => moveSnapshotWaiters(database.store, TASK, made)],
+      ['of ranges', (made) => moveRanges(database.store, [wholePush()], made)],
+      [
+        'of the rows that wait for a snapshot task',
+        (made) => moveSnapshotWaiters(database.store, TASK, made),
+      ],
     ];
     for (const [what, run] of forms) {
       it(`COV-2 DEC-22 a move ${what} only takes rows from the named places, and records where and why they were lost`, async () => {
         await run(move);
         await expectMoved([cancelled(Place.DIFF_PENDING), cancelled(Place.ACCOUNT_FAILED)]);
-        expect(await opened()).to.deep.equal([]);
+        expect(await listOpenPushIds()).to.deep.equal([]);
       });
 
       it(`COV-4 if a move ${what} continues failed rows, their push is in progress again; if it moves nothing or completes rows, it is not`, async () => {
         const goOn = { to: 'DIFF_PENDING', leftAt: null, reason: null } as const;
         await run({ ...goOn, from: ['DIFF_FAILED'] });
         await expectMoved([{ rowNo: Place.DIFF_FAILED, place: 'DIFF_PENDING', leftAt: null, reason: null }]);
-        expect(await opened()).to.deep.equal([pushId]);
+        expect(await listOpenPushIds()).to.deep.equal([pushId]);
         await database.store.change(`DELETE FROM ${OpenPushes}`);
         await run({ ...goOn, from: ['DIFF_FAILED'] });
-        expect(await opened(), 'nothing was left to move').to.deep.equal([]);
+        expect(await listOpenPushIds(), 'nothing was left to move').to.deep.equal([]);
       });
     }
 
     it('COV-2 moves of single rows and of ranges do not affect other rows', async () => {
       await moveRows(database.store, pushId, [Place.DIFF_PENDING], move);
       await expectMoved([cancelled(Place.DIFF_PENDING)]);
+      // The range lies between the two rows that the move could take, 7 and 11.
       await moveRanges(database.store, [{ pushId, firstRowNo: 8, lastRowNo: 10 }], move);
       await expectMoved([cancelled(Place.DIFF_PENDING)]);
     });
@@ -290,8 +307,8 @@ describe('store: places of pushed rows', () => {
     });
     const moved = { place: 'ACCOUNT_PENDING', leftAt: null, reason: null } as const;
     await expectMoved([
-      { rowNo: 7, ...moved, diff: '107', task: '207' },
-      { rowNo: 8, ...moved, diff: '108', task: null },
+      { rowNo: Place.DIFF_PENDING, ...moved, diff: '107', task: '207' },
+      { rowNo: Place.DIFF_FAILED, ...moved, diff: '108', task: null },
     ]);
   });
 
@@ -300,8 +317,8 @@ describe('store: places of pushed rows', () => {
     await markSuperseded(database.store, pushId, rows, ['DIFF_PENDING', 'DIFF_FAILED'], 'inDifference');
     const moved = { place: 'SUPERSEDED', leftAt: funnelStageNumber('inDifference'), reason: null } as const;
     await expectMoved([
-      { rowNo: 7, ...moved, by: '307' },
-      { rowNo: 8, ...moved, by: '308' },
+      { rowNo: Place.DIFF_PENDING, ...moved, by: '307' },
+      { rowNo: Place.DIFF_FAILED, ...moved, by: '308' },
     ]);
   });
 
@@ -355,6 +372,7 @@ describe('store: places of pushed rows', () => {
     }
     /** Without the ids of bills and differences. */
     const seen = async () => (await rowsOf(pushId)).map(({ bill: _bill, diff: _diff, ...row }) => row);
+    /** Expects the values of `end` in the rows with the numbers `ended`, and all other rows unchanged. */
     const expectEnded = async (end: Partial<Row>, ended: readonly number[] = waiting) => {
       const before = allNumbers.map((rowNo) => {
         const { bill: _bill, diff: _diff, ...row } = untouched(rowNo);
@@ -367,18 +385,18 @@ describe('store: places of pushed rows', () => {
       );
     };
     const left = funnelStageNumber('snapshotCurrent');
-    const end = (generation: number = BEFORE.generation, taskId = TASK) =>
+    const endSnapshotTask = (generation: number = BEFORE.generation, taskId = TASK) =>
       endSnapshotRows(database.store, [{ taskId, generation }]);
 
     it('COV-2 a row is CURRENT if its month has a snapshot and the bill still belongs to the row', async () => {
       await giveBills({ snapshot: true });
-      await end();
+      await endSnapshotTask();
       await expectEnded({ place: 'CURRENT', leftAt: null, by: null });
     });
 
     it('COV-2 SNP-3 DEC-22 a row is NO_SNAPSHOT if its month has no snapshot', async () => {
       await giveBills({ snapshot: false });
-      await end();
+      await endSnapshotTask();
       await expectEnded({ place: 'NO_SNAPSHOT', leftAt: left, by: null });
     });
 
@@ -389,7 +407,7 @@ describe('store: places of pushed rows', () => {
       for (const snapshot of [true, false]) {
         it(`COV-2 DEC-22 a row is SUPERSEDED if ${what} has the bill now, ${snapshot ? 'with' : 'without'} a snapshot`, async () => {
           await giveBills({ snapshot, bill: bill() });
-          await end();
+          await endSnapshotTask();
           await expectEnded({ place: 'SUPERSEDED', leftAt: left, by: by() });
         });
       }
@@ -407,17 +425,17 @@ describe('store: places of pushed rows', () => {
         { ...own, platform_station_id: '2' },
         { ...own, bill_year_month: '2019-01' },
       ]);
-      await end();
+      await endSnapshotTask();
       await expectEnded({ place: 'NO_SNAPSHOT', leftAt: left, by: null });
     });
 
     it('COV-2 SNP-2 rows that wait for a later generation, or for another task, are not changed', async () => {
       await giveBills({ snapshot: true });
-      await end(BEFORE.generation - 1);
+      await endSnapshotTask(BEFORE.generation - 1);
       await expectEnded({}, []);
-      await end(99, OTHER_TASK);
+      await endSnapshotTask(99, OTHER_TASK);
       await expectEnded({}, []);
-      await end(99);
+      await endSnapshotTask(99);
       await expectEnded({ place: 'CURRENT', leftAt: null, by: null });
     });
   });
@@ -453,13 +471,14 @@ describe('store: places of pushed rows', () => {
 
   it('STA-19 a station is uncommitted if one of its rows waits for it or failed there', async () => {
     const only = (rowNo: number) => ({ pushId, firstRowNo: rowNo, lastRowNo: rowNo });
-    expect(await listUncommitted(database.store, [...allNumbers.map(only), all()])).to.deep.equal([
+    expect(await listUncommitted(database.store, [...allNumbers.map(only), wholePush()])).to.deep.equal([
       only(Place.STATION_PENDING),
       only(Place.STATION_FAILED),
-      all(),
+      wholePush(),
     ]);
   });
 
+  /** Runs the work in a transaction that keeps its moves in memory, and writes them when the work has ended. */
   const deferring = (work: (tx: Sql) => Promise<void>) =>
     database.store.transaction('test', (tx) => tx.deferringWrites(() => work(tx)));
 
@@ -473,6 +492,7 @@ describe('store: places of pushed rows', () => {
         reason: null,
       });
       await markSuperseded(tx, pushId, [{ rowNo, byPushId: '3' }], ['ACCOUNT_PENDING'], 'refreshed');
+      // The row has ended, so the next two moves must not take it.
       await moveToSnapshot(tx, pushId, [{ rowNo, snapshotTaskId: '4', generation: 1 }]);
       await moveRows(tx, pushId, [rowNo], {
         from: ['DIFF_PENDING'],
@@ -510,6 +530,7 @@ describe('store: places of pushed rows', () => {
     const ids = Array.from({ length: 21 }, (_, index) => index + 1);
     const sentFor = (...months: string[]) =>
       months.map((bill_year_month, index) => ({ bill_year_month, row_no: index + 1, receipt_index: index }));
+    // Each case changes a push with one row (`sent`) of 2026-10, and gives the number of stored months of all pushes.
     return expectCases(
       database.store,
       { push: { accepted_count: 1 }, sent: {} },
@@ -538,7 +559,7 @@ describe('store: places of pushed rows', () => {
     await makeBill(rowNo);
     const other = await database.openAnother();
     const moving = deferring(async (tx) => {
-      await moveCommittedRows(tx, [all()]);
+      await moveCommittedRows(tx, [wholePush()]);
       await changeRow(other, Places, { push_id: pushId, row_no: rowNo }, { place: Place.CANCELLED });
     });
     expect(await moving.catch((error: Error) => error.name)).to.equal('RowCountError');

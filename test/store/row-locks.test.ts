@@ -1,4 +1,7 @@
-/** Databases that accept SKIP LOCKED but ignore it. The test simulates them by removing words from the statements. */
+/**
+ * Databases that must be refused, such as those that accept SKIP LOCKED but ignore it, and the lock of a migration.
+ * The tests simulate other servers and settings by rewriting the text of queries (`store.rewrite`).
+ */
 
 import { mock } from 'node:test';
 import { expect } from 'chai';

@@ -1,3 +1,9 @@
+/**
+ * The migrations, the rows that they fill in, and the check of the database at every start.
+ *
+ * `store` is a migrated database that stays intact. Tests that need a damaged schema use `sharedDatabase()`, and must
+ * leave it repaired for the next test. Deleting a row of `schema_migration` makes this migration run again.
+ */
 import { randomBytes } from 'node:crypto';
 import { readdirSync } from 'node:fs';
 import { mock } from 'node:test';
@@ -122,6 +128,7 @@ describe('store: schema', () => {
         readdirSync('src/store/migrations'),
       );
       for (const migration of all) {
+        // `up` only collects the statements; it does not run them.
         await migration.up();
         expect(migration.isTransactional(), migration.name).to.equal(false);
         expect(migration.getQueries().join(), migration.name).to.not.match(/(add|drop) key/);
@@ -130,6 +137,7 @@ describe('store: schema', () => {
 
     it('a migration is attempted twelve times while a table is in use, and once after any other error', async () => {
       const own = await open(testStore.databaseUrl, 2);
+      // 1205 is MySQL's lock wait timeout, 1213 a deadlock.
       for (const [errno, attempts, expected] of [
         [1205, 12, { code: 'TABLE_IN_USE', retryable: true }],
         [1213, 1, { message: 'failed' }],
@@ -202,6 +210,7 @@ describe('store: schema', () => {
       const given = await migrate(migrating, { attemptsMax: 1 }).catch((error: Failure) => error);
       expect(given).to.be.instanceOf(Failure).with.property('code', 'TABLE_IN_USE');
       expect((given as Failure).text.en).to.include('SHOW PROCESSLIST');
+      // Between two attempts, another reader must get through. Only then does the long transaction end.
       let freed = Promise.resolve();
       const onTableInUse = () => {
         freed = others.many('SELECT id FROM operation_audit LIMIT 1').then(() => long.release());
@@ -237,6 +246,8 @@ describe('store: schema', () => {
     it('ENG-12 a migration leaves no session that would be idle for an hour', async () => {
       const migrated = await open(await sharedDatabase());
       await migrate(migrated);
+      // A migration raises the timeout of its session from the usual 25 s. SLEEP makes the four queries use all four
+      // connections of the pool.
       const timeouts = await Promise.all(
         Array.from({ length: 4 }, () =>
           migrated.one<{ s: string }>('SELECT @@session.wait_timeout s, SLEEP(0.02)'),
@@ -255,8 +266,11 @@ describe('store: schema', () => {
     });
   });
 
+  // `expectCases` inserts the given rows, changed by the first part of each case, and expects the second part as the
+  // result. In a change, `{}` keeps a row as it is, `[]` leaves it out, and a list gives several rows. By default, ids
+  // are 1, the month is 2026-10, a bill is not verified and has `acceptNo` 5, and a failure has the time `EARLIER`.
   describe('rows that migrations fill in', () => {
-    /** Runs the INSERT and UPDATE statements of a migration, and then the query. */
+    /** Returns a function that runs a migration's INSERTs and UPDATEs, and returns all values of the query. */
     async function readAfter(name: string, query: string) {
       const migration = migrations
         .map((Class) => new Class(store.orm.driver, store.orm.config))
@@ -382,7 +396,7 @@ describe('store: schema', () => {
       await checkDatabase(broken);
     });
 
-    const mendable: [what: string, table: string, change: string][] = [
+    const repairable: [what: string, table: string, change: string][] = [
       ['a key that is missing', 'fi_customer_bill_partner', 'DROP INDEX uk_partner_bill'],
       [
         'a key of that name that is not unique',
@@ -396,7 +410,7 @@ describe('store: schema', () => {
       ],
       ['a primary key that is missing', 'income_diff_handover', 'DROP PRIMARY KEY'],
     ];
-    for (const [what, table, change] of mendable) {
+    for (const [what, table, change] of repairable) {
       it(`RUN-3 ${what} is refused, and the statement in the error message repairs it`, async () => {
         const broken = await open(await sharedDatabase());
         await broken.change(`ALTER TABLE ${table} ${change}`);

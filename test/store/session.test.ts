@@ -1,3 +1,6 @@
+/**
+ * The columns of tasks, the settings of database sessions, and the behaviour of the driver that the engine relies on.
+ */
 import { expect } from 'chai';
 import {
   type DatabaseOptions,
@@ -105,12 +108,13 @@ describe('store: properties of the database that the engine needs', () => {
     });
   });
 
+  /** The generated column `claimable` is 1 or null. A task has eight attempts. */
   const CLAIMABLE: [string, Record<string, number>, number | null][] = [
     ['a pending task', { status: TaskStatus.PENDING }, 1],
     ['a failed task with attempts left', { status: TaskStatus.FAILED, retry_count: 7 }, 1],
-    ['a failed task without', { status: TaskStatus.FAILED, retry_count: 8 }, null],
+    ['a failed task without attempts', { status: TaskStatus.FAILED, retry_count: 8 }, null],
     [
-      'a failed task without, that a person wants to run',
+      'a failed task without attempts, that a person wants to run',
       { status: TaskStatus.FAILED, retry_count: 8, manually_due: 1 },
       1,
     ],
@@ -176,6 +180,7 @@ describe('store: properties of the database that the engine needs', () => {
 
   it('ENG-12 we close an idle connection before the server does', async () => {
     const pool = (store.orm.config.get('pool') as { idleTimeoutMillis: number }).idleTimeoutMillis;
+    // The session's `wait_timeout`.
     expect(pool).to.be.below(25_000);
   });
 

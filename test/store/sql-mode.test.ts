@@ -111,7 +111,7 @@ describe('store: a server with another SQL mode and character set', function () 
     }
   });
 
-  it('RUN-4 the same applies to unknown station numbers, idempotency keys and search terms', async () => {
+  it('RUN-4 the same applies to unknown station numbers and idempotency keys', async () => {
     const roofs = await makeRoofs(system.store, { stations: 1, months: ['2026-01'] });
     const [station] = roofs.pushOf();
     for (const text of ATTACKS) {

@@ -1,3 +1,9 @@
+/**
+ * Transactions: savepoints (`nested`), deferred writes, work after the commit, and repetition after conflicts.
+ *
+ * The tasks "a" and "b" serve as counters. Their generation begins at 1, `increment` raises it, and
+ * `committedGeneration` reads it through another connection. So 1 means that no change was committed.
+ */
 import { expect } from 'chai';
 import { BusyError } from '../../src/errors.ts';
 import type { DeferredKind } from '../../src/store/sql.ts';
@@ -16,7 +22,7 @@ import {
 import { Tasks } from '../support/tables.ts';
 import { changeTasks, listTasks, lockStatement, removeTasks } from '../support/tasks.ts';
 
-const bump = (tx: Transaction, taskCode: string) =>
+const increment = (tx: Transaction, taskCode: string) =>
   changeTasks(tx, { taskCode }, { requestGeneration: sql`${Tasks.requestGeneration} + 1` });
 
 describe('store: transactions', () => {
@@ -24,7 +30,7 @@ describe('store: transactions', () => {
   let store: Store;
   let other: Store;
   let conflicts = 0;
-  const strays: unknown[] = [];
+  const afterCommitErrors: unknown[] = [];
 
   before(async () => {
     testStore = await openToyStore();
@@ -32,21 +38,21 @@ describe('store: transactions', () => {
       onConflict: () => {
         conflicts += 1;
       },
-      onAfterCommitError: (error) => strays.push(error),
+      onAfterCommitError: (error) => afterCommitErrors.push(error),
     });
     other = await testStore.openAnother();
   });
   after(() => testStore.drop());
   beforeEach(async () => {
     conflicts = 0;
-    strays.length = 0;
+    afterCommitErrors.length = 0;
     await removeTasks(store);
     await makeTask(store, 'a');
     await makeTask(store, 'b');
   });
 
   const inTransaction = <T>(work: (tx: Transaction) => Promise<T>) => store.transaction('test', work);
-  const generation = async (code: string) => (await readTask(other, code)).requestGeneration;
+  const committedGeneration = async (code: string) => (await readTask(other, code)).requestGeneration;
 
   it('ENG-10 IDS-1 a value for each row is found also for neighbouring ids above 2^53', async () => {
     // The database searches short and long lists in different ways.
@@ -68,6 +74,10 @@ describe('store: transactions', () => {
     beforeEach(() => {
       writes = [];
     });
+    /**
+     * A deferred generation of task "a". Within `deferring`, it is written before the next statement on tasks, or else
+     * at the end; otherwise at once. `writes` records each written value.
+     */
     const GENERATIONS: DeferredKind<number> = {
       isNeededBy: (statement) => statement.includes(Tasks.text),
       async write(db, [requestGeneration]) {
@@ -87,7 +97,7 @@ describe('store: transactions', () => {
         await tx.nested((inner) => defer(inner, 6));
       };
       await deferring(twice);
-      expect([writes, await generation('a')]).to.deep.equal([[6], 6]);
+      expect([writes, await committedGeneration('a')]).to.deep.equal([[6], 6]);
       await inTransaction(twice);
       expect(writes).to.deep.equal([6, 5, 6]);
     });
@@ -95,22 +105,22 @@ describe('store: transactions', () => {
     it('ENG-20 a statement that needs a deferred row sees it', async () => {
       await deferring(async (tx) => {
         await defer(tx, 5);
-        await bump(tx, 'a');
+        await increment(tx, 'a');
       });
-      expect([writes, await generation('a')]).to.deep.equal([[5], 6]);
+      expect([writes, await committedGeneration('a')]).to.deep.equal([[5], 6]);
     });
 
     it('ENG-20 a deferred row is not lost if a savepoint writes it, replaces it and rolls back', async () => {
       await deferring(async (tx) => {
         await defer(tx, 5);
         const failing = tx.nested(async (inner) => {
-          await bump(inner, 'a');
+          await increment(inner, 'a');
           await defer(inner, 9);
           throw new BusyError('something');
         });
         await failing.catch(() => {});
       });
-      expect(await generation('a')).to.equal(5);
+      expect(await committedGeneration('a')).to.equal(5);
     });
 
     it('ENG-12 ENG-20 a deferred write that has failed in a savepoint is not sent again, so it waits for a lock only once', async () => {
@@ -124,7 +134,7 @@ describe('store: transactions', () => {
       };
       const thrown = await deferring(async (tx) => {
         await tx.withDeferred(failing, async (rows) => rows.set('a', 5));
-        await tx.nested((inner) => bump(inner, 'a')).catch(() => {});
+        await tx.nested((inner) => increment(inner, 'a')).catch(() => {});
       }).catch((error) => error);
       expect([thrown, writes]).to.deep.equal([busy, [5]]);
     });
@@ -138,7 +148,7 @@ describe('store: transactions', () => {
         });
         await failing.catch(() => {});
       });
-      expect(await generation('a')).to.equal(5);
+      expect(await committedGeneration('a')).to.equal(5);
     });
   });
 
@@ -146,12 +156,12 @@ describe('store: transactions', () => {
     const seen: (readonly [string, number])[] = [];
     await inTransaction(async (tx) => {
       await tx.nested(async (inner) => {
-        await bump(inner, 'a');
+        await increment(inner, 'a');
         inner.afterCommit(async () => {
-          seen.push(['after', await generation('a')]);
+          seen.push(['after', await committedGeneration('a')]);
         });
       });
-      seen.push(['savepoint released', await generation('a')]);
+      seen.push(['savepoint released', await committedGeneration('a')]);
     });
     expect(seen).to.deep.equal([
       ['savepoint released', 1],
@@ -165,7 +175,7 @@ describe('store: transactions', () => {
       tx.afterCommit(() => void done.push('outer'));
       await tx
         .nested(async (inner) => {
-          await bump(inner, 'a');
+          await increment(inner, 'a');
           inner.afterCommit(() => void done.push('rolled back'));
           await inner.nested(async (innermost) => innermost.afterCommit(() => void done.push('inside it')));
           throw new Error('this savepoint fails');
@@ -174,10 +184,10 @@ describe('store: transactions', () => {
       await tx.nested(async (inner) => inner.afterCommit(() => void done.push('beside it')));
     });
     expect(done).to.deep.equal(['outer', 'beside it']);
-    expect(await generation('a')).to.equal(1);
+    expect(await committedGeneration('a')).to.equal(1);
   });
 
-  it('ENG-7 after a rollback no such work runs', async () => {
+  it('ENG-7 after a rollback no work for after the commit runs', async () => {
     const done: string[] = [];
     const failure = await inTransaction(async (tx) => {
       tx.afterCommit(() => void done.push('outer'));
@@ -187,7 +197,7 @@ describe('store: transactions', () => {
     expect(done).to.deep.equal([]);
   });
 
-  it('ENG-7 if such work fails, the transaction does not fail, and the other work still runs', async () => {
+  it('ENG-7 if work after the commit fails, the transaction does not fail, and the other work still runs', async () => {
     const done: string[] = [];
     const result = await inTransaction(async (tx) => {
       tx.afterCommit(() => {
@@ -201,7 +211,10 @@ describe('store: transactions', () => {
     });
     expect(result).to.equal('committed');
     expect(done).to.deep.equal(['third']);
-    expect(strays.map((error) => (error as Error).message)).to.deep.equal(['refused', 'refused later']);
+    expect(afterCommitErrors.map((error) => (error as Error).message)).to.deep.equal([
+      'refused',
+      'refused later',
+    ]);
   });
 
   it('PAY-1 an empty list in IN matches nothing, for reading and writing', async () => {
@@ -216,31 +229,31 @@ describe('store: transactions', () => {
     const done: string[] = [];
     let runs = 0;
     const opponent = other.transaction('test', async (tx) => {
-      await bump(tx, 'b');
+      await increment(tx, 'b');
       otherHoldsB.give();
       await bothHoldOne.given;
       // In a deadlock, MySQL rolls back the smaller transaction. These rows make this one the larger.
       for (const weight of [1, 2, 3]) await makeTask(tx, `weight-${weight}-${Math.random()}`);
-      await bump(tx, 'a');
+      await increment(tx, 'a');
     });
     await otherHoldsB.given;
     await inTransaction(async (tx) => {
       runs += 1;
       tx.afterCommit(() => void done.push(`run ${runs}`));
       await tx.nested(async (inner) => {
-        await bump(inner, 'a');
+        await increment(inner, 'a');
         if (runs === 1) {
           bothHoldOne.give();
           await untilWaiting(other);
         }
-        await bump(inner, 'b');
+        await increment(inner, 'b');
       });
     });
     await opponent;
     expect(runs).to.equal(2);
     expect(conflicts).to.equal(1);
     expect(done).to.deep.equal(['run 2']);
-    expect([await generation('a'), await generation('b')]).to.deep.equal([3, 3]);
+    expect([await committedGeneration('a'), await committedGeneration('b')]).to.deep.equal([3, 3]);
   });
 
   it('ENG-13 after a lock timeout the transaction is repeated, and nothing of its first run is kept', async () => {
@@ -249,31 +262,33 @@ describe('store: transactions', () => {
     await inTransaction(async (tx) => {
       runs += 1;
       if (runs === 2) await held.release();
-      await bump(tx, 'a');
-      await bump(tx, 'b');
+      await increment(tx, 'a');
+      await increment(tx, 'b');
     });
     expect(runs).to.equal(2);
-    expect(await generation('a')).to.equal(2);
+    expect(await committedGeneration('a')).to.equal(2);
   });
 
   it('ENG-13 conflicts are tried six times in total, and are then an ordinary failure', async () => {
     let runs = 0;
     const failure = await inTransaction(async (tx) => {
       runs += 1;
-      await bump(tx, 'a');
+      await increment(tx, 'a');
       await tx.change("SIGNAL SQLSTATE '40001' SET MYSQL_ERRNO = 1213, MESSAGE_TEXT = 'Deadlock found'");
     }).catch((error: Error) => error.name);
     expect(failure).to.equal('DeadlockException');
     expect([runs, conflicts]).to.deep.equal([6, 5]);
-    expect(await generation('a')).to.equal(1);
+    expect(await committedGeneration('a')).to.equal(1);
   });
 
   it('ENG-13 work that ignores a deadlock cannot continue outside its transaction', async () => {
+    // Run 1 ignores a deadlock in a savepoint and continues, run 2 ignores one and returns, and run 3 wraps one in
+    // another error. Each is repeated; only run 4 commits.
     let runs = 0;
-    const wentOn: number[] = [];
+    const completedRuns: number[] = [];
     await inTransaction(async (tx) => {
       runs += 1;
-      await bump(tx, 'a');
+      await increment(tx, 'a');
       const deadlock = "SIGNAL SQLSTATE '40001' SET MYSQL_ERRNO = 1213, MESSAGE_TEXT = 'Deadlock found'";
       if (runs === 1) await tx.nested((inner) => inner.change(deadlock)).catch(() => undefined);
       if (runs === 2) await tx.change(deadlock).catch(() => undefined);
@@ -282,12 +297,12 @@ describe('store: transactions', () => {
         await tx.change(deadlock).catch((cause) => {
           throw new Error('told in other words', { cause });
         });
-      await bump(tx, 'b');
-      wentOn.push(runs);
+      await increment(tx, 'b');
+      completedRuns.push(runs);
     });
-    expect(wentOn, 'no statement after a deadlock').to.deep.equal([4]);
+    expect(completedRuns, 'no statement after a deadlock').to.deep.equal([4]);
     expect(runs).to.equal(4);
-    expect([await generation('a'), await generation('b')]).to.deep.equal([2, 2]);
+    expect([await committedGeneration('a'), await committedGeneration('b')]).to.deep.equal([2, 2]);
   });
 
   it('ENG-13 a transaction is not repeated after other errors', async () => {
@@ -303,10 +318,10 @@ describe('store: transactions', () => {
     // Twice the size of the pool: if each round leaked a connection, none would be left.
     for (let round = 0; round < 24; round++) {
       const failure = await inTransaction(async (tx) => {
-        await bump(tx, 'a');
+        await increment(tx, 'a');
         const { id } = await tx.one<{ id: string }>('SELECT CONNECTION_ID() id');
         await other.change(`KILL ${id}`);
-        await bump(tx, 'b');
+        await increment(tx, 'b');
       }).then(
         () => 'committed',
         () => 'failed',
@@ -317,7 +332,7 @@ describe('store: transactions', () => {
       Array.from({ length: 12 }, () => inTransaction((tx) => tx.one<{ one: number }>('SELECT 1 one'))),
     );
     expect(all).to.have.length(12);
-    expect(await generation('a')).to.equal(1);
+    expect(await committedGeneration('a')).to.equal(1);
   });
 
   it('ENG-17 ENG-20 work for the end of a transaction runs last, unless its savepoint was rolled back', async () => {

@@ -1,3 +1,11 @@
+/**
+ * No id is assigned twice, even after tables were emptied or restored from a backup, which resets their counters.
+ *
+ * A transaction that finds that a table was replaced does not commit. The counters of all tables are raised to a
+ * number that follows the clock (microseconds since 2026), and the transaction is repeated. An id divided by 10^15 is
+ * the number of its installation. Each test has a new database; a first `create()` lets the store see it before the
+ * damage.
+ */
 import { randomBytes } from 'node:crypto';
 import { expect } from 'chai';
 import { claimInstallation, renumberInstallation } from '../../src/store/installation/claim-installation.ts';
@@ -32,6 +40,7 @@ describe('store: unique ids', () => {
         label: 'test',
       }),
     );
+  /** Inserts a row in a transaction of its own, and returns its id. */
   const create = (by = store) => by.transaction('test', insert);
 
   it('IDS-1 all tables that assign ids are known, with their columns that must contain JSON', async () => {
@@ -212,6 +221,7 @@ describe('store: unique ids', () => {
     expect(afterLoss % 10n ** 15n > minuteAgo, 'by the later clock').to.equal(true);
     const highest = 12_900_000_000_000_000n;
     await insertNumberedRow(store, Audits, { id: String(highest), actor: 'a', action: 'A', target: 't' });
+    // The incarnation identifies the tables for which the counters are valid. A restored backup has another one.
     await changeRow(store, Installations, { id: 1 }, { incarnation: 'of a backup' });
     expect((await create(await testStore.openAnother())) > highest, 'in a new process').to.equal(true);
     expect(await renumberInstallation(await testStore.openAnother(), 13)).to.equal(12);

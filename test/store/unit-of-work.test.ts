@@ -1,6 +1,9 @@
 /**
  * The unit of work: loaded rows are locked and current, and no change is lost, unnoticed or written in the wrong
  * order.
+ *
+ * Payment orders serve as the example. A new one has the creator `CREATOR`, no audit status, and `stateVersion` 0,
+ * which each written change raises. `read` uses another connection, so it sees only what is committed.
  */
 import { expect } from 'chai';
 import { PaymentOrder, SelectionSession } from '../../src/store/entities/payment.ts';
@@ -121,6 +124,7 @@ describe('store: unit of work', () => {
       await lockOrder(tx, b);
       otherHoldsB.give();
       await bothHoldOne.given;
+      // In a deadlock, MySQL rolls back the smaller transaction. These rows make this one the larger.
       for (let weight = 0; weight < 3; weight++) await makeOrder(tx);
       (await lockOrder(tx, a))!.auditStatus = 'PENDING';
     });
@@ -194,6 +198,7 @@ describe('store: unit of work', () => {
           throw new Error('this savepoint fails');
         })
         .catch((error: Error) => expect(error.message).to.contain('locked outside of it'));
+      // Rolls back. A failed assertion above would give another message.
       throw new Error('seen');
     }).catch((error: Error) => error.message);
     expect(refusal).to.equal('seen');
