@@ -409,7 +409,7 @@ describe('actors: difference', () => {
       expect((await summariesOf('621'))[0]).to.include({ n: 2, rent: '240.00' });
     });
 
-    it('DIF-9 ENG-17 monthly summaries are written after the differences, in one statement sorted by company and month', async () => {
+    it('DIF-9 ENG-17 monthly summaries are written after the differences, in one statement', async () => {
       const world = await makeWorld(store);
       const second = await makeMapping(store, world.partnerOrgId, { project_company_id: '30' });
       await store.change(

@@ -104,12 +104,13 @@ describe('kill -9 of an API process after it executed a request', function () {
     ).to.equal(STATIONS);
   });
 
-  it('ACC-14 a repeated request for a full refresh is accepted too, and all work ends', async () => {
+  it('ACC-14 a repeated request for a full refresh starts another refresh, and both end', async () => {
     const again = await killAndRepeat('request full refresh account-full', '/full-refreshes', {
       partnerOrgId,
     });
     expect(again.status).to.equal(202);
     await untilWorkEnds();
+    expect(await countTasks(system.store, { partnerOrgId, stage: 'account-full' })).to.equal(2);
   });
 
   it('PAY-7 DEC-15 bills are verified once, and a repeated request writes nothing', async () => {
