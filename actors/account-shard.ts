@@ -1,13 +1,14 @@
 /**
  * Account stage: works out what is payable (ACC rules). For a verified bill this is rent − deduction − frozen amount −
- * paid, and otherwise 0; the formula is `project` in `src/domain/projection.ts`. The stage writes the result to both
- * bills, the difference and the account totals, and requests new snapshots. Read `#refreshAccounts` first.
+ * paid, but not below 0. Nothing is payable before the verification, or while a deduction waits for its pre-rent check.
+ * The formula is `project` in `src/domain/projection.ts`. The stage writes the result to both bills, the difference
+ * and the account totals, and requests new snapshots. Read `#refreshAccounts` first.
  *
  * - An *account* here means both sides' accounts of one platform station. Before it is read, it is a `Unit`: at least
  *   the station's id and the number of its differences (`scopeCount`). After reading, it is an `AccountToRefresh`.
  * - A *step* is those accounts of a task that one transaction refreshes. After a push, that is normally all of them.
  * - The *strategy* says which differences are refreshed: those that the task names (stage `account-shard`, as after a
- *   push), or all up to a given month (stage `account-full`).
+ *   push; `named-differences.ts`), or all up to a given month (stage `account-full`; `up-to-cut-off.ts`).
  *
  * If a step fails, it is halved until the account that fails stands alone. This account is retried, and skipped if it
  * keeps failing (`onFailure`).

@@ -114,12 +114,12 @@ class DiffActor implements StageHandler {
     if (notComparable.length === stations.length && toSetAside.length > 0 && haveSameReason(toSetAside))
       return { kind: 'failed', failure: failureOf(toSetAside) };
     await setAside(tx, task, message, toSetAside);
-    const sides = allSides.filter(
-      (side) => !notComparable.some((exclusion) => exclusion.station === side.station.entry),
-    );
 
     // 2. Write one difference for each station and month: the partner's amounts minus ours (`compareSides` in
     //    `src/domain/difference.ts`).
+    const sides = allSides.filter(
+      (side) => !notComparable.some((exclusion) => exclusion.station === side.station.entry),
+    );
     const comparisons = await writeDifferences(tx, terms, sides, written);
 
     // Rare: bills that a later push has replaced were not compared, and end as SUPERSEDED. This call is for the

@@ -51,7 +51,7 @@ export async function buildOrder(tx: Transaction, task: ClaimedTask, submit: Sub
   );
   beginPhase(task, submit);
 
-  // 2. If none is left, the version is BUILT, and the publish phase gets its task.
+  // 2. In the last call, none is left: the version is BUILT, and the publish phase gets its task.
   if (stations.length === 0) return finishBuild(tx, task, submit);
 
   // 3. Otherwise give each payable bill an order bill with its amount, and a RESERVED bill lock.

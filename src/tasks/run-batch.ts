@@ -39,19 +39,23 @@ export async function runBatch(turn: Turn, tasks: readonly ClaimedTask[]): Promi
     // `runRound` notes here how far it has come, so that this is known even if it throws.
     const progress: RoundProgress = { begun: false, slot: null, triedNextStages: false };
     try {
+      // One transaction, whose steps are `runSteps` in `run-round.ts`.
       const outcome = await traceTasks(turn.right.stage, round.tasks, () =>
         runRound(turn, round, tasksOf(rest), progress),
       );
-      // Null unless this round has recorded an error of the database.
+
+      // Rare: the database keeps failing, or the work is paused. The turn ends, and the scheduler's scan wakes the slot
+      // later. `fault` is null unless this round has recorded an error of the database.
       const fault = round.failed === null ? null : faultOf(round.failed);
       const isDatabaseFailing = endsTurn(turn.faults, fault);
       updateFaultCounts(turn.faults, fault);
-      // Waking the slot again would be useless in both cases. The scheduler's scan finds the remaining work later.
       if (isDatabaseFailing || progress.slot?.paused === true) return LEFT_TO_SCAN;
+
       next = outcome.next;
       // Tasks with more steps go first.
       rounds = outcome.continuing.length === 0 ? rest : [workRound(outcome.continuing), ...rest];
     } catch (error) {
+      // Rare: repeat the round, halve it, or record its failure.
       rounds = await planAfterError(turn, round, rest, progress, error);
     }
   }

@@ -81,9 +81,6 @@ interface LeasedRound extends Round {
 
 /**
  * The engine's steps, in their order. All of them are in one transaction.
- *
- * Normally `failed` is null. If the work throws, the transaction is rolled back, and `runBatch` runs these steps again
- * with the error in `failed`. That second round records the error, even if the stage was paused meanwhile.
  * @param progress filled in for `runBatch`, which reads it if this function throws
  * @param counts filled in for the metrics
  */
@@ -94,33 +91,43 @@ async function runSteps(
   progress: RoundProgress,
   counts: ResultCounts,
 ): Promise<RoundOutcome> {
-  const { engine, handler, right } = turn;
-  const { failed } = round;
+  const { engine, right } = turn;
 
   // 1. Lock the slot, and those of the next stages.
   progress.slot = await lockSlotOrThrow(tx, right);
-  if (failed === null && progress.slot.paused) return { next: LEFT_TO_SCAN, continuing: [] };
+  // Rare: the work has failed in an earlier round and this one records the failure, or an operator has paused the work.
+  if (round.failed !== null) return recordFailure(turn, tx, round, round.failed, counts);
+  if (progress.slot.paused) return { next: LEFT_TO_SCAN, continuing: [] };
   const nextSlots = round.mayGoOn ? await lockNextSlots(engine, tx, right, round.tasks) : [];
 
-  // 2. Honour stop requests. A task that has failed is stopped at the end, after its failure was recorded.
-  const tasks = failed === null ? await withoutStoppedAndBusy(tx, round, counts) : round.tasks;
+  // 2. Honour stop requests.
+  const tasks = await withoutStoppedAndBusy(tx, round, counts);
 
-  // 3. Do the work, also that of the next stages (`go-on.ts`), or record why it failed.
-  const results =
-    failed === null
-      ? await doWork(turn, tx, tasks, nextSlots, progress)
-      : await resultsOfFailedRun(handler, tx, tasks, failed);
+  // 3. Do the work: call the stage's `work`, and then that of the next stages (`go-on.ts`).
+  const results = await doWork(turn, tx, tasks, nextSlots, progress);
 
-  // 4. Write the results. A task with more steps stays in the slot, unless the turn is over.
-  const isOver = isTurnOver(turn, failed, results);
-  await writeResults(engine, tx, tasks, isOver ? withoutContinuing(results) : results, counts);
-  const continuing = isOver ? [] : tasks.filter((task) => results.get(task.id)?.kind === 'continues');
+  // 4. Write the results, such as SUCCESS.
+  const isOver = turn.limits.isOver();
+  const continuing = await writeRoundResults(engine, tx, { tasks, results, isOver }, counts);
 
   // 5. Claim the next tasks.
   const next = await claimOrKeepTasks(turn, tx, [...continuing, ...round.later], isOver);
+  return { next, continuing };
+}
 
-  // See step 2.
-  if (failed !== null && continuing.length === 0) await stopIfAsked(tx, tasks);
+/** Replaces steps 2 to 5 after a failure. Neither a pause nor a stop request prevents the failure from being recorded. */
+async function recordFailure(
+  turn: Turn,
+  tx: Transaction,
+  { tasks, later }: LeasedRound,
+  failed: FailedRun,
+  counts: ResultCounts,
+): Promise<RoundOutcome> {
+  const results = await resultsOfFailedRun(turn.handler, tx, tasks, failed);
+  const isOver = isTurnOverAfterFailure(turn, failed, results);
+  const continuing = await writeRoundResults(turn.engine, tx, { tasks, results, isOver }, counts);
+  const next = await claimOrKeepTasks(turn, tx, [...continuing, ...later], isOver);
+  if (continuing.length === 0) await stopIfAsked(tx, tasks);
   return { next, continuing };
 }
 
@@ -169,11 +176,21 @@ async function doWork(
  * After a failure, a task of many steps may go on with a smaller step or without a skipped account (ACC-10). It goes on
  * even if the time slice is over. Otherwise a step that is too large for one slice would begin again in each slice.
  */
-function isTurnOver(turn: Turn, failed: FailedRun | null, results: TaskResults): boolean {
-  if (failed === null) return turn.limits.isOver();
+function isTurnOverAfterFailure(turn: Turn, failed: FailedRun, results: TaskResults): boolean {
   const hasMoreSteps = [...results.values()].some((result) => result.kind === 'continues');
   if (hasMoreSteps) return turn.engine.stopping.aborted;
   return turn.limits.isOver() || endsTurn(turn.faults, faultOf(failed));
+}
+
+/** @returns the tasks that have more steps and stay in the slot; none if the turn is over */
+async function writeRoundResults(
+  engine: Engine,
+  tx: Transaction,
+  { tasks, results, isOver }: { tasks: readonly ClaimedTask[]; results: TaskResults; isOver: boolean },
+  counts: ResultCounts,
+): Promise<readonly ClaimedTask[]> {
+  await writeResults(engine, tx, tasks, isOver ? withoutContinuing(results) : results, counts);
+  return isOver ? [] : tasks.filter((task) => results.get(task.id)?.kind === 'continues');
 }
 
 /** At the end of a time slice, a task with more steps is returned and is due at once. This is no failure (ENG-11). */

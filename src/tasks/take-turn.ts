@@ -26,7 +26,7 @@ export type TurnOutcome =
   | 'NOT_TAKEN'
   /** No due task is left. */
   | 'IDLE'
-  /** Tasks may be left. A successor is queued. */
+  /** Tasks may be left. A successor was requested; if Redis refused it, the scan finds the tasks. */
   | 'MORE'
   /** The slot was lost during the turn. */
   | 'FENCED';
@@ -52,7 +52,7 @@ export async function takeTurn(
   try {
     return await workWhileHeld(turn, taken.claim);
   } catch (error) {
-    // The error may be an outage of the database, so releasing may need several tries.
+    // Rare: the slot was lost, or the database is unavailable, so that releasing may need several tries.
     await releaseSlotWithRetry(engine, taken.right);
     if (!(error instanceof FencedOutError)) throw error;
     engine.observer.fenced(slot.stage);
