@@ -6,11 +6,18 @@
  */
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
+import { mock } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { expect } from 'chai';
+import { mikroOrmOptions } from '../../config/mikro-orm.config.ts';
+import { SpoolFile } from '../../src/ingest/spool-file.ts';
+import { closeStore, openStore } from '../../src/store/open-store.ts';
+import type { Store } from '../../src/store/transaction.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
+import { eventually, randomName } from '../support/engine.ts';
 import { type MadePartner, makeCredential, makeMapping, makePartner } from '../support/factory.ts';
 import { type PartnerApi, startPartnerApi, stationOf } from '../support/partner-api.ts';
+import { Pushes } from '../support/tables.ts';
 
 describe('receiving a push', () => {
   let database: TestStore;
@@ -131,6 +138,57 @@ describe('receiving a push', () => {
       );
     });
     await expectAlive();
+  });
+
+  // These tests have their own server, with a single database connection and enough time for a body. Each begins when
+  // it has received a valid push that lacks only the last announced byte.
+  describe('while a body is incomplete', () => {
+    let singleConnection: Store;
+    let ownApi: PartnerApi;
+    let sender: Socket;
+    let spool: SpoolFile;
+
+    before(async () => {
+      singleConnection = await openStore(mikroOrmOptions({ databaseUrl: database.databaseUrl, poolMax: 1 }));
+      ownApi = await startPartnerApi(singleConnection);
+    });
+    after(async () => {
+      await ownApi.close();
+      await closeStore(singleConnection);
+    });
+    beforeEach(async () => {
+      const append = mock.method(SpoolFile.prototype, 'append');
+      const url = new URL(ownApi.url);
+      const body = JSON.stringify(validBody());
+      const length = Buffer.byteLength(body) + 1;
+      sender = connect(Number(url.port), url.hostname);
+      sender.write(
+        head(`Idempotency-Key: ${randomName('slow')}\r\nContent-Length: ${length}\r\n\r\n${body}`),
+      );
+      const firstWrite = await eventually('the body to reach the spool file', () => append.mock.calls[0]);
+      spool = firstWrite.this as SpoolFile;
+    });
+    afterEach(() => {
+      sender.destroy();
+      mock.restoreAll();
+    });
+
+    it('ING-7 the slow sender holds no database connection, so another push can use the only one', async () => {
+      expect((await ownApi.as(partner).push(validBody())).status).to.equal(202);
+      sender.write(' ');
+      const [answer] = await once(sender, 'data');
+      expect(String(answer)).to.match(/^HTTP\/1\.1 202 /);
+    });
+
+    it('ING-7 if the sender disconnects, its spool file is closed, and no push is stored', async () => {
+      const countPushes = () => database.store.one(`SELECT COUNT(*) pushes FROM ${Pushes}`);
+      const pushesBefore = await countPushes();
+      const resultsBefore = ownApi.results.length;
+      sender.destroy();
+      await eventually('the request to end', () => ownApi.results.length > resultsBefore);
+      expect(await spool.read(0, 1).catch((error) => error.code)).to.equal('EBADF');
+      expect(await countPushes()).to.deep.equal(pushesBefore);
+    });
   });
 
   it('ING-7 one row or station above the limit is answered with 413 and the limit', async () => {

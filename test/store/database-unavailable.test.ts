@@ -149,18 +149,19 @@ describe('store: errors that mean an outage of the database', () => {
     }
   });
 
-  it('RUN-5 ENG-13 a session that another person ended, and a statement that ran out of time', async () => {
+  it('RUN-5 ENG-13 a statement or a session that another person ended, and a statement that ran out of time', async () => {
     const ended = async (by: 'QUERY' | 'CONNECTION') => {
       const other = await testStore.openAnother();
-      const error = thrownBy(() => other.many('SELECT SLEEP(30) FROM thing FOR UPDATE'));
+      const error = thrownBy(() => other.many(`SELECT SLEEP(30) until_kill_${by} FROM thing FOR UPDATE`));
       const session = await eventually('the statement to run', () =>
         store.maybeOne<{ id: string }>(
-          "SELECT id FROM information_schema.processlist WHERE info LIKE 'SELECT SLEEP%'",
+          `SELECT id FROM information_schema.processlist WHERE info LIKE 'SELECT SLEEP%${by}%'`,
         ),
       );
       await store.change(`KILL ${by} ${Number(session.id)}`);
       return error;
     };
+    expectOutage(await ended('QUERY'), 1317);
     expect(isDatabaseUnavailable(await ended('CONNECTION'))).to.equal(true);
     const { id } = await store.one<{ id: string }>('SELECT CONNECTION_ID() id');
     expect(Number(id)).to.be.greaterThan(0);

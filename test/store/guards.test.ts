@@ -244,6 +244,27 @@ describe('store: guards', () => {
     const row = await store.one<{ guards: string }>(`SELECT COUNT(*) guards FROM ${Guards}`);
     expect(Number(row.guards)).to.equal(1_201);
   });
+
+  it('ENG-17 guards are locked in ascending order across statements', async () => {
+    // A statement locks 500 guards, so the transaction waits for guard 600 in the second of three.
+    const descending = withoutFences(
+      ...Array.from({ length: 1_201 }, (_, index) => platformStationGuard(String(1_201 - index))),
+    );
+    await whileLocked(store, descending, nothing);
+    let waiting: Promise<void> | undefined;
+    let free: { id: string }[] = [];
+    await whileLocked(store, withoutFences(platformStationGuard('600')), async () => {
+      waiting = whileLocked(other, descending, nothing);
+      await untilWaiting(store);
+      free = await store.many(`SELECT ${Guards.platformStationId} id FROM ${Guards} FOR UPDATE SKIP LOCKED`);
+    });
+    await waiting;
+    const ids = free.map(({ id }) => Number(id));
+    expect({ lowest: Math.min(...ids), count: ids.length }).to.deep.equal({
+      lowest: 601,
+      count: 1_201 - 600,
+    });
+  });
 });
 
 async function countStatements(tx: Transaction, work: () => Promise<void>): Promise<number> {
