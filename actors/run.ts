@@ -150,6 +150,7 @@ async function runJob(
   const slot = { stage, partnerOrgId: job.data.partnerOrgId, slotNo: job.data.slotNo };
   const contended = await options.isContended(stage);
   const outcome = await takeTurn(engine, handler, slot, { contended });
+  // Rare: the turn has queued a wake for its remaining work, but that wake may have come too early (see below).
   if (outcome === 'MORE' && !successorWaitsFor(job)) await wakeQuietly(engine, slot);
   return outcome;
 }

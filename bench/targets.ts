@@ -1,8 +1,10 @@
 /**
  * The speed targets, and the values that a run has reached.
  *
- * "To one upsert a transaction" is a speed as a ratio to plain SQL that writes only the bills, with one transaction for
- * each station (`references.ts`). The whole chain is everything from the request to the last snapshot.
+ * Speeds are compared with plain upserts: SQL that writes only the bills, in one transaction for each station
+ * (`references.ts`). So 0.4 means 40 % of their stations per second. The whole chain is everything from the request to
+ * the last snapshot. A month-end pushes one new bill for each station, and a correction replaces twelve bills. The
+ * inspection by day checks only what has changed since the last inspection.
  */
 
 import type { BenchResult, Measure, Spread } from './bench.ts';
@@ -24,17 +26,33 @@ export function targetsOf(result: BenchResult): Target[] {
   const chainMs = chain === undefined || chain.mysqlMs === null ? null : chain.nodeMs + chain.mysqlMs;
   const { idle, growth, inspection, poll, smallPushMs } = result;
   return [
-    atLeast('whole chain, correction, to one upsert a transaction', 0.4, ratio('correction', 'chain')),
-    atLeast('whole chain, month-end, to the same', 0.55, ratio('month-end', 'chain')),
-    atLeast('station stage, correction, to the same', 0.7, ratio('correction', 'station')),
+    atLeast(
+      'whole chain, correction: speed divided by that of plain upserts',
+      0.4,
+      ratio('correction', 'chain'),
+    ),
+    atLeast(
+      'whole chain, month-end: speed divided by that of plain upserts',
+      0.55,
+      ratio('month-end', 'chain'),
+    ),
+    atLeast(
+      'station stage, correction: speed divided by that of plain upserts',
+      0.7,
+      ratio('correction', 'station'),
+    ),
     atMost('processor time for each station, whole chain, month-end', 1.2, chainMs, 'ms'),
     atMost('one small push on an idle cluster', 300, smallPushMs.median, 'ms'),
     atMost(
-      'processor time with a million bills present, to that without',
+      'processor time with a million stored bills, divided by that with few',
       1.1,
       growth === null ? null : growth.ratio,
     ),
-    atMost(`MySQL with ${idle.partners} partners and nothing to do, of one processor`, 0.05, idle.mysqlShare),
+    atMost(
+      `MySQL with ${idle.partners} partners and nothing to do: share of one processor core`,
+      0.05,
+      idle.mysqlShare,
+    ),
     atMost(
       'inspection by day with a million bills, nothing changed',
       5,

@@ -44,11 +44,9 @@ export async function runBatch(turn: Turn, tasks: readonly ClaimedTask[]): Promi
         runRound(turn, round, tasksOf(rest), progress),
       );
 
-      // Rare: the database keeps failing, or the work is paused. The turn ends, and the scheduler's scan wakes the slot
-      // later. `fault` is null unless this round has recorded an error of the database.
-      const fault = round.failed === null ? null : faultOf(round.failed);
-      const isDatabaseFailing = endsTurn(turn.faults, fault);
-      updateFaultCounts(turn.faults, fault);
+      // Rare: the work is paused, or the database keeps failing. The turn ends without a further wake; the scheduler's
+      // scan finds the remaining tasks later.
+      const isDatabaseFailing = trackDatabaseFaults(turn, round);
       if (isDatabaseFailing || progress.slot?.paused === true) return LEFT_TO_SCAN;
 
       next = outcome.next;
@@ -85,7 +83,19 @@ function tasksOf(rounds: readonly Round[]): ClaimedTask[] {
   return rounds.flatMap((round) => round.tasks);
 }
 
-// The rest of this file is needed only after an error.
+// The rest of this file deals with errors.
+
+/**
+ * Called after each commit. A `failureRound` commits too: it has recorded the error of an earlier round. Errors of the
+ * database are counted, and any other round resets the counts.
+ * @returns whether there were so many in a row that the turn must end
+ */
+function trackDatabaseFaults({ faults }: Turn, { failed }: Round): boolean {
+  const fault = failed === null ? null : faultOf(failed);
+  const areTooMany = endsTurn(faults, fault);
+  updateFaultCounts(faults, fault);
+  return areTooMany;
+}
 
 /** Returns the rounds that are still to be run after a round failed. */
 async function planAfterError(

@@ -62,12 +62,15 @@ export async function takeTurn(
 
 /** @param first the batch that was claimed when the slot was taken */
 async function workWhileHeld(turn: Turn, first: Claim): Promise<TurnOutcome> {
+  // `right` is this worker's right to use the slot: the slot's key, its holder and its fence.
   const { engine, right } = turn;
 
-  // 1. If more than one batch is due, ask another worker to help. This may be known at once, or only after the stage's
-  //    preparation has created tasks.
+  // 1. If more than one batch is due, ask another worker to help.
   const hasAskedForHelp = first.moreMayBeDue;
   if (hasAskedForHelp) void wakeNextSlot(turn);
+
+  // Special case: the comparison stage first turns waiting hand-overs into tasks, so more may be due afterwards. For all
+  // other stages, `claim` is `first`.
   let claim = await prepareAndClaim(turn, first);
   if (claim.moreMayBeDue && !hasAskedForHelp) void wakeNextSlot(turn);
 

@@ -6,6 +6,8 @@
  * due at once. By default, a task is due, belongs to partner 7 at `bill-station`, and has eight attempts. The longest
  * pause there is about 300 s. A toy handler stands in for the real stage. Its `script` runs in a task's transaction,
  * and a common `serialKey` gives each task a transaction of its own.
+ *
+ * A pending task without an error has no reason to wait, so for it any due time more than 5 s ahead is wrong.
  */
 import { expect } from 'chai';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
@@ -69,12 +71,14 @@ describe('after the database’s clock was ahead', () => {
       await takeSlot(dead.engine, slotOf());
       await jump(Slots);
       await scanOnce(made.engine);
+      // `atFence` records the kind of wake that the scan sends for a slot whose holder is lost.
       expect(made.wake.atFence).to.have.length(1);
       const { id } = await readTask(store, 'a');
       expect((await listLostTasks(store, [id])).size).to.equal(1);
       await turn();
       expect(await readTask(store, 'a')).to.include({
         status: TaskStatus.SUCCESS,
+        // A lease that is too long proves only a wrong clock, not a crash.
         crashCount: 0,
         runningAttempt: 2,
       });
@@ -161,7 +165,8 @@ describe('after the database’s clock was ahead', () => {
     it('ENG-13 ENG-19 tasks that wait for a regular retry, or that do not wait, are not changed', async () => {
       const left = {
         failed: { status: TaskStatus.FAILED, retry_count: 7, error_code: 'X', due_in_s: 250 },
-        'put off': { error_code: 'NOT_RECORDED', due_in_s: 250 },
+        // A task whose failure could not be recorded stays pending, and waits for the longest pause.
+        postponed: { error_code: 'NOT_RECORDED', due_in_s: 250 },
         stopped: { activation: Activation.STOPPED, due_in_s: JUMP_S },
         'used up': { status: TaskStatus.FAILED, retry_count: 8, error_code: 'X', due_in_s: JUMP_S },
       } satisfies Record<string, TaskColumns>;

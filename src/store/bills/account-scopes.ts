@@ -70,8 +70,9 @@ export async function listDifferencesWithBills(
   diffIds: readonly string[],
 ): Promise<DifferenceWithBill[]> {
   if (diffIds.length === 0 || stationIds.length === 0) return [];
-  // Differences that this transaction has changed may exist only in memory so far (`changed`). Only the others are read
-  // from the table. Outside of `withDeferred`, this SELECT would first cause all of them to be written.
+  // The comparison in this transaction may have kept its changes of differences in memory (deferred writes). Normally,
+  // a statement on the table of differences first makes the transaction write them. `withDeferred` prevents that and
+  // passes them as `changed`. So these are taken from memory, and only the others are read from the table.
   const differences = await sql.withDeferred(CHANGED_DIFFERENCES, async (changed) => {
     const storedIds = diffIds.filter((id) => !changed.has(id));
     const stored =
@@ -94,8 +95,10 @@ async function withBills(sql: Sql, differences: readonly DifferenceWrite[]): Pro
   const bills = await sql.many(BILLS, [differences.flatMap(({ row }) => row.partnerBillId ?? [])]);
   const billOf = new Map(bills.map((bill) => [bill.id, bill]));
   return differences.map(({ id, row, preRentCheck }) => ({
+    // The columns of the difference, and then `BILL_COLUMNS` of its bill.
     ...row,
     ...(billOf.get(row.partnerBillId ?? '') ?? NO_BILL),
+    // Only changes of existing differences are deferred, so each has an id.
     diffId: id!,
     preRentCheckResult: preRentCheck.result,
   }));
