@@ -213,6 +213,7 @@ class AccountActor<Unit extends AccountUnit> implements StageHandler {
     const size = this.#stepSizes.get(claimed) ?? ACCOUNTS_PER_TASK_MAX;
     const page = await this.#strategy.next(tx, task, progress, size);
     const [first] = page.accounts;
+    // `currentAccountId` names the account that has failed and waits for its retry.
     const hasFailedBefore = first !== undefined && progress.currentAccountId === first.platformStationId;
     const accounts = hasFailedBefore ? [first] : limitToStepSize(page.accounts);
     return { accounts, more: page.more || accounts.length < page.accounts.length };
@@ -271,6 +272,7 @@ async function endStep(
   if (more) return { kind: 'continues' };
   return {
     ...finalResultOf(newProgress),
+    // The engine may run these snapshot tasks in the same transaction (ENG-20).
     next: accounts.flatMap((account) => snapshotTaskIds.get(account.platformStationId) ?? []),
   };
 }

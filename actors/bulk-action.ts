@@ -70,6 +70,7 @@ async function workStep(
   const changeItems = action.kind === 'VERIFY' ? verifyItems : retryItems;
   const itemResults = await changeItems(tx, action, items, needs);
   await endItems(tx, action.id, itemResults);
+  // The progress is the size of the next step. A success doubles it, up to a maximum; a failure halves it.
   await recordProgressIfRunning(tx, task, afterGoodStep(progress));
   return { kind: 'continues' };
 }

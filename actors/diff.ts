@@ -266,6 +266,7 @@ class DiffActor implements StageHandler {
 async function lockAndReadSides(tx: Transaction, partnerOrgId: string, message: AnyDifferenceMessage) {
   if (isPartnerMessage(message)) {
     const stations = await lockStations(tx, partnerOrgId, message);
+    // Throws if the partner's payment flow is not decided yet. The task is then retried (DIF-6).
     const terms = await requireTerms(tx, partnerOrgId);
     const sides = await readSides(tx, partnerOrgId, orderOf(message).acceptNo, withPlatformStation(stations));
     return { stations, terms, sides };

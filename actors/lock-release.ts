@@ -67,7 +67,7 @@ async function workStep(tx: Transaction, claimed: ClaimedTask): Promise<TaskResu
   if (isBeyondBoundary(context)) return refuseAtBoundary(tx, context, progress);
   if (await isBatchOwnedByOther(tx, task, context.batch))
     return { kind: 'postponed', dueInMs: OTHER_RELEASE_WAIT_MS, busy: true };
-  // Rare: the session was not allowed to revise its order. Its version must not have ACTIVE locks.
+  // Rare: the session was not allowed to revise its order. The step throws if its version has ACTIVE locks.
   const isInvalidRevision = identity.lockReleaseReason === 'INVALID_REVISE_SESSION';
   const isFirstStep = progress.batchCount === 0;
   if (isInvalidRevision && isFirstStep) await refuseActiveLocks(tx, context);
@@ -145,6 +145,7 @@ async function onFailure(tx: Transaction, claimed: ClaimedTask, failure: Failure
   const task = await lockClaimedTask(tx, claimed);
   const batch = await lockBatchOf(tx, task);
   if (batch !== null && (await shouldFailBatch(tx, task, batch))) batch.fail(task, failure);
+  // The task's cursor has passed locks that are still held, so the next attempt must begin with the first lock.
   if (failure.code === LOCKS_LEFT) await recordProgressIfRunning(tx, task, resetCursor(progressOf(task)));
   return { kind: 'failed', failure };
 }

@@ -10,6 +10,7 @@ import { alias, columnNames, tableName } from '../src/store/statement.ts';
 import type { Store } from '../src/store/transaction.ts';
 import { ensureSlots } from '../src/tasks/ensure-slots.ts';
 
+/** Our own accounts. Their `smallStationId` is the id of the platform station. */
 const a = alias(PlatformAccount, 'a');
 
 /**

@@ -26,6 +26,7 @@ export const route: readonly StageRoute[] = [
     taskType: 'PARTNER_STATION_BILL',
     capDefault: 4,
     claimSizeMax: 50,
+    // If the stations have few bills, a batch may grow to 200 tasks, with up to 50 × 12 bills.
     smallTasks: { claimSizeMax: 200, usualSize: USUAL_BILLS, sizeOf: billsOf },
     attemptsMax: 8,
     backOff: exponentialBackOff,

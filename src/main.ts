@@ -217,6 +217,7 @@ async function openParts(
     },
   );
   cleanups.push({ what: 'database', step: () => closeStore(store) });
+  // These two throw if the database is not usable, or has the data of an installation with another number.
   await checkDatabase(store);
   await claimInstallation(store, config.installation);
 
@@ -307,6 +308,7 @@ function startSchedulerRole(
   cleanups: Cleanup[],
 ): void {
   const jobs = buildJobs(config, parts, log).filter(({ name }) => !skippedJobs.includes(name));
+  // Clean-ups run in reverse: the scheduler stops first, then `settled` waits for the work that a job has left running.
   for (const job of jobs) cleanups.push({ what: job.name, step: async () => job.settled?.() });
   const scheduler = startScheduler(parts.engine, { leaseMs: config.scheduler.leaderLeaseMs, jobs });
   cleanups.push({ what: 'scheduler', step: () => scheduler.stop() });

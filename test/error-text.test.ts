@@ -1,3 +1,8 @@
+/**
+ * Texts and reports of errors must not contain personal data or passwords (RUN-1). "Zhang" stands for such a value.
+ * Quoted parts are hidden unless they are known to be names, such as those of columns. Our own `Failure` keeps its
+ * quoted parts, and loses only credentials.
+ */
 import { expect } from 'chai';
 import { ConfigError } from '../config/config.ts';
 import { errorLine, errorText } from '../src/cli/error-line.ts';

@@ -1,3 +1,7 @@
+/**
+ * `toFailure` turns any thrown value into a Failure, and decides what it `affects`: one `unit` of work, such as a
+ * station or an account, or the `platform`, which here means the whole system.
+ */
 import { expect } from 'chai';
 import { Failure, RowCountError, toFailure } from '../src/errors.ts';
 

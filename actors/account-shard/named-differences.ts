@@ -150,6 +150,7 @@ async function readDifferences(
       requestedIds.has(difference.diffId),
     );
     requireAllFound(account, differences);
+    // Throws if a difference has an invalid bill month.
     checkMonths(differences);
     const push = pushId === NO_PUSH ? null : { acceptNo, deduction: account.batchDeduction };
     return { platformStationId, partnerAccountId, platformAccountId, push, differences };

@@ -17,6 +17,7 @@ import type { AccountToRefresh, RefreshStrategy } from './strategy.ts';
 
 export const upToCutOff: RefreshStrategy = {
   stage: 'account-full',
+  // A result is stored only for failed and skipped accounts.
   storesSuccesses: false,
   currentMonth: (task) => refreshOf(task).currentMonth,
   next,
@@ -57,6 +58,7 @@ async function read(
   const byStation = Map.groupBy(differences, (difference) => difference.stationId);
   return stations.map((platformStationId) => {
     const ofStation = byStation.get(platformStationId) ?? [];
+    // Throws if a difference has an invalid bill month.
     checkMonths(ofStation);
     const isOfStation = (account: { platformStationId: string }) =>
       account.platformStationId === platformStationId;

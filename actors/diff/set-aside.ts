@@ -103,6 +103,7 @@ export async function dropSupersededRows(
   const { pushId } = message.requestparams;
   const rowsOf = (exclusion: ExcludedStation) => rowNosOf([exclusion.station as MessageStation]);
   const superseded = await listSupersededRows(tx, pushId, excluded.flatMap(rowsOf));
+  // `inDifference` is stored as the first step of the push's funnel that these rows did not reach.
   await markSuperseded(tx, pushId, superseded, WAITING_FOR_DIFF, 'inDifference');
   const supersededRowNos = new Set(superseded.map((row) => row.rowNo));
   return excluded.filter((exclusion) => rowsOf(exclusion).some((rowNo) => !supersededRowNos.has(rowNo)));

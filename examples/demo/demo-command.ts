@@ -58,6 +58,7 @@ async function demo(options: DemoOptions): Promise<number> {
     const context: DemoContext = { world, lines: new LiveLines(process.stdout), say };
     const faults = await Promise.race([runAndCheck(context), interrupted]);
     if (typeof faults === 'string') {
+      // The demo pauses stages. These pauses are stored in the database, and would remain after the interruption.
       await resumeStages(world);
       return INTERRUPTED_EXIT_CODE;
     }
@@ -73,6 +74,7 @@ async function demo(options: DemoOptions): Promise<number> {
 /** @returns a sentence for each result that is not as the example expects */
 async function runAndCheck(context: DemoContext): Promise<Text[]> {
   await clearLeftovers(context);
+  // `tellStory` sends the example's pushes and waits for them. `verdict` lists the results that are not as expected.
   const coverage = verdict(observedOf(await tellStory(context)));
   printFaults(context, { en: 'Coverage', zh: '推送进度' }, coverage);
   const payments = [...(await payAndCheck(context)), ...(await runInspection(context))];
@@ -86,6 +88,7 @@ async function runAndCheck(context: DemoContext): Promise<Text[]> {
 async function payAndCheck(context: DemoContext): Promise<Text[]> {
   try {
     const scenes = await runPaymentScenes(context);
+    // Null: the payments were skipped, because earlier runs have paid the bills that they need.
     return scenes === null ? [] : paymentFaults(scenes);
   } catch (error) {
     if (error instanceof Failure) return [{ en: `payments: ${error.text.en}`, zh: `付款：${error.text.zh}` }];

@@ -23,6 +23,7 @@ const OPEN_STATUSES = ['SELECTING', 'SUBMITTING', 'SUBMIT_FAILED', 'PUBLISHING']
 /** Only cleans up after the demo's own clerks. If the last run was complete, there is nothing to clean up. */
 export async function clearLeftovers(context: DemoContext): Promise<void> {
   const { world, say } = context;
+  // The revision scene pauses this stage, and an interrupted run may not have resumed it.
   await world.admin.post(`${ADMIN_API}/stages/${STAGE_PAUSED_FOR_REVISION}/resume`);
   const query = `partnerOrgId=${world.example.partners[0]!.partnerOrgId}`;
   for (const session of await listAll<SessionView>(world.admin, `payment-sessions?${query}`)) {

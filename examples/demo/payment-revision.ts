@@ -41,6 +41,7 @@ export async function invalidateRevision(scene: Scene, order: Submitted) {
       zh: '   与此同时，付款单移交给 Wang：只有创建人可以修改，因此这次修改失效。',
     });
     await world.admin.post(`${ADMIN_API}/payment-orders/${order.orderId}/creator`, { creatorUserId: WANG });
+    // Runs the waiting revision now, instead of after its retry delay, so that it notices the hand-over.
     await runTasks(world.admin, { stage: 'payment-submit', taskCodes: [revision.taskCode] });
     return await waitForCancellation(scene, order, revision);
   } finally {

@@ -85,6 +85,7 @@ function refusalOf(push: ExamplePush, row: Omit<Row, 'refusal'>): string | null 
 /** The checks are in the order of the processing, so the first problem that a bill meets decides. */
 function placeOf(push: ExamplePush, row: Row, repaired: boolean): string {
   if (row.refusal !== null) return row.refusal === 'PAYMENT_LOCKED' ? 'LOCKED' : 'INVALID';
+  // A late push is an older export with a lower data version, so its bills lose against those of the main push.
   if (push.kind === 'late') return 'STALE';
   if (isStation(LOCKED_MEANWHILE, push, row) && !repaired && push.kind === 'main') return 'STATION_FAILED';
   if (push.kind === 'main' && isCorrected(push, row)) return 'SUPERSEDED';

@@ -12,6 +12,7 @@ const MISSING_CHANCE = 0.03;
 const ROUNDED_CHANCE = 0.04;
 const DIFFERENT_CHANCE = 0.04;
 
+/** A scene is a problem that the example has on purpose, at a fixed station (`scenes.ts`). */
 export function hasPlatformAccount(station: ExampleStation): boolean {
   return [NO_PLATFORM_ACCOUNT, NO_PLATFORM_STATION].every((scene) => !isStation(station, scene));
 }

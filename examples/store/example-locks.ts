@@ -91,6 +91,7 @@ interface ExampleSubmit {
 
 /** The inspection would report a lock that has no submit (INV-1). */
 async function ensureExampleSubmit(tx: Transaction, seed: BillLockSeed): Promise<ExampleSubmit> {
+  // The name is the order's number, the session's unique key and the submit's token. So a repeated call finds its rows.
   const name = exampleName(seed);
   await tx.change(
     `INSERT INTO ${tableName(PaymentOrderTable)}
@@ -171,6 +172,7 @@ async function ensureStoppedBuild(
 /** The row stays with a changed key, so that the live key is free again (LCK-17). @returns whether a lock was live */
 export async function releaseExampleLock(tx: Transaction, seed: BillLockSeed): Promise<boolean> {
   await lockGuards(tx, [{ key: platformStationGuard(seed.platformStationId) }]);
+  // `textInSql` builds the key of `releasedLockKey` in SQL, from the columns of the row.
   const releasedCount = await tx.change(
     `UPDATE ${l}
        JOIN ${o} ON ${o.id} = ${l.paymentOrderId} AND ${o.orderNo} = ?

@@ -71,6 +71,7 @@ async function retryTasks(
   { handlers }: Dependencies,
 ): Promise<readonly string[]> {
   const locked = await lockTasksToRun(tx, taskIds);
+  // `manuallyDue` is 1 if a person has already requested another run.
   const tasks = locked.filter((task) => task.status === TaskStatus.FAILED && task.manuallyDue === 0);
   await makeTasksDue(tx, handlers(), tasks);
   const onePerStageAndPartner = new Map(tasks.map((task) => [`${task.stage}/${task.partnerOrgId}`, task]));
@@ -118,6 +119,7 @@ async function refreshSkippedAccounts(
       leftAt: null,
       reason: null,
     });
+  // The push has bills in progress again, so it is reopened.
   await openPushes(tx, [pushId]);
   return true;
 }

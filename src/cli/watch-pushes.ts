@@ -35,6 +35,7 @@ export async function watchPushes(watch: Watch): Promise<PushReport[]> {
     const reports = await Promise.all(watch.pushes.map(readReport));
     watch.lines.show(draw(watch, reports));
     if (watch.until(reports)) {
+      // Leaves the last chart on the screen, so that later output appears below it.
       watch.lines.keep();
       return reports;
     }

@@ -60,5 +60,6 @@ export async function watchToTheEnd(
     deadlineMs,
     lines: new LiveLines(process.stdout),
   });
+  // The notes say why bills were refused, failed, skipped or replaced. They are not the notes that users write.
   for (const line of coverageText(report!, await readNotes(push, report!))) console.log(line);
 }

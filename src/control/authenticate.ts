@@ -80,6 +80,7 @@ async function authenticateBySession(db: Sql, token: AdminToken, request: Reques
       zh: '请在 /admin/login 登录，或发送 Authorization: Bearer <管理员令牌>。',
     });
   }
+  // Protects against cross-site request forgery: `Sec-Fetch-Site` or `Origin` must show that our own page sent this.
   if (!SAFE_METHODS.has(request.method) && provenanceOf(request) !== 'ours') {
     const detail = {
       en: 'A signed-in browser may send changes only from our own pages. Programs send the admin token instead.',

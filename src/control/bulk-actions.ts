@@ -111,6 +111,7 @@ function previewVerificationRoute(store: Engine['store']): RequestHandler {
     if (given.stationSelection !== null) await requireSelection(store, given.stationSelection);
     const preview = { kind: 'VERIFY', chosenBy: filters, createdBy: operatorName(request) } as const;
     const id = await createPreview(store, preview, findBillsToVerify(store, partnerBillFilter(given)));
+    // `setLanguage` sets the language headers of the response, and returns the language of the request.
     response.status(201).json(await viewAction(store, id, setLanguage(response)));
   };
 }

@@ -51,6 +51,7 @@ export function changePartner(engine: Engine): RequestHandler<{ partnerOrgId: st
     const partnerOrgId = readPathId(request.params.partnerOrgId, noSuchPartner);
     const change = readBody(request, changePartnerBody);
     // The route needs the role `admin`. Pausing and resuming also need what their own routes need (USR-4, USR-9).
+    // Both checks throw: if the role is missing, or if a person gives no reason.
     if (change.paused !== undefined) checkRole(request, 'operator');
     if (change.paused === true) checkReason(request, change.reason);
     const actor = operatorName(request);

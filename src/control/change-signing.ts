@@ -46,6 +46,7 @@ async function change(tx: Transaction, { partnerOrgId, id, signing, actor }: Cha
   if (!key.canSign()) throw cannotSign(id);
   const { label, signing: before } = key;
   if (before !== signing) {
+    // Sets either value, OPTIONAL too. The transaction writes the changed entity.
     key.requireSigning(signing);
     await recordOperation(tx, {
       actor,

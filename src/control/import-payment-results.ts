@@ -40,6 +40,7 @@ export function importPaymentResultsRoute(
   options: { readonly onlyCheck: boolean },
 ): RequestHandler<{ id: string }> {
   return async (request, response) => {
+    // Throws if the order is not published, or if a person sends the file before the order has passed its audit.
     const version = await getPublishedVersion(
       store,
       readPathId(request.params.id, noSuchOrder),

@@ -46,6 +46,7 @@ export interface Inspector {
 
 export function startInspection({ store, observer }: Engine, inspector: Inspector): RequestHandler {
   return async (request, response) => {
+    // Throws if the body has any field.
     readBody(request, emptyBody);
     const begun = Promise.withResolvers<string>();
     // Both promises give the run's id: one when the inspection has begun, the other when it has ended and is audited.

@@ -209,6 +209,7 @@ function auditRoute({ store }: Engine): OrderRoute {
   return async (request, response) => {
     const paymentOrderId = readPathId(request.params.id, noSuchOrder);
     const { reason = null, ...body } = readBody(request, auditResultBody);
+    // Throws a 400 if a signed-in person rejects without a reason.
     if (body.result === 'REJECTED') checkReason(request, reason);
     const audit = { ...body, paymentOrderId, reason };
     response.json(await takeAuditResult(store, audit, getOperator(request)));

@@ -93,6 +93,7 @@ function openRoute({ store }: Engine): RequestHandler {
       creatorUserId: creatorOf(request, body.creatorUserId),
       paymentOrderId: body.paymentOrderId ?? null,
     };
+    // `snapshotStations` is the number of stations for which missing snapshots were requested.
     const { sessionId, snapshotStations } = await openSession(store, requested, actor);
     response.status(201).json({ ...(await showSession(store, sessionId)), snapshotStations });
   };

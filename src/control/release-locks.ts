@@ -66,6 +66,8 @@ async function accept(engine: Engine, release: LockReleaseRequest): Promise<Acce
   try {
     return await engine.store.transaction('request lock release', async (tx) => {
       const accepted = await acceptLockRelease(tx, release);
+      // If the reason is a payment or audit result, each bill must have this result. Otherwise `requireEvidence` throws
+      // (409), and the new task is rolled back. `isLockReleaseReason` only narrows the type.
       if (!accepted.reused && isLockReleaseReason(release.lockReleaseReason))
         await requireEvidence(
           tx,

@@ -99,9 +99,11 @@ export interface ControlDependencies {
 export function createControlRouter(dependencies: ControlDependencies): Router {
   const router = Router({ caseSensitive: true });
   const token = dependencies.adminToken === undefined ? null : new AdminToken(dependencies.adminToken);
+  // Answers 403 if no admin token is configured. It does not check the request's own token.
   router.use(refuseWithoutToken(token));
   if (token === null) return router;
   const home = dependencies.homePath ?? BOARD_PATH;
+  // Counts wrong tokens by address to limit guessing. The API and the sign-in share the counts.
   const wrongTokens = new WrongTokens();
   const { store } = dependencies.engine;
   const authenticate = authenticateOperator(store, token, wrongTokens);

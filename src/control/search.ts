@@ -54,6 +54,7 @@ export function searchRoute(db: Sql): RequestHandler {
         traceId: push.traceId,
         acceptedAt: isoInstant(push.acceptedAt),
         state: push.state,
+        // True if no bill of the push was written, because newer data was already stored for all of them.
         isStale: Number(push.isStale) === 1,
         accepted: { bills: push.acceptedCount, amount: push.acceptedAmount },
       })),

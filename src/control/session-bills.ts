@@ -120,6 +120,7 @@ export function listChosenRoute(db: Sql): RequestHandler {
   });
 }
 
+/** Reads the session that the path names, whatever its status is. Throws if there is no such session. */
 function selectingSession(db: Sql, request: Request) {
   return getSelectingSession(db, readPathId(String(request.params.id), noSuchSession));
 }

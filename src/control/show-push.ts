@@ -93,7 +93,8 @@ export function listPushRowsRoute(db: Sql): RequestHandler {
       };
       const found = await listTracedRows(db, push.pushId, requested);
       const rows = found.slice(0, limit);
-      // The rows of old pushes are removed ("retired"). Checked after reading, so that no incomplete page is sent.
+      // Throws 410 if the push is so old that its rows are removed ("retired"). Checked after reading, so that no
+      // incomplete page is sent.
       await refuseIfRetired(db, push.pushId);
       const stationNos = new Set(rows.flatMap((row) => row.partnerStationNo ?? []));
       const names = await listNamesOfStations(db, owner.partnerOrgId, [...stationNos]);

@@ -114,6 +114,7 @@ export function changeOwnPassword(store: Store, token: AdminToken): RequestHandl
       userId,
       password,
       auditInfoOf(request),
+      // The change is refused if the number has changed since the check, for example by a reset of the password.
       stored!.signInNumber,
     );
     const session = await beginUserSession(store, token, { id: userId, signInNumber });

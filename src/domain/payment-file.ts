@@ -69,6 +69,7 @@ export function judgePaymentRow(row: PaymentRow, bill: NamedOrderBill | undefine
       `无法识别付款结果“${row.paymentResult}”。请填写“成功”或“失败”。`,
     );
   if (row.amount === null) return refuse('The amount is missing.', '缺少金额。');
+  // The amount must be above 0, and at most the unpaid rest of the bill.
   if (meaningOfPayment(row.amount, bill).kind === 'refused')
     return refuse(
       `The amount ${row.amount} cannot be paid: the bill is ${bill.amount}, of which ${bill.paid} is paid.`,

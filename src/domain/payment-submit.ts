@@ -52,6 +52,7 @@ export interface SubmitTaskData {
   readonly paymentOrderVersionId: string;
   readonly sessionId: string;
   readonly submitAttempt: number;
+  /** A random id of the submit. The task's attempt and token must equal those that are stored in the version. */
   readonly submitToken: string;
 }
 

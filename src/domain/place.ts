@@ -17,6 +17,7 @@ export const Place = {
   SUPERSEDED: 6,
   DIFF_PENDING: 7,
   DIFF_FAILED: 8,
+  /** Compared, but not processed further, because the partner pays its households itself. */
   PAYMENT_DISABLED: 9,
   ACCOUNT_PENDING: 10,
   ACCOUNT_FAILED: 11,
@@ -37,8 +38,11 @@ export type Place = (typeof Place)[PlaceName];
 export const FUNNEL_STAGES = [
   'requested',
   'valid',
+  // Not refused because of a bill lock.
   'unlocked',
+  // Written as the partner's bill.
   'committed',
+  // Compared with our own bill.
   'inDifference',
   'paymentEnabled',
   'refreshed',

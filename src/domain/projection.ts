@@ -41,7 +41,9 @@ export function project(basis: ProjectionBasis | null, paymentEnabled: boolean):
   if (basis.partnerQueryStatus !== 'VERIFIED') return nothingPayable('NOT_VERIFIED');
   const remainder = remainderOf(basis);
   const isPaid = amount(basis.paid).greaterThan(0);
+  // SETTLED: nothing is due, although nothing was paid. For example, the deduction covers the whole rent.
   if (remainder.isZero()) return nothingPayable(isPaid ? 'PAID' : 'SETTLED');
+  // Only a missing check counts here. A bill whose check has failed is refused later (`reservation.ts`).
   if (lacksPreRentCheck(basis)) return nothingPayable('PRE_RENT_NOT_CHECKED');
   return {
     paymentStatus: isPaid ? 'PARTIALLY_PAID' : 'PAYABLE',

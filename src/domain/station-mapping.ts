@@ -70,6 +70,7 @@ export function requestedMapping(
     activeFromMonth: (requested.activeFromMonth ?? before?.activeFromMonth)!,
     activeToMonth:
       requested.activeToMonth === undefined ? (before?.activeToMonth ?? null) : requested.activeToMonth,
+    // `judgeMapping` replaces this by `overlapAllowedBecause` if the change leads to newly shared months.
     overlapReason: before?.overlapReason ?? null,
   };
 }

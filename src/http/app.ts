@@ -46,6 +46,7 @@ export function createApp(dependencies: AppDependencies): Express {
   app.disable('etag');
   app.set('trust proxy', dependencies.trustProxy ?? false);
   app.use(logRequests(dependencies.log, dependencies.countRequest), traceRequests());
+  // `discardRestOfBody` acts only after an early answer, while the client is still sending.
   app.use(discardRestOfBody(), securityHeaders());
   app.use(healthRouter(readinessOf(dependencies)));
   app.get('/openapi.json', serveOpenApi(openApiDocument()));

@@ -101,6 +101,7 @@ async function writePush(tx: Transaction, acceptance: Acceptance, replacesExpire
     tx,
     ranges.map((station) => stationTask(station, pushId, acceptance)),
   );
+  // Must be last: it locks the partner's row until the commit, so that the numbers are in the order of the commits.
   await takeAcceptNo(tx, partnerOrgId, pushId);
   return pushId;
 }
@@ -182,6 +183,7 @@ function newRow(
     rowNo,
     receiptIndex: index,
     refusal: refusalOf(push, verdicts, index, line),
+    // The `shown…` values are for the receipt: as the partner sent them, even if they are invalid.
     shownStationNo: push.stations.shownStationNo(stationIndex),
     shownMonth: line.shownMonth,
     shownRowId: line.shownRowId,

@@ -106,6 +106,7 @@ async function answerPush(request: Request, response: Response, ingest: Ingest):
   if (earlier !== null) return await replay(response, ingest, requestIdentity, earlier);
 
   // 2. Check the partner's control totals. Then accept or refuse each bill, by its station mapping and bill lock.
+  //    Wrong totals throw 422, which refuses the whole push.
   checkTotals(push);
   const { order, verdicts } = await judge(push, requestIdentity, ingest);
 
@@ -146,6 +147,7 @@ async function readPush(
   const rules = {
     strict: options.strict,
     versioned: partner.versioned,
+    // `nowMs` is the database's time. If the process's clock disagrees, `monthTimeMs` takes the earlier of the two.
     currentMonth: shanghaiMonth(monthTimeMs(partner.nowMs)),
   };
   return await checkRows(spool.chunks(PIECE_BYTES), options, rules, limits);
@@ -171,6 +173,7 @@ async function acceptAndReply(
   requestIdentity: RequestedIdentity,
   judged: JudgedPush,
 ): Promise<void> {
+  // Throws 409 if another request with the same identity is being accepted at this moment.
   const outcome = await refuseWhileRunning(requestIdentity, () => accept(ingest, requestIdentity, judged));
   // Rare: a request with the same identity was accepted while this one was being checked.
   if (outcome.kind === 'earlier') {

@@ -12,7 +12,7 @@ const NO_MONTH = 0;
 export interface ReadRow {
   readonly line: LineRef;
   readonly stationIndex: number;
-  /** The bill's position within its station, for its pointer. */
+  /** The bill's position within its station, for its JSON pointer: the 3 in `/stations/0/bills/3`. */
   readonly billStep: number;
   /** `YYYY-MM`; null if the month is not valid. */
   readonly month: string | null;

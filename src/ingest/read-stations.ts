@@ -27,6 +27,7 @@ export class ReadStations {
   readonly #step = new GrowingColumn((capacity) => new Uint32Array(capacity));
   readonly #contentIndex = new GrowingColumn((capacity) => new Uint32Array(capacity));
   readonly #contents: StationContent[] = [];
+  /** The key is `station.content`, the station's fields as one text. */
   readonly #indexByContent = new Map<string, number>();
 
   constructor(pointers: PointerScheme) {

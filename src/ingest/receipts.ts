@@ -20,6 +20,7 @@ export async function* judgedReceipts(
 ): AsyncGenerator<Receipt[]> {
   for (let from = 0; from < push.rows.length; from += PAGE_SIZE) {
     const indexes = rangeOf(from, Math.min(from + PAGE_SIZE, push.rows.length));
+    // Each checked bill is a line in the push's spool. `rows.line` says where the line is, and `lines.lines` reads it.
     const lines = await push.lines.lines(indexes.map((index) => push.rows.line(index)));
     yield indexes.map((index, at) => {
       const line = readRowLine(lines[at]!);
@@ -42,6 +43,7 @@ export async function* storedReceipts(
   }
 }
 
+/** The `shown…` values repeat what the partner has sent, even if it is invalid. */
 function receiptOf(
   push: ReadPush,
   index: number,

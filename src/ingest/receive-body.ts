@@ -65,6 +65,7 @@ async function receiveInto(sink: BodySink, request: Request, limits: IngestLimit
     clearTimeout(timer);
     request.off('data', onData).off('end', onEnd).off('close', onAborted);
   });
+  // Throws if the client sent a `Content-Digest` header that does not match the received bytes.
   digest.compare();
 }
 

@@ -23,7 +23,9 @@ export function orderRows(push: ReadPush): RowOrder {
  * by code units, which gives the same order on every machine.
  */
 function rankStations({ stations }: ReadPush): Uint32Array {
-  // Entries with equal fields share one content, so only the contents need to be sorted.
+  // An entry is one occurrence of a station in the request; CSV has one on each line. Entries with equal fields share
+  // one stored "content". So the contents are ranked, and each entry gets the rank of its content. The "shown" number
+  // is the station number as it was sent, even if it is invalid.
   const stationNos = Array.from(
     { length: stations.contentCount },
     (_, at) => stations.shownStationNoOf(at) ?? NO_STATION_NO,

@@ -16,7 +16,7 @@ const NO_DUPLICATE = 0;
 export class AcceptanceResults {
   readonly #push: ReadPush;
   readonly #mappingOf: MappingOf;
-  /** For each row, a position in LOCK_ANSWERS. */
+  /** For each row, the result of the check for a bill lock, as a position in LOCK_ANSWERS. It starts as 0, UNKNOWN. */
   readonly #locks: Uint8Array;
   readonly #accepted: Uint8Array;
   /** For each row, the index of the accepted row that it duplicates, plus one; 0 if there is none. */

@@ -39,6 +39,7 @@ export function listWrongAccounts<Total extends string>(
   range: KeyRange,
   { accounts: a, bills, stationColumn, sums, isRefreshPending }: AccountTables<Total>,
 ): Promise<FoundRow[]> {
+  // The inspection reads one range of account ids at a time. `inRange` returns the SQL condition and its values.
   const ofAccounts = inRange([a.id], range);
   const ofBills = inRange([bills.customerAccountId], range);
   const totals = Object.keys(sums) as Total[];

@@ -43,7 +43,11 @@ export const billWithoutDifference: InvariantRule = {
   find: (reader) => findInRanges(reader, PARTNER_BILLS, listBillsWithoutDifference),
 };
 
-/** Partners' bills without a difference, unless their comparison is still to come, has failed or was cancelled. */
+/**
+ * Partners' bills without a difference, unless their comparison is still to come, has failed or was cancelled
+ * (`NOT_COMPARED`). `placeOfBill` joins the place of the pushed row that wrote the bill. `shareMonth` is the bill
+ * month.
+ */
 function listBillsWithoutDifference(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([b.id], range);
   return reader.many<FoundRow>(

@@ -30,6 +30,7 @@ export const coverageConserved: InvariantRule = {
     en: 'Report it as a software error; the receipt shows the response to the partner',
     zh: '作为程序错误上报；回执中有给合作方的答复',
   },
+  // Runs the statement for one range of keys at a time. `TOTAL_COUNT` also counts the findings beyond the limit.
   find: (reader) => findInRanges(reader, PUSHED_ROWS, listLostRows),
 };
 

@@ -53,6 +53,8 @@ const TASK_IS_GONE = `(${WAITS_FOR_ACCOUNT} AND (${t.id} IS NULL
 /** Differences for which no account refresh was requested, although the partner's payment flow is enabled. */
 function listDifferencesWithoutTask(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([d.id], range);
+  // `w` is the place of the pushed row that wrote the bill. `isRefreshDue` leaves out differences that a task without a
+  // push will refresh anyway, for example a full refresh.
   return reader.many<FoundRow>(
     typed`SELECT ${d.id.as('targetId')}, ${TOTAL_COUNT},
             ${d.partnerOrgId} partnerOrgId, ${d.stationId} platformStationId,

@@ -49,6 +49,7 @@ const v = alias(PaymentOrderVersionTable, 'v');
  */
 function listFailedVersionsWithoutRelease(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([v.id], range);
+  // An SQL expression for `LOCK_RELEASE:<version id>:<reason>`. The JSON table `reasons` has one row for each reason.
   const releaseKey = textInSql(wholeReleaseKey, v.id.text, 'reasons.reason');
   return reader.many<FoundRow>(
     typed`SELECT ${v.id.as('targetId')}, ${TOTAL_COUNT},

@@ -45,6 +45,8 @@ export const platformBillGivenUp: InvariantRule = {
  */
 function listPlatformBillsGivenUp(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([ours.id], range);
+  // `isPlatformChange` is the SQL condition that a comparison task with one of the given statuses names this station
+  // and month. `isPlatformChangeDue` is the same for unfinished tasks.
   const keys = {
     partner: ours.partnerOrgId.text,
     station: ours.smallStationId.text,

@@ -53,6 +53,9 @@ export const preRentNotChecked: InvariantRule = {
  */
 function listUncheckedBills(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([d.id], range);
+  // Two conditions leave out bills whose check is still to come. `OWN_REFRESH_OVER` is false while the bill's own push
+  // will still refresh it; it reads the place `w` of the pushed row. `isRefreshDue` is true while another refresh is
+  // unfinished, for example after a verification or a payment.
   return reader.many<FoundRow>(
     typed`SELECT ${d.id.as('targetId')}, ${TOTAL_COUNT},
             ${d.partnerOrgId} partnerOrgId, ${d.stationId} platformStationId,

@@ -54,6 +54,8 @@ function listDifferingProjections(reader: Reader, range: KeyRange): Promise<Foun
   const paymentColumns = (name: string, table: typeof d | typeof b | typeof ours) =>
     `${table.paymentStatus} ${name}Status, ${table.paidAmount} ${name}Paid,
      ${table.currentPayable} ${name}Payable`;
+  // `w` is the place of the pushed row that wrote the partner's bill. It shows a refresh that is still to come after a
+  // push. `isRefreshDue` finds the other refreshes, for example after a verification or a payment.
   return reader.many<FoundRow>(
     typed`SELECT ${d.id.as('targetId')}, ${TOTAL_COUNT},
             ${d.partnerOrgId} partnerOrgId, ${d.stationId} platformStationId,

@@ -46,8 +46,10 @@ async function runRuleWhereNeeded(
   since: ChangesSince | undefined,
 ): Promise<RuleResult> {
   if (since?.outcomes.get(rule.code) !== 'OK') return runRule(reader, rule);
+  // This rule cannot be limited to changed data. It is skipped, and keeps its OK until everything is inspected.
   if (rule.onlyAtNight)
     return { code: rule.code, outcome: 'OK', findingCount: 0, findings: [], tookMs: 0, error: null };
+  // If the reader has `changes`, `findInRanges` gives the rule only the ranges of keys that may have changed.
   return runRule({ ...reader, changes: since.changes }, rule);
 }
 

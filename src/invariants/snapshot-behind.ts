@@ -47,6 +47,9 @@ export const snapshotBehind: InvariantRule = {
  */
 function listSnapshotsBehind(reader: Reader, range: KeyRange): Promise<FoundRow[]> {
   const where = inRange([s.id], range);
+  // The last two lines of the WHERE exclude the three kinds of work. `w` is the place of the pushed row that wrote the
+  // bill, and `NOT_IN_SNAPSHOT` lists the places before the snapshot is updated. `t` is the station's snapshot task,
+  // found by its code, which `textInSql` builds in SQL.
   return reader.many<FoundRow>(
     typed`SELECT ${s.id.as('targetId')}, ${TOTAL_COUNT},
             ${pick(s, 'partnerOrgId', 'platformStationId', 'billYearMonth')},

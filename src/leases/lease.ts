@@ -118,6 +118,7 @@ export async function acquireLeases(
     ...keys,
     token,
     String(options.leaseMs),
+    // A lease with more time left than this counts as expired: the clock of Redis was set back.
     String(LEASE_MAX_MS),
     ...sorted.map((request) => request.floor),
   )) as string[];

@@ -104,6 +104,7 @@ export async function listScopes(
       partnerAccountId: onlyAccountAt(station.platformStationId, partnerAccounts),
       platformAccountId: onlyAccountAt(station.platformStationId, platformAccounts),
     });
+    // The station is left out if no account was chosen on either side.
     return scope === null ? [] : [scope];
   });
 }

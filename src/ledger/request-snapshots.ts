@@ -132,6 +132,7 @@ function codeOf({ partnerOrgId, platformStationId }: SnapshotRequest): string {
   return snapshotTaskCode(partnerOrgId, platformStationId);
 }
 
+/** Describes a new task for `acceptTasks`. It belongs to no push, because all pushes of the station share it. */
 function seedOf({ code, data }: PlannedRequest) {
   const { stage, taskType, attemptsMax } = routeOf('bill-snapshot');
   const { partnerOrgId } = data;

@@ -93,6 +93,7 @@ export async function judgeMappings(
     if (before !== null && !needsCheck(plan)) return { kind: 'UNCHANGED', before };
     if (hasChangedSince(before, requested)) return { kind: 'REFUSED', before, refusal: CHANGED_MEANWHILE };
     const judgement = judgeMapping(before, after, requested, facts.of(plan));
+    // Only in memory: the following requests are judged as if this change were already stored.
     if (judgement.refusal === null) facts.recordChange(before, judgement.mapping);
     return outcomeOf(before, judgement);
   });

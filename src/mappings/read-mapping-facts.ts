@@ -52,6 +52,7 @@ export async function readMappingFacts(
       const mappedStationNo = ownStationNos.get(platformStationId) ?? null;
       return {
         isPlatformStation: platformStationId === null || platformStations.has(platformStationId),
+        // Another station of this partner that is already mapped to the platform station.
         takenBy: platformStationId === null || mappedStationNo === partnerStationNo ? null : mappedStationNo,
         others: others.get(platformStationId) ?? [],
         bills: dependent.bills.get(partnerStationNo) ?? [],
@@ -76,9 +77,11 @@ async function readDependentData(sql: Sql, partnerOrgId: string, plans: readonly
   );
   const withPlatformBills = new Set<string>();
   for (const { before, after } of changes) {
+    // A mapping "moves" if it had a platform station, and the change replaces that station.
     if (isMoving(before, after) && (await hasPlatformBills(sql, partnerOrgId, before.platformStationId!)))
       withPlatformBills.add(after.partnerStationNo);
   }
+  // The mappings that lose a month: the old period has a month that the new one does not have.
   const shortened = changes.filter(({ before, after }) => reachesBeyond(before, after));
   return {
     bills: Map.groupBy(bills, (bill) => bill.partnerStationNo),

@@ -125,6 +125,7 @@ export async function readMessages(
  */
 export async function readMonth(sql: Sql): Promise<Pick<FigureParts, 'month'>> {
   const month = await findDefaultMonth(sql);
+  // Stations without a stored bill, by partner: `processing` if an accepted bill waits to be written, else `missing`.
   const { missing, processing } = await readExpected(sql, month);
   const parts = partsOf(
     await listBillGroups(sql, month),

@@ -84,6 +84,7 @@ export function createMonitoring(dependencies: MonitoringDependencies): Monitori
           read: async () => ({ redisMemory: await readRedisMemory(redis) }),
         },
         {
+          // The history length is the number of InnoDB's undo records that are not purged yet.
           // The name is logged if the reading fails, so it includes the remedy.
           name: 'the history length; grant PROCESS to the database user',
           everyMs: SERVERS_FACTOR * everyMs,

@@ -47,6 +47,7 @@ export async function lockEarlierVersion(tx: Transaction, data: SubmitTaskData):
 export async function activateLocks(tx: Transaction, task: ClaimedTask, submit: Submit): Promise<TaskResult> {
   const { version, batch } = submit;
   const earlier = await findPublishedBefore(tx, version);
+  // Throws BusyError if the phase must wait. The engine then rolls back, and runs the task again later.
   await postponeWhileReleasing(tx, version);
   beginPhase(task, submit);
   const locksMax = batch.batchSize ?? LOCKS_PER_STEP;

@@ -72,6 +72,7 @@ interface CheckedBill {
 async function reserve(tx: Transaction, submit: Submit, stations: readonly string[]): Promise<number> {
   const { order, session, version, partnerOrgId } = submit;
   const isRevision = order.currentPublishVersion !== null;
+  // Throws BusyError while another version of the order has an unfinished release. The task then runs again later.
   if (isRevision) await postponeWhileReleasing(tx, version);
   const bills = await listReservableBills(tx, session.id, stations);
   const checked = await checkBills(tx, submit, bills);

@@ -31,6 +31,7 @@ export async function cancelPaymentSession(
     const before = { status: session.status };
     if (version !== null && isUnpublished(version.versionBuildStatus))
       await giveUpVersion(tx, version, command);
+    // The transaction writes the changes of locked entities automatically.
     session.cancel();
     await recordOperation(tx, {
       actor: command.actor,

@@ -51,6 +51,7 @@ export async function findAnswers(
   return answers;
 }
 
+/** @throws RefusedError `EVENT_CONFLICT` if one of the ids is stored already */
 export async function storeAnswers(
   tx: Transaction,
   events: readonly IncomingEvent[],

@@ -71,6 +71,7 @@ export async function selectBills(
     if (request.change === 'REPLACE') await clearSelection(tx, sessionId);
     if (request.change === 'REMOVE') await deselect(tx, session, selecting, request.bills);
     else await select(tx, session, selecting, request.bills);
+    // Only records the time of the session's last activity (`heartbeatTime`).
     session.changeSelection();
     const { selected } = await countSelection(tx, sessionId);
     await recordOperation(tx, {

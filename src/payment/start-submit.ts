@@ -91,6 +91,7 @@ async function requireSubmittable(
       en: `Session ${session.id} is invalid: ${session.invalidatedReason}. Open a new session.`,
       zh: `选单会话 ${session.id} 已失效（${session.invalidatedReason}）。请新建选单会话。`,
     });
+  // Only a session that is SELECTING or SUBMIT_FAILED can be submitted.
   if (!takesSelection(session.status)) throw notOpen(session);
   if (order !== null && order.orderStatus !== 'OPEN') throw orderNotOpen(order);
   if (session.mode === 'REVISE' && order !== null) {

@@ -75,6 +75,7 @@ function requireRow<T>(found: T | null, what: string): T {
 /** Returns null if the phase has work to do. Otherwise the submit was given up, or a later attempt has replaced it. */
 export function endIfGivenUp(task: ClaimedTask, { version }: Submit): TaskResult | null {
   const { phase, submitAttempt, submitToken } = submitDataOf(task);
+  // The token is a random value that a submit stores in its version and in each of its tasks.
   const isSameAttempt = version.submitAttempt === submitAttempt && version.submitToken === submitToken;
   if (isSameAttempt && version.versionBuildStatus === STATUS_OF_PHASE[phase]) return null;
   return {

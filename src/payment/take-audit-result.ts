@@ -54,6 +54,7 @@ export async function takeAuditResult(
   const event = { eventId, kind: 'AUDIT_RESULT' as const, paymentOrderId, content };
   return store.transaction('record audit result', async (tx) => {
     const { version, order } = await lockVersionAndOrder(tx, paymentOrderId, paymentOrderVersionId);
+    // `findAnswers` throws if the event id was used before with other content.
     const earlierAnswer = (await findAnswers(tx, [event])).get(eventId);
     if (earlierAnswer !== undefined) return earlierAnswer;
 
@@ -115,6 +116,7 @@ async function lockUnqualified(
     beforeLock.map((bill) => ({ key: platformStationGuard(bill.platformStationId) })),
   );
   const bills = await lockBillsOfOrder(tx, order.id, ids);
+  // This checks bill locks, not row locks: it throws if the version no longer holds one of the bills.
   await requireLocked(tx, version, ids);
   return bills;
 }

@@ -88,6 +88,7 @@ export async function takePaymentResults(
       request.paymentOrderId,
       request.paymentOrderVersionId,
     );
+    // Throws `EVENT_CONFLICT` if an event id was used before with another content.
     const answers = await findAnswers(tx, events);
     const newResults = request.results.filter((result) => !answers.has(result.eventId));
     if (newResults.length > 0) {
@@ -152,6 +153,7 @@ async function recordNewResults(
   );
   if (paidOrFailedIds.length > 0) {
     requirePublishedVersion(context.version, context.order);
+    // A person may record results only after the order has passed its audit. A program need not wait for the audit.
     requireApproved(context.order, context.requester);
   }
   await requireLocked(tx, context.version, paidOrFailedIds);

@@ -26,6 +26,7 @@ export function findForgottenPushes(everyMs = RUN_EVERY_MS): SchedulerJob {
     name: 'find-forgotten-pushes',
     everyMs,
     runOnce: async ({ store }) => {
+      // Every run checks the newest page, too, so that a new push does not wait until all older pages are done.
       if (beforePushId !== null) await addMissingData(store, null);
       const { unopened, lastPushId } = await addMissingData(store, beforePushId);
       const withExceptions = unopened.filter((push) => push.hadExceptions);
@@ -39,8 +40,8 @@ export function findForgottenPushes(everyMs = RUN_EVERY_MS): SchedulerJob {
 }
 
 /**
- * Adds what is missing, as far as this can be seen without adding up a push's rows.
- * @returns the pushes that were not open
+ * Repairs one page of pushes: adds their missing months, and opens those that have no completion.
+ * @returns the pushes that were not open, although they have no completion or one with exceptions
  */
 async function addMissingData(sql: Sql, beforePushId: string | null): Promise<UnopenedPushes> {
   await addMissingPushMonths(sql, beforePushId, PUSHES_PER_RUN_MAX);

@@ -46,6 +46,7 @@ export function numberCompletions(options: CompletionOptions): SchedulerJob {
     everyMs: options.everyMs,
     runOnce: async ({ store }) => {
       const open = await listOpenPushes(store, after, PUSHES_PER_RUN_MAX);
+      // `waitsForRow` is the number of the remembered row, and `waits` says that this row is still in progress.
       const maybeComplete = open.filter((push) => !push.waits);
       for (const push of maybeComplete.slice(0, EXAMINED_MAX))
         await completeIfFinished(store, push.pushId, push.waitsForRow, options);

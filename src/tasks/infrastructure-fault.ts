@@ -20,6 +20,7 @@ export type InfrastructureFault =
 
 /** Infrastructure faults that one turn has met in a row. Work that commits sets them to zero. */
 export interface ConsecutiveFaults {
+  /** Increased by `run-batch.ts`, for each round that an outage has broken off. */
   outages: number;
   /** Counted only for rounds with a single task. A larger round that fails is halved first. */
   unknownErrors: number;
@@ -57,6 +58,7 @@ export const UNKNOWN_ERROR_GRACE_PERIOD_S = 3_600;
 /** @returns null if the work itself is at fault, or something else that is not the database */
 export function infrastructureFaultOf(thrown: unknown): InfrastructureFault | null {
   if (isDatabaseUnavailable(thrown)) return 'outage';
+  // `toFailure` gives 'platform' for an unknown error: one that is neither a programming error nor refused data.
   const { affects, cause } = toFailure(thrown);
   const isDatabaseError = cause instanceof Error && 'sqlState' in cause;
   return affects === 'platform' && isDatabaseError ? 'unknown-error' : null;

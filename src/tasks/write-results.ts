@@ -52,6 +52,7 @@ async function writeResult(
       await finishIfRunning(tx, tasks, successOf(result));
       return 'succeeded';
     case 'succeeded-unless-renewed':
+      // A task that was requested again while it ran becomes PENDING instead (SNP-2).
       await finishOrRenew(tx, tasks, successOf(result));
       return 'succeeded';
     case 'postponed':
@@ -61,6 +62,7 @@ async function writeResult(
       await postponeForOutageIfRunning(tx, tasks, result);
       return 'outage';
     case 'continues':
+      // The task has more steps, so it stays RUNNING.
       return 'continued';
     case 'cancelled':
       for (const task of tasks) {

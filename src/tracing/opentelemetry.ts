@@ -147,10 +147,10 @@ class SpanTracer implements Tracer {
       this.#tracer.startSpan(
         stage,
         { kind: SpanKind.CONSUMER, attributes, links },
-        /** Parses a W3C `traceparent`; null for any other text. */
         contextOf(parentOf(tasks[0]!)) ?? ROOT_CONTEXT,
       );
     const traceId = parentTraceOf(tasks[0]!.taskData);
+    // If only the trace id is known, the span has no parent, but still belongs to this trace.
     return traceId === null ? begin() : this.#ids.withTraceId(traceId, begin);
   }
 
@@ -208,6 +208,7 @@ function parentOf({ taskData, traceparent }: TracedTask): string {
   return traceparent?.includes(traceId) ? traceparent : traceId;
 }
 
+/** Parses a W3C `traceparent`; null for any other text. */
 function contextOf(traceparent: string): Context | null {
   const [, traceId, spanId, flags] = TRACEPARENT.exec(traceparent) ?? [];
   if (traceId === undefined || spanId === undefined || flags === undefined) return null;

@@ -1076,6 +1076,7 @@ describe('actors: account', () => {
         }
         await makeDue(world);
       }
+      // An account waits 2 s after its first failure, and 10 s after its second. Neither counts as a retry of the task.
       expect(runs).to.deep.equal([
         { retries: 0, dueInS: 2, status: TaskStatus.PENDING, result: 'RUNNING', error: 'FACTS_MISSING' },
         { retries: 0, dueInS: 10, status: TaskStatus.PENDING, result: 'RUNNING', error: 'FACTS_MISSING' },

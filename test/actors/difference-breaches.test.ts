@@ -295,6 +295,8 @@ describe('actors: difference, special cases', () => {
       );
     await changeMonthOfSecondStation(JANUARY, '');
     await turn();
+    // The invalid month is noticed when the differences are read back. The message is split into one for each station;
+    // the first succeeds, and the second fails.
     expect((await messages()).map((message) => message.outcome).sort()).to.deep.equal([
       'DIFFERENCE_READ_BACK',
       'FULL_SUCCESS',

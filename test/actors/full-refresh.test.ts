@@ -677,6 +677,7 @@ describe('actors: full refresh', () => {
         waits.push(Math.ceil((await dueInMs(store, requested.taskCode)) / 1_000));
         await makeDue(requested);
       }
+      // An account waits 2 s after its first failure, and 10 s after its second.
       expect(waits).to.deep.equal([2, 10]);
       await turn(partnerOrgId);
       const task = await taskOf(requested);

@@ -106,7 +106,10 @@ describe('actors: difference, platform bills', () => {
   }
   const turn = () => world.turn(STAGE, own.partnerOrgId);
 
-  /** `ours` is our rent, `diff` the partner's rent minus ours, and `ready` is 1 if both sides have a bill. */
+  /**
+   * `ours` is our rent, `diff` the partner's rent minus ours, and `ready` is 1 if both sides have a bill. `version`
+   * starts at 1, and grows when the figures or the verification change.
+   */
   const ledger = () =>
     store.many<Record<string, unknown>>(
       `SELECT ${Differences.id}, ${Differences.stationId} station, ${Differences.shareMonth} month,
@@ -433,6 +436,7 @@ describe('actors: difference, platform bills', () => {
         currentMonth: FEBRUARY,
         pushId: '0',
         acceptNo: '0',
+        // The last part numbers the account tasks of one message.
         changeId: `${requestIdOf(data)}:${own.partnerOrgId}:1`,
       });
       expect(refresh.differenceFactIds).to.have.members(rows.map((row) => row.id));
@@ -452,6 +456,7 @@ describe('actors: difference, platform bills', () => {
           batchDeduction: null,
           factIds: rows.filter((row) => row.station === platformStationId).map((row) => row.id),
           rowNos: [],
+          // The side whose account represents the station: ours if we have one, otherwise the partner's.
           canonicalSide: 'PLATFORM',
         })),
       );

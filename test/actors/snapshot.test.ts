@@ -283,6 +283,7 @@ describe('actors: snapshot', () => {
       expect(await placesByRow(store, second.pushId)).to.deep.equal(['CURRENT']);
     });
 
+    // The task has eight attempts, so the last one follows seven failures.
     for (const [what, retryCount] of [
       ['breaks', 0],
       ['breaks at its last try', 7],

@@ -1383,6 +1383,7 @@ describe('actors: station', () => {
       for (const index of [0, 2]) {
         const task = await readTask(store, pushed.taskCodes[index]!);
         expect(task).to.include({ status: TaskStatus.PENDING, retryCount: 0, crashCount: 0 });
+        // A task that finds its lease busy is due again after `BUSY_DUE_IN_MS`.
         expect(Date.parse(task.nextExecuteTime) - Date.parse(task.busySince!)).to.equal(500);
       }
       await Promise.all(held.map((leases) => leases.release()));

@@ -1,4 +1,6 @@
-// SQL text that the compiler would not check after a property of an entity is renamed.
+// Finds SQL text that the compiler would not check after a property of an entity is renamed. SQL must insert a column
+// as `${task.status}`, not write `status` as plain text. Each test first proves that its search finds a wrong example,
+// and then expects no match in the sources.
 
 import { globSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -11,8 +13,12 @@ const PROJECT = resolve(import.meta.dirname, '../..');
 const EXEMPT = /^src\/store\/(entities\/|migrations\/|(statement|history-length|row-locks)\.ts)/;
 const PROPERTIES = new Set(entities.flatMap(({ meta }) => Object.keys(meta.properties)));
 
+/** A keyword, a call such as `SUM(`, a comparison, or just `table.column`. */
 const LOOKS_LIKE_SQL = /\b(SELECT|FROM|WHERE|AND|OR|IN|IS|BY|DESC|ON|SET|CASE)\b|[A-Z]\(| [=<>]+ |^\w+\.\w+$/;
-/** A name behind an expression, a column of a JSON_TABLE, or the name of a WITH. */
+/**
+ * A name that the SQL itself defines: an alias as in `SUM(…) amount`, a column of a JSON_TABLE, or the name of a WITH.
+ * `#` stands for an inserted part (`sqlTextOf`).
+ */
 const OWN_NAME =
   /(?<=(?:[)#\da-z]|END|NULL)\s+)\w+\b(?![.(]|\s*[=<>])|\w+(?= (?:\w*INT|\w*CHAR|DECIMAL|JSON|AS \())/g;
 
@@ -55,11 +61,13 @@ function parse(text: string): ts.Node[] {
 /** A name that the file gives itself, as in `SUM(…) amount`, is allowed: it does not change with a property. */
 function plainProperties(nodes: ts.Node[]): string[] {
   const text = nodes.flatMap(sqlTextOf).join(';');
+  // The names in `column.as('name')` and `AS.text('name')`, without their quotes.
   const named = nodes
     .filter(ts.isCallExpression)
     .filter((call) => /\.as$|^AS\./.test(call.expression.getText()))
     .map((call) => call.arguments[0]!.getText().slice(1, -1));
   const own = new Set([...(text.match(OWN_NAME) ?? []), ...named]);
+  // A word before "." or "(" is a table or a function, so it is skipped.
   return [...new Set(text.match(/\w+\b(?![.(])/g))].filter((word) => PROPERTIES.has(word) && !own.has(word));
 }
 
@@ -74,6 +82,11 @@ function sqlTextOf(node: ts.Node): string[] {
   return isSql ? [text.replace(/'[^']*'/g, '#')] : [];
 }
 
+/**
+ * Finds calls that declare a row type, by a type argument or by being returned, although the compiler cannot check it:
+ * - `row(…)` of `statement.ts`, which is a plain cast;
+ * - `many`, `one` or `maybeOne` with a template string that has no tag. Only `typed` and `sql` keep the column types.
+ */
 function uncheckedRows(nodes: ts.Node[]): string[] {
   const untagged = nodes
     .filter(ts.isVariableDeclaration)

@@ -566,6 +566,7 @@ describe('bulk: verification', () => {
   it('BLK-2 an outage leaves no item out, and steps grow again after a success', async () => {
     const { id } = await preview();
     await start(id);
+    // The task's `result` stores how many items its next step takes.
     await changeTasks(world.store, { taskCode: `BULK:${id}` }, { result: { stepSize: 1 } });
     const claimed = await claim(world.stages, 'bulk-action', NO_PARTNER);
     const actor = bulkActionActor({ handlers: () => new Map() });

@@ -66,6 +66,7 @@ const byStationAndMonth = <T>(cell: fc.Arbitrary<T>) =>
     minLength: STATIONS,
     maxLength: STATIONS,
   });
+/** `enabled`: we pay the partner's bills. `ours`: our own bills, or null. `snapshots`: whether a snapshot exists. */
 const plan: fc.Arbitrary<PartnerPlan> = fc.record({
   enabled: fc.constantFrom(true, true, true, false),
   versioned: fc.boolean(),

@@ -45,7 +45,7 @@ import { changeTasks, countOpenWork, listTasks, makeTasksDue } from '../support/
 const CHAIN: readonly StageName[] = ['bill-station', 'income-diff', 'account-shard', 'bill-snapshot'];
 const PARTNER = '77';
 const MONTHS = ['2026-01', '2026-02', '2026-03'];
-/** The last one is mapped to no platform station. */
+/** The last station is mapped to no platform station. */
 const STATIONS = 5;
 const UNMAPPED = STATIONS - 1;
 const ROUNDS_MAX = 40;
@@ -371,6 +371,7 @@ describe('the chain: stages in one transaction have the same result as separate 
     await world.apply({ kind: 'push', rows: [{ station: 0, month: 1, rent: 120, deduction: 0 }] });
     await world.apply({ kind: 'push', rows: [{ station: 2, month: 0, rent: 120, deduction: 0 }] });
     const { store } = combined;
+    // A summary is locked by its upsert, so the trigger records the order of the locks.
     await store.change('CREATE TABLE locked_summary (n SERIAL, month CHAR(7))');
     await store.change(
       `CREATE TRIGGER note_summary BEFORE INSERT ON ${ProjectDifferences}

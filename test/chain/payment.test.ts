@@ -55,6 +55,7 @@ describe('a complete payment', () => {
     await untilAllPayable(partnerOrgId, 5);
 
     const session = await ask('POST', '/payment-sessions', { partnerOrgId, months: [MONTH] });
+    // A body without a filter selects all payable bills of the session.
     await ask('POST', `/payment-sessions/${session.id}/bills`, {});
     const submit = await ask('POST', `/payment-sessions/${session.id}/submit`, {});
     await untilStatus(session.id, 'PUBLISHED');

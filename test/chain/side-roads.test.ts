@@ -144,6 +144,7 @@ describe('exceptions in the chain', () => {
     expect(done.state).to.equal('COMPLETE');
     expect(await placesOf(system.store, reply.body.pushId)).to.deep.equal({ PAYMENT_DISABLED: 6 });
     expect(await tasksOf(reply.body.pushId, 'account-shard')).to.deep.equal([]);
+    // The differences, the partner's bills and our own bills. All three tables have these columns.
     for (const table of ['fi_monthly_income_difference', 'fi_customer_bill_partner', 'fi_customer_bill']) {
       const rows = await system.store.many<{ status: string; payable: string }>(
         `SELECT DISTINCT ${PartnerBills.paymentStatus} status, ${PartnerBills.currentPayable} payable
@@ -172,6 +173,7 @@ describe('exceptions in the chain', () => {
     const sizes = tasks.map(
       (task) => (task.taskData as { platformAccountScopes: object[] }).platformAccountScopes.length,
     );
+    // A task names at most 25 accounts.
     expect(sizes.sort((a, b) => b - a)).to.deep.equal([25, 1]);
     expect(tasks.map((task) => task.finalResult)).to.deep.equal(['FULL_SUCCESS', 'FULL_SUCCESS']);
   });

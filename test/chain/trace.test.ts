@@ -94,6 +94,7 @@ describe('the trace id of a push', () => {
     await untilDone(system.url, roofs.partner.key, reply.body.pushId);
     const shown = await ask(`/api/v1/pushes/${reply.body.pushId}`, roofs.partner.key);
     expect(shown.body.traceId).to.equal(traceId);
+    // Each station has its own station task and snapshot task. The stages between handle all three in one task.
     await expectTraced(roofs, reply.body.pushId, traceId, {
       'bill-station': 3,
       'income-diff': 1,
@@ -102,6 +103,7 @@ describe('the trace id of a push', () => {
     });
     const difference = (await tasksOf(roofs, reply.body.pushId)).find(({ stage }) => stage === 'income-diff');
     expect(difference!.taskData).to.include({ parentTraceId: traceId });
+    // `taskMainId` is the difference message's own id.
     expect((difference!.taskData as { taskMainId: string }).taskMainId).not.to.equal(traceId);
   });
 

@@ -148,6 +148,7 @@ for (const combineStages of [false, true])
         bills: bills[index]!,
       }));
       const pushed = await acceptPush(store, partner, entries);
+      // Runs the stages up to this one. With combined stages, the first one also does the work of the others.
       await stages.turnsUpTo(combineStages ? 'bill-station' : 'bill-snapshot', partner);
       return pushed;
     }
@@ -315,6 +316,7 @@ for (const combineStages of [false, true])
           row.scopeCount,
         ]),
       ).to.deep.equal([
+        // `scopeCount` counts differences: the first push has two bills of A and one of B.
         [stations[0]!.platformStationId, 'REFRESHED', 2],
         [stations[1]!.platformStationId, 'REFRESHED', 1],
       ]);
@@ -334,6 +336,7 @@ for (const combineStages of [false, true])
     it('SNP-3 SNP-4 only the existing snapshot of a refreshed month gets new values, versions and time', async () => {
       const [ofA, ofB] = await listTasks(store, { stage: 'bill-snapshot', partnerOrgId });
       const age = `IF(YEAR(${Snapshots.snapshotTime}) > 2020, 'new', 'old')`;
+      // `financialVersion` counts how often the difference was written: twice for February of A.
       const origin = pick(Snapshots, 'partnerRent', 'acceptNo', 'dataVersion', 'financialVersion', 'taskId');
       expect(await read(Snapshots, [origin, age])).to.deep.equal([
         `150.00 51 7 1 ${ofA!.id} old`,

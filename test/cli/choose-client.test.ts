@@ -1,3 +1,7 @@
+/**
+ * How a command chooses its server and key. A running demo keeps its address, keys and process id in a state file,
+ * which `withDemoState` simulates. The option `sign` names a file with a key and its signing secret.
+ */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,6 +15,7 @@ const DEMO = {
   url: 'http://demo',
   adminToken: 'demo-token',
   partners: ['A', 'B', 'C'].map((orgCode) => ({ orgCode, key: `key-${orgCode}` })),
+  // The partner who sends each example file.
   files: { 'b.json': 'B' },
 };
 /** Above the highest process id of Linux and macOS. */

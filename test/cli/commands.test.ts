@@ -1,3 +1,7 @@
+/**
+ * The real command against a running system with a new database, so the first push has id 1. It has two stations with
+ * two months each, and each of the four bills has a rent of 120.00.
+ */
 import { execFile } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -88,6 +92,7 @@ describe('the rooftally command', () => {
     expect(out).to.contain('IDEMPOTENCY, 4 of 4 rows');
   });
 
+  // `FORMS` has JSON (0, 1), NDJSON (2, 3) and CSV (4, 5), each first plain and then with gzip.
   for (const [name, form] of [
     ['push.csv', FORMS[4]!],
     ['push.ndjson.gz', FORMS[3]!],
@@ -111,6 +116,7 @@ describe('the rooftally command', () => {
 
   it('ING-5 push exits with 1 if every row was refused, and shows the reasons', async () => {
     const bad = join(folder, 'bad.json');
+    // Only station 0, with an invalid month in both of its bills.
     writeFileSync(bad, JSON.stringify({ stations: roofs.pushOf(() => ({ billYearMonth: '2026/10' }), [0]) }));
     const { code, out } = await rooftally(['push', bad, ...asPartner]);
     expect(code).to.equal(1);
@@ -141,6 +147,7 @@ describe('the rooftally command', () => {
 
   it('tasks lists, shows and controls tasks', async () => {
     const { out } = await rooftally(['tasks', 'list', '--status', 'SUCCESS', ...asAdmin]);
+    // `PSB:<push id>:<station number>` is the code of a `bill-station` task.
     const taskCode = /^PSB:\S+/m.exec(out)?.[0] ?? '';
     expect(taskCode).not.to.equal('');
     const shown = await rooftally(['tasks', 'show', taskCode, ...asAdmin]);

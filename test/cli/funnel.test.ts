@@ -1,9 +1,13 @@
+/**
+ * The funnel in the terminal. The titles of the steps take 17 characters. Each push takes 8 more, plus its bar. At
+ * least one push is always shown, so even a narrower terminal gets 25 characters.
+ */
 import { expect } from 'chai';
 import { bar, drawFunnel, progressLine } from '../../src/cli/funnel.ts';
 import type { PushReport } from '../../src/cli/push-report.ts';
 import { FUNNEL_STAGES } from '../../src/domain/place.ts';
 
-/** A push of which so many rows reached each stage, in order, and whose every missing row is on its way. */
+/** @param rows how many rows have reached each step. No row is dropped: all others are still in progress. */
 function reportOf(rows: readonly number[]): PushReport {
   return {
     pushId: '7',
@@ -60,6 +64,7 @@ describe('the funnel as text', () => {
       'in progress',
     ]);
     expect(lines[4]).to.match(/committed .*█.*704.*█.*479$/);
+    // The requested rows minus those at the last step: 719 − 50 and 481 − 0.
     expect(lines.at(-1)).to.match(/in progress +669 +481$/);
   });
 

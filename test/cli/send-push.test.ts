@@ -1,3 +1,7 @@
+/**
+ * The requests and the output of the commands that call the APIs. A stub server replies to every request with `answer`,
+ * and keeps the last request in `seen`.
+ */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, type IncomingMessage } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -110,6 +114,7 @@ describe('requests of the command line', () => {
       partnerOrgId: '7',
       status: 'FAILED',
       retryCount: 3,
+      // The list shows the first 70 characters.
       errorMessage: 'x'.repeat(71),
     };
     const args = 'list --type A --status FAILED --partner-org-id 7 --business-key K --cursor 9';
@@ -176,6 +181,7 @@ describe('requests of the command line', () => {
       acceptedAmount: '9.00',
       acceptedAt: '2026-01-31T16:00:00Z',
     };
+    // The same body answers both the readiness check and the list of pushes.
     const { lines } = await run(statusCommand(), '', { status: 'ready', items: [push] });
     expect(lines[1]).to.equal('push partner code accepted rows accepted CNY received (Shanghai)');
     expect(lines.at(-1)).to.equal('5 7 PARTIALLY_ACCEPTED 3 of 4 9.00 2026-02-01 00:00:00');
@@ -200,6 +206,7 @@ describe('requests of the command line', () => {
       [[], 600],
       [['--deadline', '30'], 30],
     ] as const) {
+      // The first display of the progress moves the clock past the deadline, which is 600 s by default.
       mock.method(LiveLines.prototype, 'show', () => mock.timers.tick(seconds * 1_000 + 1));
       mock.timers.enable({ apis: ['Date'] });
       const watched = watchCommand().parseAsync(['7', '--url', client.url, '--key', 'k', ...args], {
@@ -240,10 +247,12 @@ describe('requests of the command line', () => {
       ['ACCEPTED', '', 0],
     ] as const) {
       const { exitCode, lines } = await run(
+        // `run` always passes `--token`, which `push` itself does not have.
         pushCommand().option('--token <token>'),
         `${file} --key k${options}`,
         { code, receipts, ...figures },
       );
+      // One summary line, and one line for each of the 20 refused rows.
       expect([exitCode, lines.length], code).to.deep.equal([expected, 21]);
       keys.add(seen.request.headers['idempotency-key']);
     }

@@ -1,3 +1,7 @@
+/**
+ * `runCommand` runs a command in this process, with only the given environment variables, and returns its printed
+ * lines. `renumber` changes the number of the installation, with which its ids begin; each test starts with 0.
+ */
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { mock } from 'node:test';
@@ -95,6 +99,7 @@ describe('the commands renumber, migrate, doctor and serve', () => {
     expect(await runCommand(serveCommand(), '--role api boss').catch(String)).to.include(
       'choices are api, worker, scheduler, all',
     );
+    // Collects the command's signal handlers, so that the test can call one without a real signal.
     const listeners = new Map<string, (signal: string) => void>();
     mock.method(process, 'on', listeners.set.bind(listeners));
     const exit = mock.method(process, 'exit', () => {});
@@ -109,6 +114,7 @@ describe('the commands renumber, migrate, doctor and serve', () => {
       const answer = await eventually('the server', () =>
         fetch(`http://127.0.0.1:${port}/api/v1/pushes`).catch(() => undefined),
       );
+      // A worker does not have the routes of the API.
       expect([answer?.status, exit.mock.callCount()]).to.deep.equal([404, 0]);
     } finally {
       listeners.get('SIGTERM')!('SIGTERM');

@@ -37,6 +37,7 @@ describe('texts for the terminal', () => {
       'push 7: PARTIALLY_ACCEPTED, 1,000 of 1,022 rows, 120,000.00 of 122,640.00 CNY accepted',
     );
     expect(lines[1]).to.equal('  refused row 0, S1: Send a month. (INVALID_FIELD)');
+    // The summary, twenty refused rows, and a line for the rest.
     expect(lines).to.have.length(22);
     expect(lines.at(-1)).to.equal('  … and 2 more');
   });
@@ -55,6 +56,7 @@ describe('texts for the terminal', () => {
     } finally {
       process.env.LC_ALL = before;
     }
+    // A Chinese character is two columns wide in a terminal.
     expect(table(['状态', 'b'], [['x', 'y']])).to.deep.equal(['状态  b', 'x     y']);
   });
 

@@ -60,7 +60,10 @@ describe('the command rooftally users', () => {
     ).to.deep.equal([['command-line', 'USER_CREATE', 'Zhao']]);
   });
 
-  /** Runs the command in this process, and returns its output or the message of its error. */
+  /**
+   * Runs the command in this process, and returns its output or the message of its error. `args` is split at spaces,
+   * not at tabs. In the output, several spaces become one.
+   */
   function outputOf(
     args: string,
     environment: NodeJS.ProcessEnv = { DATABASE_URL: testStore.databaseUrl },

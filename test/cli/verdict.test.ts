@@ -1,3 +1,10 @@
+/**
+ * `verdict` compares a run of the demo with `examples/expected.json`, and returns a message for each difference. The
+ * file names, row numbers and counts in the messages below come from that file.
+ *
+ * Each push is observed before and after the "repair": the step of the demo that releases a bill lock and retries the
+ * station that had failed because of it.
+ */
 import { expect } from 'chai';
 import type { Expectation } from '../../examples/demo/expectation.ts';
 import { readExpectation } from '../../examples/demo/expectation.ts';

@@ -69,6 +69,7 @@ describe('console: bulk actions', () => {
   });
   after(() => world?.stop());
 
+  /** Pushes one bill for each station, by default with a rent of 120.00, and waits until the push is processed. */
   const pushBills = async (
     partner: MadePartner,
     mappings: readonly MadeMapping[],
@@ -94,6 +95,7 @@ describe('console: bulk actions', () => {
     return [...first.items, ...second.items];
   };
 
+  // `npm test` uses only Chinese, and the full run both languages.
   for (const words of languagesOf(LANGUAGES, 'zh-CN')) {
     describe(`in ${words.locale}`, () => {
       let visit: Visit;

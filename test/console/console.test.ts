@@ -96,6 +96,7 @@ describe('console', () => {
   });
   after(() => world?.stop());
 
+  // `npm test` uses only English here. The full run uses both languages.
   for (const words of languagesOf(LANGUAGES, 'en-GB')) {
     describe(`in ${words.locale}, ${words.byHostName ? 'by a host name over plain HTTP' : 'on this machine'}`, () => {
       let visit: Visit;
@@ -242,6 +243,7 @@ describe('console', () => {
     it('CON-11 a pasted column of station numbers filters the lists, and unknown numbers are named', async function () {
       this.timeout(PAGES_TIMEOUT_MS);
       const { page, context, open, moveTo } = await world.visit({ locale: 'zh-CN' });
+      // The station has twelve bills, so the lists say "12 in total". 按站号筛选 is "Filter by station numbers".
       const [station, rows] = ['HG411425-0022', /^共 12 条$/];
       for (const path of ['/bills', `/pushes/${world.pushIds.get('HEGUANG main')}`]) {
         await open(path);
@@ -265,6 +267,7 @@ describe('console', () => {
         text: 'HG411425-0022',
       });
       const { page, context, moveTo } = await world.visit({ locale: 'en-GB' });
+      // The path of a page, and the name of its list in the API if that differs.
       const lists = [
         ['bills', 'partner-bills'],
         ['missing', 'missing-stations'],
@@ -361,6 +364,7 @@ describe('console', () => {
       for (const linkText of linkTexts) {
         await page.getByRole('link', { name: linkText }).click();
         const count = Number(/^[\d,]+/.exec(linkText)![0].replace(',', ''));
+        // A list says "50 shown" if it has more pages, and otherwise "… in total".
         const shown = count > PAGE_SIZE ? `已显示 ${PAGE_SIZE} 条` : `共 ${count} 条`;
         await page.getByText(shown, { exact: true }).waitFor();
         await page.goBack();
@@ -386,6 +390,7 @@ describe('console', () => {
       );
       await askControlOrThrow(url, 'POST', '/verifications', { verifications });
       const { page, context, open } = await world.visit({ locale: 'zh-CN' });
+      // The legend's entry 抵扣与冻结 is "deducted and frozen", and 可以付款 below is "payable".
       await until('verified bills to be payable', 30_000, async () => {
         await open('/today');
         return (await page.locator('ul.legend').getByText('抵扣与冻结').count()) > 0 ? true : null;
@@ -398,6 +403,7 @@ describe('console', () => {
       expect(cents(payable!)).to.equal(cents(parts.find((part) => part.startsWith('可以付款'))!));
       const links = await page.locator('.total a').all();
       const bills = '/console/bills?billYearMonth=2026-10';
+      // The expected total has two links, to received and to missing bills. Each of the four other totals has one.
       const ofExpected = [bills, '/console/missing?month=2026-10'];
       expect(await Promise.all(links.map((link) => link.getAttribute('href')))).to.deep.equal([
         ...ofExpected,
@@ -412,6 +418,7 @@ describe('console', () => {
       const { page, context, open, browserErrors } = await world.visit({ locale: 'zh-CN' });
       const month = (name: string) => page.getByRole('article', { name });
       await open('/stations/33#2025-11');
+      // 当前采用 marks the push that is in use. The two buttons are "Later months" and "Earlier months".
       await month('2025年11月').getByText('当前采用').waitFor();
       await page.getByRole('button', { name: '更晚的账期' }).click();
       await month('2026年10月').waitFor();

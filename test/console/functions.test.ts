@@ -95,6 +95,7 @@ describe('console: addresses', () => {
 
   it('an audited operation leads to the page of its subject, if there is one', async () => {
     const { subjectPath } = await load('links');
+    // For a bill, `id` is that of its station; for a session or release, that of the order. 'A&1' is a task code.
     for (const [kind, id, path] of [
       ['TASK', null, '/tasks?code=A%261'],
       ['STATION', '2', '/stations/2'],

@@ -169,6 +169,7 @@ describe('console: operations', function () {
         expect(await retry.count()).to.equal(1);
         const queueButtons = page.locator('[class^=queueActions]').getByRole('button');
         expect(await queueButtons.count()).to.equal(1);
+        // The menu of a stage, which `src/control/board/styles.ts` hides. Bull Board's build generates this class name.
         const menu = page.locator("button[class*='trigger-GNtOnV']");
         expect([await menu.count(), await menu.isVisible()]).to.deep.equal([1, false]);
         await retry.hover();
@@ -235,6 +236,7 @@ describe('console: operations', function () {
     };
     const summary = page.getByRole('alert').filter({ hasText: 'Needs attention' });
     await summary.waitFor();
+    // The columns after the name: state, running, held slots, due, waiting time, later, failed, and the button.
     expect((await cellsOf('Stages')).map((cells) => cells.slice(1))).to.deep.equal([
       ['Working', '1', '2 of 3', '4', '5 min', '6', '7', 'Pause'],
       ['Idle', '–', '0 of 4', '–', '4 min', '–', '2', 'Pause'],
@@ -244,6 +246,7 @@ describe('console: operations', function () {
       ['GreenPaused', '1', '10,000+', '30 s', 'Resume'],
       ['No partner', '2', '0', '–', ''],
     ]);
+    // 8 tasks are in an outage, and 7 + 2 have failed. A wait is reported from 300 s on, unless the stage is paused.
     for (const [name, path] of [
       [/^8 tasks wait/, '/tasks'],
       [/^A task has waited/, '/tasks?stage=bill-station'],

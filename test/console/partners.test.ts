@@ -12,6 +12,7 @@ import { askControlOrThrow, billOf, push, untilDone } from '../support/rooftally
 const START_TIMEOUT_MS = 10 * 60_000;
 const TEST_TIMEOUT_MS = 240_000;
 const PUSH_DEADLINE_MS = 90_000;
+/** `billOf` gives each month a rent of 120.00, so both together have the ¥240.00 of the texts below. */
 const MONTHS = ['2026-08', '2026-09'];
 
 /** The labels and texts of the pages in each language. */
@@ -311,6 +312,7 @@ describe('console: partners', () => {
     expect([stations, keys]).to.deep.equal(['2', '1']);
     expect(lastPush).to.match(/\d:\d\d/);
     const { items } = await askControlOrThrow(url, 'GET', `/station-mappings?partnerOrgId=${partnerOrgId}`);
+    // The newest mapping comes first. It is LATE, which was created only after the push.
     await moveTo(`/stations/${items[0].id}`);
     await page.getByText('2 bills (¥240.00) were refused because the station was not registered.').waitFor();
     await context.close();

@@ -12,6 +12,7 @@ import { askControlOrThrow, until } from '../support/rooftally.ts';
 const START_TIMEOUT_MS = 10 * 60_000;
 const TEST_TIMEOUT_MS = 5 * 60_000;
 const STEP_TIMEOUT_MS = 60_000;
+/** A partner of the example data. Its name begins with 晴耕, which the tests type into the partner field. */
 const PARTNER = '860101';
 const MONTH = '2026-10';
 const BILLS_TO_PAY = 6;
@@ -210,6 +211,7 @@ describe('console: payments', () => {
       this.timeout(TEST_TIMEOUT_MS);
       const { page, context, browserErrors } = await world.visit(words);
       const chosen = billsOfLanguage(0, BILLS_TO_PAY);
+      // Changes the server's answer, so that the page warns of one bill that is still being processed.
       await page.route(/candidate-totals/, async (route) => {
         const totals = await (await route.fetch()).json();
         await route.fulfill({ json: { ...totals, unfinishedBills: 1 } });
@@ -222,6 +224,7 @@ describe('console: payments', () => {
         name: `${words.select} ${chosen[0]!.householdName} ${MONTH}`,
         checked: true,
       });
+      // Deselects the first of the six bills. Of the other five, one is paid in the dialog below and four by a file.
       await first.click();
       await page.getByRole('status').getByText(words.sum).waitFor();
       await settle(page);
@@ -259,6 +262,7 @@ describe('console: payments', () => {
       await page.locator('input[type=file]').setInputFiles({
         name: 'bank.csv',
         mimeType: 'text/csv',
+        // The headings are: partner's station number, bill month, amount. A row without a result counts as paid.
         buffer: Buffer.from(`合作方电站编码,账期,金额\n${file}\n`),
       });
       await confirm(page, words.record);
@@ -318,6 +322,7 @@ describe('console: payments', () => {
   }
 
   it('PAY-8 PAY-11 a clerk approves a month that was paid to another partner, and hands over a payment order', async () => {
+    // A new partner with a payment order, and with a bill that needs the approval of a second payment.
     const { partnerOrgId, orderId } = await makeOpenWork(world.system);
     const { page, context, open, browserErrors } = await world.visit({ locale: 'en-GB' });
     const dialog = page.getByRole('dialog');

@@ -31,6 +31,8 @@ describe('console: people', () => {
   });
   after(() => world.stop());
 
+  // `languagesOf` keeps only the locale in its last argument, except in the full run. By default, `world.visit` signs
+  // in as 林会计, who has all roles and is the only admin. With `roles: []`, it signs in as a viewer.
   for (const words of languagesOf(
     [
       {

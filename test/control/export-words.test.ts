@@ -35,6 +35,7 @@ describe('control: words in exports', () => {
           ...(CODES_IN_TEXTS[column] ?? CODES_IN_TEXTS[`${list.name}.${column}`] ?? []),
         ];
         const words = wordsOf(column, list.words);
+        // The English text must begin like a word, not like a code in capitals.
         for (const code of codes) {
           expect(words?.[code]?.en, `${column} ${code}`).to.match(/^[A-Z][a-z]|^[a-z]/);
           expect(words?.[code]?.zh, `${column} ${code}`).to.match(/\p{Script=Han}/u);
@@ -46,6 +47,7 @@ describe('control: words in exports', () => {
 
 /** Returns the closed set of codes at this path of an answer, or an empty list if the schema allows any text. */
 function codesOf(schema: z.ZodType, path: readonly string[]): readonly string[] {
+  // `def` is Zod's description of a schema. Wrappers such as `nullable` have an `innerType`.
   const { def } = schema as unknown as { def: Record<string, unknown> & { type: string } };
   if ('innerType' in def) return codesOf(def.innerType as z.ZodType, path);
   const [step, ...rest] = path;

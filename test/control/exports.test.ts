@@ -208,6 +208,7 @@ describe('control: exports', () => {
       after_state: '{"auditStatus":"APPROVED","unqualifiedBills":1,"months":["2026-10"]}',
     });
     const text = await (await download('/operations?format=csv&lang=zh')).text();
+    // Before: "audit: pending". After: "audit: approved; unqualified bills: 1". The unchanged months are left out.
     expect(text).to.contain(',审核: 审核中,审核: 审核通过; 不合格账单: 1,');
   });
 

@@ -163,6 +163,7 @@ describe('control: households', () => {
     );
     expect([month, items.length]).to.deep.equal([OCTOBER, 1]);
     expect(items[0]).to.include({ partnerStationNo: silentNo, lastMonth: null, partnerName: '晴耕阳光' });
+    // No bill was sent for July, so all four stations are missing: two pages of two.
     const all = await get('/missing-stations?month=2026-07&limit=2');
     const rest = await get(`/missing-stations?month=2026-07&limit=2&cursor=${all.nextCursor}`);
     expect([...all.items, ...rest.items].map((one) => one.partnerStationNo)).to.deep.equal(
@@ -405,6 +406,7 @@ describe('control: the months that are shown of a household', () => {
   });
 
   it('CON-1 a month that is asked for is among the twelve', async () => {
+    // The default is 2025-04 to 2026-03. A month outside this range becomes the last month shown.
     expect(await lastMonthOf('?including=2025-04')).to.equal('2026-03');
     expect(await lastMonthOf('?including=2025-03')).to.equal('2025-03');
     expect(await lastMonthOf('?including=2026-04')).to.equal('2026-04');

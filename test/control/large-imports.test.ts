@@ -182,7 +182,8 @@ describe('imports of many station mappings', function () {
     const csv = Buffer.from([headings, ...rows].map((cells) => cells.join(',')).join('\r\n'));
     const waitsWithoutImport = FULL_RUN ? await pushOthers() : null;
 
-    // Kill the server while it checks the file. No import may remain.
+    // Kill the server while it checks the file. No import may remain. `stopWrites` makes the insert of the last row
+    // wait, so that the check cannot end before. This row has the number ROWS + 1, because the headings are row 1.
     const lastRow = await stopWrites(
       system.database,
       `INSERT ON ${MappingImportRows}`,

@@ -26,7 +26,7 @@ const PAGE_MS_MAX = 1_000;
 /** A page that is followed by another must be full. */
 const PAGE_ROWS = 50;
 
-/** The number of stations in the pasted column. */
+/** The number of stations in the station selection that is used as a filter. */
 const SELECTED = sizeOf({ short: 50, full: 1_000 });
 
 const SOME_TIME = '2026-12-01T00:00:00Z';
@@ -63,6 +63,7 @@ const VALUES: Readonly<Record<string, readonly string[]>> = {
   to: ['2026-10'],
   type: ['PARTNER_STATION_BILL'],
 };
+/** The value for the parameter in each path. Other paths get the id 1. */
 const IN_PATHS: Readonly<Record<string, string>> = {
   '/tasks/{code}': 'PSB:1:S0',
   '/station-selections/{id}': '1',
@@ -130,6 +131,7 @@ describe('control: lists of a large company', function () {
   };
 });
 
+/** The GET routes of the OpenAPI document, with a value filled in for the parameter in their path. */
 function described(): [path: string, parameters: readonly Parameter[]][] {
   const { paths } = adminOpenApiDocument() as {
     paths: Record<string, { get?: { parameters?: readonly Parameter[] } }>;

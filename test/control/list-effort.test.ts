@@ -98,6 +98,7 @@ describe('control: number of rows that lists read', () => {
         WHERE ${Differences.id} = ?`,
       [rare.id],
     );
+    // `diffAtLeast` compares with `rentDifference`, which is `diffRent` without its sign.
     for (const query of ['status=MISMATCHED', 'diffAtLeast=100', 'diffAtLeast=150.00']) {
       const { body } = await readsOf(`/differences?${query}`);
       expect(

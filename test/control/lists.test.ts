@@ -624,6 +624,7 @@ describe('control: lists', () => {
         testStore.store,
         { partner: {}, session },
         async (db) => {
+          // `unfinishedBills` is bills minus snapshots. There are only snapshots here, so it would be negative.
           const { notSelectable, unfinishedBills } = await callRoute(showCandidateTotals(db), { params });
           return [notSelectable[0].reason, unfinishedBills];
         },

@@ -80,6 +80,7 @@ describe('control: imports of station mappings', () => {
       { stage: 'mapping-import', partnerOrgId: '0', slotNo: 1 },
       { contended: false },
     );
+  /** The partner's mappings, newest first. */
   const mappings = async () =>
     (await plane.ask('GET', `/station-mappings?partnerOrgId=${partnerOrgId}&limit=200`)).body.items;
   const carryOut = async (id: string) => {
@@ -176,6 +177,7 @@ describe('control: imports of station mappings', () => {
     expect((await mappings())[0]).to.include({
       activeFromMonth: '2026-01',
       activeToMonth: '2026-03',
+      // The reason is cut to 255 characters.
       overlapReason: 'r'.repeat(255),
     });
   });

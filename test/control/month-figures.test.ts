@@ -183,6 +183,7 @@ describe('control: a month with bills in every state', () => {
   it('CON-1 CON-4 the outcome follows from the station’s own bills, locks, pushes and latest payment results', async () => {
     const { items } = await get('/station-mappings');
     for (const [station, code, parameters] of [
+      // 7/paid got 60 on July 1 and 40 on July 2. The failures of 7/failed were "closed", then "frozen".
       ['7/paid', 'PAID', { amount: '100.00', at: '2026-07-02T00:00:00.000Z' }],
       ['8/paid', 'NOT_PAID_BY_US', {}],
       ['7/partly', 'PARTIALLY_PAID', { remaining: '30.00' }],
@@ -213,6 +214,7 @@ describe('control: a month with bills in every state', () => {
       [`/partner-bills?billYearMonth=${MAY}&monthFrom=${JUNE}`, []],
       [`/partner-bills?billYearMonth=${MAY}&monthTo=${APRIL}`, []],
       ['/partner-bills?verification=UNQUALIFIED', ['7/unqualified']],
+      // 7/changed differs by -4, and the April bill of 7/silent by 9.
       ['/differences?diffAtLeast=4', ['7/changed', '7/silent']],
     ] as const)
       expect(stationsOf((await get(path)).items), path).to.deep.equal(stations);
@@ -241,6 +243,7 @@ describe('control: a month with bills in every state', () => {
   it('CON-7 ACC-8 a bill shows the order that holds it, but none that has released it', async () => {
     for (const list of ['partner-bills', 'differences']) {
       const held = (await get(`/${list}`)).items.filter((item: Item) => item.heldBy !== null);
+      // The May bill of 7/paid and the April bill of 7/silent have ACTIVE locks, too. That of 7/payable is released.
       expect(stationsOf(held), list).to.deep.equal(['7/active', '7/reserved', '7/paid', '7/silent']);
     }
   });
@@ -248,6 +251,7 @@ describe('control: a month with bills in every state', () => {
   it('CON-5 a station is found by the name that its partner has sent, and by the beginning of its number', async () => {
     expect(stationsOf((await search('Family-8/paid')).stations)).to.deep.equal(['8/paid']);
     expect(stationsOf((await search('SIL')).stations)).to.have.members(['7/silent', '8/silent']);
+    // "_" must not act as the wildcard of LIKE.
     expect((await search('s_lent')).stations).to.deep.equal([]);
   });
 
@@ -361,6 +365,7 @@ describe('control: a month with bills in every state', () => {
         );
       const ofOther = await recordsOf('8');
       expect(ofOther).to.deep.include({ platformBills: [], differences: [], payments: [], lastMonth: MAY });
+      // The lock of partner 7 on the April bill.
       expect(ofOther.locks).to.have.length(1);
       expect((await recordsOf('7')).lastMonth).to.equal(JUNE);
       await changeRow(tx, PlatformAccounts, { small_station_id: platformStationId }, { del_flag: 1 });
@@ -394,6 +399,7 @@ describe('control: a month with bills in every state', () => {
   it('CON-1 payments and failed payments belong only to the month of their bill', async () => {
     const [{ stationId }] = (await search('Family-7/paid')).stations;
     const [june, may] = (await get(`/stations/${stationId}/months?to=${JUNE}`)).months;
+    // The payment for June has failed once, and May was paid in two parts.
     expect([june, may].map((month) => [month.payments.length, month.failedPayments.length])).to.deep.equal([
       [0, 1],
       [2, 0],
@@ -714,6 +720,7 @@ describe('control: a month with bills in every state', () => {
           notFound: [
             { bill: later },
             { sent: OTHER.month },
+            // A refused row counts only if its push is newer than the stored bill. Here both have `acceptNo` 5.
             ...[Place.INVALID, Place.LOCKED, Place.DIFF_PENDING, Place.CURRENT].map((number) => ({
               place: { place: number },
             })),

@@ -308,6 +308,7 @@ describe('control: partners', () => {
     for (const search of ['sunny', '81', '耕', '100%']) {
       expect(await found(`search=${encodeURIComponent(search)}`), search).to.deep.equal(['81']);
     }
+    // An id must match as a whole, and `%` is an ordinary character.
     expect(await found('search=8')).to.deep.equal([]);
     expect(await found('search=%25')).to.deep.equal(['81']);
     expect(await found('paused=false')).to.deep.equal(['82']);

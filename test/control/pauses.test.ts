@@ -148,6 +148,7 @@ describe('control: pauses', () => {
 
   it('ENG-14 a pause without a reason has its own time and user, and leaves nothing behind', () => {
     const resumed = { paused: 0, pausedSince: null, pausedBy: null, pauseReason: null };
+    // `lockedTime` is the database's time when the row was locked. `changePause` uses it as the current time.
     const row = { ...resumed, updateTime: new Date(1), lockedTime: new Date(2) };
     changePause(row, { paused: true, actor: 'wang', reason: null });
     expect(row).to.include({ pausedSince: row.lockedTime, pausedBy: 'wang' });

@@ -139,6 +139,7 @@ describe('control: platform bills, two changes at the same time', () => {
     const answer = await inOrder(changed, () =>
       world.plane.ask('POST', '/verifications', { partnerBillId, acceptNo, partnerQueryStatus, reason }),
     );
+    // Refused, because our changed bill has not been compared yet.
     expect(answer.body.code).to.equal('DIFFERENCE_BEHIND');
     await own.settle();
     await change('120.00');

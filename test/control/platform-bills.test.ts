@@ -235,6 +235,7 @@ describe('control: platform bills', () => {
       await own.send({ bills: [own.bill(0, JANUARY, { rent: '1.00' })] });
       await own.send({ deletions: [own.deletion(0, JANUARY)] });
       const target = `${own.partnerOrgId}:${own.stations[0]!.platformStationId}:${JANUARY}`;
+      // Amounts that are passed to `own.bill` replace all default amounts, so the others are missing.
       const rentOnly = {
         ...MATCHING_AMOUNTS,
         rent: '1.00',

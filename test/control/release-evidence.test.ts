@@ -237,6 +237,7 @@ describe('control: conditions for releasing bills', () => {
     await expectAccepted('PAYMENT_SUCCESS', [bills[0]]);
     await storeResult(bills[0], 'REVERSED', '-100.00');
     expect((await ask('PAYMENT_SUCCESS', [bills[0]])).status).to.equal(200);
+    // Both requests are audited: the one that created the release (202), and the one that found it (200).
     expect(await listAudit(testStore.store)).to.have.length(2);
   });
 

@@ -145,6 +145,7 @@ describe('control: the parts of a request', () => {
 
   it('USR-1 a cookie is valid only unchanged, with its own key, and before it expires', () => {
     const { sessionKey, userSessionKey } = new AdminToken('one');
+    // The cookie expires at 1000 ms. The last argument of `readSessionCookie` is the current time.
     const sealed = sealSession(sessionKey, '林', 1000);
     expect(
       sessionCookie(
@@ -159,6 +160,7 @@ describe('control: the parts of a request', () => {
       `9${sealed}`,
       `${sealed}.x`,
       sealed.slice(0, -4),
+      // Correctly signed, but longer than the 512 characters that a cookie may have.
       sealSession(sessionKey, letters(400), 1000),
     ])
       expect(readSessionCookie(sessionKey, wrong, 0), wrong).to.equal(null);

@@ -95,6 +95,7 @@ describe('control: roles', () => {
         code: 'ROLE_MISSING',
         role: 'operator',
       });
+    // Partner 99 does not exist, so this answer shows that the request has passed the check of the role.
     expect((await change({ tolerance: '1' })).code).to.equal('NO_SUCH_PARTNER');
   });
 
@@ -111,6 +112,7 @@ describe('control: roles', () => {
   });
 
   it('USR-4 only the check of the most exact route runs, and a route without a role cannot be used', async () => {
+    /** Sends a POST through the middleware. Resolves with the error that it passes to `next`, if any. */
     const pass = (middleware: RequestHandler, url: string) =>
       new Promise((resolve) =>
         middleware({ method: 'POST', url, path: url, originalUrl: url } as never, {} as never, resolve),

@@ -92,6 +92,7 @@ describe('control: running tasks manually', () => {
 
   it('ENG-4 tasks that have not ended in time are reported as still waiting, not as failed', async () => {
     const { store } = testStore;
+    // This engine has no `WorkingWake`, so nothing runs the task.
     const { engine } = makeEngine(store);
     const hasty = await startControlPlane({ engine, runWaitMaxMs: 0 });
     await makeTask(store, 'slow');

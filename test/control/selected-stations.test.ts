@@ -150,6 +150,7 @@ describe('control: lists by pasted station numbers', () => {
   });
 
   it('CON-11 a number that two partners use finds the rows of both, until a partner is selected', async () => {
+    // ROOF-1 in full-width lower-case letters and with another dash. Such spellings are found too.
     const { stationSelection } = (await plane.ask('POST', '/station-selections', { text: 'ｒｏｏｆ–1' }))
       .body;
     for (const list of [

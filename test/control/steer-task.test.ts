@@ -108,6 +108,7 @@ describe('control: stopping, resuming and cancelling tasks', () => {
     expect(status).to.equal(200);
     expect(body).to.include({ outcome: 'CANCELLED' });
     expect(body.task).to.include({ status: 'CANCELLED', errorMessage: 'pushed by mistake' });
+    // The stage's handler was informed. It records "<task code> <change> <reason code>".
     expect(worker.toy.statusChanges).to.deep.equal(['wrong CANCELLED CANCELLED']);
     expect(await audited()).to.deep.equal([
       {

@@ -131,6 +131,7 @@ describe('control: table files', () => {
           orderBillId: '860101',
           amount: '0.30',
           billYearMonth: '2026-10',
+          // A date cell has no zone, although its XML ends in Z. So it means 14:30 in Shanghai.
           updateTime: '2026-10-31T06:30:00.000Z',
         },
         faults: [],
@@ -325,6 +326,7 @@ describe('control: table files', () => {
   });
 
   it('CON-21 each kind of bad file has its HTTP status, and a wrong quote is reported with its line', async () => {
+    // ZZ is the last allowed column. Row 100,000 is too far for a cell, and row 10,000,000 even for an empty row.
     const withCell = (column: string, row: number) =>
       sheet(`<row r="${row}"><c r="${column}${row}"><v>1</v></c></row>`);
     expect(await readFileCells(await withCell('ZZ', 2))).to.have.property('rows');

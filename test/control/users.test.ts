@@ -111,6 +111,7 @@ describe('control: users', () => {
     await changeRow(testStore.store, Users, { id }, { disabled_time: EARLIER });
     for (const name of ['Li', 'Nobody', 'Disabled']) {
       const started: string[] = [];
+      // Node creates one asynchronous resource of the type SCRYPTREQUEST for each password hash.
       const hook = createHook({ init: (_id, type) => void started.push(type) }).enable();
       await signIn({ name, password: 'wrong' }).finally(() => hook.disable());
       expect(
@@ -185,6 +186,7 @@ describe('control: users', () => {
   it('USR-2 PAY-12 USR-9 a person who signed in with the admin token is not a program; a disabled user ends the session, too', async () => {
     const headers = { ...cookieOf(await signIn({ token: ADMIN_TOKEN })), 'sec-fetch-site': 'same-origin' };
     const paused = await plane.askBare('/admin/api/v1/partners/99/pause', { method: 'POST', headers });
+    // Only people must give a reason for a pause.
     expect(paused.body.code).to.equal('REASON_REQUIRED');
     await addUser(testStore.store, 'Li', ['clerk']);
     await testStore.store.change(`UPDATE ${Users} SET ${Users.disabledTime} = NOW(3)`);
@@ -542,6 +544,7 @@ describe('control: users', () => {
       expect(listed.text).not.to.contain('scrypt');
     });
 
+    // `plane.ask` throws if a successful answer does not match its schema in the OpenAPI document.
     it('CON-4 the answers to changes of a user match their description', async () => {
       const { status, body } = await plane.ask('POST', '/users', {
         name: 'Described',

@@ -65,10 +65,12 @@ describe('control: views of a task', () => {
       opts: { attempts: 8 },
       returnvalue: 'SPLIT',
     });
+    // A failed task is shown as finished at its `updateTime`.
     expect(job({ state: 'failed', errorCode: 'CODE' })).to.include({
       finishedOn: 4000,
       failedReason: 'CODE: text',
     });
+    // The delay is the time from `createTime` (second 1) to `nextExecuteTime` (second 6).
     expect(job({ state: 'later', partnerName: null })).to.include({ delay: 5000, name: 'TEST · 7 · push 9' });
     expect(job({ state: 'due', startedTime: null, finishedTime: null })).not.to.have.any.keys(
       'delay',
@@ -142,11 +144,13 @@ describe('control: the cells and the output of an export', () => {
     expect(readCell({ attention: { rows: 0 } }, 'attention.rows', 'en')).to.equal(0);
     expect(readCell({ attention: null }, 'attention.rows', 'en')).to.equal(null);
     expect(readCell({ paused: false }, 'paused', 'zh')).to.equal('否');
+    // The list's own translations of codes, by column. A translation is capitalised; other values stay as they are.
     const words = { state: { IN_PROGRESS: { en: 'own word', zh: '自定义' } } };
     expect(readCell({ state: ['IN_PROGRESS', 'other'] }, 'state', 'en', words)).to.equal('Own word, other');
   });
 
   it('CON-3 writing waits for a slow client, and fails when the client has gone', async () => {
+    // With a buffer of one byte, each write waits until the client reads.
     const output = new PassThrough({ highWaterMark: 1 });
     const first = write(output, 'first');
     output.read();

@@ -130,6 +130,8 @@ describe('control: current work', () => {
     expect(partners[0].waitingS).to.be.within(2_100, 2_160);
   });
 
+  // For each case `[changes, expected]`, `expectCases` inserts the given rows with these changes, and compares the
+  // function's result. Here the rows are a default slot and a due task, and the only case changes nothing.
   it('CON-62 counting a partner’s due tasks stops at 10,000, and the answer says so', () =>
     expectCases(
       testStore.store,
@@ -197,6 +199,7 @@ describe('control: current work', () => {
     for (const state of ['running', 'due', 'later', 'failed', 'succeeded'] as const) {
       const page = (skip: number, limit: number) =>
         listTaskIdsInState(store, 'bill-station', state, { skip, limit });
+      // Tasks that have ended are listed newest first.
       const expected = state === 'failed' || state === 'succeeded' ? ids[state]!.toReversed() : ids[state]!;
       expect(await page(0, 9), state).to.deep.equal(expected);
       expect(await page(1, 1), state).to.deep.equal([expected[1]]);

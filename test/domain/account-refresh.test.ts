@@ -1,3 +1,10 @@
+/**
+ * After a comparison (the "message"), `buildRefreshes` splits the accounts to refresh into tasks ("shards") of up to
+ * 25. An `AccountScope` is the work for one station, and its `factIds` are the ids of its differences.
+ *
+ * The progress of a task names each account by its platform station; `cursor` is the last finished one. Its counters
+ * named `…ScopeCount` count differences, not accounts.
+ */
 import { expect } from 'chai';
 import fc from 'fast-check';
 import {
@@ -176,6 +183,7 @@ describe('the identity of a refresh task', () => {
 
 describe('the progress of a refresh task', () => {
   const LIMIT = 3;
+  // Each account has two differences, so each failed attempt adds 2 to `failedScopeCount`.
   const refresh = buildRefreshes(
     source,
     ['9', '10', '100'].map((station) => scope(station, { factIds: [`${station}1`, `${station}2`] })),
@@ -269,6 +277,7 @@ describe('the progress of a refresh task', () => {
   });
 
   it('ACC-10 ACC-12 each account is processed exactly once, and skipped only after three failures in a row', () => {
+    // For each account, how often it fails before it would succeed.
     const fates = fc.array(fc.integer({ min: 0, max: 4 }), { minLength: 1, maxLength: 25 });
     fc.assert(
       fc.property(fates, (failuresOf) => {

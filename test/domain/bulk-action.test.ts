@@ -24,6 +24,7 @@ describe('domain: bulk actions', () => {
       stopRequested: false,
       hasGivenUp: false,
     };
+    // `hasGivenUp` means that no worker will claim the task. The action has failed only if the task is FAILED as well.
     const changes = [
       { status: TaskStatus.FAILED },
       { hasGivenUp: true },
@@ -45,6 +46,8 @@ describe('domain: bulk actions', () => {
       runningAttempt: 3,
       manuallyDue: 0,
     } as const;
+    // The preview showed attempt 3. Each case: a change of the task, the place of its bill (null: no bill), and why it
+    // cannot be retried (null: it can).
     for (const [change, place, obstacle] of [
       [{}, null, null],
       [{ runningAttempt: 4 }, null, 'CHANGED_SINCE'],
@@ -53,6 +56,7 @@ describe('domain: bulk actions', () => {
       [{ status: TaskStatus.CANCELLED, activation: Activation.STOPPED }, null, 'TASK_CANCELLED'],
       [{ activation: Activation.STOPPED }, null, 'TASK_STOPPED'],
       [{ status: TaskStatus.SUCCESS }, Place.DIFF_FAILED, 'CHANGED_SINCE'],
+      // A task that skips an account still succeeds. So a SKIPPED bill needs a successful task, not a failed one.
       [{ status: TaskStatus.SUCCESS }, Place.SKIPPED, null],
       [{}, Place.SKIPPED, 'CHANGED_SINCE'],
     ] as const)

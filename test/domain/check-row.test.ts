@@ -160,12 +160,14 @@ describe('checking a pushed bill', () => {
   });
 
   it('DEC-16 if several fields are wrong, the first one is reported', () => {
+    // The order is that of `BILL_FIELDS`, not that of the request.
     expect(bill({ rent: 'x', settlementAmount: 'x', rowId: number('1') }).refusal?.pointer).to.equal(
       `${BILL}/settlementAmount`,
     );
   });
 
   it('DEC-1 unknown fields are refused by name; with strict=false they are ignored and counted', () => {
+    // Unknown fields are reported in the order of their names. A JSON pointer writes `/` as `~1` and `~` as `~0`.
     const strict = bill({ colour: 'red', 'a/b~c': true });
     expect(strict.refusal).to.include({ reason: 'INVALID_FIELD', pointer: `${BILL}/a~1b~0c` });
     expect(strict.refusal?.message.en).to.contain('"a/b~c", "colour"');
@@ -226,6 +228,7 @@ describe('checking a pushed bill', () => {
   });
 });
 
+// `content` is the text that is hashed to decide whether a push with a known idempotency key is a repetition.
 describe('the content of a pushed bill', () => {
   const same: [string, Fields, Fields][] = [
     ['DEC-17 100 and 100.0', { rent: number('100') }, { rent: '100.0' }],

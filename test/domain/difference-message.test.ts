@@ -1,3 +1,7 @@
+/**
+ * A difference message is the data of a comparison task. `taskMainId` is the message's own id: a time in milliseconds,
+ * followed by 21 random bits. `entry` says whether a push or a change of our own bills has caused the message.
+ */
 import { expect } from 'chai';
 import fc from 'fast-check';
 import {
@@ -66,6 +70,7 @@ describe('a difference message', () => {
   it('DIF-1 new ids are positive 63-bit numbers, always different, and increase from millisecond to millisecond', () => {
     const nowMs = Date.UTC(2026, 2, 1);
     const ids = Array.from({ length: 50 }, () => BigInt(newTaskMainId(nowMs)));
+    // Within one millisecond only the random bits differ, so a few equal ids are tolerated.
     expect(new Set(ids).size).to.be.above(45);
     for (const id of ids) expect(id > 0n && id < 2n ** 63n).to.equal(true);
     const later = BigInt(newTaskMainId(nowMs + 1));
@@ -76,6 +81,7 @@ describe('a difference message', () => {
     ).to.equal(true);
   });
 
+  // The comparison also tries `taskMainId` as the message's time. `eventMonth` accepts only the years 2000 to 2099.
   it('DIF-3 an id is never read as a time, whenever it was created', () => {
     fc.assert(
       fc.property(fc.integer({ min: Date.UTC(2000, 0, 1), max: Date.UTC(2100, 0, 1) - 1 }), (nowMs) => {

@@ -1,3 +1,8 @@
+/**
+ * How the places of pushed rows give the funnel and the state of a push. The steps (or stages) of the funnel are:
+ * 0 requested, 1 valid, 2 unlocked, 3 committed, 4 inDifference, 5 paymentEnabled, 6 refreshed, 7 snapshotCurrent.
+ * A row counts at each step that it has reached. At the first step that it has not, it is `pending` or `dropped`.
+ */
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { funnelOf, type PlaceGroup, placesOf, stateOf } from '../../src/domain/funnel.ts';
@@ -20,7 +25,10 @@ const group = (place: PlaceName, rest: Partial<PlaceGroup> = {}): PlaceGroup => 
   ...rest,
 });
 
-/** The stage at which a row of this place is missing, and whether it is still coming. */
+/**
+ * `missingAt` is the first step that a row at this place has not reached; null if it has reached all. `coming` says
+ * that the row is still being processed. A row that has ended early also stores this step, as `leftAt`.
+ */
 const whereabouts: [PlaceName, leftAt: string | null, missingAt: string | null, coming: boolean][] = [
   ['INVALID', 'valid', 'valid', false],
   ['LOCKED', 'unlocked', 'unlocked', false],
@@ -53,7 +61,7 @@ describe('the funnel', () => {
     const number = leftAt === null ? null : FUNNEL_STAGES.indexOf(leftAt as (typeof FUNNEL_STAGES)[number]);
     it(`COV-1 DEC-22 ${place}${leftAt === null ? '' : ` left at ${leftAt}`} counts up to there and is ${coming ? 'pending' : missingAt === null ? 'at the goal' : 'dropped'}`, () => {
       for (const stored of new Set([number, null])) {
-        // Without a stored stage the place itself says it, where it can mean only one.
+        // Without `leftAt`, the step follows from the place. These two places can occur at several steps.
         if (stored === null && (place === 'SUPERSEDED' || place === 'CANCELLED')) continue;
         const funnel = funnelOf([group(place, { leftAt: stored })]);
         const missing = missingAt === null ? FUNNEL_STAGES.length : FUNNEL_STAGES.indexOf(missingAt as never);

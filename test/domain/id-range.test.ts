@@ -1,3 +1,9 @@
+/**
+ * After a backup is restored, the database has forgotten its newest ids. `findIdAboveAll` chooses where ids continue:
+ * at installation × 10^15 plus the microseconds since 2026. It returns null if that is not possible. `clocksMs` has the
+ * times of the database and of the process. The later one counts, unless it is more than 366 days ahead; times before
+ * 2026 are ignored.
+ */
 import { expect } from 'chai';
 import { baseOfInstallation, findIdAboveAll, type KnownIds } from '../../src/domain/id-range.ts';
 
@@ -68,6 +74,7 @@ describe('domain: ids after a restore', () => {
     const above = (id: bigint) => idAt({ installation: 7, highestIds: [id] });
     expect(above(end - 10n ** 10n - 1n)).to.equal(end - 1n);
     expect([above(end - 10n ** 10n), above(end - 1n)]).to.deep.equal([null, null]);
+    // `end` belongs to installation 8, so it is ignored.
     expect(above(end)).to.equal(above(0n));
   });
 });

@@ -1,8 +1,16 @@
+/**
+ * Each reason for releasing bill locks requires a certain state of the payment order and its version. `faultOfState`
+ * returns null if the state fits the reason.
+ */
 import { expect } from 'chai';
 import { faultOfState, type ReleaseSubject } from '../../src/domain/implied-state.ts';
 import { VERSION_STATUSES } from '../../src/domain/payment-submit.ts';
 
 describe('domain: conditions for the reason of a release', () => {
+  /**
+   * A failed version with the first number, in an open order whose published version has the second number. It is an
+   * invalid revision, because Lin opened the session for Wang's order.
+   */
   const subject = (targetDataVersion: string, currentPublishVersion: string): ReleaseSubject => ({
     versionId: '1',
     versionStatus: 'BUILD_FAILED',
@@ -32,6 +40,8 @@ describe('domain: conditions for the reason of a release', () => {
       expect(fault !== null).to.equal(refused);
     });
 
+  // REVISE_REMOVED and RESUBMIT_REFRESH fit only if a later version is published (`overtaken`). INVALID_REVISE_SESSION
+  // fits only if the published version is an earlier one.
   for (const [own, current, overtaken] of [
     ['1', '2', true],
     ['9', '10', true],
@@ -56,6 +66,7 @@ describe('domain: conditions for the reason of a release', () => {
       ['INVALID_REVISE_SESSION', ['BUILD_FAILED']],
       ['SUBMIT_CANCEL', ['CANCELLED']],
       ['COMPENSATION_RELEASE', ['BUILD_FAILED', 'PUBLISHED', 'CANCELLED']],
+      // These two fit no status here: the order is not void, and no later version is published.
       ['ORDER_VOID', []],
       ['REVISE_REMOVED', []],
     ] as const) {

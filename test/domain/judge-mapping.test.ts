@@ -31,6 +31,10 @@ const NO_OBSTACLES: MappingFacts = {
 };
 type Change = Partial<MappingRequest>;
 
+/**
+ * Judges a change of `MAPPING` (March to June 2026). `facts` stands for the data that is read from the database, and
+ * `stored` alters the mapping before the change.
+ */
 function judge(change: Change, facts: Partial<MappingFacts>, stored: Partial<MappingFields> = {}) {
   const before = { ...MAPPING, ...stored };
   const request = { partnerStationNo: 'S1', ...change };
@@ -39,6 +43,7 @@ function judge(change: Change, facts: Partial<MappingFacts>, stored: Partial<Map
 const billIn = (billYearMonth: string, paymentStatus = 'PAID') => ({
   bills: [{ billYearMonth, paymentStatus }],
 });
+/** Mappings of the same platform station by another partner, each for one of these months. */
 const otherIn = (...months: string[]) => ({
   others: months.map((month) => ({
     partnerOrgId: '2',
@@ -52,6 +57,8 @@ const otherIn = (...months: string[]) => ({
 describe('domain: changes of a station mapping', () => {
   const move = { platformStationId: '11', reason: 'wrong roof' };
   const endInMay = { activeToMonth: '2026-05' };
+  // Each case: title, change, facts, and the code of the refusal (null: allowed). A bill is "open" if it may still need
+  // a payment. `takenBy` is another station of the same partner that has the requested platform station.
   const cases: readonly [string, Change, Partial<MappingFacts>, string | null][] = [
     ['DEC-3 DEC-23 a single month', { activeToMonth: '2026-03' }, {}, null],
     ['DEC-3 DEC-23 an end before the beginning', { activeToMonth: '2026-02' }, {}, 'END_BEFORE_BEGINNING'],

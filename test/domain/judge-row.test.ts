@@ -1,3 +1,7 @@
+/**
+ * `judgeRow` returns the refusal of a pushed bill, or null if it is accepted. `acceptedBefore` points to an accepted
+ * bill of the same station and month in this push. `lock: 'UNKNOWN'` means that the check for bill locks has failed.
+ */
 import { expect } from 'chai';
 import {
   judgeRow,
@@ -93,6 +97,8 @@ describe('checking a row against stored data', () => {
   });
 
   it('DEC-16 COV-1 DEC-22 rows refused by the lock check are lost at "unlocked", all others at "valid"', () => {
+    // The reasons are in the order of `precedence` above, so the last two come from the lock check. `leftAt` is the
+    // first step of the funnel that the row did not reach.
     const left = REFUSAL_REASONS.map((reason) => placeOfRefusal(reason).leftAt);
     expect(left).to.deep.equal(['valid', 'valid', 'valid', 'unlocked', 'unlocked']);
   });

@@ -1,3 +1,8 @@
+/**
+ * The rules of a lock release that need no database. Its identity is an order's version, a reason, and perhaps a
+ * selection of order bills; WHOLE_SUBMISSION selects all of them. `judgeIdentity` checks a request, and `readIdentity`
+ * checks a stored task against its key and code. Both return `{ identity }`, or `{ fault }` if they refuse it.
+ */
 import { expect } from 'chai';
 import { lockReleaseBackOff } from '../../src/domain/back-off.ts';
 import { readParameters } from '../../src/domain/job-parameters.ts';
@@ -145,6 +150,7 @@ describe('domain: lock release', () => {
   }
 
   it('LCK-22 the waiting times are 10, 15 and 20 minutes, and at most an hour', () => {
+    // (failures + 1) × 5 minutes. The second argument is a random number, which this back-off ignores.
     const minutes = [1, 2, 3, 4, 10, 11, 12, 100].map(
       (failures) => lockReleaseBackOff(failures, 0.5) / 60_000,
     );
@@ -207,6 +213,7 @@ describe('domain: lock release', () => {
   });
 });
 
+// An operator may send the parameters directly, or inside `data`. A parameter that occurs in both places is refused.
 describe('domain: parameters of a manual run', () => {
   const wanted = { taskCode: 'one', maxTaskCount: 1 };
   const forms: Record<string, unknown> = {

@@ -1,3 +1,8 @@
+/**
+ * `outcomeOf` explains where the rent of a station's month is. It returns a code that selects a sentence in the
+ * console, the `actor` who must act next, and the `parameters` of the sentence. Pushes and payments are given newest
+ * first.
+ */
 import { expect } from 'chai';
 import {
   type MonthBill,
@@ -47,6 +52,7 @@ const lock = {
   orderCreatorUserId: 'Lin',
   since: LOCKED_AT,
 };
+/** Its order bill (71) is not that of `lock` (72), so `lock` stands for a new attempt to pay. */
 const failedPayment = {
   orderBillId: '71',
   paymentOrderId: '9',
@@ -61,11 +67,13 @@ const holder = { paymentOrderId: '9', orderNo: 'RIPO-7', orderCreatorUserId: 'Li
 const facts = (parts: Partial<MonthFacts>): MonthFacts => ({
   month: '2026-10',
   currentMonth: '2026-11',
+  // `expected`: the mapping is active in the month. `mapped`: it has a platform station.
   expected: true,
   mapped: true,
   partnerName: '晴耕阳光',
   partnerPaused: false,
   pausedStages: [],
+  // The last month that the partner has sent for the station.
   lastMonth: '2026-09',
   pushes: [push({})],
   bill: bill({}),
@@ -235,6 +243,7 @@ const CASES: Readonly<Record<string, readonly [Partial<MonthFacts>, Expected]>> 
   ],
   'a bill with deductions, of which an order holds the rest': [
     { lock, bill: bill({ deduction: '10.00', freeze: '5.00', paidAmount: '1.00' }) },
+    // 120 − 10 − 5 − 1.
     ['IN_PAYMENT', 'NOBODY', { ...holder, amount: '104.00' }],
   ],
   'a paid bill that is still held, after a second payment was reversed': [

@@ -30,6 +30,8 @@ describe('months', () => {
     expect(shanghaiMonth(Date.UTC(2026, 11, 31, 16)), 'and a year').to.equal('2027-01');
   });
 
+  // `eventMonth` takes times in milliseconds since 1970, and returns the Shanghai month of the first valid one. A time
+  // is valid if it is a whole number and lies in the years 2000 to 2099, in UTC.
   const order: [what: string, candidates: Parameters<typeof eventMonth>[0], month: string | null][] = [
     ['the first candidate, if it is valid', [MARCH, APRIL], '2026-03'],
     ['as text too', [String(MARCH), APRIL], '2026-03'],

@@ -1,3 +1,8 @@
+/**
+ * An audit entry has the objects `before` and `after`. Each field in which they differ gives one line, with a label
+ * from `AUDIT_FIELDS`. Fields without a label are hidden if their names are technical, such as `…Id` or `…Code`. An
+ * empty list counts as no value, and a list of objects is shown by its length.
+ */
 import { expect } from 'chai';
 import { describeChanges, type ReadableFormats } from '../../src/domain/operation-changes.ts';
 import { actionsOn, subjectKind } from '../../src/domain/operation-subject.ts';
@@ -118,6 +123,7 @@ describe('domain: changes in an entry of the audit', () => {
       PAYMENT_SESSION_CANCEL: 'SESSION',
       PAYMENT_RESULTS: 'ORDER',
       LOCK_RELEASE: 'RELEASE',
+      // A manual run may concern many tasks, so it has no single subject.
       TASK_RUN: 'OTHER',
       TASK_STOP: 'TASK',
       STAGE_PAUSE: 'STAGE',
@@ -130,6 +136,7 @@ describe('domain: changes in an entry of the audit', () => {
 
   it('USR-8 lists of codes are shown in words, and other texts as they are; equal lists are no change', () => {
     const after = { roles: ['clerk', 'new'], label: '2026-01 key', name: 'key 2026-01', months: ['2026-01'] };
+    // Both `label` and `name` are shown as "name". Fields that `before` has come first.
     expect(wordsOf(after, { months: ['2026-01'], label: null })).to.deep.equal([
       'name: – → 2026-01 key',
       'roles: Clerk, new',

@@ -7,6 +7,7 @@ const BILL: NamedOrderBill = {
   amount: '100.00',
   paid: '0.00',
   hasResult: false,
+  // The order still has its bill lock.
   held: true,
   releaseReason: null,
 };
@@ -20,6 +21,7 @@ describe('domain: a row in a file of payment results', () => {
       expect(kindOf(word), String(word)).to.equal('paid');
     for (const word of ['Failed', 'FAILURE', '失败', '付款失败', '退票'])
       expect(kindOf(word), word).to.equal('failed');
+    // "Unpaid" is no failure: the bank may still pay the bill.
     for (const word of ['未付', 'unpaid']) expect(kindOf(word), word).to.equal('refused');
   });
 
@@ -31,6 +33,8 @@ describe('domain: a row in a file of payment results', () => {
   });
 
   const released = (releaseReason: string | null, paid = '0.00') => ({ held: false, releaseReason, paid });
+  // Each case: the state, its values, and the results for a row that says "paid" and for one that says "failed".
+  // `known` means that this result is recorded already. A row that contradicts the paid amount is refused.
   const cases: readonly [string, Partial<NamedOrderBill>, string, string][] = [
     ['paid and still locked', { hasResult: true, paid: '0.01' }, 'known', 'refused'],
     ['failed and still locked', { hasResult: true }, 'refused', 'known'],

@@ -27,6 +27,7 @@ const free: PlatformBillFacts = {
 const same = { deleted: false, amounts };
 
 describe('domain: requests about platform bills', () => {
+  // Each case: the title, the request, how the stored state differs from `free`, and the fault (null if accepted).
   const faults: readonly [string, PlatformBillRequest, Partial<PlatformBillFacts>, string | null][] = [
     ['DEC-15 a changed bill is accepted', write, {}, null],
     [
@@ -101,6 +102,8 @@ describe('domain: requests about platform bills', () => {
     deductionAmount: null,
     rent: '0.00',
   };
+  // Each case: the title, the request, our stored bill, and the outcome. "resets" means that the partner's bill of the
+  // same month loses its verification; with "stands" it keeps it.
   const effects: readonly [string, PlatformBillRequest, PlatformBillFacts['bill'], string][] = [
     ['DEC-25 a new bill ends the verification', write, null, 'CREATED resets'],
     [

@@ -2,7 +2,10 @@ import { expect } from 'chai';
 import fc from 'fast-check';
 import { checkPreRent, type ProjectionBasis, project } from '../../src/domain/projection.ts';
 
-/** 120.00 owed, 10.00 recovered, 5.00 withheld: 105.00 of it can be paid. */
+/**
+ * A verified bill with 105.00 to pay. In the titles, "owed" is the rent, "recovered" the deduction, and "advanced" the
+ * pre-rent. The second argument of `project` says whether we pay the partner's bills.
+ */
 const basis = (rest: Partial<ProjectionBasis> = {}): ProjectionBasis => ({
   rent: '120.00',
   deduction: '10.00',
@@ -116,7 +119,7 @@ describe('calculating what is payable', () => {
     });
   }
 
-  /** Conditions that can meet, in the order of the table: what comes later must not matter. */
+  /** Statuses with their conditions, highest priority first. Each is combined with every later one, and must win. */
   const precedence: [status: string, change: Partial<ProjectionBasis>, enabled: boolean][] = [
     ['NOT_APPLICABLE', {}, false],
     ['UNQUALIFIED', { partnerQueryStatus: 'UNQUALIFIED' }, true],

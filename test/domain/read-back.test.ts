@@ -1,3 +1,4 @@
+/** The comparison reads its differences back after writing them, and `faultOfReadBack` checks that both lists agree. */
 import { expect } from 'chai';
 import { faultOfReadBack, type ReadDifference, type WrittenDifference } from '../../src/domain/read-back.ts';
 
@@ -18,6 +19,8 @@ const stored = (row: WrittenDifference, change: Partial<ReadDifference> = {}): R
 });
 
 describe('domain: checking differences after writing', () => {
+  // Each case: title, the rows written ("on the way in"), the rows read back ("on the way out"), and the expected fault
+  // as "code station/month". `BLANK_KEY` means any invalid key, and `OTHER` a row with other values than were written.
   const cases: readonly [string, readonly WrittenDifference[], readonly ReadDifference[], string | null][] = [
     ['as they were written, in any order', [january, february], [stored(february), stored(january)], null],
     [

@@ -8,8 +8,10 @@ import {
   reasonAgainst,
 } from '../../src/domain/reservation.ts';
 
+/** The order that wants to reserve the bill. */
 const ORDER = { paymentOrderId: '5', publishedVersion: '2' };
 
+/** 110.00 are payable: rent − deduction − frozen − paid. */
 const payable: BillToReserve = {
   basis: {
     rent: '120.00',
@@ -28,6 +30,7 @@ const based = (basis: Partial<NonNullable<BillToReserve['basis']>>): BillToReser
   ...payable,
   basis: { ...payable.basis!, ...basis },
 });
+/** The bill with a lock of this order and version. An unpublished version of `ORDER` stands for a failed attempt. */
 const lockedAs = (paymentOrderId: string, dataVersion: string) => ({
   ...payable,
   lock: { lockId: '9', paymentOrderId, dataVersion },
@@ -138,6 +141,7 @@ describe('domain: which bills can be reserved for payment', () => {
   });
 
   it('DEC-11 DEC-12 PAY-8 PAY-9 each obstacle to selecting a bill has its own reason', () => {
+    // The lock belongs to the version that is being revised, so it is no obstacle. `paidToOther` is an SQL boolean.
     const bill: BillToSelect = {
       paymentStatus: 'PARTIALLY_PAID',
       partnerQueryStatus: 'VERIFIED',

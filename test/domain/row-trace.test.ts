@@ -1,7 +1,12 @@
+/**
+ * A pushed row has a task at each stage, and the result of its own account within the account task (`accountOutcome`).
+ * In `ROW`, each of these five has a different error. So the error that `traceOf` shows tells which one it has chosen.
+ */
 import { expect } from 'chai';
 import { funnelStageNumber, Place, type PlaceName } from '../../src/domain/place.ts';
 import { failedTaskCodeOf, type TracedRow, traceOf } from '../../src/domain/row-trace.ts';
 
+/** A task with this task code, and an error that is named after it. */
 const word = (code: string) => ({ code, errorCode: `${code}_ERROR`, errorMessage: `${code} said so` });
 
 const ROW: TracedRow = {
@@ -34,6 +39,7 @@ const at = (place: PlaceName, rest: Partial<TracedRow> = {}) =>
   traceOf({ ...ROW, place: Place[place], ...rest }, 'en');
 
 describe('the last error of a row', () => {
+  // For each place, the source of the error that is shown. OUTCOME is `accountOutcome`.
   const speakers: [PlaceName, speaker: string | null][] = [
     ['INVALID', null],
     ['LOCKED', null],

@@ -1,3 +1,7 @@
+/**
+ * A monthly summary adds up the differences of one project company and month. `summaryMoves(before, after)` returns a
+ * "move" for each summary that changes: the counts and rents of `after` minus those of `before`.
+ */
 import { expect } from 'chai';
 import fc from 'fast-check';
 import type { DifferenceStatus } from '../../src/domain/difference.ts';
@@ -124,6 +128,8 @@ describe('changes of the monthly summaries', () => {
     );
     fc.assert(
       fc.property(states, (history) => {
+        // `history` has the successive states of one difference. Each replaces the state before it, so in the end only
+        // the last state may be left in the sums.
         const cents = new Map<string, number>();
         const count = new Map<string, number>();
         history.forEach((state, step) => {

@@ -1,3 +1,7 @@
+/**
+ * Tasks store their messages in English. `taskMessageIn` translates one by matching it against the patterns in
+ * `SENTENCES`, in which `{}` stands for a value.
+ */
 import { globSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect } from 'chai';
@@ -58,6 +62,7 @@ describe('messages about failed tasks', () => {
   });
 
   it('every failure of our own code has a Chinese message', () => {
+    // Collects the messages from the source files, with 7 in place of each interpolated value.
     const messages = WORK.flatMap((glob) => globSync(glob, { cwd: PROJECT })).flatMap((file) =>
       [...readFileSync(join(PROJECT, file), 'utf8').matchAll(FAILURE)].map(
         ([, template, text]) => template?.replace(/\$\{(?:[^{}]|\{[^{}]*\})*\}/g, '7') ?? text!,

@@ -1,3 +1,8 @@
+/**
+ * `partsOf` divides a month's rent for the page "Today". It takes the sums of the bills by payment status, the payable
+ * bills that are in a payment order ("held") or whose payment failed, and the bills that are not stored yet
+ * (PROCESSING).
+ */
 import { expect } from 'chai';
 import { PAYMENT_STATUSES } from '../../src/domain/payment-status.ts';
 import { BILL_PARTS, billsOfPart, partsOf, sumOfBills } from '../../src/domain/today.ts';
@@ -8,6 +13,8 @@ describe('domain: the parts of a month', () => {
   const linesOf = (parts: ReturnType<typeof partsOf>) =>
     parts.map((part) => `${part.code} ${part.bills} ${part.amount}`);
 
+  // Three bills have a total rent of 100.00, of which 10.00 are paid. A line is "<part> <bills> <amount>". Rent that is
+  // neither paid nor payable is WITHHELD if the bills are verified, and otherwise belongs to the part of their status.
   for (const [paymentStatus, payable, lines] of [
     ['PAID', '0.00', ['PAID 3 10.00', 'WITHHELD 0 90.00']],
     ['PAYABLE', '70.00', ['PAID 0 10.00', 'PAYABLE 3 70.00', 'WITHHELD 0 20.00']],
@@ -42,6 +49,7 @@ describe('domain: the parts of a month', () => {
 
   it('CON-9 only payable bills are divided further by their lock and their last payment', () => {
     const statuses = ['PAYABLE', 'PARTIALLY_PAID'];
+    // The filters of PAID, IN_PAYMENT, PAYMENT_FAILED and PAYABLE. Null means that the condition does not matter.
     expect(BILL_PARTS.slice(0, 4).map(billsOfPart)).to.deep.equal([
       { statuses: ['PAID'], held: null, failed: null },
       { statuses, held: true, failed: null },
@@ -68,6 +76,7 @@ describe('domain: the parts of a month', () => {
       'NOT_PAID_BY_US',
       'PROCESSING',
     ]);
+    // Eight statuses with 2 bills and 10.00 each, and the one bill that is being processed.
     expect(sumOfBills(parts)).to.deep.equal({ bills: 17, amount: '80.05' });
   });
 });

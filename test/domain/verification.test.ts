@@ -1,3 +1,8 @@
+/**
+ * Each case has a title, the clerk's request, the stored bill, and the expected refusal (null: accepted). `acceptNo`
+ * names a push: the one that the clerk saw, that wrote the bill, or that was compared. `shown` stands for a hash of the
+ * values in the preview of a bulk verification.
+ */
 import { expect } from 'chai';
 import { type BillToVerify, faultOfVerdict, type VerdictRequest } from '../../src/domain/verification.ts';
 

@@ -32,6 +32,8 @@ describe('words for clerks', () => {
   });
 
   it('an order that was never published is not shown as open for payment, but with the state of its submit', () => {
+    // `last` is the status of the newest version. The expected `ORDER_STATES` are, in this order: OPEN, SUBMITTING,
+    // SUBMIT_FAILED, SUBMIT_CANCELLED, VOID.
     const state = (
       orderStatus: string,
       isPublished: boolean,
@@ -47,6 +49,8 @@ describe('words for clerks', () => {
   });
 
   it('CON-6 each bill is in only one part of the month’s total', () => {
+    // A part selects bills by payment status, by whether an order has locked them (`held`), and by whether their
+    // payment has failed. No two parts may have the same condition.
     const seen = BILL_PARTS.flatMap((part) => {
       const { statuses, held, failed } = billsOfPart(part);
       return statuses.map((status) => `${status} ${held} ${failed}`);

@@ -38,6 +38,7 @@ describe('the operators’ API on the example data', () => {
       inspection: { rules, inspectByHand },
     };
     plane = await startControlPlane(dependencies);
+    // A bulk action and an import with the id 1, so that their lists can be requested below.
     const action = { id: 1, kind: 'VERIFY', chosen_by: '{}', is_complete: 1, created_by: 'lin' };
     await insertRow(database.store, BulkActions, action);
     const item = {
@@ -76,6 +77,7 @@ describe('the operators’ API on the example data', () => {
   });
 
   it('CON-3 no exported list contains a code where a person expects words', async () => {
+    // The handler of a list that can be exported has the list's definition in its property `list`.
     const lists = listHandlers(createControlRouter(dependencies)).filter(([, handler]) => 'list' in handler);
     let rowCount = 0;
     for (const [path, handler] of lists) {

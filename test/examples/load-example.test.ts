@@ -60,6 +60,7 @@ describe('loading the example', () => {
       Object.entries(await readAllRows()).map(([table, rows]) => [table, rows.length]),
     );
     expect(counts).to.include({ partner: 3, partner_credential: 3, prop_station: 120, station_mapping: 120 });
+    // Two of the 120 stations have no account of ours, on purpose (`examples/generator/scenes.ts`).
     expect(counts).to.include({ fi_customer_account: 118, fi_resident_income_payment_bill_lock: 1 });
   });
 
@@ -88,6 +89,7 @@ describe('loading the example', () => {
 
   it('SNP-1 one snapshot task is cancelled', async () => {
     const task = await getTask(database.store, { stage: 'bill-snapshot' });
+    // The code names the partner and the platform station of the scene `SNAPSHOT_CANCELLED`.
     expect(task).to.include({ taskCode: 'BDS:860102:32000031', status: TaskStatus.CANCELLED });
   });
 
@@ -113,6 +115,7 @@ describe('loading the example', () => {
       `SELECT ${Partners.tolerance} FROM ${Partners} WHERE ${Partners.partnerOrgId} = 860101`,
     );
     expect(tolerance, 'kept').to.equal('1.00');
+    // The deleted station was loaded again: `one` throws if there is no row.
     await database.store.one(
       `SELECT ${PropStations.id} FROM ${PropStations} WHERE ${PropStations.id} = 31000005`,
     );

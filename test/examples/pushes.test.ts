@@ -53,6 +53,8 @@ for (const push of expected.pushes) {
     });
 
     it('COV-0 the expected results match the total of the file, before and after the repair', () => {
+      // The repair is a step of the demo: it releases a bill lock, and retries the station that has failed because of
+      // it.
       for (const places of [push.places, push.placesAfterRepair]) {
         const sums = Object.values(places);
         expect(sums.reduce((sum, place) => sum + place.rows, 0)).to.equal(body.totalCount);

@@ -114,6 +114,7 @@ describe('pushes with one station', function () {
     return body.pushId;
   }
 
+  /** Returns percentiles of the time from the creation of a push's station task to its end, in ms. */
   async function pushOneByOne(all: readonly Roofs[]): Promise<Waits> {
     const pushIds: string[] = [];
     for (const roofs of all) {

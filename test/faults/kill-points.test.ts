@@ -93,6 +93,7 @@ const EXPECTED_EFFECTS = {
 async function assertDoneOnce(system: TestSystem, { roofs, pushId }: Pushed): Promise<void> {
   const { partnerOrgId } = roofs.partner;
   expect(await countEffects(system.store, { partnerOrgId, pushId })).to.include(EXPECTED_EFFECTS);
+  // The version of a difference counts how often it was written.
   expect(await listDifferenceVersions(system.store, partnerOrgId)).to.deep.equal(Array(ROWS).fill(1));
 }
 

@@ -164,6 +164,7 @@ describe('outages during a push', function () {
     it(`ENG-9 a worker freezes with ${stage} tasks until others have done them: it writes nothing when it continues`, async () => {
       const frozen = spawnServe(system, 'frozen', {
         environment: {
+          // `KILLABLE` makes the process send itself this signal, right after it has taken a slot of the stage.
           TEST_KILL_POINT: `take slot ${stage} committed`,
           TEST_KILL_SIGNAL: 'SIGSTOP',
           ROOFTALLY_ACTOR_CONCURRENCY: '2',

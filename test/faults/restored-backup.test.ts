@@ -65,6 +65,7 @@ describe('ids after the database has lost data', function () {
       return items.length === 1 ? true : null;
     });
     const session = await ask('POST', '/payment-sessions', { partnerOrgId, months: [MONTH] });
+    // A body without a filter selects all payable bills of the session.
     await ask('POST', `/payment-sessions/${session.id}/bills`, {});
     const submit = await ask('POST', `/payment-sessions/${session.id}/submit`, {});
     await until('the order to be published', DEADLINE_MS, async () =>

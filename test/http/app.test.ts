@@ -57,6 +57,7 @@ describe('the HTTP server', () => {
   it('ING-1 CON-41 if a key is revoked while the body is being sent, the push is refused', async () => {
     const leaked = await makePartner(database.store);
     const { store } = database;
+    // The request's first query checks the key. The body then revokes the key, so only a second check can notice it.
     const looked = signal();
     const find = store.many;
     store.many = (async (...asked: Parameters<typeof find>) => {
@@ -204,6 +205,7 @@ describe('the HTTP server', () => {
     const work = Promise.withResolvers<void>();
     const probed = await startPartnerApi(store);
     expect((await probed.ask('/readyz')).status).to.equal(200);
+    // The check sends an UPDATE (`change`), and a SELECT (`many`) if that fails. Here it first hangs, then both fail.
     let waiting = 0;
     store.change = (async () => {
       waiting += 1;
@@ -248,6 +250,7 @@ describe('the HTTP server', () => {
   it('RUN-6 without a trusted proxy, a forged X-Forwarded-For does not hide who guesses keys', async () => {
     const direct = await startPartnerApi(database.store);
     const statuses: number[] = [];
+    // An address may send ten wrong keys before it gets 429.
     for (let guess = 1; guess <= 11; guess++) {
       const headers = { authorization: 'Bearer guess', 'x-forwarded-for': `192.0.2.${guess}` };
       statuses.push((await direct.ask('/api/v1/pushes', { headers })).status);

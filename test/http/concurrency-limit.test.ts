@@ -39,6 +39,7 @@ describe('requests of one partner at the same time', () => {
     expect(Number(refused.headers.get('retry-after'))).to.be.greaterThan(0);
     await begin('b');
 
+    // Partner a is at its limit of two. First an aborted request makes room for one more, then an answered one.
     const broken = once(held[0]!, 'close');
     leaving.abort();
     await broken;
@@ -56,7 +57,8 @@ describe('requests of one partner at the same time', () => {
     const gone = Promise.withResolvers<void>();
     let arrived = 0;
     const app = express();
-    // As an authentication that asks the database, while the sender breaks off.
+    // Simulates a slow authentication: a request with the header `leaving` goes on only after its sender has
+    // disconnected.
     app.use(async (request, _response, next) => {
       if (request.headers.leaving === undefined) return next();
       arrived += 1;

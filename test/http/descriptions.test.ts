@@ -37,6 +37,7 @@ describe('the OpenAPI descriptions', () => {
   let routes: string[];
   let redis: Redis;
   let partner: MadePartner;
+  /** The description of the partners' API, and then that of the operators' API. */
   const documents: Described[] = [];
 
   const get = (path: string) => fetch(url + path, { headers: { authorization: `Bearer ${ADMIN_TOKEN}` } });
@@ -140,6 +141,7 @@ describe('the OpenAPI descriptions', () => {
         // A file is read otherwise.
         if (!JSON.stringify(requestBody ?? null).includes('application/json')) continue;
         const at = path.replace('{name}', 'bill-station');
+        // Each body has half of a surrogate pair. `pointer` is where the fault is reported; null is not checked.
         for (const [body, pointer] of [
           ['{"reason":"a \\ud83d tolerance"}', '/reason'],
           ['{"note":["b",{"c":"\\udc00"}]}', '/note/1/c'],

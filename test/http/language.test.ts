@@ -47,6 +47,7 @@ describe('the language of a response', () => {
   it('ING-3 ING-2 receipts, repeated responses and the rows of a push use the language of each request', async () => {
     const stations = [stationOf('KNOWN', ['2026-05']), stationOf('UNKNOWN', ['2026-05'])];
     const messageIn = async (language: string) => {
+      // `identity` is the Idempotency-Key. It stays the same, so later calls repeat the first push.
       const request = { identity: 'both', headers: { 'accept-language': language } };
       const { status, headers, body } = await api.as(partner).push({ stations }, request);
       expect([status, headers.get('content-language')]).to.deep.equal([202, language]);

@@ -1,3 +1,7 @@
+/**
+ * A request may be refused before its whole body has arrived. `discardRestOfBody(ms)` then reads the rest for at most
+ * this time, because the client could lose the response if the connection were closed at once.
+ */
 import { EventEmitter, once } from 'node:events';
 import { type AddressInfo, connect } from 'node:net';
 import { PassThrough } from 'node:stream';
@@ -43,6 +47,7 @@ describe('a client that continues to send after the response', () => {
   }
 
   it('the rest of a body is read for ten seconds; a body that ends in time keeps its connection', () => {
+    /** A request whose response was just sent. `complete` says whether its whole body had arrived by then. */
     const answered = (complete: boolean) => {
       const request = Object.assign(new PassThrough(), { complete });
       const response = new EventEmitter();

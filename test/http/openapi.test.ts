@@ -28,6 +28,7 @@ describe('the description of the partners’ API', () => {
     client = api.as(partner);
     const mapped = await makeMapping(database.store, partner.partnerOrgId);
     await makeBillLock(database.store, { platformStationId: mapped.platformStationId!, month: '2026-04' });
+    // Gives different kinds of receipts: a locked month, an accepted bill, a duplicate, and an invalid bill.
     body = {
       stations: [
         stationOf(mapped.partnerStationNo, ['2026-04', '2026-05', '2026-05']),

@@ -52,6 +52,8 @@ describe('reading the query and the headers of a request', () => {
   });
 
   it('ING-8 a request with a malformed traceparent gets a new trace id, and keeps it', () => {
+    // The header is version-traceId-spanId-flags. The faults: the forbidden version ff, a version that is too long,
+    // flags that are too long, and capital letters.
     const ids = `${'a'.repeat(32)}-${'b'.repeat(16)}`;
     for (const traceparent of [
       `ff-${ids}-01`,

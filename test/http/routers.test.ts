@@ -1,3 +1,4 @@
+/** Small HTTP routers and middleware, each without a database: readiness, errors, headers, console and API page. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -20,6 +21,7 @@ import { listen } from '../../src/http/server.ts';
 import { withStoppedClock } from '../support/clock.ts';
 
 describe('probes, headers and files', () => {
+  /** Serves `handler` for one GET request. Returns the answer, and the `levels` of the lines that were logged. */
   async function get(handler: RequestHandler, path: string, headers: Record<string, string> = {}) {
     const levels: string[] = [];
     const log = pino({}, { write: (line) => levels.push(pino.levels.labels[JSON.parse(line).level]!) });
@@ -43,6 +45,8 @@ describe('probes, headers and files', () => {
 
   it('RUN-7 a successful check is used for one second, and a failed one is repeated at once', () =>
     withStoppedClock(async (setMs) => {
+      // The results of the first three pings; the fourth succeeds. A `ReplyError` means that Redis answers, but refuses
+      // work. The request at 999 ms causes no ping.
       const errors = [null, Object.assign(new Error('OOM'), { name: 'ReplyError' }), new Error('closed')];
       const ping = async () => {
         const error = errors.shift();
@@ -96,6 +100,7 @@ describe('probes, headers and files', () => {
 
   it('each file that the page of the API names is served', async () => {
     const paths = (await get(docsRouter(), '/')).text.match(/(?<="\/docs)[^"]+/g)!;
+    // A style sheet, an icon and three scripts.
     expect(paths).to.have.length(5);
     for (const path of paths) expect((await get(docsRouter(), path)).status, path).to.equal(200);
   });
@@ -221,6 +226,7 @@ describe('probes, headers and files', () => {
       let checks = 0;
       const database = async (): Promise<CheckResult> => (++checks === 1 ? 'ok' : new Promise(() => {}));
       const router = healthRouter({ needed: { database }, useful: {}, stopping: undefined });
+      // Fires the router's timeout at once instead of waiting for it, and reports its delay in the header `delay-ms`.
       const timingOut: RequestHandler = (request, response, next) => {
         const timers = mock.method(globalThis, 'setTimeout');
         router(request, response, next);

@@ -1,3 +1,7 @@
+/**
+ * `sealSecret` encrypts with the first of the given keys, and returns `v1:<key name>:<base64>`. `openSecret` finds the
+ * key by this name. The last argument of both names the database row of the secret, and must be the same.
+ */
 import { createSecretKey, randomBytes } from 'node:crypto';
 import { expect } from 'chai';
 import { readConfig } from '../../config/config.ts';

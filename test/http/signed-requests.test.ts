@@ -22,6 +22,7 @@ import { COMPONENTS, type Deviation, digestOf, type SigningKey, signedHeaders } 
 import { Credentials, Nonces, Pushes } from '../support/tables.ts';
 
 const DAY_MS = 86_400_000;
+/** How far the time of a signature may be from the server's time, in either direction. */
 const WINDOW_MS = 300_000;
 
 interface Signatory extends SigningKey {
@@ -35,7 +36,9 @@ interface Sending {
   readonly path?: string;
   readonly body?: string | Uint8Array<ArrayBuffer>;
   readonly headers?: Record<string, string>;
+  /** Replaces parts of what is signed, such as the nonce, the time or the list of covered components. */
   readonly deviation?: Deviation;
+  /** Signs with this key id and secret. The API key in `Authorization` stays that of the sender. */
   readonly by?: SigningKey;
   /** Changes the request after it was signed. */
   readonly tamper?: (request: {
@@ -69,6 +72,7 @@ describe('signed requests', () => {
     await database.drop();
   });
 
+  /** Creates a partner with a valid push body and two keys: a plain one, and the returned one, which can sign. */
   async function signatory(signing: string): Promise<Signatory> {
     const { partnerOrgId } = await makePartner(database.store);
     const mapped = await makeMapping(database.store, partnerOrgId);
@@ -115,7 +119,7 @@ describe('signed requests', () => {
     return Number(n);
   };
 
-  /** 401 with this code, and nothing of the request was kept. */
+  /** Expects 401 with this code, and that `partner` still has `before` pushes and idempotency keys. */
   async function expectRefused(answer: Answer, code: string, before: number): Promise<void> {
     expect([answer.status, answer.body?.code], answer.text).to.deep.equal([401, code]);
     expect(answer.headers.get('content-type')).to.contain('application/problem+json');
@@ -206,6 +210,7 @@ describe('signed requests', () => {
     components: COMPONENTS.filter((given) => given !== name),
   });
 
+  // In these header values, `partner` is the label that `signedHeaders` gives its signature.
   const refused: [what: string, sending: Sending, code: string][] = [
     ['no Signature', { tamper: set('signature', null) }, 'SIGNATURE_MALFORMED'],
     ['no Signature-Input', { tamper: set('signature-input', null) }, 'SIGNATURE_MALFORMED'],
@@ -548,6 +553,7 @@ describe('signed requests', () => {
     const made = await plane.ask('GET', `/partners/${first.partnerOrgId}/credentials`);
     const unsigned = made.body.items.find((key: { signing: string }) => key.signing === 'NONE');
     const path = `/partners/${first.partnerOrgId}/credentials`;
+    // A partner may have two valid keys, so the plain one must be revoked first.
     expect((await plane.ask('POST', path, { signing: 'REQUIRED' })).body.code).to.equal('TOO_MANY_KEYS');
     await plane.ask('POST', `${path}/${unsigned.id}/revoke`);
     const { body } = await plane.ask('POST', path, { signing: 'OPTIONAL' });
@@ -565,6 +571,7 @@ describe('signed requests', () => {
   });
 
   it('ING-10 if a signature expires before its nonce is stored, it is refused, and the nonce is not used up', async () => {
+    // 'spent' means success, and 'used' means that an earlier request had this nonce.
     const nonce = { credentialId: '2', nonce: 'late-nonce' };
     expect(await spendNonce(database.store, { ...nonce, untilMs: Date.now() - 1_000 })).to.equal('late');
     expect(await spendNonce(database.store, { ...nonce, untilMs: Date.now() + 60_000 })).to.equal('spent');
@@ -579,6 +586,7 @@ describe('signed requests', () => {
          VALUES (1, ?, NOW(3) - INTERVAL ? SECOND)`,
         [nonce, agoS],
       );
+    // A nonce is kept for one hour after it expires. These 1,200 are older, and one step deletes 500.
     for (let at = 0; at < 3; at++)
       await store.change(
         `INSERT INTO ${Nonces} (${Nonces.credentialId}, ${Nonces.nonce}, ${Nonces.expiresAt})
@@ -590,7 +598,7 @@ describe('signed requests', () => {
     await insert('just over', 60);
     await insert('to come', -60);
     const { engine, observed } = makeEngine(store);
-    // The database's clock is far ahead for a moment: a signature could be used again.
+    // While the database's clock is a day ahead of the process, nothing is deleted: the nonces may still be needed.
     await withProcessClock(-86_400_000, () => forgetNonces().runOnce(engine));
     expect(observed.of('removalSkipped')).to.deep.equal([['forget-nonces']]);
     const { kept } = await store.one<{ kept: string }>(

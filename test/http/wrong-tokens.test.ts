@@ -59,6 +59,7 @@ describe('wrong API keys', () => {
   it('RUN-6 wrong tokens count for 15 minutes from the first one, and the remaining time is given in seconds', () =>
     withStoppedClock((setMs) => {
       const wrong = new WrongTokens();
+      // Counts a wrong token. Returns null up to the limit, and then the seconds to wait.
       const count = () => wrong.count({ ip: '192.0.2.1' } as Request);
       for (let at = 0; at < WRONG_MAX; at++) count();
       expect(count()).to.equal(900);
@@ -73,6 +74,7 @@ describe('wrong API keys', () => {
     const countFrom = (ip: string) => wrong.count({ ip } as Request);
     for (let at = 0; at < WRONG_MAX; at++) expect(countFrom('192.0.2.1')).to.equal(null);
     expect(countFrom('192.0.2.1')).to.be.greaterThan(0);
+    // At most 10,000 addresses are stored.
     for (let at = 0; at < 10_000; at++) countFrom(`10.1.${at >> 8}.${at & 255}`);
     expect(countFrom('192.0.2.1')).to.equal(null);
   });
@@ -83,6 +85,7 @@ describe('wrong API keys', () => {
     const asked: number[] = [];
     const firstAsked = signal();
     const goOn = signal();
+    // Records the number of keys in each statement. The second statement, for the first wrong key, waits for `goOn`.
     store.many = (async (statement: string, values: readonly unknown[] = []) => {
       const keys = values[0] as readonly string[];
       asked.push(keys.length);
@@ -108,6 +111,8 @@ describe('wrong API keys', () => {
     const fresh = lookup.find(known.replace(/^./, (digit) => (digit === 'f' ? '0' : 'f')));
     goOn.give();
     expect(new Set(await Promise.all([...flood, fresh]))).to.deep.equal(new Set([null]));
+    // The known key, the first wrong key, and the known key again. Then the other 899 wrong keys and `fresh`, which is
+    // unknown too, in groups of at most 500.
     expect(asked, 'keys of each statement').to.deep.equal([1, 1, 1, 500, 400]);
   });
 

@@ -61,6 +61,7 @@ describe('accepting a push', () => {
   }
 
   it('ING-6 the order number is assigned last: a push that waits for it has written everything else, and no worker is woken yet', async () => {
+    // The order number comes from a counter in the partner's row, so the push must wait for this lock.
     const held = await holdRows(
       database.store,
       `SELECT ${Partners.acceptSeq} FROM ${Partners} WHERE ${Partners.partnerOrgId} = ? FOR UPDATE`,
@@ -78,6 +79,7 @@ describe('accepting a push', () => {
   it('ING-6 so order numbers follow the commits: a push that takes long to write its rows does not delay a later one', async () => {
     const first = await makeMapping(database.store, partner.partnerOrgId);
     // Simulates a large push that is still writing its rows.
+    // The trigger makes the inserts for the station `first` wait for a row that the test has locked.
     await database.store.change('CREATE TABLE slow_rows (id BIGINT UNSIGNED PRIMARY KEY)');
     await database.store.change(
       `CREATE TRIGGER slow_rows BEFORE INSERT ON ${PushedRows} FOR EACH ROW

@@ -6,6 +6,7 @@ import { SpoolFile } from '../../src/ingest/spool-file.ts';
 import { problemOf } from '../support/source-events.ts';
 
 const BYTES_MAX = 100_000;
+/** Only `bytesMax` matters here. */
 const limits = {
   rowsMax: 1,
   stationsMax: 1,
@@ -15,6 +16,8 @@ const limits = {
   identityDays: 1,
   spoolDir: undefined,
 };
+// A gzip body may consist of several "members", one after the other; `gzipSync` makes one. A member begins with a
+// header of 10 bytes (the first is 0x1f), and ends with a checksum and the length, 4 bytes each.
 const ONE = gzipSync('one\n');
 const TWO = gzipSync('two\n');
 const EMPTY = gzipSync('');

@@ -142,6 +142,7 @@ describe('a JSON push as a stream', () => {
 
   it('a push, a station and a bill may each have 200 fields, but not 201', async () => {
     const fields = (count: number) => Array.from({ length: count }, (_, at) => `"f${at}":1`).join();
+    // "stations" counts as a field of the push, but "bills" does not count as a field of its station.
     for (const [bodyWith, pointer] of [
       [(count: number) => `{"stations":[],${fields(count - 1)}}`, ''],
       [(count: number) => `{"stations":[{"bills":[],${fields(count)}}]}`, '/stations/0'],

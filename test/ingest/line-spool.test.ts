@@ -1,3 +1,8 @@
+/**
+ * A `LineSpool` collects lines in memory and flushes them to a `SpoolFile`, which is deleted as soon as it is open.
+ * `append` returns the offset and length by which `lines` reads a line again. `open(undefined)` uses the system's
+ * temporary folder.
+ */
 import { mkdtemp, readdir, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -55,6 +60,7 @@ describe('lines in a temporary file', () => {
         await spool.flushIfFull();
       }
       expect(append.mock.calls.map((call) => call.arguments[0]!.length)).to.deep.equal([256 * 1_024]);
+      // The first gap has exactly 65,536 bytes, so two lines share one read. The second gap is one byte longer.
       await spool.lines([0, 65_537, 131_075].map((offset) => ({ offset, length: 1 })));
       expect(read.mock.calls.map((call) => call.arguments[0])).to.deep.equal([0, 131_075]);
     } finally {
@@ -63,6 +69,7 @@ describe('lines in a temporary file', () => {
   });
 
   it('the file is in the given folder, and is closed at the end', async () => {
+    // A file cannot serve as a folder, so the failure proves that the given path is used.
     expect(await LineSpool.open(import.meta.filename).catch((error) => error.code)).to.equal(
       'STORAGE_UNAVAILABLE',
     );

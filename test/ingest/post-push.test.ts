@@ -668,6 +668,8 @@ describe('POST /api/v1/pushes', () => {
       limits: { rowsMax: 2_000, stationsMax: 600 },
     });
     try {
+      // Mappings are read in groups of 500, and rows are checked in groups of 1,000. The second request repeats the
+      // key, and so gets the stored receipts.
       for (const code of ['PARTIALLY_ACCEPTED', 'IDEMPOTENCY']) {
         const { body } = await large.as(partner).push({ stations }, { identity: 'large' });
         const receipts: { index: number; reason: string | null }[] = body.receipts;
@@ -747,6 +749,7 @@ describe('POST /api/v1/pushes', () => {
 
   it('ING-9 a total of 0 is compared like any other, and null means that there is none', async () => {
     const stations = [stationOf(await makeStation(), ['2026-01'])];
+    // Totals may stand in the body and in the query. TOTALS_CONFLICT means that these two disagree.
     for (const [totals, query, code] of [
       [{}, 'totalCount=0', 'TOTALS_MISMATCH'],
       [{}, 'totalAmount=0', 'TOTALS_MISMATCH'],
@@ -783,6 +786,7 @@ describe('POST /api/v1/pushes', () => {
   });
 
   it('DEC-16 the API key is checked before the identity, and the fields of a bill before its station is looked up', async () => {
+    // The earliest valid bill month is 2010-01.
     const body = { stations: [stationOf('unknown', ['2009-12', '2026-05', '2026-05'])] };
     expect((await api.as({ key: 'unknown' }).push(body, { identity: null })).status).to.equal(401);
     const { receipts } = (await client.push(body)).body;

@@ -50,6 +50,7 @@ describe('receiving a push', () => {
   /** Opens a TCP connection, so that a test controls each byte. Reads until it closes or the answer matches `whole`. */
   async function exchange(
     write: (socket: Socket) => void,
+    // By default: the headers, a JSON body, and possibly the final chunk.
     whole = /\r\n\r\n[\s\S]*[}\]]\s*(\r\n0\r\n\r\n)?$/,
   ): Promise<string> {
     const url = new URL(api.url);
@@ -325,6 +326,7 @@ describe('receiving a push', () => {
   });
 
   it('ING-7 an endless series of empty gzip members is refused at a limit, too', async () => {
+    // An empty member has 20 bytes, so 200,000 bytes are sent. `bytesMax` also limits the compressed size.
     const nothing = zip(...Array.from({ length: 1_000 }, () => ''));
     const pieces = async function* () {
       for (let at = 0; at < 10; at++) yield nothing;

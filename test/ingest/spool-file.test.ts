@@ -7,6 +7,7 @@ import { expect } from 'chai';
 import { isSpoolWritable } from '../../src/ingest/check-spool.ts';
 import { SpoolFile } from '../../src/ingest/spool-file.ts';
 
+/** Runs in a child process: appends up to 1 MB in the system's temporary folder, and prints the first error. */
 const PROGRAM = `
   const { SpoolFile } = await import(${JSON.stringify(new URL('../../src/ingest/spool-file.ts', import.meta.url).href)});
   await using file = await SpoolFile.open(undefined);
@@ -22,12 +23,16 @@ describe('the temporary file of a body', () => {
   afterEach(() => mock.reset());
 
   it('RUN-5 if it cannot be written, the response is 503 with Retry-After, and the cause is logged', async () => {
+    // `ulimit` allows files of 64 blocks. With the signal XFSZ ignored, a write beyond that fails with EFBIG instead of
+    // killing the process. `$0` is Node.js, and `$1` the program.
     const limited = 'trap "" XFSZ; ulimit -f 64; exec "$0" --input-type=module --eval "$1"';
     const { stdout } = await promisify(execFile)('/bin/sh', ['-c', limited, process.execPath, PROGRAM]);
     expect(JSON.parse(stdout)).to.deep.equal([503, 'STORAGE_UNAVAILABLE', { 'Retry-After': '5' }, 'EFBIG']);
   });
 
   it('bytes are read as they were appended, also if the system transfers only a few at a time', async () => {
+    // Any open file gives access to the prototype of `FileHandle`. Its `read` and `write` are replaced below, so that
+    // they transfer at most two bytes and record the file's permissions.
     await using handle = await open(import.meta.filename);
     await using file = await SpoolFile.open(undefined);
     const methods = Object.getPrototypeOf(handle);
@@ -62,6 +67,7 @@ describe('the temporary file of a body', () => {
   it('RUN-7 a folder counts as writable only if 64 KB can be written, and the file is closed again', async () => {
     const append = mock.method(SpoolFile.prototype, 'append');
     expect(await isSpoolWritable(undefined)).to.equal(true);
+    // The file on which `isSpoolWritable` has called `append`. EBADF shows that it is closed.
     const probe = append.mock.calls[0]!.this as SpoolFile;
     expect(probe.sizeBytes).to.equal(65_536);
     expect(await probe.read(0, 1).catch((error) => error.code)).to.equal('EBADF');

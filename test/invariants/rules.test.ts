@@ -1014,6 +1014,7 @@ describe('inspection: each rule', () => {
         const id = await makeTask(tx, STUCK);
         await changeTasks(tx, { id }, { busySince: verbatim(`NOW(3) - INTERVAL ${ago}`) });
       };
+      // The limit is five minutes.
       expect(await foundAfter(plant('6 MINUTE'))).to.deep.equal(['TASK_STUCK TEST:session-cleanup:stuck']);
       expect(await foundAfter(plant('20 SECOND'))).to.deep.equal([]);
     });
@@ -1031,6 +1032,7 @@ describe('inspection: each rule', () => {
           `UPDATE ${Slots} SET ${Slots.leaseEnd} = NOW(3) - INTERVAL ${ago} WHERE ${Slots.slotNo} = 9`,
         );
       };
+      // The limit is 60 seconds after the end of the lease.
       expect(await foundAfter(plant('2 MINUTE'))).to.deep.equal(['SLOT_WITHOUT_OWNER session-cleanup:0:9']);
       expect(await foundAfter(plant('5 SECOND'))).to.deep.equal([]);
     });

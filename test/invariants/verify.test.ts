@@ -93,6 +93,7 @@ describe('inspection: rooftally verify', () => {
       error: null,
     };
     const lines = verifyText(rules, [found]);
+    // At most five findings of a rule are printed, so 1,234 − 5 remain.
     expect(lines.filter((line) => line.startsWith('  BILL_LOCK'))).to.have.length(5);
     expect(lines).to.include('  and 1,229 more');
   });

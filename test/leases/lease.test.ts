@@ -1,3 +1,10 @@
+/**
+ * Leases in Redis tell other workers that a station is busy (ENG-18).
+ *
+ * Each new holder gets a fence: the higher of the previous fence and `floor` (the fence in the guard row), plus one.
+ * `fenceOf` is undefined if another holder has the lease. A lease is renewed after each third of its length. Its holder
+ * trusts it until a margin before its end: one second, or a quarter of the length if that is less.
+ */
 import { randomBytes } from 'node:crypto';
 import { mock } from 'node:test';
 import { expect } from 'chai';
@@ -45,6 +52,7 @@ describe('leases', () => {
   const fencesOf = (leases: HeldLeases, names: readonly string[]) =>
     names.map((name) => leases.fenceOf(name));
   const keyOf = (name: string) => `${prefix}:lease:${name}`;
+  /** The remaining time of a lease; -2 if the lease does not exist. */
   const leftMs = (name: string) => redis.pttl(keyOf(name));
 
   it('STA-3 ENG-18 the second process is informed immediately that the lease is busy, and does not wait', async () => {
@@ -57,6 +65,7 @@ describe('leases', () => {
 
   it('ENG-18 ENG-19 a lease with an impossibly late end, because the server’s clock was set back, blocks nobody', async () => {
     const first = await acquire(['platform:9']);
+    // No real lease is longer than a minute.
     await redis.pexpire(keyOf('platform:9'), 3_600_000);
     const second = await acquire(['platform:9']);
     expect(fencesOf(second, ['platform:9'])).to.deep.equal(['2']);
@@ -124,6 +133,7 @@ describe('leases', () => {
     await redis.pexpire(keyOf('a'), 1);
     await eventually('the lease to end', async () => (await redis.exists(keyOf('a'))) === 0);
     fences.push(Number((await acquire(['a'])).fenceOf('a')));
+    // The lease that expired had fence 4.
     expect(fences).to.deep.equal([1, 2, 3, 5]);
   });
 
@@ -246,12 +256,14 @@ describe('leases', () => {
   ] as const)
     it(`ENG-18 ENG-19 a lease of ${leaseMs} ms is trusted for ${trustedMs} ms from before its last successful renewal`, () =>
       withStoppedClock(async (setMs) => {
+        // The reply of the fake Redis: first the list of fences, later the number of renewed leases.
         let answer = async (): Promise<unknown> => ['1'];
         const timers = mock.method(globalThis, 'setInterval');
         const leases = await acquire(['a'], {
           leaseMs,
           redis: { eval: () => answer() } as unknown as Redis,
         }).finally(() => timers.mock.restore());
+        // The test calls the callback of the renewal timer itself.
         const [renew, everyMs] = timers.mock.calls[0]!.arguments;
         expect(everyMs).to.equal(leaseMs / 3);
         const expectTrustedUntil = async (endMs: number) => {
@@ -263,6 +275,7 @@ describe('leases', () => {
         };
         await expectTrustedUntil(trustedMs);
 
+        // The clock stands at `trustedMs` when the renewal is sent. The reply comes 100 ms later.
         answer = async () => 1;
         renew!();
         setMs(trustedMs + 100);

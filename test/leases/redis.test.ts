@@ -51,7 +51,9 @@ describe('connections to Redis', () => {
   it('a lost connection is opened again within two seconds, and one to a replica at most every 100 ms', () =>
     withStoppedClock((setMs) => {
       const { retryStrategy, reconnectOnError } = optionsOf(address);
+      // The delay grows by 50 ms with each attempt.
       expect([1, 2, 99].map((times) => retryStrategy!(times))).to.deep.equal([50, 100, 2_000]);
+      // Only READONLY causes a new connection: it shows that the server is a replica, for example after a failover.
       expect(reconnectOnError!(new Error('OOM'))).to.equal(false);
       for (const ms of [0, 99, 100]) {
         setMs(ms);

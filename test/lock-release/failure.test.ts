@@ -134,6 +134,7 @@ describe('lock release: failures', () => {
       await makeLocks(store, submit, 1);
       await makeRelease(store, submit, 'BUILD_FAILED');
       await makeWorker(store).work();
+      // `leaseVersion` counts how often the phase was begun.
       expect(await readBatch(store, submit.versionId)).to.deep.include({ status: 'DONE', leaseVersion: 4 });
     });
   }
@@ -280,6 +281,7 @@ describe('lock release: failures', () => {
     await makeWorker(store).work();
     expect(await statusOf(store, code)).to.equal('CANCELLED');
     const ended = await readTask(store, code);
+    // Cancelling sets `retryCount` to the maximum.
     expect(ended).to.deep.include({ retryCount: 3, errorCode: 'REVIEW_REJECTED' });
     expect(ended.nextExecuteTime, 'the due time is kept').to.equal(due);
     await requestManualRun(code);
@@ -353,6 +355,7 @@ describe('lock release: failures', () => {
     const submit = await makeSubmit(store, { batch: { batch_size: 1 } });
     const ids = await makeLocks(store, submit, 2);
     const code = await makeRelease(store, submit, 'BUILD_FAILED');
+    // The default error ("table is full") counts as an outage, unlike `UNKNOWN_REFUSAL` below.
     await refuseWrites(store, Locks);
     try {
       for (let round = 0; round < 5; round++) {

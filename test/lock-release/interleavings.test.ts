@@ -250,6 +250,7 @@ describe('lock release: two transactions at the same time', () => {
         status: TaskStatus.SUCCESS,
         worker: 'successor',
         runningAttempt: 2,
+        // The takeover counted a crash, but the successor's progress has reset the count.
         crashCount: 0,
         retryCount: 0,
       });
@@ -368,6 +369,7 @@ describe('lock release: two transactions at the same time', () => {
       mayContinue.give();
       expect(await slowTurn).to.equal('FENCED');
       expect(await readTask(store, code)).to.deep.equal(done);
+      // A task that has succeeded keeps its summary in `errorMessage`.
       expect(done.errorMessage).to.contain('2 locks released in 2 batches');
       expect(await readBatch(store, submit.versionId)).to.deep.include({ status: 'DONE', processedCount: 2 });
     });

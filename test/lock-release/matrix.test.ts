@@ -75,6 +75,7 @@ describe('lock release: which reason releases which locks', () => {
         ]);
         const [lock] = await readLocks(store, ids);
         expect(lock!.releaseReason).to.equal(freed ? reason : null);
+        // A rejected audit releases nothing, so a task with this reason is cancelled.
         if (reason === 'REVIEW_REJECTED') expect(await statusOf(store, code)).to.equal('CANCELLED');
       });
     }
@@ -118,6 +119,7 @@ describe('lock release: which reason releases which locks', () => {
       retryCount: 1,
       nextExecuteTime: before.nextExecuteTime,
       errorCode: null,
+      // A successful task keeps its summary in this column.
       errorMessage: `BUILD_FAILED of version ${submit.versionId}: 5 locks released in 3 batches, none left`,
       result: { cursor: ids.at(-1), releasedCount: 5, batchCount: 3 },
     });

@@ -1,3 +1,8 @@
+/**
+ * The log hides secrets, and writes equal warnings only once. Warnings are equal if they differ only in words with
+ * digits, such as ids. `writeCounts`, which normally runs once a minute, writes how often each was repeated (`times`),
+ * and forgets those that were not repeated. Pino's levels are 30 (info), 40 (warn) and 50 (error).
+ */
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { mock } from 'node:test';
@@ -76,6 +81,7 @@ describe('the log', () => {
       log.logger.info({ path: '/' }, 'request');
       log.logger.warn('a text');
     }
+    // 3 different warnings, and 2 × 3 lines of the second loop.
     expect(log.lines).to.have.length(9);
   });
 

@@ -164,6 +164,7 @@ describe('metrics: queries', () => {
         { run_id: id, rule_code: 'B', outcome: 'BROKEN', finding_count: 0 },
       ]);
       expect((await readInspection(tx)).inspection).to.deep.equal({
+        // The end time above, in seconds since 1970.
         endedS: 2_000_000_000,
         rules: [
           { rule: 'A', findings: 3, broken: false },
@@ -253,6 +254,7 @@ describe('metrics: queries', () => {
     expect(await own.transaction('test', () => readPoolFigures(own))).to.deep.equal({
       used: 1,
       free: 0,
+      // The pool size of a test store.
       max: 12,
       waiting: 0,
     });
@@ -271,7 +273,8 @@ describe('metrics: queries', () => {
   });
 
   // This process leads at first, and then the leader's row changes (null: it cannot be read). `exported` says whether
-  // the figures are still there after 1 ms and after 30 s.
+  // the figures are still there after 1 ms and after 30 s. The last leader keeps exporting them for 30 s if there is no
+  // leader, and for ten minutes if the database does not answer.
   for (const [who, change, exported] of [
     ['this process leads', {}, [true, true]],
     ['another process leads', { holder: 'other' }, [false, false]],

@@ -323,6 +323,8 @@ describe('metrics: figures of one process', () => {
 
   it('MON-6 counters begin at 0, so that their panels have data before the first event', async () => {
     countPushes(metrics.registry);
+    // One series for each label value: 8 results of a push, 2 receipts (accepted, refused), 2 states of a completion,
+    // and for each stage 3 ends (succeeded, failed, failed-for-good).
     for (const [name, series] of [
       ['pushes_total', 8],
       ['push_rows_total', 2],

@@ -1,3 +1,8 @@
+/**
+ * `readRegularly` makes a scheduler job that reads figures for the metrics into `ClusterFigures`. `runOnce` only starts
+ * the readings that are due, and `settled` waits for them. The answer 'own' says that this process leads the scheduler,
+ * and so may export the figures.
+ */
 import { setTimeout as pause } from 'node:timers/promises';
 import { expect } from 'chai';
 import { ClusterFigures } from '../../src/metrics/cluster-figures.ts';
@@ -40,7 +45,8 @@ describe('metrics: reading figures', () => {
     expect(warnings).to.deep.equal(['metrics: reading partners']);
   });
 
-  // A slow reading is followed by a pause of ten times its duration, but of at most 30 s.
+  // A reading is followed by a pause of ten times its duration, but of at most six intervals (here 30 s). It never
+  // begins again before its interval of 5 s has passed.
   for (const [tookMs, nextMs] of [
     [100, 5_000],
     [1_000, 11_000],

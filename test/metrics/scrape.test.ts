@@ -61,6 +61,7 @@ describe('metrics: several processes', () => {
       (await exportingProcesses()).join() === '0' ? true : null,
     );
     const [, , scheduler] = addresses();
+    // The callback runs while instance 0 is stopped.
     await system.restart(async () => {
       await until('the other scheduler to export tasks', DEADLINE_MS, async () =>
         [...(await scrape(scheduler!)).keys()].some(isClusterSeries) ? true : null,
@@ -128,6 +129,7 @@ describe('metrics: several processes', () => {
     });
     expect(samples.get('rooftally_redis_memory_used_bytes')).to.be.above(0);
     expect(samples.get('rooftally_redis_memory_max_bytes')).to.be.above(0);
+    // 32 is the default of ROOFTALLY_DATABASE_POOL.
     expect(samples.get('rooftally_database_connections_max')).to.equal(32);
     expect(samples.get('rooftally_database_connections{state="used"}')).to.be.within(0, 32);
     expect(samples.get('rooftally_database_connection_waits')).to.equal(0);

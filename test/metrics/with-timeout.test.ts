@@ -1,3 +1,7 @@
+/**
+ * `withTimeout(query)` returns a function that waits a second for the query, and otherwise returns null. An answer that
+ * arrives later is kept, and is returned instead of null if the next query is too slow as well.
+ */
 import { stat } from 'node:fs/promises';
 import { mock } from 'node:test';
 import { setImmediate as nextTurn } from 'node:timers/promises';
@@ -8,6 +12,7 @@ import { delaysOf, withStoppedClock } from '../support/clock.ts';
 describe('metrics: waiting for a server', () => {
   it('MON-2 a response that arrived while the process was busy counts, even after the time limit', async () => {
     const answer = withTimeout(() => stat(import.meta.filename))();
+    // Blocks the event loop for 1.2 seconds.
     Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1_200);
     expect(await answer).not.to.equal(null);
   });

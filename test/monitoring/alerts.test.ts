@@ -30,6 +30,7 @@ const leaderSeries = (name: string, labels = '') =>
 const WAITING = stageSeries('tasks', ',status="WAITING"');
 const FAILED = stageSeries('tasks', ',status="FAILED"');
 const OLDEST = stageSeries('task_oldest_waiting_seconds');
+/** A counter, so a constant value such as `always(7)` means that no task succeeds. */
 const SUCCEEDED_TASKS = `rooftally_task_ends_total{job="rooftally",instance="b",stage="income-diff",end="succeeded"}`;
 const OUTAGE_S = stageSeries('outage_waiting_seconds');
 const OUTAGE_TASKS = stageSeries('outage_waiting_tasks');
@@ -38,6 +39,7 @@ const PAUSED_PARTNER = stageSeries('paused_partner_oldest_waiting_seconds');
 const FINDINGS = leaderSeries('inspection_findings', ',rule="OVERPAID"');
 const STUCK = leaderSeries('inspection_findings', ',rule="TASK_STUCK"');
 const BROKEN = leaderSeries('inspection_broken', ',rule="OVERPAID"');
+/** The simulated clock begins at 0. So `growing(30)` means that an inspection has always just ended. */
 const INSPECTED = leaderSeries('inspection_end_timestamp_seconds');
 const REDIS_USED = leaderSeries('redis_memory_used_bytes');
 const requestsWithStatus = (status: number) =>
@@ -83,6 +85,18 @@ interface AlertCases {
   readonly silent: readonly Case[];
 }
 
+/**
+ * The conditions in `deploy/prometheus/alerts.yml`, and in brackets the minutes for which each must hold:
+ * - ProcessDown (2), DatabaseDown (1), DatabasePoolFull (3): one process is enough.
+ * - DatabaseRefusesWork (1): tasks have waited in an outage for more than 300 s.
+ * - RedisDown (1): one process cannot use Redis, or more than 90% of its memory is used.
+ * - SchedulerMissing (2): no process has exported `rooftally_tasks` for two minutes.
+ * - StageStandsStill (2): a task has been due for more than 600 s, and none has succeeded for ten minutes.
+ * - PauseForgotten (0): more than an hour for a stage, or a day for the work of a partner.
+ * - TasksFailed (15): a failed or stuck task. TotalsDoNotMatch (1): any finding except TASK_STUCK.
+ * - InspectionMissing (15): a rule could not be checked, or no inspection has ended for more than an hour.
+ * - RequestsFail (0): a request got status 500 in the last ten minutes.
+ */
 const CASES: Readonly<Record<string, AlertCases>> = {
   RooftallyProcessDown: {
     fires: [
@@ -200,6 +214,7 @@ const CASES: Readonly<Record<string, AlertCases>> = {
         what: 'no process exports the metrics of the elected scheduler',
         series: Object.fromEntries(
           Object.keys(HEALTHY)
+            // The series of process `a`, except those that every process exports.
             .filter((name) => /^rooftally_(?!.*_(up|total|waits)\b).*instance="a"/.test(name))
             .map((name) => [name, '']),
         ),
@@ -384,6 +399,7 @@ const SMALLEST_CAUSES: readonly [alert: string, firesAtMinute: number, labels: s
   ['TasksFailed', 15, `${TICKET},${OF_STAGE}`, { [FAILED]: withGap(1), [OUTAGE_TASKS]: always(1) }],
   ['TotalsDoNotMatch', 1, `${PAGE},rule="OVERPAID"`, { [FINDINGS]: withGap(1) }],
   ['InspectionMissing', 15, `${TICKET},rule="OVERPAID"`, { [BROKEN]: withGap(1) }],
+  // At minute 0 the inspection is exactly an hour old. It exceeds the limit one sample later.
   ['InspectionMissing', 15.5, TICKET, { [INSPECTED]: withGap(-3_600) }],
   ['RequestsFail', 0, `${TICKET},route="/api/v1/pushes"`, { [requestsWithStatus(500)]: always(1) }],
 ];

@@ -71,6 +71,7 @@ async function sendPushes({ system, addresses }: Installation): Promise<void> {
   const { key } = roofs.partner;
   for (const station of [0, 1, 2, 3]) {
     const url = addresses[station % addresses.length]!;
+    // A push of the default bills, for only the station with this index.
     const { body } = await push(url, key, roofs.pushOf(undefined, [station]));
     await untilDone(url, key, body.pushId, PUSH_DEADLINE_MS);
   }

@@ -193,6 +193,7 @@ describe('deployment of the monitoring', () => {
       expect(new Set(ids)).to.have.property('size', ids.length);
       for (const panel of panels) {
         const { x, w } = panel.gridPos!;
+        // Grafana's grid has 24 columns.
         expect(x + w, panel.title).to.be.at.most(24);
         if (!('targets' in panel)) continue;
         expect(variables).to.include(panel.datasource?.uid);
@@ -240,6 +241,7 @@ describe('deployment of the monitoring', () => {
     it('MON-6 counters are summed over the processes; other figures are not, because two processes may export the same', () => {
       for (const query of queries)
         for (const { 0: name, index } of query.matchAll(/rooftally_\w+/g)) {
+          // The functions around the metric: `sum by (stage) (rate(rooftally_…` gives `sum(rate(`.
           const before = query.slice(0, index).replaceAll(/ by \(.*?\) /g, '');
           if (/_(total|bucket|sum|count)$/.test(name))
             expect(before, query).to.match(/sum\((rate|increase)\($/);
@@ -282,6 +284,8 @@ describe('deployment of the monitoring', () => {
         const { targets } = panel as unknown as { targets: { expr: string; legendFormat?: string }[] };
         expect(targets, panel.title).to.not.have.length(0);
         for (const { expr, legendFormat = '' } of targets) {
+          // A legend such as `{{stage}}` needs a query that groups by this label. Without a label there must be one
+          // series, and with `{{instance}}` one for each process. `le` is the bucket label of a histogram.
           const label = /{{(\w+)}}/.exec(legendFormat)?.[1];
           if (label === undefined) expect(expr).to.match(/^(sum|min|max)\(/);
           else if (label === 'instance') expect(expr).to.not.match(/\b(sum|min|max)\b/);

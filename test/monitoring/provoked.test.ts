@@ -77,6 +77,7 @@ interface Cause {
   readonly provoke: () => Promise<() => Promise<unknown>>;
 }
 
+/** The code blocks of this language (`sh` or `sql`) in a section of the runbook. */
 function blocksOf(runbook: string, heading: string, language: string): string[] {
   const text = readFileSync(join(PROJECT_FOLDER, 'docs/runbooks', runbook), 'utf8');
   const section = text.split(/^## /m).find((part) => part.startsWith(heading)) ?? '';
@@ -407,6 +408,7 @@ if (FULL_RUN)
       expect(CAUSES).to.have.length(readFileSync(RULES_FILE, 'utf8').match(/alert: /g)!.length);
     });
 
+    /** Adds newly firing alerts to `fired`, with figures for a failure message. Returns how many alerts fire now. */
     async function recordAlerts(fired: FiredAlerts): Promise<number> {
       const firing = await prometheus.firing();
       for (const alert of firing) {

@@ -324,6 +324,7 @@ describe('payment: cancelling and voiding', () => {
           const voided = voidOrder(submit);
           await untilWaiting(world.store);
           await ask(world, `/payment-sessions/${session.id}/submit`);
+          // After a cancellation, no submit is running, but the list is out of date. Voiding must be repeated (BUSY).
           if (cancelled) await ask(world, `/payment-sessions/${session.id}/cancel`);
           await held.release();
           const { status, body } = await voided;

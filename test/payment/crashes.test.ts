@@ -62,6 +62,7 @@ describe('payment: crashes', () => {
         PUBLISH: 'DONE',
         LOCK_ACTIVATE: 'DONE',
         AUDIT_PLAN: 'DONE',
+        // This phase has not begun, because no lock had to be released.
         LOCK_RELEASE: 'INIT',
       },
       locks: { ACTIVE: 2 },

@@ -69,6 +69,8 @@ describe('payment: two operations at the same time', () => {
   const stopWork = (stage: StageName) => stopStageWork(world, stage, roofs.partnerOrgId);
   const inOrder = <T>(first: Stopped, second: () => Promise<T>) => commitInOrder(world.store, first, second);
 
+  // A build's task (`RIPPS:<version id>:BUILD`) carries the token and attempt of its submit. The version must have the
+  // same.
   for (const [what, column] of [
     ['token', `${Versions.submitToken} = 'another'`],
     ['attempt', `${Versions.submitAttempt} = ${Versions.submitAttempt} + 1`],

@@ -207,6 +207,7 @@ describe('payment: lists', () => {
         },
         [
           [{}, ['Sun', 'Lin', '10.00']],
+          // The order's published version has the number 1.
           [{ version: { target_data_version: 2 } }, ['Sun', 'Lin', null]],
           [{ plan: { payment_order_version_id: 2 } }, ['Sun', 'Lin', null]],
         ],

@@ -489,6 +489,7 @@ describe('payment: rows that miss one condition', () => {
         (tx) => selectHeld(tx, rows.sessionId, selecting().ownLocks),
         (tx) => selectNamed(tx, rows.sessionId, [{ ...stationMonth(), partnerBillId: rows.billId }]),
       ];
+      // `named` marks a bill that was selected by its id and not by a filter.
       for (const select of ways)
         await readAfter(selected({ drop_reason: 'PAID', named: 1 }), async (tx) => {
           await select(tx);
@@ -636,6 +637,7 @@ describe('payment: rows that miss one condition', () => {
       expectFound(
         (tx) => refreshExistingSnapshots(tx, [{ ...rows, taskId: '1', generation: 1, months: [MONTH] }]),
         {
+          // The difference has financial version 1, and the snapshot begins with 0.
           hits: [difference({ partner_bill_id: null }), snapshot({ financial_version: 1 })],
           misses: [...otherDifferences, ...otherSnapshots, snapshot({ financial_version: 2 })],
         },

@@ -417,6 +417,7 @@ describe('payment: publishing and activating', () => {
         await set(columns);
         await makeDue(activationOf(submit));
         await turn();
+        // `busySince` is set while a task waits for other work. This does not count as a failure.
         const { status, retryCount, busySince } = await readTask(world.store, activationOf(submit));
         expect([status, retryCount, busySince !== null], state).to.deep.equal([TaskStatus.PENDING, 0, true]);
         expect(await labels([0, 1]), state).to.deep.equal(Array(2).fill(await labelOf(first)));

@@ -238,6 +238,7 @@ describe('payment: results from a file', () => {
       .and.to.contain(',110.00,成功,2026-02-01 16:00:00,,110.00,');
     await world.settle(roofs.partnerOrgId);
     const answer = await upload('imports', text);
+    // The other two rows have an empty result, so they are recorded as paid.
     expect(answer).to.deep.include({ paid: { bills: 2, amount: '220.00' }, alreadyRecorded: 2, refused: 0 });
   });
 

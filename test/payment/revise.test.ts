@@ -211,6 +211,7 @@ describe('payment: revising an order', () => {
       ...Array(2).fill(['RELEASED', first.versionId]),
       ...Array(3).fill(['ACTIVE', versionId]),
     ]);
+    // There are five rows: the four phases of the submit, and LOCK_RELEASE.
     expect((await listBatches(world.store, versionId)).map(({ batchSize }) => batchSize)).to.deep.equal(
       Array(5).fill(1),
     );

@@ -98,6 +98,7 @@ describe('payment: a second person', () => {
       await codeOf(postAs('Lin', `/payment-orders/${submit.orderId}/creator`, { creatorUserId: 'Wang' })),
     ).to.equal(200);
     const revision = { mode: 'REVISE', paymentOrderId: submit.orderId };
+    // `orderBills` selects the bills that the order holds now.
     submit = await submitAs('Wang', revision, { orderBills: true, change: 'ADD' });
     expect((await showOrder()).submittedBy).to.deep.equal(['Lin', 'Wang']);
     for (const name of ['Lin', 'Wang'])
@@ -107,6 +108,7 @@ describe('payment: a second person', () => {
 
   it('PAY-12 a user who submitted it with the admin token, before there were users, cannot either', async () => {
     roofs = await makePaidRoofs(world, { stations: 1 });
+    // `console:<name>` is the name of a person who signed in with the admin token. It counts as the user Lin.
     submit = await submitAll(world, roofs, { session: { creatorUserId: 'console:lin' } });
     await world.settle(roofs.partnerOrgId);
     expect(await codeOf(audit('Lin'))).to.equal('403 SECOND_PERSON_REQUIRED');

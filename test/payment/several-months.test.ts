@@ -129,6 +129,7 @@ describe('payment: several months of a station in one request', () => {
       bill: { rent: '77.00' },
       verified: false,
     });
+    // Opening a selection session creates the missing snapshots, for this partner only.
     await openSession(world, other);
     const { id: account } = await world.store.one<{ id: string }>(
       `SELECT ${PlatformAccounts.id} FROM ${PlatformAccounts} WHERE ${PlatformAccounts.partnerOrgId} = ?`,

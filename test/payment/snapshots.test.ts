@@ -63,6 +63,7 @@ describe('payment: missing snapshots', () => {
       partnerOrgId: roofs.partnerOrgId,
       months: [JANUARY],
     });
+    // `snapshotStations` counts the stations for which snapshots were requested.
     expect([session.missingSnapshots, session.snapshotStations]).to.deep.equal([3, 3]);
     await world.turn('bill-snapshot', roofs.partnerOrgId);
     expect(await snapshots()).to.deep.equal(

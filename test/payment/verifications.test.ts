@@ -47,7 +47,7 @@ describe('payment: verification', () => {
   const send = (...verifications: object[]) => world.plane.ask('POST', '/verifications', { verifications });
   /**
    * Reads a bill with its difference. `bill` and `difference` are their verdicts. `timed` is '1' if the bill was marked
-   * as unqualified within the last hour, and null if it never was.
+   * as unqualified within the last hour, and null if it never was. `reverify` is 1 while the bill must be verified.
    */
   const stored = (index: number) =>
     world.store.one<Record<string, unknown>>(

@@ -203,6 +203,7 @@ describe('queues: while Redis or the database is unavailable', () => {
     proxy = await startTcpProxy(testStore.databaseUrl);
     bull = await openBull();
     proxiedOrm = await MikroORM.init({
+      // The client gives up a statement after 500 ms of silence. The server ends a silent session after one second.
       ...mikroOrmOptions({ databaseUrl: proxy.url, poolMax: 4, silenceMaxMs: 500, waitTimeoutS: 1 }),
       logger: () => {},
     });

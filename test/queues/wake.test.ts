@@ -278,6 +278,7 @@ describe('queues: waking workers', () => {
     await makeSlots(store, 1);
     await makeTask(store, 'a');
     await bull.waker.wakeSlot(slotOf());
+    // Takes the job with a lock of 60 s, and never finishes it.
     await bull.takeJobAndDie(60_000);
     bull.run(testEngine);
     await bull.waker.wakeSlot(slotOf());

@@ -75,6 +75,7 @@ describe('scheduler: missing pre-rent checks', () => {
 
   it('ACC-16 a large table is searched a few ranges at a time, and from the beginning again after its end', async () => {
     const partners = [await makeUnchecked(), await makeUnchecked()];
+    // Each run examines two of the six differences. The first three belong to the first partner.
     const job = askPreRentChecks({ restMs: 0, keysPerRange: 1, rangesPerRun: 2 });
     await job.runOnce(stages.engine);
     expect([await refreshesOf(partners[0]!), await refreshesOf(partners[1]!)]).to.deep.equal([
@@ -101,6 +102,7 @@ describe('scheduler: missing pre-rent checks', () => {
     expect(await refreshesOf(partner), 'by another process').to.have.length(2);
   });
 
+  // A bill whose row is SKIPPED is left out like one that still waits for its refresh, unless the bill is verified.
   for (const [verdict, refreshes] of [
     ['VERIFIED', 1],
     ['NOT_VERIFIED', 0],

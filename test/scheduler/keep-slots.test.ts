@@ -1,3 +1,9 @@
+/**
+ * The scheduler's job that creates missing slots. It checks all partners in its first run, when their number has
+ * changed, and otherwise once a minute. Work without a partner has the partner id 0, and is checked in every run.
+ *
+ * `STAGE` is `bill-station`, which has four slots by default. `makeSlots` and `makeTask` use this stage.
+ */
 import { expect } from 'chai';
 import { route } from '../../queues/route.ts';
 import { keepSlots } from '../../src/scheduler/keep-slots.ts';
@@ -61,6 +67,7 @@ describe('scheduler: slots for all partners', () => {
 
   it('ENG-7 many partners are checked in one run', async () => {
     const partners: string[] = [];
+    // The job reads 500 pairs of partner and stage at a time, so these partners need several pages.
     for (let count = 0; count < 130; count++) partners.push((await makePartner(store)).partnerOrgId);
     await keep();
     for (const partnerOrgId of partners) expect(await slotsOf(partnerOrgId)).to.deep.equal(defaults);

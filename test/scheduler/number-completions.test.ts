@@ -283,6 +283,7 @@ describe('scheduler: completed pushes', () => {
       [await makePropStation(store), mapping.partnerStationNo],
     );
     const failed = await getTask(store, { pushId, stage: 'income-diff', status: TaskStatus.FAILED });
+    // With a waiting time of 0, this only makes the task due and reopens its bills. `runStages` runs it.
     await runTasks(
       stages.engine,
       { stage: 'income-diff', taskCodes: [failed.taskCode], businessKeys: null },

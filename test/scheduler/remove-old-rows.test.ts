@@ -141,7 +141,10 @@ describe('scheduler: removing old rows', () => {
 
   const run = (options: Partial<RetentionOptions> = {}): Promise<RetentionRun> =>
     runRetention(stages.engine, { ...OPTIONS, ...options });
-  /** Runs the removal. Returns why expired pushes were kept, as pairs of reason and number of pushes. */
+  /**
+   * Runs the removal. Returns why expired pushes were kept, as pairs of reason and number of pushes. `KEEP_REASONS` in
+   * `src/domain/retention.ts` explains each reason.
+   */
   const runAndListKept = async () => [...(await run()).kept];
   const recordCompletions = () =>
     numberCompletions({ everyMs: 1_000, onCompleted: () => {} }).runOnce(stages.engine);
@@ -683,6 +686,7 @@ describe('scheduler: removing old rows', () => {
 
     it('RET-1 ENG-19 an entry that was written while the database’s clock was behind is removed with its neighbours, not earlier', async () => {
       await store.change(`DELETE FROM ${Audits}`);
+      // The removal goes by id, skips entries from the future, and stops at the first one that is not old enough.
       for (const [target, days] of [
         ['old', 400],
         ['ahead', -4_000],

@@ -61,6 +61,8 @@ describe('stack: programs from packages', () => {
       touch "$(basename "$2")" usr/bin/redis-check-rdb usr/bin/perl`,
     );
     writeScript(
+      // The call in FAILING_CALL fails. `update` copies apt's settings into the test's folder. Installing a and b
+      // downloads five packages of 9.92 MB each.
       'bin/apt-get',
       `own=$(dirname "$APT_CONFIG")
       case "$*" in
@@ -96,11 +98,13 @@ describe('stack: programs from packages', () => {
         `waiting for process ${process.pid}, which is unpacking A and B`,
         "searching this machine's package mirror for A and B",
         'downloading 5 packages, 50 MB',
+        // Progress is logged at each quarter, which the first of five packages does not reach.
         ...[2, 3, 4, 5].map((done) => `downloading: ${done} of 5 packages`),
         'unpacking 5 packages',
       ]);
       expect(list('set')).to.deep.equal(['a_1.deb', 'aa_1.deb', 'b_1.deb', 'c_1.deb', 'd_1.deb', 'usr']);
       expect(list('set/usr/share')).to.deep.equal(['mysql']);
+      // Both are the same program. The package has only the first name, so the second is added as a link.
       expect(list('set/usr/bin')).to.deep.equal(['redis-check-rdb', 'redis-server']);
       expect(readlinkSync(pathOf('set/usr/bin/redis-server'))).to.equal('redis-check-rdb');
       expect(existsSync(pathOf('set.unfinished'))).to.equal(false);
@@ -157,6 +161,7 @@ describe('stack: programs from packages', () => {
 
   /** Creates unpacked packages whose programs print the given texts. */
   function writeUnpacked(name: string, programs: Record<string, string>): void {
+    // An unpacked program is called as `<loader> --library-path <libraries> <program>`.
     writeScript(`packages/${name}/${LOADER}`, 'exec "$3"');
     for (const [program, text] of Object.entries(programs))
       writeScript(`packages/${name}/usr/bin/${program}`, `echo '${text}'`);

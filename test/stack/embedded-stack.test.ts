@@ -1,3 +1,7 @@
+/**
+ * The MySQL and Redis that Rooftally starts itself (the "stack"). The tests share one extra stack and depend on their
+ * order: later ones use the data of earlier ones, or begin with stopped servers.
+ */
 import { globSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { MikroORM } from '@mikro-orm/mysql';
@@ -38,6 +42,7 @@ describe('stack: a private stack', () => {
   it('it shows which versions are running and where they came from', () => {
     expect(stack.databaseVersion).to.match(/^(MySQL|MariaDB) \d+\.\d+\.\d+$/);
     expect(stack.redisVersion).to.match(/^(Redis|Valkey) \d+\.\d+\.\d+$/);
+    // The programs were installed on the machine, or unpacked from downloaded packages.
     expect(stack.origin).to.be.oneOf(['path', 'unpacked']);
   });
 
@@ -76,6 +81,7 @@ describe('stack: a private stack', () => {
   });
 
   it('settings of the caller override the defaults', async () => {
+    // `startSmallStack` asks for a buffer pool of 64 MB.
     const [row] = await query(stack, 'SELECT @@innodb_buffer_pool_size < 512 * 1024 * 1024 isSmaller');
     expect(row).to.deep.equal({ isSmaller: 1 });
   });
@@ -144,7 +150,7 @@ describe('stack: a private stack', () => {
   });
 
   it('a fresh start has no data, whatever the folder contains', async () => {
-    // As if the last server had been left behind and its number given to somebody else since: to us.
+    // An old pid file whose process id now belongs to another program, here the test. The start must not kill it.
     writeFileSync(join(stack.folder as string, 'redis', 'redis.pid'), String(process.pid));
     stack = await startSmallStack(INSTANCE, { fresh: true });
     expect(await query(stack, 'SHOW TABLES')).to.deep.equal([]);

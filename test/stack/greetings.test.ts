@@ -1,3 +1,8 @@
+/**
+ * Finds out which server answers at an address, without a client library. MySQL sends a greeting with its version
+ * before any login. `packet(kind, text)` builds one: kind 10 is the usual protocol version, and 0xff is an error, whose
+ * text begins with a two-byte error number. The replies of Redis are explained in `src/stack/redis-protocol.ts`.
+ */
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Server } from 'node:net';
 import { expect } from 'chai';
@@ -55,6 +60,7 @@ describe('stack: detecting the type of a server', () => {
   });
 
   it('the answer to the login is left out, a missing value is empty, and Valkey is recognised', () =>
+    // Each connection gets these three replies: for AUTH, for GET or PING, and for INFO.
     withServer('+OK\r\n$-1\r\n$20\r\nvalkey_version:8.1.0\r\n', async (port) => {
       const target = { url: `redis://:password@${LOOPBACK}:${port}`, timeoutMs: 5_000 };
       expect(await askRedis(target, [['GET', 'a']])).to.deep.equal(['']);

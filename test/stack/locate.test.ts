@@ -1,3 +1,7 @@
+/**
+ * Finds the programs of the database and of Redis: first in the PATH, then in unpacked packages. No real server is
+ * started: `plant` puts a script into the searched folder that only prints a version line.
+ */
 import { chmodSync, existsSync, mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -168,6 +172,7 @@ describe('stack: finding the servers', () => {
     }
   });
 
+  // A failed start must release the lock on its folder. The second start shows this by getting as far as the search.
   it('afterwards the folder is not locked', async () => {
     const options = {
       purpose: 'test',

@@ -82,6 +82,7 @@ function whenGone(pids: Partial<Pids>): Promise<true> {
   });
 }
 
+/** Each server is the child of a `guard.sh`, which stops the server when its pipe from the starting process closes. */
 function guardOf(pid: number): number {
   return Number(execFileSync('ps', ['-o', 'ppid=', '-p', String(pid)], { encoding: 'utf8' }));
 }

@@ -45,6 +45,7 @@ describe('stack: the process of a server', () => {
   it('its output is appended to a private log, and it does not get our environment', async () => {
     const command = commandOf('echo "$LC_ALL$DATABASE_URL"; echo error >&2; exit 7');
     for (let run = 0; run < 2; run++) expect(await (await startGuarded(command)).ended).to.equal(7);
+    // A server always gets LC_ALL=C. DATABASE_URL is set in this process, but must be empty there.
     expect(readFileSync(command.logFile, 'utf8')).to.equal('C\nerror\n'.repeat(2));
     expect(statSync(command.logFile).mode & 0o777).to.equal(0o600);
     expect(existsSync(command.pidFile)).to.equal(false);
@@ -55,10 +56,12 @@ describe('stack: the process of a server', () => {
     const server = await startGuarded(command);
     await pollUntil(() => existsSync(join(folder, 'ready')), POLL);
     const writtenPid = Number(readFileSync(command.pidFile, 'utf8'));
+    // As if a successor had written its own pid.
     writeFileSync(command.pidFile, '2');
     await stopGuarded(server, 1);
     expect([writtenPid, await server.ended, existsSync(command.pidFile)]).to.deep.equal([
       server.pid,
+      // The exit code after SIGKILL: 128 + 9.
       137,
       true,
     ]);
@@ -74,6 +77,7 @@ describe('stack: the process of a server', () => {
       await server[control]();
       signals.push(kill.mock.calls.map((call) => call.arguments[1]).join());
     }
+    // SIGCONT follows SIGTERM, because a frozen process could not handle it. After `kill`, no process is left.
     expect(signals).to.deep.equal(['', 'SIGSTOP', 'SIGCONT', 'SIGTERM,SIGCONT', 'SIGKILL', '', '']);
     expect(starts).to.equal(2);
   });

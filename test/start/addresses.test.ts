@@ -64,6 +64,7 @@ describe('addresses of MySQL and Redis', () => {
   }
 
   it('RUN-3 all errors in an address are reported together', () => {
+    // The missing database name, the two parameters, and the "#".
     expect(faultsOf({ DATABASE_URL: 'mysql://host:3306/?ssl=1&pool=5#x' })).to.have.length(4);
   });
 

@@ -66,6 +66,7 @@ describe('stopping a server', () => {
   it('ENG-11 SIGTERM to the whole process group: the server receives it twice and still finishes its current work', async () => {
     const roofs = await makeRoofs(system.store, { stations: 1, months: ['2026-01'] });
     const { partnerOrgId, key } = roofs.partner;
+    // Blocks the partner's work inside its transaction until `end()`. `untilStopped(1)` waits until one is blocked.
     const standstill = await stopWorkOf(system.database, { stage: 'bill-station', partnerOrgId });
     const environment = { ROOFTALLY_SHUTDOWN_TIMEOUT_MS: '600000' };
     const launcher = [process.execPath, LAUNCHER] as const;

@@ -12,6 +12,7 @@ import { removeSmallStack, startSmallStack } from '../support/small-stack.ts';
 import { PartnerAccounts, PushedRows } from '../support/tables.ts';
 import { listTasks } from '../support/tasks.ts';
 
+/** A module that causes the unhandled error "no user '<TEST_SECRET>'" once the server is running. */
 const UNCAUGHT_ERROR = new URL('../support/uncaught-error.ts', import.meta.url).href;
 const INSTANCE = 'secrets';
 const USER = 'served';
@@ -131,6 +132,7 @@ describe('no secrets in the log and in stored errors', function () {
     it('RUN-1 if the database refuses a row while a station is written, neither is stored or logged', async () => {
       const { store } = testStore;
       const table = 'fi_customer_account_partner';
+      // The name's column becomes an integer, so MySQL refuses the row with an error that quotes the name.
       await store.change(`UPDATE ${table} SET ${PartnerAccounts.householdName} = NULL`);
       await store.change(`ALTER TABLE ${table} MODIFY ${PartnerAccounts.householdName} INT NULL`);
       const { body } = await pushHouseholds();

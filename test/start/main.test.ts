@@ -30,6 +30,7 @@ describe('the jobs of a scheduler process', () => {
       'scan-due-work': 101,
       'mend-due-times': 5_000,
       'find-forgotten-pushes': 5_000,
+      // Uses the interval of the scan.
       'number-completions': 101,
       'find-invalid-sessions': 10_000,
       'forget-nonces': 60_000,
@@ -88,6 +89,7 @@ describe('the steps of a stop', () => {
       part('c', hangs),
       part('d', () => Promise.reject(new Error('failed'))),
     ];
+    // All parts share the 500 ms, which c uses up. After the deadline, each part still gets 100 ms.
     expect(await eventsOf(() => stopAll(parts, 500))).to.deep.equal([
       'd at 0',
       'c at 0',
@@ -114,6 +116,8 @@ describe('the steps of a stop', () => {
         close: (graceMs: number) => part(`close within ${graceMs}`).step(),
       } as unknown as HttpServer;
       const started = { stopping, server, work: [part('work', hangs)], rest: [part('connections', hangs)] };
+      // The work hangs until its limit of 1,000 ms. With the API, the server closes after 300 ms of draining; without
+      // it, after the work. Then the connections hang until their fixed limit of 2,000 ms.
       expect(await eventsOf(() => stopInOrder(config, roles, started))).to.deep.equal([
         'not ready at 0',
         'work at 0',

@@ -72,6 +72,7 @@ describe('types of Redis servers', function () {
       const roofs = await makeRoofs(testStore.store, { stations: 5, months: ['2026-01'] });
       const first = await push(running.address, roofs.partner.key, roofs.pushOf());
       await untilDone(running.address, roofs.partner.key, first.body.pushId);
+      // The failover: the former primary becomes a read-only replica, and the address leads to the other server.
       await client.replicaof('127.0.0.1', next.port);
       proxy.redirectTo(next.url);
       const changed = roofs.pushOf(() => ({ rent: '121.00' }));

@@ -142,11 +142,13 @@ describe('settings', () => {
       ['TRUST_PROXY', '10.0.0.0/1', '10.0.0.0/0'],
       ['TRUST_PROXY', 'linklocal,uniquelocal', 'linklocal,other'],
       ['REDIS_PREFIX', 'a-1', 'a}1'],
+      // Must differ from ROOFTALLY_PORT, whose default is 8080.
       ['METRICS_PORT', 8_081, 8_080],
       ['DATABASE_POOL', 2, 1],
       ['ACTOR_CONCURRENCY', 1, 0],
       ['SLOT_LEASE_MS', 60_000, 60_001],
       ['STATION_LEASE_MS', 1_000, 999],
+      // Must not exceed ROOFTALLY_SLICE_MS, whose default is 200.
       ['SLICE_CONTENDED_MS', 200, 201],
       ['RETENTION_GRACE_DAYS', 1, 0],
       ['RETENTION_AUDIT_DAYS', 90, 89],
@@ -170,6 +172,7 @@ describe('settings', () => {
   });
 
   it('RUN-3 a misspelt name of a port is not mistaken for a variable of Kubernetes', () => {
+    // Kubernetes sets variables such as `ROOFTALLY_API_PORT=tcp://…` for its services, and these are ignored.
     expect(() => readConfig({ ...SERVERS, ROOFTALLY_METRIC_PORT: '9464' })).to.throw(
       'did you mean ROOFTALLY_METRICS_PORT?',
     );

@@ -198,6 +198,7 @@ describe('starting and stopping', () => {
       expect(
         faultsOf({
           ROOFTALLY_OLD: '',
+          // Variables that begin with ROOFTALLY_TEST_ belong to the test suite, and are ignored too.
           ROOFTALLY_TEST_LANE: '2',
           ...kubernetesVariables,
           ROOFTALLY_API_PORT: 'tcp://10.0.0.1:8080',
@@ -281,6 +282,7 @@ describe('starting and stopping', () => {
     let workers: Worker[];
     let servers: Server[];
     before(async () => {
+      // The real methods still run. The `this` of their recorded calls gives the workers and servers of the process.
       const run = mock.method(Worker.prototype, 'run');
       const listen = mock.method(Server.prototype, 'listen');
       const settings = environment({
@@ -320,6 +322,7 @@ describe('starting and stopping', () => {
     });
 
     it('RUN-6 the time limit of a request is a minute longer than that of its body, proxies are trusted, and `/` leads to the console', async () => {
+      // The first server has only the metrics, and so only the minute. The second has the API: 11 s + 60 s.
       expect(servers.map(({ requestTimeout }) => requestTimeout)).to.deep.equal([60_000, 71_000]);
       const app = servers[1]!.listeners('request').at(-1) as Express;
       expect(app.get('trust proxy')).to.equal(2);
@@ -361,10 +364,12 @@ describe('starting and stopping', () => {
         const found = await (await fetch(`${running.metricsAddress}/metrics`)).text();
         return /completions_total{state="COMPLETE"} [1-9]/.test(found) ? found : null;
       });
+      // Disabled wakes are counted as "off". The gauge of tasks would come from the skipped job "read figures".
       expect(text)
         .to.include('outcome="off"')
         .and.not.include('outcome="sent"')
         .and.not.include('rooftally_tasks{');
+      // Leases are taken by a Lua script, whose arguments include their keys and their length.
       expect(scripts.mock.calls.map((call) => call.arguments).join())
         .to.include('{configured}:lease:')
         .and.include(',23000,');

@@ -39,6 +39,7 @@ describe('stopping an API process', () => {
     const url = `http://127.0.0.1:${port}`;
     const { child, exited } = spawnServe(system, 'draining', {
       role: 'api',
+      // The drain is the time after the signal in which the process is not ready, but still answers.
       environment: { ROOFTALLY_PORT: port, ROOFTALLY_DRAIN_MS: FOR_EVER_MS },
     });
     try {
@@ -75,6 +76,7 @@ describe('stopping an API process', () => {
     const answer = once(sending, 'response') as Promise<[IncomingMessage]>;
     answer.catch(() => {});
     sending.flushHeaders();
+    // "100 Continue" shows that the server has begun to handle the request.
     await once(sending, 'continue');
     sending.write(body.slice(0, 50));
     return { answer, finish: () => sending.end(body.slice(50)) };

@@ -87,6 +87,7 @@ describe('TLS to MySQL and Redis', function () {
       },
       (error: Failure) => error,
     );
+  /** @param silenceMaxMs how long a statement may wait for the next byte from the server */
   const openDatabase = (silenceMaxMs?: number) => {
     const { databaseUrl, databaseTls } = readConfig(environment());
     return openStore(
@@ -132,6 +133,7 @@ describe('TLS to MySQL and Redis', function () {
     const store = await openDatabase(1_000);
     try {
       await store.transaction('test', async (tx) => {
+        // Together the statements take longer than the limit of one second, but each stays below it.
         for (let turn = 0; turn < 4; turn++) await tx.many('SELECT SLEEP(0.4)');
       });
     } finally {

@@ -6,6 +6,7 @@ const SERVERS = { DATABASE_URL: 'mysql://db.example/rooftally', REDIS_URL: 'redi
 const DINGTALK = 'https://oapi.dingtalk.com/robot/send?access_token=secret-1';
 const WECOM = 'https://qyapi.weixin.qq.com/cgi-bin/webhook/send?key=secret-2';
 const FEISHU = 'https://open.feishu.cn/open-apis/bot/v2/hook/secret-3';
+/** The shortest valid secret of a `json` webhook: `whsec_` and 24 bytes in base64. */
 const SIGNING = `whsec_${Buffer.alloc(24, 7).toString('base64')}`;
 
 function faultsOf(settings: Readonly<Record<string, string>>): string {
@@ -95,6 +96,8 @@ describe('settings of webhooks', () => {
   });
 
   it('MSG-4 forbidden ranges of addresses are refused to their end, and each product is known by all its hosts', () => {
+    // Forbidden are 0.0.0.0/8, 169.254.0.0/16, 224.0.0.0/3, ::, fe80::/10 and ff00::/8. The two host names belong to
+    // chat services, so they do not fit the kind `json`.
     const faultsAt = (host: string) => faultsOf({ ROOFTALLY_WEBHOOKS: `a=json:https://${host}/` });
     for (const host of [
       '0.255.0.1',
@@ -117,6 +120,7 @@ describe('settings of webhooks', () => {
       });
     expect(faultsWith('a'.repeat(32), 64)).to.equal('');
     expect(faultsWith('a'.repeat(33), 64)).to.contain('must look like');
+    // Only the length of the base64 text is checked, and that is the same for 64 to 66 bytes.
     expect(faultsWith('a', 67)).to.contain('must be whsec_');
   });
 

@@ -1,3 +1,4 @@
+/** In `tryLead(store, 'scan', 'a', …)`, process "a" asks for the role "scan". The result says whether it leads now. */
 import { expect } from 'chai';
 import { findLeader, renewLeadership, stepDown, tryLead } from '../../src/store/tasks/leaders.ts';
 import type { Store } from '../../src/store/transaction.ts';
@@ -91,6 +92,7 @@ describe('store: electing the scheduler', () => {
     await tryLead(store, 'scan', 'a', LEASE_MS);
     await tryLead(store, 'retention', 'b', LEASE_MS);
     expect(await tryLead(store, 'scan', 'b', LEASE_MS)).to.equal(false);
+    // No real lease is longer than a minute. A lease of an hour suggests a wrong clock, and counts as expired.
     await renewLeadership(store, 'retention', 'b', 3_600_000);
     expect([await findLeader(store, 'scan'), await findLeader(store, 'retention')]).to.deep.equal([
       'a',

@@ -55,6 +55,8 @@ describe('store: connecting', () => {
   it('RUN-3 a refusal is never retried, an outage only on request, and the store is closed after both', async () => {
     const options = mikroOrmOptions({ databaseUrl: given().href, poolMax: 2, entities: [] });
     const tooManyConnections = 1040;
+    // The other MySQL errors are refusals: access denied, unknown database, or host not allowed. Only they get time for
+    // retries here, so every case must end after one query.
     for (const errno of [tooManyConnections, 1044, 1045, 1049, 1130, 1698]) {
       const isOutage = errno === tooManyConnections;
       const close = mock.fn(async () => {});

@@ -305,6 +305,7 @@ describe('store: places of pushed rows', () => {
       leftAt: null,
       reason: null,
     });
+    // DIFF_PENDING is row 7, and DIFF_FAILED is row 8.
     const moved = { place: 'ACCOUNT_PENDING', leftAt: null, reason: null } as const;
     await expectMoved([
       { rowNo: Place.DIFF_PENDING, ...moved, diff: '107', task: '207' },
@@ -521,6 +522,7 @@ describe('store: places of pushed rows', () => {
       );
       return (Number(nowMs) - Date.now()) / 60_000;
     };
+    // The clocks may differ by up to five minutes.
     expect(await minutesAhead(-3)).to.be.closeTo(0, 1);
     expect(await minutesAhead(60)).to.be.closeTo(0, 1);
     expect(await minutesAhead(-60)).to.be.closeTo(-60, 1);
@@ -549,6 +551,7 @@ describe('store: places of pushed rows', () => {
         [{ sent: sentFor('2026-01', '2026-09', '2026-09') }, 2],
         [{ sent: sentFor('2026-00', '12026-01', '2026-011', '226-01') }, 0],
         [{ sent: OTHER.push }, 0],
+        // The stored month of another push, and the added one.
         [{ pushMonth: OTHER.push }, 2],
       ],
     );

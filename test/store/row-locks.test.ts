@@ -90,6 +90,7 @@ describe('store: row locks', () => {
     expect((await refusalOf(migrate(store))).code).to.equal('MIGRATION_BUSY');
   });
 
+  // With this rewrite, the migration gets its lock only if the idle timeout is long enough. Otherwise `migrate` throws.
   it('the session of a migration may be idle for an hour, and releases its lock at the end', async () => {
     store.rewrite = (statement) =>
       statement.replace('GET_LOCK(', '@@session.wait_timeout >= 3600 AND GET_LOCK(');
@@ -101,6 +102,8 @@ describe('store: row locks', () => {
   });
 
   it('the check for writes matches no row, so that it locks none', async () => {
+    // `isWritable` sends an UPDATE to the table of pushes. With one push in this table, it must return true, and the
+    // UPDATE must match 0 rows.
     await expectCases(
       store,
       { push: {} },

@@ -44,6 +44,7 @@ describe('store: properties of the database that the engine needs', () => {
         await closeStore(opened);
       }
     };
+    // The timeout is 2 s with a limit on the server's response time, and also without one, as in a migration.
     expect(await waitOf({ silenceMaxMs: SERVER_SILENCE_TIMEOUT_MS })).to.equal(2);
     expect(await waitOf({})).to.equal(2);
   });
@@ -190,6 +191,7 @@ describe('store: properties of the database that the engine needs', () => {
     const idle = await testStore.openAnother();
     const { id } = await idle.one<{ id: string }>('SELECT CONNECTION_ID() id');
     const before = await aborted();
+    // The pool closes a connection after 15 idle seconds.
     await eventually('the idle connection to be closed', async () => {
       const sessions = 'SELECT id FROM information_schema.processlist WHERE id = ?';
       return (await store.many(sessions, [id])).length === 0;

@@ -68,6 +68,7 @@ describe('store: a server with another SQL mode and character set', function () 
   });
 
   it('RUN-4 RUN-3 if sessions have such a mode, the start is refused, and the error names it', async () => {
+    // This hook normally sets the session's mode. Without it, sessions keep the mode of the server.
     const change: Partial<Options> = { onCreateConnection: async () => {} };
     const options = {
       ...mikroOrmOptions({ databaseUrl: system.database.databaseUrl, poolMax: 2 }),

@@ -1,3 +1,7 @@
+/**
+ * The functions that build SQL text, without a database. `typed` returns a string whose row type the compiler knows.
+ * `sql` returns a text with `?`, and the values for it.
+ */
 import { expect } from 'chai';
 import { hitsUniqueKey } from '../../src/store/duplicate-key.ts';
 import { Task } from '../../src/store/entities/engine.ts';
@@ -31,6 +35,8 @@ describe('store: typed statements', () => {
 
   it('values by id keep large ids exact, and a common value is sent once', () => {
     const rows = [{ id: '9007199254740993' }, { id: '2' }];
+    // Each row gets its own value, here the length of its id. MySQL's INTERVAL finds the position of the row's id in
+    // the sorted ids, and ELT takes the value at this position.
     expect(valueById(t.id, rows, ({ id }) => id.length)).to.deep.equal({
       text: 'ELT(INTERVAL(t.id, 2,9007199254740993), ?)',
       values: [[1, 16]],
@@ -47,6 +53,7 @@ describe('store: typed statements', () => {
   });
 
   it('a duplicate key is an answer, and any other error is thrown', async () => {
+    // MySQL's error 1062 is a duplicate key, and 1213 a deadlock.
     const failing = (errno: number) => () => Promise.reject(Object.assign(new Error('x'), { errno }));
     expect(await hitsUniqueKey(async () => {})).to.equal(false);
     expect(await hitsUniqueKey(failing(1062))).to.equal(true);
@@ -68,6 +75,7 @@ describe('store: typed statements', () => {
   });
 
   it('a format may use its columns in any order, and a stored time is in UTC', () => {
+    // `textInSql` turns a function that formats a text into SQL that builds the same text from columns.
     expect(textInSql((first, second) => `${second}:${first}${second}`, 'a', 'b')).to.equal(
       "CONCAT(b, ':', a, b)",
     );

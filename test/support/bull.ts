@@ -26,7 +26,7 @@ export interface Bull {
   close(): Promise<void>;
 }
 
-/** @param workersUrl address for the connections of the workers, if it differs from that of the waker */
+/** The default stage is `bill-station`. `workersUrl` is for workers that need another address than the waker. */
 export async function openBull(
   redisUrl = requireRedisUrl(),
   workersUrl = redisUrl,

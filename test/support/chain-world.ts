@@ -64,6 +64,7 @@ export class ChainWorld {
   readonly #api: PartnerApi;
   readonly #partners: MadePartner[] = [];
   readonly #mappings: MadeMapping[][] = [];
+  /** Ids of the platform stations, by their name in the model (`platformStationOf`). */
   readonly #platforms = new Map<string, string>();
   readonly #locks = new Map<string, string>();
   /** Ids of the accepted pushes, by their number in the model. */
@@ -278,6 +279,7 @@ export class ChainWorld {
     const codes = await Promise.all(this.model.reopen(partner).map((task) => this.#codeOf(task)));
     if (codes.length === 0) return;
     const run = { stage: 'bill-station', taskCodes: codes, businessKeys: null } as const;
+    // The call waits 0 ms for results, so the tasks are only made due. A later turn runs them.
     const { items } = await runTasks(this.#stages.engine, run, 0);
     expect(items.map((item) => item.outcome)).to.deep.equal(codes.map(() => 'STILL_WAITING'));
   }

@@ -46,6 +46,7 @@ const entriesOf = (part: Part = {}) => Object.entries<Part>(part);
 function describeDownloads(): string[] {
   return exportedRoutes()
     .map(([path, { list }]) => {
+      // The `Content-Disposition` header for Chinese has the file names of both languages.
       const files = decodeURIComponent(dispositionOf(list.name, null, 'csv', 'zh'));
       const headings = LANGUAGES.map((language) => list.columns.map((column) => headingOf(column, language)));
       return `GET ${path}${indented([files, ...[list.columns, ...headings].map((row) => row.join(', '))])}`;

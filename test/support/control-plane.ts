@@ -29,7 +29,10 @@ export interface Answer {
 
 export interface ControlPlane {
   readonly url: string;
-  /** Sends a JSON request with the admin token. `init` overrides these defaults. */
+  /**
+   * Sends a JSON request with the admin token to a path below `/admin/api/v1`. `init` overrides these defaults.
+   * @throws if a successful JSON answer does not match the OpenAPI document
+   */
   ask(method: string, path: string, body?: unknown, init?: RequestInit): Promise<Answer>;
   /** Sends the request unchanged: without a token or content type. Redirects are not followed. */
   askBare(path: string, init?: RequestInit): Promise<Answer>;

@@ -270,7 +270,7 @@ export async function makeDifference(
 }
 
 /**
- * Creates a snapshot for a station and month. It is older than any that the chain would write.
+ * Creates a snapshot for a station and month. It is older than any that the snapshot stage would write.
  * @returns its id
  */
 export async function makeSnapshot(

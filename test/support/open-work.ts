@@ -40,6 +40,7 @@ export async function makeOpenWork(system: TestSystem): Promise<OpenWork> {
   const { partnerStationNo, partnerStationId } = await makeMapping(store, partnerOrgId, {
     platform_station_id: null,
   });
+  // This station has no platform station, so its comparison becomes the failed task of the push.
   const unmapped = { partnerStationNo, partnerStationId, bills: [billOf(MONTH)] };
   const { pushId } = (await push(url, key, [...roofs.pushOf(), unmapped])).body;
   await untilDone(url, key, pushId);
@@ -76,6 +77,7 @@ async function holdBackBill({ store, url }: TestSystem, partnerOrgId: string): P
     bill: { ...station, bill_year_month: MONTH },
     lock: { lock_status: 'ACTIVE' },
   });
+  // Records that 100.00 were paid for the other partner's bill.
   await makeFact(store, orderBillId, await makeEvent(store, order, 'PAYMENT_RESULT', {}), '100.00');
   const verifications = [{ partnerBillId, acceptNo, partnerQueryStatus: 'VERIFIED', reason: null }];
   await askControlOrThrow(url, 'POST', '/verifications', { verifications });

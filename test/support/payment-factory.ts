@@ -152,6 +152,7 @@ export async function makeRevise(sql: Sql, parts: SubmitParts = {}): Promise<Mad
     orderId,
     session: {
       mode: 'REVISE',
+      // These unique keys allow only one open revision of an order.
       active_revise_key: `REVISE:${orderId}`,
       active_scope_key: `${PAYMENT_PARTNER}:REVISE:${orderId}`,
       ...parts.session,
@@ -303,7 +304,7 @@ export async function makeEvent(
   return eventId;
 }
 
-/** Creates a payment fact for an order bill. A negative amount reverses a payment. */
+/** Records that this amount was paid for an order bill (a "payment fact"). A negative amount reverses a payment. */
 export async function makeFact(
   sql: Sql,
   orderBillId: string,

@@ -77,6 +77,7 @@ const SETTLE_ROUNDS = 3;
 
 export async function openPayments(options: TestStoreOptions = {}): Promise<Payments> {
   const stages = await openStages(options);
+  // The ids of related tables begin at different numbers, so that a test notices if the code confuses them.
   await spreadIds(stages.store);
   const handlers: HandlerRegistry = new Map(
     [
@@ -101,6 +102,7 @@ export async function openPayments(options: TestStoreOptions = {}): Promise<Paym
     turn,
     step: (stage, partnerOrgId) =>
       takeTurn(
+        // With a time slice of 0, the turn ends after its first transaction of work.
         { ...engine, limits: { ...engine.limits, sliceMs: 0 } },
         handlers.get(stage)!,
         { stage, partnerOrgId, slotNo: 1 },

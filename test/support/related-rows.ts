@@ -176,6 +176,7 @@ export async function makeRelatedRows(store: Store) {
     author: 'Lin',
     note_text: `note of ${partnerOrgId}`,
   });
+  // How audit entries name the station and the bill.
   const targets = [`${partnerOrgId}:${STATION_NO}`, billId];
   await insertRow(store, Audits, {
     actor: 'Lin',
@@ -185,6 +186,7 @@ export async function makeRelatedRows(store: Store) {
   await insertRow(store, Audits, { actor: 'Lin', action: 'BILL_VERIFICATION', target: billId });
   // This operation concerns something else that has the same id.
   await insertRow(store, Audits, { actor: 'Lin', action: 'PARTNER_CHANGE', target: billId });
+  // Locking the guards creates their rows.
   await store.transaction('test', (tx) =>
     lockGuards(tx, [
       { key: partnerStationGuard(partnerOrgId, STATION_NO) },

@@ -48,7 +48,10 @@ export async function makeRoofs(store: Store, options: RoofsOptions): Promise<Ro
   return { partner, stations, months: options.months, pushOf };
 }
 
-/** Creates our account for each of the partner's stations, with a bill and a snapshot for each month. */
+/**
+ * Creates our account for each of the partner's stations, with a bill and a snapshot for each month. The amounts are
+ * the defaults of `billOf` (settlement 180, rent 120, pre-rent 100, deduction 10), so an unchanged push matches them.
+ */
 async function makeOurSide(
   store: Store,
   { partnerOrgId }: MadePartner,

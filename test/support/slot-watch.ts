@@ -48,6 +48,7 @@ export interface SlotUsage {
 
 /** Evaluates the recorded times. A slot that was given back when another was taken does not overlap with it. */
 export async function listSlotUsage(sql: Sql): Promise<SlotUsage[]> {
+  // `holders` is a running total. An enum sorts in the order of its definition, so 'given' comes before 'taken'.
   const rows = await sql.many<
     Omit<SlotUsage, 'holdersMax' | 'taken'> & { holdersMax: string; taken: string }
   >(

@@ -95,6 +95,7 @@ export async function mochaGlobalSetup(this: Runner): Promise<void> {
     mysqlOptions: FULL_RUN ? {} : { ...QUICK_MYSQL, ...CHEAP_TABLES },
     log: (line) => console.log(`  ${line}`),
   });
+  // Unless DATABASE_URL gave the server, the next run deletes all its data. So tests need not drop their databases.
   if (!FULL_RUN && running.origin !== 'given') leaveDatabasesOn(running.databaseUrl);
   process.env.DATABASE_URL = running.databaseUrl;
   process.env.REDIS_URL = running.redisUrl;
@@ -104,6 +105,7 @@ export async function mochaGlobalSetup(this: Runner): Promise<void> {
 export async function mochaGlobalTeardown(this: Runner): Promise<void> {
   const { passes = 0, failures = 0 } = this.stats ?? {};
   const ranOn = running ? describe(running) : 'nothing';
+  // The template is the database from which the tables of the test databases are copied.
   await dropTemplate();
   await running?.stop();
   running = null;

@@ -392,6 +392,7 @@ export function workDirectly(
   options: WorkOptions = {},
 ): Promise<DirectWork> {
   return store.transaction('test', async (outer) => {
+    // `tx` sends its statements within `outer`. Its after-commit callbacks are collected here and passed on to `outer`.
     const callbacks: Parameters<Transaction['afterCommit']>[0][] = [];
     const tx = new WatchedTransaction(outer.em, callbacks);
     if (options.before !== undefined) tx.before = (statement) => options.before?.(statement, tx);

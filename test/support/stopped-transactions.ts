@@ -37,6 +37,7 @@ export async function stopStageWork(
       mayCommit.give();
       const { results } = await done;
       await unclaim(store, claimed);
+      // `workDirectly` stores no task results. So each task without a further step is marked as successful here.
       const ended = [...results].flatMap(([id, result]) => (result.kind === 'continues' ? [] : [id]));
       if (ended.length > 0) await changeTasks(store, { id: ended }, { status: TaskStatus.SUCCESS });
     },
@@ -47,6 +48,7 @@ export async function stopStageWork(
 export async function stopCommand(store: Store, run: (store: Store) => Promise<unknown>): Promise<Stopped> {
   const mayCommit = signal();
   const workDone = signal();
+  // The command gets a stand-in for the store. Its only method is this one, which pauses after the work.
   const transaction = (name: string, work: (tx: Transaction) => Promise<unknown>) =>
     store.transaction(name, async (tx) => {
       const result = await work(tx);

@@ -79,7 +79,7 @@ const actor = 'operator-1';
 
 const anyCode = fc.constantFrom(...CODES);
 const anySlot = fc.constantFrom(1, 2);
-/** A result for each task, in the order of CODES. */
+/** A result for each task, in the order of CODES. Two results are listed twice, so that they are more likely. */
 const anyResults = fc.array(fc.constantFrom(...RESULTS, 'fails', 'succeeds'), {
   minLength: CODES.length,
   maxLength: CODES.length,
@@ -142,8 +142,8 @@ const work = fc.tuple(anySlot, anyResults, fc.boolean()).map(([slotNo, results, 
     (model) => model.slot(slotNo).state === 'held' && model.slot(slotNo).tasks.length > 0,
     async (model, real) => {
       const heldSlot = real.heldSlots.get(slotNo)!;
-      // The test itself postpones tasks that are due later, after the step. So a step that claims again must leave no
-      // such task.
+      // After any other result, a task may be due again soon, and `fixDueTimes` runs only after the step. A claim
+      // within the step would then depend on real time. So the step claims again only if all tasks succeed.
       const claimsAgain =
         hasTimeLeft && heldSlot.tasks.every((task) => resultOf(task.taskCode) === 'succeeds');
       // While the stage is paused, no work begins. The worker keeps its tasks until it gives the slot back.
@@ -163,6 +163,7 @@ async function runHeldTasks(
   isSliceOver: boolean,
 ): Promise<readonly ClaimedTask[]> {
   const { engine, toy } = made;
+  // The toy stage writes one row (an "effect") for each task. With this key, the rows show which attempts committed.
   toy.effectKey = (task) => `${task.taskCode}#${task.runningAttempt}`;
   toy.always(async (_tx, task) => {
     const result = resultOf(task.taskCode);
@@ -287,6 +288,7 @@ const runByHand = fc.uniqueArray(anyCode, { minLength: 1 }).map(
         const tasks = model.tasks.filter((task) => codes.includes(task.code));
         const expected = model.runByHand(tasks);
         const run = { stage: STAGE, taskCodes: codes, businessKeys: null };
+        // The call waits 0 ms for results, and no worker runs. So a task that was made due is STILL_WAITING.
         const { items } = await runTasks(real.made.engine, run, 0);
         expect(items.map((item) => [item.taskCode, item.outcome])).to.deep.equal(
           tasks.map((task, at) => [task.code, expected[at] ? 'STILL_WAITING' : 'SKIPPED']),
@@ -329,6 +331,7 @@ export const taskSteps: fc.Arbitrary<fc.AsyncCommand<TaskModel, RealTasks>>[] = 
   pause,
 ];
 
+/** In the model, `due` is a task's position in the order of due times, or null if the task is due later. */
 async function compare(model: TaskModel, { store, made }: RealTasks): Promise<void> {
   const tasks = await readTasks(store);
   expect(tasks.map(({ due, ...task }) => task)).to.deep.equal(model.tasks.map(({ due, ...task }) => task));

@@ -97,6 +97,7 @@ describe('tasks: accepting', () => {
   });
 
   it('RUN-10 a task that is created outside any span continues the trace of its own push', async () => {
+    // The new task must copy the `traceparent` of a `bill-station` task of its push. The first two tasks do not match.
     await makeTask(store, 'other push', { push_id: '11', traceparent: 'of another push' });
     await makeTask(store, 'other stage', {
       push_id: '12',

@@ -297,6 +297,7 @@ describe('tasks: batches', () => {
     made.toy.script('b', async (tx) => {
       tries += 1;
       expect(made.observed.of('ended')).to.deep.equal([]);
+      // After a deadlock, the whole transaction is repeated automatically.
       if (tries === 1)
         await tx.change("SIGNAL SQLSTATE '40001' SET MYSQL_ERRNO = 1213, MESSAGE_TEXT = 'Deadlock found'");
     });
@@ -338,6 +339,7 @@ describe('tasks: batches', () => {
         crashCount: 0,
       });
       expect((await readTask(store, 'b')).busySince).to.be.a('string');
+      // A busy task is due again 500 ms after it was returned (`BUSY_DUE_IN_MS`).
       expect(await dueInMs(store, 'b')).to.equal(500);
       expect(log).to.deep.equal(['asked a b c', 'released']);
       expect(made.observed.of('ended').map(([, label, tasks]) => [label, tasks])).to.deep.equal([

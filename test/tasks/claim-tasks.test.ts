@@ -178,6 +178,7 @@ describe('tasks: claiming', () => {
       expect(await readTask(store, 'a')).to.include({ status: TaskStatus.PENDING, errorCode: null });
     });
 
+    // A claim gives up when more than 10 tasks cannot be claimed.
     it('LCK-25 ENG-8 if there are many, the cause is not the tasks: nothing is claimed, and the error is reported', async () => {
       await makeTasks(
         store,

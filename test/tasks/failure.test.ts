@@ -222,6 +222,7 @@ describe('tasks: failures', () => {
       await tx.change("SIGNAL SQLSTATE '40001' SET MYSQL_ERRNO = 1213, MESSAGE_TEXT = 'Deadlock found'");
     });
     await turn();
+    // A transaction is repeated at most five times.
     expect(conflicts).to.equal(5);
     expect(await readTask(store, 'unlucky')).to.include({
       status: TaskStatus.FAILED,
@@ -508,6 +509,7 @@ describe('tasks: failures', () => {
     it('ENG-11 ENG-13 SNP-2 a task that was requested again during its run is due now, without failures and crashes', async () => {
       expect(
         await columnsWrittenBy(store, (task) =>
+          // The stored generation is 1. A run of generation 0 therefore finds a newer request.
           finishOrRenew(store, [{ ...task, requestGeneration: 0 }], end),
         ),
       ).to.deep.equal({
@@ -570,6 +572,7 @@ describe('tasks: failures', () => {
     });
 
     it('ENG-1 ENG-13 a postponed task keeps its waiting time only while it is busy', async () => {
+      // `own` has the columns that only this case writes. A claim that ends as busy is not counted, so 3 becomes 2.
       for (const [busy, own] of [
         [true, { claimsWithoutProgress: 2 }],
         [false, { busySince: null }],

@@ -66,7 +66,7 @@ describe('tasks: killed and frozen processes', () => {
 
   it('ENG-11 a task that crashes its process three times ends as FAILED with CRASHED; the other tasks succeed, each once', async () => {
     const neighbours = Array.from({ length: 20 }, (_, index) => `n${String(index).padStart(2, '0')}`);
-    // Ten tasks are due before the killer, and ten after it.
+    // Ten tasks are due before the killer (by default, about an hour ago), and ten after it.
     await makeTasks(store, neighbours.slice(0, 10));
     await makeTask(store, 'killer', { task_data: '{"do": "kill"}', due_in_s: -600 });
     await makeTasks(store, neighbours.slice(10), { due_in_s: -300 });
@@ -77,6 +77,7 @@ describe('tasks: killed and frozen processes', () => {
       expect(await readSlot(store, slotOf()), 'still held by the killed process').to.include({
         holder: `child-${child}`,
       });
+      // SKIP LOCKED finds the row only when the transaction of the killed process no longer locks it.
       await eventually('the database has noticed the death', async () => {
         const lost = await store.maybeOne(
           sql`${lockStatement({ taskCode: 'killer', status: TaskStatus.RUNNING })} SKIP LOCKED`,

@@ -65,6 +65,7 @@ describe('tasks: recovery after a crash', () => {
     await endLease(store, slotOf());
     return taken!;
   };
+  /** Returns MORE if work is left, and IDLE if not. */
   const turn = () => takeTurn(next.engine, next.toy, slotOf(), { contended: false });
 
   it('ENG-11 STA-2 ACC-11 tasks of a lost slot are claimed again with one more crash; no failure is counted', async () => {
@@ -112,6 +113,7 @@ describe('tasks: recovery after a crash', () => {
     expect(await readTask(store, 'killer')).to.include({
       status: TaskStatus.FAILED,
       crashCount: 3,
+      // All attempts are marked as used, so that the task is not retried automatically.
       retryCount: 8,
       errorCode: 'CRASHED',
       errorMessage: 'The process crashed 3 times during this work',
@@ -155,6 +157,7 @@ describe('tasks: recovery after a crash', () => {
       await recordProgressIfRunning(tx, task, { cursor: step });
       return { kind: 'continues' };
     });
+    // `sliceMs` is the time for a turn. With 0, the turn ends after one transaction.
     const { engine } = makeEngine(store, { worker: 'worker-dead', limits: { sliceMs: 0 } });
     await takeTurn(engine, dead.toy, slotOf(), { contended: false });
     expect(await readTask(store, 'steps')).to.include({
@@ -217,6 +220,7 @@ describe('tasks: recovery after a crash', () => {
       crashCount: 2,
       errorCode: 'NOT_RECORDED',
     });
+    // The task waits for the longest retry delay of its stage.
     expect(await dueInMs(store, 'killer')).to.be.above(100_000);
     expect(await readSlot(store, slotOf())).to.include({ holder: null });
     expect(next.observed.of('warn')).to.have.length.above(0);

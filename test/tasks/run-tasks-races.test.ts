@@ -45,6 +45,7 @@ describe('tasks: a manual run while another person changes the task', () => {
     let running: ReturnType<typeof runTasks> | null = null;
     await other.transaction('test', async (tx) => {
       await tx.many(lockStatement({ taskCode }));
+      // The run waits 300 ms for the task to end, and then reports it as STILL_WAITING.
       running = runTasks(made.engine, { stage: STAGE, taskCodes: [taskCode], businessKeys: null }, 300);
       await untilWaiting(store);
       expect(await changeTasks(tx, { taskCode }, change)).to.equal(1);

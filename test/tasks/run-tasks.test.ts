@@ -119,6 +119,7 @@ describe('tasks: a manual run', () => {
     await makeTask(store, 'cancelled', { status: TaskStatus.CANCELLED });
     await makeTask(store, 'stopped', { activation: Activation.STOPPED });
     await makeTask(store, 'at work');
+    // Taking a slot also claims the due tasks, so "at work" is RUNNING afterwards.
     await takeSlot(makeEngine(store, { worker: 'worker-z' }).engine, slotOf());
     const result = await run({ taskCodes: ['succeeded', 'cancelled', 'stopped', 'at work'] });
     expect(result.items.map((item) => [item.outcome, item.reason])).to.deep.equal([
@@ -159,6 +160,7 @@ describe('tasks: a manual run', () => {
     await makeTask(store, 'waits', { status: TaskStatus.FAILED, retry_count: 8 });
     made.toy.script('waits', async () => ({ kind: 'postponed', dueInMs: 0, busy: true }));
     made.toy.effectKey = (task) => `${task.taskCode} ${task.runningAttempt}`;
+    // The task is due again at once. With a slice of 0 ms, the turn ends instead of repeating it.
     const short = { ...made.engine, limits: { ...made.engine.limits, sliceMs: 0 } };
     made.wake.wakeStage = () => void takeTurn(short, made.toy, slotOf(), { contended: false });
     const result = await run({ taskCodes: ['waits'] }, 400);

@@ -16,6 +16,7 @@ import { spawnServe, untilStarted } from '../support/worker-process.ts';
 
 const STAGES = ['bill-station', 'income-diff', 'account-shard', 'bill-snapshot'];
 const SENDER = { spanId: '1234567890abcdef' };
+/** Writes the URL of each OpenTelemetry module that a process loads to the file `TEST_MODULES_FILE`. */
 const PRELOAD = new URL('../support/loaded-modules.ts', import.meta.url).href;
 
 describe('traces for OpenTelemetry', function () {
@@ -175,6 +176,8 @@ describe('traces for OpenTelemetry', function () {
     withRollback(system.store, async (tx) => {
       const partnerOrgId = '987654';
       const data = { parentTraceId: 'a'.repeat(32) };
+      // A new task stores the active span as its parent; the fake tracer returns `activeSpan` for it. Task d has none,
+      // so it copies the parent of the `bill-station` task of its push, which is c. It must not take that of a or b.
       for (const [taskCode, stage, pushId, activeSpan] of [
         ['a', 'bill-station', '9001', 'other push'],
         ['b', 'account-shard', '9002', 'other stage'],

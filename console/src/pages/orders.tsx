@@ -35,6 +35,8 @@ export function OrdersPage() {
   const { approvals, orders: words, payments, filters: labels, orderStatuses, auditStatus } = useTexts();
   const formats = useFormats();
   const [filters, change] = useFilters(['partnerOrgId', 'status', 'stationSelection']);
+  // The filter uses the stored status, OPEN or VOID. The table shows `orderState`, which also tells how the submit of
+  // an unpublished order stands.
   const listFilters = { ...filters, status: filters.status as OrderStatus | undefined };
   const query = useInfiniteQuery({ ...listOrdersInfiniteOptions({ query: listFilters }), ...PAGED });
   return (

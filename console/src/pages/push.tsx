@@ -191,6 +191,8 @@ const ROW_FILTERS = ['reached', 'reason', 'place', 'stationSelection'] as const;
  * it counts.
  */
 function Rows({ push }: { push: Push }) {
+  // `needsMessage`: the words for a reason say too little, so the server's message is shown too. `words.rows` and
+  // `words.allRows` refer to the rows that need attention, `words.everyRow` to all rows of the push.
   const { push: words, bulk, places, reason, needsMessage, remedies, actors } = useTexts();
   const [filters, change] = useFilters(ROW_FILTERS);
   const reached = filters.reached as Push['funnel'][number]['stage'] | undefined;

@@ -49,6 +49,7 @@ export function StationPage() {
   const { stationId = '' } = useParams();
   const [filters] = useFilters(['to']);
   const linkedMonth = useLocation().hash.slice(1);
+  // `including`: if this month is not among the twelve, the server returns the twelve that end with it.
   const listFilters = isBillMonth(linkedMonth) ? { ...filters, including: linkedMonth } : filters;
   const query = useQuery({
     ...showStationMonthsOptions({ path: { stationId }, query: listFilters }),
@@ -123,6 +124,7 @@ function Paging({ answer: { months, asOf } }: { answer: StationMonths }) {
   const { station: words } = useTexts();
   const formats = useFormats();
   const [, change] = useFilters(['to']);
+  // The months come newest first.
   const oldest = months.at(-1)!.month;
   const newest = months[0]!.month;
   const current = shanghaiMonth(Date.parse(asOf));

@@ -49,6 +49,7 @@ function Releases({ lock }: { lock: Lock }) {
   );
 }
 
+/** If the release is `automatic`, a task has requested it, and `releasedBy` is the person who started the submit. */
 function Release({ release }: { release: BillLockRelease }) {
   const { audit: words, releaseReason } = useTexts();
   const formats = useFormats();

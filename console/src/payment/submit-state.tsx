@@ -24,6 +24,7 @@ import { HolderText } from './holder-text.tsx';
 export function SubmitState({ session }: { session: PaymentSessionDetail }) {
   const { payments } = useTexts();
   const { submit: words } = payments;
+  // A lock release has ended this session's submit, and the session cannot be submitted again.
   if (session.invalidatedFlag) return <Alert type="warning" showIcon title={words.invalid} />;
   switch (session.status) {
     case 'SELECTING':

@@ -77,6 +77,7 @@ export class TaskQueue extends BaseAdapter {
 
   async getJobCounts(): Promise<JobCounts> {
     const counts = await countTaskStates(this.#engine.store, this.#stage);
+    // This is not the total: only the latest successes of recently active partners are listed, at most 100.
     const succeeded = (await listSucceeded(this.#engine.store, this.#stage)).length;
     const all = { ...counts, succeeded };
     return Object.fromEntries(TAB_STATUSES.map((status) => [status, all[STATE_OF_TAB[status]]])) as JobCounts;

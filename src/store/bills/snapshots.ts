@@ -63,6 +63,7 @@ const ONLY_PLATFORM_ACCOUNT = `(SELECT IF(COUNT(*) = 1, MIN(${ownAccount.id}), N
   WHERE ${ownAccount.partnerOrgId} = ${difference.partnerOrgId}
     AND ${ownAccount.smallStationId} = ${difference.stationId} AND ${ownAccount.delFlag} = 0)`;
 
+/** The canonical account is our own account of the station, or the partner's if no account of ours is found. */
 const REFRESH = `UPDATE JSON_TABLE(?, '$[*]' COLUMNS (taskId BIGINT UNSIGNED PATH '$[0]', generation INT PATH '$[1]',
          partnerOrgId BIGINT UNSIGNED PATH '$[2]', stationId BIGINT UNSIGNED PATH '$[3]',
          shareMonth CHAR(7) CHARACTER SET utf8mb4 PATH '$[4]')) v

@@ -46,6 +46,7 @@ export const Task = defineEntity({
     taskData: json(),
     /** A `TaskStatus`; 0 is PENDING. */
     status: code().default(0),
+    /** A `FinalResult`: a detail beside the status, such as `PARTIAL_SUCCESS` if accounts were skipped. */
     finalResult: text(16).nullable(),
     /** An `Activation`; 1 is ACTIVE. Other tasks, such as stopped ones, are not claimed. */
     activation: flag(1),

@@ -39,6 +39,7 @@ export const PartnerAccount = defineEntity({
     partnerStationNo: text(64),
     partnerStationId: text(64).nullable(),
     householdName: text(64).nullable(),
+    /** A generated column with the name reversed, so that an index can find names by how they end. */
     householdNameBackwards: backwards((): string => alias(PartnerAccount).householdName.text),
     rentPayMethod: text(32).nullable(),
     ...accountTotals(),

@@ -225,6 +225,7 @@ const LOCKS = {
   listIndex: 'idx_bill_lock_list',
   joinToWanted: sql`STRAIGHT_JOIN ${lock} FORCE INDEX (idx_bill_lock_station)
     ON ${lock.platformStationId} = ${wanted.platformStationId} AND ${lock.partnerOrgId} = ${wanted.partnerOrgId}`,
+  // With a filter by one platform station, the locks are found directly in this index, without `wanted`.
   ofPlatformStation: { index: 'idx_bill_lock_station', column: lock.platformStationId },
   rowsOf: (ids: readonly string[]) => sql`
     SELECT ${pick(lock, 'id', 'lockKey', 'lockStatus', 'platformStationId', 'billYearMonth', 'partnerOrgId')},

@@ -94,6 +94,8 @@ export async function listImportRows(
   },
   page: { readonly afterRowNo: number; readonly limit: number },
 ) {
+  // `stationsOfSelection` is the subquery `wanted`. Station numbers are unique only within a partner, so the join with
+  // the import keeps the stations of its partner.
   const conditions: (Statement | null)[] = [
     sql`${r.importId} = ${filter.importId}`,
     sql`${r.rowNo} > ${page.afterRowNo}`,

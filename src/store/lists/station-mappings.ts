@@ -34,6 +34,8 @@ export async function listMappings(db: Sql, filter: MappingFilter, page: IdPageR
       : sql`${m.id} IN (SELECT ${i.stationMappingId} FROM ${i} WHERE ${i.selectionId} = ${stationSelection})`,
   ];
   const from = stationSelection === null ? sql`${m} FORCE INDEX (${verbatim(chooseIndex(filter))})` : m;
+  // First finds only the ids of the page, newest first. Then loads these rows; `stationNames` are columns of the tables
+  // that `joinByStationNo` adds.
   const { ids, nextCursor } = await findIdPage(db, { from, id: m.id }, filters, page);
   const items = await loadRows(
     db,

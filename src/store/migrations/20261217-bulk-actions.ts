@@ -53,6 +53,7 @@ const ACTION = `
   reason varchar(500) null,
   key idx_bulk_action_started (start_time)`;
 
+/** One row for each bill or task of an action. `store/entities/bulk.ts` explains the columns of both tables. */
 const ITEM = `
   action_id bigint unsigned not null,
   item_no int unsigned not null,

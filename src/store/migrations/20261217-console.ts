@@ -26,6 +26,7 @@ export class Migration20261217Console extends Migration {
     }
   }
 
+  /** `kind` is a table of MySQL's `information_schema`, where `statistics` lists the indexes. */
   async #isThere(kind: 'tables' | 'columns' | 'statistics', table: string, name?: string): Promise<boolean> {
     const named = {
       tables: '',

@@ -63,6 +63,7 @@ export async function changeMapping(
 ): Promise<void> {
   const mapping = await tx.lock(StationMapping, id);
   assert(mapping !== null, `station mapping ${id} is there, and mappings are never deleted`);
+  // The transaction writes the changes of a locked entity automatically.
   Object.assign(mapping, change);
 }
 

@@ -31,6 +31,7 @@ const held = alias(BillLock, 'held');
 const item = alias(StationSelectionItem, 'item');
 const chosenMapping = alias(StationMappingTable, 'chosen_mapping');
 
+/** Whether another partner was paid for this station and month, and no approval allows a second payment. */
 export const paidToOther = verbatim(
   isPaidToOther({
     partner: snapshot.partnerOrgId.text,

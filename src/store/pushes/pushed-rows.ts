@@ -97,6 +97,7 @@ function rowValues(pushId: string, { refusal, station, bill, ...row }: NewPushed
 function placeValues(pushId: string, row: NewPushedRow): SqlValue[] {
   const rent = row.bill.rent ?? '0.00';
   if (row.refusal === null) return [pushId, row.rowNo, rent, Place.STATION_PENDING, null, null];
+  // `leftAt` is the first step of the funnel that the row did not reach.
   const { place, leftAt } = placeOfRefusal(row.refusal.reason);
   return [pushId, row.rowNo, rent, place, funnelStageNumber(leftAt), row.refusal.reason];
 }

@@ -58,6 +58,8 @@ export async function rescueTasks(
   lost: SlotTasks & { readonly crashesMax: number },
 ): Promise<number> {
   if (lost.ids.length === 0) return 0;
+  // MySQL assigns from left to right. `crashCount` is raised after all uses of this condition, so they see its old
+  // value. `manuallyDue` is a person's request to run the task even without attempts left.
   const isLastCrash = `${tasks.crashCount} + 1 >= ${lost.crashesMax}`;
   return sql.change(
     `UPDATE ${tasks}

@@ -229,6 +229,7 @@ export async function finishOrRenew(
     [...set.values, ...values, ...generation.values],
   );
   const renewed = runs.length - finished;
+  // The finished tasks are no longer RUNNING, so the same condition now matches only the others.
   if (renewed > 0) {
     await sql.changeExactly(
       renewed,

@@ -82,6 +82,7 @@ export async function insertTasksIfAbsent(sql: Sql, seeds: readonly TaskSeed[]):
 export async function insertTaskIfNew(sql: Sql, seed: TaskSeed): Promise<string | null> {
   const traceparent = await traceparentOf(sql, seed);
   let id: string | null = null;
+  // `hitsUniqueKey` catches the error of a duplicate code. Then `id` stays null.
   await hitsUniqueKey(async () => {
     id = await sql.insert(`${INSERT} ${TUPLE}`, valuesOf(seed, traceparent));
   });

@@ -84,7 +84,7 @@ export function CompleteMapping({ mapping, onSaved }: ChangeProps) {
 
 type Months = Pick<ShownMapping, 'activeFromMonth' | 'activeToMonth'>;
 
-/** The first month cannot be cleared. */
+/** Only narrows the type: `PeriodFields` does not let the user clear the first month, so it is never null. */
 function requireFirstMonth({
   activeFromMonth,
   activeToMonth,

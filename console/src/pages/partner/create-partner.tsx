@@ -26,6 +26,7 @@ export function CreatePartner() {
     });
     navigate(partnerPath(partner.partnerOrgId));
   };
+  // The content of the dialog that `ActionButton` opens. The user can confirm the dialog once `ready` is true.
   const about = (
     <Flex vertical gap={12}>
       <span>{words.createAbout}</span>

@@ -89,6 +89,7 @@ interface KeyActionsProps {
   readonly isOnlyValidKey: boolean;
 }
 
+/** A key whose `signing` is NONE was created without a signing secret, so it can only be revoked. */
 function KeyActions({ partnerOrgId, credential, isOnlyValidKey }: KeyActionsProps) {
   const { partners: words } = useTexts();
   const { id, signing, label } = credential;
