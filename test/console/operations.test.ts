@@ -190,7 +190,7 @@ describe('console: operations', function () {
         }
       });
 
-      it('INV-1 an inspection is started in the console; its findings are shown when it ends', async () => {
+      it('INV-1 an inspection is started in the console, and the page offers another when it has ended', async () => {
         await visit.open('/findings');
         await button(words.inspect).click();
         await confirm(words.inspect, null);

@@ -248,7 +248,7 @@ describe('the content of a pushed bill', () => {
     ['null and zero', { preRent: null }, { preRent: '0' }],
     ['two wrong rents', { rent: 'x' }, { rent: 'y' }],
     ['a wrong rent and a missing one', { rent: 'x' }, { rent: null }],
-    ['a number and its text', { remark: number('1') }, { remark: true }],
+    ['a number and a boolean', { remark: number('1') }, { remark: true }],
     [
       'wrong whole numbers that binary numbers confuse',
       { dataVersion: number('9007199254740993') },

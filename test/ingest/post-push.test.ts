@@ -339,7 +339,7 @@ describe('POST /api/v1/pushes', () => {
       ]);
     });
 
-    it('DEC-1 a trailing space makes a different station number', async () => {
+    it('DEC-1 a station number with a trailing space is refused, not trimmed', async () => {
       const no = await makeStation();
       const answer = await client.push({
         stations: [stationOf(`${no} `, ['2026-05']), stationOf(no, ['2026-05'])],

@@ -366,8 +366,12 @@ describe('receiving a push', () => {
   ];
   for (const [what, body] of notWhole) {
     it(`ING-10 a compressed body is refused if it is incomplete or followed by other data: ${what}: 400, and nothing is stored`, async () => {
+      const listPushes = () =>
+        database.store.many(`SELECT ${Pushes.pushId} FROM ${Pushes} ORDER BY ${Pushes.pushId}`);
+      const before = await listPushes();
       const answer = await pushCompressed(body());
       expect([answer.status, answer.body.code]).to.deep.equal([400, 'MALFORMED_ENCODING']);
+      expect(await listPushes()).to.deep.equal(before);
       await expectAlive();
     });
   }

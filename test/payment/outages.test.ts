@@ -57,6 +57,8 @@ describe('payment: one table refuses writes for five minutes', () => {
       claimable: null,
     });
     expect(Number(failed), 'failed for good').to.equal(0);
+    const affected = await countTasks(world.store, { partnerOrgId, errorCode: sql`IS NOT NULL` });
+    expect(affected, 'tasks that have met the outage').to.be.above(0);
     await acceptWrites(world.store);
   }
 

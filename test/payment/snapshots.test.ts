@@ -121,7 +121,7 @@ describe('payment: missing snapshots', () => {
     expect(asked.flatMap(({ taskData }) => taskData.months)).to.have.length(rows.length);
   });
 
-  it('SNP-1 SNP-3 if one task contains a refresh and a creation, only the requested snapshots are created', async () => {
+  it('SNP-1 SNP-3 a request to create snapshots stores its mode and only its months in the station’s task', async () => {
     const { platformStationId } = roofs.bills[0]!;
     await ask(world, '/snapshots', { partnerOrgId: roofs.partnerOrgId, months: [JANUARY], mode: 'CREATE' });
     const { taskData } = await getTask<{ mode: string; createMonths: string[] }>(world.store, {

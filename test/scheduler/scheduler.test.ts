@@ -67,10 +67,14 @@ describe('scheduler: election', () => {
       `INSERT INTO ${Leaders} (${Leaders.name}, ${Leaders.holder}, ${Leaders.fence}, ${Leaders.leaseEnd})
        VALUES ('scheduler', 'dead', 7, SYSDATE(3) + INTERVAL 1 SECOND)`,
     );
+    const { end } = await store.one<{ end: string }>(`SELECT ${Leaders.leaseEnd} end FROM ${Leaders}`);
     start('b');
     await eventually('b leads', async () => (await holder()) === 'b');
-    const { fence } = await store.one<{ fence: string }>(`SELECT ${Leaders.fence} FROM ${Leaders}`);
-    expect(fence).to.equal('8');
+    const { fence, hasExpired } = await store.one<{ fence: string; hasExpired: string }>(
+      `SELECT ${Leaders.fence}, SYSDATE(3) >= ? hasExpired FROM ${Leaders}`,
+      [end],
+    );
+    expect([fence, Number(hasExpired)]).to.deep.equal(['8', 1]);
     await eventually('its jobs run', () => runsBy('b') > 0);
   });
 

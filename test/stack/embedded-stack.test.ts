@@ -34,8 +34,10 @@ describe('stack: a private stack', () => {
   it('it runs beside the stack of the tests, with its own processes, ports and addresses', () => {
     const other = getStack();
     expect(pids).to.have.length(2);
-    expect(pids).not.to.include.members([other.mysql.pid, other.redis.pid]);
-    expect([stack.mysql.port, stack.redis.port]).not.to.include.members([other.mysql.port, other.redis.port]);
+    for (const { pid, port } of [other.mysql, other.redis]) {
+      expect(pids).not.to.include(pid);
+      expect([stack.mysql.port, stack.redis.port]).not.to.include(port);
+    }
     expect(stack.databaseUrl).not.to.equal(other.databaseUrl);
   });
 

@@ -28,7 +28,7 @@ describe('stack: when the parent process ends', () => {
   });
   after(() => removeSmallStack(INSTANCE));
 
-  it('after kill -9 of the parent the servers stop, and the next start finds the data intact', async () => {
+  it('after kill -9 of the parent the servers stop, and the stack starts again in the same folder', async () => {
     pids = await startParent(true);
     parent.kill('SIGKILL');
     await once(parent, 'exit');

@@ -154,7 +154,7 @@ export interface PaidRoofsOptions {
 export const JANUARY = '2026-01';
 export const FEBRUARY = '2026-02';
 
-/** Creates a partner whose bills have passed the whole chain and have snapshots, so that they can be paid. */
+/** Creates a partner whose bills have passed the whole chain. They get snapshots when a selection is opened. */
 export async function makePaidRoofs(world: Payments, options: PaidRoofsOptions = {}): Promise<PaidRoofs> {
   const { store, stages } = world;
   const months = options.months ?? [JANUARY];

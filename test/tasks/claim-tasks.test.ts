@@ -207,9 +207,14 @@ describe('tasks: claiming', () => {
       Array.from({ length: 60 }, (_, index) => `t${index}`),
     );
     const second = makeEngine(other, { worker: 'worker-b' });
-    const rightB = (await takeSlot({ ...second.engine }, slotOf(2)))!;
-    const claims = await Promise.all([claim(), claim(), claim()]);
-    const all = [...claims.flatMap(codes), ...rightB.claim.tasks.map((task) => task.taskCode)];
+    const [taken, ...claims] = await Promise.all([
+      takeSlot(second.engine, slotOf(2)),
+      claim(),
+      claim(),
+      claim(),
+    ]);
+    // A claim skips rows that another one has locked. The last claim takes any that were left for this reason.
+    const all = [...claims, taken!.claim, await claim()].flatMap(codes);
     expect(new Set(all).size).to.equal(all.length);
     expect(all).to.have.length(60);
   });
