@@ -118,51 +118,66 @@ class AccountActor<Unit extends AccountUnit> implements StageHandler {
     const nonEmpty = steps.filter(({ accounts }) => accounts.length > 0);
     if (nonEmpty.length === 0) return [];
 
-    // 1. Check the tasks' data, and lock the guards of the stations.
-    for (const { task, accounts } of nonEmpty) this.#strategy.check(task, accounts);
+    // 1. Lock the guards of the stations, and read their differences with the amounts of the bills.
+    const { terms, loadedSteps } = await this.#lockAndRead(tx, nonEmpty);
+    const accounts = loadedSteps.flatMap((step) => step.loaded);
+
+    // 2. Plan the snapshot requests. This may refuse a request, so it comes before the first write.
+    const requests = loadedSteps.flatMap((step) => snapshotRequestsOf(step.task, step.loaded));
+    const planned = await planSnapshotRequests(tx, requests);
+
+    // 3. Write what is payable (rent − deduction − frozen − paid, if verified) to both bills and the difference.
+    await writePayable(tx, accounts, terms);
+    // Special case: the partner pays its households itself.
+    await this.#strategy.clearUnusedChecks(tx, accounts, terms);
+
+    // 4. Create the snapshot tasks, and add up the account totals.
+    const requested = await submitSnapshotRequests(tx, planned);
+    await this.#writeTotals(tx, loadedSteps);
+
+    // 5. Move the pushed bills to SNAPSHOT_PENDING, and record which accounts were refreshed.
+    await this.#recordRefreshed(tx, loadedSteps, requested);
+    this.#requireInTime(startedMs);
+    return requested;
+  }
+
+  async #lockAndRead(tx: Transaction, steps: readonly Step<Unit>[]) {
+    for (const { task, accounts } of steps) this.#strategy.check(task, accounts);
     await lockGuards(
       tx,
-      nonEmpty.flatMap(({ accounts }) =>
+      steps.flatMap(({ accounts }) =>
         accounts.map((account) => ({ key: platformStationGuard(account.platformStationId) })),
       ),
     );
-
-    // 2. Read the differences of each account, with the amounts of their bills.
-    const terms = await requireTerms(tx, nonEmpty[0]!.task.partnerOrgId);
+    const terms = await requireTerms(tx, steps[0]!.task.partnerOrgId);
     const loadedSteps: LoadedStep<Unit>[] = [];
-    for (const step of nonEmpty)
+    for (const step of steps)
       loadedSteps.push({ ...step, loaded: await this.#strategy.read(tx, step.task, step.accounts) });
-    const allAccounts = loadedSteps.flatMap((step) => step.loaded);
+    return { terms, loadedSteps };
+  }
 
-    // 3. Plan the snapshot requests. This may refuse a request, so it comes before the first write.
-    const planned = await planSnapshotRequests(
-      tx,
-      loadedSteps.flatMap((step) => snapshotRequestsOf(step.task, step.loaded)),
-    );
-
-    // 4. Work out what is payable, and write it to both bills and the difference.
-    await writePayable(tx, allAccounts, terms);
-    await this.#strategy.afterWrite(tx, allAccounts, terms);
-
-    // 5. Request the snapshots, and add up the account totals. The totals depend on the task's current month.
-    const requested = await submitSnapshotRequests(tx, planned);
-    for (const [month, ofMonth] of Map.groupBy(loadedSteps, ({ task }) => this.#strategy.currentMonth(task)))
+  /** The totals depend on the current month, which each task has in its data. */
+  async #writeTotals(tx: Transaction, steps: readonly LoadedStep<Unit>[]): Promise<void> {
+    for (const [month, ofMonth] of Map.groupBy(steps, ({ task }) => this.#strategy.currentMonth(task)))
       await writeAccountTotals(
         tx,
         ofMonth.flatMap((step) => step.loaded),
         month,
       );
+  }
 
-    // 6. Move the pushed bills to SNAPSHOT_PENDING, and record which accounts were refreshed.
-    for (const step of loadedSteps)
+  async #recordRefreshed(
+    tx: Transaction,
+    steps: readonly LoadedStep<Unit>[],
+    requested: readonly RequestedSnapshot[],
+  ): Promise<void> {
+    for (const step of steps)
       await this.#strategy.moveRows(tx, step.task, step.accounts, step.loaded, requested);
     if (this.#strategy.storesSuccesses)
       await insertAccountOutcomes(
         tx,
-        loadedSteps.flatMap((step) => refreshedOutcomes(step.task, step.loaded)),
+        steps.flatMap((step) => refreshedOutcomes(step.task, step.loaded)),
       );
-    this.#requireInTime(startedMs);
-    return requested;
   }
 
   /**

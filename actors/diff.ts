@@ -103,27 +103,20 @@ class DiffActor implements StageHandler {
     // 1. Lock the guards of the stations, and read both sides as they are now.
     const message = messageOf(task);
     const month = requireEventMonth(message);
-    const { stations, sides: allSides, terms } = await lockAndReadSides(tx, task.partnerOrgId, message);
+    const read = await lockAndReadSides(tx, task.partnerOrgId, message);
+    const { terms } = read;
 
-    // Rare: some stations cannot be compared, for example without a mapping. They are set aside into a failed task, for
-    // a person to retry. A station whose bills were all replaced by a later push needs no retry, so `toSetAside` is
-    // `notComparable` without such stations. Normally both lists are empty.
-    const notComparable = [...findUnmappedStations(stations), ...findInconsistentStations(allSides, message)];
-    const toSetAside = await dropSupersededRows(tx, message, notComparable);
-    // If all stations fail for one reason, this task fails itself. Setting them aside would only create a copy of it.
-    if (notComparable.length === stations.length && toSetAside.length > 0 && haveSameReason(toSetAside))
-      return { kind: 'failed', failure: failureOf(toSetAside) };
+    // Stations that cannot be compared get a failed task of their own. Normally there are none, and `sides` has an entry
+    // for each station, with the partner's bills and ours.
+    const { sides, toSetAside, failure } = await separateIncomparable(tx, message, read);
+    if (failure !== null) return { kind: 'failed', failure };
     await setAside(tx, task, message, toSetAside);
 
     // 2. Write one difference for each station and month: the partner's amounts minus ours (`compareSides` in
     //    `src/domain/difference.ts`).
-    const sides = allSides.filter(
-      (side) => !notComparable.some((exclusion) => exclusion.station === side.station.entry),
-    );
     const comparisons = await writeDifferences(tx, terms, sides, written);
 
-    // Rare: bills that a later push has replaced were not compared, and end as SUPERSEDED. This call is for the
-    // comparable stations; `dropSupersededRows` above has done the same for the others.
+    // Rare: bills that a later push has replaced were not compared, and end as SUPERSEDED.
     await markSupersededBills(tx, message, sides);
 
     // 3. Create the account tasks, and move the pushed bills to ACCOUNT_PENDING. If the partner pays its households
@@ -353,4 +346,26 @@ function messageOf(task: TaskRow): AnyDifferenceMessage {
   const message = readMessage(task.taskData);
   if (message === null) throw unreadableTask();
   return message;
+}
+
+/**
+ * Finds the stations that cannot be compared, for example without a mapping. A person must retry them (`toSetAside`),
+ * unless a later push has replaced all their bills; replaced bills end as SUPERSEDED here.
+ * @returns also a `failure` if all stations fail for one reason. Then the task fails itself, because setting them aside
+ * would only create a copy of it.
+ */
+async function separateIncomparable(
+  tx: Transaction,
+  message: AnyDifferenceMessage,
+  { stations, sides }: Awaited<ReturnType<typeof lockAndReadSides>>,
+) {
+  const incomparable = [...findUnmappedStations(stations), ...findInconsistentStations(sides, message)];
+  const toSetAside = await dropSupersededRows(tx, message, incomparable);
+  const doAllFailAlike =
+    incomparable.length === stations.length && toSetAside.length > 0 && haveSameReason(toSetAside);
+  return {
+    sides: sides.filter((side) => !incomparable.some(({ station }) => station === side.station.entry)),
+    toSetAside,
+    failure: doAllFailAlike ? failureOf(toSetAside) : null,
+  };
 }

@@ -56,7 +56,7 @@ export const namedDifferences: RefreshStrategy<NamedAccount> = {
   next,
   check,
   read,
-  afterWrite,
+  clearUnusedChecks,
   moveRows: moveWaitingRows,
   onSkip,
   onStatusChange,
@@ -166,7 +166,7 @@ function requireAllFound(account: AccountScope, differences: readonly Difference
 /**
  * If the partner's payment flow is disabled, its differences keep neither a verification nor a pre-rent check (DIF-6).
  */
-async function afterWrite(
+async function clearUnusedChecks(
   tx: Transaction,
   loaded: readonly AccountToRefresh[],
   terms: PartnerTerms,

@@ -3,7 +3,7 @@
  * rest of the stage is the same for both.
  *
  * In each transaction, `actors/account-shard.ts` calls `next`, `check` and `read`, writes what is payable, and then
- * calls `afterWrite` and `moveRows`. `Unit` is what a strategy knows about an account before reading it: at least its
+ * calls `clearUnusedChecks` and `moveRows`. `Unit` is what a strategy knows about an account before reading it: at least its
  * platform station and the number of its differences.
  */
 import type { AccountUnit, RefreshProgress } from '../../src/domain/account-refresh.ts';
@@ -53,8 +53,8 @@ export interface RefreshStrategy<Unit extends AccountUnit = AccountUnit> {
   check(task: TaskRow, accounts: readonly Unit[]): void;
   /** Reads the accounts under their guards. @throws Failure if an account cannot be refreshed */
   read(tx: Transaction, task: TaskRow, accounts: readonly Unit[]): Promise<AccountToRefresh[]>;
-  /** Called after the bills and differences were written. Makes further changes to the differences. */
-  afterWrite(tx: Transaction, loaded: readonly AccountToRefresh[], terms: PartnerTerms): Promise<void>;
+  /** Removes verification and pre-rent check from the differences of a partner that pays its households itself. */
+  clearUnusedChecks(tx: Transaction, loaded: readonly AccountToRefresh[], terms: PartnerTerms): Promise<void>;
   /** Moves the pushed bills that waited for these accounts to their next place. */
   moveRows(
     tx: Transaction,

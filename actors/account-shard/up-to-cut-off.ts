@@ -23,7 +23,7 @@ export const upToCutOff: RefreshStrategy = {
   next,
   check,
   read,
-  afterWrite: async () => {},
+  clearUnusedChecks: async () => {},
   moveRows: async () => {},
   onSkip: async () => {},
   onStatusChange: async () => {},

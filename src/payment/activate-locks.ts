@@ -27,7 +27,7 @@ import type { ClaimedTask, TaskResult } from '../tasks/stage-handler.ts';
 import { acceptLockRelease } from './accept-lock-release.ts';
 import type { Submit } from './submit-context.ts';
 import { beginPhase } from './submit-context.ts';
-import { acceptPhase } from './submit-task.ts';
+import { createPhaseTask } from './submit-task.ts';
 import { postponeWhileReleasing } from './unfinished-releases.ts';
 
 /** About how many locks one transaction changes. The kept bills of a station stay together. */
@@ -127,7 +127,7 @@ async function finish(
       actor: task.taskCode,
     });
   }
-  await acceptPhase(tx, 'AUDIT_PLAN', submit);
+  await createPhaseTask(tx, 'AUDIT_PLAN', submit);
   return {
     kind: 'succeeded',
     finalResult: 'FULL_SUCCESS',

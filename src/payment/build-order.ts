@@ -30,7 +30,7 @@ import type { ClaimedTask, TaskResult } from '../tasks/stage-handler.ts';
 import { findWorkUnderWay } from './find-work-under-way.ts';
 import type { Submit } from './submit-context.ts';
 import { beginPhase } from './submit-context.ts';
-import { acceptPhase } from './submit-task.ts';
+import { createPhaseTask } from './submit-task.ts';
 import { postponeWhileReleasing } from './unfinished-releases.ts';
 
 /** About how many bills one transaction reserves. The bills of a station stay together. */
@@ -76,7 +76,7 @@ async function reserve(tx: Transaction, submit: Submit, stations: readonly strin
   if (isRevision) await postponeWhileReleasing(tx, version);
   const bills = await listReservableBills(tx, session.id, stations);
   const checked = await checkBills(tx, submit, bills);
-  requireExplicitBillsReservable(checked);
+  failIfBillSelectedByIdIsRefused(checked);
 
   // Normally each bill is reserved. A bill is kept if the order's published version has locked it already, and dropped
   // from the selection if it cannot be paid now.
@@ -153,7 +153,7 @@ function lockOf({ lockId, lockOrderId, lockDataVersion }: ReservableBill) {
  * If a bill was selected by its id and cannot be reserved, the build fails. If a filter has selected it, the bill is
  * left out with its reason (DEC-11).
  */
-function requireExplicitBillsReservable(checked: readonly CheckedBill[]): void {
+function failIfBillSelectedByIdIsRefused(checked: readonly CheckedBill[]): void {
   for (const { bill, verdict } of checked) {
     const isSelectedById = bill.named !== 0;
     if (!isSelectedById || verdict.kind !== 'refuse') continue;
@@ -177,7 +177,7 @@ async function finishBuild(tx: Transaction, task: ClaimedTask, submit: Submit): 
   version.move('BUILDING', 'BUILT');
   session.move(version, 'SUBMITTING', 'PUBLISHING');
   batch.finish(task);
-  await acceptPhase(tx, 'PUBLISH', submit);
+  await createPhaseTask(tx, 'PUBLISH', submit);
   return {
     kind: 'succeeded',
     finalResult: 'FULL_SUCCESS',

@@ -12,7 +12,7 @@ import type { ClaimedTask, TaskResult } from '../tasks/stage-handler.ts';
 import { requireAllBillsLocked } from './build-order.ts';
 import type { Submit } from './submit-context.ts';
 import { beginPhase, NO_LAST_ITEM } from './submit-context.ts';
-import { acceptPhase } from './submit-task.ts';
+import { createPhaseTask } from './submit-task.ts';
 import { postponeWhileReleasing } from './unfinished-releases.ts';
 
 export async function publishOrder(tx: Transaction, task: ClaimedTask, submit: Submit): Promise<TaskResult> {
@@ -36,6 +36,6 @@ export async function publishOrder(tx: Transaction, task: ClaimedTask, submit: S
   // 3. End this phase, and create the task of the next one.
   batch.advance(task, NO_LAST_ITEM, bills);
   batch.finish(task);
-  await acceptPhase(tx, 'LOCK_ACTIVATE', submit);
+  await createPhaseTask(tx, 'LOCK_ACTIVATE', submit);
   return { kind: 'succeeded', finalResult: 'FULL_SUCCESS', result: { paymentOrderId: order.id, bills } };
 }

@@ -16,7 +16,7 @@ import { insertSubmitBatches } from '../store/payments/submit-batches.ts';
 import { recordOperation } from '../store/people/operation-audit.ts';
 import type { Store, Transaction } from '../store/transaction.ts';
 import { noSuchOrder, noSuchSession, orderNotOpen, refuse } from './refusals.ts';
-import { acceptPhase } from './submit-task.ts';
+import { createPhaseTask } from './submit-task.ts';
 
 export interface StartedSubmit {
   readonly paymentOrderId: string;
@@ -48,7 +48,7 @@ export async function submitSession(
 
     // 3. Create the task of the first phase, and record who has submitted.
     const { partnerOrgId } = session;
-    const taskCode = await acceptPhase(tx, 'BUILD', { version, partnerOrgId });
+    const taskCode = await createPhaseTask(tx, 'BUILD', { version, partnerOrgId });
     const started = { paymentOrderId, paymentOrderVersionId: versionId, taskCode };
     await recordOperation(tx, {
       actor,

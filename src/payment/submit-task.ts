@@ -21,7 +21,7 @@ import { acceptTasks } from '../tasks/accept-tasks.ts';
 const ATTEMPTS_AFTER_PUBLISH_MAX = 8;
 
 /** @returns the task's code */
-export async function acceptPhase(
+export async function createPhaseTask(
   tx: Transaction,
   phase: SubmitPhase,
   submit: { readonly version: VersionRow; readonly partnerOrgId: string },

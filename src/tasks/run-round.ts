@@ -93,24 +93,25 @@ async function runSteps(
 ): Promise<RoundOutcome> {
   const { engine, right } = turn;
 
-  // 1. Lock the slot, and those of the next stages.
+  // 1. Lock the slot. Also lock a free slot of each next stage, so that this transaction may do their work too.
   progress.slot = await lockSlotOrThrow(tx, right);
   // Rare: the work has failed in an earlier round and this one records the failure, or an operator has paused the work.
   if (round.failed !== null) return recordFailure(turn, tx, round, round.failed, counts);
   if (progress.slot.paused) return { next: LEFT_TO_SCAN, continuing: [] };
   const nextSlots = round.mayGoOn ? await lockNextSlots(engine, tx, right, round.tasks) : [];
 
-  // 2. Honour stop requests.
+  // 2. Honour stop requests, and postpone tasks whose station another worker is busy with.
   const tasks = await withoutStoppedAndBusy(tx, round, counts);
 
-  // 3. Do the work: call the stage's `work`, and then that of the next stages (`go-on.ts`).
+  // 3. Do the work: call the stage's `work`. The tasks that it creates are passed at once to the `work` of the next
+  //    stage, with the same `tx`, and so on (`go-on.ts`).
   const results = await doWork(turn, tx, tasks, nextSlots, progress);
 
   // 4. Write the results, such as SUCCESS.
   const isOver = turn.limits.isOver();
   const continuing = await writeRoundResults(engine, tx, { tasks, results, isOver }, counts);
 
-  // 5. Claim the next tasks.
+  // 5. Claim the next tasks, unless tasks of this batch are left for later rounds.
   const next = await claimOrKeepTasks(turn, tx, [...continuing, ...round.later], isOver);
   return { next, continuing };
 }

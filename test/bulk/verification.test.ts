@@ -38,9 +38,9 @@ import { type Columns, changeRow, insertRows } from '../support/factory.ts';
 import {
   FEBRUARY,
   JANUARY,
-  makePaidRoofs,
+  makePayableRoofs,
   openPayments,
-  type PaidRoofs,
+  type PayableRoofs,
   type Payments,
   verify,
 } from '../support/payments.ts';
@@ -54,13 +54,13 @@ const REASON = 'checked against the list of October';
 
 describe('bulk: verification', () => {
   let world: Payments;
-  let roofs: PaidRoofs;
+  let roofs: PayableRoofs;
   before(async () => {
     world = await openPayments();
   });
   after(() => world.close());
   beforeEach(async () => {
-    roofs = await makePaidRoofs(world, { verified: false, stations: 3 });
+    roofs = await makePayableRoofs(world, { verified: false, stations: 3 });
     await world.store.change(`DELETE FROM ${Audits}`);
   });
 
@@ -280,7 +280,7 @@ describe('bulk: verification', () => {
       { length: 30 },
       (_, index) => `20${23 + Math.floor(index / 12)}-${String((index % 12) + 1).padStart(2, '0')}`,
     );
-    const many = await makePaidRoofs(world, { verified: false, stations: 3, months });
+    const many = await makePayableRoofs(world, { verified: false, stations: 3, months });
     const { id, total } = await preview({ partnerOrgId: many.partnerOrgId });
     expect(total.items).to.equal(90);
     await start(id);

@@ -13,9 +13,9 @@ import { funnelStageNumber, Place } from '../../src/domain/place.ts';
 import { withProcessClock } from '../support/clock.ts';
 import { insertRow, makeMapping, makePartner } from '../support/factory.ts';
 import {
-  makePaidRoofs,
+  makePayableRoofs,
   openPayments,
-  type PaidRoofs,
+  type PayableRoofs,
   type Payments,
   submitAll,
   verify,
@@ -28,13 +28,13 @@ const OCTOBER = '2026-10';
 
 describe('control: households', () => {
   let world: Payments;
-  let roofs: PaidRoofs;
+  let roofs: PayableRoofs;
   let stationId: string;
   let silentNo: string;
 
   before(async () => {
     world = await openPayments();
-    roofs = await makePaidRoofs(world, {
+    roofs = await makePayableRoofs(world, {
       stations: 3,
       months: MONTHS,
       verified: false,
@@ -389,7 +389,7 @@ describe('control: the months that are shown of a household', () => {
 
   before(async () => {
     world = await openPayments();
-    await makePaidRoofs(world, { stations: 1, months: ['2026-01'], verified: false });
+    await makePayableRoofs(world, { stations: 1, months: ['2026-01'], verified: false });
     stationId = (await world.store.one<{ id: string }>(`SELECT ${Mappings.id} FROM ${Mappings}`)).id;
   });
   after(() => world.close());

@@ -10,9 +10,9 @@ import { type PartnerApi, startPartnerApi, stationOf } from '../support/partner-
 import {
   FEBRUARY,
   JANUARY,
-  makePaidRoofs,
+  makePayableRoofs,
   openPayments,
-  type PaidRoofs,
+  type PayableRoofs,
   type Payments,
   payAll,
   verify,
@@ -24,7 +24,7 @@ import { assertNoFindings } from '../support/verify.ts';
 describe('control: corrections of station mappings', () => {
   let world: Payments;
   let api: PartnerApi;
-  let roofs: PaidRoofs;
+  let roofs: PayableRoofs;
   before(async () => {
     world = await openPayments();
     api = await startPartnerApi(world.store);
@@ -34,7 +34,7 @@ describe('control: corrections of station mappings', () => {
     await world.close();
   });
   beforeEach(async () => {
-    roofs = await makePaidRoofs(world, { stations: 1, months: [JANUARY, FEBRUARY] });
+    roofs = await makePayableRoofs(world, { stations: 1, months: [JANUARY, FEBRUARY] });
   });
 
   const put = (body: object) =>
@@ -151,7 +151,7 @@ describe('control: corrections of station mappings', () => {
   });
 
   it('DEC-23 the platform station cannot be changed when there are bills; the response explains what to do instead', async () => {
-    const other = await makePaidRoofs(world, { stations: 1 });
+    const other = await makePayableRoofs(world, { stations: 1 });
     const { detail } = await expectRefused(
       { platformStationId: other.mappings[0]!.platformStationId, reason: 'Wrong roof' },
       409,

@@ -12,10 +12,10 @@ import { lockStatuses } from '../support/payment-factory.ts';
 import {
   ask,
   locksOf,
-  makePaidRoofs,
+  makePayableRoofs,
   type OpenSubmit,
   openPayments,
-  type PaidRoofs,
+  type PayableRoofs,
   type Payments,
   submitAll,
 } from '../support/payments.ts';
@@ -57,12 +57,12 @@ describe('lock release: no other effects', () => {
   after(() => world.close());
 
   interface Published {
-    readonly roofs: PaidRoofs;
+    readonly roofs: PayableRoofs;
     readonly submit: OpenSubmit;
   }
 
   async function publish(): Promise<Published> {
-    const roofs = await makePaidRoofs(world);
+    const roofs = await makePayableRoofs(world);
     const submit = await submitAll(world, roofs);
     await world.settle(roofs.partnerOrgId);
     return { roofs, submit };
@@ -100,7 +100,7 @@ describe('lock release: no other effects', () => {
       return made;
     },
     SUBMIT_CANCEL: async () => {
-      const roofs = await makePaidRoofs(world);
+      const roofs = await makePayableRoofs(world);
       const submit = await submitAll(world, roofs);
       // The first step of the submit reserves the bills.
       await world.step('payment-submit', roofs.partnerOrgId);

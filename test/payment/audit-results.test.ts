@@ -18,10 +18,10 @@ import { listAudit } from '../support/control-plane.ts';
 import {
   ask,
   locksOf,
-  makePaidRoofs,
+  makePayableRoofs,
   type OpenSubmit,
   openPayments,
-  type PaidRoofs,
+  type PayableRoofs,
   type Payments,
   stateOf,
   submitAll,
@@ -42,7 +42,7 @@ const diff = alias(IncomeDifference, 'd');
 
 describe('payment: results of audits', () => {
   let world: Payments;
-  let roofs: PaidRoofs;
+  let roofs: PayableRoofs;
   let submit: OpenSubmit;
   let orderBills: readonly string[];
   before(async () => {
@@ -50,7 +50,7 @@ describe('payment: results of audits', () => {
   });
   after(() => world.close());
   beforeEach(async () => {
-    roofs = await makePaidRoofs(world, { stations: 3 });
+    roofs = await makePayableRoofs(world, { stations: 3 });
     submit = await submitAll(world, roofs);
     await world.settle(roofs.partnerOrgId);
     orderBills = (await locksOf(world.store, submit.orderId)).map((lock) => lock.orderBillId);
@@ -153,7 +153,7 @@ describe('payment: results of audits', () => {
   });
 
   it('DEC-14 each excluded bill needs a reason and keeps its own, also among the months of one station', async () => {
-    roofs = await makePaidRoofs(world, { stations: 1, months: ['2026-01', '2026-02', '2026-03'] });
+    roofs = await makePayableRoofs(world, { stations: 1, months: ['2026-01', '2026-02', '2026-03'] });
     submit = await submitAll(world, roofs);
     await world.turn('payment-submit', roofs.partnerOrgId);
     orderBills = (await locksOf(world.store, submit.orderId)).map((lock) => lock.orderBillId);

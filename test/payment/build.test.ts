@@ -2,7 +2,7 @@
  * Building a payment submit: which bills are reserved, dropped or refused, and what a failure leaves behind (PAY-3,
  * DEC-11, DEC-24, LCK-3).
  *
- * `makePaidRoofs` creates a partner with verified bills of which nothing is paid yet: by default two stations with one
+ * `makePayableRoofs` creates a partner with verified bills of which nothing is paid yet: by default two stations with one
  * bill each for January 2026. Each bill has 110.00 to pay (rent 120.00 - deduction 10.00). `roofs.bills` is ordered by
  * station and month. `submitAll` opens a selection, selects all payable bills (or those of `selection`) and submits it,
  * without building anything.
@@ -32,11 +32,11 @@ import {
   FEBRUARY,
   JANUARY,
   locksOf,
-  makePaidRoofs,
+  makePayableRoofs,
   type OpenSubmit,
   openPayments,
   openSession,
-  type PaidRoofs,
+  type PayableRoofs,
   type Payments,
   stateOf,
   submitAll,
@@ -71,11 +71,11 @@ describe('payment: build', () => {
   after(() => world.close());
 
   /** Runs all due phases of the partner's submits. So a build that succeeds is also published, with ACTIVE locks. */
-  const build = (roofs: PaidRoofs) => world.turn('payment-submit', roofs.partnerOrgId);
+  const build = (roofs: PayableRoofs) => world.turn('payment-submit', roofs.partnerOrgId);
   /** Counts the bills that are selected (`chosen`), selected by their id (`named`), and left out (`dropped`). */
   const selectionOf = async (submit: OpenSubmit) =>
     (await world.plane.ask('GET', `/payment-sessions/${submit.sessionId}`)).body.selection;
-  const selectedById = (roofs: PaidRoofs, indexes: readonly number[]) => ({
+  const selectedById = (roofs: PayableRoofs, indexes: readonly number[]) => ({
     selection: { partnerBillIds: indexes.map((index) => roofs.bills[index]!.partnerBillId) },
   });
   const buildTask = (submit: OpenSubmit) => readTask(world.store, `RIPPS:${submit.versionId}:BUILD`);
@@ -94,7 +94,7 @@ describe('payment: build', () => {
 
   describe('reservation', () => {
     it('PAY-3 a submit reserves its bills in batches of complete stations, each bill once', async () => {
-      const roofs = await makePaidRoofs(world, { stations: 3, months: [JANUARY, FEBRUARY] });
+      const roofs = await makePayableRoofs(world, { stations: 3, months: [JANUARY, FEBRUARY] });
       const submit = await submitAll(world, roofs, { batchSize: 1 });
       await build(roofs);
       const { version, phases, locks } = await stateOf(world.store, submit);
@@ -109,7 +109,7 @@ describe('payment: build', () => {
     });
 
     it('PAY-3 a group has 200 bills, unless the submit was given another size', async () => {
-      const roofs = await makePaidRoofs(world, { stations: 1 });
+      const roofs = await makePayableRoofs(world, { stations: 1 });
       const submit = await submitAll(world, roofs);
       // 200 selected bills that do not exist. The first group has the one real bill and 199 of these.
       const gone = Array.from({ length: 200 }, (_, at) => ({
@@ -124,7 +124,7 @@ describe('payment: build', () => {
     });
 
     it('PAY-3 DEC-11 DEC-12 an active lock leaves out only its own month, and a released lock none', async () => {
-      const roofs = await makePaidRoofs(world, { stations: 1, months: [JANUARY, FEBRUARY] });
+      const roofs = await makePayableRoofs(world, { stations: 1, months: [JANUARY, FEBRUARY] });
       const submit = await submitAll(world, roofs);
       const { platformStationId } = roofs.bills[0]!;
       await makeBillLock(
@@ -147,7 +147,7 @@ describe('payment: build', () => {
     });
 
     it('DEC-11 the amount is calculated from the bill, not taken from the stored column, and is fixed', async () => {
-      const roofs = await makePaidRoofs(world, { stations: 1 });
+      const roofs = await makePayableRoofs(world, { stations: 1 });
       const submit = await submitAll(world, roofs);
       await setBill(roofs.bills[0]!.partnerBillId, { freeze_amount: '15.00', current_payable: '999.00' });
       await world.settle(roofs.partnerOrgId);
@@ -158,7 +158,7 @@ describe('payment: build', () => {
     });
 
     it('DEC-4 pushes cannot change reserved bills', async () => {
-      const roofs = await makePaidRoofs(world, { stations: 1 });
+      const roofs = await makePayableRoofs(world, { stations: 1 });
       await submitAll(world, roofs);
       await build(roofs);
       const push = await acceptPush(world.store, roofs.partnerOrgId, [
@@ -172,7 +172,7 @@ describe('payment: build', () => {
 
   describe('a bill that is not payable any more', () => {
     // Each case: title, a change that makes the first of two bills unpayable, and the reason that the build gives.
-    const spoilers: readonly [string, (roofs: PaidRoofs) => Promise<unknown>, string][] = [
+    const spoilers: readonly [string, (roofs: PayableRoofs) => Promise<unknown>, string][] = [
       [
         'unqualified meanwhile',
         (roofs) => verify(world, roofs.bills.slice(0, 1), 'UNQUALIFIED'),
@@ -197,7 +197,7 @@ describe('payment: build', () => {
     ];
     for (const [title, spoil, reason] of spoilers) {
       it(`DEC-11 ${title}: left out if a filter selected it`, async () => {
-        const roofs = await makePaidRoofs(world);
+        const roofs = await makePayableRoofs(world);
         const session = await openSession(world, roofs);
         await ask(world, `/payment-sessions/${session.id}/bills`);
         await spoil(roofs);
@@ -220,7 +220,7 @@ describe('payment: build', () => {
       });
 
       it(`DEC-11 LCK-3 ${title}: fails the build if it was selected by its id`, async () => {
-        const roofs = await makePaidRoofs(world);
+        const roofs = await makePayableRoofs(world);
         const session = await openSession(world, roofs);
         await ask(world, `/payment-sessions/${session.id}/bills`, selectedById(roofs, [0, 1]).selection);
         await spoil(roofs);
@@ -252,7 +252,7 @@ describe('payment: build', () => {
       ['by their ids', null, 'NAMED_BILL_NOT_PAYABLE'],
     ] as const)
       it(`DEC-11 DEC-20 if the payment flow is disabled after the bills were selected ${how}, no bill of the partner is reserved`, async () => {
-        const roofs = await makePaidRoofs(world);
+        const roofs = await makePayableRoofs(world);
         const submit = await submitAll(world, roofs, selection === null ? selectedById(roofs, [0, 1]) : {});
         await world.store.changeExactly(
           1,
@@ -272,7 +272,7 @@ describe('payment: build', () => {
       });
 
     it('DEC-11 DEC-10 a build without any remaining bill fails', async () => {
-      const roofs = await makePaidRoofs(world, { stations: 1 });
+      const roofs = await makePayableRoofs(world, { stations: 1 });
       const submit = await submitAll(world, roofs);
       await setBill(roofs.bills[0]!.partnerBillId, { partner_query_status: 'UNQUALIFIED' });
       await build(roofs);
@@ -284,7 +284,7 @@ describe('payment: build', () => {
     });
 
     it('PAY-2 DEC-10 a failed selection can be submitted again: with the next version and attempt, and with the bills that were left out', async () => {
-      const roofs = await makePaidRoofs(world, { stations: 1 });
+      const roofs = await makePayableRoofs(world, { stations: 1 });
       const submit = await submitAll(world, roofs);
       const { partnerBillId } = roofs.bills[0]!;
       await setBill(partnerBillId, { partner_query_status: 'UNQUALIFIED' });
@@ -315,7 +315,7 @@ describe('payment: build', () => {
 
   describe('conflicts', () => {
     it('PAY-3 DEC-12 DEC-11 PAY-9 a bill that another order has already locked is left out, and the reason names that order', async () => {
-      const roofs = await makePaidRoofs(world);
+      const roofs = await makePayableRoofs(world);
       const first = await submitAll(world, roofs, selectedById(roofs, [0]));
       const second = await submitAll(world, roofs);
       await build(roofs);
@@ -329,7 +329,7 @@ describe('payment: build', () => {
     });
 
     it('PAY-3 DEC-11 if it was selected by its id, the build fails at once and names that order', async () => {
-      const roofs = await makePaidRoofs(world);
+      const roofs = await makePayableRoofs(world);
       const first = await submitAll(world, roofs, selectedById(roofs, [0]));
       const second = await submitAll(world, roofs, selectedById(roofs, [0, 1]));
       await build(roofs);
@@ -342,8 +342,8 @@ describe('payment: build', () => {
     });
 
     it('DEC-12 two partners that share a station cannot both reserve the same month', async () => {
-      const ours = await makePaidRoofs(world, { stations: 1 });
-      const theirs = await makePaidRoofs(world, { stations: 1 });
+      const ours = await makePayableRoofs(world, { stations: 1 });
+      const theirs = await makePayableRoofs(world, { stations: 1 });
       const first = await submitAll(world, ours);
       const second = await submitAll(world, theirs);
       // Simulate two mappings to the same platform station.
@@ -367,7 +367,7 @@ describe('payment: build', () => {
 
   describe('bills that are being processed', () => {
     it('DEC-24 DEC-11 a bill cannot be reserved while a push of it is being processed', async () => {
-      const roofs = await makePaidRoofs(world);
+      const roofs = await makePayableRoofs(world);
       const submit = await submitAll(world, roofs);
       await acceptPush(world.store, roofs.partnerOrgId, [
         { mapping: roofs.mappings[0]!, bills: [bill(JANUARY, { rent: '100.00' })] },
@@ -377,7 +377,7 @@ describe('payment: build', () => {
     });
 
     it('DEC-24 a push of another month of the same station does not prevent the reservation', async () => {
-      const roofs = await makePaidRoofs(world, { stations: 1, months: [JANUARY] });
+      const roofs = await makePayableRoofs(world, { stations: 1, months: [JANUARY] });
       const submit = await submitAll(world, roofs);
       await acceptPush(world.store, roofs.partnerOrgId, [
         { mapping: roofs.mappings[0]!, bills: [bill(FEBRUARY)] },
@@ -387,7 +387,7 @@ describe('payment: build', () => {
     });
 
     it('DEC-24 a push that is completely processed does not prevent the reservation', async () => {
-      const roofs = await makePaidRoofs(world, { stations: 1 });
+      const roofs = await makePayableRoofs(world, { stations: 1 });
       const submit = await submitAll(world, roofs);
       await acceptPush(world.store, roofs.partnerOrgId, [
         { mapping: roofs.mappings[0]!, bills: [bill(FEBRUARY)] },
@@ -399,7 +399,7 @@ describe('payment: build', () => {
 
     for (const stage of ['bill-station', 'income-diff', 'account-shard'] as const)
       it(`DEC-24 DEC-11 a new push that has passed ${stage} is still being processed`, async () => {
-        const roofs = await makePaidRoofs(world, { stations: 1 });
+        const roofs = await makePayableRoofs(world, { stations: 1 });
         const submit = await submitAll(world, roofs);
         await acceptPush(world.store, roofs.partnerOrgId, [
           { mapping: roofs.mappings[0]!, bills: [bill(JANUARY)] },
@@ -436,7 +436,7 @@ describe('payment: build', () => {
       ],
     ] as const)
       it(`DEC-24 ${title} counts as being processed`, async () => {
-        const roofs = await makePaidRoofs(world, { stations: 1 });
+        const roofs = await makePayableRoofs(world, { stations: 1 });
         const submit = await submitAll(world, roofs);
         await acceptPush(world.store, roofs.partnerOrgId, [
           { mapping: roofs.mappings[0]!, bills: [bill(JANUARY)] },
@@ -460,7 +460,7 @@ describe('payment: build', () => {
       });
 
     it('DEC-24 a bill is being processed while an account task that names its difference is unfinished', async () => {
-      const roofs = await makePaidRoofs(world);
+      const roofs = await makePayableRoofs(world);
       const submit = await submitAll(world, roofs);
       const { partnerBillId, acceptNo } = roofs.bills[0]!;
       const verdict = { partnerBillId, acceptNo, partnerQueryStatus: 'VERIFIED' };
@@ -473,7 +473,7 @@ describe('payment: build', () => {
 
     it('DEC-24 DEC-11 a push, a change of our bill and a refresh count while their task waits, runs or has failed, and only for their month', async () => {
       const { store } = world;
-      const roofs = await makePaidRoofs(world, { stations: 1, months: [JANUARY, FEBRUARY] });
+      const roofs = await makePayableRoofs(world, { stations: 1, months: [JANUARY, FEBRUARY] });
       const { partnerOrgId } = roofs;
       const { sessionId } = await submitAll(world, roofs);
       const { platformStationId, partnerBillId, acceptNo } = roofs.bills[0]!;
@@ -507,7 +507,7 @@ describe('payment: build', () => {
     });
 
     it('DEC-11 DEC-24 if a bill that was selected by its id is being processed, the build fails and succeeds after a retry', async () => {
-      const roofs = await makePaidRoofs(world, { stations: 1 });
+      const roofs = await makePayableRoofs(world, { stations: 1 });
       const submit = await submitAll(world, roofs, selectedById(roofs, [0]));
       await acceptPush(world.store, roofs.partnerOrgId, [
         { mapping: roofs.mappings[0]!, bills: [bill(JANUARY)] },
@@ -538,7 +538,7 @@ describe('payment: build', () => {
 
   describe('failed builds', () => {
     it('LCK-3 LCK-27 a build releases nothing while it can be retried; after the last attempt it releases its bills', async () => {
-      const roofs = await makePaidRoofs(world, { stations: 2 });
+      const roofs = await makePayableRoofs(world, { stations: 2 });
       const submit = await submitAll(world, roofs, { ...selectedById(roofs, [0, 1]), batchSize: 1 });
       // The first station is reserved. This unfinished push makes each of the three attempts fail at the second one.
       await acceptPush(world.store, roofs.partnerOrgId, [
@@ -571,7 +571,7 @@ describe('payment: build', () => {
     });
 
     it('PAY-3 a build fails if a selected bill is missing from its version', async () => {
-      const roofs = await makePaidRoofs(world);
+      const roofs = await makePayableRoofs(world);
       const submit = await submitAll(world, roofs);
       await world.step('payment-submit', roofs.partnerOrgId);
       await world.store.change(`DELETE FROM ${OrderBills} WHERE ${OrderBills.partnerBillId} = ?`, [
@@ -582,7 +582,7 @@ describe('payment: build', () => {
     });
 
     it('PAY-3 LCK-3 RESERVED_LOCK_INCOMPLETE ends the submit immediately', async () => {
-      const roofs = await makePaidRoofs(world, { stations: 2 });
+      const roofs = await makePayableRoofs(world, { stations: 2 });
       const submit = await submitAll(world, roofs, { batchSize: 1 });
       const claimed = await claim(
         { ...world.stages, engine: world.engine },
@@ -617,7 +617,7 @@ describe('payment: build', () => {
     });
 
     it('LCK-3 ENG-11 a build that has crashed its process three times fails permanently, and its bills are released', async () => {
-      const roofs = await makePaidRoofs(world, { stations: 1 });
+      const roofs = await makePayableRoofs(world, { stations: 1 });
       const submit = await submitAll(world, roofs);
       const stages = { ...world.stages, engine: world.engine };
       // A task that is still claimed when the lease of its slot ends counts as crashed.
@@ -636,7 +636,7 @@ describe('payment: build', () => {
     });
 
     it('LCK-3 DEC-10 LCK-27 a build that an operator cancels fails permanently, and its bills are released', async () => {
-      const roofs = await makePaidRoofs(world, { stations: 1 });
+      const roofs = await makePayableRoofs(world, { stations: 1 });
       const submit = await submitAll(world, roofs);
       await ask(world, `/tasks/RIPPS:${submit.versionId}:BUILD/cancel`, { reason: 'wrong month' });
       expect(await stateOf(world.store, submit)).to.deep.include({
@@ -647,7 +647,7 @@ describe('payment: build', () => {
     });
 
     it('LCK-3 running a failed submit again has no effect', async () => {
-      const roofs = await makePaidRoofs(world, { stations: 1 });
+      const roofs = await makePayableRoofs(world, { stations: 1 });
       const submit = await submitAll(world, roofs);
       await setBill(roofs.bills[0]!.partnerBillId, { partner_query_status: 'UNQUALIFIED' });
       await build(roofs);

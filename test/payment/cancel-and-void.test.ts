@@ -19,11 +19,11 @@ import { eventually, holdRows, untilWaiting } from '../support/engine.ts';
 import {
   ask,
   locksOf,
-  makePaidRoofs,
+  makePayableRoofs,
   type OpenSubmit,
   openPayments,
   openSession,
-  type PaidRoofs,
+  type PayableRoofs,
   type Payments,
   stateOf,
   submitAll,
@@ -33,13 +33,13 @@ import { getTask } from '../support/tasks.ts';
 
 describe('payment: cancelling and voiding', () => {
   let world: Payments;
-  let roofs: PaidRoofs;
+  let roofs: PayableRoofs;
   before(async () => {
     world = await openPayments();
   });
   after(() => world.close());
   beforeEach(async () => {
-    roofs = await makePaidRoofs(world);
+    roofs = await makePayableRoofs(world);
   });
 
   const step = async (times: number) => {

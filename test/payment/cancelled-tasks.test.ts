@@ -20,10 +20,10 @@ import {
   ask,
   JANUARY,
   listPushedBills,
-  makePaidRoofs,
+  makePayableRoofs,
   type OpenSubmit,
   openPayments,
-  type PaidRoofs,
+  type PayableRoofs,
   type Payments,
   stateOf,
   submitAll,
@@ -49,14 +49,14 @@ interface Case {
 
 describe('tasks of every stage that an operator cancels', () => {
   let world: Payments;
-  let roofs: PaidRoofs;
+  let roofs: PayableRoofs;
   let submit: OpenSubmit;
   before(async () => {
     world = await openPayments();
   });
   after(() => world.close());
   beforeEach(async () => {
-    roofs = await makePaidRoofs(world, { stations: 1 });
+    roofs = await makePayableRoofs(world, { stations: 1 });
   });
 
   const pushAgain = () =>
@@ -65,19 +65,19 @@ describe('tasks of every stage that an operator cancels', () => {
       roofs.partnerOrgId,
       roofs.mappings.map((mapping) => ({ mapping, bills: [bill(JANUARY)] })),
     );
-  const pushUpTo = async (stage: StageName) => {
+  const pushAndStopAfter = async (stage: StageName) => {
     await pushAgain();
     await world.stages.turnsUpTo(stage, roofs.partnerOrgId);
   };
-  /** The comparison's task is created only when a worker takes the slot. */
-  const pushUpToComparison = async () => {
-    await pushUpTo('bill-station');
+  /** The comparison's task is created only when a worker takes the slot. So take it, create the task, and free it. */
+  const pushAndStopBeforeComparison = async () => {
+    await pushAndStopAfter('bill-station');
     const claimed = await claim(world.stages, 'income-diff', roofs.partnerOrgId);
     await world.stages.handlerOf('income-diff').prepare?.(claimed.right);
     await unclaim(world.store, claimed);
   };
   /** Submits the bills and runs the submit until the task of this phase exists. */
-  const submitUpTo = async (phase: SubmitPhase) => {
+  const submitAndStopBefore = async (phase: SubmitPhase) => {
     submit = await submitAll(world, roofs, { session: { creatorUserId: CREATOR } });
     while ((await findTaskByCode(world.store, submitTaskCode(submit.versionId, phase))) === null)
       await world.step('payment-submit', roofs.partnerOrgId);
@@ -99,8 +99,8 @@ describe('tasks of every stage that an operator cancels', () => {
 
   const cases: readonly Case[] = [
     { stage: 'bill-station', what: 'a push', arrange: async () => void (await pushAgain()) },
-    { stage: 'income-diff', what: 'a comparison', arrange: () => pushUpToComparison() },
-    { stage: 'account-shard', what: 'a refresh', arrange: () => pushUpTo('income-diff') },
+    { stage: 'income-diff', what: 'a comparison', arrange: () => pushAndStopBeforeComparison() },
+    { stage: 'account-shard', what: 'a refresh', arrange: () => pushAndStopAfter('income-diff') },
     {
       stage: 'account-full',
       what: 'a full refresh',
@@ -111,22 +111,26 @@ describe('tasks of every stage that an operator cancels', () => {
       stage: 'bill-snapshot',
       what: 'snapshots',
       outcome: 'resumed',
-      arrange: () => pushUpTo('account-shard'),
+      arrange: () => pushAndStopAfter('account-shard'),
     },
-    { stage: 'payment-submit', what: 'a submit that builds', arrange: () => submitUpTo('BUILD') },
-    { stage: 'payment-submit', what: 'a submit that publishes', arrange: () => submitUpTo('PUBLISH') },
+    { stage: 'payment-submit', what: 'a submit that builds', arrange: () => submitAndStopBefore('BUILD') },
+    {
+      stage: 'payment-submit',
+      what: 'a submit that publishes',
+      arrange: () => submitAndStopBefore('PUBLISH'),
+    },
     {
       stage: 'payment-submit',
       what: 'activating the locks of a published order',
       outcome: 'refused',
-      arrange: () => submitUpTo('LOCK_ACTIVATE'),
+      arrange: () => submitAndStopBefore('LOCK_ACTIVATE'),
       afterwards: async () => void (await voidOrder()),
     },
     {
       stage: 'payment-submit',
       what: 'planning the audit of a published order',
       outcome: 'refused',
-      arrange: () => submitUpTo('AUDIT_PLAN'),
+      arrange: () => submitAndStopBefore('AUDIT_PLAN'),
       afterwards: async () => {
         const { body } = await world.plane.ask('GET', `/payment-orders/${submit.orderId}`);
         expect(body.auditStatus).to.equal('PENDING');
@@ -138,7 +142,7 @@ describe('tasks of every stage that an operator cancels', () => {
       what: 'the release of a void order',
       outcome: 'refused',
       arrange: async () => {
-        await submitUpTo('BUILD');
+        await submitAndStopBefore('BUILD');
         await world.settle(roofs.partnerOrgId);
         await voidOrder();
       },
@@ -148,7 +152,7 @@ describe('tasks of every stage that an operator cancels', () => {
       what: 'the clean-up of an invalid revision',
       outcome: 'refused',
       arrange: async () => {
-        await submitUpTo('BUILD');
+        await submitAndStopBefore('BUILD');
         await world.settle(roofs.partnerOrgId);
         const revision = { mode: 'REVISE', paymentOrderId: submit.orderId, creatorUserId: CREATOR };
         await submitAll(world, roofs, { session: revision });
@@ -169,11 +173,11 @@ describe('tasks of every stage that an operator cancels', () => {
       stage: 'bulk-action',
       what: 'a bulk verification',
       arrange: async () => {
-        await pushUpTo('bill-snapshot');
+        await pushAndStopAfter('bill-snapshot');
         await verifyAll();
       },
       afterwards: async () => {
-        await pushUpTo('bill-snapshot');
+        await pushAndStopAfter('bill-snapshot');
         await verifyAll();
         await world.turn('bulk-action', NO_PARTNER);
       },
@@ -196,7 +200,7 @@ describe('tasks of every stage that an operator cancels', () => {
 
   /** Checks that the same bills can be pushed, verified, submitted and published again. */
   const expectBillsPayable = async () => {
-    await pushUpTo('bill-snapshot');
+    await pushAndStopAfter('bill-snapshot');
     await verify(world, await listPushedBills(world.store, roofs.partnerOrgId));
     const next = await submitAll(world, roofs);
     await world.settle(roofs.partnerOrgId);
@@ -230,7 +234,8 @@ describe('tasks of every stage that an operator cancels', () => {
       }
       await world.settle(roofs.partnerOrgId);
       if (outcome === 'resumed') {
-        await pushUpTo('bill-snapshot');
+        // A further push arrives while the task is cancelled. Its refresh cannot use a cancelled task, and fails.
+        await pushAndStopAfter('bill-snapshot');
         expect((await world.plane.ask('GET', path)).body.canResume).to.equal(true);
         expect((await ask(world, `${path}/resume`)).outcome).to.equal('RESUMED');
         // Refreshes that have failed in the meantime are retried automatically. Make this retry due now.

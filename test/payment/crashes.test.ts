@@ -3,7 +3,7 @@
  * it. Another process takes the slot and continues. The result is always the same, and everything has happened exactly
  * once (PAY-2 to PAY-5, ENG-11).
  *
- * `makePaidRoofs` creates a partner with verified bills of which nothing is paid yet: by default two stations with one
+ * `makePayableRoofs` creates a partner with verified bills of which nothing is paid yet: by default two stations with one
  * bill each for January 2026. With `batchSize: 1`, each bill is a batch of its own. No worker runs by itself:
  * `world.step` runs one transaction of a stage, `world.turn` all its due work, and `world.settle` all due work of
  * submits, releases, accounts and snapshots.
@@ -13,11 +13,11 @@ import { endLease } from '../support/engine.ts';
 import {
   ask,
   locksOf,
-  makePaidRoofs,
+  makePayableRoofs,
   type OpenSubmit,
   openPayments,
   openSession,
-  type PaidRoofs,
+  type PayableRoofs,
   type Payments,
   stateOf,
   submitAll,
@@ -37,7 +37,7 @@ describe('payment: crashes', () => {
   after(() => world.close());
   afterEach('the database keeps its promises', () => assertNoFindings(world.store));
 
-  const claimNext = (roofs: PaidRoofs) =>
+  const claimNext = (roofs: PayableRoofs) =>
     claim({ ...world.stages, engine: world.engine }, 'payment-submit', roofs.partnerOrgId);
 
   /** Does the work up to its last statement. Then the process dies before it can commit. */
@@ -80,7 +80,7 @@ describe('payment: crashes', () => {
   }
 
   it('PAY-2 ENG-2 if the last write of a submit fails, nothing is created and the selection is unchanged', async () => {
-    const roofs = await makePaidRoofs(world);
+    const roofs = await makePayableRoofs(world);
     const session = await openSession(world, roofs);
     await ask(world, `/payment-sessions/${session.id}/bills`);
     const tables = ['order', 'order_version'].map((name) => `fi_resident_income_payment_${name}`);
@@ -114,7 +114,7 @@ describe('payment: crashes', () => {
 
   for (let done = 0; done < STEPS_OF_A_SUBMIT; done++)
     it(`PAY-2 PAY-5 ENG-11 a submit continues after a crash after ${done} commits, during the next one`, async () => {
-      const roofs = await makePaidRoofs(world);
+      const roofs = await makePayableRoofs(world);
       const submit = await submitAll(world, roofs, { batchSize: 1 });
       for (let step = 0; step < done; step++) await world.step('payment-submit', roofs.partnerOrgId);
       const claimed = await claimNext(roofs);
@@ -125,7 +125,7 @@ describe('payment: crashes', () => {
     });
 
   it('PAY-2 after these commits the submit is complete', async () => {
-    const roofs = await makePaidRoofs(world);
+    const roofs = await makePayableRoofs(world);
     const submit = await submitAll(world, roofs, { batchSize: 1 });
     for (let step = 0; step < STEPS_OF_A_SUBMIT; step++)
       await world.step('payment-submit', roofs.partnerOrgId);
@@ -134,7 +134,7 @@ describe('payment: crashes', () => {
   });
 
   it('PAY-5 a revision whose process crashes in each step has the same result', async () => {
-    const roofs = await makePaidRoofs(world, { stations: 3 });
+    const roofs = await makePayableRoofs(world, { stations: 3 });
     const named = (...indexes: number[]) => ({
       partnerBillIds: indexes.map((index) => roofs.bills[index]!.partnerBillId),
     });

@@ -29,11 +29,11 @@ import {
   ask,
   JANUARY,
   locksOf,
-  makePaidRoofs,
+  makePayableRoofs,
   type OpenSubmit,
   openPayments,
   openSession,
-  type PaidRoofs,
+  type PayableRoofs,
   type Payments,
   stateOf,
   submitAll,
@@ -46,14 +46,14 @@ import { listTasks, makeTasksDue } from '../support/tasks.ts';
 
 describe('payment: two operations at the same time', () => {
   let world: Payments;
-  let roofs: PaidRoofs;
+  let roofs: PayableRoofs;
   let submit: OpenSubmit;
   before(async () => {
     world = await openPayments();
   });
   after(() => world.close());
   beforeEach(async () => {
-    roofs = await makePaidRoofs(world);
+    roofs = await makePayableRoofs(world);
     submit = await submitAll(world, roofs);
   });
 

@@ -33,10 +33,10 @@ import type { Sql } from '../../src/store/sql.ts';
 import { callRoute } from '../support/call-route.ts';
 import type { Columns } from '../support/factory.ts';
 import {
-  makePaidRoofs,
+  makePayableRoofs,
   openPayments,
   openSession,
-  type PaidRoofs,
+  type PayableRoofs,
   type Payments,
   submitAll,
 } from '../support/payments.ts';
@@ -53,12 +53,12 @@ import { PartnerBills, type Versions } from '../support/tables.ts';
 
 describe('payment: lists', () => {
   let world: Payments;
-  let roofs: PaidRoofs;
+  let roofs: PayableRoofs;
   before(async () => {
     world = await openPayments();
   });
   beforeEach(async () => {
-    roofs = await makePaidRoofs(world);
+    roofs = await makePayableRoofs(world);
   });
   after(() => world.close());
 

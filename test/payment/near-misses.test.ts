@@ -28,7 +28,7 @@ import {
   type ResultFileRow,
 } from '../../src/payment/import-payment-results.ts';
 import { requireApproved, requireSecondPerson } from '../../src/payment/second-person.ts';
-import { acceptPhase } from '../../src/payment/submit-task.ts';
+import { createPhaseTask } from '../../src/payment/submit-task.ts';
 import { takeAuditResult } from '../../src/payment/take-audit-result.ts';
 import { type PaymentResult, takePaymentResults } from '../../src/payment/take-payment-results.ts';
 import { voidOrder } from '../../src/payment/void-order.ts';
@@ -141,7 +141,9 @@ describe('payment: rows that miss one condition', () => {
     const publish = async (submit: MadeSubmit) => {
       const { versionId, partnerOrgId } = submit;
       const version = (await findVersion(world.store, versionId))!;
-      await world.store.transaction('test', (tx) => acceptPhase(tx, 'PUBLISH', { version, partnerOrgId }));
+      await world.store.transaction('test', (tx) =>
+        createPhaseTask(tx, 'PUBLISH', { version, partnerOrgId }),
+      );
       await world.turn('payment-submit', partnerOrgId);
       const { version: status, failureCode, published } = await stateOf(world.store, submit);
       return { status, failureCode, published };
@@ -945,7 +947,7 @@ describe('payment: rows that miss one condition', () => {
     const attempts: number[] = [];
     for (const phase of SUBMIT_PHASES) {
       const taskCode = await world.store.transaction('test', (tx) =>
-        acceptPhase(tx, phase, { version, partnerOrgId }),
+        createPhaseTask(tx, phase, { version, partnerOrgId }),
       );
       attempts.push((await getTask(world.store, { taskCode })).maxRetryCount);
       await removeTasks(world.store, { taskCode });

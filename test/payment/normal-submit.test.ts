@@ -10,7 +10,7 @@ import {
   FEBRUARY,
   JANUARY,
   locksOf,
-  makePaidRoofs,
+  makePayableRoofs,
   openPayments,
   type Payments,
   stateOf,
@@ -25,7 +25,7 @@ describe('payment: a submit without errors', () => {
   after(() => world.close());
 
   it('PAY-2 PAY-3 PAY-4 PAY-5 DEC-10 a submit reserves its bills, publishes the version, activates the locks and plans the audit', async () => {
-    const roofs = await makePaidRoofs(world, { stations: 3, months: [JANUARY, FEBRUARY] });
+    const roofs = await makePayableRoofs(world, { stations: 3, months: [JANUARY, FEBRUARY] });
     const submit = await submitAll(world, roofs);
     expect(await stateOf(world.store, submit)).to.deep.equal({
       session: 'SUBMITTING',

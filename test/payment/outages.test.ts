@@ -3,7 +3,7 @@
  * permanently, and all work completes automatically (ENG-13).
  *
  * The time is simulated by moving the start of the outage back. `world.turn` runs the due work of one stage.
- * `makePaidRoofs` creates a partner with two payable bills.
+ * `makePayableRoofs` creates a partner with two payable bills.
  */
 
 import { expect } from 'chai';
@@ -11,7 +11,7 @@ import type { StageName } from '../../src/domain/stage.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { sql } from '../../src/store/statement.ts';
 import { makeMapping } from '../support/factory.ts';
-import { makePaidRoofs, openPayments, type Payments, stateOf, submitAll } from '../support/payments.ts';
+import { makePayableRoofs, openPayments, type Payments, stateOf, submitAll } from '../support/payments.ts';
 import { acceptWrites, type Refusal, refuseWrites, UNKNOWN_REFUSAL } from '../support/refused-writes.ts';
 import { acceptPush, bill, makeStagedPartner, placesByRow } from '../support/stages.ts';
 import { Tasks } from '../support/tables.ts';
@@ -98,7 +98,7 @@ describe('payment: one table refuses writes for five minutes', () => {
 
     for (const table of ['fi_resident_income_payment_bill_lock', 'selection_submit_batch'])
       it(`ENG-13 PAY-2 at payment-submit, ${table} ${kind}: the submit is published, and no lock was released`, async () => {
-        const roofs = await makePaidRoofs(world);
+        const roofs = await makePayableRoofs(world);
         const submit = await submitAll(world, roofs);
         await outage({ table, ...refusal }, roofs.partnerOrgId, () =>
           world.turn('payment-submit', roofs.partnerOrgId),

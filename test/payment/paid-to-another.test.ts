@@ -20,11 +20,11 @@ import { listAudit } from '../support/control-plane.ts';
 import {
   ask,
   JANUARY,
-  makePaidRoofs,
+  makePayableRoofs,
   type OpenSubmit,
   openPayments,
   openSession,
-  type PaidRoofs,
+  type PayableRoofs,
   type Payments,
   payAll,
   payPublished,
@@ -41,37 +41,37 @@ const REASON = 'MONTH_PAID_TO_OTHER_PARTNER';
 describe('payment: a month that was paid to another partner', () => {
   let world: Payments;
   /** Two partners with a bill for the same roof and month. */
-  let first: PaidRoofs;
-  let second: PaidRoofs;
+  let first: PayableRoofs;
+  let second: PayableRoofs;
   before(async () => {
     world = await openPayments();
   });
   after(() => world.close());
   beforeEach(async () => {
-    first = await makePaidRoofs(world, { stations: 1 });
-    second = await makePaidRoofs(world, { platformStationIds: [first.bills[0]!.platformStationId] });
+    first = await makePayableRoofs(world, { stations: 1 });
+    second = await makePayableRoofs(world, { platformStationIds: [first.bills[0]!.platformStationId] });
   });
 
   const selectionOf = async (sessionId: string) =>
     (await world.plane.ask('GET', `/payment-sessions/${sessionId}`)).body.selection;
-  const selectById = async (roofs: PaidRoofs) => {
+  const selectById = async (roofs: PayableRoofs) => {
     const session = await openSession(world, roofs);
     return world.plane.ask('POST', `/payment-sessions/${session.id}/bills`, {
       partnerBillIds: [roofs.bills[0]!.partnerBillId],
     });
   };
-  const countSelectedByFilter = async (roofs: PaidRoofs): Promise<number> => {
+  const countSelectedByFilter = async (roofs: PayableRoofs): Promise<number> => {
     const session = await openSession(world, roofs);
     await ask(world, `/payment-sessions/${session.id}/bills`);
     return (await selectionOf(session.id)).chosen;
   };
-  const expectRefused = async (roofs: PaidRoofs) => {
+  const expectRefused = async (roofs: PayableRoofs) => {
     expect(await countSelectedByFilter(roofs), 'chosen by month').to.equal(0);
     const { status, body } = await selectById(roofs);
     expect([status, body.code]).to.deep.equal([422, 'BILLS_NOT_SELECTABLE']);
     expect(body.faults).to.deep.equal([{ partnerBillId: roofs.bills[0]!.partnerBillId, reason: REASON }]);
   };
-  const expectSelectable = async (roofs: PaidRoofs) => {
+  const expectSelectable = async (roofs: PayableRoofs) => {
     expect(await countSelectedByFilter(roofs), 'chosen by month').to.equal(1);
     expect((await selectById(roofs)).status).to.equal(200);
   };
@@ -118,7 +118,7 @@ describe('payment: a month that was paid to another partner', () => {
       );
       await expectRefused(second);
       const { platformStationId } = first.bills[0]!;
-      const later = await makePaidRoofs(world, {
+      const later = await makePayableRoofs(world, {
         platformStationIds: [platformStationId],
         months: ['2026-02'],
       });
@@ -127,7 +127,7 @@ describe('payment: a month that was paid to another partner', () => {
   });
 
   describe('approval', () => {
-    const approve = (roofs: PaidRoofs, reason = 'The household moved out on the 15th') =>
+    const approve = (roofs: PayableRoofs, reason = 'The household moved out on the 15th') =>
       world.plane.ask('POST', '/double-payment-approvals', {
         partnerBillId: roofs.bills[0]!.partnerBillId,
         reason,
@@ -395,7 +395,7 @@ describe('payment: a month that was paid to another partner', () => {
     });
 
     it('INV-1 DEC-28 MAPPINGS_OVERLAP finds mappings of one roof by two partners that share months', async () => {
-      const setMonths = (roofs: PaidRoofs, from: string, to: string | null) =>
+      const setMonths = (roofs: PayableRoofs, from: string, to: string | null) =>
         world.store.change(
           `UPDATE ${Mappings} SET ${Mappings.activeFromMonth} = ?, ${Mappings.activeToMonth} = ?
             WHERE ${Mappings.partnerOrgId} = ?`,

@@ -20,10 +20,10 @@ import { listAudit } from '../support/control-plane.ts';
 import {
   ask,
   locksOf,
-  makePaidRoofs,
+  makePayableRoofs,
   type OpenSubmit,
   openPayments,
-  type PaidRoofs,
+  type PayableRoofs,
   type Payments,
   stateOf,
   submitAll,
@@ -48,7 +48,7 @@ const PAID_TIME = '2026-02-01T08:00:00.000Z';
 
 describe('payment: results of payments', () => {
   let world: Payments;
-  let roofs: PaidRoofs;
+  let roofs: PayableRoofs;
   let submit: OpenSubmit;
   let orderBills: readonly string[];
   before(async () => {
@@ -56,7 +56,7 @@ describe('payment: results of payments', () => {
   });
   after(() => world.close());
   const arrange = async () => {
-    roofs = await makePaidRoofs(world, { stations: 3 });
+    roofs = await makePayableRoofs(world, { stations: 3 });
     submit = await submitAll(world, roofs);
     await world.settle(roofs.partnerOrgId);
     orderBills = (await locksOf(world.store, submit.orderId)).map((lock) => lock.orderBillId);
@@ -134,7 +134,7 @@ describe('payment: results of payments', () => {
 
   /** Publishes an order of another partner with one bill. */
   const otherOrder = async () => {
-    const others = await makePaidRoofs(world, { stations: 1 });
+    const others = await makePayableRoofs(world, { stations: 1 });
     const other = await submitAll(world, others);
     await world.settle(others.partnerOrgId);
     const [lock] = await locksOf(world.store, other.orderId);
@@ -544,7 +544,7 @@ describe('payment: results of payments', () => {
       expectRefused(send([paid(0, '1.00')], submit.versionId, '999999'), 404, 'NO_SUCH_ORDER'));
 
     it('DEC-13 DEC-26 a version that is not published yet is refused', async () => {
-      const other = await makePaidRoofs(world, { stations: 1 });
+      const other = await makePayableRoofs(world, { stations: 1 });
       const open = await submitAll(world, other);
       await world.step('payment-submit', other.partnerOrgId);
       const [lock] = await locksOf(world.store, open.orderId);

@@ -1,7 +1,7 @@
 /**
  * A bill with a deduction is paid only after its pre-rent check, whatever the reason for a missing check is (ACC-16).
  *
- * The check passes if a station's pre-rent covers its deduction. `makePaidRoofs` creates a partner with verified bills
+ * The check passes if a station's pre-rent covers its deduction. `makePayableRoofs` creates a partner with verified bills
  * of which nothing is paid yet: by default two stations with one bill each for January 2026. Each bill has 110.00 to
  * pay (rent 120.00 - deduction 10.00). Its default pre-rent is 100.00. No worker runs by itself: `world.settle` runs
  * all due work of submits, releases, accounts and snapshots. The whole database is inspected after the last test, so a
@@ -18,10 +18,10 @@ import {
   ask,
   JANUARY,
   listPushedBills,
-  makePaidRoofs,
+  makePayableRoofs,
   openPayments,
   openSession,
-  type PaidRoofs,
+  type PayableRoofs,
   type Payments,
   stateOf,
   submitAll,
@@ -65,7 +65,7 @@ describe('payment: pre-rent check', () => {
       [partnerOrgId],
     );
   /** Selects all bills of the partner by their ids, and returns the reason for each one that is refused. */
-  const reasonsAgainst = async (roofs: Pick<PaidRoofs, 'partnerOrgId' | 'months'>) => {
+  const reasonsAgainst = async (roofs: Pick<PayableRoofs, 'partnerOrgId' | 'months'>) => {
     const session = await openSession(world, roofs);
     const partnerBillIds = (await listPushedBills(world.store, roofs.partnerOrgId)).map(
       (one) => one.partnerBillId,
@@ -106,7 +106,7 @@ describe('payment: pre-rent check', () => {
           bill: amounts,
           verified: false,
         };
-        const roofs = await makePaidRoofs(world, options);
+        const roofs = await makePayableRoofs(world, options);
         await setFlow(roofs.partnerOrgId, 'ENABLED');
         await world.stages.turn('account-full', roofs.partnerOrgId);
         expect((await checksOf(roofs.partnerOrgId))[0]!.result).to.equal(result);
@@ -144,7 +144,7 @@ describe('payment: pre-rent check', () => {
     }
 
     it('ACC-16 DEC-20 after a verification, if the bill has no result yet; an existing result is kept', async () => {
-      const roofs = await makePaidRoofs(world, { verified: false, bill: TOO_LITTLE });
+      const roofs = await makePayableRoofs(world, { verified: false, bill: TOO_LITTLE });
       // Both bills would fail the check. The first gets a stored PASS, and the second no result.
       await world.store.change(
         `UPDATE ${Differences}
@@ -157,7 +157,7 @@ describe('payment: pre-rent check', () => {
     });
 
     it('ACC-16 after a change of our own bill', async () => {
-      const roofs = await makePaidRoofs(world, { stations: 1, bill: TOO_LITTLE });
+      const roofs = await makePayableRoofs(world, { stations: 1, bill: TOO_LITTLE });
       await forgetChecks(roofs.partnerOrgId);
       const ours = {
         platformStationId: roofs.mappings[0]!.platformStationId,
@@ -173,7 +173,7 @@ describe('payment: pre-rent check', () => {
 
   describe('without a pre-rent check', () => {
     it('ACC-16 after the payment flow is enabled again, a verified bill cannot be selected until the refresh has made the check', async () => {
-      const roofs = await makePaidRoofs(world, { stations: 1 });
+      const roofs = await makePayableRoofs(world, { stations: 1 });
       await forgetChecks(roofs.partnerOrgId);
       await setFlow(roofs.partnerOrgId, 'DISABLED');
       await world.stages.turn('account-full', roofs.partnerOrgId);
@@ -187,7 +187,7 @@ describe('payment: pre-rent check', () => {
     });
 
     it('ACC-16 DEC-11 DEC-20 a bill without the check cannot be selected: a filter leaves it out, and by its id it is refused', async () => {
-      const roofs = await makePaidRoofs(world, { stations: 2 });
+      const roofs = await makePayableRoofs(world, { stations: 2 });
       const session = await openSession(world, roofs);
       await world.store.change(
         `UPDATE ${Snapshots} SET ${Snapshots.preRentCheckResult} = NULL
@@ -205,7 +205,7 @@ describe('payment: pre-rent check', () => {
     });
 
     it('ACC-16 DEC-11 DEC-20 a selected bill without the check cannot be reserved', async () => {
-      const roofs = await makePaidRoofs(world, { stations: 2 });
+      const roofs = await makePayableRoofs(world, { stations: 2 });
       const submit = await submitAll(world, roofs);
       await world.store.change(
         `UPDATE ${Differences} SET ${Differences.preRentCheckResult} = NULL WHERE ${Differences.stationId} = ?`,
@@ -220,7 +220,7 @@ describe('payment: pre-rent check', () => {
     });
 
     it('ACC-16 DEC-11 a bill without a deduction needs no check', async () => {
-      const roofs = await makePaidRoofs(world, { stations: 1, bill: { deduction_amount: '0.00' } });
+      const roofs = await makePayableRoofs(world, { stations: 1, bill: { deduction_amount: '0.00' } });
       await forgetChecks(roofs.partnerOrgId);
       const submit = await submitAll(world, roofs);
       await world.settle(roofs.partnerOrgId);
@@ -229,7 +229,7 @@ describe('payment: pre-rent check', () => {
   });
 
   it('ACC-16 DIF-5 a result belongs to one push: if the refresh of a newer push was cancelled, there is no result until the next refresh', async () => {
-    const roofs = await makePaidRoofs(world, { stations: 1, bill: ENOUGH });
+    const roofs = await makePayableRoofs(world, { stations: 1, bill: ENOUGH });
     const { partnerOrgId, mappings } = roofs;
     const more = bill(JANUARY, { ...ENOUGH, deduction_amount: '50.00' });
     await acceptPush(world.store, partnerOrgId, [{ mapping: mappings[0]!, bills: [more] }]);

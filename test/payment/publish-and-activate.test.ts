@@ -2,7 +2,7 @@
  * Publishing a version, and the steps after it: in which states a version can be published and its order's pointer
  * moves (PAY-4), how locks are activated and taken over, in which steps, and which audit is planned (PAY-5).
  *
- * The "pointer" is the number of the order's published version. `makePaidRoofs` creates a partner with one payable bill
+ * The "pointer" is the number of the order's published version. `makePayableRoofs` creates a partner with one payable bill
  * of 110.00 for each station. `submitAll` opens a selection, selects all payable bills (or those of `selection`) and
  * submits it, without building anything. `makeSubmit` and `makeOrder` insert rows directly instead.
  *
@@ -28,10 +28,10 @@ import { makeBillWithLock, makeOrder, makeSubmit, versionStatus } from '../suppo
 import {
   ask,
   locksOf,
-  makePaidRoofs,
+  makePayableRoofs,
   type OpenSubmit,
   openPayments,
-  type PaidRoofs,
+  type PayableRoofs,
   type Payments,
   stateOf,
   submitAll,
@@ -45,7 +45,7 @@ const orderBill = alias(OrderBill, 'o');
 
 describe('payment: publishing and activating', () => {
   let world: Payments;
-  let roofs: PaidRoofs;
+  let roofs: PayableRoofs;
   before(async () => {
     world = await openPayments();
   });
@@ -136,7 +136,7 @@ describe('payment: publishing and activating', () => {
   });
 
   it('PAY-4 DEC-10 a version is not published if its order is not open any more, and the reason is shown', async () => {
-    roofs = await makePaidRoofs(world, { stations: 1 });
+    roofs = await makePayableRoofs(world, { stations: 1 });
     const submit = await submitAll(world, roofs);
     await steps(2);
     expect((await stateOf(world.store, submit)).version).to.equal('BUILT');
@@ -153,7 +153,7 @@ describe('payment: publishing and activating', () => {
   });
 
   it('PAY-4 ENG-17 publishing locks the version before all other rows that may be in use', async () => {
-    roofs = await makePaidRoofs(world, { stations: 1 });
+    roofs = await makePayableRoofs(world, { stations: 1 });
     const submit = await submitAll(world, roofs);
     await steps(2);
     const held = await holdRows(await world.stages.testStore.openAnother(), LOCK_VERSION, [submit.versionId]);
@@ -174,7 +174,7 @@ describe('payment: publishing and activating', () => {
   });
 
   it('PAY-5 a batch activates only as many locks as it has remaining bills', async () => {
-    roofs = await makePaidRoofs(world, { stations: 3 });
+    roofs = await makePayableRoofs(world, { stations: 3 });
     const submit = await submitAll(world, roofs, { batchSize: 1 });
     // Three groups, the end of the build, and the publish.
     await steps(5);
@@ -194,7 +194,7 @@ describe('payment: publishing and activating', () => {
   });
 
   it('PAY-5 LCK-14 only the locks of this submit are activated, even if other submits name the same version', async () => {
-    roofs = await makePaidRoofs(world, { stations: 4 });
+    roofs = await makePayableRoofs(world, { stations: 4 });
     const submit = await submitAll(world, roofs);
     await steps(3);
     const locks = await locksOf(world.store, submit.orderId);
@@ -219,7 +219,7 @@ describe('payment: publishing and activating', () => {
     let first: OpenSubmit;
     /** Three bills, of which the first two are in a published order. */
     beforeEach(async () => {
-      roofs = await makePaidRoofs(world, { stations: 3 });
+      roofs = await makePayableRoofs(world, { stations: 3 });
       first = await submitAll(world, roofs, { selection: { partnerBillIds: ids([0, 1]) } });
       await world.settle(roofs.partnerOrgId);
     });
@@ -474,7 +474,7 @@ describe('payment: publishing and activating', () => {
   });
 
   it('PAY-5 if a version was replaced before its audit was planned, no audit of the order is opened', async () => {
-    roofs = await makePaidRoofs(world, { stations: 1 });
+    roofs = await makePayableRoofs(world, { stations: 1 });
     const first = await submitAll(world, roofs);
     // All steps except the last one, which plans the audit.
     await steps(5);

@@ -13,24 +13,24 @@ import { expect } from 'chai';
 import { ADMIN_TOKEN } from '../support/control-plane.ts';
 import {
   locksOf,
-  makePaidRoofs,
+  makePayableRoofs,
   type OpenSubmit,
   openPayments,
-  type PaidRoofs,
+  type PayableRoofs,
   type Payments,
   submitAll,
 } from '../support/payments.ts';
 
 describe('payment: results from a file', () => {
   let world: Payments;
-  let roofs: PaidRoofs;
+  let roofs: PayableRoofs;
   let submit: OpenSubmit;
   before(async () => {
     world = await openPayments();
   });
   after(() => world.close());
   beforeEach(async () => {
-    roofs = await makePaidRoofs(world, { stations: 4 });
+    roofs = await makePayableRoofs(world, { stations: 4 });
     submit = await submitAll(world, roofs);
     await world.settle(roofs.partnerOrgId);
   });
@@ -172,7 +172,7 @@ describe('payment: results from a file', () => {
 
   it('PAY-10 a row pays the bill of its station and month, with its amount and time; a bill of another order is not found', async () => {
     const [foreign] = await locksOf(world.store, submit.orderId);
-    roofs = await makePaidRoofs(world, { stations: 1, months: ['2026-01', '2026-02'] });
+    roofs = await makePayableRoofs(world, { stations: 1, months: ['2026-01', '2026-02'] });
     submit = await submitAll(world, roofs);
     await world.turn('payment-submit', roofs.partnerOrgId);
     const rows = [
@@ -243,7 +243,7 @@ describe('payment: results from a file', () => {
   });
 
   it('PAY-10 a file for an order without a published version is refused', async () => {
-    const other = await makePaidRoofs(world, { stations: 1 });
+    const other = await makePayableRoofs(world, { stations: 1 });
     const { orderId } = await submitAll(world, other);
     const { status, body } = await world.plane.ask(
       'POST',

@@ -19,11 +19,11 @@ import { readTask } from '../support/engine.ts';
 import {
   ask,
   locksOf,
-  makePaidRoofs,
+  makePayableRoofs,
   type OpenSubmit,
   openPayments,
   openSession,
-  type PaidRoofs,
+  type PayableRoofs,
   type Payments,
   stateOf,
   submitAll,
@@ -36,7 +36,7 @@ const CREATOR = 'lin';
 
 describe('payment: revising an order', () => {
   let world: Payments;
-  let roofs: PaidRoofs;
+  let roofs: PayableRoofs;
   let first: OpenSubmit;
   before(async () => {
     world = await openPayments();
@@ -44,7 +44,7 @@ describe('payment: revising an order', () => {
   after(() => world.close());
   /** Three bills, of which the first two are in a published order. */
   beforeEach(async () => {
-    roofs = await makePaidRoofs(world, { stations: 3 });
+    roofs = await makePayableRoofs(world, { stations: 3 });
     first = await submitAll(world, roofs, {
       session: { creatorUserId: CREATOR },
       selection: { partnerBillIds: ids([0, 1]) },
@@ -195,7 +195,7 @@ describe('payment: revising an order', () => {
   });
 
   it('PAY-2 PAY-3 PAY-5 LCK-16 a revision keeps, adds and removes months of one station; all phases have its group size', async () => {
-    roofs = await makePaidRoofs(world, {
+    roofs = await makePayableRoofs(world, {
       stations: 1,
       months: ['2026-01', '2026-02', '2026-03', '2026-04', '2026-05'],
     });

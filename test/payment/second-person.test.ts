@@ -13,10 +13,10 @@ import { makeSubmit } from '../support/payment-factory.ts';
 import {
   JANUARY,
   locksOf,
-  makePaidRoofs,
+  makePayableRoofs,
   type OpenSubmit,
   openPayments,
-  type PaidRoofs,
+  type PayableRoofs,
   type Payments,
   payPublished,
   submitAll,
@@ -25,7 +25,7 @@ import { addUser, signedInAs } from '../support/users.ts';
 
 describe('payment: a second person', () => {
   let world: Payments;
-  let roofs: PaidRoofs;
+  let roofs: PayableRoofs;
   let submit: OpenSubmit;
   /** The request headers of each signed-in clerk. */
   const browsers = new Map<string, Record<string, string>>();
@@ -75,7 +75,7 @@ describe('payment: a second person', () => {
   const showOrder = async () => (await world.plane.ask('GET', `/payment-orders/${submit.orderId}`)).body;
 
   beforeEach(async () => {
-    roofs = await makePaidRoofs(world, { stations: 2 });
+    roofs = await makePayableRoofs(world, { stations: 2 });
     submit = await submitAs('Lin');
   });
 
@@ -107,7 +107,7 @@ describe('payment: a second person', () => {
   });
 
   it('PAY-12 a user who submitted it with the admin token, before there were users, cannot either', async () => {
-    roofs = await makePaidRoofs(world, { stations: 1 });
+    roofs = await makePayableRoofs(world, { stations: 1 });
     // `console:<name>` is the name of a person who signed in with the admin token. It counts as the user Lin.
     submit = await submitAll(world, roofs, { session: { creatorUserId: 'console:lin' } });
     await world.settle(roofs.partnerOrgId);
@@ -180,7 +180,7 @@ describe('payment: a second person', () => {
   });
 
   it('PAY-12 a program with the admin token can send audit and payment results without these restrictions', async () => {
-    const other = await makePaidRoofs(world, { stations: 1 });
+    const other = await makePayableRoofs(world, { stations: 1 });
     const own = await submitAll(world, other);
     await world.settle(other.partnerOrgId);
     const answer = await world.plane.ask('POST', `/payment-orders/${own.orderId}/audit-results`, {
@@ -193,7 +193,7 @@ describe('payment: a second person', () => {
   });
 
   it('PAY-1 only the person who opened a selection can change and submit it; others can cancel it', async () => {
-    const free = await makePaidRoofs(world, { stations: 1 });
+    const free = await makePayableRoofs(world, { stations: 1 });
     const body = { partnerOrgId: free.partnerOrgId, months: [JANUARY] };
     const { id } = (await postAs('Lin', '/payment-sessions', body)).body;
     await world.turn('bill-snapshot', free.partnerOrgId);
@@ -218,7 +218,7 @@ describe('payment: a second person', () => {
       codeOf(audit('Zhao', { result: 'REJECTED', reason })),
     ]);
     expect(results).to.have.members([200, '409 NO_OPEN_AUDIT']);
-    const free = await makePaidRoofs(world, { stations: 1 });
+    const free = await makePayableRoofs(world, { stations: 1 });
     const body = { partnerOrgId: free.partnerOrgId, months: [JANUARY] };
     const { id } = (await postAs('Lin', '/payment-sessions', body)).body;
     await world.turn('bill-snapshot', free.partnerOrgId);

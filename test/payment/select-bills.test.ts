@@ -1,7 +1,7 @@
 /**
  * How a clerk selects bills for a payment order: candidates with reasons, sums, and one action for many bills.
  *
- * `makePaidRoofs` creates a partner with verified bills of which nothing is paid yet: by default two stations with one
+ * `makePayableRoofs` creates a partner with verified bills of which nothing is paid yet: by default two stations with one
  * bill each for January 2026. Each bill has 110.00 to pay (rent 120.00 - deduction 10.00). `roofs.bills` is ordered by
  * station and month. No worker runs by itself: `world.settle` runs all due work of submits, releases, accounts and
  * snapshots.
@@ -15,10 +15,10 @@ import {
   ask,
   FEBRUARY,
   JANUARY,
-  makePaidRoofs,
+  makePayableRoofs,
   openPayments,
   openSession,
-  type PaidRoofs,
+  type PayableRoofs,
   type Payments,
   submitAll,
   verify,
@@ -42,7 +42,7 @@ describe('payment: selecting bills', () => {
   const select = (sessionId: string, body: object) =>
     ask(world, `/payment-sessions/${sessionId}/bills`, body);
   /** Stores a list of the stations with these indexes, and returns its id for use as a filter. */
-  const makeStationList = async (roofs: PaidRoofs, indexes: readonly number[]) =>
+  const makeStationList = async (roofs: PayableRoofs, indexes: readonly number[]) =>
     (
       await ask(world, '/station-selections', {
         text: indexes.map((index) => roofs.mappings[index]!.partnerStationNo).join('\n'),
@@ -50,7 +50,7 @@ describe('payment: selecting bills', () => {
     ).stationSelection;
 
   it('PAY-9 bills that have not reached their snapshot are counted, although they cannot be listed', async () => {
-    const roofs = await makePaidRoofs(world, { stations: 4 });
+    const roofs = await makePayableRoofs(world, { stations: 4 });
     const { id } = await openSession(world, roofs);
     await world.store.change(
       `UPDATE ${Snapshots} SET ${Snapshots.partnerBillId} = NULL WHERE ${Snapshots.platformStationId} IN (?)`,
@@ -64,7 +64,7 @@ describe('payment: selecting bills', () => {
 
   it('PAY-9 CON-4 each bill of the months is listed with its payable amount, or with the reason and the order that holds it', async () => {
     // Another order holds bill 0, bills 1 and 2 can be paid, and bill 3 is not verified.
-    const roofs = await makePaidRoofs(world, { stations: 4, verified: false });
+    const roofs = await makePayableRoofs(world, { stations: 4, verified: false });
     await verify(world, roofs.bills.slice(0, 3));
     const holder = await submitAll(world, roofs, {
       selection: { partnerBillIds: [roofs.bills[0]!.partnerBillId] },
@@ -97,7 +97,7 @@ describe('payment: selecting bills', () => {
   });
 
   it('PAY-9 the bills are listed in pages, newest month first, each bill once', async () => {
-    const roofs = await makePaidRoofs(world, { stations: 3, months: [JANUARY, FEBRUARY] });
+    const roofs = await makePayableRoofs(world, { stations: 3, months: [JANUARY, FEBRUARY] });
     const { id } = await openSession(world, roofs);
     const seen: string[] = [];
     const months: string[] = [];
@@ -117,7 +117,7 @@ describe('payment: selecting bills', () => {
   });
 
   it('PAY-9 bills can be added and removed by filter or one by one, and the selection shows its sum', async () => {
-    const roofs = await makePaidRoofs(world, { stations: 3, months: [JANUARY, FEBRUARY] });
+    const roofs = await makePayableRoofs(world, { stations: 3, months: [JANUARY, FEBRUARY] });
     const { id } = await openSession(world, roofs);
     const some = await makeStationList(roofs, [0, 1]);
     // Each step builds on the one before: the request, then the number and the sum of the selected bills.
@@ -143,10 +143,10 @@ describe('payment: selecting bills', () => {
   });
 
   it('PAY-9 PAY-1 DEC-11 totals, lists and removals concern only their own selection, partner, months and stations', async () => {
-    const roofs = await makePaidRoofs(world, { months: [JANUARY, FEBRUARY] });
+    const roofs = await makePayableRoofs(world, { months: [JANUARY, FEBRUARY] });
     // Neither another partner of the first station nor a second selection of the same four bills may interfere.
     const platformStationIds = [roofs.bills[0]!.platformStationId];
-    await openSession(world, await makePaidRoofs(world, { platformStationIds }));
+    await openSession(world, await makePayableRoofs(world, { platformStationIds }));
     const [own, other] = [await openSession(world, roofs), await openSession(world, roofs)];
     for (const { id } of [other, own]) await select(id, {});
     const path = `/payment-sessions/${own.id}`;
@@ -204,7 +204,7 @@ describe('payment: selecting bills', () => {
   });
 
   it('PAY-9 selected bills that cannot be paid any more are shown, and can be removed together', async () => {
-    const roofs = await makePaidRoofs(world, { stations: 3 });
+    const roofs = await makePayableRoofs(world, { stations: 3 });
     const { id } = await openSession(world, roofs);
     await select(id, { change: 'ADD' });
     await verify(world, roofs.bills.slice(0, 1), 'UNQUALIFIED');
@@ -217,7 +217,7 @@ describe('payment: selecting bills', () => {
   });
 
   it('PAY-9 PAY-11 CON-4 a submit that left out bills lists them with the reason', async () => {
-    const roofs = await makePaidRoofs(world, { stations: 2 });
+    const roofs = await makePayableRoofs(world, { stations: 2 });
     const submit = await submitAll(world, roofs);
     await verify(world, roofs.bills.slice(0, 1), 'UNQUALIFIED');
     await world.settle(roofs.partnerOrgId);
@@ -229,7 +229,7 @@ describe('payment: selecting bills', () => {
   });
 
   it('PAY-1 PAY-9 PAY-11 a revision begins with the bills that its order holds', async () => {
-    const roofs = await makePaidRoofs(world, { stations: 3 });
+    const roofs = await makePayableRoofs(world, { stations: 3 });
     const first = await submitAll(world, roofs, {
       selection: { partnerBillIds: roofs.bills.slice(0, 2).map((bill) => bill.partnerBillId) },
     });

@@ -2,7 +2,7 @@
  * Opening selection sessions and selecting bills, through HTTP (PAY-1, DEC-11).
  *
  * The tests share one partner (`roofs`) with 3 stations × 2 months = 6 verified bills. Each bill has 110.00 to pay
- * (rent 120.00 - deduction 10.00). A test that submits bills creates its own partner with `makePaidRoofs`, whose bills
+ * (rent 120.00 - deduction 10.00). A test that submits bills creates its own partner with `makePayableRoofs`, whose bills
  * are payable, not paid. `submitAll` selects and submits all bills, and `world.settle` publishes the order.
  *
  * `select` without a body selects all payable bills by filter. In its answer, `chosen` counts the selected bills, and
@@ -17,10 +17,10 @@ import {
   ask,
   FEBRUARY,
   JANUARY,
-  makePaidRoofs,
+  makePayableRoofs,
   openPayments,
   openSession,
-  type PaidRoofs,
+  type PayableRoofs,
   type Payments,
   submitAll,
   verify,
@@ -29,10 +29,10 @@ import { Audits, Locks, PartnerBills, Sessions, Snapshots, Versions } from '../s
 
 describe('payment: sessions and their bills', () => {
   let world: Payments;
-  let roofs: PaidRoofs;
+  let roofs: PayableRoofs;
   before(async () => {
     world = await openPayments();
-    roofs = await makePaidRoofs(world, { stations: 3, months: [JANUARY, FEBRUARY] });
+    roofs = await makePayableRoofs(world, { stations: 3, months: [JANUARY, FEBRUARY] });
     await world.store.change(`DELETE FROM ${Audits}`);
   });
   after(() => world.close());
@@ -83,7 +83,7 @@ describe('payment: sessions and their bills', () => {
       });
 
     it('PAY-1 an order can be revised by its creator after it was published, with one selection at a time', async () => {
-      const paid = await makePaidRoofs(world, { stations: 1 });
+      const paid = await makePayableRoofs(world, { stations: 1 });
       const first = await submitAll(world, paid, { session: { creatorUserId: 'lin' } });
       const revise = (creatorUserId: string) =>
         world.plane.ask('POST', '/payment-sessions', {
@@ -116,7 +116,7 @@ describe('payment: sessions and their bills', () => {
     });
 
     it('PAY-1 an order of another partner cannot be revised', async () => {
-      const paid = await makePaidRoofs(world, { stations: 1 });
+      const paid = await makePayableRoofs(world, { stations: 1 });
       const { orderId } = await submitAll(world, paid);
       await world.settle(paid.partnerOrgId);
       const requested = { mode: 'REVISE', partnerOrgId: roofs.partnerOrgId, months: roofs.months };
@@ -128,7 +128,7 @@ describe('payment: sessions and their bills', () => {
     });
 
     it('PAY-1 after a revision was published, another one can be opened', async () => {
-      const paid = await makePaidRoofs(world, { stations: 1 });
+      const paid = await makePayableRoofs(world, { stations: 1 });
       const { orderId } = await submitAll(world, paid);
       await world.settle(paid.partnerOrgId);
       const session = { mode: 'REVISE', paymentOrderId: orderId };
@@ -139,7 +139,7 @@ describe('payment: sessions and their bills', () => {
     });
 
     it('PAY-1 after a revision was cancelled, another one can be opened', async () => {
-      const paid = await makePaidRoofs(world, { stations: 1 });
+      const paid = await makePayableRoofs(world, { stations: 1 });
       const { orderId } = await submitAll(world, paid, { session: { creatorUserId: 'lin' } });
       await world.settle(paid.partnerOrgId);
       const requested = {
@@ -203,7 +203,7 @@ describe('payment: sessions and their bills', () => {
 
     it('DEC-11 DEC-20 unverified, unqualified, failed and unknown bills cannot be selected', async () => {
       // Bill 0 is not verified, bill 1 is unqualified, bill 2 fails the pre-rent check, and bill 3 can be paid.
-      const paid = await makePaidRoofs(world, { stations: 4, verified: false });
+      const paid = await makePayableRoofs(world, { stations: 4, verified: false });
       await verify(world, paid.bills.slice(1, 2), 'UNQUALIFIED');
       await verify(world, paid.bills.slice(2));
       const session = await openSession(world, paid);
@@ -286,7 +286,7 @@ describe('payment: sessions and their bills', () => {
       });
 
     it('DEC-11 a deleted bill cannot be selected by its id, whatever its snapshot contains', async () => {
-      const paid = await makePaidRoofs(world, { stations: 1 });
+      const paid = await makePayableRoofs(world, { stations: 1 });
       const session = await openSession(world, paid);
       const { partnerBillId } = paid.bills[0]!;
       await world.store.change(
@@ -316,7 +316,7 @@ describe('payment: sessions and their bills', () => {
       });
 
     it('DEC-11 PAY-3 a revision can select bills that its published version holds, but not those of other versions of the order', async () => {
-      const paid = await makePaidRoofs(world);
+      const paid = await makePayableRoofs(world);
       const { orderId } = await submitAll(world, paid);
       await world.settle(paid.partnerOrgId);
       const session = await openSession(world, paid, { mode: 'REVISE', paymentOrderId: orderId });
@@ -334,7 +334,7 @@ describe('payment: sessions and their bills', () => {
     });
 
     it('DEC-10 after the submit, the selected bills cannot be changed', async () => {
-      const paid = await makePaidRoofs(world, { stations: 1 });
+      const paid = await makePayableRoofs(world, { stations: 1 });
       const { sessionId } = await submitAll(world, paid);
       const { status, body } = await select(sessionId);
       expect([status, body.code]).to.deep.equal([409, 'SESSION_NOT_OPEN']);
@@ -349,7 +349,7 @@ describe('payment: sessions and their bills', () => {
     });
 
     it('PAY-2 if a selection is submitted twice at the same time, one submit begins', async () => {
-      const paid = await makePaidRoofs(world, { stations: 1 });
+      const paid = await makePayableRoofs(world, { stations: 1 });
       const session = await openSession(world, paid);
       await ask(world, `/payment-sessions/${session.id}/bills`);
       const answers = await Promise.all(
@@ -364,7 +364,7 @@ describe('payment: sessions and their bills', () => {
     });
 
     it('PAY-2 versions are numbered for each order and attempts for each selection, and the stage is woken', async () => {
-      const paid = await makePaidRoofs(world, { stations: 1 });
+      const paid = await makePayableRoofs(world, { stations: 1 });
       const first = await submitAll(world, paid);
       expect(world.wake.woken.at(-1)).to.equal(`payment-submit/${paid.partnerOrgId}`);
       await world.settle(paid.partnerOrgId);
@@ -384,7 +384,7 @@ describe('payment: sessions and their bills', () => {
     });
 
     it('PAY-2 DEC-10 a selection that is being submitted, published or cancelled cannot be submitted again', async () => {
-      const paid = await makePaidRoofs(world, { stations: 1 });
+      const paid = await makePayableRoofs(world, { stations: 1 });
       const again = async (sessionId: string) =>
         (await world.plane.ask('POST', `/payment-sessions/${sessionId}/submit`)).body.code;
       const submit = await submitAll(world, paid);

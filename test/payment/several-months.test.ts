@@ -3,7 +3,7 @@
  *
  * Each test has a new partner with one station. The partner has pushed bills for `EARLIER` and `LATER`; we have a bill
  * for `LATER` only. Each has a rent of 120.00, a pre-rent of 100.00 and no deduction, and none is verified. `ours.send`
- * writes our own bills through the API; the 0 in `ours.bill(0, …)` is the index of the station. `makePaidRoofs` adds a
+ * writes our own bills through the API; the 0 in `ours.bill(0, …)` is the index of the station. `makePayableRoofs` adds a
  * second partner to the same platform station.
  */
 
@@ -14,7 +14,7 @@ import { BillSnapshot } from '../../src/store/entities/difference.ts';
 import { PlatformAccount } from '../../src/store/entities/income.ts';
 import { alias, pick } from '../../src/store/statement.ts';
 import { type Columns, changeRow, makePlatformAccount } from '../support/factory.ts';
-import { makePaidRoofs, openPayments, openSession, type Payments, verify } from '../support/payments.ts';
+import { makePayableRoofs, openPayments, openSession, type Payments, verify } from '../support/payments.ts';
 import { MATCHING_AMOUNTS, makePlatformWorld, type PlatformWorld } from '../support/platform-bills.ts';
 import { acceptPush, bill } from '../support/stages.ts';
 import {
@@ -123,7 +123,7 @@ describe('payment: several months of a station in one request', () => {
 
   it('DEC-9 each partner and month of a station has its own snapshot, with its own bill, account and rent', async () => {
     const platformStationIds = [ours.stations[0]!.platformStationId!];
-    const other = await makePaidRoofs(world, {
+    const other = await makePayableRoofs(world, {
       platformStationIds,
       months: [EARLIER, LATER],
       bill: { rent: '77.00' },
@@ -190,7 +190,7 @@ describe('payment: several months of a station in one request', () => {
 
   it('DEC-5 DEC-20 the totals of a station for the pre-rent check cover all months and partners', async () => {
     const platformStationIds = [ours.stations[0]!.platformStationId!];
-    await makePaidRoofs(world, {
+    await makePayableRoofs(world, {
       platformStationIds,
       months: [EARLIER, LATER],
       bill: { pre_rent: '3.00', deduction_amount: '2.00' },
@@ -203,7 +203,7 @@ describe('payment: several months of a station in one request', () => {
 
   it('DEC-15 DEC-25 a change of our bill concerns neither another month nor another partner of the station', async () => {
     await verifyAll();
-    const other = await makePaidRoofs(world, {
+    const other = await makePayableRoofs(world, {
       platformStationIds: [ours.stations[0]!.platformStationId!],
       months: [LATER],
     });

@@ -16,9 +16,9 @@ import { insertRows, makePartner } from '../support/factory.ts';
 import {
   ask,
   JANUARY,
-  makePaidRoofs,
+  makePayableRoofs,
   openPayments,
-  type PaidRoofs,
+  type PayableRoofs,
   type Payments,
 } from '../support/payments.ts';
 import { Differences, Snapshots } from '../support/tables.ts';
@@ -30,13 +30,13 @@ const rowPlace = alias(PushedRowPlace, 'w');
 
 describe('payment: missing snapshots', () => {
   let world: Payments;
-  let roofs: PaidRoofs;
+  let roofs: PayableRoofs;
   before(async () => {
     world = await openPayments();
   });
   after(() => world.close());
   beforeEach(async () => {
-    roofs = await makePaidRoofs(world, { stations: 3 });
+    roofs = await makePayableRoofs(world, { stations: 3 });
   });
 
   /** Returns the partner's snapshots, each with the mode of the task that wrote it. */

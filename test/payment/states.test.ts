@@ -21,11 +21,11 @@ import {
 import { PaymentOrderVersion, SelectionSession } from '../../src/store/entities/payment.ts';
 import {
   ask,
-  makePaidRoofs,
+  makePayableRoofs,
   type OpenSubmit,
   openPayments,
   openSession,
-  type PaidRoofs,
+  type PayableRoofs,
   type Payments,
   stateOf,
   submitAll,
@@ -53,10 +53,10 @@ const WATCHED = [
 
 describe('payment: states', () => {
   let world: Payments;
-  let roofs: PaidRoofs;
+  let roofs: PayableRoofs;
   before(async () => {
     world = await openPayments();
-    roofs = await makePaidRoofs(world, { stations: 3 });
+    roofs = await makePayableRoofs(world, { stations: 3 });
     await watchStates();
   });
   after(() => world.close());
@@ -115,7 +115,7 @@ describe('payment: states', () => {
   });
 
   it('DEC-10 selection and version change their states together, step by step', async () => {
-    const own = await makePaidRoofs(world, { stations: 1 });
+    const own = await makePayableRoofs(world, { stations: 1 });
     const submit = await submitAll(world, own);
     // The states after each step: reserve, end the build, publish, activate the locks, end the activation.
     for (const [session, version] of [

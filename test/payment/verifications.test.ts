@@ -15,9 +15,9 @@ import { holdRows, untilWaiting } from '../support/engine.ts';
 import { changeRow } from '../support/factory.ts';
 import {
   JANUARY,
-  makePaidRoofs,
+  makePayableRoofs,
   openPayments,
-  type PaidRoofs,
+  type PayableRoofs,
   type Payments,
   verify,
 } from '../support/payments.ts';
@@ -30,13 +30,13 @@ const diff = alias(IncomeDifference, 'd');
 
 describe('payment: verification', () => {
   let world: Payments;
-  let roofs: PaidRoofs;
+  let roofs: PayableRoofs;
   before(async () => {
     world = await openPayments();
   });
   after(() => world.close());
   beforeEach(async () => {
-    roofs = await makePaidRoofs(world, { verified: false });
+    roofs = await makePayableRoofs(world, { verified: false });
     await world.store.change(`DELETE FROM ${Audits}`);
   });
 
@@ -248,7 +248,7 @@ describe('payment: verification', () => {
   });
 
   it('DEC-8 a request with bills of two partners refreshes the accounts of both', async () => {
-    const other = await makePaidRoofs(world, { stations: 1, verified: false });
+    const other = await makePayableRoofs(world, { stations: 1, verified: false });
     const { partnerBillId, acceptNo } = other.bills[0]!;
     const { body } = await send(verdictOf(0, { partnerBillId, acceptNo }), verdictOf(0), verdictOf(1));
     expect(body.taskCodes).to.have.length(2);

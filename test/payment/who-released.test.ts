@@ -13,11 +13,11 @@ import { ADMIN_TOKEN, listAudit } from '../support/control-plane.ts';
 import {
   ask,
   locksOf,
-  makePaidRoofs,
+  makePayableRoofs,
   type OpenSubmit,
   openPayments,
   openSession,
-  type PaidRoofs,
+  type PayableRoofs,
   type Payments,
   payAll,
   submitAll,
@@ -32,7 +32,7 @@ const CLERK = '林会计';
 describe('payment: who released a bill lock', () => {
   let world: Payments;
   let browser: Record<string, string>;
-  let roofs: PaidRoofs;
+  let roofs: PayableRoofs;
 
   before(async () => {
     world = await openPayments();
@@ -41,7 +41,7 @@ describe('payment: who released a bill lock', () => {
   });
   after(() => world.close());
   beforeEach(async () => {
-    roofs = await makePaidRoofs(world);
+    roofs = await makePayableRoofs(world);
   });
 
   const asClerk = async (path: string, body: object = {}) => {

@@ -123,7 +123,7 @@ export async function openPayments(options: TestStoreOptions = {}): Promise<Paym
 }
 
 /** A partner with bills that can be paid. Nothing is paid yet. */
-export interface PaidRoofs {
+export interface PayableRoofs {
   readonly partnerOrgId: string;
   readonly mappings: readonly MadeMapping[];
   readonly months: readonly string[];
@@ -139,7 +139,7 @@ export interface PushedBill {
   readonly acceptNo: string;
 }
 
-export interface PaidRoofsOptions {
+export interface PayableRoofsOptions {
   readonly stations?: number;
   /** Roofs of another partner to which this partner's stations are also mapped. Default: new roofs. */
   readonly platformStationIds?: readonly string[];
@@ -155,7 +155,10 @@ export const JANUARY = '2026-01';
 export const FEBRUARY = '2026-02';
 
 /** Creates a partner whose bills have passed the whole chain. They get snapshots when a selection is opened. */
-export async function makePaidRoofs(world: Payments, options: PaidRoofsOptions = {}): Promise<PaidRoofs> {
+export async function makePayableRoofs(
+  world: Payments,
+  options: PayableRoofsOptions = {},
+): Promise<PayableRoofs> {
   const { store, stages } = world;
   const months = options.months ?? [JANUARY];
   const { partnerOrgId } = await makeStagedPartner(store, options.partner);
@@ -239,7 +242,7 @@ export interface OpenSubmit {
 /** Opens a session and creates the missing snapshots. */
 export async function openSession(
   world: Payments,
-  { partnerOrgId, months }: Pick<PaidRoofs, 'partnerOrgId' | 'months'>,
+  { partnerOrgId, months }: Pick<PayableRoofs, 'partnerOrgId' | 'months'>,
   body: object = {},
   // biome-ignore lint/suspicious/noExplicitAny: whatever JSON the answer has
 ): Promise<any> {
@@ -251,7 +254,7 @@ export async function openSession(
 /** Submits a session with all bills that can be selected. Nothing is built yet. */
 export async function submitAll(
   world: Payments,
-  roofs: Pick<PaidRoofs, 'partnerOrgId' | 'months'>,
+  roofs: Pick<PayableRoofs, 'partnerOrgId' | 'months'>,
   options: { batchSize?: number; selection?: object; session?: object } = {},
 ): Promise<OpenSubmit> {
   const session = await openSession(world, roofs, options.session);
@@ -275,7 +278,7 @@ export async function submitAll(
  */
 export async function payAll(
   world: Payments,
-  roofs: Pick<PaidRoofs, 'partnerOrgId' | 'months'>,
+  roofs: Pick<PayableRoofs, 'partnerOrgId' | 'months'>,
   amount = '110.00',
 ): Promise<{ readonly submit: OpenSubmit; readonly eventIds: readonly string[] }> {
   const submit = await submitAll(world, roofs);

@@ -1,7 +1,11 @@
 /**
  * The list of accounts with their totals, either the partners' accounts or our own.
  *
- * An account is one station of one partner. A page is read in two steps: first its ids, then their complete rows.
+ * An account is one station of one partner. A page is read in two steps: first its ids, then their complete rows. A row
+ * has the account's totals, its `side`, and the station's ids and names from `names.ts`.
+ *
+ * With a station selection, the search begins with the subquery `wanted`, which has the selected stations. It applies
+ * the partner filter itself, so the lists below then leave that filter out.
  */
 
 import type { Side } from '../../domain/difference.ts';
@@ -41,8 +45,9 @@ const TOTALS = [
   'updateTime',
 ] as const;
 
-const a = alias(PartnerAccount, 'a');
-const ca = alias(PlatformAccount, 'ca');
+const theirs = alias(PartnerAccount, 'a');
+/** `smallStationId` is this table's name for the platform station. */
+const ours = alias(PlatformAccount, 'ca');
 
 export async function listAccounts(db: Sql, filter: AccountFilter, page: IdPageRequest) {
   return filter.side === 'PARTNER'
@@ -53,22 +58,22 @@ export async function listAccounts(db: Sql, filter: AccountFilter, page: IdPageR
 async function listPartnerAccounts(db: Sql, filter: AccountFilter, page: IdPageRequest) {
   const { partnerOrgId, partnerStationNo, stationSelection } = filter;
   const from = fromClause(
-    a,
+    theirs,
     'uk_partner_account',
     filter,
-    sql`${a.partnerOrgId} = ${wanted.partnerOrgId} AND ${a.partnerStationNo} = ${wanted.partnerStationNo}`,
+    sql`${theirs.partnerOrgId} = ${wanted.partnerOrgId} AND ${theirs.partnerStationNo} = ${wanted.partnerStationNo}`,
   );
   const filters = [
-    partnerOrgId === null || stationSelection !== null ? null : sql`${a.partnerOrgId} = ${partnerOrgId}`,
-    partnerStationNo === null ? null : sql`${a.partnerStationNo} = ${partnerStationNo}`,
-    sql`${a.delFlag} = 0`,
+    partnerOrgId === null || stationSelection !== null ? null : sql`${theirs.partnerOrgId} = ${partnerOrgId}`,
+    partnerStationNo === null ? null : sql`${theirs.partnerStationNo} = ${partnerStationNo}`,
+    sql`${theirs.delFlag} = 0`,
   ];
-  const { ids, nextCursor } = await findIdPage(db, { from, id: a.id }, filters, page);
+  const { ids, nextCursor } = await findIdPage(db, { from, id: theirs.id }, filters, page);
   const items = await loadRows(
     db,
     ids,
     sql`SELECT ${pick(
-      a,
+      theirs,
       'id',
       'partnerOrgId',
       'partnerStationId',
@@ -79,8 +84,8 @@ async function listPartnerAccounts(db: Sql, filter: AccountFilter, page: IdPageR
       'dataVersion',
       ...TOTALS,
     )}, ${narrowed<{ side: 'PARTNER' }>(sql`'PARTNER' ${AS.unknown('side')}`)}, ${itsPlatformStation}, ${stationNames},
-        ${a.partnerStationNo.as('partnerStationNo')}
-      FROM ${a} ${joinByStationNo(a.partnerOrgId, a.partnerStationNo)} WHERE ${a.id} IN (${ids})`,
+        ${theirs.partnerStationNo.as('partnerStationNo')}
+      FROM ${theirs} ${joinByStationNo(theirs.partnerOrgId, theirs.partnerStationNo)} WHERE ${theirs.id} IN (${ids})`,
   );
   return { items, nextCursor };
 }
@@ -88,32 +93,29 @@ async function listPartnerAccounts(db: Sql, filter: AccountFilter, page: IdPageR
 async function listPlatformAccounts(db: Sql, filter: AccountFilter, page: IdPageRequest) {
   const { partnerOrgId, platformStationId, stationSelection } = filter;
   const from = fromClause(
-    ca,
+    ours,
     'idx_platform_account',
     filter,
-    sql`${ca.partnerOrgId} = ${wanted.partnerOrgId} AND ${ca.smallStationId} = ${wanted.platformStationId}`,
+    sql`${ours.partnerOrgId} = ${wanted.partnerOrgId} AND ${ours.smallStationId} = ${wanted.platformStationId}`,
   );
   const filters = [
-    partnerOrgId === null || stationSelection !== null ? null : sql`${ca.partnerOrgId} = ${partnerOrgId}`,
-    platformStationId === null ? null : sql`${ca.smallStationId} = ${platformStationId}`,
-    sql`${ca.delFlag} = 0`,
+    partnerOrgId === null || stationSelection !== null ? null : sql`${ours.partnerOrgId} = ${partnerOrgId}`,
+    platformStationId === null ? null : sql`${ours.smallStationId} = ${platformStationId}`,
+    sql`${ours.delFlag} = 0`,
   ];
-  const { ids, nextCursor } = await findIdPage(db, { from, id: ca.id }, filters, page);
+  const { ids, nextCursor } = await findIdPage(db, { from, id: ours.id }, filters, page);
   const items = await loadRows(
     db,
     ids,
-    sql`SELECT ${pick(ca, 'id', 'partnerOrgId', ...TOTALS)},
+    sql`SELECT ${pick(ours, 'id', 'partnerOrgId', ...TOTALS)},
                ${narrowed<{ side: 'PLATFORM' }>(sql`'PLATFORM' ${AS.unknown('side')}`)},
-        ${ca.smallStationId.as('platformStationId')}, ${stationNames}
-      FROM ${ca} ${joinByPlatformStation(ca.partnerOrgId, ca.smallStationId)} WHERE ${ca.id} IN (${ids})`,
+        ${ours.smallStationId.as('platformStationId')}, ${stationNames}
+      FROM ${ours} ${joinByPlatformStation(ours.partnerOrgId, ours.smallStationId)} WHERE ${ours.id} IN (${ids})`,
   );
   return { items, nextCursor };
 }
 
-/**
- * With a station selection, the search begins with its stations: the subquery `wanted`, which also applies the partner
- * filter. Otherwise it reads an index. The indexes do not have `del_flag`, but few accounts are deleted.
- */
+/** Without a station selection, an index is read. The indexes do not have `del_flag`, but few accounts are deleted. */
 function fromClause(
   table: Statement,
   partnerIndex: string,
@@ -121,6 +123,7 @@ function fromClause(
   joinCondition: Statement,
 ): IdSource['from'] {
   if (filter.stationSelection !== null) {
+    // The platform station filters only our own accounts, so `listPlatformAccounts` applies it.
     const stations = wantedStations({ ...filter, platformStationId: null });
     return sql`(${stations}) wanted STRAIGHT_JOIN ${table} ON ${joinCondition}`;
   }
