@@ -49,6 +49,7 @@ export async function refreshAccounts(
   const byStation = Map.groupBy(differences, (difference) => difference.stationId);
   const stations = [...byStation].map(([platformStationId, ofStation]) => ({
     platformStationId,
+    // Only a push brings a new total deduction for the pre-rent check, and rows that wait for the refresh.
     batchDeduction: null,
     rowNos: [],
     factIds: ofStation.map((difference) => difference.diffId),
@@ -63,7 +64,10 @@ export interface AcceptedRefresh {
   readonly scopes: readonly AccountScope[];
 }
 
-/** Creates one task for every 25 accounts. */
+/**
+ * Creates the tasks. `buildRefreshes` splits the scopes into the data of tasks, with at most `ACCOUNTS_PER_TASK_MAX`
+ * accounts each. A task's business key describes its work, and its unique code is derived from that key.
+ */
 export async function acceptRefreshes(
   tx: Transaction,
   source: RefreshSource,
@@ -87,8 +91,8 @@ export async function acceptRefreshes(
 }
 
 /**
- * Returns what to refresh at each station, with its accounts as they are now. An older difference may not name an
- * account that was created later. If a side has several accounts, none of them is chosen (DIF-11).
+ * Returns what to refresh at each station, with its accounts as they are now. They are not taken from the
+ * differences, because an account may be newer than those. If a side has several accounts, none is chosen (DIF-11).
  */
 export async function listScopes(
   tx: Transaction,

@@ -11,6 +11,9 @@
  * By default a task is PENDING, due, of partner 7, and has eight attempts. `slotOf()` is slot 1 of partner 7, and a
  * lease lasts 30 seconds. With `sliceMs: 0`, a turn ends after one batch. It returns IDLE if no due task is left, and
  * MORE if it has queued another turn. `made.wake` and `made.observed` record wakes and events.
+ *
+ * A FAILED task is retried while it has attempts left. A task that must not run again, because it is cancelled or its
+ * failure is not retryable, gets `retryCount` 8 at once.
  */
 
 import { expect } from 'chai';
@@ -113,7 +116,7 @@ describe('tasks: batches', () => {
       });
   });
 
-  it('ENG-15 tasks that a check finds before the first write get their own result, and the batch is not halved', async () => {
+  it('ENG-15 tasks whose failure the stage returns instead of throwing it get their own result, and the batch is not halved', async () => {
     await makeTasks(store, fifty);
     const blocked = new Failure('PAYMENT_LOCKED', 'a month is locked', { retryable: false });
     for (const code of ['t10', 't20'])
@@ -400,6 +403,7 @@ describe('tasks: batches', () => {
         await run(tasks).catch(() => undefined);
       };
       await turn();
+      // The engine sees neither a commit nor an error, so it postpones both tasks as if their leases were taken.
       for (const code of ['a', 'b'])
         expect(await readTask(store, code)).to.include({ status: TaskStatus.PENDING, crashCount: 0 });
       expect(await effectKeys(store)).to.deep.equal([]);

@@ -15,7 +15,7 @@ import { AS, alias, narrowed, pick, type Statement, sql, verbatim } from '../sta
 import { wanted, wantedStations } from './bill-page.ts';
 import { findIdPage, type IdPageRequest, type IdSource } from './id-page.ts';
 import { loadRows } from './load-rows.ts';
-import { itsPlatformStation, joinByPlatformStation, joinByStationNo, stationNames } from './names.ts';
+import { joinByPlatformStation, joinByStationNo, mappedStationColumn, stationNames } from './names.ts';
 
 export interface AccountFilter {
   readonly side: Side;
@@ -83,7 +83,7 @@ async function listPartnerAccounts(db: Sql, filter: AccountFilter, page: IdPageR
       'acceptNo',
       'dataVersion',
       ...TOTALS,
-    )}, ${narrowed<{ side: 'PARTNER' }>(sql`'PARTNER' ${AS.unknown('side')}`)}, ${itsPlatformStation}, ${stationNames},
+    )}, ${narrowed<{ side: 'PARTNER' }>(sql`'PARTNER' ${AS.unknown('side')}`)}, ${mappedStationColumn}, ${stationNames},
         ${theirs.partnerStationNo.as('partnerStationNo')}
       FROM ${theirs} ${joinByStationNo(theirs.partnerOrgId, theirs.partnerStationNo)} WHERE ${theirs.id} IN (${ids})`,
   );

@@ -1,13 +1,11 @@
 /**
  * The lists that have a row for each partner's station and month: differences, both sides' bills, snapshots and locks.
  *
- * Each list describes its table for `readBillPage`, which finds the ids of a page in `listIndex` and then loads them
- * with `rowsOf`. If only some stations are shown, they form the subquery `wanted`, and `joinToWanted` finds their rows.
- * A filter that is null is not applied. The "holder" of a row is the payment order that has locked its month.
+ * Each list describes its table for `readBillPage`, which first finds the ids of a page and then loads their rows. The
+ * parts of such a description are explained at the first one, `DIFFERENCES`. A filter that is null is not applied.
  *
- * The imported fragments come in pairs: `stationNames` needs one of the `joinBy…` joins, `holderColumns` needs
- * `joinHolder`, and `notesOf` gives both for the users' notes. In a difference, `stationId` is the platform station and
- * `shareMonth` the bill month. In our own accounts and bills, `smallStationId` is the platform station.
+ * In a difference, `stationId` is the platform station and `shareMonth` the bill month. In our own accounts and bills,
+ * `smallStationId` is the platform station.
  */
 
 import { BILL_AMOUNTS } from '../../domain/money.ts';
@@ -21,10 +19,10 @@ import { type BillFilter, type BillPageRequest, readBillIds, readBillPage, wante
 import { hasFailedPayment, isHeld } from './held-or-failed.ts';
 import { holderColumns, joinHolder } from './holders.ts';
 import {
-  itsPlatformStation,
-  itsPlatformStationId,
   joinByPlatformStation,
   joinByStationNo,
+  mappedStationColumn,
+  mappedStationId,
   notesOf,
   stationNames,
 } from './names.ts';
@@ -39,9 +37,13 @@ const DIFFERENCES = {
   month: difference.shareMonth,
   partnerOrgId: difference.partnerOrgId,
   id: difference.id,
+  // The index in which the ids of a page are found.
   listIndex: 'idx_difference_list',
+  // If only some stations are shown, the ids come from `FROM (<these stations>) wanted`, followed by this join.
   joinToWanted: sql`STRAIGHT_JOIN ${difference} FORCE INDEX (uk_income_difference)
     ON ${difference.partnerOrgId} = ${wanted.partnerOrgId} AND ${difference.stationId} = ${wanted.platformStationId}`,
+  // Loads the rows. `joinBy…` adds the station's mapping, through which names, notes and `mappedStation…` are found.
+  // `joinHolder` adds the payment order that has locked the month, for `holderColumns`.
   rowsOf: (ids: readonly string[]) => sql`
     SELECT ${pick(difference, 'id', 'partnerOrgId', 'projectCompanyId', 'partnerBillId', 'platformBillId')},
            ${pick(difference, 'partnerAccountId', 'platformAccountId', 'status', 'bothSidesReady')},
@@ -95,10 +97,10 @@ const PARTNER_BILLS = {
            ${pick(partnerBill, ...BILL_AMOUNTS, ...PAYMENT, 'partnerQueryStatus')},
            ${pick(partnerBill, 'unqualifiedReason', 'lostVerification', 'pushId', 'acceptNo')},
            ${pick(partnerBill, 'dataVersion', 'lastPushTime', ...TIMES)},
-           ${itsPlatformStation}, ${stationNames}, ${noteOfPartnerBill.columns}, ${holderColumns}
+           ${mappedStationColumn}, ${stationNames}, ${noteOfPartnerBill.columns}, ${holderColumns}
       FROM ${partnerBill} JOIN ${partnerAccount} ON ${partnerAccount.id} = ${partnerBill.customerAccountId}
       ${joinByStationNo(partnerAccount.partnerOrgId, partnerAccount.partnerStationNo)}
-        ${joinHolder(itsPlatformStationId, partnerBill.billYearMonth)}
+        ${joinHolder(mappedStationId, partnerBill.billYearMonth)}
       ${noteOfPartnerBill.join} WHERE ${partnerBill.id} IN (${ids})`,
 };
 

@@ -24,7 +24,7 @@ import { textInSql } from '../text-in-sql.ts';
 import { wanted } from './bill-page.ts';
 import { findIdPage, type IdPageRequest } from './id-page.ts';
 import { loadRows } from './load-rows.ts';
-import { itsPlatformStation, joinByStationNo, stationNames } from './names.ts';
+import { joinByStationNo, mappedStationColumn, stationNames } from './names.ts';
 import { stationsOfSelection } from './of-stations.ts';
 
 const stopRequest = alias(TaskStopRequest, 'r');
@@ -184,7 +184,7 @@ export async function listItems(db: Sql, actionId: string, filter: ItemFilter, p
   const rows = await db.many(
     sql`SELECT ${pick(item, 'itemNo', 'state', 'reason', 'partnerOrgId', 'billYearMonth', 'amount')},
                ${pick(item, 'partnerBillId', 'differenceStatus', 'pushId', 'pushRowNo', 'endTime')},
-               ${stationNames}, ${itsPlatformStation}
+               ${stationNames}, ${mappedStationColumn}
           FROM (SELECT * FROM ${item} ${where(conditions)} ORDER BY ${item.itemNo}
                  LIMIT ${verbatim(page.limit + 1)}) i
           ${joinByStationNo(item.partnerOrgId, item.partnerStationNo)} ORDER BY ${item.itemNo}`,

@@ -64,8 +64,8 @@ export const ITS_ACCOUNT = { accountId: account.id, lastMonth: account.lastBillM
 export const itsLastMonth = account.lastBillMonth.as('lastMonth');
 
 /** Columns of the mapping that `joinBy…` has joined. */
-export const itsPlatformStationId = mapping.platformStationId;
-export const itsPlatformStation = itsPlatformStationId.as('platformStationId');
+export const mappedStationId = mapping.platformStationId;
+export const mappedStationColumn = mappedStationId.as('platformStationId');
 
 interface NoteColumns {
   readonly noteCount: string;
