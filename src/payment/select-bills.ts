@@ -92,7 +92,7 @@ async function select(
   selecting: SelectingSession,
   bills: RequestedBills,
 ): Promise<void> {
-  if ('partnerBillIds' in bills) await selectByIds(tx, selecting, bills.partnerBillIds);
+  if ('partnerBillIds' in bills) await selectByIds(tx, session, selecting, bills.partnerBillIds);
   else if ('orderBills' in bills) {
     if (selecting.ownLocks === null) throw noOrderBills(session);
     await selectHeld(tx, session.id, selecting.ownLocks);
@@ -147,16 +147,21 @@ async function selectingSession(db: Sql, session: SessionRow): Promise<Selecting
 }
 
 function monthsOf(session: SessionRow, requested: readonly string[] | null): readonly string[] {
-  const outsideSession = (requested ?? []).find((month) => !session.months.includes(month));
-  if (outsideSession === undefined) return requested ?? session.months;
+  for (const month of requested ?? []) requireSessionMonth(session, month);
+  return requested ?? session.months;
+}
+
+function requireSessionMonth(session: SessionRow, month: string): void {
+  if (session.months.includes(month)) return;
   throw new RefusedError('invalid', 'OTHER_MONTHS', {
-    en: `The session does not include ${outsideSession}. Its months are ${session.months.join(', ')}.`,
-    zh: `选单会话不包含账期 ${outsideSession}。可选账期：${session.months.join('、')}。`,
+    en: `The session does not include ${month}. Its months are ${session.months.join(', ')}.`,
+    zh: `选单会话不包含账期 ${month}。可选账期：${session.months.join('、')}。`,
   });
 }
 
 async function selectByIds(
   tx: Transaction,
+  session: SessionRow,
   selecting: SelectingSession,
   ids: readonly string[],
 ): Promise<void> {
@@ -165,6 +170,7 @@ async function selectByIds(
   const found = new Map(
     (await listNamedBills(tx, selecting.partnerOrgId, distinct)).map((bill) => [bill.partnerBillId, bill]),
   );
+  for (const bill of found.values()) requireSessionMonth(session, bill.billYearMonth);
   const faults = distinct.flatMap((partnerBillId) => {
     const reason = reasonAgainst(found.get(partnerBillId), selecting.ownLocks);
     return reason === null ? [] : [{ partnerBillId, reason }];

@@ -189,6 +189,15 @@ describe('payment: sessions and their bills', () => {
       expect([status, body.code]).to.deep.equal([422, 'OTHER_MONTHS']);
     });
 
+    it('PAY-1 a bill of another month cannot be selected by its id', async () => {
+      // An earlier session has created the snapshots of February.
+      await open();
+      const session = await open({ months: [JANUARY] });
+      const partnerBillIds = roofs.bills.map((bill) => bill.partnerBillId);
+      const { status, body } = await select(session.id, { partnerBillIds });
+      expect([status, body.code]).to.deep.equal([422, 'OTHER_MONTHS']);
+    });
+
     it('DEC-11 DEC-12 bills that another order has locked are left out; if they are selected by id, they are refused with the order', async () => {
       const { platformStationId, partnerBillId } = roofs.bills[0]!;
       await makeBillLock(world.store, { platformStationId, month: JANUARY }, { payment_order_id: '4711' });
