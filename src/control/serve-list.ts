@@ -13,7 +13,7 @@ import { type ColumnWords, readCell } from './export/cells.ts';
 import { type Cell, writeCsv } from './export/csv.ts';
 import { dispositionOf, type ListName } from './export/file-names.ts';
 import { EXPORT_TYPES, type ExportFormat } from './export/formats.ts';
-import { type ExportColumn, headingOf } from './export/headings.ts';
+import { type ExportColumn, headingOf, isAmountColumn } from './export/headings.ts';
 import { ClientDisconnectedError } from './export/write.ts';
 import { writeXlsx } from './export/xlsx.ts';
 import { type Filters, type FilterValues, readFilters } from './filters.ts';
@@ -115,7 +115,7 @@ async function sendFile<Spec extends Filters, Page extends ListPage>(
       'Content-Type': format === 'csv' ? 'text/csv; charset=utf-8' : EXPORT_TYPES[format],
       'Content-Disposition': dispositionOf(list.name, monthOf(given), format, language),
     });
-    if (format === 'xlsx') await writeXlsx(response, headings, rows);
+    if (format === 'xlsx') await writeXlsx(response, headings, rows, list.columns.map(isAmountColumn));
     else {
       await writeCsv(response, headings, rows);
       response.end();

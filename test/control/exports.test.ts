@@ -109,6 +109,14 @@ describe('control: exports', () => {
     });
   });
 
+  it('CON-3 a station number that looks like an amount stays text in an XLSX file', async () => {
+    const other = await makePartner(testStore.store);
+    await makeMapping(testStore.store, other.partnerOrgId, { partner_station_no: '123.40' });
+    const answer = await download(`/station-mappings?partnerOrgId=${other.partnerOrgId}&format=xlsx`);
+    const [sheet] = await readXlsx(Buffer.from(await answer.arrayBuffer()));
+    expect(sheet!.data[1]).to.include('123.40');
+  });
+
   it('CON-3 an XLSX file has the rows of all pages, any number of columns, and any text', async () => {
     const headings = Array.from({ length: 28 }, (_, at) => `column ${at}`);
     async function* pages() {
@@ -118,7 +126,7 @@ describe('control: exports', () => {
       yield [['99999999999999.99']];
     }
     const output = new PassThrough();
-    const [file] = await Promise.all([buffer(output), writeXlsx(output, headings, pages())]);
+    const [file] = await Promise.all([buffer(output), writeXlsx(output, headings, pages(), [true])]);
     const [first, ...rows] = (await readXlsx(file))[0]!.data;
     expect(first).to.deep.equal(headings);
     expect(rows.map(([cell]) => cell)).to.deep.equal(['<a> &amp; b', '\ufffd', 7, '99999999999999.99']);
@@ -127,7 +135,7 @@ describe('control: exports', () => {
   it('CON-3 an XLSX file has bold headings that stay visible, and amounts with two decimals', async () => {
     const output = new PassThrough();
     const pages = ReadableStream.from([[['9999999999999.99', '1.5', '', null, 0]]]);
-    const [file] = await Promise.all([buffer(output), writeXlsx(output, ['Rent'], pages)]);
+    const [file] = await Promise.all([buffer(output), writeXlsx(output, ['Rent'], pages, [true, true])]);
     expect((await readXlsx(file))[0]!.data[1]).to.deep.equal([9999999999999.99, '1.5', null, null, 0]);
     const parts: Record<string, string> = {};
     const zip = await fromBufferPromise(file, { lazyEntries: true });

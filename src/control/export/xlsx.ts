@@ -26,10 +26,12 @@ const STYLE = { plain: 0, amount: 1, heading: 2 } as const;
 /** Some rows of the list. */
 type Page = readonly (readonly Cell[])[];
 
+/** @param hasAmounts for each column. In other columns, text such as the station number `123.40` stays text. */
 export async function writeXlsx(
   output: Writable,
   headings: readonly string[],
   rows: AsyncIterable<Page>,
+  hasAmounts: readonly boolean[] = [],
 ): Promise<void> {
   const zip = new ZipFile();
   const sending = pipeline(zip.outputStream, output);
@@ -47,7 +49,7 @@ export async function writeXlsx(
       // If the client disconnects, a write that waits for room in the sheet must end.
       sending.catch(() => sheet.destroy());
       zip.addReadStream(sheet, `xl/worksheets/sheet${sheets}.xml`);
-      next = await writeSheet(sheet, headings, pages, next);
+      next = await writeSheet(sheet, headings, hasAmounts, pages, next);
     } while (!next.done);
     for (const [path, xml] of Object.entries(workbookParts(sheets)))
       zip.addBuffer(Buffer.from(DECLARATION + xml), path);
@@ -66,6 +68,7 @@ export async function writeXlsx(
 async function writeSheet(
   sheet: PassThrough,
   headings: readonly string[],
+  hasAmounts: readonly boolean[],
   pages: AsyncIterator<Page>,
   first: IteratorResult<Page>,
 ): Promise<IteratorResult<Page>> {
@@ -73,16 +76,14 @@ async function writeSheet(
   await write(
     sheet,
     `${DECLARATION}<worksheet xmlns="${MAIN}"><sheetViews><sheetView workbookViewId="0">${frozenHeadings}</sheetView></sheetViews>` +
-      `<sheetFormatPr defaultColWidth="16" defaultRowHeight="15"/><sheetData>${rowOf(headings, 1, STYLE.heading)}`,
+      `<sheetFormatPr defaultColWidth="16" defaultRowHeight="15"/><sheetData>${rowOf(headings, 1, () => STYLE.heading)}`,
   );
+  const styleOf = (column: number) => (hasAmounts[column] ? STYLE.amount : STYLE.plain);
   let next = first;
   for (let written = 0; !next.done && written < ROWS_OF_SHEET_MAX; next = await pages.next()) {
     // Row 1 has the headings.
     const firstRowNo = written + 2;
-    await write(
-      sheet,
-      next.value.map((cells, index) => rowOf(cells, firstRowNo + index, STYLE.plain)).join(''),
-    );
+    await write(sheet, next.value.map((cells, index) => rowOf(cells, firstRowNo + index, styleOf)).join(''));
     written += next.value.length;
   }
   sheet.end('</sheetData></worksheet>');
@@ -90,8 +91,10 @@ async function writeSheet(
 }
 
 /** @param number from 1 */
-function rowOf(cells: readonly Cell[], number: number, style: number): string {
-  const cellsXml = cells.map((cell, column) => cellOf(cell, `${columnName(column)}${number}`, style));
+function rowOf(cells: readonly Cell[], number: number, styleOf: (column: number) => number): string {
+  const cellsXml = cells.map((cell, column) =>
+    cellOf(cell, `${columnName(column)}${number}`, styleOf(column)),
+  );
   return `<row r="${number}">${cellsXml.join('')}</row>`;
 }
 
@@ -105,8 +108,9 @@ export function columnName(column: number): string {
 function cellOf(cell: Cell, address: string, style: number): string {
   if (cell === null || cell === '') return '';
   if (typeof cell === 'number') return `<c r="${address}"><v>${cell}</v></c>`;
-  if (AMOUNT.test(cell)) return `<c r="${address}" s="${STYLE.amount}"><v>${cell}</v></c>`;
-  return `<c r="${address}" t="inlineStr" s="${style}"><is><t xml:space="preserve">${escapeXml(cell)}</t></is></c>`;
+  if (style === STYLE.amount && AMOUNT.test(cell)) return `<c r="${address}" s="${style}"><v>${cell}</v></c>`;
+  const textStyle = style === STYLE.amount ? STYLE.plain : style;
+  return `<c r="${address}" t="inlineStr" s="${textStyle}"><is><t xml:space="preserve">${escapeXml(cell)}</t></is></c>`;
 }
 
 const ESCAPES: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;' };
