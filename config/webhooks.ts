@@ -149,7 +149,8 @@ export function secretFaults(
     const fault = (text: string) => [`ROOFTALLY_WEBHOOK_SECRETS: the secret of "${name}" ${text}`];
     if (kind === undefined) return fault('has no webhook; ROOFTALLY_WEBHOOKS has none of this name');
     if (kind === 'wecom') return fault('has no effect, since WeCom has no signatures; remove it');
-    if (kind === 'json' && !/^whsec_[A-Za-z0-9+/]{32,88}={0,2}$/.test(secret))
+    // Without padding, 24 bytes are 32 characters of base64, and 64 bytes are 86.
+    if (kind === 'json' && !/^whsec_[A-Za-z0-9+/]{32,86}={0,2}$/.test(secret))
       return fault('must be whsec_ and the base64 of 24 to 64 random bytes');
     return [];
   });

@@ -120,8 +120,7 @@ describe('settings of webhooks', () => {
       });
     expect(faultsWith('a'.repeat(32), 64)).to.equal('');
     expect(faultsWith('a'.repeat(33), 64)).to.contain('must look like');
-    // Only the length of the base64 text is checked, and that is the same for 64 to 66 bytes.
-    expect(faultsWith('a', 67)).to.contain('must be whsec_');
+    for (const bytes of [65, 66, 67]) expect(faultsWith('a', bytes)).to.contain('must be whsec_');
   });
 
   it('MSG-4 the interval may be five seconds, and the address of the console may have a port but no query', () => {
