@@ -9,9 +9,9 @@
 
 import { expect } from 'chai';
 import type { StageName } from '../../src/domain/stage.ts';
-import { TaskStatus } from '../../src/domain/task-status.ts';
+import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { AccountOutcome } from '../../src/store/entities/push.ts';
-import { alias, pick, verbatim } from '../../src/store/statement.ts';
+import { alias, pick } from '../../src/store/statement.ts';
 import { makeBillLock, makeMapping, makeSnapshot, releaseBillLock } from '../support/factory.ts';
 import { makeRoofs } from '../support/roofs.ts';
 import {
@@ -272,15 +272,13 @@ describe('exceptions in the chain', () => {
       roofs.partner.key,
       roofs.pushOf(() => ({ rent: '200.00' })),
     );
-    // Delays the first push, so that the second is written before it.
-    await changeTasks(
-      system.store,
-      { pushId: first.body.pushId, stage: 'bill-station' },
-      { nextExecuteTime: verbatim('NOW(3) + INTERVAL 3 SECOND') },
-    );
+    // The first push stays stopped until the second is written.
+    const firstTasks = { pushId: first.body.pushId, stage: 'bill-station' };
+    await changeTasks(system.store, firstTasks, { activation: Activation.STOPPED });
     await setPaused('bill-station', false);
     const done = await untilDone(system.url, roofs.partner.key, second.body.pushId);
     expect(done.state).to.equal('COMPLETE');
+    await changeTasks(system.store, firstTasks, { activation: Activation.ACTIVE });
     const overtaken = await untilDone(system.url, roofs.partner.key, first.body.pushId);
     expect(overtaken.state, 'STALE is not an exception').to.equal('COMPLETE');
     expect(await placesOf(system.store, first.body.pushId)).to.deep.equal({ STALE: 6 });
