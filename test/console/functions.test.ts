@@ -139,6 +139,14 @@ describe('console: requests and texts', () => {
     });
   });
 
+  it('ENG-14 a retry is announced only for a failed task that has attempts left and is not stopped', async () => {
+    const { willBeRetried } = await load('will-be-retried');
+    const failed = { status: 'FAILED', activation: 'ACTIVE', retryCount: 2, maxRetryCount: 3 };
+    expect(willBeRetried(failed)).to.equal(true);
+    for (const change of [{ status: 'PENDING' }, { retryCount: 3 }, { activation: 'STOPPED' }])
+      expect(willBeRetried({ ...failed, ...change }), JSON.stringify(change)).to.equal(false);
+  });
+
   it('an empty reason is not sent', async () => {
     const { optionalReason } = await load('api/optional-reason');
     expect(['', 'late'].map(optionalReason)).to.deep.equal([{}, { reason: 'late' }]);

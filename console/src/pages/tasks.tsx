@@ -18,6 +18,7 @@ import { StateTag, type Tone } from '../parts/state-tag.tsx';
 import { TaskActions } from '../parts/task-actions.tsx';
 import type { TaskStatus } from '../texts/codes.ts';
 import { useTexts } from '../texts/language.ts';
+import { willBeRetried } from '../will-be-retried.ts';
 
 const TONES: Readonly<Record<TaskStatus, Tone>> = {
   PENDING: 'neutral',
@@ -115,12 +116,14 @@ export function TasksPage() {
           { title: labels.partner, dataIndex: 'partnerName' },
           {
             title: labels.state,
-            render: (_, { status, activation, nextExecuteTime, retryCount, maxRetryCount }) => (
+            render: (_, task) => (
               <div>
-                <StateTag tone={TONES[status]}>{taskStatuses[status]}</StateTag>
-                {activation === 'STOPPED' ? <StateTag tone="warn">{taskActions.stopped}</StateTag> : null}
-                {status === 'FAILED' && retryCount < maxRetryCount ? (
-                  <div className="soft">{taskActions.retriesAt(formats.time(nextExecuteTime))}</div>
+                <StateTag tone={TONES[task.status]}>{taskStatuses[task.status]}</StateTag>
+                {task.activation === 'STOPPED' ? (
+                  <StateTag tone="warn">{taskActions.stopped}</StateTag>
+                ) : null}
+                {willBeRetried(task) ? (
+                  <div className="soft">{taskActions.retriesAt(formats.time(task.nextExecuteTime))}</div>
                 ) : null}
               </div>
             ),
