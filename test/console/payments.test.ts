@@ -321,6 +321,18 @@ describe('console: payments', () => {
     });
   }
 
+  it('PAY-11 the clerk sees why a bill could not be selected', async () => {
+    const opening = { partnerOrgId: PARTNER, months: [MONTH], creatorUserId: DEFAULT_USER };
+    const { page, context, open } = await world.visit({ locale: 'en-GB' });
+    const { id } = await ask('POST', '/payment-sessions', opening);
+    await open(`/payment-sessions/${id}`);
+    const detail = 'Nothing was selected.';
+    await page.route(`**/${id}/bills`, (route) => route.fulfill({ status: 422, json: { detail } }));
+    await page.locator('tbody').getByRole('checkbox').first().click();
+    await page.getByText(detail).waitFor();
+    await context.close();
+  });
+
   it('PAY-8 PAY-11 a clerk approves a month that was paid to another partner, and hands over a payment order', async () => {
     // A new partner with a payment order, and with a bill that needs the approval of a second payment.
     const { partnerOrgId, orderId } = await makeOpenWork(world.system);

@@ -14,7 +14,7 @@ import {
   useQuery,
   useQueryClient,
 } from '@tanstack/react-query';
-import { Alert, Button, Card, Checkbox, Flex, Segmented, Typography } from 'antd';
+import { Alert, App, Button, Card, Checkbox, Flex, Segmented, Typography } from 'antd';
 import {
   cancelSession,
   listPaymentCandidatesInfiniteOptions,
@@ -34,7 +34,6 @@ import { ExportButtons } from '../parts/export-buttons.tsx';
 import { ChoiceField, StationsField } from '../parts/filter-fields.tsx';
 import { LinkButton } from '../parts/link-button.tsx';
 import { RecordTable } from '../parts/record-table.tsx';
-import { Refusal } from '../parts/refusal.tsx';
 import { StationCell } from '../parts/station-cell.tsx';
 import { useTexts } from '../texts/language.ts';
 import { useHasRole, useMe } from '../use-has-role.ts';
@@ -57,9 +56,14 @@ type SelectionChange = NonNullable<Parameters<typeof selectBills>[0]['body']>;
  */
 function useSelect(sessionId: string, extent: 'one' | 'all') {
   const queries = useQueryClient();
+  const { message } = App.useApp();
   return useMutation({
     mutationKey: ['selection', sessionId, extent],
     mutationFn: (body: SelectionChange) => selectBills({ path: { id: sessionId }, body }),
+    // The error is not shown beside the bill, because the reload may remove the bill from the list.
+    onError: (error) => {
+      message.error(error.message);
+    },
     onSettled: () => queries.invalidateQueries(),
   });
 }
@@ -326,7 +330,6 @@ function SelectAll({
           {words.none}
         </Button>
       )}
-      <Refusal error={select.error} />
     </Flex>
   );
 }
