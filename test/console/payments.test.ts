@@ -345,6 +345,13 @@ describe('console: payments', () => {
     await page.getByText('No bill is held back').waitFor();
     await page.getByRole('row', { name: 'Agreed with both' }).getByText(DEFAULT_USER).waitFor();
 
+    // Puts an empty page before the list of users, so that the clerk is on the second page.
+    await page.route(/\/v1\/users\?/, (route) => {
+      const url = new URL(route.request().url());
+      if (!url.searchParams.has('cursor')) return route.fulfill({ json: { items: [], nextCursor: 'next' } });
+      url.searchParams.delete('cursor');
+      return route.continue({ url: url.href });
+    });
     await open(`/payment-orders/${orderId}`);
     await page.getByRole('button', { name: 'Hand over' }).click();
     await dialog.getByLabel('New person responsible').fill(DEFAULT_USER);

@@ -1,16 +1,17 @@
 /** The buttons for a whole payment order: revise it, hand it over, void it. */
-import { useMutation, useQuery } from '@tanstack/react-query';
+import { useInfiniteQuery, useMutation } from '@tanstack/react-query';
 import { Select } from 'antd';
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import { useNavigate } from 'react-router';
 import {
   handOverOrder,
-  listUsersOptions,
+  listUsersInfiniteOptions,
   openSession,
   type PaymentOrderDetail,
   selectBills,
   voidOrder,
 } from '../api/client.ts';
+import { PAGED } from '../api/paged.ts';
 import { useFormats } from '../formats.ts';
 import { sessionPath } from '../links.ts';
 import { ActionButton } from '../parts/action-button.tsx';
@@ -69,8 +70,7 @@ function HandOver({ order }: { order: PaymentOrderDetail }) {
   const { payments } = useTexts();
   const { order: words } = payments;
   const [name, setName] = useState<string | null>(null);
-  const users = useQuery({ ...listUsersOptions({ query: { limit: 200 } }), staleTime: 60_000 });
-  const clerks = (users.data?.items ?? []).filter(
+  const clerks = useAllUsers().filter(
     (user) => user.roles.includes('clerk') && user.disabledTime === null && user.name !== order.creatorUserId,
   );
   return (
@@ -101,6 +101,19 @@ function HandOver({ order }: { order: PaymentOrderDetail }) {
       }
     />
   );
+}
+
+/** Reads the list of users page by page, to its end. */
+function useAllUsers() {
+  const { data, hasNextPage, fetchNextPage } = useInfiniteQuery({
+    ...listUsersInfiniteOptions({ query: { limit: 200 } }),
+    ...PAGED,
+    staleTime: 60_000,
+  });
+  useEffect(() => {
+    if (data !== undefined && hasNextPage) void fetchNextPage();
+  }, [data, hasNextPage, fetchNextPage]);
+  return data?.pages.flatMap(({ items }) => items) ?? [];
 }
 
 /** An order can be voided only as long as nothing is paid. */
