@@ -3,12 +3,9 @@
  * that belongs to no partner.
  */
 import { route } from '../../queues/route.ts';
-import type { StageName } from '../domain/stage.ts';
 import { setSlotCount } from '../store/tasks/slots.ts';
 import type { Transaction } from '../store/transaction.ts';
-
-/** A partner's number of slots by stage. A stage that is left out has its default number. */
-export type Caps = Partial<Record<StageName, number>>;
+import { type Caps } from '../store/entities/partner.ts';
 
 /**
  * Can be repeated. If a limit was lowered, surplus slots are marked as retired, and removed once no process holds them.

@@ -10,36 +10,16 @@ import { IncomeDifference } from '../entities/difference.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount } from '../entities/income.ts';
 import { AccountOutcome } from '../entities/push.ts';
 import type { Sql } from '../sql.ts';
-import { alias, columnNames, type Picked, pick, tableName, typed } from '../statement.ts';
+import { alias, columnNames, pick, tableName, typed, type RowOf, outerAlias } from '../statement.ts';
 import { CHANGED_DIFFERENCES, type DifferenceWrite } from './differences.ts';
 
-const partnerBill = alias(PartnerBill, 'b');
+const partnerBill = outerAlias(PartnerBill, 'b');
 const difference = alias(IncomeDifference, 'd');
 const partnerAccounts = alias(PartnerAccount);
 const platformAccounts = alias(PlatformAccount);
 
-/** A difference used in the refresh of an account, with the current amounts of its partner bill. */
-export interface DifferenceWithBill
-  extends Picked<
-    typeof difference,
-    | 'partnerOrgId'
-    | 'stationId'
-    | 'shareMonth'
-    | 'acceptNo'
-    | 'partnerBillId'
-    | 'platformBillId'
-    | 'partnerAccountId'
-    | 'platformAccountId'
-    | 'preRentCheckResult'
-  > {
-  readonly diffId: string;
-  /** This and the following values come from the partner's bill. All are null if there is none. */
-  readonly rent: string | null;
-  readonly deduction: string | null;
-  readonly freeze: string | null;
-  readonly partnerQueryStatus: string | null;
-  readonly billPushId: string | null;
-}
+/** A difference used in the refresh of an account, with `BILL_COLUMNS` of its partner bill (null without a bill). */
+export type DifferenceWithBill = RowOf<typeof WITH_BILLS>;
 
 const BILL_COLUMNS = typed`${pick(partnerBill, 'rent', 'partnerQueryStatus')},
   ${partnerBill.deductionAmount.as('deduction')},
@@ -78,7 +58,7 @@ export async function listDifferencesWithBills(
     const stored =
       storedIds.length === 0
         ? []
-        : await sql.many<DifferenceWithBill>(BY_ID, [storedIds, stationIds, partnerOrgId]);
+        : await sql.many(BY_ID, [storedIds, stationIds, partnerOrgId]);
     const deferred = [...new Set(diffIds)]
       .flatMap((id) => changed.get(id) ?? [])
       .filter(({ row }) => row.partnerOrgId === partnerOrgId && stationIds.includes(row.stationId));
@@ -112,7 +92,7 @@ export async function listDifferencesUpTo(
   cutOffMonth: string,
 ): Promise<DifferenceWithBill[]> {
   if (stationIds.length === 0) return [];
-  return sql.many<DifferenceWithBill>(UP_TO_MONTH, [partnerOrgId, stationIds, cutOffMonth]);
+  return sql.many(UP_TO_MONTH, [partnerOrgId, stationIds, cutOffMonth]);
 }
 
 const EXISTING_ACCOUNTS = {

@@ -4,13 +4,12 @@
  * `smallStationId`.
  */
 
-import type { PaymentFlow } from '../../domain/partner.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
 import { PartnerTable } from '../entities/partner.ts';
 import type { Sql } from '../sql.ts';
-import { AS, alias, type Picked, pick, type RowOf, typed } from '../statement.ts';
+import { AS, alias, pick, type RowOf, typed, outerAlias } from '../statement.ts';
 
-const partnerAccount = alias(PartnerAccount, 'a');
+const partnerAccount = outerAlias(PartnerAccount, 'a');
 const partnerBill = alias(PartnerBill, 'b');
 const owner = alias(PartnerAccount, 'owner');
 const partners = alias(PartnerTable);
@@ -18,10 +17,8 @@ const partnerAccounts = alias(PartnerAccount);
 const platformAccounts = alias(PlatformAccount);
 const platformBills = alias(PlatformBill);
 
-export interface PartnerTerms extends Picked<typeof partners, 'partnerOrgId' | 'tolerance'> {
-  /** Null: not known. This must never be treated as DISABLED (DIF-6). */
-  readonly paymentFlow: PaymentFlow | null;
-}
+/** A `paymentFlow` of null is not known. It must never be treated as DISABLED (DIF-6). */
+export type PartnerTerms = RowOf<typeof PARTNER_TERMS>;
 
 const PARTNER_TERMS = typed`SELECT ${pick(partners, 'partnerOrgId', 'paymentFlow', 'tolerance')} FROM ${partners}
   WHERE ${partners.partnerOrgId} = ?`;
@@ -30,19 +27,8 @@ export async function findPartnerTerms(sql: Sql, partnerOrgId: string): Promise<
   return sql.maybeOne(PARTNER_TERMS, [partnerOrgId]);
 }
 
-export interface PartnerBillSide
-  extends Picked<
-    typeof partnerBill,
-    'billYearMonth' | 'rent' | 'partnerQueryStatus' | 'pushId' | 'acceptNo' | 'dataVersion'
-  > {
-  readonly billId: string;
-  /** Null if the account is missing; then the comparison fails (DIF-5). */
-  readonly accountId: string | null;
-  readonly settlement: string;
-  readonly preRent: string;
-  readonly freeze: string;
-  readonly deduction: string;
-}
+/** `accountId` is null if the account is missing; then the comparison fails (DIF-5). */
+export type PartnerBillSide = RowOf<typeof PARTNER_BILL_SIDE>;
 
 /** The current amounts. A missing amount counts as 0 (DEC-6). */
 const PARTNER_BILL_SIDE = typed`${partnerBill.id.as('billId')}, ${partnerAccount.id.as('accountId')},
@@ -69,7 +55,7 @@ const PARTNER_BILLS_OF_MONTHS = typed`SELECT ${PARTNER_BILL_SIDE}, ${pick(owner,
 
 export async function listPartnerBillSides(sql: Sql, billIds: readonly string[]): Promise<PartnerBillSide[]> {
   if (billIds.length === 0) return [];
-  return sql.many<PartnerBillSide>(PARTNER_BILLS, [billIds]);
+  return sql.many(PARTNER_BILLS, [billIds]);
 }
 
 export async function listPartnerBillSidesOfMonths(

@@ -14,6 +14,7 @@ import { assert, Failure } from '../../errors.ts';
 import { IncomeDifference, ProjectIncomeDifference } from '../entities/difference.ts';
 import type { DeferredKind, Sql, SqlValue } from '../sql.ts';
 import { alias, type Picked, pick, type RowOf, type Statement, tableName, typed } from '../statement.ts';
+import { type summaryMoves } from '../../domain/summary-moves.ts';
 
 const difference = alias(IncomeDifference);
 const summary = alias(ProjectIncomeDifference);
@@ -205,28 +206,14 @@ function checkReadBack(rows: readonly DifferenceRow[], found: readonly StoredDif
 }
 
 /** A difference as it is stored. */
-export interface StoredDifference
-  extends Picked<
-    typeof difference,
-    | 'id'
-    | 'partnerOrgId'
-    | 'stationId'
-    | 'shareMonth'
-    | 'projectCompanyId'
-    | 'partnerBillId'
-    | 'platformBillId'
-    | 'partnerAccountId'
-    | 'platformAccountId'
-    | 'partnerRent'
-    | 'platformRent'
-    | 'diffRent'
-  > {
+export interface StoredDifference extends RowOf<typeof STORED_COLUMNS> {
   readonly status: DifferenceStatus;
 }
 
-const STORED = typed`SELECT ${pick(difference, 'id', 'partnerOrgId', 'stationId', 'shareMonth', 'projectCompanyId')},
+const STORED_COLUMNS = typed`${pick(difference, 'id', 'partnerOrgId', 'stationId', 'shareMonth', 'projectCompanyId')},
     ${pick(difference, 'partnerBillId', 'platformBillId', 'partnerAccountId', 'platformAccountId')},
-    ${pick(difference, 'partnerRent', 'platformRent', 'diffRent', 'status')},
+    ${pick(difference, 'partnerRent', 'platformRent', 'diffRent', 'status')}`;
+const STORED = typed`SELECT ${STORED_COLUMNS},
     ${pick(difference, 'acceptNo', 'preRentCheckResult', 'preRentCheckReason')}
   FROM ${difference}`;
 const OF_MONTHS = typed`${STORED}
@@ -282,18 +269,7 @@ export async function clearPaymentConclusions(sql: Sql, diffIds: readonly string
 }
 
 /** How one comparison task changes a month's summary of a project company. Counts and amounts (CNY) may be negative. */
-export interface SummaryMove {
-  readonly projectCompanyId: string;
-  readonly shareMonth: string;
-  readonly differences: number;
-  readonly matched: number;
-  readonly mismatched: number;
-  readonly partnerOnly: number;
-  readonly platformOnly: number;
-  readonly partnerRent: string;
-  readonly platformRent: string;
-  readonly diffRent: string;
-}
+export type SummaryMove = ReturnType<typeof summaryMoves>[number];
 
 const SUMMED = [
   summary.differenceCount,

@@ -19,7 +19,7 @@ import {
 } from '../pushes/station-units.ts';
 import { inRanges, type RowRange } from '../row-ranges.ts';
 import type { Sql } from '../sql.ts';
-import { AS, alias, type Column, columnNames, pick, tableName, typed } from '../statement.ts';
+import { AS, alias, type Column, columnNames, pick, tableName, typed, type RowOf } from '../statement.ts';
 
 const account = alias(PartnerAccount, 'a');
 const partnerBill = alias(PartnerBill, 'b');
@@ -123,9 +123,7 @@ async function insertMissingBills(sql: Sql, ranges: readonly RowRange[]): Promis
 }
 
 /** A pushed row, and the bill that now exists for its station and month. */
-export interface WrittenBill {
-  readonly billId: string;
-  readonly customerAccountId: string;
+export interface WrittenBill extends Omit<RowOf<typeof WRITTEN_BILLS>, 'won'> {
   readonly partnerStationNo: string;
   /** Whether this row wrote the bill. If not, a later push did, and the row is STALE (STA-12). */
   readonly won: boolean;

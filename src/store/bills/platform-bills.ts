@@ -11,22 +11,17 @@ import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../e
 import { PropStation, StationMappingTable } from '../entities/partner.ts';
 import type { StationMonth } from '../payments/bill-locks.ts';
 import type { Sql } from '../sql.ts';
-import { alias, type Column, columnNames, type Picked, pick, tableName, typed } from '../statement.ts';
+import { alias, type Column, columnNames, pick, tableName, typed, type RowOf, outerAlias } from '../statement.ts';
 import { codesInSql } from '../text-in-sql.ts';
 
 const partnerAccount = alias(PartnerAccount, 'a');
 const partnerBill = alias(PartnerBill, 'b');
 const bills = alias(PlatformBill);
-const mapping = alias(StationMappingTable, 'm');
+const mapping = outerAlias(StationMappingTable, 'm');
 const platformStation = alias(PropStation, 's');
 
-/** A platform station named in a request, and the partner's station that is mapped to it. */
-export interface NamedStation {
-  readonly platformStationId: string;
-  readonly platformStationNo: string;
-  /** Null if no station of this partner is mapped to it. */
-  readonly partnerStationNo: string | null;
-}
+/** A platform station named in a request, and the partner's station that is mapped to it, if any. */
+export type NamedStation = RowOf<typeof NAMED_STATIONS>;
 
 const NAMED_STATIONS = typed`SELECT ${platformStation.id.as('platformStationId')},
   ${platformStation.stationNo.as('platformStationNo')},
@@ -41,7 +36,7 @@ export async function listNamedStations(
   platformStationIds: readonly string[],
 ): Promise<Map<string, NamedStation>> {
   if (platformStationIds.length === 0) return new Map();
-  const rows = await sql.many<NamedStation>(NAMED_STATIONS, [partnerOrgId, platformStationIds]);
+  const rows = await sql.many(NAMED_STATIONS, [partnerOrgId, platformStationIds]);
   return new Map(rows.map((row) => [row.platformStationId, row]));
 }
 
@@ -66,13 +61,7 @@ export async function insertPlatformAccounts(
   );
 }
 
-export type StoredPlatformBill = PlatformBillAmounts & {
-  readonly billId: string;
-  readonly customerAccountId: string;
-  readonly billYearMonth: string;
-  /** 1 if the bill is marked as deleted, otherwise 0. */
-  readonly deleted: number;
-};
+export type StoredPlatformBill = RowOf<typeof STORED_BILLS>;
 
 const STORED_BILLS = typed`SELECT ${bills.id.as('billId')}, ${pick(bills, 'customerAccountId', 'billYearMonth')},
     ${bills.delFlag.as('deleted')},
@@ -145,8 +134,7 @@ export async function markPlatformBillsDeleted(sql: Sql, billIds: readonly strin
 }
 
 /** A partner's bill that was verified or found unqualified. */
-export interface JudgedBill extends Picked<typeof partnerBill, 'billYearMonth' | 'partnerQueryStatus'> {
-  readonly partnerBillId: string;
+export interface JudgedBill extends RowOf<typeof JUDGED_BILLS> {
   readonly platformStationId: string;
 }
 

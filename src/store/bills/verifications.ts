@@ -4,43 +4,26 @@
  * The result (the verdict) is VERIFIED or UNQUALIFIED. Its column is `partnerQueryStatus`.
  */
 
-import type { PaymentFlow } from '../../domain/partner.ts';
 import { IncomeDifference } from '../entities/difference.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
 import type { Sql } from '../sql.ts';
-import { AS, alias, type Picked, pick, typed } from '../statement.ts';
+import { AS, alias, pick, typed, type RowOf, outerAlias } from '../statement.ts';
 import { isPlatformChangeDue } from './platform-changes.ts';
 
 const account = alias(PartnerAccount, 'a');
 const bill = alias(PartnerBill, 'b');
-const difference = alias(IncomeDifference, 'd');
-const mapping = alias(StationMappingTable, 'm');
+const difference = outerAlias(IncomeDifference, 'd');
+const mapping = outerAlias(StationMappingTable, 'm');
 const partner = alias(PartnerTable, 'p');
 
-export interface VerifiableBill
-  extends Picked<
-    typeof bill,
-    'partnerOrgId' | 'billYearMonth' | 'acceptNo' | 'dataVersion' | 'partnerQueryStatus' | 'unqualifiedReason'
-  > {
-  readonly partnerBillId: string;
-  readonly partnerStationNo: string;
-  /** Null if the partner's station is not mapped to a platform station. */
-  readonly platformStationId: string | null;
-  /** CNY. */
-  readonly rent: string;
-  readonly paymentFlow: PaymentFlow | null;
-  /** This and the next three values come from the difference. All are null if the bill was not compared yet. */
-  readonly diffId: string | null;
-  readonly diffAcceptNo: string | null;
-  readonly diffStatus: string | null;
-  readonly bothSidesReady: number | null;
-  /** A hash of the values that a user is shown; see `STATE_HASH`. */
-  readonly shown: string;
-  /** 1 if an unfinished comparison task names our own bill of this station and month. */
-  readonly platformChangeDue: number | string;
-}
+/**
+ * `platformStationId` is null if the partner's station is not mapped to a platform station. The values of the
+ * difference are null if the bill was not compared yet.
+ */
+export type VerifiableBill = RowOf<typeof VERIFIABLE_BILLS>;
 
+/** 1 if an unfinished comparison task names our own bill of this station and month. */
 const PLATFORM_CHANGE_DUE = isPlatformChangeDue({
   partner: bill.partnerOrgId.text,
   station: mapping.platformStationId.text,
@@ -77,7 +60,7 @@ const VERIFIABLE_BILLS = typed`SELECT ${bill.id.as('partnerBillId')}, ${pick(bil
 
 export async function listVerifiableBills(sql: Sql, ids: readonly string[]): Promise<VerifiableBill[]> {
   if (ids.length === 0) return [];
-  return sql.many<VerifiableBill>(VERIFIABLE_BILLS, [ids]);
+  return sql.many(VERIFIABLE_BILLS, [ids]);
 }
 
 export interface VerdictToWrite {

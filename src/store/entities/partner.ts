@@ -24,7 +24,7 @@ import {
   text,
 } from './columns.ts';
 
-/** A partner's number of slots, by stage. */
+/** A partner's number of slots, by stage. A stage that is left out has its default number. */
 export type Caps = Partial<Record<StageName, number>>;
 
 export const PartnerTable = defineEntity({

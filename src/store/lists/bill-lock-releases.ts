@@ -12,7 +12,7 @@ import {
   PaymentOrderVersionTable,
 } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
-import { AS, alias, type Picked, pick, typed } from '../statement.ts';
+import { AS, alias, pick, typed, type RowOf, outerAlias } from '../statement.ts';
 import { memberText } from '../text-in-sql.ts';
 
 const operation = alias(AsyncOperationLog, 'a');
@@ -20,8 +20,8 @@ const billLock = alias(BillLock, 'l');
 const audit = alias(OperationAudit);
 const releaseTask = alias(Task, 't');
 const tasks = alias(Task);
-const version = alias(PaymentOrderVersionTable, 'v');
-const order = alias(PaymentOrderTable, 'o');
+const version = outerAlias(PaymentOrderVersionTable, 'v');
+const order = outerAlias(PaymentOrderTable, 'o');
 
 /** Properties that are null do not filter. */
 export interface LockReleaseFilter {
@@ -30,15 +30,7 @@ export interface LockReleaseFilter {
   readonly billYearMonth: string | null;
 }
 
-interface ReleasedLock
-  extends Picked<
-    typeof billLock,
-    'orderBillId' | 'paymentOrderId' | 'billYearMonth' | 'releaseReason' | 'releaseTime'
-  > {
-  readonly lockId: string;
-  readonly versionId: string | null;
-  readonly orderNo: string | null;
-}
+type ReleasedLock = RowOf<typeof LOCK_COLUMNS>;
 
 export interface ListedRelease extends Omit<ReleasedLock, 'versionId'> {
   /** Null: unknown. */
@@ -60,16 +52,18 @@ export async function listBillLockReleases(db: Sql, filter: LockReleaseFilter): 
   return releases;
 }
 
+const LOCK_COLUMNS = typed`${billLock.id.as('lockId')}, ${pick(billLock, 'orderBillId', 'paymentOrderId')},
+  ${version.id.as('versionId')},
+  ${pick(order, 'orderNo')}, ${pick(billLock, 'billYearMonth', 'releaseReason', 'releaseTime')}`;
+
 function listReleasedLocks(db: Sql, filter: LockReleaseFilter): Promise<ReleasedLock[]> {
   const given = [
     { column: billLock.orderBillId, value: filter.orderBillId },
     { column: billLock.platformStationId, value: filter.platformStationId },
     { column: billLock.billYearMonth, value: filter.billYearMonth },
   ].filter(({ value }) => value !== null);
-  return db.many<ReleasedLock>(
-    typed`SELECT ${billLock.id.as('lockId')}, ${pick(billLock, 'orderBillId', 'paymentOrderId')},
-                 ${version.id.as('versionId')},
-            ${pick(order, 'orderNo')}, ${pick(billLock, 'billYearMonth', 'releaseReason', 'releaseTime')}
+  return db.many(
+    typed`SELECT ${LOCK_COLUMNS}
        FROM ${billLock}
        LEFT JOIN ${order} ON ${order.id} = ${billLock.paymentOrderId}
        LEFT JOIN ${version}

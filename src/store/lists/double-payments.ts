@@ -6,8 +6,7 @@ import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { PartnerTable, PropStation, StationMappingTable } from '../entities/partner.ts';
 import { isPaidToOther, paidToOthers } from '../payments/double-payments.ts';
 import type { Sql } from '../sql.ts';
-import { AS, alias, type Picked, pick, picked, typed } from '../statement.ts';
-import type { StationNames } from './names.ts';
+import { AS, alias, pick, picked, typed, type RowOf, outerAlias } from '../statement.ts';
 
 const account = alias(PartnerAccount, 'a');
 const bill = alias(PartnerBill, 'b');
@@ -15,14 +14,11 @@ const selectionItem = alias(StationSelectionItem);
 const mapping = alias(StationMappingTable, 'm');
 const mappings = alias(StationMappingTable);
 const partner = alias(PartnerTable, 'p');
-const platformStation = alias(PropStation, 's');
+const platformStation = outerAlias(PropStation, 's');
 const shared = picked(StationMappingTable, 'shared');
 
-export interface HeldBackBill extends StationNames, Picked<typeof bill, 'partnerOrgId' | 'billYearMonth'> {
-  readonly partnerBillId: string;
+export interface HeldBackBill extends RowOf<typeof COLUMNS> {
   readonly platformStationId: string;
-  readonly amount: string;
-  readonly paidToOthers: string;
 }
 
 /** Tells the subqueries for other partners' payments which columns describe the bill. */
@@ -32,6 +28,14 @@ const BILL_COLUMNS = {
   month: bill.billYearMonth.text,
   bill: bill.id.text,
 };
+
+const COLUMNS = typed`${bill.id.as('partnerBillId')}, ${pick(bill, 'partnerOrgId')}, ${pick(mapping, 'platformStationId')},
+  ${pick(bill, 'billYearMonth')}, ${payableValueOf(bill)} ${AS.text('amount')},
+  ${paidToOthers(BILL_COLUMNS)} ${AS.text('paidToOthers')},
+  ${partner.name.as('partnerName')}, ${mapping.id.as('stationId')}, ${pick(mapping, 'partnerStationNo')},
+  COALESCE(${mapping.householdName}, ${account.householdName}) ${AS.textOrNull('householdName')},
+  ${platformStation.stationNo.as('platformStationNo')},
+  ${platformStation.name.as('platformStationName')}`;
 
 /**
  * Bills that could be paid if no other partner had been paid for their month, newest first. Only platform stations with
@@ -50,13 +54,7 @@ export function listHeldBackBills(
          FROM ${mappings} FORCE INDEX (idx_mapping_platform)
         WHERE ${mappings.platformStationId} IS NOT NULL GROUP BY ${mappings.platformStationId}
        HAVING COUNT(*) > 1)
-     SELECT ${bill.id.as('partnerBillId')}, ${pick(bill, 'partnerOrgId')}, ${pick(mapping, 'platformStationId')},
-            ${pick(bill, 'billYearMonth')}, ${payableValueOf(bill)} ${AS.text('amount')},
-            ${paidToOthers(BILL_COLUMNS)} ${AS.text('paidToOthers')},
-            ${partner.name.as('partnerName')}, ${mapping.id.as('stationId')}, ${pick(mapping, 'partnerStationNo')},
-            COALESCE(${mapping.householdName}, ${account.householdName}) ${AS.textOrNull('householdName')},
-            ${platformStation.stationNo.as('platformStationNo')},
-            ${platformStation.name.as('platformStationName')}
+     SELECT ${COLUMNS}
        FROM shared
        JOIN ${mapping} ON ${mapping.platformStationId} = ${shared.platformStationId}
        JOIN ${partner} ON ${partner.partnerOrgId} = ${mapping.partnerOrgId}

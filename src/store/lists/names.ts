@@ -9,17 +9,10 @@ import { StationNote } from '../entities/console.ts';
 import { PartnerAccount } from '../entities/income.ts';
 import { PartnerTable, PropStation, StationMappingTable } from '../entities/partner.ts';
 import { isoInstant } from '../instant.ts';
-import { AS, outerAlias, type Statement, sql } from '../statement.ts';
+import { AS, outerAlias, type Statement, sql, type RowOf } from '../statement.ts';
 
-export interface StationNames {
-  readonly partnerName: string | null;
-  /** The id of the station mapping. */
-  readonly stationId: string | null;
-  readonly partnerStationNo: string | null;
-  readonly householdName: string | null;
-  readonly platformStationNo: string | null;
-  readonly platformStationName: string | null;
-}
+/** `stationId` is the id of the station mapping. */
+export type StationNames = RowOf<typeof stationNames>;
 
 const partner = outerAlias(PartnerTable, 'its_partner');
 const mapping = outerAlias(StationMappingTable, 'its_mapping');
@@ -30,7 +23,7 @@ const aNote = outerAlias(StationNote, 'a_note');
 
 export const partnerName = partner.name.as('partnerName');
 
-export const stationNames: Statement<StationNames> = sql`
+export const stationNames = sql`
   ${partner.name.as('partnerName')}, ${mapping.id.as('stationId')}, ${mapping.partnerStationNo.as('partnerStationNo')},
   COALESCE(${mapping.householdName}, ${account.householdName}) ${AS.textOrNull('householdName')},
   ${station.stationNo.as('platformStationNo')}, ${station.name.as('platformStationName')}`;

@@ -17,7 +17,7 @@ import { loadRows } from '../lists/load-rows.ts';
 import { joinByPlatformStation, stationNames } from '../lists/names.ts';
 import { stationsOfSelection } from '../lists/of-stations.ts';
 import type { Sql } from '../sql.ts';
-import { AS, alias, columnNames, narrowed, type Picked, pick, sql, tableName, typed } from '../statement.ts';
+import { AS, alias, columnNames, narrowed, pick, sql, tableName, typed, verbatim, type RowOf } from '../statement.ts';
 import { isLive } from './bill-locks.ts';
 
 const account = alias(PartnerAccount, 'a');
@@ -25,13 +25,13 @@ const account = alias(PartnerAccount, 'a');
  * `approval`, `approvedBill`, `paidBill` and `payment` have long SQL names, because they occur inside other statements.
  */
 const approval = alias(DoublePaymentApproval, 'approval');
-const approvals = alias(DoublePaymentApproval);
 const approvedBill = alias(PartnerBill, 'approved_bill');
 const partnerBill = alias(PartnerBill, 'b');
 const lock = alias(BillLock);
 const mapping = alias(StationMappingTable, 'm');
 const paidBill = alias(OrderBill, 'paid_bill');
 const payment = alias(PaymentFact, 'payment');
+const storedApproval = alias(DoublePaymentApproval, 'v');
 
 /** Columns of the surrounding statement, as SQL text: the ids of partner, platform station and bill, and the month. */
 export interface BillColumns {
@@ -64,26 +64,22 @@ export function isPaidToOther(columns: BillColumns): string {
            0)`;
 }
 
-export interface BillToApprove extends Picked<typeof partnerBill, 'partnerOrgId' | 'billYearMonth'> {
-  readonly partnerBillId: string;
-  /** Null if the partner's station is not mapped to a platform station. */
-  readonly platformStationId: string | null;
-  /** CNY. */
-  readonly amount: string;
-  readonly paidToOthers: string | null;
-}
+/** `platformStationId` is null if the partner's station is not mapped to a platform station. */
+export type BillToApprove = RowOf<typeof BILL_TO_APPROVE>;
+
+const PAID_TO_OTHERS = paidToOthers({
+  partner: partnerBill.partnerOrgId.text,
+  station: mapping.platformStationId.text,
+  month: partnerBill.billYearMonth.text,
+});
+const BILL_TO_APPROVE = typed`${partnerBill.id.as('partnerBillId')}, ${pick(partnerBill, 'partnerOrgId')},
+  ${pick(mapping, 'platformStationId')},
+  ${pick(partnerBill, 'billYearMonth')}, ${payableValueOf(partnerBill)} ${AS.text('amount')},
+  ${PAID_TO_OTHERS} ${AS.textOrNull('paidToOthers')}`;
 
 export function findBillToApprove(db: Sql, partnerBillId: string): Promise<BillToApprove | null> {
-  const columns = {
-    partner: partnerBill.partnerOrgId.text,
-    station: mapping.platformStationId.text,
-    month: partnerBill.billYearMonth.text,
-  };
   return db.maybeOne(
-    typed`SELECT ${partnerBill.id.as('partnerBillId')}, ${pick(partnerBill, 'partnerOrgId')},
-                 ${pick(mapping, 'platformStationId')},
-            ${pick(partnerBill, 'billYearMonth')}, ${payableValueOf(partnerBill)} ${AS.text('amount')},
-            ${paidToOthers(columns)} ${AS.textOrNull('paidToOthers')}
+    typed`SELECT ${BILL_TO_APPROVE}
        FROM ${partnerBill}
        JOIN ${account} ON ${account.id} = ${partnerBill.customerAccountId}
        LEFT JOIN ${mapping} ON ${mapping.partnerOrgId} = ${account.partnerOrgId}
@@ -93,32 +89,13 @@ export function findBillToApprove(db: Sql, partnerBillId: string): Promise<BillT
   );
 }
 
-export interface ApprovalRow
-  extends Picked<
-    typeof approvals,
-    | 'id'
-    | 'partnerOrgId'
-    | 'platformStationId'
-    | 'billYearMonth'
-    | 'partnerBillId'
-    | 'amount'
-    | 'paidToOthers'
-    | 'reason'
-    | 'createdBy'
-    | 'createTime'
-    | 'paymentOrderId'
-    | 'usedTime'
-    | 'withdrawnBy'
-    | 'withdrawnTime'
-    | 'withdrawalReason'
-  > {
-  readonly status: ApprovalStatus;
-}
+export type ApprovalRow = RowOf<typeof COLUMNS>;
 
-const COLUMNS = typed`${pick(approvals, 'id', 'partnerOrgId', 'platformStationId', 'billYearMonth')},
-                 ${pick(approvals, 'partnerBillId', 'amount', 'paidToOthers', 'reason', 'status')},
-                 ${pick(approvals, 'createdBy', 'createTime', 'paymentOrderId', 'usedTime')},
-                 ${pick(approvals, 'withdrawnBy', 'withdrawnTime', 'withdrawalReason')}`;
+const COLUMNS = typed`${pick(storedApproval, 'id', 'partnerOrgId', 'platformStationId', 'billYearMonth')},
+  ${pick(storedApproval, 'partnerBillId', 'amount', 'paidToOthers', 'reason')},
+  ${narrowed<{ status: ApprovalStatus }>(pick(storedApproval, 'status'))},
+  ${pick(storedApproval, 'createdBy', 'createTime', 'paymentOrderId', 'usedTime')},
+  ${pick(storedApproval, 'withdrawnBy', 'withdrawnTime', 'withdrawalReason')}`;
 
 /** Null: any. */
 export interface ApprovalFilter {
@@ -130,8 +107,6 @@ export interface ApprovalFilter {
   /** The id of a list of stations that the user has pasted. */
   readonly stationSelection: string | null;
 }
-
-const storedApproval = alias(DoublePaymentApproval, 'v');
 
 /** Newest first. There are only few approvals. */
 export async function listApprovals(db: Sql, filter: ApprovalFilter, page: IdPageRequest) {
@@ -157,24 +132,7 @@ export async function listApprovals(db: Sql, filter: ApprovalFilter, page: IdPag
   const items = await loadRows(
     db,
     ids,
-    sql`SELECT ${pick(
-      storedApproval,
-      'id',
-      'partnerOrgId',
-      'platformStationId',
-      'billYearMonth',
-      'partnerBillId',
-      'amount',
-      'paidToOthers',
-      'reason',
-      'createdBy',
-      'createTime',
-      'paymentOrderId',
-      'usedTime',
-      'withdrawnBy',
-      'withdrawnTime',
-      'withdrawalReason',
-    )}, ${narrowed<{ status: ApprovalStatus }>(storedApproval.status.as('status'))}, ${stationNames}
+    sql`SELECT ${verbatim(COLUMNS)}, ${stationNames}
           FROM ${storedApproval}
                ${joinByPlatformStation(storedApproval.partnerOrgId, storedApproval.platformStationId)}
                  WHERE ${storedApproval.id} IN (${ids})`,
@@ -183,13 +141,13 @@ export async function listApprovals(db: Sql, filter: ApprovalFilter, page: IdPag
 }
 
 export function findApproval(db: Sql, id: string): Promise<ApprovalRow | null> {
-  return db.maybeOne<ApprovalRow>(typed`SELECT ${COLUMNS} FROM ${approvals} WHERE ${approvals.id} = ?`, [id]);
+  return db.maybeOne(typed`SELECT ${COLUMNS} FROM ${storedApproval} WHERE ${storedApproval.id} = ?`, [id]);
 }
 
 /** The approval that is currently valid for a bill. */
 export function findLiveApproval(db: Sql, partnerBillId: string): Promise<ApprovalRow | null> {
-  return db.maybeOne<ApprovalRow>(
-    typed`SELECT ${COLUMNS} FROM ${approvals} WHERE ${approvals.liveBillId} = ?`,
+  return db.maybeOne(
+    typed`SELECT ${COLUMNS} FROM ${storedApproval} WHERE ${storedApproval.liveBillId} = ?`,
     [partnerBillId],
   );
 }

@@ -8,13 +8,14 @@
  */
 import { BillLock, OrderBill } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
-import { alias, type Picked, pick, picked, typed } from '../statement.ts';
+import { alias, pick, picked, typed, type RowOf, outerAlias } from '../statement.ts';
 import { isLive } from './bill-locks.ts';
 import type { VersionRow } from './payment-orders.ts';
 import { LIVE_LOCK_KEY, OF_SUBMIT, submitValuesOf } from './reservations.ts';
 
 const bills = alias(OrderBill);
 const billLock = alias(BillLock, 'l');
+const liveLock = outerAlias(BillLock, 'l');
 const orderBill = alias(OrderBill, 'o');
 /** `page` and `station` name the columns of the two subqueries in `listKeptBills`. */
 const page = picked(OrderBill);
@@ -40,13 +41,11 @@ export async function activateReserved(sql: Sql, version: VersionRow, locksMax: 
 }
 
 /** A bill that a version took over from the previously published one, with the live lock of its station and month. */
-export interface KeptBill extends Picked<typeof orderBill, 'platformStationId' | 'billYearMonth'> {
-  readonly orderBillId: string;
-  /** This and the next two values are null if there is no live lock. */
-  readonly lockId: string | null;
-  readonly lockOrderId: string | null;
-  readonly lockDataVersion: string | null;
-}
+export type KeptBill = RowOf<typeof KEPT_COLUMNS>;
+
+const KEPT_COLUMNS = typed`${orderBill.id.as('orderBillId')}, ${pick(orderBill, 'platformStationId', 'billYearMonth')},
+  ${liveLock.id.as('lockId')},
+  ${liveLock.paymentOrderId.as('lockOrderId')}, ${liveLock.dataVersion.as('lockDataVersion')}`;
 
 /**
  * The next kept bills by station and month. The subquery finds the stations of the next `billsMax` bills. All kept
@@ -58,10 +57,8 @@ export async function listKeptBills(
   afterStationId: string,
   billsMax: number,
 ): Promise<KeptBill[]> {
-  return sql.many<KeptBill>(
-    typed`SELECT ${orderBill.id.as('orderBillId')}, ${pick(orderBill, 'platformStationId', 'billYearMonth')},
-                 ${billLock.id.as('lockId')},
-            ${billLock.paymentOrderId.as('lockOrderId')}, ${billLock.dataVersion.as('lockDataVersion')}
+  return sql.many(
+    typed`SELECT ${KEPT_COLUMNS}
        FROM (SELECT DISTINCT ${page.platformStationId}
                FROM (SELECT ${pick(bills, 'platformStationId')} FROM ${bills}
                       WHERE ${bills.paymentOrderVersionId} = ? AND ${bills.platformStationId} > ?
@@ -71,7 +68,7 @@ export async function listKeptBills(
        JOIN ${orderBill}
          ON ${orderBill.paymentOrderVersionId} = ? AND ${orderBill.platformStationId} = ${station.platformStationId}
         AND ${orderBill.kept} = 1
-       LEFT JOIN ${billLock} ON ${billLock.lockKey} = ${LIVE_LOCK_KEY}
+       LEFT JOIN ${liveLock} ON ${liveLock.lockKey} = ${LIVE_LOCK_KEY}
       ORDER BY ${orderBill.platformStationId}, ${orderBill.billYearMonth}`,
     [versionId, afterStationId, versionId],
   );

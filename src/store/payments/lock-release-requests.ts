@@ -11,57 +11,47 @@ import {
   SubmitBatchTable,
 } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
-import { AS, alias, columnNames, type Picked, pick, tableName, typed } from '../statement.ts';
+import { AS, alias, columnNames, pick, tableName, typed, type RowOf, outerAlias } from '../statement.ts';
 
 const log = alias(AsyncOperationLog);
 const orderBill = alias(OrderBill);
 const version = alias(PaymentOrderVersionTable, 'v');
 const order = alias(PaymentOrderTable, 'o');
-const session = alias(SelectionSessionTable, 's');
+const session = outerAlias(SelectionSessionTable, 's');
 const batch = alias(SubmitBatchTable, 'b');
 const published = alias(PaymentOrderVersionTable, 'c');
 
-/** The version whose locks are to be released, with the state of its order and session. */
-export interface ReleaseSubjectRow
-  extends Picked<typeof order, 'partnerOrgId' | 'currentPublishVersion'>,
-    Picked<typeof version, 'failureCode' | 'targetDataVersion'> {
-  readonly versionId: string;
-  readonly versionStatus: string;
-  readonly paymentOrderId: string;
-  /** The status of the phase LOCK_ACTIVATE of the order's published version; null if none is published. */
-  readonly currentActivation: string | null;
-  readonly orderStatus: string;
-  readonly orderCreateUserId: string;
-  /** This and the following values are null if the version's session does not exist. */
-  readonly sessionMode: string | null;
-  readonly sessionTargetOrderId: string | null;
-  readonly sessionCreatorUserId: string | null;
-  readonly sessionStatus: string | null;
-  /** The version that the session has submitted, if any. */
-  readonly sessionSubmitId: string | null;
-}
+/**
+ * The version whose locks are to be released, with the state of its order and session.
+ * - `currentActivation` is the status of the phase LOCK_ACTIVATE of the order's published version, if it has one.
+ * - `sessionSubmitId` is the version that the session has submitted, if any.
+ * - The session's values are null if it does not exist.
+ */
+export type ReleaseSubjectRow = RowOf<typeof SUBJECT_COLUMNS>;
+
+const SUBJECT_COLUMNS = typed`${version.id.as('versionId')}, ${pick(order, 'partnerOrgId')},
+  ${version.versionBuildStatus.as('versionStatus')},
+  ${pick(version, 'failureCode')},
+  ${pick(version, 'targetDataVersion')}, ${order.id.as('paymentOrderId')},
+  ${pick(order, 'currentPublishVersion', 'orderStatus')},
+  ${order.createUserId.as('orderCreateUserId')}, ${session.mode.as('sessionMode')},
+  ${session.targetPaymentOrderId.as('sessionTargetOrderId')},
+  ${session.creatorUserId.as('sessionCreatorUserId')}, ${session.status.as('sessionStatus')},
+  ${session.activeSubmitId.as('sessionSubmitId')},
+  (SELECT ${batch.batchStatus}
+     FROM ${published}
+     JOIN ${batch} ON ${batch.paymentOrderVersionId} = ${published.id} AND ${batch.batchPhase} = 'LOCK_ACTIVATE'
+    WHERE ${published.paymentOrderId} = ${order.id}
+      AND ${published.targetDataVersion} = ${order.currentPublishVersion}
+    ORDER BY ${batch.batchNo}, ${batch.id} LIMIT 1) ${AS.textOrNull('currentActivation')}`;
 
 /**
  * Reads without a lock. This is safe, because a version in a state that allows a release never returns to a submit in
  * progress. Changes made earlier in the caller's own transaction are visible.
  */
 export async function findReleaseSubject(sql: Sql, versionId: string): Promise<ReleaseSubjectRow | null> {
-  return sql.maybeOne<ReleaseSubjectRow>(
-    typed`SELECT ${version.id.as('versionId')}, ${pick(order, 'partnerOrgId')},
-                 ${version.versionBuildStatus.as('versionStatus')},
-            ${pick(version, 'failureCode')},
-            ${pick(version, 'targetDataVersion')}, ${order.id.as('paymentOrderId')},
-            ${pick(order, 'currentPublishVersion', 'orderStatus')},
-            ${order.createUserId.as('orderCreateUserId')}, ${session.mode.as('sessionMode')},
-            ${session.targetPaymentOrderId.as('sessionTargetOrderId')},
-            ${session.creatorUserId.as('sessionCreatorUserId')}, ${session.status.as('sessionStatus')},
-            ${session.activeSubmitId.as('sessionSubmitId')},
-            (SELECT ${batch.batchStatus}
-               FROM ${published}
-               JOIN ${batch} ON ${batch.paymentOrderVersionId} = ${published.id} AND ${batch.batchPhase} = 'LOCK_ACTIVATE'
-              WHERE ${published.paymentOrderId} = ${order.id}
-                AND ${published.targetDataVersion} = ${order.currentPublishVersion}
-              ORDER BY ${batch.batchNo}, ${batch.id} LIMIT 1) ${AS.textOrNull('currentActivation')}
+  return sql.maybeOne(
+    typed`SELECT ${SUBJECT_COLUMNS}
        FROM ${version}
        JOIN ${order} ON ${order.id} = ${version.paymentOrderId}
        LEFT JOIN ${session} ON ${session.id} = ${version.sessionId}

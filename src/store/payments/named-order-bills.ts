@@ -6,24 +6,16 @@ import { PartnerAccount } from '../entities/income.ts';
 import { StationMappingTable } from '../entities/partner.ts';
 import { BillLock, OrderBill, PaymentFact } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
-import { AS, alias, type Picked, pick, type Statement, sql, typed } from '../statement.ts';
+import { AS, alias, pick, type Statement, sql, typed, type RowOf, outerAlias } from '../statement.ts';
 
-const account = alias(PartnerAccount, 'a');
+const account = outerAlias(PartnerAccount, 'a');
 const payment = alias(PaymentFact, 'f');
-const lock = alias(BillLock, 'l');
+const lock = outerAlias(BillLock, 'l');
 const lastLock = alias(BillLock, 'last_lock');
-const mapping = alias(StationMappingTable, 'm');
+const mapping = outerAlias(StationMappingTable, 'm');
 
-export interface FoundOrderBill extends Picked<typeof orderBill, 'billYearMonth' | 'amount'> {
-  readonly orderBillId: string;
-  readonly partnerStationNo: string | null;
-  readonly householdName: string | null;
-  /** CNY, minus reversals. */
-  readonly paid: string;
-  /** Null if the bill has no lock in this version, for example because the lock has moved to a later one. */
-  readonly lockStatus: string | null;
-  readonly releaseReason: string | null;
-}
+/** `lockStatus` is null if the bill has no lock in this version, for example because it has moved to a later one. */
+export type FoundOrderBill = RowOf<typeof COLUMNS>;
 
 const orderBill = alias(OrderBill, 'o');
 
@@ -70,7 +62,7 @@ export function listOrderBillsByStation(
 
 /** @param from must join `orderBill` and its `mapping` */
 function read(db: Sql, from: Statement, condition: Statement): Promise<FoundOrderBill[]> {
-  return db.many<FoundOrderBill>(
+  return db.many(
     typed`SELECT ${COLUMNS} FROM ${from.text} ${JOINS} WHERE ${condition.text} ORDER BY ${orderBill.id}`,
     [...from.values, ...condition.values],
   );

@@ -20,13 +20,7 @@ import {
 import { wanted } from '../lists/bill-page.ts';
 import { findIdPage, type IdPageRequest } from '../lists/id-page.ts';
 import { loadRows } from '../lists/load-rows.ts';
-import {
-  joinByPlatformStation,
-  joinPartner,
-  partnerName,
-  type StationNames,
-  stationNames,
-} from '../lists/names.ts';
+import { joinByPlatformStation, joinPartner, partnerName, stationNames } from '../lists/names.ts';
 import {
   OF_STATIONS,
   ordersOfStations,
@@ -34,25 +28,14 @@ import {
   stationsOfSelection,
 } from '../lists/of-stations.ts';
 import type { Sql } from '../sql.ts';
-import {
-  AS,
-  alias,
-  narrowed,
-  outerAlias,
-  type Picked,
-  pick,
-  type Statement,
-  sql,
-  typed,
-  verbatim,
-} from '../statement.ts';
+import { AS, alias, narrowed, outerAlias, pick, type Statement, sql, typed, verbatim, type RowOf } from '../statement.ts';
 import { isLive } from './bill-locks.ts';
 
 const publishedBill = alias(OrderBill, 'b');
 const payment = alias(PaymentFact, 'f');
 const payments = alias(PaymentFact);
 const failure = alias(PaymentFailure, 'failure');
-const lock = alias(BillLock, 'l');
+const lock = outerAlias(BillLock, 'l');
 
 /** Null: any. */
 export interface PaymentFilter {
@@ -218,27 +201,33 @@ export async function listOrderVersions(db: Sql, orderId: string) {
   );
 }
 
-export interface ListedOrderBill
-  extends StationNames,
-    Picked<
-      typeof bill,
-      'partnerOrgId' | 'partnerBillId' | 'platformStationId' | 'billYearMonth' | 'amount' | 'kept'
-    > {
-  readonly orderBillId: string;
-  /** The lock of this version on the bill, live or released; null while another version holds it. */
-  readonly lockStatus: string | null;
-  readonly releaseReason: string | null;
-  /** The bank's reason, if the payment failed. */
-  readonly failureReason: string | null;
-  /** 1: a failed payment was recorded. */
-  readonly hasFailed: string | number;
-  /** Paid for this order bill, minus reversals. */
-  readonly paidAmount: string;
-  /** The time of the last payment, also if it was reversed. */
-  readonly paidTime: string | null;
-}
+/**
+ * A bill of one version of an order.
+ * - `lockStatus` is that of this version's lock, live or released; null while another version holds the bill.
+ * - `hasFailed` is 1 if a failed payment was recorded, and `failureReason` is the bank's reason.
+ * - `paidTime` is the time of the last payment, also if it was reversed.
+ */
+export type ListedOrderBill = RowOf<typeof BILL_COLUMNS>;
 
 const bill = alias(OrderBill, 'o');
+
+const BILL_COLUMNS = sql`${bill.id.as('orderBillId')}, ${pick(bill, 'partnerOrgId')},
+  ${pick(bill, 'partnerBillId')},
+  ${pick(bill, 'platformStationId', 'billYearMonth', 'amount')},
+  ${pick(bill, 'kept')},
+  ${pick(lock, 'lockStatus', 'releaseReason')}, ${stationNames},
+  (SELECT ${failure.reason} FROM ${failure}
+    WHERE ${failure.partnerBillId} = ${bill.partnerBillId} AND ${failure.orderBillId} = ${bill.id}
+    ORDER BY ${failure.createTime} DESC LIMIT 1) ${AS.textOrNull('failureReason')},
+  EXISTS (SELECT 1 FROM ${failure}
+           WHERE ${failure.partnerBillId} = ${bill.partnerBillId}
+             AND ${failure.orderBillId} = ${bill.id}) ${AS.numeric('hasFailed')},
+  (SELECT MAX(${payment.paidTime}) FROM ${payment}
+    WHERE ${payment.partnerBillId} = ${bill.partnerBillId} AND ${payment.orderBillId} = ${bill.id}
+      AND ${payment.amount} > 0) ${AS.textOrNull('paidTime')},
+  COALESCE((SELECT SUM(${payment.amount}) FROM ${payment}
+             WHERE ${payment.partnerBillId} = ${bill.partnerBillId} AND ${payment.orderBillId} = ${bill.id}),
+                   0.00) ${AS.text('paidAmount')}`;
 
 /** Bills of one version, in ascending order of their ids. */
 export async function listOrderBills(
@@ -253,24 +242,7 @@ export async function listOrderBills(
       : sql`AND (${bill.partnerOrgId}, ${bill.platformStationId}) IN
             (SELECT ${wanted.partnerOrgId}, ${wanted.platformStationId} FROM ${stationsOfSelection(stationSelection)})`;
   return db.many(
-    narrowed<ListedOrderBill>(
-      sql`SELECT ${bill.id.as('orderBillId')}, ${pick(bill, 'partnerOrgId')},
-                 ${pick(bill, 'partnerBillId')},
-            ${pick(bill, 'platformStationId', 'billYearMonth', 'amount')},
-            ${pick(bill, 'kept')},
-            ${pick(lock, 'lockStatus', 'releaseReason')}, ${stationNames},
-            (SELECT ${failure.reason} FROM ${failure}
-              WHERE ${failure.partnerBillId} = ${bill.partnerBillId} AND ${failure.orderBillId} = ${bill.id}
-              ORDER BY ${failure.createTime} DESC LIMIT 1) ${AS.textOrNull('failureReason')},
-            EXISTS (SELECT 1 FROM ${failure}
-                     WHERE ${failure.partnerBillId} = ${bill.partnerBillId}
-                       AND ${failure.orderBillId} = ${bill.id}) ${AS.numeric('hasFailed')},
-            (SELECT MAX(${payment.paidTime}) FROM ${payment}
-              WHERE ${payment.partnerBillId} = ${bill.partnerBillId} AND ${payment.orderBillId} = ${bill.id}
-                AND ${payment.amount} > 0) ${AS.textOrNull('paidTime')},
-            COALESCE((SELECT SUM(${payment.amount}) FROM ${payment}
-                       WHERE ${payment.partnerBillId} = ${bill.partnerBillId} AND ${payment.orderBillId} = ${bill.id}),
-                             0.00) ${AS.text('paidAmount')}
+    sql`SELECT ${BILL_COLUMNS}
        FROM ${bill}
        LEFT JOIN ${lock}
          ON ${lock.platformStationId} = ${bill.platformStationId} AND ${lock.billYearMonth} = ${bill.billYearMonth}
@@ -279,6 +251,5 @@ export async function listOrderBills(
       WHERE ${bill.paymentOrderVersionId} = ${versionId} AND ${bill.id} > ${page.afterId}
         ${ofStations}
       ORDER BY ${bill.id} LIMIT ${verbatim(page.limit)}`,
-    ),
   );
 }

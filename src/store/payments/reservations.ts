@@ -5,53 +5,38 @@
  * order's published version holds the lock already. `dataVersion` is the number of a version within its order.
  */
 
-import type { PaymentFlow } from '../../domain/partner.ts';
 import { liveLockKey } from '../../domain/payment-submit.ts';
 import { IncomeDifference } from '../entities/difference.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { PartnerTable } from '../entities/partner.ts';
 import { BillLock, OrderBill, SelectionSessionBill } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
-import { AS, alias, columnNames, type Picked, pick, picked, tableName, typed } from '../statement.ts';
+import { AS, alias, columnNames, type Picked, pick, picked, tableName, typed, type RowOf, outerAlias } from '../statement.ts';
 import { textInSql } from '../text-in-sql.ts';
 import { isLive } from './bill-locks.ts';
 import { isPaidToOther } from './double-payments.ts';
 import type { SubmitIdentity, VersionRow } from './payment-orders.ts';
 
-const account = alias(PartnerAccount, 'a');
-const partnerBill = alias(PartnerBill, 'b');
+const account = outerAlias(PartnerAccount, 'a');
+const partnerBill = outerAlias(PartnerBill, 'b');
 const sessionBills = alias(SelectionSessionBill);
 const selected = alias(SelectionSessionBill, 'c');
-const difference = alias(IncomeDifference, 'd');
-const billLock = alias(BillLock, 'l');
+const difference = outerAlias(IncomeDifference, 'd');
+const billLock = outerAlias(BillLock, 'l');
 const orderBill = alias(OrderBill, 'o');
-const partner = alias(PartnerTable, 'p');
+const partner = outerAlias(PartnerTable, 'p');
 /** The columns of the subquery `next_bills` in `listStationsToReserve`. */
 const nextBills = picked(SelectionSessionBill);
 
 /**
  * A selected bill, read while its guard is held. The values come from bills and payments, not from the snapshots.
- * `named` is 1 if the bill was selected by its id, and 0 otherwise.
+ * - `named` is 1 if the bill was selected by its id, and 0 otherwise.
+ * - `diffId` is null if the bill no longer exists, or has no difference any more.
+ * - The lock is the live one on the station's month. Its values are null if the month is free.
  */
-export interface ReservableBill
-  extends Picked<typeof selected, 'platformStationId' | 'billYearMonth' | 'partnerBillId' | 'named'> {
-  readonly partnerStationNo: string | null;
-  /** Null if the bill no longer exists, or has no difference any more. */
-  readonly diffId: string | null;
-  readonly rent: string | null;
-  readonly deduction: string | null;
-  readonly freeze: string | null;
-  readonly partnerQueryStatus: string | null;
-  readonly preRentCheckResult: string | null;
-  readonly paymentFlow: PaymentFlow | null;
-  /** The live lock on the station's month, with its order and version number; all null if the month is free. */
-  readonly lockId: string | null;
-  readonly lockOrderId: string | null;
-  readonly lockDataVersion: string | null;
-  /** 1 if another partner was paid for the month and no approval covers this bill (PAY-8). */
-  readonly paidToOther: number | string;
-}
+export type ReservableBill = RowOf<typeof RESERVABLE_COLUMNS>;
 
+/** 1 if another partner was paid for the month and no approval covers this bill (PAY-8). */
 const PAID_TO_OTHER = isPaidToOther({
   partner: partnerBill.partnerOrgId.text,
   station: selected.platformStationId.text,
@@ -81,20 +66,22 @@ export async function listStationsToReserve(
   return rows.map((row) => row.platformStationId);
 }
 
+const RESERVABLE_COLUMNS = typed`${pick(selected, 'platformStationId', 'billYearMonth', 'partnerBillId', 'named')},
+  ${pick(account, 'partnerStationNo')}, ${difference.id.as('diffId')}, ${pick(partnerBill, 'rent')},
+  ${partnerBill.deductionAmount.as('deduction')},
+  ${partnerBill.freezeAmount.as('freeze')}, ${pick(partnerBill, 'partnerQueryStatus')},
+  ${pick(difference, 'preRentCheckResult')}, ${pick(partner, 'paymentFlow')}, ${billLock.id.as('lockId')},
+  ${billLock.paymentOrderId.as('lockOrderId')}, ${billLock.dataVersion.as('lockDataVersion')},
+  ${PAID_TO_OTHER} ${AS.numeric('paidToOther')}`;
+
 export async function listReservableBills(
   sql: Sql,
   sessionId: string,
   stationIds: readonly string[],
 ): Promise<ReservableBill[]> {
   if (stationIds.length === 0) return [];
-  return sql.many<ReservableBill>(
-    typed`SELECT ${pick(selected, 'platformStationId', 'billYearMonth', 'partnerBillId', 'named')},
-            ${pick(account, 'partnerStationNo')}, ${difference.id.as('diffId')}, ${pick(partnerBill, 'rent')},
-            ${partnerBill.deductionAmount.as('deduction')},
-            ${partnerBill.freezeAmount.as('freeze')}, ${pick(partnerBill, 'partnerQueryStatus')},
-            ${pick(difference, 'preRentCheckResult')}, ${pick(partner, 'paymentFlow')}, ${billLock.id.as('lockId')},
-            ${billLock.paymentOrderId.as('lockOrderId')}, ${billLock.dataVersion.as('lockDataVersion')},
-            ${PAID_TO_OTHER} ${AS.numeric('paidToOther')}
+  return sql.many(
+    typed`SELECT ${RESERVABLE_COLUMNS}
        FROM ${selected}
        LEFT JOIN ${partnerBill} ON ${partnerBill.id} = ${selected.partnerBillId} AND ${partnerBill.delFlag} = 0
        LEFT JOIN ${account} ON ${account.id} = ${partnerBill.customerAccountId}
@@ -113,12 +100,7 @@ export async function listReservableBills(
   );
 }
 
-export interface NewOrderBill {
-  readonly platformStationId: string;
-  readonly billYearMonth: string;
-  readonly partnerBillId: string;
-  readonly amount: string;
-}
+export type NewOrderBill = Picked<typeof orderBill, 'platformStationId' | 'billYearMonth' | 'partnerBillId' | 'amount'>;
 
 /** Writes the bills that are reserved for a version. Their amounts are fixed from now on. */
 export async function insertReservedBills(

@@ -163,11 +163,7 @@ export async function listNamedBills(
   );
 }
 
-export interface SelectedBill {
-  readonly platformStationId: string;
-  readonly billYearMonth: string;
-  readonly partnerBillId: string;
-}
+export type SelectedBill = Picked<typeof sessionBill, 'platformStationId' | 'billYearMonth' | 'partnerBillId'>;
 
 const CHUNK_SIZE_MAX = 1000;
 

@@ -8,7 +8,7 @@ import { type BulkActionKind, ItemState } from '../../domain/bulk-action.ts';
 import { readClock } from '../clock.ts';
 import { BulkAction, BulkActionItem } from '../entities/bulk.ts';
 import type { Sql, SqlValue } from '../sql.ts';
-import { alias, columnNames, pick, sql, tableName, verbatim } from '../statement.ts';
+import { alias, columnNames, pick, sql, tableName, verbatim, type RowOf } from '../statement.ts';
 
 // An alias without an SQL name writes its columns without a prefix. It is for statements on a single table.
 const actions = alias(BulkAction);
@@ -140,13 +140,8 @@ export async function insertItems(
   );
 }
 
-export interface StoredAction {
-  readonly id: string;
-  readonly kind: string;
-  /** Null: still a preview. */
-  readonly startedBy: string | null;
-  readonly reason: string | null;
-}
+/** `startedBy` is null while the action is still a preview. */
+export type StoredAction = RowOf<typeof ACTION_COLUMNS>;
 
 const ACTION_COLUMNS = pick(action, 'id', 'kind', 'startedBy', 'reason');
 
@@ -179,16 +174,7 @@ export async function startAction(
 }
 
 /** Has the values of either `ShownBill` or `ShownTask`; the others are null. */
-export interface PendingItem {
-  readonly itemNo: number;
-  readonly pushId: string | null;
-  readonly pushRowNo: number | null;
-  readonly partnerBillId: string | null;
-  readonly acceptNo: string | null;
-  readonly shown: string | null;
-  readonly taskId: string | null;
-  readonly taskAttempt: number | null;
-}
+export type PendingItem = RowOf<typeof ITEM_COLUMNS>;
 
 const ITEM_COLUMNS = pick(
   actionItem,

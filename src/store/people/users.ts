@@ -1,38 +1,19 @@
 /** Statements on the users of the console. */
-import type { UserRole } from '../../domain/user-role.ts';
 import { ConsoleUserTable } from '../entities/user.ts';
 import type { Sql } from '../sql.ts';
-import { alias, columnNames, narrowed, pick, sql, tableName, verbatim } from '../statement.ts';
+import { alias, columnNames, pick, sql, tableName, verbatim, type RowOf, type Picked } from '../statement.ts';
 
 const u = alias(ConsoleUserTable, 'u');
 
-export interface UserRights {
-  readonly id: string;
-  readonly name: string;
-  readonly roles: readonly UserRole[];
-  /** A session is valid only while its cookie has this number. */
-  readonly signInNumber: number;
-}
+/** A session is valid only while its cookie has the user's `signInNumber`. */
+export type UserRights = RowOf<typeof RIGHTS>;
 
-export interface NewUser {
-  readonly name: string;
-  /** The normalised name, which is unique: "Lin" and "LIN" have the same key. */
-  readonly nameKey: string;
-  readonly passwordHash: string;
-  readonly roles: readonly UserRole[];
-}
+/** `nameKey` is the normalised name, which is unique: "Lin" and "LIN" have the same key. */
+export type NewUser = Picked<typeof u, 'name' | 'nameKey' | 'passwordHash' | 'roles'>;
 
-export interface ListedUser {
-  readonly id: string;
-  readonly name: string;
-  readonly roles: readonly UserRole[];
-  readonly disabledTime: string | null;
-  readonly lastSignInTime: string | null;
-  readonly createTime: string;
-}
+export type ListedUser = RowOf<typeof LISTED>;
 
-const RIGHTS = sql`${pick(u, 'id', 'name', 'signInNumber')},
-                   ${narrowed<{ roles: UserRole[] }>(sql`${pick(u, 'roles')}`)}`;
+const RIGHTS = pick(u, 'id', 'name', 'signInNumber', 'roles');
 
 /** If there are no users, the admin token is used to sign in to the console. */
 export async function hasUsers(db: Sql): Promise<boolean> {
@@ -85,8 +66,7 @@ export async function recordSignInTime(db: Sql, id: string): Promise<void> {
   );
 }
 
-const LISTED = sql`${pick(u, 'id', 'name', 'disabledTime', 'lastSignInTime', 'createTime')},
-                   ${narrowed<{ roles: UserRole[] }>(sql`${pick(u, 'roles')}`)}`;
+const LISTED = pick(u, 'id', 'name', 'disabledTime', 'lastSignInTime', 'createTime', 'roles');
 
 /** Sorted by name. `afterKey` is the last `nameKey` of the previous page, or '' for the first page. */
 export async function listUsers(
