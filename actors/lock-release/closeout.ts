@@ -12,9 +12,9 @@ import { countLocks } from '../../src/store/payments/lock-releases.ts';
 import { cancelOpenPhases } from '../../src/store/payments/submit-batches.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
 import type { ReleaseContext } from './context.ts';
+import { INVALID_REVISE } from '../../src/domain/payment-submit.ts';
 
-/** Version and session store these two codes, to show why and in which phase the submit ended. */
-export const CLOSEOUT_REASON = 'INVALID_REVISE_SESSION';
+/** Version and session store this code, to show in which phase the submit ended. */
 export const CLOSEOUT_PHASE = 'AUTH_REVISE_INVARIANT_RESERVED_RELEASED';
 
 /**
@@ -43,8 +43,8 @@ export async function closeOut(tx: Transaction, context: ReleaseContext): Promis
   if (!session?.hasFailedSubmitOf(version))
     throw refused(`session ${version.sessionId} is not in SUBMIT_FAILED over this submit`);
   await cancelOpenPhases(tx, version.id);
-  version.closeOut({ code: CLOSEOUT_REASON, phase: CLOSEOUT_PHASE });
-  session.detachSubmit(CLOSEOUT_REASON, CLOSEOUT_PHASE);
+  version.closeOut({ code: INVALID_REVISE, phase: CLOSEOUT_PHASE });
+  session.detachSubmit(INVALID_REVISE, CLOSEOUT_PHASE);
 }
 
 function refused(why: string): Failure {

@@ -9,6 +9,7 @@ import type { Transaction } from '../../src/store/transaction.ts';
 import type { TaskResult } from '../../src/tasks/stage-handler.ts';
 import type { ReleaseContext } from './context.ts';
 import { countsText, type ReleaseProgress } from './progress.ts';
+import { isCurrentVersion } from '../../src/domain/payment-submit.ts';
 
 /** The session stores these two codes, to show why and in which phase it became invalid. */
 export const INCIDENT_REASON = 'INVALID_REVISE_SESSION_PUBLISHED_INCIDENT';
@@ -16,8 +17,8 @@ export const INCIDENT_PHASE = 'AUTH_REVISE_INVARIANT_LOCK_RELEASE_AFTER_PUBLISH_
 
 /** Whether the release must be refused: its reason is a failed or cancelled submit, but the version is published. */
 export function isBeyondBoundary(context: ReleaseContext): boolean {
-  const { identity, version } = context;
-  const isPublished = isCurrentVersion(context) || version.versionBuildStatus === 'PUBLISHED';
+  const { identity, order, version } = context;
+  const isPublished = isCurrentVersion(order, version) || version.versionBuildStatus === 'PUBLISHED';
   return stopsAtPublishBoundary(identity.lockReleaseReason) && isPublished;
 }
 
@@ -30,11 +31,11 @@ export async function refuseAtBoundary(
   context: ReleaseContext,
   progress: ReleaseProgress,
 ): Promise<TaskResult> {
-  const { identity, version } = context;
+  const { identity, order, version } = context;
   if (context.session.mode === 'REVISE') {
     const session = await tx.lock(SelectionSession, context.session.id);
     // If both order and version say so, the session's status is also corrected to that of a published submit.
-    const isFullyPublished = isCurrentVersion(context) && version.versionBuildStatus === 'PUBLISHED';
+    const isFullyPublished = isCurrentVersion(order, version) && version.versionBuildStatus === 'PUBLISHED';
     session?.markPublishIncident(INCIDENT_REASON, INCIDENT_PHASE, isFullyPublished);
   }
   const hasReleasedLocks = progress.batchCount > 0;
@@ -44,9 +45,4 @@ export async function refuseAtBoundary(
     code: hasReleasedLocks ? 'PUBLISHED_AFTER_RELEASE' : 'PUBLISHED',
     message: `Version ${version.id} is published: ${identity.lockReleaseReason} releases nothing of it${releasedText}`,
   };
-}
-
-/** Whether the order names this version as its published one. Both columns hold version numbers (1, 2, …), not ids. */
-function isCurrentVersion({ order, version }: ReleaseContext): boolean {
-  return order.currentPublishVersion === version.targetDataVersion;
 }

@@ -11,7 +11,7 @@ import { type RequestHandler, Router } from 'express';
 import { z } from 'zod';
 import { AMOUNT_PATTERN, toDecimals } from '../domain/decimal-text.ts';
 import { BEFORE_FIRST_ID } from '../domain/ids.ts';
-import { AUDIT_DECISIONS, orderStateOf } from '../domain/payment-submit.ts';
+import { AUDIT_DECISIONS, orderStateOf, isCurrentVersion } from '../domain/payment-submit.ts';
 import type { Language } from '../domain/text.ts';
 import { PAYMENT_RESULT_WORDS } from '../domain/words/payments.ts';
 import { taskMessageIn } from '../domain/words/task-messages.ts';
@@ -154,7 +154,7 @@ function billsRoute(db: Sql): RequestHandler {
       // `targetDataVersion` and `currentPublishVersion` are version numbers within the order, not ids.
       const version = order.versions.find((one) =>
         requestedId === null
-          ? one.targetDataVersion === order.currentPublishVersion
+          ? isCurrentVersion(order, one)
           : one.paymentOrderVersionId === requestedId,
       );
       if (version === undefined) return { items: [], nextCursor: null };

@@ -4,7 +4,7 @@
  * are being paid. The code that requests a release must change the state first (LCK-3).
  */
 import type { LockReleaseReason } from './lock-release.ts';
-import { isUnpublished } from './payment-submit.ts';
+import { isUnpublished, INVALID_REVISE } from './payment-submit.ts';
 import { isInvalidRevise, type ReviseSession } from './revise.ts';
 import type { Text } from './text.ts';
 
@@ -44,7 +44,7 @@ export function faultOfState(reason: LockReleaseReason, subject: ReleaseSubject)
     case 'INVALID_REVISE_SESSION':
       return faultOfInvalidRevise(subject);
     case 'SUBMIT_CANCEL':
-      return versionStatus === 'CANCELLED' && subject.failureCode !== 'INVALID_REVISE_SESSION'
+      return versionStatus === 'CANCELLED' && subject.failureCode !== INVALID_REVISE
         ? null
         : {
             en: `the version was not cancelled by a user; its status is ${versionStatus}`,

@@ -123,6 +123,17 @@ export function isUnpublished(status: string): status is UnpublishedStatus {
   return UNPUBLISHED_STATUSES.some((unpublished) => unpublished === status);
 }
 
+/** Whether the order names this version as its published one. Both columns hold version numbers (1, 2, …), not ids. */
+export function isCurrentVersion(
+  order: { readonly currentPublishVersion: string | null },
+  version: { readonly targetDataVersion: string },
+): boolean {
+  return order.currentPublishVersion === version.targetDataVersion;
+}
+
+/** The code that the version and the session of an invalid revision store. */
+export const INVALID_REVISE = 'INVALID_REVISE_SESSION';
+
 /**
  * A revision is invalid if it does not belong to its order and the order's creator (`revise.ts`). After its locks were
  * released, its session is "closed out": it has these values until the stage `session-cleanup` cancels it (SES-1).
@@ -131,7 +142,7 @@ export const CLOSED_OUT = {
   mode: 'REVISE',
   status: 'SUBMIT_FAILED',
   invalidatedFlag: 1,
-  invalidatedReason: 'INVALID_REVISE_SESSION',
+  invalidatedReason: INVALID_REVISE,
   activeSubmitId: null,
 } as const;
 

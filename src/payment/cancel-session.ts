@@ -3,7 +3,7 @@
  * is locked. Then its bill locks are released (`SUBMIT_CANCEL`). If a build is still running, it finds that the version
  * is not BUILDING any more, and writes nothing.
  */
-import { isUnpublished } from '../domain/payment-submit.ts';
+import { isUnpublished, INVALID_REVISE } from '../domain/payment-submit.ts';
 import { BusyError } from '../errors.ts';
 import { PaymentOrderVersion, SelectionSession } from '../store/entities/payment.ts';
 import { findSession } from '../store/payments/sessions.ts';
@@ -11,7 +11,6 @@ import { cancelOpenPhases } from '../store/payments/submit-batches.ts';
 import { recordOperation } from '../store/people/operation-audit.ts';
 import type { Store, Transaction } from '../store/transaction.ts';
 import { acceptLockRelease } from './accept-lock-release.ts';
-import { INVALID_REVISE } from './fail-submit.ts';
 import { noSuchSession, refuse } from './refusals.ts';
 
 interface CancelCommand {

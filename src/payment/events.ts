@@ -15,7 +15,8 @@ import {
 } from '../store/payments/payment-facts.ts';
 import { lockOrder, type OrderRow, type VersionRow } from '../store/payments/payment-orders.ts';
 import type { Transaction } from '../store/transaction.ts';
-import { noSuchOrder, orderNotOpen, refuse } from './refusals.ts';
+import { noSuchOrder, refuse, requireOpenOrder } from './refusals.ts';
+import { isCurrentVersion } from '../domain/payment-submit.ts';
 
 export interface IncomingEvent {
   readonly eventId: string;
@@ -100,8 +101,8 @@ export async function lockVersionAndOrder(
 
 /** The version must be the published one of an open order (DEC-13, DEC-26). @throws RefusedError */
 export function requirePublishedVersion(version: VersionRow, order: OrderRow): void {
-  if (order.orderStatus !== 'OPEN') throw orderNotOpen(order);
-  if (version.versionBuildStatus !== 'PUBLISHED' || order.currentPublishVersion !== version.targetDataVersion)
+  requireOpenOrder(order);
+  if (version.versionBuildStatus !== 'PUBLISHED' || !isCurrentVersion(order, version))
     throw refuse('OTHER_VERSION', {
       en: `Version ${version.id} is not the published version of payment order ${order.id}.`,
       zh: `版本 ${version.id} 不是付款单 ${order.id} 的已发布版本。`,

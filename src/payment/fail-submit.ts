@@ -3,7 +3,7 @@
  * the bill locks is requested, in the transaction that ends the phase's task. A build that may still be retried keeps
  * its locks.
  */
-import type { SubmitPhase } from '../domain/payment-submit.ts';
+import { type SubmitPhase, INVALID_REVISE } from '../domain/payment-submit.ts';
 import { assert } from '../errors.ts';
 import { PaymentOrderVersion, SelectionSession } from '../store/entities/payment.ts';
 import { lockOrder } from '../store/payments/payment-orders.ts';
@@ -12,8 +12,6 @@ import type { Transaction } from '../store/transaction.ts';
 import type { TaskResult } from '../tasks/stage-handler.ts';
 import { acceptLockRelease } from './accept-lock-release.ts';
 import { STATUS_OF_PHASE, type Submit } from './submit-context.ts';
-
-export const INVALID_REVISE = 'INVALID_REVISE_SESSION';
 
 interface SubmitFailure {
   readonly phase: SubmitPhase;

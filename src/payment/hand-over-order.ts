@@ -6,7 +6,7 @@
 import { lockOrder } from '../store/payments/payment-orders.ts';
 import { recordOperation } from '../store/people/operation-audit.ts';
 import type { Store } from '../store/transaction.ts';
-import { noSuchOrder, orderNotOpen } from './refusals.ts';
+import { noSuchOrder, requireOpenOrder } from './refusals.ts';
 
 /** @throws RefusedError `ORDER_NOT_OPEN` */
 export async function handOverOrder(
@@ -18,7 +18,7 @@ export async function handOverOrder(
   await store.transaction('hand over order', async (tx) => {
     const order = await lockOrder(tx, orderId);
     if (order === null) throw noSuchOrder(orderId);
-    if (order.orderStatus !== 'OPEN') throw orderNotOpen(order);
+    requireOpenOrder(order);
     const before = { creatorUserId: order.createUserId };
     order.createUserId = creatorUserId;
     await recordOperation(tx, {

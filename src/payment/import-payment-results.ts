@@ -25,6 +25,7 @@ import type { Store } from '../store/transaction.ts';
 import { noSuchOrder, refuse } from './refusals.ts';
 import { type Requester, requireApproved } from './second-person.ts';
 import { type PaymentResult, takePaymentResults } from './take-payment-results.ts';
+import { isCurrentVersion } from '../domain/payment-submit.ts';
 
 const ROWS_AT_ONCE = 500;
 const FAILURE_REASON_LENGTH_MAX = 255;
@@ -75,7 +76,7 @@ export async function getPublishedVersion(
   const order = await findOrder(db, paymentOrderId);
   if (order === null) throw noSuchOrder(paymentOrderId);
   const versions = await listVersions(db, paymentOrderId);
-  const version = versions.find((one) => one.targetDataVersion === order.currentPublishVersion);
+  const version = versions.find((one) => isCurrentVersion(order, one));
   if (version === undefined)
     throw refuse('ORDER_NOT_PUBLISHED', {
       en: `Payment order ${paymentOrderId} is not published, so nothing of it can have been paid.`,

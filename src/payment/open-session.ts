@@ -13,7 +13,7 @@ import { findPartner } from '../store/partners/partners.ts';
 import { lockOrder } from '../store/payments/payment-orders.ts';
 import { recordOperation } from '../store/people/operation-audit.ts';
 import type { Store, Transaction } from '../store/transaction.ts';
-import { noSuchOrder, orderNotOpen, refuse } from './refusals.ts';
+import { noSuchOrder, refuse, requireOpenOrder } from './refusals.ts';
 
 export interface OpenSession {
   readonly mode: SessionMode;
@@ -92,7 +92,7 @@ async function requireRevisable(tx: Transaction, requested: OpenSession): Promis
     });
   const order = await lockOrder(tx, paymentOrderId);
   if (order === null || order.partnerOrgId !== partnerOrgId) throw noSuchOrder(paymentOrderId);
-  if (order.orderStatus !== 'OPEN') throw orderNotOpen(order);
+  requireOpenOrder(order);
   if (order.currentPublishVersion === null)
     throw refuse('ORDER_NOT_PUBLISHED', {
       en: `Payment order ${order.id} has no published version to revise.`,

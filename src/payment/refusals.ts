@@ -22,6 +22,11 @@ export function noSuchOrder(id: string): RefusedError {
   });
 }
 
+/** Only an open order can be changed, or take results. */
+export function requireOpenOrder(order: OrderRow): void {
+  if (order.orderStatus !== 'OPEN') throw orderNotOpen(order);
+}
+
 export function orderNotOpen(order: OrderRow): RefusedError {
   return refuse('ORDER_NOT_OPEN', {
     en: `Payment order ${order.id} is not open: its status is ${order.orderStatus}.`,

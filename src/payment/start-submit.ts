@@ -15,7 +15,7 @@ import { findSession, type SessionRow } from '../store/payments/sessions.ts';
 import { insertSubmitBatches } from '../store/payments/submit-batches.ts';
 import { recordOperation } from '../store/people/operation-audit.ts';
 import type { Store, Transaction } from '../store/transaction.ts';
-import { noSuchOrder, noSuchSession, orderNotOpen, refuse } from './refusals.ts';
+import { noSuchOrder, noSuchSession, refuse, requireOpenOrder } from './refusals.ts';
 import { createPhaseTask } from './submit-task.ts';
 
 export interface StartedSubmit {
@@ -93,7 +93,7 @@ async function requireSubmittable(
     });
   // Only a session that is SELECTING or SUBMIT_FAILED can be submitted.
   if (!takesSelection(session.status)) throw notOpen(session);
-  if (order !== null && order.orderStatus !== 'OPEN') throw orderNotOpen(order);
+  if (order !== null) requireOpenOrder(order);
   if (session.mode === 'REVISE' && order !== null) {
     const revise = { session, paymentOrderId: order.id, orderCreateUserId: order.createUserId };
     if (isInvalidRevise(revise))

@@ -7,7 +7,7 @@
  * tasks that release bill locks.
  */
 
-import { isUnpublished } from '../domain/payment-submit.ts';
+import { isUnpublished, isCurrentVersion } from '../domain/payment-submit.ts';
 import { BusyError } from '../errors.ts';
 import { type PaymentOrder, PaymentOrderVersion } from '../store/entities/payment.ts';
 import { hasAnyPayment } from '../store/payments/payment-facts.ts';
@@ -23,7 +23,7 @@ import { findSession } from '../store/payments/sessions.ts';
 import { recordOperation } from '../store/people/operation-audit.ts';
 import type { Store, Transaction } from '../store/transaction.ts';
 import { acceptLockRelease } from './accept-lock-release.ts';
-import { noSuchOrder, orderNotOpen, refuse } from './refusals.ts';
+import { noSuchOrder, refuse, requireOpenOrder } from './refusals.ts';
 
 interface VoidCommand {
   readonly actor: string;
@@ -34,7 +34,7 @@ interface VoidCommand {
 export async function voidOrder(store: Store, orderId: string, command: VoidCommand): Promise<void> {
   await store.transaction('void order', async (tx) => {
     const { order, versions } = await lockWithVersions(tx, orderId);
-    if (order.orderStatus !== 'OPEN') throw orderNotOpen(order);
+    requireOpenOrder(order);
     if (await hasAnyPayment(tx, orderId))
       throw refuse('ORDER_PAID', {
         en: `Payment order ${orderId} cannot be voided: a part of it was paid.`,
@@ -95,7 +95,7 @@ async function refuseRunningSubmit(
       zh: `付款单 ${order.id} 正在提交。请先取消选单会话 ${unpublished.sessionId}。`,
     });
   // A submit also runs for a while after publishing, until its bill locks are active.
-  const published = versions.find((version) => version.targetDataVersion === order.currentPublishVersion);
+  const published = versions.find((version) => isCurrentVersion(order, version));
   const session = published === undefined ? null : await findSession(tx, published.sessionId);
   if (session?.status === 'PUBLISHED_LOCK_SYNCING')
     throw refuse('SUBMIT_UNDER_WAY', {

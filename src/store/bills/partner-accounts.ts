@@ -5,7 +5,7 @@
 
 import { PartnerAccount, PartnerAccountLog } from '../entities/income.ts';
 import { Push, PushedRow } from '../entities/push.ts';
-import { ACCOUNT_OF_ROW, ROW_VERSION, ROWS_WITH_PARTNER } from '../pushes/station-units.ts';
+import { ACCOUNT_OF_ROW, ROW_VERSION, ROWS_WITH_PARTNER, isLaterInSql } from '../pushes/station-units.ts';
 import { inRanges, type RowRange } from '../row-ranges.ts';
 import type { Sql } from '../sql.ts';
 import { alias, type Column, columnNames, pick, picked, type RowOf, tableName, typed } from '../statement.ts';
@@ -21,9 +21,10 @@ const stored = (column: Column<unknown>) => `${accounts}.${column}`;
 /**
  * True if the new row, `VALUES(…)`, has a higher order number (`dataVersion`, `acceptNo`) than the stored one (STA-11).
  */
-const IS_LATER = `(VALUES(${accounts.dataVersion}) > ${stored(accounts.dataVersion)}
-  OR (VALUES(${accounts.dataVersion}) = ${stored(accounts.dataVersion)}
-      AND VALUES(${accounts.acceptNo}) > ${stored(accounts.acceptNo)}))`;
+const IS_LATER = isLaterInSql(
+  { dataVersion: `VALUES(${accounts.dataVersion})`, acceptNo: `VALUES(${accounts.acceptNo})` },
+  { dataVersion: stored(accounts.dataVersion), acceptNo: stored(accounts.acceptNo) },
+);
 const setIfLater = (column: Column<unknown>) =>
   `${column} = IF(${IS_LATER}, VALUES(${column}), ${stored(column)})`;
 

@@ -10,13 +10,7 @@ import type { LostVerification } from '../../domain/verification.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
 import { Push, PushedRow } from '../entities/push.ts';
-import {
-  ACCOUNT_OF_ROW,
-  BILL_OF_ROW,
-  ROW_VERSION,
-  ROWS_WITH_PARTNER,
-  wroteBill,
-} from '../pushes/station-units.ts';
+import { ACCOUNT_OF_ROW, BILL_OF_ROW, ROW_VERSION, ROWS_WITH_PARTNER, wroteBill, isLaterInSql } from '../pushes/station-units.ts';
 import { inRanges, type RowRange } from '../row-ranges.ts';
 import type { Sql } from '../sql.ts';
 import { AS, alias, type Column, columnNames, pick, tableName, typed, type RowOf } from '../statement.ts';
@@ -99,8 +93,7 @@ async function updateExistingBills(sql: Sql, ranges: readonly RowRange[]): Promi
   return sql.change(
     `${UPDATE}, ${partnerBill.dataVersion} = ${version}
       WHERE ${push.pushId} IN (?) AND ${where.condition} AND ${pushedRow.accepted} = 1
-        AND (${partnerBill.dataVersion} < ${version}
-               OR (${partnerBill.dataVersion} = ${version} AND ${partnerBill.acceptNo} < ${push.acceptNo}))`,
+        AND ${isLaterInSql({ dataVersion: version, acceptNo: push.acceptNo }, partnerBill)}`,
     [pushIds, ...where.values],
   );
 }

@@ -8,21 +8,7 @@
  * column: it is the database's time at that lock, and serves as "now".
  */
 import { defineEntity, p } from '@mikro-orm/core';
-import {
-  type AuditDecision,
-  type AuditStatus,
-  type BatchPhase,
-  type BatchStatus,
-  type GivenUpStatus,
-  isClosedOut,
-  isUnpublished,
-  type OrderStatus,
-  type SessionMode,
-  type SessionStatus,
-  takesSelection,
-  type UnpublishedStatus,
-  type VersionStatus,
-} from '../../domain/payment-submit.ts';
+import { type AuditDecision, type AuditStatus, type BatchPhase, type BatchStatus, type GivenUpStatus, isClosedOut, isUnpublished, type OrderStatus, type SessionMode, type SessionStatus, takesSelection, type UnpublishedStatus, type VersionStatus, isCurrentVersion } from '../../domain/payment-submit.ts';
 import { assert } from '../../errors.ts';
 import {
   createdAt,
@@ -151,12 +137,12 @@ export class SelectionSession extends SelectionSessionTable.class {
 
   /**
    * Called when a lock release finds that the submit was published (LCK-20). `activeSubmitId` and the keys stay.
-   * @param isCurrentVersion the submit's version is the order's published one, so the session's status catches up
+   * @param isPublished the submit's version is the order's published one, so the session's status catches up
    */
-  markPublishIncident(reason: string, phase: string, isCurrentVersion: boolean): void {
+  markPublishIncident(reason: string, phase: string, isPublished: boolean): void {
     const looksUnpublished =
       this.status === 'SUBMITTING' || this.status === 'SUBMIT_FAILED' || this.status === 'PUBLISHING';
-    if (isCurrentVersion && looksUnpublished) this.status = 'PUBLISHED_LOCK_SYNCING';
+    if (isPublished && looksUnpublished) this.status = 'PUBLISHED_LOCK_SYNCING';
     this.invalidate(reason, phase);
     this.heartbeatTime = this.lockedTime;
   }
@@ -235,7 +221,7 @@ export class PaymentOrder extends PaymentOrderTable.class {
 
   /** The order shows the audit of its published version. The audit of an earlier version changes nothing (PAY-5). */
   startAudit(version: Pick<PaymentOrderVersion, 'targetDataVersion'>): void {
-    if (this.currentPublishVersion === version.targetDataVersion) this.auditStatus = 'PENDING';
+    if (isCurrentVersion(this, version)) this.auditStatus = 'PENDING';
   }
 
   /** Writes the result to the audit plan of the published version and to the order, so that both agree (PAY-6). */

@@ -7,6 +7,7 @@ import { PartnerTable, PropStation, StationMappingTable } from '../entities/part
 import { isPaidToOther, paidToOthers } from '../payments/double-payments.ts';
 import type { Sql } from '../sql.ts';
 import { AS, alias, pick, picked, typed, type RowOf, outerAlias } from '../statement.ts';
+import { householdNameOf } from './names.ts';
 
 const account = alias(PartnerAccount, 'a');
 const bill = alias(PartnerBill, 'b');
@@ -33,7 +34,7 @@ const COLUMNS = typed`${bill.id.as('partnerBillId')}, ${pick(bill, 'partnerOrgId
   ${pick(bill, 'billYearMonth')}, ${payableValueOf(bill)} ${AS.text('amount')},
   ${paidToOthers(BILL_COLUMNS)} ${AS.text('paidToOthers')},
   ${partner.name.as('partnerName')}, ${mapping.id.as('stationId')}, ${pick(mapping, 'partnerStationNo')},
-  COALESCE(${mapping.householdName}, ${account.householdName}) ${AS.textOrNull('householdName')},
+  ${householdNameOf(mapping, account)},
   ${platformStation.stationNo.as('platformStationNo')},
   ${platformStation.name.as('platformStationName')}`;
 

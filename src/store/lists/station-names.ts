@@ -2,7 +2,8 @@
 import { PartnerAccount } from '../entities/income.ts';
 import { StationMappingTable } from '../entities/partner.ts';
 import type { Sql } from '../sql.ts';
-import { AS, alias, outerAlias, pick, sql, type RowOf } from '../statement.ts';
+import { alias, outerAlias, pick, sql, type RowOf } from '../statement.ts';
+import { householdNameOf } from './names.ts';
 
 const m = alias(StationMappingTable, 'm');
 const a = outerAlias(PartnerAccount, 'a');
@@ -10,7 +11,7 @@ const a = outerAlias(PartnerAccount, 'a');
 /** `stationId` is the id of the station mapping. */
 export type NamedStationNo = RowOf<typeof COLUMNS>;
 
-const COLUMNS = sql`${pick(m, 'partnerStationNo')}, ${m.id.as('stationId')}, COALESCE(${m.householdName}, ${a.householdName}) ${AS.textOrNull('householdName')}`;
+const COLUMNS = sql`${pick(m, 'partnerStationNo')}, ${m.id.as('stationId')}, ${householdNameOf(m, a)}`;
 
 /** The key is the station number. Numbers without a mapping are left out. */
 export async function listNamesOfStations(

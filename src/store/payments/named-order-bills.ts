@@ -4,12 +4,13 @@
  */
 import { PartnerAccount } from '../entities/income.ts';
 import { StationMappingTable } from '../entities/partner.ts';
-import { BillLock, OrderBill, PaymentFact } from '../entities/payment.ts';
+import { BillLock, OrderBill } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
 import { AS, alias, pick, type Statement, sql, typed, type RowOf, outerAlias } from '../statement.ts';
+import { householdNameOf } from '../lists/names.ts';
+import { paidFor } from './payment-facts.ts';
 
 const account = outerAlias(PartnerAccount, 'a');
-const payment = alias(PaymentFact, 'f');
 const lock = outerAlias(BillLock, 'l');
 const lastLock = alias(BillLock, 'last_lock');
 const mapping = outerAlias(StationMappingTable, 'm');
@@ -22,11 +23,9 @@ const orderBill = alias(OrderBill, 'o');
 /** The lock is the last one that the version created or took over for the bill. */
 const COLUMNS = typed`${orderBill.id.as('orderBillId')}, ${pick(mapping, 'partnerStationNo')},
                  ${pick(orderBill, 'billYearMonth')},
-  COALESCE(${mapping.householdName}, ${account.householdName}) ${AS.textOrNull('householdName')},
+  ${householdNameOf(mapping, account)},
   ${pick(orderBill, 'amount')},
-  COALESCE((SELECT SUM(${payment.amount}) FROM ${payment}
-             WHERE ${payment.partnerBillId} = ${orderBill.partnerBillId}
-               AND ${payment.orderBillId} = ${orderBill.id}), 0.00) ${AS.text('paid')},
+  ${paidFor(orderBill)} ${AS.text('paid')},
   ${pick(lock, 'lockStatus', 'releaseReason')}`;
 const JOINS = `LEFT JOIN ${account}
     ON ${account.partnerOrgId} = ${mapping.partnerOrgId} AND ${account.partnerStationNo} = ${mapping.partnerStationNo}

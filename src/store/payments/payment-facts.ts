@@ -8,13 +8,14 @@ import { hitsUniqueKey } from '../duplicate-key.ts';
 import { IncomeDifference } from '../entities/difference.ts';
 import { BillLock, OrderBill, PaymentEvent, PaymentFact, PaymentFailure } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
-import { AS, alias, columnNames, type Picked, pick, type RowOf, tableName, typed } from '../statement.ts';
+import { AS, alias, columnNames, type Picked, pick, type RowOf, tableName, typed, verbatim, type Statement, type Columns } from '../statement.ts';
 import { isLive } from './bill-locks.ts';
 import type { VersionRow } from './payment-orders.ts';
 import { LIVE_LOCK_KEY, OF_SUBMIT, submitValuesOf } from './reservations.ts';
 
 const difference = alias(IncomeDifference, 'd');
 const paymentEvent = alias(PaymentEvent, 'e');
+const payment = alias(PaymentFact, 'f');
 const paymentFact = alias(PaymentFact);
 const lock = alias(BillLock, 'l');
 const orderBill = alias(OrderBill, 'o');
@@ -130,6 +131,12 @@ export async function hasAnyPayment(sql: Sql, orderId: string): Promise<boolean>
       [orderId],
     )) !== null
   );
+}
+
+/** A subquery for the amount that was paid for an order bill, CNY, minus reversals. */
+export function paidFor(bill: Columns<'id' | 'partnerBillId'>): Statement {
+  return verbatim(`COALESCE((SELECT SUM(${payment.amount}) FROM ${payment}
+    WHERE ${payment.partnerBillId} = ${bill.partnerBillId} AND ${payment.orderBillId} = ${bill.id}), 0.00)`);
 }
 
 export interface NewPayment {

@@ -30,6 +30,7 @@ import {
 import type { Sql } from '../sql.ts';
 import { AS, alias, narrowed, outerAlias, pick, type Statement, sql, typed, verbatim, type RowOf } from '../statement.ts';
 import { isLive } from './bill-locks.ts';
+import { paidFor } from './payment-facts.ts';
 
 const publishedBill = alias(OrderBill, 'b');
 const payment = alias(PaymentFact, 'f');
@@ -225,9 +226,7 @@ const BILL_COLUMNS = sql`${bill.id.as('orderBillId')}, ${pick(bill, 'partnerOrgI
   (SELECT MAX(${payment.paidTime}) FROM ${payment}
     WHERE ${payment.partnerBillId} = ${bill.partnerBillId} AND ${payment.orderBillId} = ${bill.id}
       AND ${payment.amount} > 0) ${AS.textOrNull('paidTime')},
-  COALESCE((SELECT SUM(${payment.amount}) FROM ${payment}
-             WHERE ${payment.partnerBillId} = ${bill.partnerBillId} AND ${payment.orderBillId} = ${bill.id}),
-                   0.00) ${AS.text('paidAmount')}`;
+  ${paidFor(bill)} ${AS.text('paidAmount')}`;
 
 /** Bills of one version, in ascending order of their ids. */
 export async function listOrderBills(

@@ -5,13 +5,13 @@
  */
 
 import type { PaymentReason } from '../../domain/payment-result.ts';
-import { OrderBill, PaymentEvent, PaymentFact, PaymentOrderVersionTable } from '../entities/payment.ts';
+import { OrderBill, PaymentEvent, PaymentOrderVersionTable } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
 import { AS, alias, typed } from '../statement.ts';
 import { memberText } from '../text-in-sql.ts';
+import { paidFor } from './payment-facts.ts';
 
 const event = alias(PaymentEvent, 'e');
-const payment = alias(PaymentFact, 'f');
 const orderBill = alias(OrderBill, 'ob');
 const version = alias(PaymentOrderVersionTable, 'v');
 
@@ -43,9 +43,7 @@ export async function readPaymentEvidence(
   const row = await sql.one(
     typed`SELECT COUNT(*) ${AS.text('bills')}, SUM(reason = ? AND ${PAID_CONDITIONS[reason]}) ${AS.textOrNull('confirmed')}
        FROM (SELECT ${orderBill.amount} amount, last_result.reason,
-                    (SELECT COALESCE(SUM(${payment.amount}), 0) FROM ${payment}
-                      WHERE ${payment.partnerBillId} = ${orderBill.partnerBillId}
-                        AND ${payment.orderBillId} = ${orderBill.id}) paid
+                    ${paidFor(orderBill)} paid
                FROM ${orderBill}
                LEFT JOIN (SELECT CAST(${memberText(event.answer.text, 'orderBillId')} AS UNSIGNED) orderBillId,
                                  ${memberText(event.answer.text, 'lockReleaseReason')} reason,

@@ -11,7 +11,8 @@ import { Push, PushedRow } from '../entities/push.ts';
 import { isLive } from '../payments/bill-locks.ts';
 import { inRanges, type RowRange } from '../row-ranges.ts';
 import type { Sql } from '../sql.ts';
-import { AS, alias, type Columns, type Picked, pick, type Statement, typed } from '../statement.ts';
+import { AS, alias, type Columns, type Picked, pick, type Statement, typed, type Column } from '../statement.ts';
+import { type OrderNumber } from '../../domain/order-number.ts';
 
 const account = alias(PartnerAccount, 'a');
 const partnerBill = alias(PartnerBill, 'b');
@@ -86,6 +87,14 @@ export const ACCOUNT_OF_ROW = `${account} ON ${account.partnerOrgId} = ${push.pa
 export const BILL_OF_ROW = `${partnerBill} ON ${partnerBill.customerAccountId} = ${account.id}
                          AND ${partnerBill.billYearMonth} = ${pushedRow.billYearMonth}`;
 
+type OrderNumberInSql = Readonly<Record<keyof OrderNumber, Column<unknown> | string>>;
+
+/** The SQL condition that `left` has the higher order number, and so wins (STA-11). It is `isLater` for statements. */
+export function isLaterInSql(left: OrderNumberInSql, right: OrderNumberInSql): string {
+  return `(${left.dataVersion} > ${right.dataVersion}
+    OR (${left.dataVersion} = ${right.dataVersion} AND ${left.acceptNo} > ${right.acceptNo}))`;
+}
+
 /** The SQL condition that this pushed row is the last one that wrote this bill (STA-12). */
 export function wroteBill(
   row: Readonly<Record<'pushId' | 'rowNo', Statement>>,
@@ -117,8 +126,8 @@ export async function listLockedMonths(sql: Sql, ranges: readonly RowRange[]): P
        LEFT JOIN ${ACCOUNT_OF_ROW}
        LEFT JOIN ${BILL_OF_ROW}
       WHERE ${where.condition} AND ${pushedRow.accepted} = 1
-        AND (${partnerBill.id} IS NULL OR ${partnerBill.dataVersion} < ${ROW_VERSION}
-             OR (${partnerBill.dataVersion} = ${ROW_VERSION} AND ${partnerBill.acceptNo} <= ${push.acceptNo}))`,
+        AND (${partnerBill.id} IS NULL
+             OR NOT ${isLaterInSql(partnerBill, { dataVersion: ROW_VERSION, acceptNo: push.acceptNo })})`,
     where.values,
   );
 }
