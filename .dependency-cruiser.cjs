@@ -4,6 +4,8 @@
 
 const parts = {
   domain: '^src/domain/',
+  // The two files of the domain that say which values a setting may have.
+  settingValues: '^src/domain/(clocks|webhook-kind)\\.ts$',
   queues: '^queues/',
   store: '^src/store/',
   leases: '^src/leases/',
@@ -65,10 +67,11 @@ const mayImport = {
   ledger: engine,
   payment: [...engine, 'ledger'],
   mappings: [...engine, 'ledger'],
-  bulk: [...engine, 'http', 'ledger', 'payment'],
-  actors: [...engine, 'http', 'ledger', 'payment', 'mappings', 'bulk'],
+  bulk: [...engine, 'ledger', 'payment'],
+  actors: [...engine, 'ledger', 'payment', 'mappings', 'bulk'],
   control: [...engine, 'http', 'ledger', 'payment', 'mappings', 'bulk', 'coverage'],
-  scheduler: [...engine, 'http', 'ledger', 'payment', 'messages'],
+  scheduler: [...engine, 'ledger', 'payment', 'messages'],
+  invariants: engine,
   // Messages about findings name the inspection rules.
   messages: ['domain', 'store', 'invariants', ...open],
   console: [...engine, 'http', ...business],
@@ -85,7 +88,7 @@ const mayImport = {
   clock: [],
   log: ['errors', 'clock'],
   stack: [],
-  config: [],
+  config: ['settingValues'],
 };
 
 const layers = Object.entries(mayImport).map(([part, others]) => ({

@@ -11,13 +11,12 @@ import { certificateFile, databaseAddress, redisAddress } from './addresses.ts';
 import { nearestName } from './nearest-name.ts';
 import { tracingFaults, tracingOf, tracingVariables } from './tracing.ts';
 import { publicAddress, secretFaults, webhookAddresses, webhookSecrets } from './webhooks.ts';
+import { LEASE_MAX_MS } from '../src/domain/clocks.ts';
 
 // Schemas for kinds of variables. `why` is the explanation that an operator gets for a value below `min`.
 const positive = (defaultValue: number) => z.coerce.number().int().positive().default(defaultValue);
 const atLeast = (min: number, defaultValue: number, why: string) =>
   z.coerce.number().int().min(min, `must be at least ${min}: ${why}`).default(defaultValue);
-/** The longest allowed lease. It is the same value as in `src/domain/clocks.ts`; a test compares the two. */
-const LEASE_MAX_MS = 60_000;
 const leaseDuration = (min: number, defaultValue: number, why: string) =>
   atLeast(min, defaultValue, why).pipe(
     z

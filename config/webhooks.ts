@@ -4,9 +4,7 @@
  */
 import { BlockList, isIP } from 'node:net';
 import { z } from 'zod';
-
-/** The robots of three group-chat products, or `json` for any other program. */
-export type WebhookKind = 'dingtalk' | 'wecom' | 'feishu' | 'json';
+import { type WebhookKind } from '../src/domain/webhook-kind.ts';
 
 interface Receiver {
   readonly product: string;

@@ -6,8 +6,7 @@
 import { createHmac } from 'node:crypto';
 import type { Language } from '../domain/text.ts';
 import type { Line, Message } from './compose.ts';
-
-export type WebhookKind = 'dingtalk' | 'wecom' | 'feishu' | 'json';
+import { type WebhookKind } from '../domain/webhook-kind.ts';
 
 export interface Webhook {
   readonly name: string;

@@ -30,6 +30,7 @@ const REFUSED: [file: string, imports: string, rule: string][] = [
   ['src/leases/lease.ts', '../../queues/route.ts', 'leases-imports-only-its-own'],
   ['src/tasks/claim.ts', '../payment/submit.ts', 'tasks-imports-only-its-own'],
   ['actors/station.ts', '../src/coverage/funnel.ts', 'actors-imports-only-its-own'],
+  ['src/bulk/start.ts', '../http/problem.ts', 'bulk-imports-only-its-own'],
   ['src/scheduler/scan.ts', '../../actors/diff.ts', 'scheduler-imports-only-its-own'],
   ['src/ingest/push.ts', '../control/pause.ts', 'ingest-imports-only-its-own'],
   ['src/control/pause.ts', '../console/page.ts', 'control-imports-only-its-own'],
