@@ -73,6 +73,7 @@ import {
   type TaskChanges,
 } from '../support/tasks.ts';
 import { whileTurnWaits } from '../support/while-waiting.ts';
+import { snapshotTaskCode } from '../../src/domain/task-codes.ts';
 
 const partnerBill = alias(PartnerBill, 'b');
 const difference = alias(IncomeDifference, 'd');
@@ -266,7 +267,7 @@ describe('actors: full refresh', () => {
       const tasks = await snapshotTasks(partnerOrgId);
       expect(tasks.map((task) => task.code).sort()).to.deep.equal(
         stationsOf(world)
-          .map((station) => `BDS:${partnerOrgId}:${station}`)
+          .map((station) => snapshotTaskCode(partnerOrgId, station))
           .sort(),
       );
       for (const task of tasks)

@@ -50,6 +50,7 @@ import {
 import { Differences, Places, type PushedRows, Slots, Snapshots, Tasks } from '../support/tables.ts';
 import { changeTasks, getTask, inFirstRun, listTasks, type TaskChanges } from '../support/tasks.ts';
 import { whileTurnWaits as whileWaiting } from '../support/while-waiting.ts';
+import { snapshotTaskCode } from '../../src/domain/task-codes.ts';
 
 const differences = alias(IncomeDifference, 'd');
 const snapshots = alias(BillSnapshot, 's');
@@ -81,7 +82,7 @@ describe('actors: snapshot', () => {
     const { partnerOrgId } = world;
     const platformStationId = world.stations[0]!.platformStationId!;
     for (const month of months) await makeSnapshot(store, { partnerOrgId, platformStationId, month });
-    return { ...world, platformStationId, code: `BDS:${partnerOrgId}:${platformStationId}` };
+    return { ...world, platformStationId, code: snapshotTaskCode(partnerOrgId, platformStationId) };
   }
   const push = (world: World, bills: readonly Columns<typeof PushedRows>[]) => pushBills(store, world, bills);
   /** Pushes the bills and refreshes their account, so that the snapshot task is due. */

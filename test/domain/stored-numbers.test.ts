@@ -4,6 +4,8 @@ import { mappingImportTaskCode } from '../../src/domain/mapping-import.ts';
 import { FUNNEL_STAGES, funnelStageNumber, Place, placeName } from '../../src/domain/place.ts';
 import { Activation, TaskStatus, taskStatusName } from '../../src/domain/task-status.ts';
 import { kindOf } from '../../src/store/tasks/guards.ts';
+import { submitTaskCode } from '../../src/domain/payment-submit.ts';
+import { snapshotTaskCode } from '../../src/domain/task-codes.ts';
 
 /** Other tests use the names. They would not notice that a name got another number, but the stored rows would. */
 describe('domain: the numbers in the database', () => {
@@ -60,5 +62,10 @@ describe('domain: the numbers in the database', () => {
 
   it('the codes by which the tasks of bulk actions and imports are found never change', () => {
     expect([bulkActionTaskCode('7'), mappingImportTaskCode('7')]).to.deep.equal(['BULK:7', 'MAPPINGS:7']);
+  });
+
+  it('the codes by which the tasks of submits and snapshots are found never change', () => {
+    expect(submitTaskCode('7', 'BUILD')).to.equal('RIPPS:7:BUILD');
+    expect(snapshotTaskCode('7', '8')).to.equal('BDS:7:8');
   });
 });

@@ -55,6 +55,8 @@ import {
 } from '../support/tables.ts';
 import { changeTasks, removeTasks } from '../support/tasks.ts';
 import { assertNoFindings } from '../support/verify.ts';
+import { submitTaskCode } from '../../src/domain/payment-submit.ts';
+import { snapshotTaskCode } from '../../src/domain/task-codes.ts';
 
 const bills = alias(PartnerBill, 'b');
 const differences = alias(IncomeDifference, 'd');
@@ -237,7 +239,7 @@ describe('inspection: each rule', () => {
   ) =>
     makeTask(tx, {
       stage: 'payment-submit',
-      task_code: `RIPPS:${versionId}:${phase}`,
+      task_code: submitTaskCode(versionId, phase),
       business_key: `PAYMENT_SUBMIT:${versionId}:${phase}`,
       max_retry_count: 3,
       ...columns,
@@ -427,7 +429,7 @@ describe('inspection: each rule', () => {
             const lockId = await lockBill(tx);
             versionId = (await submitOf(tx, lockId)).versionId;
             await change(tx, Versions, versionId, { version_build_status: status });
-            await removeTasks(tx, { taskCode: sql`LIKE CONCAT('RIPPS:', ${versionId}, ':%')` });
+            await removeTasks(tx, { taskCode: sql`LIKE ${submitTaskCode(versionId, '%')}` });
             if (task !== null) await makePhaseTask(tx, versionId, phase, task);
           };
         const expectedFindings = () => [`SUBMIT_WITHOUT_TASK ${versionId}`];
@@ -952,7 +954,7 @@ describe('inspection: each rule', () => {
       expect(await foundAfter(older)).to.deep.equal([`SNAPSHOT_BEHIND ${bill.snapshotId}`]);
       const asked = async (tx: Transaction) => {
         await older(tx);
-        const code = `BDS:${bill.partnerOrgId}:${bill.platformStationId}`;
+        const code = snapshotTaskCode(bill.partnerOrgId, bill.platformStationId);
         expect(await changeTasks(tx, { taskCode: code }, { status: TaskStatus.PENDING })).to.equal(1);
       };
       expect(await foundAfter(asked)).to.deep.equal([]);

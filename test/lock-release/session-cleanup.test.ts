@@ -37,6 +37,7 @@ import { forgetTasks, makeRelease, makeReleaseSlots, makeWorker } from '../suppo
 import { Batches, Locks, OperationLogs, Sessions, Slots, Tasks, Versions } from '../support/tables.ts';
 import { changeTasks, listTaskIds, makeTasksDue } from '../support/tasks.ts';
 import { WatchedStore } from '../support/watched-store.ts';
+import { submitTaskCode } from '../../src/domain/payment-submit.ts';
 
 const INVALIDATED = {
   invalidated_flag: 1,
@@ -148,7 +149,7 @@ describe('session clean-up', () => {
       detail: JSON.stringify({ taskCode }),
     });
   const makeSubmitTask = async (submit: MadeSubmit, columns: Columns<typeof Tasks> = {}) => {
-    const code = `RIPPS:${submit.versionId}:AUDIT_PLAN`;
+    const code = submitTaskCode(submit.versionId, 'AUDIT_PLAN');
     const id = await insertNumberedRow(testStore.store, Tasks, {
       task_type: 'RESIDENT_INCOME_PAYMENT_SUBMIT',
       task_code: code,

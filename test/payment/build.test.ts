@@ -9,8 +9,7 @@
  *
  * No worker runs by itself: `world.step` runs one transaction of a stage, `world.turn` all its due work, and
  * `world.settle` all due work of submits, releases, accounts and snapshots. `stateOf` counts the locks of the whole
- * order by status, and gives the status of the version's release tasks by reason. `RIPPS:<version id>:<phase>` is the
- * code of a phase's task.
+ * order by status, and gives the status of the version's release tasks by reason.
  */
 
 import { expect } from 'chai';
@@ -56,6 +55,7 @@ import {
   Versions,
 } from '../support/tables.ts';
 import { changeTasks, getTask, makeTasksDue } from '../support/tasks.ts';
+import { submitTaskCode } from '../../src/domain/payment-submit.ts';
 
 const batch = alias(SubmitBatchTable, 'b');
 const pushes = alias(Push, 'p');
@@ -78,9 +78,9 @@ describe('payment: build', () => {
   const selectedById = (roofs: PayableRoofs, indexes: readonly number[]) => ({
     selection: { partnerBillIds: indexes.map((index) => roofs.bills[index]!.partnerBillId) },
   });
-  const buildTask = (submit: OpenSubmit) => readTask(world.store, `RIPPS:${submit.versionId}:BUILD`);
+  const buildTask = (submit: OpenSubmit) => readTask(world.store, submitTaskCode(submit.versionId, 'BUILD'));
   const makeDue = (submit: OpenSubmit) =>
-    makeTasksDue(world.store, { taskCode: `RIPPS:${submit.versionId}:BUILD` });
+    makeTasksDue(world.store, { taskCode: submitTaskCode(submit.versionId, 'BUILD') });
   const setBill = (partnerBillId: string, columns: Columns<typeof PartnerBills>) =>
     world.store.changeExactly(
       1,
@@ -638,7 +638,7 @@ describe('payment: build', () => {
     it('LCK-3 DEC-10 LCK-27 a build that an operator cancels fails permanently, and its bills are released', async () => {
       const roofs = await makePayableRoofs(world, { stations: 1 });
       const submit = await submitAll(world, roofs);
-      await ask(world, `/tasks/RIPPS:${submit.versionId}:BUILD/cancel`, { reason: 'wrong month' });
+      await ask(world, `/tasks/${submitTaskCode(submit.versionId, 'BUILD')}/cancel`, { reason: 'wrong month' });
       expect(await stateOf(world.store, submit)).to.deep.include({
         version: 'BUILD_FAILED',
         failureCode: 'CANCELLED',
@@ -655,7 +655,7 @@ describe('payment: build', () => {
       // Make the failed task due, as a manual run does.
       await changeTasks(
         world.store,
-        { taskCode: `RIPPS:${submit.versionId}:BUILD` },
+        { taskCode: submitTaskCode(submit.versionId, 'BUILD') },
         { manuallyDue: 1, nextExecuteTime: verbatim('NOW(3)') },
       );
       await build(roofs);

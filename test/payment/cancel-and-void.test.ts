@@ -8,7 +8,7 @@
  * No worker runs by itself: `world.step` runs one transaction of a stage, `world.turn` all its due work, and
  * `world.settle` all due work of submits, releases, accounts and snapshots. The steps of a submit are: reserve the
  * bills (one step, or one for each station with `batchSize: 1`), end the build, publish, activate the locks (also in
- * groups), end the activation, plan the audit. `RIPPS:<version id>:<phase>` is the code of a phase's task.
+ * groups), end the activation, plan the audit.
  */
 import { expect } from 'chai';
 import { TaskStatus } from '../../src/domain/task-status.ts';
@@ -30,6 +30,7 @@ import {
 } from '../support/payments.ts';
 import { Orders, PartnerBills, Versions } from '../support/tables.ts';
 import { getTask } from '../support/tasks.ts';
+import { submitTaskCode } from '../../src/domain/payment-submit.ts';
 
 describe('payment: cancelling and voiding', () => {
   let world: Payments;
@@ -236,7 +237,7 @@ describe('payment: cancelling and voiding', () => {
         await world.settle(roofs.partnerOrgId);
         const failed = await revise(first, roofs.bills[1]!.partnerBillId);
         await step(1);
-        await cancelTask(`RIPPS:${failed.versionId}:BUILD`);
+        await cancelTask(submitTaskCode(failed.versionId, 'BUILD'));
         await cancelRelease(failed);
         expect(await stateOf(world.store, failed)).to.deep.include({
           version: 'BUILD_FAILED',
@@ -257,7 +258,7 @@ describe('payment: cancelling and voiding', () => {
       it('PAY-7 an order that was never published can be voided, too', async () => {
         const submit = await submitAll(world, roofs);
         await step(1);
-        await cancelTask(`RIPPS:${submit.versionId}:BUILD`);
+        await cancelTask(submitTaskCode(submit.versionId, 'BUILD'));
         await cancelRelease(submit);
         expect((await voidOrder(submit)).status).to.equal(200);
         await world.settle(roofs.partnerOrgId);

@@ -43,6 +43,7 @@ import { acceptPush, bill } from '../support/stages.ts';
 import { commitInOrder, type Stopped, stopCommand, stopStageWork } from '../support/stopped-transactions.ts';
 import { PartnerBills, Places, Sessions, Versions } from '../support/tables.ts';
 import { listTasks, makeTasksDue } from '../support/tasks.ts';
+import { submitTaskCode } from '../../src/domain/payment-submit.ts';
 
 describe('payment: two operations at the same time', () => {
   let world: Payments;
@@ -69,7 +70,7 @@ describe('payment: two operations at the same time', () => {
   const stopWork = (stage: StageName) => stopStageWork(world, stage, roofs.partnerOrgId);
   const inOrder = <T>(first: Stopped, second: () => Promise<T>) => commitInOrder(world.store, first, second);
 
-  // A build's task (`RIPPS:<version id>:BUILD`) carries the token and attempt of its submit. The version must have the
+  // A build's task carries the token and attempt of its submit. The version must have the
   // same.
   for (const [what, column] of [
     ['token', `${Versions.submitToken} = 'another'`],
@@ -83,7 +84,7 @@ describe('payment: two operations at the same time', () => {
         [submit.versionId],
       );
       await world.settle(roofs.partnerOrgId);
-      const { status, errorCode } = await readTask(world.store, `RIPPS:${submit.versionId}:BUILD`);
+      const { status, errorCode } = await readTask(world.store, submitTaskCode(submit.versionId, 'BUILD'));
       expect([status, errorCode]).to.deep.equal([TaskStatus.CANCELLED, 'SUBMIT_GIVEN_UP']);
       expect(await locksOf(world.store, submit.orderId)).to.deep.equal([]);
       // The build's task has ended, but the version is still in the state BUILDING. Cancel it, as an operator would.
@@ -108,7 +109,7 @@ describe('payment: two operations at the same time', () => {
       const first = await stopCommand(world.store, cancel);
       await inOrder(first, () => world.turn('payment-submit', roofs.partnerOrgId));
       expect(await stateOf(world.store, submit)).to.deep.include({ version: 'CANCELLED', locks: {} });
-      const task = await readTask(world.store, `RIPPS:${submit.versionId}:BUILD`);
+      const task = await readTask(world.store, submitTaskCode(submit.versionId, 'BUILD'));
       expect([task.status, task.errorCode]).to.deep.equal([TaskStatus.CANCELLED, 'SUBMIT_GIVEN_UP']);
     });
   });
@@ -296,7 +297,7 @@ describe('payment: two operations at the same time', () => {
     it('PAY-3 a build waits until its order has released the bills, and this does not count as a failure', async () => {
       // The first attempt reserves both bills and is cancelled. Its release has not run when the second one begins.
       await steps(1);
-      const code = `RIPPS:${submit.versionId}:BUILD`;
+      const code = submitTaskCode(submit.versionId, 'BUILD');
       await ask(world, `/tasks/${code}/cancel`, { reason: 'start again' });
       const again = await ask(world, `/payment-sessions/${submit.sessionId}/submit`);
       await world.turn('payment-submit', roofs.partnerOrgId);

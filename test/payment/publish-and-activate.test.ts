@@ -9,7 +9,7 @@
  * `steps(n)` runs n transactions of the submit, and `turn()` all that are due. The steps of a submit are: reserve the
  * bills (one step, or one for each station with `batchSize: 1`), end the build, publish, activate the locks (also in
  * groups), end the activation, plan the audit. So by default a version is BUILT after two steps and PUBLISHED after
- * three. `RIPPS:<version id>:<phase>` is the code of a phase's task.
+ * three.
  */
 
 import { expect } from 'chai';
@@ -56,7 +56,7 @@ describe('payment: publishing and activating', () => {
   };
   const turn = () => world.turn('payment-submit', roofs.partnerOrgId);
   const makeDue = (taskCode: string) => makeTasksDue(world.store, { taskCode });
-  const activationOf = ({ versionId }: OpenSubmit) => `RIPPS:${versionId}:LOCK_ACTIVATE`;
+  const activationOf = ({ versionId }: OpenSubmit) => submitTaskCode(versionId, 'LOCK_ACTIVATE');
   const auditStatus = async ({ orderId }: OpenSubmit) =>
     (await world.plane.ask('GET', `/payment-orders/${orderId}`)).body.auditStatus;
   /** With `NOWAIT` appended, this statement fails if another transaction has locked the row. */
@@ -277,7 +277,7 @@ describe('payment: publishing and activating', () => {
       await revise([0, 1]);
       await world.settle(roofs.partnerOrgId);
       const third = await revise([0, 1, 2]);
-      await ask(world, `/tasks/RIPPS:${third.versionId}:BUILD/cancel`, { reason: 'start again' });
+      await ask(world, `/tasks/${submitTaskCode(third.versionId, 'BUILD')}/cancel`, { reason: 'start again' });
       await world.settle(roofs.partnerOrgId);
       const again = await ask(world, `/payment-sessions/${third.sessionId}/submit`);
       await world.settle(roofs.partnerOrgId);
@@ -478,7 +478,7 @@ describe('payment: publishing and activating', () => {
     const first = await submitAll(world, roofs);
     // All steps except the last one, which plans the audit.
     await steps(5);
-    const plan = `RIPPS:${first.versionId}:AUDIT_PLAN`;
+    const plan = submitTaskCode(first.versionId, 'AUDIT_PLAN');
     const inAnHour = { nextExecuteTime: sql`NOW(3) + INTERVAL 1 HOUR` };
     const postpone = async (taskCode: string) =>
       expect(await changeTasks(world.store, { taskCode }, inAnHour)).to.equal(1);

@@ -8,8 +8,7 @@
  *
  * No worker runs by itself: `world.step` runs one transaction of a stage, `world.turn` all its due work, and
  * `world.settle` all due work of submits, releases, accounts and snapshots. `stateOf` counts the locks of the whole
- * order by status, and gives the status of the version's release tasks by reason. `RIPPS:<version id>:<phase>` is the
- * code of a phase's task.
+ * order by status, and gives the status of the version's release tasks by reason.
  */
 
 import { expect } from 'chai';
@@ -31,6 +30,7 @@ import {
 import { makeRelease } from '../support/release-world.ts';
 import { PartnerBills } from '../support/tables.ts';
 import { getTask, makeTasksDue } from '../support/tasks.ts';
+import { submitTaskCode } from '../../src/domain/payment-submit.ts';
 
 const CREATOR = 'lin';
 
@@ -153,7 +153,7 @@ describe('payment: revising an order', () => {
     });
     expect(asked.status).to.equal(202);
     await world.turn('payment-submit', roofs.partnerOrgId);
-    const waiting = await readTask(world.store, `RIPPS:${submit.versionId}:LOCK_ACTIVATE`);
+    const waiting = await readTask(world.store, submitTaskCode(submit.versionId, 'LOCK_ACTIVATE'));
     expect([waiting.status, waiting.retryCount, waiting.busySince !== null]).to.deep.equal([
       TaskStatus.PENDING,
       0,
@@ -222,7 +222,7 @@ describe('payment: revising an order', () => {
     await makeRelease(world.store, first, 'COMPENSATION_RELEASE');
     await world.turn('payment-submit', roofs.partnerOrgId);
     expect(await bills(versionId)).to.deep.equal([]);
-    expect(await readTask(world.store, `RIPPS:${versionId}:BUILD`)).to.include({
+    expect(await readTask(world.store, submitTaskCode(versionId, 'BUILD'))).to.include({
       status: TaskStatus.PENDING,
       retryCount: 0,
     });
@@ -270,7 +270,7 @@ describe('payment: revising an order', () => {
           published: '1',
         });
         const phase = steps < 3 ? 'BUILD' : 'PUBLISH';
-        const task = await readTask(world.store, `RIPPS:${submit.versionId}:${phase}`);
+        const task = await readTask(world.store, submitTaskCode(submit.versionId, phase));
         expect([task.status, task.errorCode]).to.deep.equal([TaskStatus.CANCELLED, 'INVALID_REVISE_SESSION']);
         await world.settle(roofs.partnerOrgId);
         const state = await stateOf(world.store, submit);

@@ -23,6 +23,7 @@ import {
 } from '../support/payments.ts';
 import { Differences, Snapshots } from '../support/tables.ts';
 import { getTask, listTasks } from '../support/tasks.ts';
+import { snapshotTaskCode } from '../../src/domain/task-codes.ts';
 
 const push = alias(Push, 'p');
 const snapshot = alias(BillSnapshot, 's');
@@ -89,7 +90,7 @@ describe('payment: missing snapshots', () => {
   it('PAY-1 SNP-1 a station with a cancelled snapshot task does not affect other stations of its partner', async () => {
     const { partnerOrgId, bills } = roofs;
     await ask(world, '/snapshots', { partnerOrgId, months: [JANUARY], mode: 'CREATE' });
-    const code = `BDS:${partnerOrgId}:${bills[0]!.platformStationId}`;
+    const code = snapshotTaskCode(partnerOrgId, bills[0]!.platformStationId);
     await ask(world, `/tasks/${code}/cancel`, { reason: 'never again' });
     const session = await ask(world, '/payment-sessions', { partnerOrgId, months: [JANUARY] });
     expect([session.missingSnapshots, session.snapshotStations]).to.deep.equal([2, 2]);
@@ -125,7 +126,7 @@ describe('payment: missing snapshots', () => {
     const { platformStationId } = roofs.bills[0]!;
     await ask(world, '/snapshots', { partnerOrgId: roofs.partnerOrgId, months: [JANUARY], mode: 'CREATE' });
     const { taskData } = await getTask<{ mode: string; createMonths: string[] }>(world.store, {
-      taskCode: `BDS:${roofs.partnerOrgId}:${platformStationId}`,
+      taskCode: snapshotTaskCode(roofs.partnerOrgId, platformStationId),
     });
     expect([taskData.mode, taskData.createMonths]).to.deep.equal(['CREATE', [JANUARY]]);
   });

@@ -7,17 +7,7 @@
  */
 
 import { expect } from 'chai';
-import {
-  BATCH_PHASES,
-  isUnpublished,
-  orderStateOf,
-  SESSION_STATUSES,
-  type SessionStatus,
-  type SubmitPhase,
-  takesSelection,
-  VERSION_STATUSES,
-  type VersionStatus,
-} from '../../src/domain/payment-submit.ts';
+import { BATCH_PHASES, isUnpublished, orderStateOf, SESSION_STATUSES, type SessionStatus, type SubmitPhase, takesSelection, VERSION_STATUSES, type VersionStatus, submitTaskCode } from '../../src/domain/payment-submit.ts';
 import { PaymentOrderVersion, SelectionSession } from '../../src/store/entities/payment.ts';
 import {
   ask,
@@ -138,7 +128,7 @@ describe('payment: states', () => {
     const first = await submitAll(world, roofs, { selection: selectionOfBill(0) });
     await world.turn('payment-submit', roofs.partnerOrgId);
     const failed = await submitAll(world, roofs, { selection: selectionOfBill(1) });
-    await ask(world, `/tasks/RIPPS:${failed.versionId}:BUILD/cancel`, { reason: 'by mistake' });
+    await ask(world, `/tasks/${submitTaskCode(failed.versionId, 'BUILD')}/cancel`, { reason: 'by mistake' });
     const cancelled = await submitAll(world, roofs, { selection: selectionOfBill(2) });
     await ask(world, `/payment-sessions/${cancelled.sessionId}/cancel`);
     const revised = await reviseOf(first, 0);

@@ -22,6 +22,7 @@ import {
   Tasks,
   Versions,
 } from './tables.ts';
+import { submitTaskCode } from '../../src/domain/payment-submit.ts';
 
 let lastNumber = 1000;
 const nextNumber = (): string => String(++lastNumber);
@@ -340,7 +341,7 @@ async function makeSubmit(sql: Sql, partnerOrgId: string): Promise<Columns<typeo
   await insertNumberedRow(sql, Tasks, {
     stage: 'payment-submit',
     task_type: 'TEST',
-    task_code: `RIPPS:${versionId}:BUILD`,
+    task_code: submitTaskCode(versionId, 'BUILD'),
     business_key: `PAYMENT_SUBMIT:${versionId}:BUILD`,
     task_data: '{}',
     max_retry_count: 3,

@@ -14,6 +14,7 @@ import { alias, pick } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { Differences, Outcomes, PartnerAccounts, PartnerBills, Places, Snapshots } from './tables.ts';
 import { listTasks } from './tasks.ts';
+import { snapshotTaskCode } from '../../src/domain/task-codes.ts';
 
 const p = alias(Push, 'p');
 const pa = alias(PartnerTable, 'pa');
@@ -196,7 +197,7 @@ function expectedPlaces(state: StoredState, row: Row): string[] {
     if (account.task.status === TaskStatus.CANCELLED) return ['CANCELLED'];
     return hasFailedPermanently(account.task) ? ['ACCOUNT_FAILED'] : ['ACCOUNT_PENDING'];
   }
-  const snapshotTask = state.snapshotTasks.get(`BDS:${row.partnerOrgId}:${account.station}`);
+  const snapshotTask = state.snapshotTasks.get(snapshotTaskCode(row.partnerOrgId, account.station));
   const finalPlace = state.snapshots.has(`${row.partnerOrgId}/${account.station}/${row.billYearMonth}`)
     ? 'CURRENT'
     : 'NO_SNAPSHOT';

@@ -1,7 +1,7 @@
 /** One bill with a row in every table that refers to it, for tests of lists. */
 
 import { Place } from '../../src/domain/place.ts';
-import { stationTaskCode } from '../../src/domain/task-codes.ts';
+import { stationTaskCode, snapshotTaskCode } from '../../src/domain/task-codes.ts';
 import { lockGuards, partnerStationGuard, platformStationGuard } from '../../src/store/tasks/guards.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import {
@@ -77,7 +77,7 @@ export async function makeRelatedRows(store: Store) {
   const stationTaskId = await makeTask(stationCode);
   const messageId = await makeTask(`message ${pushId}`);
   const accountTaskId = await makeTask(`account ${pushId}`);
-  const snapshotCode = `BDS:${partnerOrgId}:${platformStationId}`;
+  const snapshotCode = snapshotTaskCode(partnerOrgId, platformStationId);
   await makeTask(snapshotCode);
   await insertRow(store, Handovers, {
     station_task_id: stationTaskId,
