@@ -1,7 +1,7 @@
 /** Decides what a payment means for a bill of an order (DEC-13). Amounts are CNY with two decimals. */
 import { amount, moneyText } from './money.ts';
 
-/** What can be reported about the payment of a bill. */
+/** The results that can be reported for the payment of a bill. */
 export const PAYMENT_OUTCOMES = ['PAID', 'FAILED'] as const;
 export type PaymentOutcome = (typeof PAYMENT_OUTCOMES)[number];
 

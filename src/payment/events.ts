@@ -1,5 +1,5 @@
 /**
- * What the recording of audit results and of payment results share. Each result is an event with an id that its sender
+ * Shared steps for recording audit results and payment results. Each result is an event with an id that its sender
  * chooses. Its answer is stored with a hash of its content, so a repeated event gets the first answer and changes
  * nothing (PAY-6, DEC-26). The second half checks that the order's version can take a result.
  */

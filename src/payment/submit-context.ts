@@ -1,5 +1,5 @@
 /**
- * What all phases of a payment submit share. Each first locks these rows, in this sequence (ENG-17): the order's new
+ * Shared steps of a payment submit's phases. Each first locks these rows, in this sequence (ENG-17): the order's new
  * version, the order, the selection session, and the batch row with the phase's progress. Reserving, publishing,
  * cancelling and releasing all lock the version's row, so none of them can overtake another. (When the locks of a
  * revision are activated, `runPhase` locks the earlier version before all of these.)
