@@ -7,11 +7,11 @@ import { createSecretKey } from 'node:crypto';
 import { isIP } from 'node:net';
 import { hostname } from 'node:os';
 import { z } from 'zod';
+import { LEASE_MAX_MS } from '../src/domain/clocks.ts';
 import { certificateFile, databaseAddress, redisAddress } from './addresses.ts';
 import { nearestName } from './nearest-name.ts';
 import { tracingFaults, tracingOf, tracingVariables } from './tracing.ts';
 import { publicAddress, secretFaults, webhookAddresses, webhookSecrets } from './webhooks.ts';
-import { LEASE_MAX_MS } from '../src/domain/clocks.ts';
 
 // Schemas for kinds of variables. `why` is the explanation that an operator gets for a value below `min`.
 const positive = (defaultValue: number) => z.coerce.number().int().positive().default(defaultValue);

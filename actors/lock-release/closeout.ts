@@ -5,6 +5,8 @@
  * A revision (a session with the mode REVISE) changes a published payment order. It becomes invalid if, for example,
  * the order is handed over to another person before the new version is published.
  */
+
+import { INVALID_REVISE } from '../../src/domain/payment-submit.ts';
 import { isInvalidRevise } from '../../src/domain/revise.ts';
 import { Failure } from '../../src/errors.ts';
 import { SelectionSession } from '../../src/store/entities/payment.ts';
@@ -12,7 +14,6 @@ import { countLocks } from '../../src/store/payments/lock-releases.ts';
 import { cancelOpenPhases } from '../../src/store/payments/submit-batches.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
 import type { ReleaseContext } from './context.ts';
-import { INVALID_REVISE } from '../../src/domain/payment-submit.ts';
 
 /** Version and session store this code, to show in which phase the submit ended. */
 export const CLOSEOUT_PHASE = 'AUTH_REVISE_INVARIANT_RESERVED_RELEASED';

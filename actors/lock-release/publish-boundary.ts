@@ -4,12 +4,12 @@
  * This file has the first check, and what is written if a release is refused (LCK-20, LCK-23).
  */
 import { stopsAtPublishBoundary } from '../../src/domain/lock-release.ts';
+import { isCurrentVersion } from '../../src/domain/payment-submit.ts';
 import { SelectionSession } from '../../src/store/entities/payment.ts';
 import type { Transaction } from '../../src/store/transaction.ts';
 import type { TaskResult } from '../../src/tasks/stage-handler.ts';
 import type { ReleaseContext } from './context.ts';
 import { countsText, type ReleaseProgress } from './progress.ts';
-import { isCurrentVersion } from '../../src/domain/payment-submit.ts';
 
 /** The session stores these two codes, to show why and in which phase it became invalid. */
 export const INCIDENT_REASON = 'INVALID_REVISE_SESSION_PUBLISHED_INCIDENT';

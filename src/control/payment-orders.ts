@@ -11,7 +11,7 @@ import { type RequestHandler, Router } from 'express';
 import { z } from 'zod';
 import { AMOUNT_PATTERN, toDecimals } from '../domain/decimal-text.ts';
 import { BEFORE_FIRST_ID } from '../domain/ids.ts';
-import { AUDIT_DECISIONS, orderStateOf, isCurrentVersion } from '../domain/payment-submit.ts';
+import { AUDIT_DECISIONS, isCurrentVersion, orderStateOf } from '../domain/payment-submit.ts';
 import type { Language } from '../domain/text.ts';
 import { PAYMENT_RESULT_WORDS } from '../domain/words/payments.ts';
 import { taskMessageIn } from '../domain/words/task-messages.ts';
@@ -153,9 +153,7 @@ function billsRoute(db: Sql): RequestHandler {
       const order = await showOrder(db, readPathId(String(request.params.id), noSuchOrder), language);
       // `targetDataVersion` and `currentPublishVersion` are version numbers within the order, not ids.
       const version = order.versions.find((one) =>
-        requestedId === null
-          ? isCurrentVersion(order, one)
-          : one.paymentOrderVersionId === requestedId,
+        requestedId === null ? isCurrentVersion(order, one) : one.paymentOrderVersionId === requestedId,
       );
       if (version === undefined) return { items: [], nextCursor: null };
       const versionId = version.paymentOrderVersionId;

@@ -4,7 +4,7 @@
  * are being paid. The code that requests a release must change the state first (LCK-3).
  */
 import type { LockReleaseReason } from './lock-release.ts';
-import { isUnpublished, INVALID_REVISE } from './payment-submit.ts';
+import { INVALID_REVISE, isUnpublished } from './payment-submit.ts';
 import { isInvalidRevise, type ReviseSession } from './revise.ts';
 import type { Text } from './text.ts';
 

@@ -5,8 +5,8 @@
  */
 import { createHmac } from 'node:crypto';
 import type { Language } from '../domain/text.ts';
+import type { WebhookKind } from '../domain/webhook-kind.ts';
 import type { Line, Message } from './compose.ts';
-import { type WebhookKind } from '../domain/webhook-kind.ts';
 
 export interface Webhook {
   readonly name: string;

@@ -3,7 +3,7 @@
  * is locked. Then its bill locks are released (`SUBMIT_CANCEL`). If a build is still running, it finds that the version
  * is not BUILDING any more, and writes nothing.
  */
-import { isUnpublished, INVALID_REVISE } from '../domain/payment-submit.ts';
+import { INVALID_REVISE, isUnpublished } from '../domain/payment-submit.ts';
 import { BusyError } from '../errors.ts';
 import { PaymentOrderVersion, SelectionSession } from '../store/entities/payment.ts';
 import { findSession } from '../store/payments/sessions.ts';

@@ -4,6 +4,7 @@
  * nothing (PAY-6, DEC-26). The second half checks that the order's version can take a result.
  */
 
+import { isCurrentVersion } from '../domain/payment-submit.ts';
 import { sha256Hex } from '../domain/sha256.ts';
 import { assert } from '../errors.ts';
 import { type PaymentOrder, PaymentOrderVersion } from '../store/entities/payment.ts';
@@ -16,7 +17,6 @@ import {
 import { lockOrder, type OrderRow, type VersionRow } from '../store/payments/payment-orders.ts';
 import type { Transaction } from '../store/transaction.ts';
 import { noSuchOrder, refuse, requireOpenOrder } from './refusals.ts';
-import { isCurrentVersion } from '../domain/payment-submit.ts';
 
 export interface IncomingEvent {
   readonly eventId: string;

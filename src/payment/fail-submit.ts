@@ -3,7 +3,7 @@
  * the bill locks is requested, in the transaction that ends the phase's task. A build that may still be retried keeps
  * its locks.
  */
-import { type SubmitPhase, INVALID_REVISE } from '../domain/payment-submit.ts';
+import { INVALID_REVISE, type SubmitPhase } from '../domain/payment-submit.ts';
 import { assert } from '../errors.ts';
 import { PaymentOrderVersion, SelectionSession } from '../store/entities/payment.ts';
 import { lockOrder } from '../store/payments/payment-orders.ts';

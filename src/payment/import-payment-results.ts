@@ -11,6 +11,7 @@ import { isId } from '../domain/ids.ts';
 import { isLiveLockStatus } from '../domain/lock-status.ts';
 import { amount } from '../domain/money.ts';
 import { judgePaymentRow, type ReceiptStatus, type RowVerdict } from '../domain/payment-file.ts';
+import { isCurrentVersion } from '../domain/payment-submit.ts';
 import type { Text } from '../domain/text.ts';
 import { RefusedError } from '../errors.ts';
 import {
@@ -25,7 +26,6 @@ import type { Store } from '../store/transaction.ts';
 import { noSuchOrder, refuse } from './refusals.ts';
 import { type Requester, requireApproved } from './second-person.ts';
 import { type PaymentResult, takePaymentResults } from './take-payment-results.ts';
-import { isCurrentVersion } from '../domain/payment-submit.ts';
 
 const ROWS_AT_ONCE = 500;
 const FAILURE_REASON_LENGTH_MAX = 255;

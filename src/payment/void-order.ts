@@ -7,7 +7,7 @@
  * tasks that release bill locks.
  */
 
-import { isUnpublished, isCurrentVersion } from '../domain/payment-submit.ts';
+import { isCurrentVersion, isUnpublished } from '../domain/payment-submit.ts';
 import { BusyError } from '../errors.ts';
 import { type PaymentOrder, PaymentOrderVersion } from '../store/entities/payment.ts';
 import { hasAnyPayment } from '../store/payments/payment-facts.ts';

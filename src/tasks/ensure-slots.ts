@@ -3,9 +3,9 @@
  * that belongs to no partner.
  */
 import { route } from '../../queues/route.ts';
+import type { Caps } from '../store/entities/partner.ts';
 import { setSlotCount } from '../store/tasks/slots.ts';
 import type { Transaction } from '../store/transaction.ts';
-import { type Caps } from '../store/entities/partner.ts';
 
 /**
  * Can be repeated. If a limit was lowered, surplus slots are marked as retired, and removed once no process holds them.

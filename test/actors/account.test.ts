@@ -20,6 +20,7 @@ import {
 } from '../../src/domain/account-refresh.ts';
 import { funnelOf } from '../../src/domain/funnel.ts';
 import { addMonths } from '../../src/domain/month.ts';
+import { snapshotTaskCode } from '../../src/domain/task-codes.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { Failure, FencedOutError } from '../../src/errors.ts';
 import { refreshAccounts } from '../../src/ledger/refresh-accounts.ts';
@@ -74,7 +75,6 @@ import {
   Tasks,
 } from '../support/tables.ts';
 import { changeTasks, listTaskIds, listTasks, makeTasksDue } from '../support/tasks.ts';
-import { snapshotTaskCode } from '../../src/domain/task-codes.ts';
 
 const Outcomes = alias(AccountOutcome, 'o');
 
@@ -940,7 +940,7 @@ describe('actors: account', () => {
       expect(stages.wake.woken).to.include(wake);
       const [snapshot] = await snapshotsOf(world);
       expect(snapshot).to.include({
-        taskCode: snapshotTaskCode(world.partnerOrgId, world.stations[0]!.platformStationId),
+        taskCode: snapshotTaskCode(world.partnerOrgId, world.stations[0]!.platformStationId!),
         requestGeneration: 1,
         status: TaskStatus.PENDING,
       });
@@ -980,11 +980,11 @@ describe('actors: account', () => {
         const world = await makeWorld(store, OURS);
         const made = await pushAndCompare(world, [bill('2026-01')]);
         await verify(world);
-        await makeTask(store, snapshotTaskCode(world.partnerOrgId, world.stations[0]!.platformStationId), {
+        await makeTask(store, snapshotTaskCode(world.partnerOrgId, world.stations[0]!.platformStationId!), {
           stage: 'bill-snapshot',
           partner_org_id: world.partnerOrgId,
           task_type: 'RESIDENT_INCOME_PAYMENT_BILL_SNAPSHOT',
-          business_key: snapshotTaskCode(world.partnerOrgId, world.stations[0]!.platformStationId),
+          business_key: snapshotTaskCode(world.partnerOrgId, world.stations[0]!.platformStationId!),
           ...columns,
         });
         const writes: string[] = [];
@@ -1004,7 +1004,7 @@ describe('actors: account', () => {
     it('SNP-1 240 months in a snapshot task are allowed', async () => {
       const world = await makeWorld(store, OURS);
       await pushAndCompare(world, [bill('2026-01')]);
-      const code = snapshotTaskCode(world.partnerOrgId, world.stations[0]!.platformStationId);
+      const code = snapshotTaskCode(world.partnerOrgId, world.stations[0]!.platformStationId!);
       // The pushed month will be the 240th.
       const months = Array.from({ length: 239 }, (_, index) =>
         new Date(Date.UTC(1990, index)).toISOString().slice(0, 7),

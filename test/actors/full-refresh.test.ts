@@ -12,6 +12,7 @@
 import { expect } from 'chai';
 import type { RefreshProgress } from '../../src/domain/account-refresh.ts';
 import type { FullRefresh } from '../../src/domain/full-refresh.ts';
+import { snapshotTaskCode } from '../../src/domain/task-codes.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { type RequestedFullRefresh, requestFullRefresh } from '../../src/ledger/request-full-refresh.ts';
 import { listAccountStations } from '../../src/store/bills/partner-walk.ts';
@@ -73,7 +74,6 @@ import {
   type TaskChanges,
 } from '../support/tasks.ts';
 import { whileTurnWaits } from '../support/while-waiting.ts';
-import { snapshotTaskCode } from '../../src/domain/task-codes.ts';
 
 const partnerBill = alias(PartnerBill, 'b');
 const difference = alias(IncomeDifference, 'd');

@@ -9,6 +9,7 @@
  * the engine, so that a test can watch its statements or catch its error.
  */
 import { expect } from 'chai';
+import { snapshotTaskCode } from '../../src/domain/task-codes.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { createSnapshots } from '../../src/ledger/create-snapshots.ts';
 import { planSnapshotRequests, submitSnapshotRequests } from '../../src/ledger/request-snapshots.ts';
@@ -50,7 +51,6 @@ import {
 import { Differences, Places, type PushedRows, Slots, Snapshots, Tasks } from '../support/tables.ts';
 import { changeTasks, getTask, inFirstRun, listTasks, type TaskChanges } from '../support/tasks.ts';
 import { whileTurnWaits as whileWaiting } from '../support/while-waiting.ts';
-import { snapshotTaskCode } from '../../src/domain/task-codes.ts';
 
 const differences = alias(IncomeDifference, 'd');
 const snapshots = alias(BillSnapshot, 's');

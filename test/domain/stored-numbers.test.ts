@@ -1,11 +1,11 @@
 import { expect } from 'chai';
 import { bulkActionTaskCode, ItemState, itemStateName } from '../../src/domain/bulk-action.ts';
 import { mappingImportTaskCode } from '../../src/domain/mapping-import.ts';
+import { submitTaskCode } from '../../src/domain/payment-submit.ts';
 import { FUNNEL_STAGES, funnelStageNumber, Place, placeName } from '../../src/domain/place.ts';
+import { snapshotTaskCode } from '../../src/domain/task-codes.ts';
 import { Activation, TaskStatus, taskStatusName } from '../../src/domain/task-status.ts';
 import { kindOf } from '../../src/store/tasks/guards.ts';
-import { submitTaskCode } from '../../src/domain/payment-submit.ts';
-import { snapshotTaskCode } from '../../src/domain/task-codes.ts';
 
 /** Other tests use the names. They would not notice that a name got another number, but the stored rows would. */
 describe('domain: the numbers in the database', () => {

@@ -11,7 +11,9 @@
  */
 import { expect } from 'chai';
 import type { FindingReference } from '../../src/domain/inspection.ts';
+import { submitTaskCode } from '../../src/domain/payment-submit.ts';
 import { funnelStageNumber, Place } from '../../src/domain/place.ts';
+import { snapshotTaskCode } from '../../src/domain/task-codes.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { rules } from '../../src/invariants/all.ts';
 import { runRules } from '../../src/invariants/run-rules.ts';
@@ -55,8 +57,6 @@ import {
 } from '../support/tables.ts';
 import { changeTasks, removeTasks } from '../support/tasks.ts';
 import { assertNoFindings } from '../support/verify.ts';
-import { submitTaskCode } from '../../src/domain/payment-submit.ts';
-import { snapshotTaskCode } from '../../src/domain/task-codes.ts';
 
 const bills = alias(PartnerBill, 'b');
 const differences = alias(IncomeDifference, 'd');

@@ -8,6 +8,7 @@
  * of the submit eight.
  */
 import { expect } from 'chai';
+import { submitTaskCode } from '../../src/domain/payment-submit.ts';
 import { Activation, TaskStatus } from '../../src/domain/task-status.ts';
 import { acceptSessionCleanup } from '../../src/payment/accept-session-cleanup.ts';
 import { findInvalidSessions } from '../../src/scheduler/find-invalid-sessions.ts';
@@ -37,7 +38,6 @@ import { forgetTasks, makeRelease, makeReleaseSlots, makeWorker } from '../suppo
 import { Batches, Locks, OperationLogs, Sessions, Slots, Tasks, Versions } from '../support/tables.ts';
 import { changeTasks, listTaskIds, makeTasksDue } from '../support/tasks.ts';
 import { WatchedStore } from '../support/watched-store.ts';
-import { submitTaskCode } from '../../src/domain/payment-submit.ts';
 
 const INVALIDATED = {
   invalidated_flag: 1,

@@ -11,11 +11,11 @@
 
 import { mock } from 'node:test';
 import { expect } from 'chai';
+import type { WebhookKind } from '../../src/domain/webhook-kind.ts';
 import { rules } from '../../src/invariants/all.ts';
 import { composeMessage, type Wording } from '../../src/messages/compose.ts';
 import { contentOf } from '../../src/messages/data.ts';
 import { deliver, deliverTest } from '../../src/messages/deliver.ts';
-import type { WebhookKind } from '../../src/domain/webhook-kind.ts';
 import { FORMATS } from '../../src/messages/formats.ts';
 import type { News, PushNews } from '../../src/messages/news.ts';
 import { answering, type Receiver, startReceiver } from '../support/receivers.ts';

@@ -13,6 +13,7 @@
  */
 
 import { expect } from 'chai';
+import { submitTaskCode } from '../../src/domain/payment-submit.ts';
 import { Place } from '../../src/domain/place.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { findWorkUnderWay } from '../../src/payment/find-work-under-way.ts';
@@ -55,7 +56,6 @@ import {
   Versions,
 } from '../support/tables.ts';
 import { changeTasks, getTask, makeTasksDue } from '../support/tasks.ts';
-import { submitTaskCode } from '../../src/domain/payment-submit.ts';
 
 const batch = alias(SubmitBatchTable, 'b');
 const pushes = alias(Push, 'p');
@@ -638,7 +638,9 @@ describe('payment: build', () => {
     it('LCK-3 DEC-10 LCK-27 a build that an operator cancels fails permanently, and its bills are released', async () => {
       const roofs = await makePayableRoofs(world, { stations: 1 });
       const submit = await submitAll(world, roofs);
-      await ask(world, `/tasks/${submitTaskCode(submit.versionId, 'BUILD')}/cancel`, { reason: 'wrong month' });
+      await ask(world, `/tasks/${submitTaskCode(submit.versionId, 'BUILD')}/cancel`, {
+        reason: 'wrong month',
+      });
       expect(await stateOf(world.store, submit)).to.deep.include({
         version: 'BUILD_FAILED',
         failureCode: 'CANCELLED',

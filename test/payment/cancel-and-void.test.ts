@@ -11,6 +11,7 @@
  * groups), end the activation, plan the audit.
  */
 import { expect } from 'chai';
+import { submitTaskCode } from '../../src/domain/payment-submit.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { sql } from '../../src/store/statement.ts';
 import { cancelIfWaiting } from '../../src/store/tasks/waiting-tasks.ts';
@@ -30,7 +31,6 @@ import {
 } from '../support/payments.ts';
 import { Orders, PartnerBills, Versions } from '../support/tables.ts';
 import { getTask } from '../support/tasks.ts';
-import { submitTaskCode } from '../../src/domain/payment-submit.ts';
 
 describe('payment: cancelling and voiding', () => {
   let world: Payments;

@@ -15,6 +15,7 @@
  */
 
 import { expect } from 'chai';
+import { submitTaskCode } from '../../src/domain/payment-submit.ts';
 import { Place } from '../../src/domain/place.ts';
 import type { StageName } from '../../src/domain/stage.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
@@ -43,7 +44,6 @@ import { acceptPush, bill } from '../support/stages.ts';
 import { commitInOrder, type Stopped, stopCommand, stopStageWork } from '../support/stopped-transactions.ts';
 import { PartnerBills, Places, Sessions, Versions } from '../support/tables.ts';
 import { listTasks, makeTasksDue } from '../support/tasks.ts';
-import { submitTaskCode } from '../../src/domain/payment-submit.ts';
 
 describe('payment: two operations at the same time', () => {
   let world: Payments;

@@ -277,7 +277,9 @@ describe('payment: publishing and activating', () => {
       await revise([0, 1]);
       await world.settle(roofs.partnerOrgId);
       const third = await revise([0, 1, 2]);
-      await ask(world, `/tasks/${submitTaskCode(third.versionId, 'BUILD')}/cancel`, { reason: 'start again' });
+      await ask(world, `/tasks/${submitTaskCode(third.versionId, 'BUILD')}/cancel`, {
+        reason: 'start again',
+      });
       await world.settle(roofs.partnerOrgId);
       const again = await ask(world, `/payment-sessions/${third.sessionId}/submit`);
       await world.settle(roofs.partnerOrgId);

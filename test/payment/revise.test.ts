@@ -12,6 +12,7 @@
  */
 
 import { expect } from 'chai';
+import { submitTaskCode } from '../../src/domain/payment-submit.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { listBatches } from '../../src/store/payments/submit-batches.ts';
 import { readTask } from '../support/engine.ts';
@@ -30,7 +31,6 @@ import {
 import { makeRelease } from '../support/release-world.ts';
 import { PartnerBills } from '../support/tables.ts';
 import { getTask, makeTasksDue } from '../support/tasks.ts';
-import { submitTaskCode } from '../../src/domain/payment-submit.ts';
 
 const CREATOR = 'lin';
 

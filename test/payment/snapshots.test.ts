@@ -9,6 +9,7 @@
 
 import { expect } from 'chai';
 import { Place } from '../../src/domain/place.ts';
+import { snapshotTaskCode } from '../../src/domain/task-codes.ts';
 import { BillSnapshot } from '../../src/store/entities/difference.ts';
 import { Push, PushedRowPlace } from '../../src/store/entities/push.ts';
 import { alias } from '../../src/store/statement.ts';
@@ -23,7 +24,6 @@ import {
 } from '../support/payments.ts';
 import { Differences, Snapshots } from '../support/tables.ts';
 import { getTask, listTasks } from '../support/tasks.ts';
-import { snapshotTaskCode } from '../../src/domain/task-codes.ts';
 
 const push = alias(Push, 'p');
 const snapshot = alias(BillSnapshot, 's');

@@ -7,7 +7,18 @@
  */
 
 import { expect } from 'chai';
-import { BATCH_PHASES, isUnpublished, orderStateOf, SESSION_STATUSES, type SessionStatus, type SubmitPhase, takesSelection, VERSION_STATUSES, type VersionStatus, submitTaskCode } from '../../src/domain/payment-submit.ts';
+import {
+  BATCH_PHASES,
+  isUnpublished,
+  orderStateOf,
+  SESSION_STATUSES,
+  type SessionStatus,
+  type SubmitPhase,
+  submitTaskCode,
+  takesSelection,
+  VERSION_STATUSES,
+  type VersionStatus,
+} from '../../src/domain/payment-submit.ts';
 import { PaymentOrderVersion, SelectionSession } from '../../src/store/entities/payment.ts';
 import {
   ask,

@@ -3,6 +3,7 @@
  * unique within a run, so that tests do not share rows by accident.
  */
 import { createHash } from 'node:crypto';
+import { submitTaskCode } from '../../src/domain/payment-submit.ts';
 import { Activation } from '../../src/domain/task-status.ts';
 import { recalculateAccounts } from '../../src/store/bills/projections.ts';
 import type { Sql, SqlValue } from '../../src/store/sql.ts';
@@ -22,7 +23,6 @@ import {
   Tasks,
   Versions,
 } from './tables.ts';
-import { submitTaskCode } from '../../src/domain/payment-submit.ts';
 
 let lastNumber = 1000;
 const nextNumber = (): string => String(++lastNumber);

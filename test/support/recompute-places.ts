@@ -6,6 +6,7 @@
  */
 
 import { placeName } from '../../src/domain/place.ts';
+import { snapshotTaskCode } from '../../src/domain/task-codes.ts';
 import { TaskStatus } from '../../src/domain/task-status.ts';
 import { ProjectIncomeDifference } from '../../src/store/entities/difference.ts';
 import { PartnerTable } from '../../src/store/entities/partner.ts';
@@ -14,7 +15,6 @@ import { alias, pick } from '../../src/store/statement.ts';
 import type { Store } from '../../src/store/transaction.ts';
 import { Differences, Outcomes, PartnerAccounts, PartnerBills, Places, Snapshots } from './tables.ts';
 import { listTasks } from './tasks.ts';
-import { snapshotTaskCode } from '../../src/domain/task-codes.ts';
 
 const p = alias(Push, 'p');
 const pa = alias(PartnerTable, 'pa');

@@ -10,7 +10,7 @@ import { IncomeDifference } from '../entities/difference.ts';
 import { PartnerAccount, PartnerBill, PlatformAccount } from '../entities/income.ts';
 import { AccountOutcome } from '../entities/push.ts';
 import type { Sql } from '../sql.ts';
-import { alias, columnNames, pick, tableName, typed, type RowOf, outerAlias } from '../statement.ts';
+import { alias, columnNames, outerAlias, pick, type RowOf, tableName, typed } from '../statement.ts';
 import { CHANGED_DIFFERENCES, type DifferenceWrite } from './differences.ts';
 
 const partnerBill = outerAlias(PartnerBill, 'b');
@@ -55,10 +55,7 @@ export async function listDifferencesWithBills(
   // passes them as `changed`. So these are taken from memory, and only the others are read from the table.
   const differences = await sql.withDeferred(CHANGED_DIFFERENCES, async (changed) => {
     const storedIds = diffIds.filter((id) => !changed.has(id));
-    const stored =
-      storedIds.length === 0
-        ? []
-        : await sql.many(BY_ID, [storedIds, stationIds, partnerOrgId]);
+    const stored = storedIds.length === 0 ? [] : await sql.many(BY_ID, [storedIds, stationIds, partnerOrgId]);
     const deferred = [...new Set(diffIds)]
       .flatMap((id) => changed.get(id) ?? [])
       .filter(({ row }) => row.partnerOrgId === partnerOrgId && stationIds.includes(row.stationId));

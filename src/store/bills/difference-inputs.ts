@@ -7,7 +7,7 @@
 import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../entities/income.ts';
 import { PartnerTable } from '../entities/partner.ts';
 import type { Sql } from '../sql.ts';
-import { AS, alias, pick, type RowOf, typed, outerAlias } from '../statement.ts';
+import { AS, alias, outerAlias, pick, type RowOf, typed } from '../statement.ts';
 
 const partnerAccount = outerAlias(PartnerAccount, 'a');
 const partnerBill = alias(PartnerBill, 'b');

@@ -10,11 +10,11 @@
 
 import type { DifferenceStatus, SideAmounts } from '../../domain/difference.ts';
 import { differenceKey, faultOfReadBack } from '../../domain/read-back.ts';
+import type { summaryMoves } from '../../domain/summary-moves.ts';
 import { assert, Failure } from '../../errors.ts';
 import { IncomeDifference, ProjectIncomeDifference } from '../entities/difference.ts';
 import type { DeferredKind, Sql, SqlValue } from '../sql.ts';
 import { alias, type Picked, pick, type RowOf, type Statement, tableName, typed } from '../statement.ts';
-import { type summaryMoves } from '../../domain/summary-moves.ts';
 
 const difference = alias(IncomeDifference);
 const summary = alias(ProjectIncomeDifference);

@@ -5,7 +5,7 @@
 
 import { PartnerAccount, PartnerAccountLog } from '../entities/income.ts';
 import { Push, PushedRow } from '../entities/push.ts';
-import { ACCOUNT_OF_ROW, ROW_VERSION, ROWS_WITH_PARTNER, isLaterInSql } from '../pushes/station-units.ts';
+import { ACCOUNT_OF_ROW, isLaterInSql, ROW_VERSION, ROWS_WITH_PARTNER } from '../pushes/station-units.ts';
 import { inRanges, type RowRange } from '../row-ranges.ts';
 import type { Sql } from '../sql.ts';
 import { alias, type Column, columnNames, pick, picked, type RowOf, tableName, typed } from '../statement.ts';

@@ -10,10 +10,17 @@ import type { LostVerification } from '../../domain/verification.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
 import { Push, PushedRow } from '../entities/push.ts';
-import { ACCOUNT_OF_ROW, BILL_OF_ROW, ROW_VERSION, ROWS_WITH_PARTNER, wroteBill, isLaterInSql } from '../pushes/station-units.ts';
+import {
+  ACCOUNT_OF_ROW,
+  BILL_OF_ROW,
+  isLaterInSql,
+  ROW_VERSION,
+  ROWS_WITH_PARTNER,
+  wroteBill,
+} from '../pushes/station-units.ts';
 import { inRanges, type RowRange } from '../row-ranges.ts';
 import type { Sql } from '../sql.ts';
-import { AS, alias, type Column, columnNames, pick, tableName, typed, type RowOf } from '../statement.ts';
+import { AS, alias, type Column, columnNames, pick, type RowOf, tableName, typed } from '../statement.ts';
 
 const account = alias(PartnerAccount, 'a');
 const partnerBill = alias(PartnerBill, 'b');

@@ -11,7 +11,16 @@ import { PartnerAccount, PartnerBill, PlatformAccount, PlatformBill } from '../e
 import { PropStation, StationMappingTable } from '../entities/partner.ts';
 import type { StationMonth } from '../payments/bill-locks.ts';
 import type { Sql } from '../sql.ts';
-import { alias, type Column, columnNames, pick, tableName, typed, type RowOf, outerAlias } from '../statement.ts';
+import {
+  alias,
+  type Column,
+  columnNames,
+  outerAlias,
+  pick,
+  type RowOf,
+  tableName,
+  typed,
+} from '../statement.ts';
 import { codesInSql } from '../text-in-sql.ts';
 
 const partnerAccount = alias(PartnerAccount, 'a');

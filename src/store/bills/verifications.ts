@@ -8,7 +8,7 @@ import { IncomeDifference } from '../entities/difference.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
 import type { Sql } from '../sql.ts';
-import { AS, alias, pick, typed, type RowOf, outerAlias } from '../statement.ts';
+import { AS, alias, outerAlias, pick, type RowOf, typed } from '../statement.ts';
 import { isPlatformChangeDue } from './platform-changes.ts';
 
 const account = alias(PartnerAccount, 'a');

@@ -8,7 +8,22 @@
  * column: it is the database's time at that lock, and serves as "now".
  */
 import { defineEntity, p } from '@mikro-orm/core';
-import { type AuditDecision, type AuditStatus, type BatchPhase, type BatchStatus, type GivenUpStatus, isClosedOut, isUnpublished, type OrderStatus, type SessionMode, type SessionStatus, takesSelection, type UnpublishedStatus, type VersionStatus, isCurrentVersion } from '../../domain/payment-submit.ts';
+import {
+  type AuditDecision,
+  type AuditStatus,
+  type BatchPhase,
+  type BatchStatus,
+  type GivenUpStatus,
+  isClosedOut,
+  isCurrentVersion,
+  isUnpublished,
+  type OrderStatus,
+  type SessionMode,
+  type SessionStatus,
+  takesSelection,
+  type UnpublishedStatus,
+  type VersionStatus,
+} from '../../domain/payment-submit.ts';
 import { assert } from '../../errors.ts';
 import {
   createdAt,

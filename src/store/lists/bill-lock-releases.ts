@@ -12,7 +12,7 @@ import {
   PaymentOrderVersionTable,
 } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
-import { AS, alias, pick, typed, type RowOf, outerAlias } from '../statement.ts';
+import { AS, alias, outerAlias, pick, type RowOf, typed } from '../statement.ts';
 import { memberText } from '../text-in-sql.ts';
 
 const operation = alias(AsyncOperationLog, 'a');

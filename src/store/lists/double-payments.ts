@@ -6,7 +6,7 @@ import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { PartnerTable, PropStation, StationMappingTable } from '../entities/partner.ts';
 import { isPaidToOther, paidToOthers } from '../payments/double-payments.ts';
 import type { Sql } from '../sql.ts';
-import { AS, alias, pick, picked, typed, type RowOf, outerAlias } from '../statement.ts';
+import { AS, alias, outerAlias, pick, picked, type RowOf, typed } from '../statement.ts';
 import { householdNameOf } from './names.ts';
 
 const account = alias(PartnerAccount, 'a');
@@ -30,7 +30,8 @@ const BILL_COLUMNS = {
   bill: bill.id.text,
 };
 
-const COLUMNS = typed`${bill.id.as('partnerBillId')}, ${pick(bill, 'partnerOrgId')}, ${pick(mapping, 'platformStationId')},
+const COLUMNS = typed`${bill.id.as('partnerBillId')}, ${pick(bill, 'partnerOrgId')},
+  ${pick(mapping, 'platformStationId')},
   ${pick(bill, 'billYearMonth')}, ${payableValueOf(bill)} ${AS.text('amount')},
   ${paidToOthers(BILL_COLUMNS)} ${AS.text('paidToOthers')},
   ${partner.name.as('partnerName')}, ${mapping.id.as('stationId')}, ${pick(mapping, 'partnerStationNo')},

@@ -9,7 +9,16 @@ import { StationNote } from '../entities/console.ts';
 import { PartnerAccount } from '../entities/income.ts';
 import { PartnerTable, PropStation, StationMappingTable } from '../entities/partner.ts';
 import { isoInstant } from '../instant.ts';
-import { AS, outerAlias, type Statement, sql, type RowOf, verbatim, typed, type Columns } from '../statement.ts';
+import {
+  AS,
+  type Columns,
+  outerAlias,
+  type RowOf,
+  type Statement,
+  sql,
+  typed,
+  verbatim,
+} from '../statement.ts';
 
 /** `stationId` is the id of the station mapping. */
 export type StationNames = RowOf<typeof stationNames>;
@@ -24,8 +33,13 @@ const aNote = outerAlias(StationNote, 'a_note');
 export const partnerName = partner.name.as('partnerName');
 
 /** Selects the household's name in the mapping, or else the one that the partner has pushed. */
-export function householdNameOf(mapped: Columns<'householdName'>, pushed: Columns<'householdName'>) {
-  return verbatim(typed`COALESCE(${mapped.householdName}, ${pushed.householdName}) ${AS.textOrNull('householdName')}`);
+export function householdNameOf(
+  mapped: Columns<'householdName'>,
+  pushed: Columns<'householdName'>,
+): Statement<{ readonly householdName: string | null }> {
+  return verbatim(
+    typed`COALESCE(${mapped.householdName}, ${pushed.householdName}) ${AS.textOrNull('householdName')}`,
+  );
 }
 
 export const stationNames = sql`

@@ -2,7 +2,7 @@
 import { PartnerAccount } from '../entities/income.ts';
 import { StationMappingTable } from '../entities/partner.ts';
 import type { Sql } from '../sql.ts';
-import { alias, outerAlias, pick, sql, type RowOf } from '../statement.ts';
+import { alias, outerAlias, pick, type RowOf, sql } from '../statement.ts';
 import { householdNameOf } from './names.ts';
 
 const m = alias(StationMappingTable, 'm');

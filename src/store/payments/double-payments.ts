@@ -17,7 +17,18 @@ import { loadRows } from '../lists/load-rows.ts';
 import { joinByPlatformStation, stationNames } from '../lists/names.ts';
 import { stationsOfSelection } from '../lists/of-stations.ts';
 import type { Sql } from '../sql.ts';
-import { AS, alias, columnNames, narrowed, pick, sql, tableName, typed, verbatim, type RowOf } from '../statement.ts';
+import {
+  AS,
+  alias,
+  columnNames,
+  narrowed,
+  pick,
+  type RowOf,
+  sql,
+  tableName,
+  typed,
+  verbatim,
+} from '../statement.ts';
 import { isLive } from './bill-locks.ts';
 
 const account = alias(PartnerAccount, 'a');
@@ -146,10 +157,9 @@ export function findApproval(db: Sql, id: string): Promise<ApprovalRow | null> {
 
 /** The approval that is currently valid for a bill. */
 export function findLiveApproval(db: Sql, partnerBillId: string): Promise<ApprovalRow | null> {
-  return db.maybeOne(
-    typed`SELECT ${COLUMNS} FROM ${storedApproval} WHERE ${storedApproval.liveBillId} = ?`,
-    [partnerBillId],
-  );
+  return db.maybeOne(typed`SELECT ${COLUMNS} FROM ${storedApproval} WHERE ${storedApproval.liveBillId} = ?`, [
+    partnerBillId,
+  ]);
 }
 
 /** The caller must hold the guard of the platform station. This is true for all writes in this file. */

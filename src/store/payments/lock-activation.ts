@@ -8,7 +8,7 @@
  */
 import { BillLock, OrderBill } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
-import { alias, pick, picked, typed, type RowOf, outerAlias } from '../statement.ts';
+import { alias, outerAlias, pick, picked, type RowOf, typed } from '../statement.ts';
 import { isLive } from './bill-locks.ts';
 import type { VersionRow } from './payment-orders.ts';
 import { LIVE_LOCK_KEY, OF_SUBMIT, submitValuesOf } from './reservations.ts';

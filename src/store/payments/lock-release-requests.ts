@@ -11,7 +11,7 @@ import {
   SubmitBatchTable,
 } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
-import { AS, alias, columnNames, pick, tableName, typed, type RowOf, outerAlias } from '../statement.ts';
+import { AS, alias, columnNames, outerAlias, pick, type RowOf, tableName, typed } from '../statement.ts';
 
 const log = alias(AsyncOperationLog);
 const orderBill = alias(OrderBill);

@@ -5,9 +5,9 @@
 import { PartnerAccount } from '../entities/income.ts';
 import { StationMappingTable } from '../entities/partner.ts';
 import { BillLock, OrderBill } from '../entities/payment.ts';
-import type { Sql } from '../sql.ts';
-import { AS, alias, pick, type Statement, sql, typed, type RowOf, outerAlias } from '../statement.ts';
 import { householdNameOf } from '../lists/names.ts';
+import type { Sql } from '../sql.ts';
+import { AS, alias, outerAlias, pick, type RowOf, type Statement, sql, typed } from '../statement.ts';
 import { paidFor } from './payment-facts.ts';
 
 const account = outerAlias(PartnerAccount, 'a');

@@ -8,7 +8,19 @@ import { hitsUniqueKey } from '../duplicate-key.ts';
 import { IncomeDifference } from '../entities/difference.ts';
 import { BillLock, OrderBill, PaymentEvent, PaymentFact, PaymentFailure } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
-import { AS, alias, columnNames, type Picked, pick, type RowOf, tableName, typed, verbatim, type Statement, type Columns } from '../statement.ts';
+import {
+  AS,
+  alias,
+  type Columns,
+  columnNames,
+  type Picked,
+  pick,
+  type RowOf,
+  type Statement,
+  tableName,
+  typed,
+  verbatim,
+} from '../statement.ts';
 import { isLive } from './bill-locks.ts';
 import type { VersionRow } from './payment-orders.ts';
 import { LIVE_LOCK_KEY, OF_SUBMIT, submitValuesOf } from './reservations.ts';

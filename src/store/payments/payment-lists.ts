@@ -28,7 +28,18 @@ import {
   stationsOfSelection,
 } from '../lists/of-stations.ts';
 import type { Sql } from '../sql.ts';
-import { AS, alias, narrowed, outerAlias, pick, type Statement, sql, typed, verbatim, type RowOf } from '../statement.ts';
+import {
+  AS,
+  alias,
+  narrowed,
+  outerAlias,
+  pick,
+  type RowOf,
+  type Statement,
+  sql,
+  typed,
+  verbatim,
+} from '../statement.ts';
 import { isLive } from './bill-locks.ts';
 import { paidFor } from './payment-facts.ts';
 
@@ -212,10 +223,8 @@ export type ListedOrderBill = RowOf<typeof BILL_COLUMNS>;
 
 const bill = alias(OrderBill, 'o');
 
-const BILL_COLUMNS = sql`${bill.id.as('orderBillId')}, ${pick(bill, 'partnerOrgId')},
-  ${pick(bill, 'partnerBillId')},
-  ${pick(bill, 'platformStationId', 'billYearMonth', 'amount')},
-  ${pick(bill, 'kept')},
+const BILL_COLUMNS = sql`${bill.id.as('orderBillId')}, ${pick(bill, 'partnerOrgId', 'partnerBillId')},
+  ${pick(bill, 'platformStationId', 'billYearMonth', 'amount', 'kept')},
   ${pick(lock, 'lockStatus', 'releaseReason')}, ${stationNames},
   (SELECT ${failure.reason} FROM ${failure}
     WHERE ${failure.partnerBillId} = ${bill.partnerBillId} AND ${failure.orderBillId} = ${bill.id}

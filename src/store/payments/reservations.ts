@@ -11,7 +11,18 @@ import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { PartnerTable } from '../entities/partner.ts';
 import { BillLock, OrderBill, SelectionSessionBill } from '../entities/payment.ts';
 import type { Sql } from '../sql.ts';
-import { AS, alias, columnNames, type Picked, pick, picked, tableName, typed, type RowOf, outerAlias } from '../statement.ts';
+import {
+  AS,
+  alias,
+  columnNames,
+  outerAlias,
+  type Picked,
+  pick,
+  picked,
+  type RowOf,
+  tableName,
+  typed,
+} from '../statement.ts';
 import { textInSql } from '../text-in-sql.ts';
 import { isLive } from './bill-locks.ts';
 import { isPaidToOther } from './double-payments.ts';
@@ -100,7 +111,10 @@ export async function listReservableBills(
   );
 }
 
-export type NewOrderBill = Picked<typeof orderBill, 'platformStationId' | 'billYearMonth' | 'partnerBillId' | 'amount'>;
+export type NewOrderBill = Picked<
+  typeof orderBill,
+  'platformStationId' | 'billYearMonth' | 'partnerBillId' | 'amount'
+>;
 
 /** Writes the bills that are reserved for a version. Their amounts are fixed from now on. */
 export async function insertReservedBills(

@@ -163,7 +163,10 @@ export async function listNamedBills(
   );
 }
 
-export type SelectedBill = Picked<typeof sessionBill, 'platformStationId' | 'billYearMonth' | 'partnerBillId'>;
+export type SelectedBill = Picked<
+  typeof sessionBill,
+  'platformStationId' | 'billYearMonth' | 'partnerBillId'
+>;
 
 const CHUNK_SIZE_MAX = 1000;
 

@@ -8,7 +8,7 @@ import { type BulkActionKind, ItemState } from '../../domain/bulk-action.ts';
 import { readClock } from '../clock.ts';
 import { BulkAction, BulkActionItem } from '../entities/bulk.ts';
 import type { Sql, SqlValue } from '../sql.ts';
-import { alias, columnNames, pick, sql, tableName, verbatim, type RowOf } from '../statement.ts';
+import { alias, columnNames, pick, type RowOf, sql, tableName, verbatim } from '../statement.ts';
 
 // An alias without an SQL name writes its columns without a prefix. It is for statements on a single table.
 const actions = alias(BulkAction);

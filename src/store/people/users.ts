@@ -1,7 +1,7 @@
 /** Statements on the users of the console. */
 import { ConsoleUserTable } from '../entities/user.ts';
 import type { Sql } from '../sql.ts';
-import { alias, columnNames, pick, sql, tableName, verbatim, type RowOf, type Picked } from '../statement.ts';
+import { alias, columnNames, type Picked, pick, type RowOf, sql, tableName, verbatim } from '../statement.ts';
 
 const u = alias(ConsoleUserTable, 'u');
 

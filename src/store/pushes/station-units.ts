@@ -4,6 +4,8 @@
  * It also has the SQL fragments that lead from a pushed row to its bill. A statement that uses them must use the same
  * SQL aliases: `r` pushed row, `p` push, `pa` partner, `a` account, `b` bill.
  */
+
+import type { OrderNumber } from '../../domain/order-number.ts';
 import { PartnerAccount, PartnerBill } from '../entities/income.ts';
 import { PartnerTable, StationMappingTable } from '../entities/partner.ts';
 import { BillLock } from '../entities/payment.ts';
@@ -11,8 +13,16 @@ import { Push, PushedRow } from '../entities/push.ts';
 import { isLive } from '../payments/bill-locks.ts';
 import { inRanges, type RowRange } from '../row-ranges.ts';
 import type { Sql } from '../sql.ts';
-import { AS, alias, type Columns, type Picked, pick, type Statement, typed, type Column } from '../statement.ts';
-import { type OrderNumber } from '../../domain/order-number.ts';
+import {
+  AS,
+  alias,
+  type Column,
+  type Columns,
+  type Picked,
+  pick,
+  type Statement,
+  typed,
+} from '../statement.ts';
 
 const account = alias(PartnerAccount, 'a');
 const partnerBill = alias(PartnerBill, 'b');
