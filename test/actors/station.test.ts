@@ -493,7 +493,7 @@ describe('actors: station', () => {
       ]),
     );
     const columnsOf = async (world: World) =>
-      store.one<Record<string, unknown>>(
+      store.one<Columns<typeof PartnerBills>>(
         `SELECT * FROM ${PartnerBills} WHERE ${PartnerBills.partnerOrgId} = ?`,
         [world.partnerOrgId],
       );
@@ -618,7 +618,7 @@ describe('actors: station', () => {
       const pushAgain = async () => {
         await push(world, [bill('2026-01')]);
         await turn(world);
-        return (await columnsOf(world))[PartnerBills.lostVerification.text];
+        return (await columnsOf(world)).lost_verification;
       };
       await pushAgain();
       // Consecutive steps: [the bill's verdict before the push, its `lostVerification` after it].

@@ -95,6 +95,7 @@ import {
   FIRST_PAGE,
   LATER,
   OTHER,
+  type Row,
   type RowCase,
   type Rows,
   type Variant,
@@ -890,7 +891,7 @@ describe('control: filters', () => {
           // Push 1 belongs to partner 2, pushes 2 to 22 to partner 1. All have the trace id "trace".
           push: [
             { ...OTHER.partner, refused_count: 1 },
-            ...Array.from({ length: 21 }, (_, at) => ({ push_id: at + 2 })),
+            ...Array.from({ length: 21 }, (_, at): Row<'push'> => ({ push_id: at + 2 })),
           ],
           mapping: {},
           selected: {},
@@ -931,7 +932,7 @@ describe('control: filters', () => {
             { household_name: 'x77' },
             { household_name: '77x' },
             { household_name: '77' },
-          ].map((columns, at) => ({ id: at + 1, partner_org_id: at + 1, ...columns })),
+          ].map((columns, at): Row<'mapping'> => ({ id: at + 1, partner_org_id: at + 1, ...columns })),
           station: { id: 2, station_no: '77' },
           account: { partner_org_id: 6, household_name: '77' },
         },
@@ -979,11 +980,13 @@ describe('control: filters', () => {
             },
           ],
           // Keys 1 and 2 are live, 3 is revoked, and 4 belongs to the other partner.
-          key: [{}, { create_time: EARLIER }, { revoked_at: LATER }, OTHER.partner].map((columns, at) => ({
-            id: at + 1,
-            key_hash: String(at),
-            ...columns,
-          })),
+          key: [{}, { create_time: EARLIER }, { revoked_at: LATER }, OTHER.partner].map(
+            (columns, at): Row<'key'> => ({
+              id: at + 1,
+              key_hash: String(at),
+              ...columns,
+            }),
+          ),
         },
         async (db) => {
           for (const find of [findPartner, findListedPartner]) {
@@ -1025,13 +1028,15 @@ describe('control: filters', () => {
         test.store,
         {
           // Stations 1 to 4, with 1.00 to 4.00 payable. Station 3 has a deduction, and station 4 is locked.
-          snapshot: [{}, {}, { deduction_amount: '0.01' }, {}].map((columns, at) => ({
-            id: at + 1,
-            platform_station_id: at + 1,
-            current_payable: at + 1,
-            partner_rent: 10,
-            ...columns,
-          })),
+          snapshot: [{}, {}, { deduction_amount: '0.01' }, {}].map(
+            (columns, at): Row<'snapshot'> => ({
+              id: at + 1,
+              platform_station_id: at + 1,
+              current_payable: at + 1,
+              partner_rent: 10,
+              ...columns,
+            }),
+          ),
           lock: { platform_station_id: 4 },
           chosen: [
             { named: 1 },
@@ -1090,7 +1095,7 @@ describe('control: filters', () => {
             { state: ItemState.LEFT_OUT, reason: 'A' },
             { state: ItemState.LEFT_OUT, reason: 'B' },
             {},
-          ].map((columns, at) => ({ item_no: at + 1, amount: 2 ** at, ...columns })),
+          ].map((columns, at): Row<'item'> => ({ item_no: at + 1, amount: 2 ** at, ...columns })),
           place: [{}, { row_no: 2, place: Place.STALE }],
         },
         async (db) => {

@@ -46,7 +46,7 @@ import {
   makeSnapshot,
   releaseBillLock,
 } from '../support/factory.ts';
-import { EARLIER, expectCases, LATER, type Rows, type Variant } from '../support/row-cases.ts';
+import { EARLIER, expectCases, LATER, type Row, type Rows, type Variant } from '../support/row-cases.ts';
 import {
   Audits,
   Differences,
@@ -597,11 +597,13 @@ describe('control: lists', () => {
         [
           [
             {
-              place: [Place.INVALID, Place.INVALID, Place.DIFF_FAILED, Place.CURRENT].map((place, at) => ({
-                place,
-                row_no: at + 1,
-                rent: 2 ** at,
-              })),
+              place: [Place.INVALID, Place.INVALID, Place.DIFF_FAILED, Place.CURRENT].map(
+                (place, at): Row<'place'> => ({
+                  place,
+                  row_no: at + 1,
+                  rent: 2 ** at,
+                }),
+              ),
             },
             // The first three rows: 1 + 2 + 4.
             { rows: 3, amount: '7.00', idempotencyKey: 'a' },

@@ -33,7 +33,7 @@ import {
   makePropStation,
 } from '../support/factory.ts';
 import { sizeOf } from '../support/full-run.ts';
-import { expectCases, type Variant } from '../support/row-cases.ts';
+import { expectCases, type Row, type Variant } from '../support/row-cases.ts';
 import { Audits, MappingImports, Mappings, PropStations } from '../support/tables.ts';
 import { getTask, removeTasks } from '../support/tasks.ts';
 
@@ -518,13 +518,15 @@ describe('control: imports of station mappings', () => {
         task_code: stationTaskCode('1', 'A/1'),
         task_data: JSON.stringify({ pushId: '1', firstRowNo: 1, lastRowNo: 2 }),
       },
-      sent: rowNos.map((no) => ({
-        row_no: no,
-        receipt_index: no,
-        partner_station_no: 'A/1',
-        bill_year_month: `2026-1${no}`,
-      })),
-      place: rowNos.map((no) => ({ row_no: no, place: Place.STATION_PENDING })),
+      sent: rowNos.map(
+        (no): Row<'sent'> => ({
+          row_no: no,
+          receipt_index: no,
+          partner_station_no: 'A/1',
+          bill_year_month: `2026-1${no}`,
+        }),
+      ),
+      place: rowNos.map((no): Row<'place'> => ({ row_no: no, place: Place.STATION_PENDING })),
     } satisfies Variant;
     // Each case has the rows to insert and the result of `read`. Our bill is on platform station 1 by default.
     await expectCases(testStore.store, {}, read, [

@@ -24,6 +24,7 @@ import {
   type TestEngine,
 } from '../support/engine.ts';
 import {
+  type ColumnName,
   insertNumberedRow,
   makeCredential,
   makeMapping,
@@ -391,7 +392,7 @@ describe('control: partners', () => {
         'NONE',
         'OPTIONAL',
       ]);
-      const kept = await testStore.store.many<{ signing_secret: string | null }>(
+      const kept = await testStore.store.many<Record<ColumnName<typeof Credentials>, string | null>>(
         `SELECT * FROM ${Credentials} ORDER BY ${Credentials.id}`,
       );
       const audited = await listAudit(testStore.store);

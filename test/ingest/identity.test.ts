@@ -9,7 +9,7 @@
 import { expect } from 'chai';
 import { Push, PushIdentity } from '../../src/store/entities/push.ts';
 import { lockIdentity } from '../../src/store/pushes/push-identities.ts';
-import { alias, pick } from '../../src/store/statement.ts';
+import { alias, pick, typed } from '../../src/store/statement.ts';
 import { withProcessClock } from '../support/clock.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import {
@@ -415,11 +415,11 @@ describe('idempotency of pushes', () => {
       await Promise.all(
         Array.from({ length: 8 }, (_, at) => client.push(body, { identity: `at-once-${at}` })),
       );
-      const rows = await database.store.many<{ accept_no: string }>(
-        `SELECT ${Pushes.acceptNo} FROM ${Pushes} WHERE ${Pushes.partnerOrgId} = ? ORDER BY ${Pushes.acceptNo}`,
+      const rows = await database.store.many(
+        typed`SELECT ${pick(Pushes, 'acceptNo')} FROM ${Pushes} WHERE ${Pushes.partnerOrgId} = ? ORDER BY ${Pushes.acceptNo}`,
         [partner.partnerOrgId],
       );
-      expect(rows.map((row) => row.accept_no)).to.deep.equal(['1', '2', '3', '4', '5', '6', '7', '8']);
+      expect(rows.map((row) => row.acceptNo)).to.deep.equal(['1', '2', '3', '4', '5', '6', '7', '8']);
     });
   });
 

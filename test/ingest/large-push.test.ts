@@ -3,7 +3,7 @@ import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { expect } from 'chai';
 import type { SqlValue } from '../../src/store/sql.ts';
-import { pick, sql } from '../../src/store/statement.ts';
+import { pick, sql, typed } from '../../src/store/statement.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { type MadePartner, makeBillLock, makePartner } from '../support/factory.ts';
 import { FULL_RUN } from '../support/full-run.ts';
@@ -195,20 +195,20 @@ describe('a push of 100,000 rows', () => {
   it('ING-6 the rows of a station are stored together, and each accepted row belongs to exactly one task', async function () {
     this.timeout(240_000);
     await firstPush();
-    const push = await database.store.one<{ push_id: string }>(
-      `SELECT ${Pushes.pushId} FROM ${Pushes} WHERE ${Pushes.partnerOrgId} = ?`,
+    const push = await database.store.one(
+      typed`SELECT ${pick(Pushes, 'pushId')} FROM ${Pushes} WHERE ${Pushes.partnerOrgId} = ?`,
       [partner.partnerOrgId],
     );
     const tasks = await listTasks<{ firstRowNo: number; lastRowNo: number; partnerStationNo: string }>(
       database.store,
-      { pushId: push.push_id },
+      { pushId: push.pushId },
     );
     const ranges = tasks.map((task) => task.taskData).sort((one, other) => one.firstRowNo - other.firstRowNo);
     const gaps = ranges.filter(({ firstRowNo }, at) => firstRowNo !== (ranges[at - 1]?.lastRowNo ?? 0) + 1);
     expect([ranges.length, ranges.at(-1)?.lastRowNo, gaps.length]).to.deep.equal([STATIONS, ROWS, 0]);
     const firstRows =
       await database.store.many(sql`SELECT ${pick(PushedRows, 'partnerStationNo')} FROM ${PushedRows}
-           WHERE ${PushedRows.pushId} = ${push.push_id}
+           WHERE ${PushedRows.pushId} = ${push.pushId}
              AND ${PushedRows.rowNo} IN (${ranges.map((range) => range.firstRowNo)})
            ORDER BY ${PushedRows.rowNo}`);
     const strays = ranges.filter((range, at) => range.partnerStationNo !== firstRows[at]?.partnerStationNo);

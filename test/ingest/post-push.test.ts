@@ -16,7 +16,7 @@ import { CredentialLookup } from '../../src/http/credential-lookup.ts';
 import { readMonthTimeMs } from '../../src/store/clock.ts';
 import { PushedRowPlace } from '../../src/store/entities/push.ts';
 import { findPush } from '../../src/store/pushes/pushes.ts';
-import { alias } from '../../src/store/statement.ts';
+import { alias, pick, typed } from '../../src/store/statement.ts';
 import { withProcessClock } from '../support/clock.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import {
@@ -127,7 +127,7 @@ describe('POST /api/v1/pushes', () => {
         receipt_index: number,
         partner_station_no: string,
         bill_year_month: string,
-      ) => ({
+      ): Columns<typeof PushedRows> & Columns<typeof Places> => ({
         row_no,
         receipt_index,
         partner_station_no,
@@ -428,11 +428,11 @@ describe('POST /api/v1/pushes', () => {
       for (let at = 0; at < 3; at++) {
         await api.as(await makePartner(database.store)).push({ stations: [] });
         const { body } = await client.push({ stations: [stationOf(no, ['2026-05'])] });
-        const row = await database.store.one<{ accept_no: string }>(
-          `SELECT ${Pushes.acceptNo} FROM ${Pushes} WHERE ${Pushes.pushId} = ?`,
+        const row = await database.store.one(
+          typed`SELECT ${pick(Pushes, 'acceptNo')} FROM ${Pushes} WHERE ${Pushes.pushId} = ?`,
           [body.pushId],
         );
-        numbers.push(row.accept_no);
+        numbers.push(row.acceptNo);
       }
       expect(numbers).to.deep.equal(['1', '2', '3']);
     });

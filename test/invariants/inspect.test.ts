@@ -71,7 +71,7 @@ import { openTestStore, type TestStore, withRollback } from '../support/database
 import { makeEngine, makeTask, type TaskColumns, type TestEngine } from '../support/engine.ts';
 import { type Columns, changeRow, insertRow, makeBillLock, makeMappings } from '../support/factory.ts';
 import { until } from '../support/rooftally.ts';
-import { expectCases, expectFound, OTHER, type Rows, type Variant } from '../support/row-cases.ts';
+import { expectCases, expectFound, OTHER, type Row, type Rows, type Variant } from '../support/row-cases.ts';
 import {
   Guards,
   InspectionFindings,
@@ -697,7 +697,7 @@ describe('inspection: a run', () => {
       }));
 
     it('INV-1 MONTH_PAID_TWICE: two partners were paid for the same station and month', () => {
-      const withSecond = (orderBill: object, payment: object = {}) => ({
+      const withSecond = (orderBill: Row<'orderBill'>, payment: Row<'payment'> = {}): Variant => ({
         orderBill: [
           {},
           { id: 2, payment_order_version_id: 2, partner_bill_id: 2, ...OTHER.partner, ...orderBill },
@@ -714,7 +714,7 @@ describe('inspection: a run', () => {
     });
 
     it('INV-1 MAPPINGS_OVERLAP: one shared month is enough, also if the newer mapping ends first', () => {
-      const withSecond = (mapping: object) => ({
+      const withSecond = (mapping: Row<'mapping'>): Variant => ({
         mapping: [{ active_from_month: '2026-03' }, { id: 2, ...OTHER.partner, ...mapping }],
       });
       return expectCases(store, {}, async (db) => (await findings(mappingsOverlap)(db)).length, [
@@ -729,7 +729,7 @@ describe('inspection: a run', () => {
       partner: { payment_flow: 'ENABLED' },
       bill: { partner_query_status: 'VERIFIED' },
       difference: { current_payable: 99 },
-    };
+    } satisfies Rows;
 
     it('INV-1 DEC-20 PROJECTION_NOT_FACTS: the first status that applies is expected', () =>
       expectCases(
@@ -750,10 +750,13 @@ describe('inspection: a run', () => {
       ));
 
     it('INV-1 DEC-24 PROJECTION_NOT_FACTS: only unfinished work on this difference excuses wrong amounts', () => {
-      const refresh = { stage: 'account-shard', task_data: '{"differenceFactIds": ["1"]}' };
+      const refresh: Row<'task'> = { stage: 'account-shard', task_data: '{"differenceFactIds": ["1"]}' };
       const fullRefresh = { stage: 'account-full' };
       const stations = [{ platformStationId: '1', bills: [{ billYearMonth: '2026-10' }] }];
-      const comparison = { stage: 'income-diff', task_data: JSON.stringify({ requestparams: { stations } }) };
+      const comparison: Row<'task'> = {
+        stage: 'income-diff',
+        task_data: JSON.stringify({ requestparams: { stations } }),
+      };
       const tasks = [refresh, fullRefresh, comparison];
       return expectFound(store, wronglyPayable, findings(projectionNotFacts), {
         found: [
@@ -847,9 +850,11 @@ describe('inspection: a run', () => {
             { task: OTHER.push },
             { task: SUCCEEDED },
             { task: { stage: 'account-shard' } },
-            ...[TaskStatus.PENDING, TaskStatus.RUNNING, TaskStatus.FAILED].map((status) => ({
-              task: [{}, { id: 2, task_code: 'T2', status }],
-            })),
+            ...[TaskStatus.PENDING, TaskStatus.RUNNING, TaskStatus.FAILED].map(
+              (status): Variant => ({
+                task: [{}, { id: 2, task_code: 'T2', status }],
+              }),
+            ),
           ],
         },
       );
@@ -937,12 +942,14 @@ describe('inspection: a run', () => {
         Array<string>(index + 1).fill(status),
       );
       const differences = (change: Rows['difference']): Variant => ({
-        difference: statuses.map((status, index) => ({
-          id: index + 1,
-          station_id: index + 1,
-          status,
-          ...change,
-        })),
+        difference: statuses.map(
+          (status, index): Row<'difference'> => ({
+            id: index + 1,
+            station_id: index + 1,
+            status,
+            ...change,
+          }),
+        ),
       });
       const findWithSummary = async (db: Sql) => {
         await insertRow(db, ProjectDifferences, {
@@ -1166,7 +1173,9 @@ describe('inspection: a run', () => {
       const guard = { platformStationId: '3', partnerStationNo: 'S1', fence: '4' };
       itStores(
         guardWithoutStation,
-        { guard: [5, 2].map((id) => ({ partner_org_id: id, platform_station_id: 3, fence: 4 })) },
+        {
+          guard: [5, 2].map((id): Row<'guard'> => ({ partner_org_id: id, platform_station_id: 3, fence: 4 })),
+        },
         // The id of a guard is `kind:partner:platform station:station number`.
         ['STATION_GUARD', '1:2:3:S1', { ...guard, kind: 1, partnerOrgId: '2' }],
         ['STATION_GUARD', '1:5:3:S1', { ...guard, kind: 1, partnerOrgId: '5' }],
@@ -1216,12 +1225,14 @@ describe('inspection: a run', () => {
       itStores(
         platformBillGivenUp,
         {
-          ownBill: [4, 5].map((id) => ({
-            id,
-            ...partner,
-            small_station_id: 3,
-            customer_account_id: 20 - id,
-          })),
+          ownBill: [4, 5].map(
+            (id): Row<'ownBill'> => ({
+              id,
+              ...partner,
+              small_station_id: 3,
+              customer_account_id: 20 - id,
+            }),
+          ),
           task: {
             ...partner,
             stage: 'income-diff',
@@ -1292,12 +1303,14 @@ describe('inspection: a run', () => {
       itStores(
         twoLocksForOneMonth,
         {
-          lock: [2, 3, 4].map((id) => ({
-            id,
-            payment_order_id: 10 + id,
-            session_id: 20 + id,
-            lock_key: `L${id}`,
-          })),
+          lock: [2, 3, 4].map(
+            (id): Row<'lock'> => ({
+              id,
+              payment_order_id: 10 + id,
+              session_id: 20 + id,
+              lock_key: `L${id}`,
+            }),
+          ),
         },
         pair(3, 2),
         pair(4, 2),
@@ -1342,15 +1355,17 @@ describe('inspection: a run', () => {
       itStores(
         summaryTotals,
         {
-          difference: statuses.map((status, index) => ({
-            id: index + 1,
-            station_id: index + 1,
-            status,
-            project_company_id: 9,
-            partner_rent: 5,
-            platform_rent: 3,
-            diff_rent: 2,
-          })),
+          difference: statuses.map(
+            (status, index): Row<'difference'> => ({
+              id: index + 1,
+              station_id: index + 1,
+              status,
+              project_company_id: 9,
+              partner_rent: 5,
+              platform_rent: 3,
+              diff_rent: 2,
+            }),
+          ),
         },
         [
           'PROJECT_MONTH',
@@ -1419,7 +1434,7 @@ describe('inspection: a run', () => {
           );
           return [count, rows.length];
         },
-        [[{ lock: [1, 2, 3].map((id) => ({ id, lock_key: `L${id}` })) }, [1000, 200]]],
+        [[{ lock: [1, 2, 3].map((id): Row<'lock'> => ({ id, lock_key: `L${id}` })) }, [1000, 200]]],
       );
     });
 

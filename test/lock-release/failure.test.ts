@@ -22,7 +22,7 @@ import { listBatches, lockBatch } from '../../src/store/payments/submit-batches.
 import { alias, verbatim } from '../../src/store/statement.ts';
 import { openTestStore, type TestStore } from '../support/database.ts';
 import { dueInMs, makeTask, readTask, statusOf, type TaskColumns } from '../support/engine.ts';
-import { insertNumberedRow } from '../support/factory.ts';
+import { type Columns, insertNumberedRow } from '../support/factory.ts';
 import {
   lockStatuses,
   type MadeSubmit,
@@ -210,7 +210,7 @@ describe('lock release: failures', () => {
     expect(batches).to.deep.equal([
       { batch_no: 1, batch_status: 'DONE', processed_count: 1 },
       { batch_no: 2, batch_status: 'INIT', processed_count: 0 },
-    ]);
+    ] satisfies Columns<typeof Batches>[]);
   });
 
   /** Each case below makes one part of a valid task wrong, and has the text that the error must contain. */

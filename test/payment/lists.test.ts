@@ -47,6 +47,8 @@ import {
   FIRST_PAGE,
   LATER,
   OTHER,
+  type Row,
+  type Rows,
   type Variant,
 } from '../support/row-cases.ts';
 import { PartnerBills, type Versions } from '../support/tables.ts';
@@ -268,7 +270,7 @@ describe('payment: lists', () => {
           [
             {
               // The stations are in reverse order, so that only sorting by id gives the expected page.
-              orderBill: [1, 2, 3, 4].map((id) => ({ id, platform_station_id: 9 - id })),
+              orderBill: [1, 2, 3, 4].map((id): Row<'orderBill'> => ({ id, platform_station_id: 9 - id })),
               payment: [{ paid_time: EARLIER }, { event_id: 'E2', amount: '0.01', paid_time: LATER }],
             },
             [
@@ -283,7 +285,7 @@ describe('payment: lists', () => {
     const paidToOther = {
       orderBill: { ...OTHER.partner, partner_bill_id: 2 },
       payment: { partner_bill_id: 2 },
-    };
+    } satisfies Rows;
 
     it('PAY-8 only a payable bill whose month was paid to another partner is listed as held back', () => {
       const mapping = [{}, { id: 2, ...OTHER.partner }];

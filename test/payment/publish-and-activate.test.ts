@@ -107,7 +107,7 @@ describe('payment: publishing and activating', () => {
       });
 
     // Each case: title, the order's columns before version 3 is published, and whether the pointer moves to 3.
-    const orders: readonly [string, Record<string, string | number>, boolean][] = [
+    const orders: readonly [string, Columns<typeof Orders>, boolean][] = [
       ['to a later version', { current_publish_version: '2' }, true],
       ['to the first', {}, true],
       ['not to the version where it is', { current_publish_version: '3' }, false],

@@ -11,7 +11,7 @@
 import { expect } from 'chai';
 import { pick } from '../../src/store/statement.ts';
 import { listAudit } from '../support/control-plane.ts';
-import { makeBillLock } from '../support/factory.ts';
+import { type Columns, makeBillLock } from '../support/factory.ts';
 import { CREATOR, makeOrder } from '../support/payment-factory.ts';
 import {
   ask,
@@ -259,7 +259,7 @@ describe('payment: sessions and their bills', () => {
         const { partnerBillId } = roofs.bills[0]!;
         const session = await open();
         // Opening a selection has created the snapshot. Other tests share it, so it is restored below.
-        const before = await world.store.one<Record<string, string | null>>(
+        const before = await world.store.one<Columns<typeof Snapshots>>(
           `SELECT ${Snapshots.id}, ${Snapshots.paymentStatus}, ${Snapshots.partnerQueryStatus},
                   ${Snapshots.preRentCheckResult}, ${Snapshots.partnerBillId} FROM ${Snapshots}
             WHERE ${Snapshots.partnerBillId} = ?`,

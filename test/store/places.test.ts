@@ -36,7 +36,7 @@ import {
   insertRows,
   makePartner,
 } from '../support/factory.ts';
-import { expectCases, OTHER } from '../support/row-cases.ts';
+import { type Row as CaseRow, expectCases, OTHER } from '../support/row-cases.ts';
 import {
   Differences,
   OpenPushes,
@@ -531,7 +531,13 @@ describe('store: places of pushed rows', () => {
   it('missing months are added to at most 20 pushes at once, and only from their own rows with valid months', () => {
     const ids = Array.from({ length: 21 }, (_, index) => index + 1);
     const sentFor = (...months: string[]) =>
-      months.map((bill_year_month, index) => ({ bill_year_month, row_no: index + 1, receipt_index: index }));
+      months.map(
+        (bill_year_month, index): CaseRow<'sent'> => ({
+          bill_year_month,
+          row_no: index + 1,
+          receipt_index: index,
+        }),
+      );
     // Each case changes a push with one row (`sent`) of 2026-10, and gives the number of stored months of all pushes.
     return expectCases(
       database.store,
@@ -543,8 +549,8 @@ describe('store: places of pushed rows', () => {
       [
         [
           {
-            push: ids.map((id) => ({ push_id: id, accept_no: id })),
-            sent: ids.map((id) => ({ push_id: id })),
+            push: ids.map((id): CaseRow<'push'> => ({ push_id: id, accept_no: id })),
+            sent: ids.map((id): CaseRow<'sent'> => ({ push_id: id })),
           },
           20,
         ],

@@ -233,7 +233,8 @@ const KINDS = {
   reported: kind(alias(ReportedFinding), { rule_code: 'RULE', target_id: '1' }),
 };
 type Kind = keyof typeof KINDS;
-type Row<Name extends Kind> = (typeof KINDS)[Name]['defaults'];
+/** As the return type of a callback, it makes the compiler check the names of the columns. */
+export type Row<Name extends Kind> = (typeof KINDS)[Name]['defaults'];
 
 /** One row of each named kind, with the columns that differ from its defaults. */
 export type Rows = { readonly [Name in Kind]?: Row<Name> };
